@@ -11,9 +11,14 @@ import (
 	"testing"
 	"time"
 
+	"github.com/blevesearch/bleve/v2/index/scorch"
 	index "github.com/blevesearch/bleve_index_api"
+	zap "github.com/blevesearch/zapx/v16"
 
+	"parley/cluster/feed"
+	"parley/cluster/journal"
 	"parley/engine/centre"
+	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/listing"
 	"parley/engine/msg/conv"
@@ -26,104 +31,161 @@ func write(t *testing.T, s *store, all ...*dialogue) {
 	for _, d := range all {
 		batch.Update(d.document(1))
 	}
-	saved := make(chan error, 1)
-	batch.SetPersistedCallback(func(err error) { saved <- err })
-	if err := s.Batch(batch); err != nil {
+	if err := s.persist(t.Context(), batch); err != nil {
 		t.Fatal(err)
-	}
-	if err := <-saved; err != nil {
-		t.Fatal(err)
-	}
-	next, err := s.next()
-	if err != nil {
-		t.Fatal(err)
-	}
-	_ = s.view.close()
-	s.view = next
-}
-
-func said(n byte, text string) *dialogue {
-	return &dialogue{view: &conv.View{Id: id.ID{15: n}.Bytes(), StartedAt: 1}, messages: []message{{seq: 1, text: text, words: text}}}
-}
-
-// The files of the index contain words of a deleted conversation until they are cleaned.
-func TestCleanRemovesTheWordsOfDeletedConversations(t *testing.T) {
-	dir := t.TempDir()
-	s, err := openStore(dir, "", func(err error) { t.Error(err) })
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer s.close()
-	knows := func(word string) bool {
-		for _, seg := range s.view.segments {
-			dict, err := seg.Segment().Dictionary(fieldWords)
-			if err != nil {
-				t.Fatal(err)
-			}
-			if has, err := dict.Contains([]byte(word)); err != nil || has {
-				return true
-			}
-		}
-		return false
-	}
-	write(t, s, said(1, "Zanzibar"), said(2, "Hello"))
-	gone := said(1, "")
-	gone.view.DeletedAt = 1
-	write(t, s, gone)
-	if !knows("zanzibar") {
-		t.Fatal("the word is gone before the files are cleaned, so this test shows nothing")
-	}
-	before, _ := filepath.Glob(filepath.Join(dir, "*.zap"))
-	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
-	defer cancel()
-	if err := s.clean(ctx); err != nil {
-		t.Fatal(err)
-	}
-	write(t, s, said(3, "Bye"))
-	if knows("zanzibar") || !knows("hello") || !knows("bye") {
-		t.Error("after cleaning, the files have the wrong words")
-	}
-	look := time.NewTicker(20 * time.Millisecond)
-	defer look.Stop()
-	if err := s.removeOld(); err != nil {
-		t.Fatal(err)
-	}
-	for {
-		files, _ := filepath.Glob(filepath.Join(dir, "*.zap"))
-		if !slices.ContainsFunc(files, func(f string) bool { return slices.Contains(before, f) }) {
-			return
-		}
-		select {
-		case <-look.C:
-		case <-ctx.Done():
-			t.Fatalf("old files are left: %v", files)
-		}
 	}
 }
 
-// bleve repeats a merge that fails without end.
-func TestCleanEndsWhenTheFilesCannotBeMerged(t *testing.T) {
-	dir := t.TempDir()
-	ctx, cancel := context.WithCancel(t.Context())
-	s, err := openStore(dir, "", func(error) { <-ctx.Done() })
+func said(n int, text string) *dialogue {
+	return &dialogue{view: &conv.View{Id: id.ID{14: byte(n >> 8), 15: byte(n)}.Bytes(), StartedAt: 1}, messages: []message{{seq: 1, text: text, words: text}}}
+}
+
+// unstarted returns an index whose rounds the test calls. Its log has no events, so every conversation that it reads has lost its words.
+func unstarted(t *testing.T, dir string) *Index {
+	t.Helper()
+	x, err := open(Options{Dir: dir, Now: func() time.Time { return time.Unix(1, 0) }, Config: func() *centre.Config { return nil },
+		Events: func(uint16, id.Ref, uint64, int) ([]journal.Event, error) { return nil, nil }})
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer s.close()
-	defer cancel()
-	write(t, s, said(1, "Hello"), said(2, "Hello"))
-	write(t, s, said(1, "Bye"))
-	for n := range 32 { // folders are where the next files would be
-		name := filepath.Join(dir, fmt.Sprintf("%012x.zap", n))
-		if _, err := os.Stat(name); err == nil {
-			continue
-		}
-		if err := os.MkdirAll(filepath.Join(name, "full"), 0o700); err != nil {
+	t.Cleanup(func() { _ = x.Close() })
+	if _, err := x.Cursor(1); err != nil {
+		t.Fatal(err)
+	}
+	return x
+}
+
+// erase reports the erasure of the first conversation, as the feed does.
+func erase(t *testing.T, x *Index) {
+	t.Helper()
+	data, err := event.Encode(&event.Event{Seq: 1, Erased: "on request", Body: &conv.Event{}})
+	if err == nil {
+		err = x.Apply(1, 1, []feed.Change{{Index: 1, Entity: id.Ref{Kind: id.Conversation, ID: id.ID{15: 1}}, Events: []journal.Event{{Seq: 1, Data: data}}}})
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
+// inFiles reports whether a file of the folder has a word, in use or not.
+func inFiles(t *testing.T, dir, word string) bool {
+	t.Helper()
+	files, _ := filepath.Glob(filepath.Join(dir, "*.zap"))
+	return slices.ContainsFunc(files, func(name string) bool {
+		seg, err := (&zap.ZapPlugin{}).Open(name)
+		if err != nil {
 			t.Fatal(err)
 		}
+		defer seg.Close()
+		dict, err := seg.Dictionary(fieldWords)
+		if err != nil {
+			t.Fatal(err)
+		}
+		has, err := dict.Contains([]byte(word))
+		return has || err != nil
+	})
+}
+
+func TestErasedWordsLeaveTheFilesInOneRound(t *testing.T) {
+	for _, c := range []struct {
+		name          string
+		files, others int // others are conversations in each file, beside the erased one in the first
+	}{
+		{"alone in its file", 1, 0},
+		{"beside another conversation", 1, 1},
+		{"more files than bleve merges in one step", 12, 3 * smallSegment},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			dir := t.TempDir()
+			x := unstarted(t, dir)
+			all := []*dialogue{said(1, "Zanzibar")}
+			for file := range c.files {
+				for n := range c.others {
+					all = append(all, said(2+file*c.others+n, "Hello"))
+				}
+				write(t, x.open.store, all...)
+				all = nil
+			}
+			if erase(t, x); !x.Erasing() {
+				t.Error("the erasure is reported as done before it is written")
+			}
+			if err := x.round(); err != nil || x.Erasing() {
+				t.Fatalf("still erasing: %v", err)
+			}
+			if inFiles(t, dir, "zanzibar") || inFiles(t, dir, "hello") != (c.others > 0) || x.Status().Conversations != c.files*c.others {
+				t.Errorf("the files have the wrong words, and %d conversations", x.Status().Conversations)
+			}
+		})
 	}
-	if err := s.clean(ctx); !errors.Is(err, errNotCleaned) {
-		t.Errorf("%v, want %v", err, errNotCleaned)
+}
+
+// An erasure that is written while the cleaning rests is finished after a restart, though the feed does not repeat it.
+func TestAnErasureIsFinishedAfterARestart(t *testing.T) {
+	dir := t.TempDir()
+	x := unstarted(t, dir)
+	write(t, x.open.store, said(1, "Zanzibar"), said(2, "Hello"))
+	x.restUntil = x.opts.Now().Add(time.Hour)
+	erase(t, x)
+	if err := x.round(); err != nil || !x.Erasing() {
+		t.Fatalf("the cleaning does not rest: %v", err)
+	}
+	write(t, x.open.store)
+	if err := x.Close(); err != nil {
+		t.Fatal(err)
+	}
+	if x = unstarted(t, dir); !x.Erasing() {
+		t.Error("the restart has forgotten the erasure")
+	}
+	if err := x.round(); err != nil || x.Erasing() || inFiles(t, dir, "zanzibar") {
+		t.Errorf("the word is still in the files: %v", err)
+	}
+}
+
+// lonely writes one file with a deleted document, which bleve never merges by itself.
+func lonely(t *testing.T, x *Index) {
+	t.Helper()
+	write(t, x.open.store, said(1, "Zanzibar"), said(2, "Hello"))
+	batch := index.NewBatch()
+	batch.Delete(string(said(1, "").view.Id))
+	if err := errors.Join(x.open.store.persist(t.Context(), batch), x.refresh()); err != nil {
+		t.Fatal(err)
+	}
+}
+
+func TestCleanWritesASingleFileAnew(t *testing.T) {
+	dir := t.TempDir()
+	x := unstarted(t, dir)
+	if lonely(t, x); !inFiles(t, dir, "zanzibar") {
+		t.Fatal("the word is gone before the files are cleaned, so this test shows nothing")
+	}
+	x.cleanAt = x.opts.Now()
+	if err := x.round(); err != nil || inFiles(t, dir, "zanzibar") || !inFiles(t, dir, "hello") {
+		t.Errorf("the files have the wrong words: %v", err)
+	}
+}
+
+// bleve repeats a write or a merge that fails without end.
+func TestCleanEndsWhenAFileCannotBeWritten(t *testing.T) {
+	for free, step := range []string{"persisting", "merging"} {
+		t.Run(step, func(t *testing.T) {
+			dir := t.TempDir()
+			x := unstarted(t, dir)
+			lonely(t, x)
+			// Folders are where the next files would be. Each batch takes a number, and the deletion has taken one.
+			for n := range uint64(32) {
+				name := fmt.Sprintf("%012x.zap", x.open.store.view.segments[0].Id()+2+uint64(free)+n)
+				full := filepath.Join(dir, "full") // bleve would remove an empty folder of that name
+				if err := errors.Join(os.MkdirAll(filepath.Join(full, "x"), 0o700), os.Rename(full, filepath.Join(dir, name))); err != nil {
+					t.Fatal(err)
+				}
+			}
+			if err := x.open.store.clean(t.Context(), x.refresh); !errors.Is(err, errNotCleaned) {
+				t.Fatalf("%v, want %v", err, errNotCleaned)
+			}
+			if merges := x.open.store.Index.(*scorch.Scorch).StatsMap()["TotFileMergePlanTasksErr"].(uint64); (merges > 0) != (step == "merging") {
+				t.Errorf("%d merges have failed", merges)
+			}
+		})
 	}
 }
 
@@ -132,6 +194,7 @@ func TestAnIndexThatCannotBeReplaced(t *testing.T) {
 	parent := filepath.Join(t.TempDir(), "parent")
 	restarts := 0
 	x := &Index{opts: Options{Dir: filepath.Join(parent, "search"), Now: time.Now, Logger: slog.New(slog.DiscardHandler), Restart: func() { restarts++ }, Config: func() *centre.Config { return nil }}}
+	x.cleanAt = time.Now().Add(cleanEvery)
 	x.ctx, x.cancel = context.WithCancel(t.Context())
 	s, err := x.reopen()
 	if err != nil {

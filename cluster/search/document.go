@@ -177,8 +177,7 @@ func (d *dialogue) document(shard uint16) *document.Document {
 	return doc.AddField(document.NewTextFieldCustom(fieldRecord, nil, r.encode(), index.StoreField, nil))
 }
 
-// unfindable returns the document of a conversation that nobody finds. It is written instead of a deletion, because bleve removes the words of an old
-// document only when it merges its file with another one.
+// unfindable returns the document of a conversation that nobody finds.
 func unfindable(c id.ID, shard uint16) *document.Document {
 	r := record{shard: shard}
 	return document.NewDocument(string(c[:])).AddField(document.NewTextFieldCustom(fieldRecord, nil, r.encode(), index.StoreField, nil))

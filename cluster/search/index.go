@@ -57,9 +57,6 @@ const (
 	batchSize = 1024
 	// restFactor bounds the index to a part of one processor: after each batch it rests this many times as long as the batch took.
 	restFactor = 2
-	// cleanEvery is how often the words of deleted conversations are removed from the files, and cleanErased how soon those of erased ones are.
-	cleanEvery  = 24 * time.Hour
-	cleanErased = 10 * time.Minute
 	// behindAfter is how long changes may wait before searches report that the index is behind.
 	behindAfter = 20 * time.Second
 )
@@ -72,6 +69,8 @@ type Index struct {
 	cancel context.CancelFunc
 	done   sync.WaitGroup
 
+	cleanAt, restUntil time.Time // the files are cleaned at the latest, and not before; only the loop uses them
+
 	open struct {
 		sync.RWMutex        // held for reading while a search uses the view
 		store        *store // nil when closed, and while a broken index is replaced
@@ -79,8 +78,8 @@ type Index struct {
 	changes struct {
 		sync.Mutex
 		shards [id.Shards]changes
-		broken error     // the index is emptied and built again
-		clean  time.Time // when the files are next cleaned
+		broken error // the index is emptied and built again
+		erased bool  // an erasure is written, and the files are not cleaned since
 	}
 }
 
@@ -88,6 +87,7 @@ type Index struct {
 type changes struct {
 	known   bool               // the feed has asked for the cursor
 	dropped bool               // the documents of the shard are deleted first
+	erased  bool               // some of those that wait may have lost words by an erasure
 	at      uint64             // the feed has reported all changes up to here
 	written uint64             // the cursor in the index
 	lively  map[id.ID]lively   // have changed, and are likely to change again soon
@@ -132,6 +132,14 @@ func (c *changes) settle(now time.Time) (upTo uint64) {
 // Open opens the index, or creates it. A damaged index is replaced by an empty one, which the feed fills. Errors: those of the
 // file system.
 func Open(o Options) (*Index, error) {
+	x, err := open(o)
+	if err == nil {
+		x.done.Go(x.loop)
+	}
+	return x, err
+}
+
+func open(o Options) (*Index, error) {
 	if o.Logger == nil {
 		o.Logger = slog.New(slog.DiscardHandler)
 	}
@@ -140,13 +148,14 @@ func Open(o Options) (*Index, error) {
 	}
 	x := &Index{opts: o}
 	x.ctx, x.cancel = context.WithCancel(context.Background())
-	x.changes.clean = o.Now().Add(cleanErased) // something may have been erased just before the restart
+	x.cleanAt = o.Now().Add(cleanEvery)
 	var err error
 	if x.open.store, err = x.reopen(); err != nil {
 		x.cancel()
 		return nil, err
 	}
-	x.done.Go(x.loop)
+	mark, err := x.open.store.view.reader.GetInternal(erasedKey)
+	x.changes.erased = mark != nil || err != nil
 	return x, nil
 }
 
@@ -243,7 +252,7 @@ func (x *Index) Reset(shard uint16, at feed.Pinned) error {
 			since = since.Add(-behindAfter)
 		}
 		c.wait(since, all...)
-		c.known, c.at = true, at.Index()
+		c.known, c.at, c.erased = true, at.Index(), c.erased || len(all) > 0
 	})
 	return nil
 }
@@ -285,13 +294,10 @@ func (x *Index) Apply(shard uint16, upTo uint64, all []feed.Change) error {
 			}
 			c.lively[i] = l
 		}
-		c.at = upTo
+		c.at, c.erased = upTo, c.erased || anyErased
 	})
 	if !known {
 		return errEmptied
-	}
-	if anyErased {
-		x.cleanWithin(cleanErased)
 	}
 	return nil
 }
@@ -396,37 +402,10 @@ func (x *Index) round() error {
 	if err := w.flush(); err != nil {
 		return err
 	}
-	if err := x.clean(); err != nil {
+	if err := x.refresh(); err != nil {
 		return err
 	}
-	return x.refresh()
-}
-
-func (x *Index) cleanWithin(d time.Duration) {
-	x.changes.Lock()
-	defer x.changes.Unlock()
-	if due := x.opts.Now().Add(d); due.Before(x.changes.clean) {
-		x.changes.clean = due
-	}
-}
-
-// clean removes the words of deleted documents from the files when that is due. Without it they would stay in large files for months.
-func (x *Index) clean() error {
-	now := x.opts.Now()
-	x.changes.Lock()
-	due := !now.Before(x.changes.clean)
-	if due {
-		x.changes.clean = now.Add(cleanEvery)
-	}
-	x.changes.Unlock()
-	if !due || x.opts.Dir == "" {
-		return nil
-	}
-	if err := x.open.store.clean(x.ctx); err != nil { // failed knows whether the index is damaged
-		x.cleanWithin(cleanErased)
-		return nil
-	}
-	return errors.Join(x.refresh(), x.open.store.removeOld())
+	return x.clean()
 }
 
 // refresh lets searches see what was written, and what bleve has merged since.

@@ -16,6 +16,7 @@ type Status struct {
 	Missing       int       `json:"missing,omitempty"`  // conversations with changes that wait for more than 20 s
 	Since         time.Time `json:"since,omitzero"`     // the oldest of these changes
 	Building      bool      `json:"building,omitempty"` // the index is emptied, or part of the log is not read yet
+	Erasing       bool      `json:"erasing,omitempty"`  // the files may still contain erased words
 }
 
 // Status returns the state of the index. It reads the folder, so it is not for frequent calls.
@@ -23,7 +24,11 @@ func (x *Index) Status() (s Status) {
 	x.open.RLock()
 	if x.open.store != nil {
 		for _, seg := range x.open.store.view.segments {
-			s.Conversations += int(seg.Count())
+			for it := seg.DocNumbersLive().Iterator(); it.HasNext(); {
+				if seg.records[it.Next()].started != 0 { // see unfindable
+					s.Conversations++
+				}
+			}
 		}
 		s.Bytes, _ = x.open.store.Index.(*scorch.Scorch).StatsMap()["CurOnDiskBytes"].(uint64)
 	}
@@ -37,6 +42,7 @@ func (x *Index) Status() (s Status) {
 	broken := x.changes.broken != nil
 	x.changes.Unlock()
 	s.Building, s.Missing = broken || len(found.Shards) < len(all), int(found.Missing)
+	s.Erasing = x.Erasing()
 	if found.Behind > 0 {
 		s.Since = time.UnixMilli(found.Behind).UTC()
 	}

@@ -1,10 +1,8 @@
 package search
 
 import (
-	"context"
 	"errors"
 	"fmt"
-	"slices"
 	"sync"
 
 	"github.com/blevesearch/bleve/v2/index/scorch"
@@ -17,6 +15,7 @@ import (
 // store is bleve's index on disk, and the view of it that searches read.
 type store struct {
 	index.Index
+	dir    string
 	queue  *index.AnalysisQueue
 	view   *view
 	failed chan struct{} // has an element after a goroutine of bleve has failed
@@ -44,7 +43,7 @@ func init() { // bleve knows such functions by name only
 // openStore opens an index, or creates it. An empty dir keeps it in memory.
 func openStore(dir, stamp string, failed func(error)) (*store, error) {
 	tell := make(chan struct{}, 1)
-	s := &store{queue: index.NewAnalysisQueue(1), failed: tell}
+	s := &store{dir: dir, queue: index.NewAnalysisQueue(1), failed: tell}
 	if dir != "" {
 		failures.Store(dir, func(err error) {
 			select {
@@ -86,31 +85,6 @@ func (s *store) begin(stamp string) (err error) {
 	}
 	return nil
 }
-
-var errNotCleaned = errors.New("search: the files cannot be cleaned")
-
-// clean writes all files anew, as one, if one of them has deleted documents. It gives up when a goroutine of bleve fails,
-// because bleve repeats a failed merge without end, and after a panic nobody ends the wait.
-func (s *store) clean(ctx context.Context) error {
-	if !slices.ContainsFunc(s.view.segments, func(seg *segment) bool { return seg.Deleted() != nil && !seg.Deleted().IsEmpty() }) {
-		return nil
-	}
-	ctx, cancel := context.WithCancel(ctx)
-	defer cancel()
-	merged := make(chan error, 1)
-	go func() { merged <- s.Index.(*scorch.Scorch).ForceMerge(ctx, nil) }()
-	select {
-	case err := <-merged:
-		return err
-	case <-s.failed:
-		return errNotCleaned
-	case <-ctx.Done():
-		return ctx.Err()
-	}
-}
-
-// removeOld makes bleve remove the files that are not in use any more: it does so after it has written something.
-func (s *store) removeOld() error { return s.SetInternal([]byte("cleaned"), nil) }
 
 func (s *store) close() error {
 	err := s.view.close()

@@ -42,12 +42,16 @@ func (w *writer) shard(shard uint16) error {
 		upTo = c.settle(w.x.opts.Now())
 		if due = c.dropped || len(c.waiting) > 0 || upTo >= c.written+storeEvery; due {
 			taken = *c
-			c.waiting, c.dropped, c.written = nil, false, upTo
+			c.waiting, c.dropped, c.erased, c.written = nil, false, false, upTo
+			w.x.changes.erased = w.x.changes.erased || taken.erased || taken.dropped
 			c.writing, c.writingSince, c.since = len(taken.waiting), c.since, time.Time{}
 		}
 	})
 	if !due {
 		return nil
+	}
+	if taken.erased || taken.dropped { // the index does not learn of later erasures in a dropped shard
+		w.batch.SetInternal(erasedKey, []byte{1})
 	}
 	if taken.dropped {
 		w.delete(shard)
@@ -97,7 +101,7 @@ func (w *writer) again(shard uint16, taken *changes, err error) {
 		for i := range taken.waiting {
 			c.waiting[i] = struct{}{}
 		}
-		c.since, c.writing = c.writingSince, 0
+		c.since, c.writing, c.erased = c.writingSince, 0, c.erased || taken.erased
 	})
 }
 

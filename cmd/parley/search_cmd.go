@@ -38,6 +38,9 @@ func (c *searchStatusCmd) Run(ctx context.Context, s streams) error {
 	default:
 		fmt.Fprintln(s.Out, "it is up to date")
 	}
+	if status.Erasing {
+		fmt.Fprintln(s.Out, "its files may still contain words that were erased")
+	}
 	return nil
 }
 
