@@ -23,7 +23,7 @@ var allowed = map[string]string{
 	"answers": "asd", "put_answer": "asd", "import_answers": "asd", "delete_answer": "asd",
 	"views": "asd", "put_view": "asd", "delete_view": "asd", "set_columns": "asd",
 	"articles": "asd", "put_article": "sd", "delete_article": "sd", "suggest": "casd", "solved": "c",
-	"label": "casd", "set_attributes": "casd", "put_label": "d", "put_attribute": "d", "put_identity_key": "d", "put_mail": "d", "test_mail": "d", "preview_mail": "d", "transcript": "casd", "test_identity": "d",
+	"label": "casd", "set_attributes": "casd", "put_label": "d", "put_attribute": "d", "put_identity_key": "d", "put_mail": "d", "test_mail": "d", "preview_mail": "d", "transcript": "casd", "send_mail": "asd", "mailboxes": "sd", "test_identity": "d",
 	"contacts": "asd", "edit_contact": "asd", "merge_contacts": "asd", "separate_contacts": "asd",
 	"ban": "asd", "unban": "sd", "bans": "sd",
 	"push_key": "asd", "subscribe_push": "asd", "unsubscribe_push": "asd",
@@ -167,7 +167,7 @@ func bodyOf(cmd, conv, contact string) any {
 		return protocol.Exported{File: "volume.csv"}
 	case "audit":
 		return protocol.Audit{}
-	case "config", "views", "ping", "push_key", "unsubscribe_push":
+	case "config", "mailboxes", "views", "ping", "push_key", "unsubscribe_push":
 		return protocol.Empty{}
 	case "issue_link":
 		return protocol.IssueLink{Agent: ana}

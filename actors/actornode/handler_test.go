@@ -88,6 +88,30 @@ func TestEffectsOnAHandlerOutsideTheEngine(t *testing.T) {
 	})
 }
 
+// The effect that waits is repeated at once, and not again at the time for which it had waited.
+func TestANewEffectHurriesThoseThatWait(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s, hurried := &service{}, make(chan entity.Send, 10)
+		handler := actors.Handler{Kind: id.Inbox, Command: func() event.Message { return &textMessage{} }, Do: s.do, Hurried: func(e entity.Send) { hurried <- e },
+			Retry: feed.Retry{Timeout: time.Second, First: time.Minute, Most: time.Hour, Deadline: time.Hour}}
+		r := newRig(t, func(o *actornode.Options) { o.Handlers = []actors.Handler{handler} })
+		defer r.stop()
+		send := func(source, target string) {
+			go r.reply(id.Ref{Kind: id.Contact, ID: named(source)}, "send %d %s hello", id.Inbox, id.Format(id.Inbox, named(target)))
+		}
+		s.fail(errors.New("nobody answers"))
+		send("source", "mail")
+		time.Sleep(10 * time.Second)
+		send("other source", "mail")
+		time.Sleep(10 * time.Second)
+		want(t, "hurried by another source", len(hurried), 0)
+		send("source", "mail")
+		time.Sleep(2*time.Minute + time.Second)
+		want(t, "calls", s.called(), "[0s 10s 20s 1m10s 2m20s]")
+		want(t, "hurried", len(hurried), 1)
+	})
+}
+
 func TestHandlersAreChecked(t *testing.T) {
 	retry := feed.Retry{Timeout: 1, First: 1, Most: 1, Deadline: 1}
 	tests := []struct {

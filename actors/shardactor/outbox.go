@@ -44,6 +44,7 @@ type effect struct {
 	err      error // the effect cannot be decoded; it is parked immediately
 	lane     lane
 	tries    int
+	waits    bool      // for the time of its next attempt
 	failing  time.Time // time since which the target answers with internal errors or quarantine; zero = it does not
 	parked   bool
 	answered bool
@@ -69,7 +70,23 @@ func (o *outbox) follow(b *journal.Batch) {
 		o.remove(f)
 	}
 	for _, x := range b.Effects {
-		o.add(journal.EffectRef{Entity: b.Entity, Seq: x.Seq}, x.Data)
+		ref := journal.EffectRef{Entity: b.Entity, Seq: x.Seq}
+		o.add(ref, x.Data)
+		o.hurry(o.effects[ref])
+	}
+}
+
+// hurry repeats at once the effects that have the source and the target of a new one, if their handler wants that.
+func (o *outbox) hurry(fresh *effect) {
+	h := o.handler(fresh)
+	if h == nil || h.Hurried == nil {
+		return
+	}
+	for _, x := range o.effects {
+		if x.waits && x.lane.source == fresh.lane.source && x.lane.target == fresh.lane.target {
+			h.Hurried(x.send)
+			o.send(x)
+		}
 	}
 }
 
@@ -112,6 +129,7 @@ func (o *outbox) send(x *effect) {
 	if !o.live(x) || x.answered {
 		return
 	}
+	x.waits = false
 	if x.err != nil {
 		x.why = "it cannot be read: a newer parley wrote it, or it is broken"
 		o.park(x)
@@ -188,7 +206,13 @@ func (o *outbox) answer(x *effect, a actors.Answer) {
 func (o *outbox) again(x *effect, retry feed.Retry) {
 	o.s.lease.host.Metrics.retries.Inc()
 	x.tries++
-	o.s.after(retry.Backoff(x.tries), func(s *shardActor) { s.outbox.send(x) })
+	x.waits = true
+	tries := x.tries
+	o.s.after(retry.Backoff(tries), func(s *shardActor) {
+		if x.waits && x.tries == tries { // otherwise it was hurried
+			s.outbox.send(x)
+		}
+	})
 }
 
 // park stops repeating an effect. The source is informed, the next effect to the target is sent, and an operator can retry the

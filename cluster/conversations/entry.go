@@ -27,6 +27,7 @@ type entry struct {
 	deleted      uint32 // unix time in seconds, 0 = not deleted
 	seq          uint32 // of the last event
 	rated        uint32 // unix time of the rating in seconds, 0 = none
+	unsent       uint32 // see listing.UnsentUntil
 	status       conv.Status
 	abandoned    bool
 	ticket       bool
@@ -121,7 +122,7 @@ func (t *tracked) refresh(x *Index, self id.ID) *entry {
 			id: self, contact: id.FromBytes(conversation.Customer(v).Contact), times: listing.TimesOf(v), status: v.Status,
 			queue: x.ids.number(id.FromBytes(v.Queue)), owner: x.ids.number(id.FromBytes(listing.Owner(v))), agents: x.agents.number(t.agents), seq: uint32(t.seq),
 			inbox: x.ids.number(id.FromBytes(v.Inbox)), abandoned: listing.Abandoned(v), ticket: v.Kind == conv.Kind_KIND_TICKET,
-			rated: uint32(v.RatedAt / 1000), score: uint8(v.Score), style: uint8(v.Style), deleted: deletedAt(v),
+			rated: uint32(v.RatedAt / 1000), score: uint8(v.Score), style: uint8(v.Style), deleted: deletedAt(v), unsent: listing.UnsentUntil(v),
 			present: x.agents.number(present(v)), labels: x.labels.number(id.ListFromBytes(v.Labels)), lasted: uint32(max(0, v.EndedAt-v.StartedAt) / 1000),
 		}
 		t.text, t.stale = textOf(v), false

@@ -138,7 +138,7 @@ func (c *centre) happen(t *rapid.T) {
 		return
 	}
 	by, body := event.System, &conv.Event{}
-	switch rapid.IntRange(0, 11).Draw(t, "what") {
+	switch rapid.IntRange(0, 12).Draw(t, "what") {
 	case 0, 1:
 		by, body.Body = event.Customer(contact), &conv.Event_Posted{Posted: &conv.Posted{Text: "Hello?"}}
 	case 2:
@@ -161,6 +161,10 @@ func (c *centre) happen(t *rapid.T) {
 		body.Body = &conv.Event_Restored{Restored: &conv.Restore{}}
 	case 11:
 		body.Body = &conv.Event_Labelled{Labelled: &centreconfig.LabelChange{Add: [][]byte{pick(t, "label", aLabel, 2).Bytes()}}}
+	case 12:
+		body.Body = &conv.Event_Mail{Mail: rapid.SampledFrom([]*conv.Mail{
+			{State: conv.MailState_MAIL_DELAYED, Next: c.now}, {Kind: conv.MailKind_UNREAD, State: conv.MailState_MAIL_FAILED}, {Kind: conv.MailKind_UNREAD, Again: true},
+		}).Draw(t, "mail")}
 	}
 	c.write(on, by, body)
 }
@@ -209,6 +213,10 @@ func (c *centre) query(t *rapid.T) *listing.Query {
 		q.Text = fmt.Sprint("Customer-", rapid.IntRange(0, 7).Draw(t, "text"))
 	case 6:
 		q.Deleted = true
+	case 7:
+		q.Unsent = true
+	case 8:
+		q.Inbox = pick(t, "inbox", anInbox, 4).Bytes()
 	}
 	for _, shard := range shards {
 		q.Shards = append(q.Shards, uint32(shard))

@@ -91,6 +91,7 @@ func (m *model) list(q *listing.Query) []*listing.Row {
 			q.Contact != nil && !bytes.Equal(q.Contact, v.Contact) || q.Status != 0 && q.Status != v.Status ||
 			v.RatedAt < q.RatedSince || q.Score != 0 && q.Score != v.Score ||
 			q.Abandoned && (!ended || v.AssignedAt != 0 || v.Kind != conv.Kind_KIND_LIVE) || q.Kind != nil && *q.Kind != v.Kind ||
+			q.Unsent && v.MailNext == 0 && v.MailFailedAt == 0 || q.Inbox != nil && !bytes.Equal(q.Inbox, v.Inbox) ||
 			v.StartedAt < q.Since || q.Until != 0 && v.StartedAt >= q.Until ||
 			q.Ended != nil && *q.Ended != ended || q.Deleted != (v.DeletedAt != 0) || q.Style != 0 && q.Style != v.Style ||
 			!strings.Contains(strings.ToLower(v.Name), strings.ToLower(q.Text)) || slices.ContainsFunc(q.Labels, func(l []byte) bool {

@@ -61,6 +61,8 @@ type filter struct {
 	self           uint32 // the viewer's number
 	queues, agents flags  // the viewer sees the conversations of these queues, and of these sets of agents
 	queue, owner   uint32
+	inbox          uint32
+	unsentAt       int64 // listed as unsent at that time, in seconds; 0 = all
 	contact        id.ID
 	status         conv.Status
 	since, until   int64
@@ -103,7 +105,7 @@ func (x *Index) filter(q *listing.Query) filter {
 	f := filter{
 		index: x, viewer: id.FromBytes(q.Viewer), self: number(q.Viewer), agents: x.agents.with(id.FromBytes(q.Viewer)), queue: number(q.Queue), owner: number(q.Owner),
 		contact: id.FromBytes(q.Contact), status: q.Status, since: q.Since, until: q.Until, abandoned: q.Abandoned, kind: q.Kind,
-		ratedSince: q.RatedSince / 1000, score: uint8(q.Score),
+		ratedSince: q.RatedSince / 1000, score: uint8(q.Score), inbox: number(q.Inbox),
 	}
 	if f.until == 0 {
 		f.until = math.MaxInt64
@@ -115,6 +117,9 @@ func (x *Index) filter(q *listing.Query) filter {
 			has[set] = has[set] && (n == 0 || f.labels.has(uint32(set)))
 		}
 		f.labels = has
+	}
+	if q.Unsent {
+		f.unsentAt = x.opts.Now().Unix()
 	}
 	if q.Deleted {
 		f.deletedFor = x.opts.Now().Add(-conversation.RestoreWithin).Unix()
@@ -163,7 +168,7 @@ func (f *filter) matches(e *entry) bool {
 		(f.queue == 0 || f.queue == e.queue) && (f.owner == 0 || f.owner == e.owner) && (f.status == 0 || f.status == e.status) && (!f.abandoned || e.abandoned) && (f.kind == nil || e.ticket == (*f.kind == conv.Kind_KIND_TICKET)) &&
 		f.since <= e.times.Started && e.times.Started < f.until && (f.contact.IsZero() || f.contact == e.contact) &&
 		(e.deleted != 0) == (f.deletedFor != 0) && f.deletedFor <= int64(e.deleted) && (f.style == 0 || f.style == e.style) &&
-		(f.ended == nil || *f.ended == e.ended()) && (f.labels == nil || f.labels.has(e.labels))
+		(f.ended == nil || *f.ended == e.ended()) && (f.labels == nil || f.labels.has(e.labels)) && (f.inbox == 0 || f.inbox == e.inbox) && f.unsentAt <= int64(e.unsent)
 }
 
 func (f *filter) matchesText(text []byte) bool {

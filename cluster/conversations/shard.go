@@ -266,7 +266,7 @@ func (x *Index) entryValue(e *entry, text []byte) []byte {
 	for _, ms := range [...]int64{e.times.Started, e.times.Active, e.times.Unanswered} {
 		b = binary.BigEndian.AppendUint64(b, uint64(ms))
 	}
-	for _, n := range [...]uint32{e.seq, e.rated, e.lasted, e.deleted} {
+	for _, n := range [...]uint32{e.seq, e.rated, e.lasted, e.deleted, e.unsent} {
 		b = binary.BigEndian.AppendUint32(b, n)
 	}
 	b = append(b, byte(e.status), 0, e.score, e.style)
@@ -293,7 +293,7 @@ func appendIDs(b []byte, all ...id.ID) []byte {
 func (x *Index) readEntry(c id.ID, b []byte) (e entry, text []byte, err error) {
 	r := entryReader{b}
 	e = entry{id: c, times: listing.Times{Started: int64(r.uint64()), Active: int64(r.uint64()), Unanswered: int64(r.uint64())}}
-	e.seq, e.rated, e.lasted, e.deleted = r.uint32(), r.uint32(), r.uint32(), r.uint32()
+	e.seq, e.rated, e.lasted, e.deleted, e.unsent = r.uint32(), r.uint32(), r.uint32(), r.uint32(), r.uint32()
 	flags := r.take(4)
 	e.status, e.abandoned, e.ticket, e.score, e.style = conv.Status(flags[0]), flags[1]&1 != 0, flags[1]&2 != 0, flags[2], flags[3]
 	own := r.ids(4)

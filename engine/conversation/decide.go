@@ -136,6 +136,8 @@ func (d *draft) agent(cmd *conv.Command) error {
 		return d.mute(who, c.Mute)
 	case *conv.Command_Transcript:
 		return d.transcript(who, c.Transcript)
+	case *conv.Command_SendMail:
+		return d.sendMail(who)
 	case *conv.Command_CreateTicket:
 		return d.createTicket(who, c.CreateTicket)
 	}

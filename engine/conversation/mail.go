@@ -40,14 +40,22 @@ type mailLedger struct {
 	transcripts []int64 // replaced, never changed in place
 	failed      bool
 	next        int64
+	failedAt    int64
+	failedAfter uint64
 }
 
 func ledgerOf(m *conv.MailLedger) mailLedger {
-	return mailLedger{due: m.GetDue(), sending: m.GetSending(), reply: m.GetReply(), sent: m.GetSent(), sentAt: m.GetSentAt(), transcripts: m.GetTranscripts(), failed: m.GetFailed(), next: m.GetNext()}
+	return mailLedger{
+		due: m.GetDue(), sending: m.GetSending(), reply: m.GetReply(), sent: m.GetSent(), sentAt: m.GetSentAt(), transcripts: m.GetTranscripts(), failed: m.GetFailed(), next: m.GetNext(),
+		failedAt: m.GetFailedAt(), failedAfter: m.GetFailedAfter(),
+	}
 }
 
 func (l mailLedger) message() *conv.MailLedger {
-	m := &conv.MailLedger{Due: l.due, Sending: l.sending, Reply: l.reply, Sent: l.sent, SentAt: l.sentAt, Transcripts: l.transcripts, Failed: l.failed, Next: l.next}
+	m := &conv.MailLedger{
+		Due: l.due, Sending: l.sending, Reply: l.reply, Sent: l.sent, SentAt: l.sentAt, Transcripts: l.transcripts, Failed: l.failed, Next: l.next,
+		FailedAt: l.failedAt, FailedAfter: l.failedAfter,
+	}
 	if m.SizeVT() == 0 {
 		return nil
 	}
@@ -112,6 +120,9 @@ func (d *draft) requestMail(m *conv.Mail, subject id.ID) {
 
 // mailVerdict records what became of an e-mail.
 func (d *draft) mailVerdict(a *entity.Answered, m *conv.Mail) {
+	if m.Kind == conv.MailKind_MAIL_KIND_UNSET {
+		return
+	}
 	end := proto.CloneOf(m)
 	end.State = conv.MailState_MAIL_SENT
 	var sent conv.Mail
@@ -144,6 +155,34 @@ func (d *draft) mailFailed(c *conv.MailFailed) error {
 		}
 	}
 	d.emit(&conv.Event{Body: &conv.Event_Mail{Mail: m}})
+	return nil
+}
+
+// sendMail sends the replies again whose e-mail has failed, and has e-mails that are late tried at once: each effect for the account does
+// that. Without such e-mails it changes nothing.
+//
+// Errors: ErrMailOff, ErrNoAddress, entity.ErrForbidden.
+func (d *draft) sendMail(who *centre.Agent) error {
+	again, late := d.mail.failedAt != 0 && !d.mail.sending, d.mail.next != 0
+	switch {
+	case !d.mayHandle(who):
+		return entity.ErrForbidden
+	case !again && !late:
+		return nil
+	case !d.sendsMail():
+		return ErrMailOff
+	case again && d.email == "":
+		return ErrNoAddress
+	}
+	if late {
+		d.emit(&conv.Event{Body: &conv.Event_Mail{Mail: &conv.Mail{State: conv.MailState_MAIL_DELAYED, Next: d.now()}}})
+	}
+	if again {
+		d.requestMail(&conv.Mail{Kind: conv.MailKind_UNREAD, To: d.email, After: d.mail.failedAfter, Upto: d.mail.reply, Again: true}, d.env.Self.ID)
+	} else {
+		d.out.Effects = append(d.out.Effects, entity.Send{Target: id.Ref{Kind: id.Mail, ID: d.inbox}, Subject: d.env.NewID(), Body: &conv.Mail{}})
+	}
+	d.answer()
 	return nil
 }
 
@@ -182,18 +221,27 @@ func (d *draft) transcript(who *centre.Agent, c *conv.Transcript) error {
 
 func (c *core) applyMail(m *conv.Mail, at int64) {
 	replies, l := m.Kind == conv.MailKind_UNREAD, &c.mail
-	if m.State != conv.MailState_MAIL_REQUESTED {
+	if m.State != conv.MailState_MAIL_REQUESTED && m.Why != MailReturned { // the one that came back is not the one that is late
 		l.next = m.Next
 	}
 	switch {
 	case m.State == conv.MailState_MAIL_REQUESTED && replies:
 		l.due, l.sending = 0, true
+		if m.Again {
+			l.failedAt, l.failedAfter = 0, 0
+		}
 	case m.State == conv.MailState_MAIL_REQUESTED:
 		l.transcripts = append(slices.Clone(l.transcripts[max(0, len(l.transcripts)+1-maxTranscripts):]), at)
 	case replies:
 		l.sending, l.sent = false, m.Upto
 		if m.State != conv.MailState_MAIL_NEEDLESS {
 			l.sentAt = at
+		}
+		if m.State == conv.MailState_MAIL_FAILED {
+			if l.failedAt == 0 {
+				l.failedAfter = m.After
+			}
+			l.failedAt = at
 		}
 	}
 	if m.To != c.email {

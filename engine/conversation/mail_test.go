@@ -177,6 +177,70 @@ func TestADelayedEmailIsShown(t *testing.T) {
 	}
 }
 
+var sendNow = &conv.Command{Body: &conv.Command_SendMail{SendMail: &conv.SendMail{}}}
+
+func TestALateEmailIsSentNow(t *testing.T) {
+	k := unread(t)
+	k.advance(2 * time.Minute)
+	late := k.mail()
+	k.do(event.Agent(ana), sendNow)
+	if len(k.last) > 0 {
+		t.Errorf("nothing is late, and there are effects: %v", k.last)
+	}
+	k.do(fromHost, delayed(k.now.Add(time.Hour).UnixMilli()))
+	k.do(fromHost, &conv.Command{Body: &conv.Command_MailFailed{MailFailed: &conv.MailFailed{To: "other@example.org", Detail: "an earlier one came back"}}})
+	if _, err := k.step(entity.Input{By: customer, Body: sendNow}); !errors.Is(err, entity.ErrForbidden) {
+		t.Errorf("the customer: %v", err)
+	}
+	k.do(event.Agent(ana), sendNow)
+	hurry := k.mail()
+	if hurry == nil || hurry.SizeVT() > 0 || k.s.View().MailNext != k.now.UnixMilli() {
+		t.Fatalf("the effect is %v, the next attempt at %d", hurry, k.s.View().MailNext)
+	}
+	k.mailed(hurry, "", nil)
+	if k.s.View().MailNext == 0 {
+		t.Error("it counts as sent before it is")
+	}
+	k.mailed(late, "", &conv.Mail{State: conv.MailState_MAIL_SENT, Upto: late.Upto, Messages: 1})
+	if v := k.s.View(); v.MailNext != 0 || v.MailFailedAt != 0 {
+		t.Errorf("after it was sent: %v", v)
+	}
+}
+
+// The replies of all e-mails that have failed are sent again, once, however often somebody asks.
+func TestRepliesWhoseEmailHasFailedAreSentAgain(t *testing.T) {
+	k := unread(t)
+	k.advance(2 * time.Minute)
+	first := k.mail()
+	k.mailed(first, conversation.MailGivenUp, nil)
+	k.do(event.Agent(ana), say("Has it come?"))
+	k.advance(15 * time.Minute)
+	second := k.mail()
+	k.mailed(second, conversation.MailRejected, nil)
+	if at := k.s.View().MailFailedAt; at != k.now.UnixMilli() {
+		t.Errorf("failed at %d", at)
+	}
+	k.cfg.Mailboxes = nil
+	if _, err := k.step(entity.Input{By: event.Agent(ana), Body: sendNow}); !errors.Is(err, conversation.ErrMailOff) {
+		t.Errorf("without an account: %v", err)
+	}
+	k.cfg.Mailboxes = sending
+	k.do(event.Agent(ana), sendNow)
+	again := k.mail()
+	if again.GetAfter() != first.After || again.GetUpto() != second.Upto || k.s.View().MailFailedAt != 0 {
+		t.Fatalf("%v after %v and %v", again, first, second)
+	}
+	k.do(event.Agent(ana), sendNow)
+	if m := k.mail(); m != nil {
+		t.Errorf("sent twice: %v", m)
+	}
+	k.mailed(again, "", &conv.Mail{State: conv.MailState_MAIL_SENT, Upto: again.Upto, Messages: 2})
+	k.advance(time.Hour)
+	if m := k.mail(); m != nil || k.s.View().MailFailedAt != 0 {
+		t.Errorf("after it was sent: %v", m)
+	}
+}
+
 func TestF37F38WhoGetsATranscript(t *testing.T) {
 	for _, tt := range []struct {
 		name string

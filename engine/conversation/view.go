@@ -46,7 +46,7 @@ func (c *core) view() *conv.View {
 		CustomerConnected: len(c.sessions) > 0, Survey: c.survey, Score: c.score, Comment: c.comment, RatedAt: c.ratedAt,
 		Rank: c.rank, Messages: c.messages, LastAgent: c.lastAgent.Bytes(), ResolveAt: c.resolveAt, ReturnUntil: c.returnUntil, SnoozedUntil: c.snoozedUntil, Muted: c.muted,
 		Labels: id.ListBytes(c.labels), Attributes: c.attributes, Deleted: c.deleted, Mentioned: id.ListBytes(c.mentioned), Invitations: c.invitations, Transfers: id.ListBytes(c.transfers), Record: c.record,
-		EmailFailed: c.mail.failed, MailNext: c.mail.next, Awaiting: c.awaiting, ReopenedAt: c.reopenedAt,
+		EmailFailed: c.mail.failed, MailNext: c.mail.next, MailFailedAt: c.mail.failedAt, Awaiting: c.awaiting, ReopenedAt: c.reopenedAt,
 		DeletedAt: c.deletedAt, ErasedAt: c.erasedAt,
 	}
 	if Waits(v) {
@@ -80,7 +80,7 @@ func coreOf(v *conv.View) core {
 		survey: v.Survey, score: v.Score, comment: v.Comment, ratedAt: v.RatedAt,
 		rank: rankOf(v.Rank), messages: v.Messages, lastAgent: idOf(v.LastAgent), resolveAt: v.ResolveAt, returnUntil: v.ReturnUntil, snoozedUntil: v.SnoozedUntil, muted: v.Muted,
 		labels: id.ListFromBytes(v.Labels), attributes: v.Attributes, deleted: v.Deleted, mentioned: id.ListFromBytes(v.Mentioned), invitations: v.Invitations, transfers: id.ListFromBytes(v.Transfers), record: v.Record,
-		mail: mailLedger{failed: v.EmailFailed, next: v.MailNext}, awaiting: v.Awaiting, reopenedAt: v.ReopenedAt,
+		mail: mailLedger{failed: v.EmailFailed, next: v.MailNext, failedAt: v.MailFailedAt}, awaiting: v.Awaiting, reopenedAt: v.ReopenedAt,
 		deletedAt: v.DeletedAt, erasedAt: v.ErasedAt,
 	}
 	if v.CustomerConnected {

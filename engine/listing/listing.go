@@ -7,6 +7,7 @@ import (
 	"cmp"
 	"math"
 	"slices"
+	"time"
 
 	"parley/engine/conversation"
 	"parley/engine/msg/conv"
@@ -31,8 +32,23 @@ const FieldsVersion = 1
 
 // Understood reports whether a page of another node follows all fields of the query.
 func (x *Query) Understood(p *Page) bool {
-	newer := x.Column != 0 || x.Mine || x.Unassigned || x.Ended != nil || x.Deleted || len(x.Labels) > 0 || len(x.Attributes) > 0 || x.Style != 0 || x.Text != ""
+	newer := x.Column != 0 || x.Mine || x.Unassigned || x.Ended != nil || x.Deleted || len(x.Labels) > 0 || len(x.Attributes) > 0 || x.Style != 0 || x.Text != "" ||
+		len(x.Inbox) > 0 || x.Unsent
 	return !newer || p.Version >= FieldsVersion
+}
+
+// unsentFor is how long a conversation whose replies could not be sent by e-mail is listed as unsent.
+const unsentFor = 7 * 24 * time.Hour
+
+// UnsentUntil returns until when a conversation is listed as unsent, in unix seconds; 0 = it is not.
+func UnsentUntil(v *conv.View) uint32 {
+	switch {
+	case v.MailNext != 0:
+		return math.MaxUint32
+	case v.MailFailedAt != 0:
+		return uint32(time.UnixMilli(v.MailFailedAt).Add(unsentFor).Unix())
+	}
+	return 0
 }
 
 // Compare orders two positions: by the column, by the rank, and then by the conversation.

@@ -166,6 +166,8 @@ type Query struct {
 	Attributes    []*centre.Value        `protobuf:"bytes,288,rep,name=attributes,proto3" json:"attributes,omitempty"`                     // has all of them
 	Style         centre.Style           `protobuf:"varint,289,opt,name=style,proto3,enum=parley.centre.Style" json:"style,omitempty"`
 	Text          string                 `protobuf:"bytes,290,opt,name=text,proto3" json:"text,omitempty"` // each word occurs in the name, e-mail address, number, subject or last line
+	Inbox         []byte                 `protobuf:"bytes,520,opt,name=inbox,proto3" json:"inbox,omitempty"`
+	Unsent        bool                   `protobuf:"varint,521,opt,name=unsent,proto3" json:"unsent,omitempty"` // an e-mail is late, or has failed lately: see UnsentUntil
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -394,6 +396,20 @@ func (x *Query) GetText() string {
 		return x.Text
 	}
 	return ""
+}
+
+func (x *Query) GetInbox() []byte {
+	if x != nil {
+		return x.Inbox
+	}
+	return nil
+}
+
+func (x *Query) GetUnsent() bool {
+	if x != nil {
+		return x.Unsent
+	}
+	return false
 }
 
 // Position is a place in the order of a list, also when no conversation is there any more.
@@ -631,7 +647,7 @@ var File_engine_listing_listing_proto protoreflect.FileDescriptor
 
 const file_engine_listing_listing_proto_rawDesc = "" +
 	"\n" +
-	"\x1cengine/listing/listing.proto\x12\x0eparley.listing\x1a\x1aengine/centre/centre.proto\x1a\x1aengine/msg/conv/conv.proto\"\xf2\x06\n" +
+	"\x1cengine/listing/listing.proto\x12\x0eparley.listing\x1a\x1aengine/centre/centre.proto\x1a\x1aengine/msg/conv/conv.proto\"\xa2\a\n" +
 	"\x05Query\x12\x16\n" +
 	"\x06viewer\x18\x01 \x01(\fR\x06viewer\x12\x16\n" +
 	"\x06queues\x18\x02 \x03(\fR\x06queues\x12\x14\n" +
@@ -668,7 +684,9 @@ const file_engine_listing_listing_proto_rawDesc = "" +
 	"attributes\x18\xa0\x02 \x03(\v2\x14.parley.centre.ValueR\n" +
 	"attributes\x12+\n" +
 	"\x05style\x18\xa1\x02 \x01(\x0e2\x14.parley.centre.StyleR\x05style\x12\x13\n" +
-	"\x04text\x18\xa2\x02 \x01(\tR\x04textB\a\n" +
+	"\x04text\x18\xa2\x02 \x01(\tR\x04text\x12\x15\n" +
+	"\x05inbox\x18\x88\x04 \x01(\fR\x05inbox\x12\x17\n" +
+	"\x06unsent\x18\x89\x04 \x01(\bR\x06unsentB\a\n" +
 	"\x05_kindB\b\n" +
 	"\x06_ended\"U\n" +
 	"\bPosition\x12\x12\n" +

@@ -1,8 +1,9 @@
-// Package mailbox implements the mailbox entity: how far the e-mail account of an inbox has been read, and which messages were left out. It has the id of the inbox, and the
-// node that leads its shard reads the account. The account itself is part of the configuration.
+// Package mailbox implements the mailbox entity: how far the e-mail account of an inbox has been read, which messages were left out, and why it
+// cannot be read. It has the id of the inbox, and the node that leads its shard reads the account. The account itself is part of the configuration.
 package mailbox
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"time"
@@ -38,7 +39,7 @@ func Type() entity.Type {
 	}
 }
 
-// Decide records a later position. An earlier one in the same folder changes nothing.
+// Decide records trouble, or a later position. An earlier one in the same folder changes nothing.
 //
 // Errors: entity.ErrForbidden, entity.ErrInvalid, entity.ErrUnknownCommand.
 func (s *State) Decide(in entity.Input, env *entity.Env) (entity.Outcome, error) {
@@ -48,10 +49,12 @@ func (s *State) Decide(in entity.Input, env *entity.Env) (entity.Outcome, error)
 	cmd, _ := in.Body.(*mbx.Command)
 	read, old := cmd.GetRead(), s.m.Position
 	switch {
-	case read == nil:
+	case read == nil && cmd.GetTrouble() == nil:
 		return entity.Outcome{}, entity.ErrUnknownCommand
 	case in.By.Kind != event.Actor_SYSTEM:
 		return entity.Outcome{}, entity.ErrForbidden
+	case read == nil:
+		return s.trouble(cmd.GetTrouble())
 	case read.Validity == 0 && read.Account != "":
 		return entity.Outcome{}, entity.Invalid("validity")
 	case len(read.LeftOut.GetWhy()) > maxWhy:
@@ -68,6 +71,18 @@ func (s *State) Decide(in entity.Input, env *entity.Env) (entity.Outcome, error)
 	return entity.Outcome{Events: []entity.New{{Body: &mbx.Event{Body: &mbx.Event_Read{Read: read}}}}}, nil
 }
 
+// trouble records another reason why the mailbox cannot be read, or that there is none. It has lasted since the first one.
+func (s *State) trouble(t *mbx.Trouble) (entity.Outcome, error) {
+	switch {
+	case len(t.Why) > maxWhy:
+		return entity.Outcome{}, entity.Invalid("why")
+	case t.Why == s.m.Trouble.GetWhy():
+		return entity.Outcome{}, nil
+	}
+	t = &mbx.Trouble{Why: t.Why, Since: cmp.Or(s.m.Trouble.GetSince(), t.Since)}
+	return entity.Outcome{Events: []entity.New{{Body: &mbx.Event{Body: &mbx.Event_Trouble{Trouble: t}}}}}, nil
+}
+
 // Limits of the messages that were left out.
 const (
 	maxLeftOut = 20
@@ -81,11 +96,16 @@ func heldAs(uid uint32) func(*mbx.LeftOut) bool {
 
 // Evolve applies one event.
 func (s *State) Evolve(e *event.Event) {
-	body, ok := e.Body.(*mbx.Event)
-	if !ok || body.GetRead() == nil {
-		return
+	body, _ := e.Body.(*mbx.Event)
+	if t := body.GetTrouble(); t != nil {
+		if s.m.Trouble = t; t.Why == "" {
+			s.m.Trouble = nil
+		}
 	}
 	p := body.GetRead()
+	if p == nil {
+		return
+	}
 	left := slices.Clone(s.m.LeftOut)
 	if p.Account != s.m.Position.GetAccount() {
 		left = nil
@@ -134,5 +154,7 @@ func (s *State) LoadRow(rest, _ []byte, _ bool) error {
 	return fmt.Errorf("mailbox: unknown row %q", rest)
 }
 
-// View returns the position, and what was left out.
-func (s *State) View() *mbx.View { return &mbx.View{Position: s.m.Position, LeftOut: s.m.LeftOut} }
+// View returns the whole state.
+func (s *State) View() *mbx.View {
+	return &mbx.View{Position: s.m.Position, LeftOut: s.m.LeftOut, Trouble: s.m.Trouble}
+}

@@ -116,3 +116,22 @@ func TestMessagesThatAreHeld(t *testing.T) {
 		t.Error(err)
 	}
 }
+
+// Trouble lasts from its first reason until the mailbox is read again, whichever nodes report it.
+func TestTrouble(t *testing.T) {
+	s := stage.New(mailbox.Type(), id.Ref{Kind: id.Mailbox, ID: stage.ID(1)}, nil)
+	for _, step := range []struct {
+		why       string
+		at, since int64
+	}{{"", 1, 0}, {"refused", 2, 2}, {"refused", 3, 2}, {"no answer", 4, 2}, {"", 5, 0}, {"refused", 6, 6}} {
+		if _, err := s.Command(event.System, &mbx.Command{Body: &mbx.Command_Trouble{Trouble: &mbx.Trouble{Why: step.why, Since: step.at}}}); err != nil {
+			t.Fatal(err)
+		}
+		if got := s.Machine.(*mailbox.State).View().Trouble; got.GetWhy() != step.why || got.GetSince() != step.since {
+			t.Errorf("after %v: %v", step, got)
+		}
+	}
+	if err := s.Check(); err != nil {
+		t.Error(err)
+	}
+}

@@ -38,6 +38,8 @@ var agents = []*Command{
 		plain(&conv.Command{Body: &conv.Command_Restore{Restore: &conv.Restore{}}})),
 	ask[protocol.OfConv, protocol.Empty](Command{Name: "erase", From: Supervisor, Does: "Erase a conversation for good: texts, names, addresses and files. One that is open ends."},
 		plain(&conv.Command{Body: &conv.Command_Erase{Erase: &conv.Erase{}}})),
+	ask[protocol.OfConv, protocol.Empty](Command{Name: "send_mail", From: Agent, Does: "Send the e-mails of a conversation now that are late, and again the replies whose e-mail has failed."},
+		plain(&conv.Command{Body: &conv.Command_SendMail{SendMail: &conv.SendMail{}}})),
 	blocking(ask[protocol.Transfer, protocol.Empty](Command{Name: "transfer", From: Agent, Does: "Move a conversation to another queue, or ask another agent to take it over."}, transfer)),
 	ask[protocol.Invite, protocol.Empty](Command{Name: "invite", From: Agent, Does: "Ask another agent to take part in a conversation."}, invite),
 	ask[protocol.Leave, protocol.Empty](Command{Name: "leave", From: Agent, Does: "Stop taking part in a conversation, or take back an invitation or an open transfer."}, leave),

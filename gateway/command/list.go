@@ -77,6 +77,7 @@ func listQuery(b *protocol.List, config *centre.Config) (*listing.Query, *protoc
 		Since: b.Since, Until: b.Until, Abandoned: b.Abandoned, RatedSince: b.RatedSince, Sort: word(&r.reader, "sort", b.Sort, sorts), Limit: pageDefault,
 		Mine: b.Mine, Unassigned: b.Unassigned, Ended: b.Ended, Deleted: b.Deleted, Text: r.limitText("text", b.Text, maxListText),
 		Labels: r.labels(b.Labels, config.Labels), Attributes: r.values(b.Attributes), Column: word(&r.reader, "column", b.Column, columns), Descending: b.Descending,
+		Inbox: r.filter(id.Inbox, "inbox", b.Inbox), Unsent: b.Unsent,
 	}
 	if b.Column != "" && b.Sort != "" || b.Column == "" && b.Descending {
 		r.fail("column")

@@ -31,6 +31,7 @@ var readers = []*Command{
 	read[protocol.OfContact, protocol.CardOK](Command{Name: "card", From: Agent, Does: "Return a customer's contact details and conversations."}, card),
 	read[protocol.Report, protocol.ReportOK](Command{Name: "report", From: Supervisor, Does: "Count a figure over time, or by queue, agent, topic, label or style."}, reportOn),
 	read[protocol.States, protocol.StatesOK](Command{Name: "states", From: Supervisor, Does: "Return when agents accepted conversations, were on a break, on a call or offline."}, states),
+	read[protocol.Empty, protocol.MailboxesOK](Command{Name: "mailboxes", From: Supervisor, Does: "Return which mailboxes cannot be read, and their messages that are held or were left out."}, mailboxes),
 }
 
 // Pages of history and of lists.

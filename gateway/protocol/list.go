@@ -6,6 +6,8 @@ type List struct {
 	Owner      string `json:"owner,omitempty" doc:"the agent who has the conversation, or had it when it ended"`
 	Status     string `json:"status,omitempty" enum:"bot,new,open,pending,on_hold,snoozed,resolved,closed"`
 	Contact    string `json:"contact,omitempty"`
+	Inbox      string `json:"inbox,omitempty"`
+	Unsent     bool   `json:"unsent,omitempty" doc:"only those with an e-mail that is late, or with replies whose e-mail has failed in the last 7 days"`
 	Kind       string `json:"kind,omitempty" enum:"live,ticket"`
 	Abandoned  bool   `json:"abandoned,omitempty" doc:"only conversations that ended before an agent had them"`
 	Score      string `json:"score,omitempty" enum:"bad,fine,good" doc:"of the customer's rating"`
@@ -77,5 +79,7 @@ type ListRow struct {
 	Kind            string   `json:"kind" required:"false" enum:"live,ticket"`
 	Subject         string   `json:"subject,omitempty" doc:"of a ticket"`
 	DeletedAt       int64    `json:"deleted_at,omitempty"`
+	MailNext        int64    `json:"mail_next,omitempty" doc:"as in Row"`
+	MailFailedAt    int64    `json:"mail_failed_at,omitempty" doc:"as in Row"`
 	Cursor          string   `json:"cursor" doc:"send it as after to get the rows that follow"`
 }

@@ -64,6 +64,7 @@ type Row struct {
 	EmailFailed     bool   `json:"email_failed,omitempty" doc:"the last e-mail to the customer's address came back"`
 	Mail            bool   `json:"mail,omitempty" doc:"of a ticket: answers also go to the customer by e-mail; otherwise they are only in the chat"`
 	MailNext        int64  `json:"mail_next,omitempty" doc:"an e-mail could not be sent yet; this is the next attempt"`
+	MailFailedAt    int64  `json:"mail_failed_at,omitempty" doc:"when an e-mail with replies has failed for good; send_mail sends them again"`
 	UnansweredSince int64  `json:"unanswered_since,omitempty"`
 	ReplyWarn       int64  `json:"reply_warn,omitempty" doc:"when half the time for the reply is over, in business hours"`
 	ReplyDue        int64  `json:"reply_due,omitempty" doc:"by when the customer should have a reply"`

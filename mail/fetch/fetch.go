@@ -23,6 +23,7 @@ import (
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/mbx"
+	"parley/mail/receive"
 )
 
 // Backend runs the entities.
@@ -79,6 +80,9 @@ type account struct {
 	stop   context.CancelFunc
 	done   chan struct{}
 	taken  int // messages, since this node has read the account
+
+	since  time.Time // of the first of the failures that follow each other
+	stored string    // the trouble that the mailbox has
 
 	mu      sync.Mutex
 	trouble string // why the last attempt failed
@@ -169,7 +173,7 @@ func (f *Fetcher) read(ctx context.Context, a *account) {
 			pause = firstPause
 		}
 		f.Logger.Warn("a mailbox cannot be read", "inbox", id.Format(id.Inbox, a.inbox), "host", a.config.Server.GetHost(), "err", err, "again_in", pause)
-		a.fail(err)
+		f.report(ctx, a, err)
 		wait(ctx, pause)
 		pause = min(2*pause, longPause)
 	}
@@ -182,12 +186,23 @@ func wait(ctx context.Context, d time.Duration) {
 	}
 }
 
-func (a *account) fail(err error) {
-	a.mu.Lock()
-	defer a.mu.Unlock()
-	a.trouble = ""
+// report records why an attempt has failed, or with nil that it has not. The mailbox gets the reason from the second failure in a row,
+// because servers end connections for no reason. If it cannot be stored, the next attempt stores it.
+func (f *Fetcher) report(ctx context.Context, a *account, err error) {
+	why := ""
 	if err != nil {
-		a.trouble = err.Error()
+		why = receive.Limit(err.Error(), maxWhy)
+	}
+	a.mu.Lock()
+	first := a.trouble == "" && err != nil
+	a.trouble = why
+	a.mu.Unlock()
+	if first {
+		a.since = f.Now()
+		return
+	}
+	if why != a.stored && f.ask(ctx, a.inbox, &mbx.Command{Body: &mbx.Command_Trouble{Trouble: &mbx.Trouble{Why: why, Since: a.since.UnixMilli()}}}) == nil {
+		a.stored = why
 	}
 }
 
@@ -248,6 +263,7 @@ func (f *Fetcher) look(ctx context.Context, a *account) (*mbx.Position, error) {
 		return nil, fmt.Errorf("read the position: %w", err)
 	}
 	v := found.(*mbx.View)
+	a.stored = v.Trouble.GetWhy()
 	if v.Position.GetAccount() == a.name() {
 		a.setLeftOut(v.LeftOut)
 	}
@@ -256,9 +272,16 @@ func (f *Fetcher) look(ctx context.Context, a *account) (*mbx.Position, error) {
 
 // store records that everything up to p has been taken.
 func (f *Fetcher) store(ctx context.Context, inbox id.ID, p *mbx.Position) error {
+	if err := f.ask(ctx, inbox, &mbx.Command{Body: &mbx.Command_Read{Read: p}}); err != nil {
+		return fmt.Errorf("store the position: %w", err)
+	}
+	return nil
+}
+
+func (f *Fetcher) ask(ctx context.Context, inbox id.ID, c *mbx.Command) error {
 	answered := make(chan error, 1)
 	f.Backend.Ask(actors.Ask{
-		Target: id.Ref{Kind: id.Mailbox, ID: inbox}, By: event.System, Body: &mbx.Command{Body: &mbx.Command_Read{Read: p}},
+		Target: id.Ref{Kind: id.Mailbox, ID: inbox}, By: event.System, Body: c,
 		Done: func(a actors.Answer) {
 			if a.Refusal != nil {
 				a.Err = a.Refusal
@@ -268,10 +291,7 @@ func (f *Fetcher) store(ctx context.Context, inbox id.ID, p *mbx.Position) error
 	})
 	select {
 	case err := <-answered:
-		if err != nil {
-			return fmt.Errorf("store the position: %w", err)
-		}
-		return nil
+		return err
 	case <-ctx.Done():
 		return ctx.Err()
 	}

@@ -282,6 +282,27 @@ func TestAMessageIsHeld(t *testing.T) {
 	until(t, "it is still held", func() bool { return b.Status() == "" })
 }
 
+// The mailbox has the reason why it cannot be read, so that every node knows it. The next leader takes it back.
+func TestTroubleIsStored(t *testing.T) {
+	t.Parallel()
+	n, s := gatewaytest.Start(t, gatewaytest.Options{}), newServer(t)
+	trouble := func() *mbx.Trouble {
+		v, err := n.View(t.Context(), id.Ref{Kind: id.Mailbox, ID: gatewaytest.Inbox})
+		if err != nil {
+			t.Fatal(err)
+		}
+		return v.(*mbx.View).Trouble
+	}
+	configure(n, s.address, func(m *centre.MailServer) { m.Password = "wrong" })
+	a := read(t, n, (&inbox{}).take, true)
+	until(t, "no trouble", func() bool { return strings.HasPrefix(trouble().GetWhy(), "sign in") && trouble().Since > 0 })
+	a.leads.Store(false)
+	until(t, "the first node still reads", func() bool { return a.Status() == "" })
+	configure(n, s.address)
+	read(t, n, (&inbox{}).take, true)
+	until(t, "still in trouble", func() bool { return trouble() == nil })
+}
+
 func TestOldMailBeginsNoTickets(t *testing.T) {
 	n, s := gatewaytest.Start(t, gatewaytest.Options{}), newServer(t)
 	in := &inbox{news: make(chan struct{}, 100)}

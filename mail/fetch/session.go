@@ -56,7 +56,7 @@ func (f *Fetcher) session(ctx context.Context, a *account) error {
 		if err := s.takeHeld(ctx); err != nil {
 			return err
 		}
-		a.fail(nil)
+		s.report(ctx, a, nil)
 		if err := s.wait(ctx); err != nil {
 			return err
 		}
@@ -261,6 +261,7 @@ func (s *session) takeNew(ctx context.Context) error {
 			return err
 		}
 		s.taken++
+		s.report(ctx, s.account, nil)
 	}
 	return nil
 }
@@ -325,6 +326,7 @@ func (s *session) takeOne(ctx context.Context, uid imap.UID) (refused, err error
 			return err, nil
 		}
 		s.Logger.Warn("an e-mail has to wait", "inbox", id.Format(id.Inbox, s.inbox), "uid", uid, "err", err)
+		s.report(ctx, s.account, fmt.Errorf("take message %d: %w", uid, err))
 		wait(ctx, retryPause)
 	}
 }

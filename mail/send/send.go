@@ -79,13 +79,16 @@ func New(o Options) *Sender {
 // Handler executes the effects by which conversations request e-mails. They are repeated after 1 min to 4 h, for five days.
 func (s *Sender) Handler() actors.Handler {
 	return actors.Handler{
-		Kind: id.Mail, Command: func() event.Message { return &conv.Mail{} }, Do: s.do, Delayed: s.delayed,
+		Kind: id.Mail, Command: func() event.Message { return &conv.Mail{} }, Do: s.do, Delayed: s.delayed, Hurried: s.hurried,
 		Retry: feed.Retry{Timeout: connectIn + attemptIn, First: time.Minute, Most: 4 * time.Hour, Deadline: 2 * giveUp},
 	}
 }
 
 func (s *Sender) do(ctx context.Context, source id.Ref, seq uint64, e entity.Send) (event.Message, error) {
 	m, c := e.Body.(*conv.Mail), s.Backend.Config()
+	if m.Kind == conv.MailKind_MAIL_KIND_UNSET { // it has only hurried the others
+		return &conv.Mail{}, nil
+	}
 	account := c.Mailboxes[e.Target.ID].GetSmtp()
 	if account == nil {
 		return nil, entity.Refuse(conversation.MailOff, "the inbox has no e-mail account")
@@ -141,6 +144,15 @@ func (s *Sender) delayed(source id.Ref, e entity.Send, err error, next time.Time
 	}
 	delayed := &conv.MailFailed{To: m.To, Detail: detail, Next: next.UnixMilli()}
 	s.Backend.Ask(actors.Ask{Target: source, By: event.System, Body: &conv.Command{Body: &conv.Command_MailFailed{MailFailed: delayed}}, Done: func(actors.Answer) {}})
+}
+
+// hurried ends the pause of a server, so that an e-mail which somebody wants to be sent now does not fail with the error of an earlier one.
+func (s *Sender) hurried(e entity.Send) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if x := s.mu.servers[e.Target.ID]; x != nil {
+		x.resume()
+	}
 }
 
 // compose writes the e-mail that a conversation requests. It returns nil if it has nothing to say any more, and the public number of its last
@@ -310,6 +322,12 @@ func (x *server) pause(now time.Time, err error) {
 	x.mu.Lock()
 	defer x.mu.Unlock()
 	x.mu.until, x.mu.why = now.Add(pauseAfter), err
+}
+
+func (x *server) resume() {
+	x.mu.Lock()
+	defer x.mu.Unlock()
+	x.mu.until = time.Time{}
 }
 
 // errBusy is returned for an e-mail that has got no connection.

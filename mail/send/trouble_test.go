@@ -155,3 +155,21 @@ func TestTheConversationKnowsOfADelay(t *testing.T) {
 		}
 	}
 }
+
+// An e-mail that somebody wants to be sent now reaches a server that has failed a moment ago.
+func TestAHurriedEmailEndsThePause(t *testing.T) {
+	p := &post{}
+	a, conf := p.serve(t, time.Now().Add(time.Hour))
+	s, _ := newSender(t, a, conf)
+	s.server(inbox, a).pause(s.Now(), &failure{stepConnect, errBusy})
+	m := &conv.Mail{Kind: conv.MailKind_TRANSCRIPT, Upto: 4}
+	if _, err := send(s, m); err == nil {
+		t.Fatal("sent during the pause")
+	}
+	s.Handler().Hurried(entity.Send{Target: id.Ref{Kind: id.Mail, ID: inbox}, Body: m})
+	for _, m := range []*conv.Mail{m, {}} {
+		if _, err := send(s, m); err != nil || len(p.mails()) != 1 {
+			t.Errorf("%v: %v, %d e-mails", m, err, len(p.mails()))
+		}
+	}
+}

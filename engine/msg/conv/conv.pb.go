@@ -486,7 +486,7 @@ func (EraseWhy) EnumDescriptor() ([]byte, []int) {
 type MailKind int32
 
 const (
-	MailKind_MAIL_KIND_UNSET MailKind = 0
+	MailKind_MAIL_KIND_UNSET MailKind = 0 // of an effect: nothing is sent, but the e-mails that wait are tried at once
 	MailKind_UNREAD          MailKind = 1 // replies that a customer who has left has not seen (F52)
 	MailKind_TRANSCRIPT      MailKind = 2
 )
@@ -826,6 +826,7 @@ type Command struct {
 	//	*Command_Ticket
 	//	*Command_Transcript
 	//	*Command_MailFailed
+	//	*Command_SendMail
 	//	*Command_Link
 	//	*Command_CreateTicket
 	//	*Command_Delete
@@ -1162,6 +1163,15 @@ func (x *Command) GetMailFailed() *MailFailed {
 	return nil
 }
 
+func (x *Command) GetSendMail() *SendMail {
+	if x != nil {
+		if x, ok := x.Body.(*Command_SendMail); ok {
+			return x.SendMail
+		}
+	}
+	return nil
+}
+
 func (x *Command) GetLink() *Link {
 	if x != nil {
 		if x, ok := x.Body.(*Command_Link); ok {
@@ -1348,6 +1358,10 @@ type Command_MailFailed struct {
 	MailFailed *MailFailed `protobuf:"bytes,121,opt,name=mail_failed,json=mailFailed,proto3,oneof"` // from the reader of the mailbox: an e-mail came back
 }
 
+type Command_SendMail struct {
+	SendMail *SendMail `protobuf:"bytes,520,opt,name=send_mail,json=sendMail,proto3,oneof"` // agent
+}
+
 type Command_Link struct {
 	Link *Link `protobuf:"bytes,111,opt,name=link,proto3,oneof"` // from the linked conversation
 }
@@ -1435,6 +1449,8 @@ func (*Command_Ticket) isCommand_Body() {}
 func (*Command_Transcript) isCommand_Body() {}
 
 func (*Command_MailFailed) isCommand_Body() {}
+
+func (*Command_SendMail) isCommand_Body() {}
 
 func (*Command_Link) isCommand_Body() {}
 
@@ -3320,6 +3336,42 @@ func (x *Transcript) GetTo() string {
 	return ""
 }
 
+type SendMail struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *SendMail) Reset() {
+	*x = SendMail{}
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[35]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *SendMail) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*SendMail) ProtoMessage() {}
+
+func (x *SendMail) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[35]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use SendMail.ProtoReflect.Descriptor instead.
+func (*SendMail) Descriptor() ([]byte, []int) {
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{35}
+}
+
 type MailFailed struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	To            string                 `protobuf:"bytes,1,opt,name=to,proto3" json:"to,omitempty"`
@@ -3331,7 +3383,7 @@ type MailFailed struct {
 
 func (x *MailFailed) Reset() {
 	*x = MailFailed{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[35]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3343,7 +3395,7 @@ func (x *MailFailed) String() string {
 func (*MailFailed) ProtoMessage() {}
 
 func (x *MailFailed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[35]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3356,7 +3408,7 @@ func (x *MailFailed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailFailed.ProtoReflect.Descriptor instead.
 func (*MailFailed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{35}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *MailFailed) GetTo() string {
@@ -3394,13 +3446,14 @@ type Mail struct {
 	Why           string                 `protobuf:"bytes,9,opt,name=why,proto3" json:"why,omitempty"`                                  // of a failure, see mail/send
 	Detail        string                 `protobuf:"bytes,10,opt,name=detail,proto3" json:"detail,omitempty"`                           // of a failure or the first delay: what the server said
 	Next          int64                  `protobuf:"varint,200,opt,name=next,proto3" json:"next,omitempty"`                             // of a delay: the next attempt, unix ms
+	Again         bool                   `protobuf:"varint,520,opt,name=again,proto3" json:"again,omitempty"`                           // it has the replies of e-mails that have failed
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Mail) Reset() {
 	*x = Mail{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[36]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3412,7 +3465,7 @@ func (x *Mail) String() string {
 func (*Mail) ProtoMessage() {}
 
 func (x *Mail) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[36]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3425,7 +3478,7 @@ func (x *Mail) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mail.ProtoReflect.Descriptor instead.
 func (*Mail) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{36}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *Mail) GetKind() MailKind {
@@ -3505,6 +3558,13 @@ func (x *Mail) GetNext() int64 {
 	return 0
 }
 
+func (x *Mail) GetAgain() bool {
+	if x != nil {
+		return x.Again
+	}
+	return false
+}
+
 // Banned is both the command and its event, whose actor is the agent.
 type Banned struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -3518,7 +3578,7 @@ type Banned struct {
 
 func (x *Banned) Reset() {
 	*x = Banned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[37]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3530,7 +3590,7 @@ func (x *Banned) String() string {
 func (*Banned) ProtoMessage() {}
 
 func (x *Banned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[37]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3543,7 +3603,7 @@ func (x *Banned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Banned.ProtoReflect.Descriptor instead.
 func (*Banned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{37}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *Banned) GetAgent() []byte {
@@ -3584,7 +3644,7 @@ type Rate struct {
 
 func (x *Rate) Reset() {
 	*x = Rate{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[38]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3596,7 +3656,7 @@ func (x *Rate) String() string {
 func (*Rate) ProtoMessage() {}
 
 func (x *Rate) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[38]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3609,7 +3669,7 @@ func (x *Rate) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Rate.ProtoReflect.Descriptor instead.
 func (*Rate) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{38}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *Rate) GetScore() int32 {
@@ -3635,7 +3695,7 @@ type Connected struct {
 
 func (x *Connected) Reset() {
 	*x = Connected{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[39]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3647,7 +3707,7 @@ func (x *Connected) String() string {
 func (*Connected) ProtoMessage() {}
 
 func (x *Connected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[39]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3660,7 +3720,7 @@ func (x *Connected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Connected.ProtoReflect.Descriptor instead.
 func (*Connected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{39}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *Connected) GetSession() []byte {
@@ -3680,7 +3740,7 @@ type Disconnected struct {
 
 func (x *Disconnected) Reset() {
 	*x = Disconnected{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[40]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3692,7 +3752,7 @@ func (x *Disconnected) String() string {
 func (*Disconnected) ProtoMessage() {}
 
 func (x *Disconnected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[40]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3705,7 +3765,7 @@ func (x *Disconnected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Disconnected.ProtoReflect.Descriptor instead.
 func (*Disconnected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{40}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{41}
 }
 
 func (x *Disconnected) GetSession() []byte {
@@ -3742,7 +3802,7 @@ type Reply struct {
 
 func (x *Reply) Reset() {
 	*x = Reply{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[41]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3754,7 +3814,7 @@ func (x *Reply) String() string {
 func (*Reply) ProtoMessage() {}
 
 func (x *Reply) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[41]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3767,7 +3827,7 @@ func (x *Reply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reply.ProtoReflect.Descriptor instead.
 func (*Reply) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{41}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{42}
 }
 
 func (x *Reply) GetSeq() uint64 {
@@ -3900,7 +3960,7 @@ type Event struct {
 
 func (x *Event) Reset() {
 	*x = Event{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[42]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3912,7 +3972,7 @@ func (x *Event) String() string {
 func (*Event) ProtoMessage() {}
 
 func (x *Event) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[42]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3925,7 +3985,7 @@ func (x *Event) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Event.ProtoReflect.Descriptor instead.
 func (*Event) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{42}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{43}
 }
 
 func (x *Event) GetBody() isEvent_Body {
@@ -4600,7 +4660,7 @@ type Started struct {
 
 func (x *Started) Reset() {
 	*x = Started{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[43]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4612,7 +4672,7 @@ func (x *Started) String() string {
 func (*Started) ProtoMessage() {}
 
 func (x *Started) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[43]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4625,7 +4685,7 @@ func (x *Started) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Started.ProtoReflect.Descriptor instead.
 func (*Started) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{43}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{44}
 }
 
 func (x *Started) GetContact() []byte {
@@ -4804,7 +4864,7 @@ type KindSet struct {
 
 func (x *KindSet) Reset() {
 	*x = KindSet{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[44]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4816,7 +4876,7 @@ func (x *KindSet) String() string {
 func (*KindSet) ProtoMessage() {}
 
 func (x *KindSet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[44]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4829,7 +4889,7 @@ func (x *KindSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KindSet.ProtoReflect.Descriptor instead.
 func (*KindSet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{44}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *KindSet) GetKind() Kind {
@@ -4878,7 +4938,7 @@ type Unattended struct {
 
 func (x *Unattended) Reset() {
 	*x = Unattended{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[45]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4890,7 +4950,7 @@ func (x *Unattended) String() string {
 func (*Unattended) ProtoMessage() {}
 
 func (x *Unattended) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[45]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4903,7 +4963,7 @@ func (x *Unattended) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unattended.ProtoReflect.Descriptor instead.
 func (*Unattended) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{45}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{46}
 }
 
 func (x *Unattended) GetN() uint64 {
@@ -4941,7 +5001,7 @@ type Posted struct {
 
 func (x *Posted) Reset() {
 	*x = Posted{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[46]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4953,7 +5013,7 @@ func (x *Posted) String() string {
 func (*Posted) ProtoMessage() {}
 
 func (x *Posted) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[46]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4966,7 +5026,7 @@ func (x *Posted) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Posted.ProtoReflect.Descriptor instead.
 func (*Posted) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{46}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{47}
 }
 
 func (x *Posted) GetText() string {
@@ -5074,7 +5134,7 @@ type Queued struct {
 
 func (x *Queued) Reset() {
 	*x = Queued{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[47]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5086,7 +5146,7 @@ func (x *Queued) String() string {
 func (*Queued) ProtoMessage() {}
 
 func (x *Queued) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[47]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5099,7 +5159,7 @@ func (x *Queued) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Queued.ProtoReflect.Descriptor instead.
 func (*Queued) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{47}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{48}
 }
 
 func (x *Queued) GetN() uint64 {
@@ -5156,7 +5216,7 @@ type Offered struct {
 
 func (x *Offered) Reset() {
 	*x = Offered{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[48]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[49]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5168,7 +5228,7 @@ func (x *Offered) String() string {
 func (*Offered) ProtoMessage() {}
 
 func (x *Offered) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[48]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[49]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5181,7 +5241,7 @@ func (x *Offered) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Offered.ProtoReflect.Descriptor instead.
 func (*Offered) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{48}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{49}
 }
 
 func (x *Offered) GetR() []byte {
@@ -5223,7 +5283,7 @@ type OfferEnded struct {
 
 func (x *OfferEnded) Reset() {
 	*x = OfferEnded{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[49]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[50]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5235,7 +5295,7 @@ func (x *OfferEnded) String() string {
 func (*OfferEnded) ProtoMessage() {}
 
 func (x *OfferEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[49]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[50]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5248,7 +5308,7 @@ func (x *OfferEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OfferEnded.ProtoReflect.Descriptor instead.
 func (*OfferEnded) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{49}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{50}
 }
 
 func (x *OfferEnded) GetR() []byte {
@@ -5286,7 +5346,7 @@ type Assigned struct {
 
 func (x *Assigned) Reset() {
 	*x = Assigned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[50]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[51]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5298,7 +5358,7 @@ func (x *Assigned) String() string {
 func (*Assigned) ProtoMessage() {}
 
 func (x *Assigned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[50]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[51]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5311,7 +5371,7 @@ func (x *Assigned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Assigned.ProtoReflect.Descriptor instead.
 func (*Assigned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{50}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{51}
 }
 
 func (x *Assigned) GetR() []byte {
@@ -5371,7 +5431,7 @@ type Seeking struct {
 
 func (x *Seeking) Reset() {
 	*x = Seeking{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[51]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[52]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5383,7 +5443,7 @@ func (x *Seeking) String() string {
 func (*Seeking) ProtoMessage() {}
 
 func (x *Seeking) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[51]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[52]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5396,7 +5456,7 @@ func (x *Seeking) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Seeking.ProtoReflect.Descriptor instead.
 func (*Seeking) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{51}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{52}
 }
 
 func (x *Seeking) GetR() []byte {
@@ -5458,7 +5518,7 @@ type SeekEnded struct {
 
 func (x *SeekEnded) Reset() {
 	*x = SeekEnded{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[52]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[53]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5470,7 +5530,7 @@ func (x *SeekEnded) String() string {
 func (*SeekEnded) ProtoMessage() {}
 
 func (x *SeekEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[52]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[53]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5483,7 +5543,7 @@ func (x *SeekEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SeekEnded.ProtoReflect.Descriptor instead.
 func (*SeekEnded) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{52}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{53}
 }
 
 func (x *SeekEnded) GetR() []byte {
@@ -5512,7 +5572,7 @@ type Resolved struct {
 
 func (x *Resolved) Reset() {
 	*x = Resolved{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[53]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[54]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5524,7 +5584,7 @@ func (x *Resolved) String() string {
 func (*Resolved) ProtoMessage() {}
 
 func (x *Resolved) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[53]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[54]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5537,7 +5597,7 @@ func (x *Resolved) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Resolved.ProtoReflect.Descriptor instead.
 func (*Resolved) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{53}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{54}
 }
 
 func (x *Resolved) GetBy() CloseReason {
@@ -5579,7 +5639,7 @@ type Reopened struct {
 
 func (x *Reopened) Reset() {
 	*x = Reopened{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[54]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[55]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5591,7 +5651,7 @@ func (x *Reopened) String() string {
 func (*Reopened) ProtoMessage() {}
 
 func (x *Reopened) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[54]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[55]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5604,7 +5664,7 @@ func (x *Reopened) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reopened.ProtoReflect.Descriptor instead.
 func (*Reopened) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{54}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{55}
 }
 
 func (x *Reopened) GetByCustomer() bool {
@@ -5638,7 +5698,7 @@ type Closed struct {
 
 func (x *Closed) Reset() {
 	*x = Closed{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[55]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[56]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5650,7 +5710,7 @@ func (x *Closed) String() string {
 func (*Closed) ProtoMessage() {}
 
 func (x *Closed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[55]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[56]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5663,7 +5723,7 @@ func (x *Closed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Closed.ProtoReflect.Descriptor instead.
 func (*Closed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{55}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{56}
 }
 
 func (x *Closed) GetReason() CloseReason {
@@ -5691,7 +5751,7 @@ type Unassigned struct {
 
 func (x *Unassigned) Reset() {
 	*x = Unassigned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[56]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[57]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5703,7 +5763,7 @@ func (x *Unassigned) String() string {
 func (*Unassigned) ProtoMessage() {}
 
 func (x *Unassigned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[56]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[57]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5716,7 +5776,7 @@ func (x *Unassigned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unassigned.ProtoReflect.Descriptor instead.
 func (*Unassigned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{56}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{57}
 }
 
 func (x *Unassigned) GetAgent() []byte {
@@ -5749,7 +5809,7 @@ type CustomerConnected struct {
 
 func (x *CustomerConnected) Reset() {
 	*x = CustomerConnected{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[57]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[58]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5761,7 +5821,7 @@ func (x *CustomerConnected) String() string {
 func (*CustomerConnected) ProtoMessage() {}
 
 func (x *CustomerConnected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[57]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[58]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5774,7 +5834,7 @@ func (x *CustomerConnected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CustomerConnected.ProtoReflect.Descriptor instead.
 func (*CustomerConnected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{57}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{58}
 }
 
 func (x *CustomerConnected) GetSession() []byte {
@@ -5794,7 +5854,7 @@ type CustomerDisconnected struct {
 
 func (x *CustomerDisconnected) Reset() {
 	*x = CustomerDisconnected{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[58]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[59]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5806,7 +5866,7 @@ func (x *CustomerDisconnected) String() string {
 func (*CustomerDisconnected) ProtoMessage() {}
 
 func (x *CustomerDisconnected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[58]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[59]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5819,7 +5879,7 @@ func (x *CustomerDisconnected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CustomerDisconnected.ProtoReflect.Descriptor instead.
 func (*CustomerDisconnected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{58}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{59}
 }
 
 func (x *CustomerDisconnected) GetSession() []byte {
@@ -5844,7 +5904,7 @@ type CustomerLeft struct {
 
 func (x *CustomerLeft) Reset() {
 	*x = CustomerLeft{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[59]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[60]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5856,7 +5916,7 @@ func (x *CustomerLeft) String() string {
 func (*CustomerLeft) ProtoMessage() {}
 
 func (x *CustomerLeft) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[59]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[60]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5869,7 +5929,7 @@ func (x *CustomerLeft) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CustomerLeft.ProtoReflect.Descriptor instead.
 func (*CustomerLeft) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{59}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{60}
 }
 
 type Rated struct {
@@ -5882,7 +5942,7 @@ type Rated struct {
 
 func (x *Rated) Reset() {
 	*x = Rated{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[60]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[61]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5894,7 +5954,7 @@ func (x *Rated) String() string {
 func (*Rated) ProtoMessage() {}
 
 func (x *Rated) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[60]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[61]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5907,7 +5967,7 @@ func (x *Rated) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Rated.ProtoReflect.Descriptor instead.
 func (*Rated) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{60}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{61}
 }
 
 func (x *Rated) GetScore() int32 {
@@ -5933,7 +5993,7 @@ type NotHeld struct {
 
 func (x *NotHeld) Reset() {
 	*x = NotHeld{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[61]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[62]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5945,7 +6005,7 @@ func (x *NotHeld) String() string {
 func (*NotHeld) ProtoMessage() {}
 
 func (x *NotHeld) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[61]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[62]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5958,7 +6018,7 @@ func (x *NotHeld) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NotHeld.ProtoReflect.Descriptor instead.
 func (*NotHeld) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{61}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{62}
 }
 
 func (x *NotHeld) GetR() []byte {
@@ -5977,7 +6037,7 @@ type ReturnWaits struct {
 
 func (x *ReturnWaits) Reset() {
 	*x = ReturnWaits{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[62]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[63]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5989,7 +6049,7 @@ func (x *ReturnWaits) String() string {
 func (*ReturnWaits) ProtoMessage() {}
 
 func (x *ReturnWaits) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[62]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[63]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6002,7 +6062,7 @@ func (x *ReturnWaits) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReturnWaits.ProtoReflect.Descriptor instead.
 func (*ReturnWaits) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{62}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{63}
 }
 
 func (x *ReturnWaits) GetUntil() int64 {
@@ -6021,7 +6081,7 @@ type ResolveScheduled struct {
 
 func (x *ResolveScheduled) Reset() {
 	*x = ResolveScheduled{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[63]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[64]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6033,7 +6093,7 @@ func (x *ResolveScheduled) String() string {
 func (*ResolveScheduled) ProtoMessage() {}
 
 func (x *ResolveScheduled) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[63]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[64]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6046,7 +6106,7 @@ func (x *ResolveScheduled) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResolveScheduled.ProtoReflect.Descriptor instead.
 func (*ResolveScheduled) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{63}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{64}
 }
 
 func (x *ResolveScheduled) GetAt() int64 {
@@ -6064,7 +6124,7 @@ type ResolveCancelled struct {
 
 func (x *ResolveCancelled) Reset() {
 	*x = ResolveCancelled{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[64]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[65]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6076,7 +6136,7 @@ func (x *ResolveCancelled) String() string {
 func (*ResolveCancelled) ProtoMessage() {}
 
 func (x *ResolveCancelled) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[64]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[65]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6089,7 +6149,7 @@ func (x *ResolveCancelled) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResolveCancelled.ProtoReflect.Descriptor instead.
 func (*ResolveCancelled) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{64}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{65}
 }
 
 type StatusSet struct {
@@ -6103,7 +6163,7 @@ type StatusSet struct {
 
 func (x *StatusSet) Reset() {
 	*x = StatusSet{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[65]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[66]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6115,7 +6175,7 @@ func (x *StatusSet) String() string {
 func (*StatusSet) ProtoMessage() {}
 
 func (x *StatusSet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[65]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[66]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6128,7 +6188,7 @@ func (x *StatusSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StatusSet.ProtoReflect.Descriptor instead.
 func (*StatusSet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{65}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{66}
 }
 
 func (x *StatusSet) GetStatus() Status {
@@ -6161,7 +6221,7 @@ type PrioritySet struct {
 
 func (x *PrioritySet) Reset() {
 	*x = PrioritySet{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[66]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[67]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6173,7 +6233,7 @@ func (x *PrioritySet) String() string {
 func (*PrioritySet) ProtoMessage() {}
 
 func (x *PrioritySet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[66]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[67]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6186,7 +6246,7 @@ func (x *PrioritySet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PrioritySet.ProtoReflect.Descriptor instead.
 func (*PrioritySet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{66}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{67}
 }
 
 func (x *PrioritySet) GetPriority() int32 {
@@ -6207,7 +6267,7 @@ type Muted struct {
 
 func (x *Muted) Reset() {
 	*x = Muted{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[67]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[68]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6219,7 +6279,7 @@ func (x *Muted) String() string {
 func (*Muted) ProtoMessage() {}
 
 func (x *Muted) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[67]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[68]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6232,7 +6292,7 @@ func (x *Muted) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Muted.ProtoReflect.Descriptor instead.
 func (*Muted) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{67}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{68}
 }
 
 func (x *Muted) GetOff() bool {
@@ -6264,7 +6324,7 @@ type MessageRef struct {
 
 func (x *MessageRef) Reset() {
 	*x = MessageRef{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[68]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[69]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6276,7 +6336,7 @@ func (x *MessageRef) String() string {
 func (*MessageRef) ProtoMessage() {}
 
 func (x *MessageRef) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[68]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[69]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6289,7 +6349,7 @@ func (x *MessageRef) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MessageRef.ProtoReflect.Descriptor instead.
 func (*MessageRef) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{68}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{69}
 }
 
 func (x *MessageRef) GetSeq() uint64 {
@@ -6337,7 +6397,7 @@ type OwnerLost struct {
 
 func (x *OwnerLost) Reset() {
 	*x = OwnerLost{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[69]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[70]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6349,7 +6409,7 @@ func (x *OwnerLost) String() string {
 func (*OwnerLost) ProtoMessage() {}
 
 func (x *OwnerLost) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[69]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[70]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6362,7 +6422,7 @@ func (x *OwnerLost) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OwnerLost.ProtoReflect.Descriptor instead.
 func (*OwnerLost) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{69}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{70}
 }
 
 func (x *OwnerLost) GetAgent() []byte {
@@ -6397,7 +6457,7 @@ type Invitation struct {
 
 func (x *Invitation) Reset() {
 	*x = Invitation{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[70]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[71]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6409,7 +6469,7 @@ func (x *Invitation) String() string {
 func (*Invitation) ProtoMessage() {}
 
 func (x *Invitation) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[70]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[71]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6422,7 +6482,7 @@ func (x *Invitation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Invitation.ProtoReflect.Descriptor instead.
 func (*Invitation) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{70}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{71}
 }
 
 func (x *Invitation) GetR() []byte {
@@ -6500,7 +6560,7 @@ type InvitationEnded struct {
 
 func (x *InvitationEnded) Reset() {
 	*x = InvitationEnded{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[71]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[72]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6512,7 +6572,7 @@ func (x *InvitationEnded) String() string {
 func (*InvitationEnded) ProtoMessage() {}
 
 func (x *InvitationEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[71]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[72]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6525,7 +6585,7 @@ func (x *InvitationEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InvitationEnded.ProtoReflect.Descriptor instead.
 func (*InvitationEnded) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{71}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{72}
 }
 
 func (x *InvitationEnded) GetR() []byte {
@@ -6566,7 +6626,7 @@ type MailPlanned struct {
 
 func (x *MailPlanned) Reset() {
 	*x = MailPlanned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[72]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[73]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6578,7 +6638,7 @@ func (x *MailPlanned) String() string {
 func (*MailPlanned) ProtoMessage() {}
 
 func (x *MailPlanned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[72]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[73]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6591,7 +6651,7 @@ func (x *MailPlanned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailPlanned.ProtoReflect.Descriptor instead.
 func (*MailPlanned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{72}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{73}
 }
 
 func (x *MailPlanned) GetAt() int64 {
@@ -6611,7 +6671,7 @@ type Joined struct {
 
 func (x *Joined) Reset() {
 	*x = Joined{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[73]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6623,7 +6683,7 @@ func (x *Joined) String() string {
 func (*Joined) ProtoMessage() {}
 
 func (x *Joined) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[73]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6636,7 +6696,7 @@ func (x *Joined) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Joined.ProtoReflect.Descriptor instead.
 func (*Joined) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{73}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{74}
 }
 
 func (x *Joined) GetR() []byte {
@@ -6664,7 +6724,7 @@ type Left struct {
 
 func (x *Left) Reset() {
 	*x = Left{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[74]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6676,7 +6736,7 @@ func (x *Left) String() string {
 func (*Left) ProtoMessage() {}
 
 func (x *Left) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[74]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6689,7 +6749,7 @@ func (x *Left) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Left.ProtoReflect.Descriptor instead.
 func (*Left) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{74}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{75}
 }
 
 func (x *Left) GetR() []byte {
@@ -6722,7 +6782,7 @@ type Transferred struct {
 
 func (x *Transferred) Reset() {
 	*x = Transferred{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[75]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6734,7 +6794,7 @@ func (x *Transferred) String() string {
 func (*Transferred) ProtoMessage() {}
 
 func (x *Transferred) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[75]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6747,7 +6807,7 @@ func (x *Transferred) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Transferred.ProtoReflect.Descriptor instead.
 func (*Transferred) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{75}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{76}
 }
 
 func (x *Transferred) GetQueue() []byte {
@@ -6766,7 +6826,7 @@ type Marks struct {
 
 func (x *Marks) Reset() {
 	*x = Marks{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[76]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[77]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6778,7 +6838,7 @@ func (x *Marks) String() string {
 func (*Marks) ProtoMessage() {}
 
 func (x *Marks) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[76]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[77]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6791,7 +6851,7 @@ func (x *Marks) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Marks.ProtoReflect.Descriptor instead.
 func (*Marks) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{76}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{77}
 }
 
 func (x *Marks) GetOf() map[string]*Mark {
@@ -6811,7 +6871,7 @@ type Mark struct {
 
 func (x *Mark) Reset() {
 	*x = Mark{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[77]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6823,7 +6883,7 @@ func (x *Mark) String() string {
 func (*Mark) ProtoMessage() {}
 
 func (x *Mark) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[77]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6836,7 +6896,7 @@ func (x *Mark) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mark.ProtoReflect.Descriptor instead.
 func (*Mark) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{77}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{78}
 }
 
 func (x *Mark) GetDelivered() uint64 {
@@ -6905,26 +6965,27 @@ type View struct {
 	Attributes        []*centre.Value        `protobuf:"bytes,51,rep,name=attributes,proto3" json:"attributes,omitempty"`
 	SnoozedUntil      int64                  `protobuf:"varint,41,opt,name=snoozed_until,json=snoozedUntil,proto3" json:"snoozed_until,omitempty"` // 0 = until the customer writes
 	Muted             bool                   `protobuf:"varint,70,opt,name=muted,proto3" json:"muted,omitempty"`
-	Invitations       []*Invitation          `protobuf:"bytes,80,rep,name=invitations,proto3" json:"invitations,omitempty"`                      // open ones, and agents who take part
-	Transfers         [][]byte               `protobuf:"bytes,81,rep,name=transfers,proto3" json:"transfers,omitempty"`                          // agents and queues that got it by a transfer since the customer last came, at most 16
-	Verified          bool                   `protobuf:"varint,100,opt,name=verified,proto3" json:"verified,omitempty"`                          // the site has signed who the customer is
-	Deleted           []uint64               `protobuf:"varint,90,rep,packed,name=deleted,proto3" json:"deleted,omitempty"`                      // seqs of deleted messages
-	Mentioned         [][]byte               `protobuf:"bytes,91,rep,name=mentioned,proto3" json:"mentioned,omitempty"`                          // agents who were mentioned in notes, newest last
-	Record            *Record                `protobuf:"bytes,140,opt,name=record,proto3" json:"record,omitempty"`                               // none = that of the contact
-	EmailFailed       bool                   `protobuf:"varint,120,opt,name=email_failed,json=emailFailed,proto3" json:"email_failed,omitempty"` // the last e-mail to the customer's address came back
-	MailNext          int64                  `protobuf:"varint,200,opt,name=mail_next,json=mailNext,proto3" json:"mail_next,omitempty"`          // an e-mail is not sent yet, and this is the next attempt, unix ms
-	Answered          bool                   `protobuf:"varint,160,opt,name=answered,proto3" json:"answered,omitempty"`                          // a human agent has written publicly
-	Awaiting          []int64                `protobuf:"varint,180,rep,packed,name=awaiting,proto3" json:"awaiting,omitempty"`                   // times of the customer's messages without a reply, oldest first, at most 50
-	ReopenedAt        int64                  `protobuf:"varint,181,opt,name=reopened_at,json=reopenedAt,proto3" json:"reopened_at,omitempty"`    // when it was last reopened after it was resolved; 0 = never
-	DeletedAt         int64                  `protobuf:"varint,280,opt,name=deleted_at,json=deletedAt,proto3" json:"deleted_at,omitempty"`       // 0 = not deleted
-	ErasedAt          int64                  `protobuf:"varint,380,opt,name=erased_at,json=erasedAt,proto3" json:"erased_at,omitempty"`          // 0 = not erased
+	Invitations       []*Invitation          `protobuf:"bytes,80,rep,name=invitations,proto3" json:"invitations,omitempty"`                           // open ones, and agents who take part
+	Transfers         [][]byte               `protobuf:"bytes,81,rep,name=transfers,proto3" json:"transfers,omitempty"`                               // agents and queues that got it by a transfer since the customer last came, at most 16
+	Verified          bool                   `protobuf:"varint,100,opt,name=verified,proto3" json:"verified,omitempty"`                               // the site has signed who the customer is
+	Deleted           []uint64               `protobuf:"varint,90,rep,packed,name=deleted,proto3" json:"deleted,omitempty"`                           // seqs of deleted messages
+	Mentioned         [][]byte               `protobuf:"bytes,91,rep,name=mentioned,proto3" json:"mentioned,omitempty"`                               // agents who were mentioned in notes, newest last
+	Record            *Record                `protobuf:"bytes,140,opt,name=record,proto3" json:"record,omitempty"`                                    // none = that of the contact
+	EmailFailed       bool                   `protobuf:"varint,120,opt,name=email_failed,json=emailFailed,proto3" json:"email_failed,omitempty"`      // the last e-mail to the customer's address came back
+	MailNext          int64                  `protobuf:"varint,200,opt,name=mail_next,json=mailNext,proto3" json:"mail_next,omitempty"`               // an e-mail is not sent yet, and this is the next attempt, unix ms
+	MailFailedAt      int64                  `protobuf:"varint,520,opt,name=mail_failed_at,json=mailFailedAt,proto3" json:"mail_failed_at,omitempty"` // when an e-mail with replies has failed for good; 0 = none, or they were sent again
+	Answered          bool                   `protobuf:"varint,160,opt,name=answered,proto3" json:"answered,omitempty"`                               // a human agent has written publicly
+	Awaiting          []int64                `protobuf:"varint,180,rep,packed,name=awaiting,proto3" json:"awaiting,omitempty"`                        // times of the customer's messages without a reply, oldest first, at most 50
+	ReopenedAt        int64                  `protobuf:"varint,181,opt,name=reopened_at,json=reopenedAt,proto3" json:"reopened_at,omitempty"`         // when it was last reopened after it was resolved; 0 = never
+	DeletedAt         int64                  `protobuf:"varint,280,opt,name=deleted_at,json=deletedAt,proto3" json:"deleted_at,omitempty"`            // 0 = not deleted
+	ErasedAt          int64                  `protobuf:"varint,380,opt,name=erased_at,json=erasedAt,proto3" json:"erased_at,omitempty"`               // 0 = not erased
 	unknownFields     protoimpl.UnknownFields
 	sizeCache         protoimpl.SizeCache
 }
 
 func (x *View) Reset() {
 	*x = View{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[78]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[79]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6936,7 +6997,7 @@ func (x *View) String() string {
 func (*View) ProtoMessage() {}
 
 func (x *View) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[78]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[79]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6949,7 +7010,7 @@ func (x *View) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use View.ProtoReflect.Descriptor instead.
 func (*View) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{78}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{79}
 }
 
 func (x *View) GetId() []byte {
@@ -7351,6 +7412,13 @@ func (x *View) GetMailNext() int64 {
 	return 0
 }
 
+func (x *View) GetMailFailedAt() int64 {
+	if x != nil {
+		return x.MailFailedAt
+	}
+	return 0
+}
+
 func (x *View) GetAnswered() bool {
 	if x != nil {
 		return x.Answered
@@ -7464,7 +7532,7 @@ type State struct {
 
 func (x *State) Reset() {
 	*x = State{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[79]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[80]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7476,7 +7544,7 @@ func (x *State) String() string {
 func (*State) ProtoMessage() {}
 
 func (x *State) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[79]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[80]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7489,7 +7557,7 @@ func (x *State) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use State.ProtoReflect.Descriptor instead.
 func (*State) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{79}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{80}
 }
 
 func (x *State) GetSeq() uint64 {
@@ -7983,16 +8051,18 @@ type MailLedger struct {
 	Reply         uint64                 `protobuf:"varint,3,opt,name=reply,proto3" json:"reply,omitempty"`     // public number of the last message of an agent
 	Sent          uint64                 `protobuf:"varint,4,opt,name=sent,proto3" json:"sent,omitempty"`       // public number up to which replies were sent
 	SentAt        int64                  `protobuf:"varint,5,opt,name=sent_at,json=sentAt,proto3" json:"sent_at,omitempty"`
-	Transcripts   []int64                `protobuf:"varint,6,rep,packed,name=transcripts,proto3" json:"transcripts,omitempty"` // when the last ones were requested
-	Failed        bool                   `protobuf:"varint,7,opt,name=failed,proto3" json:"failed,omitempty"`                  // the last e-mail to the customer's address came back
-	Next          int64                  `protobuf:"varint,200,opt,name=next,proto3" json:"next,omitempty"`                    // an e-mail is not sent yet, and this is the next attempt
+	Transcripts   []int64                `protobuf:"varint,6,rep,packed,name=transcripts,proto3" json:"transcripts,omitempty"`               // when the last ones were requested
+	Failed        bool                   `protobuf:"varint,7,opt,name=failed,proto3" json:"failed,omitempty"`                                // the last e-mail to the customer's address came back
+	Next          int64                  `protobuf:"varint,200,opt,name=next,proto3" json:"next,omitempty"`                                  // an e-mail is not sent yet, and this is the next attempt
+	FailedAt      int64                  `protobuf:"varint,520,opt,name=failed_at,json=failedAt,proto3" json:"failed_at,omitempty"`          // as mail_failed_at of View
+	FailedAfter   uint64                 `protobuf:"varint,521,opt,name=failed_after,json=failedAfter,proto3" json:"failed_after,omitempty"` // public number behind which those replies begin
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *MailLedger) Reset() {
 	*x = MailLedger{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[80]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8004,7 +8074,7 @@ func (x *MailLedger) String() string {
 func (*MailLedger) ProtoMessage() {}
 
 func (x *MailLedger) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[80]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8017,7 +8087,7 @@ func (x *MailLedger) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailLedger.ProtoReflect.Descriptor instead.
 func (*MailLedger) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{80}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{81}
 }
 
 func (x *MailLedger) GetDue() int64 {
@@ -8076,6 +8146,20 @@ func (x *MailLedger) GetNext() int64 {
 	return 0
 }
 
+func (x *MailLedger) GetFailedAt() int64 {
+	if x != nil {
+		return x.FailedAt
+	}
+	return 0
+}
+
+func (x *MailLedger) GetFailedAfter() uint64 {
+	if x != nil {
+		return x.FailedAfter
+	}
+	return 0
+}
+
 var File_engine_msg_conv_conv_proto protoreflect.FileDescriptor
 
 const file_engine_msg_conv_conv_proto_rawDesc = "" +
@@ -8100,7 +8184,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	" \x01(\bR\bpullOnly\x12\x16\n" +
 	"\x06ticket\x18n \x01(\bR\x06ticket\x12\x15\n" +
 	"\x05owner\x18\xb4\x01 \x01(\fR\x05owner\x12#\n" +
-	"\fparticipants\x18\x9a\x03 \x03(\fR\fparticipants\"\xa7\x0f\n" +
+	"\fparticipants\x18\x9a\x03 \x03(\fR\fparticipants\"\xde\x0f\n" +
 	"\aCommand\x12*\n" +
 	"\x05start\x18\x01 \x01(\v2\x12.parley.conv.StartH\x00R\x05start\x12'\n" +
 	"\x04post\x18\x02 \x01(\v2\x11.parley.conv.PostH\x00R\x04post\x12*\n" +
@@ -8141,7 +8225,8 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"transcript\x18x \x01(\v2\x17.parley.conv.TranscriptH\x00R\n" +
 	"transcript\x12:\n" +
 	"\vmail_failed\x18y \x01(\v2\x17.parley.conv.MailFailedH\x00R\n" +
-	"mailFailed\x12'\n" +
+	"mailFailed\x125\n" +
+	"\tsend_mail\x18\x88\x04 \x01(\v2\x15.parley.conv.SendMailH\x00R\bsendMail\x12'\n" +
 	"\x04link\x18o \x01(\v2\x11.parley.conv.LinkH\x00R\x04link\x12@\n" +
 	"\rcreate_ticket\x18p \x01(\v2\x19.parley.conv.CreateTicketH\x00R\fcreateTicket\x12.\n" +
 	"\x06delete\x18\x98\x02 \x01(\v2\x13.parley.conv.DeleteH\x00R\x06delete\x121\n" +
@@ -8278,12 +8363,14 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x03off\x18\x01 \x01(\bR\x03off\"\x1c\n" +
 	"\n" +
 	"Transcript\x12\x0e\n" +
-	"\x02to\x18\x01 \x01(\tR\x02to\"I\n" +
+	"\x02to\x18\x01 \x01(\tR\x02to\"\n" +
+	"\n" +
+	"\bSendMail\"I\n" +
 	"\n" +
 	"MailFailed\x12\x0e\n" +
 	"\x02to\x18\x01 \x01(\tR\x02to\x12\x16\n" +
 	"\x06detail\x18\x02 \x01(\tR\x06detail\x12\x13\n" +
-	"\x04next\x18\xc8\x01 \x01(\x03R\x04next\"\xa5\x02\n" +
+	"\x04next\x18\xc8\x01 \x01(\x03R\x04next\"\xbc\x02\n" +
 	"\x04Mail\x12)\n" +
 	"\x04kind\x18\x01 \x01(\x0e2\x15.parley.conv.MailKindR\x04kind\x12,\n" +
 	"\x05state\x18\x02 \x01(\x0e2\x16.parley.conv.MailStateR\x05state\x12\x0e\n" +
@@ -8297,7 +8384,8 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x03why\x18\t \x01(\tR\x03why\x12\x16\n" +
 	"\x06detail\x18\n" +
 	" \x01(\tR\x06detail\x12\x13\n" +
-	"\x04next\x18\xc8\x01 \x01(\x03R\x04next\"d\n" +
+	"\x04next\x18\xc8\x01 \x01(\x03R\x04next\x12\x15\n" +
+	"\x05again\x18\x88\x04 \x01(\bR\x05again\"d\n" +
 	"\x06Banned\x12\x14\n" +
 	"\x05agent\x18\x01 \x01(\fR\x05agent\x12\x16\n" +
 	"\x06lifted\x18\x02 \x01(\bR\x06lifted\x12\x14\n" +
@@ -8559,7 +8647,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x05value\x18\x02 \x01(\v2\x11.parley.conv.MarkR\x05value:\x028\x01\"8\n" +
 	"\x04Mark\x12\x1c\n" +
 	"\tdelivered\x18\x01 \x01(\x04R\tdelivered\x12\x12\n" +
-	"\x04seen\x18\x02 \x01(\x04R\x04seen\"\xa1\x0f\n" +
+	"\x04seen\x18\x02 \x01(\x04R\x04seen\"\xc8\x0f\n" +
 	"\x04View\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\x12\x16\n" +
 	"\x06number\x18\x02 \x01(\x04R\x06number\x12\x18\n" +
@@ -8626,7 +8714,8 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\tmentioned\x18[ \x03(\fR\tmentioned\x12,\n" +
 	"\x06record\x18\x8c\x01 \x01(\v2\x13.parley.conv.RecordR\x06record\x12!\n" +
 	"\femail_failed\x18x \x01(\bR\vemailFailed\x12\x1c\n" +
-	"\tmail_next\x18\xc8\x01 \x01(\x03R\bmailNext\x12\x1b\n" +
+	"\tmail_next\x18\xc8\x01 \x01(\x03R\bmailNext\x12%\n" +
+	"\x0email_failed_at\x18\x88\x04 \x01(\x03R\fmailFailedAt\x12\x1b\n" +
 	"\banswered\x18\xa0\x01 \x01(\bR\banswered\x12\x1b\n" +
 	"\bawaiting\x18\xb4\x01 \x03(\x03R\bawaiting\x12 \n" +
 	"\vreopened_at\x18\xb5\x01 \x01(\x03R\n" +
@@ -8717,7 +8806,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\funattended_n\x18\xb8\x01 \x01(\x04R\vunattendedN\x12\x1e\n" +
 	"\n" +
 	"deleted_at\x18\x98\x02 \x01(\x03R\tdeletedAt\x12\x1c\n" +
-	"\terased_at\x18\xfc\x02 \x01(\x03R\berasedAt\"\xca\x01\n" +
+	"\terased_at\x18\xfc\x02 \x01(\x03R\berasedAt\"\x8c\x02\n" +
 	"\n" +
 	"MailLedger\x12\x10\n" +
 	"\x03due\x18\x01 \x01(\x03R\x03due\x12\x18\n" +
@@ -8727,7 +8816,9 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\asent_at\x18\x05 \x01(\x03R\x06sentAt\x12 \n" +
 	"\vtranscripts\x18\x06 \x03(\x03R\vtranscripts\x12\x16\n" +
 	"\x06failed\x18\a \x01(\bR\x06failed\x12\x13\n" +
-	"\x04next\x18\xc8\x01 \x01(\x03R\x04next*w\n" +
+	"\x04next\x18\xc8\x01 \x01(\x03R\x04next\x12\x1c\n" +
+	"\tfailed_at\x18\x88\x04 \x01(\x03R\bfailedAt\x12\"\n" +
+	"\ffailed_after\x18\x89\x04 \x01(\x04R\vfailedAfter*w\n" +
 	"\x06Status\x12\x10\n" +
 	"\fSTATUS_UNSET\x10\x00\x12\a\n" +
 	"\x03BOT\x10\x01\x12\a\n" +
@@ -8817,7 +8908,7 @@ func file_engine_msg_conv_conv_proto_rawDescGZIP() []byte {
 }
 
 var file_engine_msg_conv_conv_proto_enumTypes = make([]protoimpl.EnumInfo, 10)
-var file_engine_msg_conv_conv_proto_msgTypes = make([]protoimpl.MessageInfo, 82)
+var file_engine_msg_conv_conv_proto_msgTypes = make([]protoimpl.MessageInfo, 83)
 var file_engine_msg_conv_conv_proto_goTypes = []any{
 	(Status)(0),                  // 0: parley.conv.Status
 	(Route)(0),                   // 1: parley.conv.Route
@@ -8864,57 +8955,58 @@ var file_engine_msg_conv_conv_proto_goTypes = []any{
 	(*SetPriority)(nil),          // 42: parley.conv.SetPriority
 	(*Mute)(nil),                 // 43: parley.conv.Mute
 	(*Transcript)(nil),           // 44: parley.conv.Transcript
-	(*MailFailed)(nil),           // 45: parley.conv.MailFailed
-	(*Mail)(nil),                 // 46: parley.conv.Mail
-	(*Banned)(nil),               // 47: parley.conv.Banned
-	(*Rate)(nil),                 // 48: parley.conv.Rate
-	(*Connected)(nil),            // 49: parley.conv.Connected
-	(*Disconnected)(nil),         // 50: parley.conv.Disconnected
-	(*Reply)(nil),                // 51: parley.conv.Reply
-	(*Event)(nil),                // 52: parley.conv.Event
-	(*Started)(nil),              // 53: parley.conv.Started
-	(*KindSet)(nil),              // 54: parley.conv.KindSet
-	(*Unattended)(nil),           // 55: parley.conv.Unattended
-	(*Posted)(nil),               // 56: parley.conv.Posted
-	(*Queued)(nil),               // 57: parley.conv.Queued
-	(*Offered)(nil),              // 58: parley.conv.Offered
-	(*OfferEnded)(nil),           // 59: parley.conv.OfferEnded
-	(*Assigned)(nil),             // 60: parley.conv.Assigned
-	(*Seeking)(nil),              // 61: parley.conv.Seeking
-	(*SeekEnded)(nil),            // 62: parley.conv.SeekEnded
-	(*Resolved)(nil),             // 63: parley.conv.Resolved
-	(*Reopened)(nil),             // 64: parley.conv.Reopened
-	(*Closed)(nil),               // 65: parley.conv.Closed
-	(*Unassigned)(nil),           // 66: parley.conv.Unassigned
-	(*CustomerConnected)(nil),    // 67: parley.conv.CustomerConnected
-	(*CustomerDisconnected)(nil), // 68: parley.conv.CustomerDisconnected
-	(*CustomerLeft)(nil),         // 69: parley.conv.CustomerLeft
-	(*Rated)(nil),                // 70: parley.conv.Rated
-	(*NotHeld)(nil),              // 71: parley.conv.NotHeld
-	(*ReturnWaits)(nil),          // 72: parley.conv.ReturnWaits
-	(*ResolveScheduled)(nil),     // 73: parley.conv.ResolveScheduled
-	(*ResolveCancelled)(nil),     // 74: parley.conv.ResolveCancelled
-	(*StatusSet)(nil),            // 75: parley.conv.StatusSet
-	(*PrioritySet)(nil),          // 76: parley.conv.PrioritySet
-	(*Muted)(nil),                // 77: parley.conv.Muted
-	(*MessageRef)(nil),           // 78: parley.conv.MessageRef
-	(*OwnerLost)(nil),            // 79: parley.conv.OwnerLost
-	(*Invitation)(nil),           // 80: parley.conv.Invitation
-	(*InvitationEnded)(nil),      // 81: parley.conv.InvitationEnded
-	(*MailPlanned)(nil),          // 82: parley.conv.MailPlanned
-	(*Joined)(nil),               // 83: parley.conv.Joined
-	(*Left)(nil),                 // 84: parley.conv.Left
-	(*Transferred)(nil),          // 85: parley.conv.Transferred
-	(*Marks)(nil),                // 86: parley.conv.Marks
-	(*Mark)(nil),                 // 87: parley.conv.Mark
-	(*View)(nil),                 // 88: parley.conv.View
-	(*State)(nil),                // 89: parley.conv.State
-	(*MailLedger)(nil),           // 90: parley.conv.MailLedger
-	nil,                          // 91: parley.conv.Marks.OfEntry
-	(*centre.LabelChange)(nil),   // 92: parley.centre.LabelChange
-	(*centre.ValueChange)(nil),   // 93: parley.centre.ValueChange
-	(centre.Style)(0),            // 94: parley.centre.Style
-	(*centre.Value)(nil),         // 95: parley.centre.Value
+	(*SendMail)(nil),             // 45: parley.conv.SendMail
+	(*MailFailed)(nil),           // 46: parley.conv.MailFailed
+	(*Mail)(nil),                 // 47: parley.conv.Mail
+	(*Banned)(nil),               // 48: parley.conv.Banned
+	(*Rate)(nil),                 // 49: parley.conv.Rate
+	(*Connected)(nil),            // 50: parley.conv.Connected
+	(*Disconnected)(nil),         // 51: parley.conv.Disconnected
+	(*Reply)(nil),                // 52: parley.conv.Reply
+	(*Event)(nil),                // 53: parley.conv.Event
+	(*Started)(nil),              // 54: parley.conv.Started
+	(*KindSet)(nil),              // 55: parley.conv.KindSet
+	(*Unattended)(nil),           // 56: parley.conv.Unattended
+	(*Posted)(nil),               // 57: parley.conv.Posted
+	(*Queued)(nil),               // 58: parley.conv.Queued
+	(*Offered)(nil),              // 59: parley.conv.Offered
+	(*OfferEnded)(nil),           // 60: parley.conv.OfferEnded
+	(*Assigned)(nil),             // 61: parley.conv.Assigned
+	(*Seeking)(nil),              // 62: parley.conv.Seeking
+	(*SeekEnded)(nil),            // 63: parley.conv.SeekEnded
+	(*Resolved)(nil),             // 64: parley.conv.Resolved
+	(*Reopened)(nil),             // 65: parley.conv.Reopened
+	(*Closed)(nil),               // 66: parley.conv.Closed
+	(*Unassigned)(nil),           // 67: parley.conv.Unassigned
+	(*CustomerConnected)(nil),    // 68: parley.conv.CustomerConnected
+	(*CustomerDisconnected)(nil), // 69: parley.conv.CustomerDisconnected
+	(*CustomerLeft)(nil),         // 70: parley.conv.CustomerLeft
+	(*Rated)(nil),                // 71: parley.conv.Rated
+	(*NotHeld)(nil),              // 72: parley.conv.NotHeld
+	(*ReturnWaits)(nil),          // 73: parley.conv.ReturnWaits
+	(*ResolveScheduled)(nil),     // 74: parley.conv.ResolveScheduled
+	(*ResolveCancelled)(nil),     // 75: parley.conv.ResolveCancelled
+	(*StatusSet)(nil),            // 76: parley.conv.StatusSet
+	(*PrioritySet)(nil),          // 77: parley.conv.PrioritySet
+	(*Muted)(nil),                // 78: parley.conv.Muted
+	(*MessageRef)(nil),           // 79: parley.conv.MessageRef
+	(*OwnerLost)(nil),            // 80: parley.conv.OwnerLost
+	(*Invitation)(nil),           // 81: parley.conv.Invitation
+	(*InvitationEnded)(nil),      // 82: parley.conv.InvitationEnded
+	(*MailPlanned)(nil),          // 83: parley.conv.MailPlanned
+	(*Joined)(nil),               // 84: parley.conv.Joined
+	(*Left)(nil),                 // 85: parley.conv.Left
+	(*Transferred)(nil),          // 86: parley.conv.Transferred
+	(*Marks)(nil),                // 87: parley.conv.Marks
+	(*Mark)(nil),                 // 88: parley.conv.Mark
+	(*View)(nil),                 // 89: parley.conv.View
+	(*State)(nil),                // 90: parley.conv.State
+	(*MailLedger)(nil),           // 91: parley.conv.MailLedger
+	nil,                          // 92: parley.conv.Marks.OfEntry
+	(*centre.LabelChange)(nil),   // 93: parley.centre.LabelChange
+	(*centre.ValueChange)(nil),   // 94: parley.centre.ValueChange
+	(centre.Style)(0),            // 95: parley.centre.Style
+	(*centre.Value)(nil),         // 96: parley.centre.Value
 }
 var file_engine_msg_conv_conv_proto_depIdxs = []int32{
 	13,  // 0: parley.conv.Command.start:type_name -> parley.conv.Start
@@ -8930,13 +9022,13 @@ var file_engine_msg_conv_conv_proto_depIdxs = []int32{
 	32,  // 10: parley.conv.Command.end:type_name -> parley.conv.End
 	36,  // 11: parley.conv.Command.assign:type_name -> parley.conv.Assign
 	37,  // 12: parley.conv.Command.unassign:type_name -> parley.conv.Unassign
-	48,  // 13: parley.conv.Command.rate:type_name -> parley.conv.Rate
-	49,  // 14: parley.conv.Command.connected:type_name -> parley.conv.Connected
-	50,  // 15: parley.conv.Command.disconnected:type_name -> parley.conv.Disconnected
+	49,  // 13: parley.conv.Command.rate:type_name -> parley.conv.Rate
+	50,  // 14: parley.conv.Command.connected:type_name -> parley.conv.Connected
+	51,  // 15: parley.conv.Command.disconnected:type_name -> parley.conv.Disconnected
 	28,  // 16: parley.conv.Command.owner_back:type_name -> parley.conv.OwnerBack
 	29,  // 17: parley.conv.Command.reroute:type_name -> parley.conv.Reroute
-	92,  // 18: parley.conv.Command.label:type_name -> parley.centre.LabelChange
-	93,  // 19: parley.conv.Command.set_attributes:type_name -> parley.centre.ValueChange
+	93,  // 18: parley.conv.Command.label:type_name -> parley.centre.LabelChange
+	94,  // 19: parley.conv.Command.set_attributes:type_name -> parley.centre.ValueChange
 	38,  // 20: parley.conv.Command.transfer:type_name -> parley.conv.Transfer
 	41,  // 21: parley.conv.Command.set_status:type_name -> parley.conv.SetStatus
 	42,  // 22: parley.conv.Command.set_priority:type_name -> parley.conv.SetPriority
@@ -8944,125 +9036,126 @@ var file_engine_msg_conv_conv_proto_depIdxs = []int32{
 	39,  // 24: parley.conv.Command.invite:type_name -> parley.conv.Invite
 	40,  // 25: parley.conv.Command.leave:type_name -> parley.conv.Leave
 	19,  // 26: parley.conv.Command.set_contact:type_name -> parley.conv.SetContact
-	78,  // 27: parley.conv.Command.delete_message:type_name -> parley.conv.MessageRef
-	47,  // 28: parley.conv.Command.banned:type_name -> parley.conv.Banned
+	79,  // 27: parley.conv.Command.delete_message:type_name -> parley.conv.MessageRef
+	48,  // 28: parley.conv.Command.banned:type_name -> parley.conv.Banned
 	17,  // 29: parley.conv.Command.ticket:type_name -> parley.conv.Ticket
 	44,  // 30: parley.conv.Command.transcript:type_name -> parley.conv.Transcript
-	45,  // 31: parley.conv.Command.mail_failed:type_name -> parley.conv.MailFailed
-	16,  // 32: parley.conv.Command.link:type_name -> parley.conv.Link
-	14,  // 33: parley.conv.Command.create_ticket:type_name -> parley.conv.CreateTicket
-	33,  // 34: parley.conv.Command.delete:type_name -> parley.conv.Delete
-	34,  // 35: parley.conv.Command.restore:type_name -> parley.conv.Restore
-	18,  // 36: parley.conv.Command.live:type_name -> parley.conv.Live
-	35,  // 37: parley.conv.Command.erase:type_name -> parley.conv.Erase
-	94,  // 38: parley.conv.Start.style:type_name -> parley.centre.Style
-	21,  // 39: parley.conv.Start.message:type_name -> parley.conv.Post
-	95,  // 40: parley.conv.Start.attributes:type_name -> parley.centre.Value
-	4,   // 41: parley.conv.Start.kind:type_name -> parley.conv.Kind
-	15,  // 42: parley.conv.Start.created:type_name -> parley.conv.Creation
-	16,  // 43: parley.conv.Creation.origin:type_name -> parley.conv.Link
-	4,   // 44: parley.conv.Link.kind:type_name -> parley.conv.Kind
-	0,   // 45: parley.conv.Link.status:type_name -> parley.conv.Status
-	21,  // 46: parley.conv.Ticket.message:type_name -> parley.conv.Post
-	95,  // 47: parley.conv.Ticket.attributes:type_name -> parley.centre.Value
-	20,  // 48: parley.conv.SetContact.record:type_name -> parley.conv.Record
-	10,  // 49: parley.conv.Post.attachments:type_name -> parley.conv.Attachment
-	7,   // 50: parley.conv.Erase.why:type_name -> parley.conv.EraseWhy
-	0,   // 51: parley.conv.SetStatus.status:type_name -> parley.conv.Status
-	8,   // 52: parley.conv.Mail.kind:type_name -> parley.conv.MailKind
-	9,   // 53: parley.conv.Mail.state:type_name -> parley.conv.MailState
-	53,  // 54: parley.conv.Event.started:type_name -> parley.conv.Started
-	56,  // 55: parley.conv.Event.posted:type_name -> parley.conv.Posted
-	57,  // 56: parley.conv.Event.queued:type_name -> parley.conv.Queued
-	58,  // 57: parley.conv.Event.offered:type_name -> parley.conv.Offered
-	59,  // 58: parley.conv.Event.offer_ended:type_name -> parley.conv.OfferEnded
-	60,  // 59: parley.conv.Event.assigned:type_name -> parley.conv.Assigned
-	61,  // 60: parley.conv.Event.seeking:type_name -> parley.conv.Seeking
-	62,  // 61: parley.conv.Event.seek_ended:type_name -> parley.conv.SeekEnded
-	63,  // 62: parley.conv.Event.resolved:type_name -> parley.conv.Resolved
-	64,  // 63: parley.conv.Event.reopened:type_name -> parley.conv.Reopened
-	65,  // 64: parley.conv.Event.closed:type_name -> parley.conv.Closed
-	66,  // 65: parley.conv.Event.unassigned:type_name -> parley.conv.Unassigned
-	67,  // 66: parley.conv.Event.customer_connected:type_name -> parley.conv.CustomerConnected
-	68,  // 67: parley.conv.Event.customer_disconnected:type_name -> parley.conv.CustomerDisconnected
-	69,  // 68: parley.conv.Event.customer_left:type_name -> parley.conv.CustomerLeft
-	70,  // 69: parley.conv.Event.rated:type_name -> parley.conv.Rated
-	71,  // 70: parley.conv.Event.not_held:type_name -> parley.conv.NotHeld
-	72,  // 71: parley.conv.Event.return_waits:type_name -> parley.conv.ReturnWaits
-	79,  // 72: parley.conv.Event.owner_lost:type_name -> parley.conv.OwnerLost
-	73,  // 73: parley.conv.Event.resolve_scheduled:type_name -> parley.conv.ResolveScheduled
-	74,  // 74: parley.conv.Event.resolve_cancelled:type_name -> parley.conv.ResolveCancelled
-	92,  // 75: parley.conv.Event.labelled:type_name -> parley.centre.LabelChange
-	93,  // 76: parley.conv.Event.attributes_set:type_name -> parley.centre.ValueChange
-	75,  // 77: parley.conv.Event.status_set:type_name -> parley.conv.StatusSet
-	76,  // 78: parley.conv.Event.priority_set:type_name -> parley.conv.PrioritySet
-	77,  // 79: parley.conv.Event.muted:type_name -> parley.conv.Muted
-	80,  // 80: parley.conv.Event.invited:type_name -> parley.conv.Invitation
-	81,  // 81: parley.conv.Event.invitation_ended:type_name -> parley.conv.InvitationEnded
-	83,  // 82: parley.conv.Event.joined:type_name -> parley.conv.Joined
-	84,  // 83: parley.conv.Event.left:type_name -> parley.conv.Left
-	85,  // 84: parley.conv.Event.transferred:type_name -> parley.conv.Transferred
-	19,  // 85: parley.conv.Event.contact_set:type_name -> parley.conv.SetContact
-	78,  // 86: parley.conv.Event.message_deleted:type_name -> parley.conv.MessageRef
-	47,  // 87: parley.conv.Event.banned:type_name -> parley.conv.Banned
-	54,  // 88: parley.conv.Event.kind_set:type_name -> parley.conv.KindSet
-	82,  // 89: parley.conv.Event.mail_planned:type_name -> parley.conv.MailPlanned
-	46,  // 90: parley.conv.Event.mail:type_name -> parley.conv.Mail
-	16,  // 91: parley.conv.Event.linked:type_name -> parley.conv.Link
-	55,  // 92: parley.conv.Event.unattended:type_name -> parley.conv.Unattended
-	33,  // 93: parley.conv.Event.deleted:type_name -> parley.conv.Delete
-	34,  // 94: parley.conv.Event.restored:type_name -> parley.conv.Restore
-	35,  // 95: parley.conv.Event.erased:type_name -> parley.conv.Erase
-	94,  // 96: parley.conv.Started.style:type_name -> parley.centre.Style
-	4,   // 97: parley.conv.Started.kind:type_name -> parley.conv.Kind
-	16,  // 98: parley.conv.Started.origin:type_name -> parley.conv.Link
-	4,   // 99: parley.conv.KindSet.kind:type_name -> parley.conv.Kind
-	94,  // 100: parley.conv.KindSet.style:type_name -> parley.centre.Style
-	10,  // 101: parley.conv.Posted.attachments:type_name -> parley.conv.Attachment
-	11,  // 102: parley.conv.Queued.rank:type_name -> parley.conv.Rank
-	5,   // 103: parley.conv.OfferEnded.why:type_name -> parley.conv.OfferEnd
-	6,   // 104: parley.conv.Assigned.how:type_name -> parley.conv.How
-	6,   // 105: parley.conv.Seeking.how:type_name -> parley.conv.How
-	3,   // 106: parley.conv.Resolved.by:type_name -> parley.conv.CloseReason
-	3,   // 107: parley.conv.Closed.reason:type_name -> parley.conv.CloseReason
-	5,   // 108: parley.conv.Unassigned.why:type_name -> parley.conv.OfferEnd
-	0,   // 109: parley.conv.StatusSet.status:type_name -> parley.conv.Status
-	5,   // 110: parley.conv.InvitationEnded.why:type_name -> parley.conv.OfferEnd
-	5,   // 111: parley.conv.Left.why:type_name -> parley.conv.OfferEnd
-	91,  // 112: parley.conv.Marks.of:type_name -> parley.conv.Marks.OfEntry
-	94,  // 113: parley.conv.View.style:type_name -> parley.centre.Style
-	0,   // 114: parley.conv.View.status:type_name -> parley.conv.Status
-	1,   // 115: parley.conv.View.route:type_name -> parley.conv.Route
-	2,   // 116: parley.conv.View.activity:type_name -> parley.conv.Activity
-	3,   // 117: parley.conv.View.close_reason:type_name -> parley.conv.CloseReason
-	56,  // 118: parley.conv.View.last:type_name -> parley.conv.Posted
-	4,   // 119: parley.conv.View.kind:type_name -> parley.conv.Kind
-	16,  // 120: parley.conv.View.links:type_name -> parley.conv.Link
-	11,  // 121: parley.conv.View.rank:type_name -> parley.conv.Rank
-	86,  // 122: parley.conv.View.marks:type_name -> parley.conv.Marks
-	95,  // 123: parley.conv.View.attributes:type_name -> parley.centre.Value
-	80,  // 124: parley.conv.View.invitations:type_name -> parley.conv.Invitation
-	20,  // 125: parley.conv.View.record:type_name -> parley.conv.Record
-	94,  // 126: parley.conv.State.style:type_name -> parley.centre.Style
-	4,   // 127: parley.conv.State.kind:type_name -> parley.conv.Kind
-	16,  // 128: parley.conv.State.links:type_name -> parley.conv.Link
-	0,   // 129: parley.conv.State.status:type_name -> parley.conv.Status
-	1,   // 130: parley.conv.State.route:type_name -> parley.conv.Route
-	2,   // 131: parley.conv.State.activity:type_name -> parley.conv.Activity
-	3,   // 132: parley.conv.State.reason:type_name -> parley.conv.CloseReason
-	11,  // 133: parley.conv.State.rank:type_name -> parley.conv.Rank
-	61,  // 134: parley.conv.State.seek:type_name -> parley.conv.Seeking
-	56,  // 135: parley.conv.State.last:type_name -> parley.conv.Posted
-	95,  // 136: parley.conv.State.attributes:type_name -> parley.centre.Value
-	80,  // 137: parley.conv.State.invitations:type_name -> parley.conv.Invitation
-	20,  // 138: parley.conv.State.record:type_name -> parley.conv.Record
-	90,  // 139: parley.conv.State.mail:type_name -> parley.conv.MailLedger
-	87,  // 140: parley.conv.Marks.OfEntry.value:type_name -> parley.conv.Mark
-	141, // [141:141] is the sub-list for method output_type
-	141, // [141:141] is the sub-list for method input_type
-	141, // [141:141] is the sub-list for extension type_name
-	141, // [141:141] is the sub-list for extension extendee
-	0,   // [0:141] is the sub-list for field type_name
+	46,  // 31: parley.conv.Command.mail_failed:type_name -> parley.conv.MailFailed
+	45,  // 32: parley.conv.Command.send_mail:type_name -> parley.conv.SendMail
+	16,  // 33: parley.conv.Command.link:type_name -> parley.conv.Link
+	14,  // 34: parley.conv.Command.create_ticket:type_name -> parley.conv.CreateTicket
+	33,  // 35: parley.conv.Command.delete:type_name -> parley.conv.Delete
+	34,  // 36: parley.conv.Command.restore:type_name -> parley.conv.Restore
+	18,  // 37: parley.conv.Command.live:type_name -> parley.conv.Live
+	35,  // 38: parley.conv.Command.erase:type_name -> parley.conv.Erase
+	95,  // 39: parley.conv.Start.style:type_name -> parley.centre.Style
+	21,  // 40: parley.conv.Start.message:type_name -> parley.conv.Post
+	96,  // 41: parley.conv.Start.attributes:type_name -> parley.centre.Value
+	4,   // 42: parley.conv.Start.kind:type_name -> parley.conv.Kind
+	15,  // 43: parley.conv.Start.created:type_name -> parley.conv.Creation
+	16,  // 44: parley.conv.Creation.origin:type_name -> parley.conv.Link
+	4,   // 45: parley.conv.Link.kind:type_name -> parley.conv.Kind
+	0,   // 46: parley.conv.Link.status:type_name -> parley.conv.Status
+	21,  // 47: parley.conv.Ticket.message:type_name -> parley.conv.Post
+	96,  // 48: parley.conv.Ticket.attributes:type_name -> parley.centre.Value
+	20,  // 49: parley.conv.SetContact.record:type_name -> parley.conv.Record
+	10,  // 50: parley.conv.Post.attachments:type_name -> parley.conv.Attachment
+	7,   // 51: parley.conv.Erase.why:type_name -> parley.conv.EraseWhy
+	0,   // 52: parley.conv.SetStatus.status:type_name -> parley.conv.Status
+	8,   // 53: parley.conv.Mail.kind:type_name -> parley.conv.MailKind
+	9,   // 54: parley.conv.Mail.state:type_name -> parley.conv.MailState
+	54,  // 55: parley.conv.Event.started:type_name -> parley.conv.Started
+	57,  // 56: parley.conv.Event.posted:type_name -> parley.conv.Posted
+	58,  // 57: parley.conv.Event.queued:type_name -> parley.conv.Queued
+	59,  // 58: parley.conv.Event.offered:type_name -> parley.conv.Offered
+	60,  // 59: parley.conv.Event.offer_ended:type_name -> parley.conv.OfferEnded
+	61,  // 60: parley.conv.Event.assigned:type_name -> parley.conv.Assigned
+	62,  // 61: parley.conv.Event.seeking:type_name -> parley.conv.Seeking
+	63,  // 62: parley.conv.Event.seek_ended:type_name -> parley.conv.SeekEnded
+	64,  // 63: parley.conv.Event.resolved:type_name -> parley.conv.Resolved
+	65,  // 64: parley.conv.Event.reopened:type_name -> parley.conv.Reopened
+	66,  // 65: parley.conv.Event.closed:type_name -> parley.conv.Closed
+	67,  // 66: parley.conv.Event.unassigned:type_name -> parley.conv.Unassigned
+	68,  // 67: parley.conv.Event.customer_connected:type_name -> parley.conv.CustomerConnected
+	69,  // 68: parley.conv.Event.customer_disconnected:type_name -> parley.conv.CustomerDisconnected
+	70,  // 69: parley.conv.Event.customer_left:type_name -> parley.conv.CustomerLeft
+	71,  // 70: parley.conv.Event.rated:type_name -> parley.conv.Rated
+	72,  // 71: parley.conv.Event.not_held:type_name -> parley.conv.NotHeld
+	73,  // 72: parley.conv.Event.return_waits:type_name -> parley.conv.ReturnWaits
+	80,  // 73: parley.conv.Event.owner_lost:type_name -> parley.conv.OwnerLost
+	74,  // 74: parley.conv.Event.resolve_scheduled:type_name -> parley.conv.ResolveScheduled
+	75,  // 75: parley.conv.Event.resolve_cancelled:type_name -> parley.conv.ResolveCancelled
+	93,  // 76: parley.conv.Event.labelled:type_name -> parley.centre.LabelChange
+	94,  // 77: parley.conv.Event.attributes_set:type_name -> parley.centre.ValueChange
+	76,  // 78: parley.conv.Event.status_set:type_name -> parley.conv.StatusSet
+	77,  // 79: parley.conv.Event.priority_set:type_name -> parley.conv.PrioritySet
+	78,  // 80: parley.conv.Event.muted:type_name -> parley.conv.Muted
+	81,  // 81: parley.conv.Event.invited:type_name -> parley.conv.Invitation
+	82,  // 82: parley.conv.Event.invitation_ended:type_name -> parley.conv.InvitationEnded
+	84,  // 83: parley.conv.Event.joined:type_name -> parley.conv.Joined
+	85,  // 84: parley.conv.Event.left:type_name -> parley.conv.Left
+	86,  // 85: parley.conv.Event.transferred:type_name -> parley.conv.Transferred
+	19,  // 86: parley.conv.Event.contact_set:type_name -> parley.conv.SetContact
+	79,  // 87: parley.conv.Event.message_deleted:type_name -> parley.conv.MessageRef
+	48,  // 88: parley.conv.Event.banned:type_name -> parley.conv.Banned
+	55,  // 89: parley.conv.Event.kind_set:type_name -> parley.conv.KindSet
+	83,  // 90: parley.conv.Event.mail_planned:type_name -> parley.conv.MailPlanned
+	47,  // 91: parley.conv.Event.mail:type_name -> parley.conv.Mail
+	16,  // 92: parley.conv.Event.linked:type_name -> parley.conv.Link
+	56,  // 93: parley.conv.Event.unattended:type_name -> parley.conv.Unattended
+	33,  // 94: parley.conv.Event.deleted:type_name -> parley.conv.Delete
+	34,  // 95: parley.conv.Event.restored:type_name -> parley.conv.Restore
+	35,  // 96: parley.conv.Event.erased:type_name -> parley.conv.Erase
+	95,  // 97: parley.conv.Started.style:type_name -> parley.centre.Style
+	4,   // 98: parley.conv.Started.kind:type_name -> parley.conv.Kind
+	16,  // 99: parley.conv.Started.origin:type_name -> parley.conv.Link
+	4,   // 100: parley.conv.KindSet.kind:type_name -> parley.conv.Kind
+	95,  // 101: parley.conv.KindSet.style:type_name -> parley.centre.Style
+	10,  // 102: parley.conv.Posted.attachments:type_name -> parley.conv.Attachment
+	11,  // 103: parley.conv.Queued.rank:type_name -> parley.conv.Rank
+	5,   // 104: parley.conv.OfferEnded.why:type_name -> parley.conv.OfferEnd
+	6,   // 105: parley.conv.Assigned.how:type_name -> parley.conv.How
+	6,   // 106: parley.conv.Seeking.how:type_name -> parley.conv.How
+	3,   // 107: parley.conv.Resolved.by:type_name -> parley.conv.CloseReason
+	3,   // 108: parley.conv.Closed.reason:type_name -> parley.conv.CloseReason
+	5,   // 109: parley.conv.Unassigned.why:type_name -> parley.conv.OfferEnd
+	0,   // 110: parley.conv.StatusSet.status:type_name -> parley.conv.Status
+	5,   // 111: parley.conv.InvitationEnded.why:type_name -> parley.conv.OfferEnd
+	5,   // 112: parley.conv.Left.why:type_name -> parley.conv.OfferEnd
+	92,  // 113: parley.conv.Marks.of:type_name -> parley.conv.Marks.OfEntry
+	95,  // 114: parley.conv.View.style:type_name -> parley.centre.Style
+	0,   // 115: parley.conv.View.status:type_name -> parley.conv.Status
+	1,   // 116: parley.conv.View.route:type_name -> parley.conv.Route
+	2,   // 117: parley.conv.View.activity:type_name -> parley.conv.Activity
+	3,   // 118: parley.conv.View.close_reason:type_name -> parley.conv.CloseReason
+	57,  // 119: parley.conv.View.last:type_name -> parley.conv.Posted
+	4,   // 120: parley.conv.View.kind:type_name -> parley.conv.Kind
+	16,  // 121: parley.conv.View.links:type_name -> parley.conv.Link
+	11,  // 122: parley.conv.View.rank:type_name -> parley.conv.Rank
+	87,  // 123: parley.conv.View.marks:type_name -> parley.conv.Marks
+	96,  // 124: parley.conv.View.attributes:type_name -> parley.centre.Value
+	81,  // 125: parley.conv.View.invitations:type_name -> parley.conv.Invitation
+	20,  // 126: parley.conv.View.record:type_name -> parley.conv.Record
+	95,  // 127: parley.conv.State.style:type_name -> parley.centre.Style
+	4,   // 128: parley.conv.State.kind:type_name -> parley.conv.Kind
+	16,  // 129: parley.conv.State.links:type_name -> parley.conv.Link
+	0,   // 130: parley.conv.State.status:type_name -> parley.conv.Status
+	1,   // 131: parley.conv.State.route:type_name -> parley.conv.Route
+	2,   // 132: parley.conv.State.activity:type_name -> parley.conv.Activity
+	3,   // 133: parley.conv.State.reason:type_name -> parley.conv.CloseReason
+	11,  // 134: parley.conv.State.rank:type_name -> parley.conv.Rank
+	62,  // 135: parley.conv.State.seek:type_name -> parley.conv.Seeking
+	57,  // 136: parley.conv.State.last:type_name -> parley.conv.Posted
+	96,  // 137: parley.conv.State.attributes:type_name -> parley.centre.Value
+	81,  // 138: parley.conv.State.invitations:type_name -> parley.conv.Invitation
+	20,  // 139: parley.conv.State.record:type_name -> parley.conv.Record
+	91,  // 140: parley.conv.State.mail:type_name -> parley.conv.MailLedger
+	88,  // 141: parley.conv.Marks.OfEntry.value:type_name -> parley.conv.Mark
+	142, // [142:142] is the sub-list for method output_type
+	142, // [142:142] is the sub-list for method input_type
+	142, // [142:142] is the sub-list for extension type_name
+	142, // [142:142] is the sub-list for extension extendee
+	0,   // [0:142] is the sub-list for field type_name
 }
 
 func init() { file_engine_msg_conv_conv_proto_init() }
@@ -9103,6 +9196,7 @@ func file_engine_msg_conv_conv_proto_init() {
 		(*Command_Ticket)(nil),
 		(*Command_Transcript)(nil),
 		(*Command_MailFailed)(nil),
+		(*Command_SendMail)(nil),
 		(*Command_Link)(nil),
 		(*Command_CreateTicket)(nil),
 		(*Command_Delete)(nil),
@@ -9110,7 +9204,7 @@ func file_engine_msg_conv_conv_proto_init() {
 		(*Command_Live)(nil),
 		(*Command_Erase)(nil),
 	}
-	file_engine_msg_conv_conv_proto_msgTypes[42].OneofWrappers = []any{
+	file_engine_msg_conv_conv_proto_msgTypes[43].OneofWrappers = []any{
 		(*Event_Started)(nil),
 		(*Event_Posted)(nil),
 		(*Event_Queued)(nil),
@@ -9160,7 +9254,7 @@ func file_engine_msg_conv_conv_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_engine_msg_conv_conv_proto_rawDesc), len(file_engine_msg_conv_conv_proto_rawDesc)),
 			NumEnums:      10,
-			NumMessages:   82,
+			NumMessages:   83,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

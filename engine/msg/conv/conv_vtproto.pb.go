@@ -1241,6 +1241,33 @@ func (m *Command_Live) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 	}
 	return len(dAtA) - i, nil
 }
+func (m *Command_SendMail) MarshalToVT(dAtA []byte) (int, error) {
+	size := m.SizeVT()
+	return m.MarshalToSizedBufferVT(dAtA[:size])
+}
+
+func (m *Command_SendMail) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
+	i := len(dAtA)
+	if m.SendMail != nil {
+		size, err := m.SendMail.MarshalToSizedBufferVT(dAtA[:i])
+		if err != nil {
+			return 0, err
+		}
+		i -= size
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(size))
+		i--
+		dAtA[i] = 0x20
+		i--
+		dAtA[i] = 0xc2
+	} else {
+		i = protohelpers.EncodeVarint(dAtA, i, 0)
+		i--
+		dAtA[i] = 0x20
+		i--
+		dAtA[i] = 0xc2
+	}
+	return len(dAtA) - i, nil
+}
 func (m *Start) MarshalVT() (dAtA []byte, err error) {
 	if m == nil {
 		return nil, nil
@@ -3002,6 +3029,39 @@ func (m *Transcript) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 	return len(dAtA) - i, nil
 }
 
+func (m *SendMail) MarshalVT() (dAtA []byte, err error) {
+	if m == nil {
+		return nil, nil
+	}
+	size := m.SizeVT()
+	dAtA = make([]byte, size)
+	n, err := m.MarshalToSizedBufferVT(dAtA[:size])
+	if err != nil {
+		return nil, err
+	}
+	return dAtA[:n], nil
+}
+
+func (m *SendMail) MarshalToVT(dAtA []byte) (int, error) {
+	size := m.SizeVT()
+	return m.MarshalToSizedBufferVT(dAtA[:size])
+}
+
+func (m *SendMail) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
+	if m == nil {
+		return 0, nil
+	}
+	i := len(dAtA)
+	_ = i
+	var l int
+	_ = l
+	if m.unknownFields != nil {
+		i -= len(m.unknownFields)
+		copy(dAtA[i:], m.unknownFields)
+	}
+	return len(dAtA) - i, nil
+}
+
 func (m *MailFailed) MarshalVT() (dAtA []byte, err error) {
 	if m == nil {
 		return nil, nil
@@ -3085,6 +3145,18 @@ func (m *Mail) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 	if m.unknownFields != nil {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
+	}
+	if m.Again {
+		i--
+		if m.Again {
+			dAtA[i] = 1
+		} else {
+			dAtA[i] = 0
+		}
+		i--
+		dAtA[i] = 0x20
+		i--
+		dAtA[i] = 0xc0
 	}
 	if m.Next != 0 {
 		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.Next))
@@ -6708,6 +6780,13 @@ func (m *View) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
 	}
+	if m.MailFailedAt != 0 {
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.MailFailedAt))
+		i--
+		dAtA[i] = 0x20
+		i--
+		dAtA[i] = 0xc0
+	}
 	if m.ErasedAt != 0 {
 		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.ErasedAt))
 		i--
@@ -7968,6 +8047,20 @@ func (m *MailLedger) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
 	}
+	if m.FailedAfter != 0 {
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.FailedAfter))
+		i--
+		dAtA[i] = 0x20
+		i--
+		dAtA[i] = 0xc8
+	}
+	if m.FailedAt != 0 {
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.FailedAt))
+		i--
+		dAtA[i] = 0x20
+		i--
+		dAtA[i] = 0xc0
+	}
 	if m.Next != 0 {
 		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.Next))
 		i--
@@ -8671,6 +8764,20 @@ func (m *Command_Live) SizeVT() (n int) {
 	}
 	return n
 }
+func (m *Command_SendMail) SizeVT() (n int) {
+	if m == nil {
+		return 0
+	}
+	var l int
+	_ = l
+	if m.SendMail != nil {
+		l = m.SendMail.SizeVT()
+		n += 2 + l + protohelpers.SizeOfVarint(uint64(l))
+	} else {
+		n += 3
+	}
+	return n
+}
 func (m *Start) SizeVT() (n int) {
 	if m == nil {
 		return 0
@@ -9347,6 +9454,16 @@ func (m *Transcript) SizeVT() (n int) {
 	return n
 }
 
+func (m *SendMail) SizeVT() (n int) {
+	if m == nil {
+		return 0
+	}
+	var l int
+	_ = l
+	n += len(m.unknownFields)
+	return n
+}
+
 func (m *MailFailed) SizeVT() (n int) {
 	if m == nil {
 		return 0
@@ -9409,6 +9526,9 @@ func (m *Mail) SizeVT() (n int) {
 	}
 	if m.Next != 0 {
 		n += 2 + protohelpers.SizeOfVarint(uint64(m.Next))
+	}
+	if m.Again {
+		n += 3
 	}
 	n += len(m.unknownFields)
 	return n
@@ -11204,6 +11324,9 @@ func (m *View) SizeVT() (n int) {
 	if m.ErasedAt != 0 {
 		n += 2 + protohelpers.SizeOfVarint(uint64(m.ErasedAt))
 	}
+	if m.MailFailedAt != 0 {
+		n += 2 + protohelpers.SizeOfVarint(uint64(m.MailFailedAt))
+	}
 	n += len(m.unknownFields)
 	return n
 }
@@ -11515,6 +11638,12 @@ func (m *MailLedger) SizeVT() (n int) {
 	}
 	if m.Next != 0 {
 		n += 2 + protohelpers.SizeOfVarint(uint64(m.Next))
+	}
+	if m.FailedAt != 0 {
+		n += 2 + protohelpers.SizeOfVarint(uint64(m.FailedAt))
+	}
+	if m.FailedAfter != 0 {
+		n += 2 + protohelpers.SizeOfVarint(uint64(m.FailedAfter))
 	}
 	n += len(m.unknownFields)
 	return n
@@ -13617,6 +13746,47 @@ func (m *Command) UnmarshalVT(dAtA []byte) error {
 					return err
 				}
 				m.Body = &Command_Live{Live: v}
+			}
+			iNdEx = postIndex
+		case 520:
+			if wireType != 2 {
+				return fmt.Errorf("proto: wrong wireType = %d for field SendMail", wireType)
+			}
+			var msglen int
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				msglen |= int(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			if msglen < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			postIndex := iNdEx + msglen
+			if postIndex < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			if postIndex > l {
+				return io.ErrUnexpectedEOF
+			}
+			if oneof, ok := m.Body.(*Command_SendMail); ok {
+				if err := oneof.SendMail.UnmarshalVT(dAtA[iNdEx:postIndex]); err != nil {
+					return err
+				}
+			} else {
+				v := &SendMail{}
+				if err := v.UnmarshalVT(dAtA[iNdEx:postIndex]); err != nil {
+					return err
+				}
+				m.Body = &Command_SendMail{SendMail: v}
 			}
 			iNdEx = postIndex
 		default:
@@ -17979,6 +18149,57 @@ func (m *Transcript) UnmarshalVT(dAtA []byte) error {
 	}
 	return nil
 }
+func (m *SendMail) UnmarshalVT(dAtA []byte) error {
+	l := len(dAtA)
+	iNdEx := 0
+	for iNdEx < l {
+		preIndex := iNdEx
+		var wire uint64
+		for shift := uint(0); ; shift += 7 {
+			if shift >= 64 {
+				return protohelpers.ErrIntOverflow
+			}
+			if iNdEx >= l {
+				return io.ErrUnexpectedEOF
+			}
+			b := dAtA[iNdEx]
+			iNdEx++
+			wire |= uint64(b&0x7F) << shift
+			if b < 0x80 {
+				break
+			}
+		}
+		fieldNum := int32(wire >> 3)
+		wireType := int(wire & 0x7)
+		if wireType == 4 {
+			return fmt.Errorf("proto: SendMail: wiretype end group for non-group")
+		}
+		if fieldNum <= 0 {
+			return fmt.Errorf("proto: SendMail: illegal tag %d (wire type %d)", fieldNum, wire)
+		}
+		switch fieldNum {
+		default:
+			iNdEx = preIndex
+			skippy, err := protohelpers.Skip(dAtA[iNdEx:])
+			if err != nil {
+				return err
+			}
+			if (skippy < 0) || (iNdEx+skippy) < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			if (iNdEx + skippy) > l {
+				return io.ErrUnexpectedEOF
+			}
+			m.unknownFields = append(m.unknownFields, dAtA[iNdEx:iNdEx+skippy]...)
+			iNdEx += skippy
+		}
+	}
+
+	if iNdEx > l {
+		return io.ErrUnexpectedEOF
+	}
+	return nil
+}
 func (m *MailFailed) UnmarshalVT(dAtA []byte) error {
 	l := len(dAtA)
 	iNdEx := 0
@@ -18391,6 +18612,26 @@ func (m *Mail) UnmarshalVT(dAtA []byte) error {
 					break
 				}
 			}
+		case 520:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field Again", wireType)
+			}
+			var v int
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				v |= int(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			m.Again = bool(v != 0)
 		default:
 			iNdEx = preIndex
 			skippy, err := protohelpers.Skip(dAtA[iNdEx:])
@@ -27993,6 +28234,25 @@ func (m *View) UnmarshalVT(dAtA []byte) error {
 					break
 				}
 			}
+		case 520:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field MailFailedAt", wireType)
+			}
+			m.MailFailedAt = 0
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				m.MailFailedAt |= int64(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
 		default:
 			iNdEx = preIndex
 			skippy, err := protohelpers.Skip(dAtA[iNdEx:])
@@ -30165,6 +30425,44 @@ func (m *MailLedger) UnmarshalVT(dAtA []byte) error {
 				b := dAtA[iNdEx]
 				iNdEx++
 				m.Next |= int64(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+		case 520:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field FailedAt", wireType)
+			}
+			m.FailedAt = 0
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				m.FailedAt |= int64(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+		case 521:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field FailedAfter", wireType)
+			}
+			m.FailedAfter = 0
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				m.FailedAfter |= uint64(b&0x7F) << shift
 				if b < 0x80 {
 					break
 				}

@@ -26,6 +26,7 @@ type Command struct {
 	// Types that are valid to be assigned to Body:
 	//
 	//	*Command_Read
+	//	*Command_Trouble
 	Body          isCommand_Body `protobuf_oneof:"body"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -77,6 +78,15 @@ func (x *Command) GetRead() *Position {
 	return nil
 }
 
+func (x *Command) GetTrouble() *Trouble {
+	if x != nil {
+		if x, ok := x.Body.(*Command_Trouble); ok {
+			return x.Trouble
+		}
+	}
+	return nil
+}
+
 type isCommand_Body interface {
 	isCommand_Body()
 }
@@ -85,7 +95,13 @@ type Command_Read struct {
 	Read *Position `protobuf:"bytes,1,opt,name=read,proto3,oneof"` // from the reader of the mailbox: everything up to here has been handled
 }
 
+type Command_Trouble struct {
+	Trouble *Trouble `protobuf:"bytes,520,opt,name=trouble,proto3,oneof"` // from the reader
+}
+
 func (*Command_Read) isCommand_Body() {}
+
+func (*Command_Trouble) isCommand_Body() {}
 
 type Reply struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -128,6 +144,7 @@ type Event struct {
 	// Types that are valid to be assigned to Body:
 	//
 	//	*Event_Read
+	//	*Event_Trouble
 	Body          isEvent_Body `protobuf_oneof:"body"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -179,6 +196,15 @@ func (x *Event) GetRead() *Position {
 	return nil
 }
 
+func (x *Event) GetTrouble() *Trouble {
+	if x != nil {
+		if x, ok := x.Body.(*Event_Trouble); ok {
+			return x.Trouble
+		}
+	}
+	return nil
+}
+
 type isEvent_Body interface {
 	isEvent_Body()
 }
@@ -187,7 +213,13 @@ type Event_Read struct {
 	Read *Position `protobuf:"bytes,1,opt,name=read,proto3,oneof"`
 }
 
+type Event_Trouble struct {
+	Trouble *Trouble `protobuf:"bytes,520,opt,name=trouble,proto3,oneof"`
+}
+
 func (*Event_Read) isEvent_Body() {}
+
+func (*Event_Trouble) isEvent_Body() {}
 
 // Position is how far a mailbox has been read.
 type Position struct {
@@ -334,17 +366,71 @@ func (x *LeftOut) GetHeld() bool {
 	return false
 }
 
+// Trouble is why a mailbox cannot be read.
+type Trouble struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Why           string                 `protobuf:"bytes,1,opt,name=why,proto3" json:"why,omitempty"`      // empty = it is read again
+	Since         int64                  `protobuf:"varint,2,opt,name=since,proto3" json:"since,omitempty"` // unix ms
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Trouble) Reset() {
+	*x = Trouble{}
+	mi := &file_engine_msg_mbx_mbx_proto_msgTypes[5]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Trouble) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Trouble) ProtoMessage() {}
+
+func (x *Trouble) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_mbx_mbx_proto_msgTypes[5]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Trouble.ProtoReflect.Descriptor instead.
+func (*Trouble) Descriptor() ([]byte, []int) {
+	return file_engine_msg_mbx_mbx_proto_rawDescGZIP(), []int{5}
+}
+
+func (x *Trouble) GetWhy() string {
+	if x != nil {
+		return x.Why
+	}
+	return ""
+}
+
+func (x *Trouble) GetSince() int64 {
+	if x != nil {
+		return x.Since
+	}
+	return 0
+}
+
 type View struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Position      *Position              `protobuf:"bytes,1,opt,name=position,proto3" json:"position,omitempty"`
 	LeftOut       []*LeftOut             `protobuf:"bytes,200,rep,name=left_out,json=leftOut,proto3" json:"left_out,omitempty"` // the last ones of the account, the newest last
+	Trouble       *Trouble               `protobuf:"bytes,520,opt,name=trouble,proto3" json:"trouble,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *View) Reset() {
 	*x = View{}
-	mi := &file_engine_msg_mbx_mbx_proto_msgTypes[5]
+	mi := &file_engine_msg_mbx_mbx_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -356,7 +442,7 @@ func (x *View) String() string {
 func (*View) ProtoMessage() {}
 
 func (x *View) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_mbx_mbx_proto_msgTypes[5]
+	mi := &file_engine_msg_mbx_mbx_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -369,7 +455,7 @@ func (x *View) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use View.ProtoReflect.Descriptor instead.
 func (*View) Descriptor() ([]byte, []int) {
-	return file_engine_msg_mbx_mbx_proto_rawDescGZIP(), []int{5}
+	return file_engine_msg_mbx_mbx_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *View) GetPosition() *Position {
@@ -386,18 +472,26 @@ func (x *View) GetLeftOut() []*LeftOut {
 	return nil
 }
 
+func (x *View) GetTrouble() *Trouble {
+	if x != nil {
+		return x.Trouble
+	}
+	return nil
+}
+
 // State is the head row.
 type State struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Position      *Position              `protobuf:"bytes,1,opt,name=position,proto3" json:"position,omitempty"`
 	LeftOut       []*LeftOut             `protobuf:"bytes,200,rep,name=left_out,json=leftOut,proto3" json:"left_out,omitempty"`
+	Trouble       *Trouble               `protobuf:"bytes,520,opt,name=trouble,proto3" json:"trouble,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *State) Reset() {
 	*x = State{}
-	mi := &file_engine_msg_mbx_mbx_proto_msgTypes[6]
+	mi := &file_engine_msg_mbx_mbx_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -409,7 +503,7 @@ func (x *State) String() string {
 func (*State) ProtoMessage() {}
 
 func (x *State) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_mbx_mbx_proto_msgTypes[6]
+	mi := &file_engine_msg_mbx_mbx_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -422,7 +516,7 @@ func (x *State) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use State.ProtoReflect.Descriptor instead.
 func (*State) Descriptor() ([]byte, []int) {
-	return file_engine_msg_mbx_mbx_proto_rawDescGZIP(), []int{6}
+	return file_engine_msg_mbx_mbx_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *State) GetPosition() *Position {
@@ -439,18 +533,27 @@ func (x *State) GetLeftOut() []*LeftOut {
 	return nil
 }
 
+func (x *State) GetTrouble() *Trouble {
+	if x != nil {
+		return x.Trouble
+	}
+	return nil
+}
+
 var File_engine_msg_mbx_mbx_proto protoreflect.FileDescriptor
 
 const file_engine_msg_mbx_mbx_proto_rawDesc = "" +
 	"\n" +
 	"\x18engine/msg/mbx/mbx.proto\x12\n" +
-	"parley.mbx\"=\n" +
+	"parley.mbx\"o\n" +
 	"\aCommand\x12*\n" +
-	"\x04read\x18\x01 \x01(\v2\x14.parley.mbx.PositionH\x00R\x04readB\x06\n" +
+	"\x04read\x18\x01 \x01(\v2\x14.parley.mbx.PositionH\x00R\x04read\x120\n" +
+	"\atrouble\x18\x88\x04 \x01(\v2\x13.parley.mbx.TroubleH\x00R\atroubleB\x06\n" +
 	"\x04body\"\a\n" +
-	"\x05Reply\";\n" +
+	"\x05Reply\"m\n" +
 	"\x05Event\x12*\n" +
-	"\x04read\x18\x01 \x01(\v2\x14.parley.mbx.PositionH\x00R\x04readB\x06\n" +
+	"\x04read\x18\x01 \x01(\v2\x14.parley.mbx.PositionH\x00R\x04read\x120\n" +
+	"\atrouble\x18\x88\x04 \x01(\v2\x13.parley.mbx.TroubleH\x00R\atroubleB\x06\n" +
 	"\x04body\"\x9a\x01\n" +
 	"\bPosition\x12\x1a\n" +
 	"\bvalidity\x18\x01 \x01(\rR\bvalidity\x12\x10\n" +
@@ -462,13 +565,18 @@ const file_engine_msg_mbx_mbx_proto_rawDesc = "" +
 	"\x03uid\x18\x01 \x01(\rR\x03uid\x12\x0e\n" +
 	"\x02at\x18\x02 \x01(\x03R\x02at\x12\x10\n" +
 	"\x03why\x18\x03 \x01(\tR\x03why\x12\x13\n" +
-	"\x04held\x18\x9b\x03 \x01(\bR\x04held\"i\n" +
+	"\x04held\x18\x9b\x03 \x01(\bR\x04held\"1\n" +
+	"\aTrouble\x12\x10\n" +
+	"\x03why\x18\x01 \x01(\tR\x03why\x12\x14\n" +
+	"\x05since\x18\x02 \x01(\x03R\x05since\"\x99\x01\n" +
 	"\x04View\x120\n" +
 	"\bposition\x18\x01 \x01(\v2\x14.parley.mbx.PositionR\bposition\x12/\n" +
-	"\bleft_out\x18\xc8\x01 \x03(\v2\x13.parley.mbx.LeftOutR\aleftOut\"j\n" +
+	"\bleft_out\x18\xc8\x01 \x03(\v2\x13.parley.mbx.LeftOutR\aleftOut\x12.\n" +
+	"\atrouble\x18\x88\x04 \x01(\v2\x13.parley.mbx.TroubleR\atrouble\"\x9a\x01\n" +
 	"\x05State\x120\n" +
 	"\bposition\x18\x01 \x01(\v2\x14.parley.mbx.PositionR\bposition\x12/\n" +
-	"\bleft_out\x18\xc8\x01 \x03(\v2\x13.parley.mbx.LeftOutR\aleftOutB\x17Z\x15parley/engine/msg/mbxb\x06proto3"
+	"\bleft_out\x18\xc8\x01 \x03(\v2\x13.parley.mbx.LeftOutR\aleftOut\x12.\n" +
+	"\atrouble\x18\x88\x04 \x01(\v2\x13.parley.mbx.TroubleR\atroubleB\x17Z\x15parley/engine/msg/mbxb\x06proto3"
 
 var (
 	file_engine_msg_mbx_mbx_proto_rawDescOnce sync.Once
@@ -482,29 +590,34 @@ func file_engine_msg_mbx_mbx_proto_rawDescGZIP() []byte {
 	return file_engine_msg_mbx_mbx_proto_rawDescData
 }
 
-var file_engine_msg_mbx_mbx_proto_msgTypes = make([]protoimpl.MessageInfo, 7)
+var file_engine_msg_mbx_mbx_proto_msgTypes = make([]protoimpl.MessageInfo, 8)
 var file_engine_msg_mbx_mbx_proto_goTypes = []any{
 	(*Command)(nil),  // 0: parley.mbx.Command
 	(*Reply)(nil),    // 1: parley.mbx.Reply
 	(*Event)(nil),    // 2: parley.mbx.Event
 	(*Position)(nil), // 3: parley.mbx.Position
 	(*LeftOut)(nil),  // 4: parley.mbx.LeftOut
-	(*View)(nil),     // 5: parley.mbx.View
-	(*State)(nil),    // 6: parley.mbx.State
+	(*Trouble)(nil),  // 5: parley.mbx.Trouble
+	(*View)(nil),     // 6: parley.mbx.View
+	(*State)(nil),    // 7: parley.mbx.State
 }
 var file_engine_msg_mbx_mbx_proto_depIdxs = []int32{
-	3, // 0: parley.mbx.Command.read:type_name -> parley.mbx.Position
-	3, // 1: parley.mbx.Event.read:type_name -> parley.mbx.Position
-	4, // 2: parley.mbx.Position.left_out:type_name -> parley.mbx.LeftOut
-	3, // 3: parley.mbx.View.position:type_name -> parley.mbx.Position
-	4, // 4: parley.mbx.View.left_out:type_name -> parley.mbx.LeftOut
-	3, // 5: parley.mbx.State.position:type_name -> parley.mbx.Position
-	4, // 6: parley.mbx.State.left_out:type_name -> parley.mbx.LeftOut
-	7, // [7:7] is the sub-list for method output_type
-	7, // [7:7] is the sub-list for method input_type
-	7, // [7:7] is the sub-list for extension type_name
-	7, // [7:7] is the sub-list for extension extendee
-	0, // [0:7] is the sub-list for field type_name
+	3,  // 0: parley.mbx.Command.read:type_name -> parley.mbx.Position
+	5,  // 1: parley.mbx.Command.trouble:type_name -> parley.mbx.Trouble
+	3,  // 2: parley.mbx.Event.read:type_name -> parley.mbx.Position
+	5,  // 3: parley.mbx.Event.trouble:type_name -> parley.mbx.Trouble
+	4,  // 4: parley.mbx.Position.left_out:type_name -> parley.mbx.LeftOut
+	3,  // 5: parley.mbx.View.position:type_name -> parley.mbx.Position
+	4,  // 6: parley.mbx.View.left_out:type_name -> parley.mbx.LeftOut
+	5,  // 7: parley.mbx.View.trouble:type_name -> parley.mbx.Trouble
+	3,  // 8: parley.mbx.State.position:type_name -> parley.mbx.Position
+	4,  // 9: parley.mbx.State.left_out:type_name -> parley.mbx.LeftOut
+	5,  // 10: parley.mbx.State.trouble:type_name -> parley.mbx.Trouble
+	11, // [11:11] is the sub-list for method output_type
+	11, // [11:11] is the sub-list for method input_type
+	11, // [11:11] is the sub-list for extension type_name
+	11, // [11:11] is the sub-list for extension extendee
+	0,  // [0:11] is the sub-list for field type_name
 }
 
 func init() { file_engine_msg_mbx_mbx_proto_init() }
@@ -514,9 +627,11 @@ func file_engine_msg_mbx_mbx_proto_init() {
 	}
 	file_engine_msg_mbx_mbx_proto_msgTypes[0].OneofWrappers = []any{
 		(*Command_Read)(nil),
+		(*Command_Trouble)(nil),
 	}
 	file_engine_msg_mbx_mbx_proto_msgTypes[2].OneofWrappers = []any{
 		(*Event_Read)(nil),
+		(*Event_Trouble)(nil),
 	}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
@@ -524,7 +639,7 @@ func file_engine_msg_mbx_mbx_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_engine_msg_mbx_mbx_proto_rawDesc), len(file_engine_msg_mbx_mbx_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   7,
+			NumMessages:   8,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

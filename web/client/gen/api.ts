@@ -729,6 +729,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/mailboxes": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Return which mailboxes cannot be read, and their messages that are held or were left out.
+         * @description Who: supervisor.
+         */
+        post: operations["mailboxes"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/make_display": {
         parameters: {
             query?: never;
@@ -1380,6 +1400,26 @@ export interface paths {
          * @description Who: customer, agent.
          */
         post: operations["send"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/send_mail": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Send the e-mails of a conversation now that are late, and again the replies whose e-mail has failed.
+         * @description Who: agent.
+         */
+        post: operations["send_mail"];
         delete?: never;
         options?: never;
         head?: never;
@@ -3612,6 +3652,7 @@ export interface components {
             descending?: boolean;
             /** @description true: resolved or closed; false: all others */
             ended?: boolean;
+            inbox?: string;
             /** @enum {string} */
             kind?: "live" | "ticket";
             /** @description those that have all of these labels */
@@ -3654,6 +3695,8 @@ export interface components {
             text?: string;
             /** @description open ones that nobody has */
             unassigned?: boolean;
+            /** @description only those with an e-mail that is late, or with replies whose e-mail has failed in the last 7 days */
+            unsent?: boolean;
             /**
              * Format: int64
              * @description started before that time
@@ -3694,6 +3737,16 @@ export interface components {
             kind?: "live" | "ticket";
             labels?: string[];
             last?: components["schemas"]["Line"];
+            /**
+             * Format: int64
+             * @description as in Row
+             */
+            mail_failed_at?: number;
+            /**
+             * Format: int64
+             * @description as in Row
+             */
+            mail_next?: number;
             name: string;
             /** Format: int64 */
             number: number;
@@ -3806,6 +3859,28 @@ export interface components {
             checked_by?: string;
             /** @description signs the requests, at least 16 characters. Cannot be read */
             secret?: string;
+        };
+        Mailbox: {
+            /**
+             * Format: int64
+             * @description since when it cannot be read
+             */
+            failing_since?: number;
+            /** @description tried again for five days, oldest first */
+            held?: components["schemas"]["UntakenMail"][];
+            inbox: components["schemas"]["Named"];
+            /** @description the last 20 that were refused, oldest first */
+            left_out?: components["schemas"]["UntakenMail"][];
+            /** @description of the inbox */
+            queue: string;
+            /** @description to administrators: the error of the last attempt */
+            why?: string;
+        };
+        MailboxesOK: {
+            /** @description those that are read by IMAP; supervisors get those of the inboxes whose queues they see */
+            mailboxes: components["schemas"]["Mailbox"][];
+            /** @description part of the cluster did not answer, so mailboxes are missing */
+            partial?: boolean;
         };
         Marks: {
             conv: string;
@@ -5015,6 +5090,11 @@ export interface components {
             mail?: boolean;
             /**
              * Format: int64
+             * @description when an e-mail with replies has failed for good; send_mail sends them again
+             */
+            mail_failed_at?: number;
+            /**
+             * Format: int64
              * @description an e-mail could not be sent yet; this is the next attempt
              */
             mail_next?: number;
@@ -5563,6 +5643,20 @@ export interface components {
         Unban: {
             ban?: string;
             contact?: string;
+        };
+        UntakenMail: {
+            /**
+             * Format: int64
+             * @description when it was first read
+             */
+            at: number;
+            /**
+             * Format: int32
+             * @description its number in the folder
+             */
+            uid: number;
+            /** @description to administrators */
+            why?: string;
         };
         UntilBody: {
             /** Format: int64 */
@@ -6931,6 +7025,39 @@ export interface operations {
             };
         };
     };
+    mailboxes: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Empty"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["MailboxesOK"];
+                };
+            };
+            /** @description An error with a code of the one table. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     make_display: {
         parameters: {
             query?: never;
@@ -8082,6 +8209,42 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["SendOK"];
+                };
+            };
+            /** @description An error with a code of the one table. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    send_mail: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description UUIDv7 of this command */
+                "Idempotency-Key": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["OfConv"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Empty"];
                 };
             };
             /** @description An error with a code of the one table. */
