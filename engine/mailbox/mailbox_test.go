@@ -31,6 +31,9 @@ func TestThePositionNeverGoesBack(t *testing.T) {
 	if _, err := s.Command(event.Customer(stage.ID(2)), read(8, 5)); !errors.Is(err, entity.ErrForbidden) {
 		t.Errorf("a customer: %v", err)
 	}
+	if _, err := s.Command(event.System, &mbx.Command{Body: &mbx.Command_Trouble{Trouble: &mbx.Trouble{Why: "refused", Since: 7}}}); err != nil {
+		t.Fatal(err)
+	}
 	if err := s.Check(); err != nil {
 		t.Error(err)
 	}
