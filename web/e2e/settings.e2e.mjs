@@ -239,7 +239,7 @@ test('everyday: whoever takes the last member out of a queue is told who waits t
   await one.context.close();
 });
 
-test('the look: the preview follows what is typed, a colour that can not be read is refused with a shade that can', async () => {
+test('everyday: the look: the preview follows what is typed, a colour that can not be read is refused with a shade that can', async () => {
   const one = await admin('/settings/inboxes');
   const { page } = one;
   await page.locator('.tbl').getByRole('link', { name: 'Nordlicht advice' }).click();

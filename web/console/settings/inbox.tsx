@@ -24,7 +24,7 @@ export function InboxPage() {
   const navigate = useNavigate();
   const key = keyOf('inbox', id);
   // On a phone there is no room for all tabs.
-  useEffect(() => document.querySelector('.sjump [aria-current]')?.scrollIntoView({ block: 'nearest', inline: 'center' }), [tab]);
+  useEffect(() => void document.querySelector('.sjump [aria-current]')?.scrollIntoView({ block: 'nearest', inline: 'center' }), [tab]);
   const inbox = config && (edits.of(config, key) as unknown as Inbox | undefined);
   if (config && !inbox) return <Gone what={t('anInbox')} to="/settings/inboxes" icon="inbox" />;
   const fresh = edits.fresh.has(key);
