@@ -1,8 +1,27 @@
 // axe with the rules we promise: WCAG 2.2 A and AA, and the best practices.
 import assert from 'node:assert/strict';
-import { AxeBuilder } from '@axe-core/playwright';
+import { readFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
 
 const TAGS = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'];
+const SOURCE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
+
+/**
+ * Returns the partial results of a frame and of the frames in it, in the order that `axe.finishRun` expects. axe is loaded once for each
+ * document. Its package for Playwright loads it for every check and again into a new tab, which takes longer than the check.
+ */
+async function partials(frame, context, options) {
+  if (!(await frame.evaluate(() => 'axe' in window))) await frame.evaluate(`${SOURCE};0`);
+  // As text, because Playwright copies a large object field by field.
+  const [inner, own] = await frame.evaluate(async ([within, how]) => [axe.utils.getFrameContexts(within), JSON.stringify(await axe.runPartial(within, how))], [context, options]);
+  const all = [own];
+  for (const { frameSelector, frameContext } of inner) {
+    const element = await frame.evaluateHandle((selector) => axe.utils.shadowSelect(selector), frameSelector);
+    const child = await element.asElement()?.contentFrame();
+    all.push(...(child ? await partials(child, frameContext, options) : ['null']));
+  }
+  return all;
+}
 
 /** No violation on what is shown now. what: the state, for the message. */
 export async function accessible({ page }, what) {
@@ -11,12 +30,14 @@ export async function accessible({ page }, what) {
     const passing = document.getAnimations().filter((a) => a.effect?.getComputedTiming().endTime !== Infinity && a.playState === 'running');
     return Promise.allSettled(passing.map((a) => a.finished)).then(() => undefined);
   });
-  const axe = new AxeBuilder({ page }).withTags(TAGS);
+  const options = { runOnly: { type: 'tag', values: TAGS }, resultTypes: ['violations'] };
   // Full screen on a phone the chat makes the page behind inert: its own landmarks are out of reach by intent.
-  const covered = await page.evaluate(() => document.body.inert);
-  if (covered) axe.disableRules(['landmark-one-main', 'page-has-heading-one']);
-  const { violations } = await axe.analyze();
-  const words = violations.map((v) => `${v.id}: ${v.nodes.map((n) => `${n.target.join(' ')} (${n.any[0]?.message ?? n.failureSummary})`).join(', ')}`);
+  if (await page.evaluate(() => document.body.inert)) options.rules = { 'landmark-one-main': { enabled: false }, 'page-has-heading-one': { enabled: false } };
+  const parts = await partials(page.mainFrame(), { exclude: [] }, options);
+  const words = await page.evaluate(async ([texts, how]) => {
+    const { violations } = await axe.finishRun(texts.map((text) => JSON.parse(text)), how);
+    return violations.map((v) => `${v.id}: ${v.nodes.map((n) => `${n.target.join(' ')} (${n.any[0]?.message ?? n.failureSummary})`).join(', ')}`);
+  }, [parts, options]);
   assert.deepEqual(words, [], what);
 }
 
