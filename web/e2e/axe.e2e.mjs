@@ -1,4 +1,5 @@
 // Every page in its states, light and dark, and at 320 px: no violation of WCAG 2.2 A and AA nor of the best practices.
+import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { accessible, narrow } from './lib/axe.mjs';
 import { centre } from './lib/centre.mjs';
@@ -17,8 +18,20 @@ async function fresh(role, n = 0) {
   return state.people.filter((p) => p.role === role)[n].url;
 }
 
-for (const colorScheme of ['light', 'dark']) {
-  test(`sign-in and the demo's page, ${colorScheme}`, async () => {
+test('the check finds a fault in a page, and one in the frame of its chat', async () => {
+  const one = await place.visitor();
+  await one.open();
+  await one.frame.getByRole('button', { name: 'Start the chat' }).evaluate((button) => button.after(document.createElement('button')));
+  await one.page.locator('main').evaluate((main) => main.append(document.createElement('input')));
+  await assert.rejects(accessible(one, 'faulty'), ({ actual }) => {
+    assert.deepEqual(actual.map((words) => words.split(':')[0]).filter((rule) => rule !== 'target-size'), ['button-name', 'label']);
+    return true;
+  });
+  await one.context.close();
+});
+
+for (const [set, colorScheme] of [['', 'light'], ['long: ', 'dark']]) {
+  test(`${set}sign-in and the demo's page, ${colorScheme}`, async () => {
     const one = await place.visitor({ url: `${place.demo.base}/login`, colorScheme });
     await one.page.getByRole('button', { name: 'Sign in' }).waitFor();
     await accessible(one, 'sign-in');
@@ -32,7 +45,7 @@ for (const colorScheme of ['light', 'dark']) {
     await one.context.close();
   });
 
-  test(`shop, widget and console through a conversation, ${colorScheme}`, async () => {
+  test(`${set}shop, widget and console through a conversation, ${colorScheme}`, async () => {
     const anna = await place.visitor({ colorScheme });
     await anna.page.getByRole('button', { name: 'Open chat' }).waitFor();
     await accessible(anna, 'shop');
@@ -91,7 +104,7 @@ for (const colorScheme of ['light', 'dark']) {
     await anna.context.close();
   });
 
-  test(`wall, ${colorScheme}`, async () => {
+  test(`${set}wall, ${colorScheme}`, async () => {
     const waits = await place.visitor({ colorScheme });
     await waits.open();
     await waits.begin({ name: 'Waiting', email: 'w@example.org', text: 'I wait' });

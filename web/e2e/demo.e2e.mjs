@@ -28,7 +28,7 @@ async function start(options) {
 }
 const step = ({ page }, title) => page.locator('.try li', { hasText: title });
 
-test('light, dark and on a phone: nothing that axe would say, nothing wider than the window', async () => {
+test('long: light, dark and on a phone: nothing that axe would say, nothing wider than the window', async () => {
   for (const options of [{}, { colorScheme: 'dark' }, { viewport: { width: 320, height: 640 } }]) {
     const one = await start(options);
     await accessible(one, JSON.stringify(options));

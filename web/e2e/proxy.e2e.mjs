@@ -78,7 +78,7 @@ after(async () => {
 });
 
 for (const [n, path] of ['', '/support'].entries()) {
-  test(`a conversation with a file, notifications and a reload, at ${path || 'the root'}`, { skip }, async () => {
+  test(`${path ? '' : 'long: '}a conversation with a file, notifications and a reload, at ${path || 'the root'}`, { skip }, async () => {
     const base = proxy.base + path;
     const at = (address) => address.replace(place.demo.base, base);
     const marta = await place.agent(n, { url: at(place.demo.agents[n].url), permissions: ['notifications'] });

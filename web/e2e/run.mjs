@@ -2,7 +2,7 @@
 // `all` every one, with another word those that have it in their name. The last line counts.
 import { readdirSync, readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
-import { dirname, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { run } from 'node:test';
 import { spec } from 'node:test/reporters';
 import { fileURLToPath } from 'node:url';
@@ -11,39 +11,57 @@ import { build } from './lib/build.mjs';
 const here = dirname(fileURLToPath(import.meta.url));
 const built = build();
 
-// What goes through every state or measures takes too long for every test run on two cores. Of these files, only the tests
-// whose names begin with "everyday: " are part of it.
+// What goes through every state or measures takes too long for every test run on two cores. Of these files, only the tests whose names
+// begin with "everyday: " are part of it. Of all other files, the tests whose names begin with "long: " are left out.
 const LONG = /^(console-|nodes|settings|widget-bad|widget-locale)/;
 const only = process.argv[2] ?? '';
-const wanted = (name) => (only === '' ? !LONG.test(name) : only === 'all' || name.includes(only));
-const EVERYDAY = 'everyday: ';
 const all = readdirSync(here).filter((name) => name.endsWith('.e2e.mjs'));
-const path = (name) => join(here, name);
-const files = all.filter(wanted).map(path);
-const inPart = only === '' ? all.filter((name) => LONG.test(name)).map(path).filter((file) => readFileSync(file, 'utf8').includes(`test('${EVERYDAY}`)) : [];
+const named = all.filter((name) => only === 'all' || name.includes(only));
+const hasEveryday = (name) => readFileSync(join(here, name), 'utf8').includes("'everyday: ");
+// Two files fill two cores. The times of a benchmark would be those of its neighbour, so it runs alone.
+const rounds = only === '' ? [
+  // A test also runs if its parent matches, and the parent of all is named <root>.
+  { names: all.filter((name) => !LONG.test(name)), testNamePatterns: [/^(?!long: |<root>)/] },
+  { names: all.filter((name) => LONG.test(name) && hasEveryday(name)), testNamePatterns: [/^everyday: /] },
+] : [
+  { names: named.filter((name) => !name.includes('bench')) },
+  { names: named.filter((name) => name.includes('bench')), concurrency: 1 },
+];
+
 const counts = { passed: 0, failed: 0, skipped: 0 };
-const count = (what) => (event) => {
-  if (event.details?.type !== 'suite' && event.nesting > 0) counts[what] += 1;
-  else if (event.details?.type !== 'suite' && !files.includes(event.name) && !inPart.includes(event.name)) counts[what] += 1;
-};
-// One file alone keeps a core and a quarter busy and waits the rest of its time; two fill two cores. The times of
-// console-bench would be those of its neighbour: it is measured alone.
-const alone = files.some((file) => file.includes('bench')) || availableParallelism() < 2;
-const play = (options) =>
-  new Promise((resolve) => {
-    const stream = run({ concurrency: alone ? 1 : 2, timeout: 600_000, ...options });
-    stream.on('test:pass', (event) => {
-      if (event.skip === undefined) count('passed')(event);
-      else if (!String(event.skip).includes('does not match')) count('skipped')(event);
-    });
-    stream.on('test:fail', count('failed'));
-    stream.compose(spec).pipe(process.stdout, { end: false });
-    stream.on('end', resolve);
-  });
-await play({ files });
-if (inPart.length > 0) await play({ files: inPart, testNamePatterns: [new RegExp(`^${EVERYDAY}`)] });
+/** Milliseconds by file. */
+const took = new Map();
+
+/** Counts the results and passes the events on, except for tests that are not part of this run. */
+async function* counted(events) {
+  const starts = [];
+  for await (const event of events) {
+    const { type, data } = event;
+    if (type === 'test:start') {
+      starts.push(event);
+      continue;
+    }
+    if (type === 'test:pass' || type === 'test:fail') {
+      if (String(data.skip).includes('does not match')) {
+        starts.pop();
+        continue;
+      }
+      yield* starts.splice(0);
+      // A file has a result of its own if it fails outside its tests, as in a hook.
+      if (type === 'test:fail') counts.failed += 1;
+      else counts[data.skip === undefined ? 'passed' : 'skipped'] += 1;
+      if (data.nesting === 0 && data.file) took.set(basename(data.file), (took.get(basename(data.file)) ?? 0) + data.details.duration_ms);
+    }
+    yield event;
+  }
+}
+
+for (const { names, ...options } of rounds.filter((round) => round.names.length > 0)) {
+  const events = run({ files: names.map((name) => join(here, name)), concurrency: Math.min(2, availableParallelism()), timeout: 600_000, ...options });
+  for await (const text of events.compose(counted).compose(spec)) process.stdout.write(text);
+}
 built.remove();
-setTimeout(() => {
-  console.log(`browser: ${counts.passed} passed, ${counts.failed} failed, ${counts.skipped} skipped`);
-  process.exitCode = counts.failed > 0 || counts.passed === 0 ? 1 : 0;
-}, 100);
+const slowest = [...took].sort((a, b) => b[1] - a[1]).slice(0, 10);
+console.log(`slowest files: ${slowest.map(([name, ms]) => `${basename(name, '.e2e.mjs')} ${Math.round(ms / 1000)} s`).join(', ')}`);
+console.log(`browser: ${counts.passed} passed, ${counts.failed} failed, ${counts.skipped} skipped`);
+process.exitCode = counts.failed > 0 || counts.passed === 0 ? 1 : 0;

@@ -64,7 +64,7 @@ test('in messages of both sides, and in notes', async () => {
   assert.deepEqual(await links(marta.page.locator('.log .b a[href], .log .txt a[href]')), []);
 });
 
-test('in labels and attributes', async () => {
+test('long: in labels and attributes', async () => {
   const labels = [...new Map(packed(50, 1).map((name) => [name.toLowerCase(), name])).values()].slice(0, 50);
   const ids = labels.map(() => `lbl_${key().replaceAll('-', '')}`);
   for (const [i, name] of labels.entries()) await admin.call('put_label', { id: ids[i], name, group: name, color: 'red' });
@@ -80,7 +80,7 @@ test('in labels and attributes', async () => {
   await until(async () => (await marta.page.locator('.cust input').evaluateAll((all) => all.map((one) => one.value))).includes(values.x0), 'the attributes in the card');
 });
 
-test('in names, in the list and in the conversations', async () => {
+test('long: in names, in the list and in the conversations', async () => {
   const { inboxes, agents } = await admin.call('config');
   const shop = inboxes.find((i) => !i.anonymous).id;
   const agent = agents.find((a) => a.name === 'Marta Kowalczyk').id;
@@ -99,7 +99,7 @@ test('in names, in the list and in the conversations', async () => {
 /** The same without control characters, which names and settings cannot have. */
 const plain = (most, lines) => packed(most, lines, ' ').filter((s) => !/\p{Cc}/u.test(s));
 
-test('in notice, links, consent and topics of an inbox', async () => {
+test('long: in notice, links, consent and topics of an inbox', async () => {
   const { inboxes } = await admin.call('config');
   const shop = inboxes.find((i) => !i.anonymous);
   const [consents, texts] = [plain(1000, 40), plain(60, 1)];
@@ -129,7 +129,7 @@ test('in canned responses', async () => {
   await marta.page.keyboard.press('Escape');
 });
 
-test('in notes to a colleague: invitations, transfers and mentions', async () => {
+test('long: in notes to a colleague: invitations, transfers and mentions', async () => {
   const jonas = await place.agent(1);
   const agent = (await admin.call('config')).agents.find((a) => a.name === 'Jonas Berger').id;
   await jonas.presence('Not accepting'); // the server knows by then that he is there
@@ -147,7 +147,7 @@ test('in notes to a colleague: invitations, transfers and mentions', async () =>
   await readAll(jonas);
 });
 
-test('in reasons of bans', async () => {
+test('long: in reasons of bans', async () => {
   const reasons = plain(500, 40);
   const shop = (await admin.call('config')).inboxes.find((i) => i.anonymous).id;
   for (const reason of reasons) {

@@ -22,8 +22,8 @@ function faults() {
   return [...wide.map((e) => `${e.className || e.tagName}: ${e.textContent.slice(0, 60)}`), ...narrow.map((e) => `no room in ${e.id}`), ...keys];
 }
 
-for (const locale of ['en-GB', 'de-DE', 'pl-PL']) {
-  test(`nothing is cut in ${locale}`, async () => {
+for (const [set, locale] of [['', 'en-GB'], ['everyday: ', 'de-DE'], ['', 'pl-PL']]) {
+  test(`${set}nothing is cut in ${locale}`, async () => {
     const one = await place.open('/settings', { self: 'Lindiwe', locale });
     const { page } = one;
     for (const width of [1360, 1280, 360]) {

@@ -30,8 +30,8 @@ async function readable(fields, where) {
 
 const FIELDS = 'input, textarea, select, [contenteditable=true]';
 
-for (const [name, device] of Object.entries({ phone: PHONE, tablet: TABLET })) {
-  test(`the chat on a ${name}: large fields, and Enter begins a line`, async () => {
+for (const [set, name, device] of [['', 'phone', PHONE], ['long: ', 'tablet', TABLET]]) {
+  test(`${set}the chat on a ${name}: large fields, and Enter begins a line`, async () => {
     const form = await guest(place.browser, site, { script: {}, ...device });
     await form.frame.getByLabel('How can we help?').waitFor();
     await readable(form.frame.locator(FIELDS), 'the form');
@@ -47,7 +47,7 @@ for (const [name, device] of Object.entries({ phone: PHONE, tablet: TABLET })) {
     await leave(one);
   });
 
-  test(`the console on a ${name}: large fields, and Enter begins a line`, async () => {
+  test(`${set}the console on a ${name}: large fields, and Enter begins a line`, async () => {
     const marta = await place.open(talk('anna'), device);
     await marta.box.pressSequentially('two');
     await marta.box.press('Enter');
