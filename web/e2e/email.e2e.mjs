@@ -158,3 +158,68 @@ test('a reply to a ticket is sent, and the answer to the e-mail is in the conver
   await marta.line('Then I take two pairs.').waitFor();
   await shot(marta, 'ticket');
 });
+
+test('e-mails that are not sent and a mailbox that cannot be read are shown, and Send now sends', async () => {
+  const { Marta, Lindiwe } = centre.agents;
+  const account = (password, from = 'help@shop.example') => {
+    const server = { host: '127.0.0.1', security: 'tls', user: 'help@shop.example', password };
+    return Lindiwe.call('put_mail', { inbox, smtp: { ...server, port: centre.mail.smtp, from }, imap: { ...server, port: centre.mail.imap } });
+  };
+  const row = async (conv) => (await Marta.call('view', { conv })).row;
+  const answered = async (name) => {
+    const { conv } = await (await centre.customer(inbox)).call('ticket', { name, email: `${name.toLowerCase()}@posteo.example`, subject: 'Tent', text: 'Where is it?' });
+    await Lindiwe.call('assign', { conv, agent: Lindiwe.id });
+    await Lindiwe.call('send', { conv, text: `It is on its way, ${name}.` });
+    await centre.pass(20_000);
+    return conv;
+  };
+  await Lindiwe.connect();
+  await account('right', 'other@shop.example'); // the server refuses this sender for good
+  const failed = await answered('Ben');
+  await until(async () => (await row(failed)).mail_failed_at, 'the e-mail to Ben has failed');
+  await account('wrong');
+  const late = await answered('Cleo');
+  await until(async () => (await Marta.call('history', { conv: late })).events.some((e) => e.type === 'mail'), 'the e-mail to Cleo is requested');
+  await centre.pass(6 * 60_000);
+  await Lindiwe.call('transcript', { conv: late, to: 'boss@shop.example' }); // makes the next attempt begin
+  await until(async () => (await row(late)).mail_next, 'the e-mail to Cleo is late');
+  await until(async () => (await Lindiwe.call('mailboxes')).mailboxes[0].failing_since, 'the mailbox fails');
+
+  const boss = await signedIn('Lindiwe', { viewport: { width: 1360, height: 1100 } });
+  const { page } = boss;
+  const look = async (name, at) => {
+    await at.scrollIntoViewIfNeeded();
+    await accessible(boss, name);
+    await shot(boss, name);
+    await page.emulateMedia({ colorScheme: 'dark' });
+    await page.setViewportSize({ width: 360, height: 740 });
+    await at.scrollIntoViewIfNeeded();
+    await narrow(boss, name);
+    await shot(boss, `${name}-phone`);
+    await page.emulateMedia({ colorScheme: 'light' });
+    await page.setViewportSize({ width: 1360, height: 1100 });
+  };
+  await page.goto(`${centre.url}/wall`);
+  const needs = page.getByRole('region', { name: 'Needs attention' });
+  await needs.getByText('The mailbox of Nordlicht advice cannot be read').waitFor();
+  await needs.getByText('An e-mail of the conversation with Cleo is not sent yet').waitFor();
+  await look('wall', needs.getByText('Replies to Ben could not be sent'));
+  await needs.getByRole('link', { name: 'E-mail settings' }).click();
+  const problems = page.getByRole('list', { name: 'Problems' });
+  await problems.getByText(/The mailbox cannot be read since.*sign in/).waitFor();
+  await look('problems', problems);
+
+  const earlier = (await centre.mails()).length;
+  await account('right');
+  await problems.getByRole('button', { name: 'Send now: Cleo' }).click();
+  assert.match((await mail(earlier + 1)) + (await mail(earlier + 2)), /It is on its way, Cleo/);
+  await problems.getByText('Cleo').first().waitFor({ state: 'detached' });
+  await problems.getByRole('link', { name: 'Ben' }).click();
+  await page.getByText('Replies could not be sent by e-mail.').waitFor();
+  await shot(boss, 'card');
+  await page.getByRole('button', { name: 'Send now' }).click();
+  assert.match(await mail(earlier + 3), /It is on its way, Ben/);
+  await page.getByText('Replies could not be sent by e-mail.').waitFor({ state: 'detached' });
+  await page.goto(`${centre.url}/settings/inboxes/${inbox}/mail`);
+  await page.getByText('No e-mail is late').waitFor();
+});

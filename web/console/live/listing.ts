@@ -34,6 +34,8 @@ export interface ListRow {
   rated_at?: number;
   /** Of the rating, shortened. */
   comment?: string;
+  mail_next?: number;
+  mail_failed_at?: number;
   cursor: string;
 }
 

@@ -5,6 +5,7 @@ import { type Key as Text, t } from '../words/settings';
 import { useBench, useWork } from './bench-context';
 import { AreaField, Section, SwitchField, TextField } from './fields';
 import { Unsaved } from './leave';
+import { Problems } from './mailproblems';
 import type { Inbox, Key, Mail, MailFinding, MailPreview } from './model/config';
 
 interface Said { bad: boolean; words: string }
@@ -39,6 +40,7 @@ export function MailPart({ of: key, inbox, fresh }: { of: Key; inbox: Inbox; fre
           <Account key={inbox.id} inbox={inbox.id} part="imap" account={account} />
         </Section>
       )}
+      {account && <Problems key={inbox.id} inbox={inbox.id} />}
       <Section id="unread" title={t('mailUnread')} means={t('mailUnreadMeans')}>
         <SwitchField of={key} name="mail_unread_off" />
         <TextField of={key} name="mail_after_ms" />

@@ -16,6 +16,7 @@ import { languageName } from './offer';
 import { PropertyList } from './properties';
 import { StatusMark } from './status';
 import { Timeline } from './timeline';
+import { SendNow } from './unsent';
 
 export const MergeButton = later('lists', () => import('./merge'), (m) => m.MergeButton);
 
@@ -109,6 +110,8 @@ export const Card = memo(function Card({ row, open, close }: { row: Row; open: (
           <dd>{email ? <Mail address={email} /> : t('noEmail')}</dd>
           {row.email_failed && <dd className="under t-bad">{t('emailCameBack')}</dd>}
           {row.mail_next !== undefined && <dd className="under t-bad">{t('mailNotSentYet', { time: time(row.mail_next) })}</dd>}
+          {row.mail_failed_at !== undefined && <dd className="under t-bad">{t('repliesNotMailed')}</dd>}
+          {(row.mail_next ?? row.mail_failed_at) !== undefined && <dd className="under"><SendNow what={{ conv: row.conv }} /></dd>}
           {row.kind !== 'ticket' && <><dt>{t('now')}</dt><dd>{row.customer_online ? t('onThePage') : t('awayNow')}</dd></>}
           {row.subject && <><dt>{t('ticketSubject')}</dt><dd dir="auto">{row.subject}</dd></>}
           {row.topic && <><dt>{t('topicChosen')}</dt><dd dir="auto">{row.topic}</dd></>}

@@ -16,7 +16,9 @@ import { loaded, type People } from './header';
 import { PopMenu } from './pop';
 import { rich } from './rich';
 import { MoveAll, SetState } from './statelater';
+import { useMailState } from './unsent';
 import { useListing } from './uselisting';
+import { mailNeeds } from './wallmail';
 import type { Team } from './wallteam';
 
 const CHATS: ListQuery = { sort: 'unanswered', kind: 'live' };
@@ -27,24 +29,29 @@ const UNRESOLVED: ListQuery = { ended: false, column: 'started' };
 /** Old tickets that are named; a link leads to the others. */
 const TICKETS_MOST = 5;
 
-/** Conversations that need action, the longest wait first, followed by problems with queues and agents. */
+/** Conversations that need action, the longest wait first, followed by problems with e-mail, queues and agents. */
 export function Needs({ queues, agents, team, now }: { queues: readonly QueueView[]; agents: readonly AgentView[]; team: Team | undefined; now: number }) {
   const [chats, { rows, failed }] = useListing(CHATS);
   // Tickets get old within a day, and the times for resolving are long: these two do not follow each change of a queue.
   const [tickets, { rows: ofTickets }] = useListing(TICKETS, true);
   const [, { rows: unresolved }] = useListing(UNRESOLVED, true);
+  const administrator = useLive().session.agent.role === 'administrator';
   const [held, hold] = useState(false);
   const shown = useRef<Unattended[]>([]);
   const hinted = useRef<Hint[]>([]);
+  const [mailNow, sent] = useMailState({ queues: team?.queues });
+  const mailShown = useRef(mailNow);
+  if (!held) mailShown.current = mailNow;
   if (!held) hinted.current = hints(queues, agents);
   if (!held) shown.current = unattended([...new Map([...(unresolved ?? []), ...(rows ?? []), ...(ofTickets ?? [])].map((r) => [r.conv, r])).values()].filter((r) => !team || team.queues.has(r.queue.id)), queues, agents, now);
   const old = shown.current.filter((of) => of.row.kind === 'ticket');
   const rest = new Set(old.slice(TICKETS_MOST));
   const late = shown.current.filter((of) => !rest.has(of));
   const others = hinted.current;
-  const hands = useAim(hold, [...late, ...others].map((of) => of.key).join());
-  const n = late.length + others.length;
-  const urgent = late.length + others.filter((of) => of.tone !== '').length;
+  const mail = mailNeeds(mailShown.current, team, administrator, sent);
+  const hands = useAim(hold, [...late, ...mail, ...others].map((of) => of.key).join());
+  const n = late.length + mail.length + others.length;
+  const urgent = late.length + mail.length + others.filter((of) => of.tone !== '').length;
   return (
     <section className="card feed" aria-labelledby="wf">
       <div className="hd2"><h2 id="wf">{t('needsYou')}{urgent > 0 && <span className="count" style={{ marginInlineStart: 8 }}>{urgent}</span>}</h2></div>
@@ -52,6 +59,7 @@ export function Needs({ queues, agents, team, now }: { queues: readonly QueueVie
         <ol {...hands}>
           {late.map((of) => <Line key={of.key} need={of} now={now} to={convPath(of.row.number, undefined, undefined, of.row.conv)}><Acts of={of} queues={queues} done={of.row.kind === 'ticket' ? tickets.refresh : chats.refresh} /></Line>)}
           {rest.size > 0 && <li><span className="gl warn"><Icon name="note" /></span><p>{t('moreOldTickets')}</p><span className="acts meta"><Link className="btn sm" to="/all?kind=ticket&status=new">{t('showTickets')}</Link></span></li>}
+          {mail.map((of) => <Line key={of.key} need={of} now={now} to={of.to}>{of.act}</Line>)}
           {others.map((of) => <Line key={of.key} need={of} now={now}><Link className="btn sm" to={of.to}>{of.act}<span className="vh">: {of.about}</span></Link>{of.agent && <SetState of={of.agent} />}{of.move && <MoveAll from={of.move} name={of.about} />}</Line>)}
         </ol>
       )}

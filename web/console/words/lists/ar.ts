@@ -287,6 +287,7 @@ export const words: Lists = {
   noEmail: 'لا يوجد بريد إلكتروني',
   emailCameBack: 'عادت الرسالة الأخيرة.',
   mailNotSentYet: 'لم تُرسل رسالة بعد. المحاولة التالية: {time}',
+  repliesNotMailed: 'تعذّر إرسال الردود بالبريد.',
   onThePage: 'في الصفحة',
   awayNow: 'غائب',
   knownSince: 'عميل منذ',

@@ -287,6 +287,7 @@ export const words: Lists = {
   noEmail: 'Keine E-Mail-Adresse',
   emailCameBack: 'Die letzte E-Mail kam zurück.',
   mailNotSentYet: 'Eine E-Mail ist noch nicht gesendet. Nächster Versuch: {time}',
+  repliesNotMailed: 'Antworten konnten nicht per E-Mail gesendet werden.',
   onThePage: 'Auf der Seite',
   awayNow: 'Nicht auf der Seite',
   knownSince: 'Kunde seit',

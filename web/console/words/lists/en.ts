@@ -285,6 +285,7 @@ export const words = {
   noEmail: 'No e-mail address',
   emailCameBack: 'The last e-mail came back.',
   mailNotSentYet: 'An e-mail is not sent yet. Next attempt: {time}',
+  repliesNotMailed: 'Replies could not be sent by e-mail.',
   onThePage: 'On the page',
   awayNow: 'Away',
   knownSince: 'Known since',

@@ -287,6 +287,7 @@ export const words: Lists = {
   noEmail: 'Sin correo electrónico',
   emailCameBack: 'El último correo fue devuelto.',
   mailNotSentYet: 'Un correo aún no se ha enviado. Próximo intento: {time}',
+  repliesNotMailed: 'No se pudieron enviar respuestas por correo.',
   onThePage: 'En la página',
   awayNow: 'Ausente',
   knownSince: 'Cliente desde',

@@ -287,6 +287,7 @@ export const words: Lists = {
   noEmail: 'Pas d’adresse e-mail',
   emailCameBack: 'Le dernier e-mail est revenu.',
   mailNotSentYet: 'Un e-mail n’est pas encore envoyé. Prochain essai : {time}',
+  repliesNotMailed: 'Des réponses n’ont pas pu être envoyées par e-mail.',
   onThePage: 'Sur la page',
   awayNow: 'Absent',
   knownSince: 'Client depuis',

@@ -287,6 +287,7 @@ export const words: Lists = {
   noEmail: 'Brak adresu e-mail',
   emailCameBack: 'Ostatni e-mail wrócił.',
   mailNotSentYet: 'E-mail nie został jeszcze wysłany. Następna próba: {time}',
+  repliesNotMailed: 'Nie udało się wysłać odpowiedzi e-mailem.',
   onThePage: 'Na stronie',
   awayNow: 'Poza stroną',
   knownSince: 'Klient od',
