@@ -3,7 +3,6 @@ package search
 import (
 	"context"
 	"errors"
-	"os"
 	"path/filepath"
 	"slices"
 	"time"
@@ -11,6 +10,7 @@ import (
 	"github.com/blevesearch/bleve/v2/index/scorch"
 	"github.com/blevesearch/bleve/v2/index/scorch/mergeplan"
 	index "github.com/blevesearch/bleve_index_api"
+	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"parley/engine/id"
 )
@@ -136,11 +136,11 @@ func (v *view) hasDeleted() bool {
 
 // hasUnusedFiles reports whether the folder has a segment that is not in the view.
 func (s *store) hasUnusedFiles() (bool, error) {
-	files, err := os.ReadDir(s.dir)
-	return slices.ContainsFunc(files, func(f os.DirEntry) bool {
-		return filepath.Ext(f.Name()) == ".zap" && !slices.ContainsFunc(s.view.segments, func(seg *segment) bool {
+	files, err := vfs.Default.List(s.dir)
+	return slices.ContainsFunc(files, func(name string) bool {
+		return filepath.Ext(name) == ".zap" && !slices.ContainsFunc(s.view.segments, func(seg *segment) bool {
 			file, ok := seg.Segment().(interface{ Path() string })
-			return ok && filepath.Base(file.Path()) == f.Name()
+			return ok && filepath.Base(file.Path()) == name
 		})
 	}), err
 }
