@@ -24,6 +24,30 @@ export async function readViews(live: Pick<Live, 'connection' | 'store'>): Promi
   live.store.set({ saved: await live.connection.call<Saved>('views', {}) });
 }
 
+const LOOK_EVERY = 60_000;
+
+/**
+ * Keeps the views up to date, which supervisors may share at any time: it reads them now, when the page comes to the front, and each minute while it is there.
+ * Returns what ends that.
+ */
+export function followViews(live: Pick<Live, 'connection' | 'store'>): () => void {
+  readViews(live).catch(() => {}); // an older node does not know the command
+  const look = async () => {
+    if (document.hidden) return;
+    const before = live.store.state.saved;
+    const saved = await live.connection.call<Saved>('views', {}).catch(() => before);
+    // What the agent has changed meanwhile is newer.
+    if (live.store.state.saved === before && JSON.stringify(saved) !== JSON.stringify(before)) live.store.set({ saved });
+  };
+  const ended = new AbortController();
+  const timer = setInterval(() => void look(), LOOK_EVERY);
+  document.addEventListener('visibilitychange', () => void look(), { signal: ended.signal });
+  return () => {
+    clearInterval(timer);
+    ended.abort();
+  };
+}
+
 /** What a view keeps of an address, with the columns that the list has. */
 export function keptOf(search: URLSearchParams, columns: readonly string[]): string {
   const kept = new URLSearchParams();

@@ -3,7 +3,7 @@ import { Suspense, useEffect, useMemo, useState } from 'react';
 import { Link, NavLink, Outlet, useLocation, useNavigate } from 'react-router';
 import { grouped, mine, ticketsFor } from '../live/groups';
 import { replyLimit, unattendable } from '../live/me';
-import { readViews } from '../live/savedviews';
+import { followViews } from '../live/savedviews';
 import { type Key, t } from '../speech';
 import { Icon, UNKNOWN } from './bits';
 import { useLive, useLiveState, useNow, useToday } from './context';
@@ -43,8 +43,7 @@ export function Shell({ leave }: { leave: (why: string) => void }) {
     document.documentElement.dataset.density = prefs.density;
   }, [prefs.density]);
   const online = useLiveState((s) => s.net.kind === 'online');
-  // An older node does not know the command.
-  useEffect(() => void (online && readViews(live).catch(() => {})), [live, online]);
+  useEffect(() => (online ? followViews(live) : undefined), [live, online]);
   // On a phone the list is hidden while a conversation is open.
   const floats = !work || (phone && talk);
   return (
