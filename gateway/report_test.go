@@ -27,6 +27,7 @@ func TestReportRefusesWhatMakesNoSense(t *testing.T) {
 			"The value of by":                           {Metric: "volume", By: "weather", Until: 1},
 			"The value of interval":                     {Metric: "volume", Interval: "year", Until: 1},
 			"The value of agent":                        {Metric: "volume", By: "agent", Until: 1},
+			"The value of by is":                        {Metric: "deflected", By: "topic", Until: 1},
 			"The value of queue":                        {Metric: "volume", Queue: "Sales", Until: 1},
 			"A report by hour covers at most ten years": {Metric: "volume", By: "hour", Until: 20 * year},
 			"The value of since":                        {Metric: "volume", Since: -1, Until: 1},
@@ -70,6 +71,22 @@ func TestReportCountsWhatOneSees(t *testing.T) {
 	})
 }
 
+// A question that an article has solved counts in the queue of its inbox, also after the article is deleted (F11).
+func TestReportCountsSolvedQuestions(t *testing.T) {
+	withLists(t, func(r *rig) {
+		boss := r.as(command.Supervisor)
+		article := must[protocol.OfArticle](t, r.call(boss, "put_article", protocol.PutArticle{Article: protocol.Article{Title: "Returns", Text: "Send it back."}}))
+		must[protocol.Empty](t, r.call(visitor(1), "solved", article))
+		must[protocol.Empty](t, r.call(visitor(2), "solved", article))
+		must[protocol.StartOK](t, r.call(visitor(3), "start", protocol.Start{Text: "Hello"}))
+		must[protocol.Empty](t, r.call(boss, "delete_article", article))
+		got := must[protocol.ReportOK](t, r.call(boss, "report", protocol.Report{Metric: "deflected", By: "queue", Until: time.Now().Add(time.Hour).UnixMilli(), Conversations: 50}))
+		if len(got.Rows) != 1 || got.Rows[0].Key != id.Format(id.Queue, gatewaytest.Queue) || got.Rows[0].Count != 2 || *got.Rows[0].Of != 3 || len(got.Conversations) > 0 {
+			t.Errorf("%+v", got)
+		}
+	})
+}
+
 // recounted makes a report from the log of each conversation.
 func recounted(h *testCentre, convs []string, q protocol.Report) *protocol.ReportOK {
 	ok, refused := command.Count(&q, h.node.Config(), time.Now(), func(q *report.Query) (*report.Answer, bool) {
@@ -102,7 +119,7 @@ func TestReportsAreThoseOfTheLog(t *testing.T) {
 					for _, m := range report.Metrics {
 						for _, by := range []string{"", "queue", "agent", "style", "hour"} {
 							q := protocol.Report{Metric: m.Name, By: by, Since: since.UnixMilli(), Until: since.Add(30 * time.Minute).UnixMilli()}
-							if m.NoAgent && by == "agent" {
+							if !m.Groups(command.Groups[by]) {
 								continue
 							}
 							if by != "hour" {

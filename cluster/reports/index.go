@@ -37,7 +37,7 @@ type Options struct {
 const Name = "reports"
 
 // format numbers the keys and values of the store, and the rules by which events are measured. An index of another format is rebuilt.
-const format = 2
+const format = 3
 
 // resetBatch is the number of conversations that are written together when a shard is read again.
 const resetBatch = 1000
@@ -45,7 +45,7 @@ const resetBatch = 1000
 // The keys of the store: one of these bytes and the shard, followed by what is named here.
 const (
 	keyProgress    = 2 // conversation
-	keyMeasurement = 3 // kind, time, conversation, seq
+	keyMeasurement = 3 // kind, time, conversation or article, seq
 	keyLabels      = 4 // conversation: its present labels, if it has any
 )
 
@@ -88,7 +88,7 @@ func (x *Index) Name() string { return Name }
 func (x *Index) GatherFor() time.Duration { return 10 * time.Second }
 
 // Kinds implements feed.Index.
-func (x *Index) Kinds() []id.Kind { return []id.Kind{id.Conversation} }
+func (x *Index) Kinds() []id.Kind { return []id.Kind{id.Conversation, id.Articles} }
 
 // Cursor implements feed.Index.
 func (x *Index) Cursor(shard uint16) (uint64, error) { return x.store.Cursor(shard) }
@@ -126,6 +126,16 @@ func (x *Index) Reset(shard uint16, at feed.Pinned) error {
 			w = x.writer(shard)
 		}
 	}
+	for e, err := range at.Entities(id.Articles) {
+		if err != nil {
+			return err
+		}
+		events, err := at.Events(e.Ref, 1, 0)
+		if err != nil {
+			return err
+		}
+		w.solved(events)
+	}
 	return w.commit(at.Index())
 }
 
@@ -133,7 +143,9 @@ func (x *Index) Reset(shard uint16, at feed.Pinned) error {
 func (x *Index) Apply(shard uint16, upTo uint64, changes []feed.Change) error {
 	w := x.writer(shard)
 	for _, c := range changes {
-		if err := w.apply(c.Entity.ID, c.Events); err != nil {
+		if c.Entity.Kind == id.Articles {
+			w.solved(c.Events)
+		} else if err := w.apply(c.Entity.ID, c.Events); err != nil {
 			return err
 		}
 	}

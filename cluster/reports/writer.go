@@ -8,6 +8,7 @@ import (
 	"parley/cluster/journal"
 	"parley/engine/event"
 	"parley/engine/id"
+	"parley/engine/msg/art"
 	"parley/engine/msg/conv"
 	"parley/engine/report"
 )
@@ -65,6 +66,20 @@ func (w *writer) apply(conversation id.ID, events []journal.Event) error {
 		}
 	}
 	return nil
+}
+
+// solved measures events of the knowledge base.
+func (w *writer) solved(events []journal.Event) {
+	for _, raw := range events {
+		e, err := event.Decode(raw.Data, func() event.Message { return &art.Event{} })
+		if err != nil {
+			w.x.opts.Logger.Warn("an event of the knowledge base cannot be decoded, and the reports ignore it", "seq", raw.Seq, "err", err)
+			continue
+		}
+		for _, one := range report.Solved(&e) {
+			w.measured = append(w.measured, measurement{one.Conversation, one.Measured[0]})
+		}
+	}
 }
 
 // commit writes everything in one step, with the log index that the shard has reached; 0 = it has not reached one yet.

@@ -19,6 +19,7 @@ import (
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/agt"
+	"parley/engine/msg/art"
 	"parley/engine/msg/conv"
 	"parley/engine/org"
 	"parley/engine/report"
@@ -81,7 +82,7 @@ func (c *recountCmd) count(store *journal.Store) (figures []*protocol.ReportOK, 
 	var partial bool
 	read := sync.OnceFunc(func() { log, partial, err = recountAll(store) }) // takes long, so the options are checked before
 	for _, m := range report.Metrics {
-		if c.Metric != "" && c.Metric != m.Name || c.Metric == "" && m.NoAgent && c.By == "agent" {
+		if c.Metric != "" && c.Metric != m.Name || c.Metric == "" && !m.Groups(command.Groups[c.By]) {
 			continue
 		}
 		asked := &protocol.Report{Metric: m.Name, By: c.By, Since: since.UnixMilli(), Until: until.UnixMilli(), Interval: c.Interval}
@@ -141,11 +142,19 @@ func dayIn(c *centre.Config, text string, or time.Time) (time.Time, error) {
 	return t, nil
 }
 
-// recountAll reads all events of all conversations. partial reports that the folder does not contain all shards.
+// recountAll reads all events of all conversations and of the knowledge base. partial reports that the folder does not contain all shards.
 func recountAll(store *journal.Store) (all []report.Recounted, partial bool, err error) {
 	partial, err = eachEntity(store, id.Conversation, func() event.Message { return &conv.Event{} }, func(conversation id.ID, events []event.Event) {
 		measured, labels := report.Recount(events)
 		all = append(all, report.Recounted{Conversation: conversation, Measured: measured, Labels: labels})
+	})
+	if err != nil {
+		return nil, false, err
+	}
+	_, err = eachEntity(store, id.Articles, func() event.Message { return &art.Event{} }, func(_ id.ID, events []event.Event) {
+		for n := range events {
+			all = append(all, report.Solved(&events[n])...)
+		}
 	})
 	return all, partial, err
 }

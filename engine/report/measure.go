@@ -6,6 +6,7 @@ import (
 
 	"parley/engine/event"
 	"parley/engine/id"
+	"parley/engine/msg/art"
 	"parley/engine/msg/conv"
 )
 
@@ -22,6 +23,18 @@ func (p *Progress) Apply(e *event.Event) (out []*Measurement, changed bool) {
 	}
 	p.Seq = e.Seq
 	return m.out, true
+}
+
+// Solved measures an event of the knowledge base, by article. It needs no state, so the recount uses it too.
+func Solved(e *event.Event) (out []Recounted) {
+	body, _ := e.Body.(*art.Event)
+	for _, c := range body.GetArticlesCounted().GetCounts() {
+		if c.Solved > 0 {
+			m := &Measurement{Kind: Kind_SOLVED, At: e.At.UnixMilli(), Seq: e.Seq, Value: int64(c.Solved), Queue: c.Queue}
+			out = append(out, Recounted{Conversation: id.FromBytes(c.Id), Measured: []*Measurement{m}})
+		}
+	}
+	return out
 }
 
 // measuring is the measurement of one event.

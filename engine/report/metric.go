@@ -48,6 +48,8 @@ var Metrics = []*Metric{
 		Means: "how often conversations were passed on to another queue or directly to another agent. By agent: who had the conversation before"},
 	{Name: "satisfaction", Unit: Share, counts: Kind_RATED, good: 3, of: []Kind{Kind_RATED},
 		Means: "good ratings as a share of all. A conversation counts once, with its last score, at the time of the first"},
+	{Name: "deflected", Unit: Share, counts: Kind_SOLVED, of: []Kind{Kind_SOLVED, Kind_STARTED}, NoAgent: true,
+		Means: "questions that a suggested article has solved, as a share of these and all conversations that began. A question counts in the queue of its inbox"},
 }
 
 // Find returns a figure by its name, or nil if there is none.
@@ -56,6 +58,14 @@ func Find(name string) *Metric {
 		return Metrics[i]
 	}
 	return nil
+}
+
+// Groups reports whether the figure can be grouped so. A question that an article has solved has a time and a queue only.
+func (m *Metric) Groups(by By) bool {
+	if m.counts == Kind_SOLVED {
+		return by == By_NOTHING || by == By_QUEUE || by == By_HOUR
+	}
+	return !m.NoAgent || by != By_AGENT
 }
 
 // Kinds returns the measurements that the figure needs.

@@ -84,7 +84,7 @@ func Recount(events []event.Event) (out []*Measurement, labels []id.ID) {
 	return out, labels
 }
 
-// Recounted is what Recount has measured in one conversation.
+// Recounted is what Recount has measured in one conversation, or Solved for one article.
 type Recounted struct {
 	Conversation id.ID
 	Measured     []*Measurement

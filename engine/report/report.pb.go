@@ -36,21 +36,23 @@ const (
 	Kind_REOPENED    Kind = 7
 	Kind_RATED       Kind = 8 // value: the score
 	Kind_TRANSFERRED Kind = 9
+	Kind_SOLVED      Kind = 10 // by an article, so there is no conversation; value: how many questions
 )
 
 // Enum value maps for Kind.
 var (
 	Kind_name = map[int32]string{
-		0: "KIND_UNSET",
-		1: "STARTED",
-		2: "ANSWERED",
-		3: "ABANDONED",
-		4: "RESPONDED",
-		5: "HELD",
-		6: "ENDED",
-		7: "REOPENED",
-		8: "RATED",
-		9: "TRANSFERRED",
+		0:  "KIND_UNSET",
+		1:  "STARTED",
+		2:  "ANSWERED",
+		3:  "ABANDONED",
+		4:  "RESPONDED",
+		5:  "HELD",
+		6:  "ENDED",
+		7:  "REOPENED",
+		8:  "RATED",
+		9:  "TRANSFERRED",
+		10: "SOLVED",
 	}
 	Kind_value = map[string]int32{
 		"KIND_UNSET":  0,
@@ -63,6 +65,7 @@ var (
 		"REOPENED":    7,
 		"RATED":       8,
 		"TRANSFERRED": 9,
+		"SOLVED":      10,
 	}
 )
 
@@ -914,7 +917,7 @@ const file_engine_report_report_proto_rawDesc = "" +
 	"\aCounted\x12\"\n" +
 	"\fconversation\x18\x01 \x01(\fR\fconversation\x12\x0e\n" +
 	"\x02at\x18\x02 \x01(\x03R\x02at\x12\x14\n" +
-	"\x05value\x18\x03 \x01(\x03R\x05value*\x8e\x01\n" +
+	"\x05value\x18\x03 \x01(\x03R\x05value*\x9a\x01\n" +
 	"\x04Kind\x12\x0e\n" +
 	"\n" +
 	"KIND_UNSET\x10\x00\x12\v\n" +
@@ -926,7 +929,10 @@ const file_engine_report_report_proto_rawDesc = "" +
 	"\x05ENDED\x10\x06\x12\f\n" +
 	"\bREOPENED\x10\a\x12\t\n" +
 	"\x05RATED\x10\b\x12\x0f\n" +
-	"\vTRANSFERRED\x10\t*R\n" +
+	"\vTRANSFERRED\x10\t\x12\n" +
+	"\n" +
+	"\x06SOLVED\x10\n" +
+	"*R\n" +
 	"\x02By\x12\v\n" +
 	"\aNOTHING\x10\x00\x12\t\n" +
 	"\x05QUEUE\x10\x01\x12\t\n" +

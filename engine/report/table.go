@@ -141,6 +141,10 @@ func (t *Table) count(conversation id.ID, from int64, key string, m *Measurement
 		return
 	}
 	r := t.row(from, key)
+	if m.Kind == Kind_SOLVED { // has no conversation to name
+		r.Count, r.Of = r.Count+uint64(m.Value), r.Of+uint64(m.Value)
+		return
+	}
 	if slices.Contains(t.metric.of, m.Kind) {
 		r.Of++
 	}

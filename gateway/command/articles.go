@@ -101,7 +101,7 @@ func suggest(ctx context.Context, x *Exec, b *protocol.Suggest) (*protocol.Sugge
 
 func solved(ctx context.Context, x *Exec, b *protocol.OfArticle) (*protocol.Empty, *protocol.Error) {
 	var r reader
-	count := &art.Counts{Id: r.idBytes(id.Articles, "article", b.Article), Solved: 1}
+	count := &art.Counts{Id: r.idBytes(id.Articles, "article", b.Article), Solved: 1, Queue: x.Backend.Config().Inbox(x.Caller.Inbox).GetQueue()}
 	if r.err != nil {
 		return nil, r.err
 	}

@@ -12,7 +12,8 @@ import (
 	"parley/internal/zone"
 )
 
-var groups = map[string]report.By{
+// Groups are the values of by.
+var Groups = map[string]report.By{
 	"": report.By_NOTHING, "queue": report.By_QUEUE, "agent": report.By_AGENT, "topic": report.By_TOPIC, "label": report.By_LABEL, "style": report.By_STYLE, "hour": report.By_HOUR,
 }
 
@@ -87,7 +88,7 @@ func tooManyRows(n int) *protocol.Error {
 
 func reportQuery(b *protocol.Report, at *time.Location) (*report.Query, *protocol.Error) {
 	r := listReader{}
-	q := &report.Query{Metric: b.Metric, By: word(&r.reader, "by", b.By, groups), Queue: r.filter(id.Queue, "queue", b.Queue), Agent: r.filter(id.Agent, "agent", b.Agent), Within: b.WithinMS,
+	q := &report.Query{Metric: b.Metric, By: word(&r.reader, "by", b.By, Groups), Queue: r.filter(id.Queue, "queue", b.Queue), Agent: r.filter(id.Agent, "agent", b.Agent), Within: b.WithinMS,
 		Key: b.Key, Conversations: uint32(min(max(b.Conversations, 0), maxCounted))}
 	metric := report.Find(b.Metric)
 	switch {
@@ -95,6 +96,8 @@ func reportQuery(b *protocol.Report, at *time.Location) (*report.Query, *protoco
 		r.fail("metric")
 	case metric.NoAgent && (q.By == report.By_AGENT || len(q.Agent) > 0):
 		r.fail("agent")
+	case !metric.Groups(q.By):
+		r.fail("by")
 	case b.Since < 0:
 		r.fail("since")
 	case b.Until <= b.Since:

@@ -85,5 +85,9 @@ test('customers see the article first', async () => {
   assert.equal(rows.filter((r) => r.last?.text === 'Can I return my tent?').length, 0, 'no conversation began for the one who was helped');
   const { articles: [article] } = await boss.call('articles');
   assert.equal(article.solved, 1);
+  const { page } = await place.supervisor();
+  await page.goto(`${place.demo.base}/reports?figure=deflected&by=queue`);
+  await page.getByRole('region', { name: 'Solved by articles' }).getByRole('cell', { name: '1', exact: true }).first().waitFor();
+  await shot(page, 'article-report');
   for (const one of [helped, other, third]) await one.context.close();
 });

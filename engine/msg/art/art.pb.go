@@ -383,6 +383,7 @@ type Counts struct {
 	Id            []byte                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
 	Suggested     uint64                 `protobuf:"varint,2,opt,name=suggested,proto3" json:"suggested,omitempty"` // to how many customers it was suggested
 	Solved        uint64                 `protobuf:"varint,3,opt,name=solved,proto3" json:"solved,omitempty"`       // how many needed no agent after it
+	Queue         []byte                 `protobuf:"bytes,4,opt,name=queue,proto3" json:"queue,omitempty"`          // with solved: the queue of their inbox, for the reports
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -436,6 +437,13 @@ func (x *Counts) GetSolved() uint64 {
 		return x.Solved
 	}
 	return 0
+}
+
+func (x *Counts) GetQueue() []byte {
+	if x != nil {
+		return x.Queue
+	}
+	return nil
 }
 
 // Find searches articles for agents, in the order of their titles.
@@ -1024,11 +1032,12 @@ const file_engine_msg_art_art_proto_rawDesc = "" +
 	"\x06Remove\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\"3\n" +
 	"\x05Count\x12*\n" +
-	"\x06counts\x18\x01 \x03(\v2\x12.parley.art.CountsR\x06counts\"N\n" +
+	"\x06counts\x18\x01 \x03(\v2\x12.parley.art.CountsR\x06counts\"d\n" +
 	"\x06Counts\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\x12\x1c\n" +
 	"\tsuggested\x18\x02 \x01(\x04R\tsuggested\x12\x16\n" +
-	"\x06solved\x18\x03 \x01(\x04R\x06solved\"H\n" +
+	"\x06solved\x18\x03 \x01(\x04R\x06solved\x12\x14\n" +
+	"\x05queue\x18\x04 \x01(\fR\x05queue\"H\n" +
 	"\x04Find\x12\x14\n" +
 	"\x05query\x18\x01 \x01(\tR\x05query\x12\x14\n" +
 	"\x05after\x18\x02 \x01(\fR\x05after\x12\x14\n" +

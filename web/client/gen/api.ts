@@ -4919,7 +4919,7 @@ export interface components {
         Report: {
             agent?: string;
             /**
-             * @description one row for each; hour is that of the day
+             * @description one row for each; hour is that of the day. volume has no agent, and deflected only queue and hour
              * @enum {string}
              */
             by?: "queue" | "agent" | "topic" | "label" | "style" | "hour";
@@ -4936,7 +4936,7 @@ export interface components {
             /** @description with by: only this group; empty: what belongs to none */
             key?: string;
             /** @enum {string} */
-            metric: "volume" | "waiting" | "service_level" | "abandoned" | "first_response" | "handling" | "resolution" | "reopened" | "transfers" | "satisfaction";
+            metric: "volume" | "waiting" | "service_level" | "abandoned" | "first_response" | "handling" | "resolution" | "reopened" | "transfers" | "satisfaction" | "deflected";
             /** @description left out: all queues whose conversations one sees */
             queue?: string;
             /**

@@ -21,7 +21,7 @@ export interface Report {
   conversations?: { conv: string; number: number; name: string; at: number; took_ms?: number }[];
 }
 
-export const METRICS = ['volume', 'waiting', 'service_level', 'abandoned', 'first_response', 'handling', 'resolution', 'reopened', 'transfers', 'satisfaction', 'states'] as const;
+export const METRICS = ['volume', 'waiting', 'service_level', 'abandoned', 'first_response', 'handling', 'resolution', 'reopened', 'transfers', 'satisfaction', 'deflected', 'states'] as const;
 export const PERIODS = ['today', 'yesterday', 'week', 'month', 'year', 'days'] as const;
 export const INTERVALS = ['15m', 'hour', 'day', 'week', 'month'] as const;
 /** `hours` is the hour of the day. */
@@ -79,14 +79,18 @@ export function periodOf(search: URLSearchParams, now: number, zone: string): Pi
 /** The moments between which a period lies; `until` is exclusive. */
 export const momentsOf = ({ first, last }: Pick<Choice, 'first' | 'last'>, zone: string) => ({ since: begins(first, zone), until: begins(plus(last, 1), zone) });
 
+/** What a figure can be shown by. A conversation begins without an agent, and a question that an article has solved has only a queue. */
+export function shownOf(metric: Metric): Shown[] {
+  return [...INTERVALS, ...GROUPS.filter((by) => (metric === 'deflected' ? by === 'hours' || by === 'queue' : metric !== 'volume' || by !== 'agent'))];
+}
+
 export function choiceOf(search: URLSearchParams, now: number, zone: string): Choice {
   const metric = one(METRICS, search.get('figure'), 'volume');
   const days = periodOf(search, now, zone);
   const { period } = days;
   const usual = period === 'today' || period === 'yesterday' ? 'hour' : period === 'year' ? 'month' : 'day';
-  const by = one<Shown>([...INTERVALS, ...GROUPS], search.get('by'), usual);
-  const noAgent = metric === 'volume';
-  return { metric, ...days, by: noAgent && by === 'agent' ? usual : by, queue: search.get('queue') ?? '', agent: noAgent ? '' : (search.get('agent') ?? '') };
+  const by = one(shownOf(metric), search.get('by'), usual);
+  return { metric, ...days, by, queue: search.get('queue') ?? '', agent: shownOf(metric).includes('agent') ? (search.get('agent') ?? '') : '' };
 }
 
 export function queryOf({ metric, by, queue, agent, ...days }: Choice, zone: string): Query {

@@ -6,7 +6,7 @@ import { csv, saveCsv } from '../format/csv';
 import { wallTime } from '../format/snooze';
 import { convPath } from '../live/buckets';
 import type { Live } from '../live/live';
-import { behind, type Choice, choiceOf, GROUPS, heightOf, INTERVALS, METRICS, newestFirst, PERIODS, type Query, queryOf, type Report, type ReportRow, wholeOf } from '../live/report';
+import { behind, type Choice, choiceOf, heightOf, INTERVALS, METRICS, newestFirst, PERIODS, type Query, queryOf, type Report, type ReportRow, shownOf, wholeOf } from '../live/report';
 import type { States } from '../live/states';
 import { refusal } from '../live/words';
 import { number, tag } from '../speech';
@@ -74,7 +74,7 @@ function whyNot(error: unknown): string {
 function Choose({ choice, set }: { choice: Choice; set: (change: Partial<Record<string, string>>) => void }) {
   const centre = useLiveState((s) => s.centre);
   const former = useLiveState((s) => s.former);
-  const agents = choice.metric !== 'volume';
+  const agents = shownOf(choice.metric).includes('agent');
   const names = (of: readonly string[], texts: Readonly<Record<string, string>>) => of.map((id) => <option key={id} value={id}>{texts[id]}</option>);
   const people = (of: readonly { id: string; name: string }[]) => of.map(({ id, name }) => <option key={id} value={id} dir="auto">{name}</option>);
   const select = (label: string, name: string, value: string, options: ReactNode) => (
@@ -87,7 +87,7 @@ function Choose({ choice, set }: { choice: Choice; set: (change: Partial<Record<
       {choice.period === 'days' && (['first', 'last'] as const).map((day) => (
         <label key={day}><span>{day === 'first' ? t('firstDay') : t('lastDay')}</span><input type="date" className="in" required value={choice[day]} onChange={(e) => e.target.value && set({ [day]: e.target.value })} /></label>
       ))}
-      {choice.metric !== 'states' && select(t('groupedBy'), 'by', choice.by, names([...INTERVALS, ...GROUPS].filter((by) => agents || by !== 'agent'), list('groupNames')))}
+      {choice.metric !== 'states' && select(t('groupedBy'), 'by', choice.by, names(shownOf(choice.metric), list('groupNames')))}
       {select(t('queue'), 'queue', choice.queue, <><option value="">{t('allQueues')}</option>{people(centre?.queues ?? [])}</>)}
       {agents && select(list('groupNames')['agent']!, 'agent', choice.agent, <><option value="">{t('everyAgent')}</option>{people([...(centre?.agents ?? []), ...former])}</>)}
     </div>
@@ -157,7 +157,7 @@ function Figure({ report: { definition, rows, partial }, whole, choice, query }:
                     <td><bdi>{name}</bdi>{timed && i >= 0 && row.incomplete && <> <span className="chip">{t('notOver')}</span></>}</td>
                     {COLUMNS[unit].map((c) => (
                       <td key={c} className="r num" data-of={list('columnNames')[c]}>
-                        {c === 'count' && row.count > 0 ? <button type="button" className="rep-n" aria-expanded={open === i} onClick={() => setOpen(open === i ? null : i)}>{cell(row, c)}</button> : cell(row, c)}
+                        {c === 'count' && row.count > 0 && choice.metric !== 'deflected' ? <button type="button" className="rep-n" aria-expanded={open === i} onClick={() => setOpen(open === i ? null : i)}>{cell(row, c)}</button> : cell(row, c)}
                       </td>
                     ))}
                     {grouped && <td aria-hidden="true">{i >= 0 && <span className="rep-share"><i style={{ width: `${(100 * (heightOf(row, unit) ?? 0)) / (highest || 1)}%` }} /></span>}</td>}

@@ -30,6 +30,7 @@ export const words: Reports = {
     reopened: 'Wieder geöffnet',
     transfers: 'Weiterleitungen',
     satisfaction: 'Zufriedenheit',
+    deflected: 'Durch Artikel gelöst',
     states: 'Status der Agenten',
   },
   figureMeans: {
@@ -43,6 +44,7 @@ export const words: Reports = {
     reopened: 'Gespräche, die nach ihrem Ende wieder geöffnet wurden, verglichen mit denen, die in derselben Zeit endeten.',
     transfers: 'Wie oft Gespräche an eine andere Warteschlange oder direkt an einen anderen Agenten gingen. Nach Agent: wer das Gespräch vorher hatte.',
     satisfaction: 'Gute Bewertungen als Anteil an allen. Ein Gespräch zählt einmal, mit seiner letzten Bewertung, zur Zeit der ersten.',
+    deflected: 'Fragen, die ein vorgeschlagener Artikel gelöst hat, als Anteil an diesen und allen begonnenen Gesprächen. Eine Frage zählt in der Warteschlange ihres Kanals.',
     states: 'Wann Agenten Gespräche angenommen haben, keine angenommen haben, in der Pause oder am Telefon waren. Den Rest des Tages waren sie offline.',
   },
   periods: {

@@ -28,6 +28,7 @@ export const words = {
     reopened: 'Reopened',
     transfers: 'Transfers',
     satisfaction: 'Satisfaction',
+    deflected: 'Solved by articles',
     states: 'Agent states',
   } as Record<string, string>,
   /** As docs/supervisors.md defines the figures. */
@@ -42,6 +43,7 @@ export const words = {
     reopened: 'Conversations that were reopened after their end, compared with those that ended in the same time.',
     transfers: 'How often conversations were passed on to another queue or directly to another agent. By agent: who had the conversation before.',
     satisfaction: 'Good ratings as a share of all. A conversation counts once, with its last score, at the time of the first.',
+    deflected: 'Questions that a suggested article has solved, as a share of these and all conversations that began. A question counts in the queue of its inbox.',
     states: 'When agents accepted conversations, did not accept any, were on a break or on a call. The rest of the day they were offline.',
   } as Record<string, string>,
   periods: {

@@ -30,6 +30,7 @@ export const words: Reports = {
     reopened: 'Reabiertas',
     transfers: 'Transferencias',
     satisfaction: 'Satisfacción',
+    deflected: 'Resueltas por artículos',
     states: 'Estados de los agentes',
   },
   figureMeans: {
@@ -43,6 +44,7 @@ export const words: Reports = {
     reopened: 'Conversaciones reabiertas después de su fin, comparadas con las que terminaron en el mismo tiempo.',
     transfers: 'Cuántas veces pasaron conversaciones a otra cola o directamente a otro agente. Por agente: quién tenía antes la conversación.',
     satisfaction: 'Valoraciones buenas como parte de todas. Una conversación cuenta una vez, con su última valoración, en el momento de la primera.',
+    deflected: 'Preguntas que resolvió un artículo sugerido, como parte de estas y de todas las conversaciones iniciadas. Una pregunta cuenta en la cola de su canal.',
     states: 'Cuándo los agentes aceptaban conversaciones, no aceptaban ninguna, estaban en pausa o al teléfono. El resto del día estaban desconectados.',
   },
   periods: {

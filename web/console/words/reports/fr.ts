@@ -30,6 +30,7 @@ export const words: Reports = {
     reopened: 'Rouvertes',
     transfers: 'Transferts',
     satisfaction: 'Satisfaction',
+    deflected: 'Résolues par des articles',
     states: 'Statuts des conseillers',
   },
   figureMeans: {
@@ -43,6 +44,7 @@ export const words: Reports = {
     reopened: 'Conversations rouvertes après leur fin, comparées à celles qui se sont terminées pendant le même temps.',
     transfers: 'Nombre de fois où des conversations sont passées à une autre file ou directement à un autre conseiller. Par conseiller : celui qui avait la conversation avant.',
     satisfaction: 'Bonnes évaluations en part de toutes. Une conversation compte une fois, avec sa dernière note, au moment de la première.',
+    deflected: 'Questions résolues par un article proposé, en part de celles-ci et de toutes les conversations commencées. Une question compte dans la file d’attente de son canal.',
     states: 'Quand les conseillers acceptaient des conversations, n’en acceptaient pas, étaient en pause ou au téléphone. Le reste du jour, ils étaient hors ligne.',
   },
   periods: {

@@ -30,6 +30,7 @@ export const words: Reports = {
     reopened: 'Otwarte ponownie',
     transfers: 'Przekazania',
     satisfaction: 'Zadowolenie',
+    deflected: 'Rozwiązane przez artykuły',
     states: 'Statusy konsultantów',
   },
   figureMeans: {
@@ -43,6 +44,7 @@ export const words: Reports = {
     reopened: 'Rozmowy otwarte ponownie po zakończeniu w porównaniu z tymi, które skończyły się w tym samym czasie.',
     transfers: 'Ile razy rozmowy przekazano do innej kolejki albo wprost innemu konsultantowi. Według konsultanta: kto miał rozmowę wcześniej.',
     satisfaction: 'Dobre oceny jako część wszystkich. Rozmowa liczy się raz, z ostatnią oceną, w czasie pierwszej.',
+    deflected: 'Pytania rozwiązane przez zaproponowany artykuł jako część tych pytań i wszystkich rozpoczętych rozmów. Pytanie liczy się w kolejce swojego kanału.',
     states: 'Kiedy konsultanci przyjmowali rozmowy, nie przyjmowali ich, byli na przerwie lub rozmawiali przez telefon. Przez resztę dnia byli offline.',
   },
   periods: {
