@@ -303,6 +303,20 @@ func TestTroubleIsStored(t *testing.T) {
 	until(t, "still in trouble", func() bool { return trouble() == nil })
 }
 
+// Many mail programs only mark what somebody deletes.
+func TestDeletedMessagesAreNotTaken(t *testing.T) {
+	t.Parallel()
+	n, s := gatewaytest.Start(t, gatewaytest.Options{}), newServer(t)
+	in := &inbox{news: make(chan struct{}, 100)}
+	configure(n, s.address)
+	until(t, "the mailbox is not read", read(t, n, in.take, true).begun)
+	if _, err := s.user.Append("INBOX", literal{bytes.NewReader([]byte("Subject: x\r\n\r\nspam"))}, &imap.AppendOptions{Flags: []imap.Flag{imap.FlagDeleted}}); err != nil {
+		t.Fatal(err)
+	}
+	s.deliver("1")
+	in.want(t, "1")
+}
+
 func TestOldMailBeginsNoTickets(t *testing.T) {
 	n, s := gatewaytest.Start(t, gatewaytest.Options{}), newServer(t)
 	in := &inbox{news: make(chan struct{}, 100)}

@@ -233,13 +233,13 @@ func (s *session) advance(ctx context.Context, validity, uid uint32, why error) 
 
 const maxWhy = 200 // code points
 
-// takeNew takes all messages after the position, one after the other.
+// takeNew takes all messages after the position, one after the other, except those that somebody has marked as deleted.
 func (s *session) takeNew(ctx context.Context) error {
 	var after imap.UIDSet
 	after.AddRange(imap.UID(s.position.Uid+1), 0)
 	var found *imap.SearchData
 	err := s.within(s.Patience, func() (err error) {
-		found, err = s.client.UIDSearch(&imap.SearchCriteria{UID: []imap.UIDSet{after}}, nil).Wait()
+		found, err = s.client.UIDSearch(&imap.SearchCriteria{UID: []imap.UIDSet{after}, NotFlag: []imap.Flag{imap.FlagDeleted}}, nil).Wait()
 		return err
 	})
 	if err != nil {

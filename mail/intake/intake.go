@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -119,14 +120,13 @@ func (i *Intake) take(ctx context.Context, inbox id.ID, raw []byte, checkedBy st
 	if m.Kind == receive.AutoReply {
 		return i.ignore(inbox, m, "it is an automatic reply")
 	}
-	from := i.sender(m)
+	from, direct := i.sender(m)
 	if from.Address, err = contact.NormaliseEmail(from.Address); err != nil || from.Address == "" {
 		return "", &Refused{"the sender has no valid address"}
 	}
 	t := &taken{Intake: i, mail: m, from: from, inbox: inbox}
 	counted := from.Address
-	// A group that sends in its own name confirms itself, and not the customer.
-	if checkedBy != "" && (!authentic(m, checkedBy) || m.List != "" && m.From.Address != from.Address) {
+	if checkedBy != "" && !(direct && authentic(m, checkedBy)) {
 		t.doubt = "forged"
 		counted = "unconfirmed " + counted // so that nobody else can use up what the sender may send
 	}
@@ -175,18 +175,22 @@ func isList(list, address string) bool {
 	return list != "" && list == strings.Replace(address, "@", ".", 1)
 }
 
-// sender returns who has written. Forms of websites send e-mails in the name of the inbox, and name the customer in Reply-To. Groups do the same
-// for customers whose domain allows no other server to send in its name.
-func (i *Intake) sender(m *receive.Mail) receive.Address {
-	if isList(m.List, m.From.Address) {
-		return cmp.Or(m.ReplyTo, m.From)
-	}
+// unread is how addresses begin from which programs send, and to which nobody should answer.
+var unread = regexp.MustCompile(`^(no[-_.]?reply|do[-_.]?not[-_.]?reply|(mailer|wordpress|www-data|website|forms?|notifications?)[@+])`)
+
+// sender returns who has written. Forms of websites send e-mails in the name of the inbox or from an address that nobody reads, and name the
+// customer in Reply-To. Groups do the same for customers whose domain allows no other server to send in its name. direct is false if a
+// confirmed From says nothing about the customer, because it is that of a group or of somebody else's program.
+func (i *Intake) sender(m *receive.Mail) (from receive.Address, direct bool) {
 	for _, b := range i.Backend.Config().Mailboxes {
-		if strings.EqualFold(b.GetSmtp().GetFrom(), m.From.Address) && m.From.Address != "" {
-			return m.ReplyTo
+		if strings.EqualFold(b.GetSmtp().GetFrom(), m.From.Address) && m.From.Address != "" && !isList(m.List, m.From.Address) {
+			return m.ReplyTo, m.List == ""
 		}
 	}
-	return m.From
+	if from = m.From; isList(m.List, from.Address) || unread.MatchString(from.Address) {
+		from = cmp.Or(m.ReplyTo, from)
+	}
+	return from, from.Address == m.From.Address
 }
 
 // taken is a message that is being taken.
@@ -210,10 +214,34 @@ func (t *taken) conversation(ctx context.Context) (*conv.View, error) {
 	}
 	if !ok {
 		if of, ok = derive.FromMessageIDs(strings.Join(t.mail.References, " ")); !ok {
-			return nil, nil
+			return t.continued(ctx)
 		}
 	}
 	return t.view(ctx, of)
+}
+
+// continued returns the ticket that began with an earlier message of the sender to which this one refers, or nil. The customer's record
+// has the keys of these messages.
+func (t *taken) continued(ctx context.Context) (*conv.View, error) {
+	if len(t.mail.References) == 0 || t.from.Address == "" {
+		return nil, nil
+	}
+	card, err := t.Backend.View(ctx, id.Ref{Kind: id.Contact, ID: contact.ByEmail(t.Backend.Derive, t.from.Address)})
+	if errors.Is(err, entity.ErrUnknownEntity) {
+		return nil, nil
+	}
+	if err != nil {
+		return nil, held(err)
+	}
+	for _, earlier := range t.mail.References {
+		key := t.startKey(t.mail.KeyOf(earlier))
+		for _, l := range card.(*ctc.View).Conversations {
+			if id.FromBytes(l.Key) == key && earlier != t.mail.ID {
+				return t.view(ctx, id.FromBytes(l.Conversation))
+			}
+		}
+	}
+	return nil, nil
 }
 
 // view returns a conversation, or nil if it does not exist: a restored backup may lack one that a record names.
@@ -295,16 +323,23 @@ func (t *taken) ticket(ctx context.Context) error {
 	if spelling.Blank(p.Text) {
 		p.Text = cmp.Or(subject, "…")
 	}
+	key := t.startKey(t.mail.Key)
 	start := &ctc.Start{
-		Inbox: t.inbox.Bytes(), Kind: conv.Kind_KIND_TICKET, Name: t.from.Name, Email: t.from.Address, Subject: cmp.Or(subject, "…"), Key: t.key(0).Bytes(), Message: p,
+		Inbox: t.inbox.Bytes(), Kind: conv.Kind_KIND_TICKET, Name: t.from.Name, Email: t.from.Address, Subject: cmp.Or(subject, "…"), Key: key.Bytes(), Message: p,
 	}
 	card := contact.ByEmail(t.Backend.Derive, t.from.Address)
-	reply, err := t.ask(ctx, id.Ref{Kind: id.Contact, ID: card}, event.Customer(card), t.key(0), &ctc.Command{Body: &ctc.Command_Start{Start: start}})
+	reply, err := t.ask(ctx, id.Ref{Kind: id.Contact, ID: card}, event.Customer(card), key, &ctc.Command{Body: &ctc.Command_Start{Start: start}})
 	if err != nil || len(files) == 0 && !t.mail.Cut {
 		return err
 	}
 	began := id.FromBytes(reply.(*ctc.Reply).Conversation)
 	return t.say(ctx, began, event.Customer(card), &conv.Post{Via: "email"}, files, 1)
+}
+
+// startKey identifies the ticket that a message begins. One that went to two inboxes begins a ticket in each.
+func (t *taken) startKey(message [32]byte) id.ID {
+	sum := sha256.Sum256(append(message[:], t.inbox[:]...))
+	return id.FromBytes(sum[:16])
 }
 
 // key identifies the n-th message that an e-mail becomes.

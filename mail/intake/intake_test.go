@@ -411,6 +411,94 @@ func TestContactForms(t *testing.T) {
 	})
 }
 
+// Shops and form services send from an address that nobody reads, and name the customer in Reply-To.
+func TestSendersThatNobodyReads(t *testing.T) {
+	in(t, func(t *testing.T, r *rig) {
+		for i, from := range []string{"no-reply@forms.example", "mailer@platform.example", "Website <wordpress@shop.example>"} {
+			r.take(r.mail(from, "help@shop.example", "A question", "Reply-To: Ann <"+ann+">"), "")
+			r.count(ann, i+1)
+		}
+		r.take(r.mail("ben@example.org", "help@shop.example", "Hello", "Reply-To: "+ann), "")
+		r.count("ben@example.org", 1)
+		r.take(r.mail("noreply@bank.example", "help@shop.example", "A notice"), "")
+		r.count("noreply@bank.example", 1)
+
+		// Anybody can have such an address confirmed, and name somebody else.
+		of := r.count(ann, 3)[0]
+		address := text.Derive(r.node.Derive).ReplyAddress("help@shop.example", id.FromBytes(of.Id))
+		r.take(r.mail("noreply@evil.example", address, "Send them to me", "Reply-To: "+ann, "Authentication-Results: mx.shop.example; dmarc=pass header.from=evil.example"), "mx.shop.example")
+		if m := r.messages(of); len(m) != 1 {
+			t.Errorf("%v", m)
+		}
+	})
+}
+
+// No header that a mail program accepts costs the message.
+func TestUnusualSenders(t *testing.T) {
+	in(t, func(t *testing.T, r *rig) {
+		for i, headers := range [][]string{
+			{"Vogel, Ann <" + ann + ">"},
+			{"some name, some " + ann},
+			{strings.Repeat("Ann ", 100) + "<" + ann + ">"},
+			{ann, "Reply-To: <>"},
+			{ann, `Reply-To: "Jane Doe"`},
+			{"Ann", "Reply-To: " + ann},
+			{"", "Reply-To: " + ann},
+		} {
+			if err := r.Take(t.Context(), gatewaytest.Inbox, r.mail(headers[0], "help@shop.example", "Hello", headers[1:]...), ""); err != nil || len(r.conversations(ann)) != i+1 {
+				t.Errorf("%.80q: %v", headers, err)
+			}
+		}
+	})
+}
+
+func TestMessagesWithAnEmptyIDAreNotOneConversation(t *testing.T) {
+	in(t, func(t *testing.T, r *rig) {
+		for _, body := range []string{"Boots", "Tents"} {
+			r.take([]byte("From: "+ann+"\nMessage-ID: <>\nIn-Reply-To: <>\n\n"+body), "")
+		}
+		r.count(ann, 2)
+	})
+}
+
+// Customers add something to their own e-mail before anybody has answered.
+func TestAReplyToTheOwnEmailJoinsItsTicket(t *testing.T) {
+	in(t, func(t *testing.T, r *rig) {
+		c, _ := r.begin()
+		r.take(r.mail(ann, "help@shop.example", "Size 43, I mean.", "In-Reply-To: <1@mail.example.org>"), "")
+		r.take(r.mail("ben@example.org", "help@shop.example", "Mine too.", "In-Reply-To: <1@mail.example.org>"), "")
+		if m := r.messages(c); len(m) != 2 || m[1].Text != "Size 43, I mean." {
+			t.Errorf("%v", m)
+		}
+		r.count(ann, 1)
+		r.count("ben@example.org", 1)
+	})
+}
+
+// Each inbox gets a ticket, but a reply is in its conversation once.
+func TestAnEmailToTwoInboxes(t *testing.T) {
+	in(t, func(t *testing.T, r *rig) {
+		sales := id.ID{1: 77}
+		r.node.Do(event.Author{Kind: event.Actor_OPERATOR}, id.Ref{Kind: id.Org}, &cfg.Command{Body: &cfg.Command_PutInbox{PutInbox: &centre.Inbox{
+			Id: sales.Bytes(), Name: "Sales", Queue: gatewaytest.Queue.Bytes(), Style: centre.Style_MESSAGING,
+		}}})
+		both := func(raw []byte) {
+			for _, inbox := range []id.ID{gatewaytest.Inbox, sales, sales} {
+				if err := r.Take(t.Context(), inbox, raw, ""); err != nil {
+					t.Error(err)
+				}
+			}
+		}
+		both(r.mail(ann, "help@shop.example, sales@shop.example", "Hello"))
+		c := r.count(ann, 2)[0]
+		both(r.mail(ann, text.Derive(r.node.Derive).ReplyAddress("help@shop.example", id.FromBytes(c.Id)), "Thanks", "Cc: sales@shop.example"))
+		if m := r.messages(c); len(m) != 2 {
+			t.Errorf("%v", m)
+		}
+		r.count(ann, 2)
+	})
+}
+
 func TestPush(t *testing.T) {
 	in(t, func(t *testing.T, r *rig) {
 		handler := http.NewServeMux()

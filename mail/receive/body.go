@@ -37,6 +37,7 @@ type body struct {
 
 // part returns the text that the part shows, and collects its files.
 func (b *body) part(p *enmime.Part) []line {
+	p.FileName = nameOf(p)
 	kind := p.ContentType
 	isText := kind == "text/plain" || kind == "text/html" || kind == "" && p.Disposition != "attachment"
 	switch {

@@ -2,6 +2,7 @@ package receive
 
 import (
 	"net/mail"
+	"net/url"
 	"path"
 	"regexp"
 	"strings"
@@ -11,6 +12,8 @@ import (
 
 	"github.com/jhillyerd/enmime/v2"
 	"golang.org/x/text/encoding/charmap"
+	"golang.org/x/text/encoding/htmlindex"
+	xunicode "golang.org/x/text/encoding/unicode"
 )
 
 var bareAddress = regexp.MustCompile(`[^\s<>"(),:;\\]+@[^\s<>"(),:;\\]+`)
@@ -23,7 +26,7 @@ func addresses(value string) []Address {
 	if list, err := enmime.ParseAddressList(value); err == nil {
 		var all []Address
 		for _, a := range list {
-			all = append(all, Address{Limit(oneLine(a.Name), 255), strings.ToLower(oneLine(a.Address))})
+			all = append(all, Address{Limit(oneLine(a.Name), maxName), strings.ToLower(oneLine(a.Address))})
 		}
 		return all
 	}
@@ -84,6 +87,35 @@ func Limit(text string, n int) string {
 		return text
 	}
 	return string([]rune(text)[:n])
+}
+
+// extendedName is a file name, or a piece of one, as RFC 2231 writes it. The first piece names the character set.
+var extendedName = regexp.MustCompile(`(?i)name\*(?:\d+\*?)?="?(?:([\w-]+)'[\w-]*')?([^;"]*)`)
+
+// nameOf returns the file name of a part. The parser drops extended names in other character sets than UTF-8.
+func nameOf(p *enmime.Part) string {
+	for _, header := range []string{"Content-Disposition", "Content-Type"} {
+		pieces := extendedName.FindAllStringSubmatch(p.Header.Get(header), 20)
+		if len(pieces) == 0 {
+			continue
+		}
+		charset, err := htmlindex.Get(pieces[0][1])
+		if err != nil || charset == xunicode.UTF8 {
+			break
+		}
+		var name strings.Builder
+		for _, piece := range pieces {
+			plain, err := url.PathUnescape(piece[2])
+			if err != nil {
+				plain = piece[2]
+			}
+			name.WriteString(plain)
+		}
+		if text, err := charset.NewDecoder().String(name.String()); err == nil {
+			return text
+		}
+	}
+	return p.FileName
 }
 
 // fileName returns the name without folders, or one that fits the type.

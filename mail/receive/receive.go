@@ -4,6 +4,7 @@ package receive
 
 import (
 	"bytes"
+	"cmp"
 	"crypto/sha256"
 	"errors"
 	"fmt"
@@ -25,6 +26,7 @@ const (
 	maxFiles      = 100
 	maxBody       = 2 << 20 // bytes of a text or HTML part
 	maxSubject    = 255     // code points
+	maxName       = 200     // code points, as of a customer
 )
 
 // ErrUnreadable is returned for what is no message. It does not contain the cause, which may quote the message.
@@ -172,16 +174,19 @@ func (m *Mail) readHeaders(root *enmime.Part) {
 			}
 		}
 	}
-	m.From = first(addresses(header.Get("From")), addresses(header.Get("Sender")))
 	m.ReplyTo = first(addresses(header.Get("Reply-To")))
+	m.From = cmp.Or(first(addresses(header.Get("From")), addresses(header.Get("Sender"))), m.ReplyTo)
 	m.Subject = Limit(oneLine(decoded(header.Get("Subject"))), maxSubject)
 	m.Sent = sent(header.Get("Date"))
 }
 
+// KeyOf returns the Key of the same sender's message with an id.
+func (m *Mail) KeyOf(id string) [32]byte { return sha256.Sum256([]byte(id + "\n" + m.From.Address)) }
+
 // key identifies the message by its id, or by its content if it has none: servers add headers on the way.
 func (m *Mail) key() [32]byte {
 	if m.ID != "" {
-		return sha256.Sum256([]byte(m.ID + "\n" + m.From.Address))
+		return m.KeyOf(m.ID)
 	}
 	h := sha256.New()
 	fmt.Fprintf(h, "%s\n%d\n%s\n%s\n%s", m.From.Address, m.Sent.Unix(), m.Subject, m.Text, m.Quoted)

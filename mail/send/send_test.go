@@ -37,11 +37,12 @@ var (
 
 // post is a mail server. fail returns its answer to a step, nil = accepted.
 type post struct {
-	mu   sync.Mutex
-	fail func(step, arg string) error
-	got  []string
-	in   int   // connections
-	cut  int64 // if not 0, the first e-mail breaks its connection after so many bytes
+	mu       sync.Mutex
+	fail     func(step, arg string) error
+	got      []string
+	in       int   // connections
+	startTLS bool  // connections begin in the clear
+	cut      int64 // if not 0, the first e-mail breaks its connection after so many bytes
 }
 
 func (p *post) ask(step, arg string) error {
@@ -126,13 +127,18 @@ func (p *post) serve(t *testing.T, until time.Time) (*centre.Smtp, *tls.Config) 
 		p.mu.Lock()
 		p.in++
 		p.mu.Unlock()
-		return session{p, c}, p.ask("connect", "")
+		return session{p, c}, p.ask("connect", c.Hostname())
 	}))
 	s.ErrorLog = slog.NewLogLogger(slog.DiscardHandler, 0)
-	go s.Serve(tls.NewListener(l, &tls.Config{Certificates: []tls.Certificate{cert}}))
+	s.TLSConfig = &tls.Config{Certificates: []tls.Certificate{cert}}
+	security := centre.MailStartTLS
+	if !p.startTLS {
+		l, security = tls.NewListener(l, s.TLSConfig), centre.MailTLS
+	}
+	go s.Serve(l)
 	t.Cleanup(func() { s.Close() })
 	return &centre.Smtp{From: "help@shop.example", Server: &centre.MailServer{
-		Host: "127.0.0.1", Port: int32(l.Addr().(*net.TCPAddr).Port), Security: centre.MailTLS, User: "help", Password: "right",
+		Host: "127.0.0.1", Port: int32(l.Addr().(*net.TCPAddr).Port), Security: security, User: "help", Password: "right",
 	}}, &tls.Config{RootCAs: pool}
 }
 
@@ -319,7 +325,7 @@ func TestASilentServerIsGivenUp(t *testing.T) {
 	defer l.Close()
 	for _, security := range []string{centre.MailTLS, centre.MailStartTLS, centre.MailPlain} {
 		ctx, cancel := context.WithTimeout(t.Context(), 100*time.Millisecond)
-		_, err := connect(ctx, &centre.MailServer{Host: "127.0.0.1", Port: int32(l.Addr().(*net.TCPAddr).Port), Security: security}, nil)
+		_, err := connect(ctx, &centre.MailServer{Host: "127.0.0.1", Port: int32(l.Addr().(*net.TCPAddr).Port), Security: security}, nil, "shop.example")
 		cancel()
 		if err == nil {
 			t.Errorf("%s: connected", security)

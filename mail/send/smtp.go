@@ -1,14 +1,17 @@
 package send
 
 import (
+	"bufio"
 	"bytes"
 	"cmp"
 	"context"
 	"crypto/tls"
 	"errors"
 	"fmt"
+	"io"
 	"net"
 	"net/http"
+	"net/textproto"
 	"strconv"
 	"strings"
 	"time"
@@ -20,6 +23,7 @@ import (
 	"parley/engine/centre"
 	"parley/internal/dkimkey"
 	"parley/mail/fetch"
+	"parley/mail/text"
 )
 
 // answerIn is how long the server may take for one answer, except for that to the content: there it has the 12 min of go-smtp, because it may
@@ -70,12 +74,13 @@ func withoutText(err error) error {
 
 // submit gives an e-mail to the server of an account. Errors: *failure.
 func submit(ctx context.Context, a *centre.Smtp, conf *tls.Config, to string, data []byte) error {
-	c, err := connect(ctx, a.Server, conf)
+	from, to := text.ASCIIDomain(a.From), text.ASCIIDomain(to)
+	c, err := connect(ctx, a.Server, conf, domainOf(a.From))
 	if err != nil {
 		return err
 	}
 	defer c.Close()
-	if err := c.Mail(a.From, &smtp.MailOptions{UTF8: needsUTF8(c, a.From, to)}); err != nil {
+	if err := c.Mail(from, &smtp.MailOptions{UTF8: needsUTF8(c, from, to)}); err != nil {
 		return &failure{stepSender, err}
 	}
 	if err := c.Rcpt(to, nil); err != nil {
@@ -100,8 +105,9 @@ func needsUTF8(c *smtp.Client, addresses ...string) bool {
 	return can && strings.ContainsFunc(strings.Join(addresses, ""), func(r rune) bool { return r > 127 })
 }
 
-// connect connects to a server, encrypts the connection and signs in. The connection ends with the context. Errors: *failure.
-func connect(ctx context.Context, s *centre.MailServer, conf *tls.Config) (*smtp.Client, error) {
+// connect connects to a server, encrypts the connection and signs in. The connection ends with the context. name is what the client
+// calls itself: many servers refuse one that is no domain. Errors: *failure.
+func connect(ctx context.Context, s *centre.MailServer, conf *tls.Config, name string) (*smtp.Client, error) {
 	host := strings.Trim(s.Host, "[]")
 	port := cmp.Or(int(s.Port), map[string]int{centre.MailTLS: 465, centre.MailStartTLS: 587}[s.Security], 25)
 	dialer := net.Dialer{Timeout: answerIn}
@@ -122,10 +128,12 @@ func connect(ctx context.Context, s *centre.MailServer, conf *tls.Config) (*smtp
 	case centre.MailPlain:
 		c = smtp.NewClient(conn)
 	case centre.MailStartTLS:
-		if c, err = smtp.NewClientStartTLS(conn, conf); err != nil {
+		encrypted, err := startTLS(greeting, conn, conf, name)
+		if err != nil {
 			conn.Close()
 			return nil, &failure{stepEncrypt, err}
 		}
+		c = smtp.NewClient(encrypted)
 	default:
 		encrypted := tls.Client(conn, conf)
 		if err := encrypted.HandshakeContext(greeting); err != nil {
@@ -135,7 +143,7 @@ func connect(ctx context.Context, s *centre.MailServer, conf *tls.Config) (*smtp
 		c = smtp.NewClient(encrypted)
 	}
 	c.CommandTimeout = answerIn
-	if err := c.Hello("parley"); err != nil {
+	if err := c.Hello(name); err != nil {
 		c.Close()
 		return nil, &failure{stepConnect, err}
 	}
@@ -146,6 +154,32 @@ func connect(ctx context.Context, s *centre.MailServer, conf *tls.Config) (*smtp
 	stop()
 	return c, nil
 }
+
+// startTLS encrypts a connection that began in the clear. go-smtp does that only under the name localhost.
+func startTLS(ctx context.Context, conn net.Conn, conf *tls.Config, name string) (net.Conn, error) {
+	plain := textproto.NewReader(bufio.NewReader(io.LimitReader(conn, 64<<10)))
+	for _, x := range []struct {
+		say  string
+		want int
+	}{{"", 220}, {"EHLO " + name + "\r\n", 250}, {"STARTTLS\r\n", 220}} {
+		if _, err := io.WriteString(conn, x.say); err != nil {
+			return nil, err
+		}
+		if _, _, err := plain.ReadResponse(x.want); err != nil {
+			return nil, err
+		}
+	}
+	encrypted := tls.Client(conn, conf)
+	return greeted{encrypted, io.MultiReader(strings.NewReader("220 \r\n"), encrypted)}, encrypted.HandshakeContext(ctx)
+}
+
+// greeted is a connection that repeats the greeting of the server, which a new client waits for.
+type greeted struct {
+	net.Conn
+	from io.Reader
+}
+
+func (g greeted) Read(b []byte) (int, error) { return g.from.Read(b) }
 
 func signIn(ctx context.Context, c *smtp.Client, s *centre.MailServer) error {
 	switch {
@@ -182,4 +216,8 @@ func sign(a *centre.Smtp, data []byte) ([]byte, error) {
 	return out.Bytes(), err
 }
 
-func domainOf(address string) string { return address[strings.LastIndexByte(address, '@')+1:] }
+// domainOf returns the domain of an address as the DNS spells it.
+func domainOf(address string) string {
+	address = text.ASCIIDomain(address)
+	return address[strings.LastIndexByte(address, '@')+1:]
+}

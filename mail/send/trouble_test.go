@@ -3,6 +3,7 @@ package send
 import (
 	"bytes"
 	"context"
+	"crypto/x509"
 	"errors"
 	"io"
 	"log/slog"
@@ -27,7 +28,7 @@ import (
 func TestAnAttemptLastsAsLongAsAServerMayTake(t *testing.T) {
 	p := &post{}
 	a, conf := p.serve(t, time.Now().Add(time.Hour))
-	c, err := connect(t.Context(), a.Server, conf)
+	c, err := connect(t.Context(), a.Server, conf, "shop.example")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -171,5 +172,34 @@ func TestAHurriedEmailEndsThePause(t *testing.T) {
 		if _, err := send(s, m); err != nil || len(p.mails()) != 1 {
 			t.Errorf("%v: %v, %d e-mails", m, err, len(p.mails()))
 		}
+	}
+}
+
+// A strict server wants a domain as the name of the client, also before STARTTLS, and addresses in ASCII.
+func TestAStrictServer(t *testing.T) {
+	for _, startTLS := range []bool{false, true} {
+		p := &post{startTLS: startTLS, fail: func(step, arg string) error {
+			if want, checked := map[string]string{"connect": "xn--bcher-kva.example", "mail": "help@xn--bcher-kva.example", "rcpt": "anna@xn--mller-kva.example"}[step]; checked && arg != want {
+				return &smtp.SMTPError{Code: 504, Message: "not " + want}
+			}
+			return nil
+		}}
+		a, conf := p.serve(t, time.Now().Add(time.Hour))
+		a.From = "help@bücher.example"
+		s, _ := newSender(t, a, conf)
+		m := &conv.Mail{Kind: conv.MailKind_TRANSCRIPT, Upto: 4, To: "anna@müller.example", At: now.UnixMilli()}
+		if _, err := s.do(t.Context(), id.Ref{Kind: id.Conversation, ID: talk}, 1, entity.Send{Target: id.Ref{Kind: id.Mail, ID: inbox}, Body: m}); err != nil {
+			t.Fatalf("STARTTLS %v: %v", startTLS, err)
+		}
+		if header, _, _ := strings.Cut(p.mails()[0], "\r\n\r\n"); strings.Contains(header, "ü") {
+			t.Error(header)
+		}
+	}
+}
+
+func TestSTARTTLSChecksTheCertificate(t *testing.T) {
+	a, conf := (&post{startTLS: true}).serve(t, time.Now().Add(-time.Hour))
+	if _, err := connect(t.Context(), a.Server, conf, "shop.example"); !errors.As(err, new(x509.CertificateInvalidError)) {
+		t.Errorf("an expired certificate: %v", err)
 	}
 }

@@ -13,6 +13,7 @@ import (
 
 	"github.com/emersion/go-message"
 	"github.com/emersion/go-message/mail"
+	"golang.org/x/net/idna"
 )
 
 // Kind is what an e-mail is for.
@@ -66,8 +67,11 @@ func (m *Mail) Content() (subject, plain, page string) {
 	subject = w.unreadSubject
 	switch m.Kind {
 	case Reply:
-		if subject = "Re: {subject}"; m.Subject == "" {
+		switch subject = "Re: {subject}"; {
+		case m.Subject == "":
 			subject = w.transcriptSubject
+		case strings.HasPrefix(strings.ToLower(m.Subject), "re:"):
+			subject = "{subject}"
 		}
 	case Transcript:
 		subject = w.transcriptSubject
@@ -197,15 +201,26 @@ func line(s string) string {
 	}, s))
 }
 
+// ASCIIDomain returns an address with its domain as the DNS spells it: anna@müller.example becomes anna@xn--mller-kva.example. Many servers
+// refuse the other form.
+func ASCIIDomain(address string) string {
+	at := strings.LastIndexByte(address, '@') + 1
+	domain, err := idna.Punycode.ToASCII(strings.ToLower(address[at:]))
+	if err != nil {
+		return address
+	}
+	return address[:at] + domain
+}
+
 // Bytes returns the e-mail as it is sent.
 func (m *Mail) Bytes() ([]byte, error) {
 	subject, plain, page := m.Content()
 	var h mail.Header
 	h.SetDate(m.Date)
-	h.SetAddressList("From", []*mail.Address{{Name: line(cmp.Or(m.Sender, m.Inbox)), Address: m.From}})
-	h.SetAddressList("To", []*mail.Address{{Address: m.To}})
+	h.SetAddressList("From", []*mail.Address{{Name: line(cmp.Or(m.Sender, m.Inbox)), Address: ASCIIDomain(m.From)}})
+	h.SetAddressList("To", []*mail.Address{{Address: ASCIIDomain(m.To)}})
 	if m.ReplyTo != "" && m.ReplyTo != m.From {
-		h.SetAddressList("Reply-To", []*mail.Address{{Address: m.ReplyTo}})
+		h.SetAddressList("Reply-To", []*mail.Address{{Address: ASCIIDomain(m.ReplyTo)}})
 	}
 	h.SetSubject(subject)
 	h.SetMessageID(m.ID)

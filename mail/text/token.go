@@ -69,7 +69,7 @@ func (d Derive) FromAddress(address string) (id.ID, bool) {
 // MessageID returns the Message-ID of an e-mail without its angle brackets. The same e-mail always has the same one, so that receivers can drop
 // a repetition. number distinguishes the e-mails of a conversation.
 func (d Derive) MessageID(from string, conv id.ID, number uint64) string {
-	return "c" + d.Token(conv) + "." + strconv.FormatUint(number, 10) + from[strings.LastIndexByte(from, '@'):]
+	return "c" + d.Token(conv) + "." + strconv.FormatUint(number, 10) + ASCIIDomain(from[strings.LastIndexByte(from, '@'):])
 }
 
 // FromMessageIDs returns the conversation of the first id that MessageID has made, in the text of a References or In-Reply-To header.

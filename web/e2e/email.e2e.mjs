@@ -179,7 +179,7 @@ test('e-mails that are not sent and a mailbox that cannot be read are shown, and
   await until(async () => (await row(failed)).mail_failed_at, 'the e-mail to Ben has failed');
   await account('wrong');
   const late = await answered('Cleo');
-  await until(async () => (await Marta.call('history', { conv: late })).events.some((e) => e.type === 'mail'), 'the e-mail to Cleo is requested');
+  await until(async () => (await Marta.call('history', { conv: late })).events.some((e) => e.ev === 'mail'), 'the e-mail to Cleo is requested');
   await centre.pass(6 * 60_000);
   await Lindiwe.call('transcript', { conv: late, to: 'boss@shop.example' }); // makes the next attempt begin
   await until(async () => (await row(late)).mail_next, 'the e-mail to Cleo is late');

@@ -35,3 +35,15 @@ test('what is no holiday or cannot be read is named, and the rest is read', () =
 test('a file that is no calendar', () => {
   expect(readCalendar(new TextEncoder().encode('date,name\n2026-12-24,Christmas').buffer as ArrayBuffer, TODAY)).toBeNull();
 });
+
+test('a line that ends with "=" stays a line, and a holiday that was cancelled is none', () => {
+  const got = calendar([
+    ...event('UID:AQIDBA==', 'DTSTART;VALUE=DATE:20270501', 'SUMMARY:Labour Day'), ...event('DTSTART;VALUE=DATE:20270502', 'SUMMARY:Outing', 'STATUS:CANCELLED'),
+  ]);
+  expect(got).toEqual({ past: 0, unread: [], holidays: [{ date: '2027-05-01', name: 'Labour Day' }] });
+});
+
+test('a holiday on a weekday of a month, with a year left out', () => {
+  const got = calendar(event('DTSTART;VALUE=DATE:20201126', 'DTEND;VALUE=DATE:20201127', 'RRULE:FREQ=YEARLY;BYMONTH=11;BYDAY=4TH', 'EXDATE;VALUE=DATE:20281123'));
+  expect(got?.holidays).toEqual([{ date: '2027-11-25' }]);
+});

@@ -27,6 +27,7 @@ export function readCalendar(file: ArrayBuffer, today: string): Calendar | null 
   const found = new Map<string, string>();
   const out: Calendar = { holidays: [], past: 0, unread: [] };
   for (const event of events ?? []) {
+    if (/^STATUS:CANCELLED$/im.test(event)) continue;
     const name = plain(/^SUMMARY[^:\n]*:.*$/im.exec(event)?.[0] ?? '');
     let dates: string[] = [];
     try {
@@ -46,8 +47,9 @@ export function readCalendar(file: ArrayBuffer, today: string): Calendar | null 
 /** Returns the lines of a file. Some programs of earlier years fold them without the blank that the standard asks for. */
 function unfolded(text: string): string {
   const lines: string[] = [];
-  for (const line of text.replace(/=\r?\n(?=[^\s])/g, '').split(/\r\n|\r|\n/)) {
-    if (/^[ \t]/.test(line) && lines.length > 0) lines[lines.length - 1] += line.slice(1);
+  for (const line of text.split(/\r\n|\r|\n/)) {
+    if (/^[^:]*QUOTED-PRINTABLE.*=$/i.test(lines.at(-1) ?? '')) lines[lines.length - 1] = lines.at(-1)!.slice(0, -1) + line;
+    else if (/^[ \t]/.test(line) && lines.length > 0) lines[lines.length - 1] += line.slice(1);
     else if (/^\uFEFF?[A-Za-z0-9-]+[;:]/.test(line) || lines.length === 0) lines.push(line.replace('\uFEFF', '').trimEnd());
     else lines[lines.length - 1] += line;
   }
