@@ -17,7 +17,7 @@ import (
 var allowed = map[string]string{
 	"start": "c", "ticket": "casd", "live": "c", "send": "casd", "end": "c", "give_email": "c", "rate": "c", "note": "asd", "accept": "asd", "decline": "asd", "resolve": "asd", "reopen": "asd",
 	"unassign": "asd", "transfer": "asd", "invite": "asd", "leave": "asd", "set_status": "asd", "set_priority": "asd", "mute": "asd", "unmute": "asd", "pick": "asd", "assign": "asd", "presence": "asd", "sign_out": "asd", "history": "casd", "view": "asd", "find": "asd", "card": "asd", "list": "asd", "report": "sd", "states": "sd", "search": "asd",
-	"delete": "sd", "restore": "sd", "erase": "sd",
+	"delete": "sd", "restore": "sd", "erase": "sd", "erasures": "sd",
 	"open": "asd", "close": "asd", "watch": "asd", "unwatch": "asd", "marks": "casd", "typing": "casd", "peek": "c", "viewing": "asd", "visit": "c", "delete_message": "casd", "read_mention": "asd", "exported": "asd", "ping": "casd",
 	"put_settings": "d", "put_pool": "d", "put_queue": "sd", "put_member": "sd", "shut_queue": "sd", "make_display": "sd", "displays": "sd", "end_display": "sd", "put_inbox": "d", "put_agent": "d", "config": "asd", "audit": "d", "issue_link": "d", "set_password": "asd",
 	"answers": "asd", "put_answer": "asd", "import_answers": "asd", "delete_answer": "asd",
@@ -165,6 +165,8 @@ func bodyOf(cmd, conv, contact string) any {
 		return protocol.SubscribePush{}
 	case "exported":
 		return protocol.Exported{File: "volume.csv"}
+	case "erasures":
+		return protocol.Erasures{}
 	case "audit":
 		return protocol.Audit{}
 	case "config", "mailboxes", "views", "ping", "push_key", "unsubscribe_push":

@@ -14,6 +14,7 @@ import (
 	"parley/engine/entity"
 	"parley/engine/event"
 	"parley/engine/id"
+	"parley/engine/msg/ctc"
 )
 
 // eraser returns the handler of the effects by which entities have the text of their events erased. Nobody else can give up an erasure,
@@ -21,7 +22,7 @@ import (
 func (n *Node) eraser() actors.Handler {
 	return actors.Handler{
 		Kind: id.Erasure, Command: func() event.Message { return &entity.Erase{} }, Do: n.erase,
-		Retry: feed.Retry{Timeout: time.Minute, First: time.Second, Most: 5 * time.Minute, Deadline: 30 * 24 * time.Hour},
+		Retry: feed.Retry{Timeout: time.Minute, First: 250 * time.Millisecond, Most: 5 * time.Minute, Deadline: 30 * 24 * time.Hour},
 	}
 }
 
@@ -50,6 +51,9 @@ func (n *Node) erase(ctx context.Context, source id.Ref, _ uint64, e entity.Send
 	if err == nil && unanswered {
 		err = errUnanswered
 	}
+	if err == nil {
+		err = x.tellCards()
+	}
 	if err != nil {
 		return nil, fmt.Errorf("erase the text of %s: %w", source, err)
 	}
@@ -64,6 +68,20 @@ func (n *Node) erase(ctx context.Context, source id.Ref, _ uint64, e entity.Send
 		}
 	}
 	return nil, nil
+}
+
+// tellCards removes an erased conversation from the cards that have or had it. A card without conversations erases itself, and this erasure
+// ends after that.
+func (x *erasing) tellCards() error {
+	for r := range x.passed {
+		if x.source.Kind != id.Conversation || r.Kind != id.Contact {
+			continue
+		}
+		if err := x.node.eraseAll(x.ctx, &ctc.Command{Body: &ctc.Command_Forget{Forget: &ctc.Forget{Conversation: x.source.ID.Bytes()}}}, r); err != nil {
+			return fmt.Errorf("remove %s from %s: %w", x.source, r, err)
+		}
+	}
+	return nil
 }
 
 // erasing is one attempt to erase the text of an entity.
@@ -86,13 +104,19 @@ const (
 	erasedBytes  = 100 << 10
 )
 
-// begin finishes the effects that leave the cluster, such as e-mails. It reports whether effects on other entities are not answered yet.
+// begin finishes the effects that leave the cluster, such as e-mails, and removes texts from stored answers. It reports whether effects on other entities are not answered yet.
 func (x *erasing) begin() (unanswered bool, err error) {
 	state, err := x.node.journal.Load(x.shard.Lease.Shard, x.source, entityactor.HeadSeq)
 	if err != nil {
 		return false, err
 	}
 	x.batch = &journal.Batch{Shard: x.shard.Lease.Shard, Entity: x.source, Epoch: x.shard.Term, Version: state.Version}
+	for _, r := range state.Received {
+		if answer, changed := entityactor.RedactAnswer(r.Answer, x.kind); changed {
+			r.Answer = answer
+			x.batch.Received = append(x.batch.Received, r)
+		}
+	}
 	return x.node.unanswered(state.Effects, func(outside journal.Effect) {
 		x.batch.Finished = append(x.batch.Finished, journal.EffectRef{Entity: x.source, Seq: outside.Seq})
 	}), nil
@@ -173,7 +197,7 @@ func (x *erasing) passedBy(r id.Ref) {
 
 // propose writes the collected tombstones and waits until they are applied.
 func (x *erasing) propose() error {
-	if len(x.batch.Erased)+len(x.batch.Finished) == 0 {
+	if len(x.batch.Erased)+len(x.batch.Finished)+len(x.batch.Received) == 0 {
 		return nil
 	}
 	x.wrote = x.wrote || len(x.batch.Erased) > 0

@@ -89,7 +89,7 @@ func (n *Node) newHost() *shardactor.Host {
 	e.Node, e.Types, e.Derive, e.Log, e.Now, e.Clock = actorEnv{n}, n.types, n.Derive, n.log, n.now, n.clock
 	e.IDs, e.System, e.Dispatcher, e.Loaders = entityactor.NewIDs(o.Rand), mailbox.NewSystem(o.Logger), n.dispatcher, n.loaders
 	e.EntityCap, e.FlightCap, e.KeyCap, e.Newest, e.Faults = o.EntityCap, o.FlightCap, o.KeyCap, o.Newest, o.Faults
-	return &shardactor.Host{Host: e, ShardNode: actorEnv{n}, Files: files{n}, Copiers: mailbox.NewWorkers(copiers), Handlers: shardactor.NewHandlers(append(slices.Clip(o.Handlers), n.eraser())),
+	return &shardactor.Host{Host: e, ShardNode: actorEnv{n}, Files: files{n}, Copiers: mailbox.NewWorkers(copiers), Handlers: shardactor.NewHandlers(append(slices.Clip(o.Handlers), n.eraser(), n.completer())),
 		Metrics: shardactor.NewMetrics(o.Registerer), ShardCap: o.ShardCap, Idle: o.Idle}
 }
 

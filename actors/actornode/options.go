@@ -29,6 +29,7 @@ type Options struct {
 	Reports       Reports       // answers queries about figures; nil: reports are empty and marked as partial
 	Texts         Texts         // finds conversations by their text; nil: nothing is found, and results are marked as partial
 	AuditLog      AuditLog      // answers queries about the audit log; nil: it is empty and marked as partial
+	Purges        Purges        // for the receipts of erasures; nil: they wait for no node
 
 	Pushes actors.Pushes // connects to subscriptions and sessions of shards that other nodes lead; nil: this is the only node
 

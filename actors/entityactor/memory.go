@@ -1,10 +1,13 @@
 package entityactor
 
 import (
+	"bytes"
 	"encoding/binary"
 	"hash/fnv"
 	"maps"
 	"time"
+
+	"google.golang.org/protobuf/proto"
 
 	"parley/actors"
 	"parley/cluster/journal"
@@ -100,6 +103,18 @@ func decodeAnswer(data []byte, reply func() event.Message) actors.Answer {
 		return actors.Answer{Err: actors.ErrInternal}
 	}
 	return VerdictAnswer(entity.Code(v.Code), v.Detail, v.Reply, reply)
+}
+
+// RedactAnswer removes the texts from the reply in a stored answer, and reports whether there were any.
+func RedactAnswer(data []byte, kind *entity.Type) (redacted []byte, changed bool) {
+	a := decodeAnswer(data, kind.Reply)
+	reply, ok := a.Reply.(proto.Message)
+	if !ok || a.Refusal != nil {
+		return data, false
+	}
+	entity.Redact(reply, nil, nil)
+	redacted = encodeAnswer(a)
+	return redacted, !bytes.Equal(redacted, data)
 }
 
 // VerdictAnswer returns the answer for the parts of an encoded verdict.

@@ -43,6 +43,12 @@ func (l *Shard) stored(r id.Ref, t *actors.EntityStatus) error {
 		return entity.ErrUnknownEntity
 	}
 	t.Version, t.Wake, t.Rows, t.Keys = loaded.Version, loaded.Wake, len(loaded.Rows), len(loaded.Keys)
+	for _, e := range loaded.Effects {
+		if !slices.ContainsFunc(t.Effects, func(p actors.PendingEffect) bool { return p.Seq == e.Seq }) { // applied, and on its way to the outbox
+			send, _ := h.decodeEffect(e.Data)
+			t.Effects = append(t.Effects, actors.PendingEffect{Seq: e.Seq, Target: send.Target.String(), State: "waiting"})
+		}
+	}
 	if b, barred := h.Quarantine.Why(r); barred {
 		t.Quarantine = &b
 	}

@@ -13,6 +13,7 @@ import (
 	"parley/cluster/journal"
 	"parley/cluster/steward"
 	"parley/engine/id"
+	"parley/engine/msg/era"
 )
 
 // restoringName is the folder within a data folder in which a restore is prepared, so that an interrupted one leaves nothing
@@ -27,13 +28,14 @@ var (
 
 // Target is where a backup is restored to.
 type Target struct {
-	FS      vfs.FS
-	Dir     string // data folder: missing or empty
-	Cluster id.ID  // of the new cluster; zero: random
-	Now     func() time.Time
-	Rand    io.Reader
-	Logger  *slog.Logger // nil: discarded
-	Read    func(int64)  // called with the number of bytes read since the last call; each byte of the backup is read twice. nil: nothing is called
+	FS       vfs.FS
+	Dir      string         // data folder: missing or empty
+	Cluster  id.ID          // of the new cluster; zero: random
+	Erasures []*era.Erasure // the node repeats them before it serves
+	Now      func() time.Time
+	Rand     io.Reader
+	Logger   *slog.Logger // nil: discarded
+	Read     func(int64)  // called with the number of bytes read since the last call; each byte of the backup is read twice. nil: nothing is called
 }
 
 // Restored is the new node.
@@ -69,6 +71,9 @@ func Restore(fs vfs.FS, from string, t Target) (*Restored, error) {
 	}
 	next := t.FS.PathJoin(t.Dir, restoringName)
 	node, err := t.build(next, v)
+	if err == nil && len(t.Erasures) > 0 {
+		_, err = AddErasures(t.FS, next, t.Erasures)
+	}
 	if err == nil {
 		err = t.move(next)
 	}
@@ -159,7 +164,7 @@ func (t *Target) read(v *Verified, path string, use func(io.Reader) error) error
 
 // move moves the finished files to their place, the one that makes it a node's folder last.
 func (t *Target) move(from string) error {
-	for _, n := range journal.FolderNames() {
+	for _, n := range append([]string{ErasuresName}, journal.FolderNames()...) {
 		old := t.FS.PathJoin(from, n)
 		if _, err := t.FS.Stat(old); oserror.IsNotExist(err) {
 			continue

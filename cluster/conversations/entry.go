@@ -130,10 +130,13 @@ func (t *tracked) refresh(x *Index, self id.ID) *entry {
 	return &t.entry
 }
 
-// deletedAt returns when a conversation was deleted, in seconds. An erased one counts as deleted long ago, so no list has it.
+// erased is the time of deletion of an erased conversation. It counts as deleted long ago, so no list has it.
+const erased = 1
+
+// deletedAt returns when a conversation was deleted, in seconds.
 func deletedAt(v *conv.View) uint32 {
 	if v.ErasedAt != 0 {
-		return 1
+		return erased
 	}
 	return uint32(v.DeletedAt / 1000)
 }

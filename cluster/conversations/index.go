@@ -171,8 +171,11 @@ func (x *Index) Apply(shard uint16, upTo uint64, changes []feed.Change) error {
 	return x.saveIfDue()
 }
 
-// Drop implements feed.Index.
-func (x *Index) Drop(shard uint16) error { return x.shards[shard].drop() }
+// Drop implements feed.Index. The index does not learn of later erasures in the shard, so its texts leave the files.
+func (x *Index) Drop(shard uint16) error {
+	defer x.purge()
+	return x.shards[shard].drop()
+}
 
 func (x *Index) saveIfDue() error {
 	if x.erased || x.changed >= maxUnsaved || x.opts.Now().Sub(x.saved) >= saveEvery {

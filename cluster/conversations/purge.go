@@ -2,6 +2,7 @@ package conversations
 
 import (
 	"context"
+	"sync/atomic"
 	"time"
 )
 
@@ -20,11 +21,13 @@ type purger struct {
 	due    chan struct{}
 	cancel context.CancelFunc
 	ended  chan struct{}
+
+	asked, done atomic.Uint64 // purges; done is the value of asked when the last one that succeeded began
 }
 
 func (x *Index) startPurger() error {
 	ctx, cancel := context.WithCancel(context.Background())
-	x.purger = purger{due: make(chan struct{}, 1), cancel: cancel, ended: make(chan struct{})}
+	x.purger.due, x.purger.cancel, x.purger.ended = make(chan struct{}, 1), cancel, make(chan struct{})
 	go x.purgeLoop(ctx)
 	left, err := x.store.Get(keyPurge)
 	if left != nil {
@@ -33,7 +36,11 @@ func (x *Index) startPurger() error {
 	return err
 }
 
+// Erasing reports whether the files may contain the text of a conversation that is erased, or whose shard this node does not hold any more.
+func (x *Index) Erasing() bool { return x.purger.done.Load() < x.purger.asked.Load() }
+
 func (x *Index) purge() {
+	x.purger.asked.Add(1)
 	select {
 	case x.purger.due <- struct{}{}:
 	default:
@@ -58,9 +65,12 @@ func (x *Index) purgeLoop(ctx context.Context) {
 		case <-x.purger.due:
 		default:
 		}
-		began := x.opts.Now()
+		began, asked := x.opts.Now(), x.purger.asked.Load()
 		err := x.store.Purge(ctx)
 		pause = max(purgeAfter, purgePause*x.opts.Now().Sub(began))
+		if err == nil {
+			x.purger.done.Store(asked)
+		}
 		if err == nil && len(x.purger.due) == 0 {
 			b := x.store.Batch()
 			b.Delete(keyPurge)

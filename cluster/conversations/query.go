@@ -63,6 +63,8 @@ type filter struct {
 	queue, owner   uint32
 	inbox          uint32
 	unsentAt       int64 // listed as unsent at that time, in seconds; 0 = all
+	everything     bool  // without a viewer, and with deleted and erased conversations
+	endedBefore    int64 // in milliseconds; 0 = no limit
 	contact        id.ID
 	status         conv.Status
 	since, until   int64
@@ -105,7 +107,7 @@ func (x *Index) filter(q *listing.Query) filter {
 	f := filter{
 		index: x, viewer: id.FromBytes(q.Viewer), self: number(q.Viewer), agents: x.agents.with(id.FromBytes(q.Viewer)), queue: number(q.Queue), owner: number(q.Owner),
 		contact: id.FromBytes(q.Contact), status: q.Status, since: q.Since, until: q.Until, abandoned: q.Abandoned, kind: q.Kind,
-		ratedSince: q.RatedSince / 1000, score: uint8(q.Score), inbox: number(q.Inbox),
+		ratedSince: q.RatedSince / 1000, score: uint8(q.Score), inbox: number(q.Inbox), everything: q.All, endedBefore: q.EndedBefore,
 	}
 	if f.until == 0 {
 		f.until = math.MaxInt64
@@ -147,6 +149,9 @@ func (f *filter) selects(e *entry, text []byte) bool {
 	if !f.matches(e) || !f.matchesText(text) {
 		return false
 	}
+	if f.everything {
+		return true
+	}
 	ended, took := e.ended(), f.tookPart(e.agents)
 	mine := took && ended || !ended && (f.present.has(e.present) || e.owner != 0 && e.owner == f.self)
 	if (f.deletedFor != 0 || !mine && !took) && !f.sees(e) {
@@ -167,7 +172,8 @@ func (f *filter) matches(e *entry) bool {
 	return f.ratedSince <= int64(e.rated) && (f.score == 0 || f.score == e.score) &&
 		(f.queue == 0 || f.queue == e.queue) && (f.owner == 0 || f.owner == e.owner) && (f.status == 0 || f.status == e.status) && (!f.abandoned || e.abandoned) && (f.kind == nil || e.ticket == (*f.kind == conv.Kind_KIND_TICKET)) &&
 		f.since <= e.times.Started && e.times.Started < f.until && (f.contact.IsZero() || f.contact == e.contact) &&
-		(e.deleted != 0) == (f.deletedFor != 0) && f.deletedFor <= int64(e.deleted) && (f.style == 0 || f.style == e.style) &&
+		(f.everything || (e.deleted != 0) == (f.deletedFor != 0) && f.deletedFor <= int64(e.deleted)) && (f.style == 0 || f.style == e.style) &&
+		(f.endedBefore == 0 || e.deleted != erased && e.times.Started+(int64(e.lasted)+1)*1000 < f.endedBefore) &&
 		(f.ended == nil || *f.ended == e.ended()) && (f.labels == nil || f.labels.has(e.labels)) && (f.inbox == 0 || f.inbox == e.inbox) && f.unsentAt <= int64(e.unsent)
 }
 

@@ -18,9 +18,11 @@ import (
 
 // backupCmd is `parley backup`.
 type backupCmd struct {
-	Create backupCreateCmd `cmd:"" help:"Back up a running cluster: all acknowledged data, attachments and keys."`
-	Verify backupVerifyCmd `cmd:"" help:"Check that a backup is complete and undamaged."`
-	List   backupListCmd   `cmd:"" help:"List the backups in a folder with their date, cluster, size and state."`
+	Create   backupCreateCmd   `cmd:"" help:"Back up a running cluster: all acknowledged data, attachments and keys."`
+	Verify   backupVerifyCmd   `cmd:"" help:"Check that a backup is complete and undamaged."`
+	List     backupListCmd     `cmd:"" help:"List the backups in a folder with their date, cluster, size and state."`
+	Erasures backupErasuresCmd `cmd:"" help:"Update the list of erasures beside the backups. A restore repeats them."`
+	Forget   backupForgetCmd   `cmd:"" help:"Report backups as destroyed, so that receipts of erasures do not list them."`
 }
 
 // backupVerifyCmd is `parley backup verify`.

@@ -63,6 +63,11 @@ func (c *backupCreateCmd) Run(ctx context.Context, s streams) error {
 	if err := c.fill(ctx, w, name, keysDir, &m); err != nil {
 		return errors.Join(err, w.Abort())
 	}
+	if !at.At.IsZero() { // otherwise the node has a version without erasures
+		if err := c.reportBackup(ctx, w.Dir(), at.At); err != nil {
+			fmt.Fprintf(s.Err, "The backup is whole, but receipts of erasures may not list it, and the list of erasures may be old: %v\n", err)
+		}
+	}
 	return c.tell(s, w.Dir())
 }
 

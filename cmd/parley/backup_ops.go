@@ -27,6 +27,7 @@ type backupPoint struct {
 	NodeID  string         `json:"node_id"`
 	Version string         `json:"version"`
 	Shards  []backup.Shard `json:"shards"`
+	At      time.Time      `json:"at,omitzero"` // by the node's clock; zero while the cluster has no register of erasures
 }
 
 // backupChallenge is the answer of POST /backup, and backupProof the body of the request that begins the backup.
@@ -142,6 +143,9 @@ func (b *backups) begin(w http.ResponseWriter, r *http.Request) {
 // point returns the moment of the backup, with the names of the nodes.
 func (b *backups) point(places []backup.ShardLocation) backupPoint {
 	at := backupPoint{Cluster: b.n.replicas.ClusterID().String(), Node: b.n.peers.keys.identity.Name(), NodeID: b.n.peers.node.String(), Version: version}
+	if b.n.clusterVersion() >= 3 {
+		at.At = wallClock()
+	}
 	for _, p := range places {
 		at.Shards = append(at.Shards, backup.Shard{Shard: p.Shard, Index: p.Index, Term: p.Term, Node: cmp.Or(b.n.nameOf(p.Node), p.Node.String())})
 	}

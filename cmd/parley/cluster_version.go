@@ -2,8 +2,10 @@ package main
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"net/http"
+	"time"
 
 	"parley/actors/actornode"
 	"parley/cluster/steward"
@@ -66,4 +68,20 @@ func (n *node) raisePage(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	tell(w, done)
+}
+
+// raiseAlone raises the version of a restored cluster, which has only this node. An older backup needs that for the erasures since then.
+func (n *node) raiseAlone(ctx context.Context) error {
+	again := time.NewTicker(200 * time.Millisecond)
+	defer again.Stop()
+	var err error
+	for tries := 0; n.clusterVersion() < uint32(newestVersion); tries++ {
+		if ctx.Err() != nil || tries == 150 {
+			return fmt.Errorf("raise the cluster's version: %w", errors.Join(err, ctx.Err(), errors.New("it has not taken effect")))
+		}
+		_, err = n.peers.steward.RaiseVersion(ctx, steward.VersionRaise{})
+		<-again.C
+	}
+	n.log.Warn("the cluster's version was raised, so that erasures can be repeated", "cluster_version", newestVersion)
+	return nil
 }

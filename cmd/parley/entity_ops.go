@@ -19,6 +19,7 @@ import (
 	"parley/engine/articles"
 	"parley/engine/bans"
 	"parley/engine/entity"
+	"parley/engine/erasures"
 	"parley/engine/id"
 	"parley/engine/msg/agt"
 	"parley/engine/msg/conv"
@@ -37,7 +38,7 @@ var (
 )
 
 // named are the kinds of entities that a command may name.
-var named = []id.Kind{id.Conversation, id.Agent, id.Queue, id.Contact, id.Identity, id.Org, id.Answers, id.Articles, id.Bans, id.Mailbox}
+var named = []id.Kind{id.Conversation, id.Agent, id.Queue, id.Contact, id.Identity, id.Org, id.Answers, id.Articles, id.Bans, id.Mailbox, id.Erasures}
 
 // entityRequest is the body of POST /entity and of the pages below it.
 type entityRequest struct {
@@ -161,6 +162,10 @@ func (n *node) resolve(ctx context.Context, o entityRequest) (id.Ref, error) {
 	case id.Bans:
 		if o.ID == "all" {
 			return bans.All, nil
+		}
+	case id.Erasures:
+		if o.ID == "all" {
+			return erasures.Register, nil
 		}
 	case id.Queue:
 		for i, q := range c.Queues {

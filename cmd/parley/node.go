@@ -11,6 +11,7 @@ import (
 	"net/http"
 	"net/netip"
 	"strconv"
+	"sync"
 	"sync/atomic"
 	"time"
 
@@ -57,6 +58,7 @@ type node struct {
 	server        *http.Server
 	stopOps       context.CancelFunc
 	stopSweep     context.CancelFunc
+	retention     sync.WaitGroup
 	intake        *intake.Intake
 	stopMail      func()
 	opsEnded      chan error
@@ -141,6 +143,7 @@ func (n *node) startEngine(ctx context.Context, registry prometheus.Registerer, 
 		Reports:       n.reports,
 		Texts:         n.texts,
 		AuditLog:      n.audit,
+		Purges:        n.purges,
 		Types:         entityTypes(), Newest: uint32(newestVersion), ClusterVersion: n.clusterVersion,
 		Now: wallClock, Rand: rand.Reader, Logger: n.log, Registerer: registry,
 	}
@@ -165,6 +168,7 @@ func (n *node) startEngine(ctx context.Context, registry prometheus.Registerer, 
 		return errors.Join(err, n.stopEngine())
 	}
 	if n.peers != nil {
+		n.answerPurged()
 		if err := n.peers.bind(n.replicas, n.actors, n.feed.Status, time.Duration(n.conf.Peers.ReplaceIn)); err != nil {
 			return errors.Join(err, n.stopEngine())
 		}
@@ -178,10 +182,13 @@ func (n *node) startEngine(ctx context.Context, registry prometheus.Registerer, 
 			return errors.Join(err, n.stopEngine())
 		}
 	}
-	ctx, cancel := context.WithTimeout(ctx, readyWithin)
+	opening, cancel := context.WithTimeout(ctx, readyWithin)
 	defer cancel()
-	if err := n.actors.Ready(ctx); err != nil {
+	if err := n.actors.Ready(opening); err != nil {
 		return errors.Join(fmt.Errorf("open the shards: %w", err), n.stopEngine())
+	}
+	if err := n.repeatErasures(ctx); err != nil {
+		return errors.Join(fmt.Errorf("repeat the erasures since the backup: %w", err), n.stopEngine())
 	}
 	if v := n.clusterVersion(); v > 0 && v < uint32(newestVersion) {
 		n.log.Info("the upgrade is not complete: features of the new release wait for parley cluster raise-version", "cluster_version", v, "newest", newestVersion)
@@ -189,6 +196,7 @@ func (n *node) startEngine(ctx context.Context, registry prometheus.Registerer, 
 	var sweeping context.Context
 	sweeping, n.stopSweep = context.WithCancel(context.Background())
 	go n.sweepFiles(sweeping)
+	n.retention.Go(func() { n.eraseExpired(sweeping) })
 	n.checks.Add("shards", n.actors.Ready)
 	n.checks.Add("journal", func(context.Context) error { return n.replicas.Stats().Failed })
 	return nil
@@ -276,6 +284,7 @@ func (n *node) stopEngine() error {
 	}
 	if n.stopSweep != nil {
 		n.stopSweep()
+		n.retention.Wait()
 	}
 	if n.feed != nil {
 		n.feed.Close()

@@ -18,6 +18,7 @@ func (n *node) opsPages() map[string]http.HandlerFunc {
 	maps.Copy(pages, n.replacePages())
 	maps.Copy(pages, n.entityPages())
 	maps.Copy(pages, n.searchPages())
+	maps.Copy(pages, n.erasurePages())
 	return pages
 }
 

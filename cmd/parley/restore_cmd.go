@@ -8,6 +8,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"time"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
@@ -16,26 +17,29 @@ import (
 	"parley/cluster/link/keys"
 	"parley/config"
 	"parley/engine/id"
+	"parley/engine/msg/era"
 )
 
 // restoreCmd is `parley restore`.
 type restoreCmd struct {
-	Backup string  `arg:"" help:"Folder of the backup." placeholder:"BACKUP"`
-	Config string  `help:"Configuration file of the new node." placeholder:"FILE" env:"PARLEY_CONFIG"`
-	Data   *string `help:"Data folder of the new node: missing or empty." placeholder:"DIR"`
-	Name   *string `help:"Name of the new node; the host name when not given."`
-	Keys   *string `help:"Folder of keys for the new cluster, made with parley cluster init-keys. Default: create them in the data folder." placeholder:"DIR"`
-	JSON   bool    `name:"json" help:"Print one JSON object."`
+	Backup   string  `arg:"" help:"Folder of the backup." placeholder:"BACKUP"`
+	Config   string  `help:"Configuration file of the new node." placeholder:"FILE" env:"PARLEY_CONFIG"`
+	Data     *string `help:"Data folder of the new node: missing or empty." placeholder:"DIR"`
+	Name     *string `help:"Name of the new node; the host name when not given."`
+	Keys     *string `help:"Folder of keys for the new cluster, made with parley cluster init-keys. Default: create them in the data folder." placeholder:"DIR"`
+	Erasures *string `help:"List of erasures to repeat; \"\" for none. Default: erasures.ndjson beside the backup." placeholder:"FILE"`
+	JSON     bool    `name:"json" help:"Print one JSON object."`
 }
 
 // restoreOutput is the output of restore --json.
 type restoreOutput struct {
-	Data    string    `json:"data"`
-	Cluster string    `json:"cluster"` // of the new one
-	Node    string    `json:"node"`
-	From    string    `json:"from"` // cluster the backup is of
-	As      time.Time `json:"as_of"`
-	Missing []string  `json:"missing,omitempty"` // attachments that the backup lacks
+	Data     string    `json:"data"`
+	Cluster  string    `json:"cluster"` // of the new one
+	Node     string    `json:"node"`
+	From     string    `json:"from"` // cluster the backup is of
+	As       time.Time `json:"as_of"`
+	Missing  []string  `json:"missing,omitempty"` // attachments that the backup lacks
+	Erasures int       `json:"erasures"`          // that the node repeats before it serves
 }
 
 func (c *restoreCmd) Run(ctx context.Context, s streams) error {
@@ -54,6 +58,9 @@ func (c *restoreCmd) Run(ctx context.Context, s streams) error {
 		return err
 	}
 	t := backup.Target{FS: vfs.Default, Dir: data, Now: wallClock, Rand: rand.Reader, Read: readBar(s, c.JSON, "restore", 2*m.Size())}
+	if t.Erasures, err = c.erasuresSince(s, from, m); err != nil {
+		return err
+	}
 	if conf.Peers.Keys != "" {
 		if t.Cluster, err = clusterOf(conf.Peers.Keys, name); err != nil {
 			return err
@@ -75,10 +82,31 @@ func (c *restoreCmd) Run(ctx context.Context, s streams) error {
 			return fmt.Errorf("keys of the new cluster: %w. On loopback parley serve creates them", err)
 		}
 	}
-	if err := c.tell(s, conf, name, restoreOutput{data, made.Cluster.String(), made.Node.String(), m.Cluster, m.Began, m.Missing}); err != nil || c.JSON {
+	if err := c.tell(s, conf, name, restoreOutput{data, made.Cluster.String(), made.Node.String(), m.Cluster, m.Began, m.Missing, len(t.Erasures)}); err != nil || c.JSON {
 		return err
 	}
 	return tellMissing(s.Out, m)
+}
+
+// clockSlack is how far the clocks of the nodes and of the computer that made a backup may differ.
+const clockSlack = time.Hour
+
+// erasuresSince returns the erasures whose data a backup may contain. Without a list it warns.
+func (c *restoreCmd) erasuresSince(s streams, from string, m *backup.Manifest) ([]*era.Erasure, error) {
+	name := filepath.Join(from, "..", backup.ErasuresName)
+	if c.Erasures != nil {
+		if name = *c.Erasures; name == "" {
+			return nil, nil
+		}
+	}
+	all, err := backup.ReadErasures(vfs.Default, name)
+	if errors.Is(err, fs.ErrNotExist) && c.Erasures == nil {
+		_, err = fmt.Fprintf(s.Err, "There is no %s, so data that was erased after this backup comes back. Give the list with --erasures.\n", name)
+	}
+	return slices.DeleteFunc(all, func(e *era.Erasure) bool {
+		later := len(e.Conversation) > 0 && e.Since > m.Ended.Add(clockSlack).UnixMilli()
+		return later || e.At < m.Began.Add(-clockSlack).UnixMilli()
+	}), err
 }
 
 // clusterOf returns the cluster whose keys a folder contains.
@@ -110,5 +138,8 @@ This cluster and cluster %s, of which the backup is, refuse each other's nodes.
 Start the node with:
   parley serve --data %s --name %s%s
 `, r.Data, r.Cluster, r.As.Format(time.RFC3339), r.From, r.Data, name, with)
+	if err == nil && r.Erasures > 0 {
+		_, err = fmt.Fprintf(s.Out, "Erasures that the node repeats before it serves: %d\n", r.Erasures)
+	}
 	return err
 }

@@ -11,14 +11,16 @@ import (
 
 // scriptCommands are additional commands of the scripts.
 var scriptCommands = map[string]func(ts *testscript.TestScript, neg bool, args []string){
-	"json":     cmdJSON,
-	"takeport": cmdTakePort,
-	"demo":     cmdDemo,
-	"serve":    cmdServe,
-	"agent":    cmdAgent,
-	"customer": cmdCustomer,
-	"chatter":  cmdChatter,
-	"bit":      cmdBit,
+	"json":       cmdJSON,
+	"takeport":   cmdTakePort,
+	"demo":       cmdDemo,
+	"serve":      cmdServe,
+	"agent":      cmdAgent,
+	"customer":   cmdCustomer,
+	"chatter":    cmdChatter,
+	"bit":        cmdBit,
+	"supervisor": cmdSupervisor,
+	"stored":     cmdStored,
 }
 
 // cmdJSON takes a value out of a JSON file and compares it, or keeps it in a variable:

@@ -283,6 +283,7 @@ type Inbox struct {
 	AddressStarts    int32                  `protobuf:"varint,141,opt,name=address_starts,json=addressStarts,proto3" json:"address_starts,omitempty"` // a minute; 0 = default
 	InboxStarts      int32                  `protobuf:"varint,142,opt,name=inbox_starts,json=inboxStarts,proto3" json:"inbox_starts,omitempty"`       // a minute; 0 = no limit
 	Issuer           string                 `protobuf:"bytes,150,opt,name=issuer,proto3" json:"issuer,omitempty"`                                     // of signed tokens; empty = any
+	RetentionDays    int32                  `protobuf:"varint,480,opt,name=retention_days,json=retentionDays,proto3" json:"retention_days,omitempty"` // 0 = conversations are kept for ever
 	Articles         bool                   `protobuf:"varint,430,opt,name=articles,proto3" json:"articles,omitempty"`                                // suggested before the conversation begins (F11)
 	unknownFields    protoimpl.UnknownFields
 	sizeCache        protoimpl.SizeCache
@@ -610,6 +611,13 @@ func (x *Inbox) GetIssuer() string {
 		return x.Issuer
 	}
 	return ""
+}
+
+func (x *Inbox) GetRetentionDays() int32 {
+	if x != nil {
+		return x.RetentionDays
+	}
+	return 0
 }
 
 func (x *Inbox) GetArticles() bool {
@@ -2439,7 +2447,7 @@ var File_engine_centre_centre_proto protoreflect.FileDescriptor
 
 const file_engine_centre_centre_proto_rawDesc = "" +
 	"\n" +
-	"\x1aengine/centre/centre.proto\x12\rparley.centre\"\xc4\n" +
+	"\x1aengine/centre/centre.proto\x12\rparley.centre\"\xec\n" +
 	"\n" +
 	"\x05Inbox\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\x12\x12\n" +
@@ -2485,7 +2493,8 @@ const file_engine_centre_centre_proto_rawDesc = "" +
 	"\x0evisitor_starts\x18\x8c\x01 \x01(\x05R\rvisitorStarts\x12&\n" +
 	"\x0eaddress_starts\x18\x8d\x01 \x01(\x05R\raddressStarts\x12\"\n" +
 	"\finbox_starts\x18\x8e\x01 \x01(\x05R\vinboxStarts\x12\x17\n" +
-	"\x06issuer\x18\x96\x01 \x01(\tR\x06issuer\x12\x1b\n" +
+	"\x06issuer\x18\x96\x01 \x01(\tR\x06issuer\x12&\n" +
+	"\x0eretention_days\x18\xe0\x03 \x01(\x05R\rretentionDays\x12\x1b\n" +
 	"\barticles\x18\xae\x03 \x01(\bR\barticles\"I\n" +
 	"\vIdentityKey\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\x12\x16\n" +

@@ -50,6 +50,13 @@ func (m *Inbox) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
 	}
+	if m.RetentionDays != 0 {
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.RetentionDays))
+		i--
+		dAtA[i] = 0x1e
+		i--
+		dAtA[i] = 0x80
+	}
 	if m.Articles {
 		i--
 		if m.Articles {
@@ -2278,6 +2285,9 @@ func (m *Inbox) SizeVT() (n int) {
 	if m.Articles {
 		n += 3
 	}
+	if m.RetentionDays != 0 {
+		n += 2 + protohelpers.SizeOfVarint(uint64(m.RetentionDays))
+	}
 	n += len(m.unknownFields)
 	return n
 }
@@ -4151,6 +4161,25 @@ func (m *Inbox) UnmarshalVT(dAtA []byte) error {
 				}
 			}
 			m.Articles = bool(v != 0)
+		case 480:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field RetentionDays", wireType)
+			}
+			m.RetentionDays = 0
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				m.RetentionDays |= int32(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
 		default:
 			iNdEx = preIndex
 			skippy, err := protohelpers.Skip(dAtA[iNdEx:])

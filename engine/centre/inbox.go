@@ -54,6 +54,8 @@ var Inboxes = Object{Kind: "inbox", ID: id.Inbox, Type: "InboxConfig", Doc: "Inb
 		Section: "privacy", Label: "New conversations of a network address", Unit: "a minute", Doc: "How many conversations can begin from one network address. All people in an office or a school may have the same one.", Acts: atOnce},
 	{Name: "inbox_starts", Type: Number, Since: 3, Min: 1, Max: 10_000, None: "no limit",
 		Section: "privacy", Label: "New conversations of all customers", Unit: "a minute", Doc: "How many conversations can begin in this inbox on each server of the cluster.", Acts: atOnce},
+	{Name: "retention_days", Type: Number, Since: 3, Min: 1, Max: 36_500, None: "for ever",
+		Section: "privacy", Label: "Keep conversations for", Unit: "days", Doc: "Closed conversations are erased for good this long after they ended, and a customer with the last of them. Reports keep their figures.", Acts: "within an hour, also for older conversations"},
 	{Name: "close_after_ms", Type: Length, Min: second, Max: maxClose, Immediate: true, ByStyle: defaultClose,
 		Section: "work", Label: "From resolved to closed", Unit: "h", Doc: "How long a resolved conversation stays open: until then the customer can write on to the same agent.", Acts: nextResolved},
 	{Name: "brand", Type: Text, Max: 7, Valid: colour, None: "parley’s own",
@@ -165,4 +167,9 @@ func (i *Inbox) CloseAfter() time.Duration {
 		byStyle = defaultClose[style]
 	}
 	return min(or(i.GetCloseAfterMs(), byStyle), or(maxClose, 0))
+}
+
+// Retention returns how long conversations are kept after their end. 0 means for ever.
+func (i *Inbox) Retention() time.Duration {
+	return time.Duration(i.GetRetentionDays()) * 24 * time.Hour
 }

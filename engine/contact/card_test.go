@@ -71,7 +71,7 @@ func newCard(t fataler) *card {
 func (k *card) step(in entity.Input) (entity.Outcome, error) {
 	k.t.Helper()
 	k.now = k.now.Add(time.Millisecond)
-	env := &entity.Env{Self: self, Now: k.now, Config: centreConfig(), ClusterVersion: entity.Version, NextEffect: k.effects + 1,
+	env := &entity.Env{Self: self, Now: k.now, Config: centreConfig(), ClusterVersion: entity.Version, Seq: uint64(len(k.log)), NextEffect: k.effects + 1,
 		NewID: func() (i id.ID) {
 			k.ids++
 			copy(i[:], "conv")

@@ -63,6 +63,10 @@ func (s *State) Decide(in entity.Input, env *entity.Env) (entity.Outcome, error)
 		return s.separate(c.Separate, in, env)
 	case *ctc.Command_Follow:
 		return s.follow(c.Follow, in, env)
+	case *ctc.Command_Erase:
+		return s.erase(c.Erase, in, env)
+	case *ctc.Command_Forget:
+		return s.forget(c.Forget, in, env)
 	case *ctc.Command_SameAs:
 		if in.By.Kind != event.Actor_ENTITY {
 			return entity.Outcome{}, entity.ErrForbidden

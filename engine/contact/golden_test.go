@@ -41,8 +41,12 @@ func everyKind(t fataler) *card {
 
 // The encoding of every kind of event, and the rows that they lead to, are those of the release.
 func TestGolden(t *testing.T) {
+	k := everyKind(t)
+	k.do(event.System, &ctc.Command{Body: &ctc.Command_Forget{Forget: &ctc.Forget{Conversation: k.s.View().Conversations[0].Conversation}}})
+	k.do(event.System, &ctc.Command{Body: &ctc.Command_Erase{Erase: &ctc.Erase{At: k.now.UnixMilli()}}})
+	k.do(event.Agent(ana), updateCard("Cyrus", ""))
 	var log []event.Event
-	for _, e := range everyKind(t).log {
+	for _, e := range k.log {
 		log = append(log, *e)
 	}
 	stage.Golden(t, contact.Type(), log, "contact")

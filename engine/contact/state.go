@@ -42,6 +42,7 @@ type State struct {
 	into          *ctc.Follow    // the card into which an agent has merged this one; nil = none
 	device        []byte         // from which the customer signed in or began a conversation last
 	network       []byte
+	erasedAt      int64  // unix milliseconds; 0 = never
 	unknown       []byte // fields of a head row that was written by a newer version
 
 	dirty map[id.ID]bool
@@ -75,7 +76,9 @@ func Type() entity.Type {
 			"labelled": 3, "attributes_set": 3,
 			"signed_in": 3, "joined": 3, "taken_over": 3,
 			"merged": 3, "separated": 3, "followed": 3,
+			"erased": 3, "forgotten": 3,
 		}),
+		Redact: redact,
 	}
 }
 
@@ -120,6 +123,10 @@ func (s *State) Evolve(e *event.Event) {
 		if s.into = b.Followed; len(s.into.Into) == 0 {
 			s.into = nil
 		}
+	case *ctc.Event_Erased:
+		s.applyErased(b.Erased.At)
+	case *ctc.Event_Forgotten:
+		s.drop(id.FromBytes(b.Forgotten.Conversation))
 	case *ctc.Event_MaybeSame:
 		for _, c := range b.MaybeSame.Contacts {
 			s.same = append(s.same, id.FromBytes(c))
@@ -229,7 +236,7 @@ func (s *State) LoadRow(rest, value []byte, _ bool) error {
 func (s *State) Head() []byte {
 	m := &ctc.State{Name: s.name, Email: s.email, Since: s.since, MaybeSame: id.ListBytes(s.same), Labels: id.ListBytes(s.labels), Attributes: s.attributes,
 		Verified: s.verified, EmailProven: s.emailProven, Browsers: s.browsers, Joined: s.joined.Bytes(),
-		Device: s.device, Network: s.network, Merged: s.merged, Into: s.into}
+		Device: s.device, Network: s.network, Merged: s.merged, Into: s.into, ErasedAt: s.erasedAt}
 	m.ProtoReflect().SetUnknown(s.unknown)
 	return entity.EncodeRow(m)
 }
@@ -243,7 +250,7 @@ func (s *State) LoadHead(head []byte) error {
 	s.name, s.email, s.since, s.same = m.Name, m.Email, m.Since, id.ListFromBytes(m.MaybeSame)
 	s.labels, s.attributes = id.ListFromBytes(m.Labels), m.Attributes
 	s.verified, s.emailProven, s.browsers, s.joined = m.Verified, m.EmailProven, m.Browsers, id.FromBytes(m.Joined)
-	s.device, s.network, s.merged, s.into = m.Device, m.Network, m.Merged, m.Into
+	s.device, s.network, s.merged, s.into, s.erasedAt = m.Device, m.Network, m.Merged, m.Into, m.ErasedAt
 	s.unknown = m.ProtoReflect().GetUnknown()
 	return nil
 }
@@ -254,6 +261,6 @@ func (s *State) View() *ctc.View {
 		Name: s.name, Email: s.email, Conversations: slices.Clone(s.conversations), Since: s.since,
 		MaybeSame: id.ListBytes(s.same), Labels: id.ListBytes(s.labels), Attributes: s.attributes,
 		Verified: s.verified, EmailProven: s.emailProven, Browsers: s.browsers, Joined: s.joined.Bytes(),
-		Device: s.device, Network: s.network, Merged: s.merged, Into: s.into,
+		Device: s.device, Network: s.network, Merged: s.merged, Into: s.into, ErasedAt: s.erasedAt,
 	}
 }

@@ -11,6 +11,7 @@ import (
 	"parley/engine/msg/agt"
 	"parley/engine/msg/conv"
 	"parley/engine/msg/ctc"
+	"parley/engine/msg/era"
 	"parley/engine/msg/que"
 )
 
@@ -159,6 +160,8 @@ func effectName(e entity.Send) string {
 		return fmt.Sprintf("%T", c.Body)[len("*ctc.Command_"):] + " to contact"
 	case *entity.Erase:
 		return "entity.Erase to erasure"
+	case *era.Command:
+		return "Record to erasures"
 	}
 	return "?"
 }

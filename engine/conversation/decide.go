@@ -172,6 +172,8 @@ func (d *draft) effect(cmd *conv.Command) error {
 		return nil
 	case *conv.Command_SetContact:
 		return d.setContact(c.SetContact)
+	case *conv.Command_Erase:
+		return d.eraseFor(c.Erase.Why)
 	case *conv.Command_MailFailed:
 		return d.mailFailed(c.MailFailed)
 	case *conv.Command_Connected:

@@ -5,9 +5,11 @@ import (
 
 	"parley/engine/centre"
 	"parley/engine/entity"
+	"parley/engine/erasures"
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/conv"
+	"parley/engine/msg/era"
 )
 
 // eraseByHand erases the conversation for good. One that is open is closed before, as when it is deleted. Erasing it again changes nothing.
@@ -23,14 +25,42 @@ func (d *draft) eraseByHand(who *centre.Agent) error {
 		return nil
 	}
 	d.erase(conv.EraseWhy_ON_REQUEST)
-	d.answer()
+	d.out.Await = d.register(conv.EraseWhy_ON_REQUEST, who.Id)
 	return nil
+}
+
+// eraseFor erases the conversation for its contact or for the cluster, which have an entry in the register if one is needed.
+//
+// Errors: entity.ErrForbidden, also while the retention period lasts, and entity.ErrClusterVersion.
+func (d *draft) eraseFor(why conv.EraseWhy) error {
+	retention := d.env.Config.Inbox(d.inbox).Retention()
+	switch {
+	case d.env.ClusterVersion < 3:
+		return entity.ErrClusterVersion
+	case d.erasedAt != 0:
+		return nil
+	case d.in.By != event.System && d.in.By != event.Entity(id.Ref{Kind: id.Contact, ID: d.contact}),
+		why == conv.EraseWhy_RETENTION && (retention == 0 || d.status != conv.Status_CLOSED || d.now()-d.endedAt < retention.Milliseconds()):
+		return entity.ErrForbidden
+	}
+	d.erase(why)
+	return nil
+}
+
+// register enters the erasure in the register, and returns the seq of that effect. by is an agent, or nil.
+func (d *draft) register(why conv.EraseWhy, by []byte) uint64 {
+	d.out.Effects = append(d.out.Effects, erasures.Record(&era.Erasure{
+		Conversation: d.env.Self.ID.Bytes(), Number: d.number, At: d.now(), By: by, Why: why, Since: d.startedAt,
+	}))
+	return d.env.NextEffect + uint64(len(d.out.Effects)) - 1
 }
 
 // eraseReasons stand in the events whose text is erased, and are shown to operators.
 var eraseReasons = map[conv.EraseWhy]string{
 	conv.EraseWhy_ON_REQUEST:     "on request",
 	conv.EraseWhy_DELETED_BEFORE: "deleted before",
+	conv.EraseWhy_WITH_CUSTOMER:  "with the customer",
+	conv.EraseWhy_RETENTION:      "retention period",
 }
 
 // erase decides that the text is erased. The state loses it with the event. The log loses it by an effect that is repeated until all of it is

@@ -35,7 +35,7 @@ func TestT34AnErasedConversationIsGoneForGood(t *testing.T) {
 			}
 		}
 		k.do(event.Agent(sue), erase)
-		k.expect(t, []string{"Closed", "Deleted", "Erased"}, []string{"agent.Release ENDED", "Ended to contact", "entity.Erase to erasure"})
+		k.expect(t, []string{"Closed", "Deleted", "Erased"}, []string{"agent.Release ENDED", "Ended to contact", "entity.Erase to erasure", "Record to erasures"})
 		k.is(t, conv.Status_CLOSED, conv.Route_IDLE, id.ID{})
 		k.do(event.Agent(sue), erase)
 		k.expect(t, nil, nil)
@@ -65,7 +65,7 @@ func TestT34ADeletedConversationIsErasedAfter30Days(t *testing.T) {
 	k.advance(30*24*time.Hour - time.Second)
 	k.expect(t, nil, nil)
 	k.advance(time.Second)
-	k.expect(t, []string{"Erased"}, []string{"entity.Erase to erasure"})
+	k.expect(t, []string{"Erased"}, []string{"entity.Erase to erasure", "Record to erasures"})
 	if !k.s.Wake().IsZero() {
 		t.Error("an erased conversation has a deadline")
 	}

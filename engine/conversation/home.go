@@ -59,6 +59,17 @@ func (d *draft) serves(agent id.ID) bool {
 // whose conversations they see.
 func (d *draft) leads(a *centre.Agent) bool { return a.Leads() && d.seen(d.env.Config, d.in.By.ID) }
 
+// LedBy reports whether an agent is a supervisor of a conversation, and so may delete and erase it.
+func LedBy(v *conv.View, config *centre.Config, agent id.ID) bool {
+	c := placeOf(v)
+	return config.Agent(agent).Leads() && c.seen(config, agent)
+}
+
+// placeOf returns the part of a view that decides who sees the conversation.
+func placeOf(v *conv.View) core {
+	return core{queue: idOf(v.Queue), inbox: idOf(v.Inbox), topic: v.Topic, status: v.Status, lastAgent: idOf(v.LastAgent)}
+}
+
 // seen reports whether an agent sees the conversations of the queue or of the home.
 func (c *core) seen(config *centre.Config, agent id.ID) bool {
 	return config.Sees(agent, c.queue) || config.Sees(agent, c.homeIn(config))
@@ -70,10 +81,10 @@ func (c *core) seen(config *centre.Config, agent id.ID) bool {
 //
 // Of a deleted conversation only the queue counts, and only for supervisors. Nobody reads an erased one.
 func SeenBy(v *conv.View, config *centre.Config, agent id.ID) bool {
-	c := core{queue: idOf(v.Queue), inbox: idOf(v.Inbox), topic: v.Topic, status: v.Status, lastAgent: idOf(v.LastAgent)}
 	if v.DeletedAt != 0 {
-		return v.ErasedAt == 0 && config.Agent(agent).Leads() && c.seen(config, agent)
+		return v.ErasedAt == 0 && LedBy(v, config, agent)
 	}
+	c := placeOf(v)
 	for _, own := range [...][]byte{v.Agent, v.OfferedTo, v.LastAgent} {
 		if idOf(own) == agent {
 			return true

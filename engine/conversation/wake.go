@@ -83,6 +83,7 @@ func (d *draft) expire(due int64) {
 		d.replyOver()
 	case d.eraseDeadline():
 		d.erase(conv.EraseWhy_DELETED_BEFORE)
+		d.register(conv.EraseWhy_DELETED_BEFORE, nil)
 	case d.returnUntil:
 		d.seekReturn() // to the last agent, or to the head of the queue, because a conversation waits for a break only once
 	default:

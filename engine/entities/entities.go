@@ -9,6 +9,7 @@ import (
 	"parley/engine/contact"
 	"parley/engine/conversation"
 	"parley/engine/entity"
+	"parley/engine/erasures"
 	"parley/engine/identity"
 	"parley/engine/mailbox"
 	"parley/engine/org"
@@ -17,5 +18,5 @@ import (
 
 // Types returns the type of each kind.
 func Types() []entity.Type {
-	return []entity.Type{org.Type(), queue.Type(), agent.Type(), contact.Type(), identity.Type(), conversation.Type(), answers.Type(), bans.Type(), mailbox.Type(), articles.Type()}
+	return []entity.Type{org.Type(), queue.Type(), agent.Type(), contact.Type(), identity.Type(), conversation.Type(), answers.Type(), bans.Type(), mailbox.Type(), articles.Type(), erasures.Type()}
 }

@@ -51,6 +51,7 @@ type Env struct {
 	Config         *centre.Config
 	Zone           func(name string) *time.Location // a time zone, UTC for an unknown name; nil = every name is unknown
 	ClusterVersion uint32
+	Seq            uint64 // of the entity's last event
 	NextEffect     uint64 // seq the first effect of this outcome will get
 }
 

@@ -6,7 +6,7 @@ type Kind uint8
 // The kinds of entity (design: entities). Shard is the reserved entity of a shard itself:
 // gathered marks, number blocks, erase receipts. Pool is no entity: its name places the queues of a pool. Mail is none either:
 // it is the target of effects that send an e-mail, with the id of the inbox. Erasure is that of effects that erase the text of their
-// own source. Views are in answers.
+// own source, and Receipt that of the effect by which the register of erasures has them completed. Views are in answers.
 const (
 	Conversation Kind = 1
 	Agent        Kind = 2
@@ -27,6 +27,8 @@ const (
 	View         Kind = 17
 	Erasure      Kind = 19
 	Articles     Kind = 18
+	Erasures     Kind = 30
+	Receipt      Kind = 31
 )
 
 var kinds = map[Kind]struct{ name, prefix string }{
@@ -49,6 +51,8 @@ var kinds = map[Kind]struct{ name, prefix string }{
 	View:         {"view", "viw"},
 	Erasure:      {"erasure", "ers"},
 	Articles:     {"articles", "art"},
+	Erasures:     {"erasures", "erl"},
+	Receipt:      {"receipt", "rcp"},
 }
 
 // String returns the name that places an entity and labels a metric.

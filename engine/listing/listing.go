@@ -9,6 +9,8 @@ import (
 	"slices"
 	"time"
 
+	"google.golang.org/protobuf/proto"
+
 	"parley/engine/conversation"
 	"parley/engine/msg/conv"
 )
@@ -18,13 +20,9 @@ const MaxLimit = 200
 
 // CloneFor returns the same query for other shards.
 func (x *Query) CloneFor(shards []uint32) *Query {
-	return &Query{
-		Viewer: x.Viewer, Queues: x.Queues, Queue: x.Queue, Owner: x.Owner, Contact: x.Contact, Status: x.Status,
-		Since: x.Since, Until: x.Until, Sort: x.Sort, After: x.After, Limit: x.Limit, Shards: shards, Readable: x.Readable,
-		Abandoned: x.Abandoned, RatedSince: x.RatedSince, Score: x.Score, Kind: x.Kind,
-		Column: x.Column, Descending: x.Descending, Now: x.Now, Mine: x.Mine, Unassigned: x.Unassigned, Ended: x.Ended, Deleted: x.Deleted,
-		Labels: x.Labels, Attributes: x.Attributes, Style: x.Style, Text: x.Text,
-	}
+	q := proto.CloneOf(x)
+	q.Shards = shards
+	return q
 }
 
 // FieldsVersion counts the releases that added fields to Query. Older nodes ignore those that they do not know.
@@ -33,7 +31,7 @@ const FieldsVersion = 1
 // Understood reports whether a page of another node follows all fields of the query.
 func (x *Query) Understood(p *Page) bool {
 	newer := x.Column != 0 || x.Mine || x.Unassigned || x.Ended != nil || x.Deleted || len(x.Labels) > 0 || len(x.Attributes) > 0 || x.Style != 0 || x.Text != "" ||
-		len(x.Inbox) > 0 || x.Unsent
+		len(x.Inbox) > 0 || x.Unsent || x.All || x.EndedBefore != 0
 	return !newer || p.Version >= FieldsVersion
 }
 

@@ -165,7 +165,9 @@ type Query struct {
 	Labels        [][]byte               `protobuf:"bytes,287,rep,name=labels,proto3" json:"labels,omitempty"`                             // has all of them
 	Attributes    []*centre.Value        `protobuf:"bytes,288,rep,name=attributes,proto3" json:"attributes,omitempty"`                     // has all of them
 	Style         centre.Style           `protobuf:"varint,289,opt,name=style,proto3,enum=parley.centre.Style" json:"style,omitempty"`
-	Text          string                 `protobuf:"bytes,290,opt,name=text,proto3" json:"text,omitempty"` // each word occurs in the name, e-mail address, number, subject or last line
+	Text          string                 `protobuf:"bytes,290,opt,name=text,proto3" json:"text,omitempty"`                                   // each word occurs in the name, e-mail address, number, subject or last line
+	All           bool                   `protobuf:"varint,480,opt,name=all,proto3" json:"all,omitempty"`                                    // for the cluster itself: without a viewer, and with deleted and erased ones
+	EndedBefore   int64                  `protobuf:"varint,481,opt,name=ended_before,json=endedBefore,proto3" json:"ended_before,omitempty"` // unix ms, and not erased; only the seconds count
 	Inbox         []byte                 `protobuf:"bytes,520,opt,name=inbox,proto3" json:"inbox,omitempty"`
 	Unsent        bool                   `protobuf:"varint,521,opt,name=unsent,proto3" json:"unsent,omitempty"` // an e-mail is late, or has failed lately: see UnsentUntil
 	unknownFields protoimpl.UnknownFields
@@ -396,6 +398,20 @@ func (x *Query) GetText() string {
 		return x.Text
 	}
 	return ""
+}
+
+func (x *Query) GetAll() bool {
+	if x != nil {
+		return x.All
+	}
+	return false
+}
+
+func (x *Query) GetEndedBefore() int64 {
+	if x != nil {
+		return x.EndedBefore
+	}
+	return 0
 }
 
 func (x *Query) GetInbox() []byte {
@@ -647,7 +663,7 @@ var File_engine_listing_listing_proto protoreflect.FileDescriptor
 
 const file_engine_listing_listing_proto_rawDesc = "" +
 	"\n" +
-	"\x1cengine/listing/listing.proto\x12\x0eparley.listing\x1a\x1aengine/centre/centre.proto\x1a\x1aengine/msg/conv/conv.proto\"\xa2\a\n" +
+	"\x1cengine/listing/listing.proto\x12\x0eparley.listing\x1a\x1aengine/centre/centre.proto\x1a\x1aengine/msg/conv/conv.proto\"\xd9\a\n" +
 	"\x05Query\x12\x16\n" +
 	"\x06viewer\x18\x01 \x01(\fR\x06viewer\x12\x16\n" +
 	"\x06queues\x18\x02 \x03(\fR\x06queues\x12\x14\n" +
@@ -684,7 +700,9 @@ const file_engine_listing_listing_proto_rawDesc = "" +
 	"attributes\x18\xa0\x02 \x03(\v2\x14.parley.centre.ValueR\n" +
 	"attributes\x12+\n" +
 	"\x05style\x18\xa1\x02 \x01(\x0e2\x14.parley.centre.StyleR\x05style\x12\x13\n" +
-	"\x04text\x18\xa2\x02 \x01(\tR\x04text\x12\x15\n" +
+	"\x04text\x18\xa2\x02 \x01(\tR\x04text\x12\x11\n" +
+	"\x03all\x18\xe0\x03 \x01(\bR\x03all\x12\"\n" +
+	"\fended_before\x18\xe1\x03 \x01(\x03R\vendedBefore\x12\x15\n" +
 	"\x05inbox\x18\x88\x04 \x01(\fR\x05inbox\x12\x17\n" +
 	"\x06unsent\x18\x89\x04 \x01(\bR\x06unsentB\a\n" +
 	"\x05_kindB\b\n" +

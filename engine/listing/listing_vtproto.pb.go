@@ -72,6 +72,25 @@ func (m *Query) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i--
 		dAtA[i] = 0xc2
 	}
+	if m.EndedBefore != 0 {
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.EndedBefore))
+		i--
+		dAtA[i] = 0x1e
+		i--
+		dAtA[i] = 0x88
+	}
+	if m.All {
+		i--
+		if m.All {
+			dAtA[i] = 1
+		} else {
+			dAtA[i] = 0
+		}
+		i--
+		dAtA[i] = 0x1e
+		i--
+		dAtA[i] = 0x80
+	}
 	if len(m.Text) > 0 {
 		i -= len(m.Text)
 		copy(dAtA[i:], m.Text)
@@ -685,6 +704,12 @@ func (m *Query) SizeVT() (n int) {
 	l = len(m.Text)
 	if l > 0 {
 		n += 2 + l + protohelpers.SizeOfVarint(uint64(l))
+	}
+	if m.All {
+		n += 3
+	}
+	if m.EndedBefore != 0 {
+		n += 2 + protohelpers.SizeOfVarint(uint64(m.EndedBefore))
 	}
 	l = len(m.Inbox)
 	if l > 0 {
@@ -1556,6 +1581,45 @@ func (m *Query) UnmarshalVT(dAtA []byte) error {
 			}
 			m.Text = string(dAtA[iNdEx:postIndex])
 			iNdEx = postIndex
+		case 480:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field All", wireType)
+			}
+			var v int
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				v |= int(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			m.All = bool(v != 0)
+		case 481:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field EndedBefore", wireType)
+			}
+			m.EndedBefore = 0
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				m.EndedBefore |= int64(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
 		case 520:
 			if wireType != 2 {
 				return fmt.Errorf("proto: wrong wireType = %d for field Inbox", wireType)

@@ -53,7 +53,7 @@ func ID(n uint64) id.ID {
 // Env is what the next decision knows.
 func (s *Stage) Env() *entity.Env {
 	return &entity.Env{
-		Self: s.Self, Now: s.Now, Config: s.Config, ClusterVersion: entity.Version, NextEffect: s.effects + 1,
+		Self: s.Self, Now: s.Now, Config: s.Config, ClusterVersion: entity.Version, Seq: uint64(len(s.Log)), NextEffect: s.effects + 1,
 		NewID:  func() id.ID { s.ids++; return ID(1<<32 + s.ids) },
 		Number: func() uint64 { s.ids++; return s.ids },
 	}

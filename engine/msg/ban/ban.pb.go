@@ -153,6 +153,7 @@ type Command struct {
 	//	*Command_Put
 	//	*Command_Lift
 	//	*Command_Same
+	//	*Command_Erase
 	Body          isCommand_Body `protobuf_oneof:"body"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -222,6 +223,15 @@ func (x *Command) GetSame() *Same {
 	return nil
 }
 
+func (x *Command) GetErase() *Same {
+	if x != nil {
+		if x, ok := x.Body.(*Command_Erase); ok {
+			return x.Erase
+		}
+	}
+	return nil
+}
+
 type isCommand_Body interface {
 	isCommand_Body()
 }
@@ -238,11 +248,17 @@ type Command_Same struct {
 	Same *Same `protobuf:"bytes,140,opt,name=same,proto3,oneof"` // from contact
 }
 
+type Command_Erase struct {
+	Erase *Same `protobuf:"bytes,180,opt,name=erase,proto3,oneof"` // from the cluster: the customer is erased
+}
+
 func (*Command_Put) isCommand_Body() {}
 
 func (*Command_Lift) isCommand_Body() {}
 
 func (*Command_Same) isCommand_Body() {}
+
+func (*Command_Erase) isCommand_Body() {}
 
 // Same names all records of one customer.
 type Same struct {
@@ -611,11 +627,12 @@ const file_engine_msg_ban_ban_proto_rawDesc = "" +
 	"\x02by\x18\t \x01(\fR\x02by\x12\x0e\n" +
 	"\x02at\x18\n" +
 	" \x01(\x03R\x02at\x12\x13\n" +
-	"\x04also\x18\x8c\x01 \x03(\fR\x04also\"\x87\x01\n" +
+	"\x04also\x18\x8c\x01 \x03(\fR\x04also\"\xb2\x01\n" +
 	"\aCommand\x12#\n" +
 	"\x03put\x18\x01 \x01(\v2\x0f.parley.ban.BanH\x00R\x03put\x12&\n" +
 	"\x04lift\x18\x02 \x01(\v2\x10.parley.ban.LiftH\x00R\x04lift\x12'\n" +
-	"\x04same\x18\x8c\x01 \x01(\v2\x10.parley.ban.SameH\x00R\x04sameB\x06\n" +
+	"\x04same\x18\x8c\x01 \x01(\v2\x10.parley.ban.SameH\x00R\x04same\x12)\n" +
+	"\x05erase\x18\xb4\x01 \x01(\v2\x10.parley.ban.SameH\x00R\x05eraseB\x06\n" +
 	"\x04body\"\"\n" +
 	"\x04Same\x12\x1a\n" +
 	"\bcontacts\x18\x01 \x03(\fR\bcontacts\"0\n" +
@@ -662,14 +679,15 @@ var file_engine_msg_ban_ban_proto_depIdxs = []int32{
 	0, // 0: parley.ban.Command.put:type_name -> parley.ban.Ban
 	3, // 1: parley.ban.Command.lift:type_name -> parley.ban.Lift
 	2, // 2: parley.ban.Command.same:type_name -> parley.ban.Same
-	0, // 3: parley.ban.Event.banned:type_name -> parley.ban.Ban
-	6, // 4: parley.ban.Event.lifted:type_name -> parley.ban.Lifted
-	0, // 5: parley.ban.View.bans:type_name -> parley.ban.Ban
-	6, // [6:6] is the sub-list for method output_type
-	6, // [6:6] is the sub-list for method input_type
-	6, // [6:6] is the sub-list for extension type_name
-	6, // [6:6] is the sub-list for extension extendee
-	0, // [0:6] is the sub-list for field type_name
+	2, // 3: parley.ban.Command.erase:type_name -> parley.ban.Same
+	0, // 4: parley.ban.Event.banned:type_name -> parley.ban.Ban
+	6, // 5: parley.ban.Event.lifted:type_name -> parley.ban.Lifted
+	0, // 6: parley.ban.View.bans:type_name -> parley.ban.Ban
+	7, // [7:7] is the sub-list for method output_type
+	7, // [7:7] is the sub-list for method input_type
+	7, // [7:7] is the sub-list for extension type_name
+	7, // [7:7] is the sub-list for extension extendee
+	0, // [0:7] is the sub-list for field type_name
 }
 
 func init() { file_engine_msg_ban_ban_proto_init() }
@@ -681,6 +699,7 @@ func file_engine_msg_ban_ban_proto_init() {
 		(*Command_Put)(nil),
 		(*Command_Lift)(nil),
 		(*Command_Same)(nil),
+		(*Command_Erase)(nil),
 	}
 	file_engine_msg_ban_ban_proto_msgTypes[5].OneofWrappers = []any{
 		(*Event_Banned)(nil),

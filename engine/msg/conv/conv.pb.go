@@ -441,6 +441,8 @@ type EraseWhy int32
 const (
 	EraseWhy_ON_REQUEST     EraseWhy = 0
 	EraseWhy_DELETED_BEFORE EraseWhy = 1 // it was deleted, and the time to restore it is over
+	EraseWhy_WITH_CUSTOMER  EraseWhy = 2
+	EraseWhy_RETENTION      EraseWhy = 3 // the retention period of its inbox is over
 )
 
 // Enum value maps for EraseWhy.
@@ -448,10 +450,14 @@ var (
 	EraseWhy_name = map[int32]string{
 		0: "ON_REQUEST",
 		1: "DELETED_BEFORE",
+		2: "WITH_CUSTOMER",
+		3: "RETENTION",
 	}
 	EraseWhy_value = map[string]int32{
 		"ON_REQUEST":     0,
 		"DELETED_BEFORE": 1,
+		"WITH_CUSTOMER":  2,
+		"RETENTION":      3,
 	}
 )
 
@@ -1383,7 +1389,7 @@ type Command_Live struct {
 }
 
 type Command_Erase struct {
-	Erase *Erase `protobuf:"bytes,380,opt,name=erase,proto3,oneof"` // supervisor, or from contact: the customer is erased
+	Erase *Erase `protobuf:"bytes,380,opt,name=erase,proto3,oneof"` // supervisor, contact or the cluster
 }
 
 func (*Command_Start) isCommand_Body() {}
@@ -8877,11 +8883,13 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\aBY_HAND\x10\x03\x12\f\n" +
 	"\bRETURNED\x10\x04\x12\f\n" +
 	"\bREOPENED\x10\x05\x12\f\n" +
-	"\bRELIEVED\x10\x06*.\n" +
+	"\bRELIEVED\x10\x06*P\n" +
 	"\bEraseWhy\x12\x0e\n" +
 	"\n" +
 	"ON_REQUEST\x10\x00\x12\x12\n" +
-	"\x0eDELETED_BEFORE\x10\x01*;\n" +
+	"\x0eDELETED_BEFORE\x10\x01\x12\x11\n" +
+	"\rWITH_CUSTOMER\x10\x02\x12\r\n" +
+	"\tRETENTION\x10\x03*;\n" +
 	"\bMailKind\x12\x13\n" +
 	"\x0fMAIL_KIND_UNSET\x10\x00\x12\n" +
 	"\n" +

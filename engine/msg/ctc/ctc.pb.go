@@ -41,6 +41,8 @@ type Command struct {
 	//	*Command_Separate
 	//	*Command_Follow
 	//	*Command_CreateTicket
+	//	*Command_Erase
+	//	*Command_Forget
 	Body          isCommand_Body `protobuf_oneof:"body"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -209,6 +211,24 @@ func (x *Command) GetCreateTicket() *CreateTicket {
 	return nil
 }
 
+func (x *Command) GetErase() *Erase {
+	if x != nil {
+		if x, ok := x.Body.(*Command_Erase); ok {
+			return x.Erase
+		}
+	}
+	return nil
+}
+
+func (x *Command) GetForget() *Forget {
+	if x != nil {
+		if x, ok := x.Body.(*Command_Forget); ok {
+			return x.Forget
+		}
+	}
+	return nil
+}
+
 type isCommand_Body interface {
 	isCommand_Body()
 }
@@ -269,6 +289,14 @@ type Command_CreateTicket struct {
 	CreateTicket *CreateTicket `protobuf:"bytes,170,opt,name=create_ticket,json=createTicket,proto3,oneof"` // an agent, without a conversation (F32)
 }
 
+type Command_Erase struct {
+	Erase *Erase `protobuf:"bytes,180,opt,name=erase,proto3,oneof"` // a supervisor, or the cluster for the other records of that customer (T35)
+}
+
+type Command_Forget struct {
+	Forget *Forget `protobuf:"bytes,181,opt,name=forget,proto3,oneof"` // from the cluster or a merged record, when its text is erased
+}
+
 func (*Command_Start) isCommand_Body() {}
 
 func (*Command_Ended) isCommand_Body() {}
@@ -297,6 +325,108 @@ func (*Command_Follow) isCommand_Body() {}
 
 func (*Command_CreateTicket) isCommand_Body() {}
 
+func (*Command_Erase) isCommand_Body() {}
+
+func (*Command_Forget) isCommand_Body() {}
+
+// Erase is both the command and its event.
+type Erase struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	At            int64                  `protobuf:"varint,1,opt,name=at,proto3" json:"at,omitempty"` // unix ms; in a command of the cluster: when it was requested
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Erase) Reset() {
+	*x = Erase{}
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[1]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Erase) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Erase) ProtoMessage() {}
+
+func (x *Erase) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[1]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Erase.ProtoReflect.Descriptor instead.
+func (*Erase) Descriptor() ([]byte, []int) {
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{1}
+}
+
+func (x *Erase) GetAt() int64 {
+	if x != nil {
+		return x.At
+	}
+	return 0
+}
+
+// Forget names a conversation of the card, or a record that was merged into it.
+type Forget struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Conversation  []byte                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`
+	Contact       []byte                 `protobuf:"bytes,2,opt,name=contact,proto3" json:"contact,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Forget) Reset() {
+	*x = Forget{}
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[2]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Forget) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Forget) ProtoMessage() {}
+
+func (x *Forget) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[2]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Forget.ProtoReflect.Descriptor instead.
+func (*Forget) Descriptor() ([]byte, []int) {
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{2}
+}
+
+func (x *Forget) GetConversation() []byte {
+	if x != nil {
+		return x.Conversation
+	}
+	return nil
+}
+
+func (x *Forget) GetContact() []byte {
+	if x != nil {
+		return x.Contact
+	}
+	return nil
+}
+
 // CreateTicket begins a ticket for the customer.
 type CreateTicket struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -309,7 +439,7 @@ type CreateTicket struct {
 
 func (x *CreateTicket) Reset() {
 	*x = CreateTicket{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[1]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[3]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -321,7 +451,7 @@ func (x *CreateTicket) String() string {
 func (*CreateTicket) ProtoMessage() {}
 
 func (x *CreateTicket) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[1]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[3]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -334,7 +464,7 @@ func (x *CreateTicket) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CreateTicket.ProtoReflect.Descriptor instead.
 func (*CreateTicket) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{1}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{3}
 }
 
 func (x *CreateTicket) GetTicket() *conv.CreateTicket {
@@ -372,7 +502,7 @@ type Merge struct {
 
 func (x *Merge) Reset() {
 	*x = Merge{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[2]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[4]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -384,7 +514,7 @@ func (x *Merge) String() string {
 func (*Merge) ProtoMessage() {}
 
 func (x *Merge) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[2]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[4]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -397,7 +527,7 @@ func (x *Merge) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Merge.ProtoReflect.Descriptor instead.
 func (*Merge) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{2}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{4}
 }
 
 func (x *Merge) GetContact() []byte {
@@ -444,7 +574,7 @@ type Separate struct {
 
 func (x *Separate) Reset() {
 	*x = Separate{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[3]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -456,7 +586,7 @@ func (x *Separate) String() string {
 func (*Separate) ProtoMessage() {}
 
 func (x *Separate) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[3]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -469,7 +599,7 @@ func (x *Separate) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Separate.ProtoReflect.Descriptor instead.
 func (*Separate) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{3}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *Separate) GetContact() []byte {
@@ -492,7 +622,7 @@ type Follow struct {
 
 func (x *Follow) Reset() {
 	*x = Follow{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[4]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -504,7 +634,7 @@ func (x *Follow) String() string {
 func (*Follow) ProtoMessage() {}
 
 func (x *Follow) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[4]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -517,7 +647,7 @@ func (x *Follow) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Follow.ProtoReflect.Descriptor instead.
 func (*Follow) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{4}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *Follow) GetInto() []byte {
@@ -561,7 +691,7 @@ type Merged struct {
 
 func (x *Merged) Reset() {
 	*x = Merged{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[5]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -573,7 +703,7 @@ func (x *Merged) String() string {
 func (*Merged) ProtoMessage() {}
 
 func (x *Merged) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[5]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -586,7 +716,7 @@ func (x *Merged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Merged.ProtoReflect.Descriptor instead.
 func (*Merged) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{5}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *Merged) GetContact() []byte {
@@ -630,7 +760,7 @@ type Taken struct {
 
 func (x *Taken) Reset() {
 	*x = Taken{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[6]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -642,7 +772,7 @@ func (x *Taken) String() string {
 func (*Taken) ProtoMessage() {}
 
 func (x *Taken) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[6]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -655,7 +785,7 @@ func (x *Taken) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Taken.ProtoReflect.Descriptor instead.
 func (*Taken) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{6}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *Taken) GetValue() *centre.Value {
@@ -708,7 +838,7 @@ type Start struct {
 
 func (x *Start) Reset() {
 	*x = Start{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[7]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -720,7 +850,7 @@ func (x *Start) String() string {
 func (*Start) ProtoMessage() {}
 
 func (x *Start) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[7]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -733,7 +863,7 @@ func (x *Start) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Start.ProtoReflect.Descriptor instead.
 func (*Start) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{7}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *Start) GetInbox() []byte {
@@ -895,7 +1025,7 @@ type Banned struct {
 
 func (x *Banned) Reset() {
 	*x = Banned{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[8]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -907,7 +1037,7 @@ func (x *Banned) String() string {
 func (*Banned) ProtoMessage() {}
 
 func (x *Banned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[8]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -920,7 +1050,7 @@ func (x *Banned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Banned.ProtoReflect.Descriptor instead.
 func (*Banned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{8}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *Banned) GetAgent() []byte {
@@ -960,7 +1090,7 @@ type Ended struct {
 
 func (x *Ended) Reset() {
 	*x = Ended{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[9]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -972,7 +1102,7 @@ func (x *Ended) String() string {
 func (*Ended) ProtoMessage() {}
 
 func (x *Ended) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[9]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -985,7 +1115,7 @@ func (x *Ended) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Ended.ProtoReflect.Descriptor instead.
 func (*Ended) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{9}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *Ended) GetConversation() []byte {
@@ -1005,7 +1135,7 @@ type Update struct {
 
 func (x *Update) Reset() {
 	*x = Update{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[10]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1017,7 +1147,7 @@ func (x *Update) String() string {
 func (*Update) ProtoMessage() {}
 
 func (x *Update) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[10]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1030,7 +1160,7 @@ func (x *Update) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Update.ProtoReflect.Descriptor instead.
 func (*Update) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{10}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *Update) GetName() string {
@@ -1056,7 +1186,7 @@ type SameAs struct {
 
 func (x *SameAs) Reset() {
 	*x = SameAs{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[11]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1068,7 +1198,7 @@ func (x *SameAs) String() string {
 func (*SameAs) ProtoMessage() {}
 
 func (x *SameAs) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[11]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1081,7 +1211,7 @@ func (x *SameAs) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SameAs.ProtoReflect.Descriptor instead.
 func (*SameAs) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{11}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *SameAs) GetContacts() [][]byte {
@@ -1107,7 +1237,7 @@ type SignIn struct {
 
 func (x *SignIn) Reset() {
 	*x = SignIn{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[12]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1119,7 +1249,7 @@ func (x *SignIn) String() string {
 func (*SignIn) ProtoMessage() {}
 
 func (x *SignIn) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[12]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1132,7 +1262,7 @@ func (x *SignIn) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SignIn.ProtoReflect.Descriptor instead.
 func (*SignIn) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{12}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *SignIn) GetBrowser() []byte {
@@ -1200,7 +1330,7 @@ type Join struct {
 
 func (x *Join) Reset() {
 	*x = Join{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[13]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1212,7 +1342,7 @@ func (x *Join) String() string {
 func (*Join) ProtoMessage() {}
 
 func (x *Join) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[13]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1225,7 +1355,7 @@ func (x *Join) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Join.ProtoReflect.Descriptor instead.
 func (*Join) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{13}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *Join) GetInto() []byte {
@@ -1251,7 +1381,7 @@ type TakeOver struct {
 
 func (x *TakeOver) Reset() {
 	*x = TakeOver{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[14]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1263,7 +1393,7 @@ func (x *TakeOver) String() string {
 func (*TakeOver) ProtoMessage() {}
 
 func (x *TakeOver) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[14]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1276,7 +1406,7 @@ func (x *TakeOver) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TakeOver.ProtoReflect.Descriptor instead.
 func (*TakeOver) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{14}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *TakeOver) GetFrom() []byte {
@@ -1347,7 +1477,7 @@ type Reply struct {
 
 func (x *Reply) Reset() {
 	*x = Reply{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[15]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1359,7 +1489,7 @@ func (x *Reply) String() string {
 func (*Reply) ProtoMessage() {}
 
 func (x *Reply) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[15]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1372,7 +1502,7 @@ func (x *Reply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reply.ProtoReflect.Descriptor instead.
 func (*Reply) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{15}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *Reply) GetConversation() []byte {
@@ -1462,6 +1592,8 @@ type Event struct {
 	//	*Event_Merged
 	//	*Event_Separated
 	//	*Event_Followed
+	//	*Event_Erased
+	//	*Event_Forgotten
 	Body          isEvent_Body `protobuf_oneof:"body"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -1469,7 +1601,7 @@ type Event struct {
 
 func (x *Event) Reset() {
 	*x = Event{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[16]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1481,7 +1613,7 @@ func (x *Event) String() string {
 func (*Event) ProtoMessage() {}
 
 func (x *Event) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[16]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1494,7 +1626,7 @@ func (x *Event) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Event.ProtoReflect.Descriptor instead.
 func (*Event) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{16}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *Event) GetBody() isEvent_Body {
@@ -1621,6 +1753,24 @@ func (x *Event) GetFollowed() *Follow {
 	return nil
 }
 
+func (x *Event) GetErased() *Erase {
+	if x != nil {
+		if x, ok := x.Body.(*Event_Erased); ok {
+			return x.Erased
+		}
+	}
+	return nil
+}
+
+func (x *Event) GetForgotten() *Forget {
+	if x != nil {
+		if x, ok := x.Body.(*Event_Forgotten); ok {
+			return x.Forgotten
+		}
+	}
+	return nil
+}
+
 type isEvent_Body interface {
 	isEvent_Body()
 }
@@ -1677,6 +1827,14 @@ type Event_Followed struct {
 	Followed *Follow `protobuf:"bytes,142,opt,name=followed,proto3,oneof"`
 }
 
+type Event_Erased struct {
+	Erased *Erase `protobuf:"bytes,180,opt,name=erased,proto3,oneof"` // the text of all earlier events is erased
+}
+
+type Event_Forgotten struct {
+	Forgotten *Forget `protobuf:"bytes,181,opt,name=forgotten,proto3,oneof"` // a conversation
+}
+
 func (*Event_Starting) isEvent_Body() {}
 
 func (*Event_StartRefused) isEvent_Body() {}
@@ -1703,6 +1861,10 @@ func (*Event_Separated) isEvent_Body() {}
 
 func (*Event_Followed) isEvent_Body() {}
 
+func (*Event_Erased) isEvent_Body() {}
+
+func (*Event_Forgotten) isEvent_Body() {}
+
 type SignedIn struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Browser       *Browser               `protobuf:"bytes,1,opt,name=browser,proto3" json:"browser,omitempty"`
@@ -1716,7 +1878,7 @@ type SignedIn struct {
 
 func (x *SignedIn) Reset() {
 	*x = SignedIn{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[17]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1728,7 +1890,7 @@ func (x *SignedIn) String() string {
 func (*SignedIn) ProtoMessage() {}
 
 func (x *SignedIn) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[17]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1741,7 +1903,7 @@ func (x *SignedIn) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SignedIn.ProtoReflect.Descriptor instead.
 func (*SignedIn) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{17}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *SignedIn) GetBrowser() *Browser {
@@ -1788,7 +1950,7 @@ type Joined struct {
 
 func (x *Joined) Reset() {
 	*x = Joined{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[18]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1800,7 +1962,7 @@ func (x *Joined) String() string {
 func (*Joined) ProtoMessage() {}
 
 func (x *Joined) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[18]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1813,7 +1975,7 @@ func (x *Joined) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Joined.ProtoReflect.Descriptor instead.
 func (*Joined) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{18}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *Joined) GetInto() []byte {
@@ -1836,7 +1998,7 @@ type Browser struct {
 
 func (x *Browser) Reset() {
 	*x = Browser{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[19]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1848,7 +2010,7 @@ func (x *Browser) String() string {
 func (*Browser) ProtoMessage() {}
 
 func (x *Browser) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[19]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1861,7 +2023,7 @@ func (x *Browser) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Browser.ProtoReflect.Descriptor instead.
 func (*Browser) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{19}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *Browser) GetId() []byte {
@@ -1909,7 +2071,7 @@ type Starting struct {
 
 func (x *Starting) Reset() {
 	*x = Starting{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[20]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1921,7 +2083,7 @@ func (x *Starting) String() string {
 func (*Starting) ProtoMessage() {}
 
 func (x *Starting) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[20]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1934,7 +2096,7 @@ func (x *Starting) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Starting.ProtoReflect.Descriptor instead.
 func (*Starting) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{20}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *Starting) GetConversation() []byte {
@@ -2010,7 +2172,7 @@ type StartRefused struct {
 
 func (x *StartRefused) Reset() {
 	*x = StartRefused{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[21]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2022,7 +2184,7 @@ func (x *StartRefused) String() string {
 func (*StartRefused) ProtoMessage() {}
 
 func (x *StartRefused) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[21]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2035,7 +2197,7 @@ func (x *StartRefused) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StartRefused.ProtoReflect.Descriptor instead.
 func (*StartRefused) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{21}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *StartRefused) GetConversation() []byte {
@@ -2061,7 +2223,7 @@ type ConversationEnded struct {
 
 func (x *ConversationEnded) Reset() {
 	*x = ConversationEnded{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[22]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2073,7 +2235,7 @@ func (x *ConversationEnded) String() string {
 func (*ConversationEnded) ProtoMessage() {}
 
 func (x *ConversationEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[22]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2086,7 +2248,7 @@ func (x *ConversationEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConversationEnded.ProtoReflect.Descriptor instead.
 func (*ConversationEnded) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{22}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *ConversationEnded) GetConversation() []byte {
@@ -2106,7 +2268,7 @@ type Updated struct {
 
 func (x *Updated) Reset() {
 	*x = Updated{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[23]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2118,7 +2280,7 @@ func (x *Updated) String() string {
 func (*Updated) ProtoMessage() {}
 
 func (x *Updated) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[23]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2131,7 +2293,7 @@ func (x *Updated) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Updated.ProtoReflect.Descriptor instead.
 func (*Updated) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{23}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *Updated) GetName() string {
@@ -2157,7 +2319,7 @@ type MaybeSame struct {
 
 func (x *MaybeSame) Reset() {
 	*x = MaybeSame{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[24]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2169,7 +2331,7 @@ func (x *MaybeSame) String() string {
 func (*MaybeSame) ProtoMessage() {}
 
 func (x *MaybeSame) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[24]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2182,7 +2344,7 @@ func (x *MaybeSame) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MaybeSame.ProtoReflect.Descriptor instead.
 func (*MaybeSame) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{24}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *MaybeSame) GetContacts() [][]byte {
@@ -2206,7 +2368,7 @@ type Line struct {
 
 func (x *Line) Reset() {
 	*x = Line{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[25]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2218,7 +2380,7 @@ func (x *Line) String() string {
 func (*Line) ProtoMessage() {}
 
 func (x *Line) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[25]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2231,7 +2393,7 @@ func (x *Line) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Line.ProtoReflect.Descriptor instead.
 func (*Line) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{25}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *Line) GetConversation() []byte {
@@ -2288,13 +2450,14 @@ type View struct {
 	Network       []byte                 `protobuf:"bytes,71,opt,name=network,proto3" json:"network,omitempty"`
 	Merged        []*Merged              `protobuf:"bytes,140,rep,name=merged,proto3" json:"merged,omitempty"` // oldest first
 	Into          *Follow                `protobuf:"bytes,141,opt,name=into,proto3" json:"into,omitempty"`
+	ErasedAt      int64                  `protobuf:"varint,180,opt,name=erased_at,json=erasedAt,proto3" json:"erased_at,omitempty"` // when the card was erased last, unix ms; 0 = never
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *View) Reset() {
 	*x = View{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[26]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2306,7 +2469,7 @@ func (x *View) String() string {
 func (*View) ProtoMessage() {}
 
 func (x *View) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[26]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2319,7 +2482,7 @@ func (x *View) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use View.ProtoReflect.Descriptor instead.
 func (*View) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{26}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *View) GetId() []byte {
@@ -2434,6 +2597,13 @@ func (x *View) GetInto() *Follow {
 	return nil
 }
 
+func (x *View) GetErasedAt() int64 {
+	if x != nil {
+		return x.ErasedAt
+	}
+	return 0
+}
+
 // State is the head row: the card without its lines, which are rows.
 type State struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -2451,13 +2621,14 @@ type State struct {
 	Network       []byte                 `protobuf:"bytes,71,opt,name=network,proto3" json:"network,omitempty"`
 	Merged        []*Merged              `protobuf:"bytes,140,rep,name=merged,proto3" json:"merged,omitempty"`
 	Into          *Follow                `protobuf:"bytes,141,opt,name=into,proto3" json:"into,omitempty"`
+	ErasedAt      int64                  `protobuf:"varint,180,opt,name=erased_at,json=erasedAt,proto3" json:"erased_at,omitempty"` // when the card was erased last, unix ms; 0 = never
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *State) Reset() {
 	*x = State{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[27]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2469,7 +2640,7 @@ func (x *State) String() string {
 func (*State) ProtoMessage() {}
 
 func (x *State) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[27]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2482,7 +2653,7 @@ func (x *State) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use State.ProtoReflect.Descriptor instead.
 func (*State) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{27}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *State) GetName() string {
@@ -2583,12 +2754,19 @@ func (x *State) GetInto() *Follow {
 	return nil
 }
 
+func (x *State) GetErasedAt() int64 {
+	if x != nil {
+		return x.ErasedAt
+	}
+	return 0
+}
+
 var File_engine_msg_ctc_ctc_proto protoreflect.FileDescriptor
 
 const file_engine_msg_ctc_ctc_proto_rawDesc = "" +
 	"\n" +
 	"\x18engine/msg/ctc/ctc.proto\x12\n" +
-	"parley.ctc\x1a\x1aengine/centre/centre.proto\x1a\x1aengine/msg/conv/conv.proto\"\xc9\x05\n" +
+	"parley.ctc\x1a\x1aengine/centre/centre.proto\x1a\x1aengine/msg/conv/conv.proto\"\xa4\x06\n" +
 	"\aCommand\x12)\n" +
 	"\x05start\x18\x01 \x01(\v2\x11.parley.ctc.StartH\x00R\x05start\x12)\n" +
 	"\x05ended\x18\x02 \x01(\v2\x11.parley.ctc.EndedH\x00R\x05ended\x12,\n" +
@@ -2603,8 +2781,15 @@ const file_engine_msg_ctc_ctc_proto_rawDesc = "" +
 	"\x05merge\x18\x8c\x01 \x01(\v2\x11.parley.ctc.MergeH\x00R\x05merge\x123\n" +
 	"\bseparate\x18\x8d\x01 \x01(\v2\x14.parley.ctc.SeparateH\x00R\bseparate\x12-\n" +
 	"\x06follow\x18\x8e\x01 \x01(\v2\x12.parley.ctc.FollowH\x00R\x06follow\x12@\n" +
-	"\rcreate_ticket\x18\xaa\x01 \x01(\v2\x18.parley.ctc.CreateTicketH\x00R\fcreateTicketB\x06\n" +
-	"\x04body\"k\n" +
+	"\rcreate_ticket\x18\xaa\x01 \x01(\v2\x18.parley.ctc.CreateTicketH\x00R\fcreateTicket\x12*\n" +
+	"\x05erase\x18\xb4\x01 \x01(\v2\x11.parley.ctc.EraseH\x00R\x05erase\x12-\n" +
+	"\x06forget\x18\xb5\x01 \x01(\v2\x12.parley.ctc.ForgetH\x00R\x06forgetB\x06\n" +
+	"\x04body\"\x17\n" +
+	"\x05Erase\x12\x0e\n" +
+	"\x02at\x18\x01 \x01(\x03R\x02at\"F\n" +
+	"\x06Forget\x12\"\n" +
+	"\fconversation\x18\x01 \x01(\fR\fconversation\x12\x18\n" +
+	"\acontact\x18\x02 \x01(\fR\acontact\"k\n" +
 	"\fCreateTicket\x121\n" +
 	"\x06ticket\x18\x01 \x01(\v2\x19.parley.conv.CreateTicketR\x06ticket\x12\x14\n" +
 	"\x05inbox\x18\x02 \x01(\fR\x05inbox\x12\x12\n" +
@@ -2700,7 +2885,7 @@ const file_engine_msg_ctc_ctc_proto_rawDesc = "" +
 	"\x05email\x18\x15 \x01(\tR\x05email\x12\x1a\n" +
 	"\bverified\x18\x16 \x01(\bR\bverified\x12\x18\n" +
 	"\amissing\x18\x1e \x03(\tR\amissing\x12\x18\n" +
-	"\ainvalid\x18\x1f \x03(\tR\ainvalid\"\xee\x05\n" +
+	"\ainvalid\x18\x1f \x03(\tR\ainvalid\"\xd1\x06\n" +
 	"\x05Event\x122\n" +
 	"\bstarting\x18\x01 \x01(\v2\x14.parley.ctc.StartingH\x00R\bstarting\x12?\n" +
 	"\rstart_refused\x18\x02 \x01(\v2\x18.parley.ctc.StartRefusedH\x00R\fstartRefused\x12N\n" +
@@ -2716,7 +2901,9 @@ const file_engine_msg_ctc_ctc_proto_rawDesc = "" +
 	"taken_over\x18\x16 \x01(\v2\x14.parley.ctc.TakeOverH\x00R\ttakenOver\x12,\n" +
 	"\x06merged\x18\x8c\x01 \x01(\v2\x11.parley.ctc.MergeH\x00R\x06merged\x125\n" +
 	"\tseparated\x18\x8d\x01 \x01(\v2\x14.parley.ctc.SeparateH\x00R\tseparated\x121\n" +
-	"\bfollowed\x18\x8e\x01 \x01(\v2\x12.parley.ctc.FollowH\x00R\bfollowedB\x06\n" +
+	"\bfollowed\x18\x8e\x01 \x01(\v2\x12.parley.ctc.FollowH\x00R\bfollowed\x12,\n" +
+	"\x06erased\x18\xb4\x01 \x01(\v2\x11.parley.ctc.EraseH\x00R\x06erased\x123\n" +
+	"\tforgotten\x18\xb5\x01 \x01(\v2\x12.parley.ctc.ForgetH\x00R\tforgottenB\x06\n" +
 	"\x04body\"\x95\x01\n" +
 	"\bSignedIn\x12-\n" +
 	"\abrowser\x18\x01 \x01(\v2\x13.parley.ctc.BrowserR\abrowser\x12\x12\n" +
@@ -2757,7 +2944,7 @@ const file_engine_msg_ctc_ctc_proto_rawDesc = "" +
 	"\x05inbox\x18\x02 \x01(\fR\x05inbox\x12\x0e\n" +
 	"\x02at\x18\x03 \x01(\x03R\x02at\x12\x14\n" +
 	"\x05ended\x18\x04 \x01(\bR\x05ended\x12\x10\n" +
-	"\x03key\x18\x05 \x01(\fR\x03key\"\x8b\x04\n" +
+	"\x03key\x18\x05 \x01(\fR\x03key\"\xa9\x04\n" +
 	"\x04View\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x14\n" +
@@ -2777,7 +2964,8 @@ const file_engine_msg_ctc_ctc_proto_rawDesc = "" +
 	"\x06device\x18F \x01(\fR\x06device\x12\x18\n" +
 	"\anetwork\x18G \x01(\fR\anetwork\x12+\n" +
 	"\x06merged\x18\x8c\x01 \x03(\v2\x12.parley.ctc.MergedR\x06merged\x12'\n" +
-	"\x04into\x18\x8d\x01 \x01(\v2\x12.parley.ctc.FollowR\x04into\"\xc4\x03\n" +
+	"\x04into\x18\x8d\x01 \x01(\v2\x12.parley.ctc.FollowR\x04into\x12\x1c\n" +
+	"\terased_at\x18\xb4\x01 \x01(\x03R\berasedAt\"\xe2\x03\n" +
 	"\x05State\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x14\n" +
 	"\x05email\x18\x02 \x01(\tR\x05email\x12\x1d\n" +
@@ -2795,7 +2983,8 @@ const file_engine_msg_ctc_ctc_proto_rawDesc = "" +
 	"\x06device\x18F \x01(\fR\x06device\x12\x18\n" +
 	"\anetwork\x18G \x01(\fR\anetwork\x12+\n" +
 	"\x06merged\x18\x8c\x01 \x03(\v2\x12.parley.ctc.MergedR\x06merged\x12'\n" +
-	"\x04into\x18\x8d\x01 \x01(\v2\x12.parley.ctc.FollowR\x04intoB\x17Z\x15parley/engine/msg/ctcb\x06proto3"
+	"\x04into\x18\x8d\x01 \x01(\v2\x12.parley.ctc.FollowR\x04into\x12\x1c\n" +
+	"\terased_at\x18\xb4\x01 \x01(\x03R\berasedAtB\x17Z\x15parley/engine/msg/ctcb\x06proto3"
 
 var (
 	file_engine_msg_ctc_ctc_proto_rawDescOnce sync.Once
@@ -2809,100 +2998,106 @@ func file_engine_msg_ctc_ctc_proto_rawDescGZIP() []byte {
 	return file_engine_msg_ctc_ctc_proto_rawDescData
 }
 
-var file_engine_msg_ctc_ctc_proto_msgTypes = make([]protoimpl.MessageInfo, 28)
+var file_engine_msg_ctc_ctc_proto_msgTypes = make([]protoimpl.MessageInfo, 30)
 var file_engine_msg_ctc_ctc_proto_goTypes = []any{
 	(*Command)(nil),            // 0: parley.ctc.Command
-	(*CreateTicket)(nil),       // 1: parley.ctc.CreateTicket
-	(*Merge)(nil),              // 2: parley.ctc.Merge
-	(*Separate)(nil),           // 3: parley.ctc.Separate
-	(*Follow)(nil),             // 4: parley.ctc.Follow
-	(*Merged)(nil),             // 5: parley.ctc.Merged
-	(*Taken)(nil),              // 6: parley.ctc.Taken
-	(*Start)(nil),              // 7: parley.ctc.Start
-	(*Banned)(nil),             // 8: parley.ctc.Banned
-	(*Ended)(nil),              // 9: parley.ctc.Ended
-	(*Update)(nil),             // 10: parley.ctc.Update
-	(*SameAs)(nil),             // 11: parley.ctc.SameAs
-	(*SignIn)(nil),             // 12: parley.ctc.SignIn
-	(*Join)(nil),               // 13: parley.ctc.Join
-	(*TakeOver)(nil),           // 14: parley.ctc.TakeOver
-	(*Reply)(nil),              // 15: parley.ctc.Reply
-	(*Event)(nil),              // 16: parley.ctc.Event
-	(*SignedIn)(nil),           // 17: parley.ctc.SignedIn
-	(*Joined)(nil),             // 18: parley.ctc.Joined
-	(*Browser)(nil),            // 19: parley.ctc.Browser
-	(*Starting)(nil),           // 20: parley.ctc.Starting
-	(*StartRefused)(nil),       // 21: parley.ctc.StartRefused
-	(*ConversationEnded)(nil),  // 22: parley.ctc.ConversationEnded
-	(*Updated)(nil),            // 23: parley.ctc.Updated
-	(*MaybeSame)(nil),          // 24: parley.ctc.MaybeSame
-	(*Line)(nil),               // 25: parley.ctc.Line
-	(*View)(nil),               // 26: parley.ctc.View
-	(*State)(nil),              // 27: parley.ctc.State
-	(*centre.LabelChange)(nil), // 28: parley.centre.LabelChange
-	(*centre.ValueChange)(nil), // 29: parley.centre.ValueChange
-	(*conv.CreateTicket)(nil),  // 30: parley.conv.CreateTicket
-	(*centre.Value)(nil),       // 31: parley.centre.Value
-	(*conv.Post)(nil),          // 32: parley.conv.Post
-	(*conv.Creation)(nil),      // 33: parley.conv.Creation
-	(conv.Kind)(0),             // 34: parley.conv.Kind
+	(*Erase)(nil),              // 1: parley.ctc.Erase
+	(*Forget)(nil),             // 2: parley.ctc.Forget
+	(*CreateTicket)(nil),       // 3: parley.ctc.CreateTicket
+	(*Merge)(nil),              // 4: parley.ctc.Merge
+	(*Separate)(nil),           // 5: parley.ctc.Separate
+	(*Follow)(nil),             // 6: parley.ctc.Follow
+	(*Merged)(nil),             // 7: parley.ctc.Merged
+	(*Taken)(nil),              // 8: parley.ctc.Taken
+	(*Start)(nil),              // 9: parley.ctc.Start
+	(*Banned)(nil),             // 10: parley.ctc.Banned
+	(*Ended)(nil),              // 11: parley.ctc.Ended
+	(*Update)(nil),             // 12: parley.ctc.Update
+	(*SameAs)(nil),             // 13: parley.ctc.SameAs
+	(*SignIn)(nil),             // 14: parley.ctc.SignIn
+	(*Join)(nil),               // 15: parley.ctc.Join
+	(*TakeOver)(nil),           // 16: parley.ctc.TakeOver
+	(*Reply)(nil),              // 17: parley.ctc.Reply
+	(*Event)(nil),              // 18: parley.ctc.Event
+	(*SignedIn)(nil),           // 19: parley.ctc.SignedIn
+	(*Joined)(nil),             // 20: parley.ctc.Joined
+	(*Browser)(nil),            // 21: parley.ctc.Browser
+	(*Starting)(nil),           // 22: parley.ctc.Starting
+	(*StartRefused)(nil),       // 23: parley.ctc.StartRefused
+	(*ConversationEnded)(nil),  // 24: parley.ctc.ConversationEnded
+	(*Updated)(nil),            // 25: parley.ctc.Updated
+	(*MaybeSame)(nil),          // 26: parley.ctc.MaybeSame
+	(*Line)(nil),               // 27: parley.ctc.Line
+	(*View)(nil),               // 28: parley.ctc.View
+	(*State)(nil),              // 29: parley.ctc.State
+	(*centre.LabelChange)(nil), // 30: parley.centre.LabelChange
+	(*centre.ValueChange)(nil), // 31: parley.centre.ValueChange
+	(*conv.CreateTicket)(nil),  // 32: parley.conv.CreateTicket
+	(*centre.Value)(nil),       // 33: parley.centre.Value
+	(*conv.Post)(nil),          // 34: parley.conv.Post
+	(*conv.Creation)(nil),      // 35: parley.conv.Creation
+	(conv.Kind)(0),             // 36: parley.conv.Kind
 }
 var file_engine_msg_ctc_ctc_proto_depIdxs = []int32{
-	7,  // 0: parley.ctc.Command.start:type_name -> parley.ctc.Start
-	9,  // 1: parley.ctc.Command.ended:type_name -> parley.ctc.Ended
-	10, // 2: parley.ctc.Command.update:type_name -> parley.ctc.Update
-	11, // 3: parley.ctc.Command.same_as:type_name -> parley.ctc.SameAs
-	28, // 4: parley.ctc.Command.label:type_name -> parley.centre.LabelChange
-	29, // 5: parley.ctc.Command.set_attributes:type_name -> parley.centre.ValueChange
-	12, // 6: parley.ctc.Command.sign_in:type_name -> parley.ctc.SignIn
-	13, // 7: parley.ctc.Command.join:type_name -> parley.ctc.Join
-	14, // 8: parley.ctc.Command.take_over:type_name -> parley.ctc.TakeOver
-	8,  // 9: parley.ctc.Command.banned:type_name -> parley.ctc.Banned
-	2,  // 10: parley.ctc.Command.merge:type_name -> parley.ctc.Merge
-	3,  // 11: parley.ctc.Command.separate:type_name -> parley.ctc.Separate
-	4,  // 12: parley.ctc.Command.follow:type_name -> parley.ctc.Follow
-	1,  // 13: parley.ctc.Command.create_ticket:type_name -> parley.ctc.CreateTicket
-	30, // 14: parley.ctc.CreateTicket.ticket:type_name -> parley.conv.CreateTicket
-	28, // 15: parley.ctc.Merge.labels:type_name -> parley.centre.LabelChange
-	29, // 16: parley.ctc.Merge.attributes:type_name -> parley.centre.ValueChange
-	6,  // 17: parley.ctc.Merged.taken:type_name -> parley.ctc.Taken
-	31, // 18: parley.ctc.Taken.value:type_name -> parley.centre.Value
-	31, // 19: parley.ctc.Taken.before:type_name -> parley.centre.Value
-	32, // 20: parley.ctc.Start.message:type_name -> parley.conv.Post
-	31, // 21: parley.ctc.Start.answers:type_name -> parley.centre.Value
-	33, // 22: parley.ctc.Start.created:type_name -> parley.conv.Creation
-	34, // 23: parley.ctc.Start.kind:type_name -> parley.conv.Kind
-	25, // 24: parley.ctc.TakeOver.conversations:type_name -> parley.ctc.Line
-	31, // 25: parley.ctc.TakeOver.attributes:type_name -> parley.centre.Value
-	5,  // 26: parley.ctc.TakeOver.merged:type_name -> parley.ctc.Merged
-	20, // 27: parley.ctc.Event.starting:type_name -> parley.ctc.Starting
-	21, // 28: parley.ctc.Event.start_refused:type_name -> parley.ctc.StartRefused
-	22, // 29: parley.ctc.Event.conversation_ended:type_name -> parley.ctc.ConversationEnded
-	23, // 30: parley.ctc.Event.updated:type_name -> parley.ctc.Updated
-	24, // 31: parley.ctc.Event.maybe_same:type_name -> parley.ctc.MaybeSame
-	28, // 32: parley.ctc.Event.labelled:type_name -> parley.centre.LabelChange
-	29, // 33: parley.ctc.Event.attributes_set:type_name -> parley.centre.ValueChange
-	17, // 34: parley.ctc.Event.signed_in:type_name -> parley.ctc.SignedIn
-	18, // 35: parley.ctc.Event.joined:type_name -> parley.ctc.Joined
-	14, // 36: parley.ctc.Event.taken_over:type_name -> parley.ctc.TakeOver
-	2,  // 37: parley.ctc.Event.merged:type_name -> parley.ctc.Merge
-	3,  // 38: parley.ctc.Event.separated:type_name -> parley.ctc.Separate
-	4,  // 39: parley.ctc.Event.followed:type_name -> parley.ctc.Follow
-	19, // 40: parley.ctc.SignedIn.browser:type_name -> parley.ctc.Browser
-	25, // 41: parley.ctc.View.conversations:type_name -> parley.ctc.Line
-	31, // 42: parley.ctc.View.attributes:type_name -> parley.centre.Value
-	19, // 43: parley.ctc.View.browsers:type_name -> parley.ctc.Browser
-	5,  // 44: parley.ctc.View.merged:type_name -> parley.ctc.Merged
-	4,  // 45: parley.ctc.View.into:type_name -> parley.ctc.Follow
-	31, // 46: parley.ctc.State.attributes:type_name -> parley.centre.Value
-	19, // 47: parley.ctc.State.browsers:type_name -> parley.ctc.Browser
-	5,  // 48: parley.ctc.State.merged:type_name -> parley.ctc.Merged
-	4,  // 49: parley.ctc.State.into:type_name -> parley.ctc.Follow
-	50, // [50:50] is the sub-list for method output_type
-	50, // [50:50] is the sub-list for method input_type
-	50, // [50:50] is the sub-list for extension type_name
-	50, // [50:50] is the sub-list for extension extendee
-	0,  // [0:50] is the sub-list for field type_name
+	9,  // 0: parley.ctc.Command.start:type_name -> parley.ctc.Start
+	11, // 1: parley.ctc.Command.ended:type_name -> parley.ctc.Ended
+	12, // 2: parley.ctc.Command.update:type_name -> parley.ctc.Update
+	13, // 3: parley.ctc.Command.same_as:type_name -> parley.ctc.SameAs
+	30, // 4: parley.ctc.Command.label:type_name -> parley.centre.LabelChange
+	31, // 5: parley.ctc.Command.set_attributes:type_name -> parley.centre.ValueChange
+	14, // 6: parley.ctc.Command.sign_in:type_name -> parley.ctc.SignIn
+	15, // 7: parley.ctc.Command.join:type_name -> parley.ctc.Join
+	16, // 8: parley.ctc.Command.take_over:type_name -> parley.ctc.TakeOver
+	10, // 9: parley.ctc.Command.banned:type_name -> parley.ctc.Banned
+	4,  // 10: parley.ctc.Command.merge:type_name -> parley.ctc.Merge
+	5,  // 11: parley.ctc.Command.separate:type_name -> parley.ctc.Separate
+	6,  // 12: parley.ctc.Command.follow:type_name -> parley.ctc.Follow
+	3,  // 13: parley.ctc.Command.create_ticket:type_name -> parley.ctc.CreateTicket
+	1,  // 14: parley.ctc.Command.erase:type_name -> parley.ctc.Erase
+	2,  // 15: parley.ctc.Command.forget:type_name -> parley.ctc.Forget
+	32, // 16: parley.ctc.CreateTicket.ticket:type_name -> parley.conv.CreateTicket
+	30, // 17: parley.ctc.Merge.labels:type_name -> parley.centre.LabelChange
+	31, // 18: parley.ctc.Merge.attributes:type_name -> parley.centre.ValueChange
+	8,  // 19: parley.ctc.Merged.taken:type_name -> parley.ctc.Taken
+	33, // 20: parley.ctc.Taken.value:type_name -> parley.centre.Value
+	33, // 21: parley.ctc.Taken.before:type_name -> parley.centre.Value
+	34, // 22: parley.ctc.Start.message:type_name -> parley.conv.Post
+	33, // 23: parley.ctc.Start.answers:type_name -> parley.centre.Value
+	35, // 24: parley.ctc.Start.created:type_name -> parley.conv.Creation
+	36, // 25: parley.ctc.Start.kind:type_name -> parley.conv.Kind
+	27, // 26: parley.ctc.TakeOver.conversations:type_name -> parley.ctc.Line
+	33, // 27: parley.ctc.TakeOver.attributes:type_name -> parley.centre.Value
+	7,  // 28: parley.ctc.TakeOver.merged:type_name -> parley.ctc.Merged
+	22, // 29: parley.ctc.Event.starting:type_name -> parley.ctc.Starting
+	23, // 30: parley.ctc.Event.start_refused:type_name -> parley.ctc.StartRefused
+	24, // 31: parley.ctc.Event.conversation_ended:type_name -> parley.ctc.ConversationEnded
+	25, // 32: parley.ctc.Event.updated:type_name -> parley.ctc.Updated
+	26, // 33: parley.ctc.Event.maybe_same:type_name -> parley.ctc.MaybeSame
+	30, // 34: parley.ctc.Event.labelled:type_name -> parley.centre.LabelChange
+	31, // 35: parley.ctc.Event.attributes_set:type_name -> parley.centre.ValueChange
+	19, // 36: parley.ctc.Event.signed_in:type_name -> parley.ctc.SignedIn
+	20, // 37: parley.ctc.Event.joined:type_name -> parley.ctc.Joined
+	16, // 38: parley.ctc.Event.taken_over:type_name -> parley.ctc.TakeOver
+	4,  // 39: parley.ctc.Event.merged:type_name -> parley.ctc.Merge
+	5,  // 40: parley.ctc.Event.separated:type_name -> parley.ctc.Separate
+	6,  // 41: parley.ctc.Event.followed:type_name -> parley.ctc.Follow
+	1,  // 42: parley.ctc.Event.erased:type_name -> parley.ctc.Erase
+	2,  // 43: parley.ctc.Event.forgotten:type_name -> parley.ctc.Forget
+	21, // 44: parley.ctc.SignedIn.browser:type_name -> parley.ctc.Browser
+	27, // 45: parley.ctc.View.conversations:type_name -> parley.ctc.Line
+	33, // 46: parley.ctc.View.attributes:type_name -> parley.centre.Value
+	21, // 47: parley.ctc.View.browsers:type_name -> parley.ctc.Browser
+	7,  // 48: parley.ctc.View.merged:type_name -> parley.ctc.Merged
+	6,  // 49: parley.ctc.View.into:type_name -> parley.ctc.Follow
+	33, // 50: parley.ctc.State.attributes:type_name -> parley.centre.Value
+	21, // 51: parley.ctc.State.browsers:type_name -> parley.ctc.Browser
+	7,  // 52: parley.ctc.State.merged:type_name -> parley.ctc.Merged
+	6,  // 53: parley.ctc.State.into:type_name -> parley.ctc.Follow
+	54, // [54:54] is the sub-list for method output_type
+	54, // [54:54] is the sub-list for method input_type
+	54, // [54:54] is the sub-list for extension type_name
+	54, // [54:54] is the sub-list for extension extendee
+	0,  // [0:54] is the sub-list for field type_name
 }
 
 func init() { file_engine_msg_ctc_ctc_proto_init() }
@@ -2925,8 +3120,10 @@ func file_engine_msg_ctc_ctc_proto_init() {
 		(*Command_Separate)(nil),
 		(*Command_Follow)(nil),
 		(*Command_CreateTicket)(nil),
+		(*Command_Erase)(nil),
+		(*Command_Forget)(nil),
 	}
-	file_engine_msg_ctc_ctc_proto_msgTypes[16].OneofWrappers = []any{
+	file_engine_msg_ctc_ctc_proto_msgTypes[18].OneofWrappers = []any{
 		(*Event_Starting)(nil),
 		(*Event_StartRefused)(nil),
 		(*Event_ConversationEnded)(nil),
@@ -2940,6 +3137,8 @@ func file_engine_msg_ctc_ctc_proto_init() {
 		(*Event_Merged)(nil),
 		(*Event_Separated)(nil),
 		(*Event_Followed)(nil),
+		(*Event_Erased)(nil),
+		(*Event_Forgotten)(nil),
 	}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
@@ -2947,7 +3146,7 @@ func file_engine_msg_ctc_ctc_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_engine_msg_ctc_ctc_proto_rawDesc), len(file_engine_msg_ctc_ctc_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   28,
+			NumMessages:   30,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

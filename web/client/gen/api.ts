@@ -431,10 +431,30 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Erase a conversation for good: texts, names, addresses and files. One that is open ends.
+         * Erase a conversation, or a customer with all conversations, for good: texts, names, addresses and files. Open conversations end.
          * @description Who: supervisor.
          */
         post: operations["erase"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/erasures": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * List the receipts of erasures: which nodes have not finished, and which backups contain the data.
+         * @description Who: supervisor.
+         */
+        post: operations["erasures"];
         delete?: never;
         options?: never;
         head?: never;
@@ -2229,6 +2249,13 @@ export interface components {
             ticket?: boolean;
             topics?: components["schemas"]["TopicAvailability"][];
         };
+        Backup: {
+            /** Format: int64 */
+            at: number;
+            name: string;
+            /** @description host and folder to which it was written */
+            path: string;
+        };
         Ban: {
             /** @description the address from which the customer wrote last too */
             address?: boolean;
@@ -2517,6 +2544,65 @@ export interface components {
         Empty: Record<string, never>;
         EndDisplay: {
             id: string;
+        };
+        Erase: {
+            /** @description the customer, with all conversations and merged records */
+            contact?: string;
+            conv?: string;
+        };
+        Erasure: {
+            /** Format: int64 */
+            at: number;
+            /** @description that contain the data and were not reported as destroyed: the newest 10 */
+            backups: components["schemas"]["Backup"][];
+            /** @description left out: the cluster */
+            by?: components["schemas"]["Named"];
+            contact?: string;
+            conv?: string;
+            /**
+             * Format: int64
+             * @description how many were erased; 0 in the first seconds
+             */
+            conversations: number;
+            /** @description no file of a node of the cluster contains the data */
+            done: boolean;
+            /** @description nodes that were removed from the cluster before they had finished: their disks have to be destroyed */
+            lost?: string[];
+            /** @description names of the nodes that have not finished; may be empty in the first seconds */
+            nodes: string[];
+            /**
+             * Format: int64
+             * @description of the conversation, as people see it
+             */
+            number?: number;
+            /**
+             * Format: int64
+             * @description how many more there are
+             */
+            older_backups?: number;
+            /**
+             * @description deleted_before: the time to restore it was over
+             * @enum {string}
+             */
+            why: "on_request" | "deleted_before";
+        };
+        Erasures: {
+            /** @description after of the page before */
+            after?: string;
+            /** @description only those of this customer */
+            contact?: string;
+            /** @description only that of this conversation, if it was erased by itself */
+            conv?: string;
+            /**
+             * Format: int64
+             * @description 1 to 200; left out: 50. The first page has up to 100 erasures that have just begun in addition
+             */
+            limit?: number;
+        };
+        ErasuresOK: {
+            /** @description where the next page begins; left out: there is none */
+            after?: string;
+            erasures: components["schemas"]["Erasure"][];
         };
         Error: {
             code: string;
@@ -3478,6 +3564,11 @@ export interface components {
             queue: string;
             /** @description Customers are asked once how it was, with three faces and room for a word, if an agent has answered. */
             rating?: boolean;
+            /**
+             * Format: int32
+             * @description Closed conversations are erased for good this long after they ended, and a customer with the last of them. Reports keep their figures. 1 to 36500. Default: for ever. A change without this field leaves it as it is.
+             */
+            retention_days?: number;
             /**
              * @description Side of the page on which the chat stands, unless the page sets another. Default: right. A change without this field leaves it as it is.
              * @enum {string}
@@ -4467,6 +4558,11 @@ export interface components {
             queue: string;
             /** @description Customers are asked once how it was, with three faces and room for a word, if an agent has answered. */
             rating?: boolean;
+            /**
+             * Format: int32
+             * @description Closed conversations are erased for good this long after they ended, and a customer with the last of them. Reports keep their figures. 1 to 36500. Default: for ever. A change without this field leaves it as it is.
+             */
+            retention_days?: number;
             /**
              * @description Side of the page on which the chat stands, unless the page sets another. Default: right. A change without this field leaves it as it is.
              * @enum {string}
@@ -6477,7 +6573,7 @@ export interface operations {
         };
         requestBody: {
             content: {
-                "application/json": components["schemas"]["OfConv"];
+                "application/json": components["schemas"]["Erase"];
             };
         };
         responses: {
@@ -6488,6 +6584,39 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
+                };
+            };
+            /** @description An error with a code of the one table. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    erasures: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Erasures"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ErasuresOK"];
                 };
             };
             /** @description An error with a code of the one table. */

@@ -1,0 +1,145 @@
+package backup
+
+import (
+	"bufio"
+	"bytes"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"maps"
+	"math"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/cockroachdb/errors/oserror"
+	"github.com/cockroachdb/pebble/v2/vfs"
+	"golang.org/x/text/encoding/unicode"
+	"golang.org/x/text/transform"
+
+	"parley/engine/erasures"
+	"parley/engine/id"
+	"parley/engine/msg/conv"
+	"parley/engine/msg/era"
+)
+
+// ErasuresName is the file with the list of erasures. It lies beside the backups, because it is newer than they are. In a restored data
+// folder it has the erasures that the node repeats before it serves.
+const ErasuresName = "erasures.ndjson"
+
+// erasureLine is a line of the list.
+type erasureLine struct {
+	At       time.Time `json:"at"`
+	Conv     string    `json:"conv,omitempty"`
+	Number   uint64    `json:"number,omitempty"`
+	Contacts []string  `json:"contacts,omitempty"`
+	By       string    `json:"by,omitempty"`
+	Why      string    `json:"why"`
+	Since    time.Time `json:"since"`
+}
+
+// EncodeErasures returns a list with a line for each erasure, the oldest first. Of two entries for one erasure, the one that names more
+// records of the customer is used.
+func EncodeErasures(all []*era.Erasure) []byte {
+	byKey := map[string]*era.Erasure{}
+	for _, e := range all {
+		if old := byKey[erasures.Key(e)]; len(old.GetContacts()) <= len(e.Contacts) {
+			byKey[erasures.Key(e)] = e
+		}
+	}
+	var out bytes.Buffer
+	for _, key := range slices.Sorted(maps.Keys(byKey)) {
+		e := byKey[key]
+		l := erasureLine{
+			At: time.UnixMilli(e.At).UTC(), Since: time.UnixMilli(e.Since).UTC(), Number: e.Number, Why: strings.ToLower(e.Why.String()),
+			Conv: id.Format(id.Conversation, id.FromBytes(e.Conversation)), By: id.Format(id.Agent, id.FromBytes(e.By)),
+		}
+		for _, c := range e.Contacts {
+			l.Contacts = append(l.Contacts, id.Format(id.Contact, id.FromBytes(c)))
+		}
+		_ = json.NewEncoder(&out).Encode(l) // it has no values that cannot be encoded
+	}
+	return out.Bytes()
+}
+
+// DecodeErasures reads a list, also as an editor or a shell of Windows has saved it. An error names the line.
+func DecodeErasures(r io.Reader) (all []*era.Erasure, err error) {
+	lines := bufio.NewScanner(transform.NewReader(r, unicode.BOMOverride(transform.Nop)))
+	lines.Buffer(nil, math.MaxInt32)
+	for n := 1; lines.Scan(); n++ {
+		if len(bytes.TrimSpace(lines.Bytes())) == 0 {
+			continue
+		}
+		e, err := decodeErasure(lines.Bytes())
+		if err != nil {
+			return nil, fmt.Errorf("line %d is not an erasure: %w", n, err)
+		}
+		all = append(all, e)
+	}
+	return all, lines.Err()
+}
+
+func decodeErasure(line []byte) (*era.Erasure, error) {
+	var l erasureLine
+	if err := json.Unmarshal(line, &l); err != nil {
+		return nil, err
+	}
+	if l.At.UnixMilli() <= 0 || (l.Conv == "") == (len(l.Contacts) == 0) {
+		return nil, errors.New(`it needs "at", and either "conv" or "contacts"`)
+	}
+	var errs []error
+	parse := func(k id.Kind, text string) []byte {
+		i, err := id.Parse(k, text)
+		errs = append(errs, err)
+		return i.Bytes()
+	}
+	e := &era.Erasure{At: l.At.UnixMilli(), Since: max(0, l.Since.UnixMilli()), Number: l.Number, Why: conv.EraseWhy(conv.EraseWhy_value[strings.ToUpper(l.Why)])}
+	if l.Conv != "" {
+		e.Conversation = parse(id.Conversation, l.Conv)
+	}
+	if l.By != "" {
+		e.By = parse(id.Agent, l.By)
+	}
+	for _, c := range l.Contacts {
+		e.Contacts = append(e.Contacts, parse(id.Contact, c))
+	}
+	return e, errors.Join(errs...)
+}
+
+// ReadErasures reads a list from a file. Errors: those of the file system and of DecodeErasures.
+func ReadErasures(fs vfs.FS, name string) ([]*era.Erasure, error) {
+	f, err := fs.Open(name)
+	if err != nil {
+		return nil, err
+	}
+	defer f.Close()
+	all, err := DecodeErasures(f)
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", name, err)
+	}
+	return all, nil
+}
+
+// AddErasures adds erasures to the list in a folder, and returns how many it has then. What the list has stays: it may come from a cluster
+// that was lost. An interruption leaves the old list.
+func AddErasures(fs vfs.FS, dir string, more []*era.Erasure) (int, error) {
+	name := fs.PathJoin(dir, ErasuresName)
+	all, err := ReadErasures(fs, name)
+	if err != nil && !oserror.IsNotExist(err) {
+		return 0, err
+	}
+	text := EncodeErasures(append(all, more...))
+	f, err := fs.Create(name+partSuffix, vfs.WriteCategoryUnspecified)
+	if err != nil {
+		return 0, fmt.Errorf("backup: %w", err)
+	}
+	_, err = f.Write(slices.Clone(text)) // a vfs.File may change what it writes
+	if err = errors.Join(err, f.Sync(), f.Close()); err == nil {
+		err = fs.Rename(name+partSuffix, name)
+	}
+	if err != nil {
+		return 0, fmt.Errorf("backup: write %s: %w", name, err)
+	}
+	return bytes.Count(text, []byte("\n")), syncDir(fs, dir)
+}

@@ -1,0 +1,35 @@
+package bans
+
+import (
+	"slices"
+
+	"google.golang.org/protobuf/proto"
+	"google.golang.org/protobuf/reflect/protoreflect"
+
+	"parley/engine/entity"
+	"parley/engine/event"
+	"parley/engine/id"
+	"parley/engine/msg/ban"
+)
+
+// erase removes name and reason from the bans of a customer who is erased. The bans still apply. Bans that have ended are only in the events,
+// so all events lose their texts: those of the other bans are in their rows.
+func (s *State) erase(c *ban.Same, env *entity.Env) (out entity.Outcome) {
+	if env.Seq == 0 {
+		return out
+	}
+	for _, old := range s.List() {
+		if old.Name+old.Reason == "" || !slices.ContainsFunc(id.ListFromBytes(c.Contacts), func(one id.ID) bool { return slices.Contains(covers(old), one) }) {
+			continue
+		}
+		b := proto.CloneOf(old)
+		b.Name, b.Reason = "", ""
+		out.Events = append(out.Events, entity.New{Body: &ban.Event{Body: &ban.Event_Banned{Banned: b}}})
+	}
+	out.Effects = []entity.Send{{Target: id.Ref{Kind: id.Erasure}, Body: &entity.Erase{Upto: env.Seq, Reason: "with a customer"}}}
+	return out
+}
+
+func redact(body event.Message) {
+	entity.Redact(body.(*ban.Event), []protoreflect.FullName{"parley.ban.Ban.range"}, nil)
+}

@@ -1,0 +1,94 @@
+package contact
+
+import (
+	"google.golang.org/protobuf/reflect/protoreflect"
+
+	"parley/engine/entity"
+	"parley/engine/erasures"
+	"parley/engine/event"
+	"parley/engine/id"
+	"parley/engine/msg/conv"
+	"parley/engine/msg/ctc"
+	"parley/engine/msg/era"
+)
+
+// erase erases the card and its conversations (T35). An agent's request is entered in the register, which has the customer's other records
+// and older conversations erased by the cluster. The gateway checks that the agent sees all conversations.
+//
+// Errors: entity.ErrForbidden, entity.ErrClusterVersion.
+func (s *State) erase(c *ctc.Erase, in entity.Input, env *entity.Env) (entity.Outcome, error) {
+	now := env.Now.UnixMilli()
+	switch {
+	case env.ClusterVersion < 3:
+		return entity.Outcome{}, entity.ErrClusterVersion
+	case in.By == event.System && s.erasedAt >= c.At:
+		return entity.Outcome{}, nil // what the card has since then is newer than the request
+	case in.By == event.System:
+		return s.erased(entity.Outcome{}, max(now, c.At), env), nil
+	case !byAgent(in, env) || !env.Config.Agent(in.By.ID).Leads():
+		return entity.Outcome{}, entity.ErrForbidden
+	}
+	entry := &era.Erasure{Contacts: [][]byte{env.Self.ID.Bytes()}, At: now, By: in.By.ID.Bytes(), Since: max(s.since, s.erasedAt)}
+	for _, m := range s.merged {
+		entry.Contacts = append(entry.Contacts, m.Contact)
+	}
+	out := s.erased(entity.Outcome{}, now, env)
+	out.Await = env.NextEffect + uint64(len(out.Effects))
+	out.Effects = append(out.Effects, erasures.Record(entry))
+	return out, nil
+}
+
+// forget removes a conversation or a merged record that was erased. A card that has neither left is erased too, because nobody could find it.
+//
+// Errors: entity.ErrForbidden.
+func (s *State) forget(c *ctc.Forget, in entity.Input, env *entity.Env) (entity.Outcome, error) {
+	var out entity.Outcome
+	switch {
+	case in.By.IsAgent() || in.By.IsCustomer():
+		return out, entity.ErrForbidden
+	case s.find(id.FromBytes(c.Conversation)) != nil:
+		out = wrote(&ctc.Event{Body: &ctc.Event_Forgotten{Forgotten: c}})
+	case s.mergedFrom(id.FromBytes(c.Contact)) != nil:
+		out = wrote(&ctc.Event{Body: &ctc.Event_Separated{Separated: &ctc.Separate{Contact: c.Contact}}})
+	default:
+		return out, nil
+	}
+	if len(s.conversations)+len(s.merged) > 1 {
+		return out, nil
+	}
+	return s.erased(out, env.Now.UnixMilli(), env), nil
+}
+
+// erased adds the erasure of the card to an outcome. The state loses the text with the event, and the log by an effect.
+func (s *State) erased(out entity.Outcome, at int64, env *entity.Env) entity.Outcome {
+	out.Events = append(out.Events, entity.New{Body: &ctc.Event{Body: &ctc.Event_Erased{Erased: &ctc.Erase{At: at}}}})
+	for _, l := range s.conversations {
+		out.Effects = append(out.Effects, toConversation(id.FromBytes(l.Conversation), &conv.Command{Body: &conv.Command_Erase{
+			Erase: &conv.Erase{Why: conv.EraseWhy_WITH_CUSTOMER}}}))
+	}
+	if s.into != nil {
+		out.Effects = append(out.Effects, entity.Send{Target: id.Ref{Kind: id.Contact, ID: id.FromBytes(s.into.Into)}, Subject: env.Self.ID,
+			Body: &ctc.Command{Body: &ctc.Command_Forget{Forget: &ctc.Forget{Contact: env.Self.ID.Bytes()}}}})
+	}
+	out.Effects = append(out.Effects, entity.Send{Target: id.Ref{Kind: id.Erasure, ID: env.Self.ID},
+		Body: &entity.Erase{Upto: env.Seq + uint64(len(out.Events)), Reason: "with the customer"}})
+	return out
+}
+
+// applyErased empties the card. Signed-in browsers stay so, and the secret of a card that has joined another one stays useless.
+func (s *State) applyErased(at int64) {
+	for _, l := range s.conversations {
+		s.touch(id.FromBytes(l.Conversation))
+	}
+	*s = State{since: s.since, erasedAt: at, verified: s.verified, browsers: s.browsers, joined: s.joined, dirty: s.dirty}
+}
+
+// Fields of events that an erasure treats differently than other fields of their type.
+var (
+	keptTexts     = []protoreflect.FullName{"parley.ctc.StartRefused.code"}
+	droppedFields = []protoreflect.FullName{
+		"parley.centre.Value", "parley.ctc.Starting.device", "parley.ctc.Starting.network", "parley.ctc.SignedIn.device", "parley.ctc.SignedIn.network",
+	}
+)
+
+func redact(body event.Message) { entity.Redact(body.(*ctc.Event), keptTexts, droppedFields) }

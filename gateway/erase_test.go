@@ -1,0 +1,194 @@
+package gateway_test
+
+import (
+	"context"
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"google.golang.org/protobuf/proto"
+
+	"parley/actors"
+	"parley/engine/centre"
+	"parley/engine/event"
+	"parley/engine/id"
+	"parley/engine/msg/cfg"
+	"parley/engine/msg/conv"
+	"parley/engine/msg/ctc"
+	"parley/gateway/command"
+	"parley/gateway/gatewaytest"
+	"parley/gateway/protocol"
+)
+
+func contactRef(n byte) id.Ref { return id.Ref{Kind: id.Contact, ID: id.ID{1: 9, 15: n}} }
+
+func convRef(c id.ID) id.Ref { return id.Ref{Kind: id.Conversation, ID: c} }
+
+// keeps reports whether the state or an event of an entity contains a text.
+func (r *rig) keeps(ref id.Ref, text string) bool {
+	view, err := r.backend.View(context.Background(), ref)
+	events, herr := r.backend.History(context.Background(), actors.History{Target: ref, Limit: 1000})
+	if err != nil || herr != nil {
+		r.t.Fatalf("%s: %v, %v", ref, err, herr)
+	}
+	all := fmt.Sprint(view)
+	for _, e := range events {
+		all += fmt.Sprint(e.Body)
+	}
+	return strings.Contains(all, text)
+}
+
+// begins begins a conversation of a contact that may have had others.
+func (r *rig) begins(contact id.Ref, n int, name string) id.ID {
+	key := id.ID{1: 7, 14: byte(n >> 8), 15: byte(n)}
+	reply, _ := r.backend.Do(event.Customer(contact.ID), contact, &ctc.Command{Body: &ctc.Command_Start{
+		Start: &ctc.Start{Key: key.Bytes(), Inbox: gatewaytest.Inbox.Bytes(), Name: name, Message: &conv.Post{Text: "I am " + name}}}}).(*ctc.Reply)
+	return id.FromBytes(reply.GetConversation())
+}
+
+// ends closes a conversation, and lets its card learn of it.
+func (r *rig) ends(contact id.Ref, c id.ID) {
+	r.backend.Converse(event.Customer(contact.ID), c, &conv.Command{Body: &conv.Command_End{End: &conv.End{}}})
+	time.Sleep(time.Second)
+}
+
+// A customer has more conversations than a card lists, a record that an agent has merged, one from before signing in, and a ban that has ended.
+func TestT35ACustomerIsErasedWithAllRecords(t *testing.T) {
+	withLists(t, func(r *rig) {
+		supervisor, main, merged, anonymous, other := r.as(command.Supervisor), contactRef(1), contactRef(2), contactRef(3), contactRef(4)
+		all := []id.Ref{main, merged, anonymous, {Kind: id.Bans}, convRef(r.begins(merged, 0, "Zofia M")), convRef(r.begins(anonymous, 0, "Zofia A"))}
+		r.ends(anonymous, all[5].ID)
+		for n := range 202 {
+			c := r.begins(main, n, "Zofia")
+			r.ends(main, c)
+			all = append(all, convRef(c))
+		}
+		r.backend.Do(event.Customer(anonymous.ID), anonymous, &ctc.Command{Body: &ctc.Command_Join{Join: &ctc.Join{Into: main.ID.Bytes()}}})
+		must[protocol.Empty](t, r.call(supervisor, "merge_contacts", protocol.MergeContacts{Contact: main.String(), With: merged.String()}))
+		must[protocol.BanOK](t, r.call(supervisor, "ban", protocol.PutBan{Contact: main.String(), Reason: "Zofia is rude", Until: time.Now().Add(time.Minute).UnixMilli()}))
+		kept := r.begins(other, 0, "Zofia O")
+		time.Sleep(2 * time.Minute)
+
+		must[protocol.Empty](t, r.call(supervisor, "erase", protocol.Erase{Contact: merged.String()}))
+		time.Sleep(time.Minute)
+		for _, ref := range all {
+			if r.keeps(ref, "Zofia") {
+				t.Errorf("%s has the name", ref)
+			}
+		}
+		if !r.keeps(other, "Zofia") || !r.keeps(convRef(kept), "Zofia") {
+			t.Error("another customer was erased")
+		}
+		got := must[protocol.ErasuresOK](t, r.call(supervisor, "erasures", protocol.Erasures{Contact: anonymous.String()})).Erasures
+		if len(got) != 1 || !got[0].Done || got[0].Contact != main.String() || got[0].Conversations != 204 || got[0].By.Name != "Sofia" {
+			t.Errorf("receipts: %+v", got)
+		}
+	})
+}
+
+// The message that a customer sends after the erasure begins a conversation without the name, and that one stays.
+func TestT35ACustomerWhoIsWritingIsErased(t *testing.T) {
+	withLists(t, func(r *rig) {
+		supervisor := r.as(command.Supervisor)
+		began := must[protocol.StartOK](t, r.call(visitor(1), "start", protocol.Start{Text: "Hello", Name: "Zofia"}))
+		contact := must[protocol.ListOK](t, r.call(supervisor, "list", protocol.List{})).Rows[0].Contact
+		must[protocol.Empty](t, r.call(supervisor, "erase", protocol.Erase{Contact: contact}))
+		time.Sleep(10 * time.Millisecond)
+		must[protocol.SendOK](t, r.call(visitor(1), "send", protocol.Send{Conv: began.Conv, Text: "Are you there?"}))
+		time.Sleep(time.Minute)
+		rows := must[protocol.ListOK](t, r.call(supervisor, "list", protocol.List{})).Rows
+		if len(rows) != 1 || rows[0].Conv == began.Conv || rows[0].Name != "" {
+			t.Errorf("the list: %+v", rows)
+		}
+		if got := must[protocol.ErasuresOK](t, r.call(supervisor, "erasures", protocol.Erasures{})).Erasures; len(got) != 1 || !got[0].Done || got[0].Conversations != 1 {
+			t.Errorf("receipts: %+v", got)
+		}
+	})
+}
+
+func TestT35OnlyWhoSeesAllConversationsErasesACustomer(t *testing.T) {
+	withLists(t, func(r *rig) {
+		supervisor, customer, sales := r.as(command.Supervisor), contactRef(1), id.ID{1: 2, 15: 2}
+		r.configure(&cfg.Command{Body: &cfg.Command_PutQueue{PutQueue: &centre.Queue{Id: sales.Bytes(), Name: "Sales", Pool: gatewaytest.Pool.Bytes()}}})
+		sofia := proto.CloneOf(r.backend.Config().Agent(gatewaytest.Sofia))
+		sofia.Access = "own_queues"
+		bo := proto.CloneOf(r.backend.Config().Agent(gatewaytest.Bo))
+		bo.Queues = []*centre.Member{{Queue: sales.Bytes(), Rank: 1}}
+		r.backend.Put(sofia, bo)
+		r.configure(&cfg.Command{Body: &cfg.Command_PutInbox{PutInbox: &centre.Inbox{Id: gatewaytest.Other.Bytes(), Name: "Help", Queue: sales.Bytes(), Anonymous: true, Style: centre.Style_LIVE_RETURN}}})
+		r.backend.Do(event.Customer(customer.ID), customer, &ctc.Command{Body: &ctc.Command_Start{
+			Start: &ctc.Start{Key: customer.ID.Bytes(), Inbox: gatewaytest.Other.Bytes(), Message: &conv.Post{Text: "Hello"}}}})
+		if a := r.call(supervisor, "erase", protocol.Erase{Contact: customer.String()}); a.code() != protocol.NotFound {
+			t.Errorf("with no conversation in sight: %s", a.body)
+		}
+		own := r.begins(customer, 1, "Zofia")
+		if a := r.call(supervisor, "erase", protocol.Erase{Contact: customer.String()}); a.code() != protocol.Forbidden {
+			t.Errorf("with one of two: %s", a.body)
+		}
+		for _, b := range []protocol.Erase{{}, {Contact: "Zofia"}, {Contact: customer.String(), Conv: convRef(own).String()}} {
+			if a := r.call(supervisor, "erase", b); a.code() != protocol.Invalid {
+				t.Errorf("%+v: %s", b, a.body)
+			}
+		}
+	})
+}
+
+func (r *rig) configure(c *cfg.Command) {
+	r.backend.Do(event.Author{Kind: event.Actor_OPERATOR}, id.Ref{Kind: id.Org}, c)
+}
+
+// The period also applies to conversations that were closed before it was set. A customer goes with the last conversation.
+func TestT36RetentionPeriod(t *testing.T) {
+	withLists(t, func(r *rig) {
+		gone, returned := contactRef(1), contactRef(2)
+		old := []id.ID{r.begins(gone, 0, "Zofia"), r.begins(returned, 0, "Zofia")}
+		r.ends(gone, old[0])
+		r.ends(returned, old[1])
+		time.Sleep(30 * time.Hour)
+		recent := r.begins(returned, 1, "Zofia")
+		r.ends(returned, recent)
+		time.Sleep(20 * time.Hour)
+		for _, step := range []struct {
+			days int32
+			want int
+		}{{0, 0}, {2, 0}, {1, 2}, {1, 0}} {
+			inbox := proto.CloneOf(r.backend.Config().Inbox(gatewaytest.Inbox))
+			inbox.RetentionDays = step.days
+			r.configure(&cfg.Command{Body: &cfg.Command_PutInbox{PutInbox: inbox}})
+			if erased, err := r.backend.EraseExpired(context.Background()); erased != step.want || err != nil {
+				t.Errorf("%d days: %d are erased, want %d: %v", step.days, erased, step.want, err)
+			}
+		}
+		for ref, want := range map[id.Ref]bool{gone: false, convRef(old[0]): false, convRef(old[1]): false, returned: true, convRef(recent): true} {
+			if r.keeps(ref, "Zofia") != want {
+				t.Errorf("%s: kept is not %v", ref, want)
+			}
+		}
+	})
+}
+
+func TestReceiptsComeInPages(t *testing.T) {
+	withLists(t, func(r *rig) {
+		supervisor := r.as(command.Supervisor)
+		var want, got []string
+		for n := range byte(5) {
+			c := convRef(r.begins(contactRef(n), 0, "Zofia")).String()
+			must[protocol.Empty](t, r.call(supervisor, "erase", protocol.Erase{Conv: c}))
+			want = append([]string{c}, want...)
+			time.Sleep(10 * time.Second)
+		}
+		for q := (protocol.Erasures{Limit: 2}); len(got) < 10; {
+			page := must[protocol.ErasuresOK](t, r.call(supervisor, "erasures", q))
+			for _, e := range page.Erasures {
+				got = append(got, e.Conv)
+			}
+			if q.After = page.After; q.After == "" {
+				break
+			}
+		}
+		if fmt.Sprint(got) != fmt.Sprint(want) {
+			t.Errorf("receipts of %v, want %v", got, want)
+		}
+	})
+}

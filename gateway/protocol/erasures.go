@@ -1,0 +1,44 @@
+package protocol
+
+// Erase names either a customer or a conversation.
+type Erase struct {
+	Contact string `json:"contact,omitempty" doc:"the customer, with all conversations and merged records"`
+	Conv    string `json:"conv,omitempty"`
+}
+
+// Erasures asks for the receipts of erasures.
+type Erasures struct {
+	Contact string `json:"contact,omitempty" doc:"only those of this customer"`
+	Conv    string `json:"conv,omitempty" doc:"only that of this conversation, if it was erased by itself"`
+	After   string `json:"after,omitempty" doc:"after of the page before"`
+	Limit   int    `json:"limit,omitempty" doc:"1 to 200; left out: 50. The first page has up to 100 erasures that have just begun in addition"`
+}
+
+// ErasuresOK is a page of receipts, the newest first.
+type ErasuresOK struct {
+	Erasures []Erasure `json:"erasures"`
+	After    string    `json:"after,omitempty" doc:"where the next page begins; left out: there is none"`
+}
+
+// Erasure is the receipt of an erasure.
+type Erasure struct {
+	Contact       string   `json:"contact,omitempty"`
+	Conv          string   `json:"conv,omitempty"`
+	Number        uint64   `json:"number,omitempty" doc:"of the conversation, as people see it"`
+	At            int64    `json:"at"`
+	By            *Named   `json:"by,omitempty" doc:"left out: the cluster"`
+	Why           string   `json:"why" enum:"on_request,deleted_before" doc:"deleted_before: the time to restore it was over"`
+	Conversations int      `json:"conversations" doc:"how many were erased; 0 in the first seconds"`
+	Done          bool     `json:"done" doc:"no file of a node of the cluster contains the data"`
+	Nodes         []string `json:"nodes" doc:"names of the nodes that have not finished; may be empty in the first seconds"`
+	Lost          []string `json:"lost,omitempty" doc:"nodes that were removed from the cluster before they had finished: their disks have to be destroyed"`
+	Backups       []Backup `json:"backups" doc:"that contain the data and were not reported as destroyed: the newest 10"`
+	OlderBackups  int      `json:"older_backups,omitempty" doc:"how many more there are"`
+}
+
+// Backup is a backup that an operator has made.
+type Backup struct {
+	Name string `json:"name"`
+	At   int64  `json:"at"`
+	Path string `json:"path" doc:"host and folder to which it was written"`
+}
