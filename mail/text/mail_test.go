@@ -81,3 +81,24 @@ func TestEveryLanguageHasItsWords(t *testing.T) {
 		seen[subject] = language
 	}
 }
+
+func TestSenderSignatureAndLogoOfTheInbox(t *testing.T) {
+	m := &text.Mail{Kind: text.Unread, Sender: "Nordlicht", From: "help@shop.example", To: "anna@example.org", ID: "a@b", Signature: "Regards from Kiel", Logo: "data:image/png;base64,TE9HTw=="}
+	data, err := m.Bytes()
+	if err != nil {
+		t.Fatal(err)
+	}
+	for want, n := range map[string]int{`From: "Nordlicht" <help@shop.example>`: 1, "Regards from Kiel": 2, "cid:logo": 1, "Content-Id: <logo>": 1, "TE9HTw==": 1} {
+		if strings.Count(strings.ReplaceAll(string(data), "=\r\n", ""), want) != n {
+			t.Errorf("not %d times %q in\n%s", n, want, data)
+		}
+	}
+}
+
+func TestTheSubjectOfAReplyHasOneRe(t *testing.T) {
+	for subject, want := range map[string]string{"Boots": "Re: Boots", "RE: Boots": "RE: Boots", "Refund": "Re: Refund"} {
+		if got, _, _ := (&text.Mail{Kind: text.Reply, Subject: subject}).Content(); got != want {
+			t.Errorf("%s: %s", subject, got)
+		}
+	}
+}
