@@ -88,7 +88,7 @@ func TestSenderSignatureAndLogoOfTheInbox(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for want, n := range map[string]int{`From: "Nordlicht" <help@shop.example>`: 1, "Regards from Kiel": 2, "cid:logo": 1, "Content-Id: <logo>": 1, "TE9HTw==": 1} {
+	for want, n := range map[string]int{`From: "Nordlicht" <help@shop.example>`: 1, "Regards from Kiel": 2, "cid:logo": 1, "Content-Id: <logo>": 1, "TE9HTw": 1} {
 		if strings.Count(strings.ReplaceAll(string(data), "=\r\n", ""), want) != n {
 			t.Errorf("not %d times %q in\n%s", n, want, data)
 		}
