@@ -17,7 +17,9 @@ import { ready } from './language';
 import { load } from './live/load';
 import { ROOT } from './root';
 import { resolver, theme } from './theme';
+import { guardDoubleClicks } from './view/double';
 
+guardDoubleClicks();
 // The page refers to them relative to its first address, but routes have different depths.
 for (const link of document.querySelectorAll<HTMLLinkElement>('link:is([rel$=icon], [rel=manifest])')) link.setAttribute('href', link.href);
 void load(() => import('../kit/translation')).then(({ allowTranslation }) => allowTranslation(document));

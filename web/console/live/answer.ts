@@ -1,5 +1,6 @@
 import type { Refusal } from '@parley/client';
 import { t } from '../speech';
+import { typeAhead } from './ahead';
 import { isMine } from './causes';
 import { asked } from './groups';
 import type { Live } from './live';
@@ -14,9 +15,11 @@ export async function answer(live: Live, card: OfferCard, what: 'accept' | 'decl
   const before = live.store.state.rows.get(conv);
   const question = before && asked(before, live.session.agent.id);
   live.offers({ type: 'pressed', offer, what: what === 'accept' ? 'accepting' : 'declining' });
+  const ahead = what === 'accept' && !writing() ? typeAhead(live.drafts, conv) : undefined;
   try {
     await live.command(what, { conv, offer });
   } catch (error) {
+    ahead?.fails();
     const refusal = error as Refusal;
     live.offers({ type: 'refused', offer, words: words(error), again: refusal.do === 'retry', taken: refusal.code === 'offer_taken', now: live.now() });
     if (refusal.do === 'retry') live.toast(words(error), { bad: true, cause: (s) => s.offers.some((o) => o.offer === offer && o.state === 'open') });
@@ -24,8 +27,9 @@ export async function answer(live: Live, card: OfferCard, what: 'accept' | 'decl
   }
   live.offers({ type: what === 'accept' ? 'mine' : 'declined', offer });
   if (what === 'decline') return;
-  const row = live.store.state.rows.get(conv) ?? (await live.view(conv));
-  if (!row) return;
+  const row = live.store.state.rows.get(conv) ?? (await live.view(conv).catch(() => undefined));
+  if (!row) return ahead?.fails();
+  ahead?.opens();
   const open = () => live.go(`/c/${row.number}?id=${conv}`, { compose: true });
   // Never change the page while the agent is writing.
   if (writing()) live.toast(question && !question.transfer ? t('youJoined') : t('convIsYours', { conv: called(row) }), { action: { name: t('open'), run: open }, cause: isMine(conv, live.session.agent.id) });
@@ -46,6 +50,6 @@ export function take(live: Live, offer: string, tries = 50): void {
 }
 
 function writing(): boolean {
-  const at = document.activeElement;
-  return at instanceof HTMLTextAreaElement && at.value.trim() !== '';
+  const at = globalThis.document?.activeElement;
+  return at?.matches('textarea:not(.ahead)') === true && (at as HTMLTextAreaElement).value.trim() !== '';
 }

@@ -9,6 +9,7 @@ type Kind = Mode | 'ticket' | 'only';
 export class Drafts {
   #store: Store;
   #prefix: string;
+  #fields = new Map<string, (text: string) => void>();
 
   constructor(store: Store, agent: string) {
     this.#store = store;
@@ -30,6 +31,19 @@ export class Drafts {
     if (text.trim() !== '') return this.#store.set(name, text);
     this.#store.remove(name);
     return true;
+  }
+
+  /** Adds text to the end of a reply: in its field if the conversation is open, otherwise in the store. */
+  append(conv: string, text: string): void {
+    const field = this.#fields.get(conv);
+    if (field) field(text);
+    else this.set(conv, 'reply', this.get(conv, 'reply') + text);
+  }
+
+  /** Passes appended text to the field of an open conversation, until the returned function is called. */
+  onAppend(conv: string, field: (text: string) => void): () => void {
+    this.#fields.set(conv, field);
+    return () => void this.#fields.delete(conv);
   }
 
   /** Stores a note together with the agent for whom alone it is, so that it never comes back as a note for the team. */

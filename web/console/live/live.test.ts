@@ -121,10 +121,7 @@ test('an offer that is accepted opens; one that somebody else has says who', asy
   void live.answer(live.store.state.offers[0]!, 'accept');
   await settle();
   expect(live.store.state.offers[0]!.state).toBe('accepting');
-  vi.stubGlobal('document', { activeElement: null });
-  vi.stubGlobal('HTMLTextAreaElement', Array);
   await answer('accept', { seq: 5 });
-  vi.unstubAllGlobals();
   expect([gone, live.store.state.offers]).toEqual([['/c/2?id=cnv_2'], []]);
 
   peer.say({ ev: 'me', body: { ...offered, offers: [{ conv: 'cnv_3', offer: 'off_2', until }] } });

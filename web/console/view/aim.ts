@@ -1,7 +1,7 @@
-import { type FocusEvent, type MouseEvent, type PointerEvent, useCallback, useEffect, useLayoutEffect, useRef } from 'react';
+import { type FocusEvent, type MouseEvent, type PointerEvent, type RefObject, useCallback, useEffect, useLayoutEffect, useRef } from 'react';
 
 /** Rows are held in place until the pointer and the focus have been idle for this long. */
-const REST_MS = 2_000;
+export const REST_MS = 2_000;
 /** A click within this time after the rows have moved was meant for the row that was there before. */
 const LATE_MS = 300;
 
@@ -23,7 +23,9 @@ export function useAim(hold: (on: boolean) => void, order: string) {
     // The rows stay in place while a menu or a dialog of one of them is open.
     timer.current = setTimeout(() => (list.querySelector('[role=menu], dialog[open]') ? aims(list) : hold(false)), REST_MS);
   }, [hold]);
+  const watch = useShift(moved);
   const point = (e: PointerEvent) => {
+    watch(e.currentTarget);
     aimed.current = { at: performance.now(), on: e.target as Element };
     aims(e.currentTarget);
   };
@@ -44,6 +46,28 @@ export function useAim(hold: (on: boolean) => void, order: string) {
       e.stopPropagation();
       if (on?.isConnected) on.dispatchEvent(new window.MouseEvent('click', { bubbles: true, cancelable: true }));
     },
+  };
+}
+
+/** Returns a function that watches a list. moved gets the time when something above the list changes its height and shifts all rows. */
+function useShift(moved: RefObject<number>): (list: Element) => void {
+  const watched = useRef<{ list: Element; sizes: ResizeObserver }>(undefined);
+  useEffect(() => () => {
+    watched.current?.sizes.disconnect();
+    watched.current = undefined;
+  }, []);
+  return (list) => {
+    if (watched.current?.list === list) return;
+    watched.current?.sizes.disconnect();
+    const region = list.closest('[role=region]') ?? list;
+    let { top } = region.getBoundingClientRect();
+    const sizes = new ResizeObserver(() => {
+      const now = region.getBoundingClientRect().top;
+      if (now !== top) moved.current = performance.now();
+      top = now;
+    });
+    sizes.observe(region);
+    watched.current = { list, sizes };
   };
 }
 

@@ -140,7 +140,8 @@ export function Composer({ row, own, ref }: Props) {
   useCommand('reply', own ? to('reply') : null);
   useCommand('note', to('note'));
   useCommand('attach', () => files.current?.click());
-  useCommand('sendResolve', resolves && ready ? sendResolve : null);
+  // With the focus on a row of the list, the agent may mean that conversation.
+  useCommand('sendResolve', resolves && ready ? () => !document.activeElement?.closest('.listpane') && sendResolve() : null);
 
   const keys = (e: KeyboardEvent) => {
     if (composes(e.nativeEvent) || lists.current?.keys(e)) return;

@@ -74,6 +74,7 @@ export function useDraft(conv: string, mode: Mode, own: boolean): Draft {
       live.lane.quiet();
     };
   }, [conv, live]);
+  useEffect(() => live.drafts.onAppend(conv, (more) => setTexts((old) => ({ ...old, reply: old.reply + more }))), [conv, live]);
   const put = (next: string) => setTexts((old) => ({ ...old, [mode]: next }));
   return {
     reply: texts.reply,

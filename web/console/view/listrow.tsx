@@ -2,6 +2,7 @@ import type { Event, Item, Row } from '@parley/client';
 import { memo, type MouseEvent, type PointerEvent, Suspense, useRef, useState } from 'react';
 import { clock, moment } from '../format/clock';
 import { oneLine } from '../format/text';
+import { typeAhead } from '../live/ahead';
 import { mine, resolved, since } from '../live/groups';
 import { replyDue } from '../live/me';
 import { byCustomer, nameOf, writer } from '../live/rows';
@@ -12,6 +13,7 @@ import { useLive, useLiveState, useNow } from './context';
 import { Chips } from './described';
 import type { Filter } from './filter';
 import { writeOn } from './listhooks';
+import { touch } from './media-query';
 import { RatingMark, StatusMark } from './status';
 import { ROOT } from '../root';
 
@@ -46,10 +48,14 @@ export const ListRow = memo(function ListRow({ row, current, group, filter, pick
   const swipe = useSwipe(own ? () => void resolveRow(live, row) : undefined);
   const rest = useRest(() => (swipe.stop(), pick(row.conv, false)));
   const to = filter.conv(row.number);
+  const open = (address: string) => {
+    if (own && !current && !touch()) typeAhead(live.drafts, row.conv)?.opens();
+    live.go(address);
+  };
   return (
     <div className={`cvx ${mark === '' ? 'moves' : mark ? 'leaves' : ''} ${swipe.dx > 0 ? 'swiped' : ''}`} {...swipe.hands} onPointerEnter={(e) => e.pointerType !== 'touch' && setNear(true)} onPointerLeave={() => setNear(false)}>
       {swipe.dx > 0 && <span className={`under ${swipe.far ? 'far' : ''}`} aria-hidden="true"><Icon name="check" />{t('resolve')}</span>}
-      <a className={`cv ${unread > 0 ? 'un' : ''}`} href={ROOT + to.slice(1)} {...rest.hands} onClick={(e) => (rest.over() ? e.preventDefault() : (follow(e, to, live.go), current && writeOn()))} aria-current={current ? 'true' : undefined} data-conv={row.conv} style={swipe.dx > 0 ? { transform: `translateX(${swipe.dx}px)` } : undefined}>
+      <a className={`cv ${unread > 0 ? 'un' : ''}`} href={ROOT + to.slice(1)} {...rest.hands} onClick={(e) => (rest.over() ? e.preventDefault() : (follow(e, to, open), current && writeOn()))} aria-current={current ? 'true' : undefined} data-conv={row.conv} style={swipe.dx > 0 ? { transform: `translateX(${swipe.dx}px)` } : undefined}>
         {picked === undefined ? <Avatar id={row.contact} name={row.name} glyph={row.status === 'closed' || row.kind === 'ticket' ? undefined : row.customer_online ? 'on' : 'off'} /> : <span className="ckslot" />}
         <span className="nm cut" dir="auto" title={name}>{row.priority && <Suspense><Chips priority={row.priority} /></Suspense>}{row.kind === 'ticket' && <><Icon name="note" className="sm" /><span className="vh">{t('ticket')} </span></>}{name}{row.labels && <Suspense><Chips ids={row.labels} /></Suspense>}</span>
         {mark ? <span className="tm" /> : <Clock row={row} group={group} />}

@@ -12,9 +12,17 @@ import { Ends, Icon } from './bits';
 import { useLive, useLiveState, useNow } from './context';
 import { Chips } from './described';
 import { CommandKeys, useCommand, useTip } from './keys';
+import { steady } from './steady';
+
+/** The offers above a list. They do not shift its rows while the pointer moves in it. */
+export function Offers({ pane }: { pane: React.RefObject<HTMLElement | null> }) {
+  const box = useRef<HTMLDivElement>(null);
+  useEffect(() => steady(box.current!), []);
+  return <div className="offers" ref={box}><div><Cards pane={pane} /></div></div>;
+}
 
 /** The open offers, oldest first: the first one and those of colleagues in full, the others in one line each. An offer never takes the focus. */
-export function Offers({ pane }: { pane: React.RefObject<HTMLElement | null> }) {
+function Cards({ pane }: { pane: React.RefObject<HTMLElement | null> }) {
   const cards = useLiveState((s) => s.offers);
   const rows = useLiveState((s) => s.rows);
   const live = useLive();
@@ -59,7 +67,7 @@ function useSettled(offer: string | undefined): boolean {
 /** The offers on pages without a list, at the bottom left. */
 export function FloatingOffers() {
   const pane = useRef<HTMLDivElement>(null);
-  return <div className="float" role="region" aria-label={t('offers')} ref={pane}><Offers pane={pane} /></div>;
+  return <div className="float" role="region" aria-label={t('offers')} ref={pane}><Cards pane={pane} /></div>;
 }
 
 type Answer = (card: Card, what: 'accept' | 'decline') => void;

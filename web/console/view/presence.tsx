@@ -1,5 +1,5 @@
 import type { Centre, Presence as State } from '@parley/client';
-import { type KeyboardEvent, type ReactNode, useRef, useState } from 'react';
+import { type KeyboardEvent, type ReactNode, useEffect, useEffectEvent, useRef, useState } from 'react';
 import { useNavigate } from 'react-router';
 import { clock } from '../format/clock';
 import { mine } from '../live/groups';
@@ -9,7 +9,7 @@ import { refusal } from '../live/words';
 import { count, t } from '../speech';
 import { Avatar, Icon, Slots } from './bits';
 import { useLive, useLiveState, useNow } from './context';
-import { perform, useCommand, useTip } from './keys';
+import { perform, inText, useCommand, useTip } from './keys';
 import { usePhone } from './media-query';
 import { PopItem, PopLine, PopMenu } from './pop';
 
@@ -90,10 +90,17 @@ export function Presence({ pill = false }: { pill?: boolean }) {
     else if (stands.current) setRefused({ why, choice });
     else notChanged(live, choice, why);
   };
-  const digit = (e: KeyboardEvent) => {
+  const digit = (e: Pick<KeyboardEvent, 'key' | 'ctrlKey' | 'metaKey' | 'altKey' | 'preventDefault'>) => {
     const choice = list[Number(e.key) - 1];
     if (choice && !e.ctrlKey && !e.metaKey && !e.altKey) void (e.preventDefault(), choose(choice));
   };
+  // A digit that follows the key of this menu at once comes before the menu has the focus.
+  const early = useEffectEvent((e: globalThis.KeyboardEvent) => stands.current && !e.defaultPrevented && !inText(e.target) && digit(e));
+  useEffect(() => {
+    const press = (e: globalThis.KeyboardEvent) => void (/^\d$/.test(e.key) && setTimeout(() => early(e)));
+    window.addEventListener('keydown', press);
+    return () => window.removeEventListener('keydown', press);
+  }, []);
   const reasonName = me?.reason ? (centre?.break_reasons.find((r) => r.id === me.reason)?.name ?? me.reason) : undefined;
   const word = me ? presenceWord(me.presence, reasonName) : t('connecting');
   return (
