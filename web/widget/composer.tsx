@@ -166,7 +166,7 @@ export function Composer({ session, hint }: { session: Session; hint: string }) 
 }
 
 function Chip({ upload, retry, remove }: { upload: Upload; retry: () => void; remove: () => void }) {
-  const { state, name, content, fault, tooLarge, progress } = upload;
+  const { state, name, content, fault, final, progress } = upload;
   return (
     <li class={state}>
       <Icon of={state === 'failed' ? oct : clip} small />
@@ -175,7 +175,7 @@ function Chip({ upload, retry, remove }: { upload: Upload; retry: () => void; re
         {state === 'going' ? t('goingUp') : state === 'failed' ? fault : bytes(content.size)}
       </span>
       {state === 'going' && <progress value={progress} aria-label={name} />}
-      {state === 'failed' && !tooLarge && (
+      {state === 'failed' && !final && (
         <button type="button" class="ib" aria-label={t('tryFile', { name })} onClick={retry}>
           <Icon of={refresh} small />
         </button>

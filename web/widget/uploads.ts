@@ -13,8 +13,8 @@ export interface Upload {
   progress: number;
   file?: FileRef;
   fault?: string;
-  /** The file exceeds the limit, so there is no point in trying again. */
-  tooLarge?: boolean;
+  /** The file itself is the reason, so another attempt cannot help. */
+  final?: boolean;
   abort: AbortController;
 }
 
@@ -41,7 +41,8 @@ export function useUploads(session: Session) {
   /** Returns why a file cannot be part of this message; undefined if it can. */
   function refusal(one: Upload): Partial<Upload> | undefined {
     const { files, file_bytes } = session.limits;
-    if (one.content.size > file_bytes) return { fault: t('largerThan', { size: bytes(file_bytes) }), tooLarge: true };
+    if (one.content.size > file_bytes) return { fault: t('largerThan', { size: bytes(file_bytes) }), final: true };
+    if (one.content.size === 0) return { fault: t('emptyFile'), final: true };
     const others = latest.current.filter((u) => u.id !== one.id && u.state !== 'failed').length;
     return others >= files ? { fault: worded('too_many_attachments') } : undefined;
   }
@@ -56,7 +57,7 @@ export function useUploads(session: Session) {
     } catch (error) {
       if (one.abort.signal.aborted) return;
       const { code, message } = error instanceof Refusal ? error : { code: '', message: '' };
-      put(one.id, { state: 'failed', fault: worded(code, message), tooLarge: code === 'too_large' });
+      put(one.id, { state: 'failed', fault: worded(code, message), final: code === 'too_large' || code === 'file_refused' });
     }
   }
 

@@ -70,3 +70,8 @@ test('a conversation that goes on elsewhere takes its files along, anew', async 
   trays.move('c1', 'c2');
   expect([shape('c1'), shape('c2'), sent[1]!.conv]).toEqual([[], ['reply a going'], 'c2']);
 });
+
+test('another attempt is offered only if it can help', () => {
+  trays.add('c1', 'reply', [file('large', 101), file('empty', 0), file('a'), file('b'), file('one too many')]);
+  expect(trays.of('c1').filter((e) => e.state === 'failed').map((e) => [e.name, e.final])).toEqual([['large', true], ['empty', true], ['one too many', false]]);
+});

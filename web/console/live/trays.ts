@@ -1,4 +1,4 @@
-import type { FileRef, Limits } from '@parley/client';
+import type { FileRef, Limits, Refusal } from '@parley/client';
 import { size } from '../format/clock';
 import { t } from '../speech';
 import type { Mode } from './drafts';
@@ -13,6 +13,8 @@ export interface Entry {
   state: 'going' | 'there' | 'failed';
   /** Why it failed. */
   words?: string;
+  /** The file itself is the reason, so another attempt cannot help. */
+  final?: boolean;
   file?: FileRef;
   /** The uploaded share, 0 to 1. */
   progress?: number;
@@ -20,6 +22,8 @@ export interface Entry {
 }
 
 export type Send = (conv: string, file: File, abort: AbortSignal, progress: (part: number) => void) => Promise<FileRef>;
+
+const FINAL = new Set(['too_large', 'file_refused']);
 
 const NONE: readonly Entry[] = [];
 
@@ -58,7 +62,7 @@ export class Trays {
     const fresh = files.map((source): Entry => {
       const entry: Entry = { id: ++this.#ids, mode, name: source.name || 'picture.png', size: source.size, source, state: 'going', abort: new AbortController() };
       const problem = this.#problem(source, room);
-      if (problem !== '') return { ...entry, state: 'failed', words: problem };
+      if (problem !== '') return { ...entry, state: 'failed', words: problem, final: this.#problem(source, 1) !== '' };
       room--;
       return entry;
     });
@@ -114,7 +118,7 @@ export class Trays {
     try {
       this.#change(conv, id, { state: 'there', file: await this.#send(conv, source, abort.signal, (progress) => this.#change(conv, id, { progress })) });
     } catch (error) {
-      if ((error as Error).name !== 'AbortError') this.#change(conv, id, { state: 'failed', words: words(error) });
+      if ((error as Error).name !== 'AbortError') this.#change(conv, id, { state: 'failed', words: words(error), final: FINAL.has((error as Refusal).code) });
     }
   }
 

@@ -14,7 +14,7 @@ export function Tray({ tray }: { tray: ReturnType<typeof useTray> }) {
           <Face entry={e} />
           <span><Ends name={e.name} className="nmx" /><span className="meta" role={e.state === 'failed' ? 'alert' : undefined}>{e.state === 'going' ? t('uploading') : e.state === 'failed' ? e.words : size(e.size)}</span></span>
           {e.state === 'going' && <progress value={e.progress ?? 0} aria-label={e.name} />}
-          {e.state === 'failed' && e.size > 0 && <button type="button" className="ib sm" aria-label={t('tryFileAgain', { name: e.name })} title={t('tryAgain')} onClick={() => tray.again(e)}><Icon name="refresh" className="sm" /></button>}
+          {e.state === 'failed' && !e.final && <button type="button" className="ib sm" aria-label={t('tryFileAgain', { name: e.name })} title={t('tryAgain')} onClick={() => tray.again(e)}><Icon name="refresh" className="sm" /></button>}
           <button type="button" className="ib sm" aria-label={t('removeFile', { name: e.name })} title={t('remove')} onClick={() => tray.remove(e)}><Icon name="x" className="sm" /></button>
         </li>
       ))}

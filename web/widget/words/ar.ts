@@ -160,6 +160,7 @@ export const ar: Words = {
   send: 'إرسال',
   goingUp: 'جارٍ الرفع',
   largerThan: 'أكبر من {size}',
+  emptyFile: 'هذا الملف فارغ',
   tryFile: 'محاولة {name} مرة أخرى',
   removeFile: 'إزالة {name}',
   pictureName: 'صورة',

@@ -139,6 +139,7 @@ export const de: Words = {
   send: 'Senden',
   goingUp: 'Wird hochgeladen',
   largerThan: 'Größer als {size}',
+  emptyFile: 'Diese Datei ist leer',
   tryFile: '{name} noch einmal versuchen',
   removeFile: '{name} entfernen',
   pictureName: 'Bild',

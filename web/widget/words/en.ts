@@ -138,6 +138,7 @@ export const en = {
   send: 'Send',
   goingUp: 'Going up',
   largerThan: 'Larger than {size}',
+  emptyFile: 'This file is empty',
   tryFile: 'Try {name} again',
   removeFile: 'Remove {name}',
   pictureName: 'picture',

@@ -139,6 +139,7 @@ export const es: Words = {
   send: 'Enviar',
   goingUp: 'Subiendo',
   largerThan: 'Mayor de {size}',
+  emptyFile: 'Este archivo está vacío',
   tryFile: 'Intentar {name} otra vez',
   removeFile: 'Quitar {name}',
   pictureName: 'imagen',

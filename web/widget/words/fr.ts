@@ -139,6 +139,7 @@ export const fr: Words = {
   send: 'Envoyer',
   goingUp: 'Envoi du fichier',
   largerThan: 'Plus de {size}',
+  emptyFile: 'Ce fichier est vide',
   tryFile: 'Réessayer {name}',
   removeFile: 'Retirer {name}',
   pictureName: 'image',

@@ -144,6 +144,7 @@ export const pl: Words = {
   send: 'Wyślij',
   goingUp: 'Wysyłanie pliku',
   largerThan: 'Większy niż {size}',
+  emptyFile: 'Ten plik jest pusty',
   tryFile: 'Spróbuj ponownie: {name}',
   removeFile: 'Usuń {name}',
   pictureName: 'obraz',
