@@ -256,7 +256,7 @@ test('a newer server: the tab says so, and loads itself when nobody touches it',
 test('the wall on a small screen: no card covers another', async () => {
   const one = await place.open('/wall', { self: 'Ines', viewport: { width: 1100, height: 700 } });
   await one.page.locator('.agc').first().waitFor();
-  await one.page.getByRole('link', { name: 'Open queue' }).or(one.page.getByRole('button', { name: 'Open queue' })).waitFor();
+  await one.page.getByRole('link', { name: 'Show queue' }).or(one.page.getByRole('button', { name: 'Show queue' })).waitFor();
   const edges = await one.page.locator('.board > *').evaluateAll((all) => all.map((at) => at.getBoundingClientRect()).map(({ top, bottom }) => [top, bottom]));
   for (const [i, [top]] of edges.entries()) assert.ok(i === 0 || top >= edges[i - 1][1], `card ${i}`);
   await one.leave();

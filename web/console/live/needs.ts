@@ -119,10 +119,10 @@ export function hints(queues: readonly QueueView[], agents: readonly AgentView[]
     const n = q.waiting + (q.tickets ?? 0);
     if (n > 0 && unattendable(q)) {
       const words = q.opens_at ? t('needClosed', { name, n, time: moment(q.opens_at) }) : t('needShut', { name, n });
-      quiet.push({ key: `closed-${q.id}`, tone: '', icon: 'moon', about: q.name, words, to: q.waiting > 0 ? `/queues/${q.id}` : `/all?kind=ticket&status=new&queue=${q.id}`, act: t('openQueue'), move: { queue: q.id } });
+      quiet.push({ key: `closed-${q.id}`, tone: '', icon: 'moon', about: q.name, words, to: q.waiting > 0 ? `/queues/${q.id}` : `/all?kind=ticket&status=new&queue=${q.id}`, act: t('showQueue'), move: { queue: q.id } });
     }
     if (q.waiting > 0 && q.accepting > 0 && q.free === 0) {
-      out.push({ key: `full-${q.id}`, tone: 'warn', icon: 'warn', about: q.name, words: t('needFull', { name, n: q.waiting }), to: `/queues/${q.id}`, act: t('openQueue'), move: { queue: q.id } });
+      out.push({ key: `full-${q.id}`, tone: 'warn', icon: 'warn', about: q.name, words: t('needFull', { name, n: q.waiting }), to: `/queues/${q.id}`, act: t('showQueue'), move: { queue: q.id } });
     }
   }
   for (const a of agents) {

@@ -12,8 +12,13 @@ const AGENT: Record<string, { other: Key; you: Key }> = {
   not_member: { other: 'agentNotMember', you: 'youNotMember' },
 };
 
-/** Why an agent did not get a conversation: `Jonas Berger is on a call`. agent '': the reader. */
-export function notTaken(error: unknown, agent: string, queue: string): string {
+/** `Jonas Berger is on a call`; undefined if the refusal is not about the agent. agent '': the reader. */
+export function aboutAgent(error: unknown, agent: string, queue: string): string | undefined {
   const why = error instanceof Refusal ? AGENT[error.code] : undefined;
-  return why ? t(agent === '' ? why.you : why.other, { name: agent, queue }) : words(error);
+  return why && t(agent === '' ? why.you : why.other, { name: agent, queue });
+}
+
+/** Why an agent did not get a conversation. */
+export function notTaken(error: unknown, agent: string, queue: string): string {
+  return aboutAgent(error, agent, queue) ?? words(error);
 }

@@ -6,6 +6,7 @@ import { address } from '../root';
 import { number } from '../speech';
 import { Empty, Icon, Skeleton } from '../view/bits';
 import { useLive } from '../view/context';
+import { useCommand } from '../view/keys';
 import { languageName } from '../view/offer';
 import { useHold } from '../view/upgrade';
 import { t as s } from '../words/settings';
@@ -106,6 +107,8 @@ function Editor({ article, done }: { article: Article; done: () => void }) {
   const save = () => run('put_article', { article: article.article, title, text, language, inbox });
   const changed = (['title', 'text', 'language', 'inbox'] as const).some((field) => (now[field] ?? '') !== (article[field] ?? ''));
   useHold(changed ? s('whenSavedOrDiscarded') : '');
+  const ready = !busy && !blank(title) && !blank(text);
+  useCommand('save', () => void (ready && save()), true);
   const shown = inbox || config?.inboxes[0]?.id;
   return (
     <div className="article">
@@ -124,7 +127,7 @@ function Editor({ article, done }: { article: Article; done: () => void }) {
       </div>
       {why && <p className="t-bad" role="alert">{why}</p>}
       <div className="row">
-        <button type="button" className="btn pri" disabled={busy || blank(title) || blank(text)} onClick={() => void save()}>{t('saveArticle')}</button>
+        <button type="button" className="btn pri" disabled={!ready} onClick={() => void save()}>{t('saveArticle')}</button>
         <button type="button" className="btn" onClick={done}>{t('cancelArticle')}</button>
         <span className="grow" />
         {article.article && shown && <a className="btn" href={`${address()}/articles/${shown}/${article.article}`} target="_blank" rel="noopener">{t('publicPage')}</a>}

@@ -1,4 +1,4 @@
-import { type KeyboardEvent, useState } from 'react';
+import { type KeyboardEvent, useEffect, useState } from 'react';
 import { saveCsv } from '../format/csv';
 import { fold } from '../format/text';
 import { Avatar, Empty, Icon } from '../view/bits';
@@ -16,17 +16,23 @@ export function GridPage() {
   const { config, edits } = useWork();
   const self = useLive().session.agent.id;
   const [wanted, setWanted] = useState('');
+  const [report, setReport] = useState<Report | null>(null);
+  const unsaved = edits.count > 0;
+  useEffect(() => {
+    if (!unsaved) setReport(null);
+  }, [unsaved]);
   const queues = config ? managed(config, self) : [];
   const agents = config ? agentsWith(config, edits).filter((a) => !a.deactivated) : [];
   const shown = agents.filter((a) => fold(a.name).includes(fold(wanted)));
   return (
-    <Page crumbs={[[s('settings'), '/settings']]} title={s('agentsInQueues')} full actions={queues.length > 0 && <Files agents={agents} queues={queues} />}>
+    <Page crumbs={[[s('settings'), '/settings']]} title={s('agentsInQueues')} full actions={queues.length > 0 && <Files agents={agents} queues={queues} report={setReport} />}>
       {queues.length === 0 || agents.length === 0 ? <Empty icon="user" title={s('noQueuesYet')}>{s('whatIsQueue')}</Empty> : (
         <>
           <div className="tools">
             <div className="in find"><Icon name="search" className="sm" /><input type="search" aria-label={s('findAgent')} placeholder={s('findAgent')} value={wanted} onChange={(e) => setWanted(e.target.value)} /></div>
             <span className="meta">{t('gridMeans')}</span>
           </div>
+          {report && <Imported {...report} />}
           <div className="tblwrap" tabIndex={0} role="region" aria-label={s('agentsInQueues')}>
             <table className="tbl ranks">
               <thead><tr><th scope="col">{s('name')}</th>{queues.map((q) => <th key={q.id} scope="col"><span className="cut" dir="auto" title={q.name}>{q.name}</span></th>)}</tr></thead>
@@ -48,16 +54,22 @@ export function GridPage() {
 
 /** The rank of an agent in a queue; an empty field takes the agent out of it. Arrow keys move to the next agent. */
 function Rank({ agent, queue }: { agent: Agent; queue: Queue }) {
+  const live = useLive();
   const bench = useBench();
   const { config } = useWork();
   const [typed, setTyped] = useState<string | null>(null);
   const rank = rankOf(agent, queue.id);
   const saved = config?.agents.find((a) => a.id === agent.id);
   const changed = rank !== (saved && rankOf(saved, queue.id));
+  const valid = (text: string) => text === '' || (/^\d{1,3}$/.test(text) && Number(text) >= FIRST && Number(text) <= LAST);
   const read = (text: string) => {
     setTyped(text);
-    const n = Number(text);
-    if (text === '' || (/^\d{1,3}$/.test(text) && n >= FIRST && n <= LAST)) bench.set(keyOf('agent', agent.id), 'queues', withRank(agent.queues, queue.id, text === '' ? null : n));
+    if (valid(text)) bench.set(keyOf('agent', agent.id), 'queues', withRank(agent.queues, queue.id, text === '' ? null : Number(text)));
+  };
+  const wrong = typed !== null && !valid(typed);
+  const leave = () => {
+    if (wrong) live.toast(t('noRank', { name: typed }), { bad: true });
+    setTyped(null);
   };
   const move = (e: KeyboardEvent<HTMLInputElement>) => {
     const cell = e.currentTarget.closest('td')!;
@@ -72,7 +84,7 @@ function Rank({ agent, queue }: { agent: Agent; queue: Queue }) {
     <input
       className={`in ${changed ? 'chg' : ''}`} type="text" inputMode="numeric" autoComplete="off" maxLength={3} value={typed ?? String(rank ?? '')}
       aria-label={t(changed ? 'placeOfUnsaved' : 'placeOf', { name: agent.name, queue: queue.name })}
-      onChange={(e) => read(e.target.value)} onBlur={() => setTyped(null)} onKeyDown={move}
+      onChange={(e) => read(e.target.value)} aria-invalid={wrong} onBlur={leave} onKeyDown={move}
     />
   );
 }
@@ -81,26 +93,34 @@ const FAULTS: Record<Fault['what'], Key> = { column: 'gridColumn', agent: 'gridA
 /** How many faults of a file are listed. */
 const NAMED = 10;
 
+interface Report {
+  said: string;
+  faults: readonly Fault[];
+}
+
+/** What a file has changed and what was not used, above the grid until the changes are saved or discarded. */
+function Imported({ said, faults }: Report) {
+  return (
+    <div className="imported" role="status">
+      <p>{said}</p>
+      {faults.length > 0 && <p className="t-bad">{t('fileFaults', { n: faults.length })}</p>}
+      {faults.length > 0 && <ul>{faults.slice(0, NAMED).map((f, i) => <li key={i}>{t(FAULTS[f.what], { row: f.row, name: f.name })}</li>)}</ul>}
+    </div>
+  );
+}
+
 /** Saves the grid as a file, and reads one. What it changes is shown in the grid and saved with the save bar. */
-function Files({ agents, queues }: { agents: readonly Agent[]; queues: readonly Queue[] }) {
+function Files({ agents, queues, report }: { agents: readonly Agent[]; queues: readonly Queue[]; report: (of: Report) => void }) {
   const bench = useBench();
   const live = useLive();
-  const [faults, setFaults] = useState<readonly Fault[]>([]);
   const open = async (file: File) => {
     const found = readGrid(await file.arrayBuffer(), agents, queues);
-    setFaults(found?.faults ?? []);
-    if (!found) return live.toast(t('noLoginColumn'));
+    if (!found) return report({ said: t('noLoginColumn'), faults: [] });
     for (const p of found.places) bench.each([keyOf('agent', p.agent)], 'queues', (a) => withRank((a as unknown as Agent).queues, p.queue, p.rank));
-    live.toast(found.places.length === 0 ? t('fileChangesNothing') : t('fileChanges', { n: found.places.length }));
+    report({ said: found.places.length === 0 ? t('fileChangesNothing') : t('fileChanges', { n: found.places.length }), faults: found.faults });
   };
   return (
     <>
-      {faults.length > 0 && (
-        <details className="filefaults" open>
-          <summary className="t-bad">{t('fileFaults', { n: faults.length })}</summary>
-          <ul>{faults.slice(0, NAMED).map((f, i) => <li key={i}>{t(FAULTS[f.what], { row: f.row, name: f.name })}</li>)}</ul>
-        </details>
-      )}
       <label className="btn sm">{t('importGrid')}<input type="file" accept=".csv,.txt,.tsv,text/csv" className="vh" onChange={(e) => { const [file] = e.target.files ?? []; e.target.value = ''; if (file) void open(file); }} /></label>
       <button type="button" className="btn sm" onClick={() => saveCsv(live, 'agents-in-queues.csv', writeGrid(agents, queues))}>{t('saveGrid')}</button>
     </>

@@ -78,7 +78,7 @@ export function SettingsNav() {
   const { edits } = useWork();
   const supervisor = useLive().session.agent.role === 'supervisor';
   const places = supervisor ? PLACES.map(({ group, pages }) => ({ group, pages: pages.filter((p) => OF_SUPERVISORS.includes(p.path)) })).filter((g) => g.pages.length > 0) : PLACES;
-  const changed = (kinds: readonly string[]) => edits.keys.some((k) => kinds.includes(kindOf(k)));
+  const changed = ({ path, kinds }: { path: string; kinds: readonly string[] }) => edits.keys.some((k) => kinds.includes(kindOf(k)) || (path === '/settings/members' && kindOf(k) === 'agent' && edits.edit(k, 'queues') !== undefined));
   return (
     <nav className="snav" aria-label={t('settings')}>
       {places.map(({ group, pages }) => (
@@ -87,7 +87,7 @@ export function SettingsNav() {
           {pages.map((p) => (
             <NavLink key={p.path} className="nav" to={p.path}>
               <span>{t(p.name)}</span>
-              {changed(p.kinds) && <span className="count"><i className="dot" aria-hidden="true" /><span className="vh">{t('changesNotSavedMark')}</span></span>}
+              {changed(p) && <span className="count"><i className="dot" aria-hidden="true" /><span className="vh">{t('changesNotSavedMark')}</span></span>}
             </NavLink>
           ))}
         </Fragment>

@@ -7,13 +7,15 @@ import type { ListRow } from '../live/listing';
 import type { Live } from '../live/live';
 import { called } from '../live/rows';
 import { refusal } from '../live/words';
-import { t } from '../speech';
+import { part, t } from '../speech';
 import { required } from './described';
 
 /** What is said if a command fails. */
 const NOT = {
   resolve: 'notResolved', reopen: 'notReopened', unassign: 'notGivenBack', pick: 'notPicked', set_status: 'statusNotSet', leave: 'notDone', mute: 'notDone', unmute: 'notDone',
 } as const;
+
+const notPicked = async (error: unknown, row: Row) => (await part('lists', import('../live/nottaken'))).aboutAgent(error, '', row.queue.name);
 
 /**
  * Sends a command for a conversation. An error is shown in the conversation if it is open, or else as a toast. again
@@ -28,7 +30,9 @@ async function act(live: Live, row: Row, cmd: keyof typeof NOT, again: (live: Li
   } catch (error) {
     if ((error as Refusal).code === 'attributes_required') return void required(live, row, error), false;
     const { said, again: use } = refusal(error);
-    const text = `${t(NOT[cmd])}. ${said}`;
+    // The server's text speaks of the agent as of somebody else.
+    const why = cmd === 'pick' && !offline(error) ? await notPicked(error, row).catch(() => undefined) : undefined;
+    const text = `${t(NOT[cmd])}. ${why ?? said}`;
     const run = use ? () => void again(live, row) : undefined;
     if (live.store.state.current === conv) live.store.set({ refused: { conv, words: text, again: run, cause: offline(error) } });
     else live.toast(`${called(row)}: ${text}`, { bad: true, action: run && { name: t('tryAgain'), run }, cause: offline(error) });

@@ -94,7 +94,7 @@ function All({ current }: { current?: string }) {
 
 /** How long a conversation has lasted, or since when nobody has written in an open one. */
 function Lasted({ row, idle = false }: { row: ListRow; idle?: boolean }) {
-  const now = useNow(60_000);
+  const now = useNow(1_000);
   if (idle) return <span className="sub num id">{row.ended_at === undefined && clock(now - row.active_at)}</span>;
   return <span className="sub num du">{clock((row.ended_at ?? now) - row.started_at)}</span>;
 }

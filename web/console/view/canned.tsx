@@ -65,7 +65,7 @@ function Responses({ values, insert, edit }: Pick<Props, 'values' | 'insert'> & 
   const on = () => page(found?.answers.at(-1)?.cursor).then((next) => setFound((old) => ({ answers: [...(old?.answers ?? []), ...next.answers], more: next.more })), (error: unknown) => setProblem(words(error)));
   return (
     <>
-      <input className="in" type="search" aria-label={t('findResponse')} placeholder={t('findResponse')} autoFocus value={query} onChange={(e) => setQuery(e.target.value)} />
+      <input className="in" type="search" aria-label={t('findResponse')} placeholder={t('findResponse')} autoFocus data-first value={query} onChange={(e) => setQuery(e.target.value)} />
       {problem !== '' && <p className="t-bad" role="alert">{problem}</p>}
       {found?.answers.length === 0 && <p className="meta" role="status">{query === '' ? <><b>{t('noneYet')}</b><br />{t('noneYetMeans')}</> : t('noneMatch')}</p>}
       <ul>
@@ -80,7 +80,7 @@ function Responses({ values, insert, edit }: Pick<Props, 'values' | 'insert'> & 
         )} />
       </ul>
       {found?.more && <button type="button" className="btn sm" onClick={() => void on()}>{t('showMore')}</button>}
-      {query !== '' && <Articles query={query} insert={insert} />}
+      {(query !== '' || found?.answers.length === 0) && <Articles query={query} insert={insert} />}
     </>
   );
 }

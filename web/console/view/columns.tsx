@@ -28,7 +28,7 @@ export function Heads({ columns }: { columns: readonly Column[] }) {
         const text = `${t(name)}${by === id ? ' ↑' : by === `-${id}` ? ' ↓' : ''}`;
         return <button key={id} type="button" className="cut" style={{ gridArea: area }} aria-label={t('sortBy', { name: text })} title={text} onClick={() => change({ by: by === id ? `-${id}` : id })}>{text}</button>;
       })}
-      <button type="button" className="btn sm" style={{ gridArea: 'st' }} onClick={() => setChoosing(true)}>{t('columns')}</button>
+      <span className="st">{main('presence')}<button type="button" className="ib sm" aria-label={t('columns')} title={t('columns')} onClick={() => setChoosing(true)}><Icon name="settings" className="sm" /></button></span>
       {choosing && <Choose columns={columns} close={() => setChoosing(false)} />}
     </div>
   );

@@ -1,8 +1,8 @@
 import type { Row } from '@parley/client';
 import { type CSSProperties, Fragment, type ReactNode, Suspense, useCallback, useEffect, useMemo, useRef, useState } from 'react';
-import { useNavigate } from 'react-router';
+import { Link, useNavigate } from 'react-router';
 import { type CustomItemComponentProps, Virtualizer, type VirtualizerHandle } from 'virtua';
-import { type Group, grouped, inNoQueue } from '../live/groups';
+import { type Group, grouped, inNoQueue, ticketsToPick } from '../live/groups';
 import { count, t } from '../speech';
 import { Empty, Icon, Skeleton } from './bits';
 import { useLive, useLiveState, useToday } from './context';
@@ -58,6 +58,7 @@ export function List({ current, quiet }: { current: string | undefined; quiet: b
       {phone && <Suspense fallback={<div className="buckets"><a /></div>}><Buckets groups={mineNow} at={bucket ?? 'reply'} queue={filter.queue} /></Suspense>}
       <FilterChips filter={filter} queues={phone} />
       <Strips writing />
+      {phone && <Tickets />}
       {!quiet && <Offers pane={pane} />}
       <div className="rows" role="region" aria-label={t('conversations')} tabIndex={0} {...hold}>
         {bucket === 'new' ? <Suspense><Waiting queue={filter.queue} plain current={current} /></Suspense> : (
@@ -72,6 +73,12 @@ export function List({ current, quiet }: { current: string | undefined; quiet: b
       </div>
     </section>
   );
+}
+
+/** On phones, which have no room for the home page beside the list: the way to the tickets that wait. */
+function Tickets() {
+  const n = useLiveState((s) => ticketsToPick(s.queues));
+  return n > 0 && <div className="strips"><Link className="bar info" to="/home"><Icon name="note" className="sm" /><span className="grow">{t('ticketsWait', { n })}</span><Icon name="cright" className="sm" /></Link></div>;
 }
 
 const rowsOf = (all: Group[]) => all.reduce((n, g) => n + (g.name === 'done' ? 0 : g.rows.length), 0);

@@ -5,7 +5,7 @@ import { t as main } from '../speech';
 import { count, t } from '../words/lists';
 import { useLive, useLiveState } from './context';
 import { NotDone } from './listacts';
-import { Sheet } from './sheet';
+import { Sheet, SheetTitle } from './sheet';
 import './shut.css';
 
 /** Whose conversations are moved: those that wait in a queue, or those that an agent has. */
@@ -58,7 +58,7 @@ function MoveSheet({ from, label, close, done }: { from: Source; label: string; 
   const options = (kind: string, of: readonly { id: string; name: string }[]) => of.map((one) => <option key={one.id} value={kind + one.id} dir="auto">{one.name}</option>);
   return (
     <Sheet label={label} close={close} className="shutq">
-      <h2>{label}</h2>
+      <SheetTitle text={label} close={close} />
       <form onSubmit={(e) => void move(e)}>
         <label>{t('moveTo')}
           <select className="in" required value={to} onChange={(e) => setTo(e.target.value)}>

@@ -1,6 +1,6 @@
 import { useEffect } from 'react';
 import { Link, useParams, useSearchParams } from 'react-router';
-import { clock, time } from '../format/clock';
+import { clock, moment, time } from '../format/clock';
 import { type QueueView, unattendable, waitingIn } from '../live/me';
 import { t } from '../words/lists';
 import { ClosedMark, Empty, Icon, Skeleton } from './bits';
@@ -66,7 +66,9 @@ export function QueuePage() {
       </div>
       <Strips />
       {queue && <Shut q={queue} as="strip" />}
+      {queue?.closed && !queue.by_hand && <div className="strips"><div className="bar info" role="status"><Icon name="moon" /><span>{t('statusClosed')}{queue.opens_at && ` · ${t('opensAt', { time: moment(queue.opens_at) })}`}</span></div></div>}
       {queue && <Figures queue={queue} />}
+      {queue && queue.waiting > 1 && <p className="meta lnote">{t('orderOfQueue')}</p>}
       {every || queue ? (
         <div className="grow" style={{ overflow: 'auto' }} role="region" aria-label={t('statusWaiting')} tabIndex={0}><Waiting queue={queue?.id} /></div>
       ) : queues === null ? <Skeleton rows={5} height={60} /> : <Empty icon="stNew" title={t('queueNotFound')}>{t('queueNotFoundWhy')}</Empty>}

@@ -162,7 +162,7 @@ function HitRow({ hit, to, current }: { hit: Hit; to: string; current: boolean }
       <span className="cut"><b><bdi>{hit.name || main('anonymous')}</bdi></b> <span className="meta num">#{hit.number}</span>{hit.kind === 'ticket' && <> <span className="chip">{main('ticket')}</span></>}</span>
       <span className="sub cut" dir="auto">{hit.note && <Icon name="lock" className="sm" />}{atMatches(hit).map((part, i) => (i % 2 ? <mark key={i}>{part}</mark> : part))}</span>
       <span className="sub cut who" dir="auto">{hit.queue.name}</span>
-      <span className="sub st"><StatusMark row={hit} /></span>
+      <span className="sub st"><StatusMark row={{ ...hit, route: 'queued' }} /></span>
       <When at={hit.at} className="sub num at" />
     </Link>
   );

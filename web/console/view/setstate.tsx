@@ -8,12 +8,13 @@ import { Icon } from './bits';
 import { useLive, useLiveState } from './context';
 import { AcceptOffers, choices } from './presence';
 import { rich } from './rich';
-import { Sheet } from './sheet';
+import { Sheet, SheetTitle } from './sheet';
 import './shut.css';
 
 interface Person {
   id: string;
   name: string;
+  presence?: string;
 }
 
 /** Opens the dialog in which a supervisor changes the status of an agent. `small` is a button without text. */
@@ -32,12 +33,12 @@ export function StateButton({ of, small = false }: { of: Person; small?: boolean
 
 const OUT = 'out';
 
-function StateSheet({ of: { id, name }, label, close }: { of: Person; label: string; close: () => void }) {
+function StateSheet({ of: { id, name, presence = 'accepting' }, label, close }: { of: Person; label: string; close: () => void }) {
   const live = useLive();
   const centre = useLiveState((s) => s.centre);
   // Only the agent, or the telephone system, knows of a phone call.
   const list = choices(centre).filter(({ state }) => state !== 'call');
-  const [chosen, choose] = useState(String(list.findIndex(({ state }) => state === 'break')));
+  const [chosen, choose] = useState(String(list.findIndex(({ state }) => state === (presence === 'accepting' ? 'break' : 'accepting'))));
   const [say, setSay] = useState('');
   const [problem, setProblem] = useState('');
   const [busy, setBusy] = useState(false);
@@ -56,7 +57,7 @@ function StateSheet({ of: { id, name }, label, close }: { of: Person; label: str
   };
   return (
     <Sheet label={label} close={close} className="shutq">
-      <h2 dir="auto">{name}</h2>
+      <SheetTitle text={name} close={close} />
       <form onSubmit={(e) => void save(e)}>
         <label>{main('presence')}
           <select className="in" value={chosen} onChange={(e) => choose(e.target.value)}>

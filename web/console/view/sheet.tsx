@@ -47,6 +47,8 @@ export function Sheet({ label, close, wide = false, bare = false, keeps = bare, 
   useEffect(() => {
     const before = document.activeElement as HTMLElement | null;
     box.current?.showModal();
+    // React's autoFocus has no effect in a dialog that is not open yet.
+    box.current?.querySelector<HTMLElement>('[data-first]')?.focus();
     return () => {
       // A dialog that is removed from the page without being closed does not restore the focus.
       if (document.activeElement === null || document.activeElement === document.body) before?.focus();
@@ -79,6 +81,18 @@ export function Sheet({ label, close, wide = false, bare = false, keeps = bare, 
         </div>
       )}
     </dialog>
+  );
+}
+
+/** The heading of a sheet that has no Cancel button. The focus starts in the content, not on its button. */
+export function SheetTitle({ text, close }: { text: string; close: () => void }) {
+  const [shown, setShown] = useState(false);
+  useEffect(() => setShown(true), []);
+  return (
+    <div className="row" style={{ minHeight: 28 }}>
+      <h2 className="grow"><bdi>{text}</bdi></h2>
+      {shown && <button type="button" className="ib sm" aria-label={t('close')} title={t('close')} onClick={close}><Icon name="x" /></button>}
+    </div>
   );
 }
 

@@ -9,7 +9,7 @@ import { locale } from '../speech';
 import { type Key, t } from '../words/supervise';
 import { Icon } from './bits';
 import { useLive } from './context';
-import { Sheet } from './sheet';
+import { Sheet, SheetTitle } from './sheet';
 import './shut.css';
 
 type State = 'closed' | 'open' | 'hours';
@@ -71,7 +71,7 @@ function ShutSheet({ q, label, close }: { q: QueueView; label: string; close: ()
   };
   return (
     <Sheet label={label} close={close} className="shutq">
-      <h2 dir="auto">{q.name}</h2>
+      <SheetTitle text={q.name} close={close} />
       {q.by_hand && <p className="meta"><ShutState q={q} /></p>}
       <form onSubmit={(e) => void save(e)}>
         <div className="seg" role="group" aria-label={label}>

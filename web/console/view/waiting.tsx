@@ -3,14 +3,15 @@ import { type MouseEvent, useEffect, useState } from 'react';
 import { useNavigate } from 'react-router';
 import { clock } from '../format/clock';
 import { oneLine } from '../format/text';
+import { typeAhead } from '../live/ahead';
 import { convPath } from '../live/buckets';
 import { takes } from '../live/groups';
 import { reason } from '../live/held';
 import type { ListRow } from '../live/listing';
 import { waitingIn } from '../live/me';
+import { notTaken } from '../live/nottaken';
 import { nameOf } from '../live/rows';
 import type { Question } from '../live/subjects';
-import { words } from '../live/words';
 import { t } from '../words/lists';
 import { Assignees } from './assign';
 import { Avatar, Empty, Ends, Icon, Skeleton } from './bits';
@@ -28,6 +29,8 @@ export function Waiting({ queue, plain = false, current }: { queue: string | und
   // The address includes the list, so that it stays beside the conversation.
   const look = (row: ListRow, state?: object) => void navigate(convPath(row.number, 'new', queue, row.conv), { state });
   const counted = useLiveState((s) => waitingIn(s.queues, queue));
+  // For those who see the conversations, the list is only ahead of the count.
+  const sees = useLiveState((s) => queue !== undefined && takes(s.queues, { queue: { id: queue, name: '' }, status: 'new' }));
   const first = useLiveState((s) => s.queues?.find((q) => q.id === queue)?.first);
   return (
     <div className={plain ? 'plainq' : ''}>
@@ -35,7 +38,7 @@ export function Waiting({ queue, plain = false, current }: { queue: string | und
         query={{ status: 'new', kind: 'live', sort: 'unanswered', ...(queue === undefined ? {} : { queue }) }}
         first={first?.map((w) => w.conv)}
         beside={{ current, open: (row) => look(row, { stay: true }) }}
-        empty={counted === undefined ? <Skeleton rows={3} height={60} /> : counted === 0 ? <Empty icon="check" title={t('nobodyWaits')}>{t('newAppearHere')}</Empty> : <Empty icon="stNew" title={t('waitingCount', { n: counted })}>{t('membersSee')}</Empty>}
+        empty={counted === undefined || (counted > 0 && sees) ? <Skeleton rows={3} height={60} /> : counted === 0 ? <Empty icon="check" title={t('nobodyWaits')}>{t('newAppearHere')}</Empty> : <Empty icon="stNew" title={t('waitingCount', { n: counted })}>{t('membersSee')}</Empty>}
       >
         {(row, i, gone) => <Waiter listed={row} place={i + 1} queue={queue === undefined ? row.queue.name : undefined} plain={plain} gone={gone} current={row.conv === current} look={() => look(row)} />}
       </Listed>
@@ -77,11 +80,14 @@ function Waiter({ listed, place, queue, plain, gone, current, look }: WaiterProp
   const pick = async () => {
     setBusy(true);
     setProblem('');
+    const ahead = typeAhead(live.drafts, conv);
     try {
       await live.command('pick', { conv });
+      ahead?.opens();
       void navigate(`/c/${number}?id=${conv}`, { state: { compose: true } });
     } catch (error) {
-      setProblem(words(error));
+      ahead?.fails();
+      setProblem(notTaken(error, '', listed.queue.name));
       setBusy(false);
     }
   };

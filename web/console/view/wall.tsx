@@ -62,7 +62,7 @@ export function Wall() {
   useLateSound(live.bell, sound, told?.filter(isLate(now)).map((q) => q.id));
   return (
     <>
-      <div className="top">
+      <div className="top walltop">
         <h1>{t('wall')}</h1>
         <TeamButton team={team} show={(name, ids) => change({ team: name || null, queues: ids.join() || null })} />
         <span className="grow" />
@@ -112,11 +112,11 @@ function Figures({ sums, ratings, service, agents, now }: { sums: Totals; rating
   const none = waiting === 0 ? t('nobodyWaiting') : t('waitForOpening');
   const old = oldestTicket && !unattendable(oldestTicket) && oldTicket(oldestTicket.oldest_ticket, now);
   return (
-    <ul className={`card kpis ${tickets > 0 ? 'more' : ''}`}>
+    <ul className={`card kpis ${tickets > 0 ? 'nine' : ''}`}>
       <Figure to={`/queues/all?${then}`} name={t('statusWaiting')} value={String(waiting)} tone={late > 0 ? 'bad' : ''} words={attendable === 0 ? none : late > 0 ? count('queuesBeyond', late) : t('allWithin')} />
       <Figure to={oldest ? `/queues/${oldest.id}?n=${oldest.waiting}&at=${Math.floor(now / 1000) * 1000}` : '/queues/all'} name={t('waitLongest')} value={oldest ? clock(wait) : t('noneNow')} tone={oldest ? lateness(wait, oldest.reply_ms) : ''} words={oldest?.name ?? none} />
       {tickets > 0 && <Figure to="/all?kind=ticket&status=new" name={t('waitingTickets')} value={String(tickets)} tone={old ? 'warn' : ''} words={oldestTicket ? t('oldestTicket', { time: clock(now - oldestTicket.oldest_ticket!) }) : ''} />}
-      <Figure to="/reports?figure=service_level&period=today&by=queue" name={t('serviceLevel')} value={percent(serviceLevel(service?.today))} tone="" words={service?.today.all ? t('lastHalfHour', { share: percent(serviceLevel(service.lately)) }) : t('noChatsYet')} />
+      <Figure to="/reports?figure=service_level&period=today&by=queue" name={t('serviceLevel')} value={percent(serviceLevel(service?.today))} tone="" words={service?.today.all ? t('lastHalfHour', { share: percent(serviceLevel(service.lately)) }) : t('noChatsYet')} caveat={late > 0 && service?.today.all ? t('lateNotCounted') : undefined} />
       <Figure to="/wall?state=accepting" name={t('accepting')} value={String(accepting)} of={t('ofHere', { here })} tone={attendable > 0 && accepting === 0 ? 'bad' : ''} words={others.map(([n, w]) => t(w, { n })).join(', ') || t('everybody')} />
       <Figure to="/wall?state=accepting" name={t('freeSlots')} value={String(free)} of={t('ofN', { n: limit })} tone={attendable > 0 && free === 0 ? 'warn' : ''} words={free === 0 ? (limit === 0 ? t('nobodyAccepts') : t('allInUse')) : t('ofAccepting')} />
       <Figure to="/all?status=open" name={t('inHand')} value={String(sums.inHand)} tone="" words={t('openNow')} />
@@ -133,15 +133,18 @@ interface FigureProps {
   of?: string;
   tone: Tone;
   words: string;
+  /** Why the figure looks better than things are. */
+  caveat?: string;
 }
 
-function Figure({ to, name, value, of, tone, words }: FigureProps) {
+function Figure({ to, name, value, of, tone, words, caveat }: FigureProps) {
   return (
     <li>
       <Link to={to} className={`kpi ${tone ? `is-${tone}` : ''}`}>
         <span className="k">{name}</span>
         <span className="v">{value}{of && <small> {of}</small>}</span>
         <span className={`w ${tone ? `t-${tone}` : 'q'}`}>{tone && <><Icon name={MARK[tone]} /><span className="vh">{t(WORD[tone])}: </span></>}<span className="cut">{words}</span></span>
+        {caveat && <span className="w t-warn">{caveat}</span>}
       </Link>
     </li>
   );

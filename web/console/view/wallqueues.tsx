@@ -57,7 +57,7 @@ function QueueRow({ q, now, tickets }: { q: QueueView; now: number; tickets: boo
       <td className="r" data-of={t('oldest')}>{q.oldest_since ? (hot ? <b className={hot}>{clock(wait)}</b> : clock(wait)) : t('noneNow')}</td>
       <td className="r" data-of={t('estimate')}>{estimate(q)}</td>
       <td className="r" data-of={t('accepting')}><Link to="/wall?state=accepting">{q.accepting}<span className="vh"> {t('acceptingIn', { queue: q.name })}</span></Link></td>
-      <td className="r" data-of={t('freeAgents')}>{q.free === 0 && q.waiting > 0 && !rests ? <b className="mid">0</b> : q.free}</td>
+      <td className="r" data-of={t('freeAgents')}><Link to="/wall?state=accepting">{q.free === 0 && q.waiting > 0 && !rests ? <b className="mid">0</b> : q.free}<span className="vh"> {t('freeAgents')}, <bdi>{q.name}</bdi></span></Link></td>
       <td className="r" data-of={t('answered')}>{q.assigned ?? 0}</td>
       <td className="r" data-of={t('late')}>{q.late}</td>
       <td className="r" data-of={t('abandoned')}><Link to={`/all?status=abandoned&queue=${q.id}`}>{q.ended ?? 0}<span className="vh"> {t('abandonedIn', { queue: q.name })}</span></Link></td>

@@ -18,6 +18,7 @@ const card = () => import('./card');
 const Card = later('lists', card, (m) => m.Card);
 const AllBeside = later('lists', () => import('./all'), (m) => m.AllBeside);
 const SearchBeside = later('lists', () => import('./search'), (m) => m.SearchBeside);
+const Gone = later('lists', () => import('./gone'), (m) => m.Gone);
 const Home = later('lists', () => import('./home'), (m) => m.Home);
 const Beside = later('lists', card, (m) => m.Beside);
 
@@ -42,6 +43,8 @@ export function Work() {
   const Results = BESIDE[search.get('in') ?? ''];
   const cardOpen = search.get('card') === '1' || beside !== undefined;
   const missing = useMissing(number, conv, row !== undefined, online);
+  const shown = useRef({ number: '', conv: '' });
+  if (row && number !== undefined) shown.current = { number, conv: row.conv };
 
   // Loaded while the rows arrive or the agent looks at the list, so that a conversation opens immediately.
   useEffect(() => void early('main', conversation), []);
@@ -82,6 +85,8 @@ export function Work() {
       <section className="conv" data-pane aria-label={row ? t('convNumber', { number: row.number }) : t('conversation')}>
         {row ? (
           <Suspense fallback={<div aria-busy="true" className="pane" />}><Conversation key={row.conv} row={row} found={Number(search.get('seq')) || undefined} toggleCard={toggle} /></Suspense>
+        ) : missing && shown.current.number === number ? (
+          <Suspense><Gone {...shown.current} /></Suspense>
         ) : missing ? (
           <Empty icon="search" title={t('numberNotHere', { number: number ?? '' })}>{t('numberNotHereWhy')}</Empty>
         ) : number !== undefined ? (

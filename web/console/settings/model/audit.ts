@@ -43,7 +43,8 @@ export function valueOf(entry: Entry, { field: name }: Change, value: unknown, w
   if (setting(kind, name)) return words(keyOf(kind!, entry.object?.id), name, value);
   if (name !== 'by_hand') return value === undefined ? s('none') : String(value);
   const { open, until } = (value ?? {}) as { open?: boolean; until?: number };
-  if (open === undefined) return t('byHours');
+  // A change by hand is ended by setting its end to that moment.
+  if (open === undefined || (until && until <= entry.at)) return t('byHours');
   const state = t(open ? 'handOpen' : 'handClosed');
   return until ? t('handUntil', { state, time: moment(until) }) : state;
 }

@@ -54,6 +54,7 @@ export const words: Supervise = {
   gridAgent: 'الصف {row}: لا أحد لديه اسم الدخول "{name}"',
   gridTwice: 'الصف {row}: {name} مكرر',
   gridRank: 'الصف {row}: "{name}" ليس رتبة من 1 إلى 100',
+  noRank: '"{name}" ليس رتبة من 1 إلى 100',
   openOrClose: 'فتح أو إغلاق',
   openOrCloseQueue: 'فتح أو إغلاق {queue}',
   closedBy: 'أغلقها {name}',

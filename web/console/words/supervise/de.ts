@@ -54,6 +54,7 @@ export const words: Supervise = {
   gridAgent: 'Zeile {row}: Niemand hat den Anmeldenamen „{name}“',
   gridTwice: 'Zeile {row}: {name} kommt zweimal vor',
   gridRank: 'Zeile {row}: „{name}“ ist kein Rang von 1 bis 100',
+  noRank: '„{name}“ ist kein Rang von 1 bis 100',
   openOrClose: 'Öffnen oder schließen',
   openOrCloseQueue: '{queue} öffnen oder schließen',
   closedBy: 'Geschlossen von {name}',

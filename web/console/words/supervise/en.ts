@@ -53,6 +53,7 @@ export const words = {
   gridAgent: 'Row {row}: nobody has the sign-in name "{name}"',
   gridTwice: 'Row {row}: {name} is there twice',
   gridRank: 'Row {row}: "{name}" is no rank from 1 to 100',
+  noRank: '"{name}" is no rank from 1 to 100',
   openOrClose: 'Open or close',
   openOrCloseQueue: 'Open or close {queue}',
   closedBy: 'Closed by {name}',

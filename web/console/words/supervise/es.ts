@@ -54,6 +54,7 @@ export const words: Supervise = {
   gridAgent: 'Fila {row}: nadie tiene el nombre de acceso «{name}»',
   gridTwice: 'Fila {row}: {name} aparece dos veces',
   gridRank: 'Fila {row}: «{name}» no es un rango de 1 a 100',
+  noRank: '«{name}» no es un rango de 1 a 100',
   openOrClose: 'Abrir o cerrar',
   openOrCloseQueue: 'Abrir o cerrar {queue}',
   closedBy: 'Cerrada por {name}',

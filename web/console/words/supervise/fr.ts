@@ -54,6 +54,7 @@ export const words: Supervise = {
   gridAgent: 'Ligne {row} : personne n’a l’identifiant « {name} »',
   gridTwice: 'Ligne {row} : {name} y figure deux fois',
   gridRank: 'Ligne {row} : « {name} » n’est pas un rang de 1 à 100',
+  noRank: '« {name} » n’est pas un rang de 1 à 100',
   openOrClose: 'Ouvrir ou fermer',
   openOrCloseQueue: 'Ouvrir ou fermer {queue}',
   closedBy: 'Fermée par {name}',

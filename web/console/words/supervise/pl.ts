@@ -54,6 +54,7 @@ export const words: Supervise = {
   gridAgent: 'Wiersz {row}: nikt nie ma nazwy logowania „{name}”',
   gridTwice: 'Wiersz {row}: {name} występuje dwa razy',
   gridRank: 'Wiersz {row}: „{name}” nie jest rangą od 1 do 100',
+  noRank: '„{name}” nie jest rangą od 1 do 100',
   openOrClose: 'Otwórz lub zamknij',
   openOrCloseQueue: 'Otwórz lub zamknij: {queue}',
   closedBy: 'Zamknięta przez: {name}',

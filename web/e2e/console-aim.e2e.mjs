@@ -1,0 +1,77 @@
+// Keys and clicks reach the conversation for which they were meant, also while the page changes.
+import assert from 'node:assert/strict';
+import { after, before, test } from 'node:test';
+import { desk, talk } from './lib/desk.mjs';
+import { until } from './lib/listen.mjs';
+
+let place;
+before(async () => {
+  place = await desk();
+});
+after(() => place.close());
+
+test('an offer moves no row under the pointer, and what is typed after accepting it goes to its customer', async () => {
+  let answer;
+  const answered = new Promise((resolve) => (answer = resolve));
+  const one = await place.open(talk('jurgen'), { hold: { accept: () => answered } });
+  const { page, box, row, line } = one;
+  await box.click();
+  const { x, y } = await row('Anna-Lena').boundingBox();
+  // By the page's own clock: on a busy machine the test's would be late, and the pointer would rest.
+  const moving = await row('Anna-Lena').evaluate((at, clientY) => {
+    const move = () => at.dispatchEvent(new PointerEvent('pointermove', { bubbles: true, pointerType: 'mouse', clientY }));
+    move();
+    return setInterval(move, 100);
+  }, y + 20);
+  await one.offer();
+  await page.locator('.offers[data-over=end] .offer', { hasText: 'Tomasz' }).waitFor();
+  assert.equal((await row('Anna-Lena').boundingBox()).y, y);
+  assert.ok(await page.evaluate(([left, top]) => document.elementFromPoint(left, top).closest('a.cv') !== null, [x + 100, y + 20]));
+  if (process.env.SHOTS) await page.screenshot({ path: `${process.env.SHOTS}/offer-over.png` });
+  await page.evaluate((id) => clearInterval(id), moving);
+  await until(async () => (await row('Anna-Lena').boundingBox()).y > y, 'the offer takes its place');
+
+  await page.keyboard.press('Control+Shift+Y');
+  await page.keyboard.type('Hello dear, ');
+  if (process.env.SHOTS) await page.screenshot({ path: `${process.env.SHOTS}/ahead.png` });
+  answer();
+  await page.keyboard.type('do you need help?', { delay: 20 });
+  await page.getByRole('textbox', { name: /^Reply to Tomasz/ }).waitFor();
+  await until(async () => (await box.inputValue()) === 'Hello dear, do you need help?', 'the whole sentence');
+
+  await row('Jürgen').click();
+  await page.keyboard.type('Size 43?');
+  await page.getByRole('textbox', { name: /^Reply to Jürgen/ }).waitFor();
+  await until(async () => (await box.inputValue()) === 'Size 43?', 'only what was typed for Jürgen');
+
+  await row('Anna-Lena').focus();
+  await page.keyboard.press('Control+Shift+Enter');
+  assert.deepEqual([await box.inputValue(), line.sent('send'), line.sent('resolve')], ['Size 43?', [], []]);
+  await one.leave();
+});
+
+test('a digit right after B changes the status', async () => {
+  const one = await place.open('/work');
+  await one.row('Jürgen').waitFor();
+  await one.page.keyboard.type('b2');
+  await one.page.getByRole('button', { name: /^Marta.*Not accepting/ }).waitFor();
+  assert.equal(one.line.sent('presence').length, 1);
+  await one.leave();
+});
+
+test('a conversation that is deleted while the agent writes leaves a reason and the text', async () => {
+  const one = await place.open(talk('jurgen'));
+  await one.box.fill('Size 43, then');
+  await one.centre.agents.Ines.call('delete', { conv: one.jurgen });
+  await one.page.getByText(/is no longer available to you/).waitFor();
+  await one.page.locator('.conv').getByText('Size 43, then').waitFor();
+  if (process.env.SHOTS) await one.page.screenshot({ path: `${process.env.SHOTS}/gone.png` });
+  await one.leave();
+});
+
+test('an agent without a free slot is told so in the second person', async () => {
+  const one = await place.open(talk('tomasz'));
+  await one.page.getByRole('button', { name: 'Pick', exact: true }).click();
+  await one.page.getByRole('alert').getByText('Not picked. You have no free slot').waitFor();
+  await one.leave();
+});
