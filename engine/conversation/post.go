@@ -48,7 +48,7 @@ func (d *draft) moveOn(p *conv.Post) {
 		kind = conv.Kind_KIND_TICKET
 	}
 	d.out.Await = d.send(id.Contact, d.contact, &ctc.Command{Body: &ctc.Command_Start{Start: &ctc.Start{
-		Inbox: d.inbox.Bytes(), Message: &conv.Post{Text: p.Text, Attachments: p.Attachments, Via: p.Via, Quoted: p.Quoted, Doubt: p.Doubt}, Key: d.in.Key.Bytes(),
+		Inbox: d.inbox.Bytes(), Message: &conv.Post{Text: p.Text, Attachments: p.Attachments, Via: p.Via, Quoted: p.Quoted, Doubt: p.Doubt, MailId: p.MailId}, Key: d.in.Key.Bytes(),
 		After: d.env.Self.ID.Bytes(), Beside: p.Beside, Language: d.language, Topic: d.topic, Kind: kind, Subject: d.subject,
 	}}})
 }

@@ -29,7 +29,7 @@ func CheckPost(p *conv.Post) error {
 		return ErrTextInvalid
 	case len(text) > maxText && utf8.RuneCountInString(text) > maxText:
 		return ErrTextTooLong
-	case !short(p.GetQuoted(), maxText) || !short(p.GetVia(), maxName) || !short(p.GetDoubt(), maxName):
+	case !short(p.GetQuoted(), maxText) || !short(p.GetVia(), maxName) || !short(p.GetDoubt(), maxName) || !short(p.GetMailId(), maxText):
 		return ErrTextInvalid
 	case len(files) > maxAttachments:
 		return ErrTooManyAttachments

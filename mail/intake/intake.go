@@ -256,9 +256,15 @@ func (t *taken) view(ctx context.Context, conversation id.ID) (*conv.View, error
 	return v.(*conv.View), nil
 }
 
+// usableID is a Message-ID that can stand in a header of the answer.
+var usableID = regexp.MustCompile(`^[!-~]{1,250}$`)
+
 // post returns the message without files. Texts beyond the limits are in a file as well, so that nothing is lost.
 func (t *taken) post() (*conv.Post, []receive.File) {
 	p := &conv.Post{Text: receive.Limit(t.mail.Text, maxText), Quoted: receive.Limit(t.mail.Quoted, maxText), Via: "email", Doubt: t.doubt}
+	if usableID.MatchString(t.mail.ID) {
+		p.MailId = t.mail.ID
+	}
 	files := t.mail.Files
 	if p.Text != t.mail.Text || p.Quoted != t.mail.Quoted {
 		all := receive.File{Name: "message.txt", Type: "text/plain", Data: []byte(t.mail.Text + "\n\n" + t.mail.Quoted)}

@@ -467,7 +467,7 @@ func TestAReplyToTheOwnEmailJoinsItsTicket(t *testing.T) {
 		c, _ := r.begin()
 		r.take(r.mail(ann, "help@shop.example", "Size 43, I mean.", "In-Reply-To: <1@mail.example.org>"), "")
 		r.take(r.mail("ben@example.org", "help@shop.example", "Mine too.", "In-Reply-To: <1@mail.example.org>"), "")
-		if m := r.messages(c); len(m) != 2 || m[1].Text != "Size 43, I mean." {
+		if m := r.messages(c); len(m) != 2 || m[1].Text != "Size 43, I mean." || m[0].MailId != "1@mail.example.org" || m[1].MailId != "2@mail.example.org" {
 			t.Errorf("%v", m)
 		}
 		r.count(ann, 1)

@@ -3,6 +3,7 @@
 package send
 
 import (
+	"cmp"
 	"context"
 	"crypto/tls"
 	"errors"
@@ -187,6 +188,10 @@ func (s *Sender) compose(ctx context.Context, c *centre.Config, conversationID, 
 		messages = slices.DeleteFunc(messages, func(x text.Message) bool { return x.Customer })
 		if most := c.Inbox(inbox).MostMailed(); len(messages) > most {
 			messages, upto = messages[:most], messages[most-1].Pub
+		}
+		for _, e := range events { // so that mail programs show the replies below the customer's e-mail
+			body, _ := e.Body.(*conv.Event)
+			out.Answered = cmp.Or(body.GetPosted().GetMailId(), out.Answered)
 		}
 		out.Kind = text.Unread
 		if ticket {

@@ -165,7 +165,7 @@ func (l *log) History(_ context.Context, h actors.History) ([]event.Event, error
 		by   event.Author
 	}{{1, "Hello", event.Customer(id.ID{9})}, {0, "SECRET-NOTE", event.Agent(ana)}, {2, "SECRET-DELETED", event.Agent(ana)}, {3, "On its **way**", event.Agent(ana)}, {4, "And the boots", event.Agent(ana)}} {
 		if x.pub > h.After && len(all) < h.Limit {
-			all = append(all, event.Event{Seq: uint64(i + 1), Pub: x.pub, At: now, By: x.by, Body: &conv.Event{Body: &conv.Event_Posted{Posted: &conv.Posted{Text: x.text, Note: x.pub == 0}}}})
+			all = append(all, event.Event{Seq: uint64(i + 1), Pub: x.pub, At: now, By: x.by, Body: &conv.Event{Body: &conv.Event_Posted{Posted: &conv.Posted{Text: x.text, Note: x.pub == 0, MailId: map[uint64]string{1: "1@example.org"}[x.pub]}}}})
 		}
 	}
 	return all, nil

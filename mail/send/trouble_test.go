@@ -7,6 +7,7 @@ import (
 	"errors"
 	"io"
 	"log/slog"
+	"net/mail"
 	"strings"
 	"testing"
 	"testing/synctest"
@@ -201,5 +202,22 @@ func TestSTARTTLSChecksTheCertificate(t *testing.T) {
 	a, conf := (&post{startTLS: true}).serve(t, time.Now().Add(-time.Hour))
 	if _, err := connect(t.Context(), a.Server, conf, "shop.example"); !errors.As(err, new(x509.CertificateInvalidError)) {
 		t.Errorf("an expired certificate: %v", err)
+	}
+}
+
+// Mail programs show a reply below the e-mail of the customer, and the answer to it still finds the conversation.
+func TestRepliesReferToTheCustomersEmail(t *testing.T) {
+	p := &post{}
+	a, conf := p.serve(t, time.Now().Add(time.Hour))
+	s, _ := newSender(t, a, conf)
+	if _, err := send(s, &conv.Mail{Kind: conv.MailKind_UNREAD, Upto: 4}); err != nil {
+		t.Fatal(err)
+	}
+	m, err := mail.ReadMessage(strings.NewReader(p.mails()[0]))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if want := "<" + s.derive().MessageID(a.From, talk, 0) + "> <1@example.org>"; m.Header.Get("In-Reply-To") != "<1@example.org>" || m.Header.Get("References") != want {
+		t.Errorf("%v", m.Header)
 	}
 }

@@ -51,6 +51,7 @@ type Mail struct {
 	From, Sender string // address and name
 	ReplyTo, To  string
 	ID, Thread   string // Message-IDs of this e-mail, and of the conversation
+	Answered     string // Message-ID of the customer's e-mail that this one answers; empty = none
 	Date         time.Time
 	Files        []File
 }
@@ -225,8 +226,12 @@ func (m *Mail) Bytes() ([]byte, error) {
 	h.SetSubject(subject)
 	h.SetMessageID(m.ID)
 	if m.Thread != "" {
-		h.SetMsgIDList("References", []string{m.Thread})
-		h.SetMsgIDList("In-Reply-To", []string{m.Thread})
+		before := []string{m.Thread}
+		if m.Answered != "" {
+			before = append(before, m.Answered)
+		}
+		h.SetMsgIDList("References", before)
+		h.SetMsgIDList("In-Reply-To", before[len(before)-1:])
 	}
 	if m.Kind != Reply { // so that no absent person answers
 		h.Set("Auto-Submitted", "auto-generated")

@@ -2158,15 +2158,16 @@ func (x *Record) GetEmail() string {
 
 type Post struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	Text          string                 `protobuf:"bytes,1,opt,name=text,proto3" json:"text,omitempty"`               // 1 to 10,000 code points unless there are attachments
-	Attachments   []*Attachment          `protobuf:"bytes,2,rep,name=attachments,proto3" json:"attachments,omitempty"` // at most 10
-	Note          bool                   `protobuf:"varint,3,opt,name=note,proto3" json:"note,omitempty"`              // visible to agents only (F43)
-	Beside        [][]byte               `protobuf:"bytes,4,rep,name=beside,proto3" json:"beside,omitempty"`           // to a closed conversation: resolved ones that do not keep a new one from beginning
-	Answer        []byte                 `protobuf:"bytes,5,opt,name=answer,proto3" json:"answer,omitempty"`           // the canned response that an agent's text came from
-	Via           string                 `protobuf:"bytes,130,opt,name=via,proto3" json:"via,omitempty"`               // email: the customer has written by e-mail; empty = in the chat
-	Quoted        string                 `protobuf:"bytes,131,opt,name=quoted,proto3" json:"quoted,omitempty"`         // what the e-mail repeats: signature and earlier messages
-	Doubt         string                 `protobuf:"bytes,132,opt,name=doubt,proto3" json:"doubt,omitempty"`           // why an e-mail begins a conversation of its own: other_sender or forged
-	To            []byte                 `protobuf:"bytes,390,opt,name=to,proto3" json:"to,omitempty"`                 // of a supervisor's note: the only agent who reads it (F72)
+	Text          string                 `protobuf:"bytes,1,opt,name=text,proto3" json:"text,omitempty"`                     // 1 to 10,000 code points unless there are attachments
+	Attachments   []*Attachment          `protobuf:"bytes,2,rep,name=attachments,proto3" json:"attachments,omitempty"`       // at most 10
+	Note          bool                   `protobuf:"varint,3,opt,name=note,proto3" json:"note,omitempty"`                    // visible to agents only (F43)
+	Beside        [][]byte               `protobuf:"bytes,4,rep,name=beside,proto3" json:"beside,omitempty"`                 // to a closed conversation: resolved ones that do not keep a new one from beginning
+	Answer        []byte                 `protobuf:"bytes,5,opt,name=answer,proto3" json:"answer,omitempty"`                 // the canned response that an agent's text came from
+	Via           string                 `protobuf:"bytes,130,opt,name=via,proto3" json:"via,omitempty"`                     // email: the customer has written by e-mail; empty = in the chat
+	Quoted        string                 `protobuf:"bytes,131,opt,name=quoted,proto3" json:"quoted,omitempty"`               // what the e-mail repeats: signature and earlier messages
+	Doubt         string                 `protobuf:"bytes,132,opt,name=doubt,proto3" json:"doubt,omitempty"`                 // why an e-mail begins a conversation of its own: other_sender or forged
+	MailId        string                 `protobuf:"bytes,520,opt,name=mail_id,json=mailId,proto3" json:"mail_id,omitempty"` // Message-ID of the e-mail, to which the answer refers
+	To            []byte                 `protobuf:"bytes,390,opt,name=to,proto3" json:"to,omitempty"`                       // of a supervisor's note: the only agent who reads it (F72)
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2253,6 +2254,13 @@ func (x *Post) GetQuoted() string {
 func (x *Post) GetDoubt() string {
 	if x != nil {
 		return x.Doubt
+	}
+	return ""
+}
+
+func (x *Post) GetMailId() string {
+	if x != nil {
+		return x.MailId
 	}
 	return ""
 }
@@ -4993,9 +5001,10 @@ type Posted struct {
 	Note          bool                   `protobuf:"varint,3,opt,name=note,proto3" json:"note,omitempty"`
 	By            []byte                 `protobuf:"bytes,4,opt,name=by,proto3" json:"by,omitempty"`         // last line of a state or view only: the agent who wrote it; events have their actor
 	Answer        []byte                 `protobuf:"bytes,5,opt,name=answer,proto3" json:"answer,omitempty"` // the canned response that the text came from; customers never get it
-	Via           string                 `protobuf:"bytes,130,opt,name=via,proto3" json:"via,omitempty"`     // as in Post; customers get none of the three
+	Via           string                 `protobuf:"bytes,130,opt,name=via,proto3" json:"via,omitempty"`     // as in Post; customers get none of the four
 	Quoted        string                 `protobuf:"bytes,131,opt,name=quoted,proto3" json:"quoted,omitempty"`
 	Doubt         string                 `protobuf:"bytes,132,opt,name=doubt,proto3" json:"doubt,omitempty"`
+	MailId        string                 `protobuf:"bytes,520,opt,name=mail_id,json=mailId,proto3" json:"mail_id,omitempty"`
 	Deleted       bool                   `protobuf:"varint,90,opt,name=deleted,proto3" json:"deleted,omitempty"`                          // last line of a state or view only
 	Mailed        bool                   `protobuf:"varint,120,opt,name=mailed,proto3" json:"mailed,omitempty"`                           // sent by e-mail if a customer who has left does not read it
 	ReplyUntil    int64                  `protobuf:"varint,180,opt,name=reply_until,json=replyUntil,proto3" json:"reply_until,omitempty"` // of a customer: when the time for the agent's reply is over (T20); 0 = unchanged
@@ -5087,6 +5096,13 @@ func (x *Posted) GetQuoted() string {
 func (x *Posted) GetDoubt() string {
 	if x != nil {
 		return x.Doubt
+	}
+	return ""
+}
+
+func (x *Posted) GetMailId() string {
+	if x != nil {
+		return x.MailId
 	}
 	return ""
 }
@@ -8302,7 +8318,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x06Record\x12\x18\n" +
 	"\acontact\x18\x01 \x01(\fR\acontact\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x14\n" +
-	"\x05email\x18\x03 \x01(\tR\x05email\"\xed\x01\n" +
+	"\x05email\x18\x03 \x01(\tR\x05email\"\x87\x02\n" +
 	"\x04Post\x12\x12\n" +
 	"\x04text\x18\x01 \x01(\tR\x04text\x129\n" +
 	"\vattachments\x18\x02 \x03(\v2\x17.parley.conv.AttachmentR\vattachments\x12\x12\n" +
@@ -8311,7 +8327,8 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x06answer\x18\x05 \x01(\fR\x06answer\x12\x11\n" +
 	"\x03via\x18\x82\x01 \x01(\tR\x03via\x12\x17\n" +
 	"\x06quoted\x18\x83\x01 \x01(\tR\x06quoted\x12\x15\n" +
-	"\x05doubt\x18\x84\x01 \x01(\tR\x05doubt\x12\x0f\n" +
+	"\x05doubt\x18\x84\x01 \x01(\tR\x05doubt\x12\x18\n" +
+	"\amail_id\x18\x88\x04 \x01(\tR\x06mailId\x12\x0f\n" +
 	"\x02to\x18\x86\x03 \x01(\fR\x02to\"T\n" +
 	"\x05Offer\x12\f\n" +
 	"\x01r\x18\x01 \x01(\fR\x01r\x12\x14\n" +
@@ -8509,7 +8526,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\n" +
 	"Unattended\x12\f\n" +
 	"\x01n\x18\x01 \x01(\x04R\x01n\x12\x14\n" +
-	"\x05until\x18\x02 \x01(\x03R\x05until\"\xd4\x02\n" +
+	"\x05until\x18\x02 \x01(\x03R\x05until\"\xee\x02\n" +
 	"\x06Posted\x12\x12\n" +
 	"\x04text\x18\x01 \x01(\tR\x04text\x129\n" +
 	"\vattachments\x18\x02 \x03(\v2\x17.parley.conv.AttachmentR\vattachments\x12\x12\n" +
@@ -8519,6 +8536,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x03via\x18\x82\x01 \x01(\tR\x03via\x12\x17\n" +
 	"\x06quoted\x18\x83\x01 \x01(\tR\x06quoted\x12\x15\n" +
 	"\x05doubt\x18\x84\x01 \x01(\tR\x05doubt\x12\x18\n" +
+	"\amail_id\x18\x88\x04 \x01(\tR\x06mailId\x12\x18\n" +
 	"\adeleted\x18Z \x01(\bR\adeleted\x12\x16\n" +
 	"\x06mailed\x18x \x01(\bR\x06mailed\x12 \n" +
 	"\vreply_until\x18\xb4\x01 \x01(\x03R\n" +
