@@ -178,6 +178,10 @@ test('the palette: the selection first, places, conversations, people; it rememb
   await page.keyboard.press('Control+k');
   await page.getByRole('combobox', { name: /^Find a command/ }).fill('hotel alpen');
   await until(async () => (await found())[0]?.includes('Hotel'), 'somebody who waits elsewhere');
+  for (const words of ['lucia fern', 'lucia@example.org', `#${one.numbers.done}`, `${one.numbers.done}`]) {
+    await page.getByRole('combobox', { name: /^Find a command/ }).fill(words);
+    await until(async () => (await found()).some((text) => text.includes('Lucía')), `who was served a while ago, by ${words}`);
+  }
   await page.getByRole('combobox', { name: /^Find a command/ }).fill('zzz');
   await page.getByText('Nothing found').waitFor();
   await page.keyboard.press('Escape');
@@ -265,7 +269,7 @@ test('writing: emoji by name, Enter turned round, files that stay with their con
   await one.leave();
 });
 
-test('opens at the first unread line where that is above the window, also if something happens before the lines are there', async () => {
+test('everyday: opens at the first unread line where that is above the window, also if something happens before the lines are there', async () => {
   // All that is unread is in the first page of the history.
   const long = async ({ says }) => {
     for (let i = 0; i < 30; i++) await says('anna', `line ${i} of a long story`);
@@ -276,15 +280,41 @@ test('opens at the first unread line where that is above the window, also if som
   await one.row('Anna').waitFor();
   await one.centre.agents.Ines.call('note', { conv: one.anna, text: 'Who takes this?' });
   await one.page.locator('.log').getByText('Who takes this?').waitFor();
+  // The history is ahead of the live events, so it adds lines at both ends.
+  const catchUp = one.line.lag();
+  await one.centre.agents.Ines.call('note', { conv: one.anna, text: 'Marta does.' });
   load();
-  const { seq } = (await one.me.call('view', { conv: one.anna })).row;
   const divider = one.page.locator('.day.new');
   await divider.waitFor();
   const at = async () => (await divider.boundingBox())?.y ?? -1;
   await until(async () => (await at()) > 40 && (await at()) < 300, 'the divider near the top');
-  assert.equal(sent(one, 'marks').some((m) => m.seen >= seq), false, 'not seen yet');
+  catchUp();
+  const { seq } = await one.says('anna', 'Hello?');
+  assert.deepEqual(await readWith(one, seq), [], 'not seen yet');
   await one.page.keyboard.press('End');
   await until(() => sent(one, 'marks').some((m) => m.seen >= seq), 'seen at the end');
+  await one.leave();
+});
+
+/** Waits until the page has confirmed the delivery of this event of Anna's conversation, and returns what it has marked as seen by then. */
+async function readWith(one, seq) {
+  const marks = () => sent(one, 'marks').filter((m) => m.conv === one.anna);
+  await until(() => marks().some((m) => m.delivered >= seq), 'delivered');
+  return marks().map((m) => m.seen).filter(Boolean);
+}
+
+test('earlier lines that could not be loaded are not seen, and can be asked for again', async () => {
+  const one = await place.open(talk('anna'), { before: (_, line) => line.refuse.set('history', { code: 'invalid', message: 'It failed.' }) });
+  const failed = one.page.locator('.conv').getByText('The messages could not be loaded');
+  await failed.waitFor();
+  const { seq } = await one.says('anna', 'Hello?');
+  await one.page.locator('.log').getByText('Hello?').waitFor();
+  await failed.waitFor();
+  assert.deepEqual(await readWith(one, seq), []);
+  one.line.refuse.clear();
+  await one.page.locator('.conv').getByRole('button', { name: 'Try again' }).click();
+  await one.page.locator('.log').getByText('I need it on Friday').waitFor();
+  await until(() => sent(one, 'marks').some((m) => m.seen >= seq), 'seen');
   await one.leave();
 });
 

@@ -68,7 +68,8 @@ export function Timeline({ conv, row, found, watch = false }: { conv: string; ro
   // An event can arrive before the page with the messages, and the first unread one may be further up.
   const first = events[0]?.seq ?? 0;
   const reached = thread.reaches(found ?? divider + 1) || (found === undefined && events.length >= MOST_UNREAD);
-  const ready = (events.length > 0 && reached && (found !== undefined || thread.loaded || events.length >= FEW)) || problem !== '';
+  // The thread may have events that are drawn only in the next render; see useOneEnd.
+  const ready = events === thread.events && events.length > 0 && reached && (found !== undefined || thread.loaded || events.length >= FEW);
   const settled = useOpening(items, found, ready, scroll, list, stick);
   useEffect(() => {
     if (!settled && !reached && found === undefined && first > 0) load();
@@ -102,12 +103,13 @@ export function Timeline({ conv, row, found, watch = false }: { conv: string; ro
     if (box.scrollTop < AHEAD) load();
   };
 
+  const again = <button type="button" className="btn sm" onClick={() => load()}>{t('tryAgain')}</button>;
   const instead = items.length > 0 ? null : problem ? (
-    <Empty icon="warn" title={t('messagesNotLoaded')}>{problem}<br /><button type="button" className="btn sm" onClick={() => load()}>{t('tryAgain')}</button></Empty>
+    <Empty icon="warn" title={t('messagesNotLoaded')}>{problem}<br />{again}</Empty>
   ) : away && <Empty icon="warn" title={t('notLoadedYet')}>{t('messagesComeLater')}</Empty>;
   return (
     <div className="pane">
-      {instead}
+      {instead || (problem && <div className="bar warn" role="status" style={{ margin: 'var(--s-4)' }}><Icon name="warn" />{t('messagesNotLoaded')}{again}</div>)}
       <div className="log" role="log" aria-live="off" aria-label={t('messages')} tabIndex={0} ref={scroll} style={{ flexDirection: 'column', display: instead ? 'none' : undefined }} onWheel={touched} onTouchMove={touched} onKeyDown={(e) => (touched(), lineKeys(e, (key) => items.find((i) => i.key === key), live))} onPointerMove={(e) => e.buttons > 0 && touched()} onPointerDown={touched}>
         <div className="grow" />
         <Virtualizer ref={list} data={peek ? [...items, PEEK] : items} shift={shift} scrollRef={scroll} startMargin={0} onScroll={moved} bufferSize={600}>

@@ -83,10 +83,11 @@ export async function enter(centres, one, path = '/work', { self = 'Marta', past
 
 /**
  * Stands between a browser's pages and their gateway. `said` has what the pages sent; `refuse` maps a command to an error, or a
- * function of its body that gives one, which answers it here, for refusals that no story leads to, and `tell` to an answer; `down` and `cut()` end the line. hold: by command,
- * what its frames wait for.
+ * function of its body that gives one, which answers it here, for refusals that no story leads to, and `tell` to an answer; `down` and `cut()` end the line. After
+ * `lag()` the pages get answers only, until the function that it returns is called. hold: by command, what its frames wait for.
  */
 async function wire(context, hold = {}) {
+  let late;
   const line = {
     said: [],
     refuse: new Map(),
@@ -98,6 +99,13 @@ async function wire(context, hold = {}) {
       for (const page of line.pages) page.send(JSON.stringify(frame));
     },
     sent: (cmd) => line.said.filter((f) => f.cmd === cmd).map((f) => f.body),
+    lag() {
+      late = [];
+      return () => {
+        for (const deliver of late) deliver();
+        late = undefined;
+      };
+    },
     cut() {
       for (const end of line.sockets) end();
       line.sockets.clear();
@@ -112,6 +120,7 @@ async function wire(context, hold = {}) {
       void page.close({ code: 4408 });
       void server.close();
     });
+    server.onMessage((text) => (late && !('re' in JSON.parse(text)) ? late.push(() => page.send(text)) : page.send(text)));
     page.onMessage((text) => {
       const frame = JSON.parse(text);
       line.said.push(frame);
