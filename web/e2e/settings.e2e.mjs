@@ -277,6 +277,7 @@ test('everyday: the look: the preview follows what is typed, a colour that can n
   assert.deepEqual([saved.brand, saved.greeting], ['#767676', 'Ahoy, what can we do?']);
   await page.getByRole('link', { name: /^Install/ }).click();
   await page.getByText(`data-key="${saved.id}"`).waitFor();
+  await page.getByText(`frame-src ${place.demo.base} blob:`).waitFor(); // without blob:, Firefox saves no file
   await page.getByRole('link', { name: /^Privacy/ }).click();
   await one.field('Sites that may show the chat').fill('https://shop.example/\nhttps://www.shop.example');
   await page.getByText('only scheme and host, such as https://shop.example').waitFor();

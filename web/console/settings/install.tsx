@@ -51,7 +51,7 @@ export function Install({ id, fresh, origins, proactive }: { id: string; fresh: 
       <Section id="policy" title={t('strictPages')} means={t('strictMeans')}>
         <div className="wide">
           <p className="hint">{t('twoSources')}</p>
-          <pre className="code" tabIndex={0} aria-label={t('policySources')}>{`script-src ${location.origin}\nframe-src ${location.origin}`}</pre>
+          <pre className="code" tabIndex={0} aria-label={t('policySources')}>{`script-src ${location.origin}\nframe-src ${location.origin} blob:`}</pre>
         </div>
       </Section>
       <Section id="where" title={t('whereItWorks')} means={t('setUnderPrivacy')}>
