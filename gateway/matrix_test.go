@@ -24,7 +24,7 @@ var allowed = map[string]string{
 	"views": "asd", "put_view": "asd", "delete_view": "asd", "set_columns": "asd",
 	"articles": "asd", "put_article": "sd", "delete_article": "sd", "suggest": "casd", "solved": "c",
 	"label": "casd", "set_attributes": "casd", "put_label": "d", "put_attribute": "d", "put_identity_key": "d", "put_mail": "d", "test_mail": "d", "preview_mail": "d", "transcript": "casd", "send_mail": "asd", "mailboxes": "sd", "test_identity": "d",
-	"contacts": "asd", "edit_contact": "asd", "merge_contacts": "asd", "separate_contacts": "asd",
+	"contacts": "asd", "edit_contact": "asd", "merge_contacts": "asd", "separate_contacts": "asd", "export_contact": "sd",
 	"ban": "asd", "unban": "sd", "bans": "sd",
 	"push_key": "asd", "subscribe_push": "asd", "unsubscribe_push": "asd",
 }
@@ -63,6 +63,8 @@ func bodyOf(cmd, conv, contact string) any {
 		return protocol.MergeContacts{Contact: contact, With: contact}
 	case "separate_contacts":
 		return protocol.SeparateContacts{Contact: contact, From: contact}
+	case "export_contact":
+		return protocol.ExportContact{Contact: contact}
 	case "bans":
 		return protocol.Page{}
 	case "set_priority":

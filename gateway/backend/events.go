@@ -14,7 +14,15 @@ const logPage = 1000
 // EachEvent calls f with the events of a conversation, or only with the public ones, until f returns false. It may block.
 // Errors: those of Backend.History.
 func EachEvent(ctx context.Context, b Backend, conversation id.ID, public bool, f func(*event.Event) bool) error {
-	h := actors.History{Target: id.Ref{Kind: id.Conversation, ID: conversation}, Public: public, Limit: logPage}
+	return eachEvent(ctx, b, actors.History{Target: id.Ref{Kind: id.Conversation, ID: conversation}, Public: public, Limit: logPage}, f)
+}
+
+// EachEventOf is EachEvent for all events of any entity.
+func EachEventOf(ctx context.Context, b Backend, entity id.Ref, f func(*event.Event) bool) error {
+	return eachEvent(ctx, b, actors.History{Target: entity, Limit: logPage}, f)
+}
+
+func eachEvent(ctx context.Context, b Backend, h actors.History, f func(*event.Event) bool) error {
 	for {
 		events, err := b.History(ctx, h)
 		if err != nil {
@@ -29,7 +37,7 @@ func EachEvent(ctx context.Context, b Backend, conversation id.ID, public bool, 
 			return nil
 		}
 		h.After = events[len(events)-1].Seq
-		if public {
+		if h.Public {
 			h.After = events[len(events)-1].Pub
 		}
 	}

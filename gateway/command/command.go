@@ -37,6 +37,7 @@ const (
 	Reads                // reads, and may block
 	Tells                // volatile: sent to connected participants, answered only on request
 	Sessions             // changes what a session follows; executed by the session, over WebSocket only
+	Exports              // reads much and answers with a Download; over REST only
 )
 
 // Done ends a command, once: ok, or an error.

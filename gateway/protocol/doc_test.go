@@ -62,6 +62,9 @@ func commandTable() string {
 		if c.Kind == command.Tells {
 			name += " (volatile)"
 		}
+		if c.Kind == command.Exports {
+			name += " (REST only)"
+		}
 		fmt.Fprintf(&b, "| %s | %s | `%s` | `%s` | %s |\n", name, command.RolesText(c), form(c.Body, 0), form(c.OK, 0), c.Does)
 	}
 	return b.String()

@@ -4,7 +4,10 @@ import (
 	"context"
 	"errors"
 	"io"
+	"mime"
 	"net/http"
+	"strconv"
+	"time"
 
 	"parley/engine/id"
 	"parley/engine/msg/conv"
@@ -13,13 +16,20 @@ import (
 	"parley/gateway/session"
 )
 
+// exportWait limits an export, which reads each conversation of a customer from the node that leads it.
+const exportWait = 2 * time.Minute
+
 // command adds the route for a command of the table.
 func (a *API) command(c *command.Command) {
 	a.operation(a.about(c), func(w http.ResponseWriter, r *http.Request) *protocol.Error { return a.run(c, w, r) })
 }
 
 func (a *API) run(c *command.Command, w http.ResponseWriter, r *http.Request) *protocol.Error {
-	ctx, cancel := context.WithTimeout(r.Context(), readWait)
+	wait := readWait
+	if c.Kind == command.Exports {
+		wait = exportWait
+	}
+	ctx, cancel := context.WithTimeout(r.Context(), wait)
 	defer cancel()
 	caller, err := a.caller(r.WithContext(ctx))
 	if err != nil {
@@ -57,10 +67,28 @@ func (a *API) run(c *command.Command, w http.ResponseWriter, r *http.Request) *p
 			return command.Fault(ctx.Err())
 		}
 	}
-	if got.err == nil {
+	if file, ok := got.ok.(*command.Download); ok {
+		a.attach(w, file)
+	} else if got.err == nil {
 		a.ok(w, got.ok)
 	}
 	return got.err
+}
+
+// attach answers with a file that browsers save and do not show.
+func (a *API) attach(w http.ResponseWriter, file *command.Download) {
+	h := w.Header()
+	h.Set("Content-Disposition", mime.FormatMediaType("attachment", map[string]string{"filename": file.Name}))
+	h.Set("Parley-Left-Out", strconv.Itoa(file.LeftOut))
+	if file.Page == nil {
+		a.ok(w, file.Data)
+		return
+	}
+	h.Set("Content-Type", "text/html; charset=utf-8")
+	h.Set("Content-Security-Policy", "default-src 'none'; sandbox")
+	if _, err := w.Write(file.Page); err != nil {
+		a.Logger.Debug("answer not written", "err", err)
+	}
 }
 
 // body reads the body of a request, up to the size limit of frames.

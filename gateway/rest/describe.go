@@ -95,6 +95,9 @@ func (a *API) about(c *command.Command) huma.Operation {
 	op := a.plain(c.Name, http.MethodPost, "/api/v1/"+c.Name, c.Does, c.Body, c.OK)
 	op.Security = security(c)
 	op.Description = fmt.Sprintf("Who: %s.", command.RolesText(c))
+	if c.Kind == command.Exports {
+		op.Responses["200"].Content["text/html"] = &huma.MediaType{Schema: &huma.Schema{Type: "string"}}
+	}
 	if c.Keyed {
 		op.Parameters = append(op.Parameters, &huma.Param{
 			Name: "Idempotency-Key", In: "header", Required: true, Description: "UUIDv7 of this command", Schema: &huma.Schema{Type: "string", Format: "uuid"},

@@ -63,6 +63,7 @@ func typeName(t reflect.Type) string {
 
 var pageTemplate = template.Must(template.New("docs").Funcs(template.FuncMap{
 	"fields": fieldsOf, "who": command.RolesText, "socket": func(c *command.Command) bool { return c.Kind == command.Sessions },
+	"rest": func(c *command.Command) bool { return c.Kind == command.Exports },
 }).Parse(`<!doctype html>
 <html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1"><title>parley API</title>
 <style>
@@ -76,7 +77,7 @@ code{font-family:ui-monospace,monospace}p{margin:.25rem 0}
 <p>Every command is <code>POST /api/v1/{command}</code> with <code>Authorization: Bearer pst_…</code> or <code>Authorization: Visitor inb_…:secret</code>,
 and a frame over the WebSocket at <code>/ws</code>. For programs: <a href="openapi.json">openapi.json</a>.</p>
 <h2>Commands</h2>
-{{range .Commands}}<h3 id="{{.Name}}">{{.Name}}</h3><p>{{.Does}} {{who .}}.{{if .Keyed}} Needs a key.{{end}}{{if socket .}} WebSocket only.{{end}}</p>
+{{range .Commands}}<h3 id="{{.Name}}">{{.Name}}</h3><p>{{.Does}} {{who .}}.{{if .Keyed}} Needs a key.{{end}}{{if socket .}} WebSocket only.{{end}}{{if rest .}} REST only.{{end}}</p>
 {{with fields .Body}}<table><tr><th>Body</th><th>Type</th><th></th></tr>{{range .}}<tr><td><code>{{.Name}}</code></td><td>{{.Type}}</td><td>{{.Doc}}</td></tr>{{end}}</table>{{end}}
 {{with fields .OK}}<table><tr><th>Answer</th><th>Type</th><th></th></tr>{{range .}}<tr><td><code>{{.Name}}</code></td><td>{{.Type}}</td><td>{{.Doc}}</td></tr>{{end}}</table>{{end}}
 {{end}}

@@ -58,6 +58,10 @@ func (s *Session) frame(data []byte) {
 		s.answer(r.ID, nil, protocol.NewError(protocol.UnknownCommand))
 		return
 	}
+	if c.Kind == command.Exports {
+		s.answer(r.ID, nil, protocol.NewError(protocol.UnknownCommand).Say("This command is available only over REST."))
+		return
+	}
 	if r.ID == 0 && c.Kind != command.Tells {
 		s.endWithError(protocol.NewError(protocol.Invalid).With("field", "id"))
 		return

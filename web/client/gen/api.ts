@@ -461,6 +461,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/export_contact": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Return what is stored about a customer, as JSON or as a page. The audit log records it.
+         * @description Who: supervisor.
+         */
+        post: operations["export_contact"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/exported": {
         parameters: {
             query?: never;
@@ -2476,6 +2496,142 @@ export interface components {
             /** Format: int64 */
             seq: number;
         };
+        CustomerData: {
+            /**
+             * Format: int64
+             * @description when it was exported
+             */
+            at: number;
+            /** @description oldest first */
+            bans: components["schemas"]["DataBan"][];
+            /** @description its name */
+            centre: string;
+            /** @description oldest first */
+            conversations: components["schemas"]["DataConversation"][];
+            customer: components["schemas"]["DataRecord"];
+            /**
+             * Format: int64
+             * @description conversations that were erased
+             */
+            erased: number;
+            /**
+             * Format: int64
+             * @description conversations that are missing, because the caller may not read them
+             */
+            left_out: number;
+            /** @description whether the team's notes are included */
+            notes: boolean;
+            /** @description other records of the same customer */
+            records: components["schemas"]["DataRecord"][];
+            /** @description time zone of the centre */
+            zone: string;
+        };
+        DataBan: {
+            /** @description the address from which the customer wrote last too */
+            address?: boolean;
+            /** Format: int64 */
+            at: number;
+            /** @description the browser too */
+            device?: boolean;
+            /**
+             * Format: int64
+             * @description left out: it still applies
+             */
+            ended_at?: number;
+            range?: string;
+            reason: string;
+            /**
+             * Format: int64
+             * @description left out: until it is lifted
+             */
+            until?: number;
+        };
+        DataConversation: {
+            attributes?: components["schemas"]["DataValue"][];
+            /** @description text to which the customer has agreed */
+            consent?: string;
+            /** @description the record with which it began */
+            contact: string;
+            conv: string;
+            /** Format: int64 */
+            deleted_at?: number;
+            earlier_attributes?: components["schemas"]["DataValue"][];
+            /** @description of the customer when it began */
+            email?: string;
+            /** Format: int64 */
+            ended_at?: number;
+            /** @description its name */
+            inbox: string;
+            /** @enum {string} */
+            kind: "live" | "ticket";
+            /** @description their names */
+            labels?: string[];
+            language?: string;
+            messages: components["schemas"]["DataMessage"][];
+            /** @description of the customer when it began */
+            name?: string;
+            /** Format: int64 */
+            number: number;
+            /** @description on which it began */
+            page?: string;
+            /** @description its name */
+            queue: string;
+            /** @description the last one counts */
+            ratings?: components["schemas"]["DataRating"][];
+            /** Format: int64 */
+            started_at: number;
+            subject?: string;
+            topic?: string;
+        };
+        DataMessage: {
+            /** Format: int64 */
+            at: number;
+            deleted?: boolean;
+            files?: components["schemas"]["File"][];
+            /** @enum {string} */
+            from: "customer" | "agent" | "system";
+            /** @description of the agent */
+            name?: string;
+            note?: boolean;
+            /** @description what an e-mail repeats: its signature and earlier messages */
+            quoted?: string;
+            text: string;
+            /** @enum {string} */
+            via?: "email";
+        };
+        DataRating: {
+            /** Format: int64 */
+            at: number;
+            comment?: string;
+            /** @enum {string} */
+            score: "bad" | "fine" | "good";
+        };
+        DataRecord: {
+            attributes?: components["schemas"]["DataValue"][];
+            contact: string;
+            earlier_attributes?: components["schemas"]["DataValue"][];
+            earlier_emails?: string[];
+            earlier_names?: string[];
+            email?: string;
+            /** @description their names */
+            labels?: string[];
+            name?: string;
+            /**
+             * @description of another record: an agent has merged it, or the customer has signed in with its browser
+             * @enum {string}
+             */
+            relation?: "merged" | "signed_in";
+            /** Format: int64 */
+            since: number;
+            /** @description the site has signed who it is */
+            verified?: boolean;
+        };
+        DataValue: {
+            key: string;
+            name: string;
+            /** @description a string, a number or a boolean */
+            value: unknown;
+        };
         Display: {
             /** @description of make_display, for the same name and queues */
             link: string;
@@ -3228,6 +3384,21 @@ export interface components {
             set?: {
                 [key: string]: unknown;
             };
+        };
+        ExportContact: {
+            contact: string;
+            /**
+             * @description html: a page for people instead of the JSON answer; left out: json
+             * @enum {string}
+             */
+            format?: "json" | "html";
+            /**
+             * @description of the page; left out: that of the newest conversation, or English
+             * @enum {string}
+             */
+            language?: "en" | "de" | "pl" | "fr" | "es" | "ar";
+            /** @description also the team's notes, and the text of messages of agents that were deleted */
+            notes?: boolean;
         };
         Exported: {
             /** @description its name, up to 200 characters */
@@ -6617,6 +6788,40 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["ErasuresOK"];
+                };
+            };
+            /** @description An error with a code of the one table. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    export_contact: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ExportContact"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CustomerData"];
+                    "text/html": string;
                 };
             };
             /** @description An error with a code of the one table. */

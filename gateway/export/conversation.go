@@ -1,0 +1,86 @@
+package export
+
+import (
+	"context"
+	"strings"
+
+	"parley/engine/event"
+	"parley/engine/id"
+	"parley/engine/msg/conv"
+	"parley/gateway/backend"
+	"parley/gateway/protocol"
+	"parley/gateway/wire"
+)
+
+// addConversation adds a conversation, or counts it as erased or left out.
+func (c *collector) addConversation(ctx context.Context, conversation id.ID) error {
+	ref := id.Ref{Kind: id.Conversation, ID: conversation}
+	v, err := view[*conv.View](ctx, c.backend, ref)
+	switch {
+	case notFound(err): // its start was refused
+		return nil
+	case err != nil:
+		return err
+	case !c.records[id.FromBytes(v.Contact)]: // the customer of a merged record has signed in as somebody else
+		return nil
+	case v.ErasedAt != 0:
+		c.data.Erased++
+		return nil
+	}
+	may, err := c.MayRead(v)
+	if err != nil {
+		return err
+	}
+	if !may {
+		c.data.LeftOut++
+		return nil
+	}
+	row := wire.RowOf(v, c.config)
+	out := protocol.DataConversation{
+		Conv: row.Conv, Number: row.Number, Kind: row.Kind, Inbox: c.config.Inbox(id.FromBytes(v.Inbox)).GetName(), Queue: row.Queue.Name,
+		StartedAt: row.StartedAt, EndedAt: row.EndedAt, DeletedAt: row.DeletedAt, Subject: row.Subject, Topic: row.Topic, Page: row.Page, Language: row.Language,
+		Labels: c.labels(v.Labels), Attributes: c.values(v.Attributes), Messages: []protocol.DataMessage{},
+	}
+	scope := wire.ScopeOf(v, c.config)
+	scope.Original, scope.Reader = true, c.Reader
+	err = backend.EachEventOf(ctx, c.backend, ref, func(e *event.Event) bool {
+		c.addEvent(&out, scope, e)
+		return true
+	})
+	c.data.Conversations = append(c.data.Conversations, out)
+	return err
+}
+
+// addEvent takes from an event what is about the customer. Routing and other work of the team is not.
+func (c *collector) addEvent(out *protocol.DataConversation, scope *wire.Scope, e *event.Event) {
+	at := e.At.UnixMilli()
+	switch b := wire.Event(scope, e).Body.(type) {
+	case protocol.StartedBody:
+		out.Contact, out.Name, out.Email, out.Consent = b.Contact, b.Name, b.Email, b.Consent
+		if b.Proactive != "" {
+			out.Messages = append(out.Messages, protocol.DataMessage{At: at, From: "system", Text: b.Proactive})
+		}
+	case protocol.MessageBody:
+		if !b.Note || c.Notes {
+			out.Messages = append(out.Messages, c.message(&b, at))
+		}
+	case protocol.PublicRated:
+		out.Ratings = append(out.Ratings, protocol.DataRating{At: at, Score: b.Score, Comment: b.Comment})
+	case protocol.AttributesSetBody:
+		out.EarlierAttributes = withReplaced(out.EarlierAttributes, out.Attributes, c.values(e.Body.(*conv.Event).GetAttributesSet().GetValues()))
+	}
+}
+
+func (c *collector) message(b *protocol.MessageBody, at int64) protocol.DataMessage {
+	m := protocol.DataMessage{At: at, From: b.From.Kind, Text: b.Text, Quoted: b.Quoted, Via: b.Via, Note: b.Note, Deleted: b.Deleted, Files: b.Files}
+	if m.From == "agent" {
+		m.Name = b.From.Name
+	}
+	if m.Deleted && m.From != "customer" && !c.Notes {
+		m.Text, m.Quoted = "", ""
+	}
+	for _, a := range b.Mentions {
+		m.Text = strings.ReplaceAll(m.Text, "@"+a.ID, "@"+a.Name)
+	}
+	return m
+}
