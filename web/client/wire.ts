@@ -39,6 +39,8 @@ export type SuggestOK = Server['SuggestOK'];
 /** A canned response. */
 export type Canned = Server['Canned'];
 export type Ban = Server['Ban'];
+/** The receipt of an erasure. */
+export type Erasure = Server['Erasure'];
 export type ContactRow = Server['ContactRow'];
 export type DisplayOK = Server['DisplayOK'];
 export type SearchOK = Server['SearchOK'];

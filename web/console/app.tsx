@@ -22,6 +22,7 @@ const HomePage = page('lists', () => import('./view/home'), (m) => m.HomePage);
 const ContactPage = page('lists', () => import('./view/contact'), (m) => m.ContactPage);
 const ContactsPage = page('lists', () => import('./view/contacts'), (m) => m.ContactsPage);
 const BansPage = page('lists', () => import('./view/contacts'), (m) => m.BansPage);
+const ErasuresPage = page('privacy', () => import('./view/erasures'), (m) => m.ErasuresPage);
 const SearchPage = page('lists', () => import('./view/search'), (m) => m.SearchPage);
 const QueuesPage = page('lists', () => import('./view/queue'), (m) => m.QueuesPage);
 const QueuePage = page('lists', () => import('./view/queue'), (m) => m.QueuePage);
@@ -148,6 +149,7 @@ function Signed({ session, leave }: { session: Session; leave: (why: string) => 
           <Route path="/contacts" element={<ContactsPage />} />
           <Route path="/contacts/:id" element={<ContactPage />} />
           <Route path="/bans" element={session.agent.role === 'agent' ? <Navigate to="/work" replace /> : <BansPage />} />
+          <Route path="/erasures" element={session.agent.role === 'agent' ? <Navigate to="/work" replace /> : <ErasuresPage />} />
           <Route path="/wall" element={session.agent.role === 'agent' ? <Navigate to="/work" replace /> : <Wall />} />
           <Route path="/reports" element={session.agent.role === 'agent' ? <Navigate to="/work" replace /> : <Reports />} />
           <Route path="/settings/*" element={session.agent.role === 'agent' ? <Navigate to="/work" replace /> : <Settings />} />

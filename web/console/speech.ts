@@ -9,7 +9,7 @@ export const LANGUAGES: Record<Locale, string> = { en: 'English', de: 'Deutsch',
  * Texts are loaded with the part of the console that shows them. `main` is on every page. `lists` is for the pages with
  * lists and for what opens beside the first page: customer card, palette, waiting customers.
  */
-export type Part = 'main' | 'canned' | 'lists' | 'me' | 'wall' | 'reports' | 'settings' | 'supervise';
+export type Part = 'main' | 'canned' | 'lists' | 'me' | 'wall' | 'reports' | 'settings' | 'supervise' | 'privacy';
 
 type Texts = Record<string, string | Plural | Record<string, string>>;
 

@@ -3,14 +3,22 @@ import { ROOT } from '../root';
 
 /** Sends a command that needs no sign-in. Errors: Refusal. */
 export async function ask<T>(command: string, body: object): Promise<T> {
+  const answer = await post(command, body);
+  const json = (await answer.json().catch(() => null)) as T | null;
+  if (!json) throw new Refusal({ code: `http_${answer.status}`, message: 'Not done' });
+  return json;
+}
+
+/** Sends a command over REST to the gateway of this page, and returns the answer if it has succeeded. Errors: Refusal. */
+export async function post(command: string, body: object, headers: Record<string, string> = {}): Promise<Response> {
   let answer: Response;
   try {
-    answer = await fetch(`${ROOT}api/v1/${command}`, { method: 'POST', headers: { 'Content-Type': 'application/json' }, body: JSON.stringify(body) });
+    answer = await fetch(`${ROOT}api/v1/${command}`, { method: 'POST', headers: { 'Content-Type': 'application/json', ...headers }, body: JSON.stringify(body) });
   } catch {
     throw new Refusal({ code: 'no_connection', message: 'No connection' });
   }
-  const json = (await answer.json().catch(() => null)) as (T & Partial<WireError> & { detail?: string; title?: string }) | null;
-  if (answer.ok && json) return json;
+  if (answer.ok) return answer;
+  const json = (await answer.json().catch(() => null)) as (Partial<WireError> & { detail?: string; title?: string }) | null;
   throw new Refusal({
     code: json?.code ?? `http_${answer.status}`,
     message: json?.detail ?? json?.message ?? json?.title ?? 'Not done',

@@ -56,6 +56,7 @@ export const COMMANDS: readonly Command[] = [
   { id: 'attachments', name: 'attachments', group: 'conversation', key: '', icon: 'clip' },
   { id: 'saveFile', name: 'cmdSaveFile', group: 'conversation', key: '', icon: 'down' },
   { id: 'sendMail', name: 'cmdSendMail', group: 'conversation', key: '', icon: 'mail' },
+  { id: 'erase', name: 'cmdErase', group: 'conversation', key: '', icon: 'trash' },
   { id: 'card', name: 'customerCard', group: 'conversation', key: ']', icon: 'user' },
   { id: 'oldest', name: 'cmdOldest', group: 'conversation', key: 'Home', icon: 'up' },
   { id: 'newest', name: 'cmdNewest', group: 'conversation', key: 'End', icon: 'down' },

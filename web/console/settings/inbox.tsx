@@ -107,6 +107,9 @@ function Parts({ of: key, tab, inbox, fresh }: { of: string; tab: Tab; inbox: In
             <TextField of={key} name="address_starts" />
             <TextField of={key} name="inbox_starts" />
           </Section>
+          <Section id="retention" title={t('retentionTitle')} means={t('retentionMeans')}>
+            <TextField of={key} name="retention_days" />
+          </Section>
           <Section id="sites" title={t('sites')} means={t('sitesMeans')}>
             <AreaField of={key} name="origins" rows={4} placeholder={'https://shop.example\nhttps://www.shop.example'} />
           </Section>

@@ -36,20 +36,21 @@ export function useCard(contact: string, stamp: string) {
   const [card, setCard] = useState<CardOK | null>(null);
   const [asked, setAsked] = useState('');
   const [problem, setProblem] = useState('');
+  const [missing, setMissing] = useState('');
   const [reads, setReads] = useState(0);
   useEffect(() => {
     if (!online) return;
     let gone = false;
     live.connection.request<CardOK>('card', { contact }).then(
-      (ok) => gone || (setCard(ok), setAsked(contact), setProblem('')),
-      (e: unknown) => gone || setProblem(words(e)),
+      (ok) => gone || (setCard(ok), setAsked(contact), setProblem(''), setMissing('')),
+      (e: unknown) => gone || (setProblem(words(e)), (e as { code?: string }).code === 'not_found' && (setCard(null), setMissing(contact))),
     );
     return () => {
       gone = true;
     };
   }, [contact, stamp, reads, online, live]);
   // Until the response arrives, do not show the previous customer.
-  return { card: asked === contact ? card : null, problem, again: () => setReads((n) => n + 1) };
+  return { card: asked === contact ? card : null, problem, missing: missing === contact, again: () => setReads((n) => n + 1) };
 }
 
 /** The customer's details, attributes and earlier conversations. */

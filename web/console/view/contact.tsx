@@ -1,11 +1,12 @@
 import type { Row } from '@parley/client';
-import { useState } from 'react';
+import { Suspense, useState } from 'react';
 import { useNavigate, useParams } from 'react-router';
 import { nameOf } from '../live/rows';
 import { t } from '../words/lists';
 import { Avatar, Empty, Icon, Skeleton, When } from './bits';
 import { Mail, MergeButton, Often, Past, Proof, useCard } from './card';
 import { EditSheet } from './contacts';
+import { useLive } from './context';
 import { later } from './later';
 import { languageName } from './offer';
 import { PropertyList } from './properties';
@@ -13,6 +14,7 @@ import { Strips } from './strips';
 import { NewTicket } from './ticket';
 
 const Merged = later('lists', () => import('./merge'), (m) => m.Merged);
+const PersonalData = later('privacy', () => import('./personaldata'), (m) => m.PersonalData);
 
 /** Maximum number of conversations of a customer that the server returns. */
 const MOST = 20;
@@ -21,9 +23,11 @@ const MOST = 20;
 export function ContactPage() {
   const { id = '' } = useParams();
   const navigate = useNavigate();
-  const { card, problem, again } = useCard(id, '');
+  const { card, problem, missing, again } = useCard(id, '');
+  const leads = useLive().session.agent.role !== 'agent';
   const [editing, setEditing] = useState(false);
   const name = card ? nameOf(card.contact) : t('customer');
+  const personal = leads && <Suspense><PersonalData contact={card?.contact.id ?? id} who={card ? [name, card.contact.email].filter(Boolean).join(', ') : undefined} erased={again} /></Suspense>;
   return (
     <>
       <div className="top">
@@ -33,7 +37,7 @@ export function ContactPage() {
       </div>
       <Strips />
       {editing && card && <EditSheet contact={id} name={card.contact.name} email={card.contact.email} close={(saved) => (setEditing(false), void (saved && again()))} />}
-      {problem !== '' && !card ? <Empty icon="warn" title={t('customerNotLoaded')}>{problem}</Empty> : !card ? <Skeleton rows={5} height={60} /> : (
+      {missing && personal ? <div className="page" role="region" aria-label={t('customer')} tabIndex={0}>{personal}</div> : problem !== '' && !card ? <Empty icon="warn" title={t('customerNotLoaded')}>{problem}</Empty> : !card ? <Skeleton rows={5} height={60} /> : (
         <div className="page" role="region" aria-label={t('customer')} tabIndex={0}>
           <section className="card cust" aria-label={t('aboutCustomer')}>
             <div className="idn">
@@ -42,11 +46,12 @@ export function ContactPage() {
             </div>
             <Facts card={card} />
             <PropertyList of={{ contact: id }} labels={card.contact.labels} values={card.contact.attributes} changed={again} />
-            <p className="row" style={{ gap: 8, flexWrap: 'wrap' }}><NewTicket customer={{ contact: id, email: card.contact.email }} /><MergeButton card={card} done={again} /></p>
+            <p className="row" style={{ gap: 8, flexWrap: 'wrap', marginTop: 12 }}><NewTicket customer={{ contact: id, email: card.contact.email }} /><MergeButton card={card} done={again} /></p>
           </section>
           <Conversations title={t('conversations')} rows={card.conversations} none={t('noneYouMaySee')} />
           {card.merged && <Merged card={card} done={again} />}
           {(card.maybe_same ?? []).length > 0 && <Conversations title={t('maybeSameTitle')} rows={card.maybe_same!} />}
+          {personal}
         </div>
       )}
     </>

@@ -34,7 +34,7 @@ interface Choice {
 }
 
 /** Actions in the "more" menu; the others have their own buttons. */
-const IN_MORE = new Set(['transfer', 'invite', 'leave', 'ticket', 'label', 'resolveFor', 'unassign', 'mute', 'unmute', 'ban', 'copyLink', 'attachments', 'saveFile', 'sendMail']);
+const IN_MORE = new Set(['transfer', 'invite', 'leave', 'ticket', 'label', 'resolveFor', 'unassign', 'mute', 'unmute', 'ban', 'copyLink', 'attachments', 'saveFile', 'sendMail', 'erase']);
 const STATUSES = new Set(['pending', 'hold', 'snooze']);
 
 /** What the statuses mean, which differ only in whom the agent waits for. */
@@ -53,6 +53,7 @@ const SHEETS = {
   sendMail: later('lists', () => import('./records'), (m) => m.SendSheet),
   mute: later('lists', () => import('./mute'), (m) => m.MuteSheet),
   ban: later('lists', () => import('./ban'), (m) => m.BanSheet),
+  erase: later('privacy', () => import('./erase'), (m) => m.EraseSheet),
 };
 
 /**
@@ -241,6 +242,7 @@ function useActs(row: Row, own: boolean, write: () => void) {
     attachments: () => setSheet('attachments'),
     saveFile: () => void load(() => part('lists', import('./records'))).then((m) => m.saveConversation(live, row)),
     sendMail: own || leads || may ? () => setSheet('sendMail') : null,
+    erase: leads ? () => setSheet('erase') : null,
   };
   // The same hooks in each render, because every action has an entry.
   for (const [id, can] of Object.entries(acts)) useCommand(id, can);

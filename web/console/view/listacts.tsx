@@ -1,4 +1,4 @@
-import { useState } from 'react';
+import { Suspense, useState } from 'react';
 import { each, type Outcome, summary } from '../live/bulk';
 import { everyRow, type ListQuery, type ListRow } from '../live/listing';
 import { t as main } from '../speech';
@@ -7,8 +7,11 @@ import { leads } from './assign';
 import { Confirm } from './confirm';
 import { useLive, useLiveState } from './context';
 import { type LabelChange, ManyLabels } from './labels';
+import { later } from './later';
 import { PopItem, PopMenu } from './pop';
 import { Sheet } from './sheet';
+
+const EraseSome = later('privacy', () => import('./erase'), (m) => m.EraseSome);
 
 /** What is selected in a list. It can contain rows that the page has not loaded. */
 export type Picked = ReadonlyMap<string, ListRow>;
@@ -21,6 +24,7 @@ export function ListActs({ query, total, picked, pick, changed }: { query: ListQ
   const [menu, setMenu] = useState(false);
   const [labels, setLabels] = useState(false);
   const [asks, setAsks] = useState(false);
+  const [erases, setErases] = useState(false);
   const [refused, setRefused] = useState<Outcome['not']>([]);
   const n = picked.size;
   // The rows are read when they are selected, not when something is done with them: it is done with these, whatever joins the list meanwhile.
@@ -51,6 +55,7 @@ export function ListActs({ query, total, picked, pick, changed }: { query: ListQ
       <span className="grow" role="status">{busy ? t('doneOf', { n: progress.done, of: progress.of }) : t('selected', { n })}</span>
       {n < total && <button type="button" className="btn sm" disabled={busy} onClick={() => void pickAll()}>{t('selectAll', { n: total })}</button>}
       {n > 0 && query.deleted && <button type="button" className="btn sm" disabled={busy} onClick={() => void run((k) => count('someRestored', k), 'restore')}>{t('restore')}</button>}
+      {n > 0 && query.deleted && <button type="button" className="btn sm" disabled={busy} onClick={() => setErases(true)}>{main('cmdErase')}</button>}
       {n > 0 && !query.deleted && (
         <>
           <PopMenu
@@ -73,6 +78,7 @@ export function ListActs({ query, total, picked, pick, changed }: { query: ListQ
           <p>{t('deleteSomeMeans')}</p>
         </Confirm>
       )}
+      {erases && <Suspense><EraseSome n={n} run={(told) => void run(told, 'erase')} close={() => setErases(false)} /></Suspense>}
       {refused.length > 0 && <NotDone of={refused} close={() => setRefused([])} />}
     </div>
   );

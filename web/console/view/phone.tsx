@@ -88,6 +88,7 @@ function More({ close }: { close: () => void }) {
         <Action icon="search" run={then(() => void navigate('/search'))}>{t('searchTexts')}</Action>
         {views.map((v) => <Action key={v.view} icon="list" run={then(() => void navigate(`/views/${v.view}`))}><bdi>{v.name}</bdi></Action>)}
         {live.session.agent.role !== 'agent' && <Action icon="chart" run={then(() => void navigate('/reports'))}>{t('reports')}</Action>}
+        {live.session.agent.role !== 'agent' && <Action icon="trash" run={then(() => void navigate('/erasures'))}>{t('erasures')}</Action>}
         {live.session.agent.role !== 'agent' && <Action icon="settings" run={then(() => void navigate('/settings'))}>{t('centreSettings')}</Action>}
         <Action icon="settings" run={then(() => void navigate('/me'))}>{t('mySettings')}</Action>
         <Action icon="moon" run={then(() => setColorScheme(scheme === 'dark' ? 'light' : 'dark'))}>{scheme === 'dark' ? t('toLight') : t('toDark')}</Action>

@@ -92,7 +92,7 @@ function SignOutCommand({ leave }: { leave: (why: string) => void }) {
 
 /** Titles of pages by the first part of their address; all others are the agent's own work. */
 const TITLES: Partial<Record<string, Key>> = {
-  wall: 'wall', queues: 'queue', all: 'allConversations', search: 'searchTexts', mentions: 'mentions', home: 'waitsForYou', contacts: 'customer', bans: 'bans', me: 'mySettings', settings: 'settings',
+  wall: 'wall', queues: 'queue', all: 'allConversations', search: 'searchTexts', mentions: 'mentions', home: 'waitsForYou', contacts: 'customer', bans: 'bans', erasures: 'erasures', me: 'mySettings', settings: 'settings',
 };
 
 /** Shows the number of open offers, unread mentions and conversations with new messages in the title of the tab. */
@@ -158,6 +158,7 @@ function Side() {
             <NavLink className="nav" to="/wall" title={tip('goWall', t('wall'))}><Icon name="wall" /><span>{t('wall')}</span></NavLink>
             <NavLink className="nav" to="/reports" title={tip('goReports', t('reports'))}><Icon name="chart" /><span>{t('reports')}</span></NavLink>
             <NavLink className="nav" to="/bans"><Icon name="ban" /><span>{t('bans')}</span></NavLink>
+            <NavLink className="nav" to="/erasures" title={t('erasures')}><Icon name="trash" /><span>{t('erasures')}</span></NavLink>
             <NavLink className="nav" to="/settings" title={tip('goSettings', t('settings'))}><Icon name="settings" /><span>{t('settings')}</span></NavLink>
           </>
         )}

@@ -425,6 +425,8 @@ export const words: Main = {
   cmdUnmute: 'إلغاء الكتم',
   verified: 'موثّق',
   cmdBan: 'حظر العميل…',
+  cmdErase: 'محو نهائي…',
+  erasures: 'عمليات المحو',
   bans: 'المحظورون',
   customers: 'العملاء',
   muted: 'مكتومة',

@@ -425,6 +425,8 @@ export const words: Main = {
   cmdUnmute: 'Stummschaltung aufheben',
   verified: 'Bestätigt',
   cmdBan: 'Kunden sperren …',
+  cmdErase: 'Endgültig löschen …',
+  erasures: 'Löschbelege',
   bans: 'Sperren',
   customers: 'Kunden',
   muted: 'Stumm',

@@ -368,6 +368,8 @@ export const words = {
   cmdUnmute: 'Unmute',
   verified: 'Verified',
   cmdBan: 'Ban customer…',
+  cmdErase: 'Erase for good…',
+  erasures: 'Erasures',
   bans: 'Bans',
   customers: 'Customers',
   muted: 'Muted',

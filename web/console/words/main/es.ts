@@ -425,6 +425,8 @@ export const words: Main = {
   cmdUnmute: 'Dejar de silenciar',
   verified: 'Verificado',
   cmdBan: 'Bloquear cliente…',
+  cmdErase: 'Borrar para siempre…',
+  erasures: 'Borrados',
   bans: 'Bloqueos',
   customers: 'Clientes',
   muted: 'Silenciada',

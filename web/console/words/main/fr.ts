@@ -425,6 +425,8 @@ export const words: Main = {
   cmdUnmute: 'Rétablir les messages',
   verified: 'Vérifié',
   cmdBan: 'Bloquer le client…',
+  cmdErase: 'Effacer définitivement…',
+  erasures: 'Effacements',
   bans: 'Blocages',
   customers: 'Clients',
   muted: 'En sourdine',

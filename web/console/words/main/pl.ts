@@ -425,6 +425,8 @@ export const words: Main = {
   cmdUnmute: 'Wyłącz wyciszenie',
   verified: 'Potwierdzony',
   cmdBan: 'Zablokuj klienta…',
+  cmdErase: 'Usuń trwale…',
+  erasures: 'Trwałe usunięcia',
   bans: 'Blokady',
   customers: 'Klienci',
   muted: 'Wyciszona',

@@ -280,6 +280,8 @@ export const words = {
   tokenTooLong: 'Refused: the token is valid for more than 15 minutes.',
   tokenClaims: 'Refused: the claims sub, aud, iat and exp are needed, and a name and an e-mail address must be valid.',
   sitesMeans: 'Which sites can show this chat',
+  retentionTitle: 'Retention',
+  retentionMeans: 'A period also applies to conversations that are closed already. Erasure cannot be undone.',
   startsTitle: 'New conversations',
   startsMeans: 'Limits how many conversations customers can start. Those who start too many are asked to wait.',
   inboxNameMeans: 'Shown in the header of the chat, below the centre’s name',

@@ -1,0 +1,95 @@
+import type { Erasure } from '@parley/client';
+import { useEffect, useState } from 'react';
+import { full } from '../format/clock';
+import { readErasures, type Receipts } from '../live/erasures';
+import { refusal } from '../live/words';
+import { number } from '../speech';
+import { type Key, t } from '../words/privacy';
+import { Empty, Icon, Skeleton } from './bits';
+import { useLive, useLiveState } from './context';
+import './privacy.css';
+import { Strips } from './strips';
+
+/** Receipts are read again after this time while one is not complete, and otherwise for new ones and for backups that were destroyed. */
+const [RUNNING_MS, RESTING_MS] = [2_000, 30_000];
+/** The receipt of a conversation appears some moments after its erasure, so the first reads follow each other quickly. */
+const QUICK_READS = 5;
+
+/** The first pages of the receipts, of one customer or of all. */
+export function useErasures(contact: string | undefined, pages: number) {
+  const live = useLive();
+  const online = useLiveState((s) => s.net.kind === 'online');
+  const [receipts, setReceipts] = useState<Receipts | null>(null);
+  const [problem, setProblem] = useState('');
+  useEffect(() => {
+    if (!online) return;
+    let gone = false;
+    let reads = 0;
+    let timer: ReturnType<typeof setTimeout>;
+    const again = (soon: boolean) => void (timer = setTimeout(read, soon ? RUNNING_MS : RESTING_MS));
+    const read = () => void readErasures(live.connection, contact, pages).then(
+      (ok) => gone || (setReceipts(ok), setProblem(''), again(++reads < QUICK_READS || ok.erasures.some((e) => !e.done))),
+      (error: unknown) => gone || (setProblem(t('erasuresFailed', { why: refusal(error).said })), again(refusal(error).again)),
+    );
+    read();
+    return () => {
+      gone = true;
+      clearTimeout(timer);
+    };
+  }, [live, online, contact, pages]);
+  return { receipts, problem };
+}
+
+/** The receipts of all erasures, the newest first. */
+export function ErasuresPage() {
+  const [pages, setPages] = useState(1);
+  const { receipts, problem } = useErasures(undefined, pages);
+  return (
+    <>
+      <div className="top"><h1 className="grow cut">{t('erasures')}</h1></div>
+      <Strips />
+      {problem && <div className="strips"><div className="bar bad" role="alert"><Icon name="oct" /><span>{problem}</span></div></div>}
+      {receipts === null ? !problem && <Skeleton rows={4} height={120} /> : receipts.erasures.length === 0 ? <Empty icon="trash" title={t('noErasures')}>{t('noErasuresWhy')}</Empty> : (
+        <div className="page" role="region" aria-label={t('erasures')} tabIndex={0}>
+          {receipts.erasures.map((e) => <Receipt key={`${e.contact ?? e.conv} ${e.at}`} of={e} />)}
+          {receipts.more && <button type="button" className="btn" onClick={() => setPages(pages + 1)}>{t('more')}</button>}
+        </div>
+      )}
+    </>
+  );
+}
+
+const WHY: Partial<Record<string, Key>> = { on_request: 'whyOnRequest', deleted_before: 'whyDeletedBefore' };
+
+/** One erasure: who did it, how far it is, and where the data still is. */
+export function Receipt({ of: e, title }: { of: Erasure; title?: string }) {
+  const why = WHY[e.why];
+  const lost = e.lost ?? [];
+  return (
+    <section className="card receipt">
+      <header>
+        <h2>{title ?? (e.contact ? t('customer') : e.number ? t('receiptOfConv', { number: e.number }) : t('conversation'))}</h2>
+        {e.backups.length + lost.length > 0 && <span className="chip warn"><Icon name="warn" />{t('receiptCopies')}</span>}
+        <span className={`chip ${e.done ? 'ok' : ''}`} role="status"><Icon name={e.done ? 'check' : 'clock'} />{t(e.done ? 'receiptDone' : 'receiptRuns')}</span>
+      </header>
+      <dl>
+        <dt>{t('receiptAt')}</dt><dd>{full(e.at)}</dd>
+        {e.by && <><dt>{t('receiptBy')}</dt><dd><bdi>{e.by.name}</bdi></dd></>}
+        {why && <><dt>{t('receiptWhy')}</dt><dd>{t(why)}</dd></>}
+        {e.contact && <><dt>{t('receiptId')}</dt><dd><bdi>{e.contact}</bdi></dd></>}
+        {e.contact && (e.done || e.conversations > 0) && <><dt>{t('receiptConvs')}</dt><dd>{number(e.conversations)}</dd></>}
+        {e.nodes.length > 0 && <><dt>{t('receiptNodes')}</dt><dd><bdi>{e.nodes.join(', ')}</bdi></dd></>}
+        {lost.length > 0 && <><dt>{t('receiptLost')}</dt><dd><bdi>{lost.join(', ')}</bdi></dd></>}
+        {e.backups.length > 0 && (
+          <>
+            <dt>{t('receiptBackups')}</dt>
+            <dd>
+              {e.backups.map((b) => <p key={b.name}>{full(b.at)}<br /><bdi className="meta">{b.name}, {b.path}</bdi></p>)}
+              {e.older_backups ? <p>{t('receiptOlder', { n: number(e.older_backups) })}</p> : null}
+            </dd>
+          </>
+        )}
+      </dl>
+    </section>
+  );
+}

@@ -1,0 +1,134 @@
+// A supervisor answers a customer's requests: a copy of the data, and its erasure with the receipts.
+import assert from 'node:assert/strict';
+import { readFile } from 'node:fs/promises';
+import { after, before, test } from 'node:test';
+import { accessible, narrow } from './lib/axe.mjs';
+import { desk, talk } from './lib/desk.mjs';
+import { until } from './lib/listen.mjs';
+
+let place;
+let one;
+let page;
+let contact;
+before(async () => {
+  place = await desk();
+  const path = async (s) => `/contacts/${(contact = (await s.centre.agents.Ines.call('view', { conv: s.anna })).row.contact)}`;
+  one = await place.open(path, { self: 'Ines' });
+  ({ page } = one);
+});
+after(() => place.close());
+
+const button = (name) => page.getByRole('button', { name, exact: true });
+
+/** Pictures for people to look at, if SHOTS names a folder. */
+async function shoot(name, of = page) {
+  if (!process.env.SHOTS) return;
+  for (const [look, colorScheme, width] of [['phone', 'light', 360], ['dark', 'dark', 1280], ['light', 'light', 1280]]) {
+    await of.setViewportSize({ width, height: 800 });
+    await of.emulateMedia({ colorScheme });
+    await of.screenshot({ path: `${process.env.SHOTS}/${name}-${look}.png`, fullPage: true });
+  }
+}
+
+async function exported() {
+  const [file] = await Promise.all([page.waitForEvent('download'), button('Save file').click()]);
+  return { name: file.suggestedFilename(), text: await readFile(await file.path(), 'utf8') };
+}
+
+async function confirm() {
+  assert.equal(await button('Erase for good').isDisabled(), true);
+  await page.getByLabel('I understand that this cannot be undone.').check();
+  await button('Erase for good').click();
+}
+
+test('the export is a page in the customer’s language without notes, or JSON with them, and says if it is incomplete', async () => {
+  await button('Export data').waitFor();
+  await shoot('customer');
+  await button('Export data').click();
+  await accessible(one, 'the export');
+  await shoot('export');
+  const { name, text } = await exported();
+  assert.equal(name, `${contact}.html`);
+  assert.doesNotMatch(text, /warehouse says/);
+  const copy = await one.context.newPage();
+  await copy.setContent(text);
+  await copy.getByRole('heading', { name: /^Personenbezogene Daten: Anna-Lena/ }).waitFor();
+  await copy.getByText('Packliste_NO-20931_Karton-2-von-2.pdf').waitFor();
+  await accessible({ page: copy }, 'the exported page');
+  await shoot('exported', copy);
+  await copy.close();
+
+  await button('Export data').click();
+  await page.getByLabel(/JSON/).check();
+  await page.getByLabel('Include the team’s notes').check();
+  await page.route('**/export_contact', async (route) => {
+    const response = await route.fetch();
+    await route.fulfill({ response, headers: { ...response.headers(), 'parley-left-out': '2' } });
+  });
+  const data = JSON.parse((await exported()).text);
+  assert.equal(data.conversations[0].messages.filter((m) => m.note).length, 1);
+  await page.getByRole('alert').getByText(/incomplete.*may not read: 2/).waitFor();
+  await page.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
+});
+
+test('an erased customer’s page shows the receipt', async () => {
+  await button('Erase customer').click();
+  one.line.refuse.set('erase', { code: 'forbidden', message: 'Not allowed.' });
+  await confirm();
+  await page.getByRole('alert').getByText(/queues that you do not see/).waitFor();
+  await accessible(one, 'the confirmation');
+  await shoot('erase');
+  one.line.refuse.clear();
+  await button('Erase for good').click();
+  await page.getByRole('heading', { name: 'This customer was erased' }).waitFor();
+  assert.equal(await page.getByText(/Anna-Lena/).count(), 0);
+  await shoot('erased');
+});
+
+test('a conversation is erased from its menu, and deleted ones from their list', async () => {
+  const { Ines } = one.centre.agents;
+  for (const conv of [one.olu, one.done]) await Ines.call('delete', { conv });
+  await page.goto(`${one.url}/all`);
+  await button('Any status').click();
+  await page.getByRole('menuitemradio', { name: 'Deleted' }).click();
+  await button('Select all 2').click();
+  await button('Erase for good…').click();
+  await page.getByRole('heading', { name: 'Erase 2 conversations for good?' }).waitFor();
+  await shoot('selection');
+  await confirm();
+  await page.getByText('2 erased').waitFor();
+
+  await page.goto(one.url + talk('maryam')(one));
+  await page.locator('.thead').getByRole('button', { name: 'More' }).click();
+  await page.getByRole('menuitem', { name: 'Erase for good…' }).click();
+  await confirm();
+  await button('Show receipt').click();
+  for (const who of ['maryam', 'olu', 'done']) {
+    await page.getByRole('heading', { name: `Conversation #${one.numbers[who]}`, exact: true }).waitFor();
+    await assert.rejects(Ines.call('view', { conv: one[who] }), /not_found/);
+  }
+  await page.getByText(contact).waitFor();
+});
+
+test('a receipt names nodes and backups, and follows the erasure to its end', async () => {
+  const at = one.centre.now();
+  const receipt = { contact, at, by: { id: one.me.id, name: one.me.name }, why: 'on_request', conversations: 3, backups: [{ name: '2026-03-01', at: at - 86_400_000, path: 'node-a:/backups/nightly' }] };
+  one.line.tell.set('erasures', { erasures: [{ ...receipt, done: false, nodes: ['node-b', 'node-c'] }] });
+  await page.reload();
+  await page.getByText('node-b, node-c').waitFor();
+  await page.getByText('node-a:/backups/nightly').waitFor();
+  one.line.tell.set('erasures', { erasures: [{ ...receipt, done: true, nodes: [], lost: ['node-c'] }] });
+  await page.getByText('Erased on all nodes').waitFor();
+  await accessible(one, 'the receipts');
+  await shoot('erasures');
+  await page.setViewportSize({ width: 320, height: 640 });
+  await narrow(one, 'the receipts');
+});
+
+test('an administrator sets how long an inbox keeps conversations', async () => {
+  const admin = await place.open((s) => `/settings/inboxes/${s.ids.shop}/privacy`, { self: 'Lindiwe' });
+  await admin.page.getByLabel('Keep conversations for').fill('90');
+  await shoot('retention', admin.page);
+  await admin.page.getByRole('button', { name: 'Save', exact: true }).click();
+  await until(async () => (await admin.centre.config).inboxes.find((i) => i.id === admin.ids.shop).retention_days === 90, 'the period is stored');
+});
