@@ -55,10 +55,11 @@ async function ask(access: FileAccess, path: string, init: RequestInit, send: (u
   if (answer.ok) return answer;
   // problem+json contains a code of the protocol.
   const problem = (await answer.json().catch(() => ({}))) as Partial<WireError> & { detail?: string; title?: string };
+  // A proxy in front of the gateway may have its own limit and answer with an HTML page.
+  const [code, message] = answer.status === 413 ? ['too_large', 'This is too large'] : [`http_${answer.status}`, 'Not stored'];
   throw new Refusal({
-    // A proxy in front of the gateway may have its own limit and answer with an HTML page.
-    code: problem.code ?? (answer.status === 413 ? 'too_large' : `http_${answer.status}`),
-    message: problem.detail ?? problem.title ?? problem.message ?? 'Not stored',
+    code: problem.code ?? code,
+    message: problem.detail ?? problem.title ?? problem.message ?? message,
     retry_after_ms: problem.retry_after_ms,
   });
 }

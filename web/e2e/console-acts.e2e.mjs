@@ -202,6 +202,18 @@ test('a supervisor is asked about an agent who takes nothing or has no room, and
   await one.leave();
 });
 
+test('whoever takes an agent out of a queue is told what goes back, and the conversation names the cause', async () => {
+  const one = await place.open((s) => `/settings/queues/${s.ids.support}`, { self: 'Lindiwe' });
+  const { page } = one;
+  await page.getByRole('button', { name: 'Remove Marta Kowalczyk' }).click();
+  await page.getByRole('alert').getByText('Marta Kowalczyk will no longer serve Support. 5 open conversations go back').waitFor();
+  await page.getByRole('button', { name: /^Save/ }).click();
+  await page.getByRole('status').getByText(/changes? saved$/).waitFor();
+  await page.goto(one.url + talk('anna')(one));
+  await page.locator('.log').getByText('Marta Kowalczyk no longer serves the queue.').waitFor();
+  await one.leave();
+});
+
 test('who is taken out of a queue is no longer told to pick from it', async () => {
   const one = await place.open(talk('anna'));
   const { page, centre } = one;

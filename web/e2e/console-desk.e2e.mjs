@@ -10,7 +10,7 @@ let place;
 before(async () => {
   place = await desk();
 });
-after(() => place.close());
+after(() => place.close(/already in CLOSING or CLOSED state|status of 413/));
 
 test('colours forced by the system: free slots have an edge, what is chosen an outline', async () => {
   const one = await place.open(talk('anna'), { forcedColors: 'active' });
@@ -34,6 +34,20 @@ test('the tab and the icon of the installed console count what waits', async () 
   await counts(3);
   await one.offer();
   await counts(4);
+  await one.leave();
+});
+
+test('cells of a spreadsheet are pasted as text, without the picture that comes with them', async () => {
+  const one = await place.open(talk('anna'), { permissions: ['clipboard-read', 'clipboard-write'] });
+  await one.box.focus();
+  await one.page.evaluate(async (bytes) => {
+    await navigator.clipboard.write([new ClipboardItem({ 'text/plain': new Blob(['Tent\t2'], { type: 'text/plain' }), 'image/png': new Blob([new Uint8Array(bytes)], { type: 'image/png' }) })]);
+  }, [...png(60, 40)]);
+  await one.page.keyboard.press('Control+V');
+  await until(async () => (await one.box.inputValue()) === 'Tent\t2', 'the text');
+  await one.box.press('Enter');
+  const [{ files = [] }] = await until(() => one.line.sent('send').length > 0 && one.line.sent('send'), 'the message');
+  assert.deepEqual(files, []);
   await one.leave();
 });
 
@@ -90,3 +104,45 @@ for (const reducedMotion of ['reduce', 'no-preference']) {
     await one.leave();
   });
 }
+
+const LAPTOP = { viewport: { width: 1280, height: 800 } };
+
+/** Fails unless all of the inner element is between the sides of the outer one. */
+async function inside(inner, outer, what) {
+  const [a, b] = [await inner.boundingBox(), await outer.boundingBox()];
+  assert.ok(a.x >= b.x && a.x + a.width <= b.x + b.width, `${what}: ${JSON.stringify(a)} in ${JSON.stringify(b)}`);
+}
+
+test('everyday: a file that a proxy refuses says why, the others go, and a long name hides no button', async () => {
+  const one = await place.open(talk('anna'), LAPTOP);
+  const { page } = one;
+  const attach = (name) => page.getByLabel('Files to attach').setInputFiles({ name, mimeType: 'text/plain', buffer: Buffer.from('abc') });
+  const tray = page.getByRole('list', { name: 'Files to send' });
+  await page.route('**/api/v1/files', (route) => route.fulfill({ status: 413, contentType: 'text/html', body: '<h1>413</h1>' }), { times: 1 });
+  await attach('film.txt');
+  await tray.getByRole('listitem').filter({ hasText: 'film' }).getByText('This is too large').waitFor();
+  const name = `${'Contract_with_a_long_name_'.repeat(5)}.txt`;
+  await attach(name);
+  await tray.getByText('3 B').waitFor();
+  await inside(tray.getByRole('button', { name: `Remove ${name}` }), tray, 'the button that removes it');
+  await one.box.fill('The contract');
+  await one.box.press('Enter');
+  await page.getByText('film.txt is not attached').waitFor();
+  await one.box.press('Enter');
+  const message = page.locator('.log .b', { hasText: 'The contract' });
+  await message.getByRole('button').waitFor();
+  await inside(message, page.locator('.log'), 'the message');
+  await inside(message.getByRole('button'), message, 'the button that saves it');
+  await one.leave();
+});
+
+test('on a laptop the queue of a late conversation can be read, and so can names in the list of all', async () => {
+  const one = await place.open(talk('anna'), LAPTOP);
+  const { page } = one;
+  const whole = (at) => at.evaluate((text) => text.clientWidth > 0 && text.scrollWidth <= text.clientWidth);
+  await page.locator('.thead').getByText(/^late by/).waitFor();
+  assert.equal(await whole(page.locator('.thead').getByTitle('Support')), true);
+  await page.getByRole('link', { name: 'All conversations' }).click();
+  assert.equal(await whole(page.locator('.arow .cut', { hasText: 'Jürgen Krämer' })), true);
+  await one.leave();
+});

@@ -12,5 +12,5 @@ test.each([
 });
 
 test('the columns stand in a row in their order', () => {
-  expect(gridOf(columnsOf('idle,name', []))).toBe('"av id name st" auto "av id last st" auto / 32px 84px minmax(0, 1fr) 110px');
+  expect(gridOf(columnsOf('idle,name', []))).toBe('"av id name st" auto "av id last st" auto / 32px 84px minmax(160px, 1fr) 110px');
 });

@@ -11,7 +11,7 @@ export interface Column {
 }
 
 export const COLUMNS: readonly Column[] = [
-  { id: 'name', name: 'colCustomer', area: 'name', width: 'minmax(0, 1fr)' },
+  { id: 'name', name: 'colCustomer', area: 'name', width: 'minmax(160px, 1fr)' },
   { id: 'email', name: 'colEmail', area: 'em', width: 'minmax(0, 190px)' },
   { id: 'served', name: 'colServed', area: 'who', width: 'minmax(0, 190px)' },
   { id: 'started', name: 'colStarted', area: 'su', width: '96px' },

@@ -76,7 +76,7 @@ export function Header({ row, own, toggleCard, write }: { row: Row; own: boolean
     <div className="thead">
       <button type="button" className="ib back1" aria-label={t('backToList')} onClick={() => void navigate(filter.list)}><Icon name="cleft" className="lg" /></button>
       <div className="ttl">
-        <h1 className="cut" dir="auto" title={name}>{name}</h1>
+        <div className="row"><h1 className="cut" dir="auto" title={name}>{name}</h1>{late && !phone && <Due row={row} />}</div>
         <div className="sub">
           <StatusMark row={row} />
           {row.verified && <span className="row" style={{ gap: 4 }} title={t('verified')}><Icon name="shield" className="sm t-ok" /><span className="opt">{t('verified')}</span></span>}
@@ -90,7 +90,6 @@ export function Header({ row, own, toggleCard, write }: { row: Row; own: boolean
           {late && phone && <><span aria-hidden="true">·</span><Due row={row} bare /></>}
         </div>
       </div>
-      {late && !phone && <Due row={row} />}
       <button type="button" className="ib narrow-only" aria-label={t('customerCard')} title={tip('card', t('customerCard'))} onClick={toggleCard}><Icon name="user" /></button>
       {phone ? <PhoneActions row={row} acts={act.list} assign={act.assign} /> : (
         <>
