@@ -1,6 +1,7 @@
 // While nobody is free: what customers see, what they can do instead, and that nothing they typed is lost.
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
+import { agent } from './lib/agent.mjs';
 import { launch, person } from './lib/browser.mjs';
 import { leave } from './lib/host.mjs';
 import { PATIENCE_MS, until } from './lib/listen.mjs';
@@ -90,6 +91,28 @@ test('writing while waiting; then an answer by e-mail instead, for which only th
   assert.deepEqual([ticket.email, others], ['anna@posteo.example', []]);
   const { events } = await centre.agents.Lindiwe.call('history', { conv: ticket.conv });
   assert.deepEqual(events.filter((e) => e.ev === 'message').map((e) => e.body.text), ['Is the tent warm?', 'It is for the winter']);
+  await end();
+});
+
+test('outside business hours: the customer reads when the queue opens, and the agent gets the message with its time', async () => {
+  const opens = new Date(Date.now() + 2 * 86_400_000).toISOString().slice(0, 10);
+  const { page, centre, text, button, end } = await closed({ nobody: 'ticket', hours: { zone: 'UTC', week: {}, holidays: [{ date: opens, hours: ['09:00-17:00'] }] } });
+  await page.getByText('Open again:').waitFor();
+  await page.getByLabel('E-mail').fill('anna@posteo.example');
+  await page.getByLabel('Subject').fill('Tent');
+  await text.fill('Written at night');
+  await button('Send the message').click();
+  await page.getByText('We have your message').first().waitFor();
+  const [{ started_at: began }] = await until(async () => {
+    const rows = await tickets(centre);
+    return rows.length > 0 && rows;
+  }, 'the ticket');
+  const { link } = await centre.agents.Lindiwe.call('issue_link', { agent: centre.agents.Marta.id });
+  const marta = await agent(browser, `${centre.url}/login#link=${link}`);
+  await marta.page.getByRole('region', { name: 'Waiting for you' }).getByText('Tent').click();
+  await marta.line('Written at night').waitFor();
+  assert.equal(await marta.page.locator('.born time').getAttribute('datetime'), new Date(began).toISOString());
+  await marta.context.close();
   await end();
 });
 

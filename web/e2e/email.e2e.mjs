@@ -92,6 +92,7 @@ test('the page explains a wrong port and a wrong password, and shows that the ri
   await accessible(boss, 'the page of the e-mail');
   await shot(boss, 'light');
   await page.emulateMedia({ colorScheme: 'dark' });
+  await page.locator('html[data-mantine-color-scheme=dark]').waitFor();
   await accessible(boss, 'in the dark');
   await shot(boss, 'dark');
   await page.getByRole('button', { name: 'Discard' }).click();
@@ -170,15 +171,16 @@ test('e-mails that are not sent and a mailbox that cannot be read are shown, and
     const { conv } = await (await centre.customer(inbox)).call('ticket', { name, email: `${name.toLowerCase()}@posteo.example`, subject: 'Tent', text: 'Where is it?' });
     await Lindiwe.call('assign', { conv, agent: Lindiwe.id });
     await Lindiwe.call('send', { conv, text: `It is on its way, ${name}.` });
-    await centre.pass(20_000);
     return conv;
   };
   await Lindiwe.connect();
   await account('right', 'other@shop.example'); // the server refuses this sender for good
-  const failed = await answered('Ben');
-  await until(async () => (await row(failed)).mail_failed_at, 'the e-mail to Ben has failed');
+  const failed = [await answered('Ben'), await answered('Dora'), await answered('Emil')];
+  await centre.pass(20_000);
+  for (const conv of failed) await until(async () => (await row(conv)).mail_failed_at, 'the e-mail has failed');
   await account('wrong');
   const late = await answered('Cleo');
+  await centre.pass(20_000);
   await until(async () => (await Marta.call('history', { conv: late })).events.some((e) => e.ev === 'mail'), 'the e-mail to Cleo is requested');
   await centre.pass(6 * 60_000);
   await Lindiwe.call('transcript', { conv: late, to: 'boss@shop.example' }); // makes the next attempt begin
@@ -211,15 +213,18 @@ test('e-mails that are not sent and a mailbox that cannot be read are shown, and
 
   const earlier = (await centre.mails()).length;
   await account('right');
-  await problems.getByRole('button', { name: 'Send now: Cleo' }).click();
+  await problems.getByRole('button', { name: /^Send now.*Cleo/ }).click();
   assert.match((await mail(earlier + 1)) + (await mail(earlier + 2)), /It is on its way, Cleo/);
   await problems.getByText('Cleo').first().waitFor({ state: 'detached' });
   await problems.getByRole('link', { name: 'Ben' }).click();
   await page.getByText('Replies could not be sent by e-mail.').waitFor();
+  assert.equal(await page.locator('.comp .tools').evaluate((at) => getComputedStyle(at).position), 'static', 'styles of the settings stay there');
   await shot(boss, 'card');
   await page.getByRole('button', { name: 'Send now' }).click();
   assert.match(await mail(earlier + 3), /It is on its way, Ben/);
   await page.getByText('Replies could not be sent by e-mail.').waitFor({ state: 'detached' });
   await page.goto(`${centre.url}/settings/inboxes/${inbox}/mail`);
+  await problems.getByRole('button', { name: 'Send all now' }).click();
+  await mail(earlier + 5);
   await page.getByText('No e-mail is late').waitFor();
 });
