@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"parley/client"
@@ -14,6 +15,7 @@ type agent struct {
 	id       string
 	conn     *client.Session
 	registry *registry
+	freed    atomic.Pointer[time.Time] // when it resolved a conversation, until the next offer
 
 	mu struct {
 		sync.Mutex
@@ -146,6 +148,9 @@ func (s *agent) accept(ctx context.Context, conv, offer string, now time.Time) {
 	s.mu.Unlock()
 	if again {
 		return
+	}
+	if at := s.freed.Swap(nil); at != nil {
+		s.registry.freed.add(now.Sub(*at))
 	}
 	select {
 	case s.registry.slot(conv).offers <- now:

@@ -39,14 +39,15 @@ func newID(prefix string) string {
 func Prepare(ctx context.Context, base, admin string, agents, limit int, progress func(done, of int)) (Fixture, error) {
 	queue := newID("que")
 	s := Fixture{Pool: newID("pol"), Inbox: newID("inb")}
+	name := "Bench " + queue[len(queue)-6:] // a centre refuses two queues with one name
 	steps := []struct {
 		cmd  string
 		body map[string]any
 	}{
 		{"put_settings", map[string]any{"name": "Bench", "limit": limit}},
-		{"put_pool", map[string]any{"id": s.Pool, "name": "Bench"}},
-		{"put_queue", map[string]any{"id": queue, "name": "Bench", "pool": s.Pool}},
-		{"put_inbox", map[string]any{"id": s.Inbox, "name": "Bench", "queue": queue, "style": "live", "anonymous": true}},
+		{"put_pool", map[string]any{"id": s.Pool, "name": name}},
+		{"put_queue", map[string]any{"id": queue, "name": name, "pool": s.Pool}},
+		{"put_inbox", map[string]any{"id": s.Inbox, "name": name, "queue": queue, "style": "live", "anonymous": true}},
 	}
 	for _, step := range steps {
 		if err := client.REST(ctx, base, admin, step.cmd, step.body, nil); err != nil {

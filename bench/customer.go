@@ -32,6 +32,12 @@ type customer struct {
 	messages, finished  *atomic.Int64
 	patience            time.Duration // how long a message, an offer or an end may take before it counts as lost
 	pace                time.Duration
+	every               time.Duration // between two messages of the schedule; 0 = there is none
+	due                 time.Time     // when the next one is
+	late                bool          // it was due while the last one was under way
+	watchers            []*watcher
+	seen                chan delivery // messages that they received
+	watched             *latencies    // until all of them have a message
 	watch               func(Message)
 	agent               string   // the assigned agent
 	said                []string // keys of this conversation's messages, in order
@@ -118,7 +124,9 @@ func (t *customer) replay(ctx context.Context, d Dialogue, more func() bool) err
 	if err != nil {
 		return err
 	}
-	t.ack.add(time.Since(sent))
+	if t.every == 0 { // the starts are not part of the schedule, and come all at once
+		t.ack.add(time.Since(sent))
+	}
 	t.said = append(t.said[:0], key)
 	slot := t.registry.slot(started.Conv)
 	defer t.registry.forget(started.Conv)
@@ -139,6 +147,12 @@ func (t *customer) replay(ctx context.Context, d Dialogue, more func() bool) err
 	if s == nil {
 		return fmt.Errorf("%s went to %s, who is not ours", started.Conv, agent)
 	}
+	for _, w := range t.watchers {
+		if err := w.open(ctx, started.Conv, t.seen); err != nil {
+			return fmt.Errorf("watch %s: %w", started.Conv, err)
+		}
+	}
+	t.due = time.Now().Add(-rand.N(t.every + 1))
 	for _, turn := range d.Turns[1:] {
 		if !t.rest(ctx) || !more() {
 			break
@@ -147,6 +161,12 @@ func (t *customer) replay(ctx context.Context, d Dialogue, more func() bool) err
 			return fmt.Errorf("%s: %w; %s", started.Conv, err, t.registry.heard(started.Conv))
 		}
 	}
+	for _, w := range t.watchers {
+		if err := w.close(ctx, started.Conv); err != nil {
+			return fmt.Errorf("stop watching %s: %w", started.Conv, err)
+		}
+	}
+	s.freed.Store(new(time.Now()))
 	if _, err := t.registry.do(ctx, s.conn, "resolve", s.conn.Key(), map[string]any{"conv": started.Conv}, nil); err != nil {
 		return err
 	}
@@ -181,9 +201,14 @@ func (t *customer) begin(ctx context.Context, text string, into *startAnswer) (s
 	}
 }
 
-// rest waits between two messages, from half to one and a half of the pace; false: the context has ended.
+// rest waits between two messages, until the next one is due or from half to one and a half of the pace; false: the context has ended.
 func (t *customer) rest(ctx context.Context) bool {
-	if t.pace == 0 {
+	switch t.due = t.due.Add(t.every); {
+	case t.every > 0 && time.Until(t.due) > 0:
+		t.late = false
+		return pause(ctx, time.Until(t.due))
+	case t.every > 0, t.pace == 0:
+		t.late = t.every > 0
 		return true
 	}
 	return pause(ctx, t.pace/2+rand.N(t.pace))
@@ -208,6 +233,9 @@ func (t *customer) say(ctx context.Context, s *agent, slot *agentSide, conv stri
 	}
 	var ok sendAnswer
 	line := Message{Talk: t.number, Conv: conv, Key: from.Key(), By: turn.By, From: from.Gateway(), To: to.Gateway(), Sent: time.Now()}
+	if t.late {
+		line.Sent = t.due
+	}
 	via, err := t.registry.do(ctx, from, "send", line.Key, map[string]any{"conv": conv, "text": turn.Text}, &ok)
 	if err != nil {
 		return err
@@ -222,6 +250,14 @@ func (t *customer) say(ctx context.Context, s *agent, slot *agentSide, conv stri
 	t.deliver.add(line.Delivered.Sub(line.Sent))
 	if err := t.received(ctx, own, delivery{key: line.Key, seq: ok.Seq}, "own line"); err != nil {
 		return err
+	}
+	for range t.watchers {
+		if err := t.received(ctx, t.seen, delivery{key: line.Key}, "line at a watcher"); err != nil {
+			return err
+		}
+	}
+	if len(t.watchers) > 0 {
+		t.watched.add(time.Since(line.Sent))
 	}
 	t.messages.Add(1)
 	t.watch(line)

@@ -14,7 +14,8 @@ import (
 // registry connects customers and agents by conversation, whichever of them learns of it first.
 type registry struct {
 	tally           *counters
-	customersAt     []string // gateways, in the order in which they are tried
+	freed           *latencies // from resolving a conversation to the agent's next offer
+	customersAt     []string   // gateways, in the order in which they are tried
 	agentsAt        []string
 	answer, silence time.Duration
 	patience        time.Duration // with which a command is sent again
@@ -43,7 +44,7 @@ var nobody = func() *agentSide {
 
 // newRegistry seats customers at the first gateway and agents at the second, when there is one.
 func newRegistry(t *counters, c Chats) *registry {
-	d := &registry{tally: t, answer: c.Answer, silence: c.Silence, patience: c.Patience}
+	d := &registry{tally: t, freed: newLatencies(), answer: c.Answer, silence: c.Silence, patience: c.Patience}
 	d.customersAt = append([]string{c.URL}, c.Others...)
 	d.agentsAt = slices.Concat(c.Others, []string{c.URL})
 	d.noted = func(n client.Note) {

@@ -16,6 +16,13 @@ type Quantiles struct {
 	P999 float64 `json:"p999"`
 }
 
+// write prints a line, unless nothing was measured.
+func (q *Quantiles) write(w io.Writer, name string) {
+	if q != nil && q.P50 > 0 {
+		fmt.Fprintf(w, "  %-15s p50 %.2f  p99 %.2f  p99.9 %.2f ms\n", name, q.P50, q.P99, q.P999)
+	}
+}
+
 // Report is the result of one scenario, as --json writes it.
 type Report struct {
 	Scenario        string    `json:"scenario"`
@@ -48,6 +55,12 @@ type Report struct {
 	Durable         bool      `json:"durable"` // acknowledged means on disk
 	Started         time.Time `json:"started"`
 	FirstFault      string    `json:"first_fault,omitempty"`
+
+	Routed    float64    `json:"conversations_per_s"`
+	Timeline  []int64    `json:"messages_each_second,omitempty"`
+	Freed     *Quantiles `json:"freed_to_offer_ms,omitempty"` // resolve sent to the agent's next offer, while customers wait
+	Watched   *Quantiles `json:"watched_ms,omitempty"`        // sent until all watchers have it
+	AfterKill *Quantiles `json:"ack_after_kill_ms,omitempty"` // of the messages under way at the kill, or sent in the second after
 
 	Shares []Share `json:"cpu_shares,omitempty"` // with --profile
 
@@ -86,20 +99,23 @@ func (r *Report) tell(t *counters) {
 	r.FirstFault, r.Overheard = t.firstFault(), t.overheard.Load()
 }
 
-// OK reports whether no message was lost, duplicated or out of order.
-func (r *Report) OK() bool { return r.Lost == 0 && r.Duplicated == 0 && r.OutOfOrder == 0 }
+// OK reports whether no message was lost, duplicated or out of order, and no conversation was interrupted, as by a server that stopped.
+func (r *Report) OK() bool { return r.Lost+r.Duplicated+r.OutOfOrder+r.Failed == 0 }
 
 // Write prints the report for people.
 func (r *Report) Write(w io.Writer) {
 	fmt.Fprintf(w, "%s: %d conversations at a time, %d agents, %.1f s, load %.2f, commit %s\n", r.Scenario, r.Conversations, r.Agents, r.Seconds, r.LoadAverage, r.Commit)
-	fmt.Fprintf(w, "  messages        %d (%.0f/s), %d dialogues finished\n", r.Messages, r.Rate, r.Finished)
-	for _, q := range []struct {
-		name string
-		q    Quantiles
-	}{{"send to ack", r.Ack}, {"send to deliver", r.Deliver}, {"start to offer", r.Offer}, {"fdatasync 256 B", r.Fdatasync}} {
-		fmt.Fprintf(w, "  %-15s p50 %.2f  p99 %.2f  p99.9 %.2f ms\n", q.name, q.q.P50, q.q.P99, q.q.P999)
+	if r.Messages > 0 {
+		fmt.Fprintf(w, "  messages        %d (%.0f/s), %.0f us of server CPU each (client %.0f us)\n", r.Messages, r.Rate, r.ServerCPU, r.ClientCPU)
 	}
-	fmt.Fprintf(w, "  server          %.0f us CPU per message, %.1f KB per connection (client %.0f us)\n", r.ServerCPU, r.ServerRSS/1024, r.ClientCPU)
+	fmt.Fprintf(w, "  conversations   %d (%.0f/s), %.0f us of server CPU each, %.1f KB per connection\n", r.Finished, r.Routed, r.ConversationCPU, r.ServerRSS/1024)
+	r.Ack.write(w, "send to ack")
+	r.Deliver.write(w, "send to deliver")
+	r.Watched.write(w, "send to watched")
+	r.AfterKill.write(w, "ack at the kill")
+	r.Offer.write(w, "start to offer")
+	r.Freed.write(w, "freed to offer")
+	r.Fdatasync.write(w, "fdatasync 256 B")
 	fmt.Fprintf(w, "  lost %d, duplicated %d, out of order %d, refused %d\n", r.Lost, r.Duplicated, r.OutOfOrder, r.Failed)
 	if r.Refused+r.Repeated+r.Resumed > 0 {
 		fmt.Fprintf(w, "  %d connections came back, %d commands were sent again, %d refused for now\n", r.Resumed, r.Repeated, r.Refused)
@@ -141,4 +157,12 @@ func (c *latencies) quantiles() Quantiles {
 	defer c.mu.Unlock()
 	ms := func(q float64) float64 { return float64(c.mu.h.ValueAtQuantile(q)) / 1000 }
 	return Quantiles{P50: ms(50), P99: ms(99), P999: ms(99.9)}
+}
+
+// ifAny returns the quantiles, or nil if nothing was added.
+func (c *latencies) ifAny() *Quantiles {
+	if q := c.quantiles(); q.P50 > 0 {
+		return &q
+	}
+	return nil
 }

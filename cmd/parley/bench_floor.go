@@ -4,7 +4,6 @@ import (
 	"context"
 	"encoding/json"
 	"net"
-	"path/filepath"
 
 	"parley/bench"
 	"parley/bench/floor"
@@ -27,18 +26,12 @@ func (c *benchFloorCmd) Run(ctx context.Context, s streams) error {
 }
 
 // measureFloor measures the reference relay for half of the duration with the same clients.
-func (c *benchChatsCmd) measureFloor(ctx context.Context, run bench.Chats, s streams) (*bench.Report, error) {
-	dir, remove, err := temporaryFolder()
-	if err != nil {
-		return nil, err
-	}
-	defer func() { _ = remove() }()
-	relay, err := startChild(ctx, s.Err, "bench", "floor", "--data", filepath.Join(dir, "data"))
+func measureFloor(ctx context.Context, run bench.Chats, s streams) (*bench.Report, error) {
+	relay, err := startRelay(ctx, s)
 	if err != nil {
 		return nil, err
 	}
 	defer relay.stop()
-	run.URL, run.PID, run.Duration, run.Begun = relay.URL, relay.process.Process.Pid, c.Duration/2, nil
-	run.Fixture = bench.NewFixture(c.Conversations)
+	run.URL, run.PID, run.Duration, run.Fixture = relay.URL, relay.pid(), run.Duration/2, bench.NewFixture(run.Conversations)
 	return run.Run(ctx)
 }

@@ -19,9 +19,9 @@ import (
 type benchHistoryCmd struct {
 	Conversations int    `default:"100000" help:"Number of conversations to write."`
 	Queries       int    `default:"500" help:"Queries of each kind."`
-	JSON          string `name:"json" help:"Write the report as JSON to this file; - for standard output." placeholder:"FILE"`
 	Data          string `help:"New data folder for the conversations, which is kept and can be served. Default: a temporary one." placeholder:"DIR"`
 	Corpus        string `help:"Dialogues that contain the messages, as NDJSON, optionally gzipped. Default: twelve built-in ones." placeholder:"FILE"`
+	reportFlags
 }
 
 // pastSpan is the age of the simulated centre.
@@ -30,6 +30,9 @@ const pastSpan = 365 * 24 * time.Hour
 func (c *benchHistoryCmd) Run(ctx context.Context, s streams) (err error) {
 	if c.Conversations < 1 || c.Queries < 1 {
 		return usageError{errors.New("bench history: --conversations and --queries must be greater than 0")}
+	}
+	if c.Quick {
+		c.Conversations, c.Queries = min(c.Conversations, 2000), min(c.Queries, 20)
 	}
 	corpus, err := bench.Corpus(c.Corpus)
 	if err != nil {
@@ -63,7 +66,7 @@ func (c *benchHistoryCmd) Run(ctx context.Context, s streams) (err error) {
 		return err
 	}
 	report.FillSeconds, report.TextBytes, report.SearchBytes = filled.Seconds(), past.Text, int64(n.texts.Status().Bytes)
-	if err := writeReport(s, c.JSON, report); err != nil {
+	if err := c.write(s, report); err != nil {
 		return err
 	}
 	if !report.OK() {

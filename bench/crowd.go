@@ -1,0 +1,248 @@
+package bench
+
+import (
+	"bufio"
+	"context"
+	"fmt"
+	"io"
+	"net/http"
+	"strconv"
+	"strings"
+	"sync/atomic"
+	"time"
+
+	"golang.org/x/sync/errgroup"
+
+	"parley/client"
+)
+
+// Crowd is the scenario of many customers who are connected and write nothing. Each has a conversation that waits in the queue.
+type Crowd struct {
+	URL         string
+	Ops         string // address of the server's operations port; empty: memory is not measured
+	Inbox       string // empty: the customers begin no conversation, for the reference relay
+	PID         int
+	Connections int
+	Rest        time.Duration // for which the CPU time of the idle server is measured
+	Storm       bool          // afterwards all connections end at once, and the customers resume
+	Commit      string
+	Progress    func(stage string, done, of int) // may be nil
+}
+
+// CrowdReport is the result of Crowd, as --json writes it.
+type CrowdReport struct {
+	Scenario    string  `json:"scenario"`
+	Connections int     `json:"connections"`
+	Commit      string  `json:"commit"`
+	LoadAverage float64 `json:"load_average"`
+
+	Connected    *Memory `json:"per_connection,omitempty"`   // of a customer who has only connected
+	Conversation *Memory `json:"per_conversation,omitempty"` // in addition, with contact and place in the queue
+	IdleCPU      float64 `json:"idle_cpu_percent"`           // of one core
+
+	Resume         *Quantiles `json:"resume_ms,omitempty"` // from the end of a connection until it is signed in again
+	StormSeconds   float64    `json:"storm_seconds,omitempty"`
+	ResumeCPU      float64    `json:"server_cpu_us_per_resume,omitempty"`
+	FloorResumeCPU float64    `json:"floor_cpu_us_per_upgrade,omitempty"`
+	CPUOfFloor     float64    `json:"cpu_of_floor,omitempty"`
+
+	Lost       int64  `json:"lost"`
+	Duplicated int64  `json:"duplicated"`
+	OutOfOrder int64  `json:"out_of_order"`
+	FirstFault string `json:"first_fault,omitempty"`
+}
+
+// Memory is what the server keeps after a garbage collection.
+type Memory struct {
+	Heap       float64 `json:"heap_bytes"`
+	Stacks     float64 `json:"stack_bytes"`
+	Goroutines float64 `json:"goroutines"`
+}
+
+// each returns the growth since before for each of n things.
+func (m Memory) each(before Memory, n int) *Memory {
+	return &Memory{(m.Heap - before.Heap) / float64(n), (m.Stacks - before.Stacks) / float64(n), (m.Goroutines - before.Goroutines) / float64(n)}
+}
+
+// Run runs the scenario. A report with faults is no error; an error means that nothing could be measured.
+func (c Crowd) Run(ctx context.Context) (*CrowdReport, error) {
+	if c.Progress == nil {
+		c.Progress = func(string, int, int) {}
+	}
+	rep := &CrowdReport{Scenario: "idle", Connections: c.Connections, Commit: c.Commit}
+	all, resumed, away := &counters{}, make(chan struct{}, c.Connections), newLatencies()
+	registry := newRegistry(all, Chats{URL: c.URL, Patience: time.Minute, Answer: time.Minute, Silence: 10 * time.Minute, Noted: func(n client.Note) {
+		if n.What == client.Moved || n.What == client.Resumed {
+			away.add(n.Away)
+			select {
+			case resumed <- struct{}{}:
+			default:
+			}
+		}
+	}})
+	talks, convs := make([]*customer, c.Connections), make([]string, c.Connections)
+	defer func() {
+		for _, t := range talks {
+			if t != nil {
+				t.conn.Close()
+			}
+		}
+	}()
+	var err error
+	rep.Connected, err = c.grow(ctx, "connecting customers", func(i int) error {
+		t := &customer{registry: registry, patience: registry.patience}
+		if err := t.dial(ctx, c.Inbox); err != nil {
+			return fmt.Errorf("connect customer %d: %w", i+1, err)
+		}
+		talks[i] = t
+		return nil
+	})
+	if err == nil && c.Inbox != "" {
+		rep.Conversation, err = c.grow(ctx, "beginning conversations", func(i int) error {
+			var started startAnswer
+			key, _, err := talks[i].begin(ctx, "Hello", &started)
+			if convs[i] = started.Conv; err != nil {
+				return err
+			}
+			return talks[i].received(ctx, talks[i].lines, delivery{key: key, seq: started.Seq}, "own first line")
+		})
+	}
+	if err != nil {
+		return nil, err
+	}
+	rep.IdleCPU = 100 * ratio(c.cpuOf(func() { pause(ctx, c.Rest) }).Seconds(), c.Rest.Seconds())
+	if c.Storm {
+		err = c.storm(ctx, rep, talks, resumed)
+		rep.Resume = new(away.quantiles())
+	}
+	if err == nil && c.Inbox != "" { // the next message has the next number on the same session
+		err = c.forAll("writing again", func(i int) error { return talks[i].echo(ctx, convs[i]) })
+	}
+	rep.Lost, rep.Duplicated, rep.OutOfOrder, rep.FirstFault = all.lost.Load(), all.duplicated.Load(), all.outOfOrder.Load(), all.firstFault()
+	rep.LoadAverage = loadAverage()
+	if err != nil && rep.OK() {
+		return nil, err
+	}
+	return rep, ctx.Err()
+}
+
+// storm ends all connections, and waits until each has resumed. A session can only move to another address, so it uses another spelling.
+func (c Crowd) storm(ctx context.Context, rep *CrowdReport, talks []*customer, resumed <-chan struct{}) (err error) {
+	began := time.Now()
+	cpu := c.cpuOf(func() {
+		for _, t := range talks {
+			t.conn.Move(strings.Replace(c.URL, "127.0.0.1", "localhost", 1))
+		}
+		for back := 0; back < len(talks) && err == nil; back++ {
+			if _, err = await(ctx, resumed, time.Minute); err != nil {
+				err = fmt.Errorf("%d of %d customers have resumed: %w", back, len(talks), err)
+			}
+			c.Progress("resuming", back+1, len(talks))
+		}
+	})
+	rep.Scenario, rep.StormSeconds, rep.ResumeCPU = "storm", time.Since(began).Seconds(), float64(cpu.Microseconds())/float64(len(talks))
+	return err
+}
+
+// echo sends a message and waits until it comes back with its acknowledged number.
+func (t *customer) echo(ctx context.Context, conv string) error {
+	var ok sendAnswer
+	key := t.conn.Key()
+	if _, err := t.registry.do(ctx, t.conn, "send", key, map[string]any{"conv": conv, "text": "Still here"}, &ok); err != nil {
+		return err
+	}
+	return t.received(ctx, t.lines, delivery{key: key, seq: ok.Seq}, "own line")
+}
+
+// forAll calls f for each customer, for some at a time, until the first error.
+func (c Crowd) forAll(stage string, f func(i int) error) error {
+	var done atomic.Int64
+	group, failed := errgroup.WithContext(context.Background())
+	group.SetLimit(64)
+	for i := 0; i < c.Connections && failed.Err() == nil; i++ {
+		group.Go(func() error {
+			defer done.Add(1)
+			return f(i)
+		})
+		c.Progress(stage, int(done.Load()), c.Connections)
+	}
+	defer c.Progress(stage, c.Connections, c.Connections)
+	return group.Wait()
+}
+
+// grow is forAll, and returns the server's memory for each call. It is nil without an operations port.
+func (c Crowd) grow(ctx context.Context, stage string, f func(i int) error) (*Memory, error) {
+	if c.Ops == "" {
+		return nil, c.forAll(stage, f)
+	}
+	before, err := c.memory(ctx)
+	if err == nil {
+		err = c.forAll(stage, f)
+	}
+	if err != nil {
+		return nil, err
+	}
+	after, err := c.memory(ctx)
+	return after.each(before, c.Connections), err
+}
+
+// cpuOf returns the CPU time that the server uses while f runs.
+func (c Crowd) cpuOf(f func()) time.Duration {
+	before, _ := readUsage(c.PID)
+	f()
+	after, _ := readUsage(c.PID)
+	return after.cpu - before.cpu
+}
+
+// memory has the server collect its garbage, twice because of its pools, and reads its metrics.
+func (c Crowd) memory(ctx context.Context) (m Memory, err error) {
+	wanted := map[string]*float64{"go_memstats_heap_alloc_bytes": &m.Heap, "go_memstats_stack_inuse_bytes": &m.Stacks, "go_goroutines": &m.Goroutines}
+	for _, page := range []string{"/debug/pprof/heap?gc=1", "/debug/pprof/heap?gc=1", "/metrics"} {
+		req, err := http.NewRequestWithContext(ctx, http.MethodGet, c.Ops+page, nil)
+		if err != nil {
+			return m, err
+		}
+		resp, err := http.DefaultClient.Do(req)
+		if err != nil {
+			return m, fmt.Errorf("read the server's memory: %w", err)
+		}
+		for lines := bufio.NewScanner(resp.Body); lines.Scan(); {
+			if name, value, _ := strings.Cut(lines.Text(), " "); wanted[name] != nil {
+				*wanted[name], _ = strconv.ParseFloat(value, 64)
+			}
+		}
+		resp.Body.Close()
+	}
+	return m, nil
+}
+
+// Compare adds the figure of the reference relay, which only upgrades the connection and answers hello.
+func (r *CrowdReport) Compare(floor *CrowdReport) {
+	r.FloorResumeCPU, r.CPUOfFloor = floor.ResumeCPU, ratio(r.ResumeCPU, floor.ResumeCPU)
+}
+
+// OK reports whether no message was lost, duplicated or out of order.
+func (r *CrowdReport) OK() bool { return r.Lost == 0 && r.Duplicated == 0 && r.OutOfOrder == 0 }
+
+// Write prints the report for people.
+func (r *CrowdReport) Write(w io.Writer) {
+	fmt.Fprintf(w, "%s: %d connections, load %.2f, commit %s\n", r.Scenario, r.Connections, r.LoadAverage, r.Commit)
+	memory := func(of string, m *Memory) {
+		if m != nil {
+			fmt.Fprintf(w, "  %-15s %.1f KB: heap %.1f, stacks %.1f; %.2f goroutines\n", of, (m.Heap+m.Stacks)/1024, m.Heap/1024, m.Stacks/1024, m.Goroutines)
+		}
+	}
+	memory("a connection", r.Connected)
+	memory("a conversation", r.Conversation)
+	if r.Resume == nil {
+		fmt.Fprintf(w, "  idle server     %.1f %% of a core\n", r.IdleCPU)
+	} else {
+		r.Resume.write(w, "cut to resumed")
+		fmt.Fprintf(w, "  all resumed     after %.2f s, %.0f us of server CPU each\n", r.StormSeconds, r.ResumeCPU)
+		fmt.Fprintf(w, "  reference relay %.0f us for each upgrade; the server takes %.1f times as much\n", r.FloorResumeCPU, r.CPUOfFloor)
+	}
+	fmt.Fprintf(w, "  lost %d, duplicated %d, out of order %d\n", r.Lost, r.Duplicated, r.OutOfOrder)
+	if r.FirstFault != "" {
+		fmt.Fprintf(w, "  first fault: %s\n", r.FirstFault)
+	}
+}

@@ -1,0 +1,127 @@
+package bench
+
+import (
+	_ "embed"
+	"encoding/json"
+	"fmt"
+	"html/template"
+	"io"
+	"maps"
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+)
+
+//go:embed report.html
+var reportHTML string
+
+var reportPage = template.Must(template.New("").Parse(reportHTML))
+
+// page is what the template shows.
+type page struct {
+	Scenario  string
+	Summary   string
+	Latencies []latencyRow
+	Series    []series
+	Figures   [][2]string
+}
+
+type latencyRow struct {
+	Name string
+	Bars []bar
+}
+
+type bar struct {
+	Name, Value string
+	Percent     float64 // of the width
+}
+
+type series struct {
+	Name   string
+	Points string // of a polyline in a box of 100 by 100
+	Most   string
+	Count  int
+}
+
+// WriteHTML writes a report as a page that needs no other file. The page follows from the report's JSON: quantiles are bars, lists of numbers
+// are lines, and all else is a table.
+func WriteHTML(w io.Writer, report interface{ Write(io.Writer) }) error {
+	data, err := json.Marshal(report)
+	if err != nil {
+		return err
+	}
+	var fields map[string]any
+	if err := json.Unmarshal(data, &fields); err != nil {
+		return err
+	}
+	var summary strings.Builder
+	report.Write(&summary)
+	p := &page{Scenario: fmt.Sprint(fields["scenario"]), Summary: summary.String()}
+	p.add("", fields)
+	return reportPage.Execute(w, p)
+}
+
+func (p *page) add(name string, value any) {
+	below := func(key string) string { return strings.TrimPrefix(name+"."+key, ".") }
+	switch v := value.(type) {
+	case map[string]any:
+		if _, quantiles := v["p50"]; quantiles {
+			p.addLatency(name, v)
+			return
+		}
+		for _, key := range slices.Sorted(maps.Keys(v)) {
+			p.add(below(key), v[key])
+		}
+	case []any:
+		if p.addSeries(name, v) {
+			return
+		}
+		for i, item := range v {
+			object, _ := item.(map[string]any)
+			if own, named := object["name"].(string); named {
+				p.add(below(own), item)
+			} else {
+				p.add(below(strconv.Itoa(i)), item)
+			}
+		}
+	case float64:
+		p.Figures = append(p.Figures, [2]string{name, number(v)})
+	default:
+		p.Figures = append(p.Figures, [2]string{name, fmt.Sprint(v)})
+	}
+}
+
+// addLatency adds bars on a logarithmic scale from 0.1 ms to 10 s.
+func (p *page) addLatency(name string, quantiles map[string]any) {
+	row := latencyRow{Name: name}
+	for _, q := range [...][2]string{{"p50", "p50"}, {"p99", "p99"}, {"p999", "p99.9"}} {
+		if ms, _ := quantiles[q[0]].(float64); ms > 0 {
+			row.Bars = append(row.Bars, bar{q[1], number(ms), min(100, max(1, 20*(math.Log10(ms)+1)))})
+		}
+	}
+	if len(row.Bars) > 0 {
+		p.Latencies = append(p.Latencies, row)
+	}
+}
+
+// addSeries reports whether the values are numbers, and adds their line.
+func (p *page) addSeries(name string, values []any) bool {
+	most := 1.0
+	for _, v := range values {
+		n, ok := v.(float64)
+		if !ok {
+			return false
+		}
+		most = max(most, n)
+	}
+	var points strings.Builder
+	for i, v := range values {
+		y, width := 100-100*v.(float64)/most, 100/float64(len(values))
+		fmt.Fprintf(&points, "%.2f,%.2f %.2f,%.2f ", float64(i)*width, y, float64(i+1)*width, y)
+	}
+	p.Series = append(p.Series, series{name, points.String(), number(most), len(values)})
+	return true
+}
+
+func number(v float64) string { return strconv.FormatFloat(math.Round(v*100)/100, 'f', -1, 64) }
