@@ -4,18 +4,22 @@ import (
 	"context"
 	"fmt"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
 	"google.golang.org/protobuf/proto"
 
 	"parley/actors"
+	"parley/cluster/journal"
 	"parley/engine/centre"
+	"parley/engine/erasures"
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/cfg"
 	"parley/engine/msg/conv"
 	"parley/engine/msg/ctc"
+	"parley/engine/msg/era"
 	"parley/gateway/command"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
@@ -164,6 +168,83 @@ func TestT36RetentionPeriod(t *testing.T) {
 			if r.keeps(ref, "Zofia") != want {
 				t.Errorf("%s: kept is not %v", ref, want)
 			}
+		}
+	})
+}
+
+// In a backup two records are merged that were separated later. Only the one that the list of erasures names is erased, and an entry that
+// cannot be carried out holds up no other.
+func TestARepeatedErasureSparesARecordThatItDoesNotName(t *testing.T) {
+	withLists(t, func(r *rig) {
+		supervisor, main, merged := r.as(command.Supervisor), contactRef(1), contactRef(2)
+		own, other := r.begins(main, 0, "Zofia"), r.begins(merged, 0, "Marek")
+		must[protocol.Empty](t, r.call(supervisor, "merge_contacts", protocol.MergeContacts{Contact: main.String(), With: merged.String()}))
+		for _, e := range []*era.Erasure{{Conversation: other.Bytes(), Why: conv.EraseWhy_RETENTION}, {Contacts: [][]byte{main.ID.Bytes()}}} {
+			time.Sleep(time.Minute)
+			e.At = time.Now().UnixMilli()
+			r.backend.Do(event.System, erasures.Register, &era.Command{Body: &era.Command_Record{Record: e}})
+		}
+		time.Sleep(time.Minute)
+		if r.keeps(main, "Zofia") || r.keeps(convRef(own), "Zofia") {
+			t.Error("the customer is not erased")
+		}
+		if rows := must[protocol.ListOK](t, r.call(supervisor, "list", protocol.List{})).Rows; len(rows) != 1 || rows[0].Name != "Marek" {
+			t.Errorf("the list: %+v", rows)
+		}
+	})
+}
+
+// A customer keeps what a merged record has brought when that record's conversations are gone. The ban loses its texts with the last conversation.
+func TestT34ACardGoesWithItsLastConversation(t *testing.T) {
+	withLists(t, func(r *rig) {
+		supervisor, main, merged := r.as(command.Supervisor), contactRef(1), contactRef(2)
+		own, other := r.begins(main, 0, ""), r.begins(merged, 0, "Zofia")
+		must[protocol.Empty](t, r.call(supervisor, "merge_contacts", protocol.MergeContacts{Contact: main.String(), With: merged.String()}))
+		must[protocol.Empty](t, r.call(supervisor, "erase", protocol.Erase{Conv: convRef(other).String()}))
+		time.Sleep(time.Minute)
+		if card := must[protocol.CardOK](t, r.call(supervisor, "card", protocol.OfContact{Contact: main.String()})); card.Contact.Name != "Zofia" || len(card.Merged) > 0 {
+			t.Errorf("the card: %+v", card)
+		}
+		must[protocol.BanOK](t, r.call(supervisor, "ban", protocol.PutBan{Contact: main.String(), Reason: "Zofia is rude"}))
+		must[protocol.Empty](t, r.call(supervisor, "erase", protocol.Erase{Conv: convRef(own).String()}))
+		time.Sleep(time.Minute)
+		for _, ref := range []id.Ref{main, merged, {Kind: id.Bans}} {
+			if r.keeps(ref, "Zofia") {
+				t.Errorf("%s has the name", ref)
+			}
+		}
+	})
+}
+
+// The answer to a take-over has the customer's name, and the log keeps answers for a day.
+func TestT35StoredAnswersLoseTheName(t *testing.T) {
+	bubble(t, func(t *testing.T) {
+		main, anonymous := contactRef(1), contactRef(2)
+		var answers sync.Map // by the effect that they answer
+		n := gatewaytest.Start(t, gatewaytest.Options{Lists: true, Watch: func(w journal.Watcher) journal.Watcher {
+			return journal.Watcher{Lead: w.Lead, Applied: func(shard uint16, e journal.Entry) {
+				for _, r := range e.Batch.Received {
+					answers.Store(fmt.Sprint(r.Source, r.Seq), string(r.Answer))
+				}
+				w.Applied(shard, e)
+			}}
+		}})
+		named := func() (found bool) {
+			for _, answer := range answers.Range {
+				found = found || strings.Contains(answer.(string), "Zofia")
+			}
+			return found
+		}
+		r := newRigOn(t, n)
+		r.backend = n
+		r.begins(main, 0, "Zofia")
+		r.begins(anonymous, 0, "")
+		n.Do(event.Customer(anonymous.ID), anonymous, &ctc.Command{Body: &ctc.Command_Join{Join: &ctc.Join{Into: main.ID.Bytes()}}})
+		time.Sleep(time.Second)
+		before := named()
+		must[protocol.Empty](t, r.call(r.as(command.Supervisor), "erase", protocol.Erase{Contact: main.String()}))
+		if time.Sleep(time.Minute); !before || named() {
+			t.Errorf("an answer has the name: %v before, %v after the erasure", before, named())
 		}
 	})
 }

@@ -11,6 +11,7 @@ import (
 	"parley/actors/shardactor"
 	"parley/cluster/feed"
 	"parley/cluster/journal"
+	"parley/engine/bans"
 	"parley/engine/entity"
 	"parley/engine/event"
 	"parley/engine/id"
@@ -78,7 +79,12 @@ func (x *erasing) tellCards() error {
 			continue
 		}
 		if err := x.node.eraseAll(x.ctx, &ctc.Command{Body: &ctc.Command_Forget{Forget: &ctc.Forget{Conversation: x.source.ID.Bytes()}}}, r); err != nil {
-			return fmt.Errorf("remove %s from %s: %w", x.source, r, err)
+			return fmt.Errorf("remove it from its card: %v", err) // a refusal would end the effect
+		}
+	}
+	if x.source.Kind == id.Conversation {
+		if err := x.node.redacted(x.ctx, bans.All); err != nil {
+			return fmt.Errorf("wait for the bans: %v", err)
 		}
 	}
 	return nil
@@ -123,7 +129,7 @@ func (x *erasing) begin() (unanswered bool, err error) {
 }
 
 // unanswered reports whether some of the effects are on other entities. It calls outside, unless that is nil, for those that leave the cluster.
-func (n *Node) unanswered(effects []journal.Effect, outside func(journal.Effect)) (any bool) {
+func (n *Node) unanswered(effects []journal.Effect, outside func(journal.Effect)) (found bool) {
 	for _, e := range effects {
 		var sent entity.Effect
 		_ = sent.UnmarshalVT(e.Data) // an effect that cannot be read is on an entity of a newer version
@@ -134,10 +140,10 @@ func (n *Node) unanswered(effects []journal.Effect, outside func(journal.Effect)
 				outside(e)
 			}
 		default:
-			any = true
+			found = true
 		}
 	}
-	return any
+	return found
 }
 
 func (x *erasing) events() error {
@@ -188,9 +194,9 @@ func (x *erasing) event(raw journal.Event) error {
 	return nil
 }
 
-// passedBy notes an entity whose effects may have contained the text.
+// passedBy notes an entity whose effects may have contained the text. The conversations of a contact are erased themselves.
 func (x *erasing) passedBy(r id.Ref) {
-	if (r.Kind == id.Contact || r.Kind == id.Conversation) && r != x.source {
+	if (r.Kind == id.Contact || r.Kind == id.Conversation && x.source.Kind == id.Conversation) && r != x.source {
 		x.passed[r] = true
 	}
 }

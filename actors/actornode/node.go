@@ -20,6 +20,7 @@ import (
 	"parley/cluster/journal"
 	"parley/engine/centre"
 	"parley/engine/entity"
+	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/routing"
 )
@@ -160,6 +161,21 @@ func (n *Node) Ask(a actors.Ask) {
 		return
 	}
 	n.route(c)
+}
+
+// Do sends a command of the cluster itself and waits for the answer. Errors: a *entity.Refusal, the sentinels of actors, and those of ctx.
+func (n *Node) Do(ctx context.Context, target id.Ref, body event.Message) error {
+	got := make(chan actors.Answer, 1)
+	n.Ask(actors.Ask{Target: target, By: event.System, Body: body, Done: func(a actors.Answer) { got <- a }})
+	select {
+	case a := <-got:
+		if a.Refusal != nil {
+			return a.Refusal
+		}
+		return a.Err
+	case <-ctx.Done():
+		return ctx.Err()
+	}
 }
 
 // route passes a call to the shard actor of its target, on this node or on the node that leads the shard.

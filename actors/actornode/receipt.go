@@ -2,6 +2,7 @@ package actornode
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -10,6 +11,7 @@ import (
 	"sync"
 	"time"
 
+	"golang.org/x/sync/errgroup"
 	"google.golang.org/protobuf/proto"
 
 	"parley/actors"
@@ -20,7 +22,6 @@ import (
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/listing"
-	"parley/engine/msg/ban"
 	"parley/engine/msg/conv"
 	"parley/engine/msg/ctc"
 	"parley/engine/msg/era"
@@ -36,42 +37,51 @@ var errIncomplete = errors.New("actors: erasures are not complete")
 // completer returns the handler of the register's effect. It is repeated until all receipts are complete, which takes as long as a node is down.
 func (n *Node) completer() actors.Handler {
 	return actors.Handler{
-		Kind: id.Receipt, Command: func() event.Message { return &era.Complete{} }, Do: n.complete,
+		Kind: id.Receipt, Command: func() event.Message { return &era.Complete{} },
+		Do: func(ctx context.Context, _ id.Ref, _ uint64, _ entity.Send) (event.Message, error) {
+			if err := n.complete(ctx); err != nil {
+				return nil, errors.New(err.Error()) // a refusal would end the effect
+			}
+			return nil, nil
+		},
 		Retry: feed.Retry{Timeout: time.Minute, First: 500 * time.Millisecond, Most: 5 * time.Second, Deadline: 10 * 365 * 24 * time.Hour},
 	}
 }
 
 // complete advances the pending erasures, and then records which nodes have purged the redacted ones. Every step can be repeated.
-func (n *Node) complete(ctx context.Context, _ id.Ref, _ uint64, _ entity.Send) (event.Message, error) {
-	v, err := viewOf[*era.View](ctx, n, erasures.Register)
+func (n *Node) complete(ctx context.Context) error {
+	m, err := n.View(ctx, erasures.Register)
 	if err != nil {
-		return nil, err
+		return err
 	}
-	var failed error
-	if len(v.Pending) > 0 {
-		var redacted []*era.Erasure
-		if redacted, failed = n.redactAll(ctx, v.Pending); len(redacted) > 0 {
-			if err := n.Do(ctx, erasures.Register, &era.Command{Body: &era.Command_Redacted{Redacted: &era.Redacted{Erasures: redacted}}}); err != nil {
-				return nil, err
-			}
-			return n.complete(ctx, id.Ref{}, 0, entity.Send{})
+	v := m.(*era.View)
+	redacted, failed := n.redactAll(ctx, v.Pending)
+	if len(redacted) > 0 {
+		if err := n.Do(ctx, erasures.Register, &era.Command{Body: &era.Command_Redacted{Redacted: &era.Redacted{Erasures: redacted}}}); err != nil {
+			return err
 		}
+		return n.complete(ctx)
 	}
 	if erasures.Purged(v.Head) {
-		return nil, failed
+		return failed
 	}
 	checked := &era.Checked{Seq: v.Head.Redacted}
 	if n.options.Purges != nil {
 		if checked.Done, checked.Waiting, err = n.options.Purges(ctx); err != nil {
-			return nil, err
+			return err
 		}
 	}
 	err = n.Do(ctx, erasures.Register, &era.Command{Body: &era.Command_Checked{Checked: checked}})
-	return nil, errors.Join(failed, err, errIncomplete) // the next attempt sees whether erasures were recorded meanwhile
+	return cmp.Or(failed, err, errIncomplete) // the next attempt sees whether erasures were recorded meanwhile
 }
+
+// redactWithin leaves time to record the other erasures if one takes long.
+const redactWithin = 40 * time.Second
 
 // redactAll returns the erasures that are redacted, and why the first of the others is not.
 func (n *Node) redactAll(ctx context.Context, pending []*era.Erasure) (redacted []*era.Erasure, first error) {
+	ctx, cancel := context.WithTimeout(ctx, redactWithin)
+	defer cancel()
 	errs := make([]error, len(pending))
 	var all sync.WaitGroup
 	for i, e := range pending {
@@ -83,7 +93,7 @@ func (n *Node) redactAll(ctx context.Context, pending []*era.Erasure) (redacted 
 		if err == nil {
 			redacted = append(redacted, pending[i])
 		} else if first == nil {
-			first = fmt.Errorf("%s: %w", erasures.Target(pending[i]), err)
+			first = err
 		}
 	}
 	return redacted, first
@@ -99,7 +109,7 @@ func (n *Node) redact(ctx context.Context, e *era.Erasure) error {
 	if err := n.addJoined(ctx, e); err != nil {
 		return err
 	}
-	var records, conversations []id.Ref
+	var records, unerased, erased []id.Ref
 	for _, c := range e.Contacts {
 		records = append(records, id.Ref{Kind: id.Contact, ID: id.FromBytes(c)})
 	}
@@ -112,23 +122,25 @@ func (n *Node) redact(ctx context.Context, e *era.Erasure) error {
 			if err != nil {
 				return err
 			}
-			if v.ErasedAt == 0 && v.StartedAt > e.At {
+			// In a backup, the list may have the conversation under this customer because of a merge that was undone later.
+			own := slices.ContainsFunc(e.Contacts, func(c []byte) bool { return bytes.Equal(c, v.Contact) })
+			switch r := (id.Ref{Kind: id.Conversation, ID: id.FromBytes(v.Id)}); {
+			case !own, v.ErasedAt == 0 && v.StartedAt > e.At:
 				continue
+			case v.ErasedAt == 0:
+				unerased = append(unerased, r)
+			default:
+				erased = append(erased, r)
 			}
-			conversations = append(conversations, id.Ref{Kind: id.Conversation, ID: id.FromBytes(v.Id)})
 			if v.ErasedAt == 0 || v.ErasedAt >= e.At {
 				e.Conversations, e.Since = e.Conversations+1, min(e.Since, v.StartedAt)
 			}
 		}
 	}
-	if err := n.eraseAll(ctx, eraseConversation(conv.EraseWhy_WITH_CUSTOMER), conversations...); err != nil {
+	if err := cmp.Or(n.eraseAll(ctx, eraseConversation(conv.EraseWhy_WITH_CUSTOMER), unerased...), n.eraseAll(ctx, nil, erased...)); err != nil {
 		return err
 	}
-	// Each command to the bans begins another erasure, so waiting for it cannot be left to the next attempt.
-	if err := n.Do(ctx, bans.All, &ban.Command{Body: &ban.Command_Erase{Erase: &ban.Same{Contacts: e.Contacts}}}); err != nil {
-		return err
-	}
-	return n.awaitRedacted(ctx, bans.All)
+	return n.redacted(ctx, bans.All)
 }
 
 // addJoined adds the anonymous records that the customer's record has taken over at a sign-in.
@@ -157,19 +169,32 @@ func eraseConversation(why conv.EraseWhy) *conv.Command {
 	return &conv.Command{Body: &conv.Command_Erase{Erase: &conv.Erase{Why: why}}}
 }
 
-// eraseAll sends a command that erases to entities. Those that do not exist, as after a restore, count as erased. Errors: as redact.
+// eraseAtOnce is how many entities of one erasure are asked at a time.
+const eraseAtOnce = 16
+
+// eraseAll sends a command that erases to entities, or only asks how far they are if it is nil. One that fails does not hold up the others. Those
+// that do not exist, as after a restore, count as erased. Errors: as redact.
 func (n *Node) eraseAll(ctx context.Context, erase event.Message, all ...id.Ref) error {
+	var group errgroup.Group
+	group.SetLimit(eraseAtOnce)
 	for _, r := range all {
-		if err := n.Do(ctx, r, erase); err != nil && !errors.Is(err, entity.ErrUnknownEntity) {
-			return err
+		if ctx.Err() != nil {
+			break
 		}
+		group.Go(func() (err error) {
+			if erase != nil {
+				err = n.Do(ctx, r, erase)
+			}
+			if err == nil {
+				err = n.redacted(ctx, r)
+			}
+			if err != nil && !errors.Is(err, entity.ErrUnknownEntity) {
+				return fmt.Errorf("%s: %w", r, err)
+			}
+			return nil
+		})
 	}
-	for _, r := range all {
-		if err := n.redacted(ctx, r); err != nil {
-			return err
-		}
-	}
-	return nil
+	return cmp.Or(group.Wait(), ctx.Err())
 }
 
 // redacted returns errIncomplete while the erasure of an entity's events is under way.
@@ -182,41 +207,4 @@ func (n *Node) redacted(ctx context.Context, r id.Ref) error {
 		return errIncomplete
 	}
 	return err
-}
-
-// awaitRedacted waits for the end of the erasure of an entity's events. Errors: those of EntityStatus.
-func (n *Node) awaitRedacted(ctx context.Context, r id.Ref) error {
-	again := time.NewTicker(200 * time.Millisecond)
-	defer again.Stop()
-	for {
-		if err := n.redacted(ctx, r); !errors.Is(err, errIncomplete) {
-			return err
-		}
-		select {
-		case <-again.C:
-		case <-ctx.Done():
-			return ctx.Err()
-		}
-	}
-}
-
-// Do sends a command of the cluster itself and waits for the answer. Errors: a *entity.Refusal, the sentinels of actors, and those of ctx.
-func (n *Node) Do(ctx context.Context, target id.Ref, body event.Message) error {
-	got := make(chan actors.Answer, 1)
-	n.Ask(actors.Ask{Target: target, By: event.System, Body: body, Done: func(a actors.Answer) { got <- a }})
-	select {
-	case a := <-got:
-		if a.Refusal != nil {
-			return a.Refusal
-		}
-		return a.Err
-	case <-ctx.Done():
-		return ctx.Err()
-	}
-}
-
-func viewOf[V event.Message](ctx context.Context, n *Node, r id.Ref) (V, error) {
-	m, err := n.View(ctx, r)
-	v, _ := m.(V)
-	return v, err
 }

@@ -3,10 +3,8 @@ package actornode
 import (
 	"context"
 	"errors"
-	"fmt"
 	"time"
 
-	"parley/actors"
 	"parley/engine/entity"
 	"parley/engine/id"
 	"parley/engine/listing"
@@ -18,7 +16,7 @@ import (
 // Periods count as over from the next midnight UTC. So the erasures of a day come together, and each shard's files are rewritten for many of
 // them at once. A deadline in each conversation would do that all day, and would miss those that were closed before the period was set.
 //
-// It blocks. Errors: those of Do, and of the index.
+// It blocks. Errors: those of ctx and of the index.
 func (n *Node) EraseExpired(ctx context.Context) (erased int, err error) {
 	shards, today := n.leaders(1)[id.ID{}], n.now().Truncate(24*time.Hour)
 	for inbox, settings := range n.Config().Inboxes {
@@ -55,9 +53,10 @@ func (n *Node) expire(ctx context.Context, rows []*listing.Row) (erased int, err
 		switch err := n.Do(ctx, r, eraseConversation(conv.EraseWhy_RETENTION)); {
 		case err == nil:
 			begun = append(begun, r)
-		case errors.Is(err, entity.ErrForbidden), errors.Is(err, actors.ErrQuarantined): // the period was extended; an operator has to release it
-		default:
-			return len(begun), fmt.Errorf("erase %s: %w", r, err)
+		case ctx.Err() != nil:
+			return len(begun), ctx.Err()
+		case !errors.Is(err, entity.ErrForbidden): // otherwise the period was extended meanwhile
+			n.log.Warn("a conversation whose retention period is over is erased later", "conv", r, "err", err)
 		}
 	}
 	waiting, cancel := context.WithTimeout(ctx, expireWait)
@@ -66,4 +65,20 @@ func (n *Node) expire(ctx context.Context, rows []*listing.Row) (erased int, err
 		_ = n.awaitRedacted(waiting, r)
 	}
 	return len(begun), ctx.Err()
+}
+
+// awaitRedacted waits for the end of the erasure of an entity's events. Errors: those of EntityStatus.
+func (n *Node) awaitRedacted(ctx context.Context, r id.Ref) error {
+	again := time.NewTicker(200 * time.Millisecond)
+	defer again.Stop()
+	for {
+		if err := n.redacted(ctx, r); !errors.Is(err, errIncomplete) {
+			return err
+		}
+		select {
+		case <-again.C:
+		case <-ctx.Done():
+			return ctx.Err()
+		}
+	}
 }

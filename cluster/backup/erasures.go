@@ -88,6 +88,9 @@ func decodeErasure(line []byte) (*era.Erasure, error) {
 	if l.At.UnixMilli() <= 0 || (l.Conv == "") == (len(l.Contacts) == 0) {
 		return nil, errors.New(`it needs "at", and either "conv" or "contacts"`)
 	}
+	if l.Why != "on_request" && l.Why != "deleted_before" {
+		return nil, errors.New(`"why" is neither on_request nor deleted_before`)
+	}
 	var errs []error
 	parse := func(k id.Kind, text string) []byte {
 		i, err := id.Parse(k, text)

@@ -62,14 +62,17 @@ func PurgedBatch(shard uint16, epoch, replica uint64, now time.Time, indexes ...
 }
 
 // Erasures returns the erasures of the shard, oldest first.
-func (s *Store) Erasures(shard uint16) ([]Erasure, error) {
+func (s *Store) Erasures(shard uint16) ([]Erasure, error) { return s.ErasuresFrom(shard, 0) }
+
+// ErasuresFrom returns the erasures of the shard from a log index on, oldest first.
+func (s *Store) ErasuresFrom(shard uint16, index uint64) ([]Erasure, error) {
 	c, err := s.scan(shard)
 	if err != nil {
 		return nil, err
 	}
 	var out []Erasure
 	prefix := rowKey(shard, id.Ref{Kind: id.Shard}, SubRows, erasedRow)
-	return out, c.close(c.each(prefix, prefix, func(rest, v []byte) (bool, error) {
+	return out, c.close(c.each(prefix, rowKey(shard, id.Ref{Kind: id.Shard}, SubRows, erasureRest(index)), func(rest, v []byte) (bool, error) {
 		switch {
 		case len(rest) == 8:
 			e, err := readErasure(v)

@@ -28,8 +28,11 @@ type Receipt struct {
 }
 
 // Receipts returns the erasures of a shard that this node holds, oldest first. Errors: journal.ErrNotHeld, ErrStopped.
-func (h *Host) Receipts(shard uint16) ([]Receipt, error) {
-	all, err := h.Store.Erasures(shard)
+func (h *Host) Receipts(shard uint16) ([]Receipt, error) { return h.ReceiptsFrom(shard, 0) }
+
+// ReceiptsFrom is Receipts for the erasures from a log index on.
+func (h *Host) ReceiptsFrom(shard uint16, index uint64) ([]Receipt, error) {
+	all, err := h.Store.ErasuresFrom(shard, index)
 	if err != nil {
 		return nil, err
 	}

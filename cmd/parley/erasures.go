@@ -36,20 +36,28 @@ type purgeReport struct {
 const purgeWait = 5 * time.Second
 
 func (n *node) purgeReport(ctx context.Context) (r purgeReport, err error) {
+	members := map[id.ID]bool{}
+	for _, m := range n.members() {
+		members[id.FromBytes(m.Id)] = true
+	}
 	for shard := range uint16(id.Shards) {
 		if n.replicas.Term(shard) == 0 {
 			continue
 		}
-		receipts, err := n.replicas.Receipts(shard)
+		receipts, err := n.replicas.ReceiptsFrom(shard, n.purgedBefore[shard].Load())
 		if err != nil {
 			return r, err
 		}
 		r.Shards = append(r.Shards, shard)
+		complete := true
 		for _, receipt := range receipts {
 			for _, m := range receipt.Waiting {
-				if !slices.Contains(r.Waiting, m.Node) {
+				if complete = complete && !members[m.Node]; !slices.Contains(r.Waiting, m.Node) {
 					r.Waiting = append(r.Waiting, m.Node)
 				}
+			}
+			if complete {
+				n.purgedBefore[shard].Store(receipt.Index + 1)
 			}
 		}
 	}
@@ -165,6 +173,8 @@ func (n *node) repeatErasures(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	n.checks.Drain("the erasures since the backup are repeated")
+	defer n.checks.Drain("")
 	if len(listed) > 0 && n.clusterVersion() < 3 {
 		if err := n.raiseAlone(ctx); err != nil {
 			return err
@@ -201,7 +211,11 @@ func (n *node) awaitRedacted(ctx context.Context) error {
 			return nil
 		}
 		if looks%50 == 25 {
-			n.log.Warn("the node serves when the erasures since the backup are repeated; customers are found after the list of conversations is built")
+			why := ""
+			if s, _ := n.actors.EntityStatus(ctx, erasures.Register); len(s.Effects) > 0 {
+				why = s.Effects[0].Why
+			}
+			n.log.Warn("the node serves when the erasures since the backup are repeated", "waits_for", why)
 		}
 		select {
 		case <-look.C:

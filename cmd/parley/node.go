@@ -27,6 +27,7 @@ import (
 	"parley/cluster/search"
 	"parley/cmd/parley/internal/mailing"
 	"parley/config"
+	"parley/engine/id"
 	"parley/gateway"
 	"parley/gateway/webpush"
 	"parley/internal/zone"
@@ -58,6 +59,7 @@ type node struct {
 	server        *http.Server
 	stopOps       context.CancelFunc
 	stopSweep     context.CancelFunc
+	purgedBefore  [id.Shards]atomic.Uint64 // all nodes have purged the erasures before this log index
 	retention     sync.WaitGroup
 	intake        *intake.Intake
 	stopMail      func()
@@ -105,12 +107,16 @@ func startNode(ctx context.Context, conf config.Config, clients, opsListener net
 		n.answerDrain()
 		n.openBackups()
 	}
-	n.stopMail = n.startMail(registry)
 	n.serveOps(registry)
 	n.server = &http.Server{
 		Handler: n.pages(), ReadHeaderTimeout: time.Duration(conf.Limits.Hello), ReadTimeout: readWithin, IdleTimeout: idleWithin, MaxHeaderBytes: 16 << 10,
 		ErrorLog: slog.NewLogLogger(log.Handler(), slog.LevelDebug),
 	}
+	n.stopMail = func() {}
+	if err := n.repeatErasures(ctx); err != nil { // operators can release an entity meanwhile; no client and no e-mail comes before
+		return nil, errors.Join(fmt.Errorf("repeat the erasures since the backup: %w", err), n.stop())
+	}
+	n.stopMail = n.startMail(registry)
 	go func() {
 		if err := n.server.Serve(clients); !errors.Is(err, http.ErrServerClosed) {
 			log.Error("the server for clients has stopped", "err", err)
@@ -186,9 +192,6 @@ func (n *node) startEngine(ctx context.Context, registry prometheus.Registerer, 
 	defer cancel()
 	if err := n.actors.Ready(opening); err != nil {
 		return errors.Join(fmt.Errorf("open the shards: %w", err), n.stopEngine())
-	}
-	if err := n.repeatErasures(ctx); err != nil {
-		return errors.Join(fmt.Errorf("repeat the erasures since the backup: %w", err), n.stopEngine())
 	}
 	if v := n.clusterVersion(); v > 0 && v < uint32(newestVersion) {
 		n.log.Info("the upgrade is not complete: features of the new release wait for parley cluster raise-version", "cluster_version", v, "newest", newestVersion)

@@ -25,6 +25,7 @@ func TestMain(m *testing.M) {
 	testscript.Main(m, map[string]func(){
 		"parley":            parley,
 		"parley-next":       func() { next(); parley() },
+		"parley-previous":   func() { newestVersion = 2; parley() },
 		"parley-post":       func() { withPost(); parley() },
 		"parley-hour-ahead": func() { clock.mu.ahead = time.Hour; parley() }, // of the machine's clock
 	})

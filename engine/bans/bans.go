@@ -34,18 +34,19 @@ func Type() entity.Type {
 		Configured: func(_ *centre.Config, i id.ID) bool { return i.IsZero() },
 		EmptyView:  func() event.Message { return &ban.View{} },
 		View:       func(m entity.Machine, _ id.ID, _ *centre.Config) event.Message { return m.(*State).View() },
-		Since:      entity.SinceOf(&ban.Event{}, map[protoreflect.Name]uint32{"banned": 3, "lifted": 3}),
+		Since:      entity.SinceOf(&ban.Event{}, map[protoreflect.Name]uint32{"banned": 3, "lifted": 3, "redacted": 3}),
 		Redact:     redact,
 	}
 }
 
 // State is all bans. It implements entity.Machine; make it with New. Gateways keep one too, with the same events.
 type State struct {
-	all     map[id.ID]*ban.Ban
-	of      map[id.ID]id.ID // ban by contacts, device and network, which are keyed hashes and never equal
-	ranges  map[id.ID]netip.Prefix
-	dirty   map[id.ID]struct{}
-	unknown []byte // fields of a head row that a newer version wrote
+	all      map[id.ID]*ban.Ban
+	of       map[id.ID]id.ID // ban by contacts, device and network, which are keyed hashes and never equal
+	ranges   map[id.ID]netip.Prefix
+	dirty    map[id.ID]struct{}
+	redacted bool   // nothing has happened since the events lost their texts
+	unknown  []byte // fields of a head row that a newer version wrote
 }
 
 // New returns an entity without bans.
@@ -59,6 +60,7 @@ func (s *State) Evolve(e *event.Event) {
 	if !ok {
 		return // erased
 	}
+	s.redacted = body.GetRedacted() != nil
 	switch b := body.Body.(type) {
 	case *ban.Event_Banned:
 		s.put(b.Banned)
@@ -186,7 +188,7 @@ func (s *State) Dirty() []entity.Row {
 
 // Head encodes what is in no other row.
 func (s *State) Head() []byte {
-	m := &ban.Head{}
+	m := &ban.Head{Redacted: s.redacted}
 	m.ProtoReflect().SetUnknown(s.unknown)
 	return entity.EncodeRow(m)
 }
@@ -197,7 +199,7 @@ func (s *State) LoadHead(head []byte) error {
 	if err := m.UnmarshalVT(head); err != nil {
 		return fmt.Errorf("bans: head row: %w", err)
 	}
-	s.unknown = m.ProtoReflect().GetUnknown()
+	s.redacted, s.unknown = m.Redacted, m.ProtoReflect().GetUnknown()
 	return nil
 }
 

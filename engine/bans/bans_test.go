@@ -166,6 +166,12 @@ func TestGolden(t *testing.T) {
 	do(t, s, ana, put(&ban.Ban{Contact: spammer.Bytes(), Name: "Cy", Device: phone.Bytes(), Network: office.Bytes(), Until: s.Now.Add(time.Hour).UnixMilli()}))
 	do(t, s, ana, put(&ban.Ban{Contact: cat.Bytes(), Range: "203.0.113.9"}))
 	do(t, s, sofia, lift(spammer))
+	for _, effects := range []int{1, 0} { // the second time nothing is left to erase
+		out, err := s.Command(event.Entity(id.Ref{Kind: id.Contact, ID: cat}), &ban.Command{Body: &ban.Command_Erase{Erase: &ban.Same{Contacts: [][]byte{cat.Bytes()}}}})
+		if err != nil || len(out.Effects) != effects {
+			t.Errorf("an erasure has %d effects, want %d: %v", len(out.Effects), effects, err)
+		}
+	}
 	if err := s.Check(); err != nil {
 		t.Error(err)
 	}

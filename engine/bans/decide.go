@@ -44,7 +44,7 @@ func (s *State) Decide(in entity.Input, env *entity.Env) (entity.Outcome, error)
 	if cmd.GetSame() != nil && in.By.Kind == event.Actor_ENTITY {
 		return s.same(cmd.GetSame(), env), nil
 	}
-	if cmd.GetErase() != nil && in.By == event.System {
+	if cmd.GetErase() != nil && in.By.Kind == event.Actor_ENTITY {
 		return s.erase(cmd.GetErase(), env), nil
 	}
 	who := env.Config.Agent(in.By.ID)

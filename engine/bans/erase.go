@@ -15,9 +15,6 @@ import (
 // erase removes name and reason from the bans of a customer who is erased. The bans still apply. Bans that have ended are only in the events,
 // so all events lose their texts: those of the other bans are in their rows.
 func (s *State) erase(c *ban.Same, env *entity.Env) (out entity.Outcome) {
-	if env.Seq == 0 {
-		return out
-	}
 	for _, old := range s.List() {
 		if old.Name+old.Reason == "" || !slices.ContainsFunc(id.ListFromBytes(c.Contacts), func(one id.ID) bool { return slices.Contains(covers(old), one) }) {
 			continue
@@ -26,6 +23,10 @@ func (s *State) erase(c *ban.Same, env *entity.Env) (out entity.Outcome) {
 		b.Name, b.Reason = "", ""
 		out.Events = append(out.Events, entity.New{Body: &ban.Event{Body: &ban.Event_Banned{Banned: b}}})
 	}
+	if len(out.Events) == 0 && (env.Seq == 0 || s.redacted) {
+		return out
+	}
+	out.Events = append(out.Events, entity.New{Body: &ban.Event{Body: &ban.Event_Redacted{Redacted: &ban.Redacted{}}}})
 	out.Effects = []entity.Send{{Target: id.Ref{Kind: id.Erasure}, Body: &entity.Erase{Upto: env.Seq, Reason: "with a customer"}}}
 	return out
 }

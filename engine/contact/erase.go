@@ -1,12 +1,16 @@
 package contact
 
 import (
+	"slices"
+
 	"google.golang.org/protobuf/reflect/protoreflect"
 
+	"parley/engine/bans"
 	"parley/engine/entity"
 	"parley/engine/erasures"
 	"parley/engine/event"
 	"parley/engine/id"
+	"parley/engine/msg/ban"
 	"parley/engine/msg/conv"
 	"parley/engine/msg/ctc"
 	"parley/engine/msg/era"
@@ -28,7 +32,7 @@ func (s *State) erase(c *ctc.Erase, in entity.Input, env *entity.Env) (entity.Ou
 	case !byAgent(in, env) || !env.Config.Agent(in.By.ID).Leads():
 		return entity.Outcome{}, entity.ErrForbidden
 	}
-	entry := &era.Erasure{Contacts: [][]byte{env.Self.ID.Bytes()}, At: now, By: in.By.ID.Bytes(), Since: max(s.since, s.erasedAt)}
+	entry := &era.Erasure{Contacts: [][]byte{env.Self.ID.Bytes()}, At: now, By: in.By.ID.Bytes(), Since: s.since}
 	for _, m := range s.merged {
 		entry.Contacts = append(entry.Contacts, m.Contact)
 	}
@@ -42,21 +46,26 @@ func (s *State) erase(c *ctc.Erase, in entity.Input, env *entity.Env) (entity.Ou
 //
 // Errors: entity.ErrForbidden.
 func (s *State) forget(c *ctc.Forget, in entity.Input, env *entity.Env) (entity.Outcome, error) {
-	var out entity.Outcome
 	switch {
 	case in.By.IsAgent() || in.By.IsCustomer():
-		return out, entity.ErrForbidden
-	case s.find(id.FromBytes(c.Conversation)) != nil:
-		out = wrote(&ctc.Event{Body: &ctc.Event_Forgotten{Forgotten: c}})
-	case s.mergedFrom(id.FromBytes(c.Contact)) != nil:
-		out = wrote(&ctc.Event{Body: &ctc.Event_Separated{Separated: &ctc.Separate{Contact: c.Contact}}})
-	default:
-		return out, nil
+		return entity.Outcome{}, entity.ErrForbidden
+	case s.find(id.FromBytes(c.Conversation)) == nil && s.mergedFrom(id.FromBytes(c.Contact)) == nil:
+		return entity.Outcome{}, nil
 	}
+	out := wrote(&ctc.Event{Body: &ctc.Event_Forgotten{Forgotten: c}})
 	if len(s.conversations)+len(s.merged) > 1 {
 		return out, nil
 	}
 	return s.erased(out, env.Now.UnixMilli(), env), nil
+}
+
+// applyForgotten keeps what the card has taken from a merged record: it belongs to this customer.
+func (s *State) applyForgotten(e *ctc.Forget) {
+	if i := s.indexOfMerged(id.FromBytes(e.Contact)); i >= 0 {
+		s.merged = slices.Delete(slices.Clone(s.merged), i, i+1)
+		return
+	}
+	s.drop(id.FromBytes(e.Conversation))
 }
 
 // erased adds the erasure of the card to an outcome. The state loses the text with the event, and the log by an effect.
@@ -66,6 +75,11 @@ func (s *State) erased(out entity.Outcome, at int64, env *entity.Env) entity.Out
 		out.Effects = append(out.Effects, toConversation(id.FromBytes(l.Conversation), &conv.Command{Body: &conv.Command_Erase{
 			Erase: &conv.Erase{Why: conv.EraseWhy_WITH_CUSTOMER}}}))
 	}
+	for _, m := range s.merged { // they show this card's name, and after a restore the register may not name them
+		out.Effects = append(out.Effects, follow(id.FromBytes(m.Contact), &ctc.Follow{}, env))
+	}
+	out.Effects = append(out.Effects, entity.Send{Target: bans.All, Subject: env.Self.ID,
+		Body: &ban.Command{Body: &ban.Command_Erase{Erase: &ban.Same{Contacts: [][]byte{env.Self.ID.Bytes()}}}}})
 	if s.into != nil {
 		out.Effects = append(out.Effects, entity.Send{Target: id.Ref{Kind: id.Contact, ID: id.FromBytes(s.into.Into)}, Subject: env.Self.ID,
 			Body: &ctc.Command{Body: &ctc.Command_Forget{Forget: &ctc.Forget{Contact: env.Self.ID.Bytes()}}}})

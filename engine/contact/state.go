@@ -126,7 +126,7 @@ func (s *State) Evolve(e *event.Event) {
 	case *ctc.Event_Erased:
 		s.applyErased(b.Erased.At)
 	case *ctc.Event_Forgotten:
-		s.drop(id.FromBytes(b.Forgotten.Conversation))
+		s.applyForgotten(b.Forgotten)
 	case *ctc.Event_MaybeSame:
 		for _, c := range b.MaybeSame.Contacts {
 			s.same = append(s.same, id.FromBytes(c))

@@ -78,6 +78,9 @@ func (s *State) Evolve(e *event.Event) {
 	switch b := body.GetBody().(type) {
 	case *era.Event_Recorded:
 		s.pending[Key(b.Recorded)], s.dirty[Key(b.Recorded)] = b.Recorded, struct{}{}
+		if e.By == event.System {
+			s.head.Repeated = max(s.head.Repeated, b.Recorded.At)
+		}
 	case *era.Event_Redacted:
 		delete(s.pending, Key(b.Redacted))
 		s.head.Redacted, s.dirty[Key(b.Redacted)] = e.Seq, struct{}{}

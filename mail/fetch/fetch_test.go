@@ -22,9 +22,11 @@ import (
 
 	"parley/actors"
 	"parley/engine/centre"
+	"parley/engine/erasures"
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/cfg"
+	"parley/engine/msg/era"
 	"parley/engine/msg/mbx"
 	"parley/gateway/gatewaytest"
 	"parley/mail/fetch"
@@ -353,4 +355,19 @@ func TestOldMailBeginsNoTickets(t *testing.T) {
 	until(t, "the mailbox is not read", func() bool { return position() != before })
 	s.deliver("2")
 	in.want(t, "2")
+}
+
+// The position of a restored mailbox is that of the backup, so it has messages whose conversations were erased since.
+func TestMessagesFromBeforeARepeatedErasureAreLeftOut(t *testing.T) {
+	n, s := gatewaytest.Start(t, gatewaytest.Options{}), newServer(t)
+	in := &inbox{news: make(chan struct{}, 100), fail: map[string]error{}}
+	configure(n, s.address)
+	until(t, "the mailbox is not read", read(t, n, in.take, true).begun)
+	erased := time.Now().Add(-time.Hour)
+	n.Do(event.System, erasures.Register, &era.Command{Body: &era.Command_Record{Record: &era.Erasure{Conversation: id.ID{15: 1}.Bytes(), At: erased.UnixMilli()}}})
+	s.arrived = erased.Add(-time.Minute)
+	s.deliver("before")
+	s.arrived = erased.Add(time.Minute)
+	s.deliver("after")
+	in.want(t, "after")
 }

@@ -13,8 +13,11 @@ import (
 	"github.com/emersion/go-imap/v2/imapclient"
 
 	"parley/engine/centre"
+	"parley/engine/entity"
+	"parley/engine/erasures"
 	"parley/engine/id"
 	"parley/engine/mailbox"
+	"parley/engine/msg/era"
 	"parley/engine/msg/mbx"
 	"parley/mail/receive"
 )
@@ -296,12 +299,24 @@ func (s *session) takeHeld(ctx context.Context) error {
 	return err
 }
 
+// mayBeErased reports whether a message may have been taken and erased by the cluster from whose backup this one was restored. The position in
+// the mailbox is that of the backup, and an erasure does not say which messages it has concerned.
+func (s *session) mayBeErased(ctx context.Context, arrived time.Time) (bool, error) {
+	m, err := s.Backend.View(ctx, erasures.Register)
+	if errors.Is(err, entity.ErrUnknownEntity) { // a node of an older version leads its shard
+		return false, nil
+	}
+	v, _ := m.(*era.View)
+	repeated := v.GetHead().GetRepeated()
+	return repeated != 0 && arrived.UnixMilli() <= repeated, err
+}
+
 // takeOne takes a message, again and again until it is taken, refused or held. It returns the reason why it was not taken.
 func (s *session) takeOne(ctx context.Context, uid imap.UID) (refused, err error) {
 	section := &imap.FetchItemBodySection{Peek: true, Partial: &imap.SectionPartial{Size: receive.MaxSize + 1}}
 	var got []*imapclient.FetchMessageBuffer
 	err = s.within(messageIn, func() (err error) {
-		got, err = s.client.Fetch(imap.UIDSetNum(uid), &imap.FetchOptions{UID: true, BodySection: []*imap.FetchItemBodySection{section}}).Collect()
+		got, err = s.client.Fetch(imap.UIDSetNum(uid), &imap.FetchOptions{UID: true, InternalDate: true, BodySection: []*imap.FetchItemBodySection{section}}).Collect()
 		return err
 	})
 	if err != nil {
@@ -309,6 +324,12 @@ func (s *session) takeOne(ctx context.Context, uid imap.UID) (refused, err error
 	}
 	if len(got) == 0 { // somebody has deleted it
 		return nil, nil
+	}
+	if old, err := s.mayBeErased(ctx, got[0].InternalDate); err != nil || old {
+		if old {
+			s.Logger.Warn("an e-mail was left out, because it is older than an erasure that was repeated after a restore", "inbox", id.Format(id.Inbox, s.inbox), "uid", uid)
+		}
+		return nil, err
 	}
 	raw := got[0].FindBodySection(section)
 	for {

@@ -137,6 +137,9 @@ func (i *Intake) take(ctx context.Context, inbox id.ID, raw []byte, checkedBy st
 	if err != nil {
 		return "", err
 	}
+	if answered.GetErasedAt() != 0 { // it has no address to compare the sender with
+		answered = nil
+	}
 	if t.doubt == "" && answered != nil && answered.Email != from.Address {
 		t.doubt = "other_sender"
 	}

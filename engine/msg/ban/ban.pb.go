@@ -249,7 +249,7 @@ type Command_Same struct {
 }
 
 type Command_Erase struct {
-	Erase *Same `protobuf:"bytes,180,opt,name=erase,proto3,oneof"` // from the cluster: the customer is erased
+	Erase *Same `protobuf:"bytes,180,opt,name=erase,proto3,oneof"` // from contact: it is erased
 }
 
 func (*Command_Put) isCommand_Body() {}
@@ -407,6 +407,7 @@ type Event struct {
 	//
 	//	*Event_Banned
 	//	*Event_Lifted
+	//	*Event_Redacted
 	Body          isEvent_Body `protobuf_oneof:"body"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -467,6 +468,15 @@ func (x *Event) GetLifted() *Lifted {
 	return nil
 }
 
+func (x *Event) GetRedacted() *Redacted {
+	if x != nil {
+		if x, ok := x.Body.(*Event_Redacted); ok {
+			return x.Redacted
+		}
+	}
+	return nil
+}
+
 type isEvent_Body interface {
 	isEvent_Body()
 }
@@ -479,9 +489,51 @@ type Event_Lifted struct {
 	Lifted *Lifted `protobuf:"bytes,2,opt,name=lifted,proto3,oneof"`
 }
 
+type Event_Redacted struct {
+	Redacted *Redacted `protobuf:"bytes,180,opt,name=redacted,proto3,oneof"` // all earlier events lose their texts
+}
+
 func (*Event_Banned) isEvent_Body() {}
 
 func (*Event_Lifted) isEvent_Body() {}
+
+func (*Event_Redacted) isEvent_Body() {}
+
+type Redacted struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Redacted) Reset() {
+	*x = Redacted{}
+	mi := &file_engine_msg_ban_ban_proto_msgTypes[6]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Redacted) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Redacted) ProtoMessage() {}
+
+func (x *Redacted) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_ban_ban_proto_msgTypes[6]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Redacted.ProtoReflect.Descriptor instead.
+func (*Redacted) Descriptor() ([]byte, []int) {
+	return file_engine_msg_ban_ban_proto_rawDescGZIP(), []int{6}
+}
 
 type Lifted struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -492,7 +544,7 @@ type Lifted struct {
 
 func (x *Lifted) Reset() {
 	*x = Lifted{}
-	mi := &file_engine_msg_ban_ban_proto_msgTypes[6]
+	mi := &file_engine_msg_ban_ban_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -504,7 +556,7 @@ func (x *Lifted) String() string {
 func (*Lifted) ProtoMessage() {}
 
 func (x *Lifted) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ban_ban_proto_msgTypes[6]
+	mi := &file_engine_msg_ban_ban_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -517,7 +569,7 @@ func (x *Lifted) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Lifted.ProtoReflect.Descriptor instead.
 func (*Lifted) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ban_ban_proto_rawDescGZIP(), []int{6}
+	return file_engine_msg_ban_ban_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *Lifted) GetIds() [][]byte {
@@ -530,13 +582,14 @@ func (x *Lifted) GetIds() [][]byte {
 // Head is the head row. Each ban is a row.
 type Head struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
+	Redacted      bool                   `protobuf:"varint,180,opt,name=redacted,proto3" json:"redacted,omitempty"` // nothing has happened since the events lost their texts
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Head) Reset() {
 	*x = Head{}
-	mi := &file_engine_msg_ban_ban_proto_msgTypes[7]
+	mi := &file_engine_msg_ban_ban_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -548,7 +601,7 @@ func (x *Head) String() string {
 func (*Head) ProtoMessage() {}
 
 func (x *Head) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ban_ban_proto_msgTypes[7]
+	mi := &file_engine_msg_ban_ban_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -561,7 +614,14 @@ func (x *Head) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Head.ProtoReflect.Descriptor instead.
 func (*Head) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ban_ban_proto_rawDescGZIP(), []int{7}
+	return file_engine_msg_ban_ban_proto_rawDescGZIP(), []int{8}
+}
+
+func (x *Head) GetRedacted() bool {
+	if x != nil {
+		return x.Redacted
+	}
+	return false
 }
 
 // View is all bans, for gateways.
@@ -574,7 +634,7 @@ type View struct {
 
 func (x *View) Reset() {
 	*x = View{}
-	mi := &file_engine_msg_ban_ban_proto_msgTypes[8]
+	mi := &file_engine_msg_ban_ban_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -586,7 +646,7 @@ func (x *View) String() string {
 func (*View) ProtoMessage() {}
 
 func (x *View) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ban_ban_proto_msgTypes[8]
+	mi := &file_engine_msg_ban_ban_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -599,7 +659,7 @@ func (x *View) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use View.ProtoReflect.Descriptor instead.
 func (*View) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ban_ban_proto_rawDescGZIP(), []int{8}
+	return file_engine_msg_ban_ban_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *View) GetBans() []*Ban {
@@ -640,14 +700,18 @@ const file_engine_msg_ban_ban_proto_rawDesc = "" +
 	"\x02id\x18\x01 \x01(\fR\x02id\x12\x18\n" +
 	"\acontact\x18\x02 \x01(\fR\acontact\"\x17\n" +
 	"\x05Reply\x12\x0e\n" +
-	"\x02id\x18\x01 \x01(\fR\x02id\"h\n" +
+	"\x02id\x18\x01 \x01(\fR\x02id\"\x9d\x01\n" +
 	"\x05Event\x12)\n" +
 	"\x06banned\x18\x01 \x01(\v2\x0f.parley.ban.BanH\x00R\x06banned\x12,\n" +
-	"\x06lifted\x18\x02 \x01(\v2\x12.parley.ban.LiftedH\x00R\x06liftedB\x06\n" +
-	"\x04body\"\x1a\n" +
+	"\x06lifted\x18\x02 \x01(\v2\x12.parley.ban.LiftedH\x00R\x06lifted\x123\n" +
+	"\bredacted\x18\xb4\x01 \x01(\v2\x14.parley.ban.RedactedH\x00R\bredactedB\x06\n" +
+	"\x04body\"\n" +
+	"\n" +
+	"\bRedacted\"\x1a\n" +
 	"\x06Lifted\x12\x10\n" +
-	"\x03ids\x18\x01 \x03(\fR\x03ids\"\x06\n" +
-	"\x04Head\"+\n" +
+	"\x03ids\x18\x01 \x03(\fR\x03ids\"#\n" +
+	"\x04Head\x12\x1b\n" +
+	"\bredacted\x18\xb4\x01 \x01(\bR\bredacted\"+\n" +
 	"\x04View\x12#\n" +
 	"\x04bans\x18\x01 \x03(\v2\x0f.parley.ban.BanR\x04bansB\x17Z\x15parley/engine/msg/banb\x06proto3"
 
@@ -663,17 +727,18 @@ func file_engine_msg_ban_ban_proto_rawDescGZIP() []byte {
 	return file_engine_msg_ban_ban_proto_rawDescData
 }
 
-var file_engine_msg_ban_ban_proto_msgTypes = make([]protoimpl.MessageInfo, 9)
+var file_engine_msg_ban_ban_proto_msgTypes = make([]protoimpl.MessageInfo, 10)
 var file_engine_msg_ban_ban_proto_goTypes = []any{
-	(*Ban)(nil),     // 0: parley.ban.Ban
-	(*Command)(nil), // 1: parley.ban.Command
-	(*Same)(nil),    // 2: parley.ban.Same
-	(*Lift)(nil),    // 3: parley.ban.Lift
-	(*Reply)(nil),   // 4: parley.ban.Reply
-	(*Event)(nil),   // 5: parley.ban.Event
-	(*Lifted)(nil),  // 6: parley.ban.Lifted
-	(*Head)(nil),    // 7: parley.ban.Head
-	(*View)(nil),    // 8: parley.ban.View
+	(*Ban)(nil),      // 0: parley.ban.Ban
+	(*Command)(nil),  // 1: parley.ban.Command
+	(*Same)(nil),     // 2: parley.ban.Same
+	(*Lift)(nil),     // 3: parley.ban.Lift
+	(*Reply)(nil),    // 4: parley.ban.Reply
+	(*Event)(nil),    // 5: parley.ban.Event
+	(*Redacted)(nil), // 6: parley.ban.Redacted
+	(*Lifted)(nil),   // 7: parley.ban.Lifted
+	(*Head)(nil),     // 8: parley.ban.Head
+	(*View)(nil),     // 9: parley.ban.View
 }
 var file_engine_msg_ban_ban_proto_depIdxs = []int32{
 	0, // 0: parley.ban.Command.put:type_name -> parley.ban.Ban
@@ -681,13 +746,14 @@ var file_engine_msg_ban_ban_proto_depIdxs = []int32{
 	2, // 2: parley.ban.Command.same:type_name -> parley.ban.Same
 	2, // 3: parley.ban.Command.erase:type_name -> parley.ban.Same
 	0, // 4: parley.ban.Event.banned:type_name -> parley.ban.Ban
-	6, // 5: parley.ban.Event.lifted:type_name -> parley.ban.Lifted
-	0, // 6: parley.ban.View.bans:type_name -> parley.ban.Ban
-	7, // [7:7] is the sub-list for method output_type
-	7, // [7:7] is the sub-list for method input_type
-	7, // [7:7] is the sub-list for extension type_name
-	7, // [7:7] is the sub-list for extension extendee
-	0, // [0:7] is the sub-list for field type_name
+	7, // 5: parley.ban.Event.lifted:type_name -> parley.ban.Lifted
+	6, // 6: parley.ban.Event.redacted:type_name -> parley.ban.Redacted
+	0, // 7: parley.ban.View.bans:type_name -> parley.ban.Ban
+	8, // [8:8] is the sub-list for method output_type
+	8, // [8:8] is the sub-list for method input_type
+	8, // [8:8] is the sub-list for extension type_name
+	8, // [8:8] is the sub-list for extension extendee
+	0, // [0:8] is the sub-list for field type_name
 }
 
 func init() { file_engine_msg_ban_ban_proto_init() }
@@ -704,6 +770,7 @@ func file_engine_msg_ban_ban_proto_init() {
 	file_engine_msg_ban_ban_proto_msgTypes[5].OneofWrappers = []any{
 		(*Event_Banned)(nil),
 		(*Event_Lifted)(nil),
+		(*Event_Redacted)(nil),
 	}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
@@ -711,7 +778,7 @@ func file_engine_msg_ban_ban_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_engine_msg_ban_ban_proto_rawDesc), len(file_engine_msg_ban_ban_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   9,
+			NumMessages:   10,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

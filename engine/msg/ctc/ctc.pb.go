@@ -1832,7 +1832,7 @@ type Event_Erased struct {
 }
 
 type Event_Forgotten struct {
-	Forgotten *Forget `protobuf:"bytes,181,opt,name=forgotten,proto3,oneof"` // a conversation
+	Forgotten *Forget `protobuf:"bytes,181,opt,name=forgotten,proto3,oneof"`
 }
 
 func (*Event_Starting) isEvent_Body() {}

@@ -751,7 +751,8 @@ type Head struct {
 	Seq           uint64                 `protobuf:"varint,1,opt,name=seq,proto3" json:"seq,omitempty"`           // of the last event
 	Redacted      uint64                 `protobuf:"varint,2,opt,name=redacted,proto3" json:"redacted,omitempty"` // seq of the last redacted erasure
 	Progress      *Progress              `protobuf:"bytes,3,opt,name=progress,proto3" json:"progress,omitempty"`
-	Backups       []*Backup              `protobuf:"bytes,4,rep,name=backups,proto3" json:"backups,omitempty"` // oldest first
+	Backups       []*Backup              `protobuf:"bytes,4,rep,name=backups,proto3" json:"backups,omitempty"`    // oldest first
+	Repeated      int64                  `protobuf:"varint,5,opt,name=repeated,proto3" json:"repeated,omitempty"` // time of the newest erasure that was repeated after a restore, unix ms
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -812,6 +813,13 @@ func (x *Head) GetBackups() []*Backup {
 		return x.Backups
 	}
 	return nil
+}
+
+func (x *Head) GetRepeated() int64 {
+	if x != nil {
+		return x.Repeated
+	}
+	return 0
 }
 
 // View is the register without the erasures that are redacted, which are in its events.
@@ -920,12 +928,13 @@ const file_engine_msg_era_era_proto_rawDesc = "" +
 	"\x04body\"L\n" +
 	"\bProgress\x12\x18\n" +
 	"\achecked\x18\x01 \x01(\x04R\achecked\x12&\n" +
-	"\x05nodes\x18\x02 \x03(\v2\x10.parley.era.NodeR\x05nodes\"\x94\x01\n" +
+	"\x05nodes\x18\x02 \x03(\v2\x10.parley.era.NodeR\x05nodes\"\xb0\x01\n" +
 	"\x04Head\x12\x10\n" +
 	"\x03seq\x18\x01 \x01(\x04R\x03seq\x12\x1a\n" +
 	"\bredacted\x18\x02 \x01(\x04R\bredacted\x120\n" +
 	"\bprogress\x18\x03 \x01(\v2\x14.parley.era.ProgressR\bprogress\x12,\n" +
-	"\abackups\x18\x04 \x03(\v2\x12.parley.era.BackupR\abackups\"[\n" +
+	"\abackups\x18\x04 \x03(\v2\x12.parley.era.BackupR\abackups\x12\x1a\n" +
+	"\brepeated\x18\x05 \x01(\x03R\brepeated\"[\n" +
 	"\x04View\x12$\n" +
 	"\x04head\x18\x01 \x01(\v2\x10.parley.era.HeadR\x04head\x12-\n" +
 	"\apending\x18\x02 \x03(\v2\x13.parley.era.ErasureR\apendingB\x17Z\x15parley/engine/msg/erab\x06proto3"
