@@ -77,6 +77,20 @@ func TestChatsMail(t *testing.T) {
 	cancel(nil)
 	people.Wait()
 	m.check()
+	m.checkMailboxes()
+}
+
+// checkMailboxes waits until every node says of every mailbox that it is read, whichever node has reported trouble with it.
+func (m *correspondence) checkMailboxes() {
+	m.t.Helper()
+	for _, n := range m.all {
+		var ok protocol.MailboxesOK
+		m.until(patience, "all mailboxes are read", func() bool {
+			ok = protocol.MailboxesOK{}
+			return client.REST(m.t.Context(), n.at.URL, m.admin, "mailboxes", protocol.Empty{}, &ok) == nil && len(ok.Mailboxes) == len(mailBoxes) &&
+				!slices.ContainsFunc(ok.Mailboxes, func(b protocol.Mailbox) bool { return b.FailingSince != 0 || len(b.Held)+len(b.LeftOut) > 0 })
+		}, func() string { return fmt.Sprintf("%+v", ok) })
+	}
 }
 
 // correspondence is the traffic between customers and the centre.
@@ -86,6 +100,7 @@ type correspondence struct {
 	*nodes
 	customers int
 	agent     *client.Session
+	admin     string // token
 	queue     string
 	open      atomic.Int64    // customers who wait for their second answer
 	read      map[string]bool // Message-IDs that customers have answered
@@ -96,6 +111,7 @@ func customerAddress(i int) string { return fmt.Sprintf("cy%d@%s", i, customersD
 func (m *correspondence) prepare() {
 	m.open.Store(int64(m.customers))
 	admin, base := m.token(), m.all[0].at.URL
+	m.admin = admin
 	stage, err := bench.Prepare(m.t.Context(), base, admin, 1, 1, func(int, int) {})
 	must(m.t, err)
 	put := func(cmd string, body map[string]any) {
@@ -312,8 +328,8 @@ func (m *correspondence) compare(row protocol.ListRow, delivered map[string][]st
 	m.t.Helper()
 	var history struct {
 		Events []struct {
-			Ev   string               `json:"ev"`
-			Body protocol.MessageBody `json:"body"`
+			Ev   string                 `json:"ev"`
+			Body protocol.PublicMessage `json:"body"`
 		} `json:"events"`
 	}
 	must(m.t, m.agent.Do(m.t.Context(), "history", map[string]any{"conv": row.Conv, "after": 0, "limit": 200}, &history))
