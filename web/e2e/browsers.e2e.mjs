@@ -37,6 +37,10 @@ for (const [launch, program] of [[firefox, 'firefox-esr'], [webkit, 'WebKitWebDr
     await page.reload();
     await anna.sees('The pole set is missing');
     await anna.type('Write a message', 'Thank you\n');
+    // Safari gives no focus to a button that is clicked.
+    await anna.click('More');
+    await anna.click('End the chat');
+    await anna.click('Keep it');
     await marta.click(ANNA.name);
     await marta.sees('It left Hamburg yesterday');
     await marta.sees('Thank you');

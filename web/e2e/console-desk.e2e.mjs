@@ -133,6 +133,7 @@ test('everyday: a file that a proxy refuses says why, the others go, and a long 
   await message.getByRole('button').waitFor();
   await inside(message, page.locator('.log'), 'the message');
   await inside(message.getByRole('button'), message, 'the button that saves it');
+  assert.equal(await message.getByTitle(name, { exact: true }).getAttribute('dir'), 'auto', 'a name from right to left is shortened in its middle, too');
   await one.leave();
 });
 

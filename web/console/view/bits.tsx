@@ -58,7 +58,7 @@ export function Slots({ used, offered, limit }: { used: number; offered: number;
 /** The name of a file, shortened in the middle if it does not fit. */
 export function Ends({ name, className = '' }: { name: string; className?: string }) {
   const [start, end] = splitFileName(name);
-  return <span className={`ends ${className}`} title={name}><span className="cut">{start}</span>{end !== '' && <span>{end}</span>}</span>;
+  return <span className={`ends ${className}`} dir="auto" title={name}><span className="cut">{start}</span>{end !== '' && <span>{end}</span>}</span>;
 }
 
 /** A short date or time, with the full one in the tooltip. */

@@ -102,22 +102,19 @@ function page(browser) {
   return Object.assign(browser, {
     within(frame) {
       const place = (name) => browser.run(`(${locate})(document, ${JSON.stringify(name)}, ${JSON.stringify(frame)})`);
+      /** Clicks it if it is there and stands still: a page that is being drawn moves it away. Reports whether it did. */
+      const press = async (name) => {
+        const [was, at] = [await place(name), await place(name)];
+        if (!was || was.x !== at?.x || was.y !== at.y) return false;
+        const move = { type: 'pointerMove', ...at, duration: 0 };
+        await browser.act([{ type: 'pointer', id: 'mouse', actions: [move, { type: 'pointerDown', button: 0 }, { type: 'pointerUp', button: 0 }] }]);
+        return true;
+      };
       const hands = {
         sees: (name) => until(() => place(name), `“${name}” in ${frame}`),
-        /** Waits until it stands still: a page that is being drawn moves it away. */
-        async click(name) {
-          let last = await hands.sees(name);
-          const still = async () => {
-            const was = last;
-            last = await hands.sees(name);
-            return was.x === last.x && was.y === last.y;
-          };
-          await until(still, `“${name}” to stand still`);
-          const move = { type: 'pointerMove', ...last, duration: 0 };
-          await browser.act([{ type: 'pointer', id: 'mouse', actions: [move, { type: 'pointerDown', button: 0 }, { type: 'pointerUp', button: 0 }] }]);
-        },
+        click: (name) => until(() => press(name), `“${name}” to stand still in ${frame}`),
         /** Clicks until what the click opens is there: a list that moves in that moment takes the click away. */
-        opens: (name, what) => until(async () => (await place(what)) || ((await place(name)) && (await hands.click(name), place(what))), `“${what}” in ${frame}`),
+        opens: (name, what) => until(async () => (await place(what)) || void (await press(name)), `“${what}” in ${frame}`),
         /** A line break is the Enter key. */
         async type(name, text) {
           await hands.click(name);
