@@ -390,7 +390,7 @@ var walkSteps = map[string]func(w *walk, c, a *walker){
 	"customer writes an e-mail": func(w *walk, c, _ *walker) {
 		by, err := id.Parse(id.Contact, w.contact(c))
 		w.ok(err)
-		w.tellConversation(c, event.Customer(by), &conv.Command{Body: &conv.Command_Post{Post: &conv.Post{Text: c.text(), Via: "email", Quoted: private + "quoted"}}})
+		w.tellConversation(c, event.Customer(by), &conv.Command{Body: &conv.Command_Post{Post: &conv.Post{Text: c.text(), Via: "email", Quoted: private + "quoted", MailId: private + "id@example.org"}}})
 	},
 	"an e-mail comes back": func(w *walk, c, _ *walker) {
 		w.tellConversation(c, event.System, &conv.Command{Body: &conv.Command_MailFailed{MailFailed: &conv.MailFailed{To: private + "to@example.org", Detail: private + "detail"}}})
