@@ -17,6 +17,7 @@ import { ready } from './language';
 import { load } from './live/load';
 import { ROOT } from './root';
 import { resolver, theme } from './theme';
+import { Crashed } from './view/crashed';
 import { guardDoubleClicks } from './view/double';
 
 guardDoubleClicks();
@@ -25,7 +26,7 @@ for (const link of document.querySelectorAll<HTMLLinkElement>('link:is([rel$=ico
 void load(() => import('../kit/translation')).then(({ allowTranslation }) => allowTranslation(document));
 
 // A router that can delay a navigation, because the settings ask before unsaved changes are left.
-const router = createBrowserRouter([{ path: '*', element: <App /> }], { basename: ROOT });
+const router = createBrowserRouter([{ path: '*', element: <App />, errorElement: <Crashed /> }], { basename: ROOT });
 
 // Nothing is drawn before its texts are loaded, so that the page does not change its language while it is visible.
 void load(() => ready).then(() =>

@@ -7,6 +7,7 @@ import { until } from './lib/listen.mjs';
 import { administrator, stranger } from './lib/rest.mjs';
 
 let place;
+let admin;
 let ines;
 let marta;
 let customer;
@@ -15,7 +16,7 @@ let conv;
 before(async () => {
   place = await centre();
   const { base } = place.demo;
-  const admin = await administrator(place.demo);
+  admin = await administrator(place.demo);
   const inbox = (await admin.call('config')).inboxes.find((i) => i.name === 'Nordlicht Outdoor').id;
   for (const [name, text] of [['Berta', 'Tent'], ['Anna', 'Older'], ['Anna', 'Newer'], ['Carla', 'Done']]) {
     customer = stranger(base, inbox);
@@ -61,6 +62,26 @@ test('the whole list is transferred, and one conversation is refused', async () 
   await page.getByRole('button', { name: 'Transfer', exact: true }).click();
   await page.getByRole('menuitem', { name: 'Sales' }).click();
   await page.getByText(/^3 transferred to Sales, 1 not\. #\d+: /).waitFor();
+  assert.ok(await page.getByLabel(/^Select Carla/).isChecked());
+  await page.getByRole('button', { name: 'Clear the selection' }).click();
+});
+
+test('a refused transfer can be overruled, and resolving asks first', async () => {
+  const { page } = ines;
+  await admin.call('shut_queue', { queue: (await admin.call('config')).queues.find((q) => q.name === 'Support').id, state: 'closed' });
+  await page.getByRole('button', { name: 'Select all 4' }).click();
+  await page.getByText('4 selected').waitFor();
+  await page.getByRole('button', { name: 'Resolve', exact: true }).click();
+  await page.getByRole('dialog').getByText('Customers who still wait for an answer: 3').waitFor();
+  if (process.env.SHOTS) await page.screenshot({ path: `${process.env.SHOTS}/resolve-some.png` });
+  await page.keyboard.press('Enter'); // the focus is on Cancel
+  await page.getByRole('button', { name: 'Transfer', exact: true }).click();
+  await page.getByRole('menuitem', { name: 'Support' }).click();
+  await page.getByRole('dialog').getByText(/^#\d+, #\d+/).waitFor();
+  if (process.env.SHOTS) await page.screenshot({ path: `${process.env.SHOTS}/not-done.png` });
+  await page.getByRole('button', { name: 'Transfer anyway' }).click();
+  await page.getByText('3 transferred to Support').waitFor();
+  await page.getByRole('button', { name: 'Clear the selection' }).click();
 });
 
 test('a deleted conversation is gone for its customer, until it is restored', async () => {

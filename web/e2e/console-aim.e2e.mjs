@@ -69,6 +69,22 @@ test('a conversation that is deleted while the agent writes leaves a reason and 
   await one.leave();
 });
 
+test('an error in a component leaves a way back, and the draft', async () => {
+  const one = await place.open(talk('jurgen'));
+  const { page, box } = one;
+  await box.fill('Size 43');
+  await page.evaluate(() => {
+    console.error = () => {};
+    Object.defineProperty(Intl.DateTimeFormat.prototype, 'format', { get() { throw new Error('broken'); } });
+  });
+  await one.says('jurgen', 'Are you there?');
+  await page.getByRole('alert').getByText('The console stopped because of an error').waitFor();
+  if (process.env.SHOTS) await page.screenshot({ path: `${process.env.SHOTS}/crashed.png` });
+  await page.getByRole('button', { name: 'Reload' }).click();
+  assert.equal(await box.inputValue(), 'Size 43');
+  await one.leave();
+});
+
 test('an agent without a free slot is told so in the second person', async () => {
   const one = await place.open(talk('tomasz'));
   await one.page.getByRole('button', { name: 'Pick', exact: true }).click();

@@ -1,6 +1,9 @@
 import { count } from '../words/lists';
 import { words } from './words';
 
+/** Refusals of a transfer that the sender may overrule: nobody is there at the moment, or the conversation was there before. */
+export const ANYWAY = new Set(['not_accepting', 'on_break', 'full', 'queue_unstaffed', 'queue_closed', 'queue_full', 'transfer_loop']);
+
 export interface Outcome {
   done: number;
   not: { number: number; why: string }[];
@@ -24,4 +27,14 @@ export async function each<R extends { number: number }>(rows: readonly R[], run
 export function summary({ done, not }: Outcome, of: (n: number) => string): string {
   const first = not[0];
   return first ? count('someNot', not.length, { done: of(done), number: first.number, why: first.why.replace(/\.$/, '') }) : of(done);
+}
+
+/** The numbers of the refused conversations, by reason. */
+export function byReason(not: Outcome['not']): [why: string, numbers: number[]][] {
+  const all = new Map<string, number[]>();
+  for (const { why, number } of not) {
+    if (!all.has(why)) all.set(why, []);
+    all.get(why)!.push(number);
+  }
+  return [...all];
 }

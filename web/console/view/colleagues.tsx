@@ -1,5 +1,6 @@
 import type { Named, Refusal, Row } from '@parley/client';
 import { type KeyboardEvent, type ReactNode, useEffect, useRef, useState } from 'react';
+import { ANYWAY } from '../live/bulk';
 import { composes } from '../../kit/composition';
 import { fold } from '../format/text';
 import { asked, questionWords } from '../live/groups';
@@ -14,9 +15,6 @@ import { useLive, useLiveState } from './context';
 import { Colleagues as Mentionable, useMention } from './mention';
 import { rich } from './rich';
 import { Sheet } from './sheet';
-
-/** Refusals that the sender may overrule: nobody is there at the moment, or the conversation was there before. */
-const ANYWAY = new Set(['not_accepting', 'on_break', 'full', 'queue_unstaffed', 'queue_closed', 'queue_full', 'transfer_loop']);
 
 /** More names than anybody reads; the others are found by name. */
 const MOST = 50;

@@ -1,13 +1,15 @@
+import type { Refusal } from '@parley/client';
 import { Suspense, useState } from 'react';
-import { each, type Outcome, summary } from '../live/bulk';
+import { ANYWAY, byReason, each, type Outcome, summary } from '../live/bulk';
 import { everyRow, type ListQuery, type ListRow } from '../live/listing';
+import { words } from '../live/words';
 import { t as main } from '../speech';
 import { count, t } from '../words/lists';
 import { leads } from './assign';
-import { Confirm } from './confirm';
 import { useLive, useLiveState } from './context';
 import { type LabelChange, ManyLabels } from './labels';
 import { later } from './later';
+import { DeleteSome, ResolveSome } from './listasks';
 import { PopItem, PopMenu } from './pop';
 import { Sheet } from './sheet';
 
@@ -23,9 +25,9 @@ export function ListActs({ query, total, picked, pick, changed }: { query: ListQ
   const [progress, setProgress] = useState<{ done: number; of: number } | null>(null);
   const [menu, setMenu] = useState(false);
   const [labels, setLabels] = useState(false);
-  const [asks, setAsks] = useState(false);
+  const [asks, setAsks] = useState<'resolve' | 'delete' | null>(null);
   const [erases, setErases] = useState(false);
-  const [refused, setRefused] = useState<Outcome['not']>([]);
+  const [refused, setRefused] = useState<{ of: Outcome['not']; anyway?: () => void } | null>(null);
   const n = picked.size;
   // The rows are read when they are selected, not when something is done with them: it is done with these, whatever joins the list meanwhile.
   const pickAll = async () => {
@@ -37,15 +39,25 @@ export function ListActs({ query, total, picked, pick, changed }: { query: ListQ
     }
     setProgress(null);
   };
-  const run = async (told: (n: number) => string, cmd: string, more: object = {}) => {
+  const rows = [...picked.values()];
+  // The conversations for which the command is refused stay selected, so that something else can be done with them.
+  const run = async (told: (n: number) => string, cmd: string, more: object = {}, of = rows) => {
     setMenu(false);
-    setProgress({ done: 0, of: n });
+    setProgress({ done: 0, of: of.length });
     let done = 0;
-    const out = await each([...picked.values()], (row) => live.command(cmd, { conv: row.conv, ...more }).finally(() => setProgress({ done: ++done, of: n })));
-    live.toast(summary(out, told), { bad: out.not.length > 0 });
-    if (out.not.length > 1) setRefused(out.not);
+    const left = new Map<string, ListRow>();
+    const overruled: ListRow[] = [];
+    const send = (row: ListRow) => live.command(cmd, { conv: row.conv, ...more }).finally(() => setProgress({ done: ++done, of: of.length }));
+    const out = await each(of, send, (error, row) => {
+      left.set(row.conv, row);
+      if (cmd === 'transfer' && !('anyway' in more) && ANYWAY.has((error as Refusal).code)) overruled.push(row);
+      return words(error);
+    });
+    const listed = out.not.length > 1 || overruled.length > 0;
+    if (listed) setRefused({ of: out.not, anyway: overruled.length > 0 ? () => void run(told, cmd, { ...more, anyway: true }, overruled) : undefined });
+    if (!listed || out.done > 0) live.toast(summary(out, told), { bad: out.not.length > 0 });
     setProgress(null);
-    pick(new Map());
+    pick(left);
     changed();
   };
   const relabel = (change: LabelChange) => void run((k) => count('add' in change ? 'someLabelled' : 'someUnlabelled', k), 'label', change);
@@ -66,31 +78,33 @@ export function ListActs({ query, total, picked, pick, changed }: { query: ListQ
           >
             {queues.map((q) => <PopItem key={q.id} onClick={() => void run((k) => count('someTransferred', k, { queue: q.name }), 'transfer', { queue: q.id })}><bdi>{q.name}</bdi></PopItem>)}
           </PopMenu>
-          <button type="button" className="btn sm" disabled={busy} onClick={() => void run((k) => count('someResolved', k), 'resolve')}>{main('resolve')}</button>
+          <button type="button" className="btn sm" disabled={busy} onClick={() => setAsks('resolve')}>{main('resolve')}</button>
           <button type="button" className="btn sm" disabled={busy} onClick={() => setLabels(true)}>{t('labels')}</button>
-          {leads(live) && <button type="button" className="btn sm" disabled={busy} onClick={() => setAsks(true)}>{t('deleteConvs')}</button>}
+          {leads(live) && <button type="button" className="btn sm" disabled={busy} onClick={() => setAsks('delete')}>{t('deleteConvs')}</button>}
         </>
       )}
       {n > 0 && <button type="button" className="btn sm" disabled={busy} onClick={() => pick(new Map())}>{main('clearSelection')}</button>}
-      {labels && <ManyLabels of={[...picked.values()]} run={relabel} close={() => setLabels(false)} />}
-      {asks && (
-        <Confirm title={count('deleteSomeAsk', n)} action={t('deleteConvs')} run={() => void run((k) => count('someDeleted', k), 'delete')} close={() => setAsks(false)}>
-          <p>{t('deleteSomeMeans')}</p>
-        </Confirm>
-      )}
+      {labels && <ManyLabels of={rows} run={relabel} close={() => setLabels(false)} />}
+      {asks === 'resolve' && <ResolveSome rows={rows} run={() => void run((k) => count('someResolved', k), 'resolve')} close={() => setAsks(null)} />}
+      {asks === 'delete' && <DeleteSome rows={rows} run={() => void run((k) => count('someDeleted', k), 'delete')} close={() => setAsks(null)} />}
       {erases && <Suspense><EraseSome n={n} run={(told) => void run(told, 'erase')} close={() => setErases(false)} /></Suspense>}
-      {refused.length > 0 && <NotDone of={refused} close={() => setRefused([])} />}
+      {refused && <NotDone {...refused} close={() => setRefused(null)} />}
     </div>
   );
 }
 
-/** The conversations for which something was refused, each with the reason. */
-export function NotDone({ of, close }: { of: Outcome['not']; close: () => void }) {
+/** The conversations for which something was refused, by reason. anyway repeats a transfer for those whose refusal can be overruled. */
+export function NotDone({ of, anyway, close }: { of: Outcome['not']; anyway?: () => void; close: () => void }) {
   return (
     <Sheet label={t('notDoneFor')} close={close}>
       <h2>{t('notDoneFor')}</h2>
-      <ul style={{ maxHeight: '50vh', overflow: 'auto' }} tabIndex={0}>{of.map(({ number, why }) => <li key={number}>#{number}: {why}</li>)}</ul>
-      <button type="button" className="btn" onClick={close}>{main('close')}</button>
+      <ul style={{ maxHeight: '50vh', overflow: 'auto', margin: '8px 0 16px' }} tabIndex={0}>
+        {byReason(of).map(([why, numbers]) => <li key={why} style={{ marginTop: 8 }}>{why}<div className="meta num">{numbers.map((n) => `#${n}`).join(', ')}</div></li>)}
+      </ul>
+      <div className="row" style={{ gap: 8 }}>
+        {anyway && <button type="button" className="btn" onClick={() => (close(), anyway())}>{t('transferAnyway')}</button>}
+        <button type="button" className="btn" data-first onClick={close}>{main('close')}</button>
+      </div>
     </Sheet>
   );
 }

@@ -337,6 +337,9 @@ export const words: Main = {
 
   messagesNotLoaded: 'تعذّر تحميل الرسائل',
   notLoadedYet: 'لم تُحمّل بعد',
+  crashed: 'توقفت وحدة التحكم بسبب خطأ',
+  crashedMeans: 'أعد تحميل الصفحة الآن لتبقى متصلًا. ردودك وملاحظاتك محفوظة كمسودات.',
+  reloadPage: 'إعادة التحميل',
   messagesComeLater: 'ستظهر الرسائل عند عودة الاتصال.',
   messages: 'الرسائل',
   toNewest: 'إلى أحدث رسالة',

@@ -337,6 +337,9 @@ export const words: Main = {
 
   messagesNotLoaded: 'Die Nachrichten konnten nicht geladen werden',
   notLoadedYet: 'Noch nicht geladen',
+  crashed: 'Die Konsole wurde wegen eines Fehlers angehalten',
+  crashedMeans: 'Laden Sie die Seite jetzt neu, um verbunden zu bleiben. Ihre Antworten und Notizen bleiben als Entwürfe erhalten.',
+  reloadPage: 'Neu laden',
   messagesComeLater: 'Die Nachrichten erscheinen, sobald die Verbindung wieder steht.',
   messages: 'Nachrichten',
   toNewest: 'Zur neuesten Nachricht',

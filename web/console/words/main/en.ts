@@ -280,6 +280,9 @@ export const words = {
 
   messagesNotLoaded: 'The messages could not be loaded',
   notLoadedYet: 'Not loaded yet',
+  crashed: 'The console stopped because of an error',
+  crashedMeans: 'Reload the page now to stay connected. Your replies and notes are kept as drafts.',
+  reloadPage: 'Reload',
   messagesComeLater: 'The messages appear when you are connected again.',
   messages: 'Messages',
   toNewest: 'To the newest message',

@@ -337,6 +337,9 @@ export const words: Main = {
 
   messagesNotLoaded: 'No se han podido cargar los mensajes',
   notLoadedYet: 'Aún sin cargar',
+  crashed: 'La consola se detuvo por un error',
+  crashedMeans: 'Recarga la página ahora para seguir conectado. Tus respuestas y notas se conservan como borradores.',
+  reloadPage: 'Recargar',
   messagesComeLater: 'Los mensajes aparecerán cuando vuelva la conexión.',
   messages: 'Mensajes',
   toNewest: 'Al mensaje más reciente',

@@ -337,6 +337,9 @@ export const words: Main = {
 
   messagesNotLoaded: 'Les messages n’ont pas pu être chargés',
   notLoadedYet: 'Pas encore chargé',
+  crashed: 'La console s’est arrêtée à cause d’une erreur',
+  crashedMeans: 'Rechargez la page maintenant pour rester connecté. Vos réponses et vos notes sont conservées comme brouillons.',
+  reloadPage: 'Recharger',
   messagesComeLater: 'Les messages s’afficheront au retour de la connexion.',
   messages: 'Messages',
   toNewest: 'Au message le plus récent',

@@ -337,6 +337,9 @@ export const words: Main = {
 
   messagesNotLoaded: 'Nie udało się wczytać wiadomości',
   notLoadedYet: 'Jeszcze nie wczytano',
+  crashed: 'Konsola zatrzymała się z powodu błędu',
+  crashedMeans: 'Wczytaj stronę ponownie, aby zachować połączenie. Odpowiedzi i notatki są zachowane jako wersje robocze.',
+  reloadPage: 'Wczytaj ponownie',
   messagesComeLater: 'Wiadomości pojawią się po odzyskaniu połączenia.',
   messages: 'Wiadomości',
   toNewest: 'Do najnowszej wiadomości',

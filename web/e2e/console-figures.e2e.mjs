@@ -1,0 +1,32 @@
+// Figures stay readable and current when there is more to show than usual.
+import assert from 'node:assert/strict';
+import { after, before, test } from 'node:test';
+import { desk } from './lib/desk.mjs';
+import { until } from './lib/listen.mjs';
+
+let place;
+let one;
+before(async () => {
+  place = await desk();
+  const ticketAndClosed = async ({ centre, ids }) => {
+    await (await centre.customer(ids.shop)).call('ticket', { email: 'tom@example.org', subject: 'Pegs', text: 'Twelve pegs?' });
+    await centre.agents.Lindiwe.call('shut_queue', { queue: ids.sales, state: 'closed' });
+  };
+  one = await place.open('/wall', { self: 'Lindiwe', before: ticketAndClosed });
+});
+after(() => place.close());
+
+test('the wall keeps its layout with tickets and a queue that is late and closed', async () => {
+  const { page } = one;
+  await page.locator('.kpi', { hasText: 'Tickets' }).waitFor();
+  await page.locator('.kpi', { hasText: 'Service level' }).getByText('without those who still wait').waitFor();
+  assert.equal(await page.locator('.kpis').evaluate((at) => getComputedStyle(at).textDecorationLine), 'none');
+  assert.ok(await page.locator('.wallq').evaluate((at) => at.scrollWidth <= at.clientWidth));
+});
+
+test('the duration in the list counts seconds', async () => {
+  const { page } = one;
+  await page.getByRole('link', { name: 'All conversations' }).click();
+  const seen = new Set();
+  await until(async () => seen.add(await page.locator('.arow', { hasText: 'Priya' }).locator('.du').textContent()).size === 3, 'three durations');
+});
