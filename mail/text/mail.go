@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"html"
 	"io"
+	"mime"
 	"strings"
 	"time"
 	"unicode"
@@ -264,7 +265,10 @@ func (m *Mail) Bytes() ([]byte, error) {
 	})
 	for _, f := range m.Files {
 		if err == nil {
-			err = leaf(w, cmp.Or(f.Type, "application/octet-stream"), "base64", func(h *message.Header) {
+			err = leaf(w, "application/octet-stream", "base64", func(h *message.Header) {
+				if kind, params, err := mime.ParseMediaType(f.Type); err == nil { // it may have a character set
+					h.SetContentType(kind, params)
+				}
 				h.SetContentDisposition("attachment", map[string]string{"filename": line(f.Name)})
 			}, f.Data)
 		}

@@ -102,3 +102,13 @@ func TestTheSubjectOfAReplyHasOneRe(t *testing.T) {
 		}
 	}
 }
+
+func TestAttachmentsHaveAType(t *testing.T) {
+	for kind, want := range map[string]string{"text/plain; charset=utf-8": "text/plain; charset=utf-8", "image/png": "image/png", "": "application/octet-stream"} {
+		m := &text.Mail{Kind: text.Reply, From: "help@example.org", To: "anna@example.org", Files: []text.File{{Name: "März", Type: kind}}}
+		raw, err := m.Bytes()
+		if _, attachment, _ := strings.Cut(string(raw), "Content-Type: text/html"); err != nil || !strings.Contains(attachment, "Content-Type: "+want+"\r\n") {
+			t.Errorf("%q: %v\n%s", kind, err, attachment)
+		}
+	}
+}

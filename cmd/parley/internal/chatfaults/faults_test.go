@@ -121,7 +121,7 @@ func play(t *testing.T, c *nodes, where string, rounds int, round func(*customer
 			t.Errorf("%d lines acknowledged through a node that was cut off", g.minority)
 		}
 	}
-	if !report.OK() || report.Taken > 0 {
+	if !report.OK() || report.Failed+report.Taken > 0 {
 		t.Errorf("seed %d: %d lost, %d doubled, %d out of order, %d failed, %d taken: %s", *seedFlag, report.Lost, report.Duplicated, report.OutOfOrder, report.Failed, report.Taken, report.FirstFault)
 	}
 	t.Logf("%d rounds: %d lines acknowledged, %d conversations read again, %d connections resumed, %d lines overheard", r.Rounds, r.Acked, r.Audited, r.Resumed, report.Overheard)

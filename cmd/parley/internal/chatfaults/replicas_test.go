@@ -49,7 +49,7 @@ func ackOf(t *testing.T, count int) float64 {
 	}
 	r, err := run.Run(t.Context())
 	must(t, err)
-	if !r.OK() {
+	if !r.OK() || r.Failed > 0 {
 		t.Fatalf("%d lost, %d doubled, %d out of order, %d failed: %s", r.Lost, r.Duplicated, r.OutOfOrder, r.Failed, r.FirstFault)
 	}
 	t.Logf("%d nodes, load %s: %.0f lines/s, ack p50 %.1f, p99 %.1f ms", count, load(), r.Rate, r.Ack.P50, r.Ack.P99)
