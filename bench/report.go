@@ -99,8 +99,8 @@ func (r *Report) tell(t *counters) {
 	r.FirstFault, r.Overheard = t.firstFault(), t.overheard.Load()
 }
 
-// OK reports whether no message was lost, duplicated or out of order, and no conversation was interrupted, as by a server that stopped.
-func (r *Report) OK() bool { return r.Lost+r.Duplicated+r.OutOfOrder+r.Failed == 0 }
+// OK reports whether no message was lost, duplicated or out of order.
+func (r *Report) OK() bool { return r.Lost == 0 && r.Duplicated == 0 && r.OutOfOrder == 0 }
 
 // Write prints the report for people.
 func (r *Report) Write(w io.Writer) {

@@ -49,7 +49,10 @@ func (c *reportFlags) tell(s streams, report benchReport) error {
 		return err
 	}
 	if !report.OK() {
-		return errors.New("bench: messages were lost, duplicated or out of order, or conversations were interrupted")
+		return errors.New("bench: messages were lost, duplicated or out of order")
+	}
+	if r, talked := report.(*bench.Report); talked && r.Failed > 0 {
+		return fmt.Errorf("bench: %d conversations or commands have failed, so the figures do not count: %s", r.Failed, r.FirstFault)
 	}
 	return nil
 }
