@@ -5,6 +5,7 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
+	"strconv"
 	"time"
 
 	"parley/cluster/feed"
@@ -29,7 +30,10 @@ func (mailDelivery) Retry() feed.Retry {
 	return feed.Retry{Timeout: time.Second, First: 10 * time.Millisecond, Most: 10 * time.Millisecond, Deadline: 50 * time.Millisecond}
 }
 
-func (mailDelivery) Begin(context.Context, uint16, feed.Pinned) error { return nil }
+// Begin leaves a folder for each shard, because only the events after it are delivered.
+func (p mailDelivery) Begin(_ context.Context, shard uint16, _ feed.Pinned) error {
+	return os.MkdirAll(filepath.Join(p.box+".begun", strconv.Itoa(int(shard))), 0o700)
+}
 
 func (p mailDelivery) Deliver(context.Context, id.Ref, []journal.Event) error {
 	if _, err := os.Stat(p.box); err != nil {
