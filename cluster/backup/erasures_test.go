@@ -10,14 +10,14 @@ import (
 
 	"parley/cluster/backup"
 	"parley/engine/id"
-	"parley/engine/msg/conv"
+	convmsg "parley/engine/msg/conv"
 	"parley/engine/msg/era"
 )
 
 // The list keeps the entries of a cluster that was lost, and the fuller one of two entries for the same erasure.
 func TestTheListOfErasuresOnlyGrows(t *testing.T) {
 	fs, one, two := vfs.NewMem(), id.ID{15: 1}.Bytes(), id.ID{15: 2}.Bytes()
-	want := []*era.Erasure{{Conversation: one, At: 5, Since: 1, Number: 7, Why: conv.EraseWhy_DELETED_BEFORE}, {Contacts: [][]byte{one, two}, At: 9, By: two}}
+	want := []*era.Erasure{{Conversation: one, At: 5, Since: 1, Number: 7, Why: convmsg.EraseWhy_DELETED_BEFORE}, {Contacts: [][]byte{one, two}, At: 9, By: two}}
 	if err := fs.MkdirAll("backups", 0o700); err != nil {
 		t.Fatal(err)
 	}

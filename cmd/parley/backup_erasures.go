@@ -27,7 +27,11 @@ type backupErasuresCmd struct {
 
 func (c *backupErasuresCmd) Run(ctx context.Context, s streams) error {
 	dir := filepath.Clean(c.To)
-	listed, err := c.saveErasures(ctx, dir)
+	all, err := c.erasures(ctx)
+	if err != nil {
+		return err
+	}
+	listed, err := backup.AddErasures(privateFS{vfs.Default}, dir, all)
 	if err != nil {
 		return err
 	}
@@ -35,25 +39,21 @@ func (c *backupErasuresCmd) Run(ctx context.Context, s streams) error {
 	return err
 }
 
-// saveErasures adds the erasures of the cluster to the list in a folder, and returns how many the list has.
-func (a opsClient) saveErasures(ctx context.Context, dir string) (int, error) {
+// erasures returns all erasures of the cluster.
+func (a opsClient) erasures(ctx context.Context) ([]*era.Erasure, error) {
 	req, err := http.NewRequestWithContext(ctx, http.MethodGet, a.url("/erasures"), nil)
 	if err != nil {
-		return 0, fmt.Errorf("--ops %s: %w", a.Ops, err)
+		return nil, fmt.Errorf("--ops %s: %w", a.Ops, err)
 	}
 	resp, err := http.DefaultClient.Do(req)
 	if err != nil {
-		return 0, fmt.Errorf("no node answers at %s: give the operations address of a running node with --ops: %w", a.Ops, err)
+		return nil, fmt.Errorf("no node answers at %s: give the operations address of a running node with --ops: %w", a.Ops, err)
 	}
 	defer resp.Body.Close()
 	if resp.StatusCode != http.StatusOK {
-		return 0, fmt.Errorf("the node at %s does not send its erasures (%s): check the cluster with parley cluster status", a.Ops, resp.Status)
+		return nil, fmt.Errorf("the node at %s does not send its erasures (%s): check the cluster with parley cluster status", a.Ops, resp.Status)
 	}
-	all, err := backup.DecodeErasures(resp.Body)
-	if err != nil {
-		return 0, err
-	}
-	return backup.AddErasures(privateFS{vfs.Default}, dir, all)
+	return backup.DecodeErasures(resp.Body)
 }
 
 // madeBackup is a backup as the register of erasures knows it.
@@ -63,14 +63,18 @@ type madeBackup struct {
 	Path string    `json:"path,omitempty"`
 }
 
-// reportBackup enters a backup in the register, so that receipts of erasures name it, and saves the list of erasures beside it.
+// reportBackup enters a backup in the register, so that receipts of erasures name it, and saves the list of erasures beside it. Until something
+// is erased there is no such file, because scripts may expect only backups in that folder.
 func (a opsClient) reportBackup(ctx context.Context, dir string, at time.Time) error {
 	host, _ := os.Hostname()
 	path, err := filepath.Abs(dir)
 	if err != nil {
 		return err
 	}
-	_, err = a.saveErasures(ctx, filepath.Dir(dir))
+	all, err := a.erasures(ctx)
+	if len(all) > 0 {
+		_, err = backup.AddErasures(privateFS{vfs.Default}, filepath.Dir(dir), all)
+	}
 	return errors.Join(err, a.call(ctx, http.MethodPost, "/backups", madeBackup{Name: filepath.Base(dir), At: at, Path: host + ":" + path}, nil))
 }
 

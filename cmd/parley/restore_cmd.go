@@ -91,7 +91,7 @@ func (c *restoreCmd) Run(ctx context.Context, s streams) error {
 // clockSlack is how far the clocks of the nodes and of the computer that made a backup may differ.
 const clockSlack = time.Hour
 
-// erasuresSince returns the erasures whose data a backup may contain. Without a list it warns.
+// erasuresSince returns the erasures whose data a backup may contain. Without a list it says so.
 func (c *restoreCmd) erasuresSince(s streams, from string, m *backup.Manifest) ([]*era.Erasure, error) {
 	name := filepath.Join(from, "..", backup.ErasuresName)
 	if c.Erasures != nil {
@@ -101,7 +101,9 @@ func (c *restoreCmd) erasuresSince(s streams, from string, m *backup.Manifest) (
 	}
 	all, err := backup.ReadErasures(vfs.Default, name)
 	if errors.Is(err, fs.ErrNotExist) && c.Erasures == nil {
-		_, err = fmt.Fprintf(s.Err, "There is no %s, so data that was erased after this backup comes back. Give the list with --erasures.\n", name)
+		if err = nil; !c.JSON {
+			_, err = fmt.Fprintf(s.Out, "There is no %s. Data that was erased after this backup comes back, unless you give the list with --erasures.\n", name)
+		}
 	}
 	return slices.DeleteFunc(all, func(e *era.Erasure) bool {
 		later := len(e.Conversation) > 0 && e.Since > m.Ended.Add(clockSlack).UnixMilli()

@@ -122,3 +122,40 @@ func texts(m proto.Message) string {
 	}
 	return strings.Join(out, " ")
 }
+
+func eraseFor(why conv.EraseWhy) *conv.Command {
+	return &conv.Command{Body: &conv.Command_Erase{Erase: &conv.Erase{Why: why}}}
+}
+
+// The card that has a conversation erases it. One that has handed it over does not.
+func TestT35OnlyItsOwnContactErasesAConversation(t *testing.T) {
+	k := opened(t, centre.Style_LIVE)
+	if _, err := k.try(event.Entity(id.Ref{Kind: id.Contact, ID: name("former")}), eraseFor(conv.EraseWhy_WITH_CUSTOMER)); !errors.Is(err, entity.ErrForbidden) {
+		t.Errorf("another contact erases: %v", err)
+	}
+	k.do(event.Entity(id.Ref{Kind: id.Contact, ID: contact}), eraseFor(conv.EraseWhy_WITH_CUSTOMER))
+	k.expect(t, []string{"Closed", "Deleted", "Erased"}, []string{"agent.Release ENDED", "Ended to contact", "entity.Erase to erasure"})
+}
+
+// The conversation checks the period itself, because the list that has found it may be old.
+func TestT36OnlyAfterTheRetentionPeriod(t *testing.T) {
+	k := opened(t, centre.Style_LIVE)
+	inbox := k.cfg.Inbox(id.FromBytes(k.s.View().Inbox))
+	refused := func(when string) {
+		t.Helper()
+		if _, err := k.try(event.System, eraseFor(conv.EraseWhy_RETENTION)); !errors.Is(err, entity.ErrForbidden) {
+			t.Errorf("%s: %v", when, err)
+		}
+	}
+	inbox.RetentionDays = 1
+	refused("while it is open")
+	k.do(customer, &conv.Command{Body: &conv.Command_End{End: &conv.End{}}})
+	k.advance(24*time.Hour - time.Second)
+	refused("a second before")
+	k.advance(time.Second)
+	inbox.RetentionDays = 0
+	refused("without a period")
+	inbox.RetentionDays = 1
+	k.do(event.System, eraseFor(conv.EraseWhy_RETENTION))
+	k.expect(t, []string{"Deleted", "Erased"}, []string{"entity.Erase to erasure"})
+}
