@@ -50,6 +50,19 @@ test('an offer moves no row under the pointer, and what is typed after accepting
   await one.leave();
 });
 
+test('what is typed right after Pick is the beginning of the reply', async () => {
+  let answer;
+  const answered = new Promise((resolve) => (answer = resolve));
+  const one = await place.open(talk('tomasz'), { self: 'Ines', hold: { pick: () => answered } });
+  await one.page.getByRole('button', { name: 'Pick', exact: true }).click();
+  await one.page.keyboard.type('Hello, ');
+  answer();
+  await one.page.keyboard.type('it is in stock', { delay: 20 });
+  await until(async () => (await one.box.inputValue()) === 'Hello, it is in stock', 'the whole sentence');
+  await one.page.getByRole('textbox', { name: /^Reply to Tomasz/ }).waitFor();
+  await one.leave();
+});
+
 test('a digit right after B changes the status', async () => {
   const one = await place.open('/work');
   await one.row('Jürgen').waitFor();

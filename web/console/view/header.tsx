@@ -3,6 +3,7 @@ import { type ReactNode, Suspense, useEffect, useState } from 'react';
 import { useNavigate } from 'react-router';
 import { copyText } from '../../kit/copy';
 import { clock, moment } from '../format/clock';
+import { typeAhead } from '../live/ahead';
 import { command } from '../live/commands';
 import { LIVE, parked, resolved, takes, takesPart } from '../live/groups';
 import { load } from '../live/load';
@@ -206,7 +207,12 @@ function useActs(row: Row, own: boolean, write: () => void) {
     void what(live, row).finally(() => setBusy(false));
   };
   // The button that was pressed disappears along with the focus, so the focus moves to the reply field.
-  const take = (what: typeof pickRow) => run(async () => void ((await what(live, row)) && write()));
+  const take = (what: typeof pickRow) => run(async () => {
+    const ahead = what === pickRow ? typeAhead(live.drafts, row.conv) : undefined;
+    if (!(await what(live, row))) return ahead?.fails();
+    ahead?.opens();
+    write();
+  });
   const copy = () => {
     const address = `${root()}/c/${row.number}`;
     void copyText(address).then(() => live.toast(t('linkCopied')), () => live.toast(t('linkNotCopied'), { bad: true }));

@@ -91,6 +91,6 @@ export function saveStates(live: Live, { agents, until }: States, { first, last 
   const time = (ms: number) => wallTime(ms, zone).replace('T', ' ');
   saveCsv(live, `states ${first} ${last}.csv`, csv([
     [list('groupNames')['agent']!, heads['from']!, heads['until']!, heads['state']!, heads['reason']!, heads['seconds']!],
-    ...agents.flatMap((a) => spansOf(a, begins(first, zone), until).map((s) => [a.name, time(s.from), time(s.until), presenceWord(s.state), reasonWord(s.reason ?? ''), Math.round((s.until - s.from) / 1000)])),
+    ...agents.flatMap((a) => spansOf(a, begins(first, zone), until).map((s) => [a.name, time(s.from), time(s.until), presenceWord(s.state), s.state === 'break' ? reasonWord(s.reason ?? '') : '', Math.round((s.until - s.from) / 1000)])),
   ]));
 }
