@@ -304,7 +304,13 @@ async function readWith(one, seq) {
 }
 
 test('earlier lines that could not be loaded are not seen, and can be asked for again', async () => {
-  const one = await place.open(talk('anna'), { before: (_, line) => line.refuse.set('history', { code: 'invalid', message: 'It failed.' }) });
+  // The page asks for the history before it draws the conversation, and the refusal comes after that.
+  let refuse;
+  const refused = new Promise((go) => (refuse = go));
+  const one = await place.open(talk('anna'), { hold: { history: () => refused } });
+  await one.box.waitFor();
+  one.line.refuse.set('history', { code: 'invalid', message: 'It failed.' });
+  refuse();
   const failed = one.page.locator('.conv').getByText('The messages could not be loaded');
   await failed.waitFor();
   const { seq } = await one.says('anna', 'Hello?');

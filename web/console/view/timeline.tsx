@@ -100,7 +100,7 @@ export function Timeline({ conv, row, found, watch = false }: { conv: string; ro
       setBelow(0);
       if (!watch && settled && document.hasFocus()) live.saw(conv, thread.last);
     }
-    if (box.scrollTop < AHEAD) load();
+    if (box.scrollTop < AHEAD && !thread.loading) load();
   };
 
   const again = <button type="button" className="btn sm" onClick={() => load()}>{t('tryAgain')}</button>;
@@ -262,9 +262,9 @@ function useHistory(conv: string, first: number, found: number | undefined) {
     before.current = first;
   }, [first]);
   const load = useCallback(() => {
-    const thread = live.thread(conv);
-    if (!thread.more || thread.loading) return;
+    if (!live.thread(conv).more) return;
     setProblem('');
+    // A page that is on its way is not requested again, but its failure is shown.
     live.older(conv).catch((error: unknown) => setProblem(words(error)));
   }, [conv, live]);
   useEffect(() => {

@@ -121,12 +121,13 @@ async function wire(context, hold = {}) {
       void server.close();
     });
     server.onMessage((text) => (late && !('re' in JSON.parse(text)) ? late.push(() => page.send(text)) : page.send(text)));
-    page.onMessage((text) => {
+    page.onMessage(async (text) => {
       const frame = JSON.parse(text);
       line.said.push(frame);
+      if (hold[frame.cmd]) await hold[frame.cmd]();
       const [refusal, ok] = [line.refuse.get(frame.cmd), line.tell.get(frame.cmd)];
       const error = typeof refusal === 'function' ? refusal(frame.body) : refusal;
-      if (!error && !ok) return hold[frame.cmd] ? void hold[frame.cmd]().then(() => server.send(text)) : server.send(text);
+      if (!error && !ok) return server.send(text);
       if (frame.id) page.send(JSON.stringify({ re: frame.id, error, ok }));
     });
   });
