@@ -103,7 +103,10 @@ func TestT35ACustomerWhoIsWritingIsErased(t *testing.T) {
 		time.Sleep(time.Minute)
 		rows := must[protocol.ListOK](t, r.call(supervisor, "list", protocol.List{})).Rows
 		if len(rows) != 1 || rows[0].Conv == began.Conv || rows[0].Name != "" {
-			t.Errorf("the list: %+v", rows)
+			t.Fatalf("the list: %+v", rows)
+		}
+		if card := must[protocol.CardOK](t, r.call(supervisor, "card", protocol.OfContact{Contact: contact})); card.Contact.Since != rows[0].StartedAt {
+			t.Errorf("known since %d, and the conversation began at %d", card.Contact.Since, rows[0].StartedAt)
 		}
 		if got := must[protocol.ErasuresOK](t, r.call(supervisor, "erasures", protocol.Erasures{})).Erasures; len(got) != 1 || !got[0].Done || got[0].Conversations != 1 {
 			t.Errorf("receipts: %+v", got)

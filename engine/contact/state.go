@@ -91,6 +91,9 @@ func (s *State) Evolve(e *event.Event) {
 	if !ok {
 		return // erased
 	}
+	if s.since <= s.erasedAt && (body.GetStarting() != nil || body.GetSignedIn() != nil) { // a customer who was erased is new
+		s.since = max(e.At.UnixMilli(), s.erasedAt+1)
+	}
 	switch b := body.GetBody().(type) {
 	case *ctc.Event_Starting:
 		s.rename(b.Starting.Name, b.Starting.Email)
