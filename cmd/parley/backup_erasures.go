@@ -72,7 +72,7 @@ func (a opsClient) reportBackup(ctx context.Context, dir string, at time.Time) e
 		return err
 	}
 	all, err := a.erasures(ctx)
-	if len(all) > 0 {
+	if err == nil && len(all) > 0 {
 		_, err = backup.AddErasures(privateFS{vfs.Default}, filepath.Dir(dir), all)
 	}
 	return errors.Join(err, a.call(ctx, http.MethodPost, "/backups", madeBackup{Name: filepath.Base(dir), At: at, Path: host + ":" + path}, nil))

@@ -40,6 +40,7 @@ type restoreOutput struct {
 	As       time.Time `json:"as_of"`
 	Missing  []string  `json:"missing,omitempty"` // attachments that the backup lacks
 	Erasures int       `json:"erasures"`          // that the node repeats before it serves
+	List     string    `json:"erasures_file"`     // from which they are; empty: there is none, and erased data comes back
 }
 
 func (c *restoreCmd) Run(ctx context.Context, s streams) error {
@@ -58,7 +59,8 @@ func (c *restoreCmd) Run(ctx context.Context, s streams) error {
 		return err
 	}
 	t := backup.Target{FS: vfs.Default, Dir: data, Now: wallClock, Rand: rand.Reader, Read: readBar(s, c.JSON, "restore", 2*m.Size())}
-	if t.Erasures, err = c.erasuresSince(s, from, m); err != nil {
+	var list string
+	if t.Erasures, list, err = c.erasuresSince(from, m); err != nil {
 		return err
 	}
 	if conf.Peers.Keys != "" {
@@ -82,7 +84,7 @@ func (c *restoreCmd) Run(ctx context.Context, s streams) error {
 			return fmt.Errorf("keys of the new cluster: %w. On loopback parley serve creates them", err)
 		}
 	}
-	if err := c.tell(s, conf, name, restoreOutput{data, made.Cluster.String(), made.Node.String(), m.Cluster, m.Began, m.Missing, len(t.Erasures)}); err != nil || c.JSON {
+	if err := c.tell(s, conf, name, restoreOutput{data, made.Cluster.String(), made.Node.String(), m.Cluster, m.Began, m.Missing, len(t.Erasures), list}); err != nil || c.JSON {
 		return err
 	}
 	return tellMissing(s.Out, m)
@@ -91,24 +93,22 @@ func (c *restoreCmd) Run(ctx context.Context, s streams) error {
 // clockSlack is how far the clocks of the nodes and of the computer that made a backup may differ.
 const clockSlack = time.Hour
 
-// erasuresSince returns the erasures whose data a backup may contain. Without a list it says so.
-func (c *restoreCmd) erasuresSince(s streams, from string, m *backup.Manifest) ([]*era.Erasure, error) {
-	name := filepath.Join(from, "..", backup.ErasuresName)
+// erasuresSince returns the erasures whose data a backup may contain, and the name of their list, which is empty if there is none.
+func (c *restoreCmd) erasuresSince(from string, m *backup.Manifest) (all []*era.Erasure, name string, err error) {
+	name = filepath.Join(from, "..", backup.ErasuresName)
 	if c.Erasures != nil {
 		if name = *c.Erasures; name == "" {
-			return nil, nil
+			return nil, "", nil
 		}
 	}
-	all, err := backup.ReadErasures(vfs.Default, name)
+	all, err = backup.ReadErasures(vfs.Default, name)
 	if errors.Is(err, fs.ErrNotExist) && c.Erasures == nil {
-		if err = nil; !c.JSON {
-			_, err = fmt.Fprintf(s.Out, "There is no %s. Data that was erased after this backup comes back, unless you give the list with --erasures.\n", name)
-		}
+		return nil, "", nil
 	}
 	return slices.DeleteFunc(all, func(e *era.Erasure) bool {
 		later := len(e.Conversation) > 0 && e.Since > m.Ended.Add(clockSlack).UnixMilli()
 		return later || e.At < m.Began.Add(-clockSlack).UnixMilli()
-	}), err
+	}), name, err
 }
 
 // clusterOf returns the cluster whose keys a folder contains.
@@ -140,8 +140,12 @@ This cluster and cluster %s, of which the backup is, refuse each other's nodes.
 Start the node with:
   parley serve --data %s --name %s%s
 `, r.Data, r.Cluster, r.As.Format(time.RFC3339), r.From, r.Data, name, with)
-	if err == nil && r.Erasures > 0 {
-		_, err = fmt.Fprintf(s.Out, "Erasures that the node repeats before it serves: %d\n", r.Erasures)
+	switch {
+	case err != nil:
+	case r.List == "":
+		_, err = fmt.Fprintf(s.Out, "No list of erasures (%s, or --erasures) was read. Data that was erased after this backup comes back.\n", backup.ErasuresName)
+	case r.Erasures > 0:
+		_, err = fmt.Fprintf(s.Out, "Erasures that the node repeats before it serves: %d\nIt leaves out the e-mails that arrived before the last of them.\n", r.Erasures)
 	}
 	return err
 }

@@ -362,7 +362,8 @@ func TestMessagesFromBeforeARepeatedErasureAreLeftOut(t *testing.T) {
 	n, s := gatewaytest.Start(t, gatewaytest.Options{}), newServer(t)
 	in := &inbox{news: make(chan struct{}, 100), fail: map[string]error{}}
 	configure(n, s.address)
-	until(t, "the mailbox is not read", read(t, n, in.take, true).begun)
+	a := read(t, n, in.take, true)
+	until(t, "the mailbox is not read", a.begun)
 	erased := time.Now().Add(-time.Hour)
 	n.Do(event.System, erasures.Register, &era.Command{Body: &era.Command_Record{Record: &era.Erasure{Conversation: id.ID{15: 1}.Bytes(), At: erased.UnixMilli()}}})
 	s.arrived = erased.Add(-time.Minute)
@@ -370,4 +371,7 @@ func TestMessagesFromBeforeARepeatedErasureAreLeftOut(t *testing.T) {
 	s.arrived = erased.Add(time.Minute)
 	s.deliver("after")
 	in.want(t, "after")
+	if !strings.Contains(a.Status(), "may have been erased") {
+		t.Errorf("status: %q", a.Status())
+	}
 }

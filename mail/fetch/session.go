@@ -299,6 +299,8 @@ func (s *session) takeHeld(ctx context.Context) error {
 	return err
 }
 
+var errMayBeErased = errors.New("it is older than an erasure that was repeated when a backup was restored, and may have been erased")
+
 // mayBeErased reports whether a message may have been taken and erased by the cluster from whose backup this one was restored. The position in
 // the mailbox is that of the backup, and an erasure does not say which messages it has concerned.
 func (s *session) mayBeErased(ctx context.Context, arrived time.Time) (bool, error) {
@@ -325,11 +327,12 @@ func (s *session) takeOne(ctx context.Context, uid imap.UID) (refused, err error
 	if len(got) == 0 { // somebody has deleted it
 		return nil, nil
 	}
-	if old, err := s.mayBeErased(ctx, got[0].InternalDate); err != nil || old {
-		if old {
-			s.Logger.Warn("an e-mail was left out, because it is older than an erasure that was repeated after a restore", "inbox", id.Format(id.Inbox, s.inbox), "uid", uid)
-		}
+	switch old, err := s.mayBeErased(ctx, got[0].InternalDate); {
+	case err != nil:
 		return nil, err
+	case old:
+		s.Logger.Warn("an e-mail was left out", "inbox", id.Format(id.Inbox, s.inbox), "uid", uid, "err", errMayBeErased)
+		return errMayBeErased, nil
 	}
 	raw := got[0].FindBodySection(section)
 	for {
