@@ -200,3 +200,28 @@ func TestAnExportHasMergedRecordsAndThoseFromBeforeSigningIn(t *testing.T) {
 		}
 	})
 }
+
+func TestAnExportLacksTheNameAndAddressOfAMergeThatWasUndone(t *testing.T) {
+	inCentre(t, func(h *testCentre) {
+		inbox, agent := id.Format(id.Inbox, demo.OpenInbox), h.agent(0)
+		ann, _ := h.hello(protocol.Hello{Inbox: inbox, Secret: gatewaytest.Secret(200)})
+		zofia, _ := h.hello(protocol.Hello{Inbox: inbox, Secret: gatewaytest.Secret(201)})
+		first := protocol.OfConv{Conv: done[protocol.StartOK](ann, "start", protocol.Start{Text: "First", Name: "Ann", Email: "ann@example.org"}).Conv}
+		other := protocol.OfConv{Conv: done[protocol.StartOK](zofia, "start", protocol.Start{Text: "Other", Name: "Zofia", Email: "zofia@example.org"}).Conv}
+		done[protocol.Empty](agent, "pick", first)
+		done[protocol.Empty](agent, "pick", other)
+		main, merged := agent.row(first.Conv).Contact, agent.row(other.Conv).Contact
+		done[protocol.Empty](agent, "merge_contacts", protocol.MergeContacts{Contact: main, With: merged, Name: true, Email: true})
+		done[protocol.Empty](ann, "end", first)
+		h.pass(time.Second)
+		done[protocol.StartOK](ann, "start", protocol.Start{Text: "Second"})
+		done[protocol.Empty](agent, "separate_contacts", protocol.SeparateContacts{Contact: main, From: merged})
+		h.pass(time.Second)
+
+		a := h.rest("export_contact", protocol.ExportContact{Contact: main}, "", "Bearer "+h.token(3))
+		all := must[protocol.CustomerData](t, a).Conversations
+		if len(all) != 2 || all[0].Name != "Ann" || all[0].Email != "ann@example.org" || strings.Contains(strings.ToLower(string(a.body)), "zofia") {
+			t.Errorf("%s", a.body)
+		}
+	})
+}

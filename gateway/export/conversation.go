@@ -2,6 +2,7 @@ package export
 
 import (
 	"context"
+	"slices"
 	"strings"
 
 	"parley/engine/event"
@@ -56,7 +57,8 @@ func (c *collector) addEvent(out *protocol.DataConversation, scope *wire.Scope, 
 	at := e.At.UnixMilli()
 	switch b := wire.Event(scope, e).Body.(type) {
 	case protocol.StartedBody:
-		out.Contact, out.Name, out.Email, out.Consent = b.Contact, b.Name, b.Email, b.Consent
+		out.Contact, out.Consent = b.Contact, b.Consent
+		out.Name, out.Email = c.own(b.Name, b.Email)
 		if b.Proactive != "" {
 			out.Messages = append(out.Messages, protocol.DataMessage{At: at, From: "system", Text: b.Proactive})
 		}
@@ -69,6 +71,20 @@ func (c *collector) addEvent(out *protocol.DataConversation, scope *wire.Scope, 
 	case protocol.AttributesSetBody:
 		out.EarlierAttributes = withReplaced(out.EarlierAttributes, out.Attributes, c.values(e.Body.(*conv.Event).GetAttributesSet().GetValues()))
 	}
+}
+
+// own returns a name and an address, each only if a collected record has or had it. A conversation begins with the values of the card, which
+// may come from a merge that was undone later.
+func (c *collector) own(name, email string) (ownName, ownEmail string) {
+	for _, r := range append([]protocol.DataRecord{c.data.Customer}, c.data.Records...) {
+		if name == r.Name || slices.Contains(r.EarlierNames, name) {
+			ownName = name
+		}
+		if email == r.Email || slices.Contains(r.EarlierEmails, email) {
+			ownEmail = email
+		}
+	}
+	return ownName, ownEmail
 }
 
 func (c *collector) message(b *protocol.MessageBody, at int64) protocol.DataMessage {
