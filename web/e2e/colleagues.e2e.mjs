@@ -86,6 +86,7 @@ test('a conversation is transferred, a third colleague is invited and leaves', a
   await jonas.say('44 it is');
   await anna.line('44 it is').waitFor();
   assert.ok(!anna.raw.some((f) => /discount|this model/.test(f)), 'the customer gets a note');
+  await jonas.presence('Not accepting'); // or the next customer would wait until his offer has lapsed
 });
 
 test('on a phone, Back closes the dialog and not the conversation', async () => {
