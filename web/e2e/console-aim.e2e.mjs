@@ -50,6 +50,30 @@ test('an offer moves no row under the pointer, and what is typed after accepting
   await one.leave();
 });
 
+test('accepting leaves a draft with its customer, Enter sends the greeting, and a half-written note goes on', async () => {
+  let answer;
+  const answered = new Promise((resolve) => (answer = resolve));
+  const one = await place.open(talk('jurgen'), { hold: { accept: () => answered } });
+  const { page, box, row, line } = one;
+  await page.getByRole('tab', { name: 'Note' }).click();
+  await box.fill('Seems ');
+  await one.offer();
+  await page.locator('.offer', { hasText: 'Tomasz' }).waitFor();
+  await page.keyboard.press('Control+Shift+Y');
+  await page.keyboard.type('Hello\nand more');
+  answer();
+  await page.getByRole('textbox', { name: /^Reply to Tomasz/ }).waitFor();
+  await until(async () => (await box.inputValue()) === 'and more', 'the unfinished message');
+  await page.locator('.log').getByText('Hello', { exact: true }).waitFor();
+
+  // In one task, so that the text is there before the conversation is.
+  await row('Jürgen').evaluate((at) => (at.click(), document.execCommand('insertText', false, 'to be fraud')));
+  await until(async () => (await box.inputValue()) === 'Seems to be fraud', 'the whole note');
+  await page.getByRole('tab', { name: 'Reply' }).click();
+  assert.deepEqual([await box.inputValue(), line.sent('send').length], ['', 1]);
+  await one.leave();
+});
+
 test('what is typed right after Pick is the beginning of the reply', async () => {
   let answer;
   const answered = new Promise((resolve) => (answer = resolve));

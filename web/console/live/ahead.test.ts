@@ -14,7 +14,16 @@ function type(text: string) {
   at.dispatchEvent(new Event('input'));
 }
 
+function enter() {
+  if (document.activeElement!.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', cancelable: true }))) type('\n');
+}
+
+const post = vi.fn();
+const toast = vi.fn();
+const begin = () => typeAhead({ drafts, outbox: { post }, toast, trays: { of: () => [] }, prefs: { value: { enterSends: true } }, store: { state: { limits: { text: 40 } } } } as never, 'cnv_2')!;
+
 beforeEach(() => {
+  vi.clearAllMocks();
   vi.useFakeTimers();
   drafts = new Drafts(memory(), 'agt_1');
   previous = field();
@@ -26,7 +35,7 @@ afterEach(() => {
 });
 
 test('what is typed before a conversation opens reaches its field', () => {
-  const ahead = typeAhead(drafts, 'cnv_2')!;
+  const ahead = begin();
   type('Hello ');
   ahead.opens();
   type('dear');
@@ -40,7 +49,7 @@ test('what is typed before a conversation opens reaches its field', () => {
 
 test('after a refusal, the rest of the sentence does not go to the previous customer', () => {
   drafts.set('cnv_2', 'reply', 'Hi. ');
-  const ahead = typeAhead(drafts, 'cnv_2')!;
+  const ahead = begin();
   ahead.fails();
   for (const word of ['How ', 'can I ', 'help?']) {
     vi.advanceTimersByTime(1_000);
@@ -48,4 +57,40 @@ test('after a refusal, the rest of the sentence does not go to the previous cust
   }
   vi.runAllTimers();
   expect([drafts.get('cnv_2', 'reply'), previous.value, document.activeElement === previous]).toEqual(['Hi. How can I help?', '', true]);
+});
+
+test('a half-written note goes on, and nothing of it reaches the reply', () => {
+  drafts.set('cnv_2', 'note', 'Seems ');
+  begin().opens();
+  type('to be fraud');
+  enter();
+  vi.runAllTimers();
+  expect([drafts.get('cnv_2', 'note'), drafts.get('cnv_2', 'reply'), post.mock.calls]).toEqual(['Seems to be fraud\n', '', []]);
+});
+
+test('Enter sends as soon as the conversation is accepted', () => {
+  const ahead = begin();
+  enter();
+  type('Hi');
+  enter();
+  type('and more');
+  expect(post).not.toHaveBeenCalled();
+  ahead.opens();
+  field().focus();
+  expect([post.mock.calls, drafts.get('cnv_2', 'reply'), toast.mock.calls]).toEqual([[['cnv_2', { text: 'Hi' }]], 'and more', []]);
+});
+
+test.each([
+  ['a refusal', '', 'Hi', 'fails'],
+  ['an earlier draft', 'Dear ', 'Olga', 'opens'],
+  ['a short name', '', '/hello', 'opens'],
+  ['a text that is too long', '', 'x'.repeat(41), 'opens'],
+] as const)('with %s, Enter sends nothing and the agent is told', (_, draft, text, then) => {
+  drafts.set('cnv_2', 'reply', draft);
+  const ahead = begin();
+  type(text);
+  enter();
+  ahead[then]();
+  vi.runAllTimers();
+  expect([post.mock.calls, drafts.get('cnv_2', 'reply'), toast.mock.calls.length]).toEqual([[], `${draft}${text}\n`, 1]);
 });

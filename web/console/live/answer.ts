@@ -8,14 +8,16 @@ import type { OfferCard } from './offers';
 import { called } from './rows';
 import { words } from './words';
 
-/** Accepts or declines an offer and shows the result on its card. An accepted conversation is opened, unless the agent is writing. */
+/** Accepts or declines an offer and shows the result on its card. An accepted conversation is opened, unless a text would be interrupted or lost. */
 export async function answer(live: Live, card: OfferCard, what: 'accept' | 'decline'): Promise<void> {
   if (live.store.state.offers.find((c) => c.offer === card.offer)?.state !== 'open') return;
   const { conv, offer } = card;
   const before = live.store.state.rows.get(conv);
   const question = before && asked(before, live.session.agent.id);
   live.offers({ type: 'pressed', offer, what: what === 'accept' ? 'accepting' : 'declining' });
-  const ahead = what === 'accept' && !writing() ? typeAhead(live.drafts, conv) : undefined;
+  // A reply or a note is kept as a draft. The text of a form would be lost with its page.
+  const stays = writing() && !document.activeElement?.closest('.comp');
+  const ahead = what === 'accept' && !stays ? typeAhead(live, conv) : undefined;
   try {
     await live.command(what, { conv, offer });
   } catch (error) {
@@ -31,7 +33,7 @@ export async function answer(live: Live, card: OfferCard, what: 'accept' | 'decl
   if (!row) return ahead?.fails();
   ahead?.opens();
   const open = () => live.go(`/c/${row.number}?id=${conv}`, { compose: true });
-  // Never change the page while the agent is writing.
+  // The agent writes in a form, or has gone back to a draft since accepting.
   if (writing()) live.toast(question && !question.transfer ? t('youJoined') : t('convIsYours', { conv: called(row) }), { action: { name: t('open'), run: open }, cause: isMine(conv, live.session.agent.id) });
   else open();
 }

@@ -33,11 +33,17 @@ export class Drafts {
     return true;
   }
 
-  /** Adds text to the end of a reply: in its field if the conversation is open, otherwise in the store. */
+  /** The mode in which a conversation opens. Whoever comes back to a half-written note goes on with it, and does not write to the customer. */
+  mode(conv: string): Mode {
+    return this.get(conv, 'note') !== '' && this.get(conv, 'reply') === '' ? 'note' : 'reply';
+  }
+
+  /** Adds text to the end of the draft that the agent goes on with: in its field if the conversation is open, otherwise in the store. */
   append(conv: string, text: string): void {
     const field = this.#fields.get(conv);
+    const mode = this.mode(conv);
     if (field) field(text);
-    else this.set(conv, 'reply', this.get(conv, 'reply') + text);
+    else this.set(conv, mode, this.get(conv, mode) + text);
   }
 
   /** Passes appended text to the field of an open conversation, until the returned function is called. */

@@ -52,8 +52,7 @@ export function Composer({ row, own, ref }: Props) {
   const phone = usePhone();
   const prefs = usePrefs();
   const tip = useTip();
-  // Whoever comes back to a half-written note goes on with it, and does not write to the customer.
-  const [wanted, setMode] = useState<Mode>(() => (live.drafts.get(row.conv, 'note') !== '' && live.drafts.get(row.conv, 'reply') === '' ? 'note' : 'reply'));
+  const [wanted, setMode] = useState<Mode>(() => live.drafts.mode(row.conv));
   const box = useRef<HTMLTextAreaElement>(null);
   // A colleague may get the conversation in the middle of a sentence. What is typed on stays in the reply, which is not sent.
   const [owned, setOwned] = useState(own);
@@ -65,7 +64,7 @@ export function Composer({ row, own, ref }: Props) {
   const mode: Mode = own || finishes ? wanted : 'note';
   const note = mode === 'note';
   const limits = useLiveState((s) => s.limits);
-  const draft = useDraft(row.conv, mode, own);
+  const draft = useDraft(row.conv, mode, own, wanted);
   const tray = useTray(row.conv, mode);
   const files = useRef<HTMLInputElement>(null);
   const navigated = useNavigationType() !== 'POP';

@@ -32,8 +32,9 @@ const begun = (live: Live, conv: string, note: string) => note.trim() !== '' || 
 /**
  * The draft for one conversation and mode. It is stored after each pause in typing and when the conversation is left.
  * Changes from another tab are applied while this window does not have the focus. own: the customer can be answered, and sees the typing.
+ * wanted: the mode as soon as the customer can be answered; text that was typed ahead is added to its draft.
  */
-export function useDraft(conv: string, mode: Mode, own: boolean): Draft {
+export function useDraft(conv: string, mode: Mode, own: boolean, wanted: Mode): Draft {
   const live = useLive();
   const [texts, setTexts] = useState(() => {
     const note = live.drafts.get(conv, 'note');
@@ -74,7 +75,7 @@ export function useDraft(conv: string, mode: Mode, own: boolean): Draft {
       live.lane.quiet();
     };
   }, [conv, live]);
-  useEffect(() => live.drafts.onAppend(conv, (more) => setTexts((old) => ({ ...old, reply: old.reply + more }))), [conv, live]);
+  useEffect(() => live.drafts.onAppend(conv, (more) => setTexts((old) => ({ ...old, [wanted]: old[wanted] + more }))), [conv, live, wanted]);
   const put = (next: string) => setTexts((old) => ({ ...old, [mode]: next }));
   return {
     reply: texts.reply,

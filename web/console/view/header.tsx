@@ -208,7 +208,7 @@ function useActs(row: Row, own: boolean, write: () => void) {
   };
   // The button that was pressed disappears along with the focus, so the focus moves to the reply field.
   const take = (what: typeof pickRow) => run(async () => {
-    const ahead = what === pickRow ? typeAhead(live.drafts, row.conv) : undefined;
+    const ahead = what === pickRow ? typeAhead(live, row.conv) : undefined;
     if (!(await what(live, row))) return ahead?.fails();
     ahead?.opens();
     write();

@@ -49,7 +49,7 @@ export const ListRow = memo(function ListRow({ row, current, group, filter, pick
   const rest = useRest(() => (swipe.stop(), pick(row.conv, false)));
   const to = filter.conv(row.number);
   const open = (address: string) => {
-    if (own && !current && !touch()) typeAhead(live.drafts, row.conv)?.opens();
+    if (own && !current && !touch()) typeAhead(live, row.conv)?.opens();
     live.go(address);
   };
   return (

@@ -80,7 +80,7 @@ function Waiter({ listed, place, queue, plain, gone, current, look }: WaiterProp
   const pick = async () => {
     setBusy(true);
     setProblem('');
-    const ahead = typeAhead(live.drafts, conv);
+    const ahead = typeAhead(live, conv);
     try {
       await live.command('pick', { conv });
       ahead?.opens();
