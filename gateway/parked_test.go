@@ -40,6 +40,38 @@ func TestAParkedConversationStaysWithItsAgent(t *testing.T) {
 	})
 }
 
+// A ticket that is created for an agent is parked from its start. Pages that were open before get its row and its events.
+func TestATicketForAnAgentIsFollowed(t *testing.T) {
+	inCentreWith(t, true, func(h *testCentre) {
+		author, otherWindow, colleague := h.agent(0), h.agent(0), h.agent(1)
+		_, chat := h.talk()
+		create := func(owner *wsClient) string {
+			var hello protocol.HelloOK
+			h.ok(json.Unmarshal(owner.until(func(f frame) bool { return f.OK != nil }).OK, &hello))
+			form := protocol.Ticket{Conv: chat, Email: "cy@example.org", Subject: "Refund", Text: "Phoned", Agent: hello.Self.ID}
+			return done[protocol.StartOK](author, "ticket", form).Conv
+		}
+		replies := func(page *wsClient, ticket string) {
+			t.Helper()
+			page.until(func(f frame) bool { return f.Ev == "row" && f.Conv == ticket })
+			h.pass(time.Minute) // the follow of ended work would be over
+			sent := done[protocol.SendOK](page, "send", protocol.Send{Conv: ticket, Text: "It is on its way"})
+			page.until(func(f frame) bool { return f.Ev == "message" && f.Conv == ticket && f.Seq == sent.Seq })
+		}
+		own := create(author)
+		replies(author, own)
+		done[protocol.RowOK](otherWindow, "view", protocol.OfConv{Conv: own})
+		replies(otherWindow, own)
+
+		before := mark(author)
+		given := create(colleague)
+		replies(colleague, given)
+		if told := about(author, given, before); len(told) > 0 {
+			t.Errorf("the author of a colleague's ticket is told %q", told)
+		}
+	})
+}
+
 // Until may be a number too. The customer is not told what agents do with a conversation that waits.
 func TestCustomersSeeAParkedConversationAsOpen(t *testing.T) {
 	inCentre(t, func(h *testCentre) {

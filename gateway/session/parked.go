@@ -1,18 +1,23 @@
 package session
 
 import (
+	"bytes"
+	"slices"
 	"time"
 
 	"parley/engine/conversation"
 	"parley/engine/id"
 	"parley/engine/listing"
+	"parley/engine/msg/agt"
 	"parley/engine/msg/conv"
 	"parley/gateway/hub"
+	"parley/gateway/protocol"
 )
 
 // findParked finds the agent's parked conversations. The agent's entity does not know them, because they take no capacity.
-// findParked is called after hello; conversations that are parked later are already followed. Agents connect again when a node ends, and
-// just then some conversations may be missing in the list, so it is repeated until the list is complete, each time after twice as long.
+// findParked is called after hello; conversations that are parked later are already followed, except tickets that begin parked (see
+// mayBeParked). Agents connect again when a node ends, and just then some conversations may be missing in the list, so it is repeated
+// until the list is complete, each time after twice as long.
 func (s *Session) findParked(again time.Duration) {
 	missing := false
 	ctx, cancel := s.ctx()
@@ -21,14 +26,9 @@ func (s *Session) findParked(again time.Duration) {
 	for _, status := range [...]conv.Status{conv.Status_PENDING, conv.Status_ON_HOLD, conv.Status_SNOOZED} {
 		page, partial := s.server.Env.Backend.List(ctx, &listing.Query{Viewer: self, Owner: self, Status: status, Limit: listing.MaxLimit, Readable: true})
 		missing = missing || partial
-		s.state.Lock()
 		for _, r := range page.Rows {
-			if s.state.self.parked == nil { // most sessions have no parked conversations
-				s.state.self.parked = map[id.ID]bool{}
-			}
-			s.state.self.parked[id.FromBytes(r.View.Id)] = true
+			s.mayBeParked(id.FromBytes(r.View.Id))
 		}
-		s.state.Unlock()
 	}
 	s.wake()
 	if missing {
@@ -43,8 +43,50 @@ func (s *Session) findParked(again time.Duration) {
 // parkedRetry is the first delay after which findParked is repeated.
 const parkedRetry = 5 * time.Second
 
-// parked returns the conversations that are assigned to the agent and parked: those that are followed, and those that findParked
-// has found but that are not followed yet.
+// mayBeParked makes the next refresh follow a conversation silently, until its view shows whether it is parked with the agent.
+//
+// A ticket that is created for an agent is parked from its start, so the agent never has a reservation for it. The session learns of
+// it from the mention in its first note, or from an answer to its own client.
+func (s *Session) mayBeParked(c id.ID) {
+	s.state.Lock()
+	defer s.state.Unlock()
+	if s.state.self.parked == nil { // most sessions have no parked conversations
+		s.state.self.parked = map[id.ID]bool{}
+	}
+	s.state.self.parked[c] = true
+}
+
+// findParkedInMentions checks each unread mention once. Only the goroutine that refreshes the session calls it.
+func (s *Session) findParkedInMentions(mentions []*agt.Mention) {
+	checked := s.state.self.mentions
+	s.state.self.mentions = mentions
+	for _, m := range mentions {
+		if !m.Read && !slices.ContainsFunc(checked, func(old *agt.Mention) bool { return bytes.Equal(old.Conversation, m.Conversation) }) {
+			s.mayBeParked(id.FromBytes(m.Conversation))
+		}
+	}
+}
+
+// findParkedInAnswer checks a ticket that the agent has created, and a row of the agent's own that the session does not follow. The
+// latter comes without a mention: a ticket created for oneself in another window, or a parked conversation that a colleague has assigned.
+func (s *Session) findParkedInAnswer(ok any) {
+	var name string
+	switch a := ok.(type) {
+	case *protocol.StartOK:
+		name = a.Conv
+	case *protocol.RowOK:
+		if row := &a.Row; row.EndedAt == 0 && row.Owner != nil && row.Owner.ID == id.Format(id.Agent, s.caller.Load().ID) {
+			name = row.Conv
+		}
+	}
+	if c, err := id.Parse(id.Conversation, name); err == nil && s.followed(c) == nil {
+		s.mayBeParked(c)
+		s.wake()
+	}
+}
+
+// parked returns the conversations that are assigned to the agent and parked: those that are followed, and those of mayBeParked whose
+// views have not arrived yet.
 func (s *Session) parked() []id.ID {
 	s.state.Lock()
 	found := make([]id.ID, 0, len(s.state.self.parked))

@@ -169,8 +169,14 @@ func (s *Session) exec(key id.ID) *command.Exec {
 
 // after wraps done for commands that may start a conversation: the conversation is followed from its first event before the
 // client receives the answer. If the key is older than the session, the command repeats a start from an earlier session, and the
-// conversation knows the identifier of that session instead.
+// conversation knows the identifier of that session instead. Answers that may tell an agent of a parked conversation start its follow.
 func (s *Session) after(c *command.Command, key id.ID, done command.Done) command.Done {
+	if (c.Name == "ticket" || c.Name == "view" || c.Name == "find") && s.caller.Load().Role != command.Customer {
+		return func(ok any, err *protocol.Error) {
+			done(ok, err)
+			s.findParkedInAnswer(ok)
+		}
+	}
 	if c.Name != "start" && c.Name != "send" || s.caller.Load().Role != command.Customer {
 		return done
 	}

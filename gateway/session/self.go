@@ -31,7 +31,8 @@ type personState struct {
 	told          []byte // the body of the last push of me
 	toldAt        time.Time
 	postponed     bool           // a refresh is scheduled to push a state that came too early
-	parked        map[id.ID]bool // found in the index, but not followed yet
+	parked        map[id.ID]bool // may be parked with the agent, but their views have not arrived yet
+	mentions      []*agt.Mention // already checked for parked conversations; used only by the refresh
 	pendingStarts int            // unanswered commands of a customer that may start a conversation
 	waiting       bool           // a refresh was postponed until these commands are answered
 }
@@ -166,6 +167,7 @@ func (s *Session) followWork(v *agt.View) {
 		}
 		mine[c] = true
 	}
+	s.findParkedInMentions(v.Mentions)
 	for _, c := range s.parked() {
 		if p := s.followReserved(c); !mine[c] && p != nil && p.silent && p.follow.IsOwnWork() {
 			fresh = append(fresh, p)
