@@ -87,6 +87,22 @@ test('what is typed right after Pick is the beginning of the reply', async () =>
   await one.leave();
 });
 
+test('a customer who comes back during the break waits for the agent in a list', async () => {
+  const one = await place.open(talk('jurgen'));
+  const { page, line } = one;
+  await one.box.waitFor();
+  await one.me.call('set_status', { conv: one.jurgen, status: 'pending' });
+  const { break_reasons: reasons } = (await one.centre.config).settings;
+  await one.me.call('presence', { state: 'break', reason: reasons?.[0] });
+  await until(() => line.sent('list').some((q) => q.status === 'new' && !q.kind), 'the page knows of the break');
+  await one.says('jurgen', 'One more thing');
+  await page.getByText(/back from .* break/).waitFor();
+  await page.getByRole('link', { name: 'Waiting for you 1' }).click();
+  await page.locator('.arow', { hasText: 'Jürgen' }).getByText('Came back').waitFor();
+  if (process.env.SHOTS) await page.screenshot({ path: `${process.env.SHOTS}/returning.png` });
+  await one.leave();
+});
+
 test('a digit right after B changes the status', async () => {
   const one = await place.open('/work');
   await one.row('Jürgen').waitFor();

@@ -24,3 +24,9 @@ test('what came during the absence is first, and what needs no answer only until
   const rows = [row('old', 1, { kind: 'ticket' }), row('second', 7, { kind: 'ticket' }), row('first', 6, { kind: 'ticket' }), row('held', 5, { ...held }), row('again', 2, { ...held, active_at: 9 })];
   expect(waits(rows, [], 'me', null, new Map([['held', 8], ['again', 8], ['second', 8]]), 4).map((w) => w.conv)).toEqual(['first', 'second', 'old', 'again']);
 });
+
+test('a customer who waits for the end of the break stays after the agent has looked', () => {
+  const back = { kind: 'live', returns_to: { id: 'me', name: 'Me' } } as const;
+  const rows = [row('alone', 1, { ...back, route: 'idle' }), row('queued', 2, { ...back })];
+  expect(waits(rows, [], 'me', null, new Map([['alone', 8], ['queued', 8]]), 0).map((w) => w.conv)).toEqual(['alone']);
+});

@@ -12,6 +12,7 @@ import { t } from '../words/lists';
 import { useAim } from './aim';
 import { Avatar, Empty, Skeleton, When } from './bits';
 import { useLive, useLiveState, useNow } from './context';
+import { useReturning, waitsForAgent } from './returning';
 
 /** The lists are read when the number of tickets or the agent's own work changes, and so often for what neither shows. */
 const AGAIN_MS = 60_000;
@@ -80,7 +81,7 @@ function useWaits(): All {
   const queues = useLiveState((s) => s.queues);
   const now = useNow(AGAIN_MS);
   useEffect(() => live.watch('queues'), [live]);
-  const changes = JSON.stringify([queues?.map((q) => [q.id, q.tickets, q.oldest_ticket]), me?.work?.map((w) => w.conv)]);
+  const changes = JSON.stringify([queues?.map((q) => [q.id, q.tickets, q.oldest_ticket]), me?.work?.map((w) => w.conv), useReturning()]);
   const [pages, setPages] = useState<{ rows: ListRow[]; more: boolean }[] | null>(null);
   useEffect(() => {
     if (!online) return;
@@ -100,11 +101,12 @@ function useWaits(): All {
 /**
  * Tickets that the agent can answer, customers who came back to the agent, and unread mentions. What came since the agent left is first, the
  * oldest of it before the others. What needs no answer is left out from when the agent has looked at it until its next message.
+ * A customer who waits for this agent alone stays, because no other list of the agent has the conversation.
  */
 export function waits(rows: readonly ListRow[], mentions: readonly Mention[], self: string, queues: readonly QueueView[] | null, looked: ReadonlyMap<string, number>, left: number): Waits[] {
   const returned = (r: ListRow) => r.returns_to?.id === self;
   const ticket = (r: ListRow) => (r.status === 'new' ? takes(queues, r) : r.owner?.id === self && (r.status !== 'open' || r.unanswered_since !== undefined));
-  const unseen = (r: ListRow) => (r.kind === 'ticket' && r.status !== 'on_hold') || (looked.get(r.conv) ?? 0) < r.active_at;
+  const unseen = (r: ListRow) => waitsForAgent(r, self) || (r.kind === 'ticket' && r.status !== 'on_hold') || (looked.get(r.conv) ?? 0) < r.active_at;
   return [
     ...rows
       .filter((r) => (r.kind === 'ticket' ? ticket(r) : returned(r)) && unseen(r))

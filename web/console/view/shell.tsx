@@ -15,6 +15,7 @@ import { usePhone } from './media-query';
 import { FloatingOffers } from './offer';
 import { usePanes } from './panes';
 import { Presence, signOut } from './presence';
+import { useReturning } from './returning';
 import { Toast } from './toast';
 import { held, useUpgrade } from './upgrade';
 import { ROOT } from '../root';
@@ -222,7 +223,7 @@ function WorkLinks() {
   const n = (name: string) => all.find((g) => g.name === name)?.rows.length ?? 0;
   const mentions = me?.mentions ?? [];
   const fresh = mentions.filter((m) => m.unread).length;
-  const waits = ticketsFor(useLiveState((s) => s.queues), rows.values(), live.session.agent.id) + fresh;
+  const waits = ticketsFor(useLiveState((s) => s.queues), rows.values(), live.session.agent.id) + fresh + useReturning();
   const beside = new URLSearchParams(search).get('in');
   const done = pathname === '/work/done' || beside === 'done';
   const on = !done && beside !== 'new' && beside !== 'all' && beside !== 'search' && (pathname.startsWith('/work') || pathname.startsWith('/c/'));
