@@ -23,7 +23,7 @@ type Handler struct {
 	// Delayed is called after an error of Do, with the time at which the effect is executed again. It must not block. nil = not called.
 	Delayed func(source id.Ref, e entity.Send, err error, next time.Time)
 
-	// Hurried is called for an effect that is repeated before its time, because its source has a new effect for the same target. It must not
-	// block. nil = effects always wait for their time.
+	// Hurried is called for an effect that is repeated before its time, because its source has a new effect for the same target. If that
+	// attempt fails, the time stays as it is. It must not block. nil = effects always wait for their time.
 	Hurried func(e entity.Send)
 }

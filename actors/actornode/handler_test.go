@@ -88,11 +88,11 @@ func TestEffectsOnAHandlerOutsideTheEngine(t *testing.T) {
 	})
 }
 
-// The effect that waits is repeated at once, and not again at the time for which it had waited.
+// The effect that waits is repeated at once, and keeps its schedule if that fails.
 func TestANewEffectHurriesThoseThatWait(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		s, hurried := &service{}, make(chan entity.Send, 10)
-		handler := actors.Handler{Kind: id.Inbox, Command: func() event.Message { return &textMessage{} }, Do: s.do, Hurried: func(e entity.Send) { hurried <- e },
+		handler := actors.Handler{Kind: id.Inbox, Command: func() event.Message { return &textMessage{} }, Do: s.do, Delayed: s.delayed, Hurried: func(e entity.Send) { hurried <- e },
 			Retry: feed.Retry{Timeout: time.Second, First: time.Minute, Most: time.Hour, Deadline: time.Hour}}
 		r := newRig(t, func(o *actornode.Options) { o.Handlers = []actors.Handler{handler} })
 		defer r.stop()
@@ -106,8 +106,9 @@ func TestANewEffectHurriesThoseThatWait(t *testing.T) {
 		time.Sleep(10 * time.Second)
 		want(t, "hurried by another source", len(hurried), 0)
 		send("source", "mail")
-		time.Sleep(2*time.Minute + time.Second)
-		want(t, "calls", s.called(), "[0s 10s 20s 1m10s 2m20s]")
+		time.Sleep(2*time.Minute + 41*time.Second)
+		want(t, "calls", s.called(), "[0s 10s 20s 1m0s 1m10s 3m0s]")
+		want(t, "as announced", fmt.Sprint(s.announced), "[1m0s 1m10s 1m0s 3m0s 3m10s 7m0s]")
 		want(t, "hurried", len(hurried), 1)
 	})
 }

@@ -45,6 +45,7 @@ type effect struct {
 	lane     lane
 	tries    int
 	waits    bool      // for the time of its next attempt
+	due      time.Time // time of the next scheduled attempt; zero = none is scheduled
 	failing  time.Time // time since which the target answers with internal errors or quarantine; zero = it does not
 	parked   bool
 	answered bool
@@ -198,18 +199,26 @@ func (o *outbox) answer(x *effect, a actors.Answer) {
 	}
 	o.again(x, retry)
 	if h := o.handler(x); h != nil && h.Delayed != nil && a.Err != nil {
-		h.Delayed(x.ref.Entity, x.send, a.Err, now.Add(retry.Backoff(x.tries)))
+		h.Delayed(x.ref.Entity, x.send, a.Err, x.due)
 	}
 }
 
-// again sends an effect again after a delay.
+// again sends an effect again after a delay. An attempt that was hurried leaves the schedule as it is.
 func (o *outbox) again(x *effect, retry feed.Retry) {
 	o.s.lease.host.Metrics.retries.Inc()
-	x.tries++
 	x.waits = true
-	tries := x.tries
-	o.s.after(retry.Backoff(tries), func(s *shardActor) {
-		if x.waits && x.tries == tries { // otherwise it was hurried
+	if !x.due.IsZero() {
+		return
+	}
+	x.tries++
+	due := o.s.lease.host.Now().Add(retry.Backoff(x.tries))
+	x.due = due
+	o.s.at(due, func(s *shardActor) {
+		if !x.due.Equal(due) { // it was parked
+			return
+		}
+		x.due = time.Time{}
+		if x.waits { // otherwise a hurried attempt is in progress
 			s.outbox.send(x)
 		}
 	})
@@ -221,7 +230,7 @@ func (o *outbox) park(x *effect) {
 	if x.parked {
 		return
 	}
-	x.parked = true
+	x.parked, x.due = true, time.Time{}
 	o.s.lease.host.Metrics.parked.Inc()
 	o.s.log().Error("an effect is parked", "source", x.ref.Entity, "seq", x.ref.Seq, "target", x.send.Target)
 	o.next(x)
