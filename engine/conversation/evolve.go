@@ -89,6 +89,10 @@ func (c *core) apply(e *event.Event) {
 		c.mail.due = b.MailPlanned.At
 	case *conv.Event_Mail:
 		c.applyMail(b.Mail, at)
+	case *conv.Event_Banned:
+		if !b.Banned.Lifted { // also of a conversation that had ended before
+			c.mail.failedAt, c.mail.unsent = 0, nil
+		}
 	case *conv.Event_AttributesSet:
 		c.attributes = b.AttributesSet.Apply(c.attributes)
 	default:

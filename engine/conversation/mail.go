@@ -1,6 +1,7 @@
 package conversation
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -19,6 +20,7 @@ const (
 	transcriptsIn  = time.Hour
 	transcriptFor  = 24 * time.Hour // after the end, to customers
 	maxMailDetail  = 300            // code points
+	maxUnsent      = 32             // ranges of replies whose e-mails have failed
 )
 
 // Why an e-mail has failed for good. Each has a text in the console.
@@ -41,20 +43,21 @@ type mailLedger struct {
 	failed      bool
 	next        int64
 	failedAt    int64
-	failedAfter uint64
+	unsent      []*conv.MailRange // replaced, never changed in place
+	hurried     bool
 }
 
 func ledgerOf(m *conv.MailLedger) mailLedger {
 	return mailLedger{
 		due: m.GetDue(), sending: m.GetSending(), reply: m.GetReply(), sent: m.GetSent(), sentAt: m.GetSentAt(), transcripts: m.GetTranscripts(), failed: m.GetFailed(), next: m.GetNext(),
-		failedAt: m.GetFailedAt(), failedAfter: m.GetFailedAfter(),
+		failedAt: m.GetFailedAt(), unsent: m.GetUnsent(), hurried: m.GetHurried(),
 	}
 }
 
 func (l mailLedger) message() *conv.MailLedger {
 	m := &conv.MailLedger{
 		Due: l.due, Sending: l.sending, Reply: l.reply, Sent: l.sent, SentAt: l.sentAt, Transcripts: l.transcripts, Failed: l.failed, Next: l.next,
-		FailedAt: l.failedAt, FailedAfter: l.failedAfter,
+		FailedAt: l.failedAt, Unsent: l.unsent, Hurried: l.hurried,
 	}
 	if m.SizeVT() == 0 {
 		return nil
@@ -68,13 +71,16 @@ func (d *draft) sendsMail() bool { return d.env.Config.Mailboxes[d.inbox].GetSmt
 // ticketMail is how long after a reply to a ticket it is sent. Replies that follow soon are in the same e-mail.
 const ticketMail = 20 * time.Second
 
+// mailStopped reports whether the customer gets no more replies by e-mail.
+func (c *core) mailStopped() bool { return c.deletedAt != 0 || c.reason == conv.CloseReason_BANNED }
+
 // mailsReplies reports whether replies are waiting to be sent by e-mail: the customer has left and has not read them (F52), or the
 // conversation is a ticket. Only one such e-mail is on its way at a time, so that an unreachable server does not collect them.
 func (d *draft) mailsReplies() bool {
 	i := d.env.Config.Inbox(d.inbox)
 	there := len(d.sessions) > 0 || d.graceUntil != 0
-	return d.env.ClusterVersion >= 3 && d.deletedAt == 0 && d.email != "" && !d.mail.sending && d.mail.reply > d.repliesAfter() &&
-		(d.ticket() || !there && !i.GetMailUnreadOff()) && d.reason != conv.CloseReason_BANNED && d.sendsMail()
+	return d.env.ClusterVersion >= 3 && !d.mailStopped() && d.email != "" && !d.mail.sending && d.mail.reply > d.repliesAfter() &&
+		(d.ticket() || !there && !i.GetMailUnreadOff()) && d.sendsMail()
 }
 
 // repliesAfter returns the public number behind which replies are sent. Those to a ticket are sent even if the customer has read them in the
@@ -115,12 +121,16 @@ func (d *draft) mailReplies() {
 func (d *draft) requestMail(m *conv.Mail, subject id.ID) {
 	m.At = d.now()
 	d.emit(&conv.Event{Body: &conv.Event_Mail{Mail: m}})
+	d.mailEffect(m, subject)
+}
+
+func (d *draft) mailEffect(m *conv.Mail, subject id.ID) {
 	d.out.Effects = append(d.out.Effects, entity.Send{Target: id.Ref{Kind: id.Mail, ID: d.inbox}, Subject: subject, Body: m})
 }
 
 // mailVerdict records what became of an e-mail.
 func (d *draft) mailVerdict(a *entity.Answered, m *conv.Mail) {
-	if m.Kind == conv.MailKind_MAIL_KIND_UNSET {
+	if m.Kind == conv.MailKind_HURRY {
 		return
 	}
 	end := proto.CloneOf(m)
@@ -133,6 +143,9 @@ func (d *draft) mailVerdict(a *entity.Answered, m *conv.Mail) {
 		end.State, end.Upto, end.Messages = sent.State, sent.Upto, sent.Messages
 	}
 	d.emit(&conv.Event{Body: &conv.Event_Mail{Mail: end}})
+	if m.Again && end.Upto < m.Upto && !d.mailStopped() { // the replies did not fit into one e-mail
+		d.mailEffect(&conv.Mail{Kind: m.Kind, To: m.To, After: end.Upto, Upto: m.Upto, At: d.now(), Again: true}, d.env.Self.ID)
+	}
 }
 
 // mailFailed records that an e-mail has come back after the server had accepted it, or that it is not sent yet.
@@ -150,8 +163,8 @@ func (d *draft) mailFailed(c *conv.MailFailed) error {
 	m := &conv.Mail{State: conv.MailState_MAIL_FAILED, To: c.To, Why: MailReturned, Detail: clip(c.Detail, maxMailDetail)}
 	if c.Next > 0 {
 		m.State, m.Why, m.Next = conv.MailState_MAIL_DELAYED, "", c.Next
-		if d.mail.next != 0 {
-			m.Detail = "" // the timeline shows the first delay
+		if d.mail.next != 0 && !d.mail.hurried {
+			m.Detail = "" // the timeline shows the first delay, and the attempts that an agent has asked for
 		}
 	}
 	d.emit(&conv.Event{Body: &conv.Event_Mail{Mail: m}})
@@ -159,28 +172,28 @@ func (d *draft) mailFailed(c *conv.MailFailed) error {
 }
 
 // sendMail sends the replies again whose e-mail has failed, and has e-mails that are late tried at once: each effect for the account does
-// that. Without such e-mails it changes nothing.
+// that. The next attempt is the present until its result is known. Without such e-mails it changes nothing.
 //
 // Errors: ErrMailOff, ErrNoAddress, entity.ErrForbidden.
 func (d *draft) sendMail(who *centre.Agent) error {
-	again, late := d.mail.failedAt != 0 && !d.mail.sending, d.mail.next != 0
+	unsent := d.mail.unsent
+	again, late := len(unsent) > 0, d.mail.next != 0
 	switch {
 	case !d.mayHandle(who):
 		return entity.ErrForbidden
-	case !again && !late:
+	case !again && !late, d.mailStopped():
 		return nil
 	case !d.sendsMail():
 		return ErrMailOff
 	case again && d.email == "":
 		return ErrNoAddress
 	}
-	if late {
-		d.emit(&conv.Event{Body: &conv.Event_Mail{Mail: &conv.Mail{State: conv.MailState_MAIL_DELAYED, Next: d.now()}}})
+	d.emit(&conv.Event{Body: &conv.Event_Mail{Mail: &conv.Mail{State: conv.MailState_MAIL_DELAYED, Next: d.now(), Again: true}}})
+	for _, r := range unsent {
+		d.requestMail(&conv.Mail{Kind: conv.MailKind_UNREAD, To: d.email, After: r.After, Upto: r.Upto, Again: true}, d.env.Self.ID)
 	}
-	if again {
-		d.requestMail(&conv.Mail{Kind: conv.MailKind_UNREAD, To: d.email, After: d.mail.failedAfter, Upto: d.mail.reply, Again: true}, d.env.Self.ID)
-	} else {
-		d.out.Effects = append(d.out.Effects, entity.Send{Target: id.Ref{Kind: id.Mail, ID: d.inbox}, Subject: d.env.NewID(), Body: &conv.Mail{}})
+	if !again {
+		d.mailEffect(&conv.Mail{Kind: conv.MailKind_HURRY}, d.env.NewID())
 	}
 	d.answer()
 	return nil
@@ -219,29 +232,40 @@ func (d *draft) transcript(who *centre.Agent, c *conv.Transcript) error {
 	return nil
 }
 
+// withRange returns ascending ranges with one more. Those that touch are joined. Beyond maxUnsent the first two are joined as well, so
+// that replies are sent twice rather than never.
+func withRange(ranges []*conv.MailRange, after, upto uint64) []*conv.MailRange {
+	all := append(slices.Clone(ranges), &conv.MailRange{After: after, Upto: upto})
+	slices.SortFunc(all, func(a, b *conv.MailRange) int { return cmp.Compare(a.After, b.After) })
+	for i := len(all) - 1; i > 0; i-- {
+		if a, b := all[i-1], all[i]; a.Upto >= b.After || i == 1 && len(all) > maxUnsent {
+			all = slices.Replace(all, i-1, i+1, &conv.MailRange{After: a.After, Upto: max(a.Upto, b.Upto)})
+		}
+	}
+	return all
+}
+
 func (c *core) applyMail(m *conv.Mail, at int64) {
 	replies, l := m.Kind == conv.MailKind_UNREAD, &c.mail
 	if m.State != conv.MailState_MAIL_REQUESTED && m.Why != MailReturned { // the one that came back is not the one that is late
-		l.next = m.Next
+		l.next, l.hurried = m.Next, m.Again && m.State == conv.MailState_MAIL_DELAYED
 	}
 	switch {
+	case m.State == conv.MailState_MAIL_REQUESTED && m.Again:
+		l.failedAt, l.unsent = 0, nil
 	case m.State == conv.MailState_MAIL_REQUESTED && replies:
 		l.due, l.sending = 0, true
-		if m.Again {
-			l.failedAt, l.failedAfter = 0, 0
-		}
 	case m.State == conv.MailState_MAIL_REQUESTED:
 		l.transcripts = append(slices.Clone(l.transcripts[max(0, len(l.transcripts)+1-maxTranscripts):]), at)
 	case replies:
-		l.sending, l.sent = false, m.Upto
+		if !m.Again { // replies that are sent again lie before sent
+			l.sending, l.sent = false, m.Upto
+		}
 		if m.State != conv.MailState_MAIL_NEEDLESS {
 			l.sentAt = at
 		}
 		if m.State == conv.MailState_MAIL_FAILED {
-			if l.failedAt == 0 {
-				l.failedAfter = m.After
-			}
-			l.failedAt = at
+			l.failedAt, l.unsent = at, withRange(l.unsent, m.After, m.Upto)
 		}
 	}
 	if m.To != c.email {

@@ -10,6 +10,7 @@ import (
 	"parley/engine/entity"
 	"parley/engine/event"
 	"parley/engine/id"
+	"parley/engine/listing"
 	"parley/engine/msg/conv"
 )
 
@@ -194,12 +195,18 @@ func TestALateEmailIsSentNow(t *testing.T) {
 	}
 	k.do(event.Agent(ana), sendNow)
 	hurry := k.mail()
-	if hurry == nil || hurry.SizeVT() > 0 || k.s.View().MailNext != k.now.UnixMilli() {
+	if hurry.GetKind() != conv.MailKind_HURRY || k.s.View().MailNext != k.now.UnixMilli() {
 		t.Fatalf("the effect is %v, the next attempt at %d", hurry, k.s.View().MailNext)
 	}
 	k.mailed(hurry, "", nil)
 	if k.s.View().MailNext == 0 {
 		t.Error("it counts as sent before it is")
+	}
+	for _, detail := range []string{"no answer", ""} {
+		k.do(fromHost, delayed(k.now.Add(time.Hour).UnixMilli()))
+		if e := k.shown[0].Body.(*conv.Event).GetMail(); e.Detail != detail {
+			t.Errorf("the timeline has %q, want %q", e.Detail, detail)
+		}
 	}
 	k.mailed(late, "", &conv.Mail{State: conv.MailState_MAIL_SENT, Upto: late.Upto, Messages: 1})
 	if v := k.s.View(); v.MailNext != 0 || v.MailFailedAt != 0 {
@@ -231,13 +238,106 @@ func TestRepliesWhoseEmailHasFailedAreSentAgain(t *testing.T) {
 		t.Fatalf("%v after %v and %v", again, first, second)
 	}
 	k.do(event.Agent(ana), sendNow)
-	if m := k.mail(); m != nil {
+	if m := k.mail(); m.GetKind() != conv.MailKind_HURRY {
 		t.Errorf("sent twice: %v", m)
 	}
 	k.mailed(again, "", &conv.Mail{State: conv.MailState_MAIL_SENT, Upto: again.Upto, Messages: 2})
 	k.advance(time.Hour)
 	if m := k.mail(); m != nil || k.s.View().MailFailedAt != 0 {
 		t.Errorf("after it was sent: %v", m)
+	}
+}
+
+// replied has ana write n replies, and returns the e-mail with them.
+func (k *talk) replied(n int) *conv.Mail {
+	for range n {
+		k.do(event.Agent(ana), say("More"))
+	}
+	k.advance(15 * time.Minute)
+	return k.mail()
+}
+
+func (k *talk) delivered(m *conv.Mail, upto uint64) {
+	k.t.Helper()
+	k.mailed(m, "", &conv.Mail{State: conv.MailState_MAIL_SENT, Upto: upto, Messages: 1})
+}
+
+func TestRepliesThatWereDeliveredAreNotSentAgain(t *testing.T) {
+	k := unread(t)
+	first := k.replied(0)
+	k.mailed(first, conversation.MailRejected, nil)
+	between := k.replied(3)
+	k.delivered(between, between.Upto)
+	long := k.replied(12)
+	k.mailed(long, conversation.MailRejected, nil)
+	last := k.replied(1) // still on its way
+	is := func(m *conv.Mail, after, upto uint64) *conv.Mail {
+		t.Helper()
+		if m == nil || m.After != after || m.Upto != upto {
+			t.Fatalf("%v, want the replies after %d up to %d", m, after, upto)
+		}
+		return m
+	}
+
+	k.do(event.Agent(ana), sendNow)
+	if len(k.last) != 2 {
+		t.Fatalf("effects: %v", k.last)
+	}
+	one, two := is(k.last[0].Body.(*conv.Mail), first.After, first.Upto), is(k.last[1].Body.(*conv.Mail), long.After, long.Upto)
+	k.delivered(last, last.Upto)
+	k.mailed(one, conversation.MailRejected, nil)
+	k.delivered(two, two.Upto-2)
+	k.delivered(is(k.mail(), two.Upto-2, two.Upto), two.Upto)
+
+	k.do(event.Agent(ana), sendNow)
+	if len(k.last) != 1 {
+		t.Fatalf("effects: %v", k.last)
+	}
+	k.delivered(is(k.mail(), first.After, first.Upto), first.Upto)
+	if m, v := k.replied(0), k.s.View(); m != nil || v.MailFailedAt != 0 || v.MailNext != 0 {
+		t.Fatalf("after all were sent: %v in %v", m, v)
+	}
+	is(k.replied(1), last.Upto, last.Upto+1)
+}
+
+func TestManyFailuresLoseNoReply(t *testing.T) {
+	k := unread(t)
+	var failed []*conv.Mail
+	for range 34 {
+		m := k.replied(1)
+		k.mailed(m, conversation.MailRejected, nil)
+		failed = append(failed, m)
+		m = k.replied(1)
+		k.delivered(m, m.Upto)
+	}
+	k.do(event.Agent(ana), sendNow)
+	if m := k.mail(); len(k.last) != 32 || m.After != failed[0].After || m.Upto != failed[2].Upto {
+		t.Errorf("%d e-mails, the first is %v", len(k.last), m)
+	}
+}
+
+func TestNothingIsSentNowToABannedCustomer(t *testing.T) {
+	k := unread(t)
+	k.mailed(k.replied(0), conversation.MailRejected, nil)
+	k.replied(1)
+	k.do(fromHost, delayed(k.now.Add(time.Hour).UnixMilli()))
+	k.do(event.Entity(id.Ref{Kind: id.Contact, ID: contact}), banned(ana, false))
+	k.do(event.Agent(sue), sendNow)
+	if m, v := k.mail(), k.s.View(); m != nil || listing.UnsentUntil(v) != 0 {
+		t.Errorf("%v in %v", m, v)
+	}
+}
+
+func TestABanAfterTheEndDropsRepliesThatHaveFailed(t *testing.T) {
+	k := opened(t, centre.Style_LIVE)
+	k.cfg.Mailboxes = sending
+	k.do(event.Agent(ana), say("Done, bye"))
+	k.do(event.Agent(ana), resolve)
+	k.mailed(k.replied(0), conversation.MailRejected, nil)
+	k.do(event.Entity(id.Ref{Kind: id.Contact, ID: contact}), banned(ana, false))
+	k.do(event.Agent(sue), sendNow)
+	if m, v := k.mail(), k.s.View(); m != nil || listing.UnsentUntil(v) != 0 {
+		t.Errorf("%v in %v", m, v)
 	}
 }
 

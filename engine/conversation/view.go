@@ -49,6 +49,9 @@ func (c *core) view() *conv.View {
 		EmailFailed: c.mail.failed, MailNext: c.mail.next, MailFailedAt: c.mail.failedAt, Awaiting: c.awaiting, ReopenedAt: c.reopenedAt,
 		DeletedAt: c.deletedAt, ErasedAt: c.erasedAt,
 	}
+	if c.reason == conv.CloseReason_BANNED { // no replies are sent
+		v.MailNext, v.MailFailedAt = 0, 0
+	}
 	if Waits(v) {
 		v.QueuedAt = c.waitsSince()
 	}

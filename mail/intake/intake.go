@@ -178,8 +178,8 @@ func isList(list, address string) bool {
 	return list != "" && list == strings.Replace(address, "@", ".", 1)
 }
 
-// unread is how addresses begin from which programs send, and to which nobody should answer.
-var unread = regexp.MustCompile(`^(no[-_.]?reply|do[-_.]?not[-_.]?reply|(mailer|wordpress|www-data|website|forms?|notifications?)[@+])`)
+// noReply is how addresses begin from which programs send, and to which nobody should answer.
+var noReply = regexp.MustCompile(`^(no[-_.]?reply|do[-_.]?not[-_.]?reply|(mailer|wordpress|www-data|website|forms?|notifications?)[@+])`)
 
 // sender returns who has written. Forms of websites send e-mails in the name of the inbox or from an address that nobody reads, and name the
 // customer in Reply-To. Groups do the same for customers whose domain allows no other server to send in its name. direct is false if a
@@ -190,7 +190,7 @@ func (i *Intake) sender(m *receive.Mail) (from receive.Address, direct bool) {
 			return m.ReplyTo, m.List == ""
 		}
 	}
-	if from = m.From; isList(m.List, from.Address) || unread.MatchString(from.Address) {
+	if from = m.From; isList(m.List, from.Address) || noReply.MatchString(from.Address) {
 		from = cmp.Or(m.ReplyTo, from)
 	}
 	return from, from.Address == m.From.Address

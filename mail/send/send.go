@@ -3,7 +3,6 @@
 package send
 
 import (
-	"cmp"
 	"context"
 	"crypto/tls"
 	"errors"
@@ -35,7 +34,7 @@ const (
 	connectIn   = 30 * time.Second   // how long an e-mail waits for one of them
 	attemptIn   = 20 * time.Minute   // with a connection; the server may take 12 min to answer
 	fileIn      = 10 * time.Minute   // how long an e-mail waits for a file that no node has
-	tellAfter   = 5 * time.Minute    // when the conversation shows that an e-mail is not sent yet; many servers refuse the first attempt
+	tellAfter   = 5 * time.Minute    // the conversation shows an e-mail whose next attempt is later than this; many servers refuse the first attempt
 	mostFiles   = 10 << 20           // bytes in one e-mail; further files are listed by name only
 	page        = 1000               // events read at a time
 )
@@ -87,7 +86,7 @@ func (s *Sender) Handler() actors.Handler {
 
 func (s *Sender) do(ctx context.Context, source id.Ref, seq uint64, e entity.Send) (event.Message, error) {
 	m, c := e.Body.(*conv.Mail), s.Backend.Config()
-	if m.Kind == conv.MailKind_MAIL_KIND_UNSET { // it has only hurried the others
+	if m.Kind == conv.MailKind_HURRY { // it has only hurried the others
 		return &conv.Mail{}, nil
 	}
 	account := c.Mailboxes[e.Target.ID].GetSmtp()
@@ -97,6 +96,9 @@ func (s *Sender) do(ctx context.Context, source id.Ref, seq uint64, e entity.Sen
 	mail, upto, err := s.compose(ctx, c, source.ID, e.Target.ID, m)
 	if err != nil || mail == nil {
 		return &conv.Mail{State: conv.MailState_MAIL_NEEDLESS, Upto: m.Upto}, err
+	}
+	if m.Again && s.Now().Sub(time.UnixMilli(m.At)) < pauseAfter {
+		s.hurried(e)
 	}
 	mail.ID = s.derive().MessageID(account.From, source.ID, seq)
 	if err := s.deliver(ctx, e.Target.ID, account, mail); err != nil {
@@ -134,10 +136,10 @@ type notSent struct {
 	detail string
 }
 
-// delayed shows in the conversation that an e-mail is not sent yet.
+// delayed shows in the conversation that an e-mail is not sent yet, as soon as it is certain to be late or if an agent waits for the result.
 func (s *Sender) delayed(source id.Ref, e entity.Send, err error, next time.Time) {
 	m, detail := e.Body.(*conv.Mail), ""
-	if s.Now().Sub(time.UnixMilli(m.At)) < tellAfter {
+	if !m.Again && next.Sub(time.UnixMilli(m.At)) <= tellAfter {
 		return
 	}
 	if n := (*notSent)(nil); errors.As(err, &n) {
@@ -168,7 +170,7 @@ func (s *Sender) compose(ctx context.Context, c *centre.Config, conversationID, 
 		return nil, 0, errors.New("the conversation has no view")
 	}
 	ticket, replies := v.Kind == conv.Kind_KIND_TICKET, m.Kind == conv.MailKind_UNREAD
-	if v.DeletedAt != 0 || replies && !ticket && v.Marks.GetOf()["c"].GetSeen() >= m.Upto {
+	if v.DeletedAt != 0 || replies && v.CloseReason == conv.CloseReason_BANNED || replies && !ticket && v.Marks.GetOf()["c"].GetSeen() >= m.Upto {
 		return nil, 0, nil
 	}
 	events, err := s.events(ctx, conversationID, m.After, m.Upto)
@@ -189,9 +191,8 @@ func (s *Sender) compose(ctx context.Context, c *centre.Config, conversationID, 
 		if most := c.Inbox(inbox).MostMailed(); len(messages) > most {
 			messages, upto = messages[:most], messages[most-1].Pub
 		}
-		for _, e := range events { // so that mail programs show the replies below the customer's e-mail
-			body, _ := e.Body.(*conv.Event)
-			out.Answered = cmp.Or(body.GetPosted().GetMailId(), out.Answered)
+		if out.Answered, err = s.answered(ctx, conversationID, events, m.After); err != nil {
+			return nil, 0, err
 		}
 		out.Kind = text.Unread
 		if ticket {
@@ -210,6 +211,27 @@ func (s *Sender) compose(ctx context.Context, c *centre.Config, conversationID, 
 		out.ReplyTo = s.derive().ReplyAddress(out.From, conversationID)
 	}
 	return out, upto, nil
+}
+
+// answered returns the Message-ID of the customer's last e-mail, below which mail programs show the replies, or "". It looks in events, and
+// then in those up to the public number after.
+func (s *Sender) answered(ctx context.Context, conversationID id.ID, events []event.Event, after uint64) (string, error) {
+	for {
+		for _, e := range slices.Backward(events) {
+			if body, _ := e.Body.(*conv.Event); body.GetPosted().GetMailId() != "" {
+				return body.GetPosted().MailId, nil
+			}
+		}
+		if after == 0 {
+			return "", nil
+		}
+		upto := after
+		after -= min(after, page)
+		var err error
+		if events, err = s.events(ctx, conversationID, after, upto); err != nil {
+			return "", err
+		}
+	}
 }
 
 // base returns what all e-mails of an inbox have in common. v may be empty.

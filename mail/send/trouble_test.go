@@ -142,19 +142,33 @@ func TestAnAccountIsRemovedWhileAnEMailIsWritten(t *testing.T) {
 // An e-mail that is late is shown in its conversation, with the time of the next attempt.
 func TestTheConversationKnowsOfADelay(t *testing.T) {
 	s, l := newSender(t, &centre.Smtp{Server: &centre.MailServer{Host: "127.0.0.1", Port: 1, Security: centre.MailPlain}, From: "help@shop.example"}, nil)
-	m := &conv.Mail{Kind: conv.MailKind_TRANSCRIPT, Upto: 4, At: now.UnixMilli()}
-	for since, shown := range map[time.Duration]bool{0: false, 3 * time.Minute: false, 7 * time.Minute: true} {
+	for _, tt := range []struct {
+		name  string
+		again bool
+		next  time.Duration
+		shown bool
+	}{{"first attempt", false, time.Minute, false}, {"second", false, 3 * time.Minute, false}, {"third", false, 7 * time.Minute, true}, {"sent by hand", true, time.Minute, true}} {
 		l.told = nil
-		s.Now = func() time.Time { return now.Add(since) }
+		m, next := &conv.Mail{Kind: conv.MailKind_UNREAD, Upto: 4, Again: tt.again}, now.Add(tt.next)
 		_, err := send(s, m)
 		if err == nil {
 			t.Fatal("it was sent")
 		}
-		next := s.Now().Add(time.Hour)
 		s.Handler().Delayed(id.Ref{Kind: id.Conversation, ID: talk}, entity.Send{Body: m}, err, next)
-		if told := len(l.told) > 0; told != shown || told && (l.told[0].Next != next.UnixMilli() || l.told[0].Detail == "") {
-			t.Errorf("after %s: %v", since, l.told)
+		if told := len(l.told) > 0; told != tt.shown || told && (l.told[0].Next != next.UnixMilli() || l.told[0].Detail == "") {
+			t.Errorf("%s: %v", tt.name, l.told)
 		}
+	}
+}
+
+// The customer may be banned while an e-mail waits for its next attempt.
+func TestNoRepliesToABannedCustomer(t *testing.T) {
+	p := &post{}
+	a, conf := p.serve(t, time.Now().Add(time.Hour))
+	s, l := newSender(t, a, conf)
+	l.view.CloseReason = conv.CloseReason_BANNED
+	if r, err := send(s, &conv.Mail{Kind: conv.MailKind_UNREAD, Upto: 4}); err != nil || r.State != conv.MailState_MAIL_NEEDLESS || len(p.mails()) > 0 {
+		t.Errorf("%v, %v, %d e-mails", r, err, len(p.mails()))
 	}
 }
 
@@ -169,10 +183,14 @@ func TestAHurriedEmailEndsThePause(t *testing.T) {
 		t.Fatal("sent during the pause")
 	}
 	s.Handler().Hurried(entity.Send{Target: id.Ref{Kind: id.Mail, ID: inbox}, Body: m})
-	for _, m := range []*conv.Mail{m, {}} {
+	for _, m := range []*conv.Mail{m, {Kind: conv.MailKind_HURRY}} {
 		if _, err := send(s, m); err != nil || len(p.mails()) != 1 {
 			t.Errorf("%v: %v, %d e-mails", m, err, len(p.mails()))
 		}
+	}
+	s.server(inbox, a).pause(s.Now(), &failure{stepConnect, errBusy})
+	if _, err := send(s, &conv.Mail{Kind: conv.MailKind_UNREAD, Upto: 4, Again: true}); err != nil {
+		t.Errorf("replies that are sent again: %v", err)
 	}
 }
 
@@ -210,14 +228,16 @@ func TestRepliesReferToTheCustomersEmail(t *testing.T) {
 	p := &post{}
 	a, conf := p.serve(t, time.Now().Add(time.Hour))
 	s, _ := newSender(t, a, conf)
-	if _, err := send(s, &conv.Mail{Kind: conv.MailKind_UNREAD, Upto: 4}); err != nil {
-		t.Fatal(err)
-	}
-	m, err := mail.ReadMessage(strings.NewReader(p.mails()[0]))
-	if err != nil {
-		t.Fatal(err)
-	}
-	if want := "<" + s.derive().MessageID(a.From, talk, 0) + "> <1@example.org>"; m.Header.Get("In-Reply-To") != "<1@example.org>" || m.Header.Get("References") != want {
-		t.Errorf("%v", m.Header)
+	for i, after := range []uint64{0, 3} { // the second e-mail has only a further reply
+		if _, err := send(s, &conv.Mail{Kind: conv.MailKind_UNREAD, After: after, Upto: 4}); err != nil {
+			t.Fatal(err)
+		}
+		m, err := mail.ReadMessage(strings.NewReader(p.mails()[i]))
+		if err != nil {
+			t.Fatal(err)
+		}
+		if want := "<" + s.derive().MessageID(a.From, talk, 0) + "> <1@example.org>"; m.Header.Get("In-Reply-To") != "<1@example.org>" || m.Header.Get("References") != want {
+			t.Errorf("%v", m.Header)
+		}
 	}
 }

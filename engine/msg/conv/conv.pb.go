@@ -492,22 +492,25 @@ func (EraseWhy) EnumDescriptor() ([]byte, []int) {
 type MailKind int32
 
 const (
-	MailKind_MAIL_KIND_UNSET MailKind = 0 // of an effect: nothing is sent, but the e-mails that wait are tried at once
+	MailKind_MAIL_KIND_UNSET MailKind = 0 // of an event about an e-mail that came back or is late
 	MailKind_UNREAD          MailKind = 1 // replies that a customer who has left has not seen (F52)
 	MailKind_TRANSCRIPT      MailKind = 2
+	MailKind_HURRY           MailKind = 520 // of an effect: nothing is sent, but the e-mails that wait are tried at once
 )
 
 // Enum value maps for MailKind.
 var (
 	MailKind_name = map[int32]string{
-		0: "MAIL_KIND_UNSET",
-		1: "UNREAD",
-		2: "TRANSCRIPT",
+		0:   "MAIL_KIND_UNSET",
+		1:   "UNREAD",
+		2:   "TRANSCRIPT",
+		520: "HURRY",
 	}
 	MailKind_value = map[string]int32{
 		"MAIL_KIND_UNSET": 0,
 		"UNREAD":          1,
 		"TRANSCRIPT":      2,
+		"HURRY":           520,
 	}
 )
 
@@ -3460,7 +3463,7 @@ type Mail struct {
 	Why           string                 `protobuf:"bytes,9,opt,name=why,proto3" json:"why,omitempty"`                                  // of a failure, see mail/send
 	Detail        string                 `protobuf:"bytes,10,opt,name=detail,proto3" json:"detail,omitempty"`                           // of a failure or the first delay: what the server said
 	Next          int64                  `protobuf:"varint,200,opt,name=next,proto3" json:"next,omitempty"`                             // of a delay: the next attempt, unix ms
-	Again         bool                   `protobuf:"varint,520,opt,name=again,proto3" json:"again,omitempty"`                           // it has the replies of e-mails that have failed
+	Again         bool                   `protobuf:"varint,520,opt,name=again,proto3" json:"again,omitempty"`                           // it has the replies of an e-mail that has failed; of a delay: an agent has asked for the next attempt
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -8077,7 +8080,9 @@ type MailLedger struct {
 	Failed        bool                   `protobuf:"varint,7,opt,name=failed,proto3" json:"failed,omitempty"`                                // the last e-mail to the customer's address came back
 	Next          int64                  `protobuf:"varint,200,opt,name=next,proto3" json:"next,omitempty"`                                  // an e-mail is not sent yet, and this is the next attempt
 	FailedAt      int64                  `protobuf:"varint,520,opt,name=failed_at,json=failedAt,proto3" json:"failed_at,omitempty"`          // as mail_failed_at of View
-	FailedAfter   uint64                 `protobuf:"varint,521,opt,name=failed_after,json=failedAfter,proto3" json:"failed_after,omitempty"` // public number behind which those replies begin
+	FailedAfter   uint64                 `protobuf:"varint,521,opt,name=failed_after,json=failedAfter,proto3" json:"failed_after,omitempty"` // unused
+	Unsent        []*MailRange           `protobuf:"bytes,522,rep,name=unsent,proto3" json:"unsent,omitempty"`                               // the replies of those e-mails
+	Hurried       bool                   `protobuf:"varint,523,opt,name=hurried,proto3" json:"hurried,omitempty"`                            // an agent has asked for the next attempt
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -8178,6 +8183,73 @@ func (x *MailLedger) GetFailedAt() int64 {
 func (x *MailLedger) GetFailedAfter() uint64 {
 	if x != nil {
 		return x.FailedAfter
+	}
+	return 0
+}
+
+func (x *MailLedger) GetUnsent() []*MailRange {
+	if x != nil {
+		return x.Unsent
+	}
+	return nil
+}
+
+func (x *MailLedger) GetHurried() bool {
+	if x != nil {
+		return x.Hurried
+	}
+	return false
+}
+
+// MailRange is the messages behind one public number up to another.
+type MailRange struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	After         uint64                 `protobuf:"varint,1,opt,name=after,proto3" json:"after,omitempty"`
+	Upto          uint64                 `protobuf:"varint,2,opt,name=upto,proto3" json:"upto,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *MailRange) Reset() {
+	*x = MailRange{}
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[82]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *MailRange) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*MailRange) ProtoMessage() {}
+
+func (x *MailRange) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[82]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use MailRange.ProtoReflect.Descriptor instead.
+func (*MailRange) Descriptor() ([]byte, []int) {
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{82}
+}
+
+func (x *MailRange) GetAfter() uint64 {
+	if x != nil {
+		return x.After
+	}
+	return 0
+}
+
+func (x *MailRange) GetUpto() uint64 {
+	if x != nil {
+		return x.Upto
 	}
 	return 0
 }
@@ -8830,7 +8902,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\funattended_n\x18\xb8\x01 \x01(\x04R\vunattendedN\x12\x1e\n" +
 	"\n" +
 	"deleted_at\x18\x98\x02 \x01(\x03R\tdeletedAt\x12\x1c\n" +
-	"\terased_at\x18\xfc\x02 \x01(\x03R\berasedAt\"\x8c\x02\n" +
+	"\terased_at\x18\xfc\x02 \x01(\x03R\berasedAt\"\xd8\x02\n" +
 	"\n" +
 	"MailLedger\x12\x10\n" +
 	"\x03due\x18\x01 \x01(\x03R\x03due\x12\x18\n" +
@@ -8842,7 +8914,12 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x06failed\x18\a \x01(\bR\x06failed\x12\x13\n" +
 	"\x04next\x18\xc8\x01 \x01(\x03R\x04next\x12\x1c\n" +
 	"\tfailed_at\x18\x88\x04 \x01(\x03R\bfailedAt\x12\"\n" +
-	"\ffailed_after\x18\x89\x04 \x01(\x04R\vfailedAfter*w\n" +
+	"\ffailed_after\x18\x89\x04 \x01(\x04R\vfailedAfter\x12/\n" +
+	"\x06unsent\x18\x8a\x04 \x03(\v2\x16.parley.conv.MailRangeR\x06unsent\x12\x19\n" +
+	"\ahurried\x18\x8b\x04 \x01(\bR\ahurried\"5\n" +
+	"\tMailRange\x12\x14\n" +
+	"\x05after\x18\x01 \x01(\x04R\x05after\x12\x12\n" +
+	"\x04upto\x18\x02 \x01(\x04R\x04upto*w\n" +
 	"\x06Status\x12\x10\n" +
 	"\fSTATUS_UNSET\x10\x00\x12\a\n" +
 	"\x03BOT\x10\x01\x12\a\n" +
@@ -8907,13 +8984,15 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"ON_REQUEST\x10\x00\x12\x12\n" +
 	"\x0eDELETED_BEFORE\x10\x01\x12\x11\n" +
 	"\rWITH_CUSTOMER\x10\x02\x12\r\n" +
-	"\tRETENTION\x10\x03*;\n" +
+	"\tRETENTION\x10\x03*G\n" +
 	"\bMailKind\x12\x13\n" +
 	"\x0fMAIL_KIND_UNSET\x10\x00\x12\n" +
 	"\n" +
 	"\x06UNREAD\x10\x01\x12\x0e\n" +
 	"\n" +
-	"TRANSCRIPT\x10\x02*e\n" +
+	"TRANSCRIPT\x10\x02\x12\n" +
+	"\n" +
+	"\x05HURRY\x10\x88\x04*e\n" +
 	"\tMailState\x12\x12\n" +
 	"\x0eMAIL_REQUESTED\x10\x00\x12\r\n" +
 	"\tMAIL_SENT\x10\x01\x12\x0f\n" +
@@ -8934,7 +9013,7 @@ func file_engine_msg_conv_conv_proto_rawDescGZIP() []byte {
 }
 
 var file_engine_msg_conv_conv_proto_enumTypes = make([]protoimpl.EnumInfo, 10)
-var file_engine_msg_conv_conv_proto_msgTypes = make([]protoimpl.MessageInfo, 83)
+var file_engine_msg_conv_conv_proto_msgTypes = make([]protoimpl.MessageInfo, 84)
 var file_engine_msg_conv_conv_proto_goTypes = []any{
 	(Status)(0),                  // 0: parley.conv.Status
 	(Route)(0),                   // 1: parley.conv.Route
@@ -9028,11 +9107,12 @@ var file_engine_msg_conv_conv_proto_goTypes = []any{
 	(*View)(nil),                 // 89: parley.conv.View
 	(*State)(nil),                // 90: parley.conv.State
 	(*MailLedger)(nil),           // 91: parley.conv.MailLedger
-	nil,                          // 92: parley.conv.Marks.OfEntry
-	(*centre.LabelChange)(nil),   // 93: parley.centre.LabelChange
-	(*centre.ValueChange)(nil),   // 94: parley.centre.ValueChange
-	(centre.Style)(0),            // 95: parley.centre.Style
-	(*centre.Value)(nil),         // 96: parley.centre.Value
+	(*MailRange)(nil),            // 92: parley.conv.MailRange
+	nil,                          // 93: parley.conv.Marks.OfEntry
+	(*centre.LabelChange)(nil),   // 94: parley.centre.LabelChange
+	(*centre.ValueChange)(nil),   // 95: parley.centre.ValueChange
+	(centre.Style)(0),            // 96: parley.centre.Style
+	(*centre.Value)(nil),         // 97: parley.centre.Value
 }
 var file_engine_msg_conv_conv_proto_depIdxs = []int32{
 	13,  // 0: parley.conv.Command.start:type_name -> parley.conv.Start
@@ -9053,8 +9133,8 @@ var file_engine_msg_conv_conv_proto_depIdxs = []int32{
 	51,  // 15: parley.conv.Command.disconnected:type_name -> parley.conv.Disconnected
 	28,  // 16: parley.conv.Command.owner_back:type_name -> parley.conv.OwnerBack
 	29,  // 17: parley.conv.Command.reroute:type_name -> parley.conv.Reroute
-	93,  // 18: parley.conv.Command.label:type_name -> parley.centre.LabelChange
-	94,  // 19: parley.conv.Command.set_attributes:type_name -> parley.centre.ValueChange
+	94,  // 18: parley.conv.Command.label:type_name -> parley.centre.LabelChange
+	95,  // 19: parley.conv.Command.set_attributes:type_name -> parley.centre.ValueChange
 	38,  // 20: parley.conv.Command.transfer:type_name -> parley.conv.Transfer
 	41,  // 21: parley.conv.Command.set_status:type_name -> parley.conv.SetStatus
 	42,  // 22: parley.conv.Command.set_priority:type_name -> parley.conv.SetPriority
@@ -9074,16 +9154,16 @@ var file_engine_msg_conv_conv_proto_depIdxs = []int32{
 	34,  // 36: parley.conv.Command.restore:type_name -> parley.conv.Restore
 	18,  // 37: parley.conv.Command.live:type_name -> parley.conv.Live
 	35,  // 38: parley.conv.Command.erase:type_name -> parley.conv.Erase
-	95,  // 39: parley.conv.Start.style:type_name -> parley.centre.Style
+	96,  // 39: parley.conv.Start.style:type_name -> parley.centre.Style
 	21,  // 40: parley.conv.Start.message:type_name -> parley.conv.Post
-	96,  // 41: parley.conv.Start.attributes:type_name -> parley.centre.Value
+	97,  // 41: parley.conv.Start.attributes:type_name -> parley.centre.Value
 	4,   // 42: parley.conv.Start.kind:type_name -> parley.conv.Kind
 	15,  // 43: parley.conv.Start.created:type_name -> parley.conv.Creation
 	16,  // 44: parley.conv.Creation.origin:type_name -> parley.conv.Link
 	4,   // 45: parley.conv.Link.kind:type_name -> parley.conv.Kind
 	0,   // 46: parley.conv.Link.status:type_name -> parley.conv.Status
 	21,  // 47: parley.conv.Ticket.message:type_name -> parley.conv.Post
-	96,  // 48: parley.conv.Ticket.attributes:type_name -> parley.centre.Value
+	97,  // 48: parley.conv.Ticket.attributes:type_name -> parley.centre.Value
 	20,  // 49: parley.conv.SetContact.record:type_name -> parley.conv.Record
 	10,  // 50: parley.conv.Post.attachments:type_name -> parley.conv.Attachment
 	7,   // 51: parley.conv.Erase.why:type_name -> parley.conv.EraseWhy
@@ -9111,8 +9191,8 @@ var file_engine_msg_conv_conv_proto_depIdxs = []int32{
 	80,  // 73: parley.conv.Event.owner_lost:type_name -> parley.conv.OwnerLost
 	74,  // 74: parley.conv.Event.resolve_scheduled:type_name -> parley.conv.ResolveScheduled
 	75,  // 75: parley.conv.Event.resolve_cancelled:type_name -> parley.conv.ResolveCancelled
-	93,  // 76: parley.conv.Event.labelled:type_name -> parley.centre.LabelChange
-	94,  // 77: parley.conv.Event.attributes_set:type_name -> parley.centre.ValueChange
+	94,  // 76: parley.conv.Event.labelled:type_name -> parley.centre.LabelChange
+	95,  // 77: parley.conv.Event.attributes_set:type_name -> parley.centre.ValueChange
 	76,  // 78: parley.conv.Event.status_set:type_name -> parley.conv.StatusSet
 	77,  // 79: parley.conv.Event.priority_set:type_name -> parley.conv.PrioritySet
 	78,  // 80: parley.conv.Event.muted:type_name -> parley.conv.Muted
@@ -9132,11 +9212,11 @@ var file_engine_msg_conv_conv_proto_depIdxs = []int32{
 	33,  // 94: parley.conv.Event.deleted:type_name -> parley.conv.Delete
 	34,  // 95: parley.conv.Event.restored:type_name -> parley.conv.Restore
 	35,  // 96: parley.conv.Event.erased:type_name -> parley.conv.Erase
-	95,  // 97: parley.conv.Started.style:type_name -> parley.centre.Style
+	96,  // 97: parley.conv.Started.style:type_name -> parley.centre.Style
 	4,   // 98: parley.conv.Started.kind:type_name -> parley.conv.Kind
 	16,  // 99: parley.conv.Started.origin:type_name -> parley.conv.Link
 	4,   // 100: parley.conv.KindSet.kind:type_name -> parley.conv.Kind
-	95,  // 101: parley.conv.KindSet.style:type_name -> parley.centre.Style
+	96,  // 101: parley.conv.KindSet.style:type_name -> parley.centre.Style
 	10,  // 102: parley.conv.Posted.attachments:type_name -> parley.conv.Attachment
 	11,  // 103: parley.conv.Queued.rank:type_name -> parley.conv.Rank
 	5,   // 104: parley.conv.OfferEnded.why:type_name -> parley.conv.OfferEnd
@@ -9148,8 +9228,8 @@ var file_engine_msg_conv_conv_proto_depIdxs = []int32{
 	0,   // 110: parley.conv.StatusSet.status:type_name -> parley.conv.Status
 	5,   // 111: parley.conv.InvitationEnded.why:type_name -> parley.conv.OfferEnd
 	5,   // 112: parley.conv.Left.why:type_name -> parley.conv.OfferEnd
-	92,  // 113: parley.conv.Marks.of:type_name -> parley.conv.Marks.OfEntry
-	95,  // 114: parley.conv.View.style:type_name -> parley.centre.Style
+	93,  // 113: parley.conv.Marks.of:type_name -> parley.conv.Marks.OfEntry
+	96,  // 114: parley.conv.View.style:type_name -> parley.centre.Style
 	0,   // 115: parley.conv.View.status:type_name -> parley.conv.Status
 	1,   // 116: parley.conv.View.route:type_name -> parley.conv.Route
 	2,   // 117: parley.conv.View.activity:type_name -> parley.conv.Activity
@@ -9159,10 +9239,10 @@ var file_engine_msg_conv_conv_proto_depIdxs = []int32{
 	16,  // 121: parley.conv.View.links:type_name -> parley.conv.Link
 	11,  // 122: parley.conv.View.rank:type_name -> parley.conv.Rank
 	87,  // 123: parley.conv.View.marks:type_name -> parley.conv.Marks
-	96,  // 124: parley.conv.View.attributes:type_name -> parley.centre.Value
+	97,  // 124: parley.conv.View.attributes:type_name -> parley.centre.Value
 	81,  // 125: parley.conv.View.invitations:type_name -> parley.conv.Invitation
 	20,  // 126: parley.conv.View.record:type_name -> parley.conv.Record
-	95,  // 127: parley.conv.State.style:type_name -> parley.centre.Style
+	96,  // 127: parley.conv.State.style:type_name -> parley.centre.Style
 	4,   // 128: parley.conv.State.kind:type_name -> parley.conv.Kind
 	16,  // 129: parley.conv.State.links:type_name -> parley.conv.Link
 	0,   // 130: parley.conv.State.status:type_name -> parley.conv.Status
@@ -9172,16 +9252,17 @@ var file_engine_msg_conv_conv_proto_depIdxs = []int32{
 	11,  // 134: parley.conv.State.rank:type_name -> parley.conv.Rank
 	62,  // 135: parley.conv.State.seek:type_name -> parley.conv.Seeking
 	57,  // 136: parley.conv.State.last:type_name -> parley.conv.Posted
-	96,  // 137: parley.conv.State.attributes:type_name -> parley.centre.Value
+	97,  // 137: parley.conv.State.attributes:type_name -> parley.centre.Value
 	81,  // 138: parley.conv.State.invitations:type_name -> parley.conv.Invitation
 	20,  // 139: parley.conv.State.record:type_name -> parley.conv.Record
 	91,  // 140: parley.conv.State.mail:type_name -> parley.conv.MailLedger
-	88,  // 141: parley.conv.Marks.OfEntry.value:type_name -> parley.conv.Mark
-	142, // [142:142] is the sub-list for method output_type
-	142, // [142:142] is the sub-list for method input_type
-	142, // [142:142] is the sub-list for extension type_name
-	142, // [142:142] is the sub-list for extension extendee
-	0,   // [0:142] is the sub-list for field type_name
+	92,  // 141: parley.conv.MailLedger.unsent:type_name -> parley.conv.MailRange
+	88,  // 142: parley.conv.Marks.OfEntry.value:type_name -> parley.conv.Mark
+	143, // [143:143] is the sub-list for method output_type
+	143, // [143:143] is the sub-list for method input_type
+	143, // [143:143] is the sub-list for extension type_name
+	143, // [143:143] is the sub-list for extension extendee
+	0,   // [0:143] is the sub-list for field type_name
 }
 
 func init() { file_engine_msg_conv_conv_proto_init() }
@@ -9280,7 +9361,7 @@ func file_engine_msg_conv_conv_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_engine_msg_conv_conv_proto_rawDesc), len(file_engine_msg_conv_conv_proto_rawDesc)),
 			NumEnums:      10,
-			NumMessages:   83,
+			NumMessages:   84,
 			NumExtensions: 0,
 			NumServices:   0,
 		},
