@@ -15,11 +15,12 @@ export function Problems({ inbox }: { inbox: string }) {
   const [state, sent] = useMailState({ inbox });
   const unsent = state?.unsent ?? [];
   const { failing_since: since, why, held = [], left_out: leftOut = [] } = state?.mailboxes[0] ?? {};
-  const none = since === undefined && unsent.length + held.length + leftOut.length === 0;
+  const none = !state?.partial && since === undefined && unsent.length + held.length + leftOut.length === 0;
   return (
     <Section id="problems" title={t('mailProblems')} means={t('mailProblemsMeans')}>
       {none ? <p className="hint wide">{state && t('mailNoProblems')}</p> : (
         <ul className="wide mailproblems" aria-label={t('mailProblems')}>
+          {state?.partial && <Incoming words={t('mailPartial')} why={undefined} />}
           {since !== undefined && <Incoming bad words={t('mailboxFailing', { time: moment(since) })} why={why} />}
           {held.map((m) => <Incoming key={m.uid} bad words={t('mailHeld', { time: moment(m.at) })} why={m.why} />)}
           {unsent.slice(0, UNSENT_MOST).map((row) => <Unsent key={row.conv} row={row} sent={sent} />)}

@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { type MailState, mailState, type Scope, sendNow } from '../live/unsent';
 import { t } from '../speech';
 import { useLive, useLiveState, useNow } from './context';
@@ -16,9 +16,10 @@ export function useMailState({ inbox, queues }: Scope): [MailState | null, () =>
   const now = useNow(SOON_MS);
   const round = Math.floor(now / (now < soonUntil ? SOON_MS : AGAIN_MS));
   const [state, set] = useState<MailState | null>(null);
+  const last = useRef(state);
   useEffect(() => {
     let outdated = false;
-    if (online) void mailState(live, { inbox, queues }).then((s) => outdated || set(s), () => {});
+    if (online) void mailState(live, { inbox, queues }, last.current).then((s) => outdated || set((last.current = s)), () => {});
     return () => {
       outdated = true;
     };

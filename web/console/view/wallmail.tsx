@@ -11,7 +11,7 @@ import type { Team } from './wallteam';
 /** A problem with e-mail, with the address of its conversation and its button. */
 interface MailNeed extends Need {
   to?: string;
-  act: ReactNode;
+  act?: ReactNode;
 }
 
 /** Conversations that are named; one entry stands for the others. */
@@ -38,5 +38,6 @@ export function mailNeeds(state: MailState | null, team: Team | undefined, admin
   if (state.more || state.unsent.length > UNSENT_MOST) {
     out.push({ key: 'unsent', tone: 'warn', icon: 'mail', about: '', words: t('moreUnsent'), act: <SendNow what={{ queues: team?.queues }} sent={sent} /> });
   }
+  if (state.partial) out.push({ key: 'mail-partial', tone: 'warn', icon: 'mail', about: '', words: t('mailPartial') });
   return out;
 }

@@ -29,7 +29,7 @@ const UNRESOLVED: ListQuery = { ended: false, column: 'started' };
 /** Old tickets that are named; a link leads to the others. */
 const TICKETS_MOST = 5;
 
-/** Conversations that need action, the longest wait first, followed by problems with e-mail, queues and agents. */
+/** Problems with e-mail, which no tile shows, then conversations that need action, the longest wait first, then queues and agents. */
 export function Needs({ queues, agents, team, now }: { queues: readonly QueueView[]; agents: readonly AgentView[]; team: Team | undefined; now: number }) {
   const [chats, { rows, failed }] = useListing(CHATS);
   // Tickets get old within a day, and the times for resolving are long: these two do not follow each change of a queue.
@@ -49,7 +49,7 @@ export function Needs({ queues, agents, team, now }: { queues: readonly QueueVie
   const late = shown.current.filter((of) => !rest.has(of));
   const others = hinted.current;
   const mail = mailNeeds(mailShown.current, team, administrator, sent);
-  const hands = useAim(hold, [...late, ...mail, ...others].map((of) => of.key).join());
+  const hands = useAim(hold, [...mail, ...late, ...others].map((of) => of.key).join());
   const n = late.length + mail.length + others.length;
   const urgent = late.length + mail.length + others.filter((of) => of.tone !== '').length;
   return (
@@ -57,9 +57,9 @@ export function Needs({ queues, agents, team, now }: { queues: readonly QueueVie
       <div className="hd2"><h2 id="wf">{t('needsYou')}{urgent > 0 && <span className="count" style={{ marginInlineStart: 8 }}>{urgent}</span>}</h2></div>
       {n === 0 ? rows !== null || failed ? <p className="meta" style={{ padding: 16 }}>{t('nothingNeedsYou')}</p> : <Skeleton rows={2} height={60} /> : (
         <ol {...hands}>
+          {mail.map((of) => <Line key={of.key} need={of} now={now} to={of.to}>{of.act}</Line>)}
           {late.map((of) => <Line key={of.key} need={of} now={now} to={convPath(of.row.number, undefined, undefined, of.row.conv)}><Acts of={of} queues={queues} done={of.row.kind === 'ticket' ? tickets.refresh : chats.refresh} /></Line>)}
           {rest.size > 0 && <li><span className="gl warn"><Icon name="note" /></span><p>{t('moreOldTickets')}</p><span className="acts meta"><Link className="btn sm" to="/all?kind=ticket&status=new">{t('showTickets')}</Link></span></li>}
-          {mail.map((of) => <Line key={of.key} need={of} now={now} to={of.to}>{of.act}</Line>)}
           {others.map((of) => <Line key={of.key} need={of} now={now}><Link className="btn sm" to={of.to}>{of.act}<span className="vh">: {of.about}</span></Link>{of.agent && <SetState of={of.agent} />}{of.move && <MoveAll from={of.move} name={of.about} />}</Line>)}
         </ol>
       )}
