@@ -15,19 +15,27 @@ import (
 	"parley/gateway/protocol"
 )
 
-// History measures the list and the full-text search of a server that has many conversations.
+// History measures the list, the full-text search and the reports of a server that has many conversations.
 type History struct {
 	URL           string
-	Token         string     // of an agent who may see all of them
+	Token         string     // of a supervisor who may see all of them
 	Conversations int        // on the server; the measurement begins when the list and the search have all of them
 	Corpus        []Dialogue // from which they were made: their words are searched for
-	Queries       int        // of each kind
+	Until         time.Time  // the conversations began evenly in Span before this time
+	Span          time.Duration
+	Queries       int // of each kind
 	Commit        string
-	Progress      func(stage string, done, of int) // may be nil
+	Progress      func(stage string, done, of int)
 }
 
 // HistoryTarget is the longest time that a page may take at the 99th percentile, in milliseconds.
 const HistoryTarget = 100.0
+
+// ReportTarget is the same for a report over ReportSize conversations.
+const (
+	ReportTarget = 2000.0
+	ReportSize   = 100_000
+)
 
 // HistoryReport is the result, as --json writes it.
 type HistoryReport struct {
@@ -36,43 +44,48 @@ type HistoryReport struct {
 	FillSeconds   float64        `json:"fill_seconds"`   // to write them
 	IndexSeconds  float64        `json:"index_seconds"`  // from then until the list had all of them
 	SearchSeconds float64        `json:"search_seconds"` // from then until the search had all that have ended
-	TextBytes     int64          `json:"text_bytes"`     // of all messages
+	TextBytes     int64          `json:"text_bytes"`     // of all messages; 0 if an earlier run has written them
 	SearchBytes   int64          `json:"search_bytes"`   // of the files of the search index
 	Queries       []HistoryQuery `json:"queries"`
+	StartEmpty    HistoryStart   `json:"start_empty"` // of a node without conversations
+	StartFilled   HistoryStart   `json:"start_filled"`
 	Commit        string         `json:"commit"`
 	LoadAverage   float64        `json:"load_average"`
 	Started       time.Time      `json:"started"`
 }
 
+// HistoryStart is the start of a node, in seconds.
+type HistoryStart struct {
+	Ready float64 `json:"ready_seconds"` // until it accepts clients
+	CPU   float64 `json:"cpu_seconds"`   // in that time
+	List  float64 `json:"list_seconds"`  // until the list has all conversations
+}
+
 // HistoryQuery is one kind of query.
 type HistoryQuery struct {
-	Name  string    `json:"name"`
-	Count int       `json:"count"`
-	Total int       `json:"total"` // conversations that the last one selected
-	Page  Quantiles `json:"page_ms"`
+	Name   string    `json:"name"`
+	Count  int       `json:"count"`
+	Total  int       `json:"total"` // conversations that the last one selected
+	Page   Quantiles `json:"page_ms"`
+	CPU    float64   `json:"cpu_ms"` // for each query, of the whole process
+	Target float64   `json:"target_ms"`
 }
 
 // Run waits until the list has all conversations, and measures queries. An error means that nothing could be measured.
 func (h History) Run(ctx context.Context) (*HistoryReport, error) {
-	if h.Progress == nil {
-		h.Progress = func(string, int, int) {}
-	}
 	rep := &HistoryReport{Scenario: "history", Conversations: h.Conversations, Commit: h.Commit, Started: time.Now().UTC()}
 	conn, err := client.Dial(ctx, h.URL, protocol.Hello{Role: "agent", Token: h.Token}, nil, func(client.Frame) {})
 	if err != nil {
 		return nil, fmt.Errorf("connect: %w", err)
 	}
 	defer conn.Close()
-	list := func(q protocol.List) (ok protocol.ListOK, err error) {
-		err = conn.Do(ctx, "list", q, &ok)
-		return ok, err
-	}
+	list := listOn(ctx, conn)
 	if err := h.complete(ctx, list); err != nil {
 		return nil, err
 	}
 	rep.IndexSeconds = time.Since(rep.Started).Seconds()
 	for _, kind := range kinds {
-		q, err := h.measure(ctx, kind, list)
+		q, err := h.measure(kind.name, kind.next, list)
 		if err != nil {
 			return nil, fmt.Errorf("list, %s: %w", kind.name, err)
 		}
@@ -93,8 +106,71 @@ func (h History) Run(ctx context.Context) (*HistoryReport, error) {
 		}
 		rep.Queries = append(rep.Queries, q)
 	}
+	for _, q := range figures {
+		measured, err := h.measureReport(ctx, conn, q)
+		if err != nil {
+			return nil, fmt.Errorf("report, %s: %w", q.Metric, err)
+		}
+		rep.Queries = append(rep.Queries, measured)
+	}
 	rep.LoadAverage = loadAverage()
 	return rep, nil
+}
+
+// AwaitList returns when the list has all conversations.
+func (h History) AwaitList(ctx context.Context) error {
+	conn, err := client.Dial(ctx, h.URL, protocol.Hello{Role: "agent", Token: h.Token}, nil, func(client.Frame) {})
+	if err != nil {
+		return fmt.Errorf("connect: %w", err)
+	}
+	defer conn.Close()
+	return h.complete(ctx, listOn(ctx, conn))
+}
+
+func listOn(ctx context.Context, conn *client.Conn) lister {
+	return func(q protocol.List) (ok protocol.ListOK, err error) {
+		err = conn.Do(ctx, "list", q, &ok)
+		return ok, err
+	}
+}
+
+// timed measures so many calls of ask, which returns how many conversations it has selected.
+func (h History) timed(name string, count int, target float64, ask func() (int, error)) (HistoryQuery, error) {
+	q, took, cpu := HistoryQuery{Name: name, Count: count, Target: target}, newLatencies(), OwnCPU()
+	for n := range count {
+		began := time.Now()
+		total, err := ask()
+		if err != nil {
+			return q, err
+		}
+		took.add(time.Since(began))
+		q.Total = total
+		h.Progress(name, n+1, count)
+	}
+	q.Page, q.CPU = took.quantiles(), float64((OwnCPU()-cpu).Milliseconds())/float64(count)
+	return q, nil
+}
+
+// figures are the kinds of reports that are measured.
+var figures = []protocol.Report{
+	{Metric: "volume", Interval: "day"},
+	{Metric: "service_level", By: "hour"},
+	{Metric: "first_response", By: "agent", Interval: "week"},
+	{Metric: "handling", By: "label", Conversations: 50},
+}
+
+// measureReport asks for a figure of the newest ReportSize conversations, a tenth as often as for a page.
+func (h History) measureReport(ctx context.Context, conn *client.Conn, q protocol.Report) (HistoryQuery, error) {
+	span := time.Duration(float64(h.Span) * min(1, ReportSize/float64(h.Conversations)))
+	q.Since, q.Until = h.Until.Add(-span).UnixMilli(), h.Until.UnixMilli()
+	return h.timed(q.Metric, (h.Queries+9)/10, ReportTarget, func() (total int, err error) {
+		var ok protocol.ReportOK
+		err = conn.Do(ctx, "report", q, &ok)
+		for _, r := range ok.Rows {
+			total += int(r.Count)
+		}
+		return total, err
+	})
 }
 
 type lister func(protocol.List) (protocol.ListOK, error)
@@ -161,6 +237,9 @@ var kinds = []struct {
 	{"unanswered", func(protocol.List, protocol.ListOK) protocol.List {
 		return protocol.List{Status: "new", Sort: "unanswered"}
 	}},
+	{"sorted by name", func(_ protocol.List, _ protocol.ListOK) protocol.List { return protocol.List{Column: "name"} }},
+	{"sorted by start", func(_ protocol.List, _ protocol.ListOK) protocol.List { return protocol.List{Column: "started"} }},
+	{"with a text", func(_ protocol.List, p protocol.ListOK) protocol.List { return protocol.List{Text: some(p).Email} }},
 }
 
 // behind returns the query for the next page, or the first one after the last.
@@ -178,21 +257,17 @@ func some(p protocol.ListOK) protocol.ListRow {
 	return p.Rows[len(p.Rows)/2]
 }
 
-func (h History) measure(ctx context.Context, kind struct {
-	name string
-	next func(protocol.List, protocol.ListOK) protocol.List
-}, list lister) (HistoryQuery, error) {
-	took := newLatencies()
+func (h History) measure(name string, next func(protocol.List, protocol.ListOK) protocol.List, list lister) (HistoryQuery, error) {
 	q := protocol.List{}
 	page, err := list(q)
-	for n := 0; n < h.Queries && err == nil; n++ {
-		q = kind.next(q, page)
-		began := time.Now()
-		page, err = list(q)
-		took.add(time.Since(began))
-		h.Progress(kind.name, n+1, h.Queries)
+	if err != nil {
+		return HistoryQuery{}, err
 	}
-	return HistoryQuery{Name: kind.name, Count: h.Queries, Total: page.Total, Page: took.quantiles()}, err
+	return h.timed(name, h.Queries, HistoryTarget, func() (int, error) {
+		q = next(q, page)
+		page, err = list(q)
+		return page.Total, err
+	})
 }
 
 // searches are the kinds of searches that people make, by the words of a message.
@@ -207,29 +282,23 @@ var searches = []struct {
 }
 
 func (h History) measureSearch(name string, query func([]string) string, search func(string) (protocol.SearchOK, error)) (HistoryQuery, error) {
-	took, dice, last := newLatencies(), rand.New(rand.NewPCG(2, 2)), protocol.SearchOK{}
-	for n := 0; n < h.Queries; {
-		turns := h.Corpus[dice.IntN(len(h.Corpus))].Turns
-		words := strings.FieldsFunc(turns[dice.IntN(len(turns))].Text, func(r rune) bool { return !unicode.IsLetter(r) })
-		if words = slices.DeleteFunc(words, func(w string) bool { return utf8.RuneCountInString(w) < 4 }); len(words) == 0 {
-			continue
+	dice := rand.New(rand.NewPCG(2, 2))
+	return h.timed(name, h.Queries, HistoryTarget, func() (int, error) {
+		var words []string
+		for len(words) == 0 {
+			turns := h.Corpus[dice.IntN(len(h.Corpus))].Turns
+			words = strings.FieldsFunc(turns[dice.IntN(len(turns))].Text, func(r rune) bool { return !unicode.IsLetter(r) })
+			words = slices.DeleteFunc(words, func(w string) bool { return utf8.RuneCountInString(w) < 4 })
 		}
-		began := time.Now()
 		ok, err := search(query(words))
-		if err != nil {
-			return HistoryQuery{}, err
-		}
-		took.add(time.Since(began))
-		last, n = ok, n+1
-		h.Progress(name, n, h.Queries)
-	}
-	return HistoryQuery{Name: name, Count: h.Queries, Total: last.Total, Page: took.quantiles()}, nil
+		return ok.Total, err
+	})
 }
 
 // OK reports whether each kind of query met the target.
 func (r *HistoryReport) OK() bool {
 	for _, q := range r.Queries {
-		if q.Page.P99 >= HistoryTarget {
+		if q.Page.P99 >= q.Target {
 			return false
 		}
 	}
@@ -239,12 +308,17 @@ func (r *HistoryReport) OK() bool {
 // Write prints the report for people.
 func (r *HistoryReport) Write(w io.Writer) {
 	fmt.Fprintf(w, "%s: %d conversations, written in %.1f s, in the list %.1f s later, load %.2f, commit %s\n", r.Scenario, r.Conversations, r.FillSeconds, r.IndexSeconds, r.LoadAverage, r.Commit)
-	fmt.Fprintf(w, "  search index: %.1f MB, %.2f times the text, complete after %.1f s\n", float64(r.SearchBytes)/1e6, float64(r.SearchBytes)/float64(max(r.TextBytes, 1)), r.SearchSeconds)
-	fmt.Fprintln(w, "  time from the request to its page of 50, over one WebSocket:")
+	fmt.Fprintf(w, "  search index: complete after %.1f s, %.1f MB", r.SearchSeconds, float64(r.SearchBytes)/1e6)
+	if r.TextBytes > 0 {
+		fmt.Fprintf(w, ", %.2f times the text", float64(r.SearchBytes)/float64(r.TextBytes))
+	}
+	fmt.Fprintf(w, "\n  start: ready after %.2f s (CPU %.2f s), the list after %.2f s; without conversations ready after %.2f s (CPU %.2f s)\n",
+		r.StartFilled.Ready, r.StartFilled.CPU, r.StartFilled.List, r.StartEmpty.Ready, r.StartEmpty.CPU)
+	fmt.Fprintln(w, "  time from the request to its page of 50 or its report, over one WebSocket:")
 	for _, q := range r.Queries {
-		fmt.Fprintf(w, "  %-15s p50 %.2f  p99 %.2f  p99.9 %.2f ms (%d queries, %d conversations selected)\n", q.Name, q.Page.P50, q.Page.P99, q.Page.P999, q.Count, q.Total)
+		fmt.Fprintf(w, "  %-15s p50 %.2f  p99 %.2f  p99.9 %.2f  CPU %.1f ms (%d queries, %d conversations selected)\n", q.Name, q.Page.P50, q.Page.P99, q.Page.P999, q.CPU, q.Count, q.Total)
 	}
 	if r.OK() {
-		fmt.Fprintf(w, "  each kind of page takes less than %.0f ms at the 99th percentile\n", HistoryTarget)
+		fmt.Fprintf(w, "  each kind of page takes less than %.0f ms at the 99th percentile, and each report less than %.0f ms\n", HistoryTarget, ReportTarget)
 	}
 }

@@ -40,6 +40,12 @@ func readUsage(pid int) (usage, error) {
 	}, nil
 }
 
+// OwnCPU returns the CPU time that this process has used, in steps of 10 ms; 0 where it is not known.
+func OwnCPU() time.Duration {
+	u, _ := readUsage(os.Getpid())
+	return u.cpu
+}
+
 func loadAverage() float64 {
 	data, err := os.ReadFile("/proc/loadavg")
 	if err != nil {

@@ -8,6 +8,8 @@ import (
 	"path/filepath"
 	"time"
 
+	"github.com/cockroachdb/pebble/v2/vfs"
+
 	"parley/bench"
 	"parley/cluster/journal"
 	"parley/config"
@@ -20,6 +22,7 @@ type benchHistoryCmd struct {
 	Conversations int    `default:"100000" help:"Number of conversations to write."`
 	Queries       int    `default:"500" help:"Queries of each kind."`
 	Data          string `help:"New data folder for the conversations, which is kept and can be served. Default: a temporary one." placeholder:"DIR"`
+	Again         bool   `help:"Measure the folder of an earlier run, given with --data and the same --conversations, and write no conversations."`
 	Corpus        string `help:"Dialogues that contain the messages, as NDJSON, optionally gzipped. Default: twelve built-in ones." placeholder:"FILE"`
 	reportFlags
 }
@@ -38,71 +41,120 @@ func (c *benchHistoryCmd) Run(ctx context.Context, s streams) (err error) {
 	if err != nil {
 		return err
 	}
-	n, remove, err := c.start(ctx, s)
+	dir, remove, err := c.folder()
 	if err != nil {
 		return err
 	}
-	defer func() { err = errors.Join(err, n.stop(), remove()) }()
-	progress := progressOn(s.Err)
-	if progress == nil {
-		progress = func(string, int, int) {}
+	defer func() { err = errors.Join(err, remove()) }()
+	run := bench.History{Conversations: c.Conversations, Corpus: corpus, Until: wallClock(), Span: pastSpan, Queries: c.Queries, Commit: thisBuild().Commit, Progress: progressOn(s.Err)}
+	if run.Progress == nil {
+		run.Progress = func(string, int, int) {}
 	}
-	past := &bench.Past{Config: n.actors.Config(), Corpus: corpus, Until: wallClock(), Span: pastSpan, Count: c.Conversations}
-	began := time.Now()
-	if err := n.remember(ctx, past, progress); err != nil {
+	var report *bench.HistoryReport
+	if _, err := serveHistory(ctx, s, dir, !c.Again, run, func(n *node, run bench.History) (err error) {
+		report, err = c.measure(ctx, n, run)
+		return err
+	}); err != nil {
 		return err
 	}
-	filled := time.Since(began)
-	run := bench.History{URL: n.url(), Conversations: c.Conversations, Corpus: corpus, Queries: c.Queries, Commit: thisBuild().Commit, Progress: progress}
-	secret, err := n.gateway.IssueLink(ctx, demo.People[0].ID, linkLife)
-	if err != nil {
+	if report.StartFilled, err = serveHistory(ctx, s, dir, false, run, func(_ *node, run bench.History) error { return run.AwaitList(ctx) }); err != nil {
 		return err
 	}
-	if run.Token, err = bench.Redeem(ctx, run.URL, secret); err != nil {
-		return fmt.Errorf("sign in to the server: %w", err)
-	}
-	report, err := run.Run(ctx)
-	if err != nil {
+	if report.StartEmpty, err = emptyStart(ctx, s); err != nil {
 		return err
 	}
-	report.FillSeconds, report.TextBytes, report.SearchBytes = filled.Seconds(), past.Text, int64(n.texts.Status().Bytes)
 	if err := c.write(s, report); err != nil {
 		return err
 	}
 	if !report.OK() {
-		return fmt.Errorf("bench history: the 99th percentile of a query is %.0f ms or more", bench.HistoryTarget)
+		return fmt.Errorf("bench history: the 99th percentile of a page is %.0f ms or more, or that of a report %.0f ms", bench.HistoryTarget, bench.ReportTarget)
 	}
 	return nil
 }
 
-// start serves an empty folder with the demo's centre.
-func (c *benchHistoryCmd) start(ctx context.Context, s streams) (*node, func() error, error) {
-	conf, remove := config.Default(), func() error { return nil }
-	conf.Log.Level = "error"
-	var err error
-	if c.Data == "" {
-		conf.Data, remove, err = temporaryFolder()
-	} else if conf.Data, err = filepath.Abs(c.Data); err == nil {
-		var empty bool
-		if empty, err = emptyFolder(conf.Data); err == nil && !empty {
-			err = usageError{fmt.Errorf("bench history: %s is not empty. Give a new folder", conf.Data)}
+// measure writes the conversations and asks for them.
+func (c *benchHistoryCmd) measure(ctx context.Context, n *node, run bench.History) (*bench.HistoryReport, error) {
+	past := &bench.Past{Config: n.actors.Config(), Corpus: run.Corpus, Until: run.Until, Span: run.Span, Count: c.Conversations}
+	began := time.Now()
+	if !c.Again {
+		if err := n.remember(ctx, past, run.Progress); err != nil {
+			return nil, err
 		}
 	}
+	filled := time.Since(began)
+	report, err := run.Run(ctx)
 	if err != nil {
-		return nil, nil, err
+		return nil, err
 	}
+	report.FillSeconds, report.TextBytes, report.SearchBytes = filled.Seconds(), past.Text, int64(n.texts.Status().Bytes)
+	return report, nil
+}
+
+// folder returns the data folder, and what removes it if it is a temporary one.
+func (c *benchHistoryCmd) folder() (dir string, remove func() error, err error) {
+	if c.Data == "" && !c.Again {
+		return temporaryFolder()
+	}
+	if dir, err = filepath.Abs(c.Data); err != nil {
+		return "", nil, err
+	}
+	var fits bool
+	if c.Again {
+		if fits, err = journal.Exists(vfs.Default, dir); err == nil && (!fits || c.Data == "") {
+			err = usageError{errors.New("bench history: --again needs --data with the folder of an earlier run")}
+		}
+	} else if fits, err = emptyFolder(dir); err == nil && !fits {
+		err = usageError{fmt.Errorf("bench history: %s is not empty. Give a new folder, or --again", dir)}
+	}
+	return dir, func() error { return nil }, err
+}
+
+// emptyStart measures the second start of a node without conversations. The first one creates the shards.
+func emptyStart(ctx context.Context, s streams) (start bench.HistoryStart, err error) {
+	dir, remove, err := temporaryFolder()
+	if err != nil {
+		return start, err
+	}
+	run := bench.History{Progress: func(string, int, int) {}}
+	for _, seed := range []bool{true, false} {
+		if err == nil {
+			start, err = serveHistory(ctx, s, dir, seed, run, func(_ *node, run bench.History) error { return run.AwaitList(ctx) })
+		}
+	}
+	return start, errors.Join(err, remove())
+}
+
+// serveHistory serves a folder, with seed an empty one with the demo's centre, until use returns. use gets run with the node's address and a token.
+func serveHistory(ctx context.Context, s streams, dir string, seed bool, run bench.History, use func(*node, bench.History) error) (start bench.HistoryStart, err error) {
+	conf := config.Default()
+	conf.Log.Level, conf.Data = "error", dir
 	clients, opsListener, err := listenBoth(conf.Bind, 0, conf.OpsBind, 0, false, false)
 	if err != nil {
-		return nil, nil, errors.Join(err, remove())
+		return start, err
 	}
+	began, cpu := time.Now(), bench.OwnCPU()
 	n, err := startNode(ctx, conf, clients, opsListener, nil, s.Err)
 	if err != nil {
-		return nil, nil, errors.Join(err, clients.Close(), opsListener.Close(), remove())
+		return start, errors.Join(err, clients.Close(), opsListener.Close())
 	}
-	if err := demo.Seed(ctx, n.actors); err != nil {
-		return nil, nil, errors.Join(err, n.stop(), remove())
+	defer func() { err = errors.Join(err, n.stop()) }()
+	start.Ready, start.CPU = time.Since(began).Seconds(), (bench.OwnCPU() - cpu).Seconds()
+	if seed {
+		if err := demo.Seed(ctx, n.actors); err != nil {
+			return start, err
+		}
 	}
-	return n, remove, nil
+	secret, err := n.gateway.IssueLink(ctx, demo.People[2].ID, linkLife) // a supervisor
+	if err != nil {
+		return start, err
+	}
+	run.URL = n.url()
+	if run.Token, err = bench.Redeem(ctx, run.URL, secret); err != nil {
+		return start, fmt.Errorf("sign in to the server: %w", err)
+	}
+	err = use(n, run)
+	start.List = time.Since(began).Seconds()
+	return start, err
 }
 
 // pastInFlight bounds the conversations that are being written.
