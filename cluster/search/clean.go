@@ -19,9 +19,10 @@ const (
 	// cleanEvery is how often the words of deleted conversations and messages are removed from the files.
 	cleanEvery = 24 * time.Hour
 	// Erased words are removed in the round that writes the erasure. That writes all files anew, so the next cleaning waits cleanPause times as
-	// long as the last one took, and cleanRetry after a failure.
-	cleanPause = 10
-	cleanRetry = time.Minute
+	// long as the last one took, up to longestPause, and cleanRetry after a failure.
+	cleanPause   = 10
+	longestPause = 10 * time.Minute
+	cleanRetry   = time.Minute
 	// bleve removes a file at some write after its last use. A cleaning writes and looks up to cleanTries times, lookEvery apart.
 	cleanTries = 500
 	lookEvery  = 20 * time.Millisecond
@@ -56,7 +57,7 @@ func (x *Index) clean() error {
 		}
 	}
 	now := x.opts.Now()
-	x.cleanAt, x.restUntil = now.Add(cleanEvery), now.Add(cleanPause*now.Sub(began))
+	x.cleanAt, x.restUntil = now.Add(cleanEvery), now.Add(min(cleanPause*now.Sub(began), longestPause))
 	x.changes.Lock()
 	x.changes.erased = false
 	x.changes.Unlock()

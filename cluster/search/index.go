@@ -57,6 +57,8 @@ const (
 	batchSize = 1024
 	// restFactor bounds the index to a part of one processor: after each batch it rests this many times as long as the batch took.
 	restFactor = 2
+	// longestRest applies when a batch was held up, by a stalled disk or a paused machine, and did not work all that time.
+	longestRest = 10 * time.Second
 	// behindAfter is how long changes may wait before searches report that the index is behind.
 	behindAfter = 20 * time.Second
 )

@@ -136,7 +136,7 @@ func (w *writer) flush() error {
 	if err := w.x.refresh(); err != nil {
 		return err
 	}
-	rest := time.NewTimer(restFactor * w.x.opts.Now().Sub(w.began))
+	rest := time.NewTimer(min(restFactor*w.x.opts.Now().Sub(w.began), longestRest))
 	defer rest.Stop()
 	select {
 	case <-rest.C:
