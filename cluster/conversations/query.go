@@ -77,7 +77,7 @@ type filter struct {
 	ended          *bool // nil = both
 	deletedFor     int64 // deleted since then, in seconds; 0 = not deleted
 	style          uint8
-	words          [][]byte // of the text
+	words          []word   // of the text
 	attributes     [][]byte // as in the text
 
 	onlyMine, onlyUnassigned bool
@@ -85,6 +85,12 @@ type filter struct {
 
 	config *centre.Config     // the viewer sees what they may read by it, nil: the queues above
 	seen   map[readScope]bool // by config, for the conversations checked so far
+	recent [256]decision      // some of these by a hash, because the map would take a third of the time of a query
+}
+
+type decision struct {
+	readScope
+	known, sees bool
 }
 
 // readScope has the fields of a conversation that decide whether an agent who took no part may read it.
@@ -127,7 +133,7 @@ func (x *Index) filter(q *listing.Query) filter {
 		f.deletedFor = x.opts.Now().Add(-conversation.RestoreWithin).Unix()
 	}
 	for _, w := range strings.Fields(spelling.Search(q.Text)) {
-		f.words = append(f.words, []byte(w))
+		f.words = append(f.words, wordOf(w))
 	}
 	for _, a := range q.Attributes {
 		f.attributes = append(f.attributes, attributeText(a))
@@ -186,11 +192,8 @@ func (f *filter) matchesText(text []byte) bool {
 			return false
 		}
 	}
-	if end := bytes.IndexByte(text, attributes); end >= 0 {
-		text = text[:end]
-	}
 	for _, w := range f.words {
-		if !bytes.Contains(text, w) {
+		if at := w.index(text); at < 0 || bytes.IndexByte(text[:at+len(w.bytes)], attributes) >= 0 {
 			return false
 		}
 	}
@@ -203,12 +206,21 @@ func (f *filter) sees(e *entry) bool {
 		return f.queues.has(e.queue)
 	}
 	p := readScope{e.queue, e.inbox, e.status == conv.Status_RESOLVED || e.status == conv.Status_CLOSED}
+	slot := p.queue + 31*p.inbox
+	if p.ended {
+		slot += 128
+	}
+	recent := &f.recent[uint8(slot)]
+	if recent.known && recent.readScope == p {
+		return recent.sees
+	}
 	sees, known := f.seen[p]
 	if !known {
 		queue, inbox := f.index.ids.id(e.queue), f.index.ids.id(e.inbox)
 		sees = conversation.SeenBy(&conv.View{Queue: queue.Bytes(), Inbox: inbox.Bytes(), Status: e.status}, f.config, f.viewer)
 		f.seen[p] = sees
 	}
+	*recent = decision{p, true, sees}
 	return sees
 }
 

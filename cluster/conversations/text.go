@@ -65,6 +65,47 @@ func part(text []byte, n int) []byte {
 	return text[:bytes.IndexByte(text, endOfPart)]
 }
 
+// word is searched in texts by its rarest byte. bytes.Index stops at each occurrence of the first one, which takes three times as long for
+// a word that begins with a common letter.
+type word struct {
+	bytes []byte
+	rare  int
+}
+
+// common has the bytes that occur often in texts, the most frequent one last.
+const common = "@.vkbpygfwmculdhrsnioate"
+
+func wordOf(s string) word {
+	w := word{bytes: []byte(s)}
+	for n, b := range w.bytes {
+		if rarity(b) > rarity(w.bytes[w.rare]) {
+			w.rare = n
+		}
+	}
+	return w
+}
+
+func rarity(b byte) int {
+	if b >= 0xc0 { // begins many characters of a script
+		return -len(common)
+	}
+	return -strings.IndexByte(common, b)
+}
+
+// index is bytes.Index.
+func (w word) index(text []byte) int {
+	for at := 0; at+len(w.bytes) <= len(text); at++ {
+		n := bytes.IndexByte(text[at+w.rare:], w.bytes[w.rare])
+		if n < 0 {
+			break
+		}
+		if at += n; bytes.HasPrefix(text[at:], w.bytes) {
+			return at
+		}
+	}
+	return -1
+}
+
 // texts contains the texts of closed conversations one after the other, each with its length before it, because a string for
 // each would have to be followed by the garbage collector.
 type texts struct {

@@ -51,7 +51,16 @@ func UnsentUntil(v *conv.View) uint32 {
 
 // Compare orders two positions: by the column, by the rank, and then by the conversation.
 func (x *Query) Compare(a, b *Position) int {
-	n := cmp.Or(bytes.Compare(a.Key, b.Key), cmp.Compare(a.Rank, b.Rank), bytes.Compare(a.Conversation, b.Conversation))
+	n := 0 // not cmp.Or, which would compare all fields of every conversation of a list
+	if len(a.Key)+len(b.Key) > 0 {
+		n = bytes.Compare(a.Key, b.Key)
+	}
+	if n == 0 {
+		n = cmp.Compare(a.Rank, b.Rank)
+	}
+	if n == 0 {
+		n = bytes.Compare(a.Conversation, b.Conversation)
+	}
 	if x.Descending {
 		return -n
 	}
