@@ -1,6 +1,7 @@
 package gateway_test
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -39,9 +40,13 @@ func TestSearchFindsWhatWasWritten(t *testing.T) {
 		ken := must[protocol.StartOK](t, r.call(visitor(2), "start", protocol.Start{Text: "退款什么时候到账", Name: "Ken", Language: "zh"})).Conv
 		note := must[protocol.SendOK](t, r.call(agent, "note", protocol.Send{Conv: anna, Text: "She has been refunded twice already"}))
 		must[protocol.Empty](t, r.call(agent, "label", protocol.Relabel{Described: protocol.Described{Conv: anna}, Add: []string{label}}))
-		thai := must[protocol.StartOK](t, r.call(visitor(3), "start", protocol.Start{Text: "ฉันต้องการเงินคืน", Name: "Mali", Language: "th"})).Conv
+		mali := must[protocol.StartOK](t, r.call(visitor(3), "start", protocol.Start{Text: "ฉันต้องการเงินคืน", Name: "Mali", Language: "th"}))
+		thai := mali.Conv
+		file := must[protocol.FileOK](t, r.upload(visitor(2), ken, "warranty-card.txt", []byte("text"))).File
+		must[protocol.SendOK](t, r.call(visitor(2), "send", protocol.Send{Conv: ken, Files: []protocol.File{file}}))
 		time.Sleep(indexed)
 		for query, want := range map[string]string{
+			"warranty": ken, "warranty-card.txt": ken, fmt.Sprintf("#%d ", mali.Number): thai,
 			"账": ken, "到": ken, "什么时候": ken, "款退": "", "เงินคืน": thai, "คืน": thai, "ฉันไม่": "",
 			"refunds": anna, "REFUND order": anna, "refund 退款": "", "twi": anna, "muller": anna, "müller": anna, "anna@shop.example": anna, "zx-4711": anna, "customer": anna, "退款": ken, "到账": ken,
 			"from:anna": anna, "from:ken refund": "", "queue:support is:live ken": ken, "is:ticket ken": "", `label:"new customer"`: anna, "status:closed anna": "", "status:new ken": ken,
