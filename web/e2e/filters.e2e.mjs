@@ -103,6 +103,24 @@ test('a supervisor saves and shares a view, in which an agent sees their own con
   await ines.leave();
 });
 
+test('the list has the conversations of one’s queues, or all', async () => {
+  const one = await place.open('/all', { self: 'Jonas' });
+  const { page, centre, ids } = one;
+  const shows = async (what, query) => {
+    const want = (await centre.agents.Ines.call('list', query)).rows.map((row) => row.name);
+    await page.goto(`${one.url}/all`);
+    await page.getByRole('link', { name: new RegExp(`^All ${want.length}$`) }).waitFor();
+    await until(async () => (await names(page)).length === want.length, what);
+    return want.length;
+  };
+  const group = await shows('those of his queue', { queue: ids.support });
+  const { settings } = await centre.config;
+  await centre.agents.Lindiwe.call('put_settings', { ...settings, open_conversations: true });
+  const all = await shows('all conversations', {});
+  assert.ok(group > 0 && group < all, `${group} and ${all} conversations`);
+  await one.leave();
+});
+
 test('a label is added to all selected conversations', async () => {
   const ines = await place.open('/all?status=open', { self: 'Ines', before: ({ centre }) => centre.put('label', 'Late', {}) });
   const { page } = ines;

@@ -4,6 +4,7 @@ import { readFile } from 'node:fs/promises';
 import { after, before, test } from 'node:test';
 import { accessible, narrow } from './lib/axe.mjs';
 import { desk } from './lib/desk.mjs';
+import { until } from './lib/listen.mjs';
 
 let place;
 before(async () => {
@@ -34,6 +35,12 @@ test('figures with their definition, by time and by queue, and as a file', async
   const [file] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Save as CSV' }).click()]);
   assert.match(file.suggestedFilename(), /^volume .*\.csv$/);
   assert.match(await readFile(await file.path(), 'utf8'), /^\uFEFFQueue,Number\r\n(.*\r\n)*Sales,\d+\r\n/);
+
+  await page.getByLabel('Figure').selectOption('Service level');
+  await page.getByRole('combobox', { name: 'Limit' }).selectOption('20');
+  await until(() => one.line.sent('report').some((body) => body.within_ms === 20_000), 'a report with this limit');
+  await page.getByRole('columnheader', { name: 'Share' }).waitFor();
+  if (process.env.SHOTS) await page.screenshot({ path: `${process.env.SHOTS}/limit.png` });
 
   await page.getByLabel('Figure').selectOption('Waiting time');
   await page.getByRole('columnheader', { name: 'Median' }).waitFor();

@@ -20,6 +20,15 @@ test('periods are those of the centre’s clocks', () => {
 
 test('what no agent has is not grouped by agent', () => expect(choice('figure=volume&by=agent&agent=a')).toMatchObject({ by: 'day', agent: '' }));
 
+test('solved questions have only a time and a queue', () => {
+  expect(choice('figure=deflected&by=topic&agent=a')).toMatchObject({ by: 'day', agent: '' });
+  expect(choice('figure=deflected&by=queue').by).toBe('queue');
+});
+
+test('only the service level has a limit', () => {
+  expect(['figure=service_level&within=20', 'figure=service_level&within=x', 'figure=waiting&within=20'].map((s) => queryOf(choice(s), 'UTC').within_ms)).toEqual([20_000, undefined, undefined]);
+});
+
 test('the query covers the whole last day', () => {
   expect(queryOf(choice('figure=waiting&period=yesterday&by=hours&queue=q'), 'UTC')).toEqual({ metric: 'waiting', by: 'hour', queue: 'q', since: Date.parse('2026-12-19'), until: Date.parse('2026-12-20') });
 });

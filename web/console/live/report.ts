@@ -27,6 +27,9 @@ export const INTERVALS = ['15m', 'hour', 'day', 'week', 'month'] as const;
 /** `hours` is the hour of the day. */
 export const GROUPS = ['hours', 'queue', 'agent', 'topic', 'label', 'style'] as const;
 
+/** Limits of the service level that can be chosen, in seconds. */
+export const LIMITS = [10, 20, 30, 60, 120, 180, 300, 600] as const;
+
 export type Metric = (typeof METRICS)[number];
 export type Period = (typeof PERIODS)[number];
 export type Shown = (typeof INTERVALS)[number] | (typeof GROUPS)[number];
@@ -38,6 +41,8 @@ export interface Choice {
   by: Shown;
   queue: string;
   agent: string;
+  /** The limit of the service level in seconds; 0: that of each queue. */
+  within: number;
   /** First and last day of the period, as 2026-12-24. */
   first: string;
   last: string;
@@ -90,12 +95,13 @@ export function choiceOf(search: URLSearchParams, now: number, zone: string): Ch
   const { period } = days;
   const usual = period === 'today' || period === 'yesterday' ? 'hour' : period === 'year' ? 'month' : 'day';
   const by = one(shownOf(metric), search.get('by'), usual);
-  return { metric, ...days, by, queue: search.get('queue') ?? '', agent: shownOf(metric).includes('agent') ? (search.get('agent') ?? '') : '' };
+  const within = (metric === 'service_level' && LIMITS.find((s) => String(s) === search.get('within'))) || 0;
+  return { metric, ...days, by, within, queue: search.get('queue') ?? '', agent: shownOf(metric).includes('agent') ? (search.get('agent') ?? '') : '' };
 }
 
-export function queryOf({ metric, by, queue, agent, ...days }: Choice, zone: string): Query {
+export function queryOf({ metric, by, queue, agent, within, ...days }: Choice, zone: string): Query {
   const shown = metric === 'states' ? {} : (INTERVALS as readonly string[]).includes(by) ? { interval: by } : { by: by === 'hours' ? 'hour' : by };
-  return { metric, ...shown, ...momentsOf(days, zone), ...(queue && { queue }), ...(agent && { agent }) };
+  return { metric, ...shown, ...momentsOf(days, zone), ...(queue && { queue }), ...(agent && { agent }), ...(within > 0 && { within_ms: within * 1000 }) };
 }
 
 /** The body of the command `report`. */
@@ -107,6 +113,7 @@ export interface Query {
   by?: string;
   queue?: string;
   agent?: string;
+  within_ms?: number;
 }
 
 /** The query for the same figure of the whole time, in one row. Medians cannot be added up, and a conversation can be in several groups. */

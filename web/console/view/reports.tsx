@@ -6,7 +6,7 @@ import { csv, saveCsv } from '../format/csv';
 import { wallTime } from '../format/snooze';
 import { convPath } from '../live/buckets';
 import type { Live } from '../live/live';
-import { behind, type Choice, choiceOf, heightOf, INTERVALS, METRICS, newestFirst, PERIODS, type Query, queryOf, type Report, type ReportRow, shownOf, wholeOf } from '../live/report';
+import { behind, type Choice, choiceOf, heightOf, INTERVALS, LIMITS, METRICS, newestFirst, PERIODS, type Query, queryOf, type Report, type ReportRow, shownOf, wholeOf } from '../live/report';
 import type { States } from '../live/states';
 import { refusal } from '../live/words';
 import { number, tag } from '../speech';
@@ -88,6 +88,7 @@ function Choose({ choice, set }: { choice: Choice; set: (change: Partial<Record<
         <label key={day}><span>{day === 'first' ? t('firstDay') : t('lastDay')}</span><input type="date" className="in" required value={choice[day]} onChange={(e) => e.target.value && set({ [day]: e.target.value })} /></label>
       ))}
       {choice.metric !== 'states' && select(t('groupedBy'), 'by', choice.by, names(shownOf(choice.metric), list('groupNames')))}
+      {choice.metric === 'service_level' && select(t('limitOfLevel'), 'within', String(choice.within || ''), <><option value="">{t('limitOfQueue')}</option>{LIMITS.map((s) => <option key={s} value={s}>{number(s < 60 ? s : s / 60, { style: 'unit', unit: s < 60 ? 'second' : 'minute' })}</option>)}</>)}
       {select(t('queue'), 'queue', choice.queue, <><option value="">{t('allQueues')}</option>{people(centre?.queues ?? [])}</>)}
       {agents && select(list('groupNames')['agent']!, 'agent', choice.agent, <><option value="">{t('everyAgent')}</option>{people([...(centre?.agents ?? []), ...former])}</>)}
     </div>

@@ -7,6 +7,8 @@ export const words: Reports = {
   lastDay: 'Letzter Tag',
   groupedBy: 'Anzeigen nach',
   everyAgent: 'Alle Agenten',
+  limitOfLevel: 'Frist',
+  limitOfQueue: 'Die jeder Warteschlange',
   saveReport: 'Als CSV speichern',
   notOver: 'noch nicht vorbei',
   wholeTime: 'Insgesamt',
@@ -36,7 +38,7 @@ export const words: Reports = {
   figureMeans: {
     volume: 'Gespräche, die begonnen haben: Chats und Tickets.',
     waiting: 'Wie lange Kunden in Chats auf den ersten Agenten gewartet haben. Ein Chat zählt einmal, sobald er diesen Agenten bekommt, in der Warteschlange, in der er gewartet hat.',
-    service_level: 'Chats, die ihren ersten Agenten innerhalb der Frist bekommen haben, als Anteil an allen, die einen bekommen haben oder abgebrochen wurden. Die Frist ist „Antwort innerhalb von“ der jeweiligen Warteschlange.',
+    service_level: 'Chats, die ihren ersten Agenten innerhalb der Frist bekommen haben, als Anteil an allen, die einen bekommen haben oder abgebrochen wurden. Die Frist ist „Antwort innerhalb von“ der jeweiligen Warteschlange, wenn Sie keine andere wählen.',
     abandoned: 'Chats, die endeten, bevor ein Agent sie hatte, als Anteil an diesen und denen, die einen Agenten bekommen haben.',
     first_response: 'Wie lange Kunden in Chats auf die erste Nachricht eines Agenten gewartet haben, seit der Chat in einer Warteschlange stand oder der Kunde ihn wieder geöffnet hat. Notizen und Bots zählen nicht. Bei einem einzelnen Agenten zählt auch die Zeit vor der Zuweisung nicht.',
     handling: 'Wie lange ein Agent ein Gespräch hatte, bis es endete, geparkt oder weitergeleitet wurde oder in die Warteschlange zurückging. Jedes Mal zählt für sich.',

@@ -5,6 +5,8 @@ export const words = {
   lastDay: 'Last day',
   groupedBy: 'Show by',
   everyAgent: 'All agents',
+  limitOfLevel: 'Limit',
+  limitOfQueue: 'That of each queue',
   saveReport: 'Save as CSV',
   notOver: 'not over yet',
   wholeTime: 'Total',
@@ -35,7 +37,7 @@ export const words = {
   figureMeans: {
     volume: 'Conversations that began, chats and tickets.',
     waiting: 'How long customers of chats waited for their first agent. A chat counts once, when it gets that agent, in the queue in which it waited.',
-    service_level: 'Chats that got their first agent within the limit, as a share of all that got one or were abandoned. The limit is “Reply within” of each queue.',
+    service_level: 'Chats that got their first agent within the limit, as a share of all that got one or were abandoned. The limit is “Reply within” of each queue, unless you choose another.',
     abandoned: 'Chats that ended before an agent had them, as a share of these and those that got an agent.',
     first_response: 'How long customers of chats waited for the first message of an agent, since the chat began to wait in a queue or the customer reopened it. Notes and bots do not count. For one agent, the time before the assignment does not count either.',
     handling: 'How long an agent had a conversation, until it ended, was parked, was transferred or went back to the queue. Each time counts by itself.',

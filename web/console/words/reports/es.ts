@@ -7,6 +7,8 @@ export const words: Reports = {
   lastDay: 'Último día',
   groupedBy: 'Mostrar por',
   everyAgent: 'Todos los agentes',
+  limitOfLevel: 'Plazo',
+  limitOfQueue: 'El de cada cola',
   saveReport: 'Guardar como CSV',
   notOver: 'en curso',
   wholeTime: 'En total',
@@ -36,7 +38,7 @@ export const words: Reports = {
   figureMeans: {
     volume: 'Conversaciones que empezaron, chats y tickets.',
     waiting: 'Cuánto esperaron los clientes de los chats a su primer agente. Un chat cuenta una vez, cuando recibe a ese agente, en la cola en la que esperaba.',
-    service_level: 'Chats que recibieron a su primer agente dentro del plazo, como parte de todos los que recibieron uno o se abandonaron. El plazo es «Responder en» de cada cola.',
+    service_level: 'Chats que recibieron a su primer agente dentro del plazo, como parte de todos los que recibieron uno o se abandonaron. El plazo es «Responder en» de cada cola, salvo que elijas otro.',
     abandoned: 'Chats que terminaron antes de que los tuviera un agente, como parte de estos y de los que recibieron un agente.',
     first_response: 'Cuánto esperaron los clientes de los chats el primer mensaje de un agente, desde que el chat entró en una cola o el cliente lo reabrió. Las notas y los bots no cuentan. Para un solo agente tampoco cuenta el tiempo anterior a la asignación.',
     handling: 'Cuánto tiempo tuvo un agente una conversación, hasta que terminó, se aparcó, se transfirió o volvió a la cola. Cada vez cuenta por separado.',

@@ -7,6 +7,8 @@ export const words: Reports = {
   lastDay: 'Dernier jour',
   groupedBy: 'Afficher par',
   everyAgent: 'Tous les conseillers',
+  limitOfLevel: 'Délai',
+  limitOfQueue: 'Celui de chaque file',
   saveReport: 'Enregistrer en CSV',
   notOver: 'en cours',
   wholeTime: 'Au total',
@@ -36,7 +38,7 @@ export const words: Reports = {
   figureMeans: {
     volume: 'Conversations qui ont commencé, chats et tickets.',
     waiting: 'Temps pendant lequel les clients des chats ont attendu leur premier conseiller. Un chat compte une fois, quand il obtient ce conseiller, dans la file où il attendait.',
-    service_level: 'Chats qui ont obtenu leur premier conseiller dans le délai, en part de tous ceux qui en ont obtenu un ou ont été abandonnés. Le délai est « Répondre sous » de chaque file.',
+    service_level: 'Chats qui ont obtenu leur premier conseiller dans le délai, en part de tous ceux qui en ont obtenu un ou ont été abandonnés. Le délai est « Répondre sous » de chaque file, sauf si vous en choisissez un autre.',
     abandoned: 'Chats terminés avant qu’un conseiller les ait, en part de ceux-ci et de ceux qui ont obtenu un conseiller.',
     first_response: 'Temps pendant lequel les clients des chats ont attendu le premier message d’un conseiller, depuis que le chat est en file ou que le client l’a rouvert. Les notes et les bots ne comptent pas. Pour un seul conseiller, le temps avant l’attribution ne compte pas non plus.',
     handling: 'Temps pendant lequel un conseiller a eu une conversation, jusqu’à sa fin, sa mise de côté, son transfert ou son retour en file. Chaque fois compte séparément.',

@@ -7,6 +7,8 @@ export const words: Reports = {
   lastDay: 'Ostatni dzień',
   groupedBy: 'Pokaż według',
   everyAgent: 'Wszyscy konsultanci',
+  limitOfLevel: 'Termin',
+  limitOfQueue: 'Według kolejki',
   saveReport: 'Zapisz jako CSV',
   notOver: 'jeszcze trwa',
   wholeTime: 'Łącznie',
@@ -36,7 +38,7 @@ export const words: Reports = {
   figureMeans: {
     volume: 'Rozmowy, które się rozpoczęły: czaty i zgłoszenia.',
     waiting: 'Jak długo klienci czatów czekali na pierwszego konsultanta. Czat liczy się raz, gdy dostaje tego konsultanta, w kolejce, w której czekał.',
-    service_level: 'Czaty, które dostały pierwszego konsultanta w terminie, jako część wszystkich, które go dostały albo zostały porzucone. Termin to ustawienie „Odpowiedź w ciągu” każdej kolejki.',
+    service_level: 'Czaty, które dostały pierwszego konsultanta w terminie, jako część wszystkich, które go dostały albo zostały porzucone. Termin to ustawienie „Odpowiedź w ciągu” każdej kolejki, chyba że wybierzesz inny.',
     abandoned: 'Czaty, które skończyły się, zanim miał je konsultant, jako część ich i tych, które dostały konsultanta.',
     first_response: 'Jak długo klienci czatów czekali na pierwszą wiadomość konsultanta, odkąd czat trafił do kolejki albo klient otworzył go ponownie. Notatki i boty się nie liczą. Dla jednego konsultanta nie liczy się też czas przed przydzieleniem.',
     handling: 'Jak długo konsultant miał rozmowę, zanim się skończyła, została odłożona, przekazana albo wróciła do kolejki. Każdy raz liczy się osobno.',
