@@ -96,7 +96,7 @@ test('a customer who comes back during the break waits for the agent in a list',
   await one.me.call('presence', { state: 'break', reason: reasons?.[0] });
   await until(() => line.sent('list').some((q) => q.status === 'new' && !q.kind), 'the page knows of the break');
   await one.says('jurgen', 'One more thing');
-  await page.getByText(/back from .* break/).waitFor();
+  await page.getByText('Waits until you are back from your break.').waitFor();
   await page.getByRole('link', { name: 'Waiting for you 1' }).click();
   await page.locator('.arow', { hasText: 'Jürgen' }).getByText('Came back').waitFor();
   if (process.env.SHOTS) await page.screenshot({ path: `${process.env.SHOTS}/returning.png` });

@@ -205,7 +205,7 @@ export function activity(event: Event, self: string, owner: Named | undefined): 
     case 'linked':
       return by && body.kind === 'ticket' ? act('note', by, did(by, self, 'youCreatedTicket', 'nameCreatedTicket', { number: `#${body.number}` })) : undefined;
     case 'return_waits':
-      return act('clock', undefined, said('returnWaits'));
+      return act('clock', undefined, did(owner, self, 'returnWaitsForYou', 'returnWaits'));
   }
   return undefined;
 }

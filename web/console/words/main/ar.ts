@@ -334,6 +334,7 @@ export const words: Main = {
   sendNowUnknown: 'لم تُعرف نتيجة الإرسال بعد.',
   mailPartial: 'لم يستجب جزء من المجموعة، لذلك قد تكون مشكلات البريد ناقصة أو قديمة.',
   returnWaits: 'تنتظر عودة الموظف من الاستراحة.',
+  returnWaitsForYou: 'تنتظر عودتك من الاستراحة.',
   ratedBad: 'التقييم: سيئ',
   ratedFine: 'التقييم: مقبول',
   ratedGood: 'التقييم: جيد',

@@ -334,6 +334,7 @@ export const words: Main = {
   sendNowUnknown: 'Ob das Senden gelungen ist, steht noch nicht fest.',
   mailPartial: 'Ein Teil des Clusters hat nicht geantwortet, deshalb können E-Mail-Probleme fehlen oder veraltet sein.',
   returnWaits: 'Wartet, bis die Pause des Agenten vorbei ist.',
+  returnWaitsForYou: 'Wartet, bis Ihre Pause vorbei ist.',
   ratedBad: 'Bewertung: schlecht',
   ratedFine: 'Bewertung: in Ordnung',
   ratedGood: 'Bewertung: gut',

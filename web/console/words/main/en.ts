@@ -277,6 +277,7 @@ export const words = {
   sendNowUnknown: 'It is not known yet whether sending has worked.',
   mailPartial: 'A part of the cluster did not answer, so problems with e-mail may be missing or outdated.',
   returnWaits: 'Waits until the agent is back from the break.',
+  returnWaitsForYou: 'Waits until you are back from your break.',
   ratedBad: 'Rated bad',
   ratedFine: 'Rated fine',
   ratedGood: 'Rated good',

@@ -334,6 +334,7 @@ export const words: Main = {
   sendNowUnknown: 'Aún no se sabe si el envío ha funcionado.',
   mailPartial: 'Una parte del clúster no ha respondido, por lo que los problemas de correo pueden faltar o estar desactualizados.',
   returnWaits: 'Espera a que el agente vuelva de la pausa.',
+  returnWaitsForYou: 'Espera a que vuelvas de la pausa.',
   ratedBad: 'Valoración: mala',
   ratedFine: 'Valoración: normal',
   ratedGood: 'Valoración: buena',

@@ -334,6 +334,7 @@ export const words: Main = {
   sendNowUnknown: 'Le résultat de l’envoi n’est pas encore connu.',
   mailPartial: 'Une partie du cluster n’a pas répondu. Des problèmes d’e-mail peuvent manquer ou ne plus être à jour.',
   returnWaits: 'Attend le retour de pause du conseiller.',
+  returnWaitsForYou: 'Attend votre retour de pause.',
   ratedBad: 'Évaluation : mauvaise',
   ratedFine: 'Évaluation : correcte',
   ratedGood: 'Évaluation : bonne',

@@ -334,6 +334,7 @@ export const words: Main = {
   sendNowUnknown: 'Jeszcze nie wiadomo, czy wysyłanie się powiodło.',
   mailPartial: 'Część klastra nie odpowiedziała, więc lista problemów z pocztą może być niepełna lub nieaktualna.',
   returnWaits: 'Czeka na powrót konsultanta z przerwy.',
+  returnWaitsForYou: 'Czeka na Twój powrót z przerwy.',
   ratedBad: 'Ocena: źle',
   ratedFine: 'Ocena: w porządku',
   ratedGood: 'Ocena: dobrze',
