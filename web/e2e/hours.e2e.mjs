@@ -45,6 +45,10 @@ test('a week is set, copied and saved; a calendar is imported', async () => {
   await week.getByRole('switch', { name: /^Always open/ }).uncheck();
   await week.locator('input[type=file]').setInputFiles({ name: 'holidays.ics', mimeType: 'text/calendar', buffer: Buffer.from(CALENDAR, 'latin1') });
   await week.getByText('Dates imported: 3. Not read: Meeting.').waitFor();
+  await page.waitForFunction((result) => {
+    const { x, y, height } = result.getBoundingClientRect();
+    return document.elementFromPoint(x + 5, y + height / 2) === result;
+  }, await week.getByText('Dates imported: 3.').elementHandle());
   await week.getByRole('button', { name: 'Add a date' }).click();
   await week.getByLabel('Date').nth(3).waitFor();
   assert.equal(await week.locator('.fault').count(), 0, 'nothing is missing before anything is typed');

@@ -1,4 +1,4 @@
-import { useRef, useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { wallTime } from '../format/snooze';
 import { local } from '../live/keep';
 import { load as loaded } from '../live/load';
@@ -131,7 +131,12 @@ function AddTime({ name, spans, put }: { name: string; spans: string[]; put: (sp
 /** Dates on which the times of the week do not apply. */
 function Exceptions({ holidays, put, today }: { holidays: Holiday[]; put: (holidays: Holiday[]) => void; today: string }) {
   const picker = useRef<HTMLInputElement>(null);
-  const [told, setTold] = useState('');
+  // An object, so that the same result of another import is shown too: the new dates push it out of the window.
+  const [told, setTold] = useState<{ text: string }>();
+  const result = useRef<HTMLParagraphElement>(null);
+  useEffect(() => {
+    if (told) result.current?.scrollIntoView({ block: 'center' });
+  }, [told]);
   // A new line belongs to the form as soon as something stands in it, so that nothing is missing before.
   const [empty, setEmpty] = useState(false);
   const lines = empty ? [...holidays, { date: '' }] : holidays;
@@ -147,11 +152,11 @@ function Exceptions({ holidays, put, today }: { holidays: Holiday[]; put: (holid
     const { readCalendar } = await loaded(() => import('./model/holidays'));
     const found = readCalendar(await file.arrayBuffer(), today);
     const now = latest.current;
-    if (!found) return setTold(t('notCalendar', { file: file.name }));
+    if (!found) return setTold({ text: t('notCalendar', { file: file.name }) });
     const fresh = found.holidays.filter((h) => !now.holidays.some((one) => one.date === h.date));
     if (fresh.length > 0) now.put([...now.holidays, ...fresh].sort((a, b) => (a.date < b.date ? -1 : 1)));
     const unread = found.unread.slice(0, 5).join(', ') + (found.unread.length > 5 ? ', …' : '');
-    setTold([t('importedDates', { n: fresh.length }), found.past > 0 && t('pastDates', { n: found.past }), unread && t('notRead', { what: unread })].filter(Boolean).join(' '));
+    setTold({ text: [t('importedDates', { n: fresh.length }), found.past > 0 && t('pastDates', { n: found.past }), unread && t('notRead', { what: unread })].filter(Boolean).join(' ') });
   };
   return (
     <div role="group" aria-label={t('exceptions')} className="exceptions">
@@ -175,7 +180,7 @@ function Exceptions({ holidays, put, today }: { holidays: Holiday[]; put: (holid
         <button type="button" className="btn sm" onClick={() => picker.current?.click()}>{t('importCalendar')}</button>
         <input ref={picker} type="file" accept=".ics,.ical,.vcs,text/calendar" hidden aria-label={t('importCalendar')} onChange={(e) => (e.target.files?.[0] && void load(e.target.files[0]), (e.target.value = ''))} />
       </div>
-      <p className="hint" role="status" dir="auto">{told}</p>
+      <p ref={result} className="hint" role="status" dir="auto">{told?.text}</p>
     </div>
   );
 }
