@@ -49,7 +49,7 @@ func TestSearchFindsWhatWasWritten(t *testing.T) {
 			"warranty": ken, "warranty-card.txt": ken, fmt.Sprintf("#%d ", mali.Number): thai,
 			"账": ken, "到": ken, "什么时候": ken, "款退": "", "เงินคืน": thai, "คืน": thai, "ฉันไม่": "",
 			"refunds": anna, "REFUND order": anna, "refund 退款": "", "twi": anna, "muller": anna, "müller": anna, "anna@shop.example": anna, "zx-4711": anna, "customer": anna, "退款": ken, "到账": ken,
-			"from:anna": anna, "from:ken refund": "", "queue:support is:live ken": ken, "is:ticket ken": "", `label:"new customer"`: anna, "status:closed anna": "", "status:new ken": ken,
+			"from:anna": anna, "from:ken refund": "", "queue:support is:live ken": ken, "is:ticket ken": "", `label:"new customer"`: anna, "status:closed anna": "", "status:new ken": ken, "status:waiting ken": ken,
 			"before:1999-01-01 anna": "", "after:1999-01-01 anna": anna, "/re.*fund/": "", `refund "`: anna, "anna label:": anna,
 		} {
 			convs, _ := r.found(t, agent, query)

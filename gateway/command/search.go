@@ -178,6 +178,9 @@ func (p *queryParser) add(t term) *protocol.Error {
 				c.Statuses = append(c.Statuses, s)
 			}
 		}
+		if strings.EqualFold(t.value, "waiting") { // what the console calls new
+			c.Statuses = append(c.Statuses, conv.Status_NEW)
+		}
 		if len(c.Statuses) == 0 {
 			return wrongQuery("no_status", t.value, "The status %q is not known. It is new, open, pending, on_hold, snoozed, resolved or closed.", t.value)
 		}
