@@ -225,8 +225,8 @@ function saveReport(live: Live, { definition: { metric, unit, zone }, rows }: Re
   const time = (INTERVALS as readonly string[]).includes(choice.by);
   const value = (row: ReportRow, column: Column) => {
     if (column === 'count' || column === 'of') return row[column] ?? 0;
-    if (column === 'share') return heightOf(row, unit) ?? '';
-    return row.count ? Math.round((row[`${column}_ms`] ?? 0) / 1000) : '';
+    if (column === 'share') return heightOf(row, unit)?.toFixed(4) ?? '';
+    return row.count ? Math.floor((row[`${column}_ms`] ?? 0) / 1000) : '';
   };
   const table = [
     [list('groupNames')[choice.by]!, ...COLUMNS[unit].map((c) => list('columnNames')[c]! + (unit === 'duration' && c !== 'count' ? ' (s)' : ''))],
