@@ -211,7 +211,7 @@ test('e-mails that are not sent and a mailbox that cannot be read are shown, and
   await problems.getByText(/The mailbox cannot be read since.*sign in/).waitFor();
   await look('problems', problems);
 
-  await problems.getByRole('button', { name: 'Send now: Cleo' }).click();
+  await problems.getByRole('button', { name: /^Send now.*Cleo/ }).click();
   await page.getByText('Sending has failed again.').first().waitFor();
   await shot(boss, 'failed-again');
 
