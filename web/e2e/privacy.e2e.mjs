@@ -129,6 +129,22 @@ test('an administrator sets how long an inbox keeps conversations', async () => 
   const admin = await place.open((s) => `/settings/inboxes/${s.ids.shop}/privacy`, { self: 'Lindiwe' });
   await admin.page.getByLabel('Keep conversations for').fill('90');
   await shoot('retention', admin.page);
-  await admin.page.getByRole('button', { name: 'Save', exact: true }).click();
-  await until(async () => (await admin.centre.config).inboxes.find((i) => i.id === admin.ids.shop).retention_days === 90, 'the period is stored');
+  const stored = async () => (await admin.centre.config).inboxes.find((i) => i.id === admin.ids.shop).retention_days;
+  const save = admin.page.getByRole('button', { name: 'Save', exact: true });
+  await admin.page.keyboard.press('Control+s');
+  await admin.page.getByText(/kept for 90 days and then erased for good/).waitFor();
+  await admin.page.getByText('older already: about 0').waitFor();
+  await accessible(admin, 'the question about retention');
+  await shoot('retention-ask', admin.page);
+  await admin.page.keyboard.press('Enter');
+  await admin.page.getByRole('dialog').waitFor({ state: 'detached' });
+  assert.ok(!(await stored()));
+  await save.click();
+  await admin.page.getByRole('button', { name: 'Save and erase' }).click();
+  await until(async () => (await stored()) === 90, 'the period is stored');
+  await save.waitFor({ state: 'detached' });
+
+  await admin.page.getByLabel('Keep conversations for').fill('100');
+  await save.click();
+  await until(async () => (await stored()) === 100, 'a longer period is stored without a question');
 });

@@ -12,10 +12,10 @@ import { useSave } from './savebar';
  */
 export function Leave() {
   const bench = useBench();
-  const save = useSave();
+  const [save, question] = useSave();
   const { edits } = useWork();
   useHold(edits.count > 0 ? t('whenSavedOrDiscarded') : '');
-  return <Unsaved changes={edits.count} save={save} discard={() => bench.discard()} stops={(to) => !to.startsWith('/settings')} />;
+  return <><Unsaved changes={edits.count} save={save} discard={() => bench.discard()} stops={(to) => !to.startsWith('/settings')} />{question}</>;
 }
 
 /** Asks before the address changes to a path that it stops, or the page is closed, while there are changes. */

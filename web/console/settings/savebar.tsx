@@ -1,4 +1,4 @@
-import { useCallback } from 'react';
+import { type ReactNode, useCallback, useState } from 'react';
 import { useLocation, useNavigate } from 'react-router';
 import { namesOf } from '../live/centre';
 import { tag } from '../speech';
@@ -10,16 +10,28 @@ import { useBench, useWork } from './bench-context';
 import { idOf, type Key, kindOf, type Thing } from './model/config';
 import type { Edits } from './model/edits';
 import { field } from './model/fields';
+import { shortened } from './model/retention';
 import { fieldId, pathOf } from './paths';
+import { RetentionAsk } from './retention';
 
-/** Returns a function that saves all changes. If a field is invalid, the first such field gets the focus. */
-export function useSave(): () => Promise<boolean> {
+/**
+ * Returns a function that saves all changes, and the question that it asks before changes that erase conversations; the caller renders it.
+ * If a field is invalid, the first such field gets the focus.
+ */
+export function useSave(): [save: () => Promise<boolean>, question: ReactNode] {
   const bench = useBench();
   const live = useLive();
   const jump = useJump();
-  return useCallback(async () => {
-    const { edits } = bench.state;
+  const [question, setQuestion] = useState<ReactNode>(null);
+  const save = useCallback(async () => {
+    const { edits, config: stored } = bench.state;
     if (edits.count === 0) return true;
+    const periods = stored ? shortened(stored, edits) : [];
+    if (periods.length > 0) {
+      const agreed = await new Promise<boolean>((answer) => setQuestion(<RetentionAsk periods={periods} answer={answer} />));
+      setQuestion(null);
+      if (!agreed) return false;
+    }
     const n = edits.count;
     const done = await bench.save();
     // The names from hello are older than this save. They are updated even after an error, because the other changes were
@@ -33,6 +45,7 @@ export function useSave(): () => Promise<boolean> {
     if (done === 'clash') requestAnimationFrame(() => document.getElementById('clashes')?.focus());
     return done === 'saved';
   }, [bench, live, jump]);
+  return [save, question];
 }
 
 /** Id of the field to focus once its page is shown; '' if there is none. */
@@ -83,11 +96,11 @@ function acts(edits: Edits): string {
 export function SaveBar() {
   const bench = useBench();
   const { edits, config, saving, refused, clashes, theirs } = useWork();
-  const save = useSave();
+  const [save, question] = useSave();
   const jump = useJump();
   const shown = edits.count > 0;
   // Registered even without changes, because the browser would otherwise offer to save the page.
-  useCommand('save', saving ? null : () => void save());
+  useCommand('save', saving ? null : () => void (question || save()));
   const { pathname } = useLocation();
   const navigate = useNavigate();
   const discard = () => {
@@ -101,6 +114,7 @@ export function SaveBar() {
   return (
     <>
       <div className="vh" role="status">{shown ? count('changesUnsaved', edits.count) : ''}</div>
+      {question}
       {shown && (
         <section className="save" aria-label={t('changesNotSaved')}>
           <span className="chip warn" title={names.join(', ')}>{count('changes', edits.count)}</span>
