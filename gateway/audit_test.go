@@ -122,3 +122,40 @@ func TestAuditHasDeeds(t *testing.T) {
 		}
 	})
 }
+
+func TestAuditHasRemovalsAndDisplayLinks(t *testing.T) {
+	withLists(t, func(r *rig) {
+		supervisor := r.as(command.Supervisor)
+		of := protocol.OfConv{Conv: must[protocol.StartOK](t, r.call(visitor(1), "start", protocol.Start{Text: "Hello", Name: "Anna"})).Conv}
+		row := must[protocol.RowOK](t, r.call(supervisor, "view", of)).Row
+		do := func(cmd string, body any) {
+			t.Helper()
+			time.Sleep(time.Second)
+			if a := r.call(supervisor, cmd, body); a.status != 200 {
+				t.Fatalf("%s: %s", cmd, a.body)
+			}
+		}
+		do("make_display", protocol.Team{Name: "Hall", Queues: []string{row.Queue.ID}})
+		link := must[protocol.DisplaysOK](t, r.call(supervisor, "displays", protocol.Empty{})).Displays[0]
+		if link.Name != "Hall" {
+			t.Errorf("the link: %+v", link)
+		}
+		do("end_display", protocol.EndDisplay{ID: link.ID})
+		for _, cmd := range []string{"delete", "restore", "erase", "erase"} {
+			do(cmd, of)
+		}
+		do("erase", protocol.Erase{Contact: row.Contact})
+		for kind, want := range map[string]string{
+			"display": "Sofia ended Hall 0;Sofia made Hall 0;",
+			"removal": fmt.Sprintf("Sofia erased %s 0;Sofia erased  %[2]d;Sofia restored  %[2]d;Sofia deleted  %[2]d;", row.Contact, row.Number),
+		} {
+			got := ""
+			for _, e := range must[protocol.AuditOK](t, r.call(r.as(command.Administrator), "audit", protocol.Audit{Kind: kind})).Entries {
+				got += fmt.Sprintf("%s %s %s %d;", e.By.Name, e.Did, e.Team+e.Contact, e.Number)
+			}
+			if got != want {
+				t.Errorf("%s: got %q, want %q", kind, got, want)
+			}
+		}
+	})
+}

@@ -234,3 +234,17 @@ func TestListsByColumnAndFilter(t *testing.T) {
 		}
 	})
 }
+
+func TestPagesAreToldWhetherAHiddenConversationIsErased(t *testing.T) {
+	for cmd, want := range map[string]string{"delete": `{}`, "erase": `{"erased":true}`} {
+		t.Run(cmd, func(t *testing.T) {
+			inCentre(t, func(h *testCentre) {
+				marta, ines, anna, conv := answered(h)
+				done[protocol.Empty](ines.wsClient, cmd, protocol.OfConv{Conv: conv})
+				for _, page := range []*wsClient{marta.wsClient, anna.wsClient} {
+					page.until(func(f frame) bool { return f.Ev == "hidden" && f.Conv == conv && string(f.Body) == want })
+				}
+			})
+		})
+	}
+}

@@ -9,16 +9,20 @@ import (
 )
 
 const (
-	maxExported = 200 // characters of a file name
-	deedsSince  = 3   // cluster version
+	maxNamed   = 200 // characters of the name of a file or of a link
+	deedsSince = 3   // cluster version
 )
+
+func validName(name string) bool {
+	return utf8.ValidString(name) && utf8.RuneCountInString(name) <= maxNamed
+}
 
 // noteDeed records what the agent did, for the audit log. Only a conversation knows that it was taken over.
 func (m *Machine) noteDeed(c *agt.Deed, by event.Author, env *entity.Env) (entity.Outcome, error) {
 	switch {
 	case env.ClusterVersion < deedsSince:
 		return entity.Outcome{}, entity.ErrClusterVersion
-	case c.Body == nil || !utf8.ValidString(c.GetExported()) || utf8.RuneCountInString(c.GetExported()) > maxExported:
+	case c.Body == nil || !validName(c.GetExported()+c.GetDisplayMade()+c.GetDisplayEnded()):
 		return entity.Outcome{}, entity.ErrInvalid
 	case c.GetTakenOver() != nil && by.Kind != event.Actor_ENTITY:
 		return entity.Outcome{}, entity.ErrForbidden

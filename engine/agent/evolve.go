@@ -78,7 +78,7 @@ func (m *Machine) applySignIn(body *agt.Event) {
 		m.dropLink(string(ev.LinkRedeemed.Hash))
 	case *agt.Event_TokenOpened:
 		k := string(ev.TokenOpened.TokenHash)
-		m.tokens[k] = &agt.Token{TokenHash: ev.TokenOpened.TokenHash, Until: ev.TokenOpened.Until, Since: ev.TokenOpened.Since}
+		m.tokens[k] = &agt.Token{TokenHash: ev.TokenOpened.TokenHash, Until: ev.TokenOpened.Until, Since: ev.TokenOpened.Since, Name: ev.TokenOpened.Name}
 		m.touch(rowToken, ev.TokenOpened.TokenHash)
 	case *agt.Event_TokenClosed:
 		m.dropToken(string(ev.TokenClosed.TokenHash))

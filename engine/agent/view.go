@@ -29,7 +29,7 @@ func (m *Machine) View(self id.ID, c *centre.Config) *agt.View {
 	}
 	slices.SortStableFunc(v.Reservations, func(a, b *agt.Reservation) int { return cmp.Compare(a.Since, b.Since) })
 	for _, k := range sortedKeys(m.tokens) {
-		v.Tokens = append(v.Tokens, &agt.Token{TokenHash: []byte(k), Until: m.tokens[k].Until, Since: m.tokens[k].Since})
+		v.Tokens = append(v.Tokens, &agt.Token{TokenHash: []byte(k), Until: m.tokens[k].Until, Since: m.tokens[k].Since, Name: m.tokens[k].Name})
 	}
 	for _, k := range sortedKeys(m.push) {
 		v.PushSubscriptions = append(v.PushSubscriptions, m.push[k])

@@ -35,6 +35,8 @@ const (
 	EntryKind_EXPORT           EntryKind = 4 // a list, a report or settings were saved as a file
 	EntryKind_OBSERVED         EntryKind = 5 // somebody opened the conversation of somebody else
 	EntryKind_TAKE_OVER        EntryKind = 6 // somebody took the conversation of somebody else
+	EntryKind_REMOVAL          EntryKind = 7 // somebody deleted, restored or erased a conversation, or erased a customer
+	EntryKind_DISPLAY          EntryKind = 8 // somebody made or ended a link for wall displays
 )
 
 // Enum value maps for EntryKind.
@@ -47,6 +49,8 @@ var (
 		4: "EXPORT",
 		5: "OBSERVED",
 		6: "TAKE_OVER",
+		7: "REMOVAL",
+		8: "DISPLAY",
 	}
 	EntryKind_value = map[string]int32{
 		"ENTRY_KIND_UNSET": 0,
@@ -56,6 +60,8 @@ var (
 		"EXPORT":           4,
 		"OBSERVED":         5,
 		"TAKE_OVER":        6,
+		"REMOVAL":          7,
+		"DISPLAY":          8,
 	}
 )
 
@@ -98,7 +104,7 @@ type Entry struct {
 	After         *cfg.Event             `protobuf:"bytes,7,opt,name=after,proto3" json:"after,omitempty"`
 	Secrets       []string               `protobuf:"bytes,8,rep,name=secrets,proto3" json:"secrets,omitempty"` // those that were changed
 	State         *State                 `protobuf:"bytes,9,opt,name=state,proto3" json:"state,omitempty"`     // STATE: of the entity, an agent
-	Deed          *agt.Deed              `protobuf:"bytes,10,opt,name=deed,proto3" json:"deed,omitempty"`      // EXPORT, OBSERVED and TAKE_OVER
+	Deed          *agt.Deed              `protobuf:"bytes,10,opt,name=deed,proto3" json:"deed,omitempty"`      // EXPORT and the kinds after it
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -627,7 +633,7 @@ const file_engine_audit_audit_proto_rawDesc = "" +
 	"\x06shards\x18\x02 \x03(\rR\x06shards\"P\n" +
 	"\vAgentStates\x12\x14\n" +
 	"\x05agent\x18\x01 \x01(\fR\x05agent\x12+\n" +
-	"\x06states\x18\x02 \x03(\v2\x13.parley.audit.StateR\x06states*o\n" +
+	"\x06states\x18\x02 \x03(\v2\x13.parley.audit.StateR\x06states*\x89\x01\n" +
 	"\tEntryKind\x12\x14\n" +
 	"\x10ENTRY_KIND_UNSET\x10\x00\x12\f\n" +
 	"\bSETTINGS\x10\x01\x12\n" +
@@ -637,7 +643,9 @@ const file_engine_audit_audit_proto_rawDesc = "" +
 	"\n" +
 	"\x06EXPORT\x10\x04\x12\f\n" +
 	"\bOBSERVED\x10\x05\x12\r\n" +
-	"\tTAKE_OVER\x10\x06B\x15Z\x13parley/engine/auditb\x06proto3"
+	"\tTAKE_OVER\x10\x06\x12\v\n" +
+	"\aREMOVAL\x10\a\x12\v\n" +
+	"\aDISPLAY\x10\bB\x15Z\x13parley/engine/auditb\x06proto3"
 
 var (
 	file_engine_audit_audit_proto_rawDescOnce sync.Once

@@ -18,6 +18,10 @@ func DeedNoted(e *event.Event, agent id.ID) *Entry {
 		kind = EntryKind_OBSERVED
 	case *agt.Deed_TakenOver:
 		kind = EntryKind_TAKE_OVER
+	case *agt.Deed_Deleted, *agt.Deed_Restored, *agt.Deed_Erased, *agt.Deed_ErasedContact:
+		kind = EntryKind_REMOVAL
+	case *agt.Deed_DisplayMade, *agt.Deed_DisplayEnded:
+		kind = EntryKind_DISPLAY
 	default:
 		return nil
 	}

@@ -38,7 +38,7 @@ const (
 var displays = []*Command{
 	blocking(ask[protocol.Team, protocol.LinkOK](Command{Name: "make_display", From: Supervisor, Does: "Create a link that shows the figures of some queues without signing in, for a year."}, makeDisplay)),
 	read[protocol.Empty, protocol.DisplaysOK](Command{Name: "displays", From: Supervisor, Does: "List one's own links for wall displays."}, listDisplays),
-	ask[protocol.EndDisplay, protocol.Empty](Command{Name: "end_display", From: Supervisor, Does: "End a link for wall displays."}, endDisplay),
+	blocking(ask[protocol.EndDisplay, protocol.Empty](Command{Name: "end_display", From: Supervisor, Does: "End a link for wall displays."}, endDisplay)),
 }
 
 // DisplayToken returns the hash under which a link is stored. It covers the team, so nobody can change which queues the link shows.
@@ -78,8 +78,9 @@ func makeDisplay(ctx context.Context, x *Exec, b *protocol.Team) (plan, *protoco
 	if len(present.Displays) >= maxDisplays && !repeated {
 		return plan{}, invalid("link").Say("You have %d links for wall displays. End one of them first.", maxDisplays)
 	}
-	c := &agt.Command{Body: &agt.Command_OpenToken{OpenToken: &agt.OpenToken{TokenHash: token, ValidMs: displayLife.Milliseconds()}}}
-	return plan{target: id.Ref{Kind: id.Agent, ID: x.Caller.ID}, body: c, ok: func(event.Message) any { return &protocol.LinkOK{Link: link} }}, nil
+	c := &agt.Command{Body: &agt.Command_OpenToken{OpenToken: &agt.OpenToken{TokenHash: token, ValidMs: displayLife.Milliseconds(), Name: b.Name}}}
+	return plan{target: id.Ref{Kind: id.Agent, ID: x.Caller.ID}, body: c, ok: func(event.Message) any { return &protocol.LinkOK{Link: link} },
+		then: x.noted(&agt.Deed{Body: &agt.Deed_DisplayMade{DisplayMade: b.Name}})}, nil
 }
 
 func listDisplays(ctx context.Context, x *Exec, _ *protocol.Empty) (*protocol.DisplaysOK, *protocol.Error) {
@@ -87,20 +88,27 @@ func listDisplays(ctx context.Context, x *Exec, _ *protocol.Empty) (*protocol.Di
 	ok := &protocol.DisplaysOK{Displays: []protocol.DisplayLink{}}
 	for _, t := range v.GetTokens() {
 		if bytes.HasPrefix(t.TokenHash, []byte(displayMark)) && t.Until > x.Now().UnixMilli() {
-			ok.Displays = append(ok.Displays, protocol.DisplayLink{ID: displayID(t.TokenHash), Since: t.Since, Until: t.Until})
+			ok.Displays = append(ok.Displays, protocol.DisplayLink{ID: displayID(t.TokenHash), Name: t.Name, Since: t.Since, Until: t.Until})
 		}
 	}
 	slices.SortFunc(ok.Displays, func(a, b protocol.DisplayLink) int { return int(a.Since - b.Since) })
 	return ok, err
 }
 
-func endDisplay(_ context.Context, x *Exec, b *protocol.EndDisplay) (plan, *protocol.Error) {
+func endDisplay(ctx context.Context, x *Exec, b *protocol.EndDisplay) (plan, *protocol.Error) {
 	token, err := hex.DecodeString(b.ID)
 	if err != nil || len(token) != sha256.Size-len(displayMark) {
 		return plan{}, invalid("id")
 	}
 	c := &agt.Command{Body: &agt.Command_CloseToken{CloseToken: &agt.CloseToken{TokenHash: append([]byte(displayMark), token...)}}}
-	return plan{target: id.Ref{Kind: id.Agent, ID: x.Caller.ID}, body: c}, nil
+	p := plan{target: x.Caller.Own(), body: c}
+	present, bad := listDisplays(ctx, x, nil)
+	for _, d := range present.Displays {
+		if d.ID == hex.EncodeToString(token) {
+			p.then = x.noted(&agt.Deed{Body: &agt.Deed_DisplayEnded{DisplayEnded: d.Name}})
+		}
+	}
+	return p, bad
 }
 
 // viewOf reads the view of an entity. It is nil if nobody has used the entity yet.

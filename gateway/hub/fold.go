@@ -53,7 +53,7 @@ func applyAgentEvent(v *agt.View, e *event.Event, m *agt.Event) *agt.View {
 	case *agt.Event_SessionDisconnected:
 		n.Connected = b.SessionDisconnected.GraceUntil == 0
 	case *agt.Event_TokenOpened: // or renewed
-		n.Tokens = append(without(n.Tokens, b.TokenOpened.TokenHash), &agt.Token{TokenHash: b.TokenOpened.TokenHash, Until: b.TokenOpened.Until, Since: b.TokenOpened.Since})
+		n.Tokens = append(without(n.Tokens, b.TokenOpened.TokenHash), &agt.Token{TokenHash: b.TokenOpened.TokenHash, Until: b.TokenOpened.Until, Since: b.TokenOpened.Since, Name: b.TokenOpened.Name})
 	case *agt.Event_TokenClosed:
 		n.Tokens = without(n.Tokens, b.TokenClosed.TokenHash)
 	}

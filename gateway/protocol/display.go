@@ -48,6 +48,7 @@ type DisplaysOK struct {
 // DisplayLink is a link for a wall display, without its secret.
 type DisplayLink struct {
 	ID    string `json:"id"`
+	Name  string `json:"name,omitempty" doc:"of its team; links from before cluster version 3 have none"`
 	Since int64  `json:"since"`
 	Until int64  `json:"until"`
 }

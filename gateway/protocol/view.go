@@ -159,6 +159,11 @@ type ConvPush struct {
 	Conv Conv `json:"conv"`
 }
 
+// HiddenPush says that the reader may not read a conversation any more.
+type HiddenPush struct {
+	Erased bool `json:"erased,omitempty" doc:"it was erased for good, so the client should remove what it keeps of it"`
+}
+
 // Pushes are all kinds of frames without a seq.
 var Pushes = []Kind{
 	{"queue", QueuePush{}},
@@ -172,7 +177,7 @@ var Pushes = []Kind{
 	{"me", Me{}},
 	{"row", RowOK{}},
 	{"conv", ConvPush{}},
-	{"hidden", Empty{}},
+	{"hidden", HiddenPush{}},
 	{"queues", QueuesPush{}},
 	{"agents", AgentsPush{}},
 	{"bye", Bye{}},

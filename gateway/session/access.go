@@ -51,11 +51,21 @@ func (s *Session) dropHidden() {
 		case err.Row().Do == protocol.Retry:
 			again = true
 		default:
+			hidden := protocol.HiddenPush{Erased: s.erased(ctx, p.follow.View())}
 			s.unfollow(p.follow.Conv)
-			s.push(protocol.Push{Ev: "hidden", Conv: id.Format(id.Conversation, p.follow.Conv), Body: protocol.Empty{}})
+			s.push(protocol.Push{Ev: "hidden", Conv: id.Format(id.Conversation, p.follow.Conv), Body: hidden})
 		}
 	}
 	if again {
 		time.AfterFunc(meEvery, s.wake)
 	}
+}
+
+// erased reports whether a hidden conversation is erased. An erasure deletes it first, and the follow may have seen only that event.
+func (s *Session) erased(ctx context.Context, v *conv.View) bool {
+	if v.GetDeletedAt() != 0 && v.ErasedAt == 0 {
+		m, _ := s.server.Env.Backend.View(ctx, id.Ref{Kind: id.Conversation, ID: id.FromBytes(v.Id)}) // after an error it counts as deleted
+		v, _ = m.(*conv.View)
+	}
+	return v.GetErasedAt() != 0
 }

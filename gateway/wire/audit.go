@@ -13,13 +13,15 @@ import (
 	"parley/engine/centre"
 	"parley/engine/event"
 	"parley/engine/id"
+	"parley/engine/msg/agt"
 	"parley/engine/msg/cfg"
 	"parley/gateway/protocol"
 )
 
 // entryKinds contains the names of the kinds of entries in the protocol.
 var entryKinds = map[audit.EntryKind]string{audit.EntryKind_SETTINGS: "settings", audit.EntryKind_RIGHTS: "rights", audit.EntryKind_STATE: "state",
-	audit.EntryKind_EXPORT: "export", audit.EntryKind_OBSERVED: "observed", audit.EntryKind_TAKE_OVER: "take_over"}
+	audit.EntryKind_EXPORT: "export", audit.EntryKind_OBSERVED: "observed", audit.EntryKind_TAKE_OVER: "take_over",
+	audit.EntryKind_REMOVAL: "removal", audit.EntryKind_DISPLAY: "display"}
 
 // EntryKindOf parses the kind of an entry of the audit log.
 func EntryKindOf(word string) (audit.EntryKind, bool) {
@@ -46,14 +48,7 @@ func AuditEntry(e *audit.Entry, c *centre.Config) protocol.AuditEntry {
 		out.State = &state
 	}
 	if d := e.Deed; d != nil {
-		out.File = d.GetExported()
-		of := d.GetObserved()
-		if of == nil {
-			of = d.GetTakenOver()
-		}
-		if of != nil {
-			out.Conv, out.Number, out.Owner = id.Format(id.Conversation, id.FromBytes(of.Id)), of.Number, (&Scope{Config: c}).agentOrNone(of.Owner)
-		}
+		addDeed(&out, d, c)
 	}
 	if e.After == nil {
 		return out
@@ -64,6 +59,33 @@ func AuditEntry(e *audit.Entry, c *centre.Config) protocol.AuditEntry {
 		out.Changes = append(out.Changes, protocol.AuditChange{Field: name, Secret: true})
 	}
 	return out
+}
+
+func addDeed(out *protocol.AuditEntry, d *agt.Deed, c *centre.Config) {
+	var of *agt.Deed_Conversation
+	switch b := d.Body.(type) {
+	case *agt.Deed_Exported:
+		out.File = b.Exported
+	case *agt.Deed_Observed:
+		of = b.Observed
+	case *agt.Deed_TakenOver:
+		of = b.TakenOver
+	case *agt.Deed_Deleted:
+		out.Did, of = "deleted", b.Deleted
+	case *agt.Deed_Restored:
+		out.Did, of = "restored", b.Restored
+	case *agt.Deed_Erased:
+		out.Did, of = "erased", b.Erased
+	case *agt.Deed_ErasedContact:
+		out.Did, out.Contact = "erased", id.Format(id.Contact, id.FromBytes(b.ErasedContact))
+	case *agt.Deed_DisplayMade:
+		out.Did, out.Team = "made", b.DisplayMade
+	case *agt.Deed_DisplayEnded:
+		out.Did, out.Team = "ended", b.DisplayEnded
+	}
+	if of != nil {
+		out.Conv, out.Number, out.Owner = id.Format(id.Conversation, id.FromBytes(of.Id)), of.Number, (&Scope{Config: c}).agentOrNone(of.Owner)
+	}
 }
 
 // AgentState returns a state of an agent.

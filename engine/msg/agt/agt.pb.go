@@ -1152,6 +1152,7 @@ type OpenToken struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	TokenHash     []byte                 `protobuf:"bytes,1,opt,name=token_hash,json=tokenHash,proto3" json:"token_hash,omitempty"`
 	ValidMs       int64                  `protobuf:"varint,2,opt,name=valid_ms,json=validMs,proto3" json:"valid_ms,omitempty"`
+	Name          string                 `protobuf:"bytes,3,opt,name=name,proto3" json:"name,omitempty"` // of a link for wall displays; ignored before cluster version 3
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1198,6 +1199,13 @@ func (x *OpenToken) GetValidMs() int64 {
 		return x.ValidMs
 	}
 	return 0
+}
+
+func (x *OpenToken) GetName() string {
+	if x != nil {
+		return x.Name
+	}
+	return ""
 }
 
 type CloseToken struct {
@@ -2604,6 +2612,7 @@ type TokenOpened struct {
 	TokenHash     []byte                 `protobuf:"bytes,1,opt,name=token_hash,json=tokenHash,proto3" json:"token_hash,omitempty"`
 	Until         int64                  `protobuf:"varint,2,opt,name=until,proto3" json:"until,omitempty"`
 	Since         int64                  `protobuf:"varint,3,opt,name=since,proto3" json:"since,omitempty"` // of the sign-in; 0 = not told
+	Name          string                 `protobuf:"bytes,4,opt,name=name,proto3" json:"name,omitempty"`    // of a link for wall displays; since cluster version 3
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2657,6 +2666,13 @@ func (x *TokenOpened) GetSince() int64 {
 		return x.Since
 	}
 	return 0
+}
+
+func (x *TokenOpened) GetName() string {
+	if x != nil {
+		return x.Name
+	}
+	return ""
 }
 
 type TokenClosed struct {
@@ -3053,6 +3069,12 @@ type Deed struct {
 	//	*Deed_Exported
 	//	*Deed_Observed
 	//	*Deed_TakenOver
+	//	*Deed_Deleted
+	//	*Deed_Restored
+	//	*Deed_Erased
+	//	*Deed_ErasedContact
+	//	*Deed_DisplayMade
+	//	*Deed_DisplayEnded
 	Body          isDeed_Body `protobuf_oneof:"body"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -3122,6 +3144,60 @@ func (x *Deed) GetTakenOver() *Deed_Conversation {
 	return nil
 }
 
+func (x *Deed) GetDeleted() *Deed_Conversation {
+	if x != nil {
+		if x, ok := x.Body.(*Deed_Deleted); ok {
+			return x.Deleted
+		}
+	}
+	return nil
+}
+
+func (x *Deed) GetRestored() *Deed_Conversation {
+	if x != nil {
+		if x, ok := x.Body.(*Deed_Restored); ok {
+			return x.Restored
+		}
+	}
+	return nil
+}
+
+func (x *Deed) GetErased() *Deed_Conversation {
+	if x != nil {
+		if x, ok := x.Body.(*Deed_Erased); ok {
+			return x.Erased
+		}
+	}
+	return nil
+}
+
+func (x *Deed) GetErasedContact() []byte {
+	if x != nil {
+		if x, ok := x.Body.(*Deed_ErasedContact); ok {
+			return x.ErasedContact
+		}
+	}
+	return nil
+}
+
+func (x *Deed) GetDisplayMade() string {
+	if x != nil {
+		if x, ok := x.Body.(*Deed_DisplayMade); ok {
+			return x.DisplayMade
+		}
+	}
+	return ""
+}
+
+func (x *Deed) GetDisplayEnded() string {
+	if x != nil {
+		if x, ok := x.Body.(*Deed_DisplayEnded); ok {
+			return x.DisplayEnded
+		}
+	}
+	return ""
+}
+
 type isDeed_Body interface {
 	isDeed_Body()
 }
@@ -3138,11 +3214,47 @@ type Deed_TakenOver struct {
 	TakenOver *Deed_Conversation `protobuf:"bytes,372,opt,name=taken_over,json=takenOver,proto3,oneof"`
 }
 
+type Deed_Deleted struct {
+	Deleted *Deed_Conversation `protobuf:"bytes,373,opt,name=deleted,proto3,oneof"` // without an owner, as the next two
+}
+
+type Deed_Restored struct {
+	Restored *Deed_Conversation `protobuf:"bytes,374,opt,name=restored,proto3,oneof"`
+}
+
+type Deed_Erased struct {
+	Erased *Deed_Conversation `protobuf:"bytes,375,opt,name=erased,proto3,oneof"`
+}
+
+type Deed_ErasedContact struct {
+	ErasedContact []byte `protobuf:"bytes,376,opt,name=erased_contact,json=erasedContact,proto3,oneof"`
+}
+
+type Deed_DisplayMade struct {
+	DisplayMade string `protobuf:"bytes,377,opt,name=display_made,json=displayMade,proto3,oneof"` // a link for wall displays, by the name of its team
+}
+
+type Deed_DisplayEnded struct {
+	DisplayEnded string `protobuf:"bytes,378,opt,name=display_ended,json=displayEnded,proto3,oneof"`
+}
+
 func (*Deed_Exported) isDeed_Body() {}
 
 func (*Deed_Observed) isDeed_Body() {}
 
 func (*Deed_TakenOver) isDeed_Body() {}
+
+func (*Deed_Deleted) isDeed_Body() {}
+
+func (*Deed_Restored) isDeed_Body() {}
+
+func (*Deed_Erased) isDeed_Body() {}
+
+func (*Deed_ErasedContact) isDeed_Body() {}
+
+func (*Deed_DisplayMade) isDeed_Body() {}
+
+func (*Deed_DisplayEnded) isDeed_Body() {}
 
 // PushSubscription is a browser that shows notifications while no page of it is open (RFC 8030): a row named by the sign-in.
 type PushSubscription struct {
@@ -3811,6 +3923,7 @@ type Token struct {
 	TokenHash     []byte                 `protobuf:"bytes,1,opt,name=token_hash,json=tokenHash,proto3" json:"token_hash,omitempty"`
 	Until         int64                  `protobuf:"varint,2,opt,name=until,proto3" json:"until,omitempty"`
 	Since         int64                  `protobuf:"varint,3,opt,name=since,proto3" json:"since,omitempty"` // of the sign-in; 0 = not told
+	Name          string                 `protobuf:"bytes,4,opt,name=name,proto3" json:"name,omitempty"`    // of a link for wall displays
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3864,6 +3977,13 @@ func (x *Token) GetSince() int64 {
 		return x.Since
 	}
 	return 0
+}
+
+func (x *Token) GetName() string {
+	if x != nil {
+		return x.Name
+	}
+	return ""
 }
 
 // Head is an agent without its rows (reservations, sessions, work done, tokens, links, password). Written with every batch.
@@ -4269,11 +4389,12 @@ const file_engine_msg_agt_agt_proto_rawDesc = "" +
 	"\x04hash\x18\x01 \x01(\fR\x04hash\x12\x1d\n" +
 	"\n" +
 	"token_hash\x18\x02 \x01(\fR\ttokenHash\x12\x19\n" +
-	"\bvalid_ms\x18\x03 \x01(\x03R\avalidMs\"E\n" +
+	"\bvalid_ms\x18\x03 \x01(\x03R\avalidMs\"Y\n" +
 	"\tOpenToken\x12\x1d\n" +
 	"\n" +
 	"token_hash\x18\x01 \x01(\fR\ttokenHash\x12\x19\n" +
-	"\bvalid_ms\x18\x02 \x01(\x03R\avalidMs\"+\n" +
+	"\bvalid_ms\x18\x02 \x01(\x03R\avalidMs\x12\x12\n" +
+	"\x04name\x18\x03 \x01(\tR\x04name\"+\n" +
 	"\n" +
 	"CloseToken\x12\x1d\n" +
 	"\n" +
@@ -4379,12 +4500,13 @@ const file_engine_msg_agt_agt_proto_rawDesc = "" +
 	"\x04hash\x18\x01 \x01(\fR\x04hash\x12\x14\n" +
 	"\x05until\x18\x02 \x01(\x03R\x05until\"\"\n" +
 	"\fLinkRedeemed\x12\x12\n" +
-	"\x04hash\x18\x01 \x01(\fR\x04hash\"X\n" +
+	"\x04hash\x18\x01 \x01(\fR\x04hash\"l\n" +
 	"\vTokenOpened\x12\x1d\n" +
 	"\n" +
 	"token_hash\x18\x01 \x01(\fR\ttokenHash\x12\x14\n" +
 	"\x05until\x18\x02 \x01(\x03R\x05until\x12\x14\n" +
-	"\x05since\x18\x03 \x01(\x03R\x05since\",\n" +
+	"\x05since\x18\x03 \x01(\x03R\x05since\x12\x12\n" +
+	"\x04name\x18\x04 \x01(\tR\x04name\",\n" +
 	"\vTokenClosed\x12\x1d\n" +
 	"\n" +
 	"token_hash\x18\x01 \x01(\fR\ttokenHash\"'\n" +
@@ -4407,12 +4529,18 @@ const file_engine_msg_agt_agt_proto_rawDesc = "" +
 	"\fsubscription\x18\x01 \x01(\v2\x1c.parley.agt.PushSubscriptionR\fsubscription\"1\n" +
 	"\x10PushUnsubscribed\x12\x1d\n" +
 	"\n" +
-	"token_hash\x18\x01 \x01(\fR\ttokenHash\"\xfa\x01\n" +
+	"token_hash\x18\x01 \x01(\fR\ttokenHash\"\xa6\x04\n" +
 	"\x04Deed\x12\x1d\n" +
 	"\bexported\x18\xf2\x02 \x01(\tH\x00R\bexported\x12<\n" +
 	"\bobserved\x18\xf3\x02 \x01(\v2\x1d.parley.agt.Deed.ConversationH\x00R\bobserved\x12?\n" +
 	"\n" +
-	"taken_over\x18\xf4\x02 \x01(\v2\x1d.parley.agt.Deed.ConversationH\x00R\ttakenOver\x1aL\n" +
+	"taken_over\x18\xf4\x02 \x01(\v2\x1d.parley.agt.Deed.ConversationH\x00R\ttakenOver\x12:\n" +
+	"\adeleted\x18\xf5\x02 \x01(\v2\x1d.parley.agt.Deed.ConversationH\x00R\adeleted\x12<\n" +
+	"\brestored\x18\xf6\x02 \x01(\v2\x1d.parley.agt.Deed.ConversationH\x00R\brestored\x128\n" +
+	"\x06erased\x18\xf7\x02 \x01(\v2\x1d.parley.agt.Deed.ConversationH\x00R\x06erased\x12(\n" +
+	"\x0eerased_contact\x18\xf8\x02 \x01(\fH\x00R\rerasedContact\x12$\n" +
+	"\fdisplay_made\x18\xf9\x02 \x01(\tH\x00R\vdisplayMade\x12&\n" +
+	"\rdisplay_ended\x18\xfa\x02 \x01(\tH\x00R\fdisplayEnded\x1aL\n" +
 	"\fConversation\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\x12\x16\n" +
 	"\x06number\x18\x02 \x01(\x04R\x06number\x12\x14\n" +
@@ -4484,12 +4612,13 @@ const file_engine_msg_agt_agt_proto_rawDesc = "" +
 	"\atickets\x18\xaa\x01 \x01(\x05R\atickets\x12\"\n" +
 	"\fticket_limit\x18\xab\x01 \x01(\x05R\vticketLimit\x12\x0f\n" +
 	"\x02by\x18\x86\x03 \x01(\fR\x02by\x12\x11\n" +
-	"\x03say\x18\x87\x03 \x01(\tR\x03say\"R\n" +
+	"\x03say\x18\x87\x03 \x01(\tR\x03say\"f\n" +
 	"\x05Token\x12\x1d\n" +
 	"\n" +
 	"token_hash\x18\x01 \x01(\fR\ttokenHash\x12\x14\n" +
 	"\x05until\x18\x02 \x01(\x03R\x05until\x12\x14\n" +
-	"\x05since\x18\x03 \x01(\x03R\x05since\"\xac\x03\n" +
+	"\x05since\x18\x03 \x01(\x03R\x05since\x12\x12\n" +
+	"\x04name\x18\x04 \x01(\tR\x04name\"\xac\x03\n" +
 	"\x04Head\x12\x18\n" +
 	"\aversion\x18\x01 \x01(\x04R\aversion\x120\n" +
 	"\bpresence\x18\x02 \x01(\x0e2\x14.parley.agt.PresenceR\bpresence\x12\x16\n" +
@@ -4667,21 +4796,24 @@ var file_engine_msg_agt_agt_proto_depIdxs = []int32{
 	42, // 49: parley.agt.PushSubscribed.subscription:type_name -> parley.agt.PushSubscription
 	52, // 50: parley.agt.Deed.observed:type_name -> parley.agt.Deed.Conversation
 	52, // 51: parley.agt.Deed.taken_over:type_name -> parley.agt.Deed.Conversation
-	1,  // 52: parley.agt.Reservation.ask:type_name -> parley.agt.Ask
-	0,  // 53: parley.agt.Call.before:type_name -> parley.agt.Presence
-	0,  // 54: parley.agt.View.presence:type_name -> parley.agt.Presence
-	43, // 55: parley.agt.View.reservations:type_name -> parley.agt.Reservation
-	46, // 56: parley.agt.View.done:type_name -> parley.agt.Done
-	48, // 57: parley.agt.View.tokens:type_name -> parley.agt.Token
-	42, // 58: parley.agt.View.push_subscriptions:type_name -> parley.agt.PushSubscription
-	44, // 59: parley.agt.View.mentions:type_name -> parley.agt.Mention
-	0,  // 60: parley.agt.Head.presence:type_name -> parley.agt.Presence
-	45, // 61: parley.agt.Head.call:type_name -> parley.agt.Call
-	62, // [62:62] is the sub-list for method output_type
-	62, // [62:62] is the sub-list for method input_type
-	62, // [62:62] is the sub-list for extension type_name
-	62, // [62:62] is the sub-list for extension extendee
-	0,  // [0:62] is the sub-list for field type_name
+	52, // 52: parley.agt.Deed.deleted:type_name -> parley.agt.Deed.Conversation
+	52, // 53: parley.agt.Deed.restored:type_name -> parley.agt.Deed.Conversation
+	52, // 54: parley.agt.Deed.erased:type_name -> parley.agt.Deed.Conversation
+	1,  // 55: parley.agt.Reservation.ask:type_name -> parley.agt.Ask
+	0,  // 56: parley.agt.Call.before:type_name -> parley.agt.Presence
+	0,  // 57: parley.agt.View.presence:type_name -> parley.agt.Presence
+	43, // 58: parley.agt.View.reservations:type_name -> parley.agt.Reservation
+	46, // 59: parley.agt.View.done:type_name -> parley.agt.Done
+	48, // 60: parley.agt.View.tokens:type_name -> parley.agt.Token
+	42, // 61: parley.agt.View.push_subscriptions:type_name -> parley.agt.PushSubscription
+	44, // 62: parley.agt.View.mentions:type_name -> parley.agt.Mention
+	0,  // 63: parley.agt.Head.presence:type_name -> parley.agt.Presence
+	45, // 64: parley.agt.Head.call:type_name -> parley.agt.Call
+	65, // [65:65] is the sub-list for method output_type
+	65, // [65:65] is the sub-list for method input_type
+	65, // [65:65] is the sub-list for extension type_name
+	65, // [65:65] is the sub-list for extension extendee
+	0,  // [0:65] is the sub-list for field type_name
 }
 
 func init() { file_engine_msg_agt_agt_proto_init() }
@@ -4737,6 +4869,12 @@ func file_engine_msg_agt_agt_proto_init() {
 		(*Deed_Exported)(nil),
 		(*Deed_Observed)(nil),
 		(*Deed_TakenOver)(nil),
+		(*Deed_Deleted)(nil),
+		(*Deed_Restored)(nil),
+		(*Deed_Erased)(nil),
+		(*Deed_ErasedContact)(nil),
+		(*Deed_DisplayMade)(nil),
+		(*Deed_DisplayEnded)(nil),
 	}
 	type x struct{}
 	out := protoimpl.TypeBuilder{

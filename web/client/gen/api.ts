@@ -2178,7 +2178,7 @@ export interface components {
              * @description left out: everything
              * @enum {string}
              */
-            kind?: "settings" | "rights" | "state" | "export" | "observed" | "take_over";
+            kind?: "settings" | "rights" | "state" | "export" | "observed" | "take_over" | "removal" | "display";
             /**
              * Format: int64
              * @description 1 to 200; left out: 50
@@ -2212,15 +2212,22 @@ export interface components {
             by: components["schemas"]["AuditWho"];
             /** @description fields of the object */
             changes?: components["schemas"]["AuditChange"][];
+            /** @description the customer who was erased */
+            contact?: string;
             conv?: string;
             cursor: string;
+            /**
+             * @description of a removal or a display
+             * @enum {string}
+             */
+            did?: "deleted" | "restored" | "erased" | "made" | "ended";
             /** @description name of an export */
             file?: string;
             /**
-             * @description rights: agents that were added, or whose login, role, queues, access or account has changed; settings: all else of the configuration; state: an agent accepts conversations, has a break and so on; export: something was saved as a file; observed, take_over: the conversation of another agent was opened or taken
+             * @description rights: agents that were added, or whose login, role, queues, access or account has changed; settings: all else of the configuration; state: an agent accepts conversations, has a break and so on; export: something was saved as a file; observed, take_over: the conversation of another agent was opened or taken; removal: something was deleted, restored or erased; display: a link for wall displays was made or ended
              * @enum {string}
              */
-            kind: "settings" | "rights" | "state" | "export" | "observed" | "take_over";
+            kind: "settings" | "rights" | "state" | "export" | "observed" | "take_over" | "removal" | "display";
             /** @description the object was created */
             new?: boolean;
             /**
@@ -2233,6 +2240,8 @@ export interface components {
             /** @description who had the conversation */
             owner?: components["schemas"]["Named"];
             state?: components["schemas"]["AgentState"];
+            /** @description name of a link for wall displays */
+            team?: string;
         };
         AuditOK: {
             entries: components["schemas"]["AuditEntry"][];
@@ -2640,6 +2649,8 @@ export interface components {
         };
         DisplayLink: {
             id: string;
+            /** @description of its team; links from before cluster version 3 have none */
+            name?: string;
             /** Format: int64 */
             since: number;
             /** Format: int64 */
@@ -3504,6 +3515,10 @@ export interface components {
             resumed?: components["schemas"]["Resumed"][];
             self: components["schemas"]["Self"];
             session: string;
+        };
+        HiddenPush: {
+            /** @description it was erased for good, so the client should remove what it keeps of it */
+            erased?: boolean;
         };
         History: {
             /**
@@ -4480,7 +4495,7 @@ export interface components {
             /** @enum {string} */
             ev: "conv";
         } | {
-            body: components["schemas"]["Empty"];
+            body: components["schemas"]["HiddenPush"];
             conv?: string;
             /** @enum {string} */
             ev: "hidden";
