@@ -114,3 +114,26 @@ test('who gave no e-mail address is asked for it in the chat, and the agents see
   await until(async () => (await boss.call('list', {})).rows.some((r) => r.email === 'cy@example.org'), 'the address in the list');
   await one.context.close();
 });
+
+test('a customer who is erased in mid-sentence reads that the chat has ended, and goes on typing in a form without the name', async () => {
+  const shop = (await boss.call('config')).inboxes.find((i) => !i.anonymous);
+  const plain = { form: ['name', 'email'], form_required: ['name', 'email'], topics: [], consent: '', consent_link: '' };
+  await boss.call('put_inbox', { id: shop.id, name: shop.name, queue: shop.queue, ...plain });
+  const one = await place.visitor();
+  const { page, frame } = one;
+  await one.open();
+  await frame.getByLabel(/^Name/).fill('Olga Erased');
+  await frame.getByLabel(/^E-mail/).fill('olga@example.org');
+  await frame.getByLabel('How can we help?').fill('Hello');
+  await frame.getByRole('button', { name: 'Start the chat' }).click();
+  const listed = async () => (await boss.call('list', { text: 'Olga Erased' })).rows[0];
+  await until(listed, 'the conversation is listed');
+  await frame.locator('.tx textarea').pressSequentially('My address is ');
+  await boss.call('erase', { contact: (await listed()).contact });
+  await frame.locator('form').getByText('This chat has ended').waitFor();
+  await page.keyboard.type('Hauptstrasse 5');
+  assert.equal(await frame.getByLabel('How can we help?').inputValue(), 'My address is Hauptstrasse 5');
+  assert.deepEqual([await frame.getByLabel(/^Name/).inputValue(), await frame.getByLabel(/^E-mail/).inputValue()], ['', '']);
+  if (process.env.SHOTS) await page.screenshot({ path: `${process.env.SHOTS}/widget-erased.png` });
+  await one.context.close();
+});

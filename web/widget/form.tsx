@@ -1,5 +1,5 @@
 import type { Inbox, Start } from '@parley/client';
-import { useEffect, useRef, useState } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { blank } from '../kit/blank';
 import { oct } from '../kit/icons';
 import { emailFault } from './format';
@@ -54,8 +54,11 @@ export function Form({ session }: { session: Session }) {
   // The page may identify the visitor while they are typing; this fills in only the empty fields.
   useEffect(() => setTyped((now) => ({ ...now, name: now.name || known.name, email: now.email || known.email })), [known.name, known.email]);
 
-  useEffect(() => {
-    const empty = [...(form.current?.querySelectorAll<HTMLInputElement>('input:not([type=checkbox]), select, textarea') ?? [])].find((e) => !e.value);
+  useLayoutEffect(() => {
+    // A visitor whose chat was removed in mid-sentence goes on typing the message.
+    const text = session.removed && (document.getElementById(idOf(TEXT)) as HTMLTextAreaElement | null);
+    if (text) text.selectionStart = text.value.length;
+    const empty = text || [...(form.current?.querySelectorAll<HTMLInputElement>('input:not([type=checkbox]), select, textarea') ?? [])].find((e) => !e.value);
     if (session.host.focused) empty?.focus();
   }, [session.host.mode.open]);
 
@@ -118,6 +121,7 @@ export function Form({ session }: { session: Session }) {
   const control = (key: string) => ({ id: idOf(key), ...invalid(faults[key], idOf(key)) });
   return (
     <form ref={form} class="pad" style={calm} noValidate onSubmit={submit}>
+      {session.removed && <p><b>{t('hasEnded')}</b></p>}
       <p class="now" role="status">{session.byMail ? answerWords(inbox?.mail) : availabilityWords(open, inbox?.mail === true)}</p>
       {ticket && !only && other(t('chatInstead'))}
       {session.proactive && (

@@ -74,6 +74,25 @@ test('a conversation that was deleted disappears', async () => {
   expect([session.current, session.convs]).toEqual([null, []]);
 });
 
+test('a conversation that is erased leaves what was being typed, and no name or address', async () => {
+  const { world, session } = visitor();
+  const peer = await world.connect({ inbox: INBOX, conversations: [conv()] });
+  session.identity = { name: 'Olga', email: 'olga@example.org' };
+  session.keepDraft('cnv_1', 'My address is');
+  peer.say({ ev: 'hidden', conv: 'cnv_1', body: { erased: true } });
+  expect([session.removed, session.draft('new'), session.draft('cnv_1'), session.identity]).toEqual([true, 'My address is', '', { name: '', email: '' }]);
+});
+
+test('name and address are forgotten also if the conversation was erased while there was no connection', async () => {
+  const { world, session } = visitor();
+  const peer = await world.connect({ inbox: INBOX, conversations: [conv()] });
+  session.identity = { name: 'Olga', email: 'olga@example.org' };
+  peer.drop();
+  await world.pass(2000);
+  await world.connect({ inbox: INBOX, conversations: [] });
+  expect([session.removed, session.identity]).toEqual([true, { name: '', email: '' }]);
+});
+
 test('an estimate that did not come true is not told any longer', async () => {
   const { world, session } = visitor();
   const peer = await world.connect({ inbox: INBOX, conversations: [conv({ status: 'new', position: 4 })] });

@@ -104,6 +104,8 @@ export class Session extends Emitter<{ change: null; say: string }> {
   formFault: Item['error'] | null = null;
   /** The proactive message that the visitor is answering; it is sent with their first message. */
   proactive: Proactive | null = null;
+  /** The conversation on screen was deleted or erased; the form says that it has ended. */
+  removed = false;
   /** The server has a newer version of this frame. */
   newer = false;
   /** The conversation that was rated in this tab, for which a thank-you is shown. */
@@ -264,6 +266,7 @@ export class Session extends Emitter<{ change: null; say: string }> {
     if (conv !== this.current) this.view.below = 0;
     this.current = conv;
     if (conv && conv !== NEW) this.#load(conv);
+    this.removed = false;
     this.#seen();
     this.#change();
   }
@@ -286,6 +289,7 @@ export class Session extends Emitter<{ change: null; say: string }> {
   /** Starts a conversation, or a ticket if the answers have a subject. */
   begin(who: Identity, text: string, answers: Pick<Start, 'topic' | 'consent' | 'answers'> | (Pick<Ticket, 'topic' | 'consent' | 'fields'> & { subject: string }) = {}): void {
     this.formFault = null;
+    this.removed = false;
     this.identity = who;
     this.current = NEW;
     this.outbox.post(NEW, {
@@ -504,6 +508,10 @@ export class Session extends Emitter<{ change: null; say: string }> {
       return { ...c, unread: 0 };
     });
     for (const conv of this.#uncounted.keys()) this.#load(conv);
+    // Conversations may have been erased while the page was closed or had no connection.
+    const last = this.#store.get(`${this.#prefix}last`);
+    if (this.convs[0]) this.#store.set(`${this.#prefix}last`, this.convs[0].conv);
+    else if (last) this.#removeConv(last);
     const { env } = this.connection;
     if (this.#lostAt > 0 && env.now() - this.#lostAt >= OUTAGE_MS) {
       this.caughtUp = 0;
@@ -555,6 +563,7 @@ export class Session extends Emitter<{ change: null; say: string }> {
     this.#thread(event.conv).add(event);
     if (event.ev === 'assigned') this.#places.delete(event.conv);
     if (event.ev === 'started') this.#describe();
+    if (!known) this.#store.set(`${this.#prefix}last`, event.conv);
     // The conversation was started in another tab while this one shows the form.
     if (!known && this.current === null) this.current = event.conv;
     if (event.ev === 'message') {
@@ -718,12 +727,25 @@ export class Session extends Emitter<{ change: null; say: string }> {
     this.#tellHost();
   }
 
-  /** The conversation was deleted. */
+  /**
+   * The conversation was deleted or erased. What was being typed goes into the form. Name and address are forgotten, unless the page has
+   * set them.
+   */
   #removeConv(conv: string): void {
     this.connection.streams.forget(conv);
     this.#threads.delete(conv);
     this.convs = this.convs.filter((c) => c.conv !== conv);
-    if (this.current === conv) this.current = null;
+    if (this.current === conv) {
+      const unsent = this.outbox.of(conv).map((i) => i.text);
+      this.keepDraft(NEW, [this.draft(NEW), ...unsent, this.draft(conv)].filter(Boolean).join('\n'));
+      this.current = this.convs[0] ? NEW : null;
+      this.removed = true;
+      this.emit('say', t('hasEnded'));
+    }
+    for (const { key } of this.outbox.of(conv)) this.outbox.discard(key);
+    this.keepDraft(conv, '');
+    if (!this.convs[0]) this.#store.remove(`${this.#prefix}last`);
+    if (!this.user) this.#store.remove(`${this.#prefix}who`);
     this.#tellHost();
   }
 
