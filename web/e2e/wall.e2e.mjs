@@ -144,14 +144,17 @@ test('a wall display shows the figures of a team without signing in, until its l
   await page.getByRole('checkbox', { name: 'Sales' }).check();
   await page.getByRole('button', { name: 'Make a link' }).click();
   const address = await page.getByRole('textbox', { name: 'Link for a wall display' }).inputValue();
+  await page.getByRole('button', { name: /^End Shop & Sales / }).waitFor();
   await accessible(one, 'a new link for a wall display');
   if (process.env.SHOTS) await page.screenshot({ path: `${process.env.SHOTS}/wall-link.png` });
 
-  const screen = await context.browser().newContext({ viewport: { width: 1360, height: 800 }, locale: 'en-GB' });
+  const screen = await context.browser().newContext({ viewport: { width: 1920, height: 1080 }, locale: 'en-GB' });
   const display = await screen.newPage();
   await display.goto(address);
   await display.getByRole('heading', { name: 'Shop & Sales' }).waitFor();
   await display.getByRole('row', { name: /Sales.* 3 / }).waitFor();
+  const [figure, table] = [await display.locator('.kpi .v').first().boundingBox(), await display.getByRole('table').boundingBox()];
+  assert.ok(figure.height > 100 && table.y + table.height > 1000 && table.y + table.height <= 1080, 'the figures fill the screen');
   await accessible({ page: display }, 'a wall display');
   if (process.env.SHOTS) await display.screenshot({ path: `${process.env.SHOTS}/wall-display.png` });
   await display.setViewportSize({ width: 360, height: 740 });

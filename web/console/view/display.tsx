@@ -1,5 +1,5 @@
 import type { DisplayOK } from '@parley/client';
-import { useEffect, useState } from 'react';
+import { type CSSProperties, useEffect, useState } from 'react';
 import { useLocation, useSearchParams } from 'react-router';
 import { clock } from '../format/clock';
 import { ask } from '../live/ask';
@@ -59,18 +59,20 @@ export function Display() {
   if (problem === 'ended') return <main className="sheet"><h1 className="vh">{t('wall')}</h1><Empty icon="warn" title={t('displayEnded')}>{t('displayEndedWhy')}</Empty></main>;
   const worst = queues.some((q) => q.tone === 'bad') ? 'bad' : queues.some((q) => q.tone === 'warn') ? 'warn' : '';
   const longest = queues.filter((q) => !q.closed && q.oldest_since !== undefined).sort((a, b) => b.wait - a.wait)[0];
-  const figures: [string, string, string, Tone][] = ok
+  const unserved = queues.some((q) => !q.closed && q.waiting > 0);
+  // The last part says that the tone is not about lateness, and so has no word of its own.
+  const figures: [name: string, value: string, words: string, tone: Tone, plain?: boolean][] = ok
     ? [
         [main('statusWaiting'), String(queues.reduce((n, q) => n + q.waiting, 0)), '', worst],
         [t('waitLongest'), longest ? clock(longest.wait) : t('noneNow'), longest?.name ?? '', longest?.tone ?? ''],
-        [t('serviceLevel'), share(ok.today), ok.today.of ? t('lastHalfHour', { share: share(ok.lately) }) : t('noChatsYet'), ''],
-        [t('accepting'), String(ok.accepting), '', ''],
-        [t('freeSlots'), String(ok.free), '', ''],
+        [t('serviceLevel'), share(ok.today), ok.today.of ? (worst === 'bad' ? t('lateNotCounted') : t('lastHalfHour', { share: share(ok.lately) })) : t('noChatsYet'), ''],
+        [t('accepting'), String(ok.accepting), ok.accepting === 0 ? t('nobodyAccepts') : '', unserved && ok.accepting === 0 ? 'bad' : '', true],
+        [t('freeSlots'), String(ok.free), ok.free > 0 ? '' : t(ok.accepting === 0 ? 'nobodyAccepts' : 'allInUse'), unserved && ok.free === 0 ? 'warn' : '', true],
         [t('satisfaction'), share(ok.satisfaction), ok.satisfaction.of ? '' : t('noRatings'), ''],
       ]
     : [];
   return (
-    <div className="app full">
+    <div className="app full wall-display" style={{ '--rows': queues.length + 1 } as CSSProperties}>
       <main className="sheet">
         <div className="top">
           <h1 className="grow cut" dir="auto">{team || t('wall')}</h1>
@@ -80,7 +82,7 @@ export function Display() {
         <div className={`board as-table ${problem === 'lost' ? 'stale' : ''}`} role="region" aria-label={t('figures')} tabIndex={0}>
           {!ok ? problem === 'lost' ? <Empty icon="warn" title={t('noFigures')}>{main('reconnecting')}</Empty> : <Skeleton rows={4} height={60} /> : (
             <>
-              <ul className="card kpis six">{figures.map(([name, value, words, tone]) => <li key={name}><div className={`kpi ${tone && `is-${tone}`}`}><span className="k">{name}</span><span className="v">{value}</span><span className={`w ${tone ? `t-${tone}` : 'q'}`}>{tone && <><Icon name={MARK[tone]} /><span>{t(WORD[tone])}</span></>} <bdi>{words}</bdi></span></div></li>)}</ul>
+              <ul className="card kpis six">{figures.map(([name, value, words, tone, plain]) => <li key={name}><div className={`kpi ${tone && `is-${tone}`}`}><span className="k">{name}</span><span className="v">{value}</span><span className={`w ${tone ? `t-${tone}` : 'q'}`}>{tone && <><Icon name={MARK[tone]} />{!plain && <span>{t(WORD[tone])}</span>}</>} <bdi>{words}</bdi></span></div></li>)}</ul>
               <section className="card wallq">
                 <table className="tbl blocks">
                   <thead><tr><th>{t('queue')}</th><th className="r">{main('statusWaiting')}</th><th className="r">{t('oldest')}</th><th className="r">{t('accepting')}</th></tr></thead>

@@ -8,6 +8,7 @@ import { useLive } from './context';
 
 interface Link {
   id: string;
+  name?: string;
   since: number;
 }
 
@@ -35,9 +36,10 @@ export function DisplayLinks({ name, queues }: { name: string; queues: readonly 
       <p className="meta">{t('displayLinksMean')}</p>
       {made && <p className="row"><input className="in" readOnly dir="ltr" aria-label={t('displayLink')} value={made} onFocus={(e) => e.target.select()} /><Copy text={made} what={t('displayLink')} /></p>}
       {made && <p className="meta" role="status">{t('linkShownOnce')}</p>}
-      <ul>{links.map(({ id, since }) => <li key={id} className="row"><span className="grow">{t('madeAt', { time: moment(since) })}</span><button type="button" className="btn sm" onClick={() => send('end_display', { id })}>{t('endLink')}<span className="vh"> {moment(since)}</span></button></li>)}</ul>
+      <ul>{links.map(({ id, name: team, since }) => <li key={id} className="row"><span className="grow" style={{ overflowWrap: 'anywhere' }}>{team && <><b><bdi>{team}</bdi></b> </>}<span className="meta">{t('madeAt', { time: moment(since) })}</span></span><button type="button" className="btn sm" onClick={() => send('end_display', { id })}>{t('endLink')}<span className="vh"> {team} {moment(since)}</span></button></li>)}</ul>
       {problem && <p role="alert" className="t-bad">{problem}</p>}
       <button type="button" className="btn sm" disabled={queues.length === 0} onClick={() => send('make_display', { name, queues })}>{t('makeDisplayLink')}</button>
+      {queues.length === 0 && <p className="meta">{t('linkNeedsQueue')}</p>}
     </section>
   );
 }

@@ -42,6 +42,7 @@ export const words: Wall = {
   displayLink: 'رابط لشاشة حائط',
   makeDisplayLink: 'إنشاء رابط',
   madeAt: 'أُنشئ: {time}',
+  linkNeedsQueue: 'اختر قائمة انتظار واحدة على الأقل أولًا.',
   endLink: 'إنهاء',
   linkShownOnce: 'انسخ الرابط الآن. لن يظهر مرة أخرى.',
   displayEnded: 'هذا الرابط لم يعد صالحًا',

@@ -42,6 +42,7 @@ export const words: Wall = {
   displayLink: 'Link für eine Wandanzeige',
   makeDisplayLink: 'Link erstellen',
   madeAt: 'Erstellt: {time}',
+  linkNeedsQueue: 'Wählen Sie zuerst mindestens eine Warteschlange.',
   endLink: 'Beenden',
   linkShownOnce: 'Kopieren Sie den Link jetzt. Er wird nicht wieder angezeigt.',
   displayEnded: 'Dieser Link gilt nicht mehr',

@@ -40,6 +40,7 @@ export const words = {
   displayLink: 'Link for a wall display',
   makeDisplayLink: 'Make a link',
   madeAt: 'Made {time}',
+  linkNeedsQueue: 'Choose at least one queue first.',
   endLink: 'End',
   linkShownOnce: 'Copy the link now. It is not shown again.',
   displayEnded: 'This link does not work any more',

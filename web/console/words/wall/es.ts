@@ -42,6 +42,7 @@ export const words: Wall = {
   displayLink: 'Enlace para una pantalla de pared',
   makeDisplayLink: 'Crear un enlace',
   madeAt: 'Creado: {time}',
+  linkNeedsQueue: 'Elige primero al menos una cola.',
   endLink: 'Desactivar',
   linkShownOnce: 'Copia el enlace ahora. No se vuelve a mostrar.',
   displayEnded: 'Este enlace ya no es válido',

@@ -42,6 +42,7 @@ export const words: Wall = {
   displayLink: 'Lien pour un écran mural',
   makeDisplayLink: 'Créer un lien',
   madeAt: 'Créé : {time}',
+  linkNeedsQueue: 'Choisissez d’abord au moins une file d’attente.',
   endLink: 'Désactiver',
   linkShownOnce: 'Copiez le lien maintenant. Il ne sera plus affiché.',
   displayEnded: 'Ce lien n’est plus valable',

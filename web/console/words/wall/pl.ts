@@ -42,6 +42,7 @@ export const words: Wall = {
   displayLink: 'Link do ekranu na ścianie',
   makeDisplayLink: 'Utwórz link',
   madeAt: 'Utworzono: {time}',
+  linkNeedsQueue: 'Najpierw wybierz co najmniej jedną kolejkę.',
   endLink: 'Wyłącz',
   linkShownOnce: 'Skopiuj link teraz. Nie będzie pokazany ponownie.',
   displayEnded: 'Ten link już nie działa',
