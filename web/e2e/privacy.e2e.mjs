@@ -85,6 +85,27 @@ test('an erased customer’s page shows the receipt', async () => {
   await shoot('erased');
 });
 
+test('the page of a customer who writes again keeps the receipt', async () => {
+  await one.customers.anna.call('start', { text: 'Hello again', name: 'Petra Neu', email: 'petra@example.org' });
+  await until(async () => (await one.centre.agents.Ines.call('list', { contact })).total > 0, 'the new conversation is listed');
+  await page.reload();
+  await page.getByRole('heading', { name: 'Petra Neu', level: 1 }).waitFor();
+  await page.getByRole('heading', { name: 'Earlier data of this customer was erased' }).waitFor();
+  await shoot('again');
+});
+
+test('an agent who is writing reads that the conversation was erased, and the draft goes with it', async () => {
+  const agent = await place.open(talk('anna'));
+  await agent.page.locator('.conv textarea').first().fill('Dear Anna-Lena');
+  const drafts = () => agent.page.evaluate(() => Object.keys(localStorage).filter((name) => name.startsWith('parley.draft.')).length);
+  await until(async () => (await drafts()) === 1, 'the draft is stored');
+  await agent.centre.agents.Ines.call('erase', { conv: agent.anna });
+  await agent.page.getByText(`#${agent.numbers.anna} was erased`).waitFor();
+  await shoot('gone', agent.page);
+  assert.equal(await drafts(), 0);
+  assert.match(await agent.page.evaluate(() => document.activeElement.textContent), /^Its messages are gone/);
+});
+
 test('a conversation is erased from its menu, and deleted ones from their list', async () => {
   const { Ines } = one.centre.agents;
   for (const conv of [one.olu, one.done]) await Ines.call('delete', { conv });
@@ -108,6 +129,14 @@ test('a conversation is erased from its menu, and deleted ones from their list',
     await assert.rejects(Ines.call('view', { conv: one[who] }), /not_found/);
   }
   await page.getByText(contact).waitFor();
+});
+
+test('the audit log has the erasures, and a look at a customer’s page opens no conversation', async () => {
+  const entries = async (kind) => (await one.centre.agents.Lindiwe.call('audit', { kind })).entries;
+  assert.deepEqual((await entries('observed')).filter((e) => e.conv === one.anna), []);
+  const admin = await place.open('/settings/audit?kind=removal', { self: 'Lindiwe', before: (s) => s.centre.agents.Ines.call('erase', { conv: s.anna }) });
+  await admin.page.getByRole('link', { name: `Erased conversation #${admin.numbers.anna}` }).waitFor();
+  await shoot('audit', admin.page);
 });
 
 test('a receipt names nodes and backups, and follows the erasure to its end', async () => {

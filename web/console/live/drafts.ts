@@ -9,6 +9,7 @@ type Kind = Mode | 'ticket' | 'only';
 export class Drafts {
   #store: Store;
   #prefix: string;
+  #erased = new Set<string>();
   #fields = new Map<string, (text: string) => void>();
 
   constructor(store: Store, agent: string) {
@@ -28,7 +29,7 @@ export class Drafts {
   /** Stores text. White space alone is no draft. false: it will be lost with the page. */
   set(conv: string, kind: Kind, text: string): boolean {
     const name = this.name(conv, kind);
-    if (text.trim() !== '') return this.#store.set(name, text);
+    if (text.trim() !== '' && !this.#erased.has(conv)) return this.#store.set(name, text);
     this.#store.remove(name);
     return true;
   }
@@ -62,6 +63,16 @@ export class Drafts {
   only(conv: string): Named | undefined {
     const kept = this.get(conv, 'only');
     return kept === '' ? undefined : (JSON.parse(kept) as Named);
+  }
+
+  /** Removes the drafts of an erased conversation, and stores none from here on: its field saves its text when it is closed. */
+  erase(conv: string): void {
+    this.#erased.add(conv);
+    for (const name of this.#store.names(`${this.#prefix}${conv}.`)) this.#store.remove(name);
+  }
+
+  erased(conv: string): boolean {
+    return this.#erased.has(conv);
   }
 
   /** Moves what is being written to another conversation, unless it has drafts of its own. */

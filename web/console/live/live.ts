@@ -358,13 +358,22 @@ export class Live {
     this.toast(said, { action: { name: t('open'), run: () => this.#open(row) }, cause: isMine(conv, this.session.agent.id) });
   }
 
+  /** What was written for an erased conversation and not sent goes with it. */
+  #hidden(conv: string, erased: boolean): void {
+    if (erased) {
+      this.drafts.erase(conv);
+      for (const box of [this.outbox, this.notes]) for (const { key } of box.of(conv)) box.discard(key);
+    }
+    this.conversations.hide(conv);
+  }
+
   #push(push: Push): void {
     const { ev, conv } = push;
     if (ev === 'me') this.#me(push.body);
     else if (ev === 'row') this.conversations.row(push.body.row);
     else if (ev === 'queues') this.#queues(push.body.queues);
     else if (ev === 'agents') this.#agents(push.body.agents, push.body.all);
-    else if (ev === 'hidden' && conv) this.conversations.hide(conv);
+    else if (ev === 'hidden' && conv) this.#hidden(conv, push.body.erased === true);
     else if (conv) this.#volatile(conv, ev, push.body);
   }
 

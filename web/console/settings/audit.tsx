@@ -87,11 +87,12 @@ function Row({ entry }: { entry: Entry }) {
   const kind = object?.kind === 'mail' || object?.kind === 'identity_key' ? 'inbox' : object?.kind;
   const name = <b dir="auto">{object?.name || objectOf(entry)}</b>;
   const deed = deedOf(entry);
+  const to = entry.did === 'erased' ? (entry.contact ? `/contacts/${entry.contact}` : '/erasures') : entry.conv && convPath(entry.number!, undefined, undefined, entry.conv);
   return (
     <li>
       <time dateTime={new Date(entry.at).toISOString()} onPointerEnter={whole(entry.at)} className="meta num">{moment(entry.at)}</time>
       <span className="cut" dir="auto">{whoDid(entry)}</span>
-      {deed ? <p dir="auto">{entry.conv ? <Link to={convPath(entry.number!, undefined, undefined, entry.conv)}>{deed}</Link> : deed}</p> : <div>
+      {deed ? <p dir="auto">{to ? <Link to={to}>{deed}</Link> : deed}</p> : <div>
         <p>{object?.name && <span className="meta">{objectOf(entry)} </span>}{KINDS.some((k) => k === kind) ? <Link to={pathOf(keyOf(kind as Kind, object?.id))}>{name}</Link> : name}{entry.new && <> <span className="chip">{t('auditNew')}</span></>}</p>
         <ul>
           {entry.state && <li><span className="k">{t('auditState')}</span> <b dir="auto">{presenceWord(entry.state.state, entry.state.reason)}</b></li>}

@@ -248,13 +248,22 @@ export function Page({ page, title }: { page: string; title?: string }) {
   return <a className="cut" dir="auto" href={page} target="_blank" rel="noreferrer noopener" title={page}>{short}</a>;
 }
 
+/** How often supervisors read the row of a listed conversation that has not ended. */
+const PAST_MS = 3_000;
+
 /** One of the customer's conversations in two lines: its subject and its outcome. One that has not ended stays up to date. */
 export function Past({ row: read, open }: { row: Row; open: (conv: string) => void }) {
   const live = useLive();
   const followed = useLiveState((s) => s.rows.get(read.conv));
   const row = followed && followed.seq >= read.seq ? followed : read;
   const goesOn = !ended(read);
-  useEffect(() => (goesOn ? live.follow(read.conv) : undefined), [goesOn, live, read.conv]);
+  useEffect(() => {
+    if (!goesOn) return;
+    if (live.session.agent.role === 'agent') return live.follow(read.conv);
+    // The audit log would say that a supervisor who follows it has opened it.
+    const timer = setInterval(() => void live.view(read.conv).catch(() => {}), PAST_MS);
+    return () => clearInterval(timer);
+  }, [goesOn, live, read.conv]);
   const wrote = useSubject(row.conv);
   const about = row.subject || wrote;
   // An ended conversation has no owner, and its row does not contain the previous one.

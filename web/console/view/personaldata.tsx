@@ -35,11 +35,16 @@ export function PersonalData({ contact, who, erased }: Props) {
   );
   return (
     <>
-      {who === undefined ? <Erased key={erasures} contact={contact}>{acts('customerUnread')}</Erased> : acts('personalDataMeans')}
+      {who === undefined ? <Erased key={erasures} contact={contact}>{acts('customerUnread')}</Erased> : <>{acts('personalDataMeans')}<ErasedEarlier key={contact} contact={contact} /></>}
       {sheet === 'export' && <ExportSheet contact={contact} close={close} />}
       {sheet === 'erase' && <EraseAsk title={t('eraseCustomerAsk')} of="customer" erase={erase} close={close}>{who}</EraseAsk>}
     </>
   );
+}
+
+/** The receipts of a customer who has written again after an erasure, and so has the same identifier. */
+function ErasedEarlier({ contact }: { contact: string }) {
+  return useErasures(contact, 1).receipts?.erasures.filter((e) => e.contact).map((e) => <Receipt key={e.at} of={e} title={t('erasedEarlier')} />);
 }
 
 /** The newest receipt of a customer. The children are shown if there is none, or on request: the customer may have written again since. */

@@ -13,7 +13,7 @@ export type Entry = components['schemas']['AuditEntry'];
 export type Page = components['schemas']['AuditOK'];
 type Change = NonNullable<Entry['changes']>[number];
 
-export const ENTRY_KINDS = ['settings', 'rights', 'state', 'export', 'observed', 'take_over'] as const;
+export const ENTRY_KINDS = ['settings', 'rights', 'state', 'export', 'observed', 'take_over', 'removal', 'display'] as const;
 
 /** The body of the command `audit` for what the address of the page says. Days are those of the centre. */
 export function auditQuery(search: URLSearchParams, zone: string): Record<string, string | number> {
@@ -53,8 +53,12 @@ export function whoDid({ by }: Entry): string {
   return by.name || (by.kind === 'operator' ? t('operatorName') : 'parley');
 }
 
+const DID = { deleted: 'auditDeleted', restored: 'auditRestored', erased: 'auditErased', made: 'auditLinkMade', ended: 'auditLinkEnded' } as const;
+
 /** What somebody did, in a sentence; '' for a change of the settings. */
-export function deedOf({ kind, file = '', number = 0, owner }: Entry): string {
+export function deedOf({ kind, file = '', number = 0, owner, did, contact, team }: Entry): string {
+  if (contact) return t('auditErasedCustomer', { id: contact });
+  if (did) return t(DID[did], { number: `#${number}`, name: team || s('none') });
   if (kind === 'export') return t('auditExport', { file });
   if (!owner) return '';
   return t(kind === 'observed' ? 'auditObserved' : 'auditTakeOver', { number: `#${number}`, name: owner.name });

@@ -192,6 +192,8 @@ export const words: Lists = {
   orderOfQueue: 'Die Priorität geht der Wartezeit vor. Kunden, die schon länger fort sind, kommen zuletzt.',
   convGoneWhy: 'Ein Supervisor hat das Gespräch gelöscht, oder es gehört zu einer Warteschlange, die Sie nicht betreuen.',
   convGone: '#{number} ist für Sie nicht mehr verfügbar',
+  convWasErased: '#{number} wurde endgültig gelöscht',
+  convWasErasedWhy: 'Die Nachrichten sind für immer entfernt, ebenso das, was Sie noch nicht gesendet hatten.',
   someNotEnded: 'Noch nicht beendete Gespräche: {n}',
   someUnanswered: 'Kunden, die noch auf eine Antwort warten: {n}',
   resolveSomeMeans: 'Die Kunden erfahren es sofort. Live-Chats lassen sich nicht wieder öffnen.',

@@ -190,6 +190,8 @@ export const words = {
   orderOfQueue: 'Priority comes before the time waited. Customers who left some time ago come last.',
   convGoneWhy: 'A supervisor deleted it, or it belongs to a queue that you do not serve.',
   convGone: '#{number} is no longer available to you',
+  convWasErased: '#{number} was erased',
+  convWasErasedWhy: 'Its messages are gone for good, and so is what you had not sent yet.',
   someNotEnded: 'Conversations that have not ended: {n}',
   someUnanswered: 'Customers who still wait for an answer: {n}',
   resolveSomeMeans: 'The customers are told at once. Live chats cannot be reopened.',

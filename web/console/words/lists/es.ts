@@ -192,6 +192,8 @@ export const words: Lists = {
   orderOfQueue: 'La prioridad va antes que el tiempo de espera. Los clientes que se fueron hace un rato van al final.',
   convGoneWhy: 'Un supervisor la eliminó, o pertenece a una cola que no atiendes.',
   convGone: 'Ya no tienes acceso a #{number}',
+  convWasErased: '#{number} se borró para siempre',
+  convWasErasedWhy: 'Sus mensajes han desaparecido para siempre, igual que lo que aún no habías enviado.',
   someNotEnded: 'Conversaciones sin terminar: {n}',
   someUnanswered: 'Clientes que aún esperan respuesta: {n}',
   resolveSomeMeans: 'Los clientes lo sabrán al instante. Los chats en directo no se pueden reabrir.',

@@ -192,6 +192,8 @@ export const words: Lists = {
   orderOfQueue: 'La priorité passe avant le temps d’attente. Les clients partis depuis un moment viennent en dernier.',
   convGoneWhy: 'Un superviseur l’a supprimée, ou elle appartient à une file d’attente dont vous ne faites pas partie.',
   convGone: 'Vous n’avez plus accès à #{number}',
+  convWasErased: '#{number} a été effacée',
+  convWasErasedWhy: 'Ses messages ont disparu définitivement, ainsi que ce que vous n’aviez pas encore envoyé.',
   someNotEnded: 'Conversations non terminées : {n}',
   someUnanswered: 'Clients qui attendent encore une réponse : {n}',
   resolveSomeMeans: 'Les clients en sont informés aussitôt. Les chats en direct ne peuvent pas être rouverts.',

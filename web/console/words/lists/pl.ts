@@ -192,6 +192,8 @@ export const words: Lists = {
   orderOfQueue: 'Priorytet liczy się przed czasem oczekiwania. Klienci, którzy wyszli jakiś czas temu, są na końcu.',
   convGoneWhy: 'Kierownik usunął rozmowę albo należy ona do kolejki, której nie obsługujesz.',
   convGone: 'Nie masz już dostępu do #{number}',
+  convWasErased: 'Rozmowa #{number} została trwale usunięta',
+  convWasErasedWhy: 'Jej wiadomości zniknęły na zawsze, podobnie jak Twój niewysłany tekst.',
   someNotEnded: 'Niezakończone rozmowy: {n}',
   someUnanswered: 'Klienci, którzy nadal czekają na odpowiedź: {n}',
   resolveSomeMeans: 'Klienci dowiedzą się o tym od razu. Czatów na żywo nie można otworzyć ponownie.',
