@@ -118,7 +118,7 @@ test('who gave no e-mail address is asked for it in the chat, and the agents see
 test('a customer who is erased in mid-sentence reads that the chat has ended, and goes on typing in a form without the name', async () => {
   const shop = (await boss.call('config')).inboxes.find((i) => !i.anonymous);
   const plain = { form: ['name', 'email'], form_required: ['name', 'email'], topics: [], consent: '', consent_link: '' };
-  await boss.call('put_inbox', { id: shop.id, name: shop.name, queue: shop.queue, ...plain });
+  await boss.call('put_inbox', { ...shop, ...plain });
   const one = await place.visitor();
   const { page, frame } = one;
   await one.open();
