@@ -14,7 +14,7 @@ import { Avatar, Icon, Slots } from './bits';
 import { useLive, useLiveState } from './context';
 import { Colleagues as Mentionable, useMention } from './mention';
 import { rich } from './rich';
-import { Sheet } from './sheet';
+import { Sheet, SheetTitle } from './sheet';
 
 /** More names than anybody reads; the others are found by name. */
 const MOST = 50;
@@ -70,7 +70,7 @@ function Choose({ row, close, invites }: Props & { invites: boolean }) {
   return (
     <Sheet label={title} close={close} className="below">
       <form className="colleagues" onSubmit={(e) => (e.preventDefault(), send(false))}>
-        <h2>{title}</h2>
+        <SheetTitle text={title} close={close} />
         <input type="search" className="in" aria-label={t('findByName')} placeholder={t('findByName')} value={search} onChange={(e) => setSearch(e.target.value)} onKeyDown={enter} />
         <ul className="actions" tabIndex={0} aria-label={title}>
           {people.slice(0, MOST).map((a) => <Entry key={a.id} on={chosen?.id === a.id} press={() => choose({ ...a, kind: 'agent' })} left={<Avatar id={a.id} name={a.name} size={24} />} right={<State of={agents?.get(a.id)} />}><bdi>{a.name}</bdi></Entry>)}

@@ -11,7 +11,7 @@ import { t } from '../words/lists';
 import { When } from './bits';
 import { useLive } from './context';
 import { Files } from './media';
-import { Sheet } from './sheet';
+import { Sheet, SheetTitle } from './sheet';
 
 /** Saves the messages of a conversation as a text file. */
 export async function saveConversation(live: Live, row: Row): Promise<void> {
@@ -70,7 +70,7 @@ export function SendSheet({ row, close }: { row: Row; close: () => void }) {
   );
   return (
     <Sheet label={t('sendByMail')} close={close}>
-      <h2>{t('sendByMail')}</h2>
+      <SheetTitle text={t('sendByMail')} close={close} />
       <p className="meta">{t('sendByMailMeans')}</p>
       <form onSubmit={(e) => (e.preventDefault(), void send())}>
         {row.email && choice('customer', row.email)}

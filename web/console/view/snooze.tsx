@@ -5,7 +5,7 @@ import { mornings, wallTime } from '../format/snooze';
 import { count, t } from '../words/lists';
 import { setStatus } from './acts';
 import { useLive, useLiveState } from './context';
-import { Sheet } from './sheet';
+import { Sheet, SheetTitle } from './sheet';
 
 export function SnoozeSheet({ row, close }: { row: Row; close: () => void }) {
   const live = useLive();
@@ -21,7 +21,7 @@ export function SnoozeTimes({ choose, close }: { choose: (until: string) => void
   const snooze = (until: string) => (close(), choose(until));
   return (
     <Sheet label={t('cmdSnooze')} close={close} className="below">
-      <h2>{t('cmdSnooze')}</h2>
+      <SheetTitle text={t('cmdSnooze')} close={close} />
       <ul className="actions">
         <li><button type="button" onClick={() => snooze('reply')}>{t('untilReply')}</button></li>
         {[1, 3].map((hours) => {
