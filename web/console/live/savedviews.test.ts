@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { afterEach, expect, test, vi } from 'vitest';
 import type { Live } from './live';
-import { followViews, type Saved } from './savedviews';
+import { followViews, nameTaken, type Saved } from './savedviews';
 import { Store } from './store';
 
 afterEach(() => vi.useRealTimers());
@@ -34,4 +34,9 @@ test('a view that a supervisor shares appears without a reload', async () => {
   document.dispatchEvent(new Event('visibilitychange'));
   await after(60_000);
   expect(call).not.toHaveBeenCalled();
+});
+
+test('a name is taken by another view, whatever its case', () => {
+  const views = ['Refunds', 'Late'].map((name) => ({ view: name, name, query: '', shared: true, editing: true }));
+  expect([nameTaken(views, ' refunds ', undefined), nameTaken(views, 'Refunds', 'Late'), nameTaken(views, 'Refunds', 'Refunds'), nameTaken(views, 'Boots', undefined)]).toEqual([true, true, false, false]);
 });

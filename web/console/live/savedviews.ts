@@ -24,6 +24,12 @@ export async function readViews(live: Pick<Live, 'connection' | 'store'>): Promi
   live.store.set({ saved: await live.connection.call<Saved>('views', {}) });
 }
 
+/** Whether a view would look like another one in the side bar. self: the view that is changed, which may keep its name. */
+export function nameTaken(views: readonly SavedView[], name: string, self: string | undefined): boolean {
+  const same = views.filter((v) => v.name.toLowerCase() === name.trim().toLowerCase());
+  return same.length > 0 && !same.some((v) => v.view === self);
+}
+
 const LOOK_EVERY = 60_000;
 
 /**

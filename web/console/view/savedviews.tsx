@@ -1,6 +1,6 @@
 import { type FormEvent, useEffect, useState } from 'react';
 import { Navigate, useNavigate, useParams, useSearchParams } from 'react-router';
-import { keptOf, readViews, type SavedView } from '../live/savedviews';
+import { keptOf, nameTaken, readViews, type SavedView } from '../live/savedviews';
 import { refusal } from '../live/words';
 import { t as main } from '../speech';
 import { t } from '../words/lists';
@@ -67,7 +67,10 @@ function ViewSheet({ view, close }: { view: SavedView | undefined; close: () => 
     e.preventDefault();
     const form = new FormData(e.currentTarget);
     const anew = (e.nativeEvent as SubmitEvent).submitter?.getAttribute('value') === 'new';
-    void run('put_view', { name: form.get('name'), shared: form.has('shared'), query, ...(view && !anew && { view: view.view }) });
+    const name = form.get('name') as string;
+    const changed = anew ? undefined : view?.view;
+    if (nameTaken(live.store.state.saved?.views ?? [], name, changed)) return setProblem(t('viewNameTaken'));
+    void run('put_view', { name, shared: form.has('shared'), query, view: changed });
   };
   return (
     <>

@@ -149,6 +149,7 @@ export const words: Lists = {
   changeView: 'Ansicht ändern',
   viewMeans: 'Eine Ansicht behält die Filter, die Spalten und die Reihenfolge, die die Liste gerade hat.',
   viewName: 'Name der Ansicht',
+  viewNameTaken: 'Eine andere Ansicht hat diesen Namen.',
   viewShared: 'Alle haben diese Ansicht',
   viewSharedMeans: 'Jede Person sieht darin nur die Gespräche, die sie lesen darf.',
   saveAsNew: 'Als neue Ansicht speichern',

@@ -147,6 +147,7 @@ export const words = {
   changeView: 'Change view',
   viewMeans: 'A view keeps the filters, the columns and the order that the list has at the moment.',
   viewName: 'Name of the view',
+  viewNameTaken: 'Another view has this name.',
   viewShared: 'Everybody has this view',
   viewSharedMeans: 'Each person sees in it only the conversations that they may read.',
   saveAsNew: 'Save as a new view',

@@ -149,6 +149,7 @@ export const words: Lists = {
   changeView: 'Cambiar vista',
   viewMeans: 'Una vista guarda los filtros, las columnas y el orden que la lista tiene ahora.',
   viewName: 'Nombre de la vista',
+  viewNameTaken: 'Otra vista tiene este nombre.',
   viewShared: 'Todos tienen esta vista',
   viewSharedMeans: 'Cada persona ve en ella solo las conversaciones que puede leer.',
   saveAsNew: 'Guardar como vista nueva',

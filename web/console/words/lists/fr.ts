@@ -149,6 +149,7 @@ export const words: Lists = {
   changeView: 'Modifier la vue',
   viewMeans: 'Une vue garde les filtres, les colonnes et l’ordre que la liste a en ce moment.',
   viewName: 'Nom de la vue',
+  viewNameTaken: 'Une autre vue porte ce nom.',
   viewShared: 'Tout le monde a cette vue',
   viewSharedMeans: 'Chaque personne n’y voit que les conversations qu’elle peut lire.',
   saveAsNew: 'Enregistrer comme nouvelle vue',

@@ -149,6 +149,7 @@ export const words: Lists = {
   changeView: 'Zmień widok',
   viewMeans: 'Widok zachowuje filtry, kolumny i kolejność, które lista ma w tej chwili.',
   viewName: 'Nazwa widoku',
+  viewNameTaken: 'Inny widok ma tę nazwę.',
   viewShared: 'Wszyscy mają ten widok',
   viewSharedMeans: 'Każdy widzi w nim tylko rozmowy, które może czytać.',
   saveAsNew: 'Zapisz jako nowy widok',
