@@ -41,9 +41,11 @@ test('the audit log lists changes with what was before, and the file has no form
   await accessible(one, 'the audit log in the dark');
   await shot(page, 'audit-dark');
   await page.getByLabel('What').selectOption('Agents and permissions');
+  await row(/45 s/).waitFor({ state: 'detached' });
   await row(/Agent/).waitFor();
   assert.equal(await row(/45 s/).count(), 0);
-  await page.getByLabel('Last day').fill('2020-01-01');
+  await page.getByLabel('Last day').pressSequentially('12202020', { delay: 100 }); // key by key, the year is 0002 at first
+  assert.equal(await page.getByLabel('Last day').inputValue(), '2020-12-20');
   await page.getByText('There are no entries.').waitFor();
   await page.getByLabel('Last day').fill('');
   await row(/Agent/).waitFor();

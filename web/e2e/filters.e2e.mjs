@@ -44,7 +44,8 @@ test('a supervisor finds what was set aside, by when it started and by an attrib
   await page.reload();
   await until(async () => (await names(page)).join() === found.join(), 'the same list');
   assert.equal(await page.getByLabel('Shoe size is').inputValue(), '42.5');
-  await page.getByLabel('Started on or before').fill('2020-01-01');
+  await page.getByLabel('Started on or before').pressSequentially('12202020', { delay: 100 });
+  assert.equal(await page.getByLabel('Started on or before').inputValue(), '2020-12-20');
   await page.getByText('No conversations found').waitFor();
   await ines.leave();
 });

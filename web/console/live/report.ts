@@ -1,4 +1,5 @@
 import { wallTime } from '../format/snooze';
+import { isDay } from '../format/day';
 
 /** One row of the answer to `report`. */
 export interface ReportRow {
@@ -77,7 +78,7 @@ const one = <T extends string>(of: readonly T[], wanted: string | null, or: T): 
 export function periodOf(search: URLSearchParams, now: number, zone: string): Pick<Choice, 'period' | 'first' | 'last'> {
   const period = one(PERIODS, search.get('period'), 'week');
   const [first, last] = daysOf(period, wallTime(now, zone).slice(0, 10));
-  const chosen = (name: string, or: string) => (period === 'days' && /^\d{4}-\d\d-\d\d$/.test(search.get(name) ?? '') && Number.isFinite(Date.parse(search.get(name)!)) ? search.get(name)! : or);
+  const chosen = (name: string, or: string) => (period === 'days' && isDay(search.get(name) ?? '') ? search.get(name)! : or);
   return { period, first: chosen('first', first), last: chosen('last', last) };
 }
 

@@ -8,6 +8,7 @@ import { refusal } from '../live/words';
 import { number } from '../speech';
 import { Empty, Icon, Skeleton, whole } from '../view/bits';
 import { useLive } from '../view/context';
+import { DayField } from '../view/dayfield';
 import { t as s } from '../words/settings';
 import { list, t } from '../words/supervise';
 import './audit.css';
@@ -67,7 +68,7 @@ export function AuditPage() {
       <div className="audit-choice">
         <label><span className="lbl">{t('auditWhat')}</span><select className="in" value={search.get('kind') ?? ''} onChange={(e) => set('kind', e.target.value)}><option value="">{t('auditAll')}</option>{ENTRY_KINDS.map((w) => <option key={w} value={w}>{list('auditWhats')[w]}</option>)}</select></label>
         <label><span className="lbl">{t('auditWho')}</span><select className="in" value={search.get('who') ?? ''} onChange={(e) => set('who', e.target.value)}><option value="">{t('auditAnybody')}</option>{config?.agents.map((a) => <option key={a.id} value={a.id} dir="auto">{a.name}</option>)}</select></label>
-        {(['first', 'last'] as const).map((day) => <label key={day}><span className="lbl">{t(day === 'first' ? 'auditFrom' : 'auditTo')}</span><input type="date" className="in" value={search.get(day) ?? ''} onChange={(e) => set(day, e.target.value)} /></label>)}
+        {(['first', 'last'] as const).map((day) => <label key={day}><span className="lbl">{t(day === 'first' ? 'auditFrom' : 'auditTo')}</span><DayField value={search.get(day) ?? ''} onDay={(chosen) => set(day, chosen)} /></label>)}
       </div>
       {now?.partial && <p className="hint" role="status">{t('auditPartial')}</p>}
       {!now ? <Skeleton rows={6} height={60} /> : now.why ? <Empty icon="warn" title={now.why} /> : now.entries.length === 0 ? <Empty icon="list" title={t('auditNone')} /> : (

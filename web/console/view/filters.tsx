@@ -10,6 +10,7 @@ import { type Key, t } from '../words/lists';
 import { leads } from './assign';
 import { Icon } from './bits';
 import { useLive, useLiveState, useNow, useToday } from './context';
+import { DayField } from './dayfield';
 import { useProperties } from './labels';
 import { usePhone } from './media-query';
 import { PopItem, PopMenu } from './pop';
@@ -117,8 +118,8 @@ function Days() {
   const { first, last } = periodOf(search, useNow(60_000), useZone());
   return (
     <>
-      <input type="date" className="in" aria-label={t('startedFrom')} title={t('startedFrom')} max={last} value={first} onChange={(e) => e.target.value && change({ first: e.target.value, last })} />
-      <input type="date" className="in" aria-label={t('startedUpTo')} title={t('startedUpTo')} min={first} value={last} onChange={(e) => e.target.value && change({ first, last: e.target.value })} />
+      <DayField required aria-label={t('startedFrom')} title={t('startedFrom')} max={last} value={first} onDay={(day) => change({ first: day, last })} />
+      <DayField required aria-label={t('startedUpTo')} title={t('startedUpTo')} min={first} value={last} onDay={(day) => change({ first, last: day })} />
     </>
   );
 }

@@ -13,6 +13,7 @@ import { number, tag } from '../speech';
 import { list, t } from '../words/reports';
 import { Empty, Icon, Skeleton, UNKNOWN } from './bits';
 import { useLive, useLiveState, useToday } from './context';
+import { DayField } from './dayfield';
 import { saveStates, StatesOfAgents } from './states';
 import { Strips } from './strips';
 import './reports.css';
@@ -85,7 +86,7 @@ function Choose({ choice, set }: { choice: Choice; set: (change: Partial<Record<
       {select(t('figure'), 'figure', choice.metric, names(METRICS, list('figureNames')))}
       <label><span>{t('period')}</span><select className="in" value={choice.period} onChange={(e) => set({ period: e.target.value, by: '', ...(e.target.value === 'days' && { first: choice.first, last: choice.last }) })}>{names(PERIODS, list('periods'))}</select></label>
       {choice.period === 'days' && (['first', 'last'] as const).map((day) => (
-        <label key={day}><span>{day === 'first' ? t('firstDay') : t('lastDay')}</span><input type="date" className="in" required value={choice[day]} onChange={(e) => e.target.value && set({ [day]: e.target.value })} /></label>
+        <label key={day}><span>{day === 'first' ? t('firstDay') : t('lastDay')}</span><DayField required value={choice[day]} onDay={(chosen) => set({ [day]: chosen })} /></label>
       ))}
       {choice.metric !== 'states' && select(t('groupedBy'), 'by', choice.by, names(shownOf(choice.metric), list('groupNames')))}
       {choice.metric === 'service_level' && select(t('limitOfLevel'), 'within', String(choice.within || ''), <><option value="">{t('limitOfQueue')}</option>{LIMITS.map((s) => <option key={s} value={s}>{number(s < 60 ? s : s / 60, { style: 'unit', unit: s < 60 ? 'second' : 'minute' })}</option>)}</>)}

@@ -1,5 +1,6 @@
 import type { components } from '../../../client/gen/api';
 import { moment } from '../../format/clock';
+import { isDay } from '../../format/day';
 import { wallTime } from '../../format/snooze';
 import { presenceWord } from '../../live/me';
 import { begins } from '../../live/report';
@@ -17,7 +18,7 @@ export const ENTRY_KINDS = ['settings', 'rights', 'state', 'export', 'observed',
 
 /** The body of the command `audit` for what the address of the page says. Days are those of the centre. */
 export function auditQuery(search: URLSearchParams, zone: string): Record<string, string | number> {
-  const day = (name: string) => (/^\d{4}-\d\d-\d\d$/.test(search.get(name) ?? '') && Number.isFinite(Date.parse(search.get(name)!)) ? search.get(name)! : '');
+  const day = (name: string) => (isDay(search.get(name) ?? '') ? search.get(name)! : '');
   const [first, last] = [day('first'), day('last')];
   const next = last && new Date(Date.parse(last) + 86_400_000).toISOString().slice(0, 10);
   const kind = ENTRY_KINDS.find((w) => w === search.get('kind'));
