@@ -68,6 +68,13 @@ func (l mailLedger) message() *conv.MailLedger {
 // sendsMail reports whether the inbox has an e-mail account that sends.
 func (d *draft) sendsMail() bool { return d.env.Config.Mailboxes[d.inbox].GetSmtp() != nil }
 
+// expectsMail reports whether replies are meant to be sent by e-mail. Those to a ticket are so without an account too, if earlier ones were
+// or the inbox receives e-mail. Their e-mail then fails with MailOff, so that they are listed and can be sent again.
+func (d *draft) expectsMail() bool {
+	box := d.env.Config.Mailboxes[d.inbox]
+	return d.sendsMail() || d.ticket() && (d.mail.reply > 0 || box.GetImap() != nil || box.GetPush() != nil)
+}
+
 // ticketMail is how long after a reply to a ticket it is sent. Replies that follow soon are in the same e-mail.
 const ticketMail = 20 * time.Second
 
@@ -80,7 +87,7 @@ func (d *draft) mailsReplies() bool {
 	i := d.env.Config.Inbox(d.inbox)
 	there := len(d.sessions) > 0 || d.graceUntil != 0
 	return d.env.ClusterVersion >= 3 && !d.mailStopped() && d.email != "" && !d.mail.sending && d.mail.reply > d.repliesAfter() &&
-		(d.ticket() || !there && !i.GetMailUnreadOff()) && d.sendsMail()
+		(d.ticket() || !there && !i.GetMailUnreadOff()) && d.expectsMail()
 }
 
 // repliesAfter returns the public number behind which replies are sent. Those to a ticket are sent even if the customer has read them in the

@@ -123,6 +123,34 @@ func TestF52RepliesToATicketAreAlwaysMailed(t *testing.T) {
 	}
 }
 
+func TestRepliesToATicketAreListedIfTheAccountIsRemoved(t *testing.T) {
+	for _, tt := range []struct {
+		name          string
+		before, after map[id.ID]*centre.Mailbox
+		listed        bool
+	}{
+		{"it was removed", sending, nil, true},
+		{"the inbox only receives", nil, map[id.ID]*centre.Mailbox{inbox: {Imap: &centre.Imap{}}}, true},
+		{"there never was one", nil, nil, false},
+	} {
+		k := begun(t, centre.Style_LIVE_RETURN)
+		k.cfg.Mailboxes = tt.before
+		k.do(event.Entity(id.Ref{Kind: id.Contact, ID: contact}), &conv.Command{Body: &conv.Command_Ticket{Ticket: &conv.Ticket{Subject: "Boots"}}})
+		k.do(fromAgent, offer(r1, ana, k.s.View().N))
+		k.do(event.Agent(ana), accept(r1))
+		k.do(event.Agent(ana), say("Here you are"))
+		k.cfg.Mailboxes = tt.after
+		k.do(event.Agent(ana), say("And the bill"))
+		k.advance(20 * time.Second)
+		if m := k.mail(); m != nil {
+			k.mailed(m, conversation.MailOff, nil)
+		}
+		if listed := listing.UnsentUntil(k.s.View()) != 0; listed != tt.listed {
+			t.Errorf("%s: listed %v", tt.name, listed)
+		}
+	}
+}
+
 // A customer who left before the last answer gets it, although the conversation is closed by then.
 func TestF52TheLastAnswerOfAClosedConversationIsMailed(t *testing.T) {
 	k := opened(t, centre.Style_LIVE)

@@ -84,7 +84,7 @@ func (d *draft) agentPost(who *centre.Agent, p *conv.Post) error {
 	e := posted(p)
 	if d.env.ClusterVersion >= 3 {
 		e.GetPosted().Answer = idOf(p.Answer).Bytes()
-		e.GetPosted().Mailed = !p.Note && d.sendsMail()
+		e.GetPosted().Mailed = !p.Note && d.expectsMail()
 	}
 	d.emit(e)
 	d.answer()

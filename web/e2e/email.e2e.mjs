@@ -232,3 +232,16 @@ test('e-mails that are not sent and a mailbox that cannot be read are shown, and
   await mail(earlier + 5);
   await page.getByText('No e-mail is late').waitFor();
 });
+
+test('an account is removed only after a question', async () => {
+  const server = { host: '127.0.0.1', security: 'tls', user: 'help@shop.example', password: 'right', port: centre.mail.smtp };
+  await centre.agents.Lindiwe.call('put_mail', { inbox, smtp: { ...server, from: 'help@shop.example' } });
+  const boss = await signedIn('Lindiwe');
+  await boss.page.goto(`${centre.url}/settings/inboxes/${inbox}/mail`);
+  const account = boss.page.getByRole('group', { name: 'Sending e-mail' });
+  await account.getByRole('button', { name: 'Remove account' }).click();
+  await account.getByText('Without this account, e-mail stops at once.').waitFor();
+  await shot(boss, 'remove');
+  await account.getByRole('button', { name: 'Remove account' }).click();
+  await account.getByText('Removed.').waitFor();
+});

@@ -74,6 +74,7 @@ function Account({ inbox, part, account }: { inbox: string; part: Part; account?
   const [fault, setFault] = useState('');
   const [said, setSaid] = useState<Said>({ bad: false, words: t('mailSavedAtOnce') });
   const [found, setFound] = useState<MailFinding[]>([]);
+  const [removing, setRemoving] = useState(false);
   const [to, setTo] = useState('');
 
   const blame = (name: string) => {
@@ -181,8 +182,14 @@ function Account({ inbox, part, account }: { inbox: string; part: Part; account?
       <div className="row wide">
         <button type="button" className="btn" disabled={busy} onClick={() => void keep()}>{t('mailSave')}</button>
         {old && part === 'imap' && <button type="button" className="btn" disabled={busy} onClick={() => void test()}>{t('mailTestSend')}</button>}
-        {old && <button type="button" className="btn ghost" disabled={busy} onClick={() => void put({ host: '' }, 'mailRemoved')}>{t('mailRemove')}</button>}
+        {old && <button type="button" className="btn ghost" disabled={busy} aria-expanded={removing} onClick={() => setRemoving(!removing)}>{t(removing ? 'mailKeepAccount' : 'mailRemove')}</button>}
       </div>
+      {old && removing && (
+        <div className="wide">
+          <p className="fault" role="alert">{t('mailRemoveMeans')}</p>
+          <button type="button" className="btn" disabled={busy} onClick={() => void put({ host: '' }, 'mailRemoved').then(() => setRemoving(false))}>{t('mailRemove')}</button>
+        </div>
+      )}
       <p className={`wide ${said.bad ? 'fault' : 'hint'}`} role="status">{said.words}</p>
       {smtp && (
         <div className="wide">

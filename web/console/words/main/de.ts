@@ -332,6 +332,8 @@ export const words: Main = {
   sendNowDone: 'Keine E-Mail wartet mehr.',
   sendNowFailed: 'Das Senden ist erneut fehlgeschlagen. Der Grund steht im Gespräch.',
   sendNowUnknown: 'Ob das Senden gelungen ist, steht noch nicht fest.',
+  mailRemoveMeans: 'Ohne dieses Konto endet der E-Mail-Verkehr sofort. Um es wieder einzurichten, brauchen Sie das Passwort.',
+  mailKeepAccount: 'Konto behalten',
   mailPartial: 'Ein Teil des Clusters hat nicht geantwortet, deshalb können E-Mail-Probleme fehlen oder veraltet sein.',
   returnWaits: 'Wartet, bis die Pause des Agenten vorbei ist.',
   returnWaitsForYou: 'Wartet, bis Ihre Pause vorbei ist.',

@@ -275,6 +275,8 @@ export const words = {
   sendNowDone: 'No e-mail is waiting any more.',
   sendNowFailed: 'Sending has failed again. The conversation shows the reason.',
   sendNowUnknown: 'It is not known yet whether sending has worked.',
+  mailRemoveMeans: 'Without this account, e-mail stops at once. To undo this you need the password.',
+  mailKeepAccount: 'Keep account',
   mailPartial: 'A part of the cluster did not answer, so problems with e-mail may be missing or outdated.',
   returnWaits: 'Waits until the agent is back from the break.',
   returnWaitsForYou: 'Waits until you are back from your break.',

@@ -332,6 +332,8 @@ export const words: Main = {
   sendNowDone: 'Ya no hay correos en espera.',
   sendNowFailed: 'El envío ha vuelto a fallar. La conversación muestra el motivo.',
   sendNowUnknown: 'Aún no se sabe si el envío ha funcionado.',
+  mailRemoveMeans: 'Sin esta cuenta, el correo se detiene de inmediato. Para restaurarla necesita la contraseña.',
+  mailKeepAccount: 'Conservar la cuenta',
   mailPartial: 'Una parte del clúster no ha respondido, por lo que los problemas de correo pueden faltar o estar desactualizados.',
   returnWaits: 'Espera a que el agente vuelva de la pausa.',
   returnWaitsForYou: 'Espera a que vuelvas de la pausa.',

@@ -332,6 +332,8 @@ export const words: Main = {
   sendNowDone: 'Plus aucun e-mail n’est en attente.',
   sendNowFailed: 'L’envoi a de nouveau échoué. La conversation en indique la raison.',
   sendNowUnknown: 'Le résultat de l’envoi n’est pas encore connu.',
+  mailRemoveMeans: 'Sans ce compte, les e-mails s’arrêtent aussitôt. Pour le rétablir, il vous faut le mot de passe.',
+  mailKeepAccount: 'Garder le compte',
   mailPartial: 'Une partie du cluster n’a pas répondu. Des problèmes d’e-mail peuvent manquer ou ne plus être à jour.',
   returnWaits: 'Attend le retour de pause du conseiller.',
   returnWaitsForYou: 'Attend votre retour de pause.',

@@ -332,6 +332,8 @@ export const words: Main = {
   sendNowDone: 'Żaden e-mail już nie czeka.',
   sendNowFailed: 'Wysyłanie znów się nie powiodło. Powód jest podany w rozmowie.',
   sendNowUnknown: 'Jeszcze nie wiadomo, czy wysyłanie się powiodło.',
+  mailRemoveMeans: 'Bez tego konta poczta od razu przestanie działać. Do jego przywrócenia potrzebne jest hasło.',
+  mailKeepAccount: 'Zachowaj konto',
   mailPartial: 'Część klastra nie odpowiedziała, więc lista problemów z pocztą może być niepełna lub nieaktualna.',
   returnWaits: 'Czeka na powrót konsultanta z przerwy.',
   returnWaitsForYou: 'Czeka na Twój powrót z przerwy.',
