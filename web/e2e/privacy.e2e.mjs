@@ -94,6 +94,20 @@ test('the page of a customer who writes again keeps the receipt', async () => {
   await shoot('again');
 });
 
+test('export and erasure warn of another record with the same address', async () => {
+  const { Ines } = one.centre.agents;
+  const other = (await Ines.call('view', { conv: one.jurgen })).row.contact;
+  await Ines.call('edit_contact', { contact: other, name: 'P. Neu', email: 'petra@example.org' });
+  await until(async () => (await Ines.call('card', { contact })).maybe_same?.length > 0, 'the other record is found');
+  await page.reload();
+  for (const name of ['Export data', 'Erase customer']) {
+    await button(name).click();
+    await page.getByRole('dialog').getByText(/^Other records have the same e-mail address/).waitFor();
+    await shoot('others');
+    await page.keyboard.press('Escape');
+  }
+});
+
 test('an agent who is writing reads that the conversation was erased, and the draft goes with it', async () => {
   const agent = await place.open(talk('anna'));
   await agent.page.locator('.conv textarea').first().fill('Dear Anna-Lena');

@@ -27,7 +27,7 @@ export function ContactPage() {
   const leads = useLive().session.agent.role !== 'agent';
   const [editing, setEditing] = useState(false);
   const name = card ? nameOf(card.contact) : t('customer');
-  const personal = leads && <Suspense><PersonalData contact={card?.contact.id ?? id} who={card ? [name, card.contact.email].filter(Boolean).join(', ') : undefined} erased={again} /></Suspense>;
+  const personal = leads && <Suspense><PersonalData contact={card?.contact.id ?? id} who={card ? [name, card.contact.email].filter(Boolean).join(', ') : undefined} others={Boolean(card?.maybe_same?.length)} erased={again} /></Suspense>;
   return (
     <>
       <div className="top">

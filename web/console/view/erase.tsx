@@ -14,12 +14,13 @@ interface Ask {
   /** The sheet closes when it has succeeded, and shows why it has not. */
   erase: () => Promise<unknown>;
   close: () => void;
+  warning?: ReactNode;
   /** Whose data it is. */
   children?: ReactNode;
 }
 
 /** Says what an erasure removes and what it does not. The box gets the focus, so that a second press of Enter erases nothing. */
-export function EraseAsk({ title, of, erase, close, children }: Ask) {
+export function EraseAsk({ title, of, erase, close, warning, children }: Ask) {
   const [understood, setUnderstood] = useState(false);
   const [busy, setBusy] = useState(false);
   const [problem, setProblem] = useState('');
@@ -36,6 +37,7 @@ export function EraseAsk({ title, of, erase, close, children }: Ask) {
         <div><h2>{title}</h2>{children && <p className="meta" style={{ overflowWrap: 'anywhere' }}><bdi>{children}</bdi></p>}</div>
         <div><h3>{t('eraseGoes')}</h3><p>{t(of === 'customer' ? 'eraseCustomerGoes' : 'eraseConvGoes')}</p></div>
         <div><h3>{t('eraseStays')}</h3><p>{t(of === 'customer' ? 'eraseBanStays' : 'eraseCardStays')} {t('eraseFiguresStay')}</p></div>
+        {warning}
         <label className="row"><input type="checkbox" checked={understood} onChange={(e) => setUnderstood(e.target.checked)} />{t('eraseUnderstood')}</label>
         {problem && <p role="alert" className="t-bad">{problem}</p>}
         <p className="acts">

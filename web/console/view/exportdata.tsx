@@ -1,4 +1,4 @@
-import { type FormEvent, useState } from 'react';
+import { type FormEvent, type ReactNode, useState } from 'react';
 import { save } from '../../kit/save';
 import { post } from '../live/ask';
 import { refusal } from '../live/words';
@@ -9,7 +9,7 @@ import './privacy.css';
 import { Sheet } from './sheet';
 
 /** Saves what is stored about a customer as a file. It stays open if the file is incomplete. */
-export function ExportSheet({ contact, close }: { contact: string; close: () => void }) {
+export function ExportSheet({ contact, warning, close }: { contact: string; warning: ReactNode; close: () => void }) {
   const live = useLive();
   const [format, setFormat] = useState<'html' | 'json'>('html');
   const [busy, setBusy] = useState(false);
@@ -38,6 +38,7 @@ export function ExportSheet({ contact, close }: { contact: string; close: () => 
       <form className="privacy" onSubmit={(e) => void run(e)}>
         <h2>{t('exportData')}</h2>
         <p>{t('exportMeans')}</p>
+        {warning}
         {choice('html', t('exportPage'))}
         {choice('json', t('exportJson'))}
         <label>

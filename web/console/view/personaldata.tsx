@@ -9,11 +9,13 @@ interface Props {
   contact: string;
   /** Name and e-mail address; undefined if the supervisor can read no conversation of the customer, as after an erasure. */
   who: string | undefined;
+  /** Records that are not merged have the same e-mail address. */
+  others: boolean;
   erased: () => void;
 }
 
 /** The supervisors' part of a customer's page: export and erasure, or the receipt of an erased customer. */
-export function PersonalData({ contact, who, erased }: Props) {
+export function PersonalData({ contact, who, others, erased }: Props) {
   const live = useLive();
   const [sheet, setSheet] = useState<'export' | 'erase' | null>(null);
   const [erasures, setErasures] = useState(0);
@@ -23,6 +25,7 @@ export function PersonalData({ contact, who, erased }: Props) {
     erased();
   };
   const close = () => setSheet(null);
+  const warning = others && <p className="t-warn"><b>{t('othersNotIncluded')}</b></p>;
   const acts = (means: Key) => (
     <section className="card privacy" aria-label={t('personalData')}>
       <h2>{t('personalData')}</h2>
@@ -36,8 +39,8 @@ export function PersonalData({ contact, who, erased }: Props) {
   return (
     <>
       {who === undefined ? <Erased key={erasures} contact={contact}>{acts('customerUnread')}</Erased> : <>{acts('personalDataMeans')}<ErasedEarlier key={contact} contact={contact} /></>}
-      {sheet === 'export' && <ExportSheet contact={contact} close={close} />}
-      {sheet === 'erase' && <EraseAsk title={t('eraseCustomerAsk')} of="customer" erase={erase} close={close}>{who}</EraseAsk>}
+      {sheet === 'export' && <ExportSheet contact={contact} warning={warning} close={close} />}
+      {sheet === 'erase' && <EraseAsk title={t('eraseCustomerAsk')} of="customer" warning={warning} erase={erase} close={close}>{who}</EraseAsk>}
     </>
   );
 }

@@ -3,6 +3,7 @@ import type { Privacy } from '../privacy';
 export const words: Privacy = {
   personalData: 'Personenbezogene Daten',
   personalDataMeans: 'Kunden können eine Kopie ihrer Daten verlangen oder deren Löschung.',
+  othersNotIncluded: 'Andere Datensätze haben dieselbe E-Mail-Adresse und sind nicht eingeschlossen. Wenn es dieselbe Person ist, führen Sie sie zuerst zusammen.',
   exportData: 'Daten exportieren',
   exportMeans: 'Eine Datei mit den Angaben des Kunden, zusammengeführten Datensätzen, Sperren und allen Gesprächen, auch gelöschten. Anhänge werden mit Namen aufgeführt.',
   exportPage: 'Seite zum Lesen und Drucken (HTML)',

@@ -2,6 +2,7 @@
 export const words = {
   personalData: 'Personal data',
   personalDataMeans: 'Customers may ask for a copy of their data, or that it is erased.',
+  othersNotIncluded: 'Other records have the same e-mail address and are not included. If they are the same person, merge them first.',
   exportData: 'Export data',
   exportMeans: 'One file with the customer’s details, merged records, bans and all conversations, also deleted ones. Attachments are listed by name.',
   exportPage: 'Page for reading and printing (HTML)',

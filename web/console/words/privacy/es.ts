@@ -3,6 +3,7 @@ import type { Privacy } from '../privacy';
 export const words: Privacy = {
   personalData: 'Datos personales',
   personalDataMeans: 'Los clientes pueden pedir una copia de sus datos o que se borren.',
+  othersNotIncluded: 'Otras fichas tienen el mismo correo y no se incluyen. Si son de la misma persona, combínalas primero.',
   exportData: 'Exportar datos',
   exportMeans: 'Un archivo con los datos del cliente, las fichas combinadas, los bloqueos y todas las conversaciones, también las eliminadas. Los adjuntos aparecen por su nombre.',
   exportPage: 'Página para leer e imprimir (HTML)',

@@ -3,6 +3,7 @@ import type { Privacy } from '../privacy';
 export const words: Privacy = {
   personalData: 'Données personnelles',
   personalDataMeans: 'Les clients peuvent demander une copie de leurs données, ou leur effacement.',
+  othersNotIncluded: 'D’autres fiches ont la même adresse e-mail et ne sont pas incluses. S’il s’agit de la même personne, fusionnez-les d’abord.',
   exportData: 'Exporter les données',
   exportMeans: 'Un fichier avec les informations du client, les fiches fusionnées, les blocages et toutes les conversations, même supprimées. Les pièces jointes sont citées par leur nom.',
   exportPage: 'Page à lire et à imprimer (HTML)',

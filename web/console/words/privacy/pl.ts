@@ -3,6 +3,7 @@ import type { Privacy } from '../privacy';
 export const words: Privacy = {
   personalData: 'Dane osobowe',
   personalDataMeans: 'Klienci mogą zażądać kopii swoich danych lub ich usunięcia.',
+  othersNotIncluded: 'Inne rekordy mają ten sam adres e-mail i nie są uwzględnione. Jeśli to ta sama osoba, najpierw je scal.',
   exportData: 'Eksportuj dane',
   exportMeans: 'Jeden plik z danymi klienta, scalonymi rekordami, blokadami i wszystkimi rozmowami, także usuniętymi. Załączniki są wymienione z nazwy.',
   exportPage: 'Strona do czytania i druku (HTML)',
