@@ -53,7 +53,7 @@ test('a supervisor finds what was set aside, by when it started and by an attrib
 test('columns are chosen and ordered, and belong to the person', async () => {
   const ines = await place.open('/all', { self: 'Ines' });
   const { page } = ines;
-  const heads = () => page.locator('.heads button:not(.btn)').allTextContents();
+  const heads = () => page.locator('.heads button:not(.ib)').allTextContents();
   await until(async () => (await heads()).join() === 'Customer,E-mail address,Queue and agent,Start,Duration,Idle time', 'the default columns');
   await page.getByRole('button', { name: 'Columns', exact: true }).click();
   const dialog = page.getByRole('dialog', { name: 'Columns' });
