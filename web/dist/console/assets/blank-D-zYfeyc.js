@@ -1,2 +1,0 @@
-function e(e){return/^[\s\p{Cc}\p{Default_Ignorable_Code_Point}\u2800]*$/u.test(e)}function t(e){let t=e.replace(/^(?:[^\S\n]*\n)+/,``).trimEnd();return t.includes(`
-`)?t:t.trimStart()}export{t as n,e as t};

@@ -1,1 +1,0 @@
-import{t as e}from"./lists-DWjbJP3G.js";import{kn as t}from"./first-CkH3F85R.js";async function n(e,n,r=t){let i={done:0,not:[]};for(let t of e)try{await n(t),i.done++}catch(e){i.not.push({number:t.number,why:r(e,t)})}return i}function r({done:t,not:n},r){let i=n[0];return i?e(`someNot`,n.length,{done:r(t),number:i.number,why:i.why.replace(/\.$/,``)}):r(t)}export{r as n,n as t};
