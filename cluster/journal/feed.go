@@ -250,5 +250,11 @@ func (v *View) Entities(kind id.Kind, head func(rows []Row) uint64) iter.Seq2[En
 }
 
 // OnChange sets a function that is called after each commit that adds a change to a shard's feed, opens a new term, or replaces
-// or removes this node's replica. f must not block. OnChange must be called before anything is applied.
-func (s *Store) OnChange(f func(shard uint16)) { s.changed = f }
+// or removes this node's replica. f must not block.
+func (s *Store) OnChange(f func(shard uint16)) { s.onChange.Store(&f) }
+
+func (s *Store) changed(shard uint16) {
+	if f := s.onChange.Load(); f != nil {
+		(*f)(shard)
+	}
+}

@@ -31,15 +31,15 @@ type Store struct {
 	clusterKey [32]byte
 	lineage    Lineage
 
-	groups  [id.Shards]group
-	round   uint64        // number of the last round of Write
-	batches atomic.Uint64 // number of batches of Apply
-	metas   atomic.Int64  // number of rows in the caches of all groups
-	metrics *metrics
-	disk    diskProbe
-	deleted deletions
-	changed func(shard uint16) // set by OnChange
-	rng     struct {
+	groups   [id.Shards]group
+	round    uint64        // number of the last round of Write
+	batches  atomic.Uint64 // number of batches of Apply
+	metas    atomic.Int64  // number of rows in the caches of all groups
+	metrics  *metrics
+	disk     diskProbe
+	deleted  deletions
+	onChange atomic.Pointer[func(shard uint16)] // set by OnChange
+	rng      struct {
 		sync.Mutex
 		io.Reader
 	}
@@ -59,7 +59,7 @@ func OpenStore(opts Options) (*Store, error) {
 		return nil, err
 	}
 	opts.EnsureDefaults()
-	s := &Store{opts: opts, fs: freshfs.FS{FS: opts.FS}, changed: func(uint16) {}}
+	s := &Store{opts: opts, fs: freshfs.FS{FS: opts.FS}}
 	s.rng.Reader = opts.Rand
 	m, lock, err := claimFolder(s.fs, opts.Dir, max(folderFormat, opts.Newest))
 	if err != nil {
