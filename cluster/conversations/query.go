@@ -253,6 +253,9 @@ func (s *shard) scan(f *filter, top *page) bool {
 			top.add(s.number, e, t.text)
 		}
 	}
+	if f.ended != nil && !*f.ended { // each console asks this regularly, so it must not get slower with the history
+		return true
+	}
 	for n := len(s.mu.closed) - 1; n >= 0; n-- { // from the newest, which most often stay
 		e := &s.mu.closed[n]
 		if text := s.mu.texts.at(e.text); f.selects(e, text) {
