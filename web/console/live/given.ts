@@ -15,6 +15,8 @@ export class Given {
   #self: string;
   /** Conversations that this agent got for a reason that is not known yet. */
   #fresh = new Set<string>();
+  /** The same for parked ones, which are not in `me`. */
+  #parked = new Set<string>();
 
   constructor(self: string) {
     this.#self = self;
@@ -30,14 +32,20 @@ export class Given {
     return came;
   }
 
+  /** Adds a parked conversation that has become this agent's. */
+  parked(conv: string): void {
+    this.#parked.add(conv);
+  }
+
   /** Returns once for each of them. Undefined: the agent took it or had it before, or the reason is not known yet. */
   how(conv: string, lines: readonly Event[]): Came | undefined {
-    if (!this.#fresh.has(conv)) return undefined;
+    if (!this.#fresh.has(conv) && !this.#parked.has(conv)) return undefined;
     // If the agent had it before, it may be back before the event with the reason.
     const last = lines.findLast((e) => /assigned|resolved|reopened/.test(e.ev));
     const { agent, how, by } = (last?.body ?? {}) as { agent?: Named; how?: string; by?: Named };
     if (agent?.id !== this.#self) return undefined;
     this.#fresh.delete(conv);
+    if (this.#parked.delete(conv) && by?.id === this.#self) return undefined;
     return how === 'by_hand' || how === 'returned' ? { how, by } : undefined;
   }
 }

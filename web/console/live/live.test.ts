@@ -228,6 +228,25 @@ test('a conversation that somebody gave by hand says who, once; what one took on
   expect(said()).toBe(undefined);
 });
 
+test('a parked conversation that a colleague has assigned is found in the list, and says who, once', async () => {
+  const peer = await world.connect();
+  const held = row(2, { status: 'on_hold' });
+  const look = async () => {
+    const done = live.findParked();
+    await answer('list', { rows: [held, row(1, { conv: 'cnv_2' })] });
+    return { done };
+  };
+  await look();
+  await answer('view', { row: held });
+  peer.say({ ev: 'me', body: offered });
+  await answer('history', { events: [event(1), event(2, 'assigned', { agent: me, how: 'by_hand', by: { id: 'agt_9', name: 'Ines Carvalho' } })], more: false });
+  expect([...live.store.state.rows.keys()]).toEqual(['cnv_1']);
+  expect(live.store.state.toast?.words).toMatch(/^Ines assigned you /);
+  live.store.set({ toast: null });
+  await (await look()).done;
+  expect([peer.of('view').length, live.store.state.toast]).toEqual([1, null]);
+});
+
 test('one that was open is given by its event, also behind the picture of oneself', async () => {
   const peer = await world.connect();
   peer.say({ ev: 'me', body: offered });

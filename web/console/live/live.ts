@@ -11,7 +11,7 @@ import { Conversations } from './conversations';
 import { Desktop, PUSH_OWNER } from './desktop';
 import { Drafts } from './drafts';
 import { Given } from './given';
-import { mine, takesPart } from './groups';
+import { mine, parked, takesPart } from './groups';
 import { Notifier } from './notifier';
 import { Keymap } from './keymap';
 import { Leader, type Locks } from './leader';
@@ -41,6 +41,9 @@ const SHOWN_MS = 25_000;
 
 /** How long a message is awaited. After that the customer may have written again, so the agent should look again before the next step. */
 const LATE_MS = 8_000;
+
+/** How often the page looks for parked conversations that a colleague has assigned to the agent. */
+const PARKED_MS = 20_000;
 
 /** The state of one agent's console: updates from the server go to the store, and the agent's actions to the server. */
 export class Live {
@@ -126,7 +129,7 @@ export class Live {
     // A page that was used before it was reloaded may play sounds at once.
     void this.bell.wake();
     this.connection.start();
-    this.#timers.push(setInterval(() => this.#sweep(), 1_000));
+    this.#timers.push(setInterval(() => this.#sweep(), 1_000), setInterval(() => void this.findParked().catch(() => {}), PARKED_MS));
   }
 
   stop(): void {
@@ -194,6 +197,24 @@ export class Live {
 
   find(number: number): Promise<Row | undefined> {
     return this.conversations.find(number);
+  }
+
+  /**
+   * Fetches parked conversations that a colleague has assigned to this agent. They take no capacity, so no push tells of them.
+   * The server follows each from its `view` on. Errors: Refusal.
+   */
+  async findParked(): Promise<void> {
+    if (!this.connection.online) return;
+    const self = this.session.agent.id;
+    const has = (conv: string) => this.store.state.rows.get(conv)?.owner?.id === self;
+    const { rows } = await this.connection.request<{ rows: Pick<Row, 'conv' | 'status'>[] }>('list', { owner: self, ended: false, limit: 200 });
+    for (const { conv } of rows.filter(parked)) {
+      if (has(conv)) continue;
+      await this.view(conv);
+      if (!has(conv)) continue; // the list was behind
+      this.#given.parked(conv);
+      this.#gave(conv);
+    }
   }
 
   follow(conv: string): () => void {
