@@ -51,6 +51,21 @@ test('what is written in one stands in the other, once', async () => {
   assert.deepEqual(await two.lines(), await one.lines());
 });
 
+test('a draft that is sent in one leaves the field of the other', async () => {
+  const [first, second] = [one, two].map(({ page }) => page.locator('.comp textarea'));
+  await two.page.getByRole('link', { name: /^My work/ }).click();
+  await second.waitFor({ state: 'detached' });
+  await one.page.getByRole('tab', { name: 'Reply' }).click();
+  await first.fill('One moment');
+  await one.page.getByText('Draft saved').waitFor();
+  await two.page.goBack();
+  await until(async () => (await second.inputValue()) === 'One moment', 'the other tab has the draft');
+  await first.fill('One moment, please');
+  await first.press('Enter');
+  await two.line('One moment, please').waitFor();
+  await until(async () => (await second.inputValue()) === '', 'and is empty');
+});
+
 test('read in one, read in the other, and on another device', async () => {
   const admin = await administrator(place.demo);
   const { agents } = await admin.call('config');

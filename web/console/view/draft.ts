@@ -31,7 +31,8 @@ const begun = (live: Live, conv: string, note: string) => note.trim() !== '' || 
 
 /**
  * The draft for one conversation and mode. It is stored after each pause in typing and when the conversation is left.
- * Changes from another tab are applied while this window does not have the focus. own: the customer can be answered, and sees the typing.
+ * Changes from another tab are applied while this window does not have the focus, or shows a draft that was not edited in it.
+ * own: the customer can be answered, and sees the typing.
  * wanted: the mode as soon as the customer can be answered; text that was typed ahead is added to its draft.
  */
 export function useDraft(conv: string, mode: Mode, own: boolean, wanted: Mode): Draft {
@@ -44,6 +45,7 @@ export function useDraft(conv: string, mode: Mode, own: boolean, wanted: Mode): 
   const since = useRef(0);
   const text = texts[mode];
   const answers = useRef<{ [m in Mode]?: string }>({});
+  const edited = useRef({ reply: false, note: false });
   const latest = useRef(texts);
   latest.current = texts;
   useEffect(() => {
@@ -60,10 +62,13 @@ export function useDraft(conv: string, mode: Mode, own: boolean, wanted: Mode): 
       const { note, only } = latest.current;
       live.drafts.setNote(conv, note, begun(live, conv, note) ? only : undefined);
     };
+    const follows = (m: Mode) => !document.hasFocus() || (!edited.current[m] && latest.current[m] !== '');
     const other = (e: StorageEvent) => {
-      if (e.key === live.drafts.name(conv, 'only') && !document.hasFocus()) setTexts((old) => ({ ...old, only: live.drafts.only(conv) }));
+      if (e.key === live.drafts.name(conv, 'only') && follows('note')) setTexts((old) => ({ ...old, only: live.drafts.only(conv) }));
       for (const m of ['reply', 'note'] as const) {
-        if (e.key === live.drafts.name(conv, m) && !document.hasFocus()) setTexts((old) => ({ ...old, [m]: e.newValue ?? '' }));
+        if (e.key !== live.drafts.name(conv, m) || !follows(m)) continue;
+        edited.current[m] = false;
+        setTexts((old) => ({ ...old, [m]: e.newValue ?? '' }));
       }
     };
     window.addEventListener('pagehide', keep);
@@ -75,8 +80,14 @@ export function useDraft(conv: string, mode: Mode, own: boolean, wanted: Mode): 
       live.lane.quiet();
     };
   }, [conv, live]);
-  useEffect(() => live.drafts.onAppend(conv, (more) => setTexts((old) => ({ ...old, [wanted]: old[wanted] + more }))), [conv, live, wanted]);
-  const put = (next: string) => setTexts((old) => ({ ...old, [mode]: next }));
+  useEffect(() => live.drafts.onAppend(conv, (more) => {
+    edited.current[wanted] = true;
+    setTexts((old) => ({ ...old, [wanted]: old[wanted] + more }));
+  }), [conv, live, wanted]);
+  const put = (next: string) => {
+    edited.current[mode] = true;
+    setTexts((old) => ({ ...old, [mode]: next }));
+  };
   return {
     reply: texts.reply,
     drop: () => {
@@ -85,6 +96,7 @@ export function useDraft(conv: string, mode: Mode, own: boolean, wanted: Mode): 
     },
     only: texts.only,
     choose: (only) => {
+      edited.current.note = true;
       setTexts((old) => ({ ...old, only }));
       live.drafts.setNote(conv, texts.note, only);
     },
