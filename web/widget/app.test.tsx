@@ -55,6 +55,19 @@ test('a question that an agent has answered by accepting is gone, and a double t
   expect([button('Keep waiting'), button('Leave a message')?.disabled]).toEqual([undefined, false]);
 });
 
+test('an answer in another conversation is counted on the button that leads to it', async () => {
+  const { peer, drawn } = await chat();
+  const answer = (conv: string) => peer.say({ ev: 'message', conv, seq: 2, at: Date.now(), body: { from: { kind: 'agent', id: 'agt_1', name: 'Marta' }, text: 'Done' } } as never);
+  const back = () => document.querySelector('.back')!;
+  peer.say({ ev: 'started', conv: 'cnv_2', seq: 1, at: Date.now(), body: { number: 2 } } as never);
+  answer('cnv_1');
+  await drawn();
+  expect([back().textContent, back().getAttribute('aria-label')]).toEqual(['', 'All conversations']);
+  answer('cnv_2');
+  await drawn();
+  expect([back().textContent, back().getAttribute('aria-label')]).toEqual(['1', 'All conversations, 1 new message']);
+});
+
 test('"Today" is "Yesterday" from midnight on', async () => {
   const { world, drawn } = await chat();
   const day = () => document.querySelector('.sys')?.textContent;

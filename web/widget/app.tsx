@@ -116,7 +116,7 @@ function Screen({ session, host }: Props) {
   }
   return (
     <>
-      <Head title={title} picture={inbox?.logo} sub={inbox.name === title ? undefined : inbox.name} close={close} back={convs.length > 0 ? () => session.show(null) : undefined} />
+      <Head title={title} picture={inbox?.logo} sub={inbox.name === title ? undefined : inbox.name} close={close} back={convs.length > 0 ? () => session.show(null) : undefined} unread={session.unread} />
       <Strip session={session} />
       <Form session={session} before={<Skeleton late />} />
     </>

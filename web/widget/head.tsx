@@ -2,7 +2,7 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import type { ComponentChildren } from 'preact';
 import { arrow, cdown, dots, logo } from '../kit/icons';
 import { Avatar, Icon } from './icon';
-import { t } from './speech';
+import { count, number, t } from './speech';
 
 interface Props {
   title: string;
@@ -13,16 +13,19 @@ interface Props {
   /** Undefined where there is nothing to close. */
   close?: () => void;
   back?: () => void;
+  /** The number of unread messages in the other conversations, which is shown on the button to go back. */
+  unread?: number;
   menu?: ComponentChildren;
 }
 
 /** The bar at the top: the agent or the title, and buttons to go back and to close the chat. */
-export function Head({ title, sub, person, picture, close, back, menu }: Props) {
+export function Head({ title, sub, person, picture, close, back, unread, menu }: Props) {
   return (
     <div class="wh">
       {back && (
-        <button type="button" class="ib back" aria-label={t('allConversations')} onClick={back}>
+        <button type="button" class="ib back" aria-label={t('allConversations') + (unread ? `, ${count('newMessages', unread)}` : '')} onClick={back}>
           <Icon of={arrow} />
+          {!!unread && <span class="unread">{number(unread)}</span>}
         </button>
       )}
       {person ? (

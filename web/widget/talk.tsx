@@ -94,6 +94,7 @@ export function Talk({ session, back }: { session: Session; back?: () => void })
         picture={inbox?.logo}
         close={session.host.shut}
         back={back}
+        unread={session.unread - (conv?.unread ?? 0)}
         menu={
           <>
             {conv && !over && (
