@@ -205,6 +205,11 @@ test('a file that is dropped on a conversation goes into the message, and the pa
   assert.equal((await stored.json()).file.name, 'console-states.e2e.mjs');
   await page.getByRole('list', { name: 'Files to send' }).getByText('console-states').waitFor();
   await page.getByText('Drop to attach').waitFor({ state: 'detached' });
+  // Beside the conversation, on the list.
+  for (const type of ['dragEnter', 'dragOver', 'drop']) await hand.send('Input.dispatchDragEvent', { type, x: x - 100, y: y + 100, data });
+  const files = page.getByRole('list', { name: 'Files to send' }).getByText('console-states');
+  await files.nth(1).waitFor();
+  assert.equal(await files.count(), 2);
   await one.leave();
 });
 

@@ -32,6 +32,21 @@ export const Conversation = memo(function Conversation({ row, found, toggleCard 
   // The server sends the events of conversations that are not the agent's own only while they are followed.
   useEffect(() => (own ? undefined : live.follow(row.conv)), [own, live, row.conv]);
 
+  // A file that is dropped beside the conversation is attached too. The browser would open it.
+  useEffect(() => {
+    const beside = (e: globalThis.DragEvent) => {
+      if (e.defaultPrevented || !e.dataTransfer?.types.includes('Files')) return;
+      e.preventDefault();
+      if (e.type === 'drop') composer.current?.attach([...e.dataTransfer.files]);
+    };
+    window.addEventListener('dragover', beside);
+    window.addEventListener('drop', beside);
+    return () => {
+      window.removeEventListener('dragover', beside);
+      window.removeEventListener('drop', beside);
+    };
+  }, []);
+
   const drop = (e: DragEvent) => {
     if (!e.dataTransfer.types.includes('Files')) return;
     e.preventDefault();
