@@ -69,8 +69,13 @@ func (p *page) Value(value any) string {
 	}
 }
 
-// Size writes the size of a file in kilobytes, rounded up.
-func (p *page) Size(bytes int64) string { return fmt.Sprintf("%d kB", (bytes+999)/1000) }
+// Size writes the size of a file in kilobytes, rounded up, or in bytes if it is less than one.
+func (p *page) Size(bytes int64) string {
+	if bytes < 1000 {
+		return fmt.Sprintf("%d B", bytes)
+	}
+	return fmt.Sprintf("%d kB", (bytes+999)/1000)
+}
 
 // row is a line of a list of facts. It is not shown if it has no value.
 type row struct {

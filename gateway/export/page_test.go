@@ -29,7 +29,7 @@ func TestAPageShowsEverything(t *testing.T) {
 			Kind: "ticket", EndedAt: 1, DeletedAt: 1, Inbox: v("inbox"), Queue: v("queue"), Name: v("given name"), Email: v("given email"), Subject: v("subject"), Topic: v("topic"),
 			Page: v("page"), Language: v("language"), Consent: v("consent"), Labels: []string{v("its label")}, Attributes: values("answer"), EarlierAttributes: values("earlier answer"),
 			Messages: []protocol.DataMessage{
-				{From: "customer", Text: v("text"), Quoted: v("quoted"), Via: "email", Files: []protocol.File{{Name: v("file"), Type: v("type"), Size: 1500}}},
+				{From: "customer", Text: v("text"), Quoted: v("quoted"), Via: "email", Files: []protocol.File{{Name: v("file"), Type: v("type"), Size: 1500}, {Size: 6}}},
 				{From: "agent", Name: v("agent"), Note: true, Deleted: true},
 			},
 			Ratings: []protocol.DataRating{{Score: "bad"}, {Score: "fine"}, {Score: "good", Comment: v("comment")}},
@@ -41,7 +41,7 @@ func TestAPageShowsEverything(t *testing.T) {
 		if err != nil || strings.Contains(page, "<i>") {
 			t.Fatalf("%s: %v\n%s", language, err, page)
 		}
-		for _, want := range append(given, "12345678", "2 kB", "1970-01-01 01:00:00") {
+		for _, want := range append(given, "12345678", "2 kB", " 6 B", "1970-01-01 01:00:00") {
 			if !strings.Contains(page, want) {
 				t.Errorf("%s: %s is missing", language, want)
 			}
