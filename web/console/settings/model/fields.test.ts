@@ -22,6 +22,10 @@ test('an inbox that closes immediately has 0 in its field, and the default leave
   expect(close.words(-1, { style: 'messaging' })).toBe('immediately');
 });
 
+test('a retention period is said with its unit', () => {
+  expect([0, 1, 100].map((v) => field('inbox', 'retention_days').words(v, {}))).toEqual(['for ever', '1 day', '100 days']);
+});
+
 test('of an agent 0 is a value and nothing is the centre’s', () => {
   const limit = field('agent', 'limit');
   expect([limit.read(''), limit.read('0'), limit.write(-1), limit.write(0)]).toEqual([-1, 0, '', '0']);

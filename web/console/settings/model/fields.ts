@@ -239,6 +239,7 @@ const CHECKS: Record<string, (text: string) => string> = {
 /** Texts for values that need a clearer wording than their type provides. */
 const WORDS: Record<string, (value: unknown, usual: string) => string> = {
   'inbox brand': (v, usual) => String(v || usual),
+  'inbox retention_days': (v, usual) => (v ? count('days', Number(v)) : usual),
   'agent limit': (v, usual) => (v === 0 ? t('takesNone') : usual),
   'agent deactivated': (v) => t(v === true ? 'deactivated' : 'accountActive'),
 };
