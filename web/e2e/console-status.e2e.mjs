@@ -12,14 +12,14 @@ before(async () => {
 after(() => place.close());
 
 test('a conversation is snoozed until tomorrow, found after a reload, and opened again', async () => {
-  const one = await place.open(talk('anna'));
+  const one = await place.open(talk('anna'), { timezoneId: 'Asia/Tokyo' });
   const { page, line } = one;
   await page.getByRole('button', { name: 'Set status' }).click();
   await page.getByRole('menuitem', { name: 'Snooze' }).click();
   const sheet = page.getByRole('dialog', { name: 'Snooze' });
-  await sheet.getByText('Times are in the zone UTC.').waitFor();
+  await sheet.getByText('Times are in the zone Asia/Tokyo.').waitFor();
   await accessible(one, 'the sheet');
-  await sheet.getByRole('button', { name: /^Until tomorrow/ }).click();
+  await sheet.getByRole('button', { name: /^Until tomorrow.*(06:00.PM|18:00)/ }).click();
   await page.locator('.thead').getByText('Snoozed').waitFor();
   assert.deepEqual(line.sent('set_status'), [{ conv: one.anna, status: 'snoozed', until: 'tomorrow' }]);
   await page.getByText('You set the status to Snoozed.').waitFor();
@@ -31,10 +31,56 @@ test('a conversation is snoozed until tomorrow, found after a reload, and opened
   await one.leave();
 });
 
+test('the end of a snooze is entered in the time of the browser', async () => {
+  const one = await place.open(talk('anna'), { timezoneId: 'Asia/Tokyo' });
+  const { page, line } = one;
+  await page.getByRole('button', { name: 'Set status' }).click();
+  await page.getByRole('menuitem', { name: 'Snooze' }).click();
+  const day = new Date(Date.now() + 3 * 86_400_000).toISOString().slice(0, 10);
+  await page.locator('[type=datetime-local]').fill(`${day}T21:00`);
+  await page.getByRole('dialog').getByRole('button', { name: 'Snooze', exact: true }).click();
+  await page.locator('.thead').getByText('Snoozed').waitFor();
+  assert.equal(line.sent('set_status')[0].until, String(Date.parse(`${day}T12:00Z`)));
+  await one.leave();
+});
+
+test('a parked conversation that a colleague assigns arrives with a notice, and its messages follow', async () => {
+  // The page looks for such conversations every 20 s.
+  const init = () => {
+    const every = window.setInterval;
+    window.setInterval = (run, ms) => every(run, ms === 20_000 ? 500 : ms);
+  };
+  const one = await place.open('/work', { self: 'Jonas', init, before: (s) => s.centre.agents.Marta.call('set_status', { conv: s.anna, status: 'on_hold' }) });
+  const { page, line } = one;
+  await until(() => line.sent('list').some((q) => q.ended === false), 'the page has looked once');
+  await one.give(one.anna, 'Jonas');
+  await page.getByText(/Ines assigned you/).first().waitFor();
+  await one.row('Anna').click();
+  await page.locator('.thead').getByText('On hold').waitFor();
+  await one.centre.agents.Ines.call('note', { conv: one.anna, text: 'Approved' });
+  await page.locator('.log').getByText('Approved').waitFor();
+  await one.leave();
+});
+
+test('each step of the menu Assign offers once to give the conversation back', async () => {
+  const one = await place.open(talk('anna'));
+  const { page } = one;
+  const back = page.getByRole('menuitem', { name: /^Give it back/ });
+  await page.getByRole('button', { name: 'Assign', exact: true }).click();
+  await back.waitFor();
+  await page.getByRole('group', { name: 'Agents' }).getByRole('menuitem').last().click(); // somebody who is not accepting
+  await page.getByRole('menuitem', { name: /somebody else/i }).waitFor();
+  assert.equal(await back.count(), 1);
+  await one.leave();
+});
+
 test('a ticket that the agent creates for herself is on hold, and shows her reply', async () => {
   const one = await place.open('/all');
   const { page, box } = one;
-  await page.getByRole('button', { name: 'New ticket' }).click();
+  await page.getByRole('button', { name: 'New ticket' }).waitFor();
+  await page.keyboard.press('Control+k');
+  await page.getByRole('dialog').getByRole('combobox').fill('ticket');
+  await page.getByRole('option', { name: 'New ticket' }).click();
   const sheet = page.getByRole('dialog', { name: 'New ticket' });
   await sheet.getByLabel('Subject').fill('Refund');
   await sheet.locator('textarea').fill('Has phoned');
@@ -43,6 +89,7 @@ test('a ticket that the agent creates for herself is on hold, and shows her repl
   await sheet.getByRole('button', { name: 'Create ticket' }).click();
   await page.getByRole('button', { name: 'Open', exact: true }).click();
   await page.locator('.thead').getByText('On hold').waitFor();
+  await page.getByText('Not verified', { exact: true }).waitFor({ state: 'attached' });
   await box.fill('It is on its way');
   await box.press('Enter');
   // A later event, so that the reply is not the one that is shown while it is being sent.

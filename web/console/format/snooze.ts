@@ -1,11 +1,14 @@
 /**
- * 9:00 tomorrow and next Monday on the clocks of a zone, as if they were UTC: to be shown with that zone. The server
- * decides which moments these are (engine/centre/snooze.go).
+ * The moments at which the clocks of a zone show 9:00 tomorrow and next Monday. They are only shown: the server computes
+ * the end of the snooze (engine/centre/snooze.go).
  */
 export function mornings(now: number, zone: string): { tomorrow: number; nextWeek: number } {
   const part = Object.fromEntries(new Intl.DateTimeFormat('en', { timeZone: zone, year: 'numeric', month: 'numeric', day: 'numeric' }).formatToParts(now).map((p) => [p.type, Number(p.value)]));
   const after = (days: number) => Date.UTC(part['year']!, part['month']! - 1, part['day']! + days, 9);
-  return { tomorrow: after(1), nextWeek: after(1 + ((7 - new Date(after(0)).getUTCDay()) % 7)) };
+  const offset = (at: number) => Date.parse(`${wallTime(at, zone)}Z`) - at;
+  // The offset is taken twice, because the clocks may change between the first guess and the moment.
+  const moment = (wall: number) => wall - offset(wall - offset(wall));
+  return { tomorrow: moment(after(1)), nextWeek: moment(after(1 + ((7 - new Date(after(0)).getUTCDay()) % 7))) };
 }
 
 /** What clocks of a zone show, as a field for date and time has it: 2026-12-24T09:30. */

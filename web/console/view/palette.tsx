@@ -19,8 +19,10 @@ import { choices, setPresence } from './presence';
 import { Sheet } from './sheet';
 import { statusWord } from './status';
 
+export { TicketSheet } from './ticket';
+
 /** The command palette: finds actions for the selection, pages, conversations and people by name. */
-export function Palette({ close }: { close: () => void }) {
+export function Palette({ close, newTicket }: { close: () => void; newTicket: () => void }) {
   const live = useLive();
   const navigate = useNavigate();
   const name = `parley.recent.${live.session.agent.id}`;
@@ -28,7 +30,7 @@ export function Palette({ close }: { close: () => void }) {
   const [at, setAt] = useState(0);
   const [recent] = useState(() => (live.kept.get(name) ?? '').split('\n').filter(Boolean));
   // The actions depend on what was on screen when the palette was opened.
-  const [entries] = useState(() => collect(live, navigate));
+  const [entries] = useState(() => collect(live, navigate, newTicket));
   const others = useOthers(navigate);
   const found = useMemo(() => {
     const ids = new Set(entries.map((e) => e.id));
@@ -135,7 +137,7 @@ function useOthers(navigate: NavigateFunction): Entry[] {
   return others;
 }
 
-function collect(live: Live, navigate: NavigateFunction): Entry[] {
+function collect(live: Live, navigate: NavigateFunction, newTicket: () => void): Entry[] {
   const { rows, current, centre, me } = live.store.state;
   const row = current === null ? undefined : rows.get(current);
   const selection = row ? `#${row.number}, ${nameOf(row)}` : t('conversation');
@@ -154,5 +156,6 @@ function collect(live: Live, navigate: NavigateFunction): Entry[] {
         id: `assign:${a.id}`, group: t('people'), name: t('assignNumberToName', { number: row.number, name: a.id === live.session.agent.id ? t('nameYou', { name: a.name }) : a.name }), icon: 'swap', face: a, quiet: true, run: () => void assignTo(live, row, a),
       }))
     : [];
-  return [...of(['offer'], t('offer')), ...of(['conversation', 'write'], selection), ...of(['list'], t('list')), ...of(['go'], t('goTo')), ...queues, ...presence, ...of(['page'], t('everywhere')), ...talks, ...people];
+  const ticket: Entry = { id: 'newTicket', group: t('everywhere'), name: t('newTicket'), icon: 'plus', quiet: true, run: newTicket };
+  return [...of(['offer'], t('offer')), ...of(['conversation', 'write'], selection), ...of(['list'], t('list')), ...of(['go'], t('goTo')), ...queues, ...presence, ...of(['page'], t('everywhere')), ticket, ...talks, ...people];
 }

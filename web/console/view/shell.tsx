@@ -22,6 +22,7 @@ import { ROOT } from '../root';
 
 const palette = () => import('./palette');
 const Palette = later('lists', palette, (m) => m.Palette);
+const TicketSheet = later('lists', palette, (m) => m.TicketSheet);
 const TabBar = later('main', () => import('./phone'), (m) => m.TabBar);
 const SignOut = later('lists', () => import('./signout'), (m) => m.SignOut);
 const BadRatings = later('lists', () => import('./badratings'), (m) => m.BadRatings);
@@ -69,10 +70,16 @@ export function Shell({ leave }: { leave: (why: string) => void }) {
 /** The command palette. Its script is loaded in advance, or the first letters typed would go elsewhere. */
 function PaletteCommand() {
   const [open, setOpen] = useState(false);
+  const [ticket, setTicket] = useState(false);
   useCommand('palette', () => setOpen(true));
   useCommand('find', () => setOpen(true));
   useEffect(() => void early('lists', palette), []);
-  return open && <Suspense><Palette close={() => setOpen(false)} /></Suspense>;
+  return (
+    <>
+      {ticket && <Suspense><TicketSheet close={() => setTicket(false)} /></Suspense>}
+      {open && <Suspense><Palette close={() => setOpen(false)} newTicket={() => setTicket(true)} /></Suspense>}
+    </>
+  );
 }
 
 /** Opens the list of keyboard shortcuts with `?`. */

@@ -304,7 +304,7 @@ export const words: Lists = {
   moveNameUp: 'نقل إلى أعلى: {name}',
   moveUp: 'نقل إلى أعلى',
   customerVerified: 'موثّق: مسجّل الدخول في الموقع',
-  notVerified: 'بيانات من العميل، غير مؤكدة',
+  notVerified: 'بيانات غير مؤكدة',
   noNameGiven: 'لم يُذكر اسم',
   theEmail: 'البريد الإلكتروني',
   notAssigned: 'غير مُسندة',

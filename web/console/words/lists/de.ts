@@ -304,7 +304,7 @@ export const words: Lists = {
   moveNameUp: 'Nach oben: {name}',
   moveUp: 'Nach oben',
   customerVerified: 'Bestätigt: auf der Website angemeldet',
-  notVerified: 'Angabe des Kunden, nicht bestätigt',
+  notVerified: 'Nicht bestätigt',
   noNameGiven: 'Kein Name angegeben',
   theEmail: 'E-Mail-Adresse',
   notAssigned: 'nicht zugewiesen',

@@ -302,7 +302,7 @@ export const words = {
   moveNameUp: 'Move up: {name}',
   moveUp: 'Move up',
   customerVerified: 'Verified: signed in on the site',
-  notVerified: 'Given by the customer, not verified',
+  notVerified: 'Not verified',
   noNameGiven: 'No name given',
   theEmail: 'the e-mail address',
   notAssigned: 'not assigned',

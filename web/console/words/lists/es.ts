@@ -304,7 +304,7 @@ export const words: Lists = {
   moveNameUp: 'Subir: {name}',
   moveUp: 'Subir',
   customerVerified: 'Verificado: con sesión iniciada en el sitio',
-  notVerified: 'Indicado por el cliente, sin verificar',
+  notVerified: 'Sin verificar',
   noNameGiven: 'Sin nombre',
   theEmail: 'el correo',
   notAssigned: 'sin asignar',

@@ -304,7 +304,7 @@ export const words: Lists = {
   moveNameUp: 'Monter : {name}',
   moveUp: 'Monter',
   customerVerified: 'Vérifié : connecté sur le site',
-  notVerified: 'Indiqué par le client, non vérifié',
+  notVerified: 'Non vérifié',
   noNameGiven: 'Aucun nom indiqué',
   theEmail: 'l’adresse e-mail',
   notAssigned: 'non attribuée',

@@ -304,7 +304,7 @@ export const words: Lists = {
   moveNameUp: 'Przenieś wyżej: {name}',
   moveUp: 'Przenieś wyżej',
   customerVerified: 'Potwierdzony: zalogowany na stronie',
-  notVerified: 'Podane przez klienta, niepotwierdzone',
+  notVerified: 'Dane niepotwierdzone',
   noNameGiven: 'Nie podano nazwiska',
   theEmail: 'adres e-mail',
   notAssigned: 'nieprzypisana',
