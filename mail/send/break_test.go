@@ -149,7 +149,7 @@ func TestAChangeOfTheLeaderLosesNoEMail(t *testing.T) {
 
 	states := func() (all []conv.MailState) {
 		events, err := n.History(t.Context(), actors.History{Target: id.Ref{Kind: id.Conversation, ID: c}, Limit: 100})
-		if err != nil {
+		if err != nil && !errors.Is(err, actors.ErrNotHere) { // between the two leaders
 			t.Fatal(err)
 		}
 		for _, e := range events {
