@@ -109,7 +109,7 @@ func startNode(ctx context.Context, conf config.Config, clients, opsListener net
 	}
 	n.serveOps(registry)
 	n.server = &http.Server{
-		Handler: n.pages(), ReadHeaderTimeout: time.Duration(conf.Limits.Hello), ReadTimeout: readWithin, IdleTimeout: idleWithin, MaxHeaderBytes: 16 << 10,
+		ReadHeaderTimeout: time.Duration(conf.Limits.Hello), ReadTimeout: readWithin, IdleTimeout: idleWithin, MaxHeaderBytes: 16 << 10,
 		ErrorLog: slog.NewLogLogger(log.Handler(), slog.LevelDebug),
 	}
 	n.stopMail = func() {}
@@ -117,6 +117,7 @@ func startNode(ctx context.Context, conf config.Config, clients, opsListener net
 		return nil, errors.Join(fmt.Errorf("repeat the erasures since the backup: %w", err), n.stop())
 	}
 	n.stopMail = n.startMail(registry)
+	n.server.Handler = n.pages() // one of them takes e-mail
 	go func() {
 		if err := n.server.Serve(clients); !errors.Is(err, http.ErrServerClosed) {
 			log.Error("the server for clients has stopped", "err", err)
