@@ -105,10 +105,12 @@ func (r *Report) OK() bool { return r.Lost == 0 && r.Duplicated == 0 && r.OutOfO
 // Write prints the report for people.
 func (r *Report) Write(w io.Writer) {
 	fmt.Fprintf(w, "%s: %d conversations at a time, %d agents, %.1f s, load %.2f, commit %s\n", r.Scenario, r.Conversations, r.Agents, r.Seconds, r.LoadAverage, r.Commit)
-	if r.Messages > 0 {
-		fmt.Fprintf(w, "  messages        %d (%.0f/s), %.0f us of server CPU each (client %.0f us)\n", r.Messages, r.Rate, r.ServerCPU, r.ClientCPU)
+	fmt.Fprintf(w, "  messages        %d (%.0f/s), %d dialogues finished (%.0f/s)\n", r.Messages, r.Rate, r.Finished, r.Routed)
+	if r.ServerCPU > 0 {
+		fmt.Fprintf(w, "  server          %.0f us CPU per message, %.1f KB per connection (client %.0f us)\n", r.ServerCPU, r.ServerRSS/1024, r.ClientCPU)
+	} else if r.ConversationCPU > 0 {
+		fmt.Fprintf(w, "  server          %.0f us CPU per conversation\n", r.ConversationCPU)
 	}
-	fmt.Fprintf(w, "  conversations   %d (%.0f/s), %.0f us of server CPU each, %.1f KB per connection\n", r.Finished, r.Routed, r.ConversationCPU, r.ServerRSS/1024)
 	r.Ack.write(w, "send to ack")
 	r.Deliver.write(w, "send to deliver")
 	r.Watched.write(w, "send to watched")
