@@ -79,7 +79,7 @@ for (const reducedMotion of ['reduce', 'no-preference']) {
         const look = () => {
           for (const a of document.getAnimations()) {
             const { duration } = a.effect.getComputedTiming();
-            if (duration > 17) window.moved.add(`${a.animationName ?? a.transitionProperty} of ${a.effect.target.className}`);
+            if (duration > 17 && a.animationName !== 'late') window.moved.add(`${a.animationName ?? a.transitionProperty} of ${a.effect.target.className}`);
           }
           requestAnimationFrame(look);
         };

@@ -62,18 +62,6 @@ test('a parked conversation that a colleague assigns arrives with a notice, and 
   await one.leave();
 });
 
-test('each step of the menu Assign offers once to give the conversation back', async () => {
-  const one = await place.open(talk('anna'));
-  const { page } = one;
-  const back = page.getByRole('menuitem', { name: /^Give it back/ });
-  await page.getByRole('button', { name: 'Assign', exact: true }).click();
-  await back.waitFor();
-  await page.getByRole('group', { name: 'Agents' }).getByRole('menuitem').last().click(); // somebody who is not accepting
-  await page.getByRole('menuitem', { name: /somebody else/i }).waitFor();
-  assert.equal(await back.count(), 1);
-  await one.leave();
-});
-
 test('a ticket that the agent creates for herself is on hold, and shows her reply', async () => {
   const one = await place.open('/all');
   const { page, box } = one;

@@ -350,6 +350,7 @@ test('opens at the first unread line also if they are more than a page of the hi
 test('F6 goes round the panes', async () => {
   const one = await place.open(talk('anna'));
   await one.row('Anna').waitFor();
+  await one.page.locator('aside[data-pane] :is(a[href], button:enabled)').first().waitFor(); // the card is loaded later
   const where = () => one.page.evaluate(() => document.activeElement.closest('[data-pane]')?.className.split(' ')[0] || document.activeElement.closest('[data-pane]')?.tagName);
   const seen = [];
   for (let i = 0; i < 4; i++) {

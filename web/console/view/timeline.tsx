@@ -70,7 +70,8 @@ export function Timeline({ conv, row, found, watch = false }: { conv: string; ro
   const reached = thread.reaches(found ?? divider + 1) || (found === undefined && events.length >= MOST_UNREAD);
   // The thread may have events that are drawn only in the next render; see useOneEnd.
   const ready = events === thread.events && events.length > 0 && reached && (found !== undefined || thread.loaded || events.length >= FEW);
-  const settled = useOpening(items, found, ready, scroll, list, stick);
+  const wantsEnd = useRef(false);
+  const settled = useOpening(items, found, ready, scroll, list, stick, wantsEnd);
   useEffect(() => {
     if (!settled && !reached && found === undefined && first > 0) load();
   }, [settled, reached, found, first, load]);
@@ -78,7 +79,7 @@ export function Timeline({ conv, row, found, watch = false }: { conv: string; ro
   useStickToEnd(scroll, stick, toEnd, items.length + (peek ? 1 : 0));
   useBelow(events, self.id, stick, setBelow);
   useSeen(conv, last, stick, watch || !settled);
-  const goEnd = () => void ((stick.current = true), setBelow(0), toEnd());
+  const goEnd = () => void ((stick.current = wantsEnd.current = true), setBelow(0), toEnd());
   useWritten(watch ? NONE : outbox, goEnd);
   useWritten(watch ? NONE : notes, goEnd);
   const start = () => void ((stick.current = false), scroll.current?.scrollTo({ top: 0 }));
@@ -164,16 +165,16 @@ const isFound = (item: TimelineItem, seq: number) => item.kind === 'line' && ite
 
 /**
  * Decides where a conversation opens: at the message with the seq found, or at the first unread message if that would be above the
- * window, or else at the end. Nothing is marked as seen before that.
+ * window, or else at the end. Nothing is marked as seen before that. An agent who has written meanwhile (wantsEnd) stays at the end.
  */
-function useOpening(items: readonly TimelineItem[], found: number | undefined, ready: boolean, scroll: React.RefObject<HTMLDivElement | null>, list: React.RefObject<VirtualizerHandle | null>, stick: React.RefObject<boolean>): boolean {
+function useOpening(items: readonly TimelineItem[], found: number | undefined, ready: boolean, scroll: React.RefObject<HTMLDivElement | null>, list: React.RefObject<VirtualizerHandle | null>, stick: React.RefObject<boolean>, wantsEnd: React.RefObject<boolean>): boolean {
   const [settled, set] = useState(false);
   const divider = items.findIndex((i) => (found === undefined ? i.kind === 'new' : isFound(i, found)));
   const place = useRef(() => {});
   place.current = () => {
     const box = scroll.current;
     const mark = box?.querySelector('.day.new');
-    if (!box || !stick.current || (found === undefined && mark && mark.getBoundingClientRect().top >= box.getBoundingClientRect().top)) return;
+    if (!box || !stick.current || wantsEnd.current || (found === undefined && mark && mark.getBoundingClientRect().top >= box.getBoundingClientRect().top)) return;
     stick.current = false;
     list.current?.scrollToIndex(divider, { align: found === undefined ? 'start' : 'center' });
   };
