@@ -115,7 +115,8 @@ test('a part that does not answer, a lost line, and the next page', async () => 
   const { page, line, centre } = one;
   line.tell.set('search', { hits: [found(centre, 1, 'refund')], total: 2, next: 'n1', partial: true, behind: centre.now() - 3_600_000, missing: 4 });
   const results = page.getByRole('region', { name: 'Results' });
-  await page.keyboard.type('refund');
+  await results.getByText('For example:').waitFor();
+  await page.locator('input:focus').fill('refund');
   await results.getByText(/2 conversations\. A part of the cluster does not answer.* Messages since .* may be missing\./).waitFor();
   line.refuse.set('search', { code: 'busy', message: 'busy' });
   await results.getByRole('button', { name: 'Show more' }).click();

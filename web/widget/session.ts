@@ -475,7 +475,7 @@ export class Session extends Emitter<{ change: null; say: string }> {
     outbox.on('sent', (sent) => this.#sent(sent));
     host.on('user', (user) => this.setUser(user));
     host.on('logout', () => this.logout());
-    host.on('describe', (about) => void this.#describing().then((d) => d.add(about)));
+    host.on('describe', (about) => void this.#describing().then((d) => d.add(about), () => {}));
     host.on('proactive', (said) => {
       if (this.convs.some((c) => !ended(c))) return;
       this.proactive = said;
@@ -538,7 +538,7 @@ export class Session extends Emitter<{ change: null; say: string }> {
 
   /** Sends what the page has said about the visitor, if anything waits for a conversation. */
   #describe(): void {
-    if (this.#store.get(`${this.#prefix}about`)) void this.#describing().then((d) => d.send());
+    if (this.#store.get(`${this.#prefix}about`)) void this.#describing().then((d) => d.send(), () => {}); // the script cannot be loaded while the line is cut
   }
 
   #describing(): Promise<Describer> {
