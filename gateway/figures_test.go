@@ -69,7 +69,9 @@ func recount(h *testCentre, convs []string) figures {
 					out["answered "+h.node.Config().Queue(queue).GetName()]++
 				}
 				waits, had, owner, asked = false, true, id.FromBytes(b.Assigned.Agent), id.ID{}
-			case *conv.Event_Unassigned, *conv.Event_StatusSet:
+			case *conv.Event_Unassigned: // also ends an offer to relieve the owner
+				owner, asked = id.ID{}, id.ID{}
+			case *conv.Event_StatusSet:
 				owner = id.ID{}
 			case *conv.Event_Resolved, *conv.Event_Closed:
 				ended(events[i].At)
