@@ -1,9 +1,7 @@
 package conversations
 
 import (
-	"encoding/binary"
 	"errors"
-	"slices"
 
 	"parley/engine/conversation"
 	"parley/engine/event"
@@ -17,17 +15,18 @@ import (
 type entry struct {
 	id, contact  id.ID
 	times        listing.Times
-	queue, owner uint32 // numbers of the dictionary
-	inbox        uint32 // likewise
-	agents       uint32 // number of the set of all who took part
-	present      uint32 // likewise, of those who take part now or are invited
-	labels       uint32 // number of the set
-	text         uint32 // where the shard's texts have it, of closed conversations
-	lasted       uint32 // from the start to the end in seconds
-	deleted      uint32 // unix time in seconds, 0 = not deleted
-	seq          uint32 // of the last event
-	rated        uint32 // unix time of the rating in seconds, 0 = none
-	unsent       uint32 // see listing.UnsentUntil
+	queue, owner uint32              // numbers of the dictionary
+	inbox        uint32              // likewise
+	agents       uint32              // number of the set of all who took part
+	present      uint32              // likewise, of those who take part now or are invited
+	labels       uint32              // number of the set
+	text         uint32              // where the shard's texts have it, of closed conversations
+	lasted       uint32              // from the start to the end in seconds
+	deleted      uint32              // unix time in seconds, 0 = not deleted
+	seq          uint32              // of the last event
+	rated        uint32              // unix time of the rating in seconds, 0 = none
+	unsent       uint32              // see listing.UnsentUntil
+	counted      [figureCount]uint32 // for each figure, the number of the set of queues that have counted it
 	status       conv.Status
 	abandoned    bool
 	ticket       bool
@@ -45,9 +44,10 @@ type tracked struct {
 	state  *conversation.State
 	seq    uint64  // of the last event
 	agents []id.ID // who had it or wrote in it, sorted
-	entry  entry   // as of the last look
-	text   []byte  // likewise, see textOf
-	stale  bool    // the state has changed since
+	wait   firstWait
+	entry  entry  // as of the last look
+	text   []byte // likewise, see textOf
+	stale  bool   // the state has changed since
 
 	written bool // it was closed and written, and something happened to it after all
 }
@@ -61,11 +61,10 @@ func (t *tracked) apply(e *event.Event) {
 		return
 	}
 	t.state.Evolve(e)
+	t.wait.apply(e)
 	t.seq, t.stale = e.Seq, true
 	for _, a := range conversation.Participants(e) {
-		if at, known := slices.BinarySearchFunc(t.agents, a, compareIDs); !known {
-			t.agents = slices.Insert(t.agents, at, a)
-		}
+		t.agents = including(t.agents, a)
 	}
 }
 
@@ -86,28 +85,21 @@ func (t *tracked) forget() {
 	}
 }
 
-// record encodes a conversation for the store: the number of agents, the agents, and the head row of the state.
+// record encodes a conversation for the store: the agents, the first wait, and the head row of the state.
 func (t *tracked) record() []byte {
 	t.state.Dirty() // rows of sessions, which lists do not show
-	b := binary.AppendUvarint(nil, uint64(len(t.agents)))
-	for _, a := range t.agents {
-		b = append(b, a[:]...)
-	}
-	return append(b, t.state.Head()...)
+	return append(t.wait.appendTo(appendSets(nil, t.agents)), t.state.Head()...)
 }
 
 var errRecord = errors.New("conversations: a record of the index cannot be read")
 
 func readRecord(data []byte) (*tracked, error) {
-	n, l := binary.Uvarint(data)
-	if l <= 0 || n > uint64(len(data)-l)/16 {
+	r := entryReader{data}
+	t := &tracked{state: conversation.New(), stale: true, agents: r.set()}
+	if t.wait.read(&r); r.rest == nil {
 		return nil, errRecord
 	}
-	t := &tracked{state: conversation.New(), stale: true}
-	for data = data[l:]; n > 0; n, data = n-1, data[16:] {
-		t.agents = append(t.agents, id.FromBytes(data[:16]))
-	}
-	if err := t.state.LoadHead(data); err != nil {
+	if err := t.state.LoadHead(r.rest); err != nil {
 		return nil, errors.Join(errRecord, err)
 	}
 	t.seq = t.state.View().Seq
@@ -124,6 +116,9 @@ func (t *tracked) refresh(x *Index, self id.ID) *entry {
 			inbox: x.ids.number(id.FromBytes(v.Inbox)), abandoned: listing.Abandoned(v), ticket: v.Kind == conv.Kind_KIND_TICKET,
 			rated: uint32(v.RatedAt / 1000), score: uint8(v.Score), style: uint8(v.Style), deleted: deletedAt(v), unsent: listing.UnsentUntil(v),
 			present: x.agents.number(present(v)), labels: x.labels.number(id.ListFromBytes(v.Labels)), lasted: uint32(max(0, v.EndedAt-v.StartedAt) / 1000),
+		}
+		for n, queues := range t.wait.counted {
+			t.entry.counted[n] = x.queues.number(queues)
 		}
 		t.text, t.stale = textOf(v), false
 	}

@@ -47,7 +47,7 @@ const Name = "conversations"
 const catchUpWithin = 500 * time.Millisecond
 
 // format numbers the keys and values of the store. An index of another format is rebuilt.
-const format = 7
+const format = 8
 
 // What is written at the latest when so much has changed, or so much time has passed.
 const (
@@ -63,6 +63,7 @@ type Index struct {
 	ids    dictionary
 	agents sets
 	labels sets
+	queues sets
 	shards [id.Shards]shard
 
 	open struct {

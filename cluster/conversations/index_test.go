@@ -148,11 +148,11 @@ func (c *centre) happen(t *rapid.T) {
 	case 4:
 		body.Body = &conv.Event_Offered{Offered: &conv.Offered{R: agent.Bytes(), Agent: agent.Bytes()}}
 	case 5:
-		body.Body = &conv.Event_Assigned{Assigned: &conv.Assigned{R: agent.Bytes(), Agent: agent.Bytes()}}
+		body.Body = &conv.Event_Assigned{Assigned: &conv.Assigned{R: agent.Bytes(), Agent: agent.Bytes(), Late: rapid.Bool().Draw(t, "late")}}
 	case 6:
 		body.Body = &conv.Event_Resolved{Resolved: &conv.Resolved{}}
 	case 7:
-		body.Body = &conv.Event_Closed{Closed: &conv.Closed{}}
+		body.Body = &conv.Event_Closed{Closed: &conv.Closed{Late: rapid.Bool().Draw(t, "late")}}
 	case 8:
 		by, body.Body = event.Customer(contact), &conv.Event_Rated{Rated: &conv.Rated{Score: rapid.Int32Range(1, 3).Draw(t, "score"), Comment: "Thanks"}}
 	case 9:
@@ -217,6 +217,8 @@ func (c *centre) query(t *rapid.T) *listing.Query {
 		q.Unsent = true
 	case 8:
 		q.Inbox = pick(t, "inbox", anInbox, 4).Bytes()
+	case 9, 10:
+		q.Figure = listing.Figure(rapid.IntRange(1, 3).Draw(t, "figure"))
 	}
 	for _, shard := range shards {
 		q.Shards = append(q.Shards, uint32(shard))

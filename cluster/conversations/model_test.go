@@ -68,6 +68,30 @@ func (m *model) read(c id.ID) (v *conv.View, agents []id.ID) {
 	return v, agents
 }
 
+// counts reports whether the figure of a query counts a conversation.
+func (m *model) counts(c id.ID, q *listing.Query) bool {
+	var waitsIn []byte
+	wanted := func() bool { return waitsIn != nil && (q.Queue == nil || bytes.Equal(q.Queue, waitsIn)) }
+	for _, raw := range m.log[c] {
+		e, err := event.Decode(raw.Data, func() event.Message { return &conv.Event{} })
+		if err != nil {
+			panic(err)
+		}
+		switch b := e.Body.(*conv.Event); {
+		case b.GetQueued() != nil:
+			waitsIn = b.GetQueued().Queue
+		case b.GetAssigned() != nil:
+			return wanted() && (q.Figure == listing.Figure_ANSWERED || q.Figure == listing.Figure_LATE && b.GetAssigned().Late)
+		case b.GetResolved() != nil || b.GetClosed() != nil:
+			if wanted() && (q.Figure == listing.Figure_ABANDONED || q.Figure == listing.Figure_LATE && b.GetClosed().GetLate()) {
+				return true
+			}
+			waitsIn = nil
+		}
+	}
+	return q.Figure == listing.Figure_LATE && wanted() && q.Now != 0 // these waits began at the time 0
+}
+
 // list returns all conversations that a query selects, in order and without a limit.
 func (m *model) list(q *listing.Query) []*listing.Row {
 	var rows []*listing.Row
@@ -87,7 +111,7 @@ func (m *model) list(q *listing.Query) []*listing.Row {
 			mine = slices.Contains(agents, viewer)
 		}
 		sees = sees || v.DeletedAt == 0 && (mine || slices.Contains(agents, viewer))
-		if !sees || q.Queue != nil && !bytes.Equal(q.Queue, v.Queue) || q.Owner != nil && !bytes.Equal(q.Owner, owner) ||
+		if !sees || q.Figure != 0 && !m.counts(c, q) || q.Figure == 0 && q.Queue != nil && !bytes.Equal(q.Queue, v.Queue) || q.Owner != nil && !bytes.Equal(q.Owner, owner) ||
 			q.Contact != nil && !bytes.Equal(q.Contact, v.Contact) || q.Status != 0 && q.Status != v.Status ||
 			v.RatedAt < q.RatedSince || q.Score != 0 && q.Score != v.Score ||
 			q.Abandoned && (!ended || v.AssignedAt != 0 || v.Kind != conv.Kind_KIND_LIVE) || q.Kind != nil && *q.Kind != v.Kind ||
@@ -122,7 +146,7 @@ func (m *model) list(q *listing.Query) []*listing.Row {
 func column(q *listing.Query, a, b *conv.View) int {
 	lasted := func(v *conv.View) int64 {
 		end := v.EndedAt
-		if end == 0 {
+		if !conversation.Ended(v) { // the random events also queue conversations that have ended
 			end = q.Now
 		}
 		return max(0, end-v.StartedAt) / 1000

@@ -77,6 +77,7 @@ type filter struct {
 	ended          *bool // nil = both
 	deletedFor     int64 // deleted since then, in seconds; 0 = not deleted
 	style          uint8
+	figure         figureFilter
 	words          []word   // of the text
 	attributes     [][]byte // as in the text
 
@@ -117,6 +118,9 @@ func (x *Index) filter(q *listing.Query) filter {
 	}
 	if f.until == 0 {
 		f.until = math.MaxInt64
+	}
+	if f.figure = x.figureFilter(q); q.Figure != 0 {
+		f.queue = 0
 	}
 	f.present, f.ended, f.style, f.onlyMine, f.onlyUnassigned = x.agents.with(f.viewer), q.Ended, uint8(q.Style), q.Mine, q.Unassigned
 	for n, l := range q.Labels {
@@ -249,7 +253,7 @@ func (s *shard) scan(f *filter, top *page) bool {
 		return false
 	}
 	for c, t := range s.mu.tracked {
-		if e := t.refresh(s.index, c); f.selects(e, t.text) {
+		if e := t.refresh(s.index, c); f.figure.selects(e, &t.wait) && f.selects(e, t.text) {
 			top.add(s.number, e, t.text)
 		}
 	}
@@ -258,7 +262,7 @@ func (s *shard) scan(f *filter, top *page) bool {
 	}
 	for n := len(s.mu.closed) - 1; n >= 0; n-- { // from the newest, which most often stay
 		e := &s.mu.closed[n]
-		if text := s.mu.texts.at(e.text); f.selects(e, text) {
+		if text := s.mu.texts.at(e.text); f.figure.selects(e, nil) && f.selects(e, text) {
 			top.add(s.number, e, text)
 		}
 	}

@@ -277,10 +277,18 @@ func (x *Index) entryValue(e *entry, text []byte) []byte {
 		b[len(b)-3] |= 2
 	}
 	b = appendIDs(b, e.contact, x.ids.id(e.queue), x.ids.id(e.owner), x.ids.id(e.inbox))
-	for _, set := range [...][]id.ID{x.agents.agents(e.agents), x.agents.agents(e.present), x.labels.agents(e.labels)} {
-		b = appendIDs(binary.BigEndian.AppendUint16(b, uint16(len(set))), set...)
+	b = appendSets(b, x.agents.agents(e.agents), x.agents.agents(e.present), x.labels.agents(e.labels))
+	for _, n := range e.counted {
+		b = appendSets(b, x.queues.agents(n))
 	}
 	return append(b, text...)
+}
+
+func appendSets(b []byte, all ...[]id.ID) []byte {
+	for _, set := range all {
+		b = appendIDs(binary.BigEndian.AppendUint16(b, uint16(len(set))), set...)
+	}
+	return b
 }
 
 func appendIDs(b []byte, all ...id.ID) []byte {
@@ -299,13 +307,16 @@ func (x *Index) readEntry(c id.ID, b []byte) (e entry, text []byte, err error) {
 	own := r.ids(4)
 	e.contact, e.queue, e.owner, e.inbox = own[0], x.ids.number(own[1]), x.ids.number(own[2]), x.ids.number(own[3])
 	e.agents, e.present, e.labels = x.agents.number(r.set()), x.agents.number(r.set()), x.labels.number(r.set())
+	for n := range e.counted {
+		e.counted[n] = x.queues.number(r.set())
+	}
 	if r.rest == nil {
 		return entry{}, nil, errRecord
 	}
 	return e, r.rest, nil
 }
 
-// entryReader reads a value of entryValue. rest is nil if the value was too short.
+// entryReader reads a value of entryValue, or a record. rest is nil if the value was too short.
 type entryReader struct{ rest []byte }
 
 func (r *entryReader) take(n int) []byte {

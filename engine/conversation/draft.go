@@ -19,6 +19,7 @@ import (
 type draft struct {
 	core
 	had     bool // an agent had the conversation before this decision
+	overdue bool // its wait for the first agent has reached the limit of the queue
 	returns bool // this decision reopened the conversation for its last agent
 	in      entity.Input
 	env     *entity.Env
@@ -28,7 +29,11 @@ type draft struct {
 }
 
 func (s *State) draft(in entity.Input, env *entity.Env) *draft {
-	return &draft{core: s.core, had: s.assignedAt != 0, readTo: s.marks["c"].seen, in: in, env: env}
+	d := &draft{core: s.core, had: s.assignedAt != 0, readTo: s.marks["c"].seen, in: in, env: env}
+	if d.queuedN != 0 && !d.had && !d.ticket() && env.ClusterVersion >= 3 {
+		d.overdue = d.now()-d.rank.GetSinceMs() >= env.Config.Queue(d.queue).ReplyLimit().Milliseconds()
+	}
+	return d
 }
 
 func (d *draft) now() int64 { return d.env.Now.UnixMilli() }
@@ -101,7 +106,7 @@ func (d *draft) leaveQueue(queued uint64, why que.LeftWhy) {
 		return
 	}
 	d.send(id.Queue, d.queue, &que.Command{Body: &que.Command_Remove{Remove: &que.Remove{
-		Conversation: d.env.Self.ID.Bytes(), N: d.n, Why: why, Again: d.had,
+		Conversation: d.env.Self.ID.Bytes(), N: d.n, Why: why, Again: d.had, Late: d.overdue,
 	}}})
 }
 

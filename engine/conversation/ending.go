@@ -76,7 +76,7 @@ func (d *draft) finish(by conv.CloseReason, who event.Author) {
 	d.endSeek("ended")
 	after := d.closeAfter()
 	survey := d.asksSurvey()
-	resolved := &conv.Resolved{By: by, Survey: survey, R: r.Bytes()}
+	resolved := &conv.Resolved{By: by, Survey: survey, R: r.Bytes(), Late: d.overdue}
 	if after > 0 && !d.muted {
 		resolved.CloseAt = d.after(after)
 	}
@@ -98,7 +98,7 @@ func (d *draft) shut(reason conv.CloseReason, survey bool) {
 		d.endOffer(conv.OfferEnd_CONVERSATION_ENDED)
 	}
 	d.endSeek("ended")
-	d.emit(&conv.Event{Body: &conv.Event_Closed{Closed: &conv.Closed{Reason: reason, Survey: survey}}})
+	d.emit(&conv.Event{Body: &conv.Event_Closed{Closed: &conv.Closed{Reason: reason, Survey: survey, Late: d.overdue && queued != 0}}})
 	if !owner.IsZero() {
 		d.release(owner, r, agt.ReleaseWhy_ENDED)
 	}

@@ -112,5 +112,5 @@ func (d *draft) reroute() {
 // belongTo records another queue for a conversation that is being assigned and does not wait there.
 func (d *draft) belongTo(queue id.ID) {
 	rank := d.reranked(func(r *conv.Rank) { r.QueuePriority = d.env.Config.Queue(queue).Rank() })
-	d.emit(&conv.Event{Body: &conv.Event_Queued{Queued: &conv.Queued{N: d.n + 1, Queue: queue.Bytes(), Rank: rank}}})
+	d.emit(&conv.Event{Body: &conv.Event_Queued{Queued: &conv.Queued{N: d.n + 1, Queue: queue.Bytes(), Rank: rank, Assigning: d.env.ClusterVersion >= 3}}})
 }

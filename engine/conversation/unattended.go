@@ -36,6 +36,7 @@ func (d *draft) emitAssigned(a *conv.Assigned) {
 		}
 		a.ReplyUntil = d.replyBy(queue)
 	}
+	a.Late = d.overdue
 	d.emit(&conv.Event{Body: &conv.Event_Assigned{Assigned: a}})
 }
 

@@ -31,7 +31,7 @@ const FieldsVersion = 1
 // Understood reports whether a page of another node follows all fields of the query.
 func (x *Query) Understood(p *Page) bool {
 	newer := x.Column != 0 || x.Mine || x.Unassigned || x.Ended != nil || x.Deleted || len(x.Labels) > 0 || len(x.Attributes) > 0 || x.Style != 0 || x.Text != "" ||
-		len(x.Inbox) > 0 || x.Unsent || x.All || x.EndedBefore != 0
+		len(x.Inbox) > 0 || x.Unsent || x.All || x.EndedBefore != 0 || x.Figure != 0
 	return !newer || p.Version >= FieldsVersion
 }
 

@@ -135,6 +135,59 @@ func (Column) EnumDescriptor() ([]byte, []int) {
 	return file_engine_listing_listing_proto_rawDescGZIP(), []int{1}
 }
 
+// Figure is a figure of the queues that counts conversations by their wait for the first agent.
+type Figure int32
+
+const (
+	Figure_FIGURE_UNSET Figure = 0
+	Figure_ANSWERED     Figure = 1
+	Figure_LATE         Figure = 2
+	Figure_ABANDONED    Figure = 3
+)
+
+// Enum value maps for Figure.
+var (
+	Figure_name = map[int32]string{
+		0: "FIGURE_UNSET",
+		1: "ANSWERED",
+		2: "LATE",
+		3: "ABANDONED",
+	}
+	Figure_value = map[string]int32{
+		"FIGURE_UNSET": 0,
+		"ANSWERED":     1,
+		"LATE":         2,
+		"ABANDONED":    3,
+	}
+)
+
+func (x Figure) Enum() *Figure {
+	p := new(Figure)
+	*p = x
+	return p
+}
+
+func (x Figure) String() string {
+	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
+}
+
+func (Figure) Descriptor() protoreflect.EnumDescriptor {
+	return file_engine_listing_listing_proto_enumTypes[2].Descriptor()
+}
+
+func (Figure) Type() protoreflect.EnumType {
+	return &file_engine_listing_listing_proto_enumTypes[2]
+}
+
+func (x Figure) Number() protoreflect.EnumNumber {
+	return protoreflect.EnumNumber(x)
+}
+
+// Deprecated: Use Figure.Descriptor instead.
+func (Figure) EnumDescriptor() ([]byte, []int) {
+	return file_engine_listing_listing_proto_rawDescGZIP(), []int{2}
+}
+
 // Query selects conversations. A filter that is not set selects all.
 type Query struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -169,7 +222,8 @@ type Query struct {
 	All           bool                   `protobuf:"varint,480,opt,name=all,proto3" json:"all,omitempty"`                                    // for the cluster itself: without a viewer, and with deleted and erased ones
 	EndedBefore   int64                  `protobuf:"varint,481,opt,name=ended_before,json=endedBefore,proto3" json:"ended_before,omitempty"` // unix ms, and not erased; only the seconds count
 	Inbox         []byte                 `protobuf:"bytes,520,opt,name=inbox,proto3" json:"inbox,omitempty"`
-	Unsent        bool                   `protobuf:"varint,521,opt,name=unsent,proto3" json:"unsent,omitempty"` // an e-mail is late, or has failed lately: see UnsentUntil
+	Unsent        bool                   `protobuf:"varint,521,opt,name=unsent,proto3" json:"unsent,omitempty"`                            // an e-mail is late, or has failed lately: see UnsentUntil
+	Figure        Figure                 `protobuf:"varint,620,opt,name=figure,proto3,enum=parley.listing.Figure" json:"figure,omitempty"` // only those that it counts; queue is then the one that counted them, wherever they are
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -428,6 +482,13 @@ func (x *Query) GetUnsent() bool {
 	return false
 }
 
+func (x *Query) GetFigure() Figure {
+	if x != nil {
+		return x.Figure
+	}
+	return Figure_FIGURE_UNSET
+}
+
 // Position is a place in the order of a list, also when no conversation is there any more.
 type Position struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -663,7 +724,7 @@ var File_engine_listing_listing_proto protoreflect.FileDescriptor
 
 const file_engine_listing_listing_proto_rawDesc = "" +
 	"\n" +
-	"\x1cengine/listing/listing.proto\x12\x0eparley.listing\x1a\x1aengine/centre/centre.proto\x1a\x1aengine/msg/conv/conv.proto\"\xd9\a\n" +
+	"\x1cengine/listing/listing.proto\x12\x0eparley.listing\x1a\x1aengine/centre/centre.proto\x1a\x1aengine/msg/conv/conv.proto\"\x8a\b\n" +
 	"\x05Query\x12\x16\n" +
 	"\x06viewer\x18\x01 \x01(\fR\x06viewer\x12\x16\n" +
 	"\x06queues\x18\x02 \x03(\fR\x06queues\x12\x14\n" +
@@ -704,7 +765,8 @@ const file_engine_listing_listing_proto_rawDesc = "" +
 	"\x03all\x18\xe0\x03 \x01(\bR\x03all\x12\"\n" +
 	"\fended_before\x18\xe1\x03 \x01(\x03R\vendedBefore\x12\x15\n" +
 	"\x05inbox\x18\x88\x04 \x01(\fR\x05inbox\x12\x17\n" +
-	"\x06unsent\x18\x89\x04 \x01(\bR\x06unsentB\a\n" +
+	"\x06unsent\x18\x89\x04 \x01(\bR\x06unsent\x12/\n" +
+	"\x06figure\x18\xec\x04 \x01(\x0e2\x16.parley.listing.FigureR\x06figureB\a\n" +
 	"\x05_kindB\b\n" +
 	"\x06_ended\"U\n" +
 	"\bPosition\x12\x12\n" +
@@ -739,7 +801,12 @@ const file_engine_listing_listing_proto_rawDesc = "" +
 	"\x06SERVED\x10\x03\x12\v\n" +
 	"\aSTARTED\x10\x04\x12\f\n" +
 	"\bDURATION\x10\x05\x12\b\n" +
-	"\x04IDLE\x10\x06B\x17Z\x15parley/engine/listingb\x06proto3"
+	"\x04IDLE\x10\x06*A\n" +
+	"\x06Figure\x12\x10\n" +
+	"\fFIGURE_UNSET\x10\x00\x12\f\n" +
+	"\bANSWERED\x10\x01\x12\b\n" +
+	"\x04LATE\x10\x02\x12\r\n" +
+	"\tABANDONED\x10\x03B\x17Z\x15parley/engine/listingb\x06proto3"
 
 var (
 	file_engine_listing_listing_proto_rawDescOnce sync.Once
@@ -753,36 +820,38 @@ func file_engine_listing_listing_proto_rawDescGZIP() []byte {
 	return file_engine_listing_listing_proto_rawDescData
 }
 
-var file_engine_listing_listing_proto_enumTypes = make([]protoimpl.EnumInfo, 2)
+var file_engine_listing_listing_proto_enumTypes = make([]protoimpl.EnumInfo, 3)
 var file_engine_listing_listing_proto_msgTypes = make([]protoimpl.MessageInfo, 4)
 var file_engine_listing_listing_proto_goTypes = []any{
 	(Sort)(0),            // 0: parley.listing.Sort
 	(Column)(0),          // 1: parley.listing.Column
-	(*Query)(nil),        // 2: parley.listing.Query
-	(*Position)(nil),     // 3: parley.listing.Position
-	(*Row)(nil),          // 4: parley.listing.Row
-	(*Page)(nil),         // 5: parley.listing.Page
-	(conv.Status)(0),     // 6: parley.conv.Status
-	(conv.Kind)(0),       // 7: parley.conv.Kind
-	(*centre.Value)(nil), // 8: parley.centre.Value
-	(centre.Style)(0),    // 9: parley.centre.Style
-	(*conv.View)(nil),    // 10: parley.conv.View
+	(Figure)(0),          // 2: parley.listing.Figure
+	(*Query)(nil),        // 3: parley.listing.Query
+	(*Position)(nil),     // 4: parley.listing.Position
+	(*Row)(nil),          // 5: parley.listing.Row
+	(*Page)(nil),         // 6: parley.listing.Page
+	(conv.Status)(0),     // 7: parley.conv.Status
+	(conv.Kind)(0),       // 8: parley.conv.Kind
+	(*centre.Value)(nil), // 9: parley.centre.Value
+	(centre.Style)(0),    // 10: parley.centre.Style
+	(*conv.View)(nil),    // 11: parley.conv.View
 }
 var file_engine_listing_listing_proto_depIdxs = []int32{
-	6,  // 0: parley.listing.Query.status:type_name -> parley.conv.Status
+	7,  // 0: parley.listing.Query.status:type_name -> parley.conv.Status
 	0,  // 1: parley.listing.Query.sort:type_name -> parley.listing.Sort
-	3,  // 2: parley.listing.Query.after:type_name -> parley.listing.Position
-	7,  // 3: parley.listing.Query.kind:type_name -> parley.conv.Kind
+	4,  // 2: parley.listing.Query.after:type_name -> parley.listing.Position
+	8,  // 3: parley.listing.Query.kind:type_name -> parley.conv.Kind
 	1,  // 4: parley.listing.Query.column:type_name -> parley.listing.Column
-	8,  // 5: parley.listing.Query.attributes:type_name -> parley.centre.Value
-	9,  // 6: parley.listing.Query.style:type_name -> parley.centre.Style
-	10, // 7: parley.listing.Row.view:type_name -> parley.conv.View
-	4,  // 8: parley.listing.Page.rows:type_name -> parley.listing.Row
-	9,  // [9:9] is the sub-list for method output_type
-	9,  // [9:9] is the sub-list for method input_type
-	9,  // [9:9] is the sub-list for extension type_name
-	9,  // [9:9] is the sub-list for extension extendee
-	0,  // [0:9] is the sub-list for field type_name
+	9,  // 5: parley.listing.Query.attributes:type_name -> parley.centre.Value
+	10, // 6: parley.listing.Query.style:type_name -> parley.centre.Style
+	2,  // 7: parley.listing.Query.figure:type_name -> parley.listing.Figure
+	11, // 8: parley.listing.Row.view:type_name -> parley.conv.View
+	5,  // 9: parley.listing.Page.rows:type_name -> parley.listing.Row
+	10, // [10:10] is the sub-list for method output_type
+	10, // [10:10] is the sub-list for method input_type
+	10, // [10:10] is the sub-list for extension type_name
+	10, // [10:10] is the sub-list for extension extendee
+	0,  // [0:10] is the sub-list for field type_name
 }
 
 func init() { file_engine_listing_listing_proto_init() }
@@ -796,7 +865,7 @@ func file_engine_listing_listing_proto_init() {
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_engine_listing_listing_proto_rawDesc), len(file_engine_listing_listing_proto_rawDesc)),
-			NumEnums:      2,
+			NumEnums:      3,
 			NumMessages:   4,
 			NumExtensions: 0,
 			NumServices:   0,

@@ -51,6 +51,13 @@ func (m *Query) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
 	}
+	if m.Figure != 0 {
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.Figure))
+		i--
+		dAtA[i] = 0x26
+		i--
+		dAtA[i] = 0xe0
+	}
 	if m.Unsent {
 		i--
 		if m.Unsent {
@@ -717,6 +724,9 @@ func (m *Query) SizeVT() (n int) {
 	}
 	if m.Unsent {
 		n += 3
+	}
+	if m.Figure != 0 {
+		n += 2 + protohelpers.SizeOfVarint(uint64(m.Figure))
 	}
 	n += len(m.unknownFields)
 	return n
@@ -1674,6 +1684,25 @@ func (m *Query) UnmarshalVT(dAtA []byte) error {
 				}
 			}
 			m.Unsent = bool(v != 0)
+		case 620:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field Figure", wireType)
+			}
+			m.Figure = 0
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				m.Figure |= Figure(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
 		default:
 			iNdEx = preIndex
 			skippy, err := protohelpers.Skip(dAtA[iNdEx:])

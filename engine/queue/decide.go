@@ -119,8 +119,7 @@ func (m *Machine) remove(c *que.Remove, env *entity.Env) (entity.Outcome, error)
 	left := &que.Left{Conversation: c.Conversation, N: c.N, Why: c.Why, Again: counts && c.Again}
 	counted := w != nil && !w.Aside()
 	if counted && !left.Again && (assigns(c.Why) || c.Why == que.LeftWhy_ENDED) && counts {
-		limit := env.Config.Queue(env.Self.ID).ReplyLimit().Milliseconds()
-		left.Late = env.Now.UnixMilli()-w.Rank.GetSinceMs() >= limit
+		left.Late = c.Late
 	}
 	if since := m.unservedSince(); counted && assigns(c.Why) && since > 0 {
 		left.Took = max(1, env.Now.UnixMilli()-since)

@@ -341,9 +341,10 @@ func TestGolden(t *testing.T) {
 	must(t, s, passing(2, 1, stage.ID(1), time.Minute))
 	must(t, s, offered(1, 1, 7))
 	must(t, s, enqueue(3, 2, &conv.Rank{QueuePriority: 50, SinceMs: 5, Head: true}))
-	must(t, s, remove(1, 1, que.LeftWhy_ASSIGNED))
-	must(t, s, remove(9, 4, que.LeftWhy_VOID))
-	must(t, s, remove(3, 2, que.LeftWhy_ENDED))
+	for _, c := range []*que.Command{remove(1, 1, que.LeftWhy_ASSIGNED), remove(9, 4, que.LeftWhy_VOID), remove(3, 2, que.LeftWhy_ENDED)} {
+		c.GetRemove().Late = true
+		must(t, s, c)
+	}
 	must(t, s, staffing(false))
 	s.Golden(t, "queue")
 }

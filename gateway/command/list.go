@@ -21,6 +21,10 @@ var columns = map[string]listing.Column{
 	"started": listing.Column_STARTED, "duration": listing.Column_DURATION, "idle": listing.Column_IDLE,
 }
 
+var queueFigures = map[string]listing.Figure{
+	"": listing.Figure_FIGURE_UNSET, "answered": listing.Figure_ANSWERED, "late": listing.Figure_LATE, "abandoned": listing.Figure_ABANDONED,
+}
+
 // maxListText is the longest text that lists are searched for, in code points.
 const maxListText = 200
 
@@ -77,7 +81,7 @@ func listQuery(b *protocol.List, config *centre.Config) (*listing.Query, *protoc
 		Since: b.Since, Until: b.Until, Abandoned: b.Abandoned, RatedSince: b.RatedSince, Sort: word(&r.reader, "sort", b.Sort, sorts), Limit: pageDefault,
 		Mine: b.Mine, Unassigned: b.Unassigned, Ended: b.Ended, Deleted: b.Deleted, Text: r.limitText("text", b.Text, maxListText),
 		Labels: r.labels(b.Labels, config.Labels), Attributes: r.values(b.Attributes), Column: word(&r.reader, "column", b.Column, columns), Descending: b.Descending,
-		Inbox: r.filter(id.Inbox, "inbox", b.Inbox), Unsent: b.Unsent,
+		Inbox: r.filter(id.Inbox, "inbox", b.Inbox), Unsent: b.Unsent, Figure: word(&r.reader, "figure", b.Figure, queueFigures),
 	}
 	if b.Column != "" && b.Sort != "" || b.Column == "" && b.Descending {
 		r.fail("column")

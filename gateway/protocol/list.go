@@ -10,6 +10,7 @@ type List struct {
 	Unsent     bool   `json:"unsent,omitempty" doc:"only those with an e-mail that is late, or with replies whose e-mail has failed in the last 7 days"`
 	Kind       string `json:"kind,omitempty" enum:"live,ticket"`
 	Abandoned  bool   `json:"abandoned,omitempty" doc:"only conversations that ended before an agent had them"`
+	Figure     string `json:"figure,omitempty" enum:"answered,late,abandoned" doc:"only conversations that this figure of the queues counts; queue is then the one that counted them, also if they have moved on"`
 	Score      string `json:"score,omitempty" enum:"bad,fine,good" doc:"of the customer's rating"`
 	RatedSince int64  `json:"rated_since,omitempty" doc:"rated at that time or later; only whole seconds count"`
 	Since      int64  `json:"since,omitempty" doc:"started at that time or later"`

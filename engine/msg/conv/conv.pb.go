@@ -5153,6 +5153,7 @@ type Queued struct {
 	Exclude       []byte                 `protobuf:"bytes,4,opt,name=exclude,proto3" json:"exclude,omitempty"` // the agent who let it go, passed over until exclude_until
 	ExcludeUntil  int64                  `protobuf:"varint,5,opt,name=exclude_until,json=excludeUntil,proto3" json:"exclude_until,omitempty"`
 	WaitUntil     int64                  `protobuf:"varint,6,opt,name=wait_until,json=waitUntil,proto3" json:"wait_until,omitempty"` // when the longest wait is over; 0 = no limit
+	Assigning     bool                   `protobuf:"varint,620,opt,name=assigning,proto3" json:"assigning,omitempty"`                // it does not wait there: Assigned follows
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -5227,6 +5228,13 @@ func (x *Queued) GetWaitUntil() int64 {
 		return x.WaitUntil
 	}
 	return 0
+}
+
+func (x *Queued) GetAssigning() bool {
+	if x != nil {
+		return x.Assigning
+	}
+	return false
 }
 
 type Offered struct {
@@ -5365,6 +5373,7 @@ type Assigned struct {
 	By            []byte                 `protobuf:"bytes,4,opt,name=by,proto3" json:"by,omitempty"`                                      // who did it by hand
 	Queue         []byte                 `protobuf:"bytes,5,opt,name=queue,proto3" json:"queue,omitempty"`                                // to which the conversation belongs from then on; empty = as before
 	ReplyUntil    int64                  `protobuf:"varint,180,opt,name=reply_until,json=replyUntil,proto3" json:"reply_until,omitempty"` // when the time for the agent's reply is over (T20); 0 = nobody has to reply
+	Late          bool                   `protobuf:"varint,620,opt,name=late,proto3" json:"late,omitempty"`                               // the wait for its first agent ends, and took as long as the queue allows for a reply, or longer
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -5439,6 +5448,13 @@ func (x *Assigned) GetReplyUntil() int64 {
 		return x.ReplyUntil
 	}
 	return 0
+}
+
+func (x *Assigned) GetLate() bool {
+	if x != nil {
+		return x.Late
+	}
+	return false
 }
 
 type Seeking struct {
@@ -5590,7 +5606,8 @@ type Resolved struct {
 	By            CloseReason            `protobuf:"varint,1,opt,name=by,proto3,enum=parley.conv.CloseReason" json:"by,omitempty"` // BY_AGENT or BY_CUSTOMER
 	Survey        bool                   `protobuf:"varint,2,opt,name=survey,proto3" json:"survey,omitempty"`                      // the customer is asked (F39)
 	CloseAt       int64                  `protobuf:"varint,3,opt,name=close_at,json=closeAt,proto3" json:"close_at,omitempty"`
-	R             []byte                 `protobuf:"bytes,4,opt,name=r,proto3" json:"r,omitempty"` // reservation that ended with it
+	R             []byte                 `protobuf:"bytes,4,opt,name=r,proto3" json:"r,omitempty"`          // reservation that ended with it
+	Late          bool                   `protobuf:"varint,620,opt,name=late,proto3" json:"late,omitempty"` // as in Assigned
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -5651,6 +5668,13 @@ func (x *Resolved) GetR() []byte {
 		return x.R
 	}
 	return nil
+}
+
+func (x *Resolved) GetLate() bool {
+	if x != nil {
+		return x.Late
+	}
+	return false
 }
 
 type Reopened struct {
@@ -5717,6 +5741,7 @@ type Closed struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Reason        CloseReason            `protobuf:"varint,1,opt,name=reason,proto3,enum=parley.conv.CloseReason" json:"reason,omitempty"`
 	Survey        bool                   `protobuf:"varint,2,opt,name=survey,proto3" json:"survey,omitempty"`
+	Late          bool                   `protobuf:"varint,620,opt,name=late,proto3" json:"late,omitempty"` // as in Assigned
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -5761,6 +5786,13 @@ func (x *Closed) GetReason() CloseReason {
 func (x *Closed) GetSurvey() bool {
 	if x != nil {
 		return x.Survey
+	}
+	return false
+}
+
+func (x *Closed) GetLate() bool {
+	if x != nil {
+		return x.Late
 	}
 	return false
 }
@@ -8614,7 +8646,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\vreply_until\x18\xb4\x01 \x01(\x03R\n" +
 	"replyUntil\x12\x17\n" +
 	"\x06awaits\x18\xb5\x01 \x01(\bR\x06awaits\x12\x0f\n" +
-	"\x02to\x18\x86\x03 \x01(\fR\x02to\"\xb1\x01\n" +
+	"\x02to\x18\x86\x03 \x01(\fR\x02to\"\xd0\x01\n" +
 	"\x06Queued\x12\f\n" +
 	"\x01n\x18\x01 \x01(\x04R\x01n\x12\x14\n" +
 	"\x05queue\x18\x02 \x01(\fR\x05queue\x12%\n" +
@@ -8622,7 +8654,8 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\aexclude\x18\x04 \x01(\fR\aexclude\x12#\n" +
 	"\rexclude_until\x18\x05 \x01(\x03R\fexcludeUntil\x12\x1d\n" +
 	"\n" +
-	"wait_until\x18\x06 \x01(\x03R\twaitUntil\"Q\n" +
+	"wait_until\x18\x06 \x01(\x03R\twaitUntil\x12\x1d\n" +
+	"\tassigning\x18\xec\x04 \x01(\bR\tassigning\"Q\n" +
 	"\aOffered\x12\f\n" +
 	"\x01r\x18\x01 \x01(\fR\x01r\x12\x14\n" +
 	"\x05agent\x18\x02 \x01(\fR\x05agent\x12\f\n" +
@@ -8632,7 +8665,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"OfferEnded\x12\f\n" +
 	"\x01r\x18\x01 \x01(\fR\x01r\x12\x14\n" +
 	"\x05agent\x18\x02 \x01(\fR\x05agent\x12'\n" +
-	"\x03why\x18\x03 \x01(\x0e2\x15.parley.conv.OfferEndR\x03why\"\x9a\x01\n" +
+	"\x03why\x18\x03 \x01(\x0e2\x15.parley.conv.OfferEndR\x03why\"\xaf\x01\n" +
 	"\bAssigned\x12\f\n" +
 	"\x01r\x18\x01 \x01(\fR\x01r\x12\x14\n" +
 	"\x05agent\x18\x02 \x01(\fR\x05agent\x12\"\n" +
@@ -8640,7 +8673,8 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x02by\x18\x04 \x01(\fR\x02by\x12\x14\n" +
 	"\x05queue\x18\x05 \x01(\fR\x05queue\x12 \n" +
 	"\vreply_until\x18\xb4\x01 \x01(\x03R\n" +
-	"replyUntil\"\x9d\x01\n" +
+	"replyUntil\x12\x13\n" +
+	"\x04late\x18\xec\x04 \x01(\bR\x04late\"\x9d\x01\n" +
 	"\aSeeking\x12\f\n" +
 	"\x01r\x18\x01 \x01(\fR\x01r\x12\x14\n" +
 	"\x05agent\x18\x02 \x01(\fR\x05agent\x12\f\n" +
@@ -8651,21 +8685,23 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x05until\x18\a \x01(\x03R\x05until\"-\n" +
 	"\tSeekEnded\x12\f\n" +
 	"\x01r\x18\x01 \x01(\fR\x01r\x12\x12\n" +
-	"\x04code\x18\x02 \x01(\tR\x04code\"u\n" +
+	"\x04code\x18\x02 \x01(\tR\x04code\"\x8a\x01\n" +
 	"\bResolved\x12(\n" +
 	"\x02by\x18\x01 \x01(\x0e2\x18.parley.conv.CloseReasonR\x02by\x12\x16\n" +
 	"\x06survey\x18\x02 \x01(\bR\x06survey\x12\x19\n" +
 	"\bclose_at\x18\x03 \x01(\x03R\acloseAt\x12\f\n" +
-	"\x01r\x18\x04 \x01(\fR\x01r\"i\n" +
+	"\x01r\x18\x04 \x01(\fR\x01r\x12\x13\n" +
+	"\x04late\x18\xec\x04 \x01(\bR\x04late\"i\n" +
 	"\bReopened\x12\x1f\n" +
 	"\vby_customer\x18\x01 \x01(\bR\n" +
 	"byCustomer\x12\x1f\n" +
 	"\vsnooze_over\x18\x02 \x01(\bR\n" +
 	"snoozeOver\x12\x1b\n" +
-	"\bresolved\x18\xb4\x01 \x01(\bR\bresolved\"R\n" +
+	"\bresolved\x18\xb4\x01 \x01(\bR\bresolved\"g\n" +
 	"\x06Closed\x120\n" +
 	"\x06reason\x18\x01 \x01(\x0e2\x18.parley.conv.CloseReasonR\x06reason\x12\x16\n" +
-	"\x06survey\x18\x02 \x01(\bR\x06survey\"Y\n" +
+	"\x06survey\x18\x02 \x01(\bR\x06survey\x12\x13\n" +
+	"\x04late\x18\xec\x04 \x01(\bR\x04late\"Y\n" +
 	"\n" +
 	"Unassigned\x12\x14\n" +
 	"\x05agent\x18\x01 \x01(\fR\x05agent\x12\f\n" +

@@ -5195,6 +5195,18 @@ func (m *Queued) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
 	}
+	if m.Assigning {
+		i--
+		if m.Assigning {
+			dAtA[i] = 1
+		} else {
+			dAtA[i] = 0
+		}
+		i--
+		dAtA[i] = 0x26
+		i--
+		dAtA[i] = 0xe0
+	}
 	if m.WaitUntil != 0 {
 		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.WaitUntil))
 		i--
@@ -5375,6 +5387,18 @@ func (m *Assigned) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 	if m.unknownFields != nil {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
+	}
+	if m.Late {
+		i--
+		if m.Late {
+			dAtA[i] = 1
+		} else {
+			dAtA[i] = 0
+		}
+		i--
+		dAtA[i] = 0x26
+		i--
+		dAtA[i] = 0xe0
 	}
 	if m.ReplyUntil != 0 {
 		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.ReplyUntil))
@@ -5575,6 +5599,18 @@ func (m *Resolved) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
 	}
+	if m.Late {
+		i--
+		if m.Late {
+			dAtA[i] = 1
+		} else {
+			dAtA[i] = 0
+		}
+		i--
+		dAtA[i] = 0x26
+		i--
+		dAtA[i] = 0xe0
+	}
 	if len(m.R) > 0 {
 		i -= len(m.R)
 		copy(dAtA[i:], m.R)
@@ -5699,6 +5735,18 @@ func (m *Closed) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 	if m.unknownFields != nil {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
+	}
+	if m.Late {
+		i--
+		if m.Late {
+			dAtA[i] = 1
+		} else {
+			dAtA[i] = 0
+		}
+		i--
+		dAtA[i] = 0x26
+		i--
+		dAtA[i] = 0xe0
 	}
 	if m.Survey {
 		i--
@@ -10588,6 +10636,9 @@ func (m *Queued) SizeVT() (n int) {
 	if m.WaitUntil != 0 {
 		n += 1 + protohelpers.SizeOfVarint(uint64(m.WaitUntil))
 	}
+	if m.Assigning {
+		n += 3
+	}
 	n += len(m.unknownFields)
 	return n
 }
@@ -10665,6 +10716,9 @@ func (m *Assigned) SizeVT() (n int) {
 	if m.ReplyUntil != 0 {
 		n += 2 + protohelpers.SizeOfVarint(uint64(m.ReplyUntil))
 	}
+	if m.Late {
+		n += 3
+	}
 	n += len(m.unknownFields)
 	return n
 }
@@ -10740,6 +10794,9 @@ func (m *Resolved) SizeVT() (n int) {
 	if l > 0 {
 		n += 1 + l + protohelpers.SizeOfVarint(uint64(l))
 	}
+	if m.Late {
+		n += 3
+	}
 	n += len(m.unknownFields)
 	return n
 }
@@ -10774,6 +10831,9 @@ func (m *Closed) SizeVT() (n int) {
 	}
 	if m.Survey {
 		n += 2
+	}
+	if m.Late {
+		n += 3
 	}
 	n += len(m.unknownFields)
 	return n
@@ -23003,6 +23063,26 @@ func (m *Queued) UnmarshalVT(dAtA []byte) error {
 					break
 				}
 			}
+		case 620:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field Assigning", wireType)
+			}
+			var v int
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				v |= int(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			m.Assigning = bool(v != 0)
 		default:
 			iNdEx = preIndex
 			skippy, err := protohelpers.Skip(dAtA[iNdEx:])
@@ -23523,6 +23603,26 @@ func (m *Assigned) UnmarshalVT(dAtA []byte) error {
 					break
 				}
 			}
+		case 620:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field Late", wireType)
+			}
+			var v int
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				v |= int(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			m.Late = bool(v != 0)
 		default:
 			iNdEx = preIndex
 			skippy, err := protohelpers.Skip(dAtA[iNdEx:])
@@ -24013,6 +24113,26 @@ func (m *Resolved) UnmarshalVT(dAtA []byte) error {
 				m.R = []byte{}
 			}
 			iNdEx = postIndex
+		case 620:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field Late", wireType)
+			}
+			var v int
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				v |= int(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			m.Late = bool(v != 0)
 		default:
 			iNdEx = preIndex
 			skippy, err := protohelpers.Skip(dAtA[iNdEx:])
@@ -24214,6 +24334,26 @@ func (m *Closed) UnmarshalVT(dAtA []byte) error {
 				}
 			}
 			m.Survey = bool(v != 0)
+		case 620:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field Late", wireType)
+			}
+			var v int
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				v |= int(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			m.Late = bool(v != 0)
 		default:
 			iNdEx = preIndex
 			skippy, err := protohelpers.Skip(dAtA[iNdEx:])

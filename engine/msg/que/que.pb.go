@@ -302,6 +302,7 @@ type Remove struct {
 	N             uint64                 `protobuf:"varint,2,opt,name=n,proto3" json:"n,omitempty"` // that attempt and every earlier one
 	Why           LeftWhy                `protobuf:"varint,3,opt,name=why,proto3,enum=parley.que.LeftWhy" json:"why,omitempty"`
 	Again         bool                   `protobuf:"varint,4,opt,name=again,proto3" json:"again,omitempty"` // an agent has had the conversation before
+	Late          bool                   `protobuf:"varint,5,opt,name=late,proto3" json:"late,omitempty"`   // as in Left; the conversation decides it, so that its events and the queue's figure agree
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -360,6 +361,13 @@ func (x *Remove) GetWhy() LeftWhy {
 func (x *Remove) GetAgain() bool {
 	if x != nil {
 		return x.Again
+	}
+	return false
+}
+
+func (x *Remove) GetLate() bool {
+	if x != nil {
+		return x.Late
 	}
 	return false
 }
@@ -1471,12 +1479,13 @@ const file_engine_msg_que_que_proto_rawDesc = "" +
 	"\aexclude\x18\x04 \x01(\fR\aexclude\x12\x1d\n" +
 	"\n" +
 	"exclude_ms\x18\x05 \x01(\x03R\texcludeMs\x12\x16\n" +
-	"\x06prefer\x18\x06 \x01(\fR\x06prefer\"w\n" +
+	"\x06prefer\x18\x06 \x01(\fR\x06prefer\"\x8b\x01\n" +
 	"\x06Remove\x12\"\n" +
 	"\fconversation\x18\x01 \x01(\fR\fconversation\x12\f\n" +
 	"\x01n\x18\x02 \x01(\x04R\x01n\x12%\n" +
 	"\x03why\x18\x03 \x01(\x0e2\x13.parley.que.LeftWhyR\x03why\x12\x14\n" +
-	"\x05again\x18\x04 \x01(\bR\x05again\"_\n" +
+	"\x05again\x18\x04 \x01(\bR\x05again\x12\x12\n" +
+	"\x04late\x18\x05 \x01(\bR\x04late\"_\n" +
 	"\aOffered\x12\"\n" +
 	"\fconversation\x18\x01 \x01(\fR\fconversation\x12\f\n" +
 	"\x01n\x18\x02 \x01(\x04R\x01n\x12\f\n" +

@@ -3929,6 +3929,11 @@ export interface components {
             descending?: boolean;
             /** @description true: resolved or closed; false: all others */
             ended?: boolean;
+            /**
+             * @description only conversations that this figure of the queues counts; queue is then the one that counted them, also if they have moved on
+             * @enum {string}
+             */
+            figure?: "answered" | "late" | "abandoned";
             inbox?: string;
             /** @enum {string} */
             kind?: "live" | "ticket";
