@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"github.com/cockroachdb/pebble/v2"
+	"github.com/cockroachdb/pebble/v2/bloom"
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"parley/cluster/internal/freshfs"
@@ -55,12 +56,18 @@ func Open(o Options) (*Store, error) {
 	return open(o)
 }
 
+const (
+	memTableBytes = 4 << 20
+	cacheBytes    = 16 << 20
+)
+
 func open(o Options) (*Store, error) {
-	cache := pebble.NewCache(8 << 20)
-	defer cache.Unref()
-	db, err := pebble.Open(o.Dir, &pebble.Options{
-		FS: freshfs.FS{FS: o.FS}, Cache: cache, MemTableSize: 4 << 20, MaxOpenFiles: 100, FormatMajorVersion: pebble.FormatNewest, Logger: quiet{o.Logger},
-	})
+	options := &pebble.Options{
+		FS: freshfs.FS{FS: o.FS}, MaxOpenFiles: 100, FormatMajorVersion: pebble.FormatNewest, Logger: quiet{o.Logger},
+		MemTableSize: memTableBytes, CacheSize: cacheBytes + 2*memTableBytes, // Pebble subtracts the memtable and the next one
+	}
+	options.Levels[0].FilterPolicy = bloom.FilterPolicy(10) // of all levels; each new conversation is looked up and not found
+	db, err := pebble.Open(o.Dir, options)
 	if err != nil {
 		return nil, fmt.Errorf("indexstore: open %s: %w", o.Dir, err)
 	}

@@ -145,7 +145,7 @@ func (s *Store) pebbleOptions() *pebble.Options {
 		MemTableStopWritesThreshold: 4,
 		L0CompactionThreshold:       8,
 		L0StopWritesThreshold:       24,
-		CacheSize:                   int64(s.opts.CacheBytes),
+		CacheSize:                   int64(s.opts.CacheBytes + 2*s.opts.MemTableBytes), // Pebble subtracts the memtable and the next one
 		DisableAutomaticCompactions: s.opts.NoCompactions,
 		EventListener:               s.listener(),
 	}
