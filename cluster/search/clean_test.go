@@ -29,7 +29,7 @@ func write(t *testing.T, s *store, all ...*dialogue) {
 	t.Helper()
 	batch := index.NewBatch()
 	for _, d := range all {
-		batch.Update(d.document(1))
+		batch.Update(d.document(1, vocabulary{}))
 	}
 	if err := s.persist(t.Context(), batch); err != nil {
 		t.Fatal(err)

@@ -118,13 +118,10 @@ func field(name string, t *terms) document.Field {
 }
 
 // fields returns the words by which a conversation is found.
-func (d *dialogue) fields() map[string]*terms {
+func (d *dialogue) fields(known vocabulary) map[string]*terms {
 	var words, names, traits, scopes, stems terms
 	speaks := language(d.view.Language)
-	text := func(s string) {
-		words.addAll(wordsOf(s))
-		stems.addAll(stemsOf(speaks, s))
-	}
+	text := func(s string) { known.analyse(speaks, s, &words, &stems) }
 	for _, m := range d.messages {
 		text(m.words)
 		for _, f := range m.files {
@@ -163,13 +160,13 @@ func (d *dialogue) fields() map[string]*terms {
 }
 
 // document returns what the index stores of a conversation.
-func (d *dialogue) document(shard uint16) *document.Document {
+func (d *dialogue) document(shard uint16, known vocabulary) *document.Document {
 	if d.view.DeletedAt != 0 || d.view.StartedAt == 0 {
 		return unfindable(id.FromBytes(d.view.Id), shard)
 	}
 	r := record{started: d.view.StartedAt, active: d.active(), seq: uint32(d.view.Seq), shard: shard}
 	doc := document.NewDocument(string(d.view.Id))
-	for name, t := range d.fields() {
+	for name, t := range d.fields(known) {
 		if len(t.tokens) > 0 {
 			doc.AddField(field(name, t))
 		}

@@ -59,6 +59,8 @@ const (
 	restFactor = 2
 	// longestRest applies when a batch was held up, by a stalled disk or a paused machine, and did not work all that time.
 	longestRest = 10 * time.Second
+	// idleAfter is the time without changes after which the index does not rest.
+	idleAfter = 3 * gatherFor
 	// behindAfter is how long changes may wait before searches report that the index is behind.
 	behindAfter = 20 * time.Second
 )
@@ -80,8 +82,9 @@ type Index struct {
 	changes struct {
 		sync.Mutex
 		shards [id.Shards]changes
-		broken error // the index is emptied and built again
-		erased bool  // an erasure is written, and the files are not cleaned since
+		last   time.Time // when the feed last reported a change
+		broken error     // the index is emptied and built again
+		erased bool      // an erasure is written, and the files are not cleaned since
 	}
 }
 
@@ -296,7 +299,9 @@ func (x *Index) Apply(shard uint16, upTo uint64, all []feed.Change) error {
 			}
 			c.lively[i] = l
 		}
-		c.at, c.erased = upTo, c.erased || anyErased
+		if c.at, c.erased = upTo, c.erased || anyErased; len(all) > 0 {
+			x.changes.last = now
+		}
 	})
 	if !known {
 		return errEmptied
@@ -395,7 +400,7 @@ func (x *Index) round() error {
 	if x.open.store == nil { // a broken index could not be replaced yet; only this goroutine and Close, which waits for it, change the store
 		return nil
 	}
-	w := &writer{x: x, batch: index.NewBatch(), began: x.opts.Now()}
+	w := &writer{x: x, batch: index.NewBatch(), known: vocabulary{}, began: x.opts.Now()}
 	for shard := range uint16(id.Shards) {
 		if err := w.shard(shard); err != nil {
 			return err

@@ -31,7 +31,7 @@ func BenchmarkMillion(b *testing.B) {
 	for n := range 1_000_000 {
 		text := fmt.Sprintf("hello word%d", dice.IntN(1000))
 		v := &conv.View{Id: id.ID{13: byte(n >> 16), 14: byte(n >> 8), 15: byte(n)}.Bytes(), StartedAt: 1 + dice.Int64N(1e10), Queue: id.ID{15: byte(n % 20)}.Bytes()}
-		if batch.Update((&dialogue{view: v, messages: []message{{words: text}}}).document(1)); len(batch.IndexOps) == 25_000 {
+		if batch.Update((&dialogue{view: v, messages: []message{{words: text}}}).document(1, vocabulary{})); len(batch.IndexOps) == 25_000 {
 			if err := x.open.store.Batch(batch); err != nil {
 				b.Fatal(err)
 			}

@@ -344,7 +344,7 @@ func (x *Index) hit(r *record, clauses []clause, config *centre.Config, agent id
 
 // matches reports whether all clauses match the conversation.
 func (d *dialogue) matches(clauses []clause) bool {
-	fields := d.fields()
+	fields := d.fields(vocabulary{})
 	has := func(l lookup) bool {
 		f := fields[l.field]
 		return f != nil && (f.known[l.term] || l.begins && slices.ContainsFunc(f.tokens, func(t *analysis.Token) bool { return strings.HasPrefix(string(t.Term), l.term) }))

@@ -15,6 +15,7 @@ import (
 type writer struct {
 	x       *Index
 	batch   *index.Batch
+	known   vocabulary // ends with the round, so that it keeps no erased words
 	began   time.Time
 	written []written // in the batch
 }
@@ -68,7 +69,7 @@ func (w *writer) shard(shard uint16) error {
 		}
 		count++
 		if d, err := read(c, events, w.x.opts.Config()); err == nil {
-			w.batch.Update(d.document(shard))
+			w.batch.Update(d.document(shard, w.known))
 		} else {
 			w.x.opts.Logger.Error("a conversation cannot be searched for", "conversation", id.Format(id.Conversation, c), "err", err)
 			w.batch.Update(unfindable(c, shard))
@@ -116,7 +117,7 @@ func (w *writer) delete(shard uint16) {
 	}
 }
 
-// flush writes the batch, and rests.
+// flush writes the batch, and rests unless the node is idle.
 func (w *writer) flush() error {
 	if len(w.batch.IndexOps)+len(w.batch.InternalOps) == 0 {
 		return nil
@@ -136,12 +137,24 @@ func (w *writer) flush() error {
 	if err := w.x.refresh(); err != nil {
 		return err
 	}
-	rest := time.NewTimer(min(restFactor*w.x.opts.Now().Sub(w.began), longestRest))
+	w.rest()
+	w.began = w.x.opts.Now()
+	return nil
+}
+
+// rest leaves the processor to the conversations, if any has changed lately.
+func (w *writer) rest() {
+	w.x.changes.Lock()
+	last := w.x.changes.last
+	w.x.changes.Unlock()
+	now := w.x.opts.Now()
+	if now.Sub(last) > idleAfter {
+		return
+	}
+	rest := time.NewTimer(min(restFactor*now.Sub(w.began), longestRest))
 	defer rest.Stop()
 	select {
 	case <-rest.C:
 	case <-w.x.ctx.Done():
 	}
-	w.began = w.x.opts.Now()
-	return nil
 }
