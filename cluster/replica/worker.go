@@ -139,14 +139,29 @@ func (w *worker) tick() {
 		if g == nil || g.leaving {
 			continue
 		}
-		g.rn.Tick()
-		if len(g.queued) > 0 || g.rn.HasReady() {
+		if w.tickGroup(g) && (len(g.queued) > 0 || g.rn.HasReady()) {
 			w.touch(g)
 		}
 		if w.beats%electionTick == uint64(g.shard)%electionTick {
 			w.look(g)
 		}
 	}
+}
+
+// tickGroup reports whether it has advanced the clock of a group. The clocks of all leaders advance together by the interval of a
+// heartbeat, so that one buffer to each node contains all heartbeats, and one answer all responses.
+func (w *worker) tickGroup(g *group) bool {
+	if g.led == 0 {
+		g.rn.Tick()
+		return true
+	}
+	if w.beats%heartbeatTick != 0 {
+		return false
+	}
+	for range heartbeatTick {
+		g.rn.Tick()
+	}
+	return true
 }
 
 // look performs the tasks of a group that are needed twice a second and not at every tick.
