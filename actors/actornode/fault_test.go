@@ -229,6 +229,7 @@ func TestReadOfAnActorThatEnded(t *testing.T) {
 		synctest.Wait()
 		want(t, "broken", r.reply(fakeRef(1), "break"), actors.ErrUnknown.Error())
 		want(t, "it waited", show(<-first), actors.ErrNotHere.Error())
+		synctest.Wait() // until the shard knows that the actor has ended
 		second := r.send(fakeRef(1), id.ID{}, "refuse-unknown")
 		synctest.Wait()
 		if len(reads) != 2 {

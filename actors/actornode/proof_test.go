@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -372,5 +373,27 @@ func TestSubscribersSeeNoGap(t *testing.T) {
 				t.Errorf("follower %d was not told of the end: %v", i, s.lost)
 			}
 		}
+	})
+}
+
+// The mark of an effect whose verdict changes nothing needs no entry of its own while the shard has other batches.
+func TestNextBatchCarriesTheMark(t *testing.T) {
+	bubble(t, nil, func(r *rig) {
+		var own atomic.Int32
+		r.proxy.set(func(p journal.Proposal, pass func(journal.Proposal) error) error {
+			if p.Batch.Entity.Kind == id.Shard && len(p.Batch.Finished) > 0 {
+				own.Add(1)
+			}
+			return pass(p)
+		})
+		for range 10 {
+			r.ask(fakeRef(1), "send %d %s add quiet", id.Identity, fakeRef(2))
+			time.Sleep(30 * time.Millisecond)
+		}
+		want(t, "unfinished", r.metric("parley_effects"), 1)
+		want(t, "batches of the shard", own.Load(), 0)
+		time.Sleep(time.Second)
+		want(t, "unfinished later", r.metric("parley_effects"), 0)
+		want(t, "batches of the shard later", own.Load(), 1)
 	})
 }

@@ -9,6 +9,7 @@ import (
 	"testing/synctest"
 	"time"
 	"unsafe"
+	"weak"
 
 	"parley/actors"
 	"parley/actors/actornode"
@@ -76,4 +77,23 @@ func idle(t *testing.T, entities int) float64 {
 	}
 	own := float64(unsafe.Sizeof(fakeMachine{}))
 	return (float64(heap())-float64(before))/float64(entities) - own
+}
+
+// Neither an entity nor its shard keeps the commands that are answered, although their deadlines have not passed.
+func TestAnsweredCommandsAreGarbage(t *testing.T) {
+	bubble(t, nil, func(r *rig) {
+		ask := func(verb string) weak.Pointer[textMessage] {
+			body, answered := newText("%s one", verb), make(chan struct{})
+			r.node.Ask(actors.Ask{Target: fakeRef(1), By: sender, Body: body, Done: func(actors.Answer) { close(answered) }})
+			<-answered
+			return weak.Make(body)
+		}
+		written := ask("add")
+		for range 10 {
+			ask("none")
+		}
+		synctest.Wait()
+		runtime.GC()
+		want(t, "the command of the last batch", written.Value(), nil)
+	})
 }

@@ -175,11 +175,11 @@ func (e *entityActor) verdict(c *Call, out entity.Outcome, refusal *entity.Refus
 		f.items = append(f.items, item{call: c})
 	} else {
 		c.Marked = false
-		e.answer(c, actors.Answer{})
+		e.answerVerdict(c)
 		f = nil
 	}
 	waiting := e.awaits[v.Seq]
-	delete(e.awaits, v.Seq)
+	e.awaits = without(e.awaits, v.Seq)
 	for _, w := range waiting {
 		if f == nil {
 			e.answer(w, a)
@@ -195,7 +195,15 @@ func (e *entityActor) verdict(c *Call, out entity.Outcome, refusal *entity.Refus
 			m.awaits, m.answer = 0, encodeAnswer(a)
 			m.write(f)
 		}
-		delete(e.owed, v.Seq)
+		e.owed = without(e.owed, v.Seq)
 	}
 	e.launch(f)
+}
+
+// without deletes a key, and returns nil instead of an empty map, which would keep its memory.
+func without[V any](m map[uint64]V, key uint64) map[uint64]V {
+	if delete(m, key); len(m) == 0 {
+		return nil
+	}
+	return m
 }

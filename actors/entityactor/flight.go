@@ -56,14 +56,19 @@ func (e *entityActor) launch(f *flight) {
 func (e *entityActor) propose(f *flight) {
 	l, pid := e.lease, e.ctx.Self()
 	f.proposed = true
+	own := len(f.batch.Finished)
+	l.finished.moveTo(f.batch)
 	err := l.Propose(f.batch, func(r journal.Result) {
 		l.host.System.Root.Send(pid, &flightEnd{flight: f, result: r})
 	})
 	if err == nil {
 		return
 	}
-	f.proposed = false
+	carried := len(f.batch.Finished) > own
+	f.proposed, f.batch.Finished = false, f.batch.Finished[:own]
 	switch {
+	case errors.Is(err, journal.ErrTooLarge) && carried:
+		e.propose(f)
 	case errors.Is(err, journal.ErrBusy):
 		l.host.Metrics.held.Inc()
 		e.runAfter(heldFor, (*entityActor).relaunch)
@@ -200,7 +205,9 @@ func (e *entityActor) endFlight(m *flightEnd) {
 		return // the flight belongs to an earlier instance of the actor
 	}
 	f := m.flight
-	e.flights = append(e.flights[:at:at], e.flights[at+1:]...)
+	if e.flights = slices.Delete(e.flights, at, at+1); len(e.flights) == 0 {
+		e.flights = nil
+	}
 	switch m.result.Outcome {
 	case journal.Applied:
 		for _, i := range f.items {

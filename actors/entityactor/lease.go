@@ -32,6 +32,7 @@ type Lease struct {
 	Term   uint64
 
 	numbers   numbers
+	finished  finished
 	Rechecked atomic.Bool // its deadlines were already rechecked because a clock was ahead
 	Ended     atomic.Bool // the node does not lead the shard any more, although its actors may still be running
 

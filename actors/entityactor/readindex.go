@@ -39,6 +39,16 @@ func (e *entityActor) answer(c *Call, a actors.Answer) {
 	}
 }
 
+// answerVerdict answers a verdict that has changed nothing. It needs no ReadIndex, because the answer only leads to the mark of the effect,
+// and the log refuses that if this node does not lead the shard any more.
+func (e *entityActor) answerVerdict(c *Call) {
+	if len(e.flights) == 0 {
+		c.Finish(actors.Answer{})
+		return
+	}
+	e.answer(c, actors.Answer{})
+}
+
 func (e *entityActor) read() {
 	e.reads.running, e.reads.next = e.reads.next, nil
 	l, pid := e.lease, e.ctx.Self()

@@ -64,6 +64,7 @@ type shardActor struct {
 	stopping bool
 	sweeping bool // a check for idle entities is scheduled
 
+	deadlines deadlines
 	outbox    outbox
 	wakes     wakes
 	publisher publisher
@@ -84,6 +85,7 @@ type shardActor struct {
 func newShardActor(l *Shard, box *mailbox.Mailbox) *shardActor {
 	s := &shardActor{lease: l, box: box, children: map[id.Ref]child{}, closing: map[id.Ref][]*entityactor.Call{}, pools: map[id.ID]*distributor{}, telling: map[id.ID]bool{}}
 	s.openSpawner()
+	s.deadlines.init(s)
 	s.outbox.init(s)
 	s.wakes.init(s)
 	s.publisher.init(s)
@@ -197,12 +199,12 @@ func (s *shardActor) take(c *entityactor.Call) {
 	switch {
 	case c.Answered():
 	case s.ready:
-		s.deadline(c)
+		s.deadlines.add(c)
 		s.forward(c)
 	case c.Class != entityactor.VerdictCall && len(s.held) >= c.Class.Bound(s.lease.host.ShardCap):
 		c.Fail(actors.ErrBusy)
 	default:
-		s.deadline(c)
+		s.deadlines.add(c)
 		s.held = append(s.held, c)
 	}
 }
@@ -258,6 +260,7 @@ func (s *shardActor) finish(err error) {
 		d.close()
 	}
 	s.held, s.starved, s.children, s.closing = nil, nil, nil, nil
+	s.deadlines.end()
 	s.agenda.end()
 }
 

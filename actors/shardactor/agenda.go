@@ -4,12 +4,8 @@ import (
 	"container/heap"
 	"time"
 
-	"parley/actors"
 	"parley/actors/entityactor"
 )
-
-// deadlineStep is the resolution of the deadlines of calls. There are many of them, and nearly all calls are answered earlier.
-const deadlineStep = 50 * time.Millisecond
 
 // agenda contains everything that a shard has to do later. All entities of the shard share one heap and one timer.
 type agenda struct {
@@ -22,12 +18,11 @@ type agenda struct {
 	wait time.Duration // duration for which it was set
 }
 
-// entry is the deadline of a call, or a function to call.
+// entry is a function to call.
 type entry struct {
-	at   time.Time
-	n    uint64 // order of entries with the same time
-	call *entityactor.Call
-	do   func(*shardActor)
+	at time.Time
+	n  uint64 // order of entries with the same time
+	do func(*shardActor)
 }
 
 type entries []entry
@@ -54,25 +49,15 @@ func (h *entries) Pop() any {
 }
 
 // at calls f at time t or shortly afterwards, but never earlier.
-func (s *shardActor) at(t time.Time, f func(*shardActor)) { s.plan(entry{at: t, do: f}) }
+func (s *shardActor) at(t time.Time, f func(*shardActor)) {
+	s.agenda.n++
+	heap.Push(&s.agenda.heap, entry{at: t, n: s.agenda.n, do: f})
+	s.setTimer()
+}
 
 // after calls f after d.
 func (s *shardActor) after(d time.Duration, f func(*shardActor)) {
 	s.at(s.lease.host.Now().Add(d), f)
-}
-
-// deadline schedules an answer with ErrUnknown for the call's deadline.
-func (s *shardActor) deadline(c *entityactor.Call) {
-	if !c.Deadline.IsZero() {
-		s.plan(entry{at: c.Deadline.Truncate(deadlineStep).Add(deadlineStep), call: c})
-	}
-}
-
-func (s *shardActor) plan(e entry) {
-	s.agenda.n++
-	e.n = s.agenda.n
-	heap.Push(&s.agenda.heap, e)
-	s.setTimer()
 }
 
 // setTimer sets the timer to the first entry.
@@ -105,25 +90,15 @@ func (s *shardActor) runDue() {
 	}
 	s.agenda.due = time.Time{}
 	for len(s.agenda.heap) > 0 && !s.agenda.heap[0].at.After(now) {
-		e := heap.Pop(&s.agenda.heap).(entry)
-		if e.call != nil {
-			e.call.Fail(actors.ErrUnknown)
-		} else {
-			e.do(s)
-		}
+		heap.Pop(&s.agenda.heap).(entry).do(s)
 	}
 	s.setTimer()
 }
 
-// end stops the timer. Pending calls are answered with ErrUnknown.
+// end stops the timer.
 func (a *agenda) end() {
 	if a.timer != nil {
 		a.timer.Stop()
-	}
-	for _, e := range a.heap {
-		if e.call != nil {
-			e.call.Fail(actors.ErrUnknown)
-		}
 	}
 	a.heap = nil
 }

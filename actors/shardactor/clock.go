@@ -28,6 +28,7 @@ func (s *shardActor) setBack(by time.Duration) {
 	for i := range s.agenda.heap {
 		s.agenda.heap[i].at = s.agenda.heap[i].at.Add(-by)
 	}
+	s.deadlines.setBack(by)
 	for _, h := range s.presence.sessions {
 		h.last = h.last.Add(-by)
 	}

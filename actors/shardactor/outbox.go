@@ -1,6 +1,8 @@
 package shardactor
 
 import (
+	"maps"
+	"slices"
 	"time"
 
 	"parley/actors"
@@ -13,7 +15,7 @@ import (
 )
 
 const (
-	gatherFor   = 100 * time.Millisecond // time for which marks of verdicts without events are collected
+	gatherFor   = 100 * time.Millisecond // time for which the mark of a verdict without events waits for a batch of an entity
 	maxGathered = 1000                   // maximum number of marks in one batch
 )
 
@@ -27,9 +29,9 @@ var entityRetry = feed.Retry{Timeout: 5 * time.Second, First: 50 * time.Millisec
 type outbox struct {
 	s         *shardActor
 	effects   map[journal.EffectRef]*effect
-	lanes     map[lane][]*effect // the first effect of each lane is in flight
-	gathered  map[journal.EffectRef]bool
-	gathering bool // a flush is scheduled or in progress
+	lanes     map[lane][]*effect              // the first effect of each lane is in flight
+	gathered  map[journal.EffectRef]time.Time // finished effects that are not marked yet, and since when
+	gathering bool                            // a flush is scheduled or in progress
 }
 
 type lane struct {
@@ -55,7 +57,7 @@ type effect struct {
 }
 
 func (o *outbox) init(s *shardActor) {
-	o.s, o.effects, o.lanes, o.gathered = s, map[journal.EffectRef]*effect{}, map[lane][]*effect{}, map[journal.EffectRef]bool{}
+	o.s, o.effects, o.lanes, o.gathered = s, map[journal.EffectRef]*effect{}, map[lane][]*effect{}, map[journal.EffectRef]time.Time{}
 }
 
 // open sends the effects that were not finished when the shard was last open.
@@ -294,7 +296,8 @@ func (o *outbox) told(x *effect, c *entityactor.Call, a actors.Answer, tries int
 	if c.Input.Answered.Code == entity.CodeParked || c.Marked {
 		return
 	}
-	o.gathered[x.ref] = true
+	o.gathered[x.ref] = o.s.lease.host.Now()
+	o.s.lease.MarkWithNext(x.ref)
 	o.gather(gatherFor)
 }
 
@@ -306,16 +309,23 @@ func (o *outbox) gather(in time.Duration) {
 	}
 }
 
+// flush writes that batch when a mark has waited for gatherFor.
 func (o *outbox) flush() {
+	if len(o.gathered) == 0 {
+		o.gathering = false
+		return
+	}
+	oldest := slices.MinFunc(slices.Collect(maps.Values(o.gathered)), time.Time.Compare)
+	if left := gatherFor - o.s.lease.host.Now().Sub(oldest); left > 0 && left <= gatherFor {
+		o.s.after(left, func(s *shardActor) { s.outbox.flush() })
+		return
+	}
+	o.s.lease.ForgetMarks()
 	b := &journal.Batch{}
 	for ref := range o.gathered {
 		if b.Finished = append(b.Finished, ref); len(b.Finished) >= maxGathered {
 			break
 		}
-	}
-	if len(b.Finished) == 0 {
-		o.gathering = false
-		return
 	}
 	o.s.proposeOwn(b, func(s *shardActor, ok bool) {
 		s.outbox.gathering = false
