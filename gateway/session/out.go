@@ -36,12 +36,13 @@ type item struct {
 	counts int  // bytes that count towards the session's limit
 }
 
-// out writes the frames of a session. The goroutine that has a frame writes it directly without blocking. Only while the socket
-// is busy, or while events have to be read from the log first, does a separate goroutine own the socket.
+// out writes the frames of a session. They are queued, and a flusher writes them without blocking. Only while the socket is busy,
+// or while events have to be read from the log first, does a separate goroutine own the socket.
 type out struct {
 	conn    net.Conn
 	raw     syscall.RawConn // nil if the connection does not support writes that do not block
-	limit   int             // bytes that may be queued
+	flusher *flusher
+	limit   int // bytes that may be queued
 	now     func() time.Time
 	fill    func(ctx context.Context, f *hub.Follow, write func([]byte) error) error
 	over    func(code int) // ends the session; called without the lock
@@ -54,6 +55,7 @@ type out struct {
 		wait    []item
 		size    int
 		behind  []*hub.Follow
+		due     bool // the flusher will come
 		writing bool
 		closing bool // the close frame was written or is queued
 		closed  bool
@@ -63,7 +65,7 @@ type out struct {
 	}
 }
 
-// send writes a frame immediately, or queues it until the socket accepts it.
+// send queues a frame until the socket accepts it.
 func (o *out) send(it item) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
@@ -75,26 +77,69 @@ func (o *out) put(it item) {
 	if o.mu.closed || o.mu.closing {
 		return
 	}
-	if !o.mu.writing && o.raw != nil {
-		n, err := tryWrite(o.raw, it.data)
+	// A single frame may be larger than the whole buffer, for example the configuration of a large centre.
+	it.counts = min(len(it.data), o.limit/4)
+	o.mu.wait = append(o.mu.wait, it)
+	o.mu.size += it.counts
+	switch {
+	case o.mu.writing || o.raw == nil:
+		o.start()
+	case o.mu.size >= min(chunk, o.limit/4): // a burst must not count as a slow reader
+		o.flush()
+	case o.mu.due:
+	default:
+		if o.mu.due = o.flusher.add(o); !o.mu.due {
+			o.flush()
+		}
+	}
+	if o.mu.size > o.limit {
+		o.discard()
+	}
+}
+
+var joined = sync.Pool{New: func() any { return new([chunk]byte) }}
+
+// flush writes what the socket accepts of the queue without blocking, and leaves the rest to a goroutine. It does nothing while that
+// goroutine owns the socket. The lock must be held.
+func (o *out) flush() {
+	buf := joined.Get().(*[chunk]byte)
+	defer joined.Put(buf)
+	for len(o.mu.wait) > 0 && o.raw != nil && !o.mu.writing && !o.mu.closed {
+		data := o.mu.wait[0].data
+		if len(o.mu.wait) > 1 && len(data) < chunk {
+			size := 0
+			for _, it := range o.mu.wait {
+				size += copy(buf[size:], it.data)
+			}
+			data = buf[:size]
+		}
+		n, err := tryWrite(o.raw, data)
 		o.m.bytes.Add(float64(n))
 		if err != nil {
 			o.fail()
 			return
 		}
-		if n == len(it.data) {
+		if o.consume(n); n < len(data) {
+			o.start()
+		}
+	}
+}
+
+// consume removes the first n bytes from the queue. The lock must be held.
+func (o *out) consume(n int) {
+	for n > 0 {
+		it := &o.mu.wait[0]
+		if n < len(it.data) {
+			it.data, it.begun = it.data[n:], true
 			return
 		}
-		it.data, it.begun = it.data[n:], n > 0
+		n -= len(it.data)
+		o.mu.size -= it.counts
+		*it = item{}
+		if o.mu.wait = o.mu.wait[1:]; len(o.mu.wait) == 0 {
+			o.mu.wait = nil
+		}
 	}
-	// A single frame may be larger than the whole buffer, for example the configuration of a large centre.
-	it.counts = min(len(it.data), o.limit/4)
-	o.mu.wait = append(o.mu.wait, it)
-	o.mu.size += it.counts
-	if o.mu.size > o.limit {
-		o.discard()
-	}
-	o.start()
 }
 
 // discard removes everything from the queue that can be sent again. The lock must be held.
@@ -378,6 +423,7 @@ func (o *out) close(code int, reason string) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	if code == 0 || o.mu.closed {
+		o.flush()
 		o.mu.closed = true
 		_ = o.conn.Close()
 		return
@@ -390,6 +436,7 @@ func (o *out) close(code int, reason string) {
 		o.mu.behind = nil
 	}
 	o.put(item{data: frame.Close(code, reason)})
+	o.flush()
 	o.mu.closing = true
 	_ = o.conn.SetReadDeadline(o.now().Add(closeWait))
 }
@@ -399,6 +446,7 @@ func (o *out) control(data []byte) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	o.put(item{data: data})
+	o.flush()
 	if frame.IsClose(data) && !o.mu.closing {
 		o.mu.closing = true
 		_ = o.conn.SetReadDeadline(o.now().Add(closeWait))
@@ -420,6 +468,7 @@ func (o *out) linger() {
 func (o *out) closeNow() {
 	o.mu.Lock()
 	defer o.mu.Unlock()
+	o.flush()
 	o.mu.closed = true
 	o.mu.wait, o.mu.behind = nil, nil
 	_ = o.conn.Close()

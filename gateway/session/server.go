@@ -36,6 +36,7 @@ type Server struct {
 	cancel      context.CancelFunc
 	upgrader    websocket.Upgrader
 	lanes       *lanes
+	flushers    *flushers
 	wheel       *wheel
 	metrics     *metrics
 	seed        maphash.Seed
@@ -78,6 +79,7 @@ func New(o Options) *Server {
 		o.Starts = StartsAMinute(20)
 	}
 	s := &Server{Options: o, lanes: newLanes(o.Lanes), wheel: newWheel(o.Env.Now), metrics: newMetrics(o.Registerer), seed: maphash.MakeSeed()}
+	s.flushers = newFlushers(runtime.GOMAXPROCS(0))
 	s.hellos = make(chan struct{}, o.Hellos)
 	s.ctx, s.cancel = context.WithCancel(context.Background())
 	s.mu.sessions = map[*Session]struct{}{}
@@ -160,6 +162,7 @@ func (s *Server) prepare(n *Session, socket *socket) {
 	n.seen.Store(now.UnixMilli())
 	n.state.follows, n.state.notified, n.state.started = map[id.ID]*followed{}, map[id.Ref]bool{}, map[id.ID]bool{}
 	n.out.conn, n.out.raw, n.out.limit, n.out.now, n.out.m = socket.Conn, socket.raw(), s.Limits.OutBuffer, s.Env.Now, s.metrics
+	n.out.flusher = s.flushers.of[int(n.lane)%len(s.flushers.of)]
 	n.out.fill, n.out.resend = fill, n.resendPushes
 	n.out.over = func(code int) {
 		if code == 0 {
@@ -409,6 +412,7 @@ func (s *Server) Close(ctx context.Context) {
 	s.heartbeat.Wait()
 	s.wheel.close()
 	s.lanes.close()
+	s.flushers.close()
 }
 
 func roleOf(a *centre.Agent) command.Role { return command.RoleOf(wire.RoleWord(a.Role)) }
