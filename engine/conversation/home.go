@@ -84,8 +84,7 @@ func SeenBy(v *conv.View, config *centre.Config, agent id.ID) bool {
 	if v.DeletedAt != 0 {
 		return v.ErasedAt == 0 && LedBy(v, config, agent)
 	}
-	c := placeOf(v)
-	for _, own := range [...][]byte{v.Agent, v.OfferedTo, v.LastAgent} {
+	for _, own := range [...][]byte{v.LastAgent, v.Agent, v.OfferedTo} {
 		if idOf(own) == agent {
 			return true
 		}
@@ -93,6 +92,7 @@ func SeenBy(v *conv.View, config *centre.Config, agent id.ID) bool {
 	if Invited(v, agent) != nil || slices.Contains(id.ListFromBytes(v.Mentioned), agent) {
 		return true
 	}
+	c := placeOf(v)
 	return c.seen(config, agent)
 }
 

@@ -9,8 +9,10 @@ import (
 )
 
 // parked reports whether a conversation waits for the customer, a third party or a time. It uses nobody's capacity.
-func (c *core) parked() bool {
-	return c.status == conv.Status_PENDING || c.status == conv.Status_ON_HOLD || c.status == conv.Status_SNOOZED
+func (c *core) parked() bool { return parks(c.status) }
+
+func parks(s conv.Status) bool {
+	return s == conv.Status_PENDING || s == conv.Status_ON_HOLD || s == conv.Status_SNOOZED
 }
 
 // assignee returns the agent to whom the conversation is assigned: its owner, or the last one of a parked conversation, unless

@@ -61,7 +61,8 @@ func Format(k Kind, i ID) string {
 	if i.IsZero() {
 		return ""
 	}
-	return k.Prefix() + "_" + i.String()
+	var buf [48]byte
+	return string(hex.AppendEncode(append(append(buf[:0], k.Prefix()...), '_'), i[:]))
 }
 
 // Parse reads what Format wrote. Errors: ErrBad (another kind's prefix included).

@@ -17,7 +17,8 @@ func applyAgentEvent(v *agt.View, e *event.Event, m *agt.Event) *agt.View {
 	if v == nil || e.Seq <= v.Version {
 		return v
 	}
-	n := proto.CloneOf(v)
+	n := shallow(v)
+	n.Reservations, n.Tokens = slices.Clone(v.Reservations), slices.Clone(v.Tokens)
 	n.Version = e.Seq
 	at := func(r []byte) int {
 		return slices.IndexFunc(n.Reservations, func(x *agt.Reservation) bool { return bytes.Equal(x.R, r) })
@@ -31,6 +32,7 @@ func applyAgentEvent(v *agt.View, e *event.Event, m *agt.Event) *agt.View {
 		*held(n, r.Ticket) += r.Weight
 	case *agt.Event_Confirmed:
 		if i := at(b.Confirmed.R); i >= 0 {
+			n.Reservations[i] = proto.CloneOf(n.Reservations[i])
 			n.Reservations[i].Confirmed, n.Reservations[i].Since = true, e.At.UnixMilli()
 		}
 	case *agt.Event_Released:
@@ -56,6 +58,16 @@ func applyAgentEvent(v *agt.View, e *event.Event, m *agt.Event) *agt.View {
 		n.Tokens = append(without(n.Tokens, b.TokenOpened.TokenHash), &agt.Token{TokenHash: b.TokenOpened.TokenHash, Until: b.TokenOpened.Until, Since: b.TokenOpened.Since, Name: b.TokenOpened.Name})
 	case *agt.Event_TokenClosed:
 		n.Tokens = without(n.Tokens, b.TokenClosed.TokenHash)
+	}
+	return n
+}
+
+// shallow returns a copy of a view that shares its lists. A deep copy of the ended conversations would cost more than the rest of an event.
+func shallow(v *agt.View) *agt.View {
+	n := &agt.View{}
+	to := n.ProtoReflect()
+	for field, value := range v.ProtoReflect().Range {
+		to.Set(field, value)
 	}
 	return n
 }

@@ -5,7 +5,9 @@ import (
 	"encoding/json"
 	"fmt"
 	"reflect"
+	"strconv"
 	"strings"
+	"sync"
 )
 
 // Changes holds the fields of a Row or a Conv that an event changed, as a JSON object by their JSON names. The value null
@@ -24,9 +26,11 @@ func (c *Changes[T]) UnmarshalJSON(data []byte) error {
 // clients must distinguish an event that changes nothing from one that was read from the log.
 func Diff[T Row | Conv](before, after *T) Changes[T] {
 	old, new := reflect.ValueOf(before).Elem(), reflect.ValueOf(after).Elem()
-	out := bytes.NewBufferString("{")
-	e := json.NewEncoder(out)
-	e.SetEscapeHTML(false)
+	e := encoders.Get().(*encoder)
+	defer encoders.Put(e)
+	out := &e.out
+	out.Reset()
+	out.WriteByte('{')
 	for _, f := range fieldsIn(before) {
 		value := new.Field(f.index)
 		if same(old.Field(f.index), value) {
@@ -36,15 +40,33 @@ func Diff[T Row | Conv](before, after *T) Changes[T] {
 			out.WriteByte(',')
 		}
 		out.WriteString(f.key)
-		if f.optional && value.IsZero() {
+		switch {
+		case f.optional && value.IsZero():
 			out.WriteString("null")
-		} else if err := e.Encode(value.Addr().Interface()); err != nil {
-			panic("protocol: " + f.name + " cannot be encoded as JSON: " + err.Error())
+		case value.CanInt():
+			out.Write(strconv.AppendInt(out.AvailableBuffer(), value.Int(), 10))
+		default:
+			if err := e.Encode(value.Addr().Interface()); err != nil {
+				panic("protocol: " + f.name + " cannot be encoded as JSON: " + err.Error())
+			}
 		}
 	}
 	out.WriteByte('}')
-	return out.Bytes()
+	return bytes.Clone(out.Bytes())
 }
+
+// encoder writes JSON to a buffer of its own.
+type encoder struct {
+	*json.Encoder
+	out bytes.Buffer
+}
+
+var encoders = sync.Pool{New: func() any {
+	e := &encoder{}
+	e.Encoder = json.NewEncoder(&e.out)
+	e.SetEscapeHTML(false)
+	return e
+}}
 
 // Assign sets the fields in to, as every client does. Fields that T does not have are ignored.
 func (c Changes[T]) Assign(to *T) error {
@@ -101,6 +123,10 @@ func fields[T Row | Conv]() (all []field) {
 // same compares two values. It takes a tenth of the time of reflect.DeepEqual.
 func same(a, b reflect.Value) bool {
 	switch a.Kind() {
+	case reflect.String:
+		return a.String() == b.String()
+	case reflect.Int64:
+		return a.Int() == b.Int()
 	case reflect.Pointer:
 		if a.IsNil() || b.IsNil() {
 			return a.IsNil() == b.IsNil()

@@ -10,7 +10,6 @@ import (
 	"parley/engine/listing"
 	"parley/engine/msg/agt"
 	"parley/engine/msg/conv"
-	"parley/gateway/hub"
 	"parley/gateway/protocol"
 )
 
@@ -87,35 +86,18 @@ func (s *Session) findParkedInAnswer(ok any) {
 
 // parked returns the conversations that are assigned to the agent and parked: those that are followed, and those of mayBeParked whose
 // views have not arrived yet.
-func (s *Session) parked() []id.ID {
-	s.state.Lock()
-	found := make([]id.ID, 0, len(s.state.self.parked))
-	for c := range s.state.self.parked {
-		found = append(found, c)
-	}
-	follows := make([]*hub.Follow, 0, len(s.state.follows))
-	for _, p := range s.state.follows {
-		follows = append(follows, p.follow)
-	}
-	s.state.Unlock()
-
-	var out, loaded []id.ID
-	for _, f := range follows {
-		v := f.View()
-		if v != nil {
-			loaded = append(loaded, f.Conv)
-		}
-		if conversation.Parked(v) && f.IsOwnWork() {
-			out = append(out, f.Conv)
-		}
-	}
+func (s *Session) parked() (out []id.ID) {
 	s.state.Lock()
 	defer s.state.Unlock()
-	for _, c := range loaded { // the view of the conversation shows whether it is parked
-		delete(s.state.self.parked, c)
+	for c := range s.state.self.parked {
+		if p := s.state.follows[c]; p != nil && p.follow.View() != nil { // the view shows whether it is parked
+			delete(s.state.self.parked, c)
+		} else {
+			out = append(out, c)
+		}
 	}
-	for _, c := range found {
-		if s.state.self.parked[c] {
+	for c, p := range s.state.follows {
+		if conversation.Parked(p.follow.View()) && p.follow.IsOwnWork() {
 			out = append(out, c)
 		}
 	}

@@ -158,7 +158,7 @@ func (s *Session) followWork(v *agt.View) {
 		s.byeWith(b, protocol.CloseSignIn)
 		return
 	}
-	mine := map[id.ID]bool{}
+	mine := make(map[id.ID]bool, len(v.Reservations))
 	var fresh []*followed
 	for _, r := range v.Reservations {
 		c := id.FromBytes(r.Conversation)
@@ -275,6 +275,9 @@ func (s *Session) dropEndedWork(mine map[id.ID]bool) {
 
 // me pushes the agent's state if it has changed, at most four times a second.
 func (s *Session) me(v *agt.View) {
+	if s.postponeMe() {
+		return
+	}
 	me := wire.Me(v, s.server.Env.Backend.Config())
 	for _, r := range v.Reservations {
 		if o, ok := s.offered(r); ok {
@@ -286,30 +289,37 @@ func (s *Session) me(v *agt.View) {
 		s.server.Logger.Error("me not encoded", "err", err)
 		return
 	}
-	now := s.now()
 	s.state.Lock()
 	d := &s.state.self
-	early := now.Sub(d.toldAt) < meEvery
 	same := bytes.Equal(b, d.told)
-	postpone := early && !same && !d.postponed
-	if postpone {
-		d.postponed = true
-	} else if !early && !same {
-		d.told, d.toldAt = b, now
+	if !same {
+		d.told, d.toldAt = b, s.now()
 	}
 	s.state.Unlock()
-	switch {
-	case same, early && !postpone:
-	case early:
-		time.AfterFunc(meEvery, func() {
+	if !same {
+		s.push(protocol.Push{Ev: "me", Body: json.RawMessage(b)})
+	}
+}
+
+// postponeMe reports whether it is too early for the next push of the agent's state. In that case a refresh follows when it is time.
+func (s *Session) postponeMe() bool {
+	s.state.Lock()
+	defer s.state.Unlock()
+	d := &s.state.self
+	left := meEvery - s.now().Sub(d.toldAt)
+	if left <= 0 || left > meEvery { // the clock may have been set back
+		return false
+	}
+	if !d.postponed {
+		d.postponed = true
+		time.AfterFunc(left, func() {
 			s.state.Lock()
-			s.state.self.postponed = false
+			d.postponed = false
 			s.state.Unlock()
 			s.wake()
 		})
-	default:
-		s.push(protocol.Push{Ev: "me", Body: json.RawMessage(b)})
 	}
+	return true
 }
 
 // offered returns the offer that belongs to a reservation, with the deadline from the conversation. It returns false until the

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"slices"
+	"sync"
 
 	"parley/engine/centre"
 	"parley/engine/conversation"
@@ -42,7 +43,7 @@ func RowOf(v *conv.View, c *centre.Config) protocol.Row {
 func plainRow(v *conv.View, c *centre.Config) protocol.Row {
 	customer := conversation.Customer(v)
 	r := protocol.Row{
-		Number: v.Number, Status: Status(v.Status), Route: protocol.Word(v.Route.String()), Activity: protocol.Word(v.Activity.String()),
+		Number: v.Number, Status: Status(v.Status), Route: routes.of(v.Route), Activity: activities.of(v.Activity),
 		Name: customer.Name, Email: customer.Email, Page: v.Page, Language: v.Language,
 		Seq: v.Seq, StartedAt: v.StartedAt, QueuedAt: v.QueuedAt, AssignedAt: v.AssignedAt, EndedAt: v.EndedAt, ResolveAt: v.ResolveAt, SnoozedUntil: v.SnoozedUntil, Muted: v.Muted, DeletedAt: v.DeletedAt, Priority: priorities[v.Rank.GetPriority()],
 		UnansweredSince: v.UnansweredSince, Last: last(v), CustomerOnline: v.CustomerConnected, Score: scores[v.Score], Comment: v.Comment,
@@ -123,10 +124,16 @@ func Conv(v *conv.View, c *centre.Config, toPub func(seq uint64) uint64) protoco
 
 // ConvOf returns the conversation without the marks of agents. own is the customer's mark, or nil if there is none.
 func ConvOf(v *conv.View, c *centre.Config, own *conv.Mark) protocol.Conv {
-	s := ScopeOf(v, c)
+	out := plainConv(v, own)
+	out.Conv, out.Agent = id.Format(id.Conversation, id.FromBytes(v.Id)), ScopeOf(v, c).agentOrNone(listing.Owner(v))
+	return out
+}
+
+// plainConv returns the fields of the conversation that need no names or identifiers.
+func plainConv(v *conv.View, own *conv.Mark) protocol.Conv {
 	out := protocol.Conv{
-		Conv: id.Format(id.Conversation, s.Conv), Number: v.Number, Status: Status(conversation.PublicStatus(v)), Seq: v.Pub, StartedAt: v.StartedAt,
-		EndedAt: v.EndedAt, Survey: v.Survey, Score: scores[v.Score], Last: last(v), Agent: s.agentOrNone(listing.Owner(v)), Kind: kinds[v.Kind], Subject: v.Subject,
+		Number: v.Number, Status: Status(conversation.PublicStatus(v)), Seq: v.Pub, StartedAt: v.StartedAt,
+		EndedAt: v.EndedAt, Survey: v.Survey, Score: scores[v.Score], Last: last(v), Kind: kinds[v.Kind], Subject: v.Subject,
 	}
 	if own != nil {
 		out.Unread = v.Pub - min(v.Pub, own.Seen)
@@ -136,23 +143,34 @@ func ConvOf(v *conv.View, c *centre.Config, own *conv.Mark) protocol.Conv {
 
 // RowChanges returns the fields in which two views of a conversation differ for agents. Marks are not compared.
 func RowChanges(before, after *conv.View, c *centre.Config) protocol.Changes[protocol.Row] {
-	old, new := plainRow(before, c), plainRow(after, c)
+	rows := rowPairs.Get().(*[2]protocol.Row)
+	defer rowPairs.Put(rows)
+	defer clear(rows[:])
+	rows[0], rows[1] = plainRow(before, c), plainRow(after, c)
 	if !sameNames(before, after) {
-		nameRow(&old, before, c)
-		nameRow(&new, after, c)
+		nameRow(&rows[0], before, c)
+		nameRow(&rows[1], after, c)
 	}
-	return protocol.Diff(&old, &new)
+	return protocol.Diff(&rows[0], &rows[1])
 }
+
+// rowPairs saves more than a kilobyte of garbage for each event.
+var rowPairs = sync.Pool{New: func() any { return new([2]protocol.Row) }}
 
 // ConvChanges returns the fields in which two views of a conversation differ for the customer. own is the customer's current
 // mark. The marks of agents are not compared.
 func ConvChanges(before, after *conv.View, c *centre.Config, own *conv.Mark) protocol.Changes[protocol.Conv] {
-	old, new := ConvOf(before, c, own), ConvOf(after, c, own)
+	var old, new protocol.Conv
+	if bytes.Equal(before.Id, after.Id) && bytes.Equal(listing.Owner(before), listing.Owner(after)) {
+		old, new = plainConv(before, own), plainConv(after, own)
+	} else {
+		old, new = ConvOf(before, c, own), ConvOf(after, c, own)
+	}
 	return protocol.Diff(&old, &new)
 }
 
 // Status returns the name of a status.
-func Status(s conv.Status) string { return protocol.Word(s.String()) }
+func Status(s conv.Status) string { return statuses.of(s) }
 
 func last(v *conv.View) *protocol.Line {
 	if v.Last == nil {

@@ -7,6 +7,33 @@ import (
 	"parley/gateway/protocol"
 )
 
+// The names of the states of a conversation in the protocol.
+var statuses, routes, activities = wordsOf[conv.Status](conv.Status_name), wordsOf[conv.Route](conv.Route_name), wordsOf[conv.Activity](conv.Activity_name)
+
+// words contains the names of the values of an enum.
+type words[E enum] map[E]string
+
+type enum interface {
+	~int32
+	String() string
+}
+
+func wordsOf[E enum](generated map[int32]string) words[E] {
+	all := words[E]{}
+	for n, name := range generated {
+		all[E(n)] = protocol.Word(name)
+	}
+	return all
+}
+
+// of returns the name of a value, or the number of one that only a newer release knows.
+func (w words[E]) of(e E) string {
+	if word, ok := w[e]; ok {
+		return word
+	}
+	return e.String()
+}
+
 // presences contains the names of presences in the protocol.
 var presences = map[agt.Presence]string{
 	agt.Presence_OFFLINE: "offline", agt.Presence_ACCEPTING: "accepting", agt.Presence_NOT_ACCEPTING: "not_accepting",
