@@ -94,6 +94,8 @@ export const words: Wall = {
   moreOldTickets: 'هناك تذاكر أخرى مضى عليها أكثر من يوم.',
   showTickets: 'عرض التذاكر',
   abandonedIn: 'متروكة في {queue}',
+  answeredIn: 'تم الرد عليها في {queue}',
+  lateIn: 'متأخرة في {queue}',
   noneNow: 'لا يوجد',
   showQueue: 'عرض القائمة',
   showBreaks: 'عرض من هم في استراحة',

@@ -94,6 +94,8 @@ export const words: Wall = {
   moreOldTickets: 'Weitere Tickets sind älter als ein Tag.',
   showTickets: 'Tickets anzeigen',
   abandonedIn: 'abgebrochen in {queue}',
+  answeredIn: 'beantwortet in {queue}',
+  lateIn: 'überfällig in {queue}',
   noneNow: 'keine',
   showQueue: 'Warteschlange anzeigen',
   showBreaks: 'Agenten in der Pause anzeigen',

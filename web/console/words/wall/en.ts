@@ -92,6 +92,8 @@ export const words = {
   moreOldTickets: 'More tickets are older than a day.',
   showTickets: 'Show tickets',
   abandonedIn: 'abandoned in {queue}',
+  answeredIn: 'answered in {queue}',
+  lateIn: 'late in {queue}',
   noneNow: 'none',
   showQueue: 'Show queue',
   showBreaks: 'Show agents on a break',

@@ -94,6 +94,8 @@ export const words: Wall = {
   moreOldTickets: 'Otros tickets tienen más de un día.',
   showTickets: 'Mostrar los tickets',
   abandonedIn: 'abandonadas en {queue}',
+  answeredIn: 'atendidas en {queue}',
+  lateIn: 'con retraso en {queue}',
   noneNow: 'ninguna',
   showQueue: 'Ver cola',
   showBreaks: 'Mostrar agentes en pausa',

@@ -94,6 +94,8 @@ export const words: Wall = {
   moreOldTickets: 'D’autres tickets ont plus d’un jour.',
   showTickets: 'Afficher les tickets',
   abandonedIn: 'abandonnées dans {queue}',
+  answeredIn: 'traitées dans {queue}',
+  lateIn: 'en retard dans {queue}',
   noneNow: 'aucune',
   showQueue: 'Voir la file',
   showBreaks: 'Afficher les conseillers en pause',

@@ -94,6 +94,8 @@ export const words: Wall = {
   moreOldTickets: 'Inne zgłoszenia też są starsze niż dzień.',
   showTickets: 'Pokaż zgłoszenia',
   abandonedIn: 'porzucone w {queue}',
+  answeredIn: 'odebrane w {queue}',
+  lateIn: 'spóźnione w {queue}',
   noneNow: 'brak',
   showQueue: 'Pokaż kolejkę',
   showBreaks: 'Pokaż osoby na przerwie',
