@@ -168,14 +168,24 @@ test('a wall display shows the figures of a team without signing in, until its l
   await one.leave();
 });
 
-test('the figure of abandoned conversations opens them', async () => {
-  const one = await place.open('/wall', { self: 'Ines', before: ({ centre, customers, tomasz }) => customers.tomasz.call('end', { conv: tomasz }).then(() => centre.pass(1_000)) });
+test('the figures abandoned, answered and late open as many conversations as they say', async () => {
+  const one = await place.open('/wall', { self: 'Ines', before: ({ centre, customers, tomasz }) => centre.put('queue', 'Sales', { reply_ms: 10_000 }).then(() => centre.pass(10_000)).then(() => customers.tomasz.call('end', { conv: tomasz })).then(() => centre.pass(1_000)) });
   const { page } = one;
   await page.locator('.kpi', { hasText: 'Abandoned' }).click();
   await page.getByRole('button', { name: 'Ended without an agent' }).waitFor();
   const list = page.getByRole('region', { name: 'All conversations' });
   await list.getByRole('link', { name: /Tomasz/ }).waitFor();
   assert.equal(await list.getByRole('link').count(), 1);
+  for (const figure of ['answered', 'late', 'abandoned']) {
+    await page.goBack();
+    const link = page.getByRole('link', { name: new RegExp(`^[1-9]\\d* ${figure} in `) }).first();
+    await link.waitFor();
+    if (process.env.SHOTS) await page.screenshot({ path: `${process.env.SHOTS}/wall-figures.png` });
+    const n = parseInt(await link.textContent());
+    await link.click();
+    await until(async () => (await list.getByRole('link').count()) === n, `${n} ${figure}`);
+    if (process.env.SHOTS) await page.screenshot({ path: `${process.env.SHOTS}/wall-${figure}.png` });
+  }
   await one.leave();
 });
 

@@ -3,12 +3,11 @@ import type { Became, ListQuery } from './listing';
 
 /**
  * Whether a conversation still matches a query, at any position. It was in the list before, so what never changes is not compared:
- * its customer, its style, and when it started.
+ * its customer, its style, when it started, and the figures that have counted it.
  */
 export function belongs(query: ListQuery, row: Became, self: string): boolean {
   const { queue, owner, status, score, kind = 'live', labels = [], attributes = {}, participants = [] } = row;
   const ended = row.ended_at !== undefined;
-  if (query.abandoned && (!ended || owner)) return false;
   if (query.unassigned && (ended || owner)) return false;
   if (query.ended !== undefined && query.ended !== ended) return false;
   if ((query.deleted ?? false) !== (row.deleted_at !== undefined)) return false;
@@ -18,6 +17,6 @@ export function belongs(query: ListQuery, row: Became, self: string): boolean {
   if (Object.entries(query.attributes ?? {}).some(([key, value]) => fold(String(attributes[key])) !== fold(String(value)))) return false;
   const text = fold([row.name, row.email, `#${row.number}`, row.subject, row.last?.text].join('\n'));
   if (fold(query.text ?? '').split(/\s+/).some((word) => !text.includes(word))) return false;
-  const of: ListQuery = { queue: queue.id, owner: owner?.id, status, kind, score };
+  const of: ListQuery = { queue: query.figure ? query.queue : queue.id, owner: owner?.id, status, kind, score };
   return (['queue', 'owner', 'status', 'kind', 'score'] as const).every((name) => query[name] === undefined || query[name] === of[name]);
 }

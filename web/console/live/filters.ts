@@ -8,8 +8,10 @@ const MORE_STATUSES: Readonly<Record<string, (today: number) => ListQuery>> = {
   /** Everything that has not ended, or has. */
   active: () => ({ ended: false }),
   ended: () => ({ ended: true }),
-  /** Conversations that ended before an agent had them. */
-  abandoned: () => ({ abandoned: true }),
+  /** What the figures of the wall count. */
+  answered: () => ({ figure: 'answered' }),
+  late: () => ({ figure: 'late' }),
+  abandoned: () => ({ figure: 'abandoned' }),
   rated: (today) => ({ rated_since: today }),
   /** For supervisors. */
   deleted: () => ({ deleted: true }),

@@ -45,8 +45,8 @@ export interface ListQuery {
   status?: Status;
   contact?: string;
   kind?: Row['kind'];
-  /** Only those that ended before an agent had them. */
-  abandoned?: boolean;
+  /** Only those that this figure of the wall counts. `queue` is then the one that counted them. */
+  figure?: 'answered' | 'late' | 'abandoned';
   score?: Row['score'];
   /** Only those that were rated at that time or later. */
   rated_since?: number;

@@ -22,7 +22,7 @@ const DELETED = 'deleted';
 const STATUSES: readonly (readonly [string, Key])[] = [
   ['active', 'statusActive'], ['ended', 'statusEnded'], ['new', 'statusWaiting'], ['open', 'statusOpen'], ['pending', 'statusPending'],
   ['on_hold', 'statusOnHold'], ['snoozed', 'statusSnoozed'], ['resolved', 'statusResolved'], ['closed', 'statusClosed'],
-  ['abandoned', 'statusAbandoned'], ['rated', 'statusRated'], [DELETED, 'statusDeleted'],
+  ['answered', 'statusAnswered'], ['late', 'statusLate'], ['abandoned', 'statusAbandoned'], ['rated', 'statusRated'], [DELETED, 'statusDeleted'],
 ];
 const STYLES: typeof STATUSES = [['live', 'styleLive'], ['live_return', 'styleReturn'], ['messaging', 'styleMessaging']];
 const PERIODS: typeof STATUSES = [

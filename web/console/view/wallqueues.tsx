@@ -54,15 +54,22 @@ function QueueRow({ q, now, tickets }: { q: QueueView; now: number; tickets: boo
       <td><div className="q-cell"><Link to={`/queues/${q.id}`} className="q-name"><Icon name={rests && q.waiting + (q.tickets ?? 0) > 0 ? 'moon' : MARK[mark]} className={mark ? `t-${mark}` : rests ? '' : 't-ok'} /><span className="cut" dir="auto">{q.name}</span>{mark && <span className={`chip ${mark}`}>{t(tone ? WORD[tone] : 'oldTickets')}</span>}<ClosedMark q={q} /></Link><Shut q={q} as="icon" /></div>{q.by_hand && <div className="meta by-hand"><Shut q={q} as="state" /></div>}</td>
       <td className="r" data-of={t('statusWaiting')}><Link to={to}>{hot ? <b className={hot}>{q.waiting}</b> : q.waiting}<span className="vh"> {t('waitingIn', { queue: q.name })}</span></Link></td>
       {tickets && <td className="r" data-of={t('waitingTickets')}><Link to={`/all?kind=ticket&status=new&queue=${q.id}`}>{q.tickets ?? 0}<span className="vh"> {t('ticketsIn', { queue: q.name })}</span></Link>{q.oldest_ticket && <div className={`meta num ${old ? 't-warn' : ''}`} title={t('oldestTicket', { time: clock(now - q.oldest_ticket) })}>{clock(now - q.oldest_ticket)}</div>}</td>}
-      <td className="r" data-of={t('oldest')}>{q.oldest_since ? (hot ? <b className={hot}>{clock(wait)}</b> : clock(wait)) : t('noneNow')}</td>
+      <td className="r" data-of={t('oldest')}>{q.oldest_since ? <Link to={to}>{hot ? <b className={hot}>{clock(wait)}</b> : clock(wait)}<span className="vh"> {t('waitLongest')}, <bdi>{q.name}</bdi></span></Link> : t('noneNow')}</td>
       <td className="r" data-of={t('estimate')}>{estimate(q)}</td>
       <td className="r" data-of={t('accepting')}><Link to="/wall?state=accepting">{q.accepting}<span className="vh"> {t('acceptingIn', { queue: q.name })}</span></Link></td>
       <td className="r" data-of={t('freeAgents')}><Link to="/wall?state=accepting">{q.free === 0 && q.waiting > 0 && !rests ? <b className="mid">0</b> : q.free}<span className="vh"> {t('freeAgents')}, <bdi>{q.name}</bdi></span></Link></td>
-      <td className="r" data-of={t('answered')}>{q.assigned ?? 0}</td>
-      <td className="r" data-of={t('late')}>{q.late}</td>
-      <td className="r" data-of={t('abandoned')}><Link to={`/all?status=abandoned&queue=${q.id}`}>{q.ended ?? 0}<span className="vh"> {t('abandonedIn', { queue: q.name })}</span></Link></td>
+      <td className="r" data-of={t('answered')}><Counted q={q} figure="answered" n={q.assigned} /></td>
+      <td className="r" data-of={t('late')}><Counted q={q} figure="late" n={q.late} /></td>
+      <td className="r" data-of={t('abandoned')}><Counted q={q} figure="abandoned" n={q.ended} /></td>
     </tr>
   );
+}
+
+const COUNTED_IN = { answered: 'answeredIn', late: 'lateIn', abandoned: 'abandonedIn' } as const;
+
+/** A figure that opens the conversations that the queue has counted, wherever they are now. */
+function Counted({ q, figure, n = 0 }: { q: QueueView; figure: keyof typeof COUNTED_IN; n: number | undefined }) {
+  return <Link to={`/all?status=${figure}&queue=${q.id}`}>{n}<span className="vh"> {t(COUNTED_IN[figure], { queue: q.name })}</span></Link>;
 }
 
 /** Returns the estimated wait of the next customer, with the numbers that the chat says. */
