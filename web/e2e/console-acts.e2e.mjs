@@ -66,6 +66,7 @@ test('an agent who gives a conversation away sees who is there, and is asked bef
   await page.getByRole('button', { name: 'Assign', exact: true }).click();
   await item(/^Jonas Berger.*Break/).dblclick();
   await page.getByText('Jonas Berger is on a break').waitFor();
+  assert.equal(await item(/^Give it back/).count(), 1);
   await accessible(one, 'the question');
   await item('Somebody else').click();
   await item(/^دانا/).click();
@@ -84,6 +85,17 @@ test('an agent who gives a conversation away sees who is there, and is asked bef
   await page.keyboard.press('Enter');
   await until(() => sent(one, 'unassign').length === 1, 'back in its queue');
   assert.deepEqual(sent(one, 'unassign'), [{ conv: one.maryam }]);
+  await one.leave();
+});
+
+test('only a supervisor is offered to assign beyond the limit', async () => {
+  const one = await place.open(talk('anna'), { before: ({ centre }) => centre.put('agent', 'Jonas Berger', { limit: 0 }).then(() => centre.agents.Jonas.call('presence', { state: 'accepting' })) });
+  const { page } = one;
+  await page.getByRole('button', { name: 'Assign', exact: true }).click();
+  await page.getByRole('menuitem', { name: /^Jonas Berger/ }).click();
+  await page.locator('.toast').getByRole('button', { name: /^Give it back/ }).waitFor();
+  assert.deepEqual(sent(one, 'assign'), [{ conv: one.anna, agent: one.centre.agents.Jonas.id }]);
+  assert.equal(await page.getByText(/beyond the limit/i).count(), 0);
   await one.leave();
 });
 

@@ -1,5 +1,5 @@
 import type { Named, Refusal, Row } from '@parley/client';
-import { useEffect, useRef, useState } from 'react';
+import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { offline } from '../live/causes';
 import { mine, owns, resolved } from '../live/groups';
 import type { Live } from '../live/live';
@@ -78,9 +78,9 @@ function stay(live: Live, row: Row, close: () => void): Stay {
 }
 
 /** The agents to whom a conversation can be assigned. close closes the menu or sheet that contains them. */
-export function Assignees({ row, close }: { row: Row; close: () => void }) {
+export function Assignees({ row, close, below }: { row: Row; close: () => void; below?: ReactNode }) {
   const live = useLive();
-  return <AgentList rows={[row]} choose={(a, forced) => (close(), void assignTo(live, row, a, () => {}, forced))} instead={stay(live, row, close)} />;
+  return <AgentList rows={[row]} choose={(a, forced) => (close(), void assignTo(live, row, a, () => {}, forced))} instead={stay(live, row, close)} below={below} />;
 }
 
 interface Giving {
@@ -90,16 +90,18 @@ interface Giving {
   choose: (agent: Named, forced: boolean) => void;
   /** The alternative offered if the agent would not notice the conversation. */
   instead: Stay;
+  /** Further entries under the agents. The confirmation does not show them. */
+  below?: ReactNode;
 }
 
 /** All agents. Choosing one who is away, not accepting or at the limit asks for confirmation first. */
-export function AgentList({ rows, choose, instead }: Giving) {
+export function AgentList({ rows, choose, instead, below }: Giving) {
   const live = useLive();
   useEffect(() => live.watch('agents'), [live]);
   useEffect(() => void live.refresh().catch(() => {}), [live]);
   const [asked, setAsked] = useState<{ agent: Named; why: Obstacle } | null>(null);
   if (asked) return <Ask {...asked} instead={instead} choose={choose} back={() => setAsked(null)} />;
-  return <Everybody rows={rows} choose={(agent, why) => (why === null ? choose(agent, false) : setAsked({ agent, why }))} />;
+  return <><Everybody rows={rows} choose={(agent, why) => (why === null ? choose(agent, false) : setAsked({ agent, why }))} />{below}</>;
 }
 
 /** Sorts agents with free capacity first, then those at their limit, then those who are not accepting. */

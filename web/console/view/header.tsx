@@ -130,6 +130,12 @@ function Assign({ row, own, people, set }: { row: Row; own: boolean } & Choice) 
   const live = useLive();
   const tip = useTip();
   const open = people !== null;
+  const giveBack = own && (
+    <>
+      <PopLine />
+      <PopItem left={<Icon name="stNew" />} onClick={() => (set(false), void unassignRow(live, row))}>{t('giveBackTo', { queue: row.queue.name })}</PopItem>
+    </>
+  );
   return (
     <PopMenu
       open={open}
@@ -140,13 +146,7 @@ function Assign({ row, own, people, set }: { row: Row; own: boolean } & Choice) 
       header={<div className="pmenu-label">{t('assignTo')}</div>}
       target={<button type="button" className="ib" aria-label={t('assign')} title={tip('assign', t('assign'))} aria-haspopup="menu" aria-expanded={open} onClick={() => set(!open)}><Icon name="swap" /></button>}
     >
-      {people && <people.Assignees row={row} close={() => set(false)} />}
-      {own && (
-        <>
-          <PopLine />
-          <PopItem left={<Icon name="stNew" />} onClick={() => (set(false), void unassignRow(live, row))}>{t('giveBackTo', { queue: row.queue.name })}</PopItem>
-        </>
-      )}
+      {people && <people.Assignees row={row} close={() => set(false)} below={giveBack} />}
     </PopMenu>
   );
 }

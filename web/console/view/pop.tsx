@@ -75,9 +75,8 @@ interface ItemProps {
 }
 
 export function PopItem({ left, right, checked, disabled, onClick, children }: ItemProps) {
-  // The second click of a double click is ignored, because it was meant for what was there before.
   return (
-    <button type="button" className="pmenu-item" role={checked === undefined ? 'menuitem' : 'menuitemradio'} aria-checked={checked} disabled={disabled} tabIndex={-1} onClick={(e) => e.detail < 2 && onClick()}>
+    <button type="button" className="pmenu-item" role={checked === undefined ? 'menuitem' : 'menuitemradio'} aria-checked={checked} disabled={disabled} tabIndex={-1} onClick={() => onClick()}>
       {left}<span className="grow cut">{children}</span>{right}
     </button>
   );
