@@ -42,12 +42,23 @@ test('an administrator writes an article, and everybody can read it', async () =
   await one.context.close();
 });
 
-test('an agent finds the article among the canned responses, and inserts it', async () => {
+test('an agent finds the article among the canned responses and with Ctrl K, and inserts it', async () => {
   const { marta: one } = await place.conversation();
   await one.page.getByRole('button', { name: 'Canned responses' }).click();
   await one.page.getByRole('searchbox').fill('returning');
   await one.page.getByRole('dialog').getByRole('button', { name: /^Returning an item/ }).click();
   await one.page.waitForFunction(() => document.querySelector('.comp textarea').value.startsWith('Send it back'));
+
+  await one.page.locator('.comp textarea').fill('Hello.');
+  await one.page.getByText('Draft saved').waitFor();
+  await one.page.keyboard.press('Control+k');
+  await one.page.getByRole('combobox', { name: /^Find a command/ }).fill('label on it');
+  await one.page.getByRole('option', { name: 'Returning an item' }).click();
+  await one.page.getByRole('dialog', { name: 'Returning an item' }).locator('strong', { hasText: '30 days' }).waitFor();
+  await accessible(one, 'an article of the palette');
+  await shot(one.page, 'article-palette');
+  await one.page.keyboard.press('Enter');
+  await one.page.waitForFunction(() => document.activeElement.value?.startsWith('Hello.\nSend it back'));
   await one.page.context().close();
 });
 

@@ -11,6 +11,7 @@ import { searchPath } from '../live/buckets';
 import { type Entry, search, used } from '../live/palette';
 import { nameOf } from '../live/rows';
 import { t } from '../words/lists';
+import { type Article, ArticleSheet, useArticles } from './article';
 import { assignTo } from './assign';
 import { Avatar, Icon, iconOf, Keys, MAC } from './bits';
 import { useLive, useLiveState } from './context';
@@ -21,7 +22,7 @@ import { statusWord } from './status';
 
 export { TicketSheet } from './ticket';
 
-/** The command palette: finds actions for the selection, pages, conversations and people by name. */
+/** The command palette: finds actions for the selection, pages, conversations, people and articles by name. */
 export function Palette({ close, newTicket }: { close: () => void; newTicket: () => void }) {
   const live = useLive();
   const navigate = useNavigate();
@@ -31,13 +32,16 @@ export function Palette({ close, newTicket }: { close: () => void; newTicket: ()
   const [recent] = useState(() => (live.kept.get(name) ?? '').split('\n').filter(Boolean));
   // The actions depend on what was on screen when the palette was opened.
   const [entries] = useState(() => collect(live, navigate, newTicket));
+  const [inserts] = useState(() => available('reply'));
   const others = useOthers(navigate);
+  const [reading, read] = useState<Article | null>(null);
+  const articles = useArticles(typed.trim(), read);
   const found = useMemo(() => {
     const ids = new Set(entries.map((e) => e.id));
     const text = typed.trim();
     const all: Entry = { id: 'texts', group: t('findAnything'), name: t('searchTextsFor', { text }), icon: 'search', run: () => void navigate(searchPath(text)) };
-    return [...search(withNumber([...entries, ...others.filter((e) => !ids.has(e.id))], typed, navigate), typed, recent), ...(text === '' ? [] : [all])];
-  }, [entries, others, typed, recent, navigate]);
+    return [...search(withNumber([...entries, ...others.filter((e) => !ids.has(e.id))], typed, navigate), typed, recent), ...(text === '' ? [] : [all]), ...articles];
+  }, [entries, others, articles, typed, recent, navigate]);
   // Shows next to an agent why they would not expect a conversation.
   const agents = useLiveState((s) => s.agents);
   useEffect(() => live.watch('agents'), [live]);
@@ -54,6 +58,7 @@ export function Palette({ close, newTicket }: { close: () => void; newTicket: ()
 
   const run = (entry: Entry | undefined) => {
     if (!entry) return;
+    if (articles.includes(entry)) return entry.run();
     live.kept.set(name, used(recent, entry.id).join('\n'));
     close();
     // Runs after the sheet has restored the focus, because the command may move it.
@@ -64,6 +69,7 @@ export function Palette({ close, newTicket }: { close: () => void; newTicket: ()
     if (to !== undefined) void (e.preventDefault(), setAt(found.length === 0 ? 0 : e.key.startsWith('Page') ? Math.max(0, Math.min(found.length - 1, to)) : (to + found.length) % found.length));
     else if (e.key === 'Enter' && !composes(e.nativeEvent)) void (e.preventDefault(), run(found[at]));
   };
+  if (reading) return <ArticleSheet article={reading} inserts={inserts} close={close} />;
   return (
     <Sheet label={t('commands')} close={close} bare className="pal">
       <div className="q">

@@ -1,0 +1,59 @@
+import { createElement, useEffect, useState } from 'react';
+import { markup } from '../../kit/markup';
+import type { Entry } from '../live/palette';
+import { t } from '../words/lists';
+import { useLive } from './context';
+import { perform } from './keys';
+import { Sheet, SheetTitle } from './sheet';
+
+export interface Article {
+  article: string;
+  title: string;
+  text: string;
+}
+
+/** The pause in typing after which the server is asked. */
+const PAUSE_MS = 200;
+
+const NONE: Entry[] = [];
+
+/** Returns entries of the palette for the articles that contain the typed words. They arrive late, so they belong after all others. */
+export function useArticles(query: string, read: (article: Article) => void): Entry[] {
+  const { connection } = useLive();
+  const [found, setFound] = useState({ query: '', entries: NONE });
+  useEffect(() => {
+    if (query === '') return;
+    let current = true;
+    const entry = (a: Article): Entry => ({ id: `article:${a.article}`, group: t('foundArticles'), name: a.title, icon: 'note', run: () => read(a) });
+    const ask = () => connection.request<{ articles: Article[] }>('articles', { query, limit: 5 }).then((ok) => current && setFound({ query, entries: ok.articles.map(entry) }), () => {});
+    const timer = setTimeout(() => void ask(), PAUSE_MS);
+    return () => {
+      current = false;
+      clearTimeout(timer);
+    };
+  }, [connection, query, read]);
+  return found.query === query ? found.entries : NONE;
+}
+
+/** Shows an article. inserts: the agent can reply in the open conversation. */
+export function ArticleSheet({ article: { title, text }, inserts, close }: { article: Article; inserts: boolean; close: () => void }) {
+  const live = useLive();
+  const [conv] = useState(live.store.state.current);
+  const insert = (into: string) => {
+    close();
+    // The first step waits until the sheet has restored the focus, the second until the field is that of the reply.
+    afterPaint(() => {
+      if (live.store.state.current === into) perform('reply');
+      afterPaint(() => live.drafts.append(into, live.drafts.get(into, 'reply') === '' ? text : `\n${text}`));
+    });
+  };
+  return (
+    <Sheet label={title} close={close} wide>
+      <SheetTitle text={title} close={close} />
+      <div className="txt reading" dir="auto">{markup(text, createElement)}</div>
+      {inserts && conv !== null && <div className="row"><button type="button" className="btn pri" data-first onClick={() => insert(conv)}>{t('insertInReply')}</button></div>}
+    </Sheet>
+  );
+}
+
+const afterPaint = (run: () => void) => requestAnimationFrame(() => requestAnimationFrame(run));
