@@ -48,7 +48,7 @@ test('a line on its way goes out after the reload, once', async () => {
   assert.deepEqual(await marta.lines(), await anna.lines());
 });
 
-test('in the middle of an upload: the file is not sent, everything else goes on', async () => {
+test('in the middle of an upload: the chat says that the file is not attached, and one that was uploaded stays', async () => {
   let begun = false;
   await anna.page.route('**/api/v1/files', () => {
     begun = true; // and never answered
@@ -58,9 +58,25 @@ test('in the middle of an upload: the file is not sent, everything else goes on'
   await anna.page.unroute('**/api/v1/files');
   await anna.page.reload();
   await anna.line('Got it').waitFor();
+  await anna.frame.getByText('No longer attached').waitFor();
   await anna.attach({ name: 'again.txt', mimeType: 'text/plain', buffer: Buffer.from('again') });
+  await anna.frame.getByRole('list', { name: 'Files to send' }).getByText('5 B').waitFor();
+  await anna.page.reload();
   await anna.frame.getByRole('list', { name: 'Files to send' }).getByText('5 B').waitFor();
   await anna.say('Here it is');
   await marta.page.getByRole('button', { name: 'Download again.txt' }).waitFor();
   assert.equal(await marta.page.getByText('large.bin').count(), 0);
+});
+
+test('a file that the agent has attached is sent after the reload', async () => {
+  const attached = marta.page.getByRole('list', { name: 'Files to send' });
+  await marta.page.getByRole('tab', { name: 'Reply' }).click();
+  await marta.page.locator('.comp input[type=file]').setInputFiles({ name: 'label.txt', mimeType: 'text/plain', buffer: Buffer.from('label') });
+  await attached.getByText('5 B').waitFor();
+  await marta.page.reload();
+  await attached.getByText('5 B').waitFor();
+  await marta.page.getByRole('tab', { name: 'Reply' }).click();
+  await marta.page.locator('.comp textarea').press('Enter');
+  await anna.frame.getByRole('button', { name: /label\.txt/ }).waitFor();
+  await attached.waitFor({ state: 'detached' });
 });

@@ -166,13 +166,13 @@ export function Composer({ session, hint }: { session: Session; hint: string }) 
 }
 
 function Chip({ upload, retry, remove }: { upload: Upload; retry: () => void; remove: () => void }) {
-  const { state, name, content, fault, final, progress } = upload;
+  const { state, name, size, fault, final, progress } = upload;
   return (
     <li class={state}>
       <Icon of={state === 'failed' ? oct : clip} small />
       <FileName name={name} />
       <span class="meta" role="status">
-        {state === 'going' ? t('goingUp') : state === 'failed' ? fault : bytes(content.size)}
+        {state === 'going' ? t('goingUp') : state === 'failed' ? fault : bytes(size)}
       </span>
       {state === 'going' && <progress value={progress} aria-label={name} />}
       {state === 'failed' && !final && (

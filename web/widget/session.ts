@@ -744,6 +744,7 @@ export class Session extends Emitter<{ change: null; say: string }> {
     }
     for (const { key } of this.outbox.of(conv)) this.outbox.discard(key);
     this.keepDraft(conv, '');
+    this.keepDraft(`${conv}:files`, '');
     if (!this.convs[0]) this.#store.remove(`${this.#prefix}last`);
     if (!this.user) this.#store.remove(`${this.#prefix}who`);
     this.#tellHost();

@@ -1,5 +1,6 @@
 import { type FileRef, Refusal, upload } from '@parley/client';
 import { useEffect, useRef, useState } from 'preact/hooks';
+import { stillThere } from '../kit/files';
 import { bytes } from './format';
 import type { Session } from './session';
 import { t, worded } from './speech';
@@ -7,15 +8,26 @@ import { t, worded } from './speech';
 export interface Upload {
   id: number;
   name: string;
-  content: Blob;
+  size: number;
+  /** Undefined for a file that was attached on an earlier page. */
+  content?: Blob;
   state: 'going' | 'done' | 'failed';
   /** The part that has been sent, from 0 to 1. */
   progress: number;
   file?: FileRef;
+  /** When it was uploaded. */
+  at?: number;
   fault?: string;
   /** The file itself is the reason, so another attempt cannot help. */
   final?: boolean;
   abort: AbortController;
+}
+
+/** Returns the files of an earlier page: the uploaded ones are attached again, and the others say that they are not. */
+function restored(kept: string): Upload[] {
+  return (JSON.parse(kept || '[]') as Pick<Upload, 'name' | 'size' | 'file' | 'at'>[]).map((u, n) => ({
+    ...u, id: -n, progress: 1, abort: new AbortController(), ...(stillThere(u.at) ? { state: 'done' } : { state: 'failed', fault: t('attachAgain'), final: true }),
+  }));
 }
 
 /**
@@ -23,13 +35,24 @@ export interface Upload {
  * them. A file that was refused shows the reason and does not prevent the text and the other files from being sent.
  */
 export function useUploads(session: Session) {
-  const [uploads, setUploads] = useState<Upload[]>([]);
+  const draft = useRef(`${session.current}:files`);
+  const [uploads, setUploads] = useState(() => restored(session.draft(draft.current)));
   const next = useRef(1);
   const latest = useRef(uploads);
-  const update = (change: (all: Upload[]) => Upload[]) => setUploads((latest.current = change(latest.current)));
+  /** Stores the files for the next page, as part of the draft of the open conversation. */
+  const keep = () => {
+    const kept = latest.current.filter((u) => !u.final).map(({ name, size, file, at }) => ({ name, size, file, at }));
+    if (draft.current !== `${session.current}:files`) session.keepDraft(draft.current, '');
+    session.keepDraft((draft.current = `${session.current}:files`), kept.length > 0 ? JSON.stringify(kept) : '');
+  };
+  const update = (change: (all: Upload[]) => Upload[]) => {
+    setUploads((latest.current = change(latest.current)));
+    keep();
+  };
   const put = (id: number, change: Partial<Upload>) => update((all) => all.map((u) => (u.id === id ? { ...u, ...change } : u)));
   // The frame must not reload itself while files wait to be sent.
   useEffect(() => void (session.holding = uploads.length), [uploads]);
+  useEffect(keep, [session.current]);
   useEffect(
     () => () => {
       latest.current.forEach((u) => u.abort.abort());
@@ -41,8 +64,8 @@ export function useUploads(session: Session) {
   /** Returns why a file cannot be part of this message; undefined if it can. */
   function refusal(one: Upload): Partial<Upload> | undefined {
     const { files, file_bytes } = session.limits;
-    if (one.content.size > file_bytes) return { fault: t('largerThan', { size: bytes(file_bytes) }), final: true };
-    if (one.content.size === 0) return { fault: t('emptyFile'), final: true };
+    if (one.size > file_bytes) return { fault: t('largerThan', { size: bytes(file_bytes) }), final: true };
+    if (one.size === 0) return { fault: t('emptyFile'), final: true };
     const others = latest.current.filter((u) => u.id !== one.id && u.state !== 'failed').length;
     return others >= files ? { fault: worded('too_many_attachments') } : undefined;
   }
@@ -52,8 +75,8 @@ export function useUploads(session: Session) {
     if (refused) return put(one.id, { ...refused, state: 'failed' });
     put(one.id, { state: 'going', progress: 0, fault: undefined });
     try {
-      const file = await upload(session.access, session.conv?.conv ?? '', one.name, one.content, one.abort.signal, (progress) => put(one.id, { progress }));
-      put(one.id, { state: 'done', file });
+      const file = await upload(session.access, session.conv?.conv ?? '', one.name, one.content!, one.abort.signal, (progress) => put(one.id, { progress }));
+      put(one.id, { state: 'done', file, at: Date.now() });
     } catch (error) {
       if (one.abort.signal.aborted) return;
       const { code, message } = error instanceof Refusal ? error : { code: '', message: '' };
@@ -65,7 +88,7 @@ export function useUploads(session: Session) {
     uploads,
     add(files: Iterable<File>): void {
       for (const file of files) {
-        const one: Upload = { id: next.current++, name: file.name || `${t('pictureName')}.png`, content: file, state: 'going', progress: 0, abort: new AbortController() };
+        const one: Upload = { id: next.current++, name: file.name || `${t('pictureName')}.png`, size: file.size, content: file, state: 'going', progress: 0, abort: new AbortController() };
         update((all) => [...all, one]);
         void go(one);
       }

@@ -1,10 +1,10 @@
 import { memory, type Store } from '@parley/client';
 
-/** localStorage as a Store. If it is full or not allowed, nothing is stored and no error occurs. */
-export function local(): Store {
+/** localStorage as a Store, or the storage of this tab alone. If it is full or not allowed, nothing is stored and no error occurs. */
+export function local(area: 'localStorage' | 'sessionStorage' = 'localStorage'): Store {
   let storage: Storage;
   try {
-    storage = window.localStorage;
+    storage = window[area];
     storage.getItem('parley');
   } catch {
     return memory();

@@ -13,6 +13,7 @@ import { Drafts } from './drafts';
 import { Given } from './given';
 import { mine, parked, takesPart } from './groups';
 import { Notifier } from './notifier';
+import { local } from './keep';
 import { Keymap } from './keymap';
 import { Leader, type Locks } from './leader';
 import { SeenBuckets } from './seenbuckets';
@@ -100,7 +101,7 @@ export class Live {
     const connection = new Connection({ url, hello: () => ({ role: 'agent', token: session.token }), env });
     this.connection = connection;
     this.access = { get origin() { return originOf(connection.address); }, authorization: () => `Bearer ${session.token}` };
-    this.trays = new Trays((conv, file, abort, progress) => upload(this.access, conv, file.name, file, abort, progress), () => this.store.state.limits);
+    this.trays = new Trays((conv, file, abort, progress) => upload(this.access, conv, file.name, file, abort, progress), () => this.store.state.limits, local('sessionStorage'), session.agent.id);
     this.lane = new Lane(this.connection);
     this.conversations = new Conversations(this.connection, this.lane, this.store, session.agent.id);
     this.conversations.told = (conv) => this.#gave(conv);
@@ -383,6 +384,7 @@ export class Live {
   #hidden(conv: string, erased: boolean): void {
     if (erased) {
       this.drafts.erase(conv);
+      this.trays.drop(conv);
       for (const box of [this.outbox, this.notes]) for (const { key } of box.of(conv)) box.discard(key);
     }
     this.conversations.hide(conv);

@@ -6,15 +6,23 @@ import { DEFAULT_LIMITS } from './store';
 vi.mock('@parley/client', () => import('../../client/index'));
 const { Trays } = await import('./trays');
 
+const { memory } = await import('../../client/index');
+
 const ref = (name: string): FileRef => ({ hash: name, name, size: 1, type: 'text/plain' });
 const file = (name: string, bytes = 3) => new File([new Uint8Array(bytes)], name);
 let sent: { conv: string; name: string; abort: AbortSignal; ok: (f: FileRef) => void; no: (e: unknown) => void }[];
 let trays: InstanceType<typeof Trays>;
 const shape = (conv: string) => trays.of(conv).map((e) => `${e.mode} ${e.name} ${e.state}`);
 
+let store: ReturnType<typeof memory>;
+const load = (agent = 'marta') => {
+  trays = new Trays((conv, f, abort) => new Promise((ok, no) => sent.push({ conv, name: f.name, abort, ok, no })), () => ({ ...DEFAULT_LIMITS, files: 2, file_bytes: 100 }), store, agent);
+};
+
 beforeEach(() => {
   sent = [];
-  trays = new Trays((conv, f, abort) => new Promise((ok, no) => sent.push({ conv, name: f.name, abort, ok, no })), () => ({ ...DEFAULT_LIMITS, files: 2, file_bytes: 100 }));
+  store = memory();
+  load();
 });
 
 test('files stay in their conversation, reply and note apart, and leave with their line', async () => {
@@ -74,4 +82,22 @@ test('a conversation that goes on elsewhere takes its files along, anew', async 
 test('another attempt is offered only if it can help', () => {
   trays.add('c1', 'reply', [file('large', 101), file('empty', 0), file('a'), file('b'), file('one too many')]);
   expect(trays.of('c1').filter((e) => e.state === 'failed').map((e) => [e.name, e.final])).toEqual([['large', true], ['empty', true], ['one too many', false]]);
+});
+
+test('after a reload an uploaded file is attached, and any other says once that it is not', async () => {
+  trays.add('c1', 'note', [file('a'), file('b')]);
+  trays.add('c2', 'reply', [file('c')]);
+  for (const s of [sent[0]!, sent[2]!]) s.ok(ref(s.name));
+  await settle();
+  load('jonas');
+  expect(shape('c1')).toEqual([]);
+  load();
+  expect(trays.of('c1')).toMatchObject([{ mode: 'note', state: 'there', file: ref('a') }, { state: 'failed', final: true, words: 'No longer attached. Attach it again' }]);
+  trays.move('c2', 'c3');
+  expect([shape('c2'), shape('c3')]).toEqual([[], ['reply c failed']]);
+  const later = vi.spyOn(Date, 'now').mockReturnValue(Date.now() + 3_600_000);
+  load();
+  later.mockRestore();
+  expect([shape('c1'), shape('c3')]).toEqual([['note a failed'], []]);
+  expect(store.names('')).toEqual([]);
 });

@@ -1,4 +1,5 @@
-import type { FileRef, Limits, Refusal } from '@parley/client';
+import type { FileRef, Limits, Refusal, Store } from '@parley/client';
+import { stillThere } from '../../kit/files';
 import { size } from '../format/clock';
 import { t } from '../speech';
 import type { Mode } from './drafts';
@@ -9,13 +10,16 @@ export interface Entry {
   mode: Mode;
   name: string;
   size: number;
-  source: File;
+  /** Undefined after a reload. */
+  source?: File;
   state: 'going' | 'there' | 'failed';
   /** Why it failed. */
   words?: string;
   /** The file itself is the reason, so another attempt cannot help. */
   final?: boolean;
   file?: FileRef;
+  /** When it was uploaded, by this computer's clock. */
+  at?: number;
   /** The uploaded share, 0 to 1. */
   progress?: number;
   abort: AbortController;
@@ -25,22 +29,38 @@ export type Send = (conv: string, file: File, abort: AbortSignal, progress: (par
 
 const FINAL = new Set(['too_large', 'file_refused']);
 
+type Stored = Pick<Entry, 'mode' | 'name' | 'size' | 'file' | 'at'>;
+
+const lost = (e: Entry): Entry => ({ ...e, state: 'failed', file: undefined, words: t('attachAgain'), final: true });
+
 const NONE: readonly Entry[] = [];
 
 /**
  * Files for messages that are being written, by conversation. They are uploaded at once and are kept like a draft while the
- * agent looks at another conversation. A reload removes them, because a page cannot store a file.
+ * agent looks at another conversation. After a reload the uploaded ones are attached again, and the others say that they are not.
  */
 export class Trays {
   #all = new Map<string, readonly Entry[]>();
   #listeners = new Set<() => void>();
   #send: Send;
   #limits: () => Limits;
+  #store: Store;
+  #prefix: string;
   #ids = 0;
 
-  constructor(send: Send, limits: () => Limits) {
+  /** store is that of one tab, because another tab would not learn that a file was sent. */
+  constructor(send: Send, limits: () => Limits, store: Store, agent: string) {
     this.#send = send;
     this.#limits = limits;
+    this.#store = store;
+    this.#prefix = `parley.files.${agent}.`;
+    for (const name of store.names(this.#prefix)) {
+      const list = (JSON.parse(store.get(name) ?? '[]') as Stored[]).map((kept) => {
+        const entry: Entry = { ...kept, id: ++this.#ids, state: 'there', abort: new AbortController() };
+        return stillThere(kept.at) ? entry : lost(entry);
+      });
+      this.#set(name.slice(this.#prefix.length), list);
+    }
   }
 
   subscribe = (listener: () => void): (() => void) => {
@@ -72,7 +92,7 @@ export class Trays {
 
   again(conv: string, id: number): void {
     const entry = this.of(conv).find((e) => e.id === id && e.state === 'failed');
-    if (!entry) return;
+    if (!entry?.source) return;
     const problem = this.#problem(entry.source, this.#room(conv, entry.mode));
     if (problem !== '') return this.#change(conv, id, { words: problem });
     this.#change(conv, id, { state: 'going', words: undefined });
@@ -92,13 +112,18 @@ export class Trays {
   /** The text being written moves to another conversation. Uploaded files belong to the old one and are uploaded again. */
   move(from: string, to: string): void {
     const list = this.of(from);
-    this.#all.delete(from);
-    for (const e of list) e.abort.abort();
+    this.drop(from);
     for (const mode of ['reply', 'note'] as const) {
-      const files = list.filter((e) => e.mode === mode).map((e) => e.source);
+      const files = list.filter((e) => e.mode === mode).flatMap((e) => e.source ?? []);
       if (files.length > 0) this.add(to, mode, files);
     }
-    this.#tell();
+    this.#set(to, [...this.of(to), ...list.filter((e) => !e.source).map(lost)]);
+  }
+
+  /** Removes all files of a conversation. */
+  drop(conv: string): void {
+    for (const e of this.of(conv)) e.abort.abort();
+    this.#set(conv, []);
   }
 
   /** How many more files the message can have. */
@@ -116,7 +141,7 @@ export class Trays {
 
   async #go(conv: string, { id, source, abort }: Entry): Promise<void> {
     try {
-      this.#change(conv, id, { state: 'there', file: await this.#send(conv, source, abort.signal, (progress) => this.#change(conv, id, { progress })) });
+      this.#change(conv, id, { state: 'there', file: await this.#send(conv, source!, abort.signal, (progress) => this.#change(conv, id, { progress })), at: Date.now() });
     } catch (error) {
       if ((error as Error).name !== 'AbortError') this.#change(conv, id, { state: 'failed', words: words(error), final: FINAL.has((error as Refusal).code) });
     }
@@ -129,10 +154,9 @@ export class Trays {
   #set(conv: string, list: readonly Entry[]): void {
     if (list.length === 0) this.#all.delete(conv);
     else this.#all.set(conv, list);
-    this.#tell();
-  }
-
-  #tell(): void {
+    const kept = list.filter((e) => !e.final).map((e): Stored => ({ mode: e.mode, name: e.name, size: e.size, file: e.file, at: e.at }));
+    if (kept.length === 0) this.#store.remove(this.#prefix + conv);
+    else this.#store.set(this.#prefix + conv, JSON.stringify(kept));
     for (const listener of this.#listeners) listener();
   }
 }

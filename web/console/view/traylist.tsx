@@ -25,9 +25,9 @@ export function Tray({ tray }: { tray: ReturnType<typeof useTray> }) {
 /** A preview of an image from the local file. Files that cannot be displayed have an icon. */
 function Face({ entry }: { entry: Entry }) {
   const [url, setUrl] = useState('');
-  const picture = /^image\/(png|jpeg|gif|webp|avif)$/.test(entry.source.type);
+  const picture = /^image\/(png|jpeg|gif|webp|avif)$/.test(entry.source?.type ?? '');
   useEffect(() => {
-    if (!picture) return;
+    if (!picture || !entry.source) return;
     const made = URL.createObjectURL(entry.source);
     setUrl(made);
     return () => URL.revokeObjectURL(made);

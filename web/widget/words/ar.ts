@@ -161,6 +161,7 @@ export const ar: Words = {
   goingUp: 'جارٍ الرفع',
   largerThan: 'أكبر من {size}',
   emptyFile: 'هذا الملف فارغ',
+  attachAgain: 'لم يعد مرفقًا. أرفقه مرة أخرى',
   tryFile: 'محاولة {name} مرة أخرى',
   removeFile: 'إزالة {name}',
   pictureName: 'صورة',

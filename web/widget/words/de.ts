@@ -140,6 +140,7 @@ export const de: Words = {
   goingUp: 'Wird hochgeladen',
   largerThan: 'Größer als {size}',
   emptyFile: 'Diese Datei ist leer',
+  attachAgain: 'Nicht mehr angehängt. Hängen Sie die Datei erneut an',
   tryFile: '{name} noch einmal versuchen',
   removeFile: '{name} entfernen',
   pictureName: 'Bild',

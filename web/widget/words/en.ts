@@ -139,6 +139,7 @@ export const en = {
   goingUp: 'Going up',
   largerThan: 'Larger than {size}',
   emptyFile: 'This file is empty',
+  attachAgain: 'No longer attached. Attach it again',
   tryFile: 'Try {name} again',
   removeFile: 'Remove {name}',
   pictureName: 'picture',

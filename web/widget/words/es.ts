@@ -140,6 +140,7 @@ export const es: Words = {
   goingUp: 'Subiendo',
   largerThan: 'Mayor de {size}',
   emptyFile: 'Este archivo está vacío',
+  attachAgain: 'Ya no está adjunto. Adjúntalo de nuevo',
   tryFile: 'Intentar {name} otra vez',
   removeFile: 'Quitar {name}',
   pictureName: 'imagen',

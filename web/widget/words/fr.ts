@@ -140,6 +140,7 @@ export const fr: Words = {
   goingUp: 'Envoi du fichier',
   largerThan: 'Plus de {size}',
   emptyFile: 'Ce fichier est vide',
+  attachAgain: 'Ce fichier n’est plus joint. Joignez-le à nouveau',
   tryFile: 'Réessayer {name}',
   removeFile: 'Retirer {name}',
   pictureName: 'image',

@@ -145,6 +145,7 @@ export const pl: Words = {
   goingUp: 'Wysyłanie pliku',
   largerThan: 'Większy niż {size}',
   emptyFile: 'Ten plik jest pusty',
+  attachAgain: 'Plik nie jest już załączony. Załącz go ponownie',
   tryFile: 'Spróbuj ponownie: {name}',
   removeFile: 'Usuń {name}',
   pictureName: 'obraz',
