@@ -97,9 +97,30 @@ test('a customer who comes back during the break waits for the agent in a list',
   await until(() => line.sent('list').some((q) => q.status === 'new' && !q.kind), 'the page knows of the break');
   await one.says('jurgen', 'One more thing');
   await page.getByText('Waits until you are back from your break.').waitFor();
+  await page.getByText('The customer waits for the end of your break.').waitFor();
+  await page.locator('.thead').getByText('Waiting', { exact: true }).waitFor();
   await page.getByRole('link', { name: 'Waiting for you 1' }).click();
   await page.locator('.arow', { hasText: 'Jürgen' }).getByText('Came back').waitFor();
   if (process.env.SHOTS) await page.screenshot({ path: `${process.env.SHOTS}/returning.png` });
+  await page.goBack();
+  await page.locator('.thead').getByRole('button', { name: 'Pick' }).click();
+  await page.getByRole('tab', { name: 'Reply' }).waitFor();
+  await one.leave();
+});
+
+test('a click opens a row that changes between press and release', async () => {
+  const one = await place.open(talk('anna'));
+  const { page } = one;
+  const line = one.row('Jürgen').locator('.sn');
+  await one.box.waitFor();
+  await line.hover({ force: true });
+  await page.mouse.down();
+  // As another tab would store it. The row shows it with its next change.
+  await page.evaluate((name) => localStorage.setItem(name, 'One moment'), `parley.draft.${one.me.id}.${one.jurgen}.reply`);
+  await one.says('jurgen', 'Hello?');
+  await line.getByText('One moment').waitFor();
+  await page.mouse.up();
+  await page.getByRole('heading', { level: 1, name: /Jürgen/ }).waitFor();
   await one.leave();
 });
 

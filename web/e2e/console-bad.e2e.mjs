@@ -121,3 +121,14 @@ test('an image that is none is a file to save, and a pasted page arrives as its 
   assert.equal(await page.locator('.log .b i, .log .b b').count(), 0);
   await one.leave();
 });
+
+test('a browser that copies nothing: the button says so', async () => {
+  const init = () => {
+    Object.defineProperty(Navigator.prototype, 'clipboard', { value: undefined });
+    document.execCommand = () => false;
+  };
+  const one = await place.open(talk('anna'), { init });
+  await one.page.locator('.mail + .ib').first().click();
+  await one.page.getByText('This browser did not allow it to be copied').waitFor();
+  await one.leave();
+});

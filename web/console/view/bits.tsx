@@ -5,7 +5,7 @@ import { colour, initials } from '../format/text';
 import { splitFileName } from '../../kit/filename';
 import * as icons from '../../kit/icons';
 import { t } from '../speech';
-import { useNow } from './context';
+import { useLive, useNow } from './context';
 
 export type IconName = keyof typeof icons;
 const drawings: Record<IconName, string> = { ...icons };
@@ -118,13 +118,14 @@ export const MAC = typeof navigator !== 'undefined' && /Mac|iPhone|iPad/.test(na
 
 /** A button that copies a text and confirms it for a moment. what names the text, such as `e-mail`. */
 export function Copy({ text, what }: { text: string; what: string }) {
+  const live = useLive();
   const [done, setDone] = useState(false);
   useEffect(() => {
     if (!done) return;
     const timer = setTimeout(() => setDone(false), 1_500);
     return () => clearTimeout(timer);
   }, [done]);
-  const copy = () => void copyText(text).then(() => setDone(true), () => {});
+  const copy = () => void copyText(text).then(() => setDone(true), () => live.toast(t('notCopied'), { bad: true }));
   return <button type="button" className="ib" aria-label={done ? t('copied') : t('copyWhat', { what })} title={done ? t('copied') : t('copy')} onClick={copy}><Icon name={done ? 'check' : 'copy'} className="sm" /></button>;
 }
 

@@ -19,6 +19,7 @@ import { CommandKeys, perform, useCommand, usePrefs, useTip } from './keys';
 import { later } from './later';
 import { touch, usePhone } from './media-query';
 import { PopItem, PopMenu } from './pop';
+import { useAwaited } from './returning';
 import { rich } from './rich';
 import { Whisper } from './statelater';
 import { useRival, useSubmit } from './submit';
@@ -259,12 +260,14 @@ function Tab({ on, name, icon, tip, press }: { on: boolean; name: string; icon: 
 }
 
 function ReadOnly({ row }: { row: Row }) {
-  const { role } = useLive().session.agent;
+  const { id, role } = useLive().session.agent;
+  const awaited = useAwaited(row);
   const may = useLiveState((s) => takes(s.queues, row));
   const words =
     row.status === 'closed' ? t('closedMeans') :
     !may && (row.status === 'new' || resolved(row)) ? t('readOnlyNot', { queue: row.queue.name }) :
     resolved(row) ? t('resolvedMeans') :
+    awaited !== undefined ? t(awaited === id ? 'returnsToYouMeans' : 'returnsMeans') :
     row.status === 'new' ? t('newMeans') :
     row.owner ? rich(t('readOnlyHas'), { name: <bdi>{row.owner.name}</bdi> }) : t('readOnly');
   const phone = usePhone();

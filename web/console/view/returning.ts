@@ -1,3 +1,4 @@
+import type { Row } from '@parley/client';
 import { useEffect, useState } from 'react';
 import { grouped } from '../live/groups';
 import type { ListRow } from '../live/listing';
@@ -8,6 +9,17 @@ const AGAIN_MS = 30_000;
 
 /** Whether a conversation is in no queue, because it waits for this agent alone. */
 export const waitsForAgent = (row: ListRow, self: string): boolean => row.returns_to?.id === self && row.route === 'idle';
+
+/** Returns the agent for the end of whose break a conversation waits: '' if its loaded events do not name them, undefined if it waits for no break. */
+export function useAwaited({ conv, status, route }: Row): string | undefined {
+  const live = useLive();
+  return useLiveState(() => {
+    if (status !== 'new' || route !== 'idle') return undefined;
+    const { events } = live.thread(conv);
+    if (events.findLast(({ ev }) => ev === 'return_waits' || ev === 'queued' || ev === 'assigned')?.ev !== 'return_waits') return undefined;
+    return events.findLast((e) => e.ev === 'assigned')?.body.agent.id ?? '';
+  });
+}
 
 /** How many customers wait for the end of this agent's break. Their conversations have no owner meanwhile, so no push tells of them. */
 export function useReturning(): number {

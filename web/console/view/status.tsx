@@ -19,7 +19,7 @@ type Standing = Pick<Row, 'status' | 'resolve_at'> & Partial<Pick<Row, 'route'>>
 export function statusWord(row: Standing): string {
   if (row.resolve_at !== undefined) return t('statusResolved');
   if (row.status === 'new' && row.route === 'offered') return t('statusOffered');
-  if (row.status === 'new' && row.route === 'queued') return t('statusWaiting');
+  if (row.status === 'new' && row.route !== undefined) return t('statusWaiting');
   return t((LOOK[row.status] ?? LOOK.open).word);
 }
 
