@@ -194,6 +194,9 @@ test('a file that is dropped on a conversation goes into the message, and the pa
   const one = await place.open(talk('anna'));
   const { page } = one;
   await one.box.waitFor();
+  // A drag ends without a drop if the element under it is replaced, as the placeholder of the messages is.
+  await page.locator('.log [data-line]').last().waitFor();
+  await one.row('Anna-Lena').waitFor();
   const hand = await one.context.newCDPSession(page);
   const { x, y } = await page.locator('.log').boundingBox();
   const data = { items: [], files: [fileURLToPath(import.meta.url)], dragOperationsMask: 1 };

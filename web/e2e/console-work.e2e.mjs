@@ -335,12 +335,14 @@ test('opens at the first unread line also if they are more than a page of the hi
   });
   await until(async () => (await top(long)) >= 0, 'the divider');
   await long.page.locator('.log').getByText('line 0 of a long story').waitFor();
-  assert.ok((await top(long)) < 40, 'at the top');
+  // The heights of the lines above are measured after they are drawn, and move the divider until then.
+  await until(() => top(long).then((y) => y >= 0 && y < 40), 'at the top');
   await long.leave();
 
   const short = await place.open(talk('anna'), { before: lines(6) });
   const { seq } = (await short.me.call('view', { conv: short.anna })).row;
   await until(() => sent(short, 'marks').some((m) => m.seen >= seq), 'all of it is in the window');
+  await until(async () => (await top(short)) >= 0, 'the divider');
   const { width, height } = short.page.viewportSize();
   await short.page.setViewportSize({ width, height: Math.floor(height - (await top(short)) - 20) });
   await until(async () => (await top(short)) >= 0, 'the divider is visible with less room');

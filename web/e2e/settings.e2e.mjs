@@ -484,12 +484,14 @@ test('a new centre: what it still needs, until the first conversation; the demo 
   await one.context.close();
 });
 
-test('an agent and a supervisor do not get in', async () => {
-  for (const role of ['agent', 'supervisor']) {
+test('an agent does not get in, and a supervisor not into the pages of administrators', async () => {
+  for (const [role, leadsTo, links] of [['agent', '**/work', 0], ['supervisor', '**/settings/queues', 1]]) {
     const one = await fresh(role);
-    await one.page.goto(`${place.demo.base}/settings/queues`);
-    await one.page.waitForURL(/\/(work|wall)$/);
-    assert.equal(await one.page.getByRole('link', { name: 'Settings', exact: true }).count(), 0);
+    await one.page.goto(`${place.demo.base}/settings/inboxes`);
+    await one.page.waitForURL(leadsTo);
+    await one.page.getByRole('link', { name: /^My work/ }).waitFor();
+    assert.equal(await one.page.getByRole('link', { name: 'Settings', exact: true }).count(), links);
+    assert.equal(await one.page.getByRole('link', { name: /^Inboxes/ }).count(), 0);
     await one.context.close();
   }
 });
