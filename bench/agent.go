@@ -58,8 +58,7 @@ func (d *registry) startAgent(ctx context.Context, token string) (*agent, error)
 	d.mu.seats[s.id] = s
 	d.mu.Unlock()
 	close(ready)
-	_, err = d.do(ctx, conn, "presence", conn.Key(), map[string]any{"state": "accepting"}, nil)
-	return s, err
+	return s, d.command(ctx, conn, "presence", map[string]any{"state": "accepting"})
 }
 
 func (s *agent) event(ctx context.Context, f client.Frame) {

@@ -37,26 +37,32 @@ func (c Chats) audit(ctx context.Context, b *ledger, all *counters) error {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	gateways := append([]string{c.URL}, c.Others...)
-	for i, e := range b.mu.all {
+	return forAll("reading conversations again", len(b.mu.all), c.Progress, func(i int) error {
+		e := b.mu.all[i]
 		got, err := c.keysOf(ctx, gateways[i%len(gateways)], e.conv)
 		if err != nil {
 			return fmt.Errorf("read %s again: %w", e.conv, err)
 		}
 		all.audited.Add(1)
-		if slices.Equal(got, e.keys) {
-			continue
-		}
-		for _, key := range e.keys {
-			switch n := count(got, key); {
-			case n == 0:
-				all.note(&all.lost, "%s is not in the history of %s", key, e.conv)
-			case n > 1:
-				all.note(&all.duplicated, "%s is %d times in the history of %s", key, n, e.conv)
-			}
-		}
-		all.note(&all.outOfOrder, "the history of %s holds %d lines and not the %d that were sent, in their order", e.conv, len(got), len(e.keys))
+		e.check(got, all)
+		return nil
+	})
+}
+
+// check counts the differences between the keys in a history and those that were acknowledged.
+func (e entry) check(got []string, all *counters) {
+	if slices.Equal(got, e.keys) {
+		return
 	}
-	return nil
+	for _, key := range e.keys {
+		switch n := count(got, key); {
+		case n == 0:
+			all.note(&all.lost, "%s is not in the history of %s", key, e.conv)
+		case n > 1:
+			all.note(&all.duplicated, "%s is %d times in the history of %s", key, n, e.conv)
+		}
+	}
+	all.note(&all.outOfOrder, "the history of %s holds %d lines and not the %d that were sent, in their order", e.conv, len(got), len(e.keys))
 }
 
 // keysOf returns the keys of a conversation's messages, whose numbers must run from 1 without a gap.

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"os"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -22,7 +23,7 @@ type Chats struct {
 	URL           string        // address of the server; with several, of the first one, which customers use
 	Others        []string      // gateways of the other nodes of a cluster; agents use the first of them first
 	Token         string        // of an administrator
-	Fixture       *Fixture      // nil: it is created with the token
+	Relay         bool          // the server is the reference relay, which has no accounts and no invitations
 	PID           int           // of the server, for CPU and memory; 0 = unknown
 	Conversations int           // at the same time
 	Duration      time.Duration // of the measurement, after all agents have signed in
@@ -31,10 +32,13 @@ type Chats struct {
 	Commit        string
 	Progress      func(stage string, done, of int) // may be nil
 
-	Rate     float64 // messages a second by a schedule; one that is late counts from when it was due. 0 = none
-	Agents   int     // each with room for one conversation; 0 = as few as can hold all conversations
-	Watchers int     // other agents who follow each conversation
-	Kill     func()  // called after half of the duration; may be nil
+	Rate      float64 // messages a second by a schedule; one that is late counts from when it was due. 0 = none
+	StartRate float64 // the same for conversations
+	Agents    int     // each with room for one conversation; 0 = as few as can hold all conversations
+	Watchers  int     // supervisors who follow each conversation
+	Invited   int     // agents who are invited to each conversation
+	Mixed     bool    // people also do what mixed.go describes; needs Rate
+	Kill      func()  // called after half of the duration; may be nil
 
 	Pace            time.Duration                 // between two messages of a conversation, from half to one and a half of it; 0 = none
 	Patience        time.Duration                 // how long a command, a message, an offer or an end may take before it counts as failed or lost; 0 = 20 s
@@ -48,6 +52,50 @@ type Chats struct {
 	Noted           func(client.Note)             // called with events of connections; may be nil
 }
 
+// staff returns how many people of each kind the scenario needs, and the conversations that an agent may hold.
+func (c Chats) staff() (agents, limit, supervisors, invited int) {
+	groups := func(size int) int { return (c.Conversations + size - 1) / size }
+	switch {
+	case c.Mixed:
+		return groups(MixedPerAgent), MixedPerAgent, groups(MixedPerLead), 0
+	case c.Agents > 0:
+		agents, limit = c.Agents, 1
+	default:
+		agents, limit = groups(PerAgent), PerAgent
+	}
+	return agents, limit, c.Watchers * groups(perWatcher), c.Invited * groups(perWatcher)
+}
+
+// Connections returns how many connections the scenario has at a time.
+func (c Chats) Connections() int {
+	agents, _, supervisors, invited := c.staff()
+	return c.Conversations + agents + supervisors + invited
+}
+
+// prepare returns a fixture with the tokens of the agents, then those of the supervisors, and then those of the invited agents.
+func (c Chats) prepare(ctx context.Context) (stage Fixture, err error) {
+	agents, limit, supervisors, invited := c.staff()
+	if !c.Relay {
+		if stage, err = newFixture(ctx, c.URL, c.Token, limit, c.Mixed); err != nil {
+			return stage, err
+		}
+	}
+	for i, all := 0, agents+supervisors+invited; i < all; i++ {
+		token, role := newID("agt"), "agent"
+		if i >= agents && i < agents+supervisors {
+			role = "supervisor"
+		}
+		if !c.Relay {
+			if token, err = stage.enrol(ctx, c.URL, c.Token, role, i+1); err != nil {
+				return stage, err
+			}
+		}
+		stage.Tokens = append(stage.Tokens, token)
+		c.Progress("seating agents", i+1, all)
+	}
+	return stage, nil
+}
+
 // Run runs the scenario. A report with faults is no error; an error means that nothing could be measured.
 func (c Chats) Run(ctx context.Context) (*Report, error) {
 	if c.Progress == nil {
@@ -59,27 +107,26 @@ func (c Chats) Run(ctx context.Context) (*Report, error) {
 	if c.Watch == nil {
 		c.Watch = func(Message) {}
 	}
-	rep := &Report{Scenario: cmp.Or(c.Scenario, "chats"), Conversations: c.Conversations, Commit: c.Commit, Durable: true, Started: time.Now().UTC()}
-	if err := c.probe(rep); err != nil {
+	ctx, abort := context.WithCancelCause(ctx)
+	defer abort(nil)
+	rep, err := c.run(ctx, &counters{tell: c.Fault, abort: abort})
+	return rep, explain(ctx, err)
+}
+
+func (c Chats) run(ctx context.Context, all *counters) (rep *Report, err error) {
+	rep = &Report{Scenario: cmp.Or(c.Scenario, "chats"), Conversations: c.Conversations, Commit: c.Commit, Durable: true, Started: time.Now().UTC()}
+	if rep.Fdatasync, err = probeDisk(c.Dir); err != nil {
 		return nil, err
 	}
-	all := &counters{tell: c.Fault}
 	registry := newRegistry(all, c)
-	stage, watching := c.Fixture, c.Watchers*((c.Conversations+perWatcher-1)/perWatcher)
-	if stage == nil {
-		agents, limit := (c.Conversations+perAgent-1)/perAgent, perAgent
-		if c.Agents > 0 {
-			agents, limit = c.Agents, 1
-		}
-		made, err := Prepare(ctx, c.URL, c.Token, agents+watching, limit, func(done, of int) { c.Progress("seating agents", done, of) })
-		if err != nil {
-			return nil, err
-		}
-		stage = &made
+	stage, err := c.prepare(ctx)
+	if err != nil {
+		return nil, err
 	}
-	rep.Agents = len(stage.Tokens) - watching
+	agents, _, supervisors, _ := c.staff()
+	rep.Agents = agents
 	before, _ := c.usage()
-	for _, token := range stage.Tokens[:rep.Agents] {
+	for _, token := range stage.Tokens[:agents] {
 		s, err := registry.startAgent(ctx, token)
 		if err != nil {
 			return nil, fmt.Errorf("seat an agent: %w", err)
@@ -87,8 +134,8 @@ func (c Chats) Run(ctx context.Context) (*Report, error) {
 		defer s.conn.Close()
 	}
 	var watchers []*watcher
-	for _, token := range stage.Tokens[rep.Agents:] {
-		w, err := registry.startWatcher(ctx, token)
+	for i, token := range stage.Tokens[agents:] {
+		w, err := registry.startWatcher(ctx, token, i >= supervisors && !c.Relay)
 		if err != nil {
 			return nil, fmt.Errorf("seat a watcher: %w", err)
 		}
@@ -96,7 +143,7 @@ func (c Chats) Run(ctx context.Context) (*Report, error) {
 		watchers = append(watchers, w)
 	}
 	book := &ledger{}
-	talks, err := c.connect(ctx, registry, stage.Inbox, book, watchers)
+	talks, err := c.connect(ctx, registry, stage.Inbox, book, watchers[:supervisors], watchers[supervisors:])
 	if err != nil {
 		return nil, err
 	}
@@ -109,7 +156,7 @@ func (c Chats) Run(ctx context.Context) (*Report, error) {
 	if after, err := c.usage(); err == nil && c.PID != 0 {
 		rep.ServerRSS = float64(after.rss-before.rss) / float64(len(talks)+len(stage.Tokens))
 	}
-	c.measure(ctx, rep, talks, all)
+	c.measure(ctx, rep, talks, watchers, all)
 	if c.Audit {
 		if err := c.audit(ctx, book, all); err != nil {
 			return rep, err
@@ -126,27 +173,33 @@ func (c Chats) usage() (usage, error) {
 	return readUsage(c.PID)
 }
 
-func (c Chats) probe(rep *Report) error {
-	r, err := probe.Sync(c.Dir, 200, time.Now)
+// probeDisk measures how long the disk of a folder takes to sync a small write.
+func probeDisk(dir string) (Quantiles, error) {
+	r, err := probe.Sync(dir, 200, time.Now)
 	if err != nil {
-		return err
+		return Quantiles{}, err
 	}
 	ms := func(q float64) float64 { return float64(r.Quantile(q).Microseconds()) / 1000 }
-	rep.Fdatasync = Quantiles{P50: ms(0.5), P99: ms(0.99), P999: ms(0.999)}
-	return nil
+	return Quantiles{P50: ms(0.5), P99: ms(0.99), P999: ms(0.999)}, nil
 }
 
-func (c Chats) connect(ctx context.Context, registry *registry, inbox string, b *ledger, watchers []*watcher) ([]*customer, error) {
+// interval returns the time between two turns of one customer if all together have rate turns a second; 0 if rate is 0.
+func (c Chats) interval(rate float64) time.Duration {
+	return time.Duration(ratio(float64(c.Conversations), rate) * float64(time.Second))
+}
+
+func (c Chats) connect(ctx context.Context, registry *registry, inbox string, b *ledger, supervisors, invited []*watcher) ([]*customer, error) {
 	ack, deliver, offer, watched := newLatencies(), newLatencies(), newLatencies(), newLatencies()
 	var messages, finished atomic.Int64
 	talks := make([]*customer, c.Conversations)
 	for i := range talks {
 		talks[i] = &customer{number: i, registry: registry, ack: ack, deliver: deliver, offer: offer, messages: &messages, finished: &finished,
 			patience: c.Patience, pace: c.Pace, watch: c.Watch, audit: func(string, []string) {}}
-		talks[i].watched, talks[i].seen = watched, make(chan delivery, c.Watchers)
-		talks[i].watchers = watchers[i/perWatcher*c.Watchers:][:c.Watchers]
-		if c.Rate > 0 {
-			talks[i].every = time.Duration(float64(c.Conversations) / c.Rate * float64(time.Second))
+		talks[i].watched, talks[i].seen = watched, make(chan delivery, c.Watchers+c.Invited)
+		talks[i].watchers = slices.Concat(supervisors[i/perWatcher*c.Watchers:][:c.Watchers], invited[i/perWatcher*c.Invited:][:c.Invited])
+		talks[i].every, talks[i].startEvery = c.interval(c.Rate), c.interval(c.StartRate)
+		if c.Mixed {
+			talks[i].mix = &mix{inbox: inbox, chance: rand.New(rand.NewPCG(uint64(i), 2))}
 		}
 		if c.Audit {
 			talks[i].audit = b.add
@@ -160,38 +213,47 @@ func (c Chats) connect(ctx context.Context, registry *registry, inbox string, b 
 }
 
 // measure runs all customers until the time is over and every message under way has ended.
-func (c Chats) measure(ctx context.Context, rep *Report, talks []*customer, all *counters) {
+func (c Chats) measure(ctx context.Context, rep *Report, talks []*customer, watchers []*watcher, all *counters) {
 	if c.Begun != nil {
 		c.Begun()
 	}
 	server, _ := c.usage()
 	self, _ := readUsage(os.Getpid())
 	begin := time.Now()
-	more := func() bool {
-		select {
-		case <-c.Stop:
-			return false
-		case <-ctx.Done():
-			return false
-		default:
-			return time.Since(begin) < c.Duration
-		}
-	}
+	talking, stop := context.WithTimeout(ctx, c.Duration)
+	defer stop()
 	afterKill := newLatencies()
 	if c.Kill != nil {
 		defer c.killLater(talks, afterKill)()
 	}
 	var wg sync.WaitGroup
-	for i, t := range talks {
-		wg.Go(func() { c.play(ctx, t, i, more, all) })
+	work := func(f func() error) {
+		wg.Go(func() {
+			if err := f(); err != nil && ctx.Err() == nil {
+				all.note(&all.failed, "%v", err)
+			}
+		})
 	}
+	for _, t := range talks {
+		t.startDue = begin.Add(-t.startEvery * time.Duration(t.number) / time.Duration(len(talks)))
+		work(func() error { return c.play(ctx, talking, t) })
+	}
+	if c.Mixed {
+		for _, w := range watchers {
+			work(func() error { return w.supervise(ctx, talking, c.interval(c.Rate), c.Corpus) })
+		}
+	}
+	c.Progress("talking", 0, int(c.Duration.Seconds()))
 	ticks := time.NewTicker(time.Second)
 	defer ticks.Stop()
 	finished := make(chan struct{})
 	go func() { wg.Wait(); close(finished) }()
 	t, counted := talks[0], int64(0)
-	for running := true; running; {
+	for running, stopped := true, c.Stop; running; {
 		select {
+		case <-stopped:
+			stopped = nil
+			stop()
 		case <-ticks.C:
 			sum := t.messages.Load()
 			rep.Timeline, counted = append(rep.Timeline, sum-counted), sum
@@ -201,10 +263,14 @@ func (c Chats) measure(ctx context.Context, rep *Report, talks []*customer, all 
 		}
 	}
 	rep.Seconds = time.Since(begin).Seconds()
+	c.Progress("talking", int(c.Duration.Seconds()), int(c.Duration.Seconds()))
 	rep.Messages, rep.Finished = t.messages.Load(), t.finished.Load()
 	rep.Rate = float64(rep.Messages) / rep.Seconds
 	rep.Ack, rep.Deliver, rep.Offer = t.ack.quantiles(), t.deliver.quantiles(), t.offer.quantiles()
 	rep.Watched, rep.AfterKill = t.watched.ifAny(), afterKill.ifAny()
+	rep.Recovered, rep.Queries = t.registry.recovered.ifAny(), t.registry.queries.ifAny()
+	acks := t.registry.acks.quantiles()
+	rep.AckOfSync, rep.OfferOfAck, rep.OfferOfAckP99 = ratio(acks.P50, rep.Fdatasync.P50), ratio(rep.Offer.P50, acks.P50), ratio(rep.Offer.P99, acks.P99)
 	if c.Agents > 0 && c.Agents < c.Conversations { // otherwise a free agent also waits for a customer
 		rep.Freed = t.registry.freed.ifAny()
 	}
@@ -218,11 +284,31 @@ func (c Chats) measure(ctx context.Context, rep *Report, talks []*customer, all 
 	}
 }
 
+// kill is the end of a node.
+type kill struct {
+	at   time.Time // set before done is closed
+	done chan struct{}
+}
+
+func (k *kill) happened() bool {
+	if k == nil {
+		return false
+	}
+	select {
+	case <-k.done:
+		return true
+	default:
+		return false
+	}
+}
+
 // killLater calls Kill after half of the duration. It collects the acknowledgements of the messages that are under way then, or are sent in the
 // second after. It returns what cancels it.
 func (c Chats) killLater(talks []*customer, into *latencies) (cancel func()) {
 	at := time.Now().Add(c.Duration / 2)
+	k := &kill{done: make(chan struct{})}
 	for _, t := range talks {
+		t.kill = k
 		t.watch = func(m Message) {
 			if m.Acked.After(at) && m.Sent.Before(at.Add(time.Second)) {
 				into.add(m.Acked.Sub(m.Sent))
@@ -230,20 +316,27 @@ func (c Chats) killLater(talks []*customer, into *latencies) (cancel func()) {
 			c.Watch(m)
 		}
 	}
-	timer := time.AfterFunc(time.Until(at), c.Kill)
+	timer := time.AfterFunc(time.Until(at), func() {
+		k.at = time.Now()
+		c.Kill()
+		close(k.done)
+	})
 	return func() { timer.Stop() }
 }
 
 // play replays dialogues in an order that differs for each customer but not between runs. After a failed dialogue the
 // customer stops, because the next message is unknown; what was lost is counted.
-func (c Chats) play(ctx context.Context, t *customer, i int, more func() bool, all *counters) {
-	order := rand.New(rand.NewPCG(uint64(i), 1))
-	for more() {
-		if err := t.replay(ctx, c.Corpus[order.IntN(len(c.Corpus))], more); err != nil {
-			if ctx.Err() == nil {
-				all.note(&all.failed, "%v", err)
+func (c Chats) play(ctx, talking context.Context, t *customer) error {
+	order := rand.New(rand.NewPCG(uint64(t.number), 1))
+	for talking.Err() == nil {
+		if t.mix != nil {
+			if arrived, err := t.arrive(ctx, talking); !arrived || err != nil {
+				return err
 			}
-			return
+		}
+		if err := t.replay(ctx, talking, c.Corpus[order.IntN(len(c.Corpus))]); err != nil {
+			return err
 		}
 	}
+	return nil
 }

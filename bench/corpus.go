@@ -3,6 +3,7 @@ package bench
 import (
 	"bufio"
 	"bytes"
+	"cmp"
 	"compress/gzip"
 	_ "embed"
 	"encoding/json"
@@ -46,7 +47,7 @@ func Corpus(name string) ([]Dialogue, error) {
 	}
 	all, err := readCorpus(r)
 	if err == nil && len(all) == 0 {
-		err = fmt.Errorf("no dialogue in it")
+		err = fmt.Errorf("no dialogue in it. Each line is one, such as %s", exampleDialogue)
 	}
 	if err != nil {
 		return nil, fmt.Errorf("corpus %s: %w", name, err)
@@ -54,14 +55,20 @@ func Corpus(name string) ([]Dialogue, error) {
 	return all, nil
 }
 
+const exampleDialogue = `{"turns":[{"by":"customer","text":"Hello"},{"by":"agent","text":"How can I help?"}]}`
+
 func readCorpus(r io.Reader) ([]Dialogue, error) {
 	var all []Dialogue
 	lines := bufio.NewScanner(r)
 	lines.Buffer(nil, 4<<20)
-	for n := 1; lines.Scan(); n++ {
+	n := 1
+	for ; lines.Scan(); n++ {
+		if len(bytes.TrimSpace(lines.Bytes())) == 0 {
+			continue
+		}
 		var d Dialogue
 		if err := json.Unmarshal(lines.Bytes(), &d); err != nil {
-			return nil, fmt.Errorf("line %d: %w", n, err)
+			return nil, fmt.Errorf("line %d: %w. Each line is one dialogue, such as %s", n, cmp.Or(lines.Err(), err), exampleDialogue)
 		}
 		turns := d.Turns[:0]
 		for _, t := range d.Turns {
@@ -74,7 +81,10 @@ func readCorpus(r io.Reader) ([]Dialogue, error) {
 			all = append(all, d)
 		}
 	}
-	return all, lines.Err()
+	if err := lines.Err(); err != nil {
+		return nil, fmt.Errorf("line %d: %w", n, err)
+	}
+	return all, nil
 }
 
 // Lengthen returns the dialogues with the given number of messages each: a shorter one goes on with its own messages from the beginning.

@@ -6,6 +6,7 @@ import (
 	"sync/atomic"
 
 	"parley/client"
+	"parley/gateway/protocol"
 )
 
 // counters count faults and other events, and keep the first descriptions of faults.
@@ -16,6 +17,7 @@ type counters struct {
 	first                                       sync.Once
 	words                                       atomic.Value
 	tell                                        func(string) // may be nil
+	abort                                       func(error)  // ends the run; may be nil
 }
 
 func (t *counters) note(n *atomic.Int64, format string, args ...any) {
@@ -41,6 +43,9 @@ func (t *counters) count(n client.Note) {
 		t.repeated.Add(1)
 	case client.Refused:
 		t.refused.Add(1)
+		if n.Code == protocol.DiskFull && t.abort != nil {
+			t.abort(errDiskFull)
+		}
 	case client.TooOld:
 		t.note(&t.outOfOrder, "%s was not resumed", n.Conv)
 	}

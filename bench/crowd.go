@@ -2,10 +2,10 @@ package bench
 
 import (
 	"bufio"
+	"bytes"
 	"context"
 	"fmt"
 	"io"
-	"net/http"
 	"strconv"
 	"strings"
 	"sync/atomic"
@@ -19,8 +19,10 @@ import (
 // Crowd is the scenario of many customers who are connected and write nothing. Each has a conversation that waits in the queue.
 type Crowd struct {
 	URL         string
-	Ops         string // address of the server's operations port; empty: memory is not measured
-	Inbox       string // empty: the customers begin no conversation, for the reference relay
+	Ops         string    // address of the server's operations port; empty: memory is not measured
+	Inbox       string    // empty: the customers begin no conversation, for the reference relay
+	Token       string    // of an administrator, to read the conversations again
+	Profiles    *Profiles // of the rest, or of the storm; may be nil
 	PID         int
 	Connections int
 	Rest        time.Duration // for which the CPU time of the idle server is measured
@@ -44,12 +46,19 @@ type CrowdReport struct {
 	StormSeconds   float64    `json:"storm_seconds,omitempty"`
 	ResumeCPU      float64    `json:"server_cpu_us_per_resume,omitempty"`
 	FloorResumeCPU float64    `json:"floor_cpu_us_per_upgrade,omitempty"`
+	RateOfFloor    float64    `json:"rate_of_floor,omitempty"`
 	CPUOfFloor     float64    `json:"cpu_of_floor,omitempty"`
+	ResumeOfFloor  float64    `json:"resume_p99_of_floor,omitempty"`
 
-	Lost       int64  `json:"lost"`
-	Duplicated int64  `json:"duplicated"`
-	OutOfOrder int64  `json:"out_of_order"`
+	Profile
+
+	Lost       int64  `json:"lost" bench:"sum"`
+	Duplicated int64  `json:"duplicated" bench:"sum"`
+	OutOfOrder int64  `json:"out_of_order" bench:"sum"`
+	Audited    int64  `json:"audited" bench:"sum"` // conversations that were read again at the end
 	FirstFault string `json:"first_fault,omitempty"`
+
+	Rounds []*CrowdReport `json:"rounds,omitempty"` // if there were several; the other figures are their medians
 }
 
 // Memory is what the server keeps after a garbage collection.
@@ -69,8 +78,15 @@ func (c Crowd) Run(ctx context.Context) (*CrowdReport, error) {
 	if c.Progress == nil {
 		c.Progress = func(string, int, int) {}
 	}
+	ctx, abort := context.WithCancelCause(ctx)
+	defer abort(nil)
+	rep, err := c.run(ctx, &counters{abort: abort})
+	return rep, explain(ctx, err)
+}
+
+func (c Crowd) run(ctx context.Context, all *counters) (*CrowdReport, error) {
 	rep := &CrowdReport{Scenario: "idle", Connections: c.Connections, Commit: c.Commit}
-	all, resumed, away := &counters{}, make(chan struct{}, c.Connections), newLatencies()
+	resumed, away := make(chan struct{}, c.Connections), newLatencies()
 	registry := newRegistry(all, Chats{URL: c.URL, Patience: time.Minute, Answer: time.Minute, Silence: 10 * time.Minute, Noted: func(n client.Note) {
 		if n.What == client.Moved || n.What == client.Resumed {
 			away.add(n.Away)
@@ -104,20 +120,29 @@ func (c Crowd) Run(ctx context.Context) (*CrowdReport, error) {
 			if convs[i] = started.Conv; err != nil {
 				return err
 			}
-			return talks[i].received(ctx, talks[i].lines, delivery{key: key, seq: started.Seq}, "own first line")
+			talks[i].said = []string{key}
+			_, err = talks[i].received(ctx, talks[i].lines, delivery{key: key, seq: started.Seq}, "own first line")
+			return err
 		})
 	}
 	if err != nil {
 		return nil, err
 	}
-	rep.IdleCPU = 100 * ratio(c.cpuOf(func() { pause(ctx, c.Rest) }).Seconds(), c.Rest.Seconds())
 	if c.Storm {
+		c.Profiles.Start(ctx, time.Second+time.Duration(c.Connections)*time.Millisecond) // its length must be known beforehand
 		err = c.storm(ctx, rep, talks, resumed)
 		rep.Resume = new(away.quantiles())
+	} else {
+		c.Profiles.Start(ctx, c.Rest)
+		rep.IdleCPU = 100 * ratio(c.cpuOf(func() { rest(ctx, c.Rest, "resting", c.Progress) }).Seconds(), c.Rest.Seconds())
 	}
-	if err == nil && c.Inbox != "" { // the next message has the next number on the same session
-		err = c.forAll("writing again", func(i int) error { return talks[i].echo(ctx, convs[i]) })
+	if err == nil {
+		rep.Profile, err = c.Profiles.Finish(ctx)
 	}
+	if err == nil && c.Inbox != "" {
+		err = c.check(ctx, talks, convs, all)
+	}
+	rep.Audited = all.audited.Load()
 	rep.Lost, rep.Duplicated, rep.OutOfOrder, rep.FirstFault = all.lost.Load(), all.duplicated.Load(), all.outOfOrder.Load(), all.firstFault()
 	rep.LoadAverage = loadAverage()
 	if err != nil && rep.OK() {
@@ -126,12 +151,25 @@ func (c Crowd) Run(ctx context.Context) (*CrowdReport, error) {
 	return rep, ctx.Err()
 }
 
-// storm ends all connections, and waits until each has resumed. A session can only move to another address, so it uses another spelling.
+// check has each customer send another message, which must have the next number on the same session, and reads all conversations again.
+func (c Crowd) check(ctx context.Context, talks []*customer, convs []string, all *counters) error {
+	book := &ledger{}
+	if err := forAll("writing again", len(talks), c.Progress, func(i int) error {
+		err := talks[i].echo(ctx, convs[i])
+		book.add(convs[i], talks[i].said)
+		return err
+	}); err != nil {
+		return err
+	}
+	return Chats{URL: c.URL, Token: c.Token, Patience: time.Minute, Progress: c.Progress}.audit(ctx, book, all)
+}
+
+// storm ends all connections, and waits until each has resumed.
 func (c Crowd) storm(ctx context.Context, rep *CrowdReport, talks []*customer, resumed <-chan struct{}) (err error) {
 	began := time.Now()
 	cpu := c.cpuOf(func() {
 		for _, t := range talks {
-			t.conn.Move(strings.Replace(c.URL, "127.0.0.1", "localhost", 1))
+			t.conn.Move(otherSpelling(c.URL))
 		}
 		for back := 0; back < len(talks) && err == nil; back++ {
 			if _, err = await(ctx, resumed, time.Minute); err != nil {
@@ -151,33 +189,35 @@ func (t *customer) echo(ctx context.Context, conv string) error {
 	if _, err := t.registry.do(ctx, t.conn, "send", key, map[string]any{"conv": conv, "text": "Still here"}, &ok); err != nil {
 		return err
 	}
-	return t.received(ctx, t.lines, delivery{key: key, seq: ok.Seq}, "own line")
+	t.said = append(t.said, key)
+	_, err := t.received(ctx, t.lines, delivery{key: key, seq: ok.Seq}, "own line")
+	return err
 }
 
-// forAll calls f for each customer, for some at a time, until the first error.
-func (c Crowd) forAll(stage string, f func(i int) error) error {
+// forAll calls f for each number below n, for some at a time, until the first error.
+func forAll(stage string, n int, progress func(stage string, done, of int), f func(i int) error) error {
 	var done atomic.Int64
 	group, failed := errgroup.WithContext(context.Background())
 	group.SetLimit(64)
-	for i := 0; i < c.Connections && failed.Err() == nil; i++ {
+	for i := 0; i < n && failed.Err() == nil; i++ {
 		group.Go(func() error {
 			defer done.Add(1)
 			return f(i)
 		})
-		c.Progress(stage, int(done.Load()), c.Connections)
+		progress(stage, int(done.Load()), n)
 	}
-	defer c.Progress(stage, c.Connections, c.Connections)
+	defer progress(stage, n, n)
 	return group.Wait()
 }
 
 // grow is forAll, and returns the server's memory for each call. It is nil without an operations port.
 func (c Crowd) grow(ctx context.Context, stage string, f func(i int) error) (*Memory, error) {
 	if c.Ops == "" {
-		return nil, c.forAll(stage, f)
+		return nil, forAll(stage, c.Connections, c.Progress, f)
 	}
 	before, err := c.memory(ctx)
 	if err == nil {
-		err = c.forAll(stage, f)
+		err = forAll(stage, c.Connections, c.Progress, f)
 	}
 	if err != nil {
 		return nil, err
@@ -198,28 +238,26 @@ func (c Crowd) cpuOf(f func()) time.Duration {
 func (c Crowd) memory(ctx context.Context) (m Memory, err error) {
 	wanted := map[string]*float64{"go_memstats_heap_alloc_bytes": &m.Heap, "go_memstats_stack_inuse_bytes": &m.Stacks, "go_goroutines": &m.Goroutines}
 	for _, page := range []string{"/debug/pprof/heap?gc=1", "/debug/pprof/heap?gc=1", "/metrics"} {
-		req, err := http.NewRequestWithContext(ctx, http.MethodGet, c.Ops+page, nil)
-		if err != nil {
-			return m, err
-		}
-		resp, err := http.DefaultClient.Do(req)
-		if err != nil {
+		var text bytes.Buffer
+		if err := get(ctx, c.Ops+page, &text); err != nil {
 			return m, fmt.Errorf("read the server's memory: %w", err)
 		}
-		for lines := bufio.NewScanner(resp.Body); lines.Scan(); {
+		for lines := bufio.NewScanner(&text); lines.Scan(); {
 			if name, value, _ := strings.Cut(lines.Text(), " "); wanted[name] != nil {
 				*wanted[name], _ = strconv.ParseFloat(value, 64)
 			}
 		}
-		resp.Body.Close()
 	}
 	return m, nil
 }
 
-// Compare adds the figure of the reference relay, which only upgrades the connection and answers hello.
-func (r *CrowdReport) Compare(floor *CrowdReport) {
+// compare adds the figures of the reference relay, which only upgrades the connection and answers hello.
+func (r *CrowdReport) compare(floor *CrowdReport) {
 	r.FloorResumeCPU, r.CPUOfFloor = floor.ResumeCPU, ratio(r.ResumeCPU, floor.ResumeCPU)
+	r.RateOfFloor, r.ResumeOfFloor = ratio(floor.StormSeconds, r.StormSeconds), ratio(r.Resume.P99, floor.Resume.P99)
 }
+
+func (r *CrowdReport) keep(rounds []*CrowdReport) { r.Rounds = rounds }
 
 // OK reports whether no message was lost, duplicated or out of order.
 func (r *CrowdReport) OK() bool { return r.Lost == 0 && r.Duplicated == 0 && r.OutOfOrder == 0 }
@@ -239,9 +277,16 @@ func (r *CrowdReport) Write(w io.Writer) {
 	} else {
 		r.Resume.write(w, "cut to resumed")
 		fmt.Fprintf(w, "  all resumed     after %.2f s, %.0f us of server CPU each\n", r.StormSeconds, r.ResumeCPU)
-		fmt.Fprintf(w, "  reference relay %.0f us for each upgrade; the server takes %.1f times as much\n", r.FloorResumeCPU, r.CPUOfFloor)
 	}
-	fmt.Fprintf(w, "  lost %d, duplicated %d, out of order %d\n", r.Lost, r.Duplicated, r.OutOfOrder)
+	if r.RateOfFloor > 0 {
+		fmt.Fprintf(w, "  reference relay %.0f us CPU for each upgrade\n", r.FloorResumeCPU)
+		fmt.Fprintf(w, "  against it      %.2f of the rate, %.2f times the CPU, %.2f times the p99 of a resume\n", r.RateOfFloor, r.CPUOfFloor, r.ResumeOfFloor)
+	}
+	fmt.Fprintf(w, "  lost %d, duplicated %d, out of order %d; %d conversations read again\n", r.Lost, r.Duplicated, r.OutOfOrder, r.Audited)
+	if len(r.Rounds) > 0 {
+		fmt.Fprintf(w, "  medians of %d rounds\n", len(r.Rounds))
+	}
+	r.Profile.Write(w)
 	if r.FirstFault != "" {
 		fmt.Fprintf(w, "  first fault: %s\n", r.FirstFault)
 	}

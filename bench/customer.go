@@ -22,7 +22,7 @@ type customer struct {
 
 	lines    chan delivery // messages the customer received
 	assigned chan string   // agent
-	closed   chan struct{}
+	closed   chan bool     // whether a rating is asked for
 	mu       struct {
 		sync.Mutex
 		track *sequence // of the present conversation
@@ -35,6 +35,10 @@ type customer struct {
 	every               time.Duration // between two messages of the schedule; 0 = there is none
 	due                 time.Time     // when the next one is
 	late                bool          // it was due while the last one was under way
+	startEvery          time.Duration // between two starts of the schedule; 0 = there is none
+	startDue            time.Time
+	kill                *kill // until a message that was sent after it is acknowledged; may be nil
+	mix                 *mix  // may be nil
 	watchers            []*watcher
 	seen                chan delivery // messages that they received
 	watched             *latencies    // until all of them have a message
@@ -45,7 +49,7 @@ type customer struct {
 }
 
 func (t *customer) dial(ctx context.Context, inbox string) error {
-	t.lines, t.assigned, t.closed = make(chan delivery, 64), make(chan string, 4), make(chan struct{}, 4)
+	t.lines, t.assigned, t.closed = make(chan delivery, 64), make(chan string, 4), make(chan bool, 4)
 	hello := map[string]any{"role": "customer", "inbox": inbox, "secret": client.NewSecret()}
 	conn, err := client.Open(ctx, t.registry.options(t.registry.customersAt, hello, t.event), nil)
 	if err != nil {
@@ -76,7 +80,10 @@ func (t *customer) event(f client.Frame) {
 			t.assigned <- body.Agent.ID
 		}
 	case "closed":
-		t.closed <- struct{}{}
+		var body struct {
+			Survey bool `json:"survey"`
+		}
+		t.closed <- json.Unmarshal(f.Body, &body) == nil && body.Survey
 	}
 }
 
@@ -117,12 +124,22 @@ func await[T any](ctx context.Context, from <-chan T, patience time.Duration) (T
 	}
 }
 
-// replay plays one dialogue from the first message to the end. more reports whether another message may begin.
-func (t *customer) replay(ctx context.Context, d Dialogue, more func() bool) error {
+// replay plays one dialogue from the first message to the end. No further message begins after talking has ended.
+func (t *customer) replay(ctx, talking context.Context, d Dialogue) error {
+	late := false
+	if t.startEvery > 0 {
+		t.startDue = t.startDue.Add(t.startEvery)
+		if late = time.Until(t.startDue) <= 0; !late && !pause(talking, time.Until(t.startDue)) {
+			return nil
+		}
+	}
 	var started startAnswer
 	key, sent, err := t.begin(ctx, d.Turns[0].Text, &started)
 	if err != nil {
 		return err
+	}
+	if late {
+		sent = t.startDue
 	}
 	if t.every == 0 { // the starts are not part of the schedule, and come all at once
 		t.ack.add(time.Since(sent))
@@ -130,7 +147,7 @@ func (t *customer) replay(ctx context.Context, d Dialogue, more func() bool) err
 	t.said = append(t.said[:0], key)
 	slot := t.registry.slot(started.Conv)
 	defer t.registry.forget(started.Conv)
-	if err := t.received(ctx, t.lines, delivery{key: key, seq: started.Seq}, "own first line"); err != nil {
+	if _, err := t.received(ctx, t.lines, delivery{key: key, seq: started.Seq}, "own first line"); err != nil {
 		return err
 	}
 	at, err := await(ctx, slot.offers, t.patience)
@@ -147,14 +164,19 @@ func (t *customer) replay(ctx context.Context, d Dialogue, more func() bool) err
 	if s == nil {
 		return fmt.Errorf("%s went to %s, who is not ours", started.Conv, agent)
 	}
+	if t.mix != nil {
+		if err := t.registry.command(ctx, s.conn, "history", map[string]any{"conv": started.Conv}); err != nil {
+			return err
+		}
+	}
 	for _, w := range t.watchers {
-		if err := w.open(ctx, started.Conv, t.seen); err != nil {
+		if err := w.open(ctx, started.Conv, s, t.seen); err != nil {
 			return fmt.Errorf("watch %s: %w", started.Conv, err)
 		}
 	}
 	t.due = time.Now().Add(-rand.N(t.every + 1))
 	for _, turn := range d.Turns[1:] {
-		if !t.rest(ctx) || !more() {
+		if t.rest(talking); talking.Err() != nil {
 			break
 		}
 		if err := t.say(ctx, s, slot, started.Conv, turn); err != nil {
@@ -166,16 +188,32 @@ func (t *customer) replay(ctx context.Context, d Dialogue, more func() bool) err
 			return fmt.Errorf("stop watching %s: %w", started.Conv, err)
 		}
 	}
-	s.freed.Store(new(time.Now()))
-	if _, err := t.registry.do(ctx, s.conn, "resolve", s.conn.Key(), map[string]any{"conv": started.Conv}, nil); err != nil {
+	if err := t.end(ctx, s, started.Conv); err != nil {
 		return err
-	}
-	if _, err := await(ctx, t.closed, t.patience); err != nil {
-		return fmt.Errorf("end of %s: %w", started.Conv, err)
 	}
 	t.conn.Forget(started.Conv)
 	t.audit(started.Conv, slices.Clone(t.said))
 	t.finished.Add(1)
+	return nil
+}
+
+// end ends a conversation, and waits until the customer knows.
+func (t *customer) end(ctx context.Context, s *agent, conv string) error {
+	by, cmd := s.conn, "resolve"
+	if t.mix.oneOf(endEvery) {
+		by, cmd = t.conn, "end"
+	}
+	s.freed.Store(new(time.Now()))
+	if err := t.registry.command(ctx, by, cmd, map[string]any{"conv": conv}); err != nil {
+		return err
+	}
+	survey, err := await(ctx, t.closed, t.patience)
+	if err != nil {
+		return fmt.Errorf("end of %s: %w", conv, err)
+	}
+	if survey && t.mix.oneOf(rateEvery) {
+		return t.registry.command(ctx, t.conn, "rate", map[string]any{"conv": conv, "score": "good"})
+	}
 	return nil
 }
 
@@ -201,17 +239,22 @@ func (t *customer) begin(ctx context.Context, text string, into *startAnswer) (s
 	}
 }
 
-// rest waits between two messages, until the next one is due or from half to one and a half of the pace; false: the context has ended.
-func (t *customer) rest(ctx context.Context) bool {
-	switch t.due = t.due.Add(t.every); {
-	case t.every > 0 && time.Until(t.due) > 0:
-		t.late = false
-		return pause(ctx, time.Until(t.due))
-	case t.every > 0, t.pace == 0:
-		t.late = t.every > 0
-		return true
+// rest waits between two messages, until the next one is due or from half to one and a half of the pace. A kill ends the wait, so that the
+// time to the next acknowledgement is the cluster's and not the schedule's.
+func (t *customer) rest(talking context.Context) {
+	t.due = t.due.Add(t.every)
+	wait := time.Until(t.due)
+	if t.late = t.every > 0 && wait <= 0; t.every == 0 && t.pace > 0 {
+		wait = t.pace/2 + rand.N(t.pace)
 	}
-	return pause(ctx, t.pace/2+rand.N(t.pace))
+	if wait <= 0 {
+		return
+	}
+	var killed <-chan struct{}
+	if t.kill != nil {
+		killed = t.kill.done
+	}
+	_, _ = await(talking, killed, wait)
 }
 
 func pause(ctx context.Context, d time.Duration) bool {
@@ -231,7 +274,13 @@ func (t *customer) say(ctx context.Context, s *agent, slot *agentSide, conv stri
 	if turn.By == "agent" {
 		from, to, own, other = s.conn, t.conn, slot.lines, t.lines
 	}
+	if t.mix != nil {
+		if err := t.compose(ctx, from, conv); err != nil {
+			return err
+		}
+	}
 	var ok sendAnswer
+	afterKill := t.kill.happened()
 	line := Message{Talk: t.number, Conv: conv, Key: from.Key(), By: turn.By, From: from.Gateway(), To: to.Gateway(), Sent: time.Now()}
 	if t.late {
 		line.Sent = t.due
@@ -242,17 +291,23 @@ func (t *customer) say(ctx context.Context, s *agent, slot *agentSide, conv stri
 	}
 	line.Acked, line.AckedBy = time.Now(), via
 	t.ack.add(line.Acked.Sub(line.Sent))
+	t.registry.acks.add(line.Acked.Sub(line.Sent))
+	if afterKill {
+		t.registry.recovered.add(line.Acked.Sub(t.kill.at))
+		t.kill = nil
+	}
 	t.said = append(t.said, line.Key)
-	if err := t.received(ctx, other, delivery{key: line.Key}, "line at the other side"); err != nil {
+	got, err := t.received(ctx, other, delivery{key: line.Key}, "line at the other side")
+	if err != nil {
 		return err
 	}
 	line.Delivered = time.Now()
 	t.deliver.add(line.Delivered.Sub(line.Sent))
-	if err := t.received(ctx, own, delivery{key: line.Key, seq: ok.Seq}, "own line"); err != nil {
+	if _, err := t.received(ctx, own, delivery{key: line.Key, seq: ok.Seq}, "own line"); err != nil {
 		return err
 	}
 	for range t.watchers {
-		if err := t.received(ctx, t.seen, delivery{key: line.Key}, "line at a watcher"); err != nil {
+		if _, err := t.received(ctx, t.seen, delivery{key: line.Key}, "line at a watcher"); err != nil {
 			return err
 		}
 	}
@@ -261,12 +316,15 @@ func (t *customer) say(ctx context.Context, s *agent, slot *agentSide, conv stri
 	}
 	t.messages.Add(1)
 	t.watch(line)
+	if t.mix != nil {
+		return t.follow(ctx, to, s, slot, conv, got.seq)
+	}
 	return nil
 }
 
 // received waits for a message, with the acknowledged number unless that is 0. Another message in its place means that it is
 // lost.
-func (t *customer) received(ctx context.Context, lines <-chan delivery, want delivery, what string) error {
+func (t *customer) received(ctx context.Context, lines <-chan delivery, want delivery, what string) (delivery, error) {
 	got, err := await(ctx, lines, t.patience)
 	for err == nil && got.by != "" && got.by != t.agent { // another agent sees it, to whom it was about to be offered
 		t.registry.tally.overheard.Add(1)
@@ -275,12 +333,9 @@ func (t *customer) received(ctx context.Context, lines <-chan delivery, want del
 	switch {
 	case errors.Is(err, errPatience):
 		t.registry.tally.note(&t.registry.tally.lost, "%s never came (%s)", what, want.key)
-		return err
-	case err != nil:
-		return err
-	case got.key != want.key || want.seq != 0 && got.seq != want.seq:
+	case err == nil && (got.key != want.key || want.seq != 0 && got.seq != want.seq):
 		t.registry.tally.note(&t.registry.tally.outOfOrder, "%s: %s came as %d instead of %s as %d", what, got.key, got.seq, want.key, want.seq)
-		return fmt.Errorf("%s: another line came; %s", what, t.heard())
+		err = fmt.Errorf("%s: another line came; %s", what, t.heard())
 	}
-	return nil
+	return got, err
 }

@@ -74,7 +74,7 @@ func (p *page) add(name string, value any) {
 			p.add(below(key), v[key])
 		}
 	case []any:
-		if p.addSeries(name, v) {
+		if strings.HasSuffix(name, "rounds") || p.addSeries(name, v) { // the summary has the range of the rounds
 			return
 		}
 		for i, item := range v {

@@ -4,15 +4,21 @@ import (
 	"bytes"
 	"fmt"
 	"os"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
+
+	"parley/ops/probe"
 )
 
 // usage is the CPU time and memory of a process. It is known on Linux only, and missing from the report elsewhere.
 type usage struct {
 	cpu time.Duration // user and system
 	rss int64         // bytes
+
+	parent int
+	reaped time.Duration // CPU time of the children that have ended
 }
 
 // ticksPerSecond is USER_HZ, 100 on every Linux that Go runs on.
@@ -29,7 +35,7 @@ func readUsage(pid int) (usage, error) {
 		return usage{}, fmt.Errorf("/proc/%d/stat: %d fields", pid, len(fields))
 	}
 	var n [22]int64
-	for _, i := range []int{11, 12, 21} {
+	for _, i := range []int{1, 11, 12, 13, 14, 21} {
 		if n[i], err = strconv.ParseInt(fields[i], 10, 64); err != nil {
 			return usage{}, fmt.Errorf("/proc/%d/stat: %w", pid, err)
 		}
@@ -37,7 +43,23 @@ func readUsage(pid int) (usage, error) {
 	return usage{
 		cpu: time.Duration(n[11]+n[12]) * time.Second / ticksPerSecond,
 		rss: n[21] * int64(os.Getpagesize()),
+
+		parent: int(n[1]),
+		reaped: time.Duration(n[13]+n[14]) * time.Second / ticksPerSecond,
 	}, nil
+}
+
+// familyCPU returns the CPU time of some processes and their children, such as PostgreSQL has one for each connection.
+func familyCPU(pids []int) (sum time.Duration) {
+	all, _ := os.ReadDir("/proc")
+	for _, entry := range all {
+		if pid, err := strconv.Atoi(entry.Name()); err == nil {
+			if u, err := readUsage(pid); err == nil && (slices.Contains(pids, pid) || slices.Contains(pids, u.parent)) {
+				sum += u.cpu + u.reaped
+			}
+		}
+	}
+	return sum
 }
 
 // OwnCPU returns the CPU time that this process has used, in steps of 10 ms; 0 where it is not known.
@@ -54,4 +76,16 @@ func loadAverage() float64 {
 	first, _, _ := strings.Cut(string(data), " ")
 	load, _ := strconv.ParseFloat(first, 64)
 	return load
+}
+
+// spareHandles is what a node needs beside its connections, mostly for the files of its databases.
+const spareHandles = 500
+
+// EnoughHandles returns an error if a process may not open so many connections.
+func EnoughHandles(connections int) error {
+	limit, err := probe.OpenFiles()
+	if need := uint64(connections + spareHandles); err == nil && limit < need {
+		return fmt.Errorf("this run needs %d open files in one process, and the limit is %d. Raise it (ulimit -n %d), or use fewer connections", need, limit, need)
+	}
+	return nil
 }

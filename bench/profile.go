@@ -1,6 +1,7 @@
 package bench
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -8,6 +9,8 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
+	"runtime"
+	"runtime/pprof"
 	"slices"
 	"strings"
 	"time"
@@ -15,7 +18,7 @@ import (
 	"github.com/google/pprof/profile"
 )
 
-// Profiles saves profiles of a server while it is measured.
+// Profiles saves profiles of a server while it is measured. Its methods do nothing if it is nil.
 type Profiles struct {
 	Ops string // address of the server's operations port
 	Dir string
@@ -23,55 +26,131 @@ type Profiles struct {
 	saved chan error
 }
 
-// Start begins to record for the given time.
-func (p *Profiles) Start(ctx context.Context, d time.Duration) {
-	kinds := map[string]string{"cpu": "profile", "mutex": "mutex", "block": "block"}
-	p.saved = make(chan error, len(kinds))
-	for name, page := range kinds {
-		go func() { p.saved <- p.save(ctx, name, fmt.Sprintf("%s?seconds=%d", page, max(1, int(d.Seconds())))) }()
+// Profile is what used the server's CPU.
+type Profile struct {
+	Shares []Share `json:"cpu_shares,omitempty"`
+
+	// The CPU time, divided by what remains of it without counting and publishing metrics. The server cannot turn them off, and two runs would
+	// differ by more than they cost.
+	MetricsCost float64 `json:"cpu_metrics_on_of_off,omitempty"`
+}
+
+// Write prints the profile for people.
+func (p Profile) Write(w io.Writer) {
+	for _, s := range p.Shares {
+		fmt.Fprintf(w, "  %4.1f %% %s\n", s.Percent, s.Of)
+	}
+	if p.MetricsCost > 0 {
+		fmt.Fprintf(w, "  metrics         %.3f times the CPU without them\n", p.MetricsCost)
 	}
 }
 
-// Finish waits for the profiles, and adds that of the memory. It returns what used the server's CPU.
-func (p *Profiles) Finish(ctx context.Context) ([]Share, error) {
+// scrapeEvery is how often the metrics are read during a profile, as Prometheus is usually set up to.
+const scrapeEvery = 15 * time.Second
+
+// Start begins to record for the given time.
+func (p *Profiles) Start(ctx context.Context, d time.Duration) {
+	if p == nil {
+		return
+	}
+	seconds := max(1, int(d.Seconds()))
+	kinds := map[string]string{"cpu": "profile", "mutex": "mutex", "block": "block"}
+	p.saved = make(chan error, len(kinds)+1)
+	for name, page := range kinds {
+		go func() { p.saved <- p.save(ctx, name, fmt.Sprintf("%s?seconds=%d", page, seconds)) }()
+	}
+	go func() {
+		var err error
+		for left := time.Duration(seconds) * time.Second; left > 0 && err == nil && pause(ctx, min(left, scrapeEvery)/2); left -= scrapeEvery {
+			err = get(ctx, p.Ops+"/metrics", io.Discard)
+			pause(ctx, min(left, scrapeEvery)/2)
+		}
+		p.saved <- err
+	}()
+}
+
+// Finish waits for the profiles, and adds that of the memory.
+func (p *Profiles) Finish(ctx context.Context) (Profile, error) {
+	if p == nil {
+		return Profile{}, nil
+	}
 	all := p.save(ctx, "heap", "heap")
 	for range cap(p.saved) {
 		all = errors.Join(all, <-p.saved)
 	}
 	if all != nil {
-		return nil, all
+		return Profile{}, all
 	}
-	f, err := os.Open(filepath.Join(p.Dir, "cpu.pprof"))
+	return readProfile(p.Dir)
+}
+
+// ProfileSelf saves the same profiles of this process while measure runs.
+func ProfileSelf(dir string, measure func() error) (Profile, error) {
+	var cpu bytes.Buffer
+	if err := pprof.StartCPUProfile(&cpu); err != nil {
+		return Profile{}, err
+	}
+	defer runtime.SetMutexProfileFraction(runtime.SetMutexProfileFraction(100))
+	runtime.SetBlockProfileRate(100_000)
+	defer runtime.SetBlockProfileRate(0)
+	err := measure()
+	pprof.StopCPUProfile()
+	err = errors.Join(err, os.WriteFile(filepath.Join(dir, "cpu.pprof"), cpu.Bytes(), 0o644))
+	for _, name := range []string{"heap", "mutex", "block"} {
+		var data bytes.Buffer
+		err = errors.Join(err, pprof.Lookup(name).WriteTo(&data, 0), os.WriteFile(filepath.Join(dir, name+".pprof"), data.Bytes(), 0o644))
+	}
 	if err != nil {
-		return nil, err
+		return Profile{}, err
 	}
-	defer f.Close()
-	cpu, err := profile.Parse(f)
+	return readProfile(dir)
+}
+
+func readProfile(dir string) (Profile, error) {
+	data, err := os.ReadFile(filepath.Join(dir, "cpu.pprof"))
 	if err != nil {
-		return nil, err
+		return Profile{}, err
 	}
-	return sharesOf(cpu), nil
+	cpu, err := profile.ParseData(data)
+	if err != nil {
+		return Profile{}, err
+	}
+	p := Profile{Shares: sharesOf(cpu)}
+	if len(p.Shares) > 0 {
+		p.MetricsCost = 1
+	}
+	for _, s := range p.Shares {
+		if s.Of == metricsArea {
+			p.MetricsCost = ratio(100, 100-s.Percent)
+		}
+	}
+	return p, nil
 }
 
 func (p *Profiles) save(ctx context.Context, name, page string) error {
-	req, err := http.NewRequestWithContext(ctx, http.MethodGet, p.Ops+"/debug/pprof/"+page, nil)
+	f, err := os.Create(filepath.Join(p.Dir, name+".pprof"))
+	if err != nil {
+		return err
+	}
+	return errors.Join(get(ctx, p.Ops+"/debug/pprof/"+page, f), f.Close())
+}
+
+// get copies a page of the operations port.
+func get(ctx context.Context, url string, into io.Writer) error {
+	req, err := http.NewRequestWithContext(ctx, http.MethodGet, url, nil)
 	if err != nil {
 		return err
 	}
 	answer, err := http.DefaultClient.Do(req)
 	if err != nil {
-		return fmt.Errorf("profile %s: %w", name, err)
+		return err
 	}
 	defer answer.Body.Close()
 	if answer.StatusCode != http.StatusOK {
-		return fmt.Errorf("profile %s: %s", name, answer.Status)
+		return fmt.Errorf("get %s: %s", url, answer.Status)
 	}
-	f, err := os.Create(filepath.Join(p.Dir, name+".pprof"))
-	if err != nil {
-		return err
-	}
-	_, err = io.Copy(f, answer.Body)
-	return errors.Join(err, f.Close())
+	_, err = io.Copy(into, answer.Body)
+	return err
 }
 
 // Share is a part of the server's CPU time.
@@ -122,7 +201,27 @@ func sharesOf(p *profile.Profile) []Share {
 	return all
 }
 
+const metricsArea = "metrics"
+
+// forMetrics reports whether a sample is in the library of Prometheus, or its innermost function of ours is in a file metrics.go.
+func forMetrics(s *profile.Sample) bool {
+	innermost := true
+	for _, at := range s.Location {
+		for _, line := range at.Line {
+			ours := strings.HasPrefix(line.Function.Name, "parley/")
+			if strings.HasPrefix(line.Function.Name, "github.com/prometheus/") || ours && innermost && strings.HasSuffix(line.Function.Filename, "/metrics.go") {
+				return true
+			}
+			innermost = innermost && !ours
+		}
+	}
+	return false
+}
+
 func areaOf(s *profile.Sample) string {
+	if forMetrics(s) {
+		return metricsArea
+	}
 	for _, at := range s.Location {
 		for _, line := range at.Line {
 			for _, a := range areas {

@@ -15,6 +15,9 @@ import (
 type registry struct {
 	tally           *counters
 	freed           *latencies // from resolving a conversation to the agent's next offer
+	acks            *latencies // of messages without those that start a conversation
+	recovered       *latencies // from the kill to the next acknowledgement of each conversation
+	queries         *latencies // of supervisors
 	customersAt     []string   // gateways, in the order in which they are tried
 	agentsAt        []string
 	answer, silence time.Duration
@@ -44,7 +47,8 @@ var nobody = func() *agentSide {
 
 // newRegistry seats customers at the first gateway and agents at the second, when there is one.
 func newRegistry(t *counters, c Chats) *registry {
-	d := &registry{tally: t, freed: newLatencies(), answer: c.Answer, silence: c.Silence, patience: c.Patience}
+	d := &registry{tally: t, freed: newLatencies(), acks: newLatencies(), recovered: newLatencies(), queries: newLatencies(),
+		answer: c.Answer, silence: c.Silence, patience: c.Patience}
 	d.customersAt = append([]string{c.URL}, c.Others...)
 	d.agentsAt = slices.Concat(c.Others, []string{c.URL})
 	d.noted = func(n client.Note) {
@@ -74,6 +78,12 @@ func (d *registry) do(ctx context.Context, by *client.Session, cmd, key string, 
 		err = fmt.Errorf("%s was not taken in %v: %w", cmd, d.patience, err)
 	}
 	return via, err
+}
+
+// command is do with a new key, for a command whose answer is not needed.
+func (d *registry) command(ctx context.Context, by *client.Session, cmd string, body any) error {
+	_, err := d.do(ctx, by, cmd, by.Key(), body, nil)
+	return err
 }
 
 func (d *registry) slot(conv string) *agentSide {

@@ -3,6 +3,7 @@ package bench
 import (
 	"fmt"
 	"io"
+	"math"
 	"sync"
 	"time"
 
@@ -35,16 +36,16 @@ type Report struct {
 	Ack             Quantiles `json:"ack_ms"`
 	Deliver         Quantiles `json:"deliver_ms"`
 	Offer           Quantiles `json:"offer_ms"` // start sent to offer frame at the agent
-	Lost            int64     `json:"lost"`
-	Duplicated      int64     `json:"duplicated"`
-	OutOfOrder      int64     `json:"out_of_order"`
-	Failed          int64     `json:"failed"`    // commands that were refused permanently, and interrupted conversations; not part of lost
-	Taken           int64     `json:"taken"`     // conversations that were taken from an agent who had not left
-	Refused         int64     `json:"refused"`   // commands that were refused for now, and repeated
-	Repeated        int64     `json:"repeated"`  // commands that were repeated after a lost connection or without an answer
-	Resumed         int64     `json:"resumed"`   // connections that were lost and resumed
-	Overheard       int64     `json:"overheard"` // messages that an agent got without being assigned
-	Audited         int64     `json:"audited"`   // conversations that were read again at the end
+	Lost            int64     `json:"lost" bench:"sum"`
+	Duplicated      int64     `json:"duplicated" bench:"sum"`
+	OutOfOrder      int64     `json:"out_of_order" bench:"sum"`
+	Failed          int64     `json:"failed" bench:"sum"`    // commands that were refused permanently, and interrupted conversations; not part of lost
+	Taken           int64     `json:"taken" bench:"sum"`     // conversations that were taken from an agent who had not left
+	Refused         int64     `json:"refused" bench:"sum"`   // commands that were refused for now, and repeated
+	Repeated        int64     `json:"repeated" bench:"sum"`  // commands that were repeated after a lost connection or without an answer
+	Resumed         int64     `json:"resumed" bench:"sum"`   // connections that were lost and resumed
+	Overheard       int64     `json:"overheard" bench:"sum"` // messages that an agent got without being assigned
+	Audited         int64     `json:"audited" bench:"sum"`   // conversations that were read again at the end
 	ServerCPU       float64   `json:"server_cpu_us_per_message"`
 	ConversationCPU float64   `json:"cpu_us_per_conversation"` // of the server, with all messages of the conversation; 0 = none finished
 	ClientCPU       float64   `json:"client_cpu_us_per_message"`
@@ -61,29 +62,54 @@ type Report struct {
 	Freed     *Quantiles `json:"freed_to_offer_ms,omitempty"` // resolve sent to the agent's next offer, while customers wait
 	Watched   *Quantiles `json:"watched_ms,omitempty"`        // sent until all watchers have it
 	AfterKill *Quantiles `json:"ack_after_kill_ms,omitempty"` // of the messages under way at the kill, or sent in the second after
+	Recovered *Quantiles `json:"kill_to_ack_ms,omitempty"`    // of each conversation: to the acknowledgement of the first message that was sent after the kill
+	Queries   *Quantiles `json:"query_ms,omitempty"`          // lists, searches and reports of supervisors
 
-	Shares []Share `json:"cpu_shares,omitempty"` // with --profile
+	// In these ratios an acknowledgement is that of a message which does not start a conversation.
+	AckOfSync     float64 `json:"ack_p50_of_fdatasync,omitempty"`
+	OfferOfAck    float64 `json:"offer_p50_of_ack,omitempty"`
+	OfferOfAckP99 float64 `json:"offer_p99_of_ack,omitempty"`
 
+	Profile
+
+	// In the scenario routing, rate and CPU are compared by conversation.
 	Floor       *FloorReport `json:"floor,omitempty"`
 	RateOfFloor float64      `json:"rate_of_floor,omitempty"`
 	CPUOfFloor  float64      `json:"cpu_of_floor,omitempty"`
 	AckOfFloor  float64      `json:"ack_p99_of_floor,omitempty"`
+
+	Rounds []*Report `json:"rounds,omitempty"` // if there were several; the other figures are their medians
 }
 
 // FloorReport has the figures of the reference relay (package floor) with the same clients.
 type FloorReport struct {
-	Rate      float64   `json:"rate_per_s"`
-	ServerCPU float64   `json:"server_cpu_us_per_message"`
-	Ack       Quantiles `json:"ack_ms"`
+	Rate            float64   `json:"rate_per_s"`
+	ServerCPU       float64   `json:"server_cpu_us_per_message"`
+	Routed          float64   `json:"conversations_per_s"`
+	ConversationCPU float64   `json:"cpu_us_per_conversation"`
+	Ack             Quantiles `json:"ack_ms"`
 }
 
-// Compare adds the figures of the reference relay, which was measured before and after, so that a change of the machine's load counts for both.
-func (r *Report) Compare(before, after *Report) {
-	mean := func(a, b float64) float64 { return (a + b) / 2 }
-	f := &FloorReport{Rate: mean(before.Rate, after.Rate), ServerCPU: mean(before.ServerCPU, after.ServerCPU)}
-	f.Ack = Quantiles{P50: mean(before.Ack.P50, after.Ack.P50), P99: mean(before.Ack.P99, after.Ack.P99), P999: mean(before.Ack.P999, after.Ack.P999)}
-	r.Floor = f
+// byConversation reports whether the conversations of the run are what counts, and not their messages.
+func (r *Report) byConversation() bool { return r.Scenario == "routing" }
+
+func (r *Report) compare(f *Report) {
+	r.Floor = &FloorReport{Rate: f.Rate, ServerCPU: f.ServerCPU, Routed: f.Routed, ConversationCPU: f.ConversationCPU, Ack: f.Ack}
 	r.RateOfFloor, r.CPUOfFloor, r.AckOfFloor = ratio(r.Rate, f.Rate), ratio(r.ServerCPU, f.ServerCPU), ratio(r.Ack.P99, f.Ack.P99)
+	if r.byConversation() {
+		r.RateOfFloor, r.CPUOfFloor = ratio(r.Routed, f.Routed), ratio(r.ConversationCPU, f.ConversationCPU)
+	}
+}
+
+func (r *Report) keep(rounds []*Report) { r.Rounds = rounds }
+
+// spread returns the least and the greatest value of a figure as text.
+func spread[T any](rounds []T, format string, figure func(T) float64) string {
+	least, most := math.Inf(1), math.Inf(-1)
+	for _, r := range rounds {
+		least, most = min(least, figure(r)), max(most, figure(r))
+	}
+	return fmt.Sprintf(format+" to "+format, least, most)
 }
 
 func ratio(a, b float64) float64 {
@@ -106,7 +132,7 @@ func (r *Report) OK() bool { return r.Lost == 0 && r.Duplicated == 0 && r.OutOfO
 func (r *Report) Write(w io.Writer) {
 	fmt.Fprintf(w, "%s: %d conversations at a time, %d agents, %.1f s, load %.2f, commit %s\n", r.Scenario, r.Conversations, r.Agents, r.Seconds, r.LoadAverage, r.Commit)
 	fmt.Fprintf(w, "  messages        %d (%.0f/s), %d dialogues finished (%.0f/s)\n", r.Messages, r.Rate, r.Finished, r.Routed)
-	if r.ServerCPU > 0 {
+	if r.ServerCPU > 0 && !r.byConversation() {
 		fmt.Fprintf(w, "  server          %.0f us CPU per message, %.1f KB per connection (client %.0f us)\n", r.ServerCPU, r.ServerRSS/1024, r.ClientCPU)
 	} else if r.ConversationCPU > 0 {
 		fmt.Fprintf(w, "  server          %.0f us CPU per conversation\n", r.ConversationCPU)
@@ -115,20 +141,37 @@ func (r *Report) Write(w io.Writer) {
 	r.Deliver.write(w, "send to deliver")
 	r.Watched.write(w, "send to watched")
 	r.AfterKill.write(w, "ack at the kill")
+	r.Recovered.write(w, "kill to ack")
+	r.Queries.write(w, "query to answer")
 	r.Offer.write(w, "start to offer")
 	r.Freed.write(w, "freed to offer")
 	r.Fdatasync.write(w, "fdatasync 256 B")
-	fmt.Fprintf(w, "  lost %d, duplicated %d, out of order %d, refused %d\n", r.Lost, r.Duplicated, r.OutOfOrder, r.Failed)
+	if r.AckOfSync > 0 {
+		fmt.Fprintf(w, "  ack             %.1f times an fdatasync at p50\n", r.AckOfSync)
+		fmt.Fprintf(w, "  offer           %.1f times an ack at p50, %.1f times at p99\n", r.OfferOfAck, r.OfferOfAckP99)
+	}
+	fmt.Fprintf(w, "  lost %d, duplicated %d, out of order %d, refused %d; %d conversations read again\n", r.Lost, r.Duplicated, r.OutOfOrder, r.Failed, r.Audited)
 	if r.Refused+r.Repeated+r.Resumed > 0 {
 		fmt.Fprintf(w, "  %d connections came back, %d commands were sent again, %d refused for now\n", r.Resumed, r.Repeated, r.Refused)
 	}
 	if f := r.Floor; f != nil {
-		fmt.Fprintf(w, "  reference relay %.0f messages/s, %.0f us CPU per message, ack p99 %.2f ms\n", f.Rate, f.ServerCPU, f.Ack.P99)
-		fmt.Fprintf(w, "  against it      %.2f of the rate, %.1f times the CPU, %.1f times the p99 of an ack\n", r.RateOfFloor, r.CPUOfFloor, r.AckOfFloor)
+		unit, rate, cpu := "message", f.Rate, f.ServerCPU
+		if r.byConversation() {
+			unit, rate, cpu = "conversation", f.Routed, f.ConversationCPU
+		}
+		fmt.Fprintf(w, "  reference relay %.0f %ss/s, %.0f us CPU per %s, ack p99 %.2f ms\n", rate, unit, cpu, unit, f.Ack.P99)
+		fmt.Fprintf(w, "  against it      %.2f of the rate, %.2f times the CPU, %.2f times the p99 of an ack\n", r.RateOfFloor, r.CPUOfFloor, r.AckOfFloor)
 	}
-	for _, s := range r.Shares {
-		fmt.Fprintf(w, "  %4.1f %% %s\n", s.Percent, s.Of)
+	if len(r.Rounds) > 0 {
+		fmt.Fprintf(w, "  medians of %d rounds: %s messages/s, %s dialogues/s", len(r.Rounds),
+			spread(r.Rounds, "%.0f", func(r *Report) float64 { return r.Rate }), spread(r.Rounds, "%.0f", func(r *Report) float64 { return r.Routed }))
+		if r.Floor != nil {
+			fmt.Fprintf(w, ", %s of the relay's rate, %s times its CPU",
+				spread(r.Rounds, "%.2f", func(r *Report) float64 { return r.RateOfFloor }), spread(r.Rounds, "%.2f", func(r *Report) float64 { return r.CPUOfFloor }))
+		}
+		fmt.Fprintln(w)
 	}
+	r.Profile.Write(w)
 	if r.FirstFault != "" {
 		fmt.Fprintf(w, "  first fault: %s\n", r.FirstFault)
 	}

@@ -3,18 +3,22 @@ package bench
 import (
 	"context"
 	"encoding/json"
+	"fmt"
 	"sync"
 
 	"parley/client"
+	"parley/gateway/protocol"
 )
 
 // perWatcher is how many conversations one watcher follows. A session may open 50.
 const perWatcher = 25
 
-// watcher is an agent who follows conversations of others, as a supervisor does.
+// watcher follows conversations of others: a supervisor who opens them, or an agent who is invited to them.
 type watcher struct {
-	conn  *client.Session
-	tally *counters
+	id       string
+	invited  bool
+	conn     *client.Session
+	registry *registry
 
 	mu struct {
 		sync.Mutex
@@ -23,36 +27,71 @@ type watcher struct {
 }
 
 type followed struct {
-	track sequence
-	lines chan<- delivery
+	track  sequence
+	lines  chan<- delivery
+	offers chan string // of an invitation
 }
 
-func (d *registry) startWatcher(ctx context.Context, token string) (w *watcher, err error) {
-	w = &watcher{tally: d.tally}
+// startWatcher signs a watcher in. A supervisor also subscribes to the figures of queues and agents.
+func (d *registry) startWatcher(ctx context.Context, token string, invited bool) (w *watcher, err error) {
+	w = &watcher{registry: d, invited: invited}
 	w.mu.followed = map[string]*followed{}
-	w.conn, err = client.Open(ctx, d.options(d.agentsAt, map[string]any{"role": "agent", "token": token}, w.event), nil)
-	return w, err
+	var hello struct {
+		Self actor `json:"self"`
+	}
+	if w.conn, err = client.Open(ctx, d.options(d.agentsAt, map[string]any{"role": "agent", "token": token}, w.event), &hello); err != nil {
+		return nil, err
+	}
+	w.id = hello.Self.ID
+	if invited {
+		err = d.command(ctx, w.conn, "presence", map[string]any{"state": "not_accepting"})
+	} else if err = d.command(ctx, w.conn, "watch", map[string]any{"view": "queues"}); err == nil {
+		err = d.command(ctx, w.conn, "watch", map[string]any{"view": "agents"})
+	}
+	if err != nil {
+		w.conn.Close()
+		return nil, err
+	}
+	return w, nil
 }
 
-// open follows a conversation, and sends its messages to lines, which must have room for them.
-func (w *watcher) open(ctx context.Context, conv string, lines chan<- delivery) error {
+// open follows a conversation of the owner, and sends its messages to lines, which must have room for them.
+func (w *watcher) open(ctx context.Context, conv string, owner *agent, lines chan<- delivery) error {
+	f := &followed{track: sequence{who: "watcher", conv: conv, all: w.registry.tally}, lines: lines, offers: make(chan string, 1)}
 	w.mu.Lock()
-	w.mu.followed[conv] = &followed{track: sequence{who: "watcher", conv: conv, all: w.tally}, lines: lines}
+	w.mu.followed[conv] = f
 	w.mu.Unlock()
-	return w.conn.Do(ctx, "open", map[string]any{"conv": conv}, nil)
+	if !w.invited {
+		return w.registry.command(ctx, w.conn, "open", map[string]any{"conv": conv})
+	}
+	if err := w.registry.command(ctx, owner.conn, "invite", map[string]any{"conv": conv, "agent": w.id}); err != nil {
+		return err
+	}
+	offer, err := await(ctx, f.offers, w.registry.patience)
+	if err != nil {
+		return fmt.Errorf("invitation: %w", err)
+	}
+	return w.registry.command(ctx, w.conn, "accept", map[string]any{"conv": conv, "offer": offer})
 }
 
+// close stops following. An invited agent leaves when the conversation is resolved.
 func (w *watcher) close(ctx context.Context, conv string) error {
 	w.mu.Lock()
 	delete(w.mu.followed, conv)
 	w.mu.Unlock()
 	defer w.conn.Forget(conv)
-	return w.conn.Do(ctx, "close", map[string]any{"conv": conv}, nil)
+	if w.invited {
+		return nil
+	}
+	return w.registry.command(ctx, w.conn, "close", map[string]any{"conv": conv})
 }
 
 func (w *watcher) event(f client.Frame) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
+	if f.Ev == "row" && w.invited {
+		w.row(f)
+	}
 	c := w.mu.followed[f.Conv]
 	if c == nil || f.Seq == 0 || !c.track.record(f.Seq) || f.Ev != "message" {
 		return
@@ -62,5 +101,26 @@ func (w *watcher) event(f client.Frame) {
 	}
 	if json.Unmarshal(f.Body, &body) == nil {
 		c.lines <- delivery{key: body.Key, seq: f.Seq}
+	}
+}
+
+// row passes on the invitation in a row.
+func (w *watcher) row(f client.Frame) {
+	var body struct {
+		Row struct {
+			Conv    string                `json:"conv"`
+			Invited []protocol.Invitation `json:"invited"`
+		} `json:"row"`
+	}
+	if json.Unmarshal(f.Body, &body) != nil {
+		return
+	}
+	for _, i := range body.Row.Invited {
+		if c := w.mu.followed[body.Row.Conv]; c != nil && i.Agent.ID == w.id {
+			select {
+			case c.offers <- i.Offer:
+			default:
+			}
+		}
 	}
 }

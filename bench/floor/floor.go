@@ -1,5 +1,6 @@
 // Package floor is the least that a durable chat server must do: it writes each message to the disk and then passes it on. It understands the
 // frames that the benchmark sends, and nothing else: no accounts, no rules, no replicas. The benchmark compares the engine with it.
+// Without a folder it passes messages on at once, which shows what the sockets alone cost.
 package floor
 
 import (
@@ -21,7 +22,7 @@ import (
 
 // relay passes messages between the customer and the agent of each conversation.
 type relay struct {
-	db       *pebble.DB
+	db       *pebble.DB // nil: messages are not stored
 	upgrader websocket.Upgrader
 	writes   chan write
 	senders  []chan write // frames of one conversation are sent by one of them, in order
@@ -42,15 +43,18 @@ type write struct {
 // mostWrites is how many messages share a sync at most.
 const mostWrites = 4096
 
-// Serve runs the relay until ctx ends. Its messages are written to the folder dir.
-func Serve(ctx context.Context, dir string, l net.Listener) error {
-	db, err := pebble.Open(dir, &pebble.Options{
-		MemTableSize: 64 << 20, MemTableStopWritesThreshold: 4, L0CompactionThreshold: 8, L0StopWritesThreshold: 24, Logger: silent{},
-	})
-	if err != nil {
-		return err
+// Serve runs the relay until ctx ends. Its messages are written to the folder dir, or nowhere if dir is empty.
+func Serve(ctx context.Context, dir string, l net.Listener) (err error) {
+	r := &relay{writes: make(chan write, mostWrites), talks: map[string]*talk{}}
+	if dir != "" {
+		r.db, err = pebble.Open(dir, &pebble.Options{
+			MemTableSize: 64 << 20, MemTableStopWritesThreshold: 4, L0CompactionThreshold: 8, L0StopWritesThreshold: 24, Logger: silent{},
+		})
+		if err != nil {
+			return err
+		}
+		defer func() { err = errors.Join(err, r.db.Close()) }()
 	}
-	r := &relay{db: db, writes: make(chan write, mostWrites), talks: map[string]*talk{}}
 	r.upgrader = websocket.Upgrader{
 		ReadBufferSize: 512, WriteBufferPool: &sync.Pool{}, Subprotocols: []string{protocol.Subprotocol}, CheckOrigin: func(*http.Request) bool { return true },
 	}
@@ -77,7 +81,7 @@ func Serve(ctx context.Context, dir string, l net.Listener) error {
 	}
 	cancel()
 	running.Wait()
-	return errors.Join(err, failed, db.Close())
+	return errors.Join(err, failed)
 }
 
 func send(ctx context.Context, written <-chan write) {

@@ -3,8 +3,10 @@ package floor
 import (
 	"encoding/json"
 	"fmt"
+	"slices"
 	"strconv"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/gorilla/websocket"
@@ -26,13 +28,16 @@ type talk struct {
 	number          uint64
 	id              string
 	customer, agent *peer
-	seq             uint64 // of the last event; only for the goroutine that writes to the disk
+	seq             uint64 // of the last event; only for the goroutine that writes to the disk, or without a disk under order
+	order           sync.Mutex
+	watchers        atomic.Pointer[[]*peer] // replaced under the relay's lock
 }
 
 // body has the fields that the relay needs of any command.
 type body struct {
 	Role  string `json:"role"`
 	Token string `json:"token"`
+	State string `json:"state"`
 	Conv  string `json:"conv"`
 	Text  string `json:"text"`
 }
@@ -58,11 +63,18 @@ func (p *peer) serve(r protocol.Request, b body) {
 	case "hello":
 		if p.id = "ctc_0"; b.Role == "agent" {
 			p.id = b.Token
+		}
+		p.answer(r.ID, protocol.HelloOK{Now: time.Now().UnixMilli(), Self: protocol.Self{ID: p.id, Role: b.Role}})
+	case "presence":
+		if b.State == "accepting" {
 			p.relay.mu.Lock()
 			p.relay.agents = append(p.relay.agents, p)
 			p.relay.mu.Unlock()
 		}
-		p.answer(r.ID, protocol.HelloOK{Now: time.Now().UnixMilli(), Self: protocol.Self{ID: p.id, Role: b.Role}})
+		p.send(answer(r.ID, `{}`))
+	case "open":
+		p.relay.watch(b.Conv, p)
+		p.send(answer(r.ID, `{}`))
 	case "start":
 		t := p.relay.start(p)
 		if t == nil {
@@ -89,15 +101,42 @@ func (p *peer) serve(r protocol.Request, b body) {
 			}
 			p.send(answer(r.ID, `{"seq":`+strconv.FormatUint(seq, 10)+`}`), said)
 			other.send(said)
+			if watchers := t.watchers.Load(); watchers != nil {
+				for _, w := range *watchers {
+					w.send(said)
+				}
+			}
 		})
 	default:
 		p.send(answer(r.ID, `{}`))
 	}
 }
 
-// store writes a text to the disk and then calls done.
+// watch has a peer get the further messages of a conversation.
+func (r *relay) watch(id string, p *peer) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	t := r.talks[id]
+	if t == nil {
+		return
+	}
+	all := []*peer{p}
+	if others := t.watchers.Load(); others != nil {
+		all = slices.Concat(*others, all)
+	}
+	t.watchers.Store(&all)
+}
+
+// store writes a text to the disk, if there is one, and then calls done.
 func (p *peer) store(t *talk, text string, done func(seq uint64)) {
-	p.relay.writes <- write{talk: t, text: text, done: done}
+	if p.relay.db != nil {
+		p.relay.writes <- write{talk: t, text: text, done: done}
+		return
+	}
+	t.order.Lock()
+	defer t.order.Unlock()
+	t.seq++
+	done(t.seq)
 }
 
 // tell answers a command and sends its event to both sides.

@@ -8,57 +8,51 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"strconv"
 	"strings"
 
 	"parley/bench"
-	"parley/ops/probe"
+	"parley/config"
 )
 
-// child is a server in its own process, so that its CPU time and memory can be measured. It has a temporary folder.
+// child is a server with a temporary folder.
 type child struct {
+	*bench.Child
 	serveOutput
-	process *exec.Cmd
-	dir     string
-	remove  func() error
+	remove func() error
 }
 
-// startServer starts a node on free ports. env has additional variables.
-func startServer(ctx context.Context, s streams, env []string, args ...string) (*child, error) {
-	return startChild(ctx, s, append(env, "PARLEY_PEERS_GOSSIP_PORT=0", "PARLEY_PEERS_LINK_PORT=0"),
-		append([]string{"serve", "--json", "--port", "0", "--ops-port", "0", "--log-level", "error"}, args...))
+// startServer starts a node on free ports, with room for so many connections.
+func startServer(s streams, connections int, args ...string) (*child, error) {
+	env := []string{"PARLEY_PEERS_GOSSIP_PORT=0", "PARLEY_PEERS_LINK_PORT=0", "PARLEY_LIMITS_CONNECTIONS=" + strconv.Itoa(2*connections+100)}
+	return startChild(s, "the server", env, append([]string{"serve", "--json", "--port", "0", "--ops-port", "0", "--log-level", "error"}, args...))
 }
 
-// startRelay starts the reference relay.
-func startRelay(ctx context.Context, s streams) (*child, error) {
-	return startChild(ctx, s, nil, []string{"bench", "floor"})
-}
-
-func startChild(ctx context.Context, s streams, env, args []string) (*child, error) {
+func startChild(s streams, name string, env, args []string) (*child, error) {
 	self, err := os.Executable()
 	if err != nil {
 		return nil, err
 	}
-	c := &child{}
-	if c.dir, c.remove, err = temporaryFolder(); err != nil {
+	dir, remove, err := temporaryFolder()
+	if err != nil {
 		return nil, err
 	}
-	p := exec.CommandContext(ctx, self, append(args, "--data", filepath.Join(c.dir, "data"))...)
-	p.Cancel = func() error { return p.Process.Signal(os.Interrupt) }
-	p.WaitDelay, p.Stderr, p.Env, c.process = 2*stopWithin, s.Err, append(os.Environ(), env...), p
+	c := &child{remove: remove}
+	p := exec.Command(self, append(args, "--data", filepath.Join(dir, "data"))...)
+	p.Stderr, p.Env = s.Err, append(os.Environ(), env...)
 	out, err := p.StdoutPipe()
 	if err == nil {
-		err = p.Start()
+		c.Child, err = bench.StartChild(name, p)
 	}
 	if err != nil {
-		return nil, errors.Join(fmt.Errorf("start a server: %w", err), c.remove())
+		return nil, errors.Join(err, remove())
 	}
 	if err := json.NewDecoder(out).Decode(&c.serveOutput); err != nil {
-		return nil, errors.Join(fmt.Errorf("the server did not start: %w", err), p.Wait(), c.remove())
+		c.stop()
+		return nil, fmt.Errorf("%s did not start; its message is above", name)
 	}
 	return c, nil
 }
-
-func (c *child) pid() int { return c.process.Process.Pid }
 
 // administrator signs in as the first administrator, and returns the token.
 func (c *child) administrator(ctx context.Context) (string, error) {
@@ -71,19 +65,23 @@ func (c *child) administrator(ctx context.Context) (string, error) {
 }
 
 func (c *child) stop() {
-	_ = c.process.Process.Signal(os.Interrupt)
-	_ = c.process.Wait()
+	c.Stop()
 	_ = c.remove()
 }
 
-// spareHandles is what a node needs beside its connections, mostly for the files of its databases.
-const spareHandles = 500
+// spareSpace is what a short run writes at most.
+const spareSpace = 256 * config.MiB
 
-// enoughHandles returns an error if a process may not open so many connections.
-func enoughHandles(connections int) error {
-	limit, err := probe.OpenFiles()
-	if need := uint64(connections + spareHandles); err == nil && limit < need {
-		return fmt.Errorf("bench: this run needs %d open files in one process, and the limit is %d. Raise it (ulimit -n %d), or use fewer connections", need, limit, need)
+// enoughSpace returns an error if a temporary server would refuse commands soon, because its disk is full.
+func enoughSpace(freeBytes func(dir string) (uint64, error)) error {
+	loaded, err := loadConfig("", config.Flags{})
+	if err != nil {
+		return err
+	}
+	free, err := freeBytes(os.TempDir())
+	if need := uint64(loaded.Config.Limits.DiskReserve + spareSpace); err == nil && free < need {
+		return fmt.Errorf("bench: the disk of %s is full: %d MiB are free, and a temporary server needs %d MiB. Free some space, or name a folder on another disk with TMPDIR",
+			os.TempDir(), free>>20, need>>20)
 	}
 	return nil
 }

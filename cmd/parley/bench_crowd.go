@@ -3,8 +3,6 @@ package main
 import (
 	"context"
 	"errors"
-	"fmt"
-	"strconv"
 	"time"
 
 	"parley/bench"
@@ -13,7 +11,7 @@ import (
 // crowdFlags are the flags of the scenarios with many idle customers.
 type crowdFlags struct {
 	Connections int `default:"10000" help:"Customers who are connected, each with a conversation."`
-	reportFlags
+	roundFlags
 }
 
 type (
@@ -32,51 +30,58 @@ func (c *crowdFlags) run(ctx context.Context, s streams, storm bool) error {
 	if c.Connections < 1 {
 		return usageError{errors.New("bench: --connections must be greater than 0")}
 	}
-	run := bench.Crowd{Connections: c.Connections, Rest: 30 * time.Second, Storm: storm, Commit: thisBuild().Commit, Progress: progressOn(s.Err)}
+	run := bench.Crowd{Connections: c.Connections, Rest: 30 * time.Second, Storm: storm, Commit: thisBuild().Commit, Progress: bench.ProgressOn(s.Err)}
 	if c.Quick {
 		run.Connections, run.Rest = min(run.Connections, quickConnections), 2*time.Second
 	}
 	handles := run.Connections
 	if storm { // the server may accept a new connection before it has seen the end of the old one
-		run.Rest, handles = 0, handles+handles/2
+		handles += handles / 2
 	}
-	if err := enoughHandles(handles); err != nil {
+	if err := bench.EnoughHandles(handles); err != nil {
 		return err
 	}
-	report, err := c.measure(ctx, s, run)
+	if err := c.prepare(true); err != nil {
+		return err
+	}
+	var floor func() (*bench.CrowdReport, error)
+	if storm {
+		floor = func() (*bench.CrowdReport, error) {
+			return onRelay(ctx, s, run.Progress, func(ctx context.Context, relay *child) (*bench.CrowdReport, error) {
+				run := run
+				run.URL, run.PID = relay.URL, relay.PID()
+				return run.Run(ctx)
+			})
+		}
+	}
+	next := c.announce(run.Progress)
+	report, err := bench.Interleave(c.Rounds, func() (*bench.CrowdReport, error) {
+		next()
+		return c.measure(ctx, s, run)
+	}, floor)
 	if err != nil {
 		return err
-	}
-	if storm {
-		relay, err := startRelay(ctx, s)
-		if err != nil {
-			return err
-		}
-		defer relay.stop()
-		run.URL, run.PID = relay.URL, relay.pid()
-		floor, err := run.Run(ctx)
-		if err != nil {
-			return fmt.Errorf("the reference relay: %w", err)
-		}
-		report.Compare(floor)
 	}
 	return c.tell(s, report)
 }
 
-func (c *crowdFlags) measure(ctx context.Context, s streams, run bench.Crowd) (*bench.CrowdReport, error) {
-	server, err := startServer(ctx, s, []string{"PARLEY_LIMITS_CONNECTIONS=" + strconv.Itoa(2*run.Connections)}, "--join", "")
+func (c *crowdFlags) measure(ctx context.Context, s streams, run bench.Crowd) (report *bench.CrowdReport, err error) {
+	server, err := startServer(s, run.Connections, "--join", "")
 	if err != nil {
 		return nil, err
 	}
 	defer server.stop()
-	token, err := server.administrator(ctx)
-	if err != nil {
-		return nil, err
-	}
-	fixture, err := bench.Prepare(ctx, server.URL, token, 0, 1, nil)
-	if err != nil {
-		return nil, err
-	}
-	run.URL, run.Ops, run.PID, run.Inbox = server.URL, server.OpsURL, server.pid(), fixture.Inbox
-	return run.Run(ctx)
+	err = server.During(ctx, func(ctx context.Context) error {
+		if run.Token, err = server.administrator(ctx); err != nil {
+			return err
+		}
+		fixture, err := bench.Prepare(ctx, server.URL, run.Token, 0, 1, nil)
+		if err != nil {
+			return err
+		}
+		run.URL, run.Ops, run.PID, run.Inbox, run.Profiles = server.URL, server.OpsURL, server.PID(), fixture.Inbox, c.profilesOf(server)
+		report, err = run.Run(ctx)
+		return err
+	})
+	return report, err
 }

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"time"
 
+	"parley/bench"
 	"parley/cluster/steward"
 	"parley/engine/id"
 )
@@ -17,34 +18,39 @@ type benchFailoverCmd struct {
 	Rate float64 `default:"250" help:"Messages a second of all conversations together."`
 }
 
-// Run connects customers to the first node and agents to the second, and kills the third after half of the time.
 func (c *benchFailoverCmd) Run(ctx context.Context, s streams) error {
 	run, err := c.scenario("failover", s, 400)
 	if err != nil {
 		return err
 	}
+	run.Rate = max(0, c.Rate)
+	return c.run(ctx, s, run, false, c.measure)
+}
+
+// measure connects customers to the first node and agents to the second, and kills the third after half of the time.
+func (c *benchFailoverCmd) measure(ctx context.Context, s streams, run bench.Chats) (report *bench.Report, err error) {
 	var nodes []*child
 	for _, name := range []string{"a", "b", "c"} {
 		args := []string{"--name", name, "--join", ""}
 		if len(nodes) > 0 {
 			args = []string{"--name", name, "--join", nodes[0].Gossip, "--keys", filepath.Join(nodes[0].Data, keysFolder)}
 		}
-		n, err := startServer(ctx, s, nil, args...)
+		n, err := startServer(s, run.Connections(), args...)
 		if err != nil {
-			return err
+			return nil, err
 		}
 		defer n.stop()
 		nodes = append(nodes, n)
 	}
-	if err := awaitBalance(ctx, nodes[0].OpsURL, run.Progress); err != nil {
+	run.Others, run.Kill = []string{nodes[1].URL}, nodes[2].Kill
+	err = nodes[1].During(ctx, func(ctx context.Context) error {
+		if err := nodes[0].During(ctx, func(ctx context.Context) error { return awaitBalance(ctx, nodes[0].OpsURL, run.Progress) }); err != nil {
+			return err
+		}
+		report, err = c.measureOn(ctx, nodes[0], run)
 		return err
-	}
-	if run.Token, err = nodes[0].administrator(ctx); err != nil {
-		return err
-	}
-	run.URL, run.Others, run.Dir, run.Rate, run.Audit = nodes[0].URL, []string{nodes[1].URL}, nodes[0].dir, max(0, c.Rate), true
-	run.Kill = func() { _ = nodes[2].process.Process.Kill() }
-	return c.run(ctx, s, run)
+	})
+	return report, err
 }
 
 // awaitBalance waits until three nodes have all shards, and each leads about a third of them.
@@ -60,9 +66,7 @@ func awaitBalance(ctx context.Context, ops string, progress func(stage string, d
 		for _, n := range status.Nodes {
 			held += n.Held
 		}
-		if progress != nil {
-			progress("copying shards", held, 3*id.Shards)
-		}
+		progress("copying shards", held, 3*id.Shards)
 		if held == 3*id.Shards && len(status.Moves) == 0 && status.Led == id.Shards &&
 			!slices.ContainsFunc(status.Nodes, func(n steward.NodeStatus) bool { return n.Leads < id.Shards/4 }) {
 			return nil

@@ -3,15 +3,16 @@ package main
 import (
 	"context"
 	"encoding/json"
+	"errors"
+	"fmt"
 	"net"
 
-	"parley/bench"
 	"parley/bench/floor"
 )
 
 // benchFloorCmd runs the reference relay in its own process, so that its CPU time can be measured.
 type benchFloorCmd struct {
-	Data string `required:""`
+	Data string `help:"Folder of the messages. Default: they are not stored."`
 }
 
 func (c *benchFloorCmd) Run(ctx context.Context, s streams) error {
@@ -25,13 +26,22 @@ func (c *benchFloorCmd) Run(ctx context.Context, s streams) error {
 	return floor.Serve(ctx, c.Data, l)
 }
 
-// measureFloor measures the reference relay for half of the duration with the same clients.
-func measureFloor(ctx context.Context, run bench.Chats, s streams) (*bench.Report, error) {
-	relay, err := startRelay(ctx, s)
-	if err != nil {
-		return nil, err
+// onRelay measures a new reference relay.
+func onRelay[R benchReport](ctx context.Context, s streams, progress func(stage string, done, of int), measure func(context.Context, *child) (R, error)) (report R, err error) {
+	progress("the reference relay:", 0, 0)
+	relay, err := startChild(s, "the process", nil, []string{"bench", "floor"})
+	if err == nil {
+		defer relay.stop()
+		err = relay.During(ctx, func(ctx context.Context) (err error) {
+			if report, err = measure(ctx, relay); err == nil && !report.OK() {
+				report.Write(s.Err)
+				err = errors.New("messages were lost, duplicated or out of order")
+			}
+			return err
+		})
 	}
-	defer relay.stop()
-	run.URL, run.PID, run.Duration, run.Fixture = relay.URL, relay.pid(), run.Duration/2, bench.NewFixture(run.Conversations)
-	return run.Run(ctx)
+	if err != nil {
+		err = fmt.Errorf("the reference relay: %w", err)
+	}
+	return report, err
 }

@@ -5,6 +5,7 @@ import (
 	"encoding/binary"
 	"errors"
 	"fmt"
+	"io"
 	"path/filepath"
 	"time"
 
@@ -37,6 +38,9 @@ func (c *benchHistoryCmd) Run(ctx context.Context, s streams) (err error) {
 	if c.Quick {
 		c.Conversations, c.Queries = min(c.Conversations, 2000), min(c.Queries, 20)
 	}
+	if err := c.prepare(c.Data == ""); err != nil {
+		return err
+	}
 	corpus, err := bench.Corpus(c.Corpus)
 	if err != nil {
 		return err
@@ -46,11 +50,8 @@ func (c *benchHistoryCmd) Run(ctx context.Context, s streams) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, remove()) }()
-	run := bench.History{Conversations: c.Conversations, Corpus: corpus, Until: wallClock(), Span: pastSpan, Queries: c.Queries, Commit: thisBuild().Commit, Progress: progressOn(s.Err)}
-	if run.Progress == nil {
-		run.Progress = func(string, int, int) {}
-	}
-	var report *bench.HistoryReport
+	run := bench.History{Conversations: c.Conversations, Corpus: corpus, Until: wallClock(), Span: pastSpan, Queries: c.Queries, Commit: thisBuild().Commit, Progress: bench.ProgressOn(s.Err)}
+	var report historyReport
 	if _, err := serveHistory(ctx, s, dir, !c.Again, run, func(n *node, run bench.History) (err error) {
 		report, err = c.measure(ctx, n, run)
 		return err
@@ -72,19 +73,38 @@ func (c *benchHistoryCmd) Run(ctx context.Context, s streams) (err error) {
 	return nil
 }
 
+// historyReport adds the profile to the report.
+type historyReport struct {
+	*bench.HistoryReport
+	bench.Profile
+}
+
+func (r historyReport) Write(w io.Writer) {
+	r.HistoryReport.Write(w)
+	r.Profile.Write(w)
+}
+
 // measure writes the conversations and asks for them.
-func (c *benchHistoryCmd) measure(ctx context.Context, n *node, run bench.History) (*bench.HistoryReport, error) {
+func (c *benchHistoryCmd) measure(ctx context.Context, n *node, run bench.History) (report historyReport, err error) {
 	past := &bench.Past{Config: n.actors.Config(), Corpus: run.Corpus, Until: run.Until, Span: run.Span, Count: c.Conversations}
 	began := time.Now()
 	if !c.Again {
 		if err := n.remember(ctx, past, run.Progress); err != nil {
-			return nil, err
+			return report, err
 		}
 	}
 	filled := time.Since(began)
-	report, err := run.Run(ctx)
+	ask := func() (err error) {
+		report.HistoryReport, err = run.Run(ctx)
+		return err
+	}
+	if c.Profile == "" {
+		err = ask()
+	} else {
+		report.Profile, err = bench.ProfileSelf(c.Profile, ask)
+	}
 	if err != nil {
-		return nil, err
+		return report, err
 	}
 	report.FillSeconds, report.TextBytes, report.SearchBytes = filled.Seconds(), past.Text, int64(n.texts.Status().Bytes)
 	return report, nil

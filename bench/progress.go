@@ -1,0 +1,45 @@
+package bench
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"time"
+
+	"github.com/cheggaaa/pb/v3"
+
+	"parley/ops"
+)
+
+// ProgressOn returns a function that shows the stages of a run: each as a bar on a terminal, and as a line elsewhere.
+func ProgressOn(w io.Writer) func(stage string, done, of int) {
+	var bar *pb.ProgressBar
+	terminal, current := ops.IsTerminal(w), ""
+	return func(stage string, done, of int) {
+		if stage != current {
+			if bar != nil {
+				bar.Finish()
+			}
+			if current, bar = stage, nil; terminal && of > 0 {
+				bar = pb.New(of).SetWriter(w).Set("prefix", stage+" ").Start()
+			} else {
+				fmt.Fprintln(w, stage)
+			}
+		}
+		if bar != nil {
+			if bar.SetCurrent(int64(done)); done >= of {
+				bar.Finish()
+			}
+		}
+	}
+}
+
+// rest waits for a duration, and reports each second of it.
+func rest(ctx context.Context, d time.Duration, stage string, progress func(stage string, done, of int)) {
+	end, seconds := time.Now().Add(d), int(d.Seconds())
+	for done := 0; time.Until(end) > 0 && ctx.Err() == nil; done++ {
+		progress(stage, done, seconds)
+		pause(ctx, min(time.Second, time.Until(end)))
+	}
+	progress(stage, seconds, seconds)
+}

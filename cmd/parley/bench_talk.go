@@ -1,0 +1,229 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"net/url"
+	"os"
+	"strings"
+	"time"
+
+	"parley/bench"
+)
+
+// talkFlags are the flags of the scenarios in which customers and agents talk.
+type talkFlags struct {
+	Conversations int           `default:"${conversations=100}" help:"Conversations at the same time."`
+	Duration      time.Duration `default:"${duration=20s}" help:"How long to send messages."`
+	Corpus        string        `help:"Dialogues to replay, as NDJSON, optionally gzipped. Default: twelve built-in ones." placeholder:"FILE"`
+	roundFlags
+}
+
+// floorFlag is the flag of the scenarios that the reference relay can play.
+type floorFlag struct {
+	Floor *bool `negatable:"" help:"Also measure a relay that only writes messages to the disk and passes them on, before and after the server, and compare. Default: unless the server is given with --url or has too few agents."`
+}
+
+func (f floorFlag) floor(otherwise bool) bool {
+	if f.Floor == nil {
+		return otherwise
+	}
+	return *f.Floor
+}
+
+// The most that --quick measures.
+const (
+	quickConversations = 100
+	quickDuration      = 5 * time.Second
+)
+
+// scenario checks the flags and returns a scenario without its server. lines is the number of messages of each dialogue, 0 for its own.
+func (c *talkFlags) scenario(name string, s streams, lines int) (run bench.Chats, err error) {
+	if c.Conversations < 1 || c.Duration <= 0 {
+		return run, usageError{fmt.Errorf("bench %s: --conversations and --duration must be greater than 0", name)}
+	}
+	run = bench.Chats{Scenario: name, Conversations: c.Conversations, Duration: c.Duration, Dir: os.TempDir(), Commit: thisBuild().Commit,
+		Progress: bench.ProgressOn(s.Err), Audit: true}
+	if c.Quick {
+		run.Conversations, run.Duration = min(run.Conversations, quickConversations), min(run.Duration, quickDuration)
+	}
+	if run.Corpus, err = bench.Corpus(c.Corpus); err != nil {
+		return run, err
+	}
+	if lines > 0 {
+		run.Corpus = bench.Lengthen(run.Corpus, lines)
+	}
+	return run, nil
+}
+
+// run measures all rounds and writes the report. The reference relay has half of the duration each time.
+func (c *talkFlags) run(ctx context.Context, s streams, run bench.Chats, floor bool, measure func(context.Context, streams, bench.Chats) (*bench.Report, error)) error {
+	if err := bench.EnoughHandles(run.Connections()); err != nil {
+		return err
+	}
+	if err := c.prepare(run.URL == "" || floor); err != nil {
+		return err
+	}
+	var relay func() (*bench.Report, error)
+	if floor {
+		relay = func() (*bench.Report, error) {
+			return onRelay(ctx, s, run.Progress, func(ctx context.Context, relay *child) (*bench.Report, error) {
+				run := run
+				run.URL, run.PID, run.Duration, run.Relay, run.Audit = relay.URL, relay.PID(), run.Duration/2, true, false
+				report, err := run.Run(ctx)
+				if err == nil && report.Failed > 0 {
+					err = errors.New(report.FirstFault)
+				}
+				return report, err
+			})
+		}
+	}
+	next := c.announce(run.Progress)
+	report, err := bench.Interleave(c.Rounds, func() (*bench.Report, error) {
+		next()
+		return measure(ctx, s, run)
+	}, relay)
+	if err != nil {
+		return err
+	}
+	return c.tell(s, report)
+}
+
+// measureNew measures a new server.
+func (c *talkFlags) measureNew(ctx context.Context, s streams, run bench.Chats) (*bench.Report, error) {
+	server, err := startServer(s, run.Connections(), "--join", "")
+	if err != nil {
+		return nil, err
+	}
+	defer server.stop()
+	run.PID = server.PID()
+	return c.measureOn(ctx, server, run)
+}
+
+func (c *talkFlags) measureOn(ctx context.Context, server *child, run bench.Chats) (report *bench.Report, err error) {
+	err = server.During(ctx, func(ctx context.Context) error {
+		if run.Token, err = server.administrator(ctx); err != nil {
+			return err
+		}
+		profiles := c.profilesOf(server)
+		run.URL, run.Begun = server.URL, func() { profiles.Start(ctx, run.Duration) }
+		if report, err = run.Run(ctx); err == nil {
+			report.Profile, err = profiles.Finish(ctx)
+		}
+		return err
+	})
+	return report, err
+}
+
+type benchChatsCmd struct {
+	talkFlags
+	floorFlag
+	Lines int     `help:"Messages of each dialogue. Default: as many as it has." placeholder:"N"`
+	Rate  float64 `help:"Messages a second of all conversations together, by a schedule. Default: each is sent when the last one has arrived." placeholder:"N"`
+	URL   string  `help:"Server to measure. Default: start one with a temporary data folder." placeholder:"URL"`
+	Token string  `help:"Session token of an administrator of that server." env:"PARLEY_TOKEN"`
+}
+
+func (c *benchChatsCmd) check() error {
+	at, err := url.Parse(c.URL)
+	switch {
+	case c.URL != "" && (err != nil || at.Host == "" || at.Scheme != "http" && at.Scheme != "https"):
+		return errors.New("bench chats: --url must be an address such as http://127.0.0.1:8080")
+	case c.URL != "" && c.Token == "":
+		return errors.New("bench chats: --url also needs --token, the session token of an administrator of that server")
+	case c.Lines < 0 || c.Lines == 1:
+		return errors.New("bench chats: --lines must be 2 or more")
+	case c.Rate < 0:
+		return errors.New("bench chats: --rate must be greater than 0")
+	case c.URL != "" && c.Profile != "":
+		return errors.New("bench chats: --profile needs a server of its own, without --url")
+	}
+	return nil
+}
+
+func (c *benchChatsCmd) Run(ctx context.Context, s streams) error {
+	if err := c.check(); err != nil {
+		return usageError{err}
+	}
+	run, err := c.scenario("chats", s, c.Lines)
+	if err != nil {
+		return err
+	}
+	if run.Rate = c.Rate; c.URL == "" {
+		return c.run(ctx, s, run, c.floor(true), c.measureNew)
+	}
+	run.URL, run.Token = strings.TrimSuffix(c.URL, "/"), c.Token
+	server := bench.Remote{URL: run.URL, Token: run.Token}
+	if err := server.Check(ctx); err != nil {
+		return fmt.Errorf("bench chats: %w", err)
+	}
+	return c.run(ctx, s, run, c.floor(false), func(ctx context.Context, _ streams, run bench.Chats) (report *bench.Report, err error) {
+		err = server.During(ctx, func(ctx context.Context) error {
+			report, err = run.Run(ctx)
+			return err
+		})
+		return report, err
+	})
+}
+
+type benchRoutingCmd struct {
+	talkFlags
+	floorFlag
+	Agents int     `help:"Agents, each with room for one conversation. With fewer than conversations, customers wait. Default: one for each conversation." placeholder:"N"`
+	Rate   float64 `help:"Conversations that start in a second, by a schedule. Default: each starts when the customer's last one has ended." placeholder:"N"`
+	Lines  int     `default:"1" help:"Messages of each conversation. With 2 or more, the time to the offer is compared with that of an acknowledgement."`
+}
+
+func (c *benchRoutingCmd) Run(ctx context.Context, s streams) error {
+	if c.Agents < 0 || c.Rate < 0 || c.Lines < 1 {
+		return usageError{errors.New("bench routing: --agents, --rate and --lines must be greater than 0")}
+	}
+	run, err := c.scenario("routing", s, c.Lines)
+	if err != nil {
+		return err
+	}
+	if run.Agents, run.StartRate = c.Agents, c.Rate; c.Agents == 0 {
+		run.Agents = run.Conversations
+	}
+	return c.run(ctx, s, run, c.floor(run.Agents >= run.Conversations), c.measureNew) // nobody waits at the relay
+}
+
+type benchFanoutCmd struct {
+	talkFlags
+	floorFlag
+	Watchers int `default:"3" help:"Supervisors who follow each conversation, and the figures of queues and agents."`
+	Invited  int `default:"2" help:"Agents who are invited to each conversation, at most 5."`
+}
+
+func (c *benchFanoutCmd) Run(ctx context.Context, s streams) error {
+	if c.Watchers < 0 || c.Invited < 0 || c.Invited > 5 || c.Watchers+c.Invited == 0 {
+		return usageError{errors.New("bench fanout: --invited must be 0 to 5 and --watchers 0 or more, and not both 0")}
+	}
+	run, err := c.scenario("fanout", s, 400)
+	if err != nil {
+		return err
+	}
+	run.Watchers, run.Invited = c.Watchers, c.Invited
+	return c.run(ctx, s, run, c.floor(true), c.measureNew)
+}
+
+type benchMixedCmd struct {
+	talkFlags
+	Speed float64 `default:"20" help:"How many times faster than real people everybody acts. At 20, three minutes are an hour."`
+}
+
+func (c *benchMixedCmd) Run(ctx context.Context, s streams) error {
+	if c.Speed <= 0 {
+		return usageError{errors.New("bench mixed: --speed must be greater than 0")}
+	}
+	run, err := c.scenario("mixed", s, 0)
+	if err != nil {
+		return err
+	}
+	if c.Quick {
+		run.Duration = min(c.Duration, 4*quickDuration) // a conversation takes several seconds
+	}
+	run.Mixed, run.Rate = true, float64(run.Conversations)*c.Speed/bench.MixedPace.Seconds()
+	return c.run(ctx, s, run, false, c.measureNew)
+}
