@@ -35,7 +35,7 @@ var owners = map[string][]string{
 	"go.etcd.io/raft":                       {"cluster/replica"},
 	"github.com/hashicorp/memberlist":       {"cluster/member"},
 	"github.com/alecthomas/kong":            {"cmd/parley"},
-	"github.com/gorilla/websocket":          {"gateway", "client", "bench/floor"},
+	"github.com/gorilla/websocket":          {"gateway", "client", "bench/floor", "bench/peers"},
 	"github.com/goccy/go-yaml":              {"config"},
 	"github.com/prometheus/client_golang":   {"ops", "actors", "cluster", "gateway", "mail", "cmd/parley"},
 	"github.com/danielgtaylor/huma":         {"gateway"},

@@ -1,0 +1,161 @@
+package bench
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"math/rand/v2"
+	"strconv"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"time"
+)
+
+// Side is one of the two people of a conversation.
+type Side int
+
+// The sides.
+const (
+	Customer Side = iota
+	Agent
+)
+
+// Protocol is what differs between the products that Pairs compares.
+type Protocol interface {
+	// Open sets up a conversation between a customer with a new connection and an agent, whose connection serves PerAgent conversations. They are
+	// opened one after the other, from number 0. got is called with the text of each message that a side receives, its own included, and does not block.
+	Open(ctx context.Context, number int, got func(at Side, text string)) (Send, error)
+
+	// Close ends all connections.
+	Close()
+}
+
+// Send sends a message and returns when the server has acknowledged it.
+type Send func(ctx context.Context, by Side, text string) error
+
+// Pairs is the scenario that any chat or message server can play: conversations that are set up beforehand and do not end. The two sides write in
+// turn, and a message counts when it is acknowledged and the other side has it.
+type Pairs struct {
+	Conversations int
+	WarmUp        time.Duration // before the measurement
+	Duration      time.Duration
+	Rate          float64       // as Chats.Rate
+	Patience      time.Duration // after which a message counts as lost
+	Corpus        []Dialogue
+	Progress      func(stage string, done, of int)
+}
+
+// pair is one conversation. Each text begins with the number of its message; the customer's are even.
+type pair struct {
+	number int
+	send   Send
+	all    *counters
+	next   [2]atomic.Int64 // the number that each side expects
+	came   chan struct{}
+}
+
+func (p *pair) got(at Side, text string) {
+	first, _, _ := strings.Cut(text, " ")
+	n, err := strconv.ParseInt(first, 10, 64)
+	if err != nil || Side(n%2) == at {
+		return // part of the setup, or the side's own message
+	}
+	switch next := p.next[at].Load(); {
+	case n < next:
+		p.all.note(&p.all.duplicated, "message %d of conversation %d came again", n, p.number)
+	case n > next:
+		p.all.note(&p.all.outOfOrder, "message %d of conversation %d came in the place of %d", n, p.number, next)
+	default:
+		p.next[at].Add(2)
+		select {
+		case p.came <- struct{}{}:
+		default:
+		}
+	}
+}
+
+// Run measures one server, whose CPU time is that of the given processes and their children. A report with faults is no error.
+func (c Pairs) Run(ctx context.Context, server Protocol, pids ...int) (*Report, error) {
+	defer server.Close()
+	all := &counters{}
+	pairs := make([]*pair, c.Conversations)
+	for i := range pairs {
+		p := &pair{number: i, all: all, came: make(chan struct{}, 1)}
+		p.next[Customer].Store(1)
+		due, cancel := context.WithTimeout(ctx, c.Patience)
+		send, err := server.Open(due, i, p.got)
+		if cancel(); err != nil {
+			return nil, fmt.Errorf("open conversation %d: %w", i+1, err)
+		}
+		p.send, pairs[i] = send, p
+		c.Progress("opening conversations", i+1, len(pairs))
+	}
+	talking, stop := context.WithCancel(ctx)
+	var measuring atomic.Bool
+	var messages atomic.Int64
+	ack, deliver := newLatencies(), newLatencies()
+	var wg sync.WaitGroup
+	for _, p := range pairs {
+		wg.Go(func() {
+			c.talk(ctx, talking, p, func(acked, delivered time.Duration) {
+				if measuring.Load() {
+					ack.add(acked)
+					deliver.add(delivered)
+					messages.Add(1)
+				}
+			})
+		})
+	}
+	rest(ctx, c.WarmUp, "warming up", c.Progress)
+	cpu, own, began := familyCPU(pids), OwnCPU(), time.Now()
+	measuring.Store(true)
+	rest(ctx, c.Duration, "talking", c.Progress)
+	measuring.Store(false)
+	rep := &Report{Conversations: c.Conversations, Seconds: time.Since(began).Seconds(), Messages: messages.Load()}
+	own, cpu = OwnCPU()-own, familyCPU(pids)-cpu
+	stop()
+	wg.Wait()
+	count := float64(rep.Messages)
+	rep.Rate, rep.ServerCPU, rep.ClientCPU = count/rep.Seconds, ratio(float64(cpu.Microseconds()), count), ratio(float64(own.Microseconds()), count)
+	rep.Ack, rep.Deliver = ack.quantiles(), deliver.quantiles()
+	if rep.Messages == 0 && all.firstFault() == "" {
+		all.note(&all.failed, "no message was completed in %v; a longer duration may help", c.Duration)
+	}
+	rep.tell(all)
+	return rep, ctx.Err()
+}
+
+// talk sends messages until talking ends or one of them fails.
+func (c Pairs) talk(ctx, talking context.Context, p *pair, done func(acked, delivered time.Duration)) {
+	turns := c.Corpus[p.number%len(c.Corpus)].Turns
+	every := Chats{Conversations: c.Conversations}.interval(c.Rate)
+	due := time.Now().Add(rand.N(every + 1))
+	for n := 0; talking.Err() == nil; n, due = n+1, due.Add(every) {
+		early := time.Until(due) > 0
+		if early && !pause(talking, time.Until(due)) {
+			return
+		}
+		sent := time.Now()
+		if every > 0 && !early {
+			sent = due
+		}
+		patient, cancel := context.WithTimeout(ctx, c.Patience)
+		err := p.send(patient, Side(n%2), strconv.Itoa(n)+" "+turns[n%len(turns)].Text)
+		acked := time.Since(sent)
+		if cancel(); err == nil {
+			_, err = await(ctx, p.came, c.Patience)
+		}
+		switch {
+		case ctx.Err() != nil:
+			return
+		case errors.Is(err, errPatience):
+			p.all.note(&p.all.lost, "message %d of conversation %d was acknowledged and never came", n, p.number)
+			return
+		case err != nil:
+			p.all.note(&p.all.failed, "message %d of conversation %d: %v", n, p.number, err)
+			return
+		}
+		done(acked, time.Since(sent))
+	}
+}

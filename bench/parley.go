@@ -1,0 +1,101 @@
+package bench
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"sync"
+
+	"parley/client"
+)
+
+// parley is the Protocol of the engine and of the reference relays.
+type parley struct {
+	url, inbox string
+	agents     map[string]*client.Conn // by id
+	conns      []*client.Conn
+	offers     chan offer
+	readers    sync.Map // by conversation: func(Side, string)
+}
+
+type offer struct{ conv, id, agent string }
+
+// Parley seats the agents for so many conversations at a server. Without the token of an administrator, the server is a reference relay.
+func Parley(ctx context.Context, url, token string, conversations int) (Protocol, error) {
+	stage, err := Chats{URL: url, Token: token, Relay: token == "", Conversations: conversations, Progress: func(string, int, int) {}}.prepare(ctx)
+	if err != nil {
+		return nil, err
+	}
+	p := &parley{url: url, inbox: stage.Inbox, agents: map[string]*client.Conn{}, offers: make(chan offer, 64)}
+	for _, token := range stage.Tokens {
+		var hello struct {
+			Self actor `json:"self"`
+		}
+		conn, err := client.Dial(ctx, url, map[string]any{"role": "agent", "token": token}, &hello, func(f client.Frame) { p.event(Agent, f) })
+		if err == nil {
+			p.agents[hello.Self.ID], p.conns = conn, append(p.conns, conn)
+			err = conn.Do(ctx, "presence", map[string]any{"state": "accepting"}, nil)
+		}
+		if err != nil {
+			p.Close()
+			return nil, fmt.Errorf("seat an agent: %w", err)
+		}
+	}
+	return p, nil
+}
+
+func (p *parley) event(at Side, f client.Frame) {
+	var body struct {
+		Text  string `json:"text"`
+		Offer string `json:"offer"`
+		Agent actor  `json:"agent"`
+		Row   row    `json:"row"`
+	}
+	if f.Ev != "message" && f.Ev != "offered" && f.Ev != "row" || json.Unmarshal(f.Body, &body) != nil {
+		return
+	}
+	o := offer{f.Conv, body.Offer, body.Agent.ID}
+	if to := body.Row.OfferedTo; to != nil {
+		o = offer{body.Row.Conv, body.Row.Offer, to.ID}
+	}
+	if o.id != "" {
+		select {
+		case p.offers <- o:
+		default:
+		}
+	} else if got, open := p.readers.Load(f.Conv); open && f.Ev == "message" {
+		got.(func(Side, string))(at, body.Text)
+	}
+}
+
+func (p *parley) Open(ctx context.Context, _ int, got func(Side, string)) (Send, error) {
+	hello := map[string]any{"role": "customer", "inbox": p.inbox, "secret": client.NewSecret()}
+	customer, err := client.Dial(ctx, p.url, hello, nil, func(f client.Frame) { p.event(Customer, f) })
+	if err != nil {
+		return nil, err
+	}
+	p.conns = append(p.conns, customer)
+	var started startAnswer
+	if err := customer.Do(ctx, "start", map[string]any{"text": "Hello"}, &started); err != nil {
+		return nil, err
+	}
+	var o offer
+	for o.conv != started.Conv {
+		select {
+		case o = <-p.offers:
+		case <-ctx.Done():
+			return nil, fmt.Errorf("offer: %w", ctx.Err())
+		}
+	}
+	p.readers.Store(o.conv, got)
+	sides := [2]*client.Conn{Customer: customer, Agent: p.agents[o.agent]}
+	return func(ctx context.Context, by Side, text string) error {
+		return sides[by].Do(ctx, "send", map[string]any{"conv": o.conv, "text": text}, nil)
+	}, sides[Agent].Do(ctx, "accept", map[string]any{"conv": o.conv, "offer": o.id}, nil)
+}
+
+func (p *parley) Close() {
+	for _, conn := range p.conns {
+		conn.Close()
+	}
+}

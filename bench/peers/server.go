@@ -1,0 +1,132 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"net"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"parley/bench"
+)
+
+// server is a product that is measured.
+type server struct {
+	name, stores string
+	start        starter
+}
+
+// starter starts the processes of a server, all on loopback, and returns its protocol.
+type starter func(context.Context, *site) (bench.Protocol, error)
+
+// site has the temporary folder and the processes of one round of one server.
+type site struct {
+	dir      string
+	log      *os.File
+	children []*bench.Child
+}
+
+// measure measures a new server. An error has the last lines that its processes have written.
+func (s server) measure(ctx context.Context, load bench.Pairs) (report *bench.Report, err error) {
+	at := &site{}
+	if at.dir, err = os.MkdirTemp("", "parley-peers-"); err != nil {
+		return nil, err
+	}
+	defer os.RemoveAll(at.dir)
+	if at.log, err = os.Create(filepath.Join(at.dir, "log")); err != nil {
+		return nil, err
+	}
+	defer at.log.Close()
+	defer func() {
+		for _, c := range slices.Backward(at.children) {
+			c.Stop()
+		}
+	}()
+	protocol, err := s.start(ctx, at)
+	if err == nil {
+		var pids []int
+		for _, c := range at.children {
+			pids = append(pids, c.PID())
+		}
+		err = at.during(ctx, func(ctx context.Context) (err error) {
+			report, err = load.Run(ctx, protocol, pids...)
+			return err
+		})
+	}
+	if err != nil && ctx.Err() == nil {
+		log, _ := os.ReadFile(at.log.Name())
+		lines := strings.Split(strings.TrimSpace(string(log)), "\n")
+		err = errors.Join(err, errors.New(strings.Join(lines[max(0, len(lines)-10):], "\n")))
+	}
+	return report, err
+}
+
+// during calls f, and ends it if any process stops.
+func (s *site) during(ctx context.Context, f func(context.Context) error) error {
+	for _, c := range s.children {
+		inner := f
+		f = func(ctx context.Context) error { return c.During(ctx, inner) }
+	}
+	return f(ctx)
+}
+
+// command returns a command that runs in the site's folder. It gets none of our variables, which could override its configuration.
+func (s *site) command(program string, args ...string) *exec.Cmd {
+	cmd := exec.Command(program, args...)
+	cmd.Dir, cmd.Env, cmd.Stdout, cmd.Stderr = s.dir, []string{"PATH=" + os.Getenv("PATH"), "HOME=" + s.dir}, s.log, s.log
+	return cmd
+}
+
+// start starts a process, and waits until ready returns nil.
+func (s *site) start(ctx context.Context, cmd *exec.Cmd, ready func() error) error {
+	name := filepath.Base(cmd.Path)
+	child, err := bench.StartChild(name, cmd)
+	if err != nil {
+		return err
+	}
+	s.children = append(s.children, child)
+	return s.during(ctx, func(ctx context.Context) error {
+		ctx, cancel := context.WithTimeout(ctx, time.Minute)
+		defer cancel()
+		for {
+			err := ready()
+			if err == nil {
+				return nil
+			}
+			select {
+			case <-time.After(50 * time.Millisecond):
+			case <-ctx.Done():
+				return fmt.Errorf("%s is not ready: %w", name, err)
+			}
+		}
+	})
+}
+
+// write writes a file into the site's folder.
+func (s *site) write(name, format string, args ...any) error {
+	return os.WriteFile(filepath.Join(s.dir, name), fmt.Appendf(nil, format, args...), 0o600)
+}
+
+// freeAddress returns an address on loopback at which nothing listens.
+func freeAddress() (*net.TCPAddr, error) {
+	l, err := net.Listen("tcp", "127.0.0.1:0")
+	if err != nil {
+		return nil, err
+	}
+	return l.Addr().(*net.TCPAddr), l.Close()
+}
+
+func listens(at *net.TCPAddr) func() error {
+	return func() error {
+		conn, err := net.DialTCP("tcp", nil, at)
+		if err != nil {
+			return err
+		}
+		return conn.Close()
+	}
+}

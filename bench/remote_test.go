@@ -1,0 +1,96 @@
+package bench
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"net/http"
+	"net/http/httptest"
+	"os/exec"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/gorilla/websocket"
+
+	"parley/gateway/protocol"
+)
+
+func wantError(t *testing.T, err error, text string) {
+	t.Helper()
+	if err == nil || !strings.Contains(err.Error(), text) {
+		t.Errorf("error %v, want %q", err, text)
+	}
+}
+
+func someChats(t *testing.T, url string) Chats {
+	t.Helper()
+	return Chats{URL: url, Relay: true, Conversations: 1, Duration: time.Hour, Patience: time.Hour, Pace: time.Second, Corpus: somePairs(t, 0).Corpus, Dir: t.TempDir()}
+}
+
+func TestARemoteServerThatStopsEndsTheRun(t *testing.T) {
+	t.Parallel()
+	url, stop := serveRelay(t, "")
+	run := someChats(t, url)
+	run.Begun = stop
+	wantError(t, Remote{URL: url}.During(t.Context(), func(ctx context.Context) error {
+		_, err := run.Run(ctx)
+		return err
+	}), "has stopped during the run")
+}
+
+func TestAChildThatStopsEndsTheRun(t *testing.T) {
+	child, err := StartChild("the server", exec.Command("sleep", "600"))
+	if err != nil {
+		t.Skip(err)
+	}
+	defer child.Stop()
+	other := errors.New("something else")
+	if err := child.During(t.Context(), func(context.Context) error { return other }); err != other {
+		t.Errorf("while it runs: %v", err)
+	}
+	wantError(t, child.During(t.Context(), func(ctx context.Context) error {
+		child.Kill()
+		<-ctx.Done()
+		return ctx.Err()
+	}), "the server has stopped during the run (signal: killed)")
+}
+
+// refusing returns the address of a server that refuses all REST requests, and every start of a conversation.
+func refusing(t *testing.T, code string) string {
+	t.Helper()
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.URL.Path != "/ws" {
+			http.Error(w, fmt.Sprintf(`{"code":%q}`, code), (&protocol.Error{Code: code}).Row().Status)
+			return
+		}
+		ws, err := (&websocket.Upgrader{}).Upgrade(w, r, nil)
+		if err != nil {
+			return
+		}
+		defer ws.Close()
+		for req := (protocol.Request{}); ws.ReadJSON(&req) == nil; {
+			answer := map[string]any{"re": req.ID, "ok": struct{}{}}
+			if req.Cmd == "start" {
+				answer = map[string]any{"re": req.ID, "error": map[string]any{"code": code}}
+			}
+			_ = ws.WriteJSON(answer)
+		}
+	}))
+	t.Cleanup(server.Close)
+	return server.URL
+}
+
+func TestAFullDiskEndsTheRun(t *testing.T) {
+	run := someChats(t, refusing(t, protocol.DiskFull))
+	for _, run.Relay = range []bool{false, true} { // refused while the queue is created, and while people talk
+		_, err := run.Run(t.Context())
+		wantError(t, err, "the disk of the server is full")
+	}
+	_, err := Crowd{URL: run.URL, Inbox: "inb", Connections: 1}.Run(t.Context())
+	wantError(t, err, "the disk of the server is full")
+}
+
+func TestTheTokenOfAnAgentIsRefused(t *testing.T) {
+	wantError(t, Remote{URL: refusing(t, protocol.Forbidden), Token: "agent"}.Check(t.Context()), "not an administrator's")
+}

@@ -1,0 +1,58 @@
+package bench
+
+import (
+	"context"
+	"slices"
+	"testing"
+)
+
+func TestMedianKeepsTheFaultsOfAllRounds(t *testing.T) {
+	got := Median([]*Report{
+		{Rate: 9, Messages: 90, Ack: Quantiles{P99: 1}},
+		{Rate: 1, Messages: 10, Ack: Quantiles{P99: 7}, Lost: 1, FirstFault: "gone", Freed: &Quantiles{P50: 4}},
+		{Rate: 2, Messages: 20, Ack: Quantiles{P99: 8}},
+	})
+	if got.Rate != 2 || got.Messages != 20 || got.Ack.P99 != 7 || got.Lost != 1 || got.FirstFault != "gone" || got.Freed.P50 != 4 || got.Watched != nil {
+		t.Errorf("%+v", got)
+	}
+}
+
+// rates returns reports with the given rates, one at each call.
+func rates(all ...float64) func() (*Report, error) {
+	return func() (*Report, error) {
+		r := &Report{Rate: all[0]}
+		all = all[1:]
+		return r, nil
+	}
+}
+
+func TestEachRoundIsComparedWithTheFloorBesideIt(t *testing.T) {
+	got, err := Interleave(3, rates(100, 150, 900), rates(100, 300, 700, 1300))
+	if err != nil {
+		t.Fatal(err)
+	}
+	var each []float64
+	for _, r := range got.Rounds {
+		each = append(each, r.RateOfFloor)
+	}
+	if !slices.Equal(each, []float64{0.5, 0.3, 0.9}) || got.RateOfFloor != 0.5 || got.Rate != 150 || got.Floor.Rate != 500 {
+		t.Errorf("rounds %v, %+v", each, got)
+	}
+}
+
+func TestCompareRotatesAndPairsRounds(t *testing.T) {
+	order := ""
+	server := func(name string, next func() (*Report, error)) Contender {
+		return Contender{Name: name, Measure: func(context.Context) (*Report, error) {
+			order += name
+			return next()
+		}}
+	}
+	got, err := Compare(t.Context(), 3, func(string, int, int) {}, server("e", rates(10, 20, 30)), server("f", rates(40, 40, 40)), server("p", rates(1, 10, 5)))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if peer := got.Servers[2]; order != "efpfpepef" || peer.EngineOfIt.Rate != 6 || peer.OfFloor.Rate != 0.125 {
+		t.Errorf("order %s, %+v", order, peer)
+	}
+}
