@@ -16,6 +16,7 @@ import (
 	"parley/engine/id"
 	"parley/engine/listing"
 	"parley/engine/msg/conv"
+	"parley/engine/spelling"
 )
 
 // maxContinuations is how many words of a segment the beginning of a word stands for, the first ones of the alphabet.
@@ -30,7 +31,7 @@ type lookup struct {
 // word is found by each of its lookups: as it is written, and by its stem in each language.
 type word []lookup
 
-// clause matches conversations with all of its words, and those that one of the traits finds.
+// clause matches conversations with all of its words, and those that one of the traits finds. A telephone number counts as a trait.
 type clause struct {
 	words  []word
 	traits []lookup
@@ -39,7 +40,10 @@ type clause struct {
 func (c *clause) empty() bool { return len(c.words)+len(c.traits) == 0 }
 
 func clauseOf(c *listing.Clause, spoken []string) (made clause) {
-	tokens := slices.DeleteFunc(wordsOf(c.Text), func(t *analysis.Token) bool { return t.Type == lastSign })
+	tokens := slices.DeleteFunc(wordsOf(c.Text), func(t *analysis.Token) bool { return t.Type == lastSign || t.Type == phone })
+	if tail, length := spelling.Phone(c.Text); tail != "" && length == len(c.Text) && !c.Names {
+		made.traits = append(made.traits, lookup{field: fieldWords, term: phoneMark + tail})
+	}
 	for n, token := range tokens {
 		begun := c.Begun && n == len(tokens)-1 && len(token.Term) > 1 || token.Type == analysis.Single
 		if c.Names {

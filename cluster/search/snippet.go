@@ -21,7 +21,7 @@ type span struct{ from, to int }
 func matches(text, language string, clauses []clause) (found []span, distinct int) {
 	var words []word
 	for _, c := range clauses {
-		words = append(words, c.words...)
+		words = append(append(words, c.words...), c.traits)
 	}
 	matched := make([]bool, len(words))
 	mark := func(field string, term []byte, from, to int) {

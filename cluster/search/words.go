@@ -79,11 +79,32 @@ var (
 // thus found everywhere as the beginning of a token.
 const lastSign analysis.TokenType = 100
 
+// phone is the type of a token that stands for a telephone number, however it is written. The groups of its digits are words too.
+const phone analysis.TokenType = 101
+
+// phoneMark begins the term of a telephone number. No word begins so.
+const phoneMark = "+"
+
+// phonesOf returns the telephone numbers of a text.
+func phonesOf(text string) (all analysis.TokenStream) {
+	for at := 0; at < len(text); at++ {
+		if text[at] < '0' || text[at] > '9' {
+			continue
+		}
+		tail, length := spelling.Phone(text[at:])
+		if tail != "" {
+			all = append(all, &analysis.Token{Term: []byte(phoneMark + tail), Start: at, End: at + length, Type: phone})
+		}
+		at += length
+	}
+	return all
+}
+
 // wordsOf splits a text into words as they are written, in lower case and without accents. Chinese, Japanese and Korean have no spaces, so
 // two characters that stand side by side are a word. Start and End are positions in the text.
 func wordsOf(text string) analysis.TokenStream {
-	apart := []byte(text)
-	for i, b := range apart { // the tokenizer keeps shop.example and invoice_2026.pdf together
+	apart := []byte(strings.ReplaceAll(text, "’", "   ")) // as many bytes
+	for i, b := range apart {                             // the tokenizer keeps shop.example and invoice_2026.pdf together
 		if b == '.' || b == '_' || b == ':' || b == '\'' {
 			apart[i] = ' '
 		}
@@ -102,7 +123,7 @@ func wordsOf(text string) analysis.TokenStream {
 			}
 		}
 	}
-	return kept
+	return append(kept, phonesOf(text)...)
 }
 
 // whole adds what the tokenizer leaves out: Thai and other texts without spaces, which are split like Chinese, and digits of full width.

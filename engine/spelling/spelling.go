@@ -56,13 +56,17 @@ func Search(s string) string {
 	if !strings.ContainsFunc(s, func(r rune) bool { return r > unicode.MaxASCII }) {
 		return s
 	}
-	return strings.Map(func(r rune) rune {
+	return plainLetters.Replace(strings.Map(func(r rune) rune {
 		if unicode.Is(unicode.Mn, r) {
 			return -1
 		}
 		return r
-	}, norm.NFKD.String(Clean(s)))
+	}, norm.NFKD.String(Clean(s))))
 }
+
+// plainLetters replaces what Unicode does not split into a letter and an accent, by what people type whose keyboard lacks it. The pages have
+// the same list (web/console/format/text.ts).
+var plainLetters = strings.NewReplacer("ł", "l", "ø", "o", "đ", "d", "ð", "d", "ħ", "h", "ı", "i", "ß", "ss", "æ", "ae", "œ", "oe", "þ", "th", "ς", "σ", "’", "'")
 
 // Email returns what e-mail addresses are compared by: the address alone when a name stands before it (Anna
 // <anna@example.org>), in lower case, with an international domain in its own letters. It does not judge the address.

@@ -25,6 +25,10 @@ func TestSameToAPerson(t *testing.T) {
 		{"plus sign", spelling.Email, "anna+shop@example.org", "anna@example.org", false},
 		{"marks of direction", spelling.Clean, "\u202aAnna\u202c", "Anna", true},
 		{"joiner inside a Persian word", spelling.Clean, "\u0645\u06cc\u200c\u062e\u0648\u0627\u0647\u0645", "\u0645\u06cc\u062e\u0648\u0627\u0647\u0645", false},
+		{"letters with a stroke", spelling.Search, "Łukasz Søren Đorđe Işıl", "lukasz soren dorde isil", true},
+		{"letters that stand for two", spelling.Search, "Straße Ærø Œuvre", "STRASSE aero oeuvre", true},
+		{"final sigma", spelling.Search, "Νίκος", "ΝΙΚΟΣ", true},
+		{"apostrophe of a phone's keyboard", spelling.Search, "O’Brien", "o'brien", true},
 		{"case of a name", spelling.Clean, "anna", "Anna", false},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -51,6 +55,17 @@ func TestPlainAddressesStay(t *testing.T) {
 	for _, s := range []string{"anna@example.org", "o'neil+x_1%@mail.example.co.uk", "anna@b\u00fccher.example", "a@under_score.example", "no address", "", "@", "a@"} {
 		if got := spelling.Email(s); got != s {
 			t.Errorf("%q becomes %q", s, got)
+		}
+	}
+}
+
+func TestPhone(t *testing.T) {
+	for s, want := range map[string]string{
+		"+49 170 1234567": "701234567", "0170/123 45 67, thanks": "701234567", "+49 (0) 170-1234567.": "701234567", "(030) 555.0100": "305550100",
+		"12345678": "", "12345 - 67890": "", "call 01701234567": "", "": "",
+	} {
+		if got, _ := spelling.Phone(s); got != want {
+			t.Errorf("Phone(%q) = %q, want %q", s, got, want)
 		}
 	}
 }

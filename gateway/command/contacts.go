@@ -29,6 +29,7 @@ const maxSearched = 2_000
 func findContacts(ctx context.Context, x *Exec, b *protocol.FindContacts) (*protocol.ContactsOK, *protocol.Error) {
 	var r reader
 	limit := r.pageLimit(b.Limit)
+	r.limitText("query", b.Query, maxListText)
 	if r.err != nil {
 		return nil, r.err
 	}
@@ -36,7 +37,7 @@ func findContacts(ctx context.Context, x *Exec, b *protocol.FindContacts) (*prot
 	ok, seen := &protocol.ContactsOK{Contacts: []protocol.ContactRow{}}, map[string]bool{}
 	after, most := b.After, listing.MaxLimit
 	for range maxSearched / listing.MaxLimit {
-		page, err := x.list(ctx, &protocol.List{After: after, Limit: &most})
+		page, err := x.list(ctx, &protocol.List{Text: b.Query, After: after, Limit: &most})
 		if err != nil {
 			return nil, err
 		}

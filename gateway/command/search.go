@@ -109,7 +109,7 @@ type term struct {
 
 var filters = []string{"from", "queue", "status", "label", "is", "before", "after"}
 
-// nextTerm cuts the first term off a text. A value in quotes may contain spaces. A quote without its end reaches to the end of the text.
+// nextTerm cuts the first term off a text. A value in quotes, and a telephone number, may contain spaces. A quote without its end reaches to the end of the text.
 func nextTerm(text string) (t term, rest string) {
 	if name, value, found := strings.Cut(text, ":"); found && slices.Contains(filters, strings.ToLower(name)) {
 		t.filter, text = strings.ToLower(name), value
@@ -119,11 +119,16 @@ func nextTerm(text string) (t term, rest string) {
 		t.value, t.begun = value, !closed
 		return t, strings.TrimSpace(rest)
 	}
-	end := strings.IndexFunc(text, unicode.IsSpace)
+	from := 0
+	if tail, length := spelling.Phone(text); tail != "" && t.filter == "" {
+		from = length
+	}
+	end := strings.IndexFunc(text[from:], unicode.IsSpace)
 	if end < 0 {
 		t.value, t.begun = text, true
 		return t, ""
 	}
+	end += from
 	t.value = text[:end]
 	return t, strings.TrimSpace(text[end:])
 }

@@ -5,9 +5,12 @@ export function oneLine(text: string): string {
   return unmarked(text).replace(/\s+/g, ' ').trim();
 }
 
-/** Without case, accents and width, as people type. */
+/** Letters that Unicode does not split into a letter and an accent: engine/spelling has the same list. */
+const PLAIN: Readonly<Record<string, string>> = { ł: 'l', ø: 'o', đ: 'd', ð: 'd', ħ: 'h', ı: 'i', ß: 'ss', æ: 'ae', œ: 'oe', þ: 'th', ς: 'σ', '’': "'" };
+
+/** Without case, accents and width, as people type. The server compares texts by the same rule. */
 export function fold(text: string): string {
-  return text.normalize('NFKD').replace(/\p{M}/gu, '').toLocaleLowerCase();
+  return text.normalize('NFKD').replace(/\p{Mn}/gu, '').toLowerCase().replace(/[^ -~]/g, (letter) => PLAIN[letter] ?? letter);
 }
 
 /** The number of code points, to which the limit of 10,000 applies. */

@@ -1,4 +1,5 @@
 import type { Action, Canned, Connection } from '@parley/client';
+import { fold } from '../format/text';
 import { UNDO_MS } from './commands';
 
 /** For how long what was read is good enough to choose from. */
@@ -10,8 +11,7 @@ const PATIENCE_MS = 2_000;
 /** More than a person looks through: with more than so many responses, each letter asks the server. */
 const PAGE = 200;
 
-/** What texts are compared by: engine/spelling has the same rule. */
-const folded = (text: string) => text.trim().toLowerCase().normalize('NFKD').replace(/\p{Mn}/gu, '');
+const folded = (text: string) => fold(text.trim());
 
 /** Those that match a word: short names first that begin with it, then those that have it, then texts. The order among them stays. */
 export function matching(all: readonly Canned[], word: string): Canned[] {
