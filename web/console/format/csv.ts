@@ -1,10 +1,16 @@
 import { save } from '../../kit/save';
 import type { Live } from '../live/live';
 
+/**
+ * The places at which a spreadsheet may begin a cell with a formula. Where its separator is the semicolon, as in most of Europe, it
+ * ignores the quotes of our cells and splits them at semicolons and line breaks.
+ */
+const FORMULA = /(^|[;\t\r\n])(?=['" ]*[=+\-@])/g;
+
 /** Rows as CSV. A text that a spreadsheet would take for a formula is escaped. */
 export function csv(rows: readonly (readonly (string | number)[])[]): string {
   const cell = (value: string | number) => {
-    const text = typeof value === 'string' && /^[=+\-@\t\r]/.test(value) ? `'${value}` : String(value);
+    const text = typeof value === 'string' ? value.replace(FORMULA, "$1'") : String(value);
     return /[",\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
   };
   return rows.map((row) => row.map(cell).join(',')).join('\r\n') + '\r\n';

@@ -1,7 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { clock, day, dayOf, size, stamp } from './clock';
 import { csv } from './csv';
-import { colour, initials, length } from './text';
+import { unescaped } from './readcsv';
+import { colour, fold, initials, length } from './text';
 
 test.each([
   [-5, '0:00'], [0, '0:00'], [8_400, '0:08'], [161_000, '2:41'], [3_599_999, '59:59'], [3_600_000, '1:00 h'], [7_865_000, '2:11 h'],
@@ -34,9 +35,19 @@ test('a table for a spreadsheet', () => {
   expect(csv([['Queue', 'Waiting'], ['Sales, DE', 2], ['=1+1 "x"', -3]])).toBe('Queue,Waiting\r\n"Sales, DE",2\r\n"\'=1+1 ""x""",-3\r\n');
 });
 
+test.each(['Sales;=1+1', 'a\n@SUM(A1)', 'a\t+1', ' =1', 'a;"=1"', "'=1", 'Hello\r\n- one\r\n- two'])('%j has no formula whatever the separator, and is read back as it was', (text) => {
+  const file = csv([['x', text]]);
+  expect(file.split(/[,;\t\r\n]/).filter((cell) => /^[" ]*[=+\-@]/.test(cell))).toEqual([]);
+  expect(unescaped(file.slice(2, -2).replace(/^"(.*)"$/s, '$1').replaceAll('""', '"'))).toBe(text);
+});
+
 test('a day reaches from midnight to midnight, however long it is', () => {
   const noon = new Date(2026, 2, 29, 12).getTime();
   const { from, to } = dayOf(noon);
   expect([new Date(from).getHours(), new Date(to).getHours(), new Date(to).getDate()]).toEqual([0, 0, 30]);
   expect(dayOf(to)).toMatchObject({ from: to });
+});
+
+test('names are compared without letters that a keyboard may lack', () => {
+  expect(fold('Łukasz Weißenfels-Søren O’Brien Işıl Νίκος')).toBe("lukasz weissenfels-soren o'brien isil νικοσ");
 });

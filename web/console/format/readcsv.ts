@@ -60,4 +60,4 @@ function split(text: string, sign: string): string[][] {
 }
 
 /** A cell as it was before csv() kept a spreadsheet from taking it for a formula. */
-export const unescaped = (cell: string) => cell.replace(/^'(?=[=+\-@\t\r])/, '');
+export const unescaped = (cell: string) => cell.replace(/(^|[;\t\r\n])'(?=['" ]*[=+\-@])/g, '$1');
