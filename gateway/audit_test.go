@@ -159,3 +159,35 @@ func TestAuditHasRemovalsAndDisplayLinks(t *testing.T) {
 		}
 	})
 }
+
+// Changes of what the whole team uses are listed with the name of that time. What somebody keeps for themselves is not.
+func TestAuditHasArticlesAndWhatIsShared(t *testing.T) {
+	withLists(t, func(r *rig) {
+		supervisor := r.as(command.Supervisor)
+		do := func(cmd string, body any) answer {
+			t.Helper()
+			time.Sleep(15 * time.Second) // the index writes in between
+			a := r.call(supervisor, cmd, body)
+			if a.status != 200 {
+				t.Fatalf("%s: %s", cmd, a.body)
+			}
+			return a
+		}
+		article := must[protocol.OfArticle](t, do("put_article", protocol.PutArticle{Article: protocol.Article{Title: "Returns", Text: "Send it back."}}))
+		do("put_article", protocol.PutArticle{ID: article.Article, Article: protocol.Article{Title: "Refunds", Text: "Send it back."}})
+		do("delete_article", article)
+		view := must[protocol.OfView](t, do("put_view", protocol.PutView{Name: "Mine", Query: "status=open"}))
+		view = must[protocol.OfView](t, do("put_view", protocol.PutView{View: view.View, Name: "Ours", Query: "status=open", Shared: true}))
+		do("delete_view", view)
+		do("put_answer", map[string]any{"short": "own", "text": "Hello", "scope": "own"})
+		do("put_answer", map[string]any{"short": "hi", "text": "Hello", "scope": "queue", "queue": id.Format(id.Queue, gatewaytest.Queue)})
+		var got []string
+		for _, e := range must[protocol.AuditOK](t, r.call(r.as(command.Administrator), "audit", protocol.Audit{Kind: "content"})).Entries {
+			got = append(got, fmt.Sprint(e.By.Name, " ", e.Did, " ", e.Object.Kind, " ", e.Object.Name))
+		}
+		want := "[Sofia made answer hi Sofia deleted view Ours Sofia made view Ours Sofia deleted article Refunds Sofia changed article Refunds Sofia made article Returns]"
+		if fmt.Sprint(got) != want {
+			t.Errorf("got %v, want %s", got, want)
+		}
+	})
+}

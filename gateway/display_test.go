@@ -57,3 +57,25 @@ func TestWallDisplay(t *testing.T) {
 		}
 	})
 }
+
+// A display has the satisfaction of the day and that of the last hour (F71).
+func TestWallDisplayHasTheRatingsOfTheLastHour(t *testing.T) {
+	withLists(t, func(r *rig) {
+		for n, score := range []string{"bad", "good"} {
+			time.Sleep(61 * time.Minute)
+			r.backend.Connect(gatewaytest.Ana)
+			customer := visitor(byte(n + 1))
+			c := must[protocol.StartOK](t, r.call(customer, "start", protocol.Start{Text: "Hello"})).Conv
+			must[protocol.Empty](t, r.call(r.as(command.Agent), "pick", protocol.OfConv{Conv: c}))
+			must[protocol.SendOK](t, r.call(r.as(command.Agent), "send", protocol.Send{Conv: c, Text: "Hello."}))
+			must[protocol.Empty](t, r.call(customer, "end", protocol.OfConv{Conv: c}))
+			must[protocol.Empty](t, r.call(customer, "rate", protocol.Rate{Conv: c, Score: score}))
+		}
+		team := protocol.Team{Queues: []string{id.Format(id.Queue, gatewaytest.Queue)}}
+		link := must[protocol.LinkOK](t, r.call(r.as(command.Supervisor), "make_display", team)).Link
+		ok := must[protocol.DisplayOK](t, r.call("", "display", protocol.Display{Link: link, Queues: team.Queues}))
+		if ok.Satisfaction != (protocol.Share{Count: 1, Of: 2}) || ok.LastHour != (protocol.Share{Count: 1, Of: 1}) {
+			t.Errorf("today %+v, in the last hour %+v", ok.Satisfaction, ok.LastHour)
+		}
+	})
+}

@@ -274,5 +274,27 @@ func TestReceiptsComeInPages(t *testing.T) {
 		if fmt.Sprint(got) != fmt.Sprint(want) {
 			t.Errorf("receipts of %v, want %v", got, want)
 		}
+
+		all := must[protocol.ErasuresOK](t, r.call(supervisor, "erasures", protocol.Erasures{})).Erasures
+		for _, c := range []struct {
+			q    protocol.Erasures
+			want []string
+		}{
+			{protocol.Erasures{Number: all[3].Number}, want[3:4]},
+			{protocol.Erasures{Since: all[2].At, Until: all[0].At}, want[1:3]},
+			{protocol.Erasures{Who: all[0].By.ID}, want},
+			{protocol.Erasures{Who: id.Format(id.Agent, id.ID{9})}, nil},
+		} {
+			got = nil
+			for _, e := range must[protocol.ErasuresOK](t, r.call(supervisor, "erasures", c.q)).Erasures {
+				got = append(got, e.Conv)
+			}
+			if fmt.Sprint(got) != fmt.Sprint(c.want) {
+				t.Errorf("%+v finds %v, want %v", c.q, got, c.want)
+			}
+		}
+		if a := r.call(supervisor, "erasures", protocol.Erasures{Since: 2, Until: 1}); a.status != 422 {
+			t.Errorf("a time that ends before it begins: %s", a.body)
+		}
 	})
 }

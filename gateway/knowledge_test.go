@@ -2,11 +2,13 @@ package gateway_test
 
 import (
 	"net/http"
+	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	"parley/engine/id"
+	"parley/engine/msg/que"
 	"parley/gateway/command"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
@@ -55,6 +57,48 @@ func TestArticlesAnswerFirst(t *testing.T) {
 		must[protocol.Empty](t, r.call(boss, "delete_article", returns))
 		if got := page("/articles/" + inbox + "/" + returns.Article); got != "Not Found" {
 			t.Errorf("a deleted article: %s", got)
+		}
+	})
+}
+
+// A customer who has read articles is served before those who came meanwhile, but has waited only since asking for a person (F11). Nobody
+// gets an earlier place with the proof of somebody else, with a changed one, or with an old one.
+func TestWhoReadArticlesKeepsThePlace(t *testing.T) {
+	withLists(t, func(r *rig) {
+		boss := r.as(command.Supervisor)
+		must[protocol.OfArticle](t, r.call(boss, "put_article", protocol.PutArticle{Article: protocol.Article{Title: "Returning an item", Text: "Send it back."}}))
+		asks := func(customer byte) string {
+			return must[protocol.SuggestOK](t, r.call(visitor(customer), "suggest", protocol.Suggest{Text: "Can I return my jacket?"})).Arrival
+		}
+		old := asks(1)
+		time.Sleep(30 * time.Minute)
+		fresh, changed := asks(2), asks(3)
+		stamp, signature, _ := strings.Cut(changed, ".")
+		changed = stamp[:len(stamp)-3] + "001." + signature
+		var convs []string
+		for _, c := range []struct {
+			customer byte
+			arrival  string
+		}{{4, ""}, {1, old}, {5, fresh}, {3, changed}, {2, fresh}} {
+			time.Sleep(5 * time.Second)
+			convs = append(convs, must[protocol.StartOK](t, r.call(visitor(c.customer), "start", protocol.Start{Text: "Can I return my jacket?", Arrival: c.arrival})).Conv)
+		}
+		asked := time.Now().UnixMilli()
+		time.Sleep(5 * time.Second)
+		d, err := r.backend.View(r.t.Context(), id.Ref{Kind: id.Queue, ID: gatewaytest.Queue})
+		if err != nil {
+			t.Fatal(err)
+		}
+		first := d.(*que.Digest).First
+		var line []string
+		for _, e := range first {
+			line = append(line, id.Format(id.Conversation, id.FromBytes(e.Conversation)))
+		}
+		if want := slices.Concat(convs[4:], convs[:4]); !slices.Equal(line, want) {
+			t.Fatalf("the line is %v, want %v", line, want)
+		}
+		if since := first[0].Rank.SinceMs; since < asked-1000 {
+			t.Errorf("the reader waits since %d ms before asking for a person", asked-since)
 		}
 	})
 }

@@ -5,12 +5,17 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"reflect"
+	"slices"
 	"strings"
 	"testing"
 	"time"
 
+	"google.golang.org/protobuf/proto"
+
 	"parley/actors"
+	"parley/engine/centre"
 	"parley/engine/id"
+	"parley/engine/msg/cfg"
 	"parley/engine/report"
 	"parley/gateway/command"
 	"parley/gateway/gatewaytest"
@@ -33,6 +38,7 @@ func TestReportRefusesWhatMakesNoSense(t *testing.T) {
 			"The value of since":                        {Metric: "volume", Since: -1, Until: 1},
 			"The value of key":                          {Metric: "volume", Key: new(""), Until: 1},
 			"The value of conversations":                {Metric: "volume", Conversations: 51, Until: 1},
+			"The value of short_ms":                     {Metric: "abandoned", Until: 1, ShortMS: -1},
 			"The value of within_ms":                    {Metric: "service_level", Until: 1, WithinMS: -1},
 		} {
 			if a := r.call(supervisor, "report", q); a.code() != protocol.Invalid || !strings.Contains(string(a.body), says) {
@@ -87,6 +93,74 @@ func TestReportCountsSolvedQuestions(t *testing.T) {
 	})
 }
 
+// The length of a conversation is the number of its messages without notes, also after one was deleted, and after the conversation was erased.
+func TestReportCountsMessages(t *testing.T) {
+	withLists(t, func(r *rig) {
+		agent, boss := r.as(command.Agent), r.as(command.Supervisor)
+		r.backend.Connect(gatewaytest.Ana)
+		of := protocol.OfConv{Conv: must[protocol.StartOK](t, r.call(visitor(1), "start", protocol.Start{Text: "Hello"})).Conv}
+		must[protocol.Empty](t, r.call(agent, "pick", of))
+		must[protocol.SendOK](t, r.call(agent, "note", protocol.Send{Conv: of.Conv, Text: "A regular"}))
+		wrong := must[protocol.SendOK](t, r.call(agent, "send", protocol.Send{Conv: of.Conv, Text: "Helo"}))
+		must[protocol.Empty](t, r.call(agent, "delete_message", protocol.OfMessage{Conv: of.Conv, Seq: wrong.Seq}))
+		must[protocol.SendOK](t, r.call(visitor(1), "send", protocol.Send{Conv: of.Conv, Text: "Bye"}))
+		must[protocol.Empty](t, r.call(visitor(1), "end", of))
+		q := protocol.Report{Metric: "messages", Until: time.Now().Add(time.Hour).UnixMilli(), Conversations: 1}
+		got := must[protocol.ReportOK](t, r.call(boss, "report", q))
+		want := protocol.Lengths{Mean: 3, Median: 3, P90: 3, Longest: 3}
+		if *got.Rows[0].Messages != want || got.Conversations[0].Messages != 3 || got.Conversations[0].TookMS != 0 {
+			t.Errorf("%+v, %+v", got.Rows[0].Messages, got.Conversations)
+		}
+		must[protocol.Empty](t, r.call(boss, "erase", of))
+		time.Sleep(time.Minute)
+		c, _ := id.Parse(id.Conversation, of.Conv)
+		events, err := r.backend.History(r.t.Context(), actors.History{Target: id.Ref{Kind: id.Conversation, ID: c}, Limit: 100})
+		measured, _ := report.Recount(events)
+		if err != nil || !slices.ContainsFunc(measured, func(m *report.Measurement) bool { return m.Messages == 3 }) {
+			t.Errorf("the recount after the erasure: %v, %v", measured, err)
+		}
+	})
+}
+
+// A chat that waits for the queue to open has hardly waited in business hours, and one that is given up at once can be left out.
+func TestReportOptions(t *testing.T) {
+	withLists(t, func(r *rig) {
+		boss := r.as(command.Supervisor)
+		gone := must[protocol.StartOK](t, r.call(visitor(1), "start", protocol.Start{Text: "Sorry, wrong shop"})).Conv
+		time.Sleep(3 * time.Second)
+		must[protocol.Empty](t, r.call(visitor(1), "end", protocol.OfConv{Conv: gone}))
+		early := must[protocol.StartOK](t, r.call(visitor(2), "start", protocol.Start{Text: "Hello"})).Conv
+		opens := time.Now().UTC().Add(time.Hour).Truncate(time.Hour)
+		time.Sleep(time.Until(opens) + 10*time.Second)
+		r.backend.Connect(gatewaytest.Ana)
+		must[protocol.Empty](t, r.call(r.as(command.Agent), "pick", protocol.OfConv{Conv: early}))
+		queue := proto.CloneOf(r.backend.Config().Queue(gatewaytest.Queue))
+		queue.Hours = &centre.BusinessHours{Zone: "UTC", Week: &centre.Week{Open: []*centre.Span{{Day: int32(opens.Weekday()), From: int32(opens.Hour() * 60), To: 24 * 60}}}}
+		r.configure(&cfg.Command{Body: &cfg.Command_PutQueue{PutQueue: queue}})
+		row := func(q protocol.Report) protocol.ReportRow {
+			q.Until = time.Now().Add(time.Hour).UnixMilli()
+			return must[protocol.ReportOK](t, r.call(boss, "report", q)).Rows[0]
+		}
+		if all, open := row(protocol.Report{Metric: "waiting"}), row(protocol.Report{Metric: "waiting", BusinessHours: true}); all.LongestMS < 30*60_000 || open.LongestMS/1000 != 10 {
+			t.Errorf("it waited %d ms, of which %d in business hours", all.LongestMS, open.LongestMS)
+		}
+		for _, c := range []struct {
+			q         protocol.Report
+			count, of uint64
+		}{
+			{protocol.Report{Metric: "service_level"}, 0, 2},
+			{protocol.Report{Metric: "service_level", BusinessHours: true}, 1, 2},
+			{protocol.Report{Metric: "service_level", BusinessHours: true, ShortMS: 5_000}, 1, 1},
+			{protocol.Report{Metric: "abandoned", ShortMS: 2_000}, 1, 2},
+			{protocol.Report{Metric: "abandoned", ShortMS: 5_000}, 0, 1},
+		} {
+			if got := row(c.q); got.Count != c.count || *got.Of != c.of {
+				t.Errorf("%+v: %d of %d", c.q, got.Count, *got.Of)
+			}
+		}
+	})
+}
+
 // recounted makes a report from the log of each conversation.
 func recounted(h *testCentre, convs []string, q protocol.Report) *protocol.ReportOK {
 	ok, refused := command.Count(&q, h.node.Config(), time.Now(), func(q *report.Query) (*report.Answer, bool) {
@@ -99,7 +173,7 @@ func recounted(h *testCentre, convs []string, q protocol.Report) *protocol.Repor
 			measured, labels := report.Recount(events)
 			all = append(all, report.Recounted{Conversation: c, Measured: measured, Labels: labels})
 		}
-		return &report.Answer{Rows: report.CountRecounted(q, h.node.Config(), all).Rows}, false
+		return &report.Answer{Rows: report.CountRecounted(q, report.Scope{Config: h.node.Config()}, all).Rows}, false
 	})
 	if refused != nil {
 		h.t.Fatal(refused)

@@ -244,7 +244,7 @@ func (d *reportDay) compare(when string) map[string]uint64 {
 				if partial {
 					return false
 				}
-				want := report.CountRecounted(q, n.Actors.Config(), log).Rows
+				want := report.CountRecounted(q, report.Scope{Config: n.Actors.Config()}, log).Rows
 				if slices.EqualFunc(got.Rows, want, func(a, b *report.Row) bool { return proto.Equal(a, b) }) {
 					for _, r := range want {
 						counts[m.Name] += r.Count

@@ -1,4 +1,4 @@
-// Package audit is the index behind the audit log: what the events of the configuration and of agents add to it, by time.
+// Package audit is the index behind the audit log: what the events of the configuration, of agents and of shared content add to it, by time.
 package audit
 
 import (
@@ -33,7 +33,7 @@ type Options struct {
 const Name = "audit"
 
 // format numbers the keys and values of the store, and the rules by which entries are made. An index of another format is rebuilt.
-const format = 3
+const format = 4
 
 // resetBatch is the number of entities that are written together when a shard is read again.
 const resetBatch = 1000
@@ -44,6 +44,7 @@ const (
 	keyEntry  = 3 // audit.EntryKind, audit.Entry.Position
 	keyObject = 4 // kind and id of an object of the configuration: the object, with hashes in place of secrets
 	keyState  = 5 // agent, audit.Entry.Position without the agent: audit.State
+	keyName   = 6 // article, shared view or shared canned response: its last name
 )
 
 // Index has the audit log of all shards that this node holds. It implements feed.Index, whose methods are called by one goroutine;
@@ -80,7 +81,7 @@ func (x *Index) Name() string { return Name }
 func (x *Index) GatherFor() time.Duration { return 10 * time.Second }
 
 // Kinds implements feed.Index.
-func (x *Index) Kinds() []id.Kind { return []id.Kind{id.Org, id.Agent} }
+func (x *Index) Kinds() []id.Kind { return []id.Kind{id.Org, id.Agent, id.Articles, id.Answers} }
 
 // Cursor implements feed.Index.
 func (x *Index) Cursor(shard uint16) (uint64, error) { return x.store.Cursor(shard) }
@@ -102,7 +103,7 @@ func (x *Index) Reset(shard uint16, at feed.Pinned) error {
 			if err != nil {
 				return err
 			}
-			if seq >= e.Version {
+			if seq >= e.Version || private(e.Ref) {
 				continue
 			}
 			events, err := at.Events(e.Ref, seq+1, 0)
@@ -135,4 +136,4 @@ func (x *Index) Apply(shard uint16, upTo uint64, changes []feed.Change) error {
 }
 
 // Drop implements feed.Index.
-func (x *Index) Drop(shard uint16) error { return x.store.Drop(shard, keyState) }
+func (x *Index) Drop(shard uint16) error { return x.store.Drop(shard, keyName) }

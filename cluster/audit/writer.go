@@ -5,10 +5,13 @@ import (
 
 	"parley/cluster/indexstore"
 	"parley/cluster/journal"
+	"parley/engine/answers"
 	"parley/engine/audit"
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/agt"
+	"parley/engine/msg/ans"
+	"parley/engine/msg/art"
 	"parley/engine/msg/cfg"
 )
 
@@ -20,10 +23,11 @@ type writer struct {
 	objects map[string]*cfg.Event
 	entries []*audit.Entry
 	states  map[id.ID]*audit.State // the last one of each agent
+	names   map[id.ID]string       // of content
 }
 
 func (x *Index) writer(shard uint16) *writer {
-	return &writer{x: x, shard: shard, seqs: map[id.Ref]uint64{}, objects: map[string]*cfg.Event{}, states: map[id.ID]*audit.State{}}
+	return &writer{x: x, shard: shard, seqs: map[id.Ref]uint64{}, objects: map[string]*cfg.Event{}, states: map[id.ID]*audit.State{}, names: map[id.ID]string{}}
 }
 
 func entityKey(shard uint16, e id.Ref) []byte {
@@ -42,13 +46,24 @@ func (w *writer) read(e id.Ref) (uint64, error) {
 	return binary.BigEndian.Uint64(stored), nil
 }
 
+// private reports whether an entity has the views and canned responses of one agent, which are not audited.
+func private(e id.Ref) bool { return e.Kind == id.Answers && e != answers.Shared }
+
 func (w *writer) apply(entity id.Ref, events []journal.Event) error {
+	if private(entity) {
+		return nil
+	}
 	seq, err := w.read(entity)
 	if err != nil {
 		return err
 	}
 	body, add := func() event.Message { return &cfg.Event{} }, w.configured
-	if entity.Kind == id.Agent {
+	switch entity.Kind {
+	case id.Articles:
+		body, add = func() event.Message { return &art.Event{} }, w.edited
+	case id.Answers:
+		body, add = func() event.Message { return &ans.Event{} }, w.edited
+	case id.Agent:
 		body, add = func() event.Message { return &agt.Event{} }, func(e *event.Event) error { return w.acted(entity.ID, e) }
 	}
 	for _, raw := range events {
@@ -95,6 +110,25 @@ func (w *writer) configured(e *event.Event) error {
 	entry, now := audit.Configured(e, before)
 	w.objects[name] = now
 	w.entries = append(w.entries, entry)
+	return nil
+}
+
+// edited adds changes of articles, shared views and shared canned responses.
+func (w *writer) edited(e *event.Event) error {
+	for _, entry := range audit.ContentChanged(e) {
+		of := id.FromBytes(entry.Entity)
+		name, known := w.names[of]
+		if !known {
+			stored, err := w.x.store.Get(indexstore.Key(keyName, w.shard, of[:]...))
+			if err != nil {
+				return err
+			}
+			name = string(stored)
+		}
+		entry.Content.After(name)
+		w.names[of] = entry.Content.Name
+		w.entries = append(w.entries, entry)
+	}
 	return nil
 }
 
@@ -145,6 +179,9 @@ func (w *writer) commit(upTo uint64) error {
 	for name, object := range w.objects {
 		value, _ := object.MarshalVT()
 		b.Set(indexstore.Key(keyObject, w.shard, []byte(name)...), value)
+	}
+	for of, name := range w.names {
+		b.Set(indexstore.Key(keyName, w.shard, of[:]...), []byte(name))
 	}
 	for e, seq := range w.seqs {
 		b.Set(entityKey(w.shard, e), binary.BigEndian.AppendUint64(nil, seq))

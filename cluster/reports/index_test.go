@@ -180,7 +180,7 @@ func (l *centreLog) recount(q *report.Query) []*report.Row {
 		measured, labels := report.Recount(events)
 		all = append(all, report.Recounted{Conversation: c, Measured: measured, Labels: labels})
 	}
-	return report.CountRecounted(q, config, all).Rows
+	return report.CountRecounted(q, report.Scope{Config: config}, all).Rows
 }
 
 // An answer names the shards that it covers, so that figures which may be too low are recognised.

@@ -6,6 +6,7 @@ import (
 	"parley/cluster/indexstore"
 	"parley/engine/id"
 	"parley/engine/report"
+	"parley/internal/zone"
 )
 
 // Report counts the measurements of the query's shards, and returns those that this index contains completely. The metric must be known.
@@ -25,7 +26,7 @@ func (x *Index) Report(q *report.Query) (*report.Answer, error) {
 func (x *Index) report(q *report.Query, held *indexstore.Query, a *report.Answer) error {
 	config, viewer := x.opts.Config(), id.FromBytes(q.Viewer)
 	labels := map[id.ID][]id.ID{} // of the shard that is being counted
-	table := report.NewTable(q, report.Scope{Config: config, Sees: func(queue id.ID) bool { return config.Sees(viewer, queue) },
+	table := report.NewTable(q, report.Scope{Config: config, Zone: zone.OrUTC, Sees: func(queue id.ID) bool { return config.Sees(viewer, queue) },
 		Labels: func(conversation id.ID) []id.ID { return labels[conversation] }})
 	for _, n := range q.Shards {
 		if !held.Has(n) {

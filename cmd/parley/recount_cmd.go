@@ -31,13 +31,16 @@ import (
 // recountCmd is `parley recount`. It shares no state with the index that answers the command report, so the two can be compared.
 type recountCmd struct {
 	config.Flags
-	Config   string `help:"Configuration file." placeholder:"FILE" env:"PARLEY_CONFIG"`
-	Metric   string `help:"Only this figure, as in the command report, or states: what agents did." placeholder:"NAME"`
-	By       string `help:"queue, agent, topic, label, style or hour." placeholder:"GROUP"`
-	Since    string `help:"First day, in the centre's time zone, or a time as in RFC 3339. Default: the beginning." placeholder:"DATE"`
-	Until    string `help:"Day or time before which the report ends. Default: now." placeholder:"DATE"`
-	Interval string `help:"15m, hour, day, week or month." placeholder:"LENGTH"`
-	JSON     bool   `name:"json" help:"Print one JSON object."`
+	Config   string        `help:"Configuration file." placeholder:"FILE" env:"PARLEY_CONFIG"`
+	Metric   string        `help:"Only this figure, as in the command report, or states: what agents did." placeholder:"NAME"`
+	By       string        `help:"queue, agent, topic, label, style or hour." placeholder:"GROUP"`
+	Since    string        `help:"First day, in the centre's time zone, or a time as in RFC 3339. Default: the beginning." placeholder:"DATE"`
+	Until    string        `help:"Day or time before which the report ends. Default: now." placeholder:"DATE"`
+	Interval string        `help:"15m, hour, day, week or month." placeholder:"LENGTH"`
+	Within   time.Duration `help:"Limit of the service level. Default: that of each queue." placeholder:"LENGTH"`
+	Short    time.Duration `help:"Chats that were abandoned sooner do not count." placeholder:"LENGTH"`
+	Business bool          `name:"business-hours" help:"Count only the time within the business hours of each queue."`
+	JSON     bool          `name:"json" help:"Print one JSON object."`
 }
 
 func (c *recountCmd) Run(_ context.Context, s streams) error {
@@ -85,10 +88,11 @@ func (c *recountCmd) count(store *journal.Store) (figures []*protocol.ReportOK, 
 		if c.Metric != "" && c.Metric != m.Name || c.Metric == "" && !m.Groups(command.Groups[c.By]) {
 			continue
 		}
-		asked := &protocol.Report{Metric: m.Name, By: c.By, Since: since.UnixMilli(), Until: until.UnixMilli(), Interval: c.Interval}
+		asked := &protocol.Report{Metric: m.Name, By: c.By, Since: since.UnixMilli(), Until: until.UnixMilli(), Interval: c.Interval,
+			WithinMS: c.Within.Milliseconds(), ShortMS: c.Short.Milliseconds(), BusinessHours: c.Business}
 		figure, refused := command.Count(asked, centre, wallClock(), func(q *report.Query) (*report.Answer, bool) {
 			read()
-			return report.CountRecounted(q, centre, log), partial
+			return report.CountRecounted(q, report.Scope{Config: centre, Zone: zone.OrUTC}, log), partial
 		})
 		if err != nil {
 			return nil, err
@@ -263,6 +267,9 @@ func printFigures(s streams, figures []*protocol.ReportOK) error {
 				if f.Definition.Unit == "duration" {
 					fmt.Fprintf(t, "\t%s", (time.Duration(ms) * time.Millisecond).Round(time.Second))
 				}
+			}
+			if m := r.Messages; m != nil {
+				fmt.Fprintf(t, "\t%.1f\t%d\t%d\t%d", m.Mean, m.Median, m.P90, m.Longest)
 			}
 			fmt.Fprintln(t)
 		}

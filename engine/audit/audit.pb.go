@@ -37,6 +37,7 @@ const (
 	EntryKind_TAKE_OVER        EntryKind = 6 // somebody took the conversation of somebody else
 	EntryKind_REMOVAL          EntryKind = 7 // somebody deleted, restored or erased a conversation, or erased a customer
 	EntryKind_DISPLAY          EntryKind = 8 // somebody made or ended a link for wall displays
+	EntryKind_CONTENT          EntryKind = 9 // somebody created, changed or deleted an article, a shared view or a shared canned response
 )
 
 // Enum value maps for EntryKind.
@@ -51,6 +52,7 @@ var (
 		6: "TAKE_OVER",
 		7: "REMOVAL",
 		8: "DISPLAY",
+		9: "CONTENT",
 	}
 	EntryKind_value = map[string]int32{
 		"ENTRY_KIND_UNSET": 0,
@@ -62,6 +64,7 @@ var (
 		"TAKE_OVER":        6,
 		"REMOVAL":          7,
 		"DISPLAY":          8,
+		"CONTENT":          9,
 	}
 )
 
@@ -92,19 +95,124 @@ func (EntryKind) EnumDescriptor() ([]byte, []int) {
 	return file_engine_audit_audit_proto_rawDescGZIP(), []int{0}
 }
 
+type Content_Type int32
+
+const (
+	Content_TYPE_UNSET Content_Type = 0
+	Content_ARTICLE    Content_Type = 1
+	Content_VIEW       Content_Type = 2
+	Content_ANSWER     Content_Type = 3
+)
+
+// Enum value maps for Content_Type.
+var (
+	Content_Type_name = map[int32]string{
+		0: "TYPE_UNSET",
+		1: "ARTICLE",
+		2: "VIEW",
+		3: "ANSWER",
+	}
+	Content_Type_value = map[string]int32{
+		"TYPE_UNSET": 0,
+		"ARTICLE":    1,
+		"VIEW":       2,
+		"ANSWER":     3,
+	}
+)
+
+func (x Content_Type) Enum() *Content_Type {
+	p := new(Content_Type)
+	*p = x
+	return p
+}
+
+func (x Content_Type) String() string {
+	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
+}
+
+func (Content_Type) Descriptor() protoreflect.EnumDescriptor {
+	return file_engine_audit_audit_proto_enumTypes[1].Descriptor()
+}
+
+func (Content_Type) Type() protoreflect.EnumType {
+	return &file_engine_audit_audit_proto_enumTypes[1]
+}
+
+func (x Content_Type) Number() protoreflect.EnumNumber {
+	return protoreflect.EnumNumber(x)
+}
+
+// Deprecated: Use Content_Type.Descriptor instead.
+func (Content_Type) EnumDescriptor() ([]byte, []int) {
+	return file_engine_audit_audit_proto_rawDescGZIP(), []int{1, 0}
+}
+
+type Content_Change int32
+
+const (
+	Content_CHANGE_UNSET Content_Change = 0
+	Content_CREATED      Content_Change = 1
+	Content_CHANGED      Content_Change = 2
+	Content_DELETED      Content_Change = 3
+)
+
+// Enum value maps for Content_Change.
+var (
+	Content_Change_name = map[int32]string{
+		0: "CHANGE_UNSET",
+		1: "CREATED",
+		2: "CHANGED",
+		3: "DELETED",
+	}
+	Content_Change_value = map[string]int32{
+		"CHANGE_UNSET": 0,
+		"CREATED":      1,
+		"CHANGED":      2,
+		"DELETED":      3,
+	}
+)
+
+func (x Content_Change) Enum() *Content_Change {
+	p := new(Content_Change)
+	*p = x
+	return p
+}
+
+func (x Content_Change) String() string {
+	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
+}
+
+func (Content_Change) Descriptor() protoreflect.EnumDescriptor {
+	return file_engine_audit_audit_proto_enumTypes[2].Descriptor()
+}
+
+func (Content_Change) Type() protoreflect.EnumType {
+	return &file_engine_audit_audit_proto_enumTypes[2]
+}
+
+func (x Content_Change) Number() protoreflect.EnumNumber {
+	return protoreflect.EnumNumber(x)
+}
+
+// Deprecated: Use Content_Change.Descriptor instead.
+func (Content_Change) EnumDescriptor() ([]byte, []int) {
+	return file_engine_audit_audit_proto_rawDescGZIP(), []int{1, 1}
+}
+
 // Entry is what one event adds to the audit log.
 type Entry struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	At            int64                  `protobuf:"varint,1,opt,name=at,proto3" json:"at,omitempty"`        // unix ms
-	Entity        []byte                 `protobuf:"bytes,2,opt,name=entity,proto3" json:"entity,omitempty"` // whose event it is; none = the org entity
+	Entity        []byte                 `protobuf:"bytes,2,opt,name=entity,proto3" json:"entity,omitempty"` // whose event it is; none = the org entity; CONTENT: the id of what was changed
 	Seq           uint64                 `protobuf:"varint,3,opt,name=seq,proto3" json:"seq,omitempty"`      // of the event
 	By            *event.Actor           `protobuf:"bytes,4,opt,name=by,proto3" json:"by,omitempty"`
 	Kind          EntryKind              `protobuf:"varint,5,opt,name=kind,proto3,enum=parley.audit.EntryKind" json:"kind,omitempty"`
 	Before        *cfg.Event             `protobuf:"bytes,6,opt,name=before,proto3" json:"before,omitempty"` // SETTINGS and RIGHTS: the object before and after the change, without secrets; before is absent if it is new
 	After         *cfg.Event             `protobuf:"bytes,7,opt,name=after,proto3" json:"after,omitempty"`
-	Secrets       []string               `protobuf:"bytes,8,rep,name=secrets,proto3" json:"secrets,omitempty"` // those that were changed
-	State         *State                 `protobuf:"bytes,9,opt,name=state,proto3" json:"state,omitempty"`     // STATE: of the entity, an agent
-	Deed          *agt.Deed              `protobuf:"bytes,10,opt,name=deed,proto3" json:"deed,omitempty"`      // EXPORT and the kinds after it
+	Secrets       []string               `protobuf:"bytes,8,rep,name=secrets,proto3" json:"secrets,omitempty"`  // those that were changed
+	State         *State                 `protobuf:"bytes,9,opt,name=state,proto3" json:"state,omitempty"`      // STATE: of the entity, an agent
+	Deed          *agt.Deed              `protobuf:"bytes,10,opt,name=deed,proto3" json:"deed,omitempty"`       // EXPORT to DISPLAY
+	Content       *Content               `protobuf:"bytes,11,opt,name=content,proto3" json:"content,omitempty"` // CONTENT
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -209,6 +317,74 @@ func (x *Entry) GetDeed() *agt.Deed {
 	return nil
 }
 
+func (x *Entry) GetContent() *Content {
+	if x != nil {
+		return x.Content
+	}
+	return nil
+}
+
+// Content is a change of something that the whole team uses and that is no part of the configuration.
+type Content struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Type          Content_Type           `protobuf:"varint,1,opt,name=type,proto3,enum=parley.audit.Content_Type" json:"type,omitempty"`
+	Change        Content_Change         `protobuf:"varint,2,opt,name=change,proto3,enum=parley.audit.Content_Change" json:"change,omitempty"`
+	Name          string                 `protobuf:"bytes,3,opt,name=name,proto3" json:"name,omitempty"` // after the change; of a deleted one the last
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Content) Reset() {
+	*x = Content{}
+	mi := &file_engine_audit_audit_proto_msgTypes[1]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Content) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Content) ProtoMessage() {}
+
+func (x *Content) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_audit_audit_proto_msgTypes[1]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Content.ProtoReflect.Descriptor instead.
+func (*Content) Descriptor() ([]byte, []int) {
+	return file_engine_audit_audit_proto_rawDescGZIP(), []int{1}
+}
+
+func (x *Content) GetType() Content_Type {
+	if x != nil {
+		return x.Type
+	}
+	return Content_TYPE_UNSET
+}
+
+func (x *Content) GetChange() Content_Change {
+	if x != nil {
+		return x.Change
+	}
+	return Content_CHANGE_UNSET
+}
+
+func (x *Content) GetName() string {
+	if x != nil {
+		return x.Name
+	}
+	return ""
+}
+
 // State is what an agent was doing from a time on, until the next state.
 type State struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -221,7 +397,7 @@ type State struct {
 
 func (x *State) Reset() {
 	*x = State{}
-	mi := &file_engine_audit_audit_proto_msgTypes[1]
+	mi := &file_engine_audit_audit_proto_msgTypes[2]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -233,7 +409,7 @@ func (x *State) String() string {
 func (*State) ProtoMessage() {}
 
 func (x *State) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_audit_audit_proto_msgTypes[1]
+	mi := &file_engine_audit_audit_proto_msgTypes[2]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -246,7 +422,7 @@ func (x *State) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use State.ProtoReflect.Descriptor instead.
 func (*State) Descriptor() ([]byte, []int) {
-	return file_engine_audit_audit_proto_rawDescGZIP(), []int{1}
+	return file_engine_audit_audit_proto_rawDescGZIP(), []int{2}
 }
 
 func (x *State) GetAt() int64 {
@@ -286,7 +462,7 @@ type Query struct {
 
 func (x *Query) Reset() {
 	*x = Query{}
-	mi := &file_engine_audit_audit_proto_msgTypes[2]
+	mi := &file_engine_audit_audit_proto_msgTypes[3]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -298,7 +474,7 @@ func (x *Query) String() string {
 func (*Query) ProtoMessage() {}
 
 func (x *Query) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_audit_audit_proto_msgTypes[2]
+	mi := &file_engine_audit_audit_proto_msgTypes[3]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -311,7 +487,7 @@ func (x *Query) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Query.ProtoReflect.Descriptor instead.
 func (*Query) Descriptor() ([]byte, []int) {
-	return file_engine_audit_audit_proto_rawDescGZIP(), []int{2}
+	return file_engine_audit_audit_proto_rawDescGZIP(), []int{3}
 }
 
 func (x *Query) GetShards() []uint32 {
@@ -374,7 +550,7 @@ type Page struct {
 
 func (x *Page) Reset() {
 	*x = Page{}
-	mi := &file_engine_audit_audit_proto_msgTypes[3]
+	mi := &file_engine_audit_audit_proto_msgTypes[4]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -386,7 +562,7 @@ func (x *Page) String() string {
 func (*Page) ProtoMessage() {}
 
 func (x *Page) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_audit_audit_proto_msgTypes[3]
+	mi := &file_engine_audit_audit_proto_msgTypes[4]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -399,7 +575,7 @@ func (x *Page) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Page.ProtoReflect.Descriptor instead.
 func (*Page) Descriptor() ([]byte, []int) {
-	return file_engine_audit_audit_proto_rawDescGZIP(), []int{3}
+	return file_engine_audit_audit_proto_rawDescGZIP(), []int{4}
 }
 
 func (x *Page) GetEntries() []*Entry {
@@ -429,7 +605,7 @@ type StatesQuery struct {
 
 func (x *StatesQuery) Reset() {
 	*x = StatesQuery{}
-	mi := &file_engine_audit_audit_proto_msgTypes[4]
+	mi := &file_engine_audit_audit_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -441,7 +617,7 @@ func (x *StatesQuery) String() string {
 func (*StatesQuery) ProtoMessage() {}
 
 func (x *StatesQuery) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_audit_audit_proto_msgTypes[4]
+	mi := &file_engine_audit_audit_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -454,7 +630,7 @@ func (x *StatesQuery) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StatesQuery.ProtoReflect.Descriptor instead.
 func (*StatesQuery) Descriptor() ([]byte, []int) {
-	return file_engine_audit_audit_proto_rawDescGZIP(), []int{4}
+	return file_engine_audit_audit_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *StatesQuery) GetShards() []uint32 {
@@ -496,7 +672,7 @@ type States struct {
 
 func (x *States) Reset() {
 	*x = States{}
-	mi := &file_engine_audit_audit_proto_msgTypes[5]
+	mi := &file_engine_audit_audit_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -508,7 +684,7 @@ func (x *States) String() string {
 func (*States) ProtoMessage() {}
 
 func (x *States) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_audit_audit_proto_msgTypes[5]
+	mi := &file_engine_audit_audit_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -521,7 +697,7 @@ func (x *States) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use States.ProtoReflect.Descriptor instead.
 func (*States) Descriptor() ([]byte, []int) {
-	return file_engine_audit_audit_proto_rawDescGZIP(), []int{5}
+	return file_engine_audit_audit_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *States) GetAgents() []*AgentStates {
@@ -549,7 +725,7 @@ type AgentStates struct {
 
 func (x *AgentStates) Reset() {
 	*x = AgentStates{}
-	mi := &file_engine_audit_audit_proto_msgTypes[6]
+	mi := &file_engine_audit_audit_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -561,7 +737,7 @@ func (x *AgentStates) String() string {
 func (*AgentStates) ProtoMessage() {}
 
 func (x *AgentStates) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_audit_audit_proto_msgTypes[6]
+	mi := &file_engine_audit_audit_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -574,7 +750,7 @@ func (x *AgentStates) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentStates.ProtoReflect.Descriptor instead.
 func (*AgentStates) Descriptor() ([]byte, []int) {
-	return file_engine_audit_audit_proto_rawDescGZIP(), []int{6}
+	return file_engine_audit_audit_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *AgentStates) GetAgent() []byte {
@@ -595,7 +771,7 @@ var File_engine_audit_audit_proto protoreflect.FileDescriptor
 
 const file_engine_audit_audit_proto_rawDesc = "" +
 	"\n" +
-	"\x18engine/audit/audit.proto\x12\fparley.audit\x1a\x18engine/event/event.proto\x1a\x18engine/msg/agt/agt.proto\x1a\x18engine/msg/cfg/cfg.proto\"\xd2\x02\n" +
+	"\x18engine/audit/audit.proto\x12\fparley.audit\x1a\x18engine/event/event.proto\x1a\x18engine/msg/agt/agt.proto\x1a\x18engine/msg/cfg/cfg.proto\"\x83\x03\n" +
 	"\x05Entry\x12\x0e\n" +
 	"\x02at\x18\x01 \x01(\x03R\x02at\x12\x16\n" +
 	"\x06entity\x18\x02 \x01(\fR\x06entity\x12\x10\n" +
@@ -607,7 +783,24 @@ const file_engine_audit_audit_proto_rawDesc = "" +
 	"\asecrets\x18\b \x03(\tR\asecrets\x12)\n" +
 	"\x05state\x18\t \x01(\v2\x13.parley.audit.StateR\x05state\x12$\n" +
 	"\x04deed\x18\n" +
-	" \x01(\v2\x10.parley.agt.DeedR\x04deed\"a\n" +
+	" \x01(\v2\x10.parley.agt.DeedR\x04deed\x12/\n" +
+	"\acontent\x18\v \x01(\v2\x15.parley.audit.ContentR\acontent\"\x81\x02\n" +
+	"\aContent\x12.\n" +
+	"\x04type\x18\x01 \x01(\x0e2\x1a.parley.audit.Content.TypeR\x04type\x124\n" +
+	"\x06change\x18\x02 \x01(\x0e2\x1c.parley.audit.Content.ChangeR\x06change\x12\x12\n" +
+	"\x04name\x18\x03 \x01(\tR\x04name\"9\n" +
+	"\x04Type\x12\x0e\n" +
+	"\n" +
+	"TYPE_UNSET\x10\x00\x12\v\n" +
+	"\aARTICLE\x10\x01\x12\b\n" +
+	"\x04VIEW\x10\x02\x12\n" +
+	"\n" +
+	"\x06ANSWER\x10\x03\"A\n" +
+	"\x06Change\x12\x10\n" +
+	"\fCHANGE_UNSET\x10\x00\x12\v\n" +
+	"\aCREATED\x10\x01\x12\v\n" +
+	"\aCHANGED\x10\x02\x12\v\n" +
+	"\aDELETED\x10\x03\"a\n" +
 	"\x05State\x12\x0e\n" +
 	"\x02at\x18\x01 \x01(\x03R\x02at\x120\n" +
 	"\bpresence\x18\x02 \x01(\x0e2\x14.parley.agt.PresenceR\bpresence\x12\x16\n" +
@@ -633,7 +826,7 @@ const file_engine_audit_audit_proto_rawDesc = "" +
 	"\x06shards\x18\x02 \x03(\rR\x06shards\"P\n" +
 	"\vAgentStates\x12\x14\n" +
 	"\x05agent\x18\x01 \x01(\fR\x05agent\x12+\n" +
-	"\x06states\x18\x02 \x03(\v2\x13.parley.audit.StateR\x06states*\x89\x01\n" +
+	"\x06states\x18\x02 \x03(\v2\x13.parley.audit.StateR\x06states*\x96\x01\n" +
 	"\tEntryKind\x12\x14\n" +
 	"\x10ENTRY_KIND_UNSET\x10\x00\x12\f\n" +
 	"\bSETTINGS\x10\x01\x12\n" +
@@ -645,7 +838,8 @@ const file_engine_audit_audit_proto_rawDesc = "" +
 	"\bOBSERVED\x10\x05\x12\r\n" +
 	"\tTAKE_OVER\x10\x06\x12\v\n" +
 	"\aREMOVAL\x10\a\x12\v\n" +
-	"\aDISPLAY\x10\bB\x15Z\x13parley/engine/auditb\x06proto3"
+	"\aDISPLAY\x10\b\x12\v\n" +
+	"\aCONTENT\x10\tB\x15Z\x13parley/engine/auditb\x06proto3"
 
 var (
 	file_engine_audit_audit_proto_rawDescOnce sync.Once
@@ -659,39 +853,45 @@ func file_engine_audit_audit_proto_rawDescGZIP() []byte {
 	return file_engine_audit_audit_proto_rawDescData
 }
 
-var file_engine_audit_audit_proto_enumTypes = make([]protoimpl.EnumInfo, 1)
-var file_engine_audit_audit_proto_msgTypes = make([]protoimpl.MessageInfo, 7)
+var file_engine_audit_audit_proto_enumTypes = make([]protoimpl.EnumInfo, 3)
+var file_engine_audit_audit_proto_msgTypes = make([]protoimpl.MessageInfo, 8)
 var file_engine_audit_audit_proto_goTypes = []any{
 	(EntryKind)(0),      // 0: parley.audit.EntryKind
-	(*Entry)(nil),       // 1: parley.audit.Entry
-	(*State)(nil),       // 2: parley.audit.State
-	(*Query)(nil),       // 3: parley.audit.Query
-	(*Page)(nil),        // 4: parley.audit.Page
-	(*StatesQuery)(nil), // 5: parley.audit.StatesQuery
-	(*States)(nil),      // 6: parley.audit.States
-	(*AgentStates)(nil), // 7: parley.audit.AgentStates
-	(*event.Actor)(nil), // 8: parley.event.Actor
-	(*cfg.Event)(nil),   // 9: parley.cfg.Event
-	(*agt.Deed)(nil),    // 10: parley.agt.Deed
-	(agt.Presence)(0),   // 11: parley.agt.Presence
+	(Content_Type)(0),   // 1: parley.audit.Content.Type
+	(Content_Change)(0), // 2: parley.audit.Content.Change
+	(*Entry)(nil),       // 3: parley.audit.Entry
+	(*Content)(nil),     // 4: parley.audit.Content
+	(*State)(nil),       // 5: parley.audit.State
+	(*Query)(nil),       // 6: parley.audit.Query
+	(*Page)(nil),        // 7: parley.audit.Page
+	(*StatesQuery)(nil), // 8: parley.audit.StatesQuery
+	(*States)(nil),      // 9: parley.audit.States
+	(*AgentStates)(nil), // 10: parley.audit.AgentStates
+	(*event.Actor)(nil), // 11: parley.event.Actor
+	(*cfg.Event)(nil),   // 12: parley.cfg.Event
+	(*agt.Deed)(nil),    // 13: parley.agt.Deed
+	(agt.Presence)(0),   // 14: parley.agt.Presence
 }
 var file_engine_audit_audit_proto_depIdxs = []int32{
-	8,  // 0: parley.audit.Entry.by:type_name -> parley.event.Actor
+	11, // 0: parley.audit.Entry.by:type_name -> parley.event.Actor
 	0,  // 1: parley.audit.Entry.kind:type_name -> parley.audit.EntryKind
-	9,  // 2: parley.audit.Entry.before:type_name -> parley.cfg.Event
-	9,  // 3: parley.audit.Entry.after:type_name -> parley.cfg.Event
-	2,  // 4: parley.audit.Entry.state:type_name -> parley.audit.State
-	10, // 5: parley.audit.Entry.deed:type_name -> parley.agt.Deed
-	11, // 6: parley.audit.State.presence:type_name -> parley.agt.Presence
-	0,  // 7: parley.audit.Query.kinds:type_name -> parley.audit.EntryKind
-	1,  // 8: parley.audit.Page.entries:type_name -> parley.audit.Entry
-	7,  // 9: parley.audit.States.agents:type_name -> parley.audit.AgentStates
-	2,  // 10: parley.audit.AgentStates.states:type_name -> parley.audit.State
-	11, // [11:11] is the sub-list for method output_type
-	11, // [11:11] is the sub-list for method input_type
-	11, // [11:11] is the sub-list for extension type_name
-	11, // [11:11] is the sub-list for extension extendee
-	0,  // [0:11] is the sub-list for field type_name
+	12, // 2: parley.audit.Entry.before:type_name -> parley.cfg.Event
+	12, // 3: parley.audit.Entry.after:type_name -> parley.cfg.Event
+	5,  // 4: parley.audit.Entry.state:type_name -> parley.audit.State
+	13, // 5: parley.audit.Entry.deed:type_name -> parley.agt.Deed
+	4,  // 6: parley.audit.Entry.content:type_name -> parley.audit.Content
+	1,  // 7: parley.audit.Content.type:type_name -> parley.audit.Content.Type
+	2,  // 8: parley.audit.Content.change:type_name -> parley.audit.Content.Change
+	14, // 9: parley.audit.State.presence:type_name -> parley.agt.Presence
+	0,  // 10: parley.audit.Query.kinds:type_name -> parley.audit.EntryKind
+	3,  // 11: parley.audit.Page.entries:type_name -> parley.audit.Entry
+	10, // 12: parley.audit.States.agents:type_name -> parley.audit.AgentStates
+	5,  // 13: parley.audit.AgentStates.states:type_name -> parley.audit.State
+	14, // [14:14] is the sub-list for method output_type
+	14, // [14:14] is the sub-list for method input_type
+	14, // [14:14] is the sub-list for extension type_name
+	14, // [14:14] is the sub-list for extension extendee
+	0,  // [0:14] is the sub-list for field type_name
 }
 
 func init() { file_engine_audit_audit_proto_init() }
@@ -704,8 +904,8 @@ func file_engine_audit_audit_proto_init() {
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_engine_audit_audit_proto_rawDesc), len(file_engine_audit_audit_proto_rawDesc)),
-			NumEnums:      1,
-			NumMessages:   7,
+			NumEnums:      3,
+			NumMessages:   8,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

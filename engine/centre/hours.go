@@ -55,11 +55,17 @@ func (h Hours) NextChange(t time.Time) time.Time { return h.next(t, !h.OpenAt(t)
 // NextBegin returns when the business hours begin next, whatever is set by hand. It is zero if they do not begin within two years, as
 // those of a queue that is always open.
 func (h Hours) NextBegin(t time.Time) time.Time {
-	h.override = nil
+	h = h.Regular()
 	if t = h.NextClosed(t); t.IsZero() {
 		return t
 	}
 	return h.NextOpen(t)
+}
+
+// Regular returns the hours without what is set by hand.
+func (h Hours) Regular() Hours {
+	h.override = nil
+	return h
 }
 
 // OfReplies returns the hours that count for the replies of agents (F61). A queue that is closed by hand gets no new customers, but those

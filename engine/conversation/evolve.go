@@ -139,7 +139,7 @@ func (c *core) applyStatus(body *conv.Event, by id.ID, at int64) {
 		if b.Reopened.Resolved {
 			c.reopenedAt = at
 		}
-		c.rank = c.reranked(func(r *conv.Rank) { r.SinceMs, r.Head = at, false })
+		c.rank = c.reranked(func(r *conv.Rank) { r.SinceMs, r.AheadMs, r.Head = at, 0, false })
 	case *conv.Event_Closed:
 		c.applyClosed(b.Closed, at)
 	case *conv.Event_Deleted:

@@ -2,6 +2,7 @@ package conversation
 
 import (
 	"cmp"
+	"time"
 
 	"parley/engine/centre"
 	"parley/engine/entity"
@@ -61,10 +62,22 @@ func (d *draft) start(c *conv.Start) error {
 	if assignee := idOf(c.Created.GetAssignee()); !assignee.IsZero() {
 		d.leaveWith(assignee, by)
 	} else {
+		d.keepArrival(c.Arrived)
 		d.enqueue(enqueueOptions{})
 	}
 	d.out.Reply = d.startReply()
 	return nil
+}
+
+// arrivalKept is how long a customer may read suggested articles without losing the place in the line.
+const arrivalKept = 30 * time.Minute
+
+// keepArrival puts a customer who has read suggested articles ahead of those who came meanwhile (F11). The wait begins only now, because no
+// agent could have answered before. The event Queued stores the rank.
+func (d *draft) keepArrival(arrived int64) {
+	if ahead := d.now() - arrived; arrived > 0 && ahead > 0 && ahead <= arrivalKept.Milliseconds() && d.env.ClusterVersion >= 3 {
+		d.rank = d.reranked(func(r *conv.Rank) { r.AheadMs = ahead })
+	}
 }
 
 func (d *draft) checkStart(c *conv.Start) (*centre.Inbox, error) {

@@ -220,7 +220,7 @@ func (d *draft) becomeLive(c *conv.Live) error {
 }
 
 func (c *core) applyKindSet(b *conv.KindSet, at int64) {
-	c.rank = c.reranked(func(r *conv.Rank) { r.SinceMs, r.Head = at, false })
+	c.rank = c.reranked(func(r *conv.Rank) { r.SinceMs, r.AheadMs, r.Head = at, 0, false })
 	if b.Kind == conv.Kind_KIND_LIVE {
 		c.kind, c.style = b.Kind, b.Style
 		return

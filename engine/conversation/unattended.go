@@ -84,7 +84,7 @@ func (d *draft) offerOthers(asked id.ID, why conv.OfferEnd) {
 	q := d.env.Config.Queue(d.queue)
 	enqueue := &que.Enqueue{Conversation: d.env.Self.ID.Bytes(), N: n, Rank: d.reranked(func(r *conv.Rank) {
 		r.QueuePriority, r.SinceMs, r.Again, r.Away, r.Owner = q.Rank(), d.unansweredSince, true, d.customerGone(), d.owner.Bytes()
-		r.Participants = d.beside()
+		r.Participants, r.AheadMs = d.beside(), 0
 	})}
 	switch why {
 	case conv.OfferEnd_DECLINED:

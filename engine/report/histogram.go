@@ -6,7 +6,7 @@ import "math/bits"
 // exchanged between nodes and must not change.
 const subBits = 4
 
-// bucketOf returns the number of the bucket that contains a value in milliseconds.
+// bucketOf returns the number of the bucket that contains a value. Values below 32 have one each.
 func bucketOf(value int64) uint32 {
 	v := uint64(max(value, 0))
 	shift := max(bits.Len64(v)-subBits-1, 0)

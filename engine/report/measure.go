@@ -17,8 +17,13 @@ func (p *Progress) Apply(e *event.Event) (out []*Measurement, changed bool) {
 	if !ok || e.Seq <= p.Seq {
 		return nil, false // erased, or measured before
 	}
-	m := measuring{Progress: p, seq: e.Seq, at: e.At.UnixMilli()}
-	if !m.apply(body, e.By) {
+	// The messages are the public events without the others, so that a message need not change the progress.
+	other := e.Pub > 0 && body.GetPosted() == nil
+	if other {
+		p.Uncounted++
+	}
+	m := measuring{Progress: p, seq: e.Seq, pub: e.Pub, at: e.At.UnixMilli()}
+	if !m.apply(body, e.By) && !other {
 		return nil, false
 	}
 	p.Seq = e.Seq
@@ -41,6 +46,7 @@ func Solved(e *event.Event) (out []Recounted) {
 type measuring struct {
 	*Progress
 	seq uint64
+	pub uint64
 	at  int64
 	out []*Measurement
 }
@@ -185,7 +191,8 @@ func (m *measuring) end() {
 		m.add(Kind_ABANDONED, m.at-m.Queued)
 	}
 	if m.Answered {
-		m.add(Kind_ENDED, m.at-m.Began)
+		m.add(Kind_ENDED, m.at-m.Began).Messages = int64(m.pub - m.Uncounted)
 	}
+	m.Uncounted = m.pub
 	m.Ended, m.Queued, m.Asked, m.Responded = true, 0, 0, true
 }

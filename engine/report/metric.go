@@ -24,6 +24,7 @@ const (
 	Count    Unit = iota // a number of conversations or events
 	Duration             // mean, median and 90th percentile of a time
 	Share                // a count as a share of another one
+	Messages             // mean, median and 90th percentile of a number of messages
 )
 
 // Metrics are all figures, in the order of the documentation.
@@ -42,6 +43,8 @@ var Metrics = []*Metric{
 		Means: "how long an agent had a conversation, until it ended, was parked, was transferred or went back to the queue. Each time counts by itself"},
 	{Name: "resolution", Unit: Duration, counts: Kind_ENDED,
 		Means: "time from the start of a conversation, or its last reopening, to its end. Conversations that no agent had do not count"},
+	{Name: "messages", Unit: Messages, counts: Kind_ENDED,
+		Means: "messages of the customer and the agents from the start of a conversation to its end, and again if it is reopened. Notes do not count, nor do conversations that no agent had"},
 	{Name: "reopened", Unit: Share, counts: Kind_REOPENED, of: []Kind{Kind_ENDED},
 		Means: "conversations that were reopened after their end, compared with those that ended in the same time"},
 	{Name: "transfers", Unit: Count, counts: Kind_TRANSFERRED,

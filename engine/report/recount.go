@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"slices"
 
-	"parley/engine/centre"
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/conv"
@@ -62,7 +61,7 @@ func Recount(events []event.Event) (out []*Measurement, labels []id.ID) {
 				add(Kind_ABANDONED, h.between(from, i))
 			}
 			if h.last(i, h.assigns) >= 0 {
-				add(Kind_ENDED, h.between(h.last(i, func(n int) bool { return h.body(n).GetStarted() != nil || h.reopens(n) }), i))
+				add(Kind_ENDED, h.between(h.last(i, func(n int) bool { return h.body(n).GetStarted() != nil || h.reopens(n) }), i)).Messages = h.messages(i)
 			}
 		case h.reopens(i):
 			add(Kind_REOPENED, 0)
@@ -91,10 +90,11 @@ type Recounted struct {
 	Labels       []id.ID
 }
 
-// CountRecounted answers a query with the recount of all conversations. Reports contain the same figures.
-func CountRecounted(q *Query, config *centre.Config, all []Recounted) *Answer {
+// CountRecounted answers a query with the recount of all conversations. Reports contain the same figures. It sets the labels of the scope.
+func CountRecounted(q *Query, s Scope, all []Recounted) *Answer {
 	var labels []id.ID
-	table := NewTable(q, Scope{Config: config, Labels: func(id.ID) []id.ID { return labels }})
+	s.Labels = func(id.ID) []id.ID { return labels }
+	table := NewTable(q, s)
 	for _, one := range all {
 		labels = one.Labels
 		for _, m := range one.Measured {
@@ -155,6 +155,16 @@ func (h history) ends(i int) bool {
 func (h history) replies(i int) bool {
 	p := h.body(i).GetPosted()
 	return p != nil && !p.Note && h[i].By.IsAgent()
+}
+
+// messages counts the messages before an event, since the conversation began or last ended. A deleted message has lost its body.
+func (h history) messages(i int) (count int64) {
+	for n := h.last(i, func(n int) bool { return h.ends(n) && !h.ended(n) }) + 1; n < i; n++ {
+		if h[n].Pub > 0 && (h.body(n) == nil || h.body(n).GetPosted() != nil) {
+			count++
+		}
+	}
+	return count
 }
 
 // ended reports whether the conversation had ended before the event.

@@ -31,6 +31,7 @@ var (
 type log struct {
 	events []event.Event
 	now    int64
+	pub    uint64
 }
 
 func newLog() *log { return &log{now: start} }
@@ -38,7 +39,12 @@ func newLog() *log { return &log{now: start} }
 // after adds an event some seconds after the one before it.
 func (l *log) after(seconds int64, by event.Author, body *conv.Event) *log {
 	l.now += seconds * 1000
-	l.events = append(l.events, event.Event{Seq: uint64(len(l.events) + 1), At: time.UnixMilli(l.now).UTC(), By: by, Body: body})
+	e := event.Event{Seq: uint64(len(l.events) + 1), At: time.UnixMilli(l.now).UTC(), By: by, Body: body}
+	if !body.GetPosted().GetNote() && body.GetQueued() == nil && body.GetLabelled() == nil && body.GetTransferred() == nil {
+		l.pub++
+		e.Pub = l.pub
+	}
+	l.events = append(l.events, e)
 	return l
 }
 
@@ -172,6 +178,21 @@ func TestKnownMistakes(t *testing.T) {
 	}
 }
 
+// The length counts what customer and agents wrote to each other, also a message that was deleted since. A reopened conversation counts anew.
+func TestLengthInMessages(t *testing.T) {
+	l := newLog().after(0, customer, started()).after(0, customer, posted(false)).after(0, customer, queued(sales)).after(5, event.System, assigned(ana)).
+		after(5, event.Agent(ana), posted(true)).after(5, event.Agent(ana), posted(false)).after(5, customer, posted(false)).after(5, event.Agent(ana), resolved()).
+		after(60, customer, reopened(true)).after(0, customer, posted(false)).after(5, event.System, assigned(ana)).after(5, event.Agent(ana), resolved()).after(3600, event.System, closed())
+	l.events[1].Body = nil
+	table := report.NewTable(&report.Query{Metric: "messages", Bounds: []int64{start, l.now + 1}}, report.Scope{})
+	for _, m := range same(t, l) {
+		table.Add(id.ID{}, m)
+	}
+	if r := table.Rows()[0]; r.Count != 2 || r.Longest != 3 || r.Mean() != 2 || r.Quantile(0.1) != 1 {
+		t.Errorf("%v, want conversations of 3 messages and of 1", r)
+	}
+}
+
 // A rating that is changed counts once, with the last score, at the time of the first.
 func TestRatingCountsOnce(t *testing.T) {
 	l := newLog().after(0, customer, started()).after(0, customer, queued(sales)).after(5, event.System, assigned(ana)).after(5, event.Agent(ana), closed()).
@@ -237,7 +258,7 @@ func TestQuantiles(t *testing.T) {
 		table := report.NewTable(q, report.Scope{})
 		table.Add(id.ID{}, &report.Measurement{Kind: report.Kind_ANSWERED, Value: value})
 		table.Add(id.ID{}, &report.Measurement{Kind: report.Kind_ANSWERED, Value: 2*value + 1})
-		got := table.Rows()[0].Quantile(0.4).Milliseconds()
+		got := table.Rows()[0].Quantile(0.4)
 		if diff := max(got-value, value-got); diff*32 > value {
 			t.Errorf("%d is kept as %d", value, got)
 		}

@@ -171,7 +171,8 @@ type Measurement struct {
 	Topic         string                 `protobuf:"bytes,8,opt,name=topic,proto3" json:"topic,omitempty"`
 	Style         centre.Style           `protobuf:"varint,9,opt,name=style,proto3,enum=parley.centre.Style" json:"style,omitempty"`
 	Ticket        bool                   `protobuf:"varint,10,opt,name=ticket,proto3" json:"ticket,omitempty"`
-	Wrote         [][]byte               `protobuf:"bytes,390,rep,name=wrote,proto3" json:"wrote,omitempty"` // of RATED: the agents for whom it counts, instead of agent; empty in older ones, and if nobody wrote
+	Messages      int64                  `protobuf:"varint,11,opt,name=messages,proto3" json:"messages,omitempty"` // of ENDED: since the start or the end before it, without notes
+	Wrote         [][]byte               `protobuf:"bytes,390,rep,name=wrote,proto3" json:"wrote,omitempty"`       // of RATED: the agents for whom it counts, instead of agent; empty in older ones, and if nobody wrote
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -276,6 +277,13 @@ func (x *Measurement) GetTicket() bool {
 	return false
 }
 
+func (x *Measurement) GetMessages() int64 {
+	if x != nil {
+		return x.Messages
+	}
+	return 0
+}
+
 func (x *Measurement) GetWrote() [][]byte {
 	if x != nil {
 		return x.Wrote
@@ -302,7 +310,8 @@ type Progress struct {
 	RatedAt       int64                  `protobuf:"varint,14,opt,name=rated_at,json=ratedAt,proto3" json:"rated_at,omitempty"` // first rating
 	RatedSeq      uint64                 `protobuf:"varint,15,opt,name=rated_seq,json=ratedSeq,proto3" json:"rated_seq,omitempty"`
 	Labels        [][]byte               `protobuf:"bytes,16,rep,name=labels,proto3" json:"labels,omitempty"`
-	Wrote         [][]byte               `protobuf:"bytes,390,rep,name=wrote,proto3" json:"wrote,omitempty"` // agents who have written to the customer
+	Uncounted     uint64                 `protobuf:"varint,17,opt,name=uncounted,proto3" json:"uncounted,omitempty"` // public events up to the last end, and those after it that are no messages
+	Wrote         [][]byte               `protobuf:"bytes,390,rep,name=wrote,proto3" json:"wrote,omitempty"`         // agents who have written to the customer
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -449,6 +458,13 @@ func (x *Progress) GetLabels() [][]byte {
 	return nil
 }
 
+func (x *Progress) GetUncounted() uint64 {
+	if x != nil {
+		return x.Uncounted
+	}
+	return 0
+}
+
 func (x *Progress) GetWrote() [][]byte {
 	if x != nil {
 		return x.Wrote
@@ -461,15 +477,17 @@ type Query struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Metric        string                 `protobuf:"bytes,1,opt,name=metric,proto3" json:"metric,omitempty"` // name of a Metric
 	By            By                     `protobuf:"varint,2,opt,name=by,proto3,enum=parley.report.By" json:"by,omitempty"`
-	Bounds        []int64                `protobuf:"varint,3,rep,packed,name=bounds,proto3" json:"bounds,omitempty"`         // start of each interval, and the end of the last one; unix ms
-	Queue         []byte                 `protobuf:"bytes,4,opt,name=queue,proto3" json:"queue,omitempty"`                   // empty = all
-	Agent         []byte                 `protobuf:"bytes,5,opt,name=agent,proto3" json:"agent,omitempty"`                   // empty = all
-	Within        int64                  `protobuf:"varint,6,opt,name=within,proto3" json:"within,omitempty"`                // limit of the service level in ms; 0 = that of each queue
-	Viewer        []byte                 `protobuf:"bytes,7,opt,name=viewer,proto3" json:"viewer,omitempty"`                 // the agent who asks; only queues that the agent sees are counted
-	Shards        []uint32               `protobuf:"varint,8,rep,packed,name=shards,proto3" json:"shards,omitempty"`         // only the conversations of these
-	Hours         []uint32               `protobuf:"varint,9,rep,packed,name=hours,proto3" json:"hours,omitempty"`           // by HOUR: which hour each interval is; they are added up
-	Key           *string                `protobuf:"bytes,10,opt,name=key,proto3,oneof" json:"key,omitempty"`                // only this group, as in Row
-	Conversations uint32                 `protobuf:"varint,11,opt,name=conversations,proto3" json:"conversations,omitempty"` // how many of the counted conversations the answer names
+	Bounds        []int64                `protobuf:"varint,3,rep,packed,name=bounds,proto3" json:"bounds,omitempty"`                              // start of each interval, and the end of the last one; unix ms
+	Queue         []byte                 `protobuf:"bytes,4,opt,name=queue,proto3" json:"queue,omitempty"`                                        // empty = all
+	Agent         []byte                 `protobuf:"bytes,5,opt,name=agent,proto3" json:"agent,omitempty"`                                        // empty = all
+	Within        int64                  `protobuf:"varint,6,opt,name=within,proto3" json:"within,omitempty"`                                     // limit of the service level in ms; 0 = that of each queue
+	Viewer        []byte                 `protobuf:"bytes,7,opt,name=viewer,proto3" json:"viewer,omitempty"`                                      // the agent who asks; only queues that the agent sees are counted
+	Shards        []uint32               `protobuf:"varint,8,rep,packed,name=shards,proto3" json:"shards,omitempty"`                              // only the conversations of these
+	Hours         []uint32               `protobuf:"varint,9,rep,packed,name=hours,proto3" json:"hours,omitempty"`                                // by HOUR: which hour each interval is; they are added up
+	Key           *string                `protobuf:"bytes,10,opt,name=key,proto3,oneof" json:"key,omitempty"`                                     // only this group, as in Row
+	Conversations uint32                 `protobuf:"varint,11,opt,name=conversations,proto3" json:"conversations,omitempty"`                      // how many of the counted conversations the answer names
+	Short         int64                  `protobuf:"varint,12,opt,name=short,proto3" json:"short,omitempty"`                                      // chats that were abandoned sooner do not count, in ms
+	BusinessHours bool                   `protobuf:"varint,13,opt,name=business_hours,json=businessHours,proto3" json:"business_hours,omitempty"` // of a duration only the part within the business hours of its queue counts
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -579,6 +597,20 @@ func (x *Query) GetConversations() uint32 {
 		return x.Conversations
 	}
 	return 0
+}
+
+func (x *Query) GetShort() int64 {
+	if x != nil {
+		return x.Short
+	}
+	return 0
+}
+
+func (x *Query) GetBusinessHours() bool {
+	if x != nil {
+		return x.BusinessHours
+	}
+	return false
 }
 
 // Row is the figure of one interval and group.
@@ -792,7 +824,7 @@ type Counted struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Conversation  []byte                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`
 	At            int64                  `protobuf:"varint,2,opt,name=at,proto3" json:"at,omitempty"`
-	Value         int64                  `protobuf:"varint,3,opt,name=value,proto3" json:"value,omitempty"` // of a duration
+	Value         int64                  `protobuf:"varint,3,opt,name=value,proto3" json:"value,omitempty"` // of a duration or a length
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -852,7 +884,7 @@ var File_engine_report_report_proto protoreflect.FileDescriptor
 
 const file_engine_report_report_proto_rawDesc = "" +
 	"\n" +
-	"\x1aengine/report/report.proto\x12\rparley.report\x1a\x1aengine/centre/centre.proto\"\x9d\x02\n" +
+	"\x1aengine/report/report.proto\x12\rparley.report\x1a\x1aengine/centre/centre.proto\"\xb9\x02\n" +
 	"\vMeasurement\x12'\n" +
 	"\x04kind\x18\x01 \x01(\x0e2\x13.parley.report.KindR\x04kind\x12\x0e\n" +
 	"\x02at\x18\x02 \x01(\x03R\x02at\x12\x10\n" +
@@ -864,8 +896,9 @@ const file_engine_report_report_proto_rawDesc = "" +
 	"\x05topic\x18\b \x01(\tR\x05topic\x12*\n" +
 	"\x05style\x18\t \x01(\x0e2\x14.parley.centre.StyleR\x05style\x12\x16\n" +
 	"\x06ticket\x18\n" +
-	" \x01(\bR\x06ticket\x12\x15\n" +
-	"\x05wrote\x18\x86\x03 \x03(\fR\x05wrote\"\xb1\x03\n" +
+	" \x01(\bR\x06ticket\x12\x1a\n" +
+	"\bmessages\x18\v \x01(\x03R\bmessages\x12\x15\n" +
+	"\x05wrote\x18\x86\x03 \x03(\fR\x05wrote\"\xcf\x03\n" +
 	"\bProgress\x12\x10\n" +
 	"\x03seq\x18\x01 \x01(\x04R\x03seq\x12\x14\n" +
 	"\x05queue\x18\x02 \x01(\fR\x05queue\x12\x14\n" +
@@ -883,8 +916,9 @@ const file_engine_report_report_proto_rawDesc = "" +
 	"\x05ended\x18\r \x01(\bR\x05ended\x12\x19\n" +
 	"\brated_at\x18\x0e \x01(\x03R\aratedAt\x12\x1b\n" +
 	"\trated_seq\x18\x0f \x01(\x04R\bratedSeq\x12\x16\n" +
-	"\x06labels\x18\x10 \x03(\fR\x06labels\x12\x15\n" +
-	"\x05wrote\x18\x86\x03 \x03(\fR\x05wrote\"\xa9\x02\n" +
+	"\x06labels\x18\x10 \x03(\fR\x06labels\x12\x1c\n" +
+	"\tuncounted\x18\x11 \x01(\x04R\tuncounted\x12\x15\n" +
+	"\x05wrote\x18\x86\x03 \x03(\fR\x05wrote\"\xe6\x02\n" +
 	"\x05Query\x12\x16\n" +
 	"\x06metric\x18\x01 \x01(\tR\x06metric\x12!\n" +
 	"\x02by\x18\x02 \x01(\x0e2\x11.parley.report.ByR\x02by\x12\x16\n" +
@@ -897,7 +931,9 @@ const file_engine_report_report_proto_rawDesc = "" +
 	"\x05hours\x18\t \x03(\rR\x05hours\x12\x15\n" +
 	"\x03key\x18\n" +
 	" \x01(\tH\x00R\x03key\x88\x01\x01\x12$\n" +
-	"\rconversations\x18\v \x01(\rR\rconversationsB\x06\n" +
+	"\rconversations\x18\v \x01(\rR\rconversations\x12\x14\n" +
+	"\x05short\x18\f \x01(\x03R\x05short\x12%\n" +
+	"\x0ebusiness_hours\x18\r \x01(\bR\rbusinessHoursB\x06\n" +
 	"\x04_key\"\xb2\x01\n" +
 	"\x03Row\x12\x12\n" +
 	"\x04from\x18\x01 \x01(\x03R\x04from\x12\x10\n" +

@@ -60,6 +60,11 @@ func (m *Measurement) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 			dAtA[i] = 0xb2
 		}
 	}
+	if m.Messages != 0 {
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.Messages))
+		i--
+		dAtA[i] = 0x58
+	}
 	if m.Ticket {
 		i--
 		if m.Ticket {
@@ -164,6 +169,13 @@ func (m *Progress) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 			i--
 			dAtA[i] = 0xb2
 		}
+	}
+	if m.Uncounted != 0 {
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.Uncounted))
+		i--
+		dAtA[i] = 0x1
+		i--
+		dAtA[i] = 0x88
 	}
 	if len(m.Labels) > 0 {
 		for iNdEx := len(m.Labels) - 1; iNdEx >= 0; iNdEx-- {
@@ -309,6 +321,21 @@ func (m *Query) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 	if m.unknownFields != nil {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
+	}
+	if m.BusinessHours {
+		i--
+		if m.BusinessHours {
+			dAtA[i] = 1
+		} else {
+			dAtA[i] = 0
+		}
+		i--
+		dAtA[i] = 0x68
+	}
+	if m.Short != 0 {
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.Short))
+		i--
+		dAtA[i] = 0x60
 	}
 	if m.Conversations != 0 {
 		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.Conversations))
@@ -710,6 +737,9 @@ func (m *Measurement) SizeVT() (n int) {
 	if m.Ticket {
 		n += 2
 	}
+	if m.Messages != 0 {
+		n += 1 + protohelpers.SizeOfVarint(uint64(m.Messages))
+	}
 	if len(m.Wrote) > 0 {
 		for _, b := range m.Wrote {
 			l = len(b)
@@ -780,6 +810,9 @@ func (m *Progress) SizeVT() (n int) {
 			n += 2 + l + protohelpers.SizeOfVarint(uint64(l))
 		}
 	}
+	if m.Uncounted != 0 {
+		n += 2 + protohelpers.SizeOfVarint(uint64(m.Uncounted))
+	}
 	if len(m.Wrote) > 0 {
 		for _, b := range m.Wrote {
 			l = len(b)
@@ -845,6 +878,12 @@ func (m *Query) SizeVT() (n int) {
 	}
 	if m.Conversations != 0 {
 		n += 1 + protohelpers.SizeOfVarint(uint64(m.Conversations))
+	}
+	if m.Short != 0 {
+		n += 1 + protohelpers.SizeOfVarint(uint64(m.Short))
+	}
+	if m.BusinessHours {
+		n += 2
 	}
 	n += len(m.unknownFields)
 	return n
@@ -1213,6 +1252,25 @@ func (m *Measurement) UnmarshalVT(dAtA []byte) error {
 				}
 			}
 			m.Ticket = bool(v != 0)
+		case 11:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field Messages", wireType)
+			}
+			m.Messages = 0
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				m.Messages |= int64(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
 		case 390:
 			if wireType != 2 {
 				return fmt.Errorf("proto: wrong wireType = %d for field Wrote", wireType)
@@ -1660,6 +1718,25 @@ func (m *Progress) UnmarshalVT(dAtA []byte) error {
 			m.Labels = append(m.Labels, make([]byte, postIndex-iNdEx))
 			copy(m.Labels[len(m.Labels)-1], dAtA[iNdEx:postIndex])
 			iNdEx = postIndex
+		case 17:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field Uncounted", wireType)
+			}
+			m.Uncounted = 0
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				m.Uncounted |= uint64(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
 		case 390:
 			if wireType != 2 {
 				return fmt.Errorf("proto: wrong wireType = %d for field Wrote", wireType)
@@ -2195,6 +2272,45 @@ func (m *Query) UnmarshalVT(dAtA []byte) error {
 					break
 				}
 			}
+		case 12:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field Short", wireType)
+			}
+			m.Short = 0
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				m.Short |= int64(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+		case 13:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field BusinessHours", wireType)
+			}
+			var v int
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				v |= int(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			m.BusinessHours = bool(v != 0)
 		default:
 			iNdEx = preIndex
 			skippy, err := protohelpers.Skip(dAtA[iNdEx:])

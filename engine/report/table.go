@@ -15,13 +15,16 @@ import (
 
 // CloneFor returns the same query for other shards.
 func (x *Query) CloneFor(shards []uint32) *Query {
-	return &Query{Metric: x.Metric, By: x.By, Bounds: x.Bounds, Queue: x.Queue, Agent: x.Agent, Within: x.Within, Viewer: x.Viewer, Hours: x.Hours, Shards: shards, Key: x.Key, Conversations: x.Conversations}
+	return &Query{Metric: x.Metric, By: x.By, Bounds: x.Bounds, Queue: x.Queue, Agent: x.Agent, Within: x.Within, Viewer: x.Viewer, Hours: x.Hours, Shards: shards, Key: x.Key, Conversations: x.Conversations,
+		Short: x.Short, BusinessHours: x.BusinessHours}
 }
 
 // Scope is what counts measurements beside the query. Sees may be nil: then all queues are counted.
 type Scope struct {
 	Config *centre.Config
 	Sees   func(queue id.ID) bool
+	// Zone finds a time zone by its name. It is called only for reports in business hours.
+	Zone func(name string) *time.Location
 	// Labels returns the present labels of a conversation. It is called only for reports by label.
 	Labels func(conversation id.ID) []id.ID
 }
@@ -33,6 +36,7 @@ type Table struct {
 	scope  Scope
 	sees   map[id.ID]bool
 	limits map[id.ID]int64
+	hours  map[id.ID]centre.Hours
 	rows   map[rowKey]*row
 	found  []*Counted
 }
@@ -49,7 +53,7 @@ type row struct {
 
 // NewTable returns an empty table for a query with a known metric.
 func NewTable(q *Query, s Scope) *Table {
-	return &Table{query: q, metric: Find(q.Metric), scope: s, sees: map[id.ID]bool{}, limits: map[id.ID]int64{}, rows: map[rowKey]*row{}}
+	return &Table{query: q, metric: Find(q.Metric), scope: s, sees: map[id.ID]bool{}, limits: map[id.ID]int64{}, hours: map[id.ID]centre.Hours{}, rows: map[rowKey]*row{}}
 }
 
 // Add counts a measurement if it belongs to the report.
@@ -57,6 +61,9 @@ func (t *Table) Add(conversation id.ID, m *Measurement) {
 	n, in := interval(t.query.Bounds, m.At)
 	if !in || !slices.Contains(t.metric.Kinds(), m.Kind) ||
 		len(t.query.Queue) > 0 && !bytes.Equal(t.query.Queue, m.Queue) || len(t.query.Agent) > 0 && !slices.ContainsFunc(m.agents(), func(a []byte) bool { return bytes.Equal(t.query.Agent, a) }) || !t.seen(id.FromBytes(m.Queue)) {
+		return
+	}
+	if m.Kind == Kind_ABANDONED && m.Value < t.query.Short {
 		return
 	}
 	from := t.query.Bounds[n]
@@ -148,22 +155,45 @@ func (t *Table) count(conversation id.ID, from int64, key string, m *Measurement
 	if slices.Contains(t.metric.of, m.Kind) {
 		r.Of++
 	}
-	if m.Kind != t.metric.counts || m.Value < t.metric.good || t.metric.within && m.Value >= t.limit(id.FromBytes(m.Queue)) {
+	if m.Kind != t.metric.counts || m.Value < t.metric.good || t.metric.within && t.lasted(m, m.Value) >= t.limit(id.FromBytes(m.Queue)) {
 		return
 	}
 	r.Count++
-	if t.metric.Unit != Duration {
+	if t.metric.Unit == Count || t.metric.Unit == Share {
 		t.find(&Counted{Conversation: conversation.Bytes(), At: m.At})
 		return
 	}
-	value := m.Value
-	if m.Kind == Kind_RESPONDED && (t.query.By == By_AGENT || len(t.query.Agent) > 0) && len(m.Agent) > 0 {
-		value = m.Own
-	}
+	value := t.value(m)
 	t.find(&Counted{Conversation: conversation.Bytes(), At: m.At, Value: value})
 	r.Sum += value
 	r.Longest = max(r.Longest, value)
 	r.histogram[bucketOf(value)]++
+}
+
+// value returns the duration or the length that a measurement adds to the figure.
+func (t *Table) value(m *Measurement) int64 {
+	switch {
+	case t.metric.Unit == Messages:
+		return m.Messages
+	case m.Kind == Kind_RESPONDED && (t.query.By == By_AGENT || len(t.query.Agent) > 0) && len(m.Agent) > 0:
+		return t.lasted(m, m.Own)
+	}
+	return t.lasted(m, m.Value)
+}
+
+// lasted returns how much counts of a duration that ends with the measurement. A queue keeps only the last time for which it was opened or
+// closed by hand, so none of them is considered.
+func (t *Table) lasted(m *Measurement, ms int64) int64 {
+	if !t.query.BusinessHours {
+		return ms
+	}
+	queue := id.FromBytes(m.Queue)
+	hours, known := t.hours[queue]
+	if !known {
+		hours = t.scope.Config.Hours(queue, t.scope.Zone).Regular()
+		t.hours[queue] = hours
+	}
+	return hours.Between(time.UnixMilli(m.At-ms), time.UnixMilli(m.At)).Milliseconds()
 }
 
 func (t *Table) row(from int64, key string) *row {
@@ -254,19 +284,19 @@ func Merge(q *Query, answers ...*Answer) *Answer {
 }
 
 // Mean returns the mean of the values.
-func (x *Row) Mean() time.Duration {
+func (x *Row) Mean() float64 {
 	if x.Count == 0 {
 		return 0
 	}
-	return time.Duration(x.Sum/int64(x.Count)) * time.Millisecond
+	return float64(x.Sum) / float64(x.Count)
 }
 
 // Quantile returns the value that a share of the values does not exceed, within 3 percent.
-func (x *Row) Quantile(share float64) time.Duration {
+func (x *Row) Quantile(share float64) int64 {
 	rank, seen := uint64(share*float64(x.Count)), uint64(0)
 	for _, b := range x.Histogram {
 		if seen += b.Count; seen > rank || seen == x.Count {
-			return time.Duration(min(middleOf(b.N), x.Longest)) * time.Millisecond
+			return min(middleOf(b.N), x.Longest)
 		}
 	}
 	return 0

@@ -49,6 +49,7 @@ func TestMatch(t *testing.T) {
 		{"nobody waits", nil, []routing.Candidate{free(1, sales)}, 0, 0},
 		{"nobody is there", []routing.Waiting{waits(101, sales, 1)}, nil, 0, 0},
 		{"the oldest first", []routing.Waiting{waits(101, sales, 2), waits(102, sales, 1)}, []routing.Candidate{free(1, sales)}, 102, 1},
+		{"who has read articles by the first question", []routing.Waiting{waits(101, sales, 5), rank(waits(102, sales, 9), func(r *conv.Rank) { r.AheadMs = 6 })}, []routing.Candidate{free(1, sales)}, 102, 1},
 		{"over all queues of the agent", []routing.Waiting{waits(101, sales, 2), waits(102, care, 1)}, []routing.Candidate{free(1, sales, care)}, 102, 1},
 		{"the queue's priority before age", []routing.Waiting{waits(101, sales, 1), rank(waits(102, care, 9), func(r *conv.Rank) { r.QueuePriority = 1 })}, []routing.Candidate{free(1, sales, care)}, 102, 1},
 		{"who has left after who is there", []routing.Waiting{rank(waits(101, sales, 1), func(r *conv.Rank) { r.Away = true }), waits(102, sales, 9)}, []routing.Candidate{free(1, sales)}, 102, 1},

@@ -95,7 +95,7 @@ type sortKey struct {
 }
 
 func sortKeyOf(r *conv.Rank) sortKey {
-	k := sortKey{behind: 1, queuePriority: r.GetQueuePriority(), priority: r.GetPriority(), since: r.GetSinceMs()}
+	k := sortKey{behind: 1, queuePriority: r.GetQueuePriority(), priority: r.GetPriority(), since: r.GetSinceMs() - r.GetAheadMs()}
 	if r.GetAway() {
 		k.behind = 2
 	} else if r.GetHead() && len(r.GetOwner()) == 0 { // one that an agent has is there by its age

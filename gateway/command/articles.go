@@ -2,7 +2,10 @@ package command
 
 import (
 	"context"
+	"crypto/hmac"
 	"encoding/base64"
+	"strconv"
+	"strings"
 	"unicode/utf8"
 
 	"parley/actors"
@@ -96,7 +99,31 @@ func suggest(ctx context.Context, x *Exec, b *protocol.Suggest) (*protocol.Sugge
 			x.Uses.add(articles.Base, i)
 		}
 	}
+	if customer && len(ok.Articles) > 0 {
+		ok.Arrival = x.arrival(x.Now().UnixMilli())
+	}
 	return ok, nil
+}
+
+// arrival returns the proof that the caller asked at a time, unix ms. It is signed, so that nobody can choose a place in the line.
+func (x *Exec) arrival(at int64) string {
+	stamp := strconv.FormatInt(at, 10)
+	signature := x.Backend.Derive("arrival", append(x.Caller.ID.Bytes(), stamp...))
+	return stamp + "." + base64.RawURLEncoding.EncodeToString(signature[:])
+}
+
+// arrived returns the time that a proof of the caller contains, or 0. A wrong proof is no reason to refuse a conversation: the customer may
+// have signed in since.
+func (x *Exec) arrived(proof string) int64 {
+	stamp, _, found := strings.Cut(proof, ".")
+	if !found {
+		return 0
+	}
+	at, err := strconv.ParseInt(stamp, 10, 64)
+	if err != nil || !hmac.Equal([]byte(proof), []byte(x.arrival(at))) {
+		return 0
+	}
+	return at
 }
 
 func solved(ctx context.Context, x *Exec, b *protocol.OfArticle) (*protocol.Empty, *protocol.Error) {

@@ -41,7 +41,7 @@ func start(_ context.Context, x *Exec, b *protocol.Start) (plan, *protocol.Error
 		Language: r.limitText("language", b.Language, 35), Key: x.Key.Bytes(), Session: x.Caller.Session.Bytes(),
 		Message: &conv.Post{Text: r.text(b.Text, 0, x.TextLimit)}, Proactive: r.limitText("proactive", b.Proactive, 300),
 		Topic: b.Topic, Consent: b.Consent, Answers: r.values(b.Answers),
-		Device: x.Caller.Device.Bytes(), Network: x.Caller.Network.Bytes(),
+		Device: x.Caller.Device.Bytes(), Network: x.Caller.Network.Bytes(), Arrived: x.arrived(b.Arrival),
 	}
 	if len(b.Files) > 0 {
 		r.fail("files")

@@ -202,7 +202,10 @@ func (e *Env) figures(ctx context.Context, maker id.ID, names []string, now time
 		metric string
 		since  time.Time
 		share  *protocol.Share
-	}{{"service_level", midnight, &ok.Today}, {"service_level", now.Add(-lately), &ok.Lately}, {"satisfaction", midnight, &ok.Satisfaction}} {
+	}{
+		{"service_level", midnight, &ok.Today}, {"service_level", now.Add(-lately), &ok.Lately},
+		{"satisfaction", midnight, &ok.Satisfaction}, {"satisfaction", now.Add(-time.Hour), &ok.LastHour},
+	} {
 		a, partial := e.Backend.Report(ctx, &report.Query{Metric: of.metric, By: report.By_QUEUE, Viewer: maker.Bytes(), Bounds: []int64{of.since.UnixMilli(), now.UnixMilli() + 1}})
 		if partial {
 			return nil, protocol.NewError(protocol.Busy)

@@ -81,7 +81,7 @@ const (
 
 func receipts(ctx context.Context, x *Exec, b *protocol.Erasures) (*protocol.ErasuresOK, *protocol.Error) {
 	var r listReader
-	limit, contact, one := r.pageLimit(b.Limit), r.filter(id.Contact, "contact", b.Contact), r.filter(id.Conversation, "conv", b.Conv)
+	limit, wanted := r.pageLimit(b.Limit), r.receiptFilter(b)
 	before, bad := strconv.ParseUint(b.After, 10, 64)
 	if b.After != "" && (bad != nil || before == 0) {
 		r.fail("after")
@@ -94,10 +94,6 @@ func receipts(ctx context.Context, x *Exec, b *protocol.Erasures) (*protocol.Era
 		return nil, Fault(err)
 	}
 	v, ok := m.(*era.View), &protocol.ErasuresOK{Erasures: []protocol.Erasure{}}
-	wanted := func(e *era.Erasure) bool {
-		return e != nil && (len(one) == 0 || slices.Equal(one, e.Conversation)) &&
-			(len(contact) == 0 || slices.Contains(id.ListFromBytes(e.Contacts), id.FromBytes(contact)))
-	}
 	if before == 0 {
 		before = v.Head.GetSeq() + 1
 		for _, e := range v.Pending {
@@ -128,6 +124,22 @@ func receipts(ctx context.Context, x *Exec, b *protocol.Erasures) (*protocol.Era
 		ok.After = strconv.FormatUint(before, 10)
 	}
 	return ok, nil
+}
+
+// receiptFilter returns a function that reports whether an erasure, which may be nil, is one of those that are asked for.
+func (r *listReader) receiptFilter(b *protocol.Erasures) func(*era.Erasure) bool {
+	contact, one, who := r.filter(id.Contact, "contact", b.Contact), r.filter(id.Conversation, "conv", b.Conv), r.filter(id.Agent, "who", b.Who)
+	if b.Since < 0 {
+		r.fail("since")
+	}
+	if b.Until != 0 && b.Until <= b.Since {
+		r.fail("until")
+	}
+	return func(e *era.Erasure) bool {
+		return e != nil && (len(one) == 0 || slices.Equal(one, e.Conversation)) && (b.Number == 0 || b.Number == e.Number) &&
+			(len(contact) == 0 || slices.Contains(id.ListFromBytes(e.Contacts), id.FromBytes(contact))) &&
+			(len(who) == 0 || slices.Equal(who, e.By)) && e.At >= b.Since && (b.Until == 0 || e.At < b.Until)
+	}
 }
 
 func receipt(e *era.Erasure, r erasures.Receipt, config *centre.Config) protocol.Erasure {

@@ -17,7 +17,7 @@ var Groups = map[string]report.By{
 	"": report.By_NOTHING, "queue": report.By_QUEUE, "agent": report.By_AGENT, "topic": report.By_TOPIC, "label": report.By_LABEL, "style": report.By_STYLE, "hour": report.By_HOUR,
 }
 
-var units = map[report.Unit]string{report.Count: "count", report.Duration: "duration", report.Share: "share"}
+var units = map[report.Unit]string{report.Count: "count", report.Duration: "duration", report.Share: "share", report.Messages: "messages"}
 
 // maxCounted is how many conversations a report names at most.
 const maxCounted = 50
@@ -38,9 +38,13 @@ func reportOn(ctx context.Context, x *Exec, b *protocol.Report) (*protocol.Repor
 		// A conversation may have moved to a queue that the caller does not see. A deleted one is listed only among the deleted ones.
 		conv := id.FromBytes(c.Conversation)
 		if v, err := x.view(ctx, conv); err == nil && v.DeletedAt == 0 {
-			ok.Conversations = append(ok.Conversations, protocol.ReportConversation{
-				Conv: id.Format(id.Conversation, conv), Number: v.Number, Name: conversation.Customer(v).Name, At: c.At, TookMS: c.Value,
-			})
+			one := protocol.ReportConversation{Conv: id.Format(id.Conversation, conv), Number: v.Number, Name: conversation.Customer(v).Name, At: c.At}
+			if report.Find(b.Metric).Unit == report.Messages {
+				one.Messages = c.Value
+			} else {
+				one.TookMS = c.Value
+			}
+			ok.Conversations = append(ok.Conversations, one)
 		}
 	}
 	return ok, nil
@@ -89,7 +93,7 @@ func tooManyRows(n int) *protocol.Error {
 func reportQuery(b *protocol.Report, at *time.Location) (*report.Query, *protocol.Error) {
 	r := listReader{}
 	q := &report.Query{Metric: b.Metric, By: word(&r.reader, "by", b.By, Groups), Queue: r.filter(id.Queue, "queue", b.Queue), Agent: r.filter(id.Agent, "agent", b.Agent), Within: b.WithinMS,
-		Key: b.Key, Conversations: uint32(min(max(b.Conversations, 0), maxCounted))}
+		Short: b.ShortMS, BusinessHours: b.BusinessHours, Key: b.Key, Conversations: uint32(min(max(b.Conversations, 0), maxCounted))}
 	metric := report.Find(b.Metric)
 	switch {
 	case metric == nil:
@@ -104,6 +108,8 @@ func reportQuery(b *protocol.Report, at *time.Location) (*report.Query, *protoco
 		return nil, invalid("until").Say("The time of a report has to end after it begins.")
 	case b.WithinMS < 0:
 		r.fail("within_ms")
+	case b.ShortMS < 0:
+		r.fail("short_ms")
 	case b.Key != nil && b.By == "":
 		r.fail("key")
 	case b.Conversations < 0 || b.Conversations > maxCounted:
@@ -136,7 +142,11 @@ func reportRow(q *report.Query, m *report.Metric, r *report.Row, c *centre.Confi
 	case report.Share:
 		row.Of = &r.Of
 	case report.Duration:
-		row.MeanMS, row.MedianMS, row.P90MS, row.LongestMS = r.Mean().Milliseconds(), r.Quantile(0.5).Milliseconds(), r.Quantile(0.9).Milliseconds(), r.Longest
+		row.MeanMS, row.MedianMS, row.P90MS, row.LongestMS = int64(r.Mean()), r.Quantile(0.5), r.Quantile(0.9), r.Longest
+	case report.Messages:
+		if r.Count > 0 {
+			row.Messages = &protocol.Lengths{Mean: r.Mean(), Median: r.Quantile(0.5), P90: r.Quantile(0.9), Longest: r.Longest}
+		}
 	}
 	return row
 }

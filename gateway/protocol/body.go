@@ -42,6 +42,8 @@ type Start struct {
 	Topic   string `json:"topic,omitempty" doc:"one of the inbox's topics; conversations about an unknown one wait in the queue of the inbox"`
 	Consent bool   `json:"consent,omitempty" doc:"the customer agrees to the inbox's text"`
 	Answers Values `json:"answers,omitempty" doc:"values of the other fields of the inbox's form, by key"`
+
+	Arrival string `json:"arrival,omitempty" doc:"from the answer to suggest: the customer gets the place in the line of that time, if it is at most 30 minutes ago"`
 }
 
 // GiveEmail has the customer's e-mail address.

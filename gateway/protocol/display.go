@@ -22,6 +22,7 @@ type DisplayOK struct {
 	Today        Share          `json:"today" doc:"service level since midnight in the centre's time zone"`
 	Lately       Share          `json:"lately" doc:"service level of the last 30 minutes"`
 	Satisfaction Share          `json:"satisfaction" doc:"good ratings since midnight"`
+	LastHour     Share          `json:"last_hour" doc:"good ratings of the last hour"`
 }
 
 // DisplayQueue is a queue on a wall display.

@@ -10,6 +10,10 @@ type Erase struct {
 type Erasures struct {
 	Contact string `json:"contact,omitempty" doc:"only those of this customer"`
 	Conv    string `json:"conv,omitempty" doc:"only that of this conversation, if it was erased by itself"`
+	Number  uint64 `json:"number,omitempty" doc:"the same, by the number of the conversation"`
+	Who     string `json:"who,omitempty" doc:"only those that this agent has asked for"`
+	Since   int64  `json:"since,omitempty" doc:"only erasures at that time or later"`
+	Until   int64  `json:"until,omitempty" doc:"only erasures before that time"`
 	After   string `json:"after,omitempty" doc:"after of the page before"`
 	Limit   int    `json:"limit,omitempty" doc:"1 to 200; left out: 50. The first page has up to 100 erasures that have just begun in addition"`
 }

@@ -2,7 +2,7 @@ package protocol
 
 // Report asks for one figure. docs/supervisors.md defines the figures.
 type Report struct {
-	Metric   string `json:"metric" enum:"volume,waiting,service_level,abandoned,first_response,handling,resolution,reopened,transfers,satisfaction,deflected"`
+	Metric   string `json:"metric" enum:"volume,waiting,service_level,abandoned,first_response,handling,resolution,messages,reopened,transfers,satisfaction,deflected"`
 	By       string `json:"by,omitempty" enum:"queue,agent,topic,label,style,hour" doc:"one row for each; hour is that of the day. volume has no agent, and deflected only queue and hour"`
 	Since    int64  `json:"since" doc:"what happened at that time or later"`
 	Until    int64  `json:"until" doc:"what happened before that time"`
@@ -10,6 +10,9 @@ type Report struct {
 	Queue    string `json:"queue,omitempty" doc:"left out: all queues whose conversations one sees"`
 	Agent    string `json:"agent,omitempty"`
 	WithinMS int64  `json:"within_ms,omitempty" doc:"limit of service_level; left out: reply_ms of each queue"`
+
+	ShortMS       int64 `json:"short_ms,omitempty" doc:"of service_level and abandoned: chats that were abandoned sooner do not count"`
+	BusinessHours bool  `json:"business_hours,omitempty" doc:"of durations and service_level: only the time within the present business hours of the queue counts"`
 
 	Key           *string `json:"key,omitempty" doc:"with by: only this group; empty: what belongs to none"`
 	Conversations int     `json:"conversations,omitempty" doc:"0 to 50: name so many of the counted conversations too"`
@@ -31,12 +34,14 @@ type ReportConversation struct {
 	Name   string `json:"name" doc:"of the customer; empty if anonymous"`
 	At     int64  `json:"at" doc:"when it was counted"`
 	TookMS int64  `json:"took_ms,omitempty" doc:"of a duration"`
+
+	Messages int64 `json:"messages,omitempty" doc:"of the figure messages"`
 }
 
 // ReportDefinition says what the rows count.
 type ReportDefinition struct {
 	Metric string `json:"metric"`
-	Unit   string `json:"unit" enum:"count,duration,share"`
+	Unit   string `json:"unit" enum:"count,duration,share,messages"`
 	Text   string `json:"text" doc:"for people, in English"`
 	Zone   string `json:"zone" doc:"time zone of the intervals"`
 }
@@ -53,4 +58,14 @@ type ReportRow struct {
 	MedianMS   int64   `json:"median_ms,omitempty" doc:"within 3 percent"`
 	P90MS      int64   `json:"p90_ms,omitempty" doc:"nine in ten took no longer; within 3 percent"`
 	LongestMS  int64   `json:"longest_ms,omitempty"`
+
+	Messages *Lengths `json:"messages,omitempty" doc:"of the figure messages; left out if count is 0"`
+}
+
+// Lengths is how many messages some conversations have.
+type Lengths struct {
+	Mean    float64 `json:"mean"`
+	Median  int64   `json:"median" doc:"exact below 32, otherwise within 3 percent"`
+	P90     int64   `json:"p90" doc:"nine in ten have no more; as exact as the median"`
+	Longest int64   `json:"longest"`
 }

@@ -21,7 +21,14 @@ import (
 // entryKinds contains the names of the kinds of entries in the protocol.
 var entryKinds = map[audit.EntryKind]string{audit.EntryKind_SETTINGS: "settings", audit.EntryKind_RIGHTS: "rights", audit.EntryKind_STATE: "state",
 	audit.EntryKind_EXPORT: "export", audit.EntryKind_OBSERVED: "observed", audit.EntryKind_TAKE_OVER: "take_over",
-	audit.EntryKind_REMOVAL: "removal", audit.EntryKind_DISPLAY: "display"}
+	audit.EntryKind_REMOVAL: "removal", audit.EntryKind_DISPLAY: "display", audit.EntryKind_CONTENT: "content"}
+
+var contentTypes = map[audit.Content_Type]struct {
+	word string
+	kind id.Kind
+}{audit.Content_ARTICLE: {"article", id.Articles}, audit.Content_VIEW: {"view", id.View}, audit.Content_ANSWER: {"answer", id.Answers}}
+
+var contentChanges = map[audit.Content_Change]string{audit.Content_CREATED: "made", audit.Content_CHANGED: "changed", audit.Content_DELETED: "deleted"}
 
 // EntryKindOf parses the kind of an entry of the audit log.
 func EntryKindOf(word string) (audit.EntryKind, bool) {
@@ -49,6 +56,11 @@ func AuditEntry(e *audit.Entry, c *centre.Config) protocol.AuditEntry {
 	}
 	if d := e.Deed; d != nil {
 		addDeed(&out, d, c)
+	}
+	if e.Content != nil {
+		of := contentTypes[e.Content.Type]
+		out.Did = contentChanges[e.Content.Change]
+		out.Object = &protocol.AuditObject{Kind: of.word, ID: id.Format(of.kind, id.FromBytes(e.Entity)), Name: e.Content.Name}
 	}
 	if e.After == nil {
 		return out

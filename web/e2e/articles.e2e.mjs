@@ -87,10 +87,13 @@ test('customers see the article first', async () => {
   assert.equal(await helped.frame.getByLabel('How can we help?').inputValue(), '');
 
   const other = await ask('I want to return my tent today');
-  await other.frame.getByRole('button', { name: 'Talk to a person' }).click();
-  await other.frame.getByText('I want to return my tent today').waitFor();
+  await other.frame.getByText('Returning an item').waitFor();
   const third = await ask('Do you sell boots?');
   await third.frame.getByText('Do you sell boots?').waitFor();
+  await third.frame.getByRole('log').getByText('You are next in line').waitFor();
+  await other.frame.getByRole('button', { name: 'Talk to a person' }).click();
+  await other.frame.getByText('I want to return my tent today').waitFor();
+  await third.frame.getByRole('log').getByText('You are second in line').waitFor(); // who read the article had asked first
 
   const { rows } = await boss.call('list', { text: 'tent' });
   assert.equal(rows.filter((r) => r.last?.text === 'Can I return my tent?').length, 0, 'no conversation began for the one who was helped');

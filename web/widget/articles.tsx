@@ -9,40 +9,42 @@ import './articles.css';
 /** The conversation begins without suggestions if there are none by then. */
 const WITHIN_MS = 10_000;
 
+const NONE: SuggestOK = { articles: [] };
+
 interface Props {
   session: Session;
   /** The first message. */
   text: string;
-  /** Begins the conversation. */
-  go: () => void;
+  /** Begins the conversation. arrival keeps the place in the line that the customer had before reading. */
+  go: (arrival?: string) => void;
   /** Returns to an empty form. */
   done: () => void;
 }
 
 /** Shows articles that may answer the first message, before an agent is asked (F11). */
 export function Articles({ session, text, go, done }: Props) {
-  const [found, setFound] = useState<SuggestOK['articles']>([]);
+  const [{ articles: found, arrival }, setFound] = useState<SuggestOK>(NONE);
   const [open, setOpen] = useState('');
   const [solved, setSolved] = useState(false);
   const box = useRef<HTMLDivElement>(null);
   useEffect(() => {
     let waiting = true;
-    const answered = (articles: SuggestOK['articles']) => {
+    const answered = (ok: SuggestOK) => {
       if (!waiting) return;
       waiting = false;
-      if (articles.length === 0) go();
-      else setFound(articles);
+      if (ok.articles.length === 0) go();
+      else setFound(ok);
     };
-    const timer = setTimeout(() => answered([]), WITHIN_MS);
+    const timer = setTimeout(() => answered(NONE), WITHIN_MS);
     const language = session.host.mode.locale || navigator.language;
-    session.connection.call<SuggestOK>('suggest', { text, language }).then((ok) => answered(ok.articles), () => answered([]));
+    session.connection.call<SuggestOK>('suggest', { text, language }).then(answered, () => answered(NONE));
     return () => {
       waiting = false;
       clearTimeout(timer);
     };
   }, []);
   useEffect(() => box.current?.focus(), [found, solved]);
-  const person = <button class="btn pri" type="button" onClick={go}>{t('toAPerson')}</button>;
+  const person = <button class="btn pri" type="button" onClick={() => go(arrival)}>{t('toAPerson')}</button>;
   if (found.length === 0) {
     return (
       <div class="pad">

@@ -34,7 +34,7 @@ export function Form({ session }: { session: Session }) {
   const [typed, setTyped] = useState<Typed>(() => ({ ...known, ...session.typedForm, [TEXT]: session.draft('new') }));
   const [faults, setFaults] = useState<Faults>(() => told(session.formFault));
   /** Begins the conversation for which articles are shown. */
-  const [asked, setAsked] = useState<(() => void) | null>(null);
+  const [asked, setAsked] = useState<((arrival?: string) => void) | null>(null);
   const form = useRef<HTMLFormElement>(null);
   useEffect(() => {
     if (inbox?.articles) void Articles.early();
@@ -88,12 +88,12 @@ export function Form({ session }: { session: Session }) {
     if (first) return document.getElementById(idOf(first))?.focus();
     const asks = (key: string) => (fields.some((f) => f.key === key) ? textOf(key).trim() : '');
     const values = Object.keys(answers).length > 0 ? answers : undefined;
-    const begin = () => {
+    const begin = (arrival?: string) => {
       session.keepDraft('new', '');
       session.begin({ name: asks('name') || (ticket ? textOf('name').trim() : ''), email: asks('email') }, text, {
         ...(topics.length > 0 && { topic: textOf(TOPIC) }),
         ...(inbox?.consent && { consent: true }),
-        ...(ticket ? { subject: textOf('subject').trim(), fields: values } : { answers: values }),
+        ...(ticket ? { subject: textOf('subject').trim(), fields: values } : { answers: values, arrival }),
       });
     };
     if (inbox?.articles && !ticket && !session.formFault) setAsked(() => begin);
@@ -113,7 +113,7 @@ export function Form({ session }: { session: Session }) {
     const before = (
       <div class="pad">
         <p class="meta" role="status">{t('lookingUp')}</p>
-        <button class="btn pri" type="button" onClick={asked}>{t('toAPerson')}</button>
+        <button class="btn pri" type="button" onClick={() => asked()}>{t('toAPerson')}</button>
       </div>
     );
     return <Articles before={before} session={session} text={textOf(TEXT)} go={asked} done={() => (put(TEXT, ''), setAsked(null))} />;

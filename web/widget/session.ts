@@ -287,7 +287,7 @@ export class Session extends Emitter<{ change: null; say: string }> {
   }
 
   /** Starts a conversation, or a ticket if the answers have a subject. */
-  begin(who: Identity, text: string, answers: Pick<Start, 'topic' | 'consent' | 'answers'> | (Pick<Ticket, 'topic' | 'consent' | 'fields'> & { subject: string }) = {}): void {
+  begin(who: Identity, text: string, answers: Pick<Start, 'topic' | 'consent' | 'answers' | 'arrival'> | (Pick<Ticket, 'topic' | 'consent' | 'fields'> & { subject: string }) = {}): void {
     this.formFault = null;
     this.removed = false;
     this.identity = who;

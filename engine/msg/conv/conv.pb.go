@@ -695,6 +695,7 @@ type Rank struct {
 	Ticket        bool                   `protobuf:"varint,110,opt,name=ticket,proto3" json:"ticket,omitempty"`                                  // behind all live conversations
 	Owner         []byte                 `protobuf:"bytes,180,opt,name=owner,proto3" json:"owner,omitempty"`                                     // an agent who has it and does not reply: it is offered to others (T20)
 	Participants  [][]byte               `protobuf:"bytes,410,rep,name=participants,proto3" json:"participants,omitempty"`                       // agents beside the owner, who are not asked either
+	AheadMs       int64                  `protobuf:"varint,11,opt,name=ahead_ms,json=aheadMs,proto3" json:"ahead_ms,omitempty"`                  // how long the customer read suggested articles before since_ms; counts for the order only (F11)
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -797,6 +798,13 @@ func (x *Rank) GetParticipants() [][]byte {
 		return x.Participants
 	}
 	return nil
+}
+
+func (x *Rank) GetAheadMs() int64 {
+	if x != nil {
+		return x.AheadMs
+	}
+	return 0
 }
 
 type Command struct {
@@ -1496,6 +1504,7 @@ type Start struct {
 	Kind          Kind                   `protobuf:"varint,113,opt,name=kind,proto3,enum=parley.conv.Kind" json:"kind,omitempty"`
 	Subject       string                 `protobuf:"bytes,114,opt,name=subject,proto3" json:"subject,omitempty"` // of a ticket
 	Created       *Creation              `protobuf:"bytes,115,opt,name=created,proto3" json:"created,omitempty"` // of a ticket: an agent creates it from another conversation
+	Arrived       int64                  `protobuf:"varint,34,opt,name=arrived,proto3" json:"arrived,omitempty"` // when the customer first asked, and got articles (F11), unix ms; 0 = now
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1675,6 +1684,13 @@ func (x *Start) GetCreated() *Creation {
 		return x.Created
 	}
 	return nil
+}
+
+func (x *Start) GetArrived() int64 {
+	if x != nil {
+		return x.Arrived
+	}
+	return 0
 }
 
 // CreateTicket begins a ticket that is linked to the conversation.
@@ -8298,7 +8314,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x04name\x18\x03 \x01(\tR\x04name\x12\x12\n" +
 	"\x04type\x18\x04 \x01(\tR\x04type\x12\x14\n" +
 	"\x05width\x18\x05 \x01(\x05R\x05width\x12\x16\n" +
-	"\x06height\x18\x06 \x01(\x05R\x06height\"\x93\x02\n" +
+	"\x06height\x18\x06 \x01(\x05R\x06height\"\xae\x02\n" +
 	"\x04Rank\x12%\n" +
 	"\x0equeue_priority\x18\x01 \x01(\x05R\rqueuePriority\x12\x1a\n" +
 	"\bpriority\x18\x02 \x01(\x05R\bpriority\x12\x19\n" +
@@ -8310,7 +8326,8 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	" \x01(\bR\bpullOnly\x12\x16\n" +
 	"\x06ticket\x18n \x01(\bR\x06ticket\x12\x15\n" +
 	"\x05owner\x18\xb4\x01 \x01(\fR\x05owner\x12#\n" +
-	"\fparticipants\x18\x9a\x03 \x03(\fR\fparticipants\"\xde\x0f\n" +
+	"\fparticipants\x18\x9a\x03 \x03(\fR\fparticipants\x12\x19\n" +
+	"\bahead_ms\x18\v \x01(\x03R\aaheadMs\"\xde\x0f\n" +
 	"\aCommand\x12*\n" +
 	"\x05start\x18\x01 \x01(\v2\x12.parley.conv.StartH\x00R\x05start\x12'\n" +
 	"\x04post\x18\x02 \x01(\v2\x11.parley.conv.PostH\x00R\x04post\x12*\n" +
@@ -8359,7 +8376,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\arestore\x18\x99\x02 \x01(\v2\x14.parley.conv.RestoreH\x00R\arestore\x12(\n" +
 	"\x04live\x18\x9a\x03 \x01(\v2\x11.parley.conv.LiveH\x00R\x04live\x12+\n" +
 	"\x05erase\x18\xfc\x02 \x01(\v2\x12.parley.conv.EraseH\x00R\x05eraseB\x06\n" +
-	"\x04body\"\xf6\x04\n" +
+	"\x04body\"\x90\x05\n" +
 	"\x05Start\x12\x18\n" +
 	"\acontact\x18\x01 \x01(\fR\acontact\x12\x14\n" +
 	"\x05inbox\x18\x02 \x01(\fR\x05inbox\x12\x14\n" +
@@ -8384,7 +8401,8 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"attributes\x12%\n" +
 	"\x04kind\x18q \x01(\x0e2\x11.parley.conv.KindR\x04kind\x12\x18\n" +
 	"\asubject\x18r \x01(\tR\asubject\x12/\n" +
-	"\acreated\x18s \x01(\v2\x15.parley.conv.CreationR\acreated\"\x84\x01\n" +
+	"\acreated\x18s \x01(\v2\x15.parley.conv.CreationR\acreated\x12\x18\n" +
+	"\aarrived\x18\" \x01(\x03R\aarrived\"\x84\x01\n" +
 	"\fCreateTicket\x12\x18\n" +
 	"\asubject\x18\x01 \x01(\tR\asubject\x12\x14\n" +
 	"\x05email\x18\x02 \x01(\tR\x05email\x12\x12\n" +

@@ -151,6 +151,11 @@ func (m *Rank) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i--
 		dAtA[i] = 0xf0
 	}
+	if m.AheadMs != 0 {
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.AheadMs))
+		i--
+		dAtA[i] = 0x58
+	}
 	if m.PullOnly {
 		i--
 		if m.PullOnly {
@@ -1325,6 +1330,13 @@ func (m *Start) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		dAtA[i] = 0x7
 		i--
 		dAtA[i] = 0x88
+	}
+	if m.Arrived != 0 {
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.Arrived))
+		i--
+		dAtA[i] = 0x2
+		i--
+		dAtA[i] = 0x90
 	}
 	if len(m.Attributes) > 0 {
 		for iNdEx := len(m.Attributes) - 1; iNdEx >= 0; iNdEx-- {
@@ -8325,6 +8337,9 @@ func (m *Rank) SizeVT() (n int) {
 	if m.PullOnly {
 		n += 2
 	}
+	if m.AheadMs != 0 {
+		n += 1 + protohelpers.SizeOfVarint(uint64(m.AheadMs))
+	}
 	if m.Ticket {
 		n += 3
 	}
@@ -8995,6 +9010,9 @@ func (m *Start) SizeVT() (n int) {
 			}
 			n += 2 + l + protohelpers.SizeOfVarint(uint64(l))
 		}
+	}
+	if m.Arrived != 0 {
+		n += 2 + protohelpers.SizeOfVarint(uint64(m.Arrived))
 	}
 	if m.Kind != 0 {
 		n += 2 + protohelpers.SizeOfVarint(uint64(m.Kind))
@@ -12201,6 +12219,25 @@ func (m *Rank) UnmarshalVT(dAtA []byte) error {
 				}
 			}
 			m.PullOnly = bool(v != 0)
+		case 11:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field AheadMs", wireType)
+			}
+			m.AheadMs = 0
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				m.AheadMs |= int64(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
 		case 110:
 			if wireType != 0 {
 				return fmt.Errorf("proto: wrong wireType = %d for field Ticket", wireType)
@@ -14584,6 +14621,25 @@ func (m *Start) UnmarshalVT(dAtA []byte) error {
 				}
 			}
 			iNdEx = postIndex
+		case 34:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field Arrived", wireType)
+			}
+			m.Arrived = 0
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				m.Arrived |= int64(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
 		case 113:
 			if wireType != 0 {
 				return fmt.Errorf("proto: wrong wireType = %d for field Kind", wireType)

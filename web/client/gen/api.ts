@@ -2178,7 +2178,7 @@ export interface components {
              * @description left out: everything
              * @enum {string}
              */
-            kind?: "settings" | "rights" | "state" | "export" | "observed" | "take_over" | "removal" | "display";
+            kind?: "settings" | "rights" | "state" | "export" | "observed" | "take_over" | "removal" | "display" | "content";
             /**
              * Format: int64
              * @description 1 to 200; left out: 50
@@ -2217,17 +2217,17 @@ export interface components {
             conv?: string;
             cursor: string;
             /**
-             * @description of a removal or a display
+             * @description of a removal, a display or content
              * @enum {string}
              */
-            did?: "deleted" | "restored" | "erased" | "made" | "ended";
+            did?: "deleted" | "restored" | "erased" | "made" | "ended" | "changed";
             /** @description name of an export */
             file?: string;
             /**
-             * @description rights: agents that were added, or whose login, role, queues, access or account has changed; settings: all else of the configuration; state: an agent accepts conversations, has a break and so on; export: something was saved as a file; observed, take_over: the conversation of another agent was opened or taken; removal: something was deleted, restored or erased; display: a link for wall displays was made or ended
+             * @description rights: agents that were added, or whose login, role, queues, access or account has changed; settings: all else of the configuration; state: an agent accepts conversations, has a break and so on; export: something was saved as a file; observed, take_over: the conversation of another agent was opened or taken; removal: something was deleted, restored or erased; display: a link for wall displays was made or ended; content: an article, a shared view or a shared canned response was created, changed or deleted
              * @enum {string}
              */
-            kind: "settings" | "rights" | "state" | "export" | "observed" | "take_over" | "removal" | "display";
+            kind: "settings" | "rights" | "state" | "export" | "observed" | "take_over" | "removal" | "display" | "content";
             /** @description the object was created */
             new?: boolean;
             /**
@@ -2235,7 +2235,7 @@ export interface components {
              * @description of the conversation, as people see it
              */
             number?: number;
-            /** @description of the configuration; of a state: the agent */
+            /** @description of the configuration, or the content with its name at that time; of a state: the agent */
             object?: components["schemas"]["AuditObject"];
             /** @description who had the conversation */
             owner?: components["schemas"]["Named"];
@@ -2253,7 +2253,7 @@ export interface components {
             /** @description of the inbox for identity_key and mail; left out for settings */
             id?: string;
             /** @enum {string} */
-            kind: "settings" | "pool" | "queue" | "inbox" | "agent" | "label" | "attribute" | "identity_key" | "mail";
+            kind: "settings" | "pool" | "queue" | "inbox" | "agent" | "label" | "attribute" | "identity_key" | "mail" | "article" | "view" | "answer";
             name?: string;
         };
         AuditWho: {
@@ -2672,6 +2672,8 @@ export interface components {
              * @description conversations that they can take now
              */
             free: number;
+            /** @description good ratings of the last hour */
+            last_hour: components["schemas"]["Share"];
             /** @description service level of the last 30 minutes */
             lately: components["schemas"]["Share"];
             queues: components["schemas"]["DisplayQueue"][];
@@ -2765,6 +2767,23 @@ export interface components {
              * @description 1 to 200; left out: 50. The first page has up to 100 erasures that have just begun in addition
              */
             limit?: number;
+            /**
+             * Format: int64
+             * @description the same, by the number of the conversation
+             */
+            number?: number;
+            /**
+             * Format: int64
+             * @description only erasures at that time or later
+             */
+            since?: number;
+            /**
+             * Format: int64
+             * @description only erasures before that time
+             */
+            until?: number;
+            /** @description only those that this agent has asked for */
+            who?: string;
         };
         ErasuresOK: {
             /** @description where the next page begins; left out: there is none */
@@ -3853,6 +3872,22 @@ export interface components {
              * @enum {string}
              */
             why?: "agent_gone";
+        };
+        Lengths: {
+            /** Format: int64 */
+            longest: number;
+            /** Format: double */
+            mean: number;
+            /**
+             * Format: int64
+             * @description exact below 32, otherwise within 3 percent
+             */
+            median: number;
+            /**
+             * Format: int64
+             * @description nine in ten have no more; as exact as the median
+             */
+            p90: number;
         };
         Limits: {
             /** Format: int64 */
@@ -5205,6 +5240,8 @@ export interface components {
         };
         Report: {
             agent?: string;
+            /** @description of durations and service_level: only the time within the present business hours of the queue counts */
+            business_hours?: boolean;
             /**
              * @description one row for each; hour is that of the day. volume has no agent, and deflected only queue and hour
              * @enum {string}
@@ -5223,9 +5260,14 @@ export interface components {
             /** @description with by: only this group; empty: what belongs to none */
             key?: string;
             /** @enum {string} */
-            metric: "volume" | "waiting" | "service_level" | "abandoned" | "first_response" | "handling" | "resolution" | "reopened" | "transfers" | "satisfaction" | "deflected";
+            metric: "volume" | "waiting" | "service_level" | "abandoned" | "first_response" | "handling" | "resolution" | "messages" | "reopened" | "transfers" | "satisfaction" | "deflected";
             /** @description left out: all queues whose conversations one sees */
             queue?: string;
+            /**
+             * Format: int64
+             * @description of service_level and abandoned: chats that were abandoned sooner do not count
+             */
+            short_ms?: number;
             /**
              * Format: int64
              * @description what happened at that time or later
@@ -5249,6 +5291,11 @@ export interface components {
              */
             at: number;
             conv: string;
+            /**
+             * Format: int64
+             * @description of the figure messages
+             */
+            messages?: number;
             /** @description of the customer; empty if anonymous */
             name: string;
             /** Format: int64 */
@@ -5264,7 +5311,7 @@ export interface components {
             /** @description for people, in English */
             text: string;
             /** @enum {string} */
-            unit: "count" | "duration" | "share";
+            unit: "count" | "duration" | "share" | "messages";
             /** @description time zone of the intervals */
             zone: string;
         };
@@ -5298,6 +5345,8 @@ export interface components {
              * @description within 3 percent
              */
             median_ms?: number;
+            /** @description of the figure messages; left out if count is 0 */
+            messages?: components["schemas"]["Lengths"];
             /** @description of the queue, agent or label */
             name?: string;
             /**
@@ -5697,6 +5746,8 @@ export interface components {
             answers?: {
                 [key: string]: unknown;
             };
+            /** @description from the answer to suggest: the customer gets the place in the line of that time, if it is at most 30 minutes ago */
+            arrival?: string;
             /** @description the customer agrees to the inbox's text */
             consent?: boolean;
             email?: string;
@@ -5802,6 +5853,8 @@ export interface components {
             text: string;
         };
         SuggestOK: {
+            /** @description for start, of this customer only; left out if no article fits */
+            arrival?: string;
             articles: components["schemas"]["Suggested"][];
         };
         Suggested: {
