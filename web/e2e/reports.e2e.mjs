@@ -38,9 +38,22 @@ test('figures with their definition, by time and by queue, and as a file', async
 
   await page.getByLabel('Figure').selectOption('Service level');
   await page.getByRole('combobox', { name: 'Limit' }).selectOption('20');
-  await until(() => one.line.sent('report').some((body) => body.within_ms === 20_000), 'a report with this limit');
+  await page.getByLabel('Abandoned chats').selectOption('10');
+  await page.getByLabel('Time counted').selectOption('Business hours only');
+  await until(() => one.line.sent('report').some((body) => body.within_ms === 20_000 && body.short_ms === 10_000 && body.business_hours), 'a report with these options');
   await page.getByRole('columnheader', { name: 'Share' }).waitFor();
   if (process.env.SHOTS) await page.screenshot({ path: `${process.env.SHOTS}/limit.png` });
+
+  await page.getByLabel('Figure').selectOption('Length in messages');
+  await page.getByLabel('Show by').selectOption('Day');
+  const lengths = page.getByRole('region', { name: 'Length in messages' });
+  await lengths.getByRole('row', { name: /^Total 2 2 2 2 1$/ }).getByRole('button').click();
+  await lengths.getByRole('listitem').filter({ hasText: /Lucía.*Messages: 2/ }).waitFor();
+  if (process.env.SHOTS) await page.screenshot({ path: `${process.env.SHOTS}/messages.png` });
+  const [days] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Save as CSV' }).click()]);
+  const text = await readFile(await days.path(), 'utf8');
+  assert.match(text, /^\uFEFFDay,Median,Mean,90 % within,Longest,Number,not over yet\r\n(.*,0\r\n){6}.*,1\r\n$/);
+  assert.match(text, / 00:00,2,2,2,2,1,/);
 
   await page.getByLabel('Figure').selectOption('Waiting time');
   await page.getByRole('columnheader', { name: 'Median' }).waitFor();

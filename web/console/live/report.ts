@@ -13,16 +13,19 @@ export interface ReportRow {
   median_ms?: number;
   p90_ms?: number;
   longest_ms?: number;
+  messages?: Record<Statistic, number>;
 }
+
+export type Statistic = 'median' | 'mean' | 'p90' | 'longest';
 
 export interface Report {
-  definition: { metric: string; unit: 'count' | 'duration' | 'share'; zone: string };
+  definition: { metric: string; unit: 'count' | 'duration' | 'share' | 'messages'; zone: string };
   rows: ReportRow[];
   partial?: boolean;
-  conversations?: { conv: string; number: number; name: string; at: number; took_ms?: number }[];
+  conversations?: { conv: string; number: number; name: string; at: number; took_ms?: number; messages?: number }[];
 }
 
-export const METRICS = ['volume', 'waiting', 'service_level', 'abandoned', 'first_response', 'handling', 'resolution', 'reopened', 'transfers', 'satisfaction', 'deflected', 'states'] as const;
+export const METRICS = ['volume', 'waiting', 'service_level', 'abandoned', 'first_response', 'handling', 'resolution', 'messages', 'reopened', 'transfers', 'satisfaction', 'deflected', 'states'] as const;
 export const PERIODS = ['today', 'yesterday', 'week', 'month', 'year', 'days'] as const;
 export const INTERVALS = ['15m', 'hour', 'day', 'week', 'month'] as const;
 /** `hours` is the hour of the day. */
@@ -30,6 +33,16 @@ export const GROUPS = ['hours', 'queue', 'agent', 'topic', 'label', 'style'] as 
 
 /** Limits of the service level that can be chosen, in seconds. */
 export const LIMITS = [10, 20, 30, 60, 120, 180, 300, 600] as const;
+
+/** Abandoned chats can be left out if they waited less than so many seconds. */
+const SHORT = [5, 10, 30, 60] as const;
+export const ALL_ABANDONED = 10 * 365 * 86_400;
+
+/** The figures that can be counted in business hours. */
+export const TIMED: readonly Metric[] = ['waiting', 'service_level', 'first_response', 'handling', 'resolution'];
+
+/** What a figure can leave out of the abandoned chats. */
+export const shortOf = (metric: Metric): readonly number[] => (metric === 'service_level' ? [...SHORT, ALL_ABANDONED] : metric === 'abandoned' ? SHORT : []);
 
 export type Metric = (typeof METRICS)[number];
 export type Period = (typeof PERIODS)[number];
@@ -44,6 +57,10 @@ export interface Choice {
   agent: string;
   /** The limit of the service level in seconds; 0: that of each queue. */
   within: number;
+  /** Chats that were abandoned within so many seconds do not count. */
+  short: number;
+  /** Only the time within business hours counts. */
+  business: boolean;
   /** First and last day of the period, as 2026-12-24. */
   first: string;
   last: string;
@@ -85,6 +102,12 @@ export function periodOf(search: URLSearchParams, now: number, zone: string): Pi
 /** The moments between which a period lies; `until` is exclusive. */
 export const momentsOf = ({ first, last }: Pick<Choice, 'first' | 'last'>, zone: string) => ({ since: begins(first, zone), until: begins(plus(last, 1), zone) });
 
+/** `since` and `until` for the days `first` and `last` of an address, each of which may be missing. */
+export function daysAsked(search: URLSearchParams, zone: string): { since?: number; until?: number } {
+  const [first, last] = [search.get('first') ?? '', search.get('last') ?? ''];
+  return { ...(isDay(first) && { since: begins(first, zone) }), ...(isDay(last) && { until: begins(plus(last, 1), zone) }) };
+}
+
 /** What a figure can be shown by. A conversation begins without an agent, and a question that an article has solved has only a queue. */
 export function shownOf(metric: Metric): Shown[] {
   return [...INTERVALS, ...GROUPS.filter((by) => (metric === 'deflected' ? by === 'hours' || by === 'queue' : metric !== 'volume' || by !== 'agent'))];
@@ -97,12 +120,15 @@ export function choiceOf(search: URLSearchParams, now: number, zone: string): Ch
   const usual = period === 'today' || period === 'yesterday' ? 'hour' : period === 'year' ? 'month' : 'day';
   const by = one(shownOf(metric), search.get('by'), usual);
   const within = (metric === 'service_level' && LIMITS.find((s) => String(s) === search.get('within'))) || 0;
-  return { metric, ...days, by, within, queue: search.get('queue') ?? '', agent: shownOf(metric).includes('agent') ? (search.get('agent') ?? '') : '' };
+  const short = shortOf(metric).find((s) => String(s) === search.get('short')) ?? 0;
+  const business = TIMED.includes(metric) && search.get('hours') === 'business';
+  return { metric, ...days, by, within, short, business, queue: search.get('queue') ?? '', agent: shownOf(metric).includes('agent') ? (search.get('agent') ?? '') : '' };
 }
 
-export function queryOf({ metric, by, queue, agent, within, ...days }: Choice, zone: string): Query {
+export function queryOf({ metric, by, queue, agent, within, short, business, ...days }: Choice, zone: string): Query {
   const shown = metric === 'states' ? {} : (INTERVALS as readonly string[]).includes(by) ? { interval: by } : { by: by === 'hours' ? 'hour' : by };
-  return { metric, ...shown, ...momentsOf(days, zone), ...(queue && { queue }), ...(agent && { agent }), ...(within > 0 && { within_ms: within * 1000 }) };
+  const options = { ...(within > 0 && { within_ms: within * 1000 }), ...(short > 0 && { short_ms: short * 1000 }), ...(business && { business_hours: true }) };
+  return { metric, ...shown, ...momentsOf(days, zone), ...(queue && { queue }), ...(agent && { agent }), ...options };
 }
 
 /** The body of the command `report`. */
@@ -115,6 +141,8 @@ export interface Query {
   queue?: string;
   agent?: string;
   within_ms?: number;
+  short_ms?: number;
+  business_hours?: boolean;
 }
 
 /** The query for the same figure of the whole time, in one row. Medians cannot be added up, and a conversation can be in several groups. */
@@ -136,9 +164,10 @@ export function behind(query: Query, row: ReportRow, next: ReportRow | undefined
   return { ...rest, ...of, conversations: 50 };
 }
 
-/** The number that a row is drawn by: a count, a share of 1, or a median in ms. Undefined if there is nothing to compare. */
-export function heightOf({ count, of, median_ms: median = 0 }: ReportRow, unit: Report['definition']['unit']): number | undefined {
+/** The number that a row is drawn by: a count, a share of 1, or a median in ms or messages. Undefined if there is nothing to compare. */
+export function heightOf({ count, of, median_ms: median = 0, messages }: ReportRow, unit: Report['definition']['unit']): number | undefined {
   if (unit === 'count') return count;
   if (unit === 'duration') return count ? median : undefined;
+  if (unit === 'messages') return messages?.median;
   return of ? count / of : undefined;
 }

@@ -6,7 +6,7 @@ import { csv, saveCsv } from '../format/csv';
 import { wallTime } from '../format/snooze';
 import { convPath } from '../live/buckets';
 import type { Live } from '../live/live';
-import { behind, type Choice, choiceOf, heightOf, INTERVALS, LIMITS, METRICS, newestFirst, PERIODS, type Query, queryOf, type Report, type ReportRow, shownOf, wholeOf } from '../live/report';
+import { ALL_ABANDONED, behind, type Choice, choiceOf, heightOf, INTERVALS, LIMITS, METRICS, newestFirst, PERIODS, type Query, queryOf, type Report, type ReportRow, shortOf, shownOf, TIMED, wholeOf } from '../live/report';
 import type { States } from '../live/states';
 import { refusal } from '../live/words';
 import { number, tag } from '../speech';
@@ -72,10 +72,13 @@ function whyNot(error: unknown): string {
   return field === 'until' ? t('endsBefore') : refusal(error).said;
 }
 
+const seconds = (s: number) => number(s < 60 ? s : s / 60, { style: 'unit', unit: s < 60 ? 'second' : 'minute' });
+
 function Choose({ choice, set }: { choice: Choice; set: (change: Partial<Record<string, string>>) => void }) {
   const centre = useLiveState((s) => s.centre);
   const former = useLiveState((s) => s.former);
   const agents = shownOf(choice.metric).includes('agent');
+  const shorts = shortOf(choice.metric);
   const names = (of: readonly string[], texts: Readonly<Record<string, string>>) => of.map((id) => <option key={id} value={id}>{texts[id]}</option>);
   const people = (of: readonly { id: string; name: string }[]) => of.map(({ id, name }) => <option key={id} value={id} dir="auto">{name}</option>);
   const select = (label: string, name: string, value: string, options: ReactNode) => (
@@ -89,7 +92,9 @@ function Choose({ choice, set }: { choice: Choice; set: (change: Partial<Record<
         <label key={day}><span>{day === 'first' ? t('firstDay') : t('lastDay')}</span><DayField required value={choice[day]} onDay={(chosen) => set({ [day]: chosen })} /></label>
       ))}
       {choice.metric !== 'states' && select(t('groupedBy'), 'by', choice.by, names(shownOf(choice.metric), list('groupNames')))}
-      {choice.metric === 'service_level' && select(t('limitOfLevel'), 'within', String(choice.within || ''), <><option value="">{t('limitOfQueue')}</option>{LIMITS.map((s) => <option key={s} value={s}>{number(s < 60 ? s : s / 60, { style: 'unit', unit: s < 60 ? 'second' : 'minute' })}</option>)}</>)}
+      {choice.metric === 'service_level' && select(t('limitOfLevel'), 'within', String(choice.within || ''), <><option value="">{t('limitOfQueue')}</option>{LIMITS.map((s) => <option key={s} value={s}>{seconds(s)}</option>)}</>)}
+      {shorts.length > 0 && select(t('abandonedChats'), 'short', String(choice.short || ''), <><option value="">{t('allAbandonedCount')}</option>{shorts.map((s) => <option key={s} value={s}>{s === ALL_ABANDONED ? t('noAbandonedCount') : t('abandonedFrom', { time: seconds(s) })}</option>)}</>)}
+      {TIMED.includes(choice.metric) && select(t('hoursCounted'), 'hours', choice.business ? 'business' : '', <><option value="">{t('allHours')}</option><option value="business">{t('businessHoursOnly')}</option></>)}
       {select(t('queue'), 'queue', choice.queue, <><option value="">{t('allQueues')}</option>{people(centre?.queues ?? [])}</>)}
       {agents && select(list('groupNames')['agent']!, 'agent', choice.agent, <><option value="">{t('everyAgent')}</option>{people([...(centre?.agents ?? []), ...former])}</>)}
     </div>
@@ -101,7 +106,7 @@ const share = (n: number | undefined) => (n === undefined ? UNKNOWN : number(n, 
 function shownValue(row: ReportRow, unit: Report['definition']['unit']): string {
   const value = heightOf(row, unit);
   if (unit === 'share') return share(value);
-  return value === undefined ? UNKNOWN : unit === 'count' ? number(value) : clock(value);
+  return value === undefined ? UNKNOWN : unit === 'duration' ? clock(value) : number(value);
 }
 
 /** The name of a row: its interval by the clocks of the centre, or its group. */
@@ -118,13 +123,15 @@ function nameOf(row: ReportRow, { by }: Choice, zone: string): string {
   }
 }
 
-const COLUMNS = { count: ['count'], share: ['share', 'count', 'of'], duration: ['median', 'mean', 'p90', 'longest', 'count'] } as const;
+const SPREAD = ['median', 'mean', 'p90', 'longest', 'count'] as const;
+const COLUMNS = { count: ['count'], share: ['share', 'count', 'of'], duration: SPREAD, messages: SPREAD } as const;
 type Column = (typeof COLUMNS)[keyof typeof COLUMNS][number];
 
 function cell(row: ReportRow, column: Column): string {
   if (column === 'count') return number(row.count);
   if (column === 'of') return number(row.of ?? 0);
   if (column === 'share') return share(heightOf(row, 'share'));
+  if (row.messages) return number(row.messages[column], { maximumFractionDigits: 1 });
   return row.count ? clock(row[`${column}_ms`] ?? 0) : UNKNOWN;
 }
 
@@ -143,7 +150,7 @@ function Figure({ report: { definition, rows, partial }, whole, choice, query }:
     <>
       <div className="card rep-figure">
         <h2>{list('figureNames')[choice.metric]}</h2>
-        {whole && rows.length > 0 && <span className="total">{shownValue(whole, unit)}{unit === 'duration' && <small> {list('columnNames')['median']}</small>}</span>}
+        {whole && rows.length > 0 && <span className="total">{shownValue(whole, unit)}{COLUMNS[unit] === SPREAD && <small> {list('columnNames')['median']}</small>}</span>}
         <p>{list('figureMeans')[choice.metric]}</p>
         <p className="meta">{t('zoneOfReport', { zone })}{partial && ` ${t('partialReport')}`}</p>
         {!grouped && rows.length > 1 && sum('count') > 0 && <Bars rows={rows} names={names} unit={unit} highest={highest} timed={timed} />}
@@ -175,7 +182,7 @@ function Figure({ report: { definition, rows, partial }, whole, choice, query }:
   );
 }
 
-/** The conversations behind a figure: the longest durations first, then the newest. */
+/** The conversations behind a figure: the longest first, then the newest. */
 function Behind({ body, all }: { body: string; all: number }) {
   const live = useLive();
   const [found, setFound] = useState<NonNullable<Report['conversations']> | null>(null);
@@ -192,7 +199,7 @@ function Behind({ body, all }: { body: string; all: number }) {
   return (
     <ul className="rep-behind">
       {found.map((c) => (
-        <li key={c.conv}><Link to={convPath(c.number, undefined, undefined, c.conv)}>#{c.number} <bdi>{c.name || t('anonymous')}</bdi></Link> <span className="meta num">{c.took_ms ? `${clock(c.took_ms)}, ` : ''}{moment(c.at)}</span></li>
+        <li key={c.conv}><Link to={convPath(c.number, undefined, undefined, c.conv)}>#{c.number} <bdi>{c.name || t('anonymous')}</bdi></Link> <span className="meta num">{c.took_ms ? `${clock(c.took_ms)}, ` : ''}{c.messages ? `${t('messagesOfOne', { n: number(c.messages) })}, ` : ''}{moment(c.at)}</span></li>
       ))}
       {found.length < all && <li className="meta">{t('ofMost', { n: number(found.length), most: number(all) })}</li>}
     </ul>
@@ -203,7 +210,7 @@ function Behind({ body, all }: { body: string; all: number }) {
 function Bars({ rows, names, unit, highest, timed }: { rows: readonly ReportRow[]; names: readonly string[]; unit: Report['definition']['unit']; highest: number; timed: boolean }) {
   return (
     <div className="rep-chart" aria-hidden="true">
-      <span className="meta num">{unit === 'share' ? share(highest) : unit === 'count' ? number(highest) : clock(highest)}</span>
+      <span className="meta num">{unit === 'share' ? share(highest) : unit === 'duration' ? clock(highest) : number(highest)}</span>
       <svg className="rep-bars" viewBox={`0 0 ${rows.length} 100`} preserveAspectRatio="none">
         {rows.map((row, i) => {
           const height = (100 * (heightOf(row, unit) ?? 0)) / (highest || 1);
@@ -221,17 +228,18 @@ function Bars({ rows, names, unit, highest, timed }: { rows: readonly ReportRow[
   );
 }
 
-/** Saves the rows as CSV. Times are those of the centre, durations are in seconds. */
+/** Saves the rows as CSV. Times are those of the centre, durations are in seconds. The last column of intervals is 1 for one that is not over. */
 function saveReport(live: Live, { definition: { metric, unit, zone }, rows }: Report, choice: Choice): void {
   const time = (INTERVALS as readonly string[]).includes(choice.by);
   const value = (row: ReportRow, column: Column) => {
     if (column === 'count' || column === 'of') return row[column] ?? 0;
     if (column === 'share') return heightOf(row, unit)?.toFixed(4) ?? '';
+    if (row.messages) return Math.round(row.messages[column] * 100) / 100;
     return row.count ? Math.floor((row[`${column}_ms`] ?? 0) / 1000) : '';
   };
   const table = [
-    [list('groupNames')[choice.by]!, ...COLUMNS[unit].map((c) => list('columnNames')[c]! + (unit === 'duration' && c !== 'count' ? ' (s)' : ''))],
-    ...rows.map((row) => [time ? wallTime(row.from, zone).replace('T', ' ') : nameOf(row, choice, zone), ...COLUMNS[unit].map((c) => value(row, c))]),
+    [list('groupNames')[choice.by]!, ...COLUMNS[unit].map((c) => list('columnNames')[c]! + (unit === 'duration' && c !== 'count' ? ' (s)' : '')), ...(time ? [t('notOver')] : [])],
+    ...rows.map((row) => [time ? wallTime(row.from, zone).replace('T', ' ') : nameOf(row, choice, zone), ...COLUMNS[unit].map((c) => value(row, c)), ...(time ? [row.incomplete ? 1 : 0] : [])]),
   ];
-  saveCsv(live, `${metric} ${choice.first} ${choice.last}.csv`, csv(table));
+  saveCsv(live, `${metric}${choice.business ? ' business hours' : ''} ${choice.first} ${choice.last}.csv`, csv(table));
 }
