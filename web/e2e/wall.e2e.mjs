@@ -69,6 +69,7 @@ test('a bad rating appears with its comment, and satisfaction with the number of
   assert.match(await bad.textContent(), /Anna-Lena.* gave Marta .* a bad rating/);
   await figure.getByText('2 ratings today').waitFor();
   assert.match(await figure.textContent(), /50%/);
+  await figure.getByText('last hour: 50% of 2').waitFor();
   await accessible(one, 'the wall with a bad rating');
   await figure.click();
   await page.getByRole('button', { name: 'Rated today' }).waitFor();

@@ -69,5 +69,5 @@ test('bad ratings, the newest first', () => {
 });
 
 test('satisfaction is the share of good ratings, and unknown without any', () => {
-  expect([satisfaction({ all: 8, good: 6, bad: [] }), satisfaction({ all: 3, good: 0, bad: [] }), satisfaction({ all: 0, good: 0, bad: [] }), satisfaction(null)]).toEqual([0.75, 0, undefined, undefined]);
+  expect([satisfaction({ all: 8, good: 6 }), satisfaction({ all: 3, good: 0 }), satisfaction({ all: 0, good: 0 }), satisfaction(null)]).toEqual([0.75, 0, undefined, undefined]);
 });

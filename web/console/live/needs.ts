@@ -80,10 +80,12 @@ export interface Ratings {
   all: number;
   good: number;
   bad: readonly ListRow[];
+  /** Those of the last hour; within are the good ones. */
+  lately: Answered;
 }
 
 /** The share of good ratings, 0 to 1; undefined if there is no rating. */
-export const satisfaction = (r: Ratings | null): number | undefined => (r?.all ? r.good / r.all : undefined);
+export const satisfaction = (r: Pick<Ratings, 'all' | 'good'> | null): number | undefined => (r?.all ? r.good / r.all : undefined);
 
 /** Chats that got an agent within the limit, and all that got one or were abandoned. */
 export interface Answered {

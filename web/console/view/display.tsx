@@ -6,18 +6,18 @@ import { ask } from '../live/ask';
 import { linkOf } from '../live/session';
 import { Bell } from '../live/sound';
 import { t as main, tag } from '../speech';
-import { t } from '../words/wall';
+import { count, t } from '../words/wall';
 import { Empty, Icon, Skeleton } from './bits';
 import { useNow } from './context';
 import { lateness } from './listrow';
 import { MARK, type Tone, WORD } from './wallqueues';
 import { useLateSound } from './wallsound';
-import { percent } from './walltables';
+import { lastHour, percent } from './walltables';
 
 /** How often the figures are read. */
 const EVERY_MS = 5_000;
 
-const share = ({ count, of }: { count: number; of: number }) => percent(of ? count / of : undefined);
+const share = (s: DisplayOK['today']) => percent(s.of ? s.count / s.of : undefined);
 
 /** The figures of a team on a screen without sign-in. The secret of its link is in the fragment of the address, which stays there for a reload. */
 export function Display() {
@@ -68,7 +68,7 @@ export function Display() {
         [t('serviceLevel'), share(ok.today), ok.today.of ? (worst === 'bad' ? t('lateNotCounted') : t('lastHalfHour', { share: share(ok.lately) })) : t('noChatsYet'), ''],
         [t('accepting'), String(ok.accepting), ok.accepting === 0 ? t('nobodyAccepts') : '', unserved && ok.accepting === 0 ? 'bad' : '', true],
         [t('freeSlots'), String(ok.free), ok.free > 0 ? '' : t(ok.accepting === 0 ? 'nobodyAccepts' : 'allInUse'), unserved && ok.free === 0 ? 'warn' : '', true],
-        [t('satisfaction'), share(ok.satisfaction), ok.satisfaction.of ? '' : t('noRatings'), ''],
+        [t('satisfaction'), share(ok.satisfaction), [ok.satisfaction.of ? count('ratingsToday', ok.satisfaction.of) : t('noRatings'), lastHour({ all: ok.satisfaction.of, lately: { within: ok.last_hour.count, all: ok.last_hour.of } })].filter(Boolean).join('; '), ''],
       ]
     : [];
   return (

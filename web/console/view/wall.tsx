@@ -20,7 +20,7 @@ import { MARK, Queues, type Tone, WORD } from './wallqueues';
 import { type ServiceLevel, useServiceLevel } from './wallservice';
 import { useLateSound } from './wallsound';
 import { TeamButton, useTeam } from './wallteam';
-import { percent, saveTables, stateOf, Tables } from './walltables';
+import { lastHour, percent, saveTables, stateOf, Tables } from './walltables';
 
 /** Presences in the order of the filter. */
 const STATES: readonly Presence[] = ['accepting', 'break', 'call', 'not_accepting', 'offline'];
@@ -121,7 +121,7 @@ function Figures({ sums, ratings, service, agents, now }: { sums: Totals; rating
       <Figure to="/wall?state=accepting" name={t('freeSlots')} value={String(free)} of={t('ofN', { n: limit })} tone={attendable > 0 && free === 0 ? 'warn' : ''} words={free === 0 ? (limit === 0 ? t('nobodyAccepts') : t('allInUse')) : t('ofAccepting')} />
       <Figure to="/all?status=open" name={t('inHand')} value={String(sums.inHand)} tone="" words={t('openNow')} />
       <Figure to="/all?status=abandoned" name={t('abandoned')} value={String(abandoned)} of={t('ofN', { n: abandoned + answered })} tone="" words={t('sinceBeginning')} />
-      <Figure to={RATED_TODAY} name={t('satisfaction')} value={percent(satisfaction(ratings))} tone="" words={ratings?.all ? count('ratingsToday', ratings.all) : t('noRatings')} />
+      <Figure to={RATED_TODAY} name={t('satisfaction')} value={percent(satisfaction(ratings))} tone="" words={ratings?.all ? count('ratingsToday', ratings.all) : t('noRatings')} more={lastHour(ratings)} />
     </ul>
   );
 }
@@ -133,17 +133,20 @@ interface FigureProps {
   of?: string;
   tone: Tone;
   words: string;
+  /** A second line of words. */
+  more?: string;
   /** Why the figure looks better than things are. */
   caveat?: string;
 }
 
-function Figure({ to, name, value, of, tone, words, caveat }: FigureProps) {
+function Figure({ to, name, value, of, tone, words, more, caveat }: FigureProps) {
   return (
     <li>
       <Link to={to} className={`kpi ${tone ? `is-${tone}` : ''}`}>
         <span className="k">{name}</span>
         <span className="v">{value}{of && <small> {of}</small>}</span>
         <span className={`w ${tone ? `t-${tone}` : 'q'}`}>{tone && <><Icon name={MARK[tone]} /><span className="vh">{t(WORD[tone])}: </span></>}<span className="cut">{words}</span></span>
+        {more && <span className="w q">{more}</span>}
         {caveat && <span className="w t-warn">{caveat}</span>}
       </Link>
     </li>

@@ -12,6 +12,7 @@ import type { Team } from './wallteam';
 
 /** How often the ratings are loaded. No counter of a queue tells of a new one. */
 const AGAIN_MS = 5_000;
+const LATELY_MS = 3_600_000;
 
 /** The list of the conversations that were rated today. */
 export const RATED_TODAY = '/all?status=rated';
@@ -35,10 +36,10 @@ export function useRatings(team: Team | undefined): Ratings | null {
 
 async function load(live: Live, since: number, now: number, team: Team | undefined): Promise<Ratings> {
   const list = (query: ListQuery, limit = 1) => live.connection.request('list', { ...query, rated_since: since, limit }) as Promise<{ rows: ListRow[]; total: number }>;
-  const [all, good, bad] = await Promise.all([list({}), list({ score: 'good' }), list({ score: 'bad' }, 50)]);
-  if (!team) return { all: all.total, good: good.total, bad: bad.rows };
+  const [all, good, bad, lately] = await Promise.all([list({}), list({ score: 'good' }), list({ score: 'bad' }, 50), shareOf(live, 'satisfaction', now - LATELY_MS, now, team)]);
+  if (!team) return { all: all.total, good: good.total, bad: bad.rows, lately };
   const rated = await shareOf(live, 'satisfaction', since, now, team);
-  return { all: rated.all, good: rated.within, bad: bad.rows.filter((r) => team.queues.has(r.queue.id)) };
+  return { all: rated.all, good: rated.within, bad: bad.rows.filter((r) => team.queues.has(r.queue.id)), lately };
 }
 
 /** Today's bad ratings with their comments, the newest first. */

@@ -20,6 +20,12 @@ export function percent(share: number | undefined): string {
   return share === undefined ? t('noneNow') : number(share, { style: 'percent' });
 }
 
+/** The satisfaction of the last hour with the number of ratings; '' if there is none of today either. */
+export function lastHour(ratings: Pick<Ratings, 'all' | 'lately'> | null): string {
+  if (!ratings?.lately.all) return ratings?.all ? t('noRatingsLastHour') : '';
+  return t('ratedLastHour', { share: percent(ratings.lately.within / ratings.lately.all), n: ratings.lately.all });
+}
+
 /** Saves the current figures of queues and agents as a CSV file; waits are in whole seconds. */
 export function saveTables(live: Live, queues: readonly QueueView[], agents: AgentView[], now: number): void {
   const seconds = (since: number | undefined) => (since ? Math.max(0, Math.round((now - since) / 1000)) : '');
@@ -45,7 +51,7 @@ export function Tables({ queues, agents, sums, ratings, service, now }: { queues
     [t('freeSlots'), t('nOf', { n: sums.free, all: sums.limit })],
     [t('inHand'), String(sums.inHand)],
     [t('abandonedSince'), t('nOf', { n: sums.abandoned, all: sums.abandoned + sums.answered })],
-    [t('satisfaction'), ratings?.all ? `${percent(satisfaction(ratings))}, ${count('ratingsToday', ratings.all)}` : t('noRatings')],
+    [t('satisfaction'), [ratings?.all ? `${percent(satisfaction(ratings))}, ${count('ratingsToday', ratings.all)}` : t('noRatings'), lastHour(ratings)].filter(Boolean).join('; ')],
   ];
   return (
     <>

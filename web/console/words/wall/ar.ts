@@ -25,6 +25,8 @@ export const words: Wall = {
   sinceBeginning: 'منذ إنشاء القوائم',
   satisfaction: 'الرضا',
   ratingsToday: { other: 'تقييمات اليوم: {n}' },
+  ratedLastHour: 'آخر ساعة: {share} من {n}',
+  noRatingsLastHour: 'آخر ساعة: لا تقييمات',
   noRatings: 'لا تقييمات اليوم',
   serviceLevel: 'مستوى الخدمة',
   lastHalfHour: 'آخر 30 دقيقة: {share}',

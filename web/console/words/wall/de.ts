@@ -25,6 +25,8 @@ export const words: Wall = {
   sinceBeginning: 'seit Anlage der Warteschlangen',
   satisfaction: 'Zufriedenheit',
   ratingsToday: { one: '{n} Bewertung heute', other: '{n} Bewertungen heute' },
+  ratedLastHour: 'letzte Stunde: {share} von {n}',
+  noRatingsLastHour: 'letzte Stunde: keine Bewertungen',
   noRatings: 'heute keine Bewertungen',
   serviceLevel: 'Servicelevel',
   lastHalfHour: 'letzte 30 Min.: {share}',

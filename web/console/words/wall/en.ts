@@ -23,6 +23,8 @@ export const words = {
   sinceBeginning: 'since the queues were created',
   satisfaction: 'Satisfaction',
   ratingsToday: { one: '{n} rating today', other: '{n} ratings today' },
+  ratedLastHour: 'last hour: {share} of {n}',
+  noRatingsLastHour: 'last hour: no ratings',
   noRatings: 'no ratings today',
   serviceLevel: 'Service level',
   lastHalfHour: 'last 30 min: {share}',

@@ -25,6 +25,8 @@ export const words: Wall = {
   sinceBeginning: 'desde que se crearon las colas',
   satisfaction: 'Satisfacción',
   ratingsToday: { one: '{n} valoración hoy', other: '{n} valoraciones hoy' },
+  ratedLastHour: 'última hora: {share} de {n}',
+  noRatingsLastHour: 'última hora: sin valoraciones',
   noRatings: 'hoy sin valoraciones',
   serviceLevel: 'Nivel de servicio',
   lastHalfHour: 'últimos 30 min: {share}',

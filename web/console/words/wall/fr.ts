@@ -25,6 +25,8 @@ export const words: Wall = {
   sinceBeginning: 'depuis la création des files',
   satisfaction: 'Satisfaction',
   ratingsToday: { one: '{n} évaluation aujourd’hui', other: '{n} évaluations aujourd’hui' },
+  ratedLastHour: 'dernière heure : {share} sur {n}',
+  noRatingsLastHour: 'dernière heure : aucune évaluation',
   noRatings: 'aucune évaluation aujourd’hui',
   serviceLevel: 'Niveau de service',
   lastHalfHour: '30 dernières min : {share}',

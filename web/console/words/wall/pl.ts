@@ -25,6 +25,8 @@ export const words: Wall = {
   sinceBeginning: 'od utworzenia kolejek',
   satisfaction: 'Zadowolenie',
   ratingsToday: { other: 'Oceny dzisiaj: {n}' },
+  ratedLastHour: 'ostatnia godzina: {share} z {n}',
+  noRatingsLastHour: 'ostatnia godzina: brak ocen',
   noRatings: 'dzisiaj brak ocen',
   serviceLevel: 'Poziom obsługi',
   lastHalfHour: 'ostatnie 30 min: {share}',
