@@ -20,11 +20,13 @@ test('the audit log lists changes with what was before, and the file has no form
   const { pools: [pool], queues: [queue] } = await admin.call('config');
   await admin.call('put_pool', { ...pool, name: '=1+1' });
   await admin.call('put_queue', { ...queue, offer_ms: 45_000 });
+  await admin.call('delete_article', await admin.call('put_article', { title: 'Returns', text: 'Send it back.' }));
 
   await page.getByRole('link', { name: 'Audit log' }).click();
   const row = (text) => page.locator('.audit > li').filter({ hasText: text }).first();
   await row(/Lindiwe.*=1\+1/s).waitFor();
   await row(/45 s/).getByRole('link', { name: queue.name }).waitFor();
+  await row(/Lindiwe.*Article Returns deleted/s).waitFor();
   await accessible(one, 'the audit log');
   await shot(page, 'audit');
 
@@ -32,6 +34,7 @@ test('the audit log lists changes with what was before, and the file has no form
   const text = await readFile(await file.path(), 'utf8');
   assert.match(text, /^\uFEFFTime,Who,What,Name,Setting,Before,After\r\n/);
   assert.match(text, /,Pool,'=1\+1,Name,/);
+  assert.match(text, /:\d\d:\d\d,Lindiwe[^,]*,Article,Returns,,,deleted\r\n/);
 
   await page.getByLabel('What').selectOption('Exports');
   await row(/Lindiwe.*Saved the file audit .*\.csv/s).waitFor();

@@ -13,7 +13,7 @@ import { t as s } from '../words/settings';
 import { list, t } from '../words/supervise';
 import './audit.css';
 import { useWork } from './bench-context';
-import { auditQuery, auditTable, deedOf, type Entry, fieldName, objectOf, type Page as Found, valueOf, ENTRY_KINDS, whoDid } from './model/audit';
+import { auditQuery, auditTable, deedOf, type Entry, fateOf, fieldName, objectOf, type Page as Found, valueOf, ENTRY_KINDS, whoDid } from './model/audit';
 import { keyOf, type Kind, KINDS } from './model/config';
 import { Page } from './page';
 import { pathOf } from './paths';
@@ -88,13 +88,14 @@ function Row({ entry }: { entry: Entry }) {
   const kind = object?.kind === 'mail' || object?.kind === 'identity_key' ? 'inbox' : object?.kind;
   const name = <b dir="auto">{object?.name || objectOf(entry)}</b>;
   const deed = deedOf(entry);
+  const fate = fateOf(entry);
   const to = entry.did === 'erased' ? (entry.contact ? `/contacts/${entry.contact}` : '/erasures') : entry.conv && convPath(entry.number!, undefined, undefined, entry.conv);
   return (
     <li>
       <time dateTime={new Date(entry.at).toISOString()} onPointerEnter={whole(entry.at)} className="meta num">{moment(entry.at)}</time>
       <span className="cut" dir="auto">{whoDid(entry)}</span>
       {deed ? <p dir="auto">{to ? <Link to={to}>{deed}</Link> : deed}</p> : <div>
-        <p>{object?.name && <span className="meta">{objectOf(entry)} </span>}{KINDS.some((k) => k === kind) ? <Link to={pathOf(keyOf(kind as Kind, object?.id))}>{name}</Link> : name}{entry.new && <> <span className="chip">{t('auditNew')}</span></>}</p>
+        <p>{object?.name && <span className="meta">{objectOf(entry)} </span>}{KINDS.some((k) => k === kind) ? <Link to={pathOf(keyOf(kind as Kind, object?.id))}>{name}</Link> : name}{fate && <> <span className="chip">{fate}</span></>}</p>
         <ul>
           {entry.state && <li><span className="k">{t('auditState')}</span> <b dir="auto">{presenceWord(entry.state.state, entry.state.reason)}</b></li>}
           {changes.map((change) => (

@@ -1,9 +1,8 @@
 import type { components } from '../../../client/gen/api';
 import { moment } from '../../format/clock';
-import { isDay } from '../../format/day';
 import { wallTime } from '../../format/snooze';
 import { presenceWord } from '../../live/me';
-import { begins } from '../../live/report';
+import { daysAsked } from '../../live/report';
 import { t as s } from '../../words/settings';
 import { list, t } from '../../words/supervise';
 import { SETTINGS } from '../gen/settings';
@@ -14,16 +13,13 @@ export type Entry = components['schemas']['AuditEntry'];
 export type Page = components['schemas']['AuditOK'];
 type Change = NonNullable<Entry['changes']>[number];
 
-export const ENTRY_KINDS = ['settings', 'rights', 'state', 'export', 'observed', 'take_over', 'removal', 'display'] as const;
+export const ENTRY_KINDS = ['settings', 'rights', 'state', 'export', 'observed', 'take_over', 'removal', 'display', 'content'] as const;
 
 /** The body of the command `audit` for what the address of the page says. Days are those of the centre. */
 export function auditQuery(search: URLSearchParams, zone: string): Record<string, string | number> {
-  const day = (name: string) => (isDay(search.get(name) ?? '') ? search.get(name)! : '');
-  const [first, last] = [day('first'), day('last')];
-  const next = last && new Date(Date.parse(last) + 86_400_000).toISOString().slice(0, 10);
   const kind = ENTRY_KINDS.find((w) => w === search.get('kind'));
   const who = search.get('who');
-  return { ...(first && { since: begins(first, zone) }), ...(next && { until: begins(next, zone) }), ...(kind && { kind }), ...(who && { who }) };
+  return { ...daysAsked(search, zone), ...(kind && { kind }), ...(who && { who }) };
 }
 
 /** Formats the value of a field of the settings, see `useWords`. */
@@ -56,13 +52,20 @@ export function whoDid({ by }: Entry): string {
 
 const DID = { deleted: 'auditDeleted', restored: 'auditRestored', erased: 'auditErased', made: 'auditLinkMade', ended: 'auditLinkEnded' } as const;
 
-/** What somebody did, in a sentence; '' for a change of the settings. */
+/** What somebody did, in a sentence; '' for a change of the settings or of content. */
 export function deedOf({ kind, file = '', number = 0, owner, did, contact, team }: Entry): string {
   if (contact) return t('auditErasedCustomer', { id: contact });
+  if (kind === 'content' || did === 'changed') return '';
   if (did) return t(DID[did], { number: `#${number}`, name: team || s('none') });
   if (kind === 'export') return t('auditExport', { file });
   if (!owner) return '';
   return t(kind === 'observed' ? 'auditObserved' : 'auditTakeOver', { number: `#${number}`, name: owner.name });
+}
+
+/** Whether an object is new, or what was done to content; '' for changed settings. */
+export function fateOf(entry: Entry): string {
+  if (entry.new || entry.did === 'made') return t('auditNew');
+  return entry.kind === 'content' ? t(entry.did === 'deleted' ? 'auditGone' : 'auditChanged') : '';
 }
 
 export function objectOf({ object }: Entry): string {
@@ -75,11 +78,12 @@ export function auditTable(entries: readonly Entry[], zone: string, words: Words
   return [
     ['time', 'who', 'what', 'name', 'field', 'from', 'to'].map((name) => heads[name]!),
     ...entries.flatMap((entry) => {
-      const start = [wallTime(entry.at, zone).replace('T', ' '), whoDid(entry), objectOf(entry), entry.object?.name ?? ''];
+      const start = [`${wallTime(entry.at, zone).replace('T', ' ')}:${new Date(entry.at).toISOString().slice(17, 19)}`, whoDid(entry), objectOf(entry), entry.object?.name ?? ''];
       const deed = deedOf(entry);
       if (deed) return [[...start.slice(0, 2), deed, '', '', '', '']];
       if (entry.state) return [[...start, t('auditState'), '', presenceWord(entry.state.state, entry.state.reason)]];
-      return (entry.changes ?? []).map((change) => [
+      if (!entry.changes?.length) return [[...start, '', '', fateOf(entry)]];
+      return entry.changes.map((change) => [
         ...start, fieldName(entry, change),
         ...(change.secret ? ['', t('secretChanged')] : [entry.new ? '' : valueOf(entry, change, change.from, words), valueOf(entry, change, change.to, words)]),
       ]);
