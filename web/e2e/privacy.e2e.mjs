@@ -145,6 +145,26 @@ test('a conversation is erased from its menu, and deleted ones from their list',
   await page.getByText(contact).waitFor();
 });
 
+test('a receipt is found by the number of its conversation, by its customer, by who erased and by day', async () => {
+  const find = page.getByLabel('Conversation number or customer identifier');
+  const shows = (...want) => until(async () => (await page.locator('.receipt h2').allTextContents()).join() === want.join(), want.join());
+  await find.fill(`#${one.numbers.olu}`);
+  await shows(`Conversation #${one.numbers.olu}`);
+  await accessible(one, 'a receipt that was found');
+  await shoot('receipt-found');
+  await find.fill(` ${contact} `);
+  await shows('Customer');
+  await page.getByRole('combobox', { name: 'By' }).selectOption(one.centre.agents.Lindiwe.id);
+  await page.getByText('No receipt found').waitFor();
+  await page.getByRole('combobox', { name: 'By' }).selectOption(one.me.id);
+  await shows('Customer');
+  await page.getByLabel('Last day').fill('2020-12-20');
+  await page.getByText('No receipt found').waitFor();
+  await page.goto(`${one.url}/erasures?find=Anna`);
+  await page.getByText('Receipts have no names or addresses.').waitFor();
+  await page.goto(`${one.url}/erasures`);
+});
+
 test('the audit log has the erasures, and a look at a customer’s page opens no conversation', async () => {
   const entries = async (kind) => (await one.centre.agents.Lindiwe.call('audit', { kind })).entries;
   assert.deepEqual((await entries('observed')).filter((e) => e.conv === one.anna), []);

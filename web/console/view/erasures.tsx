@@ -1,22 +1,26 @@
 import type { Erasure } from '@parley/client';
 import { useEffect, useState } from 'react';
+import { useSearchParams } from 'react-router';
 import { full } from '../format/clock';
-import { readErasures, type Receipts } from '../live/erasures';
+import { readErasures, type Receipts, type Wanted, wantedOf } from '../live/erasures';
 import { refusal } from '../live/words';
 import { number } from '../speech';
 import { type Key, t } from '../words/privacy';
 import { Empty, Icon, Skeleton } from './bits';
 import { useLive, useLiveState } from './context';
+import { DayField } from './dayfield';
 import './privacy.css';
 import { Strips } from './strips';
+import { useTyped } from './typed';
 
 /** Receipts are read again after this time while one is not complete, and otherwise for new ones and for backups that were destroyed. */
 const [RUNNING_MS, RESTING_MS] = [2_000, 30_000];
 /** The receipt of a conversation appears some moments after its erasure, so the first reads follow each other quickly. */
 const QUICK_READS = 5;
 
-/** The first pages of the receipts, of one customer or of all. */
-export function useErasures(contact: string | undefined, pages: number) {
+/** The first pages of the receipts. */
+export function useErasures(wanted: Wanted, pages: number) {
+  const query = JSON.stringify(wanted);
   const live = useLive();
   const online = useLiveState((s) => s.net.kind === 'online');
   const [receipts, setReceipts] = useState<Receipts | null>(null);
@@ -27,7 +31,7 @@ export function useErasures(contact: string | undefined, pages: number) {
     let reads = 0;
     let timer: ReturnType<typeof setTimeout>;
     const again = (soon: boolean) => void (timer = setTimeout(read, soon ? RUNNING_MS : RESTING_MS));
-    const read = () => void readErasures(live.connection, contact, pages).then(
+    const read = () => void readErasures(live.connection, JSON.parse(query) as Wanted, pages).then(
       (ok) => gone || (setReceipts(ok), setProblem(''), again(++reads < QUICK_READS || ok.erasures.some((e) => !e.done))),
       (error: unknown) => gone || (setProblem(t('erasuresFailed', { why: refusal(error).said })), again(refusal(error).again)),
     );
@@ -36,20 +40,62 @@ export function useErasures(contact: string | undefined, pages: number) {
       gone = true;
       clearTimeout(timer);
     };
-  }, [live, online, contact, pages]);
+  }, [live, online, query, pages]);
   return { receipts, problem };
 }
 
-/** The receipts of all erasures, the newest first. */
+/** The receipts of all erasures, the newest first. The filters stand in the address. */
 export function ErasuresPage() {
-  const [pages, setPages] = useState(1);
-  const { receipts, problem } = useErasures(undefined, pages);
+  const [search] = useSearchParams();
+  const wanted = wantedOf(search, useLiveState((s) => s.centre)?.zone ?? 'UTC');
   return (
     <>
       <div className="top"><h1 className="grow cut">{t('erasures')}</h1></div>
       <Strips />
+      <Filters />
+      {wanted ? <Found key={JSON.stringify(wanted)} wanted={wanted} /> : <NoneFound />}
+    </>
+  );
+}
+
+function Filters() {
+  const [search, setSearch] = useSearchParams();
+  const [text, setText] = useTyped('find');
+  const agents = useLiveState((s) => s.centre)?.agents ?? [];
+  const former = useLiveState((s) => s.former);
+  const set = (name: string, value: string) => {
+    const next = new URLSearchParams(search);
+    if (value) next.set(name, value);
+    else next.delete(name);
+    setSearch(next, { replace: true });
+  };
+  return (
+    <div className="receipt-choice" role="search">
+      <label><span>{t('findReceipt')}</span><input className="in" type="search" dir="ltr" value={text} onChange={(e) => setText(e.target.value)} /></label>
+      <label>
+        <span>{t('receiptBy')}</span>
+        <select className="in" value={search.get('who') ?? ''} onChange={(e) => set('who', e.target.value)}>
+          <option value="">{t('receiptAnybody')}</option>
+          {[...agents, ...former].map((a) => <option key={a.id} value={a.id} dir="auto">{a.name}</option>)}
+        </select>
+      </label>
+      {(['first', 'last'] as const).map((day) => <label key={day}><span>{t(day === 'first' ? 'receiptFirstDay' : 'receiptLastDay')}</span><DayField value={search.get(day) ?? ''} onDay={(chosen) => set(day, chosen)} /></label>)}
+    </div>
+  );
+}
+
+function NoneFound() {
+  return <Empty icon="search" title={t('noReceiptFound')}>{t('noReceiptFoundWhy')}</Empty>;
+}
+
+function Found({ wanted }: { wanted: Wanted }) {
+  const [pages, setPages] = useState(1);
+  const { receipts, problem } = useErasures(wanted, pages);
+  const none = Object.keys(wanted).length > 0 ? <NoneFound /> : <Empty icon="trash" title={t('noErasures')}>{t('noErasuresWhy')}</Empty>;
+  return (
+    <>
       {problem && <div className="strips"><div className="bar bad" role="alert"><Icon name="oct" /><span>{problem}</span></div></div>}
-      {receipts === null ? !problem && <Skeleton rows={4} height={120} /> : receipts.erasures.length === 0 ? <Empty icon="trash" title={t('noErasures')}>{t('noErasuresWhy')}</Empty> : (
+      {receipts === null ? !problem && <Skeleton rows={4} height={120} /> : receipts.erasures.length === 0 ? none : (
         <div className="page" role="region" aria-label={t('erasures')} tabIndex={0}>
           {receipts.erasures.map((e) => <Receipt key={`${e.contact ?? e.conv} ${e.at}`} of={e} />)}
           {receipts.more && <button type="button" className="btn" onClick={() => setPages(pages + 1)}>{t('more')}</button>}

@@ -47,12 +47,12 @@ export function PersonalData({ contact, who, others, erased }: Props) {
 
 /** The receipts of a customer who has written again after an erasure, and so has the same identifier. */
 function ErasedEarlier({ contact }: { contact: string }) {
-  return useErasures(contact, 1).receipts?.erasures.filter((e) => e.contact).map((e) => <Receipt key={e.at} of={e} title={t('erasedEarlier')} />);
+  return useErasures({ contact }, 1).receipts?.erasures.filter((e) => e.contact).map((e) => <Receipt key={e.at} of={e} title={t('erasedEarlier')} />);
 }
 
 /** The newest receipt of a customer. The children are shown if there is none, or on request: the customer may have written again since. */
 function Erased({ contact, children }: { contact: string; children: ReactNode }) {
-  const { receipts, problem } = useErasures(contact, 1);
+  const { receipts, problem } = useErasures({ contact }, 1);
   const [more, setMore] = useState(false);
   const newest = receipts?.erasures[0];
   if (!newest) return receipts || problem ? children : null;
