@@ -84,6 +84,23 @@ test('a refused transfer can be overruled, and resolving asks first', async () =
   await page.getByRole('button', { name: 'Clear the selection' }).click();
 });
 
+test('the selected conversations are assigned to an agent, and those that have ended are not', async () => {
+  const { page } = ines;
+  const { agents, settings } = await admin.call('config');
+  await admin.call('put_settings', { ...settings, limit: 9 }); // room for all, whatever is offered to her
+  await admin.changeAgent('Marta Kowalczyk', { limit: 9 });
+  await page.getByRole('button', { name: 'Select all 4' }).click();
+  await page.getByText('4 selected').waitFor();
+  await page.getByRole('button', { name: 'Assign', exact: true }).click();
+  await page.getByRole('menuitem', { name: /Marta/ }).waitFor();
+  await accessible(ines, 'the agents for a selection');
+  if (process.env.SHOTS) await page.screenshot({ path: `${process.env.SHOTS}/assign-some.png` });
+  await page.getByRole('menuitem', { name: /Marta/ }).click();
+  await page.getByText(/^3 assigned to Marta.*, 1 not\. #\d+: /).waitFor();
+  assert.equal((await admin.call('list', { owner: agents.find((a) => a.name.startsWith('Marta')).id })).total, 3);
+  await page.getByRole('button', { name: 'Clear the selection' }).click();
+});
+
 test('a deleted conversation is gone for its customer, until it is restored', async () => {
   const { page } = ines;
   await page.getByLabel(/^Select Carla/).click();

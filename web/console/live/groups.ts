@@ -20,7 +20,7 @@ export function parked(row: Pick<Row, 'status'>): boolean {
 }
 
 /** Whether this agent has the conversation. */
-export function owns(row: Row, self: string): boolean {
+export function owns(row: Pick<Row, 'owner' | 'status'>, self: string): boolean {
   return row.owner?.id === self && LIVE.has(row.status);
 }
 

@@ -85,7 +85,7 @@ export function Assignees({ row, close, below }: { row: Row; close: () => void; 
 
 interface Giving {
   /** The conversations to assign. */
-  rows: readonly Row[];
+  rows: readonly Pick<Row, 'status' | 'owner' | 'kind' | 'resolve_at'>[];
   /** Called with the chosen agent; forced is true if the agent's limit may be exceeded. */
   choose: (agent: Named, forced: boolean) => void;
   /** The alternative offered if the agent would not notice the conversation. */
@@ -113,7 +113,7 @@ function rank(of: AgentView | undefined): number {
  * All agents with their presence and workload. choose receives the reason why an agent would not notice the
  * conversation, or null.
  */
-function Everybody({ rows, choose }: { rows: readonly Row[]; choose: (agent: Named, why: Obstacle | null) => void }) {
+function Everybody({ rows, choose }: { rows: Giving['rows']; choose: (agent: Named, why: Obstacle | null) => void }) {
   const live = useLive();
   const holder = rows.length === 1 && rows[0]!.status === 'open' ? rows[0]!.owner?.id : undefined;
   /**

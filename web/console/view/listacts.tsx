@@ -1,11 +1,12 @@
-import type { Refusal } from '@parley/client';
+import type { Named, Refusal } from '@parley/client';
 import { Suspense, useState } from 'react';
 import { ANYWAY, byReason, each, type Outcome, summary } from '../live/bulk';
 import { everyRow, type ListQuery, type ListRow } from '../live/listing';
+import { notTaken } from '../live/nottaken';
 import { words } from '../live/words';
 import { t as main } from '../speech';
 import { count, t } from '../words/lists';
-import { leads } from './assign';
+import { AgentList, leads } from './assign';
 import { useLive, useLiveState } from './context';
 import { type LabelChange, ManyLabels } from './labels';
 import { later } from './later';
@@ -23,7 +24,7 @@ export function ListActs({ query, total, picked, pick, changed }: { query: ListQ
   const live = useLive();
   const queues = useLiveState((s) => s.centre)?.queues ?? [];
   const [progress, setProgress] = useState<{ done: number; of: number } | null>(null);
-  const [menu, setMenu] = useState(false);
+  const [menu, setMenu] = useState<'queues' | 'agents' | null>(null);
   const [labels, setLabels] = useState(false);
   const [asks, setAsks] = useState<'resolve' | 'delete' | null>(null);
   const [erases, setErases] = useState(false);
@@ -41,8 +42,8 @@ export function ListActs({ query, total, picked, pick, changed }: { query: ListQ
   };
   const rows = [...picked.values()];
   // The conversations for which the command is refused stay selected, so that something else can be done with them.
-  const run = async (told: (n: number) => string, cmd: string, more: object = {}, of = rows) => {
-    setMenu(false);
+  const run = async (told: (n: number) => string, cmd: string, more: object = {}, of = rows, say: (error: unknown, row: ListRow) => string = words) => {
+    setMenu(null);
     setProgress({ done: 0, of: of.length });
     let done = 0;
     const left = new Map<string, ListRow>();
@@ -51,7 +52,7 @@ export function ListActs({ query, total, picked, pick, changed }: { query: ListQ
     const out = await each(of, send, (error, row) => {
       left.set(row.conv, row);
       if (cmd === 'transfer' && !('anyway' in more) && ANYWAY.has((error as Refusal).code)) overruled.push(row);
-      return words(error);
+      return say(error, row);
     });
     const listed = out.not.length > 1 || overruled.length > 0;
     if (listed) setRefused({ of: out.not, anyway: overruled.length > 0 ? () => void run(told, cmd, { ...more, anyway: true }, overruled) : undefined });
@@ -61,6 +62,14 @@ export function ListActs({ query, total, picked, pick, changed }: { query: ListQ
     changed();
   };
   const relabel = (change: LabelChange) => void run((k) => count('add' in change ? 'someLabelled' : 'someUnlabelled', k), 'label', change);
+  const give = (agent: Named, forced: boolean) => {
+    const name = agent.id === live.session.agent.id ? '' : agent.name;
+    const told = (k: number) => (name === '' ? count('someAssignedYou', k) : count('someAssigned', k, { name }));
+    void run(told, 'assign', { agent: agent.id, ...(forced && { forced }) }, rows, (error, row) => notTaken(error, name, row.queue.name));
+  };
+  const opens = (which: typeof menu, label: string) => (
+    <button type="button" className="btn sm" disabled={busy} aria-haspopup="menu" aria-expanded={menu === which} onClick={() => setMenu(menu === which ? null : which)}>{label}</button>
+  );
   const busy = progress !== null;
   return (
     <div className="selacts" role="toolbar" aria-label={t('forSelected')}>
@@ -70,13 +79,11 @@ export function ListActs({ query, total, picked, pick, changed }: { query: ListQ
       {n > 0 && query.deleted && <button type="button" className="btn sm" disabled={busy} onClick={() => setErases(true)}>{main('cmdErase')}</button>}
       {n > 0 && !query.deleted && (
         <>
-          <PopMenu
-            open={menu}
-            setOpen={setMenu}
-            label={main('cmdTransfer')}
-            target={<button type="button" className="btn sm" disabled={busy} aria-haspopup="menu" aria-expanded={menu} onClick={() => setMenu(!menu)}>{main('cmdTransfer')}</button>}
-          >
+          <PopMenu open={menu === 'queues'} setOpen={(on) => setMenu(on ? 'queues' : null)} label={main('cmdTransfer')} target={opens('queues', main('cmdTransfer'))}>
             {queues.map((q) => <PopItem key={q.id} onClick={() => void run((k) => count('someTransferred', k, { queue: q.name }), 'transfer', { queue: q.id })}><bdi>{q.name}</bdi></PopItem>)}
+          </PopMenu>
+          <PopMenu open={menu === 'agents'} setOpen={(on) => setMenu(on ? 'agents' : null)} label={t('assignTo')} width={300} header={<div className="pmenu-label">{t('assignSome', { n })}</div>} target={opens('agents', t('assign'))}>
+            <AgentList rows={rows.filter((r) => r.status !== 'closed')} choose={give} instead={{ words: t('leaveThem'), run: () => setMenu(null) }} />
           </PopMenu>
           <button type="button" className="btn sm" disabled={busy} onClick={() => setAsks('resolve')}>{main('resolve')}</button>
           <button type="button" className="btn sm" disabled={busy} onClick={() => setLabels(true)}>{t('labels')}</button>
