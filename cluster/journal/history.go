@@ -100,8 +100,11 @@ func (s *Store) EventsBeforeByPub(shard uint16, e id.Ref, beforePub uint64, limi
 }
 
 // seqOfPub returns a seq that separates the public numbers below pub from the others: the seq of pub or of the next public
-// event, or any seq after the last event.
+// event, any seq after the last event, or the first seq if no number is below pub.
 func (c *scan) seqOfPub(e id.Ref, pub uint64) (uint64, error) {
+	if pub <= 1 { // every new conversation is read from here
+		return 1, nil
+	}
 	prefix := entityKey(c.shard, subPubs, e)
 	c.it.SetBounds(prefix, after(prefix))
 	if !c.it.SeekLT(after(seqKey(c.shard, subPubs, e, pub))) {
