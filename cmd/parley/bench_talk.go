@@ -209,8 +209,8 @@ func (c *benchFanoutCmd) Run(ctx context.Context, s streams) error {
 }
 
 type benchMixedCmd struct {
-	talkFlags
-	Speed float64 `default:"20" help:"How many times faster than real people everybody acts. At 20, three minutes are an hour."`
+	talkFlags `set:"conversations=500"`
+	Speed     float64 `default:"20" help:"How many times faster than real people everybody acts. At 20, three minutes are an hour."`
 }
 
 func (c *benchMixedCmd) Run(ctx context.Context, s streams) error {
