@@ -115,9 +115,9 @@ test('a click opens a row that changes between press and release', async () => {
   await one.box.waitFor();
   await line.hover({ force: true });
   await page.mouse.down();
-  // As another tab would store it. The row shows it with its next change.
+  // As another tab would store it. The row shows it when it is drawn again, as it is when the pointer comes or goes.
   await page.evaluate((name) => localStorage.setItem(name, 'One moment'), `parley.draft.${one.me.id}.${one.jurgen}.reply`);
-  await one.says('jurgen', 'Hello?');
+  await one.row('Jürgen').dispatchEvent('pointerout');
   await line.getByText('One moment').waitFor();
   await page.mouse.up();
   await page.getByRole('heading', { level: 1, name: /Jürgen/ }).waitFor();

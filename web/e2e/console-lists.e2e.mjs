@@ -58,7 +58,9 @@ test('the lists of an agent', async () => {
     ...(await opens(page, 'labels', 'button[aria-label="Change labels"]', '.labelpick .hit', escape)),
     ...(await opens(page, 'all attributes of a conversation', 'button.more', '.props dd:nth-of-type(20)', async () => {
       await one.row('Olu').click();
+      await page.locator('.props dd:nth-of-type(20)').waitFor({ state: 'detached' }); // else the other conversation may never be drawn
       await one.row('Anna').click();
+      await page.getByRole('heading', { level: 1, name: /^Anna/ }).waitFor();
     })),
   ];
   assert.deepEqual(slow, []);
