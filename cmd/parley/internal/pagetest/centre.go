@@ -81,7 +81,7 @@ func start(ctx context.Context, behind time.Duration) (*centre, error) {
 		Now: c.now, Logger: slog.New(slog.DiscardHandler), Registerer: prometheus.NewRegistry()})
 	c.stopReading = mailing.Run(fetcher)
 	c.server = &http.Server{Handler: c.gateway, ReadHeaderTimeout: 5 * time.Second}
-	go func() { _ = c.server.Serve(l) }() // ends with stop
+	go func() { _ = c.server.Serve(lagging{l, c}) }() // ends with stop
 	return c, nil
 }
 
