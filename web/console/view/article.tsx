@@ -48,10 +48,10 @@ export function ArticleSheet({ article: { title, text }, inserts, close }: { art
     });
   };
   return (
-    <Sheet label={title} close={close} wide>
+    <Sheet label={title} close={close} className="reading">
       <SheetTitle text={title} close={close} />
-      <div className="txt reading" dir="auto">{markup(text, createElement)}</div>
-      {inserts && conv !== null && <div className="row"><button type="button" className="btn pri" data-first onClick={() => insert(conv)}>{t('insertInReply')}</button></div>}
+      <div className="txt" dir="auto">{markup(text, createElement)}</div>
+      {inserts && conv !== null && <div className="use"><button type="button" className="btn pri" data-first onClick={() => insert(conv)}>{t('insertInReply')}</button></div>}
     </Sheet>
   );
 }
