@@ -1,4 +1,4 @@
-// A supervisor moves all conversations that wait in a queue.
+// A supervisor moves all conversations that wait in a queue, or that an absent agent has.
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { accessible, narrow } from './lib/axe.mjs';
@@ -33,5 +33,23 @@ test('all that wait in a queue go to another one', async () => {
   await dialog.waitFor({ state: 'detached' });
   await until(async () => (await queueOf(tomasz)) === to, 'it waits in the other queue');
   assert.ok(one.line.sent('transfer').length >= 1);
+  await one.leave();
+});
+
+test('all that an absent agent has go to a colleague', async () => {
+  const one = await place.open('/wall', { self: 'Ines' });
+  const { page, centre } = one;
+  const { Ines, Marta, Élodie } = centre.agents;
+  await page.locator('.agc').first().waitFor();
+  // No short story leads to a break after missed offers: a frame as it would come.
+  one.line.say({ ev: 'agents', body: { agents: [{ id: Marta.id, name: Marta.name, presence: 'break', reason: 'missed_offers', since: centre.now(), connected: true, workload: 5, limit: 5 }] } });
+  await page.getByRole('button', { name: `Move all conversations of ${Marta.name}` }).click();
+  const dialog = page.getByRole('dialog');
+  await dialog.getByRole('combobox').selectOption(Élodie.name);
+  await dialog.getByRole('checkbox').check();
+  await dialog.getByRole('button', { name: 'Move all' }).click();
+  await page.getByText(`5 assigned to ${Élodie.name}`).waitFor();
+  const has = async ({ id }) => (await Ines.call('list', { owner: id, ended: false })).total;
+  assert.deepEqual([await has(Marta), await has(Élodie)], [0, 5]);
   await one.leave();
 });

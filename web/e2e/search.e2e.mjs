@@ -3,7 +3,8 @@ import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { accessible, narrow } from './lib/axe.mjs';
 import { desk } from './lib/desk.mjs';
-import { PATIENCE_MS, until } from './lib/listen.mjs';
+import { indexed } from './lib/indexed.mjs';
+import { until } from './lib/listen.mjs';
 
 
 let place;
@@ -18,18 +19,6 @@ after(async () => {
   await place.close();
 });
 
-/** Waits until the index has a text. It writes a conversation when nobody has written in it for a minute. */
-async function indexed({ centre }, query) {
-  let passed = 0;
-  await until(async () => {
-    if (Date.now() - passed > 4_000) {
-      await centre.pass(61_000);
-      passed = Date.now();
-    }
-    return (await centre.agents.Marta.call('search', { query })).hits.length > 0;
-  }, `${query} in the index`, 2 * PATIENCE_MS);
-}
-
 /** A hit whose snippet has a match of six letters: what no short story leads to. */
 function found(centre, number, snippet) {
   const at = Math.max(0, snippet.search(/photos|refund/));
@@ -43,7 +32,7 @@ async function written(scene) {
   const { centre, customers, anna } = scene;
   await customers.anna.call('send', { conv: anna, text: 'The serial number is QX-77310, engraved on the <b>second</b> pole.' });
   for (let i = 0; i < 130; i += 1) await centre.agents.Marta.call('send', { conv: anna, text: `Line ${i} of the list of spare parts\nwith its price` });
-  await indexed(scene, 'engraved');
+  await indexed(centre, 'Marta', 'engraved');
 }
 
 test('results while typing, with the match marked; the hit opens at its message', async () => {
