@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { accessible, narrow } from './lib/axe.mjs';
 import { centre } from './lib/centre.mjs';
+import { until } from './lib/listen.mjs';
 import { administrator } from './lib/rest.mjs';
 
 let place;
@@ -65,8 +66,10 @@ test('an agent finds the article among the canned responses and with Ctrl K, and
 test('customers see the article first', async () => {
   const { inboxes } = await boss.call('config');
   for (const inbox of inboxes) await boss.call('put_inbox', { ...inbox, articles: true });
+  const starts = [];
   const ask = async (text) => {
     const one = await place.visitor({ viewport: { width: 360, height: 640 } });
+    one.page.on('websocket', (socket) => socket.on('framesent', ({ payload }) => payload.includes('"cmd":"start"') && starts.push(JSON.parse(payload).body)));
     await one.open();
     const { frame } = one;
     await frame.getByLabel('How can we help?').waitFor();
@@ -90,10 +93,10 @@ test('customers see the article first', async () => {
   await other.frame.getByText('Returning an item').waitFor();
   const third = await ask('Do you sell boots?');
   await third.frame.getByText('Do you sell boots?').waitFor();
-  await third.frame.getByRole('log').getByText('You are next in line').waitFor();
   await other.frame.getByRole('button', { name: 'Talk to a person' }).click();
   await other.frame.getByText('I want to return my tent today').waitFor();
-  await third.frame.getByRole('log').getByText('You are second in line').waitFor(); // who read the article had asked first
+  await until(() => starts.length === 2, 'both conversations begin');
+  assert.deepEqual(starts.map((start) => Boolean(start.arrival)), [false, true], 'who has read the article keeps the time of the first question');
 
   const { rows } = await boss.call('list', { text: 'tent' });
   assert.equal(rows.filter((r) => r.last?.text === 'Can I return my tent?').length, 0, 'no conversation began for the one who was helped');
