@@ -9,6 +9,7 @@ import { number } from '../speech';
 import { Empty, Icon, Skeleton, whole } from '../view/bits';
 import { useLive } from '../view/context';
 import { DayField } from '../view/dayfield';
+import { useChange } from '../view/typed';
 import { t as s } from '../words/settings';
 import { list, t } from '../words/supervise';
 import './audit.css';
@@ -25,7 +26,7 @@ export function AuditPage() {
   const { config } = useWork();
   const words = useWords();
   const zone = config?.settings.zone || 'UTC';
-  const [search, setSearch] = useSearchParams();
+  const [search] = useSearchParams();
   const query = JSON.stringify(auditQuery(search, zone));
   const [found, setFound] = useState<{ query: string; entries: Entry[]; more: boolean; partial: boolean; why?: string } | null>(null);
   const read = (after?: string, limit = 50) => live.connection.request('audit', { ...(JSON.parse(query) as object), after, limit }) as Promise<unknown> as Promise<Found>;
@@ -37,12 +38,7 @@ export function AuditPage() {
       outdated = true;
     };
   }, [live, query, known]);
-  const set = (name: string, value: string) => {
-    const next = new URLSearchParams(search);
-    if (value) next.set(name, value);
-    else next.delete(name);
-    setSearch(next, { replace: true });
-  };
+  const set = useChange();
   const save = async () => {
     const all: Entry[] = [];
     for (let more = true; more && all.length < MOST;) {
@@ -66,9 +62,9 @@ export function AuditPage() {
       actions={<button type="button" className="btn sm" disabled={!now?.entries.length} onClick={() => void save().catch((error: unknown) => live.toast(refusal(error).said, { bad: true }))}><Icon name="down" className="sm" />{t('saveGrid')}</button>}
     >
       <div className="audit-choice">
-        <label><span className="lbl">{t('auditWhat')}</span><select className="in" value={search.get('kind') ?? ''} onChange={(e) => set('kind', e.target.value)}><option value="">{t('auditAll')}</option>{ENTRY_KINDS.map((w) => <option key={w} value={w}>{list('auditWhats')[w]}</option>)}</select></label>
-        <label><span className="lbl">{t('auditWho')}</span><select className="in" value={search.get('who') ?? ''} onChange={(e) => set('who', e.target.value)}><option value="">{t('auditAnybody')}</option>{config?.agents.map((a) => <option key={a.id} value={a.id} dir="auto">{a.name}</option>)}</select></label>
-        {(['first', 'last'] as const).map((day) => <label key={day}><span className="lbl">{t(day === 'first' ? 'auditFrom' : 'auditTo')}</span><DayField value={search.get(day) ?? ''} onDay={(chosen) => set(day, chosen)} /></label>)}
+        <label><span className="lbl">{t('auditWhat')}</span><select className="in" value={search.get('kind') ?? ''} onChange={(e) => set({ kind: e.target.value })}><option value="">{t('auditAll')}</option>{ENTRY_KINDS.map((w) => <option key={w} value={w}>{list('auditWhats')[w]}</option>)}</select></label>
+        <label><span className="lbl">{t('auditWho')}</span><select className="in" value={search.get('who') ?? ''} onChange={(e) => set({ who: e.target.value })}><option value="">{t('auditAnybody')}</option>{config?.agents.map((a) => <option key={a.id} value={a.id} dir="auto">{a.name}</option>)}</select></label>
+        {(['first', 'last'] as const).map((day) => <label key={day}><span className="lbl">{t(day === 'first' ? 'auditFrom' : 'auditTo')}</span><DayField value={search.get(day) ?? ''} onDay={(chosen) => set({ [day]: chosen })} /></label>)}
       </div>
       {now?.partial && <p className="hint" role="status">{t('auditPartial')}</p>}
       {!now ? <Skeleton rows={6} height={60} /> : now.why ? <Empty icon="warn" title={now.why} /> : now.entries.length === 0 ? <Empty icon="list" title={t('auditNone')} /> : (

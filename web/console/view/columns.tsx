@@ -6,7 +6,7 @@ import { t as main } from '../speech';
 import { t } from '../words/lists';
 import { Icon } from './bits';
 import { useLive, useLiveState } from './context';
-import { useChange } from './filters';
+import { useChange } from './typed';
 import { Sheet } from './sheet';
 
 /** The columns of the list that the address stands for. */

@@ -11,7 +11,7 @@ import { useLive, useLiveState } from './context';
 import { DayField } from './dayfield';
 import './privacy.css';
 import { Strips } from './strips';
-import { useTyped } from './typed';
+import { useChange, useTyped } from './typed';
 
 /** Receipts are read again after this time while one is not complete, and otherwise for new ones and for backups that were destroyed. */
 const [RUNNING_MS, RESTING_MS] = [2_000, 30_000];
@@ -59,27 +59,22 @@ export function ErasuresPage() {
 }
 
 function Filters() {
-  const [search, setSearch] = useSearchParams();
+  const [search] = useSearchParams();
   const [text, setText] = useTyped('find');
   const agents = useLiveState((s) => s.centre)?.agents ?? [];
   const former = useLiveState((s) => s.former);
-  const set = (name: string, value: string) => {
-    const next = new URLSearchParams(search);
-    if (value) next.set(name, value);
-    else next.delete(name);
-    setSearch(next, { replace: true });
-  };
+  const set = useChange();
   return (
     <div className="receipt-choice" role="search">
       <label><span>{t('findReceipt')}</span><input className="in" type="search" dir="ltr" value={text} onChange={(e) => setText(e.target.value)} /></label>
       <label>
         <span>{t('receiptBy')}</span>
-        <select className="in" value={search.get('who') ?? ''} onChange={(e) => set('who', e.target.value)}>
+        <select className="in" value={search.get('who') ?? ''} onChange={(e) => set({ who: e.target.value })}>
           <option value="">{t('receiptAnybody')}</option>
           {[...agents, ...former].map((a) => <option key={a.id} value={a.id} dir="auto">{a.name}</option>)}
         </select>
       </label>
-      {(['first', 'last'] as const).map((day) => <label key={day}><span>{t(day === 'first' ? 'receiptFirstDay' : 'receiptLastDay')}</span><DayField value={search.get(day) ?? ''} onDay={(chosen) => set(day, chosen)} /></label>)}
+      {(['first', 'last'] as const).map((day) => <label key={day}><span>{t(day === 'first' ? 'receiptFirstDay' : 'receiptLastDay')}</span><DayField value={search.get(day) ?? ''} onDay={(chosen) => set({ [day]: chosen })} /></label>)}
     </div>
   );
 }

@@ -14,7 +14,7 @@ import { DayField } from './dayfield';
 import { useProperties } from './labels';
 import { usePhone } from './media-query';
 import { PopItem, PopMenu } from './pop';
-import { useTyped } from './typed';
+import { useChange, useTyped } from './typed';
 
 /** For supervisors. */
 const DELETED = 'deleted';
@@ -90,19 +90,6 @@ export function Filters({ beside, children }: { beside: boolean; children: React
       {children}
     </div>
   );
-}
-
-/** Changes the address. An empty value removes its field. */
-export function useChange(): (change: Readonly<Record<string, string>>) => void {
-  const [search, setSearch] = useSearchParams();
-  return (change) => {
-    const next = new URLSearchParams(search);
-    for (const [name, value] of Object.entries(change)) {
-      if (value === '') next.delete(name);
-      else next.set(name, value);
-    }
-    setSearch(next, { replace: true });
-  };
 }
 
 /** A filter that is typed. It takes effect when nobody has typed for a moment. */

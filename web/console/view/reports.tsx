@@ -16,6 +16,7 @@ import { useLive, useLiveState, useToday } from './context';
 import { DayField } from './dayfield';
 import { saveStates, StatesOfAgents } from './states';
 import { Strips } from './strips';
+import { useChange } from './typed';
 import './reports.css';
 
 /** One figure over time or by group, as a chart and as a table. What is chosen stands in the address. */
@@ -24,7 +25,7 @@ export function Reports() {
   const centre = useLiveState((s) => s.centre);
   const zone = centre?.zone ?? 'UTC';
   useToday(); // draws again at midnight
-  const [search, setSearch] = useSearchParams();
+  const [search] = useSearchParams();
   const choice = choiceOf(search, Date.now(), zone);
   const query = JSON.stringify(queryOf(choice, zone));
   const [answer, setAnswer] = useState<{ query: string; report?: Report; whole?: Report; why?: string } | null>(null);
@@ -42,14 +43,7 @@ export function Reports() {
       outdated = true;
     };
   }, [live, online, query, ofAgents]);
-  const set = (change: Partial<Record<string, string>>) => {
-    const next = new URLSearchParams(search);
-    for (const [name, value] of Object.entries(change)) {
-      if (value) next.set(name, value);
-      else next.delete(name);
-    }
-    setSearch(next, { replace: true });
-  };
+  const set = useChange();
   const report = answer?.query === query ? answer.report : undefined;
   return (
     <>
@@ -74,7 +68,7 @@ function whyNot(error: unknown): string {
 
 const seconds = (s: number) => number(s < 60 ? s : s / 60, { style: 'unit', unit: s < 60 ? 'second' : 'minute' });
 
-function Choose({ choice, set }: { choice: Choice; set: (change: Partial<Record<string, string>>) => void }) {
+function Choose({ choice, set }: { choice: Choice; set: ReturnType<typeof useChange> }) {
   const centre = useLiveState((s) => s.centre);
   const former = useLiveState((s) => s.former);
   const agents = shownOf(choice.metric).includes('agent');

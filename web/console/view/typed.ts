@@ -4,9 +4,26 @@ import { useSearchParams } from 'react-router';
 /** The time after the last key until a text is searched for. */
 const TYPED_MS = 300;
 
+/**
+ * Returns a function that changes parameters of the address; an empty value removes one. It starts from the browser's address, because the page is
+ * drawn later, and a second change before that would undo the first.
+ */
+export function useChange(): (change: Readonly<Record<string, string>>) => void {
+  const [, setSearch] = useSearchParams();
+  return useCallback((change) => {
+    const next = new URLSearchParams(location.search);
+    for (const [name, value] of Object.entries(change)) {
+      if (value === '') next.delete(name);
+      else next.set(name, value);
+    }
+    setSearch(next, { replace: true });
+  }, [setSearch]);
+}
+
 /** Returns the text of a search field, which is kept in the address under this name, and functions to change it and to search at once. */
 export function useTyped(name: string): [text: string, set: (text: string) => void, now: () => void] {
-  const [search, setSearch] = useSearchParams();
+  const [search] = useSearchParams();
+  const change = useChange();
   const at = search.get(name) ?? '';
   const [text, setText] = useState(at);
   // Back, and links to the list, change the address without this field.
@@ -19,11 +36,8 @@ export function useTyped(name: string): [text: string, set: (text: string) => vo
   const now = useCallback(() => {
     if (text.trim() === known.current) return;
     known.current = text.trim();
-    const next = new URLSearchParams(search);
-    if (known.current === '') next.delete(name);
-    else next.set(name, known.current);
-    setSearch(next, { replace: true });
-  }, [name, text, search, setSearch]);
+    change({ [name]: known.current });
+  }, [name, text, change]);
   useEffect(() => {
     const timer = setTimeout(now, TYPED_MS);
     return () => clearTimeout(timer);

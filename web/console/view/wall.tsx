@@ -45,7 +45,7 @@ export function Wall() {
   const full = search.has('full');
   const state = STATES.find((p) => p === search.get('state'));
   const change = (values: Record<string, string | null>) => {
-    const next = new URLSearchParams(search);
+    const next = new URLSearchParams(location.search); // as in useChange, which removes empty values
     for (const [name, value] of Object.entries(values)) {
       if (value === null) next.delete(name);
       else next.set(name, value);
