@@ -121,7 +121,10 @@ func field(name string, t *terms) document.Field {
 func (d *dialogue) fields(known vocabulary) map[string]*terms {
 	var words, names, traits, scopes, stems terms
 	speaks := language(d.view.Language)
-	text := func(s string) { known.analyse(speaks, s, &words, &stems) }
+	text := func(s string) {
+		known.analyse(speaks, s, &words, &stems)
+		words.addAll(phonesOf(s)) // they may span spaces
+	}
 	for _, m := range d.messages {
 		text(m.words)
 		for _, f := range m.files {

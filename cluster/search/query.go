@@ -40,7 +40,7 @@ type clause struct {
 func (c *clause) empty() bool { return len(c.words)+len(c.traits) == 0 }
 
 func clauseOf(c *listing.Clause, spoken []string) (made clause) {
-	tokens := slices.DeleteFunc(wordsOf(c.Text), func(t *analysis.Token) bool { return t.Type == lastSign || t.Type == phone })
+	tokens := slices.DeleteFunc(wordsOf(c.Text), func(t *analysis.Token) bool { return t.Type == lastSign })
 	if tail, length := spelling.Phone(c.Text); tail != "" && length == len(c.Text) && !c.Names {
 		made.traits = append(made.traits, lookup{field: fieldWords, term: phoneMark + tail})
 	}

@@ -35,7 +35,7 @@ func matches(text, language string, clauses []clause) (found []span, distinct in
 			}
 		}
 	}
-	for _, t := range wordsOf(text) {
+	for _, t := range append(wordsOf(text), phonesOf(text)...) {
 		mark(fieldWords, t.Term, t.Start, t.End)
 	}
 	for _, t := range stemsOf(language, text) {

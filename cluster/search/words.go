@@ -79,13 +79,10 @@ var (
 // thus found everywhere as the beginning of a token.
 const lastSign analysis.TokenType = 100
 
-// phone is the type of a token that stands for a telephone number, however it is written. The groups of its digits are words too.
-const phone analysis.TokenType = 101
-
 // phoneMark begins the term of a telephone number. No word begins so.
 const phoneMark = "+"
 
-// phonesOf returns the telephone numbers of a text.
+// phonesOf returns the telephone numbers of a text, however they are written. The groups of their digits are words too.
 func phonesOf(text string) (all analysis.TokenStream) {
 	for at := 0; at < len(text); at++ {
 		if text[at] < '0' || text[at] > '9' {
@@ -93,7 +90,7 @@ func phonesOf(text string) (all analysis.TokenStream) {
 		}
 		tail, length := spelling.Phone(text[at:])
 		if tail != "" {
-			all = append(all, &analysis.Token{Term: []byte(phoneMark + tail), Start: at, End: at + length, Type: phone})
+			all = append(all, &analysis.Token{Term: []byte(phoneMark + tail), Start: at, End: at + length})
 		}
 		at += length
 	}
@@ -123,7 +120,7 @@ func wordsOf(text string) analysis.TokenStream {
 			}
 		}
 	}
-	return append(kept, phonesOf(text)...)
+	return kept
 }
 
 // whole adds what the tokenizer leaves out: Thai and other texts without spaces, which are split like Chinese, and digits of full width.
