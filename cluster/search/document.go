@@ -128,11 +128,12 @@ func (d *dialogue) fields(known vocabulary) map[string]*terms {
 	for _, m := range d.messages {
 		text(m.words)
 		for _, f := range m.files {
-			words.addAll(wordsOf(f))
+			words.addAll(append(wordsOf(f), phonesOf(f)...))
 		}
 	}
 	for _, n := range d.names() {
 		names.addAll(wordsOf(n))
+		words.addAll(phonesOf(n))
 	}
 	words.addAll(names.tokens)
 	text(d.view.Subject)

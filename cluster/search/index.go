@@ -55,7 +55,7 @@ const (
 	storeEvery = 256
 	// batchSize is the number of conversations that are written together.
 	batchSize = 1024
-	// restFactor bounds the index to a part of one processor: after each batch it rests this many times as long as the batch took.
+	// restFactor bounds the index to a part of one processor: unless the node is idle, after each batch it rests this many times as long as the batch took.
 	restFactor = 2
 	// longestRest applies when a batch was held up, by a stalled disk or a paused machine, and did not work all that time.
 	longestRest = 10 * time.Second

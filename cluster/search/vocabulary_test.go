@@ -26,3 +26,11 @@ func TestVocabularyFindsTheTermsOfTheWholeText(t *testing.T) {
 		}
 	})
 }
+
+func TestVocabularyKeepsNoWholeMessages(t *testing.T) {
+	known := vocabulary{}
+	var words, stems terms
+	if known.analyse("", "注文した商品がまだ届いていません", &words, &stems); len(known) != 0 || len(words.tokens) == 0 {
+		t.Errorf("%d pieces are kept of %d words", len(known), len(words.tokens))
+	}
+}
