@@ -148,7 +148,7 @@ func (e *entityActor) await(c *Call, effect uint64) {
 }
 
 // verdict handles the answer to an effect of this entity: it proposes the resulting events, marks the effect as finished, and
-// answers the calls that wait for it. If there are no events, the shard marks several such effects in one batch.
+// answers the calls that wait for it. If there are no events, a later batch of the shard has the mark.
 func (e *entityActor) verdict(c *Call, out entity.Outcome, refusal *entity.Refusal, now time.Time) {
 	v := c.Input.Answered
 	a := actors.Answer{Reply: out.Reply}

@@ -29,6 +29,9 @@ func (s *shardActor) setBack(by time.Duration) {
 		s.agenda.heap[i].at = s.agenda.heap[i].at.Add(-by)
 	}
 	s.deadlines.setBack(by)
+	for ref, since := range s.outbox.gathered {
+		s.outbox.gathered[ref] = since.Add(-by)
+	}
 	for _, h := range s.presence.sessions {
 		h.last = h.last.Add(-by)
 	}

@@ -66,7 +66,8 @@ func open(o Options) (*Store, error) {
 		FS: freshfs.FS{FS: o.FS}, MaxOpenFiles: 100, FormatMajorVersion: pebble.FormatNewest, Logger: quiet{o.Logger},
 		MemTableSize: memTableBytes, CacheSize: cacheBytes + 2*memTableBytes, // Pebble subtracts the memtable and the next one
 	}
-	options.Levels[0].FilterPolicy = bloom.FilterPolicy(10) // of all levels; each new conversation is looked up and not found
+	options.Levels[0].FilterPolicy = bloom.FilterPolicy(10)                    // also of the levels below; each new conversation is looked up and not found
+	options.Levels[len(options.Levels)-1].FilterPolicy = pebble.NoFilterPolicy // Get does not read those of the last level
 	db, err := pebble.Open(o.Dir, options)
 	if err != nil {
 		return nil, fmt.Errorf("indexstore: open %s: %w", o.Dir, err)

@@ -139,7 +139,7 @@ func (w *worker) tick() {
 		if g == nil || g.leaving {
 			continue
 		}
-		if w.tickGroup(g) && (len(g.queued) > 0 || g.rn.HasReady()) {
+		if w.tickGroup(g) && g.rn.HasReady() || len(g.queued) > 0 {
 			w.touch(g)
 		}
 		if w.beats%electionTick == uint64(g.shard)%electionTick {
@@ -149,7 +149,7 @@ func (w *worker) tick() {
 }
 
 // tickGroup reports whether it has advanced the clock of a group. The clocks of all leaders advance together by the interval of a
-// heartbeat, so that one buffer to each node contains all heartbeats, and one answer all responses.
+// heartbeat, so that one buffer to each node contains all heartbeats of the worker, and one answer all responses.
 func (w *worker) tickGroup(g *group) bool {
 	if g.led == 0 {
 		g.rn.Tick()

@@ -23,7 +23,7 @@ func TestFlushedFramesArriveWhole(t *testing.T) {
 	for round := range 20 {
 		var sent []byte
 		for range 1 + round*round/2 {
-			frame := make([]byte, 1+dice.IntN([]int{20, 500, 500, 2 * chunk}[dice.IntN(4)]))
+			frame := make([]byte, dice.IntN([]int{2, 500, 500, 2 * chunk}[dice.IntN(4)]))
 			_, _ = random.Read(frame)
 			sent = append(sent, frame...)
 			o.send(item{data: frame})

@@ -55,7 +55,7 @@ type out struct {
 		wait    []item
 		size    int
 		behind  []*hub.Follow
-		due     bool // the flusher will come
+		due     bool // the session is in the list of its flusher
 		writing bool
 		closing bool // the close frame was written or is queued
 		closed  bool
@@ -74,7 +74,7 @@ func (o *out) send(it item) {
 
 // put does the work of send. The lock must be held.
 func (o *out) put(it item) {
-	if o.mu.closed || o.mu.closing {
+	if o.mu.closed || o.mu.closing || len(it.data) == 0 {
 		return
 	}
 	// A single frame may be larger than the whole buffer, for example the configuration of a large centre.
