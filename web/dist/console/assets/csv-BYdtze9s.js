@@ -1,3 +1,0 @@
-import{t as e}from"./save-CWJCQu7j.js";function t(e){let t=e=>{let t=typeof e==`string`&&/^[=+\-@\t\r]/.test(e)?`'${e}`:String(e);return/[",\r\n]/.test(t)?`"${t.replaceAll(`"`,`""`)}"`:t};return e.map(e=>e.map(t).join(`,`)).join(`\r
-`)+`\r
-`}function n({connection:e},t){e.call(`exported`,{file:t}).catch(()=>{})}function r(t,r,i){n(t,r),e(r,new Blob([`﻿`,i],{type:`text/csv;charset=utf-8`}))}export{n,r,t};

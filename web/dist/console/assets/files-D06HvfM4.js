@@ -1,1 +1,0 @@
-function e(e){return e.filter(e=>e.ev===`message`).filter(e=>!e.body.deleted)}function t(t){let n=e(t).flatMap(e=>e.body.files??[]);return[...new Map(n.map(e=>[e.hash,e])).values()]}export{e as n,t};
