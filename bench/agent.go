@@ -93,7 +93,7 @@ func (s *agent) event(ctx context.Context, f client.Frame) {
 		if json.Unmarshal(f.Body, &body) == nil {
 			t := s.registry.slot(f.Conv)
 			select {
-			case t.lines <- delivery{body.Key, f.Seq, s.id}:
+			case t.lines <- delivery{body.Key, f.Seq, s.id, time.Now()}:
 			case <-t.over:
 			}
 		}

@@ -30,6 +30,7 @@ type Chats struct {
 	Corpus        []Dialogue
 	Dir           string // folder on the disk to probe
 	Commit        string
+	Settings      Settings                         // for the report
 	Progress      func(stage string, done, of int) // may be nil
 
 	Rate      float64 // messages a second by a schedule; one that is late counts from when it was due. 0 = none
@@ -57,7 +58,7 @@ func (c Chats) staff() (agents, limit, supervisors, invited int) {
 	groups := func(size int) int { return (c.Conversations + size - 1) / size }
 	switch {
 	case c.Mixed:
-		return groups(MixedPerAgent), MixedPerAgent, groups(MixedPerLead), 0
+		return groups(mixedPerAgent), mixedPerAgent, groups(mixedPerSupervisor), 0
 	case c.Agents > 0:
 		agents, limit = c.Agents, 1
 	default:
@@ -91,7 +92,7 @@ func (c Chats) prepare(ctx context.Context) (stage Fixture, err error) {
 			}
 		}
 		stage.Tokens = append(stage.Tokens, token)
-		c.Progress("seating agents", i+1, all)
+		c.Progress("creating agents", i+1, all)
 	}
 	return stage, nil
 }
@@ -114,7 +115,7 @@ func (c Chats) Run(ctx context.Context) (*Report, error) {
 }
 
 func (c Chats) run(ctx context.Context, all *counters) (rep *Report, err error) {
-	rep = &Report{Scenario: cmp.Or(c.Scenario, "chats"), Conversations: c.Conversations, Commit: c.Commit, Durable: true, Started: time.Now().UTC()}
+	rep = &Report{Scenario: cmp.Or(c.Scenario, "chats"), Conversations: c.Conversations, Commit: c.Commit, Settings: c.Settings, Durable: true, Started: time.Now().UTC()}
 	if rep.Fdatasync, err = probeDisk(c.Dir); err != nil {
 		return nil, err
 	}
@@ -129,7 +130,7 @@ func (c Chats) run(ctx context.Context, all *counters) (rep *Report, err error) 
 	for _, token := range stage.Tokens[:agents] {
 		s, err := registry.startAgent(ctx, token)
 		if err != nil {
-			return nil, fmt.Errorf("seat an agent: %w", err)
+			return nil, fmt.Errorf("connect an agent: %w", err)
 		}
 		defer s.conn.Close()
 	}
@@ -137,7 +138,7 @@ func (c Chats) run(ctx context.Context, all *counters) (rep *Report, err error) 
 	for i, token := range stage.Tokens[agents:] {
 		w, err := registry.startWatcher(ctx, token, i >= supervisors && !c.Relay)
 		if err != nil {
-			return nil, fmt.Errorf("seat a watcher: %w", err)
+			return nil, fmt.Errorf("connect a watcher: %w", err)
 		}
 		defer w.conn.Close()
 		watchers = append(watchers, w)
@@ -183,9 +184,10 @@ func probeDisk(dir string) (Quantiles, error) {
 	return Quantiles{P50: ms(0.5), P99: ms(0.99), P999: ms(0.999)}, nil
 }
 
-// interval returns the time between two turns of one customer if all together have rate turns a second; 0 if rate is 0.
+// interval returns the time between two turns of one customer if all together have rate turns a second; 0 if rate is 0. It is at most
+// a year, so that sums of intervals do not overflow.
 func (c Chats) interval(rate float64) time.Duration {
-	return time.Duration(ratio(float64(c.Conversations), rate) * float64(time.Second))
+	return time.Duration(min(ratio(float64(c.Conversations), rate), 365*24*60*60) * float64(time.Second))
 }
 
 func (c Chats) connect(ctx context.Context, registry *registry, inbox string, b *ledger, supervisors, invited []*watcher) ([]*customer, error) {
@@ -235,7 +237,7 @@ func (c Chats) measure(ctx context.Context, rep *Report, talks []*customer, watc
 		})
 	}
 	for _, t := range talks {
-		t.startDue = begin.Add(-t.startEvery * time.Duration(t.number) / time.Duration(len(talks)))
+		t.startDue = begin.Add(-t.startEvery / time.Duration(len(talks)) * time.Duration(t.number))
 		work(func() error { return c.play(ctx, talking, t) })
 	}
 	if c.Mixed {
@@ -270,6 +272,7 @@ func (c Chats) measure(ctx context.Context, rep *Report, talks []*customer, watc
 	rep.Watched, rep.AfterKill = t.watched.ifAny(), afterKill.ifAny()
 	rep.Recovered, rep.Queries = t.registry.recovered.ifAny(), t.registry.queries.ifAny()
 	acks := t.registry.acks.quantiles()
+	rep.MessageAck = acks
 	rep.AckOfSync, rep.OfferOfAck, rep.OfferOfAckP99 = ratio(acks.P50, rep.Fdatasync.P50), ratio(rep.Offer.P50, acks.P50), ratio(rep.Offer.P99, acks.P99)
 	if c.Agents > 0 && c.Agents < c.Conversations { // otherwise a free agent also waits for a customer
 		rep.Freed = t.registry.freed.ifAny()

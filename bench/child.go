@@ -5,6 +5,11 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
+	"os/signal"
+	"runtime"
+	"strconv"
+	"strings"
+	"syscall"
 	"time"
 )
 
@@ -15,17 +20,50 @@ type Child struct {
 	exited  chan struct{}
 }
 
-// StartChild starts a process. name is what errors call it.
+// StartChild starts a process, which on Linux ends with this one. name is what errors call it.
 func StartChild(name string, process *exec.Cmd) (*Child, error) {
-	if err := process.Start(); err != nil {
-		return nil, fmt.Errorf("start %s: %w", name, err)
-	}
-	c := &Child{name: name, process: process, exited: make(chan struct{})}
+	endWithThread(process)
+	c, started := &Child{name: name, process: process, exited: make(chan struct{})}, make(chan error)
 	go func() {
 		defer close(c.exited)
-		_ = process.Wait() // ProcessState has the result
+		runtime.LockOSThread() // or another goroutine could end the thread, and the process with it
+		defer runtime.UnlockOSThread()
+		err := process.Start()
+		if started <- err; err == nil {
+			_ = process.Wait() // ProcessState has the result
+		}
 	}()
+	if err := <-started; err != nil {
+		return nil, fmt.Errorf("start %s: %w", name, err)
+	}
 	return c, nil
+}
+
+// UntilHangUp returns a context that also ends when the terminal is closed, so that servers are stopped and their folders removed. Under nohup it
+// does not.
+func UntilHangUp(parent context.Context) context.Context {
+	if signal.Ignored(syscall.SIGHUP) {
+		return parent
+	}
+	ctx, stop := signal.NotifyContext(parent, syscall.SIGHUP)
+	context.AfterFunc(parent, stop) // not after the first SIGHUP: both the shell and the system send one
+	return ctx
+}
+
+// ServeCommand returns the arguments and variables with which parley serves on free ports, with room for so many connections.
+func ServeCommand(connections int) (args, env []string) {
+	return []string{"serve", "--json", "--port", "0", "--ops-port", "0", "--log-level", "error"},
+		[]string{"PARLEY_PEERS_GOSSIP_PORT=0", "PARLEY_PEERS_LINK_PORT=0", "PARLEY_LIMITS_CONNECTIONS=" + strconv.Itoa(2*connections+100)}
+}
+
+// Administrator signs in with the link that a new server prints, and returns the token.
+func Administrator(ctx context.Context, url, link string) (string, error) {
+	_, secret, _ := strings.Cut(link, "#link=")
+	token, err := Redeem(ctx, url, secret)
+	if err != nil {
+		return "", fmt.Errorf("sign in to the server: %w", err)
+	}
+	return token, nil
 }
 
 // PID returns the id of the process.

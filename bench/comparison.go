@@ -1,9 +1,11 @@
 package bench
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"io"
+	"math/rand/v2"
 	"os"
 	"slices"
 	"text/tabwriter"
@@ -19,8 +21,9 @@ type Contender struct {
 // Comparison is the result of Compare.
 type Comparison struct {
 	Scenario      string    `json:"scenario"`
+	Settings      Settings  `json:"settings"`
 	Conversations int       `json:"conversations"`
-	Seconds       float64   `json:"seconds"` // of one round of one server
+	Seconds       float64   `json:"seconds"` // of the shortest measurement
 	Rounds        int       `json:"rounds"`
 	Commit        string    `json:"commit"`
 	LoadAverage   float64   `json:"load_average"`
@@ -32,14 +35,16 @@ type Comparison struct {
 type Result struct {
 	Name      string    `json:"name"`
 	Stores    string    `json:"stores"`
+	Seconds   float64   `json:"seconds"`
+	Cold      int64     `json:"cold_conversations" bench:"sum"` // as in Report
 	Rate      float64   `json:"rate_per_s"`
 	ServerCPU float64   `json:"server_cpu_us_per_message"`
 	ClientCPU float64   `json:"client_cpu_us_per_message"`
 	Ack       Quantiles `json:"ack_ms"`
 	Deliver   Quantiles `json:"deliver_ms"`
 
-	OfFloor    Ratios `json:"of_floor"`     // this server divided by the floor
-	EngineOfIt Ratios `json:"parley_of_it"` // the engine divided by this server
+	OfFloor        Ratios `json:"of_floor"`     // this server divided by the floor
+	EngineToServer Ratios `json:"parley_of_it"` // the engine divided by this server
 
 	Faults     int64  `json:"faults" bench:"sum"` // messages that were lost, duplicated, out of order or refused
 	FirstFault string `json:"first_fault,omitempty"`
@@ -58,7 +63,7 @@ func (r *Result) of(other *Result) Ratios {
 	return Ratios{ratio(r.Rate, other.Rate), ratio(r.ServerCPU, other.ServerCPU), ratio(r.Ack.P99, other.Ack.P99)}
 }
 
-// Compare measures each server once in each round. Each round begins with another one, so that none always follows the same.
+// Compare measures each server once in each round. The order is shuffled, so that none always follows the same one, and is the same in every run.
 func Compare(ctx context.Context, rounds int, progress func(stage string, done, of int), engine, floor Contender, others ...Contender) (c *Comparison, err error) {
 	c = &Comparison{Scenario: "peers", Rounds: rounds}
 	if c.Fdatasync, err = probeDisk(os.TempDir()); err != nil {
@@ -66,20 +71,21 @@ func Compare(ctx context.Context, rounds int, progress func(stage string, done, 
 	}
 	all := append([]Contender{engine, floor}, others...)
 	results := make([][]*Result, len(all))
+	order := rand.New(rand.NewPCG(1, 1))
 	for round := range rounds {
-		for turn := range all {
-			i := (round + turn) % len(all)
+		for _, i := range order.Perm(len(all)) {
 			progress(fmt.Sprintf("%s, round %d of %d:", all[i].Name, round+1, rounds), 0, 0)
 			r, err := all[i].Measure(ctx)
 			if err != nil {
 				return nil, fmt.Errorf("%s: %w", all[i].Name, err)
 			}
-			c.Conversations, c.Seconds = r.Conversations, r.Seconds
-			results[i] = append(results[i], &Result{Name: all[i].Name, Stores: all[i].Stores, Rate: r.Rate, ServerCPU: r.ServerCPU, ClientCPU: r.ClientCPU,
+			c.Conversations, c.Seconds = r.Conversations, min(cmp.Or(c.Seconds, r.Seconds), r.Seconds)
+			results[i] = append(results[i], &Result{Name: all[i].Name, Stores: all[i].Stores, Seconds: r.Seconds, Cold: r.Cold,
+				Rate: r.Rate, ServerCPU: r.ServerCPU, ClientCPU: r.ClientCPU,
 				Ack: r.Ack, Deliver: r.Deliver, Faults: r.Lost + r.Duplicated + r.OutOfOrder + r.Failed, FirstFault: r.FirstFault})
 		}
 		for _, of := range results {
-			of[round].EngineOfIt, of[round].OfFloor = results[0][round].of(of[round]), of[round].of(results[1][round])
+			of[round].EngineToServer, of[round].OfFloor = results[0][round].of(of[round]), of[round].of(results[1][round])
 		}
 	}
 	for _, of := range results {
@@ -98,7 +104,8 @@ func (c *Comparison) OK() bool {
 
 // Write prints the comparison for people.
 func (c *Comparison) Write(w io.Writer) {
-	fmt.Fprintf(w, "%s: %d conversations, medians of %d rounds of %.0f s, load %.2f, commit %s\n", c.Scenario, c.Conversations, c.Rounds, c.Seconds, c.LoadAverage, c.Commit)
+	fmt.Fprintf(w, "%s: %d conversations, medians of %d rounds of at least %.0f s, load %.2f, commit %s\n",
+		c.Settings.heading(c.Scenario), c.Conversations, c.Rounds, c.Seconds, c.LoadAverage, c.Commit)
 	c.Fdatasync.write(w, "fdatasync 256 B")
 	table := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
 	fmt.Fprintln(table, "\nserver\tbefore the ack\tmessages/s\trange\tCPU us\tclient us\tack p50 ms\tp99 ms")
@@ -108,11 +115,14 @@ func (c *Comparison) Write(w io.Writer) {
 	}
 	fmt.Fprintf(table, "\nserver\t%s to it: rate\tCPU\tp99\tit to the %s: rate\tCPU\tp99\n", c.Servers[0].Name, c.Servers[1].Name)
 	for _, r := range c.Servers {
-		e, f := r.EngineOfIt, r.OfFloor
+		e, f := r.EngineToServer, r.OfFloor
 		fmt.Fprintf(table, "%s\t%.3g\t%.3g\t%.3g\t%.3g\t%.3g\t%.3g\n", r.Name, e.Rate, e.CPU, e.AckP99, f.Rate, f.CPU, f.AckP99)
 	}
 	_ = table.Flush()
 	for _, r := range c.Servers {
+		if r.Cold > 0 {
+			fmt.Fprintf(w, "%s: %d conversations of all rounds had fewer than %d messages when the warm-up reached its limit\n", r.Name, r.Cold, warmMessages)
+		}
 		if r.Faults > 0 {
 			fmt.Fprintf(w, "%s: %d faults, so its figures do not count. The first: %s\n", r.Name, r.Faults, r.FirstFault)
 		}

@@ -28,15 +28,17 @@ type Crowd struct {
 	Rest        time.Duration // for which the CPU time of the idle server is measured
 	Storm       bool          // afterwards all connections end at once, and the customers resume
 	Commit      string
+	Settings    Settings                         // for the report
 	Progress    func(stage string, done, of int) // may be nil
 }
 
 // CrowdReport is the result of Crowd, as --json writes it.
 type CrowdReport struct {
-	Scenario    string  `json:"scenario"`
-	Connections int     `json:"connections"`
-	Commit      string  `json:"commit"`
-	LoadAverage float64 `json:"load_average"`
+	Scenario    string   `json:"scenario"`
+	Settings    Settings `json:"settings"`
+	Connections int      `json:"connections"`
+	Commit      string   `json:"commit"`
+	LoadAverage float64  `json:"load_average"`
 
 	Connected    *Memory `json:"per_connection,omitempty"`   // of a customer who has only connected
 	Conversation *Memory `json:"per_conversation,omitempty"` // in addition, with contact and place in the queue
@@ -85,7 +87,7 @@ func (c Crowd) Run(ctx context.Context) (*CrowdReport, error) {
 }
 
 func (c Crowd) run(ctx context.Context, all *counters) (*CrowdReport, error) {
-	rep := &CrowdReport{Scenario: "idle", Connections: c.Connections, Commit: c.Commit}
+	rep := &CrowdReport{Scenario: "idle", Connections: c.Connections, Commit: c.Commit, Settings: c.Settings}
 	resumed, away := make(chan struct{}, c.Connections), newLatencies()
 	registry := newRegistry(all, Chats{URL: c.URL, Patience: time.Minute, Answer: time.Minute, Silence: 10 * time.Minute, Noted: func(n client.Note) {
 		if n.What == client.Moved || n.What == client.Resumed {
@@ -264,7 +266,7 @@ func (r *CrowdReport) OK() bool { return r.Lost == 0 && r.Duplicated == 0 && r.O
 
 // Write prints the report for people.
 func (r *CrowdReport) Write(w io.Writer) {
-	fmt.Fprintf(w, "%s: %d connections, load %.2f, commit %s\n", r.Scenario, r.Connections, r.LoadAverage, r.Commit)
+	fmt.Fprintf(w, "%s: %d connections, load %.2f, commit %s\n", r.Settings.heading(r.Scenario), r.Connections, r.LoadAverage, r.Commit)
 	memory := func(of string, m *Memory) {
 		if m != nil {
 			fmt.Fprintf(w, "  %-15s %.1f KB: heap %.1f, stacks %.1f; %.2f goroutines\n", of, (m.Heap+m.Stacks)/1024, m.Heap/1024, m.Stacks/1024, m.Goroutines)
@@ -281,6 +283,7 @@ func (r *CrowdReport) Write(w io.Writer) {
 	if r.RateOfFloor > 0 {
 		fmt.Fprintf(w, "  reference relay %.0f us CPU for each upgrade\n", r.FloorResumeCPU)
 		fmt.Fprintf(w, "  against it      %.2f of the rate, %.2f times the CPU, %.2f times the p99 of a resume\n", r.RateOfFloor, r.CPUOfFloor, r.ResumeOfFloor)
+		r.Settings.writeBias(w)
 	}
 	fmt.Fprintf(w, "  lost %d, duplicated %d, out of order %d; %d conversations read again\n", r.Lost, r.Duplicated, r.OutOfOrder, r.Audited)
 	if len(r.Rounds) > 0 {

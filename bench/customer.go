@@ -70,7 +70,7 @@ func (t *customer) event(f client.Frame) {
 			Key string `json:"key"`
 		}
 		if json.Unmarshal(f.Body, &body) == nil {
-			t.lines <- delivery{key: body.Key, seq: f.Seq}
+			t.lines <- delivery{key: body.Key, seq: f.Seq, at: time.Now()}
 		}
 	case "assigned":
 		var body struct {
@@ -301,7 +301,7 @@ func (t *customer) say(ctx context.Context, s *agent, slot *agentSide, conv stri
 	if err != nil {
 		return err
 	}
-	line.Delivered = time.Now()
+	line.Delivered = got.at
 	t.deliver.add(line.Delivered.Sub(line.Sent))
 	if _, err := t.received(ctx, own, delivery{key: line.Key, seq: ok.Seq}, "own line"); err != nil {
 		return err

@@ -25,6 +25,7 @@ type History struct {
 	Span          time.Duration
 	Queries       int // of each kind
 	Commit        string
+	Settings      Settings // for the report
 	Progress      func(stage string, done, of int)
 }
 
@@ -40,6 +41,7 @@ const (
 // HistoryReport is the result, as --json writes it.
 type HistoryReport struct {
 	Scenario      string         `json:"scenario"`
+	Settings      Settings       `json:"settings"`
 	Conversations int            `json:"conversations"`
 	FillSeconds   float64        `json:"fill_seconds"`   // to write them
 	IndexSeconds  float64        `json:"index_seconds"`  // from then until the list had all of them
@@ -73,7 +75,7 @@ type HistoryQuery struct {
 
 // Run waits until the list has all conversations, and measures queries. An error means that nothing could be measured.
 func (h History) Run(ctx context.Context) (*HistoryReport, error) {
-	rep := &HistoryReport{Scenario: "history", Conversations: h.Conversations, Commit: h.Commit, Started: time.Now().UTC()}
+	rep := &HistoryReport{Scenario: "history", Conversations: h.Conversations, Commit: h.Commit, Settings: h.Settings, Started: time.Now().UTC()}
 	conn, err := client.Dial(ctx, h.URL, protocol.Hello{Role: "agent", Token: h.Token}, nil, func(client.Frame) {})
 	if err != nil {
 		return nil, fmt.Errorf("connect: %w", err)
@@ -307,7 +309,8 @@ func (r *HistoryReport) OK() bool {
 
 // Write prints the report for people.
 func (r *HistoryReport) Write(w io.Writer) {
-	fmt.Fprintf(w, "%s: %d conversations, written in %.1f s, in the list %.1f s later, load %.2f, commit %s\n", r.Scenario, r.Conversations, r.FillSeconds, r.IndexSeconds, r.LoadAverage, r.Commit)
+	fmt.Fprintf(w, "%s: %d conversations, written in %.1f s, in the list %.1f s later, load %.2f, commit %s\n",
+		r.Settings.heading(r.Scenario), r.Conversations, r.FillSeconds, r.IndexSeconds, r.LoadAverage, r.Commit)
 	fmt.Fprintf(w, "  search index: complete after %.1f s, %.1f MB", r.SearchSeconds, float64(r.SearchBytes)/1e6)
 	if r.TextBytes > 0 {
 		fmt.Fprintf(w, ", %.2f times the text", float64(r.SearchBytes)/float64(r.TextBytes))

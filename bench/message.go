@@ -17,8 +17,9 @@ type Message struct {
 // delivery is a message as a reader got it.
 type delivery struct {
 	key string
-	seq uint64 // the reader's number
-	by  string // the agent who read it; empty: the customer
+	seq uint64    // the reader's number
+	by  string    // the agent who read it; empty: the customer
+	at  time.Time // when customer or agent got it
 }
 
 // sendAnswer is the answer to a message, with the sender's number.

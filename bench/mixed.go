@@ -13,9 +13,9 @@ import (
 
 // The contact centre of Chats.Mixed. These are assumptions, not measurements of a real centre.
 const (
-	MixedPace     = 20 * time.Second // between two messages of a conversation, before the time is compressed
-	MixedPerAgent = 4                // conversations of an agent
-	MixedPerLead  = 50               // conversations for each supervisor
+	MixedPace          = 20 * time.Second // between two messages of a conversation, before the time is compressed
+	mixedPerAgent      = 4                // conversations of an agent
+	mixedPerSupervisor = 50               // conversations for each supervisor
 
 	noteEvery      = 10 // one of so many replies is followed by a note
 	reconnectEvery = 40 // the customer loses the connection before one of so many messages

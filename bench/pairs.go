@@ -39,20 +39,28 @@ type Send func(ctx context.Context, by Side, text string) error
 type Pairs struct {
 	Conversations int
 	WarmUp        time.Duration // before the measurement
+	MaxWarmUp     time.Duration // up to which it goes on until each conversation has completed warmMessages
 	Duration      time.Duration
+	MaxDuration   time.Duration // up to which the measurement goes on until it has measuredMessages for each conversation
 	Rate          float64       // as Chats.Rate
 	Patience      time.Duration // after which a message counts as lost
 	Corpus        []Dialogue
 	Progress      func(stage string, done, of int)
 }
 
+// A slow server needs seconds for one message of each conversation. It is not steady before the second, because all begin at once.
+const (
+	warmMessages     = 2
+	measuredMessages = 3
+)
+
 // pair is one conversation. Each text begins with the number of its message; the customer's are even.
 type pair struct {
-	number int
-	send   Send
-	all    *counters
-	next   [2]atomic.Int64 // the number that each side expects
-	came   chan struct{}
+	number    int
+	send      Send
+	all       *counters
+	next      [2]atomic.Int64 // the number that each side expects
+	delivered chan time.Time
 }
 
 func (p *pair) got(at Side, text string) {
@@ -69,7 +77,7 @@ func (p *pair) got(at Side, text string) {
 	default:
 		p.next[at].Add(2)
 		select {
-		case p.came <- struct{}{}:
+		case p.delivered <- time.Now():
 		default:
 		}
 	}
@@ -81,10 +89,10 @@ func (c Pairs) Run(ctx context.Context, server Protocol, pids ...int) (*Report, 
 	all := &counters{}
 	pairs := make([]*pair, c.Conversations)
 	for i := range pairs {
-		p := &pair{number: i, all: all, came: make(chan struct{}, 1)}
+		p := &pair{number: i, all: all, delivered: make(chan time.Time, 1)}
 		p.next[Customer].Store(1)
-		due, cancel := context.WithTimeout(ctx, c.Patience)
-		send, err := server.Open(due, i, p.got)
+		limited, cancel := context.WithTimeout(ctx, c.Patience)
+		send, err := server.Open(limited, i, p.got)
 		if cancel(); err != nil {
 			return nil, fmt.Errorf("open conversation %d: %w", i+1, err)
 		}
@@ -93,26 +101,37 @@ func (c Pairs) Run(ctx context.Context, server Protocol, pids ...int) (*Report, 
 	}
 	talking, stop := context.WithCancel(ctx)
 	var measuring atomic.Bool
-	var messages atomic.Int64
+	var messages, cold atomic.Int64
+	cold.Store(int64(len(pairs)))
+	warm, enough := make(chan struct{}), make(chan struct{})
 	ack, deliver := newLatencies(), newLatencies()
 	var wg sync.WaitGroup
 	for _, p := range pairs {
 		wg.Go(func() {
+			completed := 0
 			c.talk(ctx, talking, p, func(acked, delivered time.Duration) {
 				if measuring.Load() {
 					ack.add(acked)
 					deliver.add(delivered)
-					messages.Add(1)
+					if messages.Add(1) == int64(measuredMessages*len(pairs)) {
+						close(enough)
+					}
+				}
+				if completed++; completed == warmMessages && cold.Add(-1) == 0 {
+					close(warm)
 				}
 			})
 		})
 	}
 	rest(ctx, c.WarmUp, "warming up", c.Progress)
+	_, _ = await(ctx, warm, c.MaxWarmUp-c.WarmUp)
+	rep := &Report{Conversations: c.Conversations, Cold: cold.Load()}
 	cpu, own, began := familyCPU(pids), OwnCPU(), time.Now()
 	measuring.Store(true)
 	rest(ctx, c.Duration, "talking", c.Progress)
+	_, _ = await(ctx, enough, c.MaxDuration-c.Duration)
 	measuring.Store(false)
-	rep := &Report{Conversations: c.Conversations, Seconds: time.Since(began).Seconds(), Messages: messages.Load()}
+	rep.Seconds, rep.Messages = time.Since(began).Seconds(), messages.Load()
 	own, cpu = OwnCPU()-own, familyCPU(pids)-cpu
 	stop()
 	wg.Wait()
@@ -140,11 +159,12 @@ func (c Pairs) talk(ctx, talking context.Context, p *pair, done func(acked, deli
 		if every > 0 && !early {
 			sent = due
 		}
-		patient, cancel := context.WithTimeout(ctx, c.Patience)
-		err := p.send(patient, Side(n%2), strconv.Itoa(n)+" "+turns[n%len(turns)].Text)
+		limited, cancel := context.WithTimeout(ctx, c.Patience)
+		err := p.send(limited, Side(n%2), strconv.Itoa(n)+" "+turns[n%len(turns)].Text)
 		acked := time.Since(sent)
+		var delivered time.Time
 		if cancel(); err == nil {
-			_, err = await(ctx, p.came, c.Patience)
+			delivered, err = await(ctx, p.delivered, c.Patience)
 		}
 		switch {
 		case ctx.Err() != nil:
@@ -156,6 +176,6 @@ func (c Pairs) talk(ctx, talking context.Context, p *pair, done func(acked, deli
 			p.all.note(&p.all.failed, "message %d of conversation %d: %v", n, p.number, err)
 			return
 		}
-		done(acked, time.Since(sent))
+		done(acked, delivered.Sub(sent))
 	}
 }

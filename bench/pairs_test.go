@@ -81,6 +81,50 @@ func TestPairsCountFromWhenAMessageWasDue(t *testing.T) {
 	})
 }
 
+// lateAck is a server that delivers a message after 10 ms, and acknowledges it after the given time.
+type lateAck time.Duration
+
+func (lateAck) Close() {}
+
+func (d lateAck) Open(_ context.Context, _ int, got func(Side, string)) (Send, error) {
+	return func(_ context.Context, by Side, text string) error {
+		time.Sleep(10 * time.Millisecond)
+		got(1-by, text)
+		time.Sleep(time.Duration(d) - 10*time.Millisecond)
+		return nil
+	}, nil
+}
+
+func TestPairsWaitForASlowServer(t *testing.T) {
+	for _, tt := range []struct {
+		ack            time.Duration
+		seconds        float64
+		messages, cold int64
+	}{
+		{70 * time.Millisecond, 1, 14, 0},
+		{3 * time.Second, 9, 3, 0},
+		{11 * time.Second, 15, 2, 1}, // both limits are reached
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			run := somePairs(t, time.Second)
+			run.WarmUp, run.MaxWarmUp, run.MaxDuration = time.Second, 10*time.Second, 15*time.Second
+			r, err := run.Run(t.Context(), lateAck(tt.ack))
+			if err != nil {
+				t.Fatal(err)
+			}
+			if r.Seconds != tt.seconds || r.Messages != tt.messages || r.Cold != tt.cold || r.Deliver.P99 > 11 {
+				t.Errorf("ack after %v: %v s, %d messages, %d cold, delivered after %v ms", tt.ack, r.Seconds, r.Messages, r.Cold, r.Deliver.P99)
+			}
+		})
+	}
+}
+
+func TestATinyRateDoesNotOverflow(t *testing.T) {
+	if every := (Chats{Conversations: 500}).interval(1e-9); 4*every < time.Hour {
+		t.Error(every)
+	}
+}
+
 // serveRelay runs a reference relay until stop is called or the test ends.
 func serveRelay(t *testing.T, dir string) (url string, stop func()) {
 	t.Helper()
@@ -108,10 +152,10 @@ func TestBothRelaysDeliver(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		came := make(chan string, 2)
+		texts := make(chan string, 2)
 		send, err := relay.Open(t.Context(), 0, func(at Side, text string) {
 			if at == Agent {
-				came <- text
+				texts <- text
 			}
 		})
 		if err == nil {
@@ -120,7 +164,7 @@ func TestBothRelaysDeliver(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got, err := await(t.Context(), came, time.Minute); got != "Anybody there?" {
+		if got, err := await(t.Context(), texts, time.Minute); got != "Anybody there?" {
 			t.Errorf("folder %q: %q, %v", dir, got, err)
 		}
 		relay.Close()

@@ -20,7 +20,7 @@ type parley struct {
 
 type offer struct{ conv, id, agent string }
 
-// Parley seats the agents for so many conversations at a server. Without the token of an administrator, the server is a reference relay.
+// Parley connects the agents for so many conversations at a server. Without the token of an administrator, the server is a reference relay.
 func Parley(ctx context.Context, url, token string, conversations int) (Protocol, error) {
 	stage, err := Chats{URL: url, Token: token, Relay: token == "", Conversations: conversations, Progress: func(string, int, int) {}}.prepare(ctx)
 	if err != nil {
@@ -38,7 +38,7 @@ func Parley(ctx context.Context, url, token string, conversations int) (Protocol
 		}
 		if err != nil {
 			p.Close()
-			return nil, fmt.Errorf("seat an agent: %w", err)
+			return nil, fmt.Errorf("connect an agent: %w", err)
 		}
 	}
 	return p, nil

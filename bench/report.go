@@ -1,6 +1,7 @@
 package bench
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"math"
@@ -27,6 +28,7 @@ func (q *Quantiles) write(w io.Writer, name string) {
 // Report is the result of one scenario, as --json writes it.
 type Report struct {
 	Scenario        string    `json:"scenario"`
+	Settings        Settings  `json:"settings"`
 	Conversations   int       `json:"conversations"` // at the same time
 	Finished        int64     `json:"finished"`      // complete dialogues
 	Agents          int       `json:"agents"`
@@ -34,6 +36,7 @@ type Report struct {
 	Messages        int64     `json:"messages"` // acknowledged and delivered
 	Rate            float64   `json:"rate_per_s"`
 	Ack             Quantiles `json:"ack_ms"`
+	MessageAck      Quantiles `json:"message_ack_ms"` // without the messages that start a conversation
 	Deliver         Quantiles `json:"deliver_ms"`
 	Offer           Quantiles `json:"offer_ms"` // start sent to offer frame at the agent
 	Lost            int64     `json:"lost" bench:"sum"`
@@ -57,6 +60,7 @@ type Report struct {
 	Started         time.Time `json:"started"`
 	FirstFault      string    `json:"first_fault,omitempty"`
 
+	Cold      int64      `json:"cold_conversations,omitempty"` // of Pairs: those that had not completed the warm-up when it ended
 	Routed    float64    `json:"conversations_per_s"`
 	Timeline  []int64    `json:"messages_each_second,omitempty"`
 	Freed     *Quantiles `json:"freed_to_offer_ms,omitempty"` // resolve sent to the agent's next offer, while customers wait
@@ -88,14 +92,18 @@ type FloorReport struct {
 	Routed          float64   `json:"conversations_per_s"`
 	ConversationCPU float64   `json:"cpu_us_per_conversation"`
 	Ack             Quantiles `json:"ack_ms"`
+	MessageAck      Quantiles `json:"message_ack_ms"`
 }
 
 // byConversation reports whether the conversations of the run are what counts, and not their messages.
 func (r *Report) byConversation() bool { return r.Scenario == "routing" }
 
 func (r *Report) compare(f *Report) {
-	r.Floor = &FloorReport{Rate: f.Rate, ServerCPU: f.ServerCPU, Routed: f.Routed, ConversationCPU: f.ConversationCPU, Ack: f.Ack}
-	r.RateOfFloor, r.CPUOfFloor, r.AckOfFloor = ratio(r.Rate, f.Rate), ratio(r.ServerCPU, f.ServerCPU), ratio(r.Ack.P99, f.Ack.P99)
+	r.Floor = &FloorReport{Rate: f.Rate, ServerCPU: f.ServerCPU, Routed: f.Routed, ConversationCPU: f.ConversationCPU, Ack: f.Ack, MessageAck: f.MessageAck}
+	r.RateOfFloor, r.CPUOfFloor, r.AckOfFloor = ratio(r.Rate, f.Rate), ratio(r.ServerCPU, f.ServerCPU), ratio(r.MessageAck.P99, f.MessageAck.P99)
+	if r.MessageAck.P99 == 0 { // all messages are starts
+		r.AckOfFloor = ratio(r.Ack.P99, f.Ack.P99)
+	}
 	if r.byConversation() {
 		r.RateOfFloor, r.CPUOfFloor = ratio(r.Routed, f.Routed), ratio(r.ConversationCPU, f.ConversationCPU)
 	}
@@ -130,7 +138,8 @@ func (r *Report) OK() bool { return r.Lost == 0 && r.Duplicated == 0 && r.OutOfO
 
 // Write prints the report for people.
 func (r *Report) Write(w io.Writer) {
-	fmt.Fprintf(w, "%s: %d conversations at a time, %d agents, %.1f s, load %.2f, commit %s\n", r.Scenario, r.Conversations, r.Agents, r.Seconds, r.LoadAverage, r.Commit)
+	fmt.Fprintf(w, "%s: %d conversations at a time, %d agents, %.1f s, load %.2f, commit %s\n",
+		r.Settings.heading(r.Scenario), r.Conversations, r.Agents, r.Seconds, r.LoadAverage, r.Commit)
 	fmt.Fprintf(w, "  messages        %d (%.0f/s), %d dialogues finished (%.0f/s)\n", r.Messages, r.Rate, r.Finished, r.Routed)
 	if r.ServerCPU > 0 && !r.byConversation() {
 		fmt.Fprintf(w, "  server          %.0f us CPU per message, %.1f KB per connection (client %.0f us)\n", r.ServerCPU, r.ServerRSS/1024, r.ClientCPU)
@@ -138,6 +147,9 @@ func (r *Report) Write(w io.Writer) {
 		fmt.Fprintf(w, "  server          %.0f us CPU per conversation\n", r.ConversationCPU)
 	}
 	r.Ack.write(w, "send to ack")
+	if r.MessageAck != r.Ack {
+		r.MessageAck.write(w, "without starts")
+	}
 	r.Deliver.write(w, "send to deliver")
 	r.Watched.write(w, "send to watched")
 	r.AfterKill.write(w, "ack at the kill")
@@ -159,8 +171,9 @@ func (r *Report) Write(w io.Writer) {
 		if r.byConversation() {
 			unit, rate, cpu = "conversation", f.Routed, f.ConversationCPU
 		}
-		fmt.Fprintf(w, "  reference relay %.0f %ss/s, %.0f us CPU per %s, ack p99 %.2f ms\n", rate, unit, cpu, unit, f.Ack.P99)
+		fmt.Fprintf(w, "  reference relay %.0f %ss/s, %.0f us CPU per %s, ack p99 %.2f ms\n", rate, unit, cpu, unit, cmp.Or(f.MessageAck.P99, f.Ack.P99))
 		fmt.Fprintf(w, "  against it      %.2f of the rate, %.2f times the CPU, %.2f times the p99 of an ack\n", r.RateOfFloor, r.CPUOfFloor, r.AckOfFloor)
+		r.Settings.writeBias(w)
 	}
 	if len(r.Rounds) > 0 {
 		fmt.Fprintf(w, "  medians of %d rounds: %s messages/s, %s dialogues/s", len(r.Rounds),

@@ -2,6 +2,7 @@ package bench
 
 import (
 	"context"
+	"regexp"
 	"slices"
 	"testing"
 )
@@ -40,7 +41,7 @@ func TestEachRoundIsComparedWithTheFloorBesideIt(t *testing.T) {
 	}
 }
 
-func TestCompareRotatesAndPairsRounds(t *testing.T) {
+func TestCompareShufflesAndPairsRounds(t *testing.T) {
 	order := ""
 	server := func(name string, next func() (*Report, error)) Contender {
 		return Contender{Name: name, Measure: func(context.Context) (*Report, error) {
@@ -52,7 +53,22 @@ func TestCompareRotatesAndPairsRounds(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if peer := got.Servers[2]; order != "efpfpepef" || peer.EngineOfIt.Rate != 6 || peer.OfFloor.Rate != 0.125 {
-		t.Errorf("order %s, %+v", order, peer)
+	if peer := got.Servers[2]; peer.EngineToServer.Rate != 6 || peer.OfFloor.Rate != 0.125 {
+		t.Errorf("%+v", peer)
+	}
+	// A rotation would never have e after f, f after p or p after e within a round.
+	if rounds := order[:3] + " " + order[3:6] + " " + order[6:]; !regexp.MustCompile("fe|pf|ep").MatchString(rounds) {
+		t.Errorf("order %s", rounds)
+	}
+}
+
+func TestStartsAreNotComparedWithTheFloorUnlessThereIsNothingElse(t *testing.T) {
+	r := &Report{Ack: Quantiles{P99: 90}, MessageAck: Quantiles{P99: 4}}
+	if r.compare(&Report{Ack: Quantiles{P99: 3}, MessageAck: Quantiles{P99: 2}}); r.AckOfFloor != 2 {
+		t.Errorf("with messages: %v", r.AckOfFloor)
+	}
+	r = &Report{Ack: Quantiles{P99: 90}}
+	if r.compare(&Report{Ack: Quantiles{P99: 3}}); r.AckOfFloor != 30 {
+		t.Errorf("with starts only: %v", r.AckOfFloor)
 	}
 }

@@ -1,3 +1,5 @@
+//go:build linux
+
 package main
 
 import (
@@ -28,7 +30,7 @@ type centrifugo struct {
 }
 
 func startCentrifugo(program string) starter {
-	return func(ctx context.Context, s *site) (bench.Protocol, error) {
+	return func(ctx context.Context, s *sandbox) (bench.Protocol, error) {
 		at, err := freeAddress()
 		if err == nil {
 			err = s.write("config.json", centrifugoConfig, at.Port)

@@ -1,3 +1,5 @@
+//go:build linux
+
 package main
 
 import (
@@ -39,7 +41,7 @@ func findDatabases() (d databases, err error) {
 const nobody = 65534
 
 // startPostgres starts a server with its default settings. User and database are "postgres".
-func (d databases) startPostgres(ctx context.Context, s *site, password string) (*net.TCPAddr, error) {
+func (d databases) startPostgres(ctx context.Context, s *sandbox, password string) (*net.TCPAddr, error) {
 	data, secret := filepath.Join(s.dir, "postgres"), filepath.Join(s.dir, "password")
 	err := errors.Join(os.Mkdir(data, 0o700), s.write("password", "%s", password))
 	var as *syscall.SysProcAttr
@@ -68,7 +70,7 @@ func (d databases) startPostgres(ctx context.Context, s *site, password string) 
 	})
 }
 
-func (d databases) startRedis(ctx context.Context, s *site, password string) (*net.TCPAddr, error) {
+func (d databases) startRedis(ctx context.Context, s *sandbox, password string) (*net.TCPAddr, error) {
 	at, err := freeAddress()
 	if err == nil {
 		err = s.write("redis.conf", "bind 127.0.0.1\nport %d\nrequirepass %s\n", at.Port, password)

@@ -1,3 +1,5 @@
+//go:build linux
+
 package main
 
 import (
@@ -31,7 +33,7 @@ type jetStream struct {
 }
 
 func startJetStream(program string) starter {
-	return func(ctx context.Context, s *site) (bench.Protocol, error) {
+	return func(ctx context.Context, s *sandbox) (bench.Protocol, error) {
 		at, err := freeAddress()
 		if err == nil {
 			err = s.write("nats.conf", natsConfig, at)

@@ -1,3 +1,5 @@
+//go:build linux
+
 package main
 
 import (
@@ -74,7 +76,7 @@ func findLibreDesk(ctx context.Context, dir string) (f libreDeskFiles, err error
 	return f, err
 }
 
-func (f libreDeskFiles) start(ctx context.Context, s *site) (bench.Protocol, error) {
+func (f libreDeskFiles) start(ctx context.Context, s *sandbox) (bench.Protocol, error) {
 	password := "Aa1-" + rand.Text()
 	postgres, err := f.startPostgres(ctx, s, password)
 	if err != nil {
@@ -113,23 +115,23 @@ type libreDesk struct {
 	address, password string
 	http              *http.Client
 	inbox             string
-	admin, seat       http.Header // sign in the administrator, and the agent who gets the next conversation
-	seatID            int
+	asAdmin, asAgent  http.Header // sign in the administrator, and the agent who gets the next conversation
+	agentID           int
 }
 
 // prepare creates an inbox, and a role whose agents are told of their own conversations only.
 func (d *libreDesk) prepare(ctx context.Context) (err error) {
-	if d.admin, err = d.signIn(ctx, "System"); err != nil {
+	if d.asAdmin, err = d.signIn(ctx, "System"); err != nil {
 		return err
 	}
 	role := map[string]any{"name": "Bench", "permissions": []string{"conversations:read", "conversations:read_assigned", "messages:read", "messages:write"}}
-	if _, err := d.call(ctx, d.admin, "POST /roles", role, nil); err != nil {
+	if _, err := d.call(ctx, d.asAdmin, "POST /roles", role, nil); err != nil {
 		return err
 	}
 	var inbox struct {
 		UUID string `json:"uuid"`
 	}
-	_, err = d.call(ctx, d.admin, "POST /inboxes", json.RawMessage(`{"name": "Bench", "channel": "livechat", "enabled": true,
+	_, err = d.call(ctx, d.asAdmin, "POST /inboxes", json.RawMessage(`{"name": "Bench", "channel": "livechat", "enabled": true,
 		"config": {"colors": {"primary": "#000000"}, "launcher": {"position": "right"}, "visitors": {"allow_start_conversation": true}}}`), &inbox)
 	d.inbox = inbox.UUID
 	return err
@@ -146,30 +148,30 @@ func (d *libreDesk) signIn(ctx context.Context, login string) (http.Header, erro
 	return signed.Header, err
 }
 
-// seatAgent creates the agent of the next conversations, and connects.
-func (d *libreDesk) seatAgent(ctx context.Context, number int) (err error) {
-	login := fmt.Sprintf("seat%d@example.org", number)
-	agent := map[string]any{"first_name": "Seat", "email": login, "roles": []string{"Bench"}, "enabled": true, "availability_status": "online", "new_password": d.password}
+// addAgent creates the agent of the next conversations, and connects.
+func (d *libreDesk) addAgent(ctx context.Context, number int) (err error) {
+	login := fmt.Sprintf("agent%d@example.org", number)
+	agent := map[string]any{"first_name": "Agent", "email": login, "roles": []string{"Bench"}, "enabled": true, "availability_status": "online", "new_password": d.password}
 	var created struct {
 		ID int `json:"id"`
 	}
-	if _, err := d.call(ctx, d.admin, "POST /agents", agent, &created); err != nil {
+	if _, err := d.call(ctx, d.asAdmin, "POST /agents", agent, &created); err != nil {
 		return err
 	}
-	if _, err := d.call(ctx, d.admin, fmt.Sprintf("PUT /agents/%d", created.ID), agent, nil); err != nil { // sets the password
+	if _, err := d.call(ctx, d.asAdmin, fmt.Sprintf("PUT /agents/%d", created.ID), agent, nil); err != nil { // sets the password
 		return err
 	}
-	if d.seat, err = d.signIn(ctx, login); err != nil {
+	if d.asAgent, err = d.signIn(ctx, login); err != nil {
 		return err
 	}
-	d.seatID = created.ID
-	d.agent, err = d.dial(ctx, "ws://"+d.address+"/ws", d.seat, d.reader("ping"))
+	d.agentID = created.ID
+	d.agent, err = d.dial(ctx, "ws://"+d.address+"/ws", d.asAgent, d.reader("ping"))
 	return err
 }
 
 func (d *libreDesk) Open(ctx context.Context, number int, got func(bench.Side, string)) (bench.Send, error) {
 	if number%bench.PerAgent == 0 {
-		if err := d.seatAgent(ctx, number); err != nil {
+		if err := d.addAgent(ctx, number); err != nil {
 			return nil, err
 		}
 	}
@@ -179,13 +181,13 @@ func (d *libreDesk) Open(ctx context.Context, number int, got func(bench.Side, s
 			UUID string `json:"uuid"`
 		} `json:"conversation"`
 	}
-	visitor, seat := http.Header{"X-Libredesk-Inbox-Id": {d.inbox}}, d.seat
+	visitor, agent := http.Header{"X-Libredesk-Inbox-Id": {d.inbox}}, d.asAgent
 	if _, err := d.call(ctx, visitor, "POST /widget/chat/conversations/init", map[string]any{"message": "Hello"}, &started); err != nil {
 		return nil, err
 	}
 	visitor.Set("Authorization", "Bearer "+started.Token)
 	conv := started.Conversation.UUID
-	if _, err := d.call(ctx, d.admin, "PUT /conversations/"+conv+"/assignee/user", map[string]any{"assignee_id": d.seatID}, nil); err != nil {
+	if _, err := d.call(ctx, d.asAdmin, "PUT /conversations/"+conv+"/assignee/user", map[string]any{"assignee_id": d.agentID}, nil); err != nil {
 		return nil, err
 	}
 	customer, err := d.dial(ctx, "ws://"+d.address+"/widget/ws", nil, d.reader(`{"type":"ping"}`))
@@ -198,7 +200,7 @@ func (d *libreDesk) Open(ctx context.Context, number int, got func(bench.Side, s
 		if by == bench.Customer {
 			_, err = d.call(ctx, visitor, "POST /widget/chat/conversations/"+conv+"/message", map[string]any{"message": text}, nil)
 		} else {
-			_, err = d.call(ctx, seat, "POST /conversations/"+conv+"/messages", map[string]any{"message": text, "sender_type": "agent"}, nil)
+			_, err = d.call(ctx, agent, "POST /conversations/"+conv+"/messages", map[string]any{"message": text, "sender_type": "agent"}, nil)
 		}
 		return err
 	}

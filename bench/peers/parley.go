@@ -1,13 +1,14 @@
+//go:build linux
+
 package main
 
 import (
 	"context"
 	"encoding/json"
+	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
-	"strconv"
-	"strings"
 
 	"parley/bench"
 )
@@ -18,7 +19,7 @@ type addresses struct {
 	AdminURL string `json:"admin_url"`
 }
 
-func startOurs(ctx context.Context, s *site, cmd *exec.Cmd) (at addresses, err error) {
+func startAndReadAddresses(ctx context.Context, s *sandbox, cmd *exec.Cmd) (at addresses, err error) {
 	out, err := os.Create(filepath.Join(s.dir, "addresses"))
 	if err != nil {
 		return at, err
@@ -36,15 +37,15 @@ func startOurs(ctx context.Context, s *site, cmd *exec.Cmd) (at addresses, err e
 }
 
 func startParley(program string, conversations int) starter {
-	return func(ctx context.Context, s *site) (bench.Protocol, error) {
-		cmd := s.command(program, "serve", "--json", "--port", "0", "--ops-port", "0", "--log-level", "error", "--join", "", "--data", "data")
-		cmd.Env = append(cmd.Env, "PARLEY_PEERS_GOSSIP_PORT=0", "PARLEY_PEERS_LINK_PORT=0", "PARLEY_LIMITS_CONNECTIONS="+strconv.Itoa(2*conversations+100))
-		at, err := startOurs(ctx, s, cmd)
+	return func(ctx context.Context, s *sandbox) (bench.Protocol, error) {
+		args, env := bench.ServeCommand(conversations)
+		cmd := s.command(program, append(args, "--join", "", "--data", "data")...)
+		cmd.Env = append(cmd.Env, env...)
+		at, err := startAndReadAddresses(ctx, s, cmd)
 		if err != nil {
 			return nil, err
 		}
-		_, link, _ := strings.Cut(at.AdminURL, "#link=")
-		token, err := bench.Redeem(ctx, at.URL, link)
+		token, err := bench.Administrator(ctx, at.URL, at.AdminURL)
 		if err != nil {
 			return nil, err
 		}
@@ -53,12 +54,12 @@ func startParley(program string, conversations int) starter {
 }
 
 func startRelay(program string, conversations int, durable bool) starter {
-	return func(ctx context.Context, s *site) (bench.Protocol, error) {
+	return func(ctx context.Context, s *sandbox) (bench.Protocol, error) {
 		cmd := s.command(program, "bench", "floor")
 		if durable {
 			cmd.Args = append(cmd.Args, "--data", "data")
 		}
-		at, err := startOurs(ctx, s, cmd)
+		at, err := startAndReadAddresses(ctx, s, cmd)
 		if err != nil {
 			return nil, err
 		}
@@ -66,15 +67,20 @@ func startRelay(program string, conversations int, durable bool) starter {
 	}
 }
 
-// commitOf returns the commit from which the program was built; empty if it does not know.
-func commitOf(ctx context.Context, program string) string {
+// commitOf returns the commit from which the program was built. If it has recorded none, it asks the checkout in dir, if dir is one.
+func commitOf(ctx context.Context, program, dir string) (string, error) {
 	var build struct {
-		Commit string `json:"commit"`
+		Commit   string `json:"commit"`
+		Modified bool   `json:"modified"`
 	}
 	cmd := exec.CommandContext(ctx, program, "version", "--json")
-	cmd.Dir = "../.." // a program without a recorded commit asks the checkout
-	if printed, err := cmd.Output(); err != nil || json.Unmarshal(printed, &build) != nil {
-		return ""
+	cmd.Dir = dir
+	printed, err := cmd.Output()
+	if err == nil {
+		err = json.Unmarshal(printed, &build)
 	}
-	return build.Commit
+	if err != nil {
+		return "", fmt.Errorf("%s version: %w", program, err)
+	}
+	return bench.Commit(build.Commit, build.Modified), nil
 }

@@ -1,3 +1,5 @@
+//go:build linux
+
 package main
 
 import (
@@ -22,10 +24,10 @@ type server struct {
 }
 
 // starter starts the processes of a server, all on loopback, and returns its protocol.
-type starter func(context.Context, *site) (bench.Protocol, error)
+type starter func(context.Context, *sandbox) (bench.Protocol, error)
 
-// site has the temporary folder and the processes of one round of one server.
-type site struct {
+// sandbox has the temporary folder and the processes of one round of one server.
+type sandbox struct {
 	dir      string
 	log      *os.File
 	children []*bench.Child
@@ -33,33 +35,33 @@ type site struct {
 
 // measure measures a new server. An error has the last lines that its processes have written.
 func (s server) measure(ctx context.Context, load bench.Pairs) (report *bench.Report, err error) {
-	at := &site{}
-	if at.dir, err = os.MkdirTemp("", "parley-peers-"); err != nil {
+	box := &sandbox{}
+	if box.dir, err = os.MkdirTemp("", "parley-peers-"); err != nil {
 		return nil, err
 	}
-	defer os.RemoveAll(at.dir)
-	if at.log, err = os.Create(filepath.Join(at.dir, "log")); err != nil {
+	defer os.RemoveAll(box.dir)
+	if box.log, err = os.Create(filepath.Join(box.dir, "log")); err != nil {
 		return nil, err
 	}
-	defer at.log.Close()
+	defer box.log.Close()
 	defer func() {
-		for _, c := range slices.Backward(at.children) {
+		for _, c := range slices.Backward(box.children) {
 			c.Stop()
 		}
 	}()
-	protocol, err := s.start(ctx, at)
+	protocol, err := s.start(ctx, box)
 	if err == nil {
 		var pids []int
-		for _, c := range at.children {
+		for _, c := range box.children {
 			pids = append(pids, c.PID())
 		}
-		err = at.during(ctx, func(ctx context.Context) (err error) {
+		err = box.during(ctx, func(ctx context.Context) (err error) {
 			report, err = load.Run(ctx, protocol, pids...)
 			return err
 		})
 	}
 	if err != nil && ctx.Err() == nil {
-		log, _ := os.ReadFile(at.log.Name())
+		log, _ := os.ReadFile(box.log.Name())
 		lines := strings.Split(strings.TrimSpace(string(log)), "\n")
 		err = errors.Join(err, errors.New(strings.Join(lines[max(0, len(lines)-10):], "\n")))
 	}
@@ -67,7 +69,7 @@ func (s server) measure(ctx context.Context, load bench.Pairs) (report *bench.Re
 }
 
 // during calls f, and ends it if any process stops.
-func (s *site) during(ctx context.Context, f func(context.Context) error) error {
+func (s *sandbox) during(ctx context.Context, f func(context.Context) error) error {
 	for _, c := range s.children {
 		inner := f
 		f = func(ctx context.Context) error { return c.During(ctx, inner) }
@@ -75,15 +77,15 @@ func (s *site) during(ctx context.Context, f func(context.Context) error) error 
 	return f(ctx)
 }
 
-// command returns a command that runs in the site's folder. It gets none of our variables, which could override its configuration.
-func (s *site) command(program string, args ...string) *exec.Cmd {
+// command returns a command that runs in the sandbox's folder. It gets none of our variables, which could override its configuration.
+func (s *sandbox) command(program string, args ...string) *exec.Cmd {
 	cmd := exec.Command(program, args...)
 	cmd.Dir, cmd.Env, cmd.Stdout, cmd.Stderr = s.dir, []string{"PATH=" + os.Getenv("PATH"), "HOME=" + s.dir}, s.log, s.log
 	return cmd
 }
 
 // start starts a process, and waits until ready returns nil.
-func (s *site) start(ctx context.Context, cmd *exec.Cmd, ready func() error) error {
+func (s *sandbox) start(ctx context.Context, cmd *exec.Cmd, ready func() error) error {
 	name := filepath.Base(cmd.Path)
 	child, err := bench.StartChild(name, cmd)
 	if err != nil {
@@ -107,8 +109,8 @@ func (s *site) start(ctx context.Context, cmd *exec.Cmd, ready func() error) err
 	})
 }
 
-// write writes a file into the site's folder.
-func (s *site) write(name, format string, args ...any) error {
+// write writes a file into the sandbox's folder.
+func (s *sandbox) write(name, format string, args ...any) error {
 	return os.WriteFile(filepath.Join(s.dir, name), fmt.Appendf(nil, format, args...), 0o600)
 }
 

@@ -13,7 +13,9 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
+	"parley/bench"
 	"parley/cluster/backup"
+	"parley/ops"
 )
 
 // backupCmd is `parley backup`.
@@ -201,4 +203,12 @@ func (c *backupListCmd) Run(s streams) error {
 		}
 	}
 	return nil
+}
+
+// progressOn returns a function that shows a progress bar for each stage on a terminal, and nil elsewhere.
+func progressOn(w io.Writer) func(stage string, done, of int) {
+	if !ops.IsTerminal(w) {
+		return nil
+	}
+	return bench.ProgressOn(w)
 }

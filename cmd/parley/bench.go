@@ -1,16 +1,15 @@
 package main
 
 import (
-	"bytes"
-	"encoding/json"
+	"context"
 	"errors"
 	"fmt"
 	"io"
 	"os"
-	"path/filepath"
+
+	"github.com/alecthomas/kong"
 
 	"parley/bench"
-	"parley/ops"
 	"parley/ops/probe"
 )
 
@@ -28,6 +27,18 @@ type benchCmd struct {
 	Floor benchFloorCmd `cmd:"" hidden:"" help:"Run the reference relay."`
 }
 
+// AfterApply has all scenarios end in order when their terminal is closed.
+func (*benchCmd) AfterApply(ctx context.Context, parsed *kong.Context) error {
+	parsed.BindTo(bench.UntilHangUp(ctx), (*context.Context)(nil))
+	return nil
+}
+
+// benchCommit returns the commit of a report.
+func benchCommit() string {
+	b := thisBuild()
+	return bench.Commit(b.Commit, b.Modified)
+}
+
 // reportFlags are the flags of all scenarios.
 type reportFlags struct {
 	JSON    string `name:"json" help:"Write the report as JSON to this file; - for standard output." placeholder:"FILE"`
@@ -36,12 +47,12 @@ type reportFlags struct {
 	Quick   bool   `help:"Measure less, in under a minute."`
 }
 
+func (c *reportFlags) files() bench.ReportFiles { return bench.ReportFiles{JSON: c.JSON, HTML: c.HTML} }
+
 // prepare finds what would waste a run: files that cannot be written, and a disk without room for a temporary server.
 func (c *reportFlags) prepare(temporary bool) error {
-	for _, file := range []string{c.JSON, c.HTML} {
-		if _, err := os.Stat(filepath.Dir(file)); err != nil {
-			return fmt.Errorf("bench: the report cannot be written to %s: %w", file, err)
-		}
+	if err := c.files().Check(); err != nil {
+		return fmt.Errorf("bench: %w", err)
 	}
 	if c.Profile != "" {
 		if err := os.MkdirAll(c.Profile, 0o755); err != nil {
@@ -109,45 +120,8 @@ func (c *reportFlags) tell(s streams, report benchReport) error {
 
 // write prints a report for people, and writes the files that are named.
 func (c *reportFlags) write(s streams, report benchReport) error {
-	out := s.Out
-	if c.JSON == "-" {
-		out = s.Err
-	}
-	report.Write(out)
-	if c.HTML != "" {
-		var page bytes.Buffer
-		if err := bench.WriteHTML(&page, report); err != nil {
-			return err
-		}
-		if err := saveReport(c.HTML, page.Bytes()); err != nil {
-			return err
-		}
-	}
-	if c.JSON == "" {
-		return nil
-	}
-	data, err := json.MarshalIndent(report, "", "  ")
-	if err != nil {
-		return err
-	}
-	if c.JSON == "-" {
-		_, err = fmt.Fprintf(s.Out, "%s\n", data)
-		return err
-	}
-	return saveReport(c.JSON, append(data, '\n'))
-}
-
-func saveReport(file string, data []byte) error {
-	if err := os.WriteFile(file, data, 0o644); err != nil {
-		return fmt.Errorf("bench: the report above is not saved: %w", err)
+	if err := c.files().Write(s.Out, s.Err, report); err != nil {
+		return fmt.Errorf("bench: %w", err)
 	}
 	return nil
-}
-
-// progressOn returns a function that shows a progress bar for each stage on a terminal, and nil elsewhere.
-func progressOn(w io.Writer) func(stage string, done, of int) {
-	if !ops.IsTerminal(w) {
-		return nil
-	}
-	return bench.ProgressOn(w)
 }

@@ -1,15 +1,12 @@
 package main
 
 import (
-	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
-	"strconv"
-	"strings"
 
 	"parley/bench"
 	"parley/config"
@@ -24,8 +21,8 @@ type child struct {
 
 // startServer starts a node on free ports, with room for so many connections.
 func startServer(s streams, connections int, args ...string) (*child, error) {
-	env := []string{"PARLEY_PEERS_GOSSIP_PORT=0", "PARLEY_PEERS_LINK_PORT=0", "PARLEY_LIMITS_CONNECTIONS=" + strconv.Itoa(2*connections+100)}
-	return startChild(s, "the server", env, append([]string{"serve", "--json", "--port", "0", "--ops-port", "0", "--log-level", "error"}, args...))
+	serve, env := bench.ServeCommand(connections)
+	return startChild(s, "the server", env, append(serve, args...))
 }
 
 func startChild(s streams, name string, env, args []string) (*child, error) {
@@ -52,16 +49,6 @@ func startChild(s streams, name string, env, args []string) (*child, error) {
 		return nil, fmt.Errorf("%s did not start; its message is above", name)
 	}
 	return c, nil
-}
-
-// administrator signs in as the first administrator, and returns the token.
-func (c *child) administrator(ctx context.Context) (string, error) {
-	_, secret, _ := strings.Cut(c.AdminURL, "#link=")
-	token, err := bench.Redeem(ctx, c.URL, secret)
-	if err != nil {
-		return "", fmt.Errorf("sign in to the server: %w", err)
-	}
-	return token, nil
 }
 
 func (c *child) stop() {

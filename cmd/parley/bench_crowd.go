@@ -30,7 +30,8 @@ func (c *crowdFlags) run(ctx context.Context, s streams, storm bool) error {
 	if c.Connections < 1 {
 		return usageError{errors.New("bench: --connections must be greater than 0")}
 	}
-	run := bench.Crowd{Connections: c.Connections, Rest: 30 * time.Second, Storm: storm, Commit: thisBuild().Commit, Progress: bench.ProgressOn(s.Err)}
+	run := bench.Crowd{Connections: c.Connections, Rest: 30 * time.Second, Storm: storm, Commit: benchCommit(),
+		Settings: bench.Settings{Profile: c.Profile}, Progress: bench.ProgressOn(s.Err)}
 	if c.Quick {
 		run.Connections, run.Rest = min(run.Connections, quickConnections), 2*time.Second
 	}
@@ -72,7 +73,7 @@ func (c *crowdFlags) measure(ctx context.Context, s streams, run bench.Crowd) (r
 	}
 	defer server.stop()
 	err = server.During(ctx, func(ctx context.Context) error {
-		if run.Token, err = server.administrator(ctx); err != nil {
+		if run.Token, err = bench.Administrator(ctx, server.URL, server.AdminURL); err != nil {
 			return err
 		}
 		fixture, err := bench.Prepare(ctx, server.URL, run.Token, 0, 1, nil)

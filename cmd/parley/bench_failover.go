@@ -19,11 +19,11 @@ type benchFailoverCmd struct {
 }
 
 func (c *benchFailoverCmd) Run(ctx context.Context, s streams) error {
-	run, err := c.scenario("failover", s, 400)
+	run, err := c.scenario("failover", s, bench.Settings{Rate: c.Rate, Lines: 400})
 	if err != nil {
 		return err
 	}
-	run.Rate = max(0, c.Rate)
+	run.Rate = c.Rate
 	return c.run(ctx, s, run, false, c.measure)
 }
 

@@ -50,7 +50,8 @@ func (c *benchHistoryCmd) Run(ctx context.Context, s streams) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, remove()) }()
-	run := bench.History{Conversations: c.Conversations, Corpus: corpus, Until: wallClock(), Span: pastSpan, Queries: c.Queries, Commit: thisBuild().Commit, Progress: bench.ProgressOn(s.Err)}
+	run := bench.History{Conversations: c.Conversations, Corpus: corpus, Until: wallClock(), Span: pastSpan, Queries: c.Queries, Commit: benchCommit(),
+		Settings: bench.Settings{Corpus: c.Corpus, Profile: c.Profile}, Progress: bench.ProgressOn(s.Err)}
 	var report historyReport
 	if _, err := serveHistory(ctx, s, dir, !c.Again, run, func(n *node, run bench.History) (err error) {
 		report, err = c.measure(ctx, n, run)

@@ -38,21 +38,27 @@ const (
 	quickDuration      = 5 * time.Second
 )
 
-// scenario checks the flags and returns a scenario without its server. lines is the number of messages of each dialogue, 0 for its own.
-func (c *talkFlags) scenario(name string, s streams, lines int) (run bench.Chats, err error) {
+// scenario checks the flags and returns a scenario without its server. settings has the flags of the scenario itself.
+func (c *talkFlags) scenario(name string, s streams, settings bench.Settings) (run bench.Chats, err error) {
 	if c.Conversations < 1 || c.Duration <= 0 {
 		return run, usageError{fmt.Errorf("bench %s: --conversations and --duration must be greater than 0", name)}
 	}
-	run = bench.Chats{Scenario: name, Conversations: c.Conversations, Duration: c.Duration, Dir: os.TempDir(), Commit: thisBuild().Commit,
-		Progress: bench.ProgressOn(s.Err), Audit: true}
+	if settings.Rate != 0 {
+		if err := bench.CheckRate("--rate", settings.Rate); err != nil {
+			return run, usageError{fmt.Errorf("bench %s: %w", name, err)}
+		}
+	}
+	settings.Corpus, settings.Profile = c.Corpus, c.Profile
+	run = bench.Chats{Scenario: name, Conversations: c.Conversations, Duration: c.Duration, Dir: os.TempDir(), Commit: benchCommit(),
+		Settings: settings, Progress: bench.ProgressOn(s.Err), Audit: true}
 	if c.Quick {
 		run.Conversations, run.Duration = min(run.Conversations, quickConversations), min(run.Duration, quickDuration)
 	}
 	if run.Corpus, err = bench.Corpus(c.Corpus); err != nil {
 		return run, err
 	}
-	if lines > 0 {
-		run.Corpus = bench.Lengthen(run.Corpus, lines)
+	if settings.Lines > 0 {
+		run.Corpus = bench.Lengthen(run.Corpus, settings.Lines)
 	}
 	return run, nil
 }
@@ -103,7 +109,7 @@ func (c *talkFlags) measureNew(ctx context.Context, s streams, run bench.Chats) 
 
 func (c *talkFlags) measureOn(ctx context.Context, server *child, run bench.Chats) (report *bench.Report, err error) {
 	err = server.During(ctx, func(ctx context.Context) error {
-		if run.Token, err = server.administrator(ctx); err != nil {
+		if run.Token, err = bench.Administrator(ctx, server.URL, server.AdminURL); err != nil {
 			return err
 		}
 		profiles := c.profilesOf(server)
@@ -134,8 +140,6 @@ func (c *benchChatsCmd) check() error {
 		return errors.New("bench chats: --url also needs --token, the session token of an administrator of that server")
 	case c.Lines < 0 || c.Lines == 1:
 		return errors.New("bench chats: --lines must be 2 or more")
-	case c.Rate < 0:
-		return errors.New("bench chats: --rate must be greater than 0")
 	case c.URL != "" && c.Profile != "":
 		return errors.New("bench chats: --profile needs a server of its own, without --url")
 	}
@@ -146,7 +150,7 @@ func (c *benchChatsCmd) Run(ctx context.Context, s streams) error {
 	if err := c.check(); err != nil {
 		return usageError{err}
 	}
-	run, err := c.scenario("chats", s, c.Lines)
+	run, err := c.scenario("chats", s, bench.Settings{Rate: c.Rate, Lines: c.Lines})
 	if err != nil {
 		return err
 	}
@@ -176,10 +180,10 @@ type benchRoutingCmd struct {
 }
 
 func (c *benchRoutingCmd) Run(ctx context.Context, s streams) error {
-	if c.Agents < 0 || c.Rate < 0 || c.Lines < 1 {
-		return usageError{errors.New("bench routing: --agents, --rate and --lines must be greater than 0")}
+	if c.Agents < 0 || c.Lines < 1 {
+		return usageError{errors.New("bench routing: --agents and --lines must be greater than 0")}
 	}
-	run, err := c.scenario("routing", s, c.Lines)
+	run, err := c.scenario("routing", s, bench.Settings{Rate: c.Rate, Lines: c.Lines})
 	if err != nil {
 		return err
 	}
@@ -200,7 +204,7 @@ func (c *benchFanoutCmd) Run(ctx context.Context, s streams) error {
 	if c.Watchers < 0 || c.Invited < 0 || c.Invited > 5 || c.Watchers+c.Invited == 0 {
 		return usageError{errors.New("bench fanout: --invited must be 0 to 5 and --watchers 0 or more, and not both 0")}
 	}
-	run, err := c.scenario("fanout", s, 400)
+	run, err := c.scenario("fanout", s, bench.Settings{Lines: 400, Watchers: c.Watchers, Invited: c.Invited})
 	if err != nil {
 		return err
 	}
@@ -214,10 +218,10 @@ type benchMixedCmd struct {
 }
 
 func (c *benchMixedCmd) Run(ctx context.Context, s streams) error {
-	if c.Speed <= 0 {
-		return usageError{errors.New("bench mixed: --speed must be greater than 0")}
+	if err := bench.CheckRate("--speed", c.Speed); err != nil {
+		return usageError{fmt.Errorf("bench mixed: %w", err)}
 	}
-	run, err := c.scenario("mixed", s, 0)
+	run, err := c.scenario("mixed", s, bench.Settings{Speed: c.Speed})
 	if err != nil {
 		return err
 	}
