@@ -39,8 +39,8 @@ type Options struct {
 // Name is the index's name in the feed.
 const Name = "search"
 
-// format numbers the fields of documents. An index of another format is rebuilt.
-const format = 1
+// format numbers the fields of documents and the way in which their terms are made. An index of another format is rebuilt.
+const format = 2
 
 const (
 	// gatherFor is how long the feed gathers changes.
