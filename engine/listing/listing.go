@@ -26,13 +26,19 @@ func (x *Query) CloneFor(shards []uint32) *Query {
 }
 
 // FieldsVersion counts the releases that added fields to Query. Older nodes ignore those that they do not know.
-const FieldsVersion = 1
+const FieldsVersion = 2
 
 // Understood reports whether a page of another node follows all fields of the query.
 func (x *Query) Understood(p *Page) bool {
 	newer := x.Column != 0 || x.Mine || x.Unassigned || x.Ended != nil || x.Deleted || len(x.Labels) > 0 || len(x.Attributes) > 0 || x.Style != 0 || x.Text != "" ||
-		len(x.Inbox) > 0 || x.Unsent || x.All || x.EndedBefore != 0 || x.Figure != 0
-	return !newer || p.Version >= FieldsVersion
+		len(x.Inbox) > 0 || x.Unsent || x.All || x.EndedBefore != 0
+	switch {
+	case x.Figure != 0:
+		return p.Version >= 2
+	case newer:
+		return p.Version >= 1
+	}
+	return true
 }
 
 // unsentFor is how long a conversation whose replies could not be sent by e-mail is listed as unsent.
