@@ -114,7 +114,7 @@ func (s *State) Evolve(e *event.Event) {
 	case *ans.Event_AnswerRemoved:
 		i := id.FromBytes(ev.AnswerRemoved.Id)
 		if r := s.all[i]; r != nil {
-			delete(s.names, nameOf(r.Answer))
+			s.releaseName(i, r)
 			delete(s.all, i)
 		}
 		s.touch(rowAnswer, i)
@@ -134,11 +134,16 @@ func (s *State) Evolve(e *event.Event) {
 func (s *State) put(a *ans.Answer) {
 	i := id.FromBytes(a.Id)
 	r := s.at(i)
+	s.releaseName(i, r)
+	r.Answer, r.name, r.text = a, spelling.Search(a.Short), spelling.Search(a.Text)
+	s.names[nameOf(a)] = i
+}
+
+// releaseName frees the name of a response, unless another one has it: responses that an older release wrote can have names that fold alike.
+func (s *State) releaseName(i id.ID, r *response) {
 	if r.Answer != nil && s.names[nameOf(r.Answer)] == i {
 		delete(s.names, nameOf(r.Answer))
 	}
-	r.Answer, r.name, r.text = a, spelling.Search(a.Short), spelling.Search(a.Text)
-	s.names[nameOf(a)] = i
 }
 
 // at returns the response with an id, and makes one for the first of its rows.

@@ -217,6 +217,18 @@ func TestNames(t *testing.T) {
 	}
 }
 
+// A log can have two responses whose names fold alike. Removing the first does not free the name of the second.
+func TestRemovalKeepsTheNameOfAnother(t *testing.T) {
+	s, first, second := answers.New(), stage.ID(21).Bytes(), stage.ID(22).Bytes()
+	s.Evolve(&event.Event{Body: &ans.Event{Body: &ans.Event_AnswersPut{AnswersPut: &ans.AnswersPut{Answers: []*ans.Answer{
+		{Id: first, Short: "maße", Text: "30 by 40 cm"}, {Id: second, Short: "masse", Text: "2 kg"}}}}}})
+	s.Evolve(&event.Event{Body: &ans.Event{Body: &ans.Event_AnswerRemoved{AnswerRemoved: &ans.AnswerRemoved{Id: first}}}})
+	_, err := s.Decide(entity.Input{By: event.Agent(adam), Body: put(&ans.Answer{Short: "masse", Text: "3 kg"})}, newStage(answers.Shared).Env())
+	if !errors.Is(err, answers.ErrShortTaken) {
+		t.Errorf("a second /masse: %v", err)
+	}
+}
+
 func TestFind(t *testing.T) {
 	s, boss := newStage(answers.Shared), event.Agent(adam)
 	ids := do(t, s, boss, put(
