@@ -53,8 +53,8 @@ func (d *dictionary) id(n uint32) id.ID {
 	return id.ID{}
 }
 
-// sets assigns a number to each set of agents, because few agents share a conversation and the same sets occur often. 0 is
-// the empty set.
+// sets assigns a number to each set of agents, labels or queues, because a conversation has few of them and the same sets occur
+// often. 0 is the empty set.
 type sets struct {
 	mu sync.RWMutex
 	of map[string]uint32
@@ -62,13 +62,13 @@ type sets struct {
 }
 
 // number returns the number of a set. The ids must be sorted, and are copied.
-func (s *sets) number(agents []id.ID) uint32 {
-	if len(agents) == 0 {
+func (s *sets) number(members []id.ID) uint32 {
+	if len(members) == 0 {
 		return 0
 	}
 	key := make([]byte, 0, 64)
-	for _, a := range agents {
-		key = append(key, a[:]...)
+	for _, m := range members {
+		key = append(key, m[:]...)
 	}
 	s.mu.RLock()
 	n, ok := s.of[string(key)]
@@ -85,11 +85,12 @@ func (s *sets) number(agents []id.ID) uint32 {
 		s.of, s.at = map[string]uint32{}, make([][]id.ID, 1)
 	}
 	n = uint32(len(s.at))
-	s.of[string(key)], s.at = n, append(s.at, append([]id.ID{}, agents...))
+	s.of[string(key)], s.at = n, append(s.at, append([]id.ID{}, members...))
 	return n
 }
 
-func (s *sets) agents(n uint32) []id.ID {
+// members returns the set with a number.
+func (s *sets) members(n uint32) []id.ID {
 	s.mu.RLock()
 	defer s.mu.RUnlock()
 	if int(n) < len(s.at) {
@@ -98,14 +99,14 @@ func (s *sets) agents(n uint32) []id.ID {
 	return nil
 }
 
-// with reports for each number whether the set contains the agent.
-func (s *sets) with(agent id.ID) flags {
+// with reports for each number whether the set contains the member.
+func (s *sets) with(member id.ID) flags {
 	s.mu.RLock()
 	defer s.mu.RUnlock()
 	f := make(flags, len(s.at))
-	for n, agents := range s.at {
-		for _, a := range agents {
-			f[n] = f[n] || a == agent
+	for n, members := range s.at {
+		for _, m := range members {
+			f[n] = f[n] || m == member
 		}
 	}
 	return f

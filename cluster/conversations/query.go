@@ -233,7 +233,7 @@ func (f *filter) tookPart(n uint32) bool {
 	if int(n) < len(f.agents) {
 		return f.agents[n]
 	}
-	return slices.Contains(f.index.agents.agents(n), f.viewer)
+	return slices.Contains(f.index.agents.members(n), f.viewer)
 }
 
 // refresh updates the entries of the shard.

@@ -277,9 +277,9 @@ func (x *Index) entryValue(e *entry, text []byte) []byte {
 		b[len(b)-3] |= 2
 	}
 	b = appendIDs(b, e.contact, x.ids.id(e.queue), x.ids.id(e.owner), x.ids.id(e.inbox))
-	b = appendSets(b, x.agents.agents(e.agents), x.agents.agents(e.present), x.labels.agents(e.labels))
+	b = appendSets(b, x.agents.members(e.agents), x.agents.members(e.present), x.labels.members(e.labels))
 	for _, n := range e.counted {
-		b = appendSets(b, x.queues.agents(n))
+		b = appendSets(b, x.queues.members(n))
 	}
 	return append(b, text...)
 }
