@@ -91,6 +91,18 @@ func TestT22TransferToAgentOfAnotherQueue(t *testing.T) {
 	}
 }
 
+// Reports end the wait in the first queue, and take the second one from Assigned.
+func TestWaitingConversationGoesToAgentOfAnotherQueue(t *testing.T) {
+	k := twoQueues(begun(t, centre.Style_LIVE_RETURN))
+	k.do(event.Agent(ana), transferTo(stranger, ""))
+	k.do(event.Agent(stranger), accept(k.granted()))
+	last := k.log[len(k.log)-2:]
+	queued, assigned := last[0].Body.(*conv.Event).GetQueued(), last[1].Body.(*conv.Event).GetAssigned()
+	if !queued.GetAssigning() || id.FromBytes(assigned.GetQueue()) != sales {
+		t.Errorf("%v, then %v", queued, assigned)
+	}
+}
+
 // A conversation that waits can be transferred. Whoever accepts first has it.
 func TestT22TransferToAgentWhileWaiting(t *testing.T) {
 	k := begun(t, centre.Style_LIVE_RETURN)

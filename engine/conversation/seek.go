@@ -57,7 +57,8 @@ func (d *draft) assignTo(a *conv.Assigned, queue id.ID) {
 		queued = 0
 		if d.status == conv.Status_NEW {
 			d.belongTo(queue)
-		} else {
+		}
+		if d.status != conv.Status_NEW || d.env.ClusterVersion >= 3 { // reports change the queue here, after the wait has ended
 			a.Queue = queue.Bytes()
 		}
 	}

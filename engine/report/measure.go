@@ -72,6 +72,9 @@ func (m *measuring) apply(body *conv.Event, by event.Author) bool {
 	case *conv.Event_Labelled:
 		m.Labels = id.ListBytes(b.Labelled.Apply(id.ListFromBytes(m.Labels)))
 	case *conv.Event_Queued:
+		if b.Queued.Assigning {
+			return false // the wait ends in the queue in which it was; Assigned follows and names the new one
+		}
 		m.Queue = b.Queued.Queue
 		if m.Queued == 0 && !m.Answered {
 			m.Queued = m.at

@@ -143,7 +143,13 @@ func (h history) first(from, i int, match func(int) bool) int {
 }
 
 func (h history) assigns(i int) bool { return len(h.body(i).GetAssigned().GetR()) > 0 }
-func (h history) queues(i int) bool  { return h.body(i).GetQueued() != nil }
+
+// queues reports whether the conversation enters a queue to wait there.
+func (h history) queues(i int) bool {
+	q := h.body(i).GetQueued()
+	return q != nil && !q.Assigning
+}
+
 func (h history) becomesLive(i int) bool {
 	return h.body(i).GetKindSet() != nil && h.body(i).GetKindSet().Kind == conv.Kind_KIND_LIVE
 }
@@ -226,8 +232,8 @@ func (h history) dimensions(i int) *Measurement {
 		if h.becomesLive(n) {
 			m.Style = b.GetKindSet().Style
 		}
-		if q := b.GetQueued(); q != nil {
-			m.Queue = q.Queue
+		if h.queues(n) {
+			m.Queue = b.GetQueued().Queue
 		}
 		if h.assigns(n) && n < i {
 			if m.Agent = b.GetAssigned().Agent; len(b.GetAssigned().Queue) > 0 {

@@ -193,6 +193,20 @@ func TestLengthInMessages(t *testing.T) {
 	}
 }
 
+// A chat that is given to an agent of another queue has waited in the first one, as on the wall. What follows counts in the second.
+func TestWaitCountsWhereItWas(t *testing.T) {
+	moved, given := queued(support), assigned(bo)
+	moved.GetQueued().Assigning, given.GetAssigned().Queue = true, support.Bytes()
+	l := newLog().after(0, customer, started()).after(0, customer, queued(sales)).after(90, event.System, moved).after(0, event.System, given).after(30, event.Agent(bo), resolved())
+	got := map[report.Kind]id.ID{}
+	for _, m := range same(t, l) {
+		got[m.Kind] = id.FromBytes(m.Queue)
+	}
+	if got[report.Kind_ANSWERED] != sales || got[report.Kind_ENDED] != support {
+		t.Errorf("the queues of the measurements: %v", got)
+	}
+}
+
 // A rating that is changed counts once, with the last score, at the time of the first.
 func TestRatingCountsOnce(t *testing.T) {
 	l := newLog().after(0, customer, started()).after(0, customer, queued(sales)).after(5, event.System, assigned(ana)).after(5, event.Agent(ana), closed()).
@@ -239,8 +253,9 @@ func TestMeasurementsAreThoseOfTheRecount(t *testing.T) {
 				{Body: &conv.Event_StatusSet{StatusSet: &conv.StatusSet{Status: conv.Status_PENDING}}},
 				kindSet(conv.Kind_KIND_TICKET), kindSet(conv.Kind_KIND_LIVE),
 				{Body: &conv.Event_Labelled{Labelled: &centre.LabelChange{Add: [][]byte{{15: byte(len(l.events))}}}}},
+				{Body: &conv.Event_Queued{Queued: &conv.Queued{Queue: queue.Bytes(), Assigning: true}}},
 				{Body: &conv.Event_CustomerLeft{CustomerLeft: &conv.CustomerLeft{}}},
-			}[rapid.IntRange(0, 21).Draw(t, "event")]
+			}[rapid.IntRange(0, 22).Draw(t, "event")]
 			if ended && (body.GetQueued() != nil || len(body.GetAssigned().GetR()) > 0 || body.GetTransferred() != nil || body.GetStatusSet() != nil) {
 				continue // it has to be reopened first
 			}
