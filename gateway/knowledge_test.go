@@ -70,6 +70,13 @@ func TestWhoReadArticlesKeepsThePlace(t *testing.T) {
 		asks := func(customer byte) string {
 			return must[protocol.SuggestOK](t, r.call(visitor(customer), "suggest", protocol.Suggest{Text: "Can I return my jacket?"})).Arrival
 		}
+		if arrival := asks(1); arrival != "" {
+			t.Errorf("an inbox that suggests no articles gives the proof %s", arrival)
+		}
+		admin, on := r.as(command.Administrator), true
+		config := must[protocol.ConfigOK](t, r.call(admin, "config", protocol.Empty{}))
+		suggesting := protocol.InboxConfig{ID: inbox, Name: "Shop", Style: "messaging", Queue: id.Format(id.Queue, gatewaytest.Queue), Anonymous: true, Articles: &on}
+		must[protocol.VersionOK](t, r.call(admin, "put_inbox", protocol.PutInbox{InboxConfig: suggesting, Expected: protocol.Expected{Expect: config.Version}}))
 		old := asks(1)
 		time.Sleep(30 * time.Minute)
 		fresh, changed := asks(2), asks(3)

@@ -40,7 +40,7 @@ func centreConfig() *centre.Config {
 	return officeConfig(&centre.Config{
 		Inboxes: map[id.ID]*centre.Inbox{
 			shop:  {Id: shop.Bytes(), Queue: support.Bytes(), Style: centre.Style_LIVE_RETURN},
-			desk:  {Id: desk.Bytes(), Queue: support.Bytes(), Style: centre.Style_MESSAGING, Anonymous: true},
+			desk:  {Id: desk.Bytes(), Queue: support.Bytes(), Style: centre.Style_MESSAGING, Anonymous: true, Articles: true},
 			empty: {Id: empty.Bytes(), Queue: name("gone").Bytes()},
 		},
 		Queues:     map[id.ID]*centre.Queue{support: {Id: support.Bytes()}},

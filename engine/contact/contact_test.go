@@ -54,6 +54,30 @@ func TestTheSameKeyAsksTheSameConversation(t *testing.T) {
 	}
 }
 
+// The time of a question counts for one conversation, in an inbox that suggests articles (F11).
+func TestArrivalCountsOnce(t *testing.T) {
+	k := newCard(t)
+	passed := func(inbox id.ID, key string, arrived int64) int64 {
+		k.do(customer, startIn(inbox, key, func(c *ctc.Start) { c.Arrived = arrived }))
+		sent := k.last[0]
+		k.do(from(id.Conversation, sent.Target.ID), ended(sent.Target.ID.Bytes()))
+		return sent.Body.(*conv.Command).GetStart().Arrived
+	}
+	asked := k.now.UnixMilli()
+	if got := passed(desk, "k1", asked); got != asked {
+		t.Errorf("the first conversation gets %d, want %d", got, asked)
+	}
+	if got := passed(desk, "k2", asked); got != 0 {
+		t.Errorf("the second conversation gets %d", got)
+	}
+	if asked = k.now.UnixMilli(); passed(desk, "k3", asked) != asked {
+		t.Error("the time of a new question is dropped")
+	}
+	if got := passed(shop, "k4", k.now.UnixMilli()); got != 0 {
+		t.Errorf("an inbox without suggestions gets %d", got)
+	}
+}
+
 func TestOneOpenConversationPerInbox(t *testing.T) {
 	k := newCard(t)
 	k.do(customer, startIn(shop, "k1"))

@@ -104,7 +104,7 @@ func (s *State) ask(out entity.Outcome, conversation id.ID, f *filled, inbox *ce
 		Contact: env.Self.ID.Bytes(), Inbox: c.Inbox, Queue: inbox.Queue, Style: inbox.Style,
 		Name: cmp.Or(f.name, s.name), Email: cmp.Or(f.email, s.email), Page: c.Page, Previous: cmp.Or(id.FromBytes(c.After), id.FromBytes(c.Previous)).Bytes(),
 		Message: c.Message, Key: c.Key, Session: c.Session, Language: c.Language, Proactive: c.Proactive, Attributes: f.ofConv,
-		Verified: s.verified && env.ClusterVersion >= 3, Kind: c.Kind, Subject: c.Subject, Arrived: c.Arrived,
+		Verified: s.verified && env.ClusterVersion >= 3, Kind: c.Kind, Subject: c.Subject, Arrived: s.arrived(c, inbox),
 	}
 	if t := env.Config.Topic(inbox, c.Topic); t != nil {
 		start.Topic, start.Queue, start.Style, start.Priority = t.Name, t.Queue, cmp.Or(t.Style, inbox.Style), t.Priority
@@ -118,6 +118,14 @@ func (s *State) ask(out entity.Outcome, conversation id.ID, f *filled, inbox *ce
 	out.Await = env.NextEffect + uint64(len(out.Effects))
 	out.Effects = append(out.Effects, toConversation(conversation, &conv.Command{Body: &conv.Command_Start{Start: start}}))
 	return out
+}
+
+// arrived returns the time of the question that articles were suggested for (F11), or 0. It counts for one conversation only.
+func (s *State) arrived(c *ctc.Start, inbox *centre.Inbox) int64 {
+	if n := len(s.conversations); !inbox.Articles || n > 0 && c.Arrived <= s.conversations[n-1].At {
+		return 0
+	}
+	return c.Arrived
 }
 
 // toConversation sends a command to a conversation. The subject of all of them is the conversation, so they arrive after its start.

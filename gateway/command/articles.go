@@ -99,7 +99,7 @@ func suggest(ctx context.Context, x *Exec, b *protocol.Suggest) (*protocol.Sugge
 			x.Uses.add(articles.Base, i)
 		}
 	}
-	if customer && len(ok.Articles) > 0 {
+	if customer && len(ok.Articles) > 0 && x.Backend.Config().Inbox(x.Caller.Inbox).GetArticles() {
 		ok.Arrival = x.arrival(x.Now().UnixMilli())
 	}
 	return ok, nil
