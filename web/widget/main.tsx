@@ -30,6 +30,7 @@ async function start(): Promise<void> {
     origin: location.origin + location.pathname.replace(/\/widget\/.*$/, ''),
     host,
     ...kept,
+    tab: (stage ?? local(() => sessionStorage)).store,
     reload: () => location.reload(),
     view: stage ? undefined : keptView(window, key),
   });

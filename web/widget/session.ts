@@ -59,6 +59,8 @@ interface Options {
   origin: string;
   host: Host;
   store: Store;
+  /** The storage of this tab alone. */
+  tab?: Store;
   /** Whether the store survives a reload. */
   lasting?: boolean;
   /** Reloads the frame, which discards everything in memory. */
@@ -119,6 +121,7 @@ export class Session extends Emitter<{ change: null; say: string }> {
   readonly reload: () => void;
 
   #store: Store;
+  #tab: Store;
   /** The message in the form of this tab; the stored draft may be another tab's. */
   #formText?: string;
   /** How far the visitor has read in another tab. */
@@ -143,13 +146,14 @@ export class Session extends Emitter<{ change: null; say: string }> {
   /** What the page was last told about the availability, as JSON. */
   #reached = '';
 
-  constructor({ key, origin, host, store, lasting = true, reload = () => {}, env = system(), view = { conv: null, below: 0 } }: Options) {
+  constructor({ key, origin, host, store, tab = store, lasting = true, reload = () => {}, env = system(), view = { conv: null, below: 0 } }: Options) {
     super();
     this.lasting = lasting;
     this.reload = reload;
     this.host = host;
     this.view = view;
     this.#store = store;
+    this.#tab = tab;
     this.#prefix = `parley:${key}:`;
     this.#who = new Credentials(store, this.#prefix, env);
     const connection = new Connection({
@@ -258,6 +262,21 @@ export class Session extends Emitter<{ change: null; say: string }> {
     const name = `${this.#prefix}draft:${conv}`;
     if (text) this.#store.set(name, text);
     else this.#store.remove(name);
+  }
+
+  /** The files attached in this tab, as JSON. Other tabs do not get them, because they would not learn that a file was sent. */
+  files(conv: string | null): string {
+    return this.#tab.get(`files:${this.#prefix}${conv}`) ?? '[]';
+  }
+
+  keepFiles(conv: string | null, json: string): void {
+    const name = `files:${this.#prefix}${conv}`;
+    if (json === '[]') this.#tab.remove(name);
+    else if (json !== this.files(conv)) this.#tab.set(name, json);
+  }
+
+  #forgetFiles(): void {
+    for (const name of this.#tab.names(`files:${this.#prefix}`)) this.#tab.remove(name);
   }
 
   /** Opens a conversation, the list (null) or the form for a new conversation (NEW). */
@@ -418,7 +437,10 @@ export class Session extends Emitter<{ change: null; say: string }> {
   /** Follows other tabs of the same site: reloads when the visitor logs out there, and marks as read what was read there. */
   follow(self: Window): void {
     self.addEventListener('storage', ({ key, oldValue, newValue }) => {
-      if (key === `${this.#prefix}secret` && oldValue !== null && newValue !== oldValue) this.reload();
+      if (key === `${this.#prefix}secret` && oldValue !== null && newValue !== oldValue) {
+        this.#forgetFiles();
+        this.reload();
+      }
       if (key !== `${this.#prefix}read` || !newValue) return;
       const [conv, seq] = newValue.split(' ');
       this.#read = { conv: conv!, seq: Number(seq) };
@@ -447,6 +469,7 @@ export class Session extends Emitter<{ change: null; say: string }> {
     this.connection.stop();
     this.outbox.clear();
     for (const name of this.#store.names(this.#prefix)) this.#store.remove(name);
+    this.#forgetFiles();
     this.#who.renew();
   }
 
@@ -744,7 +767,7 @@ export class Session extends Emitter<{ change: null; say: string }> {
     }
     for (const { key } of this.outbox.of(conv)) this.outbox.discard(key);
     this.keepDraft(conv, '');
-    this.keepDraft(`${conv}:files`, '');
+    this.keepFiles(conv, '[]');
     if (!this.convs[0]) this.#store.remove(`${this.#prefix}last`);
     if (!this.user) this.#store.remove(`${this.#prefix}who`);
     this.#tellHost();

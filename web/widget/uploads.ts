@@ -1,5 +1,5 @@
 import { type FileRef, Refusal, upload } from '@parley/client';
-import { useEffect, useRef, useState } from 'preact/hooks';
+import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { stillThere } from '../kit/files';
 import { bytes } from './format';
 import type { Session } from './session';
@@ -25,7 +25,7 @@ export interface Upload {
 
 /** Returns the files of an earlier page: the uploaded ones are attached again, and the others say that they are not. */
 function restored(kept: string): Upload[] {
-  return (JSON.parse(kept || '[]') as Pick<Upload, 'name' | 'size' | 'file' | 'at'>[]).map((u, n) => ({
+  return (JSON.parse(kept) as Pick<Upload, 'name' | 'size' | 'file' | 'at'>[]).map((u, n) => ({
     ...u, id: -n, progress: 1, abort: new AbortController(), ...(stillThere(u.at) ? { state: 'done' } : { state: 'failed', fault: t('attachAgain'), final: true }),
   }));
 }
@@ -35,31 +35,28 @@ function restored(kept: string): Upload[] {
  * them. A file that was refused shows the reason and does not prevent the text and the other files from being sent.
  */
 export function useUploads(session: Session) {
-  const draft = useRef(`${session.current}:files`);
-  const [uploads, setUploads] = useState(() => restored(session.draft(draft.current)));
+  const conv = session.current;
+  // Each conversation has its own files: an upload that reports late changes those of its conversation.
+  const latest = useMemo(() => ({ current: restored(session.files(conv)) }), [conv]);
+  const uploads = latest.current;
+  const [, redraw] = useState(uploads);
   const next = useRef(1);
-  const latest = useRef(uploads);
-  /** Stores the files for the next page, as part of the draft of the open conversation. */
-  const keep = () => {
-    const kept = latest.current.filter((u) => !u.final).map(({ name, size, file, at }) => ({ name, size, file, at }));
-    if (draft.current !== `${session.current}:files`) session.keepDraft(draft.current, '');
-    session.keepDraft((draft.current = `${session.current}:files`), kept.length > 0 ? JSON.stringify(kept) : '');
-  };
+  /** Stores the files for the next page of this tab. */
+  const keep = () => session.keepFiles(conv, JSON.stringify(latest.current.filter((u) => !u.final).map(({ name, size, file, at }) => ({ name, size, file, at }))));
   const update = (change: (all: Upload[]) => Upload[]) => {
-    setUploads((latest.current = change(latest.current)));
+    redraw((latest.current = change(latest.current)));
     keep();
   };
   const put = (id: number, change: Partial<Upload>) => update((all) => all.map((u) => (u.id === id ? { ...u, ...change } : u)));
   // The frame must not reload itself while files wait to be sent.
   useEffect(() => void (session.holding = uploads.length), [uploads]);
-  useEffect(keep, [session.current]);
-  useEffect(
-    () => () => {
+  useEffect(() => {
+    keep();
+    return () => {
       latest.current.forEach((u) => u.abort.abort());
       session.holding = 0;
-    },
-    [],
-  );
+    };
+  }, [conv]);
 
   /** Returns why a file cannot be part of this message; undefined if it can. */
   function refusal(one: Upload): Partial<Upload> | undefined {

@@ -10,13 +10,13 @@ const { memory } = await import('../../client/index');
 
 const ref = (name: string): FileRef => ({ hash: name, name, size: 1, type: 'text/plain' });
 const file = (name: string, bytes = 3) => new File([new Uint8Array(bytes)], name);
-let sent: { conv: string; name: string; abort: AbortSignal; ok: (f: FileRef) => void; no: (e: unknown) => void }[];
+let sent: { conv: string; name: string; abort: AbortSignal; ok: (f: FileRef) => void; no: (e: unknown) => void; progress: (part: number) => void }[];
 let trays: InstanceType<typeof Trays>;
 const shape = (conv: string) => trays.of(conv).map((e) => `${e.mode} ${e.name} ${e.state}`);
 
 let store: ReturnType<typeof memory>;
 const load = (agent = 'marta') => {
-  trays = new Trays((conv, f, abort) => new Promise((ok, no) => sent.push({ conv, name: f.name, abort, ok, no })), () => ({ ...DEFAULT_LIMITS, files: 2, file_bytes: 100 }), store, agent);
+  trays = new Trays((conv, f, abort, progress) => new Promise((ok, no) => sent.push({ conv, name: f.name, abort, ok, no, progress })), () => ({ ...DEFAULT_LIMITS, files: 2, file_bytes: 100 }), store, agent);
 };
 
 beforeEach(() => {
@@ -77,6 +77,13 @@ test('a conversation that goes on elsewhere takes its files along, anew', async 
   await settle();
   trays.move('c1', 'c2');
   expect([shape('c1'), shape('c2'), sent[1]!.conv]).toEqual([[], ['reply a going'], 'c2']);
+});
+
+test('progress is shown and not stored', () => {
+  trays.add('c1', 'reply', [file('a')]);
+  const set = vi.spyOn(store, 'set');
+  sent[0]!.progress(0.5);
+  expect([trays.of('c1')[0]!.progress, set.mock.calls]).toEqual([0.5, []]);
 });
 
 test('another attempt is offered only if it can help', () => {

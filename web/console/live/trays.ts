@@ -155,8 +155,9 @@ export class Trays {
     if (list.length === 0) this.#all.delete(conv);
     else this.#all.set(conv, list);
     const kept = list.filter((e) => !e.final).map((e): Stored => ({ mode: e.mode, name: e.name, size: e.size, file: e.file, at: e.at }));
-    if (kept.length === 0) this.#store.remove(this.#prefix + conv);
-    else this.#store.set(this.#prefix + conv, JSON.stringify(kept));
+    const [name, text] = [this.#prefix + conv, JSON.stringify(kept)];
+    if (kept.length === 0) this.#store.remove(name);
+    else if (text !== this.#store.get(name)) this.#store.set(name, text); // progress is not stored
     for (const listener of this.#listeners) listener();
   }
 }

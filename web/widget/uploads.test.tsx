@@ -1,0 +1,54 @@
+// @vitest-environment happy-dom
+import { type FileRef, memory, type Store } from '@parley/client';
+import { render } from 'preact';
+import { act } from 'preact/test-utils';
+import { afterEach, expect, test, vi } from 'vitest';
+import { World } from '../client/fake';
+import { Host } from './host';
+import { Session } from './session';
+import { useUploads } from './uploads';
+
+const sent = vi.hoisted(() => [] as { ok: (file: FileRef) => void; progress: (part: number) => void }[]);
+vi.mock('@parley/client', async (original) => ({
+  ...(await original<object>()),
+  upload: (...args: unknown[]) => new Promise((ok) => sent.push({ ok, progress: args.at(-1) as () => void })),
+}));
+afterEach(() => render(null, document.body));
+
+let files: ReturnType<typeof useUploads>;
+function Files({ session }: { session: Session }) {
+  files = useUploads(session);
+  return null;
+}
+
+/** Loads a page, and returns a function that shows a conversation on it and returns the names of its files. */
+function load(store: Store, tab: Store) {
+  render(null, document.body);
+  const session = new Session({ key: 'inb_1', origin: 'http://x', host: new Host(window), store, tab, env: new World() });
+  const show = async (conv: string) => {
+    session.current = conv;
+    await act(() => render(<Files session={session} />, document.body));
+    return files.uploads.map((u) => `${u.name} ${u.state}`);
+  };
+  return { session, show };
+}
+
+test('attached files stay in their tab and their conversation, until the visitor logs out', async () => {
+  const [store, tab] = [memory(), memory()];
+  const { show } = load(store, tab);
+  await show('cnv_a');
+  await act(() => files.add([new File(['abc'], 'a.txt')]));
+  const set = vi.spyOn(tab, 'set');
+  await act(() => sent[0]!.progress(0.5));
+  expect([files.uploads[0]!.progress, set.mock.calls]).toEqual([0.5, []]);
+  await act(async () => sent[0]!.ok({ hash: 'h', name: 'a.txt', size: 3, type: 'text/plain' }));
+  expect([await show('cnv_b'), await show('cnv_a')]).toEqual([[], ['a.txt done']]);
+
+  expect(await load(store, memory()).show('cnv_a')).toEqual([]);
+  const reloaded = load(store, tab);
+  expect([await reloaded.show('cnv_b'), await reloaded.show('cnv_a')]).toEqual([[], ['a.txt done']]);
+  reloaded.session.keepDraft('cnv_a', 'Here it is');
+  reloaded.session.keepDraft('cnv_b', 'And this');
+  reloaded.session.logout();
+  expect(tab.names('')).toEqual([]);
+});
