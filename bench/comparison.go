@@ -104,7 +104,7 @@ func (c *Comparison) OK() bool {
 
 // Write prints the comparison for people.
 func (c *Comparison) Write(w io.Writer) {
-	fmt.Fprintf(w, "%s: %d conversations, medians of %d rounds of at least %.0f s, load %.2f, commit %s\n",
+	fmt.Fprintf(w, "%s: %d conversations, medians of %d rounds of at least %.1f s, load %.2f, commit %s\n",
 		c.Settings.heading(c.Scenario), c.Conversations, c.Rounds, c.Seconds, c.LoadAverage, c.Commit)
 	c.Fdatasync.write(w, "fdatasync 256 B")
 	table := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)

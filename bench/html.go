@@ -21,6 +21,7 @@ var reportPage = template.Must(template.New("").Parse(reportHTML))
 // page is what the template shows.
 type page struct {
 	Scenario  string
+	Heading   string // the first line of the summary, which is too long for it
 	Summary   string
 	Latencies []latencyRow
 	Series    []series
@@ -57,7 +58,8 @@ func WriteHTML(w io.Writer, report interface{ Write(io.Writer) }) error {
 	}
 	var summary strings.Builder
 	report.Write(&summary)
-	p := &page{Scenario: fmt.Sprint(fields["scenario"]), Summary: summary.String()}
+	p := &page{Scenario: fmt.Sprint(fields["scenario"])}
+	p.Heading, p.Summary, _ = strings.Cut(summary.String(), "\n")
 	p.add("", fields)
 	return reportPage.Execute(w, p)
 }
