@@ -86,10 +86,19 @@ test('customers see the article first', async () => {
   await accessible(helped, 'suggested articles');
   await shot(helped.page, 'article-suggested');
   await helped.frame.getByRole('button', { name: 'This solved it' }).click();
+  await helped.frame.getByText('Glad we could help.').waitFor();
+  await helped.frame.getByRole('button', { name: 'Talk to a person' }).waitFor();
   await helped.frame.getByRole('button', { name: 'Ask something else' }).click();
   assert.equal(await helped.frame.getByLabel('How can we help?').inputValue(), '');
 
   const other = await ask('I want to return my tent today');
+  await other.frame.getByText('Returning an item').waitFor();
+  await other.frame.getByText('I want to return my tent today').waitFor();
+  await other.frame.getByRole('button', { name: 'Change the question' }).click();
+  assert.equal(await other.frame.getByLabel('How can we help?').inputValue(), 'I want to return my tent today');
+  await other.page.reload();
+  assert.equal(await other.frame.getByLabel('How can we help?').inputValue(), 'I want to return my tent today');
+  await other.frame.getByRole('button', { name: 'Start the chat' }).click();
   await other.frame.getByText('Returning an item').waitFor();
   const third = await ask('Do you sell boots?');
   await third.frame.getByText('Do you sell boots?').waitFor();

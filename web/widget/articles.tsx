@@ -19,10 +19,12 @@ interface Props {
   go: (arrival?: string) => void;
   /** Returns to an empty form. */
   done: () => void;
+  /** Returns to the form with the message in it. */
+  back: () => void;
 }
 
 /** Shows articles that may answer the first message, before an agent is asked (F11). */
-export function Articles({ session, text, go, done }: Props) {
+export function Articles({ session, text, go, done, back }: Props) {
   const [{ articles: found, arrival }, setFound] = useState<SuggestOK>(NONE);
   const [open, setOpen] = useState('');
   const [solved, setSolved] = useState(false);
@@ -58,6 +60,7 @@ export function Articles({ session, text, go, done }: Props) {
       <div class="pad" ref={box} tabIndex={-1}>
         <p role="status">{t('gladToHelp')}</p>
         <button class="btn" type="button" onClick={done}>{t('askElse')}</button>
+        <button class="btn" type="button" onClick={() => go(arrival)}>{t('toAPerson')}</button>
       </div>
     );
   }
@@ -67,6 +70,7 @@ export function Articles({ session, text, go, done }: Props) {
   };
   return (
     <div class="pad arts" ref={box} tabIndex={-1}>
+      <p class="meta asked" dir="auto">{text}</p>
       <h2>{t('mayHelp')}</h2>
       {found.map(({ article, title, text: body }) => (
         <details key={article} name="article" onToggle={(e) => e.currentTarget.open && setOpen(article)}>
@@ -76,6 +80,7 @@ export function Articles({ session, text, go, done }: Props) {
       ))}
       {person}
       {open && <button class="btn" type="button" onClick={finish}>{t('thatHelped')}</button>}
+      <button class="btn" type="button" onClick={back}>{t('changeQuestion')}</button>
     </div>
   );
 }

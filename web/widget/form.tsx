@@ -62,6 +62,9 @@ export function Form({ session }: { session: Session }) {
     if (session.host.focused) empty?.focus();
   }, [session.host.mode.open]);
 
+  // The button that leads back from the articles disappears with the focus.
+  useEffect(() => (asked ? () => document.getElementById(idOf(TEXT))?.focus() : undefined), [asked]);
+
   function put(key: string, value: string | boolean): void {
     const now = { ...typed, [key]: value };
     setTyped(now);
@@ -116,7 +119,7 @@ export function Form({ session }: { session: Session }) {
         <button class="btn pri" type="button" onClick={() => asked()}>{t('toAPerson')}</button>
       </div>
     );
-    return <Articles before={before} session={session} text={textOf(TEXT)} go={asked} done={() => (put(TEXT, ''), setAsked(null))} />;
+    return <Articles before={before} session={session} text={textOf(TEXT)} go={asked} done={() => (put(TEXT, ''), setAsked(null))} back={() => setAsked(null)} />;
   }
   const control = (key: string) => ({ id: idOf(key), ...invalid(faults[key], idOf(key)) });
   return (

@@ -44,6 +44,7 @@ export const ar: Words = {
   thatHelped: 'هذا حل المشكلة',
   gladToHelp: 'يسعدنا أننا ساعدناك.',
   askElse: 'طرح سؤال آخر',
+  changeQuestion: 'تعديل السؤال',
 
   looking: 'نبحث عن شخص من أجلك',
   yourPlace: 'مكانك في الطابور',

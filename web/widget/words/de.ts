@@ -44,6 +44,7 @@ export const de: Words = {
   thatHelped: 'Das hat geholfen',
   gladToHelp: 'Schön, dass wir helfen konnten.',
   askElse: 'Etwas anderes fragen',
+  changeQuestion: 'Frage ändern',
 
   looking: 'Wir suchen jemanden für Sie',
   yourPlace: 'Ihr Platz in der Reihe',

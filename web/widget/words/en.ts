@@ -43,6 +43,7 @@ export const en = {
   thatHelped: 'This solved it',
   gladToHelp: 'Glad we could help.',
   askElse: 'Ask something else',
+  changeQuestion: 'Change the question',
 
   looking: 'Looking for somebody for you',
   yourPlace: 'Your place in the queue',

@@ -44,6 +44,7 @@ export const es: Words = {
   thatHelped: 'Esto lo ha resuelto',
   gladToHelp: 'Nos alegra haber ayudado.',
   askElse: 'Preguntar otra cosa',
+  changeQuestion: 'Cambiar la pregunta',
 
   looking: 'Buscamos a alguien para usted',
   yourPlace: 'Su puesto en la cola',

@@ -44,6 +44,7 @@ export const fr: Words = {
   thatHelped: 'Cela a résolu le problème',
   gladToHelp: 'Ravis d’avoir pu vous aider.',
   askElse: 'Poser une autre question',
+  changeQuestion: 'Modifier la question',
 
   looking: 'Nous cherchons quelqu’un pour vous',
   yourPlace: 'Votre place dans la file',

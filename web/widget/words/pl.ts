@@ -44,6 +44,7 @@ export const pl: Words = {
   thatHelped: 'To pomogło',
   gladToHelp: 'Cieszymy się, że mogliśmy pomóc.',
   askElse: 'Zapytaj o coś innego',
+  changeQuestion: 'Zmień pytanie',
 
   looking: 'Szukamy kogoś dla Ciebie',
   yourPlace: 'Twoje miejsce w kolejce',
