@@ -123,8 +123,10 @@ export class Routing {
     return from.id === this.#self ? said('nameTookFromYou', { name: agent.name }) : did(agent, this.#self, 'youTookFrom', 'nameTookFrom', { from: from.name });
   }
 
+  /** An outcome that recurs with the same agent is said once. */
   #misses(w: Wait): Part[][] {
-    return w.ended.map(({ agent, why }) => did(agent, this.#self, ...(ENDED[why] ?? OFFERED)));
+    const once = new Map(w.ended.map((end) => [`${end.agent.id} ${end.why}`, end]));
+    return [...once.values()].map(({ agent, why }) => did(agent, this.#self, ...(ENDED[why] ?? OFFERED)));
   }
 }
 

@@ -20,6 +20,12 @@ const text = (act: TimelineItem) => (act as Act).parts.map((p) => (typeof p === 
 const acts = (events: Event[]) => timeline(events, look).filter((i) => i.kind === 'act').map(text);
 
 describe('the way through a queue is one line', () => {
+  test('two offers that the same agent missed are one sentence', () => {
+    const missed = (agent: object) => event('offer_ended', { agent, why: 'lapsed' });
+    const events = [event('queued', { queue: { id: 'q', name: 'Sales' } }), missed(marta), missed(jonas), missed(marta)];
+    expect(acts(events)).toEqual(['Waits in Sales. You missed the offer. Jonas missed the offer.']);
+  });
+
   test('lapsed at one, accepted by the reader', () => {
     const events = [
       event('queued', { queue: { id: 'q', name: 'Sales' } }),
