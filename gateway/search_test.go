@@ -51,6 +51,7 @@ func TestSearchFindsWhatWasWritten(t *testing.T) {
 			"refunds": anna, "REFUND order": anna, "refund 退款": "", "twi": anna, "muller": anna, "müller": anna, "anna@shop.example": anna, "zx-4711": anna, "customer": anna, "退款": ken, "到账": ken,
 			"from:anna": anna, "from:ken refund": "", "queue:support is:live ken": ken, "is:ticket ken": "", `label:"new customer"`: anna, "status:closed anna": "", "status:new ken": ken, "status:waiting ken": ken,
 			"before:1999-01-01 anna": "", "after:1999-01-01 anna": anna, "/re.*fund/": "", `refund "`: anna, "anna label:": anna,
+			"status: new ken": ken, "status: closed anna": "", "is: ken": ken, "label: status:new ken": ken,
 		} {
 			convs, _ := r.found(t, agent, query)
 			if want == "" && len(convs) > 0 || want != "" && !slices.Equal(convs, []string{want}) {

@@ -88,6 +88,13 @@ func (p *queryParser) parse(text string) *protocol.Error {
 	for rest := strings.TrimSpace(text); rest != ""; {
 		var t term
 		t, rest = nextTerm(rest)
+		if t.filter != "" && t.value == "" {
+			// "status: open" is a filter too. A word that the filter cannot have stays a word, as in "the problem is: rain".
+			if v, after := nextTerm(rest); v.filter == "" && p.add(term{t.filter, v.value, v.begun}) == nil {
+				rest = after
+				continue
+			}
+		}
 		if err := p.add(t); err != nil {
 			return err
 		}
