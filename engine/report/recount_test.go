@@ -280,6 +280,18 @@ func TestQuantiles(t *testing.T) {
 	}
 }
 
+func TestMedian(t *testing.T) {
+	for want, values := range map[int64][]int64{0: {0}, 16_000: {16_000}, 47_000: {16_000, 78_000}, 20_000: {1, 20_000, 90_000}, 3: {1, 2, 3, 30}} {
+		table := report.NewTable(&report.Query{Metric: "waiting", Bounds: []int64{0, 10}}, report.Scope{})
+		for _, v := range values {
+			table.Add(id.ID{}, &report.Measurement{Kind: report.Kind_ANSWERED, Value: v})
+		}
+		if got := table.Rows()[0].Median(); max(got-want, want-got)*32 > want {
+			t.Errorf("the median of %v is %d, want %d", values, got, want)
+		}
+	}
+}
+
 // Intervals are those of the clocks in the centre's time zone, also when the clocks change, and leave no gap.
 func TestIntervals(t *testing.T) {
 	for _, c := range []struct {

@@ -293,7 +293,20 @@ func (x *Row) Mean() float64 {
 
 // Quantile returns the value that a share of the values does not exceed, within 3 percent.
 func (x *Row) Quantile(share float64) int64 {
-	rank, seen := uint64(share*float64(x.Count)), uint64(0)
+	return x.at(uint64(share * float64(x.Count)))
+}
+
+// Median returns the middle value, or the rounded mean of the two in the middle, within 3 percent.
+func (x *Row) Median() int64 {
+	if x.Count == 0 {
+		return 0
+	}
+	return (x.at((x.Count-1)/2) + x.at(x.Count/2) + 1) / 2
+}
+
+// at returns the value that has rank values before it.
+func (x *Row) at(rank uint64) int64 {
+	var seen uint64
 	for _, b := range x.Histogram {
 		if seen += b.Count; seen > rank || seen == x.Count {
 			return min(middleOf(b.N), x.Longest)

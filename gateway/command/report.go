@@ -142,10 +142,10 @@ func reportRow(q *report.Query, m *report.Metric, r *report.Row, c *centre.Confi
 	case report.Share:
 		row.Of = &r.Of
 	case report.Duration:
-		row.MeanMS, row.MedianMS, row.P90MS, row.LongestMS = int64(r.Mean()), r.Quantile(0.5), r.Quantile(0.9), r.Longest
+		row.MeanMS, row.MedianMS, row.P90MS, row.LongestMS = int64(r.Mean()), r.Median(), r.Quantile(0.9), r.Longest
 	case report.Messages:
 		if r.Count > 0 {
-			row.Messages = &protocol.Lengths{Mean: r.Mean(), Median: r.Quantile(0.5), P90: r.Quantile(0.9), Longest: r.Longest}
+			row.Messages = &protocol.Lengths{Mean: r.Mean(), Median: r.Median(), P90: r.Quantile(0.9), Longest: r.Longest}
 		}
 	}
 	return row
