@@ -46,10 +46,12 @@ test('equal names follow by idle time', async () => {
   await page.getByText('older@example.org').waitFor();
   await accessible(ines, 'the list with columns');
   if (process.env.SHOT) await page.screenshot({ path: process.env.SHOT });
+  await page.getByLabel(/^Select Carla/).click();
   await page.getByLabel('Name, e-mail, number or text').fill('anna');
   await until(async () => (await texts()).join() === 'Older,Newer', 'only Anna');
   await page.getByLabel('Name, e-mail, number or text').fill('');
   await until(async () => (await texts()).length === 4, 'all again');
+  await page.getByText('0 selected').waitFor();
 });
 
 test('the whole list is transferred, and one conversation is refused', async () => {
@@ -73,6 +75,7 @@ test('a refused transfer can be overruled, and resolving asks first', async () =
   await page.getByText('4 selected').waitFor();
   await page.getByRole('button', { name: 'Resolve', exact: true }).click();
   await page.getByRole('dialog').getByText('Customers who still wait for an answer: 3').waitFor();
+  await page.getByRole('dialog', { name: 'Resolve 3 conversations?' }).getByText(/have ended already.*: 1$/).waitFor();
   if (process.env.SHOTS) await page.screenshot({ path: `${process.env.SHOTS}/resolve-some.png` });
   await page.keyboard.press('Enter'); // the focus is on Cancel
   await page.getByRole('button', { name: 'Transfer', exact: true }).click();
@@ -116,4 +119,53 @@ test('a deleted conversation is gone for its customer, until it is restored', as
   await customer('history', { conv });
   await choose('Deleted', 'Any status');
   await page.getByRole('link', { name: /^All 4$/ }).waitFor();
+});
+
+test('the customer of a deleted conversation is found, and the opened conversation is restored', async () => {
+  const { page } = ines;
+  const shot = (name) => process.env.SHOTS && page.screenshot({ path: `${process.env.SHOTS}/${name}.png` });
+  await admin.call('delete', { conv });
+  await until(async () => (await admin.call('list', { deleted: true })).total === 1, 'among the deleted ones');
+  await page.getByRole('link', { name: 'Customers' }).click();
+  await page.getByLabel('Name or e-mail address').fill('done@example');
+  await page.getByRole('link', { name: /Berta/ }).waitFor({ state: 'detached' });
+  await page.getByRole('heading', { name: 'Customers with deleted conversations' }).waitFor();
+  await shot('deleted-customers');
+  await page.getByRole('link', { name: /Carla/ }).click();
+  await page.getByRole('heading', { name: 'Carla', level: 1 }).waitFor();
+  await page.getByRole('button', { name: 'Export data' }).waitFor();
+  await shot('deleted-customer');
+  await page.getByRole('region', { name: 'Deleted conversations' }).getByRole('link').click();
+  await page.locator('.thead').getByText('Deleted').waitFor();
+  await page.getByRole('link', { name: 'Open the customer’s page' }).waitFor();
+  await page.getByText(/^This conversation is deleted/).waitFor();
+  await accessible(ines, 'a deleted conversation');
+  await shot('deleted-conversation');
+  assert.equal(await page.getByText(/Not loaded|Add note/).count(), 0);
+  await page.getByRole('button', { name: 'Restore' }).click();
+  await page.locator('.thead').getByText('Closed').waitFor();
+  await page.getByRole('button', { name: /^Add note/ }).waitFor();
+});
+
+test('the oldest get the last free slots, and one that was taken since it was selected is left alone', async () => {
+  const { page } = ines;
+  const { agents, inboxes, queues } = await admin.call('config');
+  const agent = agents.find((a) => a.name.startsWith('Marta')).id;
+  await marta.presence('Not accepting');
+  await admin.changeAgent('Marta Kowalczyk', { limit: 5 });
+  await admin.call('shut_queue', { queue: queues.find((q) => q.name === 'Support').id, state: 'open' });
+  const convs = [];
+  for (const name of ['Late 1', 'Late 2', 'Late 3']) convs.push((await stranger(place.demo.base, inboxes.find((i) => i.name === 'Nordlicht Outdoor').id)('start', { name, email: 'late@example.org', text: name })).conv);
+  await page.getByRole('link', { name: 'All conversations' }).click();
+  for (const n of [3, 2, 1]) await page.getByLabel(new RegExp(`^Select Late ${n}`)).click();
+  await admin.call('assign', { conv: convs[0], agent });
+  await page.getByRole('button', { name: 'Assign', exact: true }).click();
+  await page.getByRole('menuitem', { name: /Marta/ }).click();
+  await page.getByText('Free slots: 1. Chats to assign: 3.').waitFor();
+  await page.getByRole('menuitem', { name: /^Assign to Marta/ }).click();
+  await page.getByRole('dialog').getByText('An agent has taken it since you selected it.').waitFor();
+  const owners = () => Promise.all(convs.map(async (c) => (await admin.call('view', { conv: c })).row.owner?.id));
+  assert.deepEqual(await owners(), [agent, agent, undefined]);
+  await page.getByRole('button', { name: 'Assign beyond the limit' }).click();
+  await until(async () => (await owners())[2] === agent, 'beyond the limit');
 });

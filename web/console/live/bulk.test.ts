@@ -4,7 +4,7 @@ import { count } from '../words/lists';
 
 vi.mock('@parley/client', () => import('../../client/index'));
 const { Refusal } = await import('@parley/client');
-const { each, summary } = await import('./bulk');
+const { each, inTurn, summary } = await import('./bulk');
 const { notTaken } = await import('./nottaken');
 
 const resolved = (n: number) => count('someResolved', n);
@@ -32,4 +32,9 @@ test('why somebody did not get one', async () => {
   expect([await said('full', ''), await said('full', 'Jonas'), await said('conversation_ended', 'Jonas')]).toEqual([
     'None, 1 not. #4789: You have no free slot', 'None, 1 not. #4789: Jonas has no free slot', 'None, 1 not. #4789: This conversation has ended',
   ]);
+});
+
+test('the urgent ones come first, then those that have waited longest', () => {
+  const all = [{ started_at: 4 }, { started_at: 1, priority: 'low' }, { started_at: 2, queued_at: 6 }, { started_at: 3 }, { started_at: 5, priority: 'urgent' }] as const;
+  expect(inTurn(all).map((r) => r.started_at)).toEqual([5, 3, 4, 2, 1]);
 });

@@ -1,4 +1,5 @@
 import { count } from '../words/lists';
+import type { ListRow } from './listing';
 import { words } from './words';
 
 /** Refusals of a transfer that the sender may overrule: nobody is there at the moment, or the conversation was there before. */
@@ -7,6 +8,13 @@ export const ANYWAY = new Set(['not_accepting', 'on_break', 'full', 'queue_unsta
 export interface Outcome {
   done: number;
   not: { number: number; why: string }[];
+}
+
+const URGENCY = ['urgent', 'high', undefined, 'low'];
+
+/** The order in which selected conversations are handled, which decides who gets the last free slots: by priority, then the oldest first. */
+export function inTurn<R extends Pick<ListRow, 'priority' | 'queued_at' | 'started_at'>>(rows: Iterable<R>): R[] {
+  return [...rows].toSorted((a, b) => URGENCY.indexOf(a.priority) - URGENCY.indexOf(b.priority) || (a.queued_at ?? a.started_at) - (b.queued_at ?? b.started_at));
 }
 
 /** Applies a command to several conversations, one after the other, and continues after errors. say: the reason of a refusal. */

@@ -1,4 +1,6 @@
 import type { ContactRow } from '@parley/client';
+import { fold } from '../format/text';
+import type { ListRow } from './listing';
 import type { Live } from './live';
 
 export interface FoundCustomers {
@@ -18,4 +20,16 @@ export async function findCustomers(live: Pick<Live, 'command'>, query: string, 
     if (found.contacts.length > 0 || !found.next) return { ...found, partial };
     after = found.next;
   }
+}
+
+/** The newest deleted conversations that match a filter. Only supervisors may ask. Errors: Refusal. */
+export async function findDeleted(live: Pick<Live, 'command'>, filter: { text: string } | { contact: string }): Promise<ListRow[]> {
+  return ((await live.command('list', { ...filter, deleted: true, limit: 200 })) as { rows: ListRow[] }).rows;
+}
+
+/** The customers of conversations, each once, whose name or e-mail address has the words of a query. A list also finds them in messages. */
+export function customersOf(rows: readonly ListRow[], query: string): ListRow[] {
+  const words = fold(query).split(/\s+/);
+  const named = rows.filter((r) => words.every((word) => fold(`${r.name} ${r.email ?? ''}`).includes(word)));
+  return named.filter((r, i) => named.findIndex((other) => other.contact === r.contact) === i);
 }

@@ -61,6 +61,7 @@ function All({ current }: { current?: string }) {
   const key = JSON.stringify(query);
   const [selection, setSelection] = useState<{ key: string; picked: Picked }>({ key, picked: new Map() });
   // A selection belongs to the list in which it was made.
+  if (selection.key !== key) setSelection({ key, picked: new Map() });
   const picked = selection.key === key ? selection.picked : new Map<string, ListRow>();
   const pick = (next: Picked) => setSelection({ key, picked: next });
   const toggle = (row: ListRow) => {

@@ -100,7 +100,7 @@ export function AgentList({ rows, choose, instead, below }: Giving) {
   useEffect(() => live.watch('agents'), [live]);
   useEffect(() => void live.refresh().catch(() => {}), [live]);
   const [asked, setAsked] = useState<{ agent: Named; why: Obstacle } | null>(null);
-  if (asked) return <Ask {...asked} instead={instead} choose={choose} back={() => setAsked(null)} />;
+  if (asked) return <Ask {...asked} rows={rows} instead={instead} choose={choose} back={() => setAsked(null)} />;
   return <><Everybody rows={rows} choose={(agent, why) => (why === null ? choose(agent, false) : setAsked({ agent, why }))} />{below}</>;
 }
 
@@ -176,14 +176,20 @@ const ASKS: Record<Obstacle, Key> = { offline: 'agentOffline', call: 'agentOnCal
  * Asks for confirmation before assigning to an agent who does not expect a conversation. The server refuses agents
  * who are offline or on a call, so for them there is no such button.
  */
-function Ask({ agent, why, instead, choose, back }: { agent: Named; why: Obstacle; instead: Stay; choose: Giving['choose']; back: () => void }) {
+function Ask({ agent, why, rows, instead, choose, back }: { agent: Named; why: Obstacle; rows: Giving['rows']; instead: Stay; choose: Giving['choose']; back: () => void }) {
   const box = useRef<HTMLDivElement>(null);
   // The item that was pressed has disappeared along with the focus.
   useEffect(() => box.current?.querySelector('button')?.focus(), []);
-  const asks = t(ASKS[why], { name: agent.name });
+  const view = useLiveState((s) => s.agents?.get(agent.id));
+  const free = view ? Math.max(0, view.limit - view.workload) : Infinity;
+  const n = rows.filter((r) => !resolved(r) && !owns(r, agent.id) && r.kind !== 'ticket').length;
+  const slots = n > 1 && n > free && t('slotsForSome', { free, n });
+  const few = why === 'full' && free > 0 && slots;
+  const asks = few || t(ASKS[why], { name: agent.name });
   return (
     <div role="group" aria-label={asks} ref={box}>
       <div className="pmenu-label">{asks}</div>
+      {!few && slots && <div className="pmenu-label">{slots}</div>}
       <PopItem onClick={instead.run}>{instead.words}</PopItem>
       {why !== 'offline' && why !== 'call' && <PopItem onClick={() => choose(agent, why === 'full')}>{why === 'full' ? t('assignAnyway') : t('assignToName', { name: agent.name })}</PopItem>}
       <PopItem onClick={back}>{t('somebodyElse')}</PopItem>

@@ -57,7 +57,8 @@ export function useCard(contact: string, stamp: string) {
 export const Card = memo(function Card({ row, open, close }: { row: Row; open: (conv: string) => void; close?: () => void }) {
   // Others of this customer: a ticket that was created, or one that came to this agent.
   const known = useLiveState((s) => [...s.rows.values()].reduce((n, r) => n + (r.contact === row.contact ? 1 : 0), row.linked?.length ?? 0));
-  const { card, problem, again } = useCard(row.contact, `${row.conv} ${row.status} ${known}`);
+  const deleted = Boolean(row.deleted_at);
+  const { card, problem, missing, again } = useCard(row.contact, `${row.conv} ${row.status} ${known} ${deleted}`);
   const name = nameOf(row);
   const email = row.email ?? card?.contact.email;
   const earlier = (card?.conversations ?? []).filter((r) => r.conv !== row.conv && !row.linked?.some((l) => l.conv === r.conv));
@@ -68,12 +69,12 @@ export const Card = memo(function Card({ row, open, close }: { row: Row; open: (
   const alike = titles.size < (visits?.length ?? 0); // then the addresses tell the pages apart
   const parts: Part[] = [
     { id: 'visits', name: t('lastPages'), there: Boolean(visits), body: <ul>{visits?.map((v) => <li key={v.page} className="pp"><span className="cut grow"><Page page={v.page} title={alike ? '' : v.title} /></span><When at={v.at} className="meta" /></li>)}</ul> },
-    { id: 'properties', name: t('thisConversation'), there: true, body: <PropertyList key={row.conv} of={{ conv: row.conv }} row={row} labels={row.labels} values={row.attributes} queue={row.queue.id} /> },
+    { id: 'properties', name: t('thisConversation'), there: !deleted, body: <PropertyList key={row.conv} of={{ conv: row.conv }} row={row} labels={row.labels} values={row.attributes} queue={row.queue.id} /> },
     { id: 'rating', name: t('rating'), there: Boolean(row.score), body: <Rating row={row} /> },
     { id: 'team', name: t('inThisConv'), there: team.length > 0, body: <Team team={team} /> },
     { id: 'linked', name: t('linkedConvs'), there: Boolean(row.linked), body: row.linked?.map((l) => <Linked key={l.conv} to={l} />) },
     {
-      id: 'earlier', name: t('earlier'), there: true, count: earlier.length, more: earlier.length > 0 && <Link to={`/contacts/${row.contact}`}>{t('all')}</Link>,
+      id: 'earlier', name: t('earlier'), there: !(deleted && missing), count: earlier.length, more: earlier.length > 0 && <Link to={`/contacts/${row.contact}`}>{t('all')}</Link>,
       body: (
         <>
           {problem && <p className="meta t-bad">{t('notLoadedWhy', { why: problem })}</p>}
@@ -120,6 +121,7 @@ export const Card = memo(function Card({ row, open, close }: { row: Row; open: (
           {card ? <Often rows={card.conversations} visits={Boolean(visits)} /> : !visits && row.page && <><dt>{t('lastPages')}</dt><dd><Page page={row.page} /></dd></>}
           {card?.contact.since ? <><dt>{t('knownSince')}</dt><dd><When at={card.contact.since} /></dd></> : null}
         </dl>
+        {deleted && <p style={{ marginTop: 12 }}><Link to={`/contacts/${row.contact}`}>{t('toCustomerPage')}</Link></p>}
         {card && <PropertyList key={row.contact} of={{ contact: row.contact }} labels={card.contact.labels} values={card.contact.attributes} changed={again} />}
       </section>
       <Parts all={parts} />

@@ -1,6 +1,8 @@
 import type { Row } from '@parley/client';
-import { Suspense, useState } from 'react';
-import { useNavigate, useParams } from 'react-router';
+import { Suspense, useEffect, useState } from 'react';
+import { Link, useNavigate, useParams } from 'react-router';
+import { findDeleted } from '../live/customers';
+import type { ListRow } from '../live/listing';
 import { nameOf } from '../live/rows';
 import { t } from '../words/lists';
 import { Avatar, Empty, Icon, Skeleton, When } from './bits';
@@ -26,8 +28,10 @@ export function ContactPage() {
   const { card, problem, missing, again } = useCard(id, '');
   const leads = useLive().session.agent.role !== 'agent';
   const [editing, setEditing] = useState(false);
-  const name = card ? nameOf(card.contact) : t('customer');
-  const personal = leads && <Suspense><PersonalData contact={card?.contact.id ?? id} who={card ? [name, card.contact.email].filter(Boolean).join(', ') : undefined} others={Boolean(card?.maybe_same?.length)} erased={again} /></Suspense>;
+  const { deleted, forget } = useDeleted(id, leads && missing);
+  const known = card?.contact ?? deleted[0];
+  const name = known ? nameOf(known) : t('customer');
+  const personal = leads && <Suspense><PersonalData contact={card?.contact.id ?? id} who={known ? [name, known.email].filter(Boolean).join(', ') : undefined} others={Boolean(card?.maybe_same?.length)} erased={() => (forget(), again())} /></Suspense>;
   return (
     <>
       <div className="top">
@@ -37,7 +41,7 @@ export function ContactPage() {
       </div>
       <Strips />
       {editing && card && <EditSheet contact={id} name={card.contact.name} email={card.contact.email} close={(saved) => (setEditing(false), void (saved && again()))} />}
-      {missing && personal ? <div className="page" role="region" aria-label={t('customer')} tabIndex={0}>{personal}</div> : problem !== '' && !card ? <Empty icon="warn" title={t('customerNotLoaded')}>{problem}</Empty> : !card ? <Skeleton rows={5} height={60} /> : (
+      {missing && personal ? <div className="page" role="region" aria-label={t('customer')} tabIndex={0}><Deleted rows={deleted} />{personal}</div> : problem !== '' && !card ? <Empty icon="warn" title={t('customerNotLoaded')}>{problem}</Empty> : !card ? <Skeleton rows={5} height={60} /> : (
         <div className="page" role="region" aria-label={t('customer')} tabIndex={0}>
           <section className="card cust" aria-label={t('aboutCustomer')}>
             <div className="idn">
@@ -55,6 +59,36 @@ export function ContactPage() {
         </div>
       )}
     </>
+  );
+}
+
+/** The deleted conversations of a customer who has no card. forget drops them after an erasure, which the list learns only later. */
+function useDeleted(contact: string, wanted: boolean) {
+  const live = useLive();
+  const [found, setFound] = useState<{ contact: string; rows: ListRow[] }>();
+  const read = found?.contact === contact;
+  useEffect(() => {
+    if (!wanted || read) return;
+    let gone = false;
+    findDeleted(live, { contact }).then((rows) => gone || setFound({ contact, rows }), () => {});
+    return () => {
+      gone = true;
+    };
+  }, [live, contact, wanted, read]);
+  return { deleted: read ? found.rows : [], forget: () => setFound({ contact, rows: [] }) };
+}
+
+function Deleted({ rows }: { rows: readonly ListRow[] }) {
+  if (rows.length === 0) return null;
+  return (
+    <section className="card cust" aria-label={t('deletedConvs')}>
+      <h2>{t('deletedConvs')}</h2>
+      {rows.map((r) => (
+        <p key={r.conv} className="row" style={{ gap: 8, minHeight: 28 }}>
+          <Link className="num" to={`/c/${r.number}?id=${r.conv}`}>#{r.number}</Link><span className="cut grow">{r.email}</span><When at={r.started_at} className="meta" />
+        </p>
+      ))}
+    </section>
   );
 }
 

@@ -1,6 +1,7 @@
 import { type FormEvent, useEffect, useState } from 'react';
 import { Link } from 'react-router';
-import { findCustomers, type FoundCustomers } from '../live/customers';
+import { customersOf, findCustomers, findDeleted, type FoundCustomers } from '../live/customers';
+import type { ListRow } from '../live/listing';
 import { refusal } from '../live/words';
 import { t } from '../words/lists';
 import { Avatar, Empty, Skeleton, When } from './bits';
@@ -13,17 +14,21 @@ export { BansPage } from './bans';
 /** A search waits until nobody has typed for this long. */
 const PAUSE_MS = 250;
 
-/** The customers whose conversations this agent may read, the most recent first. */
+/** The customers whose conversations this agent may read, the most recent first. For supervisors those of deleted conversations follow. */
 export function ContactsPage() {
   const live = useLive();
   const [query, setQuery] = useState('');
   const [after, setAfter] = useState<string>();
   const [found, setFound] = useState<FoundCustomers | null>(null);
+  const [deleted, setDeleted] = useState<ListRow[]>([]);
   useEffect(() => {
     let gone = false;
     const timer = setTimeout(() => {
-      void findCustomers(live, query, after).then((page) => {
-        if (!gone) setFound((old) => {
+      const hidden = after || live.session.agent.role === 'agent' ? undefined : findDeleted(live, { text: query.trim() }).catch(() => []);
+      void Promise.all([findCustomers(live, query, after), hidden]).then(([page, rows]) => {
+        if (gone) return;
+        if (rows) setDeleted(customersOf(rows, query));
+        setFound((old) => {
           const before = after ? old?.contacts ?? [] : [];
           return { next: page.next, partial: page.partial || (after !== undefined && old?.partial), contacts: [...before, ...page.contacts.filter((c) => !before.some((b) => b.contact === c.contact))] };
         });
@@ -34,25 +39,32 @@ export function ContactsPage() {
       clearTimeout(timer);
     };
   }, [live, query, after]);
+  const others = deleted.filter((d) => !found?.contacts.some((c) => c.contact === d.contact));
   return (
     <>
       <div className="top"><h1 className="grow cut">{t('customers')}</h1></div>
       <Strips />
       <div className="chips"><input type="search" className="in grow" dir="auto" maxLength={200} aria-label={t('findCustomer')} placeholder={t('findCustomer')} value={query} onChange={(e) => (setAfter(undefined), setQuery(e.target.value))} /></div>
       {found?.partial && <p className="meta lnote" role="status">{t('customersMissing')}</p>}
-      {found === null ? <Skeleton rows={5} height={60} /> : found.contacts.length === 0 ? <Empty icon="search" title={t('noCustomer')}>{t('noCustomerWhy')}</Empty> : (
+      {found === null ? <Skeleton rows={5} height={60} /> : found.contacts.length + others.length === 0 ? <Empty icon="search" title={t('noCustomer')}>{t('noCustomerWhy')}</Empty> : (
         <div className="page" role="region" aria-label={t('customers')} tabIndex={0}>
-          {found.contacts.map((c) => (
-            <Link key={c.contact} to={`/contacts/${c.contact}`} className="card row" style={{ gap: 12 }}>
-              <Avatar id={c.contact} name={c.name} size={32} />
-              <span className="grow" style={{ minWidth: 0 }}><b className="cut" dir="auto" style={{ display: 'block' }}>{c.name || t('anonymous')}</b><span className="meta cut" style={{ display: 'block' }}>{c.email ?? t('noEmail')}</span></span>
-              <When at={c.active_at} />
-            </Link>
-          ))}
+          {found.contacts.map((c) => <Customer key={c.contact} of={c} />)}
           {found.next && <button type="button" className="btn" onClick={() => setAfter(found.next)}>{t('moreCustomers')}</button>}
+          {others.length > 0 && <h2 className="meta" style={{ marginBottom: 8 }}>{t('onlyDeleted')}</h2>}
+          {others.map((c) => <Customer key={c.contact} of={c} />)}
         </div>
       )}
     </>
+  );
+}
+
+function Customer({ of: c }: { of: Pick<ListRow, 'contact' | 'name' | 'email' | 'active_at'> }) {
+  return (
+    <Link to={`/contacts/${c.contact}`} className="card row" style={{ gap: 12 }}>
+      <Avatar id={c.contact} name={c.name} size={32} />
+      <span className="grow" style={{ minWidth: 0 }}><b className="cut" dir="auto" style={{ display: 'block' }}>{c.name || t('anonymous')}</b><span className="meta cut" style={{ display: 'block' }}>{c.email ?? t('noEmail')}</span></span>
+      <When at={c.active_at} />
+    </Link>
   );
 }
 

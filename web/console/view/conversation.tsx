@@ -13,6 +13,7 @@ import { Strips } from './strips';
 import { Timeline } from './timeline';
 
 const Colleagues = later('lists', () => import('./colleagues'), (m) => m.Colleagues);
+const Deleted = later('lists', () => import('./deleted'), (m) => m.Deleted);
 
 interface Props {
   row: Row;
@@ -63,7 +64,7 @@ export const Conversation = memo(function Conversation({ row, found, toggleCard 
       {row.kind === 'ticket' && row.owner?.id === live.session.agent.id && resolved(row) && <NextTicket />}
       <Timeline key={found} conv={row.conv} row={row} found={found} />
       <Writing conv={row.conv} />
-      <Composer ref={composer} row={row} own={own || partakes} />
+      {row.deleted_at ? <Suspense><Deleted conv={row.conv} at={row.deleted_at} /></Suspense> : <Composer ref={composer} row={row} own={own || partakes} />}
       {over > 0 && <div className="drop"><span><Icon name="clip" /> {t('dropToAttach')}</span></div>}
     </div>
   );

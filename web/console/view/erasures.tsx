@@ -47,7 +47,8 @@ export function useErasures(wanted: Wanted, pages: number) {
 /** The receipts of all erasures, the newest first. The filters stand in the address. */
 export function ErasuresPage() {
   const [search] = useSearchParams();
-  const wanted = wantedOf(search, useLiveState((s) => s.centre)?.zone ?? 'UTC');
+  // The days are the reader's, as the times on the receipts are.
+  const wanted = wantedOf(search, new Intl.DateTimeFormat().resolvedOptions().timeZone);
   return (
     <>
       <div className="top"><h1 className="grow cut">{t('erasures')}</h1></div>

@@ -223,19 +223,20 @@ function useActs(row: Row, own: boolean, write: () => void) {
   const kept = row.owner?.id === live.session.agent.id; // also a resolved or parked one
   const partakes = takesPart(row, live.session.agent.id);
   const parks = own || (leads && held && may);
+  const handles = !row.deleted_at && (own || leads || may);
   const acts = {
     resolve: own ? run(resolveRow) : null,
     reopen: (resolved(row) && (may || row.resolve_at !== undefined)) || (parked(row) && parks) ? take(reopenRow) : null,
     pending: parks && row.status !== 'pending' ? run(() => setStatus(live, row, 'pending')) : null,
     hold: parks && row.status !== 'on_hold' ? run(() => setStatus(live, row, 'on_hold')) : null,
     snooze: parks ? () => setSheet('snooze') : null,
-    label: own || leads || may ? () => setSheet('label') : null,
+    label: handles ? () => setSheet('label') : null,
     take: row.status === 'new' && may ? take(pickRow) : null,
     assign: row.status !== 'closed' ? () => choose(true) : null,
     transfer: own || (leads && held) || (row.status === 'new' && may) ? () => setSheet('transfer') : null,
     invite: own || partakes || (leads && held) ? () => setSheet('invite') : null,
     leave: partakes ? run(leaveRow) : null,
-    ticket: own || leads || may ? () => setSheet('ticket') : null,
+    ticket: handles ? () => setSheet('ticket') : null,
     // It has no keyboard shortcut, so that somebody who is only reading cannot trigger it by accident.
     resolveFor: leads && !own && (held || row.status === 'new') ? run(resolveRow) : null,
     takeOver: leads && !own && held && may ? () => void loaded().then((p) => p.assignTo(live, row, live.session.agent, write)) : null,
@@ -246,7 +247,7 @@ function useActs(row: Row, own: boolean, write: () => void) {
     copyLink: copy,
     attachments: () => setSheet('attachments'),
     saveFile: () => void load(() => part('lists', import('./records'))).then((m) => m.saveConversation(live, row)),
-    sendMail: own || leads || may ? () => setSheet('sendMail') : null,
+    sendMail: handles ? () => setSheet('sendMail') : null,
     erase: leads ? () => setSheet('erase') : null,
   };
   // The same hooks in each render, because every action has an entry.

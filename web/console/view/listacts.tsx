@@ -1,6 +1,6 @@
-import type { Named, Refusal } from '@parley/client';
+import { ended, type Named, type Refusal, type Row } from '@parley/client';
 import { Suspense, useState } from 'react';
-import { ANYWAY, byReason, each, type Outcome, summary } from '../live/bulk';
+import { ANYWAY, byReason, each, inTurn, type Outcome, summary } from '../live/bulk';
 import { everyRow, type ListQuery, type ListRow } from '../live/listing';
 import { notTaken } from '../live/nottaken';
 import { words } from '../live/words';
@@ -16,6 +16,10 @@ import { Sheet } from './sheet';
 
 const EraseSome = later('privacy', () => import('./erase'), (m) => m.EraseSome);
 
+/** Commands that take a conversation from its agent. They leave out those that an agent has taken since they were selected. */
+const TAKES = new Set(['resolve', 'delete', 'transfer', 'assign']);
+const TAKEN = new Error('taken since it was selected');
+
 /** What is selected in a list. It can contain rows that the page has not loaded. */
 export type Picked = ReadonlyMap<string, ListRow>;
 
@@ -28,7 +32,7 @@ export function ListActs({ query, total, picked, pick, changed }: { query: ListQ
   const [labels, setLabels] = useState(false);
   const [asks, setAsks] = useState<'resolve' | 'delete' | null>(null);
   const [erases, setErases] = useState(false);
-  const [refused, setRefused] = useState<{ of: Outcome['not']; anyway?: () => void } | null>(null);
+  const [refused, setRefused] = useState<{ of: Outcome['not']; anyway?: () => void; way?: string } | null>(null);
   const n = picked.size;
   // The rows are read when they are selected, not when something is done with them: it is done with these, whatever joins the list meanwhile.
   const pickAll = async () => {
@@ -40,7 +44,8 @@ export function ListActs({ query, total, picked, pick, changed }: { query: ListQ
     }
     setProgress(null);
   };
-  const rows = [...picked.values()];
+  const rows = inTurn(picked.values());
+  const going = rows.filter((r) => !ended(r));
   // The conversations for which the command is refused stay selected, so that something else can be done with them.
   const run = async (told: (n: number) => string, cmd: string, more: object = {}, of = rows, say: (error: unknown, row: ListRow) => string = words) => {
     setMenu(null);
@@ -48,14 +53,23 @@ export function ListActs({ query, total, picked, pick, changed }: { query: ListQ
     let done = 0;
     const left = new Map<string, ListRow>();
     const overruled: ListRow[] = [];
-    const send = (row: ListRow) => live.command(cmd, { conv: row.conv, ...more }).finally(() => setProgress({ done: ++done, of: of.length }));
-    const out = await each(of, send, (error, row) => {
+    const send = async (row: ListRow) => {
+      if (TAKES.has(cmd) && row.status === 'new') {
+        const { row: now } = await live.connection.request<{ row: Row }>('view', { conv: row.conv });
+        if (now.owner && !ended(now)) throw TAKEN;
+      }
+      await live.command(cmd, { conv: row.conv, ...more });
+    };
+    const out = await each(of, (row) => send(row).finally(() => setProgress({ done: ++done, of: of.length })), (error, row) => {
+      if (error === TAKEN) return t('takenSince'); // does not stay selected: the list may not show it any more
       left.set(row.conv, row);
+      if (cmd === 'assign' && !('forced' in more) && leads(live) && (error as Refusal).code === 'full') overruled.push(row);
       if (cmd === 'transfer' && !('anyway' in more) && ANYWAY.has((error as Refusal).code)) overruled.push(row);
       return say(error, row);
     });
     const listed = out.not.length > 1 || overruled.length > 0;
-    if (listed) setRefused({ of: out.not, anyway: overruled.length > 0 ? () => void run(told, cmd, { ...more, anyway: true }, overruled) : undefined });
+    const [flag, way] = cmd === 'assign' ? ['forced', t('assignAnyway')] : ['anyway', t('transferAnyway')];
+    if (listed) setRefused({ of: out.not, way, anyway: overruled.length > 0 ? () => void run(told, cmd, { ...more, [flag]: true }, overruled, say) : undefined });
     if (!listed || out.done > 0) live.toast(summary(out, told), { bad: out.not.length > 0 });
     setProgress(null);
     pick(left);
@@ -85,14 +99,14 @@ export function ListActs({ query, total, picked, pick, changed }: { query: ListQ
           <PopMenu open={menu === 'agents'} setOpen={(on) => setMenu(on ? 'agents' : null)} label={t('assignTo')} width={300} header={<div className="pmenu-label">{t('assignSome', { n })}</div>} target={opens('agents', t('assign'))}>
             <AgentList rows={rows.filter((r) => r.status !== 'closed')} choose={give} instead={{ words: t('leaveThem'), run: () => setMenu(null) }} />
           </PopMenu>
-          <button type="button" className="btn sm" disabled={busy} onClick={() => setAsks('resolve')}>{main('resolve')}</button>
+          <button type="button" className="btn sm" disabled={busy || going.length === 0} onClick={() => setAsks('resolve')}>{main('resolve')}</button>
           <button type="button" className="btn sm" disabled={busy} onClick={() => setLabels(true)}>{t('labels')}</button>
           {leads(live) && <button type="button" className="btn sm" disabled={busy} onClick={() => setAsks('delete')}>{t('deleteConvs')}</button>}
         </>
       )}
       {n > 0 && <button type="button" className="btn sm" disabled={busy} onClick={() => pick(new Map())}>{main('clearSelection')}</button>}
       {labels && <ManyLabels of={rows} run={relabel} close={() => setLabels(false)} />}
-      {asks === 'resolve' && <ResolveSome rows={rows} run={() => void run((k) => count('someResolved', k), 'resolve')} close={() => setAsks(null)} />}
+      {asks === 'resolve' && <ResolveSome rows={going} ended={n - going.length} run={() => void run((k) => count('someResolved', k), 'resolve', {}, going)} close={() => setAsks(null)} />}
       {asks === 'delete' && <DeleteSome rows={rows} run={() => void run((k) => count('someDeleted', k), 'delete')} close={() => setAsks(null)} />}
       {erases && <Suspense><EraseSome n={n} run={(told) => void run(told, 'erase')} close={() => setErases(false)} /></Suspense>}
       {refused && <NotDone {...refused} close={() => setRefused(null)} />}
@@ -100,8 +114,8 @@ export function ListActs({ query, total, picked, pick, changed }: { query: ListQ
   );
 }
 
-/** The conversations for which something was refused, by reason. anyway repeats a transfer for those whose refusal can be overruled. */
-export function NotDone({ of, anyway, close }: { of: Outcome['not']; anyway?: () => void; close: () => void }) {
+/** The conversations for which something was refused, by reason. anyway repeats the command for those whose refusal can be overruled; way is its name. */
+export function NotDone({ of, anyway, way = t('transferAnyway'), close }: { of: Outcome['not']; anyway?: () => void; way?: string; close: () => void }) {
   return (
     <Sheet label={t('notDoneFor')} close={close}>
       <h2>{t('notDoneFor')}</h2>
@@ -109,7 +123,7 @@ export function NotDone({ of, anyway, close }: { of: Outcome['not']; anyway?: ()
         {byReason(of).map(([why, numbers]) => <li key={why} style={{ marginTop: 8 }}>{why}<div className="meta num">{numbers.map((n) => `#${n}`).join(', ')}</div></li>)}
       </ul>
       <div className="row" style={{ gap: 8 }}>
-        {anyway && <button type="button" className="btn" onClick={() => (close(), anyway())}>{t('transferAnyway')}</button>}
+        {anyway && <button type="button" className="btn" onClick={() => (close(), anyway())}>{way}</button>}
         <button type="button" className="btn" data-first onClick={close}>{main('close')}</button>
       </div>
     </Sheet>

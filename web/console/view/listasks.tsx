@@ -9,13 +9,14 @@ interface Props {
   close: () => void;
 }
 
-/** Asks before the selected conversations are resolved, and says how many of their customers wait for an answer. */
-export function ResolveSome({ rows, run, close }: Props) {
+/** Asks before the selected conversations are resolved, and says how many of their customers wait for an answer. ended: how many are left out. */
+export function ResolveSome({ rows, ended, run, close }: Props & { ended: number }) {
   const n = rows.filter((r) => r.status === 'new' || (r.status === 'open' && r.unanswered_since !== undefined)).length;
   return (
     <Confirm title={count('resolveSomeAsk', rows.length)} action={main('resolve')} run={run} close={close}>
       {n > 0 && <p className="t-bad">{t('someUnanswered', { n })}</p>}
       <p>{t('resolveSomeMeans')}</p>
+      {ended > 0 && <p>{t('someEndedAlready', { n: ended })}</p>}
     </Confirm>
   );
 }

@@ -138,7 +138,9 @@ function Figure({ report: { definition, rows, partial }, whole, choice, query }:
   const grouped = !timed && choice.by !== 'hours';
   const order = timed ? newestFirst(rows) : rows.map((_, i) => i);
   const shown = order.map((i) => ({ row: rows[i]!, i, name: names[i]!, next: rows[i + 1], of: query }));
-  if (whole && rows.length > 1) shown.unshift({ row: whole, i: -1, name: t('wholeTime'), next: undefined, of: wholeOf(query) });
+  // The rows of agents count a first response from the assignment, so even a single one differs from the total.
+  const differs = choice.metric === 'first_response' && choice.by === 'agent' && !choice.agent;
+  if (whole && rows.length > (differs ? 0 : 1)) shown.unshift({ row: whole, i: -1, name: t('wholeTime'), next: undefined, of: wholeOf(query) });
   const highest = Math.max(...rows.map((row) => heightOf(row, unit) ?? 0), unit === 'share' ? 1 : 0);
   return (
     <>
@@ -146,6 +148,7 @@ function Figure({ report: { definition, rows, partial }, whole, choice, query }:
         <h2>{list('figureNames')[choice.metric]}</h2>
         {whole && rows.length > 0 && <span className="total">{shownValue(whole, unit)}{COLUMNS[unit] === SPREAD && <small> {list('columnNames')['median']}</small>}</span>}
         <p>{list('figureMeans')[choice.metric]}</p>
+        {differs && <p>{t('totalFromQueue')}</p>}
         <p className="meta">{t('zoneOfReport', { zone })}{partial && ` ${t('partialReport')}`}</p>
         {!grouped && rows.length > 1 && sum('count') > 0 && <Bars rows={rows} names={names} unit={unit} highest={highest} timed={timed} />}
       </div>

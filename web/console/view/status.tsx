@@ -14,9 +14,10 @@ const LOOK: Record<Status, { icon: IconName; word: Key; tone: string }> = {
   closed: { icon: 'stClosed', word: 'statusClosed', tone: 's-park' },
 };
 
-type Standing = Pick<Row, 'status' | 'resolve_at'> & Partial<Pick<Row, 'route'>>;
+type Standing = Pick<Row, 'status' | 'resolve_at' | 'deleted_at'> & Partial<Pick<Row, 'route'>>;
 
 export function statusWord(row: Standing): string {
+  if (row.deleted_at) return t('isDeleted');
   if (row.resolve_at !== undefined) return t('statusResolved');
   if (row.status === 'new' && row.route === 'offered') return t('statusOffered');
   if (row.status === 'new' && row.route !== undefined) return t('statusWaiting');

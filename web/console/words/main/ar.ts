@@ -466,6 +466,7 @@ export const words: Main = {
   snoozeOver: 'انتهى التأجيل.',
   statusResolved: 'تم حلها',
   statusClosed: 'مغلقة',
+  isDeleted: 'محذوفة',
   opensAt: 'تُفتح {time}',
   statusOffered: 'معروضة',
   statusWaiting: 'في الانتظار',

@@ -466,6 +466,7 @@ export const words: Main = {
   snoozeOver: 'Das Gespräch ist nach seiner Pause zurück.',
   statusResolved: 'Gelöst',
   statusClosed: 'Geschlossen',
+  isDeleted: 'Gelöscht',
   opensAt: 'Öffnet {time}',
   statusOffered: 'Angeboten',
   statusWaiting: 'Wartet',

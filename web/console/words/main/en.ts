@@ -409,6 +409,7 @@ export const words = {
   snoozeOver: 'The snooze is over.',
   statusResolved: 'Resolved',
   statusClosed: 'Closed',
+  isDeleted: 'Deleted',
   opensAt: 'Opens {time}',
   statusOffered: 'Offered',
   statusWaiting: 'Waiting',

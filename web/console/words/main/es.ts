@@ -466,6 +466,7 @@ export const words: Main = {
   snoozeOver: 'La espera ha terminado.',
   statusResolved: 'Resuelta',
   statusClosed: 'Cerrada',
+  isDeleted: 'Eliminada',
   opensAt: 'Abre {time}',
   statusOffered: 'Ofrecida',
   statusWaiting: 'En cola',

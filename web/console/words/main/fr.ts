@@ -466,6 +466,7 @@ export const words: Main = {
   snoozeOver: 'Le report est terminé.',
   statusResolved: 'Résolue',
   statusClosed: 'Fermée',
+  isDeleted: 'Supprimée',
   opensAt: 'Ouvre {time}',
   statusOffered: 'Proposée',
   statusWaiting: 'En attente',

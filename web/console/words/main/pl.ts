@@ -466,6 +466,7 @@ export const words: Main = {
   snoozeOver: 'Czas odłożenia minął.',
   statusResolved: 'Rozwiązana',
   statusClosed: 'Zamknięta',
+  isDeleted: 'Usunięta',
   opensAt: 'Otwarcie: {time}',
   statusOffered: 'Zapytanie wysłane',
   statusWaiting: 'Czeka',

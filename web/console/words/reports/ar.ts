@@ -26,6 +26,7 @@ export const words: Reports = {
   tooManyRows: 'سيحتوي هذا التقرير على {n} صفًا، والحد الأقصى {most}. اختر فترة أقصر أو فواصل أطول.',
   partialReport: 'لم يستجب جزء من المجموعة، لذا قد تكون الأرقام أقل من الواقع.',
   zoneOfReport: 'الأوقات بتوقيت {zone}.',
+  totalFromQueue: 'يشمل الإجمالي الوقت السابق للإسناد، ولا تشمله صفوف الموظفين.',
   statesTooLong: 'تُعرض حالات الموظفين لمدة 31 يومًا على الأكثر. اختر مدة أقصر.',
   nobodySignedIn: 'لم يكن أي موظف مسجلاً الدخول.',
   stateColumns: { from: 'من', until: 'إلى', state: 'الحالة', reason: 'السبب', seconds: 'المدة (ث)' } as Record<string, string>,

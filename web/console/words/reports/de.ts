@@ -26,6 +26,7 @@ export const words: Reports = {
   tooManyRows: 'Dieser Bericht hätte {n} Zeilen, möglich sind {most}. Wählen Sie einen kürzeren Zeitraum oder längere Abschnitte.',
   partialReport: 'Ein Teil des Clusters hat nicht geantwortet. Die Zahlen können zu niedrig sein.',
   zoneOfReport: 'Zeiten gelten für {zone}.',
+  totalFromQueue: 'Der Gesamtwert enthält die Zeit vor der Zuweisung, die Zeilen der einzelnen Personen nicht.',
   statesTooLong: 'Der Status der Agenten wird für höchstens 31 Tage angezeigt. Einen kürzeren Zeitraum wählen.',
   nobodySignedIn: 'Kein Agent war angemeldet.',
   stateColumns: { from: 'Von', until: 'Bis', state: 'Status', reason: 'Grund', seconds: 'Dauer (s)' } as Record<string, string>,

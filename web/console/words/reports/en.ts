@@ -24,6 +24,7 @@ export const words = {
   tooManyRows: 'This report would have {n} rows, and {most} are possible. Choose a shorter time or longer intervals.',
   partialReport: 'A part of the cluster did not answer, so the figures may be too low.',
   zoneOfReport: 'Times are those of {zone}.',
+  totalFromQueue: 'The total includes the time before the assignment. The rows of the agents do not.',
   statesTooLong: 'Agent states are shown for at most 31 days. Choose a shorter time.',
   nobodySignedIn: 'No agent was signed in.',
   stateColumns: { from: 'From', until: 'Until', state: 'State', reason: 'Reason', seconds: 'Duration (s)' } as Record<string, string>,

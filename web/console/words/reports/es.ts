@@ -26,6 +26,7 @@ export const words: Reports = {
   tooManyRows: 'Este informe tendría {n} filas, y son posibles {most}. Elige un periodo más corto o intervalos más largos.',
   partialReport: 'Una parte del clúster no respondió. Las cifras pueden ser demasiado bajas.',
   zoneOfReport: 'Horas de {zone}.',
+  totalFromQueue: 'El total incluye el tiempo anterior a la asignación. Las filas de los agentes no.',
   statesTooLong: 'Los estados de los agentes se muestran para 31 días como máximo. Elige un período más corto.',
   nobodySignedIn: 'Ningún agente había iniciado sesión.',
   stateColumns: { from: 'Desde', until: 'Hasta', state: 'Estado', reason: 'Motivo', seconds: 'Duración (s)' } as Record<string, string>,

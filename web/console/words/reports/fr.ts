@@ -26,6 +26,7 @@ export const words: Reports = {
   tooManyRows: 'Ce rapport aurait {n} lignes, et {most} sont possibles. Choisissez une période plus courte ou des intervalles plus longs.',
   partialReport: 'Une partie du cluster n’a pas répondu. Les chiffres peuvent être trop bas.',
   zoneOfReport: 'Heures de {zone}.',
+  totalFromQueue: 'Le total comprend le temps avant l’attribution, contrairement aux lignes des agents.',
   statesTooLong: 'Les statuts des conseillers sont affichés pour 31 jours au plus. Choisissez une période plus courte.',
   nobodySignedIn: 'Aucun conseiller n’était connecté.',
   stateColumns: { from: 'De', until: 'À', state: 'Statut', reason: 'Motif', seconds: 'Durée (s)' } as Record<string, string>,

@@ -26,6 +26,7 @@ export const words: Reports = {
   tooManyRows: 'Ten raport miałby {n} wierszy, a możliwych jest {most}. Wybierz krótszy okres albo dłuższe przedziały.',
   partialReport: 'Część klastra nie odpowiedziała. Liczby mogą być zaniżone.',
   zoneOfReport: 'Godziny w strefie {zone}.',
+  totalFromQueue: 'Wartość łączna obejmuje czas przed przypisaniem. Wiersze poszczególnych osób go nie obejmują.',
   statesTooLong: 'Statusy konsultantów są pokazywane za najwyżej 31 dni. Wybierz krótszy okres.',
   nobodySignedIn: 'Nikt nie był zalogowany.',
   stateColumns: { from: 'Od', until: 'Do', state: 'Status', reason: 'Powód', seconds: 'Czas trwania (s)' } as Record<string, string>,
