@@ -96,6 +96,11 @@ test('only a supervisor is offered to assign beyond the limit', async () => {
   await page.locator('.toast').getByRole('button', { name: /^Give it back/ }).waitFor();
   assert.deepEqual(sent(one, 'assign'), [{ conv: one.anna, agent: one.centre.agents.Jonas.id }]);
   assert.equal(await page.getByText(/beyond the limit/i).count(), 0);
+  await one.centre.agents.Jonas.call('presence', { state: 'not_accepting' });
+  await page.getByRole('button', { name: 'Assign', exact: true }).click();
+  await page.getByRole('menuitem', { name: /^Jonas Berger.*Not accepting/ }).click();
+  await page.getByRole('group', { name: 'Jonas Berger is not accepting conversations' }).getByText('has no free slot').waitFor();
+  assert.equal(await page.getByRole('menuitem', { name: /^Assign/ }).count(), 0, 'the server would refuse it');
   await one.leave();
 });
 
@@ -200,6 +205,14 @@ test('a supervisor is asked about an agent who takes nothing or has no room, and
   await page.getByText('Marta Kowalczyk is not accepting conversations').waitFor();
   await item('Somebody else').click();
   await centre.put('agent', 'Marta Kowalczyk', { limit: 0 });
+  await centre.agents.Marta.call('presence', { state: 'accepting' });
+  await item(/^Marta(?!.*Not accepting)/).waitFor();
+  await centre.agents.Marta.call('presence', { state: 'not_accepting' });
+  await item(/^Marta.*Not accepting/).click();
+  await page.getByText('Marta Kowalczyk is not accepting conversations').waitFor();
+  await page.getByText('Marta Kowalczyk has no free slot').waitFor();
+  await item('Assign beyond the limit').waitFor();
+  await item('Somebody else').click();
   await centre.agents.Marta.call('presence', { state: 'accepting' });
   await item(/^Marta(?!.*Not accepting)/).click();
   await page.getByText('Marta Kowalczyk has no free slot').waitFor();

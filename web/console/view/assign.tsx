@@ -5,7 +5,7 @@ import { mine, owns, resolved } from '../live/groups';
 import type { Live } from '../live/live';
 import { type AgentView, presenceGlyph, presenceWord } from '../live/me';
 import { notTaken } from '../live/nottaken';
-import { type Obstacle, obstacle } from '../live/obstacle';
+import { type Obstacle, obstacle, overLimit } from '../live/obstacle';
 import { called } from '../live/rows';
 import type { State } from '../live/store';
 import { type Key, t } from '../words/lists';
@@ -99,9 +99,9 @@ export function AgentList({ rows, choose, instead, below }: Giving) {
   const live = useLive();
   useEffect(() => live.watch('agents'), [live]);
   useEffect(() => void live.refresh().catch(() => {}), [live]);
-  const [asked, setAsked] = useState<{ agent: Named; why: Obstacle } | null>(null);
+  const [asked, setAsked] = useState<{ agent: Named; why: Obstacle; full: boolean } | null>(null);
   if (asked) return <Ask {...asked} rows={rows} instead={instead} choose={choose} back={() => setAsked(null)} />;
-  return <><Everybody rows={rows} choose={(agent, why) => (why === null ? choose(agent, false) : setAsked({ agent, why }))} />{below}</>;
+  return <><Everybody rows={rows} choose={(agent, why, full) => (why === null ? choose(agent, false) : setAsked({ agent, why, full }))} />{below}</>;
 }
 
 /** Sorts agents with free capacity first, then those at their limit, then those who are not accepting. */
@@ -111,16 +111,16 @@ function rank(of: AgentView | undefined): number {
 
 /**
  * All agents with their presence and workload. choose receives the reason why an agent would not notice the
- * conversation, or null.
+ * conversation, or null, and whether the agent's limit would be exceeded.
  */
-function Everybody({ rows, choose }: { rows: Giving['rows']; choose: (agent: Named, why: Obstacle | null) => void }) {
+function Everybody({ rows, choose }: { rows: Giving['rows']; choose: (agent: Named, why: Obstacle | null, full: boolean) => void }) {
   const live = useLive();
   const holder = rows.length === 1 && rows[0]!.status === 'open' ? rows[0]!.owner?.id : undefined;
   /**
    * Returns the capacity that an agent needs for the conversations; resolved ones and those the agent already has
    * need none.
    */
-  const more = (agent: string, tickets: boolean) => (leads(live) ? rows.filter((r) => !resolved(r) && !owns(r, agent) && (r.kind === 'ticket') === tickets).length : 0);
+  const more = (agent: string, tickets: boolean) => rows.filter((r) => !resolved(r) && !owns(r, agent) && (r.kind === 'ticket') === tickets).length;
   const centre = useLiveState((s) => s.centre);
   const agents = useLiveState((s) => s.agents);
   const self = live.session.agent;
@@ -133,7 +133,12 @@ function Everybody({ rows, choose }: { rows: Giving['rows']; choose: (agent: Nam
   const known = agents !== null;
   const pick = (a: Named) => {
     const view = agents?.get(a.id);
-    choose(a, view && a.id !== self.id ? obstacle(view, more(a.id, false), more(a.id, true)) : null);
+    if (!view || a.id === self.id) return choose(a, null, false);
+    const needs = [more(a.id, false), more(a.id, true)] as const;
+    // An agent cannot exceed the limit, so the limit alone is no question.
+    const why = leads(live) ? obstacle(view, ...needs) : obstacle(view, 0);
+    // Of several conversations, some may still fit.
+    choose(a, why, why === 'full' || (rows.length === 1 && overLimit(view, ...needs)));
   };
   // Chosen before the states of the agents had arrived, which decide whether to ask.
   const [early, setEarly] = useState<Named | null>(null);
@@ -174,9 +179,11 @@ const ASKS: Record<Obstacle, Key> = { offline: 'agentOffline', call: 'agentOnCal
 
 /**
  * Asks for confirmation before assigning to an agent who does not expect a conversation. The server refuses agents
- * who are offline or on a call, so for them there is no such button.
+ * who are offline or on a call, so for them there is no such button. Only supervisors have it for an agent who is full.
  */
-function Ask({ agent, why, rows, instead, choose, back }: { agent: Named; why: Obstacle; rows: Giving['rows']; instead: Stay; choose: Giving['choose']; back: () => void }) {
+function Ask({ agent, why, full, rows, instead, choose, back }: { agent: Named; why: Obstacle; full: boolean; rows: Giving['rows']; instead: Stay; choose: Giving['choose']; back: () => void }) {
+  const live = useLive();
+  const reachable = why !== 'offline' && why !== 'call';
   const box = useRef<HTMLDivElement>(null);
   // The item that was pressed has disappeared along with the focus.
   useEffect(() => box.current?.querySelector('button')?.focus(), []);
@@ -190,8 +197,9 @@ function Ask({ agent, why, rows, instead, choose, back }: { agent: Named; why: O
     <div role="group" aria-label={asks} ref={box}>
       <div className="pmenu-label">{asks}</div>
       {!few && slots && <div className="pmenu-label">{slots}</div>}
+      {reachable && full && why !== 'full' && <div className="pmenu-label">{t('agentFull', { name: agent.name })}</div>}
       <PopItem onClick={instead.run}>{instead.words}</PopItem>
-      {why !== 'offline' && why !== 'call' && <PopItem onClick={() => choose(agent, why === 'full')}>{why === 'full' ? t('assignAnyway') : t('assignToName', { name: agent.name })}</PopItem>}
+      {reachable && (!full || leads(live)) && <PopItem onClick={() => choose(agent, full)}>{full ? t('assignAnyway') : t('assignToName', { name: agent.name })}</PopItem>}
       <PopItem onClick={back}>{t('somebodyElse')}</PopItem>
     </div>
   );
