@@ -47,6 +47,12 @@ test('a supervisor finds what was set aside, by when it started and by an attrib
   await page.getByLabel('Started on or before').pressSequentially('12202020', { delay: 100 });
   assert.equal(await page.getByLabel('Started on or before').inputValue(), '2020-12-20');
   await page.getByText('No conversations found').waitFor();
+  await page.getByLabel('Name, e-mail, number or text').fill('phone');
+  const note = page.getByText('the last message only');
+  await note.waitFor();
+  await accessible(ines, 'what the text filter matches');
+  await note.getByRole('link', { name: 'Search all text' }).click();
+  await page.waitForURL(/search\?q=phone$/);
   await ines.leave();
 });
 

@@ -2,7 +2,7 @@ import { type CSSProperties, Suspense, useRef, useState } from 'react';
 import { Link, useNavigate, useSearchParams } from 'react-router';
 import { clock } from '../format/clock';
 import { oneLine } from '../format/text';
-import { allPath } from '../live/buckets';
+import { allPath, searchPath } from '../live/buckets';
 import { type Column, gridOf } from '../live/columns';
 import type { ListRow } from '../live/listing';
 import { nameOf, writer } from '../live/rows';
@@ -70,17 +70,19 @@ function All({ current }: { current?: string }) {
     pick(next);
   };
   const wide = current === undefined;
+  const text = (search.get('text') ?? '').trim();
   const columns = useColumns();
   const style = { '--columns': gridOf(columns) } as CSSProperties;
   return (
     <>
       <Whose counts={counts} />
       <Filters beside={!wide}>{wide && <SaveView />}</Filters>
+      {text !== '' && <p className="meta lnote">{t('listMatches')} <Link to={searchPath(text)} style={{ textDecoration: 'underline' }}>{main('searchTexts')}</Link></p>}
       {wide && total > 0 && <ListActs query={query} total={total} picked={picked} pick={pick} changed={listing.refresh} />}
       <Strips />
       {wide && <div className="arowx overheads" style={style}><Heads columns={columns} /></div>}
       <div className="grow lrows" style={style} role="region" aria-label={t('allConversations')} tabIndex={0}>
-        <Listed query={query} beside={{ current, open }} empty={<Empty icon="search" title={t('noConvFound')}>{t('whichYouSee')}</Empty>}>
+        <Listed query={query} beside={{ current, open }} empty={<Empty icon="search" title={t('noConvFound')}>{text === '' && t('whichYouSee')}</Empty>}>
           {(row) => (
             <div className={wide ? 'arowx' : undefined}>
               {wide && <input type="checkbox" className="ck" aria-label={main('selectConv', { name: nameOf(row), number: row.number })} checked={picked.has(row.conv)} onChange={() => toggle(row)} />}

@@ -93,9 +93,10 @@ function Results({ current }: { current?: string | undefined }) {
         {query === '' ? <Help add={(filter) => type(withFilter(text, filter))} /> : found.hits === null && busy ? <Skeleton rows={5} height={60} /> : (
           <>
             <Summary found={found} again={found.hits === null ? search.load : search.more} />
-            {found.hits?.length === 0 && !found.error && <Empty icon="search" title={t('noneContains')}>{t('whichYouSee')} {t('foundLater')}</Empty>}
+            {found.hits?.length === 0 && !found.error && <Empty icon="search" title={t('noneContains')}>{t('foundLater')} {t('whichYouSee')}</Empty>}
             <ol className="hits">{hits.map((hit) => <li key={hit.conv}><HitRow hit={hit} to={searchPath(query, hit)} current={hit.conv === current} /></li>)}</ol>
             {found.next && !found.error && <button type="button" className="btn more" onClick={() => void search.more()}>{t('moreCustomers')}</button>}
+            {hits.length > 0 && <p className="meta lnote">{t('foundLater')}</p>}
           </>
         )}
       </div>
@@ -151,6 +152,7 @@ function Help({ add }: { add: (filter: Filter) => void }) {
         {FILTERS.map((filter) => <Fragment key={filter}><dt><button type="button" className="chip" onClick={() => add(filter)}><bdi dir="ltr">{filter}:</bdi></button></dt><dd>{t(MEANS[filter])}</dd></Fragment>)}
       </dl>
       <p className="meta">{t('searchExample')} <code dir="ltr">{EXAMPLE}</code></p>
+      <p className="meta">{t('foundLater')}</p>
     </div>
   );
 }
