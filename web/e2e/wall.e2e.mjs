@@ -134,6 +134,16 @@ test('the wall of a team has its queues and agents, and a bookmark keeps it', as
   await page.reload();
   await page.getByRole('button', { name: 'Shop <team>' }).waitFor();
   await alone();
+  const links = () => page.locator('a.kpi').evaluateAll((all) => all.map((a) => a.getAttribute('href')));
+  assert.deepEqual((await links()).filter((to) => !to.includes(ids.sales)), [], 'no figure opens more than the team has');
+  await page.locator('.kpi', { hasText: 'Free slots' }).click();
+  await page.waitForURL('**/wall?*state=accepting*');
+  await page.getByRole('button', { name: 'Shop <team>' }).click();
+  await page.getByRole('checkbox', { name: 'Support' }).check();
+  await page.getByRole('button', { name: 'Show', exact: true }).click();
+  await page.locator('div.kpi', { hasText: 'Abandoned' }).waitFor();
+  assert.deepEqual((await links()).filter((to) => /\/(all|reports)\b/.test(to)), [], 'the sums of two queues open no list of all');
+  if (process.env.SHOTS) await page.screenshot({ path: `${process.env.SHOTS}/wall-teams.png` });
   await one.leave();
 });
 

@@ -19,7 +19,7 @@ import { BadRatings, RATED_TODAY, useRatings } from './wallratings';
 import { MARK, Queues, type Tone, WORD } from './wallqueues';
 import { type ServiceLevel, useServiceLevel } from './wallservice';
 import { useLateSound } from './wallsound';
-import { TeamButton, useTeam } from './wallteam';
+import { type Team, TeamButton, useAcceptingLink, useTeam } from './wallteam';
 import { lastHour, percent, saveTables, stateOf, Tables } from './walltables';
 
 /** Presences in the order of the filter. */
@@ -79,7 +79,7 @@ export function Wall() {
       <div className={`board ${online ? '' : 'stale'} ${table ? 'as-table' : ''}`} role="region" aria-label={t('centreNow')} tabIndex={0}>
         {!known ? <Skeleton rows={6} height={60} /> : table ? <Tables queues={queues} agents={list} sums={sums} ratings={ratings} service={service} now={now} /> : (
           <>
-            <Figures sums={sums} ratings={ratings} service={service} agents={list} now={now} />
+            <Figures sums={sums} ratings={ratings} service={service} agents={list} team={team} now={now} />
             <Queues queues={queues} now={now} />
             <div className="feeds">
               <Needs queues={queues} agents={list} team={team} now={now} />
@@ -102,7 +102,8 @@ function AsOf({ known }: { known: boolean }) {
   return <span className="meta row num asof" style={{ gap: 6 }}><span className={`pz ${online && known ? 'on' : 'off'}`} />{online && known ? t('liveAt', { time: time(now) }) : at ? t('asOf', { time: time(at) }) : t('noFigures')}</span>;
 }
 
-function Figures({ sums, ratings, service, agents, now }: { sums: Totals; ratings: Ratings | null; service: ServiceLevel | null; agents: AgentView[]; now: number }) {
+function Figures({ sums, ratings, service, agents, team, now }: { sums: Totals; ratings: Ratings | null; service: ServiceLevel | null; agents: AgentView[]; team: Team | undefined; now: number }) {
+  const acceptingLink = useAcceptingLink();
   const { waiting, attendable, late, oldest, tickets, oldestTicket, accepting, here, free, limit, answered, abandoned } = sums;
   const wait = oldest ? now - oldest.oldest_since! : 0;
   const others = ([['break', 'nBreak'], ['call', 'nCall'], ['not_accepting', 'nNot'], ['offline', 'nOffline']] as const)
@@ -111,23 +112,28 @@ function Figures({ sums, ratings, service, agents, now }: { sums: Totals; rating
   const then = `n=${waiting}&at=${Math.floor(now / 1000) * 1000}`;
   const none = waiting === 0 ? t('nobodyWaiting') : t('waitForOpening');
   const old = oldestTicket && !unattendable(oldestTicket) && oldTicket(oldestTicket.oldest_ticket, now);
+  // Lists and reports are of one queue or of all. The sums of several queues open nothing: the rows of the queues do.
+  const [only, ...more] = team?.queues ?? [];
+  const ofTeam = (all: string, one = `${all}&queue=${only}`) => (!team ? all : more.length === 0 ? one : undefined);
+  const waitingList = ofTeam(`/queues/all?${then}`, `/queues/${only}?${then}`);
   return (
     <ul className={`card kpis ${tickets > 0 ? 'nine' : ''}`}>
-      <Figure to={`/queues/all?${then}`} name={t('statusWaiting')} value={String(waiting)} tone={late > 0 ? 'bad' : ''} words={attendable === 0 ? none : late > 0 ? count('queuesBeyond', late) : t('allWithin')} />
-      <Figure to={oldest ? `/queues/${oldest.id}?n=${oldest.waiting}&at=${Math.floor(now / 1000) * 1000}` : '/queues/all'} name={t('waitLongest')} value={oldest ? clock(wait) : t('noneNow')} tone={oldest ? lateness(wait, oldest.reply_ms) : ''} words={oldest?.name ?? none} />
-      {tickets > 0 && <Figure to="/all?kind=ticket&status=new" name={t('waitingTickets')} value={String(tickets)} tone={old ? 'warn' : ''} words={oldestTicket ? t('oldestTicket', { time: clock(now - oldestTicket.oldest_ticket!) }) : ''} />}
-      <Figure to="/reports?figure=service_level&period=today&by=queue" name={t('serviceLevel')} value={percent(serviceLevel(service?.today))} tone="" words={service?.today.all ? t('lastHalfHour', { share: percent(serviceLevel(service.lately)) }) : t('noChatsYet')} caveat={late > 0 && service?.today.all ? t('lateNotCounted') : undefined} />
-      <Figure to="/wall?state=accepting" name={t('accepting')} value={String(accepting)} of={t('ofHere', { here })} tone={attendable > 0 && accepting === 0 ? 'bad' : ''} words={others.map(([n, w]) => t(w, { n })).join(', ') || t('everybody')} />
-      <Figure to="/wall?state=accepting" name={t('freeSlots')} value={String(free)} of={t('ofN', { n: limit })} tone={attendable > 0 && free === 0 ? 'warn' : ''} words={free === 0 ? (limit === 0 ? t('nobodyAccepts') : t('allInUse')) : t('ofAccepting')} />
-      <Figure to="/all?status=open" name={t('inHand')} value={String(sums.inHand)} tone="" words={t('openNow')} />
-      <Figure to="/all?status=abandoned" name={t('abandoned')} value={String(abandoned)} of={t('ofN', { n: abandoned + answered })} tone="" words={t('sinceBeginning')} />
-      <Figure to={RATED_TODAY} name={t('satisfaction')} value={percent(satisfaction(ratings))} tone="" words={ratings?.all ? count('ratingsToday', ratings.all) : t('noRatings')} more={lastHour(ratings)} />
+      <Figure to={waitingList} name={t('statusWaiting')} value={String(waiting)} tone={late > 0 ? 'bad' : ''} words={attendable === 0 ? none : late > 0 ? count('queuesBeyond', late) : t('allWithin')} />
+      <Figure to={oldest ? `/queues/${oldest.id}?n=${oldest.waiting}&at=${Math.floor(now / 1000) * 1000}` : ofTeam('/queues/all', `/queues/${only}`)} name={t('waitLongest')} value={oldest ? clock(wait) : t('noneNow')} tone={oldest ? lateness(wait, oldest.reply_ms) : ''} words={oldest?.name ?? none} />
+      {tickets > 0 && <Figure to={ofTeam('/all?kind=ticket&status=new')} name={t('waitingTickets')} value={String(tickets)} tone={old ? 'warn' : ''} words={oldestTicket ? t('oldestTicket', { time: clock(now - oldestTicket.oldest_ticket!) }) : ''} />}
+      <Figure to={ofTeam('/reports?figure=service_level&period=today&by=queue')} name={t('serviceLevel')} value={percent(serviceLevel(service?.today))} tone="" words={service?.today.all ? t('lastHalfHour', { share: percent(serviceLevel(service.lately)) }) : t('noChatsYet')} caveat={late > 0 && service?.today.all ? t('lateNotCounted') : undefined} />
+      <Figure to={acceptingLink} name={t('accepting')} value={String(accepting)} of={t('ofHere', { here })} tone={attendable > 0 && accepting === 0 ? 'bad' : ''} words={others.map(([n, w]) => t(w, { n })).join(', ') || t('everybody')} />
+      <Figure to={acceptingLink} name={t('freeSlots')} value={String(free)} of={t('ofN', { n: limit })} tone={attendable > 0 && free === 0 ? 'warn' : ''} words={free === 0 ? (limit === 0 ? t('nobodyAccepts') : t('allInUse')) : t('ofAccepting')} />
+      <Figure to={team ? undefined : '/all?status=open'} name={t('inHand')} value={String(sums.inHand)} tone="" words={t('openNow')} />
+      <Figure to={ofTeam('/all?status=abandoned')} name={t('abandoned')} value={String(abandoned)} of={t('ofN', { n: abandoned + answered })} tone="" words={t('sinceBeginning')} />
+      <Figure to={ofTeam(RATED_TODAY)} name={t('satisfaction')} value={percent(satisfaction(ratings))} tone="" words={ratings?.all ? count('ratingsToday', ratings.all) : t('noRatings')} more={lastHour(ratings)} />
     </ul>
   );
 }
 
 interface FigureProps {
-  to: string;
+  /** undefined: no list has just what is counted. */
+  to: string | undefined;
   name: string;
   value: string;
   of?: string;
@@ -140,17 +146,17 @@ interface FigureProps {
 }
 
 function Figure({ to, name, value, of, tone, words, more, caveat }: FigureProps) {
-  return (
-    <li>
-      <Link to={to} className={`kpi ${tone ? `is-${tone}` : ''}`}>
-        <span className="k">{name}</span>
-        <span className="v">{value}{of && <small> {of}</small>}</span>
-        <span className={`w ${tone ? `t-${tone}` : 'q'}`}>{tone && <><Icon name={MARK[tone]} /><span className="vh">{t(WORD[tone])}: </span></>}<span className="cut">{words}</span></span>
-        {more && <span className="w q">{more}</span>}
-        {caveat && <span className="w t-warn">{caveat}</span>}
-      </Link>
-    </li>
+  const className = `kpi ${tone ? `is-${tone}` : ''}`;
+  const shown = (
+    <>
+      <span className="k">{name}</span>
+      <span className="v">{value}{of && <small> {of}</small>}</span>
+      <span className={`w ${tone ? `t-${tone}` : 'q'}`}>{tone && <><Icon name={MARK[tone]} /><span className="vh">{t(WORD[tone])}: </span></>}<span className="cut">{words}</span></span>
+      {more && <span className="w q">{more}</span>}
+      {caveat && <span className="w t-warn">{caveat}</span>}
+    </>
   );
+  return <li>{to ? <Link to={to} className={className}>{shown}</Link> : <div className={className}>{shown}</div>}</li>;
 }
 
 function Agents({ agents, only, show }: { agents: AgentView[]; only: Presence | undefined; show: (p: Presence | undefined) => void }) {

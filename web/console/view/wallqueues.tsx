@@ -7,6 +7,7 @@ import { type Key, t } from '../words/wall';
 import { ClosedMark, Icon, type IconName } from './bits';
 import { lateness } from './listrow';
 import { Shut } from './shutlater';
+import { useAcceptingLink } from './wallteam';
 
 export type Tone = '' | 'warn' | 'bad';
 /** Icon and text for a threshold, so that its meaning does not depend on colour. */
@@ -42,6 +43,7 @@ function QueueTable({ queues, now }: { queues: readonly QueueView[]; now: number
 }
 
 function QueueRow({ q, now, tickets }: { q: QueueView; now: number; tickets: boolean }) {
+  const acceptingLink = useAcceptingLink();
   const wait = q.oldest_since ? now - q.oldest_since : 0;
   const rests = unattendable(q);
   const tone = q.oldest_since && !rests ? lateness(wait, q.reply_ms) : '';
@@ -56,8 +58,8 @@ function QueueRow({ q, now, tickets }: { q: QueueView; now: number; tickets: boo
       {tickets && <td className="r" data-of={t('waitingTickets')}><Link to={`/all?kind=ticket&status=new&queue=${q.id}`}>{q.tickets ?? 0}<span className="vh"> {t('ticketsIn', { queue: q.name })}</span></Link>{q.oldest_ticket && <div className={`meta num ${old ? 't-warn' : ''}`} title={t('oldestTicket', { time: clock(now - q.oldest_ticket) })}>{clock(now - q.oldest_ticket)}</div>}</td>}
       <td className="r" data-of={t('oldest')}>{q.oldest_since ? <Link to={to}>{hot ? <b className={hot}>{clock(wait)}</b> : clock(wait)}<span className="vh"> {t('waitLongest')}, <bdi>{q.name}</bdi></span></Link> : t('noneNow')}</td>
       <td className="r" data-of={t('estimate')}>{estimate(q)}</td>
-      <td className="r" data-of={t('accepting')}><Link to="/wall?state=accepting">{q.accepting}<span className="vh"> {t('acceptingIn', { queue: q.name })}</span></Link></td>
-      <td className="r" data-of={t('freeAgents')}><Link to="/wall?state=accepting">{q.free === 0 && q.waiting > 0 && !rests ? <b className="mid">0</b> : q.free}<span className="vh"> {t('freeAgents')}, <bdi>{q.name}</bdi></span></Link></td>
+      <td className="r" data-of={t('accepting')}><Link to={acceptingLink}>{q.accepting}<span className="vh"> {t('acceptingIn', { queue: q.name })}</span></Link></td>
+      <td className="r" data-of={t('freeAgents')}><Link to={acceptingLink}>{q.free === 0 && q.waiting > 0 && !rests ? <b className="mid">0</b> : q.free}<span className="vh"> {t('freeAgents')}, <bdi>{q.name}</bdi></span></Link></td>
       <td className="r" data-of={t('answered')}><Counted q={q} figure="answered" n={q.assigned} /></td>
       <td className="r" data-of={t('late')}><Counted q={q} figure="late" n={q.late} /></td>
       <td className="r" data-of={t('abandoned')}><Counted q={q} figure="abandoned" n={q.ended} /></td>

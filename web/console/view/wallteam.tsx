@@ -1,4 +1,5 @@
 import { type FormEvent, useEffect, useMemo, useState } from 'react';
+import { useSearchParams } from 'react-router';
 import { t as main } from '../speech';
 import { t } from '../words/wall';
 import { Icon } from './bits';
@@ -35,6 +36,14 @@ export function useTeam(search: URLSearchParams): Team | undefined {
     const queues = ids.split(',');
     return { name, queues: new Set(queues), agents: members && new Set(queues.flatMap((q) => members[q] ?? [])) };
   }, [name, ids, members]);
+}
+
+/** Returns the address of this wall, with its team and options, showing only the agents who accept conversations. */
+export function useAcceptingLink(): string {
+  const next = new URLSearchParams(useSearchParams()[0]);
+  next.delete('view');
+  next.set('state', 'accepting');
+  return `/wall?${next}`;
 }
 
 /** Says whose figures the wall shows, and chooses a team. */
