@@ -117,3 +117,29 @@ test('customers see the article first', async () => {
   await shot(page, 'article-report');
   for (const one of [helped, other, third]) await one.context.close();
 });
+
+test('of two people who edit an article, neither undoes the change of the other unawares', async () => {
+  const { article } = await boss.call('put_article', { title: 'Gift cards', text: 'They are valid for a year.' });
+  const saved = async () => (await boss.call('articles', { query: 'Gift' })).articles[0];
+  const state = await (await fetch(`${place.demo.base}/demo/state`)).json();
+  const { page, context } = await place.agent(0, { url: state.people.find((p) => p.role === 'administrator').url });
+  await page.goto(`${place.demo.base}/settings/articles`);
+  const [open, save] = [page.getByRole('button', { name: /^Gift cards/ }), page.getByRole('button', { name: 'Save article' })];
+  await open.click();
+  await boss.call('put_article', { article, title: 'Gift cards and vouchers', text: 'They are valid for two years.' });
+  await page.locator('.article select').first().selectOption('en');
+  await save.click();
+  await open.click();
+  const merged = await saved();
+  assert.deepEqual([merged.title, merged.text, merged.language], ['Gift cards and vouchers', 'They are valid for two years.', 'en']);
+
+  await boss.call('put_article', { article, title: merged.title, text: 'They never expire.' });
+  await page.locator('.article textarea').fill('They are valid for three years.');
+  await save.click();
+  await page.getByRole('alert').filter({ hasText: 'Somebody else has changed this article' }).waitFor();
+  assert.equal((await saved()).text, 'They never expire.');
+  await save.click();
+  await open.waitFor();
+  assert.equal((await saved()).text, 'They are valid for three years.');
+  await context.close();
+});

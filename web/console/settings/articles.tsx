@@ -1,6 +1,7 @@
 import { createElement, useEffect, useState } from 'react';
 import { blank } from '../../kit/blank';
 import { markup } from '../../kit/markup';
+import type { Live } from '../live/live';
 import { refusal } from '../live/words';
 import { address } from '../root';
 import { number } from '../speech';
@@ -29,6 +30,8 @@ interface Row extends Article {
   solved: number;
   cursor: string;
 }
+
+const FIELDS = ['title', 'text', 'language', 'inbox'] as const;
 
 const NEW: Article = { title: '', text: '' };
 
@@ -83,7 +86,23 @@ export function ArticlesPage() {
 /** The languages of the chat. */
 const LANGUAGES = ['en', 'de', 'es', 'pl', 'fr', 'ar'];
 
-function Editor({ article, done }: { article: Article; done: () => void }) {
+/** Reads an article again; undefined if it is deleted. It most likely has the same title. */
+async function reread(live: Live, known: Article): Promise<Article | undefined> {
+  for (const query of [known.title, '']) {
+    for (let after: string | undefined, more = true; more; ) {
+      const page = await live.connection.call<{ articles: Row[]; more: boolean }>('articles', { query, after, limit: 200 });
+      const found = page.articles.find((a) => a.article === known.article);
+      if (found) return found;
+      [after, more] = [page.articles.at(-1)?.cursor, page.more];
+    }
+  }
+  return undefined;
+}
+
+const differ = (a: Article, b: Article, field: (typeof FIELDS)[number]) => (a[field] ?? '') !== (b[field] ?? '');
+
+function Editor({ article: opened, done }: { article: Article; done: () => void }) {
+  const [article, setArticle] = useState(opened); // as it is saved, as far as this page knows
   const live = useLive();
   const { config } = useWork();
   const [now, setNow] = useState(article);
@@ -91,12 +110,13 @@ function Editor({ article, done }: { article: Article; done: () => void }) {
   const [asks, setAsks] = useState(false);
   const [busy, setBusy] = useState(false);
   const put = (change: Partial<Article>) => (setNow({ ...now, ...change }), setWhy(''));
-  const run = async (cmd: string, body: object) => {
+  const run = async (act: () => Promise<boolean>) => {
     setBusy(true);
     try {
-      await live.connection.call(cmd, body);
-      done();
-      return true;
+      const ok = await act();
+      if (ok) done();
+      else setBusy(false);
+      return ok;
     } catch (error) {
       setWhy(refusal(error).said);
       setBusy(false);
@@ -104,8 +124,22 @@ function Editor({ article, done }: { article: Article; done: () => void }) {
     }
   };
   const { title, text, language = '', inbox = '' } = now;
-  const save = () => run('put_article', { article: article.article, title, text, language, inbox });
-  const changed = (['title', 'text', 'language', 'inbox'] as const).some((field) => (now[field] ?? '') !== (article[field] ?? ''));
+  const mine = FIELDS.filter((field) => differ(now, article, field));
+  // What somebody else has saved meanwhile is kept. If both have changed a field, only a second Save replaces it.
+  const save = () => run(async () => {
+    const saved = (article.article && (await reread(live, article))) || article;
+    const merged: Article = { ...saved, ...Object.fromEntries(mine.map((field) => [field, now[field]])) };
+    if (mine.some((field) => differ(saved, article, field) && differ(saved, now, field))) {
+      setArticle(saved);
+      setNow(merged);
+      setWhy(t('articleChanged'));
+      return false;
+    }
+    await live.connection.call('put_article', { article: article.article, ...Object.fromEntries(FIELDS.map((field) => [field, merged[field] ?? ''])) });
+    return true;
+  });
+  const remove = () => run(() => live.connection.call('delete_article', { article: article.article }).then(() => true));
+  const changed = mine.length > 0;
   useHold(changed ? s('whenSavedOrDiscarded') : '');
   const ready = !busy && !blank(title) && !blank(text);
   useCommand('save', () => void (ready && save()), true);
@@ -131,7 +165,7 @@ function Editor({ article, done }: { article: Article; done: () => void }) {
         <button type="button" className="btn" onClick={done}>{t('cancelArticle')}</button>
         <span className="grow" />
         {article.article && shown && <a className="btn" href={`${address()}/articles/${shown}/${article.article}`} target="_blank" rel="noopener">{t('publicPage')}</a>}
-        {article.article && <button type="button" className="btn bad" disabled={busy} onClick={(e) => void (asks ? e.detail < 2 && run('delete_article', { article: article.article }) : setAsks(true))}>{t(asks ? 'deleteArticleAsk' : 'deleteArticle')}</button>}
+        {article.article && <button type="button" className="btn bad" disabled={busy} onClick={(e) => void (asks ? e.detail < 2 && remove() : setAsks(true))}>{t(asks ? 'deleteArticleAsk' : 'deleteArticle')}</button>}
       </div>
       <Unsaved changes={changed ? 1 : 0} save={save} stops={() => true} />
     </div>

@@ -24,6 +24,7 @@ export const words: Supervise = {
   anyLanguage: 'أي لغة',
   articleInbox: 'الصندوق',
   allInboxes: 'كل الصناديق',
+  articleChanged: 'عدّل شخص آخر هذه المقالة منذ أن فتحتها. احفظ مرة أخرى لاستبدال تعديله، أو ألغِ للاحتفاظ به.',
   saveArticle: 'حفظ المقالة',
   cancelArticle: 'إلغاء',
   publicPage: 'الصفحة العامة',

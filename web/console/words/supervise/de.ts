@@ -24,6 +24,7 @@ export const words: Supervise = {
   anyLanguage: 'Jede',
   articleInbox: 'Kanal',
   allInboxes: 'Alle Kanäle',
+  articleChanged: 'Jemand anderes hat diesen Artikel geändert, seit Sie ihn geöffnet haben. Speichern Sie erneut, um die Änderung zu ersetzen, oder brechen Sie ab, um sie zu behalten.',
   saveArticle: 'Artikel speichern',
   cancelArticle: 'Abbrechen',
   publicPage: 'Öffentliche Seite',

@@ -23,6 +23,7 @@ export const words = {
   anyLanguage: 'Any',
   articleInbox: 'Inbox',
   allInboxes: 'All inboxes',
+  articleChanged: 'Somebody else has changed this article since you opened it. Save again to replace their change, or cancel to keep it.',
   saveArticle: 'Save article',
   cancelArticle: 'Cancel',
   publicPage: 'Public page',

@@ -24,6 +24,7 @@ export const words: Supervise = {
   anyLanguage: 'Cualquiera',
   articleInbox: 'Bandeja',
   allInboxes: 'Todas las bandejas',
+  articleChanged: 'Otra persona ha cambiado este artículo desde que lo abriste. Guarda de nuevo para reemplazar su cambio o cancela para conservarlo.',
   saveArticle: 'Guardar artículo',
   cancelArticle: 'Cancelar',
   publicPage: 'Página pública',

@@ -24,6 +24,7 @@ export const words: Supervise = {
   anyLanguage: 'Toutes',
   articleInbox: 'Boîte',
   allInboxes: 'Toutes les boîtes',
+  articleChanged: 'Une autre personne a modifié cet article depuis que vous l’avez ouvert. Enregistrez de nouveau pour remplacer sa modification, ou annulez pour la garder.',
   saveArticle: 'Enregistrer l’article',
   cancelArticle: 'Annuler',
   publicPage: 'Page publique',

@@ -24,6 +24,7 @@ export const words: Supervise = {
   anyLanguage: 'Dowolny',
   articleInbox: 'Skrzynka',
   allInboxes: 'Wszystkie skrzynki',
+  articleChanged: 'Ktoś inny zmienił ten artykuł po jego otwarciu. Zapisz ponownie, aby zastąpić tę zmianę, albo anuluj, aby ją zachować.',
   saveArticle: 'Zapisz artykuł',
   cancelArticle: 'Anuluj',
   publicPage: 'Strona publiczna',
