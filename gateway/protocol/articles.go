@@ -51,7 +51,7 @@ type Suggest struct {
 // SuggestOK is the answer to suggest: at most three articles, the best first.
 type SuggestOK struct {
 	Articles []Suggested `json:"articles"`
-	Arrival  string      `json:"arrival,omitempty" doc:"for start, of this customer only; left out if no article fits"`
+	Arrival  string      `json:"arrival,omitempty" doc:"for start, of this customer only; left out if no article fits or the inbox suggests none"`
 }
 
 // Suggested is an article for readers.

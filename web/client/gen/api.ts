@@ -5853,7 +5853,7 @@ export interface components {
             text: string;
         };
         SuggestOK: {
-            /** @description for start, of this customer only; left out if no article fits */
+            /** @description for start, of this customer only; left out if no article fits or the inbox suggests none */
             arrival?: string;
             articles: components["schemas"]["Suggested"][];
         };
