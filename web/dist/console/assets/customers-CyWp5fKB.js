@@ -1,1 +1,0 @@
-async function e(e,t,n,r,i){for(let a=!1;;){let o=await e.command(`contacts`,{query:t,after:n,limit:r});if(i?.throwIfAborted(),a||=o.partial??!1,o.contacts.length>0||!o.next)return{...o,partial:a};n=o.next}}export{e as t};
