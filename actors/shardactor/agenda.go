@@ -91,6 +91,13 @@ func (s *shardActor) runDue() {
 	s.agenda.due = time.Time{}
 	for len(s.agenda.heap) > 0 && !s.agenda.heap[0].at.After(now) {
 		heap.Pop(&s.agenda.heap).(entry).do(s)
+		// If the clock was set back meanwhile, an entry that schedules itself again would always be due by the earlier reading.
+		if again := s.lease.host.Now(); again.Before(now) {
+			if back := now.Sub(again); back > entityactor.ClockSlack {
+				s.setBack(back)
+			}
+			now = again
+		}
 	}
 	s.setTimer()
 }

@@ -14,3 +14,31 @@ func TestRingTooMany(t *testing.T) {
 	s.after(time.Minute, func(*shardActor) { t.Error("a minute early") })
 	s.runDue()
 }
+
+// The clock is set back while due entries are handled. One that schedules itself again must not be called for ever, and the others keep their delays.
+func TestClockSetBackDuringARun(t *testing.T) {
+	l, now := newTestShard(), time.Now()
+	l.host.Now = func() time.Time { return now }
+	s := newShardActor(l, mailbox.New(nil, 16))
+	s.agenda.timer = time.AfterFunc(time.Hour, func() {}) // there is no actor to wake
+	defer s.agenda.end()
+	calls, later := 0, false
+	var repeat func(*shardActor)
+	repeat = func(s *shardActor) {
+		if calls++; calls == 1 {
+			now = now.Add(-24 * time.Hour)
+		}
+		if calls < 10 {
+			s.after(time.Minute, repeat)
+		}
+	}
+	s.after(0, repeat)
+	s.after(100*time.Millisecond, func(*shardActor) { later = true })
+	if s.runDue(); calls > 2 || later { // what was scheduled by the corrected clock is adjusted too, and so is early once
+		t.Fatalf("%d calls, and the later entry: %v", calls, later)
+	}
+	now = now.Add(100 * time.Millisecond)
+	if s.runDue(); !later {
+		t.Error("the later entry waits for the day by which the clock was set back")
+	}
+}
