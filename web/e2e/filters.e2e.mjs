@@ -63,7 +63,8 @@ test('columns are chosen and ordered, and belong to the person', async () => {
   await until(async () => (await heads()).join() === 'Customer,E-mail address,Queue and agent,Start,Duration,Idle time', 'the default columns');
   await page.getByRole('button', { name: 'Columns', exact: true }).click();
   const dialog = page.getByRole('dialog', { name: 'Columns' });
-  await dialog.getByRole('checkbox', { name: 'E-mail address' }).uncheck();
+  await dialog.getByRole('checkbox', { name: 'E-mail address' }).click(); // the box follows with the next frame
+  await dialog.getByRole('checkbox', { name: 'E-mail address', checked: false }).waitFor();
   for (const _ of [1, 2, 3, 4]) await dialog.getByRole('button', { name: 'Move up: Idle time' }).click();
   await accessible(ines, 'the choice of columns');
   await dialog.getByRole('button', { name: 'Close' }).click();

@@ -27,7 +27,8 @@ async function settings(more) {
   return { ...one, week };
 }
 
-const CALENDAR = `BEGIN:VCALENDAR\r\nVERSION:2.0\r\nBEGIN:VEVENT\r\nDTSTART;VALUE=DATE:20091225\r\nRRULE:FREQ=YEARLY\r\nSUMMARY:Weihnachten f\xfcr\r\n  alle\r\nEND:VEVENT\r
+/** The holiday is on the last day of the year, so that as many of its dates lie ahead on every day. */
+const CALENDAR = `BEGIN:VCALENDAR\r\nVERSION:2.0\r\nBEGIN:VEVENT\r\nDTSTART;VALUE=DATE:20091231\r\nRRULE:FREQ=YEARLY\r\nSUMMARY:Silvester f\xfcr\r\n  alle\r\nEND:VEVENT\r
 BEGIN:VEVENT\r\nDTSTART:20091001T100000Z\r\nDTEND:20091001T110000Z\r\nSUMMARY:Meeting\r\nEND:VEVENT\r\nEND:VCALENDAR\r\n`;
 
 test('a week is set, copied and saved; a calendar is imported', async () => {
@@ -62,7 +63,7 @@ test('a week is set, copied and saved; a calendar is imported', async () => {
   const { hours } = await support();
   assert.deepEqual(hours.week.fri, ['09:00-12:30', '13:00-16:00']);
   assert.equal(hours.week.sat, undefined);
-  assert.deepEqual([hours.holidays.length, hours.holidays[0].name], [3, 'Weihnachten für alle']);
+  assert.deepEqual([hours.holidays.length, hours.holidays[0].name], [3, 'Silvester für alle']);
 });
 
 test('a queue that never opens is announced, on a dark phone too, and the wall says that it is closed', async () => {

@@ -74,7 +74,7 @@ test('killed in the middle of a burst: back by themselves, nothing missing, noth
 });
 
 test('the offer is where it was and can be accepted; who waits still waits', async () => {
-  assert.equal(jonas.heard('me').at(-1).offers[0]?.offer, offer, 'the same offer');
+  await until(() => jonas.heard('me').at(-1).offers[0]?.offer === offer, 'the same offer'); // the first state of a session may come before its offers
   await jonas.offer.filter({ hasText: 'Priya' }).waitFor();
   await tomasz.frame.getByText('in line').first().waitFor();
   assert.notEqual(tomasz.heard('queue').at(-1).position, 0);

@@ -105,9 +105,9 @@ test('who is given a conversation by hand reads by whom', async () => {
 });
 
 test('four customers who arrive together are offered to one agent one at a time, the oldest first', async () => {
-  await admin.changeAgent('Marta Kowalczyk', { limit: 10 });
+  const { settings, inboxes: [inbox] } = await admin.call('config');
+  await admin.call('put_settings', { ...settings, limit: 9 }); // she may have won a customer above
   await marta.presence('Accepting');
-  const [inbox] = (await admin.call('config')).inboxes;
   const names = ['Ada', 'Ben', 'Cleo', 'Dan'];
   for (const name of names) await stranger(place.demo.base, inbox.id)('start', { name, email: `${name}@example.org`, text: 'Is anybody there?' });
   const offers = marta.page.locator('section.offer:not(.ended)');
