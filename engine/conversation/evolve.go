@@ -43,6 +43,46 @@ func (c *core) apply(e *event.Event) {
 		c.applyStarted(b.Started, at)
 	case *conv.Event_Posted:
 		c.applyPosted(b.Posted, e, at)
+	case *conv.Event_ContactSet:
+		c.applyContactSet(b.ContactSet)
+	case *conv.Event_Linked:
+		c.applyLinked(b.Linked)
+	case *conv.Event_KindSet:
+		c.applyKindSet(b.KindSet, at)
+	case *conv.Event_Labelled:
+		c.labels = b.Labelled.Apply(c.labels)
+	case *conv.Event_MessageDeleted:
+		c.applyDeleted(b.MessageDeleted)
+	case *conv.Event_MailPlanned:
+		c.mail.due = b.MailPlanned.At
+	case *conv.Event_Mail:
+		c.applyMail(b.Mail, at)
+	case *conv.Event_Banned:
+		if !b.Banned.Lifted { // also of a conversation that had ended before
+			c.mail.failedAt, c.mail.unsent = 0, nil
+		}
+	case *conv.Event_AttributesSet:
+		c.attributes = b.AttributesSet.Apply(c.attributes)
+	default:
+		c.applyRouting(body, at)
+		c.applyStatus(body, e.By.ID, at)
+		c.applySession(body)
+		c.applyInvitation(body)
+	}
+	if c.status != conv.Status_SNOOZED {
+		c.snoozedUntil = 0
+	}
+	if c.unansweredSince == 0 || len(c.awaiting) == 0 {
+		c.awaiting = nil
+	}
+	if c.unansweredSince == 0 || c.status != conv.Status_OPEN {
+		c.replyUntil, c.unattendedN = 0, 0
+	}
+}
+
+// applyRouting applies events about the queue, offers and the owner.
+func (c *core) applyRouting(body *conv.Event, at int64) {
+	switch b := body.GetBody().(type) {
 	case *conv.Event_Queued:
 		c.applyQueued(b.Queued)
 	case *conv.Event_Offered:
@@ -75,39 +115,6 @@ func (c *core) apply(e *event.Event) {
 	case *conv.Event_Unattended:
 		c.n = max(c.n, b.Unattended.N)
 		c.unattendedN, c.replyUntil = b.Unattended.N, b.Unattended.Until
-	case *conv.Event_ContactSet:
-		c.applyContactSet(b.ContactSet)
-	case *conv.Event_Linked:
-		c.applyLinked(b.Linked)
-	case *conv.Event_KindSet:
-		c.applyKindSet(b.KindSet, at)
-	case *conv.Event_Labelled:
-		c.labels = b.Labelled.Apply(c.labels)
-	case *conv.Event_MessageDeleted:
-		c.applyDeleted(b.MessageDeleted)
-	case *conv.Event_MailPlanned:
-		c.mail.due = b.MailPlanned.At
-	case *conv.Event_Mail:
-		c.applyMail(b.Mail, at)
-	case *conv.Event_Banned:
-		if !b.Banned.Lifted { // also of a conversation that had ended before
-			c.mail.failedAt, c.mail.unsent = 0, nil
-		}
-	case *conv.Event_AttributesSet:
-		c.attributes = b.AttributesSet.Apply(c.attributes)
-	default:
-		c.applyStatus(body, e.By.ID, at)
-		c.applySession(body)
-		c.applyInvitation(body)
-	}
-	if c.status != conv.Status_SNOOZED {
-		c.snoozedUntil = 0
-	}
-	if c.unansweredSince == 0 || len(c.awaiting) == 0 {
-		c.awaiting = nil
-	}
-	if c.unansweredSince == 0 || c.status != conv.Status_OPEN {
-		c.replyUntil, c.unattendedN = 0, 0
 	}
 }
 
