@@ -9,9 +9,9 @@ import (
 )
 
 // parked reports whether a conversation waits for the customer, a third party or a time. It uses nobody's capacity.
-func (c *core) parked() bool { return parks(c.status) }
+func (c *core) parked() bool { return isParked(c.status) }
 
-func parks(s conv.Status) bool {
+func isParked(s conv.Status) bool {
 	return s == conv.Status_PENDING || s == conv.Status_ON_HOLD || s == conv.Status_SNOOZED
 }
 

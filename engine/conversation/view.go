@@ -98,7 +98,7 @@ func Waits(v *conv.View) bool {
 }
 
 // Parked reports whether a conversation is pending, on hold or snoozed: it is still assigned, and uses nobody's capacity.
-func Parked(v *conv.View) bool { return parks(v.GetStatus()) }
+func Parked(v *conv.View) bool { return isParked(v.GetStatus()) }
 
 // PublicStatus is the status that customers see. They are not told that a conversation is parked: to them it is open, or new if no agent
 // has had it.

@@ -17,7 +17,7 @@ func applyAgentEvent(v *agt.View, e *event.Event, m *agt.Event) *agt.View {
 	if v == nil || e.Seq <= v.Version {
 		return v
 	}
-	n := shallow(v)
+	n := shallowCopy(v)
 	n.Reservations, n.Tokens = slices.Clone(v.Reservations), slices.Clone(v.Tokens)
 	n.Version = e.Seq
 	at := func(r []byte) int {
@@ -62,8 +62,8 @@ func applyAgentEvent(v *agt.View, e *event.Event, m *agt.Event) *agt.View {
 	return n
 }
 
-// shallow returns a copy of a view that shares its lists. A deep copy of the ended conversations would cost more than the rest of an event.
-func shallow(v *agt.View) *agt.View {
+// shallowCopy returns a copy of a view that shares its lists. A deep copy of the ended conversations would cost more than the rest of an event.
+func shallowCopy(v *agt.View) *agt.View {
 	n := &agt.View{}
 	to := n.ProtoReflect()
 	for field, value := range v.ProtoReflect().Range {

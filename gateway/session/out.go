@@ -97,13 +97,13 @@ func (o *out) put(it item) {
 	}
 }
 
-var joined = sync.Pool{New: func() any { return new([chunk]byte) }}
+var chunkBuffers = sync.Pool{New: func() any { return new([chunk]byte) }}
 
 // flush writes what the socket accepts of the queue without blocking, and leaves the rest to a goroutine. It does nothing while that
 // goroutine owns the socket. The lock must be held.
 func (o *out) flush() {
-	buf := joined.Get().(*[chunk]byte)
-	defer joined.Put(buf)
+	buf := chunkBuffers.Get().(*[chunk]byte)
+	defer chunkBuffers.Put(buf)
 	for len(o.mu.wait) > 0 && o.raw != nil && !o.mu.writing && !o.mu.closed {
 		data := o.mu.wait[0].data
 		if len(o.mu.wait) > 1 && len(data) < chunk {
