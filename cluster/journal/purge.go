@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"strconv"
 	"strings"
-	"sync"
+	"time"
 
 	"github.com/cockroachdb/pebble/v2"
 )
@@ -166,10 +166,9 @@ func (s *Store) dbFiles(ext string) (map[uint64]bool, error) {
 }
 
 // awaitGone waits until Pebble has deleted the files in the background. excuse removes those files from the list that need not be
-// deleted.
+// deleted. It polls, because Pebble's events do not tell when a table comes into use: that of a compaction is sent before.
 func (s *Store) awaitGone(ctx context.Context, ext string, files map[uint64]bool, excuse func() error) error {
-	for {
-		changed := s.deleted.next()
+	for pause := time.Millisecond; ; pause = min(2*pause, time.Second) {
 		if err := excuse(); err != nil {
 			return err
 		}
@@ -186,48 +185,10 @@ func (s *Store) awaitGone(ctx context.Context, ext string, files map[uint64]bool
 			return nil
 		}
 		select {
-		case <-changed:
+		case <-time.After(pause):
 		case <-ctx.Done():
 			return ctx.Err()
 		}
-	}
-}
-
-// deletions signals that Pebble has deleted a file or started to use one.
-type deletions struct {
-	mu struct {
-		sync.Mutex
-		changed chan struct{}
-	}
-}
-
-// next returns a channel that is closed with the next deletion.
-func (d *deletions) next() <-chan struct{} {
-	d.mu.Lock()
-	defer d.mu.Unlock()
-	if d.mu.changed == nil {
-		d.mu.changed = make(chan struct{})
-	}
-	return d.mu.changed
-}
-
-func (d *deletions) happened() {
-	d.mu.Lock()
-	defer d.mu.Unlock()
-	if d.mu.changed != nil {
-		close(d.mu.changed)
-		d.mu.changed = nil
-	}
-}
-
-// listener returns the functions that Pebble calls when it has deleted files or found damage in the background.
-func (s *Store) listener() *pebble.EventListener {
-	return &pebble.EventListener{
-		TableDeleted:   func(pebble.TableDeleteInfo) { s.deleted.happened() },
-		WALDeleted:     func(pebble.WALDeleteInfo) { s.deleted.happened() },
-		FlushEnd:       func(pebble.FlushInfo) { s.deleted.happened() },
-		CompactionEnd:  func(pebble.CompactionInfo) { s.deleted.happened() },
-		DataCorruption: func(i pebble.DataCorruptionInfo) { s.fatal(corrupt("%v", i)) },
 	}
 }
 

@@ -9,6 +9,8 @@ import (
 	"math/rand/v2"
 	"strings"
 	"testing"
+	"testing/synctest"
+	"time"
 
 	"github.com/cockroachdb/pebble/v2"
 	"github.com/cockroachdb/pebble/v2/vfs"
@@ -240,4 +242,29 @@ func TestExcisedTextIsInNoFile(t *testing.T) {
 	if err := pinned.Close(); err != nil {
 		t.Fatal(err)
 	}
+}
+
+// Pebble has no event for some of the moments at which a table stops being an unused file, as when a snapshot is installed meanwhile.
+func TestPurgeEndsWithoutAnEventOfPebble(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		fs := vfs.NewMem()
+		h := journaltest.OpenOn(t, fs, nil)
+		r := journaltest.Commit(t, h, event(h, conv(1), 0))
+		unused := fs.PathJoin(journaltest.Dir, "db", "999999.sst")
+		f, err := fs.Create(unused, vfs.WriteCategoryUnspecified)
+		if err != nil || f.Close() != nil {
+			t.Fatal(err)
+		}
+		ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+		defer cancel()
+		purged := make(chan error, 1)
+		go func() { purged <- h.Purge(ctx, shard7, r.Index) }()
+		time.Sleep(10 * time.Second)
+		if len(purged) > 0 {
+			t.Fatalf("the purge has not waited for the file: %v", <-purged)
+		}
+		if err := errors.Join(fs.Remove(unused), <-purged); err != nil {
+			t.Fatal(err)
+		}
+	})
 }

@@ -37,7 +37,6 @@ type Store struct {
 	metas    atomic.Int64  // number of rows in the caches of all groups
 	metrics  *metrics
 	disk     diskProbe
-	deleted  deletions
 	onChange atomic.Pointer[func(shard uint16)] // set by OnChange
 	rng      struct {
 		sync.Mutex
@@ -147,7 +146,7 @@ func (s *Store) pebbleOptions() *pebble.Options {
 		L0StopWritesThreshold:       24,
 		CacheSize:                   int64(s.opts.CacheBytes + 2*s.opts.MemTableBytes), // Pebble subtracts the memtable and the next one
 		DisableAutomaticCompactions: s.opts.NoCompactions,
-		EventListener:               s.listener(),
+		EventListener:               &pebble.EventListener{DataCorruption: func(i pebble.DataCorruptionInfo) { s.fatal(corrupt("%v", i)) }},
 	}
 	// Otherwise Pebble would flush an ingested table on its own goroutine while the caller continues.
 	o.Experimental.DisableIngestAsFlushable = func() bool { return s.opts.NoCompactions }
