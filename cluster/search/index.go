@@ -32,7 +32,7 @@ type Options struct {
 	Events func(shard uint16, e id.Ref, fromSeq uint64, limit int) ([]journal.Event, error)
 	// Config returns the configuration that decides who may read a conversation.
 	Config func() *centre.Config
-	// Restart makes the feed ask for all cursors again, after the index was emptied: Feed.Restart.
+	// Restart makes the feed ask for all cursors again, after the index was emptied: Feed.Restart. It is not called before Cursor.
 	Restart func()
 }
 
@@ -63,6 +63,8 @@ const (
 	idleAfter = 3 * gatherFor
 	// behindAfter is how long changes may wait before searches report that the index is behind.
 	behindAfter = 20 * time.Second
+	// loadWait is how long a search waits for the records after a start. It is shorter than other nodes wait for the answer.
+	loadWait = 1500 * time.Millisecond
 )
 
 // Index finds conversations of all shards that this node holds. It implements feed.Index, whose methods only record what has
@@ -72,6 +74,7 @@ type Index struct {
 	ctx    context.Context // ends when the index is closed
 	cancel context.CancelFunc
 	done   sync.WaitGroup
+	loaded chan struct{} // closed when load has ended
 
 	cleanAt, restUntil time.Time // the files are cleaned at the latest, and not before; only the loop uses them
 
@@ -85,6 +88,7 @@ type Index struct {
 		last   time.Time // when the feed last reported a change
 		broken error     // the index is emptied and built again
 		erased bool      // an erasure is written, and the files are not cleaned since
+		asked  bool      // the feed has asked for a cursor
 	}
 }
 
@@ -134,8 +138,8 @@ func (c *changes) settle(now time.Time) (upTo uint64) {
 	return upTo
 }
 
-// Open opens the index, or creates it. A damaged index is replaced by an empty one, which the feed fills. Errors: those of the
-// file system.
+// Open opens the index, or creates it. The records of its documents are read in the background. A damaged index is replaced by an
+// empty one, which the feed fills. Errors: those of the file system.
 func Open(o Options) (*Index, error) {
 	x, err := open(o)
 	if err == nil {
@@ -151,7 +155,7 @@ func open(o Options) (*Index, error) {
 	if o.Restart == nil {
 		o.Restart = func() {}
 	}
-	x := &Index{opts: o}
+	x := &Index{opts: o, loaded: make(chan struct{})}
 	x.ctx, x.cancel = context.WithCancel(context.Background())
 	x.cleanAt = o.Now().Add(cleanEvery)
 	var err error
@@ -232,7 +236,7 @@ func (x *Index) Cursor(shard uint16) (uint64, error) {
 		return 0, err
 	}
 	at := uint64FromBytes(b)
-	x.change(shard, func(c *changes) { c.known, c.written = true, at })
+	x.change(shard, func(c *changes) { c.known, c.written, x.changes.asked = true, at, true })
 	return at, nil
 }
 
@@ -339,6 +343,7 @@ func (x *Index) rebuild(reason error) {
 }
 
 func (x *Index) loop() {
+	x.load()
 	tick := time.NewTicker(writeEvery)
 	defer tick.Stop()
 	for {
@@ -347,13 +352,45 @@ func (x *Index) loop() {
 			return
 		case <-tick.C:
 		}
-		if err := guarded(x.round); err != nil && x.ctx.Err() == nil {
-			x.rebuild(err)
-		}
-		if err := x.renew(); err != nil {
-			x.opts.Logger.Error("the search index cannot be built again", "err", err)
-		}
+		x.work(x.round)
 	}
+}
+
+// work runs a step of the loop. If the step or anything else has found the index broken, it is replaced.
+func (x *Index) work(step func() error) {
+	if err := guarded(step); err != nil && x.ctx.Err() == nil {
+		x.rebuild(err)
+	}
+	if err := x.renew(); err != nil {
+		x.opts.Logger.Error("the search index cannot be built again", "err", err)
+	}
+}
+
+// load reads the records of all documents, which takes about a second for a million. It precedes the first round, which needs them.
+func (x *Index) load() {
+	defer close(x.loaded)
+	x.work(x.refresh)
+}
+
+// loading reports whether the index has documents whose records are not read yet.
+func (x *Index) loading() bool {
+	x.open.RLock()
+	defer x.open.RUnlock()
+	return x.open.store != nil && x.open.store.view.unread
+}
+
+// awaitLoad reports whether the records are read within loadWait.
+func (x *Index) awaitLoad() bool {
+	if !x.loading() {
+		return true
+	}
+	wait := time.NewTimer(loadWait)
+	defer wait.Stop()
+	select {
+	case <-x.loaded:
+	case <-wait.C:
+	}
+	return !x.loading()
 }
 
 // renew replaces a broken index by an empty one.
@@ -378,7 +415,12 @@ func (x *Index) renew() error {
 		return err
 	}
 	x.replace(s)
-	x.opts.Restart()
+	x.changes.Lock()
+	asked := x.changes.asked
+	x.changes.Unlock()
+	if asked { // otherwise the node may still be starting, and have no feed yet
+		x.opts.Restart()
+	}
 	return nil
 }
 

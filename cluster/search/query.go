@@ -83,9 +83,12 @@ func clauseOf(c *listing.Clause, spoken []string) (made clause) {
 }
 
 // Search returns a page of hits, and the shards of the query that this index contains. Errors: those of the log, and of a broken
-// index, which is built again.
+// index, which is built again. After a start it waits up to loadWait for the records, and without them it contains no shard.
 func (x *Index) Search(q *listing.Search) (*listing.Found, error) {
 	found := &listing.Found{}
+	if !x.awaitLoad() {
+		return found, nil
+	}
 	x.progress(q.Shards, found)
 	var clauses []clause
 	spoken := x.spoken()

@@ -15,12 +15,13 @@ type Status struct {
 	Bytes         uint64    `json:"bytes"`              // of its files
 	Missing       int       `json:"missing,omitempty"`  // conversations with changes that wait for more than 20 s
 	Since         time.Time `json:"since,omitzero"`     // the oldest of these changes
-	Building      bool      `json:"building,omitempty"` // the index is emptied, or part of the log is not read yet
+	Building      bool      `json:"building,omitempty"` // the index is emptied, or its records or a part of the log are not read yet
 	Erasing       bool      `json:"erasing,omitempty"`  // the files may still contain erased words
 }
 
 // Status returns the state of the index. It reads the folder, so it is not for frequent calls.
 func (x *Index) Status() (s Status) {
+	loading := x.loading()
 	x.open.RLock()
 	if x.open.store != nil {
 		for _, seg := range x.open.store.view.segments {
@@ -41,7 +42,7 @@ func (x *Index) Status() (s Status) {
 	x.changes.Lock()
 	broken := x.changes.broken != nil
 	x.changes.Unlock()
-	s.Building, s.Missing = broken || len(found.Shards) < len(all), int(found.Missing)
+	s.Building, s.Missing = loading || broken || len(found.Shards) < len(all), int(found.Missing)
 	s.Erasing = x.Erasing()
 	if found.Behind > 0 {
 		s.Since = time.UnixMilli(found.Behind).UTC()

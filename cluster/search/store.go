@@ -69,12 +69,14 @@ func openStore(dir, stamp string, failed func(error)) (*store, error) {
 	return s, nil
 }
 
-// begin reads the index, and checks what it was derived from.
-func (s *store) begin(stamp string) (err error) {
-	if s.view, err = s.next(); err != nil {
+// begin checks what the index was derived from. It reads no documents, so it takes the same time for any number of them.
+func (s *store) begin(stamp string) error {
+	reader, err := s.Reader()
+	if err != nil {
 		return err
 	}
-	found, err := s.view.reader.GetInternal(stampKey)
+	s.view = &view{reader: reader, unread: len(reader.(*scorch.IndexSnapshot).Segments()) > 0}
+	found, err := reader.GetInternal(stampKey)
 	switch {
 	case err != nil:
 		return err
@@ -97,6 +99,7 @@ func (s *store) close() error {
 type view struct {
 	reader   index.IndexReader
 	segments []*segment
+	unread   bool // the first view of an index with documents has its cursors only, and no segments
 }
 
 type segment struct {
@@ -112,10 +115,8 @@ func (s *store) next() (*view, error) {
 	}
 	v := &view{reader: reader}
 	known := map[uint64]*segment{}
-	if s.view != nil {
-		for _, old := range s.view.segments {
-			known[old.Id()] = old
-		}
+	for _, old := range s.view.segments {
+		known[old.Id()] = old
 	}
 	for _, now := range reader.(*scorch.IndexSnapshot).Segments() {
 		seg := &segment{SegmentSnapshot: now}

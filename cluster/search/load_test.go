@@ -1,0 +1,83 @@
+package search
+
+import (
+	"testing"
+	"testing/synctest"
+	"time"
+
+	index "github.com/blevesearch/bleve_index_api"
+
+	"parley/engine/id"
+	"parley/engine/listing"
+)
+
+// restarted returns an index with one conversation, as Open leaves it before the records are read. fill adds to the files before.
+func restarted(t *testing.T, fill func(*index.Batch)) *Index {
+	t.Helper()
+	dir := t.TempDir()
+	x, batch := unstarted(t, dir), index.NewBatch()
+	batch.Update(said(1, "Hello").document(1, vocabulary{}))
+	fill(batch)
+	if err := x.open.store.persist(t.Context(), batch); err != nil {
+		t.Fatal(err)
+	}
+	if err := x.Close(); err != nil {
+		t.Fatal(err)
+	}
+	return unstarted(t, dir)
+}
+
+func TestRecordsAreReadAfterTheStart(t *testing.T) {
+	x := restarted(t, func(b *index.Batch) { b.SetInternal(erasedKey, []byte{1}) })
+	for shard := range uint16(id.Shards) {
+		if _, err := x.Cursor(shard); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if s := x.Status(); s.Conversations != 0 || !s.Building || !s.Erasing {
+		t.Errorf("before the records are read: %+v", s)
+	}
+	synctest.Test(t, func(t *testing.T) {
+		x.loaded = make(chan struct{}) // time passes only while a channel of the bubble is awaited
+		q, began := &listing.Search{Limit: 1, Shards: []uint32{1}}, time.Now()
+		if f, err := x.Search(q); err != nil || len(f.Shards) > 0 || time.Since(began) != loadWait {
+			t.Errorf("a search that waits in vain, after %v: %v, %v", time.Since(began), f, err)
+		}
+		time.AfterFunc(loadWait/2, x.load)
+		began = time.Now()
+		if f, err := x.Search(q); err != nil || len(f.Shards) != 1 || time.Since(began) != loadWait/2 {
+			t.Errorf("a search that waits for the records, after %v: %v, %v", time.Since(began), f, err)
+		}
+	})
+	if s := x.Status(); s.Conversations != 1 || s.Building || !s.Erasing {
+		t.Errorf("after the records are read: %+v", s)
+	}
+}
+
+// Damage that shows only in a record is found after the start, when the feed may already have the old cursors.
+func TestADamagedRecordEmptiesTheIndex(t *testing.T) {
+	for asked, wantRestarts := range map[bool]int{false: 0, true: 1} {
+		x := restarted(t, func(b *index.Batch) {
+			b.Update(withoutRecord{said(2, "Zanzibar").document(1, vocabulary{})})
+			b.SetInternal(cursorKey(1), []byte{7: 9})
+		})
+		restarts := 0
+		x.opts.Restart, x.changes.asked = func() { restarts++ }, asked
+		x.load()
+		f, failed := x.Search(&listing.Search{Limit: 1, Shards: []uint32{1}})
+		at, err := x.Cursor(1)
+		if err != nil || failed != nil || at != 0 || len(f.Shards) > 0 || restarts != wantRestarts || inFiles(t, x.opts.Dir, "zanzibar") {
+			t.Errorf("asked %v: cursor %d, %d restarts, %v: %v, %v", asked, at, restarts, f, err, failed)
+		}
+	}
+}
+
+type withoutRecord struct{ index.Document }
+
+func (d withoutRecord) VisitFields(visit index.FieldVisitor) {
+	d.Document.VisitFields(func(f index.Field) {
+		if f.Name() != fieldRecord {
+			visit(f)
+		}
+	})
+}
