@@ -38,6 +38,8 @@ func TestReportRefusesWhatMakesNoSense(t *testing.T) {
 			"The value of since":                        {Metric: "volume", Since: -1, Until: 1},
 			"The value of key":                          {Metric: "volume", Key: new(""), Until: 1},
 			"The value of conversations":                {Metric: "volume", Conversations: 51, Until: 1},
+			"The value of missed":                       {Metric: "abandoned", Missed: true, Until: 1},
+			"The value of after":                        {Metric: "volume", After: "x", Until: 1},
 			"The value of short_ms":                     {Metric: "abandoned", Until: 1, ShortMS: -1},
 			"The value of within_ms":                    {Metric: "service_level", Until: 1, WithinMS: -1},
 		} {
@@ -156,6 +158,57 @@ func TestReportOptions(t *testing.T) {
 		} {
 			if got := row(c.q); got.Count != c.count || *got.Of != c.of {
 				t.Errorf("%+v: %d of %d", c.q, got.Count, *got.Of)
+			}
+		}
+	})
+}
+
+// The pages behind the service level name each chat once: those within the limit, or those that missed it, the longest wait first.
+func TestReportNamesConversationsInPages(t *testing.T) {
+	withLists(t, func(r *rig) {
+		boss, agent := r.as(command.Supervisor), r.as(command.Agent)
+		var convs []string
+		for n, c := range []struct {
+			wait  time.Duration
+			score string // empty: the customer gives up
+		}{{time.Second, "good"}, {2 * time.Second, "good"}, {12 * time.Second, "bad"}, {3 * time.Second, ""}, {11 * time.Second, "fine"}, {3 * time.Second, ""}} {
+			customer := visitor(byte(n + 1))
+			of := protocol.OfConv{Conv: must[protocol.StartOK](t, r.call(customer, "start", protocol.Start{Text: "Hello"})).Conv}
+			convs = append(convs, of.Conv)
+			time.Sleep(c.wait)
+			if c.score != "" {
+				r.backend.Connect(gatewaytest.Ana)
+				must[protocol.Empty](t, r.call(agent, "pick", of))
+				must[protocol.SendOK](t, r.call(agent, "send", protocol.Send{Conv: of.Conv, Text: "Hello."}))
+			}
+			must[protocol.Empty](t, r.call(customer, "end", of))
+			if c.score != "" {
+				must[protocol.Empty](t, r.call(customer, "rate", protocol.Rate{Conv: of.Conv, Score: c.score}))
+			}
+		}
+		for _, c := range []struct {
+			q    protocol.Report
+			want string // pages of chats, each with its wait in seconds; ! is abandoned
+		}{
+			{protocol.Report{Metric: "service_level"}, "1:0 0:0 |"},
+			{protocol.Report{Metric: "service_level", Missed: true}, "2:12 4:11 |5:3! 3:3! |"},
+			{protocol.Report{Metric: "service_level", Missed: true, ShortMS: 5_000}, "2:12 4:11 |"},
+			{protocol.Report{Metric: "satisfaction", Missed: true}, "4:0 2:0 |"},
+			{protocol.Report{Metric: "volume"}, "5:0 4:0 |3:0 2:0 |1:0 0:0 |"},
+		} {
+			q, got := c.q, ""
+			q.Until, q.WithinMS, q.Conversations = time.Now().Add(time.Hour).UnixMilli(), 10_000, 2
+			for range convs {
+				page := must[protocol.ReportOK](t, r.call(boss, "report", q))
+				for _, one := range page.Conversations {
+					got += fmt.Sprintf("%d:%d%s ", slices.Index(convs, one.Conv), one.TookMS/1000, map[bool]string{true: "!"}[one.Abandoned])
+				}
+				if got, q.After = got+"|", page.Next; q.After == "" {
+					break
+				}
+			}
+			if got != c.want {
+				t.Errorf("%+v: %s, want %s", c.q, got, c.want)
 			}
 		}
 	})

@@ -52,6 +52,12 @@ func nextClock(t time.Time, zone *time.Location, step time.Duration) time.Time {
 	return next
 }
 
+// DayStart returns when the day that contains t has begun in a time zone.
+func DayStart(t time.Time, zone *time.Location) time.Time {
+	y, m, d := t.In(zone).Date()
+	return midnight(y, m, d, zone)
+}
+
 // midnight returns when a date begins. The clocks may skip its midnight, or show it twice.
 func midnight(y int, m time.Month, d int, zone *time.Location) time.Time {
 	date := time.Date(y, m, d, 0, 0, 0, 0, time.UTC)

@@ -71,6 +71,9 @@ func (m *Metric) Groups(by By) bool {
 	return !m.NoAgent || by != By_AGENT
 }
 
+// HasTarget reports whether the figure is the share of conversations that meet a target, which the others miss.
+func (m *Metric) HasTarget() bool { return m.within || m.good > 0 }
+
 // Kinds returns the measurements that the figure needs.
 func (m *Metric) Kinds() []Kind {
 	if slices.Contains(m.of, m.counts) {

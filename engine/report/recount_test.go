@@ -327,6 +327,17 @@ func TestIntervals(t *testing.T) {
 	}
 }
 
+// The clocks of Havana skip from midnight to 1:00, and time.Date answers with 23:00 of the day before.
+func TestADayStartsOnItsDate(t *testing.T) {
+	zone, err := time.LoadLocation("America/Havana")
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got := report.DayStart(time.Date(2026, 3, 8, 22, 0, 0, 0, zone), zone).In(zone).Format(time.DateTime); got != "2026-03-08 01:00:00" {
+		t.Error(got)
+	}
+}
+
 // People read the same definitions as programs.
 func TestDefinitionsAreDocumented(t *testing.T) {
 	page, err := os.ReadFile("../../docs/supervisors.md")

@@ -488,6 +488,8 @@ type Query struct {
 	Conversations uint32                 `protobuf:"varint,11,opt,name=conversations,proto3" json:"conversations,omitempty"`                      // how many of the counted conversations the answer names
 	Short         int64                  `protobuf:"varint,12,opt,name=short,proto3" json:"short,omitempty"`                                      // chats that were abandoned sooner do not count, in ms
 	BusinessHours bool                   `protobuf:"varint,13,opt,name=business_hours,json=businessHours,proto3" json:"business_hours,omitempty"` // of a duration only the part within the business hours of its queue counts
+	Missed        bool                   `protobuf:"varint,14,opt,name=missed,proto3" json:"missed,omitempty"`                                    // the answer names the conversations that miss the figure's target, instead of those that meet it
+	After         *Counted               `protobuf:"bytes,15,opt,name=after,proto3" json:"after,omitempty"`                                       // the answer names only conversations that follow this one
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -611,6 +613,20 @@ func (x *Query) GetBusinessHours() bool {
 		return x.BusinessHours
 	}
 	return false
+}
+
+func (x *Query) GetMissed() bool {
+	if x != nil {
+		return x.Missed
+	}
+	return false
+}
+
+func (x *Query) GetAfter() *Counted {
+	if x != nil {
+		return x.After
+	}
+	return nil
 }
 
 // Row is the figure of one interval and group.
@@ -819,12 +835,13 @@ func (x *Answer) GetConversations() []*Counted {
 	return nil
 }
 
-// Counted is a conversation that a report counts.
+// Counted is a conversation that a report counts. One that is counted at several times has one for each.
 type Counted struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Conversation  []byte                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`
 	At            int64                  `protobuf:"varint,2,opt,name=at,proto3" json:"at,omitempty"`
-	Value         int64                  `protobuf:"varint,3,opt,name=value,proto3" json:"value,omitempty"` // of a duration or a length
+	Value         int64                  `protobuf:"varint,3,opt,name=value,proto3" json:"value,omitempty"`         // of a duration or a length; the wait of a chat that missed the service level
+	Abandoned     bool                   `protobuf:"varint,4,opt,name=abandoned,proto3" json:"abandoned,omitempty"` // it missed the service level because it ended without an agent
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -880,6 +897,13 @@ func (x *Counted) GetValue() int64 {
 	return 0
 }
 
+func (x *Counted) GetAbandoned() bool {
+	if x != nil {
+		return x.Abandoned
+	}
+	return false
+}
+
 var File_engine_report_report_proto protoreflect.FileDescriptor
 
 const file_engine_report_report_proto_rawDesc = "" +
@@ -918,7 +942,7 @@ const file_engine_report_report_proto_rawDesc = "" +
 	"\trated_seq\x18\x0f \x01(\x04R\bratedSeq\x12\x16\n" +
 	"\x06labels\x18\x10 \x03(\fR\x06labels\x12\x1c\n" +
 	"\tuncounted\x18\x11 \x01(\x04R\tuncounted\x12\x15\n" +
-	"\x05wrote\x18\x86\x03 \x03(\fR\x05wrote\"\xe6\x02\n" +
+	"\x05wrote\x18\x86\x03 \x03(\fR\x05wrote\"\xac\x03\n" +
 	"\x05Query\x12\x16\n" +
 	"\x06metric\x18\x01 \x01(\tR\x06metric\x12!\n" +
 	"\x02by\x18\x02 \x01(\x0e2\x11.parley.report.ByR\x02by\x12\x16\n" +
@@ -933,7 +957,9 @@ const file_engine_report_report_proto_rawDesc = "" +
 	" \x01(\tH\x00R\x03key\x88\x01\x01\x12$\n" +
 	"\rconversations\x18\v \x01(\rR\rconversations\x12\x14\n" +
 	"\x05short\x18\f \x01(\x03R\x05short\x12%\n" +
-	"\x0ebusiness_hours\x18\r \x01(\bR\rbusinessHoursB\x06\n" +
+	"\x0ebusiness_hours\x18\r \x01(\bR\rbusinessHours\x12\x16\n" +
+	"\x06missed\x18\x0e \x01(\bR\x06missed\x12,\n" +
+	"\x05after\x18\x0f \x01(\v2\x16.parley.report.CountedR\x05afterB\x06\n" +
 	"\x04_key\"\xb2\x01\n" +
 	"\x03Row\x12\x12\n" +
 	"\x04from\x18\x01 \x01(\x03R\x04from\x12\x10\n" +
@@ -949,11 +975,12 @@ const file_engine_report_report_proto_rawDesc = "" +
 	"\x06Answer\x12&\n" +
 	"\x04rows\x18\x01 \x03(\v2\x12.parley.report.RowR\x04rows\x12\x16\n" +
 	"\x06shards\x18\x02 \x03(\rR\x06shards\x12<\n" +
-	"\rconversations\x18\x03 \x03(\v2\x16.parley.report.CountedR\rconversations\"S\n" +
+	"\rconversations\x18\x03 \x03(\v2\x16.parley.report.CountedR\rconversations\"q\n" +
 	"\aCounted\x12\"\n" +
 	"\fconversation\x18\x01 \x01(\fR\fconversation\x12\x0e\n" +
 	"\x02at\x18\x02 \x01(\x03R\x02at\x12\x14\n" +
-	"\x05value\x18\x03 \x01(\x03R\x05value*\x9a\x01\n" +
+	"\x05value\x18\x03 \x01(\x03R\x05value\x12\x1c\n" +
+	"\tabandoned\x18\x04 \x01(\bR\tabandoned*\x9a\x01\n" +
 	"\x04Kind\x12\x0e\n" +
 	"\n" +
 	"KIND_UNSET\x10\x00\x12\v\n" +
@@ -1009,14 +1036,15 @@ var file_engine_report_report_proto_depIdxs = []int32{
 	9, // 1: parley.report.Measurement.style:type_name -> parley.centre.Style
 	9, // 2: parley.report.Progress.style:type_name -> parley.centre.Style
 	1, // 3: parley.report.Query.by:type_name -> parley.report.By
-	6, // 4: parley.report.Row.histogram:type_name -> parley.report.Bucket
-	5, // 5: parley.report.Answer.rows:type_name -> parley.report.Row
-	8, // 6: parley.report.Answer.conversations:type_name -> parley.report.Counted
-	7, // [7:7] is the sub-list for method output_type
-	7, // [7:7] is the sub-list for method input_type
-	7, // [7:7] is the sub-list for extension type_name
-	7, // [7:7] is the sub-list for extension extendee
-	0, // [0:7] is the sub-list for field type_name
+	8, // 4: parley.report.Query.after:type_name -> parley.report.Counted
+	6, // 5: parley.report.Row.histogram:type_name -> parley.report.Bucket
+	5, // 6: parley.report.Answer.rows:type_name -> parley.report.Row
+	8, // 7: parley.report.Answer.conversations:type_name -> parley.report.Counted
+	8, // [8:8] is the sub-list for method output_type
+	8, // [8:8] is the sub-list for method input_type
+	8, // [8:8] is the sub-list for extension type_name
+	8, // [8:8] is the sub-list for extension extendee
+	0, // [0:8] is the sub-list for field type_name
 }
 
 func init() { file_engine_report_report_proto_init() }

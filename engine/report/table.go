@@ -16,7 +16,7 @@ import (
 // CloneFor returns the same query for other shards.
 func (x *Query) CloneFor(shards []uint32) *Query {
 	return &Query{Metric: x.Metric, By: x.By, Bounds: x.Bounds, Queue: x.Queue, Agent: x.Agent, Within: x.Within, Viewer: x.Viewer, Hours: x.Hours, Shards: shards, Key: x.Key, Conversations: x.Conversations,
-		Short: x.Short, BusinessHours: x.BusinessHours}
+		Short: x.Short, BusinessHours: x.BusinessHours, Missed: x.Missed, After: x.After}
 }
 
 // Scope is what counts measurements beside the query. Sees may be nil: then all queues are counted.
@@ -156,9 +156,14 @@ func (t *Table) count(conversation id.ID, from int64, key string, m *Measurement
 		r.Of++
 	}
 	if m.Kind != t.metric.counts || m.Value < t.metric.good || t.metric.within && t.lasted(m, m.Value) >= t.limit(id.FromBytes(m.Queue)) {
+		if t.query.Missed {
+			t.miss(conversation, m)
+		}
 		return
 	}
-	r.Count++
+	if r.Count++; t.query.Missed {
+		return
+	}
 	if t.metric.Unit == Count || t.metric.Unit == Share {
 		t.find(&Counted{Conversation: conversation.Bytes(), At: m.At})
 		return
@@ -204,9 +209,18 @@ func (t *Table) row(from int64, key string) *row {
 	return t.rows[at]
 }
 
-// find keeps a conversation if the query asks for some.
+// miss keeps a conversation that misses the target of the figure.
+func (t *Table) miss(conversation id.ID, m *Measurement) {
+	c := &Counted{Conversation: conversation.Bytes(), At: m.At, Abandoned: m.Kind == Kind_ABANDONED}
+	if t.metric.within {
+		c.Value = t.lasted(m, m.Value)
+	}
+	t.find(c)
+}
+
+// find keeps a conversation if it may be on the page that the query asks for.
 func (t *Table) find(c *Counted) {
-	if t.query.Conversations == 0 {
+	if t.query.Conversations == 0 || t.query.After != nil && compareCounted(c, t.query.After) <= 0 {
 		return
 	}
 	if t.found = append(t.found, c); len(t.found) >= 1000+2*int(t.query.Conversations) {
@@ -214,17 +228,14 @@ func (t *Table) find(c *Counted) {
 	}
 }
 
-// first returns the first conversations in the order of an answer, each once.
+func compareCounted(a, b *Counted) int {
+	return cmp.Or(cmp.Compare(b.Value, a.Value), cmp.Compare(b.At, a.At), bytes.Compare(a.Conversation, b.Conversation))
+}
+
+// first returns the first conversations in the order of an answer. A measurement that counts in several groups is named once.
 func first(most int, all []*Counted) []*Counted {
-	slices.SortFunc(all, func(a, b *Counted) int {
-		return cmp.Or(cmp.Compare(b.Value, a.Value), cmp.Compare(b.At, a.At), bytes.Compare(a.Conversation, b.Conversation))
-	})
-	known := map[string]bool{}
-	all = slices.DeleteFunc(all, func(c *Counted) bool {
-		again := known[string(c.Conversation)]
-		known[string(c.Conversation)] = true
-		return again
-	})
+	slices.SortFunc(all, compareCounted)
+	all = slices.CompactFunc(all, func(a, b *Counted) bool { return compareCounted(a, b) == 0 })
 	return all[:min(most, len(all))]
 }
 

@@ -196,8 +196,7 @@ func (e *Env) figures(ctx context.Context, maker id.ID, names []string, now time
 		ok.Queues = append(ok.Queues, protocol.DisplayQueue{Name: row.Name, Waiting: row.Waiting, OldestSince: row.OldestSince, ReplyMS: row.ReplyMS, Accepting: row.Accepting,
 			Closed: !c.Hours(q, zone.OrUTC).OpenAt(now)})
 	}
-	y, m, day := now.In(zone.OrUTC(c.Settings.GetZone())).Date()
-	midnight := time.Date(y, m, day, 0, 0, 0, 0, zone.OrUTC(c.Settings.GetZone()))
+	midnight := report.DayStart(now, zone.OrUTC(c.Settings.GetZone()))
 	for _, of := range []struct {
 		metric string
 		since  time.Time

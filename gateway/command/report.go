@@ -2,6 +2,8 @@ package command
 
 import (
 	"context"
+	"encoding/base64"
+	"encoding/binary"
 	"time"
 
 	"parley/engine/centre"
@@ -19,14 +21,16 @@ var Groups = map[string]report.By{
 
 var units = map[report.Unit]string{report.Count: "count", report.Duration: "duration", report.Share: "share", report.Messages: "messages"}
 
-// maxCounted is how many conversations a report names at most.
+// maxCounted is how many conversations an answer names at most.
 const maxCounted = 50
 
 // reportOn returns one figure of the queues that a supervisor sees.
 func reportOn(ctx context.Context, x *Exec, b *protocol.Report) (*protocol.ReportOK, *protocol.Error) {
 	var counted []*report.Counted
 	ok, bad := Count(b, x.Backend.Config(), x.Now(), func(q *report.Query) (*report.Answer, bool) {
-		q.Viewer = x.Caller.ID.Bytes()
+		if q.Viewer = x.Caller.ID.Bytes(); q.Conversations > 0 {
+			q.Conversations++ // one more shows that others follow
+		}
 		a, partial := x.Backend.Report(ctx, q)
 		counted = a.Conversations
 		return a, partial
@@ -34,11 +38,15 @@ func reportOn(ctx context.Context, x *Exec, b *protocol.Report) (*protocol.Repor
 	if bad != nil {
 		return nil, bad
 	}
+	if len(counted) > b.Conversations {
+		counted = counted[:b.Conversations]
+		ok.Next = nextCounted(counted[len(counted)-1])
+	}
 	for _, c := range counted {
 		// A conversation may have moved to a queue that the caller does not see. A deleted one is listed only among the deleted ones.
 		conv := id.FromBytes(c.Conversation)
 		if v, err := x.view(ctx, conv); err == nil && v.DeletedAt == 0 {
-			one := protocol.ReportConversation{Conv: id.Format(id.Conversation, conv), Number: v.Number, Name: conversation.Customer(v).Name, At: c.At}
+			one := protocol.ReportConversation{Conv: id.Format(id.Conversation, conv), Number: v.Number, Name: conversation.Customer(v).Name, At: c.At, Abandoned: c.Abandoned}
 			if report.Find(b.Metric).Unit == report.Messages {
 				one.Messages = c.Value
 			} else {
@@ -48,6 +56,21 @@ func reportOn(ctx context.Context, x *Exec, b *protocol.Report) (*protocol.Repor
 		}
 	}
 	return ok, nil
+}
+
+// nextCounted encodes the conversation behind which the next page begins.
+func nextCounted(c *report.Counted) string {
+	b := binary.BigEndian.AppendUint64(binary.BigEndian.AppendUint64(nil, uint64(c.Value)), uint64(c.At))
+	return base64.RawURLEncoding.EncodeToString(append(b, c.Conversation...))
+}
+
+// readNextCounted returns nil if the text is not from nextCounted.
+func readNextCounted(text string) *report.Counted {
+	b, err := base64.RawURLEncoding.DecodeString(text)
+	if err != nil || len(b) != 8+8+16 {
+		return nil
+	}
+	return &report.Counted{Value: int64(binary.BigEndian.Uint64(b)), At: int64(binary.BigEndian.Uint64(b[8:])), Conversation: b[16:]}
 }
 
 // Count makes a report of what count returns for its query. partial is as in backend.Backend.
@@ -93,7 +116,7 @@ func tooManyRows(n int) *protocol.Error {
 func reportQuery(b *protocol.Report, at *time.Location) (*report.Query, *protocol.Error) {
 	r := listReader{}
 	q := &report.Query{Metric: b.Metric, By: word(&r.reader, "by", b.By, Groups), Queue: r.filter(id.Queue, "queue", b.Queue), Agent: r.filter(id.Agent, "agent", b.Agent), Within: b.WithinMS,
-		Short: b.ShortMS, BusinessHours: b.BusinessHours, Key: b.Key, Conversations: uint32(min(max(b.Conversations, 0), maxCounted))}
+		Short: b.ShortMS, BusinessHours: b.BusinessHours, Key: b.Key, Conversations: uint32(min(max(b.Conversations, 0), maxCounted)), Missed: b.Missed, After: readNextCounted(b.After)}
 	metric := report.Find(b.Metric)
 	switch {
 	case metric == nil:
@@ -114,6 +137,10 @@ func reportQuery(b *protocol.Report, at *time.Location) (*report.Query, *protoco
 		r.fail("key")
 	case b.Conversations < 0 || b.Conversations > maxCounted:
 		r.fail("conversations")
+	case b.Missed && !metric.HasTarget():
+		r.fail("missed")
+	case b.After != "" && q.After == nil:
+		r.fail("after")
 	}
 	if !report.HasInterval(b.Interval) || q.By == report.By_HOUR && b.Interval != "" {
 		r.fail("interval")

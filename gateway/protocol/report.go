@@ -16,6 +16,8 @@ type Report struct {
 
 	Key           *string `json:"key,omitempty" doc:"with by: only this group; empty: what belongs to none"`
 	Conversations int     `json:"conversations,omitempty" doc:"0 to 50: name so many of the counted conversations too"`
+	Missed        bool    `json:"missed,omitempty" doc:"of service_level and satisfaction: name the conversations that are in of and not in count instead"`
+	After         string  `json:"after,omitempty" doc:"next of the answer before: name the conversations that follow"`
 }
 
 // ReportOK is the answer to report.
@@ -24,7 +26,8 @@ type ReportOK struct {
 	Rows       []ReportRow      `json:"rows" doc:"by time; with by, only groups that have something to count"`
 	Partial    bool             `json:"partial,omitempty" doc:"part of the cluster did not answer, so figures may be too low"`
 
-	Conversations []ReportConversation `json:"conversations,omitempty" doc:"longest durations first, then newest; without those that were deleted or that one may not read any more"`
+	Conversations []ReportConversation `json:"conversations,omitempty" doc:"longest durations first, then newest; once for each time that one is counted; without those that were deleted or that one may not read any more"`
+	Next          string               `json:"next,omitempty" doc:"left out: no conversations follow"`
 }
 
 // ReportConversation is a conversation that a report counts.
@@ -33,9 +36,10 @@ type ReportConversation struct {
 	Number uint64 `json:"number"`
 	Name   string `json:"name" doc:"of the customer; empty if anonymous"`
 	At     int64  `json:"at" doc:"when it was counted"`
-	TookMS int64  `json:"took_ms,omitempty" doc:"of a duration"`
+	TookMS int64  `json:"took_ms,omitempty" doc:"of a duration; the wait of a chat that missed the service level"`
 
-	Messages int64 `json:"messages,omitempty" doc:"of the figure messages"`
+	Messages  int64 `json:"messages,omitempty" doc:"of the figure messages"`
+	Abandoned bool  `json:"abandoned,omitempty" doc:"it missed the service level because it ended without an agent"`
 }
 
 // ReportDefinition says what the rows count.

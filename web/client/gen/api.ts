@@ -5239,6 +5239,8 @@ export interface components {
             snooze_over?: boolean;
         };
         Report: {
+            /** @description next of the answer before: name the conversations that follow */
+            after?: string;
             agent?: string;
             /** @description of durations and service_level: only the time within the present business hours of the queue counts */
             business_hours?: boolean;
@@ -5261,6 +5263,8 @@ export interface components {
             key?: string;
             /** @enum {string} */
             metric: "volume" | "waiting" | "service_level" | "abandoned" | "first_response" | "handling" | "resolution" | "messages" | "reopened" | "transfers" | "satisfaction" | "deflected";
+            /** @description of service_level and satisfaction: name the conversations that are in of and not in count instead */
+            missed?: boolean;
             /** @description left out: all queues whose conversations one sees */
             queue?: string;
             /**
@@ -5285,6 +5289,8 @@ export interface components {
             within_ms?: number;
         };
         ReportConversation: {
+            /** @description it missed the service level because it ended without an agent */
+            abandoned?: boolean;
             /**
              * Format: int64
              * @description when it was counted
@@ -5302,7 +5308,7 @@ export interface components {
             number: number;
             /**
              * Format: int64
-             * @description of a duration
+             * @description of a duration; the wait of a chat that missed the service level
              */
             took_ms?: number;
         };
@@ -5316,9 +5322,11 @@ export interface components {
             zone: string;
         };
         ReportOK: {
-            /** @description longest durations first, then newest; without those that were deleted or that one may not read any more */
+            /** @description longest durations first, then newest; once for each time that one is counted; without those that were deleted or that one may not read any more */
             conversations?: components["schemas"]["ReportConversation"][];
             definition: components["schemas"]["ReportDefinition"];
+            /** @description left out: no conversations follow */
+            next?: string;
             /** @description part of the cluster did not answer, so figures may be too low */
             partial?: boolean;
             /** @description by time; with by, only groups that have something to count */
