@@ -4,12 +4,12 @@ import { queryOf } from './filters';
 
 const now = Date.parse('2026-12-20T23:30Z'); // the 21st in Berlin
 const attributes = [{ key: 'size', type: 'number' }, { key: 'paid', type: 'checkbox' }, { key: 'city', type: 'text' }] as Attribute[];
-const query = (search: string) => queryOf(new URLSearchParams(search), attributes, { now, today: 7, zone: 'Europe/Berlin' });
+const query = (search: string) => queryOf(new URLSearchParams(search), attributes, { now, zone: 'Europe/Berlin' });
 
 test.each([
   ['', {}],
   ['status=snoozed&queue=que_1&style=messaging', { status: 'snoozed', queue: 'que_1', style: 'messaging' }],
-  ['status=rated&of=mine', { rated_since: 7, mine: true }],
+  ['status=rated&of=mine', { rated_since: Date.parse('2026-12-20T23:00Z'), mine: true }],
   ['status=active&label=lbl_1&by=-idle', { ended: false, labels: ['lbl_1'], column: 'idle', descending: true }],
   ['attribute=size&value=42.5', { attributes: { size: 42.5 } }],
   ['attribute=paid&value=false', { attributes: { paid: false } }],

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { begins, behind, choiceOf, heightOf, newestFirst, queryOf, wholeOf } from './report';
+import { begins, behind, choiceOf, heightOf, newestFirst, openedOf, queryOf, rowId, todayOf, wholeOf } from './report';
 
 const iso = (at: number) => new Date(at).toISOString();
 const at = Date.parse('2026-12-20T23:30:00Z');
@@ -9,6 +9,17 @@ test('a day begins at midnight of the centre, also where the clocks skip it', ()
   expect(iso(begins('2026-03-29', 'Europe/Berlin'))).toBe('2026-03-28T23:00:00.000Z');
   expect(iso(begins('2026-03-30', 'Europe/Berlin'))).toBe('2026-03-29T22:00:00.000Z');
   expect(iso(begins('2026-04-24', 'Africa/Cairo'))).toBe('2026-04-23T22:00:00.000Z');
+});
+
+test('today is the day of the centre', () => {
+  expect(['Europe/Berlin', 'America/Los_Angeles'].map((zone) => iso(todayOf(at, zone)))).toEqual(['2026-12-20T23:00:00.000Z', '2026-12-20T08:00:00.000Z']);
+});
+
+test('an address names the open list, whatever a group is called', () => {
+  const query = { metric: 'waiting' as const, since: 0, until: 9 };
+  const row = { from: 3, count: 1, key: 'total' };
+  expect([rowId(query, row), rowId({ ...query, interval: 'day' }, row), rowId({ ...query, by: 'topic' }, row), rowId({ ...query, by: 'topic' }, { from: 3, count: 1 })]).toEqual(['total', '3', 'of.total', 'of.']);
+  expect(['', 'pages=3', 'pages=-1', 'pages=x'].map((s) => openedOf(new URLSearchParams(s)).pages)).toEqual([1, 3, 1, 1]);
 });
 
 test('periods are those of the centre’s clocks', () => {

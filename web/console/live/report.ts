@@ -22,7 +22,19 @@ export interface Report {
   definition: { metric: string; unit: 'count' | 'duration' | 'share' | 'messages'; zone: string };
   rows: ReportRow[];
   partial?: boolean;
-  conversations?: { conv: string; number: number; name: string; at: number; took_ms?: number; messages?: number }[];
+  conversations?: Counted[];
+  next?: string;
+}
+
+/** A conversation behind a figure. */
+export interface Counted {
+  conv: string;
+  number: number;
+  name: string;
+  at: number;
+  took_ms?: number;
+  messages?: number;
+  abandoned?: boolean;
 }
 
 export const METRICS = ['volume', 'waiting', 'service_level', 'abandoned', 'first_response', 'handling', 'resolution', 'messages', 'reopened', 'transfers', 'satisfaction', 'deflected', 'states'] as const;
@@ -77,6 +89,9 @@ export function begins(day: string, zone: string): number {
   for (let i = 0; i < 3; i++) at += midnight - Date.parse(`${wallTime(at, zone)}Z`);
   return wallTime(at, zone) < day ? at + 3_600_000 : at;
 }
+
+/** The moment at which the current day has begun in a time zone. */
+export const todayOf = (now: number, zone: string): number => begins(wallTime(now, zone).slice(0, 10), zone);
 
 /** First and last day of a period, by the clocks of the centre. */
 function daysOf(period: Period, today: string): [first: string, last: string] {
@@ -163,6 +178,25 @@ export function behind(query: Query, row: ReportRow, next: ReportRow | undefined
   const of = interval ? { since: row.from, until: next?.from ?? query.until } : { key: row.key ?? '' };
   return { ...rest, ...of, conversations: 50 };
 }
+
+/** The list of conversations that is open below a row. */
+export interface Opened {
+  /** As `rowId` returns it; empty: none is open. */
+  row: string;
+  /** It has the conversations that missed the target, instead of those that met it. */
+  missed: boolean;
+  pages: number;
+}
+
+export function openedOf(search: URLSearchParams): Opened {
+  return { row: search.get('open') ?? '', missed: search.has('missed'), pages: Math.max(1, Math.floor(Number(search.get('pages'))) || 1) };
+}
+
+/** The parameters of the address without an open list. */
+export const CLOSED = { open: '', missed: '', pages: '' } as const;
+
+/** Names a row in the address. Unlike its position, the name stays the same when other rows appear. */
+export const rowId = (query: Query, row: ReportRow): string => (query.interval ? String(row.from) : query.by ? `of.${row.key ?? ''}` : 'total');
 
 /** The number that a row is drawn by: a count, a share of 1, or a median in ms or messages. Undefined if there is nothing to compare. */
 export function heightOf({ count, of, median_ms: median = 0, messages }: ReportRow, unit: Report['definition']['unit']): number | undefined {

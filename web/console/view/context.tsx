@@ -28,7 +28,12 @@ export function useNow(every = 1_000): number {
   return useSyncExternalStore(ticks.subscribe, ticks.step);
 }
 
-/** Returns the start of the current day in the reader's time zone. */
+/** Returns the time zone of the centre, by which the days of figures, reports and filters begin. */
+export function useZone(): string {
+  return useLiveState((s) => s.centre?.zone) ?? 'UTC';
+}
+
+/** Returns the start of the current day in the reader's time zone. It is for one's own work; figures of the centre use `todayOf`. */
 export function useToday(): number {
   return new Date(useNow(60_000)).setHours(0, 0, 0, 0);
 }

@@ -9,7 +9,7 @@ import type { Attribute } from '../settings/model/config';
 import { type Key, t } from '../words/lists';
 import { leads } from './assign';
 import { Icon } from './bits';
-import { useLive, useLiveState, useNow, useToday } from './context';
+import { useLive, useLiveState, useNow, useZone } from './context';
 import { DayField } from './dayfield';
 import { useProperties } from './labels';
 import { usePhone } from './media-query';
@@ -34,11 +34,9 @@ const named = (of: typeof STATUSES) => of.map(([id, name]) => ({ id, name: t(nam
 const FURTHER = ['period', 'style', 'attribute'];
 const ALL = ['status', 'kind', 'queue', 'owner', 'label', ...FURTHER, 'by'];
 
-const useZone = () => useLiveState((s) => s.centre)?.zone ?? 'UTC';
-
 /** The query that the address stands for. */
 export function useQuery(search: URLSearchParams): ListQuery {
-  return queryOf(search, useProperties().attributes, { now: useNow(60_000), today: useToday(), zone: useZone() });
+  return queryOf(search, useProperties().attributes, { now: useNow(60_000), zone: useZone() });
 }
 
 /** The list of the agent's own conversations, of those that nobody has, or of all, each with its number. */

@@ -1,19 +1,19 @@
 import { Refusal } from '@parley/client';
 import { Fragment, type ReactNode, useEffect, useState } from 'react';
 import { Link, useSearchParams } from 'react-router';
-import { clock, moment } from '../format/clock';
+import { clock } from '../format/clock';
 import { csv, saveCsv } from '../format/csv';
 import { wallTime } from '../format/snooze';
-import { convPath } from '../live/buckets';
 import type { Live } from '../live/live';
-import { ALL_ABANDONED, behind, type Choice, choiceOf, heightOf, INTERVALS, LIMITS, METRICS, newestFirst, PERIODS, type Query, queryOf, type Report, type ReportRow, shortOf, shownOf, TIMED, wholeOf } from '../live/report';
+import { ALL_ABANDONED, behind, type Choice, choiceOf, CLOSED, heightOf, INTERVALS, LIMITS, METRICS, newestFirst, openedOf, PERIODS, type Query, queryOf, type Report, type ReportRow, rowId, shortOf, shownOf, TIMED, wholeOf } from '../live/report';
 import type { States } from '../live/states';
 import { refusal } from '../live/words';
 import { number, tag } from '../speech';
 import { list, t } from '../words/reports';
 import { Empty, Icon, Skeleton, UNKNOWN } from './bits';
-import { useLive, useLiveState, useToday } from './context';
+import { useLive, useLiveState, useNow, useZone } from './context';
 import { DayField } from './dayfield';
+import { Behind } from './reportbehind';
 import { saveStates, StatesOfAgents } from './states';
 import { Strips } from './strips';
 import { useChange } from './typed';
@@ -22,11 +22,9 @@ import './reports.css';
 /** One figure over time or by group, as a chart and as a table. What is chosen stands in the address. */
 export function Reports() {
   const live = useLive();
-  const centre = useLiveState((s) => s.centre);
-  const zone = centre?.zone ?? 'UTC';
-  useToday(); // draws again at midnight
+  const zone = useZone();
   const [search] = useSearchParams();
-  const choice = choiceOf(search, Date.now(), zone);
+  const choice = choiceOf(search, useNow(60_000), zone);
   const query = JSON.stringify(queryOf(choice, zone));
   const [answer, setAnswer] = useState<{ query: string; report?: Report; whole?: Report; why?: string } | null>(null);
   const [states, setStates] = useState<States>();
@@ -53,7 +51,7 @@ export function Reports() {
       </div>
       <Strips />
       <div className="rep" role="region" aria-label={t('reports')} tabIndex={0}>
-        <Choose choice={choice} set={set} />
+        <Choose choice={choice} set={(change) => set({ ...change, ...CLOSED })} />
         {ofAgents ? <StatesOfAgents choice={choice} zone={zone} got={setStates} whyNot={whyNot} /> : answer?.query !== query ? <Skeleton rows={4} height={60} /> : report ? <Figure key={query} report={report} whole={answer.whole?.rows[0]} choice={choice} query={JSON.parse(query) as Query} /> : <Empty icon="warn" title={answer.why!} />}
       </div>
     </>
@@ -121,7 +119,17 @@ const SPREAD = ['median', 'mean', 'p90', 'longest', 'count'] as const;
 const COLUMNS = { count: ['count'], share: ['share', 'count', 'of'], duration: SPREAD, messages: SPREAD } as const;
 type Column = (typeof COLUMNS)[keyof typeof COLUMNS][number];
 
-function cell(row: ReportRow, column: Column): string {
+/** The figures with a target. Their tables also count the conversations that missed it, and name both columns so. */
+const TARGETS: Partial<Record<Choice['metric'], { count: string; missed: string }>> = {
+  service_level: { count: 'inTime', missed: 'notInTime' },
+  satisfaction: { count: 'good', missed: 'notGood' },
+};
+const WITH_MISSED = ['share', 'count', 'missed', 'of'] as const;
+
+const missedOf = (row: ReportRow) => (row.of ?? 0) - row.count;
+
+function cell(row: ReportRow, column: Column | 'missed'): string {
+  if (column === 'missed') return number(missedOf(row));
   if (column === 'count') return number(row.count);
   if (column === 'of') return number(row.of ?? 0);
   if (column === 'share') return share(heightOf(row, 'share'));
@@ -130,8 +138,19 @@ function cell(row: ReportRow, column: Column): string {
 }
 
 function Figure({ report: { definition, rows, partial }, whole, choice, query }: { report: Report; whole: ReportRow | undefined; choice: Choice; query: Query }) {
-  const [open, setOpen] = useState<number | null>(null);
+  const opened = openedOf(useSearchParams()[0]);
+  const set = useChange();
   const { unit, zone } = definition;
+  const target = TARGETS[choice.metric];
+  const columns = target ? WITH_MISSED : COLUMNS[unit];
+  const heading = (c: Column | 'missed') => list('columnNames')[target && (c === 'count' || c === 'missed') ? target[c] : c]!;
+  const missed = opened.missed && target !== undefined;
+  const figure = (row: ReportRow, id: string, c: Column | 'missed') => {
+    const opens = c === 'missed' ? missedOf(row) > 0 : c === 'count' && row.count > 0 && choice.metric !== 'deflected';
+    if (!opens) return cell(row, c);
+    const open = opened.row === id && missed === (c === 'missed');
+    return <button type="button" className="rep-n" aria-expanded={open} onClick={() => set(open ? CLOSED : { ...CLOSED, open: id, missed: c === 'missed' ? '1' : '' })}>{cell(row, c)}</button>;
+  };
   const names = rows.map((row) => nameOf(row, choice, zone));
   const sum = (of: 'count' | 'of') => rows.reduce((all, row) => all + (row[of] ?? 0), 0);
   const timed = (INTERVALS as readonly string[]).includes(choice.by);
@@ -148,6 +167,7 @@ function Figure({ report: { definition, rows, partial }, whole, choice, query }:
         <h2>{list('figureNames')[choice.metric]}</h2>
         {whole && rows.length > 0 && <span className="total">{shownValue(whole, unit)}{COLUMNS[unit] === SPREAD && <small> {list('columnNames')['median']}</small>}</span>}
         <p>{list('figureMeans')[choice.metric]}</p>
+        {choice.metric === 'deflected' && <p>{t('solvedHasNoConversation')} <Link to="/settings/articles">{t('countsOfArticles')}</Link></p>}
         {differs && <p>{t('totalFromQueue')}</p>}
         <p className="meta">{t('zoneOfReport', { zone })}{partial && ` ${t('partialReport')}`}</p>
         {!grouped && rows.length > 1 && sum('count') > 0 && <Bars rows={rows} names={names} unit={unit} highest={highest} timed={timed} />}
@@ -155,51 +175,33 @@ function Figure({ report: { definition, rows, partial }, whole, choice, query }:
       {rows.length === 0 || sum('count') + sum('of') === 0 ? <Empty icon="chart" title={t('nothingCounted')} /> : (
         <section className="card rep-table" aria-label={list('figureNames')[choice.metric]} tabIndex={0}>
           <table className="tbl blocks">
-            <thead><tr><th>{list('groupNames')[choice.by]}</th>{COLUMNS[unit].map((c) => <th key={c} className="r">{list('columnNames')[c]}</th>)}{grouped && <th aria-hidden="true" />}</tr></thead>
+            <thead><tr><th>{list('groupNames')[choice.by]}</th>{columns.map((c) => <th key={c} className="r">{heading(c)}</th>)}{grouped && <th aria-hidden="true" />}</tr></thead>
             <tbody>
-              {shown.map(({ row, i, name, next, of }) => (
-                <Fragment key={i}>
-                  <tr className={i < 0 ? 'whole' : undefined}>
-                    <td><bdi>{name}</bdi>{timed && i >= 0 && row.incomplete && <> <span className="chip">{t('notOver')}</span></>}</td>
-                    {COLUMNS[unit].map((c) => (
-                      <td key={c} className="r num" data-of={list('columnNames')[c]}>
-                        {c === 'count' && row.count > 0 && choice.metric !== 'deflected' ? <button type="button" className="rep-n" aria-expanded={open === i} onClick={() => setOpen(open === i ? null : i)}>{cell(row, c)}</button> : cell(row, c)}
-                      </td>
-                    ))}
-                    {grouped && <td aria-hidden="true">{i >= 0 && <span className="rep-share"><i style={{ width: `${(100 * (heightOf(row, unit) ?? 0)) / (highest || 1)}%` }} /></span>}</td>}
-                  </tr>
-                  {open === i && <tr><td colSpan={COLUMNS[unit].length + (grouped ? 2 : 1)}><Behind body={JSON.stringify(behind(of, row, next))} all={row.count} /></td></tr>}
-                </Fragment>
-              ))}
+              {shown.map(({ row, i, name, next, of }) => {
+                const id = rowId(of, row);
+                const body = opened.row === id && choice.metric !== 'deflected' && JSON.stringify({ ...behind(of, row, next), ...(missed && { missed }) });
+                return (
+                  <Fragment key={id}>
+                    <tr className={i < 0 ? 'whole' : undefined}>
+                      <td><bdi>{name}</bdi>{timed && i >= 0 && row.incomplete && <> <span className="chip">{t('notOver')}</span></>}</td>
+                      {columns.map((c) => <td key={c} className="r num" data-of={heading(c)}>{figure(row, id, c)}</td>)}
+                      {grouped && <td aria-hidden="true">{i >= 0 && <span className="rep-share"><i style={{ width: `${(100 * (heightOf(row, unit) ?? 0)) / (highest || 1)}%` }} /></span>}</td>}
+                    </tr>
+                    {body && (
+                      <tr>
+                        <td colSpan={columns.length + (grouped ? 2 : 1)}>
+                          <Behind key={body} body={body} title={target && heading(missed ? 'missed' : 'count')} all={missed ? missedOf(row) : row.count} zone={zone} pages={opened.pages} show={(pages) => set({ pages: String(pages) })} whyNot={whyNot} />
+                        </td>
+                      </tr>
+                    )}
+                  </Fragment>
+                );
+              })}
             </tbody>
           </table>
         </section>
       )}
     </>
-  );
-}
-
-/** The conversations behind a figure: the longest first, then the newest. */
-function Behind({ body, all }: { body: string; all: number }) {
-  const live = useLive();
-  const [found, setFound] = useState<NonNullable<Report['conversations']> | null>(null);
-  const [why, setWhy] = useState('');
-  useEffect(() => {
-    let outdated = false;
-    (live.connection.request('report', JSON.parse(body) as object) as Promise<unknown>).then((a) => outdated || setFound((a as Report).conversations ?? []), (error: unknown) => outdated || setWhy(whyNot(error)));
-    return () => {
-      outdated = true;
-    };
-  }, [live, body]);
-  if (why) return <p className="t-bad" role="alert">{why}</p>;
-  if (!found) return <Skeleton rows={1} height={24} />;
-  return (
-    <ul className="rep-behind">
-      {found.map((c) => (
-        <li key={c.conv}><Link to={convPath(c.number, undefined, undefined, c.conv)}>#{c.number} <bdi>{c.name || t('anonymous')}</bdi></Link> <span className="meta num">{c.took_ms ? `${clock(c.took_ms)}, ` : ''}{c.messages ? `${t('messagesOfOne', { n: number(c.messages) })}, ` : ''}{moment(c.at)}</span></li>
-      ))}
-      {found.length < all && <li className="meta">{t('ofMost', { n: number(found.length), most: number(all) })}</li>}
-    </ul>
   );
 }
 

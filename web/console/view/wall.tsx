@@ -4,6 +4,7 @@ import { Link, useSearchParams } from 'react-router';
 import { clock } from '../format/clock';
 import { type AgentView, presenceGlyph, presenceWord, stands, unattendable } from '../live/me';
 import { byNeed, inHand, isLate, oldTicket, type Ratings, satisfaction, serviceLevel, type Totals, totals } from '../live/needs';
+import type { Metric } from '../live/report';
 import { tag } from '../speech';
 import { count, t } from '../words/wall';
 import { useAim } from './aim';
@@ -15,7 +16,7 @@ import { SetState } from './statelater';
 import { Strips } from './strips';
 import { useFull } from './wallfull';
 import { Needs } from './wallneeds';
-import { BadRatings, RATED_TODAY, useRatings } from './wallratings';
+import { BadRatings, useRatings } from './wallratings';
 import { MARK, Queues, type Tone, WORD } from './wallqueues';
 import { type ServiceLevel, useServiceLevel } from './wallservice';
 import { useLateSound } from './wallsound';
@@ -115,18 +116,19 @@ function Figures({ sums, ratings, service, agents, team, now }: { sums: Totals; 
   // Lists and reports are of one queue or of all. The sums of several queues open nothing: the rows of the queues do.
   const [only, ...more] = team?.queues ?? [];
   const ofTeam = (all: string, one = `${all}&queue=${only}`) => (!team ? all : more.length === 0 ? one : undefined);
+  const reportOfToday = (figure: Metric) => ofTeam(`/reports?figure=${figure}&period=today&by=queue`);
   const waitingList = ofTeam(`/queues/all?${then}`, `/queues/${only}?${then}`);
   return (
     <ul className={`card kpis ${tickets > 0 ? 'nine' : ''}`}>
       <Figure to={waitingList} name={t('statusWaiting')} value={String(waiting)} tone={late > 0 ? 'bad' : ''} words={attendable === 0 ? none : late > 0 ? count('queuesBeyond', late) : t('allWithin')} />
       <Figure to={oldest ? `/queues/${oldest.id}?n=${oldest.waiting}&at=${Math.floor(now / 1000) * 1000}` : ofTeam('/queues/all', `/queues/${only}`)} name={t('waitLongest')} value={oldest ? clock(wait) : t('noneNow')} tone={oldest ? lateness(wait, oldest.reply_ms) : ''} words={oldest?.name ?? none} />
       {tickets > 0 && <Figure to={ofTeam('/all?kind=ticket&status=new')} name={t('waitingTickets')} value={String(tickets)} tone={old ? 'warn' : ''} words={oldestTicket ? t('oldestTicket', { time: clock(now - oldestTicket.oldest_ticket!) }) : ''} />}
-      <Figure to={ofTeam('/reports?figure=service_level&period=today&by=queue')} name={t('serviceLevel')} value={percent(serviceLevel(service?.today))} tone="" words={service?.today.all ? t('lastHalfHour', { share: percent(serviceLevel(service.lately)) }) : t('noChatsYet')} caveat={late > 0 && service?.today.all ? t('lateNotCounted') : undefined} />
+      <Figure to={reportOfToday('service_level')} name={t('serviceLevel')} value={percent(serviceLevel(service?.today))} tone="" words={service?.today.all ? t('lastHalfHour', { share: percent(serviceLevel(service.lately)) }) : t('noChatsYet')} caveat={late > 0 && service?.today.all ? t('lateNotCounted') : undefined} />
       <Figure to={acceptingLink} name={t('accepting')} value={String(accepting)} of={t('ofHere', { here })} tone={attendable > 0 && accepting === 0 ? 'bad' : ''} words={others.map(([n, w]) => t(w, { n })).join(', ') || t('everybody')} />
       <Figure to={acceptingLink} name={t('freeSlots')} value={String(free)} of={t('ofN', { n: limit })} tone={attendable > 0 && free === 0 ? 'warn' : ''} words={free === 0 ? (limit === 0 ? t('nobodyAccepts') : t('allInUse')) : t('ofAccepting')} />
       <Figure to={team ? undefined : '/all?status=open'} name={t('inHand')} value={String(sums.inHand)} tone="" words={t('openNow')} />
       <Figure to={ofTeam('/all?status=abandoned')} name={t('abandoned')} value={String(abandoned)} of={t('ofN', { n: abandoned + answered })} tone="" words={t('sinceBeginning')} />
-      <Figure to={ofTeam(RATED_TODAY)} name={t('satisfaction')} value={percent(satisfaction(ratings))} tone="" words={ratings?.all ? count('ratingsToday', ratings.all) : t('noRatings')} more={lastHour(ratings)} />
+      <Figure to={reportOfToday('satisfaction')} name={t('satisfaction')} value={percent(satisfaction(ratings))} tone="" words={ratings?.all ? count('ratingsToday', ratings.all) : t('noRatings')} more={lastHour(ratings)} />
     </ul>
   );
 }

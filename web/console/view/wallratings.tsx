@@ -2,10 +2,11 @@ import { useEffect, useState } from 'react';
 import { Link } from 'react-router';
 import { convPath } from '../live/buckets';
 import type { Live } from '../live/live';
-import type { ListQuery, ListRow } from '../live/listing';
+import type { ListRow } from '../live/listing';
 import { ratedBad, type Ratings } from '../live/needs';
+import { todayOf } from '../live/report';
 import { t } from '../words/wall';
-import { useLive, useLiveState, useNow, useToday } from './context';
+import { useLive, useLiveState, useNow, useZone } from './context';
 import { Line } from './wallneeds';
 import { shareOf } from './wallservice';
 import type { Team } from './wallteam';
@@ -15,31 +16,32 @@ const AGAIN_MS = 5_000;
 const LATELY_MS = 3_600_000;
 
 /** The list of the conversations that were rated today. */
-export const RATED_TODAY = '/all?status=rated';
+const RATED_TODAY = '/all?status=rated';
 
-/** Returns today's ratings of a team, or of all conversations that the reader may read; null until they are loaded. */
+/** Returns today's ratings of a team, or of all queues that the reader sees; null until they are loaded. */
 export function useRatings(team: Team | undefined): Ratings | null {
   const live = useLive();
   const online = useLiveState((s) => s.net.kind === 'online');
-  const today = useToday();
+  const zone = useZone();
   const now = useNow(AGAIN_MS);
   const [ratings, set] = useState<Ratings | null>(null);
   useEffect(() => {
     let outdated = false;
-    if (online) void load(live, today, now, team).then((r) => outdated || set(r), () => {});
+    if (online) void load(live, todayOf(now, zone), now, team).then((r) => outdated || set(r), () => {});
     return () => {
       outdated = true;
     };
-  }, [live, online, today, now, team]);
+  }, [live, online, zone, now, team]);
   return ratings;
 }
 
 async function load(live: Live, since: number, now: number, team: Team | undefined): Promise<Ratings> {
-  const list = (query: ListQuery, limit = 1) => live.connection.request('list', { ...query, rated_since: since, limit }) as Promise<{ rows: ListRow[]; total: number }>;
-  const [all, good, bad, lately] = await Promise.all([list({}), list({ score: 'good' }), list({ score: 'bad' }, 50), shareOf(live, 'satisfaction', now - LATELY_MS, now, team)]);
-  if (!team) return { all: all.total, good: good.total, bad: bad.rows, lately };
-  const rated = await shareOf(live, 'satisfaction', since, now, team);
-  return { all: rated.all, good: rated.within, bad: bad.rows.filter((r) => team.queues.has(r.queue.id)), lately };
+  const [day, lately, { rows }] = await Promise.all([
+    shareOf(live, 'satisfaction', since, now, team),
+    shareOf(live, 'satisfaction', now - LATELY_MS, now, team),
+    live.connection.request('list', { score: 'bad', rated_since: since, limit: 50 }) as Promise<{ rows: ListRow[] }>,
+  ]);
+  return { all: day.all, good: day.within, bad: rows.filter((r) => !team || team.queues.has(r.queue.id)), lately };
 }
 
 /** Today's bad ratings with their comments, the newest first. */
