@@ -63,6 +63,53 @@ test('figures with their definition, by time and by queue, and as a file', async
   await one.leave();
 });
 
+test('the conversations behind a figure come in pages, and Back returns to them', async () => {
+  const one = await place.open('/reports?by=queue', {
+    self: 'Ines',
+    before: async ({ begins, ids }) => {
+      for (let n = 0; n < 50; n++) await begins(`more${n}`, ids.shop, 'Hello', { name: `Customer ${n}` });
+    },
+  });
+  const { page } = one;
+  const table = page.getByRole('region', { name: 'Conversations' }).getByRole('table');
+  await table.getByRole('row', { name: /^Total/ }).getByRole('button', { name: '59' }).click();
+  await table.getByText('50 of 59').waitFor();
+  await table.getByRole('button', { name: 'Show more' }).click();
+  const oldest = table.getByRole('link', { name: /Lucía/ });
+  await oldest.click();
+  await page.waitForURL('**/c/*');
+  await page.goBack();
+  await oldest.and(page.locator(':focus')).waitFor();
+  const names = await table.getByRole('link').allTextContents();
+  assert.deepEqual([names.length, new Set(names).size, await table.getByRole('button', { name: 'Show more' }).count()], [59, 59, 0]);
+  await page.getByLabel('Figure').selectOption('Solved by articles');
+  await page.getByText('A solved question begins no conversation').waitFor();
+  assert.doesNotMatch(page.url(), /open=|pages=/);
+  await page.getByRole('link', { name: 'See which articles solved questions' }).click();
+  await page.getByRole('heading', { name: 'Articles' }).waitFor();
+  await one.leave();
+});
+
+test('the service level opens the chats that met it, and those that missed it', async () => {
+  const one = await place.open('/reports?figure=service_level&by=queue&within=20', { self: 'Ines', before: ({ customers, tomasz }) => customers.tomasz.call('end', { conv: tomasz }) });
+  const { page } = one;
+  const table = page.getByRole('region', { name: 'Service level' }).getByRole('table');
+  const [met, missed] = ['5', '2'].map((name) => table.getByRole('row', { name: /^Total/ }).getByRole('button', { name }));
+  await missed.click();
+  await table.getByRole('heading', { name: 'Late or abandoned' }).waitFor();
+  await table.getByRole('listitem').first().waitFor();
+  const [first, second, ...others] = await table.getByRole('listitem').allTextContents();
+  assert.match(first, /Tomasz.* abandoned after \d:\d\d, /);
+  assert.match(second, /Anna-Lena\D* \d:\d\d, /);
+  assert.deepEqual(others, []);
+  await accessible(one, 'the chats that missed the service level');
+  await met.click();
+  await table.getByRole('heading', { name: 'Within the limit' }).waitFor();
+  await until(async () => (await table.getByRole('listitem').count()) === 5, 'the five chats within the limit');
+  await narrow(one, 'the chats within the limit');
+  await one.leave();
+});
+
 test('what agents did, as bars over the day, with times and as a file', async () => {
   const one = await place.open('/reports?figure=states&period=today', { self: 'Ines' });
   const { page } = one;

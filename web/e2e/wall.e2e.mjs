@@ -11,6 +11,15 @@ before(async () => {
 });
 after(() => place.close());
 
+/** Moves the centre to a time zone in which it is about noon, so that the whole scene is of today. Returns when that day has begun. */
+async function atNoon({ centre }) {
+  const now = new Date(centre.now());
+  const ahead = 12 - now.getUTCHours();
+  const { settings } = await centre.config;
+  await centre.agents.Lindiwe.call('put_settings', { ...settings, zone: `Etc/GMT${ahead > 0 ? '-' : '+'}${Math.abs(ahead)}` }); // the sign of these names is the other way round
+  return now.setUTCHours(-ahead, 0, 0, 0);
+}
+
 test('conversations that need action: the longest wait first, taken over and assigned from there', async () => {
   const one = await place.open('/wall', { self: 'Ines', before: ({ centre }) => centre.put('queue', 'Sales', { reply_ms: 60_000 }) });
   const { page, line } = one;
@@ -58,7 +67,7 @@ test('a change of a queue loads one list again, and an agent who missed offers i
 });
 
 test('a bad rating appears with its comment, and satisfaction with the number of ratings', async () => {
-  const one = await place.open('/wall', { self: 'Ines' });
+  const one = await place.open('/wall', { self: 'Ines', before: atNoon });
   const { page, centre, customers, anna } = one;
   const figure = page.locator('.kpi', { hasText: 'Satisfaction' });
   await figure.getByText('1 rating today').waitFor();
@@ -72,6 +81,10 @@ test('a bad rating appears with its comment, and satisfaction with the number of
   await figure.getByText('last hour: 50% of 2').waitFor();
   await accessible(one, 'the wall with a bad rating');
   await figure.click();
+  await page.getByRole('region', { name: 'Satisfaction' }).getByRole('row', { name: 'Support 50% 1 1 2' }).getByRole('button').last().click();
+  await page.getByRole('region', { name: 'Satisfaction' }).getByRole('link', { name: /Anna-Lena/ }).waitFor();
+  await page.goBack();
+  await page.getByRole('link', { name: 'Bad ratings today' }).click();
   await page.getByRole('button', { name: 'Rated today' }).waitFor();
   const list = page.getByRole('region', { name: 'All conversations' });
   await list.getByRole('link', { name: /Anna-Lena.*Rated bad/ }).waitFor();
@@ -82,7 +95,7 @@ test('a bad rating appears with its comment, and satisfaction with the number of
 test('the service level, and a sound when a queue goes past its limit', async () => {
   const one = await place.open('/wall', {
     self: 'Ines',
-    before: ({ centre }) => centre.put('queue', 'Sales', { reply_ms: 3_600_000 }),
+    before: (s) => atNoon(s).then(() => s.centre.put('queue', 'Sales', { reply_ms: 3_600_000 })),
     init: () => {
       window.notes = [];
       const start = OscillatorNode.prototype.start;
@@ -105,6 +118,24 @@ test('the service level, and a sound when a queue goes past its limit', async ()
   if (process.env.SHOTS) await page.screenshot({ path: `${process.env.SHOTS}/wall-service.png` });
   await figure.click();
   await page.getByRole('region', { name: 'Service level' }).getByRole('table').waitFor();
+  await one.leave();
+});
+
+test('today begins at midnight of the centre, on the wall and in what it opens', async () => {
+  let midnight;
+  // No zone of whole hours has the midnight of this one.
+  const one = await place.open('/wall', { self: 'Ines', timezoneId: 'Asia/Kathmandu', before: async (s) => (midnight = await atNoon(s)) });
+  const { page, line } = one;
+  for (const [name, loaded] of [['Service level', /^last 30 min/], ['Satisfaction', '1 rating today']]) {
+    const figure = page.locator('.kpi', { hasText: name });
+    await figure.getByText(loaded).waitFor();
+    const share = await figure.locator('.v').textContent();
+    await figure.click();
+    assert.equal(await page.locator('.rep-figure .total').textContent(), share);
+    await page.goBack();
+  }
+  const asked = [...line.sent('report').map((q) => q.since), ...line.sent('list').flatMap((q) => q.rated_since ?? [])];
+  assert.deepEqual([...new Set(asked.filter((at) => at < one.centre.now() - 2 * 3_600_000))], [midnight], 'the later times are those of the last hour');
   await one.leave();
 });
 
