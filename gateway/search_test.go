@@ -74,11 +74,12 @@ func TestSearchFindsOtherSpellings(t *testing.T) {
 	withLists(t, func(r *rig) {
 		agent := r.as(command.Agent)
 		one := must[protocol.StartOK](t, r.call(visitor(1), "start", protocol.Start{Text: "Call +49 170 1234567 or (030) 555-0100 about order 497955-AIS", Name: "Łukasz O’Brien (East)", Email: "a-user+shop@my-shop.example"})).Conv
-		two := must[protocol.StartOK](t, r.call(visitor(2), "start", protocol.Start{Text: "It is +910000012345, Hauptstraße 5. Invoices 20417 and 31977", Name: "Søren"})).Conv
+		two := must[protocol.StartOK](t, r.call(visitor(2), "start", protocol.Start{Text: "It is +910000012345 2 parcels, or 0160 7654321 0151 2223334, Hauptstraße 5. Invoices 20417 and 31977", Name: "Søren"})).Conv
 		time.Sleep(indexed)
 		for query, want := range map[string]string{
 			"lukasz": one, "Łukasz": one, "o'brien": one, "O’Brien": one, "from:brien": one, "(East)": one, "a-user+shop@my-shop.example": one, "497955-AIS": one, "soren": two, "hauptstrasse": two,
 			"+491701234567": one, "0170 1234567 order": one, "+49 170 1234567": one, "1234567": one, "0171 1234567": "", "0305550100": one, "0000012345": two, "+91 00000 12345": two, "31977 20417": two,
+			"01607654321": two, "01512223334": two, "status:wait soren": two,
 		} {
 			if convs, _ := r.found(t, agent, query); strings.Join(convs, " ") != want {
 				t.Errorf("%s: found %v, want %q", query, convs, want)

@@ -40,7 +40,7 @@ type Options struct {
 const Name = "search"
 
 // format numbers the fields of documents and the way in which their terms are made. An index of another format is rebuilt.
-const format = 2
+const format = 3
 
 const (
 	// gatherFor is how long the feed gathers changes.

@@ -82,15 +82,28 @@ const lastSign analysis.TokenType = 100
 // phoneMark begins the term of a telephone number. No word begins so.
 const phoneMark = "+"
 
-// phonesOf returns the telephone numbers of a text, however they are written. The groups of their digits are words too.
+// maxPhone is the length in bytes of the longest telephone number with its signs. It bounds the terms of a long row of digits.
+const maxPhone = 32
+
+// phonesOf returns the telephone numbers of a text, however they are written. The groups of their digits are words too. A number may end
+// at any space, as in "0170 1234567 2 parcels", so each such beginning is a number as well.
 func phonesOf(text string) (all analysis.TokenStream) {
 	for at := 0; at < len(text); at++ {
 		if text[at] < '0' || text[at] > '9' {
 			continue
 		}
-		tail, length := spelling.Phone(text[at:])
-		if tail != "" {
-			all = append(all, &analysis.Token{Term: []byte(phoneMark + tail), Start: at, End: at + length})
+		add := func(s string) int {
+			tail, length := spelling.Phone(s)
+			if tail != "" {
+				all = append(all, &analysis.Token{Term: []byte(phoneMark + tail), Start: at, End: at + length})
+			}
+			return length
+		}
+		length := add(text[at:])
+		for end, r := range text[at : at+min(length, maxPhone)] {
+			if unicode.IsSpace(r) {
+				add(text[at : at+end])
+			}
 		}
 		at += length
 	}

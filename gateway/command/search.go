@@ -190,11 +190,11 @@ func (p *queryParser) add(t term) *protocol.Error {
 				c.Statuses = append(c.Statuses, s)
 			}
 		}
-		if strings.EqualFold(t.value, "waiting") { // what the console calls new
+		if strings.HasPrefix("waiting", strings.ToLower(t.value)) { // what the console calls new
 			c.Statuses = append(c.Statuses, conv.Status_NEW)
 		}
 		if len(c.Statuses) == 0 {
-			return wrongQuery("no_status", t.value, "The status %q is not known. It is new, open, pending, on_hold, snoozed, resolved or closed.", t.value)
+			return wrongQuery("no_status", t.value, "The status %q is not known. It is waiting, open, pending, on_hold, snoozed, resolved or closed.", t.value)
 		}
 	case "is":
 		kind, known := wire.KindOf(strings.ToLower(t.value))
