@@ -1,7 +1,9 @@
 package gateway_test
 
 import (
+	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -119,6 +121,42 @@ func TestAuditHasDeeds(t *testing.T) {
 			if len(log.Entries) != 1 || log.Entries[0].By.Name != "Sofia" || !says(log.Entries[0]) {
 				t.Errorf("%s: %+v", kind, log)
 			}
+		}
+	})
+}
+
+// What somebody does with the conversation of another agent, or with a waiting one, is noted. Work on one's own is not.
+func TestAuditHasInterventions(t *testing.T) {
+	withLists(t, func(r *rig) {
+		ana, sofia := r.as(command.Agent), r.as(command.Supervisor)
+		start := func(n byte) string {
+			return must[protocol.StartOK](t, r.call(visitor(n), "start", protocol.Start{Text: "Hello", Name: "Anna"})).Conv
+		}
+		one, two, three := start(1), start(2), start(3)
+		do := func(a answer) {
+			t.Helper()
+			must[protocol.Empty](t, a)
+			time.Sleep(2 * time.Second)
+			r.backend.Connect(gatewaytest.Ana) // no gateway keeps her session alive
+		}
+		r.backend.Connect(gatewaytest.Ana)
+		do(r.call(sofia, "assign", protocol.Assign{Conv: one, Agent: id.Format(id.Agent, gatewaytest.Ana)}))
+		do(r.call(sofia, "unassign", protocol.OfConv{Conv: one}))
+		do(r.call(sofia, "resolve", protocol.Resolve{Conv: one}))
+		do(r.call(ana, "pick", protocol.OfConv{Conv: two}))
+		do(r.call(sofia, "resolve", protocol.Resolve{Conv: two, AfterMS: 1000}))
+		do(r.call(ana, "pick", protocol.OfConv{Conv: three}))
+		do(r.call(sofia, "resolve", protocol.Resolve{Conv: three, AfterMS: 10_000}))
+		do(r.call(sofia, "reopen", protocol.OfConv{Conv: three}))
+		do(r.call(ana, "resolve", protocol.Resolve{Conv: three}))
+		name := func(n *protocol.Named) string { return cmp.Or(n, &protocol.Named{Name: "-"}).Name }
+		var got []string
+		for _, e := range must[protocol.AuditOK](t, r.call(r.as(command.Administrator), "audit", protocol.Audit{Kind: "intervention"})).Entries {
+			got = append(got, fmt.Sprintf("%s %s %s of %s to %s", e.By.Name, e.Did, e.Conv, name(e.Owner), name(e.To)))
+		}
+		want := []string{"Sofia resolved " + two + " of Ana to -", "Sofia resolved " + one + " of - to -", "Sofia transferred " + one + " of Ana to Support", "Sofia assigned " + one + " of - to Ana"}
+		if !slices.Equal(got, want) {
+			t.Errorf("got %q, want %q", got, want)
 		}
 	})
 }

@@ -96,8 +96,12 @@ func TestConversationsFollowASignedInCustomer(t *testing.T) {
 		if _, f := h.hello(protocol.Hello{Inbox: inbox, Secret: gatewaytest.Secret(203), Identity: identity(t, inbox, "u-1", 4)}); strings.Contains(string(f.OK), conv) {
 			t.Error("another customer sees the conversation")
 		}
-		if sofia := h.agent(2); !done[protocol.RowOK](sofia, "open", protocol.OfConv{Conv: conv}).Row.Verified {
+		sofia := h.agent(2)
+		if !done[protocol.RowOK](sofia, "open", protocol.OfConv{Conv: conv}).Row.Verified {
 			t.Error("agents do not see that the customer is verified")
+		}
+		if c := done[protocol.CardOK](sofia, "card", map[string]string{"contact": ok.Self.ID}).Contact; c.SiteID != "u-1842" {
+			t.Errorf("the card lacks the site's identifier: %+v", c)
 		}
 		done[protocol.Empty](other, "end", protocol.OfConv{Conv: conv})
 	})

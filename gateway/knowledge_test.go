@@ -109,3 +109,34 @@ func TestWhoReadArticlesKeepsThePlace(t *testing.T) {
 		}
 	})
 }
+
+// Of two editors who have read the same version, the second one is refused.
+func TestPutArticleExpectsAVersion(t *testing.T) {
+	bubble(t, func(t *testing.T) {
+		r := newRig(t)
+		boss := r.as(command.Supervisor)
+		put := func(article, expect, text string) answer {
+			return r.call(boss, "put_article", protocol.PutArticle{ID: article, Expect: expect, Article: protocol.Article{Title: "Invoices", Text: text}})
+		}
+		must[protocol.OfArticle](t, put("", "", "Another one"))
+		article := must[protocol.OfArticle](t, put("", "", "14 days")).Article
+		read := func() protocol.ArticleRow {
+			found := must[protocol.ArticlesOK](t, r.call(boss, "articles", protocol.FindArticles{Article: article})).Articles
+			if len(found) != 1 {
+				t.Fatalf("found %+v", found)
+			}
+			return found[0]
+		}
+		first := read().Version
+		must[protocol.OfArticle](t, put(article, first, "30 days"))
+		must[protocol.OfArticle](t, put(article, first, "30 days")) // replaces nothing
+		if a := put(article, first, "60 days"); !strings.Contains(string(a.body), `"article_changed"`) || read().Text != "30 days" {
+			t.Errorf("the second editor: %s", a.body)
+		}
+		if a := put("", first, "60 days"); !strings.Contains(string(a.body), `"expect"`) {
+			t.Errorf("a new article with a version: %s", a.body)
+		}
+		must[protocol.OfArticle](t, put(article, read().Version, "60 days"))
+		must[protocol.OfArticle](t, put(article, "", "90 days"))
+	})
+}

@@ -1,6 +1,7 @@
 package agent
 
 import (
+	"cmp"
 	"unicode/utf8"
 
 	"parley/engine/entity"
@@ -17,14 +18,14 @@ func validName(name string) bool {
 	return utf8.ValidString(name) && utf8.RuneCountInString(name) <= maxNamed
 }
 
-// noteDeed records what the agent did, for the audit log. Only a conversation knows that it was taken over.
+// noteDeed records what the agent did, for the audit log. Only a conversation knows that it was taken over, or that it was not the agent's own.
 func (m *Machine) noteDeed(c *agt.Deed, by event.Author, env *entity.Env) (entity.Outcome, error) {
 	switch {
 	case env.ClusterVersion < deedsSince:
 		return entity.Outcome{}, entity.ErrClusterVersion
 	case c.Body == nil || !validName(c.GetExported()+c.GetDisplayMade()+c.GetDisplayEnded()):
 		return entity.Outcome{}, entity.ErrInvalid
-	case c.GetTakenOver() != nil && by.Kind != event.Actor_ENTITY:
+	case cmp.Or(c.GetTakenOver(), c.GetResolved(), c.GetTransferred(), c.GetAssigned()) != nil && by.Kind != event.Actor_ENTITY:
 		return entity.Outcome{}, entity.ErrForbidden
 	}
 	o := m.begin(env)

@@ -3,6 +3,8 @@ package articles
 
 import (
 	"bytes"
+	"crypto/sha256"
+	"encoding/hex"
 	"fmt"
 	"maps"
 	"slices"
@@ -40,10 +42,11 @@ func Type() entity.Type {
 // article is an article in memory.
 type article struct {
 	*art.Article
-	counts art.Counts
-	title  string            // folded
-	text   string            // title and text, folded
-	words  map[string]weight // of title and text
+	counts  art.Counts
+	version string            // a hash of the fields
+	title   string            // folded
+	text    string            // title and text, folded
+	words   map[string]weight // of title and text
 }
 
 // State is the knowledge base. It implements entity.Machine; make it with New.
@@ -96,7 +99,13 @@ func (s *State) put(a *art.Article) {
 	known := s.at(id.FromBytes(a.Id))
 	known.Article, known.title, known.words = a, spelling.Search(a.Title), wordsOf(a)
 	known.text = known.title + "\n" + spelling.Search(a.Text)
+	known.version = versionOf(a)
 	s.found = nil
+}
+
+func versionOf(a *art.Article) string {
+	sum := sha256.Sum256(entity.EncodeRow(a))
+	return hex.EncodeToString(sum[:8])
 }
 
 // at returns the article with an id, and makes one for the first of its rows.

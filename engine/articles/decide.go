@@ -19,12 +19,15 @@ const (
 	maxText     = 20_000
 )
 
-// ErrTooMany refuses an article beyond MaxArticles.
-var ErrTooMany = entity.Refuse("too_many_articles", "there is no room for another article")
+// The refusals of the knowledge base.
+var (
+	ErrTooMany = entity.Refuse("too_many_articles", "there is no room for another article")
+	ErrChanged = entity.Refuse("article_changed", "the article has another version than the expected one")
+)
 
 // Decide handles a change, a search, and what gateways have counted. Gateways ask for customers, as the system.
 //
-// Errors: entity.ErrForbidden, entity.ErrInvalid (its detail is the field), entity.ErrUnknownEntity, entity.ErrClusterVersion, ErrTooMany.
+// Errors: entity.ErrForbidden, entity.ErrInvalid (its detail is the field), entity.ErrUnknownEntity, entity.ErrClusterVersion, ErrTooMany, ErrChanged.
 func (s *State) Decide(in entity.Input, env *entity.Env) (entity.Outcome, error) {
 	if in.Wake || in.Answered != nil {
 		return entity.Outcome{}, nil
@@ -60,7 +63,7 @@ func (s *State) Decide(in entity.Input, env *entity.Env) (entity.Outcome, error)
 	}
 	switch c := cmd.Body.(type) {
 	case *art.Command_Put:
-		return s.decidePut(c.Put.GetArticle(), env)
+		return s.decidePut(c.Put.GetArticle(), c.Put.GetExpect(), env)
 	case *art.Command_Remove:
 		if s.all[id.FromBytes(c.Remove.Id)] == nil {
 			return entity.Outcome{}, entity.ErrUnknownEntity
@@ -72,7 +75,7 @@ func (s *State) Decide(in entity.Input, env *entity.Env) (entity.Outcome, error)
 
 func emit(e *art.Event) entity.Outcome { return entity.Outcome{Events: []entity.New{{Body: e}}} }
 
-func (s *State) decidePut(a *art.Article, env *entity.Env) (entity.Outcome, error) {
+func (s *State) decidePut(a *art.Article, expect string, env *entity.Env) (entity.Outcome, error) {
 	a = &art.Article{Id: a.GetId(), Title: a.GetTitle(), Text: a.GetText(), Language: a.GetLanguage(), Inbox: a.GetInbox()}
 	if err := check(a, env); err != nil {
 		return entity.Outcome{}, err
@@ -83,6 +86,10 @@ func (s *State) decidePut(a *art.Article, env *entity.Env) (entity.Outcome, erro
 		return entity.Outcome{}, entity.ErrUnknownEntity
 	case old != nil && bytes.Equal(entity.EncodeRow(old.Article), entity.EncodeRow(a)):
 		return entity.Outcome{Reply: &art.Reply{Id: a.Id}}, nil
+	case old == nil && expect != "":
+		return entity.Outcome{}, entity.Invalid("expect")
+	case expect != "" && expect != old.version:
+		return entity.Outcome{}, ErrChanged
 	case env.ClusterVersion < 3:
 		return entity.Outcome{}, entity.ErrClusterVersion
 	case old == nil && len(s.all) >= MaxArticles:

@@ -22,7 +22,7 @@ const (
 )
 
 func (a *article) result() *art.Found {
-	return &art.Found{Article: a.Article, Suggested: a.counts.Suggested, Solved: a.counts.Solved, After: append([]byte(a.title+"\x00"), a.Id...)}
+	return &art.Found{Article: a.Article, Version: a.version, Suggested: a.counts.Suggested, Solved: a.counts.Solved, After: append([]byte(a.title+"\x00"), a.Id...)}
 }
 
 // find returns the articles that have all words of the query, in the order of their titles.

@@ -29,30 +29,32 @@ type EntryKind int32
 
 const (
 	EntryKind_ENTRY_KIND_UNSET EntryKind = 0
-	EntryKind_SETTINGS         EntryKind = 1 // the configuration, without what RIGHTS has
-	EntryKind_RIGHTS           EntryKind = 2 // agents: who there is, their roles, and which conversations they see
-	EntryKind_STATE            EntryKind = 3 // agents: when they were available
-	EntryKind_EXPORT           EntryKind = 4 // a list, a report or settings were saved as a file
-	EntryKind_OBSERVED         EntryKind = 5 // somebody opened the conversation of somebody else
-	EntryKind_TAKE_OVER        EntryKind = 6 // somebody took the conversation of somebody else
-	EntryKind_REMOVAL          EntryKind = 7 // somebody deleted, restored or erased a conversation, or erased a customer
-	EntryKind_DISPLAY          EntryKind = 8 // somebody made or ended a link for wall displays
-	EntryKind_CONTENT          EntryKind = 9 // somebody created, changed or deleted an article, a shared view or a shared canned response
+	EntryKind_SETTINGS         EntryKind = 1  // the configuration, without what RIGHTS has
+	EntryKind_RIGHTS           EntryKind = 2  // agents: who there is, their roles, and which conversations they see
+	EntryKind_STATE            EntryKind = 3  // agents: when they were available
+	EntryKind_EXPORT           EntryKind = 4  // a list, a report or settings were saved as a file
+	EntryKind_OBSERVED         EntryKind = 5  // somebody opened the conversation of somebody else
+	EntryKind_TAKE_OVER        EntryKind = 6  // somebody took the conversation of somebody else
+	EntryKind_REMOVAL          EntryKind = 7  // somebody deleted, restored or erased a conversation, or erased a customer
+	EntryKind_DISPLAY          EntryKind = 8  // somebody made or ended a link for wall displays
+	EntryKind_CONTENT          EntryKind = 9  // somebody created, changed or deleted an article, a shared view or a shared canned response
+	EntryKind_INTERVENTION     EntryKind = 10 // somebody resolved, transferred or assigned a conversation that was not theirs
 )
 
 // Enum value maps for EntryKind.
 var (
 	EntryKind_name = map[int32]string{
-		0: "ENTRY_KIND_UNSET",
-		1: "SETTINGS",
-		2: "RIGHTS",
-		3: "STATE",
-		4: "EXPORT",
-		5: "OBSERVED",
-		6: "TAKE_OVER",
-		7: "REMOVAL",
-		8: "DISPLAY",
-		9: "CONTENT",
+		0:  "ENTRY_KIND_UNSET",
+		1:  "SETTINGS",
+		2:  "RIGHTS",
+		3:  "STATE",
+		4:  "EXPORT",
+		5:  "OBSERVED",
+		6:  "TAKE_OVER",
+		7:  "REMOVAL",
+		8:  "DISPLAY",
+		9:  "CONTENT",
+		10: "INTERVENTION",
 	}
 	EntryKind_value = map[string]int32{
 		"ENTRY_KIND_UNSET": 0,
@@ -65,6 +67,7 @@ var (
 		"REMOVAL":          7,
 		"DISPLAY":          8,
 		"CONTENT":          9,
+		"INTERVENTION":     10,
 	}
 )
 
@@ -211,7 +214,7 @@ type Entry struct {
 	After         *cfg.Event             `protobuf:"bytes,7,opt,name=after,proto3" json:"after,omitempty"`
 	Secrets       []string               `protobuf:"bytes,8,rep,name=secrets,proto3" json:"secrets,omitempty"`  // those that were changed
 	State         *State                 `protobuf:"bytes,9,opt,name=state,proto3" json:"state,omitempty"`      // STATE: of the entity, an agent
-	Deed          *agt.Deed              `protobuf:"bytes,10,opt,name=deed,proto3" json:"deed,omitempty"`       // EXPORT to DISPLAY
+	Deed          *agt.Deed              `protobuf:"bytes,10,opt,name=deed,proto3" json:"deed,omitempty"`       // EXPORT to DISPLAY, and INTERVENTION
 	Content       *Content               `protobuf:"bytes,11,opt,name=content,proto3" json:"content,omitempty"` // CONTENT
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -826,7 +829,7 @@ const file_engine_audit_audit_proto_rawDesc = "" +
 	"\x06shards\x18\x02 \x03(\rR\x06shards\"P\n" +
 	"\vAgentStates\x12\x14\n" +
 	"\x05agent\x18\x01 \x01(\fR\x05agent\x12+\n" +
-	"\x06states\x18\x02 \x03(\v2\x13.parley.audit.StateR\x06states*\x96\x01\n" +
+	"\x06states\x18\x02 \x03(\v2\x13.parley.audit.StateR\x06states*\xa8\x01\n" +
 	"\tEntryKind\x12\x14\n" +
 	"\x10ENTRY_KIND_UNSET\x10\x00\x12\f\n" +
 	"\bSETTINGS\x10\x01\x12\n" +
@@ -839,7 +842,9 @@ const file_engine_audit_audit_proto_rawDesc = "" +
 	"\tTAKE_OVER\x10\x06\x12\v\n" +
 	"\aREMOVAL\x10\a\x12\v\n" +
 	"\aDISPLAY\x10\b\x12\v\n" +
-	"\aCONTENT\x10\tB\x15Z\x13parley/engine/auditb\x06proto3"
+	"\aCONTENT\x10\t\x12\x10\n" +
+	"\fINTERVENTION\x10\n" +
+	"B\x15Z\x13parley/engine/auditb\x06proto3"
 
 var (
 	file_engine_audit_audit_proto_rawDescOnce sync.Once

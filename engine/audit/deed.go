@@ -18,6 +18,8 @@ func DeedNoted(e *event.Event, agent id.ID) *Entry {
 		kind = EntryKind_OBSERVED
 	case *agt.Deed_TakenOver:
 		kind = EntryKind_TAKE_OVER
+	case *agt.Deed_Resolved, *agt.Deed_Transferred, *agt.Deed_Assigned:
+		kind = EntryKind_INTERVENTION
 	case *agt.Deed_Deleted, *agt.Deed_Restored, *agt.Deed_Erased, *agt.Deed_ErasedContact:
 		kind = EntryKind_REMOVAL
 	case *agt.Deed_DisplayMade, *agt.Deed_DisplayEnded:

@@ -2,6 +2,7 @@ package contact
 
 import (
 	"bytes"
+	"cmp"
 	"slices"
 	"time"
 
@@ -44,9 +45,13 @@ func (s *State) signIn(c *ctc.SignIn, in entity.Input, env *entity.Env) (entity.
 	if email != "" && !s.emailProven {
 		newEmail = email
 	}
+	var newSiteID string
+	if c.SiteId != s.siteID {
+		newSiteID = c.SiteId
+	}
 	out := wrote(&ctc.Event{Body: &ctc.Event_SignedIn{SignedIn: &ctc.SignedIn{
 		Browser: &ctc.Browser{Id: c.Browser, Token: c.Token, TokenUntil: c.TokenUntil, Until: now + c.ValidMs}, Name: newName, Email: newEmail,
-		Device: c.Device, Network: c.Network,
+		SiteId: newSiteID, Device: c.Device, Network: c.Network,
 	}}})
 	link(&out, newEmail, env)
 	return out, nil
@@ -55,7 +60,7 @@ func (s *State) signIn(c *ctc.SignIn, in entity.Input, env *entity.Env) (entity.
 // applySignedIn adds the browser, and removes those whose sign-in has ended. A browser signs in with a new token on every page. Its earlier
 // tokens stay until they expire, without a sign-in of their own, because otherwise another browser could use them.
 func (s *State) applySignedIn(e *ctc.SignedIn, at int64) {
-	s.verified = true
+	s.verified, s.siteID = true, cmp.Or(e.SiteId, s.siteID)
 	s.rename(e.Name, e.Email)
 	s.emailProven = s.emailProven || e.Email != ""
 	s.cameFrom(e.Device, e.Network)

@@ -35,6 +35,7 @@ type State struct {
 	attributes    []*centre.Value // sorted by key; values are replaced, never changed
 	conversations []*ctc.Line     // by start, then id; entries are replaced, never changed
 	verified      bool            // the site has signed who the customer is
+	siteID        string          // the site's identifier of a verified customer
 	emailProven   bool
 	browsers      []*ctc.Browser // signed in as the customer, oldest first; entries are never changed
 	joined        id.ID          // the card that has taken this one over
@@ -238,7 +239,7 @@ func (s *State) LoadRow(rest, value []byte, _ bool) error {
 // Head encodes everything except the conversations.
 func (s *State) Head() []byte {
 	m := &ctc.State{Name: s.name, Email: s.email, Since: s.since, MaybeSame: id.ListBytes(s.same), Labels: id.ListBytes(s.labels), Attributes: s.attributes,
-		Verified: s.verified, EmailProven: s.emailProven, Browsers: s.browsers, Joined: s.joined.Bytes(),
+		Verified: s.verified, SiteId: s.siteID, EmailProven: s.emailProven, Browsers: s.browsers, Joined: s.joined.Bytes(),
 		Device: s.device, Network: s.network, Merged: s.merged, Into: s.into, ErasedAt: s.erasedAt}
 	m.ProtoReflect().SetUnknown(s.unknown)
 	return entity.EncodeRow(m)
@@ -252,7 +253,7 @@ func (s *State) LoadHead(head []byte) error {
 	}
 	s.name, s.email, s.since, s.same = m.Name, m.Email, m.Since, id.ListFromBytes(m.MaybeSame)
 	s.labels, s.attributes = id.ListFromBytes(m.Labels), m.Attributes
-	s.verified, s.emailProven, s.browsers, s.joined = m.Verified, m.EmailProven, m.Browsers, id.FromBytes(m.Joined)
+	s.verified, s.siteID, s.emailProven, s.browsers, s.joined = m.Verified, m.SiteId, m.EmailProven, m.Browsers, id.FromBytes(m.Joined)
 	s.device, s.network, s.merged, s.into, s.erasedAt = m.Device, m.Network, m.Merged, m.Into, m.ErasedAt
 	s.unknown = m.ProtoReflect().GetUnknown()
 	return nil
@@ -263,7 +264,7 @@ func (s *State) View() *ctc.View {
 	return &ctc.View{
 		Name: s.name, Email: s.email, Conversations: slices.Clone(s.conversations), Since: s.since,
 		MaybeSame: id.ListBytes(s.same), Labels: id.ListBytes(s.labels), Attributes: s.attributes,
-		Verified: s.verified, EmailProven: s.emailProven, Browsers: s.browsers, Joined: s.joined.Bytes(),
+		Verified: s.verified, SiteId: s.siteID, EmailProven: s.emailProven, Browsers: s.browsers, Joined: s.joined.Bytes(),
 		Device: s.device, Network: s.network, Merged: s.merged, Into: s.into, ErasedAt: s.erasedAt,
 	}
 }

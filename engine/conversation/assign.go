@@ -37,9 +37,12 @@ func (d *draft) assign(who *centre.Agent, c *conv.Assign) error {
 		d.out.Reply = &conv.Reply{Agent: target.Bytes()}
 		return nil
 	case d.status == conv.Status_RESOLVED || d.parked():
-		had, a := d.assignee(), &conv.Assigned{Agent: c.Agent, How: conv.How_BY_HAND, By: me.Bytes()}
+		had, own := d.assignee(), d.lastAgent == me
+		a := &conv.Assigned{Agent: c.Agent, How: conv.How_BY_HAND, By: me.Bytes()}
 		d.emit(&conv.Event{Body: &conv.Event_Assigned{Assigned: a}})
-		d.noteTakeOver(a, had)
+		if !own {
+			d.noteAssigned(me, target, had)
+		}
 		d.answer()
 		return nil
 	}
@@ -50,9 +53,24 @@ func (d *draft) assign(who *centre.Agent, c *conv.Assign) error {
 	if d.route == conv.Route_OFFERED && d.offeredTo == target && d.now() < d.offerUntil {
 		d.take(how, by) // the agent has an open offer, so the capacity is reserved
 		d.answer()
+		d.noteAssigned(by, target, id.ID{})
 		return nil
 	}
 	return d.ask(target, by, how, d.mayForce(who, c.Forced) || !d.serves(target))
+}
+
+// checkOwner refuses a command with a condition if an agent has the conversation whom the sender does not expect. One that nobody has
+// passes, because the command takes it from nobody.
+//
+// Errors: ErrOwnerChanged with who has it.
+func (d *draft) checkOwner(expected *conv.ExpectOwner) error {
+	if expected == nil {
+		return nil
+	}
+	if owner := d.assignee(); !owner.IsZero() && owner != idOf(expected.Agent) {
+		return ErrOwnerChanged.With(&conv.Reply{Agent: owner.Bytes()})
+	}
+	return nil
 }
 
 // mayAssign allows the owner and supervisors to assign a conversation that has an owner, and every member one that has none.
@@ -149,6 +167,7 @@ func (d *draft) giveTo(queue id.ID) {
 		w.exclude = owner
 	}
 	d.enqueue(w)
+	d.noteTransferred(owner)
 }
 
 // mayTransfer checks whether the sender may transfer the conversation: whoever may handle it while it waits, otherwise the assignee and
@@ -204,6 +223,7 @@ func (d *draft) transfer(who *centre.Agent, c *conv.Transfer) error {
 		d.endOffer(conv.OfferEnd_SUPERSEDED)
 		d.endSeek("transferred")
 		d.enqueue(enqueueOptions{again: true, queue: queue})
+		d.noteTransferred(id.ID{})
 	}
 	return nil
 }

@@ -144,6 +144,8 @@ func effectName(e entity.Send) string {
 			return "agent.Expect"
 		case *agt.Command_Mention:
 			return "agent.Mention"
+		case *agt.Command_NoteDeed:
+			return "agent.NoteDeed"
 		}
 	case *que.Command:
 		switch b := c.Body.(type) {

@@ -90,6 +90,9 @@ func (d *draft) agent(cmd *conv.Command) error {
 	if err != nil {
 		return err
 	}
+	if err := d.checkOwner(cmd.ExpectOwner); err != nil {
+		return err
+	}
 	switch cmd.Body.(type) {
 	case *conv.Command_Delete:
 		return d.remove(who)

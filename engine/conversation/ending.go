@@ -44,12 +44,26 @@ func (d *draft) resolve(who *centre.Agent, c *conv.Resolve) error {
 		d.out.Reply = &conv.Reply{Seq: d.seq, At: d.now(), ResolveAt: d.resolveAt}
 		return nil
 	}
-	d.finish(conv.CloseReason_BY_AGENT, event.Author{})
+	d.resolveBySender()
 	return nil
 }
 
+// resolveBySender resolves the conversation at once, for the agent who has sent the command.
+func (d *draft) resolveBySender() {
+	had := d.assignee()
+	d.finish(conv.CloseReason_BY_AGENT, event.Author{})
+	d.noteResolved(d.in.By.ID, had)
+}
+
 // resolveNow carries out a resolution that was scheduled.
-func (d *draft) resolveNow() { d.finish(conv.CloseReason_BY_AGENT, event.Agent(d.resolver)) }
+func (d *draft) resolveNow() {
+	by, had := d.resolver, d.assignee()
+	if d.parked() { // also if that agent has left since
+		had = d.lastAgent
+	}
+	d.finish(conv.CloseReason_BY_AGENT, event.Agent(by))
+	d.noteResolved(by, had)
+}
 
 // end handles the customer's End (T26). A conversation that waits is closed as abandoned: if it were resolved, End and a new
 // message would lead to the head of the queue (T15).

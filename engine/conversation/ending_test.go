@@ -97,7 +97,7 @@ func TestT13UndoResolve(t *testing.T) {
 func TestT13LiveClosesAtOnce(t *testing.T) {
 	k := opened(t, centre.Style_LIVE)
 	k.do(event.Agent(sue), resolve)
-	k.expect(t, []string{"Resolved", "Closed"}, []string{"agent.Release ENDED", "Ended to contact"})
+	k.expect(t, []string{"Resolved", "Closed"}, []string{"agent.Release ENDED", "Ended to contact", "agent.NoteDeed"})
 	if v := k.s.View(); v.Survey || v.CloseReason != conv.CloseReason_BY_AGENT {
 		t.Fatalf("nobody has answered, so nobody is asked: %v", v)
 	}
@@ -107,7 +107,7 @@ func TestT13SupervisorResolvesWhatWaits(t *testing.T) {
 	k := begun(t, centre.Style_LIVE_RETURN)
 	k.do(fromAgent, offer(r1, ana, 1))
 	k.do(event.Agent(sue), resolve)
-	k.expect(t, []string{"OfferEnded", "Resolved"}, []string{"agent.Release ENDED", "queue.Remove 1 ENDED"})
+	k.expect(t, []string{"OfferEnded", "Resolved"}, []string{"agent.Release ENDED", "queue.Remove 1 ENDED", "agent.NoteDeed"})
 }
 
 func TestT17CloseTimer(t *testing.T) {

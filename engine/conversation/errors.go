@@ -21,10 +21,11 @@ var (
 
 	ErrSnooze = entity.Refuse("snooze_invalid", "a conversation is snoozed until a time in the future, at most a year ahead")
 
-	ErrTaken     = entity.Refuse("taken", "somebody else has the conversation")
-	ErrLapsed    = entity.Refuse("offer_lapsed", "the offer has lapsed or ended")
-	ErrVoid      = entity.Refuse("offer_void", "the conversation takes no offer of this reservation")
-	ErrAssigning = entity.Refuse("assigning", "the conversation is being assigned to somebody else at this moment")
+	ErrTaken        = entity.Refuse("taken", "somebody else has the conversation")
+	ErrOwnerChanged = entity.Refuse("owner_changed", "another agent than the expected one has the conversation")
+	ErrLapsed       = entity.Refuse("offer_lapsed", "the offer has lapsed or ended")
+	ErrVoid         = entity.Refuse("offer_void", "the conversation takes no offer of this reservation")
+	ErrAssigning    = entity.Refuse("assigning", "the conversation is being assigned to somebody else at this moment")
 
 	ErrOneself        = entity.Refuse("to_oneself", "a conversation is transferred to another agent, and another agent is invited")
 	ErrInvited        = entity.Refuse("already_invited", "the agent takes part already, or has been asked")

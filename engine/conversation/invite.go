@@ -174,7 +174,11 @@ func (d *draft) acceptInvitation(i *conv.Invitation) error {
 		if i.Unattended {
 			how = conv.How_RELIEVED
 		}
+		had := d.assignee()
 		d.assignTo(&conv.Assigned{R: i.R, Agent: i.Agent, How: how}, idOf(i.Queue))
+		if !i.Unattended {
+			d.noteAssigned(idOf(i.By), idOf(i.Agent), had)
+		}
 	default:
 		d.emit(&conv.Event{Body: &conv.Event_Joined{Joined: &conv.Joined{R: i.R, Agent: i.Agent}}})
 		d.confirm(idOf(i.Agent), idOf(i.R))

@@ -110,7 +110,7 @@ func TestT22TransferToAgentWhileWaiting(t *testing.T) {
 	r := k.granted()
 	k.do(fromAgent, offer(r1, sue, 1))
 	k.do(event.Agent(bo), accept(r))
-	k.expect(t, []string{"OfferEnded", "Assigned"}, []string{"agent.Release MOVED", "agent.Confirm", "queue.Remove 1 MOVED"})
+	k.expect(t, []string{"OfferEnded", "Assigned"}, []string{"agent.Release MOVED", "agent.Confirm", "queue.Remove 1 MOVED", "agent.NoteDeed"})
 	if _, err := k.try(event.Agent(sue), accept(r1)); !errors.Is(err, conversation.ErrTaken) {
 		t.Errorf("the second agent gets %v", err)
 	}

@@ -67,17 +67,8 @@ func (d *draft) assignTo(a *conv.Assigned, queue id.ID) {
 	if !oldOwner.IsZero() {
 		d.release(oldOwner, oldR, agt.ReleaseWhy_MOVED)
 	}
-	d.noteTakeOver(a, had)
+	d.noteAssigned(idOf(a.By), idOf(a.Agent), had)
 	d.leaveQueue(queued, que.LeftWhy_MOVED)
-}
-
-// noteTakeOver tells an agent who has taken the conversation from another one, zero = from nobody, that the audit log notes it.
-func (d *draft) noteTakeOver(a *conv.Assigned, from id.ID) {
-	if from.IsZero() || idOf(a.Agent) == from || idOf(a.By) != idOf(a.Agent) || d.env.ClusterVersion < 3 {
-		return
-	}
-	taken := &agt.Deed_Conversation{Id: d.env.Self.ID.Bytes(), Number: d.number, Owner: from.Bytes()}
-	d.send(id.Agent, idOf(a.Agent), &agt.Command{Body: &agt.Command_NoteDeed{NoteDeed: &agt.Deed{Body: &agt.Deed_TakenOver{TakenOver: taken}}}})
 }
 
 // seekReturn asks the agent who had the conversation to take it again (T14). When there is none, the conversation goes to the

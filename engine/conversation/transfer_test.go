@@ -30,7 +30,7 @@ func TestT22Transfer(t *testing.T) {
 		t.Error("the customer waits from the end")
 	}
 	k.do(event.Agent(stranger), transfer(support, ""))
-	k.expect(t, []string{"Transferred", "Queued"}, []string{"queue.Remove 2 TRANSFERRED", "queue.Enqueue 3"})
+	k.expect(t, []string{"Transferred", "Queued"}, []string{"queue.Remove 2 TRANSFERRED", "queue.Enqueue 3", "agent.NoteDeed"})
 	k.do(event.Agent(ana), transfer(support, ""))
 	k.expect(t, nil, nil)
 }
@@ -39,7 +39,7 @@ func TestT22TransferWhileOffered(t *testing.T) {
 	k := twoQueues(begun(t, centre.Style_LIVE_RETURN))
 	k.do(fromAgent, offer(r1, ana, 1))
 	k.do(event.Agent(sue), transfer(sales, ""))
-	k.expect(t, []string{"Transferred", "OfferEnded", "Queued"}, []string{"agent.Release MOVED", "queue.Remove 1 TRANSFERRED", "queue.Enqueue 2"})
+	k.expect(t, []string{"Transferred", "OfferEnded", "Queued"}, []string{"agent.Release MOVED", "queue.Remove 1 TRANSFERRED", "queue.Enqueue 2", "agent.NoteDeed"})
 	k.waitsIn(t, sales)
 	if _, err := k.try(event.Agent(ana), accept(r1)); err == nil {
 		t.Error("the old offer was accepted")

@@ -500,7 +500,7 @@ func TestT29AssignByHand(t *testing.T) {
 		k.do(fromAgent, agentGone(r1))
 		k.expect(t, []string{"Unassigned", "Queued"}, []string{"agent.Release GONE", "queue.Enqueue 3", "agent.Expect"})
 		k.do(fromAgent, offer(r, bo, 2))
-		k.expect(t, []string{"Assigned"}, []string{"agent.Confirm", "queue.Remove 3 MOVED"})
+		k.expect(t, []string{"Assigned"}, []string{"agent.Confirm", "agent.NoteDeed", "queue.Remove 3 MOVED"})
 	})
 	t.Run("an offer accepted first wins", func(t *testing.T) {
 		k := begun(t, centre.Style_LIVE_RETURN)

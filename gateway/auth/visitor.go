@@ -102,7 +102,7 @@ func (a *Auth) SignIn(ctx context.Context, browser command.Caller, former id.ID,
 	used := sha256.Sum256([]byte(token))
 	err := a.asCustomer(ctx, c.ID, &ctc.Command{Body: &ctc.Command_SignIn{SignIn: &ctc.SignIn{
 		Browser: browser.ID.Bytes(), Token: used[:], TokenUntil: who.Until.UnixMilli(), ValidMs: signedInFor.Milliseconds(), Name: who.Name, Email: who.Email,
-		Device: browser.Device.Bytes(), Network: browser.Network.Bytes(),
+		SiteId: who.Subject, Device: browser.Device.Bytes(), Network: browser.Network.Bytes(),
 	}}})
 	if err == nil && !former.IsZero() {
 		err = a.join(ctx, former, c.ID)

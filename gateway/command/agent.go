@@ -32,8 +32,8 @@ var agents = []*Command{
 		plain(&conv.Command{Body: &conv.Command_Mute{Mute: &conv.Mute{}}})),
 	ask[protocol.OfConv, protocol.Empty](Command{Name: "unmute", From: Agent, Does: "Let the customer's messages reopen the conversation again."},
 		plain(&conv.Command{Body: &conv.Command_Mute{Mute: &conv.Mute{Off: true}}})),
-	blocking(ask[protocol.OfConv, protocol.Empty](Command{Name: "delete", From: Supervisor, Does: "Delete a conversation. One that is open ends. Supervisors can restore it for 30 days."},
-		withRemovalNoted(&conv.Command{Body: &conv.Command_Delete{Delete: &conv.Delete{}}}))),
+	blocking(ask[protocol.Delete, protocol.Empty](Command{Name: "delete", From: Supervisor, Does: "Delete a conversation. One that is open ends. Supervisors can restore it for 30 days."},
+		deleteConversation)),
 	blocking(ask[protocol.OfConv, protocol.Empty](Command{Name: "restore", From: Supervisor, Does: "Restore a deleted conversation. It stays closed."},
 		withRemovalNoted(&conv.Command{Body: &conv.Command_Restore{Restore: &conv.Restore{}}}))),
 	blocking(ask[protocol.Erase, protocol.Empty](Command{Name: "erase", From: Supervisor,
@@ -81,12 +81,32 @@ func plain(c *conv.Command) func(context.Context, *Exec, *protocol.OfConv) (plan
 	}
 }
 
+// expectedOwner returns nil if the command has no condition.
+func (r *reader) expectedOwner(c protocol.OwnerCondition) *conv.ExpectOwner {
+	switch c.ExpectOwner {
+	case "":
+		return nil
+	case "none":
+		return &conv.ExpectOwner{}
+	}
+	return &conv.ExpectOwner{Agent: r.idBytes(id.Agent, "expect_owner", c.ExpectOwner)}
+}
+
+func deleteConversation(ctx context.Context, x *Exec, b *protocol.Delete) (plan, *protocol.Error) {
+	var r reader
+	c := &conv.Command{Body: &conv.Command_Delete{Delete: &conv.Delete{}}, ExpectOwner: r.expectedOwner(b.OwnerCondition)}
+	if r.err != nil {
+		return plan{}, r.err
+	}
+	return withRemovalNoted(c)(ctx, x, &protocol.OfConv{Conv: b.Conv})
+}
+
 func resolve(_ context.Context, _ *Exec, b *protocol.Resolve) (plan, *protocol.Error) {
 	var r reader
 	if b.AfterMS < 0 || b.AfterMS > conversation.MaxUndo.Milliseconds() {
 		r.fail("after_ms")
 	}
-	c := &conv.Command{Body: &conv.Command_Resolve{Resolve: &conv.Resolve{AfterMs: b.AfterMS}}}
+	c := &conv.Command{Body: &conv.Command_Resolve{Resolve: &conv.Resolve{AfterMs: b.AfterMS}}, ExpectOwner: r.expectedOwner(b.OwnerCondition)}
 	return plan{target: r.conv(b.Conv), body: c, ok: func(reply event.Message) any {
 		a, _ := reply.(*conv.Reply)
 		return &protocol.ResolveOK{ResolveAt: a.GetResolveAt()}
@@ -126,7 +146,7 @@ func pick(_ context.Context, x *Exec, b *protocol.OfConv) (plan, *protocol.Error
 func transfer(ctx context.Context, x *Exec, b *protocol.Transfer) (plan, *protocol.Error) {
 	var r reader
 	target := r.conv(b.Conv)
-	c := &conv.Transfer{Note: b.Note, Anyway: b.Anyway}
+	c, expected := &conv.Transfer{Note: b.Note, Anyway: b.Anyway}, r.expectedOwner(b.OwnerCondition)
 	switch {
 	case b.Agent != "" && b.Queue != "":
 		r.fail("queue")
@@ -143,7 +163,7 @@ func transfer(ctx context.Context, x *Exec, b *protocol.Transfer) (plan, *protoc
 			return plan{}, err
 		}
 	}
-	return plan{target: target, body: &conv.Command{Body: &conv.Command_Transfer{Transfer: c}}}, nil
+	return plan{target: target, body: &conv.Command{Body: &conv.Command_Transfer{Transfer: c}, ExpectOwner: expected}}, nil
 }
 
 // takesLive returns an error if a queue is closed or full, or no agent serves it at the moment.
@@ -184,7 +204,8 @@ func assign(_ context.Context, _ *Exec, b *protocol.Assign) (plan, *protocol.Err
 	var r reader
 	target := r.conv(b.Conv)
 	c := &conv.Assign{Agent: r.idBytes(id.Agent, "agent", b.Agent), Forced: b.Forced}
-	return plan{target: target, body: &conv.Command{Body: &conv.Command_Assign{Assign: c}}}, r.err
+	expected := r.expectedOwner(b.OwnerCondition)
+	return plan{target: target, body: &conv.Command{Body: &conv.Command_Assign{Assign: c}, ExpectOwner: expected}}, r.err
 }
 
 func presence(_ context.Context, x *Exec, b *protocol.SetPresence) (plan, *protocol.Error) {

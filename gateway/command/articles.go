@@ -37,7 +37,8 @@ func putArticle(_ context.Context, _ *Exec, b *protocol.PutArticle) (plan, *prot
 	if b.Inbox != "" {
 		a.Inbox = r.idBytes(id.Inbox, "inbox", b.Inbox)
 	}
-	return plan{target: articles.Base, body: &art.Command{Body: &art.Command_Put{Put: &art.Put{Article: a}}}, ok: func(reply event.Message) any {
+	put := &art.Put{Article: a, Expect: r.limitText("expect", b.Expect, 40)}
+	return plan{target: articles.Base, body: &art.Command{Body: &art.Command_Put{Put: put}}, ok: func(reply event.Message) any {
 		a, _ := reply.(*art.Reply)
 		return &protocol.OfArticle{Article: id.Format(id.Articles, id.FromBytes(a.GetId()))}
 	}}, r.err
@@ -55,11 +56,15 @@ func findArticles(ctx context.Context, x *Exec, b *protocol.FindArticles) (*prot
 	if err != nil {
 		r.fail("after")
 	}
+	find.After = after
+	c := &art.Command{Body: &art.Command_Find{Find: find}}
+	if b.Article != "" {
+		c.Body = &art.Command_Get{Get: &art.Get{Id: r.idBytes(id.Articles, "article", b.Article)}}
+	}
 	if r.err != nil {
 		return nil, r.err
 	}
-	find.After = after
-	reply, failed := x.wait(ctx, articles.Base, &art.Command{Body: &art.Command_Find{Find: find}})
+	reply, failed := x.wait(ctx, articles.Base, c)
 	if failed != nil {
 		return nil, failed
 	}
@@ -67,7 +72,7 @@ func findArticles(ctx context.Context, x *Exec, b *protocol.FindArticles) (*prot
 	ok := &protocol.ArticlesOK{Articles: []protocol.ArticleRow{}}
 	for _, f := range found.GetFound() {
 		ok.Articles = append(ok.Articles, protocol.ArticleRow{
-			ID: id.Format(id.Articles, id.FromBytes(f.Article.Id)), Suggested: f.Suggested, Solved: f.Solved, Cursor: base64.RawURLEncoding.EncodeToString(f.After),
+			ID: id.Format(id.Articles, id.FromBytes(f.Article.Id)), Version: f.Version, Suggested: f.Suggested, Solved: f.Solved, Cursor: base64.RawURLEncoding.EncodeToString(f.After),
 			Article: protocol.Article{Title: f.Article.Title, Text: f.Article.Text, Language: f.Article.Language, Inbox: id.Format(id.Inbox, id.FromBytes(f.Article.Inbox))},
 		})
 	}

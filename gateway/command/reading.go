@@ -189,7 +189,7 @@ func card(ctx context.Context, x *Exec, b *protocol.OfContact) (*protocol.CardOK
 		return nil, protocol.NewError(protocol.NotFound)
 	}
 	ok := &protocol.CardOK{Contact: protocol.Contact{
-		ID: id.Format(id.Contact, id.FromBytes(v.Id)), Name: v.Name, Email: v.Email, EmailProven: v.EmailProven, Verified: v.Verified, Since: v.Since,
+		ID: id.Format(id.Contact, id.FromBytes(v.Id)), Name: v.Name, Email: v.Email, EmailProven: v.EmailProven, Verified: v.Verified, SiteID: v.SiteId, Since: v.Since,
 		Labels: wire.Labels(v.Labels), Attributes: wire.Values(v.Attributes),
 	}, Conversations: rows, MaybeSame: []protocol.Row{}, Merged: x.merged(ctx, v)}
 	for _, other := range v.MaybeSame[:min(maxCardConversations, len(v.MaybeSame))] {

@@ -103,7 +103,7 @@ func (c *collector) addRecord(ctx context.Context, contact id.ID, relation strin
 		return err
 	}
 	r := protocol.DataRecord{
-		Contact: id.Format(id.Contact, contact), Relation: relation, Name: v.Name, Email: v.Email, Verified: v.Verified, Since: v.Since,
+		Contact: id.Format(id.Contact, contact), Relation: relation, Name: v.Name, Email: v.Email, Verified: v.Verified, SiteID: v.SiteId, Since: v.Since,
 		Labels: c.labels(v.Labels), Attributes: c.values(v.Attributes),
 	}
 	var taken []id.ID

@@ -31,6 +31,7 @@ var texts = map[string][len(languages)]string{
 	"id":            {"Identifier of the record", "Kennung des Datensatzes", "Identyfikator rekordu", "Identifiant de la fiche", "Identificador de la ficha", "معرّف السجل"},
 	"name":          {"Name", "Name", "Imię i nazwisko", "Nom", "Nombre", "الاسم"},
 	"email":         {"E-mail", "E-Mail", "E-mail", "E-mail", "Correo electrónico", "البريد الإلكتروني"},
+	"siteID":        {"Identifier on the site", "Kennung auf der Website", "Identyfikator w witrynie", "Identifiant sur le site", "Identificador en el sitio", "المعرّف في الموقع"},
 	"verified":      {"Signed in on the site", "Auf der Website angemeldet", "Zalogowano w witrynie", "Connexion sur le site", "Sesión iniciada en el sitio", "مسجّل الدخول في الموقع"},
 	"since":         {"Known since", "Bekannt seit", "W systemie od", "Connu depuis", "Conocido desde", "معروف منذ"},
 	"labels":        {"Labels", "Labels", "Etykiety", "Étiquettes", "Etiquetas", "الوسوم"},

@@ -10,7 +10,8 @@ type Article struct {
 
 // PutArticle adds or changes an article.
 type PutArticle struct {
-	ID string `json:"article,omitempty" doc:"the article that is changed; none: a new one"`
+	ID     string `json:"article,omitempty" doc:"the article that is changed; none: a new one"`
+	Expect string `json:"expect,omitempty" doc:"version of the article that was read; the change is refused with article_changed if it has another one; left out: do not check"`
 	Article
 }
 
@@ -21,9 +22,10 @@ type OfArticle struct {
 
 // FindArticles requests articles in the order of their titles.
 type FindArticles struct {
-	Query string `json:"query,omitempty" doc:"words in the title or the text"`
-	After string `json:"after,omitempty" doc:"cursor of the last article that is known"`
-	Limit int    `json:"limit,omitempty" doc:"1 to 200, 50 when left out"`
+	Article string `json:"article,omitempty" doc:"only this one, whatever the other fields say"`
+	Query   string `json:"query,omitempty" doc:"words in the title or the text"`
+	After   string `json:"after,omitempty" doc:"cursor of the last article that is known"`
+	Limit   int    `json:"limit,omitempty" doc:"1 to 200, 50 when left out"`
 }
 
 // ArticlesOK is the answer to articles.
@@ -36,6 +38,7 @@ type ArticlesOK struct {
 type ArticleRow struct {
 	ID string `json:"article"`
 	Article
+	Version   string `json:"version" doc:"changes with the article; for expect of put_article"`
 	Suggested uint64 `json:"suggested" doc:"to how many questions it was suggested"`
 	Solved    uint64 `json:"solved" doc:"how many customers needed no agent after it"`
 	Cursor    string `json:"cursor"`

@@ -107,6 +107,17 @@ type OfConv struct {
 	Conv string `json:"conv"`
 }
 
+// OwnerCondition lets a command act only on a conversation that no other agent has taken since the sender read it.
+type OwnerCondition struct {
+	ExpectOwner string `json:"expect_owner,omitempty" doc:"an agent, or none; the command is refused with owner_changed if any other agent has the conversation; left out: do not check"`
+}
+
+// Delete deletes a conversation.
+type Delete struct {
+	Conv string `json:"conv"`
+	OwnerCondition
+}
+
 // Transcript sends the messages of a conversation that its customer can see by e-mail. The event mail has the result.
 type Transcript struct {
 	Conv string `json:"conv"`
@@ -117,6 +128,7 @@ type Transcript struct {
 type Resolve struct {
 	Conv    string `json:"conv"`
 	AfterMS int64  `json:"after_ms,omitempty" doc:"delay until it takes effect, at most 60,000; until then reopen or a message of the customer cancels it"`
+	OwnerCondition
 }
 
 // SetStatus sets the status of a conversation by hand. Open and resolved are the same as reopen and resolve.
@@ -188,6 +200,7 @@ type Assign struct {
 	Conv   string `json:"conv"`
 	Agent  string `json:"agent"`
 	Forced bool   `json:"forced,omitempty" doc:"even if the agent has no free slot"`
+	OwnerCondition
 }
 
 // Transfer moves a conversation to another queue, or asks another agent to take it over.
@@ -197,6 +210,7 @@ type Transfer struct {
 	Agent  string `json:"agent,omitempty" doc:"instead of a queue"`
 	Note   string `json:"note,omitempty" doc:"internal note for whoever gets it"`
 	Anyway bool   `json:"anyway,omitempty" doc:"also if the queue is closed or full or no agent serves it at the moment, if the agent does not accept conversations or has no free slot, and if it was transferred there before"`
+	OwnerCondition
 }
 
 // Invite asks another agent to take part in a conversation.
@@ -273,6 +287,7 @@ type Contact struct {
 	Email       string `json:"email,omitempty"`
 	EmailProven bool   `json:"email_proven"`
 	Verified    bool   `json:"verified,omitempty" doc:"the site has signed who it is"`
+	SiteID      string `json:"site_id,omitempty" doc:"the site's identifier of a verified customer: the claim sub of the token"`
 	Since       int64  `json:"since"`
 
 	Labels     []string `json:"labels,omitempty"`

@@ -130,6 +130,7 @@ var Codes = []Code{
 	{"form_invalid", http.StatusUnprocessableEntity, Fix, "Fields of the form are missing or not allowed."},
 	{"consent_required", http.StatusUnprocessableEntity, Fix, "Agree to the text before the start of the chat."},
 	{"agent_answers", http.StatusConflict, Stop, "An agent is answering this conversation. Write there."},
+	{"owner_changed", http.StatusConflict, Stop, "An agent has taken this conversation in the meantime."},
 	{"not_owner", http.StatusConflict, Stop, "This conversation is not yours. Take it over first."},
 	{"not_member", http.StatusForbidden, Stop, "Only members of the queue can do this."},
 	{"attributes_required", http.StatusConflict, Fix, "The queue requires attributes that the conversation does not have."},
@@ -182,6 +183,7 @@ var Codes = []Code{
 
 	// Canned responses.
 	{"short_taken", http.StatusConflict, Fix, "Another response has this short name."},
+	{"article_changed", http.StatusConflict, Fix, "Somebody else has changed this article. Load it again."},
 	{"too_many_articles", http.StatusConflict, Fix, "There is no room for more articles. Delete some that help nobody."},
 	{"too_many_answers", http.StatusConflict, Fix, "There is no room for more canned responses. Delete some that nobody uses."},
 	{"too_many_views", http.StatusConflict, Fix, "There is no room for more views. Delete some that nobody uses."},

@@ -29,6 +29,7 @@ type DataRecord struct {
 	Name       string      `json:"name,omitempty"`
 	Email      string      `json:"email,omitempty"`
 	Verified   bool        `json:"verified,omitempty" doc:"the site has signed who it is"`
+	SiteID     string      `json:"site_id,omitempty" doc:"the site's identifier of a verified customer: the claim sub of the token"`
 	Since      int64       `json:"since"`
 	Labels     []string    `json:"labels,omitempty" doc:"their names"`
 	Attributes []DataValue `json:"attributes,omitempty"`

@@ -20,7 +20,7 @@ import (
 
 // entryKinds contains the names of the kinds of entries in the protocol.
 var entryKinds = map[audit.EntryKind]string{audit.EntryKind_SETTINGS: "settings", audit.EntryKind_RIGHTS: "rights", audit.EntryKind_STATE: "state",
-	audit.EntryKind_EXPORT: "export", audit.EntryKind_OBSERVED: "observed", audit.EntryKind_TAKE_OVER: "take_over",
+	audit.EntryKind_EXPORT: "export", audit.EntryKind_OBSERVED: "observed", audit.EntryKind_TAKE_OVER: "take_over", audit.EntryKind_INTERVENTION: "intervention",
 	audit.EntryKind_REMOVAL: "removal", audit.EntryKind_DISPLAY: "display", audit.EntryKind_CONTENT: "content"}
 
 var contentTypes = map[audit.Content_Type]struct {
@@ -75,6 +75,7 @@ func AuditEntry(e *audit.Entry, c *centre.Config) protocol.AuditEntry {
 
 func addDeed(out *protocol.AuditEntry, d *agt.Deed, c *centre.Config) {
 	var of *agt.Deed_Conversation
+	scope := &Scope{Config: c}
 	switch b := d.Body.(type) {
 	case *agt.Deed_Exported:
 		out.File = b.Exported
@@ -82,6 +83,12 @@ func addDeed(out *protocol.AuditEntry, d *agt.Deed, c *centre.Config) {
 		of = b.Observed
 	case *agt.Deed_TakenOver:
 		of = b.TakenOver
+	case *agt.Deed_Resolved:
+		out.Did, of = "resolved", b.Resolved
+	case *agt.Deed_Transferred:
+		out.Did, of, out.To = "transferred", b.Transferred, new(scope.queue(b.Transferred.To))
+	case *agt.Deed_Assigned:
+		out.Did, of, out.To = "assigned", b.Assigned, scope.agentOrNone(b.Assigned.To)
 	case *agt.Deed_Deleted:
 		out.Did, of = "deleted", b.Deleted
 	case *agt.Deed_Restored:
@@ -96,7 +103,7 @@ func addDeed(out *protocol.AuditEntry, d *agt.Deed, c *centre.Config) {
 		out.Did, out.Team = "ended", b.DisplayEnded
 	}
 	if of != nil {
-		out.Conv, out.Number, out.Owner = id.Format(id.Conversation, id.FromBytes(of.Id)), of.Number, (&Scope{Config: c}).agentOrNone(of.Owner)
+		out.Conv, out.Number, out.Owner = id.Format(id.Conversation, id.FromBytes(of.Id)), of.Number, scope.agentOrNone(of.Owner)
 	}
 }
 

@@ -3,6 +3,7 @@ import type { Do } from './errors';
 /** What to do about a code; one that is not here ends it. Made by `npm run codes` from gateway/protocol/codes.go. */
 export const CODES: Record<string, Do> = {
   address_missing: 'fix',
+  article_changed: 'fix',
   assigning: 'retry',
   attachment_invalid: 'fix',
   attribute_fixed: 'fix',

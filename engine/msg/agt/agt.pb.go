@@ -3075,6 +3075,9 @@ type Deed struct {
 	//	*Deed_ErasedContact
 	//	*Deed_DisplayMade
 	//	*Deed_DisplayEnded
+	//	*Deed_Resolved
+	//	*Deed_Transferred
+	//	*Deed_Assigned
 	Body          isDeed_Body `protobuf_oneof:"body"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -3198,6 +3201,33 @@ func (x *Deed) GetDisplayEnded() string {
 	return ""
 }
 
+func (x *Deed) GetResolved() *Deed_Conversation {
+	if x != nil {
+		if x, ok := x.Body.(*Deed_Resolved); ok {
+			return x.Resolved
+		}
+	}
+	return nil
+}
+
+func (x *Deed) GetTransferred() *Deed_Conversation {
+	if x != nil {
+		if x, ok := x.Body.(*Deed_Transferred); ok {
+			return x.Transferred
+		}
+	}
+	return nil
+}
+
+func (x *Deed) GetAssigned() *Deed_Conversation {
+	if x != nil {
+		if x, ok := x.Body.(*Deed_Assigned); ok {
+			return x.Assigned
+		}
+	}
+	return nil
+}
+
 type isDeed_Body interface {
 	isDeed_Body()
 }
@@ -3238,6 +3268,18 @@ type Deed_DisplayEnded struct {
 	DisplayEnded string `protobuf:"bytes,378,opt,name=display_ended,json=displayEnded,proto3,oneof"`
 }
 
+type Deed_Resolved struct {
+	Resolved *Deed_Conversation `protobuf:"bytes,379,opt,name=resolved,proto3,oneof"` // that of somebody else or of nobody, as the next two
+}
+
+type Deed_Transferred struct {
+	Transferred *Deed_Conversation `protobuf:"bytes,380,opt,name=transferred,proto3,oneof"` // to a queue
+}
+
+type Deed_Assigned struct {
+	Assigned *Deed_Conversation `protobuf:"bytes,381,opt,name=assigned,proto3,oneof"` // to another agent
+}
+
 func (*Deed_Exported) isDeed_Body() {}
 
 func (*Deed_Observed) isDeed_Body() {}
@@ -3255,6 +3297,12 @@ func (*Deed_ErasedContact) isDeed_Body() {}
 func (*Deed_DisplayMade) isDeed_Body() {}
 
 func (*Deed_DisplayEnded) isDeed_Body() {}
+
+func (*Deed_Resolved) isDeed_Body() {}
+
+func (*Deed_Transferred) isDeed_Body() {}
+
+func (*Deed_Assigned) isDeed_Body() {}
 
 // PushSubscription is a browser that shows notifications while no page of it is open (RFC 8030): a row named by the sign-in.
 type PushSubscription struct {
@@ -4254,6 +4302,7 @@ type Deed_Conversation struct {
 	Id            []byte                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
 	Number        uint64                 `protobuf:"varint,2,opt,name=number,proto3" json:"number,omitempty"` // as people see it
 	Owner         []byte                 `protobuf:"bytes,3,opt,name=owner,proto3" json:"owner,omitempty"`    // the agent who had it
+	To            []byte                 `protobuf:"bytes,4,opt,name=to,proto3" json:"to,omitempty"`          // transferred: the queue; assigned: the agent
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -4305,6 +4354,13 @@ func (x *Deed_Conversation) GetNumber() uint64 {
 func (x *Deed_Conversation) GetOwner() []byte {
 	if x != nil {
 		return x.Owner
+	}
+	return nil
+}
+
+func (x *Deed_Conversation) GetTo() []byte {
+	if x != nil {
+		return x.To
 	}
 	return nil
 }
@@ -4529,7 +4585,7 @@ const file_engine_msg_agt_agt_proto_rawDesc = "" +
 	"\fsubscription\x18\x01 \x01(\v2\x1c.parley.agt.PushSubscriptionR\fsubscription\"1\n" +
 	"\x10PushUnsubscribed\x12\x1d\n" +
 	"\n" +
-	"token_hash\x18\x01 \x01(\fR\ttokenHash\"\xa6\x04\n" +
+	"token_hash\x18\x01 \x01(\fR\ttokenHash\"\xf6\x05\n" +
 	"\x04Deed\x12\x1d\n" +
 	"\bexported\x18\xf2\x02 \x01(\tH\x00R\bexported\x12<\n" +
 	"\bobserved\x18\xf3\x02 \x01(\v2\x1d.parley.agt.Deed.ConversationH\x00R\bobserved\x12?\n" +
@@ -4540,11 +4596,15 @@ const file_engine_msg_agt_agt_proto_rawDesc = "" +
 	"\x06erased\x18\xf7\x02 \x01(\v2\x1d.parley.agt.Deed.ConversationH\x00R\x06erased\x12(\n" +
 	"\x0eerased_contact\x18\xf8\x02 \x01(\fH\x00R\rerasedContact\x12$\n" +
 	"\fdisplay_made\x18\xf9\x02 \x01(\tH\x00R\vdisplayMade\x12&\n" +
-	"\rdisplay_ended\x18\xfa\x02 \x01(\tH\x00R\fdisplayEnded\x1aL\n" +
+	"\rdisplay_ended\x18\xfa\x02 \x01(\tH\x00R\fdisplayEnded\x12<\n" +
+	"\bresolved\x18\xfb\x02 \x01(\v2\x1d.parley.agt.Deed.ConversationH\x00R\bresolved\x12B\n" +
+	"\vtransferred\x18\xfc\x02 \x01(\v2\x1d.parley.agt.Deed.ConversationH\x00R\vtransferred\x12<\n" +
+	"\bassigned\x18\xfd\x02 \x01(\v2\x1d.parley.agt.Deed.ConversationH\x00R\bassigned\x1a\\\n" +
 	"\fConversation\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\x12\x16\n" +
 	"\x06number\x18\x02 \x01(\x04R\x06number\x12\x14\n" +
-	"\x05owner\x18\x03 \x01(\fR\x05ownerB\x06\n" +
+	"\x05owner\x18\x03 \x01(\fR\x05owner\x12\x0e\n" +
+	"\x02to\x18\x04 \x01(\fR\x02toB\x06\n" +
 	"\x04body\"\xc1\x01\n" +
 	"\x10PushSubscription\x12\x1d\n" +
 	"\n" +
@@ -4799,21 +4859,24 @@ var file_engine_msg_agt_agt_proto_depIdxs = []int32{
 	52, // 52: parley.agt.Deed.deleted:type_name -> parley.agt.Deed.Conversation
 	52, // 53: parley.agt.Deed.restored:type_name -> parley.agt.Deed.Conversation
 	52, // 54: parley.agt.Deed.erased:type_name -> parley.agt.Deed.Conversation
-	1,  // 55: parley.agt.Reservation.ask:type_name -> parley.agt.Ask
-	0,  // 56: parley.agt.Call.before:type_name -> parley.agt.Presence
-	0,  // 57: parley.agt.View.presence:type_name -> parley.agt.Presence
-	43, // 58: parley.agt.View.reservations:type_name -> parley.agt.Reservation
-	46, // 59: parley.agt.View.done:type_name -> parley.agt.Done
-	48, // 60: parley.agt.View.tokens:type_name -> parley.agt.Token
-	42, // 61: parley.agt.View.push_subscriptions:type_name -> parley.agt.PushSubscription
-	44, // 62: parley.agt.View.mentions:type_name -> parley.agt.Mention
-	0,  // 63: parley.agt.Head.presence:type_name -> parley.agt.Presence
-	45, // 64: parley.agt.Head.call:type_name -> parley.agt.Call
-	65, // [65:65] is the sub-list for method output_type
-	65, // [65:65] is the sub-list for method input_type
-	65, // [65:65] is the sub-list for extension type_name
-	65, // [65:65] is the sub-list for extension extendee
-	0,  // [0:65] is the sub-list for field type_name
+	52, // 55: parley.agt.Deed.resolved:type_name -> parley.agt.Deed.Conversation
+	52, // 56: parley.agt.Deed.transferred:type_name -> parley.agt.Deed.Conversation
+	52, // 57: parley.agt.Deed.assigned:type_name -> parley.agt.Deed.Conversation
+	1,  // 58: parley.agt.Reservation.ask:type_name -> parley.agt.Ask
+	0,  // 59: parley.agt.Call.before:type_name -> parley.agt.Presence
+	0,  // 60: parley.agt.View.presence:type_name -> parley.agt.Presence
+	43, // 61: parley.agt.View.reservations:type_name -> parley.agt.Reservation
+	46, // 62: parley.agt.View.done:type_name -> parley.agt.Done
+	48, // 63: parley.agt.View.tokens:type_name -> parley.agt.Token
+	42, // 64: parley.agt.View.push_subscriptions:type_name -> parley.agt.PushSubscription
+	44, // 65: parley.agt.View.mentions:type_name -> parley.agt.Mention
+	0,  // 66: parley.agt.Head.presence:type_name -> parley.agt.Presence
+	45, // 67: parley.agt.Head.call:type_name -> parley.agt.Call
+	68, // [68:68] is the sub-list for method output_type
+	68, // [68:68] is the sub-list for method input_type
+	68, // [68:68] is the sub-list for extension type_name
+	68, // [68:68] is the sub-list for extension extendee
+	0,  // [0:68] is the sub-list for field type_name
 }
 
 func init() { file_engine_msg_agt_agt_proto_init() }
@@ -4875,6 +4938,9 @@ func file_engine_msg_agt_agt_proto_init() {
 		(*Deed_ErasedContact)(nil),
 		(*Deed_DisplayMade)(nil),
 		(*Deed_DisplayEnded)(nil),
+		(*Deed_Resolved)(nil),
+		(*Deed_Transferred)(nil),
+		(*Deed_Assigned)(nil),
 	}
 	type x struct{}
 	out := protoimpl.TypeBuilder{

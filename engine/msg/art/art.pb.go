@@ -248,6 +248,7 @@ func (*Command_Get) isCommand_Body() {}
 type Put struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Article       *Article               `protobuf:"bytes,1,opt,name=article,proto3" json:"article,omitempty"` // without an id: a new one
+	Expect        string                 `protobuf:"bytes,2,opt,name=expect,proto3" json:"expect,omitempty"`   // the version that is replaced; empty = any
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -287,6 +288,13 @@ func (x *Put) GetArticle() *Article {
 		return x.Article
 	}
 	return nil
+}
+
+func (x *Put) GetExpect() string {
+	if x != nil {
+		return x.Expect
+	}
+	return ""
 }
 
 type Remove struct {
@@ -677,7 +685,8 @@ type Found struct {
 	Article       *Article               `protobuf:"bytes,1,opt,name=article,proto3" json:"article,omitempty"`
 	Suggested     uint64                 `protobuf:"varint,2,opt,name=suggested,proto3" json:"suggested,omitempty"`
 	Solved        uint64                 `protobuf:"varint,3,opt,name=solved,proto3" json:"solved,omitempty"`
-	After         []byte                 `protobuf:"bytes,4,opt,name=after,proto3" json:"after,omitempty"` // for the next Find
+	After         []byte                 `protobuf:"bytes,4,opt,name=after,proto3" json:"after,omitempty"`     // for the next Find
+	Version       string                 `protobuf:"bytes,5,opt,name=version,proto3" json:"version,omitempty"` // a hash of the article
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -738,6 +747,13 @@ func (x *Found) GetAfter() []byte {
 		return x.After
 	}
 	return nil
+}
+
+func (x *Found) GetVersion() string {
+	if x != nil {
+		return x.Version
+	}
+	return ""
 }
 
 type Event struct {
@@ -1026,9 +1042,10 @@ const file_engine_msg_art_art_proto_rawDesc = "" +
 	"\x04find\x18\x04 \x01(\v2\x10.parley.art.FindH\x00R\x04find\x12/\n" +
 	"\asuggest\x18\x05 \x01(\v2\x13.parley.art.SuggestH\x00R\asuggest\x12#\n" +
 	"\x03get\x18\x06 \x01(\v2\x0f.parley.art.GetH\x00R\x03getB\x06\n" +
-	"\x04body\"4\n" +
+	"\x04body\"L\n" +
 	"\x03Put\x12-\n" +
-	"\aarticle\x18\x01 \x01(\v2\x13.parley.art.ArticleR\aarticle\"\x18\n" +
+	"\aarticle\x18\x01 \x01(\v2\x13.parley.art.ArticleR\aarticle\x12\x16\n" +
+	"\x06expect\x18\x02 \x01(\tR\x06expect\"\x18\n" +
 	"\x06Remove\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\"3\n" +
 	"\x05Count\x12*\n" +
@@ -1051,12 +1068,13 @@ const file_engine_msg_art_art_proto_rawDesc = "" +
 	"\x05Reply\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\x12'\n" +
 	"\x05found\x18\x02 \x03(\v2\x11.parley.art.FoundR\x05found\x12\x12\n" +
-	"\x04more\x18\x03 \x01(\bR\x04more\"\x82\x01\n" +
+	"\x04more\x18\x03 \x01(\bR\x04more\"\x9c\x01\n" +
 	"\x05Found\x12-\n" +
 	"\aarticle\x18\x01 \x01(\v2\x13.parley.art.ArticleR\aarticle\x12\x1c\n" +
 	"\tsuggested\x18\x02 \x01(\x04R\tsuggested\x12\x16\n" +
 	"\x06solved\x18\x03 \x01(\x04R\x06solved\x12\x14\n" +
-	"\x05after\x18\x04 \x01(\fR\x05after\"\xdb\x01\n" +
+	"\x05after\x18\x04 \x01(\fR\x05after\x12\x18\n" +
+	"\aversion\x18\x05 \x01(\tR\aversion\"\xdb\x01\n" +
 	"\x05Event\x129\n" +
 	"\varticle_put\x18\x01 \x01(\v2\x16.parley.art.ArticlePutH\x00R\n" +
 	"articlePut\x12E\n" +

@@ -851,6 +851,7 @@ type Command struct {
 	//	*Command_Live
 	//	*Command_Erase
 	Body          isCommand_Body `protobuf_oneof:"body"`
+	ExpectOwner   *ExpectOwner   `protobuf:"bytes,600,opt,name=expect_owner,json=expectOwner,proto3" json:"expect_owner,omitempty"` // of an agent's command; absent = no condition
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1243,6 +1244,13 @@ func (x *Command) GetErase() *Erase {
 	return nil
 }
 
+func (x *Command) GetExpectOwner() *ExpectOwner {
+	if x != nil {
+		return x.ExpectOwner
+	}
+	return nil
+}
+
 type isCommand_Body interface {
 	isCommand_Body()
 }
@@ -1481,6 +1489,51 @@ func (*Command_Live) isCommand_Body() {}
 
 func (*Command_Erase) isCommand_Body() {}
 
+// ExpectOwner refuses a command if another agent than this one has the conversation.
+type ExpectOwner struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Agent         []byte                 `protobuf:"bytes,1,opt,name=agent,proto3" json:"agent,omitempty"` // empty = nobody
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ExpectOwner) Reset() {
+	*x = ExpectOwner{}
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[3]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ExpectOwner) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ExpectOwner) ProtoMessage() {}
+
+func (x *ExpectOwner) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[3]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ExpectOwner.ProtoReflect.Descriptor instead.
+func (*ExpectOwner) Descriptor() ([]byte, []int) {
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{3}
+}
+
+func (x *ExpectOwner) GetAgent() []byte {
+	if x != nil {
+		return x.Agent
+	}
+	return nil
+}
+
 type Start struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Contact       []byte                 `protobuf:"bytes,1,opt,name=contact,proto3" json:"contact,omitempty"`
@@ -1511,7 +1564,7 @@ type Start struct {
 
 func (x *Start) Reset() {
 	*x = Start{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[3]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[4]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1523,7 +1576,7 @@ func (x *Start) String() string {
 func (*Start) ProtoMessage() {}
 
 func (x *Start) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[3]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[4]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1536,7 +1589,7 @@ func (x *Start) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Start.ProtoReflect.Descriptor instead.
 func (*Start) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{3}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{4}
 }
 
 func (x *Start) GetContact() []byte {
@@ -1707,7 +1760,7 @@ type CreateTicket struct {
 
 func (x *CreateTicket) Reset() {
 	*x = CreateTicket{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[4]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1719,7 +1772,7 @@ func (x *CreateTicket) String() string {
 func (*CreateTicket) ProtoMessage() {}
 
 func (x *CreateTicket) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[4]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1732,7 +1785,7 @@ func (x *CreateTicket) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CreateTicket.ProtoReflect.Descriptor instead.
 func (*CreateTicket) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{4}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *CreateTicket) GetSubject() string {
@@ -1783,7 +1836,7 @@ type Creation struct {
 
 func (x *Creation) Reset() {
 	*x = Creation{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[5]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1795,7 +1848,7 @@ func (x *Creation) String() string {
 func (*Creation) ProtoMessage() {}
 
 func (x *Creation) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[5]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1808,7 +1861,7 @@ func (x *Creation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Creation.ProtoReflect.Descriptor instead.
 func (*Creation) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{5}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *Creation) GetAgent() []byte {
@@ -1852,7 +1905,7 @@ type Link struct {
 
 func (x *Link) Reset() {
 	*x = Link{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[6]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1864,7 +1917,7 @@ func (x *Link) String() string {
 func (*Link) ProtoMessage() {}
 
 func (x *Link) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[6]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1877,7 +1930,7 @@ func (x *Link) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Link.ProtoReflect.Descriptor instead.
 func (*Link) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{6}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *Link) GetConversation() []byte {
@@ -1923,7 +1976,7 @@ type Ticket struct {
 
 func (x *Ticket) Reset() {
 	*x = Ticket{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[7]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1935,7 +1988,7 @@ func (x *Ticket) String() string {
 func (*Ticket) ProtoMessage() {}
 
 func (x *Ticket) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[7]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1948,7 +2001,7 @@ func (x *Ticket) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Ticket.ProtoReflect.Descriptor instead.
 func (*Ticket) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{7}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *Ticket) GetSubject() string {
@@ -2003,7 +2056,7 @@ type Live struct {
 
 func (x *Live) Reset() {
 	*x = Live{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[8]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2015,7 +2068,7 @@ func (x *Live) String() string {
 func (*Live) ProtoMessage() {}
 
 func (x *Live) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[8]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2028,7 +2081,7 @@ func (x *Live) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Live.ProtoReflect.Descriptor instead.
 func (*Live) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{8}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *Live) GetSession() []byte {
@@ -2051,7 +2104,7 @@ type SetContact struct {
 
 func (x *SetContact) Reset() {
 	*x = SetContact{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[9]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2063,7 +2116,7 @@ func (x *SetContact) String() string {
 func (*SetContact) ProtoMessage() {}
 
 func (x *SetContact) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[9]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2076,7 +2129,7 @@ func (x *SetContact) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetContact.ProtoReflect.Descriptor instead.
 func (*SetContact) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{9}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *SetContact) GetContact() []byte {
@@ -2126,7 +2179,7 @@ type Record struct {
 
 func (x *Record) Reset() {
 	*x = Record{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[10]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2138,7 +2191,7 @@ func (x *Record) String() string {
 func (*Record) ProtoMessage() {}
 
 func (x *Record) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[10]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2151,7 +2204,7 @@ func (x *Record) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Record.ProtoReflect.Descriptor instead.
 func (*Record) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{10}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *Record) GetContact() []byte {
@@ -2193,7 +2246,7 @@ type Post struct {
 
 func (x *Post) Reset() {
 	*x = Post{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[11]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2205,7 +2258,7 @@ func (x *Post) String() string {
 func (*Post) ProtoMessage() {}
 
 func (x *Post) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[11]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2218,7 +2271,7 @@ func (x *Post) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Post.ProtoReflect.Descriptor instead.
 func (*Post) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{11}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *Post) GetText() string {
@@ -2303,7 +2356,7 @@ type Offer struct {
 
 func (x *Offer) Reset() {
 	*x = Offer{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[12]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2315,7 +2368,7 @@ func (x *Offer) String() string {
 func (*Offer) ProtoMessage() {}
 
 func (x *Offer) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[12]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2328,7 +2381,7 @@ func (x *Offer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Offer.ProtoReflect.Descriptor instead.
 func (*Offer) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{12}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *Offer) GetR() []byte {
@@ -2368,7 +2421,7 @@ type Accept struct {
 
 func (x *Accept) Reset() {
 	*x = Accept{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[13]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2380,7 +2433,7 @@ func (x *Accept) String() string {
 func (*Accept) ProtoMessage() {}
 
 func (x *Accept) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[13]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2393,7 +2446,7 @@ func (x *Accept) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Accept.ProtoReflect.Descriptor instead.
 func (*Accept) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{13}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *Accept) GetR() []byte {
@@ -2412,7 +2465,7 @@ type Decline struct {
 
 func (x *Decline) Reset() {
 	*x = Decline{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[14]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2424,7 +2477,7 @@ func (x *Decline) String() string {
 func (*Decline) ProtoMessage() {}
 
 func (x *Decline) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[14]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2437,7 +2490,7 @@ func (x *Decline) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Decline.ProtoReflect.Descriptor instead.
 func (*Decline) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{14}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *Decline) GetR() []byte {
@@ -2457,7 +2510,7 @@ type Holds struct {
 
 func (x *Holds) Reset() {
 	*x = Holds{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[15]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2469,7 +2522,7 @@ func (x *Holds) String() string {
 func (*Holds) ProtoMessage() {}
 
 func (x *Holds) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[15]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2482,7 +2535,7 @@ func (x *Holds) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Holds.ProtoReflect.Descriptor instead.
 func (*Holds) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{15}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *Holds) GetR() []byte {
@@ -2509,7 +2562,7 @@ type Withdraw struct {
 
 func (x *Withdraw) Reset() {
 	*x = Withdraw{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[16]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2521,7 +2574,7 @@ func (x *Withdraw) String() string {
 func (*Withdraw) ProtoMessage() {}
 
 func (x *Withdraw) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[16]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2534,7 +2587,7 @@ func (x *Withdraw) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Withdraw.ProtoReflect.Descriptor instead.
 func (*Withdraw) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{16}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *Withdraw) GetR() []byte {
@@ -2563,7 +2616,7 @@ type AgentGone struct {
 
 func (x *AgentGone) Reset() {
 	*x = AgentGone{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[17]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2575,7 +2628,7 @@ func (x *AgentGone) String() string {
 func (*AgentGone) ProtoMessage() {}
 
 func (x *AgentGone) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[17]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2588,7 +2641,7 @@ func (x *AgentGone) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentGone.ProtoReflect.Descriptor instead.
 func (*AgentGone) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{17}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *AgentGone) GetAgent() []byte {
@@ -2628,7 +2681,7 @@ type OwnerBack struct {
 
 func (x *OwnerBack) Reset() {
 	*x = OwnerBack{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[18]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2640,7 +2693,7 @@ func (x *OwnerBack) String() string {
 func (*OwnerBack) ProtoMessage() {}
 
 func (x *OwnerBack) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[18]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2653,7 +2706,7 @@ func (x *OwnerBack) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OwnerBack.ProtoReflect.Descriptor instead.
 func (*OwnerBack) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{18}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *OwnerBack) GetAgent() []byte {
@@ -2671,7 +2724,7 @@ type Reroute struct {
 
 func (x *Reroute) Reset() {
 	*x = Reroute{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[19]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2683,7 +2736,7 @@ func (x *Reroute) String() string {
 func (*Reroute) ProtoMessage() {}
 
 func (x *Reroute) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[19]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2696,7 +2749,7 @@ func (x *Reroute) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reroute.ProtoReflect.Descriptor instead.
 func (*Reroute) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{19}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{20}
 }
 
 type Resolve struct {
@@ -2708,7 +2761,7 @@ type Resolve struct {
 
 func (x *Resolve) Reset() {
 	*x = Resolve{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[20]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2720,7 +2773,7 @@ func (x *Resolve) String() string {
 func (*Resolve) ProtoMessage() {}
 
 func (x *Resolve) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[20]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2733,7 +2786,7 @@ func (x *Resolve) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Resolve.ProtoReflect.Descriptor instead.
 func (*Resolve) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{20}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *Resolve) GetAfterMs() int64 {
@@ -2751,7 +2804,7 @@ type Reopen struct {
 
 func (x *Reopen) Reset() {
 	*x = Reopen{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[21]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2763,7 +2816,7 @@ func (x *Reopen) String() string {
 func (*Reopen) ProtoMessage() {}
 
 func (x *Reopen) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[21]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2776,7 +2829,7 @@ func (x *Reopen) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reopen.ProtoReflect.Descriptor instead.
 func (*Reopen) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{21}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{22}
 }
 
 type End struct {
@@ -2787,7 +2840,7 @@ type End struct {
 
 func (x *End) Reset() {
 	*x = End{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[22]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2799,7 +2852,7 @@ func (x *End) String() string {
 func (*End) ProtoMessage() {}
 
 func (x *End) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[22]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2812,7 +2865,7 @@ func (x *End) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use End.ProtoReflect.Descriptor instead.
 func (*End) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{22}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{23}
 }
 
 // Delete and Restore are both the commands and their events.
@@ -2824,7 +2877,7 @@ type Delete struct {
 
 func (x *Delete) Reset() {
 	*x = Delete{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[23]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2836,7 +2889,7 @@ func (x *Delete) String() string {
 func (*Delete) ProtoMessage() {}
 
 func (x *Delete) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[23]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2849,7 +2902,7 @@ func (x *Delete) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Delete.ProtoReflect.Descriptor instead.
 func (*Delete) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{23}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{24}
 }
 
 type Restore struct {
@@ -2860,7 +2913,7 @@ type Restore struct {
 
 func (x *Restore) Reset() {
 	*x = Restore{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[24]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2872,7 +2925,7 @@ func (x *Restore) String() string {
 func (*Restore) ProtoMessage() {}
 
 func (x *Restore) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[24]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2885,7 +2938,7 @@ func (x *Restore) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Restore.ProtoReflect.Descriptor instead.
 func (*Restore) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{24}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{25}
 }
 
 // Erase is both the command and its event.
@@ -2898,7 +2951,7 @@ type Erase struct {
 
 func (x *Erase) Reset() {
 	*x = Erase{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[25]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2910,7 +2963,7 @@ func (x *Erase) String() string {
 func (*Erase) ProtoMessage() {}
 
 func (x *Erase) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[25]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2923,7 +2976,7 @@ func (x *Erase) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Erase.ProtoReflect.Descriptor instead.
 func (*Erase) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{25}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *Erase) GetWhy() EraseWhy {
@@ -2943,7 +2996,7 @@ type Assign struct {
 
 func (x *Assign) Reset() {
 	*x = Assign{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[26]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2955,7 +3008,7 @@ func (x *Assign) String() string {
 func (*Assign) ProtoMessage() {}
 
 func (x *Assign) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[26]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2968,7 +3021,7 @@ func (x *Assign) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Assign.ProtoReflect.Descriptor instead.
 func (*Assign) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{26}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *Assign) GetAgent() []byte {
@@ -2993,7 +3046,7 @@ type Unassign struct {
 
 func (x *Unassign) Reset() {
 	*x = Unassign{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[27]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3005,7 +3058,7 @@ func (x *Unassign) String() string {
 func (*Unassign) ProtoMessage() {}
 
 func (x *Unassign) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[27]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3018,7 +3071,7 @@ func (x *Unassign) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unassign.ProtoReflect.Descriptor instead.
 func (*Unassign) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{27}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{28}
 }
 
 type Transfer struct {
@@ -3033,7 +3086,7 @@ type Transfer struct {
 
 func (x *Transfer) Reset() {
 	*x = Transfer{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[28]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3045,7 +3098,7 @@ func (x *Transfer) String() string {
 func (*Transfer) ProtoMessage() {}
 
 func (x *Transfer) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[28]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3058,7 +3111,7 @@ func (x *Transfer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Transfer.ProtoReflect.Descriptor instead.
 func (*Transfer) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{28}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *Transfer) GetQueue() []byte {
@@ -3099,7 +3152,7 @@ type Invite struct {
 
 func (x *Invite) Reset() {
 	*x = Invite{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[29]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3111,7 +3164,7 @@ func (x *Invite) String() string {
 func (*Invite) ProtoMessage() {}
 
 func (x *Invite) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[29]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3124,7 +3177,7 @@ func (x *Invite) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Invite.ProtoReflect.Descriptor instead.
 func (*Invite) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{29}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *Invite) GetAgent() []byte {
@@ -3150,7 +3203,7 @@ type Leave struct {
 
 func (x *Leave) Reset() {
 	*x = Leave{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[30]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3162,7 +3215,7 @@ func (x *Leave) String() string {
 func (*Leave) ProtoMessage() {}
 
 func (x *Leave) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[30]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3175,7 +3228,7 @@ func (x *Leave) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Leave.ProtoReflect.Descriptor instead.
 func (*Leave) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{30}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *Leave) GetAgent() []byte {
@@ -3195,7 +3248,7 @@ type SetStatus struct {
 
 func (x *SetStatus) Reset() {
 	*x = SetStatus{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[31]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3207,7 +3260,7 @@ func (x *SetStatus) String() string {
 func (*SetStatus) ProtoMessage() {}
 
 func (x *SetStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[31]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3220,7 +3273,7 @@ func (x *SetStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetStatus.ProtoReflect.Descriptor instead.
 func (*SetStatus) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{31}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *SetStatus) GetStatus() Status {
@@ -3246,7 +3299,7 @@ type SetPriority struct {
 
 func (x *SetPriority) Reset() {
 	*x = SetPriority{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[32]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3258,7 +3311,7 @@ func (x *SetPriority) String() string {
 func (*SetPriority) ProtoMessage() {}
 
 func (x *SetPriority) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[32]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3271,7 +3324,7 @@ func (x *SetPriority) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetPriority.ProtoReflect.Descriptor instead.
 func (*SetPriority) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{32}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *SetPriority) GetPriority() int32 {
@@ -3290,7 +3343,7 @@ type Mute struct {
 
 func (x *Mute) Reset() {
 	*x = Mute{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[33]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3302,7 +3355,7 @@ func (x *Mute) String() string {
 func (*Mute) ProtoMessage() {}
 
 func (x *Mute) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[33]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3315,7 +3368,7 @@ func (x *Mute) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mute.ProtoReflect.Descriptor instead.
 func (*Mute) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{33}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *Mute) GetOff() bool {
@@ -3334,7 +3387,7 @@ type Transcript struct {
 
 func (x *Transcript) Reset() {
 	*x = Transcript{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[34]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3346,7 +3399,7 @@ func (x *Transcript) String() string {
 func (*Transcript) ProtoMessage() {}
 
 func (x *Transcript) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[34]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3359,7 +3412,7 @@ func (x *Transcript) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Transcript.ProtoReflect.Descriptor instead.
 func (*Transcript) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{34}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{35}
 }
 
 func (x *Transcript) GetTo() string {
@@ -3377,7 +3430,7 @@ type SendMail struct {
 
 func (x *SendMail) Reset() {
 	*x = SendMail{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[35]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3389,7 +3442,7 @@ func (x *SendMail) String() string {
 func (*SendMail) ProtoMessage() {}
 
 func (x *SendMail) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[35]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3402,7 +3455,7 @@ func (x *SendMail) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SendMail.ProtoReflect.Descriptor instead.
 func (*SendMail) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{35}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{36}
 }
 
 type MailFailed struct {
@@ -3416,7 +3469,7 @@ type MailFailed struct {
 
 func (x *MailFailed) Reset() {
 	*x = MailFailed{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[36]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3428,7 +3481,7 @@ func (x *MailFailed) String() string {
 func (*MailFailed) ProtoMessage() {}
 
 func (x *MailFailed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[36]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3441,7 +3494,7 @@ func (x *MailFailed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailFailed.ProtoReflect.Descriptor instead.
 func (*MailFailed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{36}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *MailFailed) GetTo() string {
@@ -3486,7 +3539,7 @@ type Mail struct {
 
 func (x *Mail) Reset() {
 	*x = Mail{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[37]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3498,7 +3551,7 @@ func (x *Mail) String() string {
 func (*Mail) ProtoMessage() {}
 
 func (x *Mail) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[37]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3511,7 +3564,7 @@ func (x *Mail) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mail.ProtoReflect.Descriptor instead.
 func (*Mail) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{37}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *Mail) GetKind() MailKind {
@@ -3611,7 +3664,7 @@ type Banned struct {
 
 func (x *Banned) Reset() {
 	*x = Banned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[38]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3623,7 +3676,7 @@ func (x *Banned) String() string {
 func (*Banned) ProtoMessage() {}
 
 func (x *Banned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[38]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3636,7 +3689,7 @@ func (x *Banned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Banned.ProtoReflect.Descriptor instead.
 func (*Banned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{38}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *Banned) GetAgent() []byte {
@@ -3677,7 +3730,7 @@ type Rate struct {
 
 func (x *Rate) Reset() {
 	*x = Rate{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[39]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3689,7 +3742,7 @@ func (x *Rate) String() string {
 func (*Rate) ProtoMessage() {}
 
 func (x *Rate) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[39]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3702,7 +3755,7 @@ func (x *Rate) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Rate.ProtoReflect.Descriptor instead.
 func (*Rate) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{39}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *Rate) GetScore() int32 {
@@ -3728,7 +3781,7 @@ type Connected struct {
 
 func (x *Connected) Reset() {
 	*x = Connected{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[40]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3740,7 +3793,7 @@ func (x *Connected) String() string {
 func (*Connected) ProtoMessage() {}
 
 func (x *Connected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[40]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3753,7 +3806,7 @@ func (x *Connected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Connected.ProtoReflect.Descriptor instead.
 func (*Connected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{40}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{41}
 }
 
 func (x *Connected) GetSession() []byte {
@@ -3773,7 +3826,7 @@ type Disconnected struct {
 
 func (x *Disconnected) Reset() {
 	*x = Disconnected{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[41]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3785,7 +3838,7 @@ func (x *Disconnected) String() string {
 func (*Disconnected) ProtoMessage() {}
 
 func (x *Disconnected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[41]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3798,7 +3851,7 @@ func (x *Disconnected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Disconnected.ProtoReflect.Descriptor instead.
 func (*Disconnected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{41}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{42}
 }
 
 func (x *Disconnected) GetSession() []byte {
@@ -3835,7 +3888,7 @@ type Reply struct {
 
 func (x *Reply) Reset() {
 	*x = Reply{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[42]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3847,7 +3900,7 @@ func (x *Reply) String() string {
 func (*Reply) ProtoMessage() {}
 
 func (x *Reply) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[42]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3860,7 +3913,7 @@ func (x *Reply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reply.ProtoReflect.Descriptor instead.
 func (*Reply) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{42}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{43}
 }
 
 func (x *Reply) GetSeq() uint64 {
@@ -3993,7 +4046,7 @@ type Event struct {
 
 func (x *Event) Reset() {
 	*x = Event{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[43]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4005,7 +4058,7 @@ func (x *Event) String() string {
 func (*Event) ProtoMessage() {}
 
 func (x *Event) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[43]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4018,7 +4071,7 @@ func (x *Event) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Event.ProtoReflect.Descriptor instead.
 func (*Event) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{43}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{44}
 }
 
 func (x *Event) GetBody() isEvent_Body {
@@ -4693,7 +4746,7 @@ type Started struct {
 
 func (x *Started) Reset() {
 	*x = Started{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[44]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4705,7 +4758,7 @@ func (x *Started) String() string {
 func (*Started) ProtoMessage() {}
 
 func (x *Started) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[44]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4718,7 +4771,7 @@ func (x *Started) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Started.ProtoReflect.Descriptor instead.
 func (*Started) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{44}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *Started) GetContact() []byte {
@@ -4897,7 +4950,7 @@ type KindSet struct {
 
 func (x *KindSet) Reset() {
 	*x = KindSet{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[45]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4909,7 +4962,7 @@ func (x *KindSet) String() string {
 func (*KindSet) ProtoMessage() {}
 
 func (x *KindSet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[45]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4922,7 +4975,7 @@ func (x *KindSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KindSet.ProtoReflect.Descriptor instead.
 func (*KindSet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{45}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{46}
 }
 
 func (x *KindSet) GetKind() Kind {
@@ -4971,7 +5024,7 @@ type Unattended struct {
 
 func (x *Unattended) Reset() {
 	*x = Unattended{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[46]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4983,7 +5036,7 @@ func (x *Unattended) String() string {
 func (*Unattended) ProtoMessage() {}
 
 func (x *Unattended) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[46]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4996,7 +5049,7 @@ func (x *Unattended) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unattended.ProtoReflect.Descriptor instead.
 func (*Unattended) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{46}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{47}
 }
 
 func (x *Unattended) GetN() uint64 {
@@ -5035,7 +5088,7 @@ type Posted struct {
 
 func (x *Posted) Reset() {
 	*x = Posted{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[47]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5047,7 +5100,7 @@ func (x *Posted) String() string {
 func (*Posted) ProtoMessage() {}
 
 func (x *Posted) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[47]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5060,7 +5113,7 @@ func (x *Posted) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Posted.ProtoReflect.Descriptor instead.
 func (*Posted) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{47}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{48}
 }
 
 func (x *Posted) GetText() string {
@@ -5176,7 +5229,7 @@ type Queued struct {
 
 func (x *Queued) Reset() {
 	*x = Queued{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[48]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[49]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5188,7 +5241,7 @@ func (x *Queued) String() string {
 func (*Queued) ProtoMessage() {}
 
 func (x *Queued) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[48]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[49]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5201,7 +5254,7 @@ func (x *Queued) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Queued.ProtoReflect.Descriptor instead.
 func (*Queued) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{48}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{49}
 }
 
 func (x *Queued) GetN() uint64 {
@@ -5265,7 +5318,7 @@ type Offered struct {
 
 func (x *Offered) Reset() {
 	*x = Offered{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[49]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[50]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5277,7 +5330,7 @@ func (x *Offered) String() string {
 func (*Offered) ProtoMessage() {}
 
 func (x *Offered) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[49]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[50]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5290,7 +5343,7 @@ func (x *Offered) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Offered.ProtoReflect.Descriptor instead.
 func (*Offered) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{49}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{50}
 }
 
 func (x *Offered) GetR() []byte {
@@ -5332,7 +5385,7 @@ type OfferEnded struct {
 
 func (x *OfferEnded) Reset() {
 	*x = OfferEnded{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[50]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[51]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5344,7 +5397,7 @@ func (x *OfferEnded) String() string {
 func (*OfferEnded) ProtoMessage() {}
 
 func (x *OfferEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[50]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[51]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5357,7 +5410,7 @@ func (x *OfferEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OfferEnded.ProtoReflect.Descriptor instead.
 func (*OfferEnded) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{50}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{51}
 }
 
 func (x *OfferEnded) GetR() []byte {
@@ -5396,7 +5449,7 @@ type Assigned struct {
 
 func (x *Assigned) Reset() {
 	*x = Assigned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[51]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[52]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5408,7 +5461,7 @@ func (x *Assigned) String() string {
 func (*Assigned) ProtoMessage() {}
 
 func (x *Assigned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[51]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[52]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5421,7 +5474,7 @@ func (x *Assigned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Assigned.ProtoReflect.Descriptor instead.
 func (*Assigned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{51}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{52}
 }
 
 func (x *Assigned) GetR() []byte {
@@ -5488,7 +5541,7 @@ type Seeking struct {
 
 func (x *Seeking) Reset() {
 	*x = Seeking{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[52]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[53]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5500,7 +5553,7 @@ func (x *Seeking) String() string {
 func (*Seeking) ProtoMessage() {}
 
 func (x *Seeking) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[52]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[53]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5513,7 +5566,7 @@ func (x *Seeking) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Seeking.ProtoReflect.Descriptor instead.
 func (*Seeking) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{52}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{53}
 }
 
 func (x *Seeking) GetR() []byte {
@@ -5575,7 +5628,7 @@ type SeekEnded struct {
 
 func (x *SeekEnded) Reset() {
 	*x = SeekEnded{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[53]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[54]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5587,7 +5640,7 @@ func (x *SeekEnded) String() string {
 func (*SeekEnded) ProtoMessage() {}
 
 func (x *SeekEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[53]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[54]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5600,7 +5653,7 @@ func (x *SeekEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SeekEnded.ProtoReflect.Descriptor instead.
 func (*SeekEnded) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{53}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{54}
 }
 
 func (x *SeekEnded) GetR() []byte {
@@ -5630,7 +5683,7 @@ type Resolved struct {
 
 func (x *Resolved) Reset() {
 	*x = Resolved{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[54]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[55]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5642,7 +5695,7 @@ func (x *Resolved) String() string {
 func (*Resolved) ProtoMessage() {}
 
 func (x *Resolved) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[54]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[55]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5655,7 +5708,7 @@ func (x *Resolved) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Resolved.ProtoReflect.Descriptor instead.
 func (*Resolved) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{54}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{55}
 }
 
 func (x *Resolved) GetBy() CloseReason {
@@ -5704,7 +5757,7 @@ type Reopened struct {
 
 func (x *Reopened) Reset() {
 	*x = Reopened{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[55]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[56]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5716,7 +5769,7 @@ func (x *Reopened) String() string {
 func (*Reopened) ProtoMessage() {}
 
 func (x *Reopened) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[55]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[56]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5729,7 +5782,7 @@ func (x *Reopened) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reopened.ProtoReflect.Descriptor instead.
 func (*Reopened) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{55}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{56}
 }
 
 func (x *Reopened) GetByCustomer() bool {
@@ -5764,7 +5817,7 @@ type Closed struct {
 
 func (x *Closed) Reset() {
 	*x = Closed{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[56]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[57]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5776,7 +5829,7 @@ func (x *Closed) String() string {
 func (*Closed) ProtoMessage() {}
 
 func (x *Closed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[56]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[57]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5789,7 +5842,7 @@ func (x *Closed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Closed.ProtoReflect.Descriptor instead.
 func (*Closed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{56}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{57}
 }
 
 func (x *Closed) GetReason() CloseReason {
@@ -5824,7 +5877,7 @@ type Unassigned struct {
 
 func (x *Unassigned) Reset() {
 	*x = Unassigned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[57]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[58]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5836,7 +5889,7 @@ func (x *Unassigned) String() string {
 func (*Unassigned) ProtoMessage() {}
 
 func (x *Unassigned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[57]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[58]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5849,7 +5902,7 @@ func (x *Unassigned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unassigned.ProtoReflect.Descriptor instead.
 func (*Unassigned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{57}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{58}
 }
 
 func (x *Unassigned) GetAgent() []byte {
@@ -5882,7 +5935,7 @@ type CustomerConnected struct {
 
 func (x *CustomerConnected) Reset() {
 	*x = CustomerConnected{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[58]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[59]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5894,7 +5947,7 @@ func (x *CustomerConnected) String() string {
 func (*CustomerConnected) ProtoMessage() {}
 
 func (x *CustomerConnected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[58]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[59]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5907,7 +5960,7 @@ func (x *CustomerConnected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CustomerConnected.ProtoReflect.Descriptor instead.
 func (*CustomerConnected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{58}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{59}
 }
 
 func (x *CustomerConnected) GetSession() []byte {
@@ -5927,7 +5980,7 @@ type CustomerDisconnected struct {
 
 func (x *CustomerDisconnected) Reset() {
 	*x = CustomerDisconnected{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[59]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[60]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5939,7 +5992,7 @@ func (x *CustomerDisconnected) String() string {
 func (*CustomerDisconnected) ProtoMessage() {}
 
 func (x *CustomerDisconnected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[59]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[60]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5952,7 +6005,7 @@ func (x *CustomerDisconnected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CustomerDisconnected.ProtoReflect.Descriptor instead.
 func (*CustomerDisconnected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{59}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{60}
 }
 
 func (x *CustomerDisconnected) GetSession() []byte {
@@ -5977,7 +6030,7 @@ type CustomerLeft struct {
 
 func (x *CustomerLeft) Reset() {
 	*x = CustomerLeft{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[60]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[61]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5989,7 +6042,7 @@ func (x *CustomerLeft) String() string {
 func (*CustomerLeft) ProtoMessage() {}
 
 func (x *CustomerLeft) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[60]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[61]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6002,7 +6055,7 @@ func (x *CustomerLeft) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CustomerLeft.ProtoReflect.Descriptor instead.
 func (*CustomerLeft) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{60}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{61}
 }
 
 type Rated struct {
@@ -6015,7 +6068,7 @@ type Rated struct {
 
 func (x *Rated) Reset() {
 	*x = Rated{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[61]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[62]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6027,7 +6080,7 @@ func (x *Rated) String() string {
 func (*Rated) ProtoMessage() {}
 
 func (x *Rated) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[61]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[62]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6040,7 +6093,7 @@ func (x *Rated) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Rated.ProtoReflect.Descriptor instead.
 func (*Rated) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{61}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{62}
 }
 
 func (x *Rated) GetScore() int32 {
@@ -6066,7 +6119,7 @@ type NotHeld struct {
 
 func (x *NotHeld) Reset() {
 	*x = NotHeld{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[62]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[63]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6078,7 +6131,7 @@ func (x *NotHeld) String() string {
 func (*NotHeld) ProtoMessage() {}
 
 func (x *NotHeld) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[62]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[63]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6091,7 +6144,7 @@ func (x *NotHeld) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NotHeld.ProtoReflect.Descriptor instead.
 func (*NotHeld) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{62}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{63}
 }
 
 func (x *NotHeld) GetR() []byte {
@@ -6110,7 +6163,7 @@ type ReturnWaits struct {
 
 func (x *ReturnWaits) Reset() {
 	*x = ReturnWaits{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[63]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[64]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6122,7 +6175,7 @@ func (x *ReturnWaits) String() string {
 func (*ReturnWaits) ProtoMessage() {}
 
 func (x *ReturnWaits) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[63]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[64]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6135,7 +6188,7 @@ func (x *ReturnWaits) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReturnWaits.ProtoReflect.Descriptor instead.
 func (*ReturnWaits) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{63}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{64}
 }
 
 func (x *ReturnWaits) GetUntil() int64 {
@@ -6154,7 +6207,7 @@ type ResolveScheduled struct {
 
 func (x *ResolveScheduled) Reset() {
 	*x = ResolveScheduled{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[64]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[65]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6166,7 +6219,7 @@ func (x *ResolveScheduled) String() string {
 func (*ResolveScheduled) ProtoMessage() {}
 
 func (x *ResolveScheduled) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[64]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[65]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6179,7 +6232,7 @@ func (x *ResolveScheduled) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResolveScheduled.ProtoReflect.Descriptor instead.
 func (*ResolveScheduled) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{64}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{65}
 }
 
 func (x *ResolveScheduled) GetAt() int64 {
@@ -6197,7 +6250,7 @@ type ResolveCancelled struct {
 
 func (x *ResolveCancelled) Reset() {
 	*x = ResolveCancelled{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[65]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[66]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6209,7 +6262,7 @@ func (x *ResolveCancelled) String() string {
 func (*ResolveCancelled) ProtoMessage() {}
 
 func (x *ResolveCancelled) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[65]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[66]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6222,7 +6275,7 @@ func (x *ResolveCancelled) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResolveCancelled.ProtoReflect.Descriptor instead.
 func (*ResolveCancelled) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{65}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{66}
 }
 
 type StatusSet struct {
@@ -6236,7 +6289,7 @@ type StatusSet struct {
 
 func (x *StatusSet) Reset() {
 	*x = StatusSet{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[66]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[67]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6248,7 +6301,7 @@ func (x *StatusSet) String() string {
 func (*StatusSet) ProtoMessage() {}
 
 func (x *StatusSet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[66]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[67]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6261,7 +6314,7 @@ func (x *StatusSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StatusSet.ProtoReflect.Descriptor instead.
 func (*StatusSet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{66}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{67}
 }
 
 func (x *StatusSet) GetStatus() Status {
@@ -6294,7 +6347,7 @@ type PrioritySet struct {
 
 func (x *PrioritySet) Reset() {
 	*x = PrioritySet{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[67]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[68]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6306,7 +6359,7 @@ func (x *PrioritySet) String() string {
 func (*PrioritySet) ProtoMessage() {}
 
 func (x *PrioritySet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[67]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[68]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6319,7 +6372,7 @@ func (x *PrioritySet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PrioritySet.ProtoReflect.Descriptor instead.
 func (*PrioritySet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{67}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{68}
 }
 
 func (x *PrioritySet) GetPriority() int32 {
@@ -6340,7 +6393,7 @@ type Muted struct {
 
 func (x *Muted) Reset() {
 	*x = Muted{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[68]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[69]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6352,7 +6405,7 @@ func (x *Muted) String() string {
 func (*Muted) ProtoMessage() {}
 
 func (x *Muted) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[68]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[69]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6365,7 +6418,7 @@ func (x *Muted) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Muted.ProtoReflect.Descriptor instead.
 func (*Muted) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{68}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{69}
 }
 
 func (x *Muted) GetOff() bool {
@@ -6397,7 +6450,7 @@ type MessageRef struct {
 
 func (x *MessageRef) Reset() {
 	*x = MessageRef{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[69]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[70]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6409,7 +6462,7 @@ func (x *MessageRef) String() string {
 func (*MessageRef) ProtoMessage() {}
 
 func (x *MessageRef) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[69]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[70]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6422,7 +6475,7 @@ func (x *MessageRef) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MessageRef.ProtoReflect.Descriptor instead.
 func (*MessageRef) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{69}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{70}
 }
 
 func (x *MessageRef) GetSeq() uint64 {
@@ -6470,7 +6523,7 @@ type OwnerLost struct {
 
 func (x *OwnerLost) Reset() {
 	*x = OwnerLost{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[70]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[71]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6482,7 +6535,7 @@ func (x *OwnerLost) String() string {
 func (*OwnerLost) ProtoMessage() {}
 
 func (x *OwnerLost) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[70]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[71]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6495,7 +6548,7 @@ func (x *OwnerLost) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OwnerLost.ProtoReflect.Descriptor instead.
 func (*OwnerLost) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{70}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{71}
 }
 
 func (x *OwnerLost) GetAgent() []byte {
@@ -6530,7 +6583,7 @@ type Invitation struct {
 
 func (x *Invitation) Reset() {
 	*x = Invitation{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[71]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[72]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6542,7 +6595,7 @@ func (x *Invitation) String() string {
 func (*Invitation) ProtoMessage() {}
 
 func (x *Invitation) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[71]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[72]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6555,7 +6608,7 @@ func (x *Invitation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Invitation.ProtoReflect.Descriptor instead.
 func (*Invitation) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{71}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{72}
 }
 
 func (x *Invitation) GetR() []byte {
@@ -6633,7 +6686,7 @@ type InvitationEnded struct {
 
 func (x *InvitationEnded) Reset() {
 	*x = InvitationEnded{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[72]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[73]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6645,7 +6698,7 @@ func (x *InvitationEnded) String() string {
 func (*InvitationEnded) ProtoMessage() {}
 
 func (x *InvitationEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[72]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[73]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6658,7 +6711,7 @@ func (x *InvitationEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InvitationEnded.ProtoReflect.Descriptor instead.
 func (*InvitationEnded) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{72}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{73}
 }
 
 func (x *InvitationEnded) GetR() []byte {
@@ -6699,7 +6752,7 @@ type MailPlanned struct {
 
 func (x *MailPlanned) Reset() {
 	*x = MailPlanned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[73]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6711,7 +6764,7 @@ func (x *MailPlanned) String() string {
 func (*MailPlanned) ProtoMessage() {}
 
 func (x *MailPlanned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[73]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6724,7 +6777,7 @@ func (x *MailPlanned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailPlanned.ProtoReflect.Descriptor instead.
 func (*MailPlanned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{73}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{74}
 }
 
 func (x *MailPlanned) GetAt() int64 {
@@ -6744,7 +6797,7 @@ type Joined struct {
 
 func (x *Joined) Reset() {
 	*x = Joined{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[74]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6756,7 +6809,7 @@ func (x *Joined) String() string {
 func (*Joined) ProtoMessage() {}
 
 func (x *Joined) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[74]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6769,7 +6822,7 @@ func (x *Joined) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Joined.ProtoReflect.Descriptor instead.
 func (*Joined) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{74}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{75}
 }
 
 func (x *Joined) GetR() []byte {
@@ -6797,7 +6850,7 @@ type Left struct {
 
 func (x *Left) Reset() {
 	*x = Left{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[75]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6809,7 +6862,7 @@ func (x *Left) String() string {
 func (*Left) ProtoMessage() {}
 
 func (x *Left) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[75]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6822,7 +6875,7 @@ func (x *Left) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Left.ProtoReflect.Descriptor instead.
 func (*Left) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{75}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{76}
 }
 
 func (x *Left) GetR() []byte {
@@ -6855,7 +6908,7 @@ type Transferred struct {
 
 func (x *Transferred) Reset() {
 	*x = Transferred{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[76]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[77]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6867,7 +6920,7 @@ func (x *Transferred) String() string {
 func (*Transferred) ProtoMessage() {}
 
 func (x *Transferred) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[76]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[77]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6880,7 +6933,7 @@ func (x *Transferred) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Transferred.ProtoReflect.Descriptor instead.
 func (*Transferred) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{76}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{77}
 }
 
 func (x *Transferred) GetQueue() []byte {
@@ -6899,7 +6952,7 @@ type Marks struct {
 
 func (x *Marks) Reset() {
 	*x = Marks{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[77]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6911,7 +6964,7 @@ func (x *Marks) String() string {
 func (*Marks) ProtoMessage() {}
 
 func (x *Marks) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[77]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6924,7 +6977,7 @@ func (x *Marks) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Marks.ProtoReflect.Descriptor instead.
 func (*Marks) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{77}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{78}
 }
 
 func (x *Marks) GetOf() map[string]*Mark {
@@ -6944,7 +6997,7 @@ type Mark struct {
 
 func (x *Mark) Reset() {
 	*x = Mark{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[78]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[79]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6956,7 +7009,7 @@ func (x *Mark) String() string {
 func (*Mark) ProtoMessage() {}
 
 func (x *Mark) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[78]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[79]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6969,7 +7022,7 @@ func (x *Mark) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mark.ProtoReflect.Descriptor instead.
 func (*Mark) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{78}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{79}
 }
 
 func (x *Mark) GetDelivered() uint64 {
@@ -7058,7 +7111,7 @@ type View struct {
 
 func (x *View) Reset() {
 	*x = View{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[79]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[80]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7070,7 +7123,7 @@ func (x *View) String() string {
 func (*View) ProtoMessage() {}
 
 func (x *View) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[79]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[80]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7083,7 +7136,7 @@ func (x *View) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use View.ProtoReflect.Descriptor instead.
 func (*View) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{79}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{80}
 }
 
 func (x *View) GetId() []byte {
@@ -7605,7 +7658,7 @@ type State struct {
 
 func (x *State) Reset() {
 	*x = State{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[80]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7617,7 +7670,7 @@ func (x *State) String() string {
 func (*State) ProtoMessage() {}
 
 func (x *State) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[80]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7630,7 +7683,7 @@ func (x *State) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use State.ProtoReflect.Descriptor instead.
 func (*State) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{80}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{81}
 }
 
 func (x *State) GetSeq() uint64 {
@@ -8137,7 +8190,7 @@ type MailLedger struct {
 
 func (x *MailLedger) Reset() {
 	*x = MailLedger{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[81]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[82]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8149,7 +8202,7 @@ func (x *MailLedger) String() string {
 func (*MailLedger) ProtoMessage() {}
 
 func (x *MailLedger) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[81]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[82]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8162,7 +8215,7 @@ func (x *MailLedger) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailLedger.ProtoReflect.Descriptor instead.
 func (*MailLedger) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{81}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{82}
 }
 
 func (x *MailLedger) GetDue() int64 {
@@ -8260,7 +8313,7 @@ type MailRange struct {
 
 func (x *MailRange) Reset() {
 	*x = MailRange{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[82]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[83]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8272,7 +8325,7 @@ func (x *MailRange) String() string {
 func (*MailRange) ProtoMessage() {}
 
 func (x *MailRange) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[82]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[83]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8285,7 +8338,7 @@ func (x *MailRange) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailRange.ProtoReflect.Descriptor instead.
 func (*MailRange) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{82}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{83}
 }
 
 func (x *MailRange) GetAfter() uint64 {
@@ -8327,7 +8380,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x06ticket\x18n \x01(\bR\x06ticket\x12\x15\n" +
 	"\x05owner\x18\xb4\x01 \x01(\fR\x05owner\x12#\n" +
 	"\fparticipants\x18\x9a\x03 \x03(\fR\fparticipants\x12\x19\n" +
-	"\bahead_ms\x18\v \x01(\x03R\aaheadMs\"\xde\x0f\n" +
+	"\bahead_ms\x18\v \x01(\x03R\aaheadMs\"\x9c\x10\n" +
 	"\aCommand\x12*\n" +
 	"\x05start\x18\x01 \x01(\v2\x12.parley.conv.StartH\x00R\x05start\x12'\n" +
 	"\x04post\x18\x02 \x01(\v2\x11.parley.conv.PostH\x00R\x04post\x12*\n" +
@@ -8375,8 +8428,11 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x06delete\x18\x98\x02 \x01(\v2\x13.parley.conv.DeleteH\x00R\x06delete\x121\n" +
 	"\arestore\x18\x99\x02 \x01(\v2\x14.parley.conv.RestoreH\x00R\arestore\x12(\n" +
 	"\x04live\x18\x9a\x03 \x01(\v2\x11.parley.conv.LiveH\x00R\x04live\x12+\n" +
-	"\x05erase\x18\xfc\x02 \x01(\v2\x12.parley.conv.EraseH\x00R\x05eraseB\x06\n" +
-	"\x04body\"\x90\x05\n" +
+	"\x05erase\x18\xfc\x02 \x01(\v2\x12.parley.conv.EraseH\x00R\x05erase\x12<\n" +
+	"\fexpect_owner\x18\xd8\x04 \x01(\v2\x18.parley.conv.ExpectOwnerR\vexpectOwnerB\x06\n" +
+	"\x04body\"#\n" +
+	"\vExpectOwner\x12\x14\n" +
+	"\x05agent\x18\x01 \x01(\fR\x05agent\"\x90\x05\n" +
 	"\x05Start\x12\x18\n" +
 	"\acontact\x18\x01 \x01(\fR\acontact\x12\x14\n" +
 	"\x05inbox\x18\x02 \x01(\fR\x05inbox\x12\x14\n" +
@@ -9067,7 +9123,7 @@ func file_engine_msg_conv_conv_proto_rawDescGZIP() []byte {
 }
 
 var file_engine_msg_conv_conv_proto_enumTypes = make([]protoimpl.EnumInfo, 10)
-var file_engine_msg_conv_conv_proto_msgTypes = make([]protoimpl.MessageInfo, 84)
+var file_engine_msg_conv_conv_proto_msgTypes = make([]protoimpl.MessageInfo, 85)
 var file_engine_msg_conv_conv_proto_goTypes = []any{
 	(Status)(0),                  // 0: parley.conv.Status
 	(Route)(0),                   // 1: parley.conv.Route
@@ -9082,241 +9138,243 @@ var file_engine_msg_conv_conv_proto_goTypes = []any{
 	(*Attachment)(nil),           // 10: parley.conv.Attachment
 	(*Rank)(nil),                 // 11: parley.conv.Rank
 	(*Command)(nil),              // 12: parley.conv.Command
-	(*Start)(nil),                // 13: parley.conv.Start
-	(*CreateTicket)(nil),         // 14: parley.conv.CreateTicket
-	(*Creation)(nil),             // 15: parley.conv.Creation
-	(*Link)(nil),                 // 16: parley.conv.Link
-	(*Ticket)(nil),               // 17: parley.conv.Ticket
-	(*Live)(nil),                 // 18: parley.conv.Live
-	(*SetContact)(nil),           // 19: parley.conv.SetContact
-	(*Record)(nil),               // 20: parley.conv.Record
-	(*Post)(nil),                 // 21: parley.conv.Post
-	(*Offer)(nil),                // 22: parley.conv.Offer
-	(*Accept)(nil),               // 23: parley.conv.Accept
-	(*Decline)(nil),              // 24: parley.conv.Decline
-	(*Holds)(nil),                // 25: parley.conv.Holds
-	(*Withdraw)(nil),             // 26: parley.conv.Withdraw
-	(*AgentGone)(nil),            // 27: parley.conv.AgentGone
-	(*OwnerBack)(nil),            // 28: parley.conv.OwnerBack
-	(*Reroute)(nil),              // 29: parley.conv.Reroute
-	(*Resolve)(nil),              // 30: parley.conv.Resolve
-	(*Reopen)(nil),               // 31: parley.conv.Reopen
-	(*End)(nil),                  // 32: parley.conv.End
-	(*Delete)(nil),               // 33: parley.conv.Delete
-	(*Restore)(nil),              // 34: parley.conv.Restore
-	(*Erase)(nil),                // 35: parley.conv.Erase
-	(*Assign)(nil),               // 36: parley.conv.Assign
-	(*Unassign)(nil),             // 37: parley.conv.Unassign
-	(*Transfer)(nil),             // 38: parley.conv.Transfer
-	(*Invite)(nil),               // 39: parley.conv.Invite
-	(*Leave)(nil),                // 40: parley.conv.Leave
-	(*SetStatus)(nil),            // 41: parley.conv.SetStatus
-	(*SetPriority)(nil),          // 42: parley.conv.SetPriority
-	(*Mute)(nil),                 // 43: parley.conv.Mute
-	(*Transcript)(nil),           // 44: parley.conv.Transcript
-	(*SendMail)(nil),             // 45: parley.conv.SendMail
-	(*MailFailed)(nil),           // 46: parley.conv.MailFailed
-	(*Mail)(nil),                 // 47: parley.conv.Mail
-	(*Banned)(nil),               // 48: parley.conv.Banned
-	(*Rate)(nil),                 // 49: parley.conv.Rate
-	(*Connected)(nil),            // 50: parley.conv.Connected
-	(*Disconnected)(nil),         // 51: parley.conv.Disconnected
-	(*Reply)(nil),                // 52: parley.conv.Reply
-	(*Event)(nil),                // 53: parley.conv.Event
-	(*Started)(nil),              // 54: parley.conv.Started
-	(*KindSet)(nil),              // 55: parley.conv.KindSet
-	(*Unattended)(nil),           // 56: parley.conv.Unattended
-	(*Posted)(nil),               // 57: parley.conv.Posted
-	(*Queued)(nil),               // 58: parley.conv.Queued
-	(*Offered)(nil),              // 59: parley.conv.Offered
-	(*OfferEnded)(nil),           // 60: parley.conv.OfferEnded
-	(*Assigned)(nil),             // 61: parley.conv.Assigned
-	(*Seeking)(nil),              // 62: parley.conv.Seeking
-	(*SeekEnded)(nil),            // 63: parley.conv.SeekEnded
-	(*Resolved)(nil),             // 64: parley.conv.Resolved
-	(*Reopened)(nil),             // 65: parley.conv.Reopened
-	(*Closed)(nil),               // 66: parley.conv.Closed
-	(*Unassigned)(nil),           // 67: parley.conv.Unassigned
-	(*CustomerConnected)(nil),    // 68: parley.conv.CustomerConnected
-	(*CustomerDisconnected)(nil), // 69: parley.conv.CustomerDisconnected
-	(*CustomerLeft)(nil),         // 70: parley.conv.CustomerLeft
-	(*Rated)(nil),                // 71: parley.conv.Rated
-	(*NotHeld)(nil),              // 72: parley.conv.NotHeld
-	(*ReturnWaits)(nil),          // 73: parley.conv.ReturnWaits
-	(*ResolveScheduled)(nil),     // 74: parley.conv.ResolveScheduled
-	(*ResolveCancelled)(nil),     // 75: parley.conv.ResolveCancelled
-	(*StatusSet)(nil),            // 76: parley.conv.StatusSet
-	(*PrioritySet)(nil),          // 77: parley.conv.PrioritySet
-	(*Muted)(nil),                // 78: parley.conv.Muted
-	(*MessageRef)(nil),           // 79: parley.conv.MessageRef
-	(*OwnerLost)(nil),            // 80: parley.conv.OwnerLost
-	(*Invitation)(nil),           // 81: parley.conv.Invitation
-	(*InvitationEnded)(nil),      // 82: parley.conv.InvitationEnded
-	(*MailPlanned)(nil),          // 83: parley.conv.MailPlanned
-	(*Joined)(nil),               // 84: parley.conv.Joined
-	(*Left)(nil),                 // 85: parley.conv.Left
-	(*Transferred)(nil),          // 86: parley.conv.Transferred
-	(*Marks)(nil),                // 87: parley.conv.Marks
-	(*Mark)(nil),                 // 88: parley.conv.Mark
-	(*View)(nil),                 // 89: parley.conv.View
-	(*State)(nil),                // 90: parley.conv.State
-	(*MailLedger)(nil),           // 91: parley.conv.MailLedger
-	(*MailRange)(nil),            // 92: parley.conv.MailRange
-	nil,                          // 93: parley.conv.Marks.OfEntry
-	(*centre.LabelChange)(nil),   // 94: parley.centre.LabelChange
-	(*centre.ValueChange)(nil),   // 95: parley.centre.ValueChange
-	(centre.Style)(0),            // 96: parley.centre.Style
-	(*centre.Value)(nil),         // 97: parley.centre.Value
+	(*ExpectOwner)(nil),          // 13: parley.conv.ExpectOwner
+	(*Start)(nil),                // 14: parley.conv.Start
+	(*CreateTicket)(nil),         // 15: parley.conv.CreateTicket
+	(*Creation)(nil),             // 16: parley.conv.Creation
+	(*Link)(nil),                 // 17: parley.conv.Link
+	(*Ticket)(nil),               // 18: parley.conv.Ticket
+	(*Live)(nil),                 // 19: parley.conv.Live
+	(*SetContact)(nil),           // 20: parley.conv.SetContact
+	(*Record)(nil),               // 21: parley.conv.Record
+	(*Post)(nil),                 // 22: parley.conv.Post
+	(*Offer)(nil),                // 23: parley.conv.Offer
+	(*Accept)(nil),               // 24: parley.conv.Accept
+	(*Decline)(nil),              // 25: parley.conv.Decline
+	(*Holds)(nil),                // 26: parley.conv.Holds
+	(*Withdraw)(nil),             // 27: parley.conv.Withdraw
+	(*AgentGone)(nil),            // 28: parley.conv.AgentGone
+	(*OwnerBack)(nil),            // 29: parley.conv.OwnerBack
+	(*Reroute)(nil),              // 30: parley.conv.Reroute
+	(*Resolve)(nil),              // 31: parley.conv.Resolve
+	(*Reopen)(nil),               // 32: parley.conv.Reopen
+	(*End)(nil),                  // 33: parley.conv.End
+	(*Delete)(nil),               // 34: parley.conv.Delete
+	(*Restore)(nil),              // 35: parley.conv.Restore
+	(*Erase)(nil),                // 36: parley.conv.Erase
+	(*Assign)(nil),               // 37: parley.conv.Assign
+	(*Unassign)(nil),             // 38: parley.conv.Unassign
+	(*Transfer)(nil),             // 39: parley.conv.Transfer
+	(*Invite)(nil),               // 40: parley.conv.Invite
+	(*Leave)(nil),                // 41: parley.conv.Leave
+	(*SetStatus)(nil),            // 42: parley.conv.SetStatus
+	(*SetPriority)(nil),          // 43: parley.conv.SetPriority
+	(*Mute)(nil),                 // 44: parley.conv.Mute
+	(*Transcript)(nil),           // 45: parley.conv.Transcript
+	(*SendMail)(nil),             // 46: parley.conv.SendMail
+	(*MailFailed)(nil),           // 47: parley.conv.MailFailed
+	(*Mail)(nil),                 // 48: parley.conv.Mail
+	(*Banned)(nil),               // 49: parley.conv.Banned
+	(*Rate)(nil),                 // 50: parley.conv.Rate
+	(*Connected)(nil),            // 51: parley.conv.Connected
+	(*Disconnected)(nil),         // 52: parley.conv.Disconnected
+	(*Reply)(nil),                // 53: parley.conv.Reply
+	(*Event)(nil),                // 54: parley.conv.Event
+	(*Started)(nil),              // 55: parley.conv.Started
+	(*KindSet)(nil),              // 56: parley.conv.KindSet
+	(*Unattended)(nil),           // 57: parley.conv.Unattended
+	(*Posted)(nil),               // 58: parley.conv.Posted
+	(*Queued)(nil),               // 59: parley.conv.Queued
+	(*Offered)(nil),              // 60: parley.conv.Offered
+	(*OfferEnded)(nil),           // 61: parley.conv.OfferEnded
+	(*Assigned)(nil),             // 62: parley.conv.Assigned
+	(*Seeking)(nil),              // 63: parley.conv.Seeking
+	(*SeekEnded)(nil),            // 64: parley.conv.SeekEnded
+	(*Resolved)(nil),             // 65: parley.conv.Resolved
+	(*Reopened)(nil),             // 66: parley.conv.Reopened
+	(*Closed)(nil),               // 67: parley.conv.Closed
+	(*Unassigned)(nil),           // 68: parley.conv.Unassigned
+	(*CustomerConnected)(nil),    // 69: parley.conv.CustomerConnected
+	(*CustomerDisconnected)(nil), // 70: parley.conv.CustomerDisconnected
+	(*CustomerLeft)(nil),         // 71: parley.conv.CustomerLeft
+	(*Rated)(nil),                // 72: parley.conv.Rated
+	(*NotHeld)(nil),              // 73: parley.conv.NotHeld
+	(*ReturnWaits)(nil),          // 74: parley.conv.ReturnWaits
+	(*ResolveScheduled)(nil),     // 75: parley.conv.ResolveScheduled
+	(*ResolveCancelled)(nil),     // 76: parley.conv.ResolveCancelled
+	(*StatusSet)(nil),            // 77: parley.conv.StatusSet
+	(*PrioritySet)(nil),          // 78: parley.conv.PrioritySet
+	(*Muted)(nil),                // 79: parley.conv.Muted
+	(*MessageRef)(nil),           // 80: parley.conv.MessageRef
+	(*OwnerLost)(nil),            // 81: parley.conv.OwnerLost
+	(*Invitation)(nil),           // 82: parley.conv.Invitation
+	(*InvitationEnded)(nil),      // 83: parley.conv.InvitationEnded
+	(*MailPlanned)(nil),          // 84: parley.conv.MailPlanned
+	(*Joined)(nil),               // 85: parley.conv.Joined
+	(*Left)(nil),                 // 86: parley.conv.Left
+	(*Transferred)(nil),          // 87: parley.conv.Transferred
+	(*Marks)(nil),                // 88: parley.conv.Marks
+	(*Mark)(nil),                 // 89: parley.conv.Mark
+	(*View)(nil),                 // 90: parley.conv.View
+	(*State)(nil),                // 91: parley.conv.State
+	(*MailLedger)(nil),           // 92: parley.conv.MailLedger
+	(*MailRange)(nil),            // 93: parley.conv.MailRange
+	nil,                          // 94: parley.conv.Marks.OfEntry
+	(*centre.LabelChange)(nil),   // 95: parley.centre.LabelChange
+	(*centre.ValueChange)(nil),   // 96: parley.centre.ValueChange
+	(centre.Style)(0),            // 97: parley.centre.Style
+	(*centre.Value)(nil),         // 98: parley.centre.Value
 }
 var file_engine_msg_conv_conv_proto_depIdxs = []int32{
-	13,  // 0: parley.conv.Command.start:type_name -> parley.conv.Start
-	21,  // 1: parley.conv.Command.post:type_name -> parley.conv.Post
-	22,  // 2: parley.conv.Command.offer:type_name -> parley.conv.Offer
-	23,  // 3: parley.conv.Command.accept:type_name -> parley.conv.Accept
-	24,  // 4: parley.conv.Command.decline:type_name -> parley.conv.Decline
-	25,  // 5: parley.conv.Command.holds:type_name -> parley.conv.Holds
-	26,  // 6: parley.conv.Command.withdraw:type_name -> parley.conv.Withdraw
-	27,  // 7: parley.conv.Command.agent_gone:type_name -> parley.conv.AgentGone
-	30,  // 8: parley.conv.Command.resolve:type_name -> parley.conv.Resolve
-	31,  // 9: parley.conv.Command.reopen:type_name -> parley.conv.Reopen
-	32,  // 10: parley.conv.Command.end:type_name -> parley.conv.End
-	36,  // 11: parley.conv.Command.assign:type_name -> parley.conv.Assign
-	37,  // 12: parley.conv.Command.unassign:type_name -> parley.conv.Unassign
-	49,  // 13: parley.conv.Command.rate:type_name -> parley.conv.Rate
-	50,  // 14: parley.conv.Command.connected:type_name -> parley.conv.Connected
-	51,  // 15: parley.conv.Command.disconnected:type_name -> parley.conv.Disconnected
-	28,  // 16: parley.conv.Command.owner_back:type_name -> parley.conv.OwnerBack
-	29,  // 17: parley.conv.Command.reroute:type_name -> parley.conv.Reroute
-	94,  // 18: parley.conv.Command.label:type_name -> parley.centre.LabelChange
-	95,  // 19: parley.conv.Command.set_attributes:type_name -> parley.centre.ValueChange
-	38,  // 20: parley.conv.Command.transfer:type_name -> parley.conv.Transfer
-	41,  // 21: parley.conv.Command.set_status:type_name -> parley.conv.SetStatus
-	42,  // 22: parley.conv.Command.set_priority:type_name -> parley.conv.SetPriority
-	43,  // 23: parley.conv.Command.mute:type_name -> parley.conv.Mute
-	39,  // 24: parley.conv.Command.invite:type_name -> parley.conv.Invite
-	40,  // 25: parley.conv.Command.leave:type_name -> parley.conv.Leave
-	19,  // 26: parley.conv.Command.set_contact:type_name -> parley.conv.SetContact
-	79,  // 27: parley.conv.Command.delete_message:type_name -> parley.conv.MessageRef
-	48,  // 28: parley.conv.Command.banned:type_name -> parley.conv.Banned
-	17,  // 29: parley.conv.Command.ticket:type_name -> parley.conv.Ticket
-	44,  // 30: parley.conv.Command.transcript:type_name -> parley.conv.Transcript
-	46,  // 31: parley.conv.Command.mail_failed:type_name -> parley.conv.MailFailed
-	45,  // 32: parley.conv.Command.send_mail:type_name -> parley.conv.SendMail
-	16,  // 33: parley.conv.Command.link:type_name -> parley.conv.Link
-	14,  // 34: parley.conv.Command.create_ticket:type_name -> parley.conv.CreateTicket
-	33,  // 35: parley.conv.Command.delete:type_name -> parley.conv.Delete
-	34,  // 36: parley.conv.Command.restore:type_name -> parley.conv.Restore
-	18,  // 37: parley.conv.Command.live:type_name -> parley.conv.Live
-	35,  // 38: parley.conv.Command.erase:type_name -> parley.conv.Erase
-	96,  // 39: parley.conv.Start.style:type_name -> parley.centre.Style
-	21,  // 40: parley.conv.Start.message:type_name -> parley.conv.Post
-	97,  // 41: parley.conv.Start.attributes:type_name -> parley.centre.Value
-	4,   // 42: parley.conv.Start.kind:type_name -> parley.conv.Kind
-	15,  // 43: parley.conv.Start.created:type_name -> parley.conv.Creation
-	16,  // 44: parley.conv.Creation.origin:type_name -> parley.conv.Link
-	4,   // 45: parley.conv.Link.kind:type_name -> parley.conv.Kind
-	0,   // 46: parley.conv.Link.status:type_name -> parley.conv.Status
-	21,  // 47: parley.conv.Ticket.message:type_name -> parley.conv.Post
-	97,  // 48: parley.conv.Ticket.attributes:type_name -> parley.centre.Value
-	20,  // 49: parley.conv.SetContact.record:type_name -> parley.conv.Record
-	10,  // 50: parley.conv.Post.attachments:type_name -> parley.conv.Attachment
-	7,   // 51: parley.conv.Erase.why:type_name -> parley.conv.EraseWhy
-	0,   // 52: parley.conv.SetStatus.status:type_name -> parley.conv.Status
-	8,   // 53: parley.conv.Mail.kind:type_name -> parley.conv.MailKind
-	9,   // 54: parley.conv.Mail.state:type_name -> parley.conv.MailState
-	54,  // 55: parley.conv.Event.started:type_name -> parley.conv.Started
-	57,  // 56: parley.conv.Event.posted:type_name -> parley.conv.Posted
-	58,  // 57: parley.conv.Event.queued:type_name -> parley.conv.Queued
-	59,  // 58: parley.conv.Event.offered:type_name -> parley.conv.Offered
-	60,  // 59: parley.conv.Event.offer_ended:type_name -> parley.conv.OfferEnded
-	61,  // 60: parley.conv.Event.assigned:type_name -> parley.conv.Assigned
-	62,  // 61: parley.conv.Event.seeking:type_name -> parley.conv.Seeking
-	63,  // 62: parley.conv.Event.seek_ended:type_name -> parley.conv.SeekEnded
-	64,  // 63: parley.conv.Event.resolved:type_name -> parley.conv.Resolved
-	65,  // 64: parley.conv.Event.reopened:type_name -> parley.conv.Reopened
-	66,  // 65: parley.conv.Event.closed:type_name -> parley.conv.Closed
-	67,  // 66: parley.conv.Event.unassigned:type_name -> parley.conv.Unassigned
-	68,  // 67: parley.conv.Event.customer_connected:type_name -> parley.conv.CustomerConnected
-	69,  // 68: parley.conv.Event.customer_disconnected:type_name -> parley.conv.CustomerDisconnected
-	70,  // 69: parley.conv.Event.customer_left:type_name -> parley.conv.CustomerLeft
-	71,  // 70: parley.conv.Event.rated:type_name -> parley.conv.Rated
-	72,  // 71: parley.conv.Event.not_held:type_name -> parley.conv.NotHeld
-	73,  // 72: parley.conv.Event.return_waits:type_name -> parley.conv.ReturnWaits
-	80,  // 73: parley.conv.Event.owner_lost:type_name -> parley.conv.OwnerLost
-	74,  // 74: parley.conv.Event.resolve_scheduled:type_name -> parley.conv.ResolveScheduled
-	75,  // 75: parley.conv.Event.resolve_cancelled:type_name -> parley.conv.ResolveCancelled
-	94,  // 76: parley.conv.Event.labelled:type_name -> parley.centre.LabelChange
-	95,  // 77: parley.conv.Event.attributes_set:type_name -> parley.centre.ValueChange
-	76,  // 78: parley.conv.Event.status_set:type_name -> parley.conv.StatusSet
-	77,  // 79: parley.conv.Event.priority_set:type_name -> parley.conv.PrioritySet
-	78,  // 80: parley.conv.Event.muted:type_name -> parley.conv.Muted
-	81,  // 81: parley.conv.Event.invited:type_name -> parley.conv.Invitation
-	82,  // 82: parley.conv.Event.invitation_ended:type_name -> parley.conv.InvitationEnded
-	84,  // 83: parley.conv.Event.joined:type_name -> parley.conv.Joined
-	85,  // 84: parley.conv.Event.left:type_name -> parley.conv.Left
-	86,  // 85: parley.conv.Event.transferred:type_name -> parley.conv.Transferred
-	19,  // 86: parley.conv.Event.contact_set:type_name -> parley.conv.SetContact
-	79,  // 87: parley.conv.Event.message_deleted:type_name -> parley.conv.MessageRef
-	48,  // 88: parley.conv.Event.banned:type_name -> parley.conv.Banned
-	55,  // 89: parley.conv.Event.kind_set:type_name -> parley.conv.KindSet
-	83,  // 90: parley.conv.Event.mail_planned:type_name -> parley.conv.MailPlanned
-	47,  // 91: parley.conv.Event.mail:type_name -> parley.conv.Mail
-	16,  // 92: parley.conv.Event.linked:type_name -> parley.conv.Link
-	56,  // 93: parley.conv.Event.unattended:type_name -> parley.conv.Unattended
-	33,  // 94: parley.conv.Event.deleted:type_name -> parley.conv.Delete
-	34,  // 95: parley.conv.Event.restored:type_name -> parley.conv.Restore
-	35,  // 96: parley.conv.Event.erased:type_name -> parley.conv.Erase
-	96,  // 97: parley.conv.Started.style:type_name -> parley.centre.Style
-	4,   // 98: parley.conv.Started.kind:type_name -> parley.conv.Kind
-	16,  // 99: parley.conv.Started.origin:type_name -> parley.conv.Link
-	4,   // 100: parley.conv.KindSet.kind:type_name -> parley.conv.Kind
-	96,  // 101: parley.conv.KindSet.style:type_name -> parley.centre.Style
-	10,  // 102: parley.conv.Posted.attachments:type_name -> parley.conv.Attachment
-	11,  // 103: parley.conv.Queued.rank:type_name -> parley.conv.Rank
-	5,   // 104: parley.conv.OfferEnded.why:type_name -> parley.conv.OfferEnd
-	6,   // 105: parley.conv.Assigned.how:type_name -> parley.conv.How
-	6,   // 106: parley.conv.Seeking.how:type_name -> parley.conv.How
-	3,   // 107: parley.conv.Resolved.by:type_name -> parley.conv.CloseReason
-	3,   // 108: parley.conv.Closed.reason:type_name -> parley.conv.CloseReason
-	5,   // 109: parley.conv.Unassigned.why:type_name -> parley.conv.OfferEnd
-	0,   // 110: parley.conv.StatusSet.status:type_name -> parley.conv.Status
-	5,   // 111: parley.conv.InvitationEnded.why:type_name -> parley.conv.OfferEnd
-	5,   // 112: parley.conv.Left.why:type_name -> parley.conv.OfferEnd
-	93,  // 113: parley.conv.Marks.of:type_name -> parley.conv.Marks.OfEntry
-	96,  // 114: parley.conv.View.style:type_name -> parley.centre.Style
-	0,   // 115: parley.conv.View.status:type_name -> parley.conv.Status
-	1,   // 116: parley.conv.View.route:type_name -> parley.conv.Route
-	2,   // 117: parley.conv.View.activity:type_name -> parley.conv.Activity
-	3,   // 118: parley.conv.View.close_reason:type_name -> parley.conv.CloseReason
-	57,  // 119: parley.conv.View.last:type_name -> parley.conv.Posted
-	4,   // 120: parley.conv.View.kind:type_name -> parley.conv.Kind
-	16,  // 121: parley.conv.View.links:type_name -> parley.conv.Link
-	11,  // 122: parley.conv.View.rank:type_name -> parley.conv.Rank
-	87,  // 123: parley.conv.View.marks:type_name -> parley.conv.Marks
-	97,  // 124: parley.conv.View.attributes:type_name -> parley.centre.Value
-	81,  // 125: parley.conv.View.invitations:type_name -> parley.conv.Invitation
-	20,  // 126: parley.conv.View.record:type_name -> parley.conv.Record
-	96,  // 127: parley.conv.State.style:type_name -> parley.centre.Style
-	4,   // 128: parley.conv.State.kind:type_name -> parley.conv.Kind
-	16,  // 129: parley.conv.State.links:type_name -> parley.conv.Link
-	0,   // 130: parley.conv.State.status:type_name -> parley.conv.Status
-	1,   // 131: parley.conv.State.route:type_name -> parley.conv.Route
-	2,   // 132: parley.conv.State.activity:type_name -> parley.conv.Activity
-	3,   // 133: parley.conv.State.reason:type_name -> parley.conv.CloseReason
-	11,  // 134: parley.conv.State.rank:type_name -> parley.conv.Rank
-	62,  // 135: parley.conv.State.seek:type_name -> parley.conv.Seeking
-	57,  // 136: parley.conv.State.last:type_name -> parley.conv.Posted
-	97,  // 137: parley.conv.State.attributes:type_name -> parley.centre.Value
-	81,  // 138: parley.conv.State.invitations:type_name -> parley.conv.Invitation
-	20,  // 139: parley.conv.State.record:type_name -> parley.conv.Record
-	91,  // 140: parley.conv.State.mail:type_name -> parley.conv.MailLedger
-	92,  // 141: parley.conv.MailLedger.unsent:type_name -> parley.conv.MailRange
-	88,  // 142: parley.conv.Marks.OfEntry.value:type_name -> parley.conv.Mark
-	143, // [143:143] is the sub-list for method output_type
-	143, // [143:143] is the sub-list for method input_type
-	143, // [143:143] is the sub-list for extension type_name
-	143, // [143:143] is the sub-list for extension extendee
-	0,   // [0:143] is the sub-list for field type_name
+	14,  // 0: parley.conv.Command.start:type_name -> parley.conv.Start
+	22,  // 1: parley.conv.Command.post:type_name -> parley.conv.Post
+	23,  // 2: parley.conv.Command.offer:type_name -> parley.conv.Offer
+	24,  // 3: parley.conv.Command.accept:type_name -> parley.conv.Accept
+	25,  // 4: parley.conv.Command.decline:type_name -> parley.conv.Decline
+	26,  // 5: parley.conv.Command.holds:type_name -> parley.conv.Holds
+	27,  // 6: parley.conv.Command.withdraw:type_name -> parley.conv.Withdraw
+	28,  // 7: parley.conv.Command.agent_gone:type_name -> parley.conv.AgentGone
+	31,  // 8: parley.conv.Command.resolve:type_name -> parley.conv.Resolve
+	32,  // 9: parley.conv.Command.reopen:type_name -> parley.conv.Reopen
+	33,  // 10: parley.conv.Command.end:type_name -> parley.conv.End
+	37,  // 11: parley.conv.Command.assign:type_name -> parley.conv.Assign
+	38,  // 12: parley.conv.Command.unassign:type_name -> parley.conv.Unassign
+	50,  // 13: parley.conv.Command.rate:type_name -> parley.conv.Rate
+	51,  // 14: parley.conv.Command.connected:type_name -> parley.conv.Connected
+	52,  // 15: parley.conv.Command.disconnected:type_name -> parley.conv.Disconnected
+	29,  // 16: parley.conv.Command.owner_back:type_name -> parley.conv.OwnerBack
+	30,  // 17: parley.conv.Command.reroute:type_name -> parley.conv.Reroute
+	95,  // 18: parley.conv.Command.label:type_name -> parley.centre.LabelChange
+	96,  // 19: parley.conv.Command.set_attributes:type_name -> parley.centre.ValueChange
+	39,  // 20: parley.conv.Command.transfer:type_name -> parley.conv.Transfer
+	42,  // 21: parley.conv.Command.set_status:type_name -> parley.conv.SetStatus
+	43,  // 22: parley.conv.Command.set_priority:type_name -> parley.conv.SetPriority
+	44,  // 23: parley.conv.Command.mute:type_name -> parley.conv.Mute
+	40,  // 24: parley.conv.Command.invite:type_name -> parley.conv.Invite
+	41,  // 25: parley.conv.Command.leave:type_name -> parley.conv.Leave
+	20,  // 26: parley.conv.Command.set_contact:type_name -> parley.conv.SetContact
+	80,  // 27: parley.conv.Command.delete_message:type_name -> parley.conv.MessageRef
+	49,  // 28: parley.conv.Command.banned:type_name -> parley.conv.Banned
+	18,  // 29: parley.conv.Command.ticket:type_name -> parley.conv.Ticket
+	45,  // 30: parley.conv.Command.transcript:type_name -> parley.conv.Transcript
+	47,  // 31: parley.conv.Command.mail_failed:type_name -> parley.conv.MailFailed
+	46,  // 32: parley.conv.Command.send_mail:type_name -> parley.conv.SendMail
+	17,  // 33: parley.conv.Command.link:type_name -> parley.conv.Link
+	15,  // 34: parley.conv.Command.create_ticket:type_name -> parley.conv.CreateTicket
+	34,  // 35: parley.conv.Command.delete:type_name -> parley.conv.Delete
+	35,  // 36: parley.conv.Command.restore:type_name -> parley.conv.Restore
+	19,  // 37: parley.conv.Command.live:type_name -> parley.conv.Live
+	36,  // 38: parley.conv.Command.erase:type_name -> parley.conv.Erase
+	13,  // 39: parley.conv.Command.expect_owner:type_name -> parley.conv.ExpectOwner
+	97,  // 40: parley.conv.Start.style:type_name -> parley.centre.Style
+	22,  // 41: parley.conv.Start.message:type_name -> parley.conv.Post
+	98,  // 42: parley.conv.Start.attributes:type_name -> parley.centre.Value
+	4,   // 43: parley.conv.Start.kind:type_name -> parley.conv.Kind
+	16,  // 44: parley.conv.Start.created:type_name -> parley.conv.Creation
+	17,  // 45: parley.conv.Creation.origin:type_name -> parley.conv.Link
+	4,   // 46: parley.conv.Link.kind:type_name -> parley.conv.Kind
+	0,   // 47: parley.conv.Link.status:type_name -> parley.conv.Status
+	22,  // 48: parley.conv.Ticket.message:type_name -> parley.conv.Post
+	98,  // 49: parley.conv.Ticket.attributes:type_name -> parley.centre.Value
+	21,  // 50: parley.conv.SetContact.record:type_name -> parley.conv.Record
+	10,  // 51: parley.conv.Post.attachments:type_name -> parley.conv.Attachment
+	7,   // 52: parley.conv.Erase.why:type_name -> parley.conv.EraseWhy
+	0,   // 53: parley.conv.SetStatus.status:type_name -> parley.conv.Status
+	8,   // 54: parley.conv.Mail.kind:type_name -> parley.conv.MailKind
+	9,   // 55: parley.conv.Mail.state:type_name -> parley.conv.MailState
+	55,  // 56: parley.conv.Event.started:type_name -> parley.conv.Started
+	58,  // 57: parley.conv.Event.posted:type_name -> parley.conv.Posted
+	59,  // 58: parley.conv.Event.queued:type_name -> parley.conv.Queued
+	60,  // 59: parley.conv.Event.offered:type_name -> parley.conv.Offered
+	61,  // 60: parley.conv.Event.offer_ended:type_name -> parley.conv.OfferEnded
+	62,  // 61: parley.conv.Event.assigned:type_name -> parley.conv.Assigned
+	63,  // 62: parley.conv.Event.seeking:type_name -> parley.conv.Seeking
+	64,  // 63: parley.conv.Event.seek_ended:type_name -> parley.conv.SeekEnded
+	65,  // 64: parley.conv.Event.resolved:type_name -> parley.conv.Resolved
+	66,  // 65: parley.conv.Event.reopened:type_name -> parley.conv.Reopened
+	67,  // 66: parley.conv.Event.closed:type_name -> parley.conv.Closed
+	68,  // 67: parley.conv.Event.unassigned:type_name -> parley.conv.Unassigned
+	69,  // 68: parley.conv.Event.customer_connected:type_name -> parley.conv.CustomerConnected
+	70,  // 69: parley.conv.Event.customer_disconnected:type_name -> parley.conv.CustomerDisconnected
+	71,  // 70: parley.conv.Event.customer_left:type_name -> parley.conv.CustomerLeft
+	72,  // 71: parley.conv.Event.rated:type_name -> parley.conv.Rated
+	73,  // 72: parley.conv.Event.not_held:type_name -> parley.conv.NotHeld
+	74,  // 73: parley.conv.Event.return_waits:type_name -> parley.conv.ReturnWaits
+	81,  // 74: parley.conv.Event.owner_lost:type_name -> parley.conv.OwnerLost
+	75,  // 75: parley.conv.Event.resolve_scheduled:type_name -> parley.conv.ResolveScheduled
+	76,  // 76: parley.conv.Event.resolve_cancelled:type_name -> parley.conv.ResolveCancelled
+	95,  // 77: parley.conv.Event.labelled:type_name -> parley.centre.LabelChange
+	96,  // 78: parley.conv.Event.attributes_set:type_name -> parley.centre.ValueChange
+	77,  // 79: parley.conv.Event.status_set:type_name -> parley.conv.StatusSet
+	78,  // 80: parley.conv.Event.priority_set:type_name -> parley.conv.PrioritySet
+	79,  // 81: parley.conv.Event.muted:type_name -> parley.conv.Muted
+	82,  // 82: parley.conv.Event.invited:type_name -> parley.conv.Invitation
+	83,  // 83: parley.conv.Event.invitation_ended:type_name -> parley.conv.InvitationEnded
+	85,  // 84: parley.conv.Event.joined:type_name -> parley.conv.Joined
+	86,  // 85: parley.conv.Event.left:type_name -> parley.conv.Left
+	87,  // 86: parley.conv.Event.transferred:type_name -> parley.conv.Transferred
+	20,  // 87: parley.conv.Event.contact_set:type_name -> parley.conv.SetContact
+	80,  // 88: parley.conv.Event.message_deleted:type_name -> parley.conv.MessageRef
+	49,  // 89: parley.conv.Event.banned:type_name -> parley.conv.Banned
+	56,  // 90: parley.conv.Event.kind_set:type_name -> parley.conv.KindSet
+	84,  // 91: parley.conv.Event.mail_planned:type_name -> parley.conv.MailPlanned
+	48,  // 92: parley.conv.Event.mail:type_name -> parley.conv.Mail
+	17,  // 93: parley.conv.Event.linked:type_name -> parley.conv.Link
+	57,  // 94: parley.conv.Event.unattended:type_name -> parley.conv.Unattended
+	34,  // 95: parley.conv.Event.deleted:type_name -> parley.conv.Delete
+	35,  // 96: parley.conv.Event.restored:type_name -> parley.conv.Restore
+	36,  // 97: parley.conv.Event.erased:type_name -> parley.conv.Erase
+	97,  // 98: parley.conv.Started.style:type_name -> parley.centre.Style
+	4,   // 99: parley.conv.Started.kind:type_name -> parley.conv.Kind
+	17,  // 100: parley.conv.Started.origin:type_name -> parley.conv.Link
+	4,   // 101: parley.conv.KindSet.kind:type_name -> parley.conv.Kind
+	97,  // 102: parley.conv.KindSet.style:type_name -> parley.centre.Style
+	10,  // 103: parley.conv.Posted.attachments:type_name -> parley.conv.Attachment
+	11,  // 104: parley.conv.Queued.rank:type_name -> parley.conv.Rank
+	5,   // 105: parley.conv.OfferEnded.why:type_name -> parley.conv.OfferEnd
+	6,   // 106: parley.conv.Assigned.how:type_name -> parley.conv.How
+	6,   // 107: parley.conv.Seeking.how:type_name -> parley.conv.How
+	3,   // 108: parley.conv.Resolved.by:type_name -> parley.conv.CloseReason
+	3,   // 109: parley.conv.Closed.reason:type_name -> parley.conv.CloseReason
+	5,   // 110: parley.conv.Unassigned.why:type_name -> parley.conv.OfferEnd
+	0,   // 111: parley.conv.StatusSet.status:type_name -> parley.conv.Status
+	5,   // 112: parley.conv.InvitationEnded.why:type_name -> parley.conv.OfferEnd
+	5,   // 113: parley.conv.Left.why:type_name -> parley.conv.OfferEnd
+	94,  // 114: parley.conv.Marks.of:type_name -> parley.conv.Marks.OfEntry
+	97,  // 115: parley.conv.View.style:type_name -> parley.centre.Style
+	0,   // 116: parley.conv.View.status:type_name -> parley.conv.Status
+	1,   // 117: parley.conv.View.route:type_name -> parley.conv.Route
+	2,   // 118: parley.conv.View.activity:type_name -> parley.conv.Activity
+	3,   // 119: parley.conv.View.close_reason:type_name -> parley.conv.CloseReason
+	58,  // 120: parley.conv.View.last:type_name -> parley.conv.Posted
+	4,   // 121: parley.conv.View.kind:type_name -> parley.conv.Kind
+	17,  // 122: parley.conv.View.links:type_name -> parley.conv.Link
+	11,  // 123: parley.conv.View.rank:type_name -> parley.conv.Rank
+	88,  // 124: parley.conv.View.marks:type_name -> parley.conv.Marks
+	98,  // 125: parley.conv.View.attributes:type_name -> parley.centre.Value
+	82,  // 126: parley.conv.View.invitations:type_name -> parley.conv.Invitation
+	21,  // 127: parley.conv.View.record:type_name -> parley.conv.Record
+	97,  // 128: parley.conv.State.style:type_name -> parley.centre.Style
+	4,   // 129: parley.conv.State.kind:type_name -> parley.conv.Kind
+	17,  // 130: parley.conv.State.links:type_name -> parley.conv.Link
+	0,   // 131: parley.conv.State.status:type_name -> parley.conv.Status
+	1,   // 132: parley.conv.State.route:type_name -> parley.conv.Route
+	2,   // 133: parley.conv.State.activity:type_name -> parley.conv.Activity
+	3,   // 134: parley.conv.State.reason:type_name -> parley.conv.CloseReason
+	11,  // 135: parley.conv.State.rank:type_name -> parley.conv.Rank
+	63,  // 136: parley.conv.State.seek:type_name -> parley.conv.Seeking
+	58,  // 137: parley.conv.State.last:type_name -> parley.conv.Posted
+	98,  // 138: parley.conv.State.attributes:type_name -> parley.centre.Value
+	82,  // 139: parley.conv.State.invitations:type_name -> parley.conv.Invitation
+	21,  // 140: parley.conv.State.record:type_name -> parley.conv.Record
+	92,  // 141: parley.conv.State.mail:type_name -> parley.conv.MailLedger
+	93,  // 142: parley.conv.MailLedger.unsent:type_name -> parley.conv.MailRange
+	89,  // 143: parley.conv.Marks.OfEntry.value:type_name -> parley.conv.Mark
+	144, // [144:144] is the sub-list for method output_type
+	144, // [144:144] is the sub-list for method input_type
+	144, // [144:144] is the sub-list for extension type_name
+	144, // [144:144] is the sub-list for extension extendee
+	0,   // [0:144] is the sub-list for field type_name
 }
 
 func init() { file_engine_msg_conv_conv_proto_init() }
@@ -9365,7 +9423,7 @@ func file_engine_msg_conv_conv_proto_init() {
 		(*Command_Live)(nil),
 		(*Command_Erase)(nil),
 	}
-	file_engine_msg_conv_conv_proto_msgTypes[43].OneofWrappers = []any{
+	file_engine_msg_conv_conv_proto_msgTypes[44].OneofWrappers = []any{
 		(*Event_Started)(nil),
 		(*Event_Posted)(nil),
 		(*Event_Queued)(nil),
@@ -9415,7 +9473,7 @@ func file_engine_msg_conv_conv_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_engine_msg_conv_conv_proto_rawDesc), len(file_engine_msg_conv_conv_proto_rawDesc)),
 			NumEnums:      10,
-			NumMessages:   84,
+			NumMessages:   85,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

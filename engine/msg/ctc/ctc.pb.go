@@ -1237,7 +1237,8 @@ type SignIn struct {
 	ValidMs       int64                  `protobuf:"varint,4,opt,name=valid_ms,json=validMs,proto3" json:"valid_ms,omitempty"`          // how long the browser stays signed in
 	Name          string                 `protobuf:"bytes,5,opt,name=name,proto3" json:"name,omitempty"`                                // as the site has signed it; empty = unchanged
 	Email         string                 `protobuf:"bytes,6,opt,name=email,proto3" json:"email,omitempty"`
-	Device        []byte                 `protobuf:"bytes,70,opt,name=device,proto3" json:"device,omitempty"` // as in Start
+	SiteId        string                 `protobuf:"bytes,7,opt,name=site_id,json=siteId,proto3" json:"site_id,omitempty"` // the site's identifier of the customer
+	Device        []byte                 `protobuf:"bytes,70,opt,name=device,proto3" json:"device,omitempty"`              // as in Start
 	Network       []byte                 `protobuf:"bytes,71,opt,name=network,proto3" json:"network,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -1311,6 +1312,13 @@ func (x *SignIn) GetName() string {
 func (x *SignIn) GetEmail() string {
 	if x != nil {
 		return x.Email
+	}
+	return ""
+}
+
+func (x *SignIn) GetSiteId() string {
+	if x != nil {
+		return x.SiteId
 	}
 	return ""
 }
@@ -1876,8 +1884,9 @@ func (*Event_Forgotten) isEvent_Body() {}
 type SignedIn struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Browser       *Browser               `protobuf:"bytes,1,opt,name=browser,proto3" json:"browser,omitempty"`
-	Name          string                 `protobuf:"bytes,2,opt,name=name,proto3" json:"name,omitempty"`   // empty = unchanged
-	Email         string                 `protobuf:"bytes,3,opt,name=email,proto3" json:"email,omitempty"` // proven; empty = unchanged
+	Name          string                 `protobuf:"bytes,2,opt,name=name,proto3" json:"name,omitempty"`                   // empty = unchanged
+	Email         string                 `protobuf:"bytes,3,opt,name=email,proto3" json:"email,omitempty"`                 // proven; empty = unchanged
+	SiteId        string                 `protobuf:"bytes,4,opt,name=site_id,json=siteId,proto3" json:"site_id,omitempty"` // empty = unchanged
 	Device        []byte                 `protobuf:"bytes,70,opt,name=device,proto3" json:"device,omitempty"`
 	Network       []byte                 `protobuf:"bytes,71,opt,name=network,proto3" json:"network,omitempty"`
 	unknownFields protoimpl.UnknownFields
@@ -1931,6 +1940,13 @@ func (x *SignedIn) GetName() string {
 func (x *SignedIn) GetEmail() string {
 	if x != nil {
 		return x.Email
+	}
+	return ""
+}
+
+func (x *SignedIn) GetSiteId() string {
+	if x != nil {
+		return x.SiteId
 	}
 	return ""
 }
@@ -2453,8 +2469,9 @@ type View struct {
 	Attributes    []*centre.Value        `protobuf:"bytes,9,rep,name=attributes,proto3" json:"attributes,omitempty"`
 	Verified      bool                   `protobuf:"varint,20,opt,name=verified,proto3" json:"verified,omitempty"` // the site has signed who it is
 	Browsers      []*Browser             `protobuf:"bytes,21,rep,name=browsers,proto3" json:"browsers,omitempty"`
-	Joined        []byte                 `protobuf:"bytes,22,opt,name=joined,proto3" json:"joined,omitempty"` // the card that has taken this one over
-	Device        []byte                 `protobuf:"bytes,70,opt,name=device,proto3" json:"device,omitempty"` // from which the customer signed in or began a conversation last
+	Joined        []byte                 `protobuf:"bytes,22,opt,name=joined,proto3" json:"joined,omitempty"`               // the card that has taken this one over
+	SiteId        string                 `protobuf:"bytes,23,opt,name=site_id,json=siteId,proto3" json:"site_id,omitempty"` // the site's identifier of a verified customer
+	Device        []byte                 `protobuf:"bytes,70,opt,name=device,proto3" json:"device,omitempty"`               // from which the customer signed in or began a conversation last
 	Network       []byte                 `protobuf:"bytes,71,opt,name=network,proto3" json:"network,omitempty"`
 	Merged        []*Merged              `protobuf:"bytes,140,rep,name=merged,proto3" json:"merged,omitempty"` // oldest first
 	Into          *Follow                `protobuf:"bytes,141,opt,name=into,proto3" json:"into,omitempty"`
@@ -2577,6 +2594,13 @@ func (x *View) GetJoined() []byte {
 	return nil
 }
 
+func (x *View) GetSiteId() string {
+	if x != nil {
+		return x.SiteId
+	}
+	return ""
+}
+
 func (x *View) GetDevice() []byte {
 	if x != nil {
 		return x.Device
@@ -2625,6 +2649,7 @@ type State struct {
 	Browsers      []*Browser             `protobuf:"bytes,21,rep,name=browsers,proto3" json:"browsers,omitempty"` // the first sign-in makes the card verified, also when no browser is left
 	Joined        []byte                 `protobuf:"bytes,22,opt,name=joined,proto3" json:"joined,omitempty"`
 	Verified      bool                   `protobuf:"varint,23,opt,name=verified,proto3" json:"verified,omitempty"`
+	SiteId        string                 `protobuf:"bytes,24,opt,name=site_id,json=siteId,proto3" json:"site_id,omitempty"`
 	Device        []byte                 `protobuf:"bytes,70,opt,name=device,proto3" json:"device,omitempty"`
 	Network       []byte                 `protobuf:"bytes,71,opt,name=network,proto3" json:"network,omitempty"`
 	Merged        []*Merged              `protobuf:"bytes,140,rep,name=merged,proto3" json:"merged,omitempty"`
@@ -2732,6 +2757,13 @@ func (x *State) GetVerified() bool {
 		return x.Verified
 	}
 	return false
+}
+
+func (x *State) GetSiteId() string {
+	if x != nil {
+		return x.SiteId
+	}
+	return ""
 }
 
 func (x *State) GetDevice() []byte {
@@ -2861,7 +2893,7 @@ const file_engine_msg_ctc_ctc_proto_rawDesc = "" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x14\n" +
 	"\x05email\x18\x02 \x01(\tR\x05email\"$\n" +
 	"\x06SameAs\x12\x1a\n" +
-	"\bcontacts\x18\x01 \x03(\fR\bcontacts\"\xd0\x01\n" +
+	"\bcontacts\x18\x01 \x03(\fR\bcontacts\"\xe9\x01\n" +
 	"\x06SignIn\x12\x18\n" +
 	"\abrowser\x18\x01 \x01(\fR\abrowser\x12\x14\n" +
 	"\x05token\x18\x02 \x01(\fR\x05token\x12\x1f\n" +
@@ -2869,7 +2901,8 @@ const file_engine_msg_ctc_ctc_proto_rawDesc = "" +
 	"tokenUntil\x12\x19\n" +
 	"\bvalid_ms\x18\x04 \x01(\x03R\avalidMs\x12\x12\n" +
 	"\x04name\x18\x05 \x01(\tR\x04name\x12\x14\n" +
-	"\x05email\x18\x06 \x01(\tR\x05email\x12\x16\n" +
+	"\x05email\x18\x06 \x01(\tR\x05email\x12\x17\n" +
+	"\asite_id\x18\a \x01(\tR\x06siteId\x12\x16\n" +
 	"\x06device\x18F \x01(\fR\x06device\x12\x18\n" +
 	"\anetwork\x18G \x01(\fR\anetwork\"\x1a\n" +
 	"\x04Join\x12\x12\n" +
@@ -2913,11 +2946,12 @@ const file_engine_msg_ctc_ctc_proto_rawDesc = "" +
 	"\bfollowed\x18\x8e\x01 \x01(\v2\x12.parley.ctc.FollowH\x00R\bfollowed\x12,\n" +
 	"\x06erased\x18\xb4\x01 \x01(\v2\x11.parley.ctc.EraseH\x00R\x06erased\x123\n" +
 	"\tforgotten\x18\xb5\x01 \x01(\v2\x12.parley.ctc.ForgetH\x00R\tforgottenB\x06\n" +
-	"\x04body\"\x95\x01\n" +
+	"\x04body\"\xae\x01\n" +
 	"\bSignedIn\x12-\n" +
 	"\abrowser\x18\x01 \x01(\v2\x13.parley.ctc.BrowserR\abrowser\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x14\n" +
-	"\x05email\x18\x03 \x01(\tR\x05email\x12\x16\n" +
+	"\x05email\x18\x03 \x01(\tR\x05email\x12\x17\n" +
+	"\asite_id\x18\x04 \x01(\tR\x06siteId\x12\x16\n" +
 	"\x06device\x18F \x01(\fR\x06device\x12\x18\n" +
 	"\anetwork\x18G \x01(\fR\anetwork\"\x1c\n" +
 	"\x06Joined\x12\x12\n" +
@@ -2953,7 +2987,7 @@ const file_engine_msg_ctc_ctc_proto_rawDesc = "" +
 	"\x05inbox\x18\x02 \x01(\fR\x05inbox\x12\x0e\n" +
 	"\x02at\x18\x03 \x01(\x03R\x02at\x12\x14\n" +
 	"\x05ended\x18\x04 \x01(\bR\x05ended\x12\x10\n" +
-	"\x03key\x18\x05 \x01(\fR\x03key\"\xa9\x04\n" +
+	"\x03key\x18\x05 \x01(\fR\x03key\"\xc2\x04\n" +
 	"\x04View\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x14\n" +
@@ -2969,12 +3003,13 @@ const file_engine_msg_ctc_ctc_proto_rawDesc = "" +
 	"attributes\x12\x1a\n" +
 	"\bverified\x18\x14 \x01(\bR\bverified\x12/\n" +
 	"\bbrowsers\x18\x15 \x03(\v2\x13.parley.ctc.BrowserR\bbrowsers\x12\x16\n" +
-	"\x06joined\x18\x16 \x01(\fR\x06joined\x12\x16\n" +
+	"\x06joined\x18\x16 \x01(\fR\x06joined\x12\x17\n" +
+	"\asite_id\x18\x17 \x01(\tR\x06siteId\x12\x16\n" +
 	"\x06device\x18F \x01(\fR\x06device\x12\x18\n" +
 	"\anetwork\x18G \x01(\fR\anetwork\x12+\n" +
 	"\x06merged\x18\x8c\x01 \x03(\v2\x12.parley.ctc.MergedR\x06merged\x12'\n" +
 	"\x04into\x18\x8d\x01 \x01(\v2\x12.parley.ctc.FollowR\x04into\x12\x1c\n" +
-	"\terased_at\x18\xb4\x01 \x01(\x03R\berasedAt\"\xe2\x03\n" +
+	"\terased_at\x18\xb4\x01 \x01(\x03R\berasedAt\"\xfb\x03\n" +
 	"\x05State\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x14\n" +
 	"\x05email\x18\x02 \x01(\tR\x05email\x12\x1d\n" +
@@ -2988,7 +3023,8 @@ const file_engine_msg_ctc_ctc_proto_rawDesc = "" +
 	"\femail_proven\x18\x14 \x01(\bR\vemailProven\x12/\n" +
 	"\bbrowsers\x18\x15 \x03(\v2\x13.parley.ctc.BrowserR\bbrowsers\x12\x16\n" +
 	"\x06joined\x18\x16 \x01(\fR\x06joined\x12\x1a\n" +
-	"\bverified\x18\x17 \x01(\bR\bverified\x12\x16\n" +
+	"\bverified\x18\x17 \x01(\bR\bverified\x12\x17\n" +
+	"\asite_id\x18\x18 \x01(\tR\x06siteId\x12\x16\n" +
 	"\x06device\x18F \x01(\fR\x06device\x12\x18\n" +
 	"\anetwork\x18G \x01(\fR\anetwork\x12+\n" +
 	"\x06merged\x18\x8c\x01 \x03(\v2\x12.parley.ctc.MergedR\x06merged\x12'\n" +

@@ -2123,6 +2123,8 @@ export interface components {
             text: string;
             /** @description 1 to 200 characters */
             title: string;
+            /** @description changes with the article; for expect of put_article */
+            version: string;
         };
         ArticlesOK: {
             articles: components["schemas"]["ArticleRow"][];
@@ -2131,6 +2133,8 @@ export interface components {
         Assign: {
             agent: string;
             conv: string;
+            /** @description an agent, or none; the command is refused with owner_changed if any other agent has the conversation; left out: do not check */
+            expect_owner?: string;
             /** @description even if the agent has no free slot */
             forced?: boolean;
         };
@@ -2178,7 +2182,7 @@ export interface components {
              * @description left out: everything
              * @enum {string}
              */
-            kind?: "settings" | "rights" | "state" | "export" | "observed" | "take_over" | "removal" | "display" | "content";
+            kind?: "settings" | "rights" | "state" | "export" | "observed" | "take_over" | "intervention" | "removal" | "display" | "content";
             /**
              * Format: int64
              * @description 1 to 200; left out: 50
@@ -2217,17 +2221,17 @@ export interface components {
             conv?: string;
             cursor: string;
             /**
-             * @description of a removal, a display or content
+             * @description of an intervention, a removal, a display or content
              * @enum {string}
              */
-            did?: "deleted" | "restored" | "erased" | "made" | "ended" | "changed";
+            did?: "deleted" | "restored" | "erased" | "made" | "ended" | "changed" | "resolved" | "transferred" | "assigned";
             /** @description name of an export */
             file?: string;
             /**
-             * @description rights: agents that were added, or whose login, role, queues, access or account has changed; settings: all else of the configuration; state: an agent accepts conversations, has a break and so on; export: something was saved as a file; observed, take_over: the conversation of another agent was opened or taken; removal: something was deleted, restored or erased; display: a link for wall displays was made or ended; content: an article, a shared view or a shared canned response was created, changed or deleted
+             * @description rights: agents that were added, or whose login, role, queues, access or account has changed; settings: all else of the configuration; state: an agent accepts conversations, has a break and so on; export: something was saved as a file; observed, take_over: the conversation of another agent was opened or taken; intervention: somebody resolved, transferred or assigned a conversation that was not theirs; removal: something was deleted, restored or erased; display: a link for wall displays was made or ended; content: an article, a shared view or a shared canned response was created, changed or deleted
              * @enum {string}
              */
-            kind: "settings" | "rights" | "state" | "export" | "observed" | "take_over" | "removal" | "display" | "content";
+            kind: "settings" | "rights" | "state" | "export" | "observed" | "take_over" | "intervention" | "removal" | "display" | "content";
             /** @description the object was created */
             new?: boolean;
             /**
@@ -2242,6 +2246,8 @@ export interface components {
             state?: components["schemas"]["AgentState"];
             /** @description name of a link for wall displays */
             team?: string;
+            /** @description the queue to which it was transferred, or the agent to whom it was assigned */
+            to?: components["schemas"]["Named"];
         };
         AuditOK: {
             entries: components["schemas"]["AuditEntry"][];
@@ -2414,6 +2420,8 @@ export interface components {
             name: string;
             /** Format: int64 */
             since: number;
+            /** @description the site's identifier of a verified customer: the claim sub of the token */
+            site_id?: string;
             /** @description the site has signed who it is */
             verified?: boolean;
         };
@@ -2632,6 +2640,8 @@ export interface components {
             relation?: "merged" | "signed_in";
             /** Format: int64 */
             since: number;
+            /** @description the site's identifier of a verified customer: the claim sub of the token */
+            site_id?: string;
             /** @description the site has signed who it is */
             verified?: boolean;
         };
@@ -2640,6 +2650,11 @@ export interface components {
             name: string;
             /** @description a string, a number or a boolean */
             value: unknown;
+        };
+        Delete: {
+            conv: string;
+            /** @description an agent, or none; the command is refused with owner_changed if any other agent has the conversation; left out: do not check */
+            expect_owner?: string;
         };
         Display: {
             /** @description of make_display, for the same name and queues */
@@ -3473,6 +3488,8 @@ export interface components {
         FindArticles: {
             /** @description cursor of the last article that is known */
             after?: string;
+            /** @description only this one, whatever the other fields say */
+            article?: string;
             /**
              * Format: int64
              * @description 1 to 200, 50 when left out
@@ -4615,6 +4632,8 @@ export interface components {
         PutArticle: {
             /** @description the article that is changed; none: a new one */
             article?: string;
+            /** @description version of the article that was read; the change is refused with article_changed if it has another one; left out: do not check */
+            expect?: string;
             /** @description whose customers it is for; all when left out */
             inbox?: string;
             /** @description of the text: en, pt-BR; any when left out */
@@ -5375,6 +5394,8 @@ export interface components {
              */
             after_ms?: number;
             conv: string;
+            /** @description an agent, or none; the command is refused with owner_changed if any other agent has the conversation; left out: do not check */
+            expect_owner?: string;
         };
         ResolveOK: {
             /**
@@ -5966,6 +5987,8 @@ export interface components {
             /** @description also if the queue is closed or full or no agent serves it at the moment, if the agent does not accept conversations or has no free slot, and if it was transferred there before */
             anyway?: boolean;
             conv: string;
+            /** @description an agent, or none; the command is refused with owner_changed if any other agent has the conversation; left out: do not check */
+            expect_owner?: string;
             /** @description internal note for whoever gets it */
             note?: string;
             queue?: string;
@@ -6471,7 +6494,7 @@ export interface operations {
         };
         requestBody: {
             content: {
-                "application/json": components["schemas"]["OfConv"];
+                "application/json": components["schemas"]["Delete"];
             };
         };
         responses: {
