@@ -54,7 +54,8 @@ test('an agent finds the article among the canned responses and with Ctrl K, and
   await one.page.getByText('Draft saved').waitFor();
   await one.page.keyboard.press('Control+k');
   await one.page.getByRole('combobox', { name: /^Find a command/ }).fill('label on it');
-  await one.page.getByRole('option', { name: 'Returning an item' }).click();
+  await one.page.getByRole('option', { name: 'Returning an item', selected: true }).waitFor();
+  await one.page.keyboard.press('Enter');
   await one.page.getByRole('dialog', { name: 'Returning an item' }).locator('strong', { hasText: '30 days' }).waitFor();
   await accessible(one, 'an article of the palette');
   await shot(one.page, 'article-palette');

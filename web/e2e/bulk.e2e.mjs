@@ -163,9 +163,24 @@ test('the oldest get the last free slots, and one that was taken since it was se
   await page.getByRole('menuitem', { name: /Marta/ }).click();
   await page.getByText('Free slots: 1. Chats to assign: 3.').waitFor();
   await page.getByRole('menuitem', { name: /^Assign to Marta/ }).click();
-  await page.getByRole('dialog').getByText('An agent has taken it since you selected it.').waitFor();
+  await page.getByRole('dialog').getByText('An agent has taken this conversation in the meantime.').waitFor();
   const owners = () => Promise.all(convs.map(async (c) => (await admin.call('view', { conv: c })).row.owner?.id));
   assert.deepEqual(await owners(), [agent, agent, undefined]);
   await page.getByRole('button', { name: 'Assign beyond the limit' }).click();
   await until(async () => (await owners())[2] === agent, 'beyond the limit');
+});
+
+test('Shift selects a range, and a conversation that leaves the list leaves the selection', async () => {
+  const { page } = ines;
+  await page.goto(`${place.demo.base}/all?text=late`);
+  await page.getByRole('link', { name: /^All 3$/ }).waitFor();
+  await page.getByRole('checkbox').first().click();
+  await page.getByRole('checkbox').last().click({ modifiers: ['Shift'] });
+  await page.getByText('3 selected').waitFor();
+  const { rows } = await admin.call('list', { text: 'late' });
+  await admin.call('delete', { conv: rows[0].conv });
+  await page.getByText('2 selected').waitFor();
+  await page.getByLabel('Name, e-mail, number or text').fill('nothing like this');
+  await page.getByText('No conversations found').waitFor();
+  assert.equal(await page.getByText(/of your queues/).count(), 0, 'she sees all queues');
 });

@@ -62,4 +62,7 @@ test('the conversation follows a signed-in customer from one browser to another'
 
   await agent.line('Now I write on my phone').waitFor();
   await agent.page.locator('.thead .sub', { hasText: 'Verified' }).waitFor();
+  await agent.page.getByRole('link', { name: 'Customers' }).click();
+  await agent.page.getByRole('link', { name: /Anna/ }).first().click();
+  await agent.page.getByRole('region', { name: 'About the customer' }).getByText('u-1842').waitFor();
 });

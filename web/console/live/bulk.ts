@@ -1,9 +1,13 @@
+import { ended } from '@parley/client';
 import { count } from '../words/lists';
 import type { ListRow } from './listing';
 import { words } from './words';
 
 /** Refusals of a transfer that the sender may overrule: nobody is there at the moment, or the conversation was there before. */
 export const ANYWAY = new Set(['not_accepting', 'on_break', 'full', 'queue_unstaffed', 'queue_closed', 'queue_full', 'transfer_loop']);
+
+/** The fields of a command that takes a conversation from its agent. The server refuses it if another agent has taken the conversation since the row was read. */
+export const asRead = (row: Pick<ListRow, 'conv' | 'status' | 'owner'>) => ({ conv: row.conv, expect_owner: (!ended(row) && row.owner?.id) || 'none' });
 
 export interface Outcome {
   done: number;

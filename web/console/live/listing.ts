@@ -193,6 +193,12 @@ export class Listing {
     if (!on && this.#next) this.#set(this.#next);
   };
 
+  /** Returns which of some conversations do not belong to the list any more, or cannot be read. */
+  async left(rows: readonly ListRow[]): Promise<Set<string>> {
+    const now = await Promise.all(rows.map((r) => this.#become(r)));
+    return new Set(rows.filter((_, i) => !now[i] || !belongs(this.#query, now[i], this.#self)).map((r) => r.conv));
+  }
+
   async #load(read: () => Promise<void>): Promise<void> {
     this.#reading = true;
     this.#read = this.#now();

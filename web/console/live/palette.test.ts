@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { type Entry, search, used } from './palette';
+import { type Entry, search, used, withArticles } from './palette';
 
 const entry = (id: string, group: string, name: string, more: Partial<Entry> = {}): Entry => ({ id, group, name, icon: 'arrow', run: () => {}, ...more });
 const entries = [
@@ -31,4 +31,10 @@ test('what was used last comes first, once', () => {
   expect(search(entries, '', ['d'])[0]!.group).toBe('Last used');
   expect(used(['a', 'b', 'c', 'd', 'e'], 'c')).toEqual(['c', 'a', 'b', 'd', 'e']);
   expect(used(['a', 'b', 'c', 'd', 'e'], 'f')).toEqual(['f', 'a', 'b', 'c', 'd']);
+});
+
+test('an article comes first if its title is the best match', () => {
+  const articles = [entry('x', 'Articles', 'Delivery'), entry('y', 'Articles', 'Warranty and returns')];
+  const order = (typed: string) => withArticles(search(entries, typed, []), articles, typed).map((e) => e.id).join('');
+  expect(['warranty', 'returns', 'example.org', 'parcel'].map(order)).toEqual(['yxc', 'cyx', 'dxy', 'xy']);
 });

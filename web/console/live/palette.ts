@@ -27,7 +27,7 @@ const MOST = 60;
  * the entries used last, then all that are not quiet.
  */
 export function search<E extends Entry>(entries: readonly E[], typed: string, recent: readonly string[], most = MOST): E[] {
-  const words = fold(typed).split(/\s+/).filter(Boolean);
+  const words = wordsOf(typed);
   if (words.length === 0) {
     const last = recent.flatMap((id) => entries.find((e) => e.id === id) ?? []).slice(0, 5);
     const shown = new Set(last.map((e) => e.id));
@@ -41,6 +41,19 @@ export function search<E extends Entry>(entries: readonly E[], typed: string, re
   found.sort((a, b) => groups.indexOf(a.e.group) - groups.indexOf(b.e.group) || a.score - b.score);
   return found.slice(0, most).map(({ e }) => e);
 }
+
+const MOST_ARTICLES = 5;
+
+/** Adds the best articles to the entries that were found. They come last, unless an article has the words in its title and no entry has them in its name. */
+export function withArticles<E extends Entry>(found: readonly E[], articles: readonly E[], typed: string): E[] {
+  const words = wordsOf(typed);
+  const byName = (e: E) => rank({ ...e, also: '' }, words);
+  const titled = articles.filter((a) => byName(a) >= 0).toSorted((a, b) => byName(a) - byName(b));
+  const best = [...new Set([...titled, ...articles])].slice(0, MOST_ARTICLES);
+  return titled.length > 0 && found.every((e) => byName(e) < 0) ? [...best, ...found] : [...found, ...best];
+}
+
+const wordsOf = (typed: string) => fold(typed).split(/\s+/).filter(Boolean);
 
 /**
  * Lower is better; -1 = a word is missing. The start of a word is better than its middle, and the name is better than the

@@ -1,7 +1,7 @@
+import type { Refusal } from '@parley/client';
 import { createElement, useEffect, useState } from 'react';
 import { blank } from '../../kit/blank';
 import { markup } from '../../kit/markup';
-import type { Live } from '../live/live';
 import { refusal } from '../live/words';
 import { address } from '../root';
 import { number } from '../speech';
@@ -19,6 +19,7 @@ import { Page } from './page';
 
 interface Article {
   article?: string;
+  version?: string;
   title: string;
   text: string;
   language?: string;
@@ -86,19 +87,6 @@ export function ArticlesPage() {
 /** The languages of the chat. */
 const LANGUAGES = ['en', 'de', 'es', 'pl', 'fr', 'ar'];
 
-/** Reads an article again; undefined if it is deleted. It most likely has the same title. */
-async function reread(live: Live, known: Article): Promise<Article | undefined> {
-  for (const query of [known.title, '']) {
-    for (let after: string | undefined, more = true; more; ) {
-      const page = await live.connection.call<{ articles: Row[]; more: boolean }>('articles', { query, after, limit: 200 });
-      const found = page.articles.find((a) => a.article === known.article);
-      if (found) return found;
-      [after, more] = [page.articles.at(-1)?.cursor, page.more];
-    }
-  }
-  return undefined;
-}
-
 const differ = (a: Article, b: Article, field: (typeof FIELDS)[number]) => (a[field] ?? '') !== (b[field] ?? '');
 
 function Editor({ article: opened, done }: { article: Article; done: () => void }) {
@@ -126,8 +114,7 @@ function Editor({ article: opened, done }: { article: Article; done: () => void 
   const { title, text, language = '', inbox = '' } = now;
   const mine = FIELDS.filter((field) => differ(now, article, field));
   // What somebody else has saved meanwhile is kept. If both have changed a field, only a second Save replaces it.
-  const save = () => run(async () => {
-    const saved = (article.article && (await reread(live, article))) || article;
+  const saveOver = async (saved: Article): Promise<boolean> => {
     const merged: Article = { ...saved, ...Object.fromEntries(mine.map((field) => [field, now[field]])) };
     if (mine.some((field) => differ(saved, article, field) && differ(saved, now, field))) {
       setArticle(saved);
@@ -135,9 +122,15 @@ function Editor({ article: opened, done }: { article: Article; done: () => void 
       setWhy(t('articleChanged'));
       return false;
     }
-    await live.connection.call('put_article', { article: article.article, ...Object.fromEntries(FIELDS.map((field) => [field, merged[field] ?? ''])) });
-    return true;
-  });
+    try {
+      await live.connection.call('put_article', { article: saved.article, expect: saved.version, ...Object.fromEntries(FIELDS.map((field) => [field, merged[field] ?? ''])) });
+      return true;
+    } catch (error) {
+      if ((error as Refusal).code !== 'article_changed') throw error;
+      return saveOver((await live.connection.call<{ articles: [Row] }>('articles', { article: saved.article })).articles[0]);
+    }
+  };
+  const save = () => run(() => saveOver(article));
   const remove = () => run(() => live.connection.call('delete_article', { article: article.article }).then(() => true));
   const changed = mine.length > 0;
   useHold(changed ? s('whenSavedOrDiscarded') : '');

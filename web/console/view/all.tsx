@@ -13,15 +13,17 @@ import { Heads, useColumns } from './columns';
 import { useLive, useNow } from './context';
 import { Chips } from './described';
 import { Filters, useQuery, Whose } from './filters';
-import { ListActs, type Picked } from './listacts';
+import { ListActs } from './listacts';
 import { Listed } from './listed';
 import { writeOn } from './listhooks';
 import { Offers } from './offer';
+import { type Picked, toggled } from './picked';
 import { SaveView, useView } from './savedviews';
 import { RatingMark, StatusMark } from './status';
 import { Strips } from './strips';
 import { NewTicket } from './ticket';
 import { useListed } from './uselisting';
+import { WhichYouSee } from './whichyousee';
 
 export { ViewPage } from './savedviews';
 
@@ -57,17 +59,17 @@ function All({ current }: { current?: string }) {
   const [search] = useSearchParams();
   const open = (row: ListRow) => void navigate(allPath(search, row), { state: { stay: true } });
   const query = useQuery(search);
-  const [listing, { counts, total }] = useListed(query);
+  const [, { counts, total, rows, gone }] = useListed(query);
   const key = JSON.stringify(query);
   const [selection, setSelection] = useState<{ key: string; picked: Picked }>({ key, picked: new Map() });
   // A selection belongs to the list in which it was made.
   if (selection.key !== key) setSelection({ key, picked: new Map() });
   const picked = selection.key === key ? selection.picked : new Map<string, ListRow>();
   const pick = (next: Picked) => setSelection({ key, picked: next });
-  const toggle = (row: ListRow) => {
-    const next = new Map(picked);
-    if (!next.delete(row.conv)) next.set(row.conv, row);
-    pick(next);
+  const clicked = useRef<string>(undefined);
+  const toggle = (row: ListRow, range: boolean) => {
+    pick(toggled(picked, rows?.filter((r) => !gone.has(r.conv)) ?? [], row, range && picked.size > 0 ? clicked.current : undefined));
+    clicked.current = row.conv;
   };
   const wide = current === undefined;
   const text = (search.get('text') ?? '').trim();
@@ -78,14 +80,14 @@ function All({ current }: { current?: string }) {
       <Whose counts={counts} />
       <Filters beside={!wide}>{wide && <SaveView />}</Filters>
       {text !== '' && <p className="meta lnote">{t('listMatches')} <Link to={searchPath(text)} style={{ textDecoration: 'underline' }}>{main('searchTexts')}</Link></p>}
-      {wide && total > 0 && <ListActs query={query} total={total} picked={picked} pick={pick} changed={listing.refresh} />}
+      {wide && total > 0 && <ListActs query={query} picked={picked} pick={pick} />}
       <Strips />
       {wide && <div className="arowx overheads" style={style}><Heads columns={columns} /></div>}
       <div className="grow lrows" style={style} role="region" aria-label={t('allConversations')} tabIndex={0}>
-        <Listed query={query} beside={{ current, open }} empty={<Empty icon="search" title={t('noConvFound')}>{text === '' && t('whichYouSee')}</Empty>}>
+        <Listed query={query} beside={{ current, open }} empty={<Empty icon="search" title={t('noConvFound')}>{text === '' && <WhichYouSee />}</Empty>}>
           {(row) => (
             <div className={wide ? 'arowx' : undefined}>
-              {wide && <input type="checkbox" className="ck" aria-label={main('selectConv', { name: nameOf(row), number: row.number })} checked={picked.has(row.conv)} onChange={() => toggle(row)} />}
+              {wide && <input type="checkbox" className="ck" aria-label={main('selectConv', { name: nameOf(row), number: row.number })} checked={picked.has(row.conv)} disabled={gone.has(row.conv)} onChange={(e) => toggle(row, (e.nativeEvent as MouseEvent).shiftKey)} />}
               <Line row={row} to={allPath(search, row)} current={row.conv === current} columns={wide ? columns : undefined} />
             </div>
           )}

@@ -17,7 +17,7 @@ const PAUSE_MS = 200;
 
 const NONE: Entry[] = [];
 
-/** Returns entries of the palette for the articles that contain the typed words. They arrive late, so they belong after all others. */
+/** Returns entries of the palette for the articles that contain the typed words. The server does not rank them, so it is asked for more than are shown. */
 export function useArticles(query: string, read: (article: Article) => void): Entry[] {
   const { connection } = useLive();
   const [found, setFound] = useState({ query: '', entries: NONE });
@@ -25,7 +25,7 @@ export function useArticles(query: string, read: (article: Article) => void): En
     if (query === '') return;
     let current = true;
     const entry = (a: Article): Entry => ({ id: `article:${a.article}`, group: t('foundArticles'), name: a.title, icon: 'note', run: () => read(a) });
-    const ask = () => connection.request<{ articles: Article[] }>('articles', { query, limit: 5 }).then((ok) => current && setFound({ query, entries: ok.articles.map(entry) }), () => {});
+    const ask = () => connection.request<{ articles: Article[] }>('articles', { query, limit: 30 }).then((ok) => current && setFound({ query, entries: ok.articles.map(entry) }), () => {});
     const timer = setTimeout(() => void ask(), PAUSE_MS);
     return () => {
       current = false;

@@ -2,7 +2,7 @@ import type { Named, Row } from '@parley/client';
 import { STATUS } from '../live/activity';
 import { UNDO_MS } from '../live/commands';
 import { useState } from 'react';
-import { each, summary } from '../live/bulk';
+import { asRead, each, summary } from '../live/bulk';
 import { canReopen } from '../live/causes';
 import { mine, resolved } from '../live/groups';
 import { notTaken } from '../live/nottaken';
@@ -40,7 +40,7 @@ export function BulkBar({ rows, clear }: { rows: Row[]; clear: () => void }) {
     clear();
   };
   const plain = (cmd: string) => (row: Row) => live.command(cmd, { conv: row.conv });
-  const resolve = () => void run(held, toldResolved, (row) => live.command('resolve', { conv: row.conv, after_ms: UNDO_MS }), { undo: [toldReopened, plain('reopen')] });
+  const resolve = () => void run(held, toldResolved, (row) => live.command('resolve', { ...asRead(row), after_ms: UNDO_MS }), { undo: [toldReopened, plain('reopen')] });
   const reopen = () => void run(ended, toldReopened, plain('reopen'));
   // The selection takes precedence over the open conversation, also while a command is running.
   useCommand('resolve', busy || held.length === 0 ? () => {} : resolve, true);
@@ -64,7 +64,7 @@ export function BulkBar({ rows, clear }: { rows: Row[]; clear: () => void }) {
     setOpen(false);
     const name = a.id === self ? '' : a.name;
     const refused = (error: unknown, row: Row) => notTaken(error, name, row.queue.name);
-    void run(movable, (n) => (name === '' ? count('someAssignedYou', n) : count('someAssigned', n, { name })), (row) => live.command('assign', { conv: row.conv, agent: a.id, ...(forced ? { forced } : {}) }), {
+    void run(movable, (n) => (name === '' ? count('someAssignedYou', n) : count('someAssigned', n, { name })), (row) => live.command('assign', { ...asRead(row), agent: a.id, ...(forced ? { forced } : {}) }), {
       say: refused, undo: leads(live) ? [toldBack, (row) => takeBack(live, row)] : undefined,
     });
   };

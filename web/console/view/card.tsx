@@ -24,7 +24,7 @@ export const MergeButton = later('lists', () => import('./merge'), (m) => m.Merg
 const FEW = 6;
 
 export interface CardOK {
-  contact: { id: string; name: string; email?: string; verified?: boolean; since?: number; labels?: string[]; attributes?: Record<string, unknown> };
+  contact: { id: string; name: string; email?: string; verified?: boolean; site_id?: string; since?: number; labels?: string[]; attributes?: Record<string, unknown> };
   conversations: Row[];
   maybe_same?: Row[];
   merged?: { contact: string; name: string; email?: string; at: number; by: { name: string }; undo_until?: number }[];

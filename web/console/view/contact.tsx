@@ -94,10 +94,11 @@ function Deleted({ rows }: { rows: readonly ListRow[] }) {
 
 function Facts({ card }: { card: NonNullable<ReturnType<typeof useCard>['card']> }) {
   const newest = card.conversations[0];
-  const { email, since } = card.contact;
+  const { email, since, site_id: siteId } = card.contact;
   return (
     <dl className="kv" style={{ marginTop: 14 }}>
       <dt>{t('email')}</dt><dd>{email ? <Mail address={email} /> : t('noEmail')}</dd>
+      {siteId && <><dt>{t('siteId')}</dt><dd style={{ overflowWrap: 'anywhere' }}><bdi>{siteId}</bdi></dd></>}
       {newest?.language && <><dt>{t('language')}</dt><dd>{languageName(newest.language)}</dd></>}
       <Often rows={card.conversations} />
       {since ? <><dt>{t('knownSince')}</dt><dd><When at={since} /></dd></> : null}

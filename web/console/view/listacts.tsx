@@ -1,6 +1,6 @@
-import { ended, type Named, type Refusal, type Row } from '@parley/client';
+import { ended, type Named, type Refusal } from '@parley/client';
 import { Suspense, useState } from 'react';
-import { ANYWAY, byReason, each, inTurn, type Outcome, summary } from '../live/bulk';
+import { ANYWAY, asRead, byReason, each, inTurn, type Outcome, summary } from '../live/bulk';
 import { everyRow, type ListQuery, type ListRow } from '../live/listing';
 import { notTaken } from '../live/nottaken';
 import { words } from '../live/words';
@@ -11,21 +11,21 @@ import { useLive, useLiveState } from './context';
 import { type LabelChange, ManyLabels } from './labels';
 import { later } from './later';
 import { DeleteSome, ResolveSome } from './listasks';
+import { type Picked, useStillListed } from './picked';
 import { PopItem, PopMenu } from './pop';
 import { Sheet } from './sheet';
+import { useListed } from './uselisting';
 
 const EraseSome = later('privacy', () => import('./erase'), (m) => m.EraseSome);
 
 /** Commands that take a conversation from its agent. They leave out those that an agent has taken since they were selected. */
 const TAKES = new Set(['resolve', 'delete', 'transfer', 'assign']);
-const TAKEN = new Error('taken since it was selected');
-
-/** What is selected in a list. It can contain rows that the page has not loaded. */
-export type Picked = ReadonlyMap<string, ListRow>;
 
 /** The actions for the selected conversations of a list. Each conversation has its own result. */
-export function ListActs({ query, total, picked, pick, changed }: { query: ListQuery; total: number; picked: Picked; pick: (next: Picked) => void; changed: () => void }) {
+export function ListActs({ query, picked, pick }: { query: ListQuery; picked: Picked; pick: (next: Picked) => void }) {
   const live = useLive();
+  const [listing, state] = useListed(query);
+  const { total } = state;
   const queues = useLiveState((s) => s.centre)?.queues ?? [];
   const [progress, setProgress] = useState<{ done: number; of: number } | null>(null);
   const [menu, setMenu] = useState<'queues' | 'agents' | null>(null);
@@ -53,16 +53,9 @@ export function ListActs({ query, total, picked, pick, changed }: { query: ListQ
     let done = 0;
     const left = new Map<string, ListRow>();
     const overruled: ListRow[] = [];
-    const send = async (row: ListRow) => {
-      if (TAKES.has(cmd) && row.status === 'new') {
-        const { row: now } = await live.connection.request<{ row: Row }>('view', { conv: row.conv });
-        if (now.owner && !ended(now)) throw TAKEN;
-      }
-      await live.command(cmd, { conv: row.conv, ...more });
-    };
+    const send = (row: ListRow) => live.command(cmd, { ...(TAKES.has(cmd) ? asRead(row) : { conv: row.conv }), ...more });
     const out = await each(of, (row) => send(row).finally(() => setProgress({ done: ++done, of: of.length })), (error, row) => {
-      if (error === TAKEN) return t('takenSince'); // does not stay selected: the list may not show it any more
-      left.set(row.conv, row);
+      if ((error as Refusal).code !== 'owner_changed') left.set(row.conv, row); // its row is outdated, so it would be refused again
       if (cmd === 'assign' && !('forced' in more) && leads(live) && (error as Refusal).code === 'full') overruled.push(row);
       if (cmd === 'transfer' && !('anyway' in more) && ANYWAY.has((error as Refusal).code)) overruled.push(row);
       return say(error, row);
@@ -73,7 +66,7 @@ export function ListActs({ query, total, picked, pick, changed }: { query: ListQ
     if (!listed || out.done > 0) live.toast(summary(out, told), { bad: out.not.length > 0 });
     setProgress(null);
     pick(left);
-    changed();
+    listing.refresh();
   };
   const relabel = (change: LabelChange) => void run((k) => count('add' in change ? 'someLabelled' : 'someUnlabelled', k), 'label', change);
   const give = (agent: Named, forced: boolean) => {
@@ -85,6 +78,7 @@ export function ListActs({ query, total, picked, pick, changed }: { query: ListQ
     <button type="button" className="btn sm" disabled={busy} aria-haspopup="menu" aria-expanded={menu === which} onClick={() => setMenu(menu === which ? null : which)}>{label}</button>
   );
   const busy = progress !== null;
+  useStillListed(listing, state, picked, pick, busy);
   return (
     <div className="selacts" role="toolbar" aria-label={t('forSelected')}>
       <span className="grow" role="status">{busy ? t('doneOf', { n: progress.done, of: progress.of }) : t('selected', { n })}</span>

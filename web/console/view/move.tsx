@@ -1,5 +1,5 @@
 import { type FormEvent, useState } from 'react';
-import { each, type Outcome, summary } from '../live/bulk';
+import { asRead, each, type Outcome, summary } from '../live/bulk';
 import { everyRow, type ListQuery } from '../live/listing';
 import { t as main } from '../speech';
 import { count, t } from '../words/lists';
@@ -51,7 +51,7 @@ function MoveSheet({ from, label, close, done }: { from: Source; label: string; 
     const queue = to.startsWith(QUEUE);
     const named = [...queues, ...agents].find((one) => one.id === id)?.name ?? '';
     let n = 0;
-    const out = await each(rows, ({ conv }) => live.command(queue ? 'transfer' : 'assign', { conv, ...(queue ? { queue: id, anyway } : { agent: id, forced: anyway }) }).finally(() => setProgress({ done: ++n, of: rows.length })));
+    const out = await each(rows, (row) => live.command(queue ? 'transfer' : 'assign', { ...asRead(row), ...(queue ? { queue: id, anyway } : { agent: id, forced: anyway }) }).finally(() => setProgress({ done: ++n, of: rows.length })));
     live.toast(summary(out, (k) => (queue ? count('someTransferred', k, { queue: named }) : count('someAssigned', k, { name: named }))), { bad: out.not.length > 0 });
     return done(out);
   };

@@ -8,7 +8,7 @@ import type { Live } from '../live/live';
 import { presenceGlyph, presenceWord } from '../live/me';
 import { obstacle } from '../live/obstacle';
 import { searchPath } from '../live/buckets';
-import { type Entry, search, used } from '../live/palette';
+import { type Entry, search, used, withArticles } from '../live/palette';
 import { nameOf } from '../live/rows';
 import { t } from '../words/lists';
 import { type Article, ArticleSheet, useArticles } from './article';
@@ -28,7 +28,8 @@ export function Palette({ close, newTicket }: { close: () => void; newTicket: ()
   const navigate = useNavigate();
   const name = `parley.recent.${live.session.agent.id}`;
   const [typed, setTyped] = useState('');
-  const [at, setAt] = useState(0);
+  // The entry that was chosen with the arrows or the pointer stays so when others arrive. Otherwise the first one is highlighted.
+  const [chosen, choose] = useState<string>();
   const [recent] = useState(() => (live.kept.get(name) ?? '').split('\n').filter(Boolean));
   // The actions depend on what was on screen when the palette was opened.
   const [entries] = useState(() => collect(live, navigate, newTicket));
@@ -40,8 +41,11 @@ export function Palette({ close, newTicket }: { close: () => void; newTicket: ()
     const ids = new Set(entries.map((e) => e.id));
     const text = typed.trim();
     const all: Entry = { id: 'texts', group: t('findAnything'), name: t('searchTextsFor', { text }), icon: 'search', run: () => void navigate(searchPath(text)) };
-    return [...search(withNumber([...entries, ...others.filter((e) => !ids.has(e.id))], typed, navigate), typed, recent), ...(text === '' ? [] : [all]), ...articles];
+    const matches = search(withNumber([...entries, ...others.filter((e) => !ids.has(e.id))], typed, navigate), typed, recent);
+    return text === '' ? matches : [...withArticles(matches, articles, text), all];
   }, [entries, others, articles, typed, recent, navigate]);
+  const at = Math.max(0, found.findIndex((e) => e.id === chosen));
+  const setAt = (i: number) => choose(found[i]?.id);
   // Shows next to an agent why they would not expect a conversation.
   const agents = useLiveState((s) => s.agents);
   useEffect(() => live.watch('agents'), [live]);
@@ -86,7 +90,7 @@ export function Palette({ close, newTicket }: { close: () => void; newTicket: ()
           spellCheck={false}
           autoFocus
           value={typed}
-          onChange={(e) => (setTyped(e.target.value), setAt(0))}
+          onChange={(e) => (setTyped(e.target.value), choose(undefined))}
           onKeyDown={keys}
         />
         <kbd aria-hidden="true">Esc</kbd>

@@ -17,6 +17,7 @@ import { StatusMark } from './status';
 import { Strips } from './strips';
 import { useTyped } from './typed';
 import { useSearch } from './usesearch';
+import { WhichYouSee } from './whichyousee';
 
 const DAY = 86_400_000;
 
@@ -93,7 +94,7 @@ function Results({ current }: { current?: string | undefined }) {
         {query === '' ? <Help add={(filter) => type(withFilter(text, filter))} /> : found.hits === null && busy ? <Skeleton rows={5} height={60} /> : (
           <>
             <Summary found={found} again={found.hits === null ? search.load : search.more} />
-            {found.hits?.length === 0 && !found.error && <Empty icon="search" title={t('noneContains')}>{t('foundLater')} {t('whichYouSee')}</Empty>}
+            {found.hits?.length === 0 && !found.error && <Empty icon="search" title={t('noneContains')}>{t('foundLater')} <WhichYouSee /></Empty>}
             <ol className="hits">{hits.map((hit) => <li key={hit.conv}><HitRow hit={hit} to={searchPath(query, hit)} current={hit.conv === current} /></li>)}</ol>
             {found.next && !found.error && <button type="button" className="btn more" onClick={() => void search.more()}>{t('moreCustomers')}</button>}
             {hits.length > 0 && <p className="meta lnote">{t('foundLater')}</p>}
@@ -131,7 +132,7 @@ function Filters({ text, set }: { text: string; set: (text: string) => void }) {
   const names = (of: readonly { name: string }[] = []) => of.map(({ name }) => name);
   const days = [0, 7, 30].map((n) => day(today - n * DAY + DAY / 2));
   const typed = valuesFor(text, {
-    from: names(centre?.agents), queue: names(centre?.queues), label: names(labels), status: ['new', 'open', 'pending', 'on_hold', 'snoozed', 'resolved', 'closed'], is: ['ticket', 'live'], before: days, after: days,
+    from: names(centre?.agents), queue: names(centre?.queues), label: names(labels), status: ['waiting', 'open', 'pending', 'on_hold', 'snoozed', 'resolved', 'closed'], is: ['ticket', 'live'], before: days, after: days,
   });
   if (typed) return <>{typed.values.map((value) => <button key={value} type="button" className="chip acc" onClick={() => set(withValue(text, value))}><bdi className="cut">{value}</bdi></button>)}<span className="meta">{t(MEANS[typed.filter])}</span></>;
   return FILTERS.map((filter) => <button key={filter} type="button" className="chip" title={t(MEANS[filter])} onClick={() => set(withFilter(text, filter))}><bdi dir="ltr">{filter}:</bdi></button>);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { part } from '../../speech';
 import { t } from '../../words/supervise';
-import { type Entry, valueOf } from './audit';
+import { deedOf, type Entry, valueOf } from './audit';
 
 await part('supervise');
 
@@ -9,4 +9,10 @@ test('a queue that was closed by hand until the time of the entry follows its ho
   const said = (until: number) => valueOf({ at: 5_000 } as Entry, { field: 'by_hand' }, { open: false, until }, () => '');
   expect(said(5_000)).toBe(t('byHours'));
   expect(said(6_000)).toContain(t('handClosed'));
+});
+
+test('an intervention names who had the conversation, if anybody did', () => {
+  const entry = { kind: 'intervention', did: 'transferred', number: 7, to: { id: 'q', name: 'Sales' } } as Entry;
+  expect(deedOf(entry)).toBe('Transferred conversation #7 to Sales');
+  expect(deedOf({ ...entry, owner: { id: 'a', name: 'Marta' } })).toBe('Transferred conversation #7 from Marta to Sales');
 });

@@ -13,7 +13,7 @@ export type Entry = components['schemas']['AuditEntry'];
 export type Page = components['schemas']['AuditOK'];
 type Change = NonNullable<Entry['changes']>[number];
 
-export const ENTRY_KINDS = ['settings', 'rights', 'state', 'export', 'observed', 'take_over', 'removal', 'display', 'content'] as const;
+export const ENTRY_KINDS = ['settings', 'rights', 'state', 'export', 'observed', 'take_over', 'intervention', 'removal', 'display', 'content'] as const;
 
 /** The body of the command `audit` for what the address of the page says. Days are those of the centre. */
 export function auditQuery(search: URLSearchParams, zone: string): Record<string, string | number> {
@@ -52,10 +52,16 @@ export function whoDid({ by }: Entry): string {
 
 const DID = { deleted: 'auditDeleted', restored: 'auditRestored', erased: 'auditErased', made: 'auditLinkMade', ended: 'auditLinkEnded' } as const;
 
+/** The texts for a conversation that an agent had, and for one that nobody had. */
+const INTERVENED = {
+  resolved: ['auditResolvedOf', 'auditResolved'], transferred: ['auditTransferredOf', 'auditTransferred'], assigned: ['auditAssignedOf', 'auditAssigned'],
+} as const;
+
 /** What somebody did, in a sentence; '' for a change of the settings or of content. */
-export function deedOf({ kind, file = '', number = 0, owner, did, contact, team }: Entry): string {
+export function deedOf({ kind, file = '', number = 0, owner, to, did, contact, team }: Entry): string {
   if (contact) return t('auditErasedCustomer', { id: contact });
   if (kind === 'content' || did === 'changed') return '';
+  if (did === 'resolved' || did === 'transferred' || did === 'assigned') return t(INTERVENED[did][owner ? 0 : 1], { number: `#${number}`, name: owner?.name ?? '', to: to?.name || s('none') });
   if (did) return t(DID[did], { number: `#${number}`, name: team || s('none') });
   if (kind === 'export') return t('auditExport', { file });
   if (!owner) return '';

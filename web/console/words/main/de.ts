@@ -66,6 +66,8 @@ export const words: Main = {
     not_owner: 'Dieses Gespräch gehört Ihnen nicht. Übernehmen Sie es zuerst',
     not_member: 'Das können nur Mitglieder der Warteschlange',
     too_many_sessions: 'Das ist an zu vielen Stellen geöffnet. Schließen Sie eine davon',
+    owner_changed: 'Jemand hat dieses Gespräch inzwischen übernommen',
+    article_changed: 'Jemand hat diesen Artikel inzwischen geändert. Laden Sie ihn neu',
     offer_taken: 'Jemand anderes hat die Anfrage angenommen',
     offer_lapsed: 'Die Anfrage ist abgelaufen',
     offer_void: 'Die Anfrage gilt nicht mehr',

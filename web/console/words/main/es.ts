@@ -66,6 +66,8 @@ export const words: Main = {
     not_owner: 'Esta conversación no es tuya. Asúmela primero',
     not_member: 'Solo pueden hacerlo los miembros de la cola',
     too_many_sessions: 'Está abierto en demasiados sitios. Cierra uno',
+    owner_changed: 'Un agente ha tomado esta conversación mientras tanto',
+    article_changed: 'Alguien ha cambiado este artículo mientras tanto. Cárgalo de nuevo',
     offer_taken: 'Otra persona ha aceptado la solicitud',
     offer_lapsed: 'La solicitud ha caducado',
     offer_void: 'La solicitud ya no es válida',

@@ -66,6 +66,8 @@ export const words: Main = {
     not_owner: 'Cette conversation n’est pas la vôtre. Reprenez-la d’abord',
     not_member: 'Seuls les membres de la file peuvent le faire',
     too_many_sessions: 'C’est ouvert à trop d’endroits. Fermez-en un',
+    owner_changed: 'Un conseiller a pris cette conversation entre-temps',
+    article_changed: 'Quelqu’un a modifié cet article entre-temps. Rechargez-le',
     offer_taken: 'Quelqu’un d’autre a accepté la demande',
     offer_lapsed: 'La demande a expiré',
     offer_void: 'La demande n’est plus valable',

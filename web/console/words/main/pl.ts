@@ -66,6 +66,8 @@ export const words: Main = {
     not_owner: 'To nie jest Twoja rozmowa. Najpierw ją przejmij',
     not_member: 'Mogą to zrobić tylko członkowie kolejki',
     too_many_sessions: 'To jest otwarte w zbyt wielu miejscach. Zamknij jedno z nich',
+    owner_changed: 'Ktoś w międzyczasie przejął tę rozmowę',
+    article_changed: 'Ktoś w międzyczasie zmienił ten artykuł. Wczytaj go ponownie',
     offer_taken: 'Zapytanie przyjął już ktoś inny',
     offer_lapsed: 'Zapytanie wygasło',
     offer_void: 'Zapytanie jest już nieaktualne',
