@@ -183,4 +183,8 @@ test('Shift selects a range, and a conversation that leaves the list leaves the 
   await page.getByLabel('Name, e-mail, number or text').fill('nothing like this');
   await page.getByText('No conversations found').waitFor();
   assert.equal(await page.getByText(/of your queues/).count(), 0, 'she sees all queues');
+  const { agents } = await admin.call('config');
+  await admin.changeAgent('Marta Kowalczyk', { queues: agents.find((a) => a.name.startsWith('Marta')).queues.slice(0, 1) });
+  await marta.page.goto(`${place.demo.base}/search?q=nothing`);
+  await marta.page.getByText(/of your queues/).waitFor();
 });

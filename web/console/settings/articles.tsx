@@ -62,7 +62,7 @@ export function ArticlesPage() {
     >
       {edited ? <Editor key={edited.article ?? ''} article={edited} done={() => setEdited(null)} /> : (
         <>
-          <p className="hint">{t('articlesMean')}</p>
+          <p className="hint" style={{ marginBottom: 12 }}>{t('articlesMean')}</p>
           <input className="in" type="search" aria-label={t('findArticle')} placeholder={t('findArticle')} value={query} onChange={(e) => setQuery(e.target.value)} />
           {why && <p className="t-bad" role="alert">{why}</p>}
           {!found ? !why && <Skeleton rows={4} height={56} /> : found.articles.length === 0 ? <Empty icon="note" title={t(found.query ? 'noArticleFound' : 'noArticles')} /> : (

@@ -39,6 +39,7 @@ export function useArticles(query: string, read: (article: Article) => void): En
 export function ArticleSheet({ article: { title, text }, inserts, close }: { article: Article; inserts: boolean; close: () => void }) {
   const live = useLive();
   const [conv] = useState(live.store.state.current);
+  const usable = inserts && conv !== null;
   const insert = (into: string) => {
     close();
     // The first step waits until the sheet has restored the focus, the second until the field is that of the reply.
@@ -50,8 +51,9 @@ export function ArticleSheet({ article: { title, text }, inserts, close }: { art
   return (
     <Sheet label={title} close={close} className="reading">
       <SheetTitle text={title} close={close} />
-      <div className="txt" dir="auto">{markup(text, createElement)}</div>
-      {inserts && conv !== null && <div className="use"><button type="button" className="btn pri" data-first onClick={() => insert(conv)}>{t('insertInReply')}</button></div>}
+      {/* Without the button the text has the focus, so that a second Enter opens none of its links. */}
+      <div className="txt" dir="auto" tabIndex={-1} data-first={usable ? undefined : true}>{markup(text, createElement)}</div>
+      {usable && <div className="use"><button type="button" className="btn pri" data-first onClick={() => insert(conv)}>{t('insertInReply')}</button></div>}
     </Sheet>
   );
 }
