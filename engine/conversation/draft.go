@@ -28,8 +28,8 @@ type draft struct {
 	actor   event.Author // of the events; zero = the sender of the input
 }
 
-func (s *State) draft(in entity.Input, env *entity.Env) *draft {
-	d := &draft{core: s.core, had: s.assignedAt != 0, readTo: s.marks["c"].seen, in: in, env: env}
+func (s *State) draft(in entity.Input, env *entity.Env) draft {
+	d := draft{core: s.core, had: s.assignedAt != 0, readTo: s.marks["c"].seen, in: in, env: env}
 	if d.queuedN != 0 && !d.had && !d.ticket() && env.ClusterVersion >= 3 {
 		d.overdue = d.now()-d.rank.GetSinceMs() >= env.Config.Queue(d.queue).ReplyLimit().Milliseconds()
 	}

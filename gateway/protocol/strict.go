@@ -1,6 +1,7 @@
 package protocol
 
 import (
+	"bytes"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -144,7 +145,7 @@ func (s *scanner) value(t *shape, depth int) error {
 
 func (s *scanner) object(t *shape, depth int) error {
 	s.pos++
-	seen := make([]string, 0, 8)
+	seen := make([][]byte, 0, 8)
 	for first := true; ; first = false {
 		switch c := s.next(); {
 		case c == '}':
@@ -164,7 +165,7 @@ func (s *scanner) object(t *shape, depth int) error {
 			return err
 		}
 		for _, other := range seen {
-			if other == key {
+			if bytes.Equal(other, key) {
 				return s.broken("repeated key")
 			}
 		}
@@ -184,11 +185,11 @@ func (s *scanner) object(t *shape, depth int) error {
 }
 
 // field returns the shape of a key. Errors: ErrField.
-func (t *shape) field(key string) (*shape, error) {
+func (t *shape) field(key []byte) (*shape, error) {
 	if t == nil || t.fields == nil {
 		return nil, nil
 	}
-	inner, ok := t.fields[key]
+	inner, ok := t.fields[string(key)]
 	if !ok {
 		return nil, fmt.Errorf("%w %q", ErrField, key)
 	}
@@ -218,25 +219,25 @@ func (s *scanner) array(t *shape, depth int) error {
 }
 
 // text skips a string and returns its raw content. A key with a backslash is therefore always unknown, which is intended.
-func (s *scanner) text() (string, error) {
+func (s *scanner) text() ([]byte, error) {
 	s.pos++
 	start := s.pos
 	for s.pos < len(s.data) {
 		switch c := s.data[s.pos]; {
 		case c == '"':
 			s.pos++
-			return string(s.data[start : s.pos-1]), nil
+			return s.data[start : s.pos-1], nil
 		case c == '\\':
 			if err := s.escape(); err != nil {
-				return "", err
+				return nil, err
 			}
 		case c < 0x20:
-			return "", s.broken("control character in a string")
+			return nil, s.broken("control character in a string")
 		default:
 			s.pos++
 		}
 	}
-	return "", s.broken("unexpected end")
+	return nil, s.broken("unexpected end")
 }
 
 // escape skips an escape sequence, or two of them for a surrogate pair.
