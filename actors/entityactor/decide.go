@@ -175,7 +175,7 @@ func (e *entityActor) verdict(c *Call, out entity.Outcome, refusal *entity.Refus
 		f.items = append(f.items, item{call: c})
 	} else {
 		c.Marked = false
-		e.answerVerdict(c)
+		e.answerUnconfirmed(c, actors.Answer{}) // the log refuses the mark if this node does not lead the shard any more
 		f = nil
 	}
 	waiting := e.awaits[v.Seq]

@@ -23,6 +23,9 @@ const QueueContents actors.RequestKind = 1 << 20
 type Read struct {
 	Kind actors.RequestKind
 	Part []byte // the requested part, for a Configuration that another node reads
+	// News is set for a read that passes on a change of this term. Like the events themselves, it needs no confirmation
+	// that this node still leads the shard.
+	News bool
 
 	Seq       uint64 // seq of the state that was read
 	Config    *centre.Config
@@ -96,6 +99,10 @@ func (e *entityActor) show(c *Call) {
 	if err != nil {
 		e.lease.host.Log.Error("the view of an entity failed", "kind", e.ref.Kind, "entity", e.ref, "err", err)
 		a = actors.Answer{Err: actors.ErrInternal}
+	}
+	if c.Read.News && e.reads == nil { // otherwise a new subscriber could get an older view after this one
+		e.answerUnconfirmed(c, a)
+		return
 	}
 	e.answer(c, a)
 }

@@ -39,14 +39,13 @@ func (e *entityActor) answer(c *Call, a actors.Answer) {
 	}
 }
 
-// answerVerdict answers a verdict that has changed nothing. It needs no ReadIndex, because the answer only leads to the mark of the effect,
-// and the log refuses that if this node does not lead the shard any more.
-func (e *entityActor) answerVerdict(c *Call) {
+// answerUnconfirmed is answer without a ReadIndex. The answer rests on a committed state, but another node may lead the shard and have a newer one.
+func (e *entityActor) answerUnconfirmed(c *Call, a actors.Answer) {
 	if len(e.flights) == 0 {
-		c.Finish(actors.Answer{})
+		c.Finish(a)
 		return
 	}
-	e.answer(c, actors.Answer{})
+	e.answer(c, a)
 }
 
 func (e *entityActor) read() {

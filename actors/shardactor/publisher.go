@@ -222,7 +222,7 @@ func (p *publisher) publishView(t *topic) {
 
 func (p *publisher) sendView(t *topic) {
 	l := p.s.lease
-	p.s.take(entityactor.ViewCall(entityactor.InternalCall, t.ref, l.host.Now().Add(viewWait), func(view event.Message, _ uint64, a actors.Answer) {
+	c := entityactor.ViewCall(entityactor.InternalCall, t.ref, l.host.Now().Add(viewWait), func(view event.Message, _ uint64, a actors.Answer) {
 		l.tell(func(s *shardActor) {
 			if a.Err != nil || a.Refusal != nil {
 				s.publisher.retryView(t, a)
@@ -236,7 +236,9 @@ func (p *publisher) sendView(t *topic) {
 				}
 			}
 		})
-	}))
+	})
+	c.Read.News = true
+	p.s.take(c)
 }
 
 // retryView is called if a view could not be created. It tries again a few times. After that, subscribers receive the view after

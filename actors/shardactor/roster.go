@@ -189,7 +189,7 @@ func (s *shardActor) candidate(a id.ID) {
 	}
 	s.telling[a] = false
 	l := s.lease
-	read := &entityactor.Read{Kind: actors.Candidate}
+	read := &entityactor.Read{Kind: actors.Candidate, News: true}
 	s.take(&entityactor.Call{Class: entityactor.InternalCall, Target: id.Ref{Kind: id.Agent, ID: a}, Deadline: l.host.Now().Add(rosterWait),
 		Read: read,
 		Done: func(ans actors.Answer) {
