@@ -7,6 +7,7 @@ import (
 	"parley/actors"
 	"parley/actors/entityactor"
 	"parley/cluster/journal"
+	"parley/engine/entity"
 	"parley/engine/event"
 	"parley/engine/id"
 )
@@ -88,6 +89,9 @@ func (p *publisher) open(t *topic, sub *Subscription) {
 }
 
 func (p *publisher) opened(t *topic, sub *Subscription, view event.Message, seq uint64, a actors.Answer) {
+	if kind := p.s.lease.host.Types[t.ref.Kind]; a.Refusal == entity.ErrUnknownEntity && kind != nil && kind.Awaited {
+		view, a = kind.EmptyView(), actors.Answer{}
+	}
 	p.s.addFree(t.ref, view)
 	switch {
 	case !t.subs[sub]:

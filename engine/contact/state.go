@@ -64,6 +64,7 @@ func Type() entity.Type {
 		Reply:     func() event.Message { return &ctc.Reply{} },
 		HeadEvery: 1,
 		EmptyView: func() event.Message { return &ctc.View{} },
+		Awaited:   true, // a visitor's window learns of the first conversation that another window starts
 		View: func(m entity.Machine, self id.ID, _ *centre.Config) event.Message {
 			v := m.(*State).View()
 			v.Id = self.Bytes()

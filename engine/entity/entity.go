@@ -165,6 +165,7 @@ type Type struct {
 	View      func(m Machine, self id.ID, c *centre.Config) event.Message
 	EmptyView func() event.Message
 	ViewEvery time.Duration // at most this often a view follows events; 0 = subscribers get events alone
+	Awaited   bool          // it can be subscribed to before its first event, and the subscription begins with EmptyView
 
 	// Connected and Disconnected make the commands that tell an entity of a client's session that lives, or was lost some time
 	// ago. nil: the kind has no sessions.

@@ -17,12 +17,9 @@ import (
 const maxQueuedEvents = 4096
 
 // A lost subscription is opened again after a growing delay: retryDelay times the number of attempts, at most maxRetryDelay.
-// For a contact it is at most maxContactRetryDelay, because a contact may not exist for hours, and ContactCreated subscribes
-// at once when it is created.
 const (
-	retryDelay           = 100 * time.Millisecond
-	maxRetryDelay        = 2 * time.Second
-	maxContactRetryDelay = 30 * time.Second
+	retryDelay    = 100 * time.Millisecond
+	maxRetryDelay = 2 * time.Second
 )
 
 // maxRetries is the number of attempts for a conversation that does not exist.
@@ -174,15 +171,11 @@ func (f *feed) resubscribe(err error) {
 	f.mu.tries++
 	tries, epoch := f.mu.tries, f.mu.epoch
 	f.mu.Unlock()
-	unknown, longest := errors.Is(err, entity.ErrUnknownEntity), maxRetryDelay
-	if unknown && f.ref.Kind == id.Conversation && tries >= maxRetries || errors.Is(err, actors.ErrStopped) {
+	if errors.Is(err, entity.ErrUnknownEntity) && f.ref.Kind == id.Conversation && tries >= maxRetries || errors.Is(err, actors.ErrStopped) {
 		f.to.lost(err) // entities of other kinds may still be created later
 		return
 	}
-	if unknown && f.ref.Kind == id.Contact {
-		longest = maxContactRetryDelay
-	}
-	time.AfterFunc(min(time.Duration(tries)*retryDelay, longest), func() { f.reopen(epoch) })
+	time.AfterFunc(min(time.Duration(tries)*retryDelay, maxRetryDelay), func() { f.reopen(epoch) })
 }
 
 // reopen opens a lost subscription again, unless this has already happened.
@@ -192,16 +185,6 @@ func (f *feed) reopen(epoch int) {
 	f.mu.Unlock()
 	if same {
 		f.open()
-	}
-}
-
-// retryNow immediately reopens a subscription that is waiting for its next attempt.
-func (f *feed) retryNow() {
-	f.mu.Lock()
-	waits, epoch := f.mu.tries > 0, f.mu.epoch
-	f.mu.Unlock()
-	if waits {
-		f.reopen(epoch)
 	}
 }
 

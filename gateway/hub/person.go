@@ -180,9 +180,6 @@ func (p *person) lost(error) {
 	}
 }
 
-// ContactCreated immediately subscribes to a contact that did not exist before.
-func (e *Listener) ContactCreated() { e.person.feed.retryNow() }
-
 // Ended reports whether the listener receives nothing more.
 func (e *Listener) Ended() bool {
 	e.person.mu.Lock()

@@ -217,17 +217,13 @@ func (s *Session) followStartedConversation(name string, knows bool, tell func()
 	s.state.started[c] = true
 	listener := s.state.listener
 	s.state.Unlock()
-	switch {
-	case listener == nil:
-	case listener.Ended():
+	if listener != nil && listener.Ended() {
 		s.state.Lock()
 		if !s.state.ended {
 			s.state.listener = s.server.Hub.Listen(s.caller.Load().Own(), s.wake)
 		}
 		s.state.Unlock()
 		listener.Close()
-	default:
-		listener.ContactCreated() // the contact may have been created by this start
 	}
 	if knows {
 		s.markNotified(ref)

@@ -24,7 +24,7 @@ func TestAnotherWindowSeesTheFirstConversation(t *testing.T) {
 	})
 }
 
-// This also works if the first window is connected to another node, after a short time.
+// This also works if the first window is connected to another node.
 func TestAWindowSeesAConversationBegunElsewhere(t *testing.T) {
 	in(t, func(t *testing.T, r *rig) {
 		c, hello := r.customer(1)
@@ -33,8 +33,12 @@ func TestAWindowSeesAConversationBegunElsewhere(t *testing.T) {
 			t.Fatal(err)
 		}
 		pass(15 * time.Second)
+		begin := time.Now()
 		r.backend.Begin(contact, "", "Hello")
 		c.until(func(g got) bool { return g.Seq == 2 })
+		if took := time.Since(begin); took > 200*time.Millisecond {
+			t.Errorf("it took %v", took)
+		}
 	})
 }
 
