@@ -99,7 +99,7 @@ func TestSearchSaysWhatIsWrong(t *testing.T) {
 	withLists(t, func(r *rig) {
 		for query, cause := range map[string]string{
 			strings.Repeat("a", 10_000): "at most 500 characters", strings.Repeat("a ", 30): "at most 20 words", `""""`: "Type a word", "": "Type a word", ".*": "Type a word",
-			"queue:xyz": "no queue with the name \"xyz\"", "label:xyz": "no label", "status:xyz": "new, open", "is:note": "ticket or live", "before:tomorrow": "2026-11-01",
+			"queue:xyz": "no queue with the name \"xyz\"", "label:xyz": "no label", "status:xyz": "waiting, open", "is:note": "ticket or live", "before:tomorrow": "2026-11-01",
 		} {
 			if a := r.call(r.as(command.Agent), "search", protocol.Search{Query: query}); a.code() != protocol.Invalid || !strings.Contains(strings.ReplaceAll(string(a.body), `\"`, `"`), cause) {
 				t.Errorf("%.20q: %s", query, a.body)

@@ -124,3 +124,20 @@ func TestAConversationThatRefusesANameStays(t *testing.T) {
 		t.Errorf("wrote %v, has %v", k.wrote, v.Conversations)
 	}
 }
+
+// The site's identifier stays over sign-ins, and is erased with the customer.
+func TestTheCardHasTheSitesIdentifier(t *testing.T) {
+	k := newCard(t)
+	for _, token := range []string{"t1", "t2"} {
+		c := signIn("phone", token, time.Minute)
+		c.GetSignIn().SiteId = "u-1842"
+		k.do(customer, c)
+		if got := k.s.View().SiteId; got != "u-1842" {
+			t.Fatalf("after %s: %q", token, got)
+		}
+	}
+	k.do(event.System, &ctc.Command{Body: &ctc.Command_Erase{Erase: &ctc.Erase{At: began.UnixMilli()}}})
+	if got := k.s.View().SiteId; got != "" {
+		t.Errorf("after the erasure: %q", got)
+	}
+}
