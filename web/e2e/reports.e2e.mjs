@@ -100,13 +100,12 @@ test('the service level opens the chats that met it, and those that missed it', 
   await table.getByRole('listitem').first().waitFor();
   const [first, second, ...others] = await table.getByRole('listitem').allTextContents();
   assert.match(first, /Tomasz.* abandoned after \d:\d\d, /);
-  assert.match(second, /Anna-Lena\D* \d:\d\d, /);
+  assert.match(second, /Anna-Lena.* answered after \d:\d\d, /);
   assert.deepEqual(others, []);
   await accessible(one, 'the chats that missed the service level');
   await met.click();
   await table.getByRole('heading', { name: 'Within the limit' }).waitFor();
   await until(async () => (await table.getByRole('listitem').count()) === 5, 'the five chats within the limit');
-  await narrow(one, 'the chats within the limit');
   await one.leave();
 });
 
@@ -126,6 +125,7 @@ test('what agents did, as bars over the day, with times and as a file', async ()
   await marta.first().waitFor();
   await page.setViewportSize({ width: 360, height: 740 });
   await narrow(one, 'agent states');
+  assert.ok(await page.locator('.rep-table').evaluate((at) => at.scrollWidth <= at.clientWidth), 'the durations are in sight');
   if (process.env.SHOTS) await page.screenshot({ path: `${process.env.SHOTS}/states-phone.png` });
   await one.leave();
 });

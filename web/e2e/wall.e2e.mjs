@@ -139,6 +139,13 @@ test('today begins at midnight of the centre, on the wall and in what it opens',
   await one.leave();
 });
 
+test('the tables of the wall fit a phone', async () => {
+  const one = await place.open('/wall?view=table', { self: 'Ines', before: atNoon, viewport: { width: 390, height: 800 } });
+  await one.page.getByRole('cell', { name: /1 rating today/ }).waitFor();
+  assert.ok(await one.page.locator('.board').evaluate((at) => at.scrollWidth <= at.clientWidth), 'the figures are in sight');
+  await one.leave();
+});
+
 test('the wall of a team has its queues and agents, and a bookmark keeps it', async () => {
   const one = await place.open('/wall', { self: 'Ines' });
   const { page, ids } = one;

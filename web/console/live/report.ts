@@ -80,7 +80,11 @@ export interface Choice {
 
 const DAY = 86_400_000;
 
-const plus = (day: string, n: number) => new Date(Date.parse(`${day}T00:00Z`) + n * DAY).toISOString().slice(0, 10);
+/** The date that the clocks of a zone show, as 2026-12-24. */
+export const dateOf = (at: number, zone: string): string => wallTime(at, zone).slice(0, 10);
+
+/** The date n days later. */
+export const plus = (day: string, n: number) => new Date(Date.parse(`${day}T00:00Z`) + n * DAY).toISOString().slice(0, 10);
 
 /** The moment at which a day begins in a time zone. The clocks may skip its midnight. */
 export function begins(day: string, zone: string): number {
@@ -91,7 +95,7 @@ export function begins(day: string, zone: string): number {
 }
 
 /** The moment at which the current day has begun in a time zone. */
-export const todayOf = (now: number, zone: string): number => begins(wallTime(now, zone).slice(0, 10), zone);
+export const todayOf = (now: number, zone: string): number => begins(dateOf(now, zone), zone);
 
 /** First and last day of a period, by the clocks of the centre. */
 function daysOf(period: Period, today: string): [first: string, last: string] {
@@ -109,7 +113,7 @@ const one = <T extends string>(of: readonly T[], wanted: string | null, or: T): 
 /** The period in an address, by the clocks of the centre. */
 export function periodOf(search: URLSearchParams, now: number, zone: string): Pick<Choice, 'period' | 'first' | 'last'> {
   const period = one(PERIODS, search.get('period'), 'week');
-  const [first, last] = daysOf(period, wallTime(now, zone).slice(0, 10));
+  const [first, last] = daysOf(period, dateOf(now, zone));
   const chosen = (name: string, or: string) => (period === 'days' && isDay(search.get(name) ?? '') ? search.get(name)! : or);
   return { period, first: chosen('first', first), last: chosen('last', last) };
 }

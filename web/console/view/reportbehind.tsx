@@ -66,7 +66,7 @@ export function Behind({ body, title, all, zone, pages, show, whyNot }: Props) {
             return (
               <li key={key}>
                 <Link to={convPath(c.number, undefined, undefined, c.conv)} ref={left === body + key ? resume : undefined} onClick={() => (left = body + key)}>#{c.number} <bdi>{c.name || t('anonymous')}</bdi></Link>
-                {' '}<span className="meta num">{measured(c)}{moment(c.at, zone)}</span>
+                {' '}<span className="meta num">{measured(c, title !== undefined)}{moment(c.at, zone)}</span>
               </li>
             );
           })}
@@ -83,9 +83,9 @@ export function Behind({ body, title, all, zone, pages, show, whyNot }: Props) {
   );
 }
 
-/** What was measured of a conversation, with a comma behind it. */
-function measured({ abandoned, took_ms: took, messages }: Counted): string {
+/** What was measured of a conversation, with a comma behind it. Of a figure with a target, a duration is a wait. */
+function measured({ abandoned, took_ms: took, messages }: Counted, target: boolean): string {
   if (abandoned) return `${t('abandonedAfter', { time: clock(took ?? 0) })}, `;
-  if (took) return `${clock(took)}, `;
+  if (took) return `${target ? t('answeredAfter', { time: clock(took) }) : clock(took)}, `;
   return messages ? `${t('messagesOfOne', { n: number(messages) })}, ` : '';
 }

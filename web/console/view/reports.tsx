@@ -119,6 +119,9 @@ const SPREAD = ['median', 'mean', 'p90', 'longest', 'count'] as const;
 const COLUMNS = { count: ['count'], share: ['share', 'count', 'of'], duration: SPREAD, messages: SPREAD } as const;
 type Column = (typeof COLUMNS)[keyof typeof COLUMNS][number];
 
+/** The top of a chart is at least 100 %, or a second: a bar of a few milliseconds would fill it and read 0:00. */
+const LEAST_SCALE = { count: 0, messages: 0, share: 1, duration: 1_000 } as const;
+
 /** The figures with a target. Their tables also count the conversations that missed it, and name both columns so. */
 const TARGETS: Partial<Record<Choice['metric'], { count: string; missed: string }>> = {
   service_level: { count: 'inTime', missed: 'notInTime' },
@@ -160,7 +163,7 @@ function Figure({ report: { definition, rows, partial }, whole, choice, query }:
   // The rows of agents count a first response from the assignment, so even a single one differs from the total.
   const differs = choice.metric === 'first_response' && choice.by === 'agent' && !choice.agent;
   if (whole && rows.length > (differs ? 0 : 1)) shown.unshift({ row: whole, i: -1, name: t('wholeTime'), next: undefined, of: wholeOf(query) });
-  const highest = Math.max(...rows.map((row) => heightOf(row, unit) ?? 0), unit === 'share' ? 1 : 0);
+  const highest = Math.max(...rows.map((row) => heightOf(row, unit) ?? 0), LEAST_SCALE[unit]);
   return (
     <>
       <div className="card rep-figure">

@@ -3,12 +3,13 @@ import { Fragment, type KeyboardEvent, useRef } from 'react';
 import { Link, useNavigate, useSearchParams } from 'react-router';
 import { stamp } from '../format/clock';
 import { searchPath } from '../live/buckets';
+import { dateOf, plus } from '../live/report';
 import { atMatches, EXAMPLE, type Filter, FILTERS, type Found, valuesFor, withFilter, withValue } from '../live/search';
 import { refusal } from '../live/words';
 import { t as main } from '../speech';
 import { count, type Key, t } from '../words/lists';
 import { Avatar, Empty, Icon, Skeleton, When } from './bits';
-import { useLiveState, useNow, useToday } from './context';
+import { useLiveState, useNow, useZone } from './context';
 import { useCommand } from './keys';
 import { useProperties } from './labels';
 import { Offers } from './offer';
@@ -18,8 +19,6 @@ import { Strips } from './strips';
 import { useTyped } from './typed';
 import { useSearch } from './usesearch';
 import { WhichYouSee } from './whichyousee';
-
-const DAY = 86_400_000;
 
 const MEANS: Record<Filter, Key> = {
   from: 'filterFrom', queue: 'filterQueue', label: 'filterLabel', status: 'filterStatus', is: 'filterIs', before: 'filterBefore', after: 'filterAfter',
@@ -128,20 +127,14 @@ function Summary({ found, again }: { found: Found; again: () => Promise<void> })
 function Filters({ text, set }: { text: string; set: (text: string) => void }) {
   const centre = useLiveState((s) => s.centre);
   const { labels } = useProperties();
-  const today = useToday();
+  const today = dateOf(useNow(60_000), useZone());
   const names = (of: readonly { name: string }[] = []) => of.map(({ name }) => name);
-  const days = [0, 7, 30].map((n) => day(today - n * DAY + DAY / 2));
+  const days = [0, 7, 30].map((n) => plus(today, -n));
   const typed = valuesFor(text, {
     from: names(centre?.agents), queue: names(centre?.queues), label: names(labels), status: ['waiting', 'open', 'pending', 'on_hold', 'snoozed', 'resolved', 'closed'], is: ['ticket', 'live'], before: days, after: days,
   });
   if (typed) return <>{typed.values.map((value) => <button key={value} type="button" className="chip acc" onClick={() => set(withValue(text, value))}><bdi className="cut">{value}</bdi></button>)}<span className="meta">{t(MEANS[typed.filter])}</span></>;
   return FILTERS.map((filter) => <button key={filter} type="button" className="chip" title={t(MEANS[filter])} onClick={() => set(withFilter(text, filter))}><bdi dir="ltr">{filter}:</bdi></button>);
-}
-
-/** A date as filters have it, such as 2026-11-01. */
-function day(ms: number): string {
-  const at = new Date(ms);
-  return new Date(Date.UTC(at.getFullYear(), at.getMonth(), at.getDate())).toISOString().slice(0, 10);
 }
 
 /** Before anything was typed: what can be found, and what each filter means. */

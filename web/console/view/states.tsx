@@ -46,7 +46,7 @@ export function StatesOfAgents({ choice, zone, got, whyNot }: { choice: Choice; 
       </div>
       {days.length === 0 ? <Empty icon="user" title={t('nobodySignedIn')} /> : (
         <section className="card rep-table" aria-label={list('figureNames')['states']} tabIndex={0}>
-          <table className="tbl rep-states">
+          <table className="tbl blocks rep-states">
             <thead><tr><th>{list('groupNames')['agent']}</th><td />{SHOWN.map((state) => <th key={state} className="r">{presenceWord(state)}</th>)}</tr></thead>
             {days.map(({ day, from, until, agents }) => (
               <tbody key={day}>
@@ -79,7 +79,7 @@ function Row({ agent, spans, from, until, zone }: { agent: AgentStates; spans: r
       </td>
       {SHOWN.map((state) => {
         const { ms, reasons } = lasted(spans, state);
-        return <td key={state} className="r num">{ms ? clock(ms) : UNKNOWN}{state === 'break' && reasons.map(([reason, part]) => <Fragment key={reason}><br /><small className="meta"><bdi>{reasonWord(reason)}</bdi> {clock(part)}</small></Fragment>)}</td>;
+        return <td key={state} className="r num" data-of={presenceWord(state)}><span>{ms ? clock(ms) : UNKNOWN}{state === 'break' && reasons.map(([reason, part]) => <Fragment key={reason}><br /><small className="meta"><bdi>{reasonWord(reason)}</bdi> {clock(part)}</small></Fragment>)}</span></td>;
       })}
     </tr>
   );

@@ -57,14 +57,14 @@ export function Tables({ queues, agents, sums, ratings, service, now }: { queues
     <>
       <section className="card" aria-labelledby="tf">
         <div className="hd2"><h2 id="tf">{t('figures')}</h2></div>
-        <table className="tbl"><tbody>{figures.map(([k, v]) => <tr key={k}><th scope="row">{k}</th><td className="r">{v}</td></tr>)}</tbody></table>
+        <table className="tbl figures"><tbody>{figures.map(([k, v]) => <tr key={k}><th scope="row">{k}</th><td className="r">{v}</td></tr>)}</tbody></table>
       </section>
       <Queues queues={queues} now={now} />
       <section className="card" aria-labelledby="ta">
         <div className="hd2"><h2 id="ta">{t('agents')}</h2></div>
         <table className="tbl blocks">
           <thead><tr><th>{t('agent')}</th><th>{t('presence')}</th><th className="r">{t('inHand')}</th><th className="r">{t('limit')}</th></tr></thead>
-          <tbody>{agents.map((a) => <tr key={a.id}><td><Link to={`/all?status=open&owner=${a.id}`}><bdi>{a.name}</bdi></Link></td><td data-of={t('presence')}>{stateOf(a, now)}</td><td className="r" data-of={t('inHand')}>{inHand(a)}</td><td className="r" data-of={t('limit')}>{a.limit}</td></tr>)}</tbody>
+          <tbody>{agents.map((a) => <tr key={a.id}><td><Link to={`/all?status=open&owner=${a.id}`}><bdi>{a.name}</bdi></Link></td><td className="state" data-of={t('presence')}>{stateOf(a, now)}</td><td className="r" data-of={t('inHand')}>{inHand(a)}</td><td className="r" data-of={t('limit')}>{a.limit}</td></tr>)}</tbody>
         </table>
       </section>
     </>

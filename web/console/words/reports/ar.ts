@@ -20,6 +20,7 @@ export const words: Reports = {
   notOver: 'لم تنتهِ بعد',
   messagesOfOne: 'الرسائل: {n}',
   moreBehind: 'عرض المزيد',
+  answeredAfter: 'استُلمت بعد {time}',
   abandonedAfter: 'تُركت بعد {time}',
   solvedHasNoConversation: 'السؤال الذي تم حله لا يبدأ محادثة، لذلك لا توجد محادثة لفتحها.',
   countsOfArticles: 'عرض المقالات التي حلّت الأسئلة',

@@ -20,6 +20,7 @@ export const words: Reports = {
   notOver: 'noch nicht vorbei',
   messagesOfOne: 'Nachrichten: {n}',
   moreBehind: 'Mehr anzeigen',
+  answeredAfter: 'nach {time} angenommen',
   abandonedAfter: 'nach {time} abgebrochen',
   solvedHasNoConversation: 'Eine gelöste Frage beginnt kein Gespräch, deshalb lässt sich keines öffnen.',
   countsOfArticles: 'Ansehen, welche Artikel Fragen gelöst haben',

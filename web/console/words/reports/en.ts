@@ -18,6 +18,7 @@ export const words = {
   notOver: 'not over yet',
   messagesOfOne: 'Messages: {n}',
   moreBehind: 'Show more',
+  answeredAfter: 'answered after {time}',
   abandonedAfter: 'abandoned after {time}',
   solvedHasNoConversation: 'A solved question begins no conversation, so there is none to open.',
   countsOfArticles: 'See which articles solved questions',

@@ -20,6 +20,7 @@ export const words: Reports = {
   notOver: 'en curso',
   messagesOfOne: 'Mensajes: {n}',
   moreBehind: 'Mostrar más',
+  answeredAfter: 'atendida tras {time}',
   abandonedAfter: 'abandonada tras {time}',
   solvedHasNoConversation: 'Una pregunta resuelta no inicia ninguna conversación, así que no hay ninguna que abrir.',
   countsOfArticles: 'Ver qué artículos resolvieron preguntas',

@@ -20,6 +20,7 @@ export const words: Reports = {
   notOver: 'en cours',
   messagesOfOne: 'Messages : {n}',
   moreBehind: 'Afficher plus',
+  answeredAfter: 'prise en charge après {time}',
   abandonedAfter: 'abandonnée après {time}',
   solvedHasNoConversation: 'Une question résolue ne commence pas de conversation, il n’y en a donc aucune à ouvrir.',
   countsOfArticles: 'Voir quels articles ont résolu des questions',

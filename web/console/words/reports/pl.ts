@@ -20,6 +20,7 @@ export const words: Reports = {
   notOver: 'jeszcze trwa',
   messagesOfOne: 'Wiadomości: {n}',
   moreBehind: 'Pokaż więcej',
+  answeredAfter: 'przyjęta po {time}',
   abandonedAfter: 'porzucona po {time}',
   solvedHasNoConversation: 'Rozwiązane pytanie nie rozpoczyna rozmowy, więc nie ma czego otworzyć.',
   countsOfArticles: 'Zobacz, które artykuły rozwiązały pytania',
