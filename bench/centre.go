@@ -14,8 +14,10 @@ const PerAgent = 20
 
 // Fixture is what a run creates in the centre: its own pool, queue, inbox and agents.
 type Fixture struct {
-	Pool, Queue, Inbox string
+	Pool, Queue, Inbox string   // with several queues, the first one and its inbox
 	Tokens             []string // one per agent
+
+	queues, inboxes []string
 }
 
 func newID(prefix string) string {
@@ -28,7 +30,7 @@ func newID(prefix string) string {
 // Prepare creates a fixture through the public API, as an administrator would. limit is the number of conversations that an
 // agent may hold.
 func Prepare(ctx context.Context, base, admin string, agents, limit int, progress func(done, of int)) (Fixture, error) {
-	s, err := newFixture(ctx, base, admin, limit, false)
+	s, err := newFixture(ctx, base, admin, limit, 1, false)
 	for i := 0; i < agents && err == nil; i++ {
 		var token string
 		token, err = s.enrol(ctx, base, admin, "agent", i+1)
@@ -38,33 +40,33 @@ func Prepare(ctx context.Context, base, admin string, agents, limit int, progres
 	return s, err
 }
 
-// newFixture creates a fixture without agents. With rating, customers are asked for one at the end.
-func newFixture(ctx context.Context, base, admin string, limit int, rating bool) (Fixture, error) {
-	queue := newID("que")
-	s := Fixture{Pool: newID("pol"), Queue: queue, Inbox: newID("inb")}
-	name := "Bench " + queue[len(queue)-6:] // a centre refuses two queues with one name
-	steps := []struct {
-		cmd  string
-		body map[string]any
-	}{
-		{"put_settings", map[string]any{"name": "Bench", "limit": limit}},
-		{"put_pool", map[string]any{"id": s.Pool, "name": name}},
-		{"put_queue", map[string]any{"id": queue, "name": name, "pool": s.Pool}},
-		{"put_inbox", map[string]any{"id": s.Inbox, "name": name, "queue": queue, "style": "live", "anonymous": true, "rating": rating}},
-	}
-	for _, step := range steps {
-		if err := client.REST(ctx, base, admin, step.cmd, step.body, nil); err != nil {
-			return s, err
+// newFixture creates a fixture without agents, with so many queues in one pool and an inbox for each. With rating, customers are asked for one at
+// the end.
+func newFixture(ctx context.Context, base, admin string, limit, queues int, rating bool) (s Fixture, err error) {
+	put := func(cmd string, body map[string]any) {
+		if err == nil {
+			err = client.REST(ctx, base, admin, cmd, body, nil)
 		}
 	}
-	return s, nil
+	s.Pool = newID("pol")
+	name := "Bench " + s.Pool[len(s.Pool)-6:] // a centre refuses two queues with one name
+	put("put_settings", map[string]any{"name": "Bench", "limit": limit})
+	put("put_pool", map[string]any{"id": s.Pool, "name": name})
+	for i := range queues {
+		queue, inbox, name := newID("que"), newID("inb"), fmt.Sprint(name, " ", i+1)
+		put("put_queue", map[string]any{"id": queue, "name": name, "pool": s.Pool})
+		put("put_inbox", map[string]any{"id": inbox, "name": name, "queue": queue, "style": "live", "anonymous": true, "rating": rating})
+		s.queues, s.inboxes = append(s.queues, queue), append(s.inboxes, inbox)
+	}
+	s.Queue, s.Inbox = s.queues[0], s.inboxes[0]
+	return s, err
 }
 
-// enrol creates a member of the fixture's queue, and returns a session token.
+// enrol creates a member of one of the fixture's queues, of each in turn, and returns a session token.
 func (f Fixture) enrol(ctx context.Context, base, admin, role string, number int) (string, error) {
 	agent := newID("agt")
 	body := map[string]any{"id": agent, "name": fmt.Sprintf("Seat %d", number), "login": agent, "role": role, "limit": -1,
-		"queues": []map[string]any{{"queue": f.Queue}}}
+		"queues": []map[string]any{{"queue": f.queues[(number-1)%len(f.queues)]}}}
 	if err := client.REST(ctx, base, admin, "put_agent", body, nil); err != nil {
 		return "", err
 	}

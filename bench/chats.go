@@ -25,6 +25,7 @@ type Chats struct {
 	Token         string        // of an administrator
 	Relay         bool          // the server is the reference relay, which has no accounts and no invitations
 	PID           int           // of the server, for CPU and memory; 0 = unknown
+	Ops           []string      // address of its operations port, for memory and log entries; none = unknown
 	Conversations int           // at the same time
 	Duration      time.Duration // of the measurement, after all agents have signed in
 	Corpus        []Dialogue
@@ -36,6 +37,8 @@ type Chats struct {
 	Rate      float64 // messages a second by a schedule; one that is late counts from when it was due. 0 = none
 	StartRate float64 // the same for conversations
 	Agents    int     // each with room for one conversation; 0 = as few as can hold all conversations
+	Queues    int     // among which agents and customers are divided; 0 = 1
+	Open      int     // further conversations, which wait in a queue of their own
 	Watchers  int     // supervisors who follow each conversation
 	Invited   int     // agents who are invited to each conversation
 	Mixed     bool    // people also do what mixed.go describes; needs Rate
@@ -76,25 +79,25 @@ func (c Chats) Connections() int {
 // prepare returns a fixture with the tokens of the agents, then those of the supervisors, and then those of the invited agents.
 func (c Chats) prepare(ctx context.Context) (stage Fixture, err error) {
 	agents, limit, supervisors, invited := c.staff()
+	stage.inboxes = []string{""}
 	if !c.Relay {
-		if stage, err = newFixture(ctx, c.URL, c.Token, limit, c.Mixed); err != nil {
+		if stage, err = newFixture(ctx, c.URL, c.Token, limit, max(1, c.Queues), c.Mixed); err != nil {
 			return stage, err
 		}
 	}
-	for i, all := 0, agents+supervisors+invited; i < all; i++ {
-		token, role := newID("agt"), "agent"
+	stage.Tokens = make([]string, agents+supervisors+invited)
+	return stage, forAll("creating agents", len(stage.Tokens), c.Progress, func(i int) (err error) {
+		role := "agent"
 		if i >= agents && i < agents+supervisors {
 			role = "supervisor"
 		}
-		if !c.Relay {
-			if token, err = stage.enrol(ctx, c.URL, c.Token, role, i+1); err != nil {
-				return stage, err
-			}
+		if c.Relay {
+			stage.Tokens[i] = newID("agt")
+		} else {
+			stage.Tokens[i], err = stage.enrol(ctx, c.URL, c.Token, role, i+1)
 		}
-		stage.Tokens = append(stage.Tokens, token)
-		c.Progress("creating agents", i+1, all)
-	}
-	return stage, nil
+		return err
+	})
 }
 
 // Run runs the scenario. A report with faults is no error; an error means that nothing could be measured.
@@ -118,6 +121,11 @@ func (c Chats) run(ctx context.Context, all *counters) (rep *Report, err error) 
 	rep = &Report{Scenario: cmp.Or(c.Scenario, "chats"), Conversations: c.Conversations, Commit: c.Commit, Settings: c.Settings, Durable: true, Started: time.Now().UTC()}
 	if rep.Fdatasync, err = probeDisk(c.Dir); err != nil {
 		return nil, err
+	}
+	if c.Open > 0 && !c.Relay {
+		if err := c.open(ctx, rep); err != nil {
+			return nil, err
+		}
 	}
 	registry := newRegistry(all, c)
 	stage, err := c.prepare(ctx)
@@ -144,7 +152,7 @@ func (c Chats) run(ctx context.Context, all *counters) (rep *Report, err error) 
 		watchers = append(watchers, w)
 	}
 	book := &ledger{}
-	talks, err := c.connect(ctx, registry, stage.Inbox, book, watchers[:supervisors], watchers[supervisors:])
+	talks, err := c.connect(ctx, registry, stage.inboxes, book, watchers[:supervisors], watchers[supervisors:])
 	if err != nil {
 		return nil, err
 	}
@@ -157,7 +165,17 @@ func (c Chats) run(ctx context.Context, all *counters) (rep *Report, err error) 
 	if after, err := c.usage(); err == nil && c.PID != 0 {
 		rep.ServerRSS = float64(after.rss-before.rss) / float64(len(talks)+len(stage.Tokens))
 	}
+	first, err := readMetrics(ctx, c.Ops)
+	if err != nil {
+		return nil, err
+	}
 	c.measure(ctx, rep, talks, watchers, all)
+	last, err := readMetrics(ctx, c.Ops)
+	if err != nil {
+		return nil, err
+	}
+	const applied = "parley_journal_applied_total"
+	rep.LogEntries, rep.Entities = ratio(last[applied]-first[applied], float64(rep.Finished)), int(last["parley_entities"])
 	if c.Audit {
 		if err := c.audit(ctx, book, all); err != nil {
 			return rep, err
@@ -190,11 +208,12 @@ func (c Chats) interval(rate float64) time.Duration {
 	return time.Duration(min(ratio(float64(c.Conversations), rate), 365*24*60*60) * float64(time.Second))
 }
 
-func (c Chats) connect(ctx context.Context, registry *registry, inbox string, b *ledger, supervisors, invited []*watcher) ([]*customer, error) {
+func (c Chats) connect(ctx context.Context, registry *registry, inboxes []string, b *ledger, supervisors, invited []*watcher) ([]*customer, error) {
 	ack, deliver, offer, watched := newLatencies(), newLatencies(), newLatencies(), newLatencies()
 	var messages, finished atomic.Int64
 	talks := make([]*customer, c.Conversations)
 	for i := range talks {
+		inbox := inboxes[i%len(inboxes)]
 		talks[i] = &customer{number: i, registry: registry, ack: ack, deliver: deliver, offer: offer, messages: &messages, finished: &finished,
 			patience: c.Patience, pace: c.Pace, watch: c.Watch, audit: func(string, []string) {}}
 		talks[i].watched, talks[i].seen = watched, make(chan delivery, c.Watchers+c.Invited)

@@ -69,6 +69,12 @@ func Administrator(ctx context.Context, url, link string) (string, error) {
 // PID returns the id of the process.
 func (c *Child) PID() int { return c.process.Process.Pid }
 
+// CPU returns the CPU time that the process has used; 0 where it is not known.
+func (c *Child) CPU() time.Duration {
+	u, _ := readUsage(c.PID())
+	return u.cpu
+}
+
 // During calls measure. If the process ends meanwhile, measure's context is cancelled, and the error says so.
 func (c *Child) During(ctx context.Context, measure func(context.Context) error) error {
 	running, cancel := context.WithCancel(ctx)

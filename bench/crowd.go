@@ -1,13 +1,9 @@
 package bench
 
 import (
-	"bufio"
-	"bytes"
 	"context"
 	"fmt"
 	"io"
-	"strconv"
-	"strings"
 	"sync/atomic"
 	"time"
 
@@ -19,7 +15,7 @@ import (
 // Crowd is the scenario of many customers who are connected and write nothing. Each has a conversation that waits in the queue.
 type Crowd struct {
 	URL         string
-	Ops         string    // address of the server's operations port; empty: memory is not measured
+	Ops         []string  // address of the server's operations port; none: memory is not measured
 	Inbox       string    // empty: the customers begin no conversation, for the reference relay
 	Token       string    // of an administrator, to read the conversations again
 	Profiles    *Profiles // of the rest, or of the storm; may be nil
@@ -40,9 +36,10 @@ type CrowdReport struct {
 	Commit      string   `json:"commit"`
 	LoadAverage float64  `json:"load_average"`
 
-	Connected    *Memory `json:"per_connection,omitempty"`   // of a customer who has only connected
-	Conversation *Memory `json:"per_conversation,omitempty"` // in addition, with contact and place in the queue
-	IdleCPU      float64 `json:"idle_cpu_percent"`           // of one core
+	Connected    *Memory `json:"per_connection,omitempty"`    // of a customer who has only connected
+	Conversation *Memory `json:"per_conversation,omitempty"`  // in addition, with contact and place in the queue
+	IdleCPU      float64 `json:"idle_cpu_percent"`            // of one core; with several nodes, their mean
+	EmptyCPU     float64 `json:"empty_cpu_percent,omitempty"` // the same before the customers connect, with several nodes
 
 	Resume         *Quantiles `json:"resume_ms,omitempty"` // from the end of a connection until it is signed in again
 	StormSeconds   float64    `json:"storm_seconds,omitempty"`
@@ -61,18 +58,6 @@ type CrowdReport struct {
 	FirstFault string `json:"first_fault,omitempty"`
 
 	Rounds []*CrowdReport `json:"rounds,omitempty"` // if there were several; the other figures are their medians
-}
-
-// Memory is what the server keeps after a garbage collection.
-type Memory struct {
-	Heap       float64 `json:"heap_bytes"`
-	Stacks     float64 `json:"stack_bytes"`
-	Goroutines float64 `json:"goroutines"`
-}
-
-// each returns the growth since before for each of n things.
-func (m Memory) each(before Memory, n int) *Memory {
-	return &Memory{(m.Heap - before.Heap) / float64(n), (m.Stacks - before.Stacks) / float64(n), (m.Goroutines - before.Goroutines) / float64(n)}
 }
 
 // Run runs the scenario. A report with faults is no error; an error means that nothing could be measured.
@@ -136,7 +121,7 @@ func (c Crowd) run(ctx context.Context, all *counters) (*CrowdReport, error) {
 		rep.Resume = new(away.quantiles())
 	} else {
 		c.Profiles.Start(ctx, c.Rest)
-		rep.IdleCPU = 100 * ratio(c.cpuOf(func() { rest(ctx, c.Rest, "resting", c.Progress) }).Seconds(), c.Rest.Seconds())
+		rep.IdleCPU = idleCPU(ctx, []int{c.PID}, c.Rest, "resting", c.Progress)
 	}
 	if err == nil {
 		rep.Profile, err = c.Profiles.Finish(ctx)
@@ -169,7 +154,7 @@ func (c Crowd) check(ctx context.Context, talks []*customer, convs []string, all
 // storm ends all connections, and waits until each has resumed.
 func (c Crowd) storm(ctx context.Context, rep *CrowdReport, talks []*customer, resumed <-chan struct{}) (err error) {
 	began := time.Now()
-	cpu := c.cpuOf(func() {
+	cpu := cpuOf([]int{c.PID}, func() {
 		for _, t := range talks {
 			t.conn.Move(otherSpelling(c.URL))
 		}
@@ -196,11 +181,14 @@ func (t *customer) echo(ctx context.Context, conv string) error {
 	return err
 }
 
+// AtOnce is how many clients are set up, or check their conversations, at the same time.
+const AtOnce = 64
+
 // forAll calls f for each number below n, for some at a time, until the first error.
 func forAll(stage string, n int, progress func(stage string, done, of int), f func(i int) error) error {
 	var done atomic.Int64
 	group, failed := errgroup.WithContext(context.Background())
-	group.SetLimit(64)
+	group.SetLimit(AtOnce)
 	for i := 0; i < n && failed.Err() == nil; i++ {
 		group.Go(func() error {
 			defer done.Add(1)
@@ -214,43 +202,7 @@ func forAll(stage string, n int, progress func(stage string, done, of int), f fu
 
 // grow is forAll, and returns the server's memory for each call. It is nil without an operations port.
 func (c Crowd) grow(ctx context.Context, stage string, f func(i int) error) (*Memory, error) {
-	if c.Ops == "" {
-		return nil, forAll(stage, c.Connections, c.Progress, f)
-	}
-	before, err := c.memory(ctx)
-	if err == nil {
-		err = forAll(stage, c.Connections, c.Progress, f)
-	}
-	if err != nil {
-		return nil, err
-	}
-	after, err := c.memory(ctx)
-	return after.each(before, c.Connections), err
-}
-
-// cpuOf returns the CPU time that the server uses while f runs.
-func (c Crowd) cpuOf(f func()) time.Duration {
-	before, _ := readUsage(c.PID)
-	f()
-	after, _ := readUsage(c.PID)
-	return after.cpu - before.cpu
-}
-
-// memory has the server collect its garbage, twice because of its pools, and reads its metrics.
-func (c Crowd) memory(ctx context.Context) (m Memory, err error) {
-	wanted := map[string]*float64{"go_memstats_heap_alloc_bytes": &m.Heap, "go_memstats_stack_inuse_bytes": &m.Stacks, "go_goroutines": &m.Goroutines}
-	for _, page := range []string{"/debug/pprof/heap?gc=1", "/debug/pprof/heap?gc=1", "/metrics"} {
-		var text bytes.Buffer
-		if err := get(ctx, c.Ops+page, &text); err != nil {
-			return m, fmt.Errorf("read the server's memory: %w", err)
-		}
-		for lines := bufio.NewScanner(&text); lines.Scan(); {
-			if name, value, _ := strings.Cut(lines.Text(), " "); wanted[name] != nil {
-				*wanted[name], _ = strconv.ParseFloat(value, 64)
-			}
-		}
-	}
-	return m, nil
+	return memoryOfEach(ctx, c.Ops, c.Connections, func() error { return forAll(stage, c.Connections, c.Progress, f) })
 }
 
 // compare adds the figures of the reference relay, which only upgrades the connection and answers hello.
@@ -267,15 +219,13 @@ func (r *CrowdReport) OK() bool { return r.Lost == 0 && r.Duplicated == 0 && r.O
 // Write prints the report for people.
 func (r *CrowdReport) Write(w io.Writer) {
 	fmt.Fprintf(w, "%s: %d connections, load %.2f, commit %s\n", r.Settings.heading(r.Scenario), r.Connections, r.LoadAverage, r.Commit)
-	memory := func(of string, m *Memory) {
-		if m != nil {
-			fmt.Fprintf(w, "  %-15s %.1f KB: heap %.1f, stacks %.1f; %.2f goroutines\n", of, (m.Heap+m.Stacks)/1024, m.Heap/1024, m.Stacks/1024, m.Goroutines)
-		}
+	r.Connected.write(w, "a connection")
+	r.Conversation.write(w, "a conversation")
+	if r.EmptyCPU > 0 {
+		fmt.Fprintf(w, "  without clients %.2f %% of a core\n", r.EmptyCPU)
 	}
-	memory("a connection", r.Connected)
-	memory("a conversation", r.Conversation)
 	if r.Resume == nil {
-		fmt.Fprintf(w, "  idle server     %.1f %% of a core\n", r.IdleCPU)
+		fmt.Fprintf(w, "  idle server     %.2f %% of a core\n", r.IdleCPU)
 	} else {
 		r.Resume.write(w, "cut to resumed")
 		fmt.Fprintf(w, "  all resumed     after %.2f s, %.0f us of server CPU each\n", r.StormSeconds, r.ResumeCPU)

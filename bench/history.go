@@ -51,6 +51,7 @@ type HistoryReport struct {
 	Queries       []HistoryQuery `json:"queries"`
 	StartEmpty    HistoryStart   `json:"start_empty"` // of a node without conversations
 	StartFilled   HistoryStart   `json:"start_filled"`
+	StartKilled   HistoryStart   `json:"start_killed"` // of a process, after the last one was killed
 	Commit        string         `json:"commit"`
 	LoadAverage   float64        `json:"load_average"`
 	Started       time.Time      `json:"started"`
@@ -317,6 +318,7 @@ func (r *HistoryReport) Write(w io.Writer) {
 	}
 	fmt.Fprintf(w, "\n  start: ready after %.2f s (CPU %.2f s), the list after %.2f s; without conversations ready after %.2f s (CPU %.2f s)\n",
 		r.StartFilled.Ready, r.StartFilled.CPU, r.StartFilled.List, r.StartEmpty.Ready, r.StartEmpty.CPU)
+	fmt.Fprintf(w, "  after kill -9: ready after %.2f s (CPU %.2f s), the list after %.2f s\n", r.StartKilled.Ready, r.StartKilled.CPU, r.StartKilled.List)
 	fmt.Fprintln(w, "  time from the request to its page of 50 or its report, over one WebSocket:")
 	for _, q := range r.Queries {
 		fmt.Fprintf(w, "  %-15s p50 %.2f  p99 %.2f  p99.9 %.2f  CPU %.1f ms (%d queries, %d conversations selected)\n", q.Name, q.Page.P50, q.Page.P99, q.Page.P999, q.CPU, q.Count, q.Total)

@@ -33,6 +33,10 @@ type Profile struct {
 	// The CPU time, divided by what remains of it without counting and publishing metrics. The server cannot turn them off, and two runs would
 	// differ by more than they cost.
 	MetricsCost float64 `json:"cpu_metrics_on_of_off,omitempty"`
+
+	// The percentage of the CPU time that the feed and its consumers use with all that they call, such as Pebble and JSON. The compactions of
+	// their stores cannot be told from those of the log, and are left out.
+	Feed float64 `json:"cpu_feed_percent,omitempty"`
 }
 
 // Write prints the profile for people.
@@ -42,6 +46,7 @@ func (p Profile) Write(w io.Writer) {
 	}
 	if p.MetricsCost > 0 {
 		fmt.Fprintf(w, "  metrics         %.3f times the CPU without them\n", p.MetricsCost)
+		fmt.Fprintf(w, "  feed consumers  %.1f %% with all that they call\n", p.Feed)
 	}
 }
 
@@ -115,7 +120,7 @@ func readProfile(dir string) (Profile, error) {
 	if err != nil {
 		return Profile{}, err
 	}
-	p := Profile{Shares: sharesOf(cpu)}
+	p := Profile{Shares: sharesOf(cpu), Feed: feedShare(cpu)}
 	if len(p.Shares) > 0 {
 		p.MetricsCost = 1
 	}
@@ -172,7 +177,7 @@ var areas = []struct {
 	{"Raft", []string{"go.etcd.io/raft"}},
 	{"replica", []string{"parley/cluster/replica"}},
 	{"journal", []string{"parley/cluster/journal"}},
-	{"feed consumers", []string{"parley/cluster/feed", "parley/cluster/conversations", "parley/cluster/reports", "parley/cluster/search", "parley/cluster/indexstore"}},
+	{"feed consumers", feedFunctions},
 	{"engine", []string{"parley/engine"}},
 	{"hub", []string{"parley/gateway/hub", "parley/gateway/wire"}},
 	{"sessions", []string{"parley/gateway"}},
@@ -201,6 +206,29 @@ func sharesOf(p *profile.Profile) []Share {
 	return all
 }
 
+var feedFunctions = []string{"parley/cluster/feed", "parley/cluster/conversations", "parley/cluster/reports", "parley/cluster/search", "parley/cluster/audit",
+	"parley/cluster/indexstore"}
+
+// feedShare returns the percentage of the CPU time whose stacks have a function of the feed or of a consumer anywhere.
+func feedShare(p *profile.Profile) float64 {
+	var feed, total float64
+	for _, s := range p.Sample {
+		used := float64(s.Value[len(s.Value)-1])
+		total += used
+		if slices.ContainsFunc(s.Location, func(at *profile.Location) bool {
+			return slices.ContainsFunc(at.Line, func(line profile.Line) bool { return among(line, feedFunctions) })
+		}) {
+			feed += used
+		}
+	}
+	return 100 * ratio(feed, total)
+}
+
+// among reports whether the name of a line's function has one of some beginnings.
+func among(line profile.Line, functions []string) bool {
+	return slices.ContainsFunc(functions, func(f string) bool { return strings.HasPrefix(line.Function.Name, f) })
+}
+
 const metricsArea = "metrics"
 
 // forMetrics reports whether a sample is in the library of Prometheus, or its innermost function of ours is in a file metrics.go.
@@ -225,7 +253,7 @@ func areaOf(s *profile.Sample) string {
 	for _, at := range s.Location {
 		for _, line := range at.Line {
 			for _, a := range areas {
-				if slices.ContainsFunc(a.functions, func(f string) bool { return strings.HasPrefix(line.Function.Name, f) }) {
+				if among(line, a.functions) {
 					return a.name
 				}
 			}

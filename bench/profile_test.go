@@ -31,3 +31,18 @@ func TestWhatCountsAsMetrics(t *testing.T) {
 		}
 	}
 }
+
+func TestTheFeedsShareIncludesWhatItCalls(t *testing.T) {
+	sample := func(used int64, stack ...string) *profile.Sample {
+		s := &profile.Sample{Value: []int64{used}}
+		for _, name := range stack {
+			s.Location = append(s.Location, &profile.Location{Line: []profile.Line{{Function: &profile.Function{Name: name}}}})
+		}
+		return s
+	}
+	const commit = "github.com/cockroachdb/pebble/v2.(*Batch).Commit"
+	p := &profile.Profile{Sample: []*profile.Sample{sample(1, commit, "parley/cluster/search.(*Index).Apply"), sample(3, commit, "parley/cluster/journal.(*Store).Write")}}
+	if got := feedShare(p); got != 25 {
+		t.Errorf("%v %%, want 25", got)
+	}
+}

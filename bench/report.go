@@ -69,6 +69,10 @@ type Report struct {
 	Recovered *Quantiles `json:"kill_to_ack_ms,omitempty"`    // of each conversation: to the acknowledgement of the first message that was sent after the kill
 	Queries   *Quantiles `json:"query_ms,omitempty"`          // lists, searches and reports of supervisors
 
+	LogEntries float64 `json:"log_entries_per_conversation,omitempty"` // of all entities, with all messages of the conversation
+	Entities   int     `json:"entities_in_memory,omitempty"`           // at the end
+	PerOpen    *Memory `json:"per_open_conversation,omitempty"`        // of those that wait in addition, with contact and place in the queue
+
 	// In these ratios an acknowledgement is that of a message which does not start a conversation.
 	AckOfSync     float64 `json:"ack_p50_of_fdatasync,omitempty"`
 	OfferOfAck    float64 `json:"offer_p50_of_ack,omitempty"`
@@ -146,6 +150,10 @@ func (r *Report) Write(w io.Writer) {
 	} else if r.ConversationCPU > 0 {
 		fmt.Fprintf(w, "  server          %.0f us CPU per conversation\n", r.ConversationCPU)
 	}
+	if r.LogEntries > 0 {
+		fmt.Fprintf(w, "  log             %.1f entries per conversation; %d entities in memory\n", r.LogEntries, r.Entities)
+	}
+	r.PerOpen.write(w, "an open one")
 	r.Ack.write(w, "send to ack")
 	if r.MessageAck != r.Ack {
 		r.MessageAck.write(w, "without starts")

@@ -14,6 +14,9 @@ type Settings struct {
 	Corpus   string  `json:"corpus,omitempty"`
 	Watchers int     `json:"watchers,omitempty"`
 	Invited  int     `json:"invited,omitempty"`
+	Open     int     `json:"open,omitempty"`
+	Queues   int     `json:"queues,omitempty"`
+	Nodes    int     `json:"nodes,omitempty"`
 	Profile  string  `json:"profile,omitempty"`
 }
 
@@ -23,7 +26,10 @@ func (s Settings) heading(scenario string) string {
 	for _, flag := range []struct {
 		name  string
 		value any
-	}{{"rate", s.Rate}, {"speed", s.Speed}, {"lines", s.Lines}, {"corpus", s.Corpus}, {"watchers", s.Watchers}, {"invited", s.Invited}, {"profile", s.Profile}} {
+	}{
+		{"rate", s.Rate}, {"speed", s.Speed}, {"lines", s.Lines}, {"corpus", s.Corpus}, {"watchers", s.Watchers}, {"invited", s.Invited},
+		{"open", s.Open}, {"queues", s.Queues}, {"nodes", s.Nodes}, {"profile", s.Profile},
+	} {
 		if value := fmt.Sprint(flag.value); value != "" && value != "0" {
 			words = append(words, "--"+flag.name, value)
 		}

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"net/http"
 	"os"
 
 	"github.com/alecthomas/kong"
@@ -25,10 +26,12 @@ type benchCmd struct {
 	History  benchHistoryCmd  `cmd:"" help:"Measure queries of the list of all conversations after many conversations."`
 
 	Floor benchFloorCmd `cmd:"" hidden:"" help:"Run the reference relay."`
+	Hold  benchHoldCmd  `cmd:"" hidden:"" help:"Keep customers connected, for the scenario idle."`
 }
 
-// AfterApply has all scenarios end in order when their terminal is closed.
+// AfterApply has all scenarios end in order when their terminal is closed, and keeps their HTTP connections open.
 func (*benchCmd) AfterApply(ctx context.Context, parsed *kong.Context) error {
+	http.DefaultTransport.(*http.Transport).MaxIdleConnsPerHost = bench.AtOnce
 	parsed.BindTo(bench.UntilHangUp(ctx), (*context.Context)(nil))
 	return nil
 }

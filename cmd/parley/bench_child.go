@@ -12,7 +12,7 @@ import (
 	"parley/config"
 )
 
-// child is a server with a temporary folder.
+// child is another process of this program, mostly a server with a temporary folder.
 type child struct {
 	*bench.Child
 	serveOutput
@@ -25,24 +25,35 @@ func startServer(s streams, connections int, args ...string) (*child, error) {
 	return startChild(s, "the server", env, append(serve, args...))
 }
 
+// startChild starts this program with a temporary data folder.
 func startChild(s streams, name string, env, args []string) (*child, error) {
-	self, err := os.Executable()
-	if err != nil {
-		return nil, err
-	}
 	dir, remove, err := temporaryFolder()
 	if err != nil {
 		return nil, err
 	}
-	c := &child{remove: remove}
-	p := exec.Command(self, append(args, "--data", filepath.Join(dir, "data"))...)
+	c, err := startSelf(s, name, env, append(args, "--data", filepath.Join(dir, "data")))
+	if err != nil {
+		return nil, errors.Join(err, remove())
+	}
+	c.remove = remove
+	return c, nil
+}
+
+// startSelf starts this program, and waits until it has printed its addresses.
+func startSelf(s streams, name string, env, args []string) (*child, error) {
+	self, err := os.Executable()
+	if err != nil {
+		return nil, err
+	}
+	c := &child{remove: func() error { return nil }}
+	p := exec.Command(self, args...)
 	p.Stderr, p.Env = s.Err, append(os.Environ(), env...)
 	out, err := p.StdoutPipe()
 	if err == nil {
 		c.Child, err = bench.StartChild(name, p)
 	}
 	if err != nil {
-		return nil, errors.Join(err, remove())
+		return nil, err
 	}
 	if err := json.NewDecoder(out).Decode(&c.serveOutput); err != nil {
 		c.stop()

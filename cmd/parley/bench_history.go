@@ -59,7 +59,13 @@ func (c *benchHistoryCmd) Run(ctx context.Context, s streams) (err error) {
 	}); err != nil {
 		return err
 	}
-	if report.StartFilled, err = serveHistory(ctx, s, dir, false, run, func(_ *node, run bench.History) error { return run.AwaitList(ctx) }); err != nil {
+	if report.StartFilled, err = serveHistory(ctx, s, dir, false, run, func(_ *node, served bench.History) error {
+		run.Token = served.Token
+		return served.AwaitList(ctx)
+	}); err != nil {
+		return err
+	}
+	if report.StartKilled, err = killedStart(ctx, s, dir, run); err != nil {
 		return err
 	}
 	if report.StartEmpty, err = emptyStart(ctx, s); err != nil {
@@ -128,6 +134,32 @@ func (c *benchHistoryCmd) folder() (dir string, remove func() error, err error) 
 		err = usageError{fmt.Errorf("bench history: %s is not empty. Give a new folder, or --again", dir)}
 	}
 	return dir, func() error { return nil }, err
+}
+
+// killedStart serves a folder in another process, kills that after a note for every tenth conversation and at most 10,000, and measures the next
+// start. run has a token.
+func killedStart(ctx context.Context, s streams, dir string, run bench.History) (start bench.HistoryStart, err error) {
+	args, env := bench.ServeCommand(1)
+	serve := func(use func(context.Context, *child) error) error {
+		began := time.Now()
+		server, err := startSelf(s, "the server", env, append(args, "--data", dir))
+		if err != nil {
+			return err
+		}
+		defer server.stop()
+		run.URL, start.Ready, start.CPU = server.URL, time.Since(began).Seconds(), server.CPU().Seconds()
+		err = server.During(ctx, func(ctx context.Context) error { return use(ctx, server) })
+		start.List = time.Since(began).Seconds()
+		return err
+	}
+	if err := serve(func(ctx context.Context, server *child) error {
+		defer server.Kill()
+		return run.Annotate(ctx, min(run.Conversations/10, 10_000))
+	}); err != nil {
+		return start, err
+	}
+	err = serve(func(ctx context.Context, _ *child) error { return run.AwaitList(ctx) })
+	return start, err
 }
 
 // emptyStart measures the second start of a node without conversations. The first one creates the shards.

@@ -103,7 +103,7 @@ func (c *talkFlags) measureNew(ctx context.Context, s streams, run bench.Chats) 
 		return nil, err
 	}
 	defer server.stop()
-	run.PID = server.PID()
+	run.PID, run.Ops = server.PID(), []string{server.OpsURL}
 	return c.measureOn(ctx, server, run)
 }
 
@@ -127,6 +127,7 @@ type benchChatsCmd struct {
 	floorFlag
 	Lines int     `help:"Messages of each dialogue. Default: as many as it has." placeholder:"N"`
 	Rate  float64 `help:"Messages a second of all conversations together, by a schedule. Default: each is sent when the last one has arrived." placeholder:"N"`
+	Open  int     `help:"Further conversations that are open meanwhile. They wait in a queue without agents." placeholder:"N"`
 	URL   string  `help:"Server to measure. Default: start one with a temporary data folder." placeholder:"URL"`
 	Token string  `help:"Session token of an administrator of that server." env:"PARLEY_TOKEN"`
 }
@@ -140,6 +141,10 @@ func (c *benchChatsCmd) check() error {
 		return errors.New("bench chats: --url also needs --token, the session token of an administrator of that server")
 	case c.Lines < 0 || c.Lines == 1:
 		return errors.New("bench chats: --lines must be 2 or more")
+	case c.Open < 0:
+		return errors.New("bench chats: --open must be 0 or more")
+	case c.URL != "" && c.Open > 0:
+		return errors.New("bench chats: --open needs a server of its own, without --url")
 	case c.URL != "" && c.Profile != "":
 		return errors.New("bench chats: --profile needs a server of its own, without --url")
 	}
@@ -150,11 +155,14 @@ func (c *benchChatsCmd) Run(ctx context.Context, s streams) error {
 	if err := c.check(); err != nil {
 		return usageError{err}
 	}
-	run, err := c.scenario("chats", s, bench.Settings{Rate: c.Rate, Lines: c.Lines})
+	if c.Quick {
+		c.Open = min(c.Open, quickConnections)
+	}
+	run, err := c.scenario("chats", s, bench.Settings{Rate: c.Rate, Lines: c.Lines, Open: c.Open})
 	if err != nil {
 		return err
 	}
-	if run.Rate = c.Rate; c.URL == "" {
+	if run.Rate, run.Open = c.Rate, c.Open; c.URL == "" {
 		return c.run(ctx, s, run, c.floor(true), c.measureNew)
 	}
 	run.URL, run.Token = strings.TrimSuffix(c.URL, "/"), c.Token
@@ -175,6 +183,7 @@ type benchRoutingCmd struct {
 	talkFlags
 	floorFlag
 	Agents int     `help:"Agents, each with room for one conversation. With fewer than conversations, customers wait. Default: one for each conversation." placeholder:"N"`
+	Queues int     `help:"Queues of one pool, among which agents and customers are divided. Default: one." placeholder:"N"`
 	Rate   float64 `help:"Conversations that start in a second, by a schedule. Default: each starts when the customer's last one has ended." placeholder:"N"`
 	Lines  int     `default:"1" help:"Messages of each conversation. With 2 or more, the time to the offer is compared with that of an acknowledgement."`
 }
@@ -183,12 +192,15 @@ func (c *benchRoutingCmd) Run(ctx context.Context, s streams) error {
 	if c.Agents < 0 || c.Lines < 1 {
 		return usageError{errors.New("bench routing: --agents and --lines must be greater than 0")}
 	}
-	run, err := c.scenario("routing", s, bench.Settings{Rate: c.Rate, Lines: c.Lines})
+	run, err := c.scenario("routing", s, bench.Settings{Rate: c.Rate, Lines: c.Lines, Queues: c.Queues})
 	if err != nil {
 		return err
 	}
 	if run.Agents, run.StartRate = c.Agents, c.Rate; c.Agents == 0 {
 		run.Agents = run.Conversations
+	}
+	if run.Queues = c.Queues; c.Queues < 0 || c.Queues > run.Agents {
+		return usageError{fmt.Errorf("bench routing: --queues must be from 1 to the number of agents, %d", run.Agents)}
 	}
 	return c.run(ctx, s, run, c.floor(run.Agents >= run.Conversations), c.measureNew) // nobody waits at the relay
 }

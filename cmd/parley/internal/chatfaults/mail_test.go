@@ -349,3 +349,14 @@ func (m *correspondence) compare(row protocol.ListRow, delivered map[string][]st
 		}
 	}
 }
+
+// insist repeats a command that is refused temporarily.
+func insist(do func() error) error {
+	var refusal *client.Error
+	for late := time.Now().Add(patience); ; wait(50 * time.Millisecond) {
+		err := do()
+		if err == nil || !errors.As(err, &refusal) || !refusal.Retry() || time.Now().After(late) {
+			return err
+		}
+	}
+}

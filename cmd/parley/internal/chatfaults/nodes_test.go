@@ -79,6 +79,14 @@ func (c *nodes) close() {
 	_ = os.RemoveAll(c.dir)
 }
 
+// gateways returns the addresses of all nodes for clients.
+func (c *nodes) gateways() (all []string) {
+	for _, n := range c.all {
+		all = append(all, n.at.URL)
+	}
+	return all
+}
+
 // token signs in the first administrator.
 func (c *nodes) token() string {
 	c.t.Helper()

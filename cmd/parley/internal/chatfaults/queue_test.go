@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"net/http"
 	"slices"
-	"sync/atomic"
 	"testing"
 	"time"
 
@@ -73,29 +72,10 @@ func TestChatsQueue(t *testing.T) {
 // fill starts a conversation for each of these customers through REST. They wait without a connection.
 func fill(c *nodes, inbox string, count int) {
 	c.t.Helper()
-	http.DefaultTransport.(*http.Transport).MaxIdleConnsPerHost = atOnce // or each start is a connection of its own
-	began, done := time.Now(), atomic.Int64{}
-	each(c.t, count, func(i int) error {
-		at, as := c.all[i%len(c.all)].at.URL, client.Visitor(inbox, client.NewSecret())
-		err := insist(func() error {
-			return client.REST(c.t.Context(), at, as, "start", map[string]any{"text": "Is anybody there?"}, nil)
-		})
-		if n := done.Add(1); n%10_000 == 0 {
-			c.t.Logf("%d wait after %.0f s, load %s", n, time.Since(began).Seconds(), load())
-		}
-		return err
-	})
-}
-
-// insist repeats a command that is refused temporarily.
-func insist(do func() error) error {
-	var refusal *client.Error
-	for late := time.Now().Add(patience); ; wait(50 * time.Millisecond) {
-		err := do()
-		if err == nil || !errors.As(err, &refusal) || !refusal.Retry() || time.Now().After(late) {
-			return err
-		}
-	}
+	http.DefaultTransport.(*http.Transport).MaxIdleConnsPerHost = bench.AtOnce // or each start is a connection of its own
+	began := time.Now()
+	must(c.t, bench.Enqueue(c.t.Context(), c.gateways(), inbox, count, func(string, int, int) {}))
+	c.t.Logf("%d wait after %.0f s, load %s", count, time.Since(began).Seconds(), load())
 }
 
 // leaderOf is the node that leads a shard.

@@ -36,12 +36,14 @@ func TestChatsReturn(t *testing.T) {
 		victim := c.all[i%len(c.all)]
 		h.sit(victim.at.URL)
 		c.settle()
+		killed := time.Now()
 		away := h.lose(victim)
+		took := time.Since(killed)
 		all = append(all, away...)
 		victim.start()
 		c.settle()
 		h.write()
-		t.Logf("round %d: killed %s, load %s: %v", i, victim.name, load(), away)
+		t.Logf("round %d: killed %s, load %s: all resumed %.1f s after the kill; each away %v", i, victim.name, load(), took.Seconds(), away)
 	}
 	slices.Sort(all)
 	t.Logf("back and resumed: %v", all)
@@ -69,14 +71,10 @@ type waitingCustomer struct {
 // gather connects this many customers, some at a time, and starts a conversation for each.
 func (h *waitingCustomers) gather(c *nodes, inbox string, count int) {
 	h.t.Helper()
-	var all []string
-	for _, n := range c.all {
-		all = append(all, n.at.URL)
-	}
 	h.all = make([]*waitingCustomer, count)
 	each(h.t, len(h.all), func(i int) error {
 		g := &waitingCustomer{h: h}
-		s, err := client.Open(h.t.Context(), client.SessionOptions{Gateways: all, Events: g.event, Noted: h.noted,
+		s, err := client.Open(h.t.Context(), client.SessionOptions{Gateways: c.gateways(), Events: g.event, Noted: h.noted,
 			Hello: map[string]any{"role": "customer", "inbox": inbox, "secret": client.NewSecret()}}, nil)
 		if err != nil {
 			return err

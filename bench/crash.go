@@ -1,0 +1,32 @@
+package bench
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	"parley/client"
+	"parley/gateway/protocol"
+)
+
+// Annotate writes so many notes, into the conversations on the first page of those that have not ended. A server that is killed next has a log to
+// replay and indexes that are not on disk.
+func (h History) Annotate(ctx context.Context, notes int) error {
+	conn, err := client.Dial(ctx, h.URL, protocol.Hello{Role: "agent", Token: h.Token}, nil, func(client.Frame) {})
+	if err != nil {
+		return fmt.Errorf("connect: %w", err)
+	}
+	defer conn.Close()
+	list := listOn(ctx, conn)
+	if err := h.complete(ctx, list); err != nil {
+		return err
+	}
+	page, err := list(protocol.List{Ended: new(false)})
+	if err != nil || len(page.Rows) == 0 { // a few conversations have no open one among them
+		return err
+	}
+	supervisor := Chats{Token: h.Token, Patience: time.Minute}
+	return forAll("writing notes", notes, h.Progress, func(i int) error {
+		return supervisor.patiently(ctx, h.URL, "note", protocol.Send{Conv: page.Rows[i%len(page.Rows)].Conv, Text: "Checked the order and the address."}, nil)
+	})
+}

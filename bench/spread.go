@@ -1,0 +1,66 @@
+package bench
+
+import (
+	"context"
+	"fmt"
+	"time"
+)
+
+// Spread is the scenario of customers who are connected to the gateways of a cluster and have no conversation.
+type Spread struct {
+	Ops         []string // addresses of the operations ports of all nodes
+	PIDs        []int
+	Connections int
+	Connect     func() error  // connects them, in other processes: one may not open enough files
+	Rest        time.Duration // for which the CPU time is measured, before they connect and after
+	Commit      string
+	Settings    Settings // for the report
+	Progress    func(stage string, done, of int)
+	Profiles    *Profiles // of the last rest; may be nil
+}
+
+// Run runs the scenario. The CPU time in the report is the mean of the nodes.
+func (s Spread) Run(ctx context.Context) (rep *CrowdReport, err error) {
+	rep = &CrowdReport{Scenario: "idle", Connections: s.Connections, Commit: s.Commit, Settings: s.Settings}
+	if s.Connections > 0 {
+		rep.EmptyCPU = idleCPU(ctx, s.PIDs, s.Rest, "resting without clients", s.Progress)
+		if rep.Connected, err = memoryOfEach(ctx, s.Ops, s.Connections, s.Connect); err != nil {
+			return nil, err
+		}
+	}
+	s.Profiles.Start(ctx, s.Rest)
+	rep.IdleCPU, rep.LoadAverage = idleCPU(ctx, s.PIDs, s.Rest, "resting", s.Progress), loadAverage()
+	if rep.Profile, err = s.Profiles.Finish(ctx); err != nil {
+		return nil, err
+	}
+	m, err := readMetrics(ctx, s.Ops)
+	if left := int(m["parley_sessions"]); err == nil && left != s.Connections {
+		err = fmt.Errorf("%d of %d customers are connected at the end, so there are no figures", left, s.Connections)
+	}
+	return rep, err
+}
+
+// idleCPU waits, and returns the percentage of a core that each of some processes uses meanwhile, on average.
+func idleCPU(ctx context.Context, pids []int, d time.Duration, stage string, progress func(stage string, done, of int)) float64 {
+	return 100 * ratio(cpuOf(pids, func() { rest(ctx, d, stage, progress) }).Seconds(), d.Seconds()*float64(len(pids)))
+}
+
+// cpuOf returns the CPU time that some processes use while f runs.
+func cpuOf(pids []int, f func()) time.Duration {
+	used := func() (sum time.Duration) {
+		for _, pid := range pids {
+			u, _ := readUsage(pid)
+			sum += u.cpu
+		}
+		return sum
+	}
+	before := used()
+	f()
+	return used() - before
+}
+
+// Hold connects so many customers to a gateway. They stay connected until ctx ends.
+func Hold(ctx context.Context, url, inbox string, count int) error {
+	registry := newRegistry(&counters{}, Chats{URL: url, Answer: time.Minute, Silence: 10 * time.Minute})
+	return forAll("", count, func(string, int, int) {}, func(int) error { return (&customer{registry: registry}).dial(ctx, inbox) })
+}

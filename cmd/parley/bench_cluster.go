@@ -1,0 +1,71 @@
+package main
+
+import (
+	"context"
+	"fmt"
+	"net/http"
+	"path/filepath"
+	"slices"
+	"time"
+
+	"parley/cluster/placement"
+	"parley/cluster/steward"
+	"parley/engine/id"
+)
+
+// onCluster starts so many nodes, each with room for so many connections, and calls measure when they have shared their shards.
+func onCluster(ctx context.Context, s streams, count, connections int, progress func(stage string, done, of int), measure func(nodes []*child) error) error {
+	var nodes []*child
+	for i := range count {
+		args := []string{"--name", fmt.Sprint("node", i+1), "--join", ""}
+		if i > 0 {
+			args = append(args[:3], nodes[0].Gossip, "--keys", filepath.Join(nodes[0].Data, keysFolder))
+		}
+		n, err := startServer(s, connections, args...)
+		if err != nil {
+			return err
+		}
+		defer n.stop()
+		defer n.Kill() // its folder is removed, so it need not hand anything over
+		nodes = append(nodes, n)
+	}
+	if err := whileRunning(ctx, nodes, func(ctx context.Context) error { return awaitBalance(ctx, nodes[0].OpsURL, count, progress) }); err != nil {
+		return err
+	}
+	return measure(nodes)
+}
+
+// whileRunning is bench.Child.During for several processes.
+func whileRunning(ctx context.Context, all []*child, measure func(context.Context) error) error {
+	if len(all) == 0 {
+		return measure(ctx)
+	}
+	return all[0].During(ctx, func(ctx context.Context) error { return whileRunning(ctx, all[1:], measure) })
+}
+
+// awaitBalance waits until each shard has all its replicas, and each node leads about its share.
+func awaitBalance(ctx context.Context, ops string, nodes int, progress func(stage string, done, of int)) error {
+	ctx, cancel := context.WithTimeout(ctx, 5*time.Minute)
+	defer cancel()
+	again := time.NewTicker(200 * time.Millisecond)
+	defer again.Stop()
+	copies := min(nodes, placement.Copies) * id.Shards
+	for {
+		var status steward.Status
+		err := opsClient{Ops: ops}.call(ctx, http.MethodGet, "/cluster", nil, &status)
+		held := 0
+		for _, n := range status.Nodes {
+			held += n.Held
+		}
+		progress("copying shards", held, copies)
+		if held == copies && len(status.Nodes) == nodes && len(status.Moves) == 0 && status.Led == id.Shards &&
+			!slices.ContainsFunc(status.Nodes, func(n steward.NodeStatus) bool { return n.Leads < id.Shards*3/(4*nodes) }) {
+			return nil
+		}
+		select {
+		case <-again.C:
+		case <-ctx.Done():
+			return fmt.Errorf("the nodes have not shared their shards: %w (last error: %v)", ctx.Err(), err)
+		}
+	}
+}
