@@ -28,6 +28,8 @@ type Steward struct {
 	}
 	marked int            // cluster version in the marker of this node's data folder
 	beyond map[uint16]int // shards led by this node that need a newer version, with that version; 0: unknown
+
+	established established
 }
 
 // cached is a plan, with the nodes for which it was created. A new plan is created only when the nodes change.
@@ -138,10 +140,11 @@ func (s *Steward) places(g *observation) []placement.Member {
 	for _, m := range g.members {
 		right = right || m.Alive && !m.Skewed && fit(m)
 	}
+	s.established.look(g, s.opts.Limits)
 	var all []placement.Member
 	for node, m := range g.members {
 		all = append(all, placement.Member{
-			ID: node, Alive: m.Alive, Since: m.Since, Holds: holds[node],
+			ID: node, Alive: m.Alive, Since: m.Since, Holds: holds[node] || s.established.nodes[node],
 			Leads: fit(m) && !(right && m.Skewed), Out: m.Replaced || m.State == member.Leaving || m.State == member.Joining,
 		})
 	}
