@@ -32,15 +32,17 @@ type trimmer struct {
 func (t *trimmer) loop(ctx context.Context) {
 	tick := time.NewTicker(trimEvery)
 	defer tick.Stop()
-	begin := time.NewTicker(beginEvery)
-	defer begin.Stop()
 	for {
+		var again <-chan time.Time
+		if !t.shards.empty() {
+			again = time.After(beginEvery)
+		}
 		select {
 		case <-ctx.Done():
 			return
 		case <-t.shards.wake:
 			t.begin()
-		case <-begin.C:
+		case <-again:
 			t.begin()
 		case <-tick.C:
 			for shard := range uint16(id.Shards) {

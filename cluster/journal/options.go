@@ -47,7 +47,6 @@ type Options struct {
 	CacheBytes    int // size of Pebble's block cache; 0: 64 MB
 
 	NoCompactions bool // no automatic compactions, and ingestion in the foreground, for simulations that have to be reproducible
-	NoTicker      bool // compactions are started only after writes and not also every 100 ms, for tests in which days of virtual time pass
 
 	// Fatal ends the process. After a failed fsync, a wrong checksum or a broken database, no request may be answered. Fatal should
 	// not return. If it does, all later calls of the store return ErrStopped. nil: panics.

@@ -148,11 +148,13 @@ func (s *Store) pebbleOptions() *pebble.Options {
 		DisableAutomaticCompactions: s.opts.NoCompactions,
 		EventListener:               &pebble.EventListener{DataCorruption: func(i pebble.DataCorruptionInfo) { s.fatal(corrupt("%v", i)) }},
 	}
+	if s.opts.NoCompactions {
+		o.L0StopWritesThreshold = 1 << 20 // no compaction would end the stall
+	}
 	// Otherwise Pebble would flush an ingested table on its own goroutine while the caller continues.
 	o.Experimental.DisableIngestAsFlushable = func() bool { return s.opts.NoCompactions }
-	if s.opts.NoTicker {
-		o.Experimental.CompactionScheduler = pebble.NewConcurrencyLimitSchedulerWithNoPeriodicGrantingForTest()
-	}
+	// The default scheduler wakes every 100 ms to see whether more compactions may run at the same time. The limit here is always one.
+	o.Experimental.CompactionScheduler = pebble.NewConcurrencyLimitSchedulerWithNoPeriodicGrantingForTest()
 	for i := range o.Levels {
 		o.Levels[i].FilterPolicy = bloom.FilterPolicy(10)
 	}

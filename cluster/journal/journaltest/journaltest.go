@@ -46,7 +46,7 @@ func OpenOn(t testing.TB, fs vfs.FS, change func(*journal.Options)) *Host {
 
 // Options returns options with small buffers on fs and without a disk reserve.
 func Options(fs vfs.FS) journal.Options {
-	return journal.Options{Dir: Dir, FS: fs, MemTableBytes: 1 << 20, CacheBytes: 1 << 20, ReserveBytes: -1, NoTicker: true}
+	return journal.Options{Dir: Dir, FS: fs, MemTableBytes: 1 << 20, CacheBytes: 1 << 20, ReserveBytes: -1}
 }
 
 // Commit proposes a batch and waits for its result.
