@@ -25,6 +25,8 @@ func (h *Host) Down(peer id.ID) {
 	h.forEachGroup(func(w *worker, g *group) {
 		if g.led == 0 && g.lead != raft.None && g.nodeOf(g.lead) == peer {
 			g.elect(w, peer)
+		} else if g.led != 0 && g.members.replicaOn(peer) != 0 {
+			w.wake(g) // a follower that restarts learns of its leader from a heartbeat
 		}
 	})
 }

@@ -52,6 +52,7 @@ type group struct {
 	left    bool // the store is removing the replica
 
 	files
+	quiet    quiet
 	compared comparison
 	erasing  erasing
 	changing time.Time // time at which a change of members was last proposed; zero: there is none

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"sync"
 	"sync/atomic"
-	"time"
 
 	"parley/cluster/journal"
 	"parley/engine/id"
@@ -22,6 +21,7 @@ type Host struct {
 	shards      [id.Shards]shardState
 	workers     []*worker
 	appliers    []*applier
+	clock       clock
 	writer      writer
 	maintenance maintenance
 	snapshots   snapshots
@@ -49,6 +49,7 @@ type shardState struct {
 	want atomic.Pointer[[]id.ID]
 
 	progress atomic.Pointer[Progress] // progress of the replicas while this node leads
+	members  atomic.Pointer[decodedMembers]
 
 	leader atomic.Pointer[leader] // the leader as far as this node knows
 }
@@ -67,6 +68,7 @@ func New(opts Options) (*Host, error) {
 	opts.EnsureDefaults()
 	h := &Host{Store: opts.Store, opts: opts, cancel: func() {}}
 	h.budget = budget{shardBatches: opts.ShardBatches, shardBytes: opts.ShardBytes, nodeBytes: opts.NodeBytes}
+	h.clock = clock{h, make(chan struct{}, 1)}
 	h.writer = writer{h: h, jobQueue: newJobQueue[logJob]()}
 	h.maintenance = maintenance{h: h, jobQueue: newJobQueue[func()]()}
 	h.snapshots.init(h)
@@ -121,7 +123,7 @@ func (h *Host) Start() error {
 	h.cancel = cancel
 	h.steppers.Add(1 + len(h.workers))
 	h.done.Add(5 + maxSnapshots + len(h.appliers))
-	go h.tickWorkers(ctx)
+	go h.clock.loop(ctx)
 	for i := range h.workers {
 		go h.workers[i].loop()
 		go h.appliers[i].loop()
@@ -135,23 +137,6 @@ func (h *Host) Start() error {
 		go h.snapshots.loop(ctx)
 	}
 	return nil
-}
-
-// tickWorkers sends ticks to all workers.
-func (h *Host) tickWorkers(ctx context.Context) {
-	defer h.steppers.Done()
-	t := time.NewTicker(TickEvery)
-	defer t.Stop()
-	for {
-		select {
-		case <-ctx.Done():
-			return
-		case <-t.C:
-			for _, w := range h.workers {
-				w.mailbox.tick()
-			}
-		}
-	}
 }
 
 func (h *Host) stopped() bool { return h.closing.Load() || h.dead.Load() != nil }

@@ -81,7 +81,7 @@ func (w *worker) beginInstall(g *group, s *pb.Snapshot, j logJob) {
 	if j.write.Hard != nil {
 		g.install.hard = *j.write.Hard
 	}
-	w.quiesced(g)
+	w.drained(g)
 }
 
 // put replaces the shard's state. If a crash interrupts it, it is completed when the store is opened.
@@ -116,7 +116,7 @@ func (w *worker) installed(g *group) {
 	w.h.metrics.installed.Inc()
 	g.members, g.applied, g.install = members, max(g.applied, i.in.Index), nil
 	if g.leaving {
-		w.quiesced(g)
+		w.drained(g)
 		return
 	}
 	behind := g.behind

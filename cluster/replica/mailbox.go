@@ -14,6 +14,7 @@ type eventKind uint8
 
 const (
 	fromPeer eventKind = iota // a message from another node
+	pulsed                    // a pulse from another node
 	written                   // the writer has finished a job, so its messages may be sent
 	applied                   // entries are applied up to index
 	request                   // a request of this node
@@ -28,6 +29,7 @@ type event struct {
 	bytes int    // size of the message
 	own   byte   // kind of a message of this package; 0: a raft message
 	msgs  []*pb.Message
+	pulse *pulse
 	index uint64
 	do    func(*worker, *group) // of a request; the group is nil if this node does not hold the shard
 }
@@ -45,10 +47,11 @@ type inbox struct {
 	props  []*proposal
 	reads  []read
 	ticks  int
+	pulse  bool
 }
 
 func (i *inbox) empty() bool {
-	return len(i.events) == 0 && len(i.props) == 0 && len(i.reads) == 0 && i.ticks == 0
+	return len(i.events) == 0 && len(i.props) == 0 && len(i.reads) == 0 && i.ticks == 0 && !i.pulse
 }
 
 // Limits for the messages that other nodes send to one worker. If the messages of one node exceed maxPeerBytes, further ones are
@@ -129,7 +132,9 @@ func (b *mailbox) receive(e event) bool {
 	}
 	s.events = append(s.events, e)
 	s.bytes += e.bytes
-	b.signal()
+	if e.kind != pulsed {
+		b.signal()
+	}
 	return true
 }
 
@@ -162,6 +167,14 @@ func (b *mailbox) tick() {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	b.mu.ticks = min(b.mu.ticks+1, 2)
+	b.signal()
+}
+
+// pulse asks the worker for the entries of the next pulse.
+func (b *mailbox) pulse() {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	b.mu.pulse = true
 	b.signal()
 }
 

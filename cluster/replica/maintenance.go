@@ -60,6 +60,7 @@ func (w *worker) begin(shard uint16) {
 		return
 	}
 	w.groups[shard] = g
+	w.wake(g)
 	w.touch(g)
 }
 
@@ -85,11 +86,11 @@ func (w *worker) leave(g *group) {
 	}
 	w.h.shards[g.shard].leader.Store(nil)
 	g.leaving = true
-	w.quiesced(g)
+	w.drained(g)
 }
 
-// quiesced continues an operation that had to wait until the writer and the applier have finished with the group.
-func (w *worker) quiesced(g *group) {
+// drained continues an operation that had to wait until the writer and the applier have finished with the group.
+func (w *worker) drained(g *group) {
 	if g.writes > 0 || g.applies > 0 {
 		return
 	}

@@ -1,6 +1,8 @@
 package replica
 
 import (
+	"bytes"
+	"slices"
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
@@ -164,6 +166,19 @@ func (h *Host) Members(shard uint16) ([]Member, error) {
 	if g.State != journal.Held {
 		return nil, journal.ErrNotHeld
 	}
+	if last := h.shards[shard].members.Load(); last != nil && bytes.Equal(last.conf, g.Conf) {
+		return slices.Clone(last.list), nil
+	}
 	m, err := h.membersOf(g)
-	return m.list(), err
+	if err != nil {
+		return nil, err
+	}
+	h.shards[shard].members.Store(&decodedMembers{g.Conf, m.list()})
+	return m.list(), nil
+}
+
+// decodedMembers is the last result of Members, which the steward calls for every shard in each step.
+type decodedMembers struct {
+	conf []byte
+	list []Member
 }

@@ -1,6 +1,7 @@
 package replica
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"time"
@@ -82,7 +83,9 @@ func (w *worker) flushPeer(p *peerBuffer) {
 func (h *Host) Receive(from id.ID, buffer []byte) error {
 	es, err := unframe(buffer)
 	for _, e := range es {
-		if int(e.shard) < id.Shards && !h.worker(e.shard).mailbox.receive(e.event(from, len(buffer)/len(es))) {
+		if e.shard == pulseShard && e.kind == kindHere {
+			err = cmp.Or(err, h.receivePulse(from, e.msg.GetContext()))
+		} else if int(e.shard) < id.Shards && !h.worker(e.shard).mailbox.receive(e.event(from, len(buffer)/len(es))) {
 			h.metrics.unheard.Inc()
 		}
 	}
@@ -145,6 +148,9 @@ func (w *worker) receive(g *group, e *event) {
 			g.learned[m.GetFrom()] = e.from
 		}
 		g.heard[m.GetFrom()], g.spoken = w.now, w.now
+		if g.quiet.listed && g.led != 0 && m.GetType() != pb.MsgHeartbeatResp {
+			w.wake(g) // a follower that asks for votes needs a heartbeat
+		}
 		if m.GetType() != pb.MsgSnap {
 			g.step(m)
 			w.touch(g)

@@ -5,7 +5,7 @@ import (
 	"go.etcd.io/raft/v3/tracker"
 )
 
-// Progress is the progress of a shard's replicas as known to its leader. It may be half a second old.
+// Progress is the progress of a shard's replicas as known to its leader. It may be 0.6 s old.
 type Progress struct {
 	Term     uint64
 	Commit   uint64

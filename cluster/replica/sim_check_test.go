@@ -11,7 +11,7 @@ import (
 )
 
 // calm tells why the cluster has not come to rest, "" when it has: everybody is up, everything asked is answered, the
-// members are the wanted ones, and all replicas of a shard stand at the same index.
+// members are the wanted ones, all replicas of a shard stand at the same index, and every group is quiet under a leader.
 func (w *world) calm() string {
 	for _, n := range w.nodes {
 		if !n.up || n.frozen {
@@ -30,6 +30,9 @@ func (w *world) calm() string {
 		if why := w.resting(shard, want); why != "" {
 			return why
 		}
+	}
+	if quiet := w.quietGroups(); quiet != simShards {
+		return fmt.Sprintf("%d groups have a quiet leader", quiet)
 	}
 	return ""
 }

@@ -21,6 +21,7 @@ type plan struct {
 	faults                           []fault
 	length                           time.Duration
 	members                          bool
+	lull                             time.Duration // clients and readers wait up to this much longer, so that groups become quiet
 
 	wants map[uint16][]id.ID
 	store journal.Faults
@@ -48,6 +49,10 @@ func planOf(seed uint64) plan {
 	case 1:
 		p.faults = append([]fault{powerLoss, powerLoss}, allFaults...)
 	}
+	if seed%4 == 2 { // faults meet quiet groups
+		p.lull, p.length, p.every = 10*time.Second, 20*time.Second, between(r, time.Second, 3*time.Second)
+		p.loss, p.late, p.voterCrash, p.faults = p.loss/2, p.late/2, 2, append([]fault{freezeOne, freezeOne, powerLoss}, allFaults...)
+	}
 	return p
 }
 
@@ -58,10 +63,38 @@ func (w *world) harass() {
 	}
 	w.at(between(w.dice.fault, w.plan.every/2, 3*w.plan.every/2), func() {
 		if !w.ended {
+			if w.quietGroups() > 0 {
+				w.saw("fault while a group is quiet")
+			}
 			w.plan.faults[w.dice.fault.IntN(len(w.plan.faults))](w, w.dice.fault)
 			w.harass()
 		}
 	})
+}
+
+// quietGroups counts the groups whose leader is quiet.
+func (w *world) quietGroups() (count int) {
+	for _, n := range w.nodes {
+		count += n.quietGroups()
+	}
+	return count
+}
+
+func (n *node) quietGroups() (count int) {
+	for shard := uint16(firstShard); shard < firstShard+simShards; shard++ {
+		if n.isQuiet(shard) && n.host.Term(shard) != 0 {
+			count++
+		}
+	}
+	return count
+}
+
+func (n *node) isQuiet(shard uint16) bool {
+	if !n.up {
+		return false
+	}
+	g := n.host.worker(shard).groups[shard]
+	return g != nil && !g.leaving && g.quiet.on
 }
 
 // pick draws a node that is up; nil when there is none.
@@ -106,6 +139,9 @@ func powerLoss(w *world, r *rand.Rand) {
 func freezeOne(w *world, r *rand.Rand) {
 	if n := w.pick(r); n != nil && !n.frozen {
 		w.saw("freeze")
+		if n.quietGroups() > 0 {
+			w.saw("quiet leader frozen")
+		}
 		n.freeze(between(r, 20*time.Millisecond, simPause))
 	}
 }

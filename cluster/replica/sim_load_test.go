@@ -98,7 +98,7 @@ func (l *load) next() {
 	}
 	shard, ref := l.someEntity()
 	l.send(l.newOp(shard, ref), func() {
-		l.w.at(between(l.w.dice.load, time.Millisecond, 30*time.Millisecond), l.next)
+		l.w.at(between(l.w.dice.load, time.Millisecond, 30*time.Millisecond+l.w.plan.lull), l.next)
 	})
 }
 
@@ -127,6 +127,9 @@ func (l *load) send(o *op, answered func()) {
 				l.leader[o.shard] = nil
 				again(20 * time.Millisecond)
 				return
+			}
+			if n.isQuiet(o.shard) {
+				l.w.saw("command to a quiet group")
 			}
 			a.handle(o, func(ok bool) {
 				if !ok {
@@ -158,7 +161,7 @@ func (l *load) read() {
 	if w.ended {
 		return
 	}
-	w.at(between(w.dice.load, 5*time.Millisecond, 40*time.Millisecond), l.read)
+	w.at(between(w.dice.load, 5*time.Millisecond, 40*time.Millisecond+w.plan.lull/4), l.read)
 	shard, ref := l.someEntity()
 	n := w.nodes[w.dice.load.IntN(len(w.nodes))]
 	life := n.life
@@ -172,6 +175,9 @@ func (l *load) read() {
 	n.alive(life, func() {
 		if n.store.Group(shard).State != journal.Held {
 			return
+		}
+		if n.isQuiet(shard) && n.host.Term(shard) != 0 {
+			w.saw("read of a quiet group")
 		}
 		n.host.ReadIndex(shard, n.host.Term(shard), func(err error) {
 			if err != nil {

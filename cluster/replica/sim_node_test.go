@@ -77,7 +77,7 @@ func (n *node) start() {
 	for shard, nodes := range n.w.plan.wants {
 		n.host.Want(shard, nodes)
 	}
-	n.beat(life)
+	n.beat(life, 1)
 	n.pump()
 }
 
@@ -229,18 +229,20 @@ func (n *node) alive(life int, do func()) {
 	}
 }
 
-func (n *node) beat(life int) {
+// beat plans the tick with this number, and the pulse that falls on it.
+func (n *node) beat(life, number int) {
 	n.w.at(TickEvery, func() {
 		if n.life != life || !n.up {
 			return
 		}
 		if !n.frozen {
-			for _, w := range n.host.workers {
-				w.mailbox.tick()
+			n.host.clock.tick()
+			if number%int(pulseEvery/TickEvery) == 0 {
+				n.host.pulse()
 			}
 			n.pump()
 		}
-		n.beat(life)
+		n.beat(life, number+1)
 	})
 }
 

@@ -39,6 +39,8 @@ func TestWireIsGolden(t *testing.T) {
 		{"gone", func(b []byte) []byte { return appendOwn(b, 1, kindGone, 4, 2) }, "010000000b" + "0001" + "20" + "00" + "0402" + "0000000000"},
 		{"report of attachments", func(b []byte) []byte { return appendReport(b, 1, kindFiles, 4, 2, 300, nil) },
 			"010000000c" + "0001" + "22" + "00" + "0402" + "0000ac020000"},
+		{"pulse", func(b []byte) []byte { return appendPulse(b, appendPulseEntry(nil, pulseEntry{7, position{2, 300}})) },
+			"0100000010" + "ffff" + "21" + "02" + "00000000000000" + "04" + "0702ac02"},
 	} {
 		t.Run(tt.name, func(t *testing.T) {
 			if got := hex.EncodeToString(frame(nil, tt.put)); got != tt.want {
@@ -136,6 +138,19 @@ func TestWireReadsWhatItWrote(t *testing.T) {
 		}
 		if es[i].shard != uint16(3+i) || !proto.Equal(es[i].msg, want) {
 			t.Errorf("got  %v\nwant %v", es[i].msg, want)
+		}
+	}
+}
+
+func TestBadPulseIsRefused(t *testing.T) {
+	good := appendPulseEntry(nil, pulseEntry{7, position{2, 300}})
+	for name, b := range map[string][]byte{
+		"cut short":        good[:len(good)-1],
+		"no such shard":    appendPulseEntry(nil, pulseEntry{shard: id.Shards}),
+		"too many entries": bytes.Repeat(good, id.Shards+1),
+	} {
+		if _, err := readPulse(b); !errors.Is(err, errWire) {
+			t.Errorf("%s: %v", name, err)
 		}
 	}
 }

@@ -1,6 +1,7 @@
 package replica
 
 import (
+	"sync/atomic"
 	"time"
 
 	pb "go.etcd.io/raft/v3/raftpb"
@@ -8,7 +9,8 @@ import (
 	"parley/engine/id"
 )
 
-// worker runs the groups that are assigned to it. The worker and its groups are used only by its goroutine.
+// worker runs the groups that are assigned to it. The worker and its groups are used only by its goroutine, except resting
+// and lists.
 type worker struct {
 	h       *Host
 	mailbox mailbox
@@ -21,6 +23,11 @@ type worker struct {
 	jobs    []logJob
 	context uint64 // number of the last question to a quorum
 	beats   uint64
+	pulses  uint64
+	pulsed  time.Time // time of the last pulse
+
+	resting atomic.Bool                // all groups are quiet, so the worker needs no ticks
+	lists   atomic.Pointer[pulseLists] // entries for the next pulse of the host
 }
 
 // timer is a scheduled action, such as a campaign after the connection to a leader was lost.
@@ -51,6 +58,9 @@ func (w *worker) step(now time.Time) {
 	w.ring()
 	for range in.ticks {
 		w.tick()
+	}
+	if in.pulse {
+		w.pulse()
 	}
 	for _, p := range in.props {
 		w.queue(p)
@@ -85,6 +95,8 @@ func (w *worker) handle(e *event) {
 	switch e.kind {
 	case fromPeer:
 		w.receive(g, e)
+	case pulsed:
+		w.receivePulse(e.from, e.pulse)
 	case written, applied:
 		if g == e.group {
 			w.answered(g, e)
@@ -119,7 +131,7 @@ func (w *worker) answered(g *group, e *event) {
 			g.continueMove(w)
 		}
 	}
-	w.quiesced(g)
+	w.drained(g)
 }
 
 func (w *worker) queue(p *proposal) {
@@ -132,11 +144,11 @@ func (w *worker) queue(p *proposal) {
 	w.touch(g)
 }
 
-// tick performs one tick of all groups.
+// tick performs one tick of all groups that are not quiet.
 func (w *worker) tick() {
 	w.beats++
 	for _, g := range w.groups {
-		if g == nil || g.leaving {
+		if g == nil || g.leaving || g.quiet.on {
 			continue
 		}
 		if w.tickGroup(g) && g.rn.HasReady() || len(g.queued) > 0 {
