@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"parley/actors"
+	"parley/cluster/pace"
 	"parley/engine/entity"
 )
 
@@ -76,7 +77,7 @@ func (p *Pushes) Lead(shard uint16, term uint64) {
 // runAttacher runs the attacher's goroutine.
 func (p *Pushes) runAttacher() {
 	k := &p.news
-	tick := time.NewTicker(beatEvery)
+	tick := time.NewTimer(pace.Next(p.opts.Now(), beatEvery))
 	defer tick.Stop()
 	var retry, claims <-chan time.Time // nil if none is scheduled
 	for {
@@ -97,6 +98,7 @@ func (p *Pushes) runAttacher() {
 			}
 		case <-tick.C:
 			p.sendHeartbeats()
+			tick.Reset(pace.Next(p.opts.Now(), beatEvery))
 		case <-claims:
 			claims = nil
 			p.sendClaims()

@@ -4,15 +4,22 @@ import (
 	"time"
 
 	"parley/cluster/link"
+	"parley/cluster/pace"
 	"parley/engine/id"
 )
 
-// beatEvery is how often each node reports its reachability to its peers. Raft's heartbeats are as frequent.
-const beatEvery = 100 * time.Millisecond
+// Each node reports its reachability to its peers once in calmEvery, and once in alertEvery while a path is in doubt. The limits
+// for choosing a path assume the shorter interval, which begins before any of them is reached.
+const (
+	calmEvery  = pace.Beat
+	alertEvery = 100 * time.Millisecond
+	overdue    = calmEvery * 3 / 2 // a node that was not heard for this long, here or by a peer, puts paths in doubt
+	alertFor   = 2 * time.Second   // for this long; after a relay was used, for lasting
+)
 
 // run sends beats and chooses paths until Close.
 func (r *Relays) run() {
-	tick := time.NewTicker(beatEvery)
+	tick := time.NewTimer(pace.Next(r.opts.Now(), alertEvery))
 	defer tick.Stop()
 	for {
 		select {
@@ -21,7 +28,29 @@ func (r *Relays) run() {
 		case <-tick.C:
 			r.beat()
 			r.choosePaths()
+			tick.Reset(r.nextBeat())
 		}
+	}
+}
+
+// nextBeat returns the time until the next beat.
+func (r *Relays) nextBeat() time.Duration {
+	now := r.opts.Now()
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if r.Relayed() != nil {
+		r.alert(now, lasting)
+	}
+	if now.Before(r.mu.alert) {
+		return pace.Next(now, alertEvery)
+	}
+	return pace.Next(now, calmEvery)
+}
+
+// alert shortens the interval of beats for a while. The lock is held.
+func (r *Relays) alert(now time.Time, d time.Duration) {
+	if until := now.Add(d); until.After(r.mu.alert) {
+		r.mu.alert = until
 	}
 }
 
@@ -36,6 +65,9 @@ func (r *Relays) beat() {
 		to := reachability{node: p.node, heard: now.Sub(p.heard)}
 		if p.up && p.beats {
 			to.relays, to.confirmed = true, now.Sub(p.confirmed())
+		}
+		if to.heard >= overdue {
+			r.alert(now, alertFor)
 		}
 		all = append(all, to)
 	}
@@ -62,6 +94,9 @@ func (r *Relays) receiveBeat(from id.ID, all []reachability) {
 	p.beats, p.heard = true, now
 	clear(p.relaysTo)
 	for _, to := range all {
+		if to.heard >= overdue {
+			r.alert(now, alertFor)
+		}
 		switch {
 		case to.node == r.opts.Node:
 			if at := now.Add(-to.heard); at.After(p.hears) {

@@ -50,6 +50,7 @@ type Relays struct {
 		sync.Mutex // also held during Up and Down, so that they come in order
 		peers      map[id.ID]*peer
 		chosen     time.Time // when paths were last chosen
+		alert      time.Time // until when beats are sent at the shorter interval
 	}
 }
 

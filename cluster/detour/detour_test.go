@@ -57,6 +57,21 @@ func TestByAThird(t *testing.T) {
 	})
 }
 
+// A cut is detected in time whenever it happens between two of the rarer beats of a healthy cluster.
+func TestCutBetweenCalmBeats(t *testing.T) {
+	for after := 10 * time.Millisecond; after < 200*time.Millisecond; after += 60 * time.Millisecond {
+		play(t, 3, func(c *cluster) {
+			a, b := c.nodes[0], c.nodes[1]
+			pass(5*time.Second + after)
+			c.net.CutBoth(a.id, b.id)
+			pass(soon)
+			if len(a.Relayed()) != 1 || len(b.Relayed()) != 1 {
+				c.t.Errorf("cut %v after a beat: detours %v and %v", after, a.Relayed(), b.Relayed())
+			}
+		})
+	}
+}
+
 // The connection fails in one direction. The links stay open and half of the messages are lost. Both directions then use the
 // third node.
 func TestOneWayCut(t *testing.T) {

@@ -78,6 +78,7 @@ func (r *Relays) answerThrough(relay, from id.ID) {
 	now := r.opts.Now()
 	r.mu.Lock()
 	defer r.mu.Unlock()
+	r.alert(now, lasting)
 	p, by := r.mu.peers[from], r.mu.peers[relay]
 	if p == nil || by == nil || !p.path.relay.IsZero() || now.Sub(p.confirmed()) < doubtful || now.Sub(by.reaches(from)) >= stale {
 		return

@@ -13,6 +13,7 @@ import (
 
 	"github.com/hashicorp/memberlist"
 
+	"parley/cluster/pace"
 	"parley/engine/id"
 )
 
@@ -64,6 +65,12 @@ func Join(ctx context.Context, opts Options) (*Cluster, error) {
 	conf := opts.config()
 	conf.Logger = newGossipLog(opts.Logger)
 	conf.Delegate, conf.Events, conf.Alive, conf.Merge = d, d, d, d
+	// memberlist's tickers count from this moment, and should fire when the node is awake anyway.
+	select {
+	case <-time.After(pace.Next(opts.Now(), conf.GossipInterval)):
+	case <-ctx.Done():
+		return nil, ctx.Err()
+	}
 	list, err := memberlist.Create(conf)
 	if err != nil {
 		if strings.Contains(err.Error(), "address already in use") {

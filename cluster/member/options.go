@@ -95,6 +95,7 @@ func (o *Options) config() *memberlist.Config {
 	c.SuspicionMaxTimeoutMult = 2
 	c.GossipInterval = 100 * time.Millisecond
 	c.GossipNodes = 4
+	c.EnableCompression = false // it would allocate 80 KB for each packet; compressed packets of other nodes are read in any case
 	c.PushPullInterval = 10 * time.Second
 	c.TCPTimeout = 2 * time.Second
 	c.AwarenessMaxMultiplier = 4

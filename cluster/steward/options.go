@@ -10,6 +10,7 @@ import (
 	"parley/cluster/feed"
 	"parley/cluster/journal"
 	"parley/cluster/member"
+	"parley/cluster/pace"
 	"parley/cluster/placement"
 	"parley/cluster/replica"
 	"parley/engine/id"
@@ -60,16 +61,22 @@ type Options struct {
 	Consumers func() []feed.Consumer
 
 	Changes   int // shards led by this node whose members change at the same time; 0: 8. A node sends only two snapshots at a time in any case
-	Transfers int // leaderships that are transferred in each step; 0: 1, which is 4 a second; four times as many while draining
+	Transfers int // leaderships that are transferred in each step; 0: 1, which is 5 a second; four times as many while draining
 }
 
 // Intervals of a steward's steps, normally and while members of shards change, and the delay after a node has come back or a
 // shard was transferred. During this delay the node can catch up, and the shard is not moved back and forth while two nodes see
 // different members.
 const (
-	lookEvery = 250 * time.Millisecond
+	lookEvery = pace.Beat
 	moveEvery = 50 * time.Millisecond
 	steady    = 5 * time.Second
+)
+
+// A steward that had nothing to do for restAfter takes a step once in restEvery.
+const (
+	restAfter = 10 * time.Second
+	restEvery = time.Second
 )
 
 // closeBy is the maximum number of entries that a replica may be behind to become the leader. It receives them while proposals

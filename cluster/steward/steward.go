@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"parley/cluster/member"
+	"parley/cluster/pace"
 	"parley/cluster/placement"
 	"parley/engine/id"
 )
@@ -18,6 +19,7 @@ type Steward struct {
 	self    id.ID
 	began   time.Time
 	ledFrom [id.Shards]time.Time // time since which this node has led each shard; zero: it does not lead the shard
+	busy    time.Time            // when the members last changed, or a shard led here was not as planned
 	plans   [2]cached            // one for shards with all of their replicas, and one for those with fewer
 	records records
 
@@ -52,29 +54,46 @@ func New(opts Options) (*Steward, error) {
 	}
 	opts.EnsureDefaults()
 	return &Steward{
-		opts: opts, self: opts.Host.NodeID(), began: opts.Now(),
+		opts: opts, self: opts.Host.NodeID(), began: opts.Now(), busy: opts.Now(),
 		records: records{host: opts.Host, members: opts.Members, newest: opts.Newest},
 	}, nil
 }
 
-// Run performs four steps a second until ctx ends, and more for shards whose members change.
+// Run performs five steps a second until ctx ends, more for shards whose members change, and one while the cluster is as planned.
 func (s *Steward) Run(ctx context.Context) {
-	t := time.NewTicker(moveEvery)
+	t := time.NewTimer(0)
 	defer t.Stop()
-	for n := 0; ; n++ {
-		if n%int(lookEvery/moveEvery) == 0 {
-			s.step()
-		} else if s.moving() {
-			g := s.see()
-			s.move(&g, 0)
+	_, changed := s.opts.Members.View()
+	for {
+		var soon <-chan time.Time
+		if s.moving() {
+			soon = time.After(moveEvery)
 		}
 		select {
 		case <-ctx.Done():
 			return
+		case <-changed:
+			_, changed = s.opts.Members.View()
+			if s.resting() {
+				t.Reset(0)
+			}
+			s.busy = s.opts.Now()
 		case <-t.C:
+			s.step()
+			every := lookEvery
+			if s.resting() {
+				every = restEvery
+			}
+			t.Reset(pace.Next(s.opts.Now(), every))
+		case <-soon:
+			g := s.see()
+			s.move(&g, 0)
 		}
 	}
 }
+
+// resting reports whether the members have not changed, and the shards led here were as planned, for a while.
+func (s *Steward) resting() bool { return s.opts.Now().Sub(s.busy) >= restAfter }
 
 // observation is the input of one step: the members by id, and the shards of which this node has a replica.
 type observation struct {
@@ -191,8 +210,12 @@ func (s *Steward) move(g *observation, transfers int) {
 		if g.replicas(sh) < placement.Copies {
 			plan = few
 		}
+		if _, beyond := s.beyond[uint16(n)]; beyond || plan.Leader(uint16(n)) != s.self {
+			s.busy = g.now
+		}
 		next := placement.Next(sh.voters, sh.learners, plan.Holders(uint16(n)), g.alive, g.replaced)
 		if !same(next, sh.voters) || len(sh.learners) > 0 {
+			s.busy = g.now
 			move := Move{Shard: uint16(n), Add: without(next, sh.voters), Remove: without(sh.voters, next)}
 			if len(moves) < s.opts.Changes {
 				s.opts.Host.Want(uint16(n), next)
