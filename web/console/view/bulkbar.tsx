@@ -68,9 +68,11 @@ export function BulkBar({ rows, clear }: { rows: Row[]; clear: () => void }) {
       say: refused, undo: leads(live) ? [toldBack, (row) => takeBack(live, row)] : undefined,
     });
   };
+  const selected = t('selected', { n: rows.length });
   return (
     <div className="top bulk" role="toolbar" aria-label={t('forSelected')}>
-      <b className="grow" role="status">{t('selected', { n: rows.length })}</b>
+      {/* Only the number is shown: in most languages the words do not fit beside the buttons, and a second line would move the rows. */}
+      <b className="grow num" role="status" title={selected}><span aria-hidden="true"><Icon name="check" className="sm" /> {rows.length}</span><span className="vh">{selected}</span></b>
       {movable.length > 0 && (
         <PopMenu
           open={open}
