@@ -1,1 +1,0 @@
-import{m as e}from"./speech-BkoAwxgn.js";var{t,count:n}=e();export{t as n,n as t};
