@@ -1,6 +1,6 @@
 // Package threenodes runs three or more complete nodes in one synctest bubble, for tests. The nodes have actors with the engine's
 // real entities on replicated logs. Each has a disk that can crash, and they are connected by an in-memory network whose links
-// can be cut. Every shard has a voter on each node.
+// can be cut. Every shard has a voter on each node, unless Options.Placed is set.
 package threenodes
 
 import (
@@ -25,6 +25,8 @@ type Options struct {
 	Nodes int          // number of nodes; 0: the constant Nodes
 	Seed  uint64       // seed for the network's delays and the nodes' ids
 	Shape memnet.Shape // of every connection; zero: 0.2 to 0.5 ms
+	// Placed gives each shard the three voters of cluster/placement, and each node a steward, which moves leaders and replicas.
+	Placed bool
 	// Pushes may wrap the links that a node's pushes use; nil: they use the network directly.
 	Pushes func(n *Node, l pushes.Links) pushes.Links
 	// Before may change a node's options and add its own handlers to the links before the node starts. It is called at each start, in
@@ -52,7 +54,7 @@ func Run(t *testing.T, o Options, play func(t *Cluster)) {
 	if o.Nodes == 0 {
 		o.Nodes = Nodes
 	}
-	fs := disks(t, o.Nodes)
+	fs := disks(t, layout{o.Nodes, o.Placed})
 	synctest.Test(t, func(t *testing.T) {
 		if o.Shape == (memnet.Shape{}) {
 			o.Shape = memnet.Shape{Delay: 200 * time.Microsecond, Jitter: 300 * time.Microsecond}
@@ -102,7 +104,7 @@ func (c *Cluster) AtRest() {
 	c.T.Helper()
 	c.Eventually("every effect has its verdict", time.Minute, func() bool {
 		for _, n := range c.Nodes {
-			if n.effects() > 0 {
+			if n.Metric("parley_effects") > 0 {
 				return false
 			}
 		}

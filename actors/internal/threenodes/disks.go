@@ -17,28 +17,34 @@ import (
 	"parley/internal/randtest"
 )
 
-// Nodes is the default number of nodes. Every shard has a voter on each node.
+// Nodes is the default number of nodes.
 const Nodes = 3
 
-// settled contains, by number of nodes, the disks of a cluster whose shards have all their voters and in which nothing else has
+// layout says where the replicas of a new cluster are: on all nodes, or as placed.
+type layout struct {
+	nodes  int
+	placed bool
+}
+
+// settled contains, by layout, the disks of a cluster whose shards have all their voters and in which nothing else has
 // happened. Creating them takes 127 snapshots for each node except the first, so each test starts with copies.
 var settled struct {
 	sync.Mutex
-	fs map[int][]*vfs.MemFS
+	fs map[layout][]*vfs.MemFS
 }
 
 // disks returns copies of the disks of a new cluster. The first call creates them in a separate bubble.
-func disks(t *testing.T, nodes int) (fs []*vfs.MemFS) {
+func disks(t *testing.T, l layout) (fs []*vfs.MemFS) {
 	t.Helper()
 	settled.Lock()
 	defer settled.Unlock()
-	if settled.fs[nodes] == nil {
-		synctest.Test(t, func(t *testing.T) { settle(t, nodes) })
+	if settled.fs[l] == nil {
+		synctest.Test(t, func(t *testing.T) { settle(t, l) })
 	}
-	if settled.fs[nodes] == nil {
+	if settled.fs[l] == nil {
 		t.Fatal("the disks to begin with could not be made")
 	}
-	for _, s := range settled.fs[nodes] {
+	for _, s := range settled.fs[l] {
 		fs = append(fs, s.CrashClone(vfs.CrashCloneCfg{}))
 	}
 	return fs
@@ -50,10 +56,10 @@ type founder struct {
 	links *memnet.Node
 }
 
-func settle(t *testing.T, count int) {
+func settle(t *testing.T, l layout) {
 	net := memnet.Run(memnet.Options{Seed: 1, Now: time.Now})
 	defer net.Close()
-	nodes, fs := make([]founder, count), make([]*vfs.MemFS, count)
+	nodes, fs := make([]founder, l.nodes), make([]*vfs.MemFS, l.nodes)
 	var ids []id.ID
 	for i := range nodes {
 		fs[i] = vfs.NewCrashableMem()
@@ -84,12 +90,16 @@ func settle(t *testing.T, count int) {
 			t.Fatal(err)
 		}
 	}
+	holders := func(uint16) []id.ID { return ids }
+	if l.placed {
+		holders = planOf(ids).Holders
+	}
 	for _, n := range nodes {
 		for s := range uint16(id.Shards) {
-			n.host.Want(s, ids)
+			n.host.Want(s, holders(s))
 		}
 	}
-	for end := time.Now().Add(5 * time.Minute); !voting(nodes, ids); time.Sleep(50 * time.Millisecond) {
+	for end := time.Now().Add(5 * time.Minute); !voting(nodes, holders); time.Sleep(50 * time.Millisecond) {
 		if time.Now().After(end) {
 			t.Fatal("the shards have not found their voters")
 		}
@@ -101,17 +111,23 @@ func settle(t *testing.T, count int) {
 		}
 	}
 	if settled.fs == nil {
-		settled.fs = map[int][]*vfs.MemFS{}
+		settled.fs = map[layout][]*vfs.MemFS{}
 	}
-	settled.fs[count] = fs
+	settled.fs[l] = fs
 }
 
-// voting reports whether each shard has a voter on every node, according to every node.
-func voting(nodes []founder, ids []id.ID) bool {
+// voting reports whether each shard has its voters according to each of them, and no replica elsewhere.
+func voting(nodes []founder, holders func(shard uint16) []id.ID) bool {
 	for _, n := range nodes {
 		for s := range uint16(id.Shards) {
 			got, err := n.host.Members(s)
-			if err != nil || len(got) != len(ids) || slices.ContainsFunc(got, func(m replica.Member) bool { return m.Learner }) {
+			if !slices.Contains(holders(s), n.host.NodeID()) {
+				if err == nil {
+					return false
+				}
+				continue
+			}
+			if err != nil || len(got) != len(holders(s)) || slices.ContainsFunc(got, func(m replica.Member) bool { return m.Learner || !slices.Contains(holders(s), m.Node) }) {
 				return false
 			}
 		}

@@ -14,6 +14,7 @@ import (
 	"parley/cluster/journal"
 	"parley/cluster/journal/journaltest"
 	"parley/cluster/link"
+	"parley/cluster/member"
 	"parley/cluster/memnet"
 	"parley/cluster/replica"
 	"parley/engine/entities"
@@ -41,13 +42,34 @@ type Node struct {
 	Up     []func(peer id.ID)
 	Closed []func(peer id.ID)
 
-	addr   string
-	wiped  bool // the disk is empty: the node starts as a new node of the existing cluster
-	starts uint64
-	mu     struct {
+	addr        string
+	wiped       bool // the disk is empty: the node starts as a new node of the existing cluster
+	starts      uint64
+	members     *members // nil without Options.Placed
+	stopSteward func()
+	mu          struct {
 		sync.Mutex
-		open map[uint16]uint64 // terms by shard
+		open     map[uint16]uint64 // terms by shard
+		received map[link.Lane]Traffic
 	}
+}
+
+// Traffic is an amount of messages.
+type Traffic struct{ Messages, Bytes float64 }
+
+// Received returns what the node has got from others since its start or the last call.
+func (n *Node) Received() map[link.Lane]Traffic {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	got := n.mu.received
+	n.mu.received = map[link.Lane]Traffic{}
+	return got
+}
+
+func (n *Node) count(lane link.Lane, msg []byte) {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	n.mu.received[lane] = Traffic{n.mu.received[lane].Messages + 1, n.mu.received[lane].Bytes + float64(len(msg))}
 }
 
 // Start starts a node with the contents of its disk.
@@ -55,7 +77,7 @@ func (n *Node) Start() {
 	n.T.Helper()
 	n.starts++
 	n.Handle, n.Up, n.Closed = map[link.Lane]func(id.ID, []byte){}, nil, nil
-	n.mu.open = map[uint16]uint64{}
+	n.mu.open, n.mu.received = map[uint16]uint64{}, map[link.Lane]Traffic{}
 	random := randtest.New(n.opts.Seed<<16 | n.starts<<8 | uint64(n.Index) + 1)
 	jo := journaltest.Options(n.FS)
 	jo.Now, jo.Rand = time.Now, random
@@ -63,11 +85,13 @@ func (n *Node) Start() {
 		h := n.runs().Host
 		jo.Cluster, jo.Key, n.wiped = h.ClusterID(), h.ClusterKey(), false
 	}
+	n.Reg = prometheus.NewRegistry()
+	jo.Registerer = n.Reg
 	store, err := journal.OpenStore(jo)
 	if err != nil {
 		n.T.Fatal(err)
 	}
-	n.ID, n.Reg = store.NodeID(), prometheus.NewRegistry()
+	n.ID = store.NodeID()
 	o := actornode.Options{Types: entities.Types(), Now: time.Now, Rand: random, Registerer: n.Reg, Logger: n.logger(n)}
 	co := calls.Options{Node: n.ID, Now: time.Now, Rand: random, Registerer: n.Reg, Logger: n.logger(n)}
 	if n.opts.Calls != nil {
@@ -125,6 +149,9 @@ func (n *Node) Start() {
 	if err := n.Host.Start(); err != nil {
 		n.T.Fatal(err)
 	}
+	if n.opts.Placed {
+		n.startSteward()
+	}
 }
 
 // handler passes messages to the host and to the handlers of the test.
@@ -132,6 +159,7 @@ func (n *Node) handler() link.Handler {
 	h := n.Host.Handler()
 	return link.Handler{
 		Message: func(from id.ID, lane link.Lane, msg []byte) {
+			n.count(lane, msg)
 			if f := n.Handle[lane]; f != nil {
 				f(from, msg)
 				return
@@ -166,6 +194,10 @@ func (n *Node) Stop() {
 	}
 	_ = n.Links.Close() // nothing else closes it
 	n.Links = nil
+	if n.opts.Placed {
+		n.stopSteward()
+		n.announce(member.Serving)
+	}
 	n.Relays.Close()
 	n.Calls.Close()
 	n.Pushes.Close()
@@ -189,15 +221,15 @@ func (n *Node) Wipe() {
 	n.FS, n.wiped = vfs.NewCrashableMem(), true
 }
 
-// effects returns the number of unanswered effects of this node.
-func (n *Node) effects() (sum float64) {
+// Metric returns the value of a gauge or counter without labels.
+func (n *Node) Metric(name string) (sum float64) {
 	all, err := n.Reg.Gather()
 	if err != nil {
 		n.T.Fatal(err)
 	}
 	for _, f := range all {
-		if f.GetName() == "parley_effects" {
-			sum += f.GetMetric()[0].GetGauge().GetValue()
+		if f.GetName() == name {
+			sum += f.GetMetric()[0].GetGauge().GetValue() + f.GetMetric()[0].GetCounter().GetValue()
 		}
 	}
 	return sum
