@@ -37,7 +37,7 @@ type actor struct {
 }
 
 // startAgent signs an agent in and makes them accept work.
-func (d *registry) startAgent(ctx context.Context, token string) (*agent, error) {
+func (d *registry) startAgent(ctx context.Context, token string) error {
 	s := &agent{registry: d}
 	s.mu.tracks, s.mu.accepted = make(map[string]*sequence), make(map[string]string)
 	ready := make(chan struct{})
@@ -50,7 +50,7 @@ func (d *registry) startAgent(ctx context.Context, token string) (*agent, error)
 	}), &hello)
 	if err != nil {
 		close(ready)
-		return nil, err
+		return err
 	}
 	s.id, s.conn = hello.Self.ID, conn
 	d.opened(conn, "agent")
@@ -58,7 +58,7 @@ func (d *registry) startAgent(ctx context.Context, token string) (*agent, error)
 	d.mu.seats[s.id] = s
 	d.mu.Unlock()
 	close(ready)
-	return s, d.command(ctx, conn, "presence", map[string]any{"state": "accepting"})
+	return d.command(ctx, conn, "presence", map[string]any{"state": "accepting"})
 }
 
 func (s *agent) event(ctx context.Context, f client.Frame) {

@@ -135,12 +135,9 @@ func (c Chats) run(ctx context.Context, all *counters) (rep *Report, err error) 
 	agents, _, supervisors, _ := c.staff()
 	rep.Agents = agents
 	before, _ := c.usage()
-	for _, token := range stage.Tokens[:agents] {
-		s, err := registry.startAgent(ctx, token)
-		if err != nil {
-			return nil, fmt.Errorf("connect an agent: %w", err)
-		}
-		defer s.conn.Close()
+	defer registry.closeAgents()
+	if err := forAll("connecting agents", agents, c.Progress, func(i int) error { return registry.startAgent(ctx, stage.Tokens[i]) }); err != nil {
+		return nil, fmt.Errorf("connect an agent: %w", err)
 	}
 	var watchers []*watcher
 	for i, token := range stage.Tokens[agents:] {

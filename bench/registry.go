@@ -3,6 +3,7 @@ package bench
 import (
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"sync"
@@ -125,4 +126,14 @@ func (d *registry) agent(agent string) *agent {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	return d.mu.seats[agent]
+}
+
+// closeAgents ends the sessions of all agents.
+func (d *registry) closeAgents() {
+	d.mu.Lock()
+	all := slices.Collect(maps.Values(d.mu.seats))
+	d.mu.Unlock() // their events need the lock
+	for _, s := range all {
+		s.conn.Close()
+	}
 }
