@@ -19,9 +19,13 @@ type Spread struct {
 	Profiles    *Profiles // of the last rest; may be nil
 }
 
+// calmAfter is how long the nodes of a new cluster stay busy after the last shard has moved.
+const calmAfter = 15 * time.Second
+
 // Run runs the scenario. The CPU time in the report is the mean of the nodes.
 func (s Spread) Run(ctx context.Context) (rep *CrowdReport, err error) {
 	rep = &CrowdReport{Scenario: "idle", Connections: s.Connections, Commit: s.Commit, Settings: s.Settings}
+	rest(ctx, min(s.Rest, calmAfter), "calming down", s.Progress)
 	if s.Connections > 0 {
 		rep.EmptyCPU = idleCPU(ctx, s.PIDs, s.Rest, "resting without clients", s.Progress)
 		if rep.Connected, err = memoryOfEach(ctx, s.Ops, s.Connections, s.Connect); err != nil {

@@ -43,7 +43,7 @@ func whileRunning(ctx context.Context, all []*child, measure func(context.Contex
 	return all[0].During(ctx, func(ctx context.Context) error { return whileRunning(ctx, all[1:], measure) })
 }
 
-// awaitBalance waits until each shard has all its replicas, and no node leads more than its share.
+// awaitBalance waits until each shard has all its replicas, and no node leads much more than its share.
 func awaitBalance(ctx context.Context, ops string, nodes int, progress func(stage string, done, of int)) error {
 	ctx, cancel := context.WithTimeout(ctx, 5*time.Minute)
 	defer cancel()
@@ -59,7 +59,7 @@ func awaitBalance(ctx context.Context, ops string, nodes int, progress func(stag
 		}
 		progress("copying shards", held, copies)
 		if held == copies && len(status.Nodes) == nodes && len(status.Moves) == 0 && status.Led == id.Shards &&
-			!slices.ContainsFunc(status.Nodes, func(n steward.NodeStatus) bool { return n.Leads > placement.Cap(nodes, 1) }) {
+			!slices.ContainsFunc(status.Nodes, func(n steward.NodeStatus) bool { return n.Leads > placement.Cap(nodes, 1)+1 }) {
 			return nil
 		}
 		select {
