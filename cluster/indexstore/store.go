@@ -68,7 +68,8 @@ func open(o Options) (*Store, error) {
 	}
 	options.Levels[0].FilterPolicy = bloom.FilterPolicy(10)                    // also of the levels below; each new conversation is looked up and not found
 	options.Levels[len(options.Levels)-1].FilterPolicy = pebble.NoFilterPolicy // Get does not read those of the last level
-	// The default scheduler wakes every 100 ms to see whether more compactions may run at the same time. The limit here is always one.
+	// The default scheduler wakes every 100 ms to see whether more compactions may run at the same time.
+	options.CompactionConcurrencyRange = func() (lower, upper int) { return 1, 1 }
 	options.Experimental.CompactionScheduler = pebble.NewConcurrencyLimitSchedulerWithNoPeriodicGrantingForTest()
 	db, err := pebble.Open(o.Dir, options)
 	if err != nil {

@@ -153,7 +153,8 @@ func (s *Store) pebbleOptions() *pebble.Options {
 	}
 	// Otherwise Pebble would flush an ingested table on its own goroutine while the caller continues.
 	o.Experimental.DisableIngestAsFlushable = func() bool { return s.opts.NoCompactions }
-	// The default scheduler wakes every 100 ms to see whether more compactions may run at the same time. The limit here is always one.
+	// The default scheduler wakes every 100 ms to see whether more compactions may run at the same time.
+	o.CompactionConcurrencyRange = func() (lower, upper int) { return 1, 1 }
 	o.Experimental.CompactionScheduler = pebble.NewConcurrencyLimitSchedulerWithNoPeriodicGrantingForTest()
 	for i := range o.Levels {
 		o.Levels[i].FilterPolicy = bloom.FilterPolicy(10)
