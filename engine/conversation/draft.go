@@ -182,7 +182,7 @@ func (d *draft) enqueue(w enqueueOptions) {
 		Exclude: queued.Exclude, ExcludeMs: excluded.Milliseconds(), Prefer: prefer.Bytes(),
 	}}})
 	if w.head {
-		d.expectOwner()
+		d.awaitOwnerReturn()
 	}
 }
 

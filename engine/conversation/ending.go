@@ -44,20 +44,13 @@ func (d *draft) resolve(who *centre.Agent, c *conv.Resolve) error {
 		d.out.Reply = &conv.Reply{Seq: d.seq, At: d.now(), ResolveAt: d.resolveAt}
 		return nil
 	}
-	d.resolveBySender()
+	d.resolveBy(d.in.By.ID)
 	return nil
 }
 
-// resolveBySender resolves the conversation at once, for the agent who has sent the command.
-func (d *draft) resolveBySender() {
+// resolveBy resolves the conversation at once, for an agent.
+func (d *draft) resolveBy(by id.ID) {
 	had := d.assignee()
-	d.finish(conv.CloseReason_BY_AGENT, event.Author{})
-	d.noteResolved(d.in.By.ID, had)
-}
-
-// resolveNow carries out a resolution that was scheduled.
-func (d *draft) resolveNow() {
-	by, had := d.resolver, d.assignee()
 	if d.parked() { // also if that agent has left since
 		had = d.lastAgent
 	}

@@ -35,12 +35,12 @@ func (d *draft) agentGone(c *conv.AgentGone) error {
 		d.endOffer(d.whyGone(asked))
 		d.enqueue(enqueueOptions{again: true})
 		if asked == d.lastAgent && d.rank.Head {
-			d.expectOwner() // the agent announces a return only once
+			d.awaitOwnerReturn() // the agent announces a return only once
 		}
 		return nil
 	}
 	if d.resolveAt != 0 {
-		d.resolveNow()
+		d.resolveBy(d.resolver)
 		return nil
 	}
 	rule := d.env.Config.Queue(d.queue).GetAgentLost()

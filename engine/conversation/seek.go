@@ -132,8 +132,8 @@ func (d *draft) mayReturn() bool {
 // expectFor is how long an agent remembers a waiting conversation that they had.
 const expectFor = 24 * time.Hour
 
-// expectOwner asks the last agent to inform the conversation when they are back.
-func (d *draft) expectOwner() {
+// awaitOwnerReturn asks the last agent to inform the conversation when they are back.
+func (d *draft) awaitOwnerReturn() {
 	if !d.mayReturn() {
 		return
 	}
@@ -222,13 +222,13 @@ func (d *draft) seekFailed(code string, presence agt.Presence) {
 	}
 	if d.route != conv.Route_IDLE {
 		if d.rank.Head {
-			d.expectOwner() // if they came back meanwhile, they were refused because of the search, or have left again
+			d.awaitOwnerReturn() // if they came back meanwhile, they were refused because of the search, or have left again
 		}
 		return
 	}
 	if until := d.returnWait(presence); how == conv.How_RETURNED && until > 0 {
 		d.emit(&conv.Event{Body: &conv.Event_ReturnWaits{ReturnWaits: &conv.ReturnWaits{Until: until}}})
-		d.expectOwner()
+		d.awaitOwnerReturn()
 		return
 	}
 	d.enqueue(enqueueOptions{head: true})

@@ -72,7 +72,7 @@ func (d *draft) setStatus(who *centre.Agent, c *conv.SetStatus) error {
 // reopened, is resolved.
 func (d *draft) snoozeOver() {
 	if d.resolveAt != 0 {
-		d.resolveNow()
+		d.resolveBy(d.resolver)
 		return
 	}
 	d.comeBack(&conv.Reopened{SnoozeOver: true})
