@@ -15,7 +15,7 @@ import (
 func TestExpectOwner(t *testing.T) {
 	ana, sofia := id.Format(id.Agent, gatewaytest.Ana), id.Format(id.Agent, gatewaytest.Sofia)
 	for cmd, fields := range map[string]map[string]any{
-		"resolve": nil, "delete": nil, "assign": {"agent": sofia}, "transfer": {"queue": id.Format(id.Queue, gatewaytest.Queue), "anyway": true},
+		"resolve": nil, "delete": nil, "unassign": nil, "assign": {"agent": sofia}, "transfer": {"queue": id.Format(id.Queue, gatewaytest.Queue), "anyway": true},
 	} {
 		t.Run(cmd, func(t *testing.T) {
 			bubble(t, func(t *testing.T) {

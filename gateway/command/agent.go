@@ -24,8 +24,7 @@ var agents = []*Command{
 	ask[protocol.Resolve, protocol.ResolveOK](Command{Name: "resolve", From: Agent, Does: "Resolve a conversation."}, resolve),
 	ask[protocol.OfConv, protocol.Empty](Command{Name: "reopen", From: Agent, Does: "Reopen a resolved conversation."},
 		plain(&conv.Command{Body: &conv.Command_Reopen{Reopen: &conv.Reopen{}}})),
-	ask[protocol.OfConv, protocol.Empty](Command{Name: "unassign", From: Agent, Does: "Return a conversation to its queue."},
-		plain(&conv.Command{Body: &conv.Command_Unassign{Unassign: &conv.Unassign{}}})),
+	ask[protocol.Unassign, protocol.Empty](Command{Name: "unassign", From: Agent, Does: "Return a conversation to its queue."}, unassign),
 	ask[protocol.SetStatus, protocol.Empty](Command{Name: "set_status", From: Agent, Does: "Set the status by hand: pending, on hold and snoozed conversations use no slot."}, setStatus),
 	ask[protocol.SetPriority, protocol.Empty](Command{Name: "set_priority", From: Agent, Does: "Set which conversations of a queue come first."}, setPriority),
 	ask[protocol.OfConv, protocol.Empty](Command{Name: "mute", From: Agent, Does: "Resolve a conversation that the customer's messages do not reopen. The customer is not told."},
@@ -99,6 +98,15 @@ func deleteConversation(ctx context.Context, x *Exec, b *protocol.Delete) (plan,
 		return plan{}, r.err
 	}
 	return withRemovalNoted(c)(ctx, x, &protocol.OfConv{Conv: b.Conv})
+}
+
+func unassign(ctx context.Context, x *Exec, b *protocol.Unassign) (plan, *protocol.Error) {
+	var r reader
+	c := &conv.Command{Body: &conv.Command_Unassign{Unassign: &conv.Unassign{}}, ExpectOwner: r.expectedOwner(b.OwnerCondition)}
+	if r.err != nil {
+		return plan{}, r.err
+	}
+	return plain(c)(ctx, x, &protocol.OfConv{Conv: b.Conv})
 }
 
 func resolve(_ context.Context, _ *Exec, b *protocol.Resolve) (plan, *protocol.Error) {

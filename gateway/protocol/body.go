@@ -118,6 +118,12 @@ type Delete struct {
 	OwnerCondition
 }
 
+// Unassign returns a conversation to its queue.
+type Unassign struct {
+	Conv string `json:"conv"`
+	OwnerCondition
+}
+
 // Transcript sends the messages of a conversation that its customer can see by e-mail. The event mail has the result.
 type Transcript struct {
 	Conv string `json:"conv"`

@@ -6007,6 +6007,11 @@ export interface components {
             on: boolean;
             who: components["schemas"]["Who"];
         };
+        Unassign: {
+            conv: string;
+            /** @description an agent, or none; the command is refused with owner_changed if any other agent has the conversation; left out: do not check */
+            expect_owner?: string;
+        };
         UnassignedBody: {
             /** @description to agents: by_hand, or as offer_ended */
             why?: string;
@@ -9374,7 +9379,7 @@ export interface operations {
         };
         requestBody: {
             content: {
-                "application/json": components["schemas"]["OfConv"];
+                "application/json": components["schemas"]["Unassign"];
             };
         };
         responses: {

@@ -104,3 +104,8 @@ test('a request that fails leaves the rows, and is repeated', async () => {
   await vi.advanceTimersByTimeAsync(AGAIN_MS);
   expect([shown(list), list.state().failed]).toEqual([[1, 2], false]);
 });
+
+test.each([['not_found', ['c1']], ['busy', []]])('whether a row has left the list if reading it fails with %s', async (code, left) => {
+  const list = new Listing(() => Promise.reject(Object.assign(new Error(code), { code })), {}, 'me', () => Date.now());
+  expect([...(await list.left([row(1)]))]).toEqual(left);
+});

@@ -1,4 +1,4 @@
-import type { Named, Route, Row, Status } from '@parley/client';
+import type { Named, Refusal, Route, Row, Status } from '@parley/client';
 import { belongs } from './belongs';
 
 /** One conversation in a list, as returned by the command `list`. */
@@ -193,10 +193,10 @@ export class Listing {
     if (!on && this.#next) this.#set(this.#next);
   };
 
-  /** Returns which of some conversations do not belong to the list any more, or cannot be read. */
+  /** Returns which of some conversations do not belong to the list any more, or may not be read. */
   async left(rows: readonly ListRow[]): Promise<Set<string>> {
     const now = await Promise.all(rows.map((r) => this.#become(r)));
-    return new Set(rows.filter((_, i) => !now[i] || !belongs(this.#query, now[i], this.#self)).map((r) => r.conv));
+    return new Set(now.filter((r) => r.left).map((r) => r.row.conv));
   }
 
   async #load(read: () => Promise<void>): Promise<void> {
@@ -240,22 +240,23 @@ export class Listing {
     const now = new Map(next.rows.map((r) => [r.conv, r]));
     const gone = new Set<string>();
     const missing = old.filter((r) => !now.has(r.conv)).slice(0, MISSING_MOST);
-    for (const [i, row] of (await Promise.all(missing.map((r) => this.#become(r)))).entries()) {
-      if (row) now.set(row.conv, row);
-      if (!row || !belongs(this.#query, row, this.#self)) gone.add(missing[i]!.conv);
+    for (const { row, left } of await Promise.all(missing.map((r) => this.#become(r)))) {
+      now.set(row.conv, row);
+      if (left) gone.add(row.conv);
     }
     if (!this.#held) return this.#set(next);
     this.#set({ ...next, rows: old.map((r) => now.get(r.conv) ?? r), gone });
     this.#next = next;
   }
 
-  /** The current row of a conversation that is missing in the answer; undefined if it cannot be read. */
-  async #become(old: ListRow): Promise<Became | undefined> {
+  /** The current row of a conversation that is missing in the answer, and whether it has left the list. That is not assumed if its node does not answer. */
+  async #become(old: ListRow): Promise<{ row: ListRow; left: boolean }> {
     try {
       const { row } = (await this.#ask('view', { conv: old.conv })) as { row: Row };
-      return { ...row, active_at: row.last?.at ?? old.active_at, rated_at: old.rated_at, cursor: old.cursor };
-    } catch {
-      return undefined;
+      const now: Became = { ...row, active_at: row.last?.at ?? old.active_at, rated_at: old.rated_at, cursor: old.cursor };
+      return { row: now, left: !belongs(this.#query, now, this.#self) };
+    } catch (error) {
+      return { row: old, left: (error as Refusal).code === 'not_found' };
     }
   }
 

@@ -23,7 +23,7 @@ export async function assignTo(live: Live, row: Row, agent: Named, then = () => 
   try {
     await live.command('assign', { conv: row.conv, agent: agent.id, ...(forced ? { forced } : {}) });
     live.toast(agent.id === self ? t('assignedToYou', { conv: called(row) }) : t('assignedTo', { conv: called(row), name: agent.name }), {
-      action: leads(live) ? { name: t('undo'), command: 'reopen', run: () => void undo(live, row) } : undefined,
+      action: leads(live) ? { name: t('undo'), command: 'reopen', run: () => void undo(live, row, agent) } : undefined,
       cause: leads(live) ? ({ rows }) => rows.get(row.conv)?.owner?.id === agent.id : undefined,
     });
     then();
@@ -47,15 +47,16 @@ export async function assignTo(live: Live, row: Row, agent: Named, then = () => 
  */
 export const leads = (live: Live) => live.session.agent.role !== 'agent';
 
-/** Returns a conversation to its previous agent, or to its queue. The row is the one from before the assignment. */
-export function takeBack(live: Live, { conv, owner }: Row): Promise<unknown> {
-  return owner ? live.command('assign', { conv, agent: owner.id, forced: true }) : live.command('unassign', { conv });
+/** Returns a conversation to its previous agent, or to its queue, unless somebody else has taken it. The row is the one from before the assignment. */
+export function takeBack(live: Live, { conv, owner }: Row, from: Named): Promise<unknown> {
+  const given = { conv, expect_owner: from.id };
+  return owner ? live.command('assign', { ...given, agent: owner.id, forced: true }) : live.command('unassign', given);
 }
 
-async function undo(live: Live, row: Row): Promise<void> {
+async function undo(live: Live, row: Row, from: Named): Promise<void> {
   const { owner, queue } = row;
   try {
-    await takeBack(live, row);
+    await takeBack(live, row, from);
     live.toast(owner ? t('backWith', { conv: called(row), name: owner.name }) : t('backInQueue', { conv: called(row), queue: queue.name }));
   } catch (error) {
     live.toast(notTaken(error, owner?.name ?? '', queue.name), { bad: true });

@@ -65,7 +65,7 @@ export function BulkBar({ rows, clear }: { rows: Row[]; clear: () => void }) {
     const name = a.id === self ? '' : a.name;
     const refused = (error: unknown, row: Row) => notTaken(error, name, row.queue.name);
     void run(movable, (n) => (name === '' ? count('someAssignedYou', n) : count('someAssigned', n, { name })), (row) => live.command('assign', { ...asRead(row), agent: a.id, ...(forced ? { forced } : {}) }), {
-      say: refused, undo: leads(live) ? [toldBack, (row) => takeBack(live, row)] : undefined,
+      say: refused, undo: leads(live) ? [toldBack, (row) => takeBack(live, row, a)] : undefined,
     });
   };
   const selected = t('selected', { n: rows.length });

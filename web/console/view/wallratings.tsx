@@ -18,7 +18,7 @@ const LATELY_MS = 3_600_000;
 /** The list of the conversations that were rated today. */
 const RATED_TODAY = '/all?status=rated';
 
-/** Returns today's ratings of a team, or of all queues that the reader sees; null until they are loaded. */
+/** Returns today's ratings of a team, or of all queues that the reader sees; null while they are not known. */
 export function useRatings(team: Team | undefined): Ratings | null {
   const live = useLive();
   const online = useLiveState((s) => s.net.kind === 'online');
@@ -27,7 +27,7 @@ export function useRatings(team: Team | undefined): Ratings | null {
   const [ratings, set] = useState<Ratings | null>(null);
   useEffect(() => {
     let outdated = false;
-    if (online) void load(live, todayOf(now, zone), now, team).then((r) => outdated || set(r), () => {});
+    if (online) void load(live, todayOf(now, zone), now, team).then((r) => outdated || set(r), () => outdated || set(null));
     return () => {
       outdated = true;
     };

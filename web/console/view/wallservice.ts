@@ -16,7 +16,7 @@ export interface ServiceLevel {
   lately: Answered;
 }
 
-/** Returns the service level of a team, or of all queues that the reader sees; null until it is loaded. */
+/** Returns the service level of a team, or of all queues that the reader sees; null while it is not known. */
 export function useServiceLevel(team: Team | undefined): ServiceLevel | null {
   const live = useLive();
   const online = useLiveState((s) => s.net.kind === 'online');
@@ -25,7 +25,7 @@ export function useServiceLevel(team: Team | undefined): ServiceLevel | null {
   const [level, set] = useState<ServiceLevel | null>(null);
   useEffect(() => {
     let outdated = false;
-    if (online) void Promise.all([shareOf(live, 'service_level', todayOf(now, zone), now, team), shareOf(live, 'service_level', now - LATELY_MS, now, team)]).then(([day, lately]) => outdated || set({ today: day, lately }), () => {});
+    if (online) void Promise.all([shareOf(live, 'service_level', todayOf(now, zone), now, team), shareOf(live, 'service_level', now - LATELY_MS, now, team)]).then(([day, lately]) => outdated || set({ today: day, lately }), () => outdated || set(null));
     return () => {
       outdated = true;
     };
