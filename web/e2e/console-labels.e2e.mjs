@@ -105,7 +105,7 @@ test('an administrator creates a label and an attribute, and a queue requires it
   await page.getByRole('link', { name: 'Labels and attributes' }).first().click();
   await page.getByRole('button', { name: 'New attribute' }).click();
   await page.getByRole('textbox', { name: 'Name' }).fill('Số đơn hàng 2');
-  await until(async () => (await page.getByRole('textbox', { name: 'Key' }).inputValue()) === 'so_on_hang_2', 'a key from the name');
+  await until(async () => (await page.getByRole('textbox', { name: 'Key' }).inputValue()) === 'so_don_hang_2', 'a key from the name');
   await page.getByRole('radio', { name: /^Choice/ }).check();
   await page.getByRole('textbox', { name: 'Choices' }).fill('one\ntwo');
   await accessible(one, 'an attribute');
@@ -116,8 +116,8 @@ test('an administrator creates a label and an attribute, and a queue requires it
   await page.getByText('changes saved').waitFor();
   const { labels, attributes, queues } = await centre.config;
   assert.deepEqual(labels.map(({ name, color, group }) => ({ name, color, group })), [{ name: 'Refund', color: 'red', group: 'Money' }]);
-  assert.deepEqual(attributes.map((a) => [a.key, a.type, a.choices]), [['so_on_hang_2', 'choice', ['one', 'two']]]);
-  assert.deepEqual(queues.find((q) => q.name === 'Sales').required_attributes, ['so_on_hang_2']);
+  assert.deepEqual(attributes.map((a) => [a.key, a.type, a.choices]), [['so_don_hang_2', 'choice', ['one', 'two']]]);
+  assert.deepEqual(queues.find((q) => q.name === 'Sales').required_attributes, ['so_don_hang_2']);
   await page.getByRole('link', { name: 'Labels and attributes' }).first().click();
   await page.getByRole('link', { name: 'Refund' }).waitFor();
   await accessible(one, 'the lists');

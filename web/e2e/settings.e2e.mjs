@@ -490,7 +490,7 @@ test('an agent does not get in, and a supervisor not into the pages of administr
     await one.page.goto(`${place.demo.base}/settings/inboxes`);
     await one.page.waitForURL(leadsTo);
     await one.page.getByRole('link', { name: /^My work/ }).waitFor();
-    assert.equal(await one.page.getByRole('link', { name: 'Settings', exact: true }).count(), links);
+    assert.equal(await one.page.getByRole('navigation', { name: 'Main' }).getByRole('link', { name: 'Settings', exact: true }).count(), links);
     assert.equal(await one.page.getByRole('link', { name: /^Inboxes/ }).count(), 0);
     await one.context.close();
   }
