@@ -158,8 +158,8 @@ func (c Chats) run(ctx context.Context, all *counters) (rep *Report, err error) 
 			t.conn.Close()
 		}
 	}()
-	// Measure the connections alone: with messages, the memory of log and entities grows.
-	if after, err := c.usage(); err == nil && c.PID != 0 {
+	// Measure the connections alone: with messages, the memory of log and entities grows. Open conversations leave garbage that is freed meanwhile.
+	if after, err := c.usage(); err == nil && c.PID != 0 && c.Open == 0 {
 		rep.ServerRSS = float64(after.rss-before.rss) / float64(len(talks)+len(stage.Tokens))
 	}
 	first, err := readMetrics(ctx, c.Ops)

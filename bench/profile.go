@@ -170,7 +170,7 @@ var areas = []struct {
 	functions []string // the beginnings of their names
 }{
 	{"garbage collection", []string{"runtime.gcBgMarkWorker", "runtime.gcAssistAlloc", "runtime.bgsweep", "runtime.bgscavenge", "runtime.gcStart"}},
-	{"socket writes", []string{"parley/gateway/session.(*out)", "parley/gateway/session.(*socket)", "net.(*conn).Write"}},
+	{"socket writes", []string{"parley/gateway/session.(*out)", "parley/gateway/session.tryWrite", "parley/gateway/session.(*socket)", "net.(*conn).Write"}},
 	{"socket reads", []string{"net.(*conn).Read", "github.com/gorilla/websocket"}},
 	{"JSON", []string{"encoding/json", "parley/gateway/frame", "parley/gateway/protocol"}},
 	{"Pebble", []string{"github.com/cockroachdb/pebble"}},

@@ -146,7 +146,11 @@ func (r *Report) Write(w io.Writer) {
 		r.Settings.heading(r.Scenario), r.Conversations, r.Agents, r.Seconds, r.LoadAverage, r.Commit)
 	fmt.Fprintf(w, "  messages        %d (%.0f/s), %d dialogues finished (%.0f/s)\n", r.Messages, r.Rate, r.Finished, r.Routed)
 	if r.ServerCPU > 0 && !r.byConversation() {
-		fmt.Fprintf(w, "  server          %.0f us CPU per message, %.1f KB per connection (client %.0f us)\n", r.ServerCPU, r.ServerRSS/1024, r.ClientCPU)
+		memory := ""
+		if r.ServerRSS > 0 {
+			memory = fmt.Sprintf(", %.1f KB per connection", r.ServerRSS/1024)
+		}
+		fmt.Fprintf(w, "  server          %.0f us CPU per message%s (client %.0f us)\n", r.ServerCPU, memory, r.ClientCPU)
 	} else if r.ConversationCPU > 0 {
 		fmt.Fprintf(w, "  server          %.0f us CPU per conversation\n", r.ConversationCPU)
 	}
