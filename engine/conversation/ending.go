@@ -1,6 +1,7 @@
 package conversation
 
 import (
+	"cmp"
 	"time"
 
 	"parley/engine/centre"
@@ -44,17 +45,17 @@ func (d *draft) resolve(who *centre.Agent, c *conv.Resolve) error {
 		d.out.Reply = &conv.Reply{Seq: d.seq, At: d.now(), ResolveAt: d.resolveAt}
 		return nil
 	}
-	d.resolveBy(d.in.By.ID)
+	d.resolveBy(event.Author{})
 	return nil
 }
 
-// resolveBy resolves the conversation at once, for an agent.
-func (d *draft) resolveBy(by id.ID) {
-	had := d.assignee()
+// resolveBy resolves the conversation at once, for an agent. who is zero for the sender of the input.
+func (d *draft) resolveBy(who event.Author) {
+	by, had := cmp.Or(who.ID, d.in.By.ID), d.assignee()
 	if d.parked() { // also if that agent has left since
 		had = d.lastAgent
 	}
-	d.finish(conv.CloseReason_BY_AGENT, event.Agent(by))
+	d.finish(conv.CloseReason_BY_AGENT, who)
 	d.noteResolved(by, had)
 }
 

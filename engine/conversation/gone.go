@@ -2,6 +2,7 @@ package conversation
 
 import (
 	"parley/engine/centre"
+	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/agt"
 	"parley/engine/msg/conv"
@@ -40,7 +41,7 @@ func (d *draft) agentGone(c *conv.AgentGone) error {
 		return nil
 	}
 	if d.resolveAt != 0 {
-		d.resolveBy(d.resolver)
+		d.resolveBy(event.Agent(d.resolver))
 		return nil
 	}
 	rule := d.env.Config.Queue(d.queue).GetAgentLost()

@@ -39,7 +39,7 @@ func (d *draft) mute(who *centre.Agent, c *conv.Mute) error {
 	case c.Off && after <= 0:
 		d.shut(conv.CloseReason_BY_AGENT, false)
 	case !c.Off && d.status != conv.Status_RESOLVED:
-		d.resolveBy(d.in.By.ID)
+		d.resolveBy(event.Author{})
 	}
 	return nil
 }

@@ -3,6 +3,7 @@ package conversation
 import (
 	"time"
 
+	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/agt"
 	"parley/engine/msg/conv"
@@ -33,7 +34,7 @@ func (d *draft) renewDeadlines() {
 		d.emit(&conv.Event{Body: &conv.Event_CustomerDisconnected{CustomerDisconnected: &conv.CustomerDisconnected{GraceUntil: d.after(c.CustomerGrace())}}})
 	}
 	if d.env.TooFar(d.resolveAt, MaxUndo) {
-		d.resolveBy(d.resolver)
+		d.resolveBy(event.Agent(d.resolver))
 	}
 	if d.env.TooFar(d.search.until, seekWait) {
 		d.seekFailed("no_answer", agt.Presence_OFFLINE)
@@ -66,7 +67,7 @@ func (d *draft) expire(due int64) {
 	case d.closeAt:
 		d.shut(conv.CloseReason_BY_TIMER, d.survey) // T17
 	case d.resolveAt:
-		d.resolveBy(d.resolver)
+		d.resolveBy(event.Agent(d.resolver))
 	case d.snoozedUntil:
 		d.snoozeOver()
 	case d.graceUntil:
