@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"parley/actors"
 	"parley/engine/id"
 	"parley/gateway/command"
 	"parley/gateway/gatewaytest"
@@ -137,7 +138,7 @@ func TestAuditHasInterventions(t *testing.T) {
 			t.Helper()
 			must[protocol.Empty](t, a)
 			time.Sleep(2 * time.Second)
-			r.backend.Connect(gatewaytest.Ana) // no gateway keeps her session alive
+			r.backend.Beat([]actors.SessionPair{{Entity: id.Ref{Kind: id.Agent, ID: gatewaytest.Ana}, Session: gatewaytest.Ana}}) // as her gateway would
 		}
 		r.backend.Connect(gatewaytest.Ana)
 		do(r.call(sofia, "assign", protocol.Assign{Conv: one, Agent: id.Format(id.Agent, gatewaytest.Ana)}))
