@@ -85,7 +85,7 @@ type consumer interface {
 
 const needsNothing = math.MaxUint64
 
-// New returns a feed without consumers. It follows the log from Start on. The log must not have started before New is called.
+// New returns a feed without consumers. It follows the log from Start on.
 func New(o Options) (*Feed, error) {
 	if o.Log == nil || o.HeadSeq == nil || o.Now == nil {
 		return nil, errors.New("feed: Log, HeadSeq and Now are needed")
@@ -101,7 +101,6 @@ func New(o Options) (*Feed, error) {
 	}
 	f := &Feed{opts: o}
 	f.trimmer = trimmer{f: f, shards: newShardSet()}
-	o.Log.OnChange(f.changed)
 	return f, nil
 }
 
@@ -155,6 +154,7 @@ func (f *Feed) Start() {
 		f.done.Go(func() { c.loop(ctx) })
 	}
 	f.done.Go(func() { f.trimmer.loop(ctx) })
+	f.opts.Log.OnChange(f.changed)
 	for shard := range uint16(id.Shards) {
 		f.changed(shard)
 	}
