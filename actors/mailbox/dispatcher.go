@@ -1,20 +1,28 @@
 package mailbox
 
-import "sync"
+import (
+	"slices"
+	"sync"
+)
 
 // mostIdle is the number of goroutines that wait for the next run. With a goroutine per run, which is protoactor's default, growing its stack
-// takes up to 29 % of the CPU time of a message. When a sync has finished, all conversations that waited for it run at the same moment.
-const mostIdle = 256
+// takes up to 29 % of the CPU time of a message.
+const mostIdle = 32
 
 // throughput is the number of messages after which a mailbox yields the processor.
 const throughput = 300
 
-// Dispatcher runs mailboxes on goroutines that it keeps. A run never waits for another one, so that busy actors do not delay the others.
+// Dispatcher runs mailboxes on goroutines that it keeps. A goroutine that has finished a run takes the next one from a queue, so the
+// hundreds of conversations that a sync has released need no switch of goroutines each. Yet a run never waits for the end of another one:
+// while the queue is not empty, one further goroutine is on its way to it.
 type Dispatcher struct {
 	mu struct {
 		sync.Mutex
-		idle   []chan func() // of the goroutines that wait; the last one has worked most recently, so its stack is in the processor's cache
-		closed bool
+		queue    []func()
+		taken    int             // runs at the start of queue that have begun
+		idle     []chan struct{} // of the goroutines that wait; the last one has worked most recently, so its stack is in the processor's cache
+		summoned bool            // a goroutine is on its way to the queue
+		closed   bool
 	}
 	done sync.WaitGroup
 }
@@ -25,58 +33,80 @@ func NewDispatcher() *Dispatcher { return &Dispatcher{} }
 // Schedule implements actor.Dispatcher.
 func (d *Dispatcher) Schedule(run func()) {
 	d.mu.Lock()
-	last := len(d.mu.idle) - 1
-	if last < 0 {
-		closed := d.mu.closed
-		if !closed {
-			d.done.Add(1)
-		}
-		d.mu.Unlock()
-		if closed {
-			go run()
-			return
-		}
-		go d.work(run)
+	defer d.mu.Unlock()
+	if d.mu.closed {
+		go run()
 		return
 	}
-	next := d.mu.idle[last]
-	d.mu.idle = d.mu.idle[:last]
-	d.mu.Unlock()
-	next <- run
+	d.mu.queue = append(d.mu.queue, run)
+	d.summon()
 }
 
-// work executes run, and further runs as long as it is among the goroutines that are kept.
-func (d *Dispatcher) work(run func()) {
-	defer d.done.Done()
-	runs := make(chan func(), 1)
-	for ok := true; ok; run, ok = <-runs {
-		run()
-		if !d.wait(runs) {
+// summon sends a goroutine to the queue, unless one is on its way. The lock must be held.
+func (d *Dispatcher) summon() {
+	if d.mu.summoned {
+		return
+	}
+	d.mu.summoned = true
+	last := len(d.mu.idle) - 1
+	if last < 0 {
+		d.done.Go(d.work)
+		return
+	}
+	d.mu.idle[last] <- struct{}{}
+	d.mu.idle = d.mu.idle[:last]
+}
+
+// work executes runs, as long as it is among the goroutines that are kept.
+func (d *Dispatcher) work() {
+	wake := make(chan struct{}, 1)
+	for summoned := true; ; {
+		run, waits := d.next(summoned, wake)
+		switch summoned = false; {
+		case run != nil:
+			run()
+		case !waits:
 			return
+		default:
+			if _, summoned = <-wake; !summoned {
+				return
+			}
 		}
 	}
 }
 
-// wait adds a goroutine to those that wait for a run. It returns false if there are enough.
-func (d *Dispatcher) wait(runs chan func()) bool {
+// next returns the next run. If there is none, it adds the goroutine to those that wait, unless there are enough of them.
+func (d *Dispatcher) next(summoned bool, wake chan struct{}) (run func(), waits bool) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	if d.mu.closed || len(d.mu.idle) == mostIdle {
-		return false
+	if summoned {
+		d.mu.summoned = false
 	}
-	d.mu.idle = append(d.mu.idle, runs)
-	return true
+	if len(d.mu.queue) == 0 {
+		if waits = !d.mu.closed && len(d.mu.idle) < mostIdle; waits {
+			d.mu.idle = append(d.mu.idle, wake)
+		}
+		return nil, waits
+	}
+	run = d.mu.queue[d.mu.taken]
+	if d.mu.taken++; 2*d.mu.taken >= len(d.mu.queue) {
+		d.mu.queue, d.mu.taken = slices.Delete(d.mu.queue, 0, d.mu.taken), 0
+	}
+	if len(d.mu.queue) > 0 {
+		d.summon()
+	}
+	return run, false
 }
 
 // Throughput implements actor.Dispatcher.
 func (d *Dispatcher) Throughput() int { return throughput }
 
-// Close stops the goroutines and waits for them. Later runs get their own goroutines.
+// Close stops the goroutines and waits for them. They finish the queue first. Later runs get their own goroutines.
 func (d *Dispatcher) Close() {
 	d.mu.Lock()
 	d.mu.closed = true
-	for _, runs := range d.mu.idle {
-		close(runs)
+	for _, wake := range d.mu.idle {
+		close(wake)
 	}
 	d.mu.idle = nil
 	d.mu.Unlock()
