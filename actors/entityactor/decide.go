@@ -116,7 +116,6 @@ func (e *entityActor) panicked(c *Call) {
 // accept proposes a batch with the outcome. The answer is sent when the batch is committed.
 func (e *entityActor) accept(c *Call, out entity.Outcome, now time.Time) {
 	a := actors.Answer{Reply: out.Reply}
-	f := e.flight()
 	switch {
 	case len(out.Events) > 0 || len(out.Effects) > 0:
 	case out.Await != 0:
@@ -127,6 +126,7 @@ func (e *entityActor) accept(c *Call, out entity.Outcome, now time.Time) {
 		e.answer(c, a)
 		return
 	}
+	f := e.flight()
 	if !e.write(c, out, f.batch, now) {
 		return
 	}
@@ -163,8 +163,9 @@ func (e *entityActor) verdict(c *Call, out entity.Outcome, refusal *entity.Refus
 		a.Refusal = r
 	}
 	parked := v.Code == entity.CodeParked
-	f := e.flight()
+	var f *flight
 	if len(out.Events) > 0 || len(out.Effects) > 0 || len(e.owed[v.Seq]) > 0 && !parked {
+		f = e.flight()
 		if !e.write(c, out, f.batch, now) {
 			return
 		}
@@ -176,7 +177,6 @@ func (e *entityActor) verdict(c *Call, out entity.Outcome, refusal *entity.Refus
 	} else {
 		c.Marked = false
 		e.answerUnconfirmed(c, actors.Answer{}) // the log refuses the mark if this node does not lead the shard any more
-		f = nil
 	}
 	waiting := e.awaits[v.Seq]
 	e.awaits = without(e.awaits, v.Seq)

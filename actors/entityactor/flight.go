@@ -17,6 +17,7 @@ const heldFor = 20 * time.Millisecond
 type flight struct {
 	batch    *journal.Batch
 	items    []item
+	decided  []*decidedCommand // the commands that the batch records
 	proposed bool
 }
 
@@ -215,7 +216,7 @@ func (e *entityActor) endFlight(m *flightEnd) {
 				i.call.Finish(i.answer)
 			}
 		}
-		e.committed(f)
+		f.committed()
 	case journal.Unknown:
 		e.phase = lost
 		for _, i := range f.items {

@@ -255,7 +255,7 @@ func (e *entityActor) awaitAnswer(m *decidedCommand) {
 
 // write adds the command to the batch of a flight.
 func (m *decidedCommand) write(f *flight) {
-	m.flight = f
+	m.flight, f.decided = f, append(f.decided, m)
 	if m.source.Seq != 0 {
 		f.batch.Received = append(f.batch.Received, journal.Received{Source: m.source.Ref, Seq: m.source.Seq, Answer: m.answer, At: m.at})
 		return
@@ -275,14 +275,9 @@ func (e *entityActor) expireExcessKeys(sender id.ID) {
 }
 
 // committed is called when the commands of a flight have been written to the log.
-func (e *entityActor) committed(f *flight) {
-	for _, k := range f.batch.Keys {
-		if m := e.keys.of[keyRef{k.Sender, k.Key}]; m != nil && m.flight == f {
-			m.flight = nil
-		}
-	}
-	for _, r := range f.batch.Received {
-		if m := e.received[event.Source{Ref: r.Source, Seq: r.Seq}]; m != nil && m.flight == f {
+func (f *flight) committed() {
+	for _, m := range f.decided {
+		if m.flight == f {
 			m.flight = nil
 		}
 	}
