@@ -30,17 +30,30 @@ func JSON(v any) ([]byte, error) {
 	b := buffers.Get().(*bytes.Buffer)
 	defer buffers.Put(b)
 	b.Reset()
-	b.Write(make([]byte, headRoom))
+	if err := encode(b, v); err != nil {
+		return nil, fmt.Errorf("frame: %w", err)
+	}
+	return Text(b.Bytes()), nil
+}
+
+// appender is a value that encodes itself as JSON, faster than encoding/json does.
+type appender interface {
+	AppendJSON(b []byte) ([]byte, error)
+}
+
+func encode(b *bytes.Buffer, v any) error {
+	if a, ok := v.(appender); ok {
+		payload, err := a.AppendJSON(b.AvailableBuffer())
+		b.Write(payload)
+		return err
+	}
 	e := json.NewEncoder(b)
 	e.SetEscapeHTML(false)
 	if err := e.Encode(v); err != nil {
-		return nil, fmt.Errorf("frame: %w", err)
+		return err
 	}
-	whole := b.Bytes()[:b.Len()-1] // without the line break that the encoder appends
-	start := headRoom - headerLen(len(whole)-headRoom)
-	out := bytes.Clone(whole[start:])
-	header(out, textFrame, len(whole)-headRoom)
-	return out, nil
+	b.Truncate(b.Len() - 1) // the encoder appends a line break
+	return nil
 }
 
 // Text returns a payload as one text frame.

@@ -1,13 +1,10 @@
 package protocol
 
 import (
-	"bytes"
 	"encoding/json"
 	"fmt"
 	"reflect"
-	"strconv"
 	"strings"
-	"sync"
 )
 
 // Changes holds the fields of a Row or a Conv that an event changed, as a JSON object by their JSON names. The value null
@@ -26,47 +23,34 @@ func (c *Changes[T]) UnmarshalJSON(data []byte) error {
 // clients must distinguish an event that changes nothing from one that was read from the log.
 func Diff[T Row | Conv](before, after *T) Changes[T] {
 	old, new := reflect.ValueOf(before).Elem(), reflect.ValueOf(after).Elem()
-	e := encoders.Get().(*encoder)
-	defer encoders.Put(e)
-	out := &e.out
-	out.Reset()
-	out.WriteByte('{')
+	w := writer{b: append(make([]byte, 0, 384), '{')}
 	for _, f := range fieldsIn(before) {
 		value := new.Field(f.index)
 		if same(old.Field(f.index), value) {
 			continue
 		}
-		if out.Len() > 1 {
-			out.WriteByte(',')
+		if len(w.b) > 1 {
+			w.raw(",")
 		}
-		out.WriteString(f.key)
 		switch {
 		case f.optional && value.IsZero():
-			out.WriteString("null")
+			w.raw(f.key)
+			w.raw("null")
 		case value.CanInt():
-			out.Write(strconv.AppendInt(out.AvailableBuffer(), value.Int(), 10))
+			w.int(f.key, value.Int())
+		case value.CanUint():
+			w.uint(f.key, value.Uint())
+		case value.Type() == reflect.TypeFor[*Line]() && !value.IsNil():
+			w.line(f.key, value.Interface().(*Line))
 		default:
-			if err := e.Encode(value.Addr().Interface()); err != nil {
-				panic("protocol: " + f.name + " cannot be encoded as JSON: " + err.Error())
-			}
+			w.value(f.key, value.Addr().Interface())
+		}
+		if w.err != nil {
+			panic("protocol: " + f.name + " cannot be encoded as JSON: " + w.err.Error())
 		}
 	}
-	out.WriteByte('}')
-	return bytes.Clone(out.Bytes())
+	return append(w.b, '}')
 }
-
-// encoder writes JSON to a buffer of its own.
-type encoder struct {
-	*json.Encoder
-	out bytes.Buffer
-}
-
-var encoders = sync.Pool{New: func() any {
-	e := &encoder{}
-	e.Encoder = json.NewEncoder(&e.out)
-	e.SetEscapeHTML(false)
-	return e
-}}
 
 // Assign sets the fields in to, as every client does. Fields that T does not have are ignored.
 func (c Changes[T]) Assign(to *T) error {

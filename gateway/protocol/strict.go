@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"reflect"
+	"strconv"
 	"strings"
 	"sync"
 	"unicode/utf8"
@@ -32,12 +33,18 @@ func Decode(data []byte, v any) error {
 	if !utf8.Valid(data) {
 		return ErrUTF8
 	}
-	s := scanner{data: data}
-	if err := s.value(shapeOf(reflect.TypeOf(v)), 0); err != nil {
+	s, t := scanner{data: data}, shapeOf(reflect.TypeOf(v))
+	if to := reflect.ValueOf(v).Elem(); t != nil && to.Kind() == reflect.Struct && s.next() == '{' {
+		s.direct = to
+	}
+	if err := s.value(t, 0); err != nil {
 		return err
 	}
 	if s.space(); s.pos != len(data) {
 		return fmt.Errorf("%w: data after the value", ErrJSON)
+	}
+	if s.direct.IsValid() {
+		return nil
 	}
 	if err := json.Unmarshal(data, v); err != nil {
 		return fmt.Errorf("%w: %w", ErrJSON, err)
@@ -47,8 +54,14 @@ func Decode(data []byte, v any) error {
 
 // shape describes what a type accepts: the keys of a struct, or the elements of a list; nil = anything.
 type shape struct {
-	fields map[string]*shape
+	fields map[string]member
 	elem   *shape
+}
+
+// member is a field of a struct.
+type member struct {
+	shape *shape
+	index int // -1 if only encoding/json may set it: it belongs to an embedded struct, or is quoted
 }
 
 var shapes sync.Map // reflect.Type to *shape
@@ -69,21 +82,24 @@ func shapeOf(t reflect.Type) *shape {
 	case t.Kind() == reflect.Slice:
 		s = &shape{elem: shapeOf(t.Elem())}
 	default:
-		s = &shape{fields: map[string]*shape{}}
-		fieldsOf(t, s.fields)
+		s = &shape{fields: map[string]member{}}
+		fieldsOf(t, s.fields, reflect.PointerTo(t).Implements(reflect.TypeFor[json.Unmarshaler]()))
 	}
 	shapes.Store(t, s)
 	return s
 }
 
-func fieldsOf(t reflect.Type, into map[string]*shape) {
+func fieldsOf(t reflect.Type, into map[string]member, indirect bool) {
 	for f := range t.Fields() {
-		name, _, _ := strings.Cut(f.Tag.Get("json"), ",")
+		name, options, _ := strings.Cut(f.Tag.Get("json"), ",")
 		switch {
 		case f.Anonymous && name == "":
-			fieldsOf(f.Type, into)
-		case f.IsExported() && name != "-" && name != "":
-			into[name] = shapeOf(f.Type)
+			fieldsOf(f.Type, into, true)
+		case !f.IsExported() || name == "-" || name == "":
+		case indirect || strings.Contains(options, "string"):
+			into[name] = member{shapeOf(f.Type), -1}
+		default:
+			into[name] = member{shapeOf(f.Type), f.Index[0]}
 		}
 	}
 }
@@ -92,6 +108,34 @@ func fieldsOf(t reflect.Type, into map[string]*shape) {
 type scanner struct {
 	data []byte
 	pos  int
+	// direct is the struct to decode into, as long as the scanner has set all fields itself. That is so for a request and for the
+	// body of most messages, and saves the two passes of encoding/json.
+	direct reflect.Value
+}
+
+// assign sets a field of the outermost struct if its value is a string without escapes, a plain number or a raw message.
+// Any other value leaves the whole struct to encoding/json.
+func (s *scanner) assign(m member, raw []byte) {
+	if m.index >= 0 {
+		switch to := s.direct.Field(m.index).Addr().Interface().(type) {
+		case *string:
+			if raw[0] == '"' && bytes.IndexByte(raw, '\\') < 0 {
+				*to = string(raw[1 : len(raw)-1])
+				return
+			}
+		case *uint64:
+			if n, err := strconv.ParseUint(string(raw), 10, 64); err == nil && raw[0] != '0' {
+				*to = n
+				return
+			}
+		case *json.RawMessage:
+			if json.Valid(raw) {
+				*to = bytes.Clone(raw)
+				return
+			}
+		}
+	}
+	s.direct = reflect.Value{}
 }
 
 func (s *scanner) space() {
@@ -178,20 +222,25 @@ func (s *scanner) object(t *shape, depth int) error {
 			return s.broken("no colon")
 		}
 		s.pos++
-		if err := s.value(inner, depth+1); err != nil {
+		s.space()
+		start := s.pos
+		if err := s.value(inner.shape, depth+1); err != nil {
 			return err
+		}
+		if depth == 0 && s.direct.IsValid() {
+			s.assign(inner, s.data[start:s.pos])
 		}
 	}
 }
 
-// field returns the shape of a key. Errors: ErrField.
-func (t *shape) field(key []byte) (*shape, error) {
+// field returns the member that a key names. Errors: ErrField.
+func (t *shape) field(key []byte) (member, error) {
 	if t == nil || t.fields == nil {
-		return nil, nil
+		return member{}, nil
 	}
 	inner, ok := t.fields[string(key)]
 	if !ok {
-		return nil, fmt.Errorf("%w %q", ErrField, key)
+		return inner, fmt.Errorf("%w %q", ErrField, key)
 	}
 	return inner, nil
 }

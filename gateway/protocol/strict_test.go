@@ -3,6 +3,7 @@ package protocol_test
 import (
 	"encoding/json"
 	"errors"
+	"reflect"
 	"strings"
 	"testing"
 
@@ -86,12 +87,35 @@ func TestDecodeAgreesWithTheStandard(t *testing.T) {
 	})
 }
 
+// Decode sets simple fields itself. What it accepts, encoding/json accepts with the same result.
+func TestDecodeAgreesWithEncodingJSON(t *testing.T) {
+	values := rapid.SampledFrom([]string{
+		`"a"`, `""`, `"ä 😀"`, `"a\nb"`, `"\x"`, `7`, `0`, `07`, `+7`, `-7`, `1_0`, `7.0`, `7e1`, `18446744073709551615`, `18446744073709551616`,
+		`null`, `true`, `nul`, `{}`, `{"a": [1, "b"] }`, `{"a":tru}`, `["\x"]`,
+	})
+	spaces := rapid.SampledFrom([]string{"", " ", "\n\t"})
+	rapid.Check(t, func(t *rapid.T) {
+		for range 50 {
+			var fields []string
+			for _, name := range rapid.SliceOfDistinct(rapid.SampledFrom([]string{"id", "cmd", "key", "body"}), rapid.ID).Draw(t, "names") {
+				fields = append(fields, `"`+name+`":`+spaces.Draw(t, "before")+values.Draw(t, "value")+spaces.Draw(t, "after"))
+			}
+			frame := []byte(spaces.Draw(t, "first") + "{" + strings.Join(fields, ",") + "}")
+			var got, want protocol.Request
+			err, refused := protocol.Decode(frame, &got), json.Unmarshal(frame, &want)
+			if (err == nil) != (refused == nil) || err == nil && !reflect.DeepEqual(got, want) {
+				t.Fatalf("%s: %+v, %v; want %+v, %v", frame, got, err, want, refused)
+			}
+		}
+	})
+}
+
 func FuzzDecode(f *testing.F) {
 	f.Add([]byte(`{"id":1,"cmd":"send","key":"k","body":{"conv":"x","text":"\ud83d\ude00"}}`))
 	f.Fuzz(func(t *testing.T, b []byte) {
-		var r protocol.Request
-		if protocol.Decode(b, &r) == nil && !json.Valid(b) {
-			t.Fatalf("%q is no JSON", b)
+		var got, want protocol.Request
+		if protocol.Decode(b, &got) == nil && (json.Unmarshal(b, &want) != nil || !reflect.DeepEqual(got, want)) {
+			t.Fatalf("%q: %+v, but encoding/json has %+v", b, got, want)
 		}
 	})
 }

@@ -154,19 +154,24 @@ func RowChanges(before, after *conv.View, c *centre.Config) protocol.Changes[pro
 	return protocol.Diff(&rows[0], &rows[1])
 }
 
-// rowPairs saves more than a kilobyte of garbage for each event.
-var rowPairs = sync.Pool{New: func() any { return new([2]protocol.Row) }}
+// rowPairs and convPairs save two kilobytes of garbage for each event.
+var (
+	rowPairs  = sync.Pool{New: func() any { return new([2]protocol.Row) }}
+	convPairs = sync.Pool{New: func() any { return new([2]protocol.Conv) }}
+)
 
 // ConvChanges returns the fields in which two views of a conversation differ for the customer. own is the customer's current
 // mark. The marks of agents are not compared.
 func ConvChanges(before, after *conv.View, c *centre.Config, own *conv.Mark) protocol.Changes[protocol.Conv] {
-	var old, new protocol.Conv
+	convs := convPairs.Get().(*[2]protocol.Conv)
+	defer convPairs.Put(convs)
+	defer clear(convs[:])
 	if bytes.Equal(before.Id, after.Id) && bytes.Equal(listing.Owner(before), listing.Owner(after)) {
-		old, new = plainConv(before, own), plainConv(after, own)
+		convs[0], convs[1] = plainConv(before, own), plainConv(after, own)
 	} else {
-		old, new = ConvOf(before, c, own), ConvOf(after, c, own)
+		convs[0], convs[1] = ConvOf(before, c, own), ConvOf(after, c, own)
 	}
-	return protocol.Diff(&old, &new)
+	return protocol.Diff(&convs[0], &convs[1])
 }
 
 // Status returns the name of a status.

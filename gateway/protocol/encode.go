@@ -1,0 +1,201 @@
+package protocol
+
+import (
+	"bytes"
+	"encoding/json"
+	"strconv"
+	"sync"
+	"unicode/utf8"
+)
+
+// The frames of a message are encoded without reflection: its event for both audiences, and the answer to its sender. The bytes are those of
+// encoding/json without HTML escapes. TestAppendJSON compares the two, and fails if a field is missing here.
+
+// AppendJSON appends the event as JSON. An error means that its body cannot be encoded.
+func (e Event) AppendJSON(b []byte) ([]byte, error) {
+	w := writer{b: b}
+	w.event(e.Ev, e.Conv, e.Seq, e.At)
+	if e.By != nil {
+		w.who(`,"by":`, e.By)
+	}
+	w.body(e.Body, e.Set)
+	return w.b, w.err
+}
+
+// AppendJSON appends the event as JSON. An error means that its body cannot be encoded.
+func (e PublicEvent) AppendJSON(b []byte) ([]byte, error) {
+	w := writer{b: b}
+	w.event(e.Ev, e.Conv, e.Seq, e.At)
+	w.body(e.Body, e.Set)
+	return w.b, w.err
+}
+
+// AppendJSON appends the answer as JSON. An error means that its result cannot be encoded.
+func (a Answer) AppendJSON(b []byte) ([]byte, error) {
+	w := writer{b: b}
+	w.uint(`{"re":`, a.Re)
+	if ok, _ := a.OK.(*SendOK); ok != nil && ok.Moved == nil {
+		w.uint(`,"ok":{"seq":`, ok.Seq)
+		w.int(`,"at":`, ok.At)
+		w.raw("}")
+	} else if a.OK != nil {
+		w.value(`,"ok":`, a.OK)
+	}
+	if a.Error != nil {
+		w.value(`,"error":`, a.Error)
+	}
+	w.raw("}")
+	return w.b, w.err
+}
+
+// writer appends JSON. The first argument of its methods is the text before the value, such as `,"name":`.
+type writer struct {
+	b   []byte
+	err error
+}
+
+// event begins an event.
+func (w *writer) event(ev, conv string, seq uint64, at int64) {
+	w.text(`{"ev":`, ev)
+	w.text(`,"conv":`, conv)
+	w.uint(`,"seq":`, seq)
+	w.int(`,"at":`, at)
+}
+
+// body ends an event.
+func (w *writer) body(body any, set []byte) {
+	switch m := body.(type) {
+	case PublicMessage:
+		w.message(&m)
+		w.raw("}")
+	case MessageBody:
+		w.message(&m.PublicMessage)
+		w.flag(`,"note":`, m.Note)
+		if len(m.Mentions) > 0 {
+			w.value(`,"mentions":`, m.Mentions)
+		}
+		w.named(`,"to":`, m.To)
+		w.optional(`,"via":`, m.Via)
+		w.optional(`,"quoted":`, m.Quoted)
+		w.optional(`,"doubt":`, m.Doubt)
+		w.raw("}")
+	default:
+		w.value(`,"body":`, body)
+	}
+	if len(set) > 0 {
+		w.raw(`,"set":`)
+		w.b = append(w.b, set...)
+	}
+	w.raw("}")
+}
+
+// message begins the body of a message.
+func (w *writer) message(m *PublicMessage) {
+	w.who(`,"body":{"from":`, &m.From)
+	w.text(`,"text":`, m.Text)
+	if len(m.Files) > 0 {
+		w.value(`,"files":`, m.Files)
+	}
+	w.optional(`,"key":`, m.Key)
+	w.flag(`,"deleted":`, m.Deleted)
+}
+
+func (w *writer) line(before string, l *Line) {
+	w.raw(before)
+	w.text(`{"text":`, l.Text)
+	w.optional(`,"file":`, l.File)
+	w.int(`,"at":`, l.At)
+	w.text(`,"from":`, l.From)
+	w.flag(`,"note":`, l.Note)
+	w.flag(`,"deleted":`, l.Deleted)
+	w.named(`,"by":`, l.By)
+	w.optional(`,"via":`, l.Via)
+	w.raw("}")
+}
+
+func (w *writer) who(before string, who *Who) {
+	w.raw(before)
+	w.text(`{"kind":`, who.Kind)
+	w.text(`,"id":`, who.ID)
+	w.text(`,"name":`, who.Name)
+	w.raw("}")
+}
+
+// named appends nothing for nil.
+func (w *writer) named(before string, n *Named) {
+	if n != nil {
+		w.raw(before)
+		w.text(`{"id":`, n.ID)
+		w.text(`,"name":`, n.Name)
+		w.raw("}")
+	}
+}
+
+func (w *writer) raw(s string) { w.b = append(w.b, s...) }
+
+func (w *writer) int(before string, n int64) {
+	w.b = strconv.AppendInt(append(w.b, before...), n, 10)
+}
+
+func (w *writer) uint(before string, n uint64) {
+	w.b = strconv.AppendUint(append(w.b, before...), n, 10)
+}
+
+// flag appends nothing for false.
+func (w *writer) flag(before string, on bool) {
+	if on {
+		w.raw(before)
+		w.raw("true")
+	}
+}
+
+// optional appends nothing for an empty string.
+func (w *writer) optional(before, s string) {
+	if s != "" {
+		w.text(before, s)
+	}
+}
+
+// text appends a string. Those that need escapes are left to encoding/json.
+func (w *writer) text(before, s string) {
+	if !plain(s) {
+		w.value(before, s)
+		return
+	}
+	w.b = append(append(append(append(w.b, before...), '"'), s...), '"')
+}
+
+// plain reports whether encoding/json writes a string as it is.
+func plain(s string) bool {
+	for _, r := range s {
+		if r < ' ' || r == '"' || r == '\\' || r == '\u2028' || r == '\u2029' || r == utf8.RuneError {
+			return false
+		}
+	}
+	return true
+}
+
+// value appends any value with encoding/json.
+func (w *writer) value(before string, v any) {
+	e := encoders.Get().(*encoder)
+	defer encoders.Put(e)
+	e.out.Reset()
+	if err := e.Encode(v); err != nil {
+		w.err = err
+		return
+	}
+	w.b = append(append(w.b, before...), e.out.Bytes()[:e.out.Len()-1]...) // without the line break that the encoder appends
+}
+
+// encoder writes JSON to a buffer of its own.
+type encoder struct {
+	*json.Encoder
+	out bytes.Buffer
+}
+
+var encoders = sync.Pool{New: func() any {
+	e := &encoder{}
+	e.Encoder = json.NewEncoder(&e.out)
+	e.SetEscapeHTML(false)
+	return e
+}}
