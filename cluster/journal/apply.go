@@ -200,6 +200,11 @@ func (a *applier) batch(at LogEntry, t *Batch) (Outcome, error) {
 	if t.Version != m.version && t.Entity.Kind != id.Shard && !faults.NoVersionFence {
 		return Refused, nil
 	}
+	if !known {
+		if err := a.s.created(t.Shard, t.Entity); err != nil {
+			return 0, err
+		}
+	}
 	was := m
 	a.events(t, &m)
 	a.erase(t, m.version)
@@ -364,8 +369,9 @@ func (a *applier) wake(t *Batch, old int64) int64 {
 
 // meta returns the data about an entity that apply needs, or false and the zero value if the entity does not exist.
 func (s *Store) meta(shard uint16, e id.Ref) (meta, bool, error) {
-	if m, ok := s.groups[shard].applying.metas[e]; ok {
-		return m, true, nil
+	g := &s.groups[shard]
+	if m, ok := g.applying.metas[e]; ok || g.isNew(e) {
+		return m, ok, nil
 	}
 	v, closer, err := s.db.Get(entityKey(shard, subMeta, e))
 	if errors.Is(err, pebble.ErrNotFound) {

@@ -101,7 +101,7 @@ func (s *Store) Load(shard uint16, e id.Ref, head func(rows []Row) uint64) (Load
 
 // exists reports whether the entity exists. It saves seven reads for an entity that is being created.
 func (s *Store) exists(shard uint16, e id.Ref) (bool, error) {
-	if _, err := s.held(shard); err != nil {
+	if g, err := s.held(shard); err != nil || g.isNew(e) {
 		return false, err
 	}
 	done, err := s.read()

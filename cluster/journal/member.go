@@ -96,6 +96,7 @@ func (s *Store) setReplica(shard uint16, r replica, l logState, state applied, c
 	g.writing.size.reset(l.cut.index, l.last)
 	s.metas.Add(-int64(len(g.applying.metas)))
 	g.applying.metas = map[id.Ref]meta{}
+	g.newest.Store(nil)
 	g.named.Store(state.index)
 	g.erased.Store(state.index)
 	g.changed.Store(state.index)

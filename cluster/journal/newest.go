@@ -1,0 +1,53 @@
+package journal
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+
+	"github.com/cockroachdb/pebble/v2"
+
+	"parley/engine/id"
+)
+
+// The id of a conversation begins with the time of its start, so a new one is nearly always above all others of its shard. The store
+// keeps the highest id of each shard in memory. That saves the two reads which would find that the conversation does not exist: when its
+// actor starts, and when its first batch is applied.
+
+// isNew reports whether the entity certainly does not exist.
+func (g *group) isNew(e id.Ref) bool {
+	newest := g.newest.Load()
+	return e.Kind == id.Conversation && newest != nil && bytes.Compare(e.ID[:], newest[:]) > 0
+}
+
+// created records an entity before its first batch is committed. Only the goroutine that applies the shard calls it.
+func (s *Store) created(shard uint16, e id.Ref) error {
+	g := &s.groups[shard]
+	if e.Kind != id.Conversation {
+		return nil
+	}
+	if g.newest.Load() == nil {
+		stored, err := s.readNewest(shard)
+		if err != nil {
+			return fmt.Errorf("journal: newest conversation of shard %d: %w", shard, err)
+		}
+		g.newest.Store(&stored)
+	}
+	if g.isNew(e) {
+		g.newest.Store(new(e.ID))
+	}
+	return nil
+}
+
+// readNewest returns the highest id of a conversation in a shard, or zero if it has none.
+func (s *Store) readNewest(shard uint16) (newest id.ID, err error) {
+	prefix := append(subKey(shard, subMeta), byte(id.Conversation))
+	it, err := s.db.NewIter(&pebble.IterOptions{LowerBound: prefix, UpperBound: after(prefix)})
+	if err != nil {
+		return newest, err
+	}
+	if it.Last() {
+		newest = id.FromBytes(it.Key()[len(prefix):])
+	}
+	return newest, errors.Join(it.Error(), it.Close())
+}
