@@ -43,6 +43,7 @@ func (a *applier) loop() {
 		if !a.step(jobs) || stopped {
 			return
 		}
+		a.recycle(jobs)
 	}
 }
 

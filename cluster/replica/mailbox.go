@@ -86,8 +86,9 @@ func (s *peerMessages) take(round []event) []event {
 // mailbox collects the input of a worker. The number of proposals in it is limited by the budget, and the number of results by
 // the number of jobs. The mailbox itself limits the messages of other nodes.
 type mailbox struct {
-	wake chan struct{}
-	mu   struct {
+	wake  chan struct{}
+	spare inbox // empty; used only by the worker
+	mu    struct {
 		sync.Mutex
 		inbox
 		speakers []*peerMessages
@@ -182,7 +183,7 @@ func (b *mailbox) take() inbox {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	in := b.mu.inbox
-	b.mu.inbox = inbox{}
+	b.mu.inbox, b.spare = b.spare, inbox{}
 	for _, s := range b.mu.speakers {
 		in.events = s.take(in.events)
 	}
@@ -191,6 +192,11 @@ func (b *mailbox) take() inbox {
 		b.signal()
 	}
 	return in
+}
+
+// recycle keeps the memory of a finished round for a later one.
+func (b *mailbox) recycle(in inbox) {
+	b.spare = inbox{events: emptied(in.events), props: emptied(in.props), reads: emptied(in.reads)}
 }
 
 func (b *mailbox) waiting() bool {

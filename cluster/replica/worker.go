@@ -78,7 +78,8 @@ func (w *worker) step(now time.Time) {
 		}
 	}
 	w.h.writer.put(w.jobs...)
-	w.jobs = nil
+	w.jobs = emptied(w.jobs)
+	w.mailbox.recycle(in)
 	w.flush()
 }
 

@@ -33,6 +33,7 @@ func (w *writer) loop() {
 		if !w.step(jobs) || stopped {
 			return
 		}
+		w.recycle(jobs)
 	}
 }
 

@@ -81,12 +81,12 @@ func Encode(e *Event) ([]byte, error) { return EncodeSince(e, nil) }
 // EncodeSince is Encode for an event that is written for the first time. Its Version is the one that since returns for its
 // kind; when since is nil, it is not changed.
 func EncodeSince(e *Event, since func(kind uint32) uint32) ([]byte, error) {
-	env := Envelope{Seq: e.Seq, Pub: e.Pub, At: e.At.UnixMilli(), Kind: e.Kind, Version: e.Version, Key: e.Key.Bytes(), Erased: e.Erased}
+	env := Envelope{Seq: e.Seq, Pub: e.Pub, At: e.At.UnixMilli(), Kind: e.Kind, Version: e.Version, Key: bytesOf(&e.Key), Erased: e.Erased}
 	if e.By != (Author{}) {
-		env.Actor = &Actor{Kind: e.By.Kind, Id: e.By.ID.Bytes()}
+		env.Actor = &Actor{Kind: e.By.Kind, Id: bytesOf(&e.By.ID)}
 	}
 	if e.Cause.Seq != 0 {
-		env.Cause = &Cause{Kind: uint32(e.Cause.Ref.Kind), Id: e.Cause.Ref.ID.Bytes(), Seq: e.Cause.Seq}
+		env.Cause = &Cause{Kind: uint32(e.Cause.Ref.Kind), Id: bytesOf(&e.Cause.Ref.ID), Seq: e.Cause.Seq}
 	}
 	if e.Body != nil {
 		body, err := e.Body.MarshalVT()
@@ -100,6 +100,14 @@ func EncodeSince(e *Event, since func(kind uint32) uint32) ([]byte, error) {
 		e.Kind, e.Version = env.Kind, env.Version
 	}
 	return env.MarshalVT()
+}
+
+// bytesOf is ID.Bytes without a copy.
+func bytesOf(i *id.ID) []byte {
+	if i.IsZero() {
+		return nil
+	}
+	return i[:]
 }
 
 // Decode decodes an event. body returns an empty message of the entity's Event type.
