@@ -274,11 +274,11 @@ func (x *Index) GatherFor() time.Duration { return gatherFor }
 
 // Apply implements feed.Index.
 func (x *Index) Apply(shard uint16, upTo uint64, all []feed.Change) error {
-	now, known, anyErased, urgent := x.opts.Now(), false, false, make([]bool, len(all))
+	now, known, anyErased, weights := x.opts.Now(), false, false, make([]weight, len(all))
 	for n, f := range all {
 		for _, raw := range f.Events {
-			at, erased := weigh(raw)
-			urgent[n], anyErased = urgent[n] || at, anyErased || erased
+			w, erased := weigh(raw)
+			weights[n], anyErased = max(weights[n], w), anyErased || erased
 		}
 	}
 	x.change(shard, func(c *changes) {
@@ -287,10 +287,10 @@ func (x *Index) Apply(shard uint16, upTo uint64, all []feed.Change) error {
 		}
 		for n, f := range all {
 			i := f.Entity.ID
-			if _, waits := c.waiting[i]; waits {
+			if _, waits := c.waiting[i]; waits || weights[n] == irrelevant {
 				continue
 			}
-			if urgent[n] {
+			if weights[n] == urgent {
 				c.wait(now, i)
 				continue
 			}
@@ -313,18 +313,29 @@ func (x *Index) Apply(shard uint16, upTo uint64, all []feed.Change) error {
 	return nil
 }
 
-// weigh reports whether an event ends a conversation or changes what others may find of it, and whether its text was erased.
-func weigh(raw journal.Event) (urgent, erased bool) {
+// weight says how soon a conversation is written after an event.
+type weight uint8
+
+const (
+	irrelevant weight = iota // changes nothing that is found: the customer has connected or disconnected
+	ordinary
+	urgent // ends the conversation, or changes what others may find of it
+)
+
+// weigh returns the weight of an event, and whether its text was erased.
+func weigh(raw journal.Event) (_ weight, erased bool) {
 	e, err := decode(raw)
 	body, _ := e.Body.(*conv.Event)
 	if err != nil || e.Erased != "" || body == nil {
-		return true, err == nil && e.Erased != ""
+		return urgent, err == nil && e.Erased != ""
 	}
 	switch body.Body.(type) {
 	case *conv.Event_Resolved, *conv.Event_Closed, *conv.Event_Transferred, *conv.Event_ContactSet, *conv.Event_MessageDeleted, *conv.Event_Deleted, *conv.Event_Restored:
-		return true, false
+		return urgent, false
+	case *conv.Event_CustomerConnected, *conv.Event_CustomerDisconnected:
+		return irrelevant, false
 	}
-	return false, false
+	return ordinary, false
 }
 
 // Drop implements feed.Index.

@@ -240,6 +240,12 @@ func TestTheCursorStaysBeforeWhatWaits(t *testing.T) {
 		check(2, 1)
 		time.Sleep(2 * time.Minute)
 		check(5, 2)
+
+		// A reconnect changes nothing that is found, so the conversation is not read again.
+		apply(talks, &conv.Event{Body: &conv.Event_CustomerDisconnected{CustomerDisconnected: &conv.CustomerDisconnected{}}})
+		apply(talks, &conv.Event{Body: &conv.Event_CustomerConnected{CustomerConnected: &conv.CustomerConnected{}}})
+		time.Sleep(2 * time.Minute)
+		check(5, 2)
 	})
 }
 
