@@ -14,6 +14,7 @@ import (
 	"parley/config"
 	"parley/demo"
 	"parley/engine/centre"
+	"parley/internal/heap"
 )
 
 // serveCmd is `parley serve`.
@@ -40,6 +41,7 @@ func (c *serveCmd) Run(ctx context.Context, s streams) error {
 	if err != nil {
 		return err
 	}
+	heap.KeepHeadroom()
 	conf := loaded.Config
 	if err := c.mayStart(conf.Data); err != nil {
 		return err

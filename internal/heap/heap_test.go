@@ -1,0 +1,30 @@
+package heap
+
+import (
+	"runtime"
+	"runtime/metrics"
+	"testing"
+	"time"
+)
+
+// TestHeadroom keeps heaps of several sizes alive, and reads how far the runtime lets each of them grow.
+func TestHeadroom(t *testing.T) {
+	t.Setenv("GOGC", "")
+	KeepHeadroom()
+	for _, c := range []struct{ live, growth uint64 }{{20 << 20, headroom}, {400 << 20, 400 << 20}, {60 << 20, headroom}, {0, headroom}} {
+		kept := make([]byte, c.live)
+		sizes := []metrics.Sample{{Name: "/gc/heap/goal:bytes"}, {Name: "/gc/heap/live:bytes"}}
+		for late := time.Now().Add(time.Minute); ; { // the adjustment follows a collection, on another goroutine
+			runtime.GC()
+			metrics.Read(sizes)
+			growth := sizes[0].Value.Uint64() - sizes[1].Value.Uint64()
+			if growth > c.growth*9/10 && growth < c.growth*11/10 {
+				break
+			}
+			if time.Now().After(late) {
+				t.Fatalf("a heap of %d MB may grow by %d MB, want %d", c.live>>20, growth>>20, c.growth>>20)
+			}
+		}
+		runtime.KeepAlive(kept)
+	}
+}
