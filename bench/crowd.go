@@ -115,6 +115,9 @@ func (c Crowd) run(ctx context.Context, all *counters) (*CrowdReport, error) {
 	if err != nil {
 		return nil, err
 	}
+	if c.Inbox != "" {
+		awaitCalm(ctx, c.PID, c.Connections, c.Progress)
+	}
 	if c.Storm {
 		c.Profiles.Start(ctx, time.Second+time.Duration(c.Connections)*time.Millisecond) // its length must be known beforehand
 		err = c.storm(ctx, rep, talks, resumed)

@@ -30,7 +30,33 @@ func (c Chats) open(ctx context.Context, rep *Report) error {
 				break
 			}
 		}
+		if err == nil {
+			awaitCalm(ctx, c.PID, c.Open, c.Progress)
+		}
 		return err
 	})
 	return err
+}
+
+const (
+	// calmFrom is the number of conversations from which their indexing is waited for.
+	calmFrom = 5000
+	// calmFor is longer than the indexes gather changes, and than the search index rests between two batches.
+	calmFor = 11 * time.Second
+	// calmPercent is the share of a core below which a server counts as idle.
+	calmPercent = 10
+	calmTries   = 12
+)
+
+// awaitCalm waits until a server has indexed so many new conversations, because that work would count for the measurement that follows.
+// It returns at once if the process is unknown.
+func awaitCalm(ctx context.Context, pid, conversations int, progress func(stage string, done, of int)) {
+	if pid == 0 || conversations < calmFrom {
+		return
+	}
+	for range calmTries {
+		if idleCPU(ctx, []int{pid}, calmFor, "waiting for the indexes", progress) < calmPercent {
+			return
+		}
+	}
 }
