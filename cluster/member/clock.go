@@ -14,11 +14,31 @@ import (
 // shards for which there is no better leader.
 const skewAllowed = time.Second
 
-// The clocks are compared soon after the start, when the other nodes are reachable, and then regularly.
+// The clocks are compared soon after the start, when the other nodes are reachable, and then every clockEvery. A comparison needs two new
+// connections for each other node, so clocks that agree are compared only every clockRest, in which they cannot drift far.
 const (
 	clockFirst = 2 * time.Second
 	clockEvery = 10 * time.Second
+	clockRest  = 5 * time.Minute
 )
+
+// agreement is a comparison at which all nodes answered and no clock was wrong. The zero value is none.
+type agreement struct {
+	at      time.Time       // with its monotonic reading
+	clock   time.Time       // this node's clock at that moment
+	changed <-chan struct{} // closed when the members change, which includes that one reports a wrong clock
+}
+
+// holds reports whether another comparison is needless. It is needed if this node's clock was set meanwhile.
+func (a agreement) holds(now, clock time.Time) bool {
+	select {
+	case <-a.changed:
+		return false
+	default:
+	}
+	passed := now.Sub(a.at)
+	return a.changed != nil && passed < clockRest && (clock.Round(0).Sub(a.clock.Round(0))-passed).Abs() < skewAllowed/4
+}
 
 const questionClock = "clock"
 
@@ -33,14 +53,24 @@ func (a *PeerRequests) AnswerClock(now func() time.Time) {
 func (c *Cluster) WatchClock(ctx context.Context, a *PeerRequests) {
 	t := time.NewTimer(clockFirst)
 	defer t.Stop()
+	var agreed agreement
 	for {
+		var now time.Time
 		select {
 		case <-ctx.Done():
 			return
-		case <-t.C:
+		case now = <-t.C:
 		}
 		t.Reset(clockEvery)
-		others := c.clocks(ctx, a)
+		clock := c.opts.Now()
+		if agreed.holds(now, clock) {
+			continue
+		}
+		v, changed := c.View()
+		others, agree := c.clocks(ctx, a, v)
+		if agreed = (agreement{}); agree {
+			agreed = agreement{now, clock, changed}
+		}
 		if len(others) == 0 {
 			continue // there is no other node to compare with, so the last result is kept
 		}
@@ -84,18 +114,21 @@ func remedy(off time.Duration, others int) string {
 	return fmt.Sprintf("the clock is %s ahead of those of the other nodes: correct it, and synchronise it with NTP. Until then this node leads only shards that no other node can lead", by)
 }
 
-// clocks returns how far the clocks of the other nodes are ahead of this node's clock.
-func (c *Cluster) clocks(ctx context.Context, a *PeerRequests) (ahead []time.Duration) {
-	v, _ := c.View()
+// clocks returns how far the clocks of the other nodes are ahead of this node's clock, and whether all of them have answered
+// and are well within the limit.
+func (c *Cluster) clocks(ctx context.Context, a *PeerRequests, v View) (ahead []time.Duration, agree bool) {
+	agree = true
 	for _, m := range v.Members {
 		if !m.Alive || m.ID == c.opts.Self.ID {
 			continue
 		}
-		if off, err := c.clockOf(ctx, a, m.ID); err == nil {
+		off, err := c.clockOf(ctx, a, m.ID)
+		if err == nil {
 			ahead = append(ahead, off)
 		}
+		agree = agree && err == nil && off.Abs() < skewAllowed/2
 	}
-	return ahead
+	return ahead, agree
 }
 
 // clockOf returns how far another node's clock is ahead of this one's. The error is at most half of the time that the answer

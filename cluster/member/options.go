@@ -8,6 +8,7 @@ import (
 
 	"github.com/hashicorp/memberlist"
 
+	"parley/cluster/pace"
 	"parley/engine/id"
 )
 
@@ -89,11 +90,11 @@ func (o *Options) config() *memberlist.Config {
 	if c.AdvertisePort == 0 {
 		c.AdvertisePort = o.Port
 	}
-	c.ProbeInterval = 300 * time.Millisecond
+	c.ProbeInterval = 2 * pace.Beat
 	c.ProbeTimeout = 150 * time.Millisecond
 	c.SuspicionMult = 3
 	c.SuspicionMaxTimeoutMult = 2
-	c.GossipInterval = 100 * time.Millisecond
+	c.GossipInterval = pace.Beat
 	c.GossipNodes = 4
 	c.EnableCompression = false // it would allocate 80 KB for each packet; compressed packets of other nodes are read in any case
 	c.PushPullInterval = 10 * time.Second

@@ -17,3 +17,15 @@ func Next(now time.Time, every time.Duration) time.Duration {
 	}
 	return wait
 }
+
+// Wait waits until the next multiple of every, as Next returns it. It returns false if done is closed first.
+func Wait(done <-chan struct{}, now time.Time, every time.Duration) bool {
+	t := time.NewTimer(Next(now, every))
+	defer t.Stop()
+	select {
+	case <-t.C:
+		return true
+	case <-done:
+		return false
+	}
+}

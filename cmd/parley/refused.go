@@ -7,6 +7,7 @@ import (
 
 	"parley/cluster/link"
 	"parley/cluster/member"
+	"parley/cluster/pace"
 	"parley/engine/id"
 )
 
@@ -38,8 +39,6 @@ const copiedLooks = 10
 // leaveIfRefused ends the process of a node that was replaced, or whose data folder was copied to another process. It would
 // wait for its shards forever.
 func (p *peers) leaveIfRefused(ctx context.Context) {
-	t := time.NewTicker(refusedLook)
-	defer t.Stop()
 	for copied := 1; ; copied++ {
 		if err := p.refused(member.ErrReplaced); err != nil {
 			leave(p.log, err)
@@ -50,10 +49,8 @@ func (p *peers) leaveIfRefused(ctx context.Context) {
 		case copied == copiedLooks:
 			leave(p.log, err)
 		}
-		select {
-		case <-ctx.Done():
+		if !pace.Wait(ctx.Done(), wallClock(), refusedLook) {
 			return
-		case <-t.C:
 		}
 	}
 }

@@ -3,11 +3,13 @@ package session
 import (
 	"sync"
 	"time"
+
+	"parley/cluster/pace"
 )
 
 // A turn of the wheel takes spokes × spoke, which is longer than every delay in use.
 const (
-	spoke  = 250 * time.Millisecond
+	spoke  = pace.Beat
 	spokes = 1024
 )
 
@@ -54,15 +56,8 @@ func (w *wheel) remove(s *Session) {
 }
 
 func (w *wheel) run() {
-	t := time.NewTicker(spoke)
-	defer t.Stop()
-	for {
-		select {
-		case <-t.C:
-			w.turn()
-		case <-w.stop:
-			return
-		}
+	for pace.Wait(w.stop, w.now(), spoke) {
+		w.turn()
 	}
 }
 

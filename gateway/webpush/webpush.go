@@ -12,6 +12,7 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
+	"parley/cluster/pace"
 	"parley/engine/id"
 	"parley/gateway/backend"
 )
@@ -66,15 +67,9 @@ func (n *Notifier) Close() {
 
 func (n *Notifier) run() {
 	watchers := map[id.ID]*watcher{}
-	tick := time.NewTicker(lookEvery)
-	defer tick.Stop()
-	for {
+	n.refresh(watchers)
+	for pace.Wait(n.ctx.Done(), n.Now(), lookEvery) {
 		n.refresh(watchers)
-		select {
-		case <-tick.C:
-		case <-n.ctx.Done():
-			return
-		}
 	}
 }
 

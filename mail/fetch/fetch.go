@@ -19,6 +19,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"parley/actors"
+	"parley/cluster/pace"
 	"parley/engine/centre"
 	"parley/engine/event"
 	"parley/engine/id"
@@ -105,23 +106,17 @@ func newFetcher(o Options) *Fetcher {
 
 // Run reads the mailboxes until ctx ends.
 func (f *Fetcher) Run(ctx context.Context) {
-	tick := time.NewTicker(lookEvery)
-	defer tick.Stop()
-	for {
+	f.follow(ctx)
+	for pace.Wait(ctx.Done(), f.Now(), lookEvery) {
 		f.follow(ctx)
-		select {
-		case <-tick.C:
-		case <-ctx.Done():
-			f.mu.Lock()
-			running := f.accounts
-			f.accounts = map[id.ID]*account{}
-			f.mu.Unlock()
-			for _, a := range running {
-				a.stop()
-				<-a.done
-			}
-			return
-		}
+	}
+	f.mu.Lock()
+	running := f.accounts
+	f.accounts = map[id.ID]*account{}
+	f.mu.Unlock()
+	for _, a := range running {
+		a.stop()
+		<-a.done
 	}
 }
 
