@@ -12,6 +12,7 @@ import { DirectionProvider, MantineProvider } from '@mantine/core';
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { createBrowserRouter, RouterProvider } from 'react-router';
+import { retryStyles } from '../kit/styles';
 import { App } from './app';
 import { ready } from './language';
 import { load } from './live/load';
@@ -21,6 +22,7 @@ import { Crashed } from './view/crashed';
 import { guardDoubleClicks } from './view/double';
 
 guardDoubleClicks();
+retryStyles();
 // The page refers to them relative to its first address, but routes have different depths.
 for (const link of document.querySelectorAll<HTMLLinkElement>('link:is([rel$=icon], [rel=manifest])')) link.setAttribute('href', link.href);
 void load(() => import('../kit/translation')).then(({ allowTranslation }) => allowTranslation(document));

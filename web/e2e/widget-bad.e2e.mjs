@@ -220,3 +220,19 @@ test('an upgrade under an open window: told while somebody looks, loaded when no
   upgraded = false;
   await leave(one);
 });
+
+test('a conversation whose script and styles could not be loaded at first is shown with its styles', async () => {
+  const one = await guest(browser, site, { script: talks, closed: true });
+  const refused = new Set();
+  await one.page.route('**/assets/talk-*', (route) => {
+    const url = route.request().url();
+    if (refused.has(url)) return route.continue();
+    refused.add(url);
+    return route.abort();
+  });
+  await one.launcher.click();
+  const log = one.frame.locator('.logbox');
+  await until(async () => (await log.evaluate((e) => getComputedStyle(e).display)) === 'flex', 'the styles of the conversation');
+  assert.equal(refused.size, 2);
+  await leave(one, /ERR_FAILED/);
+});

@@ -1,3 +1,4 @@
+import './list.css';
 import { type Conv, ended, NEW } from '@parley/client';
 import { check, plus } from '../kit/icons';
 import { unmarked } from '../kit/markup';

@@ -3,6 +3,7 @@ import '../kit/base.css';
 import './widget.css';
 import { render } from 'preact';
 import { pick } from '../kit/locale';
+import { retryStyles } from '../kit/styles';
 import { allowTranslation } from '../kit/translation';
 import { App } from './app';
 import { Host } from './host';
@@ -16,6 +17,8 @@ const host = new Host(window, parent === window || query.has('full'));
 
 /** How long to wait before trying again to load a language. */
 const AGAIN_MS = 5_000;
+
+retryStyles();
 
 /**
  * Starts the chat. This module must not wait for others at its top level: the preview and others use code of this one, so neither would

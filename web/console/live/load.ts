@@ -22,7 +22,5 @@ export async function load<T>(get: () => Promise<T>): Promise<T> {
       }
     }
     await new Promise((done) => setTimeout(done, wait));
-    // The bundler requests the styles of a part only once, so those that failed are requested again here.
-    for (const link of document.querySelectorAll<HTMLLinkElement>('link[rel=stylesheet]')) if (!link.sheet) link.replaceWith(link.cloneNode());
   }
 }
