@@ -9,6 +9,7 @@ import (
 	"log/slog"
 	"runtime/debug"
 	"sync"
+	"sync/atomic"
 
 	"parley/cluster/link"
 	"parley/engine/id"
@@ -37,8 +38,9 @@ type Answer func(from id.ID, body []byte) ([]byte, error)
 // PeerRequests sends infrequent requests between nodes, for example for the cluster's key or for a part of a status. It is not
 // used for commands to entities. Its methods are safe for concurrent use.
 type PeerRequests struct {
-	log *slog.Logger
-	mu  struct {
+	log      *slog.Logger
+	disputed atomic.Bool // a node with another time has asked for this one's, since WatchClock last looked
+	mu       struct {
 		sync.Mutex
 		links   Links
 		answers map[string]Answer

@@ -64,9 +64,16 @@ func TestKeyIsFetched(t *testing.T) {
 			t.Errorf("a node that does not tell its clock: %v", off)
 		}
 		ones.AnswerClock(time.Now)
+		b.opts.Now = time.Now
+		if _, err := b.clockOf(ctx, asks, id.ID{15: 1}); err != nil || ones.disputed.Load() {
+			t.Errorf("a node that is asked by one with the same time doubts its clock: %v", err)
+		}
 		b.opts.Now = late
 		if off, err := b.clockOf(ctx, asks, id.ID{15: 1}); err != nil || off < time.Hour-time.Second || off > time.Hour+time.Second {
 			t.Errorf("the other clock is %v off, %v", off, err)
+		}
+		if !ones.disputed.Load() {
+			t.Error("a node that is asked by one with another time does not doubt its clock")
 		}
 		cancel()
 		synctest.Wait()

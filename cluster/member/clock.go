@@ -15,11 +15,11 @@ import (
 const skewAllowed = time.Second
 
 // The clocks are compared soon after the start, when the other nodes are reachable, and then every clockEvery. A comparison needs two new
-// connections for each other node, so clocks that agree are compared only every clockRest, in which they cannot drift far.
+// connections for each other node, so clocks that agree are compared only every clockRest.
 const (
 	clockFirst = 2 * time.Second
 	clockEvery = 10 * time.Second
-	clockRest  = 5 * time.Minute
+	clockRest  = time.Minute
 )
 
 // agreement is a comparison at which all nodes answered and no clock was wrong. The zero value is none.
@@ -42,11 +42,25 @@ func (a agreement) holds(now, clock time.Time) bool {
 
 const questionClock = "clock"
 
-// AnswerClock registers the function that answers requests for this node's clock.
+// AnswerClock registers the function that answers requests for this node's clock. A request has the asker's time, except from the
+// first release. That tells a machine that was paused to compare its clock, because none of its own clocks shows the pause.
 func (a *PeerRequests) AnswerClock(now func() time.Time) {
-	a.Answer(questionClock, func(id.ID, []byte) ([]byte, error) {
-		return binary.BigEndian.AppendUint64(nil, uint64(now().UnixMilli())), nil
+	a.Answer(questionClock, func(_ id.ID, asked []byte) ([]byte, error) {
+		own := now()
+		if other, ok := readClock(asked); ok && other.Sub(own).Abs() >= skewAllowed/2 {
+			a.disputed.Store(true)
+		}
+		return clockBytes(own), nil
 	})
+}
+
+func clockBytes(t time.Time) []byte { return binary.BigEndian.AppendUint64(nil, uint64(t.UnixMilli())) }
+
+func readClock(b []byte) (time.Time, bool) {
+	if len(b) != 8 {
+		return time.Time{}, false
+	}
+	return time.UnixMilli(int64(binary.BigEndian.Uint64(b))), true
 }
 
 // WatchClock compares this node's clock with those of the other nodes until ctx ends, and informs all nodes if it is wrong.
@@ -63,12 +77,13 @@ func (c *Cluster) WatchClock(ctx context.Context, a *PeerRequests) {
 		}
 		t.Reset(clockEvery)
 		clock := c.opts.Now()
-		if agreed.holds(now, clock) {
+		if !a.disputed.Swap(false) && agreed.holds(now, clock) {
 			continue
 		}
 		v, changed := c.View()
 		others, agree := c.clocks(ctx, a, v)
-		if agreed = (agreement{}); agree {
+		agreed = agreement{}
+		if agree {
 			agreed = agreement{now, clock, changed}
 		}
 		if len(others) == 0 {
@@ -137,15 +152,16 @@ func (c *Cluster) clockOf(ctx context.Context, a *PeerRequests, node id.ID) (tim
 	ctx, cancel := context.WithTimeout(ctx, skewAllowed)
 	defer cancel()
 	asked := c.opts.Now()
-	b, err := a.Ask(ctx, node, questionClock, nil)
+	b, err := a.Ask(ctx, node, questionClock, clockBytes(asked))
 	if err != nil {
 		return 0, err
 	}
-	if len(b) != 8 {
+	other, ok := readClock(b)
+	if !ok {
 		return 0, fmt.Errorf("clock of %s: %w", node, errMeta)
 	}
 	between := asked.Add(c.opts.Now().Sub(asked) / 2)
-	return time.UnixMilli(int64(binary.BigEndian.Uint64(b))).Sub(between), nil
+	return other.Sub(between), nil
 }
 
 // skew returns how far the median of all clocks is ahead of this node's clock. If there are two nodes, it returns the whole

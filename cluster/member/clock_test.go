@@ -15,7 +15,7 @@ func TestWhenClocksAreComparedAgain(t *testing.T) {
 		passed, set time.Duration
 		holds       bool
 	}{
-		{"nothing has happened", agreement{at, at, open}, time.Minute, 10 * time.Millisecond, true},
+		{"nothing has happened", agreement{at, at, open}, clockRest / 2, 10 * time.Millisecond, true},
 		{"the clocks did not agree", agreement{}, clockEvery, 0, false},
 		{"the members have changed", agreement{at, at, closed}, clockEvery, 0, false},
 		{"this clock was set forward", agreement{at, at, open}, clockEvery, time.Second, false},

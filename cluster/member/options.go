@@ -77,8 +77,8 @@ func (o *Options) Validate() error {
 	return errors.Join(append(errs, err)...)
 }
 
-// config returns the configuration of memberlist. In measurements with five processes, all others noticed a killed process within
-// 1.8 s (5.7 to 7 s with the defaults of memberlist), and eight busy loops on two cores did not make any node appear dead.
+// config returns the configuration of memberlist. All other nodes notice a killed one within 2.6 s (TestComesAndGoes), against 5.7 to 7 s
+// with the defaults of memberlist.
 func (o *Options) config() *memberlist.Config {
 	c := memberlist.DefaultLANConfig()
 	c.Name = o.Self.Name
