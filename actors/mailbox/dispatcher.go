@@ -14,15 +14,15 @@ const throughput = 300
 
 // Dispatcher runs mailboxes on goroutines that it keeps. A goroutine that has finished a run takes the next one from a queue, so the
 // hundreds of conversations that a sync has released need no switch of goroutines each. Yet a run never waits for the end of another one:
-// while the queue is not empty, one further goroutine is on its way to it.
+// while the queue is not empty, one further goroutine is always being woken.
 type Dispatcher struct {
 	mu struct {
 		sync.Mutex
-		queue    []func()
-		taken    int             // runs at the start of queue that have begun
-		idle     []chan struct{} // of the goroutines that wait; the last one has worked most recently, so its stack is in the processor's cache
-		summoned bool            // a goroutine is on its way to the queue
-		closed   bool
+		queue  []func()
+		taken  int             // runs at the start of queue that have begun
+		idle   []chan struct{} // of the goroutines that wait; the last one has worked most recently, so its stack is in the processor's cache
+		waking bool            // a goroutine was woken and has not looked at the queue yet
+		closed bool
 	}
 	done sync.WaitGroup
 }
@@ -39,15 +39,15 @@ func (d *Dispatcher) Schedule(run func()) {
 		return
 	}
 	d.mu.queue = append(d.mu.queue, run)
-	d.summon()
+	d.wakeOne()
 }
 
-// summon sends a goroutine to the queue, unless one is on its way. The lock must be held.
-func (d *Dispatcher) summon() {
-	if d.mu.summoned {
+// wakeOne wakes or starts a goroutine, unless one is waking already. The lock must be held.
+func (d *Dispatcher) wakeOne() {
+	if d.mu.waking {
 		return
 	}
-	d.mu.summoned = true
+	d.mu.waking = true
 	last := len(d.mu.idle) - 1
 	if last < 0 {
 		d.done.Go(d.work)
@@ -60,27 +60,28 @@ func (d *Dispatcher) summon() {
 // work executes runs, as long as it is among the goroutines that are kept.
 func (d *Dispatcher) work() {
 	wake := make(chan struct{}, 1)
-	for summoned := true; ; {
-		run, waits := d.next(summoned, wake)
-		switch summoned = false; {
-		case run != nil:
+	for woken := true; ; {
+		run, waits := d.next(woken, wake)
+		if run != nil {
 			run()
-		case !waits:
+			woken = false
+			continue
+		}
+		if !waits {
 			return
-		default:
-			if _, summoned = <-wake; !summoned {
-				return
-			}
+		}
+		if _, woken = <-wake; !woken {
+			return
 		}
 	}
 }
 
 // next returns the next run. If there is none, it adds the goroutine to those that wait, unless there are enough of them.
-func (d *Dispatcher) next(summoned bool, wake chan struct{}) (run func(), waits bool) {
+func (d *Dispatcher) next(woken bool, wake chan struct{}) (run func(), waits bool) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	if summoned {
-		d.mu.summoned = false
+	if woken {
+		d.mu.waking = false
 	}
 	if len(d.mu.queue) == 0 {
 		if waits = !d.mu.closed && len(d.mu.idle) < mostIdle; waits {
@@ -93,7 +94,7 @@ func (d *Dispatcher) next(summoned bool, wake chan struct{}) (run func(), waits 
 		d.mu.queue, d.mu.taken = slices.Delete(d.mu.queue, 0, d.mu.taken), 0
 	}
 	if len(d.mu.queue) > 0 {
-		d.summon()
+		d.wakeOne()
 	}
 	return run, false
 }

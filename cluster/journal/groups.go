@@ -43,7 +43,7 @@ type group struct {
 	named   atomic.Uint64         // see NamedUpTo
 	erased  atomic.Uint64         // see ErasedUpTo
 	changed atomic.Uint64         // see Feed.Changed
-	newest  atomic.Pointer[id.ID] // highest id of a conversation; nil until one is created
+	newest  atomic.Pointer[id.ID] // highest id of a conversation; nil from the start and from setReplica until one is created
 }
 
 // logState is the state of a shard's log. Its slices are only appended to or replaced, because a reader may still be using an

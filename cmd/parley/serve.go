@@ -41,7 +41,9 @@ func (c *serveCmd) Run(ctx context.Context, s streams) error {
 	if err != nil {
 		return err
 	}
-	heap.KeepHeadroom()
+	if environ()["GOGC"] == "" {
+		heap.KeepHeadroom()
+	}
 	conf := loaded.Config
 	if err := c.mayStart(conf.Data); err != nil {
 		return err

@@ -2,11 +2,9 @@
 package heap
 
 import (
-	"os"
 	"runtime"
 	"runtime/debug"
 	"runtime/metrics"
-	"sync"
 )
 
 // headroom is the least growth of the heap between two collections. By default the heap may only double, so a busy node with a small
@@ -16,18 +14,9 @@ const headroom = 128 << 20
 // defaultMinimum is the heap size below which the runtime does not collect at 100 percent. It scales with the percentage.
 const defaultMinimum = 4 << 20
 
-var once sync.Once
-
-// KeepHeadroom lets the heap grow by at least 128 MB between collections, for the rest of the process. It does nothing if GOGC is set.
-// GOMEMLIMIT applies in any case.
+// KeepHeadroom lets the heap grow by at least 128 MB between collections, for the rest of the process. It sets the collector's percentage
+// for the present size of the heap, and runs again after each collection. GOMEMLIMIT still applies. It must be called only once.
 func KeepHeadroom() {
-	if os.Getenv("GOGC") == "" {
-		once.Do(adjust)
-	}
-}
-
-// adjust sets the percentage for the present size of the heap, and runs again after the next collection.
-func adjust() {
 	sizes := []metrics.Sample{{Name: "/gc/heap/live:bytes"}, {Name: "/gc/scan/stack:bytes"}, {Name: "/gc/scan/globals:bytes"}}
 	metrics.Read(sizes)
 	var base uint64
@@ -35,7 +24,7 @@ func adjust() {
 		base += s.Value.Uint64()
 	}
 	debug.SetGCPercent(percent(base))
-	runtime.AddCleanup(new(*byte), func(struct{}) { adjust() }, struct{}{}) // with a pointer, the object shares its block with no other
+	runtime.AddCleanup(new(*byte), func(struct{}) { KeepHeadroom() }, struct{}{}) // with a pointer, the object shares its block with no other
 }
 
 // percent returns the growth in percent of base, which is the live heap with stacks and global variables.

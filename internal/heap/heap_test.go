@@ -9,7 +9,6 @@ import (
 
 // TestHeadroom keeps heaps of several sizes alive, and reads how far the runtime lets each of them grow.
 func TestHeadroom(t *testing.T) {
-	t.Setenv("GOGC", "")
 	KeepHeadroom()
 	for _, c := range []struct{ live, growth uint64 }{{20 << 20, headroom}, {400 << 20, 400 << 20}, {60 << 20, headroom}, {0, headroom}} {
 		kept := make([]byte, c.live)
