@@ -112,11 +112,11 @@ func (c Crowd) run(ctx context.Context, all *counters) (*CrowdReport, error) {
 			return err
 		})
 	}
+	if err == nil && c.Inbox != "" && c.Storm { // the storm is short, so it ends before the search index begins
+		err = awaitIdle(ctx, c.PID, c.Connections, 0, c.Progress)
+	}
 	if err != nil {
 		return nil, err
-	}
-	if c.Inbox != "" {
-		awaitCalm(ctx, c.PID, c.Connections, c.Progress)
 	}
 	if c.Storm {
 		c.Profiles.Start(ctx, time.Second+time.Duration(c.Connections)*time.Millisecond) // its length must be known beforehand

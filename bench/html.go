@@ -1,6 +1,7 @@
 package bench
 
 import (
+	"cmp"
 	_ "embed"
 	"encoding/json"
 	"fmt"
@@ -8,6 +9,7 @@ import (
 	"io"
 	"maps"
 	"math"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -23,9 +25,16 @@ type page struct {
 	Scenario  string
 	Heading   string // the first line of the summary, which is too long for it
 	Summary   string
+	Charts    []chart
 	Latencies []latencyRow
 	Series    []series
 	Figures   [][2]string
+	numbers   []figure
+}
+
+type figure struct {
+	name  string
+	value float64
 }
 
 type latencyRow struct {
@@ -38,6 +47,24 @@ type bar struct {
 	Percent     float64 // of the width
 }
 
+// chart is a group of figures with one linear scale.
+type chart struct {
+	Title string
+	Bars  []bar
+}
+
+// charted are the figures that are shown as charts. The group in a name labels the bar.
+var charted = []struct {
+	title, unit string
+	names       *regexp.Regexp
+}{
+	{"Against the reference relay", "×", regexp.MustCompile(`^(\w+)_of_floor$`)},
+	{"Messages a second", "", regexp.MustCompile(`^servers\.(.+)\.rate_per_s$`)},
+	{"CPU time for each message", "µs", regexp.MustCompile(`^servers\.(.+)\.server_cpu_us_per_message$`)},
+	{"What uses the CPU", "%", regexp.MustCompile(`^cpu_shares\.(.+)\.percent$`)},
+	{"Memory for each", "bytes", regexp.MustCompile(`^per_(\w+\.\w+)_bytes$`)},
+}
+
 type series struct {
 	Name   string
 	Points string // of a polyline in a box of 100 by 100
@@ -45,8 +72,8 @@ type series struct {
 	Count  int
 }
 
-// WriteHTML writes a report as a page that needs no other file. The page follows from the report's JSON: quantiles are bars, lists of numbers
-// are lines, and all else is a table.
+// WriteHTML writes a report as a page that needs no other file. The page follows from the report's JSON: quantiles and the charted figures
+// are bars, lists of numbers are lines, and all else is a table.
 func WriteHTML(w io.Writer, report interface{ Write(io.Writer) }) error {
 	data, err := json.Marshal(report)
 	if err != nil {
@@ -61,6 +88,7 @@ func WriteHTML(w io.Writer, report interface{ Write(io.Writer) }) error {
 	p := &page{Scenario: fmt.Sprint(fields["scenario"])}
 	p.Heading, p.Summary, _ = strings.Cut(summary.String(), "\n")
 	p.add("", fields)
+	p.addCharts()
 	return reportPage.Execute(w, p)
 }
 
@@ -81,7 +109,7 @@ func (p *page) add(name string, value any) {
 		}
 		for i, item := range v {
 			object, _ := item.(map[string]any)
-			if own, named := object["name"].(string); named {
+			if own, named := cmp.Or(object["name"], object["of"]).(string); named {
 				p.add(below(own), item)
 			} else {
 				p.add(below(strconv.Itoa(i)), item)
@@ -89,8 +117,32 @@ func (p *page) add(name string, value any) {
 		}
 	case float64:
 		p.Figures = append(p.Figures, [2]string{name, number(v)})
+		p.numbers = append(p.numbers, figure{name, v})
 	default:
 		p.Figures = append(p.Figures, [2]string{name, fmt.Sprint(v)})
+	}
+}
+
+// addCharts adds the charts for which the report has figures.
+func (p *page) addCharts() {
+	for _, c := range charted {
+		var bars []bar
+		most := 0.0
+		for _, f := range p.numbers {
+			if m := c.names.FindStringSubmatch(f.name); m != nil && f.value > 0 {
+				label := strings.NewReplacer("_", " ", ".", ": ").Replace(m[1])
+				if strings.HasPrefix(f.name, "servers.") { // a name, which may have a version
+					label = m[1]
+				}
+				bars, most = append(bars, bar{label, number(f.value) + " " + c.unit, f.value}), max(most, f.value)
+			}
+		}
+		for i := range bars {
+			bars[i].Percent *= 100 / most
+		}
+		if len(bars) > 0 {
+			p.Charts = append(p.Charts, chart{c.title, bars})
+		}
 	}
 }
 

@@ -2,6 +2,7 @@ package bench
 
 import (
 	"context"
+	"fmt"
 	"time"
 
 	"parley/client"
@@ -31,7 +32,7 @@ func (c Chats) open(ctx context.Context, rep *Report) error {
 			}
 		}
 		if err == nil {
-			awaitCalm(ctx, c.PID, c.Open, c.Progress)
+			err = awaitIdle(ctx, c.PID, c.Open, searchedAfter, c.Progress)
 		}
 		return err
 	})
@@ -39,24 +40,28 @@ func (c Chats) open(ctx context.Context, rep *Report) error {
 }
 
 const (
-	// calmFrom is the number of conversations from which their indexing is waited for.
-	calmFrom = 5000
-	// calmFor is longer than the indexes gather changes, and than the search index rests between two batches.
-	calmFor = 11 * time.Second
-	// calmPercent is the share of a core below which a server counts as idle.
-	calmPercent = 10
-	calmTries   = 12
+	// manyConversations is the number of new conversations from which their indexing is waited for.
+	manyConversations = 5000
+	// searchedAfter is the time after its last message at which the search index has begun to write an open conversation.
+	searchedAfter = 75 * time.Second
+	// A server is idle if it uses less than idlePercent of a core over idleFor. That is longer than the indexes gather changes, and than
+	// the search index rests between two batches.
+	idlePercent = 10
+	idleFor     = 11 * time.Second
+	idleWithin  = 5 * time.Minute
 )
 
-// awaitCalm waits until a server has indexed so many new conversations, because that work would count for the measurement that follows.
-// It returns at once if the process is unknown.
-func awaitCalm(ctx context.Context, pid, conversations int, progress func(stage string, done, of int)) {
-	if pid == 0 || conversations < calmFrom {
-		return
+// awaitIdle waits until a server is idle after it got new conversations, but at least for the given time. It returns at once if they are
+// few, or if the process is unknown.
+func awaitIdle(ctx context.Context, pid, conversations int, least time.Duration, progress func(stage string, done, of int)) error {
+	if pid == 0 || conversations < manyConversations {
+		return nil
 	}
-	for range calmTries {
-		if idleCPU(ctx, []int{pid}, calmFor, "waiting for the indexes", progress) < calmPercent {
-			return
+	for waited := idleFor; waited < idleWithin; waited += idleFor {
+		used := idleCPU(ctx, []int{pid}, idleFor, "waiting for the indexes", progress)
+		if ctx.Err() != nil || used < idlePercent && waited >= least {
+			return ctx.Err()
 		}
 	}
+	return fmt.Errorf("the server is still busy %v after the last conversation has begun: use fewer conversations, or a faster machine", idleWithin)
 }

@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"os/exec"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -37,6 +38,31 @@ func TestARemoteServerThatStopsEndsTheRun(t *testing.T) {
 		_, err := run.Run(ctx)
 		return err
 	}), "has stopped during the run")
+}
+
+// No server keeps this schedule, so the last messages were due nearly the whole run ago, however fast each is answered.
+func TestChatsCountFromWhenAMessageWasDue(t *testing.T) {
+	t.Parallel()
+	url, _ := serveRelay(t, "")
+	run := someChats(t, url)
+	run.Corpus = []Dialogue{{Turns: slices.Repeat([]Turn{{By: "customer", Text: "Hello"}}, 200)}}
+	run.Rate, run.Pace = 1e6, 0
+	var first Message
+	var longest, whole time.Duration
+	stop := make(chan struct{})
+	left := 150
+	run.Stop, run.Watch = stop, func(m Message) {
+		if left == 150 {
+			first = m
+		}
+		if left--; left == 0 {
+			longest, whole = m.Acked.Sub(m.Sent), m.Acked.Sub(first.Acked)
+			close(stop)
+		}
+	}
+	if _, err := run.Run(t.Context()); err != nil || whole == 0 || longest < whole-time.Millisecond {
+		t.Errorf("the last message took %v, and all of them %v: %v", longest, whole, err)
+	}
 }
 
 func TestAChildThatStopsEndsTheRun(t *testing.T) {

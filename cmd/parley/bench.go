@@ -65,7 +65,7 @@ func (c *reportFlags) prepare(temporary bool) error {
 	if !temporary {
 		return nil
 	}
-	return enoughSpace(probe.FreeBytes)
+	return enoughSpace(probe.FreeBytes, os.TempDir(), 0)
 }
 
 // profilesOf returns nil without --profile.

@@ -70,16 +70,16 @@ func (c *child) stop() {
 // spareSpace is what a short run writes at most.
 const spareSpace = 256 * config.MiB
 
-// enoughSpace returns an error if a temporary server would refuse commands soon, because its disk is full.
-func enoughSpace(freeBytes func(dir string) (uint64, error)) error {
+// enoughSpace returns an error if a server in dir would refuse commands soon after it has written so many bytes, because its disk is full.
+func enoughSpace(freeBytes func(dir string) (uint64, error), dir string, written uint64) error {
 	loaded, err := loadConfig("", config.Flags{})
 	if err != nil {
 		return err
 	}
-	free, err := freeBytes(os.TempDir())
-	if need := uint64(loaded.Config.Limits.DiskReserve + spareSpace); err == nil && free < need {
-		return fmt.Errorf("bench: the disk of %s is full: %d MiB are free, and a temporary server needs %d MiB. Free some space, or name a folder on another disk with TMPDIR",
-			os.TempDir(), free>>20, need>>20)
+	free, err := freeBytes(dir)
+	if need := uint64(loaded.Config.Limits.DiskReserve+spareSpace) + written; err == nil && free < need {
+		return fmt.Errorf("bench: the disk of %s is full: %d MiB are free, and the server needs %d MiB. Free some space, or name a folder on another disk (TMPDIR, if it is temporary)",
+			dir, free>>20, need>>20)
 	}
 	return nil
 }

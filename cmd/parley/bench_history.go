@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"os"
 	"path/filepath"
 	"time"
 
@@ -17,6 +18,7 @@ import (
 	"parley/demo"
 	"parley/engine/event"
 	"parley/engine/id"
+	"parley/ops/probe"
 )
 
 type benchHistoryCmd struct {
@@ -38,7 +40,7 @@ func (c *benchHistoryCmd) Run(ctx context.Context, s streams) (err error) {
 	if c.Quick {
 		c.Conversations, c.Queries = min(c.Conversations, 2000), min(c.Queries, 20)
 	}
-	if err := c.prepare(c.Data == ""); err != nil {
+	if err := c.prepare(false); err != nil {
 		return err
 	}
 	corpus, err := bench.Corpus(c.Corpus)
@@ -50,6 +52,9 @@ func (c *benchHistoryCmd) Run(ctx context.Context, s streams) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, remove()) }()
+	if err := c.checkSpace(dir); err != nil {
+		return err
+	}
 	run := bench.History{Conversations: c.Conversations, Corpus: corpus, Until: wallClock(), Span: pastSpan, Queries: c.Queries, Commit: benchCommit(),
 		Settings: bench.Settings{Corpus: c.Corpus, Profile: c.Profile}, Progress: bench.ProgressOn(s.Err)}
 	var report historyReport
@@ -208,6 +213,20 @@ func serveHistory(ctx context.Context, s streams, dir string, seed bool, run ben
 	err = use(n, run)
 	start.List = time.Since(began).Seconds()
 	return start, err
+}
+
+// pastBytes is the room that a recorded conversation takes on the disk, with its indexes.
+const pastBytes = 3500
+
+// checkSpace returns an error if the conversations do not fit on the disk of dir.
+func (c *benchHistoryCmd) checkSpace(dir string) error {
+	if c.Again {
+		return enoughSpace(probe.FreeBytes, dir, 0)
+	}
+	if err := os.MkdirAll(dir, 0o700); err != nil {
+		return fmt.Errorf("bench history: %w", err)
+	}
+	return enoughSpace(probe.FreeBytes, dir, uint64(c.Conversations)*pastBytes)
 }
 
 // pastInFlight bounds the conversations that are being written.
