@@ -4,7 +4,9 @@ import (
 	"context"
 	"crypto/rand"
 	"encoding/hex"
+	"errors"
 	"fmt"
+	"time"
 
 	"parley/client"
 )
@@ -18,6 +20,7 @@ type Fixture struct {
 	Tokens             []string // one per agent
 
 	queues, inboxes []string
+	limit           int // of each agent
 }
 
 func newID(prefix string) string {
@@ -28,8 +31,11 @@ func newID(prefix string) string {
 }
 
 // Prepare creates a fixture through the public API, as an administrator would. limit is the number of conversations that an
-// agent may hold.
+// agent may hold; the limit of the centre is raised to it.
 func Prepare(ctx context.Context, base, admin string, agents, limit int, progress func(done, of int)) (Fixture, error) {
+	if _, err := allow(ctx, base, admin, limit); err != nil {
+		return Fixture{}, err
+	}
 	s, err := newFixture(ctx, base, admin, limit, 1, false)
 	for i := 0; i < agents && err == nil; i++ {
 		var token string
@@ -40,6 +46,43 @@ func Prepare(ctx context.Context, base, admin string, agents, limit int, progres
 	return s, err
 }
 
+// ErrNotRestored means that a run has left a centre's limit raised.
+var ErrNotRestored = errors.New("the centre's limit of conversations for each agent was not set back")
+
+// allow raises the centre's limit of conversations for each agent, if it is lower. undo sets it back, also after ctx has ended.
+func allow(ctx context.Context, base, admin string, limit int) (undo func() error, err error) {
+	old, err := changeLimit(ctx, base, admin, func(was int) int {
+		if max(was, 1) >= limit {
+			return was
+		}
+		return max(limit, PerAgent) // not below the default
+	})
+	return func() error {
+		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), 5*time.Second)
+		defer cancel()
+		if _, err := changeLimit(ctx, base, admin, func(int) int { return old }); err != nil {
+			return fmt.Errorf("%w. It was %d, where 0 is the default: %w", ErrNotRestored, old, err)
+		}
+		return nil
+	}, err
+}
+
+// changeLimit changes the centre's limit and none of its other settings. It returns the old limit; 0 is the default.
+func changeLimit(ctx context.Context, base, admin string, change func(was int) int) (was int, err error) {
+	config := struct{ Settings map[string]any }{map[string]any{}}
+	if err := client.REST(ctx, base, admin, "config", map[string]any{}, &config); err != nil {
+		return 0, err
+	}
+	stored, _ := config.Settings["limit"].(float64)
+	was = int(stored)
+	limit := change(was)
+	if limit == was {
+		return was, nil
+	}
+	config.Settings["limit"] = limit
+	return was, client.REST(ctx, base, admin, "put_settings", config.Settings, nil)
+}
+
 // newFixture creates a fixture without agents, with so many queues in one pool and an inbox for each. With rating, customers are asked for one at
 // the end.
 func newFixture(ctx context.Context, base, admin string, limit, queues int, rating bool) (s Fixture, err error) {
@@ -48,9 +91,8 @@ func newFixture(ctx context.Context, base, admin string, limit, queues int, rati
 			err = client.REST(ctx, base, admin, cmd, body, nil)
 		}
 	}
-	s.Pool = newID("pol")
+	s.Pool, s.limit = newID("pol"), limit
 	name := "Bench " + s.Pool[len(s.Pool)-6:] // a centre refuses two queues with one name
-	put("put_settings", map[string]any{"name": "Bench", "limit": limit})
 	put("put_pool", map[string]any{"id": s.Pool, "name": name})
 	for i := range queues {
 		queue, inbox, name := newID("que"), newID("inb"), fmt.Sprint(name, " ", i+1)
@@ -65,7 +107,7 @@ func newFixture(ctx context.Context, base, admin string, limit, queues int, rati
 // enrol creates a member of one of the fixture's queues, of each in turn, and returns a session token.
 func (f Fixture) enrol(ctx context.Context, base, admin, role string, number int) (string, error) {
 	agent := newID("agt")
-	body := map[string]any{"id": agent, "name": fmt.Sprintf("Seat %d", number), "login": agent, "role": role, "limit": -1,
+	body := map[string]any{"id": agent, "name": fmt.Sprintf("Seat %d", number), "login": agent, "role": role, "limit": f.limit,
 		"queues": []map[string]any{{"queue": f.queues[(number-1)%len(f.queues)]}}}
 	if err := client.REST(ctx, base, admin, "put_agent", body, nil); err != nil {
 		return "", err

@@ -4,6 +4,7 @@ package bench
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"math/rand/v2"
 	"os"
@@ -24,6 +25,7 @@ type Chats struct {
 	Others        []string      // gateways of the other nodes of a cluster; agents use the first of them first
 	Token         string        // of an administrator
 	Relay         bool          // the server is the reference relay, which has no accounts and no invitations
+	Borrowed      bool          // the server is used afterwards, so its settings are restored
 	PID           int           // of the server, for CPU and memory; 0 = unknown
 	Ops           []string      // address of its operations port, for memory and log entries; none = unknown
 	Conversations int           // at the same time
@@ -127,12 +129,21 @@ func (c Chats) run(ctx context.Context, all *counters) (rep *Report, err error) 
 			return nil, err
 		}
 	}
+	agents, limit, supervisors, _ := c.staff()
+	if !c.Relay {
+		undo, failed := allow(ctx, c.URL, c.Token, limit)
+		if failed != nil {
+			return nil, failed
+		}
+		if c.Borrowed {
+			defer func() { err = errors.Join(err, undo()) }()
+		}
+	}
 	registry := newRegistry(all, c)
 	stage, err := c.prepare(ctx)
 	if err != nil {
 		return nil, err
 	}
-	agents, _, supervisors, _ := c.staff()
 	rep.Agents = agents
 	before, _ := c.usage()
 	defer registry.closeAgents()

@@ -40,8 +40,9 @@ func StartChild(name string, process *exec.Cmd) (*Child, error) {
 }
 
 // UntilHangUp returns a context that also ends when the terminal is closed, so that servers are stopped and their folders removed. Under nohup it
-// does not.
+// does not. For the same reason, a closed pipe does not end the process.
 func UntilHangUp(parent context.Context) context.Context {
+	signal.Notify(make(chan os.Signal, 1), syscall.SIGPIPE) // servers would inherit signal.Ignore
 	if signal.Ignored(syscall.SIGHUP) {
 		return parent
 	}
@@ -92,6 +93,9 @@ func (c *Child) During(ctx context.Context, measure func(context.Context) error)
 	}
 	select {
 	case <-c.exited:
+		if c.process.ProcessState.Success() {
+			return fmt.Errorf("%s has stopped during the run because it was told to, so there are no figures", c.name)
+		}
 		return fmt.Errorf("%s has stopped during the run (%v), so there are no figures. If it has left no message, the system may have ended it for lack of memory",
 			c.name, c.process.ProcessState)
 	case <-time.After(100 * time.Millisecond): // its connections end a moment before the process does
@@ -102,11 +106,11 @@ func (c *Child) During(ctx context.Context, measure func(context.Context) error)
 // Kill ends the process at once.
 func (c *Child) Kill() { _ = c.process.Process.Kill() }
 
-// Stop interrupts the process and waits for its end. After a minute it is killed.
+// Stop interrupts the process and waits for its end. After 10 s it is killed.
 func (c *Child) Stop() {
 	if c.process.Process.Signal(os.Interrupt) != nil {
 		c.Kill()
 	}
-	defer time.AfterFunc(time.Minute, c.Kill).Stop()
+	defer time.AfterFunc(10*time.Second, c.Kill).Stop()
 	<-c.exited
 }

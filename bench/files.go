@@ -3,6 +3,7 @@ package bench
 import (
 	"bytes"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -12,10 +13,14 @@ import (
 // ReportFiles names the files of a report. An empty name means none, and the JSON file "-" is standard output.
 type ReportFiles struct{ JSON, HTML string }
 
-// Check returns an error if the folder of a file is missing, which would waste a run.
+// Check returns an error if a file is a folder or its folder is missing, which would waste a run.
 func (f ReportFiles) Check() error {
 	for _, file := range []string{f.JSON, f.HTML} {
-		if _, err := os.Stat(filepath.Dir(file)); err != nil {
+		_, err := os.Stat(filepath.Dir(file) + string(filepath.Separator)) // with the separator, it must be a folder
+		if info, missing := os.Stat(file); missing == nil && info.IsDir() {
+			err = errors.New("it is a folder")
+		}
+		if err != nil {
 			return fmt.Errorf("the report cannot be written to %s: %w", file, err)
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"net"
 	"net/url"
+	"strings"
 	"time"
 
 	"parley/client"
@@ -32,7 +33,7 @@ func (r Remote) Check(ctx context.Context) error {
 	case errors.As(err, &transport):
 		return fmt.Errorf("no server answers at %s (%w). Start it, or leave out --url to measure a temporary one", r.URL, transport.Err)
 	case !errors.As(err, &refusal):
-		return fmt.Errorf("what answers at %s is not parley (%.100s). Give the address that browsers use, not that of the metrics", r.URL, err)
+		return fmt.Errorf("what answers at %s is not parley (%.100s). Give the address that browsers use, not that of the metrics", r.URL, strings.TrimSpace(err.Error()))
 	case refusal.Code == protocol.NotSignedIn:
 		return fmt.Errorf("the server at %s does not accept the token: it is wrong or has expired. Give the session token of an administrator with --token", r.URL)
 	case refusal.Code == protocol.Forbidden:
@@ -91,6 +92,9 @@ func explain(ctx context.Context, err error) error {
 	var refusal *client.Error
 	if errors.Is(context.Cause(ctx), errDiskFull) || errors.As(err, &refusal) && refusal.Code == protocol.DiskFull {
 		return errDiskFull
+	}
+	if errors.Is(err, context.DeadlineExceeded) && ctx.Err() == nil {
+		return fmt.Errorf("the server does not answer in time, so there are no figures. Check that it is not suspended, or use fewer conversations: %w", err)
 	}
 	return err
 }

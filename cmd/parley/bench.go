@@ -27,13 +27,29 @@ type benchCmd struct {
 
 	Floor benchFloorCmd `cmd:"" hidden:"" help:"Run the reference relay."`
 	Hold  benchHoldCmd  `cmd:"" hidden:"" help:"Keep customers connected, for the scenario idle."`
+
+	ended <-chan struct{} // closed by a signal; nil for other commands
 }
 
 // AfterApply has all scenarios end in order when their terminal is closed, and keeps their HTTP connections open.
-func (*benchCmd) AfterApply(ctx context.Context, parsed *kong.Context) error {
+func (c *benchCmd) AfterApply(ctx context.Context, parsed *kong.Context) error {
 	http.DefaultTransport.(*http.Transport).MaxIdleConnsPerHost = bench.AtOnce
-	parsed.BindTo(bench.UntilHangUp(ctx), (*context.Context)(nil))
+	ctx = bench.UntilHangUp(ctx)
+	c.ended = ctx.Done()
+	parsed.BindTo(ctx, (*context.Context)(nil))
 	return nil
+}
+
+// explain replaces the error of a scenario that a signal has ended, because it names only the step that was under way.
+func (c *benchCmd) explain(err error) error {
+	select {
+	case <-c.ended:
+		if err != nil && !errors.Is(err, bench.ErrNotRestored) {
+			return errors.New("bench: interrupted, so there are no figures")
+		}
+	default:
+	}
+	return err
 }
 
 // benchCommit returns the commit of a report.

@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"net/http"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -63,6 +64,7 @@ func startSelf(s streams, name string, env, args []string) (*child, error) {
 }
 
 func (c *child) stop() {
+	http.DefaultClient.CloseIdleConnections() // a server that stops waits 5 s for those that were never used
 	c.Stop()
 	_ = c.remove()
 }

@@ -128,7 +128,7 @@ type benchChatsCmd struct {
 	Lines int     `help:"Messages of each dialogue. Default: as many as it has." placeholder:"N"`
 	Rate  float64 `help:"Messages a second of all conversations together, by a schedule. Default: each is sent when the last one has arrived." placeholder:"N"`
 	Open  int     `help:"Further conversations that are open meanwhile. They wait in a queue without agents." placeholder:"N"`
-	URL   string  `help:"Server to measure. Default: start one with a temporary data folder." placeholder:"URL"`
+	URL   string  `help:"Server to measure, not one in production: the queue, inbox, agents and conversations of the run stay there. Default: start one with a temporary data folder." placeholder:"URL"`
 	Token string  `help:"Session token of an administrator of that server." env:"PARLEY_TOKEN"`
 }
 
@@ -165,7 +165,7 @@ func (c *benchChatsCmd) Run(ctx context.Context, s streams) error {
 	if run.Rate, run.Open = c.Rate, c.Open; c.URL == "" {
 		return c.run(ctx, s, run, c.floor(true), c.measureNew)
 	}
-	run.URL, run.Token = strings.TrimSuffix(c.URL, "/"), c.Token
+	run.URL, run.Token, run.Borrowed = strings.TrimSuffix(c.URL, "/"), c.Token, true
 	server := bench.Remote{URL: run.URL, Token: run.Token}
 	if err := server.Check(ctx); err != nil {
 		return fmt.Errorf("bench chats: %w", err)

@@ -76,7 +76,7 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) (err erro
 	if err != nil {
 		return usageError{err}
 	}
-	return chosen.Run()
+	return c.Bench.explain(chosen.Run())
 }
 
 // expandHome replaces ~ with the home folder where no shell did: after --data=, and in the command line of a service
