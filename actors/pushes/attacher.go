@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"parley/actors"
-	"parley/cluster/pace"
 	"parley/engine/entity"
+	"parley/internal/pace"
 )
 
 // attacher is the only goroutine that attaches follows to leaders and detaches them.

@@ -4,8 +4,8 @@ import (
 	"time"
 
 	"parley/cluster/link"
-	"parley/cluster/pace"
 	"parley/engine/id"
+	"parley/internal/pace"
 )
 
 // Each node reports its reachability to its peers once in calmEvery, and once in alertEvery while a path is in doubt. The limits

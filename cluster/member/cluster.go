@@ -13,8 +13,8 @@ import (
 
 	"github.com/hashicorp/memberlist"
 
-	"parley/cluster/pace"
 	"parley/engine/id"
+	"parley/internal/pace"
 )
 
 // Intervals at which a node tries to reach lost nodes, and all seeds. memberlist itself never tries to reach a node again that

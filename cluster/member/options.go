@@ -8,8 +8,8 @@ import (
 
 	"github.com/hashicorp/memberlist"
 
-	"parley/cluster/pace"
 	"parley/engine/id"
+	"parley/internal/pace"
 )
 
 // KeyLength is the length of the gossip key in bytes: AES-256.

@@ -4,7 +4,7 @@ import (
 	"context"
 	"time"
 
-	"parley/cluster/pace"
+	"parley/internal/pace"
 )
 
 // clock sends the ticks and the pulses of a host.

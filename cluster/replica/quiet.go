@@ -8,8 +8,8 @@ import (
 	pb "go.etcd.io/raft/v3/raftpb"
 	"go.etcd.io/raft/v3/tracker"
 
-	"parley/cluster/pace"
 	"parley/engine/id"
+	"parley/internal/pace"
 )
 
 // A group without work is quiet: raft gets no ticks, and an entry in the pulses between its nodes replaces the heartbeats and

@@ -10,10 +10,10 @@ import (
 	"parley/cluster/feed"
 	"parley/cluster/journal"
 	"parley/cluster/member"
-	"parley/cluster/pace"
 	"parley/cluster/placement"
 	"parley/cluster/replica"
 	"parley/engine/id"
+	"parley/internal/pace"
 )
 
 // Host moves shards. It is implemented by replica.Host.

@@ -7,9 +7,9 @@ import (
 	"time"
 
 	"parley/cluster/member"
-	"parley/cluster/pace"
 	"parley/cluster/placement"
 	"parley/engine/id"
+	"parley/internal/pace"
 )
 
 // Steward moves the shards that this node leads. It determines its state again in each step, so nothing is lost when it is

@@ -7,8 +7,8 @@ import (
 
 	"parley/cluster/link"
 	"parley/cluster/member"
-	"parley/cluster/pace"
 	"parley/engine/id"
+	"parley/internal/pace"
 )
 
 // refusedLook is how often a node without any leader checks whether it is refused permanently.

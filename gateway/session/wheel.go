@@ -4,7 +4,7 @@ import (
 	"sync"
 	"time"
 
-	"parley/cluster/pace"
+	"parley/internal/pace"
 )
 
 // A turn of the wheel takes spokes × spoke, which is longer than every delay in use.

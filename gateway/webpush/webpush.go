@@ -12,9 +12,9 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
-	"parley/cluster/pace"
 	"parley/engine/id"
 	"parley/gateway/backend"
+	"parley/internal/pace"
 )
 
 // lookEvery is how often the notifier reads which agents have subscriptions. A new subscription takes effect within this time.

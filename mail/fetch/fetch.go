@@ -19,11 +19,11 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"parley/actors"
-	"parley/cluster/pace"
 	"parley/engine/centre"
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/mbx"
+	"parley/internal/pace"
 	"parley/mail/receive"
 )
 

@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	"parley/cluster/pace"
+	"parley/internal/pace"
 )
 
 func TestNext(t *testing.T) {
