@@ -20,7 +20,8 @@ type Fixture struct {
 	Tokens             []string // one per agent
 
 	queues, inboxes []string
-	limit           int // of each agent
+	limit           int          // of each agent
+	restore         func() error // sets the centre's limit back; nil if nothing was created
 }
 
 func newID(prefix string) string {
@@ -33,9 +34,6 @@ func newID(prefix string) string {
 // Prepare creates a fixture through the public API, as an administrator would. limit is the number of conversations that an
 // agent may hold; the limit of the centre is raised to it.
 func Prepare(ctx context.Context, base, admin string, agents, limit int, progress func(done, of int)) (Fixture, error) {
-	if _, err := allow(ctx, base, admin, limit); err != nil {
-		return Fixture{}, err
-	}
 	s, err := newFixture(ctx, base, admin, limit, 1, false)
 	for i := 0; i < agents && err == nil; i++ {
 		var token string
@@ -90,6 +88,9 @@ func newFixture(ctx context.Context, base, admin string, limit, queues int, rati
 		if err == nil {
 			err = client.REST(ctx, base, admin, cmd, body, nil)
 		}
+	}
+	if s.restore, err = allow(ctx, base, admin, limit); err != nil {
+		return Fixture{}, err
 	}
 	s.Pool, s.limit = newID("pol"), limit
 	name := "Bench " + s.Pool[len(s.Pool)-6:] // a centre refuses two queues with one name

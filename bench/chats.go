@@ -129,21 +129,15 @@ func (c Chats) run(ctx context.Context, all *counters) (rep *Report, err error) 
 			return nil, err
 		}
 	}
-	agents, limit, supervisors, _ := c.staff()
-	if !c.Relay {
-		undo, failed := allow(ctx, c.URL, c.Token, limit)
-		if failed != nil {
-			return nil, failed
-		}
-		if c.Borrowed {
-			defer func() { err = errors.Join(err, undo()) }()
-		}
-	}
 	registry := newRegistry(all, c)
 	stage, err := c.prepare(ctx)
+	if c.Borrowed && stage.restore != nil {
+		defer func() { err = errors.Join(err, stage.restore()) }()
+	}
 	if err != nil {
 		return nil, err
 	}
+	agents, _, supervisors, _ := c.staff()
 	rep.Agents = agents
 	before, _ := c.usage()
 	defer registry.closeAgents()
