@@ -29,6 +29,23 @@ func (n *node) clusterVersion() uint32 {
 	return uint32(min(max(1, n.peers.members.Load().Version()), newestVersion))
 }
 
+// versionWithin is how long a node that starts waits to learn the cluster's version.
+const versionWithin = 5 * time.Second
+
+// awaitVersion waits until the cluster's version is known. A new cluster writes it a moment after its shards have opened, and until then the
+// commands of later versions would be refused.
+func (n *node) awaitVersion(ctx context.Context) {
+	ctx, cancel := context.WithTimeout(ctx, versionWithin)
+	defer cancel()
+	for n.peers != nil && n.peers.members.Load().Version() == 0 {
+		select {
+		case <-time.After(10 * time.Millisecond):
+		case <-ctx.Done():
+			return
+		}
+	}
+}
+
 // tooOld ends the process, because it may not be able to read what other nodes write from now on.
 func (p *peers) tooOld(err error) { leave(p.log, err) }
 

@@ -194,7 +194,8 @@ func (n *node) startEngine(ctx context.Context, registry prometheus.Registerer, 
 	if err := n.actors.Ready(opening); err != nil {
 		return errors.Join(fmt.Errorf("open the shards: %w", err), n.stopEngine())
 	}
-	if v := n.clusterVersion(); v < uint32(newestVersion) && n.peers.members.Load().Version() > 0 { // a new cluster has none yet
+	n.awaitVersion(opening)
+	if v := n.clusterVersion(); v < uint32(newestVersion) {
 		n.log.Info("the upgrade is not complete: features of the new release wait for parley cluster raise-version", "cluster_version", v, "newest", newestVersion)
 	}
 	var sweeping context.Context
