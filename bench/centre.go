@@ -21,7 +21,7 @@ type Fixture struct {
 
 	queues, inboxes []string
 	limit           int          // of each agent
-	restore         func() error // sets the centre's limit back; nil if nothing was created
+	restore         func() error // sets the centre's limit back; nil if it was not raised
 }
 
 func newID(prefix string) string {
@@ -47,38 +47,40 @@ func Prepare(ctx context.Context, base, admin string, agents, limit int, progres
 // ErrNotRestored means that a run has left a centre's limit raised.
 var ErrNotRestored = errors.New("the centre's limit of conversations for each agent was not set back")
 
-// allow raises the centre's limit of conversations for each agent, if it is lower. undo sets it back, also after ctx has ended.
+// allow raises the centre's limit of conversations for each agent, if it is lower. undo sets it back, also after ctx has ended. It is nil if
+// no change was sent, and may come with an error, because a change whose answer was lost may have been made.
 func allow(ctx context.Context, base, admin string, limit int) (undo func() error, err error) {
-	old, err := changeLimit(ctx, base, admin, func(was int) int {
+	err = changeLimit(ctx, base, admin, func(was int) int {
 		if max(was, 1) >= limit {
 			return was
 		}
+		undo = func() error {
+			ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), 5*time.Second)
+			defer cancel()
+			if err := changeLimit(ctx, base, admin, func(int) int { return was }); err != nil {
+				return fmt.Errorf("%w. It was %d, where 0 is the default: %w", ErrNotRestored, was, err)
+			}
+			return nil
+		}
 		return max(limit, PerAgent) // not below the default
 	})
-	return func() error {
-		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), 5*time.Second)
-		defer cancel()
-		if _, err := changeLimit(ctx, base, admin, func(int) int { return old }); err != nil {
-			return fmt.Errorf("%w. It was %d, where 0 is the default: %w", ErrNotRestored, old, err)
-		}
-		return nil
-	}, err
+	return undo, err
 }
 
-// changeLimit changes the centre's limit and none of its other settings. It returns the old limit; 0 is the default.
-func changeLimit(ctx context.Context, base, admin string, change func(was int) int) (was int, err error) {
+// changeLimit changes the centre's limit and none of its other settings. 0 stands for the default.
+func changeLimit(ctx context.Context, base, admin string, change func(was int) int) error {
 	config := struct{ Settings map[string]any }{map[string]any{}}
 	if err := client.REST(ctx, base, admin, "config", map[string]any{}, &config); err != nil {
-		return 0, err
+		return err
 	}
 	stored, _ := config.Settings["limit"].(float64)
-	was = int(stored)
+	was := int(stored)
 	limit := change(was)
 	if limit == was {
-		return was, nil
+		return nil
 	}
 	config.Settings["limit"] = limit
-	return was, client.REST(ctx, base, admin, "put_settings", config.Settings, nil)
+	return client.REST(ctx, base, admin, "put_settings", config.Settings, nil)
 }
 
 // newFixture creates a fixture without agents, with so many queues in one pool and an inbox for each. With rating, customers are asked for one at
@@ -90,7 +92,7 @@ func newFixture(ctx context.Context, base, admin string, limit, queues int, rati
 		}
 	}
 	if s.restore, err = allow(ctx, base, admin, limit); err != nil {
-		return Fixture{}, err
+		return s, err
 	}
 	s.Pool, s.limit = newID("pol"), limit
 	name := "Bench " + s.Pool[len(s.Pool)-6:] // a centre refuses two queues with one name

@@ -78,10 +78,22 @@ func (r Remote) During(ctx context.Context, measure func(context.Context) error)
 	}()
 	err = measure(running)
 	cancel()
-	if gone := <-watched; gone != nil || err == nil {
-		return gone
+	gone := <-watched
+	if gone == nil && err != nil {
+		gone = stopped(ctx)
 	}
-	return cmp.Or(stopped(ctx), err)
+	if gone == nil {
+		return err
+	}
+	return instead(gone, err)
+}
+
+// instead returns the cause of err in its place. An err that says which setting to restore is kept.
+func instead(cause, err error) error {
+	if errors.Is(err, ErrNotRestored) {
+		return errors.Join(cause, err)
+	}
+	return cause
 }
 
 // errDiskFull ends a run. Clients would repeat their commands until their patience ends, and the messages would count as lost.
@@ -91,7 +103,7 @@ var errDiskFull = errors.New("the disk of the server is full, so there are no fi
 func explain(ctx context.Context, err error) error {
 	var refusal *client.Error
 	if errors.Is(context.Cause(ctx), errDiskFull) || errors.As(err, &refusal) && refusal.Code == protocol.DiskFull {
-		return errDiskFull
+		return instead(errDiskFull, err)
 	}
 	if errors.Is(err, context.DeadlineExceeded) && ctx.Err() == nil {
 		return fmt.Errorf("the server does not answer in time, so there are no figures. Check that it is not suspended, or use fewer conversations: %w", err)
