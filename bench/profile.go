@@ -179,7 +179,7 @@ var areas = []struct {
 	{"journal", []string{"parley/cluster/journal"}},
 	{"feed consumers", feedFunctions},
 	{"engine", []string{"parley/engine"}},
-	{"hub", []string{"parley/gateway/hub", "parley/gateway/wire"}},
+	{"hub", []string{"parley/gateway/hub", "parley/service/wire"}},
 	{"sessions", []string{"parley/gateway"}},
 	{"actors", []string{"parley/actors", "github.com/asynkron/protoactor-go"}},
 	{"scheduler", []string{"runtime.schedule", "runtime.mcall", "runtime.park_m", "runtime.findRunnable", "runtime.goexit0"}},

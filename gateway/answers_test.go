@@ -8,9 +8,9 @@ import (
 	"time"
 
 	"parley/engine/id"
-	"parley/gateway/command"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
+	"parley/service"
 )
 
 func canned(short, text, scope string) protocol.PutAnswer {
@@ -22,7 +22,7 @@ func canned(short, text, scope string) protocol.PutAnswer {
 }
 
 // shorts lists what a role finds, with a star behind what it may change.
-func (r *rig) shorts(role command.Role, f protocol.FindAnswers) string {
+func (r *rig) shorts(role service.Role, f protocol.FindAnswers) string {
 	r.t.Helper()
 	var all []string
 	for _, a := range must[protocol.AnswersOK](r.t.(*testing.T), r.call(r.as(role), "answers", f)).Answers {
@@ -38,7 +38,7 @@ func (r *rig) shorts(role command.Role, f protocol.FindAnswers) string {
 func TestWhoMayWriteCannedResponses(t *testing.T) {
 	bubble(t, func(t *testing.T) {
 		r := newRig(t)
-		for role, may := range map[command.Role]string{command.Agent: "own", command.Supervisor: "own queue", command.Administrator: "own queue everyone"} {
+		for role, may := range map[service.Role]string{service.Agent: "own", service.Supervisor: "own queue", service.Administrator: "own queue everyone"} {
 			for _, scope := range []string{"own", "queue", "everyone"} {
 				a := r.call(r.as(role), "put_answer", canned(role.String()+"-"+scope, "Hello", scope))
 				if want := strings.Contains(may, scope); want != (a.status == http.StatusOK) || !want && a.code() != protocol.Forbidden {
@@ -46,10 +46,10 @@ func TestWhoMayWriteCannedResponses(t *testing.T) {
 				}
 			}
 		}
-		for role, want := range map[command.Role]string{
-			command.Agent:         "administrator-everyone administrator-queue agent-own* supervisor-queue",
-			command.Supervisor:    "administrator-everyone administrator-queue* supervisor-own* supervisor-queue*",
-			command.Administrator: "administrator-everyone* administrator-own* administrator-queue* supervisor-queue*",
+		for role, want := range map[service.Role]string{
+			service.Agent:         "administrator-everyone administrator-queue agent-own* supervisor-queue",
+			service.Supervisor:    "administrator-everyone administrator-queue* supervisor-own* supervisor-queue*",
+			service.Administrator: "administrator-everyone* administrator-own* administrator-queue* supervisor-queue*",
 		} {
 			if got := r.shorts(role, protocol.FindAnswers{Sort: "short"}); got != want {
 				t.Errorf("%s finds %s", role, got)
@@ -61,7 +61,7 @@ func TestWhoMayWriteCannedResponses(t *testing.T) {
 func TestCannedResponses(t *testing.T) {
 	bubble(t, func(t *testing.T) {
 		r := newRig(t)
-		boss := r.as(command.Administrator)
+		boss := r.as(service.Administrator)
 		hi := must[protocol.OfAnswer](t, r.call(boss, "put_answer", canned("/hi", "Hello {{customer.name|there}}", "own"))).Answer
 		a := r.call(boss, "put_answer", canned("HI", "Hello", "own"))
 		if a.code() != "short_taken" || !strings.Contains(string(a.body), "Another response has the short name HI.") {
@@ -75,7 +75,7 @@ func TestCannedResponses(t *testing.T) {
 		if len(read) != 1 || !slices.Equal(read[0].Actions, moved.Actions) {
 			t.Errorf("the actions: %+v", read)
 		}
-		if got := r.shorts(command.Administrator, protocol.FindAnswers{}); got != "hi*" || now == hi {
+		if got := r.shorts(service.Administrator, protocol.FindAnswers{}); got != "hi*" || now == hi {
 			t.Errorf("after it went from own to everyone: %s", got)
 		}
 		in := protocol.ImportAnswers{AnswerScope: protocol.AnswerScope{Scope: "everyone"}, Answers: []protocol.CannedText{{Short: "hi", Text: "Good day"}, {Short: "bye", Text: "Good bye"}}}
@@ -86,11 +86,11 @@ func TestCannedResponses(t *testing.T) {
 		if len(page.Answers) != 1 || !page.More {
 			t.Fatalf("%+v", page)
 		}
-		if got := r.shorts(command.Agent, protocol.FindAnswers{After: page.Answers[0].Cursor}); got != "hi" {
+		if got := r.shorts(service.Agent, protocol.FindAnswers{After: page.Answers[0].Cursor}); got != "hi" {
 			t.Errorf("the next page: %s", got)
 		}
 		must[protocol.Empty](t, r.call(boss, "delete_answer", protocol.OfAnswer{Answer: now}))
-		if got := r.shorts(command.Agent, protocol.FindAnswers{}); got != "bye" {
+		if got := r.shorts(service.Agent, protocol.FindAnswers{}); got != "bye" {
 			t.Errorf("after it was deleted: %s", got)
 		}
 		for _, b := range []any{protocol.FindAnswers{Limit: 201}, protocol.FindAnswers{Sort: "x"}, protocol.FindAnswers{After: "x"}, protocol.FindAnswers{Query: strings.Repeat("x", 201)}} {
@@ -110,7 +110,7 @@ func TestUsesAreCounted(t *testing.T) {
 		conversation, _ := id.Parse(id.Conversation, c)
 		r.backend.Assign(conversation, gatewaytest.Ana)
 		time.Sleep(time.Second)
-		ana, boss := r.as(command.Agent), r.as(command.Administrator)
+		ana, boss := r.as(service.Agent), r.as(service.Administrator)
 		must[protocol.OfAnswer](t, r.call(ana, "put_answer", canned("a", "Never used", "own")))
 		own := must[protocol.OfAnswer](t, r.call(ana, "put_answer", canned("own", "Hello", "own"))).Answer
 		shared := must[protocol.OfAnswer](t, r.call(boss, "put_answer", canned("shared", "Hello", "everyone"))).Answer
@@ -118,7 +118,7 @@ func TestUsesAreCounted(t *testing.T) {
 			must[protocol.SendOK](t, r.call(ana, "send", protocol.Send{Conv: c, Text: "Hello", Answer: answer}))
 		}
 		time.Sleep(time.Minute)
-		if got := r.shorts(command.Agent, protocol.FindAnswers{}); got != "shared own* a*" {
+		if got := r.shorts(service.Agent, protocol.FindAnswers{}); got != "shared own* a*" {
 			t.Errorf("most used first: %s", got)
 		}
 		history := r.call(visitor(1), "history", protocol.History{Conv: c})

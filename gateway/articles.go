@@ -14,8 +14,8 @@ import (
 	"parley/engine/centre"
 	"parley/engine/id"
 	"parley/engine/msg/art"
-	"parley/gateway/command"
 	"parley/gateway/protocol"
+	"parley/service"
 )
 
 // articlesWithin is how long a page waits for the knowledge base.
@@ -50,9 +50,9 @@ func (g *Gateway) articles(w http.ResponseWriter, r *http.Request) {
 	var one *art.Article
 	var failed *protocol.Error
 	if name := r.PathValue("article"); name != "" {
-		one, failed = command.PublicArticle(ctx, g.options.Backend, i, name)
+		one, failed = service.PublicArticle(ctx, g.options.Backend, i, name)
 	} else {
-		all, failed = command.PublicArticles(ctx, g.options.Backend, i, r.URL.Query().Get("q"))
+		all, failed = service.PublicArticles(ctx, g.options.Backend, i, r.URL.Query().Get("q"))
 	}
 	if failed != nil {
 		http.Error(w, failed.Message, failed.Row().Status)

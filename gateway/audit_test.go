@@ -10,9 +10,9 @@ import (
 
 	"parley/actors"
 	"parley/engine/id"
-	"parley/gateway/command"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
+	"parley/service"
 )
 
 // said is an entry of the audit log in one line.
@@ -32,7 +32,7 @@ func said(e protocol.AuditEntry) string {
 
 func TestAuditSaysWhoChangedWhat(t *testing.T) {
 	withLists(t, func(r *rig) {
-		admin, begin := r.as(command.Administrator), time.Now().UnixMilli()
+		admin, begin := r.as(service.Administrator), time.Now().UnixMilli()
 		audit := func(q protocol.Audit) (all []string, last protocol.AuditOK) {
 			t.Helper()
 			if q.Since == 0 {
@@ -110,15 +110,15 @@ func TestAuditHasDeeds(t *testing.T) {
 		c := r.backend.Begin(id.ID{15: 7}, "Cy", "Hello")
 		r.backend.Assign(c, gatewaytest.Ana)
 		conv := id.Format(id.Conversation, c)
-		must[protocol.Empty](t, r.call(r.as(command.Supervisor), "exported", protocol.Exported{File: "volume.csv"}))
-		if a := r.call(r.as(command.Supervisor), "assign", protocol.Assign{Conv: conv, Agent: id.Format(id.Agent, gatewaytest.Sofia)}); a.status != 200 {
+		must[protocol.Empty](t, r.call(r.as(service.Supervisor), "exported", protocol.Exported{File: "volume.csv"}))
+		if a := r.call(r.as(service.Supervisor), "assign", protocol.Assign{Conv: conv, Agent: id.Format(id.Agent, gatewaytest.Sofia)}); a.status != 200 {
 			t.Fatalf("take over: %s", a.body)
 		}
 		for kind, says := range map[string]func(protocol.AuditEntry) bool{
 			"export":    func(e protocol.AuditEntry) bool { return e.File == "volume.csv" },
 			"take_over": func(e protocol.AuditEntry) bool { return e.Conv == conv && e.Number != 0 && e.Owner.Name == "Ana" },
 		} {
-			log := must[protocol.AuditOK](t, r.call(r.as(command.Administrator), "audit", protocol.Audit{Kind: kind}))
+			log := must[protocol.AuditOK](t, r.call(r.as(service.Administrator), "audit", protocol.Audit{Kind: kind}))
 			if len(log.Entries) != 1 || log.Entries[0].By.Name != "Sofia" || !says(log.Entries[0]) {
 				t.Errorf("%s: %+v", kind, log)
 			}
@@ -129,7 +129,7 @@ func TestAuditHasDeeds(t *testing.T) {
 // What somebody does with the conversation of another agent, or with a waiting one, is noted. Work on one's own is not.
 func TestAuditHasInterventions(t *testing.T) {
 	withLists(t, func(r *rig) {
-		ana, sofia := r.as(command.Agent), r.as(command.Supervisor)
+		ana, sofia := r.as(service.Agent), r.as(service.Supervisor)
 		start := func(n byte) string {
 			return must[protocol.StartOK](t, r.call(visitor(n), "start", protocol.Start{Text: "Hello", Name: "Anna"})).Conv
 		}
@@ -152,7 +152,7 @@ func TestAuditHasInterventions(t *testing.T) {
 		do(r.call(ana, "resolve", protocol.Resolve{Conv: three}))
 		name := func(n *protocol.Named) string { return cmp.Or(n, &protocol.Named{Name: "-"}).Name }
 		var got []string
-		for _, e := range must[protocol.AuditOK](t, r.call(r.as(command.Administrator), "audit", protocol.Audit{Kind: "intervention"})).Entries {
+		for _, e := range must[protocol.AuditOK](t, r.call(r.as(service.Administrator), "audit", protocol.Audit{Kind: "intervention"})).Entries {
 			got = append(got, fmt.Sprintf("%s %s %s of %s to %s", e.By.Name, e.Did, e.Conv, name(e.Owner), name(e.To)))
 		}
 		want := []string{"Sofia resolved " + two + " of Ana to -", "Sofia resolved " + one + " of - to -", "Sofia transferred " + one + " of Ana to Support", "Sofia assigned " + one + " of - to Ana"}
@@ -164,7 +164,7 @@ func TestAuditHasInterventions(t *testing.T) {
 
 func TestAuditHasRemovalsAndDisplayLinks(t *testing.T) {
 	withLists(t, func(r *rig) {
-		supervisor := r.as(command.Supervisor)
+		supervisor := r.as(service.Supervisor)
 		of := protocol.OfConv{Conv: must[protocol.StartOK](t, r.call(visitor(1), "start", protocol.Start{Text: "Hello", Name: "Anna"})).Conv}
 		row := must[protocol.RowOK](t, r.call(supervisor, "view", of)).Row
 		do := func(cmd string, body any) {
@@ -189,7 +189,7 @@ func TestAuditHasRemovalsAndDisplayLinks(t *testing.T) {
 			"removal": fmt.Sprintf("Sofia erased %s 0;Sofia erased  %[2]d;Sofia restored  %[2]d;Sofia deleted  %[2]d;", row.Contact, row.Number),
 		} {
 			got := ""
-			for _, e := range must[protocol.AuditOK](t, r.call(r.as(command.Administrator), "audit", protocol.Audit{Kind: kind})).Entries {
+			for _, e := range must[protocol.AuditOK](t, r.call(r.as(service.Administrator), "audit", protocol.Audit{Kind: kind})).Entries {
 				got += fmt.Sprintf("%s %s %s %d;", e.By.Name, e.Did, e.Team+e.Contact, e.Number)
 			}
 			if got != want {
@@ -202,7 +202,7 @@ func TestAuditHasRemovalsAndDisplayLinks(t *testing.T) {
 // Changes of what the whole team uses are listed with the name of that time. What somebody keeps for themselves is not.
 func TestAuditHasArticlesAndWhatIsShared(t *testing.T) {
 	withLists(t, func(r *rig) {
-		supervisor := r.as(command.Supervisor)
+		supervisor := r.as(service.Supervisor)
 		do := func(cmd string, body any) answer {
 			t.Helper()
 			time.Sleep(15 * time.Second) // the index writes in between
@@ -221,7 +221,7 @@ func TestAuditHasArticlesAndWhatIsShared(t *testing.T) {
 		do("put_answer", map[string]any{"short": "own", "text": "Hello", "scope": "own"})
 		do("put_answer", map[string]any{"short": "hi", "text": "Hello", "scope": "queue", "queue": id.Format(id.Queue, gatewaytest.Queue)})
 		var got []string
-		for _, e := range must[protocol.AuditOK](t, r.call(r.as(command.Administrator), "audit", protocol.Audit{Kind: "content"})).Entries {
+		for _, e := range must[protocol.AuditOK](t, r.call(r.as(service.Administrator), "audit", protocol.Audit{Kind: "content"})).Entries {
 			got = append(got, fmt.Sprint(e.By.Name, " ", e.Did, " ", e.Object.Kind, " ", e.Object.Name))
 		}
 		want := "[Sofia made answer hi Sofia deleted view Ours Sofia made view Ours Sofia deleted article Refunds Sofia changed article Refunds Sofia made article Returns]"

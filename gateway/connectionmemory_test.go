@@ -34,9 +34,9 @@ import (
 	"parley/engine/msg/que"
 	"parley/engine/report"
 	"parley/gateway"
-	"parley/gateway/backend"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
+	"parley/service/backend"
 )
 
 // The maximum size of an idle connection: heap and stacks of the server together.

@@ -13,9 +13,9 @@ import (
 	"parley/engine/listing"
 	"parley/engine/msg/conv"
 	"parley/gateway"
-	"parley/gateway/command"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
+	"parley/service"
 )
 
 // The new name is in the list of customers, on the card and in the conversation.
@@ -72,7 +72,7 @@ func TestTheOldestOf10000CustomersIsFound(t *testing.T) {
 			q := protocol.FindContacts{Query: query}
 			for requests = 1; ; requests++ {
 				time.Sleep(time.Second)
-				page := must[protocol.ContactsOK](t, r.call(r.as(command.Agent), "contacts", q))
+				page := must[protocol.ContactsOK](t, r.call(r.as(service.Agent), "contacts", q))
 				for _, c := range page.Contacts {
 					names = append(names, c.Name)
 				}
@@ -97,8 +97,8 @@ func TestF31AnInboxLimitsNewConversations(t *testing.T) {
 			bubble(t, func(t *testing.T) {
 				r := newRig(t)
 				limits.ID, limits.Name, limits.Style, limits.Queue, limits.Anonymous = inbox, "Shop", "messaging", id.Format(id.Queue, gatewaytest.Queue), true
-				version := must[protocol.ConfigOK](t, r.call(r.as(command.Administrator), "config", protocol.Empty{})).Version
-				must[protocol.VersionOK](t, r.call(r.as(command.Administrator), "put_inbox", protocol.PutInbox{InboxConfig: limits, Expected: protocol.Expected{Expect: version}}))
+				version := must[protocol.ConfigOK](t, r.call(r.as(service.Administrator), "config", protocol.Empty{})).Version
+				must[protocol.VersionOK](t, r.call(r.as(service.Administrator), "put_inbox", protocol.PutInbox{InboxConfig: limits, Expected: protocol.Expected{Expect: version}}))
 				for n := range 3 {
 					who := visitor(byte(n + 1))
 					if setting == "visitor_starts" {

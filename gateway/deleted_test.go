@@ -11,16 +11,16 @@ import (
 	"parley/actors"
 	"parley/demo"
 	"parley/engine/id"
-	"parley/gateway/command"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
+	"parley/service"
 )
 
 // A deleted conversation is in no list but that of the deleted ones, where supervisors see it. For its customer and for
 // agents it does not exist, and a message of the customer begins a new one. Supervisors who delete or restore it twice get no error.
 func TestADeletedConversationIsGone(t *testing.T) {
 	withLists(t, func(r *rig) {
-		customer, agent, supervisor := visitor(1), r.as(command.Agent), r.as(command.Supervisor)
+		customer, agent, supervisor := visitor(1), r.as(service.Agent), r.as(service.Supervisor)
 		r.backend.Connect(gatewaytest.Ana)
 		began := must[protocol.StartOK](t, r.call(customer, "start", protocol.Start{Text: "Hello", Name: "Anna"}))
 		c := protocol.OfConv{Conv: began.Conv}
@@ -63,7 +63,7 @@ func TestADeletedConversationIsGone(t *testing.T) {
 // Nobody finds or reads an erased conversation, and the log keeps who did what without a text. Reports still count it.
 func TestAnErasedConversationIsInNoList(t *testing.T) {
 	withLists(t, func(r *rig) {
-		customer, agent, supervisor := visitor(1), r.as(command.Agent), r.as(command.Supervisor)
+		customer, agent, supervisor := visitor(1), r.as(service.Agent), r.as(service.Supervisor)
 		r.backend.Connect(gatewaytest.Ana)
 		began := must[protocol.StartOK](t, r.call(customer, "start", protocol.Start{Text: "My card is 4111 1111 1111 1111", Name: "Anna"}))
 		c := protocol.OfConv{Conv: began.Conv}
@@ -108,7 +108,7 @@ func TestAnErasedConversationIsInNoList(t *testing.T) {
 // Whoever serves a customer reads the customer's conversations of other queues, but not the deleted ones. No report names these.
 func TestDeletedConversationsOfOtherQueuesStayHidden(t *testing.T) {
 	withLists(t, func(r *rig) {
-		customer, supervisor := visitor(1), r.as(command.Supervisor)
+		customer, supervisor := visitor(1), r.as(service.Supervisor)
 		began := must[protocol.StartOK](t, r.call(customer, "start", protocol.Start{Text: "My card is 4111 1111 1111 1111"}))
 		must[protocol.Empty](t, r.call(supervisor, "delete", protocol.OfConv{Conv: began.Conv}))
 		report := must[protocol.ReportOK](t, r.call(supervisor, "report", protocol.Report{Metric: "volume", Until: time.Now().Add(time.Hour).UnixMilli(), Conversations: 50}))
@@ -118,10 +118,10 @@ func TestDeletedConversationsOfOtherQueuesStayHidden(t *testing.T) {
 
 		sofia := protocol.PutAgent{AgentConfig: protocol.AgentConfig{ID: id.Format(id.Agent, gatewaytest.Sofia), Name: "Sofia", Login: "sofia", Role: "supervisor", Access: new("own_queues")}}
 		sofia.Expect = r.backend.Config().Version
-		must[protocol.VersionOK](t, r.call(r.as(command.Administrator), "put_agent", sofia))
+		must[protocol.VersionOK](t, r.call(r.as(service.Administrator), "put_agent", sofia))
 		r.backend.Connect(gatewaytest.Sofia)
 		r.backend.Connect(gatewaytest.Ana)
-		next, agent := must[protocol.StartOK](t, r.call(customer, "start", protocol.Start{Text: "Hello"})), r.as(command.Agent)
+		next, agent := must[protocol.StartOK](t, r.call(customer, "start", protocol.Start{Text: "Hello"})), r.as(service.Agent)
 		must[protocol.Empty](t, r.call(agent, "pick", protocol.OfConv{Conv: next.Conv}))
 		must[protocol.Empty](t, r.call(agent, "invite", protocol.Invite{Conv: next.Conv, Agent: sofia.ID}))
 		row := must[protocol.RowOK](t, r.call(supervisor, "view", protocol.OfConv{Conv: next.Conv})).Row
@@ -171,9 +171,9 @@ func TestAnErasedConversationLeavesOpenPages(t *testing.T) {
 // Equal rows follow by idle time, the least idle first, and the other way round in the opposite order.
 func TestListsByColumnAndFilter(t *testing.T) {
 	withLists(t, func(r *rig) {
-		agent, supervisor := r.as(command.Agent), r.as(command.Supervisor)
+		agent, supervisor := r.as(service.Agent), r.as(service.Supervisor)
 		vip := id.Format(id.Label, id.ID{15: 1})
-		must[protocol.VersionOK](t, r.call(r.as(command.Administrator), "put_label", protocol.PutLabel{Label: protocol.Label{ID: vip, Name: "VIP"}}))
+		must[protocol.VersionOK](t, r.call(r.as(service.Administrator), "put_label", protocol.PutLabel{Label: protocol.Label{ID: vip, Name: "VIP"}}))
 		names := map[string]string{}
 		for n, name := range []string{"Zoë", "Anna", "anna", "Émile"} {
 			began := must[protocol.StartOK](t, r.call(visitor(byte(n+1)), "start", protocol.Start{Text: "Where is my order?", Name: name, Email: name[:1] + "@example.org"}))

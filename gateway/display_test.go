@@ -6,16 +6,16 @@ import (
 	"time"
 
 	"parley/engine/id"
-	"parley/gateway/command"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
+	"parley/service"
 )
 
 // A wall display needs only its link. It gets the figures of the queues for which the link was made, but no names of people and no
 // conversations. The link signs nobody in, and its maker can end it.
 func TestWallDisplay(t *testing.T) {
 	withLists(t, func(r *rig) {
-		supervisor := r.as(command.Supervisor)
+		supervisor := r.as(service.Supervisor)
 		must[protocol.StartOK](t, r.call(visitor(1), "start", protocol.Start{Text: "Where is it?", Name: "Anna Secret", Email: "anna@shop.example"}))
 		time.Sleep(time.Minute)
 		team := protocol.Team{Name: "Team <1>", Queues: []string{id.Format(id.Queue, gatewaytest.Queue)}}
@@ -66,13 +66,13 @@ func TestWallDisplayHasTheRatingsOfTheLastHour(t *testing.T) {
 			r.backend.Connect(gatewaytest.Ana)
 			customer := visitor(byte(n + 1))
 			c := must[protocol.StartOK](t, r.call(customer, "start", protocol.Start{Text: "Hello"})).Conv
-			must[protocol.Empty](t, r.call(r.as(command.Agent), "pick", protocol.OfConv{Conv: c}))
-			must[protocol.SendOK](t, r.call(r.as(command.Agent), "send", protocol.Send{Conv: c, Text: "Hello."}))
+			must[protocol.Empty](t, r.call(r.as(service.Agent), "pick", protocol.OfConv{Conv: c}))
+			must[protocol.SendOK](t, r.call(r.as(service.Agent), "send", protocol.Send{Conv: c, Text: "Hello."}))
 			must[protocol.Empty](t, r.call(customer, "end", protocol.OfConv{Conv: c}))
 			must[protocol.Empty](t, r.call(customer, "rate", protocol.Rate{Conv: c, Score: score}))
 		}
 		team := protocol.Team{Queues: []string{id.Format(id.Queue, gatewaytest.Queue)}}
-		link := must[protocol.LinkOK](t, r.call(r.as(command.Supervisor), "make_display", team)).Link
+		link := must[protocol.LinkOK](t, r.call(r.as(service.Supervisor), "make_display", team)).Link
 		ok := must[protocol.DisplayOK](t, r.call("", "display", protocol.Display{Link: link, Queues: team.Queues}))
 		if ok.Satisfaction != (protocol.Share{Count: 1, Of: 2}) || ok.LastHour != (protocol.Share{Count: 1, Of: 1}) {
 			t.Errorf("today %+v, in the last hour %+v", ok.Satisfaction, ok.LastHour)

@@ -20,9 +20,9 @@ import (
 	"parley/engine/msg/conv"
 	"parley/engine/msg/ctc"
 	"parley/engine/msg/era"
-	"parley/gateway/command"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
+	"parley/service"
 )
 
 func contactRef(n byte) id.Ref { return id.Ref{Kind: id.Contact, ID: id.ID{1: 9, 15: n}} }
@@ -60,7 +60,7 @@ func (r *rig) ends(contact id.Ref, c id.ID) {
 // A customer has more conversations than a card lists, a record that an agent has merged, one from before signing in, and a ban that has ended.
 func TestT35ACustomerIsErasedWithAllRecords(t *testing.T) {
 	withLists(t, func(r *rig) {
-		supervisor, main, merged, anonymous, other := r.as(command.Supervisor), contactRef(1), contactRef(2), contactRef(3), contactRef(4)
+		supervisor, main, merged, anonymous, other := r.as(service.Supervisor), contactRef(1), contactRef(2), contactRef(3), contactRef(4)
 		all := []id.Ref{main, merged, anonymous, {Kind: id.Bans}, convRef(r.begins(merged, 0, "Zofia M")), convRef(r.begins(anonymous, 0, "Zofia A"))}
 		r.ends(anonymous, all[5].ID)
 		for n := range 202 {
@@ -94,7 +94,7 @@ func TestT35ACustomerIsErasedWithAllRecords(t *testing.T) {
 // The message that a customer sends after the erasure begins a conversation without the name, and that one stays.
 func TestT35ACustomerWhoIsWritingIsErased(t *testing.T) {
 	withLists(t, func(r *rig) {
-		supervisor := r.as(command.Supervisor)
+		supervisor := r.as(service.Supervisor)
 		began := must[protocol.StartOK](t, r.call(visitor(1), "start", protocol.Start{Text: "Hello", Name: "Zofia"}))
 		contact := must[protocol.ListOK](t, r.call(supervisor, "list", protocol.List{})).Rows[0].Contact
 		must[protocol.Empty](t, r.call(supervisor, "erase", protocol.Erase{Contact: contact}))
@@ -116,7 +116,7 @@ func TestT35ACustomerWhoIsWritingIsErased(t *testing.T) {
 
 func TestT35OnlyWhoSeesAllConversationsErasesACustomer(t *testing.T) {
 	withLists(t, func(r *rig) {
-		supervisor, customer, sales := r.as(command.Supervisor), contactRef(1), id.ID{1: 2, 15: 2}
+		supervisor, customer, sales := r.as(service.Supervisor), contactRef(1), id.ID{1: 2, 15: 2}
 		r.configure(&cfg.Command{Body: &cfg.Command_PutQueue{PutQueue: &centre.Queue{Id: sales.Bytes(), Name: "Sales", Pool: gatewaytest.Pool.Bytes()}}})
 		sofia := proto.CloneOf(r.backend.Config().Agent(gatewaytest.Sofia))
 		sofia.Access = "own_queues"
@@ -179,7 +179,7 @@ func TestT36RetentionPeriod(t *testing.T) {
 // cannot be carried out holds up no other.
 func TestARepeatedErasureSparesARecordThatItDoesNotName(t *testing.T) {
 	withLists(t, func(r *rig) {
-		supervisor, main, merged := r.as(command.Supervisor), contactRef(1), contactRef(2)
+		supervisor, main, merged := r.as(service.Supervisor), contactRef(1), contactRef(2)
 		own, other := r.begins(main, 0, "Zofia"), r.begins(merged, 0, "Marek")
 		must[protocol.Empty](t, r.call(supervisor, "merge_contacts", protocol.MergeContacts{Contact: main.String(), With: merged.String()}))
 		for _, e := range []*era.Erasure{{Conversation: other.Bytes(), Why: conv.EraseWhy_RETENTION}, {Contacts: [][]byte{main.ID.Bytes()}}} {
@@ -200,7 +200,7 @@ func TestARepeatedErasureSparesARecordThatItDoesNotName(t *testing.T) {
 // A customer keeps what a merged record has brought when that record's conversations are gone. The ban loses its texts with the last conversation.
 func TestT34ACardGoesWithItsLastConversation(t *testing.T) {
 	withLists(t, func(r *rig) {
-		supervisor, main, merged := r.as(command.Supervisor), contactRef(1), contactRef(2)
+		supervisor, main, merged := r.as(service.Supervisor), contactRef(1), contactRef(2)
 		own, other := r.begins(main, 0, ""), r.begins(merged, 0, "Zofia")
 		must[protocol.Empty](t, r.call(supervisor, "merge_contacts", protocol.MergeContacts{Contact: main.String(), With: merged.String()}))
 		must[protocol.Empty](t, r.call(supervisor, "erase", protocol.Erase{Conv: convRef(other).String()}))
@@ -245,7 +245,7 @@ func TestT35StoredAnswersLoseTheName(t *testing.T) {
 		n.Do(event.Customer(anonymous.ID), anonymous, &ctc.Command{Body: &ctc.Command_Join{Join: &ctc.Join{Into: main.ID.Bytes()}}})
 		time.Sleep(time.Second)
 		before := named()
-		must[protocol.Empty](t, r.call(r.as(command.Supervisor), "erase", protocol.Erase{Contact: main.String()}))
+		must[protocol.Empty](t, r.call(r.as(service.Supervisor), "erase", protocol.Erase{Contact: main.String()}))
 		if time.Sleep(time.Minute); !before || named() {
 			t.Errorf("an answer has the name: %v before, %v after the erasure", before, named())
 		}
@@ -254,7 +254,7 @@ func TestT35StoredAnswersLoseTheName(t *testing.T) {
 
 func TestReceiptsComeInPages(t *testing.T) {
 	withLists(t, func(r *rig) {
-		supervisor := r.as(command.Supervisor)
+		supervisor := r.as(service.Supervisor)
 		var want, got []string
 		for n := range byte(5) {
 			c := convRef(r.begins(contactRef(n), 0, "Zofia")).String()

@@ -6,9 +6,9 @@ import (
 	"testing"
 
 	"parley/engine/id"
-	"parley/gateway/command"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
+	"parley/service"
 )
 
 // A command that expects an owner leaves a conversation alone that another agent has taken.
@@ -25,7 +25,7 @@ func TestExpectOwner(t *testing.T) {
 				send := func(c id.ID, expect string) answer {
 					body := map[string]any{"conv": id.Format(id.Conversation, c), "expect_owner": expect}
 					maps.Copy(body, fields)
-					return r.call(r.as(command.Supervisor), cmd, body)
+					return r.call(r.as(service.Supervisor), cmd, body)
 				}
 				waiting, taken := r.backend.Begin(id.ID{15: 7}, "Cy", "Hello"), r.backend.Begin(id.ID{15: 8}, "Di", "Hello")
 				r.backend.Assign(taken, gatewaytest.Ana)

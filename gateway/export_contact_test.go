@@ -13,9 +13,9 @@ import (
 	"parley/engine/id"
 	"parley/engine/msg/conv"
 	"parley/engine/msg/ctc"
-	"parley/gateway/command"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
+	"parley/service"
 )
 
 // exportedTexts returns the messages of an export as `from: text`.
@@ -30,7 +30,7 @@ func exportedTexts(d protocol.CustomerData) (all []string) {
 
 func TestAnExportHasWhatIsStoredAboutACustomer(t *testing.T) {
 	withLists(t, func(r *rig) {
-		customer, agent, supervisor, admin := visitor(1), r.as(command.Agent), r.as(command.Supervisor), r.as(command.Administrator)
+		customer, agent, supervisor, admin := visitor(1), r.as(service.Agent), r.as(service.Supervisor), r.as(service.Administrator)
 		version := func() protocol.Expected { return protocol.Expected{Expect: r.backend.Config().Version} }
 		must[protocol.VersionOK](t, r.call(admin, "put_label", protocol.PutLabel{Label: protocol.Label{ID: id.Format(id.Label, id.ID{1: 1}), Name: "VIP"}, Expected: version()}))
 		must[protocol.VersionOK](t, r.call(admin, "put_attribute", protocol.PutAttribute{Attribute: protocol.Attribute{ID: id.Format(id.Attribute, id.ID{1: 1}), Key: "plan", Name: "Plan", Type: "text", Subject: "contact"}, Expected: version()}))
@@ -110,7 +110,7 @@ func TestAnExportHasWhatIsStoredAboutACustomer(t *testing.T) {
 func TestAnExportSaysWhatItLeavesOut(t *testing.T) {
 	bubble(t, func(t *testing.T) {
 		r := newRig(t)
-		supervisor, admin := r.as(command.Supervisor), r.as(command.Administrator)
+		supervisor, admin := r.as(service.Supervisor), r.as(service.Administrator)
 		contact := id.Ref{Kind: id.Contact, ID: id.ID{1: 9}}
 		begin := func(n byte, text string) id.Ref { // past the gateway, which limits starts
 			start := &ctc.Start{Key: id.ID{1: 1, 15: n}.Bytes(), Inbox: gatewaytest.Inbox.Bytes(), Message: &conv.Post{Text: text}}
@@ -148,7 +148,7 @@ func TestAnExportSaysWhatItLeavesOut(t *testing.T) {
 // The erasure of one customer removes the reasons of all bans from their log. The export of another customer still has the one that applies.
 func TestAnExportAfterAnErasure(t *testing.T) {
 	withLists(t, func(r *rig) {
-		supervisor := r.as(command.Supervisor)
+		supervisor := r.as(service.Supervisor)
 		var contacts []string
 		for n, name := range []string{"Anna", "Berta"} {
 			began := must[protocol.StartOK](t, r.call(visitor(byte(n)), "start", protocol.Start{Text: "I am " + name, Name: name}))

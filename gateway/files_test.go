@@ -7,8 +7,8 @@ import (
 
 	"parley/engine/id"
 	"parley/gateway"
-	"parley/gateway/command"
 	"parley/gateway/protocol"
+	"parley/service"
 )
 
 func (r *rig) download(who, conv, hash string) answer {
@@ -19,7 +19,7 @@ func (r *rig) download(who, conv, hash string) answer {
 func TestFilesHaveThePermissionsOfTheirMessages(t *testing.T) {
 	bubble(t, func(t *testing.T) {
 		r := newRig(t)
-		customer, agent := visitor(1), r.as(command.Agent)
+		customer, agent := visitor(1), r.as(service.Agent)
 		conv := must[protocol.StartOK](t, r.call(customer, "start", protocol.Start{Text: "Hello"})).Conv
 		attach := func(who, text string) protocol.File {
 			t.Helper()
@@ -71,7 +71,7 @@ func TestFilesThatAnOlderGatewayTook(t *testing.T) {
 	bubble(t, func(t *testing.T) {
 		upgrading := true
 		r := newRig(t, func(o *gateway.Options) { o.Upgrading = func() bool { return upgrading } })
-		customer, agent := visitor(1), r.as(command.Agent)
+		customer, agent := visitor(1), r.as(service.Agent)
 		conv := must[protocol.StartOK](t, r.call(customer, "start", protocol.Start{Text: "Hello"})).Conv
 		c, err := id.Parse(id.Conversation, conv)
 		if err != nil {

@@ -18,12 +18,12 @@ import (
 	"parley/engine/id"
 	"parley/engine/msg/agt"
 	"parley/gateway/auth"
-	"parley/gateway/command"
 	"parley/gateway/files"
 	"parley/gateway/hub"
 	"parley/gateway/rest"
 	"parley/gateway/session"
 	"parley/gateway/webpush"
+	"parley/service"
 )
 
 // Limits bound what clients may do.
@@ -56,7 +56,7 @@ type Options struct {
 	Faults          hub.Faults          // planted faults of tests
 	Push            Push                // zero: there are no notifications
 	Proxies         []netip.Prefix      // reverse proxies whose X-Forwarded-For is used
-	Mail            command.Mail        // zero: e-mail accounts cannot be tested
+	Mail            service.Mail        // zero: e-mail accounts cannot be tested
 	Format          func(string) string // returns the HTML of a message, for articles; nil: they are shown as they were typed
 	Upgrading       func() bool         // whether nodes of the previous release may be in the cluster; nil: no
 }
@@ -76,7 +76,7 @@ type Gateway struct {
 	auth     *auth.Auth
 	hub      *hub.Hub
 	sessions *session.Server
-	uses     *command.Uses
+	uses     *service.Uses
 	notifier *webpush.Notifier // nil: there are no notifications
 	proxies  *proxies
 }
@@ -103,8 +103,8 @@ func New(o Options) *Gateway {
 	g := &Gateway{options: o, ui: o.UI, mux: http.NewServeMux(), proxies: &proxies{trusted: o.Proxies, log: o.Logger}}
 	g.auth = auth.New(auth.Options{Backend: o.Backend, Now: o.Now, Rand: o.Rand, TokenLife: l.TokenLife, Passwords: l.Passwords, Registerer: o.Registerer})
 	store := &files.Store{Backend: o.Backend, Now: o.Now, Bytes: l.FileBytes, Most: l.Files, Upgrading: o.Upgrading}
-	env := &command.Env{Backend: o.Backend, Now: o.Now, TextLimit: l.Text, Files: store.Named, Sent: store.Sent, Carry: store.Carry, Link: g.auth.Link, Password: g.auth.Password, Confirm: g.auth.Confirm,
-		Uses: &command.Uses{Backend: o.Backend}, Mail: o.Mail, Bans: func() *bans.State { return g.hub.Bans() }}
+	env := &service.Env{Backend: o.Backend, Now: o.Now, TextLimit: l.Text, Files: store.Named, Sent: store.Sent, Carry: store.Carry, Link: g.auth.Link, Password: g.auth.Password, Confirm: g.auth.Confirm,
+		Uses: &service.Uses{Backend: o.Backend}, Mail: o.Mail, Bans: func() *bans.State { return g.hub.Bans() }}
 	env.Starts.Rate, env.Starts.Burst = float64(l.StartsHour)/3600, max(1, l.StartsHour/2)
 	env.InboxStarts.Rate, env.InboxStarts.Burst = 1, 1 // only inboxes with a limit of their own are counted
 	g.uses = env.Uses
@@ -128,13 +128,13 @@ func New(o Options) *Gateway {
 }
 
 // notify starts notifications for agents who have no page open.
-func (g *Gateway) notify(env *command.Env) {
+func (g *Gateway) notify(env *service.Env) {
 	o := &g.options
 	if o.Push.Subscribed == nil || len(o.Push.Services) == 0 {
 		return
 	}
 	keys := webpush.NewKeys(o.Backend.Derive)
-	env.Push = &command.Push{Key: keys.Public, Takes: o.Push.Services.Take}
+	env.Push = &service.Push{Key: keys.Public, Takes: o.Push.Services.Take}
 	g.notifier = webpush.New(webpush.Options{
 		Backend: o.Backend, Subscribed: o.Push.Subscribed, Services: o.Push.Services, Client: o.Push.Client, Keys: keys,
 		Now: o.Now, Logger: o.Logger, Registerer: o.Registerer,

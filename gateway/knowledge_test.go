@@ -9,16 +9,16 @@ import (
 
 	"parley/engine/id"
 	"parley/engine/msg/que"
-	"parley/gateway/command"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
+	"parley/service"
 )
 
 // A supervisor writes an article. A customer who asks about it gets it, and needs no agent; both are counted (F11).
 func TestArticlesAnswerFirst(t *testing.T) {
 	bubble(t, func(t *testing.T) {
 		r := newRig(t)
-		boss, inbox := r.as(command.Supervisor), id.Format(id.Inbox, gatewaytest.Inbox)
+		boss, inbox := r.as(service.Supervisor), id.Format(id.Inbox, gatewaytest.Inbox)
 		returns := must[protocol.OfArticle](t, r.call(boss, "put_article", protocol.PutArticle{Article: protocol.Article{
 			Title: "Returning an *item*", Text: "Send it back within **30 days**.\n\n<script>alert(1)</script>\n\n[x](javascript:alert(1))", Language: "en", Inbox: inbox,
 		}}))
@@ -30,7 +30,7 @@ func TestArticlesAnswerFirst(t *testing.T) {
 		must[protocol.SuggestOK](t, r.call(boss, "suggest", protocol.Suggest{Text: "return", Inbox: inbox})) // not counted
 		must[protocol.Empty](t, r.call(visitor(1), "solved", returns))
 		time.Sleep(time.Minute)
-		all := must[protocol.ArticlesOK](t, r.call(r.as(command.Agent), "articles", protocol.FindArticles{}))
+		all := must[protocol.ArticlesOK](t, r.call(r.as(service.Agent), "articles", protocol.FindArticles{}))
 		if len(all.Articles) != 2 || all.Articles[1].Suggested != 1 || all.Articles[1].Solved != 1 || all.Articles[0].Suggested != 0 {
 			t.Errorf("%+v", all)
 		}
@@ -65,7 +65,7 @@ func TestArticlesAnswerFirst(t *testing.T) {
 // gets an earlier place with the proof of somebody else, with a changed one, or with an old one.
 func TestWhoReadArticlesKeepsThePlace(t *testing.T) {
 	withLists(t, func(r *rig) {
-		boss := r.as(command.Supervisor)
+		boss := r.as(service.Supervisor)
 		must[protocol.OfArticle](t, r.call(boss, "put_article", protocol.PutArticle{Article: protocol.Article{Title: "Returning an item", Text: "Send it back."}}))
 		asks := func(customer byte) string {
 			return must[protocol.SuggestOK](t, r.call(visitor(customer), "suggest", protocol.Suggest{Text: "Can I return my jacket?"})).Arrival
@@ -73,7 +73,7 @@ func TestWhoReadArticlesKeepsThePlace(t *testing.T) {
 		if arrival := asks(1); arrival != "" {
 			t.Errorf("an inbox that suggests no articles gives the proof %s", arrival)
 		}
-		admin, on := r.as(command.Administrator), true
+		admin, on := r.as(service.Administrator), true
 		config := must[protocol.ConfigOK](t, r.call(admin, "config", protocol.Empty{}))
 		suggesting := protocol.InboxConfig{ID: inbox, Name: "Shop", Style: "messaging", Queue: id.Format(id.Queue, gatewaytest.Queue), Anonymous: true, Articles: &on}
 		must[protocol.VersionOK](t, r.call(admin, "put_inbox", protocol.PutInbox{InboxConfig: suggesting, Expected: protocol.Expected{Expect: config.Version}}))
@@ -114,7 +114,7 @@ func TestWhoReadArticlesKeepsThePlace(t *testing.T) {
 func TestPutArticleExpectsAVersion(t *testing.T) {
 	bubble(t, func(t *testing.T) {
 		r := newRig(t)
-		boss := r.as(command.Supervisor)
+		boss := r.as(service.Supervisor)
 		put := func(article, expect, text string) answer {
 			return r.call(boss, "put_article", protocol.PutArticle{ID: article, Expect: expect, Article: protocol.Article{Title: "Invoices", Text: text}})
 		}

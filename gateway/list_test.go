@@ -11,9 +11,9 @@ import (
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/cfg"
-	"parley/gateway/command"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
+	"parley/service"
 )
 
 // withLists runs a test in a bubble on a node with the index of conversations.
@@ -30,7 +30,7 @@ func withLists(t *testing.T, f func(r *rig)) {
 // A value that is not allowed is refused, and the message contains the field.
 func TestListRefusesWhatMakesNoSense(t *testing.T) {
 	withLists(t, func(r *rig) {
-		agent := r.as(command.Agent)
+		agent := r.as(service.Agent)
 		must[protocol.StartOK](t, r.call(visitor(1), "start", protocol.Start{Text: "Hello"}))
 		cursor := must[protocol.ListOK](t, r.call(agent, "list", protocol.List{})).Rows[0].Cursor
 		for field, body := range map[string]string{
@@ -57,7 +57,7 @@ func TestListInPages(t *testing.T) {
 			q, got, limit := protocol.List{Sort: sort}, map[string]bool{}, 2
 			q.Limit = &limit
 			for more := true; more; {
-				page := must[protocol.ListOK](t, r.call(r.as(command.Agent), "list", q))
+				page := must[protocol.ListOK](t, r.call(r.as(service.Agent), "list", q))
 				for _, row := range page.Rows {
 					got[row.Conv] = true
 				}
@@ -73,11 +73,11 @@ func TestListInPages(t *testing.T) {
 func TestListsShowLabelsAndPriority(t *testing.T) {
 	withLists(t, func(r *rig) {
 		label := id.Format(id.Label, id.ID{15: 1})
-		must[protocol.VersionOK](t, r.call(r.as(command.Administrator), "put_label", protocol.PutLabel{Label: protocol.Label{ID: label, Name: "Refund"}}))
+		must[protocol.VersionOK](t, r.call(r.as(service.Administrator), "put_label", protocol.PutLabel{Label: protocol.Label{ID: label, Name: "Refund"}}))
 		c := must[protocol.StartOK](t, r.call(visitor(1), "start", protocol.Start{Text: "Hello"})).Conv
-		must[protocol.Empty](t, r.call(r.as(command.Agent), "label", protocol.Relabel{Described: protocol.Described{Conv: c}, Add: []string{label}}))
-		must[protocol.Empty](t, r.call(r.as(command.Agent), "set_priority", protocol.SetPriority{Conv: c, Priority: "urgent"}))
-		row := must[protocol.ListOK](t, r.call(r.as(command.Agent), "list", protocol.List{})).Rows[0]
+		must[protocol.Empty](t, r.call(r.as(service.Agent), "label", protocol.Relabel{Described: protocol.Described{Conv: c}, Add: []string{label}}))
+		must[protocol.Empty](t, r.call(r.as(service.Agent), "set_priority", protocol.SetPriority{Conv: c, Priority: "urgent"}))
+		row := must[protocol.ListOK](t, r.call(r.as(service.Agent), "list", protocol.List{})).Rows[0]
 		if !slices.Equal(row.Labels, []string{label}) || row.Priority != "urgent" {
 			t.Errorf("labels %v, priority %q", row.Labels, row.Priority)
 		}
@@ -89,7 +89,7 @@ func TestListsShowLabelsAndPriority(t *testing.T) {
 func TestListsByMembership(t *testing.T) {
 	withLists(t, func(r *rig) {
 		must[protocol.StartOK](t, r.call(visitor(1), "start", protocol.Start{Text: "Hello"}))
-		listed := func(role command.Role) int {
+		listed := func(role service.Role) int {
 			return must[protocol.ListOK](t, r.call(r.as(role), "list", protocol.List{})).Total
 		}
 		dismiss := func(who ...id.ID) {
@@ -113,7 +113,7 @@ func TestListsByMembership(t *testing.T) {
 			{"nobody is", []id.ID{gatewaytest.Ana, gatewaytest.Bo, gatewaytest.Sofia, gatewaytest.Adam}, 0, 1, 1},
 		} {
 			dismiss(c.no...)
-			if a, s, d := listed(command.Agent), listed(command.Supervisor), listed(command.Administrator); a != c.agent || s != c.supervisor || d != c.administrator {
+			if a, s, d := listed(service.Agent), listed(service.Supervisor), listed(service.Administrator); a != c.agent || s != c.supervisor || d != c.administrator {
 				t.Errorf("%s: agent %d, supervisor %d, administrator %d", c.name, a, s, d)
 			}
 		}
@@ -181,10 +181,10 @@ func TestListOfAbandonedConversations(t *testing.T) {
 		start(3)
 		must[protocol.Empty](t, r.call(visitor(1), "end", protocol.OfConv{Conv: abandoned}))
 		r.backend.Connect(gatewaytest.Ana)
-		must[protocol.Empty](t, r.call(r.as(command.Agent), "pick", protocol.OfConv{Conv: served}))
-		must[protocol.Empty](t, r.call(r.as(command.Agent), "unassign", protocol.OfConv{Conv: served}))
+		must[protocol.Empty](t, r.call(r.as(service.Agent), "pick", protocol.OfConv{Conv: served}))
+		must[protocol.Empty](t, r.call(r.as(service.Agent), "unassign", protocol.OfConv{Conv: served}))
 		must[protocol.Empty](t, r.call(visitor(2), "end", protocol.OfConv{Conv: served}))
-		if l := must[protocol.ListOK](t, r.call(r.as(command.Agent), "list", protocol.List{Abandoned: true})); l.Total != 1 || l.Rows[0].Conv != abandoned {
+		if l := must[protocol.ListOK](t, r.call(r.as(service.Agent), "list", protocol.List{Abandoned: true})); l.Total != 1 || l.Rows[0].Conv != abandoned {
 			t.Errorf("%d listed: %v", l.Total, l.Rows)
 		}
 	})
@@ -196,8 +196,8 @@ func TestListOfRatedConversations(t *testing.T) {
 	withLists(t, func(r *rig) {
 		rated := func(customer byte, score, comment string) string {
 			c := must[protocol.StartOK](t, r.call(visitor(customer), "start", protocol.Start{Text: "Hello"})).Conv
-			must[protocol.Empty](t, r.call(r.as(command.Agent), "pick", protocol.OfConv{Conv: c}))
-			must[protocol.SendOK](t, r.call(r.as(command.Agent), "send", protocol.Send{Conv: c, Text: "Hello."}))
+			must[protocol.Empty](t, r.call(r.as(service.Agent), "pick", protocol.OfConv{Conv: c}))
+			must[protocol.SendOK](t, r.call(r.as(service.Agent), "send", protocol.Send{Conv: c, Text: "Hello."}))
 			must[protocol.Empty](t, r.call(visitor(customer), "end", protocol.OfConv{Conv: c}))
 			must[protocol.Empty](t, r.call(visitor(customer), "rate", protocol.Rate{Conv: c, Score: score, Comment: comment}))
 			return c
@@ -213,7 +213,7 @@ func TestListOfRatedConversations(t *testing.T) {
 		must[protocol.StartOK](t, r.call(visitor(4), "start", protocol.Start{Text: "Hello"}))
 
 		for score, want := range map[string]int{"": 2, "good": 1, "fine": 0, "bad": 1} {
-			l := must[protocol.ListOK](t, r.call(r.as(command.Supervisor), "list", protocol.List{Score: score, RatedSince: today}))
+			l := must[protocol.ListOK](t, r.call(r.as(service.Supervisor), "list", protocol.List{Score: score, RatedSince: today}))
 			if l.Total != want {
 				t.Errorf("score %q: %d listed, want %d", score, l.Total, want)
 			}
@@ -221,7 +221,7 @@ func TestListOfRatedConversations(t *testing.T) {
 				t.Errorf("%+v", l.Rows[0])
 			}
 		}
-		if l := must[protocol.ListOK](t, r.call(r.as(command.Supervisor), "list", protocol.List{Score: "bad"})); l.Total != 2 {
+		if l := must[protocol.ListOK](t, r.call(r.as(service.Supervisor), "list", protocol.List{Score: "bad"})); l.Total != 2 {
 			t.Errorf("%d bad ratings of all days", l.Total)
 		}
 	})

@@ -14,12 +14,12 @@ import (
 	"parley/engine/id"
 	"parley/engine/msg/cfg"
 	"parley/engine/msg/mbx"
-	"parley/gateway/command"
 	"parley/gateway/protocol"
+	"parley/service"
 )
 
 // slowMail tests accounts on a server that takes as long as it may.
-var slowMail = command.Mail{Test: func(context.Context, id.ID, string, string) []protocol.MailFinding {
+var slowMail = service.Mail{Test: func(context.Context, id.ID, string, string) []protocol.MailFinding {
 	time.Sleep(12 * time.Second)
 	return []protocol.MailFinding{{Check: "smtp", Code: "timeout"}}
 }}

@@ -8,9 +8,9 @@ import (
 	"time"
 
 	"parley/engine/id"
-	"parley/gateway/command"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
+	"parley/service"
 )
 
 // allowed is a second, independent list of who may use each command: c customer, a agent, s supervisor, d administrator.
@@ -29,7 +29,7 @@ var allowed = map[string]string{
 	"push_key": "asd", "subscribe_push": "asd", "unsubscribe_push": "asd",
 }
 
-var letters = map[command.Role]string{command.Nobody: "-", command.Customer: "c", command.Agent: "a", command.Supervisor: "s", command.Administrator: "d"}
+var letters = map[service.Role]string{service.Nobody: "-", service.Customer: "c", service.Agent: "a", service.Supervisor: "s", service.Administrator: "d"}
 
 // bodyOf returns a valid body for the command.
 func bodyOf(cmd, conv, contact string) any {
@@ -190,7 +190,7 @@ func TestWhoMayDoWhatOverREST(t *testing.T) {
 		foreign := must[protocol.StartOK](t, r.call(visitor(2), "start", protocol.Start{Text: "theirs"})).Conv
 		caller := r.backend.Derive("visitor", append(gatewaytest.Inbox[:], append(make([]byte, 31), 1)...))
 		contact := id.Format(id.Contact, caller)
-		for _, c := range command.Table {
+		for _, c := range service.Table {
 			time.Sleep(time.Second) // stays below the limit of commands
 			want, ok := allowed[c.Name]
 			if !ok {
@@ -201,11 +201,11 @@ func TestWhoMayDoWhatOverREST(t *testing.T) {
 				a := r.call(r.as(role), c.Name, bodyOf(c.Name, own, contact))
 				may := strings.Contains(want, letter)
 				switch {
-				case c.Kind == command.Sessions:
+				case c.Kind == service.Sessions:
 					if a.code() != protocol.OnlySocket {
 						t.Errorf("%s as %s: %d %s", c.Name, role, a.status, a.body)
 					}
-				case role == command.Nobody:
+				case role == service.Nobody:
 					if a.status != http.StatusUnauthorized || a.code() != protocol.NotSignedIn {
 						t.Errorf("%s as nobody: %d %s", c.Name, a.status, a.body)
 					}
@@ -224,7 +224,7 @@ func TestWhoMayDoWhatOverREST(t *testing.T) {
 			}
 		}
 		for name := range allowed {
-			if command.Find(name) == nil {
+			if service.Find(name) == nil {
 				t.Errorf("%s of the matrix is no command", name)
 			}
 		}
@@ -235,7 +235,7 @@ func TestWhoMayDoWhatOverREST(t *testing.T) {
 func TestLoginNamesAreForThoseWhoNeedThem(t *testing.T) {
 	bubble(t, func(t *testing.T) {
 		r := newRig(t)
-		for role, told := range map[command.Role]bool{command.Agent: false, command.Supervisor: true, command.Administrator: true} {
+		for role, told := range map[service.Role]bool{service.Agent: false, service.Supervisor: true, service.Administrator: true} {
 			for _, a := range must[protocol.ConfigOK](t, r.call(r.as(role), "config", protocol.Empty{})).Agents {
 				if a.Name == "" || told != (a.Login != "") {
 					t.Errorf("%s is told %+v", role, a)
@@ -251,7 +251,7 @@ func TestOfflineIsNotChosen(t *testing.T) {
 		r := newRig(t)
 		asked := r.backend.Asked()
 		for _, state := range []string{"offline", "", "dnd"} {
-			if a := r.call(r.as(command.Agent), "presence", protocol.SetPresence{State: state}); a.code() != protocol.Invalid {
+			if a := r.call(r.as(service.Agent), "presence", protocol.SetPresence{State: state}); a.code() != protocol.Invalid {
 				t.Errorf("%q: %s", state, a.body)
 			}
 		}
@@ -265,11 +265,11 @@ func TestOfflineIsNotChosen(t *testing.T) {
 func TestAnObjectIsCheckedToo(t *testing.T) {
 	bubble(t, func(t *testing.T) {
 		r := newRig(t)
-		a := r.call(r.as(command.Agent), "set_password", protocol.SetPassword{Agent: id.Format(id.Agent, gatewaytest.Bo), Password: "a long enough password"})
+		a := r.call(r.as(service.Agent), "set_password", protocol.SetPassword{Agent: id.Format(id.Agent, gatewaytest.Bo), Password: "a long enough password"})
 		if a.code() != protocol.Forbidden {
 			t.Errorf("an agent set another one's password: %s", a.body)
 		}
-		a = r.call(r.as(command.Administrator), "set_password", protocol.SetPassword{Agent: id.Format(id.Agent, gatewaytest.Bo), Password: "a long enough password"})
+		a = r.call(r.as(service.Administrator), "set_password", protocol.SetPassword{Agent: id.Format(id.Agent, gatewaytest.Bo), Password: "a long enough password"})
 		if a.status != http.StatusOK {
 			t.Errorf("an administrator may not: %s", a.body)
 		}

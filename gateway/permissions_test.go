@@ -17,8 +17,8 @@ import (
 	"parley/engine/msg/cfg"
 	"parley/engine/msg/conv"
 	"parley/engine/msg/ctc"
-	"parley/gateway/command"
 	"parley/gateway/protocol"
+	"parley/service"
 )
 
 // readers are the people of this test: one for each role, and those with access only to their own queues.
@@ -174,9 +174,9 @@ func throughSocket(p *reader, cmd string, body any) (outcome, json.RawMessage) {
 
 // commandsAbout returns the commands that refer to a conversation, open first, because others need it over a WebSocket.
 func commandsAbout(conv string) (names []string) {
-	for _, c := range command.Table {
+	for _, c := range service.Table {
 		raw, _ := json.Marshal(bodyOf(c.Name, conv, "ctc_1"))
-		if c.May(command.Agent) && c.Name != "open" && strings.Contains(string(raw), conv) {
+		if c.May(service.Agent) && c.Name != "open" && strings.Contains(string(raw), conv) {
 			names = append(names, c.Name)
 		}
 	}

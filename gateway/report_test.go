@@ -17,14 +17,14 @@ import (
 	"parley/engine/id"
 	"parley/engine/msg/cfg"
 	"parley/engine/report"
-	"parley/gateway/command"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
+	"parley/service"
 )
 
 func TestReportRefusesWhatMakesNoSense(t *testing.T) {
 	withLists(t, func(r *rig) {
-		supervisor, year := r.as(command.Supervisor), int64(365*24*time.Hour/time.Millisecond)
+		supervisor, year := r.as(service.Supervisor), int64(365*24*time.Hour/time.Millisecond)
 		for says, q := range map[string]protocol.Report{
 			"has to end after it begins":                {Metric: "volume", Since: 2, Until: 1},
 			"This report has 350400 rows, and at most":  {Metric: "volume", Until: 10 * year, Interval: "15m"},
@@ -55,7 +55,7 @@ func TestReportCountsWhatOneSees(t *testing.T) {
 	withLists(t, func(r *rig) {
 		must[protocol.StartOK](t, r.call(visitor(1), "start", protocol.Start{Text: "Hello"}))
 		volume := func() (n uint64) {
-			for _, row := range must[protocol.ReportOK](t, r.call(r.as(command.Supervisor), "report", protocol.Report{Metric: "volume", By: "queue", Until: time.Now().Add(time.Hour).UnixMilli()})).Rows {
+			for _, row := range must[protocol.ReportOK](t, r.call(r.as(service.Supervisor), "report", protocol.Report{Metric: "volume", By: "queue", Until: time.Now().Add(time.Hour).UnixMilli()})).Rows {
 				n += row.Count
 			}
 			return n
@@ -66,13 +66,13 @@ func TestReportCountsWhatOneSees(t *testing.T) {
 		queue := id.Format(id.Queue, gatewaytest.Queue)
 		for key, want := range map[string]int{queue: 1, "": 0} {
 			q := protocol.Report{Metric: "volume", By: "queue", Until: time.Now().Add(time.Hour).UnixMilli(), Key: &key, Conversations: 50}
-			if got := must[protocol.ReportOK](t, r.call(r.as(command.Supervisor), "report", q)); len(got.Rows) != want || len(got.Conversations) != want {
+			if got := must[protocol.ReportOK](t, r.call(r.as(service.Supervisor), "report", q)); len(got.Rows) != want || len(got.Conversations) != want {
 				t.Errorf("%q: %+v", key, got)
 			}
 		}
 		sofia := protocol.PutAgent{AgentConfig: protocol.AgentConfig{ID: id.Format(id.Agent, gatewaytest.Sofia), Name: "Sofia", Login: "sofia", Role: "supervisor", Access: new("own_queues")}}
 		sofia.Expect = r.backend.Config().Version
-		must[protocol.VersionOK](t, r.call(r.as(command.Administrator), "put_agent", sofia))
+		must[protocol.VersionOK](t, r.call(r.as(service.Administrator), "put_agent", sofia))
 		if n := volume(); n != 0 {
 			t.Errorf("%d conversations of a queue that she does not see", n)
 		}
@@ -82,7 +82,7 @@ func TestReportCountsWhatOneSees(t *testing.T) {
 // A question that an article has solved counts in the queue of its inbox, also after the article is deleted (F11).
 func TestReportCountsSolvedQuestions(t *testing.T) {
 	withLists(t, func(r *rig) {
-		boss := r.as(command.Supervisor)
+		boss := r.as(service.Supervisor)
 		article := must[protocol.OfArticle](t, r.call(boss, "put_article", protocol.PutArticle{Article: protocol.Article{Title: "Returns", Text: "Send it back."}}))
 		must[protocol.Empty](t, r.call(visitor(1), "solved", article))
 		must[protocol.Empty](t, r.call(visitor(2), "solved", article))
@@ -98,7 +98,7 @@ func TestReportCountsSolvedQuestions(t *testing.T) {
 // The length of a conversation is the number of its messages without notes, also after one was deleted, and after the conversation was erased.
 func TestReportCountsMessages(t *testing.T) {
 	withLists(t, func(r *rig) {
-		agent, boss := r.as(command.Agent), r.as(command.Supervisor)
+		agent, boss := r.as(service.Agent), r.as(service.Supervisor)
 		r.backend.Connect(gatewaytest.Ana)
 		of := protocol.OfConv{Conv: must[protocol.StartOK](t, r.call(visitor(1), "start", protocol.Start{Text: "Hello"})).Conv}
 		must[protocol.Empty](t, r.call(agent, "pick", of))
@@ -127,7 +127,7 @@ func TestReportCountsMessages(t *testing.T) {
 // A chat that waits for the queue to open has hardly waited in business hours, and one that is given up at once can be left out.
 func TestReportOptions(t *testing.T) {
 	withLists(t, func(r *rig) {
-		boss := r.as(command.Supervisor)
+		boss := r.as(service.Supervisor)
 		gone := must[protocol.StartOK](t, r.call(visitor(1), "start", protocol.Start{Text: "Sorry, wrong shop"})).Conv
 		time.Sleep(3 * time.Second)
 		must[protocol.Empty](t, r.call(visitor(1), "end", protocol.OfConv{Conv: gone}))
@@ -135,7 +135,7 @@ func TestReportOptions(t *testing.T) {
 		opens := time.Now().UTC().Add(time.Hour).Truncate(time.Hour)
 		time.Sleep(time.Until(opens) + 10*time.Second)
 		r.backend.Connect(gatewaytest.Ana)
-		must[protocol.Empty](t, r.call(r.as(command.Agent), "pick", protocol.OfConv{Conv: early}))
+		must[protocol.Empty](t, r.call(r.as(service.Agent), "pick", protocol.OfConv{Conv: early}))
 		queue := proto.CloneOf(r.backend.Config().Queue(gatewaytest.Queue))
 		queue.Hours = &centre.BusinessHours{Zone: "UTC", Week: &centre.Week{Open: []*centre.Span{{Day: int32(opens.Weekday()), From: int32(opens.Hour() * 60), To: 24 * 60}}}}
 		r.configure(&cfg.Command{Body: &cfg.Command_PutQueue{PutQueue: queue}})
@@ -166,7 +166,7 @@ func TestReportOptions(t *testing.T) {
 // The pages behind the service level name each chat once: those within the limit, or those that missed it, the longest wait first.
 func TestReportNamesConversationsInPages(t *testing.T) {
 	withLists(t, func(r *rig) {
-		boss, agent := r.as(command.Supervisor), r.as(command.Agent)
+		boss, agent := r.as(service.Supervisor), r.as(service.Agent)
 		var convs []string
 		for n, c := range []struct {
 			wait  time.Duration
@@ -216,7 +216,7 @@ func TestReportNamesConversationsInPages(t *testing.T) {
 
 // recounted makes a report from the log of each conversation.
 func recounted(h *testCentre, convs []string, q protocol.Report) *protocol.ReportOK {
-	ok, refused := command.Count(&q, h.node.Config(), time.Now(), func(q *report.Query) (*report.Answer, bool) {
+	ok, refused := service.Count(&q, h.node.Config(), time.Now(), func(q *report.Query) (*report.Answer, bool) {
 		var all []report.Recounted
 		for _, name := range convs {
 			c, err := id.Parse(id.Conversation, name)
@@ -246,7 +246,7 @@ func TestReportsAreThoseOfTheLog(t *testing.T) {
 					for _, m := range report.Metrics {
 						for _, by := range []string{"", "queue", "agent", "style", "hour"} {
 							q := protocol.Report{Metric: m.Name, By: by, Since: since.UnixMilli(), Until: since.Add(30 * time.Minute).UnixMilli()}
-							if !m.Groups(command.Groups[by]) {
+							if !m.Groups(service.Groups[by]) {
 								continue
 							}
 							if by != "hour" {

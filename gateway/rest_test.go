@@ -14,10 +14,10 @@ import (
 	"parley/actors"
 	"parley/engine/id"
 	"parley/gateway"
-	"parley/gateway/command"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
 	"parley/ops"
+	"parley/service"
 )
 
 // Invalid input over REST gets its code from the table, and nothing changes.
@@ -95,7 +95,7 @@ func TestKeysOverREST(t *testing.T) {
 func TestOneTimeLinksAndPasswords(t *testing.T) {
 	bubble(t, func(t *testing.T) {
 		r := newRig(t)
-		admin := r.as(command.Administrator)
+		admin := r.as(service.Administrator)
 		key := r.key()
 		issue := func() string {
 			return must[protocol.LinkOK](t, r.callKey(admin, key, "issue_link", protocol.IssueLink{Agent: id.Format(id.Agent, gatewaytest.Ana)})).Link
@@ -143,7 +143,7 @@ func TestThePresentPasswordIsAskedFor(t *testing.T) {
 		set := func(bearer, key, present, next string) answer {
 			return r.callKey(bearer, key, "set_password", protocol.SetPassword{Password: next, Present: present})
 		}
-		old := r.as(command.Agent)
+		old := r.as(service.Agent)
 		time.Sleep(time.Hour)
 		first, second := "correct horse battery", "tent pegs and 4 poles"
 		must[protocol.Empty](t, set(old, r.key(), "", first))
@@ -224,7 +224,7 @@ func TestFiles(t *testing.T) {
 		get := func(authorization string) answer {
 			return r.do(r.request("GET", "/api/v1/files/"+conv+"/"+file.Hash, authorization, nil))
 		}
-		a := get(r.as(command.Agent))
+		a := get(r.as(service.Agent))
 		if a.status != 200 || a.header.Get("X-Content-Type-Options") != "nosniff" || !strings.HasPrefix(a.header.Get("Content-Disposition"), "inline") ||
 			!strings.Contains(a.header.Get("Content-Security-Policy"), "sandbox") {
 			t.Fatalf("download %d %v", a.status, a.header)
@@ -277,7 +277,7 @@ func TestForeignOrigins(t *testing.T) {
 	bubble(t, func(t *testing.T) {
 		r := newRig(t)
 		for origin, ok := range map[string]bool{"": true, "http://parley.test": true, gatewaytest.Origin: true, "https://evil.example": false, "null": false} {
-			req := r.request("POST", "/api/v1/config", r.as(command.Agent), []byte("{}"))
+			req := r.request("POST", "/api/v1/config", r.as(service.Agent), []byte("{}"))
 			if origin != "" {
 				req.Header.Set("Origin", origin)
 			}
@@ -381,8 +381,8 @@ func TestTheDescription(t *testing.T) {
 		if !strings.HasPrefix(doc.OpenAPI, "3.1") {
 			t.Errorf("OpenAPI %s", doc.OpenAPI)
 		}
-		for _, c := range command.Table {
-			if _, ok := doc.Paths["/api/v1/"+c.Name]; ok == (c.Kind == command.Sessions) {
+		for _, c := range service.Table {
+			if _, ok := doc.Paths["/api/v1/"+c.Name]; ok == (c.Kind == service.Sessions) {
 				t.Errorf("%s in the description: %v", c.Name, ok)
 			}
 		}
@@ -446,7 +446,7 @@ func TestPoliciesForIPv6Addresses(t *testing.T) {
 		})
 		site := "http://[::1]:3000"
 		body := map[string]any{"id": inbox, "name": "Shop", "style": "live", "queue": id.Format(id.Queue, gatewaytest.Queue), "origins": []string{gatewaytest.Origin, site}}
-		if a := r.call(r.as(command.Administrator), "put_inbox", body); a.status != http.StatusOK {
+		if a := r.call(r.as(service.Administrator), "put_inbox", body); a.status != http.StatusOK {
 			t.Fatalf("%d %s", a.status, a.body)
 		}
 		for from, want := range map[string]string{

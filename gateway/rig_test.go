@@ -15,10 +15,10 @@ import (
 
 	"parley/engine/id"
 	"parley/gateway"
-	"parley/gateway/command"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
 	"parley/internal/randtest"
+	"parley/service"
 )
 
 // rig is a gateway in this process with the centre of gatewaytest behind it.
@@ -78,15 +78,15 @@ var inbox = id.Format(id.Inbox, gatewaytest.Inbox)
 func visitor(n byte) string { return "Visitor " + inbox + ":" + gatewaytest.Secret(n) }
 
 // as returns the Authorization header of a role.
-func (r *rig) as(role command.Role) string {
+func (r *rig) as(role service.Role) string {
 	switch role {
-	case command.Customer:
+	case service.Customer:
 		return visitor(1)
-	case command.Agent:
+	case service.Agent:
 		return "Bearer " + r.token(gatewaytest.Ana)
-	case command.Supervisor:
+	case service.Supervisor:
 		return "Bearer " + r.token(gatewaytest.Sofia)
-	case command.Administrator:
+	case service.Administrator:
 		return "Bearer " + r.token(gatewaytest.Adam)
 	}
 	return ""

@@ -4,15 +4,15 @@ import (
 	"slices"
 	"testing"
 
-	"parley/gateway/command"
 	"parley/gateway/protocol"
+	"parley/service"
 )
 
 // Supervisors share views. Everybody has the shared ones and their own, and columns of their own.
 func TestSavedViews(t *testing.T) {
 	bubble(t, func(t *testing.T) {
 		r := newRig(t)
-		agent, boss := r.as(command.Agent), r.as(command.Supervisor)
+		agent, boss := r.as(service.Agent), r.as(service.Supervisor)
 		read := func(who string) protocol.ViewsOK {
 			return must[protocol.ViewsOK](t, r.call(who, "views", protocol.Empty{}))
 		}

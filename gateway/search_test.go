@@ -8,9 +8,9 @@ import (
 	"time"
 
 	"parley/engine/id"
-	"parley/gateway/command"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
+	"parley/service"
 )
 
 // indexed is how long the search index may take for what was written.
@@ -33,9 +33,9 @@ func (r *rig) found(t *testing.T, who, query string) (convs []string, hits []pro
 // query select among them.
 func TestSearchFindsWhatWasWritten(t *testing.T) {
 	withLists(t, func(r *rig) {
-		agent := r.as(command.Agent)
+		agent := r.as(service.Agent)
 		label := id.Format(id.Label, id.ID{15: 1})
-		must[protocol.VersionOK](t, r.call(r.as(command.Administrator), "put_label", protocol.PutLabel{Label: protocol.Label{ID: label, Name: "New customer"}}))
+		must[protocol.VersionOK](t, r.call(r.as(service.Administrator), "put_label", protocol.PutLabel{Label: protocol.Label{ID: label, Name: "New customer"}}))
 		anna := must[protocol.StartOK](t, r.call(visitor(1), "start", protocol.Start{Text: "Where is my refund for order ZX-4711?", Name: "Anna Müller", Email: "anna@shop.example", Language: "en"})).Conv
 		ken := must[protocol.StartOK](t, r.call(visitor(2), "start", protocol.Start{Text: "退款什么时候到账", Name: "Ken", Language: "zh"})).Conv
 		note := must[protocol.SendOK](t, r.call(agent, "note", protocol.Send{Conv: anna, Text: "She has been refunded twice already"}))
@@ -72,7 +72,7 @@ func TestSearchFindsWhatWasWritten(t *testing.T) {
 // Names are found without their special letters, and telephone numbers however they are written.
 func TestSearchFindsOtherSpellings(t *testing.T) {
 	withLists(t, func(r *rig) {
-		agent := r.as(command.Agent)
+		agent := r.as(service.Agent)
 		one := must[protocol.StartOK](t, r.call(visitor(1), "start", protocol.Start{Text: "Call +49 170 1234567 or (030) 555-0100 about order 497955-AIS", Name: "Łukasz O’Brien (East)", Email: "a-user+shop@my-shop.example"})).Conv
 		two := must[protocol.StartOK](t, r.call(visitor(2), "start", protocol.Start{Text: "It is +910000012345 2 parcels, or 0160 7654321 0151 2223334, Hauptstraße 5. Invoices 20417 and 31977", Name: "Søren"})).Conv
 		time.Sleep(indexed)
@@ -101,7 +101,7 @@ func TestSearchSaysWhatIsWrong(t *testing.T) {
 			strings.Repeat("a", 10_000): "at most 500 characters", strings.Repeat("a ", 30): "at most 20 words", `""""`: "Type a word", "": "Type a word", ".*": "Type a word",
 			"queue:xyz": "no queue with the name \"xyz\"", "label:xyz": "no label", "status:xyz": "waiting, open", "is:note": "ticket or live", "before:tomorrow": "2026-11-01",
 		} {
-			if a := r.call(r.as(command.Agent), "search", protocol.Search{Query: query}); a.code() != protocol.Invalid || !strings.Contains(strings.ReplaceAll(string(a.body), `\"`, `"`), cause) {
+			if a := r.call(r.as(service.Agent), "search", protocol.Search{Query: query}); a.code() != protocol.Invalid || !strings.Contains(strings.ReplaceAll(string(a.body), `\"`, `"`), cause) {
 				t.Errorf("%.20q: %s", query, a.body)
 			}
 		}
@@ -112,7 +112,7 @@ func TestSearchSaysWhatIsWrong(t *testing.T) {
 func TestSearchShowsWhatMayBeRead(t *testing.T) {
 	withLists(t, func(r *rig) {
 		c := must[protocol.StartOK](t, r.call(visitor(1), "start", protocol.Start{Text: "Hello there"})).Conv
-		note := must[protocol.SendOK](t, r.call(r.as(command.Agent), "note", protocol.Send{Conv: c, Text: "Looks like fraud"}))
+		note := must[protocol.SendOK](t, r.call(r.as(service.Agent), "note", protocol.Send{Conv: c, Text: "Looks like fraud"}))
 		if a := r.call(visitor(1), "search", protocol.Search{Query: "fraud"}); a.code() != protocol.Forbidden {
 			t.Errorf("a customer searches: %s", a.body)
 		}
@@ -127,34 +127,34 @@ func TestSearchShowsWhatMayBeRead(t *testing.T) {
 				t.Errorf("%s: %q finds %d, want %d", when, query, len(convs), want)
 			}
 		}
-		check("a member", r.as(command.Agent), "fraud", 1)
+		check("a member", r.as(service.Agent), "fraud", 1)
 		check("no member", bo, "fraud", 0)
 		check("no member", bo, "hello", 0)
 
 		mentioned := "See @" + id.Format(id.Agent, gatewaytest.Bo)
-		must[protocol.SendOK](t, r.call(r.as(command.Agent), "note", protocol.Send{Conv: c, Text: mentioned}))
+		must[protocol.SendOK](t, r.call(r.as(service.Agent), "note", protocol.Send{Conv: c, Text: mentioned}))
 		time.Sleep(indexed)
 		check("mentioned", bo, "fraud", 1)
 
-		must[protocol.Empty](t, r.call(r.as(command.Agent), "delete_message", protocol.OfMessage{Conv: c, Seq: note.Seq}))
-		check("just deleted", r.as(command.Agent), "fraud", 0)
+		must[protocol.Empty](t, r.call(r.as(service.Agent), "delete_message", protocol.OfMessage{Conv: c, Seq: note.Seq}))
+		check("just deleted", r.as(service.Agent), "fraud", 0)
 		time.Sleep(indexed)
-		check("deleted", r.as(command.Agent), "fraud", 0)
-		check("deleted", r.as(command.Supervisor), "fraud", 0)
+		check("deleted", r.as(service.Agent), "fraud", 0)
+		check("deleted", r.as(service.Supervisor), "fraud", 0)
 
-		must[protocol.Empty](t, r.call(r.as(command.Supervisor), "delete", protocol.OfConv{Conv: c}))
-		for _, who := range []string{r.as(command.Agent), r.as(command.Supervisor)} {
+		must[protocol.Empty](t, r.call(r.as(service.Supervisor), "delete", protocol.OfConv{Conv: c}))
+		for _, who := range []string{r.as(service.Agent), r.as(service.Supervisor)} {
 			check("conversation just deleted", who, "hello", 0)
 		}
 		time.Sleep(indexed)
-		check("conversation deleted", r.as(command.Supervisor), "hello", 0)
-		must[protocol.Empty](t, r.call(r.as(command.Supervisor), "restore", protocol.OfConv{Conv: c}))
+		check("conversation deleted", r.as(service.Supervisor), "hello", 0)
+		must[protocol.Empty](t, r.call(r.as(service.Supervisor), "restore", protocol.OfConv{Conv: c}))
 		time.Sleep(indexed)
-		check("restored", r.as(command.Agent), "hello", 1)
-		must[protocol.Empty](t, r.call(r.as(command.Supervisor), "erase", protocol.OfConv{Conv: c}))
+		check("restored", r.as(service.Agent), "hello", 1)
+		must[protocol.Empty](t, r.call(r.as(service.Supervisor), "erase", protocol.OfConv{Conv: c}))
 		time.Sleep(indexed)
-		check("erased", r.as(command.Supervisor), "hello", 0)
-		check("erased", r.as(command.Supervisor), "after:1999-01-01", 0)
+		check("erased", r.as(service.Supervisor), "hello", 0)
+		check("erased", r.as(service.Supervisor), "after:1999-01-01", 0)
 	})
 }
 
@@ -201,11 +201,11 @@ func TestSearchAfterARebuild(t *testing.T) {
 		time.Sleep(indexed)
 		r.backend.Texts.Rebuild()
 		time.Sleep(6 * time.Second)
-		if ok := must[protocol.SearchOK](t, r.call(r.as(command.Agent), "search", protocol.Search{Query: "hello"})); !ok.Partial || !r.backend.Texts.Status().Building {
+		if ok := must[protocol.SearchOK](t, r.call(r.as(service.Agent), "search", protocol.Search{Query: "hello"})); !ok.Partial || !r.backend.Texts.Status().Building {
 			t.Errorf("emptied, and the answer is %+v", ok)
 		}
 		time.Sleep(indexed)
-		if convs, _ := r.found(t, r.as(command.Agent), "hello"); len(convs) != 1 || r.backend.Texts.Status().Conversations != 1 {
+		if convs, _ := r.found(t, r.as(service.Agent), "hello"); len(convs) != 1 || r.backend.Texts.Status().Conversations != 1 {
 			t.Errorf("built again, it finds %v", convs)
 		}
 	})

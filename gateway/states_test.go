@@ -6,15 +6,15 @@ import (
 	"time"
 
 	"parley/engine/id"
-	"parley/gateway/command"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
+	"parley/service"
 )
 
 // Supervisors see what agents did, from the beginning of the time that they ask for, and administrators who set it.
 func TestStatesOfAgents(t *testing.T) {
 	withLists(t, func(r *rig) {
-		supervisor, ana := r.as(command.Supervisor), r.as(command.Agent)
+		supervisor, ana := r.as(service.Supervisor), r.as(service.Agent)
 		time.Sleep(time.Second)
 		begin := time.Now()
 		r.backend.Connect(gatewaytest.Ana)
@@ -40,7 +40,7 @@ func TestStatesOfAgents(t *testing.T) {
 		if got, want := fmt.Sprint(shown(1500*time.Millisecond)), "[1.5s accepting 2s call 3s accepting]"; got != want {
 			t.Errorf("%s, want %s", got, want)
 		}
-		log := must[protocol.AuditOK](t, r.call(r.as(command.Administrator), "audit", protocol.Audit{Kind: "state", Who: id.Format(id.Agent, gatewaytest.Ana), Limit: 3}))
+		log := must[protocol.AuditOK](t, r.call(r.as(service.Administrator), "audit", protocol.Audit{Kind: "state", Who: id.Format(id.Agent, gatewaytest.Ana), Limit: 3}))
 		if e := log.Entries; len(e) != 3 || e[1].State.State != "call" || e[1].By.Name != "Ana" || e[1].Object.Name != "Ana" {
 			t.Errorf("%+v", log)
 		}

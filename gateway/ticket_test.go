@@ -7,9 +7,9 @@ import (
 
 	"parley/engine/contact"
 	"parley/engine/id"
-	"parley/gateway/command"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
+	"parley/service"
 )
 
 // A customer leaves a ticket beside an open chat, and turns a waiting chat into one. Both keep their numbers (F33, F35).
@@ -26,7 +26,7 @@ func TestTicketsOfCustomers(t *testing.T) {
 			t.Errorf("%+v became %+v", chat, same)
 		}
 		for conv, subject := range map[string]string{ticket.Conv: "Invoice", chat.Conv: "Boots"} {
-			row := must[protocol.RowOK](t, r.call(r.as(command.Agent), "view", protocol.OfConv{Conv: conv})).Row
+			row := must[protocol.RowOK](t, r.call(r.as(service.Agent), "view", protocol.OfConv{Conv: conv})).Row
 			if row.Kind != "ticket" || row.Subject != subject || row.Email != "cy@example.org" || row.CustomerOnline || row.Status != "new" {
 				t.Errorf("%+v", row)
 			}
@@ -58,7 +58,7 @@ func TestTheFormOfATicket(t *testing.T) {
 		if again := must[protocol.StartOK](t, send()); again != next {
 			t.Errorf("%+v, and repeated %+v", next, again)
 		}
-		row := must[protocol.RowOK](t, r.call(r.as(command.Agent), "view", protocol.OfConv{Conv: next.Conv})).Row
+		row := must[protocol.RowOK](t, r.call(r.as(service.Agent), "view", protocol.OfConv{Conv: next.Conv})).Row
 		if next.Conv == chat.Conv || row.Previous != chat.Conv || row.Kind != "ticket" {
 			t.Errorf("%+v follows %+v", row, chat)
 		}
@@ -70,7 +70,7 @@ func TestAMutedCustomerBeginsNoTicket(t *testing.T) {
 	bubble(t, func(t *testing.T) {
 		r := newRig(t)
 		chat := must[protocol.StartOK](t, r.call(visitor(1), "start", protocol.Start{Text: "Hello?"}))
-		leader := r.as(command.Supervisor)
+		leader := r.as(service.Supervisor)
 		must[protocol.Empty](t, r.call(leader, "mute", protocol.OfConv{Conv: chat.Conv}))
 		form := protocol.Ticket{Email: "cy@example.org", Subject: "Again", Text: "Hello?"}
 		for _, form.Conv = range []string{"", chat.Conv} {
@@ -88,7 +88,7 @@ func TestTicketsOfAgents(t *testing.T) {
 	bubble(t, func(t *testing.T) {
 		r := newRig(t)
 		chat := must[protocol.StartOK](t, r.call(visitor(1), "start", protocol.Start{Text: "Hello?"}))
-		agent := r.as(command.Agent)
+		agent := r.as(service.Agent)
 		form := protocol.Ticket{Conv: chat.Conv, Subject: "Boots", Text: "secret", Agent: id.Format(id.Agent, gatewaytest.Bo)}
 		ticket := must[protocol.StartOK](t, r.call(agent, "ticket", form))
 		must[protocol.Empty](t, r.call(visitor(1), "end", protocol.OfConv{Conv: chat.Conv}))
@@ -114,7 +114,7 @@ func TestTicketsOfAgents(t *testing.T) {
 func TestTicketsWithoutAConversation(t *testing.T) {
 	bubble(t, func(t *testing.T) {
 		r := newRig(t)
-		agent := r.as(command.Agent)
+		agent := r.as(service.Agent)
 		form := protocol.Ticket{Name: "Cy", Email: "Cy@Example.org", Subject: "Invoice", Text: "secret"}
 		first := must[protocol.StartOK](t, r.call(agent, "ticket", form))
 		second := must[protocol.StartOK](t, r.call(agent, "ticket", form))

@@ -3,9 +3,9 @@ package main
 import (
 	"github.com/prometheus/client_golang/prometheus"
 
+	"parley/channel/mail/fetch"
 	"parley/cmd/parley/internal/mailing"
 	"parley/engine/id"
-	"parley/mail/fetch"
 )
 
 // startMail begins to receive e-mail. It returns what stops it.

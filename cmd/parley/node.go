@@ -19,6 +19,9 @@ import (
 
 	"parley/actors"
 	"parley/actors/actornode"
+	"parley/channel/mail/intake"
+	"parley/channel/mail/send"
+	"parley/channel/mail/text"
 	"parley/cluster/audit"
 	"parley/cluster/conversations"
 	"parley/cluster/feed"
@@ -31,9 +34,6 @@ import (
 	"parley/gateway"
 	"parley/gateway/webpush"
 	"parley/internal/zone"
-	"parley/mail/intake"
-	"parley/mail/send"
-	"parley/mail/text"
 	"parley/ops"
 	"parley/web"
 )

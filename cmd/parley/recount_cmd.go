@@ -23,9 +23,9 @@ import (
 	"parley/engine/msg/conv"
 	"parley/engine/org"
 	"parley/engine/report"
-	"parley/gateway/command"
 	"parley/gateway/protocol"
 	"parley/internal/zone"
+	"parley/service"
 )
 
 // recountCmd is `parley recount`. It shares no state with the index that answers the command report, so the two can be compared.
@@ -85,12 +85,12 @@ func (c *recountCmd) count(store *journal.Store) (figures []*protocol.ReportOK, 
 	var partial bool
 	read := sync.OnceFunc(func() { log, partial, err = recountAll(store) }) // takes long, so the options are checked before
 	for _, m := range report.Metrics {
-		if c.Metric != "" && c.Metric != m.Name || c.Metric == "" && !m.Groups(command.Groups[c.By]) {
+		if c.Metric != "" && c.Metric != m.Name || c.Metric == "" && !m.Groups(service.Groups[c.By]) {
 			continue
 		}
 		asked := &protocol.Report{Metric: m.Name, By: c.By, Since: since.UnixMilli(), Until: until.UnixMilli(), Interval: c.Interval,
 			WithinMS: c.Within.Milliseconds(), ShortMS: c.Short.Milliseconds(), BusinessHours: c.Business}
-		figure, refused := command.Count(asked, centre, wallClock(), func(q *report.Query) (*report.Answer, bool) {
+		figure, refused := service.Count(asked, centre, wallClock(), func(q *report.Query) (*report.Answer, bool) {
 			read()
 			return report.CountRecounted(q, report.Scope{Config: centre, Zone: zone.OrUTC}, log), partial
 		})
@@ -243,7 +243,7 @@ func (c *recountCmd) findStates(store *journal.Store) (*protocol.StatesOK, error
 	partial, err := eachEntity(store, id.Agent, func() event.Message { return &agt.Event{} }, func(agent id.ID, events []event.Event) {
 		all[agent] = audit.RecountStates(events, since.UnixMilli(), until.UnixMilli())
 	})
-	ok := command.States(all, centre, min(until.UnixMilli(), wallClock().UnixMilli()))
+	ok := service.States(all, centre, min(until.UnixMilli(), wallClock().UnixMilli()))
 	ok.Partial = partial
 	return ok, err
 }

@@ -23,11 +23,11 @@ import (
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/agt"
-	"parley/gateway/backend"
-	"parley/gateway/command"
-	"parley/gateway/limit"
 	"parley/gateway/protocol"
-	"parley/gateway/wire"
+	"parley/service"
+	"parley/service/backend"
+	"parley/service/limit"
+	"parley/service/wire"
 )
 
 // secretLen is the length of every secret: of a visitor, a token, a link.
@@ -89,15 +89,15 @@ var base = base64.RawURLEncoding.Strict()
 
 // Token authenticates an agent by a session token and extends the session. It may block.
 // Errors: not_signed_in for every invalid token, and those of the backend.
-func (a *Auth) Token(ctx context.Context, token string) (command.Caller, *protocol.Error) {
+func (a *Auth) Token(ctx context.Context, token string) (service.Caller, *protocol.Error) {
 	agent, hash, ok := parse(tokenPrefix, token)
 	conf := a.Backend.Config().Agent(agent)
 	if !ok || conf == nil || conf.Deactivated {
-		return command.Caller{}, protocol.NewError(protocol.NotSignedIn)
+		return service.Caller{}, protocol.NewError(protocol.NotSignedIn)
 	}
 	v, err := a.view(ctx, agent)
 	if err != nil {
-		return command.Caller{}, err
+		return service.Caller{}, err
 	}
 	until := int64(0)
 	for _, t := range v.GetTokens() {
@@ -106,9 +106,9 @@ func (a *Auth) Token(ctx context.Context, token string) (command.Caller, *protoc
 		}
 	}
 	if until <= a.Now().UnixMilli() {
-		return command.Caller{}, protocol.NewError(protocol.NotSignedIn)
+		return service.Caller{}, protocol.NewError(protocol.NotSignedIn)
 	}
-	c := command.Caller{Role: command.RoleOf(wire.RoleWord(conf.Role)), ID: agent, TokenHash: hash, Until: until, Version: v.GetVersion()}
+	c := service.Caller{Role: service.RoleOf(wire.RoleWord(conf.Role)), ID: agent, TokenHash: hash, Until: until, Version: v.GetVersion()}
 	a.Renew(&c)
 	return c, nil
 }
@@ -120,7 +120,7 @@ func (a *Auth) view(ctx context.Context, agent id.ID) (*agt.View, *protocol.Erro
 	case errors.Is(err, entity.ErrUnknownEntity):
 		return nil, nil
 	case err != nil:
-		return nil, command.Fault(err)
+		return nil, service.Fault(err)
 	}
 	v, _ := m.(*agt.View)
 	return v, nil
@@ -159,7 +159,7 @@ func (a *Auth) token(agent id.ID) (token string, hash []byte, err error) {
 }
 
 // Link makes the secret of a one-time link out of the key of its command, so that a repeat of the command gives the same
-// link. It implements command.Env.Link.
+// link. It implements service.Env.Link.
 func (a *Auth) Link(agent, key id.ID) (link string, hash []byte) {
 	value := append(agent.Bytes(), key.Bytes()...)
 	left, right := a.Backend.Derive("link", value), a.Backend.Derive("link, second half", value)
@@ -183,10 +183,10 @@ func (a *Auth) send(ctx context.Context, ask actors.Ask) *protocol.Error {
 		case r.Refusal != nil:
 			return protocol.NewError(string(r.Refusal.Code))
 		case r.Err != nil:
-			return command.Fault(r.Err)
+			return service.Fault(r.Err)
 		}
 		return nil
 	case <-ctx.Done():
-		return command.Fault(ctx.Err())
+		return service.Fault(ctx.Err())
 	}
 }

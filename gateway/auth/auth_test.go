@@ -8,10 +8,10 @@ import (
 
 	"parley/engine/id"
 	"parley/engine/msg/agt"
-	"parley/gateway/command"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
 	"parley/internal/randtest"
+	"parley/service"
 )
 
 // inCentre runs a test in a bubble, with the centre of gatewaytest.
@@ -55,7 +55,7 @@ func TestVisitorsAreTheirSecrets(t *testing.T) {
 		inbox, other := id.Format(id.Inbox, gatewaytest.Inbox), id.Format(id.Inbox, gatewaytest.Other)
 		secret := strings.Repeat("A", 42) + "E"
 		one, err := a.Visitor(t.Context(), inbox, secret)
-		if err != nil || one.Role != command.Customer || one.ID.IsZero() {
+		if err != nil || one.Role != service.Customer || one.ID.IsZero() {
 			t.Fatalf("%+v %v", one, err)
 		}
 		if again, _ := a.Visitor(t.Context(), inbox, secret); again.ID != one.ID {
@@ -83,7 +83,7 @@ func TestTokensEnd(t *testing.T) {
 			t.Fatal(err)
 		}
 		caller, err := a.Token(t.Context(), ok.Token)
-		if err != nil || caller.ID != gatewaytest.Ana || caller.Role != command.Agent {
+		if err != nil || caller.ID != gatewaytest.Ana || caller.Role != service.Agent {
 			t.Fatalf("%+v %v", caller, err)
 		}
 		for _, bad := range []string{"", "pst_", ok.Token + "A", ok.Token[:len(ok.Token)-2] + "AA", strings.Replace(ok.Token, "pst_", "link_", 1), strings.ToUpper(ok.Token)} {

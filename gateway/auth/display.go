@@ -5,8 +5,8 @@ import (
 	"crypto/subtle"
 
 	"parley/engine/id"
-	"parley/gateway/command"
 	"parley/gateway/protocol"
+	"parley/service"
 )
 
 // Display checks a link for wall displays. It returns the supervisor who made it and its token. Errors: link_invalid, and those of the
@@ -20,7 +20,7 @@ func (a *Auth) Display(ctx context.Context, link string, team *protocol.Team) (m
 	if err != nil {
 		return id.ID{}, nil, err
 	}
-	token = command.DisplayToken(secret, team)
+	token = service.DisplayToken(secret, team)
 	for _, t := range v.GetTokens() {
 		if subtle.ConstantTimeCompare(t.TokenHash, token) == 1 && t.Until > a.Now().UnixMilli() {
 			return maker, token, nil

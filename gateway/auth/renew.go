@@ -6,7 +6,7 @@ import (
 	"parley/actors"
 	"parley/engine/event"
 	"parley/engine/msg/agt"
-	"parley/gateway/command"
+	"parley/service"
 )
 
 // A session that is in use is renewed up to renewParts times in its lifetime, each time with an event of the agent. A session
@@ -19,7 +19,7 @@ const (
 
 // Renew extends the session of a caller who uses it. It does not block and may be called at any rate. The agent's view shows
 // the new end.
-func (a *Auth) Renew(c *command.Caller) {
+func (a *Auth) Renew(c *service.Caller) {
 	now := a.Now()
 	if c.Until == 0 || time.UnixMilli(c.Until).Sub(now) > a.TokenLife-a.TokenLife/renewParts {
 		return

@@ -8,7 +8,7 @@ import (
 	"parley/engine/id"
 	"parley/engine/msg/agt"
 	"parley/gateway/protocol"
-	"parley/gateway/wire"
+	"parley/service/wire"
 )
 
 // Login checks a password and opens a session. from is the caller's network, empty for loopback, which is not counted. A wrong

@@ -13,9 +13,9 @@ import (
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/ctc"
-	"parley/gateway/command"
-	"parley/gateway/identitytoken"
 	"parley/gateway/protocol"
+	"parley/service"
+	"parley/service/identitytoken"
 )
 
 // signedInFor is how long a browser stays signed in after its last token.
@@ -24,7 +24,7 @@ const signedInFor = 24 * time.Hour
 // Visitor authenticates a customer. An anonymous one has the secret that their browser made: the contact's identifier is derived from
 // it, and it is not stored. One who has signed in (SignIn) names their contact before the secret: ctc_….SECRET. It may block.
 // Errors: not_found (no such inbox), invalid, not_signed_in, identity_required, and those of the backend.
-func (a *Auth) Visitor(ctx context.Context, inbox, secret string) (command.Caller, *protocol.Error) {
+func (a *Auth) Visitor(ctx context.Context, inbox, secret string) (service.Caller, *protocol.Error) {
 	customer, own, signedIn := strings.Cut(secret, ".")
 	if !signedIn {
 		own = secret
@@ -42,24 +42,24 @@ func (a *Auth) Visitor(ctx context.Context, inbox, secret string) (command.Calle
 }
 
 // Browser returns the anonymous customer of a browser. Errors: not_found (no such inbox), invalid.
-func (a *Auth) Browser(inbox, secret string) (command.Caller, *protocol.Error) {
+func (a *Auth) Browser(inbox, secret string) (service.Caller, *protocol.Error) {
 	i, err := id.Parse(id.Inbox, inbox)
 	if err != nil {
-		return command.Caller{}, protocol.NewError(protocol.Invalid).With("field", "inbox")
+		return service.Caller{}, protocol.NewError(protocol.Invalid).With("field", "inbox")
 	}
 	raw, err := base.DecodeString(secret)
 	if err != nil || len(raw) != secretLen {
-		return command.Caller{}, protocol.NewError(protocol.Invalid).With("field", "secret")
+		return service.Caller{}, protocol.NewError(protocol.Invalid).With("field", "secret")
 	}
 	if a.Backend.Config().Inbox(i) == nil {
-		return command.Caller{}, protocol.NewError(protocol.NotFound)
+		return service.Caller{}, protocol.NewError(protocol.NotFound)
 	}
-	return command.Caller{Role: command.Customer, ID: a.Backend.Derive("visitor", append(i[:], raw...)), Inbox: i}, nil
+	return service.Caller{Role: service.Customer, ID: a.Backend.Derive("visitor", append(i[:], raw...)), Inbox: i}, nil
 }
 
 // signedIn returns the customer as whom a browser has signed in. The browser's identifier contains the inbox, so the sign-in counts there
 // only. Errors: not_signed_in, and those of the backend.
-func (a *Auth) signedIn(ctx context.Context, browser command.Caller, customer string) (command.Caller, *protocol.Error) {
+func (a *Auth) signedIn(ctx context.Context, browser service.Caller, customer string) (service.Caller, *protocol.Error) {
 	c, err := id.Parse(id.Contact, customer)
 	if err != nil {
 		return browser, protocol.NewError(protocol.NotSignedIn)
@@ -82,7 +82,7 @@ func (a *Auth) card(ctx context.Context, c id.ID) (*ctc.View, *protocol.Error) {
 	case errors.Is(err, entity.ErrUnknownEntity):
 		return nil, nil
 	case err != nil:
-		return nil, command.Fault(err)
+		return nil, service.Fault(err)
 	}
 	v, _ := m.(*ctc.View)
 	return v, nil
@@ -91,7 +91,7 @@ func (a *Auth) card(ctx context.Context, c id.ID) (*ctc.View, *protocol.Error) {
 // SignIn authenticates a customer by a token that the inbox's site has signed (F10), and signs in the browser. former is the anonymous
 // visitor that the browser was, or zero: their conversations join the customer, and their secret expires. It may block.
 // Errors: identity_invalid with the reason, identity_used, identity_joined, and those of the backend.
-func (a *Auth) SignIn(ctx context.Context, browser command.Caller, former id.ID, token string) (command.Caller, *protocol.Error) {
+func (a *Auth) SignIn(ctx context.Context, browser service.Caller, former id.ID, token string) (service.Caller, *protocol.Error) {
 	config := a.Backend.Config()
 	who, why := identitytoken.Read(config.Inbox(browser.Inbox), config.Identities[browser.Inbox], token, a.Now())
 	if why != "" {

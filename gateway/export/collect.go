@@ -17,10 +17,10 @@ import (
 	"parley/engine/msg/ban"
 	"parley/engine/msg/conv"
 	"parley/engine/msg/ctc"
-	"parley/gateway/backend"
 	"parley/gateway/protocol"
-	"parley/gateway/wire"
 	"parley/internal/zone"
+	"parley/service/backend"
+	"parley/service/wire"
 )
 
 // Request says whose data is collected, and for whom.

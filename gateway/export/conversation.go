@@ -8,9 +8,9 @@ import (
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/conv"
-	"parley/gateway/backend"
 	"parley/gateway/protocol"
-	"parley/gateway/wire"
+	"parley/service/backend"
+	"parley/service/wire"
 )
 
 // addConversation adds a conversation, or counts it as erased or left out.

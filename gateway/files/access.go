@@ -9,7 +9,7 @@ import (
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/conv"
-	"parley/gateway/backend"
+	"parley/service/backend"
 )
 
 // mayAttach reports whether a person may attach a file of a conversation to a message: one that they may read, or that they have

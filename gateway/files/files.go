@@ -27,9 +27,9 @@ import (
 	"parley/engine/id"
 	"parley/engine/msg/conv"
 	"parley/engine/spelling"
-	"parley/gateway/backend"
-	"parley/gateway/command"
 	"parley/gateway/protocol"
+	"parley/service"
+	"parley/service/backend"
 )
 
 // Limits for a file in addition to its size, which is configurable.
@@ -182,7 +182,7 @@ func (s *Store) detectType(c id.ID, hash [32]byte) (fileType, error) {
 }
 
 // Named checks the files that a person attaches to a message of a conversation that the person may read. Only the name is taken
-// from the client. It implements command.Env.Files.
+// from the client. It implements service.Env.Files.
 //
 // Errors: too_many_attachments, invalid, file_gone (also for a file that they may not read), and those of the backend.
 func (s *Store) Named(ctx context.Context, who event.Author, v *conv.View, named []protocol.File) ([]*conv.Attachment, *protocol.Error) {
@@ -198,7 +198,7 @@ func (s *Store) Named(ctx context.Context, who event.Author, v *conv.View, named
 		}
 		may, err := s.mayAttach(ctx, who, v, hash)
 		if err != nil {
-			return nil, command.Fault(err)
+			return nil, service.Fault(err)
 		}
 		if !may {
 			return nil, protocol.NewError(protocol.FileGone).With("name", n.Name)
@@ -215,7 +215,7 @@ func (s *Store) Named(ctx context.Context, who event.Author, v *conv.View, named
 }
 
 // Sent records that a message with these files was accepted, so that they do not count as unsent any more. It implements
-// command.Env.Sent.
+// service.Env.Sent.
 func (s *Store) Sent(c id.ID, named []*conv.Attachment) {
 	for _, n := range named {
 		s.unsent.sent(c, [32]byte(n.Hash))
@@ -223,7 +223,7 @@ func (s *Store) Sent(c id.ID, named []*conv.Attachment) {
 }
 
 // Carry copies files from one conversation to another, unless they already exist there. Normally the node that leads the contact
-// has copied them before it started the new conversation; a node of an older release does not. It implements command.Env.Carry.
+// has copied them before it started the new conversation; a node of an older release does not. It implements service.Env.Carry.
 //
 // Errors: unknown (the client repeats the command, which copies the missing files).
 func (s *Store) Carry(from, to id.ID, named []*conv.Attachment) *protocol.Error {
@@ -296,7 +296,7 @@ func Disposition(kind *mimetype.MIME, hash string) string {
 func (s *Store) Open(ctx context.Context, who event.Author, v *conv.View, hash [32]byte) (io.ReadSeekCloser, *mimetype.MIME, *protocol.Error) {
 	may, err := s.mayRead(ctx, who, v, hash)
 	if err != nil {
-		return nil, nil, command.Fault(err)
+		return nil, nil, service.Fault(err)
 	}
 	if !may {
 		return nil, nil, protocol.NewError(protocol.NotFound)

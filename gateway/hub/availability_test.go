@@ -8,7 +8,7 @@ import (
 	"parley/actors"
 	"parley/engine/centre"
 	"parley/engine/id"
-	"parley/gateway/backend"
+	"parley/service/backend"
 )
 
 // silent is a backend whose queues have no leader.

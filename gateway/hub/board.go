@@ -14,8 +14,8 @@ import (
 	"parley/engine/msg/que"
 	"parley/gateway/frame"
 	"parley/gateway/protocol"
-	"parley/gateway/wire"
 	"parley/internal/zone"
+	"parley/service/wire"
 )
 
 // How often the state of the queues and of the agents is sent.

@@ -8,7 +8,7 @@ import (
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/conv"
-	"parley/gateway/wire"
+	"parley/service/wire"
 )
 
 // Subscriber is a session. The hub's workers call it, so its methods must not block.

@@ -13,7 +13,7 @@ import (
 
 	"parley/engine/event"
 	"parley/engine/id"
-	"parley/gateway/backend"
+	"parley/service/backend"
 )
 
 // Options configures a Hub. Backend and Now have no default.

@@ -9,8 +9,8 @@ import (
 	"parley/actors"
 	"parley/engine/event"
 	"parley/engine/id"
-	"parley/gateway/backend"
 	"parley/gateway/hub"
+	"parley/service/backend"
 )
 
 // losing is a backend whose first subscription ends permanently, and whose others never open.

@@ -5,7 +5,7 @@ import (
 	"parley/engine/id"
 	"parley/engine/msg/conv"
 	"parley/gateway/protocol"
-	"parley/gateway/wire"
+	"parley/service/wire"
 )
 
 // maxMarks is the maximum number of participants whose marks a topic remembers.

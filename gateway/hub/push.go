@@ -5,7 +5,7 @@ import (
 	"parley/engine/id"
 	"parley/gateway/frame"
 	"parley/gateway/protocol"
-	"parley/gateway/wire"
+	"parley/service/wire"
 )
 
 func (t *topic) onlinePush() protocol.Push {

@@ -12,7 +12,7 @@ import (
 	"parley/engine/msg/conv"
 	"parley/gateway/frame"
 	"parley/gateway/protocol"
-	"parley/gateway/wire"
+	"parley/service/wire"
 )
 
 // topic is a conversation on this node, with its one subscription, its state and the sessions that follow it.

@@ -4,9 +4,9 @@ import (
 	"context"
 
 	"parley/engine/id"
-	"parley/gateway/backend"
 	"parley/gateway/protocol"
-	"parley/gateway/wire"
+	"parley/service/backend"
+	"parley/service/wire"
 )
 
 // Events that are read from the log do not contain the state that they lead to: only the topic knows it, and only as of the last

@@ -10,8 +10,8 @@ import (
 	"strings"
 	"testing"
 
-	"parley/gateway/command"
 	"parley/gateway/protocol"
+	"parley/service"
 )
 
 // update rewrites the tables of PROTOCOL.md: go test ./gateway/protocol -run Tables -update
@@ -54,18 +54,18 @@ func TestTablesOfThePage(t *testing.T) {
 func commandTable() string {
 	var b strings.Builder
 	b.WriteString("| cmd | who | body | ok |  |\n|---|---|---|---|---|\n")
-	for _, c := range command.Table {
+	for _, c := range service.Table {
 		name := c.Name
 		if c.Keyed {
 			name += " K"
 		}
-		if c.Kind == command.Tells {
+		if c.Kind == service.Tells {
 			name += " (volatile)"
 		}
-		if c.Kind == command.Exports {
+		if c.Kind == service.Exports {
 			name += " (REST only)"
 		}
-		fmt.Fprintf(&b, "| %s | %s | `%s` | `%s` | %s |\n", name, command.RolesText(c), form(c.Body, 0), form(c.OK, 0), c.Does)
+		fmt.Fprintf(&b, "| %s | %s | `%s` | `%s` | %s |\n", name, service.RolesText(c), form(c.Body, 0), form(c.OK, 0), c.Does)
 	}
 	return b.String()
 }
@@ -191,7 +191,7 @@ func fromClient(t *testing.T, frame string) {
 		strict[protocol.Hello](t, frame, r.Body)
 		return
 	}
-	c := command.Find(r.Cmd)
+	c := service.Find(r.Cmd)
 	if c == nil {
 		t.Errorf("%s: no such command", frame)
 		return

@@ -11,22 +11,22 @@ import (
 
 	"parley/engine/id"
 	"parley/engine/msg/conv"
-	"parley/gateway/command"
 	"parley/gateway/protocol"
 	"parley/gateway/session"
+	"parley/service"
 )
 
 // exportWait limits an export, which reads each conversation of a customer from the node that leads it.
 const exportWait = 2 * time.Minute
 
 // command adds the route for a command of the table.
-func (a *API) command(c *command.Command) {
+func (a *API) command(c *service.Command) {
 	a.operation(a.about(c), func(w http.ResponseWriter, r *http.Request) *protocol.Error { return a.run(c, w, r) })
 }
 
-func (a *API) run(c *command.Command, w http.ResponseWriter, r *http.Request) *protocol.Error {
+func (a *API) run(c *service.Command, w http.ResponseWriter, r *http.Request) *protocol.Error {
 	wait := readWait
-	if c.Kind == command.Exports {
+	if c.Kind == service.Exports {
 		wait = exportWait
 	}
 	ctx, cancel := context.WithTimeout(r.Context(), wait)
@@ -43,7 +43,7 @@ func (a *API) run(c *command.Command, w http.ResponseWriter, r *http.Request) *p
 	if err != nil {
 		return err
 	}
-	x := &command.Exec{Env: a.Env, Caller: &caller, Key: key, Followed: a.conversationOf(ctx, &caller)}
+	x := &service.Exec{Env: a.Env, Caller: &caller, Key: key, Followed: a.conversationOf(ctx, &caller)}
 	body, err := c.Admit(x, raw)
 	if err == nil {
 		err = a.checkRate(c, &caller, key, r)
@@ -64,10 +64,10 @@ func (a *API) run(c *command.Command, w http.ResponseWriter, r *http.Request) *p
 		select {
 		case got = <-done: // the test of an e-mail account lasts longer than ctx, and has answered when Run returns
 		default:
-			return command.Fault(ctx.Err())
+			return service.Fault(ctx.Err())
 		}
 	}
-	if file, ok := got.ok.(*command.Download); ok {
+	if file, ok := got.ok.(*service.Download); ok {
 		a.attach(w, file)
 	} else if got.err == nil {
 		a.ok(w, got.ok)
@@ -76,7 +76,7 @@ func (a *API) run(c *command.Command, w http.ResponseWriter, r *http.Request) *p
 }
 
 // attach answers with a file that browsers save and do not show.
-func (a *API) attach(w http.ResponseWriter, file *command.Download) {
+func (a *API) attach(w http.ResponseWriter, file *service.Download) {
 	h := w.Header()
 	h.Set("Content-Disposition", mime.FormatMediaType("attachment", map[string]string{"filename": file.Name}))
 	h.Set("Parley-Left-Out", strconv.Itoa(file.LeftOut))
@@ -106,19 +106,19 @@ func (a *API) body(w http.ResponseWriter, r *http.Request) ([]byte, *protocol.Er
 }
 
 // checkRate applies the same rate limits as over a WebSocket.
-func (a *API) checkRate(c *command.Command, caller *command.Caller, key id.ID, r *http.Request) *protocol.Error {
+func (a *API) checkRate(c *service.Command, caller *service.Caller, key id.ID, r *http.Request) *protocol.Error {
 	addr, loopback := session.AddressOf(r.RemoteAddr)
 	if loopback {
 		return nil
 	}
 	now := a.Env.Now()
 	wait, ok := a.commands.Take(caller.ID, now)
-	if ok && c.Starts() && caller.Role == command.Customer {
+	if ok && c.Starts() && caller.Role == service.Customer {
 		if err := a.Env.MayStart(a.Starts, addr, caller.Inbox, key); err != nil {
 			return err
 		}
 	}
-	if ok && c.Kind == command.Asks && caller.Role == command.Customer {
+	if ok && c.Kind == service.Asks && caller.Role == service.Customer {
 		wait, ok = a.messages.TakeFor(caller.ID, key, now)
 	}
 	if !ok {
@@ -128,8 +128,8 @@ func (a *API) checkRate(c *command.Command, caller *command.Caller, key id.ID, r
 }
 
 // conversationOf reads a conversation for a volatile command, because there are no follows over REST.
-func (a *API) conversationOf(ctx context.Context, caller *command.Caller) func(id.ID) command.FollowedConversation {
-	return func(c id.ID) command.FollowedConversation {
+func (a *API) conversationOf(ctx context.Context, caller *service.Caller) func(id.ID) service.FollowedConversation {
+	return func(c id.ID) service.FollowedConversation {
 		v, err := a.Env.Conversation(ctx, caller, c)
 		if err != nil {
 			return nil
@@ -143,16 +143,16 @@ type conversation struct {
 	api  *API
 }
 
-// Peek implements command.FollowedConversation.
+// Peek implements service.FollowedConversation.
 func (t *conversation) Peek() bool {
 	return t.api.Env.Backend.Config().Inbox(id.FromBytes(t.view.Inbox)).GetPeek()
 }
 
-// Viewing implements command.FollowedConversation. Over REST nobody has a conversation on the screen.
+// Viewing implements service.FollowedConversation. Over REST nobody has a conversation on the screen.
 func (t *conversation) Viewing(bool, id.ID) {}
 
-// Seq implements command.FollowedConversation. Over REST no numbers are remembered, so they are read from the log.
+// Seq implements service.FollowedConversation. Over REST no numbers are remembered, so they are read from the log.
 func (t *conversation) Seq(pub uint64) (uint64, bool) { return 0, pub == 0 }
 
-// Pub implements command.FollowedConversation.
+// Pub implements service.FollowedConversation.
 func (t *conversation) Pub(seq uint64) (uint64, bool) { return 0, seq == 0 }

@@ -9,9 +9,9 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 	"github.com/danielgtaylor/huma/v2/adapters/humago"
 
-	"parley/gateway/command"
 	"parley/gateway/protocol"
 	"parley/gateway/session"
+	"parley/service"
 )
 
 // In the OpenAPI document a list is never null.
@@ -91,11 +91,11 @@ func (a *API) plain(name, method, path, does string, body, answer reflect.Type) 
 }
 
 // about returns the description of a command.
-func (a *API) about(c *command.Command) huma.Operation {
+func (a *API) about(c *service.Command) huma.Operation {
 	op := a.plain(c.Name, http.MethodPost, "/api/v1/"+c.Name, c.Does, c.Body, c.OK)
 	op.Security = security(c)
-	op.Description = fmt.Sprintf("Who: %s.", command.RolesText(c))
-	if c.Kind == command.Exports {
+	op.Description = fmt.Sprintf("Who: %s.", service.RolesText(c))
+	if c.Kind == service.Exports {
 		op.Responses["200"].Content["text/html"] = &huma.MediaType{Schema: &huma.Schema{Type: "string"}}
 	}
 	if c.Keyed {
@@ -106,11 +106,11 @@ func (a *API) about(c *command.Command) huma.Operation {
 	return op
 }
 
-func security(c *command.Command) (s []map[string][]string) {
-	if c.May(command.Customer) {
+func security(c *service.Command) (s []map[string][]string) {
+	if c.May(service.Customer) {
 		s = append(s, map[string][]string{"customer": {}})
 	}
-	if c.May(command.Administrator) {
+	if c.May(service.Administrator) {
 		s = append(s, map[string][]string{"agent": {}})
 	}
 	return s
@@ -143,6 +143,6 @@ func (a *API) download() huma.Operation {
 
 // OpenAPI returns only the OpenAPI document, for code generators.
 func OpenAPI(version string) ([]byte, error) {
-	a := New(Options{Version: version, Env: &command.Env{}, Limits: session.DefaultLimits()})
+	a := New(Options{Version: version, Env: &service.Env{}, Limits: session.DefaultLimits()})
 	return json.MarshalIndent(a.doc.OpenAPI(), "", "  ")
 }

@@ -12,11 +12,11 @@ import (
 
 	"parley/engine/id"
 	"parley/engine/msg/conv"
-	"parley/gateway/command"
 	"parley/gateway/files"
 	"parley/gateway/protocol"
 	"parley/gateway/session"
-	"parley/gateway/wire"
+	"parley/service"
+	"parley/service/wire"
 )
 
 // inboxPath is requested by the loader script from the sites that embed it.
@@ -101,7 +101,7 @@ func (a *API) read(w http.ResponseWriter, r *http.Request, v any) *protocol.Erro
 		return err
 	}
 	if err := protocol.Decode(raw, v); err != nil {
-		return command.Unreadable(err)
+		return service.Unreadable(err)
 	}
 	return nil
 }
@@ -141,7 +141,7 @@ func (a *API) put(w http.ResponseWriter, r *http.Request) *protocol.Error {
 	return err
 }
 
-func (a *API) formConv(ctx context.Context, form *multipart.Reader, caller *command.Caller) (id.ID, *protocol.Error) {
+func (a *API) formConv(ctx context.Context, form *multipart.Reader, caller *service.Caller) (id.ID, *protocol.Error) {
 	part, err := form.NextPart()
 	if err != nil || part.FormName() != "conv" {
 		return id.ID{}, protocol.NewError(protocol.Invalid).With("field", "conv")
@@ -158,7 +158,7 @@ func (a *API) formConv(ctx context.Context, form *multipart.Reader, caller *comm
 }
 
 // participant returns a conversation that the caller may read. The caller may also read the files of its messages.
-func (a *API) participant(ctx context.Context, name string, caller *command.Caller) (*conv.View, *protocol.Error) {
+func (a *API) participant(ctx context.Context, name string, caller *service.Caller) (*conv.View, *protocol.Error) {
 	c, bad := id.Parse(id.Conversation, name)
 	if bad != nil {
 		return nil, protocol.NewError(protocol.Invalid).With("field", "conv")

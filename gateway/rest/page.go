@@ -6,15 +6,15 @@ import (
 	"reflect"
 	"strings"
 
-	"parley/gateway/command"
 	"parley/gateway/protocol"
+	"parley/service"
 )
 
 // page serves the API reference: one page without scripts and external resources, generated from the same tables as the API.
 func (a *API) page(w http.ResponseWriter, _ *http.Request) {
 	w.Header().Set("Content-Type", "text/html; charset=utf-8")
 	w.Header().Set("Content-Security-Policy", "default-src 'none'; style-src 'unsafe-inline'; frame-ancestors 'none'; base-uri 'none'")
-	err := pageTemplate.Execute(w, map[string]any{"Version": a.Version, "Commands": command.Table, "Codes": protocol.Codes, "Closes": protocol.Closes})
+	err := pageTemplate.Execute(w, map[string]any{"Version": a.Version, "Commands": service.Table, "Codes": protocol.Codes, "Closes": protocol.Closes})
 	if err != nil {
 		a.Logger.Debug("docs not written", "err", err)
 	}
@@ -62,8 +62,8 @@ func typeName(t reflect.Type) string {
 }
 
 var pageTemplate = template.Must(template.New("docs").Funcs(template.FuncMap{
-	"fields": fieldsOf, "who": command.RolesText, "socket": func(c *command.Command) bool { return c.Kind == command.Sessions },
-	"rest": func(c *command.Command) bool { return c.Kind == command.Exports },
+	"fields": fieldsOf, "who": service.RolesText, "socket": func(c *service.Command) bool { return c.Kind == service.Sessions },
+	"rest": func(c *service.Command) bool { return c.Kind == service.Exports },
 }).Parse(`<!doctype html>
 <html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1"><title>parley API</title>
 <style>

@@ -18,16 +18,16 @@ import (
 
 	"parley/engine/id"
 	"parley/gateway/auth"
-	"parley/gateway/command"
 	"parley/gateway/files"
-	"parley/gateway/limit"
 	"parley/gateway/protocol"
 	"parley/gateway/session"
+	"parley/service"
+	"parley/service/limit"
 )
 
 // Options configures an API. Env, Auth, Files and Starts have no default.
 type Options struct {
-	Env         *command.Env
+	Env         *service.Env
 	Auth        *auth.Auth
 	Files       *files.Store
 	Limits      session.Limits
@@ -42,7 +42,7 @@ type Options struct {
 type API struct {
 	Options
 	mux      *http.ServeMux
-	displays command.Displays
+	displays service.Displays
 	doc      huma.API
 	commands limit.Buckets[id.ID] // by caller
 	messages limit.Buckets[id.ID] // by customer
@@ -57,7 +57,7 @@ func New(o Options) *API {
 	if o.PageOrigins == nil {
 		o.PageOrigins = func() []string { return nil }
 	}
-	a := &API{Options: o, mux: http.NewServeMux(), displays: command.Displays{Env: o.Env}}
+	a := &API{Options: o, mux: http.NewServeMux(), displays: service.Displays{Env: o.Env}}
 	a.commands.Rate, a.commands.Burst = float64(o.Limits.Commands), 2*o.Limits.Commands
 	a.messages.Rate, a.messages.Burst = o.Limits.Messages, o.Limits.Burst
 	a.answers = prometheus.NewCounterVec(prometheus.CounterOpts{
@@ -66,8 +66,8 @@ func New(o Options) *API {
 		o.Registerer.MustRegister(a.answers)
 	}
 	a.describe()
-	for _, c := range command.Table {
-		if c.Kind == command.Sessions {
+	for _, c := range service.Table {
+		if c.Kind == service.Sessions {
 			a.handle("POST /api/v1/"+c.Name, c.Name, func(http.ResponseWriter, *http.Request) *protocol.Error {
 				return protocol.NewError(protocol.OnlySocket)
 			})
@@ -199,7 +199,7 @@ func (a *API) encode(w http.ResponseWriter, v any) {
 const readWait = 5 * time.Second
 
 // caller authenticates the request. Errors: those of Auth.Visitor and Auth.Token, and banned.
-func (a *API) caller(r *http.Request) (command.Caller, *protocol.Error) {
+func (a *API) caller(r *http.Request) (service.Caller, *protocol.Error) {
 	kind, value, _ := strings.Cut(r.Header.Get("Authorization"), " ")
 	from, _ := session.AddressOf(r.RemoteAddr)
 	switch {
@@ -215,5 +215,5 @@ func (a *API) caller(r *http.Request) (command.Caller, *protocol.Error) {
 		}
 		return caller, err
 	}
-	return command.Caller{}, protocol.NewError(protocol.NotSignedIn)
+	return service.Caller{}, protocol.NewError(protocol.NotSignedIn)
 }

@@ -7,12 +7,12 @@ import (
 	"parley/engine/conversation"
 	"parley/engine/id"
 	"parley/engine/msg/conv"
-	"parley/gateway/command"
 	"parley/gateway/protocol"
+	"parley/service"
 )
 
 // readable returns the conversations that an agent may read. Errors: only those that may disappear when the client tries again.
-func (s *Session) readable(ctx context.Context, who *command.Caller, all []*conv.View) ([]*conv.View, *protocol.Error) {
+func (s *Session) readable(ctx context.Context, who *service.Caller, all []*conv.View) ([]*conv.View, *protocol.Error) {
 	faults := make([]*protocol.Error, len(all))
 	inParallel(len(all), func(i int) { faults[i] = s.server.Env.MayRead(ctx, who, all[i]) })
 	var out []*conv.View
@@ -34,7 +34,7 @@ func (s *Session) dropHidden() {
 	var doubtful []*followed
 	s.state.Lock()
 	for _, p := range s.state.follows {
-		if v := p.follow.View(); v != nil && !p.silent && (v.DeletedAt != 0 || who.Role != command.Customer && !conversation.SeenBy(v, config, who.ID)) {
+		if v := p.follow.View(); v != nil && !p.silent && (v.DeletedAt != 0 || who.Role != service.Customer && !conversation.SeenBy(v, config, who.ID)) {
 			doubtful = append(doubtful, p)
 		}
 	}

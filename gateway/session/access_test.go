@@ -10,11 +10,11 @@ import (
 	"parley/engine/centre"
 	"parley/engine/event"
 	"parley/engine/id"
-	"parley/gateway/backend"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/hub"
 	"parley/gateway/protocol"
 	"parley/gateway/session"
+	"parley/service/backend"
 )
 
 // changingBackend changes the configuration right after a conversation was read and its reader was checked with the current

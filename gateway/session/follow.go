@@ -9,9 +9,9 @@ import (
 	"parley/engine/id"
 	"parley/engine/msg/agt"
 	"parley/engine/msg/conv"
-	"parley/gateway/command"
 	"parley/gateway/hub"
 	"parley/gateway/protocol"
+	"parley/service"
 )
 
 // follow starts to follow a conversation from a cursor, unless the session already follows it.
@@ -48,7 +48,7 @@ func (s *Session) keep(c id.ID, from hub.Cursor, opened, cursor bool) *hub.Follo
 		p.leave = time.Time{}
 		return nil
 	}
-	agent := s.caller.Load().Role != command.Customer
+	agent := s.caller.Load().Role != service.Customer
 	f := s.server.Hub.Follow(c, agent, from, s)
 	s.state.follows[c] = &followed{follow: f, opened: opened, cursor: cursor}
 	if p != nil {
@@ -72,7 +72,7 @@ func (s *Session) resendPushes() {
 		f.Resend(ctx)
 		f.Show()
 	}
-	if c := s.caller.Load(); c.Role == command.Customer {
+	if c := s.caller.Load(); c.Role == service.Customer {
 		s.server.Hub.ShowAvailability(c.Inbox, s)
 		return
 	}
@@ -99,8 +99,8 @@ func (s *Session) unfollow(c id.ID) {
 	}
 }
 
-// followed implements command.Exec.Followed.
-func (s *Session) followed(c id.ID) command.FollowedConversation {
+// followed implements service.Exec.Followed.
+func (s *Session) followed(c id.ID) service.FollowedConversation {
 	s.state.Lock()
 	defer s.state.Unlock()
 	if p := s.state.follows[c]; p != nil && !p.silent {
@@ -179,7 +179,7 @@ func (s *Session) leave() {
 		listener.Close()
 	}
 	s.unwatch()
-	if c := s.caller.Load(); c != nil && c.Role == command.Customer {
+	if c := s.caller.Load(); c != nil && c.Role == service.Customer {
 		s.server.Hub.UnfollowAvailability(c.Inbox, s)
 	}
 	for _, p := range follows {

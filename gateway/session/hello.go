@@ -11,11 +11,11 @@ import (
 	"parley/engine/id"
 	"parley/engine/msg/conv"
 	"parley/engine/msg/ctc"
-	"parley/gateway/backend"
-	"parley/gateway/command"
 	"parley/gateway/hub"
 	"parley/gateway/protocol"
-	"parley/gateway/wire"
+	"parley/service"
+	"parley/service/backend"
+	"parley/service/wire"
 
 	"errors"
 )
@@ -32,7 +32,7 @@ func (s *Session) hello(data []byte) {
 	defer close(s.ready)
 	var r protocol.Request
 	if err := protocol.Decode(data, &r); err != nil {
-		s.endWithError(command.Unreadable(err))
+		s.endWithError(service.Unreadable(err))
 		return
 	}
 	if r.Cmd != "hello" || r.ID == 0 {
@@ -104,13 +104,13 @@ func decodeBody(raw json.RawMessage, v any) *protocol.Error {
 		raw = json.RawMessage("{}")
 	}
 	if err := protocol.Decode(raw, v); err != nil {
-		return command.Unreadable(err)
+		return service.Unreadable(err)
 	}
 	return nil
 }
 
 // begin assigns the session to its caller.
-func (s *Session) begin(c command.Caller, role string) {
+func (s *Session) begin(c service.Caller, role string) {
 	c.Session = s.id
 	s.caller.Store(&c)
 	s.server.metrics.sessions.WithLabelValues("new").Dec()
@@ -180,11 +180,11 @@ func (s *Session) customer(ctx context.Context, re uint64, h *protocol.Hello) *p
 }
 
 // visitor authenticates a customer, and signs in one who has a token of the site.
-func (s *Session) visitor(ctx context.Context, h *protocol.Hello) (command.Caller, *protocol.Error) {
+func (s *Session) visitor(ctx context.Context, h *protocol.Hello) (service.Caller, *protocol.Error) {
 	if h.Identity == "" {
 		return s.server.Auth.Visitor(ctx, h.Inbox, h.Secret)
 	}
-	var former command.Caller
+	var former service.Caller
 	if h.Former != "" { // a ban does not end when the visitor signs in
 		var err *protocol.Error
 		if former, err = s.browser(h.Inbox, h.Former); err != nil {
@@ -199,7 +199,7 @@ func (s *Session) visitor(ctx context.Context, h *protocol.Hello) (command.Calle
 }
 
 // browser returns the anonymous customer of a browser, unless it is banned.
-func (s *Session) browser(inbox, secret string) (command.Caller, *protocol.Error) {
+func (s *Session) browser(inbox, secret string) (service.Caller, *protocol.Error) {
 	c, err := s.server.Auth.Browser(inbox, secret)
 	if err == nil {
 		err = s.server.Env.Identify(&c, secret, s.addr)
@@ -214,7 +214,7 @@ func (s *Session) card(ctx context.Context, ref id.Ref) (*ctc.View, *protocol.Er
 	case errors.Is(err, entity.ErrUnknownEntity):
 		return &ctc.View{}, nil
 	case err != nil:
-		return nil, command.Fault(err)
+		return nil, service.Fault(err)
 	}
 	v, _ := m.(*ctc.View)
 	return v, nil
@@ -281,7 +281,7 @@ func (s *Session) cursors(resume []protocol.Cursor, views []*conv.View, ok *prot
 
 // last returns the number of a conversation's last event in the numbering of the session's audience.
 func (s *Session) last(v *conv.View) uint64 {
-	if s.caller.Load().Role == command.Customer {
+	if s.caller.Load().Role == service.Customer {
 		return v.Pub
 	}
 	return v.Seq

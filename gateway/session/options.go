@@ -12,10 +12,10 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 
 	"parley/engine/id"
-	"parley/gateway/command"
 	"parley/gateway/hub"
-	"parley/gateway/limit"
 	"parley/gateway/protocol"
+	"parley/service"
+	"parley/service/limit"
 )
 
 // Limits are the limits for clients. Limits per address and per customer do not apply to loopback addresses.
@@ -58,27 +58,27 @@ type Auth interface {
 	// Visitor authenticates a customer by the secret that the customer's browser has generated. It may block.
 	//
 	// Errors: not_found (no such inbox), invalid, not_signed_in, identity_required, and those of the backend.
-	Visitor(ctx context.Context, inbox, secret string) (command.Caller, *protocol.Error)
+	Visitor(ctx context.Context, inbox, secret string) (service.Caller, *protocol.Error)
 	// Browser returns the anonymous customer of a browser.
 	//
 	// Errors: not_found (no such inbox), invalid.
-	Browser(inbox, secret string) (command.Caller, *protocol.Error)
+	Browser(inbox, secret string) (service.Caller, *protocol.Error)
 	// SignIn signs in a browser as the customer whom a token of the site names. The conversations of former, the anonymous visitor that
 	// the browser was, join that customer; zero: there was none. It may block.
 	//
 	// Errors: identity_invalid, identity_used, identity_joined, and those of the backend.
-	SignIn(ctx context.Context, browser command.Caller, former id.ID, token string) (command.Caller, *protocol.Error)
+	SignIn(ctx context.Context, browser service.Caller, former id.ID, token string) (service.Caller, *protocol.Error)
 	// Token authenticates an agent by a session token. It may block.
 	//
 	// Errors: not_signed_in, and those of the backend as translated by Fault.
-	Token(ctx context.Context, token string) (command.Caller, *protocol.Error)
+	Token(ctx context.Context, token string) (service.Caller, *protocol.Error)
 	// Renew extends an agent's session, because it is in use. It does not block.
-	Renew(*command.Caller)
+	Renew(*service.Caller)
 }
 
 // Options are the options of a Server. Env, Hub, Auth and Rand have no default.
 type Options struct {
-	Env        *command.Env
+	Env        *service.Env
 	Hub        *hub.Hub
 	Auth       Auth
 	Starts     *limit.Buckets[netip.Addr] // conversations that an address may start; shared with REST; nil: 20 a minute

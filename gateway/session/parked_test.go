@@ -9,11 +9,11 @@ import (
 	"parley/engine/id"
 	"parley/engine/listing"
 	"parley/engine/msg/conv"
-	"parley/gateway/backend"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/hub"
 	"parley/gateway/protocol"
 	"parley/gateway/session"
+	"parley/service/backend"
 )
 
 // listBackend lists one conversation, after some partial answers without it.

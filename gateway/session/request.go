@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"parley/engine/id"
-	"parley/gateway/command"
 	"parley/gateway/protocol"
+	"parley/service"
 )
 
 // errTooLarge is returned for a frame that is larger than the limit.
@@ -44,7 +44,7 @@ func (s *Session) frame(data []byte) {
 	var r protocol.Request
 	if err := protocol.Decode(data, &r); err != nil {
 		s.server.metrics.refused.WithLabelValues("broken").Inc()
-		s.endWithError(command.Unreadable(err))
+		s.endWithError(service.Unreadable(err))
 		return
 	}
 	now := s.now()
@@ -53,16 +53,16 @@ func (s *Session) frame(data []byte) {
 		s.answer(r.ID, nil, protocol.NewError(protocol.RateLimited).After(wait))
 		return
 	}
-	c := command.Find(r.Cmd)
+	c := service.Find(r.Cmd)
 	if c == nil {
 		s.answer(r.ID, nil, protocol.NewError(protocol.UnknownCommand))
 		return
 	}
-	if c.Kind == command.Exports {
+	if c.Kind == service.Exports {
 		s.answer(r.ID, nil, protocol.NewError(protocol.UnknownCommand).Say("This command is available only over REST."))
 		return
 	}
-	if r.ID == 0 && c.Kind != command.Tells {
+	if r.ID == 0 && c.Kind != service.Tells {
 		s.endWithError(protocol.NewError(protocol.Invalid).With("field", "id"))
 		return
 	}
@@ -70,7 +70,7 @@ func (s *Session) frame(data []byte) {
 }
 
 // request checks and executes a command.
-func (s *Session) request(r *protocol.Request, c *command.Command, now time.Time) {
+func (s *Session) request(r *protocol.Request, c *service.Command, now time.Time) {
 	done := func(ok any, err *protocol.Error) {
 		result := "ok"
 		if err != nil {
@@ -98,9 +98,9 @@ func (s *Session) request(r *protocol.Request, c *command.Command, now time.Time
 	switch {
 	case err != nil:
 		done(nil, err)
-	case c.Kind == command.Sessions || c.Blocks(x, body):
+	case c.Kind == service.Sessions || c.Blocks(x, body):
 		s.runBlocking(func(ctx context.Context) {
-			if c.Kind == command.Sessions {
+			if c.Kind == service.Sessions {
 				s.runSessionCommand(ctx, x, c, body, done)
 				return
 			}
@@ -112,7 +112,7 @@ func (s *Session) request(r *protocol.Request, c *command.Command, now time.Time
 }
 
 // runBlocking runs a function that may block on its own goroutine. The number of such goroutines per session is limited.
-func (s *Session) runBlocking(run func(context.Context), done command.Done) {
+func (s *Session) runBlocking(run func(context.Context), done service.Done) {
 	if int(s.reading.Add(1)) > s.server.Limits.Reading {
 		s.reading.Add(-1)
 		done(nil, protocol.NewError(protocol.Busy).After(meEvery))
@@ -127,8 +127,8 @@ func (s *Session) runBlocking(run func(context.Context), done command.Done) {
 }
 
 // checkRate limits the rate of a customer's messages. A message that is repeated because it was not answered counts only once.
-func (s *Session) checkRate(c *command.Command, key id.ID, now time.Time) *protocol.Error {
-	if s.loopback || c.Kind != command.Asks || s.caller.Load().Role != command.Customer {
+func (s *Session) checkRate(c *service.Command, key id.ID, now time.Time) *protocol.Error {
+	if s.loopback || c.Kind != service.Asks || s.caller.Load().Role != service.Customer {
 		return nil
 	}
 	if c.Starts() {
@@ -149,7 +149,7 @@ func (s *Session) checkRate(c *command.Command, key id.ID, now time.Time) *proto
 // deactivated or the token has expired.
 func (s *Session) refreshed() bool {
 	caller := s.caller.Load()
-	if caller.Role == command.Customer {
+	if caller.Role == service.Customer {
 		return true
 	}
 	c := s.server.Env.Backend.Config().Agent(caller.ID)
@@ -158,26 +158,26 @@ func (s *Session) refreshed() bool {
 		return false
 	}
 	if role := roleOf(c); role != caller.Role {
-		s.updateCaller(func(c *command.Caller) { c.Role = role })
+		s.updateCaller(func(c *service.Caller) { c.Role = role })
 	}
 	return true
 }
 
-func (s *Session) exec(key id.ID) *command.Exec {
-	return &command.Exec{Env: s.server.Env, Caller: s.caller.Load(), Key: key, Followed: s.followed}
+func (s *Session) exec(key id.ID) *service.Exec {
+	return &service.Exec{Env: s.server.Env, Caller: s.caller.Load(), Key: key, Followed: s.followed}
 }
 
 // after wraps done for commands that may start a conversation: the conversation is followed from its first event before the
 // client receives the answer. If the key is older than the session, the command repeats a start from an earlier session, and the
 // conversation knows the identifier of that session instead. Answers that may tell an agent of a parked conversation start its follow.
-func (s *Session) after(c *command.Command, key id.ID, done command.Done) command.Done {
-	if (c.Name == "ticket" || c.Name == "view" || c.Name == "find") && s.caller.Load().Role != command.Customer {
+func (s *Session) after(c *service.Command, key id.ID, done service.Done) service.Done {
+	if (c.Name == "ticket" || c.Name == "view" || c.Name == "find") && s.caller.Load().Role != service.Customer {
 		return func(ok any, err *protocol.Error) {
 			done(ok, err)
 			s.findParkedInAnswer(ok)
 		}
 	}
-	if c.Name != "start" && c.Name != "send" || s.caller.Load().Role != command.Customer {
+	if c.Name != "start" && c.Name != "send" || s.caller.Load().Role != service.Customer {
 		return done
 	}
 	s.beginStart()

@@ -17,12 +17,12 @@ import (
 
 	"parley/engine/id"
 	"parley/gateway/auth"
-	"parley/gateway/command"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/hub"
 	"parley/gateway/protocol"
 	"parley/gateway/session"
 	"parley/internal/randtest"
+	"parley/service"
 )
 
 // rig is a session server with the centre of gatewaytest behind it.
@@ -47,7 +47,7 @@ func newRig(t *testing.T, options ...option) *rig {
 	so := session.Options{
 		Rand: randtest.New(1), Limits: session.DefaultLimits(), Lanes: 2, Logger: log,
 		Auth: auth.New(auth.Options{Backend: r.backend, Now: time.Now, Rand: randtest.New(2)}),
-		Env:  &command.Env{Backend: r.backend, Now: time.Now, TextLimit: 10_000},
+		Env:  &service.Env{Backend: r.backend, Now: time.Now, TextLimit: 10_000},
 	}
 	for _, o := range options {
 		o(&so, &ho)

@@ -11,10 +11,10 @@ import (
 	"parley/engine/id"
 	"parley/engine/msg/agt"
 	"parley/engine/msg/ctc"
-	"parley/gateway/command"
 	"parley/gateway/hub"
 	"parley/gateway/protocol"
-	"parley/gateway/wire"
+	"parley/service"
+	"parley/service/wire"
 )
 
 // meEvery is the shortest time between two pushes of the agent's state (me). leaveAfter is how long a conversation is still
@@ -99,7 +99,7 @@ func (s *Session) refreshSelf() {
 		}
 		if listener.Joined() {
 			s.bye("signed_out", protocol.CloseSignIn, 0)
-		} else if s.caller.Load().Role == command.Customer {
+		} else if s.caller.Load().Role == service.Customer {
 			s.followStartedElsewhere(listener.Started())
 			s.dropHidden()
 		} else if v := listener.Agent(); v != nil {
@@ -192,7 +192,7 @@ func (s *Session) signedIn(v *agt.View) bool {
 	for _, t := range v.Tokens {
 		if subtle.ConstantTimeCompare(t.TokenHash, caller.TokenHash) == 1 {
 			if t.Until > caller.Until {
-				s.updateCaller(func(c *command.Caller) { c.Until = t.Until })
+				s.updateCaller(func(c *service.Caller) { c.Until = t.Until })
 			}
 			return t.Until > s.now().UnixMilli()
 		}

@@ -21,9 +21,9 @@ import (
 	"parley/actors"
 	"parley/engine/centre"
 	"parley/engine/id"
-	"parley/gateway/command"
 	"parley/gateway/protocol"
-	"parley/gateway/wire"
+	"parley/service"
+	"parley/service/wire"
 )
 
 // heartbeatEvery is how often the list of connected sessions is sent to the backend.
@@ -274,7 +274,7 @@ func (s *Server) forget(n *Session) {
 	role := "new"
 	if c := n.caller.Load(); c != nil {
 		role = "agent"
-		if c.Role == command.Customer {
+		if c.Role == service.Customer {
 			role = "customer"
 		}
 	}
@@ -319,7 +319,7 @@ func (s *Server) heartbeats() {
 // reconfigured refreshes the sessions of agents, because an agent may have been deactivated.
 func (s *Server) reconfigured() {
 	for _, n := range s.all() {
-		if c := n.caller.Load(); c != nil && c.Role != command.Customer {
+		if c := n.caller.Load(); c != nil && c.Role != service.Customer {
 			n.wake()
 		}
 	}
@@ -415,7 +415,7 @@ func (s *Server) Close(ctx context.Context) {
 	s.flushers.close()
 }
 
-func roleOf(a *centre.Agent) command.Role { return command.RoleOf(wire.RoleWord(a.Role)) }
+func roleOf(a *centre.Agent) service.Role { return service.RoleOf(wire.RoleWord(a.Role)) }
 
 func codeLabel(code int) string {
 	if code == 0 {

@@ -12,11 +12,11 @@ import (
 
 	"parley/engine/event"
 	"parley/engine/id"
-	"parley/gateway/command"
 	"parley/gateway/frame"
 	"parley/gateway/hub"
-	"parley/gateway/limit"
 	"parley/gateway/protocol"
+	"parley/service"
+	"parley/service/limit"
 )
 
 // Session is one client on one WebSocket.
@@ -36,7 +36,7 @@ type Session struct {
 	ended         atomic.Bool
 	seen          atomic.Int64 // time of the peer's last frame, Unix milliseconds
 	pinged        atomic.Int64
-	caller        atomic.Pointer[command.Caller] // nil before hello
+	caller        atomic.Pointer[service.Caller] // nil before hello
 	frames        limit.Bucket                   // used only by the lane
 	messages      limit.Pace
 	reading       atomic.Int32
@@ -121,7 +121,7 @@ func (s *Session) tick(now time.Time) time.Duration {
 }
 
 // updateCaller changes the caller. It may be called concurrently.
-func (s *Session) updateCaller(change func(*command.Caller)) {
+func (s *Session) updateCaller(change func(*service.Caller)) {
 	for {
 		old := s.caller.Load()
 		n := *old

@@ -7,15 +7,15 @@ import (
 	"parley/actors"
 	"parley/engine/id"
 	"parley/engine/msg/agt"
-	"parley/gateway/command"
 	"parley/gateway/protocol"
+	"parley/service"
 )
 
 // maxOpened is the maximum number of conversations that an agent's session may open in addition to the agent's own work.
 const maxOpened = 50
 
 // runSessionCommand executes the commands that change what a session follows.
-func (s *Session) runSessionCommand(ctx context.Context, x *command.Exec, c *command.Command, body any, done command.Done) {
+func (s *Session) runSessionCommand(ctx context.Context, x *service.Exec, c *service.Command, body any, done service.Done) {
 	switch b := body.(type) {
 	case *protocol.OfConv:
 		conversation, err := id.Parse(id.Conversation, b.Conv)
@@ -35,7 +35,7 @@ func (s *Session) runSessionCommand(ctx context.Context, x *command.Exec, c *com
 }
 
 // open answers with the conversation's row, and follows the conversation from there.
-func (s *Session) open(ctx context.Context, x *command.Exec, c id.ID, done command.Done) {
+func (s *Session) open(ctx context.Context, x *service.Exec, c id.ID, done service.Done) {
 	if s.opened() >= maxOpened {
 		done(nil, protocol.NewError(protocol.RateLimited).Say("Close a conversation first: %d are open.", maxOpened))
 		return
@@ -56,7 +56,7 @@ func (s *Session) noteObserved(c id.ID, row protocol.Row) {
 	caller := s.caller.Load()
 	self := id.Format(id.Agent, caller.ID)
 	takesPart := slices.ContainsFunc(row.Participants, func(a protocol.Named) bool { return a.ID == self })
-	if caller.Role < command.Supervisor || row.Owner == nil || row.Owner.ID == self || takesPart || s.followed(c) != nil {
+	if caller.Role < service.Supervisor || row.Owner == nil || row.Owner.ID == self || takesPart || s.followed(c) != nil {
 		return
 	}
 	owner, _ := id.Parse(id.Agent, row.Owner.ID)
@@ -87,7 +87,7 @@ func (s *Session) closed(c id.ID) {
 	s.wake()
 }
 
-func (s *Session) watch(x *command.Exec, on bool, view string, done command.Done) {
+func (s *Session) watch(x *service.Exec, on bool, view string, done service.Done) {
 	board := s.server.Hub.Board()
 	if view != "queues" && view != "agents" {
 		done(nil, protocol.NewError(protocol.Invalid).With("field", "view"))

@@ -6,8 +6,8 @@ import (
 
 	"parley/engine/id"
 	"parley/engine/msg/conv"
-	"parley/gateway/command"
 	"parley/gateway/protocol"
+	"parley/service"
 )
 
 // readsAtOnce is the maximum number of conversations that a session reads in parallel. While shards change their leader, each
@@ -38,7 +38,7 @@ func (s *Session) views(ctx context.Context, all []id.ID) ([]*conv.View, *protoc
 	inParallel(len(all), func(i int) {
 		m, err := s.server.Env.Backend.View(ctx, id.Ref{Kind: id.Conversation, ID: all[i]})
 		if err != nil {
-			faults[i] = command.Fault(err)
+			faults[i] = service.Fault(err)
 			return
 		}
 		read[i], _ = m.(*conv.View)

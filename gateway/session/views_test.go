@@ -10,11 +10,11 @@ import (
 
 	"parley/engine/event"
 	"parley/engine/id"
-	"parley/gateway/backend"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/hub"
 	"parley/gateway/protocol"
 	"parley/gateway/session"
+	"parley/service/backend"
 )
 
 // slowViews is a cluster whose shards are changing their leaders, so that reading each view takes time.

@@ -3,10 +3,10 @@ package session
 import (
 	"encoding/json"
 
-	"parley/gateway/command"
 	"parley/gateway/frame"
 	"parley/gateway/hub"
 	"parley/gateway/protocol"
+	"parley/service"
 )
 
 // limitedWatcher removes from the list of agents what only supervisors may see: the reason for a break and its start. Other
@@ -32,8 +32,8 @@ func (c limitedWatcher) Push(f *hub.Follow, data []byte) {
 }
 
 // watcher returns the subscriber with which a session of the given role watches agents.
-func (s *Session) watcher(role command.Role) hub.Subscriber {
-	if role < command.Supervisor {
+func (s *Session) watcher(role service.Role) hub.Subscriber {
+	if role < service.Supervisor {
 		return limitedWatcher{s}
 	}
 	return s

@@ -13,8 +13,8 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 
 	"parley/engine/id"
-	"parley/gateway/backend"
 	"parley/internal/pace"
+	"parley/service/backend"
 )
 
 // lookEvery is how often the notifier reads which agents have subscriptions. A new subscription takes effect within this time.

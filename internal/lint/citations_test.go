@@ -32,7 +32,7 @@ func TestCitedRulesAreWritten(t *testing.T) {
 func TestTransitionsHaveTests(t *testing.T) {
 	tested := map[string]bool{}
 	name := regexp.MustCompile(`(?m)^func Test(T[0-9]+)[A-Z]`)
-	for _, dir := range []string{"../../engine", "../../gateway/wire"} {
+	for _, dir := range []string{"../../engine", "../../service/wire"} {
 		err := filepath.WalkDir(dir, func(path string, _ fs.DirEntry, err error) error {
 			if err != nil || !strings.HasSuffix(path, "_test.go") {
 				return err

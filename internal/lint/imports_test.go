@@ -7,24 +7,25 @@ import (
 	"testing"
 )
 
-// mayImport is the one way of imports between rooms: cmd -> gateway -> actors -> cluster -> engine, with bench beside.
-// A room may always import itself. The gateway states the interface it needs (gateway/backend) in the actors' message
+// mayImport is the one way of imports between rooms: cmd -> gateway, channel -> service -> actors -> cluster -> engine, with bench beside.
+// A room may always import itself. The service states the interface it needs (service/backend) in the actors' message
 // types, and cmd hands it the actors that fulfil it.
 var mayImport = map[string][]string{
 	"engine":  {},
 	"cluster": {"engine"},
 	"actors":  {"engine", "cluster"},
-	"gateway": {"engine", "actors"},
+	"service": {"engine", "actors", "gateway"},
+	"gateway": {"engine", "actors", "service"},
 	"client":  {"engine", "gateway"},
-	"mail":    {"engine", "cluster", "actors"}, // e-mail, outside of the engine
+	"channel": {"engine", "cluster", "actors", "service"},
 	"bench":   {"engine", "gateway", "client", "ops"},
-	"demo":    {"engine", "actors", "gateway", "client", "bench"}, // a seeded centre and its customers
-	"docs":    {},                                                 // the pages of /help, embedded
-	"web":     {"docs"},                                           // renders them
+	"demo":    {"engine", "actors", "service", "gateway", "client", "bench"}, // a seeded centre and its customers
+	"docs":    {},                                                            // the pages of /help, embedded
+	"web":     {"docs"},                                                      // renders them
 	"config":  {},
 	"ops":     {},
 	"tools":   {}, // a module of its own: programs that build a release
-	"cmd":     {"engine", "cluster", "actors", "gateway", "client", "mail", "bench", "demo", "web", "config", "ops"},
+	"cmd":     {"engine", "cluster", "actors", "service", "gateway", "client", "channel", "bench", "demo", "web", "config", "ops"},
 }
 
 // owners may import what nobody else may. The value lists path prefixes of ours; a module's own sub-packages count
@@ -37,15 +38,15 @@ var owners = map[string][]string{
 	"github.com/alecthomas/kong":            {"cmd/parley"},
 	"github.com/gorilla/websocket":          {"gateway", "client", "bench/floor", "bench/peers"},
 	"github.com/goccy/go-yaml":              {"config"},
-	"github.com/prometheus/client_golang":   {"ops", "actors", "cluster", "gateway", "mail", "cmd/parley"},
+	"github.com/prometheus/client_golang":   {"ops", "actors", "cluster", "gateway", "channel", "cmd/parley"},
 	"github.com/danielgtaylor/huma":         {"gateway"},
 	"github.com/SherClockHolmes/webpush-go": {"gateway/webpush"},
 	"github.com/alexedwards/argon2id":       {"gateway"},
 	"github.com/HdrHistogram/hdrhistogram":  {"bench"},
 	"github.com/yuin/goldmark":              {"web/help"},
 	"google.golang.org/grpc":                {"cluster/link"},
-	"github.com/jhillyerd/enmime":           {"mail/receive"},
-	"github.com/emersion":                   {"mail"},
+	"github.com/jhillyerd/enmime":           {"channel/mail/receive"},
+	"github.com/emersion":                   {"channel/mail"},
 }
 
 var free = []string{"github.com/cockroachdb/pebble/v2/vfs"}

@@ -11,7 +11,7 @@ const html: Create<{ html: string }> = (tag, props, ...content) => ({
 });
 const shown = (text: string) => markup(text, html).map((c) => (typeof c === 'string' ? escaped(c) : c.html)).join('');
 
-/** The server formats e-mails by the same examples (mail/text). */
+/** The server formats e-mails by the same examples (channel/mail/text). */
 const { formatted, typed } = JSON.parse(examples) as { formatted: [string, string][]; typed: string[] };
 
 test.each(formatted)('%j', (text, want) => expect(shown(text)).toBe(want));

@@ -18,9 +18,9 @@ import (
 	"time"
 
 	"parley/bench"
+	"parley/channel/mail/receive"
 	"parley/client"
 	"parley/gateway/protocol"
-	"parley/mail/receive"
 )
 
 // mailBoxes are the inboxes of the centre. Their shards have different leaders, so that each node reads a mailbox.

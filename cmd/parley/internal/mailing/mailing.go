@@ -11,16 +11,16 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 
 	"parley/actors/actornode"
+	"parley/channel/mail/fetch"
+	"parley/channel/mail/intake"
+	"parley/channel/mail/receive"
+	"parley/channel/mail/send"
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/conv"
-	"parley/gateway/command"
 	"parley/gateway/files"
 	"parley/gateway/protocol"
-	"parley/mail/fetch"
-	"parley/mail/intake"
-	"parley/mail/receive"
-	"parley/mail/send"
+	"parley/service"
 )
 
 // Options configure the receiving of e-mail. All fields but TLS are required.
@@ -71,8 +71,8 @@ func Run(f *fetch.Fetcher) (stop func()) {
 }
 
 // Tests returns the functions by which administrators test the e-mail account of an inbox.
-func Tests(s *send.Sender) command.Mail {
-	return command.Mail{
+func Tests(s *send.Sender) service.Mail {
+	return service.Mail{
 		Test: func(ctx context.Context, inbox id.ID, to, language string) []protocol.MailFinding {
 			var all []protocol.MailFinding
 			for _, f := range s.Test(ctx, inbox, to, language) {

@@ -17,6 +17,9 @@ import (
 
 	"parley/actors"
 	"parley/actors/actornode"
+	"parley/channel/mail/mailtest"
+	"parley/channel/mail/send"
+	"parley/channel/mail/text"
 	"parley/client"
 	"parley/cmd/parley/internal/mailing"
 	"parley/demo"
@@ -24,9 +27,6 @@ import (
 	"parley/gateway"
 	"parley/gateway/gatewaytest"
 	"parley/internal/zone"
-	"parley/mail/mailtest"
-	"parley/mail/send"
-	"parley/mail/text"
 	"parley/web"
 )
 

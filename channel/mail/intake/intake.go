@@ -1,0 +1,384 @@
+// Package intake gives received e-mails to the conversations to which they belong.
+package intake
+
+import (
+	"cmp"
+	"context"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"log/slog"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/prometheus/client_golang/prometheus"
+
+	"parley/actors"
+	"parley/channel/mail/receive"
+	"parley/channel/mail/text"
+	"parley/engine/centre"
+	"parley/engine/contact"
+	"parley/engine/entity"
+	"parley/engine/event"
+	"parley/engine/id"
+	"parley/engine/msg/conv"
+	"parley/engine/msg/ctc"
+	"parley/engine/spelling"
+)
+
+// Backend runs the entities.
+type Backend interface {
+	Ask(actors.Ask)
+	View(ctx context.Context, ref id.Ref) (event.Message, error)
+	History(ctx context.Context, h actors.History) ([]event.Event, error)
+	Config() *centre.Config
+	Derive(purpose string, value []byte) id.ID
+}
+
+// Options configure an Intake. All fields are required.
+type Options struct {
+	Backend Backend
+	// Store stores a file of a conversation. It returns nil if no message can have the file.
+	Store      func(ctx context.Context, conv id.ID, by event.Author, f receive.File) (*conv.Attachment, error)
+	Now        func() time.Time
+	Logger     *slog.Logger
+	Registerer prometheus.Registerer
+}
+
+// Refused is the reason why a message is in no conversation. A repetition would be refused as well.
+type Refused struct{ Reason string }
+
+// Held is the reason why a message cannot be taken before an operator has repaired its conversation or customer.
+type Held struct{ Reason string }
+
+// Error returns the reason.
+func (h *Held) Error() string { return h.Reason }
+
+// Error returns the reason.
+func (r *Refused) Error() string { return r.Reason }
+
+// Intake takes messages. It may be used by many goroutines.
+type Intake struct {
+	Options
+	senders  senders
+	received *prometheus.CounterVec
+}
+
+// New returns an Intake.
+func New(o Options) *Intake {
+	i := &Intake{Options: o, received: prometheus.NewCounterVec(prometheus.CounterOpts{
+		Name: "parley_mails_received_total", Help: "E-mails received, by what became of them: reply, ticket, report, ignored or refused.",
+	}, []string{"result"})}
+	o.Registerer.MustRegister(i.received)
+	return i
+}
+
+// Limits of a message in a conversation (F41).
+const (
+	maxText  = 10_000
+	maxFiles = 10
+	maxTitle = 200
+)
+
+// Take gives a message to its conversation, or begins a ticket with it. A message that is taken again changes nothing. checkedBy is
+// the name under which the own server reports the result of its checks; empty = senders are not checked.
+//
+// Errors: *Refused; *Held if only this message has to wait. After any other error, the message has to be taken again.
+func (i *Intake) Take(ctx context.Context, inbox id.ID, raw []byte, checkedBy string) error {
+	result, err := i.take(ctx, inbox, raw, checkedBy)
+	var refused *Refused
+	switch {
+	case errors.As(err, &refused):
+		result = "refused"
+	case err != nil:
+		return err
+	}
+	i.received.WithLabelValues(result).Inc()
+	return err
+}
+
+// ignore is the result of a message that nobody has to answer.
+func (i *Intake) ignore(inbox id.ID, m *receive.Mail, why string) (string, error) {
+	i.Logger.Info("an e-mail was ignored", "inbox", id.Format(id.Inbox, inbox), "why", why, "sent", m.Sent)
+	return "ignored", nil
+}
+
+func (i *Intake) take(ctx context.Context, inbox id.ID, raw []byte, checkedBy string) (string, error) {
+	m, err := receive.Parse(raw)
+	if err != nil {
+		return "", &Refused{err.Error()}
+	}
+	if m.Kind == receive.Bounce || m.Kind == receive.Complaint {
+		return i.report(ctx, m)
+	}
+	derive := text.Derive(i.Backend.Derive)
+	if _, own := derive.FromMessageIDs(m.ID); own {
+		return i.ignore(inbox, m, "it was sent by parley")
+	}
+	if m.Kind == receive.AutoReply {
+		return i.ignore(inbox, m, "it is an automatic reply")
+	}
+	from, direct := i.sender(m)
+	if from.Address, err = contact.NormaliseEmail(from.Address); err != nil || from.Address == "" {
+		return "", &Refused{"the sender has no valid address"}
+	}
+	t := &taken{Intake: i, mail: m, from: from, inbox: inbox}
+	counted := from.Address
+	if checkedBy != "" && !(direct && authentic(m, checkedBy)) {
+		t.doubt = "forged"
+		counted = "unconfirmed " + counted // so that nobody else can use up what the sender may send
+	}
+	if !i.senders.allow(counted, m.Key, i.Now()) {
+		return "", &Refused{fmt.Sprintf("more than %d messages of one sender in an hour", perHour)}
+	}
+	answered, err := t.conversation(ctx)
+	if err != nil {
+		return "", err
+	}
+	if answered.GetErasedAt() != 0 { // it has no address to compare the sender with
+		answered = nil
+	}
+	if t.doubt == "" && answered != nil && answered.Email != from.Address {
+		t.doubt = "other_sender"
+	}
+	refused, muted, err := t.blocked(ctx, answered)
+	switch joins := t.doubt == "" && answered != nil; {
+	case err != nil:
+		return "", err
+	case refused:
+		return "", &Refused{"the sender is banned"}
+	case muted != nil && (!joins || answered.Status == conv.Status_CLOSED):
+		return "reply", t.reply(ctx, muted)
+	case joins:
+		return "reply", t.reply(ctx, answered)
+	}
+	if m.Kind == receive.Bulk && !t.toGroup() {
+		return i.ignore(inbox, m, "it is a newsletter or comes from a mailing list")
+	}
+	return "ticket", t.ticket(ctx)
+}
+
+// toGroup reports whether the message came by a mailing list that customers write to, such as a group of Google: the list has the address of
+// the inbox, or is one of the same domain and the sender is not.
+func (t *taken) toGroup() bool {
+	box := t.Backend.Config().Mailboxes[t.inbox]
+	for _, address := range []string{box.GetSmtp().GetFrom(), box.GetImap().GetServer().GetUser()} {
+		address = strings.ToLower(address)
+		_, domain, ok := strings.Cut(address, "@")
+		if ok && (isList(t.mail.List, address) || strings.HasSuffix(t.mail.List, "."+domain) && !strings.HasSuffix(t.from.Address, "@"+domain)) {
+			return true
+		}
+	}
+	return false
+}
+
+func isList(list, address string) bool {
+	return list != "" && list == strings.Replace(address, "@", ".", 1)
+}
+
+// noReply is how addresses begin from which programs send, and to which nobody should answer.
+var noReply = regexp.MustCompile(`^(no[-_.]?reply|do[-_.]?not[-_.]?reply|(mailer|wordpress|www-data|website|forms?|notifications?)[@+])`)
+
+// sender returns who has written. Forms of websites send e-mails in the name of the inbox or from an address that nobody reads, and name the
+// customer in Reply-To. Groups do the same for customers whose domain allows no other server to send in its name. direct is false if a
+// confirmed From says nothing about the customer, because it is that of a group or of somebody else's program.
+func (i *Intake) sender(m *receive.Mail) (from receive.Address, direct bool) {
+	for _, b := range i.Backend.Config().Mailboxes {
+		if strings.EqualFold(b.GetSmtp().GetFrom(), m.From.Address) && m.From.Address != "" && !isList(m.List, m.From.Address) {
+			return m.ReplyTo, m.List == ""
+		}
+	}
+	if from = m.From; isList(m.List, from.Address) || noReply.MatchString(from.Address) {
+		from = cmp.Or(m.ReplyTo, from)
+	}
+	return from, from.Address == m.From.Address
+}
+
+// taken is a message that is being taken.
+type taken struct {
+	*Intake
+	mail  *receive.Mail
+	from  receive.Address // normalised
+	inbox id.ID
+	doubt string // as in conv.Post
+}
+
+// conversation returns the conversation that the message answers, or nil: by the address to which it went, or by the ids of the
+// messages before it.
+func (t *taken) conversation(ctx context.Context) (*conv.View, error) {
+	of, ok := id.ID{}, false
+	derive := text.Derive(t.Backend.Derive)
+	for _, to := range t.mail.To {
+		if of, ok = derive.FromAddress(to); ok {
+			break
+		}
+	}
+	if !ok {
+		if of, ok = derive.FromMessageIDs(strings.Join(t.mail.References, " ")); !ok {
+			return t.continued(ctx)
+		}
+	}
+	return t.view(ctx, of)
+}
+
+// continued returns the ticket that began with an earlier message of the sender to which this one refers, or nil. The customer's record
+// has the keys of these messages.
+func (t *taken) continued(ctx context.Context) (*conv.View, error) {
+	if len(t.mail.References) == 0 || t.from.Address == "" {
+		return nil, nil
+	}
+	card, err := t.Backend.View(ctx, id.Ref{Kind: id.Contact, ID: contact.ByEmail(t.Backend.Derive, t.from.Address)})
+	if errors.Is(err, entity.ErrUnknownEntity) {
+		return nil, nil
+	}
+	if err != nil {
+		return nil, held(err)
+	}
+	for _, earlier := range t.mail.References {
+		key := t.startKey(t.mail.KeyOf(earlier))
+		for _, l := range card.(*ctc.View).Conversations {
+			if id.FromBytes(l.Key) == key && earlier != t.mail.ID {
+				return t.view(ctx, id.FromBytes(l.Conversation))
+			}
+		}
+	}
+	return nil, nil
+}
+
+// view returns a conversation, or nil if it does not exist: a restored backup may lack one that a record names.
+func (t *taken) view(ctx context.Context, conversation id.ID) (*conv.View, error) {
+	v, err := t.Backend.View(ctx, id.Ref{Kind: id.Conversation, ID: conversation})
+	if errors.Is(err, entity.ErrUnknownEntity) {
+		return nil, nil
+	}
+	if err != nil {
+		return nil, held(err)
+	}
+	return v.(*conv.View), nil
+}
+
+// usableID is a Message-ID that can stand in a header of the answer.
+var usableID = regexp.MustCompile(`^[!-~]{1,250}$`)
+
+// post returns the message without files. Texts beyond the limits are in a file as well, so that nothing is lost.
+func (t *taken) post() (*conv.Post, []receive.File) {
+	p := &conv.Post{Text: receive.Limit(t.mail.Text, maxText), Quoted: receive.Limit(t.mail.Quoted, maxText), Via: "email", Doubt: t.doubt}
+	if usableID.MatchString(t.mail.ID) {
+		p.MailId = t.mail.ID
+	}
+	files := t.mail.Files
+	if p.Text != t.mail.Text || p.Quoted != t.mail.Quoted {
+		all := receive.File{Name: "message.txt", Type: "text/plain", Data: []byte(t.mail.Text + "\n\n" + t.mail.Quoted)}
+		files = append([]receive.File{all}, files...)
+	}
+	return p, files
+}
+
+// reply adds the message to the conversation. If that is closed, a new one begins that follows it.
+func (t *taken) reply(ctx context.Context, to *conv.View) error {
+	p, files := t.post()
+	if spelling.Blank(p.Text) && len(files) == 0 {
+		p.Text = cmp.Or(t.mail.Subject, "…")
+	}
+	return t.say(ctx, id.FromBytes(to.Id), event.Customer(id.FromBytes(to.Contact)), p, files, 0)
+}
+
+// say sends a message with its files, in several messages if there are many. The last one names what is missing. n is the number of messages
+// before it.
+func (t *taken) say(ctx context.Context, to id.ID, by event.Author, p *conv.Post, files []receive.File, n int) error {
+	var missing []string
+	if t.mail.Cut {
+		missing = append(missing, "a part of the e-mail")
+	}
+	for {
+		for len(files) > 0 && len(p.Attachments) < maxFiles {
+			a, err := t.Store(ctx, to, by, files[0])
+			if err != nil {
+				return err
+			}
+			if a == nil {
+				missing = append(missing, files[0].Name)
+				t.Logger.Warn("a file of an e-mail was refused", "conv", id.Format(id.Conversation, to), "type", files[0].Type, "bytes", len(files[0].Data))
+			} else {
+				p.Attachments = append(p.Attachments, a)
+			}
+			files = files[1:]
+		}
+		if !spelling.Blank(p.Text) || len(p.Attachments) > 0 {
+			reply, err := t.ask(ctx, id.Ref{Kind: id.Conversation, ID: to}, by, t.key(n), &conv.Command{Body: &conv.Command_Post{Post: p}})
+			if err != nil {
+				return err
+			}
+			if r, _ := reply.(*conv.Reply); r.GetMoved() {
+				to = id.FromBytes(r.Conversation)
+			}
+		}
+		if len(files) == 0 && len(missing) == 0 {
+			return nil
+		}
+		p, n = &conv.Post{Via: p.Via}, n+1
+		if len(files) == 0 {
+			p.Text, missing = receive.Limit("[Left out, because it is too large or not allowed: "+strings.Join(missing, ", ")+"]", maxText), nil
+		}
+	}
+}
+
+// ticket begins a conversation. Everybody who writes by e-mail has a customer card by address.
+func (t *taken) ticket(ctx context.Context) error {
+	p, files := t.post()
+	subject := receive.Limit(t.mail.Subject, maxTitle)
+	if spelling.Blank(p.Text) {
+		p.Text = cmp.Or(subject, "…")
+	}
+	key := t.startKey(t.mail.Key)
+	start := &ctc.Start{
+		Inbox: t.inbox.Bytes(), Kind: conv.Kind_KIND_TICKET, Name: t.from.Name, Email: t.from.Address, Subject: cmp.Or(subject, "…"), Key: key.Bytes(), Message: p,
+	}
+	card := contact.ByEmail(t.Backend.Derive, t.from.Address)
+	reply, err := t.ask(ctx, id.Ref{Kind: id.Contact, ID: card}, event.Customer(card), key, &ctc.Command{Body: &ctc.Command_Start{Start: start}})
+	if err != nil || len(files) == 0 && !t.mail.Cut {
+		return err
+	}
+	began := id.FromBytes(reply.(*ctc.Reply).Conversation)
+	return t.say(ctx, began, event.Customer(card), &conv.Post{Via: "email"}, files, 1)
+}
+
+// startKey identifies the ticket that a message begins. One that went to two inboxes begins a ticket in each.
+func (t *taken) startKey(message [32]byte) id.ID {
+	sum := sha256.Sum256(append(message[:], t.inbox[:]...))
+	return id.FromBytes(sum[:16])
+}
+
+// key identifies the n-th message that an e-mail becomes.
+func (t *taken) key(n int) id.ID {
+	sum := sha256.Sum256(append(slices.Clone(t.mail.Key[:]), byte(n)))
+	return id.FromBytes(sum[:16])
+}
+
+// ask sends a command. Errors: *Refused for refusals.
+func (i *Intake) ask(ctx context.Context, to id.Ref, by event.Author, key id.ID, body event.Message) (event.Message, error) {
+	answered := make(chan actors.Answer, 1)
+	i.Backend.Ask(actors.Ask{Target: to, By: by, Key: key, Body: body, Done: func(a actors.Answer) { answered <- a }})
+	select {
+	case <-ctx.Done():
+		return nil, ctx.Err()
+	case a := <-answered:
+		switch {
+		case a.Refusal != nil:
+			return nil, &Refused{a.Refusal.Error()}
+		case errors.Is(a.Err, actors.ErrKeyReused):
+			return nil, &Refused{"another message with the same Message-ID was taken before"}
+		}
+		return a.Reply, held(a.Err)
+	}
+}
+
+// held returns a *Held for the errors of an entity that an operator has to repair.
+func held(err error) error {
+	if errors.Is(err, actors.ErrInternal) || errors.Is(err, actors.ErrQuarantined) {
+		return &Held{err.Error()}
+	}
+	return err
+}

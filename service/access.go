@@ -1,0 +1,171 @@
+package service
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"parley/actors"
+	"parley/engine/conversation"
+	"parley/engine/event"
+	"parley/engine/id"
+	"parley/engine/msg/conv"
+	"parley/engine/msg/ctc"
+	"parley/gateway/protocol"
+	"parley/service/backend"
+)
+
+// Conversation reads a conversation for somebody who may read it. It may block. Errors: not_found, also for one that they may
+// not read, and those of the backend.
+func (e *Env) Conversation(ctx context.Context, who *Caller, c id.ID) (*conv.View, *protocol.Error) {
+	v, bad := e.conversation(ctx, c)
+	if bad != nil {
+		return nil, bad
+	}
+	if err := e.MayRead(ctx, who, v); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+func (e *Env) conversation(ctx context.Context, c id.ID) (*conv.View, *protocol.Error) {
+	m, err := e.Backend.View(ctx, id.Ref{Kind: id.Conversation, ID: c})
+	if err != nil {
+		return nil, Fault(err)
+	}
+	v, ok := m.(*conv.View)
+	if !ok {
+		return nil, protocol.NewError(protocol.Internal)
+	}
+	return v, nil
+}
+
+// MayRead decides for every command, file and push whether somebody may read a conversation (docs/rules.md 2.5). It returns
+// nil, or not_found, which does not reveal that the conversation exists.
+//
+// Customers read their own ones. For agents the view and the configuration decide in most cases. Otherwise it
+// reads the customer's open conversations and then the log, and may block. Errors: also those of the backend.
+func (e *Env) MayRead(ctx context.Context, who *Caller, v *conv.View) *protocol.Error {
+	return e.mayRead(ctx, who, v, func() (bool, *protocol.Error) {
+		return e.serving(ctx, who.ID, id.FromBytes(conversation.Customer(v).Contact))
+	})
+}
+
+// mayRead is MayRead with a function that reports whether the agent serves the customer. It is called only if that matters.
+func (e *Env) mayRead(ctx context.Context, who *Caller, v *conv.View, serving func() (bool, *protocol.Error)) *protocol.Error {
+	if who.Role == Customer {
+		if id.FromBytes(v.Contact) != who.ID || v.DeletedAt != 0 {
+			return protocol.NewError(protocol.NotFound)
+		}
+		return nil
+	}
+	sees := conversation.SeenBy(v, e.Backend.Config(), who.ID)
+	if v.DeletedAt != 0 && (!sees || e.Now().Sub(time.UnixMilli(v.DeletedAt)) >= conversation.RestoreWithin) {
+		return protocol.NewError(protocol.NotFound)
+	}
+	if sees {
+		return nil
+	}
+	may, err := serving()
+	if err == nil && !may {
+		may, err = e.tookPart(ctx, who.ID, id.FromBytes(v.Id))
+	}
+	if err == nil && !may {
+		err = protocol.NewError(protocol.NotFound)
+	}
+	return err
+}
+
+// mayReadContact decides whether the caller may read a contact: customers read themselves, agents those with a recent conversation
+// that they may read. It returns the record into which the contact was merged, or the contact itself. It may block. Errors: not_found,
+// and those of the backend.
+func (x *Exec) mayReadContact(ctx context.Context, contact id.Ref) (id.Ref, *protocol.Error) {
+	if x.Caller.Role == Customer {
+		if contact != x.Caller.Own() {
+			return contact, protocol.NewError(protocol.NotFound)
+		}
+		return contact, nil
+	}
+	v, err := x.contact(ctx, contact)
+	if err != nil {
+		return contact, err
+	}
+	return id.Ref{Kind: id.Contact, ID: id.FromBytes(v.Id)}, x.mayReadOf(ctx, v)
+}
+
+func (x *Exec) mayReadOf(ctx context.Context, v *ctc.View) *protocol.Error {
+	rows, err := x.rows(ctx, v, 1, maxCardLooks)
+	if err == nil && len(rows) == 0 {
+		err = protocol.NewError(protocol.NotFound)
+	}
+	return err
+}
+
+// serving reports whether an agent has an open conversation of a customer. Conversations that cannot be read are
+// skipped. Errors: those that may go away when the client tries again.
+func (e *Env) serving(ctx context.Context, agent, contact id.ID) (bool, *protocol.Error) {
+	card, err := e.contact(ctx, id.Ref{Kind: id.Contact, ID: contact})
+	if err != nil {
+		return false, passing(err)
+	}
+	return e.servingOn(ctx, agent, card)
+}
+
+// servingOn is serving for a contact that was read.
+func (e *Env) servingOn(ctx context.Context, agent id.ID, card *ctc.View) (bool, *protocol.Error) {
+	for _, line := range card.Conversations {
+		if line.Ended {
+			continue
+		}
+		v, err := e.conversation(ctx, id.FromBytes(line.Conversation))
+		if err := passing(err); err != nil {
+			return false, err
+		}
+		if id.FromBytes(v.GetAgent()) == agent || conversation.TakesPart(v, agent) {
+			return true, nil
+		}
+	}
+	return false, nil
+}
+
+// passing returns an error that may go away when the client tries again, and nil for any other.
+func passing(err *protocol.Error) *protocol.Error {
+	if err != nil && err.Row().Do == protocol.Retry {
+		return err
+	}
+	return nil
+}
+
+// tookPart reports whether an agent ever had a conversation, wrote in it or was mentioned there. It reads the log, because the view
+// has only the current participants.
+func (e *Env) tookPart(ctx context.Context, agent, c id.ID) (found bool, _ *protocol.Error) {
+	err := backend.EachEvent(ctx, e.Backend, c, false, func(event *event.Event) bool {
+		found = slices.Contains(conversation.Participants(event), agent)
+		return !found
+	})
+	if err != nil {
+		return false, Fault(err)
+	}
+	return found, nil
+}
+
+// hiddenWithin limits how long a refusal waits for the check whether the sender may read the conversation.
+const hiddenWithin = 5 * time.Second
+
+// refuse ends a command that its entity refused. A caller who may not read the conversation gets not_found, because any other
+// refusal would reveal that it exists. This check may block, so it has its own goroutine.
+func (x *Exec) refuse(target id.Ref, a *actors.Answer, done Done) {
+	if target.Kind != id.Conversation || x.Caller.Role == Customer { // the conversation itself refuses other customers
+		done(nil, x.refused(a))
+		return
+	}
+	go func() {
+		ctx, cancel := context.WithTimeout(context.Background(), hiddenWithin)
+		defer cancel()
+		if _, err := x.view(ctx, target.ID); err != nil {
+			done(nil, err)
+			return
+		}
+		done(nil, x.refused(a))
+	}()
+}

@@ -1,0 +1,81 @@
+// Package service is the table of everything that clients may request. WebSocket, REST, authorisation and the reference pages
+// use this table, so that permissions are defined in one place.
+package service
+
+import (
+	"net/netip"
+	"slices"
+	"time"
+
+	"parley/engine/event"
+	"parley/engine/id"
+)
+
+// Role is the role of a caller. The roles of agents are ordered: each may do what those before it may do.
+type Role uint8
+
+// The roles. Nobody has not signed in.
+const (
+	Nobody Role = iota
+	Customer
+	Agent
+	Supervisor
+	Administrator
+)
+
+var roleWords = []string{"nobody", "customer", "agent", "supervisor", "administrator"}
+
+// String is the role's word in the protocol.
+func (r Role) String() string { return roleWords[r] }
+
+// RoleOf reads a role's word; Nobody for any other.
+func RoleOf(word string) Role { return Role(max(0, slices.Index(roleWords, word))) }
+
+// Caller is the authenticated sender of a command.
+type Caller struct {
+	Role      Role
+	ID        id.ID      // contact or agent
+	Inbox     id.ID      // of a customer
+	Session   id.ID      // live session, zero over REST
+	TokenHash []byte     // of an agent's session token
+	Until     int64      // when that token ends unless it is used, unix ms; 0 = never (customers)
+	Address   netip.Addr // as limits count it
+	Device    id.ID      // of a customer: derived from the browser's secret, and the same in every inbox
+	Network   id.ID      // of a customer: derived from the address, which is not stored
+	Version   uint64     // of the agent in which the token was found; an older view does not show whether the token has ended
+}
+
+// Author is the caller as the engine sees it.
+func (c *Caller) Author() event.Author {
+	if c.Role == Customer {
+		return event.Customer(c.ID)
+	}
+	return event.Agent(c.ID)
+}
+
+// Ended reports whether the caller's token has expired.
+func (c *Caller) Ended(now time.Time) bool { return c.Until > 0 && now.UnixMilli() >= c.Until }
+
+// Kind is the kind of the caller's entity.
+func (c *Caller) Kind() id.Kind {
+	if c.Role == Customer {
+		return id.Contact
+	}
+	return id.Agent
+}
+
+// Own is the caller's own entity.
+func (c *Caller) Own() id.Ref { return id.Ref{Kind: c.Kind(), ID: c.ID} }
+
+// FollowedConversation is a conversation that the caller follows. Volatile commands use it to check permissions and to
+// translate positions without a request to the backend.
+type FollowedConversation interface {
+	// Peek reports whether the inbox allows agents to see text while it is typed.
+	Peek() bool
+	// Viewing tells the other agents that the caller has the conversation on the screen, until the caller ends it or goes.
+	Viewing(on bool, session id.ID)
+	// Seq and Pub translate a position to the numbering of the other audience: the last event that is not after it. They return
+	// false if the position has to be read from the log.
+	Seq(pub uint64) (uint64, bool)
+	Pub(seq uint64) (uint64, bool)
+}

@@ -1,0 +1,194 @@
+package service
+
+import (
+	"context"
+	"strings"
+
+	"google.golang.org/protobuf/proto"
+
+	"parley/engine/centre"
+	"parley/engine/event"
+	"parley/engine/id"
+	"parley/engine/msg/cfg"
+	"parley/gateway/protocol"
+	"parley/internal/dkimkey"
+	"parley/internal/zone"
+	"parley/service/identitytoken"
+	"parley/service/wire"
+)
+
+// configuration is the commands that change the centre.
+var configuration = []*Command{
+	ask[protocol.PutSettings, protocol.VersionOK](Command{Name: "put_settings", From: Administrator, Does: "Change the settings of the centre."}, putSettings),
+	ask[protocol.PutPool, protocol.VersionOK](Command{Name: "put_pool", From: Administrator, Does: "Create or change a pool."}, putPool),
+	ask[protocol.PutQueue, protocol.VersionOK](Command{Name: "put_queue", From: Supervisor, Does: "Create or change a queue. Supervisors change those that they manage."}, putQueue),
+	ask[protocol.PutMember, protocol.VersionOK](Command{Name: "put_member", From: Supervisor, Does: "Add an agent to a queue, change the rank, or remove the agent. Supervisors do so in the queues that they manage."}, putMember),
+	ask[protocol.ShutQueue, protocol.VersionOK](Command{Name: "shut_queue", From: Supervisor, Does: "Close or open a queue at once, whatever its business hours are, and tell the customers who wait."}, shutQueue),
+	ask[protocol.PutInbox, protocol.VersionOK](Command{Name: "put_inbox", From: Administrator, Does: "Create or change an inbox."}, putInbox),
+	ask[protocol.PutAgent, protocol.VersionOK](Command{Name: "put_agent", From: Administrator, Does: "Create or change an agent."}, putAgent),
+	ask[protocol.PutLabel, protocol.VersionOK](Command{Name: "put_label", From: Administrator, Does: "Create or change a label."}, putLabel),
+	ask[protocol.PutAttribute, protocol.VersionOK](Command{Name: "put_attribute", From: Administrator, Does: "Create or change a custom attribute."}, putAttribute),
+	ask[protocol.PutIdentityKey, protocol.VersionOK](Command{Name: "put_identity_key", From: Administrator, Does: "Set the key with which the site of an inbox signs who its visitor is. It cannot be read."}, putIdentityKey),
+	ask[protocol.PutMail, protocol.VersionOK](Command{Name: "put_mail", From: Administrator, Does: "Set the e-mail account of an inbox. Its secrets cannot be read."}, putMail),
+	read[protocol.TestMail, protocol.TestMailOK](Command{Name: "test_mail", From: Administrator, Does: "Send a test e-mail by the account of an inbox, or without `to` check the mailbox that it reads, and explain what is wrong."}, testMail),
+	read[protocol.PreviewMail, protocol.PreviewMailOK](Command{Name: "preview_mail", From: Administrator, Does: "Show an e-mail of an inbox with an example."}, previewMail),
+	read[protocol.TestIdentity, protocol.TestIdentityOK](Command{Name: "test_identity", From: Administrator, Does: "Check whether an inbox accepts a signed token."}, testIdentity),
+	read[protocol.Empty, protocol.ConfigOK](Command{Name: "config", From: Agent, Does: "Return the whole configuration."}, config),
+	read[protocol.Audit, protocol.AuditOK](Command{Name: "audit", From: Administrator, Does: "Return who did what, and when: changes of the configuration, states of agents, exports, and conversations of others that were opened or taken over."}, auditLog),
+}
+
+func config(_ context.Context, x *Exec, _ *protocol.Empty) (*protocol.ConfigOK, *protocol.Error) {
+	ok := wire.Config(x.Backend.Config())
+	if x.Caller.Role < Supervisor { // login names help to guess passwords
+		for i := range ok.Agents {
+			ok.Agents[i].Login, ok.Agents[i].Email = "", nil
+		}
+	}
+	if x.Caller.Role < Administrator {
+		for inbox, m := range ok.Mail {
+			ok.Mail[inbox] = protocol.Mail{From: m.From}
+		}
+	}
+	return &ok, nil
+}
+
+// put plans a change of one object. body is the object in the protocol's format; it is read into object, an empty message that is
+// part of c.
+func put(settings *centre.Object, body any, expect uint64, object proto.Message, c *cfg.Command) (plan, *protocol.Error) {
+	given, bad := wire.ReadObject(settings, body, object)
+	if bad != "" {
+		return plan{}, invalid(bad)
+	}
+	c.Expect, c.Given = expect, given
+	return plan{target: id.Ref{Kind: id.Org}, body: c, ok: versionOK}, nil
+}
+
+func putIdentityKey(_ context.Context, _ *Exec, b *protocol.PutIdentityKey) (plan, *protocol.Error) {
+	var r reader
+	k := &centre.IdentityKey{Id: r.idBytes(id.Inbox, "inbox", b.Inbox), Secret: b.Secret, Keys: b.Keys}
+	switch {
+	case b.Keys != "" && !identitytoken.UsableKeys(b.Keys):
+		r.fail("keys")
+	case !k.Valid():
+		r.fail("secret")
+	}
+	return plan{target: id.Ref{Kind: id.Org}, body: &cfg.Command{Body: &cfg.Command_PutIdentityKey{PutIdentityKey: k}, Expect: b.Expect}, ok: versionOK}, r.err
+}
+
+func putMail(_ context.Context, _ *Exec, b *protocol.PutMail) (plan, *protocol.Error) {
+	var r reader
+	m := wire.ReadMailbox(b)
+	m.Id = r.idBytes(id.Inbox, "inbox", b.Inbox)
+	if key := m.GetSmtp().GetDkimKey(); key != "" {
+		if _, err := dkimkey.Read(key); err != nil {
+			r.fail("smtp.dkim_key")
+		}
+	}
+	return plan{target: id.Ref{Kind: id.Org}, body: &cfg.Command{Body: &cfg.Command_PutMailbox{PutMailbox: m}, Expect: b.Expect}, ok: versionOK}, r.err
+}
+
+func testMail(ctx context.Context, x *Exec, b *protocol.TestMail) (*protocol.TestMailOK, *protocol.Error) {
+	var r reader
+	inbox := r.id(id.Inbox, "inbox", b.Inbox)
+	if b.To != "" && !centre.Address(b.To) {
+		r.fail("to")
+	}
+	if r.err != nil || x.Mail.Test == nil {
+		return &protocol.TestMailOK{Findings: []protocol.MailFinding{}}, r.err
+	}
+	return &protocol.TestMailOK{Findings: x.Mail.Test(ctx, inbox, b.To, b.Language)}, nil
+}
+
+func previewMail(_ context.Context, x *Exec, b *protocol.PreviewMail) (*protocol.PreviewMailOK, *protocol.Error) {
+	var r reader
+	inbox := r.id(id.Inbox, "inbox", b.Inbox)
+	text, signature := r.limitText("text", b.Text, 5_000), r.limitText("signature", b.Signature, 2_000)
+	if r.err != nil || x.Mail.Preview == nil {
+		return &protocol.PreviewMailOK{}, r.err
+	}
+	p := x.Mail.Preview(inbox, b.Language, text, signature)
+	return &p, nil
+}
+
+func testIdentity(_ context.Context, x *Exec, b *protocol.TestIdentity) (*protocol.TestIdentityOK, *protocol.Error) {
+	var r reader
+	inbox := r.id(id.Inbox, "inbox", b.Inbox)
+	if r.err != nil {
+		return nil, r.err
+	}
+	config := x.Backend.Config()
+	who, why := identitytoken.Read(config.Inbox(inbox), config.Identities[inbox], strings.TrimSpace(b.Token), x.Now())
+	return &protocol.TestIdentityOK{Accepted: why == "", Why: why, ID: who.Subject, Name: who.Name, Email: who.Email}, nil
+}
+
+func versionOK(reply event.Message) any {
+	a, _ := reply.(*cfg.Reply)
+	return &protocol.VersionOK{Version: a.GetVersion()}
+}
+
+func putSettings(_ context.Context, _ *Exec, b *protocol.PutSettings) (plan, *protocol.Error) {
+	if b.Zone != nil {
+		if _, err := zone.Find(*b.Zone); err != nil {
+			return plan{}, invalid("zone")
+		}
+	}
+	o := &centre.Settings{}
+	return put(&centre.Centre, b.Settings, b.Expect, o, &cfg.Command{Body: &cfg.Command_PutSettings{PutSettings: o}})
+}
+
+func putPool(_ context.Context, _ *Exec, b *protocol.PutPool) (plan, *protocol.Error) {
+	o := &centre.Pool{}
+	return put(&centre.Pools, b.Pool, b.Expect, o, &cfg.Command{Body: &cfg.Command_PutPool{PutPool: o}})
+}
+
+func putQueue(_ context.Context, _ *Exec, b *protocol.PutQueue) (plan, *protocol.Error) {
+	if b.Hours != nil {
+		if _, err := zone.Find(b.Hours.Zone); err != nil {
+			return plan{}, invalid("hours")
+		}
+	}
+	o := &centre.Queue{}
+	return put(&centre.Queues, b.Queue, b.Expect, o, &cfg.Command{Body: &cfg.Command_PutQueue{PutQueue: o}})
+}
+
+func putMember(_ context.Context, _ *Exec, b *protocol.PutMember) (plan, *protocol.Error) {
+	var r reader
+	m := &cfg.PutMember{Queue: r.idBytes(id.Queue, "queue", b.Queue), Agent: r.idBytes(id.Agent, "agent", b.Agent), Rank: b.Rank, Gone: b.Gone}
+	return plan{target: id.Ref{Kind: id.Org}, body: &cfg.Command{Body: &cfg.Command_PutMember{PutMember: m}}, ok: versionOK}, r.err
+}
+
+func shutQueue(_ context.Context, _ *Exec, b *protocol.ShutQueue) (plan, *protocol.Error) {
+	var r reader
+	c := &cfg.ShutQueue{Queue: r.idBytes(id.Queue, "queue", b.Queue)}
+	switch b.State {
+	case "", "closed", "open":
+		c.Override = &centre.Override{Open: b.State == "open", Until: b.Until, Say: b.Say}
+	case "hours":
+		if b.Until != 0 {
+			r.fail("until")
+		}
+	default:
+		r.fail("state")
+	}
+	return plan{target: id.Ref{Kind: id.Org}, body: &cfg.Command{Body: &cfg.Command_ShutQueue{ShutQueue: c}}, ok: versionOK}, r.err
+}
+
+func putInbox(_ context.Context, _ *Exec, b *protocol.PutInbox) (plan, *protocol.Error) {
+	o := &centre.Inbox{}
+	return put(&centre.Inboxes, b.InboxConfig, b.Expect, o, &cfg.Command{Body: &cfg.Command_PutInbox{PutInbox: o}})
+}
+
+func putAgent(_ context.Context, _ *Exec, b *protocol.PutAgent) (plan, *protocol.Error) {
+	o := &centre.Agent{}
+	return put(&centre.Agents, b.AgentConfig, b.Expect, o, &cfg.Command{Body: &cfg.Command_PutAgent{PutAgent: o}})
+}
+
+func putLabel(_ context.Context, _ *Exec, b *protocol.PutLabel) (plan, *protocol.Error) {
+	o := &centre.Label{}
+	return put(&centre.Labels, b.Label, b.Expect, o, &cfg.Command{Body: &cfg.Command_PutLabel{PutLabel: o}})
+}
+
+func putAttribute(_ context.Context, _ *Exec, b *protocol.PutAttribute) (plan, *protocol.Error) {
+	o := &centre.Attribute{}
+	return put(&centre.Attributes, b.Attribute, b.Expect, o, &cfg.Command{Body: &cfg.Command_PutAttribute{PutAttribute: o}})
+}

@@ -1,0 +1,75 @@
+package service
+
+import (
+	"context"
+	"maps"
+	"slices"
+
+	"parley/actors"
+	"parley/engine/conversation"
+	"parley/engine/event"
+	"parley/engine/id"
+	"parley/engine/msg/conv"
+	"parley/gateway/protocol"
+	"parley/service/backend"
+)
+
+// deleteMessage reads the message from the log, because the conversation does not keep it and has to know who wrote it and when.
+func deleteMessage(ctx context.Context, x *Exec, b *protocol.OfMessage) (plan, *protocol.Error) {
+	var r reader
+	target := r.conv(b.Conv)
+	if b.Seq == 0 || b.Seq >= 1<<62 {
+		r.fail("seq")
+	}
+	if r.err != nil {
+		return plan{}, r.err
+	}
+	v, bad := x.view(ctx, target.ID)
+	if bad != nil {
+		return plan{}, bad
+	}
+	events, err := x.Backend.History(ctx, actors.History{Target: target, Public: x.Caller.Role == Customer, Before: b.Seq + 1, Limit: 1})
+	if err != nil {
+		return plan{}, Fault(err)
+	}
+	if len(events) != 1 {
+		return plan{}, invalid("seq")
+	}
+	ref := conversation.RefOf(&events[0], v.Contact)
+	if ref == nil || b.Seq != x.position(&conv.Reply{Seq: ref.Seq, Pub: ref.Pub}) {
+		return plan{}, invalid("seq")
+	}
+	if ref.Files, err = x.filesOnlyOf(ctx, &events[0], v); err != nil {
+		return plan{}, Fault(err)
+	}
+	return plan{target: target, body: &conv.Command{Body: &conv.Command_DeleteMessage{DeleteMessage: ref}}}, nil
+}
+
+// filesOnlyOf returns the hashes of a message's attachments that no other message has.
+func (e *Env) filesOnlyOf(ctx context.Context, message *event.Event, v *conv.View) ([][]byte, error) {
+	own := map[string]bool{}
+	for _, hash := range hashesOf(message) {
+		own[string(hash)] = true
+	}
+	if len(own) == 0 {
+		return nil, nil
+	}
+	err := backend.EachEvent(ctx, e.Backend, id.FromBytes(v.Id), false, func(other *event.Event) bool {
+		if other.Seq != message.Seq && !slices.Contains(v.Deleted, other.Seq) {
+			for _, hash := range hashesOf(other) {
+				delete(own, string(hash))
+			}
+		}
+		return len(own) > 0
+	})
+	var only [][]byte
+	for _, hash := range slices.Sorted(maps.Keys(own)) {
+		only = append(only, []byte(hash))
+	}
+	return only, err
+}
+
+func hashesOf(e *event.Event) [][]byte {
+	m, _ := e.Body.(*conv.Event)
+	return m.AttachmentHashes()
+}

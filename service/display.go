@@ -1,0 +1,219 @@
+package service
+
+import (
+	"bytes"
+	"context"
+	"crypto/sha256"
+	"encoding/hex"
+	"encoding/json"
+	"errors"
+	"slices"
+	"sync"
+	"time"
+	"unicode/utf8"
+
+	"parley/engine/entity"
+	"parley/engine/event"
+	"parley/engine/id"
+	"parley/engine/msg/agt"
+	"parley/engine/msg/que"
+	"parley/engine/report"
+	"parley/gateway/protocol"
+	"parley/internal/zone"
+	"parley/service/wire"
+)
+
+// A link for wall displays is stored as a token of the supervisor who made it. So it ends when the supervisor changes the password or is
+// deactivated, or signs out everywhere, and it shows nothing that the supervisor may not see. No session has such a token: the hash of a session's begins otherwise.
+const (
+	displayMark  = "display:"
+	displayLife  = 365 * 24 * time.Hour
+	maxDisplays  = 10 // an agent has 20 tokens, and needs some to sign in
+	maxTeamName  = 100
+	displayEvery = 4 * time.Second // how often the figures are read, however many displays show them
+	lately       = 30 * time.Minute
+)
+
+// displays are the commands about links for wall displays.
+var displays = []*Command{
+	blocking(ask[protocol.Team, protocol.LinkOK](Command{Name: "make_display", From: Supervisor, Does: "Create a link that shows the figures of some queues without signing in, for a year."}, makeDisplay)),
+	read[protocol.Empty, protocol.DisplaysOK](Command{Name: "displays", From: Supervisor, Does: "List one's own links for wall displays."}, listDisplays),
+	blocking(ask[protocol.EndDisplay, protocol.Empty](Command{Name: "end_display", From: Supervisor, Does: "End a link for wall displays."}, endDisplay)),
+}
+
+// DisplayToken returns the hash under which a link is stored. It covers the team, so nobody can change which queues the link shows.
+func DisplayToken(secret []byte, team *protocol.Team) []byte {
+	h := sha256.New()
+	h.Write(secret)
+	_ = json.NewEncoder(h).Encode(team)
+	return append([]byte(displayMark), h.Sum(nil)[len(displayMark):]...)
+}
+
+// displayID returns the name of a link for its maker.
+func displayID(token []byte) string { return hex.EncodeToString(token[len(displayMark):]) }
+
+func makeDisplay(ctx context.Context, x *Exec, b *protocol.Team) (plan, *protocol.Error) {
+	var r reader
+	if !utf8.ValidString(b.Name) || utf8.RuneCountInString(b.Name) > maxTeamName {
+		r.fail("name")
+	}
+	if len(b.Queues) == 0 {
+		r.fail("queues")
+	}
+	for n, q := range b.Queues {
+		if queue := r.id(id.Queue, "queues", q); !x.Backend.Config().Sees(x.Caller.ID, queue) || slices.Contains(b.Queues[:n], q) {
+			r.fail("queues")
+		}
+	}
+	if r.err != nil {
+		return plan{}, r.err
+	}
+	present, err := listDisplays(ctx, x, nil)
+	if err != nil {
+		return plan{}, err
+	}
+	link, secret := x.Link(x.Caller.ID, x.Key)
+	token := DisplayToken(secret, b)
+	repeated := slices.ContainsFunc(present.Displays, func(d protocol.DisplayLink) bool { return d.ID == displayID(token) })
+	if len(present.Displays) >= maxDisplays && !repeated {
+		return plan{}, invalid("link").Say("You have %d links for wall displays. End one of them first.", maxDisplays)
+	}
+	c := &agt.Command{Body: &agt.Command_OpenToken{OpenToken: &agt.OpenToken{TokenHash: token, ValidMs: displayLife.Milliseconds(), Name: b.Name}}}
+	return plan{target: id.Ref{Kind: id.Agent, ID: x.Caller.ID}, body: c, ok: func(event.Message) any { return &protocol.LinkOK{Link: link} },
+		then: x.noted(&agt.Deed{Body: &agt.Deed_DisplayMade{DisplayMade: b.Name}})}, nil
+}
+
+func listDisplays(ctx context.Context, x *Exec, _ *protocol.Empty) (*protocol.DisplaysOK, *protocol.Error) {
+	v, err := viewOf[*agt.View](ctx, x.Env, id.Ref{Kind: id.Agent, ID: x.Caller.ID})
+	ok := &protocol.DisplaysOK{Displays: []protocol.DisplayLink{}}
+	for _, t := range v.GetTokens() {
+		if bytes.HasPrefix(t.TokenHash, []byte(displayMark)) && t.Until > x.Now().UnixMilli() {
+			ok.Displays = append(ok.Displays, protocol.DisplayLink{ID: displayID(t.TokenHash), Name: t.Name, Since: t.Since, Until: t.Until})
+		}
+	}
+	slices.SortFunc(ok.Displays, func(a, b protocol.DisplayLink) int { return int(a.Since - b.Since) })
+	return ok, err
+}
+
+func endDisplay(ctx context.Context, x *Exec, b *protocol.EndDisplay) (plan, *protocol.Error) {
+	token, err := hex.DecodeString(b.ID)
+	if err != nil || len(token) != sha256.Size-len(displayMark) {
+		return plan{}, invalid("id")
+	}
+	c := &agt.Command{Body: &agt.Command_CloseToken{CloseToken: &agt.CloseToken{TokenHash: append([]byte(displayMark), token...)}}}
+	p := plan{target: x.Caller.Own(), body: c}
+	present, bad := listDisplays(ctx, x, nil)
+	for _, d := range present.Displays {
+		if d.ID == hex.EncodeToString(token) {
+			p.then = x.noted(&agt.Deed{Body: &agt.Deed_DisplayEnded{DisplayEnded: d.Name}})
+		}
+	}
+	return p, bad
+}
+
+// viewOf reads the view of an entity. It is nil if nobody has used the entity yet.
+func viewOf[V event.Message](ctx context.Context, e *Env, ref id.Ref) (v V, err *protocol.Error) {
+	m, bad := e.Backend.View(ctx, ref)
+	if bad != nil && !errors.Is(bad, entity.ErrUnknownEntity) {
+		return v, Fault(bad)
+	}
+	v, _ = m.(V)
+	return v, nil
+}
+
+// Displays reads figures for wall displays.
+type Displays struct {
+	Env *Env
+	mu  struct {
+		sync.Mutex
+		shown map[string]*shown // by token
+	}
+}
+
+type shown struct {
+	sync.Mutex
+	at time.Time
+	ok *protocol.DisplayOK
+}
+
+// maxShown is how many displays have figures in memory.
+const maxShown = 1_000
+
+// Show returns the figures of queues that the maker of a link sees, at most displayEvery old. Errors: those of the backend.
+func (s *Displays) Show(ctx context.Context, maker id.ID, token []byte, queues []string) (*protocol.DisplayOK, *protocol.Error) {
+	s.mu.Lock()
+	if s.mu.shown == nil || len(s.mu.shown) >= maxShown {
+		s.mu.shown = map[string]*shown{}
+	}
+	last := s.mu.shown[string(token)]
+	if last == nil {
+		last = &shown{}
+		s.mu.shown[string(token)] = last
+	}
+	s.mu.Unlock()
+	last.Lock()
+	defer last.Unlock()
+	now := s.Env.Now()
+	if last.ok != nil && now.Sub(last.at) < displayEvery {
+		return last.ok, nil
+	}
+	ok, err := s.Env.figures(ctx, maker, queues, now)
+	if err == nil {
+		last.ok, last.at = ok, now
+	}
+	return ok, err
+}
+
+func (e *Env) figures(ctx context.Context, maker id.ID, names []string, now time.Time) (*protocol.DisplayOK, *protocol.Error) {
+	c := e.Backend.Config()
+	ok := &protocol.DisplayOK{At: now.UnixMilli(), Queues: []protocol.DisplayQueue{}}
+	var queues []id.ID
+	for _, name := range names {
+		if q, err := id.Parse(id.Queue, name); err == nil && c.Queue(q) != nil && c.Sees(maker, q) {
+			queues = append(queues, q)
+		}
+	}
+	agents := map[id.ID]*agt.View{}
+	for a := range c.Agents {
+		if !slices.ContainsFunc(queues, func(q id.ID) bool { _, member := c.Serves(a, q); return member }) {
+			continue
+		}
+		v, err := viewOf[*agt.View](ctx, e, id.Ref{Kind: id.Agent, ID: a})
+		if err != nil {
+			return nil, err
+		}
+		if agents[a] = v; v.GetConnected() && v.Presence == agt.Presence_ACCEPTING {
+			ok.Accepting++
+			ok.Free += int(max(0, v.Limit-v.Workload))
+		}
+	}
+	for _, q := range queues {
+		d, err := viewOf[*que.Digest](ctx, e, id.Ref{Kind: id.Queue, ID: q})
+		if err != nil {
+			return nil, err
+		}
+		row := wire.QueueRow(q, d, c, func(a id.ID) *agt.View { return agents[a] })
+		ok.Queues = append(ok.Queues, protocol.DisplayQueue{Name: row.Name, Waiting: row.Waiting, OldestSince: row.OldestSince, ReplyMS: row.ReplyMS, Accepting: row.Accepting,
+			Closed: !c.Hours(q, zone.OrUTC).OpenAt(now)})
+	}
+	midnight := report.DayStart(now, zone.OrUTC(c.Settings.GetZone()))
+	for _, of := range []struct {
+		metric string
+		since  time.Time
+		share  *protocol.Share
+	}{
+		{"service_level", midnight, &ok.Today}, {"service_level", now.Add(-lately), &ok.Lately},
+		{"satisfaction", midnight, &ok.Satisfaction}, {"satisfaction", now.Add(-time.Hour), &ok.LastHour},
+	} {
+		a, partial := e.Backend.Report(ctx, &report.Query{Metric: of.metric, By: report.By_QUEUE, Viewer: maker.Bytes(), Bounds: []int64{of.since.UnixMilli(), now.UnixMilli() + 1}})
+		if partial {
+			return nil, protocol.NewError(protocol.Busy)
+		}
+		for _, r := range a.Rows {
+			if q, err := id.Parse(id.Queue, r.Key); err == nil && slices.Contains(queues, q) {
+				of.share.Count, of.share.Of = of.share.Count+r.Count, of.share.Of+r.Of
+			}
+		}
+	}
+	return ok, nil
+}

@@ -1,0 +1,73 @@
+package service
+
+import (
+	"context"
+	"time"
+
+	"parley/engine/bans"
+	"parley/engine/event"
+	"parley/engine/id"
+	"parley/engine/msg/conv"
+	"parley/gateway/protocol"
+	"parley/service/backend"
+	"parley/service/limit"
+)
+
+// Env is what commands need to run; a gateway has one.
+type Env struct {
+	Backend   backend.Backend
+	Now       func() time.Time
+	TextLimit int // code points of a message
+	// Files checks the files that a message names and determines their properties. It reads files and may block.
+	Files func(ctx context.Context, who event.Author, v *conv.View, named []protocol.File) ([]*conv.Attachment, *protocol.Error)
+	// Sent is called with the files of a message once the message is accepted. It does not block.
+	Sent func(conversation id.ID, named []*conv.Attachment)
+	// Carry copies files from one conversation to another. It may block.
+	Carry func(from, to id.ID, named []*conv.Attachment) *protocol.Error
+	// Link derives the secret of a one-time link from the key of its command, so that a repeated command gets the same link.
+	Link func(agent, key id.ID) (link string, hash []byte)
+	// Password hashes a password. It computes for a while, so it may block. Errors: invalid.
+	Password func(ctx context.Context, key id.ID, password string) (encoded string, err *protocol.Error)
+	// Confirm checks the current password before an agent replaces it by next. It computes too.
+	// Errors: password_needed, wrong_password.
+	Confirm func(ctx context.Context, agent id.ID, token []byte, present, next string) *protocol.Error
+	// Uses counts how often canned responses are used.
+	Uses *Uses
+	// Bans returns the customers, browsers and addresses that are refused.
+	Bans func() *bans.State
+	// Starts limits how many conversations a browser begins.
+	Starts limit.Buckets[id.ID]
+	// Mail tests e-mail accounts; its functions may be nil.
+	Mail Mail
+	// InboxStarts limits how many conversations begin in an inbox that has such a limit.
+	InboxStarts limit.Buckets[id.ID]
+	// Push is needed for notifications while no page is open; nil: there are none.
+	Push *Push
+}
+
+// Mail is what commands need of the part that sends e-mail.
+type Mail struct {
+	// Test may take up to 12 s.
+	Test    func(ctx context.Context, inbox id.ID, to, language string) []protocol.MailFinding
+	Preview func(inbox id.ID, language, text, signature string) protocol.PreviewMailOK
+}
+
+// Push has the key for subscriptions of browsers, and the check of their push service.
+type Push struct {
+	Key   string                     // base64url, to subscribe with
+	Takes func(endpoint string) bool // whether this node may send requests to that push service
+}
+
+// Exec is the execution of one command.
+type Exec struct {
+	*Env
+	Caller *Caller
+	Key    id.ID
+	// Followed finds a conversation for a volatile command; nil when the caller does not follow it.
+	Followed func(conversation id.ID) FollowedConversation
+}
+
+// view reads a conversation that the caller may read.
+func (x *Exec) view(ctx context.Context, c id.ID) (*conv.View, *protocol.Error) {
+	return x.Conversation(ctx, x.Caller, c)
+}

@@ -1,0 +1,100 @@
+package service
+
+import (
+	"cmp"
+	"context"
+	"reflect"
+
+	"parley/actors"
+	"parley/engine/id"
+	"parley/engine/msg/agt"
+	"parley/engine/msg/conv"
+	"parley/gateway/export"
+	"parley/gateway/protocol"
+)
+
+// Download is the result of a command of the kind Exports: a file.
+type Download struct {
+	Name string // contains no personal data, because the audit log keeps it after an erasure
+	Page []byte // HTML; nil: the file is Data as JSON
+	Data any
+	// LeftOut counts what the file lacks, because the caller may not read it.
+	LeftOut int
+}
+
+var exports = []*Command{{
+	Name: "export_contact", From: Supervisor, Kind: Exports, Does: "Return what is stored about a customer, as JSON or as a page. The audit log records it.",
+	Body: reflect.TypeFor[protocol.ExportContact](), OK: reflect.TypeFor[protocol.CustomerData](),
+	run: func(ctx context.Context, x *Exec, body any, done Done) {
+		file, err := exportContact(ctx, x, body.(*protocol.ExportContact))
+		if err != nil {
+			done(nil, err)
+			return
+		}
+		done(file, nil)
+	},
+}}
+
+// exportContact needs one conversation that the caller may read, or access to all queues: a record can outlive its conversations.
+func exportContact(ctx context.Context, x *Exec, b *protocol.ExportContact) (*Download, *protocol.Error) {
+	var r reader
+	contact := r.id(id.Contact, "contact", b.Contact)
+	page := word(&r, "format", b.Format, map[string]bool{"": false, "json": false, "html": true})
+	if b.Language != "" && !export.Speaks(b.Language) {
+		r.fail("language")
+	}
+	if r.err != nil {
+		return nil, r.err
+	}
+	data, failed := export.Collect(ctx, x.Backend, export.Request{Contact: contact, Reader: x.Caller.ID, Notes: b.Notes, Now: x.Now(), MayRead: x.readsForExport(ctx)})
+	if failed != nil {
+		return nil, Fault(failed)
+	}
+	if len(data.Conversations) == 0 && !x.Backend.Config().Agent(x.Caller.ID).SeesAll() {
+		return nil, protocol.NewError(protocol.NotFound)
+	}
+	file := &Download{Name: data.Customer.Contact, Data: data, LeftOut: data.LeftOut}
+	if b.Notes {
+		file.Name += "-notes"
+	}
+	file.Name += "." + cmp.Or(b.Format, "json")
+	if page {
+		if file.Page, failed = export.Page(data, b.Language); failed != nil {
+			return nil, Fault(failed)
+		}
+	}
+	return file, x.noteExport(ctx, file.Name)
+}
+
+// readsForExport returns MayRead for export.Collect. If the answer is not known, the export fails, and does not leave a conversation out.
+func (x *Exec) readsForExport(ctx context.Context) func(*conv.View) (bool, error) {
+	return func(v *conv.View) (bool, error) {
+		switch err := x.MayRead(ctx, x.Caller, v); {
+		case err == nil:
+			return true, nil
+		case err.Code == protocol.NotFound:
+			return false, nil
+		default:
+			return false, actors.ErrBusy
+		}
+	}
+}
+
+// noteExport returns when the audit log has the export, so that no data leaves without an entry.
+func (x *Exec) noteExport(ctx context.Context, file string) *protocol.Error {
+	answered := make(chan actors.Answer, 1)
+	deed := &agt.Deed{Body: &agt.Deed_Exported{Exported: file}}
+	x.Backend.Ask(actors.Ask{Target: x.Caller.Own(), By: x.Caller.Author(), Body: &agt.Command{Body: &agt.Command_NoteDeed{NoteDeed: deed}}, Done: func(a actors.Answer) { answered <- a }})
+	select {
+	case a := <-answered:
+		if a.Refusal != nil {
+			return x.refused(&a)
+		}
+		if a.Err != nil {
+			return Fault(a.Err)
+		}
+		return nil
+	case <-ctx.Done():
+		return Fault(ctx.Err())
+	}
+}

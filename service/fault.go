@@ -1,0 +1,118 @@
+package service
+
+import (
+	"context"
+	"errors"
+	"strings"
+	"time"
+
+	"parley/actors"
+	"parley/engine/centre"
+	"parley/engine/entity"
+	"parley/engine/id"
+	"parley/engine/msg/ans"
+	"parley/engine/msg/conv"
+	"parley/engine/msg/ctc"
+	"parley/gateway/protocol"
+)
+
+// retryAfter is how long a client waits before it repeats a command of unknown outcome.
+const retryAfter = 500 * time.Millisecond
+
+var faults = []struct {
+	err  error
+	code string
+	wait time.Duration // 0 = repeating it later does not help
+}{
+	{actors.ErrBusy, protocol.Busy, retryAfter},
+	{actors.ErrNotHere, protocol.Busy, retryAfter},
+	{actors.ErrUnknown, protocol.Unknown, retryAfter},
+	{actors.ErrInternal, protocol.Internal, 0},
+	{actors.ErrQuarantined, protocol.Quarantined, 0},
+	{actors.ErrDiskFull, protocol.DiskFull, 5 * time.Second},
+	{actors.ErrKeyReused, protocol.KeyReused, 0},
+	{actors.ErrStopped, protocol.Draining, retryAfter},
+	{context.DeadlineExceeded, protocol.Unknown, retryAfter},
+	{context.Canceled, protocol.Unknown, retryAfter},
+}
+
+// Fault converts an error of the backend to an error for the client. An unknown error becomes internal.
+func Fault(err error) *protocol.Error {
+	var refusal *entity.Refusal
+	if errors.As(err, &refusal) {
+		return protocol.NewError(string(refusal.Code))
+	}
+	for _, f := range faults {
+		if errors.Is(err, f.err) {
+			e := protocol.NewError(f.code)
+			if f.wait > 0 {
+				e = e.After(f.wait)
+			}
+			return e
+		}
+	}
+	return protocol.NewError(protocol.Internal)
+}
+
+// refused converts a refusal to an error for the client: the row of the table, and the details.
+func (x *Exec) refused(a *actors.Answer) *protocol.Error {
+	code := string(a.Refusal.Code)
+	if code == "taken" {
+		code = protocol.OfferTaken
+	}
+	if code == protocol.Forbidden && x.Caller.Role == Customer {
+		code = protocol.NotFound // does not reveal whether the conversation exists
+	}
+	e := protocol.NewError(code)
+	if d := a.Refusal.Detail; code == protocol.Invalid && d != "" && !strings.Contains(d, " ") {
+		e = e.With("field", d)
+	}
+	switch r := reply(a).(type) {
+	case *conv.Reply:
+		if agent := id.FromBytes(r.Agent); !agent.IsZero() {
+			return withOwner(e, agent, x.Backend.Config())
+		}
+		if len(r.Attributes) > 0 {
+			e = e.With("attributes", r.Attributes)
+		}
+	case *ans.Reply:
+		if r.Taken != "" {
+			return e.Say("Another response has the short name %s.", r.Taken).With("short", r.Taken)
+		}
+	case *ctc.Reply:
+		if len(r.Missing) > 0 {
+			e = e.With("missing", r.Missing)
+		}
+		if len(r.Invalid) > 0 {
+			e = e.With("invalid", r.Invalid)
+		}
+		if c := id.FromBytes(r.Conversation); !c.IsZero() {
+			e = e.With("conv", id.Format(id.Conversation, c))
+			if r.Number > 0 {
+				e = e.With("number", r.Number)
+			}
+		}
+	}
+	return e
+}
+
+// reply returns the details of a refusal. Depending on the backend they are in the answer or in the refusal.
+func reply(a *actors.Answer) any {
+	if a.Reply != nil {
+		return a.Reply
+	}
+	return a.Refusal.Reply
+}
+
+// withOwner adds the name of the agent who has the conversation.
+func withOwner(e *protocol.Error, agent id.ID, c *centre.Config) *protocol.Error {
+	name := c.Agent(agent).GetName()
+	if (e.Code == protocol.OfferTaken || e.Code == "offer_lapsed") && name != "" {
+		e = e.Say("Taken by %s", name)
+	}
+	return e.With("agent", id.Format(id.Agent, agent)).With("name", name)
+}
+
+func invalid(field string) *protocol.Error {
+	return protocol.NewError(protocol.Invalid).With("field", field)
+}

@@ -1,0 +1,188 @@
+package service
+
+import (
+	"context"
+	"encoding/base64"
+	"encoding/binary"
+
+	"parley/engine/centre"
+	"parley/engine/id"
+	"parley/engine/listing"
+	"parley/gateway/protocol"
+	"parley/service/wire"
+)
+
+var sorts = map[string]listing.Sort{
+	"": listing.Sort_NEWEST_ACTIVITY, "activity": listing.Sort_NEWEST_ACTIVITY, "started": listing.Sort_NEWEST_START, "unanswered": listing.Sort_OLDEST_UNANSWERED,
+}
+
+var columns = map[string]listing.Column{
+	"": listing.Column_COLUMN_UNSET, "name": listing.Column_NAME, "email": listing.Column_EMAIL, "served": listing.Column_SERVED,
+	"started": listing.Column_STARTED, "duration": listing.Column_DURATION, "idle": listing.Column_IDLE,
+}
+
+var queueFigures = map[string]listing.Figure{
+	"": listing.Figure_FIGURE_UNSET, "answered": listing.Figure_ANSWERED, "late": listing.Figure_LATE, "abandoned": listing.Figure_ABANDONED,
+}
+
+// maxListText is the longest text that lists are searched for, in code points.
+const maxListText = 200
+
+func list(ctx context.Context, x *Exec, b *protocol.List) (*protocol.ListOK, *protocol.Error) {
+	ok, err := x.list(ctx, b)
+	if err != nil {
+		return nil, err
+	}
+	rows, cut := fitting(ok.Rows, false)
+	ok.Rows, ok.More = rows, ok.More || cut
+	return ok, nil
+}
+
+// list returns the conversations of an agent's queues, and those in which they took part. Filtered by a customer whom they are
+// serving, it returns all of that customer's.
+func (x *Exec) list(ctx context.Context, b *protocol.List) (*protocol.ListOK, *protocol.Error) {
+	q, bad := listQuery(b, x.Backend.Config())
+	switch {
+	case bad != nil:
+		return nil, bad
+	case q.Deleted && x.Caller.Role < Supervisor:
+		return nil, protocol.NewError(protocol.Forbidden)
+	case q.Now == 0:
+		q.Now = x.Now().UnixMilli()
+	}
+	serving := false
+	if len(q.Contact) > 0 && !q.Deleted { // of deleted conversations only the queue counts
+		if serving, bad = x.serving(ctx, x.Caller.ID, id.FromBytes(q.Contact)); bad != nil {
+			return nil, bad
+		}
+	}
+	c := x.Backend.Config() // Queues matters when a customer is being served, and to older nodes that do not know Readable
+	q.Viewer, q.Readable = x.Caller.ID.Bytes(), !serving
+	for queue := range c.Queues {
+		if serving || c.Sees(x.Caller.ID, queue) || c.Sees(x.Caller.ID, c.Serving(queue)) {
+			q.Queues = append(q.Queues, queue.Bytes())
+		}
+	}
+	page, partial := x.Backend.List(ctx, q)
+	ok := &protocol.ListOK{Rows: []protocol.ListRow{}, More: page.More, Total: int(page.Total), Partial: partial,
+		Counts: protocol.Counts{Mine: int(page.Mine), Unassigned: int(page.Unassigned), All: int(page.All)}}
+	for _, r := range page.Rows {
+		row := wire.ListRow(r, c)
+		row.Cursor = cursor(q, r)
+		ok.Rows = append(ok.Rows, row)
+	}
+	return ok, nil
+}
+
+func listQuery(b *protocol.List, config *centre.Config) (*listing.Query, *protocol.Error) {
+	r := listReader{}
+	q := &listing.Query{
+		Queue: r.filter(id.Queue, "queue", b.Queue), Owner: r.filter(id.Agent, "owner", b.Owner), Contact: r.filter(id.Contact, "contact", b.Contact),
+		Since: b.Since, Until: b.Until, Abandoned: b.Abandoned, RatedSince: b.RatedSince, Sort: word(&r.reader, "sort", b.Sort, sorts), Limit: pageDefault,
+		Mine: b.Mine, Unassigned: b.Unassigned, Ended: b.Ended, Deleted: b.Deleted, Text: r.limitText("text", b.Text, maxListText),
+		Labels: r.labels(b.Labels, config.Labels), Attributes: r.values(b.Attributes), Column: word(&r.reader, "column", b.Column, columns), Descending: b.Descending,
+		Inbox: r.filter(id.Inbox, "inbox", b.Inbox), Unsent: b.Unsent, Figure: word(&r.reader, "figure", b.Figure, queueFigures),
+	}
+	if b.Column != "" && b.Sort != "" || b.Column == "" && b.Descending {
+		r.fail("column")
+	}
+	style, known := wire.StyleOf(b.Style)
+	if !known {
+		r.fail("style")
+	}
+	q.Style = style
+	if b.Status != "" {
+		status, known := wire.StatusOf(b.Status)
+		if !known {
+			r.fail("status")
+		}
+		q.Status = status
+	}
+	if b.Kind != "" {
+		kind, known := wire.KindOf(b.Kind)
+		if !known {
+			r.fail("kind")
+		}
+		q.Kind = &kind
+	}
+	if b.Score != "" {
+		score, known := wire.ScoreOf(b.Score)
+		if !known {
+			r.fail("score")
+		}
+		q.Score = score
+	}
+	if b.RatedSince < 0 {
+		r.fail("rated_since")
+	}
+	if b.Since < 0 {
+		r.fail("since")
+	}
+	if b.Until < 0 {
+		r.fail("until")
+	}
+	if b.Limit != nil {
+		if *b.Limit < 1 || *b.Limit > listing.MaxLimit {
+			r.fail("limit")
+		}
+		q.Limit = uint32(*b.Limit)
+	}
+	if b.After != "" {
+		if !position(q, b.After) {
+			r.fail("after")
+		}
+	}
+	if r.err != nil {
+		return nil, r.err.Say("The value of %s is not allowed.", r.err.Details["field"])
+	}
+	return q, nil
+}
+
+// listReader reads the fields of list, which are optional.
+type listReader struct{ reader }
+
+func (r *listReader) filter(k id.Kind, field, s string) []byte {
+	if s == "" {
+		return nil
+	}
+	return r.idBytes(k, field, s)
+}
+
+// The length of a cursor: the sort, the rank and the conversation's id. That of a column has also the query's time, and ends with the row's key.
+const (
+	cursorBytes       = 1 + 8 + 16
+	columnCursorBytes = cursorBytes + 8
+)
+
+// columnMark stands before a column in the first byte of a cursor, where other cursors have a sort.
+const columnMark = 0x80
+
+// cursor encodes the position of a row. It stays valid when the conversation moves in the order.
+func cursor(q *listing.Query, r *listing.Row) string {
+	b := binary.BigEndian.AppendUint64([]byte{order(q)}, uint64(r.Rank))
+	b = append(b, r.View.Id...)
+	if q.Column != 0 {
+		b = append(binary.BigEndian.AppendUint64(b, uint64(q.Now)), r.Key...)
+	}
+	return base64.RawURLEncoding.EncodeToString(b)
+}
+
+func order(q *listing.Query) byte {
+	if q.Column != 0 {
+		return columnMark | byte(q.Column)
+	}
+	return byte(q.Sort)
+}
+
+// position decodes a cursor into the query. It returns false if the cursor is invalid or belongs to another order.
+func position(q *listing.Query, text string) bool {
+	b, err := base64.RawURLEncoding.DecodeString(text)
+	if err != nil || len(b) < cursorBytes || b[0] != order(q) || q.Column == 0 && len(b) > cursorBytes || q.Column != 0 && len(b) < columnCursorBytes {
+		return false
+	}
+	q.After = &listing.Position{Rank: int64(binary.BigEndian.Uint64(b[1:])), Conversation: b[9:cursorBytes]}
+	if q.Column != 0 {
+		q.Now, q.After.Key = int64(binary.BigEndian.Uint64(b[cursorBytes:])), b[columnCursorBytes:]
+	}
+	return true
+}

@@ -1,0 +1,225 @@
+package service
+
+import (
+	"context"
+	"encoding/base64"
+	"encoding/binary"
+	"slices"
+	"strings"
+	"time"
+	"unicode"
+	"unicode/utf8"
+
+	"parley/engine/centre"
+	"parley/engine/listing"
+	"parley/engine/msg/conv"
+	"parley/engine/spelling"
+	"parley/gateway/protocol"
+	"parley/internal/zone"
+	"parley/service/wire"
+)
+
+// Bounds of a query. They keep every search fast, whatever is typed.
+const (
+	maxQuery   = 500 // code points
+	maxClauses = 20  // words and filters
+	maxHits    = 100 // of a page
+)
+
+func search(ctx context.Context, x *Exec, b *protocol.Search) (*protocol.SearchOK, *protocol.Error) {
+	var r reader
+	q := &listing.Search{Viewer: x.Caller.ID.Bytes(), Limit: uint32(r.pageLimit(b.Limit))}
+	if b.Limit > maxHits {
+		r.fail("limit")
+	}
+	if b.After != "" {
+		if q.After = readNext(b.After); q.After == nil {
+			r.fail("after")
+		}
+	}
+	if r.err != nil {
+		return nil, r.err
+	}
+	c := x.Backend.Config()
+	p := queryParser{query: q, config: c, zone: zone.OrUTC(c.Settings.GetZone())}
+	if err := p.parse(b.Query); err != nil {
+		return nil, err
+	}
+	found, partial := x.Backend.Search(ctx, q)
+	ok := &protocol.SearchOK{Hits: []protocol.Hit{}, Total: int(found.Total), Partial: partial, Behind: found.Behind, Missing: int(found.Missing)}
+	for _, h := range found.Hits {
+		ok.Hits = append(ok.Hits, wire.Hit(h, c))
+	}
+	if found.More {
+		ok.Next = next(found.Last)
+	}
+	return ok, nil
+}
+
+// next encodes the position behind which the next page begins.
+func next(p *listing.Position) string {
+	return base64.RawURLEncoding.EncodeToString(append(binary.BigEndian.AppendUint64(nil, uint64(p.Rank)), p.Conversation...))
+}
+
+func readNext(text string) *listing.Position {
+	b, err := base64.RawURLEncoding.DecodeString(text)
+	if err != nil || len(b) != 8+16 {
+		return nil
+	}
+	return &listing.Position{Rank: int64(binary.BigEndian.Uint64(b)), Conversation: b[8:]}
+}
+
+// queryParser reads what people type: words, and filters such as queue:sales or label:"new customer".
+type queryParser struct {
+	query  *listing.Search
+	config *centre.Config
+	zone   *time.Location
+}
+
+// wrongQuery is a refusal that says what is wrong. Pages translate the problem.
+func wrongQuery(problem, value, message string, args ...any) *protocol.Error {
+	return invalid("query").With("problem", problem).With("value", value).Say(message, args...)
+}
+
+func (p *queryParser) parse(text string) *protocol.Error {
+	if utf8.RuneCountInString(text) > maxQuery {
+		return wrongQuery("too_long", "", "A search may have at most %d characters.", maxQuery)
+	}
+	for rest := strings.TrimSpace(text); rest != ""; {
+		var t term
+		t, rest = nextTerm(rest)
+		if t.filter != "" && t.value == "" {
+			// "status: open" is a filter too. A word that the filter cannot have stays a word, as in "the problem is: rain".
+			if v, after := nextTerm(rest); v.filter == "" && p.add(term{t.filter, v.value, v.begun}) == nil {
+				rest = after
+				continue
+			}
+		}
+		if err := p.add(t); err != nil {
+			return err
+		}
+	}
+	switch {
+	case len(p.query.Clauses) > maxClauses:
+		return wrongQuery("too_many", "", "A search may have at most %d words and filters.", maxClauses)
+	case len(p.query.Clauses) == 0 && p.query.Since == 0 && p.query.Until == 0:
+		return wrongQuery("nothing", "", "Type a word, a number, or a filter such as queue:sales.")
+	}
+	return nil
+}
+
+// term is a word, or a filter with its value.
+type term struct {
+	filter, value string
+	begun         bool // it is the last one, and may still be typed
+}
+
+var filters = []string{"from", "queue", "status", "label", "is", "before", "after"}
+
+// nextTerm cuts the first term off a text. A value in quotes, and a telephone number, may contain spaces. A quote without its end reaches to the end of the text.
+func nextTerm(text string) (t term, rest string) {
+	if name, value, found := strings.Cut(text, ":"); found && slices.Contains(filters, strings.ToLower(name)) {
+		t.filter, text = strings.ToLower(name), value
+	}
+	if quoted, is := strings.CutPrefix(text, `"`); is {
+		value, rest, closed := strings.Cut(quoted, `"`)
+		t.value, t.begun = value, !closed
+		return t, strings.TrimSpace(rest)
+	}
+	from := 0
+	if tail, length := spelling.Phone(text); tail != "" && t.filter == "" {
+		from = length
+	}
+	end := strings.IndexFunc(text[from:], unicode.IsSpace)
+	if end < 0 {
+		t.value, t.begun = text, true
+		return t, ""
+	}
+	end += from
+	t.value = text[:end]
+	return t, strings.TrimSpace(text[end:])
+}
+
+// add adds a term to the query. A filter whose value is not typed yet, and signs without a letter or digit, change nothing.
+func (p *queryParser) add(t term) *protocol.Error {
+	if !strings.ContainsFunc(t.value, func(r rune) bool { return unicode.IsLetter(r) || unicode.IsNumber(r) }) {
+		return nil
+	}
+	c := &listing.Clause{}
+	switch t.filter {
+	case "":
+		c.Text, c.Begun = t.value, t.begun
+		for _, l := range p.config.Labels {
+			if named(l.Name, t.value) {
+				c.Labels = append(c.Labels, l.Id)
+			}
+		}
+		for _, a := range p.config.Agents {
+			if named(a.Name, t.value) {
+				c.Mentioned = append(c.Mentioned, a.Id)
+			}
+		}
+	case "from":
+		c.Text, c.Begun, c.Names = t.value, t.begun, true
+		for _, a := range p.config.Agents {
+			if named(a.Name, t.value) || spelling.Login(a.Login) == spelling.Login(t.value) {
+				c.Agents = append(c.Agents, a.Id)
+			}
+		}
+	case "queue":
+		for _, q := range p.config.Queues {
+			if named(q.Name, t.value) {
+				c.Queues = append(c.Queues, q.Id)
+			}
+		}
+		if len(c.Queues) == 0 {
+			return wrongQuery("no_queue", t.value, "There is no queue with the name %q.", t.value)
+		}
+	case "label":
+		for _, l := range p.config.Labels {
+			if named(l.Name, t.value) {
+				c.Labels = append(c.Labels, l.Id)
+			}
+		}
+		if len(c.Labels) == 0 {
+			return wrongQuery("no_label", t.value, "There is no label with the name %q.", t.value)
+		}
+	case "status":
+		for n := range conv.Status_name {
+			if s := conv.Status(n); s != conv.Status_STATUS_UNSET && strings.HasPrefix(wire.Status(s), strings.ToLower(t.value)) {
+				c.Statuses = append(c.Statuses, s)
+			}
+		}
+		if strings.HasPrefix("waiting", strings.ToLower(t.value)) { // what the console calls new
+			c.Statuses = append(c.Statuses, conv.Status_NEW)
+		}
+		if len(c.Statuses) == 0 {
+			return wrongQuery("no_status", t.value, "The status %q is not known. It is waiting, open, pending, on_hold, snoozed, resolved or closed.", t.value)
+		}
+	case "is":
+		kind, known := wire.KindOf(strings.ToLower(t.value))
+		if !known {
+			return wrongQuery("no_kind", t.value, "After is: comes ticket or live, not %q.", t.value)
+		}
+		c.Kind = &kind
+	case "before", "after":
+		day, err := time.ParseInLocation(time.DateOnly, t.value, p.zone)
+		if err != nil {
+			return wrongQuery("no_date", t.value, "%q is not a date. Write it as 2026-11-01.", t.value)
+		}
+		if t.filter == "before" {
+			p.query.Until = day.UnixMilli()
+		} else {
+			p.query.Since = day.UnixMilli()
+		}
+		return nil
+	}
+	p.query.Clauses = append(p.query.Clauses, c)
+	return nil
+}
+
+// named reports whether a name, or one of its words, begins with a text.
+func named(name, text string) bool {
+	name, text = spelling.Search(name), spelling.Search(text)
+	return text != "" && strings.Contains(" "+name, " "+text)
+}

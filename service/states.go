@@ -1,0 +1,78 @@
+package service
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"time"
+
+	"parley/engine/audit"
+	"parley/engine/centre"
+	"parley/engine/id"
+	"parley/gateway/protocol"
+	"parley/internal/zone"
+	"parley/service/wire"
+)
+
+const (
+	maxStates  = 10_000
+	maxStateMS = int64(31*24*time.Hour/time.Millisecond) + int64(time.Hour/time.Millisecond) // a month in which the clocks go back
+)
+
+// states returns what the agents did whom the caller supervises.
+func states(ctx context.Context, x *Exec, b *protocol.States) (*protocol.StatesOK, *protocol.Error) {
+	config := x.Backend.Config()
+	r := listReader{}
+	one, queue := id.FromBytes(r.filter(id.Agent, "agent", b.Agent)), id.FromBytes(r.filter(id.Queue, "queue", b.Queue))
+	switch {
+	case r.err != nil:
+		return nil, r.err.Say("The value of %s is not allowed.", r.err.Details["field"])
+	case b.Since < 0:
+		return nil, invalid("since").Say("The value of since is not allowed.")
+	case b.Until <= b.Since:
+		return nil, invalid("until").Say("The time of a report has to end after it begins.")
+	case b.Until-b.Since > maxStateMS:
+		return nil, invalid("since").Say("The states of agents are shown for at most 31 days.")
+	}
+	q := &audit.StatesQuery{Since: b.Since, Until: b.Until}
+	for agent := range config.Agents {
+		_, serves := config.Serves(agent, queue)
+		if (one.IsZero() || one == agent) && (queue.IsZero() || serves) && config.Supervises(x.Caller.ID, agent) {
+			q.Agents = append(q.Agents, agent.Bytes())
+		}
+	}
+	found, partial := x.Backend.States(ctx, q)
+	all := map[id.ID][]*audit.State{}
+	for _, a := range found.Agents {
+		all[id.FromBytes(a.Agent)] = a.Within(b.Since)
+	}
+	ok := States(all, config, min(b.Until, x.Now().UnixMilli()))
+	ok.Partial = partial
+	n := 0
+	for _, a := range ok.Agents {
+		n += len(a.States)
+	}
+	if n > maxStates {
+		return nil, tooManyRows(n).With("most", maxStates).Say("The agents had %d states in this time, and at most %d are possible. Choose a shorter time, one queue or one agent.", n, maxStates)
+	}
+	return ok, nil
+}
+
+// States returns the states of agents in the format of the protocol, sorted by the agents' names.
+func States(all map[id.ID][]*audit.State, config *centre.Config, until int64) *protocol.StatesOK {
+	ok := &protocol.StatesOK{Zone: zone.OrUTC(config.Settings.GetZone()).String(), Until: until, Agents: []protocol.AgentStates{}}
+	for agent, states := range all {
+		if len(states) == 0 {
+			continue
+		}
+		a := protocol.AgentStates{ID: id.Format(id.Agent, agent), Name: config.Agent(agent).GetName()}
+		for _, s := range states {
+			a.States = append(a.States, wire.AgentState(s))
+		}
+		ok.Agents = append(ok.Agents, a)
+	}
+	slices.SortFunc(ok.Agents, func(a, b protocol.AgentStates) int {
+		return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.ID, b.ID))
+	})
+	return ok
+}

@@ -1,0 +1,29 @@
+package service
+
+import (
+	"slices"
+
+	"parley/gateway/protocol"
+)
+
+// Table is every command, in the order of the reference pages.
+var Table = slices.Concat(customers, agents, banning, contacts, exports, describing, readers, canned, knowledge, saved, views, volatiles, configuration, displays, accounts)
+
+// views are the commands that change what a session follows.
+var views = []*Command{
+	session[protocol.OfConv, protocol.RowOK](Command{Name: "open", From: Agent, Does: "Follow a conversation that one does not have."}),
+	session[protocol.OfConv, protocol.Empty](Command{Name: "close", From: Agent, Does: "Stop following it."}),
+	session[protocol.Watch, protocol.Empty](Command{Name: "watch", From: Agent, Does: "Subscribe to pushes about the queues or the agents."}),
+	session[protocol.Watch, protocol.Empty](Command{Name: "unwatch", From: Agent, Does: "End this subscription."}),
+}
+
+var byName = func() map[string]*Command {
+	m := make(map[string]*Command, len(Table))
+	for _, c := range Table {
+		m[c.Name] = c
+	}
+	return m
+}()
+
+// Find returns a command by its name; nil when there is none.
+func Find(name string) *Command { return byName[name] }
