@@ -32,7 +32,10 @@ function shared(runtime) {
 }
 
 /** One folder: dist/<name>/index.html, pages below it, and dist/<name>/assets/. */
-function page(name, { runtime = 'preact', base = './', groups, pages = ['index.html'], browsers = 'console', plugins = [] } = {}) {
+function page(
+  name,
+  { runtime = 'preact', base = './', groups, pages = ['index.html'], browsers = 'console', plugins = [] } = {},
+) {
   return build({
     ...shared(runtime),
     root: join(here, name),
@@ -73,13 +76,22 @@ const textsFirst = {
     order: 'post',
     handler(html, { bundle }) {
       const { fileName } = Object.values(bundle).find((chunk) => chunk.name === 'language' && chunk.isEntry);
-      return html.replace(/(?=<script type="module")/, `<script type="module" crossorigin src="./${fileName}"></script>\n    `);
+      return html.replace(
+        /(?=<script type="module")/,
+        `<script type="module" crossorigin src="./${fileName}"></script>\n    `,
+      );
     },
   },
 };
 
 /** Scripts without a hash, by their step: their addresses stand in other people's pages. */
-const SCRIPTS = { loader: 'widget.js', keeper: 'widget-page.js', card: 'proactive-card.js', names: 'widget-names.js', worker: 'console/sw.js' };
+const SCRIPTS = {
+  loader: 'widget.js',
+  keeper: 'widget-page.js',
+  card: 'proactive-card.js',
+  names: 'widget-names.js',
+  worker: 'console/sw.js',
+};
 
 function script(name, entry, lib) {
   return build({

@@ -13,12 +13,16 @@ export const emojiData = {
   load: {
     filter: { id: /\/emojibase-data\/\w+\/compact\.json$/ },
     handler(id) {
-      const all = JSON.parse(readFileSync(id, 'utf8')).filter((emoji) => emoji.group !== undefined && emoji.group !== COMPONENTS);
-      const lines = all.sort((a, b) => a.order - b.order).map(({ unicode, label, tags = [], skins = [] }) => {
-        const char = unicode.replace(/(\p{Emoji_Presentation})\ufe0f/gu, '$1'); // as devices enter it
-        const mark = skins.some((skin) => skin.unicode === tinted(char, '\u{1f3ff}')) ? '*' : '';
-        return `${char}${mark}\t${[...new Set([label, ...tags])].join('|')}`;
-      });
+      const all = JSON.parse(readFileSync(id, 'utf8')).filter(
+        (emoji) => emoji.group !== undefined && emoji.group !== COMPONENTS,
+      );
+      const lines = all
+        .sort((a, b) => a.order - b.order)
+        .map(({ unicode, label, tags = [], skins = [] }) => {
+          const char = unicode.replace(/(\p{Emoji_Presentation})\ufe0f/gu, '$1'); // as devices enter it
+          const mark = skins.some((skin) => skin.unicode === tinted(char, '\u{1f3ff}')) ? '*' : '';
+          return `${char}${mark}\t${[...new Set([label, ...tags])].join('|')}`;
+        });
       return JSON.stringify(lines.join('\n'));
     },
   },

@@ -31,11 +31,14 @@ const texts = new Map();
 for (const path of [...seen].filter((p) => !p.includes('/@types/')).sort()) {
   const folder = join(here, path);
   const file = existsSync(folder) && readdirSync(folder).find((name) => /^(licen[cs]e|copying)/i.test(name));
-  const text = file ? readFileSync(join(folder, file), 'utf8').replaceAll('\r\n', '\n').trim() : `Licence: ${packages[path].license ?? 'not stated'}`;
+  const text = file
+    ? readFileSync(join(folder, file), 'utf8').replaceAll('\r\n', '\n').trim()
+    : `Licence: ${packages[path].license ?? 'not stated'}`;
   const name = `${path.replace(/^.*node_modules\//, '')} ${packages[path].version} (${packages[path].license ?? 'see below'})`;
   texts.set(text, [...(texts.get(text) ?? []), name]);
 }
-let out = 'Third-party software in the pages that parley serves (web/dist).\nMade by `npm run licences` from package-lock.json; not edited by hand.\n';
+let out =
+  'Third-party software in the pages that parley serves (web/dist).\nMade by `npm run licences` from package-lock.json; not edited by hand.\n';
 for (const [text, names] of texts) out += `\n${'-'.repeat(80)}\n${names.join('\n')}\n\n${text}\n`;
 writeFileSync(join(here, 'THIRD_PARTY'), out);
 console.log(`THIRD_PARTY: ${seen.size} packages, ${texts.size} texts`);

@@ -7,5 +7,9 @@ export default defineConfig({
   plugins: [emojiData],
   oxc: { jsx: { runtime: 'automatic', importSource: 'preact' } },
   resolve: { alias: { '@parley/client': new URL('client/index.ts', import.meta.url).pathname } },
-  test: { environment: 'node', include: ['{client,kit,loader,widget,console,demo,shop}/**/*.test.{ts,tsx}'], setupFiles: ['console/speech.setup.ts'] },
+  test: {
+    environment: 'node',
+    include: ['{client,kit,loader,widget,console,demo,shop}/**/*.test.{ts,tsx}'],
+    setupFiles: ['console/speech.setup.ts'],
+  },
 });

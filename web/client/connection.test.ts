@@ -4,7 +4,11 @@ import { settle, World } from './fake';
 import type { Event, Limits, Push } from './wire';
 
 function client(world = new World(), url = 'ws://x/ws') {
-  const connection = new Connection({ url, hello: () => ({ role: 'customer', inbox: 'inb_1', secret: 's' }), env: world });
+  const connection = new Connection({
+    url,
+    hello: () => ({ role: 'customer', inbox: 'inb_1', secret: 's' }),
+    env: world,
+  });
   const events: Event[] = [];
   const pushes: Push[] = [];
   const states: State[] = [];
@@ -22,7 +26,10 @@ describe('sign-in', () => {
   test('hello comes first and tells who', async () => {
     const { world, connection } = client();
     const peer = await world.connect();
-    expect(peer.frames[0]).toMatchObject({ cmd: 'hello', body: { role: 'customer', inbox: 'inb_1', secret: 's', resume: [] } });
+    expect(peer.frames[0]).toMatchObject({
+      cmd: 'hello',
+      body: { role: 'customer', inbox: 'inb_1', secret: 's', resume: [] },
+    });
     expect(connection.online).toBe(true);
   });
 
@@ -156,8 +163,12 @@ describe('reconnecting', () => {
     const peer = world.opened();
     peer.refuse(peer.frames[0]!, 'too_many_connections', 8_000);
     await settle();
-    expect(connection.state).toMatchObject({ kind: 'waiting', why: { code: 'too_many_connections', message: 'too_many_connections' } });
-    if (connection.state.kind === 'waiting') expect(connection.state.retryAt - world.time).toBeGreaterThanOrEqual(8_000);
+    expect(connection.state).toMatchObject({
+      kind: 'waiting',
+      why: { code: 'too_many_connections', message: 'too_many_connections' },
+    });
+    if (connection.state.kind === 'waiting')
+      expect(connection.state.retryAt - world.time).toBeGreaterThanOrEqual(8_000);
     await tried();
     expect(connection.state).toMatchObject({ kind: 'connecting', why: { code: 'too_many_connections' } }); // its words do not come and go
     world.peer.drop(4429);

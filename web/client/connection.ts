@@ -155,7 +155,12 @@ export class Connection extends Emitter<Heard> {
    * Sends a command until it is answered or patience (ms) has passed, across reconnects and "busy", always with the same
    * key. Errors: Refusal.
    */
-  async call<T = Record<string, never>>(cmd: string, body: object, patience = PATIENCE_MS, key = this.key()): Promise<T> {
+  async call<T = Record<string, never>>(
+    cmd: string,
+    body: object,
+    patience = PATIENCE_MS,
+    key = this.key(),
+  ): Promise<T> {
     const until = this.env.now() + patience;
     for (;;) {
       try {
@@ -334,7 +339,14 @@ export class Connection extends Emitter<Heard> {
     const retryAt = this.env.now() + delay;
     this.#cancelRetry = this.env.after(delay, () => this.#connect());
     const why = refusal?.code ?? (code === 4429 ? 'rate_limited' : '');
-    this.#set({ kind: 'waiting', since: this.#lostAt, retryAt, ...(WORDED.has(why) && { why: { code: why, message: refusal?.message ?? 'Too many requests in a short time. Wait a moment.' } }) });
+    this.#set({
+      kind: 'waiting',
+      since: this.#lostAt,
+      retryAt,
+      ...(WORDED.has(why) && {
+        why: { code: why, message: refusal?.message ?? 'Too many requests in a short time. Wait a moment.' },
+      }),
+    });
   }
 
   #halt(error: WireError): void {

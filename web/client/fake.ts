@@ -138,8 +138,23 @@ export function event(ev: string, seq: number, body: object = {}, more: Partial<
 /** A conversation of Anna's that waits in Sales. */
 export function row(more: Partial<Row> = {}): Row {
   return {
-    conv: 'cnv_1', number: 1, status: 'new', route: 'queued', activity: 'active', contact: 'ctc_1', inbox: 'inb_1', queue: { id: 'que_1', name: 'Sales' }, name: 'Anna',
-    seq: 0, started_at: 0, customer_online: true, delivered: 0, seen: 0, my_seen: 0, peek: true, ...more,
+    conv: 'cnv_1',
+    number: 1,
+    status: 'new',
+    route: 'queued',
+    activity: 'active',
+    contact: 'ctc_1',
+    inbox: 'inb_1',
+    queue: { id: 'que_1', name: 'Sales' },
+    name: 'Anna',
+    seq: 0,
+    started_at: 0,
+    customer_online: true,
+    delivered: 0,
+    seen: 0,
+    my_seen: 0,
+    peek: true,
+    ...more,
   };
 }
 

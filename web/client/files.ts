@@ -13,11 +13,23 @@ export interface FileAccess {
  * Uploads a file to a conversation. It is visible once a message contains it, and otherwise expires after an hour. progress
  * gets the uploaded share, from 0 to 1, if the platform reports it. Errors: Refusal.
  */
-export async function upload(access: FileAccess, conv: string, name: string, content: Blob, abort?: AbortSignal, progress?: (part: number) => void): Promise<FileRef> {
+export async function upload(
+  access: FileAccess,
+  conv: string,
+  name: string,
+  content: Blob,
+  abort?: AbortSignal,
+  progress?: (part: number) => void,
+): Promise<FileRef> {
   const form = new FormData();
   form.append('conv', conv);
   form.append('file', content, name);
-  const answer = await ask(access, `/api/v1/files`, { method: 'POST', body: form, signal: abort }, progress && typeof XMLHttpRequest !== 'undefined' ? sender(progress) : fetch);
+  const answer = await ask(
+    access,
+    `/api/v1/files`,
+    { method: 'POST', body: form, signal: abort },
+    progress && typeof XMLHttpRequest !== 'undefined' ? sender(progress) : fetch,
+  );
   // A form encodes some characters of a name, such as " as %22. The message can contain the original name.
   return { ...((await answer.json()) as { file: FileRef }).file, name };
 }
@@ -34,7 +46,8 @@ function sender(progress: (part: number) => void) {
     new Promise((resolve, reject) => {
       const request = new XMLHttpRequest();
       request.open(method!, url);
-      for (const [name, value] of Object.entries(headers as Record<string, string>)) request.setRequestHeader(name, value);
+      for (const [name, value] of Object.entries(headers as Record<string, string>))
+        request.setRequestHeader(name, value);
       request.upload.onprogress = ({ loaded, total }) => progress(total > 0 ? loaded / total : 0);
       request.onload = () => resolve(new Response(request.responseText, { status: request.status }));
       request.onerror = () => reject(new TypeError('the upload failed'));
@@ -44,7 +57,12 @@ function sender(progress: (part: number) => void) {
     });
 }
 
-async function ask(access: FileAccess, path: string, init: RequestInit, send: (url: string, init: RequestInit) => Promise<Response> = fetch): Promise<Response> {
+async function ask(
+  access: FileAccess,
+  path: string,
+  init: RequestInit,
+  send: (url: string, init: RequestInit) => Promise<Response> = fetch,
+): Promise<Response> {
   let answer: Response;
   try {
     answer = await send(access.origin + path, { ...init, headers: { Authorization: access.authorization() } });
@@ -56,7 +74,8 @@ async function ask(access: FileAccess, path: string, init: RequestInit, send: (u
   // problem+json contains a code of the protocol.
   const problem = (await answer.json().catch(() => ({}))) as Partial<WireError> & { detail?: string; title?: string };
   // A proxy in front of the gateway may have its own limit and answer with an HTML page.
-  const [code, message] = answer.status === 413 ? ['too_large', 'This is too large'] : [`http_${answer.status}`, 'Not stored'];
+  const [code, message] =
+    answer.status === 413 ? ['too_large', 'This is too large'] : [`http_${answer.status}`, 'Not stored'];
   throw new Refusal({
     code: problem.code ?? code,
     message: problem.detail ?? problem.title ?? problem.message ?? message,

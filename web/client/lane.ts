@@ -52,7 +52,12 @@ export class Lane {
   quiet(): void {
     this.#stopTyping();
     // The end of a note is not reported either, because it would reveal to customers that a note was written.
-    if (this.#typing) this.#connection.tell('typing', { conv: this.#typing.conv, on: false, ...(this.#typing.note ? { note: true } : {}) });
+    if (this.#typing)
+      this.#connection.tell('typing', {
+        conv: this.#typing.conv,
+        on: false,
+        ...(this.#typing.note ? { note: true } : {}),
+      });
     this.#typing = null;
     this.#peekTimer?.();
     this.#peekTimer = null;

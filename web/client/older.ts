@@ -7,7 +7,14 @@ import { lineText } from './view';
 import type { Conv, Event, EventOf, LastLine, Row } from './wire';
 
 function lastLine({ at, body: { from, text, files, note } }: EventOf<'message'>): LastLine {
-  return { text: lineText(text, files), file: files?.[0]?.name, at, from: from.kind, note, by: from.kind === 'agent' ? { id: from.id, name: from.name } : undefined };
+  return {
+    text: lineText(text, files),
+    file: files?.[0]?.name,
+    at,
+    from: from.kind,
+    note,
+    by: from.kind === 'agent' ? { id: from.id, name: from.name } : undefined,
+  };
 }
 
 /** A customer's view after one event. */
@@ -53,7 +60,9 @@ export function deriveRow(row: Row, event: Event): Row {
       return row.offer === undefined || row.offer === body.offer ? { ...idle(row), route: 'queued' } : row;
     case 'assigned':
       // If the conversation is resolved, only the agent to whom it will return changes.
-      return row.status === 'resolved' ? row : { ...idle(row), route: 'assigned', status: 'open', owner: body.agent, assigned_at: at };
+      return row.status === 'resolved'
+        ? row
+        : { ...idle(row), route: 'assigned', status: 'open', owner: body.agent, assigned_at: at };
     case 'unassigned':
       return { ...idle(row), status: 'new' };
     case 'resolved':
@@ -61,7 +70,14 @@ export function deriveRow(row: Row, event: Event): Row {
     case 'reopened':
       return { ...idle(row), status: 'new', ended_at: undefined };
     case 'closed':
-      return { ...idle(row), owner: row.owner, status: 'closed', ended_at: row.ended_at ?? at, close_reason: body.reason, unanswered_since: undefined };
+      return {
+        ...idle(row),
+        owner: row.owner,
+        status: 'closed',
+        ended_at: row.ended_at ?? at,
+        close_reason: body.reason,
+        unanswered_since: undefined,
+      };
     case 'rated':
       return { ...row, score: body.score, comment: body.comment };
     case 'customer_connected':

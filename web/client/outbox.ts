@@ -81,7 +81,14 @@ export class Outbox extends Emitter<Heard> {
 
   /** Queues a message. conv is NEW for the first message and for those before its answer. */
   post(conv: string, draft: Draft): Item {
-    const item: Item = { ...draft, conv, key: this.#connection.key(), at: this.#connection.now(), state: 'waiting', tried: false };
+    const item: Item = {
+      ...draft,
+      conv,
+      key: this.#connection.key(),
+      at: this.#connection.now(),
+      state: 'waiting',
+      tried: false,
+    };
     this.#items = [...this.#items, item];
     this.#keep(item);
     this.#changed();
@@ -99,7 +106,13 @@ export class Outbox extends Emitter<Heard> {
     if (item.error?.code.startsWith('key_')) {
       // The author has seen the failure and wants the message to be sent.
       this.#remove(key);
-      return void this.post(item.conv, { text: item.text, files: item.files, answer: item.answer, to: item.to, start: item.start });
+      return void this.post(item.conv, {
+        text: item.text,
+        files: item.files,
+        answer: item.answer,
+        to: item.to,
+        start: item.start,
+      });
     }
     this.#put(item, { state: 'waiting', error: undefined });
     this.#run();
@@ -112,7 +125,11 @@ export class Outbox extends Emitter<Heard> {
 
   /** Waits until the messages of a conversation that are being sent are answered; false if one of them was refused. */
   settled(conv: string): Promise<boolean> {
-    const keys = new Set(this.of(conv).filter((item) => item.state !== 'failed').map((item) => item.key));
+    const keys = new Set(
+      this.of(conv)
+        .filter((item) => item.state !== 'failed')
+        .map((item) => item.key),
+    );
     return new Promise((done) => {
       const look = () => {
         const left = this.#items.filter((item) => keys.has(item.key));

@@ -41,7 +41,15 @@ export class Streams {
   /** Resumes conv after seq from now on. An older cursor than the current one has no effect. */
   follow(conv: string, seq: number): void {
     const s = this.#streams.get(conv);
-    if (!s) this.#streams.set(conv, { cursor: seq, newest: seq, ahead: new Map(), filling: false, tries: 0, cancel: () => {} });
+    if (!s)
+      this.#streams.set(conv, {
+        cursor: seq,
+        newest: seq,
+        ahead: new Map(),
+        filling: false,
+        tries: 0,
+        cancel: () => {},
+      });
     else if (seq > s.cursor) {
       s.cursor = seq;
       this.#drain(conv, s);
@@ -100,13 +108,17 @@ export class Streams {
     const { events } = await this.#fill(conv, s.cursor).catch(() => ({ events: [] }));
     // Only what is missing: history does not say which fields an event changed, and later events are still to come live.
     const end = Math.max(s.newest, ...s.ahead.keys());
-    for (const event of events) if (event.seq > s.cursor && event.seq <= end && !s.ahead.has(event.seq)) s.ahead.set(event.seq, event);
+    for (const event of events)
+      if (event.seq > s.cursor && event.seq <= end && !s.ahead.has(event.seq)) s.ahead.set(event.seq, event);
     s.filling = false;
     if (s.ahead.has(s.cursor + 1)) {
       s.tries = 0;
       this.#drain(conv, s);
     } else if (s.ahead.size > 0 || s.newest > s.cursor) {
-      s.cancel = this.#after(Math.min(AGAIN_MS * 2 ** s.tries++, LAST_AGAIN_MS), () => this.#streams.get(conv) === s && this.#drain(conv, s));
+      s.cancel = this.#after(
+        Math.min(AGAIN_MS * 2 ** s.tries++, LAST_AGAIN_MS),
+        () => this.#streams.get(conv) === s && this.#drain(conv, s),
+      );
     }
   }
 }

@@ -62,7 +62,10 @@ export class Thread {
 
   /** A message that was deleted meanwhile. The server marks those that it sends later. */
   #mark({ ev, body }: Event): void {
-    if (ev === 'message_deleted') this.events = this.events.map((e) => (e.seq === body.seq && e.ev === 'message' ? { ...e, body: { ...e.body, files: undefined, deleted: true } } : e));
+    if (ev === 'message_deleted')
+      this.events = this.events.map((e) =>
+        e.seq === body.seq && e.ev === 'message' ? { ...e, body: { ...e.body, files: undefined, deleted: true } } : e,
+      );
   }
 
   /** Loads the newest page, or the page before what is loaded. Errors: Refusal. */

@@ -8,7 +8,17 @@ const marta = { id: 'agt_1', name: 'Marta' };
 const jonas = { id: 'agt_2', name: 'Jonas' };
 const customer = { kind: 'customer', id: 'ctc_1', name: 'Anna' };
 const agent = { kind: 'agent', ...marta };
-const conv = { conv: 'cnv_1', number: 1, status: 'new', seq: 0, survey: false, started_at: 0, delivered: 0, seen: 0, unread: 0 } satisfies Conv;
+const conv = {
+  conv: 'cnv_1',
+  number: 1,
+  status: 'new',
+  seq: 0,
+  survey: false,
+  started_at: 0,
+  delivered: 0,
+  seen: 0,
+  unread: 0,
+} satisfies Conv;
 
 /** A row after events of an older gateway. */
 const after = (start: Row, ...events: Event[]) => events.reduce((r, e) => take(r, e, deriveRow), start);
@@ -17,7 +27,11 @@ const never = () => expect.unreachable('the event says what changed');
 describe('an event with set', () => {
   test('assigns the fields it names, and removes those that are null', () => {
     const owned = row({ seq: 4, status: 'open', owner: marta, unanswered_since: 5 });
-    const next = take(owned, event('queued', 5, { queue: jonas }, { set: { status: 'new', owner: null, queued_at: 9 } }), never);
+    const next = take(
+      owned,
+      event('queued', 5, { queue: jonas }, { set: { status: 'new', owner: null, queued_at: 9 } }),
+      never,
+    );
     expect(next).toEqual({ ...row({ seq: 5, status: 'new', unanswered_since: 5, queued_at: 9 }) });
     expect('owner' in next).toBe(false);
   });
@@ -30,7 +44,11 @@ describe('an event with set', () => {
 
 describe('without set a row follows its events', () => {
   test('from the queue to a colleague and back', () => {
-    let r = after(row(), event('queued', 1, { queue: { id: 'que_1', name: 'Sales' } }), event('offered', 2, { offer: 'off_1', agent: marta, until: 9 }));
+    let r = after(
+      row(),
+      event('queued', 1, { queue: { id: 'que_1', name: 'Sales' } }),
+      event('offered', 2, { offer: 'off_1', agent: marta, until: 9 }),
+    );
     expect([r.route, r.offered_to, r.offer_until, r.queued_at]).toEqual(['offered', marta, 9, 1000]);
     r = after(r, event('offer_ended', 3, { offer: 'off_1', agent: marta, why: 'lapsed' }));
     expect([r.route, r.offer, r.offered_to]).toEqual(['queued', undefined, undefined]);
@@ -48,12 +66,20 @@ describe('without set a row follows its events', () => {
   });
 
   test('the end of an older offer does not end the newer one', () => {
-    const r = after(row(), event('offered', 1, { offer: 'off_2', agent: marta, until: 9 }), event('offer_ended', 2, { offer: 'off_1', agent: jonas, why: 'lapsed' }));
+    const r = after(
+      row(),
+      event('offered', 1, { offer: 'off_2', agent: marta, until: 9 }),
+      event('offer_ended', 2, { offer: 'off_1', agent: jonas, why: 'lapsed' }),
+    );
     expect(r.offer).toBe('off_2');
   });
 
   test('unanswered since the first customer line; a note is no answer', () => {
-    let r = after(row(), event('message', 1, { from: customer, text: 'one' }), event('message', 2, { from: customer, text: 'two' }));
+    let r = after(
+      row(),
+      event('message', 1, { from: customer, text: 'one' }),
+      event('message', 2, { from: customer, text: 'two' }),
+    );
     expect(r.unanswered_since).toBe(1000);
     r = after(r, event('message', 3, { from: agent, text: 'psst', note: true }));
     expect([r.unanswered_since, r.last?.note]).toEqual([1000, true]);
@@ -62,8 +88,18 @@ describe('without set a row follows its events', () => {
   });
 
   test('resolved, rated, reopened by the customer, closed', () => {
-    let r = after(row({ owner: marta, status: 'open', route: 'assigned', unanswered_since: 1 }), event('resolved', 1, { by: 'agent' }), event('rated', 2, { score: 'bad', comment: 'no' }));
-    expect([r.status, r.ended_at, r.score, r.unanswered_since, r.owner]).toEqual(['resolved', 1000, 'bad', undefined, marta]);
+    let r = after(
+      row({ owner: marta, status: 'open', route: 'assigned', unanswered_since: 1 }),
+      event('resolved', 1, { by: 'agent' }),
+      event('rated', 2, { score: 'bad', comment: 'no' }),
+    );
+    expect([r.status, r.ended_at, r.score, r.unanswered_since, r.owner]).toEqual([
+      'resolved',
+      1000,
+      'bad',
+      undefined,
+      marta,
+    ]);
     r = after(r, event('reopened', 3, { by_customer: true }));
     expect([r.status, r.ended_at, r.owner]).toEqual(['new', undefined, undefined]);
     r = after(r, event('closed', 4, { reason: 'timer' }));
@@ -77,13 +113,30 @@ describe('without set a row follows its events', () => {
 
   test('a resolved one that a supervisor assigns stays resolved (T29)', () => {
     const assigned = event('assigned', 2, { agent: jonas, how: 'by_hand', by: marta });
-    expect(after(row({ status: 'resolved', route: 'idle' }), assigned)).toMatchObject({ status: 'resolved', route: 'idle', seq: 2 });
-    expect(take<Conv>({ ...conv, status: 'resolved' }, assigned, deriveConv)).toMatchObject({ status: 'resolved', seq: 2 });
+    expect(after(row({ status: 'resolved', route: 'idle' }), assigned)).toMatchObject({
+      status: 'resolved',
+      route: 'idle',
+      seq: 2,
+    });
+    expect(take<Conv>({ ...conv, status: 'resolved' }, assigned, deriveConv)).toMatchObject({
+      status: 'resolved',
+      seq: 2,
+    });
   });
 
   test('one whose customer writes while the owner is on a break is new (T15)', () => {
-    const events = [event('message', 1, { from: customer, text: 'Again' }), event('reopened', 2, { by_customer: true }), event('return_waits', 3, { until: 9 })];
-    expect(after(row({ status: 'resolved', owner: marta }), ...events)).toMatchObject({ status: 'new', owner: undefined, unanswered_since: 1000 });
-    expect(events.reduce<Conv>((c, e) => take(c, e, deriveConv), { ...conv, status: 'resolved', agent: marta })).toMatchObject({ status: 'new', agent: undefined });
+    const events = [
+      event('message', 1, { from: customer, text: 'Again' }),
+      event('reopened', 2, { by_customer: true }),
+      event('return_waits', 3, { until: 9 }),
+    ];
+    expect(after(row({ status: 'resolved', owner: marta }), ...events)).toMatchObject({
+      status: 'new',
+      owner: undefined,
+      unanswered_since: 1000,
+    });
+    expect(
+      events.reduce<Conv>((c, e) => take(c, e, deriveConv), { ...conv, status: 'resolved', agent: marta }),
+    ).toMatchObject({ status: 'new', agent: undefined });
   });
 });

@@ -15,22 +15,86 @@ import { Work } from './view/work';
 
 const kept = local();
 
-const ViewPage = page('lists', () => import('./view/all'), (m) => m.ViewPage);
-const AllPage = page('lists', () => import('./view/all'), (m) => m.AllPage);
-const MentionsPage = page('lists', () => import('./view/mentions'), (m) => m.MentionsPage);
-const HomePage = page('lists', () => import('./view/home'), (m) => m.HomePage);
-const ContactPage = page('lists', () => import('./view/contact'), (m) => m.ContactPage);
-const ContactsPage = page('lists', () => import('./view/contacts'), (m) => m.ContactsPage);
-const BansPage = page('lists', () => import('./view/contacts'), (m) => m.BansPage);
-const ErasuresPage = page('privacy', () => import('./view/erasures'), (m) => m.ErasuresPage);
-const SearchPage = page('lists', () => import('./view/search'), (m) => m.SearchPage);
-const QueuesPage = page('lists', () => import('./view/queue'), (m) => m.QueuesPage);
-const QueuePage = page('lists', () => import('./view/queue'), (m) => m.QueuePage);
-const MePage = page('me', () => import('./view/mepage'), (m) => m.MePage);
-const Wall = page('wall', () => import('./view/wall'), (m) => m.Wall);
-const Display = page('wall', () => import('./view/display'), (m) => m.Display);
-const Reports = page('reports', () => import('./view/reports'), (m) => m.Reports);
-const Settings = page('settings', () => import('./settings'), (m) => m.Settings);
+const ViewPage = page(
+  'lists',
+  () => import('./view/all'),
+  (m) => m.ViewPage,
+);
+const AllPage = page(
+  'lists',
+  () => import('./view/all'),
+  (m) => m.AllPage,
+);
+const MentionsPage = page(
+  'lists',
+  () => import('./view/mentions'),
+  (m) => m.MentionsPage,
+);
+const HomePage = page(
+  'lists',
+  () => import('./view/home'),
+  (m) => m.HomePage,
+);
+const ContactPage = page(
+  'lists',
+  () => import('./view/contact'),
+  (m) => m.ContactPage,
+);
+const ContactsPage = page(
+  'lists',
+  () => import('./view/contacts'),
+  (m) => m.ContactsPage,
+);
+const BansPage = page(
+  'lists',
+  () => import('./view/contacts'),
+  (m) => m.BansPage,
+);
+const ErasuresPage = page(
+  'privacy',
+  () => import('./view/erasures'),
+  (m) => m.ErasuresPage,
+);
+const SearchPage = page(
+  'lists',
+  () => import('./view/search'),
+  (m) => m.SearchPage,
+);
+const QueuesPage = page(
+  'lists',
+  () => import('./view/queue'),
+  (m) => m.QueuesPage,
+);
+const QueuePage = page(
+  'lists',
+  () => import('./view/queue'),
+  (m) => m.QueuePage,
+);
+const MePage = page(
+  'me',
+  () => import('./view/mepage'),
+  (m) => m.MePage,
+);
+const Wall = page(
+  'wall',
+  () => import('./view/wall'),
+  (m) => m.Wall,
+);
+const Display = page(
+  'wall',
+  () => import('./view/display'),
+  (m) => m.Display,
+);
+const Reports = page(
+  'reports',
+  () => import('./view/reports'),
+  (m) => m.Reports,
+);
+const Settings = page(
+  'settings',
+  () => import('./settings'),
+  (m) => m.Settings,
+);
 
 function socketUrl(): string {
   return `${location.protocol === 'https:' ? 'wss' : 'ws'}://${location.host}${ROOT}ws`;
@@ -63,7 +127,10 @@ export function App() {
     <Routes>
       <Route path="/login" element={<Login notice={notice} enter={enter} session={session} />} />
       <Route path="/display" element={<Display />} />
-      <Route path="/*" element={session ? <Signed key={session.token} session={session} leave={leave} /> : <ToLogin />} />
+      <Route
+        path="/*"
+        element={session ? <Signed key={session.token} session={session} leave={leave} /> : <ToLogin />}
+      />
     </Routes>
   );
 }
@@ -85,7 +152,10 @@ function Signed({ session, leave }: { session: Session; leave: (why: string) => 
     live.start();
     let why = t('signedOut');
     const heard = live.connection.on('push', ({ ev, body }) => {
-      if (ev === 'bye' && body.by) why = body.say ? t('signedOutSaying', { name: body.by.name, text: body.say }) : t('signedOutBy', { name: body.by.name });
+      if (ev === 'bye' && body.by)
+        why = body.say
+          ? t('signedOutSaying', { name: body.by.name, text: body.say })
+          : t('signedOutBy', { name: body.by.name });
     });
     const off = live.connection.on('state', (state) => {
       if (state.kind !== 'stopped') return;
@@ -135,7 +205,13 @@ function Signed({ session, leave }: { session: Session; leave: (why: string) => 
   return (
     <LiveProvider value={live}>
       <Routes>
-        <Route element={<Stops><Shell leave={leave} /></Stops>}>
+        <Route
+          element={
+            <Stops>
+              <Shell leave={leave} />
+            </Stops>
+          }
+        >
           <Route path="/work" element={<Work />} />
           <Route path="/work/:bucket" element={<Work />} />
           <Route path="/c/:number" element={<Work />} />
@@ -148,11 +224,23 @@ function Signed({ session, leave }: { session: Session; leave: (why: string) => 
           <Route path="/queues/:id" element={<QueuePage />} />
           <Route path="/contacts" element={<ContactsPage />} />
           <Route path="/contacts/:id" element={<ContactPage />} />
-          <Route path="/bans" element={session.agent.role === 'agent' ? <Navigate to="/work" replace /> : <BansPage />} />
-          <Route path="/erasures" element={session.agent.role === 'agent' ? <Navigate to="/work" replace /> : <ErasuresPage />} />
+          <Route
+            path="/bans"
+            element={session.agent.role === 'agent' ? <Navigate to="/work" replace /> : <BansPage />}
+          />
+          <Route
+            path="/erasures"
+            element={session.agent.role === 'agent' ? <Navigate to="/work" replace /> : <ErasuresPage />}
+          />
           <Route path="/wall" element={session.agent.role === 'agent' ? <Navigate to="/work" replace /> : <Wall />} />
-          <Route path="/reports" element={session.agent.role === 'agent' ? <Navigate to="/work" replace /> : <Reports />} />
-          <Route path="/settings/*" element={session.agent.role === 'agent' ? <Navigate to="/work" replace /> : <Settings />} />
+          <Route
+            path="/reports"
+            element={session.agent.role === 'agent' ? <Navigate to="/work" replace /> : <Reports />}
+          />
+          <Route
+            path="/settings/*"
+            element={session.agent.role === 'agent' ? <Navigate to="/work" replace /> : <Settings />}
+          />
           <Route path="/me" element={<MePage leave={leave} />} />
           <Route path="*" element={<Navigate to={home(session.agent.role)} replace />} />
         </Route>

@@ -24,7 +24,8 @@ import { guardDoubleClicks } from './view/double';
 guardDoubleClicks();
 retryStyles();
 // The page refers to them relative to its first address, but routes have different depths.
-for (const link of document.querySelectorAll<HTMLLinkElement>('link:is([rel$=icon], [rel=manifest])')) link.setAttribute('href', link.href);
+for (const link of document.querySelectorAll<HTMLLinkElement>('link:is([rel$=icon], [rel=manifest])'))
+  link.setAttribute('href', link.href);
 void load(() => import('../kit/translation')).then(({ allowTranslation }) => allowTranslation(document));
 
 // A router that can delay a navigation, because the settings ask before unsaved changes are left.

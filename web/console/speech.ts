@@ -3,7 +3,14 @@ import { directionOf, fill, type Kept, type Plural, type Values } from '../kit/w
 import type { words as main } from './words/main/en';
 
 /** The languages of the console, each with its own name. */
-export const LANGUAGES: Record<Locale, string> = { en: 'English', de: 'Deutsch', pl: 'Polski', fr: 'Français', es: 'Español', ar: 'العربية' };
+export const LANGUAGES: Record<Locale, string> = {
+  en: 'English',
+  de: 'Deutsch',
+  pl: 'Polski',
+  fr: 'Français',
+  es: 'Español',
+  ar: 'العربية',
+};
 
 /**
  * Texts are loaded with the part of the console that shows them. `main` is on every page. `lists` is for the pages with
@@ -59,7 +66,8 @@ export type KeyOf<W> = Keys<Main & W, string>;
 
 function text(key: string): Texts[string] {
   const found = speech.texts[key];
-  if (found === undefined) throw new Error(`no text ${key}: texts are there once the page is drawn, those of a part with the part`);
+  if (found === undefined)
+    throw new Error(`no text ${key}: texts are there once the page is drawn, those of a part with the part`);
   return found;
 }
 
@@ -67,7 +75,10 @@ const all = {
   t: (key: string, values?: Values) => fill(text(key) as string, speech.locale, values),
   count: (key: string, n: number, values?: Values) => {
     const forms = text(key) as Plural;
-    return fill(forms[new Intl.PluralRules(speech.locale).select(n)] ?? forms.other, speech.locale, { n: number(n), ...values });
+    return fill(forms[new Intl.PluralRules(speech.locale).select(n)] ?? forms.other, speech.locale, {
+      n: number(n),
+      ...values,
+    });
   },
   list: text,
 };
@@ -87,7 +98,8 @@ export function number(n: number, options?: Intl.NumberFormatOptions): string {
 
 /** Arabic uses Western digits, because conversation numbers, durations and addresses have them too. */
 function tagOf(language: Locale): string {
-  const own = wanted().find((one) => one.toLowerCase().split('-')[0] === language) ?? (language === 'en' ? 'en-GB' : language);
+  const own =
+    wanted().find((one) => one.toLowerCase().split('-')[0] === language) ?? (language === 'en' ? 'en-GB' : language);
   return language === 'ar' ? `${own}-u-nu-latn` : own;
 }
 

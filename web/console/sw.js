@@ -15,7 +15,9 @@ const WORDS = Object.fromEntries(new URL(self.location.href).searchParams);
 async function consoles() {
   const windows = await self.clients.matchAll({ type: 'window', includeUncontrolled: true });
   const path = (w) => new URL(w.url).pathname;
-  return windows.filter((w) => path(w).startsWith(ROOT) && !/^(shop|demo|widget|help)\b/.test(path(w).slice(ROOT.length)));
+  return windows.filter(
+    (w) => path(w).startsWith(ROOT) && !/^(shop|demo|widget|help)\b/.test(path(w).slice(ROOT.length)),
+  );
 }
 
 // What the server sends (gateway/webpush/notification.go). A hidden page gives it the same tag, so that it stands there once. A page in
@@ -34,7 +36,9 @@ const MOST = 160;
 /** What the server says in English, in the language of the console. */
 function reworded({ title, body, queue, lasts, unnamed, by }) {
   const own = (text) => (unnamed && WORDS.anonymous ? text.replace('Anonymous', () => WORDS.anonymous) : text);
-  const offer = queue && WORDS.offer?.replace(/\{(queue|seconds)\}/g, (_, place) => (place === 'queue' ? queue : Math.round(lasts / 1000)));
+  const offer =
+    queue &&
+    WORDS.offer?.replace(/\{(queue|seconds)\}/g, (_, place) => (place === 'queue' ? queue : Math.round(lasts / 1000)));
   const mention = by && WORDS.mention?.replace('{name}', () => by);
   return { title: offer || mention || own(title), body: [...unmarked(own(body))].slice(0, MOST).join('') };
 }
@@ -44,7 +48,15 @@ async function told({ tag, url, accept, lasts, ...said }) {
   const silent = (await consoles()).some((w) => w.visibilityState === 'visible');
   const actions = accept ? [{ action: 'accept', title: WORDS.accept || 'Accept' }] : [];
   const data = { url, accept, until: silent ? Date.now() : lasts && Date.now() + lasts };
-  await self.registration.showNotification(title, { tag, body, data, actions, silent, icon: `${ROOT}console/icon-192.png`, requireInteraction: accept !== undefined });
+  await self.registration.showNotification(title, {
+    tag,
+    body,
+    data,
+    actions,
+    silent,
+    icon: `${ROOT}console/icon-192.png`,
+    requireInteraction: accept !== undefined,
+  });
   await closeOver();
   // Not awaited: the browser delivers the next push when this one's event has ended. If the worker is stopped before the
   // time is over, the next push closes the notification.

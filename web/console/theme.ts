@@ -2,8 +2,16 @@ import { createTheme, type CSSVariablesResolver, type MantineColorsTuple, Popove
 
 /** The accent colour in ten steps; step 7 is --accent in the light scheme, step 4 in the dark one. */
 const petrol: MantineColorsTuple = [
-  '#e2f4f9', '#c9e7ef', '#abd8e4', '#83c9da', '#55b6cc',
-  '#3a9cb2', '#208498', '#0b6c80', '#055666', '#034350',
+  '#e2f4f9',
+  '#c9e7ef',
+  '#abd8e4',
+  '#83c9da',
+  '#55b6cc',
+  '#3a9cb2',
+  '#208498',
+  '#0b6c80',
+  '#055666',
+  '#034350',
 ];
 
 /** Mantine with the values of kit/tokens.css. Menus and dialogs get their classes here. */

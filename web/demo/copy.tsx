@@ -7,7 +7,12 @@ import { Icon } from '../widget/icon';
 export function Copy({ what, text, copied }: { what: string; text: string; copied?: () => void }) {
   const [done, setDone] = useState(false);
   return (
-    <button type="button" class="ib" aria-label={done ? 'Copied' : `Copy ${what}`} onClick={() => void copyText(text).then(() => (setDone(true), copied?.()))}>
+    <button
+      type="button"
+      class="ib"
+      aria-label={done ? 'Copied' : `Copy ${what}`}
+      onClick={() => void copyText(text).then(() => (setDone(true), copied?.()))}
+    >
       <Icon of={done ? check : copy} small />
     </button>
   );

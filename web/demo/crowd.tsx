@@ -21,7 +21,9 @@ export function Crowd({ live }: { live: Live }) {
 
   function set(an_hour: number, paused: boolean): void {
     setFault('');
-    void setRate(an_hour, paused).then(live.took, (e: Error) => setFault(e.message)).then(() => setHeld(null));
+    void setRate(an_hour, paused)
+      .then(live.took, (e: Error) => setFault(e.message))
+      .then(() => setHeld(null));
   }
 
   return (
@@ -45,12 +47,23 @@ export function Crowd({ live }: { live: Live }) {
         </span>
       </div>
       <div class="row presets">
-        <button type="button" class="btn sm" disabled={customers.an_hour === 0} onClick={() => set(customers.an_hour, !customers.paused)}>
+        <button
+          type="button"
+          class="btn sm"
+          disabled={customers.an_hour === 0}
+          onClick={() => set(customers.an_hour, !customers.paused)}
+        >
           <Icon of={customers.paused ? play : pause} small />
           {customers.paused ? 'Go on' : 'Pause'}
         </button>
         {PRESETS.map(([name, an_hour]) => (
-          <button key={name} type="button" class="btn sm" aria-pressed={customers.an_hour === an_hour} onClick={() => set(an_hour, false)}>
+          <button
+            key={name}
+            type="button"
+            class="btn sm"
+            aria-pressed={customers.an_hour === an_hour}
+            onClick={() => set(an_hour, false)}
+          >
             {name}
           </button>
         ))}
@@ -68,6 +81,9 @@ export function Crowd({ live }: { live: Live }) {
 
 function said({ an_hour, paused, here }: { an_hour: number; paused: boolean; here: number }): string {
   const inside = here === 1 ? '1 is here now.' : `${here} are here now.`;
-  if (an_hour === 0) return here > 0 ? `Nobody new comes. ${inside}` : 'Nobody comes. They wait, write and leave like people; the answers are yours.';
+  if (an_hour === 0)
+    return here > 0
+      ? `Nobody new comes. ${inside}`
+      : 'Nobody comes. They wait, write and leave like people; the answers are yours.';
   return paused ? `Nobody new comes while paused. ${inside}` : inside;
 }

@@ -24,13 +24,40 @@ interface DoorProps {
 export function Doors({ live }: { live: Live }) {
   return (
     <div class="doors">
-      <Door first icon={split} title="Both sides at once" text="The shop on the left, an agent’s console on the right. The quickest way to see it work." go="Open side by side" href="side-by-side/" />
-      <Door icon={cart} title="Customer" text="The shop page with the chat. No sign-in." go="Open the shop" href="../shop/" />
+      <Door
+        first
+        icon={split}
+        title="Both sides at once"
+        text="The shop on the left, an agent’s console on the right. The quickest way to see it work."
+        go="Open side by side"
+        href="side-by-side/"
+      />
+      <Door
+        icon={cart}
+        title="Customer"
+        text="The shop page with the chat. No sign-in."
+        go="Open the shop"
+        href="../shop/"
+      />
       {live.state!.people.map((person) => (
         <Seat key={person.id} person={person} live={live} />
       ))}
-      <Door plain icon={term} title="Engineer" text="Protocol, REST reference and metrics." go="Open" href="../api/docs" />
-      <Door plain icon={help} title="Help" text="How to install, answer, watch over and run it." go="Read" href="../help" />
+      <Door
+        plain
+        icon={term}
+        title="Engineer"
+        text="Protocol, REST reference and metrics."
+        go="Open"
+        href="../api/docs"
+      />
+      <Door
+        plain
+        icon={help}
+        title="Help"
+        text="How to install, answer, watch over and run it."
+        go="Read"
+        href="../help"
+      />
     </div>
   );
 }

@@ -11,7 +11,9 @@ export function Facts({ state }: { state: State }) {
         <Fact name="Metrics" value={state.metrics} />
         <Fact name="Data" value={state.data} />
         <dt>Stop</dt>
-        <dd>Ctrl C in its terminal. {state.temporary ? 'The data goes with it; --data DIR keeps it.' : 'The data stays.'}</dd>
+        <dd>
+          Ctrl C in its terminal. {state.temporary ? 'The data goes with it; --data DIR keeps it.' : 'The data stays.'}
+        </dd>
       </dl>
     </section>
   );

@@ -46,7 +46,11 @@ export function useDemo(): Live {
   useEffect(renew, []);
   useEffect(() => {
     // Another process has created other links, so the whole state is loaded again.
-    const look = () => void fetchNow().then((now) => (away || now.pid !== state?.pid ? renew() : took(now)), () => setAway(true));
+    const look = () =>
+      void fetchNow().then(
+        (now) => (away || now.pid !== state?.pid ? renew() : took(now)),
+        () => setAway(true),
+      );
     const timer = setInterval(look, LOOK_MS);
     return () => clearInterval(timer);
   }, [away, state?.pid]);
@@ -59,7 +63,15 @@ export function useDemo(): Live {
   useEffect(() => {
     if (state) progress(state.data, (before) => walk(before, state));
   }, [state]);
-  return { state, walked, away, made, renew, took, tick: (step) => state && progress(state.data, (before) => tick(before, step)) };
+  return {
+    state,
+    walked,
+    away,
+    made,
+    renew,
+    took,
+    tick: (step) => state && progress(state.data, (before) => tick(before, step)),
+  };
 }
 
 /** Whether links that were created at that time are still valid. */

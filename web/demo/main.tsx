@@ -24,9 +24,12 @@ function Demo() {
         <div class="grow">
           <h1>{away ? 'Your contact centre is stopped' : 'Your contact centre is running'}</h1>
           <p>
-            {away
-              ? <Again state={state} />
-              : state && `${state.centre}: ${state.people.length} people, ${state.queues} queues. Everything stays on this computer.`}
+            {away ? (
+              <Again state={state} />
+            ) : (
+              state &&
+              `${state.centre}: ${state.people.length} people, ${state.queues} queues. Everything stays on this computer.`
+            )}
           </p>
         </div>
         {state?.ready_ms !== undefined && !away && (

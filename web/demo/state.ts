@@ -64,4 +64,8 @@ async function ask<T>(what: string, init?: RequestInit): Promise<T> {
 export const fetchState = () => ask<State>('state');
 export const fetchNow = () => ask<Now>('now');
 export const setRate = (an_hour: number, paused: boolean) =>
-  ask<Now>('customers', { method: 'POST', headers: { 'Content-Type': 'application/json' }, body: JSON.stringify({ an_hour, paused }) });
+  ask<Now>('customers', {
+    method: 'POST',
+    headers: { 'Content-Type': 'application/json' },
+    body: JSON.stringify({ an_hour, paused }),
+  });

@@ -5,7 +5,10 @@ import type { Live } from './live';
 import type { State } from './state';
 import { clock, type Step, type TourName, TOURS } from './tour';
 
-const TITLES: Record<TourName, string> = { managers: 'For support managers: ten minutes', administrators: 'For system administrators: five minutes' };
+const TITLES: Record<TourName, string> = {
+  managers: 'For support managers: ten minutes',
+  administrators: 'For system administrators: five minutes',
+};
 
 /** A tour: its steps, and which are completed. */
 export function Tour({ live, of }: { live: Live; of: TourName }) {
@@ -28,7 +31,11 @@ export function Tour({ live, of }: { live: Live; of: TourName }) {
           const done = walked.done.includes(step);
           const { title, text } = words(step, agent, state!, done, walked.waited_ms);
           return (
-            <li key={step} class={done ? 'done' : step === next ? 'next' : ''} aria-current={step === next ? 'step' : undefined}>
+            <li
+              key={step}
+              class={done ? 'done' : step === next ? 'next' : ''}
+              aria-current={step === next ? 'step' : undefined}
+            >
               <span class="n" aria-hidden="true">
                 {done ? <Icon of={check} small /> : i + 1}
               </span>
@@ -41,7 +48,9 @@ export function Tour({ live, of }: { live: Live; of: TourName }) {
               </div>
               {step === 'plug' && !done && <Copy what="the command" text={`kill -9 ${state!.pid}`} />}
               {step === 'paste' && <Copy what="the line" text={snippet(state!)} copied={() => live.tick('paste')} />}
-              {step === 'watch' && <Open href={`${origin(state!.metrics)}/readyz?verbose`} opened={() => live.tick('watch')} />}
+              {step === 'watch' && (
+                <Open href={`${origin(state!.metrics)}/readyz?verbose`} opened={() => live.tick('watch')} />
+              )}
               {step === 'install' && <Open href="/help/operations" opened={() => live.tick('install')} />}
             </li>
           );
@@ -72,27 +81,54 @@ export function nameOf({ state }: Live): string {
 
 /** The flags that the start command needs to find the same centre again. A temporary folder cannot be found otherwise. */
 function Folder({ state }: { state: State }) {
-  return state.temporary ? <> with <span class="cmd">--data {state.data}</span></> : null;
+  return state.temporary ? (
+    <>
+      {' '}
+      with <span class="cmd">--data {state.data}</span>
+    </>
+  ) : null;
 }
 
 /** Shown while the server is not running: how to start it again with all data. */
 export function Again({ state }: { state: State | null }) {
   return (
     <>
-      Start it again with the same command{state && <Folder state={state} />}: {state?.temporary ? 'killed, it has lost nothing. After Ctrl C the folder is gone.' : 'nothing is missing.'}
+      Start it again with the same command{state && <Folder state={state} />}:{' '}
+      {state?.temporary ? 'killed, it has lost nothing. After Ctrl C the folder is gone.' : 'nothing is missing.'}
     </>
   );
 }
 
 /** The text of a step, before and after it is completed. */
-export function words(step: Step, agent: string, state: State, done: boolean, waited?: number): { title: string; text: preact.ComponentChildren } {
+export function words(
+  step: Step,
+  agent: string,
+  state: State,
+  done: boolean,
+  waited?: number,
+): { title: string; text: preact.ComponentChildren } {
   switch (step) {
     case 'wrote':
-      return { title: 'Write as a customer', text: done ? (waited ? `You waited ${clock(waited)}.` : 'You are in the queue.') : 'Open the shop and the chat in it. You see your place in the queue.' };
+      return {
+        title: 'Write as a customer',
+        text: done
+          ? waited
+            ? `You waited ${clock(waited)}.`
+            : 'You are in the queue.'
+          : 'Open the shop and the chat in it. You see your place in the queue.',
+      };
     case 'answered':
-      return { title: `Accept as ${agent}, answer, leave a note`, text: done ? 'The customer never sees the note.' : 'Choose “accepting”, accept, answer. N writes a note.' };
+      return {
+        title: `Accept as ${agent}, answer, leave a note`,
+        text: done ? 'The customer never sees the note.' : 'Choose “accepting”, accept, answer. N writes a note.',
+      };
     case 'lapsed':
-      return { title: 'Let an offer lapse', text: done ? 'It went on by itself.' : 'Write as another customer, from a private window, and do nothing for 30 seconds: the next free agent is asked.' };
+      return {
+        title: 'Let an offer lapse',
+        text: done
+          ? 'It went on by itself.'
+          : 'Write as another customer, from a private window, and do nothing for 30 seconds: the next free agent is asked.',
+      };
     case 'plug':
       return {
         title: 'Pull the plug',
@@ -100,7 +136,8 @@ export function words(step: Step, agent: string, state: State, done: boolean, wa
           'It is another process now. Nothing is missing.'
         ) : (
           <>
-            In a terminal: <span class="cmd">kill -9 {state.pid}</span>, then the same start command<Folder state={state} />.
+            In a terminal: <span class="cmd">kill -9 {state.pid}</span>, then the same start command
+            <Folder state={state} />.
           </>
         ),
       };
@@ -109,22 +146,30 @@ export function words(step: Step, agent: string, state: State, done: boolean, wa
         title: 'Paste this line into your page',
         text: (
           <>
-            <span class="cmd line">{snippet(state)}</span> The chat is then on that page. Any HTML file on this computer will do.
+            <span class="cmd line">{snippet(state)}</span> The chat is then on that page. Any HTML file on this computer
+            will do.
           </>
         ),
       };
     case 'watch':
-      return { title: 'Look at its health', text: 'Every check with its reason, for load balancers and people. Prometheus reads the metrics beside it.' };
+      return {
+        title: 'Look at its health',
+        text: 'Every check with its reason, for load balancers and people. Prometheus reads the metrics beside it.',
+      };
     case 'install':
       return {
         title: 'Set it up for good',
         text: (
           <>
-            A package, a container or one file. <span class="cmd">parley demo --nodes 3</span> shows a cluster that loses a node.
+            A package, a container or one file. <span class="cmd">parley demo --nodes 3</span> shows a cluster that
+            loses a node.
           </>
         ),
       };
     case 'room':
-      return { title: 'Fill the room', text: done ? 'Customers come by themselves.' : 'Let simulated customers come, and look at the wall.' };
+      return {
+        title: 'Fill the room',
+        text: done ? 'Customers come by themselves.' : 'Let simulated customers come, and look at the wall.',
+      };
   }
 }

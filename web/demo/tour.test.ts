@@ -2,7 +2,12 @@ import { expect, test } from 'vitest';
 import { clock, tick, walk } from './tour';
 
 const none = { wrote: false, answered: false, noted: false, lapsed: false, resumed: false };
-const now = (tour = {}, over = {}) => ({ pid: 1, tour: { ...none, ...tour }, customers: { an_hour: 0, paused: false, here: 0 }, ...over });
+const now = (tour = {}, over = {}) => ({
+  pid: 1,
+  tour: { ...none, ...tour },
+  customers: { an_hour: 0, paused: false, here: 0 },
+  ...over,
+});
 
 test.each([
   ['nothing yet', { done: [] }, now(), []],
@@ -15,7 +20,9 @@ test.each([
   ['a restart before anybody wrote shows nothing', { done: [], pid: 7 }, now({ resumed: true }), []],
   ['the same process', { done: ['wrote'], pid: 1 }, now({ resumed: true }), ['wrote']],
   ['customers come', { done: [] }, now({}, { customers: { an_hour: 60, paused: false, here: 2 } }), ['room']],
-] as const)('%s', (_, before, then, want) => expect(walk({ ...before, done: [...before.done] }, then).done).toEqual(want));
+] as const)('%s', (_, before, then, want) =>
+  expect(walk({ ...before, done: [...before.done] }, then).done).toEqual(want),
+);
 
 test('a copied line is a step too, in its place', () => {
   expect(tick({ done: ['wrote', 'plug'], pid: 7 }, 'paste')).toEqual({ done: ['wrote', 'paste', 'plug'], pid: 7 });

@@ -26,7 +26,11 @@ export function walk(before: Walked, { pid, tour, customers }: Now): Walked {
     plug: restarted,
     room: customers.an_hour > 0,
   };
-  return { done: STEPS.filter((s) => taken[s] || before.done.includes(s)), waited_ms: before.waited_ms ?? tour.waited_ms, pid };
+  return {
+    done: STEPS.filter((s) => taken[s] || before.done.includes(s)),
+    waited_ms: before.waited_ms ?? tour.waited_ms,
+    pid,
+  };
 }
 
 /** A step that only this page can detect, such as copying a line. */

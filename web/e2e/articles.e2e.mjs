@@ -25,13 +25,18 @@ test('an administrator writes an article, and everybody can read it', async () =
   await page.getByText('There are no articles yet.').waitFor();
   await page.getByRole('button', { name: 'New article' }).click();
   await page.getByLabel('Title').fill('Returning an item');
-  await page.getByLabel('Text', { exact: true }).fill('Send it back within **30 days**:\n- pack it\n- put the label on it');
+  await page
+    .getByLabel('Text', { exact: true })
+    .fill('Send it back within **30 days**:\n- pack it\n- put the label on it');
   await page.getByRole('group', { name: 'Preview' }).getByText('30 days').waitFor();
   await accessible(one, 'an article');
   await shot(page, 'article-edited');
   await page.getByRole('button', { name: 'Save article' }).click();
   await page.getByRole('button', { name: /^Returning an item/ }).click();
-  const [open] = await Promise.all([page.context().waitForEvent('page'), page.getByRole('link', { name: 'Public page' }).click()]);
+  const [open] = await Promise.all([
+    page.context().waitForEvent('page'),
+    page.getByRole('link', { name: 'Public page' }).click(),
+  ]);
   await open.locator('main strong', { hasText: '30 days' }).waitFor();
   await shot(open, 'article-public');
   await open.getByRole('link', { name: 'All articles' }).click();
@@ -47,7 +52,10 @@ test('an agent finds the article among the canned responses and with Ctrl K, and
   const { marta: one } = await place.conversation();
   await one.page.getByRole('button', { name: 'Canned responses' }).click();
   await one.page.getByRole('searchbox').fill('returning');
-  await one.page.getByRole('dialog').getByRole('button', { name: /^Returning an item/ }).click();
+  await one.page
+    .getByRole('dialog')
+    .getByRole('button', { name: /^Returning an item/ })
+    .click();
   await one.page.waitForFunction(() => document.querySelector('.comp textarea').value.startsWith('Send it back'));
 
   await one.page.locator('.comp textarea').fill('Hello.');
@@ -70,11 +78,19 @@ test('customers see the article first', async () => {
   const starts = [];
   const ask = async (text) => {
     const one = await place.visitor({ viewport: { width: 360, height: 640 } });
-    one.page.on('websocket', (socket) => socket.on('framesent', ({ payload }) => payload.includes('"cmd":"start"') && starts.push(JSON.parse(payload).body)));
+    one.page.on('websocket', (socket) =>
+      socket.on(
+        'framesent',
+        ({ payload }) => payload.includes('"cmd":"start"') && starts.push(JSON.parse(payload).body),
+      ),
+    );
     await one.open();
     const { frame } = one;
     await frame.getByLabel('How can we help?').waitFor();
-    for (const [label, value] of [[/^Name/, 'Anna'], [/^E-mail/, 'anna@posteo.example']]) {
+    for (const [label, value] of [
+      [/^Name/, 'Anna'],
+      [/^E-mail/, 'anna@posteo.example'],
+    ]) {
       if (await frame.getByLabel(label).count()) await frame.getByLabel(label).fill(value);
     }
     await frame.getByLabel('How can we help?').fill(text);
@@ -106,15 +122,29 @@ test('customers see the article first', async () => {
   await other.frame.getByRole('button', { name: 'Talk to a person' }).click();
   await other.frame.getByText('I want to return my tent today').waitFor();
   await until(() => starts.length === 2, 'both conversations begin');
-  assert.deepEqual(starts.map((start) => Boolean(start.arrival)), [false, true], 'who has read the article keeps the time of the first question');
+  assert.deepEqual(
+    starts.map((start) => Boolean(start.arrival)),
+    [false, true],
+    'who has read the article keeps the time of the first question',
+  );
 
   const { rows } = await boss.call('list', { text: 'tent' });
-  assert.equal(rows.filter((r) => r.last?.text === 'Can I return my tent?').length, 0, 'no conversation began for the one who was helped');
-  const { articles: [article] } = await boss.call('articles');
+  assert.equal(
+    rows.filter((r) => r.last?.text === 'Can I return my tent?').length,
+    0,
+    'no conversation began for the one who was helped',
+  );
+  const {
+    articles: [article],
+  } = await boss.call('articles');
   assert.equal(article.solved, 1);
   const { page } = await place.supervisor();
   await page.goto(`${place.demo.base}/reports?figure=deflected&by=queue`);
-  await page.getByRole('region', { name: 'Solved by articles' }).getByRole('cell', { name: '1', exact: true }).first().waitFor();
+  await page
+    .getByRole('region', { name: 'Solved by articles' })
+    .getByRole('cell', { name: '1', exact: true })
+    .first()
+    .waitFor();
   await shot(page, 'article-report');
   for (const one of [helped, other, third]) await one.context.close();
 });
@@ -125,14 +155,20 @@ test('of two people who edit an article, neither undoes the change of the other 
   const state = await (await fetch(`${place.demo.base}/demo/state`)).json();
   const { page, context } = await place.agent(0, { url: state.people.find((p) => p.role === 'administrator').url });
   await page.goto(`${place.demo.base}/settings/articles`);
-  const [open, save] = [page.getByRole('button', { name: /^Gift cards/ }), page.getByRole('button', { name: 'Save article' })];
+  const [open, save] = [
+    page.getByRole('button', { name: /^Gift cards/ }),
+    page.getByRole('button', { name: 'Save article' }),
+  ];
   await open.click();
   await boss.call('put_article', { article, title: 'Gift cards and vouchers', text: 'They are valid for two years.' });
   await page.locator('.article select').first().selectOption('en');
   await save.click();
   await open.click();
   const merged = await saved();
-  assert.deepEqual([merged.title, merged.text, merged.language], ['Gift cards and vouchers', 'They are valid for two years.', 'en']);
+  assert.deepEqual(
+    [merged.title, merged.text, merged.language],
+    ['Gift cards and vouchers', 'They are valid for two years.', 'en'],
+  );
 
   await boss.call('put_article', { article, title: merged.title, text: 'They never expire.' });
   await page.locator('.article textarea').fill('They are valid for three years.');

@@ -17,7 +17,10 @@ test('the audit log lists changes with what was before, and the file has no form
   const one = await place.open('/settings/centre', { self: 'Lindiwe' });
   const { page, centre } = one;
   const admin = centre.agents.Lindiwe;
-  const { pools: [pool], queues: [queue] } = await admin.call('config');
+  const {
+    pools: [pool],
+    queues: [queue],
+  } = await admin.call('config');
   await admin.call('put_pool', { ...pool, name: '=1+1' });
   await admin.call('put_queue', { ...queue, offer_ms: 45_000 });
   await admin.call('delete_article', await admin.call('put_article', { title: 'Returns', text: 'Send it back.' }));
@@ -30,7 +33,10 @@ test('the audit log lists changes with what was before, and the file has no form
   await accessible(one, 'the audit log');
   await shot(page, 'audit');
 
-  const [file] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Save as CSV' }).click()]);
+  const [file] = await Promise.all([
+    page.waitForEvent('download'),
+    page.getByRole('button', { name: 'Save as CSV' }).click(),
+  ]);
   const text = await readFile(await file.path(), 'utf8');
   assert.match(text, /^\uFEFFTime,Who,What,Name,Setting,Before,After\r\n/);
   assert.match(text, /,Pool,'=1\+1,Name,/);

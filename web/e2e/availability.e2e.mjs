@@ -28,10 +28,17 @@ async function closed(queue, inbox) {
   await one.page.goto(`${centre.url}/chat/${id}`);
   const text = one.page.getByLabel('How can we help?');
   await text.waitFor();
-  return { ...one, centre, text, button: (name) => one.page.getByRole('button', { name, exact: true }), end: async () => (await leave(one), centre.close()) };
+  return {
+    ...one,
+    centre,
+    text,
+    button: (name) => one.page.getByRole('button', { name, exact: true }),
+    end: async () => (await leave(one), centre.close()),
+  };
 }
 
-const tickets = async (centre) => (await centre.agents.Lindiwe.call('list')).rows.filter((row) => row.kind === 'ticket');
+const tickets = async (centre) =>
+  (await centre.agents.Lindiwe.call('list')).rows.filter((row) => row.kind === 'ticket');
 
 test('nobody is there: a message with three fields, which becomes one ticket; the form follows the agents and keeps the text', async () => {
   const { page, centre, text, button, end } = await closed({ nobody: 'ticket' });
@@ -51,7 +58,14 @@ test('nobody is there: a message with three fields, which becomes one ticket; th
   await Marta.call('presence', { state: 'not_accepting' });
   await Marta.disconnect();
   await button('Send the message').waitFor();
-  assert.deepEqual([await page.getByLabel('E-mail').inputValue(), await page.getByLabel('Subject').inputValue(), await text.inputValue()], ['anna@posteo.example', 'Tent', 'The poles are missing']);
+  assert.deepEqual(
+    [
+      await page.getByLabel('E-mail').inputValue(),
+      await page.getByLabel('Subject').inputValue(),
+      await text.inputValue(),
+    ],
+    ['anna@posteo.example', 'Tent', 'The poles are missing'],
+  );
   await button('Send the message').dblclick();
   const [{ number, subject }] = await until(async () => {
     const rows = await tickets(centre);
@@ -90,13 +104,19 @@ test('writing while waiting; then an answer by e-mail instead, for which only th
   const [ticket, ...others] = await tickets(centre);
   assert.deepEqual([ticket.email, others], ['anna@posteo.example', []]);
   const { events } = await centre.agents.Lindiwe.call('history', { conv: ticket.conv });
-  assert.deepEqual(events.filter((e) => e.ev === 'message').map((e) => e.body.text), ['Is the tent warm?', 'It is for the winter']);
+  assert.deepEqual(
+    events.filter((e) => e.ev === 'message').map((e) => e.body.text),
+    ['Is the tent warm?', 'It is for the winter'],
+  );
   await end();
 });
 
 test('outside business hours: the customer reads when the queue opens, and the agent gets the message with its time', async () => {
   const opens = new Date(Date.now() + 2 * 86_400_000).toISOString().slice(0, 10);
-  const { page, centre, text, button, end } = await closed({ nobody: 'ticket', hours: { zone: 'UTC', week: {}, holidays: [{ date: opens, hours: ['09:00-17:00'] }] } });
+  const { page, centre, text, button, end } = await closed({
+    nobody: 'ticket',
+    hours: { zone: 'UTC', week: {}, holidays: [{ date: opens, hours: ['09:00-17:00'] }] },
+  });
   await page.getByText('Open again:').waitFor();
   await page.getByLabel('E-mail').fill('anna@posteo.example');
   await page.getByLabel('Subject').fill('Tent');
@@ -126,6 +146,9 @@ test('two tabs with the form: what was typed in one is in the text field of the 
   await short.fill('Hello');
   await other.getByRole('button', { name: 'Start the chat' }).click();
   await page.locator('.wo .b', { hasText: 'Hello' }).waitFor();
-  await until(async () => (await page.locator('.tx textarea').inputValue()) === 'The poles of my tent are missing', 'the text');
+  await until(
+    async () => (await page.locator('.tx textarea').inputValue()) === 'The poles of my tent are missing',
+    'the text',
+  );
   await end();
 });

@@ -21,16 +21,24 @@ async function fresh(role, n = 0) {
 test('the check finds a fault in a page, and one in the frame of its chat', async () => {
   const one = await place.visitor();
   await one.open();
-  await one.frame.getByRole('button', { name: 'Start the chat' }).evaluate((button) => button.after(document.createElement('button')));
+  await one.frame
+    .getByRole('button', { name: 'Start the chat' })
+    .evaluate((button) => button.after(document.createElement('button')));
   await one.page.locator('main').evaluate((main) => main.append(document.createElement('input')));
   await assert.rejects(accessible(one, 'faulty'), ({ actual }) => {
-    assert.deepEqual(actual.map((words) => words.split(':')[0]).filter((rule) => rule !== 'target-size'), ['button-name', 'label']);
+    assert.deepEqual(
+      actual.map((words) => words.split(':')[0]).filter((rule) => rule !== 'target-size'),
+      ['button-name', 'label'],
+    );
     return true;
   });
   await one.context.close();
 });
 
-for (const [set, colorScheme] of [['', 'light'], ['long: ', 'dark']]) {
+for (const [set, colorScheme] of [
+  ['', 'light'],
+  ['long: ', 'dark'],
+]) {
   test(`${set}sign-in and the demo's page, ${colorScheme}`, async () => {
     const one = await place.visitor({ url: `${place.demo.base}/login`, colorScheme });
     await one.page.getByRole('button', { name: 'Sign in' }).waitFor();
@@ -113,7 +121,11 @@ for (const [set, colorScheme] of [['', 'light'], ['long: ', 'dark']]) {
     await ines.page.getByRole('heading', { name: 'Wall' }).waitFor();
     await ines.page.locator('.agc').first().waitFor();
     await accessible(ines, 'wall');
-    await ines.page.getByRole('link', { name: 'Support', exact: true }).or(ines.page.getByRole('cell').getByRole('link', { name: /Support/ })).first().click();
+    await ines.page
+      .getByRole('link', { name: 'Support', exact: true })
+      .or(ines.page.getByRole('cell').getByRole('link', { name: /Support/ }))
+      .first()
+      .click();
     await ines.page.getByRole('button', { name: 'View' }).first().click();
     await ines.page.locator('.thead').getByRole('button', { name: 'Pick' }).waitFor();
     await accessible(ines, 'somebody else’s conversation');
@@ -144,7 +156,10 @@ test('320 px wide: nothing is lost to the side, in widget and console', async ()
   await accessible(anna, 'waiting, 320 px');
 
   const marta = await place.agent(0, { url: await fresh('agent'), ...phone });
-  await marta.page.getByRole('button', { name: /Change status$/ }).filter({ visible: true }).click();
+  await marta.page
+    .getByRole('button', { name: /Change status$/ })
+    .filter({ visible: true })
+    .click();
   await marta.page.getByRole('menuitemradio', { name: /^Accepting/ }).click();
   await marta.offer.filter({ hasText: ANNA.name }).waitFor();
   await narrow(marta, 'offer');

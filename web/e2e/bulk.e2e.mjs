@@ -18,7 +18,12 @@ before(async () => {
   const { base } = place.demo;
   admin = await administrator(place.demo);
   const inbox = (await admin.call('config')).inboxes.find((i) => i.name === 'Nordlicht Outdoor').id;
-  for (const [name, text] of [['Berta', 'Tent'], ['Anna', 'Older'], ['Anna', 'Newer'], ['Carla', 'Done']]) {
+  for (const [name, text] of [
+    ['Berta', 'Tent'],
+    ['Anna', 'Older'],
+    ['Anna', 'Newer'],
+    ['Carla', 'Done'],
+  ]) {
     customer = stranger(base, inbox);
     ({ conv } = await customer('start', { name, email: `${text.toLowerCase()}@example.org`, text }));
   }
@@ -70,17 +75,26 @@ test('the whole list is transferred, and one conversation is refused', async () 
 
 test('a refused transfer can be overruled, and resolving asks first', async () => {
   const { page } = ines;
-  await admin.call('shut_queue', { queue: (await admin.call('config')).queues.find((q) => q.name === 'Support').id, state: 'closed' });
+  await admin.call('shut_queue', {
+    queue: (await admin.call('config')).queues.find((q) => q.name === 'Support').id,
+    state: 'closed',
+  });
   await page.getByRole('button', { name: 'Select all 4' }).click();
   await page.getByText('4 selected').waitFor();
   await page.getByRole('button', { name: 'Resolve', exact: true }).click();
   await page.getByRole('dialog').getByText('Customers who still wait for an answer: 3').waitFor();
-  await page.getByRole('dialog', { name: 'Resolve 3 conversations?' }).getByText(/have ended already.*: 1$/).waitFor();
+  await page
+    .getByRole('dialog', { name: 'Resolve 3 conversations?' })
+    .getByText(/have ended already.*: 1$/)
+    .waitFor();
   if (process.env.SHOTS) await page.screenshot({ path: `${process.env.SHOTS}/resolve-some.png` });
   await page.keyboard.press('Enter'); // the focus is on Cancel
   await page.getByRole('button', { name: 'Transfer', exact: true }).click();
   await page.getByRole('menuitem', { name: 'Support' }).click();
-  await page.getByRole('dialog').getByText(/^#\d+, #\d+/).waitFor();
+  await page
+    .getByRole('dialog')
+    .getByText(/^#\d+, #\d+/)
+    .waitFor();
   if (process.env.SHOTS) await page.screenshot({ path: `${process.env.SHOTS}/not-done.png` });
   await page.getByRole('button', { name: 'Transfer anyway' }).click();
   await page.getByText('3 transferred to Support').waitFor();
@@ -155,7 +169,16 @@ test('the oldest get the last free slots, and one that was taken since it was se
   await admin.changeAgent('Marta Kowalczyk', { limit: 5 });
   await admin.call('shut_queue', { queue: queues.find((q) => q.name === 'Support').id, state: 'open' });
   const convs = [];
-  for (const name of ['Late 1', 'Late 2', 'Late 3']) convs.push((await stranger(place.demo.base, inboxes.find((i) => i.name === 'Nordlicht Outdoor').id)('start', { name, email: 'late@example.org', text: name })).conv);
+  for (const name of ['Late 1', 'Late 2', 'Late 3'])
+    convs.push(
+      (
+        await stranger(place.demo.base, inboxes.find((i) => i.name === 'Nordlicht Outdoor').id)('start', {
+          name,
+          email: 'late@example.org',
+          text: name,
+        })
+      ).conv,
+    );
   await page.getByRole('link', { name: 'All conversations' }).click();
   for (const n of [3, 2, 1]) await page.getByLabel(new RegExp(`^Select Late ${n}`)).click();
   await admin.call('assign', { conv: convs[0], agent });
@@ -175,7 +198,10 @@ test('Shift selects a range, and a conversation that leaves the list leaves the 
   await page.goto(`${place.demo.base}/all?text=late`);
   await page.getByRole('link', { name: /^All 3$/ }).waitFor();
   await page.getByRole('checkbox').first().click();
-  await page.getByRole('checkbox').last().click({ modifiers: ['Shift'] });
+  await page
+    .getByRole('checkbox')
+    .last()
+    .click({ modifiers: ['Shift'] });
   await page.getByText('3 selected').waitFor();
   const { rows } = await admin.call('list', { text: 'late' });
   await admin.call('delete', { conv: rows[0].conv });
@@ -184,7 +210,9 @@ test('Shift selects a range, and a conversation that leaves the list leaves the 
   await page.getByText('No conversations found').waitFor();
   assert.equal(await page.getByText(/of your queues/).count(), 0, 'she sees all queues');
   const { agents } = await admin.call('config');
-  await admin.changeAgent('Marta Kowalczyk', { queues: agents.find((a) => a.name.startsWith('Marta')).queues.slice(0, 1) });
+  await admin.changeAgent('Marta Kowalczyk', {
+    queues: agents.find((a) => a.name.startsWith('Marta')).queues.slice(0, 1),
+  });
   await marta.page.goto(`${place.demo.base}/search?q=nothing`);
   await marta.page.getByText(/of your queues/).waitFor();
 });

@@ -25,7 +25,12 @@ async function ask({ page }, what, name, note) {
 }
 
 test('a conversation is transferred, a third colleague is invited and leaves', async () => {
-  const [anna, marta, jonas, ines] = await Promise.all([place.visitor(), place.agent(0), place.agent(1), place.supervisor()]);
+  const [anna, marta, jonas, ines] = await Promise.all([
+    place.visitor(),
+    place.agent(0),
+    place.agent(1),
+    place.supervisor(),
+  ]);
   first = marta;
   await marta.presence('Accepting');
   await anna.open();
@@ -51,7 +56,10 @@ test('a conversation is transferred, a third colleague is invited and leaves', a
   await jonas.offer.getByText('Marta Kowalczyk asks you to take over').waitFor();
   await marta.page.getByRole('link', { name: 'Done today' }).click();
   await jonas.offer.getByRole('button', { name: 'Decline' }).click();
-  await marta.page.locator('.toast', { hasText: 'Jonas Berger declined.' }).getByRole('button', { name: 'Open' }).click();
+  await marta.page
+    .locator('.toast', { hasText: 'Jonas Berger declined.' })
+    .getByRole('button', { name: 'Open' })
+    .click();
   await marta.box.waitFor();
 
   // He reads the conversation first, and answers there. What she is typing meanwhile is not lost.

@@ -24,7 +24,10 @@ test('one’s own password: a refusal stands at the field, what was typed stays 
   assert.deepEqual([await field.getAttribute('aria-invalid'), await field.inputValue()], ['true', 'short']);
   await accessible(one, 'a refused password');
   await narrow(one, 'a refused password');
-  line.refuse.set('set_password', { code: 'password_needed', message: 'Your present password is needed as well: you signed in a while ago.' });
+  line.refuse.set('set_password', {
+    code: 'password_needed',
+    message: 'Your present password is needed as well: you signed in a while ago.',
+  });
   await field.fill('correct horse battery');
   await field.press('Enter');
   const present = page.getByLabel('Current password');
@@ -36,7 +39,10 @@ test('one’s own password: a refusal stands at the field, what was typed stays 
   await present.fill('tent pegs and 4 poles');
   await page.getByRole('button', { name: 'Set', exact: true }).click();
   await page.getByText('Password changed. You were signed out everywhere else').waitFor();
-  assert.deepEqual([sent(one, 'set_password').at(-1), await field.inputValue()], [{ password: 'correct horse battery', present: 'tent pegs and 4 poles' }, '']);
+  assert.deepEqual(
+    [sent(one, 'set_password').at(-1), await field.inputValue()],
+    [{ password: 'correct horse battery', present: 'tent pegs and 4 poles' }, ''],
+  );
   await one.leave();
 });
 
@@ -89,17 +95,28 @@ test('an agent who gives a conversation away sees who is there, and is asked bef
 });
 
 test('only a supervisor is offered to assign beyond the limit', async () => {
-  const one = await place.open(talk('anna'), { before: ({ centre }) => centre.put('agent', 'Jonas Berger', { limit: 0 }).then(() => centre.agents.Jonas.call('presence', { state: 'accepting' })) });
+  const one = await place.open(talk('anna'), {
+    before: ({ centre }) =>
+      centre
+        .put('agent', 'Jonas Berger', { limit: 0 })
+        .then(() => centre.agents.Jonas.call('presence', { state: 'accepting' })),
+  });
   const { page } = one;
   await page.getByRole('button', { name: 'Assign', exact: true }).click();
   await page.getByRole('menuitem', { name: /^Jonas Berger/ }).click();
-  await page.locator('.toast').getByRole('button', { name: /^Give it back/ }).waitFor();
+  await page
+    .locator('.toast')
+    .getByRole('button', { name: /^Give it back/ })
+    .waitFor();
   assert.deepEqual(sent(one, 'assign'), [{ conv: one.anna, agent: one.centre.agents.Jonas.id }]);
   assert.equal(await page.getByText(/beyond the limit/i).count(), 0);
   await one.centre.agents.Jonas.call('presence', { state: 'not_accepting' });
   await page.getByRole('button', { name: 'Assign', exact: true }).click();
   await page.getByRole('menuitem', { name: /^Jonas Berger.*Not accepting/ }).click();
-  await page.getByRole('group', { name: 'Jonas Berger is not accepting conversations' }).getByText('has no free slot').waitFor();
+  await page
+    .getByRole('group', { name: 'Jonas Berger is not accepting conversations' })
+    .getByText('has no free slot')
+    .waitFor();
   assert.equal(await page.getByRole('menuitem', { name: /^Assign/ }).count(), 0, 'the server would refuse it');
   await one.leave();
 });
@@ -129,7 +146,11 @@ test('a refused Resolve stands in the conversation, with another try; one that c
   line.refuse.set('resolve', BUSY);
   await one.row('Anonymous').hover();
   await page.getByRole('checkbox', { name: /^Select Anonymous/ }).waitFor();
-  assert.equal(await page.getByRole('button', { name: `Resolve #${one.numbers.anon}` }).count(), 0, 'who waits for an answer');
+  assert.equal(
+    await page.getByRole('button', { name: `Resolve #${one.numbers.anon}` }).count(),
+    0,
+    'who waits for an answer',
+  );
   await one.row('Oluwaseun').hover();
   await page.getByRole('button', { name: `Resolve #${one.numbers.olu}` }).click();
   const toast = page.locator('.toast', { hasText: `#${one.numbers.olu}: Not resolved.` });
@@ -231,9 +252,15 @@ test('whoever takes an agent out of a queue is told what goes back, and the conv
   const one = await place.open((s) => `/settings/queues/${s.ids.support}`, { self: 'Lindiwe' });
   const { page } = one;
   await page.getByRole('button', { name: 'Remove Marta Kowalczyk' }).click();
-  await page.getByRole('alert').getByText('Marta Kowalczyk will no longer serve Support. 5 open conversations go back').waitFor();
+  await page
+    .getByRole('alert')
+    .getByText('Marta Kowalczyk will no longer serve Support. 5 open conversations go back')
+    .waitFor();
   await page.getByRole('button', { name: /^Save/ }).click();
-  await page.getByRole('status').getByText(/changes? saved$/).waitFor();
+  await page
+    .getByRole('status')
+    .getByText(/changes? saved$/)
+    .waitFor();
   await page.goto(one.url + talk('anna')(one));
   await page.locator('.log').getByText('Marta Kowalczyk no longer serves the queue.').waitFor();
   await one.leave();

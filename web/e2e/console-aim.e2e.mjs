@@ -19,14 +19,20 @@ test('an offer moves no row under the pointer, and what is typed after accepting
   const { x, y } = await row('Anna-Lena').boundingBox();
   // By the page's own clock: on a busy machine the test's would be late, and the pointer would rest.
   const moving = await row('Anna-Lena').evaluate((at, clientY) => {
-    const move = () => at.dispatchEvent(new PointerEvent('pointermove', { bubbles: true, pointerType: 'mouse', clientY }));
+    const move = () =>
+      at.dispatchEvent(new PointerEvent('pointermove', { bubbles: true, pointerType: 'mouse', clientY }));
     move();
     return setInterval(move, 100);
   }, y + 20);
   await one.offer();
   await page.locator('.offers[data-over=end] .offer', { hasText: 'Tomasz' }).waitFor();
   assert.equal((await row('Anna-Lena').boundingBox()).y, y);
-  assert.ok(await page.evaluate(([left, top]) => document.elementFromPoint(left, top).closest('a.cv') !== null, [x + 100, y + 20]));
+  assert.ok(
+    await page.evaluate(
+      ([left, top]) => document.elementFromPoint(left, top).closest('a.cv') !== null,
+      [x + 100, y + 20],
+    ),
+  );
   if (process.env.SHOTS) await page.screenshot({ path: `${process.env.SHOTS}/offer-over.png` });
   await page.evaluate((id) => clearInterval(id), moving);
   await until(async () => (await row('Anna-Lena').boundingBox()).y > y, 'the offer takes its place');
@@ -116,7 +122,10 @@ test('a click opens a row that changes between press and release', async () => {
   await line.hover({ force: true });
   await page.mouse.down();
   // As another tab would store it. The row shows it when it is drawn again, as it is when the pointer comes or goes.
-  await page.evaluate((name) => localStorage.setItem(name, 'One moment'), `parley.draft.${one.me.id}.${one.jurgen}.reply`);
+  await page.evaluate(
+    (name) => localStorage.setItem(name, 'One moment'),
+    `parley.draft.${one.me.id}.${one.jurgen}.reply`,
+  );
   await one.row('Jürgen').dispatchEvent('pointerout');
   await line.getByText('One moment').waitFor();
   await page.mouse.up();
@@ -149,7 +158,11 @@ test('an error in a component leaves a way back, and the draft', async () => {
   await box.fill('Size 43');
   await page.evaluate(() => {
     console.error = () => {};
-    Object.defineProperty(Intl.DateTimeFormat.prototype, 'format', { get() { throw new Error('broken'); } });
+    Object.defineProperty(Intl.DateTimeFormat.prototype, 'format', {
+      get() {
+        throw new Error('broken');
+      },
+    });
   });
   await one.says('jurgen', 'Are you there?');
   await page.getByRole('alert').getByText('The console stopped because of an error').waitFor();

@@ -40,7 +40,11 @@ for (const days of [-2, 2]) {
     assert.ok(Math.abs(stamp - Date.now()) < 60_000, `the key is ${stamp - Date.now()} ms off`);
     await one.page.getByText(/^Today, /).waitFor();
     await one.offer(60_000);
-    await one.page.locator('section.offer').getByRole('button', { name: /^Accept/ }).first().click();
+    await one.page
+      .locator('section.offer')
+      .getByRole('button', { name: /^Accept/ })
+      .first()
+      .click();
     await until(() => one.line.sent('accept').length > 0, 'the offer could be accepted');
     await one.leave();
   });
@@ -69,7 +73,12 @@ test('storage that is refused: one signs in, works, and signs in again after a r
   const one = await place.open('/login', {
     signedOut: true,
     before: ({ centre }) => centre.agents.Marta.call('set_password', { password: 'tent pegs and 4 poles' }),
-    init: () => Object.defineProperty(window, 'localStorage', { get: () => { throw new DOMException('no', 'SecurityError'); } }),
+    init: () =>
+      Object.defineProperty(window, 'localStorage', {
+        get: () => {
+          throw new DOMException('no', 'SecurityError');
+        },
+      }),
   });
   await one.page.getByLabel('Name').fill('marta');
   await one.page.getByLabel('Password').fill('tent pegs and 4 poles');
@@ -103,15 +112,24 @@ test('sounds and notifications that are blocked: said where they are switched, w
 
 test('an image that is none is a file to save, and a pasted page arrives as its text', async () => {
   const one = await place.open(talk('anna'), {
-    before: async ({ customers, anna, says }) => says('anna', 'See here', [await customers.anna.upload(anna, 'photo.png', 'image/png', 'this is no picture')]),
+    before: async ({ customers, anna, says }) =>
+      says('anna', 'See here', [await customers.anna.upload(anna, 'photo.png', 'image/png', 'this is no picture')]),
   });
   const { page } = one;
   await page.getByText('photo.png').waitFor();
-  await until(async () => (await page.getByRole('button', { name: 'Picture: photo.png' }).count()) === 0, 'it is no picture');
+  await until(
+    async () => (await page.getByRole('button', { name: 'Picture: photo.png' }).count()) === 0,
+    'it is no picture',
+  );
   await one.context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await page.evaluate(async () => {
     const kind = (type, text) => ({ [type]: new Blob([text], { type }) });
-    await navigator.clipboard.write([new ClipboardItem({ ...kind('text/html', '<b>bold</b> <img alt="none"> <i>plain</i>'), ...kind('text/plain', 'bold <i>plain</i>') })]);
+    await navigator.clipboard.write([
+      new ClipboardItem({
+        ...kind('text/html', '<b>bold</b> <img alt="none"> <i>plain</i>'),
+        ...kind('text/plain', 'bold <i>plain</i>'),
+      }),
+    ]);
   });
   await one.box.focus();
   await page.keyboard.press('Control+V');

@@ -18,7 +18,14 @@ let place;
 before(async () => {
   const data = join(folder, 'data');
   // It exits with 1 if its own queries are slow, which is not tested here.
-  await once(spawn(process.env.PARLEY_BINARY, ['bench', 'history', '--conversations', String(CONVERSATIONS), '--queries', '1', '--data', data], { stdio: 'ignore' }), 'exit');
+  await once(
+    spawn(
+      process.env.PARLEY_BINARY,
+      ['bench', 'history', '--conversations', String(CONVERSATIONS), '--queries', '1', '--data', data],
+      { stdio: 'ignore' },
+    ),
+    'exit',
+  );
   place = await centre({ data });
 });
 after(async () => {
@@ -31,21 +38,26 @@ test('50,000 conversations are loaded by scrolling, and scroll smoothly', async 
   await page.getByRole('link', { name: 'All conversations' }).click();
   await page.getByRole('link', { name: new RegExp(`^All ${CONVERSATIONS}`) }).waitFor();
   await page.locator('.arow[href]').first().waitFor();
-  const { rows, took } = await page.evaluate(async ([all, most]) => {
-    const box = document.querySelector('.lrows');
-    const count = () => Math.round(box.scrollHeight / box.querySelector('li').offsetHeight);
-    const began = performance.now();
-    while (count() < all && performance.now() - began < most) {
-      box.scrollTop = box.scrollHeight;
-      await new Promise((resolve) => setTimeout(resolve, 20));
-    }
-    return { rows: count(), took: performance.now() - began };
-  }, [CONVERSATIONS, MOST_MS]);
+  const { rows, took } = await page.evaluate(
+    async ([all, most]) => {
+      const box = document.querySelector('.lrows');
+      const count = () => Math.round(box.scrollHeight / box.querySelector('li').offsetHeight);
+      const began = performance.now();
+      while (count() < all && performance.now() - began < most) {
+        box.scrollTop = box.scrollHeight;
+        await new Promise((resolve) => setTimeout(resolve, 20));
+      }
+      return { rows: count(), took: performance.now() - began };
+    },
+    [CONVERSATIONS, MOST_MS],
+  );
   console.log(`${rows} rows in ${Math.round(took)} ms`);
   assert.ok(rows >= CONVERSATIONS, `${rows} rows after ${Math.round(took)} ms`);
   const drawn = await page.locator('.arow[href]').count();
   assert.ok(drawn > 0 && drawn < 200, `${drawn} rows are drawn`);
   const here = await scrollRounds(page, '.lrows', -1);
-  console.log(`frame p95 ${here.p95.toFixed(1)} ms, of the main thread ${here.cpu.toFixed(1)} ms; over 50 ms: ${here.slow} and ${here.full} of 100`);
+  console.log(
+    `frame p95 ${here.p95.toFixed(1)} ms, of the main thread ${here.cpu.toFixed(1)} ms; over 50 ms: ${here.slow} and ${here.full} of 100`,
+  );
   assert.ok(here.full <= 5, 'the page is too slow to scroll');
 });

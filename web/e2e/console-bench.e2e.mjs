@@ -27,7 +27,9 @@ const ms = (n) => `${n.toFixed(n < 100 ? 1 : 0)} ms`;
 /** The same measure on a page with nothing behind it: what this machine takes at this moment. */
 async function bare(measure) {
   const page = await (await place.browser.newContext()).newPage();
-  await page.setContent(`<div class="comp"><textarea></textarea></div><div id="long" style="height:600px;overflow:auto">${'<p>A line of a page that does nothing.</p>'.repeat(4000)}</div>`);
+  await page.setContent(
+    `<div class="comp"><textarea></textarea></div><div id="long" style="height:600px;overflow:auto">${'<p>A line of a page that does nothing.</p>'.repeat(4000)}</div>`,
+  );
   const figure = await measure(page);
   await page.context().close();
   return figure;
@@ -61,7 +63,10 @@ function storm(send) {
 /** Calls make(0) to make(n - 1), twenty at a time; returns their results in this order. */
 async function many(n, make) {
   const all = [];
-  while (all.length < n) all.push(...(await Promise.all(Array.from({ length: Math.min(20, n - all.length) }, (_, i) => make(all.length + i)))));
+  while (all.length < n)
+    all.push(
+      ...(await Promise.all(Array.from({ length: Math.min(20, n - all.length) }, (_, i) => make(all.length + i)))),
+    );
   return all;
 }
 
@@ -91,7 +96,9 @@ const watchShifts = (page) =>
     new PerformanceObserver((list) => {
       for (const e of list.getEntries().filter((each) => !each.hadRecentInput)) {
         window.shifted += e.value;
-        window.shifts.push(...e.sources.map(({ node }) => `${node?.nodeName} ${node?.className} ${node?.textContent.slice(0, 40)}`));
+        window.shifts.push(
+          ...e.sources.map(({ node }) => `${node?.nodeName} ${node?.className} ${node?.textContent.slice(0, 40)}`),
+        );
       }
     }).observe({ type: 'layout-shift', buffered: false });
   });
@@ -120,7 +127,11 @@ test('key press to paint with 100 messages a second in other conversations; noth
   await one.leave();
 });
 
-for (const [where, count, options] of [['a list', 12, {}], ['a list of 190', 190, {}], ['a list on a phone', 12, PHONE]]) {
+for (const [where, count, options] of [
+  ['a list', 12, {}],
+  ['a list of 190', 190, {}],
+  ['a list on a phone', 12, PHONE],
+]) {
   test(`${where} that changes its order with 100 messages a second: nothing shifts`, async () => {
     let busy;
     const one = await place.open('/work', {
@@ -129,7 +140,11 @@ for (const [where, count, options] of [['a list', 12, {}], ['a list of 190', 190
         await centre.put('inbox', 'Nordlicht Outdoor', { style: 'messaging' });
         busy = await many(count, async (i) => {
           const customer = await centre.customer(ids.shop);
-          const { conv } = await customer.call('start', { text: 'Hello', name: `Caller ${i + 1000}`, email: 'a@example.org' });
+          const { conv } = await customer.call('start', {
+            text: 'Hello',
+            name: `Caller ${i + 1000}`,
+            email: 'a@example.org',
+          });
           await centre.agents.Ines.call('assign', { conv, agent: centre.agents.Marta.id, forced: true });
           // The first twelve wait for an answer, and stand on the screen.
           if (i >= 12) await centre.agents.Marta.call('send', { conv, text: 'Hello' });
@@ -184,8 +199,18 @@ test('a list of 50,000 rows: opening and scrolling', async () => {
 });
 
 test('a thread of 10,000 messages: opening and scrolling', async () => {
-  const long = async ({ centre: { agents: { Marta } }, anna, says }) => {
-    await many(10_000, (i) => (i % 3 ? says('anna', `line ${i} of a very long story that goes on and on`) : Marta.call('send', { conv: anna, text: `answer ${i}` })));
+  const long = async ({
+    centre: {
+      agents: { Marta },
+    },
+    anna,
+    says,
+  }) => {
+    await many(10_000, (i) =>
+      i % 3
+        ? says('anna', `line ${i} of a very long story that goes on and on`)
+        : Marta.call('send', { conv: anna, text: `answer ${i}` }),
+    );
     // The customer has the last word: the row stands where the next lines leave it.
     await says('anna', 'Are you there?');
     const { seq } = (await Marta.call('view', { conv: anna })).row;
@@ -231,21 +256,35 @@ function keepSockets() {
 
 /** Pushes n rows of what this agent has done: such rows ask for nothing more, so the list alone is measured. Answers ms. */
 function rowsOfDone(page, n, owner) {
-  return page.evaluate(async ([count, self]) => {
-    const socket = window.sockets.at(-1);
-    const now = Date.now();
-    const at = performance.now();
-    for (let i = 0; i < count; i++) {
-      const hex = (0x100000 + i).toString(16).padStart(32, '0');
-      const row = {
-        conv: `cnv_${hex}`, number: 10_000 + i, status: 'resolved', route: 'idle', contact: `ctc_${hex}`, inbox: 'inb_1', queue: { id: 'que_1', name: 'Sales' }, name: `Customer ${i}`,
-        owner: self, seq: 1, started_at: now - i * 1000, ended_at: now, last: { text: `line of ${i}`, at: now - i * 1000, from: 'customer' },
-      };
-      socket.dispatchEvent(new MessageEvent('message', { data: JSON.stringify({ ev: 'row', body: { row } }) }));
-      if (i % 1000 === 999) await new Promise((resolve) => requestAnimationFrame(resolve));
-    }
-    return performance.now() - at;
-  }, [n, owner]);
+  return page.evaluate(
+    async ([count, self]) => {
+      const socket = window.sockets.at(-1);
+      const now = Date.now();
+      const at = performance.now();
+      for (let i = 0; i < count; i++) {
+        const hex = (0x100000 + i).toString(16).padStart(32, '0');
+        const row = {
+          conv: `cnv_${hex}`,
+          number: 10_000 + i,
+          status: 'resolved',
+          route: 'idle',
+          contact: `ctc_${hex}`,
+          inbox: 'inb_1',
+          queue: { id: 'que_1', name: 'Sales' },
+          name: `Customer ${i}`,
+          owner: self,
+          seq: 1,
+          started_at: now - i * 1000,
+          ended_at: now,
+          last: { text: `line of ${i}`, at: now - i * 1000, from: 'customer' },
+        };
+        socket.dispatchEvent(new MessageEvent('message', { data: JSON.stringify({ ev: 'row', body: { row } }) }));
+        if (i % 1000 === 999) await new Promise((resolve) => requestAnimationFrame(resolve));
+      }
+      return performance.now() - at;
+    },
+    [n, owner],
+  );
 }
 
 function sayOpened(what, rounds) {
@@ -265,6 +304,11 @@ async function scrolling(page, selector, by) {
   say('... scrolling, frame p95', ms(here.p95), ms(least.p95), '');
   say('... scrolling, frames over 50 ms', `${here.slow} of 100`, `${least.slow} of 100`, '5 of 100');
   say('... scrolling, main thread a frame, p95', ms(here.cpu), ms(least.cpu), '');
-  say('... scrolling, frames with over 50 ms of the main thread', `${here.full} of 100`, `${least.full} of 100`, '5 of 100');
+  say(
+    '... scrolling, frames with over 50 ms of the main thread',
+    `${here.full} of 100`,
+    `${least.full} of 100`,
+    '5 of 100',
+  );
   assert.ok(here.full <= 5, 'the page is too slow to scroll');
 }

@@ -15,10 +15,29 @@ const put = (who, short, text, scope = 'own') => who.call('put_answer', { short,
 const slow = (ms) => () => new Promise((go) => setTimeout(go, ms));
 
 test('typed in a hurry, a short name is inserted before it can be sent, with its variables filled in', async () => {
-  const one = await place.open(talk('anna'), { hold: { answers: slow(300) }, before: async ({ centre: { agents: { Marta, Jonas } } }) => {
-    await put(Marta, 'hello', 'Hello {{customer.name|there}}, this is {{agent.first_name}}. Your number is {{number}}.');
-    await Marta.call('put_answer', { short: 'later', text: 'I will ask.', scope: 'own', actions: [{ do: 'set_status', value: 'pending' }, { do: 'assign', value: Jonas.id }] });
-  } });
+  const one = await place.open(talk('anna'), {
+    hold: { answers: slow(300) },
+    before: async ({
+      centre: {
+        agents: { Marta, Jonas },
+      },
+    }) => {
+      await put(
+        Marta,
+        'hello',
+        'Hello {{customer.name|there}}, this is {{agent.first_name}}. Your number is {{number}}.',
+      );
+      await Marta.call('put_answer', {
+        short: 'later',
+        text: 'I will ask.',
+        scope: 'own',
+        actions: [
+          { do: 'set_status', value: 'pending' },
+          { do: 'assign', value: Jonas.id },
+        ],
+      });
+    },
+  });
   await one.box.pressSequentially('/hello');
   await one.box.press('Enter');
   await until(async () => (await one.box.inputValue()).startsWith('Hello Anna'), 'inserted');
@@ -50,11 +69,13 @@ test('typed in a hurry, a short name is inserted before it can be sent, with its
 
 test('arrows, Tab and Escape; a response is written and changed where it is needed', async () => {
   const evil = '<img src=x onerror=alert(1)><script>alert(2)</script>';
-  const one = await place.open(talk('anna'), { before: async (s) => {
-    await put(s.centre.agents.Marta, 'a', 'The first');
-    await put(s.centre.agents.Marta, 'b', 'The second');
-    await put(s.centre.agents.Marta, '<img/src=x/onerror=alert(3)>', evil);
-  } });
+  const one = await place.open(talk('anna'), {
+    before: async (s) => {
+      await put(s.centre.agents.Marta, 'a', 'The first');
+      await put(s.centre.agents.Marta, 'b', 'The second');
+      await put(s.centre.agents.Marta, '<img/src=x/onerror=alert(3)>', evil);
+    },
+  });
   const { page } = one;
   await one.box.pressSequentially('Well, /');
   const options = page.getByRole('listbox', { name: 'Canned responses' }).getByRole('option');
@@ -95,8 +116,11 @@ test('arrows, Tab and Escape; a response is written and changed where it is need
   assert.equal(await sheet.getByText('/well').count(), 0);
 
   // A file as a spreadsheet saves it.
-  const file = 'Our answers;;\r\n\r\nShort name;Text;\r\na;The first, changed;\r\nnew;"Grüße; bis bald";\r\ntwo words;x;\r\n';
-  await sheet.getByLabel('Import a CSV file').setInputFiles({ name: 'a.csv', mimeType: 'text/csv', buffer: Buffer.from(`\uFEFF${file}`, 'utf16le') });
+  const file =
+    'Our answers;;\r\n\r\nShort name;Text;\r\na;The first, changed;\r\nnew;"Grüße; bis bald";\r\ntwo words;x;\r\n';
+  await sheet
+    .getByLabel('Import a CSV file')
+    .setInputFiles({ name: 'a.csv', mimeType: 'text/csv', buffer: Buffer.from(`\uFEFF${file}`, 'utf16le') });
   await sheet.getByText('Row 6: "two words" is no short name').waitFor();
   await accessible(one, 'a file');
   await sheet.getByRole('button', { name: 'Import' }).click();

@@ -15,7 +15,10 @@ let marta;
 before(async () => {
   place = await centre();
   relay = await startProxy(place.demo.base);
-  ({ anna, marta } = await place.conversation({ marta: { url: relay.via(place.demo.agents[0].url) }, anna: { url: relay.via(place.demo.shop_url) } }));
+  ({ anna, marta } = await place.conversation({
+    marta: { url: relay.via(place.demo.agents[0].url) },
+    anna: { url: relay.via(place.demo.shop_url) },
+  }));
 });
 after(async () => {
   await place.close(AWAY);

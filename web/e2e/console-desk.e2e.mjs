@@ -30,7 +30,11 @@ test('colours forced by the system: free slots have an edge, what is chosen an o
 test('the tab and the icon of the installed console count what waits', async () => {
   const one = await place.open('/work', { init: () => (navigator.setAppBadge = async (n) => void (window.badge = n)) });
   const { page } = one;
-  const counts = (n) => until(async () => (await page.title()) === `(${n}) My work · parley` && (await page.evaluate(() => window.badge)) === n, `${n} on tab and icon`);
+  const counts = (n) =>
+    until(
+      async () => (await page.title()) === `(${n}) My work · parley` && (await page.evaluate(() => window.badge)) === n,
+      `${n} on tab and icon`,
+    );
   await counts(3);
   await one.offer();
   await counts(4);
@@ -40,9 +44,17 @@ test('the tab and the icon of the installed console count what waits', async () 
 test('cells of a spreadsheet are pasted as text, without the picture that comes with them', async () => {
   const one = await place.open(talk('anna'), { permissions: ['clipboard-read', 'clipboard-write'] });
   await one.box.focus();
-  await one.page.evaluate(async (bytes) => {
-    await navigator.clipboard.write([new ClipboardItem({ 'text/plain': new Blob(['Tent\t2'], { type: 'text/plain' }), 'image/png': new Blob([new Uint8Array(bytes)], { type: 'image/png' }) })]);
-  }, [...png(60, 40)]);
+  await one.page.evaluate(
+    async (bytes) => {
+      await navigator.clipboard.write([
+        new ClipboardItem({
+          'text/plain': new Blob(['Tent\t2'], { type: 'text/plain' }),
+          'image/png': new Blob([new Uint8Array(bytes)], { type: 'image/png' }),
+        }),
+      ]);
+    },
+    [...png(60, 40)],
+  );
   await one.page.keyboard.press('Control+V');
   await until(async () => (await one.box.inputValue()) === 'Tent\t2', 'the text');
   await one.box.press('Enter');
@@ -56,17 +68,28 @@ test('a picture that is pasted goes into the message', async () => {
   const { page } = one;
   await one.context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await one.box.waitFor();
-  await page.evaluate(async (bytes) => {
-    await navigator.clipboard.write([new ClipboardItem({ 'image/png': new Blob([new Uint8Array(bytes)], { type: 'image/png' }) })]);
-  }, [...png(60, 40)]);
+  await page.evaluate(
+    async (bytes) => {
+      await navigator.clipboard.write([
+        new ClipboardItem({ 'image/png': new Blob([new Uint8Array(bytes)], { type: 'image/png' }) }),
+      ]);
+    },
+    [...png(60, 40)],
+  );
   await one.box.focus();
   await page.keyboard.press('Control+V');
   await page.getByRole('list', { name: 'Files to send' }).locator('img').waitFor();
   await one.box.press('Enter');
   await page.getByRole('button', { name: 'Picture: image.png' }).waitFor();
   // The page shows the message before the server has stored it.
-  const files = await until(async () => (await one.customers.anna.call('history', { conv: one.anna })).events.at(-1).body.files, 'the file');
-  assert.deepEqual(files.map(({ name, type, width, height }) => [name, type, width, height]), [['image.png', 'image/png', 60, 40]]);
+  const files = await until(
+    async () => (await one.customers.anna.call('history', { conv: one.anna })).events.at(-1).body.files,
+    'the file',
+  );
+  assert.deepEqual(
+    files.map(({ name, type, width, height }) => [name, type, width, height]),
+    [['image.png', 'image/png', 60, 40]],
+  );
   await one.leave();
 });
 
@@ -79,7 +102,8 @@ for (const reducedMotion of ['reduce', 'no-preference']) {
         const look = () => {
           for (const a of document.getAnimations()) {
             const { duration } = a.effect.getComputedTiming();
-            if (duration > 17 && a.animationName !== 'late') window.moved.add(`${a.animationName ?? a.transitionProperty} of ${a.effect.target.className}`);
+            if (duration > 17 && a.animationName !== 'late')
+              window.moved.add(`${a.animationName ?? a.transitionProperty} of ${a.effect.target.className}`);
           }
           requestAnimationFrame(look);
         };
@@ -91,7 +115,10 @@ for (const reducedMotion of ['reduce', 'no-preference']) {
     await one.offer();
     await page.locator('section.offer').waitFor();
     await one.customers.anna.call('typing', { conv: one.anna, on: true });
-    await page.getByText(/is typing/).first().waitFor();
+    await page
+      .getByText(/is typing/)
+      .first()
+      .waitFor();
     await one.box.fill('On its way');
     await one.box.press('Enter');
     await page.locator('button.me').click();
@@ -116,9 +143,14 @@ async function inside(inner, outer, what) {
 test('everyday: a file that a proxy refuses says why, the others go, and a long name hides no button', async () => {
   const one = await place.open(talk('anna'), LAPTOP);
   const { page } = one;
-  const attach = (name) => page.getByLabel('Files to attach').setInputFiles({ name, mimeType: 'text/plain', buffer: Buffer.from('abc') });
+  const attach = (name) =>
+    page.getByLabel('Files to attach').setInputFiles({ name, mimeType: 'text/plain', buffer: Buffer.from('abc') });
   const tray = page.getByRole('list', { name: 'Files to send' });
-  await page.route('**/api/v1/files', (route) => route.fulfill({ status: 413, contentType: 'text/html', body: '<h1>413</h1>' }), { times: 1 });
+  await page.route(
+    '**/api/v1/files',
+    (route) => route.fulfill({ status: 413, contentType: 'text/html', body: '<h1>413</h1>' }),
+    { times: 1 },
+  );
   await attach('film.txt');
   await tray.getByRole('listitem').filter({ hasText: 'film' }).getByText('This is too large').waitFor();
   const name = `${'Contract_with_a_long_name_'.repeat(5)}.txt`;
@@ -133,7 +165,11 @@ test('everyday: a file that a proxy refuses says why, the others go, and a long 
   await message.getByRole('button').waitFor();
   await inside(message, page.locator('.log'), 'the message');
   await inside(message.getByRole('button'), message, 'the button that saves it');
-  assert.equal(await message.getByTitle(name, { exact: true }).getAttribute('dir'), 'auto', 'a name from right to left is shortened in its middle, too');
+  assert.equal(
+    await message.getByTitle(name, { exact: true }).getAttribute('dir'),
+    'auto',
+    'a name from right to left is shortened in its middle, too',
+  );
   await one.leave();
 });
 
@@ -141,7 +177,10 @@ test('on a laptop the queue of a late conversation can be read, and so can names
   const one = await place.open(talk('anna'), LAPTOP);
   const { page } = one;
   const whole = (at) => at.evaluate((text) => text.clientWidth > 0 && text.scrollWidth <= text.clientWidth);
-  await page.locator('.thead').getByText(/^late by/).waitFor();
+  await page
+    .locator('.thead')
+    .getByText(/^late by/)
+    .waitFor();
   assert.equal(await whole(page.locator('.thead').getByTitle('Support')), true);
   await page.getByRole('link', { name: 'All conversations' }).click();
   assert.equal(await whole(page.locator('.arow .cut', { hasText: 'Jürgen Krämer' })), true);

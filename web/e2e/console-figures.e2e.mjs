@@ -9,7 +9,9 @@ let one;
 before(async () => {
   place = await desk();
   const ticketAndClosed = async ({ centre, ids }) => {
-    await (await centre.customer(ids.shop)).call('ticket', { email: 'tom@example.org', subject: 'Pegs', text: 'Twelve pegs?' });
+    await (
+      await centre.customer(ids.shop)
+    ).call('ticket', { email: 'tom@example.org', subject: 'Pegs', text: 'Twelve pegs?' });
     await centre.agents.Lindiwe.call('shut_queue', { queue: ids.sales, state: 'closed' });
   };
   one = await place.open('/wall', { self: 'Lindiwe', before: ticketAndClosed });
@@ -28,16 +30,32 @@ test('the duration in the list counts seconds', async () => {
   const { page } = one;
   await page.getByRole('link', { name: 'All conversations' }).click();
   const seen = new Set();
-  await until(async () => seen.add(await page.locator('.arow', { hasText: 'Priya' }).locator('.du').textContent()).size === 3, 'three durations');
+  await until(
+    async () => seen.add(await page.locator('.arow', { hasText: 'Priya' }).locator('.du').textContent()).size === 3,
+    'three durations',
+  );
 });
 
 test('the wall does not say that there are no agents before it knows them', async () => {
-  const one = await place.open('/wall', { self: 'Ines', before: (_, line) => line.refuse.set('watch', ({ view }) => view === 'agents' && { code: 'internal', message: 'Something failed on our side.' }) });
+  const one = await place.open('/wall', {
+    self: 'Ines',
+    before: (_, line) =>
+      line.refuse.set(
+        'watch',
+        ({ view }) => view === 'agents' && { code: 'internal', message: 'Something failed on our side.' },
+      ),
+  });
   const { page, line } = one;
-  await page.getByRole('link', { name: /^Sales\D*3/ }).first().waitFor(); // the figures of the queues are there
+  await page
+    .getByRole('link', { name: /^Sales\D*3/ })
+    .first()
+    .waitFor(); // the figures of the queues are there
   assert.equal(await page.getByText('No agents yet').count(), 0);
   line.refuse.clear();
   line.cut();
-  await page.getByRole('link', { name: /^Marta Kowalczyk/ }).first().waitFor();
+  await page
+    .getByRole('link', { name: /^Marta Kowalczyk/ })
+    .first()
+    .waitFor();
   await one.leave();
 });

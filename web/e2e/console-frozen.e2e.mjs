@@ -16,7 +16,14 @@ test('a server that stood still for 13 s: who was there is there, and gets the n
   await place.demo.freeze(13_000);
   // Longer than the silence and its repair together.
   await new Promise((resolve) => setTimeout(resolve, 15_000));
-  assert.deepEqual(marta.heard('me').slice(known).filter((m) => !m.connected), [], 'nobody was taken for gone');
+  assert.deepEqual(
+    marta
+      .heard('me')
+      .slice(known)
+      .filter((m) => !m.connected),
+    [],
+    'nobody was taken for gone',
+  );
   const me = marta.heard('me').at(-1);
   assert.deepEqual([me.connected, me.presence, me.work.length], [true, 'accepting', 1]);
   const priya = await place.visitor();

@@ -14,8 +14,17 @@ after(() => place.close());
 async function long(n, options) {
   const one = await place.open('/work', {
     ...options,
-    before: async ({ centre: { agents: { Marta } }, anna, says }) => {
-      for (let i = 0; i < n; i++) await (i % 3 ? says('anna', `line ${i} of a story`) : Marta.call('send', { conv: anna, text: `line ${i} of a story` }));
+    before: async ({
+      centre: {
+        agents: { Marta },
+      },
+      anna,
+      says,
+    }) => {
+      for (let i = 0; i < n; i++)
+        await (i % 3
+          ? says('anna', `line ${i} of a story`)
+          : Marta.call('send', { conv: anna, text: `line ${i} of a story` }));
       const { seq } = (await Marta.call('view', { conv: anna })).row;
       await Marta.call('marks', { conv: anna, delivered: seq, seen: seq });
     },
@@ -31,8 +40,14 @@ const reading = (page, key) =>
     for (let i = 0; i < 3; i++) await new Promise((resolve) => requestAnimationFrame(resolve));
     const log = document.querySelector('.log');
     const { top } = log.getBoundingClientRect();
-    const line = [...log.querySelectorAll('[data-line]')].find((m) => (wanted ? m.dataset.line === wanted : m.getBoundingClientRect().top >= top));
-    return { key: line?.dataset.line, at: line ? line.getBoundingClientRect().top - top : NaN, height: log.scrollHeight };
+    const line = [...log.querySelectorAll('[data-line]')].find((m) =>
+      wanted ? m.dataset.line === wanted : m.getBoundingClientRect().top >= top,
+    );
+    return {
+      key: line?.dataset.line,
+      at: line ? line.getBoundingClientRect().top - top : NaN,
+      height: log.scrollHeight,
+    };
   }, key);
 
 test('a reader at the very top keeps the place, page after page, up to the first line', async () => {

@@ -12,12 +12,16 @@ before(async () => {
 after(() => place.close());
 
 test('L, a few letters and Enter label a conversation', async () => {
-  const one = await place.open(talk('anna'), { before: async ({ centre }) => {
-    await centre.put('label', 'Refund', { color: 'red', group: 'Money' });
-    await centre.put('label', 'Invoice', { color: 'blue', group: 'Money' });
-    await centre.put('label', '<img src=x onerror=alert(1)> and a name that is much too long for a row of the list', { color: 'green' });
-    await centre.put('label', 'Old', { archived: true });
-  } });
+  const one = await place.open(talk('anna'), {
+    before: async ({ centre }) => {
+      await centre.put('label', 'Refund', { color: 'red', group: 'Money' });
+      await centre.put('label', 'Invoice', { color: 'blue', group: 'Money' });
+      await centre.put('label', '<img src=x onerror=alert(1)> and a name that is much too long for a row of the list', {
+        color: 'green',
+      });
+      await centre.put('label', 'Old', { archived: true });
+    },
+  });
   const { page, line } = one;
   await page.locator('.thead').getByRole('heading', { level: 1 }).click();
   await page.keyboard.type('lref');
@@ -42,15 +46,20 @@ test('L, a few letters and Enter label a conversation', async () => {
 });
 
 test('a priority is chosen in the card and shown in both lists', async () => {
-  const one = await place.open(talk('anna'), { before: async ({ centre, anna }) => {
-    const { id } = await centre.put('label', 'Refund', { color: 'red' });
-    await centre.agents.Marta.call('label', { conv: anna, add: [id] });
-  } });
+  const one = await place.open(talk('anna'), {
+    before: async ({ centre, anna }) => {
+      const { id } = await centre.put('label', 'Refund', { color: 'red' });
+      await centre.agents.Marta.call('label', { conv: anna, add: [id] });
+    },
+  });
   const { page, line } = one;
   await page.getByLabel('Priority').selectOption('Urgent');
   await one.row('Anna').locator('.lb', { hasText: 'Urgent' }).waitFor();
   await page.locator('.act', { hasText: 'You: Priority = Urgent' }).waitFor();
-  assert.deepEqual(line.sent('set_priority').map((b) => b.priority), ['urgent']);
+  assert.deepEqual(
+    line.sent('set_priority').map((b) => b.priority),
+    ['urgent'],
+  );
   await accessible(one, 'an urgent conversation');
   await narrow(one, 'an urgent conversation');
   await page.goto(`${one.url}/all`);
@@ -62,12 +71,20 @@ test('a priority is chosen in the card and shown in both lists', async () => {
 });
 
 test('a conversation that lacks a required attribute is resolved once it is filled in', async () => {
-  const one = await place.open(talk('anna'), { before: async ({ centre }) => {
-    await centre.put('attribute', 'Order number', { key: 'order', type: 'number', subject: 'conversation' });
-    await centre.put('attribute', 'Plan', { key: 'plan', type: 'choice', subject: 'contact', choices: ['free', 'gold'] });
-    await centre.put('attribute', 'Invoice', { key: 'invoice', type: 'link', subject: 'conversation' });
-    for (const queue of (await centre.config).queues) await centre.put('queue', queue.name, { required_attributes: ['order'] });
-  } });
+  const one = await place.open(talk('anna'), {
+    before: async ({ centre }) => {
+      await centre.put('attribute', 'Order number', { key: 'order', type: 'number', subject: 'conversation' });
+      await centre.put('attribute', 'Plan', {
+        key: 'plan',
+        type: 'choice',
+        subject: 'contact',
+        choices: ['free', 'gold'],
+      });
+      await centre.put('attribute', 'Invoice', { key: 'invoice', type: 'link', subject: 'conversation' });
+      for (const queue of (await centre.config).queues)
+        await centre.put('queue', queue.name, { required_attributes: ['order'] });
+    },
+  });
   const { page } = one;
   await page.getByRole('button', { name: 'Resolve', exact: true }).click();
   const refusal = page.getByRole('alert').filter({ hasText: 'Order number' });
@@ -105,7 +122,10 @@ test('an administrator creates a label and an attribute, and a queue requires it
   await page.getByRole('link', { name: 'Labels and attributes' }).first().click();
   await page.getByRole('button', { name: 'New attribute' }).click();
   await page.getByRole('textbox', { name: 'Name' }).fill('Số đơn hàng 2');
-  await until(async () => (await page.getByRole('textbox', { name: 'Key' }).inputValue()) === 'so_don_hang_2', 'a key from the name');
+  await until(
+    async () => (await page.getByRole('textbox', { name: 'Key' }).inputValue()) === 'so_don_hang_2',
+    'a key from the name',
+  );
   await page.getByRole('radio', { name: /^Choice/ }).check();
   await page.getByRole('textbox', { name: 'Choices' }).fill('one\ntwo');
   await accessible(one, 'an attribute');
@@ -115,8 +135,14 @@ test('an administrator creates a label and an attribute, and a queue requires it
   await page.keyboard.press('Control+S');
   await page.getByText('changes saved').waitFor();
   const { labels, attributes, queues } = await centre.config;
-  assert.deepEqual(labels.map(({ name, color, group }) => ({ name, color, group })), [{ name: 'Refund', color: 'red', group: 'Money' }]);
-  assert.deepEqual(attributes.map((a) => [a.key, a.type, a.choices]), [['so_don_hang_2', 'choice', ['one', 'two']]]);
+  assert.deepEqual(
+    labels.map(({ name, color, group }) => ({ name, color, group })),
+    [{ name: 'Refund', color: 'red', group: 'Money' }],
+  );
+  assert.deepEqual(
+    attributes.map((a) => [a.key, a.type, a.choices]),
+    [['so_don_hang_2', 'choice', ['one', 'two']]],
+  );
   assert.deepEqual(queues.find((q) => q.name === 'Sales').required_attributes, ['so_don_hang_2']);
   await page.getByRole('link', { name: 'Labels and attributes' }).first().click();
   await page.getByRole('link', { name: 'Refund' }).waitFor();

@@ -11,7 +11,16 @@ before(async () => {
 after(() => place.close());
 
 /** Names of the catalogues that a page has loaded. */
-const catalogues = (page) => page.evaluate(() => [...new Set(performance.getEntriesByType('resource').flatMap((r) => /assets\/(\w+-(?:ar|de|en|es|fr|pl))-/.exec(r.name)?.[1] ?? []))].sort());
+const catalogues = (page) =>
+  page.evaluate(() =>
+    [
+      ...new Set(
+        performance
+          .getEntriesByType('resource')
+          .flatMap((r) => /assets\/(\w+-(?:ar|de|en|es|fr|pl))-/.exec(r.name)?.[1] ?? []),
+      ),
+    ].sort(),
+  );
 
 test('the sign-in page speaks the language of the browser, and loads no other', async () => {
   const one = await place.open('/login', { signedOut: true, locale: 'pl-PL' });
@@ -36,7 +45,10 @@ test('everyday: an agent accepts, answers and resolves in Polish', async () => {
   await page.getByRole('button', { name: 'Wyślij', exact: true }).click();
   await page.locator('.log').getByText('Wysłano').waitFor();
   await page.getByRole('button', { name: 'Rozwiąż', exact: true }).click();
-  await page.locator('.toast').getByText(/^Rozwiązano: /).waitFor();
+  await page
+    .locator('.toast')
+    .getByText(/^Rozwiązano: /)
+    .waitFor();
   await until(() => one.line.sent('resolve').length === 1, 'resolved');
   assert.deepEqual(await catalogues(page), ['canned-pl', 'emoji-pl', 'lists-pl', 'main-pl']);
   await one.leave();

@@ -14,14 +14,37 @@ after(() => place.close());
 const hex = (n) => n.toString(16).padStart(32, '0');
 const each = (n, make) => Array.from({ length: n }, (_, i) => make(i + 1));
 
-async function large({ centre: { agents: { Marta, Lindiwe } } }) {
+async function large({
+  centre: {
+    agents: { Marta, Lindiwe },
+  },
+}) {
   for (const part of each(25, (n) => n * 200)) {
-    await Marta.call('import_answers', { scope: 'own', answers: each(200, (i) => ({ short: `s${part - i}`, text: `Thank you for your patience. This is number ${part - i}.` })) });
+    await Marta.call('import_answers', {
+      scope: 'own',
+      answers: each(200, (i) => ({
+        short: `s${part - i}`,
+        text: `Thank you for your patience. This is number ${part - i}.`,
+      })),
+    });
   }
-  for (const n of each(500, (i) => i)) await Lindiwe.call('put_label', { id: `lbl_${hex(n)}`, name: `Label ${n}`, color: 'blue', group: `Group ${n % 20}` });
+  for (const n of each(500, (i) => i))
+    await Lindiwe.call('put_label', {
+      id: `lbl_${hex(n)}`,
+      name: `Label ${n}`,
+      color: 'blue',
+      group: `Group ${n % 20}`,
+    });
   const types = ['text', 'number', 'date', 'checkbox', 'choice'];
   for (const n of each(200, (i) => i)) {
-    await Lindiwe.call('put_attribute', { id: `att_${hex(n)}`, key: `field_${n}`, name: `Field ${n}`, type: types[n % 5], subject: n % 2 ? 'conversation' : 'contact', choices: n % 5 === 4 ? ['one', 'two'] : undefined });
+    await Lindiwe.call('put_attribute', {
+      id: `att_${hex(n)}`,
+      key: `field_${n}`,
+      name: `Field ${n}`,
+      type: types[n % 5],
+      subject: n % 2 ? 'conversation' : 'contact',
+      choices: n % 5 === 4 ? ['one', 'two'] : undefined,
+    });
   }
 }
 
@@ -54,7 +77,13 @@ test('the lists of an agent', async () => {
   });
   const slow = [
     ...(await opens(page, 'canned responses by "/"', '#slash', '.canned li', () => one.box.fill(''))),
-    ...(await opens(page, 'canned responses by their button', 'button[aria-label="Canned responses"]', '.responses li', escape)),
+    ...(await opens(
+      page,
+      'canned responses by their button',
+      'button[aria-label="Canned responses"]',
+      '.responses li',
+      escape,
+    )),
     ...(await opens(page, 'labels', 'button[aria-label="Change labels"]', '.labelpick .hit', escape)),
     ...(await opens(page, 'all attributes of a conversation', 'button.more', '.props dd:nth-of-type(20)', async () => {
       await one.row('Olu').click();

@@ -12,7 +12,10 @@ before(async () => {
   place = await centre();
   marta = await place.agent(0);
   await marta.presence('Accepting');
-  for (const [name, text] of [[ANNA.name, 'Where is my tent?'], ['Anna V.', 'Me again, from the phone']]) {
+  for (const [name, text] of [
+    [ANNA.name, 'Where is my tent?'],
+    ['Anna V.', 'Me again, from the phone'],
+  ]) {
     phone = await place.visitor();
     await phone.open();
     await phone.begin({ ...ANNA, name, text });
@@ -25,7 +28,11 @@ after(() => place.close());
 /** Pictures for people to look at, if SHOTS names a folder. */
 const shoot = async (name) => {
   if (!process.env.SHOTS) return;
-  for (const [look, colorScheme, width, height] of [['light', 'light', 1280, 800], ['dark', 'dark', 1280, 800], ['phone', 'light', 360, 740]]) {
+  for (const [look, colorScheme, width, height] of [
+    ['light', 'light', 1280, 800],
+    ['dark', 'dark', 1280, 800],
+    ['phone', 'light', 360, 740],
+  ]) {
     await marta.page.setViewportSize({ width, height });
     await marta.page.emulateMedia({ colorScheme });
     await marta.page.waitForTimeout(200);

@@ -25,7 +25,8 @@ test('a note mentions a colleague, who finds it and answers', async () => {
   await page.keyboard.press('Enter');
   await page.locator('.nt', { hasText: `@${Ines.name} ?` }).waitFor();
   // The page shows the note before the server has stored it.
-  const note = async () => (await Ines.call('history', { conv: anna })).events.findLast((e) => e.ev === 'message' && e.body.note)?.body;
+  const note = async () =>
+    (await Ines.call('history', { conv: anna })).events.findLast((e) => e.ev === 'message' && e.body.note)?.body;
   await until(async () => (await note())?.text.startsWith('Is this right'), 'the note is stored');
   const { text, mentions } = await note();
   assert.ok(text.includes(`@${Ines.id}`), text);
@@ -76,7 +77,10 @@ test('two agents see that both have a conversation open', async () => {
   const { page, context, centre, box } = one;
   const { Ines } = centre.agents;
   const other = await context.browser().newContext();
-  await other.addInitScript((session) => localStorage.setItem('parley.session', session), JSON.stringify({ token: Ines.token, agent: { id: Ines.id, name: Ines.name, role: Ines.role } }));
+  await other.addInitScript(
+    (session) => localStorage.setItem('parley.session', session),
+    JSON.stringify({ token: Ines.token, agent: { id: Ines.id, name: Ines.name, role: Ines.role } }),
+  );
   const colleague = await other.newPage();
   await colleague.goto(`${one.url}${talk('anna')(one)}`);
   await page.locator('.tline', { hasText: `${Ines.name} is viewing` }).waitFor();

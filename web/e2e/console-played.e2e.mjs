@@ -17,15 +17,25 @@ test('who can take a conversation stands first, and has the focus', async () => 
   // Who has room is told a moment after the menu has opened.
   await one.page.getByRole('menuitem', { name: /Break/ }).first().waitFor();
   const names = await one.page.getByRole('menuitem').locator('.grow').allTextContents();
-  assert.deepEqual(names.slice(0, 4), ['Ines Vogt (you)', 'Élodie Desrosiers', 'Marta Kowalczyk', 'Bartholomew Featherstonehaugh']);
+  assert.deepEqual(names.slice(0, 4), [
+    'Ines Vogt (you)',
+    'Élodie Desrosiers',
+    'Marta Kowalczyk',
+    'Bartholomew Featherstonehaugh',
+  ]);
   await one.page.getByRole('menuitem', { name: /^Ines/ }).and(one.page.locator(':focus')).waitFor();
   await one.leave();
 });
 
 test('who picks what waits writes on', async () => {
-  const one = await place.open(talk('tomasz'), { before: ({ centre }) => centre.put('agent', 'Marta Kowalczyk', { limit: 6 }) });
+  const one = await place.open(talk('tomasz'), {
+    before: ({ centre }) => centre.put('agent', 'Marta Kowalczyk', { limit: 6 }),
+  });
   await one.page.getByRole('button', { name: 'Pick', exact: true }).click();
-  await one.page.getByRole('textbox', { name: /^Reply to/ }).and(one.page.locator(':focus')).waitFor();
+  await one.page
+    .getByRole('textbox', { name: /^Reply to/ })
+    .and(one.page.locator(':focus'))
+    .waitFor();
   await one.leave();
 });
 

@@ -34,7 +34,9 @@ test('a bad rating reaches a supervisor on every page', async () => {
   await page.getByRole('link', { name: 'Customers' }).click();
   await until(() => lists() > had, 'the ratings that were there before');
   await bad('Anna', 'Rude');
-  const told = page.getByRole('alert').filter({ hasText: 'Anna rated the conversation with Marta Kowalczyk as bad: “Rude”' });
+  const told = page
+    .getByRole('alert')
+    .filter({ hasText: 'Anna rated the conversation with Marta Kowalczyk as bad: “Rude”' });
   await told.waitFor({ timeout: 15_000 });
   await told.getByRole('button', { name: 'Open' }).click();
   await page.getByRole('heading', { level: 1, name: 'Anna' }).waitFor();

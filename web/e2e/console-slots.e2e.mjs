@@ -12,13 +12,21 @@ before(async () => {
 after(() => place.close());
 
 const choose = async (page, word) => {
-  await page.getByRole('button', { name: /Change status$/ }).filter({ visible: true }).click();
+  await page
+    .getByRole('button', { name: /Change status$/ })
+    .filter({ visible: true })
+    .click();
   await page.getByRole('menuitemradio', { name: word }).first().click();
 };
 
 test('a pending conversation frees its slot, except during a break, and takes it again beyond the limit', async () => {
   const one = await place.open(talk('jurgen'));
-  const { page, centre: { agents: { Ines } } } = one;
+  const {
+    page,
+    centre: {
+      agents: { Ines },
+    },
+  } = one;
   const offer = page.locator('section.offer').first();
   const view = async (conv) => (await Ines.call('view', { conv })).row;
   await page.locator('.thead').getByRole('heading', { level: 1 }).waitFor();
@@ -35,12 +43,19 @@ test('a pending conversation frees its slot, except during a break, and takes it
   await one.says('jurgen', '43');
   await until(async () => (await view(one.jurgen)).status === 'open', 'Jürgen is back');
   const hers = await Promise.all([one.anna, one.jurgen, one.olu, one.maryam, one.anon, one.tomasz].map(view));
-  assert.deepEqual(hers.map((r) => `${r.status}, ${r.owner.name}`), Array(6).fill('open, Marta Kowalczyk'), 'six, with a limit of five');
+  assert.deepEqual(
+    hers.map((r) => `${r.status}, ${r.owner.name}`),
+    Array(6).fill('open, Marta Kowalczyk'),
+    'six, with a limit of five',
+  );
   await one.leave();
 });
 
 test('who opens a conversation gets it', async () => {
-  const one = await place.open(talk('jurgen'), { self: 'Ines', before: ({ centre, jurgen }) => centre.agents.Marta.call('set_status', { conv: jurgen, status: 'pending' }) });
+  const one = await place.open(talk('jurgen'), {
+    self: 'Ines',
+    before: ({ centre, jurgen }) => centre.agents.Marta.call('set_status', { conv: jurgen, status: 'pending' }),
+  });
   await one.page.getByRole('button', { name: 'Reopen' }).first().click();
   await one.page.getByRole('textbox', { name: /^Reply to/ }).waitFor();
   const { row } = await one.me.call('view', { conv: one.jurgen });
@@ -51,7 +66,12 @@ test('who opens a conversation gets it', async () => {
 test('on a phone, four groups lead to every conversation', async () => {
   const one = await place.open('/work', {
     viewport: { width: 360, height: 740 },
-    before: async ({ centre: { agents: { Ines, Marta } }, tomasz }) => {
+    before: async ({
+      centre: {
+        agents: { Ines, Marta },
+      },
+      tomasz,
+    }) => {
       await Ines.call('pick', { conv: tomasz });
       await Ines.call('invite', { conv: tomasz, agent: Marta.id, note: 'Do you know this tent?' });
     },
@@ -63,7 +83,12 @@ test('on a phone, four groups lead to every conversation', async () => {
   await page.locator('.log').getByText('Fjell 3').first().waitFor();
   await page.goBack();
   const group = (name) => page.getByRole('navigation', { name: 'My work by state' }).getByRole('link', { name });
-  for (const [name, count, who] of [['Waiting', 2, 'Hotel'], ['Customer’s reply', 2, 'Olu'], ['Invitations', 1, 'Tomasz'], ['Your reply', 3, 'Anna']]) {
+  for (const [name, count, who] of [
+    ['Waiting', 2, 'Hotel'],
+    ['Customer’s reply', 2, 'Olu'],
+    ['Invitations', 1, 'Tomasz'],
+    ['Your reply', 3, 'Anna'],
+  ]) {
     await until(async () => (await group(name).textContent()).startsWith(String(count)), `${count} in ${name}`);
     await group(name).click();
     await page.locator('main, .app').getByText(who).first().waitFor();

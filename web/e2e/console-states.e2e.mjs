@@ -17,7 +17,10 @@ const OFFER_MS = 120_000;
 
 for (const colorScheme of ['light', 'dark']) {
   test(`work in its states, ${colorScheme}`, async () => {
-    const one = await place.open(talk('anna'), { colorScheme, before: ({ centre }) => centre.put('queue', 'Sales', { offer_ms: OFFER_MS }) });
+    const one = await place.open(talk('anna'), {
+      colorScheme,
+      before: ({ centre }) => centre.put('queue', 'Sales', { offer_ms: OFFER_MS }),
+    });
     const { page } = one;
     await one.row('Anna').waitFor();
     await accessible(one, 'thread with a chip');
@@ -108,7 +111,11 @@ for (const colorScheme of ['light', 'dark']) {
     const ines = await place.open('/wall', { ...phone, self: 'Ines' });
     await ines.page.locator('.agc').first().waitFor();
     await narrow(ines, 'wall');
-    assert.equal(await ines.page.locator('.wallq').evaluate((box) => box.scrollWidth <= box.clientWidth), true, 'no table scrolls sideways');
+    assert.equal(
+      await ines.page.locator('.wallq').evaluate((box) => box.scrollWidth <= box.clientWidth),
+      true,
+      'no table scrolls sideways',
+    );
     await accessible(ines, 'wall');
     await ines.leave();
   });
@@ -154,13 +161,21 @@ for (const colorScheme of ['light', 'dark']) {
 }
 
 test('on a phone a finger draws a row to the right: far enough resolves it, less does not', async () => {
-  const one = await place.open('/work/active', { viewport: { width: 390, height: 800 }, hasTouch: true, isMobile: true });
+  const one = await place.open('/work/active', {
+    viewport: { width: 390, height: 800 },
+    hasTouch: true,
+    isMobile: true,
+  });
   const { page } = one;
   const hand = await one.context.newCDPSession(page);
   const [kept, gone] = [0, 1].map((n) => page.locator('a.cv').nth(n));
   const draw = async (row, far) => {
     const { x, y, height } = await row.boundingBox();
-    const touch = (type, by) => hand.send('Input.dispatchTouchEvent', { type, touchPoints: by === undefined ? [] : [{ x: x + 60 + by, y: y + height / 2 }] });
+    const touch = (type, by) =>
+      hand.send('Input.dispatchTouchEvent', {
+        type,
+        touchPoints: by === undefined ? [] : [{ x: x + 60 + by, y: y + height / 2 }],
+      });
     await touch('touchStart', 0);
     for (let by = 10; by <= far; by += 10) await touch('touchMove', by);
     await touch('touchEnd');
@@ -170,7 +185,10 @@ test('on a phone a finger draws a row to the right: far enough resolves it, less
   await draw(kept, 40);
   await draw(gone, 160);
   await until(() => one.line.sent('resolve').length > 0, 'the row is resolved');
-  assert.deepEqual(one.line.sent('resolve').map((body) => body.conv), [conv]);
+  assert.deepEqual(
+    one.line.sent('resolve').map((body) => body.conv),
+    [conv],
+  );
   await one.leave();
 });
 
@@ -178,7 +196,8 @@ test('the customer card keeps its order and what is folded, for this person', as
   const one = await place.open(talk('anna'));
   const { page } = one;
   const card = page.getByRole('region', { name: 'Customer card' });
-  const parts = () => card.locator('section .fold').evaluateAll((all) => all.map((b) => b.firstElementChild.nextSibling.textContent));
+  const parts = () =>
+    card.locator('section .fold').evaluateAll((all) => all.map((b) => b.firstElementChild.nextSibling.textContent));
   await until(async () => (await parts()).length > 1, 'the parts are there');
   const [first, second] = await parts();
   await card.getByRole('button', { name: `Move up: ${second}` }).click();
@@ -209,7 +228,8 @@ test('a file that is dropped on a conversation goes into the message, and the pa
   await page.getByRole('list', { name: 'Files to send' }).getByText('console-states').waitFor();
   await page.getByText('Drop to attach').waitFor({ state: 'detached' });
   // Beside the conversation, on the list.
-  for (const type of ['dragEnter', 'dragOver', 'drop']) await hand.send('Input.dispatchDragEvent', { type, x: x - 100, y: y + 100, data });
+  for (const type of ['dragEnter', 'dragOver', 'drop'])
+    await hand.send('Input.dispatchDragEvent', { type, x: x - 100, y: y + 100, data });
   const files = page.getByRole('list', { name: 'Files to send' }).getByText('console-states');
   await files.nth(1).waitFor();
   assert.equal(await files.count(), 2);
@@ -223,7 +243,11 @@ test('on a phone a finger draws a sheet down and away', async () => {
   const sheet = page.getByRole('dialog', { name: 'More' });
   const draw = async (far) => {
     const { x, y } = await sheet.boundingBox();
-    const touch = (type, by) => hand.send('Input.dispatchTouchEvent', { type, touchPoints: by === undefined ? [] : [{ x: x + 150, y: y + 20 + by }] });
+    const touch = (type, by) =>
+      hand.send('Input.dispatchTouchEvent', {
+        type,
+        touchPoints: by === undefined ? [] : [{ x: x + 150, y: y + 20 + by }],
+      });
     await touch('touchStart', 0);
     for (let by = 10; by <= far; by += 10) await touch('touchMove', by);
     await touch('touchEnd');
@@ -251,7 +275,15 @@ test('a newer server: the tab says so, and loads itself when nobody touches it',
   const { page, line } = one;
   await one.row('Anna').waitFor();
   await page.evaluate(() => (window.marker = 'here'));
-  await page.route('**/work', (route) => route.fulfill({ contentType: 'text/html', body: '<script type="module" src="/console/assets/index-other.js"></script>' }), { times: 1 });
+  await page.route(
+    '**/work',
+    (route) =>
+      route.fulfill({
+        contentType: 'text/html',
+        body: '<script type="module" src="/console/assets/index-other.js"></script>',
+      }),
+    { times: 1 },
+  );
   line.cut();
   await page.getByText('A new version is available').waitFor();
   await accessible(one, 'newer');
@@ -264,8 +296,13 @@ test('a newer server: the tab says so, and loads itself when nobody touches it',
 test('the wall on a small screen: no card covers another', async () => {
   const one = await place.open('/wall', { self: 'Ines', viewport: { width: 1100, height: 700 } });
   await one.page.locator('.agc').first().waitFor();
-  await one.page.getByRole('link', { name: 'Show queue' }).or(one.page.getByRole('button', { name: 'Show queue' })).waitFor();
-  const edges = await one.page.locator('.board > *').evaluateAll((all) => all.map((at) => at.getBoundingClientRect()).map(({ top, bottom }) => [top, bottom]));
+  await one.page
+    .getByRole('link', { name: 'Show queue' })
+    .or(one.page.getByRole('button', { name: 'Show queue' }))
+    .waitFor();
+  const edges = await one.page
+    .locator('.board > *')
+    .evaluateAll((all) => all.map((at) => at.getBoundingClientRect()).map(({ top, bottom }) => [top, bottom]));
   for (const [i, [top]] of edges.entries()) assert.ok(i === 0 || top >= edges[i - 1][1], `card ${i}`);
   await one.leave();
 });

@@ -50,11 +50,18 @@ test('a parked conversation that a colleague assigns arrives with a notice, and 
     const every = window.setInterval;
     window.setInterval = (run, ms) => every(run, ms === 20_000 ? 500 : ms);
   };
-  const one = await place.open('/work', { self: 'Jonas', init, before: (s) => s.centre.agents.Marta.call('set_status', { conv: s.anna, status: 'on_hold' }) });
+  const one = await place.open('/work', {
+    self: 'Jonas',
+    init,
+    before: (s) => s.centre.agents.Marta.call('set_status', { conv: s.anna, status: 'on_hold' }),
+  });
   const { page, line } = one;
   await until(() => line.sent('list').some((q) => q.ended === false), 'the page has looked once');
   await one.give(one.anna, 'Jonas');
-  await page.getByText(/Ines assigned you/).first().waitFor();
+  await page
+    .getByText(/Ines assigned you/)
+    .first()
+    .waitFor();
   await one.row('Anna').click();
   await page.locator('.thead').getByText('On hold').waitFor();
   await one.centre.agents.Ines.call('note', { conv: one.anna, text: 'Approved' });

@@ -19,7 +19,14 @@ async function stale() {
   await page.evaluate(() => (window.marker = 'old'));
   await one.box.fill('Half of an answer');
   // What the page asks for to see its server's console; a load of the page itself still finds the old one.
-  await page.route('**/work', (route) => (route.request().isNavigationRequest() ? route.continue() : route.fulfill({ contentType: 'text/html', body: '<script type="module" src="/console/assets/index-another.js"></script>' })));
+  await page.route('**/work', (route) =>
+    route.request().isNavigationRequest()
+      ? route.continue()
+      : route.fulfill({
+          contentType: 'text/html',
+          body: '<script type="module" src="/console/assets/index-another.js"></script>',
+        }),
+  );
   const old = () => page.evaluate(() => window.marker === 'old').catch(() => true); // a page that is being loaded has no answer
   // An upgrade ends every connection.
   one.line.cut();

@@ -61,7 +61,10 @@ test('filters stand in the address, also beside a conversation, and Back undoes 
   await one.row('Jürgen').waitFor();
   await page.getByRole('button', { name: 'Filter' }).click();
   await page.getByRole('menuitemradio', { name: 'Waiting for the customer' }).click();
-  await until(async () => page.url().endsWith('/work/active') && (await one.row('Anna').count()) === 0, 'the bucket in the path');
+  await until(
+    async () => page.url().endsWith('/work/active') && (await one.row('Anna').count()) === 0,
+    'the bucket in the path',
+  );
   assert.deepEqual(await order(one), ['Oluwaseun Adébáyọ̀-Thompson', 'Jürgen Krämer']);
   await one.row('Jürgen').click();
   await until(() => /\/c\/\d+\?in=active$/.test(page.url()), 'the bucket in the search');
@@ -117,7 +120,11 @@ test('several at once: picked by keys, resolved together, the one refused is nam
   await page.getByRole('heading', { level: 1, name: 'Anonymous' }).waitFor();
   await page.keyboard.press('Shift+X');
   await page.getByText('3 selected').waitFor();
-  one.line.refuse.set('resolve', ({ conv }) => (conv === one.maryam ? { code: 'not_owner', message: 'This conversation is not yours. Take it over first.' } : undefined));
+  one.line.refuse.set('resolve', ({ conv }) =>
+    conv === one.maryam
+      ? { code: 'not_owner', message: 'This conversation is not yours. Take it over first.' }
+      : undefined,
+  );
   await page.getByRole('toolbar').getByRole('button', { name: 'Resolve' }).click();
   await page.getByText(`2 resolved, 1 not. #${one.numbers.maryam}: This conversation is not yours`).waitFor();
   await page.getByRole('heading', { name: 'My work' }).waitFor();
@@ -146,7 +153,8 @@ test('X J X faster than the page is drawn picks two rows', async () => {
   const { page } = one;
   await one.row('Anna').waitFor();
   await page.evaluate(() => {
-    for (const key of ['x', 'j', 'x']) document.body.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true }));
+    for (const key of ['x', 'j', 'x'])
+      document.body.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true }));
   });
   await page.getByText('2 selected').waitFor();
   await page.keyboard.press('Escape');
@@ -158,7 +166,11 @@ test('the palette: the selection first, places, conversations, people; it rememb
   const one = await place.open(talk('anna'));
   const { page } = one;
   await one.row('Anna').waitFor();
-  const found = () => page.getByRole('listbox').getByRole('option').evaluateAll((all) => all.map((o) => o.querySelector('.grow').textContent));
+  const found = () =>
+    page
+      .getByRole('listbox')
+      .getByRole('option')
+      .evaluateAll((all) => all.map((o) => o.querySelector('.grow').textContent));
   await page.keyboard.press('Control+k');
   await page.getByRole('combobox', { name: /^Find a command/ }).waitFor();
   assert.match((await found()).slice(0, 3).join(), /Reply,Note for the team,Resolve/);
@@ -180,7 +192,10 @@ test('the palette: the selection first, places, conversations, people; it rememb
   await until(async () => (await found())[0]?.includes('Hotel'), 'somebody who waits elsewhere');
   for (const words of ['lucia fern', 'lucia@example.org', `#${one.numbers.done}`, `${one.numbers.done}`]) {
     await page.getByRole('combobox', { name: /^Find a command/ }).fill(words);
-    await until(async () => (await found()).some((text) => text.includes('Lucía')), `who was served a while ago, by ${words}`);
+    await until(
+      async () => (await found()).some((text) => text.includes('Lucía')),
+      `who was served a while ago, by ${words}`,
+    );
   }
   await page.getByRole('combobox', { name: /^Find a command/ }).fill('zzz');
   await page.getByText('Nothing found').waitFor();
@@ -237,7 +252,9 @@ test('writing: emoji by name, Enter turned round, files that stay with their con
   await page.getByRole('option', { name: 'parcel' }).waitFor();
   await one.box.press('Enter');
   assert.equal(await one.box.inputValue(), 'Thank you 📦 ');
-  await page.getByLabel('Files to attach').setInputFiles({ name: 'a.txt', mimeType: 'text/plain', buffer: Buffer.from('abc') });
+  await page
+    .getByLabel('Files to attach')
+    .setInputFiles({ name: 'a.txt', mimeType: 'text/plain', buffer: Buffer.from('abc') });
   await page.getByRole('list', { name: 'Files to send' }).getByText('3 B').waitFor();
   await page.getByText('Draft saved').waitFor();
   await one.row('Jürgen').click();
@@ -300,7 +317,9 @@ test('everyday: opens at the first unread line where that is above the window, a
 async function readWith(one, seq) {
   const marks = () => sent(one, 'marks').filter((m) => m.conv === one.anna);
   await until(() => marks().some((m) => m.delivered >= seq), 'delivered');
-  return marks().map((m) => m.seen).filter(Boolean);
+  return marks()
+    .map((m) => m.seen)
+    .filter(Boolean);
 }
 
 test('earlier lines that could not be loaded are not seen, and can be asked for again', async () => {
@@ -325,14 +344,17 @@ test('earlier lines that could not be loaded are not seen, and can be asked for 
 });
 
 test('opens at the first unread line also if they are more than a page of the history, and no strip that appears later covers it', async () => {
-  const lines = (n) => async ({ says }) => {
-    for (let i = 0; i < n; i++) await says('anna', `line ${i} of a long story`);
-  };
+  const lines =
+    (n) =>
+    async ({ says }) => {
+      for (let i = 0; i < n; i++) await says('anna', `line ${i} of a long story`);
+    };
   const long = await place.open(talk('anna'), { before: lines(70) });
-  const top = ({ page }) => page.evaluate(() => {
-    const divider = document.querySelector('.conv .log .day.new');
-    return divider ? divider.getBoundingClientRect().top - divider.closest('.log').getBoundingClientRect().top : -1;
-  });
+  const top = ({ page }) =>
+    page.evaluate(() => {
+      const divider = document.querySelector('.conv .log .day.new');
+      return divider ? divider.getBoundingClientRect().top - divider.closest('.log').getBoundingClientRect().top : -1;
+    });
   await until(async () => (await top(long)) >= 0, 'the divider');
   await long.page.locator('.log').getByText('line 0 of a long story').waitFor();
   // The heights of the lines above are measured after they are drawn, and move the divider until then.
@@ -353,7 +375,12 @@ test('F6 goes round the panes', async () => {
   const one = await place.open(talk('anna'));
   await one.row('Anna').waitFor();
   await one.page.locator('aside[data-pane] :is(a[href], button:enabled)').first().waitFor(); // the card is loaded later
-  const where = () => one.page.evaluate(() => document.activeElement.closest('[data-pane]')?.className.split(' ')[0] || document.activeElement.closest('[data-pane]')?.tagName);
+  const where = () =>
+    one.page.evaluate(
+      () =>
+        document.activeElement.closest('[data-pane]')?.className.split(' ')[0] ||
+        document.activeElement.closest('[data-pane]')?.tagName,
+    );
   const seen = [];
   for (let i = 0; i < 4; i++) {
     await one.page.keyboard.press('F6');
@@ -385,7 +412,10 @@ test('a supervisor takes over what a colleague has', async () => {
   await one.page.getByRole('button', { name: 'Take over' }).click();
   await until(() => sent(one, 'assign').length === 1, 'asked for');
   assert.deepEqual(sent(one, 'assign'), [{ conv: one.anna, agent: one.me.id }]);
-  await one.page.getByRole('textbox', { name: /^Reply to/ }).and(one.page.locator(':focus')).waitFor();
+  await one.page
+    .getByRole('textbox', { name: /^Reply to/ })
+    .and(one.page.locator(':focus'))
+    .waitFor();
   await one.leave();
 });
 
@@ -434,7 +464,11 @@ test('"The server is busy" comes after a while of refusals, and stays from one s
   await strip.waitFor();
   assert.ok(Date.now() - began > 2_500, 'not for a moment of it');
   one.line.refuse.delete('send');
-  await one.page.locator('.log').getByText('Sent', { exact: true }).or(one.page.locator('.log').getByText('Delivered')).waitFor();
+  await one.page
+    .locator('.log')
+    .getByText('Sent', { exact: true })
+    .or(one.page.locator('.log').getByText('Delivered'))
+    .waitFor();
   const through = Date.now();
   assert.equal(await strip.count(), 1, 'still said');
   await strip.waitFor({ state: 'detached' });
@@ -457,7 +491,10 @@ test('a line can end the conversation by mouse as by key', async () => {
   await one.page.getByRole('button', { name: 'After sending' }).click();
   await one.page.getByRole('menuitem', { name: 'Send and resolve' }).click();
   await one.page.getByText(/#\d+ resolved$/).waitFor();
-  assert.deepEqual(sent(one, 'send').map((m) => m.text), ['It left Hamburg yesterday.']);
+  assert.deepEqual(
+    sent(one, 'send').map((m) => m.text),
+    ['It left Hamburg yesterday.'],
+  );
   await one.leave();
 });
 
@@ -506,7 +543,9 @@ test('the customer ends it in the middle of an answer: the text stands there, an
 
 test('a file that could not be stored is not left out in silence', async () => {
   const one = await place.open(talk('anna'));
-  await one.page.getByLabel('Files to attach').setInputFiles({ name: 'empty.pdf', mimeType: 'application/pdf', buffer: Buffer.alloc(0) });
+  await one.page
+    .getByLabel('Files to attach')
+    .setInputFiles({ name: 'empty.pdf', mimeType: 'application/pdf', buffer: Buffer.alloc(0) });
   await one.page.getByText('This file is empty').waitFor();
   await one.box.fill('Here is your invoice');
   await one.box.press('Enter');
@@ -616,6 +655,9 @@ test('a conversation taken over in the middle of a sentence keeps all that its w
   await page.keyboard.type('ome, Anna');
   await page.keyboard.press('Enter');
   await page.getByText('Your answer was not sent: You are welcome, Anna').waitFor();
-  assert.deepEqual([await one.box.inputValue(), sent(one, 'note'), sent(one, 'send'), await page.getByRole('menu').count()], ['', [], [], 0]);
+  assert.deepEqual(
+    [await one.box.inputValue(), sent(one, 'note'), sent(one, 'send'), await page.getByRole('menu').count()],
+    ['', [], [], 0],
+  );
   await one.leave();
 });

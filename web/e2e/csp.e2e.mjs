@@ -15,7 +15,9 @@ let foreign;
 async function site(gateway, inbox) {
   const policy = strict(gateway);
   const body = `<!doctype html><html lang="en"><title>Host</title><main><h1>A page of somebody else</h1></main><script async src="${gateway}/widget.js" data-key="${inbox}"></script><script async src="${gateway}/proactive.js?key=${inbox}"></script></html>`;
-  const server = createServer((_, answer) => answer.writeHead(200, { 'Content-Type': 'text/html', 'Content-Security-Policy': policy }).end(body));
+  const server = createServer((_, answer) =>
+    answer.writeHead(200, { 'Content-Type': 'text/html', 'Content-Security-Policy': policy }).end(body),
+  );
   await new Promise((resolve) => server.listen(0, '127.0.0.1', resolve));
   return { base: `http://127.0.0.1:${server.address().port}`, close: () => server.close() };
 }
@@ -32,7 +34,9 @@ after(async () => {
   known.close();
   foreign.close();
   // A browser says itself that it was not let in.
-  await place.close(/frame-ancestors|Refused to frame|violates the following Content Security Policy|ERR_BLOCKED_BY_RESPONSE|403/);
+  await place.close(
+    /frame-ancestors|Refused to frame|violates the following Content Security Policy|ERR_BLOCKED_BY_RESPONSE|403/,
+  );
 });
 
 test('on a site of the inbox: from the form to an answer', async () => {
@@ -56,7 +60,12 @@ test('on a site that is not one of them: no chat, and no conversation', async ()
   if (await launcher.count()) await launcher.click();
   await stranger.page.waitForTimeout(1500);
   const frame = stranger.page.frames().find((f) => f.url().includes('/widget/'));
-  const text = frame ? await frame.locator('body').innerText().catch(() => '') : '';
+  const text = frame
+    ? await frame
+        .locator('body')
+        .innerText()
+        .catch(() => '')
+    : '';
   assert.equal(/Start the chat/.test(text), false, text);
 });
 

@@ -23,7 +23,8 @@ const translate = () => {
   const skipped = (node) => node.parentElement.closest('[translate=no], .notranslate, script, style, textarea');
   const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
   const texts = [];
-  while (walker.nextNode()) if (walker.currentNode.data.trim() && !skipped(walker.currentNode)) texts.push(walker.currentNode);
+  while (walker.nextNode())
+    if (walker.currentNode.data.trim() && !skipped(walker.currentNode)) texts.push(walker.currentNode);
   for (const text of texts) {
     const font = document.createElement('font');
     font.append(document.createElement('font'));
@@ -47,21 +48,45 @@ test('a browser translates both pages: they go on, and say what is', async () =>
   await anna.line('Good morning').waitFor();
   await anna.say('Merci');
   await marta.line('Merci').waitFor();
-  assert.equal(await anna.frame.getByText('Nobody is available').count() + await anna.frame.getByText('next in line').count(), 0, 'what was translated goes when it is over');
+  assert.equal(
+    (await anna.frame.getByText('Nobody is available').count()) + (await anna.frame.getByText('next in line').count()),
+    0,
+    'what was translated goes when it is over',
+  );
   for (const page of [marta.page, chatOf(anna)]) {
     await page.evaluate(translate);
     const words = await page.locator('font > font').allTextContents();
-    for (const data of [ANNA.name, 'Marta Kowalczyk', 'Support', 'Nordlicht Outdoor', 'Bonjour', 'Merci', 'Good morning']) assert.ok(!words.includes(`${data} (fr)`), `${data} is data`);
+    for (const data of [
+      ANNA.name,
+      'Marta Kowalczyk',
+      'Support',
+      'Nordlicht Outdoor',
+      'Bonjour',
+      'Merci',
+      'Good morning',
+    ])
+      assert.ok(!words.includes(`${data} (fr)`), `${data} is data`);
   }
-  await marta.page.getByRole('link', { name: /Support/ }).first().click();
-  await marta.page.getByRole('link', { name: /My work/ }).first().click();
+  await marta.page
+    .getByRole('link', { name: /Support/ })
+    .first()
+    .click();
+  await marta.page
+    .getByRole('link', { name: /My work/ })
+    .first()
+    .click();
   await marta.row(ANNA.name).click();
   await marta.line('Merci').waitFor();
 });
 
 test('the agent sees which pages the customer visits, live, without fragments and secrets', async () => {
   const pages = marta.page.getByRole('region', { name: 'Customer card' }).getByRole('listitem').getByRole('link');
-  const visited = async () => Promise.all((await pages.all()).map(async (link) => `${await link.textContent()} ${new URL(await link.getAttribute('href')).search}`));
+  const visited = async () =>
+    Promise.all(
+      (await pages.all()).map(
+        async (link) => `${await link.textContent()} ${new URL(await link.getAttribute('href')).search}`,
+      ),
+    );
   const shows = (want) => until(async () => (await visited())[0] === want, `${want} as the newest page`);
   const title = await anna.page.title();
   await shows(`${title} `);
@@ -101,9 +126,15 @@ test('two tabs agree within a second; closing one says nothing about the custome
   await anna.frame.getByRole('menuitem', { name: 'End the chat' }).click();
   await anna.frame.getByRole('button', { name: 'End', exact: true }).click();
   await anna.frame.getByRole('button', { name: 'Send rating' }).waitFor();
-  await soon('the other tab asks as well', async () => (await second.getByRole('button', { name: 'Send rating' }).count()) === 1);
+  await soon(
+    'the other tab asks as well',
+    async () => (await second.getByRole('button', { name: 'Send rating' }).count()) === 1,
+  );
   await anna.rate('Good');
-  await soon('the other tab does not ask any more', async () => (await second.getByRole('button', { name: 'Send rating' }).count()) === 0);
+  await soon(
+    'the other tab does not ask any more',
+    async () => (await second.getByRole('button', { name: 'Send rating' }).count()) === 0,
+  );
   await anna.page.reload();
   await anna.frame.getByText('You rated this: Good').waitFor();
   assert.equal(await anna.frame.getByRole('button', { name: 'Send rating' }).count(), 0);

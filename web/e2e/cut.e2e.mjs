@@ -17,7 +17,11 @@ before(async () => {
   place = await centre();
   // A relay for each, so that one can be away alone.
   [shop, desk] = await Promise.all([startProxy(place.demo.base), startProxy(place.demo.base)]);
-  ({ anna, marta } = await place.conversation({ text: 'line 0', marta: { url: desk.via(place.demo.agents[0].url), viewport: TALL }, anna: { url: shop.via(place.demo.shop_url) } }));
+  ({ anna, marta } = await place.conversation({
+    text: 'line 0',
+    marta: { url: desk.via(place.demo.agents[0].url), viewport: TALL },
+    anna: { url: shop.via(place.demo.shop_url) },
+  }));
   await marked(anna, marta);
 });
 after(async () => {
@@ -30,7 +34,10 @@ test('the customer is away: both sides write, all of it is there once, in order'
   await marta.line('a1 before').waitFor();
   // The page itself notes when the strip comes: a busy machine may look too late.
   await anna.frame.locator('.w').evaluate((box) => {
-    new MutationObserver(() => box.querySelector('.strip') && (window.stripAt ??= Date.now())).observe(box, { childList: true, subtree: true });
+    new MutationObserver(() => box.querySelector('.strip') && (window.stripAt ??= Date.now())).observe(box, {
+      childList: true,
+      subtree: true,
+    });
   });
   const cutAt = Date.now();
   shop.cut();
@@ -45,7 +52,14 @@ test('the customer is away: both sides write, all of it is there once, in order'
   assert.equal(await anna.line('a2 while away').count(), 1);
   await anna.frame.getByText('Goes out when you are back').first().waitFor();
   shop.heal();
-  await same(anna, marta, ['line 0', 'a1 before', 'a2 while away', 'a3 while away', 'm1 while she is away', 'm2 while she is away']);
+  await same(anna, marta, [
+    'line 0',
+    'a1 before',
+    'a2 while away',
+    'a3 while away',
+    'm1 while she is away',
+    'm2 while she is away',
+  ]);
   await strip.waitFor({ state: 'detached' });
   await marked.still(anna, marta);
 });
@@ -62,7 +76,18 @@ test('both are away at once', async () => {
   assert.equal(await marta.page.locator('.log .st', { hasText: 'Sending' }).count(), 2, 'a line on its way says so');
   shop.heal();
   desk.heal();
-  const all = ['line 0', 'a1 before', 'a2 while away', 'a3 while away', 'm1 while she is away', 'm2 while she is away', 'a4 in the dark', 'm3 in the dark', 'a5 in the dark', 'm4 in the dark'];
+  const all = [
+    'line 0',
+    'a1 before',
+    'a2 while away',
+    'a3 while away',
+    'm1 while she is away',
+    'm2 while she is away',
+    'a4 in the dark',
+    'm3 in the dark',
+    'a5 in the dark',
+    'm4 in the dark',
+  ];
   await same(anna, marta, all);
   await strip.first().waitFor({ state: 'detached' });
   await marked.still(anna, marta);

@@ -68,7 +68,11 @@ test('both sides at once: a customer on the left, an agent on the right, and the
   await chat.getByRole('button', { name: 'Start the chat' }).click();
   await page.getByText('Accept as Marta, answer, leave a note').waitFor();
   await narrow(one, 'side by side');
-  assert.equal((await page.locator('.step .done').first().boundingBox()).height, 6, 'what is done is a mark of the tour');
+  assert.equal(
+    (await page.locator('.step .done').first().boundingBox()).height,
+    6,
+    'what is done is a mark of the tour',
+  );
   await one.context.close();
   assert.deepEqual(one.complaints, []);
 
@@ -121,15 +125,27 @@ test('customers are switched on, come, and are paused; foreign pages can not do 
   const one = await start();
   await one.page.getByRole('button', { name: 'Black Friday' }).click();
   await one.page.getByText('600', { exact: true }).waitFor();
-  await until(async () => /[1-9]\d* (is|are) here now/.test(await one.page.locator('.here').textContent()), 'somebody in the shop', 60_000);
+  await until(
+    async () => /[1-9]\d* (is|are) here now/.test(await one.page.locator('.here').textContent()),
+    'somebody in the shop',
+    60_000,
+  );
   await one.page.getByRole('button', { name: 'Pause' }).click();
   await one.page.getByText('Nobody new comes while paused').waitFor();
   await until(async () => /done/.test(await step(one, 'Fill the room').getAttribute('class')), 'the last step');
   await accessible(one, 'paused');
   await one.context.close();
-  const form = await fetch(`${place.demo.demo_url}customers`, { method: 'POST', body: '{"an_hour":600}', headers: { 'Content-Type': 'text/plain' } });
+  const form = await fetch(`${place.demo.demo_url}customers`, {
+    method: 'POST',
+    body: '{"an_hour":600}',
+    headers: { 'Content-Type': 'text/plain' },
+  });
   assert.equal(form.status, 415);
-  const much = await fetch(`${place.demo.demo_url}customers`, { method: 'POST', body: '{"an_hour":601}', headers: { 'Content-Type': 'application/json' } });
+  const much = await fetch(`${place.demo.demo_url}customers`, {
+    method: 'POST',
+    body: '{"an_hour":601}',
+    headers: { 'Content-Type': 'application/json' },
+  });
   assert.equal(much.status, 422);
 });
 
@@ -138,5 +154,8 @@ test('an agent who was deactivated has no door, and the page goes on', async () 
   const { agents } = await admin.call('config');
   await admin.call('put_agent', { ...agents.find((a) => a.name === 'Jonas Berger'), deactivated: true });
   const state = await (await fetch(`${place.demo.demo_url}state`)).json();
-  assert.deepEqual(state.people.map((p) => p.name.split(' ')[0]), ['Marta', 'Ines', 'Lindiwe']);
+  assert.deepEqual(
+    state.people.map((p) => p.name.split(' ')[0]),
+    ['Marta', 'Ines', 'Lindiwe'],
+  );
 });

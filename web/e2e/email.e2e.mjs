@@ -33,7 +33,8 @@ async function signedIn(name, options) {
   return one;
 }
 
-const shot = async ({ page }, name) => process.env.SHOTS && (await page.screenshot({ path: `${process.env.SHOTS}/${name}.png` }));
+const shot = async ({ page }, name) =>
+  process.env.SHOTS && (await page.screenshot({ path: `${process.env.SHOTS}/${name}.png` }));
 
 /** The n-th e-mail that was sent, as a receiver reads it. */
 async function mail(n) {
@@ -144,7 +145,11 @@ test('a conversation is sent by its agent and by its customer, without notes', a
 test('a reply to a ticket is sent, and the answer to the e-mail is in the conversation', async () => {
   const { Marta } = centre.agents;
   const customer = await centre.customer(inbox);
-  const { conv, number } = await customer.call('ticket', { ...ANNA, subject: 'Boots in 43', text: 'Do they come in 43?' });
+  const { conv, number } = await customer.call('ticket', {
+    ...ANNA,
+    subject: 'Boots in 43',
+    text: 'Do they come in 43?',
+  });
   await Marta.connect();
   await Marta.call('pick', { conv });
   await Marta.call('send', { conv, text: 'Yes, they do.' });
@@ -153,7 +158,9 @@ test('a reply to a ticket is sent, and the answer to the e-mail is in the conver
   const sent = await mail(earlier + 1);
   assert.match(sent, /Yes, they do\./);
   const [, id] = /^Message-Id: (<.+>)/im.exec(sent);
-  await centre.deliver(`From: Anna <${ANNA.email}>\r\nTo: help@shop.example\r\nSubject: Re: Boots in 43\r\nMessage-ID: <1@posteo.example>\r\nIn-Reply-To: ${id}\r\n\r\nThen I take two pairs.\r\n`);
+  await centre.deliver(
+    `From: Anna <${ANNA.email}>\r\nTo: help@shop.example\r\nSubject: Re: Boots in 43\r\nMessage-ID: <1@posteo.example>\r\nIn-Reply-To: ${id}\r\n\r\nThen I take two pairs.\r\n`,
+  );
   const marta = await signedIn('Marta');
   await marta.page.goto(`${centre.url}/c/${number}?id=${conv}`);
   await marta.line('Then I take two pairs.').waitFor();
@@ -164,11 +171,17 @@ test('e-mails that are not sent and a mailbox that cannot be read are shown, and
   const { Marta, Lindiwe } = centre.agents;
   const account = (password, from = 'help@shop.example') => {
     const server = { host: '127.0.0.1', security: 'tls', user: 'help@shop.example', password };
-    return Lindiwe.call('put_mail', { inbox, smtp: { ...server, port: centre.mail.smtp, from }, imap: { ...server, port: centre.mail.imap } });
+    return Lindiwe.call('put_mail', {
+      inbox,
+      smtp: { ...server, port: centre.mail.smtp, from },
+      imap: { ...server, port: centre.mail.imap },
+    });
   };
   const row = async (conv) => (await Marta.call('view', { conv })).row;
   const answered = async (name) => {
-    const { conv } = await (await centre.customer(inbox)).call('ticket', { name, email: `${name.toLowerCase()}@posteo.example`, subject: 'Tent', text: 'Where is it?' });
+    const { conv } = await (
+      await centre.customer(inbox)
+    ).call('ticket', { name, email: `${name.toLowerCase()}@posteo.example`, subject: 'Tent', text: 'Where is it?' });
     await Lindiwe.call('assign', { conv, agent: Lindiwe.id });
     await Lindiwe.call('send', { conv, text: `It is on its way, ${name}.` });
     return conv;
@@ -181,7 +194,10 @@ test('e-mails that are not sent and a mailbox that cannot be read are shown, and
   await account('wrong');
   const late = await answered('Cleo');
   await centre.pass(20_000);
-  await until(async () => (await Marta.call('history', { conv: late })).events.some((e) => e.ev === 'mail'), 'the e-mail to Cleo is requested');
+  await until(
+    async () => (await Marta.call('history', { conv: late })).events.some((e) => e.ev === 'mail'),
+    'the e-mail to Cleo is requested',
+  );
   await centre.pass(6 * 60_000);
   await Lindiwe.call('transcript', { conv: late, to: 'boss@shop.example' }); // makes the next attempt begin
   await until(async () => (await row(late)).mail_next, 'the e-mail to Cleo is late');
@@ -222,7 +238,11 @@ test('e-mails that are not sent and a mailbox that cannot be read are shown, and
   await problems.getByText('Cleo').first().waitFor({ state: 'detached' });
   await problems.getByRole('link', { name: 'Ben' }).click();
   await page.getByText('Replies could not be sent by e-mail.').waitFor();
-  assert.equal(await page.locator('.comp .tools').evaluate((at) => getComputedStyle(at).position), 'static', 'styles of the settings stay there');
+  assert.equal(
+    await page.locator('.comp .tools').evaluate((at) => getComputedStyle(at).position),
+    'static',
+    'styles of the settings stay there',
+  );
   await shot(boss, 'card');
   await page.getByRole('button', { name: 'Send now' }).click();
   assert.match(await mail(earlier + 3), /It is on its way, Ben/);
@@ -234,7 +254,13 @@ test('e-mails that are not sent and a mailbox that cannot be read are shown, and
 });
 
 test('an account is removed only after a question', async () => {
-  const server = { host: '127.0.0.1', security: 'tls', user: 'help@shop.example', password: 'right', port: centre.mail.smtp };
+  const server = {
+    host: '127.0.0.1',
+    security: 'tls',
+    user: 'help@shop.example',
+    password: 'right',
+    port: centre.mail.smtp,
+  };
   await centre.agents.Lindiwe.call('put_mail', { inbox, smtp: { ...server, from: 'help@shop.example' } });
   const boss = await signedIn('Lindiwe');
   await boss.page.goto(`${centre.url}/settings/inboxes/${inbox}/mail`);

@@ -16,7 +16,10 @@ before(async () => {
 after(() => place.close());
 
 test('found by name, chosen with the arrow keys, and inserted where the cursor is', async () => {
-  for (const [one, root] of [[anna, anna.frame], [marta, marta.page]]) {
+  for (const [one, root] of [
+    [anna, anna.frame],
+    [marta, marta.page],
+  ]) {
     await one.box.fill('Well ');
     await root.getByRole('button', { name: 'Emoji', exact: true }).click();
     await root.getByRole('searchbox', { name: 'Search emoji' }).waitFor();
@@ -34,10 +37,16 @@ test('every emoji can be reached, in a colour of the skin, and opening them take
   const { cpu } = await opening(marta.page, 'button[aria-label=Emoji]', '.emo > div button');
   assert.ok(cpu < 50, `${cpu} ms`);
   await marta.page.keyboard.press('Escape');
-  for (const [one, root] of [[anna, anna.frame], [marta, marta.page]]) {
+  for (const [one, root] of [
+    [anna, anna.frame],
+    [marta, marta.page],
+  ]) {
     await root.getByRole('button', { name: 'Emoji', exact: true }).click();
     const grid = root.locator('.emo > div');
-    await until(async () => (await grid.evaluate((box) => ((box.scrollTop = box.scrollHeight), box.childElementCount))) > 1900, 'all emoji');
+    await until(
+      async () => (await grid.evaluate((box) => ((box.scrollTop = box.scrollHeight), box.childElementCount))) > 1900,
+      'all emoji',
+    );
     await root.getByRole('button', { name: 'Skin tone' }).click();
     await root.getByRole('searchbox', { name: 'Search emoji' }).fill('astronaut');
     await root.getByRole('button', { name: 'woman astronaut' }).click();

@@ -70,7 +70,10 @@ test('links and buttons of a site open the same chat, and a second click does no
   await until(() => page.evaluate(() => document.activeElement?.id === 'text'), 'the focus on the link');
   await page.locator('#icon b').click();
   assert.equal(await frame.getByLabel('How can we help?').inputValue(), 'Half a question');
-  const [tab] = await Promise.all([one.context.waitForEvent('page'), page.locator('#text').click({ modifiers: ['Control'] })]);
+  const [tab] = await Promise.all([
+    one.context.waitForEvent('page'),
+    page.locator('#text').click({ modifiers: ['Control'] }),
+  ]);
   await tab.getByLabel('How can we help?').waitFor();
   await leave(one);
 });

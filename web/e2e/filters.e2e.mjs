@@ -60,7 +60,10 @@ test('columns are chosen and ordered, and belong to the person', async () => {
   const ines = await place.open('/all', { self: 'Ines' });
   const { page } = ines;
   const heads = () => page.locator('.heads button:not(.ib)').allTextContents();
-  await until(async () => (await heads()).join() === 'Customer,E-mail address,Queue and agent,Start,Duration,Idle time', 'the default columns');
+  await until(
+    async () => (await heads()).join() === 'Customer,E-mail address,Queue and agent,Start,Duration,Idle time',
+    'the default columns',
+  );
   await page.getByRole('button', { name: 'Columns', exact: true }).click();
   const dialog = page.getByRole('dialog', { name: 'Columns' });
   await dialog.getByRole('checkbox', { name: 'E-mail address' }).click(); // the box follows with the next frame
@@ -72,7 +75,9 @@ test('columns are chosen and ordered, and belong to the person', async () => {
   await until(async () => (await heads()).join() === mine, 'the chosen columns');
   await page.getByRole('button', { name: 'Sort by Idle time' }).click();
   await until(async () => (await heads())[0] === 'Idle time ↑', 'the least idle first');
-  await page.evaluate(() => localStorage.removeItem(Object.keys(localStorage).find((name) => name.startsWith('parley.prefs'))));
+  await page.evaluate(() =>
+    localStorage.removeItem(Object.keys(localStorage).find((name) => name.startsWith('parley.prefs'))),
+  );
   await page.goto(`${ines.url}/all`);
   await until(async () => (await heads()).join() === mine, 'the same columns after a reload');
   await ines.leave();
@@ -102,10 +107,16 @@ test('a supervisor saves and shares a view, in which an agent sees their own con
   await until(async () => (await names(page)).length === 5, 'the view');
 
   const { views } = await Jonas.call('views');
-  assert.deepEqual(views.map(({ name, shared, editing }) => [name, shared, editing]), [['Open now', true, false]]);
+  assert.deepEqual(
+    views.map(({ name, shared, editing }) => [name, shared, editing]),
+    [['Open now', true, false]],
+  );
   await page.getByRole('button', { name: 'Change view' }).click();
   await page.getByRole('button', { name: 'Delete view' }).click();
-  await page.getByRole('dialog', { name: 'Delete the view “Open now”?' }).getByRole('button', { name: 'Delete view' }).click();
+  await page
+    .getByRole('dialog', { name: 'Delete the view “Open now”?' })
+    .getByRole('button', { name: 'Delete view' })
+    .click();
   await page.getByRole('link', { name: 'Open now' }).waitFor({ state: 'detached' });
   assert.deepEqual((await Jonas.call('views')).views, []);
   await ines.leave();
@@ -130,7 +141,10 @@ test('the list has the conversations of one’s queues, or all', async () => {
 });
 
 test('a label is added to all selected conversations', async () => {
-  const ines = await place.open('/all?status=open', { self: 'Ines', before: ({ centre }) => centre.put('label', 'Late', {}) });
+  const ines = await place.open('/all?status=open', {
+    self: 'Ines',
+    before: ({ centre }) => centre.put('label', 'Late', {}),
+  });
   const { page } = ines;
   await page.getByRole('button', { name: 'Select all 5' }).click();
   await page.getByText('5 selected').waitFor();

@@ -12,7 +12,15 @@ let boss;
 before(async () => {
   place = await centre();
   boss = await administrator(place.demo);
-  const attribute = (name, type, more) => boss.call('put_attribute', { id: `att_${key().replaceAll('-', '')}`, key: name.toLowerCase().replaceAll(' ', '_'), name, type, subject: 'conversation', ...more });
+  const attribute = (name, type, more) =>
+    boss.call('put_attribute', {
+      id: `att_${key().replaceAll('-', '')}`,
+      key: name.toLowerCase().replaceAll(' ', '_'),
+      name,
+      type,
+      subject: 'conversation',
+      ...more,
+    });
   await attribute('Order number', 'number');
   await attribute('Plan', 'choice', { choices: ['gold', 'free'], subject: 'contact' });
   await attribute('Newsletter', 'checkbox', { subject: 'contact' });
@@ -29,7 +37,8 @@ test('an administrator makes the form, and the preview shows it', async () => {
   await preview.getByLabel(/^Name/).waitFor();
 
   const fields = page.getByRole('group', { name: /^Fields(?! of)/ });
-  for (const name of ['Order number', 'Plan', 'Newsletter']) await fields.getByLabel('Add a field').selectOption({ label: name });
+  for (const name of ['Order number', 'Plan', 'Newsletter'])
+    await fields.getByLabel('Add a field').selectOption({ label: name });
   await fields.getByLabel('Required: Order number').check();
   await fields.getByLabel('Required: Name').uncheck();
   await fields.getByRole('button', { name: 'Move Order number up' }).click();
@@ -50,10 +59,26 @@ test('an administrator makes the form, and the preview shows it', async () => {
   await accessible(one, 'the form’s settings');
 
   await page.getByRole('region', { name: 'Changes not saved' }).getByRole('button', { name: /^Save/ }).click();
-  await page.getByRole('status').filter({ hasText: /changes saved$/ }).last().waitFor();
+  await page
+    .getByRole('status')
+    .filter({ hasText: /changes saved$/ })
+    .last()
+    .waitFor();
   const saved = (await boss.call('config')).inboxes.find((i) => i.id === shop.id);
-  assert.deepEqual([saved.form, saved.form_required], [['order_number', 'name', 'email', 'plan', 'newsletter'], ['order_number', 'email']]);
-  assert.deepEqual(saved.topics.map((t) => [t.name, t.priority]), [['Returns', 'high'], ['Something else', undefined]]);
+  assert.deepEqual(
+    [saved.form, saved.form_required],
+    [
+      ['order_number', 'name', 'email', 'plan', 'newsletter'],
+      ['order_number', 'email'],
+    ],
+  );
+  assert.deepEqual(
+    saved.topics.map((t) => [t.name, t.priority]),
+    [
+      ['Returns', 'high'],
+      ['Something else', undefined],
+    ],
+  );
   await one.context.close();
 });
 
@@ -66,10 +91,20 @@ test('a customer fills it in wrongly, then right, also after a reload, by keyboa
   await frame.getByLabel('How can we help?').fill('The tent is too small');
   await frame.getByLabel('How can we help?').press('Tab');
   await frame.getByRole('button', { name: 'Start the chat' }).press('Enter');
-  for (const fault of ['This is not a number', 'An e-mail address has an @ in the middle', 'Choose a topic', 'We need your consent']) await frame.getByText(fault).waitFor();
+  for (const fault of [
+    'This is not a number',
+    'An e-mail address has an @ in the middle',
+    'Choose a topic',
+    'We need your consent',
+  ])
+    await frame.getByText(fault).waitFor();
   await frame.locator('input[name=order_number]:focus').waitFor();
   await accessible(one, 'a form with faults');
-  assert.equal(await frame.locator('.pad').evaluate((e) => e.scrollWidth > e.clientWidth), false, 'nothing is wider than the phone');
+  assert.equal(
+    await frame.locator('.pad').evaluate((e) => e.scrollWidth > e.clientWidth),
+    false,
+    'nothing is wider than the phone',
+  );
 
   await page.reload(); // the chat stays open
   assert.equal(await frame.getByLabel(/^Order number/).inputValue(), 'many');
@@ -83,12 +118,21 @@ test('a customer fills it in wrongly, then right, also after a reload, by keyboa
   await one.line('The tent is too small').waitFor();
 
   // The page shows the message before the server has stored it.
-  const { conv } = await until(async () => (await boss.call('list', {})).rows.find((r) => r.email === 'anna@posteo.example'), 'the conversation');
+  const { conv } = await until(
+    async () => (await boss.call('list', {})).rows.find((r) => r.email === 'anna@posteo.example'),
+    'the conversation',
+  );
   const { row } = await boss.call('view', { conv });
-  assert.deepEqual([row.topic, row.queue.name, row.priority, row.attributes], ['Returns', 'Sales', 'high', { order_number: 4711 }]);
+  assert.deepEqual(
+    [row.topic, row.queue.name, row.priority, row.attributes],
+    ['Returns', 'Sales', 'high', { order_number: 4711 }],
+  );
   const { events } = await boss.call('history', { conv: row.conv });
   assert.equal(events[0].body.consent, 'I agree that my data are processed.');
-  await until(async () => (await boss.call('card', { contact: row.contact })).contact.attributes?.plan === 'gold', 'the plan of the customer');
+  await until(
+    async () => (await boss.call('card', { contact: row.contact })).contact.attributes?.plan === 'gold',
+    'the plan of the customer',
+  );
   await one.context.close();
 });
 
@@ -96,7 +140,10 @@ test('who gave no e-mail address is asked for it in the chat, and the agents see
   const { inboxes } = await boss.call('config');
   const open = inboxes.find((i) => i.anonymous);
   await boss.call('put_inbox', { ...open, ask_email: true });
-  const one = await place.visitor({ url: `${place.demo.shop_url}?key=${open.id}`, viewport: { width: 360, height: 640 } });
+  const one = await place.visitor({
+    url: `${place.demo.shop_url}?key=${open.id}`,
+    viewport: { width: 360, height: 640 },
+  });
   const { page, frame } = one;
   await one.open();
   await one.begin({ text: 'Do you have tents?' });
@@ -111,13 +158,22 @@ test('who gave no e-mail address is asked for it in the chat, and the agents see
   await field.fill('Cy@Example.org');
   await field.press('Enter');
   await frame.getByText('We can reach you at').waitFor();
-  await until(async () => (await boss.call('list', {})).rows.some((r) => r.email === 'cy@example.org'), 'the address in the list');
+  await until(
+    async () => (await boss.call('list', {})).rows.some((r) => r.email === 'cy@example.org'),
+    'the address in the list',
+  );
   await one.context.close();
 });
 
 test('a customer who is erased in mid-sentence reads that the chat has ended, and goes on typing in a form without the name', async () => {
   const shop = (await boss.call('config')).inboxes.find((i) => !i.anonymous);
-  const plain = { form: ['name', 'email'], form_required: ['name', 'email'], topics: [], consent: '', consent_link: '' };
+  const plain = {
+    form: ['name', 'email'],
+    form_required: ['name', 'email'],
+    topics: [],
+    consent: '',
+    consent_link: '',
+  };
   await boss.call('put_inbox', { ...shop, ...plain });
   const one = await place.visitor();
   const { page, frame } = one;
@@ -133,7 +189,10 @@ test('a customer who is erased in mid-sentence reads that the chat has ended, an
   await frame.locator('form').getByText('This chat has ended').waitFor();
   await page.keyboard.type('Hauptstrasse 5');
   assert.equal(await frame.getByLabel('How can we help?').inputValue(), 'My address is Hauptstrasse 5');
-  assert.deepEqual([await frame.getByLabel(/^Name/).inputValue(), await frame.getByLabel(/^E-mail/).inputValue()], ['', '']);
+  assert.deepEqual(
+    [await frame.getByLabel(/^Name/).inputValue(), await frame.getByLabel(/^E-mail/).inputValue()],
+    ['', ''],
+  );
   if (process.env.SHOTS) await page.screenshot({ path: `${process.env.SHOTS}/widget-erased.png` });
   await one.context.close();
 });

@@ -17,20 +17,29 @@ test('pictures by keys, the list of attachments, and the conversation as a file'
   const { anna, marta } = await place.conversation();
   for (const [i, name] of ['one.png', 'two.png'].entries()) {
     await anna.attach({ name, mimeType: 'image/png', buffer: png(240 + i, 160) });
-    await anna.frame.getByRole('list', { name: 'Files to send' }).getByText(/KB|\d B/).waitFor();
+    await anna.frame
+      .getByRole('list', { name: 'Files to send' })
+      .getByText(/KB|\d B/)
+      .waitFor();
     await anna.say(`**${name}**`);
     await marta.line(name).waitFor();
   }
   await marta.note('Something rude');
 
-  for (const [one, root, picture] of [[anna, anna.frame, anna.frame.getByRole('img', { name: 'one.png' })], [marta, marta.page, marta.page.getByRole('button', { name: 'Picture: one.png' })]]) {
+  for (const [one, root, picture] of [
+    [anna, anna.frame, anna.frame.getByRole('img', { name: 'one.png' })],
+    [marta, marta.page, marta.page.getByRole('button', { name: 'Picture: one.png' })],
+  ]) {
     await picture.click();
     await root.getByRole('dialog', { name: 'one.png' }).getByText('1 / 2').waitFor();
     await accessible(one, 'the gallery');
     await one.page.keyboard.press('ArrowRight');
     const second = root.getByRole('dialog', { name: 'two.png' });
     await second.getByRole('img', { name: 'two.png' }).waitFor();
-    const [file] = await Promise.all([one.page.waitForEvent('download'), second.getByRole('link', { name: 'Download' }).click()]);
+    const [file] = await Promise.all([
+      one.page.waitForEvent('download'),
+      second.getByRole('link', { name: 'Download' }).click(),
+    ]);
     assert.equal(file.suggestedFilename(), 'two.png');
     await one.page.keyboard.press('Escape');
     await second.waitFor({ state: 'detached' });
@@ -43,7 +52,10 @@ test('pictures by keys, the list of attachments, and the conversation as a file'
   };
   await choose('Attachments');
   const sheet = marta.page.getByRole('dialog', { name: 'Attachments' });
-  await sheet.getByRole('button', { name: /^Picture/ }).nth(1).waitFor();
+  await sheet
+    .getByRole('button', { name: /^Picture/ })
+    .nth(1)
+    .waitFor();
   await marta.page.keyboard.press('Escape');
   const [saved] = await Promise.all([marta.page.waitForEvent('download'), choose('Save as a file')]);
   const text = await readFile(await saved.path(), 'utf8');
@@ -56,11 +68,17 @@ test('on a phone, Back closes the picture and stays on the page', async () => {
   await anna.open();
   await anna.begin({ ...ANNA, text: 'Hello' });
   await anna.attach({ name: 'one.png', mimeType: 'image/png', buffer: png(240, 160) });
-  await anna.frame.getByRole('list', { name: 'Files to send' }).getByText(/KB|\d B/).waitFor();
+  await anna.frame
+    .getByRole('list', { name: 'Files to send' })
+    .getByText(/KB|\d B/)
+    .waitFor();
   await anna.say('Look');
   const picture = anna.frame.getByRole('dialog', { name: 'one.png' });
   const address = anna.page.url();
-  for (const close of [() => anna.page.evaluate(() => history.back()), () => picture.getByRole('button', { name: 'Close' }).click()]) {
+  for (const close of [
+    () => anna.page.evaluate(() => history.back()),
+    () => picture.getByRole('button', { name: 'Close' }).click(),
+  ]) {
     await anna.frame.getByRole('img', { name: 'one.png' }).click();
     await picture.waitFor();
     await close();

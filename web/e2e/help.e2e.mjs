@@ -34,7 +34,10 @@ test('every page opens from the list and has one title; axe has nothing to say',
   const one = await reader();
   const { page } = one;
   await page.goto(`${demo.base}/help`);
-  const pages = await page.getByRole('navigation', { name: 'Pages' }).getByRole('link').evaluateAll((all) => all.map((a) => [a.href, a.textContent]));
+  const pages = await page
+    .getByRole('navigation', { name: 'Pages' })
+    .getByRole('link')
+    .evaluateAll((all) => all.map((a) => [a.href, a.textContent]));
   assert.ok(pages.length >= 10, `${pages.length} pages`);
   for (const [href, title] of pages) {
     await page.goto(href);

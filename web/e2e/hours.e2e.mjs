@@ -44,12 +44,17 @@ test('a week is set, copied and saved; a calendar is imported', async () => {
   await week.getByRole('menuitem', { name: 'Monday to Friday' }).click();
   await week.getByRole('switch', { name: /^Always open/ }).check();
   await week.getByRole('switch', { name: /^Always open/ }).uncheck();
-  await week.locator('input[type=file]').setInputFiles({ name: 'holidays.ics', mimeType: 'text/calendar', buffer: Buffer.from(CALENDAR, 'latin1') });
+  await week
+    .locator('input[type=file]')
+    .setInputFiles({ name: 'holidays.ics', mimeType: 'text/calendar', buffer: Buffer.from(CALENDAR, 'latin1') });
   await week.getByText('Dates imported: 3. Not read: Meeting.').waitFor();
-  await page.waitForFunction((result) => {
-    const { x, y, height } = result.getBoundingClientRect();
-    return document.elementFromPoint(x + 5, y + height / 2) === result;
-  }, await week.getByText('Dates imported: 3.').elementHandle());
+  await page.waitForFunction(
+    (result) => {
+      const { x, y, height } = result.getBoundingClientRect();
+      return document.elementFromPoint(x + 5, y + height / 2) === result;
+    },
+    await week.getByText('Dates imported: 3.').elementHandle(),
+  );
   await week.getByRole('button', { name: 'Add a date' }).click();
   await week.getByLabel('Date').nth(3).waitFor();
   assert.equal(await week.locator('.fault').count(), 0, 'nothing is missing before anything is typed');
@@ -59,7 +64,11 @@ test('a week is set, copied and saved; a calendar is imported', async () => {
   await page.getByRole('radio', { name: /^Wait in the chat/ }).check();
   await accessible(one, 'a week');
   await page.getByRole('button', { name: /^Save/ }).click();
-  await page.getByRole('status').filter({ hasText: /changes? saved$/ }).last().waitFor();
+  await page
+    .getByRole('status')
+    .filter({ hasText: /changes? saved$/ })
+    .last()
+    .waitFor();
   const { hours } = await support();
   assert.deepEqual(hours.week.fri, ['09:00-12:30', '13:00-16:00']);
   assert.equal(hours.week.sat, undefined);
@@ -70,13 +79,24 @@ test('a queue that never opens is announced, on a dark phone too, and the wall s
   const { page, week } = await settings({ colorScheme: 'dark', viewport: { width: 360, height: 740 } });
   await week.getByRole('switch', { name: /^Always open/ }).uncheck();
   for (const day of ['Monday', 'Tuesday', 'Wednesday', 'Thursday', 'Friday']) {
-    for (let n = await week.getByLabel(`${day}: opens at`).count(); n > 0; n -= 1) await week.getByRole('button', { name: new RegExp(`^${day}: Remove`) }).first().click();
+    for (let n = await week.getByLabel(`${day}: opens at`).count(); n > 0; n -= 1)
+      await week
+        .getByRole('button', { name: new RegExp(`^${day}: Remove`) })
+        .first()
+        .click();
   }
   await week.getByText(/^Never opens/).waitFor();
   assert.equal(await page.evaluate(() => document.documentElement.scrollWidth > innerWidth), false);
   await page.getByRole('button', { name: /^Save/ }).click();
-  await page.getByRole('status').filter({ hasText: /changes? saved$/ }).last().waitFor();
+  await page
+    .getByRole('status')
+    .filter({ hasText: /changes? saved$/ })
+    .last()
+    .waitFor();
   const ines = await place.supervisor();
   await ines.page.goto(`${place.demo.base}/wall`);
-  await ines.page.getByRole('row', { name: /Support/ }).getByText('Closed', { exact: true }).waitFor();
+  await ines.page
+    .getByRole('row', { name: /Support/ })
+    .getByText('Closed', { exact: true })
+    .waitFor();
 });

@@ -27,7 +27,8 @@ function sign(claims) {
   return `${text}.${createHmac('sha256', secret).update(text).digest('base64url')}`;
 }
 
-const signIn = ({ page }, token) => page.evaluate((t) => (window.$parley ??= []).push(['setUser', 'u-1842', { token: t }]), token);
+const signIn = ({ page }, token) =>
+  page.evaluate((t) => (window.$parley ??= []).push(['setUser', 'u-1842', { token: t }]), token);
 
 test('the conversation follows a signed-in customer from one browser to another', async () => {
   const agent = await place.agent();

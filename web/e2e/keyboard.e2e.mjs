@@ -22,7 +22,11 @@ before(async () => {
 after(() => place.close(/status of 401/));
 
 /** What has the focus: its role or tag, and its name. */
-const focus = (page) => page.evaluate(() => `${document.activeElement.getAttribute('role') ?? document.activeElement.tagName.toLowerCase()} ${document.activeElement.getAttribute('aria-label') ?? document.activeElement.textContent}`);
+const focus = (page) =>
+  page.evaluate(
+    () =>
+      `${document.activeElement.getAttribute('role') ?? document.activeElement.tagName.toLowerCase()} ${document.activeElement.getAttribute('aria-label') ?? document.activeElement.textContent}`,
+  );
 
 test('from the sign-in to the resolved conversation', async () => {
   const one = listen(await person(place.browser));

@@ -19,7 +19,8 @@ before(async () => {
   base = place.demo.base;
   admin = await administrator(place.demo);
   const inbox = (await admin.call('config')).inboxes.find((i) => i.name === 'Nordlicht Outdoor').id;
-  for (let n = 1; n <= WAITING; n++) await stranger(base, inbox)('start', { name: `Customer ${n}`, email: `${n}@example.org`, text: `Question ${n}` });
+  for (let n = 1; n <= WAITING; n++)
+    await stranger(base, inbox)('start', { name: `Customer ${n}`, email: `${n}@example.org`, text: `Question ${n}` });
   marta = await place.agent(0);
 });
 after(() => place.close());
@@ -32,11 +33,16 @@ test('everybody who waits in a queue is found by scrolling', async () => {
   await accessible(marta, 'a long queue');
   const seen = new Set();
   await until(async () => {
-    for (const text of await list.locator('.qrow .cut').allTextContents()) if (/^Question \d+$/.test(text)) seen.add(text);
+    for (const text of await list.locator('.qrow .cut').allTextContents())
+      if (/^Question \d+$/.test(text)) seen.add(text);
     await list.evaluate((at) => at.scrollBy(0, at.clientHeight / 2));
     return seen.size === WAITING;
   }, `all ${WAITING} who wait`);
-  assert.deepEqual([...seen], Array.from({ length: WAITING }, (_, i) => `Question ${i + 1}`), 'the longest wait stands first');
+  assert.deepEqual(
+    [...seen],
+    Array.from({ length: WAITING }, (_, i) => `Question ${i + 1}`),
+    'the longest wait stands first',
+  );
 });
 
 test('a conversation that a colleague has finished is found', async () => {

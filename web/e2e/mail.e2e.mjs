@@ -23,7 +23,11 @@ after(() => place.close());
 async function deliver(message) {
   const time = Math.floor(Date.now() / 1000);
   const signature = createHmac('sha256', secret).update(`${time}.`).update(message).digest('hex');
-  const answer = await fetch(`${place.demo.base}/mail/${inbox}`, { method: 'POST', body: message, headers: { 'Parley-Time': time, 'Parley-Signature': signature } });
+  const answer = await fetch(`${place.demo.base}/mail/${inbox}`, {
+    method: 'POST',
+    body: message,
+    headers: { 'Parley-Time': time, 'Parley-Signature': signature },
+  });
   assert.equal(answer.status, 204, await answer.text());
 }
 

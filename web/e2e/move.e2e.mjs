@@ -42,7 +42,23 @@ test('all that an absent agent has go to a colleague', async () => {
   const { Ines, Marta, Élodie } = centre.agents;
   await page.locator('.agc').first().waitFor();
   // No short story leads to a break after missed offers: a frame as it would come.
-  one.line.say({ ev: 'agents', body: { agents: [{ id: Marta.id, name: Marta.name, presence: 'break', reason: 'missed_offers', since: centre.now(), connected: true, workload: 5, limit: 5 }] } });
+  one.line.say({
+    ev: 'agents',
+    body: {
+      agents: [
+        {
+          id: Marta.id,
+          name: Marta.name,
+          presence: 'break',
+          reason: 'missed_offers',
+          since: centre.now(),
+          connected: true,
+          workload: 5,
+          limit: 5,
+        },
+      ],
+    },
+  });
   await page.getByRole('button', { name: `Move all conversations of ${Marta.name}` }).click();
   const dialog = page.getByRole('dialog');
   await dialog.getByRole('combobox').selectOption(Élodie.name);

@@ -18,7 +18,17 @@ before(async () => {
 });
 after(() => place.close(AWAY));
 
-const TALK = ['Does it hold?', 'We will see.', 'One is gone.', 'And here we are.', 'Nobody told you, and yet.', 'This one.', 'I heard it.', 'Now mine is.', 'Still here.'];
+const TALK = [
+  'Does it hold?',
+  'We will see.',
+  'One is gone.',
+  'And here we are.',
+  'Nobody told you, and yet.',
+  'This one.',
+  'I heard it.',
+  'Now mine is.',
+  'Still here.',
+];
 
 /** The node that somebody's page is connected to. */
 const at = (one) => place.demo.nodes.find(({ url }) => new URL(url).port === new URL(one.gateway()).port);

@@ -22,9 +22,19 @@ try {
     if (answer) await one.line(answer).waitFor();
     return one;
   };
-  await talk('Tomasz Wiśniewski', 'tomasz@example.org', 'Is the Fjell 3 tent in stock in your Hamburg shop?', 'Yes, two of them. Shall I put one aside for you?');
+  await talk(
+    'Tomasz Wiśniewski',
+    'tomasz@example.org',
+    'Is the Fjell 3 tent in stock in your Hamburg shop?',
+    'Yes, two of them. Shall I put one aside for you?',
+  );
   await talk('Lucía Fernández', 'lucia@example.org', 'Could I change the delivery address?');
-  const anna = await talk('Anna Vogel', 'anna@example.org', 'Hello! The second box arrived today, but the pole set is missing.', 'I am sorry about that. I am asking our warehouse right now.');
+  const anna = await talk(
+    'Anna Vogel',
+    'anna@example.org',
+    'Hello! The second box arrived today, but the pole set is missing.',
+    'I am sorry about that. I am asking our warehouse right now.',
+  );
   await marta.note('The warehouse says: the poles left in a parcel of their own, due tomorrow.');
   await marta.say('The poles are in a parcel of their own. It arrives tomorrow.');
   await anna.say('Great, just in time for the weekend. Thank you!');

@@ -12,7 +12,8 @@ let page;
 let contact;
 before(async () => {
   place = await desk();
-  const path = async (s) => `/contacts/${(contact = (await s.centre.agents.Ines.call('view', { conv: s.anna })).row.contact)}`;
+  const path = async (s) =>
+    `/contacts/${(contact = (await s.centre.agents.Ines.call('view', { conv: s.anna })).row.contact)}`;
   one = await place.open(path, { self: 'Ines' });
   ({ page } = one);
 });
@@ -23,7 +24,11 @@ const button = (name) => page.getByRole('button', { name, exact: true });
 /** Pictures for people to look at, if SHOTS names a folder. */
 async function shoot(name, of = page) {
   if (!process.env.SHOTS) return;
-  for (const [look, colorScheme, width] of [['phone', 'light', 360], ['dark', 'dark', 1280], ['light', 'light', 1280]]) {
+  for (const [look, colorScheme, width] of [
+    ['phone', 'light', 360],
+    ['dark', 'dark', 1280],
+    ['light', 'light', 1280],
+  ]) {
     await of.setViewportSize({ width, height: 800 });
     await of.emulateMedia({ colorScheme });
     await of.screenshot({ path: `${process.env.SHOTS}/${name}-${look}.png`, fullPage: true });
@@ -67,7 +72,10 @@ test('the export is a page in the customer’s language without notes, or JSON w
   });
   const data = JSON.parse((await exported()).text);
   assert.equal(data.conversations[0].messages.filter((m) => m.note).length, 1);
-  await page.getByRole('alert').getByText(/incomplete.*may not read: 2/).waitFor();
+  await page
+    .getByRole('alert')
+    .getByText(/incomplete.*may not read: 2/)
+    .waitFor();
   await page.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
 });
 
@@ -75,7 +83,10 @@ test('an erased customer’s page shows the receipt', async () => {
   await button('Erase customer').click();
   one.line.refuse.set('erase', { code: 'forbidden', message: 'Not allowed.' });
   await confirm();
-  await page.getByRole('alert').getByText(/queues that you do not see/).waitFor();
+  await page
+    .getByRole('alert')
+    .getByText(/queues that you do not see/)
+    .waitFor();
   await accessible(one, 'the confirmation');
   await shoot('erase');
   one.line.refuse.clear();
@@ -87,7 +98,10 @@ test('an erased customer’s page shows the receipt', async () => {
 
 test('the page of a customer who writes again keeps the receipt', async () => {
   await one.customers.anna.call('start', { text: 'Hello again', name: 'Petra Neu', email: 'petra@example.org' });
-  await until(async () => (await one.centre.agents.Ines.call('list', { contact })).total > 0, 'the new conversation is listed');
+  await until(
+    async () => (await one.centre.agents.Ines.call('list', { contact })).total > 0,
+    'the new conversation is listed',
+  );
   await page.reload();
   await page.getByRole('heading', { name: 'Petra Neu', level: 1 }).waitFor();
   await page.getByRole('heading', { name: 'Earlier data of this customer was erased' }).waitFor();
@@ -102,7 +116,10 @@ test('export and erasure warn of another record with the same address', async ()
   await page.reload();
   for (const name of ['Export data', 'Erase customer']) {
     await button(name).click();
-    await page.getByRole('dialog').getByText(/^Other records have the same e-mail address/).waitFor();
+    await page
+      .getByRole('dialog')
+      .getByText(/^Other records have the same e-mail address/)
+      .waitFor();
     await shoot('others');
     await page.keyboard.press('Escape');
   }
@@ -111,7 +128,8 @@ test('export and erasure warn of another record with the same address', async ()
 test('an agent who is writing reads that the conversation was erased, and the draft goes with it', async () => {
   const agent = await place.open(talk('anna'));
   await agent.page.locator('.conv textarea').first().fill('Dear Anna-Lena');
-  const drafts = () => agent.page.evaluate(() => Object.keys(localStorage).filter((name) => name.startsWith('parley.draft.')).length);
+  const drafts = () =>
+    agent.page.evaluate(() => Object.keys(localStorage).filter((name) => name.startsWith('parley.draft.')).length);
   await until(async () => (await drafts()) === 1, 'the draft is stored');
   await agent.centre.agents.Ines.call('erase', { conv: agent.anna });
   await agent.page.getByText(`#${agent.numbers.anna} was erased`).waitFor();
@@ -147,7 +165,8 @@ test('a conversation is erased from its menu, and deleted ones from their list',
 
 test('a receipt is found by the number of its conversation, by its customer, by who erased and by day', async () => {
   const find = page.getByLabel('Conversation number or customer identifier');
-  const shows = (...want) => until(async () => (await page.locator('.receipt h2').allTextContents()).join() === want.join(), want.join());
+  const shows = (...want) =>
+    until(async () => (await page.locator('.receipt h2').allTextContents()).join() === want.join(), want.join());
   await find.fill(`#${one.numbers.olu}`);
   await shows(`Conversation #${one.numbers.olu}`);
   await accessible(one, 'a receipt that was found');
@@ -167,15 +186,28 @@ test('a receipt is found by the number of its conversation, by its customer, by 
 
 test('the audit log has the erasures, and a look at a customer’s page opens no conversation', async () => {
   const entries = async (kind) => (await one.centre.agents.Lindiwe.call('audit', { kind })).entries;
-  assert.deepEqual((await entries('observed')).filter((e) => e.conv === one.anna), []);
-  const admin = await place.open('/settings/audit?kind=removal', { self: 'Lindiwe', before: (s) => s.centre.agents.Ines.call('erase', { conv: s.anna }) });
+  assert.deepEqual(
+    (await entries('observed')).filter((e) => e.conv === one.anna),
+    [],
+  );
+  const admin = await place.open('/settings/audit?kind=removal', {
+    self: 'Lindiwe',
+    before: (s) => s.centre.agents.Ines.call('erase', { conv: s.anna }),
+  });
   await admin.page.getByRole('link', { name: `Erased conversation #${admin.numbers.anna}` }).waitFor();
   await shoot('audit', admin.page);
 });
 
 test('a receipt names nodes and backups, and follows the erasure to its end', async () => {
   const at = one.centre.now();
-  const receipt = { contact, at, by: { id: one.me.id, name: one.me.name }, why: 'on_request', conversations: 3, backups: [{ name: '2026-03-01', at: at - 86_400_000, path: 'node-a:/backups/nightly' }] };
+  const receipt = {
+    contact,
+    at,
+    by: { id: one.me.id, name: one.me.name },
+    why: 'on_request',
+    conversations: 3,
+    backups: [{ name: '2026-03-01', at: at - 86_400_000, path: 'node-a:/backups/nightly' }],
+  };
   one.line.tell.set('erasures', { erasures: [{ ...receipt, done: false, nodes: ['node-b', 'node-c'] }] });
   await page.reload();
   await page.getByText('node-b, node-c').waitFor();

@@ -15,7 +15,12 @@ before(async () => {
   const admin = await administrator(place.demo);
   const { agents } = await admin.call('config');
   const says = agents.find((a) => a.name.startsWith('Marta'));
-  await admin.changeInbox('Nordlicht Outdoor', { proactive: TEXT, proactive_agent: says.id, proactive_after_ms: 1000, proactive_pages: ['/shop/*'] });
+  await admin.changeInbox('Nordlicht Outdoor', {
+    proactive: TEXT,
+    proactive_agent: says.id,
+    proactive_after_ms: 1000,
+    proactive_pages: ['/shop/*'],
+  });
   marta = await place.agent(0);
   await marta.presence('Accepting');
 });
@@ -46,16 +51,20 @@ test('who waves it away sees it no more', async () => {
 
 test('it waits for whoever is writing, and is in Arabic from right to left on a phone', async () => {
   const one = await place.visitor({ locale: 'ar', viewport: { width: 320, height: 640 } });
-  await one.page.addInitScript(() => addEventListener('DOMContentLoaded', () => {
-    const field = document.body.appendChild(document.createElement('input'));
-    field.focus();
-  }));
+  await one.page.addInitScript(() =>
+    addEventListener('DOMContentLoaded', () => {
+      const field = document.body.appendChild(document.createElement('input'));
+      field.focus();
+    }),
+  );
   await again(one);
   assert.equal(await card(one).count(), 0);
   await one.page.locator('body > input').blur();
   await one.page.clock.runFor(1_000);
   await card(one).getByRole('button', { name: 'ليس الآن' }).waitFor();
-  const [first, second] = await Promise.all(['الرد', 'ليس الآن'].map(async (name) => (await card(one).getByRole('button', { name }).boundingBox()).x));
+  const [first, second] = await Promise.all(
+    ['الرد', 'ليس الآن'].map(async (name) => (await card(one).getByRole('button', { name }).boundingBox()).x),
+  );
   assert.ok(first > second, 'from right to left');
   await narrow(one, 'the card on 320 px');
 });

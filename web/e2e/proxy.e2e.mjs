@@ -29,8 +29,14 @@ const freePort = () =>
 /** The code block of the page that has this line, without its indentation. */
 function example(line) {
   const page = readFileSync(new URL('../../docs/operations.md', import.meta.url), 'utf8');
-  const part = page.split(/\n\n(?! {4})/).find((one) => one.includes(`\n    ${line}`) || one.includes(`\n        ${line}`));
-  return part.split('\n').filter((text) => text.startsWith('    ')).map((text) => text.slice(4)).join('\n');
+  const part = page
+    .split(/\n\n(?! {4})/)
+    .find((one) => one.includes(`\n    ${line}`) || one.includes(`\n        ${line}`));
+  return part
+    .split('\n')
+    .filter((text) => text.startsWith('    '))
+    .map((text) => text.slice(4))
+    .join('\n');
 }
 
 /** Starts nginx with the two examples; what differs is the address, the certificate and the port of the node. */
@@ -44,15 +50,23 @@ async function startNginx(node) {
     .replace(/ *ssl_.*\n/g, '')
     .replace('    location / {', `${below}\n    location / {`)
     .replaceAll('127.0.0.1:8080', node);
-  const temporary = ['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi'].map((name) => `${name}_temp_path ${folder}/${name};`).join(' ');
-  writeFileSync(join(folder, 'nginx.conf'), `daemon off; pid ${folder}/pid; error_log stderr; events {} http { access_log off; ${temporary}\n${site}\n}`);
+  const temporary = ['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi']
+    .map((name) => `${name}_temp_path ${folder}/${name};`)
+    .join(' ');
+  writeFileSync(
+    join(folder, 'nginx.conf'),
+    `daemon off; pid ${folder}/pid; error_log stderr; events {} http { access_log off; ${temporary}\n${site}\n}`,
+  );
   const child = spawn(NGINX, ['-p', folder, '-c', join(folder, 'nginx.conf')], { stdio: ['ignore', 'ignore', 'pipe'] });
   let log = '';
   child.stderr.on('data', (chunk) => (log += chunk));
   const base = `http://127.0.0.1:${port}`;
   await until(async () => {
     assert.equal(child.exitCode, null, log);
-    return fetch(base).then(() => true, () => false);
+    return fetch(base).then(
+      () => true,
+      () => false,
+    );
   }, 'nginx');
   return {
     base,
@@ -78,37 +92,43 @@ after(async () => {
 });
 
 for (const [n, path] of ['', '/support'].entries()) {
-  test(`${path ? '' : 'long: '}a conversation with a file, notifications and a reload, at ${path || 'the root'}`, { skip }, async () => {
-    const base = proxy.base + path;
-    const at = (address) => address.replace(place.demo.base, base);
-    const marta = await place.agent(n, { url: at(place.demo.agents[n].url), permissions: ['notifications'] });
-    await marta.presence('Accepting');
-    const anna = await place.visitor({ url: at(place.demo.shop_url) });
-    await anna.open();
-    await anna.begin({ ...ANNA, text: 'Hello' });
-    await marta.accept();
-    await anna.attach({ name: 'list.txt', mimeType: 'text/plain', buffer: Buffer.from('tent, poles') });
-    await anna.frame.getByRole('list', { name: 'Files to send' }).getByText(/\d B/).waitFor();
-    await anna.say('The list');
-    await marta.page.getByText('list.txt').first().waitFor();
-    assert.ok(marta.page.url().startsWith(`${base}/c/`), marta.page.url());
-    await marta.page.reload();
-    await marta.line('The list').waitFor();
-    const scopes = () => marta.page.evaluate(async () => (await navigator.serviceWorker.getRegistrations()).map((r) => r.scope));
-    await until(async () => (await scopes()).includes(`${base}/console/`), 'the worker of notifications');
-    await marta.page.goto(`${base}/help/operations`);
-    await marta.page.getByRole('link', { name: 'Console' }).click();
-    await marta.page.locator('.me').waitFor();
-    assert.ok(marta.page.url().startsWith(`${base}/`), marta.page.url());
-    await marta.presence('Not accepting');
-  });
+  test(
+    `${path ? '' : 'long: '}a conversation with a file, notifications and a reload, at ${path || 'the root'}`,
+    { skip },
+    async () => {
+      const base = proxy.base + path;
+      const at = (address) => address.replace(place.demo.base, base);
+      const marta = await place.agent(n, { url: at(place.demo.agents[n].url), permissions: ['notifications'] });
+      await marta.presence('Accepting');
+      const anna = await place.visitor({ url: at(place.demo.shop_url) });
+      await anna.open();
+      await anna.begin({ ...ANNA, text: 'Hello' });
+      await marta.accept();
+      await anna.attach({ name: 'list.txt', mimeType: 'text/plain', buffer: Buffer.from('tent, poles') });
+      await anna.frame.getByRole('list', { name: 'Files to send' }).getByText(/\d B/).waitFor();
+      await anna.say('The list');
+      await marta.page.getByText('list.txt').first().waitFor();
+      assert.ok(marta.page.url().startsWith(`${base}/c/`), marta.page.url());
+      await marta.page.reload();
+      await marta.line('The list').waitFor();
+      const scopes = () =>
+        marta.page.evaluate(async () => (await navigator.serviceWorker.getRegistrations()).map((r) => r.scope));
+      await until(async () => (await scopes()).includes(`${base}/console/`), 'the worker of notifications');
+      await marta.page.goto(`${base}/help/operations`);
+      await marta.page.getByRole('link', { name: 'Console' }).click();
+      await marta.page.locator('.me').waitFor();
+      assert.ok(marta.page.url().startsWith(`${base}/`), marta.page.url());
+      await marta.presence('Not accepting');
+    },
+  );
 }
 
 test('a notification while the console is closed, below a path, in the language of the console', { skip }, async () => {
   const base = `${proxy.base}/support`;
   const admin = await administrator(place.demo);
   const { id: agent } = (await admin.call('config')).agents.find((a) => a.name.startsWith('Marta'));
-  const signsIn = async (more) => place.agent(0, { url: `${base}/login#link=${(await admin.call('issue_link', { agent })).link}`, ...more });
+  const signsIn = async (more) =>
+    place.agent(0, { url: `${base}/login#link=${(await admin.call('issue_link', { agent })).link}`, ...more });
   const phone = await signsIn({ permissions: ['notifications'], locale: 'de-DE' });
   await phone.page.addInitScript(subscribable, service.phone());
   await phone.page.goto(`${base}/me`);
@@ -128,7 +148,10 @@ test('a notification while the console is closed, below a path, in the language 
   const [{ title, body, icon, actions }] = await notes.shown();
   assert.match(title, /^Anfrage aus Support, \d\d s$/);
   assert.equal(body, `${ANNA.name}: Is the blue one back?`);
-  assert.deepEqual(actions.map((a) => a.title), ['Annehmen']);
+  assert.deepEqual(
+    actions.map((a) => a.title),
+    ['Annehmen'],
+  );
   assert.equal(icon, `${base}/console/icon-192.png`);
   assert.equal((await fetch(icon)).headers.get('content-type'), 'image/png');
   const url = new URL(await notes.press('accept'), proxy.base);

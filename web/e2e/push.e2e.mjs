@@ -63,7 +63,10 @@ test('a page in front needs no notification, and one that is over goes by itself
   await deliver(note(600_000));
   await deliver(note(10_000, 'cnv_2'));
   await told(4, 'both are shown');
-  await until(async () => (await notes.shown()).length === 2, 'the second one does not wait until the first one is over');
+  await until(
+    async () => (await notes.shown()).length === 2,
+    'the second one does not wait until the first one is over',
+  );
   await until(async () => (await notes.shown()).map((n) => n.tag).join() === 'cnv_1', 'the first one stays');
   await worker.evaluate(async () => (await self.registration.getNotifications()).forEach((n) => n.close()));
 });

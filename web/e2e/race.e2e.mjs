@@ -85,7 +85,13 @@ test('two who pick the same waiting customer at once: one has it, the other read
   const [winner] = winners();
   const loser = winner === marta ? jonas : marta;
   await tomasz.with(winner === marta ? 'Marta Kowalczyk' : 'Jonas Berger');
-  await loser.page.getByRole('listitem').filter({ hasText: 'Tomasz' }).getByRole('alert').or(loser.page.getByText('Nobody is waiting')).first().waitFor();
+  await loser.page
+    .getByRole('listitem')
+    .filter({ hasText: 'Tomasz' })
+    .getByRole('alert')
+    .or(loser.page.getByText('Nobody is waiting'))
+    .first()
+    .waitFor();
   assert.equal(winners().length, 1);
 });
 
@@ -100,16 +106,27 @@ test('who is given a conversation by hand reads by whom', async () => {
   await marta.page.getByRole('menuitem', { name: 'Jonas Berger' }).click();
   // He is not accepting, so she is asked first, however soon she chooses him.
   await marta.page.getByRole('menuitem', { name: 'Assign to Jonas Berger' }).click();
-  await jonas.page.locator('.toast', { hasText: /^Marta assigned you .* #\d+/ }).getByRole('button', { name: 'Open' }).click();
+  await jonas.page
+    .locator('.toast', { hasText: /^Marta assigned you .* #\d+/ })
+    .getByRole('button', { name: 'Open' })
+    .click();
   await jonas.line('And I?').waitFor();
 });
 
 test('four customers who arrive together are offered to one agent one at a time, the oldest first', async () => {
-  const { settings, inboxes: [inbox] } = await admin.call('config');
+  const {
+    settings,
+    inboxes: [inbox],
+  } = await admin.call('config');
   await admin.call('put_settings', { ...settings, limit: 9 }); // she may have won a customer above
   await marta.presence('Accepting');
   const names = ['Ada', 'Ben', 'Cleo', 'Dan'];
-  for (const name of names) await stranger(place.demo.base, inbox.id)('start', { name, email: `${name}@example.org`, text: 'Is anybody there?' });
+  for (const name of names)
+    await stranger(place.demo.base, inbox.id)('start', {
+      name,
+      email: `${name}@example.org`,
+      text: 'Is anybody there?',
+    });
   const offers = marta.page.locator('section.offer:not(.ended)');
   for (const name of names) {
     await offers.filter({ hasText: name }).waitFor();

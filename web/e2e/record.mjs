@@ -6,7 +6,9 @@ import { pageAPI } from './lib/pageapi.mjs';
 
 const { AGENT, LIB, PAGE_API, SHOP } = process.env;
 const lib = (name) => import(pathToFileURL(`${LIB}/${name}.mjs`).href);
-const [{ launch }, { visitor, ANNA }, { agent }, { png }] = await Promise.all(['browser', 'visitor', 'agent', 'picture'].map(lib));
+const [{ launch }, { visitor, ANNA }, { agent }, { png }] = await Promise.all(
+  ['browser', 'visitor', 'agent', 'picture'].map(lib),
+);
 const picture = { name: 'tent.png', mimeType: 'image/png', buffer: png(40, 30) };
 
 const browser = await launch();

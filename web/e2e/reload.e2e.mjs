@@ -71,7 +71,9 @@ test('in the middle of an upload: the chat says that the file is not attached, a
 test('a file that the agent has attached is sent after the reload', async () => {
   const attached = marta.page.getByRole('list', { name: 'Files to send' });
   await marta.page.getByRole('tab', { name: 'Reply' }).click();
-  await marta.page.locator('.comp input[type=file]').setInputFiles({ name: 'label.txt', mimeType: 'text/plain', buffer: Buffer.from('label') });
+  await marta.page
+    .locator('.comp input[type=file]')
+    .setInputFiles({ name: 'label.txt', mimeType: 'text/plain', buffer: Buffer.from('label') });
   await attached.getByText('5 B').waitFor();
   await marta.page.reload();
   await attached.getByText('5 B').waitFor();

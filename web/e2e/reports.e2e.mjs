@@ -25,14 +25,20 @@ test('figures with their definition, by time and by queue, and as a file', async
   for (const number of await table.getByRole('button').all()) {
     if ((await tomasz.count()) > 0) break;
     await number.click();
-    await table.getByRole('link', { name: /^#\d+ / }).first().waitFor();
+    await table
+      .getByRole('link', { name: /^#\d+ / })
+      .first()
+      .waitFor();
   }
   await tomasz.waitFor();
   await accessible(one, 'the conversations behind a figure');
 
   await page.getByLabel('Show by').selectOption('Queue');
   await table.getByRole('cell', { name: 'Sales' }).waitFor();
-  const [file] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Save as CSV' }).click()]);
+  const [file] = await Promise.all([
+    page.waitForEvent('download'),
+    page.getByRole('button', { name: 'Save as CSV' }).click(),
+  ]);
   assert.match(file.suggestedFilename(), /^volume .*\.csv$/);
   assert.match(await readFile(await file.path(), 'utf8'), /^\uFEFFQueue,Number\r\n(.*\r\n)*Sales,\d+\r\n/);
 
@@ -40,17 +46,32 @@ test('figures with their definition, by time and by queue, and as a file', async
   await page.getByRole('combobox', { name: 'Limit' }).selectOption('20');
   await page.getByLabel('Abandoned chats').selectOption('10');
   await page.getByLabel('Time counted').selectOption('Business hours only');
-  await until(() => one.line.sent('report').some((body) => body.within_ms === 20_000 && body.short_ms === 10_000 && body.business_hours), 'a report with these options');
+  await until(
+    () =>
+      one.line
+        .sent('report')
+        .some((body) => body.within_ms === 20_000 && body.short_ms === 10_000 && body.business_hours),
+    'a report with these options',
+  );
   await page.getByRole('columnheader', { name: 'Share' }).waitFor();
   if (process.env.SHOTS) await page.screenshot({ path: `${process.env.SHOTS}/limit.png` });
 
   await page.getByLabel('Figure').selectOption('Length in messages');
   await page.getByLabel('Show by').selectOption('Day');
   const lengths = page.getByRole('region', { name: 'Length in messages' });
-  await lengths.getByRole('row', { name: /^Total 2 2 2 2 1$/ }).getByRole('button').click();
-  await lengths.getByRole('listitem').filter({ hasText: /Lucía.*Messages: 2/ }).waitFor();
+  await lengths
+    .getByRole('row', { name: /^Total 2 2 2 2 1$/ })
+    .getByRole('button')
+    .click();
+  await lengths
+    .getByRole('listitem')
+    .filter({ hasText: /Lucía.*Messages: 2/ })
+    .waitFor();
   if (process.env.SHOTS) await page.screenshot({ path: `${process.env.SHOTS}/messages.png` });
-  const [days] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Save as CSV' }).click()]);
+  const [days] = await Promise.all([
+    page.waitForEvent('download'),
+    page.getByRole('button', { name: 'Save as CSV' }).click(),
+  ]);
   const text = await readFile(await days.path(), 'utf8');
   assert.match(text, /^\uFEFFDay,Median,Mean,90 % within,Longest,Number,not over yet\r\n(.*,0\r\n){6}.*,1\r\n$/);
   assert.match(text, / 00:00,2,2,2,2,1,/);
@@ -72,7 +93,10 @@ test('the conversations behind a figure come in pages, and Back returns to them'
   });
   const { page } = one;
   const table = page.getByRole('region', { name: 'Conversations' }).getByRole('table');
-  await table.getByRole('row', { name: /^Total/ }).getByRole('button', { name: '59' }).click();
+  await table
+    .getByRole('row', { name: /^Total/ })
+    .getByRole('button', { name: '59' })
+    .click();
   await table.getByText('50 of 59').waitFor();
   await table.getByRole('button', { name: 'Show more' }).click();
   const oldest = table.getByRole('link', { name: /Lucía/ });
@@ -81,7 +105,10 @@ test('the conversations behind a figure come in pages, and Back returns to them'
   await page.goBack();
   await oldest.and(page.locator(':focus')).waitFor();
   const names = await table.getByRole('link').allTextContents();
-  assert.deepEqual([names.length, new Set(names).size, await table.getByRole('button', { name: 'Show more' }).count()], [59, 59, 0]);
+  assert.deepEqual(
+    [names.length, new Set(names).size, await table.getByRole('button', { name: 'Show more' }).count()],
+    [59, 59, 0],
+  );
   await page.getByLabel('Figure').selectOption('Solved by articles');
   await page.getByText('A solved question begins no conversation').waitFor();
   assert.doesNotMatch(page.url(), /open=|pages=/);
@@ -91,10 +118,15 @@ test('the conversations behind a figure come in pages, and Back returns to them'
 });
 
 test('the service level opens the chats that met it, and those that missed it', async () => {
-  const one = await place.open('/reports?figure=service_level&by=queue&within=20', { self: 'Ines', before: ({ customers, tomasz }) => customers.tomasz.call('end', { conv: tomasz }) });
+  const one = await place.open('/reports?figure=service_level&by=queue&within=20', {
+    self: 'Ines',
+    before: ({ customers, tomasz }) => customers.tomasz.call('end', { conv: tomasz }),
+  });
   const { page } = one;
   const table = page.getByRole('region', { name: 'Service level' }).getByRole('table');
-  const [met, missed] = ['5', '2'].map((name) => table.getByRole('row', { name: /^Total/ }).getByRole('button', { name }));
+  const [met, missed] = ['5', '2'].map((name) =>
+    table.getByRole('row', { name: /^Total/ }).getByRole('button', { name }),
+  );
   await missed.click();
   await table.getByRole('heading', { name: 'Late or abandoned' }).waitFor();
   await table.getByRole('listitem').first().waitFor();
@@ -117,15 +149,24 @@ test('what agents did, as bars over the day, with times and as a file', async ()
   assert.ok((await marta.locator('rect.accepting').count()) > 0);
   await accessible(one, 'agent states');
   if (process.env.SHOTS) await page.screenshot({ path: `${process.env.SHOTS}/states.png` });
-  const [file] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Save as CSV' }).click()]);
-  assert.match(await readFile(await file.path(), 'utf8'), /^\uFEFFAgent,From,Until,State,Reason,Duration \(s\)\r\n(.*\r\n)*Marta Kowalczyk,/);
+  const [file] = await Promise.all([
+    page.waitForEvent('download'),
+    page.getByRole('button', { name: 'Save as CSV' }).click(),
+  ]);
+  assert.match(
+    await readFile(await file.path(), 'utf8'),
+    /^\uFEFFAgent,From,Until,State,Reason,Duration \(s\)\r\n(.*\r\n)*Marta Kowalczyk,/,
+  );
   await page.getByRole('combobox', { name: 'Time', exact: true }).selectOption('Last 12 months');
   await page.getByText('Agent states are shown for at most 31 days.').waitFor();
   await page.getByRole('combobox', { name: 'Time', exact: true }).selectOption('Last 7 days');
   await marta.first().waitFor();
   await page.setViewportSize({ width: 360, height: 740 });
   await narrow(one, 'agent states');
-  assert.ok(await page.locator('.rep-table').evaluate((at) => at.scrollWidth <= at.clientWidth), 'the durations are in sight');
+  assert.ok(
+    await page.locator('.rep-table').evaluate((at) => at.scrollWidth <= at.clientWidth),
+    'the durations are in sight',
+  );
   if (process.env.SHOTS) await page.screenshot({ path: `${process.env.SHOTS}/states-phone.png` });
   await one.leave();
 });

@@ -20,8 +20,21 @@ test('somebody sees their own conversations, then those of their queue, then all
     },
   });
   const { page, centre, ids, numbers } = one;
-  const sorted = (who) => who.map((name) => numbers[name]).sort().join();
-  const shown = async (where) => (await page.locator(where).getByText(/^#\d+$/).allTextContents()).map((text) => text.slice(1)).sort().join();
+  const sorted = (who) =>
+    who
+      .map((name) => numbers[name])
+      .sort()
+      .join();
+  const shown = async (where) =>
+    (
+      await page
+        .locator(where)
+        .getByText(/^#\d+$/)
+        .allTextContents()
+    )
+      .map((text) => text.slice(1))
+      .sort()
+      .join();
   const sees = async (settings, listed, found, hidden) => {
     await centre.put('agent', one.me.name, settings);
     await page.goto(`${one.url}/all`);

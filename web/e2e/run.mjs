@@ -19,14 +19,17 @@ const all = readdirSync(here).filter((name) => name.endsWith('.e2e.mjs'));
 const named = all.filter((name) => only === 'all' || name.includes(only));
 const hasEveryday = (name) => readFileSync(join(here, name), 'utf8').includes("'everyday: ");
 // Two files fill two cores. The times of a benchmark would be those of its neighbour, so it runs alone.
-const rounds = only === '' ? [
-  // A test also runs if its parent matches, and the parent of all is named <root>.
-  { names: all.filter((name) => !LONG.test(name)), testNamePatterns: [/^(?!long: |<root>)/] },
-  { names: all.filter((name) => LONG.test(name) && hasEveryday(name)), testNamePatterns: [/^everyday: /] },
-] : [
-  { names: named.filter((name) => !name.includes('bench')) },
-  { names: named.filter((name) => name.includes('bench')), concurrency: 1 },
-];
+const rounds =
+  only === ''
+    ? [
+        // A test also runs if its parent matches, and the parent of all is named <root>.
+        { names: all.filter((name) => !LONG.test(name)), testNamePatterns: [/^(?!long: |<root>)/] },
+        { names: all.filter((name) => LONG.test(name) && hasEveryday(name)), testNamePatterns: [/^everyday: /] },
+      ]
+    : [
+        { names: named.filter((name) => !name.includes('bench')) },
+        { names: named.filter((name) => name.includes('bench')), concurrency: 1 },
+      ];
 
 const counts = { passed: 0, failed: 0, skipped: 0 };
 /** Milliseconds by file. */
@@ -50,18 +53,26 @@ async function* counted(events) {
       // A file has a result of its own if it fails outside its tests, as in a hook.
       if (type === 'test:fail') counts.failed += 1;
       else counts[data.skip === undefined ? 'passed' : 'skipped'] += 1;
-      if (data.nesting === 0 && data.file) took.set(basename(data.file), (took.get(basename(data.file)) ?? 0) + data.details.duration_ms);
+      if (data.nesting === 0 && data.file)
+        took.set(basename(data.file), (took.get(basename(data.file)) ?? 0) + data.details.duration_ms);
     }
     yield event;
   }
 }
 
 for (const { names, ...options } of rounds.filter((round) => round.names.length > 0)) {
-  const events = run({ files: names.map((name) => join(here, name)), concurrency: Math.min(2, availableParallelism()), timeout: 600_000, ...options });
+  const events = run({
+    files: names.map((name) => join(here, name)),
+    concurrency: Math.min(2, availableParallelism()),
+    timeout: 600_000,
+    ...options,
+  });
   for await (const text of events.compose(counted).compose(spec)) process.stdout.write(text);
 }
 built.remove();
 const slowest = [...took].sort((a, b) => b[1] - a[1]).slice(0, 10);
-console.log(`slowest files: ${slowest.map(([name, ms]) => `${basename(name, '.e2e.mjs')} ${Math.round(ms / 1000)} s`).join(', ')}`);
+console.log(
+  `slowest files: ${slowest.map(([name, ms]) => `${basename(name, '.e2e.mjs')} ${Math.round(ms / 1000)} s`).join(', ')}`,
+);
 console.log(`browser: ${counts.passed} passed, ${counts.failed} failed, ${counts.skipped} skipped`);
 process.exitCode = counts.failed > 0 || counts.passed === 0 ? 1 : 0;

@@ -38,7 +38,7 @@ after(() => place.close());
 
 /** Reads the whole timeline from its end to its start, because only the rows near the window are in the page. */
 async function readAll({ page }) {
-  for (let still = 0; still < 10; ) {
+  for (let still = 0; still < 10;) {
     const moved = await page.locator('.log').evaluate((log) => {
       const earlier = log.scrollTop;
       log.scrollTop -= log.clientHeight * 0.8;
@@ -59,7 +59,10 @@ test('in messages of both sides, and in notes', async () => {
   for (const text of texts) await marta.note(text);
   await until(async () => (await marta.notes()).length > 0, 'notes');
   await readAll(marta);
-  const links = (locator) => locator.evaluateAll((all) => all.map((a) => a.getAttribute('href')).filter((href) => !/^(https?:\/\/|mailto:|tel:)/.test(href)));
+  const links = (locator) =>
+    locator.evaluateAll((all) =>
+      all.map((a) => a.getAttribute('href')).filter((href) => !/^(https?:\/\/|mailto:|tel:)/.test(href)),
+    );
   assert.deepEqual(await links(anna.frame.locator('.wb a[href]')), []);
   assert.deepEqual(await links(marta.page.locator('.log .b a[href], .log .txt a[href]')), []);
 });
@@ -67,17 +70,28 @@ test('in messages of both sides, and in notes', async () => {
 test('long: in labels and attributes', async () => {
   const labels = [...new Map(packed(50, 1).map((name) => [name.toLowerCase(), name])).values()].slice(0, 50);
   const ids = labels.map(() => `lbl_${key().replaceAll('-', '')}`);
-  for (const [i, name] of labels.entries()) await admin.call('put_label', { id: ids[i], name, group: name, color: 'red' });
+  for (const [i, name] of labels.entries())
+    await admin.call('put_label', { id: ids[i], name, group: name, color: 'red' });
   await admin.call('label', { conv, add: ids });
   const values = {};
   for (const [i, text] of packed(900, 40, ' ').entries()) {
     values[`x${i}`] = text;
-    await admin.call('put_attribute', { id: `att_${key().replaceAll('-', '')}`, key: `x${i}`, name: labels[i], type: 'text', subject: 'conversation' });
+    await admin.call('put_attribute', {
+      id: `att_${key().replaceAll('-', '')}`,
+      key: `x${i}`,
+      name: labels[i],
+      type: 'text',
+      subject: 'conversation',
+    });
   }
   await admin.call('set_attributes', { conv, values });
   await marta.page.reload(); // a page reads the names of labels once
   await until(async () => (await marta.page.locator('.cust .lb').count()) >= labels.length, 'the labels in the card');
-  await until(async () => (await marta.page.locator('.cust input').evaluateAll((all) => all.map((one) => one.value))).includes(values.x0), 'the attributes in the card');
+  await until(
+    async () =>
+      (await marta.page.locator('.cust input').evaluateAll((all) => all.map((one) => one.value))).includes(values.x0),
+    'the attributes in the card',
+  );
 });
 
 test('long: in names, in the list and in the conversations', async () => {
@@ -91,7 +105,10 @@ test('long: in names, in the list and in the conversations', async () => {
   }
   await until(async () => (await marta.page.locator('a.cv').count()) > all.length, 'all of them in the list');
   for (const name of all.slice(0, 20)) {
-    await marta.page.locator('a.cv').filter({ has: marta.page.locator('.nm').getByText(name, { exact: true }) }).click();
+    await marta.page
+      .locator('a.cv')
+      .filter({ has: marta.page.locator('.nm').getByText(name, { exact: true }) })
+      .click();
     await marta.page.getByRole('heading', { level: 1 }).filter({ hasText: name }).waitFor();
   }
 });
@@ -103,12 +120,27 @@ test('long: in notice, links, consent and topics of an inbox', async () => {
   const { inboxes } = await admin.call('config');
   const shop = inboxes.find((i) => !i.anonymous);
   const [consents, texts] = [plain(1000, 40), plain(60, 1)];
-  const few = (i, n) => [...new Map(Array.from({ length: n }, (_, k) => texts[(i * n + k) % texts.length]).map((s) => [s.toLowerCase(), s])).values()];
+  const few = (i, n) => [
+    ...new Map(
+      Array.from({ length: n }, (_, k) => texts[(i * n + k) % texts.length]).map((s) => [s.toLowerCase(), s]),
+    ).values(),
+  ];
   const one = await place.visitor();
   for (const [i, notice] of plain(300, 40).entries()) {
     const id = `inb_${key().replaceAll('-', '')}`;
-    const [topics, links] = [few(i, 8).map((name) => ({ name, queue: shop.queue })), few(i + 1, 5).map((text) => `${text} https://shop.example/`)];
-    await admin.call('put_inbox', { ...shop, id, name: `Scripts ${i}`, notice, links, topics, consent: consents[i % consents.length] });
+    const [topics, links] = [
+      few(i, 8).map((name) => ({ name, queue: shop.queue })),
+      few(i + 1, 5).map((text) => `${text} https://shop.example/`),
+    ];
+    await admin.call('put_inbox', {
+      ...shop,
+      id,
+      name: `Scripts ${i}`,
+      notice,
+      links,
+      topics,
+      consent: consents[i % consents.length],
+    });
     await one.page.goto(`${place.demo.base}/chat/${id}`);
     const wanted = [notice, consents[i % consents.length], ...topics.map((t) => t.name), ...few(i + 1, 5)];
     await until(async () => {
@@ -120,9 +152,15 @@ test('long: in notice, links, consent and topics of an inbox', async () => {
 });
 
 test('in canned responses', async () => {
-  for (const [i, text] of packed(9000, 40).entries()) await admin.call('put_answer', { short: `s${i}`, text, scope: 'everyone' });
-  const shorts = new Map(plain(50, 1).filter((s) => !/\s/.test(s)).map((s) => [s.toLowerCase(), s]));
-  for (const short of [...shorts.values()].slice(0, 40)) await admin.call('put_answer', { short, text: short, scope: 'everyone' });
+  for (const [i, text] of packed(9000, 40).entries())
+    await admin.call('put_answer', { short: `s${i}`, text, scope: 'everyone' });
+  const shorts = new Map(
+    plain(50, 1)
+      .filter((s) => !/\s/.test(s))
+      .map((s) => [s.toLowerCase(), s]),
+  );
+  for (const short of [...shorts.values()].slice(0, 40))
+    await admin.call('put_answer', { short, text: short, scope: 'everyone' });
   await marta.page.getByRole('button', { name: 'Canned responses' }).click();
   const sheet = marta.page.getByRole('dialog', { name: 'Canned responses' });
   await until(async () => (await sheet.getByRole('listitem').count()) >= 40, 'the responses');

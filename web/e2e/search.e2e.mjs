@@ -6,7 +6,6 @@ import { desk } from './lib/desk.mjs';
 import { indexed } from './lib/indexed.mjs';
 import { until } from './lib/listen.mjs';
 
-
 let place;
 /** Marta, with a conversation that the index has. */
 let marta;
@@ -22,7 +21,18 @@ after(async () => {
 /** A hit whose snippet has a match of six letters: what no short story leads to. */
 function found(centre, number, snippet) {
   const at = Math.max(0, snippet.search(/photos|refund/));
-  return { conv: `cnv_${String(number).padStart(32, '0')}`, number, at: centre.now(), snippet, marks: [at, at + 6], contact: `ctc_${number}`, name: `Customer ${number}`, queue: { id: 'que_1', name: 'Sales' }, status: 'closed', kind: 'live' };
+  return {
+    conv: `cnv_${String(number).padStart(32, '0')}`,
+    number,
+    at: centre.now(),
+    snippet,
+    marks: [at, at + 6],
+    contact: `ctc_${number}`,
+    name: `Customer ${number}`,
+    queue: { id: 'que_1', name: 'Sales' },
+    status: 'closed',
+    kind: 'live',
+  };
 }
 
 const shot = (page, name) => process.env.SHOTS && page.screenshot({ path: `${process.env.SHOTS}/search-${name}.png` });
@@ -30,8 +40,15 @@ const shot = (page, name) => process.env.SHOTS && page.screenshot({ path: `${pro
 /** Anna-Lena named a serial number long ago; many messages follow it. */
 async function written(scene) {
   const { centre, customers, anna } = scene;
-  await customers.anna.call('send', { conv: anna, text: 'The serial number is QX-77310, engraved on the <b>second</b> pole.' });
-  for (let i = 0; i < 130; i += 1) await centre.agents.Marta.call('send', { conv: anna, text: `Line ${i} of the list of spare parts\nwith its price` });
+  await customers.anna.call('send', {
+    conv: anna,
+    text: 'The serial number is QX-77310, engraved on the <b>second</b> pole.',
+  });
+  for (let i = 0; i < 130; i += 1)
+    await centre.agents.Marta.call('send', {
+      conv: anna,
+      text: `Line ${i} of the list of spare parts\nwith its price`,
+    });
   await indexed(centre, 'Marta', 'engraved');
 }
 
@@ -102,11 +119,20 @@ test('filters are explained and completed, and a wrong one is named', async () =
 test('a part that does not answer, a lost line, and the next page', async () => {
   const one = await place.open('/search');
   const { page, line, centre } = one;
-  line.tell.set('search', { hits: [found(centre, 1, 'refund')], total: 2, next: 'n1', partial: true, behind: centre.now() - 3_600_000, missing: 4 });
+  line.tell.set('search', {
+    hits: [found(centre, 1, 'refund')],
+    total: 2,
+    next: 'n1',
+    partial: true,
+    behind: centre.now() - 3_600_000,
+    missing: 4,
+  });
   const results = page.getByRole('region', { name: 'Results' });
   await results.getByText('For example:').waitFor();
   await page.locator('input:focus').fill('refund');
-  await results.getByText(/2 conversations\. A part of the cluster does not answer.* Messages since .* may be missing\./).waitFor();
+  await results
+    .getByText(/2 conversations\. A part of the cluster does not answer.* Messages since .* may be missing\./)
+    .waitFor();
   line.refuse.set('search', { code: 'busy', message: 'busy' });
   await results.getByRole('button', { name: 'Show more' }).click();
   await results.getByRole('alert').waitFor();
@@ -125,7 +151,13 @@ test('on a phone, in the dark, and from right to left', async () => {
   await page.getByText('from:anna queue:sales').waitFor();
   await shot(page, 'phone-help');
   await narrow(one, 'the explanation of the filters');
-  line.tell.set('search', { hits: [found(one.centre, 1, 'I took two photos and attached the packing list'), found(one.centre, 2, 'هل يمكنني تغيير photos عنوان التوصيل')], total: 2 });
+  line.tell.set('search', {
+    hits: [
+      found(one.centre, 1, 'I took two photos and attached the packing list'),
+      found(one.centre, 2, 'هل يمكنني تغيير photos عنوان التوصيل'),
+    ],
+    total: 2,
+  });
   await page.getByRole('searchbox').fill('photos');
   await page.locator('.hits mark').nth(1).waitFor();
   await narrow(one, 'results');

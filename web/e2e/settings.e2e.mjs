@@ -36,14 +36,22 @@ async function admin(start, more) {
   const bar = page.getByRole('region', { name: 'Changes not saved' });
   /** Another page without loading everything again. */
   const go = async (to) => {
-    await page.evaluate((address) => (history.pushState({}, '', address), dispatchEvent(new PopStateEvent('popstate', { state: {} }))), `/settings/${to}`);
+    await page.evaluate(
+      (address) => (history.pushState({}, '', address), dispatchEvent(new PopStateEvent('popstate', { state: {} }))),
+      `/settings/${to}`,
+    );
     await page.locator('.settop h1').waitFor();
   };
   return Object.assign(one, {
     bar,
     go,
     save: () => bar.getByRole('button', { name: /^Save/ }).click(),
-    saved: () => page.getByRole('status').filter({ hasText: /changes? saved$/ }).last().waitFor(),
+    saved: () =>
+      page
+        .getByRole('status')
+        .filter({ hasText: /changes? saved$/ })
+        .last()
+        .waitFor(),
     field: (name) => page.locator('.form').getByRole('textbox', { name }),
   });
 }
@@ -91,7 +99,10 @@ test('faults stand at their fields, the bar counts them and jumps, also to anoth
   const login = page.getByRole('textbox', { name: 'Sign-in name of Jonas Berger' });
   await login.fill('marta');
   await one.bar.getByRole('button', { name: '2 fields need correcting' }).click();
-  await until(() => page.evaluate(() => document.activeElement?.id.endsWith('-priority')), 'the focus at the first fault');
+  await until(
+    () => page.evaluate(() => document.activeElement?.id.endsWith('-priority')),
+    'the focus at the first fault',
+  );
   await one.save();
   assert.equal((await queue('Sales')).priority, 40, 'nothing was sent');
   await one.field('Priority').fill('30');
@@ -139,9 +150,15 @@ test('leaving with changes asks once, by link and by Back; between pages of the 
   const one = await admin('/settings/centre');
   const { page } = one;
   await one.field('Conversations at once').fill('6');
-  await page.getByRole('navigation', { name: 'Settings' }).getByRole('link', { name: /^Queues/ }).click();
+  await page
+    .getByRole('navigation', { name: 'Settings' })
+    .getByRole('link', { name: /^Queues/ })
+    .click();
   await page.locator('.tbl').waitFor();
-  await page.getByRole('navigation', { name: 'Settings' }).getByRole('link', { name: /^Centre/ }).click();
+  await page
+    .getByRole('navigation', { name: 'Settings' })
+    .getByRole('link', { name: /^Centre/ })
+    .click();
   assert.equal(await one.field('Conversations at once').inputValue(), '6');
   await page.getByRole('link', { name: 'Wall' }).click();
   const sheet = page.getByRole('dialog', { name: 'Leave without saving?' });
@@ -200,7 +217,10 @@ test('a new queue with a member, ranked by key', async () => {
   const made = await queue('Returns');
   const marta = (await config()).agents.find((a) => a.name === 'Marta Kowalczyk');
   assert.equal(marta.queues.find((m) => m.queue === made.id).rank, 2);
-  await page.getByRole('navigation', { name: 'Main' }).getByRole('link', { name: /^Returns/ }).waitFor();
+  await page
+    .getByRole('navigation', { name: 'Main' })
+    .getByRole('link', { name: /^Returns/ })
+    .waitFor();
   await one.context.close();
 });
 
@@ -244,20 +264,29 @@ test('everyday: the look: the preview follows what is typed, a colour that can n
   const { page } = one;
   await page.locator('.tbl').getByRole('link', { name: 'Nordlicht advice' }).click();
   const preview = page.frameLocator('iframe[title="Preview of the chat"]');
-  const brand = () => preview.locator('html').evaluate((html) => getComputedStyle(html).getPropertyValue('--b-brand').trim());
+  const brand = () =>
+    preview.locator('html').evaluate((html) => getComputedStyle(html).getPropertyValue('--b-brand').trim());
   await preview.getByText('Start the chat').waitFor();
   await one.field(/^Colour/).fill('#8a1538');
   await until(async () => (await brand()) === '#8a1538', 'the colour in the preview');
   await one.field('Name').fill('Advice by the sea');
   await preview.getByText('Advice by the sea').first().waitFor();
-  assert.equal(await page.evaluate(() => document.documentElement.scrollHeight - innerHeight), 0, 'only the columns scroll');
+  assert.equal(
+    await page.evaluate(() => document.documentElement.scrollHeight - innerHeight),
+    0,
+    'only the columns scroll',
+  );
   await page.getByLabel('State of the chat').selectOption('chat');
   await preview.getByText('It left yesterday').waitFor();
   await until(async () => (await brand()) === '#8a1538', 'the colour in the next state too');
   await one.field('Greeting').pressSequentially('Ahoy, what can we do?');
   await preview.getByText('Ahoy, what can we do?').waitFor();
   assert.equal(await one.field('Greeting').inputValue(), 'Ahoy, what can we do?', 'the preview takes no focus');
-  for (const [state, text] of [['waiting', /line/], ['rating', /How was it/], ['offline', /No connection|Trying/]]) {
+  for (const [state, text] of [
+    ['waiting', /line/],
+    ['rating', /How was it/],
+    ['offline', /No connection|Trying/],
+  ]) {
     await page.getByLabel('State of the chat').selectOption(state);
     await preview.getByText(text).first().waitFor();
   }
@@ -288,7 +317,10 @@ test('a sign-in link works once; who is switched off is signed out', async () =>
   const one = await admin('/settings/agents');
   const { page } = one;
   await page.getByRole('button', { name: 'New agent' }).click();
-  await page.getByRole('textbox', { name: /^Name of/ }).first().fill('Tomasz Nowak');
+  await page
+    .getByRole('textbox', { name: /^Name of/ })
+    .first()
+    .fill('Tomasz Nowak');
   await page.getByRole('textbox', { name: 'Sign-in name of Tomasz Nowak' }).fill('tomasz');
   await page.getByRole('button', { name: /^Queues of Tomasz/ }).click();
   await page.getByRole('checkbox', { name: 'Support' }).check();
@@ -370,7 +402,14 @@ test('several agents at once: picked by box, range and key, changed and saved as
   await one.saved();
   const now = await config();
   const left = (name) => named(old, name).queues.length - named(now, name).queues.length;
-  assert.deepEqual(['Ines Vogt', 'Jonas Berger', 'Marta Kowalczyk'].map((name) => [named(now, name).limit, left(name)]), [[3, 1], [7, 1], [3, 1]]);
+  assert.deepEqual(
+    ['Ines Vogt', 'Jonas Berger', 'Marta Kowalczyk'].map((name) => [named(now, name).limit, left(name)]),
+    [
+      [3, 1],
+      [7, 1],
+      [3, 1],
+    ],
+  );
   for (const name of ['Ines Vogt', 'Jonas Berger', 'Marta Kowalczyk']) await boss.call('put_agent', named(old, name));
   await one.context.close();
 });
@@ -380,7 +419,8 @@ test('what one of several can not take is said there, and holds up nobody else',
   const { page } = one;
   const roles = async () => Object.fromEntries((await config()).agents.map((a) => [a.name, a.role]));
   const old = (await config()).agents;
-  for (const name of ['Jonas Berger', 'Lindiwe Nkosi']) await page.getByRole('checkbox', { name: `Select ${name}` }).check();
+  for (const name of ['Jonas Berger', 'Lindiwe Nkosi'])
+    await page.getByRole('checkbox', { name: `Select ${name}` }).check();
   await page.getByRole('button', { name: 'Role', exact: true }).click();
   await page.getByText('Role of 2 agents, including you').waitFor();
   await page.getByRole('menuitemradio', { name: 'Supervisor' }).click();
@@ -393,7 +433,10 @@ test('what one of several can not take is said there, and holds up nobody else',
   assert.deepEqual([now['Jonas Berger'], now['Lindiwe Nkosi']], ['supervisor', 'administrator']);
   await one.bar.getByRole('button', { name: 'Discard' }).click();
   await one.bar.waitFor({ state: 'detached' });
-  await boss.call('put_agent', old.find((a) => a.name === 'Jonas Berger'));
+  await boss.call(
+    'put_agent',
+    old.find((a) => a.name === 'Jonas Berger'),
+  );
   await one.context.close();
 });
 
@@ -405,7 +448,14 @@ test('a newer console waits for changes that are not saved, and asks nothing', a
   await page.clock.install();
   await page.evaluate(() => (window.marker = 'old'));
   await limit.fill('9');
-  await page.route('**/work', (route) => (route.request().isNavigationRequest() ? route.continue() : route.fulfill({ contentType: 'text/html', body: '<script type="module" src="/console/assets/index-another.js"></script>' })));
+  await page.route('**/work', (route) =>
+    route.request().isNavigationRequest()
+      ? route.continue()
+      : route.fulfill({
+          contentType: 'text/html',
+          body: '<script type="module" src="/console/assets/index-another.js"></script>',
+        }),
+  );
   // The tab comes to the front after a while and looks for a newer console.
   await page.clock.fastForward(6 * 60_000);
   await page.evaluate(() => document.dispatchEvent(new Event('visibilitychange')));
@@ -428,7 +478,11 @@ async function empty() {
   const data = mkdtempSync(join(tmpdir(), 'parley-empty-'));
   const local = ['bind', 'peer-bind'].flatMap((name) => [`--${name}`, '127.0.0.1']);
   const ports = ['port', 'ops-port', 'gossip-port', 'link-port'].flatMap((name) => [`--${name}`, '0']);
-  const child = spawn(process.env.PARLEY_BINARY, ['serve', '--json', '--data', data, '--join', '', ...local, ...ports], { stdio: ['ignore', 'pipe', 'ignore'] });
+  const child = spawn(
+    process.env.PARLEY_BINARY,
+    ['serve', '--json', '--data', data, '--join', '', ...local, ...ports],
+    { stdio: ['ignore', 'pipe', 'ignore'] },
+  );
   let out = '';
   for await (const chunk of child.stdout) if ((out += chunk).trimEnd().endsWith('}')) break;
   const stop = async () => {
@@ -485,12 +539,21 @@ test('a new centre: what it still needs, until the first conversation; the demo 
 });
 
 test('an agent does not get in, and a supervisor not into the pages of administrators', async () => {
-  for (const [role, leadsTo, links] of [['agent', '**/work', 0], ['supervisor', '**/settings/queues', 1]]) {
+  for (const [role, leadsTo, links] of [
+    ['agent', '**/work', 0],
+    ['supervisor', '**/settings/queues', 1],
+  ]) {
     const one = await fresh(role);
     await one.page.goto(`${place.demo.base}/settings/inboxes`);
     await one.page.waitForURL(leadsTo);
     await one.page.getByRole('link', { name: /^My work/ }).waitFor();
-    assert.equal(await one.page.getByRole('navigation', { name: 'Main' }).getByRole('link', { name: 'Settings', exact: true }).count(), links);
+    assert.equal(
+      await one.page
+        .getByRole('navigation', { name: 'Main' })
+        .getByRole('link', { name: 'Settings', exact: true })
+        .count(),
+      links,
+    );
     assert.equal(await one.page.getByRole('link', { name: /^Inboxes/ }).count(), 0);
     await one.context.close();
   }
@@ -501,7 +564,11 @@ async function pages() {
   const { queues, inboxes, agents } = await config();
   const tab = (name) => `inboxes/${inboxes[0].id}/${name}`;
   const one = [`queues/${queues[0].id}`, tab('look'), `agents/${agents[0].id}`];
-  return { one, lists: ['centre', 'queues', 'inboxes', 'agents', tab('install'), tab('work'), `queues/que_${'0'.repeat(31)}1`], tabs: ['form', 'privacy'].map(tab) };
+  return {
+    one,
+    lists: ['centre', 'queues', 'inboxes', 'agents', tab('install'), tab('work'), `queues/que_${'0'.repeat(31)}1`],
+    tabs: ['form', 'privacy'].map(tab),
+  };
 }
 
 for (const colorScheme of ['light', 'dark']) {
@@ -514,9 +581,15 @@ for (const colorScheme of ['light', 'dark']) {
       await accessible(one, path);
     }
     await one.go('agents');
-    await one.page.getByRole('button', { name: /^Queues of/ }).first().click();
+    await one.page
+      .getByRole('button', { name: /^Queues of/ })
+      .first()
+      .click();
     await one.page.getByRole('checkbox').first().waitFor();
-    await one.page.getByRole('textbox', { name: /^Limit of/ }).first().fill('2000');
+    await one.page
+      .getByRole('textbox', { name: /^Limit of/ })
+      .first()
+      .fill('2000');
     await one.bar.waitFor();
     await accessible(one, 'a fault, the bar, the queues of an agent');
     await one.context.close();
@@ -526,7 +599,10 @@ for (const colorScheme of ['light', 'dark']) {
 /** Neither the page nor a part that scrolls in it goes to the side; tables and tabs may, in a box of their own. */
 async function fits({ page }, what) {
   const wide = await page.evaluate(() =>
-    [document.documentElement, ...document.querySelectorAll('.set, .form, .eff, .settop, .save')].filter((e) => e.scrollWidth > e.clientWidth + 1).map((e) => `${e.className || e.tagName} ${e.scrollWidth} > ${e.clientWidth}`));
+    [document.documentElement, ...document.querySelectorAll('.set, .form, .eff, .settop, .save')]
+      .filter((e) => e.scrollWidth > e.clientWidth + 1)
+      .map((e) => `${e.className || e.tagName} ${e.scrollWidth} > ${e.clientWidth}`),
+  );
   assert.deepEqual(wide, [], what);
 }
 

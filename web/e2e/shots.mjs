@@ -25,12 +25,17 @@ const built = build();
 const [browser, centres] = await Promise.all([launch(), startPagetest()]);
 const gateway = await serve({
   'GET /api/v1/files/cnv_1/*': () => ({ type: 'image/png', body: png(328, 210) }),
-  'GET /proactive.js': () => ({ type: 'text/javascript', body: `import(new URL('proactive-card.js', document.currentScript.src)).then((card) => card.default(${JSON.stringify(GREETS)}))` }),
+  'GET /proactive.js': () => ({
+    type: 'text/javascript',
+    body: `import(new URL('proactive-card.js', document.currentScript.src)).then((card) => card.default(${JSON.stringify(GREETS)}))`,
+  }),
   'GET /demo/state': () => ({ body: JSON.stringify(demoState()) }),
   'GET /demo/now': () => ({ body: JSON.stringify(demoState()) }),
 });
 const site = await host(gateway.base);
-const greeting = await host(gateway.base, { inside: `<script async src="${gateway.base}/proactive.js?key=inb_1"></script>` });
+const greeting = await host(gateway.base, {
+  inside: `<script async src="${gateway.base}/proactive.js?key=inb_1"></script>`,
+});
 const jobs = [];
 /** The longest time an offer may last. */
 const OFFER_MS = 120_000;
@@ -67,7 +72,10 @@ async function takeAll() {
   let pictures = 0;
   const lane = async () => {
     for (let job = jobs.shift(); job; job = jobs.shift()) {
-      await take(job).then(() => (pictures += job.looks.length), (error) => failed.push(`${job.name}-${job.looks[0]}: ${String(error.message).split('\n')[0]}`));
+      await take(job).then(
+        () => (pictures += job.looks.length),
+        (error) => failed.push(`${job.name}-${job.looks[0]}: ${String(error.message).split('\n')[0]}`),
+      );
       tell(++done, all, job.name);
     }
   };
@@ -79,15 +87,28 @@ async function takeAll() {
 
 /** One line that is written over; where nobody looks, one for each tenth. */
 function tell(done, all, name) {
-  if (process.stdout.isTTY) process.stdout.write(`\r\x1b[K${done} of ${all} states, ${name}${done === all ? '\n' : ''}`);
+  if (process.stdout.isTTY)
+    process.stdout.write(`\r\x1b[K${done} of ${all} states, ${name}${done === all ? '\n' : ''}`);
   else if (Math.floor((done * 10) / all) > Math.floor(((done - 1) * 10) / all)) console.log(`${done} of ${all} states`);
 }
 
 function demoState() {
-  const people = [['Marta Kowalczyk', 'agent'], ['Jonas Berger', 'agent'], ['Ines Vogt', 'supervisor'], ['Lindiwe Nkosi', 'administrator']];
+  const people = [
+    ['Marta Kowalczyk', 'agent'],
+    ['Jonas Berger', 'agent'],
+    ['Ines Vogt', 'supervisor'],
+    ['Lindiwe Nkosi', 'administrator'],
+  ];
   return {
-    inbox: 'inb_1', centre: 'Nordlicht Outdoor', queues: 2, address: 'http://127.0.0.1:8080', metrics: 'http://127.0.0.1:9090/metrics',
-    data: '/home/marta/parley-data', pid: 48213, ready_ms: 412, customers: { an_hour: 120, paused: false, here: 7 },
+    inbox: 'inb_1',
+    centre: 'Nordlicht Outdoor',
+    queues: 2,
+    address: 'http://127.0.0.1:8080',
+    metrics: 'http://127.0.0.1:9090/metrics',
+    data: '/home/marta/parley-data',
+    pid: 48213,
+    ready_ms: 412,
+    customers: { an_hour: 120, paused: false, here: 7 },
     tour: { wrote: true, waited_ms: 9000, answered: true, noted: true, lapsed: false, resumed: false },
     people: people.map(([name, role], i) => ({ id: `agt_${i}`, name, role, url: '#' })),
   };
@@ -174,50 +195,77 @@ shot('console-assign', async (page) => {
   await page.keyboard.press('t');
   await page.getByRole('menu', { name: 'Assign to' }).waitFor();
 });
-shot('console-presence', async (page) => {
-  await inside(page);
-  await page.locator('button.me').click();
-  await page.getByRole('menuitemradio').first().waitFor();
-}, { looks: ['light', 'dark'] });
-shot('console-keys', async (page) => {
-  await inside(page);
-  await page.keyboard.press('?');
-  await page.getByRole('dialog').waitFor();
-}, { looks: ['light', 'dark'] });
-shot('console-palette', async (page) => {
-  await inside(page, thread('anna'));
-  await page.locator('.log .b').first().waitFor();
-  await page.keyboard.press('Control+k');
-  await page.getByRole('combobox', { name: /^Find a command/ }).waitFor();
-}, { looks: ['light', 'dark'] });
-shot('console-palette-found', async (page) => {
-  await inside(page, thread('anna'));
-  await page.locator('.log .b').first().waitFor();
-  await page.keyboard.press('Control+k');
-  await page.getByRole('combobox', { name: /^Find a command/ }).fill('re');
-}, { looks: ['light', 'dark'] });
-shot('console-picked', async (page) => {
-  const { numbers } = await inside(page, thread('anna'));
-  await page.locator('.log .b').first().waitFor();
-  await page.keyboard.press('x');
-  await page.getByText('1 selected').waitFor();
-  await page.keyboard.press('j');
-  await page.locator(`a.cv:not([href*="/c/${numbers.anna}"])[aria-current]`).waitFor();
-  await page.keyboard.press('x');
-  await page.getByText('2 selected').waitFor();
-}, { looks: ['light', 'dark'] });
-shot('console-held', async (page) => {
-  const s = await inside(page, thread('anna'));
-  await page.getByRole('heading', { name: 'Done today' }).waitFor();
-  await aim(page, '.rows');
-  await s.me.call('send', { conv: s.maryam, text: 'Yes, until it is packed.' });
-  await s.give(s.anon, 'Jonas');
-  await page.getByRole('button', { name: '2 changes' }).waitFor();
-}, { looks: ['light', 'dark'] });
+shot(
+  'console-presence',
+  async (page) => {
+    await inside(page);
+    await page.locator('button.me').click();
+    await page.getByRole('menuitemradio').first().waitFor();
+  },
+  { looks: ['light', 'dark'] },
+);
+shot(
+  'console-keys',
+  async (page) => {
+    await inside(page);
+    await page.keyboard.press('?');
+    await page.getByRole('dialog').waitFor();
+  },
+  { looks: ['light', 'dark'] },
+);
+shot(
+  'console-palette',
+  async (page) => {
+    await inside(page, thread('anna'));
+    await page.locator('.log .b').first().waitFor();
+    await page.keyboard.press('Control+k');
+    await page.getByRole('combobox', { name: /^Find a command/ }).waitFor();
+  },
+  { looks: ['light', 'dark'] },
+);
+shot(
+  'console-palette-found',
+  async (page) => {
+    await inside(page, thread('anna'));
+    await page.locator('.log .b').first().waitFor();
+    await page.keyboard.press('Control+k');
+    await page.getByRole('combobox', { name: /^Find a command/ }).fill('re');
+  },
+  { looks: ['light', 'dark'] },
+);
+shot(
+  'console-picked',
+  async (page) => {
+    const { numbers } = await inside(page, thread('anna'));
+    await page.locator('.log .b').first().waitFor();
+    await page.keyboard.press('x');
+    await page.getByText('1 selected').waitFor();
+    await page.keyboard.press('j');
+    await page.locator(`a.cv:not([href*="/c/${numbers.anna}"])[aria-current]`).waitFor();
+    await page.keyboard.press('x');
+    await page.getByText('2 selected').waitFor();
+  },
+  { looks: ['light', 'dark'] },
+);
+shot(
+  'console-held',
+  async (page) => {
+    const s = await inside(page, thread('anna'));
+    await page.getByRole('heading', { name: 'Done today' }).waitFor();
+    await aim(page, '.rows');
+    await s.me.call('send', { conv: s.maryam, text: 'Yes, until it is packed.' });
+    await s.give(s.anon, 'Jonas');
+    await page.getByRole('button', { name: '2 changes' }).waitFor();
+  },
+  { looks: ['light', 'dark'] },
+);
 shot('console-offers', async (page, phone) => {
   const s = await inside(page, phone ? thread('anna') : '/me');
   await s.offer(OFFER_MS, 3);
-  await page.locator('section.offer').nth(phone ? 0 : 2).waitFor();
+  await page
+    .locator('section.offer')
+    .nth(phone ? 0 : 2)
+    .waitFor();
 });
 shot('console-done', async (page) => {
   await inside(page, '/work/done');
@@ -227,10 +275,14 @@ shot('console-new', async (page) => {
   await inside(page, '/work/new');
   await page.getByRole('button', { name: 'Pick' }).first().waitFor();
 });
-shot('console-nothing', async (page) => {
-  await inside(page, '/work/reply?queue=que_none');
-  await page.getByText('Nothing here').waitFor();
-}, { looks: ['light'] });
+shot(
+  'console-nothing',
+  async (page) => {
+    await inside(page, '/work/reply?queue=que_none');
+    await page.getByText('Nothing here').waitFor();
+  },
+  { looks: ['light'] },
+);
 shot('console-rival', async (page) => {
   const s = await inside(page, thread('anna'));
   await page.locator('.comp textarea').fill('It left Hamburg yester');
@@ -239,47 +291,75 @@ shot('console-rival', async (page) => {
   await page.locator('.comp textarea').press('Enter');
   await page.getByText('Press again').waitFor();
 });
-shot('console-emoji', async (page) => {
-  await inside(page, thread('anna'));
-  await page.locator('.comp textarea').pressSequentially('Thank you :th');
-  await page.getByRole('listbox', { name: 'Emoji' }).waitFor();
-}, { looks: ['light', 'phone-dark'] });
+shot(
+  'console-emoji',
+  async (page) => {
+    await inside(page, thread('anna'));
+    await page.locator('.comp textarea').pressSequentially('Thank you :th');
+    await page.getByRole('listbox', { name: 'Emoji' }).waitFor();
+  },
+  { looks: ['light', 'phone-dark'] },
+);
 shot('console-tray', async (page) => {
   await inside(page, thread('anna'));
-  await page.getByLabel('Files to attach').setInputFiles([{ name: 'box.png', mimeType: 'image/png', buffer: png(240, 160) }, { name: 'Packliste_NO-20931_Karton-2-von-2.pdf', mimeType: 'application/pdf', buffer: Buffer.alloc(9_000, 1) }, { name: 'empty.txt', mimeType: 'text/plain', buffer: Buffer.alloc(0) }]);
+  await page.getByLabel('Files to attach').setInputFiles([
+    { name: 'box.png', mimeType: 'image/png', buffer: png(240, 160) },
+    { name: 'Packliste_NO-20931_Karton-2-von-2.pdf', mimeType: 'application/pdf', buffer: Buffer.alloc(9_000, 1) },
+    { name: 'empty.txt', mimeType: 'text/plain', buffer: Buffer.alloc(0) },
+  ]);
   await page.getByText('This file is empty').waitFor();
 });
-shot('console-actions', async (page) => {
-  await inside(page, thread('anna'));
-  await page.getByRole('button', { name: 'Actions' }).click();
-  await page.getByRole('dialog', { name: 'Actions' }).waitFor();
-}, { looks: ['phone', 'phone-dark'] });
-shot('console-more', async (page) => {
-  await inside(page);
-  await page.getByRole('button', { name: 'More' }).click();
-  await page.getByRole('dialog', { name: 'More' }).waitFor();
-}, { looks: ['phone', 'phone-dark'] });
+shot(
+  'console-actions',
+  async (page) => {
+    await inside(page, thread('anna'));
+    await page.getByRole('button', { name: 'Actions' }).click();
+    await page.getByRole('dialog', { name: 'Actions' }).waitFor();
+  },
+  { looks: ['phone', 'phone-dark'] },
+);
+shot(
+  'console-more',
+  async (page) => {
+    await inside(page);
+    await page.getByRole('button', { name: 'More' }).click();
+    await page.getByRole('dialog', { name: 'More' }).waitFor();
+  },
+  { looks: ['phone', 'phone-dark'] },
+);
 shot('console-queues', async (page) => {
   await inside(page, '/queues');
   await page.locator('.qline').first().waitFor();
 });
-shot('console-folded', async (page) => {
-  await inside(page, thread('anna'));
-  await page.locator('.log .b').first().waitFor();
-  await page.keyboard.press('[');
-  await page.locator('.folded').waitFor();
-}, { looks: ['light'] });
-shot('console-card', async (page) => {
-  await inside(page, (s) => `${thread('anna')(s)}&card=1`, { past: true });
-  await page.getByRole('region', { name: 'Customer card' }).waitFor();
-}, { looks: ['phone', 'phone-dark'] });
+shot(
+  'console-folded',
+  async (page) => {
+    await inside(page, thread('anna'));
+    await page.locator('.log .b').first().waitFor();
+    await page.keyboard.press('[');
+    await page.locator('.folded').waitFor();
+  },
+  { looks: ['light'] },
+);
+shot(
+  'console-card',
+  async (page) => {
+    await inside(page, (s) => `${thread('anna')(s)}&card=1`, { past: true });
+    await page.getByRole('region', { name: 'Customer card' }).waitFor();
+  },
+  { looks: ['phone', 'phone-dark'] },
+);
 shot('console-queue', async (page) => {
   await inside(page, (s) => `/queues/${s.ids.sales}`);
   await page.getByText('Longest wait').waitFor();
 });
 shot('console-me', (page) => inside(page, '/me'));
 shot('console-contact', async (page) => {
-  await inside(page, async (s) => `/contacts/${(await s.centre.agents.Ines.call('view', { conv: s.anna })).row.contact}`, { past: true });
+  await inside(
+    page,
+    async (s) => `/contacts/${(await s.centre.agents.Ines.call('view', { conv: s.anna })).row.contact}`,
+    { past: true },
+  );
   await page.getByText('Wrong size of hiking boots').waitFor();
 });
 shot('console-read', async (page) => {
@@ -302,12 +382,15 @@ shot('reports', async (page) => {
 });
 
 // Settings
-const admin = (page, path, options) => inside(page, (s) => `/settings${typeof path === 'function' ? path(s) : path}`, { self: 'Lindiwe', ...options });
+const admin = (page, path, options) =>
+  inside(page, (s) => `/settings${typeof path === 'function' ? path(s) : path}`, { self: 'Lindiwe', ...options });
 const support = ({ ids }) => `/queues/${ids.support}`;
 const form = (page, name) => page.locator('.form').getByRole('textbox', { name });
 shot('settings', async (page, phone) => {
   await admin(page, '');
-  await (phone ? page.getByRole('link', { name: 'Queues' }).first() : page.getByRole('link', { name: 'Nordlicht Outdoor' })).waitFor();
+  await (
+    phone ? page.getByRole('link', { name: 'Queues' }).first() : page.getByRole('link', { name: 'Nordlicht Outdoor' })
+  ).waitFor();
 });
 shot('settings-centre', async (page) => {
   await admin(page, '/centre');
@@ -340,12 +423,18 @@ shot('settings-conflict', async (page) => {
   await page.getByRole('button', { name: /^Save/ }).click();
   await page.getByRole('heading', { name: /^Version \d+ was saved meanwhile/ }).waitFor();
 });
-shot('settings-leave', async (page, phone) => {
-  await admin(page, support);
-  await form(page, 'An offer lasts').fill('20');
-  await (phone ? page.goBack() : page.keyboard.press('Escape').then(() => page.locator('.side').getByRole('link', { name: 'Wall' }).click()));
-  await page.getByRole('dialog').waitFor();
-}, { looks: ['light', 'dark'] });
+shot(
+  'settings-leave',
+  async (page, phone) => {
+    await admin(page, support);
+    await form(page, 'An offer lasts').fill('20');
+    await (phone
+      ? page.goBack()
+      : page.keyboard.press('Escape').then(() => page.locator('.side').getByRole('link', { name: 'Wall' }).click()));
+    await page.getByRole('dialog').waitFor();
+  },
+  { looks: ['light', 'dark'] },
+);
 shot('settings-inboxes', async (page) => {
   await admin(page, '/inboxes');
   await page.getByRole('link', { name: 'Nordlicht Outdoor' }).waitFor();
@@ -359,17 +448,24 @@ for (const tab of ['look', 'proactive', 'form', 'work', 'privacy', 'install']) {
 }
 shot('settings-contrast', async (page) => {
   await admin(page, ({ ids }) => `/inboxes/${ids.shop}/look`);
-  await form(page, /colour/i).first().fill('#7f8a8c');
+  await form(page, /colour/i)
+    .first()
+    .fill('#7f8a8c');
   await page.waitForTimeout(600);
 });
 shot('settings-agents', async (page) => {
   await admin(page, '/agents');
   await page.locator('.tbl').getByRole('link', { name: 'Marta Kowalczyk' }).waitFor();
 });
-for (const [what, name] of [['role', 'Role'], ['queues', 'Queues'], ['limit', 'Limit']]) {
+for (const [what, name] of [
+  ['role', 'Role'],
+  ['queues', 'Queues'],
+  ['limit', 'Limit'],
+]) {
   shot(`settings-several-${what}`, async (page) => {
     await admin(page, '/agents');
-    for (const agent of ['Jonas Berger', 'Élodie Desrosiers', 'دانا حدّاد']) await page.getByRole('checkbox', { name: `Select ${agent}` }).check();
+    for (const agent of ['Jonas Berger', 'Élodie Desrosiers', 'دانا حدّاد'])
+      await page.getByRole('checkbox', { name: `Select ${agent}` }).check();
     const several = page.getByRole('group', { name: 'For all selected agents' });
     await several.getByRole('button', { name }).click();
     if (what === 'queues') await several.getByRole('checkbox').nth(1).click();
@@ -379,7 +475,12 @@ for (const [what, name] of [['role', 'Role'], ['queues', 'Queues'], ['limit', 'L
 shot('settings-begin', async (page) => {
   const bare = async ({ centre }, line) => {
     const { queues, agents, ...more } = await centre.config;
-    line.tell.set('config', { ...more, queues: queues.slice(0, 1), agents: agents.filter((a) => a.name === 'Lindiwe Nkosi'), inboxes: [] });
+    line.tell.set('config', {
+      ...more,
+      queues: queues.slice(0, 1),
+      agents: agents.filter((a) => a.name === 'Lindiwe Nkosi'),
+      inboxes: [],
+    });
   };
   await admin(page, '', { calm: true, before: bare });
   await page.getByText('Until the first conversation').waitFor();
@@ -409,7 +510,10 @@ shot('shop-chat', async (page) => {
   await page.getByRole('button', { name: 'Open chat' }).click();
   await page.frameLocator('iframe[title=Chat]').getByText('we leave at 6').waitFor();
 });
-const closed = { inbox: { ...INBOX, mail: true }, availability: { state: 'message', ticket: true, opens_at: Date.now() + 2 * 86_400_000 } };
+const closed = {
+  inbox: { ...INBOX, mail: true },
+  availability: { state: 'message', ticket: true, opens_at: Date.now() + 2 * 86_400_000 },
+};
 shot('widget-ticket', async (page) => {
   const { frame } = await chat(page, closed);
   await frame.getByLabel('Subject').waitFor();
@@ -439,13 +543,19 @@ shot('widget-form', async (page) => {
   await frame.getByText('Looks unfinished').waitFor();
 });
 shot('widget-waiting', async (page) => {
-  const { frame, game } = await chat(page, { conversations: [conversation({ status: 'new', agent: undefined, delivered: 0, seen: 0, seq: 2 })], history: { cnv_1: talk().slice(0, 2) } });
+  const { frame, game } = await chat(page, {
+    conversations: [conversation({ status: 'new', agent: undefined, delivered: 0, seen: 0, seq: 2 })],
+    history: { cnv_1: talk().slice(0, 2) },
+  });
   await frame.getByText('pole set is missing').waitFor();
   game.push('queue', 'cnv_1', { position: 2, wait_ms: 61_000 });
   await frame.getByText('You are second in line').first().waitFor();
 });
 shot('widget-waiting-overtaken', async (page) => {
-  const { frame, game } = await chat(page, { conversations: [conversation({ status: 'new', agent: undefined, delivered: 0, seen: 0, seq: 2 })], history: { cnv_1: talk().slice(0, 2) } });
+  const { frame, game } = await chat(page, {
+    conversations: [conversation({ status: 'new', agent: undefined, delivered: 0, seen: 0, seq: 2 })],
+    history: { cnv_1: talk().slice(0, 2) },
+  });
   await frame.getByText('pole set is missing').waitFor();
   game.push('queue', 'cnv_1', { position: 4, wait_ms: 400_000 });
   game.push('queue', 'cnv_1', { position: 5, wait_ms: 500_000 });
@@ -460,24 +570,39 @@ shot('widget-closed-unread', async (page) => {
   await page.getByRole('button', { name: 'Open chat, 1 new message' }).waitFor();
 });
 for (const locale of ['ar', 'de', 'pl', 'fr', 'es']) {
-  shot(`widget-${locale}-form`, async (page) => {
-    const { frame } = await chat(page);
-    await frame.locator('[name=email]').fill('anna@posteo');
-    await frame.locator('button[type=submit]').click();
-    await frame.locator('.err').first().waitFor();
-  }, { options: { locale } });
-  shot(`widget-${locale}-waiting`, async (page) => {
-    const { frame, game } = await chat(page, { conversations: [conversation({ status: 'new', agent: undefined, delivered: 0, seen: 0, seq: 2 })], history: { cnv_1: talk().slice(0, 2) } });
-    await frame.getByText('pole set is missing').waitFor();
-    game.push('queue', 'cnv_1', { position: 2, wait_ms: 61_000 });
-    await frame.locator('.pos b').waitFor();
-  }, { options: { locale } });
-  shot(`widget-${locale}-chat`, async (page) => {
-    const { frame, game } = await chat(page, talking());
-    await frame.getByText('we leave at 6').waitFor();
-    game.push('typing', 'cnv_1', { who: { kind: 'agent', ...MARTA }, on: true });
-    await frame.locator('.dots').waitFor();
-  }, { options: { locale } });
+  shot(
+    `widget-${locale}-form`,
+    async (page) => {
+      const { frame } = await chat(page);
+      await frame.locator('[name=email]').fill('anna@posteo');
+      await frame.locator('button[type=submit]').click();
+      await frame.locator('.err').first().waitFor();
+    },
+    { options: { locale } },
+  );
+  shot(
+    `widget-${locale}-waiting`,
+    async (page) => {
+      const { frame, game } = await chat(page, {
+        conversations: [conversation({ status: 'new', agent: undefined, delivered: 0, seen: 0, seq: 2 })],
+        history: { cnv_1: talk().slice(0, 2) },
+      });
+      await frame.getByText('pole set is missing').waitFor();
+      game.push('queue', 'cnv_1', { position: 2, wait_ms: 61_000 });
+      await frame.locator('.pos b').waitFor();
+    },
+    { options: { locale } },
+  );
+  shot(
+    `widget-${locale}-chat`,
+    async (page) => {
+      const { frame, game } = await chat(page, talking());
+      await frame.getByText('we leave at 6').waitFor();
+      game.push('typing', 'cnv_1', { who: { kind: 'agent', ...MARTA }, on: true });
+      await frame.locator('.dots').waitFor();
+    },
+    { options: { locale } },
+  );
 }
 shot('widget-chat', async (page) => {
   const { frame, game } = await chat(page, talking());
@@ -488,8 +613,17 @@ shot('widget-chat', async (page) => {
 shot('widget-files', async (page) => {
   const file = { hash: 'h1', name: 'box.png', size: 70_000, type: 'image/png', width: 328, height: 210 };
   const list = { hash: 'h2', name: 'Packliste_NO-20931_Karton-2-von-2.pdf', size: 184_000, type: 'application/pdf' };
-  const sent = { ev: 'message', conv: 'cnv_1', seq: 8, at: Date.now(), body: { from: CUSTOMER, text: '', files: [file, list], key: 'k9' } };
-  const { frame } = await chat(page, { conversations: [conversation({ seq: 8 })], history: { cnv_1: [...talk(), sent] } });
+  const sent = {
+    ev: 'message',
+    conv: 'cnv_1',
+    seq: 8,
+    at: Date.now(),
+    body: { from: CUSTOMER, text: '', files: [file, list], key: 'k9' },
+  };
+  const { frame } = await chat(page, {
+    conversations: [conversation({ seq: 8 })],
+    history: { cnv_1: [...talk(), sent] },
+  });
   await frame.getByRole('img', { name: 'box.png' }).waitFor();
 });
 shot('widget-cut', async (page) => {
@@ -503,26 +637,49 @@ shot('widget-cut', async (page) => {
 });
 shot('widget-rating', async (page) => {
   const resolved = { ev: 'resolved', conv: 'cnv_1', seq: 8, at: Date.now(), body: { by: 'agent', survey: true } };
-  const { frame } = await chat(page, { conversations: [conversation({ status: 'resolved', survey: true, seq: 8, ended_at: Date.now() })], history: { cnv_1: [...talk(), resolved] } });
+  const { frame } = await chat(page, {
+    conversations: [conversation({ status: 'resolved', survey: true, seq: 8, ended_at: Date.now() })],
+    history: { cnv_1: [...talk(), resolved] },
+  });
   await frame.getByRole('heading', { name: /How was it/ }).waitFor();
   await frame.getByText('Good', { exact: true }).click();
 });
 shot('widget-thanks', async (page) => {
   const resolved = { ev: 'resolved', conv: 'cnv_1', seq: 8, at: Date.now(), body: { by: 'agent', survey: true } };
-  const script = { conversations: [conversation({ status: 'resolved', survey: true, seq: 8, ended_at: Date.now() })], history: { cnv_1: [...talk(), resolved] } };
+  const script = {
+    conversations: [conversation({ status: 'resolved', survey: true, seq: 8, ended_at: Date.now() })],
+    history: { cnv_1: [...talk(), resolved] },
+  };
   const { frame } = await chat(page, { ...script, answers: { rate: ({ id }, game) => game.say({ re: id, ok: {} }) } });
   await frame.getByText('Good', { exact: true }).click();
   await frame.getByRole('button', { name: 'Send rating' }).click();
   await frame.getByText('Thank you').waitFor();
 });
 shot('widget-failed', async (page) => {
-  const { frame } = await chat(page, { ...talking(), answers: { send: ({ id }, game) => game.say({ re: id, error: { code: 'forbidden', message: 'You may not do this.' } }) } });
+  const { frame } = await chat(page, {
+    ...talking(),
+    answers: {
+      send: ({ id }, game) => game.say({ re: id, error: { code: 'forbidden', message: 'You may not do this.' } }),
+    },
+  });
   await frame.getByLabel('Write a message').fill('This one is refused');
   await frame.getByRole('button', { name: 'Send' }).click();
   await frame.getByText('Not sent').waitFor();
 });
 shot('widget-list', async (page) => {
-  const more = [conversation({ unread: 1, last: { text: 'Your pole set left Hamburg yesterday.', at: Date.now(), from: { kind: 'agent', ...MARTA } } }), conversation({ conv: 'cnv_2', number: 4711, status: 'closed', ended_at: Date.now() - 9e8, last: { text: 'Thank you!', at: Date.now() - 9e8, from: 'customer' } })];
+  const more = [
+    conversation({
+      unread: 1,
+      last: { text: 'Your pole set left Hamburg yesterday.', at: Date.now(), from: { kind: 'agent', ...MARTA } },
+    }),
+    conversation({
+      conv: 'cnv_2',
+      number: 4711,
+      status: 'closed',
+      ended_at: Date.now() - 9e8,
+      last: { text: 'Thank you!', at: Date.now() - 9e8, from: 'customer' },
+    }),
+  ];
   const { frame } = await chat(page, { conversations: more, history: { cnv_1: talk() }, inbox: INBOX });
   await frame.getByRole('button', { name: 'All conversations' }).click();
   await frame.getByRole('navigation', { name: 'Your conversations' }).waitFor();
@@ -531,7 +688,10 @@ shot('widget-refused', async (page) => {
   await page.routeWebSocket(/\/ws$/, (socket) => socket.close({ code: 4403 }));
   await page.goto(site.base);
   await page.getByRole('button', { name: 'Open chat' }).click();
-  await page.frameLocator('iframe[title=Chat]').getByRole('heading', { name: 'The chat is not available here' }).waitFor();
+  await page
+    .frameLocator('iframe[title=Chat]')
+    .getByRole('heading', { name: 'The chat is not available here' })
+    .waitFor();
 });
 shot('demo', async (page) => {
   await page.goto(`${gateway.base}/demo/`);

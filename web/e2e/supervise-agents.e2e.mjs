@@ -13,7 +13,10 @@ after(() => place.close());
 const shot = ({ page }, name) => process.env.SHOTS && page.screenshot({ path: `${process.env.SHOTS}/${name}.png` });
 
 test('a supervisor whispers to an agent, changes the status and signs the agent out', async () => {
-  const [{ marta }, ines] = await Promise.all([place.conversation({ text: 'Is there a discount?' }), place.supervisor()]);
+  const [{ marta }, ines] = await Promise.all([
+    place.conversation({ text: 'Is there a discount?' }),
+    place.supervisor(),
+  ]);
   await marta.box.fill('I am afraid');
   await ines.page.getByRole('link', { name: 'All conversations' }).first().click();
   await ines.page.getByRole('link', { name: /Anna/ }).first().click();
@@ -34,7 +37,9 @@ test('a supervisor whispers to an agent, changes the status and signs the agent 
   await said.waitFor({ state: 'detached' });
 
   await ines.page.goto(`${new URL(ines.page.url()).origin}/wall`);
-  const change = ines.page.locator('.agc', { hasText: 'Marta' }).getByRole('button', { name: 'Change the status of Marta Kowalczyk' });
+  const change = ines.page
+    .locator('.agc', { hasText: 'Marta' })
+    .getByRole('button', { name: 'Change the status of Marta Kowalczyk' });
   const dialog = ines.page.getByRole('dialog');
   await change.waitFor();
   await shot(ines, 'state-wall');
@@ -43,7 +48,9 @@ test('a supervisor whispers to an agent, changes the status and signs the agent 
   await accessible(ines, 'the status of an agent');
   await shot(ines, 'state-dialog');
   await dialog.getByRole('button', { name: 'Change status' }).click();
-  const strip = marta.page.locator('.strips .bar', { hasText: 'Ines Vogt changed your status to' }).filter({ visible: true });
+  const strip = marta.page
+    .locator('.strips .bar', { hasText: 'Ines Vogt changed your status to' })
+    .filter({ visible: true });
   await strip.getByText('You have earned it').waitFor();
   await shot(marta, 'state-strip');
   await marta.page.setViewportSize({ width: 360, height: 740 });

@@ -20,7 +20,11 @@ test('a supervisor creates a queue and ranks its members', async () => {
   await page.getByRole('button', { name: 'New queue' }).click();
   await page.getByLabel('Name', { exact: true }).fill('Returns');
   await page.getByRole('button', { name: /^Save/ }).click();
-  await page.getByRole('status').filter({ hasText: /saved$/ }).last().waitFor();
+  await page
+    .getByRole('status')
+    .filter({ hasText: /saved$/ })
+    .last()
+    .waitFor();
   await shot(page, 'sup-queue');
 
   await page.getByRole('link', { name: 'Agents in queues' }).click();
@@ -36,7 +40,9 @@ test('a supervisor creates a queue and ranks its members', async () => {
   const ranks = async () => {
     const { agents, queues } = await centre.agents.Ines.call('config');
     const { id } = queues.find((q) => q.name === 'Returns');
-    return Object.fromEntries(agents.flatMap((a) => (a.queues ?? []).filter((m) => m.queue === id).map((m) => [a.name.split(' ')[0], m.rank])));
+    return Object.fromEntries(
+      agents.flatMap((a) => (a.queues ?? []).filter((m) => m.queue === id).map((m) => [a.name.split(' ')[0], m.rank])),
+    );
   };
   await until(async () => JSON.stringify(await ranks()) === '{"Jonas":1,"Marta":2}', 'both serve the queue');
 
@@ -44,7 +50,9 @@ test('a supervisor creates a queue and ranks its members', async () => {
   const { agents } = await centre.agents.Ines.call('config');
   const login = (name) => agents.find((a) => a.name.startsWith(name)).login;
   const file = `login;Returns\r\n${login('Marta')};7\r\n${login('Jonas')};=1+1\r\nnobody;3\r\n`;
-  await page.locator('input[type=file]').setInputFiles({ name: 'members.csv', mimeType: 'text/csv', buffer: Buffer.from(`\uFEFF${file}`) });
+  await page
+    .locator('input[type=file]')
+    .setInputFiles({ name: 'members.csv', mimeType: 'text/csv', buffer: Buffer.from(`\uFEFF${file}`) });
   await page.getByText('Row 3: "=1+1" is no rank from 1 to 100').waitFor();
   assert.equal(await cell('Marta Kowalczyk').inputValue(), '7');
   assert.deepEqual(await ranks(), { Jonas: 1, Marta: 2 }, 'nothing is saved before Save');
@@ -73,7 +81,10 @@ test('a supervisor closes a queue from the wall, who waits reads why, and it is 
   await shot(page, 'sup-shut-dark');
   await dialog.getByRole('button', { name: 'Close queue' }).click();
   await row.getByText(/^Closed by Ines Vogt/).waitFor();
-  await chat.getByText(/^We have a fire drill\./).first().waitFor();
+  await chat
+    .getByText(/^We have a fire drill\./)
+    .first()
+    .waitFor();
   await accessible(one, 'a closed queue on the wall');
   await shot(page, 'sup-shut-wall');
 
@@ -92,6 +103,9 @@ test('a supervisor closes a queue from the wall, who waits reads why, and it is 
   await dialog.getByRole('button', { name: 'Use business hours' }).click();
   await dialog.waitFor({ state: 'detached' }); // it says the same
   await page.getByText(/^Closed by Ines Vogt/).waitFor({ state: 'detached' });
-  await chat.getByText(/^We have a fire drill\./).first().waitFor({ state: 'detached' });
+  await chat
+    .getByText(/^We have a fire drill\./)
+    .first()
+    .waitFor({ state: 'detached' });
   await one.leave();
 });

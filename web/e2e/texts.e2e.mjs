@@ -8,7 +8,9 @@ import { administrator, key, stranger } from './lib/rest.mjs';
 import { ANNA } from './lib/visitor.mjs';
 
 const NAUGHTY = await payloads('naughty.txt');
-const LONG = Array.from({ length: 250 }, (_, i) => `${String(i).padStart(4, '0')} Zeile ü 😀 ${'x'.repeat(22)}\n`).join('') .slice(0, 9990);
+const LONG = Array.from({ length: 250 }, (_, i) => `${String(i).padStart(4, '0')} Zeile ü 😀 ${'x'.repeat(22)}\n`)
+  .join('')
+  .slice(0, 9990);
 const GOOD = {
   emoji: '👩‍👩‍👧‍👦 🇩🇪 👍🏽 1️⃣ ❤️‍🔥 text behind',
   'line breaks': 'first\n\n  third, two blanks before\n\ttab\nlast',
@@ -76,7 +78,10 @@ test('long: naughty strings as messages and notes', async () => {
   await until(async () => (await last(marta)) === plain.at(-1), 'the last naughty line');
   assert.deepEqual((await anna.lines()).slice(-plain.length), plain);
   const seen = await gather(marta, '.log .m .b', plain);
-  assert.deepEqual(plain.filter((text) => !seen.has(text)), []);
+  assert.deepEqual(
+    plain.filter((text) => !seen.has(text)),
+    [],
+  );
   await marta.page.getByRole('tab', { name: 'Note' }).click();
   for (const text of NAUGHTY) {
     await marta.box.fill(text);
@@ -84,7 +89,10 @@ test('long: naughty strings as messages and notes', async () => {
   }
   await until(async () => (await marta.notes()).at(-1) === plain.at(-1), 'the last note');
   const notes = await gather(marta, '.log .nt .txt', plain);
-  assert.deepEqual(plain.filter((text) => !notes.has(text)), []);
+  assert.deepEqual(
+    plain.filter((text) => !notes.has(text)),
+    [],
+  );
 });
 
 /** Only what is near the window is in the page: reads while scrolling from the end upward. */
@@ -117,9 +125,15 @@ test('long: naughty strings as names, in the list, on the card and in the queue'
   }
   await until(async () => (await jonas.page.locator('a.cv').count()) >= all.length, 'all of them in the list', 20_000);
   const there = new Set(await jonas.page.locator('a.cv .nm').allTextContents());
-  assert.deepEqual(all.filter((n) => !there.has(n)), []);
+  assert.deepEqual(
+    all.filter((n) => !there.has(n)),
+    [],
+  );
   const worst = all.find((n) => n.includes('<script>'));
-  await jonas.page.locator('a.cv').filter({ has: jonas.page.locator('.nm').getByText(worst, { exact: true }) }).click();
+  await jonas.page
+    .locator('a.cv')
+    .filter({ has: jonas.page.locator('.nm').getByText(worst, { exact: true }) })
+    .click();
   await jonas.page.getByRole('heading', { level: 1 }).filter({ hasText: worst }).waitFor();
   await jonas.page.locator('.cust h2').first().filter({ hasText: worst }).waitFor();
 });
@@ -136,9 +150,17 @@ async function shown(locator, wanted, what) {
 
 test('naughty strings as names of files, both ways', async () => {
   // The server takes folders and invisible characters away.
-  const all = names(100).filter((n) => /[<"'{$&]/.test(n) && !/[/\\]/.test(n)).slice(0, 10).map((n) => `${n}.txt`);
-  for (const [one, other] of [[anna, marta], [marta, anna]]) {
-    await one.attach(all.map((name, i) => ({ name, mimeType: 'text/plain', buffer: Buffer.from(`${i} of ${one === anna}`) })));
+  const all = names(100)
+    .filter((n) => /[<"'{$&]/.test(n) && !/[/\\]/.test(n))
+    .slice(0, 10)
+    .map((n) => `${n}.txt`);
+  for (const [one, other] of [
+    [anna, marta],
+    [marta, anna],
+  ]) {
+    await one.attach(
+      all.map((name, i) => ({ name, mimeType: 'text/plain', buffer: Buffer.from(`${i} of ${one === anna}`) })),
+    );
     await one.say(`Files of ${one === anna ? 'Anna' : 'Marta'}`);
     // Nothing goes before its files are up.
     await until(async () => (await one.box.inputValue()) === '' || (await one.box.press('Enter')), 'it is sent');
@@ -162,7 +184,11 @@ test('long: naughty strings as what an administrator enters: queues, agents, bre
   await shown(ines.page.locator('.wallq .q-name .cut'), all, 'every queue on the wall');
   await shown(ines.page.locator('.agc .nm'), all, 'every agent on the wall');
   await ines.page.locator('button.me').click();
-  await shown(ines.page.getByRole('menuitemradio').locator('.grow'), breaks.map((name) => `Break, ${name}`), 'every break');
+  await shown(
+    ines.page.getByRole('menuitemradio').locator('.grow'),
+    breaks.map((name) => `Break, ${name}`),
+    'every break',
+  );
 });
 
 test('naughty strings as what greets a visitor, who says it, and what is said at the end', async () => {

@@ -34,8 +34,16 @@ test('a ticket with three fields is found when an agent signs in, and answered',
   await jonas.say('Yes, they do.');
   await jonas.line('Yes, they do.').waitFor();
   // The page shows the reply before the server has stored it.
-  await until(async () => (await anna('history', { conv })).events.findLast((e) => e.ev === 'message').body.text === 'Yes, they do.', 'the reply');
-  const next = await stranger(place.demo.base, inboxes[0].id)('ticket', { email: 'tom@example.org', subject: 'Pegs', text: 'Twelve pegs?' });
+  await until(
+    async () =>
+      (await anna('history', { conv })).events.findLast((e) => e.ev === 'message').body.text === 'Yes, they do.',
+    'the reply',
+  );
+  const next = await stranger(place.demo.base, inboxes[0].id)('ticket', {
+    email: 'tom@example.org',
+    subject: 'Pegs',
+    text: 'Twelve pegs?',
+  });
   await jonas.resolve();
   await jonas.page.getByRole('button', { name: 'Next ticket' }).click();
   await jonas.page.waitForURL(`**/c/${next.number}?id=${next.conv}`);
@@ -78,7 +86,10 @@ test('an agent creates a ticket from a chat; each shows the other', async () => 
   await marta.page.getByText(/You created the ticket #\d+/).waitFor();
   const link = marta.page.getByRole('link', { name: /^Ticket #\d+/ });
   await link.click();
-  await marta.page.getByRole('region', { name: /^Conversation/ }).getByText('Ticket: Leaking tent').waitFor();
+  await marta.page
+    .getByRole('region', { name: /^Conversation/ })
+    .getByText('Ticket: Leaking tent')
+    .waitFor();
   await marta.page.getByText('Ask the maker').first().waitFor();
   await marta.page.getByRole('link', { name: /^Chat #\d+ Open/ }).waitFor();
   if (process.env.SHOTS) await marta.page.screenshot({ path: `${process.env.SHOTS}/ticket.png` });

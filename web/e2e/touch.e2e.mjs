@@ -23,20 +23,33 @@ after(async () => {
 
 /** iOS enlarges the page when a field with a smaller text gets the focus. */
 async function readable(fields, where) {
-  const small = await fields.evaluateAll((all) => all.filter((f) => f.checkVisibility() && !/^(checkbox|radio|range|color|file|hidden)$/.test(f.type))
-    .map((f) => [f.ariaLabel || f.name || f.id || f.placeholder || f.outerHTML.slice(0, 80), parseFloat(getComputedStyle(f).fontSize)]).filter(([, size]) => size < 16));
+  const small = await fields.evaluateAll((all) =>
+    all
+      .filter((f) => f.checkVisibility() && !/^(checkbox|radio|range|color|file|hidden)$/.test(f.type))
+      .map((f) => [
+        f.ariaLabel || f.name || f.id || f.placeholder || f.outerHTML.slice(0, 80),
+        parseFloat(getComputedStyle(f).fontSize),
+      ])
+      .filter(([, size]) => size < 16),
+  );
   assert.deepEqual(small, [], where);
 }
 
 const FIELDS = 'input, textarea, select, [contenteditable=true]';
 
-for (const [set, name, device] of [['', 'phone', PHONE], ['long: ', 'tablet', TABLET]]) {
+for (const [set, name, device] of [
+  ['', 'phone', PHONE],
+  ['long: ', 'tablet', TABLET],
+]) {
   test(`${set}the chat on a ${name}: large fields, and Enter begins a line`, async () => {
     const form = await guest(place.browser, site, { script: {}, ...device });
     await form.frame.getByLabel('How can we help?').waitFor();
     await readable(form.frame.locator(FIELDS), 'the form');
     await leave(form);
-    const one = await guest(place.browser, site, { script: { conversations: [conversation()], history: { cnv_1: told() } }, ...device });
+    const one = await guest(place.browser, site, {
+      script: { conversations: [conversation()], history: { cnv_1: told() } },
+      ...device,
+    });
     const box = one.frame.getByLabel('Write a message');
     await box.pressSequentially('two');
     await box.press('Enter');
@@ -58,7 +71,12 @@ for (const [set, name, device] of [['', 'phone', PHONE], ['long: ', 'tablet', TA
     await marta.leave();
     const { page, url, centre, leave: close } = await place.open('/work', { self: 'Lindiwe', ...device });
     const { queues, inboxes, agents } = await centre.config;
-    for (const path of ['/settings/centre', `/settings/queues/${queues[0].id}`, `/settings/inboxes/${inboxes[0].id}`, `/settings/agents/${agents[0].id}`]) {
+    for (const path of [
+      '/settings/centre',
+      `/settings/queues/${queues[0].id}`,
+      `/settings/inboxes/${inboxes[0].id}`,
+      `/settings/agents/${agents[0].id}`,
+    ]) {
       await page.goto(url + path);
       await page.locator(FIELDS).filter({ visible: true }).first().waitFor();
       await readable(page.locator(FIELDS), path);
@@ -70,7 +88,12 @@ for (const [set, name, device] of [['', 'phone', PHONE], ['long: ', 'tablet', TA
 test('Enter that confirms the word of an input method sends nothing, also in Safari', async () => {
   const one = await place.open(talk('anna'));
   await one.box.fill('にほん');
-  const enter = (init) => one.box.evaluate((box, more) => box.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', bubbles: true, cancelable: true, ...more })), init);
+  const enter = (init) =>
+    one.box.evaluate(
+      (box, more) =>
+        box.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', bubbles: true, cancelable: true, ...more })),
+      init,
+    );
   assert.equal(await enter({ isComposing: true }), true, 'it goes on to the input method');
   assert.equal(await enter({ keyCode: 229 }), true, 'Safari ends the composition before it');
   assert.deepEqual(one.line.sent('send'), []);

@@ -26,11 +26,17 @@ test('a transcript: asks for an address that is not known, then says how far it 
       game.say({ re: id, ok: {} });
     },
     transcript({ id }, game) {
-      game.say(known ? { re: id, ok: {} } : { re: id, error: { code: 'address_missing', message: 'No e-mail address is known.', do: 'fix' } });
+      game.say(
+        known
+          ? { re: id, ok: {} }
+          : { re: id, error: { code: 'address_missing', message: 'No e-mail address is known.', do: 'fix' } },
+      );
     },
   };
   const over = conversation({ status: 'resolved', survey: true, ended_at: Date.now() - 5000 });
-  const one = await guest(browser, site, { script: { inbox: { ...INBOX, mail: true }, conversations: [over], history: { cnv_1: talk() }, answers } });
+  const one = await guest(browser, site, {
+    script: { inbox: { ...INBOX, mail: true }, conversations: [over], history: { cnv_1: talk() }, answers },
+  });
   const { frame, game } = one;
   const report = (seq, state, why) => game.event('mail', 'cnv_1', seq, { kind: 'transcript', state, why });
   await frame.getByRole('button', { name: 'Send by e-mail' }).click();

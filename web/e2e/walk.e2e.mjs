@@ -89,15 +89,27 @@ test('a note stays with the team', async () => {
   await marta.say('The poles come in a parcel of their own.');
   await anna.line('The poles come in a parcel').waitFor();
   assert.equal((await anna.frame.locator('html').evaluate((html) => html.outerHTML)).includes('rude'), false);
-  assert.equal(anna.raw.some((frame) => frame.includes('rude') || frame.includes('"note"')), false);
-  const seqs = anna.frames.filter((f) => f.seq && f.conv === anna.frames.find((x) => x.ev === 'started').conv).map((f) => f.seq);
-  assert.deepEqual(seqs, seqs.map((_, i) => i + seqs[0]), 'no gap where the note is');
+  assert.equal(
+    anna.raw.some((frame) => frame.includes('rude') || frame.includes('"note"')),
+    false,
+  );
+  const seqs = anna.frames
+    .filter((f) => f.seq && f.conv === anna.frames.find((x) => x.ev === 'started').conv)
+    .map((f) => f.seq);
+  assert.deepEqual(
+    seqs,
+    seqs.map((_, i) => i + seqs[0]),
+    'no gap where the note is',
+  );
 });
 
 test('a picture and a file reach the other side and open there', async () => {
   const picture = png();
   await anna.attach({ name: 'box.png', mimeType: 'image/png', buffer: picture });
-  await anna.frame.getByRole('list', { name: 'Files to send' }).getByText(/KB|\d B/).waitFor();
+  await anna.frame
+    .getByRole('list', { name: 'Files to send' })
+    .getByText(/KB|\d B/)
+    .waitFor();
   await anna.say('This is the box');
   await marta.page.getByRole('button', { name: 'Picture: box.png' }).click();
   const large = marta.page.getByRole('dialog').getByRole('img', { name: 'box.png' });
@@ -123,9 +135,15 @@ test('a picture and a file reach the other side and open there', async () => {
 
   // A phone stores a photo lying on its side and notes how to turn it.
   await anna.attach(fileURLToPath(new URL('../../gateway/files/testdata/photo-upright.jpg', import.meta.url)));
-  await anna.frame.getByRole('list', { name: 'Files to send' }).getByText(/KB|\d B/).waitFor();
+  await anna.frame
+    .getByRole('list', { name: 'Files to send' })
+    .getByText(/KB|\d B/)
+    .waitFor();
   await anna.say('The photo');
-  for (const photo of [marta.page.getByRole('button', { name: 'Picture: photo-upright.jpg' }), anna.frame.getByRole('img', { name: 'photo-upright.jpg' })]) {
+  for (const photo of [
+    marta.page.getByRole('button', { name: 'Picture: photo-upright.jpg' }),
+    anna.frame.getByRole('img', { name: 'photo-upright.jpg' }),
+  ]) {
     const { width, height } = await photo.boundingBox();
     assert.ok(height > width * 1.4, `upright and whole: ${width} x ${height}`);
   }

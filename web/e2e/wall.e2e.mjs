@@ -16,22 +16,35 @@ async function atNoon({ centre }) {
   const now = new Date(centre.now());
   const ahead = 12 - now.getUTCHours();
   const { settings } = await centre.config;
-  await centre.agents.Lindiwe.call('put_settings', { ...settings, zone: `Etc/GMT${ahead > 0 ? '-' : '+'}${Math.abs(ahead)}` }); // the sign of these names is the other way round
+  await centre.agents.Lindiwe.call('put_settings', {
+    ...settings,
+    zone: `Etc/GMT${ahead > 0 ? '-' : '+'}${Math.abs(ahead)}`,
+  }); // the sign of these names is the other way round
   return now.setUTCHours(-ahead, 0, 0, 0);
 }
 
 test('conversations that need action: the longest wait first, taken over and assigned from there', async () => {
-  const one = await place.open('/wall', { self: 'Ines', before: ({ centre }) => centre.put('queue', 'Sales', { reply_ms: 60_000 }) });
+  const one = await place.open('/wall', {
+    self: 'Ines',
+    before: ({ centre }) => centre.put('queue', 'Sales', { reply_ms: 60_000 }),
+  });
   const { page, line } = one;
   const feed = page.getByRole('region', { name: /^Needs attention/ });
   const row = (name) => feed.getByRole('listitem').filter({ hasText: name });
   await row('Tomasz').getByText('has been waiting in Sales for longer than 1:00').waitFor();
   await row('Anna-Lena').waitFor();
-  const waits = (await feed.locator('li[data-conv^=cnv_] > .meta.num').allTextContents()).map((text) => text.match(/(\d+):(\d\d)/)).map(([, m, s]) => m * 60 + Number(s));
+  const waits = (await feed.locator('li[data-conv^=cnv_] > .meta.num').allTextContents())
+    .map((text) => text.match(/(\d+):(\d\d)/))
+    .map(([, m, s]) => m * 60 + Number(s));
   assert.ok(waits.length >= 3, `${waits.length} rows`);
-  assert.deepEqual(waits, waits.toSorted((a, b) => b - a));
+  assert.deepEqual(
+    waits,
+    waits.toSorted((a, b) => b - a),
+  );
   await row('Anna-Lena').getByText('is waiting for an answer from Marta').waitFor();
-  await row('Anna-Lena').getByText(/^\d+:\d\d so far$/).waitFor();
+  await row('Anna-Lena')
+    .getByText(/^\d+:\d\d so far$/)
+    .waitFor();
   await accessible(one, 'the wall');
 
   await row('Tomasz').getByRole('button', { name: 'Assign' }).click();
@@ -59,7 +72,23 @@ test('a change of a queue loads one list again, and an agent who missed offers i
   assert.ok(lists('ticket') - first.ticket < 4, 'tickets do not follow each change');
 
   await page.locator('.agc').first().waitFor();
-  line.say({ ev: 'agents', body: { agents: [{ id: centre.agents.Jonas.id, name: 'Jonas Berger', presence: 'break', reason: 'missed_offers', since: centre.now(), connected: true, workload: 0, limit: 4 }] } });
+  line.say({
+    ev: 'agents',
+    body: {
+      agents: [
+        {
+          id: centre.agents.Jonas.id,
+          name: 'Jonas Berger',
+          presence: 'break',
+          reason: 'missed_offers',
+          since: centre.now(),
+          connected: true,
+          workload: 0,
+          limit: 4,
+        },
+      ],
+    },
+  });
   const tile = page.locator('.agc', { hasText: 'missed offers' });
   await tile.waitFor();
   assert.equal(await tile.evaluate((at) => getComputedStyle(at).animationName), 'none');
@@ -81,8 +110,16 @@ test('a bad rating appears with its comment, and satisfaction with the number of
   await figure.getByText('last hour: 50% of 2').waitFor();
   await accessible(one, 'the wall with a bad rating');
   await figure.click();
-  await page.getByRole('region', { name: 'Satisfaction' }).getByRole('row', { name: 'Support 50% 1 1 2' }).getByRole('button').last().click();
-  await page.getByRole('region', { name: 'Satisfaction' }).getByRole('link', { name: /Anna-Lena/ }).waitFor();
+  await page
+    .getByRole('region', { name: 'Satisfaction' })
+    .getByRole('row', { name: 'Support 50% 1 1 2' })
+    .getByRole('button')
+    .last()
+    .click();
+  await page
+    .getByRole('region', { name: 'Satisfaction' })
+    .getByRole('link', { name: /Anna-Lena/ })
+    .waitFor();
   await page.goBack();
   await page.getByRole('link', { name: 'Bad ratings today' }).click();
   await page.getByRole('button', { name: 'Rated today' }).waitFor();
@@ -111,7 +148,10 @@ test('the service level, and a sound when a queue goes past its limit', async ()
   assert.match(await figure.textContent(), /100%/, 'everybody who has an agent got one at once');
   const sound = page.getByRole('button', { name: 'Sound when a queue is late' });
   await sound.click();
-  await page.locator('button[aria-pressed=true]', { has: page.locator('svg') }).and(sound).waitFor();
+  await page
+    .locator('button[aria-pressed=true]', { has: page.locator('svg') })
+    .and(sound)
+    .waitFor();
   await accessible(one, 'the wall with sound');
   await centre.put('queue', 'Sales', { reply_ms: 60_000 });
   await page.waitForFunction(() => window.notes.join().includes('587,494,392'));
@@ -124,9 +164,16 @@ test('the service level, and a sound when a queue goes past its limit', async ()
 test('today begins at midnight of the centre, on the wall and in what it opens', async () => {
   let midnight;
   // No zone of whole hours has the midnight of this one.
-  const one = await place.open('/wall', { self: 'Ines', timezoneId: 'Asia/Kathmandu', before: async (s) => (midnight = await atNoon(s)) });
+  const one = await place.open('/wall', {
+    self: 'Ines',
+    timezoneId: 'Asia/Kathmandu',
+    before: async (s) => (midnight = await atNoon(s)),
+  });
   const { page, line } = one;
-  for (const [name, loaded] of [['Service level', /^last 30 min/], ['Satisfaction', '1 rating today']]) {
+  for (const [name, loaded] of [
+    ['Service level', /^last 30 min/],
+    ['Satisfaction', '1 rating today'],
+  ]) {
     const figure = page.locator('.kpi', { hasText: name });
     await figure.getByText(loaded).waitFor();
     const share = await figure.locator('.v').textContent();
@@ -135,14 +182,25 @@ test('today begins at midnight of the centre, on the wall and in what it opens',
     await page.goBack();
   }
   const asked = [...line.sent('report').map((q) => q.since), ...line.sent('list').flatMap((q) => q.rated_since ?? [])];
-  assert.deepEqual([...new Set(asked.filter((at) => at < one.centre.now() - 2 * 3_600_000))], [midnight], 'the later times are those of the last hour');
+  assert.deepEqual(
+    [...new Set(asked.filter((at) => at < one.centre.now() - 2 * 3_600_000))],
+    [midnight],
+    'the later times are those of the last hour',
+  );
   await one.leave();
 });
 
 test('the tables of the wall fit a phone', async () => {
-  const one = await place.open('/wall?view=table', { self: 'Ines', before: atNoon, viewport: { width: 390, height: 800 } });
+  const one = await place.open('/wall?view=table', {
+    self: 'Ines',
+    before: atNoon,
+    viewport: { width: 390, height: 800 },
+  });
   await one.page.getByRole('cell', { name: /1 rating today/ }).waitFor();
-  assert.ok(await one.page.locator('.board').evaluate((at) => at.scrollWidth <= at.clientWidth), 'the figures are in sight');
+  assert.ok(
+    await one.page.locator('.board').evaluate((at) => at.scrollWidth <= at.clientWidth),
+    'the figures are in sight',
+  );
   await one.leave();
 });
 
@@ -151,7 +209,10 @@ test('the wall of a team has its queues and agents, and a bookmark keeps it', as
   const { page, ids } = one;
   const queues = page.getByRole('region', { name: 'Queues' });
   const agents = page.getByRole('region', { name: 'Agents' });
-  await queues.getByRole('link', { name: /^Support/ }).first().waitFor();
+  await queues
+    .getByRole('link', { name: /^Support/ })
+    .first()
+    .waitFor();
   await agents.getByText('Jonas Berger').waitFor();
   await page.getByRole('button', { name: 'All queues' }).click();
   await page.getByLabel('Name of the team').fill('Shop <team>');
@@ -162,7 +223,10 @@ test('the wall of a team has its queues and agents, and a bookmark keeps it', as
   await page.waitForURL(`**/wall?*queues=${ids.sales}`);
   const alone = async () => {
     await agents.getByText('Marta Kowalczyk').waitFor();
-    await queues.getByRole('link', { name: /^Sales/ }).first().waitFor();
+    await queues
+      .getByRole('link', { name: /^Sales/ })
+      .first()
+      .waitFor();
     assert.equal(await queues.getByRole('link', { name: /^Support/ }).count(), 0);
     assert.equal(await agents.getByText('Jonas Berger').count(), 0, 'he answers for Support');
   };
@@ -173,14 +237,22 @@ test('the wall of a team has its queues and agents, and a bookmark keeps it', as
   await page.getByRole('button', { name: 'Shop <team>' }).waitFor();
   await alone();
   const links = () => page.locator('a.kpi').evaluateAll((all) => all.map((a) => a.getAttribute('href')));
-  assert.deepEqual((await links()).filter((to) => !to.includes(ids.sales)), [], 'no figure opens more than the team has');
+  assert.deepEqual(
+    (await links()).filter((to) => !to.includes(ids.sales)),
+    [],
+    'no figure opens more than the team has',
+  );
   await page.locator('.kpi', { hasText: 'Free slots' }).click();
   await page.waitForURL('**/wall?*state=accepting*');
   await page.getByRole('button', { name: 'Shop <team>' }).click();
   await page.getByRole('checkbox', { name: 'Support' }).check();
   await page.getByRole('button', { name: 'Show', exact: true }).click();
   await page.locator('div.kpi', { hasText: 'Abandoned' }).waitFor();
-  assert.deepEqual((await links()).filter((to) => /\/(all|reports)\b/.test(to)), [], 'the sums of two queues open no list of all');
+  assert.deepEqual(
+    (await links()).filter((to) => /\/(all|reports)\b/.test(to)),
+    [],
+    'the sums of two queues open no list of all',
+  );
   if (process.env.SHOTS) await page.screenshot({ path: `${process.env.SHOTS}/wall-teams.png` });
   await one.leave();
 });
@@ -202,8 +274,14 @@ test('a wall display shows the figures of a team without signing in, until its l
   await display.goto(address);
   await display.getByRole('heading', { name: 'Shop & Sales' }).waitFor();
   await display.getByRole('row', { name: /Sales.* 3 / }).waitFor();
-  const [figure, table] = [await display.locator('.kpi .v').first().boundingBox(), await display.getByRole('table').boundingBox()];
-  assert.ok(figure.height > 100 && table.y + table.height > 1000 && table.y + table.height <= 1080, 'the figures fill the screen');
+  const [figure, table] = [
+    await display.locator('.kpi .v').first().boundingBox(),
+    await display.getByRole('table').boundingBox(),
+  ];
+  assert.ok(
+    figure.height > 100 && table.y + table.height > 1000 && table.y + table.height <= 1080,
+    'the figures fill the screen',
+  );
   await accessible({ page: display }, 'a wall display');
   if (process.env.SHOTS) await display.screenshot({ path: `${process.env.SHOTS}/wall-display.png` });
   await display.setViewportSize({ width: 360, height: 740 });
@@ -218,7 +296,15 @@ test('a wall display shows the figures of a team without signing in, until its l
 });
 
 test('the figures abandoned, answered and late open as many conversations as they say', async () => {
-  const one = await place.open('/wall', { self: 'Ines', before: ({ centre, customers, tomasz }) => centre.put('queue', 'Sales', { reply_ms: 10_000 }).then(() => centre.pass(10_000)).then(() => customers.tomasz.call('end', { conv: tomasz })).then(() => centre.pass(1_000)) });
+  const one = await place.open('/wall', {
+    self: 'Ines',
+    before: ({ centre, customers, tomasz }) =>
+      centre
+        .put('queue', 'Sales', { reply_ms: 10_000 })
+        .then(() => centre.pass(10_000))
+        .then(() => customers.tomasz.call('end', { conv: tomasz }))
+        .then(() => centre.pass(1_000)),
+  });
   const { page } = one;
   await page.locator('.kpi', { hasText: 'Abandoned' }).click();
   await page.getByRole('button', { name: 'Ended without an agent' }).waitFor();
@@ -252,13 +338,20 @@ test('tickets have an age, and old ones are named; a closed queue is one line wi
   });
   const { page, centre } = one;
   const feed = page.getByRole('region', { name: /^Needs attention/ });
-  await feed.getByRole('listitem').filter({ hasText: 'jana@example.org has been waiting for an answer to a ticket in Support.' }).waitFor();
-  await page.locator('.kpi', { hasText: 'Tickets' }).getByText(/oldest 25:\d\d h/).waitFor();
+  await feed
+    .getByRole('listitem')
+    .filter({ hasText: 'jana@example.org has been waiting for an answer to a ticket in Support.' })
+    .waitFor();
+  await page
+    .locator('.kpi', { hasText: 'Tickets' })
+    .getByText(/oldest 25:\d\d h/)
+    .waitFor();
   await accessible(one, 'the wall with an old ticket');
   if (process.env.SHOTS) await page.screenshot({ path: `${process.env.SHOTS}/wall-tickets.png` });
   await narrow(one, 'the wall with an old ticket');
 
-  for (const [name, agent] of Object.entries(centre.agents)) if (name !== 'Ines') await agent.disconnect().catch(() => {});
+  for (const [name, agent] of Object.entries(centre.agents))
+    if (name !== 'Ines') await agent.disconnect().catch(() => {});
   const never = { zone: 'UTC', week: {}, holidays: [] };
   for (const queue of ['Support', 'Sales']) await centre.put('queue', queue, { hours: never });
   await feed.getByText(/^Support is closed: \d+ waiting/).waitFor();

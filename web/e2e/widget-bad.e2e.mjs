@@ -22,7 +22,10 @@ before(async () => {
   gateway = await serve({
     'GET /api/v1/files/cnv_1/*': () => ({ type: 'image/png', body: 'this is no picture' }),
     'POST /api/v1/files': stored,
-    'GET /widget/': () => ({ type: 'text/html; charset=utf-8', body: upgraded ? html.replace(app, 'renewed.js') : html }),
+    'GET /widget/': () => ({
+      type: 'text/html; charset=utf-8',
+      body: upgraded ? html.replace(app, 'renewed.js') : html,
+    }),
     'GET /widget/assets/renewed.js': () => ({ type: 'text/javascript; charset=utf-8', body: `import './${app}';` }),
   });
   site = await host(gateway.base);
@@ -56,7 +59,12 @@ const echo = {
 test('storage that is refused: the chat works, and says what a reload will do', async () => {
   const one = await guest(browser, site, {
     script: { inbox: { ...INBOX, anonymous: true } },
-    before: () => Object.defineProperty(window, 'localStorage', { get: () => { throw new DOMException('no', 'SecurityError'); } }),
+    before: () =>
+      Object.defineProperty(window, 'localStorage', {
+        get: () => {
+          throw new DOMException('no', 'SecurityError');
+        },
+      }),
   });
   await one.frame.getByText('This browser keeps nothing for the chat').waitFor();
   await one.frame.getByLabel('How can we help?').fill('Hello');
@@ -140,7 +148,10 @@ test('everyday: a refused file says why where it stands; the others and the text
   const file = (name) => ({ name, mimeType: 'text/plain', buffer: Buffer.from('abc') });
   const chips = frame.locator('.ups li');
   const box = frame.getByLabel('Write a message');
-  const names = Array.from({ length: 10 }, (_, n) => `page-${n}-of-the-contract-with-a-name-that-is-too-long-for-any-window.txt`);
+  const names = Array.from(
+    { length: 10 },
+    (_, n) => `page-${n}-of-the-contract-with-a-name-that-is-too-long-for-any-window.txt`,
+  );
   await frame.locator('input[type=file]').setInputFiles([file('proxy.pdf'), file('virus.exe'), file('endless.mov')]);
   await chips.filter({ hasText: 'proxy.pdf' }).getByText('This is too large.').waitFor();
   await chips.filter({ hasText: 'virus.exe' }).getByText('This file was not accepted.').waitFor();
@@ -151,8 +162,14 @@ test('everyday: a refused file says why where it stands; the others and the text
   await frame.getByRole('button', { name: 'Remove endless.mov' }).click();
   await frame.locator('input[type=file]').setInputFiles([...names, 'eleventh.txt'].map(file));
   await chips.filter({ hasText: 'eleventh.txt' }).getByText('A message takes up to 10 files.').waitFor();
-  await until(async () => !(await frame.getByRole('button', { name: 'Send', exact: true }).isDisabled()), 'all are stored');
-  const [chip, remove] = await Promise.all([chips.nth(2).boundingBox(), frame.getByRole('button', { name: `Remove ${names[0]}` }).boundingBox()]);
+  await until(
+    async () => !(await frame.getByRole('button', { name: 'Send', exact: true }).isDisabled()),
+    'all are stored',
+  );
+  const [chip, remove] = await Promise.all([
+    chips.nth(2).boundingBox(),
+    frame.getByRole('button', { name: `Remove ${names[0]}` }).boundingBox(),
+  ]);
   assert.ok(remove.x + remove.width <= chip.x + chip.width, 'a long name leaves the button in its place');
   await box.press('Enter');
   const { body } = await game.wait('send');
@@ -176,8 +193,21 @@ test('cells of a spreadsheet are pasted as text, without the picture that comes 
 });
 
 test('a picture that is none becomes a file to save', async () => {
-  const sent = { ev: 'message', conv: 'cnv_1', seq: 8, at: Date.now(), body: { from: CUSTOMER, text: '', files: [{ hash: 'h', name: 'box.png', size: 18, type: 'image/png', width: 200, height: 100 }], key: 'k9' } };
-  const one = await guest(browser, site, { script: { conversations: [conversation({ seq: 8 })], history: { cnv_1: [...talk(), sent] } } });
+  const sent = {
+    ev: 'message',
+    conv: 'cnv_1',
+    seq: 8,
+    at: Date.now(),
+    body: {
+      from: CUSTOMER,
+      text: '',
+      files: [{ hash: 'h', name: 'box.png', size: 18, type: 'image/png', width: 200, height: 100 }],
+      key: 'k9',
+    },
+  };
+  const one = await guest(browser, site, {
+    script: { conversations: [conversation({ seq: 8 })], history: { cnv_1: [...talk(), sent] } },
+  });
   await one.frame.getByRole('button', { name: /^Download box\.png, 18/ }).waitFor();
   assert.equal(await one.frame.getByRole('img', { name: 'box.png' }).count(), 0);
   await leave(one);
@@ -188,7 +218,12 @@ test('a pasted page arrives as its text', async () => {
   await one.context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await one.page.evaluate(async () => {
     const kind = (type, text) => ({ [type]: new Blob([text], { type }) });
-    await navigator.clipboard.write([new ClipboardItem({ ...kind('text/html', '<b>bold</b> <img alt="none"> <i>plain</i>'), ...kind('text/plain', 'bold <i>plain</i>') })]);
+    await navigator.clipboard.write([
+      new ClipboardItem({
+        ...kind('text/html', '<b>bold</b> <img alt="none"> <i>plain</i>'),
+        ...kind('text/plain', 'bold <i>plain</i>'),
+      }),
+    ]);
   });
   const box = one.frame.getByLabel('Write a message');
   await box.focus();
@@ -232,7 +267,10 @@ test('a conversation whose script and styles could not be loaded at first is sho
   });
   await one.launcher.click();
   const log = one.frame.locator('.logbox');
-  await until(async () => (await log.evaluate((e) => getComputedStyle(e).display)) === 'flex', 'the styles of the conversation');
+  await until(
+    async () => (await log.evaluate((e) => getComputedStyle(e).display)) === 'flex',
+    'the styles of the conversation',
+  );
   assert.equal(refused.size, 2);
   await leave(one, /ERR_FAILED/);
 });

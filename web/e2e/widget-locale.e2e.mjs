@@ -21,41 +21,74 @@ after(async () => {
   site.close();
 });
 
-const waits = { conversations: [conversation({ status: 'new', agent: undefined, delivered: 0, seen: 0, seq: 2 })], history: { cnv_1: talk().slice(0, 2) } };
+const waits = {
+  conversations: [conversation({ status: 'new', agent: undefined, delivered: 0, seen: 0, seq: 2 })],
+  history: { cnv_1: talk().slice(0, 2) },
+};
 const talks = { conversations: [conversation()], history: { cnv_1: talk() } };
 const resolved = { ev: 'resolved', conv: 'cnv_1', seq: 8, at: Date.now(), body: { by: 'agent', survey: true } };
-const ended = { conversations: [conversation({ status: 'resolved', survey: true, seq: 8, ended_at: Date.now() })], history: { cnv_1: [...talk(), resolved] } };
-const several = { conversations: [conversation(), conversation({ conv: 'cnv_2', number: 4711, status: 'closed', ended_at: Date.now() - 9e8, last: { text: 'Thank you!', at: Date.now() - 9e8, from: 'customer' } })], history: { cnv_1: talk() } };
+const ended = {
+  conversations: [conversation({ status: 'resolved', survey: true, seq: 8, ended_at: Date.now() })],
+  history: { cnv_1: [...talk(), resolved] },
+};
+const several = {
+  conversations: [
+    conversation(),
+    conversation({
+      conv: 'cnv_2',
+      number: 4711,
+      status: 'closed',
+      ended_at: Date.now() - 9e8,
+      last: { text: 'Thank you!', at: Date.now() - 9e8, from: 'customer' },
+    }),
+  ],
+  history: { cnv_1: talk() },
+};
 
 /** Each state: what is played, and how it is reached. */
 const STATES = {
-  form: [undefined, async ({ frame }) => {
-    await frame.locator('[name=email]').fill('anna@posteo');
-    await frame.locator('button[type=submit]').click();
-    await frame.locator('.err').first().waitFor();
-  }],
-  waiting: [waits, async ({ frame, game }) => {
-    await frame.getByText('pole set is missing').waitFor();
-    game.push('queue', 'cnv_1', { position: 2, wait_ms: 61_000 });
-    game.push('queue', 'cnv_1', { position: 3, wait_ms: 81_000 });
-    await frame.locator('.pos b').waitFor();
-  }],
-  chat: [talks, async ({ frame, game }) => {
-    await frame.getByText('we leave at 6').waitFor();
-    game.push('typing', 'cnv_1', { who: { kind: 'agent', ...MARTA }, on: true });
-    await frame.locator('.dots').waitFor();
-  }],
-  cut: [talks, async ({ frame, game }) => {
-    await frame.getByText('we leave at 6').waitFor();
-    game.refuse = true;
-    await game.socket.close({ code: 1001 });
-    await frame.locator('.strip').waitFor();
-  }],
+  form: [
+    undefined,
+    async ({ frame }) => {
+      await frame.locator('[name=email]').fill('anna@posteo');
+      await frame.locator('button[type=submit]').click();
+      await frame.locator('.err').first().waitFor();
+    },
+  ],
+  waiting: [
+    waits,
+    async ({ frame, game }) => {
+      await frame.getByText('pole set is missing').waitFor();
+      game.push('queue', 'cnv_1', { position: 2, wait_ms: 61_000 });
+      game.push('queue', 'cnv_1', { position: 3, wait_ms: 81_000 });
+      await frame.locator('.pos b').waitFor();
+    },
+  ],
+  chat: [
+    talks,
+    async ({ frame, game }) => {
+      await frame.getByText('we leave at 6').waitFor();
+      game.push('typing', 'cnv_1', { who: { kind: 'agent', ...MARTA }, on: true });
+      await frame.locator('.dots').waitFor();
+    },
+  ],
+  cut: [
+    talks,
+    async ({ frame, game }) => {
+      await frame.getByText('we leave at 6').waitFor();
+      game.refuse = true;
+      await game.socket.close({ code: 1001 });
+      await frame.locator('.strip').waitFor();
+    },
+  ],
   rating: [ended, ({ frame }) => frame.locator('.faces').waitFor()],
-  list: [several, async ({ frame }) => {
-    await frame.locator('.back').click();
-    await frame.locator('.wl').waitFor();
-  }],
+  list: [
+    several,
+    async ({ frame }) => {
+      await frame.locator('.back').click();
+      await frame.locator('.wl').waitFor();
+    },
+  ],
 };
 
 /** Brings a state up, looks at it, and goes. */
@@ -71,7 +104,12 @@ const SMALL = { viewport: { width: 320, height: 640 }, hasTouch: true };
 
 const ALL = Object.keys(STATES);
 const LONG = ['form', 'waiting', 'rating'];
-for (const [locale, colorScheme, states] of [['ar', 'light', ALL], ['ar', 'dark', ALL], ['pl', 'light', LONG], ['de', 'dark', LONG]]) {
+for (const [locale, colorScheme, states] of [
+  ['ar', 'light', ALL],
+  ['ar', 'dark', ALL],
+  ['pl', 'light', LONG],
+  ['de', 'dark', LONG],
+]) {
   test(`${locale}, ${colorScheme}, 320 px: ${states.join(', ')} pass axe and nothing is wider than the window`, async () => {
     for (const state of states) {
       await look(state, { locale, colorScheme, ...SMALL }, async (one) => {
@@ -83,7 +121,11 @@ for (const [locale, colorScheme, states] of [['ar', 'light', ALL], ['ar', 'dark'
   });
 }
 
-for (const [locale, form, place] of [['fr', 'Démarrer le chat', 'Vous êtes en deuxième position'], ['es', 'Iniciar el chat', 'Está en segundo lugar'], ['pt-BR', 'Start the chat', 'You are second in line']]) {
+for (const [locale, form, place] of [
+  ['fr', 'Démarrer le chat', 'Vous êtes en deuxième position'],
+  ['es', 'Iniciar el chat', 'Está en segundo lugar'],
+  ['pt-BR', 'Start the chat', 'You are second in line'],
+]) {
   test(`${locale} is answered in ${form.slice(0, 8)}…`, async () => {
     await look('form', { locale }, ({ frame }) => frame.getByRole('button', { name: form }).waitFor());
     await look('waiting', { locale }, ({ frame }) => frame.getByText(place).first().waitFor());
@@ -97,7 +139,14 @@ test('right to left: the send button stands left, own lines too, Latin names kee
     assert.ok((await x('.wo .b')) < (await x('.wm .b')), 'own lines are left');
     const [name, head] = [await frame.locator('.wh h1 bdi').boundingBox(), await frame.locator('.wh h1').boundingBox()];
     assert.ok(head.x + head.width - (name.x + name.width) < 2, 'the name ends where the line begins');
-    assert.equal(await frame.locator('.wo .b').first().evaluate((b) => getComputedStyle(b).direction), 'ltr', 'an English line reads from the left');
+    assert.equal(
+      await frame
+        .locator('.wo .b')
+        .first()
+        .evaluate((b) => getComputedStyle(b).direction),
+      'ltr',
+      'an English line reads from the left',
+    );
   });
 });
 

@@ -16,9 +16,14 @@ let foreign;
 before(async () => {
   gateway = await serve();
   site = await host(gateway.base);
-  own = await host(gateway.base, { attributes: 'data-launcher=".help" data-z-index="7"', inside: '<button class="help" type="button">Chat with us</button>' });
+  own = await host(gateway.base, {
+    attributes: 'data-launcher=".help" data-z-index="7"',
+    inside: '<button class="help" type="button">Chat with us</button>',
+  });
   // What the gateway answers on a site that the inbox does not list.
-  foreign = await serve({ 'GET /widget-page.js': () => ({ type: 'text/javascript', body: "console.warn('parley: no chat here')" }) });
+  foreign = await serve({
+    'GET /widget-page.js': () => ({ type: 'text/javascript', body: "console.warn('parley: no chat here')" }),
+  });
   closed = await host(foreign.base);
   browser = await launch();
 });
@@ -34,14 +39,20 @@ const queued = (calls) => {
   if (window !== window.top) return;
   window.$parley = [['on', '*', (told) => window.told.push(told)], ...calls];
 };
-const told = ({ page }, type) => page.evaluate((t) => window.told.filter((one) => one.type === t).map((one) => one.data), type);
+const told = ({ page }, type) =>
+  page.evaluate((t) => window.told.filter((one) => one.type === t).map((one) => one.data), type);
 
 test('calls before the script is there are carried out, in order; a name that is none says so', async () => {
   const warned = [];
   const one = await guest(browser, site, {
     closed: true,
     before: queued,
-    given: [['setLocale', 'de'], ['setUser', 'u-1', { name: 'Anna Vogel', email: 'anna@posteo.example' }], ['setCustomAttributes', {}], ['open']],
+    given: [
+      ['setLocale', 'de'],
+      ['setUser', 'u-1', { name: 'Anna Vogel', email: 'anna@posteo.example' }],
+      ['setCustomAttributes', {}],
+      ['open'],
+    ],
   });
   one.page.on('console', (m) => m.type() === 'warning' && warned.push(m.text()));
   await one.frame.getByRole('button', { name: 'Chat beginnen' }).waitFor();
@@ -50,7 +61,12 @@ test('calls before the script is there are carried out, in order; a name that is
   assert.equal(await one.frame.getByLabel('E-Mail').inputValue(), 'anna@posteo.example');
   assert.deepEqual(await told(one, 'ready'), [{}]);
   assert.equal(await one.page.evaluate(() => window.$parley.isOpen()), true);
-  assert.deepEqual(await one.page.evaluate(() => window.$parley.get('state')), { open: true, ready: true, unread: 0, locale: 'de' });
+  assert.deepEqual(await one.page.evaluate(() => window.$parley.get('state')), {
+    open: true,
+    ready: true,
+    unread: 0,
+    locale: 'de',
+  });
   await one.page.evaluate(() => window.$parley.push(['identify']));
   await until(() => warned.some((w) => w.includes('use setUser')), 'a word about the name that is none');
   await leave(one);
@@ -77,7 +93,12 @@ test('from the form to a conversation: the page hears each step once, in one sha
   await frame.getByLabel('How can we help?').fill('A secret of mine');
   await frame.getByRole('button', { name: 'Start the chat' }).click();
   await frame.getByText('You are second in line').first().waitFor();
-  assert.deepEqual(await page.evaluate(() => window.$parley.get('chat')), { conversation: 'cnv_1', number: 4823, status: 'new', agent: null });
+  assert.deepEqual(await page.evaluate(() => window.$parley.get('chat')), {
+    conversation: 'cnv_1',
+    number: 4823,
+    status: 'new',
+    agent: null,
+  });
   game.event('assigned', 'cnv_1', 3, { agent: MARTA, how: 'accepted' });
   await frame.getByRole('heading', { name: MARTA.name }).waitFor();
   await until(async () => (await told(one, 'customer_status_changed')).length === 2, 'the status');
@@ -86,7 +107,10 @@ test('from the form to a conversation: the page hears each step once, in one sha
   assert.deepEqual(await told(one, 'greeting_displayed'), [{ conversation: 'cnv_1' }]);
   assert.deepEqual(await told(one, 'queue:changed'), [{ position: 2, wait_ms: 61_000 }]);
   assert.deepEqual(await told(one, 'availability_changed'), [{ available: true }]);
-  assert.deepEqual((await told(one, 'new_event')).map((e) => e.kind), ['started', 'message', 'assigned']);
+  assert.deepEqual(
+    (await told(one, 'new_event')).map((e) => e.kind),
+    ['started', 'message', 'assigned'],
+  );
   const everything = await page.evaluate(() => window.told);
   for (const { id, at, type, data } of everything) assert.ok(id && at > 1e12 && type && data, 'one shape');
   assert.equal(JSON.stringify(everything).includes('secret'), false);
@@ -131,7 +155,10 @@ test('logging out makes somebody new; so does another id, and the same id does n
   const secrets = () => game.of('hello').map((f) => f.body.secret);
   await page.evaluate(() => window.$parley.setUser('u-1', { name: 'Anna' }));
   await page.evaluate(() => window.$parley.setUser('u-1', { email: 'anna@posteo.example' }));
-  await until(async () => (await page.evaluate(() => window.$parley.get('customer')))?.email === 'anna@posteo.example', 'the customer');
+  await until(
+    async () => (await page.evaluate(() => window.$parley.get('customer')))?.email === 'anna@posteo.example',
+    'the customer',
+  );
   assert.equal(secrets().length, 1);
   await page.evaluate(() => window.$parley.setUser('u-2'));
   await game.wait('hello', 2);
@@ -174,11 +201,23 @@ test('launcher hidden and shown, scheme and language at once', async () => {
 });
 
 test('from page to page the chat stays as it was: open, in its conversation, where one read; the page keeps the focus', async () => {
-  const many = Array.from({ length: 60 }, (_, n) => ({ ev: 'message', conv: 'cnv_1', seq: n + 8, at: Date.now() - 60_000 + n, body: { from: { kind: 'agent', ...MARTA }, text: `Line ${n}`, key: `m${n}` } }));
-  const script = { conversations: [conversation({ status: 'resolved', seq: 67 }), conversation({ conv: 'cnv_2', status: 'closed' })], history: { cnv_1: [...talk(), ...many], cnv_2: talk('cnv_2') } };
+  const many = Array.from({ length: 60 }, (_, n) => ({
+    ev: 'message',
+    conv: 'cnv_1',
+    seq: n + 8,
+    at: Date.now() - 60_000 + n,
+    body: { from: { kind: 'agent', ...MARTA }, text: `Line ${n}`, key: `m${n}` },
+  }));
+  const script = {
+    conversations: [conversation({ status: 'resolved', seq: 67 }), conversation({ conv: 'cnv_2', status: 'closed' })],
+    history: { cnv_1: [...talk(), ...many], cnv_2: talk('cnv_2') },
+  };
   const one = await guest(browser, site, { script });
   const { frame, page } = one;
-  await frame.getByRole('button', { name: /Line 59|Marta/ }).first().click();
+  await frame
+    .getByRole('button', { name: /Line 59|Marta/ })
+    .first()
+    .click();
   const log = frame.getByRole('log');
   const line = frame.locator('.b', { hasText: 'Line 20' });
   await line.evaluate((at) => at.scrollIntoView());
@@ -203,16 +242,25 @@ test('a framework that builds the document anew does not lose the chat', async (
   const { frame, page } = one;
   await one.launcher.waitFor();
   for (const [what, rebuild] of [
-    ['the root is another element', () => {
-      const html = document.createElement('html');
-      html.append(document.createElement('head'), document.createElement('body'));
-      document.documentElement.replaceWith(html);
-    }],
-    ['all of the root is replaced', () => document.documentElement.replaceChildren(document.createElement('head'), document.createElement('body'))],
-    ['the document is opened and written', () => {
-      document.open();
-      document.close();
-    }],
+    [
+      'the root is another element',
+      () => {
+        const html = document.createElement('html');
+        html.append(document.createElement('head'), document.createElement('body'));
+        document.documentElement.replaceWith(html);
+      },
+    ],
+    [
+      'all of the root is replaced',
+      () => document.documentElement.replaceChildren(document.createElement('head'), document.createElement('body')),
+    ],
+    [
+      'the document is opened and written',
+      () => {
+        document.open();
+        document.close();
+      },
+    ],
   ]) {
     await page.evaluate(rebuild);
     await until(() => page.evaluate(() => Boolean(document.getElementById('parley'))), what);

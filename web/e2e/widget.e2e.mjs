@@ -7,7 +7,10 @@ import { launch, person } from './lib/browser.mjs';
 import { guest, leave } from './lib/host.mjs';
 import { until } from './lib/listen.mjs';
 
-const PNG = Buffer.from('iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGAWjR9awAAAABJRU5ErkJggg==', 'base64');
+const PNG = Buffer.from(
+  'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGAWjR9awAAAABJRU5ErkJggg==',
+  'base64',
+);
 let browser;
 let gateway;
 let site;
@@ -15,7 +18,11 @@ let site;
 before(async () => {
   const file = { hash: 'h1', name: 'box.png', size: 70, type: 'image/png', width: 164, height: 105 };
   gateway = await serve({
-    'GET /api/v1/files/cnv_1/*': (request) => ({ type: 'image/png', body: PNG, status: request.headers.authorization?.startsWith('Visitor inb_1:') ? 200 : 401 }),
+    'GET /api/v1/files/cnv_1/*': (request) => ({
+      type: 'image/png',
+      body: PNG,
+      status: request.headers.authorization?.startsWith('Visitor inb_1:') ? 200 : 401,
+    }),
     'POST /api/v1/files': () => ({ body: JSON.stringify({ file }) }),
   });
   site = await host(gateway.base);
@@ -191,7 +198,10 @@ test('a browser that gives no focus to a button that is pressed, as Safari: the 
 });
 
 test('the field of a message is as high as its text, also when the window changes; empty it follows the direction of the page', async () => {
-  const one = await guest(browser, site, { script: { conversations: [conversation()], history: { cnv_1: talk() } }, viewport: { width: 320, height: 640 } });
+  const one = await guest(browser, site, {
+    script: { conversations: [conversation()], history: { cnv_1: talk() } },
+    viewport: { width: 320, height: 640 },
+  });
   const box = one.frame.getByLabel('Write a message');
   const height = async () => Math.round((await box.boundingBox()).height);
   assert.equal(await box.getAttribute('dir'), null);
@@ -242,7 +252,12 @@ test('a closed chat goes on in a new one; anonymous where the inbox allows', asy
     script: {
       inbox: { ...INBOX, anonymous: true, peek: false },
       conversations: [conversation({ status: 'closed', ended_at: Date.now() })],
-      history: { cnv_1: [...talk(), { ev: 'closed', conv: 'cnv_1', seq: 8, at: Date.now(), body: { reason: 'timer', survey: false } }] },
+      history: {
+        cnv_1: [
+          ...talk(),
+          { ev: 'closed', conv: 'cnv_1', seq: 8, at: Date.now(), body: { reason: 'timer', survey: false } },
+        ],
+      },
       answers: {
         send({ id, body, key }, game) {
           game.say({ re: id, ok: { seq: 2, at: Date.now(), moved: { conv: 'cnv_2', number: 9 } } });
@@ -288,7 +303,11 @@ test('keyboard: opens, moves the focus in, Escape gives it back; the host page h
 });
 
 test('phone: full screen, the page behind is out of reach; unread shows on the launcher', async () => {
-  const one = await guest(browser, site, { script: { conversations: [conversation()], history: { cnv_1: talk() } }, viewport: { width: 320, height: 640 }, hasTouch: true });
+  const one = await guest(browser, site, {
+    script: { conversations: [conversation()], history: { cnv_1: talk() } },
+    viewport: { width: 320, height: 640 },
+    hasTouch: true,
+  });
   const { frame, page, game } = one;
   await frame.getByText('we leave at 6').waitFor();
   const box = await page.locator('iframe[title=Chat]').boundingBox();
@@ -305,7 +324,10 @@ test('phone: full screen, the page behind is out of reach; unread shows on the l
 });
 
 test('dark passes the same checks', async () => {
-  const one = await guest(browser, site, { script: { conversations: [conversation({ delivered: 0, seen: 0 })], history: { cnv_1: talk() } }, colorScheme: 'dark' });
+  const one = await guest(browser, site, {
+    script: { conversations: [conversation({ delivered: 0, seen: 0 })], history: { cnv_1: talk() } },
+    colorScheme: 'dark',
+  });
   await one.frame.getByText('we leave at 6').waitFor();
   assert.equal(await one.frame.locator('html').getAttribute('data-theme'), 'dark');
   await accessible(one);

@@ -3,8 +3,17 @@ import { onlyEmoji } from './emoji';
 import { findEmojis, loadEmojis, tint, TONES } from './emojilist';
 
 test.each([
-  ['👍', true], [' 🙏 🏔️ ', true], ['👩🏽‍🚀👨‍👩‍👧‍👦🇩🇪', true], ['🏴󠁧󠁢󠁳󠁣󠁴󠁿', true], ['❤️', true],
-  ['👍👍👍👍', false], ['👍 ok', false], ['12', false], ['', false], [' ', false], ['🇩', false],
+  ['👍', true],
+  [' 🙏 🏔️ ', true],
+  ['👩🏽‍🚀👨‍👩‍👧‍👦🇩🇪', true],
+  ['🏴󠁧󠁢󠁳󠁣󠁴󠁿', true],
+  ['❤️', true],
+  ['👍👍👍👍', false],
+  ['👍 ok', false],
+  ['12', false],
+  ['', false],
+  [' ', false],
+  ['🇩', false],
 ])('%j is only emoji: %s', (text, want) => expect(onlyEmoji(text)).toBe(want));
 
 test('the whole set has names in the language of the page, and hands have five colours', async () => {

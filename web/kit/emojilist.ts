@@ -18,24 +18,34 @@ export interface Emojis {
 const FILES = import.meta.glob<{ words: typeof english }>('./words/emoji/*.ts');
 /** All emoji with their names, in the form that emojidata.mjs gives them. */
 const DATA = import.meta.glob<{ default: string }>('../node_modules/emojibase-data/{en,de,pl,fr,es}/compact.json');
-const dataOf = (language: Locale): (() => Promise<{ default: string }>) => DATA[`../node_modules/emojibase-data/${language}/compact.json`] ?? dataOf('en');
+const dataOf = (language: Locale): (() => Promise<{ default: string }>) =>
+  DATA[`../node_modules/emojibase-data/${language}/compact.json`] ?? dataOf('en');
 
 /** Loads the emoji with their names in a language. The data has no Arabic: there, names of less common ones are English. */
 export async function loadEmojis(language: Locale): Promise<Emojis> {
   const [{ words }, data] = await Promise.all([FILES[`./words/emoji/${language}.ts`]!(), dataOf(language)()]);
   const tinted = new Set<string>();
-  const named = new Map<string, string[]>(Object.entries(words.emoji).map(([char, names]) => [char, names.split(', ')]));
+  const named = new Map<string, string[]>(
+    Object.entries(words.emoji).map(([char, names]) => [char, names.split(', ')]),
+  );
   for (const line of data.default.split('\n')) {
     const [marked, names] = line.split('\t') as [string, string];
     const char = marked.replace(/\*$/, '');
     if (char !== marked) tinted.add(char);
     named.set(char, [...(named.get(char) ?? []), ...names.split('|')]);
   }
-  return { all: [...named].map(([char, names]): Emoji => [char, ...(names as [string])]), tinted, find: words.findEmoji, none: words.noEmoji, skin: words.skinTone };
+  return {
+    all: [...named].map(([char, names]): Emoji => [char, ...(names as [string])]),
+    tinted,
+    find: words.findEmoji,
+    none: words.noEmoji,
+    skin: words.skinTone,
+  };
 }
 
 /** The five colours of the skin follow the part that they change, in place of the selector for colour pictures. */
-export const tint = (char: string, tone: string): string => (tone ? char.replace(/(\p{Emoji_Modifier_Base})\ufe0f?/gu, `$1${tone}`) : char);
+export const tint = (char: string, tone: string): string =>
+  tone ? char.replace(/(\p{Emoji_Modifier_Base})\ufe0f?/gu, `$1${tone}`) : char;
 export const TONES = ['', '🏻', '🏼', '🏽', '🏾', '🏿'] as const;
 
 /** Returns the emoji that have a name with these letters, those whose shown name starts with them first. */
@@ -46,5 +56,9 @@ export function findEmojis(all: readonly Emoji[], letters: string): Emoji[] {
     const at = lower.findIndex((n) => n.startsWith(wanted));
     return at >= 0 ? at : lower.some((n) => n.includes(wanted)) ? 50 : 99;
   };
-  return all.map((e) => [rank(e), e] as const).filter(([r]) => r < 99).sort((a, b) => a[0] - b[0]).map(([, e]) => e);
+  return all
+    .map((e) => [rank(e), e] as const)
+    .filter(([r]) => r < 99)
+    .sort((a, b) => a[0] - b[0])
+    .map(([, e]) => e);
 }

@@ -11,7 +11,11 @@ let tone = 0;
  * Shows emoji with a search field in an element. The arrow keys move between them, and Enter in the search field takes
  * the first one.
  */
-export function showEmojis(box: HTMLElement, { all, tinted, find, none, skin }: Emojis, pick: (char: string) => void): void {
+export function showEmojis(
+  box: HTMLElement,
+  { all, tinted, find, none, skin }: Emojis,
+  pick: (char: string) => void,
+): void {
   const head = document.createElement('p');
   const field = document.createElement('input');
   const hand = document.createElement('button');
@@ -21,14 +25,23 @@ export function showEmojis(box: HTMLElement, { all, tinted, find, none, skin }: 
   let rest: [char: string, name: string][] = [];
   const more = () => {
     const next = rest.splice(0, SOME).map(([char, name]) => {
-      const button = Object.assign(document.createElement('button'), { type: 'button', textContent: char, title: name, tabIndex: -1, onclick: () => pick(char) });
+      const button = Object.assign(document.createElement('button'), {
+        type: 'button',
+        textContent: char,
+        title: name,
+        tabIndex: -1,
+        onclick: () => pick(char),
+      });
       button.setAttribute('aria-label', name);
       return button;
     });
     grid.append(...next);
   };
   const show = () => {
-    rest = findEmojis(all, field.value).map(([char, name]) => [tinted.has(char) ? tint(char, TONES[tone]!) : char, name!]);
+    rest = findEmojis(all, field.value).map(([char, name]) => [
+      tinted.has(char) ? tint(char, TONES[tone]!) : char,
+      name!,
+    ]);
     grid.replaceChildren(...(rest.length > 0 ? [] : [none]));
     more();
     grid.scrollTop = 0;

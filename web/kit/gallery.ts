@@ -86,12 +86,15 @@ export async function openGallery({ language, first, all, load, back }: Gallery)
   dialog.showModal();
   if (back) closeOnBack(dialog);
   go(0);
-  all.then((found) => {
-    const there = found.findIndex((file) => file.hash === first.hash);
-    if (there < 0) return;
-    [files, at] = [found, there];
-    count();
-  }, () => {}); // the first picture is still shown
+  all.then(
+    (found) => {
+      const there = found.findIndex((file) => file.hash === first.hash);
+      if (there < 0) return;
+      [files, at] = [found, there];
+      count();
+    },
+    () => {},
+  ); // the first picture is still shown
   await new Promise((closed) => dialog.addEventListener('close', closed));
   dialog.remove();
   before?.focus();

@@ -7,7 +7,8 @@ export interface Piece {
  * White space, quotes and Chinese and Japanese punctuation end an address. The part before an @ has a maximum length, so
  * that long words take little time.
  */
-const ADDRESS = /(?:https?:\/\/|\bwww\.)[^\s<>"“”„«»‹›\u3000-\u3002\u3008-\u3011\uff01-\uff0f\uff1a-\uff1f]+|[\w%+-][\w.%+-]{0,63}@[\p{Script=Latin}\d-]{1,63}(?:\.[\p{Script=Latin}\d-]{1,63}){1,8}/giu;
+const ADDRESS =
+  /(?:https?:\/\/|\bwww\.)[^\s<>"“”„«»‹›\u3000-\u3002\u3008-\u3011\uff01-\uff0f\uff1a-\uff1f]+|[\w%+-][\w.%+-]{0,63}@[\p{Script=Latin}\d-]{1,63}(?:\.[\p{Script=Latin}\d-]{1,63}){1,8}/giu;
 const CLOSES: Record<string, string> = { ')': '(', ']': '[', '}': '{' };
 
 /** Splits a text into plain parts, web addresses and e-mail addresses. Nothing else becomes a link. */
@@ -15,7 +16,7 @@ export function links(text: string): Piece[] {
   const pieces: Piece[] = [];
   let end = 0;
   ADDRESS.lastIndex = 0;
-  for (let match; (match = ADDRESS.exec(text)); ) {
+  for (let match; (match = ADDRESS.exec(text));) {
     const found = trimmed(match[0]);
     const href = target(found);
     if (!href) continue;

@@ -6,5 +6,9 @@ export type Locale = 'en' | 'de' | 'pl' | 'fr' | 'es' | 'ar';
  * before those of the browser.
  */
 export function pick(texts: Record<Locale, unknown>, wanted: readonly (string | undefined)[]): Locale {
-  return wanted.map((tag) => tag?.toLowerCase().split(/[-_]/)[0] as Locale).find((language) => Object.keys(texts).includes(language)) ?? 'en';
+  return (
+    wanted
+      .map((tag) => tag?.toLowerCase().split(/[-_]/)[0] as Locale)
+      .find((language) => Object.keys(texts).includes(language)) ?? 'en'
+  );
 }

@@ -34,7 +34,8 @@ export function markup<N>(text: string, create: Create<N>): (N | string)[] {
   return blocks(text).flatMap(({ tag, lines, start }) => {
     if (tag === 'pre') return create(tag, null, lines.join('\n'));
     const content = lines.map((line) => inline(line, create));
-    if (tag === 'ul' || tag === 'ol') return create(tag, { start }, ...content.map((item) => create('li', null, ...item)));
+    if (tag === 'ul' || tag === 'ol')
+      return create(tag, { start }, ...content.map((item) => create('li', null, ...item)));
     const joined = content.flatMap((line, i) => (i > 0 ? ['\n', ...line] : line));
     return tag ? create(tag, null, ...joined) : joined;
   });
@@ -46,22 +47,37 @@ export function unmarked(text: string): string {
     const [shown, href] = [content.join(''), props?.href as string | undefined];
     return !href || href.endsWith(shown) ? shown : `${shown} (${href})`;
   };
-  return blocks(text).map(({ tag, lines, start }) => lines.map((line, i) => {
-    const mark = tag === 'ul' ? '- ' : start ? `${start + i}. ` : '';
-    return mark + (tag === 'pre' ? line : inline(line, create).join(''));
-  }).join('\n')).join('\n');
+  return blocks(text)
+    .map(({ tag, lines, start }) =>
+      lines
+        .map((line, i) => {
+          const mark = tag === 'ul' ? '- ' : start ? `${start + i}. ` : '';
+          return mark + (tag === 'pre' ? line : inline(line, create).join(''));
+        })
+        .join('\n'),
+    )
+    .join('\n');
 }
 
 function blocks(text: string): Block[] {
   const out: Block[] = [];
   const lines = text.split('\n');
   const lastFence = lines.lastIndexOf('```');
-  for (let i = 0; i < lines.length; ) {
+  for (let i = 0; i < lines.length;) {
     const line = lines[i]!;
     /** Takes this line and those after it for which `content` returns a text. */
-    const take = (tag: Block['tag'], least: number, content: (line: string, n: number) => string | undefined, start?: number) => {
+    const take = (
+      tag: Block['tag'],
+      least: number,
+      content: (line: string, n: number) => string | undefined,
+      start?: number,
+    ) => {
       const taken: string[] = [];
-      for (let one; i + taken.length < lines.length && (one = content(lines[i + taken.length]!, taken.length)) !== undefined; ) taken.push(one);
+      for (
+        let one;
+        i + taken.length < lines.length && (one = content(lines[i + taken.length]!, taken.length)) !== undefined;
+      )
+        taken.push(one);
       if (taken.length < least) return false;
       out.push({ tag, lines: taken, start });
       i += taken.length;
@@ -75,9 +91,13 @@ function blocks(text: string): Block[] {
     }
     const first = Number(/^\d{1,3}(?=\. )/.exec(line)?.[0]);
     if (take('ul', 2, (l) => /^[-*] (\S.*)/.exec(l)?.[1])) continue;
-    if (first && take('ol', 2, (l, n) => (l.startsWith(`${first + n}. `) ? l.slice(l.indexOf(' ') + 1) : undefined), first)) continue;
+    if (
+      first &&
+      take('ol', 2, (l, n) => (l.startsWith(`${first + n}. `) ? l.slice(l.indexOf(' ') + 1) : undefined), first)
+    )
+      continue;
     // "> 5 kg" is a comparison.
-    if (/^> [^\d\s]/.test(line) && take('blockquote', 1, (l) => /^>( |$)/.test(l) ? l.slice(2) : undefined)) continue;
+    if (/^> [^\d\s]/.test(line) && take('blockquote', 1, (l) => (/^>( |$)/.test(l) ? l.slice(2) : undefined))) continue;
     const before = out.at(-1);
     if (before?.tag === '') before.lines.push(line);
     else out.push({ tag: '', lines: [line] });
@@ -108,7 +128,11 @@ function inline<N>(line: string, create: Create<N>): (N | string)[] {
     for (const { 0: mark, index } of text.matchAll(/\*+|_+|~+/g)) {
       const [at, end] = [start + index, start + index + mark.length];
       const depth = open.findIndex((one) => one.mark === mark);
-      const closes = depth > 0 && !/\s/.test(line[at - 1]!) && AFTER.test(line[end] ?? ' ') && /[\p{L}\p{N}]/u.test(line.slice(open[depth]!.from, at));
+      const closes =
+        depth > 0 &&
+        !/\s/.test(line[at - 1]!) &&
+        AFTER.test(line[end] ?? ' ') &&
+        /[\p{L}\p{N}]/u.test(line.slice(open[depth]!.from, at));
       const opens = depth < 0 && BEFORE.test(line[at - 1] ?? ' ') && !NOT_FIRST.test(line[end] ?? ' ');
       if (!TAGS[mark] || !(closes || opens)) continue;
       put(line.slice(done, at));
@@ -121,7 +145,8 @@ function inline<N>(line: string, create: Create<N>): (N | string)[] {
     }
     put(line.slice(done, start + text.length));
   };
-  const link = (href: string, ...content: (N | string)[]) => put(create('a', { href, title: href, target: '_blank', rel: 'noopener noreferrer nofollow' }, ...content));
+  const link = (href: string, ...content: (N | string)[]) =>
+    put(create('a', { href, title: href, target: '_blank', rel: 'noopener noreferrer nofollow' }, ...content));
   let at = 0;
   const plain = (to: number) => {
     for (const { text, href } of links(line.slice(at, to))) {

@@ -8,7 +8,8 @@ export function retryStyles(): void {
   addEventListener(
     'error',
     ({ target }) => {
-      if (target instanceof HTMLLinkElement && target.rel === 'stylesheet') setTimeout(() => target.replaceWith(target.cloneNode()), AGAIN_MS);
+      if (target instanceof HTMLLinkElement && target.rel === 'stylesheet')
+        setTimeout(() => target.replaceWith(target.cloneNode()), AGAIN_MS);
     },
     true,
   );

@@ -33,7 +33,9 @@ export function allowTranslation(page: Document): void {
   });
 
   function translationOf({ addedNodes, previousSibling, nextSibling }: MutationRecord): Element | undefined {
-    return [...addedNodes, previousSibling, nextSibling].find((node): node is Element => node?.nodeName === 'FONT' && node.isConnected && !originals.has(node));
+    return [...addedNodes, previousSibling, nextSibling].find(
+      (node): node is Element => node?.nodeName === 'FONT' && node.isConnected && !originals.has(node),
+    );
   }
 
   function keep(node: Text, by: Element): void {

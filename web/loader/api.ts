@@ -30,7 +30,9 @@ interface Told {
 }
 
 /** Methods of other chat widgets (names.ts). */
-const FOREIGN = 'setLabel deleteCustomAttribute setConversationCustomAttributes boot update shutdown show hide'.split(' ');
+const FOREIGN = 'setLabel deleteCustomAttribute setConversationCustomAttributes boot update shutdown show hide'.split(
+  ' ',
+);
 
 /**
  * Creates window.$parley and returns the function that sends events to the page. They are DOM events, so that an exception
@@ -57,7 +59,11 @@ export function api(verbs: Verbs, base: string): (type: string, data: object) =>
       else explain(name);
     },
   };
-  const explain = (name: string) => void import(/* @vite-ignore */ `${base}widget-names.js`).then((names) => names.default(name), () => console.warn(`parley: no ${name}`));
+  const explain = (name: string) =>
+    void import(/* @vite-ignore */ `${base}widget-names.js`).then(
+      (names) => names.default(name),
+      () => console.warn(`parley: no ${name}`),
+    );
   // Calls that existing pages make directly, because only the name of the object was replaced.
   for (const name of FOREIGN) (parley as Record<string, unknown>)[name] = () => explain(name);
   page.$parley = parley;

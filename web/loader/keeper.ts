@@ -82,9 +82,19 @@ export default function keep(attach: () => Element, show: (open: boolean, quiet?
     const talk = parley().get('chat');
     const page = location.href.replace(/#.*/s, '').slice(0, 2000);
     const now = `${talk?.conversation} ${page}`;
-    if (page === before && now !== told && talk && !/resolved|closed/.test(talk.status) && !document.hidden && parley().get('state').ready) {
+    if (
+      page === before &&
+      now !== told &&
+      talk &&
+      !/resolved|closed/.test(talk.status) &&
+      !document.hidden &&
+      parley().get('state').ready
+    ) {
       told = now;
-      const message: ToFrame = { parley: 'describe', about: { visit: { page, title: document.title.trim().slice(0, 200) } } };
+      const message: ToFrame = {
+        parley: 'describe',
+        about: { visit: { page, title: document.title.trim().slice(0, 200) } },
+      };
       chat.shadowRoot!.querySelector('iframe')!.contentWindow!.postMessage(message, new URL(import.meta.url).origin);
     }
     before = page;

@@ -38,48 +38,54 @@ function load(): void {
   let ready = false;
   let leaving = false;
 
-  const emit = api({
-    open: () => show(true),
-    close: () => show(false),
-    toggle: (want) => show(want ? want === 'open' : !open),
-    isOpen: () => open,
-    popout,
-    toggleBubbleVisibility(want) {
-      hidden = want === 'hide';
-      paint();
+  const emit = api(
+    {
+      open: () => show(true),
+      close: () => show(false),
+      toggle: (want) => show(want ? want === 'open' : !open),
+      isOpen: () => open,
+      popout,
+      toggleBubbleVisibility(want) {
+        hidden = want === 'hide';
+        paint();
+      },
+      setUser(id, about) {
+        user = { parley: 'user', user: { ...about, id } };
+        post(user);
+      },
+      setCustomAttributes: (values) => describe({ values }),
+      removeCustomAttribute: (name) => describe({ values: { [name]: null } }),
+      addLabel: (name) => describe({ add: [name] }),
+      removeLabel: (name) => describe({ remove: [name] }),
+      logout() {
+        popped?.close();
+        user = null;
+        leaving = !ready; // a frame that is not ready gets the message later
+        boot();
+        post({ parley: 'logout' });
+      },
+      setLocale(want) {
+        locale = want;
+        paint();
+        tell();
+      },
+      setColorScheme(want) {
+        theme = want;
+        tell();
+      },
+      get: (what) => (what === 'state' ? { open, ready, unread, locale: spoken() } : (facts?.[what] ?? null)),
     },
-    setUser(id, about) {
-      user = { parley: 'user', user: { ...about, id } };
-      post(user);
-    },
-    setCustomAttributes: (values) => describe({ values }),
-    removeCustomAttribute: (name) => describe({ values: { [name]: null } }),
-    addLabel: (name) => describe({ add: [name] }),
-    removeLabel: (name) => describe({ remove: [name] }),
-    logout() {
-      popped?.close();
-      user = null;
-      leaving = !ready; // a frame that is not ready gets the message later
-      boot();
-      post({ parley: 'logout' });
-    },
-    setLocale(want) {
-      locale = want;
-      paint();
-      tell();
-    },
-    setColorScheme(want) {
-      theme = want;
-      tell();
-    },
-    get: (what) => (what === 'state' ? { open, ready, unread, locale: spoken() } : (facts?.[what] ?? null)),
-  }, base.href);
+    base.href,
+  );
 
   const view = draw(set, () => show(!open), boot);
   view.tint(set.color ?? kept.brand);
   paint();
   // Answered without a keeper where the inbox does not allow this site: nothing is drawn. A page or a server that does not know it goes without.
-  import(/* @vite-ignore */ `${base.href}widget-page.js?key=${key}`).then((keeper) => keeper.default?.(attach, show), () => attach());
+  import(/* @vite-ignore */ `${base.href}widget-page.js?key=${key}`).then(
+    (keeper) => keeper.default?.(attach, show),
+    () => attach(),
+  );
 
   /**
    * Adds the chat to the page, also after a framework has replaced the document. The app is then loaded again. brand is the colour of the
@@ -102,7 +108,14 @@ function load(): void {
     const full = phone.matches && ready;
     view.cover(open && full);
     const label = set.title || (open ? toClose : toOpen);
-    view.paint({ open, unread, hidden, phone: full, name: set.title || chat, label: open || !news ? label : `${label}, ${news}` });
+    view.paint({
+      open,
+      unread,
+      hidden,
+      phone: full,
+      name: set.title || chat,
+      label: open || !news ? label : `${label}, ${news}`,
+    });
   }
 
   const address = () => `${base.href}widget/?key=${key}&lang=${locale}`;

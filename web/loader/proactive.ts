@@ -48,10 +48,19 @@ button:focus-visible{outline:2px solid var(--ink);outline-offset:2px}
 `;
 
 /** Whether this page is one of those. A pattern may contain the host and the query, or neither. */
-export function here(pages: readonly string[], { origin, pathname, search }: Pick<Location, 'origin' | 'pathname' | 'search'>): boolean {
+export function here(
+  pages: readonly string[],
+  { origin, pathname, search }: Pick<Location, 'origin' | 'pathname' | 'search'>,
+): boolean {
   const path = plain(pathname);
   const names = [path, path + search, origin + path, origin + path + search];
-  const like = (pattern: string) => new RegExp(`^${plain(pattern).replace(/[.+?^${}()|[\]\\]/g, '\\$&').replace(/\*/g, '.*')}$`, 'i');
+  const like = (pattern: string) =>
+    new RegExp(
+      `^${plain(pattern)
+        .replace(/[.+?^${}()|[\]\\]/g, '\\$&')
+        .replace(/\*/g, '.*')}$`,
+      'i',
+    );
   return pages.length === 0 || pages.some((p) => names.some((name) => like(p).test(name)));
 }
 
@@ -85,7 +94,14 @@ export default function greet(said: Said): void {
     // The loader has stored that there is a conversation.
     if (kept(place) === said.text || /"known":true/.test(kept(`parley:${said.key}`) ?? '')) return clearInterval(timer);
     if (at !== location.href) [at, since] = [location.href, Date.now()];
-    if (Date.now() - since < (said.after_ms ?? 0) || !chat()?.isOpen || chat()!.isOpen!() || writing() || !here(said.pages ?? [], location)) return;
+    if (
+      Date.now() - since < (said.after_ms ?? 0) ||
+      !chat()?.isOpen ||
+      chat()!.isOpen!() ||
+      writing() ||
+      !here(said.pages ?? [], location)
+    )
+      return;
     clearInterval(timer);
     show(said, chat() as Chat, () => keep(place, said.text), ours);
   }, 500);
@@ -103,14 +119,20 @@ function show(said: Said, chat: Chat, remember: () => void, ours: string): void 
   if (brand) host.style.setProperty('--b', brand);
   if (brand && bright(brand)) host.style.setProperty('--on', '#121a1c');
   if (set.zIndex) host.style.setProperty('--z', set.zIndex);
-  for (const side of ['x', 'y'] as const) if (said.place?.[side]) host.style.setProperty(`--${side}`, `${said.place[side]}px`);
+  for (const side of ['x', 'y'] as const)
+    if (said.place?.[side]) host.style.setProperty(`--${side}`, `${said.place[side]}px`);
 
   const card = root.appendChild(document.createElement('section'));
   card.setAttribute('role', 'status'); // as attributes: Firefox before 119 has no such properties
   card.setAttribute('aria-label', said.from);
   card.dir = locale === 'ar' ? 'rtl' : 'ltr';
   const dark = set.theme === 'dark' || (set.theme !== 'light' && matchMedia('(prefers-color-scheme:dark)').matches);
-  for (const [name, on] of Object.entries({ dark, left: set.position ? set.position === 'left' : !!said.place?.left, low: !!set.launcher })) card.classList.toggle(name, on);
+  for (const [name, on] of Object.entries({
+    dark,
+    left: set.position ? set.position === 'left' : !!said.place?.left,
+    low: !!set.launcher,
+  }))
+    card.classList.toggle(name, on);
 
   const gone = () => {
     // If a key was pressed here, the focus moves to the launcher.

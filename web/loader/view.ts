@@ -83,11 +83,22 @@ export function draw({ key, position, zIndex, launcher }: Settings, toggle: () =
     tint(brand = ''): void {
       style.setProperty('--b', brand);
       // Near enough to the luminance of WCAG to choose between dark and white; kit/contrast has the exact one.
-      const [red, green, blue] = [1, 3, 5].map((i) => (parseInt(brand.slice(i, i + 2), 16) / 255) ** 2.2) as [number, number, number];
+      const [red, green, blue] = [1, 3, 5].map((i) => (parseInt(brand.slice(i, i + 2), 16) / 255) ** 2.2) as [
+        number,
+        number,
+        number,
+      ];
       style.setProperty('--on', 0.21 * red + 0.72 * green + 0.07 * blue > 0.2 ? '#121a1c' : '#fff');
     },
     paint({ open, unread, phone, hidden, name, label }: Shown): void {
-      for (const [word, on] of Object.entries({ open, phone, hidden, left: position === 'left', right: position === 'right' })) box.classList.toggle(word, on);
+      for (const [word, on] of Object.entries({
+        open,
+        phone,
+        hidden,
+        left: position === 'left',
+        right: position === 'right',
+      }))
+        box.classList.toggle(word, on);
       badge.textContent = open || !unread ? '' : unread > 99 ? '99+' : `${unread}`;
       button.setAttribute('aria-label', label);
       for (const one of [button, opener]) one.setAttribute('aria-expanded', `${open}`);

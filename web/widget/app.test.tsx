@@ -7,7 +7,12 @@ import { App } from './app';
 import { Host } from './host';
 import { Session } from './session';
 
-beforeEach(() => vi.useFakeTimers({ now: new Date(2026, 1, 3, 23, 58), toFake: ['setTimeout', 'clearTimeout', 'setInterval', 'clearInterval', 'Date'] }));
+beforeEach(() =>
+  vi.useFakeTimers({
+    now: new Date(2026, 1, 3, 23, 58),
+    toFake: ['setTimeout', 'clearTimeout', 'setInterval', 'clearInterval', 'Date'],
+  }),
+);
 afterEach(() => {
   render(null, document.body);
   vi.useRealTimers();
@@ -21,9 +26,28 @@ async function chat() {
   const session = new Session({ key: 'inb_1', origin: 'http://x', host, store: memory(), env: world });
   render(<App session={session} host={host} />, document.body);
   session.start();
-  const conv = { conv: 'cnv_1', number: 1, status: 'open' as const, survey: false, seq: 1, started_at: world.time, delivered: 0, seen: 0, unread: 0 };
-  const peer = await world.connect({ inbox: { id: 'inb_1', name: 'Shop', anonymous: true, centre: 'Shop', peek: false, rating: true }, conversations: [conv], now: world.time });
-  peer.ok(peer.of('history')[0]!, { events: [{ ev: 'message', conv: 'cnv_1', seq: 1, at: world.time, body: { from: { kind: 'customer' }, text: 'Hello' } }], more: false });
+  const conv = {
+    conv: 'cnv_1',
+    number: 1,
+    status: 'open' as const,
+    survey: false,
+    seq: 1,
+    started_at: world.time,
+    delivered: 0,
+    seen: 0,
+    unread: 0,
+  };
+  const peer = await world.connect({
+    inbox: { id: 'inb_1', name: 'Shop', anonymous: true, centre: 'Shop', peek: false, rating: true },
+    conversations: [conv],
+    now: world.time,
+  });
+  peer.ok(peer.of('history')[0]!, {
+    events: [
+      { ev: 'message', conv: 'cnv_1', seq: 1, at: world.time, body: { from: { kind: 'customer' }, text: 'Hello' } },
+    ],
+    more: false,
+  });
   await vi.dynamicImportSettled();
   const drawn = async () => {
     await settle();
@@ -35,8 +59,17 @@ async function chat() {
 
 test('a question that an agent has answered by accepting is gone, and a double tap does not answer it', async () => {
   const { peer, drawn } = await chat();
-  const event = (seq: number, ev: string, status: string) => peer.say({ ev, conv: 'cnv_1', seq, at: Date.now(), body: { agent: { id: 'agt_1', name: 'Marta' } }, set: { status } } as never);
-  const button = (name: string) => [...document.querySelectorAll<HTMLButtonElement>('.queue button')].find((b) => b.textContent === name);
+  const event = (seq: number, ev: string, status: string) =>
+    peer.say({
+      ev,
+      conv: 'cnv_1',
+      seq,
+      at: Date.now(),
+      body: { agent: { id: 'agt_1', name: 'Marta' } },
+      set: { status },
+    } as never);
+  const button = (name: string) =>
+    [...document.querySelectorAll<HTMLButtonElement>('.queue button')].find((b) => b.textContent === name);
   event(2, 'unassigned', 'new');
   await drawn();
   button('Leave a message')!.click();
@@ -57,7 +90,14 @@ test('a question that an agent has answered by accepting is gone, and a double t
 
 test('an answer in another conversation is counted on the button that leads to it', async () => {
   const { peer, drawn } = await chat();
-  const answer = (conv: string) => peer.say({ ev: 'message', conv, seq: 2, at: Date.now(), body: { from: { kind: 'agent', id: 'agt_1', name: 'Marta' }, text: 'Done' } } as never);
+  const answer = (conv: string) =>
+    peer.say({
+      ev: 'message',
+      conv,
+      seq: 2,
+      at: Date.now(),
+      body: { from: { kind: 'agent', id: 'agt_1', name: 'Marta' }, text: 'Done' },
+    } as never);
   const back = () => document.querySelector('.back')!;
   peer.say({ ev: 'started', conv: 'cnv_2', seq: 1, at: Date.now(), body: { number: 2 } } as never);
   answer('cnv_1');

@@ -67,7 +67,11 @@ export function App({ session, host }: Props) {
     document.title = unread > 0 ? `(${unread}) ${title}` : title;
   }, [title, unread]);
   return (
-    <div class={`w${host.mode.phone ? ' phone' : ''}${host.hosted ? ' full' : ''}`} aria-label={title} {...(host.hosted ? { role: 'main' } : { role: 'dialog', 'aria-modal': host.mode.phone })}>
+    <div
+      class={`w${host.mode.phone ? ' phone' : ''}${host.hosted ? ' full' : ''}`}
+      aria-label={title}
+      {...(host.hosted ? { role: 'main' } : { role: 'dialog', 'aria-modal': host.mode.phone })}
+    >
       <Screen session={session} host={host} />
       <Spoken session={session} />
     </div>
@@ -116,7 +120,14 @@ function Screen({ session, host }: Props) {
   }
   return (
     <>
-      <Head title={title} picture={inbox?.logo} sub={inbox.name === title ? undefined : inbox.name} close={close} back={convs.length > 0 ? () => session.show(null) : undefined} unread={session.unread} />
+      <Head
+        title={title}
+        picture={inbox?.logo}
+        sub={inbox.name === title ? undefined : inbox.name}
+        close={close}
+        back={convs.length > 0 ? () => session.show(null) : undefined}
+        unread={session.unread}
+      />
       <Strip session={session} />
       <Form session={session} before={<Skeleton late />} />
     </>

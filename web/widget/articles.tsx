@@ -46,11 +46,17 @@ export function Articles({ session, text, go, done, back }: Props) {
     };
   }, []);
   useEffect(() => box.current?.focus(), [found, solved]);
-  const person = <button class="btn pri" type="button" onClick={() => go(arrival)}>{t('toAPerson')}</button>;
+  const person = (
+    <button class="btn pri" type="button" onClick={() => go(arrival)}>
+      {t('toAPerson')}
+    </button>
+  );
   if (found.length === 0) {
     return (
       <div class="pad">
-        <p class="meta" role="status">{t('lookingUp')}</p>
+        <p class="meta" role="status">
+          {t('lookingUp')}
+        </p>
         {person}
       </div>
     );
@@ -59,8 +65,12 @@ export function Articles({ session, text, go, done, back }: Props) {
     return (
       <div class="pad" ref={box} tabIndex={-1}>
         <p role="status">{t('gladToHelp')}</p>
-        <button class="btn" type="button" onClick={done}>{t('askElse')}</button>
-        <button class="btn" type="button" onClick={() => go(arrival)}>{t('toAPerson')}</button>
+        <button class="btn" type="button" onClick={done}>
+          {t('askElse')}
+        </button>
+        <button class="btn" type="button" onClick={() => go(arrival)}>
+          {t('toAPerson')}
+        </button>
       </div>
     );
   }
@@ -70,17 +80,27 @@ export function Articles({ session, text, go, done, back }: Props) {
   };
   return (
     <div class="pad arts" ref={box} tabIndex={-1}>
-      <p class="meta asked" dir="auto">{text}</p>
+      <p class="meta asked" dir="auto">
+        {text}
+      </p>
       <h2>{t('mayHelp')}</h2>
       {found.map(({ article, title, text: body }) => (
         <details key={article} name="article" onToggle={(e) => e.currentTarget.open && setOpen(article)}>
           <summary dir="auto">{title}</summary>
-          <div class="b" dir="auto">{markup(body, h)}</div>
+          <div class="b" dir="auto">
+            {markup(body, h)}
+          </div>
         </details>
       ))}
       {person}
-      {open && <button class="btn" type="button" onClick={finish}>{t('thatHelped')}</button>}
-      <button class="btn" type="button" onClick={back}>{t('changeQuestion')}</button>
+      {open && (
+        <button class="btn" type="button" onClick={finish}>
+          {t('thatHelped')}
+        </button>
+      )}
+      <button class="btn" type="button" onClick={back}>
+        {t('changeQuestion')}
+      </button>
     </div>
   );
 }

@@ -24,7 +24,12 @@ export function Ask({ session }: { session: Session }) {
         {email ? (
           <div class="b">{t('emailKept', { email })}</div>
         ) : (
-          <EmailForm session={session} class="b ask" button={t('giveEmail')} give={(typed) => session.giveEmail(typed)} />
+          <EmailForm
+            session={session}
+            class="b ask"
+            button={t('giveEmail')}
+            give={(typed) => session.giveEmail(typed)}
+          />
         )}
       </div>
     </>
@@ -75,7 +80,15 @@ export function EmailForm({ session, class: name, button, give, asks = true, chi
     <form class={name} noValidate onSubmit={(e) => void submit(e)}>
       {asks && (
         <input
-          class="in" type="email" dir="ltr" inputMode="email" autocomplete="email" maxLength={254} aria-label={t('email')} placeholder={t('email')} value={typed}
+          class="in"
+          type="email"
+          dir="ltr"
+          inputMode="email"
+          autocomplete="email"
+          maxLength={254}
+          aria-label={t('email')}
+          placeholder={t('email')}
+          value={typed}
           {...(fault && { 'aria-invalid': true, 'aria-describedby': 'email-fault' })}
           onInput={(e) => {
             setTyped(e.currentTarget.value);
@@ -83,9 +96,16 @@ export function EmailForm({ session, class: name, button, give, asks = true, chi
           }}
         />
       )}
-      <button class="btn pri" type="submit" disabled={busy}>{button}</button>
+      <button class="btn pri" type="submit" disabled={busy}>
+        {button}
+      </button>
       {children}
-      {fault && <p class="err" id="email-fault" role="alert"><Icon of={oct} small />{fault}</p>}
+      {fault && (
+        <p class="err" id="email-fault" role="alert">
+          <Icon of={oct} small />
+          {fault}
+        </p>
+      )}
     </form>
   );
 }

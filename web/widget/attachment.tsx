@@ -43,11 +43,25 @@ function Picture({ session, file }: Props) {
   function open(event: MouseEvent): void {
     if (!conv || event.ctrlKey || event.metaKey) return;
     event.preventDefault();
-    void import('./pictures').then((m) => m.showPicture(session, conv, file), () => window.open(src, '_blank', 'noopener'));
+    void import('./pictures').then(
+      (m) => m.showPicture(session, conv, file),
+      () => window.open(src, '_blank', 'noopener'),
+    );
   }
   return (
-    <a class="pic" href={src || undefined} target="_blank" rel="noopener" onClick={open} style={{ width: `${width}px`, height: `${height}px` }}>
-      {src ? <img src={src} alt={file.name} width={width} height={height} onError={() => setFailed(true)} /> : <span class="vh">{t('picture', { name: file.name })}</span>}
+    <a
+      class="pic"
+      href={src || undefined}
+      target="_blank"
+      rel="noopener"
+      onClick={open}
+      style={{ width: `${width}px`, height: `${height}px` }}
+    >
+      {src ? (
+        <img src={src} alt={file.name} width={width} height={height} onError={() => setFailed(true)} />
+      ) : (
+        <span class="vh">{t('picture', { name: file.name })}</span>
+      )}
     </a>
   );
 }
@@ -71,10 +85,17 @@ function Row({ session, file }: Props) {
     }
   }
   return (
-    <button type="button" class="filerow" onClick={() => void load()} aria-label={t('download', { name: file.name, size: bytes(file.size) })}>
+    <button
+      type="button"
+      class="filerow"
+      onClick={() => void load()}
+      aria-label={t('download', { name: file.name, size: bytes(file.size) })}
+    >
       <span class="tile">{state === 'failed' ? <Icon of={oct} /> : <Icon of={clip} />}</span>
       <FileName name={file.name} />
-      <span class="meta">{state === 'failed' ? t('notLoaded') : state === 'loading' ? t('loading') : bytes(file.size)}</span>
+      <span class="meta">
+        {state === 'failed' ? t('notLoaded') : state === 'loading' ? t('loading') : bytes(file.size)}
+      </span>
     </button>
   );
 }

@@ -66,7 +66,10 @@ export function Composer({ session, hint }: { session: Session; hint: string }) 
 
   function send(): void {
     if (!can) return;
-    session.send(text, ready.map((u) => u.file!));
+    session.send(
+      text,
+      ready.map((u) => u.file!),
+    );
     session.keepDraft(conv, '');
     setText('');
     files.clear();
@@ -136,7 +139,9 @@ export function Composer({ session, hint }: { session: Session; hint: string }) 
           class="ib smile"
           aria-label={t('emoji')}
           aria-haspopup="dialog"
-          onClick={() => void import('./emoji').then((m) => m.openEmojis(emojis.current!, t('emoji'), insert)).catch(() => {})}
+          onClick={() =>
+            void import('./emoji').then((m) => m.openEmojis(emojis.current!, t('emoji'), insert)).catch(() => {})
+          }
         >
           <Icon of={smile} />
         </button>

@@ -81,7 +81,9 @@ export class Credentials {
 /** The site's identifier of the customer in a token; empty if it cannot be read. The server checks the token, not this. */
 export function subjectOf(token: string): string {
   try {
-    return String((JSON.parse(atob(token.split('.')[1]!.replaceAll('-', '+').replaceAll('_', '/'))) as { sub?: string }).sub ?? '');
+    return String(
+      (JSON.parse(atob(token.split('.')[1]!.replaceAll('-', '+').replaceAll('_', '/'))) as { sub?: string }).sub ?? '',
+    );
   } catch {
     return '';
   }

@@ -30,7 +30,10 @@ test('attributes and labels wait for a conversation; an attribute of the custome
   expect(peer.of('label')).toHaveLength(0);
   conv = 'cnv_1';
   describer.send();
-  expect(peer.of('label').map((f) => f.body)).toEqual([{ conv, add: ['Trial'] }, { conv, remove: ['VIP'] }]);
+  expect(peer.of('label').map((f) => f.body)).toEqual([
+    { conv, add: ['Trial'] },
+    { conv, remove: ['VIP'] },
+  ]);
   const [first] = peer.of('set_attributes');
   expect(first!.body).toEqual({ conv, values: { plan: 'gold' } });
   peer.refuse(first!, 'invalid');

@@ -23,7 +23,7 @@ export class Describer {
     const kept = this.#kept();
     this.#keep({
       // A page is of no interest to a later conversation.
-      visit: this.#open() ? visit ?? kept.visit : undefined,
+      visit: this.#open() ? (visit ?? kept.visit) : undefined,
       values: { ...kept.values, ...values },
       add: [...new Set([...kept.add.filter((l) => !remove.includes(l)), ...add])],
       remove: [...new Set([...kept.remove.filter((l) => !add.includes(l)), ...remove])],
@@ -56,7 +56,9 @@ export class Describer {
       await this.#connection.call(cmd, body);
     } catch (error) {
       if (other && (error as Refusal).code === 'invalid') return this.#ask(name, cmd, other);
-      console.warn(`parley: ${name} was not set. Does the centre define it, and may websites set it? (${(error as Refusal).code})`);
+      console.warn(
+        `parley: ${name} was not set. Does the centre define it, and may websites set it? (${(error as Refusal).code})`,
+      );
     }
   }
 

@@ -22,7 +22,10 @@ type Typed = Record<string, string | boolean>;
 type Faults = Record<string, string | undefined>;
 
 /** What a ticket needs unless the inbox asks for something else. */
-const TICKET: readonly Asked[] = [{ key: 'email', required: true }, { key: 'subject', required: true }];
+const TICKET: readonly Asked[] = [
+  { key: 'email', required: true },
+  { key: 'subject', required: true },
+];
 
 /**
  * The form that starts a conversation: the fields that the inbox asks for, the topic, the first message and the
@@ -42,23 +45,38 @@ export function Form({ session }: { session: Session }) {
   const open = session.availabilityFor(String(typed[TOPIC] ?? ''));
   const only = open?.state === 'message' && open.ticket === true;
   const ticket = session.byMail || only;
-  const askedFor = ticket ? (inbox?.ticket_form ?? TICKET) : (inbox?.form ?? ['name', 'email'].map((key): Asked => ({ key, required: !inbox?.anonymous })));
+  const askedFor = ticket
+    ? (inbox?.ticket_form ?? TICKET)
+    : (inbox?.form ?? ['name', 'email'].map((key): Asked => ({ key, required: !inbox?.anonymous })));
   // The site has said who a signed-in customer is, but perhaps no e-mail address.
   const fields = askedFor.flatMap((field) => {
-    if (field.key === 'text' || (session.signedIn && (field.key === 'name' || (field.key === 'email' && !ticket)))) return [];
+    if (field.key === 'text' || (session.signedIn && (field.key === 'name' || (field.key === 'email' && !ticket))))
+      return [];
     return session.signedIn && field.key === 'email' ? { ...field, required: false } : field;
   });
   const topics = inbox?.topics ?? [];
-  const keys = [...fields.map((f) => f.key), ...(topics.length > 0 ? [TOPIC] : []), TEXT, ...(inbox?.consent ? [CONSENT] : [])];
+  const keys = [
+    ...fields.map((f) => f.key),
+    ...(topics.length > 0 ? [TOPIC] : []),
+    TEXT,
+    ...(inbox?.consent ? [CONSENT] : []),
+  ];
   const textOf = (key: string) => String(typed[key] ?? '');
   // The page may identify the visitor while they are typing; this fills in only the empty fields.
-  useEffect(() => setTyped((now) => ({ ...now, name: now.name || known.name, email: now.email || known.email })), [known.name, known.email]);
+  useEffect(
+    () => setTyped((now) => ({ ...now, name: now.name || known.name, email: now.email || known.email })),
+    [known.name, known.email],
+  );
 
   useLayoutEffect(() => {
     // A visitor whose chat was removed in mid-sentence goes on typing the message.
     const text = session.removed && (document.getElementById(idOf(TEXT)) as HTMLTextAreaElement | null);
     if (text) text.selectionStart = text.value.length;
-    const empty = text || [...(form.current?.querySelectorAll<HTMLInputElement>('input:not([type=checkbox]), select, textarea') ?? [])].find((e) => !e.value);
+    const empty =
+      text ||
+      [
+        ...(form.current?.querySelectorAll<HTMLInputElement>('input:not([type=checkbox]), select, textarea') ?? []),
+      ].find((e) => !e.value);
     if (session.host.focused) empty?.focus();
   }, [session.host.mode.open]);
 
@@ -115,17 +133,36 @@ export function Form({ session }: { session: Session }) {
   if (asked) {
     const before = (
       <div class="pad">
-        <p class="meta" role="status">{t('lookingUp')}</p>
-        <button class="btn pri" type="button" onClick={() => asked()}>{t('toAPerson')}</button>
+        <p class="meta" role="status">
+          {t('lookingUp')}
+        </p>
+        <button class="btn pri" type="button" onClick={() => asked()}>
+          {t('toAPerson')}
+        </button>
       </div>
     );
-    return <Articles before={before} session={session} text={textOf(TEXT)} go={asked} done={() => (put(TEXT, ''), setAsked(null))} back={() => setAsked(null)} />;
+    return (
+      <Articles
+        before={before}
+        session={session}
+        text={textOf(TEXT)}
+        go={asked}
+        done={() => (put(TEXT, ''), setAsked(null))}
+        back={() => setAsked(null)}
+      />
+    );
   }
   const control = (key: string) => ({ id: idOf(key), ...invalid(faults[key], idOf(key)) });
   return (
     <form ref={form} class="pad" style={calm} noValidate onSubmit={submit}>
-      {session.removed && <p><b>{t('hasEnded')}</b></p>}
-      <p class="now" role="status">{session.byMail ? answerWords(inbox?.mail) : availabilityWords(open, inbox?.mail === true)}</p>
+      {session.removed && (
+        <p>
+          <b>{t('hasEnded')}</b>
+        </p>
+      )}
+      <p class="now" role="status">
+        {session.byMail ? answerWords(inbox?.mail) : availabilityWords(open, inbox?.mail === true)}
+      </p>
       {ticket && !only && other(t('chatInstead'))}
       {session.proactive && (
         <div class="wm">
@@ -133,27 +170,73 @@ export function Form({ session }: { session: Session }) {
             <bdi>{session.proactive.from}</bdi>
           </span>
           <Avatar id="" name={session.proactive.from} size={28} />
-          <div class="b" dir="auto">{session.proactive.text}</div>
+          <div class="b" dir="auto">
+            {session.proactive.text}
+          </div>
         </div>
       )}
       {fields.map((field) => (
-        <Field key={field.key} field={field} value={typed[field.key] ?? ''} fault={faults[field.key]} control={control(field.key)} put={(value) => put(field.key, value)} />
+        <Field
+          key={field.key}
+          field={field}
+          value={typed[field.key] ?? ''}
+          fault={faults[field.key]}
+          control={control(field.key)}
+          put={(value) => put(field.key, value)}
+        />
       ))}
       {topics.length > 0 && (
         <Labelled label={t('topic')} need fault={faults[TOPIC]} id={idOf(TOPIC)}>
-          <select class="in" name="topic" value={textOf(TOPIC)} required {...control(TOPIC)} onChange={(e) => put(TOPIC, e.currentTarget.value)}>
+          <select
+            class="in"
+            name="topic"
+            value={textOf(TOPIC)}
+            required
+            {...control(TOPIC)}
+            onChange={(e) => put(TOPIC, e.currentTarget.value)}
+          >
             <option value="">{t('choose')}</option>
-            {topics.map((name) => <option key={name} dir="auto">{name}</option>)}
+            {topics.map((name) => (
+              <option key={name} dir="auto">
+                {name}
+              </option>
+            ))}
           </select>
         </Labelled>
       )}
       <Labelled label={t('howHelp')} need fault={faults[TEXT]} id={idOf(TEXT)} grow>
-        <textarea class="in" name="text" dir={autoDir(textOf(TEXT))} value={textOf(TEXT)} required {...control(TEXT)} onInput={(e) => put(TEXT, e.currentTarget.value)} />
+        <textarea
+          class="in"
+          name="text"
+          dir={autoDir(textOf(TEXT))}
+          value={textOf(TEXT)}
+          required
+          {...control(TEXT)}
+          onInput={(e) => put(TEXT, e.currentTarget.value)}
+        />
       </Labelled>
       {inbox?.consent && (
-        <Box label={inbox.consent} need fault={faults[CONSENT]} id={idOf(CONSENT)}
-          more={inbox.consent_link && <a href={inbox.consent_link} target="_blank" rel="noopener noreferrer">{t('details')}</a>}>
-          <input type="checkbox" name="consent" checked={typed[CONSENT] === true} required {...control(CONSENT)} onChange={(e) => put(CONSENT, e.currentTarget.checked)} />
+        <Box
+          label={inbox.consent}
+          need
+          fault={faults[CONSENT]}
+          id={idOf(CONSENT)}
+          more={
+            inbox.consent_link && (
+              <a href={inbox.consent_link} target="_blank" rel="noopener noreferrer">
+                {t('details')}
+              </a>
+            )
+          }
+        >
+          <input
+            type="checkbox"
+            name="consent"
+            checked={typed[CONSENT] === true}
+            required
+            {...control(CONSENT)}
+            onChange={(e) => put(CONSENT, e.currentTarget.checked)}
+          />
         </Box>
       )}
       {inbox?.peek && !ticket && <p class="meta">{t('peek')}</p>}
@@ -169,10 +252,16 @@ export function Form({ session }: { session: Session }) {
 const idOf = (key: string) => `f-${key.trim()}${key.startsWith(' ') ? '-' : ''}`;
 
 /** Reads the value of a field. The server checks it with the same rules. */
-function read({ key, required, type }: Asked, typed: string | boolean): { fault?: string; value?: string | number | boolean } {
+function read(
+  { key, required, type }: Asked,
+  typed: string | boolean,
+): { fault?: string; value?: string | number | boolean } {
   if (type === 'checkbox') return typed === true || !required ? { value: typed === true } : { fault: t('boxMissing') };
   const text = String(typed).trim();
-  if (text === '') return required ? { fault: t(key === 'name' ? 'nameMissing' : key === 'email' ? 'emailMissing' : 'answerMissing') } : {};
+  if (text === '')
+    return required
+      ? { fault: t(key === 'name' ? 'nameMissing' : key === 'email' ? 'emailMissing' : 'answerMissing') }
+      : {};
   if (key === 'email') return { fault: emailFault(text) };
   if (type === 'number') {
     const n = Number(text.replace(',', '.'));
@@ -192,7 +281,11 @@ function read({ key, required, type }: Asked, typed: string | boolean): { fault?
 function told(refused: Session['formFault']): Faults {
   if (!refused) return {};
   const own = worded(refused.code, refused.message);
-  const { missing = [], invalid: wrong = [], field: named } = (refused.details ?? {}) as { missing?: string[]; invalid?: string[]; field?: string };
+  const {
+    missing = [],
+    invalid: wrong = [],
+    field: named,
+  } = (refused.details ?? {}) as { missing?: string[]; invalid?: string[]; field?: string };
   const faults: Faults = {};
   for (const key of missing) faults[key === 'consent' ? CONSENT : key] = t('answerMissing');
   for (const key of wrong) faults[key] = t('answerInvalid');
@@ -219,11 +312,22 @@ function Field({ field, value, fault, control, put }: FieldProps) {
   const name = type ? (field.name ?? key) : t(key as 'name' | 'email' | 'subject');
   const label = required || type === 'checkbox' ? name : t('optional', { label: name });
   const shared = { class: 'in', name: key, required, ...control };
-  const text = { ...shared, value: String(value), onInput: (e: { currentTarget: HTMLInputElement }) => put(e.currentTarget.value) };
+  const text = {
+    ...shared,
+    value: String(value),
+    onInput: (e: { currentTarget: HTMLInputElement }) => put(e.currentTarget.value),
+  };
   if (type === 'checkbox') {
     return (
       <Box label={label} need={required} fault={fault} id={control.id}>
-        <input type="checkbox" name={key} required={required} {...control} checked={value === true} onChange={(e) => put(e.currentTarget.checked)} />
+        <input
+          type="checkbox"
+          name={key}
+          required={required}
+          {...control}
+          checked={value === true}
+          onChange={(e) => put(e.currentTarget.checked)}
+        />
       </Box>
     );
   }
@@ -232,7 +336,11 @@ function Field({ field, value, fault, control, put }: FieldProps) {
       {type === 'choice' ? (
         <select {...shared} value={String(value)} onChange={(e) => put(e.currentTarget.value)}>
           <option value="">{t('choose')}</option>
-          {field.choices?.map((choice) => <option key={choice} dir="auto">{choice}</option>)}
+          {field.choices?.map((choice) => (
+            <option key={choice} dir="auto">
+              {choice}
+            </option>
+          ))}
         </select>
       ) : type === 'date' ? (
         <input {...text} type="date" />
@@ -243,7 +351,13 @@ function Field({ field, value, fault, control, put }: FieldProps) {
       ) : key === 'email' && !type ? (
         <input {...text} type="email" dir="ltr" inputMode="email" autocomplete="email" maxLength={254} />
       ) : (
-        <input {...text} type="text" dir={autoDir(String(value))} autocomplete={key === 'name' && !type ? 'name' : 'off'} maxLength={type ? 1000 : 200} />
+        <input
+          {...text}
+          type="text"
+          dir={autoDir(String(value))}
+          autocomplete={key === 'name' && !type ? 'name' : 'off'}
+          maxLength={type ? 1000 : 200}
+        />
       )}
     </Labelled>
   );
@@ -278,7 +392,10 @@ function Box({ label, need, fault, id, more, children }: LabelProps) {
     <div class="field box">
       {children}
       <div>
-        <label class={need ? 'need' : ''} for={id} dir="auto">{label}</label> {more}
+        <label class={need ? 'need' : ''} for={id} dir="auto">
+          {label}
+        </label>{' '}
+        {more}
         <Fault fault={fault} id={id} />
       </div>
     </div>

@@ -23,7 +23,12 @@ export function Head({ title, sub, person, picture, close, back, unread, menu }:
   return (
     <div class="wh">
       {back && (
-        <button type="button" class="ib back" aria-label={t('allConversations') + (unread ? `, ${count('newMessages', unread)}` : '')} onClick={back}>
+        <button
+          type="button"
+          class="ib back"
+          aria-label={t('allConversations') + (unread ? `, ${count('newMessages', unread)}` : '')}
+          onClick={back}
+        >
           <Icon of={arrow} />
           {!!unread && <span class="unread">{number(unread)}</span>}
         </button>
@@ -77,7 +82,15 @@ function Menu({ children }: { children: ComponentChildren }) {
         button.current?.focus();
       }}
     >
-      <button ref={button} type="button" class="ib" aria-label={t('more')} aria-haspopup="menu" aria-expanded={open} onClick={() => setOpen(!open)}>
+      <button
+        ref={button}
+        type="button"
+        class="ib"
+        aria-label={t('more')}
+        aria-haspopup="menu"
+        aria-expanded={open}
+        onClick={() => setOpen(!open)}
+      >
         <Icon of={dots} />
       </button>
       {open && (

@@ -20,7 +20,13 @@ export interface Proactive {
  * The page around the frame. Only its loader sends messages to the frame, by postMessage. A hosted page has no loader: the chat fills a
  * window, or a frame that a site has made itself, and is always open.
  */
-export class Host extends Emitter<{ mode: Mode; user: User; proactive: Proactive; describe: Description; logout: null }> {
+export class Host extends Emitter<{
+  mode: Mode;
+  user: User;
+  proactive: Proactive;
+  describe: Description;
+  logout: null;
+}> {
   mode: Mode;
   readonly hosted: boolean;
   #window: Window;
@@ -101,7 +107,12 @@ export class Host extends Emitter<{ mode: Mode; user: User; proactive: Proactive
       };
       this.emit('mode', this.mode);
     } else if (data.parley === 'user' && data.user) {
-      this.emit('user', { id: plain(data.user.id), name: plain(data.user.name), email: plain(data.user.email), token: plain(data.user.token) });
+      this.emit('user', {
+        id: plain(data.user.id),
+        name: plain(data.user.name),
+        email: plain(data.user.email),
+        token: plain(data.user.token),
+      });
     } else if (data.parley === 'describe' && data.about) {
       this.emit('describe', data.about);
     } else if (data.parley === 'proactive') {

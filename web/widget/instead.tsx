@@ -46,8 +46,14 @@ export function Chat({ session }: { session: Session }) {
     });
   return (
     <>
-      {fault && <p class="err" role="alert">{fault}</p>}
-      <button type="button" class="btn" onClick={chat}>{t('chatInstead')}</button>
+      {fault && (
+        <p class="err" role="alert">
+          {fault}
+        </p>
+      )}
+      <button type="button" class="btn" onClick={chat}>
+        {t('chatInstead')}
+      </button>
     </>
   );
 }

@@ -11,13 +11,19 @@ export async function leaveMessage(session: Session, email: string): Promise<voi
   if (!conv) return;
   const text = session.draft(conv.conv);
   try {
-    const left = await session.connection.call<{ conv: string }>('ticket', { conv: conv.conv, ...(!blank(text) && { text }), ...(email && { email }), ...(inbox?.consent && { consent: true }) });
+    const left = await session.connection.call<{ conv: string }>('ticket', {
+      conv: conv.conv,
+      ...(!blank(text) && { text }),
+      ...(email && { email }),
+      ...(inbox?.consent && { consent: true }),
+    });
     if (session.draft(conv.conv) === text) session.keepDraft(conv.conv, '');
     session.redrafted++;
     if (left.conv !== conv.conv) session.show(left.conv);
   } catch (error) {
     if ((error as Refusal).code !== 'conversation_ended') throw error;
-    const texts = thread?.events.map((e) => (e.ev === 'message' && e.body.from.kind === 'customer' ? e.body.text : '')) ?? [];
+    const texts =
+      thread?.events.map((e) => (e.ev === 'message' && e.body.from.kind === 'customer' ? e.body.text : '')) ?? [];
     session.keepDraft(NEW, texts.filter(Boolean).join('\n'));
     session.byMail = true;
     session.show(NEW);

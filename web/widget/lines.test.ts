@@ -6,14 +6,29 @@ const now = new Date(2026, 0, 5, 15).getTime();
 const MARTA = { kind: 'agent', id: 'agt_1', name: 'Marta' };
 const ME = { kind: 'customer', id: 'ctc_1', name: 'Anna' };
 const conv = { conv: 'c', number: 1, status: 'open', seq: 9, started_at: now, delivered: 4, seen: 2 } as Conv;
-const event = (seq: number, ev: string, body: object, at = now - 60_000): Event => ({ ev, conv: 'c', seq, at, body }) as Event;
-const said = (seq: number, from: object, text: string, at?: number) => event(seq, 'message', { from, text, key: `k${seq}` }, at);
-const item = (over: Partial<Item>): Item => ({ key: 'x', conv: 'c', text: 'x', at: now, state: 'waiting', tried: false, ...over });
+const event = (seq: number, ev: string, body: object, at = now - 60_000): Event =>
+  ({ ev, conv: 'c', seq, at, body }) as Event;
+const said = (seq: number, from: object, text: string, at?: number) =>
+  event(seq, 'message', { from, text, key: `k${seq}` }, at);
+const item = (over: Partial<Item>): Item => ({
+  key: 'x',
+  conv: 'c',
+  text: 'x',
+  at: now,
+  state: 'waiting',
+  tried: false,
+  ...over,
+});
 const given = { events: [] as Event[], echoes: [], items: [] as Item[], conv, online: true, now };
 const only = (all: ReturnType<typeof lines>) => all.filter((l): l is Line => l.kind === 'line');
 
 test('lines of one sender stand together, and apart after a while', () => {
-  const all = only(lines({ ...given, events: [said(1, ME, 'a'), said(2, ME, 'b'), said(3, MARTA, 'c'), said(4, MARTA, 'd', now + 200_000)] }));
+  const all = only(
+    lines({
+      ...given,
+      events: [said(1, ME, 'a'), said(2, ME, 'b'), said(3, MARTA, 'c'), said(4, MARTA, 'd', now + 200_000)],
+    }),
+  );
   expect(all.map((l) => [l.text, l.first, l.last])).toEqual([
     ['a', true, false],
     ['b', false, true],
@@ -35,7 +50,10 @@ test('how far an own line has come, and which is the newest', () => {
 });
 
 test('while nobody has it a line is kept; without a connection it goes out later', () => {
-  expect(only(lines({ ...given, conv: { ...conv, status: 'new', delivered: 0, seen: 0 }, events: [said(5, ME, 'a')] }))[0]!.progress).toBe('kept');
+  expect(
+    only(lines({ ...given, conv: { ...conv, status: 'new', delivered: 0, seen: 0 }, events: [said(5, ME, 'a')] }))[0]!
+      .progress,
+  ).toBe('kept');
   expect(only(lines({ ...given, online: false, items: [item({})] }))[0]!.progress).toBe('offline');
 });
 
@@ -72,8 +90,14 @@ test('what happened is told in words; what changes nothing is not', () => {
 });
 
 test('who is assigned after the end is not announced: nobody talks to the customer', () => {
-  const events = [event(1, 'assigned', { agent: MARTA, how: 'accepted' }), event(2, 'resolved', { by: 'agent' }), event(3, 'assigned', { agent: ME, how: 'by_hand' })];
-  const notes = lines({ ...given, events }).filter((l) => l.kind === 'note' && l.at > 0).map((l) => 'text' in l && l.text);
+  const events = [
+    event(1, 'assigned', { agent: MARTA, how: 'accepted' }),
+    event(2, 'resolved', { by: 'agent' }),
+    event(3, 'assigned', { agent: ME, how: 'by_hand' }),
+  ];
+  const notes = lines({ ...given, events })
+    .filter((l) => l.kind === 'note' && l.at > 0)
+    .map((l) => 'text' in l && l.text);
   expect(notes).toEqual(['You are talking to Marta', expect.stringContaining('Marta')]);
 });
 

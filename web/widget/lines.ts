@@ -72,7 +72,17 @@ export function lines({ events, echoes, items, conv, online, centre, now }: Give
       date(event.at);
       const { from, text, files, key, deleted } = event.body;
       const mine = from.kind === 'customer';
-      out.push(line({ key: key ?? `seq ${event.seq}`, mine, from, text: deleted ? t('messageDeleted') : text, files: files ?? [], at: event.at, progress: mine ? reached(event.seq, conv) : undefined }));
+      out.push(
+        line({
+          key: key ?? `seq ${event.seq}`,
+          mine,
+          from,
+          text: deleted ? t('messageDeleted') : text,
+          files: files ?? [],
+          at: event.at,
+          progress: mine ? reached(event.seq, conv) : undefined,
+        }),
+      );
       if (asks) out.push({ kind: 'ask', key: 'ask' });
       asks = false;
       continue;
@@ -81,7 +91,16 @@ export function lines({ events, echoes, items, conv, online, centre, now }: Give
     if (event.ev === 'started' && event.body.proactive) {
       const { proactive, proactive_agent: by } = event.body;
       date(event.at);
-      out.push(line({ key: 'proactive', mine: false, from: { kind: 'agent', id: by?.id ?? '', name: by?.name ?? centre ?? t('we') }, text: proactive, files: [], at: event.at }));
+      out.push(
+        line({
+          key: 'proactive',
+          mine: false,
+          from: { kind: 'agent', id: by?.id ?? '', name: by?.name ?? centre ?? t('we') },
+          text: proactive,
+          files: [],
+          at: event.at,
+        }),
+      );
     }
     if (event.ev === 'resolved' || event.ev === 'reopened') over = event.ev === 'resolved';
     if (event.ev === 'resolved' || event.ev === 'unassigned') here = '';
@@ -100,12 +119,33 @@ export function lines({ events, echoes, items, conv, online, centre, now }: Give
   }
   for (const { item, seq, at } of echoes) {
     date(at);
-    out.push(line({ key: item.key, mine: true, from: null, text: item.text, files: item.files ?? [], at, progress: reached(seq, conv) }));
+    out.push(
+      line({
+        key: item.key,
+        mine: true,
+        from: null,
+        text: item.text,
+        files: item.files ?? [],
+        at,
+        progress: reached(seq, conv),
+      }),
+    );
   }
   for (const item of items) {
     date(item.at);
     const progress = item.state === 'failed' ? 'failed' : online ? 'sending' : 'offline';
-    out.push(line({ key: item.key, mine: true, from: null, text: item.text, files: item.files ?? [], at: item.at, progress, fault: item.error && worded(item.error.code, item.error.message) }));
+    out.push(
+      line({
+        key: item.key,
+        mine: true,
+        from: null,
+        text: item.text,
+        files: item.files ?? [],
+        at: item.at,
+        progress,
+        fault: item.error && worded(item.error.code, item.error.message),
+      }),
+    );
   }
   return grouped(out);
 }
@@ -144,7 +184,8 @@ function grouped(out: (Line | Note | Question)[]): (Line | Note | Question)[] {
       before = null;
       continue;
     }
-    const together = before && before.mine === item.mine && before.from?.id === item.from?.id && item.at - before.at < GROUP_MS;
+    const together =
+      before && before.mine === item.mine && before.from?.id === item.from?.id && item.at - before.at < GROUP_MS;
     if (before && (together || (item.mine && before.mine && item.at - before.at < GROUP_MS))) {
       before.last = false;
       item.first = false;
@@ -182,4 +223,8 @@ function said({ ev, body }: Event, agent: Named | undefined): string[] {
   }
 }
 
-const CLOSED: Record<string, 'youEnded' | 'maxWait' | 'abandoned'> = { customer: 'youEnded', max_wait: 'maxWait', abandoned: 'abandoned' };
+const CLOSED: Record<string, 'youEnded' | 'maxWait' | 'abandoned'> = {
+  customer: 'youEnded',
+  max_wait: 'maxWait',
+  abandoned: 'abandoned',
+};

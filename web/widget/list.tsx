@@ -32,7 +32,8 @@ export function List({ session }: { session: Session }) {
 
 function Entry({ conv, now, show }: { conv: Conv; now: number; show: () => void }) {
   const { last, agent, unread } = conv;
-  const name = conv.subject || agent?.name || t(conv.kind === 'ticket' ? 'messageN' : 'conversationN', { n: number(conv.number) });
+  const name =
+    conv.subject || agent?.name || t(conv.kind === 'ticket' ? 'messageN' : 'conversationN', { n: number(conv.number) });
   const mine = last?.from === 'customer';
   return (
     <button type="button" onClick={show}>
@@ -40,7 +41,9 @@ function Entry({ conv, now, show }: { conv: Conv; now: number; show: () => void 
       <span class={unread ? 'cut strong' : 'cut'}>
         <bdi>{name}</bdi>
       </span>
-      <time dateTime={new Date(last?.at ?? conv.started_at).toISOString()}>{when(last?.at ?? conv.started_at, now)}</time>
+      <time dateTime={new Date(last?.at ?? conv.started_at).toISOString()}>
+        {when(last?.at ?? conv.started_at, now)}
+      </time>
       <span class="sn cut">
         <bdi>{snippet(last?.text, mine)}</bdi>
       </span>

@@ -38,7 +38,9 @@ export function local(storage = () => localStorage): Kept {
       spill.remove(name);
       kept.removeItem(name);
     },
-    names: (prefix) => [...new Set([...spill.names(prefix), ...Object.keys(kept).filter((name) => name.startsWith(prefix))])],
+    names: (prefix) => [
+      ...new Set([...spill.names(prefix), ...Object.keys(kept).filter((name) => name.startsWith(prefix))]),
+    ],
   };
   return { store, lasting: true };
 }

@@ -53,7 +53,8 @@ export function Log({ session }: { session: Session }) {
   if (conv && waiting && session.place?.unstaffed && !session.identity.email) again.current = conv.conv;
   // The question does not move while somebody types the address, because its field would lose the focus.
   const moved = useRef(false);
-  if (!box.current?.querySelector('.b.ask')?.contains(document.activeElement)) moved.current = waiting && conv?.conv === again.current;
+  if (!box.current?.querySelector('.b.ask')?.contains(document.activeElement))
+    moved.current = waiting && conv?.conv === again.current;
   const asksAgain = moved.current;
   const since = conv?.agent && conv.status === 'open' && !session.ticket ? unanswered(shown) : undefined;
   useClock(5_000, since !== undefined);
@@ -111,20 +112,38 @@ export function Log({ session }: { session: Session }) {
         {thread && !thread.loaded && shown.length === 0 && <Skeleton />}
         {shown.map((item) => {
           if (item.kind === 'ask') return !asksAgain && <Ask key={item.key} session={session} />;
-          return item.kind === 'note' ? <Centre key={item.key} note={item} /> : <Bubble key={item.key} line={item} session={session} />;
+          return item.kind === 'note' ? (
+            <Centre key={item.key} note={item} />
+          ) : (
+            <Bubble key={item.key} line={item} session={session} />
+          );
         })}
         {waiting && (
           <Waiting place={session.place} words={session.wait}>
             {conv && !session.ticket && (
               <div style={calm}>
-                {instead ? <Instead session={session} stay={() => setInstead(false)} /> : <button type="button" class="btn" onClick={() => setInstead(true)}>{t(session.inbox?.mail ? 'mailInstead' : 'leaveMessage')}</button>}
+                {instead ? (
+                  <Instead session={session} stay={() => setInstead(false)} />
+                ) : (
+                  <button type="button" class="btn" onClick={() => setInstead(true)}>
+                    {t(session.inbox?.mail ? 'mailInstead' : 'leaveMessage')}
+                  </button>
+                )}
               </div>
             )}
-            {conv && session.ticket && session.availabilityFor() && session.availabilityFor()?.state !== 'message' && <div style={calm}><Chat session={session} /></div>}
+            {conv && session.ticket && session.availabilityFor() && session.availabilityFor()?.state !== 'message' && (
+              <div style={calm}>
+                <Chat session={session} />
+              </div>
+            )}
           </Waiting>
         )}
         {asksAgain && shown.some((item) => item.kind === 'ask') && <Ask session={session} />}
-        {silent && !typing && <p class="sys" role="status">{t('patience', { name: conv!.agent!.name })}</p>}
+        {silent && !typing && (
+          <p class="sys" role="status">
+            {t('patience', { name: conv!.agent!.name })}
+          </p>
+        )}
         {typing && (
           <div class="wm">
             <Avatar id={typing.id} name={typing.name} size={28} />

@@ -9,7 +9,9 @@ import { t } from './speech';
 export function Mailing({ session, close }: { session: Session; close: () => void }) {
   const [asked, setAsked] = useState({ after: 0, asks: false, fault: '' });
   const { email } = session.identity;
-  const report = session.thread?.events.filter((e) => e.ev === 'mail' && e.body.kind === 'transcript' && e.seq > asked.after).at(-1);
+  const report = session.thread?.events
+    .filter((e) => e.ev === 'mail' && e.body.kind === 'transcript' && e.seq > asked.after)
+    .at(-1);
   const state = asked.fault ? 'failed' : report?.ev === 'mail' ? report.body.state : 'asked';
 
   async function send(): Promise<void> {
@@ -28,7 +30,9 @@ export function Mailing({ session, close }: { session: Session; close: () => voi
     return (
       <div class="strip ask">
         <EmailForm session={session} class="ask" button={t('mailIt')} give={give}>
-          <button type="button" class="btn" onClick={close}>{t('close')}</button>
+          <button type="button" class="btn" onClick={close}>
+            {t('close')}
+          </button>
         </EmailForm>
       </div>
     );
@@ -37,7 +41,10 @@ export function Mailing({ session, close }: { session: Session; close: () => voi
     <div class={`strip ${state === 'failed' ? '' : state === 'sent' ? 'ok' : 'info'}`}>
       <Icon of={state === 'failed' ? oct : state === 'sent' ? check : clock} />
       <span role="status">
-        {state === 'failed' ? `${t('mailFailed')} ${asked.fault}` : t(state === 'sent' ? 'mailSent' : state === 'asked' ? 'mailAsked' : 'mailGoing')} {state !== 'failed' && <bdi>{email}</bdi>}
+        {state === 'failed'
+          ? `${t('mailFailed')} ${asked.fault}`
+          : t(state === 'sent' ? 'mailSent' : state === 'asked' ? 'mailAsked' : 'mailGoing')}{' '}
+        {state !== 'failed' && <bdi>{email}</bdi>}
       </span>
       {state === 'failed' && (
         <button type="button" onClick={() => void send()}>

@@ -27,7 +27,9 @@ retryStyles();
 async function start(): Promise<void> {
   const shown = query.get('preview');
   const stage = shown === null ? null : (await import('./preview')).stage(shown, window);
-  const kept = stage ?? (query.has('popout') && parent === window ? await (await import('./takeover')).takeOver(window, key) : local());
+  const kept =
+    stage ??
+    (query.has('popout') && parent === window ? await (await import('./takeover')).takeOver(window, key) : local());
   const session = new Session({
     key,
     origin: location.origin + location.pathname.replace(/\/widget\/.*$/, ''),
@@ -38,7 +40,10 @@ async function start(): Promise<void> {
     view: stage ? undefined : keptView(window, key),
   });
   host.on('mode', () => void language(session));
-  void import('./background').then((m) => m.work(session, host, key, kept.store), () => {});
+  void import('./background').then(
+    (m) => m.work(session, host, key, kept.store),
+    () => {},
+  );
   session.follow(window);
   stage?.direct(session);
   await language(session);

@@ -9,10 +9,18 @@ import { speech } from './speech';
 export async function showPicture(session: Session, conv: string, first: FileRef): Promise<void> {
   const urls = new Map<string, Promise<string>>();
   const load = (file: FileRef) => {
-    const url = urls.get(file.hash) ?? download(session.access, conv, file).then((blob) => URL.createObjectURL(new Blob([blob], { type: file.type })));
+    const url =
+      urls.get(file.hash) ??
+      download(session.access, conv, file).then((blob) => URL.createObjectURL(new Blob([blob], { type: file.type })));
     urls.set(file.hash, url);
     return url;
   };
-  await openGallery({ language: speech.locale, first, all: session.whole().then((events) => filesOf(events).filter(isPicture)), load, back: session.host.mode.phone });
+  await openGallery({
+    language: speech.locale,
+    first,
+    all: session.whole().then((events) => filesOf(events).filter(isPicture)),
+    load,
+    back: session.host.mode.phone,
+  });
   for (const url of urls.values()) void url.then(URL.revokeObjectURL, () => {});
 }

@@ -13,6 +13,10 @@ export function handOver(self: Window, key: string, store: Store): void {
     const asking = source as Window | null;
     if (origin !== self.location.origin || !asking || asking.top !== asking) return;
     if (data?.newValue) self.dispatchEvent(new StorageEvent('storage', data));
-    if (data === TAKE_OVER) asking.postMessage(Object.fromEntries(store.names(`parley:${key}:`).map((name) => [name, store.get(name)])), origin);
+    if (data === TAKE_OVER)
+      asking.postMessage(
+        Object.fromEntries(store.names(`parley:${key}:`).map((name) => [name, store.get(name)])),
+        origin,
+      );
   });
 }

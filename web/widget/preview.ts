@@ -1,4 +1,14 @@
-import { type Conv, type Env, type Event, type HelloOK, type Inbox, memory, type Socket, type Store, system } from '@parley/client';
+import {
+  type Conv,
+  type Env,
+  type Event,
+  type HelloOK,
+  type Inbox,
+  memory,
+  type Socket,
+  type Store,
+  system,
+} from '@parley/client';
 import { draw } from '../loader/view';
 import type { Session } from './session';
 
@@ -29,7 +39,10 @@ const CUT_AFTER_MS = 200;
  * Returns the environment of a preview session and a function that applies the settings to it. state is form, message,
  * waiting, chat, rating, offline or closed.
  */
-export function stage(state: string, self: Window): { env: Env; store: Store; lasting: boolean; direct: (session: Session) => void } {
+export function stage(
+  state: string,
+  self: Window,
+): { env: Env; store: Store; lasting: boolean; direct: (session: Session) => void } {
   const real = system();
   const start = real.now();
   let look: Look | null = null;
@@ -41,7 +54,8 @@ export function stage(state: string, self: Window): { env: Env; store: Store; la
     const socket = new Played((frame, say) => known(() => answer(state, look!, start, frame, say)));
     // A lost connection is not restored: further attempts do not succeed.
     if (state !== 'offline' || opened++ === 0) real.after(0, () => socket.onopen?.());
-    if (state === 'offline' && opened === 1) known(() => void real.after(CUT_AFTER_MS, () => socket.onclose?.({ code: 1006, reason: '' })));
+    if (state === 'offline' && opened === 1)
+      known(() => void real.after(CUT_AFTER_MS, () => socket.onclose?.({ code: 1006, reason: '' })));
     return socket;
   };
   return {
@@ -51,7 +65,8 @@ export function stage(state: string, self: Window): { env: Env; store: Store; la
     direct(session) {
       const launcher = state === 'closed' ? shut(self.document) : null;
       self.addEventListener('message', ({ source, origin, data }: MessageEvent) => {
-        if (source !== self.parent || origin !== self.location.origin || (data as Look | null)?.parley !== 'preview') return;
+        if (source !== self.parent || origin !== self.location.origin || (data as Look | null)?.parley !== 'preview')
+          return;
         look = data as Look;
         for (const run of waiting.splice(0)) run();
         launcher?.view.tint(look.inbox.brand || undefined);
@@ -65,7 +80,11 @@ export function stage(state: string, self: Window): { env: Env; store: Store; la
 /** Shows the launcher in place of the chat, rendered by the loader's own code. */
 function shut(page: Document) {
   page.getElementById('root')!.hidden = true;
-  const view = draw({}, () => {}, () => {});
+  const view = draw(
+    {},
+    () => {},
+    () => {},
+  );
   const host = view.attach() as HTMLElement;
   view.paint({ open: false, unread: 1, phone: false, hidden: false, name: '', label: '' });
   const move = ({ left, x, y }: Look['place']) => {
@@ -82,7 +101,8 @@ function dress(session: Session, { inbox, greeting }: Look, root: HTMLElement): 
   session.inbox = inbox;
   // The frame sets the brand colour and never removes it, because outside of the preview it does not change. The default
   // colour has its own shades for light and dark.
-  if (!inbox.brand || inbox.brand === OWN) for (const name of ['--b-brand', '--b-brand-ink']) root.style.removeProperty(name);
+  if (!inbox.brand || inbox.brand === OWN)
+    for (const name of ['--b-brand', '--b-brand-ink']) root.style.removeProperty(name);
   const begun = session.thread?.events.find((e) => e.ev === 'started');
   if (begun) begun.body.greeting = greeting;
   session.emit('change', null);
@@ -118,8 +138,14 @@ function answer(state: string, look: Look, start: number, { id, cmd }: Frame, sa
   if (cmd !== 'hello') return ok({});
   const begun = state !== 'form' && state !== 'message';
   ok({
-    now: start, session: 'preview', self: { id: CUSTOMER.id, name: CUSTOMER.name, role: 'customer' }, limits: LIMITS,
-    inbox: look.inbox, ...(state === 'message' && { availability: { state, ticket: true } }), conversations: begun ? [conversation(state, look, start)] : [], resumed: [],
+    now: start,
+    session: 'preview',
+    self: { id: CUSTOMER.id, name: CUSTOMER.name, role: 'customer' },
+    limits: LIMITS,
+    inbox: look.inbox,
+    ...(state === 'message' && { availability: { state, ticket: true } }),
+    conversations: begun ? [conversation(state, look, start)] : [],
+    resumed: [],
   } satisfies HelloOK);
   if (state === 'waiting') say({ ev: 'queue', conv: CONV, body: { position: 2, wait_ms: 90_000 } });
 }
@@ -130,15 +156,25 @@ function conversation(state: string, look: Look, start: number): Conv {
   const status = state === 'waiting' ? 'new' : state === 'rating' ? 'resolved' : 'open';
   const ended = state === 'rating';
   return {
-    conv: CONV, number: 4821, status, seq, started_at: start - 240_000, delivered: seq, seen: agent ? seq : 0, unread: 0, agent,
-    ended_at: ended ? start - 5_000 : undefined, survey: ended && look.inbox.rating,
+    conv: CONV,
+    number: 4821,
+    status,
+    seq,
+    started_at: start - 240_000,
+    delivered: seq,
+    seen: agent ? seq : 0,
+    unread: 0,
+    agent,
+    ended_at: ended ? start - 5_000 : undefined,
+    survey: ended && look.inbox.rating,
   };
 }
 
 /** Returns the events of a conversation in the given state. */
 function events(state: string, { greeting }: Look, start: number): Event[] {
   const out: Event[] = [];
-  const add = (ev: Event['ev'], ago: number, body: object) => out.push({ ev, conv: CONV, seq: out.length + 1, at: start - ago * 1000, body } as Event);
+  const add = (ev: Event['ev'], ago: number, body: object) =>
+    out.push({ ev, conv: CONV, seq: out.length + 1, at: start - ago * 1000, body } as Event);
   add('started', 240, { number: 4821, greeting });
   add('message', 239, { from: CUSTOMER, text: 'Hello, where is my order?', key: 'p1' });
   if (state === 'waiting') return out;

@@ -53,7 +53,9 @@ export function Rating({ session, conv, write, keep, mail }: Props) {
       setState('thanks');
     } catch (error) {
       setState('asking');
-      setFault(t('notSentBecause', { reason: error instanceof Refusal ? worded(error.code, error.message) : t('notDone') }));
+      setFault(
+        t('notSentBecause', { reason: error instanceof Refusal ? worded(error.code, error.message) : t('notDone') }),
+      );
     }
   }
 
@@ -95,7 +97,13 @@ export function Rating({ session, conv, write, keep, mail }: Props) {
       <div class="faces" role="radiogroup" aria-labelledby="rq">
         {FACES.map(([value, face]) => (
           <label key={value} class={`${value} ${score === value ? 'on' : ''}`}>
-            <input type="radio" name="score" value={value} checked={score === value} onChange={() => (setScore(value), session.keepDraft(chosen, value))} />
+            <input
+              type="radio"
+              name="score"
+              value={value}
+              checked={score === value}
+              onChange={() => (setScore(value), session.keepDraft(chosen, value))}
+            />
             <Icon of={face} />
             {t(value)}
           </label>
@@ -105,7 +113,14 @@ export function Rating({ session, conv, write, keep, mail }: Props) {
         <label class="lbl" for="c">
           {t('anythingToAdd')}
         </label>
-        <textarea class="in" id="c" dir={autoDir(comment)} maxLength={2000} value={comment} onInput={(e) => put(e.currentTarget.value)} />
+        <textarea
+          class="in"
+          id="c"
+          dir={autoDir(comment)}
+          maxLength={2000}
+          value={comment}
+          onInput={(e) => put(e.currentTarget.value)}
+        />
       </div>
       {fault && (
         <p class="err" role="alert">

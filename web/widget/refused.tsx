@@ -23,7 +23,11 @@ export function Refused({ error, session }: { error: WireError; session: Session
       </span>
       <h2>{t(`${kind}Title`)}</h2>
       <p>{typeof end === 'number' ? t('bannedUntil', { time: until(end) }) : t(`${kind}Text`)}</p>
-      <button class="btn" type="button" onClick={() => (kind === 'old' ? session.reload() : session.connection.start())}>
+      <button
+        class="btn"
+        type="button"
+        onClick={() => (kind === 'old' ? session.reload() : session.connection.start())}
+      >
         {kind === 'old' ? t('loadAgain') : t('lookAgain')}
       </button>
     </div>

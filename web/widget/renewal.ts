@@ -20,7 +20,13 @@ export function renew(session: Session, host: Host, self: Window): void {
     );
   });
   self.setInterval(() => {
-    if (session.newer && session.lasting && session.holding === 0 && (!host.mode.open || self.document.visibilityState === 'hidden')) session.reload();
+    if (
+      session.newer &&
+      session.lasting &&
+      session.holding === 0 &&
+      (!host.mode.open || self.document.visibilityState === 'hidden')
+    )
+      session.reload();
   }, IDLE_MS);
 }
 

@@ -7,7 +7,18 @@ import { leaveMessage } from './leave';
 import { Session } from './session';
 
 const INBOX = { id: 'inb_1', name: 'Shop', anonymous: true, peek: true, rating: true, centre: 'Shop' };
-const conv = (over = {}) => ({ conv: 'cnv_1', number: 1, status: 'open', seq: 3, started_at: 1, delivered: 0, seen: 0, unread: 0, ...over }) as never;
+const conv = (over = {}) =>
+  ({
+    conv: 'cnv_1',
+    number: 1,
+    status: 'open',
+    seq: 3,
+    started_at: 1,
+    delivered: 0,
+    seen: 0,
+    unread: 0,
+    ...over,
+  }) as never;
 
 function visitor(store = memory()) {
   const world = new World();
@@ -42,7 +53,13 @@ test('a first line starts a conversation that is on screen before the server kno
   expect(session.current).toBe('cnv_9');
   expect(session.pending.echoes).toHaveLength(1);
   peer.say({ ev: 'started', conv: 'cnv_9', seq: 1, at: 1, body: { number: 9 } });
-  peer.say({ ev: 'message', conv: 'cnv_9', seq: 2, at: 1, body: { from: { kind: 'customer' }, text: 'Hello', key: start.key } });
+  peer.say({
+    ev: 'message',
+    conv: 'cnv_9',
+    seq: 2,
+    at: 1,
+    body: { from: { kind: 'customer' }, text: 'Hello', key: start.key },
+  });
   expect(session.pending.echoes).toHaveLength(0);
   expect(session.thread?.events.map((e) => e.seq)).toEqual([1, 2]);
   expect(session.conv).toMatchObject({ status: 'new', number: 9 });
@@ -80,7 +97,12 @@ test('a conversation that is erased leaves what was being typed, and no name or 
   session.identity = { name: 'Olga', email: 'olga@example.org' };
   session.keepDraft('cnv_1', 'My address is');
   peer.say({ ev: 'hidden', conv: 'cnv_1', body: { erased: true } });
-  expect([session.removed, session.draft('new'), session.draft('cnv_1'), session.identity]).toEqual([true, 'My address is', '', { name: '', email: '' }]);
+  expect([session.removed, session.draft('new'), session.draft('cnv_1'), session.identity]).toEqual([
+    true,
+    'My address is',
+    '',
+    { name: '', email: '' },
+  ]);
 });
 
 test('name and address are forgotten also if the conversation was erased while there was no connection', async () => {
@@ -112,7 +134,13 @@ test('an event before the first page of history leaves no gap behind it', async 
   const { world, session } = visitor();
   const peer = await world.connect({ inbox: INBOX, conversations: [conv()] });
   const asked = peer.of('history')[0]!;
-  const line = (seq: number) => ({ ev: 'message', conv: 'cnv_1', seq, at: seq, body: { from: { kind: 'agent', id: 'a', name: 'A' }, text: 'x' } });
+  const line = (seq: number) => ({
+    ev: 'message',
+    conv: 'cnv_1',
+    seq,
+    at: seq,
+    body: { from: { kind: 'agent', id: 'a', name: 'A' }, text: 'x' },
+  });
   peer.say(line(4));
   peer.ok(asked, { events: [line(1), line(2), line(3)], more: false });
   await settle();
@@ -123,16 +151,29 @@ test('the badge counts lines after a reload too, not what else happened', async 
   const { world, session } = visitor();
   session.host.mode = { ...session.host.mode, open: false };
   const last = { text: 'x', at: 1, from: 'agent' };
-  const peer = await world.connect({ inbox: INBOX, conversations: [conv({ seq: 6, unread: 3, last }), conv({ conv: 'cnv_2', seq: 6, unread: 1, last })] });
+  const peer = await world.connect({
+    inbox: INBOX,
+    conversations: [conv({ seq: 6, unread: 3, last }), conv({ conv: 'cnv_2', seq: 6, unread: 1, last })],
+  });
   const event = (seq: number, ev: string, body = {}) => ({ ev, conv: '', seq, at: seq, body });
   const line = (seq: number) => event(seq, 'message', { from: { kind: 'agent', id: 'a', name: 'A' }, text: 'x' });
-  const events = [event(1, 'started'), event(2, 'message', { from: { kind: 'customer' }, text: 'x' }), line(3), event(4, 'assigned'), line(5), event(6, 'resolved')];
+  const events = [
+    event(1, 'started'),
+    event(2, 'message', { from: { kind: 'customer' }, text: 'x' }),
+    line(3),
+    event(4, 'assigned'),
+    line(5),
+    event(6, 'resolved'),
+  ];
   for (const asked of peer.of('history')) peer.ok(asked, { events, more: false });
   await settle();
   expect(session.convs.map((c) => c.unread)).toEqual([1, 0]);
   peer.drop();
   await world.pass(60_000);
-  await world.connect({ inbox: INBOX, conversations: [conv({ seq: 6, unread: 3, last }), conv({ conv: 'cnv_2', seq: 6, unread: 1, last })] });
+  await world.connect({
+    inbox: INBOX,
+    conversations: [conv({ seq: 6, unread: 3, last }), conv({ conv: 'cnv_2', seq: 6, unread: 1, last })],
+  });
   expect(session.unread).toBe(1);
 });
 
@@ -202,33 +243,50 @@ test('a start that is refused is in the form again; one too many goes into the o
 test.each([
   ['The poles of my tent are missing', 'The poles of my tent are missing'],
   ['Hel', ''], // the other tab had it too, and has finished it
-])('another tab starts the conversation: what stands in the form here, %j, is in the text field', async (typed, draft) => {
-  const { world, session, store } = visitor();
-  const other = visitor(store);
-  const peer = await world.connect({ inbox: INBOX });
-  session.keepDraft(NEW, typed);
-  other.session.keepDraft(NEW, 'Hello');
-  other.session.keepDraft(NEW, ''); // sent
-  peer.say({ ev: 'started', conv: 'cnv_7', seq: 1, at: 1, body: { number: 7 } });
-  peer.say({ ev: 'message', conv: 'cnv_7', seq: 2, at: 1, body: { from: { kind: 'customer' }, text: 'Hello', key: 'k' } });
-  expect([session.current, session.draft('cnv_7'), session.draft(NEW)]).toEqual(['cnv_7', draft, '']);
-});
+])(
+  'another tab starts the conversation: what stands in the form here, %j, is in the text field',
+  async (typed, draft) => {
+    const { world, session, store } = visitor();
+    const other = visitor(store);
+    const peer = await world.connect({ inbox: INBOX });
+    session.keepDraft(NEW, typed);
+    other.session.keepDraft(NEW, 'Hello');
+    other.session.keepDraft(NEW, ''); // sent
+    peer.say({ ev: 'started', conv: 'cnv_7', seq: 1, at: 1, body: { number: 7 } });
+    peer.say({
+      ev: 'message',
+      conv: 'cnv_7',
+      seq: 2,
+      at: 1,
+      body: { from: { kind: 'customer' }, text: 'Hello', key: 'k' },
+    });
+    expect([session.current, session.draft('cnv_7'), session.draft(NEW)]).toEqual(['cnv_7', draft, '']);
+  },
+);
 
 test.each([
   ['The poles of my tent are missing', 'The poles of my tent are missing'],
   ['Hel', ''],
-])('another tab starts the conversation while this one is offline: %j is in the text field, too', async (typed, draft) => {
-  const { world, session } = visitor();
-  const first = await world.connect({ inbox: INBOX });
-  session.keepDraft(NEW, typed);
-  first.drop();
-  await world.pass(60_000);
-  const peer = await world.connect({ inbox: INBOX, conversations: [conv({ conv: 'cnv_7', status: 'new', seq: 2 })] });
-  await settle();
-  peer.ok(peer.of('history')[0]!, { events: [{ ev: 'message', conv: 'cnv_7', seq: 2, at: 1, body: { from: { kind: 'customer' }, text: 'Hello', key: 'k' } }], more: false });
-  await settle();
-  expect([session.current, session.draft('cnv_7'), session.draft(NEW)]).toEqual(['cnv_7', draft, '']);
-});
+])(
+  'another tab starts the conversation while this one is offline: %j is in the text field, too',
+  async (typed, draft) => {
+    const { world, session } = visitor();
+    const first = await world.connect({ inbox: INBOX });
+    session.keepDraft(NEW, typed);
+    first.drop();
+    await world.pass(60_000);
+    const peer = await world.connect({ inbox: INBOX, conversations: [conv({ conv: 'cnv_7', status: 'new', seq: 2 })] });
+    await settle();
+    peer.ok(peer.of('history')[0]!, {
+      events: [
+        { ev: 'message', conv: 'cnv_7', seq: 2, at: 1, body: { from: { kind: 'customer' }, text: 'Hello', key: 'k' } },
+      ],
+      more: false,
+    });
+    await settle();
+    expect([session.current, session.draft('cnv_7'), session.draft(NEW)]).toEqual(['cnv_7', draft, '']);
+  },
+);
 
 test('a conversation that another tab has started and ended leaves the form text alone', async () => {
   const { world, session, store } = visitor();
@@ -243,7 +301,10 @@ test('a conversation that another tab has started and ended leaves the form text
 
 test('a line for a closed conversation goes into the one that is not', async () => {
   const { world, session } = visitor();
-  const peer = await world.connect({ inbox: INBOX, conversations: [conv({ conv: 'cnv_2', number: 2, status: 'resolved' }), conv({ status: 'closed' })] });
+  const peer = await world.connect({
+    inbox: INBOX,
+    conversations: [conv({ conv: 'cnv_2', number: 2, status: 'resolved' }), conv({ status: 'closed' })],
+  });
   session.show('cnv_1');
   session.send('One more thing', []);
   await settle();
@@ -275,8 +336,22 @@ test('a resolved conversation that is assigned stays resolved (T29); one that is
   const jonas = { id: 'agt_2', name: 'Jonas' };
   peer.say({ ev: 'assigned', conv: 'cnv_1', seq: 4, at: 1, body: { agent: jonas, how: 'by_hand' } });
   expect(session.conv).toMatchObject({ status: 'resolved', seq: 4 });
-  peer.say({ ev: 'message', conv: 'cnv_1', seq: 5, at: 1, body: { from: { kind: 'customer' }, text: 'Again' }, set: { last: { text: 'Again', at: 1, from: 'customer' } } });
-  peer.say({ ev: 'reopened', conv: 'cnv_1', seq: 6, at: 1, body: { by_customer: true }, set: { status: 'new', ended_at: null } });
+  peer.say({
+    ev: 'message',
+    conv: 'cnv_1',
+    seq: 5,
+    at: 1,
+    body: { from: { kind: 'customer' }, text: 'Again' },
+    set: { last: { text: 'Again', at: 1, from: 'customer' } },
+  });
+  peer.say({
+    ev: 'reopened',
+    conv: 'cnv_1',
+    seq: 6,
+    at: 1,
+    body: { by_customer: true },
+    set: { status: 'new', ended_at: null },
+  });
   expect(session.conv).toMatchObject({ status: 'new', last: { text: 'Again' } });
   expect(session.conv).not.toHaveProperty('ended_at');
 });
@@ -293,7 +368,14 @@ test('what the page knows of its visitor stands in the form; somebody else begin
   let reloads = 0;
   const store = memory();
   const world = new World();
-  const session = new Session({ key: 'inb_1', origin: 'http://x', host: new Host(window), store, reload: () => reloads++, env: world });
+  const session = new Session({
+    key: 'inb_1',
+    origin: 'http://x',
+    host: new Host(window),
+    store,
+    reload: () => reloads++,
+    env: world,
+  });
   session.start();
   const peer = await world.connect({ inbox: INBOX, conversations: [conv()] });
   const before = peer.frames[0]!.body.secret;
@@ -316,9 +398,17 @@ test('what the page knows of its visitor stands in the form; somebody else begin
 
 test('another tab that logs out takes this one along; its first secret does not', async () => {
   let reloads = 0;
-  const session = new Session({ key: 'inb_1', origin: 'http://x', host: new Host(window), store: memory(), reload: () => reloads++, env: new World() });
+  const session = new Session({
+    key: 'inb_1',
+    origin: 'http://x',
+    host: new Host(window),
+    store: memory(),
+    reload: () => reloads++,
+    env: new World(),
+  });
   session.follow(window);
-  const told = (key: string, oldValue: string | null, newValue: string | null) => window.dispatchEvent(new StorageEvent('storage', { key, oldValue, newValue }));
+  const told = (key: string, oldValue: string | null, newValue: string | null) =>
+    window.dispatchEvent(new StorageEvent('storage', { key, oldValue, newValue }));
   told('parley:inb_1:secret', null, 'a');
   told('parley:inb_2:secret', 'a', 'b');
   told('parley:inb_1:draft:new', 'a', 'b');
@@ -332,8 +422,16 @@ test('what was read in another tab is read, whichever of the two hears of it fir
   session.host.mode.open = false;
   session.follow(window);
   const peer = await world.connect({ inbox: INBOX });
-  const says = (seq: number) => peer.say({ ev: 'message', conv: 'cnv_1', seq, at: seq, body: { from: { kind: 'agent', id: 'a', name: 'Marta' }, text: 'Hello' } });
-  const read = (seq: number) => window.dispatchEvent(new StorageEvent('storage', { key: 'parley:inb_1:read', newValue: `cnv_1 ${seq}` }));
+  const says = (seq: number) =>
+    peer.say({
+      ev: 'message',
+      conv: 'cnv_1',
+      seq,
+      at: seq,
+      body: { from: { kind: 'agent', id: 'a', name: 'Marta' }, text: 'Hello' },
+    });
+  const read = (seq: number) =>
+    window.dispatchEvent(new StorageEvent('storage', { key: 'parley:inb_1:read', newValue: `cnv_1 ${seq}` }));
   peer.say({ ev: 'started', conv: 'cnv_1', seq: 1, at: 1, body: { number: 1 } });
   says(2);
   expect(session.unread).toBe(1);
@@ -349,11 +447,18 @@ test('what was read in another tab is read, whichever of the two hears of it fir
 test('the page hears where its visitor stands and whether the chat can be reached, each change once', async () => {
   const { world, session } = visitor();
   const told: { type: string; data: object }[] = [];
-  session.host.say = (message) => void (message.parley === 'event' && told.push({ type: message.type, data: message.data }));
+  session.host.say = (message) =>
+    void (message.parley === 'event' && told.push({ type: message.type, data: message.data }));
   const of = (type: string) => told.filter((one) => one.type === type).map((one) => one.data);
   const peer = await world.connect({ inbox: INBOX });
   peer.say({ ev: 'started', conv: 'cnv_1', seq: 1, at: 1, body: { number: 1, greeting: 'Hello' } });
-  peer.say({ ev: 'assigned', conv: 'cnv_1', seq: 2, at: 1, body: { agent: { id: 'a', name: 'Marta' }, how: 'accepted' } });
+  peer.say({
+    ev: 'assigned',
+    conv: 'cnv_1',
+    seq: 2,
+    at: 1,
+    body: { agent: { id: 'a', name: 'Marta' }, how: 'accepted' },
+  });
   peer.say({ ev: 'resolved', conv: 'cnv_1', seq: 3, at: 1, body: { by: 'agent', survey: true } });
   expect(of('customer_status_changed')).toEqual([{ status: 'queued' }, { status: 'chatting' }, { status: 'ended' }]);
   expect(of('greeting_displayed')).toEqual([{ conversation: 'cnv_1' }]);
@@ -373,10 +478,14 @@ test('a token of the page signs in, and the history of the visitor comes along',
   const { world, session, store } = visitor();
   const before = (await world.connect({ inbox: INBOX })).frames[0]!.body.secret as string;
   session.setUser({ id: 'u1', token: tokenOf('u1') });
-  const hello = (await world.connect({ inbox: INBOX, self: { id: 'ctc_1' } as never, conversations: [conv()] })).frames[0]!.body;
+  const hello = (await world.connect({ inbox: INBOX, self: { id: 'ctc_1' } as never, conversations: [conv()] }))
+    .frames[0]!.body;
   expect(hello).toMatchObject({ former: before, identity: tokenOf('u1') });
   expect(hello.secret).not.toBe(before);
-  expect([session.signedIn, session.access.authorization()]).toEqual([true, `Visitor inb_1:ctc_1.${String(hello.secret)}`]);
+  expect([session.signedIn, session.access.authorization()]).toEqual([
+    true,
+    `Visitor inb_1:ctc_1.${String(hello.secret)}`,
+  ]);
   session.setUser({ id: 'u1', token: tokenOf('u1', 2) }); // the next page: signed in already
   expect(world.peers).toHaveLength(2);
 
@@ -399,13 +508,24 @@ test('a refused token changes nothing: the visitor goes on as before', async () 
 test('who answers is known before the first message, by topic; a change is told to the page', async () => {
   const { world, session } = visitor();
   const events: object[] = [];
-  session.host.say = (message) => void (message.parley === 'event' && message.type === 'availability_changed' && events.push(message.data));
-  const topics = [{ topic: 'Returns', state: 'message' as const, ticket: true }, { topic: 'Sizes', state: 'chat' as const }];
+  session.host.say = (message) =>
+    void (message.parley === 'event' && message.type === 'availability_changed' && events.push(message.data));
+  const topics = [
+    { topic: 'Returns', state: 'message' as const, ticket: true },
+    { topic: 'Sizes', state: 'chat' as const },
+  ];
   const peer = await world.connect({ inbox: INBOX, availability: { state: 'chat', topics } });
-  expect([session.availabilityFor()?.state, session.availabilityFor('Returns')?.ticket, session.availabilityFor('Sizes')?.ticket]).toEqual(['chat', true, undefined]);
+  expect([
+    session.availabilityFor()?.state,
+    session.availabilityFor('Returns')?.ticket,
+    session.availabilityFor('Sizes')?.ticket,
+  ]).toEqual(['chat', true, undefined]);
   peer.say({ ev: 'availability', body: { state: 'message', ticket: true } });
   expect(session.availabilityFor('Returns')).toEqual({ state: 'message', ticket: true });
-  expect(events).toEqual([{ available: true, state: 'chat' }, { available: true, state: 'message' }]);
+  expect(events).toEqual([
+    { available: true, state: 'chat' },
+    { available: true, state: 'message' },
+  ]);
 });
 
 test('a form with a subject begins a ticket; the number is there when the server has it', async () => {
@@ -418,10 +538,23 @@ test('a form with a subject begins a ticket; the number is there when the server
   expect(ticket.body).toMatchObject({ email: 'anna@posteo.example', subject: 'Tent', text: 'The poles are missing' });
   peer.ok(ticket, { conv: 'cnv_9', number: 4823, seq: 2, at: 1 });
   await settle();
-  expect([session.current, session.conv, session.ticket, session.wait.title], 'accepted, before its first event').toEqual(['cnv_9', null, true, 'Sending']);
-  peer.say({ ev: 'started', conv: 'cnv_9', seq: 1, at: 1, body: { number: 4823 }, set: { kind: 'ticket', number: 4823, status: 'new' } });
+  expect(
+    [session.current, session.conv, session.ticket, session.wait.title],
+    'accepted, before its first event',
+  ).toEqual(['cnv_9', null, true, 'Sending']);
+  peer.say({
+    ev: 'started',
+    conv: 'cnv_9',
+    seq: 1,
+    at: 1,
+    body: { number: 4823 },
+    set: { kind: 'ticket', number: 4823, status: 'new' },
+  });
   await settle();
-  expect(session.wait).toEqual({ title: 'We have your message, number 4823', more: 'We answer by e-mail to anna@posteo.example, and here in the chat.' });
+  expect(session.wait).toEqual({
+    title: 'We have your message, number 4823',
+    more: 'We answer by e-mail to anna@posteo.example, and here in the chat.',
+  });
 });
 
 test('a waiting customer who leaves a message: what stands in the text field goes along', async () => {
@@ -440,15 +573,29 @@ test('a waiting customer who leaves a message: what stands in the text field goe
 test('a chat that ended while its customer asked for an answer by e-mail: the form has all of the text', async () => {
   const { world, session, store } = visitor();
   const peer = await world.connect({ inbox: INBOX, conversations: [conv({ status: 'new' })] });
-  const said = (seq: number, text: string) => ({ ev: 'message', conv: 'cnv_1', seq, at: 1, body: { from: { kind: 'customer' }, text } });
+  const said = (seq: number, text: string) => ({
+    ev: 'message',
+    conv: 'cnv_1',
+    seq,
+    at: 1,
+    body: { from: { kind: 'customer' }, text },
+  });
   peer.ok(peer.of('history')[0]!, { events: [said(2, 'Hello'), said(3, 'The poles are missing')], more: false });
   await settle();
   const leaving = leaveMessage(session, 'anna@posteo.example');
   await settle();
   const asked = peer.of('ticket')[0]!;
   expect(asked.body).toEqual({ conv: 'cnv_1', email: 'anna@posteo.example' });
-  peer.say({ re: asked.id, error: { code: 'conversation_ended', message: 'This conversation has ended.', do: 'stop' } });
+  peer.say({
+    re: asked.id,
+    error: { code: 'conversation_ended', message: 'This conversation has ended.', do: 'stop' },
+  });
   await leaving;
-  expect([session.current, session.byMail, session.draft(NEW), session.identity.email]).toEqual([NEW, true, 'Hello\nThe poles are missing', 'anna@posteo.example']);
+  expect([session.current, session.byMail, session.draft(NEW), session.identity.email]).toEqual([
+    NEW,
+    true,
+    'Hello\nThe poles are missing',
+    'anna@posteo.example',
+  ]);
   expect(store.get('parley:inb_1:draft:email')).toBeNull();
 });

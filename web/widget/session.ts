@@ -1,7 +1,34 @@
 import {
-  type Availability, type Conv, Connection, Emitter, type Env, type Event, type EventOf, type FileAccess, type FileRef, type HelloOK, type Inbox, type Item, Lane, type Limits,
-  NEW, Outbox, type Push, type Score, type Sent, type Start, type State, type Store, type Ticket, type WireError, system, take, Thread, type Who,
-  deriveConv, ended,
+  type Availability,
+  type Conv,
+  Connection,
+  Emitter,
+  type Env,
+  type Event,
+  type EventOf,
+  type FileAccess,
+  type FileRef,
+  type HelloOK,
+  type Inbox,
+  type Item,
+  Lane,
+  type Limits,
+  NEW,
+  Outbox,
+  type Push,
+  type Score,
+  type Sent,
+  type Start,
+  type State,
+  type Store,
+  type Ticket,
+  type WireError,
+  system,
+  take,
+  Thread,
+  type Who,
+  deriveConv,
+  ended,
 } from '@parley/client';
 import { trimmed } from '../kit/blank';
 import { originOf } from '../kit/gateway';
@@ -146,7 +173,17 @@ export class Session extends Emitter<{ change: null; say: string }> {
   /** What the page was last told about the availability, as JSON. */
   #reached = '';
 
-  constructor({ key, origin, host, store, tab = store, lasting = true, reload = () => {}, env = system(), view = { conv: null, below: 0 } }: Options) {
+  constructor({
+    key,
+    origin,
+    host,
+    store,
+    tab = store,
+    lasting = true,
+    reload = () => {},
+    env = system(),
+    view = { conv: null, below: 0 },
+  }: Options) {
     super();
     this.lasting = lasting;
     this.reload = reload;
@@ -162,7 +199,12 @@ export class Session extends Emitter<{ change: null; say: string }> {
       env,
     });
     this.connection = connection;
-    this.access = { get origin() { return originOf(connection.address); }, authorization: () => `Visitor ${key}:${this.#who.secret}` };
+    this.access = {
+      get origin() {
+        return originOf(connection.address);
+      },
+      authorization: () => `Visitor ${key}:${this.#who.secret}`,
+    };
     this.outbox = new Outbox(this.connection, store, `${this.#prefix}out:`);
     this.lane = new Lane(this.connection);
     this.tick = new Tick(store, `${this.#prefix}sound`);
@@ -210,7 +252,8 @@ export class Session extends Emitter<{ change: null; say: string }> {
 
   /** Explains to the customer why they are waiting. */
   get wait(): { title: string; more?: string } {
-    if (this.ticket) return ticketWords(this.conv?.number, answerWords(this.inbox?.mail, this.identity.email), this.availabilityFor());
+    if (this.ticket)
+      return ticketWords(this.conv?.number, answerWords(this.inbox?.mail, this.identity.email), this.availabilityFor());
     return waitWords(this.place, formerAgent(this.thread?.events ?? []));
   }
 
@@ -306,7 +349,13 @@ export class Session extends Emitter<{ change: null; say: string }> {
   }
 
   /** Starts a conversation, or a ticket if the answers have a subject. */
-  begin(who: Identity, text: string, answers: Pick<Start, 'topic' | 'consent' | 'answers' | 'arrival'> | (Pick<Ticket, 'topic' | 'consent' | 'fields'> & { subject: string }) = {}): void {
+  begin(
+    who: Identity,
+    text: string,
+    answers:
+      | Pick<Start, 'topic' | 'consent' | 'answers' | 'arrival'>
+      | (Pick<Ticket, 'topic' | 'consent' | 'fields'> & { subject: string }) = {},
+  ): void {
     this.formFault = null;
     this.removed = false;
     this.identity = who;
@@ -367,7 +416,11 @@ export class Session extends Emitter<{ change: null; say: string }> {
   /** Loads the previous page of events. Errors are not reported here; the connection strip shows them. */
   older(): void {
     const thread = this.thread;
-    if (thread?.more && !thread.loading) void thread.older().then(() => this.#change(), () => this.#change());
+    if (thread?.more && !thread.loading)
+      void thread.older().then(
+        () => this.#change(),
+        () => this.#change(),
+      );
   }
 
   /** Marks the current conversation as read, because the customer is looking at it. */
@@ -498,7 +551,14 @@ export class Session extends Emitter<{ change: null; say: string }> {
     outbox.on('sent', (sent) => this.#sent(sent));
     host.on('user', (user) => this.setUser(user));
     host.on('logout', () => this.logout());
-    host.on('describe', (about) => void this.#describing().then((d) => d.add(about), () => {}));
+    host.on(
+      'describe',
+      (about) =>
+        void this.#describing().then(
+          (d) => d.add(about),
+          () => {},
+        ),
+    );
     host.on('proactive', (said) => {
       if (this.convs.some((c) => !ended(c))) return;
       this.proactive = said;
@@ -527,7 +587,8 @@ export class Session extends Emitter<{ change: null; say: string }> {
       if (old && resumed !== undefined && resumed < c.seq) return { ...old, delivered: c.delivered, seen: c.seen };
       // They may have been read in another tab.
       if (old) return { ...c, unread: Math.min(old.unread, c.unread) };
-      if (c.unread > 0 && c.last && c.last.from !== 'customer') this.#uncounted.set(c.conv, { after: c.seq - c.unread, until: c.seq });
+      if (c.unread > 0 && c.last && c.last.from !== 'customer')
+        this.#uncounted.set(c.conv, { after: c.seq - c.unread, until: c.seq });
       return { ...c, unread: 0 };
     });
     for (const conv of this.#uncounted.keys()) this.#load(conv);
@@ -547,7 +608,11 @@ export class Session extends Emitter<{ change: null; say: string }> {
     // one showed the form without a connection.
     if (this.current === null && only && (ended(only) ? first && !this.convs[1] : !before.has(only.conv))) {
       this.current = only.conv;
-      if (!first) this.#thread(only.conv).older().finally(() => this.#moveFormText(only.conv)).catch(() => {});
+      if (!first)
+        this.#thread(only.conv)
+          .older()
+          .finally(() => this.#moveFormText(only.conv))
+          .catch(() => {});
     }
     if (this.current && this.current !== NEW) this.#load(this.current);
     // The server sends the reason again for conversations that wait without a position.
@@ -561,12 +626,22 @@ export class Session extends Emitter<{ change: null; say: string }> {
 
   /** Sends what the page has said about the visitor, if anything waits for a conversation. */
   #describe(): void {
-    if (this.#store.get(`${this.#prefix}about`)) void this.#describing().then((d) => d.send(), () => {}); // the script cannot be loaded while the line is cut
+    if (this.#store.get(`${this.#prefix}about`))
+      void this.#describing().then(
+        (d) => d.send(),
+        () => {},
+      ); // the script cannot be loaded while the line is cut
   }
 
   #describing(): Promise<Describer> {
     return (this.#describer ??= import('./describer').then(
-      ({ Describer }) => new Describer(this.connection, this.#store, `${this.#prefix}about`, () => this.convs.find((c) => !ended(c))?.conv),
+      ({ Describer }) =>
+        new Describer(
+          this.connection,
+          this.#store,
+          `${this.#prefix}about`,
+          () => this.convs.find((c) => !ended(c))?.conv,
+        ),
     ));
   }
 
@@ -594,7 +669,8 @@ export class Session extends Emitter<{ change: null; say: string }> {
       this.#message(event);
     }
     this.#spoken(event, next);
-    if (event.ev === 'started' && event.body.greeting) this.#tellEvent('greeting_displayed', { conversation: event.conv });
+    if (event.ev === 'started' && event.body.greeting)
+      this.#tellEvent('greeting_displayed', { conversation: event.conv });
     this.#tellEvent('new_event', { kind: event.ev, conversation: event.conv });
     this.#seen();
     this.#tellHost();
@@ -633,11 +709,14 @@ export class Session extends Emitter<{ change: null; say: string }> {
         const before = this.wait;
         this.#places.set(conv, { shown: 0, overtaken: false, unstaffed, returnUntil, closed, opensAt, say });
         const { title, more } = this.wait;
-        if (title !== before.title || (say && more !== before.more)) this.emit('say', say ? `${title}. ${more}` : title);
+        if (title !== before.title || (say && more !== before.more))
+          this.emit('say', say ? `${title}. ${more}` : title);
       } else if (body.position > 0) this.#queue(conv, body.position, body.wait_ms);
       else this.#places.delete(conv);
     } else if (ev === 'conv') {
-      this.convs = this.convs.map((c) => (c.conv === conv && c.seq <= body.conv.seq ? { ...body.conv, unread: c.unread } : c));
+      this.convs = this.convs.map((c) =>
+        c.conv === conv && c.seq <= body.conv.seq ? { ...body.conv, unread: c.unread } : c,
+      );
     } else if (ev === 'hidden') {
       this.#removeConv(conv);
     } else if (ev === 'typing') {
@@ -653,7 +732,9 @@ export class Session extends Emitter<{ change: null; say: string }> {
       const { of, delivered, seen } = body;
       if (of === 'customer') return;
       this.convs = this.convs.map((c) =>
-        c.conv === conv ? { ...c, delivered: Math.max(c.delivered ?? 0, delivered, seen), seen: Math.max(c.seen ?? 0, seen) } : c,
+        c.conv === conv
+          ? { ...c, delivered: Math.max(c.delivered ?? 0, delivered, seen), seen: Math.max(c.seen ?? 0, seen) }
+          : c,
       );
     }
     this.#change();
@@ -664,7 +745,12 @@ export class Session extends Emitter<{ change: null; say: string }> {
     const shown = old?.shown ? Math.min(old.shown, position) : position;
     // Without a new estimate the previous one stays, including whether it has passed: the server sends none after an
     // estimate has passed.
-    const place: Place = { shown, overtaken: position > shown, waitMs: waitMs ?? old?.waitMs, late: waitMs === undefined && old?.late };
+    const place: Place = {
+      shown,
+      overtaken: position > shown,
+      waitMs: waitMs ?? old?.waitMs,
+      late: waitMs === undefined && old?.late,
+    };
     this.#places.set(conv, place);
     if (place.waitMs && !place.late) {
       this.connection.env.after(Math.max(MINUTE_MS, place.waitMs), () => {
@@ -698,7 +784,9 @@ export class Session extends Emitter<{ change: null; say: string }> {
    */
   #refused(): void {
     const open = this.convs.find((c) => !ended(c)) ?? this.convs.find((c) => c.status === 'resolved');
-    const late = this.outbox.items.find((i) => i.conv !== NEW && i.conv !== open?.conv && i.error?.code === 'conversation_open' && !i.files?.length);
+    const late = this.outbox.items.find(
+      (i) => i.conv !== NEW && i.conv !== open?.conv && i.error?.code === 'conversation_open' && !i.files?.length,
+    );
     if (late && open) {
       this.outbox.discard(late.key);
       this.outbox.post(open.conv, { text: late.text });
@@ -745,7 +833,9 @@ export class Session extends Emitter<{ change: null; say: string }> {
     const span = this.#uncounted.get(conv);
     if (!span || !loaded) return;
     this.#uncounted.delete(conv);
-    const lines = events.filter((e) => e.seq > span.after && e.seq <= span.until && e.ev === 'message' && e.body.from.kind !== 'customer').length;
+    const lines = events.filter(
+      (e) => e.seq > span.after && e.seq <= span.until && e.ev === 'message' && e.body.from.kind !== 'customer',
+    ).length;
     this.convs = this.convs.map((c) => (c.conv === conv ? { ...c, unread: c.unread + lines } : c));
     this.#tellHost();
   }
@@ -803,7 +893,8 @@ export class Session extends Emitter<{ change: null; say: string }> {
       const { from, text, files } = event.body;
       if (from.kind !== 'customer') this.emit('say', `${from.name}: ${text || count('files', files?.length ?? 0)}`);
     } else if (event.ev === 'kind_set') this.emit('say', this.wait.title);
-    else if (event.ev === 'assigned' && conv.agent && !ended(conv)) this.emit('say', t('isHere', { name: conv.agent.name }));
+    else if (event.ev === 'assigned' && conv.agent && !ended(conv))
+      this.emit('say', t('isHere', { name: conv.agent.name }));
     else if (event.ev === 'resolved' || event.ev === 'closed') this.emit('say', t('hasEnded'));
   }
 
@@ -811,13 +902,20 @@ export class Session extends Emitter<{ change: null; say: string }> {
     const unread = this.host.mode.open ? 0 : this.unread;
     this.host.say({ parley: 'unread', count: unread, words: unread > 0 ? count('newMessages', unread) : '' });
     // Before hello the conversations are not known, and the page remembers what it is sent.
-    if (this.#started) this.host.say({ parley: 'known', known: this.convs.some((c) => c.status !== 'closed'), brand: this.inbox?.brand });
+    if (this.#started)
+      this.host.say({
+        parley: 'known',
+        known: this.convs.some((c) => c.status !== 'closed'),
+        brand: this.inbox?.brand,
+      });
     const last = this.convs[0];
     const status = statusOf(last);
     this.host.say({
       parley: 'facts',
       facts: {
-        chat: last ? { conversation: last.conv, number: last.number, status: last.status, agent: last.agent?.name ?? null } : null,
+        chat: last
+          ? { conversation: last.conv, number: last.number, status: last.status, agent: last.agent?.name ?? null }
+          : null,
         customer: { id: this.user || null, ...this.identity, status },
       },
     });

@@ -29,17 +29,22 @@ function texts(words: object, path = ''): Map<string, string> {
 
 const holes = (text: string) => [...text.matchAll(/\{\w+\}/g)].map(([hole]) => hole).sort();
 
-test.each(LOCALES.filter((l) => l !== 'en'))('%s has every text, with the same places to fill, and none is left in English', (locale) => {
-  const [mine, english] = [texts(ALL[locale]!), texts(en)];
-  expect([...mine.keys()].sort()).toEqual([...english.keys()].sort());
-  for (const [key, text] of english) {
-    expect(mine.get(key)?.trim(), key).toBeTruthy();
-    expect(holes(mine.get(key)!), key).toEqual(holes(text));
-  }
-  // Only a few texts are the same in both languages by coincidence.
-  const same = [...english].filter(([key, text]) => mine.get(key) === text && /\p{L}{3}/u.test(text)).map(([key]) => key);
-  expect(same.length, same.join(', ')).toBeLessThanOrEqual(6);
-});
+test.each(LOCALES.filter((l) => l !== 'en'))(
+  '%s has every text, with the same places to fill, and none is left in English',
+  (locale) => {
+    const [mine, english] = [texts(ALL[locale]!), texts(en)];
+    expect([...mine.keys()].sort()).toEqual([...english.keys()].sort());
+    for (const [key, text] of english) {
+      expect(mine.get(key)?.trim(), key).toBeTruthy();
+      expect(holes(mine.get(key)!), key).toEqual(holes(text));
+    }
+    // Only a few texts are the same in both languages by coincidence.
+    const same = [...english]
+      .filter(([key, text]) => mine.get(key) === text && /\p{L}{3}/u.test(text))
+      .map(([key]) => key);
+    expect(same.length, same.join(', ')).toBeLessThanOrEqual(6);
+  },
+);
 
 test.each(LOCALES)('%s has a form for every number up to a hundred', (locale) => {
   const rules = new Intl.PluralRules(locale);
@@ -61,7 +66,12 @@ test.each([
 
 test('a language is spoken whole: words, numbers, plurals, direction', async () => {
   await speak('pl');
-  expect([1, 2, 5, 22].map((n) => count('newMessages', n))).toEqual(['1 nowa wiadomość', '2 nowe wiadomości', '5 nowych wiadomości', '22 nowe wiadomości']);
+  expect([1, 2, 5, 22].map((n) => count('newMessages', n))).toEqual([
+    '1 nowa wiadomość',
+    '2 nowe wiadomości',
+    '5 nowych wiadomości',
+    '22 nowe wiadomości',
+  ]);
   expect(direction()).toBe('ltr');
   await speak('de');
   expect(number(10_000)).toBe('10.000');

@@ -29,7 +29,8 @@ function State({ session }: { session: Session }) {
       <div class="strip">
         <Icon of={cutoff} />
         <span>
-          <span role="status">{state.why ? worded(state.why.code, state.why.message) : t('offline')}</span> {seconds > 0 ? count('tryingIn', seconds) : t('tryingNow')}
+          <span role="status">{state.why ? worded(state.why.code, state.why.message) : t('offline')}</span>{' '}
+          {seconds > 0 ? count('tryingIn', seconds) : t('tryingNow')}
         </span>
         {state.kind === 'waiting' && (
           <button type="button" onClick={() => session.connection.retry()}>

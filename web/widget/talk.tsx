@@ -35,7 +35,8 @@ export function Talk({ session, back }: { session: Session; back?: () => void })
   const [mailing, setMailing] = useState(false);
   const mail = over && inbox?.mail ? () => setMailing(true) : undefined;
   const waiting = !conv || conv.status === 'new' || conv.status === 'bot';
-  const ratable = over && conv.survey === true && inbox?.rating !== false && session.connection.now() - endOf(conv) < RATABLE_MS;
+  const ratable =
+    over && conv.survey === true && inbox?.rating !== false && session.connection.now() - endOf(conv) < RATABLE_MS;
   const asks = ratable && !reading;
   const calm = useCalm(asks);
   useEffect(() => {
@@ -52,7 +53,8 @@ export function Talk({ session, back }: { session: Session; back?: () => void })
   useEffect(() => {
     if (ending === 'asked') stay.current?.focus();
     // The element that had the focus is gone; focus the next one, so that key presses are not lost.
-    else if (document.activeElement === document.body && session.host.focused) below.current?.querySelector<HTMLElement>(asks ? '.wb' : '.tx textarea')?.focus();
+    else if (document.activeElement === document.body && session.host.focused)
+      below.current?.querySelector<HTMLElement>(asks ? '.wb' : '.tx textarea')?.focus();
   }, [ending, asks]);
 
   /** Removes the report on the e-mail, so that another one can be requested. */
@@ -75,7 +77,15 @@ export function Talk({ session, back }: { session: Session; back?: () => void })
   async function keep(): Promise<void> {
     const { transcript } = await import('./transcript');
     const events = await session.whole().catch(() => session.thread?.events ?? []);
-    const shown = lines({ events, echoes: [], items: [], conv, online: true, centre: inbox?.centre, now: session.connection.now() });
+    const shown = lines({
+      events,
+      echoes: [],
+      items: [],
+      conv,
+      online: true,
+      centre: inbox?.centre,
+      now: session.connection.now(),
+    });
     const text = transcript(`${inbox?.centre ?? ''} ${conv?.number ?? ''}`.trim(), shown);
     save(`${title} ${conv?.number ?? ''}.txt`, new Blob([text], { type: 'text/plain;charset=utf-8' }));
   }
@@ -144,7 +154,15 @@ export function Talk({ session, back }: { session: Session; back?: () => void })
       <Strip session={session} />
       {ending && (
         <div class="strip ask" role="alertdialog" aria-label={t('endThis')}>
-          <span>{ending === 'failed' ? t('notEnded') : session.ticket ? t('endTicket') : session.place?.shown ? t('endWaiting') : t('endThis')}</span>
+          <span>
+            {ending === 'failed'
+              ? t('notEnded')
+              : session.ticket
+                ? t('endTicket')
+                : session.place?.shown
+                  ? t('endWaiting')
+                  : t('endThis')}
+          </span>
           <button type="button" disabled={ending === 'going'} onClick={() => void end()}>
             {t('end')}
           </button>
@@ -157,11 +175,27 @@ export function Talk({ session, back }: { session: Session; back?: () => void })
       <div ref={below} class="below">
         <Log key={session.current === NEW ? 'new' : 'log'} session={session} />
         {asks ? (
-          <Rating key={conv.conv} session={session} conv={conv} write={() => setReading(true)} keep={() => void keep()} mail={mail} />
+          <Rating
+            key={conv.conv}
+            session={session}
+            conv={conv}
+            write={() => setReading(true)}
+            keep={() => void keep()}
+            mail={mail}
+          />
         ) : (
           <>
-            {ratable && !conv.score && <div class="foot" style={calm}><button type="button" class="btn" onClick={() => setReading(false)}>{t('rateChat')}</button></div>}
-            <Composer session={session} hint={over ? t('writeAgain') : waiting ? t('addSomething') : t('writeMessage')} />
+            {ratable && !conv.score && (
+              <div class="foot" style={calm}>
+                <button type="button" class="btn" onClick={() => setReading(false)}>
+                  {t('rateChat')}
+                </button>
+              </div>
+            )}
+            <Composer
+              session={session}
+              hint={over ? t('writeAgain') : waiting ? t('addSomething') : t('writeMessage')}
+            />
           </>
         )}
       </div>

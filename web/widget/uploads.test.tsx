@@ -24,7 +24,14 @@ function Files({ session }: { session: Session }) {
 /** Loads a page, and returns a function that shows a conversation on it and returns the names of its files. */
 function load(store: Store, tab: Store) {
   render(null, document.body);
-  const session = new Session({ key: 'inb_1', origin: 'http://x', host: new Host(window), store, tab, env: new World() });
+  const session = new Session({
+    key: 'inb_1',
+    origin: 'http://x',
+    host: new Host(window),
+    store,
+    tab,
+    env: new World(),
+  });
   const show = async (conv: string) => {
     session.current = conv;
     await act(() => render(<Files session={session} />, document.body));

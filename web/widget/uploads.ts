@@ -26,7 +26,11 @@ export interface Upload {
 /** Returns the files of an earlier page: the uploaded ones are attached again, and the others say that they are not. */
 function restored(kept: string): Upload[] {
   return (JSON.parse(kept) as Pick<Upload, 'name' | 'size' | 'file' | 'at'>[]).map((u, n) => ({
-    ...u, id: -n, progress: 1, abort: new AbortController(), ...(stillThere(u.at) ? { state: 'done' } : { state: 'failed', fault: t('attachAgain'), final: true }),
+    ...u,
+    id: -n,
+    progress: 1,
+    abort: new AbortController(),
+    ...(stillThere(u.at) ? { state: 'done' } : { state: 'failed', fault: t('attachAgain'), final: true }),
   }));
 }
 
@@ -42,12 +46,19 @@ export function useUploads(session: Session) {
   const [, redraw] = useState(uploads);
   const next = useRef(1);
   /** Stores the files for the next page of this tab. */
-  const keep = () => session.keepFiles(conv, JSON.stringify(latest.current.filter((u) => !u.final).map(({ name, size, file, at }) => ({ name, size, file, at }))));
+  const keep = () =>
+    session.keepFiles(
+      conv,
+      JSON.stringify(
+        latest.current.filter((u) => !u.final).map(({ name, size, file, at }) => ({ name, size, file, at })),
+      ),
+    );
   const update = (change: (all: Upload[]) => Upload[]) => {
     redraw((latest.current = change(latest.current)));
     keep();
   };
-  const put = (id: number, change: Partial<Upload>) => update((all) => all.map((u) => (u.id === id ? { ...u, ...change } : u)));
+  const put = (id: number, change: Partial<Upload>) =>
+    update((all) => all.map((u) => (u.id === id ? { ...u, ...change } : u)));
   // The frame must not reload itself while files wait to be sent.
   useEffect(() => void (session.holding = uploads.length), [uploads]);
   useEffect(() => {
@@ -72,12 +83,23 @@ export function useUploads(session: Session) {
     if (refused) return put(one.id, { ...refused, state: 'failed' });
     put(one.id, { state: 'going', progress: 0, fault: undefined });
     try {
-      const file = await upload(session.access, session.conv?.conv ?? '', one.name, one.content!, one.abort.signal, (progress) => put(one.id, { progress }));
+      const file = await upload(
+        session.access,
+        session.conv?.conv ?? '',
+        one.name,
+        one.content!,
+        one.abort.signal,
+        (progress) => put(one.id, { progress }),
+      );
       put(one.id, { state: 'done', file, at: Date.now() });
     } catch (error) {
       if (one.abort.signal.aborted) return;
       const { code, message } = error instanceof Refusal ? error : { code: '', message: '' };
-      put(one.id, { state: 'failed', fault: worded(code, message), final: code === 'too_large' || code === 'file_refused' });
+      put(one.id, {
+        state: 'failed',
+        fault: worded(code, message),
+        final: code === 'too_large' || code === 'file_refused',
+      });
     }
   }
 
@@ -85,7 +107,15 @@ export function useUploads(session: Session) {
     uploads,
     add(files: Iterable<File>): void {
       for (const file of files) {
-        const one: Upload = { id: next.current++, name: file.name || `${t('pictureName')}.png`, size: file.size, content: file, state: 'going', progress: 0, abort: new AbortController() };
+        const one: Upload = {
+          id: next.current++,
+          name: file.name || `${t('pictureName')}.png`,
+          size: file.size,
+          content: file,
+          state: 'going',
+          progress: 0,
+          abort: new AbortController(),
+        };
         update((all) => [...all, one]);
         void go(one);
       }

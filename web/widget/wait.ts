@@ -9,9 +9,15 @@ import { t } from './speech';
  */
 export function waitWords(place: Place | null, agent?: string): { title: string; more?: string } {
   const until = place?.returnUntil;
-  if (until && agent) return { title: t('agentAway', { name: agent }), more: t('colleagueSoon', { name: agent, time: when(until, until) }) };
+  if (until && agent)
+    return {
+      title: t('agentAway', { name: agent }),
+      more: t('colleagueSoon', { name: agent, time: when(until, until) }),
+    };
   if (place?.closed || place?.say) {
-    const more = [place.say, place.closed && opening({ opens_at: place.opensAt }), place.closed && t('messageKept')].filter(Boolean).join(' ');
+    const more = [place.say, place.closed && opening({ opens_at: place.opensAt }), place.closed && t('messageKept')]
+      .filter(Boolean)
+      .join(' ');
     return { title: t(place.closed || place.unstaffed ? 'nobodyAvailable' : 'looking'), more };
   }
   if (place?.unstaffed) return { title: t('nobodyAvailable'), more: t('messageKept') };

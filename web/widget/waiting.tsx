@@ -10,7 +10,15 @@ const CELLS = 5;
  * The position in the queue as a number, in words and as a bar. If there is no position, it explains why and what
  * happens next.
  */
-export function Waiting({ place, words, children }: { place: Place | null; words: { title: string; more?: string }; children?: ComponentChildren }) {
+export function Waiting({
+  place,
+  words,
+  children,
+}: {
+  place: Place | null;
+  words: { title: string; more?: string };
+  children?: ComponentChildren;
+}) {
   const position = place?.shown ?? 0;
   if (words.more) {
     return (

@@ -37,7 +37,14 @@ export function stamp(at: number, now: number, locale = tag()): string {
 
 /** A time to come, with its day: `Mon, 21 Dec, 09:00`; zone: whose clock shows it, the reader's when left out. */
 export function moment(at: number, zone?: string, locale = tag()): string {
-  return format(locale, { weekday: 'short', day: 'numeric', month: 'short', hour: '2-digit', minute: '2-digit', timeZone: zone }).format(at);
+  return format(locale, {
+    weekday: 'short',
+    day: 'numeric',
+    month: 'short',
+    hour: '2-digit',
+    minute: '2-digit',
+    timeZone: zone,
+  }).format(at);
 }
 
 /** Only the time of day. */
@@ -55,7 +62,10 @@ export function day(at: number, now: number, locale = tag()): string {
   const days = Math.round((midnight(now) - midnight(at)) / DAY);
   const sameYear = new Date(at).getFullYear() === new Date(now).getFullYear();
   const date = format(locale, { day: 'numeric', month: 'long', year: sameYear ? undefined : 'numeric' }).format(at);
-  return t('dayAndDate', { day: days === 0 ? t('today') : days === 1 ? t('yesterday') : format(locale, { weekday: 'long' }).format(at), date });
+  return t('dayAndDate', {
+    day: days === 0 ? t('today') : days === 1 ? t('yesterday') : format(locale, { weekday: 'long' }).format(at),
+    date,
+  });
 }
 
 /** A day in the reader's time zone: from its start to that of the next day. */

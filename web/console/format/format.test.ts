@@ -5,7 +5,13 @@ import { unescaped } from './readcsv';
 import { colour, fold, initials, length } from './text';
 
 test.each([
-  [-5, '0:00'], [0, '0:00'], [8_400, '0:08'], [161_000, '2:41'], [3_599_999, '59:59'], [3_600_000, '1:00 h'], [7_865_000, '2:11 h'],
+  [-5, '0:00'],
+  [0, '0:00'],
+  [8_400, '0:08'],
+  [161_000, '2:41'],
+  [3_599_999, '59:59'],
+  [3_600_000, '1:00 h'],
+  [7_865_000, '2:11 h'],
 ])('%d ms are %s', (ms, want) => expect(clock(ms)).toBe(want));
 
 describe('a moment, as short as it can be told apart', () => {
@@ -23,23 +29,49 @@ describe('a moment, as short as it can be told apart', () => {
   });
 });
 
-test.each([[12, '12 B'], [188_000, '184 KB'], [2_500_000, '2.4 MB'], [26_214_400, '25 MB']])('%d bytes are %s', (n, want) => expect(size(n)).toBe(want));
+test.each([
+  [12, '12 B'],
+  [188_000, '184 KB'],
+  [2_500_000, '2.4 MB'],
+  [26_214_400, '25 MB'],
+])('%d bytes are %s', (n, want) => expect(size(n)).toBe(want));
 
 test('names and lengths', () => {
-  expect([initials('Anna-Lena von Weißenfels'), initials('Marta'), initials('دانا حدّاد'), initials('')]).toEqual(['AW', 'MA', 'دح', '']);
+  expect([initials('Anna-Lena von Weißenfels'), initials('Marta'), initials('دانا حدّاد'), initials('')]).toEqual([
+    'AW',
+    'MA',
+    'دح',
+    '',
+  ]);
   expect(length('👍é')).toBe(2);
   expect(colour('agt_1')).toBe(colour('agt_1'));
 });
 
 test('a table for a spreadsheet', () => {
-  expect(csv([['Queue', 'Waiting'], ['Sales, DE', 2], ['=1+1 "x"', -3]])).toBe('Queue,Waiting\r\n"Sales, DE",2\r\n"\'=1+1 ""x""",-3\r\n');
+  expect(
+    csv([
+      ['Queue', 'Waiting'],
+      ['Sales, DE', 2],
+      ['=1+1 "x"', -3],
+    ]),
+  ).toBe('Queue,Waiting\r\n"Sales, DE",2\r\n"\'=1+1 ""x""",-3\r\n');
 });
 
-test.each(['Sales;=1+1', 'a\n@SUM(A1)', 'a\t+1', ' =1', 'a;"=1"', "'=1", 'Hello\r\n- one\r\n- two'])('%j has no formula whatever the separator, and is read back as it was', (text) => {
-  const file = csv([['x', text]]);
-  expect(file.split(/[,;\t\r\n]/).filter((cell) => /^[" ]*[=+\-@]/.test(cell))).toEqual([]);
-  expect(unescaped(file.slice(2, -2).replace(/^"(.*)"$/s, '$1').replaceAll('""', '"'))).toBe(text);
-});
+test.each(['Sales;=1+1', 'a\n@SUM(A1)', 'a\t+1', ' =1', 'a;"=1"', "'=1", 'Hello\r\n- one\r\n- two'])(
+  '%j has no formula whatever the separator, and is read back as it was',
+  (text) => {
+    const file = csv([['x', text]]);
+    expect(file.split(/[,;\t\r\n]/).filter((cell) => /^[" ]*[=+\-@]/.test(cell))).toEqual([]);
+    expect(
+      unescaped(
+        file
+          .slice(2, -2)
+          .replace(/^"(.*)"$/s, '$1')
+          .replaceAll('""', '"'),
+      ),
+    ).toBe(text);
+  },
+);
 
 test('a day reaches from midnight to midnight, however long it is', () => {
   const noon = new Date(2026, 2, 29, 12).getTime();

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import { mornings, wallTime } from './snooze';
 
-const shown = (at: string, zone: string) => Object.values(mornings(Date.parse(at), zone)).map((ms) => new Date(ms).toISOString().slice(0, 16));
+const shown = (at: string, zone: string) =>
+  Object.values(mornings(Date.parse(at), zone)).map((ms) => new Date(ms).toISOString().slice(0, 16));
 
 test('the days of a snooze are those of the centre', () => {
   expect(shown('2026-12-17T10:00Z', 'Europe/Berlin')).toEqual(['2026-12-18T08:00', '2026-12-21T08:00']);

@@ -3,7 +3,11 @@
  * the end of the snooze (engine/centre/snooze.go).
  */
 export function mornings(now: number, zone: string): { tomorrow: number; nextWeek: number } {
-  const part = Object.fromEntries(new Intl.DateTimeFormat('en', { timeZone: zone, year: 'numeric', month: 'numeric', day: 'numeric' }).formatToParts(now).map((p) => [p.type, Number(p.value)]));
+  const part = Object.fromEntries(
+    new Intl.DateTimeFormat('en', { timeZone: zone, year: 'numeric', month: 'numeric', day: 'numeric' })
+      .formatToParts(now)
+      .map((p) => [p.type, Number(p.value)]),
+  );
   const after = (days: number) => Date.UTC(part['year']!, part['month']! - 1, part['day']! + days, 9);
   const offset = (at: number) => Date.parse(`${wallTime(at, zone)}Z`) - at;
   // The offset is taken twice, because the clocks may change between the first guess and the moment.
@@ -13,5 +17,14 @@ export function mornings(now: number, zone: string): { tomorrow: number; nextWee
 
 /** What clocks of a zone show, as a field for date and time has it: 2026-12-24T09:30. */
 export function wallTime(at: number, zone: string): string {
-  return new Intl.DateTimeFormat('sv', { timeZone: zone, year: 'numeric', month: '2-digit', day: '2-digit', hour: '2-digit', minute: '2-digit' }).format(at).replace(' ', 'T');
+  return new Intl.DateTimeFormat('sv', {
+    timeZone: zone,
+    year: 'numeric',
+    month: '2-digit',
+    day: '2-digit',
+    hour: '2-digit',
+    minute: '2-digit',
+  })
+    .format(at)
+    .replace(' ', 'T');
 }

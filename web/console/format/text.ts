@@ -6,11 +6,28 @@ export function oneLine(text: string): string {
 }
 
 /** Letters that Unicode does not split into a letter and an accent: engine/spelling has the same list. */
-const PLAIN: Readonly<Record<string, string>> = { ł: 'l', ø: 'o', đ: 'd', ð: 'd', ħ: 'h', ı: 'i', ß: 'ss', æ: 'ae', œ: 'oe', þ: 'th', ς: 'σ', '’': "'" };
+const PLAIN: Readonly<Record<string, string>> = {
+  ł: 'l',
+  ø: 'o',
+  đ: 'd',
+  ð: 'd',
+  ħ: 'h',
+  ı: 'i',
+  ß: 'ss',
+  æ: 'ae',
+  œ: 'oe',
+  þ: 'th',
+  ς: 'σ',
+  '’': "'",
+};
 
 /** Without case, accents and width, as people type. The server compares texts by the same rule. */
 export function fold(text: string): string {
-  return text.normalize('NFKD').replace(/\p{Mn}/gu, '').toLowerCase().replace(/[^ -~]/g, (letter) => PLAIN[letter] ?? letter);
+  return text
+    .normalize('NFKD')
+    .replace(/\p{Mn}/gu, '')
+    .toLowerCase()
+    .replace(/[^ -~]/g, (letter) => PLAIN[letter] ?? letter);
 }
 
 /** The number of code points, to which the limit of 10,000 applies. */
@@ -22,7 +39,11 @@ export function length(text: string): number {
 
 /** Two letters for an avatar, from the first and the last word, without the Arabic article. */
 export function initials(name: string): string {
-  const words = name.trim().split(/\s+/).filter(Boolean).map((w) => w.replace(/^ال(?=.{2})/u, ''));
+  const words = name
+    .trim()
+    .split(/\s+/)
+    .filter(Boolean)
+    .map((w) => w.replace(/^ال(?=.{2})/u, ''));
   const first = [...(words[0] ?? '')][0] ?? '';
   const last = words.length > 1 ? ([...(words.at(-1) ?? '')][0] ?? '') : ([...(words[0] ?? '')][1] ?? '');
   return (first + last).toLocaleUpperCase();

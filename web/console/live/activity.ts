@@ -9,7 +9,9 @@ export type Part = string | { b: string };
 
 /** A sentence whose {places} contain names as separate parts. */
 function said(key: Key, names: Record<string, string> = {}): Part[] {
-  return t(key).split(/\{(\w+)\}/).flatMap((piece, i): Part[] => (i % 2 === 1 ? [{ b: names[piece]! }] : piece === '' ? [] : [piece]));
+  return t(key)
+    .split(/\{(\w+)\}/)
+    .flatMap((piece, i): Part[] => (i % 2 === 1 ? [{ b: names[piece]! }] : piece === '' ? [] : [piece]));
 }
 
 /** The same about a person who may be the reader, because languages use different sentences for the two. */
@@ -60,7 +62,14 @@ export class Routing {
     const { ev, seq, at, by, body } = event;
     if (ev === 'transferred') {
       this.moving = true;
-      return { kind: 'act', key: `e${seq}`, at, icon: 'swap', hand: by, parts: did(by, this.#self, 'youMoved', 'nameMoved', { queue: body.queue.name }) };
+      return {
+        kind: 'act',
+        key: `e${seq}`,
+        at,
+        icon: 'swap',
+        hand: by,
+        parts: did(by, this.#self, 'youMoved', 'nameMoved', { queue: body.queue.name }),
+      };
     }
     if (ev === 'queued') {
       const queue = body.queue.name;
@@ -68,7 +77,15 @@ export class Routing {
       this.moving = false;
       this.#wait ??= { key: `w${seq}`, at, queue, head: body.head === true, ended: [] };
       this.#wait.queue = queue;
-      if (moved) return { kind: 'act', key: `e${seq}`, at, icon: 'swap', hand: by, parts: by ? did(by, this.#self, 'youMoved', 'nameMoved', { queue }) : said('movedTo', { queue }) };
+      if (moved)
+        return {
+          kind: 'act',
+          key: `e${seq}`,
+          at,
+          icon: 'swap',
+          hand: by,
+          parts: by ? did(by, this.#self, 'youMoved', 'nameMoved', { queue }) : said('movedTo', { queue }),
+        };
     } else if (ev === 'offered' && this.#wait) {
       this.#wait.offered = body.agent;
     } else if (ev === 'offer_ended' && this.#wait) {
@@ -104,7 +121,9 @@ export class Routing {
     if (w && at - w.at >= 1_000) sentences.push([t('waited', { time: clock(at - w.at) })]);
     if (w) sentences.push(...this.#misses(w));
     const giver = by ?? body.by;
-    sentences.push(body.how === 'by_hand' && giver?.id !== agent.id ? this.#gave(giver, agent) : this.#came(agent, body.how, from));
+    sentences.push(
+      body.how === 'by_hand' && giver?.id !== agent.id ? this.#gave(giver, agent) : this.#came(agent, body.how, from),
+    );
     return { kind: 'act', key: `e${seq}`, at, icon: 'arrow', hand: giver ?? agent, parts: together(sentences) };
   }
 
@@ -120,7 +139,9 @@ export class Routing {
     if (how === 'reopened') return one('youReopened', 'nameReopened');
     if (how !== 'picked' && how !== 'by_hand' && how !== 'relieved') return one('youAccepted', 'nameAccepted');
     if (!from) return one('youPicked', 'namePicked');
-    return from.id === this.#self ? said('nameTookFromYou', { name: agent.name }) : did(agent, this.#self, 'youTookFrom', 'nameTookFrom', { from: from.name });
+    return from.id === this.#self
+      ? said('nameTookFromYou', { name: agent.name })
+      : did(agent, this.#self, 'youTookFrom', 'nameTookFrom', { from: from.name });
   }
 
   /** An outcome that recurs with the same agent is said once. */
@@ -149,18 +170,37 @@ export const CUSTOMER: Named = { id: 'customer', name: '' };
 /** The line for all other events that are shown; connections of the customer are not. owner: the last owner. */
 export function activity(event: Event, self: string, owner: Named | undefined): Act | undefined {
   const { ev, seq, at, by, body } = event;
-  const act = (icon: string, hand: Named | undefined, parts: Part[]): Act => ({ kind: 'act', key: `e${seq}`, at, icon, hand, parts });
+  const act = (icon: string, hand: Named | undefined, parts: Part[]): Act => ({
+    kind: 'act',
+    key: `e${seq}`,
+    at,
+    icon,
+    hand,
+    parts,
+  });
   switch (ev) {
     case 'unassigned':
-      if (body.why === 'agent_gone') return act('cutoff', undefined, did(owner, self, 'yourConnectionLost', 'connectionLost'));
-      if (body.why === 'removed') return act('swap', undefined, together([did(owner, self, 'youRemoved', 'nameRemoved'), said('backInItsQueue')]));
+      if (body.why === 'agent_gone')
+        return act('cutoff', undefined, did(owner, self, 'yourConnectionLost', 'connectionLost'));
+      if (body.why === 'removed')
+        return act(
+          'swap',
+          undefined,
+          together([did(owner, self, 'youRemoved', 'nameRemoved'), said('backInItsQueue')]),
+        );
       return act('swap', by, by ? did(by, self, 'youGaveBack', 'nameGaveBack') : said('backInItsQueue'));
     case 'invited':
       if (body.unattended) return act('clock', body.unattended, late(body.unattended, body.agent, self));
       return act('user', by, did(by, self, ...(body.transfer ? ASKED : INVITED), { agent: body.agent.name }));
     case 'invitation_ended':
       if (body.why === 'withdrawn' && !by) return undefined; // the queue had asked, and the owner has replied
-      return act('user', body.agent, body.why === 'withdrawn' ? did(by, self, 'youTookBack', 'nameTookBack') : did(body.agent, self, ...(ENDED[body.why] ?? OFFERED)));
+      return act(
+        'user',
+        body.agent,
+        body.why === 'withdrawn'
+          ? did(by, self, 'youTookBack', 'nameTookBack')
+          : did(body.agent, self, ...(ENDED[body.why] ?? OFFERED)),
+      );
     case 'joined':
       return act('user', body.agent, did(body.agent, self, 'youJoined', 'nameJoined'));
     case 'left':
@@ -182,12 +222,24 @@ export function activity(event: Event, self: string, owner: Named | undefined): 
     case 'restored':
       return act('refresh', by, did(by, self, 'youRestoredConv', 'nameRestoredConv'));
     case 'muted':
-      return body.off ? act('chat', by, did(by, self, 'youUnmuted', 'nameUnmuted')) : act('moon', by, did(by, self, 'youMuted', 'nameMuted'));
+      return body.off
+        ? act('chat', by, did(by, self, 'youUnmuted', 'nameUnmuted'))
+        : act('moon', by, did(by, self, 'youMuted', 'nameMuted'));
     case 'banned':
-      return act('ban', by, body.lifted ? said('banOver') : [...did(by, self, 'youBanned', 'nameBanned'), ` “${body.reason}”`]);
+      return act(
+        'ban',
+        by,
+        body.lifted ? said('banOver') : [...did(by, self, 'youBanned', 'nameBanned'), ` “${body.reason}”`],
+      );
     case 'closed':
       if (body.reason === 'banned') return undefined;
-      return act('stClosed', by, body.reason === 'agent' && by ? did(by, self, 'youClosed', 'nameClosed') : said(CLOSED[body.reason] ?? 'closedPlain'));
+      return act(
+        'stClosed',
+        by,
+        body.reason === 'agent' && by
+          ? did(by, self, 'youClosed', 'nameClosed')
+          : said(CLOSED[body.reason] ?? 'closedPlain'),
+      );
     case 'rated':
       return rated(body.score, body.comment ?? '', (icon, parts) => act(icon, undefined, parts));
     case 'labelled':
@@ -195,7 +247,13 @@ export function activity(event: Event, self: string, owner: Named | undefined): 
     case 'priority_set':
       return { ...act('tag', by ?? CUSTOMER, []), event };
     case 'message_deleted':
-      return act('x', by, by?.kind === 'customer' ? said('customerDeletedMessage') : did(by, self, 'youDeletedMessage', 'nameDeletedMessage'));
+      return act(
+        'x',
+        by,
+        by?.kind === 'customer'
+          ? said('customerDeletedMessage')
+          : did(by, self, 'youDeletedMessage', 'nameDeletedMessage'),
+      );
     case 'customer_left':
       return act('user', CUSTOMER, said('customerLeft'));
     case 'contact_set':
@@ -205,7 +263,9 @@ export function activity(event: Event, self: string, owner: Named | undefined): 
     case 'kind_set':
       return body.kind === 'live' ? act('chat', CUSTOMER, said('becameLive')) : act('note', by, said('becameTicket'));
     case 'linked':
-      return by && body.kind === 'ticket' ? act('note', by, did(by, self, 'youCreatedTicket', 'nameCreatedTicket', { number: `#${body.number}` })) : undefined;
+      return by && body.kind === 'ticket'
+        ? act('note', by, did(by, self, 'youCreatedTicket', 'nameCreatedTicket', { number: `#${body.number}` }))
+        : undefined;
     case 'return_waits':
       return act('clock', undefined, did(owner, self, 'returnWaitsForYou', 'returnWaits'));
   }
@@ -219,17 +279,27 @@ function late(owner: Named, asked: Named, self: string): Part[] {
 }
 
 const WHY_FAILED: Record<string, Key> = {
-  mail_refused: 'mailRefused', mail_returned: 'mailReturned', mail_rejected: 'mailRejected', mail_given_up: 'mailGivenUp', mail_off: 'mailOff',
+  mail_refused: 'mailRefused',
+  mail_returned: 'mailReturned',
+  mail_rejected: 'mailRejected',
+  mail_given_up: 'mailGivenUp',
+  mail_off: 'mailOff',
 };
 
-function mailed({ kind, state, to = '', why, detail }: EventOf<'mail'>['body'], act: (icon: string, parts: Part[]) => Act): Act | undefined {
+function mailed(
+  { kind, state, to = '', why, detail }: EventOf<'mail'>['body'],
+  act: (icon: string, parts: Part[]) => Act,
+): Act | undefined {
   if (state === 'failed') {
     const parts = said('mailFailed', { to, why: t(WHY_FAILED[why ?? ''] ?? 'mailRejected') });
     return { ...act('mail', detail ? [...parts, ` (${detail})`] : parts), tone: 'bad' };
   }
-  if (state === 'delayed') return detail ? { ...act('mail', [...said('mailDelayed', { to }), ` (${detail})`]), tone: 'bad' } : undefined;
+  if (state === 'delayed')
+    return detail ? { ...act('mail', [...said('mailDelayed', { to }), ` (${detail})`]), tone: 'bad' } : undefined;
   if (state === 'requested' && kind === 'transcript') return act('mail', said('transcriptAsked', { to }));
-  return state === 'sent' ? act('mail', said(kind === 'transcript' ? 'transcriptSent' : 'unreadMailed', { to })) : undefined;
+  return state === 'sent'
+    ? act('mail', said(kind === 'transcript' ? 'transcriptSent' : 'unreadMailed', { to }))
+    : undefined;
 }
 
 function rated(score: string, comment: string, act: (icon: string, parts: Part[]) => Act): Act {

@@ -15,12 +15,24 @@ function type(text: string) {
 }
 
 function enter() {
-  if (document.activeElement!.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', cancelable: true }))) type('\n');
+  if (document.activeElement!.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', cancelable: true })))
+    type('\n');
 }
 
 const post = vi.fn();
 const toast = vi.fn();
-const begin = () => typeAhead({ drafts, outbox: { post }, toast, trays: { of: () => [] }, prefs: { value: { enterSends: true } }, store: { state: { limits: { text: 40 } } } } as never, 'cnv_2')!;
+const begin = () =>
+  typeAhead(
+    {
+      drafts,
+      outbox: { post },
+      toast,
+      trays: { of: () => [] },
+      prefs: { value: { enterSends: true } },
+      store: { state: { limits: { text: 40 } } },
+    } as never,
+    'cnv_2',
+  )!;
 
 beforeEach(() => {
   vi.clearAllMocks();
@@ -44,7 +56,12 @@ test('what is typed before a conversation opens reaches its field', () => {
   const next = field();
   next.focus();
   vi.runAllTimers();
-  expect([got, previous.value, document.querySelector('.ahead'), document.activeElement === next]).toEqual([['Hello dear'], '', null, true]);
+  expect([got, previous.value, document.querySelector('.ahead'), document.activeElement === next]).toEqual([
+    ['Hello dear'],
+    '',
+    null,
+    true,
+  ]);
 });
 
 test('after a refusal, the rest of the sentence does not go to the previous customer', () => {
@@ -56,7 +73,11 @@ test('after a refusal, the rest of the sentence does not go to the previous cust
     type(word);
   }
   vi.runAllTimers();
-  expect([drafts.get('cnv_2', 'reply'), previous.value, document.activeElement === previous]).toEqual(['Hi. How can I help?', '', true]);
+  expect([drafts.get('cnv_2', 'reply'), previous.value, document.activeElement === previous]).toEqual([
+    'Hi. How can I help?',
+    '',
+    true,
+  ]);
 });
 
 test('a half-written note goes on, and nothing of it reaches the reply', () => {
@@ -65,7 +86,11 @@ test('a half-written note goes on, and nothing of it reaches the reply', () => {
   type('to be fraud');
   enter();
   vi.runAllTimers();
-  expect([drafts.get('cnv_2', 'note'), drafts.get('cnv_2', 'reply'), post.mock.calls]).toEqual(['Seems to be fraud\n', '', []]);
+  expect([drafts.get('cnv_2', 'note'), drafts.get('cnv_2', 'reply'), post.mock.calls]).toEqual([
+    'Seems to be fraud\n',
+    '',
+    [],
+  ]);
 });
 
 test('Enter sends as soon as the conversation is accepted', () => {
@@ -77,7 +102,11 @@ test('Enter sends as soon as the conversation is accepted', () => {
   expect(post).not.toHaveBeenCalled();
   ahead.opens();
   field().focus();
-  expect([post.mock.calls, drafts.get('cnv_2', 'reply'), toast.mock.calls]).toEqual([[['cnv_2', { text: 'Hi' }]], 'and more', []]);
+  expect([post.mock.calls, drafts.get('cnv_2', 'reply'), toast.mock.calls]).toEqual([
+    [['cnv_2', { text: 'Hi' }]],
+    'and more',
+    [],
+  ]);
 });
 
 test.each([
@@ -92,5 +121,9 @@ test.each([
   enter();
   ahead[then]();
   vi.runAllTimers();
-  expect([post.mock.calls, drafts.get('cnv_2', 'reply'), toast.mock.calls.length]).toEqual([[], `${draft}${text}\n`, 1]);
+  expect([post.mock.calls, drafts.get('cnv_2', 'reply'), toast.mock.calls.length]).toEqual([
+    [],
+    `${draft}${text}\n`,
+    1,
+  ]);
 });

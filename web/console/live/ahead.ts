@@ -21,11 +21,18 @@ export interface Ahead {
  * the composer first: with an earlier draft or files, with the short name of a canned response, or if it is too long.
  * Returns undefined on touch screens, where the field would open the keyboard.
  */
-export function typeAhead(live: Pick<Live, 'drafts' | 'trays' | 'outbox' | 'prefs' | 'store' | 'toast'>, conv: string): Ahead | undefined {
+export function typeAhead(
+  live: Pick<Live, 'drafts' | 'trays' | 'outbox' | 'prefs' | 'store' | 'toast'>,
+  conv: string,
+): Ahead | undefined {
   const { drafts } = live;
   if (!globalThis.matchMedia || matchMedia('(pointer: coarse)').matches) return undefined;
   const before = document.activeElement as HTMLElement | null;
-  const field = Object.assign(document.createElement('textarea'), { className: 'ahead', dir: 'auto', placeholder: ' ' });
+  const field = Object.assign(document.createElement('textarea'), {
+    className: 'ahead',
+    dir: 'auto',
+    placeholder: ' ',
+  });
   field.setAttribute('aria-label', t('writeMessage'));
   let timer: ReturnType<typeof setTimeout> | undefined;
   let ended = false;
@@ -53,7 +60,8 @@ export function typeAhead(live: Pick<Live, 'drafts' | 'trays' | 'outbox' | 'pref
     ended = true;
     clearTimeout(timer);
     const text = [...finished, field.value].join('\n');
-    if ((kept || finished.length > 0) && drafts.mode(conv) === 'reply') live.toast(t('answerNotSent', { text: oneLine(text) }));
+    if ((kept || finished.length > 0) && drafts.mode(conv) === 'reply')
+      live.toast(t('answerNotSent', { text: oneLine(text) }));
     finished.length = 0;
     if (text !== '') drafts.append(conv, text);
     // Removing it while the focus is on its way elsewhere would stop the focus.
@@ -78,7 +86,8 @@ export function typeAhead(live: Pick<Live, 'drafts' | 'trays' | 'outbox' | 'pref
     e.stopPropagation();
     if (composes(e)) return;
     if (e.key === 'Escape') leave();
-    else if (e.key === 'Enter' && !e.altKey && !e.shiftKey && (e.ctrlKey || e.metaKey || live.prefs.value.enterSends)) enter(e);
+    else if (e.key === 'Enter' && !e.altKey && !e.shiftKey && (e.ctrlKey || e.metaKey || live.prefs.value.enterSends))
+      enter(e);
   });
   (document.querySelector('main') ?? document.body).append(field);
   field.focus({ preventScroll: true });

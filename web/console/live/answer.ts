@@ -23,8 +23,19 @@ export async function answer(live: Live, card: OfferCard, what: 'accept' | 'decl
   } catch (error) {
     ahead?.fails();
     const refusal = error as Refusal;
-    live.offers({ type: 'refused', offer, words: words(error), again: refusal.do === 'retry', taken: refusal.code === 'offer_taken', now: live.now() });
-    if (refusal.do === 'retry') live.toast(words(error), { bad: true, cause: (s) => s.offers.some((o) => o.offer === offer && o.state === 'open') });
+    live.offers({
+      type: 'refused',
+      offer,
+      words: words(error),
+      again: refusal.do === 'retry',
+      taken: refusal.code === 'offer_taken',
+      now: live.now(),
+    });
+    if (refusal.do === 'retry')
+      live.toast(words(error), {
+        bad: true,
+        cause: (s) => s.offers.some((o) => o.offer === offer && o.state === 'open'),
+      });
     return;
   }
   live.offers({ type: what === 'accept' ? 'mine' : 'declined', offer });
@@ -34,7 +45,11 @@ export async function answer(live: Live, card: OfferCard, what: 'accept' | 'decl
   ahead?.opens();
   const open = () => live.go(`/c/${row.number}?id=${conv}`, { compose: true });
   // The agent writes in a form, or has gone back to a draft since accepting.
-  if (writing()) live.toast(question && !question.transfer ? t('youJoined') : t('convIsYours', { conv: called(row) }), { action: { name: t('open'), run: open }, cause: isMine(conv, live.session.agent.id) });
+  if (writing())
+    live.toast(question && !question.transfer ? t('youJoined') : t('convIsYours', { conv: called(row) }), {
+      action: { name: t('open'), run: open },
+      cause: isMine(conv, live.session.agent.id),
+    });
   else open();
 }
 

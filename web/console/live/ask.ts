@@ -13,12 +13,17 @@ export async function ask<T>(command: string, body: object): Promise<T> {
 export async function post(command: string, body: object, headers: Record<string, string> = {}): Promise<Response> {
   let answer: Response;
   try {
-    answer = await fetch(`${ROOT}api/v1/${command}`, { method: 'POST', headers: { 'Content-Type': 'application/json', ...headers }, body: JSON.stringify(body) });
+    answer = await fetch(`${ROOT}api/v1/${command}`, {
+      method: 'POST',
+      headers: { 'Content-Type': 'application/json', ...headers },
+      body: JSON.stringify(body),
+    });
   } catch {
     throw new Refusal({ code: 'no_connection', message: 'No connection' });
   }
   if (answer.ok) return answer;
-  const json = (await answer.json().catch(() => null)) as (Partial<WireError> & { detail?: string; title?: string }) | null;
+  const json = (await answer.json().catch(() => null)) as
+    (Partial<WireError> & { detail?: string; title?: string }) | null;
   throw new Refusal({
     code: json?.code ?? `http_${answer.status}`,
     message: json?.detail ?? json?.message ?? json?.title ?? 'Not done',

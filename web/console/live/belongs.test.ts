@@ -2,7 +2,15 @@ import { expect, test } from 'vitest';
 import { belongs } from './belongs';
 import type { Became, ListQuery } from './listing';
 
-const row = { conv: 'c', number: 4711, name: 'Zoë', status: 'open', queue: { id: 'q', name: 'Sales' }, owner: { id: 'me', name: 'Marta' }, last: { text: 'Where is my tent?' } } as Became;
+const row = {
+  conv: 'c',
+  number: 4711,
+  name: 'Zoë',
+  status: 'open',
+  queue: { id: 'q', name: 'Sales' },
+  owner: { id: 'me', name: 'Marta' },
+  last: { text: 'Where is my tent?' },
+} as Became;
 
 test.each<[ListQuery, Partial<Became>]>([
   [{ mine: true }, { owner: { id: 'other', name: 'Jonas' } }],
@@ -22,7 +30,10 @@ test.each<[ListQuery, Partial<Became>]>([
 test.each<[ListQuery, Partial<Became>]>([
   [{ mine: true }, {}],
   [{ mine: true }, { owner: { id: 'other', name: 'Jonas' }, participants: [{ id: 'me', name: 'Marta' }] }],
-  [{ mine: true, ended: true }, { owner: undefined, ended_at: 1 }],
+  [
+    { mine: true, ended: true },
+    { owner: undefined, ended_at: 1 },
+  ],
   [{ labels: ['vip'] }, { labels: ['late', 'vip'] }],
   [{ text: ' Zoe  TENT ' }, {}],
   [{ deleted: true }, { deleted_at: 1 }],

@@ -14,9 +14,19 @@ export function belongs(query: ListQuery, row: Became, self: string): boolean {
   // Whoever took part in a conversation has it in this list again when it ends.
   if (query.mine && !ended && owner?.id !== self && !participants.some((p) => p.id === self)) return false;
   if (query.labels?.some((l) => !labels.includes(l))) return false;
-  if (Object.entries(query.attributes ?? {}).some(([key, value]) => fold(String(attributes[key])) !== fold(String(value)))) return false;
+  if (
+    Object.entries(query.attributes ?? {}).some(([key, value]) => fold(String(attributes[key])) !== fold(String(value)))
+  )
+    return false;
   const text = fold([row.name, row.email, `#${row.number}`, row.subject, row.last?.text].join('\n'));
-  if (fold(query.text ?? '').split(/\s+/).some((word) => !text.includes(word))) return false;
+  if (
+    fold(query.text ?? '')
+      .split(/\s+/)
+      .some((word) => !text.includes(word))
+  )
+    return false;
   const of: ListQuery = { queue: query.figure ? query.queue : queue.id, owner: owner?.id, status, kind, score };
-  return (['queue', 'owner', 'status', 'kind', 'score'] as const).every((name) => query[name] === undefined || query[name] === of[name]);
+  return (['queue', 'owner', 'status', 'kind', 'score'] as const).every(
+    (name) => query[name] === undefined || query[name] === of[name],
+  );
 }

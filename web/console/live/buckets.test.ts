@@ -22,8 +22,14 @@ test.each([
 
 test('addresses carry the filters', () => {
   expect([listPath(undefined, undefined), listPath('reply', 'q1')]).toEqual(['/work', '/work/reply?queue=q1']);
-  expect([convPath(7, undefined, undefined), convPath(7, 'done', 'q1', 'cnv_1')]).toEqual(['/c/7', '/c/7?id=cnv_1&in=done&queue=q1']);
+  expect([convPath(7, undefined, undefined), convPath(7, 'done', 'q1', 'cnv_1')]).toEqual([
+    '/c/7',
+    '/c/7?id=cnv_1&in=done&queue=q1',
+  ]);
   const at = new URLSearchParams('status=open&card=1&id=cnv_1');
-  expect([allPath(at), allPath(at, { number: 7, conv: 'cnv_2' })]).toEqual(['/all?status=open', '/c/7?id=cnv_2&in=all&status=open']);
+  expect([allPath(at), allPath(at, { number: 7, conv: 'cnv_2' })]).toEqual([
+    '/all?status=open',
+    '/c/7?id=cnv_2&in=all&status=open',
+  ]);
   expect([bucketOf('reply'), bucketOf('nonsense'), bucketOf(null)]).toEqual(['reply', undefined, undefined]);
 });

@@ -50,7 +50,24 @@ export function searchPath(query: string, hit?: { number: number; conv: string; 
 }
 
 /** What an address says about the list of all conversations (filters.ts). */
-export const OF_LIST = ['view', 'of', 'text', 'label', 'status', 'kind', 'queue', 'owner', 'style', 'attribute', 'value', 'period', 'first', 'last', 'by', 'columns'] as const;
+export const OF_LIST = [
+  'view',
+  'of',
+  'text',
+  'label',
+  'status',
+  'kind',
+  'queue',
+  'owner',
+  'style',
+  'attribute',
+  'value',
+  'period',
+  'first',
+  'last',
+  'by',
+  'columns',
+] as const;
 
 /** The list of all conversations with the filters of an address; with a row: that conversation beside the list. */
 export function allPath(at: URLSearchParams, row?: { number: number; conv: string }): string {

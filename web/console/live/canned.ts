@@ -20,7 +20,11 @@ export function matching(all: readonly Canned[], word: string): Canned[] {
     const at = folded(short).indexOf(query);
     return at === 0 ? 0 : at > 0 ? 1 : folded(text).includes(query) ? 2 : 3;
   };
-  return all.map((a) => [rank(a), a] as const).filter(([r]) => r < 3).sort((a, b) => a[0] - b[0]).map(([, a]) => a);
+  return all
+    .map((a) => [rank(a), a] as const)
+    .filter(([r]) => r < 3)
+    .sort((a, b) => a[0] - b[0])
+    .map(([, a]) => a);
 }
 
 /** The canned responses as one agent finds them. What was read a moment ago is there at once. */
@@ -47,7 +51,11 @@ export class CannedList {
     const known = this.known(word);
     if (known) return known;
     const query = folded(word);
-    const { answers, more } = await this.#connection.call<{ answers: Canned[]; more: boolean }>('answers', { query, limit: query === '' ? PAGE : 20 }, PATIENCE_MS);
+    const { answers, more } = await this.#connection.call<{ answers: Canned[]; more: boolean }>(
+      'answers',
+      { query, limit: query === '' ? PAGE : 20 },
+      PATIENCE_MS,
+    );
     this.#read.set(query, { at: this.#connection.now(), list: answers, more });
     return answers;
   }
@@ -62,11 +70,15 @@ export class CannedList {
 }
 
 /** The command that does an action. */
-export function commandOf({ do: what, value }: Action, conv: string): [cmd: string, body: { conv: string; [field: string]: unknown }] {
+export function commandOf(
+  { do: what, value }: Action,
+  conv: string,
+): [cmd: string, body: { conv: string; [field: string]: unknown }] {
   if (what === 'transfer') return ['transfer', { conv, queue: value }];
   if (what === 'set_priority') return ['set_priority', { conv, priority: value }];
   if (what === 'assign') return ['assign', { conv, agent: value }];
-  if (what === 'set_status') return value === 'resolved' ? ['resolve', { conv, after_ms: UNDO_MS }] : ['set_status', { conv, status: value }];
+  if (what === 'set_status')
+    return value === 'resolved' ? ['resolve', { conv, after_ms: UNDO_MS }] : ['set_status', { conv, status: value }];
   return ['label', { conv, [what === 'add_label' ? 'add' : 'remove']: [value] }];
 }
 
@@ -74,7 +86,10 @@ const VARIABLE = /\{\{\s*([\w.]+)\s*(?:\|([^{}]*))?\}\}/g;
 
 /** Fills variables in. One without a value gets its fallback; without a fallback it stays, to be filled in by hand. */
 export function filled(text: string, values: Readonly<Record<string, string | undefined>>): string {
-  return text.replace(VARIABLE, (all, name: string, fallback?: string) => values[name.toLowerCase()]?.trim() || (fallback?.trim() ?? all));
+  return text.replace(
+    VARIABLE,
+    (all, name: string, fallback?: string) => values[name.toLowerCase()]?.trim() || (fallback?.trim() ?? all),
+  );
 }
 
 /** The first variable behind a place that still has to be filled in by hand. */

@@ -30,12 +30,22 @@ export function write(all: readonly Canned[], queues: readonly Named[]): string 
 }
 
 /** The responses in a file; undefined: it has no row with the names of the columns. Those without a scope get `other`. */
-export function read(file: ArrayBuffer, queues: readonly Named[], other: Pick<Canned, 'scope' | 'queue'>): { lines: Line[]; faults: Fault[] } | undefined {
+export function read(
+  file: ArrayBuffer,
+  queues: readonly Named[],
+  other: Pick<Canned, 'scope' | 'queue'>,
+): { lines: Line[]; faults: Fault[] } | undefined {
   const rows = readCsv(file).map((row) => row.map((cell) => cell.trim()));
-  const column = (row: readonly string[], name: (typeof HEADER)[number]) => row.findIndex((cell) => NAMES[name].test(cell));
+  const column = (row: readonly string[], name: (typeof HEADER)[number]) =>
+    row.findIndex((cell) => NAMES[name].test(cell));
   const head = rows.findIndex((row) => column(row, 'short_name') >= 0 && column(row, 'text') >= 0);
   if (head < 0) return undefined;
-  const [short, text, scope, queue] = HEADER.map((name) => column(rows[head]!, name)) as [number, number, number, number];
+  const [short, text, scope, queue] = HEADER.map((name) => column(rows[head]!, name)) as [
+    number,
+    number,
+    number,
+    number,
+  ];
   const lines: Line[] = [];
   const faults: Fault[] = [];
   const seen = new Set<string>();
@@ -45,9 +55,14 @@ export function read(file: ArrayBuffer, queues: readonly Named[], other: Pick<Ca
     const line: Line = { row: head + i + 2, short: cell(short).replace(/^\//, ''), text: cell(text), ...other };
     const named = cell(scope).toLowerCase();
     if (named === 'own' || named === 'everyone') Object.assign(line, { scope: named, queue: undefined });
-    if (named === 'queue' || (named === '' && cell(queue) !== '')) Object.assign(line, { scope: 'queue', queue: queues.find((q) => q.name.toLowerCase() === cell(queue).toLowerCase())?.id });
+    if (named === 'queue' || (named === '' && cell(queue) !== ''))
+      Object.assign(line, {
+        scope: 'queue',
+        queue: queues.find((q) => q.name.toLowerCase() === cell(queue).toLowerCase())?.id,
+      });
     const key = `${line.scope} ${line.queue} ${line.short.toLowerCase()}`;
-    const fault = (what: Fault['what']) => faults.push({ row: line.row, what, name: what === 'queue' ? cell(queue) : line.short });
+    const fault = (what: Fault['what']) =>
+      faults.push({ row: line.row, what, name: what === 'queue' ? cell(queue) : line.short });
     if (line.short === '' || /\s/.test(line.short) || [...line.short].length > 50) fault('short');
     else if (`${line.short}${line.text}`.includes('\uFFFD')) fault('broken');
     else if (line.text === '' || [...line.text].length > 10_000) fault('text');
@@ -64,7 +79,9 @@ const PART_CHARS = 30_000;
 const PART_LINES = 200;
 
 /** The bodies of `import_answers`: one scope each, in the order of the file. */
-export function parts(lines: readonly Line[]): { scope: Canned['scope']; queue?: string; answers: { short: string; text: string }[] }[] {
+export function parts(
+  lines: readonly Line[],
+): { scope: Canned['scope']; queue?: string; answers: { short: string; text: string }[] }[] {
   const all: ReturnType<typeof parts> = [];
   const open = new Map<string, { part: (typeof all)[number]; chars: number }>();
   for (const { short, text, scope, queue } of lines) {

@@ -28,7 +28,10 @@ test('a message goes with its cause, and waits for one that is still to come', a
 test('what failed without a connection is not said once it is back', async () => {
   const store = new Store();
   clearWithCause(store);
-  store.set({ net: { kind: 'waiting', since: 1, retryAt: 2 }, refused: { conv: 'c1', words: 'No connection', cause: offline(new Refusal({ code: 'disconnected', message: '' })) } });
+  store.set({
+    net: { kind: 'waiting', since: 1, retryAt: 2 },
+    refused: { conv: 'c1', words: 'No connection', cause: offline(new Refusal({ code: 'disconnected', message: '' })) },
+  });
   await look();
   expect(store.state.refused).not.toBeNull();
   store.set({ net: { kind: 'online' } });

@@ -12,7 +12,11 @@ export interface Properties {
 }
 
 /** The names in a configuration: those that hello contains (service/wire/agent.go), deactivated agents, labels and attributes. */
-export function namesOf({ settings, queues, agents, labels, attributes }: Config): { centre: Centre; former: Named[]; properties: Properties } {
+export function namesOf({ settings, queues, agents, labels, attributes }: Config): {
+  centre: Centre;
+  former: Named[];
+  properties: Properties;
+} {
   const centre = {
     name: settings.name,
     zone: settings.zone || 'UTC',
@@ -21,8 +25,14 @@ export function namesOf({ settings, queues, agents, labels, attributes }: Config
     break_reasons: (settings.break_reasons ?? []).map((name) => ({ id: name, name })),
   };
   const required = Object.fromEntries(queues.map((q) => [q.id, q.required_attributes ?? []]));
-  const members = Object.fromEntries(queues.map((q) => [q.id, agents.filter((a) => a.queues?.some((m) => m.queue === q.id)).map((a) => a.id)]));
-  return { centre, former: agents.filter((a) => a.deactivated).map(({ id, name }) => ({ id, name })), properties: { labels, attributes, required, members } };
+  const members = Object.fromEntries(
+    queues.map((q) => [q.id, agents.filter((a) => a.queues?.some((m) => m.queue === q.id)).map((a) => a.id)]),
+  );
+  return {
+    centre,
+    former: agents.filter((a) => a.deactivated).map(({ id, name }) => ({ id, name })),
+    properties: { labels, attributes, required, members },
+  };
 }
 
 type Names = ReadonlyMap<string, string>;
@@ -34,7 +44,11 @@ function renamed<T extends Named>(one: T, names: Names): T {
 }
 
 export function renameCentre(centre: Centre, names: Names): Centre {
-  return { ...centre, queues: centre.queues.map((q) => renamed(q, names)), agents: centre.agents.map((a) => renamed(a, names)) };
+  return {
+    ...centre,
+    queues: centre.queues.map((q) => renamed(q, names)),
+    agents: centre.agents.map((a) => renamed(a, names)),
+  };
 }
 
 export function renameRow(row: Row, names: Names): Row {

@@ -7,13 +7,16 @@ import { timeline } from './timeline';
 const jonas = { id: 'agt_j', name: 'Jonas' };
 const marta = { id: 'agt_m', name: 'Marta' };
 const queue = (name: string) => ({ id: name, name });
-const row = (more: Partial<Row>) => ({ conv: 'cnv_1', status: 'open', owner: marta, queue: queue('Sales'), ...more }) as Row;
+const row = (more: Partial<Row>) =>
+  ({ conv: 'cnv_1', status: 'open', owner: marta, queue: queue('Sales'), ...more }) as Row;
 const names = (more: Partial<Row>) => groups([row(more)], jonas.id, null).map((g) => g.name);
 
 test('conversations of colleagues have a group of their own until they end', () => {
   expect(names({})).toEqual([]);
   expect(names({ participants: [jonas] })).toEqual(['invited']);
-  expect(names({ invited: [{ agent: jonas, by: marta, offer: 'r', until: 1 }] }), 'it is shown as an offer').toEqual([]);
+  expect(names({ invited: [{ agent: jonas, by: marta, offer: 'r', until: 1 }] }), 'it is shown as an offer').toEqual(
+    [],
+  );
   expect(names({ participants: [marta], owner: jonas })).toEqual(['customer']);
 });
 
@@ -25,7 +28,11 @@ test.each([
   ['joined', { agent: jonas }, 'Jonas joined.'],
   ['left', { agent: jonas }, 'Jonas left.'],
 ])('%s: %j', (ev, body, want) => {
-  const act = activity({ ev, conv: 'cnv_1', seq: 1, at: 1, by: { kind: 'agent', ...marta }, body } as unknown as Event, 'me', undefined);
+  const act = activity(
+    { ev, conv: 'cnv_1', seq: 1, at: 1, by: { kind: 'agent', ...marta }, body } as unknown as Event,
+    'me',
+    undefined,
+  );
   expect(act?.parts.map((p) => (typeof p === 'string' ? p : p.b)).join('')).toBe(want);
 });
 

@@ -8,9 +8,15 @@ test.each([
   ['idle,phone,idle,name', [], 'idle,name'],
   ['', ['idle'], 'name,email,served,started,duration,idle'],
 ])('address %s, chosen %j: %s', (address, chosen, want) => {
-  expect(columnsOf(address, chosen).map((c) => c.id).join()).toBe(want);
+  expect(
+    columnsOf(address, chosen)
+      .map((c) => c.id)
+      .join(),
+  ).toBe(want);
 });
 
 test('the columns stand in a row in their order', () => {
-  expect(gridOf(columnsOf('idle,name', []))).toBe('"av id name st" auto "av id last st" auto / 32px 84px minmax(160px, 1fr) 110px');
+  expect(gridOf(columnsOf('idle,name', []))).toBe(
+    '"av id name st" auto "av id last st" auto / 32px 84px minmax(160px, 1fr) 110px',
+  );
 });

@@ -75,14 +75,18 @@ export class Conversations {
 
   /** Follows a conversation of another agent while a pane shows it. The returned function ends this. */
   follow(conv: string): () => void {
-    return this.#opened.look(conv, () => this.#open(conv), () => {
-      const row = this.#row(conv);
-      if (row && this.#current(row)) return;
-      if (this.#connection.online) void this.#connection.request('close', { conv }).catch(() => {});
-      // Its messages are no longer received, so the loaded ones would have a gap.
-      this.#connection.streams.forget(conv);
-      this.#threads.delete(conv);
-    });
+    return this.#opened.look(
+      conv,
+      () => this.#open(conv),
+      () => {
+        const row = this.#row(conv);
+        if (row && this.#current(row)) return;
+        if (this.#connection.online) void this.#connection.request('close', { conv }).catch(() => {});
+        // Its messages are no longer received, so the loaded ones would have a gap.
+        this.#connection.streams.forget(conv);
+        this.#threads.delete(conv);
+      },
+    );
   }
 
   /** The agent has read up to seq. */
@@ -124,7 +128,11 @@ export class Conversations {
       next = take(next, event, deriveRow);
     }
     if (old && old.seq > next.seq) return;
-    next = { ...next, delivered: Math.max(next.delivered ?? 0, old?.delivered ?? 0), seen: Math.max(next.seen ?? 0, old?.seen ?? 0) };
+    next = {
+      ...next,
+      delivered: Math.max(next.delivered ?? 0, old?.delivered ?? 0),
+      seen: Math.max(next.seen ?? 0, old?.seen ?? 0),
+    };
     // The server's row does not contain the agent who wrote the message, but its event does.
     if (old?.last && old.last.at === next.last?.at) next.last = old.last;
     this.#store.put('rows', row.conv, next);
@@ -197,7 +205,12 @@ export class Conversations {
 
   /** The agent has it, is offered it or takes part, so its events are sent automatically. */
   #current(row: Row): boolean {
-    return owns(row, this.#self) || row.offered_to?.id === this.#self || takesPart(row, this.#self) || asked(row, this.#self) !== undefined;
+    return (
+      owns(row, this.#self) ||
+      row.offered_to?.id === this.#self ||
+      takesPart(row, this.#self) ||
+      asked(row, this.#self) !== undefined
+    );
   }
 
   /**

@@ -12,8 +12,14 @@ export interface FoundCustomers {
 }
 
 /** Searches customers by name or e-mail address. The server searches in steps, of which some find nobody. */
-export async function findCustomers(live: Pick<Live, 'command'>, query: string, after?: string, limit?: number, signal?: AbortSignal): Promise<FoundCustomers> {
-  for (let partial = false; ; ) {
+export async function findCustomers(
+  live: Pick<Live, 'command'>,
+  query: string,
+  after?: string,
+  limit?: number,
+  signal?: AbortSignal,
+): Promise<FoundCustomers> {
+  for (let partial = false; ;) {
     const found = (await live.command('contacts', { query, after, limit })) as FoundCustomers;
     signal?.throwIfAborted();
     partial ||= found.partial ?? false;
@@ -23,7 +29,10 @@ export async function findCustomers(live: Pick<Live, 'command'>, query: string, 
 }
 
 /** The newest deleted conversations that match a filter. Only supervisors may ask. Errors: Refusal. */
-export async function findDeleted(live: Pick<Live, 'command'>, filter: { text: string } | { contact: string }): Promise<ListRow[]> {
+export async function findDeleted(
+  live: Pick<Live, 'command'>,
+  filter: { text: string } | { contact: string },
+): Promise<ListRow[]> {
   return ((await live.command('list', { ...filter, deleted: true, limit: 200 })) as { rows: ListRow[] }).rows;
 }
 

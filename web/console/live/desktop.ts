@@ -33,7 +33,9 @@ export class Desktop {
   /** null if notifications are not allowed. */
   #notifications(): Promise<Notifications> | null {
     if (permission() !== 'granted') return null;
-    return (this.#loaded ??= load(() => import('./notifications')).then((m) => new m.Notifications((url) => this.go(url))));
+    return (this.#loaded ??= load(() => import('./notifications')).then(
+      (m) => new m.Notifications((url) => this.go(url)),
+    ));
   }
 
   /** The worker; null if notifications are not allowed or not supported. */

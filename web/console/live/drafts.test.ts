@@ -9,7 +9,11 @@ test('a draft belongs to an agent, a conversation and a mode, and outlives the p
   drafts.set('c1', 'reply', 'Hello');
   drafts.set('c1', 'note', 'psst');
   const reloaded = new Drafts(store, 'agt_1');
-  expect([reloaded.get('c1', 'reply'), reloaded.get('c1', 'note'), reloaded.get('c2', 'reply')]).toEqual(['Hello', 'psst', '']);
+  expect([reloaded.get('c1', 'reply'), reloaded.get('c1', 'note'), reloaded.get('c2', 'reply')]).toEqual([
+    'Hello',
+    'psst',
+    '',
+  ]);
   expect(new Drafts(store, 'agt_2').get('c1', 'reply')).toBe('');
 });
 

@@ -13,7 +13,12 @@ test.each([
 
 test('a name between two colons stands for its emoji, other words do not', async () => {
   await emojis();
-  expect(['Hi :smile:', ':Thumbs_up:', 'at 10:30:', ':smile: x'].map((text) => colonName(text, text.length))).toEqual(['smile', 'thumbs_up', null, null]);
+  expect(['Hi :smile:', ':Thumbs_up:', 'at 10:30:', ':smile: x'].map((text) => colonName(text, text.length))).toEqual([
+    'smile',
+    'thumbs_up',
+    null,
+    null,
+  ]);
   expect(['smile', 'thumbs_up', 'smil', 'urgent note'].map(emojiNamed)).toEqual(['🙂', '👍', undefined, undefined]);
 });
 

@@ -3,7 +3,11 @@ import type { Attribute } from '../settings/model/config';
 import { queryOf } from './filters';
 
 const now = Date.parse('2026-12-20T23:30Z'); // the 21st in Berlin
-const attributes = [{ key: 'size', type: 'number' }, { key: 'paid', type: 'checkbox' }, { key: 'city', type: 'text' }] as Attribute[];
+const attributes = [
+  { key: 'size', type: 'number' },
+  { key: 'paid', type: 'checkbox' },
+  { key: 'city', type: 'text' },
+] as Attribute[];
 const query = (search: string) => queryOf(new URLSearchParams(search), attributes, { now, zone: 'Europe/Berlin' });
 
 test.each([
@@ -17,7 +21,10 @@ test.each([
   ['attribute=city', {}],
   ['attribute=gone&value=1', {}],
   ['period=today', { since: Date.parse('2026-12-20T23:00Z'), until: Date.parse('2026-12-21T23:00Z') }],
-  ['period=days&first=2026-12-01&last=2026-12-02', { since: Date.parse('2026-11-30T23:00Z'), until: Date.parse('2026-12-02T23:00Z') }],
+  [
+    'period=days&first=2026-12-01&last=2026-12-02',
+    { since: Date.parse('2026-11-30T23:00Z'), until: Date.parse('2026-12-02T23:00Z') },
+  ],
 ])('%s', (search, want) => {
   expect(query(search)).toEqual(want);
 });

@@ -26,14 +26,19 @@ export interface Moment {
 /** The query that an address stands for. attributes are those of the centre. */
 export function queryOf(search: URLSearchParams, attributes: readonly Attribute[], { now, zone }: Moment): ListQuery {
   const query: ListQuery = {};
-  for (const name of ['queue', 'owner', 'kind', 'style', 'text'] as const) if (search.has(name)) Object.assign(query, { [name]: search.get(name) });
+  for (const name of ['queue', 'owner', 'kind', 'style', 'text'] as const)
+    if (search.has(name)) Object.assign(query, { [name]: search.get(name) });
   const status = search.get('status');
   if (status !== null) Object.assign(query, MORE_STATUSES[status]?.({ now, zone }) ?? { status: status as Status });
   if (search.has('label')) query.labels = [search.get('label')!];
   if (search.has('period')) Object.assign(query, momentsOf(periodOf(search, now, zone), zone));
   const attribute = attributes.find((a) => a.key === search.get('attribute'));
   const value = search.get('value');
-  if (attribute && value) query.attributes = { [attribute.key]: attribute.type === 'number' ? Number(value) || 0 : attribute.type === 'checkbox' ? value === 'true' : value };
+  if (attribute && value)
+    query.attributes = {
+      [attribute.key]:
+        attribute.type === 'number' ? Number(value) || 0 : attribute.type === 'checkbox' ? value === 'true' : value,
+    };
   const of = search.get('of');
   if (of === 'mine' || of === 'unassigned') query[of] = true;
   const by = search.get('by');

@@ -10,7 +10,11 @@ export interface Edit {
 }
 
 const MARKS: Partial<Record<Style, string>> = { bold: '**', italic: '_', struck: '~~', code: '`' };
-const STARTS: Partial<Record<Style, (i: number) => string>> = { bullets: () => '- ', numbers: (i) => `${i + 1}. `, quote: () => '> ' };
+const STARTS: Partial<Record<Style, (i: number) => string>> = {
+  bullets: () => '- ',
+  numbers: (i) => `${i + 1}. `,
+  quote: () => '> ',
+};
 /** The mark at the start of a line of a list or quotation. */
 const START = /^(?:[-*] |\d{1,3}\. |> )/;
 
@@ -18,10 +22,11 @@ const START = /^(?:[-*] |\d{1,3}\. |> )/;
 export function formatted(text: string, from: number, to: number, style: Style): Edit {
   const chosen = text.slice(from, to);
   const start = STARTS[style];
-  if (start) return wholeLines(text, from, to, (lines) => {
-    const has = lines.every((line, i) => line.startsWith(start(i)));
-    return lines.map((line, i) => (has ? '' : start(i)) + line.replace(START, ''));
-  });
+  if (start)
+    return wholeLines(text, from, to, (lines) => {
+      const has = lines.every((line, i) => line.startsWith(start(i)));
+      return lines.map((line, i) => (has ? '' : start(i)) + line.replace(START, ''));
+    });
   if (style === 'link') {
     const address = /^\s*(?:https?:\/\/|mailto:|tel:)\S+\s*$/.test(chosen);
     const [shown, href] = address ? ['', chosen.trim()] : [chosen.trim(), 'https://'];
@@ -31,15 +36,25 @@ export function formatted(text: string, from: number, to: number, style: Style):
   if (style === 'code' && chosen.includes('\n')) return wholeLines(text, from, to, (lines) => ['```', ...lines, '```']);
   const mark = MARKS[style]!;
   const n = mark.length;
-  if (text.slice(from - n, from) === mark && text.slice(to, to + n) === mark) return { from: from - n, to: to + n, text: chosen, select: [0, chosen.length] };
+  if (text.slice(from - n, from) === mark && text.slice(to, to + n) === mark)
+    return { from: from - n, to: to + n, text: chosen, select: [0, chosen.length] };
   if (chosen.trim() === '') return { from, to, text: mark + mark, select: [n, n] };
   // Marks touch the words, and each line has its own.
-  const lines = chosen.split('\n').map((line) => /^(\s*(?:(?:[-*]|\d{1,3}\.|>) )?)(.*?)(\s*)$/.exec(line)!.slice(1) as [string, string, string]);
-  const has = lines.every(([, words]) => words === '' || (words.length > 2 * n && words.startsWith(mark) && words.endsWith(mark)));
-  const changed = lines.map(([before, words, after]) => before + (words === '' ? '' : has ? words.slice(n, -n) : mark + words + mark) + after).join('\n');
+  const lines = chosen
+    .split('\n')
+    .map((line) => /^(\s*(?:(?:[-*]|\d{1,3}\.|>) )?)(.*?)(\s*)$/.exec(line)!.slice(1) as [string, string, string]);
+  const has = lines.every(
+    ([, words]) => words === '' || (words.length > 2 * n && words.startsWith(mark) && words.endsWith(mark)),
+  );
+  const changed = lines
+    .map(
+      ([before, words, after]) => before + (words === '' ? '' : has ? words.slice(n, -n) : mark + words + mark) + after,
+    )
+    .join('\n');
   // A single word is selected without its marks, so that the next format goes inside.
   const [before, , after] = lines[0]!;
-  const inner: [number, number] = lines.length === 1 && !has ? [before.length + n, changed.length - after.length - n] : [0, changed.length];
+  const inner: [number, number] =
+    lines.length === 1 && !has ? [before.length + n, changed.length - after.length - n] : [0, changed.length];
   return { from, to, text: changed, select: inner };
 }
 
@@ -48,5 +63,10 @@ function wholeLines(text: string, from: number, to: number, change: (lines: stri
   const end = text.indexOf('\n', Math.max(from, to - 1));
   const stop = end < 0 ? text.length : end;
   const changed = change(text.slice(start, stop).split('\n')).join('\n');
-  return { from: start, to: stop, text: changed, select: from === to ? [changed.length, changed.length] : [0, changed.length] };
+  return {
+    from: start,
+    to: stop,
+    text: changed,
+    select: from === to ? [changed.length, changed.length] : [0, changed.length],
+  };
 }

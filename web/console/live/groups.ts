@@ -52,12 +52,15 @@ export const inNoQueue = (queues: readonly QueueView[] | null) => queues !== nul
 
 /** How many tickets wait for this agent: those of the agent's queues, and own ones without an answer. */
 export function ticketsFor(queues: readonly QueueView[] | null, rows: Iterable<Row>, self: string): number {
-  const own = [...rows].filter((r) => r.kind === 'ticket' && mine(r, self) && r.status === 'open' && r.unanswered_since !== undefined);
+  const own = [...rows].filter(
+    (r) => r.kind === 'ticket' && mine(r, self) && r.status === 'open' && r.unanswered_since !== undefined,
+  );
   return own.length + ticketsToPick(queues);
 }
 
 /** How many tickets wait in the agent's queues. */
-export const ticketsToPick = (queues: readonly QueueView[] | null): number => (queues ?? []).reduce((n, q) => n + (q.read_only ? 0 : (q.tickets ?? 0)), 0);
+export const ticketsToPick = (queues: readonly QueueView[] | null): number =>
+  (queues ?? []).reduce((n, q) => n + (q.read_only ? 0 : (q.tickets ?? 0)), 0);
 
 /** Resolved, also while that can be undone. */
 export function resolved(row: Pick<Row, 'status' | 'resolve_at'>): boolean {
@@ -122,6 +125,7 @@ let last: { rows: ReadonlyMap<string, Row>; self: string; me: Me | null; today: 
 
 /** The groups of the current state. Side bar and list use the same object, which is computed once. */
 export function grouped(rows: ReadonlyMap<string, Row>, self: string, me: Me | null, today: number): Group[] {
-  if (last?.rows !== rows || last.self !== self || last.me !== me || last.today !== today) last = { rows, self, me, today, groups: groups(rows.values(), self, me, today) };
+  if (last?.rows !== rows || last.self !== self || last.me !== me || last.today !== today)
+    last = { rows, self, me, today, groups: groups(rows.values(), self, me, today) };
   return last.groups;
 }

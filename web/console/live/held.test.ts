@@ -3,7 +3,8 @@ import { describe, expect, test } from 'vitest';
 import type { Group } from './groups';
 import { held, reason, withCurrent } from './held';
 
-const row = (conv: string, more: Partial<Row> = {}) => ({ conv, number: 1, status: 'open', owner: { id: 'me', name: 'Marta' }, ...more }) as Row;
+const row = (conv: string, more: Partial<Row> = {}) =>
+  ({ conv, number: 1, status: 'open', owner: { id: 'me', name: 'Marta' }, ...more }) as Row;
 const group = (name: string, convs: string) => ({ name, title: name, rows: [...convs].map((c) => row(c)) }) as Group;
 const all = (...groups: Group[]) => new Map(groups.flatMap((g) => g.rows.map((r) => [r.conv, r] as const)));
 const shape = (groups: Group[]) => groups.map((g) => `${g.name}:${g.rows.map((r) => r.conv).join('')}`);
@@ -15,8 +16,22 @@ const look = (frozen: Group[], fresh: Group[], rows = all(...frozen, ...fresh)) 
 describe('while somebody points at the list', () => {
   test.each([
     ['nothing changes', [group('reply', 'ab')], [group('reply', 'ab')], ['reply:ab'], 0, {}],
-    ['one moves to the end: only that one is marked', [group('reply', 'abc')], [group('reply', 'bca')], ['reply:abc'], 1, { a: '' }],
-    ['one goes to another group', [group('reply', 'ab')], [group('reply', 'b'), group('customer', 'a')], ['reply:ab'], 1, { a: '' }],
+    [
+      'one moves to the end: only that one is marked',
+      [group('reply', 'abc')],
+      [group('reply', 'bca')],
+      ['reply:abc'],
+      1,
+      { a: '' },
+    ],
+    [
+      'one goes to another group',
+      [group('reply', 'ab')],
+      [group('reply', 'b'), group('customer', 'a')],
+      ['reply:ab'],
+      1,
+      { a: '' },
+    ],
     ['one comes', [group('reply', 'a')], [group('reply', 'ab')], ['reply:a'], 1, {}],
     ['two change places', [group('reply', 'ab')], [group('reply', 'ba')], ['reply:ab'], 1, { a: '' }],
   ])('%s', (_, frozen, fresh, shown, n, marks) => {
@@ -50,7 +65,10 @@ describe('the selected row', () => {
     expect(shape(withCurrent([group('reply', 'ac')], last, 'b', all(...last)).groups)).toEqual(['reply:abc']);
   });
   test('brings its group back', () => {
-    expect(shape(withCurrent([group('customer', 'd')], last, 'b', all(...last)).groups)).toEqual(['reply:b', 'customer:d']);
+    expect(shape(withCurrent([group('customer', 'd')], last, 'b', all(...last)).groups)).toEqual([
+      'reply:b',
+      'customer:d',
+    ]);
   });
   test('that is there is left alone, and so is one that never was', () => {
     expect(withCurrent(last, last, 'b', all(...last)).kept).toBe(false);

@@ -67,14 +67,20 @@ function rising(list: number[]): Set<number> {
 }
 
 /** The selected row is never removed automatically. It keeps its place until another row is selected. */
-export function withCurrent(fresh: Group[], last: Group[], current: string | undefined, rows: ReadonlyMap<string, Row>): { groups: Group[]; kept: boolean } {
+export function withCurrent(
+  fresh: Group[],
+  last: Group[],
+  current: string | undefined,
+  rows: ReadonlyMap<string, Row>,
+): { groups: Group[]; kept: boolean } {
   const row = current === undefined ? undefined : rows.get(current);
   if (!row || fresh.some((g) => g.rows.some((r) => r.conv === current))) return { groups: fresh, kept: false };
   const from = last.find((g) => g.rows.some((r) => r.conv === current));
   if (!from) return { groups: fresh, kept: false };
   const at = from.rows.findIndex((r) => r.conv === current);
   const insert = (g: Group) => ({ ...g, rows: g.rows.toSpliced(at, 0, row) });
-  if (fresh.some((g) => g.name === from.name)) return { groups: fresh.map((g) => (g.name === from.name ? insert(g) : g)), kept: true };
+  if (fresh.some((g) => g.name === from.name))
+    return { groups: fresh.map((g) => (g.name === from.name ? insert(g) : g)), kept: true };
   const order = last.map((g) => g.name);
   const groups = [...fresh, { ...from, rows: [row] }].sort((a, b) => order.indexOf(a.name) - order.indexOf(b.name));
   return { groups, kept: true };

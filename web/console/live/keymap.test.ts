@@ -18,7 +18,11 @@ test.each([
   ['Shift and X', { ...none, key: 'X', shiftKey: true }, 'markTo'],
   ['AltGr is no modifier of ours', { ...none, key: 'y', ctrlKey: true, altKey: true, shiftKey: true }, undefined],
   ['a bracket that needs AltGr', { ...none, key: ']', ctrlKey: true, altKey: true, getModifierState: graph }, 'card'],
-  ['a letter that AltGr makes is text', { ...none, key: 'e', ctrlKey: true, altKey: true, getModifierState: graph }, undefined],
+  [
+    'a letter that AltGr makes is text',
+    { ...none, key: 'e', ctrlKey: true, altKey: true, getModifierState: graph },
+    undefined,
+  ],
   ['accept anywhere', { ...none, key: 'Y', ctrlKey: true, shiftKey: true }, 'accept'],
   ['the other modifier', { ...none, key: 'k', metaKey: true }, undefined],
   ['what the browser keeps', { ...none, key: 'n', ctrlKey: true }, undefined],

@@ -12,7 +12,16 @@ export interface Press {
   getModifierState?: (name: string) => boolean;
 }
 
-const NAMES: Record<string, string> = { Escape: 'Esc', ArrowUp: 'Up', ArrowDown: 'Down', ArrowLeft: 'Left', ArrowRight: 'Right', PageUp: 'PgUp', PageDown: 'PgDn', ' ': 'Space' };
+const NAMES: Record<string, string> = {
+  Escape: 'Esc',
+  ArrowUp: 'Up',
+  ArrowDown: 'Down',
+  ArrowLeft: 'Left',
+  ArrowRight: 'Right',
+  PageUp: 'PgUp',
+  PageDown: 'PgDn',
+  ' ': 'Space',
+};
 
 /**
  * A key event in the notation of the registry, such as `Mod+Shift+Y`; null if it cannot be a command. Alt produces letters
@@ -38,7 +47,32 @@ export function single(key: string): boolean {
 }
 
 /** Browsers use these keys themselves, wherever the focus is. */
-const RESERVED = new Set(['Mod+N', 'Mod+T', 'Mod+W', 'Mod+Shift+N', 'Mod+Shift+P', 'Mod+Shift+T', 'Mod+Shift+W', 'Mod+Q', 'Mod+L', 'Mod+R', 'F5', 'F11', 'F12', 'Tab', 'Shift+Tab', 'Enter', 'Space', 'Esc', 'F6', 'Shift+F6', 'Up', 'Down', 'Left', 'Right']);
+const RESERVED = new Set([
+  'Mod+N',
+  'Mod+T',
+  'Mod+W',
+  'Mod+Shift+N',
+  'Mod+Shift+P',
+  'Mod+Shift+T',
+  'Mod+Shift+W',
+  'Mod+Q',
+  'Mod+L',
+  'Mod+R',
+  'F5',
+  'F11',
+  'F12',
+  'Tab',
+  'Shift+Tab',
+  'Enter',
+  'Space',
+  'Esc',
+  'F6',
+  'Shift+F6',
+  'Up',
+  'Down',
+  'Left',
+  'Right',
+]);
 
 /** The registry with an agent's own keys. */
 export class Keymap {
@@ -85,5 +119,7 @@ const CAPS: Record<string, string> = { Shift: '⇧', Enter: '↵', Up: '↑', Do
 /** The labels of the keys, one for each. */
 export function caps(key: string, mac: boolean): string[] {
   if (key === '') return [];
-  return key.split(' ').flatMap((s) => s.split(/\+(?=.)/).map((part) => (part === 'Mod' ? (mac ? '⌘' : 'Ctrl') : (CAPS[part] ?? part))));
+  return key
+    .split(' ')
+    .flatMap((s) => s.split(/\+(?=.)/).map((part) => (part === 'Mod' ? (mac ? '⌘' : 'Ctrl') : (CAPS[part] ?? part))));
 }

@@ -28,7 +28,9 @@ class FakeLocks implements Locks {
   }
 }
 
-const settle = async () => { for (let i = 0; i < 10; i++) await Promise.resolve(); };
+const settle = async () => {
+  for (let i = 0; i < 10; i++) await Promise.resolve();
+};
 
 test('one tab leads; the one touched last takes it; the next follows when it closes', async () => {
   const locks = new FakeLocks();

@@ -1,7 +1,8 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { AGAIN_MS, Listing, type ListQuery, type ListRow } from './listing';
 
-const row = (n: number) => ({ conv: `c${n}`, number: n, status: 'new', queue: { id: 'q', name: 'Sales' }, cursor: `${n}` }) as ListRow;
+const row = (n: number) =>
+  ({ conv: `c${n}`, number: n, status: 'new', queue: { id: 'q', name: 'Sales' }, cursor: `${n}` }) as ListRow;
 
 /** A server with conversations in their order. */
 class Server {
@@ -75,20 +76,27 @@ test('many changes are one request in two seconds, and none when nobody watches'
   expect(server.asked).toHaveLength(2);
 });
 
-test.each<ListQuery>([{ status: 'new' }, { ended: false }, { unassigned: true }])('while it is held nothing moves, and a row that went says what became of it: %j', async (query) => {
-  const server = new Server([1, 2, 3]);
-  const { list } = open(server, query);
-  await settled();
-  list.hold(true);
-  server.all = [0, 2];
-  server.others = [{ ...row(1), status: 'resolved', ended_at: 1 }, row(3)];
-  await vi.advanceTimersByTimeAsync(AGAIN_MS);
-  list.refresh();
-  await settled();
-  expect([shown(list), list.state().rows![0]!.status, [...list.state().gone]]).toEqual([[1, 2, 3], 'resolved', ['c1']]);
-  list.hold(false);
-  expect([shown(list), list.state().gone.size]).toEqual([[0, 2], 0]);
-});
+test.each<ListQuery>([{ status: 'new' }, { ended: false }, { unassigned: true }])(
+  'while it is held nothing moves, and a row that went says what became of it: %j',
+  async (query) => {
+    const server = new Server([1, 2, 3]);
+    const { list } = open(server, query);
+    await settled();
+    list.hold(true);
+    server.all = [0, 2];
+    server.others = [{ ...row(1), status: 'resolved', ended_at: 1 }, row(3)];
+    await vi.advanceTimersByTimeAsync(AGAIN_MS);
+    list.refresh();
+    await settled();
+    expect([shown(list), list.state().rows![0]!.status, [...list.state().gone]]).toEqual([
+      [1, 2, 3],
+      'resolved',
+      ['c1'],
+    ]);
+    list.hold(false);
+    expect([shown(list), list.state().gone.size]).toEqual([[0, 2], 0]);
+  },
+);
 
 test('a request that fails leaves the rows, and is repeated', async () => {
   const server = new Server([1]);
@@ -105,7 +113,15 @@ test('a request that fails leaves the rows, and is repeated', async () => {
   expect([shown(list), list.state().failed]).toEqual([[1, 2], false]);
 });
 
-test.each([['not_found', ['c1']], ['busy', []]])('whether a row has left the list if reading it fails with %s', async (code, left) => {
-  const list = new Listing(() => Promise.reject(Object.assign(new Error(code), { code })), {}, 'me', () => Date.now());
+test.each([
+  ['not_found', ['c1']],
+  ['busy', []],
+])('whether a row has left the list if reading it fails with %s', async (code, left) => {
+  const list = new Listing(
+    () => Promise.reject(Object.assign(new Error(code), { code })),
+    {},
+    'me',
+    () => Date.now(),
+  );
   expect([...(await list.left([row(1)]))]).toEqual(left);
 });

@@ -216,7 +216,13 @@ export class Listing {
   }
 
   async #page(limit: number, after?: string): Promise<Omit<Listed, 'gone'> & { rows: ListRow[] }> {
-    const { rows, total, more, counts, partial = false } = (await this.#ask('list', { ...this.#query, limit, ...(after === undefined ? {} : { after }) })) as Page;
+    const {
+      rows,
+      total,
+      more,
+      counts,
+      partial = false,
+    } = (await this.#ask('list', { ...this.#query, limit, ...(after === undefined ? {} : { after }) })) as Page;
     return { rows, total, more, counts, partial, failed: false };
   }
 
@@ -253,7 +259,12 @@ export class Listing {
   async #become(old: ListRow): Promise<{ row: ListRow; left: boolean }> {
     try {
       const { row } = (await this.#ask('view', { conv: old.conv })) as { row: Row };
-      const now: Became = { ...row, active_at: row.last?.at ?? old.active_at, rated_at: old.rated_at, cursor: old.cursor };
+      const now: Became = {
+        ...row,
+        active_at: row.last?.at ?? old.active_at,
+        rated_at: old.rated_at,
+        cursor: old.cursor,
+      };
       return { row: now, left: !belongs(this.#query, now, this.#self) };
     } catch (error) {
       return { row: old, left: (error as Refusal).code === 'not_found' };
@@ -270,7 +281,7 @@ export class Listing {
 /** Returns all rows of a list. Errors: Refusal, and Error if a part of the cluster does not answer. */
 export async function everyRow(ask: Ask, query: ListQuery): Promise<ListRow[]> {
   const rows = new Map<string, ListRow>();
-  for (let after: string | undefined; ; ) {
+  for (let after: string | undefined; ;) {
     const page = (await ask('list', { ...query, limit: PAGE_MOST, ...(after === undefined ? {} : { after }) })) as Page;
     if (page.partial) throw new Error('a part of the list is missing');
     for (const row of page.rows) rows.set(row.conv, row);

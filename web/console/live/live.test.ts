@@ -9,8 +9,10 @@ const { Live } = await import('./live');
 const me = { id: 'agt_1', name: 'Marta', role: 'agent' as const };
 const customer = { kind: 'customer', id: 'ctc_1', name: 'Anna' };
 
-const row = (seq: number, more: Partial<Row> = {}) => made({ status: 'open', route: 'assigned', owner: me, seq, ...more });
-const event = (seq: number, ev = 'message', body: object = { from: customer, text: `line ${seq}` }) => anyEvent(ev, seq, body, { at: seq });
+const row = (seq: number, more: Partial<Row> = {}) =>
+  made({ status: 'open', route: 'assigned', owner: me, seq, ...more });
+const event = (seq: number, ev = 'message', body: object = { from: customer, text: `line ${seq}` }) =>
+  anyEvent(ev, seq, body, { at: seq });
 
 let world: World;
 let live: InstanceType<typeof Live>;
@@ -91,7 +93,8 @@ test('a queue that gets another name has it everywhere', async () => {
   live.store.set({ centre: { name: 'Shop', queues: [{ id: 'que_1', name: 'Sales' }], agents: [], break_reasons: [] } });
   peer.say({ ev: 'row', body: { row: row(1, { queue: { id: 'que_1', name: 'Sales' } }) } });
   await settle();
-  for (const name of ['Sales', 'Orders']) peer.say({ ev: 'queues', body: { queues: [{ id: 'que_1', name, waiting: 0, first: [] }] } });
+  for (const name of ['Sales', 'Orders'])
+    peer.say({ ev: 'queues', body: { queues: [{ id: 'que_1', name, waiting: 0, first: [] }] } });
   await settle();
   const { centre, rows } = live.store.state;
   expect([centre?.queues[0]?.name, rows.get('cnv_1')?.queue.name]).toEqual(['Orders', 'Orders']);
@@ -100,7 +103,19 @@ test('a queue that gets another name has it everywhere', async () => {
 test('an offer comes with me, and its end with the events of the conversation', async () => {
   const peer = await world.connect();
   const until = world.time + 30_000;
-  peer.say({ ev: 'me', body: { presence: 'accepting', since: 0, connected: true, workload: 1, limit: 4, offers: [{ conv: 'cnv_1', offer: 'off_1', until }], work: [], done: [] } });
+  peer.say({
+    ev: 'me',
+    body: {
+      presence: 'accepting',
+      since: 0,
+      connected: true,
+      workload: 1,
+      limit: 4,
+      offers: [{ conv: 'cnv_1', offer: 'off_1', until }],
+      work: [],
+      done: [],
+    },
+  });
   expect(live.store.state.offers.map((o) => o.state)).toEqual(['open']);
   peer.say(event(5, 'assigned', { agent: { id: 'agt_2', name: 'Jonas Berger' }, how: 'picked' }));
   await settle();
@@ -108,7 +123,16 @@ test('an offer comes with me, and its end with the events of the conversation', 
   live.bell.ring(false);
 });
 
-const offered = { presence: 'accepting', since: 0, connected: true, workload: 1, limit: 4, misses: 0, work: [], done: [] };
+const offered = {
+  presence: 'accepting',
+  since: 0,
+  connected: true,
+  workload: 1,
+  limit: 4,
+  misses: 0,
+  work: [],
+  done: [],
+};
 
 test('an offer that is accepted opens; one that somebody else has says who', async () => {
   const peer = await world.connect();
@@ -137,15 +161,34 @@ test('an offer to take over that lapses was missed, although the page learns onl
   const peer = await world.connect();
   const until = world.time + 30_000;
   const jonas = { id: 'agt_2', name: 'Jonas Berger' };
-  peer.say({ ev: 'row', body: { row: row(1, { status: 'new', route: 'offered', owner: undefined, offered_to: me, offer: 'off_1' }) } });
+  peer.say({
+    ev: 'row',
+    body: { row: row(1, { status: 'new', route: 'offered', owner: undefined, offered_to: me, offer: 'off_1' }) },
+  });
   await settle();
   await answer('history', { events: [event(1)], more: false });
   // Events 2 and 3, in which Jonas gets it, are not for this agent.
-  peer.say({ ev: 'row', body: { row: row(4, { owner: jonas, invited: [{ agent: me, by: jonas, transfer: true, unattended: true, offer: 'off_2', until }] }) } });
+  peer.say({
+    ev: 'row',
+    body: {
+      row: row(4, {
+        owner: jonas,
+        invited: [{ agent: me, by: jonas, transfer: true, unattended: true, offer: 'off_2', until }],
+      }),
+    },
+  });
   peer.say({ ev: 'me', body: { ...offered, offers: [{ conv: 'cnv_1', offer: 'off_2', until, miss_limit: 3 }] } });
   peer.say({ ...event(5), set: {} });
   await settle();
-  await answer('history', { events: [event(2, 'offer_ended', { offer: 'off_1', agent: me, why: 'lapsed' }), event(3, 'assigned', { agent: jonas, how: 'accepted' }), event(4, 'invited', { agent: me }), event(5)], more: false });
+  await answer('history', {
+    events: [
+      event(2, 'offer_ended', { offer: 'off_1', agent: me, why: 'lapsed' }),
+      event(3, 'assigned', { agent: jonas, how: 'accepted' }),
+      event(4, 'invited', { agent: me }),
+      event(5),
+    ],
+    more: false,
+  });
   expect([seqs(), live.store.state.offers.map((o) => o.state)]).toEqual([[1, 2, 3, 4, 5], ['open']]);
   peer.say({ ...event(6, 'invitation_ended', { agent: me, transfer: true, why: 'lapsed' }), set: { invited: null } });
   peer.say({ ev: 'me', body: { ...offered, misses: 1, offers: [] } });
@@ -193,23 +236,35 @@ test('what has no number: typing of others, a peek, how far the customer has rea
   expect([typing.size, peek.get('cnv_1')?.text]).toEqual([0, 'half']);
   expect(rows.get('cnv_1')).toMatchObject({ delivered: 3, seen: 2, customer_online: true });
   peer.say({ ev: 'typing', conv: 'cnv_1', body: { who: { kind: 'agent', id: 'agt_2', name: 'Jonas' }, on: true } });
-  peer.say({ ev: 'viewing', conv: 'cnv_1', body: { who: { kind: 'agent', id: 'agt_3', name: 'Ines' }, on: true, tab: 'a' } });
+  peer.say({
+    ev: 'viewing',
+    conv: 'cnv_1',
+    body: { who: { kind: 'agent', id: 'agt_3', name: 'Ines' }, on: true, tab: 'a' },
+  });
   const viewers = () => live.store.state.viewers.get('cnv_1')?.map((v) => `${v.name} ${v.does}`);
   expect(viewers()).toEqual(['Jonas writesReply', 'Ines isViewing']);
-  peer.say({ ev: 'viewing', conv: 'cnv_1', body: { who: { kind: 'agent', id: 'agt_3', name: 'Ines' }, on: false, tab: 'a' } });
+  peer.say({
+    ev: 'viewing',
+    conv: 'cnv_1',
+    body: { who: { kind: 'agent', id: 'agt_3', name: 'Ines' }, on: false, tab: 'a' },
+  });
   expect(viewers()).toEqual(['Jonas writesReply']);
 });
 
 test('a conversation that somebody gave by hand says who, once; what one took oneself says nothing', async () => {
   const peer = await world.connect();
   const ines = { id: 'agt_9', name: 'Ines Carvalho' };
-  const work = (...convs: string[]) => peer.say({ ev: 'me', body: { ...offered, work: convs.map((conv) => ({ conv, since: 0 })) } });
+  const work = (...convs: string[]) =>
+    peer.say({ ev: 'me', body: { ...offered, work: convs.map((conv) => ({ conv, since: 0 })) } });
   const comes = async (conv: string, number: number, how: object) => {
     peer.say({ ev: 'row', body: { row: row(2, { conv, number }) } });
     work('cnv_1', conv);
     await settle();
     // The event stands in the lines: nobody tells it to whom the conversation is new.
-    await answer('history', { events: [event(1), event(2, 'assigned', { agent: me, ...how })].map((e) => ({ ...e, conv })), more: false });
+    await answer('history', {
+      events: [event(1), event(2, 'assigned', { agent: me, ...how })].map((e) => ({ ...e, conv })),
+      more: false,
+    });
   };
   const said = () => live.store.state.toast?.words;
   await comes('cnv_1', 1, { how: 'by_hand', by: ines });
@@ -239,11 +294,16 @@ test('a parked conversation that a colleague has assigned is found in the list, 
   await look();
   await answer('view', { row: held });
   peer.say({ ev: 'me', body: offered });
-  await answer('history', { events: [event(1), event(2, 'assigned', { agent: me, how: 'by_hand', by: { id: 'agt_9', name: 'Ines Carvalho' } })], more: false });
+  await answer('history', {
+    events: [event(1), event(2, 'assigned', { agent: me, how: 'by_hand', by: { id: 'agt_9', name: 'Ines Carvalho' } })],
+    more: false,
+  });
   expect([...live.store.state.rows.keys()]).toEqual(['cnv_1']);
   expect(live.store.state.toast?.words).toMatch(/^Ines assigned you /);
   live.store.set({ toast: null });
-  await (await look()).done;
+  await (
+    await look()
+  ).done;
   expect([peer.of('view').length, live.store.state.toast]).toEqual([1, null]);
 });
 
@@ -289,7 +349,14 @@ test('how agents stood when somebody last looked is not how they stand', async (
 
 test('an agent who was deactivated leaves the wall', async () => {
   const peer = await world.connect();
-  const agent = (n: number, workload = 0) => ({ id: `agt_${n}`, name: `Agent ${n}`, presence: 'accepting', connected: true, workload, limit: 4 });
+  const agent = (n: number, workload = 0) => ({
+    id: `agt_${n}`,
+    name: `Agent ${n}`,
+    presence: 'accepting',
+    connected: true,
+    workload,
+    limit: 4,
+  });
   live.watch('agents');
   peer.say({ ev: 'agents', body: { agents: [agent(2), agent(3)], all: true } });
   peer.say({ ev: 'agents', body: { agents: [agent(3, 1)] } });
@@ -360,18 +427,36 @@ test('a resolved conversation that a supervisor assigns stays resolved (T29), on
 
 test('a conversation that was offered again and accepted at once has its deadlines, although the page reads the events in between', async () => {
   const peer = await world.connect();
-  const asked = (seq: number, offer: string) => row(seq, { status: 'new', route: 'offered', owner: undefined, offered_to: me, offer });
+  const asked = (seq: number, offer: string) =>
+    row(seq, { status: 'new', route: 'offered', owner: undefined, offered_to: me, offer });
   peer.say({ ev: 'row', body: { row: asked(3, 'off_1') } });
   await settle();
-  await answer('history', { events: [event(1), event(2), event(3, 'offered', { agent: me, offer: 'off_1' })], more: false });
-  peer.say({ ...event(4, 'offer_ended', { offer: 'off_1', agent: me, why: 'lapsed' }), set: { route: 'queued', offered_to: null, offer: null } });
+  await answer('history', {
+    events: [event(1), event(2), event(3, 'offered', { agent: me, offer: 'off_1' })],
+    more: false,
+  });
+  peer.say({
+    ...event(4, 'offer_ended', { offer: 'off_1', agent: me, why: 'lapsed' }),
+    set: { route: 'queued', offered_to: null, offer: null },
+  });
   // Events 5 and 6 are those of a colleague's offer.
   peer.say({ ev: 'row', body: { row: asked(7, 'off_2') } });
-  peer.say({ ...event(8, 'assigned', { agent: me, how: 'accepted' }), set: { status: 'open', route: 'assigned', owner: me, reply_due: 99 } });
+  peer.say({
+    ...event(8, 'assigned', { agent: me, how: 'accepted' }),
+    set: { status: 'open', route: 'assigned', owner: me, reply_due: 99 },
+  });
   await settle();
-  await answer('history', { events: [5, 6, 7, 8, 9].map((seq) => (seq === 8 ? event(8, 'assigned', { agent: me, how: 'accepted' }) : event(seq))), more: false });
+  await answer('history', {
+    events: [5, 6, 7, 8, 9].map((seq) =>
+      seq === 8 ? event(8, 'assigned', { agent: me, how: 'accepted' }) : event(seq),
+    ),
+    more: false,
+  });
   peer.say({ ...event(9), set: { reply_warn: 50 } });
-  expect([seqs(), live.store.state.rows.get('cnv_1')]).toMatchObject([[1, 2, 3, 4, 5, 6, 7, 8, 9], { seq: 9, reply_due: 99, reply_warn: 50 }]);
+  expect([seqs(), live.store.state.rows.get('cnv_1')]).toMatchObject([
+    [1, 2, 3, 4, 5, 6, 7, 8, 9],
+    { seq: 9, reply_due: 99, reply_warn: 50 },
+  ]);
 });
 
 /**
@@ -400,7 +485,8 @@ test('whatever the order of events, rows and answers, the row is as the server h
     let sent = 0;
     let mine = false;
     const state = (seq = log.length - 1) => row(seq, log[seq]);
-    const fieldOf = (seq: number) => (['page', 'email', 'topic', 'subject', 'language', 'comment', 'score'] as const)[seq % 7]!;
+    const fieldOf = (seq: number) =>
+      (['page', 'email', 'topic', 'subject', 'language', 'comment', 'score'] as const)[seq % 7]!;
     const past = (seq: number) => event(seq, 'message', { from: customer, text: `line ${seq}` });
     const send = () => {
       sent++;

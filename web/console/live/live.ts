@@ -1,5 +1,22 @@
 import {
-  Connection, type Env, type Event, type EventOf, type FileAccess, type HelloOK, type Item, Lane, lineText, type Named, Outbox, type Push, Refusal, type Row, type Store as Kept, system, type Thread, upload,
+  Connection,
+  type Env,
+  type Event,
+  type EventOf,
+  type FileAccess,
+  type HelloOK,
+  type Item,
+  Lane,
+  lineText,
+  type Named,
+  Outbox,
+  type Push,
+  Refusal,
+  type Row,
+  type Store as Kept,
+  system,
+  type Thread,
+  upload,
 } from '@parley/client';
 import { originOf } from '../../kit/gateway';
 import type { Config } from '../settings/model/config';
@@ -100,15 +117,29 @@ export class Live {
     });
     const connection = new Connection({ url, hello: () => ({ role: 'agent', token: session.token }), env });
     this.connection = connection;
-    this.access = { get origin() { return originOf(connection.address); }, authorization: () => `Bearer ${session.token}` };
-    this.trays = new Trays((conv, file, abort, progress) => upload(this.access, conv, file.name, file, abort, progress), () => this.store.state.limits, local('sessionStorage'), session.agent.id);
+    this.access = {
+      get origin() {
+        return originOf(connection.address);
+      },
+      authorization: () => `Bearer ${session.token}`,
+    };
+    this.trays = new Trays(
+      (conv, file, abort, progress) => upload(this.access, conv, file.name, file, abort, progress),
+      () => this.store.state.limits,
+      local('sessionStorage'),
+      session.agent.id,
+    );
     this.lane = new Lane(this.connection);
     this.conversations = new Conversations(this.connection, this.lane, this.store, session.agent.id);
     this.conversations.told = (conv) => this.#gave(conv);
     this.#given = new Given(session.agent.id);
     this.subjects = new Subjects((conv, before) => this.connection.request('history', { conv, before }));
     this.outbox = new Outbox(this.connection, kept, `parley.line.${session.agent.id}.`);
-    this.notes = new Outbox(asNotes(this.connection, () => this.store.state.centre?.agents ?? []), kept, `parley.note.${session.agent.id}.`);
+    this.notes = new Outbox(
+      asNotes(this.connection, () => this.store.state.centre?.agents ?? []),
+      kept,
+      `parley.note.${session.agent.id}.`,
+    );
     this.drafts = new Drafts(kept, session.agent.id);
     this.desktop.go = (to) => this.go(to);
     this.store.set({ self: session.agent, outbox: [...this.outbox.items], notes: [...this.notes.items] });
@@ -130,7 +161,10 @@ export class Live {
     // A page that was used before it was reloaded may play sounds at once.
     void this.bell.wake();
     this.connection.start();
-    this.#timers.push(setInterval(() => this.#sweep(), 1_000), setInterval(() => void this.findParked().catch(() => {}), PARKED_MS));
+    this.#timers.push(
+      setInterval(() => this.#sweep(), 1_000),
+      setInterval(() => void this.findParked().catch(() => {}), PARKED_MS),
+    );
   }
 
   stop(): void {
@@ -158,7 +192,8 @@ export class Live {
       timer = setTimeout(() => refuse(new Refusal({ code: 'line_waits', message: '' })), LATE_MS);
     });
     try {
-      if (!(await Promise.race([this.outbox.settled(conv), late]))) throw new Refusal({ code: 'line_refused', message: '' });
+      if (!(await Promise.race([this.outbox.settled(conv), late])))
+        throw new Refusal({ code: 'line_refused', message: '' });
     } finally {
       clearTimeout(timer);
     }
@@ -208,7 +243,11 @@ export class Live {
     if (!this.connection.online) return;
     const self = this.session.agent.id;
     const has = (conv: string) => this.store.state.rows.get(conv)?.owner?.id === self;
-    const { rows } = await this.connection.request<{ rows: Pick<Row, 'conv' | 'status'>[] }>('list', { owner: self, ended: false, limit: 200 });
+    const { rows } = await this.connection.request<{ rows: Pick<Row, 'conv' | 'status'>[] }>('list', {
+      owner: self,
+      ended: false,
+      limit: 200,
+    });
     for (const { conv } of rows.filter(parked)) {
       if (has(conv)) continue;
       await this.view(conv);
@@ -234,7 +273,8 @@ export class Live {
   }
 
   watch(view: 'queues' | 'agents'): () => void {
-    const say = (cmd: 'watch' | 'unwatch') => () => void (this.connection.online && this.connection.request(cmd, { view }).catch(() => {}));
+    const say = (cmd: 'watch' | 'unwatch') => () =>
+      void (this.connection.online && this.connection.request(cmd, { view }).catch(() => {}));
     return this.#watched.look(view, say('watch'), () => {
       say('unwatch')();
       // Otherwise the next agent would take them for current ones.
@@ -253,7 +293,11 @@ export class Live {
   #ring(): void {
     const { offers, rows, silenced } = this.store.state;
     this.#notifier.offers(offers, rows, this.now());
-    const quiet = this.prefs.value.sound.offer && this.prefs.value.volume > 0 && this.bell.blocked && offers.some((c) => c.state === 'open');
+    const quiet =
+      this.prefs.value.sound.offer &&
+      this.prefs.value.volume > 0 &&
+      this.bell.blocked &&
+      offers.some((c) => c.state === 'open');
     if (quiet !== silenced) this.store.set({ silenced: quiet });
   }
 
@@ -271,7 +315,11 @@ export class Live {
   async push(): Promise<void> {
     const { subscribe } = await import('./push');
     await subscribe({
-      worker: this.desktop.worker, kept: this.kept, agent: this.session.agent.id, prefs: this.prefs.value, call: (cmd, body) => this.connection.call(cmd, body),
+      worker: this.desktop.worker,
+      kept: this.kept,
+      agent: this.session.agent.id,
+      prefs: this.prefs.value,
+      call: (cmd, body) => this.connection.call(cmd, body),
     });
   }
 
@@ -293,7 +341,12 @@ export class Live {
     connection.on('push', (push) => this.#push(push));
     connection.on('reset', ({ conv }) => this.conversations.reset(conv));
     const put = (name: 'outbox' | 'notes') => (items: Item[]) => {
-      const failed = items.find((i) => i.state === 'failed' && i.conv !== store.state.current && store.state[name].some((old) => old.key === i.key && old.state !== 'failed'));
+      const failed = items.find(
+        (i) =>
+          i.state === 'failed' &&
+          i.conv !== store.state.current &&
+          store.state[name].some((old) => old.key === i.key && old.state !== 'failed'),
+      );
       store.set({ [name]: items });
       if (failed) this.#notSent(failed);
     };
@@ -323,7 +376,12 @@ export class Live {
   /** The message was refused while its author looks at something else. */
   #notSent({ conv, error, key }: Item): void {
     const row = this.store.state.rows.get(conv);
-    if (row) this.toast(t('lineNotSent', { conv: called(row), why: error ? refusal(new Refusal(error)).said : '' }).trim(), { bad: true, action: { name: t('open'), run: () => this.#open(row) }, cause: ({ outbox, notes }) => [...outbox, ...notes].some((i) => i.key === key && i.state === 'failed') });
+    if (row)
+      this.toast(t('lineNotSent', { conv: called(row), why: error ? refusal(new Refusal(error)).said : '' }).trim(), {
+        bad: true,
+        action: { name: t('open'), run: () => this.#open(row) },
+        cause: ({ outbox, notes }) => [...outbox, ...notes].some((i) => i.key === key && i.state === 'failed'),
+      });
   }
 
   /** The conversation was closed, so the message started a new one. The text being written moves there. */
@@ -344,20 +402,45 @@ export class Live {
     const had = this.store.state.rows.get(conv);
     this.#caughtUp += event.ev === 'message' ? 1 : 0;
     this.conversations.event(event);
-    const act = ofEvent(event, this.session.agent.id, this.store.state.me?.misses ?? 0, this.now(), this.store.state.rows.get(conv));
+    const act = ofEvent(
+      event,
+      this.session.agent.id,
+      this.store.state.me?.misses ?? 0,
+      this.now(),
+      this.store.state.rows.get(conv),
+    );
     if (act) this.offers(act);
     if (event.ev === 'message') this.#message(event);
     if (event.ev === 'invitation_ended') this.#stays(event);
-    if (event.ev === 'assigned' && event.body.how === 'relieved' && had && event.seq > had.seq && mine(had, this.session.agent.id)) this.toast(t('lateTaken', { name: event.body.agent.name, conv: called(had) }));
+    if (
+      event.ev === 'assigned' &&
+      event.body.how === 'relieved' &&
+      had &&
+      event.seq > had.seq &&
+      mine(had, this.session.agent.id)
+    )
+      this.toast(t('lateTaken', { name: event.body.agent.name, conv: called(had) }));
     this.conversations.changed(conv);
   }
 
   /** A colleague did not take over or join a conversation of this agent. Its customer may be waiting for somebody. */
   #stays({ conv, at, body: { agent, why } }: EventOf<'invitation_ended'>): void {
     const row = this.store.state.rows.get(conv);
-    if (!row || conv === this.store.state.current || why === 'withdrawn' || !mine(row, this.session.agent.id) || this.now() - at > 60_000) return;
-    const said = t(why === 'declined' ? 'nameDeclined' : why === 'lapsed' ? 'nameLapsed' : 'nameLost', { name: agent.name });
-    this.toast(`${called(row)}: ${said}`, { action: { name: t('open'), run: () => this.#open(row) }, cause: isMine(conv, this.session.agent.id) });
+    if (
+      !row ||
+      conv === this.store.state.current ||
+      why === 'withdrawn' ||
+      !mine(row, this.session.agent.id) ||
+      this.now() - at > 60_000
+    )
+      return;
+    const said = t(why === 'declined' ? 'nameDeclined' : why === 'lapsed' ? 'nameLapsed' : 'nameLost', {
+      name: agent.name,
+    });
+    this.toast(`${called(row)}: ${said}`, {
+      action: { name: t('open'), run: () => this.#open(row) },
+      cause: isMine(conv, this.session.agent.id),
+    });
   }
 
   #message({ conv, body: { from, text, files } }: EventOf<'message'>): void {
@@ -365,7 +448,8 @@ export class Live {
       this.store.put('peek', conv, undefined);
       this.store.put('typing', conv, undefined);
       const row = this.store.state.rows.get(conv);
-      if (row && (mine(row, this.session.agent.id) || takesPart(row, this.session.agent.id))) this.#notifier.message(row, lineText(text, files), this.now());
+      if (row && (mine(row, this.session.agent.id) || takesPart(row, this.session.agent.id)))
+        this.#notifier.message(row, lineText(text, files), this.now());
     }
   }
 
@@ -375,9 +459,14 @@ export class Live {
     const came = row && this.#given.how(conv, this.thread(conv).events);
     if (!came) return;
     if (came.how === 'returned') return this.#notifier.message(row, row.last?.text ?? '', this.now());
-    const said = came.by ? t('gaveYou', { name: firstName(came.by.name), conv: called(row) }) : t('wereGiven', { conv: called(row) });
+    const said = came.by
+      ? t('gaveYou', { name: firstName(came.by.name), conv: called(row) })
+      : t('wereGiven', { conv: called(row) });
     this.#notifier.given(row, said, this.now());
-    this.toast(said, { action: { name: t('open'), run: () => this.#open(row) }, cause: isMine(conv, this.session.agent.id) });
+    this.toast(said, {
+      action: { name: t('open'), run: () => this.#open(row) },
+      cause: isMine(conv, this.session.agent.id),
+    });
   }
 
   /** What was written for an erased conversation and not sent goes with it. */
@@ -409,7 +498,9 @@ export class Live {
 
   /** Queues and agents contain current names, which may differ from those loaded before. */
   #named(told: readonly Named[]): void {
-    const names = new Map(told.filter(({ id, name }) => this.#names.get(id) !== name).map(({ id, name }) => [id, name]));
+    const names = new Map(
+      told.filter(({ id, name }) => this.#names.get(id) !== name).map(({ id, name }) => [id, name]),
+    );
     if (names.size === 0) return;
     for (const [id, name] of names) this.#names.set(id, name);
     const { centre, rows } = this.store.state;
@@ -427,19 +518,23 @@ export class Live {
     const before = this.store.state.me;
     this.store.set({ me });
     this.#notifier.me(me);
-    for (const m of me.mentions ?? []) if (m.unread && before && !before.mentions?.some((old) => old.conv === m.conv && old.seq >= m.seq)) void this.#mentioned(m);
+    for (const m of me.mentions ?? [])
+      if (m.unread && before && !before.mentions?.some((old) => old.conv === m.conv && old.seq >= m.seq))
+        void this.#mentioned(m);
     this.#readMentions();
     for (const conv of this.#given.me(me, before)) this.#gave(conv);
     for (const act of ofMe(me, before, this.store.state.offers, this.now())) this.offers(act);
     const { rows } = this.store.state;
     for (const { conv } of [...(me.offers ?? []), ...(me.work ?? []), ...(me.done ?? [])]) {
-      if (!rows.has(conv)) setTimeout(() => this.store.state.rows.has(conv) || void this.view(conv).catch(() => {}), 250);
+      if (!rows.has(conv))
+        setTimeout(() => this.store.state.rows.has(conv) || void this.view(conv).catch(() => {}), 250);
     }
     // The agent had it in the last state and no longer has it: find out what happened.
     const work = new Set((me.work ?? []).map((w) => w.conv));
     for (const { conv } of before?.work ?? []) {
       const row = rows.get(conv);
-      if (row && !work.has(conv) && mine(row, this.session.agent.id)) setTimeout(() => void this.view(conv).catch(() => {}), 500);
+      if (row && !work.has(conv) && mine(row, this.session.agent.id))
+        setTimeout(() => void this.view(conv).catch(() => {}), 500);
     }
   }
 
@@ -467,7 +562,8 @@ export class Live {
     const conv = current && this.connection.online && globalThis.document?.visibilityState === 'visible' ? current : '';
     const old = this.#shown;
     if (conv === old.conv && now < old.until) return;
-    if (old.conv && old.conv !== conv && this.connection.online) this.connection.tell('viewing', { conv: old.conv, on: false });
+    if (old.conv && old.conv !== conv && this.connection.online)
+      this.connection.tell('viewing', { conv: old.conv, on: false });
     const next = { conv, until: now + SHOWN_MS };
     this.#shown = next;
     // It may not be followed yet.
@@ -491,7 +587,13 @@ export class Live {
       for (const [conv, { until }] of this.store.state[name]) if (until < now) this.store.put(name, conv, undefined);
     }
     this.#show(now);
-    for (const [conv, all] of this.store.state.viewers) if (all.some((v) => v.until < now)) this.store.put('viewers', conv, all.filter((v) => v.until >= now));
+    for (const [conv, all] of this.store.state.viewers)
+      if (all.some((v) => v.until < now))
+        this.store.put(
+          'viewers',
+          conv,
+          all.filter((v) => v.until >= now),
+        );
     const { back } = this.store.state;
     if (back && now - back.at > 3_000) this.store.set({ back: null });
   }

@@ -8,7 +8,8 @@ const MOST = 200;
 const nameOf = (live: Of) => `parley.looked.${live.session.agent.id}`;
 
 /** When the agent last looked at each conversation in this browser, by its id. */
-export const lookedAt = (live: Of): Map<string, number> => new Map(JSON.parse(live.kept.get(nameOf(live)) ?? '[]') as [string, number][]);
+export const lookedAt = (live: Of): Map<string, number> =>
+  new Map(JSON.parse(live.kept.get(nameOf(live)) ?? '[]') as [string, number][]);
 
 /** Remembers that the agent looks at a conversation, or has just stopped. */
 export function look(live: Of, conv: string): void {

@@ -48,7 +48,13 @@ export function replyLimit(queues: readonly QueueView[] | null, queue: string): 
 }
 
 /** By when an agent should reply, and when they are warned; in business hours. Infinity: the queue sets no limit. */
-export function replyDue({ reply_warn: warn = Infinity, reply_due: due = Infinity }: { reply_warn?: number; reply_due?: number }): { warn: number; due: number } {
+export function replyDue({
+  reply_warn: warn = Infinity,
+  reply_due: due = Infinity,
+}: {
+  reply_warn?: number;
+  reply_due?: number;
+}): { warn: number; due: number } {
   return { warn, due };
 }
 

@@ -6,8 +6,14 @@ import type { Mention } from './me';
 const SAME_MS = 30_000;
 
 /** Why an agent is told of a conversation: a note mentions them, or a colleague has created a ticket for them, whose first note does. */
-export function toldOf({ at }: Pick<Mention, 'at'>, row: Row | undefined, self: string): 'mentionedYou' | 'ticketForYou' {
-  return row?.kind === 'ticket' && row.owner?.id === self && Math.abs(at - row.started_at) < SAME_MS ? 'ticketForYou' : 'mentionedYou';
+export function toldOf(
+  { at }: Pick<Mention, 'at'>,
+  row: Row | undefined,
+  self: string,
+): 'mentionedYou' | 'ticketForYou' {
+  return row?.kind === 'ticket' && row.owner?.id === self && Math.abs(at - row.started_at) < SAME_MS
+    ? 'ticketForYou'
+    : 'mentionedYou';
 }
 
 /** The "@" before the cursor with the part of a name after it, which may have several words; null = none. */
@@ -24,7 +30,15 @@ export function agentsFor<A extends Named>(agents: readonly A[], word: string): 
 /** Notes are sent with the ids of the mentioned agents, so that a mention stays right when a name changes. */
 export function withIds(text: string, agents: readonly Named[]): string {
   const longestFirst = agents.filter((a) => a.name !== '').toSorted((a, b) => b.name.length - a.name.length);
-  return text.includes('@') ? longestFirst.reduce((all, { id, name }) => all.split(`@${name}`).reduce((before, after) => before + (/^[\p{L}\d]/u.test(after) ? `@${name}` : `@${id}`) + after), text) : text;
+  return text.includes('@')
+    ? longestFirst.reduce(
+        (all, { id, name }) =>
+          all
+            .split(`@${name}`)
+            .reduce((before, after) => before + (/^[\p{L}\d]/u.test(after) ? `@${name}` : `@${id}`) + after),
+        text,
+      )
+    : text;
 }
 
 /** The same text with the names that the agents have. */

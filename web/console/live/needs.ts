@@ -1,7 +1,17 @@
 import { clock, moment } from '../format/clock';
 import { t } from '../words/wall';
 import type { ListRow } from './listing';
-import { absence, type AgentView, presenceWord, type QueueView, replyDue, replyLimit, stands, unattendable, waitingIn } from './me';
+import {
+  absence,
+  type AgentView,
+  presenceWord,
+  type QueueView,
+  replyDue,
+  replyLimit,
+  stands,
+  unattendable,
+  waitingIn,
+} from './me';
 
 /** What needs a supervisor now. It is computed from the current figures, so an entry disappears with its cause. */
 export interface Need {
@@ -40,17 +50,32 @@ const name = '{name}';
 /** From this age a ticket without an answer is shown as old. */
 const OLD_TICKET_MS = 24 * 3_600_000;
 
-export const oldTicket = (since: number | undefined, now: number): boolean => since !== undefined && now - since >= OLD_TICKET_MS;
+export const oldTicket = (since: number | undefined, now: number): boolean =>
+  since !== undefined && now - since >= OLD_TICKET_MS;
 
 /**
  * Customers who wait for longer than their queue allows, or for somebody who is not there, tickets that are old, and
  * conversations that should have been resolved; the longest wait first.
  * Those of a queue that is closed are left out while nobody can answer them.
  */
-export function unattended(rows: readonly ListRow[], queues: readonly QueueView[], agents: readonly AgentView[], now: number): Unattended[] {
+export function unattended(
+  rows: readonly ListRow[],
+  queues: readonly QueueView[],
+  agents: readonly AgentView[],
+  now: number,
+): Unattended[] {
   const out: Unattended[] = [];
   for (const row of rows) {
-    if (row.resolve_due !== undefined && now >= row.resolve_due) out.push({ key: `${row.conv} resolve`, row, about: row.name || `#${row.number}`, tone: 'warn', icon: 'stResolved', words: t('needResolve', { name }), since: row.resolve_due });
+    if (row.resolve_due !== undefined && now >= row.resolve_due)
+      out.push({
+        key: `${row.conv} resolve`,
+        row,
+        about: row.name || `#${row.number}`,
+        tone: 'warn',
+        icon: 'stResolved',
+        words: t('needResolve', { name }),
+        since: row.resolve_due,
+      });
     const since = row.unanswered_since ?? (row.status === 'new' ? row.queued_at : undefined);
     if (since === undefined || (row.status !== 'new' && row.status !== 'open')) continue;
     const queue = queues.find((q) => q.id === row.queue.id);
@@ -61,15 +86,33 @@ export function unattended(rows: readonly ListRow[], queues: readonly QueueView[
     const agent = agents.find((a) => a.id === row.owner?.id);
     if ((row.status === 'new' || !agent || absence(agent)) && unattendable(queue)) continue;
     if (row.kind === 'ticket') {
-      if (oldTicket(since, now)) out.push({ ...about, tone: 'warn', icon: 'note', words: t('needTicket', { name, queue: row.queue.name }) });
+      if (oldTicket(since, now))
+        out.push({ ...about, tone: 'warn', icon: 'note', words: t('needTicket', { name, queue: row.queue.name }) });
     } else if (row.status === 'new') {
-      if (queue?.accepting === 0) out.push({ ...about, tone: 'bad', icon: 'user', words: t('needNobody', { name, queue: row.queue.name }) });
-      else if (late) out.push({ ...about, tone: 'bad', icon: 'oct', words: t('needLate', { name, queue: row.queue.name, time: clock(limit) }) });
+      if (queue?.accepting === 0)
+        out.push({ ...about, tone: 'bad', icon: 'user', words: t('needNobody', { name, queue: row.queue.name }) });
+      else if (late)
+        out.push({
+          ...about,
+          tone: 'bad',
+          icon: 'oct',
+          words: t('needLate', { name, queue: row.queue.name, time: clock(limit) }),
+        });
     } else if (agent && absence(agent)) {
       const state = presenceWord(stands(agent), agent.reason);
-      out.push({ ...about, tone: 'bad', icon: 'user', words: t('needAnswerAbsent', { name, agent: agent.name, state }) });
+      out.push({
+        ...about,
+        tone: 'bad',
+        icon: 'user',
+        words: t('needAnswerAbsent', { name, agent: agent.name, state }),
+      });
     } else if (late) {
-      out.push({ ...about, tone: 'warn', icon: 'clock', words: t('needAnswer', { name, agent: row.owner?.name ?? '' }) });
+      out.push({
+        ...about,
+        tone: 'warn',
+        icon: 'clock',
+        words: t('needAnswer', { name, agent: row.owner?.name ?? '' }),
+      });
     }
   }
   return out.sort((a, b) => a.since - b.since);
@@ -85,7 +128,8 @@ export interface Ratings {
 }
 
 /** The share of good ratings, 0 to 1; undefined if there is no rating. */
-export const satisfaction = (r: Pick<Ratings, 'all' | 'good'> | null): number | undefined => (r?.all ? r.good / r.all : undefined);
+export const satisfaction = (r: Pick<Ratings, 'all' | 'good'> | null): number | undefined =>
+  r?.all ? r.good / r.all : undefined;
 
 /** Chats that got an agent within the limit, and all that got one or were abandoned. */
 export interface Answered {
@@ -105,7 +149,13 @@ export const serviceLevel = (a: Answered | undefined): number | undefined => (a?
 export function ratedBad(rows: readonly ListRow[]): Unattended[] {
   return rows
     .map((row): Unattended => ({
-      key: row.conv, row, tone: 'bad', icon: 'sad', about: row.name || `#${row.number}`, words: t('needRatedBad', { name, agent: row.owner?.name ?? '' }), since: row.rated_at ?? row.active_at,
+      key: row.conv,
+      row,
+      tone: 'bad',
+      icon: 'sad',
+      about: row.name || `#${row.number}`,
+      words: t('needRatedBad', { name, agent: row.owner?.name ?? '' }),
+      since: row.rated_at ?? row.active_at,
     }))
     .sort((a, b) => b.since - a.since);
 }
@@ -121,20 +171,69 @@ export function hints(queues: readonly QueueView[], agents: readonly AgentView[]
     const n = q.waiting + (q.tickets ?? 0);
     if (n > 0 && unattendable(q)) {
       const words = q.opens_at ? t('needClosed', { name, n, time: moment(q.opens_at) }) : t('needShut', { name, n });
-      quiet.push({ key: `closed-${q.id}`, tone: '', icon: 'moon', about: q.name, words, to: q.waiting > 0 ? `/queues/${q.id}` : `/all?kind=ticket&status=new&queue=${q.id}`, act: t('showQueue'), move: { queue: q.id } });
+      quiet.push({
+        key: `closed-${q.id}`,
+        tone: '',
+        icon: 'moon',
+        about: q.name,
+        words,
+        to: q.waiting > 0 ? `/queues/${q.id}` : `/all?kind=ticket&status=new&queue=${q.id}`,
+        act: t('showQueue'),
+        move: { queue: q.id },
+      });
     }
     if (q.waiting > 0 && q.accepting > 0 && q.free === 0) {
-      out.push({ key: `full-${q.id}`, tone: 'warn', icon: 'warn', about: q.name, words: t('needFull', { name, n: q.waiting }), to: `/queues/${q.id}`, act: t('showQueue'), move: { queue: q.id } });
+      out.push({
+        key: `full-${q.id}`,
+        tone: 'warn',
+        icon: 'warn',
+        about: q.name,
+        words: t('needFull', { name, n: q.waiting }),
+        to: `/queues/${q.id}`,
+        act: t('showQueue'),
+        move: { queue: q.id },
+      });
     }
   }
   for (const a of agents) {
     const move = inHand(a) > 0 ? { owner: a.id } : undefined;
     if (a.presence === 'break' && a.reason === 'missed_offers') {
-      out.push({ key: `missed-${a.id}`, tone: 'warn', icon: 'pause', about: a.name, words: t('needMissed', { name }), since: a.since, to: '/wall?state=break', act: t('showBreaks'), agent: a, move });
+      out.push({
+        key: `missed-${a.id}`,
+        tone: 'warn',
+        icon: 'pause',
+        about: a.name,
+        words: t('needMissed', { name }),
+        since: a.since,
+        to: '/wall?state=break',
+        act: t('showBreaks'),
+        agent: a,
+        move,
+      });
     } else if (a.unreported) {
-      out.push({ key: `call-${a.id}`, tone: 'warn', icon: 'warn', about: a.name, words: t('needCallEnd', { name }), since: a.since, to: `/wall?state=${stands(a)}`, act: t('showAgents'), agent: a });
+      out.push({
+        key: `call-${a.id}`,
+        tone: 'warn',
+        icon: 'warn',
+        about: a.name,
+        words: t('needCallEnd', { name }),
+        since: a.since,
+        to: `/wall?state=${stands(a)}`,
+        act: t('showAgents'),
+        agent: a,
+      });
     } else if (!a.connected && move) {
-      out.push({ key: `cut-${a.id}`, tone: 'warn', icon: 'cutoff', about: a.name, words: t(a.presence === 'offline' ? 'needOffline' : 'needCut', { name, n: inHand(a) }), to: `/wall?state=${stands(a)}`, act: t('showAgents'), agent: a.presence === 'offline' ? undefined : a, move });
+      out.push({
+        key: `cut-${a.id}`,
+        tone: 'warn',
+        icon: 'cutoff',
+        about: a.name,
+        words: t(a.presence === 'offline' ? 'needOffline' : 'needCut', { name, n: inHand(a) }),
+        to: `/wall?state=${stands(a)}`,
+        act: t('showAgents'),
+        agent: a.presence === 'offline' ? undefined : a,
+        move,
+      });
     }
   }
   return [...out.sort((a, b) => (a.since ?? LAST) - (b.since ?? LAST) || a.about.localeCompare(b.about)), ...quiet];
@@ -144,9 +243,16 @@ const ORDER: AgentView['presence'][] = ['accepting', 'call', 'break', 'not_accep
 
 /** Agents who need somebody first, then by presence, the fuller ones first. */
 export function byNeed(agents: readonly AgentView[]): AgentView[] {
-  const need = (a: AgentView) => ((a.presence === 'break' && a.reason === 'missed_offers') || (!a.connected && a.presence !== 'offline') ? 0 : 1);
+  const need = (a: AgentView) =>
+    (a.presence === 'break' && a.reason === 'missed_offers') || (!a.connected && a.presence !== 'offline') ? 0 : 1;
   const load = (a: AgentView) => (a.limit > 0 ? a.workload / a.limit : 0);
-  return [...agents].sort((a, b) => need(a) - need(b) || ORDER.indexOf(a.presence) - ORDER.indexOf(b.presence) || load(b) - load(a) || a.name.localeCompare(b.name));
+  return [...agents].sort(
+    (a, b) =>
+      need(a) - need(b) ||
+      ORDER.indexOf(a.presence) - ORDER.indexOf(b.presence) ||
+      load(b) - load(a) ||
+      a.name.localeCompare(b.name),
+  );
 }
 
 /** Conversations that an agent has. An offer also takes up a slot, but its customer still waits. */
@@ -172,7 +278,10 @@ export interface Totals {
 }
 
 /** Whether somebody has waited for an agent for longer than the queue allows. Where nobody answers at present, nobody is late. */
-export const isLate = (now: number) => (q: QueueView): boolean => !unattendable(q) && q.oldest_since !== undefined && now - q.oldest_since >= q.reply_ms;
+export const isLate =
+  (now: number) =>
+  (q: QueueView): boolean =>
+    !unattendable(q) && q.oldest_since !== undefined && now - q.oldest_since >= q.reply_ms;
 
 /** The figures of the wall, computed from the two views. */
 export function totals(queues: readonly QueueView[], agents: readonly AgentView[], now: number): Totals {
@@ -180,7 +289,8 @@ export function totals(queues: readonly QueueView[], agents: readonly AgentView[
   const room = accepting.reduce((n, a) => n + a.limit, 0);
   const used = accepting.reduce((n, a) => n + Math.min(a.limit, a.workload), 0);
   const attended = queues.filter((q) => !unattendable(q));
-  const first = (all: readonly QueueView[], since: (q: QueueView) => number | undefined) => all.filter((q) => since(q) !== undefined).sort((a, b) => since(a)! - since(b)!)[0];
+  const first = (all: readonly QueueView[], since: (q: QueueView) => number | undefined) =>
+    all.filter((q) => since(q) !== undefined).sort((a, b) => since(a)! - since(b)!)[0];
   return {
     waiting: waitingIn(queues) ?? 0,
     attendable: waitingIn(attended) ?? 0,

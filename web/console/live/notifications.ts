@@ -28,8 +28,16 @@ export class Notifications {
       return;
     }
     // While no page is open, the worker has only the texts in its address. Another language is another address.
-    const words = { offer: t('offerFromSeconds', { queue: '{queue}', seconds: '{seconds}' }), accept: t('accept'), anonymous: t('anonymous'), mention: t('mentionedYou', { name: '{name}' }) };
-    this.worker = navigator.serviceWorker.register(`${ROOT}console/sw.js?${new URLSearchParams(words)}`).then((r) => r, () => null);
+    const words = {
+      offer: t('offerFromSeconds', { queue: '{queue}', seconds: '{seconds}' }),
+      accept: t('accept'),
+      anonymous: t('anonymous'),
+      mention: t('mentionedYou', { name: '{name}' }),
+    };
+    this.worker = navigator.serviceWorker.register(`${ROOT}console/sw.js?${new URLSearchParams(words)}`).then(
+      (r) => r,
+      () => null,
+    );
     navigator.serviceWorker.addEventListener('message', ({ data }: MessageEvent<Press | null>) => {
       const note = this.#notes.get(data?.tag ?? '');
       if (note) (data?.action === 'accept' && note.accept ? note.accept : note.open)();

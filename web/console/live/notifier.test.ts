@@ -10,13 +10,27 @@ import { Bell } from './sound';
 class Heard extends Bell {
   sounds: string[] = [];
   ringing = false;
-  override chime() { this.sounds.push('two notes'); }
-  override ring(on: boolean) { this.ringing = on; }
-  override tick() { this.sounds.push('tick'); }
-  override low() { this.sounds.push('low'); }
+  override chime() {
+    this.sounds.push('two notes');
+  }
+  override ring(on: boolean) {
+    this.ringing = on;
+  }
+  override tick() {
+    this.sounds.push('tick');
+  }
+  override low() {
+    this.sounds.push('low');
+  }
 }
 
-const row = { conv: 'c1', number: 1, name: 'Anna', queue: { id: 'q', name: 'Sales' }, last: { text: 'Hello  there', at: 0, from: 'customer' } } as Row;
+const row = {
+  conv: 'c1',
+  number: 1,
+  name: 'Anna',
+  queue: { id: 'q', name: 'Sales' },
+  last: { text: 'Hello  there', at: 0, from: 'customer' },
+} as Row;
 const rows = new Map([['c1', row]]);
 const card: OfferCard = { conv: 'c1', offer: 'o1', until: 30_000, seen: 0, of: 0, state: 'open' };
 const queue = (waiting: number) => [{ id: 'q', name: 'Sales', waiting, accepting: 0, free: 0 }] as QueueView[];
@@ -37,7 +51,13 @@ beforeEach(() => {
   at = { inFront: false, hidden: true };
   leader = { leads: true };
   const around: Surroundings = {
-    bell, leader, prefs: () => prefs, inFront: () => at.inFront, hidden: () => at.hidden, open: () => {}, accept: () => {},
+    bell,
+    leader,
+    prefs: () => prefs,
+    inFront: () => at.inFront,
+    hidden: () => at.hidden,
+    open: () => {},
+    accept: () => {},
     desktop: { show: (n) => (shown.push(n), Promise.resolve()), hide: (t) => (hiddenTags.push(t), Promise.resolve()) },
   };
   notifier = new Notifier(around);
@@ -71,7 +91,11 @@ test('in front: offers ring, messages do not, and nothing stands on the desktop'
 });
 
 test('each kind has its switch', () => {
-  prefs = { ...DEFAULTS, sound: { offer: false, message: false, queue: true }, desktop: { offer: false, message: false, queue: true } };
+  prefs = {
+    ...DEFAULTS,
+    sound: { offer: false, message: false, queue: true },
+    desktop: { offer: false, message: false, queue: true },
+  };
   notifier.offers([card], rows, 0);
   notifier.message(row, 'x', 0);
   notifier.queues(queue(1));
@@ -90,7 +114,10 @@ test('what somebody gave is heard once as an offer, and shown unless the page is
   notifier.given(row, 'Ines gave you #1', 0);
   notifier.given({ ...row, last: { ...row.last!, text: 'pays late', note: true } }, 'Ines gave you #1', 10);
   expect(bell.sounds).toEqual(['two notes']);
-  expect(shown.map((n) => [n.tag, n.title, n.body])).toEqual([['c1', 'Ines gave you #1', 'Anna: Hello there'], ['c1', 'Ines gave you #1', 'Anna']]);
+  expect(shown.map((n) => [n.tag, n.title, n.body])).toEqual([
+    ['c1', 'Ines gave you #1', 'Anna: Hello there'],
+    ['c1', 'Ines gave you #1', 'Anna'],
+  ]);
   prefs = { ...DEFAULTS, sound: { ...DEFAULTS.sound, offer: false } };
   at = { inFront: true, hidden: false };
   notifier.given(row, 'Ines gave you #1', 9_000);

@@ -58,8 +58,12 @@ export class Notifier {
       this.#shown.add(card.offer);
       const seconds = Math.round((card.until - now) / 1000);
       void this.#at.desktop.show({
-        tag: card.offer, title: t('offerFromSeconds', { queue: row.queue.name, seconds }), body: about(row),
-        accept: () => this.#at.accept(card), open: () => this.#at.open(undefined), loud: this.#heard('offer') && bell.blocked,
+        tag: card.offer,
+        title: t('offerFromSeconds', { queue: row.queue.name, seconds }),
+        body: about(row),
+        accept: () => this.#at.accept(card),
+        open: () => this.#at.open(undefined),
+        loud: this.#heard('offer') && bell.blocked,
       });
     }
   }
@@ -74,7 +78,13 @@ export class Notifier {
     if (this.#heard('offer') && now - this.#gave > 3_000) bell.chime();
     this.#gave = now;
     if (leader.leads && !inFront() && this.#at.prefs().desktop.offer) {
-      void desktop.show({ tag: row.conv, title, body: about(row), open: () => this.#at.open(row), loud: this.#heard('offer') && bell.blocked });
+      void desktop.show({
+        tag: row.conv,
+        title,
+        body: about(row),
+        open: () => this.#at.open(row),
+        loud: this.#heard('offer') && bell.blocked,
+      });
     }
   }
 
@@ -84,7 +94,12 @@ export class Notifier {
     if (this.#onBreak) return;
     if (this.#heard('message')) bell.tick(now);
     if (leader.leads && hidden() && this.#at.prefs().desktop.message) {
-      void desktop.show({ tag: row.conv, title: nameOf(row), body: oneLine(text).slice(0, 160), open: () => this.#at.open(row) });
+      void desktop.show({
+        tag: row.conv,
+        title: nameOf(row),
+        body: oneLine(text).slice(0, 160),
+        open: () => this.#at.open(row),
+      });
     }
   }
 
@@ -100,7 +115,12 @@ export class Notifier {
     if (!more || this.#onBreak) return;
     if (this.#heard('queue')) this.#at.bell.low();
     if (this.#at.leader.leads && this.#at.hidden() && this.#at.prefs().desktop.queue) {
-      void this.#at.desktop.show({ tag: more.id, title: more.name, body: `${number(more.waiting)} ${t('waitingAfter')}`, open: () => this.#at.open(undefined) });
+      void this.#at.desktop.show({
+        tag: more.id,
+        title: more.name,
+        body: `${number(more.waiting)} ${t('waitingAfter')}`,
+        open: () => this.#at.open(undefined),
+      });
     }
   }
 

@@ -4,7 +4,13 @@ import type { Me } from './me';
 import type { OfferAct, OfferCard } from './offers';
 
 /** What an event changes in this agent's offers; undefined: nothing. misses: the last count of the server. row: the conversation after the event. */
-export function ofEvent({ ev, conv, body }: Event, self: string, misses: number, now: number, row?: Row): OfferAct | undefined {
+export function ofEvent(
+  { ev, conv, body }: Event,
+  self: string,
+  misses: number,
+  now: number,
+  row?: Row,
+): OfferAct | undefined {
   if (ev === 'offered' && body.agent.id === self && body.until > now) {
     return { type: 'appear', conv, offer: body.offer, until: body.until, of: 0, now };
   }
@@ -25,7 +31,9 @@ export function ofMe(me: Me, before: Me | null, cards: readonly OfferCard[], now
   const onBreak = me.automatic && me.presence === 'break' && before?.presence !== 'break';
   // The break that follows the last of them begins the count anew.
   if (lapsed && onBreak) acts.push({ type: 'missed', offer: lapsed.offer, misses: lapsed.of });
-  else if (lapsed && (me.misses ?? 0) > (before?.misses ?? 0)) acts.push({ type: 'missed', offer: lapsed.offer, misses: me.misses! });
-  for (const { conv, offer, until, miss_limit: of = 0 } of me.offers ?? []) acts.push({ type: 'appear', conv, offer, until, of, now });
+  else if (lapsed && (me.misses ?? 0) > (before?.misses ?? 0))
+    acts.push({ type: 'missed', offer: lapsed.offer, misses: me.misses! });
+  for (const { conv, offer, until, miss_limit: of = 0 } of me.offers ?? [])
+    acts.push({ type: 'appear', conv, offer, until, of, now });
   return [...acts, { type: 'standing', offers: (me.offers ?? []).map((o) => o.offer), now }];
 }

@@ -10,7 +10,13 @@ const words = (...acts: OfferAct[]) => {
 
 describe('every end of an offer', () => {
   const ended = (why: string, misses = 0): OfferAct => ({ type: 'offer_ended', offer: 'o1', why, misses, now: 5_000 });
-  const assigned = (id: string): OfferAct => ({ type: 'assigned', conv: 'c1', agent: { id, name: 'Jonas Berger' }, self: 'me', now: 5_000 });
+  const assigned = (id: string): OfferAct => ({
+    type: 'assigned',
+    conv: 'c1',
+    agent: { id, name: 'Jonas Berger' },
+    self: 'me',
+    now: 5_000,
+  });
 
   test.each([
     ['taken by a colleague', assigned('other'), 'Taken by Jonas Berger'],
@@ -18,7 +24,18 @@ describe('every end of an offer', () => {
     ['your connection', ended('agent_gone'), 'Withdrawn: your connection was lost'],
     ['the customer left', ended('ended'), 'The customer left'],
     ['withdrawn', ended('withdrawn'), 'Withdrawn'],
-    ['refused late', { type: 'refused', offer: 'o1', words: 'Taken by Jonas Berger', again: false, taken: true, now: 5_000 } as OfferAct, 'Taken by Jonas Berger'],
+    [
+      'refused late',
+      {
+        type: 'refused',
+        offer: 'o1',
+        words: 'Taken by Jonas Berger',
+        again: false,
+        taken: true,
+        now: 5_000,
+      } as OfferAct,
+      'Taken by Jonas Berger',
+    ],
   ])('%s', (_, act, want) => expect(words(act)).toBe(want));
 
   test('accepted by oneself, or declined: the card is gone', () => {
@@ -34,7 +51,9 @@ describe('every end of an offer', () => {
   });
 
   test('the count that comes a moment after the lapse corrects its words', () => {
-    expect(words({ ...appear, of: 3 } as OfferAct, ended('lapsed', 0), { type: 'missed', offer: 'o1', misses: 1 })).toBe('Missed / 1 of 3 before a break');
+    expect(
+      words({ ...appear, of: 3 } as OfferAct, ended('lapsed', 0), { type: 'missed', offer: 'o1', misses: 1 }),
+    ).toBe('Missed / 1 of 3 before a break');
     expect(words(assigned('other'), { type: 'missed', offer: 'o1', misses: 1 })).toBe('Taken by Jonas Berger');
   });
 
@@ -48,7 +67,10 @@ describe('every end of an offer', () => {
   test('a server that has just come back knows it a moment later: it stands again, in its place', () => {
     const other = { ...appear, conv: 'c2', offer: 'o2' } as OfferAct;
     const cards = run(appear, other, { type: 'standing', offers: ['o2'], now: 5_000 }, appear);
-    expect(cards.map((c) => [c.offer, c.state, c.end])).toEqual([['o1', 'open', undefined], ['o2', 'open', undefined]]);
+    expect(cards.map((c) => [c.offer, c.state, c.end])).toEqual([
+      ['o1', 'open', undefined],
+      ['o2', 'open', undefined],
+    ]);
   });
 
   test('a me that was under way when the offer came does not end it', () => {
@@ -65,7 +87,9 @@ describe('every end of an offer', () => {
   test('pressed while under way; a refusal that may be repeated opens it again', () => {
     const pressed: OfferAct = { type: 'pressed', offer: 'o1', what: 'accepting' };
     expect(run(appear, pressed)[0]?.state).toBe('accepting');
-    expect(run(appear, pressed, { type: 'refused', offer: 'o1', words: 'Busy', again: true, now: 2_000 })[0]?.state).toBe('open');
+    expect(
+      run(appear, pressed, { type: 'refused', offer: 'o1', words: 'Busy', again: true, now: 2_000 })[0]?.state,
+    ).toBe('open');
     // The server has it as accepted, not as standing, before its answer arrives.
     expect(run(appear, pressed, { type: 'standing', offers: [], now: 5_000 })[0]?.state).toBe('accepting');
   });

@@ -45,44 +45,74 @@ export function reduceOffers(cards: OfferCard[], act: OfferAct): OfferCard[] {
       // offers at once, so an offer that seemed to be gone can be open again.
       if (cards.some((c) => c.offer === act.offer)) {
         const gone = (c: OfferCard) => c.end?.why === 'gone';
-        return change(cards, (c) => c.offer === act.offer && ((c.of === 0 && act.of > 0) || gone(c)), (c) => ({
-          ...c, of: act.of || c.of, ...(gone(c) && { state: 'open', end: undefined }),
-        }));
+        return change(
+          cards,
+          (c) => c.offer === act.offer && ((c.of === 0 && act.of > 0) || gone(c)),
+          (c) => ({
+            ...c,
+            of: act.of || c.of,
+            ...(gone(c) && { state: 'open', end: undefined }),
+          }),
+        );
       }
       // A later offer of the same conversation replaces the line of the earlier one.
       const rest = cards.filter((c) => c.conv !== act.conv);
-      return [...rest, { conv: act.conv, offer: act.offer, until: act.until, seen: act.now, of: act.of, state: 'open' }];
+      return [
+        ...rest,
+        { conv: act.conv, offer: act.offer, until: act.until, seen: act.now, of: act.of, state: 'open' },
+      ];
     }
     case 'pressed':
-      return change(cards, (c) => c.offer === act.offer && c.state !== 'ended', (c) => ({ ...c, state: act.what }));
+      return change(
+        cards,
+        (c) => c.offer === act.offer && c.state !== 'ended',
+        (c) => ({ ...c, state: act.what }),
+      );
     case 'refused':
-      return change(cards, (c) => c.offer === act.offer && (c.state !== 'ended' || c.end?.why === 'gone'), (c) =>
-        act.again ? { ...c, state: 'open' } : ended(c, act.taken ? 'taken' : 'refused', act.words, act.now),
+      return change(
+        cards,
+        (c) => c.offer === act.offer && (c.state !== 'ended' || c.end?.why === 'gone'),
+        (c) => (act.again ? { ...c, state: 'open' } : ended(c, act.taken ? 'taken' : 'refused', act.words, act.now)),
       );
     case 'declined':
     case 'mine':
       return cards.some((c) => c.offer === act.offer) ? cards.filter((c) => c.offer !== act.offer) : cards;
     case 'assigned':
-      if (act.agent.id === act.self) return cards.some((c) => c.conv === act.conv) ? cards.filter((c) => c.conv !== act.conv) : cards;
-      return change(cards, (c) => c.conv === act.conv && (c.state !== 'ended' || c.end?.why === 'gone'), (c) =>
-        ended(c, 'taken', t('takenByName', { name: act.agent.name }), act.now),
+      if (act.agent.id === act.self)
+        return cards.some((c) => c.conv === act.conv) ? cards.filter((c) => c.conv !== act.conv) : cards;
+      return change(
+        cards,
+        (c) => c.conv === act.conv && (c.state !== 'ended' || c.end?.why === 'gone'),
+        (c) => ended(c, 'taken', t('takenByName', { name: act.agent.name }), act.now),
       );
     case 'offer_ended':
       if (act.why === 'declined') return cards.filter((c) => c.offer !== act.offer);
-      return change(cards, (c) => c.offer === act.offer && (c.state !== 'ended' || c.end?.why === 'gone'), (c) => {
-        const [why, words, means] = endWords(act.why, act.misses, c.of);
-        return ended(c, why, words, act.now, means);
-      });
+      return change(
+        cards,
+        (c) => c.offer === act.offer && (c.state !== 'ended' || c.end?.why === 'gone'),
+        (c) => {
+          const [why, words, means] = endWords(act.why, act.misses, c.of);
+          return ended(c, why, words, act.now, means);
+        },
+      );
     case 'question_ended': {
       const card = cards.find((c) => c.conv === act.conv);
-      return card ? reduceOffers(cards, { type: 'offer_ended', offer: card.offer, why: act.why, misses: 0, now: act.now }) : cards;
+      return card
+        ? reduceOffers(cards, { type: 'offer_ended', offer: card.offer, why: act.why, misses: 0, now: act.now })
+        : cards;
     }
     case 'missed':
-      return change(cards, (c) => c.offer === act.offer && c.end?.why === 'lapsed', (c) => ({ ...c, end: { ...c.end!, means: missed(act.misses, c.of) } }));
+      return change(
+        cards,
+        (c) => c.offer === act.offer && c.end?.why === 'lapsed',
+        (c) => ({ ...c, end: { ...c.end!, means: missed(act.misses, c.of) } }),
+      );
     case 'standing': {
       const standing = new Set(act.offers);
-      return change(cards, (c) => c.state === 'open' && !standing.has(c.offer) && act.now - c.seen > 1_000, (c) =>
-        ended(c, 'gone', act.now >= c.until ? t('missed') : t('notOffered'), act.now),
+      return change(
+        cards,
+        (c) => c.state === 'open' && !standing.has(c.offer) && act.now - c.seen > 1_000,
+        (c) => ended(c, 'gone', act.now >= c.until ? t('missed') : t('notOffered'), act.now),
       );
     }
     case 'sweep':

@@ -1,7 +1,14 @@
 import { expect, test } from 'vitest';
 import { type Entry, search, used, withArticles } from './palette';
 
-const entry = (id: string, group: string, name: string, more: Partial<Entry> = {}): Entry => ({ id, group, name, icon: 'arrow', run: () => {}, ...more });
+const entry = (id: string, group: string, name: string, more: Partial<Entry> = {}): Entry => ({
+  id,
+  group,
+  name,
+  icon: 'arrow',
+  run: () => {},
+  ...more,
+});
 const entries = [
   entry('a', '#4801', 'Resolve'),
   entry('b', '#4801', 'Reply'),
@@ -9,7 +16,10 @@ const entries = [
   entry('d', 'Conversations', '#4802, José Ñandú', { also: 'jose@example.org', quiet: true }),
   entry('e', 'Conversations', '#4803, Anna Resolva', { quiet: true }),
 ];
-const ids = (typed: string, recent: string[] = []) => search(entries, typed, recent).map((e) => e.id).join('');
+const ids = (typed: string, recent: string[] = []) =>
+  search(entries, typed, recent)
+    .map((e) => e.id)
+    .join('');
 
 test.each([
   ['nothing typed: not the quiet ones', '', 'abc'],
@@ -35,6 +45,9 @@ test('what was used last comes first, once', () => {
 
 test('an article comes first if its title is the best match', () => {
   const articles = [entry('x', 'Articles', 'Delivery'), entry('y', 'Articles', 'Warranty and returns')];
-  const order = (typed: string) => withArticles(search(entries, typed, []), articles, typed).map((e) => e.id).join('');
+  const order = (typed: string) =>
+    withArticles(search(entries, typed, []), articles, typed)
+      .map((e) => e.id)
+      .join('');
   expect(['warranty', 'returns', 'example.org', 'parcel'].map(order)).toEqual(['yxc', 'cyx', 'dxy', 'xy']);
 });

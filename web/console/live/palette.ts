@@ -26,12 +26,20 @@ const MOST = 60;
  * The entries that match the typed text, best first within each group, with the groups in their given order. Without a text:
  * the entries used last, then all that are not quiet.
  */
-export function search<E extends Entry>(entries: readonly E[], typed: string, recent: readonly string[], most = MOST): E[] {
+export function search<E extends Entry>(
+  entries: readonly E[],
+  typed: string,
+  recent: readonly string[],
+  most = MOST,
+): E[] {
   const words = wordsOf(typed);
   if (words.length === 0) {
     const last = recent.flatMap((id) => entries.find((e) => e.id === id) ?? []).slice(0, 5);
     const shown = new Set(last.map((e) => e.id));
-    return [...last.map((e) => ({ ...e, group: t('usedLast') })), ...entries.filter((e) => !e.quiet && !shown.has(e.id))].slice(0, most);
+    return [
+      ...last.map((e) => ({ ...e, group: t('usedLast') })),
+      ...entries.filter((e) => !e.quiet && !shown.has(e.id)),
+    ].slice(0, most);
   }
   const groups = [...new Set(entries.map((e) => e.group))];
   const found = entries.flatMap((e) => {

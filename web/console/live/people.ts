@@ -15,7 +15,8 @@ export function people(events: readonly Event[], row: Row): Person[] {
     if (ev !== 'message' || body.from.kind !== 'agent') continue;
     const { from, note } = body;
     const before = out.get(from.id);
-    if (!before || (before.part === 'noted' && !note)) out.set(from.id, { id: from.id, name: from.name, part: note ? 'noted' : 'wrote' });
+    if (!before || (before.part === 'noted' && !note))
+      out.set(from.id, { id: from.id, name: from.name, part: note ? 'noted' : 'wrote' });
   }
   return [...out.values()];
 }

@@ -14,7 +14,11 @@ test('what was chosen is kept, and told', () => {
   expect(new PrefStore(kept, 'agt_2').value).toEqual(DEFAULTS);
 });
 
-test.each([['not JSON', '{'], ['null', 'null'], ['of other kinds', '{"density":7,"volume":900,"keys":{"a":1},"sound":{"offer":"x"},"letters":0}']])('%s falls back to the defaults', (_, text) => {
+test.each([
+  ['not JSON', '{'],
+  ['null', 'null'],
+  ['of other kinds', '{"density":7,"volume":900,"keys":{"a":1},"sound":{"offer":"x"},"letters":0}'],
+])('%s falls back to the defaults', (_, text) => {
   const kept = memory();
   kept.set('parley.prefs.agt_1', text);
   expect(new PrefStore(kept, 'agt_1').value).toEqual(DEFAULTS);

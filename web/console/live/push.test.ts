@@ -15,11 +15,20 @@ function browser() {
     subscribe: async ({ applicationServerKey }: { applicationServerKey: string }) => {
       if (deaf) throw new DOMException('no', 'AbortError');
       const bytes = Uint8Array.from(atob(applicationServerKey), (c) => c.charCodeAt(0)).buffer;
-      now = { endpoint: `https://maker/${++made}`, options: { applicationServerKey: bytes }, getKey: () => bytes, unsubscribe: async () => ((now = null), true) } as never;
+      now = {
+        endpoint: `https://maker/${++made}`,
+        options: { applicationServerKey: bytes },
+        getKey: () => bytes,
+        unsubscribe: async () => ((now = null), true),
+      } as never;
       return now;
     },
   };
-  return { worker: Promise.resolve({ pushManager, installing: null, waiting: null } as never), deafen: () => (deaf = true), has: () => now?.endpoint };
+  return {
+    worker: Promise.resolve({ pushManager, installing: null, waiting: null } as never),
+    deafen: () => (deaf = true),
+    has: () => now?.endpoint,
+  };
 }
 
 let asked: [string, Record<string, unknown>][];
@@ -28,7 +37,10 @@ const call = async <T>(cmd: string, body: object): Promise<T> => {
   asked.push([cmd, body as Record<string, unknown>]);
   return { key } as T;
 };
-const at = (more: object) => ({ kept: memory(), agent: 'agt_1', prefs: { push: true, desktop: DEFAULTS.desktop }, call, ...more }) as Parameters<typeof subscribe>[0];
+const at = (more: object) =>
+  ({ kept: memory(), agent: 'agt_1', prefs: { push: true, desktop: DEFAULTS.desktop }, call, ...more }) as Parameters<
+    typeof subscribe
+  >[0];
 
 beforeEach(() => {
   asked = [];
@@ -41,8 +53,20 @@ test('the server hears what the browser has, again at each sign-in', async () =>
   const page = at({ worker: b.worker });
   await subscribe(page);
   await subscribe(page);
-  const said = { endpoint: 'https://maker/1', p256dh: KEY, auth: KEY, site: 'https://support.example.com', offers: true, messages: true };
-  expect(asked).toEqual([['push_key', {}], ['subscribe_push', said], ['push_key', {}], ['subscribe_push', said]]);
+  const said = {
+    endpoint: 'https://maker/1',
+    p256dh: KEY,
+    auth: KEY,
+    site: 'https://support.example.com',
+    offers: true,
+    messages: true,
+  };
+  expect(asked).toEqual([
+    ['push_key', {}],
+    ['subscribe_push', said],
+    ['push_key', {}],
+    ['subscribe_push', said],
+  ]);
 });
 
 test('another person, or another centre, gets a new address', async () => {

@@ -34,8 +34,12 @@ export async function subscribe(at: Surroundings): Promise<void> {
   const now = before && same ? before : await fresh(worker, key);
   at.kept.set(PUSH_OWNER, at.agent);
   await at.call('subscribe_push', {
-    endpoint: now.endpoint, p256dh: base64(now.getKey('p256dh')), auth: base64(now.getKey('auth')), site: location.origin,
-    offers: desktop.offer, messages: desktop.message,
+    endpoint: now.endpoint,
+    p256dh: base64(now.getKey('p256dh')),
+    auth: base64(now.getKey('auth')),
+    site: location.origin,
+    offers: desktop.offer,
+    messages: desktop.message,
   });
 }
 
@@ -43,7 +47,9 @@ export async function subscribe(at: Surroundings): Promise<void> {
 async function active({ installing, waiting }: ServiceWorkerRegistration): Promise<void> {
   const next = installing ?? waiting;
   if (next && next.state !== 'activated') {
-    await new Promise<void>((done) => next.addEventListener('statechange', () => ['activated', 'redundant'].includes(next.state) && done()));
+    await new Promise<void>((done) =>
+      next.addEventListener('statechange', () => ['activated', 'redundant'].includes(next.state) && done()),
+    );
   }
 }
 
@@ -57,5 +63,8 @@ async function fresh(worker: ServiceWorkerRegistration, key: string): Promise<Pu
 
 /** Keys as the protocol and browsers write them: base64url without padding. */
 function base64(bytes: ArrayBuffer | null | undefined): string {
-  return btoa(String.fromCharCode(...new Uint8Array(bytes ?? new ArrayBuffer(0)))).replace(/\+/g, '-').replace(/\//g, '_').replace(/=+$/, '');
+  return btoa(String.fromCharCode(...new Uint8Array(bytes ?? new ArrayBuffer(0))))
+    .replace(/\+/g, '-')
+    .replace(/\//g, '_')
+    .replace(/=+$/, '');
 }

@@ -37,7 +37,21 @@ export interface Counted {
   abandoned?: boolean;
 }
 
-export const METRICS = ['volume', 'waiting', 'service_level', 'abandoned', 'first_response', 'handling', 'resolution', 'messages', 'reopened', 'transfers', 'satisfaction', 'deflected', 'states'] as const;
+export const METRICS = [
+  'volume',
+  'waiting',
+  'service_level',
+  'abandoned',
+  'first_response',
+  'handling',
+  'resolution',
+  'messages',
+  'reopened',
+  'transfers',
+  'satisfaction',
+  'deflected',
+  'states',
+] as const;
 export const PERIODS = ['today', 'yesterday', 'week', 'month', 'year', 'days'] as const;
 export const INTERVALS = ['15m', 'hour', 'day', 'week', 'month'] as const;
 /** `hours` is the hour of the day. */
@@ -54,7 +68,8 @@ export const ALL_ABANDONED = 10 * 365 * 86_400;
 export const TIMED: readonly Metric[] = ['waiting', 'service_level', 'first_response', 'handling', 'resolution'];
 
 /** What a figure can leave out of the abandoned chats. */
-export const shortOf = (metric: Metric): readonly number[] => (metric === 'service_level' ? [...SHORT, ALL_ABANDONED] : metric === 'abandoned' ? SHORT : []);
+export const shortOf = (metric: Metric): readonly number[] =>
+  metric === 'service_level' ? [...SHORT, ALL_ABANDONED] : metric === 'abandoned' ? SHORT : [];
 
 export type Metric = (typeof METRICS)[number];
 export type Period = (typeof PERIODS)[number];
@@ -84,7 +99,8 @@ const DAY = 86_400_000;
 export const dateOf = (at: number, zone: string): string => wallTime(at, zone).slice(0, 10);
 
 /** The date n days later. */
-export const plus = (day: string, n: number) => new Date(Date.parse(`${day}T00:00Z`) + n * DAY).toISOString().slice(0, 10);
+export const plus = (day: string, n: number) =>
+  new Date(Date.parse(`${day}T00:00Z`) + n * DAY).toISOString().slice(0, 10);
 
 /** The moment at which a day begins in a time zone. The clocks may skip its midnight. */
 export function begins(day: string, zone: string): number {
@@ -100,36 +116,60 @@ export const todayOf = (now: number, zone: string): number => begins(dateOf(now,
 /** First and last day of a period, by the clocks of the centre. */
 function daysOf(period: Period, today: string): [first: string, last: string] {
   switch (period) {
-    case 'today': return [today, today];
-    case 'yesterday': return [plus(today, -1), plus(today, -1)];
-    case 'month': return [plus(today, -29), today];
-    case 'year': return [new Date(Date.UTC(Number(today.slice(0, 4)), Number(today.slice(5, 7)) - 12, 1)).toISOString().slice(0, 10), today];
-    default: return [plus(today, -6), today];
+    case 'today':
+      return [today, today];
+    case 'yesterday':
+      return [plus(today, -1), plus(today, -1)];
+    case 'month':
+      return [plus(today, -29), today];
+    case 'year':
+      return [
+        new Date(Date.UTC(Number(today.slice(0, 4)), Number(today.slice(5, 7)) - 12, 1)).toISOString().slice(0, 10),
+        today,
+      ];
+    default:
+      return [plus(today, -6), today];
   }
 }
 
 const one = <T extends string>(of: readonly T[], wanted: string | null, or: T): T => of.find((o) => o === wanted) ?? or;
 
 /** The period in an address, by the clocks of the centre. */
-export function periodOf(search: URLSearchParams, now: number, zone: string): Pick<Choice, 'period' | 'first' | 'last'> {
+export function periodOf(
+  search: URLSearchParams,
+  now: number,
+  zone: string,
+): Pick<Choice, 'period' | 'first' | 'last'> {
   const period = one(PERIODS, search.get('period'), 'week');
   const [first, last] = daysOf(period, dateOf(now, zone));
-  const chosen = (name: string, or: string) => (period === 'days' && isDay(search.get(name) ?? '') ? search.get(name)! : or);
+  const chosen = (name: string, or: string) =>
+    period === 'days' && isDay(search.get(name) ?? '') ? search.get(name)! : or;
   return { period, first: chosen('first', first), last: chosen('last', last) };
 }
 
 /** The moments between which a period lies; `until` is exclusive. */
-export const momentsOf = ({ first, last }: Pick<Choice, 'first' | 'last'>, zone: string) => ({ since: begins(first, zone), until: begins(plus(last, 1), zone) });
+export const momentsOf = ({ first, last }: Pick<Choice, 'first' | 'last'>, zone: string) => ({
+  since: begins(first, zone),
+  until: begins(plus(last, 1), zone),
+});
 
 /** `since` and `until` for the days `first` and `last` of an address, each of which may be missing. */
 export function daysAsked(search: URLSearchParams, zone: string): { since?: number; until?: number } {
   const [first, last] = [search.get('first') ?? '', search.get('last') ?? ''];
-  return { ...(isDay(first) && { since: begins(first, zone) }), ...(isDay(last) && { until: begins(plus(last, 1), zone) }) };
+  return {
+    ...(isDay(first) && { since: begins(first, zone) }),
+    ...(isDay(last) && { until: begins(plus(last, 1), zone) }),
+  };
 }
 
 /** What a figure can be shown by. A conversation begins without an agent, and a question that an article has solved has only a queue. */
 export function shownOf(metric: Metric): Shown[] {
-  return [...INTERVALS, ...GROUPS.filter((by) => (metric === 'deflected' ? by === 'hours' || by === 'queue' : metric !== 'volume' || by !== 'agent'))];
+  return [
+    ...INTERVALS,
+    ...GROUPS.filter((by) =>
+      metric === 'deflected' ? by === 'hours' || by === 'queue' : metric !== 'volume' || by !== 'agent',
+    ),
+  ];
 }
 
 export function choiceOf(search: URLSearchParams, now: number, zone: string): Choice {
@@ -141,12 +181,30 @@ export function choiceOf(search: URLSearchParams, now: number, zone: string): Ch
   const within = (metric === 'service_level' && LIMITS.find((s) => String(s) === search.get('within'))) || 0;
   const short = shortOf(metric).find((s) => String(s) === search.get('short')) ?? 0;
   const business = TIMED.includes(metric) && search.get('hours') === 'business';
-  return { metric, ...days, by, within, short, business, queue: search.get('queue') ?? '', agent: shownOf(metric).includes('agent') ? (search.get('agent') ?? '') : '' };
+  return {
+    metric,
+    ...days,
+    by,
+    within,
+    short,
+    business,
+    queue: search.get('queue') ?? '',
+    agent: shownOf(metric).includes('agent') ? (search.get('agent') ?? '') : '',
+  };
 }
 
 export function queryOf({ metric, by, queue, agent, within, short, business, ...days }: Choice, zone: string): Query {
-  const shown = metric === 'states' ? {} : (INTERVALS as readonly string[]).includes(by) ? { interval: by } : { by: by === 'hours' ? 'hour' : by };
-  const options = { ...(within > 0 && { within_ms: within * 1000 }), ...(short > 0 && { short_ms: short * 1000 }), ...(business && { business_hours: true }) };
+  const shown =
+    metric === 'states'
+      ? {}
+      : (INTERVALS as readonly string[]).includes(by)
+        ? { interval: by }
+        : { by: by === 'hours' ? 'hour' : by };
+  const options = {
+    ...(within > 0 && { within_ms: within * 1000 }),
+    ...(short > 0 && { short_ms: short * 1000 }),
+    ...(business && { business_hours: true }),
+  };
   return { metric, ...shown, ...momentsOf(days, zone), ...(queue && { queue }), ...(agent && { agent }), ...options };
 }
 
@@ -172,7 +230,10 @@ export function wholeOf({ by: _, interval: __, ...rest }: Query): Query {
 /** The rows of a table by time, as their numbers: the newest first, and none from before anything happened. */
 export function newestFirst(rows: readonly ReportRow[]): number[] {
   const first = rows.findIndex((row) => row.count > 0 || (row.of ?? 0) > 0 || row.incomplete);
-  return rows.map((_, i) => i).slice(Math.max(0, first)).toReversed();
+  return rows
+    .map((_, i) => i)
+    .slice(Math.max(0, first))
+    .toReversed();
 }
 
 /** The body that names the conversations behind a row; next is the row after it. */
@@ -193,17 +254,25 @@ export interface Opened {
 }
 
 export function openedOf(search: URLSearchParams): Opened {
-  return { row: search.get('open') ?? '', missed: search.has('missed'), pages: Math.max(1, Math.floor(Number(search.get('pages'))) || 1) };
+  return {
+    row: search.get('open') ?? '',
+    missed: search.has('missed'),
+    pages: Math.max(1, Math.floor(Number(search.get('pages'))) || 1),
+  };
 }
 
 /** The parameters of the address without an open list. */
 export const CLOSED = { open: '', missed: '', pages: '' } as const;
 
 /** Names a row in the address. Unlike its position, the name stays the same when other rows appear. */
-export const rowId = (query: Query, row: ReportRow): string => (query.interval ? String(row.from) : query.by ? `of.${row.key ?? ''}` : 'total');
+export const rowId = (query: Query, row: ReportRow): string =>
+  query.interval ? String(row.from) : query.by ? `of.${row.key ?? ''}` : 'total';
 
 /** The number that a row is drawn by: a count, a share of 1, or a median in ms or messages. Undefined if there is nothing to compare. */
-export function heightOf({ count, of, median_ms: median = 0, messages }: ReportRow, unit: Report['definition']['unit']): number | undefined {
+export function heightOf(
+  { count, of, median_ms: median = 0, messages }: ReportRow,
+  unit: Report['definition']['unit'],
+): number | undefined {
   if (unit === 'count') return count;
   if (unit === 'duration') return count ? median : undefined;
   if (unit === 'messages') return messages?.median;

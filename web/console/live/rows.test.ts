@@ -12,12 +12,20 @@ const customer = { kind: 'customer', id: 'ctc_1', name: 'Anna' };
 const agent = { kind: 'agent', id: 'agt_1', name: 'Marta' };
 
 test.each([
-  [{ from: 'customer' }, ''], [{ from: 'agent', by: marta }, 'You: '], [{ from: 'agent' }, ''], [{ from: 'agent', by: { ...jonas, name: 'Jonas Berger' } }, 'Jonas: '], [{ from: 'agent', by: { ...jonas, name: 'Dr. Jonas Berger' } }, 'Jonas: '], [{ from: 'agent', by: marta, note: true }, 'Note: '],
-] as const)('before a line of %o stands "%s"', (last, want) => expect(writer({ text: 'x', at: 0, ...last }, 'agt_1')).toBe(want));
+  [{ from: 'customer' }, ''],
+  [{ from: 'agent', by: marta }, 'You: '],
+  [{ from: 'agent' }, ''],
+  [{ from: 'agent', by: { ...jonas, name: 'Jonas Berger' } }, 'Jonas: '],
+  [{ from: 'agent', by: { ...jonas, name: 'Dr. Jonas Berger' } }, 'Jonas: '],
+  [{ from: 'agent', by: marta, note: true }, 'Note: '],
+] as const)('before a line of %o stands "%s"', (last, want) =>
+  expect(writer({ text: 'x', at: 0, ...last }, 'agt_1')).toBe(want),
+);
 
 describe('groups say whose move it is', () => {
   const me = { done: [{ conv: 'd', at: 50 }] } as unknown as Me;
-  const held = (conv: string, more: Partial<Row>) => row({ conv, owner: marta, status: 'open', route: 'assigned', ...more });
+  const held = (conv: string, more: Partial<Row>) =>
+    row({ conv, owner: marta, status: 'open', route: 'assigned', ...more });
 
   test('the longest unanswered first, then those with the customer, then done', () => {
     const rows = [
@@ -30,12 +38,18 @@ describe('groups say whose move it is', () => {
       row({ conv: 'w' }),
     ];
     const shape = groups(rows, marta.id, me).map((g) => [g.name, g.rows.map((r) => r.conv)]);
-    expect(shape).toEqual([['reply', ['b', 'a']], ['customer', ['c2', 'c']], ['done', ['d']]]);
+    expect(shape).toEqual([
+      ['reply', ['b', 'a']],
+      ['customer', ['c2', 'c']],
+      ['done', ['d']],
+    ]);
   });
 
   test('what was reopened is no longer done, what has just been resolved is', () => {
     expect(groups([held('d', { unanswered_since: 1 })], marta.id, me).map((g) => g.name)).toEqual(['reply']);
-    expect(groups([held('e', { status: 'resolved', ended_at: 9 })], marta.id, null).map((g) => g.name)).toEqual(['done']);
+    expect(groups([held('e', { status: 'resolved', ended_at: 9 })], marta.id, null).map((g) => g.name)).toEqual([
+      'done',
+    ]);
   });
 
   test('what was done before today is not among it', () => {

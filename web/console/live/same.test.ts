@@ -5,7 +5,13 @@ import { type Look, timeline } from './timeline';
 
 const ANNA = { kind: 'customer', id: 'ctc_1', name: 'Anna' } as const;
 const MARTA = { kind: 'agent', id: 'agt_1', name: 'Marta' } as const;
-const line = (seq: number, from: typeof ANNA | typeof MARTA, at = seq * 1_000): Event => ({ ev: 'message', conv: 'cnv_1', seq, at, body: { from, text: `line ${seq}` } });
+const line = (seq: number, from: typeof ANNA | typeof MARTA, at = seq * 1_000): Event => ({
+  ev: 'message',
+  conv: 'cnv_1',
+  seq,
+  at,
+  body: { from, text: `line ${seq}` },
+});
 const look: Look = { self: 'agt_1', row: undefined, divider: Infinity, outbox: [], notes: [], name: 'Marta' };
 
 test('a page of older lines leaves the items that stand as they are, but the one whose neighbour is another', () => {

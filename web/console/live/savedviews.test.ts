@@ -10,7 +10,10 @@ test('a view that a supervisor shares appears without a reload', async () => {
   vi.useFakeTimers();
   const store = new Store();
   let names: string[] = [];
-  const call = vi.fn(async (): Promise<Saved> => ({ views: names.map((name) => ({ view: name, name, query: '', shared: true, editing: false })), columns: [] }));
+  const call = vi.fn(async (): Promise<Saved> => ({
+    views: names.map((name) => ({ view: name, name, query: '', shared: true, editing: false })),
+    columns: [],
+  }));
   const end = followViews({ store, connection: { call } as unknown as Live['connection'] });
   const after = async (ms: number) => {
     await vi.advanceTimersByTimeAsync(ms);
@@ -38,5 +41,10 @@ test('a view that a supervisor shares appears without a reload', async () => {
 
 test('a name is taken by another view, whatever its case', () => {
   const views = ['Refunds', 'Late'].map((name) => ({ view: name, name, query: '', shared: true, editing: true }));
-  expect([nameTaken(views, ' refunds ', undefined), nameTaken(views, 'Refunds', 'Late'), nameTaken(views, 'Refunds', 'Refunds'), nameTaken(views, 'Boots', undefined)]).toEqual([true, true, false, false]);
+  expect([
+    nameTaken(views, ' refunds ', undefined),
+    nameTaken(views, 'Refunds', 'Late'),
+    nameTaken(views, 'Refunds', 'Refunds'),
+    nameTaken(views, 'Boots', undefined),
+  ]).toEqual([true, true, false, false]);
 });

@@ -43,7 +43,8 @@ export function followViews(live: Pick<Live, 'connection' | 'store'>): () => voi
     const before = live.store.state.saved;
     const saved = await live.connection.call<Saved>('views', {}).catch(() => before);
     // What the agent has changed meanwhile is newer.
-    if (live.store.state.saved === before && JSON.stringify(saved) !== JSON.stringify(before)) live.store.set({ saved });
+    if (live.store.state.saved === before && JSON.stringify(saved) !== JSON.stringify(before))
+      live.store.set({ saved });
   };
   const ended = new AbortController();
   const timer = setInterval(() => void look(), LOOK_EVERY);

@@ -71,7 +71,10 @@ const MOST = 8;
  * Returns the values that the filter at the end of a query can have, or null if the query does not end with a filter. values has the
  * names that can follow each filter.
  */
-export function valuesFor(query: string, values: Record<Filter, readonly string[]>): { filter: Filter; values: string[] } | null {
+export function valuesFor(
+  query: string,
+  values: Record<Filter, readonly string[]>,
+): { filter: Filter; values: string[] } | null {
   const [, name, typed] = FILTERING.exec(query) ?? [];
   if (name === undefined) return null;
   const filter = name.toLowerCase() as Filter;

@@ -15,7 +15,9 @@ export interface Span {
 
 /** The states of an agent between two times. */
 export function spansOf({ states }: AgentStates, from: number, until: number): Span[] {
-  return states.map((s, i) => ({ ...s, from: Math.max(s.from, from), until: Math.min(states[i + 1]?.from ?? until, until) })).filter((s) => s.until > s.from);
+  return states
+    .map((s, i) => ({ ...s, from: Math.max(s.from, from), until: Math.min(states[i + 1]?.from ?? until, until) }))
+    .filter((s) => s.until > s.from);
 }
 
 /** How long the parts in a state are together, and for breaks each reason. */

@@ -54,7 +54,13 @@ export interface State {
   figuresAt: number;
   toast: Toast | null;
   /** The last refused action in the open conversation, which is shown there. */
-  refused: { conv: string; words: string; again?: () => void; /** What `again` does, if it is not another attempt. */ way?: string; cause?: Cause } | null;
+  refused: {
+    conv: string;
+    words: string;
+    again?: () => void;
+    /** What `again` does, if it is not another attempt. */ way?: string;
+    cause?: Cause;
+  } | null;
   /** The message that is deleted once the agent has confirmed it. */
   deleting: { conv: string; line: Line } | null;
   /** The open conversation in the main pane. */
@@ -65,7 +71,13 @@ export interface State {
   silenced: boolean;
 }
 
-export const DEFAULT_LIMITS: Limits = { text: 10_000, file_bytes: 26_214_400, files: 10, ping_ms: 25_000, frame_bytes: 65_536 };
+export const DEFAULT_LIMITS: Limits = {
+  text: 10_000,
+  file_bytes: 26_214_400,
+  files: 10,
+  ping_ms: 25_000,
+  frame_bytes: 65_536,
+};
 
 export function empty(): State {
   return {
@@ -169,7 +181,11 @@ export class Store {
    * Replaces one entry of a map; undefined removes it. The map is copied once between two reads, so fifty thousand rows do
    * not cause fifty thousand copies.
    */
-  put<K extends 'rows' | 'unread' | 'typing' | 'peek' | 'lines' | 'viewers' | 'visits'>(name: K, key: string, value: ValueOf<State[K]> | undefined): void {
+  put<K extends 'rows' | 'unread' | 'typing' | 'peek' | 'lines' | 'viewers' | 'visits'>(
+    name: K,
+    key: string,
+    value: ValueOf<State[K]> | undefined,
+  ): void {
     const old = this.state[name] as ReadonlyMap<string, unknown>;
     if (old.get(key) === value) return;
     const next = this.#own.has(name) ? (old as Map<string, unknown>) : new Map(old);

@@ -27,9 +27,12 @@ export class Ticks {
 
   // A little after the step, because a timer may fire a fraction of a millisecond early.
   #wait(): void {
-    this.#timer = setTimeout(() => {
-      this.#wait();
-      for (const listener of this.#listeners) listener();
-    }, this.#every - (this.#now() % this.#every) + 5);
+    this.#timer = setTimeout(
+      () => {
+        this.#wait();
+        for (const listener of this.#listeners) listener();
+      },
+      this.#every - (this.#now() % this.#every) + 5,
+    );
   }
 }

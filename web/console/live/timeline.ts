@@ -57,7 +57,20 @@ export type TimelineItem =
   | { kind: 'fold'; key: string; acts: Act[] }
   | { kind: 'day'; key: string; at: number }
   | { kind: 'new'; key: string; n: number }
-  | { kind: 'started'; key: string; at: number; number: number; page?: string; name?: string; email?: string; greeting?: string; previous?: string; proactive?: string; topic?: string; consent?: string };
+  | {
+      kind: 'started';
+      key: string;
+      at: number;
+      number: number;
+      page?: string;
+      name?: string;
+      email?: string;
+      greeting?: string;
+      previous?: string;
+      proactive?: string;
+      topic?: string;
+      consent?: string;
+    };
 
 export interface Look {
   self: string;
@@ -117,11 +130,32 @@ function itemOf(event: Event, look: Look, routing: Routing, keys: Set<string>): 
     const own = from.kind === 'agent' && from.id === look.self;
     // It keeps the key that it had while it was being sent, so that its element is reused.
     const key = own && body.key ? body.key : `e${seq}`;
-    return [{ kind: 'line', key, seq, at, side, who: from, own, text, files: files ?? [], deleted, to, via, quoted, doubt, cont: false, tail: true }];
+    return [
+      {
+        kind: 'line',
+        key,
+        seq,
+        at,
+        side,
+        who: from,
+        own,
+        text,
+        files: files ?? [],
+        deleted,
+        to,
+        via,
+        quoted,
+        doubt,
+        cont: false,
+        tail: true,
+      },
+    ];
   }
   if (ev === 'started') {
     const { number, page, name, email, greeting, previous, proactive, topic, consent } = body;
-    return [{ kind: 'started', key: `e${seq}`, at, number, page, name, email, greeting, previous, proactive, topic, consent }];
+    return [
+      { kind: 'started', key: `e${seq}`, at, number, page, name, email, greeting, previous, proactive, topic, consent },
+    ];
   }
   if (ev === 'unassigned' && routing.moving) return [];
   const act = routing.take(event) ?? activity(event, look.self, routing.owner);
@@ -132,12 +166,27 @@ function itemOf(event: Event, look: Look, routing: Routing, keys: Set<string>): 
 function waiting(look: Look, keys: Set<string>): Line[] {
   const lines: Line[] = [];
   const who: Who = { kind: 'agent', id: look.self, name: look.name };
-  for (const [list, side] of [[look.outbox, 'out'], [look.notes, 'note']] as const) {
+  for (const [list, side] of [
+    [look.outbox, 'out'],
+    [look.notes, 'note'],
+  ] as const) {
     for (const { key, at, text, files, to, state, error } of list) {
       if (keys.has(key)) continue;
       lines.push({
-        kind: 'line', key, seq: 0, at, side, who, own: true, text, files: files ?? [], to, cont: false, tail: true,
-        state: state === 'failed' ? 'failed' : 'sending', error: error && refusal(new Refusal(error)).said,
+        kind: 'line',
+        key,
+        seq: 0,
+        at,
+        side,
+        who,
+        own: true,
+        text,
+        files: files ?? [],
+        to,
+        cont: false,
+        tail: true,
+        state: state === 'failed' ? 'failed' : 'sending',
+        error: error && refusal(new Refusal(error)).said,
       });
     }
   }
@@ -151,7 +200,13 @@ function group(items: TimelineItem[]): void {
       before = null;
       continue;
     }
-    if (before && before.side === item.side && before.who.id === item.who.id && item.at - before.at < GROUP_MS && before.state !== 'failed') {
+    if (
+      before &&
+      before.side === item.side &&
+      before.who.id === item.who.id &&
+      item.at - before.at < GROUP_MS &&
+      before.state !== 'failed'
+    ) {
       item.cont = true;
       before.tail = false;
     }

@@ -6,7 +6,8 @@ import { transcript } from './transcript';
 const MARTA = { kind: 'agent', id: 'a', name: 'Marta' };
 const ANNA = { kind: 'customer', id: 'c', name: 'Anna' };
 const label = { hash: 'h', name: 'label.pdf', size: 1, type: 'application/pdf' };
-const event = (seq: number, ev: string, body: object) => ({ ev, conv: 'cnv', seq, at: 1_767_600_000_000, body }) as Event;
+const event = (seq: number, ev: string, body: object) =>
+  ({ ev, conv: 'cnv', seq, at: 1_767_600_000_000, body }) as Event;
 
 test('a transcript has the messages of both sides without marks, and neither notes nor deleted messages', () => {
   const events = [
@@ -17,7 +18,10 @@ test('a transcript has the messages of both sides without marks, and neither not
     event(5, 'message_deleted', { seq: 4 }),
     event(6, 'message', { from: MARTA, text: '', files: [label] }),
   ];
-  const paragraphs = transcript('Shop, 4821', { name: '' }, events).trim().split('\n\n').map((p) => p.split('\n').at(-1));
+  const paragraphs = transcript('Shop, 4821', { name: '' }, events)
+    .trim()
+    .split('\n\n')
+    .map((p) => p.split('\n').at(-1));
   expect(paragraphs).toEqual(['Shop, 4821', 'Anonymous: Where is my order?', 'Marta: [label.pdf]']);
   expect(filesOf(events)).toEqual([label]);
 });

@@ -9,9 +9,11 @@ import { nameOf } from './rows';
  * author. Notes and deleted messages are left out, and files are listed by name.
  */
 export function transcript(title: string, customer: Pick<Row, 'name' | 'email'>, events: readonly Event[]): string {
-  const said = messages(events).filter((e) => !e.body.note).map(({ at, body: { from, text, files = [] } }) => {
-    const who = from.kind === 'customer' ? nameOf(customer) : from.name;
-    return `${full(at)}\n${who}: ${[unmarked(text), ...files.map((f) => `[${f.name}]`)].filter(Boolean).join(' ')}`;
-  });
+  const said = messages(events)
+    .filter((e) => !e.body.note)
+    .map(({ at, body: { from, text, files = [] } }) => {
+      const who = from.kind === 'customer' ? nameOf(customer) : from.name;
+      return `${full(at)}\n${who}: ${[unmarked(text), ...files.map((f) => `[${f.name}]`)].filter(Boolean).join(' ')}`;
+    });
   return `${[title, ...said].join('\n\n')}\n`;
 }

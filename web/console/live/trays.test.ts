@@ -10,13 +10,25 @@ const { memory } = await import('../../client/index');
 
 const ref = (name: string): FileRef => ({ hash: name, name, size: 1, type: 'text/plain' });
 const file = (name: string, bytes = 3) => new File([new Uint8Array(bytes)], name);
-let sent: { conv: string; name: string; abort: AbortSignal; ok: (f: FileRef) => void; no: (e: unknown) => void; progress: (part: number) => void }[];
+let sent: {
+  conv: string;
+  name: string;
+  abort: AbortSignal;
+  ok: (f: FileRef) => void;
+  no: (e: unknown) => void;
+  progress: (part: number) => void;
+}[];
 let trays: InstanceType<typeof Trays>;
 const shape = (conv: string) => trays.of(conv).map((e) => `${e.mode} ${e.name} ${e.state}`);
 
 let store: ReturnType<typeof memory>;
 const load = (agent = 'marta') => {
-  trays = new Trays((conv, f, abort, progress) => new Promise((ok, no) => sent.push({ conv, name: f.name, abort, ok, no, progress })), () => ({ ...DEFAULT_LIMITS, files: 2, file_bytes: 100 }), store, agent);
+  trays = new Trays(
+    (conv, f, abort, progress) => new Promise((ok, no) => sent.push({ conv, name: f.name, abort, ok, no, progress })),
+    () => ({ ...DEFAULT_LIMITS, files: 2, file_bytes: 100 }),
+    store,
+    agent,
+  );
 };
 
 beforeEach(() => {
@@ -65,7 +77,10 @@ test('one too many goes up on another try only when there is room', () => {
   trays.add('c1', 'reply', [file('a'), file('b'), file('c')]);
   const [a, , c] = trays.of('c1');
   trays.again('c1', c!.id);
-  expect([trays.of('c1')[2], sent.length]).toMatchObject([{ state: 'failed', words: 'Up to 2 files fit into one message' }, 2]);
+  expect([trays.of('c1')[2], sent.length]).toMatchObject([
+    { state: 'failed', words: 'Up to 2 files fit into one message' },
+    2,
+  ]);
   trays.remove('c1', a!.id);
   trays.again('c1', c!.id);
   expect([shape('c1'), sent[2]!.name]).toEqual([['reply b going', 'reply c going'], 'c']);
@@ -88,7 +103,16 @@ test('progress is shown and not stored', () => {
 
 test('another attempt is offered only if it can help', () => {
   trays.add('c1', 'reply', [file('large', 101), file('empty', 0), file('a'), file('b'), file('one too many')]);
-  expect(trays.of('c1').filter((e) => e.state === 'failed').map((e) => [e.name, e.final])).toEqual([['large', true], ['empty', true], ['one too many', false]]);
+  expect(
+    trays
+      .of('c1')
+      .filter((e) => e.state === 'failed')
+      .map((e) => [e.name, e.final]),
+  ).toEqual([
+    ['large', true],
+    ['empty', true],
+    ['one too many', false],
+  ]);
 });
 
 test('after a reload an uploaded file is attached, and any other says once that it is not', async () => {
@@ -99,7 +123,10 @@ test('after a reload an uploaded file is attached, and any other says once that 
   load('jonas');
   expect(shape('c1')).toEqual([]);
   load();
-  expect(trays.of('c1')).toMatchObject([{ mode: 'note', state: 'there', file: ref('a') }, { state: 'failed', final: true, words: 'No longer attached. Attach it again' }]);
+  expect(trays.of('c1')).toMatchObject([
+    { mode: 'note', state: 'there', file: ref('a') },
+    { state: 'failed', final: true, words: 'No longer attached. Attach it again' },
+  ]);
   trays.move('c2', 'c3');
   expect([shape('c2'), shape('c3')]).toEqual([[], ['reply c failed']]);
   const later = vi.spyOn(Date, 'now').mockReturnValue(Date.now() + 3_600_000);

@@ -80,7 +80,15 @@ export class Trays {
   add(conv: string, mode: Mode, files: readonly File[]): void {
     let room = this.#room(conv, mode);
     const fresh = files.map((source): Entry => {
-      const entry: Entry = { id: ++this.#ids, mode, name: source.name || 'picture.png', size: source.size, source, state: 'going', abort: new AbortController() };
+      const entry: Entry = {
+        id: ++this.#ids,
+        mode,
+        name: source.name || 'picture.png',
+        size: source.size,
+        source,
+        state: 'going',
+        abort: new AbortController(),
+      };
       const problem = this.#problem(source, room);
       if (problem !== '') return { ...entry, state: 'failed', words: problem, final: this.#problem(source, 1) !== '' };
       room--;
@@ -100,13 +108,21 @@ export class Trays {
   }
 
   remove(conv: string, id: number): void {
-    this.of(conv).find((e) => e.id === id)?.abort.abort();
-    this.#set(conv, this.of(conv).filter((e) => e.id !== id));
+    this.of(conv)
+      .find((e) => e.id === id)
+      ?.abort.abort();
+    this.#set(
+      conv,
+      this.of(conv).filter((e) => e.id !== id),
+    );
   }
 
   /** The message contains the files. A refused file stays, so that it is noticed. */
   clear(conv: string, mode: Mode): void {
-    this.#set(conv, this.of(conv).filter((e) => e.mode !== mode || e.state === 'failed'));
+    this.#set(
+      conv,
+      this.of(conv).filter((e) => e.mode !== mode || e.state === 'failed'),
+    );
   }
 
   /** The text being written moves to another conversation. Uploaded files belong to the old one and are uploaded again. */
@@ -141,20 +157,31 @@ export class Trays {
 
   async #go(conv: string, { id, source, abort }: Entry): Promise<void> {
     try {
-      this.#change(conv, id, { state: 'there', file: await this.#send(conv, source!, abort.signal, (progress) => this.#change(conv, id, { progress })), at: Date.now() });
+      this.#change(conv, id, {
+        state: 'there',
+        file: await this.#send(conv, source!, abort.signal, (progress) => this.#change(conv, id, { progress })),
+        at: Date.now(),
+      });
     } catch (error) {
-      if ((error as Error).name !== 'AbortError') this.#change(conv, id, { state: 'failed', words: words(error), final: FINAL.has((error as Refusal).code) });
+      if ((error as Error).name !== 'AbortError')
+        this.#change(conv, id, { state: 'failed', words: words(error), final: FINAL.has((error as Refusal).code) });
     }
   }
 
   #change(conv: string, id: number, part: Partial<Entry>): void {
-    if (this.of(conv).some((e) => e.id === id)) this.#set(conv, this.of(conv).map((e) => (e.id === id ? { ...e, ...part } : e)));
+    if (this.of(conv).some((e) => e.id === id))
+      this.#set(
+        conv,
+        this.of(conv).map((e) => (e.id === id ? { ...e, ...part } : e)),
+      );
   }
 
   #set(conv: string, list: readonly Entry[]): void {
     if (list.length === 0) this.#all.delete(conv);
     else this.#all.set(conv, list);
-    const kept = list.filter((e) => !e.final).map((e): Stored => ({ mode: e.mode, name: e.name, size: e.size, file: e.file, at: e.at }));
+    const kept = list
+      .filter((e) => !e.final)
+      .map((e): Stored => ({ mode: e.mode, name: e.name, size: e.size, file: e.file, at: e.at }));
     const [name, text] = [this.#prefix + conv, JSON.stringify(kept)];
     if (kept.length === 0) this.#store.remove(name);
     else if (text !== this.#store.get(name)) this.#store.set(name, text); // progress is not stored

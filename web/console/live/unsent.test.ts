@@ -15,13 +15,21 @@ const box = (id: string) => ({ inbox: { id }, queue: 'q', failing_since: 1 });
 function server(answers: Record<string, object[]>) {
   const request = (cmd: string) => Promise.resolve(answers[cmd]!.length > 1 ? answers[cmd]!.shift() : answers[cmd]![0]);
   const toast = vi.fn();
-  return { toast, live: { toast, connection: { request, call: () => Promise.resolve({}), now: () => NOW } } as unknown as Live };
+  return {
+    toast,
+    live: { toast, connection: { request, call: () => Promise.resolve({}), now: () => NOW } } as unknown as Live,
+  };
 }
 
 test('problems stay while a part of the cluster does not answer', async () => {
   const { live } = server({
     list: [{ rows: [row('a'), row('b')] }, { rows: [row('b'), row('c')], partial: true }, { rows: [row('c')] }],
-    mailboxes: [{ mailboxes: [box('i')] }, { mailboxes: [box('i')] }, { mailboxes: [], partial: true }, { mailboxes: [] }],
+    mailboxes: [
+      { mailboxes: [box('i')] },
+      { mailboxes: [box('i')] },
+      { mailboxes: [], partial: true },
+      { mailboxes: [] },
+    ],
   });
   let state = await mailState(live, {});
   const next = async () => {

@@ -47,16 +47,34 @@ const LOOK_MS = 500;
 const DUE_MS = 2_000;
 
 async function unsent(live: Live, { inbox, queues }: Scope, after?: string) {
-  const { rows, more, partial = false } = await live.connection.request<{ rows: UnsentRow[]; more: boolean; partial?: boolean }>('list', { unsent: true, inbox, column: 'started', limit: PAGE, after });
-  return { rows: rows.filter((r) => !queues || queues.has(r.queue.id)), next: more ? rows.at(-1)?.cursor : undefined, partial };
+  const {
+    rows,
+    more,
+    partial = false,
+  } = await live.connection.request<{ rows: UnsentRow[]; more: boolean; partial?: boolean }>('list', {
+    unsent: true,
+    inbox,
+    column: 'started',
+    limit: PAGE,
+    after,
+  });
+  return {
+    rows: rows.filter((r) => !queues || queues.has(r.queue.id)),
+    next: more ? rows.at(-1)?.cursor : undefined,
+    partial,
+  };
 }
 
 /** Loads the state. If a part of the cluster does not answer, the entries of `before` that are missing stay. */
 export async function mailState(live: Live, scope: Scope, before?: MailState | null): Promise<MailState> {
-  const [list, boxes] = await Promise.all([unsent(live, scope), live.connection.request<{ mailboxes: Mailbox[]; partial?: boolean }>('mailboxes', {})]);
+  const [list, boxes] = await Promise.all([
+    unsent(live, scope),
+    live.connection.request<{ mailboxes: Mailbox[]; partial?: boolean }>('mailboxes', {}),
+  ]);
   const rows = list.partial ? united(before?.unsent, list.rows, (r) => r.conv) : list.rows;
   const mailboxes = boxes.partial ? united(before?.mailboxes, boxes.mailboxes, (m) => m.inbox.id) : boxes.mailboxes;
-  const within = (inbox: string, queue: string) => (!scope.inbox || inbox === scope.inbox) && (!scope.queues || scope.queues.has(queue));
+  const within = (inbox: string, queue: string) =>
+    (!scope.inbox || inbox === scope.inbox) && (!scope.queues || scope.queues.has(queue));
   return {
     unsent: rows.filter((r) => within(r.inbox, r.queue.id)),
     more: list.next !== undefined,
@@ -74,7 +92,9 @@ async function result(live: Live, convs: readonly string[]) {
   let looks = 0;
   for (const conv of convs) {
     for (;;) {
-      const { mail_next: next, mail_failed_at: failed } = (await live.connection.request<{ row: Row }>('view', { conv })).row;
+      const { mail_next: next, mail_failed_at: failed } = (
+        await live.connection.request<{ row: Row }>('view', { conv })
+      ).row;
       if (failed !== undefined || (next !== undefined && next > live.connection.now() + DUE_MS)) return 'sendNowFailed';
       if (next === undefined) break;
       if (++looks > LOOKS) return 'sendNowUnknown';

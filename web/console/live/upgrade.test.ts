@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import { newer } from './upgrade';
 
-const page = (name: string) => () => Promise.resolve(`<script type="module" crossorigin src="/console/assets/${name}"></script>`);
+const page = (name: string) => () =>
+  Promise.resolve(`<script type="module" crossorigin src="/console/assets/${name}"></script>`);
 
 test.each([
   ['the same', '/console/assets/index-a.js', page('index-a.js'), false],

@@ -19,7 +19,9 @@ export async function newer(own = ownScript(), get: () => Promise<string> = fetc
 
 /** The first script of this page; '' where the pages are not built. */
 export function ownScript(): string {
-  return globalThis.document?.querySelector<HTMLScriptElement>('script[src*="/assets/index-"]')?.getAttribute('src') ?? '';
+  return (
+    globalThis.document?.querySelector<HTMLScriptElement>('script[src*="/assets/index-"]')?.getAttribute('src') ?? ''
+  );
 }
 
 /** The page as the server has it; '' = it has none. Errors: those of fetch, when no server answers. */

@@ -4,7 +4,12 @@ import { UseCounts } from './usecounts';
 test('the first look begins, the last one ends, and it can begin again', () => {
   const uses = new UseCounts<string>();
   const did: string[] = [];
-  const look = () => uses.look('a', () => void did.push('begin'), () => void did.push('end'));
+  const look = () =>
+    uses.look(
+      'a',
+      () => void did.push('begin'),
+      () => void did.push('end'),
+    );
   const [one, two] = [look(), look()];
   one();
   expect([did, uses.has('a'), uses.keys()]).toEqual([['begin'], true, ['a']]);

@@ -20,7 +20,14 @@ export interface Viewer {
  * Applies pushes without a number to the store: typing, peek, visited pages, viewing, the customer's connection, and marks. Returns whether
  * a colleague has opened the conversation.
  */
-export function volatile(store: Store, self: string, now: number, conv: string, ev: string, body: Record<string, unknown>): boolean {
+export function volatile(
+  store: Store,
+  self: string,
+  now: number,
+  conv: string,
+  ev: string,
+  body: Record<string, unknown>,
+): boolean {
   const who = body.who as Who | undefined;
   if (who?.kind !== 'agent') {
     others(store, self, now, conv, ev, body);
@@ -32,11 +39,22 @@ export function volatile(store: Store, self: string, now: number, conv: string, 
   const before = store.state.viewers.get(conv) ?? [];
   const rest = before.filter((v) => v.id !== who.id || v.tab !== tab);
   const does = !typing ? 'isViewing' : body.note ? 'writesNote' : 'writesReply';
-  store.put('viewers', conv, body.on ? [...rest, { id: who.id, name: who.name, tab, does, until: now + (typing ? SILENCE_MS : VIEW_MS) }] : rest);
+  store.put(
+    'viewers',
+    conv,
+    body.on ? [...rest, { id: who.id, name: who.name, tab, does, until: now + (typing ? SILENCE_MS : VIEW_MS) }] : rest,
+  );
   return !typing && body.on === true && rest.length === before.length;
 }
 
-function others(store: Store, self: string, now: number, conv: string, ev: string, body: Record<string, unknown>): void {
+function others(
+  store: Store,
+  self: string,
+  now: number,
+  conv: string,
+  ev: string,
+  body: Record<string, unknown>,
+): void {
   const until = now + SILENCE_MS;
   if (ev === 'typing') return store.put('typing', conv, body.on ? { until } : undefined);
   if (ev === 'peek') {
@@ -50,7 +68,11 @@ function others(store: Store, self: string, now: number, conv: string, ev: strin
   if (ev !== 'marks') return;
   const { of, delivered = 0, seen = 0 } = body as { of: string; delivered?: number; seen?: number };
   if (of === 'customer') {
-    store.put('rows', conv, { ...row, delivered: Math.max(row.delivered ?? 0, delivered, seen), seen: Math.max(row.seen ?? 0, seen) });
+    store.put('rows', conv, {
+      ...row,
+      delivered: Math.max(row.delivered ?? 0, delivered, seen),
+      seen: Math.max(row.seen ?? 0, seen),
+    });
   } else if (of === self) {
     store.put('rows', conv, { ...row, my_seen: Math.max(row.my_seen ?? 0, seen) });
   }

@@ -2,7 +2,10 @@ import type { Event } from '@parley/client';
 import { withNames } from './mention';
 
 /** The newest note that a supervisor wrote to this agent only, until the agent has written again; undefined if there is none. */
-export function whisper(events: readonly Event[], self: string): { seq: number; name: string; text: string } | undefined {
+export function whisper(
+  events: readonly Event[],
+  self: string,
+): { seq: number; name: string; text: string } | undefined {
   for (let i = events.length - 1; i >= 0; i--) {
     const { ev, seq, body } = events[i]!;
     if (ev !== 'message') continue;

@@ -14,12 +14,17 @@ function again(error: unknown): boolean {
 /** A sentence for any kind of error, never only a code. */
 export function words(error: unknown): string {
   if (!(error instanceof Refusal)) return t('thenTryAgain', { why: t('notDone') });
-  return list('faults')[error.code] !== undefined && error.do !== 'fix' && again(error) ? t('thenTryAgain', { why: said(error) }) : said(error);
+  return list('faults')[error.code] !== undefined && error.do !== 'fix' && again(error)
+    ? t('thenTryAgain', { why: said(error) })
+    : said(error);
 }
 
 /** The same next to a button for another attempt, without the advice; again: whether an attempt can help. */
 export function refusal(error: unknown): { said: string; again: boolean } {
-  return { said: error instanceof Refusal ? said(error).replace(/ Trying again.*/, '') : t('notDone'), again: again(error) };
+  return {
+    said: error instanceof Refusal ? said(error).replace(/ Trying again.*/, '') : t('notDone'),
+    again: again(error),
+  };
 }
 
 function sentence(message: string): string {

@@ -30,10 +30,23 @@ export function AgentPanel({ agent }: { agent: Agent }) {
   return (
     <>
       <section className="card who" aria-labelledby="eff-who">
-        <h2 id="eff-who"><Avatar id={agent.id} name={agent.name} size={28} /><span className="cut" dir="auto">{agent.name || t('newAgent')}</span></h2>
+        <h2 id="eff-who">
+          <Avatar id={agent.id} name={agent.name} size={28} />
+          <span className="cut" dir="auto">
+            {agent.name || t('newAgent')}
+          </span>
+        </h2>
         <Offered agent={agent} />
         {!fresh && !self && !agent.deactivated && <SetState of={agent} />}
-        {fresh && <button type="button" className="btn sm ghost" onClick={() => (bench.forget(key), void navigate('/settings/agents'))}>{t('dropIt')}</button>}
+        {fresh && (
+          <button
+            type="button"
+            className="btn sm ghost"
+            onClick={() => (bench.forget(key), void navigate('/settings/agents'))}
+          >
+            {t('dropIt')}
+          </button>
+        )}
       </section>
       <section className="card">
         <TextField of={key} name="limit" hint={t('limitEmptyMeans', { limit: centreLimit(config?.settings) })} />
@@ -58,13 +71,19 @@ function Offered({ agent }: { agent: Agent }) {
   if (agent.deactivated) return <p className="hint">{t('deactivatedNoOffers')}</p>;
   return (
     <p className="hint">
-      {own.length === 0 ? t('noQueueNoOffers') : rich(t('wouldBeOffered'), { queues: <span dir="auto">{own.map((q) => q.name).join(', ')}</span> })}
-      {' '}{takes(agent.limit, config?.settings.limit)}
+      {own.length === 0
+        ? t('noQueueNoOffers')
+        : rich(t('wouldBeOffered'), { queues: <span dir="auto">{own.map((q) => q.name).join(', ')}</span> })}{' '}
+      {takes(agent.limit, config?.settings.limit)}
     </p>
   );
 }
 
-const LIVES = [[3_600_000, 'oneHour'], [86_400_000, 'oneDay'], [604_800_000, 'sevenDays']] as const;
+const LIVES = [
+  [3_600_000, 'oneHour'],
+  [86_400_000, 'oneDay'],
+  [604_800_000, 'sevenDays'],
+] as const;
 
 /** Creates a link that signs the agent in once. It is shown here and cannot be displayed again. */
 function Invite({ agent }: { agent: Agent }) {
@@ -91,21 +110,54 @@ function Invite({ agent }: { agent: Agent }) {
       <h2 id="eff-link">{t('signInLink')}</h2>
       {link ? (
         <>
-          <input className="in mono" readOnly aria-label={t('theLink')} value={link} onFocus={(e) => e.target.select()} />
-          <div className="row"><Copy text={link} what={t('linkWord')} primary /></div>
+          <input
+            className="in mono"
+            readOnly
+            aria-label={t('theLink')}
+            value={link}
+            onFocus={(e) => e.target.select()}
+          />
+          <div className="row">
+            <Copy text={link} what={t('linkWord')} primary />
+          </div>
           <p className="hint">{t('linkOnce', { life, name: agent.name })}</p>
-          <button type="button" className="btn sm ghost" onClick={() => setLink('')}>{t('done')}</button>
+          <button type="button" className="btn sm ghost" onClick={() => setLink('')}>
+            {t('done')}
+          </button>
         </>
       ) : (
         <>
           <p className="hint">{t('linkSignsIn', { name: agent.name })}</p>
           <div className="row">
-            <select className="in life" aria-label={t('linkWorksFor')} value={valid} onChange={(e) => setValid(Number(e.target.value))}>{LIVES.map(([ms, name]) => <option key={ms} value={ms}>{t(name)}</option>)}</select>
-            <button type="button" className="btn sm" disabled={busy || agent.deactivated} title={agent.deactivated ? t('accountOff') : undefined} onClick={() => void make()}>{t('makeLink')}</button>
+            <select
+              className="in life"
+              aria-label={t('linkWorksFor')}
+              value={valid}
+              onChange={(e) => setValid(Number(e.target.value))}
+            >
+              {LIVES.map(([ms, name]) => (
+                <option key={ms} value={ms}>
+                  {t(name)}
+                </option>
+              ))}
+            </select>
+            <button
+              type="button"
+              className="btn sm"
+              disabled={busy || agent.deactivated}
+              title={agent.deactivated ? t('accountOff') : undefined}
+              onClick={() => void make()}
+            >
+              {t('makeLink')}
+            </button>
           </div>
         </>
       )}
-      {fault && <p className="fault" role="alert">{fault}</p>}
+      {fault && (
+        <p className="fault" role="alert">
+          {fault}
+        </p>
+      )}
     </section>
   );
 }
@@ -120,7 +172,8 @@ function Password({ agent }: { agent: Agent }) {
   const [busy, setBusy] = useState(false);
   const set = async () => {
     const n = length(text);
-    if (n < SHORTEST || n > LONGEST) return setSaid({ bad: true, words: t('charsFromTo', { from: SHORTEST, to: LONGEST, n }) });
+    if (n < SHORTEST || n > LONGEST)
+      return setSaid({ bad: true, words: t('charsFromTo', { from: SHORTEST, to: LONGEST, n }) });
     setBusy(true);
     try {
       await live.connection.call('set_password', { agent: agent.id, password: text });
@@ -134,16 +187,28 @@ function Password({ agent }: { agent: Agent }) {
   return (
     <section className="card" aria-labelledby="eff-password">
       <h2 id="eff-password">{t('password')}</h2>
-      <label className="lbl" htmlFor="password">{t('newPasswordFor')}</label>
+      <label className="lbl" htmlFor="password">
+        {t('newPasswordFor')}
+      </label>
       <div className="row">
         <input
-          id="password" className="in" type="password" autoComplete="new-password" value={text} onChange={(e) => (setText(e.target.value), setSaid(null))}
-          aria-invalid={said?.bad ? true : undefined} aria-describedby={said ? 'password-said' : undefined}
+          id="password"
+          className="in"
+          type="password"
+          autoComplete="new-password"
+          value={text}
+          onChange={(e) => (setText(e.target.value), setSaid(null))}
+          aria-invalid={said?.bad ? true : undefined}
+          aria-describedby={said ? 'password-said' : undefined}
           onKeyDown={(e) => e.key === 'Enter' && (e.preventDefault(), void set())}
         />
-        <button type="button" className="btn sm" disabled={busy || text === ''} onClick={() => void set()}>{t('setIt')}</button>
+        <button type="button" className="btn sm" disabled={busy || text === ''} onClick={() => void set()}>
+          {t('setIt')}
+        </button>
       </div>
-      <p id="password-said" className={said?.bad ? 'fault' : 'hint'} role="status">{said?.words ?? t('passwordAtLeast', { n: SHORTEST })}</p>
+      <p id="password-said" className={said?.bad ? 'fault' : 'hint'} role="status">
+        {said?.words ?? t('passwordAtLeast', { n: SHORTEST })}
+      </p>
     </section>
   );
 }
@@ -153,7 +218,9 @@ function OwnPassword() {
   return (
     <section className="card" aria-labelledby="eff-password">
       <h2 id="eff-password">{t('password')}</h2>
-      <p className="hint">{t('yourOwnAccount')} <Link to="/me">{t('changeYourPassword')}</Link></p>
+      <p className="hint">
+        {t('yourOwnAccount')} <Link to="/me">{t('changeYourPassword')}</Link>
+      </p>
     </section>
   );
 }
@@ -167,10 +234,27 @@ function Account({ agent }: { agent: Agent }) {
   const name = firstName(agent.name) || t('theyName');
   return (
     <section className="card" aria-labelledby="eff-account">
-      <h2 id="eff-account">{t('accountOf')}<AccountState agent={agent} /></h2>
-      <p className="hint">{off ? t('offMeans', { name }) : t('onMeans', { name })}{!off && self && ` ${t('yourOwnAccount')}`}</p>
-      <button type="button" id={b.id} className={`btn sm ${off || b.changed ? '' : 'bad'}`} onClick={() => b.set(b.value !== true)}>{t(b.changed ? 'undo' : off ? 'activate' : 'deactivate')}</button>
-      {b.changed && <p className={b.fault ? 'fault' : 'hint'} role="status">{b.fault || t(off ? 'stillOff' : 'stillOn', { name })}</p>}
+      <h2 id="eff-account">
+        {t('accountOf')}
+        <AccountState agent={agent} />
+      </h2>
+      <p className="hint">
+        {off ? t('offMeans', { name }) : t('onMeans', { name })}
+        {!off && self && ` ${t('yourOwnAccount')}`}
+      </p>
+      <button
+        type="button"
+        id={b.id}
+        className={`btn sm ${off || b.changed ? '' : 'bad'}`}
+        onClick={() => b.set(b.value !== true)}
+      >
+        {t(b.changed ? 'undo' : off ? 'activate' : 'deactivate')}
+      </button>
+      {b.changed && (
+        <p className={b.fault ? 'fault' : 'hint'} role="status">
+          {b.fault || t(off ? 'stillOff' : 'stillOn', { name })}
+        </p>
+      )}
     </section>
   );
 }
@@ -179,5 +263,10 @@ function Account({ agent }: { agent: Agent }) {
 export function AccountState({ agent }: { agent: Agent }) {
   const { f, changed } = useField(keyOf('agent', agent.id), 'deactivated');
   if (!changed && !agent.deactivated) return null;
-  return <><span className="chip">{f.words(agent.deactivated, {})}</span>{changed && <span className="was">{t('notSaved')}</span>}</>;
+  return (
+    <>
+      <span className="chip">{f.words(agent.deactivated, {})}</span>
+      {changed && <span className="was">{t('notSaved')}</span>}
+    </>
+  );
 }

@@ -43,41 +43,84 @@ export function ArticlesPage() {
   const [found, setFound] = useState<{ query: string; articles: Row[]; more: boolean } | null>(null);
   const [edited, setEdited] = useState<Article | null>(null);
   const [why, setWhy] = useState('');
-  const read = (after?: string) => live.connection.call<{ articles: Row[]; more: boolean }>('articles', { query, after });
+  const read = (after?: string) =>
+    live.connection.call<{ articles: Row[]; more: boolean }>('articles', { query, after });
   useEffect(() => {
     let current = true;
-    if (!edited) read().then((page) => current && (setFound({ query, ...page }), setWhy('')), (error: unknown) => current && setWhy(refusal(error).said));
+    if (!edited)
+      read().then(
+        (page) => current && (setFound({ query, ...page }), setWhy('')),
+        (error: unknown) => current && setWhy(refusal(error).said),
+      );
     return () => void (current = false);
   }, [query, edited]);
   const on = (before: NonNullable<typeof found>) =>
     read(before.articles.at(-1)!.cursor).then(
       // Another list may have taken its place since.
-      ({ articles, more }) => setFound((current) => (current === before ? { query, articles: [...before.articles, ...articles], more } : current)),
+      ({ articles, more }) =>
+        setFound((current) =>
+          current === before ? { query, articles: [...before.articles, ...articles], more } : current,
+        ),
       (error: unknown) => live.toast(refusal(error).said, { bad: true }),
     );
   return (
     <Page
-      crumbs={[[s('settings'), '/settings']]} title={s('articles')} full
-      actions={!edited && <button type="button" className="btn sm" onClick={() => setEdited(NEW)}><Icon name="plus" className="sm" />{t('newArticle')}</button>}
+      crumbs={[[s('settings'), '/settings']]}
+      title={s('articles')}
+      full
+      actions={
+        !edited && (
+          <button type="button" className="btn sm" onClick={() => setEdited(NEW)}>
+            <Icon name="plus" className="sm" />
+            {t('newArticle')}
+          </button>
+        )
+      }
     >
-      {edited ? <Editor key={edited.article ?? ''} article={edited} done={() => setEdited(null)} /> : (
+      {edited ? (
+        <Editor key={edited.article ?? ''} article={edited} done={() => setEdited(null)} />
+      ) : (
         <>
-          <p className="hint" style={{ marginBottom: 12 }}>{t('articlesMean')}</p>
-          <input className="in" type="search" aria-label={t('findArticle')} placeholder={t('findArticle')} value={query} onChange={(e) => setQuery(e.target.value)} />
-          {why && <p className="t-bad" role="alert">{why}</p>}
-          {!found ? !why && <Skeleton rows={4} height={56} /> : found.articles.length === 0 ? <Empty icon="note" title={t(found.query ? 'noArticleFound' : 'noArticles')} /> : (
+          <p className="hint" style={{ marginBottom: 12 }}>
+            {t('articlesMean')}
+          </p>
+          <input
+            className="in"
+            type="search"
+            aria-label={t('findArticle')}
+            placeholder={t('findArticle')}
+            value={query}
+            onChange={(e) => setQuery(e.target.value)}
+          />
+          {why && (
+            <p className="t-bad" role="alert">
+              {why}
+            </p>
+          )}
+          {!found ? (
+            !why && <Skeleton rows={4} height={56} />
+          ) : found.articles.length === 0 ? (
+            <Empty icon="note" title={t(found.query ? 'noArticleFound' : 'noArticles')} />
+          ) : (
             <ul className="articles">
               {found.articles.map((a) => (
                 <li key={a.article}>
                   <button type="button" onClick={() => setEdited(a)}>
                     <b dir="auto">{a.title}</b>
-                    <span className="meta num">{a.language} {a.suggested > 0 && t('suggestedSolved', { n: number(a.suggested), m: number(a.solved) })}</span>
+                    <span className="meta num">
+                      {a.language}{' '}
+                      {a.suggested > 0 && t('suggestedSolved', { n: number(a.suggested), m: number(a.solved) })}
+                    </span>
                   </button>
                 </li>
               ))}
             </ul>
           )}
-          {found?.more && found.query === query && <button type="button" className="btn" onClick={() => void on(found)}>{t('more')}</button>}
+          {found?.more && found.query === query && (
+            <button type="button" className="btn" onClick={() => void on(found)}>
+              {t('more')}
+            </button>
+          )}
         </>
       )}
     </Page>
@@ -123,11 +166,17 @@ function Editor({ article: opened, done }: { article: Article; done: () => void 
       return false;
     }
     try {
-      await live.connection.call('put_article', { article: saved.article, expect: saved.version, ...Object.fromEntries(FIELDS.map((field) => [field, merged[field] ?? ''])) });
+      await live.connection.call('put_article', {
+        article: saved.article,
+        expect: saved.version,
+        ...Object.fromEntries(FIELDS.map((field) => [field, merged[field] ?? ''])),
+      });
       return true;
     } catch (error) {
       if ((error as Refusal).code !== 'article_changed') throw error;
-      return saveOver((await live.connection.call<{ articles: [Row] }>('articles', { article: saved.article })).articles[0]);
+      return saveOver(
+        (await live.connection.call<{ articles: [Row] }>('articles', { article: saved.article })).articles[0],
+      );
     }
   };
   const save = () => run(() => saveOver(article));
@@ -139,26 +188,86 @@ function Editor({ article: opened, done }: { article: Article; done: () => void 
   const shown = inbox || config?.inboxes[0]?.id;
   return (
     <div className="article">
-      <label><span className="lbl">{t('articleTitle')}</span><input className="in" autoFocus={!title} dir="auto" maxLength={200} value={title} placeholder={t('articleTitleLike')} onChange={(e) => put({ title: e.target.value })} /></label>
-      <label><span className="lbl">{t('articleText')}</span><textarea className="in" rows={12} dir="auto" maxLength={20_000} value={text} onChange={(e) => put({ text: e.target.value })} /></label>
-      {!blank(text) && <div className="shown" dir="auto" aria-label={t('articlePreview')} role="group">{markup(text, createElement)}</div>}
+      <label>
+        <span className="lbl">{t('articleTitle')}</span>
+        <input
+          className="in"
+          autoFocus={!title}
+          dir="auto"
+          maxLength={200}
+          value={title}
+          placeholder={t('articleTitleLike')}
+          onChange={(e) => put({ title: e.target.value })}
+        />
+      </label>
+      <label>
+        <span className="lbl">{t('articleText')}</span>
+        <textarea
+          className="in"
+          rows={12}
+          dir="auto"
+          maxLength={20_000}
+          value={text}
+          onChange={(e) => put({ text: e.target.value })}
+        />
+      </label>
+      {!blank(text) && (
+        <div className="shown" dir="auto" aria-label={t('articlePreview')} role="group">
+          {markup(text, createElement)}
+        </div>
+      )}
       <div className="row">
-        <label><span className="lbl">{t('articleLanguage')}</span><select className="in" value={language} onChange={(e) => put({ language: e.target.value })}>
-          <option value="">{t('anyLanguage')}</option>
-          {[...new Set([...LANGUAGES, ...(language ? [language] : [])])].map((l) => <option key={l} value={l}>{languageName(l)}</option>)}
-        </select></label>
-        <label><span className="lbl">{t('articleInbox')}</span><select className="in" value={inbox} onChange={(e) => put({ inbox: e.target.value })}>
-          <option value="">{t('allInboxes')}</option>
-          {config?.inboxes.map((i) => <option key={i.id} value={i.id} dir="auto">{i.name}</option>)}
-        </select></label>
+        <label>
+          <span className="lbl">{t('articleLanguage')}</span>
+          <select className="in" value={language} onChange={(e) => put({ language: e.target.value })}>
+            <option value="">{t('anyLanguage')}</option>
+            {[...new Set([...LANGUAGES, ...(language ? [language] : [])])].map((l) => (
+              <option key={l} value={l}>
+                {languageName(l)}
+              </option>
+            ))}
+          </select>
+        </label>
+        <label>
+          <span className="lbl">{t('articleInbox')}</span>
+          <select className="in" value={inbox} onChange={(e) => put({ inbox: e.target.value })}>
+            <option value="">{t('allInboxes')}</option>
+            {config?.inboxes.map((i) => (
+              <option key={i.id} value={i.id} dir="auto">
+                {i.name}
+              </option>
+            ))}
+          </select>
+        </label>
       </div>
-      {why && <p className="t-bad" role="alert">{why}</p>}
+      {why && (
+        <p className="t-bad" role="alert">
+          {why}
+        </p>
+      )}
       <div className="row">
-        <button type="button" className="btn pri" disabled={!ready} onClick={() => void save()}>{t('saveArticle')}</button>
-        <button type="button" className="btn" onClick={done}>{t('cancelArticle')}</button>
+        <button type="button" className="btn pri" disabled={!ready} onClick={() => void save()}>
+          {t('saveArticle')}
+        </button>
+        <button type="button" className="btn" onClick={done}>
+          {t('cancelArticle')}
+        </button>
         <span className="grow" />
-        {article.article && shown && <a className="btn" href={`${address()}/articles/${shown}/${article.article}`} target="_blank" rel="noopener">{t('publicPage')}</a>}
-        {article.article && <button type="button" className="btn bad" disabled={busy} onClick={(e) => void (asks ? e.detail < 2 && remove() : setAsks(true))}>{t(asks ? 'deleteArticleAsk' : 'deleteArticle')}</button>}
+        {article.article && shown && (
+          <a className="btn" href={`${address()}/articles/${shown}/${article.article}`} target="_blank" rel="noopener">
+            {t('publicPage')}
+          </a>
+        )}
+        {article.article && (
+          <button
+            type="button"
+            className="btn bad"
+            disabled={busy}
+            onClick={(e) => void (asks ? e.detail < 2 && remove() : setAsks(true))}
+          >
+            {t(asks ? 'deleteArticleAsk' : 'deleteArticle')}
+          </button>
+        )}
       </div>
       <Unsaved changes={changed ? 1 : 0} save={save} stops={() => true} />
     </div>

@@ -18,13 +18,26 @@ export function Begin() {
   if (phone) {
     return (
       <>
-        <div className="top settop"><h1>{t('settings')}</h1></div>
-        <div className="set only">{list && !over && <div className="form"><Steps list={list} hide={hide} /></div>}<SettingsNav /></div>
+        <div className="top settop">
+          <h1>{t('settings')}</h1>
+        </div>
+        <div className="set only">
+          {list && !over && (
+            <div className="form">
+              <Steps list={list} hide={hide} />
+            </div>
+          )}
+          <SettingsNav />
+        </div>
       </>
     );
   }
   if (over) return <Navigate to="/settings/inboxes" replace />;
-  return <Page crumbs={[]} title={t('settings')}>{list && <Steps list={list} hide={hide} />}</Page>;
+  return (
+    <Page crumbs={[]} title={t('settings')}>
+      {list && <Steps list={list} hide={hide} />}
+    </Page>
+  );
 }
 
 /**
@@ -42,7 +55,13 @@ function useSteps() {
   useEffect(() => live.watch('queues'), [live]);
   // The figures of the queues are needed only if the steps were shown before in this browser.
   const known = config !== null && (mark === null || figures !== null || config.queues.length === 0);
-  const list = known ? steps(config, live.session.agent.id, (figures ?? []).some((q) => q.waiting + (q.assigned ?? 0) + (q.ended ?? 0) > 0)) : null;
+  const list = known
+    ? steps(
+        config,
+        live.session.agent.id,
+        (figures ?? []).some((q) => q.waiting + (q.assigned ?? 0) + (q.ended ?? 0) > 0),
+      )
+    : null;
   const now = list ? look(mark, list) : mark;
   if (now === 'begun' && list) seen.current = true;
   useEffect(() => {
@@ -57,10 +76,21 @@ function Steps({ list, hide }: { list: readonly Step[]; hide: () => void }) {
   const next = list.find((s) => !s.done && s.to !== '');
   return (
     <section id="begin">
-      <h2>{all ? t('centreRuns') : t('untilFirst')}<span>{all ? t('allThere') : t('stillNeeds')}</span></h2>
+      <h2>
+        {all ? t('centreRuns') : t('untilFirst')}
+        <span>{all ? t('allThere') : t('stillNeeds')}</span>
+      </h2>
       <div>
-        <ol className="begin">{list.map((s) => <li key={s.name} className={s.done ? 'done' : s === next ? 'next' : ''}><Line step={s} /></li>)}</ol>
-        <button type="button" className="btn sm ghost" onClick={hide}>{all ? t('toSettings') : t('hideList')}</button>
+        <ol className="begin">
+          {list.map((s) => (
+            <li key={s.name} className={s.done ? 'done' : s === next ? 'next' : ''}>
+              <Line step={s} />
+            </li>
+          ))}
+        </ol>
+        <button type="button" className="btn sm ghost" onClick={hide}>
+          {all ? t('toSettings') : t('hideList')}
+        </button>
       </div>
     </section>
   );
@@ -70,8 +100,19 @@ function Line({ step }: { step: Step }) {
   const words = (
     <>
       <Icon name={step.done ? 'stResolved' : 'stNew'} />
-      <span><b>{step.name}</b>{step.done && <span className="vh">{t('isThere')}</span>}<span className="hint">{step.means}</span></span>
+      <span>
+        <b>{step.name}</b>
+        {step.done && <span className="vh">{t('isThere')}</span>}
+        <span className="hint">{step.means}</span>
+      </span>
     </>
   );
-  return step.to === '' ? <div>{words}</div> : <Link to={step.to}>{words}<Icon name="cright" className="sm" /></Link>;
+  return step.to === '' ? (
+    <div>{words}</div>
+  ) : (
+    <Link to={step.to}>
+      {words}
+      <Icon name="cright" className="sm" />
+    </Link>
+  );
 }

@@ -10,7 +10,15 @@ const AGAIN_MS = 15_000;
 /** Provides one Bench to all pages of the settings, so that unsaved changes are kept when moving between them. */
 export function BenchProvider({ children }: { children: ReactNode }) {
   const live = useLive();
-  const [bench] = useState(() => new Bench({ call: (cmd, body) => live.connection.call(cmd, body), key: () => live.connection.key(), self: live.session.agent.id, supervisor: live.session.agent.role === 'supervisor' }));
+  const [bench] = useState(
+    () =>
+      new Bench({
+        call: (cmd, body) => live.connection.call(cmd, body),
+        key: () => live.connection.key(),
+        self: live.session.agent.id,
+        supervisor: live.session.agent.role === 'supervisor',
+      }),
+  );
   useEffect(() => {
     const seen = () => document.visibilityState === 'visible' && void bench.load();
     void bench.load();

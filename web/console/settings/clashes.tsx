@@ -18,18 +18,47 @@ export function Clashes() {
   const name = (c: Clash) => String((edits.of(config, c.key) as Thing | undefined)?.name ?? '');
   return (
     <section className="clashes" id="clashes" tabIndex={-1} role="alert" aria-labelledby="clashes-h">
-      <h2 id="clashes-h"><Icon name="warn" />{t('savedMeanwhile', { version: theirs || config.version })}</h2>
+      <h2 id="clashes-h">
+        <Icon name="warn" />
+        {t('savedMeanwhile', { version: theirs || config.version })}
+      </h2>
       <p>{count('clashing', clashes.length)}</p>
       <table>
-        <thead><tr><th scope="col">{t('field')}</th><th scope="col">{t('savedByOther')}</th><th scope="col">{t('yours')}</th></tr></thead>
+        <thead>
+          <tr>
+            <th scope="col">{t('field')}</th>
+            <th scope="col">{t('savedByOther')}</th>
+            <th scope="col">{t('yours')}</th>
+          </tr>
+        </thead>
         <tbody>
           {clashes.map((c) => {
             const label = `${name(c)}: ${field(kindOf(c.key), c.name).label}`;
             return (
               <tr key={`${c.key} ${c.name}`}>
                 <th scope="row">{label}</th>
-                <td data-h={t('savedByOther')}>{words(c.key, c.name, c.theirs)}<button type="button" className="btn sm" aria-label={t('takeTheirsOf', { label })} onClick={() => bench.drop(c.key, c.name)}>{t('takeTheirs')}</button></td>
-                <td data-h={t('yours')}>{words(c.key, c.name, c.mine)}<button type="button" className="btn sm" aria-label={t('keepMineOf', { label })} onClick={() => bench.hold(c)}>{t('keepMine')}</button></td>
+                <td data-h={t('savedByOther')}>
+                  {words(c.key, c.name, c.theirs)}
+                  <button
+                    type="button"
+                    className="btn sm"
+                    aria-label={t('takeTheirsOf', { label })}
+                    onClick={() => bench.drop(c.key, c.name)}
+                  >
+                    {t('takeTheirs')}
+                  </button>
+                </td>
+                <td data-h={t('yours')}>
+                  {words(c.key, c.name, c.mine)}
+                  <button
+                    type="button"
+                    className="btn sm"
+                    aria-label={t('keepMineOf', { label })}
+                    onClick={() => bench.hold(c)}
+                  >
+                    {t('keepMine')}
+                  </button>
+                </td>
               </tr>
             );
           })}

@@ -28,9 +28,18 @@ function EmptiedQueue({ queue, others }: Emptied) {
         {waiting !== undefined && ` ${count('customersWaitThere', waiting)}`}
       </span>
       <label htmlFor={id}>{t('customersGoTo')}</label>
-      <select id={id} className="in" value={queue.fallback ?? ''} onChange={(e) => bench.set(keyOf('queue', queue.id), 'fallback', e.target.value)}>
+      <select
+        id={id}
+        className="in"
+        value={queue.fallback ?? ''}
+        onChange={(e) => bench.set(keyOf('queue', queue.id), 'fallback', e.target.value)}
+      >
         <option value="">{t('noneMayWait')}</option>
-        {others.map((o) => <option key={o.id} value={o.id} dir="auto">{o.name}</option>)}
+        {others.map((o) => (
+          <option key={o.id} value={o.id} dir="auto">
+            {o.name}
+          </option>
+        ))}
       </select>
     </section>
   );

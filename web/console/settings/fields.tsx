@@ -35,7 +35,13 @@ export function useField(key: Key, name: string): Bound {
   const id = fieldId(key, name);
   const fault = edit?.fault ?? '';
   return {
-    f, id, of, value: of[name], text: edit?.raw ?? f.write(of[name]), changed: edit !== undefined && !edits.fresh.has(key), fault,
+    f,
+    id,
+    of,
+    value: of[name],
+    text: edit?.raw ?? f.write(of[name]),
+    changed: edit !== undefined && !edits.fresh.has(key),
+    fault,
     overruled: config ? overruled(config, edits, key, name) : '',
     set: (value) => bench.set(key, name, value),
     type: (text) => bench.type(key, name, text),
@@ -44,11 +50,20 @@ export function useField(key: Key, name: string): Bound {
 }
 
 export function Label({ b }: { b: Bound }) {
-  return <label className="lbl" htmlFor={b.id}>{b.f.label}{b.changed && <span className="was"> {t('notSaved')}</span>}</label>;
+  return (
+    <label className="lbl" htmlFor={b.id}>
+      {b.f.label}
+      {b.changed && <span className="was"> {t('notSaved')}</span>}
+    </label>
+  );
 }
 
 export function FaultLine({ b }: { b: Bound }) {
-  return b.fault ? <p className="fault" id={`${b.id}-fault`}>{b.fault}</p> : null;
+  return b.fault ? (
+    <p className="fault" id={`${b.id}-fault`}>
+      {b.fault}
+    </p>
+  ) : null;
 }
 
 /** The explanation of the field, or the reason why another setting overrides it. */
@@ -68,7 +83,17 @@ export function useTyped(b: Bound) {
 }
 
 /** A field for a text, a number or a duration. If it is empty, the default is shown in grey. */
-export function TextField({ of: key, name, wide = false, hint }: { of: Key; name: string; wide?: boolean; hint?: ReactNode }) {
+export function TextField({
+  of: key,
+  name,
+  wide = false,
+  hint,
+}: {
+  of: Key;
+  name: string;
+  wide?: boolean;
+  hint?: ReactNode;
+}) {
   const b = useField(key, name);
   const zero = b.f.zero?.(b.of);
   const typed = useTyped(b);
@@ -76,8 +101,22 @@ export function TextField({ of: key, name, wide = false, hint }: { of: Key; name
     <div className={wide ? 'wide' : ''}>
       <Label b={b} />
       <div className={`in ${b.fault ? 'bad' : ''}`}>
-        <input {...b.aria} {...typed} type="text" dir="auto" autoComplete="off" spellCheck={false} inputMode={b.f.type === 'number' || b.f.unit === 'seconds' ? 'numeric' : 'text'} placeholder={zero} />
-        {b.f.unit && <span className="u"><span>{b.f.unit}</span>{zero !== undefined && typed.value === '' && /^\d/.test(zero) && <span>{t('defaultMark')}</span>}</span>}
+        <input
+          {...b.aria}
+          {...typed}
+          type="text"
+          dir="auto"
+          autoComplete="off"
+          spellCheck={false}
+          inputMode={b.f.type === 'number' || b.f.unit === 'seconds' ? 'numeric' : 'text'}
+          placeholder={zero}
+        />
+        {b.f.unit && (
+          <span className="u">
+            <span>{b.f.unit}</span>
+            {zero !== undefined && typed.value === '' && /^\d/.test(zero) && <span>{t('defaultMark')}</span>}
+          </span>
+        )}
       </div>
       <FaultLine b={b} />
       <Hint b={b}>{hint}</Hint>
@@ -86,13 +125,30 @@ export function TextField({ of: key, name, wide = false, hint }: { of: Key; name
 }
 
 /** A field with several lines, for a greeting or a list with one entry per line. */
-export function AreaField({ of: key, name, rows = 3, placeholder }: { of: Key; name: string; rows?: number; placeholder?: string }) {
+export function AreaField({
+  of: key,
+  name,
+  rows = 3,
+  placeholder,
+}: {
+  of: Key;
+  name: string;
+  rows?: number;
+  placeholder?: string;
+}) {
   const b = useField(key, name);
   const typed = useTyped(b);
   return (
     <div className="wide">
       <Label b={b} />
-      <textarea {...b.aria} {...typed} className={`in area ${b.fault ? 'bad' : ''}`} dir="auto" rows={rows} placeholder={placeholder} />
+      <textarea
+        {...b.aria}
+        {...typed}
+        className={`in area ${b.fault ? 'bad' : ''}`}
+        dir="auto"
+        rows={rows}
+        placeholder={placeholder}
+      />
       <FaultLine b={b} />
       <Hint b={b} />
     </div>
@@ -103,7 +159,14 @@ export function SwitchField({ of: key, name }: { of: Key; name: string }) {
   const b = useField(key, name);
   return (
     <div className="swrow wide">
-      <input {...b.aria} type="checkbox" role="switch" className="sw" checked={b.value === true} onChange={(e) => b.set(e.target.checked)} />
+      <input
+        {...b.aria}
+        type="checkbox"
+        role="switch"
+        className="sw"
+        checked={b.value === true}
+        onChange={(e) => b.set(e.target.checked)}
+      />
       <div>
         <Label b={b} />
         <p className="hint">{b.f.doc}</p>
@@ -118,12 +181,16 @@ export function CardsField({ of: key, name }: { of: Key; name: string }) {
   const b = useField(key, name);
   return (
     <fieldset className="wide" id={b.id} tabIndex={-1}>
-      <legend className="lbl">{b.f.label}{b.changed && <span className="was"> {t('notSaved')}</span>}</legend>
+      <legend className="lbl">
+        {b.f.label}
+        {b.changed && <span className="was"> {t('notSaved')}</span>}
+      </legend>
       <div className="modes">
         {Object.entries(b.f.options ?? {}).map(([value, o]) => (
           <label key={value}>
             <input type="radio" name={b.id} value={value} checked={b.text === value} onChange={() => b.set(value)} />
-            <b>{o.name}</b><span>{o.means}</span>
+            <b>{o.name}</b>
+            <span>{o.means}</span>
           </label>
         ))}
       </div>
@@ -133,14 +200,33 @@ export function CardsField({ of: key, name }: { of: Key; name: string }) {
   );
 }
 
-export function SelectField({ of: key, name, options, none }: { of: Key; name: string; options: readonly { id: string; name: string }[]; none?: string }) {
+export function SelectField({
+  of: key,
+  name,
+  options,
+  none,
+}: {
+  of: Key;
+  name: string;
+  options: readonly { id: string; name: string }[];
+  none?: string;
+}) {
   const b = useField(key, name);
   return (
     <div>
       <Label b={b} />
-      <select {...b.aria} className={`in ${b.fault ? 'bad' : ''}`} value={b.text} onChange={(e) => b.set(e.target.value)}>
+      <select
+        {...b.aria}
+        className={`in ${b.fault ? 'bad' : ''}`}
+        value={b.text}
+        onChange={(e) => b.set(e.target.value)}
+      >
         {none && b.text === '' && <option value="">{none}</option>}
-        {options.map((o) => <option key={o.id} value={o.id} dir="auto">{o.name}</option>)}
+        {options.map((o) => (
+          <option key={o.id} value={o.id} dir="auto">
+            {o.name}
+          </option>
+        ))}
       </select>
       <FaultLine b={b} />
       <Hint b={b} />
@@ -150,19 +236,31 @@ export function SelectField({ of: key, name, options, none }: { of: Key; name: s
 
 /** The controls of all settings in a section. */
 export function Fields({ of: key, section }: { of: Key; section: string }) {
-  return fieldsOf(kindOf(key)).filter((f) => f.section === section).map((f) => <Control key={f.name} of={key} f={f} />);
+  return fieldsOf(kindOf(key))
+    .filter((f) => f.section === section)
+    .map((f) => <Control key={f.name} of={key} f={f} />);
 }
 
 function Control({ of: key, f }: { of: Key; f: Field }) {
   switch (f.type) {
-    case 'flag': return <SwitchField of={key} name={f.name} />;
-    case 'choice': return <CardsField of={key} name={f.name} />;
+    case 'flag':
+      return <SwitchField of={key} name={f.name} />;
+    case 'choice':
+      return <CardsField of={key} name={f.name} />;
     case 'text':
-    case 'list': if (f.name === 'required_attributes') return <RequiredField of={key} name={f.name} />;
-      return f.long ? <AreaField of={key} name={f.name} placeholder={f.none} /> : <TextField of={key} name={f.name} wide />;
-    case 'opening': return <HoursField of={key} />;
-    case 'reference': return <QueueField of={key} name={f.name} />;
-    default: return <TextField of={key} name={f.name} />;
+    case 'list':
+      if (f.name === 'required_attributes') return <RequiredField of={key} name={f.name} />;
+      return f.long ? (
+        <AreaField of={key} name={f.name} placeholder={f.none} />
+      ) : (
+        <TextField of={key} name={f.name} wide />
+      );
+    case 'opening':
+      return <HoursField of={key} />;
+    case 'reference':
+      return <QueueField of={key} name={f.name} />;
+    default:
+      return <TextField of={key} name={f.name} />;
   }
 }
 
@@ -171,16 +269,32 @@ function RequiredField({ of: key, name }: { of: Key; name: string }) {
   const b = useField(key, name);
   const { config, edits } = useWork();
   const chosen = (b.value as string[] | undefined) ?? [];
-  const fresh = [...edits.fresh.keys()].filter((k) => kindOf(k) === 'attribute').map((k) => edits.of(config!, k) as unknown as Attribute);
-  const list = [...(config?.attributes ?? []), ...fresh].filter((a) => a.key && a.subject === 'conversation' && (!a.archived || chosen.includes(a.key)));
+  const fresh = [...edits.fresh.keys()]
+    .filter((k) => kindOf(k) === 'attribute')
+    .map((k) => edits.of(config!, k) as unknown as Attribute);
+  const list = [...(config?.attributes ?? []), ...fresh].filter(
+    (a) => a.key && a.subject === 'conversation' && (!a.archived || chosen.includes(a.key)),
+  );
   return (
     <fieldset className="wide" id={b.id} tabIndex={-1}>
-      <legend className="lbl">{b.f.label}{b.changed && <span className="was"> {t('notSaved')}</span>}</legend>
+      <legend className="lbl">
+        {b.f.label}
+        {b.changed && <span className="was"> {t('notSaved')}</span>}
+      </legend>
       {list.map((a) => (
-        <label key={a.key} className="tick"><input type="checkbox" checked={chosen.includes(a.key)} onChange={(e) => b.set(e.target.checked ? [...chosen, a.key] : chosen.filter((k) => k !== a.key))} /> <bdi>{a.name}</bdi></label>
+        <label key={a.key} className="tick">
+          <input
+            type="checkbox"
+            checked={chosen.includes(a.key)}
+            onChange={(e) => b.set(e.target.checked ? [...chosen, a.key] : chosen.filter((k) => k !== a.key))}
+          />{' '}
+          <bdi>{a.name}</bdi>
+        </label>
       ))}
       <FaultLine b={b} />
-      <Hint b={b}>{list.length === 0 ? <Link to="/settings/labels">{t('noAttributesMade')}</Link> : t('requiredMeans')}</Hint>
+      <Hint b={b}>
+        {list.length === 0 ? <Link to="/settings/labels">{t('noAttributesMade')}</Link> : t('requiredMeans')}
+      </Hint>
     </fieldset>
   );
 }
@@ -193,10 +307,23 @@ function QueueField({ of: key, name }: { of: Key; name: string }) {
 }
 
 /** A group of fields with a heading and one line of explanation on the left. */
-export function Section({ id, title, means, children }: { id: string; title: string; means?: ReactNode; children: ReactNode }) {
+export function Section({
+  id,
+  title,
+  means,
+  children,
+}: {
+  id: string;
+  title: string;
+  means?: ReactNode;
+  children: ReactNode;
+}) {
   return (
     <section id={id}>
-      <h2>{title}{means && <span>{means}</span>}</h2>
+      <h2>
+        {title}
+        {means && <span>{means}</span>}
+      </h2>
       <div className="f2">{children}</div>
     </section>
   );

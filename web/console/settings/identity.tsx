@@ -7,12 +7,29 @@ import { Copy } from './install';
 
 const SHORTEST = 32;
 const WHY = {
-  no_key: 'tokenNoKey', malformed: 'tokenMalformed', algorithm: 'tokenAlgorithm', key: 'tokenKey', signature: 'tokenSignature', audience: 'tokenAudience', issuer: 'tokenIssuer',
-  expired: 'tokenExpired', not_yet: 'tokenNotYet', too_long: 'tokenTooLong', claims: 'tokenClaims',
+  no_key: 'tokenNoKey',
+  malformed: 'tokenMalformed',
+  algorithm: 'tokenAlgorithm',
+  key: 'tokenKey',
+  signature: 'tokenSignature',
+  audience: 'tokenAudience',
+  issuer: 'tokenIssuer',
+  expired: 'tokenExpired',
+  not_yet: 'tokenNotYet',
+  too_long: 'tokenTooLong',
+  claims: 'tokenClaims',
 } as const;
 
-interface Tested { accepted: boolean; why?: keyof typeof WHY; id?: string; name?: string }
-interface Said { bad: boolean; words: string }
+interface Tested {
+  accepted: boolean;
+  why?: keyof typeof WHY;
+  id?: string;
+  name?: string;
+}
+interface Said {
+  bad: boolean;
+  words: string;
+}
 
 /** The key with which the site signs who its visitor is: it can be set and tested, but the server never sends it. It is saved at once. */
 export function IdentityKey({ inbox }: { inbox: string }) {
@@ -27,16 +44,23 @@ export function IdentityKey({ inbox }: { inbox: string }) {
 
   const save = async (value: string) => {
     const set = value.trim().startsWith('{');
-    if (value && !set && new TextEncoder().encode(value.trim()).length < SHORTEST) return setSaid({ bad: true, words: t('identityKeyWrong') });
+    if (value && !set && new TextEncoder().encode(value.trim()).length < SHORTEST)
+      return setSaid({ bad: true, words: t('identityKeyWrong') });
     setBusy(true);
     try {
-      await live.connection.call('put_identity_key', { inbox, ...(value && { [set ? 'keys' : 'secret']: value.trim() }) });
+      await live.connection.call('put_identity_key', {
+        inbox,
+        ...(value && { [set ? 'keys' : 'secret']: value.trim() }),
+      });
       setKey('');
       setMade(false);
       setSaid({ bad: false, words: t(value ? 'identityKeySaved' : 'identityKeyRemoved') });
       void bench.load();
     } catch (error) {
-      setSaid({ bad: true, words: (error as { code?: string }).code === 'invalid' ? t('identityKeyWrong') : words(error) });
+      setSaid({
+        bad: true,
+        words: (error as { code?: string }).code === 'invalid' ? t('identityKeyWrong') : words(error),
+      });
     }
     setBusy(false);
   };
@@ -49,17 +73,43 @@ export function IdentityKey({ inbox }: { inbox: string }) {
   return (
     <>
       <div className="wide">
-        <label className="lbl" htmlFor="identity-key">{t('identityKey')}</label>
-        <p className="hint">{t(kind === 'secret' ? 'identityHasSecret' : kind === 'keys' ? 'identityHasKeys' : 'identityHasNone')}</p>
+        <label className="lbl" htmlFor="identity-key">
+          {t('identityKey')}
+        </label>
+        <p className="hint">
+          {t(kind === 'secret' ? 'identityHasSecret' : kind === 'keys' ? 'identityHasKeys' : 'identityHasNone')}
+        </p>
         <textarea
-          id="identity-key" className="in area" rows={2} dir="ltr" spellCheck={false} autoComplete="off" value={key} aria-invalid={said?.bad ? true : undefined} aria-describedby="identity-said"
+          id="identity-key"
+          className="in area"
+          rows={2}
+          dir="ltr"
+          spellCheck={false}
+          autoComplete="off"
+          value={key}
+          aria-invalid={said?.bad ? true : undefined}
+          aria-describedby="identity-said"
           onChange={(e) => (setKey(e.target.value), setMade(false), setSaid(null))}
         />
-        <p id="identity-said" className={said?.bad ? 'fault' : 'hint'} role="status">{said?.words ?? t(made ? 'identityCopyIt' : 'identityKeyHint')}</p>
+        <p id="identity-said" className={said?.bad ? 'fault' : 'hint'} role="status">
+          {said?.words ?? t(made ? 'identityCopyIt' : 'identityKeyHint')}
+        </p>
         <div className="row">
-          <button type="button" className="btn sm" disabled={busy || key.trim() === ''} onClick={() => void save(key)}>{t('identitySave')}</button>
-          {made ? <Copy text={key} what={t('identityTheKey')} /> : <button type="button" className="btn sm" onClick={make}>{t('identityMake')}</button>}
-          {kind && <button type="button" className="btn sm bad" disabled={busy} onClick={() => void save('')}>{t('identityRemove')}</button>}
+          <button type="button" className="btn sm" disabled={busy || key.trim() === ''} onClick={() => void save(key)}>
+            {t('identitySave')}
+          </button>
+          {made ? (
+            <Copy text={key} what={t('identityTheKey')} />
+          ) : (
+            <button type="button" className="btn sm" onClick={make}>
+              {t('identityMake')}
+            </button>
+          )}
+          {kind && (
+            <button type="button" className="btn sm bad" disabled={busy} onClick={() => void save('')}>
+              {t('identityRemove')}
+            </button>
+          )}
         </div>
       </div>
       <TestToken inbox={inbox} />
@@ -74,22 +124,38 @@ function TestToken({ inbox }: { inbox: string }) {
   const test = async () => {
     try {
       const { accepted, why, id = '', name } = await live.connection.call<Tested>('test_identity', { inbox, token });
-      setSaid({ bad: !accepted, words: accepted ? t('tokenAccepted', { who: name ? `${name} (${id})` : id }) : t(WHY[why!] ?? 'tokenClaims') });
+      setSaid({
+        bad: !accepted,
+        words: accepted ? t('tokenAccepted', { who: name ? `${name} (${id})` : id }) : t(WHY[why!] ?? 'tokenClaims'),
+      });
     } catch (error) {
       setSaid({ bad: true, words: words(error) });
     }
   };
   return (
     <div className="wide">
-      <label className="lbl" htmlFor="identity-token">{t('tokenTest')}</label>
+      <label className="lbl" htmlFor="identity-token">
+        {t('tokenTest')}
+      </label>
       <div className="row">
         <input
-          id="identity-token" className="in" dir="ltr" spellCheck={false} autoComplete="off" value={token} aria-describedby="token-said"
-          onChange={(e) => (setToken(e.target.value), setSaid(null))} onKeyDown={(e) => e.key === 'Enter' && (e.preventDefault(), void test())}
+          id="identity-token"
+          className="in"
+          dir="ltr"
+          spellCheck={false}
+          autoComplete="off"
+          value={token}
+          aria-describedby="token-said"
+          onChange={(e) => (setToken(e.target.value), setSaid(null))}
+          onKeyDown={(e) => e.key === 'Enter' && (e.preventDefault(), void test())}
         />
-        <button type="button" className="btn sm" disabled={token.trim() === ''} onClick={() => void test()}>{t('tokenTry')}</button>
+        <button type="button" className="btn sm" disabled={token.trim() === ''} onClick={() => void test()}>
+          {t('tokenTry')}
+        </button>
       </div>
-      <p id="token-said" className={said?.bad ? 'fault' : 'hint'} role="status">{said?.words ?? t('tokenHint')}</p>
+      <p id="token-said" className={said?.bad ? 'fault' : 'hint'} role="status">
+        {said?.words ?? t('tokenHint')}
+      </p>
     </div>
   );
 }

@@ -24,7 +24,10 @@ export function InboxPage() {
   const navigate = useNavigate();
   const key = keyOf('inbox', id);
   // On a phone there is no room for all tabs.
-  useEffect(() => void document.querySelector('.sjump [aria-current]')?.scrollIntoView({ block: 'nearest', inline: 'center' }), [tab]);
+  useEffect(
+    () => void document.querySelector('.sjump [aria-current]')?.scrollIntoView({ block: 'nearest', inline: 'center' }),
+    [tab],
+  );
   const inbox = config && (edits.of(config, key) as unknown as Inbox | undefined);
   if (config && !inbox) return <Gone what={t('anInbox')} to="/settings/inboxes" icon="inbox" />;
   const fresh = edits.fresh.has(key);
@@ -33,26 +36,50 @@ export function InboxPage() {
   const touched = (fields: readonly string[]) => fields.some((f) => edits.edit(key, f));
   return (
     <Page
-      crumbs={[[t('settings'), '/settings'], [t('inboxes'), '/settings/inboxes']]}
+      crumbs={[
+        [t('settings'), '/settings'],
+        [t('inboxes'), '/settings/inboxes'],
+      ]}
       title={inbox?.name || t('newInbox')}
       of={key}
-      actions={fresh ? <button type="button" className="btn sm ghost" onClick={() => (bench.forget(key), void navigate('/settings/inboxes'))}>{t('dropIt')}</button> : undefined}
+      actions={
+        fresh ? (
+          <button
+            type="button"
+            className="btn sm ghost"
+            onClick={() => (bench.forget(key), void navigate('/settings/inboxes'))}
+          >
+            {t('dropIt')}
+          </button>
+        ) : undefined
+      }
       jump={
         <nav className="sjump" aria-label={t('partsOfInbox')}>
           {TABS.map((one) => (
-            <Link key={one.tab} to={`/settings/inboxes/${id}/${one.tab}`} aria-current={one.tab === tab ? 'true' : undefined}>
-              {t(one.name)}{touched(one.fields) && <i className={`dot ${faulty(one.fields) ? 'bad' : ''}`}><span className="vh">, {t(faulty(one.fields) ? 'needsFixing' : 'notSaved')}</span></i>}
+            <Link
+              key={one.tab}
+              to={`/settings/inboxes/${id}/${one.tab}`}
+              aria-current={one.tab === tab ? 'true' : undefined}
+            >
+              {t(one.name)}
+              {touched(one.fields) && (
+                <i className={`dot ${faulty(one.fields) ? 'bad' : ''}`}>
+                  <span className="vh">, {t(faulty(one.fields) ? 'needsFixing' : 'notSaved')}</span>
+                </i>
+              )}
             </Link>
           ))}
         </nav>
       }
       effectName={t('previewAndEffect')}
-      effect={inbox && (
-        <>
-          <Preview inbox={inbox} centre={config.settings.name} greeting={queue?.greeting || inbox.greeting || ''} />
-          <Changes keys={[key]} none={t('previewFollows')} />
-        </>
-      )}
+      effect={
+        inbox && (
+          <>
+            <Preview inbox={inbox} centre={config.settings.name} greeting={queue?.greeting || inbox.greeting || ''} />
+            <Changes keys={[key]} none={t('previewFollows')} />
+          </>
+        )
+      }
     >
       {inbox && <Parts of={key} tab={tab as Tab} inbox={inbox} fresh={fresh} />}
     </Page>
@@ -67,13 +94,26 @@ function Parts({ of: key, tab, inbox, fresh }: { of: string; tab: Tab; inbox: In
         <>
           <Section id="said" title={t('firstWord')} means={t('firstWordMeans')}>
             <AreaField of={key} name="proactive" placeholder={t('nothing')} />
-            <SelectField of={key} name="proactive_agent" options={[{ id: '', name: config?.settings.name || t('theCentre') }, ...(config?.agents ?? []).filter((a) => !a.deactivated)]} />
+            <SelectField
+              of={key}
+              name="proactive_agent"
+              options={[
+                { id: '', name: config?.settings.name || t('theCentre') },
+                ...(config?.agents ?? []).filter((a) => !a.deactivated),
+              ]}
+            />
           </Section>
           <Section id="when" title={t('whenAndWhere')} means={t('neverOverForm')}>
             <TextField of={key} name="proactive_after_ms" />
             <AreaField of={key} name="proactive_pages" rows={3} placeholder={'/tents*\nhttps://shop.example/sale'} />
           </Section>
-          {inbox.proactive && <p className="hint wide">{rich(t('sitesNeedLine'), { install: <Link to={`/settings/inboxes/${inbox.id}/install`}>{t('install')}</Link> })}</p>}
+          {inbox.proactive && (
+            <p className="hint wide">
+              {rich(t('sitesNeedLine'), {
+                install: <Link to={`/settings/inboxes/${inbox.id}/install`}>{t('install')}</Link>,
+              })}
+            </p>
+          )}
         </>
       );
     case 'form':
@@ -111,7 +151,12 @@ function Parts({ of: key, tab, inbox, fresh }: { of: string; tab: Tab; inbox: In
             <TextField of={key} name="retention_days" />
           </Section>
           <Section id="sites" title={t('sites')} means={t('sitesMeans')}>
-            <AreaField of={key} name="origins" rows={4} placeholder={'https://shop.example\nhttps://www.shop.example'} />
+            <AreaField
+              of={key}
+              name="origins"
+              rows={4}
+              placeholder={'https://shop.example\nhttps://www.shop.example'}
+            />
           </Section>
         </>
       );

@@ -15,9 +15,21 @@ import { LabelsPage, PropertyPage } from './properties';
 import { QueuePage } from './queue';
 import { QueuesPage } from './queues';
 
-const ArticlesPage = page('supervise', () => import('./articles'), (m) => m.ArticlesPage);
-const AuditPage = page('supervise', () => import('./audit'), (m) => m.AuditPage);
-const GridPage = page('supervise', () => import('./grid'), (m) => m.GridPage);
+const ArticlesPage = page(
+  'supervise',
+  () => import('./articles'),
+  (m) => m.ArticlesPage,
+);
+const AuditPage = page(
+  'supervise',
+  () => import('./audit'),
+  (m) => m.AuditPage,
+);
+const GridPage = page(
+  'supervise',
+  () => import('./grid'),
+  (m) => m.GridPage,
+);
 
 /** What supervisors can open, too. */
 const SHARED = (
@@ -35,8 +47,12 @@ export function Settings() {
   if (role === 'agent') {
     return (
       <>
-        <div className="top"><h1>{t('settings')}</h1></div>
-        <Empty icon="lock" title={t('onlyAdmins')}>{t('askAdmin')}</Empty>
+        <div className="top">
+          <h1>{t('settings')}</h1>
+        </div>
+        <Empty icon="lock" title={t('onlyAdmins')}>
+          {t('askAdmin')}
+        </Empty>
       </>
     );
   }

@@ -15,11 +15,31 @@ export function Leave() {
   const [save, question] = useSave();
   const { edits } = useWork();
   useHold(edits.count > 0 ? t('whenSavedOrDiscarded') : '');
-  return <><Unsaved changes={edits.count} save={save} discard={() => bench.discard()} stops={(to) => !to.startsWith('/settings')} />{question}</>;
+  return (
+    <>
+      <Unsaved
+        changes={edits.count}
+        save={save}
+        discard={() => bench.discard()}
+        stops={(to) => !to.startsWith('/settings')}
+      />
+      {question}
+    </>
+  );
 }
 
 /** Asks before the address changes to a path that it stops, or the page is closed, while there are changes. */
-export function Unsaved({ changes, save, discard, stops }: { changes: number; save: () => Promise<boolean>; discard?: () => void; stops: (to: string) => boolean }) {
+export function Unsaved({
+  changes,
+  save,
+  discard,
+  stops,
+}: {
+  changes: number;
+  save: () => Promise<boolean>;
+  discard?: () => void;
+  stops: (to: string) => boolean;
+}) {
   const dirty = changes > 0;
   const blocker = useStop(({ nextLocation }) => dirty && stops(nextLocation.pathname));
   useEffect(() => {
@@ -34,11 +54,19 @@ export function Unsaved({ changes, save, discard, stops }: { changes: number; sa
   return (
     <Sheet label={t('leaveWithout')} close={() => blocker.reset()}>
       <h2>{t('leaveWithout')}</h2>
-      <p className="meta" style={{ margin: '6px 0 16px' }}>{count('wouldBeLost', changes)}</p>
+      <p className="meta" style={{ margin: '6px 0 16px' }}>
+        {count('wouldBeLost', changes)}
+      </p>
       <div className="row" style={{ flexWrap: 'wrap' }}>
-        <button type="button" className="btn pri" onClick={() => void keep()}>{t('saveAndLeave')}</button>
-        <button type="button" className="btn" onClick={() => blocker.reset()}>{t('stay')}</button>
-        <button type="button" className="btn ghost" onClick={go}>{t('leaveNow')}</button>
+        <button type="button" className="btn pri" onClick={() => void keep()}>
+          {t('saveAndLeave')}
+        </button>
+        <button type="button" className="btn" onClick={() => blocker.reset()}>
+          {t('stay')}
+        </button>
+        <button type="button" className="btn ghost" onClick={go}>
+          {t('leaveNow')}
+        </button>
       </div>
     </Sheet>
   );

@@ -16,7 +16,9 @@ const MOST = 10;
 export function Leavers() {
   const { config, edits } = useWork();
   if (!config || edits.count === 0) return null;
-  return leavers(config, edits).slice(0, MOST).map((l) => <LeaverBar key={`${l.agent.id} ${l.queue.id}`} {...l} />);
+  return leavers(config, edits)
+    .slice(0, MOST)
+    .map((l) => <LeaverBar key={`${l.agent.id} ${l.queue.id}`} {...l} />);
 }
 
 function LeaverBar({ agent, queue }: Leaver) {
@@ -24,7 +26,10 @@ function LeaverBar({ agent, queue }: Leaver) {
   const [held, setHeld] = useState(0);
   useEffect(() => {
     let here = true;
-    connection.request<{ total: number }>('list', { queue: queue.id, owner: agent.id, status: 'open', limit: 1 }).then(({ total }) => here && setHeld(total), () => {});
+    connection.request<{ total: number }>('list', { queue: queue.id, owner: agent.id, status: 'open', limit: 1 }).then(
+      ({ total }) => here && setHeld(total),
+      () => {},
+    );
     return () => void (here = false);
   }, [connection, agent.id, queue.id]);
   if (held === 0) return null;
@@ -32,7 +37,9 @@ function LeaverBar({ agent, queue }: Leaver) {
   return (
     <section className="bar warn" role="alert">
       <Icon name="warn" />
-      <span className="grow">{rich(t('leavesQueue'), { name: name(agent.name), queue: name(queue.name) })} {count('goBack', held)}</span>
+      <span className="grow">
+        {rich(t('leavesQueue'), { name: name(agent.name), queue: name(queue.name) })} {count('goBack', held)}
+      </span>
     </section>
   );
 }

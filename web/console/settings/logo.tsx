@@ -12,18 +12,40 @@ export function LogoField({ of: key }: { of: string }) {
   const [fault, setFault] = useState('');
   const logo = String(b.value ?? '');
   const take = (file: File | undefined) => {
-    if (file) void small(file).then((address) => (b.set(address), setFault('')), () => setFault(t('notPicture')));
+    if (file)
+      void small(file).then(
+        (address) => (b.set(address), setFault('')),
+        () => setFault(t('notPicture')),
+      );
   };
   return (
     <div className="wide">
       <Label b={b} />
       <div className="row">
         {logo && <img src={logo} alt="" width={36} height={36} style={{ objectFit: 'contain' }} />}
-        <input ref={picker} type="file" accept="image/*" hidden onChange={(e) => (take(e.target.files?.[0]), (e.target.value = ''))} />
-        <button {...b.aria} type="button" className="btn sm" onClick={() => picker.current?.click()}>{t('chooseLogo')}</button>
-        {logo && <button type="button" className="btn sm" onClick={() => b.set('')}>{t('removeLogo')}</button>}
+        <input
+          ref={picker}
+          type="file"
+          accept="image/*"
+          hidden
+          onChange={(e) => (take(e.target.files?.[0]), (e.target.value = ''))}
+        />
+        <button {...b.aria} type="button" className="btn sm" onClick={() => picker.current?.click()}>
+          {t('chooseLogo')}
+        </button>
+        {logo && (
+          <button type="button" className="btn sm" onClick={() => b.set('')}>
+            {t('removeLogo')}
+          </button>
+        )}
       </div>
-      {fault ? <p className="fault" role="alert">{fault}</p> : <FaultLine b={b} />}
+      {fault ? (
+        <p className="fault" role="alert">
+          {fault}
+        </p>
+      ) : (
+        <FaultLine b={b} />
+      )}
     </div>
   );
 }
@@ -38,7 +60,10 @@ async function small(file: File): Promise<string> {
     URL.revokeObjectURL(picture.src);
   }
   const scale = Math.min(1, SIZE / Math.max(picture.width, picture.height));
-  const canvas = Object.assign(document.createElement('canvas'), { width: Math.max(1, picture.width * scale), height: Math.max(1, picture.height * scale) });
+  const canvas = Object.assign(document.createElement('canvas'), {
+    width: Math.max(1, picture.width * scale),
+    height: Math.max(1, picture.height * scale),
+  });
   canvas.getContext('2d')!.drawImage(picture, 0, 0, canvas.width, canvas.height);
   return canvas.toDataURL('image/png');
 }

@@ -18,14 +18,27 @@ export function Problems({ inbox }: { inbox: string }) {
   const none = !state?.partial && since === undefined && unsent.length + held.length + leftOut.length === 0;
   return (
     <Section id="problems" title={t('mailProblems')} means={t('mailProblemsMeans')}>
-      {none ? <p className="hint wide">{state && t('mailNoProblems')}</p> : (
+      {none ? (
+        <p className="hint wide">{state && t('mailNoProblems')}</p>
+      ) : (
         <ul className="wide mailproblems" aria-label={t('mailProblems')}>
           {state?.partial && <Incoming words={t('mailPartial')} why={undefined} />}
           {since !== undefined && <Incoming bad words={t('mailboxFailing', { time: moment(since) })} why={why} />}
-          {held.map((m) => <Incoming key={m.uid} bad words={t('mailHeld', { time: moment(m.at) })} why={m.why} />)}
-          {unsent.slice(0, UNSENT_MOST).map((row) => <Unsent key={row.conv} row={row} sent={sent} />)}
-          {unsent.length > 1 && <li><span>{unsent.length > UNSENT_MOST && t('mailMoreUnsent')}</span><SendNow what={{ inbox }} sent={sent} /></li>}
-          {leftOut.toReversed().map((m) => <Incoming key={`${m.at} ${m.uid}`} words={t('mailLeftOut', { time: moment(m.at) })} why={m.why} />)}
+          {held.map((m) => (
+            <Incoming key={m.uid} bad words={t('mailHeld', { time: moment(m.at) })} why={m.why} />
+          ))}
+          {unsent.slice(0, UNSENT_MOST).map((row) => (
+            <Unsent key={row.conv} row={row} sent={sent} />
+          ))}
+          {unsent.length > 1 && (
+            <li>
+              <span>{unsent.length > UNSENT_MOST && t('mailMoreUnsent')}</span>
+              <SendNow what={{ inbox }} sent={sent} />
+            </li>
+          )}
+          {leftOut.toReversed().map((m) => (
+            <Incoming key={`${m.at} ${m.uid}`} words={t('mailLeftOut', { time: moment(m.at) })} why={m.why} />
+          ))}
         </ul>
       )}
     </Section>
@@ -33,15 +46,36 @@ export function Problems({ inbox }: { inbox: string }) {
 }
 
 function Incoming({ words, why, bad }: { words: string; why: string | undefined; bad?: boolean }) {
-  return <li><span className={bad ? 't-bad' : ''}>{words}{why && <><br /><small dir="ltr">{why}</small></>}</span></li>;
+  return (
+    <li>
+      <span className={bad ? 't-bad' : ''}>
+        {words}
+        {why && (
+          <>
+            <br />
+            <small dir="ltr">{why}</small>
+          </>
+        )}
+      </span>
+    </li>
+  );
 }
 
 function Unsent({ row: { conv, number, mail_next: next, ...row }, sent }: { row: ListRow; sent: () => void }) {
   const about = row.name || row.email || `#${number}`;
-  const words = next === undefined ? t('mailNotSent', { name: '{name}' }) : t('mailLate', { name: '{name}', time: time(next) });
+  const words =
+    next === undefined ? t('mailNotSent', { name: '{name}' }) : t('mailLate', { name: '{name}', time: time(next) });
   return (
     <li>
-      <span>{rich(words, { name: <Link to={convPath(number, undefined, undefined, conv)}><bdi>{about}</bdi></Link> })}</span>
+      <span>
+        {rich(words, {
+          name: (
+            <Link to={convPath(number, undefined, undefined, conv)}>
+              <bdi>{about}</bdi>
+            </Link>
+          ),
+        })}
+      </span>
       <SendNow what={{ conv }} about={about} sent={sent} />
     </li>
   );

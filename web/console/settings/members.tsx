@@ -19,20 +19,46 @@ export function Members({ queue }: { queue: string }) {
   if (!config) return null;
   const now = config.agents.map((a) => edits.of(config, keyOf('agent', a.id)) as unknown as Agent);
   const saved = membersOf(config.agents, queue);
-  const all = [...saved, ...membersOf(now, queue).filter((a) => !saved.some((s) => s.id === a.id))].map((a) => now.find((n) => n.id === a.id)!);
-  const others = now.filter((a) => !a.deactivated && rankOf(a, queue) === undefined && !saved.some((s) => s.id === a.id));
-  const put = (a: Agent, rank: number | null) => bench.set(keyOf('agent', a.id), 'queues', withRank(a.queues, queue, rank));
+  const all = [...saved, ...membersOf(now, queue).filter((a) => !saved.some((s) => s.id === a.id))].map((a) =>
+    now.find((n) => n.id === a.id)!,
+  );
+  const others = now.filter(
+    (a) => !a.deactivated && rankOf(a, queue) === undefined && !saved.some((s) => s.id === a.id),
+  );
+  const put = (a: Agent, rank: number | null) =>
+    bench.set(keyOf('agent', a.id), 'queues', withRank(a.queues, queue, rank));
   const left = all.filter((a) => rankOf(a, queue) === undefined).length;
   return (
     <section id="members">
-      <h2>{t('members')}<span>{count('membersMean', all.length - left)}</span></h2>
+      <h2>
+        {t('members')}
+        <span>{count('membersMean', all.length - left)}</span>
+      </h2>
       <div>
         {all.length === 0 && <p className="hint none">{t('nobodyMember')}</p>}
-        <ul className="mems">{all.map((a) => <MemberRow key={a.id} agent={a} queue={queue} put={(rank) => put(a, rank)} />)}</ul>
+        <ul className="mems">
+          {all.map((a) => (
+            <MemberRow key={a.id} agent={a} queue={queue} put={(rank) => put(a, rank)} />
+          ))}
+        </ul>
         {others.length > 0 && (
-          <select className="in addmem" aria-label={t('addMember')} value="" onChange={(e) => put(others.find((a) => a.id === e.target.value)!, FIRST)}>
+          <select
+            className="in addmem"
+            aria-label={t('addMember')}
+            value=""
+            onChange={(e) =>
+              put(
+                others.find((a) => a.id === e.target.value)!,
+                FIRST,
+              )
+            }
+          >
             <option value="">{t('addMemberDots')}</option>
-            {others.map((a) => <option key={a.id} value={a.id} dir="auto">{a.name}</option>)}
+            {others.map((a) => (
+              <option key={a.id} value={a.id} dir="auto">
+                {a.name}
+              </option>
+            ))}
           </select>
         )}
       </div>
@@ -45,7 +71,8 @@ function MemberRow({ agent, queue, put }: { agent: Agent; queue: string; put: (r
   const view = useLiveState((s) => s.agents)?.get(agent.id);
   const rank = rankOf(agent, queue);
   const was = config?.agents.find((a) => a.id === agent.id)?.queues?.find((m) => m.queue === queue);
-  const changed = !same(was && (was.rank || FIRST), rank) || edits.edit(keyOf('agent', agent.id), 'deactivated') !== undefined;
+  const changed =
+    !same(was && (was.rank || FIRST), rank) || edits.edit(keyOf('agent', agent.id), 'deactivated') !== undefined;
   const move = (e: KeyboardEvent) => {
     const by = { ArrowUp: -1, ArrowDown: 1 }[e.key];
     if (!e.altKey || by === undefined || rank === undefined) return;
@@ -55,13 +82,34 @@ function MemberRow({ agent, queue, put }: { agent: Agent; queue: string; put: (r
   return (
     <li className={`mem ${rank === undefined || agent.deactivated ? 'out' : ''}`} onKeyDown={move}>
       <Avatar id={agent.id} name={agent.name} size={24} glyph={presenceGlyph(view?.presence ?? 'offline')} />
-      <span className="cut" dir="auto" title={agent.name}>{agent.name}<span className="vh">, {presenceWord(view?.presence ?? 'offline')}</span></span>
+      <span className="cut" dir="auto" title={agent.name}>
+        {agent.name}
+        <span className="vh">, {presenceWord(view?.presence ?? 'offline')}</span>
+      </span>
       <span>{changed && <span className="was">{t('notSaved')}</span>}</span>
       {rank === undefined ? <span /> : <RankBox label={t('rankOf', { name: agent.name })} rank={rank} put={put} />}
       <span className="sl">{view && <Slots used={view.workload} offered={0} limit={view.limit} />}</span>
-      {rank === undefined
-        ? <button type="button" className="ib sm" aria-label={t('keepName', { name: agent.name })} title={t('keep')} onClick={() => put(was?.rank || FIRST)}><Icon name="refresh" className="sm" /></button>
-        : <button type="button" className="ib sm" aria-label={t('takeOutName', { name: agent.name })} title={t('remove')} onClick={() => put(null)}><Icon name="x" className="sm" /></button>}
+      {rank === undefined ? (
+        <button
+          type="button"
+          className="ib sm"
+          aria-label={t('keepName', { name: agent.name })}
+          title={t('keep')}
+          onClick={() => put(was?.rank || FIRST)}
+        >
+          <Icon name="refresh" className="sm" />
+        </button>
+      ) : (
+        <button
+          type="button"
+          className="ib sm"
+          aria-label={t('takeOutName', { name: agent.name })}
+          title={t('remove')}
+          onClick={() => put(null)}
+        >
+          <Icon name="x" className="sm" />
+        </button>
+      )}
     </li>
   );
 }
@@ -77,7 +125,15 @@ export function RankBox({ label, rank, put }: { label: string; rank: number; put
   return (
     <span className="in rank">
       <span className="u">{t('rank')}</span>
-      <input type="text" inputMode="numeric" aria-label={label} value={typed ?? String(rank)} onChange={(e) => read(e.target.value)} onBlur={() => setTyped(null)} onKeyDown={(e) => e.altKey && setTyped(null)} />
+      <input
+        type="text"
+        inputMode="numeric"
+        aria-label={label}
+        value={typed ?? String(rank)}
+        onChange={(e) => read(e.target.value)}
+        onBlur={() => setTyped(null)}
+        onKeyDown={(e) => e.altKey && setTyped(null)}
+      />
     </span>
   );
 }

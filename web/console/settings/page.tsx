@@ -34,7 +34,17 @@ interface Props {
  * A page of the settings: the navigation on the left, the form, the effect of the changes on the right, and the save
  * bar.
  */
-export function Page({ crumbs, title, of, actions, jump, effect, effectName = t('effectOfChanges'), full = false, children }: Props) {
+export function Page({
+  crumbs,
+  title,
+  of,
+  actions,
+  jump,
+  effect,
+  effectName = t('effectOfChanges'),
+  full = false,
+  children,
+}: Props) {
   const { config, broken } = useWork();
   const bench = useBench();
   const up = crumbs.at(-1);
@@ -42,9 +52,22 @@ export function Page({ crumbs, title, of, actions, jump, effect, effectName = t(
   return (
     <>
       <div className="top settop">
-        {up && <Link className="ib back1" to={up[1]} aria-label={t('backTo', { page: up[0] })}><Icon name="cleft" /></Link>}
-        {crumbs.map(([name, to]) => <Fragment key={to}><Link className="crumb" to={to}>{name}</Link><Icon name="cright" className="sm" /></Fragment>)}
-        <h1 className="cut" title={title} dir="auto">{title}</h1>
+        {up && (
+          <Link className="ib back1" to={up[1]} aria-label={t('backTo', { page: up[0] })}>
+            <Icon name="cleft" />
+          </Link>
+        )}
+        {crumbs.map(([name, to]) => (
+          <Fragment key={to}>
+            <Link className="crumb" to={to}>
+              {name}
+            </Link>
+            <Icon name="cright" className="sm" />
+          </Fragment>
+        ))}
+        <h1 className="cut" title={title} dir="auto">
+          {title}
+        </h1>
         {of && <Unsaved of={of} />}
         <span className="grow" />
         {actions}
@@ -55,7 +78,13 @@ export function Page({ crumbs, title, of, actions, jump, effect, effectName = t(
         <SettingsNav />
         {broken ? (
           <div className="form" role="alert">
-            <Empty icon="oct" title={t('settingsNotRead')}>{broken}<br /><button type="button" className="btn" style={{ marginTop: 10 }} onClick={() => void bench.load()}>{t('tryAgain')}</button></Empty>
+            <Empty icon="oct" title={t('settingsNotRead')}>
+              {broken}
+              <br />
+              <button type="button" className="btn" style={{ marginTop: 10 }} onClick={() => void bench.load()}>
+                {t('tryAgain')}
+              </button>
+            </Empty>
           </div>
         ) : (
           <form className="form" aria-label={title} noValidate onSubmit={(e) => e.preventDefault()}>
@@ -64,7 +93,11 @@ export function Page({ crumbs, title, of, actions, jump, effect, effectName = t(
             {config ? children : <Skeleton rows={6} height={60} />}
           </form>
         )}
-        {effect && config && <aside className="eff" aria-label={effectName}>{effect}</aside>}
+        {effect && config && (
+          <aside className="eff" aria-label={effectName}>
+            {effect}
+          </aside>
+        )}
       </div>
       <Leavers />
       <EmptiedQueues />
@@ -77,8 +110,17 @@ export function Page({ crumbs, title, of, actions, jump, effect, effectName = t(
 export function SettingsNav() {
   const { edits } = useWork();
   const supervisor = useLive().session.agent.role === 'supervisor';
-  const places = supervisor ? PLACES.map(({ group, pages }) => ({ group, pages: pages.filter((p) => OF_SUPERVISORS.includes(p.path)) })).filter((g) => g.pages.length > 0) : PLACES;
-  const changed = ({ path, kinds }: { path: string; kinds: readonly string[] }) => edits.keys.some((k) => kinds.includes(kindOf(k)) || (path === '/settings/members' && kindOf(k) === 'agent' && edits.edit(k, 'queues') !== undefined));
+  const places = supervisor
+    ? PLACES.map(({ group, pages }) => ({ group, pages: pages.filter((p) => OF_SUPERVISORS.includes(p.path)) })).filter(
+        (g) => g.pages.length > 0,
+      )
+    : PLACES;
+  const changed = ({ path, kinds }: { path: string; kinds: readonly string[] }) =>
+    edits.keys.some(
+      (k) =>
+        kinds.includes(kindOf(k)) ||
+        (path === '/settings/members' && kindOf(k) === 'agent' && edits.edit(k, 'queues') !== undefined),
+    );
   return (
     <nav className="snav" aria-label={t('settings')}>
       {places.map(({ group, pages }) => (
@@ -87,7 +129,12 @@ export function SettingsNav() {
           {pages.map((p) => (
             <NavLink key={p.path} className="nav" to={p.path}>
               <span>{t(p.name)}</span>
-              {changed(p) && <span className="count"><i className="dot" aria-hidden="true" /><span className="vh">{t('changesNotSavedMark')}</span></span>}
+              {changed(p) && (
+                <span className="count">
+                  <i className="dot" aria-hidden="true" />
+                  <span className="vh">{t('changesNotSavedMark')}</span>
+                </span>
+              )}
             </NavLink>
           ))}
         </Fragment>
@@ -100,7 +147,13 @@ export function SettingsNav() {
 export function Gone({ what, to, icon }: { what: string; to: string; icon: IconName }) {
   return (
     <Page crumbs={[[t('settings'), '/settings']]} title={t('notFound')}>
-      <Empty icon={icon} title={t('noSuch', { what })}>{t('olderLink')}<br /><Link className="btn" style={{ marginTop: 10 }} to={to}>{t('allOfThem')}</Link></Empty>
+      <Empty icon={icon} title={t('noSuch', { what })}>
+        {t('olderLink')}
+        <br />
+        <Link className="btn" style={{ marginTop: 10 }} to={to}>
+          {t('allOfThem')}
+        </Link>
+      </Empty>
     </Page>
   );
 }

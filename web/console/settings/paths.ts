@@ -4,8 +4,20 @@ import { idOf, type Key, type Kind, kindOf } from './model/config';
 
 /** The pages of the settings, as listed in the navigation. */
 export const PLACES = [
-  { group: 'centre', pages: [{ path: '/settings/centre', name: 'centreAndBreaks', kinds: ['settings'] as Kind[] }, { path: '/settings/audit', name: 'auditLog', kinds: [] as Kind[] }] },
-  { group: 'entryGroup', pages: [{ path: '/settings/inboxes', name: 'inboxesAndWidget', kinds: ['inbox'] as Kind[] }, { path: '/settings/articles', name: 'articles', kinds: [] as Kind[] }] },
+  {
+    group: 'centre',
+    pages: [
+      { path: '/settings/centre', name: 'centreAndBreaks', kinds: ['settings'] as Kind[] },
+      { path: '/settings/audit', name: 'auditLog', kinds: [] as Kind[] },
+    ],
+  },
+  {
+    group: 'entryGroup',
+    pages: [
+      { path: '/settings/inboxes', name: 'inboxesAndWidget', kinds: ['inbox'] as Kind[] },
+      { path: '/settings/articles', name: 'articles', kinds: [] as Kind[] },
+    ],
+  },
   {
     group: 'workGroup',
     pages: [
@@ -22,10 +34,20 @@ export const OF_SUPERVISORS: readonly string[] = ['/settings/articles', '/settin
 
 export type Tab = 'look' | 'proactive' | 'form' | 'work' | 'privacy' | 'mail' | 'install';
 
-const tab = (name: Tab, title: Text) => ({ tab: name, name: title, fields: SETTINGS.inbox.filter((s) => s.section === name).map((s) => s.name) });
+const tab = (name: Tab, title: Text) => ({
+  tab: name,
+  name: title,
+  fields: SETTINGS.inbox.filter((s) => s.section === name).map((s) => s.name),
+});
 
 export const TABS: readonly { tab: Tab; name: Text; fields: readonly string[] }[] = [
-  tab('look', 'tabLook'), tab('proactive', 'tabProactive'), tab('form', 'tabForm'), tab('work', 'workGroup'), tab('privacy', 'tabPrivacy'), tab('mail', 'tabMail'), tab('install', 'install'),
+  tab('look', 'tabLook'),
+  tab('proactive', 'tabProactive'),
+  tab('form', 'tabForm'),
+  tab('work', 'workGroup'),
+  tab('privacy', 'tabPrivacy'),
+  tab('mail', 'tabMail'),
+  tab('install', 'install'),
 ];
 
 /** Returns the address of the page on which a field of an object is edited. */

@@ -9,7 +9,13 @@ import { ROOT } from '../root';
 
 /** The states that the preview can show; web/widget/preview.ts simulates them in the actual frame. */
 const STATES = [
-  ['form', 'stateForm'], ['message', 'ticketForm'], ['waiting', 'stateWaiting'], ['chat', 'stateTalking'], ['rating', 'rating'], ['offline', 'stateOffline'], ['closed', 'statusClosed'],
+  ['form', 'stateForm'],
+  ['message', 'ticketForm'],
+  ['waiting', 'stateWaiting'],
+  ['chat', 'stateTalking'],
+  ['rating', 'rating'],
+  ['offline', 'stateOffline'],
+  ['closed', 'statusClosed'],
 ] as const;
 
 /** The distance of the launcher from the edges of the window unless the inbox sets another. */
@@ -40,10 +46,26 @@ export function Preview({ inbox, centre, greeting }: { inbox: Inbox; centre: str
   const [phone, setPhone] = useState(false);
   const { config } = useWork();
   const look = JSON.stringify({
-    parley: 'preview', greeting,
-    inbox: { id: inbox.id, name: inbox.name, anonymous: inbox.anonymous === true, peek: inbox.peek === true, rating: inbox.rating === true, brand: inbox.brand ?? '', centre: centre || inbox.name,
-      form: fieldsBefore(inbox, config?.attributes ?? []), ticket_form: fieldsBefore(inbox, config?.attributes ?? [], true), topics: inbox.topics?.map((one) => one.name).filter(Boolean), consent: inbox.consent, consent_link: inbox.consent_link,
-      logo: inbox.logo, notice: inbox.notice, links: inbox.links?.map(linkOf), mail: config?.mail?.[inbox.id]?.smtp !== undefined },
+    parley: 'preview',
+    greeting,
+    inbox: {
+      id: inbox.id,
+      name: inbox.name,
+      anonymous: inbox.anonymous === true,
+      peek: inbox.peek === true,
+      rating: inbox.rating === true,
+      brand: inbox.brand ?? '',
+      centre: centre || inbox.name,
+      form: fieldsBefore(inbox, config?.attributes ?? []),
+      ticket_form: fieldsBefore(inbox, config?.attributes ?? [], true),
+      topics: inbox.topics?.map((one) => one.name).filter(Boolean),
+      consent: inbox.consent,
+      consent_link: inbox.consent_link,
+      logo: inbox.logo,
+      notice: inbox.notice,
+      links: inbox.links?.map(linkOf),
+      mail: config?.mail?.[inbox.id]?.smtp !== undefined,
+    },
     place: { left: inbox.side === 'left', x: inbox.gap_side || GAP, y: inbox.gap_below || GAP },
   });
   const tell = useRef(() => {});
@@ -67,25 +89,75 @@ export function Preview({ inbox, centre, greeting }: { inbox: Inbox; centre: str
   return (
     <section className="card previewcard" aria-labelledby="eff-preview">
       <h2 id="eff-preview">{t('preview')}</h2>
-      <select className="in" aria-label={t('stateOfChat')} value={state} onChange={(e) => setState(e.target.value as State)}>
-        {STATES.map(([value, name]) => <option key={value} value={value}>{t(name)}</option>)}
+      <select
+        className="in"
+        aria-label={t('stateOfChat')}
+        value={state}
+        onChange={(e) => setState(e.target.value as State)}
+      >
+        {STATES.map(([value, name]) => (
+          <option key={value} value={value}>
+            {t(name)}
+          </option>
+        ))}
       </select>
       <div className="row">
-        <Pick label={t('previewColours')} value={theme} options={[['light', t('previewLight')], ['dark', t('previewDark')]] as const} set={setTheme} />
-        <Pick label={t('device')} value={phone ? 'phone' : 'desktop'} options={[['desktop', t('desktop')], ['phone', t('phone')]] as const} set={(v) => setPhone(v === 'phone')} />
+        <Pick
+          label={t('previewColours')}
+          value={theme}
+          options={
+            [
+              ['light', t('previewLight')],
+              ['dark', t('previewDark')],
+            ] as const
+          }
+          set={setTheme}
+        />
+        <Pick
+          label={t('device')}
+          value={phone ? 'phone' : 'desktop'}
+          options={
+            [
+              ['desktop', t('desktop')],
+              ['phone', t('phone')],
+            ] as const
+          }
+          set={(v) => setPhone(v === 'phone')}
+        />
       </div>
       <div className={`stage ${theme}`} style={{ width: ROOM, height: Math.round(height * scale) }}>
-        <iframe inert ref={frame} key={state} title={t('previewOfChat')} src={`${ROOT}widget/?preview=${state}`} style={{ width, height, transform: `scale(${scale})` }} />
+        <iframe
+          inert
+          ref={frame}
+          key={state}
+          title={t('previewOfChat')}
+          src={`${ROOT}widget/?preview=${state}`}
+          style={{ width, height, transform: `scale(${scale})` }}
+        />
       </div>
       <p className="hint">{t('previewIsPicture')}</p>
     </section>
   );
 }
 
-function Pick<T extends string>({ label, value, options, set }: { label: string; value: T; options: readonly (readonly [T, string])[]; set: (value: T) => void }) {
+function Pick<T extends string>({
+  label,
+  value,
+  options,
+  set,
+}: {
+  label: string;
+  value: T;
+  options: readonly (readonly [T, string])[];
+  set: (value: T) => void;
+}) {
   return (
     <div className="seg" role="group" aria-label={label}>
-      {options.map(([v, name]) => <button key={v} type="button" aria-pressed={value === v} onClick={() => set(v)}>{name}</button>)}
+      {options.map(([v, name]) => (
+        <button key={v} type="button" aria-pressed={value === v} onClick={() => set(v)}>
+          {name}
+        </button>
+      ))}
     </div>
   );
 }

@@ -31,16 +31,54 @@ export function LabelsPage() {
       full
       actions={
         <>
-          <button type="button" className="btn sm" onClick={() => add('label', {})}><Icon name="plus" className="sm" />{t('newLabel')}</button>
-          <button type="button" className="btn sm" onClick={() => add('attribute', { key: '', type: 'text', subject: 'conversation' })}><Icon name="plus" className="sm" />{t('newAttribute')}</button>
+          <button type="button" className="btn sm" onClick={() => add('label', {})}>
+            <Icon name="plus" className="sm" />
+            {t('newLabel')}
+          </button>
+          <button
+            type="button"
+            className="btn sm"
+            onClick={() => add('attribute', { key: '', type: 'text', subject: 'conversation' })}
+          >
+            <Icon name="plus" className="sm" />
+            {t('newAttribute')}
+          </button>
         </>
       }
     >
-      {labels.length === 0 ? <Empty icon="tag" title={t('noLabelsMade')}>{t('whatIsLabel')}</Empty> : (
-        <Table kind="label" name={t('labelsWord')} columns={['group', 'website', 'archived']} list={labels} face={(l) => <span className={`chip lb ${l.color ?? ''}`} dir="auto">{l.name || t('newLabel')}</span>} />
+      {labels.length === 0 ? (
+        <Empty icon="tag" title={t('noLabelsMade')}>
+          {t('whatIsLabel')}
+        </Empty>
+      ) : (
+        <Table
+          kind="label"
+          name={t('labelsWord')}
+          columns={['group', 'website', 'archived']}
+          list={labels}
+          face={(l) => (
+            <span className={`chip lb ${l.color ?? ''}`} dir="auto">
+              {l.name || t('newLabel')}
+            </span>
+          )}
+        />
       )}
-      {attributes.length === 0 ? <Empty icon="list" title={t('noAttributesMade')}>{t('whatIsAttribute')}</Empty> : (
-        <Table kind="attribute" name={t('attributesWord')} columns={['key', 'type', 'subject', 'website', 'archived']} list={attributes} face={(a) => <span className="cut" dir="auto">{a.name || t('newAttribute')}</span>} />
+      {attributes.length === 0 ? (
+        <Empty icon="list" title={t('noAttributesMade')}>
+          {t('whatIsAttribute')}
+        </Empty>
+      ) : (
+        <Table
+          kind="attribute"
+          name={t('attributesWord')}
+          columns={['key', 'type', 'subject', 'website', 'archived']}
+          list={attributes}
+          face={(a) => (
+            <span className="cut" dir="auto">
+              {a.name || t('newAttribute')}
+            </span>
+          )}
+        />
       )}
     </Page>
   );
@@ -58,19 +96,56 @@ function useAll<T>(kind: 'label' | 'attribute'): T[] {
   return [...fresh.map((key) => edits.of(config, key)), ...saved] as T[];
 }
 
-function Table<T extends Label | Attribute>({ kind, name, columns, list, face }: { kind: 'label' | 'attribute'; name: string; columns: string[]; list: T[]; face: (one: T) => React.ReactNode }) {
+function Table<T extends Label | Attribute>({
+  kind,
+  name,
+  columns,
+  list,
+  face,
+}: {
+  kind: 'label' | 'attribute';
+  name: string;
+  columns: string[];
+  list: T[];
+  face: (one: T) => React.ReactNode;
+}) {
   const heads = columns.map((c) => field(kind, c));
   return (
     <div className="tblwrap" tabIndex={0} role="region" aria-label={name}>
       <table className="tbl blocks">
-        <thead><tr><th scope="col">{name}</th>{heads.map((f) => <th key={f.name} scope="col">{f.label}</th>)}</tr></thead>
+        <thead>
+          <tr>
+            <th scope="col">{name}</th>
+            {heads.map((f) => (
+              <th key={f.name} scope="col">
+                {f.label}
+              </th>
+            ))}
+          </tr>
+        </thead>
         <tbody>
-          <Gradually list={list} each={(one) => (
-            <tr key={one.id}>
-              <td><Link className="q-name" to={`/settings/labels/${one.id}`}>{face(one)}</Link><Unsaved of={keyOf(kind, one.id)} /></td>
-              {heads.map((f) => <td key={f.name} data-of={f.label}><span className="cut" dir="auto">{f.type === 'text' ? f.write((one as Thing)[f.name]) : f.words((one as Thing)[f.name], one as Thing)}</span></td>)}
-            </tr>
-          )} />
+          <Gradually
+            list={list}
+            each={(one) => (
+              <tr key={one.id}>
+                <td>
+                  <Link className="q-name" to={`/settings/labels/${one.id}`}>
+                    {face(one)}
+                  </Link>
+                  <Unsaved of={keyOf(kind, one.id)} />
+                </td>
+                {heads.map((f) => (
+                  <td key={f.name} data-of={f.label}>
+                    <span className="cut" dir="auto">
+                      {f.type === 'text'
+                        ? f.write((one as Thing)[f.name])
+                        : f.words((one as Thing)[f.name], one as Thing)}
+                    </span>
+                  </td>
+                ))}
+              </tr>
+            )}
+          />
         </tbody>
       </table>
     </div>
@@ -86,14 +161,24 @@ export function PropertyPage() {
   const kind = id.startsWith('lbl_') ? 'label' : 'attribute';
   const key = keyOf(kind, id);
   const of = config && edits.of(config, key);
-  if (config && !of) return <Gone what={t(kind === 'label' ? 'aLabel' : 'anAttribute')} to="/settings/labels" icon="tag" />;
+  if (config && !of)
+    return <Gone what={t(kind === 'label' ? 'aLabel' : 'anAttribute')} to="/settings/labels" icon="tag" />;
   const drop = () => (bench.forget(key), void navigate('/settings/labels'));
   return (
     <Page
-      crumbs={[[t('settings'), '/settings'], [t('labelsAndAttributes'), '/settings/labels']]}
+      crumbs={[
+        [t('settings'), '/settings'],
+        [t('labelsAndAttributes'), '/settings/labels'],
+      ]}
       title={String(of?.name || t(kind === 'label' ? 'newLabel' : 'newAttribute'))}
       of={key}
-      actions={edits.fresh.has(key) ? <button type="button" className="btn sm ghost" onClick={drop}>{t('dropIt')}</button> : undefined}
+      actions={
+        edits.fresh.has(key) ? (
+          <button type="button" className="btn sm ghost" onClick={drop}>
+            {t('dropIt')}
+          </button>
+        ) : undefined
+      }
       effect={<Changes keys={[key]} none={t('nothingChanged')} />}
     >
       {of && (
@@ -116,7 +201,18 @@ function LabelFields({ of: key }: { of: Key }) {
       <fieldset className="wide colours" id={b.id} tabIndex={-1}>
         <legend className="lbl">{b.f.label}</legend>
         {Object.entries(b.f.options ?? {}).map(([value, o]) => (
-          <label key={value} title={o.name}><input type="radio" name={b.id} aria-label={o.name} checked={b.text === value} onChange={() => b.set(value)} /><span className={`chip lb ${value}`} dir="auto">{name}</span></label>
+          <label key={value} title={o.name}>
+            <input
+              type="radio"
+              name={b.id}
+              aria-label={o.name}
+              checked={b.text === value}
+              onChange={() => b.set(value)}
+            />
+            <span className={`chip lb ${value}`} dir="auto">
+              {name}
+            </span>
+          </label>
         ))}
         <FaultLine b={b} />
       </fieldset>
@@ -126,7 +222,11 @@ function LabelFields({ of: key }: { of: Key }) {
 }
 
 /** Derives a key from a name: `Order number` becomes order_number. */
-const keyFor = (name: unknown) => fold(String(name ?? '')).replace(/[^a-z0-9]+/g, '_').replace(/^[^a-z]+|_$/g, '').slice(0, 40);
+const keyFor = (name: unknown) =>
+  fold(String(name ?? ''))
+    .replace(/[^a-z0-9]+/g, '_')
+    .replace(/^[^a-z]+|_$/g, '')
+    .slice(0, 40);
 
 function AttributeFields({ of: key }: { of: Key }) {
   const bench = useBench();
@@ -136,14 +236,28 @@ function AttributeFields({ of: key }: { of: Key }) {
   const before = useRef(of.name);
   useEffect(() => {
     // The key follows the name until somebody enters a different key.
-    if (fresh && of.name !== before.current && String(of.key ?? '') === keyFor(before.current)) bench.set(key, 'key', keyFor(of.name));
+    if (fresh && of.name !== before.current && String(of.key ?? '') === keyFor(before.current))
+      bench.set(key, 'key', keyFor(of.name));
     before.current = of.name;
   }, [of.name]);
   const fixed = ['key', 'type', 'subject'].map((name) => field('attribute', name));
   return (
     <>
-      {fresh ? <><TextField of={key} name="key" wide /><CardsField of={key} name="type" /><CardsField of={key} name="subject" /></> : (
-        <dl className="facts wide">{fixed.map((f) => <div key={f.name}><dt>{f.label}</dt><dd>{f.type === 'text' ? f.write(of[f.name]) : f.words(of[f.name], of)}</dd></div>)}</dl>
+      {fresh ? (
+        <>
+          <TextField of={key} name="key" wide />
+          <CardsField of={key} name="type" />
+          <CardsField of={key} name="subject" />
+        </>
+      ) : (
+        <dl className="facts wide">
+          {fixed.map((f) => (
+            <div key={f.name}>
+              <dt>{f.label}</dt>
+              <dd>{f.type === 'text' ? f.write(of[f.name]) : f.words(of[f.name], of)}</dd>
+            </div>
+          ))}
+        </dl>
       )}
       {of.type === 'choice' && <AreaField of={key} name="choices" rows={6} />}
     </>

@@ -10,7 +10,14 @@ import { Members } from './members';
 import { keyOf, type Queue } from './model/config';
 import { Gone, Page } from './page';
 
-const JUMPS = [['basics', 'basics'], ['handing', 'handingOut'], ['hours', 'businessHours'], ['limits', 'limits'], ['gone', 'lostAgents'], ['members', 'members']] as const;
+const JUMPS = [
+  ['basics', 'basics'],
+  ['handing', 'handingOut'],
+  ['hours', 'businessHours'],
+  ['limits', 'limits'],
+  ['gone', 'lostAgents'],
+  ['members', 'members'],
+] as const;
 
 /** The settings of one queue: how its conversations are assigned, and which agents serve it. */
 export function QueuePage() {
@@ -26,12 +33,39 @@ export function QueuePage() {
   const drop = () => (bench.forget(key), void navigate('/settings/queues'));
   return (
     <Page
-      crumbs={[[t('settings'), '/settings'], [t('queues'), '/settings/queues']]}
+      crumbs={[
+        [t('settings'), '/settings'],
+        [t('queues'), '/settings/queues'],
+      ]}
       title={queue?.name || t('newQueue')}
       of={key}
-      actions={fresh ? <button type="button" className="btn sm ghost" onClick={drop}>{t('dropIt')}</button> : undefined}
-      jump={<nav className="sjump" aria-label={t('sections')}>{JUMPS.map(([to, name]) => <a key={to} href={`#${to}`} onClick={(e) => (e.preventDefault(), document.getElementById(to)?.scrollIntoView())}>{t(name)}</a>)}</nav>}
-      effect={<><Changes keys={[key, ...members]} none={t('nothingChanged')} />{!fresh && <Waiting id={id} />}<UsedBy id={id} /></>}
+      actions={
+        fresh ? (
+          <button type="button" className="btn sm ghost" onClick={drop}>
+            {t('dropIt')}
+          </button>
+        ) : undefined
+      }
+      jump={
+        <nav className="sjump" aria-label={t('sections')}>
+          {JUMPS.map(([to, name]) => (
+            <a
+              key={to}
+              href={`#${to}`}
+              onClick={(e) => (e.preventDefault(), document.getElementById(to)?.scrollIntoView())}
+            >
+              {t(name)}
+            </a>
+          ))}
+        </nav>
+      }
+      effect={
+        <>
+          <Changes keys={[key, ...members]} none={t('nothingChanged')} />
+          {!fresh && <Waiting id={id} />}
+          <UsedBy id={id} />
+        </>
+      }
     >
       {queue && (
         <>
@@ -64,9 +98,15 @@ function PoolField({ of: key }: { of: string }) {
   const pool = String((config && edits.of(config, key)?.pool) ?? '');
   return (
     <div>
-      <label className="lbl" htmlFor="pool">{t('pool')}</label>
+      <label className="lbl" htmlFor="pool">
+        {t('pool')}
+      </label>
       <select id="pool" className="in" value={pool} onChange={(e) => bench.renew(key, { pool: e.target.value })}>
-        {config?.pools.map((p) => <option key={p.id} value={p.id} dir="auto">{p.name}</option>)}
+        {config?.pools.map((p) => (
+          <option key={p.id} value={p.id} dir="auto">
+            {p.name}
+          </option>
+        ))}
       </select>
       <p className="hint">{t('poolMeans')}</p>
     </div>
@@ -79,13 +119,21 @@ function Waiting({ id }: { id: string }) {
   const q = useLiveState((s) => s.queues)?.find((v) => v.id === id);
   return (
     <section className="card" aria-labelledby="eff-waiting">
-      <h2 id="eff-waiting">{t('waitingNow')}<span className="count">{q?.waiting ?? t('none')}</span></h2>
+      <h2 id="eff-waiting">
+        {t('waitingNow')}
+        <span className="count">{q?.waiting ?? t('none')}</span>
+      </h2>
       <dl className="facts">
-        <dt>{t('longestWaitNow')}</dt><dd>{q?.oldest_since ? <Since at={q.oldest_since} /> : t('none')}</dd>
-        <dt>{t('accepting')}</dt><dd>{q?.accepting ?? 0}</dd>
-        <dt>{t('withFreeSlot')}</dt><dd>{q?.free ?? 0}</dd>
+        <dt>{t('longestWaitNow')}</dt>
+        <dd>{q?.oldest_since ? <Since at={q.oldest_since} /> : t('none')}</dd>
+        <dt>{t('accepting')}</dt>
+        <dd>{q?.accepting ?? 0}</dd>
+        <dt>{t('withFreeSlot')}</dt>
+        <dd>{q?.free ?? 0}</dd>
       </dl>
-      <p className="hint">{t('orderStays')} <Link to={`/queues/${id}`}>{t('seeThem')}</Link></p>
+      <p className="hint">
+        {t('orderStays')} <Link to={`/queues/${id}`}>{t('seeThem')}</Link>
+      </p>
     </section>
   );
 }
@@ -97,8 +145,25 @@ function UsedBy({ id }: { id: string }) {
   return (
     <section className="card" aria-labelledby="eff-used">
       <h2 id="eff-used">{t('usedBy')}</h2>
-      {inboxes.length === 0 ? <p className="hint">{t('noInboxUses')}</p> : (
-        <ul>{inboxes.map((i) => <li key={i.id}><Icon name="inbox" className="sm" />{administrator ? <Link className="cut" dir="auto" to={`/settings/inboxes/${i.id}/work`}>{i.name}</Link> : <span className="cut" dir="auto">{i.name}</span>}</li>)}</ul>
+      {inboxes.length === 0 ? (
+        <p className="hint">{t('noInboxUses')}</p>
+      ) : (
+        <ul>
+          {inboxes.map((i) => (
+            <li key={i.id}>
+              <Icon name="inbox" className="sm" />
+              {administrator ? (
+                <Link className="cut" dir="auto" to={`/settings/inboxes/${i.id}/work`}>
+                  {i.name}
+                </Link>
+              ) : (
+                <span className="cut" dir="auto">
+                  {i.name}
+                </span>
+              )}
+            </li>
+          ))}
+        </ul>
       )}
     </section>
   );

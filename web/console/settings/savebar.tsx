@@ -28,7 +28,9 @@ export function useSave(): [save: () => Promise<boolean>, question: ReactNode] {
     if (edits.count === 0) return true;
     const periods = stored ? shortened(stored, edits) : [];
     if (periods.length > 0) {
-      const agreed = await new Promise<boolean>((answer) => setQuestion(<RetentionAsk periods={periods} answer={answer} />));
+      const agreed = await new Promise<boolean>((answer) =>
+        setQuestion(<RetentionAsk periods={periods} answer={answer} />),
+      );
       setQuestion(null);
       if (!agreed) return false;
     }
@@ -40,7 +42,8 @@ export function useSave(): [save: () => Promise<boolean>, question: ReactNode] {
     if (config) live.store.set(namesOf(config));
     if (done === 'saved') live.toast(count('changesSaved', n));
     const left = bench.state.edits.count;
-    if (done === 'refused' && left < n) live.toast(t('savedAndNot', { saved: count('changesSaved', n - left), n: left }));
+    if (done === 'refused' && left < n)
+      live.toast(t('savedAndNot', { saved: count('changesSaved', n - left), n: left }));
     if (done === 'faults' || done === 'refused') jump();
     if (done === 'clash') requestAnimationFrame(() => document.getElementById('clashes')?.focus());
     return done === 'saved';
@@ -82,7 +85,8 @@ function useJump(): () => void {
 /** Returns one sentence that says when the changes take effect, without repetitions. */
 function acts(edits: Edits): string {
   const words = new Set<string>();
-  for (const [key, fields] of edits.objects) if (!edits.fresh.has(key)) for (const name of Object.keys(fields)) words.add(field(kindOf(key), name).acts);
+  for (const [key, fields] of edits.objects)
+    if (!edits.fresh.has(key)) for (const name of Object.keys(fields)) words.add(field(kindOf(key), name).acts);
   const all = [...words];
   if (all.length === 0) return t('thereOnceSaved');
   if (all.length > 2) return t('eachAtItsTime');
@@ -110,20 +114,42 @@ export function SaveBar() {
     if (gone) void navigate(pathname.split('/').slice(0, 3).join('/'), { replace: true });
   };
   const faults = config && shown ? edits.faults(config) : [];
-  const names = config ? [...new Set(edits.keys.map((k) => String((edits.of(config, k) as Thing | undefined)?.name || t('notSaved'))))] : [];
+  const names = config
+    ? [...new Set(edits.keys.map((k) => String((edits.of(config, k) as Thing | undefined)?.name || t('notSaved'))))]
+    : [];
   return (
     <>
-      <div className="vh" role="status">{shown ? count('changesUnsaved', edits.count) : ''}</div>
+      <div className="vh" role="status">
+        {shown ? count('changesUnsaved', edits.count) : ''}
+      </div>
       {question}
       {shown && (
         <section className="save" aria-label={t('changesNotSaved')}>
-          <span className="chip warn" title={names.join(', ')}>{count('changes', edits.count)}</span>
-          {refused ? <span className="grow t-bad" role="alert"><Icon name="oct" className="sm" /> {refused}</span>
-            : clashes.length > 0 ? <span className="grow t-bad">{t('savedPickBelow', { version: theirs || config?.version || '' })}</span>
-              : faults.length > 0 ? <button type="button" className="link t-bad grow" onClick={jump}>{count('fieldsWrong', faults.length)}</button>
-                : <span className="meta grow">{acts(edits)}{theirs > 0 ? ` ${t('savedOtherFields', { version: theirs })}` : ''}</span>}
-          <button type="button" className="btn ghost" disabled={saving} onClick={discard}>{t('discard')}</button>
-          <button type="button" className="btn pri" disabled={saving || clashes.length > 0} onClick={() => void save()}>{saving ? t('saving') : t('save')} <CommandKeys id="save" /></button>
+          <span className="chip warn" title={names.join(', ')}>
+            {count('changes', edits.count)}
+          </span>
+          {refused ? (
+            <span className="grow t-bad" role="alert">
+              <Icon name="oct" className="sm" /> {refused}
+            </span>
+          ) : clashes.length > 0 ? (
+            <span className="grow t-bad">{t('savedPickBelow', { version: theirs || config?.version || '' })}</span>
+          ) : faults.length > 0 ? (
+            <button type="button" className="link t-bad grow" onClick={jump}>
+              {count('fieldsWrong', faults.length)}
+            </button>
+          ) : (
+            <span className="meta grow">
+              {acts(edits)}
+              {theirs > 0 ? ` ${t('savedOtherFields', { version: theirs })}` : ''}
+            </span>
+          )}
+          <button type="button" className="btn ghost" disabled={saving} onClick={discard}>
+            {t('discard')}
+          </button>
+          <button type="button" className="btn pri" disabled={saving || clashes.length > 0} onClick={() => void save()}>
+            {saving ? t('saving') : t('save')} <CommandKeys id="save" />
+          </button>
         </section>
       )}
     </>

@@ -55,14 +55,30 @@ export function usePicks(all: readonly Agent[], shown: readonly Agent[]): Picks 
 
 /** A check box that can be indeterminate, which is a DOM property and has no attribute. */
 function ShareBox({ share, ...more }: { share: Share } & ComponentProps<'input'>) {
-  return <input {...more} type="checkbox" className="ck" checked={share === 'all'} ref={(box) => void (box && (box.indeterminate = share === 'some'))} />;
+  return (
+    <input
+      {...more}
+      type="checkbox"
+      className="ck"
+      checked={share === 'all'}
+      ref={(box) => void (box && (box.indeterminate = share === 'some'))}
+    />
+  );
 }
 
 /** The check box that selects all agents shown. */
 export function AllBox({ picks, shown }: { picks: Picks; shown: readonly Agent[] }) {
   const n = shown.filter((a) => picks.has(a.id)).length;
   const share = n === 0 ? 'none' : n === shown.length ? 'all' : 'some';
-  return <ShareBox share={share} id="all-agents" aria-label={t('selectAllShown')} title={t('allShown')} onChange={() => picks.shown(share !== 'all')} />;
+  return (
+    <ShareBox
+      share={share}
+      id="all-agents"
+      aria-label={t('selectAllShown')}
+      title={t('allShown')}
+      onChange={() => picks.shown(share !== 'all')}
+    />
+  );
 }
 
 /**
@@ -74,11 +90,23 @@ export function SeveralBar({ picks, shown }: { picks: Picks; shown: readonly Age
   const away = agents.filter((a) => !shown.some((s) => s.id === a.id)).length;
   return (
     <div className="several" role="group" aria-label={t('forAllSelected')}>
-      <b role="status">{agents.length}<span className="word"> {t('selectedWord')}</span>{away > 0 && <span className="meta">{t('notShown', { n: away })}</span>}</b>
+      <b role="status">
+        {agents.length}
+        <span className="word"> {t('selectedWord')}</span>
+        {away > 0 && <span className="meta">{t('notShown', { n: away })}</span>}
+      </b>
       <Roles agents={agents} />
       <Queues agents={agents} />
       <Limit agents={agents} />
-      <button type="button" className="ib sm" aria-label={t('clearSelection')} title={t('clearSelectionEsc')} onClick={clear}><Icon name="x" /></button>
+      <button
+        type="button"
+        className="ib sm"
+        aria-label={t('clearSelection')}
+        title={t('clearSelectionEsc')}
+        onClick={clear}
+      >
+        <Icon name="x" />
+      </button>
     </div>
   );
 }
@@ -98,10 +126,28 @@ function Roles({ agents }: { agents: readonly Agent[] }) {
       setOpen={setOpen}
       label={t('role')}
       width={230}
-      header={<div className="pmenu-label">{t(agents.some((a) => a.id === self) ? 'roleOfSomeYou' : 'roleOfSome', { agents: people(agents.length) })}</div>}
-      target={<button type="button" className="btn sm" aria-haspopup="menu" aria-expanded={open} onClick={() => setOpen(!open)}>{t('role')}</button>}
+      header={
+        <div className="pmenu-label">
+          {t(agents.some((a) => a.id === self) ? 'roleOfSomeYou' : 'roleOfSome', { agents: people(agents.length) })}
+        </div>
+      }
+      target={
+        <button
+          type="button"
+          className="btn sm"
+          aria-haspopup="menu"
+          aria-expanded={open}
+          onClick={() => setOpen(!open)}
+        >
+          {t('role')}
+        </button>
+      }
     >
-      {Object.entries(optionsOf('agent', 'role')).map(([role, o]) => <PopItem key={role} checked={role === now} onClick={() => put(role)}>{o.name}</PopItem>)}
+      {Object.entries(optionsOf('agent', 'role')).map(([role, o]) => (
+        <PopItem key={role} checked={role === now} onClick={() => put(role)}>
+          {o.name}
+        </PopItem>
+      ))}
     </PopMenu>
   );
 }
@@ -110,12 +156,42 @@ function Roles({ agents }: { agents: readonly Agent[] }) {
  * A button that opens a few controls below it. Escape closes only these: if Popover handled the key, the page would
  * receive it too and clear the selection.
  */
-function Drop({ name, open, setOpen, children }: { name: string; open: boolean; setOpen: (open: boolean) => void; children: ReactNode }) {
+function Drop({
+  name,
+  open,
+  setOpen,
+  children,
+}: {
+  name: string;
+  open: boolean;
+  setOpen: (open: boolean) => void;
+  children: ReactNode;
+}) {
   const escape = (e: KeyboardEvent) => e.key === 'Escape' && (e.preventDefault(), setOpen(false));
   return (
-    <Popover opened={open} onChange={setOpen} position="bottom-start" offset={4} width={280} trapFocus closeOnEscape={false} withRoles={false} withinPortal={false} returnFocus classNames={{ dropdown: 'pmenu' }}>
-      <Popover.Target><button type="button" className="btn sm" aria-expanded={open} onClick={() => setOpen(!open)}>{name}</button></Popover.Target>
-      <Popover.Dropdown {...ON_TOP}><div role="group" aria-label={name} onKeyDown={escape}>{children}</div></Popover.Dropdown>
+    <Popover
+      opened={open}
+      onChange={setOpen}
+      position="bottom-start"
+      offset={4}
+      width={280}
+      trapFocus
+      closeOnEscape={false}
+      withRoles={false}
+      withinPortal={false}
+      returnFocus
+      classNames={{ dropdown: 'pmenu' }}
+    >
+      <Popover.Target>
+        <button type="button" className="btn sm" aria-expanded={open} onClick={() => setOpen(!open)}>
+          {name}
+        </button>
+      </Popover.Target>
+      <Popover.Dropdown {...ON_TOP}>
+        <div role="group" aria-label={name} onKeyDown={escape}>
+          {children}
+        </div>
+      </Popover.Dropdown>
     </Popover>
   );
 }
@@ -130,28 +206,59 @@ function Queues({ agents }: { agents: readonly Agent[] }) {
     const share = pressed(shareOf(agents, queue), shareOf(was!, queue));
     bench.each(keysOf(agents), 'queues', (of) => {
       const now = of as unknown as Agent;
-      return withRank(of.queues as Member[] | undefined, queue, rankBy(share, queue, now, was!.find((a) => a.id === now.id)));
+      return withRank(
+        of.queues as Member[] | undefined,
+        queue,
+        rankBy(
+          share,
+          queue,
+          now,
+          was!.find((a) => a.id === now.id),
+        ),
+      );
     });
   };
   return (
     <Drop name={t('queues')} open={was !== null} setOpen={(open) => setWas(open ? agents : null)}>
       <div className="pmenu-label">{t('queuesOfSome', { agents: people(agents.length) })}</div>
       <div className="shares">
-        {(config?.queues ?? []).map((q) => <QueueBox key={q.id} name={q.name} agents={agents} queue={q.id} press={() => press(q.id)} />)}
+        {(config?.queues ?? []).map((q) => (
+          <QueueBox key={q.id} name={q.name} agents={agents} queue={q.id} press={() => press(q.id)} />
+        ))}
       </div>
-      {config?.queues.length === 0 ? <p className="hint">{t('noQueueYet')}</p> : <p className="hint">{t('joinsRankOne')}</p>}
-      <div className="row"><button type="button" className="btn sm" onClick={() => setWas(null)}>{t('done')}</button></div>
+      {config?.queues.length === 0 ? (
+        <p className="hint">{t('noQueueYet')}</p>
+      ) : (
+        <p className="hint">{t('joinsRankOne')}</p>
+      )}
+      <div className="row">
+        <button type="button" className="btn sm" onClick={() => setWas(null)}>
+          {t('done')}
+        </button>
+      </div>
     </Drop>
   );
 }
 
-function QueueBox({ name, agents, queue, press }: { name: string; agents: readonly Agent[]; queue: string; press: () => void }) {
+function QueueBox({
+  name,
+  agents,
+  queue,
+  press,
+}: {
+  name: string;
+  agents: readonly Agent[];
+  queue: string;
+  press: () => void;
+}) {
   const share = shareOf(agents, queue);
   const n = agents.filter((a) => a.queues?.some((m) => m.queue === queue)).length;
   return (
     <label className="share">
       <ShareBox share={share} onChange={press} />
-      <span className="cut" dir="auto" title={name}>{name}</span>
+      <span className="cut" dir="auto" title={name}>
+        {name}
+      </span>
       <span className="meta num">{share === 'none' ? t('none') : t('ofMost', { n, most: agents.length })}</span>
     </label>
   );
@@ -173,17 +280,32 @@ function Limit({ agents }: { agents: readonly Agent[] }) {
   };
   return (
     <Drop name={t('limitShort')} open={typed !== null} setOpen={open}>
-      <label className="pmenu-label" htmlFor="limit-of-all">{t('limitOfSome', { agents: people(agents.length) })}</label>
+      <label className="pmenu-label" htmlFor="limit-of-all">
+        {t('limitOfSome', { agents: people(agents.length) })}
+      </label>
       <div className="row">
         <div className={`in ${fault ? 'bad' : ''}`}>
           <input
-            id="limit-of-all" type="text" inputMode="numeric" autoComplete="off" placeholder={f.zero?.({})} value={typed ?? ''} onChange={(e) => (setFault(''), setTyped(e.target.value))}
-            aria-invalid={fault ? true : undefined} aria-describedby="limit-of-all-says" onKeyDown={(e) => e.key === 'Enter' && (e.preventDefault(), put())}
+            id="limit-of-all"
+            type="text"
+            inputMode="numeric"
+            autoComplete="off"
+            placeholder={f.zero?.({})}
+            value={typed ?? ''}
+            onChange={(e) => (setFault(''), setTyped(e.target.value))}
+            aria-invalid={fault ? true : undefined}
+            aria-describedby="limit-of-all-says"
+            onKeyDown={(e) => e.key === 'Enter' && (e.preventDefault(), put())}
           />
         </div>
-        <button type="button" className="btn sm" onClick={put}>{t('setIt')}</button>
+        <button type="button" className="btn sm" onClick={put}>
+          {t('setIt')}
+        </button>
       </div>
-      <p id="limit-of-all-says" className={fault ? 'fault' : 'hint'}>{fault || `${now === undefined ? `${t('limitsDiffer')} ` : ''}${t('limitEmptyMeans', { limit: field('settings', 'limit').words(config?.settings.limit, {}) })}`}</p>
+      <p id="limit-of-all-says" className={fault ? 'fault' : 'hint'}>
+        {fault ||
+          `${now === undefined ? `${t('limitsDiffer')} ` : ''}${t('limitEmptyMeans', { limit: field('settings', 'limit').words(config?.settings.limit, {}) })}`}
+      </p>
     </Drop>
   );
 }

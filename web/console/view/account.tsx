@@ -6,7 +6,12 @@ import { useLive } from './context';
 import { perform } from './keys';
 import { Setting } from './setting';
 
-const ROLE = { agent: 'roleAgent', supervisor: 'roleSupervisor', administrator: 'roleAdministrator', customer: 'customer' } as const;
+const ROLE = {
+  agent: 'roleAgent',
+  supervisor: 'roleSupervisor',
+  administrator: 'roleAdministrator',
+  customer: 'customer',
+} as const;
 
 /** The agent's account: password and sign-out. */
 export function Account({ leave }: { leave: (why: string) => void }) {
@@ -17,7 +22,9 @@ export function Account({ leave }: { leave: (why: string) => void }) {
       <h2 id="account">{t('account')}</h2>
       <Password />
       <Setting name={`${name}, ${t(ROLE[role])}`} means={t('signOutMeans')}>
-        <button type="button" className="btn sm" onClick={() => void perform('signOut')}>{t('signOut')}</button>
+        <button type="button" className="btn sm" onClick={() => void perform('signOut')}>
+          {t('signOut')}
+        </button>
       </Setting>
       <Everywhere leave={leave} />
     </section>
@@ -50,20 +57,44 @@ function Password() {
     }
     setBusy(false);
   };
-  const means = <span id="password-said" className={said?.bad ? 't-bad' : ''} role="status">{said?.words ?? t('passwordMeans')}</span>;
+  const means = (
+    <span id="password-said" className={said?.bad ? 't-bad' : ''} role="status">
+      {said?.words ?? t('passwordMeans')}
+    </span>
+  );
   return (
     <form onSubmit={(e) => void set(e)}>
       <Setting name={<label htmlFor="password">{t('newPassword')}</label>} means={means}>
         <input
-          id="password" className="in" type="password" autoComplete="new-password" value={text} onChange={(e) => (setText(e.target.value), setSaid(null))}
-          aria-invalid={said?.bad ? true : undefined} aria-describedby="password-said"
+          id="password"
+          className="in"
+          type="password"
+          autoComplete="new-password"
+          value={text}
+          onChange={(e) => (setText(e.target.value), setSaid(null))}
+          aria-invalid={said?.bad ? true : undefined}
+          aria-describedby="password-said"
         />
-        {present === null && <button type="submit" className="btn sm" disabled={busy || text === ''}>{t('set')}</button>}
+        {present === null && (
+          <button type="submit" className="btn sm" disabled={busy || text === ''}>
+            {t('set')}
+          </button>
+        )}
       </Setting>
       {present !== null && (
         <Setting name={<label htmlFor="present">{t('presentPassword')}</label>} means={t('forgotten')}>
-          <input id="present" className="in" type="password" autoComplete="current-password" autoFocus value={present} onChange={(e) => setPresent(e.target.value)} />
-          <button type="submit" className="btn sm" disabled={busy || text === '' || present === ''}>{t('set')}</button>
+          <input
+            id="present"
+            className="in"
+            type="password"
+            autoComplete="current-password"
+            autoFocus
+            value={present}
+            onChange={(e) => setPresent(e.target.value)}
+          />
+          <button type="submit" className="btn sm" disabled={busy || text === '' || present === ''}>
+            {t('set')}
+          </button>
         </Setting>
       )}
     </form>
@@ -91,13 +122,28 @@ function Everywhere({ leave }: { leave: (why: string) => void }) {
       setBusy(false);
     }
   };
-  const means = problem !== '' ? <span className="t-bad" role="alert">{problem}</span> : asks ? t('signOutAllAsk') : t('signOutAllMeans');
+  const means =
+    problem !== '' ? (
+      <span className="t-bad" role="alert">
+        {problem}
+      </span>
+    ) : asks ? (
+      t('signOutAllAsk')
+    ) : (
+      t('signOutAllMeans')
+    );
   // The button that was pressed stays in place and cancels, so that the focus is not lost. On a phone the other button may
   // appear under the second tap of a double tap, which is therefore ignored.
   return (
     <Setting name={t('allMyDevices')} means={means}>
-      {asks && <button type="button" className="btn sm bad" disabled={busy} onClick={(e) => void (e.detail < 2 && end())}>{t('signOutEverywhere')}</button>}
-      <button type="button" className="btn sm" disabled={busy} onClick={() => (setAsks(!asks), setProblem(''))}>{asks ? t('staySignedIn') : t('signOutEverywhere')}</button>
+      {asks && (
+        <button type="button" className="btn sm bad" disabled={busy} onClick={(e) => void (e.detail < 2 && end())}>
+          {t('signOutEverywhere')}
+        </button>
+      )}
+      <button type="button" className="btn sm" disabled={busy} onClick={() => (setAsks(!asks), setProblem(''))}>
+        {asks ? t('staySignedIn') : t('signOutEverywhere')}
+      </button>
     </Setting>
   );
 }

@@ -32,7 +32,8 @@ function useNames() {
   const queues = centre?.queues ?? [];
   const { labels } = useProperties();
   const name = ({ do: what, value }: Action): string => {
-    if (what === 'set_status') return t('doStatus', { status: statusWord({ status: value as Row['status'], route: 'idle' }) });
+    if (what === 'set_status')
+      return t('doStatus', { status: statusWord({ status: value as Row['status'], route: 'idle' }) });
     if (what === 'assign') return t('doAssign', { name: agents.find((a) => a.id === value)?.name ?? '' });
     if (what === 'transfer') return t('doTransfer', { name: queues.find((q) => q.id === value)?.name ?? '' });
     if (what === 'set_priority') return t(PRIORITIES[value as keyof typeof PRIORITIES]);
@@ -42,7 +43,13 @@ function useNames() {
 }
 
 /** The actions that will run; each can be removed. */
-export function ActionChips({ actions, set }: { actions: readonly Action[]; set: (actions: readonly Action[]) => void }) {
+export function ActionChips({
+  actions,
+  set,
+}: {
+  actions: readonly Action[];
+  set: (actions: readonly Action[]) => void;
+}) {
   const { name } = useNames();
   if (actions.length === 0) return null;
   return (
@@ -50,7 +57,14 @@ export function ActionChips({ actions, set }: { actions: readonly Action[]; set:
       {actions.map((a) => (
         <li key={`${a.do} ${a.value}`} className="chip acc">
           <bdi>{name(a)}</bdi>
-          <button type="button" aria-label={t('withoutAction', { name: name(a) })} title={t('withoutAction', { name: name(a) })} onClick={() => set(actions.filter((b) => !same(a)(b)))}><Icon name="x" className="sm" /></button>
+          <button
+            type="button"
+            aria-label={t('withoutAction', { name: name(a) })}
+            title={t('withoutAction', { name: name(a) })}
+            onClick={() => set(actions.filter((b) => !same(a)(b)))}
+          >
+            <Icon name="x" className="sm" />
+          </button>
         </li>
       ))}
     </ul>
@@ -58,11 +72,22 @@ export function ActionChips({ actions, set }: { actions: readonly Action[]; set:
 }
 
 /** Selects the actions that run when a response is sent. */
-export function ActionEditor({ id, actions, set }: { id: string; actions: readonly Action[]; set: (actions: readonly Action[]) => void }) {
+export function ActionEditor({
+  id,
+  actions,
+  set,
+}: {
+  id: string;
+  actions: readonly Action[];
+  set: (actions: readonly Action[]) => void;
+}) {
   const { agents, queues, labels, name } = useNames();
   const all: Action[] = [
     ...STATUSES.map((value): Action => ({ do: 'set_status', value })),
-    ...labels.flatMap(({ id: value, archived }): Action[] => [...(archived ? [] : [{ do: 'add_label', value } as const]), { do: 'remove_label', value }]),
+    ...labels.flatMap(({ id: value, archived }): Action[] => [
+      ...(archived ? [] : [{ do: 'add_label', value } as const]),
+      { do: 'remove_label', value },
+    ]),
     ...Object.keys(PRIORITIES).map((value): Action => ({ do: 'set_priority', value })),
     ...agents.map(({ id: value }): Action => ({ do: 'assign', value })),
     ...queues.map(({ id: value }): Action => ({ do: 'transfer', value })),
@@ -73,7 +98,14 @@ export function ActionEditor({ id, actions, set }: { id: string; actions: readon
       <ActionChips actions={actions} set={set} />
       <select id={id} className="in" value="" onChange={(e) => set([...actions, all[Number(e.target.value)]!])}>
         <option value="">{t('addAction')}</option>
-        {all.map((a, i) => !actions.some(same(a)) && <option key={`${a.do} ${a.value}`} value={i}>{name(a)}</option>)}
+        {all.map(
+          (a, i) =>
+            !actions.some(same(a)) && (
+              <option key={`${a.do} ${a.value}`} value={i}>
+                {name(a)}
+              </option>
+            ),
+        )}
       </select>
     </>
   );

@@ -12,30 +12,50 @@ import { required } from './described';
 
 /** What is said if a command fails. */
 const NOT = {
-  resolve: 'notResolved', reopen: 'notReopened', unassign: 'notGivenBack', pick: 'notPicked', set_status: 'statusNotSet', leave: 'notDone', mute: 'notDone', unmute: 'notDone',
+  resolve: 'notResolved',
+  reopen: 'notReopened',
+  unassign: 'notGivenBack',
+  pick: 'notPicked',
+  set_status: 'statusNotSet',
+  leave: 'notDone',
+  mute: 'notDone',
+  unmute: 'notDone',
 } as const;
 
-const notPicked = async (error: unknown, row: Row) => (await part('lists', import('../live/nottaken'))).aboutAgent(error, '', row.queue.name);
+const notPicked = async (error: unknown, row: Row) =>
+  (await part('lists', import('../live/nottaken'))).aboutAgent(error, '', row.queue.name);
 
 /**
  * Sends a command for a conversation. An error is shown in the conversation if it is open, or else as a toast. again
  * repeats the action.
  */
-async function act(live: Live, row: Row, cmd: keyof typeof NOT, again: (live: Live, row: Row) => unknown, more = {}): Promise<{ resolve_at?: number } | false> {
+async function act(
+  live: Live,
+  row: Row,
+  cmd: keyof typeof NOT,
+  again: (live: Live, row: Row) => unknown,
+  more = {},
+): Promise<{ resolve_at?: number } | false> {
   const { conv } = row;
   try {
     const ok = await live.command(cmd, { conv, ...(cmd === 'resolve' ? { after_ms: UNDO_MS } : more) });
     live.store.set({ refused: null });
     return ok as { resolve_at?: number };
   } catch (error) {
-    if ((error as Refusal).code === 'attributes_required') return void required(live, row, error), false;
+    if ((error as Refusal).code === 'attributes_required') return (void required(live, row, error), false);
     const { said, again: use } = refusal(error);
     // The server's text speaks of the agent as of somebody else.
     const why = cmd === 'pick' && !offline(error) ? await notPicked(error, row).catch(() => undefined) : undefined;
     const text = `${t(NOT[cmd])}. ${why ?? said}`;
     const run = use ? () => void again(live, row) : undefined;
-    if (live.store.state.current === conv) live.store.set({ refused: { conv, words: text, again: run, cause: offline(error) } });
-    else live.toast(`${called(row)}: ${text}`, { bad: true, action: run && { name: t('tryAgain'), run }, cause: offline(error) });
+    if (live.store.state.current === conv)
+      live.store.set({ refused: { conv, words: text, again: run, cause: offline(error) } });
+    else
+      live.toast(`${called(row)}: ${text}`, {
+        bad: true,
+        action: run && { name: t('tryAgain'), run },
+        cause: offline(error),
+      });
     return false;
   }
 }
@@ -47,16 +67,28 @@ async function act(live: Live, row: Row, cmd: keyof typeof NOT, again: (live: Li
 export async function resolveRow(live: Live, row: Row): Promise<void> {
   const done = await act(live, row, 'resolve', resolveRow);
   if (!done) return;
-  const undo = { action: { name: t('undo'), command: 'reopen' as const, run: () => void reopenRow(live, row) }, cause: canReopen(row.conv) };
+  const undo = {
+    action: { name: t('undo'), command: 'reopen' as const, run: () => void reopenRow(live, row) },
+    cause: canReopen(row.conv),
+  };
   live.toast(t('convResolved', { conv: called(row) }), done.resolve_at ? undo : {});
 }
 
 /** Sets a conversation to pending, on hold or snoozed. until is the end of a snooze, in the format of set_status. */
-export async function setStatus(live: Live, row: Row, status: 'pending' | 'on_hold' | 'snoozed', until?: string): Promise<void> {
+export async function setStatus(
+  live: Live,
+  row: Row,
+  status: 'pending' | 'on_hold' | 'snoozed',
+  until?: string,
+): Promise<void> {
   const done = await act(live, row, 'set_status', () => setStatus(live, row, status, until), { status, until });
   // Reopening assigns the conversation to the agent who does it, so only its owner can undo the change.
   const own = row.owner?.id === live.session.agent.id;
-  if (done) live.toast(`${called(row)}: ${t(STATUS[status])}`, { action: own ? { name: t('undo'), command: 'reopen', run: () => void reopenRow(live, row) } : undefined, cause: isParked(row.conv) });
+  if (done)
+    live.toast(`${called(row)}: ${t(STATUS[status])}`, {
+      action: own ? { name: t('undo'), command: 'reopen', run: () => void reopenRow(live, row) } : undefined,
+      cause: isParked(row.conv),
+    });
 }
 
 export async function reopenRow(live: Live, row: Row): Promise<boolean> {
@@ -64,7 +96,13 @@ export async function reopenRow(live: Live, row: Row): Promise<boolean> {
 }
 
 export async function unassignRow(live: Live, row: Row): Promise<void> {
-  if (await act(live, row, 'unassign', unassignRow)) live.toast(t('backInQueue', { conv: called(row), queue: row.queue.name }), { action: row.owner?.id === live.session.agent.id && live.session.agent.role === 'agent' ? { name: t('undo'), run: () => void pickRow(live, row) } : undefined });
+  if (await act(live, row, 'unassign', unassignRow))
+    live.toast(t('backInQueue', { conv: called(row), queue: row.queue.name }), {
+      action:
+        row.owner?.id === live.session.agent.id && live.session.agent.role === 'agent'
+          ? { name: t('undo'), run: () => void pickRow(live, row) }
+          : undefined,
+    });
 }
 
 /** Ends this agent's part in a colleague's conversation. */
@@ -79,7 +117,11 @@ export async function pickRow(live: Live, row: Row): Promise<boolean> {
 /** Picks the ticket that has waited the longest, and opens it. */
 export async function pickTicket(live: Live): Promise<void> {
   try {
-    const { rows } = await live.connection.request<{ rows: ListRow[] }>('list', { kind: 'ticket', status: 'new', sort: 'unanswered' });
+    const { rows } = await live.connection.request<{ rows: ListRow[] }>('list', {
+      kind: 'ticket',
+      status: 'new',
+      sort: 'unanswered',
+    });
     const next = rows.find((r) => takes(live.store.state.queues, r));
     const row = next && (await live.view(next.conv));
     if (row && (await pickRow(live, row))) live.go(`/c/${row.number}?id=${row.conv}`, { compose: true });
@@ -92,5 +134,8 @@ export async function pickTicket(live: Live): Promise<void> {
 export async function muteRow(live: Live, row: Row): Promise<void> {
   const done = await act(live, row, row.muted ? 'unmute' : 'mute', muteRow);
   if (!done || row.muted || !mine(row, live.session.agent.id)) return;
-  live.toast(t('convMuted', { conv: called(row) }), { action: { name: t('undo'), command: 'reopen', run: () => void reopenRow(live, row) }, cause: canReopen(row.conv) });
+  live.toast(t('convMuted', { conv: called(row) }), {
+    action: { name: t('undo'), command: 'reopen', run: () => void reopenRow(live, row) },
+    cause: canReopen(row.conv),
+  });
 }

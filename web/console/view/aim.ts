@@ -1,4 +1,13 @@
-import { type FocusEvent, type MouseEvent, type PointerEvent, type RefObject, useCallback, useEffect, useLayoutEffect, useRef } from 'react';
+import {
+  type FocusEvent,
+  type MouseEvent,
+  type PointerEvent,
+  type RefObject,
+  useCallback,
+  useEffect,
+  useLayoutEffect,
+  useRef,
+} from 'react';
 
 /** Rows are held in place until the pointer and the focus have been idle for this long. */
 export const REST_MS = 2_000;
@@ -17,12 +26,18 @@ export function useAim(hold: (on: boolean) => void, order: string) {
   const aimed = useRef<{ at: number; on: Element | null }>({ at: 0, on: null });
   useEffect(() => () => (clearTimeout(timer.current), hold(false)), [hold]);
   useLayoutEffect(() => void (moved.current = performance.now()), [order]);
-  const aims = useCallback((list: Element) => {
-    clearTimeout(timer.current);
-    hold(true);
-    // The rows stay in place while a menu or a dialog of one of them is open.
-    timer.current = setTimeout(() => (list.querySelector('[role=menu], dialog[open]') ? aims(list) : hold(false)), REST_MS);
-  }, [hold]);
+  const aims = useCallback(
+    (list: Element) => {
+      clearTimeout(timer.current);
+      hold(true);
+      // The rows stay in place while a menu or a dialog of one of them is open.
+      timer.current = setTimeout(
+        () => (list.querySelector('[role=menu], dialog[open]') ? aims(list) : hold(false)),
+        REST_MS,
+      );
+    },
+    [hold],
+  );
   const watch = useShift(moved);
   const point = (e: PointerEvent) => {
     watch(e.currentTarget);
@@ -52,10 +67,13 @@ export function useAim(hold: (on: boolean) => void, order: string) {
 /** Returns a function that watches a list. moved gets the time when something above the list changes its height and shifts all rows. */
 function useShift(moved: RefObject<number>): (list: Element) => void {
   const watched = useRef<{ list: Element; sizes: ResizeObserver }>(undefined);
-  useEffect(() => () => {
-    watched.current?.sizes.disconnect();
-    watched.current = undefined;
-  }, []);
+  useEffect(
+    () => () => {
+      watched.current?.sizes.disconnect();
+      watched.current = undefined;
+    },
+    [],
+  );
   return (list) => {
     if (watched.current?.list === list) return;
     watched.current?.sizes.disconnect();
@@ -89,8 +107,17 @@ function useFocus(order: string): (e: FocusEvent) => void {
   });
   return ({ type, target, currentTarget }) => {
     const row = target.closest<HTMLElement>('[data-conv]');
-    had.current = type === 'focus' && row ? { on: target as HTMLElement, list: currentTarget, conv: row.dataset.conv!, nth: controls(row).indexOf(target as HTMLElement) } : null;
+    had.current =
+      type === 'focus' && row
+        ? {
+            on: target as HTMLElement,
+            list: currentTarget,
+            conv: row.dataset.conv!,
+            nth: controls(row).indexOf(target as HTMLElement),
+          }
+        : null;
   };
 }
 
-const controls = (row: Element | null) => (row ? [...(row.matches('a') ? [row] : row.querySelectorAll('a, button'))] as HTMLElement[] : []);
+const controls = (row: Element | null) =>
+  row ? ([...(row.matches('a') ? [row] : row.querySelectorAll('a, button'))] as HTMLElement[]) : [];

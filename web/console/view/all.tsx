@@ -31,7 +31,10 @@ export { ViewPage } from './savedviews';
 export function AllPage() {
   return (
     <>
-      <div className="top"><Name /><NewTicket /></div>
+      <div className="top">
+        <Name />
+        <NewTicket />
+      </div>
       <All />
     </>
   );
@@ -42,7 +45,9 @@ export function AllBeside({ current, quiet }: { current: string | undefined; qui
   const pane = useRef<HTMLElement>(null);
   return (
     <section className="listpane narrow" aria-label={t('allConversations')} ref={pane} data-pane>
-      <div className="top"><Name /></div>
+      <div className="top">
+        <Name />
+      </div>
       {!quiet && <Offers pane={pane} />}
       <All current={current} />
     </section>
@@ -51,7 +56,11 @@ export function AllBeside({ current, quiet }: { current: string | undefined; qui
 
 function Name() {
   const view = useView();
-  return <h1 className="grow cut" dir="auto">{view?.name ?? t('allConversations')}</h1>;
+  return (
+    <h1 className="grow cut" dir="auto">
+      {view?.name ?? t('allConversations')}
+    </h1>
+  );
 }
 
 function All({ current }: { current?: string }) {
@@ -68,7 +77,14 @@ function All({ current }: { current?: string }) {
   const pick = (next: Picked) => setSelection({ key, picked: next });
   const clicked = useRef<string>(undefined);
   const toggle = (row: ListRow, range: boolean) => {
-    pick(toggled(picked, rows?.filter((r) => !gone.has(r.conv)) ?? [], row, range && picked.size > 0 ? clicked.current : undefined));
+    pick(
+      toggled(
+        picked,
+        rows?.filter((r) => !gone.has(r.conv)) ?? [],
+        row,
+        range && picked.size > 0 ? clicked.current : undefined,
+      ),
+    );
     clicked.current = row.conv;
   };
   const wide = current === undefined;
@@ -79,16 +95,49 @@ function All({ current }: { current?: string }) {
     <>
       <Whose counts={counts} />
       <Filters beside={!wide}>{wide && <SaveView />}</Filters>
-      {text !== '' && <p className="meta lnote">{t('listMatches')} <Link to={searchPath(text)} style={{ textDecoration: 'underline' }}>{main('searchTexts')}</Link></p>}
+      {text !== '' && (
+        <p className="meta lnote">
+          {t('listMatches')}{' '}
+          <Link to={searchPath(text)} style={{ textDecoration: 'underline' }}>
+            {main('searchTexts')}
+          </Link>
+        </p>
+      )}
       {wide && total > 0 && <ListActs query={query} picked={picked} pick={pick} />}
       <Strips />
-      {wide && <div className="arowx overheads" style={style}><Heads columns={columns} /></div>}
+      {wide && (
+        <div className="arowx overheads" style={style}>
+          <Heads columns={columns} />
+        </div>
+      )}
       <div className="grow lrows" style={style} role="region" aria-label={t('allConversations')} tabIndex={0}>
-        <Listed query={query} beside={{ current, open }} empty={<Empty icon="search" title={t('noConvFound')}>{text === '' && <WhichYouSee />}</Empty>}>
+        <Listed
+          query={query}
+          beside={{ current, open }}
+          empty={
+            <Empty icon="search" title={t('noConvFound')}>
+              {text === '' && <WhichYouSee />}
+            </Empty>
+          }
+        >
           {(row) => (
             <div className={wide ? 'arowx' : undefined}>
-              {wide && <input type="checkbox" className="ck" aria-label={main('selectConv', { name: nameOf(row), number: row.number })} checked={picked.has(row.conv)} disabled={gone.has(row.conv)} onChange={(e) => toggle(row, (e.nativeEvent as MouseEvent).shiftKey)} />}
-              <Line row={row} to={allPath(search, row)} current={row.conv === current} columns={wide ? columns : undefined} />
+              {wide && (
+                <input
+                  type="checkbox"
+                  className="ck"
+                  aria-label={main('selectConv', { name: nameOf(row), number: row.number })}
+                  checked={picked.has(row.conv)}
+                  disabled={gone.has(row.conv)}
+                  onChange={(e) => toggle(row, (e.nativeEvent as MouseEvent).shiftKey)}
+                />
+              )}
+              <Line
+                row={row}
+                to={allPath(search, row)}
+                current={row.conv === current}
+                columns={wide ? columns : undefined}
+              />
             </div>
           )}
         </Listed>
@@ -105,17 +154,58 @@ function Lasted({ row, idle = false }: { row: ListRow; idle?: boolean }) {
 }
 
 /** columns: those that are shown if there is room; undefined beside a conversation. */
-function Line({ row, to, current, columns }: { row: ListRow; to: string; current: boolean; columns: readonly Column[] | undefined }) {
+function Line({
+  row,
+  to,
+  current,
+  columns,
+}: {
+  row: ListRow;
+  to: string;
+  current: boolean;
+  columns: readonly Column[] | undefined;
+}) {
   const { session } = useLive();
   const has = (id: string) => columns?.some((c) => c.id === id);
   const by = row.last && writer(row.last, session.agent.id);
   return (
     <Link className="arow" to={to} aria-current={current || undefined} onClick={current ? writeOn : undefined}>
       <Avatar id={row.contact} name={row.name} />
-      <span className="cut"><b><bdi>{nameOf(row)}</bdi></b> <span className="meta num">#{row.number}</span>{row.kind === 'ticket' && <> <span className="chip">{main('ticket')}</span></>}</span>
-      <span className="sub cut" dir="auto">{by && <bdi>{by}</bdi>}{row.last?.file && <><Icon name="clip" className="sm" /> </>}{row.last?.deleted ? main('messageDeleted') : row.last ? oneLine(row.last.text) : row.subject ?? ' '}</span>
-      <span className={`sub cut who ${columns && !has('served') ? 'off' : ''}`}>{(row.labels ?? row.priority) && <Suspense><Chips ids={row.labels} priority={row.priority} /></Suspense>}{[row.owner?.name, row.queue.name].filter(Boolean).join(', ')}</span>
-      <span className="sub st"><span className="row" style={{ gap: 6 }}><StatusMark row={row} />{row.score && <RatingMark score={row.score} />}</span></span>
+      <span className="cut">
+        <b>
+          <bdi>{nameOf(row)}</bdi>
+        </b>{' '}
+        <span className="meta num">#{row.number}</span>
+        {row.kind === 'ticket' && (
+          <>
+            {' '}
+            <span className="chip">{main('ticket')}</span>
+          </>
+        )}
+      </span>
+      <span className="sub cut" dir="auto">
+        {by && <bdi>{by}</bdi>}
+        {row.last?.file && (
+          <>
+            <Icon name="clip" className="sm" />{' '}
+          </>
+        )}
+        {row.last?.deleted ? main('messageDeleted') : row.last ? oneLine(row.last.text) : (row.subject ?? ' ')}
+      </span>
+      <span className={`sub cut who ${columns && !has('served') ? 'off' : ''}`}>
+        {(row.labels ?? row.priority) && (
+          <Suspense>
+            <Chips ids={row.labels} priority={row.priority} />
+          </Suspense>
+        )}
+        {[row.owner?.name, row.queue.name].filter(Boolean).join(', ')}
+      </span>
+      <span className="sub st">
+        <span className="row" style={{ gap: 6 }}>
+          <StatusMark row={row} />
+          {row.score && <RatingMark score={row.score} />}
+        </span>
+      </span>
       {has('email') && <span className="sub cut em">{row.email ? <bdi>{row.email}</bdi> : t('noEmail')}</span>}
       {has('started') && <When at={row.started_at} className="sub num su" />}
       {has('duration') && <Lasted row={row} />}

@@ -24,8 +24,18 @@ export function useArticles(query: string, read: (article: Article) => void): En
   useEffect(() => {
     if (query === '') return;
     let current = true;
-    const entry = (a: Article): Entry => ({ id: `article:${a.article}`, group: t('foundArticles'), name: a.title, icon: 'note', run: () => read(a) });
-    const ask = () => connection.request<{ articles: Article[] }>('articles', { query, limit: 30 }).then((ok) => current && setFound({ query, entries: ok.articles.map(entry) }), () => {});
+    const entry = (a: Article): Entry => ({
+      id: `article:${a.article}`,
+      group: t('foundArticles'),
+      name: a.title,
+      icon: 'note',
+      run: () => read(a),
+    });
+    const ask = () =>
+      connection.request<{ articles: Article[] }>('articles', { query, limit: 30 }).then(
+        (ok) => current && setFound({ query, entries: ok.articles.map(entry) }),
+        () => {},
+      );
     const timer = setTimeout(() => void ask(), PAUSE_MS);
     return () => {
       current = false;
@@ -36,7 +46,15 @@ export function useArticles(query: string, read: (article: Article) => void): En
 }
 
 /** Shows an article. inserts: the agent can reply in the open conversation. */
-export function ArticleSheet({ article: { title, text }, inserts, close }: { article: Article; inserts: boolean; close: () => void }) {
+export function ArticleSheet({
+  article: { title, text },
+  inserts,
+  close,
+}: {
+  article: Article;
+  inserts: boolean;
+  close: () => void;
+}) {
   const live = useLive();
   const [conv] = useState(live.store.state.current);
   const usable = inserts && conv !== null;
@@ -52,8 +70,16 @@ export function ArticleSheet({ article: { title, text }, inserts, close }: { art
     <Sheet label={title} close={close} className="reading">
       <SheetTitle text={title} close={close} />
       {/* Without the button the text has the focus, so that a second Enter opens none of its links. */}
-      <div className="txt" dir="auto" tabIndex={-1} data-first={usable ? undefined : true}>{markup(text, createElement)}</div>
-      {usable && <div className="use"><button type="button" className="btn pri" data-first onClick={() => insert(conv)}>{t('insertInReply')}</button></div>}
+      <div className="txt" dir="auto" tabIndex={-1} data-first={usable ? undefined : true}>
+        {markup(text, createElement)}
+      </div>
+      {usable && (
+        <div className="use">
+          <button type="button" className="btn pri" data-first onClick={() => insert(conv)}>
+            {t('insertInReply')}
+          </button>
+        </div>
+      )}
     </Sheet>
   );
 }

@@ -22,22 +22,36 @@ export async function assignTo(live: Live, row: Row, agent: Named, then = () => 
   const self = live.session.agent.id;
   try {
     await live.command('assign', { conv: row.conv, agent: agent.id, ...(forced ? { forced } : {}) });
-    live.toast(agent.id === self ? t('assignedToYou', { conv: called(row) }) : t('assignedTo', { conv: called(row), name: agent.name }), {
-      action: leads(live) ? { name: t('undo'), command: 'reopen', run: () => void undo(live, row, agent) } : undefined,
-      cause: leads(live) ? ({ rows }) => rows.get(row.conv)?.owner?.id === agent.id : undefined,
-    });
+    live.toast(
+      agent.id === self
+        ? t('assignedToYou', { conv: called(row) })
+        : t('assignedTo', { conv: called(row), name: agent.name }),
+      {
+        action: leads(live)
+          ? { name: t('undo'), command: 'reopen', run: () => void undo(live, row, agent) }
+          : undefined,
+        cause: leads(live) ? ({ rows }) => rows.get(row.conv)?.owner?.id === agent.id : undefined,
+      },
+    );
     then();
   } catch (error) {
     // If the agent is at the limit, supervisors can confirm that they want to exceed it. An agent who wants to give the
     // conversation away can return it to the queue instead.
     const action =
-      !forced && leads(live) && (error as Refusal).code === 'full' ? { name: t('assignAnyway'), run: () => void assignTo(live, row, agent, then, true) } :
-      mine(row, self) ? { name: t('giveBackTo', { queue: row.queue.name }), run: () => void unassignRow(live, row) } : undefined;
+      !forced && leads(live) && (error as Refusal).code === 'full'
+        ? { name: t('assignAnyway'), run: () => void assignTo(live, row, agent, then, true) }
+        : mine(row, self)
+          ? { name: t('giveBackTo', { queue: row.queue.name }), run: () => void unassignRow(live, row) }
+          : undefined;
     // The message belongs to this conversation. It disappears when another one is opened, where its button could be
     // misunderstood.
     const { current } = live.store.state;
     const cause = offline(error) ?? ((s: State) => s.current === current);
-    live.toast(`${called(row)}: ${notTaken(error, agent.id === self ? '' : agent.name, row.queue.name)}`, { bad: true, action, cause });
+    live.toast(`${called(row)}: ${notTaken(error, agent.id === self ? '' : agent.name, row.queue.name)}`, {
+      bad: true,
+      action,
+      cause,
+    });
   }
 }
 
@@ -57,7 +71,11 @@ async function undo(live: Live, row: Row, from: Named): Promise<void> {
   const { owner, queue } = row;
   try {
     await takeBack(live, row, from);
-    live.toast(owner ? t('backWith', { conv: called(row), name: owner.name }) : t('backInQueue', { conv: called(row), queue: queue.name }));
+    live.toast(
+      owner
+        ? t('backWith', { conv: called(row), name: owner.name })
+        : t('backInQueue', { conv: called(row), queue: queue.name }),
+    );
   } catch (error) {
     live.toast(notTaken(error, owner?.name ?? '', queue.name), { bad: true });
   }
@@ -72,16 +90,25 @@ interface Stay {
 /** Returns the alternative: the conversation stays where it is, or returns to its queue if it is the agent's own. */
 function stay(live: Live, row: Row, close: () => void): Stay {
   const self = live.session.agent.id;
-  if (row.status === 'open' && row.owner && row.owner.id !== self) return { words: t('leaveWith', { name: row.owner.name }), run: close };
+  if (row.status === 'open' && row.owner && row.owner.id !== self)
+    return { words: t('leaveWith', { name: row.owner.name }), run: close };
   if (row.status === 'resolved') return { words: t('leaveAsIs'), run: close };
-  if (mine(row, self)) return { words: t('giveBackTo', { queue: row.queue.name }), run: () => (close(), void unassignRow(live, row)) };
+  if (mine(row, self))
+    return { words: t('giveBackTo', { queue: row.queue.name }), run: () => (close(), void unassignRow(live, row)) };
   return { words: t('leaveIn', { queue: row.queue.name }), run: close };
 }
 
 /** The agents to whom a conversation can be assigned. close closes the menu or sheet that contains them. */
 export function Assignees({ row, close, below }: { row: Row; close: () => void; below?: ReactNode }) {
   const live = useLive();
-  return <AgentList rows={[row]} choose={(a, forced) => (close(), void assignTo(live, row, a, () => {}, forced))} instead={stay(live, row, close)} below={below} />;
+  return (
+    <AgentList
+      rows={[row]}
+      choose={(a, forced) => (close(), void assignTo(live, row, a, () => {}, forced))}
+      instead={stay(live, row, close)}
+      below={below}
+    />
+  );
 }
 
 interface Giving {
@@ -102,7 +129,15 @@ export function AgentList({ rows, choose, instead, below }: Giving) {
   useEffect(() => void live.refresh().catch(() => {}), [live]);
   const [asked, setAsked] = useState<{ agent: Named; why: Obstacle; full: boolean } | null>(null);
   if (asked) return <Ask {...asked} rows={rows} instead={instead} choose={choose} back={() => setAsked(null)} />;
-  return <><Everybody rows={rows} choose={(agent, why, full) => (why === null ? choose(agent, false) : setAsked({ agent, why, full }))} />{below}</>;
+  return (
+    <>
+      <Everybody
+        rows={rows}
+        choose={(agent, why, full) => (why === null ? choose(agent, false) : setAsked({ agent, why, full }))}
+      />
+      {below}
+    </>
+  );
 }
 
 /** Sorts agents with free capacity first, then those at their limit, then those who are not accepting. */
@@ -114,14 +149,21 @@ function rank(of: AgentView | undefined): number {
  * All agents with their presence and workload. choose receives the reason why an agent would not notice the
  * conversation, or null, and whether the agent's limit would be exceeded.
  */
-function Everybody({ rows, choose }: { rows: Giving['rows']; choose: (agent: Named, why: Obstacle | null, full: boolean) => void }) {
+function Everybody({
+  rows,
+  choose,
+}: {
+  rows: Giving['rows'];
+  choose: (agent: Named, why: Obstacle | null, full: boolean) => void;
+}) {
   const live = useLive();
   const holder = rows.length === 1 && rows[0]!.status === 'open' ? rows[0]!.owner?.id : undefined;
   /**
    * Returns the capacity that an agent needs for the conversations; resolved ones and those the agent already has
    * need none.
    */
-  const more = (agent: string, tickets: boolean) => rows.filter((r) => !resolved(r) && !owns(r, agent) && (r.kind === 'ticket') === tickets).length;
+  const more = (agent: string, tickets: boolean) =>
+    rows.filter((r) => !resolved(r) && !owns(r, agent) && (r.kind === 'ticket') === tickets).length;
   const centre = useLiveState((s) => s.centre);
   const agents = useLiveState((s) => s.agents);
   const self = live.session.agent;
@@ -149,7 +191,8 @@ function Everybody({ rows, choose }: { rows: Giving['rows']; choose: (agent: Nam
   useEffect(() => {
     // The focus was on the first entry before the order was known, or was lost with the confirmation.
     const at = document.activeElement;
-    if (known && (at === document.body || box.current?.contains(at))) box.current?.querySelector<HTMLElement>('button:not(:disabled)')?.focus();
+    if (known && (at === document.body || box.current?.contains(at)))
+      box.current?.querySelector<HTMLElement>('button:not(:disabled)')?.focus();
   }, [known]);
   return (
     <div role="group" aria-label={t('agents')} tabIndex={0} ref={box} style={{ maxHeight: 320, overflow: 'auto' }}>
@@ -162,8 +205,13 @@ function Everybody({ rows, choose }: { rows: Giving['rows']; choose: (agent: Nam
             disabled={holder === a.id}
             left={<Avatar id={a.id} name={a.name} size={24} glyph={presence && presenceGlyph(presence)} />}
             right={
-              holder === a.id ? <span className="meta">{t('hasIt')}</span> : view ? (
-                <><span className="meta">{presence === 'accepting' ? '' : presenceWord(presence!, view.reason)}</span><Slots used={view.workload} offered={0} limit={view.limit} /></>
+              holder === a.id ? (
+                <span className="meta">{t('hasIt')}</span>
+              ) : view ? (
+                <>
+                  <span className="meta">{presence === 'accepting' ? '' : presenceWord(presence!, view.reason)}</span>
+                  <Slots used={view.workload} offered={0} limit={view.limit} />
+                </>
               ) : undefined
             }
             onClick={() => (known ? pick(a) : setEarly(a))}
@@ -176,13 +224,35 @@ function Everybody({ rows, choose }: { rows: Giving['rows']; choose: (agent: Nam
   );
 }
 
-const ASKS: Record<Obstacle, Key> = { offline: 'agentOffline', call: 'agentOnCall', break: 'agentOnBreak', not_accepting: 'agentNotAccepting', full: 'agentFull' };
+const ASKS: Record<Obstacle, Key> = {
+  offline: 'agentOffline',
+  call: 'agentOnCall',
+  break: 'agentOnBreak',
+  not_accepting: 'agentNotAccepting',
+  full: 'agentFull',
+};
 
 /**
  * Asks for confirmation before assigning to an agent who does not expect a conversation. The server refuses agents
  * who are offline or on a call, so for them there is no such button. Only supervisors have it for an agent who is full.
  */
-function Ask({ agent, why, full, rows, instead, choose, back }: { agent: Named; why: Obstacle; full: boolean; rows: Giving['rows']; instead: Stay; choose: Giving['choose']; back: () => void }) {
+function Ask({
+  agent,
+  why,
+  full,
+  rows,
+  instead,
+  choose,
+  back,
+}: {
+  agent: Named;
+  why: Obstacle;
+  full: boolean;
+  rows: Giving['rows'];
+  instead: Stay;
+  choose: Giving['choose'];
+  back: () => void;
+}) {
   const live = useLive();
   const reachable = why !== 'offline' && why !== 'call';
   const box = useRef<HTMLDivElement>(null);
@@ -200,7 +270,11 @@ function Ask({ agent, why, full, rows, instead, choose, back }: { agent: Named; 
       {!few && slots && <div className="pmenu-label">{slots}</div>}
       {reachable && full && why !== 'full' && <div className="pmenu-label">{t('agentFull', { name: agent.name })}</div>}
       <PopItem onClick={instead.run}>{instead.words}</PopItem>
-      {reachable && (!full || leads(live)) && <PopItem onClick={() => choose(agent, full)}>{full ? t('assignAnyway') : t('assignToName', { name: agent.name })}</PopItem>}
+      {reachable && (!full || leads(live)) && (
+        <PopItem onClick={() => choose(agent, full)}>
+          {full ? t('assignAnyway') : t('assignToName', { name: agent.name })}
+        </PopItem>
+      )}
       <PopItem onClick={back}>{t('somebodyElse')}</PopItem>
     </div>
   );

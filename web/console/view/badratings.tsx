@@ -23,13 +23,24 @@ export function BadRatings() {
     if (!on) known.current = null;
     if (!online || !on) return;
     const look = async () => {
-      const { rows } = (await live.connection.request('list', { score: 'bad', rated_since: live.now() - CHANGES_MS, limit: 50 })) as { rows: ListRow[] };
+      const { rows } = (await live.connection.request('list', {
+        score: 'bad',
+        rated_since: live.now() - CHANGES_MS,
+        limit: 50,
+      })) as { rows: ListRow[] };
       const news = known.current ? rows.filter((r) => !known.current!.has(r.conv)) : [];
       known.current = new Set([...(known.current ?? []), ...rows.map((r) => r.conv)]);
       const [first] = news;
       if (!first) return;
-      const said = news.map((r) => t('ratedBadNow', { name: nameOf(r), agent: r.owner?.name ?? r.queue.name }) + (r.comment ? `: “${r.comment}”` : ''));
-      live.toast(said.join(' · '), { bad: true, action: { name: t('open'), run: () => live.go(convPath(first.number, undefined, undefined, first.conv)) } });
+      const said = news.map(
+        (r) =>
+          t('ratedBadNow', { name: nameOf(r), agent: r.owner?.name ?? r.queue.name }) +
+          (r.comment ? `: “${r.comment}”` : ''),
+      );
+      live.toast(said.join(' · '), {
+        bad: true,
+        action: { name: t('open'), run: () => live.go(convPath(first.number, undefined, undefined, first.conv)) },
+      });
     };
     const again = () => void look().catch(() => {}); // the next one finds it
     again();

@@ -16,7 +16,15 @@ const TURNS: ReadonlySet<IconName> = new Set(['cleft', 'cright', 'arrow', 'reply
 /** An icon of the kit, sized by its class. It always appears beside a text or inside a labelled control. */
 export function Icon({ name, className = '' }: { name: IconName; className?: string }) {
   // The icons are constants of the kit and never contain user input.
-  return <svg className={`i ${className}${TURNS.has(name) ? ' turns' : ''}`} viewBox="0 0 24 24" aria-hidden="true" focusable="false" dangerouslySetInnerHTML={{ __html: drawings[name] }} />;
+  return (
+    <svg
+      className={`i ${className}${TURNS.has(name) ? ' turns' : ''}`}
+      viewBox="0 0 24 24"
+      aria-hidden="true"
+      focusable="false"
+      dangerouslySetInnerHTML={{ __html: drawings[name] }}
+    />
+  );
 }
 
 export function iconOf(name: string): IconName {
@@ -29,7 +37,17 @@ const SIZES: Record<number, string> = { 20: 'a20', 24: 'a24', 28: 'a28', 32: '',
  * The picture of a person: their initials on a colour derived from the id, or an outline if they have no name. glyph
  * is the class of a presence mark.
  */
-export function Avatar({ id, name, size = 32, glyph }: { id: string; name: string; size?: 20 | 24 | 28 | 32 | 40; glyph?: string }) {
+export function Avatar({
+  id,
+  name,
+  size = 32,
+  glyph,
+}: {
+  id: string;
+  name: string;
+  size?: 20 | 24 | 28 | 32 | 40;
+  glyph?: string;
+}) {
   const anonymous = name.trim() === '';
   return (
     <span className={`av ${SIZES[size]} ${anonymous ? 'anon' : `p${colour(id)}`}`} aria-hidden="true">
@@ -50,7 +68,9 @@ export function Slots({ used, offered, limit }: { used: number; offered: number;
   const kind = (i: number) => (i < used ? 'u' : i < used + offered ? 'o' : '');
   return (
     <span className="slots" role="img" aria-label={label} title={label}>
-      {Array.from({ length: n }, (_, i) => <i key={i} className={`${kind(i)} ${i >= limit ? 'over' : ''}`} />)}
+      {Array.from({ length: n }, (_, i) => (
+        <i key={i} className={`${kind(i)} ${i >= limit ? 'over' : ''}`} />
+      ))}
     </span>
   );
 }
@@ -58,13 +78,22 @@ export function Slots({ used, offered, limit }: { used: number; offered: number;
 /** The name of a file, shortened in the middle if it does not fit. */
 export function Ends({ name, className = '' }: { name: string; className?: string }) {
   const [start, end] = splitFileName(name);
-  return <span className={`ends ${className}`} dir="auto" title={name}><span className="cut">{start}</span>{end !== '' && <span>{end}</span>}</span>;
+  return (
+    <span className={`ends ${className}`} dir="auto" title={name}>
+      <span className="cut">{start}</span>
+      {end !== '' && <span>{end}</span>}
+    </span>
+  );
 }
 
 /** A short date or time, with the full one in the tooltip. */
 export function When({ at, className }: { at: number; className?: string }) {
   const now = useNow(60_000);
-  return <time className={className} dateTime={new Date(at).toISOString()} onPointerEnter={whole(at)}>{stamp(at, now)}</time>;
+  return (
+    <time className={className} dateTime={new Date(at).toISOString()} onPointerEnter={whole(at)}>
+      {stamp(at, now)}
+    </time>
+  );
 }
 
 /**
@@ -81,20 +110,36 @@ export function Since({ at }: { at: number }) {
 
 /** Marks a queue that is closed, and says when it opens. */
 export function ClosedMark({ q }: { q: { closed?: boolean; opens_at?: number } }) {
-  return q.closed ? <span className="chip" title={q.opens_at ? t('opensAt', { time: moment(q.opens_at) }) : undefined}>{t('statusClosed')}</span> : null;
+  return q.closed ? (
+    <span className="chip" title={q.opens_at ? t('opensAt', { time: moment(q.opens_at) }) : undefined}>
+      {t('statusClosed')}
+    </span>
+  ) : null;
 }
 
 /** Keyboard keys. spoken makes them available to screen readers; it is not set beside a button that has a name. */
 export function Keys({ keys, spoken = false }: { keys: string[]; spoken?: boolean }) {
   if (keys.length === 0) return null;
-  return <span className="keys" aria-hidden={!spoken}>{keys.map((k, i) => <kbd key={i}>{k}</kbd>)}</span>;
+  return (
+    <span className="keys" aria-hidden={!spoken}>
+      {keys.map((k, i) => (
+        <kbd key={i}>{k}</kbd>
+      ))}
+    </span>
+  );
 }
 
 export function Skeleton({ rows, height }: { rows: number; height: number }) {
   return (
     <div className="skel" aria-hidden="true">
       {Array.from({ length: rows }, (_, i) => (
-        <div key={i} style={{ height } as CSSProperties}><i /><b><i /><i /></b></div>
+        <div key={i} style={{ height } as CSSProperties}>
+          <i />
+          <b>
+            <i />
+            <i />
+          </b>
+        </div>
       ))}
     </div>
   );
@@ -125,8 +170,22 @@ export function Copy({ text, what }: { text: string; what: string }) {
     const timer = setTimeout(() => setDone(false), 1_500);
     return () => clearTimeout(timer);
   }, [done]);
-  const copy = () => void copyText(text).then(() => setDone(true), () => live.toast(t('notCopied'), { bad: true }));
-  return <button type="button" className="ib" aria-label={done ? t('copied') : t('copyWhat', { what })} title={done ? t('copied') : t('copy')} onClick={copy}><Icon name={done ? 'check' : 'copy'} className="sm" /></button>;
+  const copy = () =>
+    void copyText(text).then(
+      () => setDone(true),
+      () => live.toast(t('notCopied'), { bad: true }),
+    );
+  return (
+    <button
+      type="button"
+      className="ib"
+      aria-label={done ? t('copied') : t('copyWhat', { what })}
+      title={done ? t('copied') : t('copy')}
+      onClick={copy}
+    >
+      <Icon name={done ? 'check' : 'copy'} className="sm" />
+    </button>
+  );
 }
 
 /** How many entries of a long list are drawn: some at once, and all others after these are painted, so that the list opens at once. */
@@ -140,6 +199,14 @@ export function useDrawn(length: number, some = 20): number {
 }
 
 /** A list that is drawn as useDrawn says. */
-export function Gradually<T>({ list, some, each }: { list: readonly T[]; some?: number; each: (one: T, at: number) => ReactNode }) {
+export function Gradually<T>({
+  list,
+  some,
+  each,
+}: {
+  list: readonly T[];
+  some?: number;
+  each: (one: T, at: number) => ReactNode;
+}) {
   return list.slice(0, useDrawn(list.length, some)).map(each);
 }

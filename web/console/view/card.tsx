@@ -18,13 +18,26 @@ import { StatusMark } from './status';
 import { Timeline } from './timeline';
 import { SendNow } from './unsent';
 
-export const MergeButton = later('lists', () => import('./merge'), (m) => m.MergeButton);
+export const MergeButton = later(
+  'lists',
+  () => import('./merge'),
+  (m) => m.MergeButton,
+);
 
 /** Number of earlier conversations shown in the card; the customer's page lists more. */
 const FEW = 6;
 
 export interface CardOK {
-  contact: { id: string; name: string; email?: string; verified?: boolean; site_id?: string; since?: number; labels?: string[]; attributes?: Record<string, unknown> };
+  contact: {
+    id: string;
+    name: string;
+    email?: string;
+    verified?: boolean;
+    site_id?: string;
+    since?: number;
+    labels?: string[];
+    attributes?: Record<string, unknown>;
+  };
   conversations: Row[];
   maybe_same?: Row[];
   merged?: { contact: string; name: string; email?: string; at: number; by: { name: string }; undo_until?: number }[];
@@ -43,52 +56,118 @@ export function useCard(contact: string, stamp: string) {
     let gone = false;
     live.connection.request<CardOK>('card', { contact }).then(
       (ok) => gone || (setCard(ok), setAsked(contact), setProblem(''), setMissing('')),
-      (e: unknown) => gone || (setProblem(words(e)), (e as { code?: string }).code === 'not_found' && (setCard(null), setMissing(contact))),
+      (e: unknown) =>
+        gone ||
+        (setProblem(words(e)), (e as { code?: string }).code === 'not_found' && (setCard(null), setMissing(contact))),
     );
     return () => {
       gone = true;
     };
   }, [contact, stamp, reads, online, live]);
   // Until the response arrives, do not show the previous customer.
-  return { card: asked === contact ? card : null, problem, missing: missing === contact, again: () => setReads((n) => n + 1) };
+  return {
+    card: asked === contact ? card : null,
+    problem,
+    missing: missing === contact,
+    again: () => setReads((n) => n + 1),
+  };
 }
 
 /** The customer's details, attributes and earlier conversations. */
-export const Card = memo(function Card({ row, open, close }: { row: Row; open: (conv: string) => void; close?: () => void }) {
+export const Card = memo(function Card({
+  row,
+  open,
+  close,
+}: {
+  row: Row;
+  open: (conv: string) => void;
+  close?: () => void;
+}) {
   // Others of this customer: a ticket that was created, or one that came to this agent.
-  const known = useLiveState((s) => [...s.rows.values()].reduce((n, r) => n + (r.contact === row.contact ? 1 : 0), row.linked?.length ?? 0));
+  const known = useLiveState((s) =>
+    [...s.rows.values()].reduce((n, r) => n + (r.contact === row.contact ? 1 : 0), row.linked?.length ?? 0),
+  );
   const deleted = Boolean(row.deleted_at);
   const { card, problem, missing, again } = useCard(row.contact, `${row.conv} ${row.status} ${known} ${deleted}`);
   const name = nameOf(row);
   const email = row.email ?? card?.contact.email;
-  const earlier = (card?.conversations ?? []).filter((r) => r.conv !== row.conv && !row.linked?.some((l) => l.conv === r.conv));
+  const earlier = (card?.conversations ?? []).filter(
+    (r) => r.conv !== row.conv && !row.linked?.some((l) => l.conv === r.conv),
+  );
   const same = (card?.maybe_same ?? []).filter((r) => r.conv !== row.conv);
   const team = useTeam(row);
   const visits = useLiveState((s) => s.visits.get(row.conv));
   const titles = new Set(visits?.map((v) => v.title));
   const alike = titles.size < (visits?.length ?? 0); // then the addresses tell the pages apart
   const parts: Part[] = [
-    { id: 'visits', name: t('lastPages'), there: Boolean(visits), body: <ul>{visits?.map((v) => <li key={v.page} className="pp"><span className="cut grow"><Page page={v.page} title={alike ? '' : v.title} /></span><When at={v.at} className="meta" /></li>)}</ul> },
-    { id: 'properties', name: t('thisConversation'), there: !deleted, body: <PropertyList key={row.conv} of={{ conv: row.conv }} row={row} labels={row.labels} values={row.attributes} queue={row.queue.id} /> },
+    {
+      id: 'visits',
+      name: t('lastPages'),
+      there: Boolean(visits),
+      body: (
+        <ul>
+          {visits?.map((v) => (
+            <li key={v.page} className="pp">
+              <span className="cut grow">
+                <Page page={v.page} title={alike ? '' : v.title} />
+              </span>
+              <When at={v.at} className="meta" />
+            </li>
+          ))}
+        </ul>
+      ),
+    },
+    {
+      id: 'properties',
+      name: t('thisConversation'),
+      there: !deleted,
+      body: (
+        <PropertyList
+          key={row.conv}
+          of={{ conv: row.conv }}
+          row={row}
+          labels={row.labels}
+          values={row.attributes}
+          queue={row.queue.id}
+        />
+      ),
+    },
     { id: 'rating', name: t('rating'), there: Boolean(row.score), body: <Rating row={row} /> },
     { id: 'team', name: t('inThisConv'), there: team.length > 0, body: <Team team={team} /> },
-    { id: 'linked', name: t('linkedConvs'), there: Boolean(row.linked), body: row.linked?.map((l) => <Linked key={l.conv} to={l} />) },
     {
-      id: 'earlier', name: t('earlier'), there: !(deleted && missing), count: earlier.length, more: earlier.length > 0 && <Link to={`/contacts/${row.contact}`}>{t('all')}</Link>,
+      id: 'linked',
+      name: t('linkedConvs'),
+      there: Boolean(row.linked),
+      body: row.linked?.map((l) => <Linked key={l.conv} to={l} />),
+    },
+    {
+      id: 'earlier',
+      name: t('earlier'),
+      there: !(deleted && missing),
+      count: earlier.length,
+      more: earlier.length > 0 && <Link to={`/contacts/${row.contact}`}>{t('all')}</Link>,
       body: (
         <>
           {problem && <p className="meta t-bad">{t('notLoadedWhy', { why: problem })}</p>}
           {card && earlier.length === 0 && <p className="meta">{t('firstForCustomer')}</p>}
-          {earlier.slice(0, FEW).map((r) => <Past key={r.conv} row={r} open={open} />)}
+          {earlier.slice(0, FEW).map((r) => (
+            <Past key={r.conv} row={r} open={open} />
+          ))}
         </>
       ),
     },
     {
-      id: 'same', name: t('sameEmail'), there: same.length > 0,
+      id: 'same',
+      name: t('sameEmail'),
+      there: same.length > 0,
       body: (
         <>
-          <p className="same"><Icon name="warn" className="sm" /> {t('maybeSame')}</p>
-          {same.map((r) => <Past key={r.conv} row={r} open={open} />)}
+          <p className="same">
+            <Icon name="warn" className="sm" /> {t('maybeSame')}
+          </p>
+          {same.map((r) => (
+            <Past key={r.conv} row={r} open={open} />
+          ))}
           {card && <MergeButton card={card} among={same} done={again} />}
         </>
       ),
@@ -98,31 +177,99 @@ export const Card = memo(function Card({ row, open, close }: { row: Row; open: (
     <div className="cust" role="region" aria-label={t('customerCard')} tabIndex={0}>
       <section>
         <div className="idn">
-          <Avatar id={row.contact} name={row.name} size={40} glyph={row.kind === 'ticket' ? undefined : row.customer_online ? 'on' : 'off'} />
+          <Avatar
+            id={row.contact}
+            name={row.name}
+            size={40}
+            glyph={row.kind === 'ticket' ? undefined : row.customer_online ? 'on' : 'off'}
+          />
           <div className="row">
             <div className="grow">
-              <h2 dir="auto" style={{ overflowWrap: 'anywhere' }}>{name}</h2>
+              <h2 dir="auto" style={{ overflowWrap: 'anywhere' }}>
+                {name}
+              </h2>
               <Proof proven={row.verified === true} told={row.name !== '' || email !== undefined} />
             </div>
-            {close && <button type="button" className="ib sm" aria-label={t('closeCard')} onClick={close}><Icon name="x" /></button>}
+            {close && (
+              <button type="button" className="ib sm" aria-label={t('closeCard')} onClick={close}>
+                <Icon name="x" />
+              </button>
+            )}
           </div>
         </div>
         <dl className="kv" style={{ marginTop: 14 }}>
           <dt>{t('email')}</dt>
           <dd>{email ? <Mail address={email} /> : t('noEmail')}</dd>
           {row.email_failed && <dd className="under t-bad">{t('emailCameBack')}</dd>}
-          {row.mail_next !== undefined && <dd className="under t-bad">{t('mailNotSentYet', { time: time(row.mail_next) })}</dd>}
+          {row.mail_next !== undefined && (
+            <dd className="under t-bad">{t('mailNotSentYet', { time: time(row.mail_next) })}</dd>
+          )}
           {row.mail_failed_at !== undefined && <dd className="under t-bad">{t('repliesNotMailed')}</dd>}
-          {(row.mail_next ?? row.mail_failed_at) !== undefined && <dd className="under"><SendNow what={{ conv: row.conv }} /></dd>}
-          {row.kind !== 'ticket' && <><dt>{t('now')}</dt><dd>{row.customer_online ? t('onThePage') : t('awayNow')}</dd></>}
-          {row.subject && <><dt>{t('ticketSubject')}</dt><dd dir="auto">{row.subject}</dd></>}
-          {row.topic && <><dt>{t('topicChosen')}</dt><dd dir="auto">{row.topic}</dd></>}
-          {row.language && <><dt>{t('language')}</dt><dd>{languageName(row.language)}</dd></>}
-          {card ? <Often rows={card.conversations} visits={Boolean(visits)} /> : !visits && row.page && <><dt>{t('lastPages')}</dt><dd><Page page={row.page} /></dd></>}
-          {card?.contact.since ? <><dt>{t('knownSince')}</dt><dd><When at={card.contact.since} /></dd></> : null}
+          {(row.mail_next ?? row.mail_failed_at) !== undefined && (
+            <dd className="under">
+              <SendNow what={{ conv: row.conv }} />
+            </dd>
+          )}
+          {row.kind !== 'ticket' && (
+            <>
+              <dt>{t('now')}</dt>
+              <dd>{row.customer_online ? t('onThePage') : t('awayNow')}</dd>
+            </>
+          )}
+          {row.subject && (
+            <>
+              <dt>{t('ticketSubject')}</dt>
+              <dd dir="auto">{row.subject}</dd>
+            </>
+          )}
+          {row.topic && (
+            <>
+              <dt>{t('topicChosen')}</dt>
+              <dd dir="auto">{row.topic}</dd>
+            </>
+          )}
+          {row.language && (
+            <>
+              <dt>{t('language')}</dt>
+              <dd>{languageName(row.language)}</dd>
+            </>
+          )}
+          {card ? (
+            <Often rows={card.conversations} visits={Boolean(visits)} />
+          ) : (
+            !visits &&
+            row.page && (
+              <>
+                <dt>{t('lastPages')}</dt>
+                <dd>
+                  <Page page={row.page} />
+                </dd>
+              </>
+            )
+          )}
+          {card?.contact.since ? (
+            <>
+              <dt>{t('knownSince')}</dt>
+              <dd>
+                <When at={card.contact.since} />
+              </dd>
+            </>
+          ) : null}
         </dl>
-        {deleted && <p style={{ marginTop: 12 }}><Link to={`/contacts/${row.contact}`}>{t('toCustomerPage')}</Link></p>}
-        {card && <PropertyList key={row.contact} of={{ contact: row.contact }} labels={card.contact.labels} values={card.contact.attributes} changed={again} />}
+        {deleted && (
+          <p style={{ marginTop: 12 }}>
+            <Link to={`/contacts/${row.contact}`}>{t('toCustomerPage')}</Link>
+          </p>
+        )}
+        {card && (
+          <PropertyList
+            key={row.contact}
+            of={{ contact: row.contact }}
+            labels={card.contact.labels}
+            values={card.contact.attributes}
+            changed={again}
+          />
+        )}
       </section>
       <Parts all={parts} />
     </div>
@@ -133,7 +280,9 @@ function Linked({ to }: { to: NonNullable<Row['linked']>[number] }) {
   return (
     <Link className="row" style={{ gap: 6, minHeight: 28 }} to={`/c/${to.number}?id=${to.conv}`}>
       <span className="num">{t(to.kind === 'ticket' ? 'ticketNumber' : 'chatNumber', { number: to.number })}</span>
-      <span className="meta"><StatusMark row={{ status: to.status, route: 'idle' }} /></span>
+      <span className="meta">
+        <StatusMark row={{ status: to.status, route: 'idle' }} />
+      </span>
     </Link>
   );
 }
@@ -155,7 +304,10 @@ function Parts({ all }: { all: readonly Part[] }) {
   const place = (id: string) => (card.order.includes(id) ? card.order.indexOf(id) : card.order.length);
   const sorted = all.toSorted((a, b) => place(a.id) - place(b.id));
   const shown = sorted.filter((p) => p.there);
-  const fold = (id: string) => prefs.set({ card: { ...card, folded: card.folded.includes(id) ? card.folded.filter((f) => f !== id) : [...card.folded, id] } });
+  const fold = (id: string) =>
+    prefs.set({
+      card: { ...card, folded: card.folded.includes(id) ? card.folded.filter((f) => f !== id) : [...card.folded, id] },
+    });
   /** Moves a section above the visible one before it; hidden sections keep their place. */
   const up = (i: number) => {
     const { id } = shown[i]!;
@@ -168,9 +320,23 @@ function Parts({ all }: { all: readonly Part[] }) {
     return (
       <section key={id}>
         <h2>
-          <button type="button" className="fold" aria-expanded={open} onClick={() => fold(id)}><Icon name={open ? 'cdown' : 'cright'} className="sm" />{name}{count ? <span className="count">{count}</span> : null}</button>
+          <button type="button" className="fold" aria-expanded={open} onClick={() => fold(id)}>
+            <Icon name={open ? 'cdown' : 'cright'} className="sm" />
+            {name}
+            {count ? <span className="count">{count}</span> : null}
+          </button>
           {more}
-          {i > 0 && <button type="button" className="ib mv" aria-label={t('moveNameUp', { name })} title={t('moveUp')} onClick={() => up(i)}><Icon name="up" className="sm" /></button>}
+          {i > 0 && (
+            <button
+              type="button"
+              className="ib mv"
+              aria-label={t('moveNameUp', { name })}
+              title={t('moveUp')}
+              onClick={() => up(i)}
+            >
+              <Icon name="up" className="sm" />
+            </button>
+          )}
         </h2>
         {open && body}
       </section>
@@ -179,7 +345,20 @@ function Parts({ all }: { all: readonly Part[] }) {
 }
 
 export function Proof({ proven, told }: { proven: boolean; told: boolean }) {
-  return <span className="meta row" style={{ gap: 5, marginTop: 2 }}>{proven ? <><Icon name="shield" className="sm t-ok" />{t('customerVerified')}</> : told ? t('notVerified') : t('noNameGiven')}</span>;
+  return (
+    <span className="meta row" style={{ gap: 5, marginTop: 2 }}>
+      {proven ? (
+        <>
+          <Icon name="shield" className="sm t-ok" />
+          {t('customerVerified')}
+        </>
+      ) : told ? (
+        t('notVerified')
+      ) : (
+        t('noNameGiven')
+      )}
+    </span>
+  );
 }
 
 /** Returns the team members who took part in the conversation. */
@@ -194,15 +373,34 @@ const PART = { has: 'partHas', had: 'partHad', wrote: 'partWrote', noted: 'partN
 
 function Team({ team }: { team: ReturnType<typeof people> }) {
   const live = useLive();
-  return <ul>{team.map((p) => <li key={p.id} className="pp"><Avatar id={p.id} name={p.name} size={24} /><span className="cut grow" dir="auto" title={p.name}>{p.id === live.session.agent.id ? t('you') : p.name}</span><span className="meta">{t(PART[p.part])}</span></li>)}</ul>;
+  return (
+    <ul>
+      {team.map((p) => (
+        <li key={p.id} className="pp">
+          <Avatar id={p.id} name={p.name} size={24} />
+          <span className="cut grow" dir="auto" title={p.name}>
+            {p.id === live.session.agent.id ? t('you') : p.name}
+          </span>
+          <span className="meta">{t(PART[p.part])}</span>
+        </li>
+      ))}
+    </ul>
+  );
 }
 
 function Rating({ row }: { row: Row }) {
   const icon = row.score === 'bad' ? 'sad' : row.score === 'fine' ? 'meh' : 'smile';
   return (
     <>
-      <div className={`row ${row.score === 'bad' ? 't-bad' : ''}`}><Icon name={icon} /><span>{rated(row.score!)}</span></div>
-      {row.comment && <p dir="auto" style={{ marginTop: 4 }}>“{row.comment}”</p>}
+      <div className={`row ${row.score === 'bad' ? 't-bad' : ''}`}>
+        <Icon name={icon} />
+        <span>{rated(row.score!)}</span>
+      </div>
+      {row.comment && (
+        <p dir="auto" style={{ marginTop: 4 }}>
+          “{row.comment}”
+        </p>
+      )}
     </>
   );
 }
@@ -210,7 +408,16 @@ function Rating({ row }: { row: Row }) {
 /** An e-mail address, never truncated: agents read it out, and the domain matters most. It may wrap before the @. */
 export function Mail({ address }: { address: string }) {
   const at = Math.max(0, address.lastIndexOf('@'));
-  return <><span className="mail">{address.slice(0, at)}<wbr />{address.slice(at)}</span><Copy text={address} what={t('theEmail')} /></>;
+  return (
+    <>
+      <span className="mail">
+        {address.slice(0, at)}
+        <wbr />
+        {address.slice(at)}
+      </span>
+      <Copy text={address} what={t('theEmail')} />
+    </>
+  );
 }
 
 /** What the customer's newest conversations have in common, and the pages on which they began unless the visited ones are shown. */
@@ -220,9 +427,37 @@ export function Often({ rows, visits }: { rows: readonly Row[]; visits?: boolean
   const pages = [...new Set(rows.flatMap((r) => r.page ?? []))].slice(0, MOST_PAGES);
   return (
     <>
-      {!visits && pages.length > 0 && <><dt>{t('lastPages')}</dt><dd className="several">{pages.map((page) => <Page key={page} page={page} />)}</dd></>}
-      {topics.length > 0 && <><dt>{t('oftenTopics')}</dt><dd className="several">{topics.map(([topic, n]) => <span key={topic}><bdi>{topic}</bdi>{n > 1 && <span className="count"> {n}</span>}</span>)}</dd></>}
-      {labels.length > 0 && <><dt>{t('oftenLabels')}</dt><dd className="lbs"><Chips ids={labels.map(([label]) => label)} /></dd></>}
+      {!visits && pages.length > 0 && (
+        <>
+          <dt>{t('lastPages')}</dt>
+          <dd className="several">
+            {pages.map((page) => (
+              <Page key={page} page={page} />
+            ))}
+          </dd>
+        </>
+      )}
+      {topics.length > 0 && (
+        <>
+          <dt>{t('oftenTopics')}</dt>
+          <dd className="several">
+            {topics.map(([topic, n]) => (
+              <span key={topic}>
+                <bdi>{topic}</bdi>
+                {n > 1 && <span className="count"> {n}</span>}
+              </span>
+            ))}
+          </dd>
+        </>
+      )}
+      {labels.length > 0 && (
+        <>
+          <dt>{t('oftenLabels')}</dt>
+          <dd className="lbs">
+            <Chips ids={labels.map(([label]) => label)} />
+          </dd>
+        </>
+      )}
     </>
   );
 }
@@ -243,11 +478,24 @@ export function Page({ page, title }: { page: string; title?: string }) {
   try {
     const url = new URL(page);
     short = title || url.pathname + url.search;
-    if (!/^https?:$/.test(url.protocol)) return <span className="cut" title={page}>{page}</span>;
+    if (!/^https?:$/.test(url.protocol))
+      return (
+        <span className="cut" title={page}>
+          {page}
+        </span>
+      );
   } catch {
-    return <span className="cut" title={page}>{page}</span>;
+    return (
+      <span className="cut" title={page}>
+        {page}
+      </span>
+    );
   }
-  return <a className="cut" dir="auto" href={page} target="_blank" rel="noreferrer noopener" title={page}>{short}</a>;
+  return (
+    <a className="cut" dir="auto" href={page} target="_blank" rel="noreferrer noopener" title={page}>
+      {short}
+    </a>
+  );
 }
 
 /** How often supervisors read the row of a listed conversation that has not ended. */
@@ -269,13 +517,32 @@ export function Past({ row: read, open }: { row: Row; open: (conv: string) => vo
   const wrote = useSubject(row.conv);
   const about = row.subject || wrote;
   // An ended conversation has no owner, and its row does not contain the previous one.
-  const holder = row.owner ? (row.owner.id === live.session.agent.id ? t('withYou') : row.owner.name) : row.ended_at ? '' : t('notAssigned');
+  const holder = row.owner
+    ? row.owner.id === live.session.agent.id
+      ? t('withYou')
+      : row.owner.name
+    : row.ended_at
+      ? ''
+      : t('notAssigned');
   return (
     <button type="button" className="ev" onClick={() => open(row.conv)}>
       <StatusMark row={row} bare />
-      <span className="cut" dir="auto" style={{ textAlign: 'left' }}>{oneLine(about ?? '') || (about === undefined ? '\u00a0' : `#${row.number}`)}</span>
-      <span className="meta" style={{ gridColumn: 'auto' }}><When at={row.ended_at ?? row.started_at} /></span>
-      <span className="meta cut">#{row.number}{holder && ` · ${holder}`}{row.score && <> · <span className={row.score === 'bad' ? 't-bad' : ''}>{rated(row.score)}</span></>}</span>
+      <span className="cut" dir="auto" style={{ textAlign: 'left' }}>
+        {oneLine(about ?? '') || (about === undefined ? '\u00a0' : `#${row.number}`)}
+      </span>
+      <span className="meta" style={{ gridColumn: 'auto' }}>
+        <When at={row.ended_at ?? row.started_at} />
+      </span>
+      <span className="meta cut">
+        #{row.number}
+        {holder && ` · ${holder}`}
+        {row.score && (
+          <>
+            {' '}
+            · <span className={row.score === 'bad' ? 't-bad' : ''}>{rated(row.score)}</span>
+          </>
+        )}
+      </span>
     </button>
   );
 }
@@ -305,15 +572,40 @@ export function Beside({ conv, close }: { conv: string; close: () => void }) {
   return (
     <div className="pane beside">
       <div className="thead">
-        <button type="button" className="ib" aria-label={t('backToCard')} title={t('backToCardEsc')} onClick={close}><Icon name="cleft" /></button>
+        <button type="button" className="ib" aria-label={t('backToCard')} title={t('backToCardEsc')} onClick={close}>
+          <Icon name="cleft" />
+        </button>
         <div className="ttl">
-          <h2 className="cut" style={{ fontSize: 'var(--fs-ui)' }}>#{row?.number ?? ''}</h2>
-          <div className="sub">{row && <><StatusMark row={row} /><span aria-hidden="true">·</span><When at={row.started_at} /></>}</div>
+          <h2 className="cut" style={{ fontSize: 'var(--fs-ui)' }}>
+            #{row?.number ?? ''}
+          </h2>
+          <div className="sub">
+            {row && (
+              <>
+                <StatusMark row={row} />
+                <span aria-hidden="true">·</span>
+                <When at={row.started_at} />
+              </>
+            )}
+          </div>
         </div>
-        {row && <button type="button" className="ib" aria-label={t('openConv')} title={t('openConv')} onClick={() => void navigate(`/c/${row.number}?id=${conv}`)}><Icon name="arrow" /></button>}
+        {row && (
+          <button
+            type="button"
+            className="ib"
+            aria-label={t('openConv')}
+            title={t('openConv')}
+            onClick={() => void navigate(`/c/${row.number}?id=${conv}`)}
+          >
+            <Icon name="arrow" />
+          </button>
+        )}
       </div>
       <Timeline conv={conv} row={row} watch />
-      <div className="bar info ro" style={{ marginTop: 8 }}><Icon name="lock" className="sm" />{t('readOnly')}</div>
+      <div className="bar info ro" style={{ marginTop: 8 }}>
+        <Icon name="lock" className="sm" />
+        {t('readOnly')}
+      </div>
     </div>
   );
 }

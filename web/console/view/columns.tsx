@@ -26,9 +26,32 @@ export function Heads({ columns }: { columns: readonly Column[] }) {
     <div className="arow heads" role="group" aria-label={t('columns')}>
       {columns.map(({ id, name, area }) => {
         const text = `${t(name)}${by === id ? ' ↑' : by === `-${id}` ? ' ↓' : ''}`;
-        return <button key={id} type="button" className="cut" style={{ gridArea: area }} aria-label={t('sortBy', { name: text })} title={text} onClick={() => change({ by: by === id ? `-${id}` : id })}>{text}</button>;
+        return (
+          <button
+            key={id}
+            type="button"
+            className="cut"
+            style={{ gridArea: area }}
+            aria-label={t('sortBy', { name: text })}
+            title={text}
+            onClick={() => change({ by: by === id ? `-${id}` : id })}
+          >
+            {text}
+          </button>
+        );
       })}
-      <span className="st">{main('presence')}<button type="button" className="ib sm" aria-label={t('columns')} title={t('columns')} onClick={() => setChoosing(true)}><Icon name="settings" className="sm" /></button></span>
+      <span className="st">
+        {main('presence')}
+        <button
+          type="button"
+          className="ib sm"
+          aria-label={t('columns')}
+          title={t('columns')}
+          onClick={() => setChoosing(true)}
+        >
+          <Icon name="settings" className="sm" />
+        </button>
+      </span>
       {choosing && <Choose columns={columns} close={() => setChoosing(false)} />}
     </div>
   );
@@ -58,12 +81,32 @@ function Choose({ columns, close }: { columns: readonly Column[]; close: () => v
       <ul className="colpick">
         {[...columns, ...COLUMNS.filter((c) => !columns.includes(c))].map((c, i) => (
           <li key={c.id}>
-            <label className="grow"><input type="checkbox" checked={columns.includes(c)} disabled={c.id === 'name'} onChange={() => toggle(c)} />{t(c.name)}</label>
-            {i > 0 && i < columns.length && <button type="button" className="ib" aria-label={t('moveNameUp', { name: t(c.name) })} title={t('moveUp')} onClick={() => up(i)}><Icon name="up" /></button>}
+            <label className="grow">
+              <input
+                type="checkbox"
+                checked={columns.includes(c)}
+                disabled={c.id === 'name'}
+                onChange={() => toggle(c)}
+              />
+              {t(c.name)}
+            </label>
+            {i > 0 && i < columns.length && (
+              <button
+                type="button"
+                className="ib"
+                aria-label={t('moveNameUp', { name: t(c.name) })}
+                title={t('moveUp')}
+                onClick={() => up(i)}
+              >
+                <Icon name="up" />
+              </button>
+            )}
           </li>
         ))}
       </ul>
-      <button type="button" className="btn" onClick={close}>{main('close')}</button>
+      <button type="button" className="btn" onClick={close}>
+        {main('close')}
+      </button>
     </Sheet>
   );
 }

@@ -1,5 +1,15 @@
 import type { Row } from '@parley/client';
-import { type ClipboardEvent, type KeyboardEvent, type Ref, Suspense, useEffect, useImperativeHandle, useLayoutEffect, useRef, useState } from 'react';
+import {
+  type ClipboardEvent,
+  type KeyboardEvent,
+  type Ref,
+  Suspense,
+  useEffect,
+  useImperativeHandle,
+  useLayoutEffect,
+  useRef,
+  useState,
+} from 'react';
 import { useLocation, useNavigationType } from 'react-router';
 import { blank } from '../../kit/blank';
 import { composes } from '../../kit/composition';
@@ -25,11 +35,31 @@ import { Whisper } from './statelater';
 import { useRival, useSubmit } from './submit';
 import { useTray } from './tray';
 
-const InsertLists = later('canned', () => import('./inserts'), (m) => m.InsertLists);
-const Formatting = later('canned', () => import('./formatting'), (m) => m.Formatting);
-const Tray = later('main', () => import('./traylist'), (m) => m.Tray);
-const Asked = later('lists', () => import('./colleagues'), (m) => m.Asked);
-const Plus = later('main', () => import('./plus'), (m) => m.PlusSheet);
+const InsertLists = later(
+  'canned',
+  () => import('./inserts'),
+  (m) => m.InsertLists,
+);
+const Formatting = later(
+  'canned',
+  () => import('./formatting'),
+  (m) => m.Formatting,
+);
+const Tray = later(
+  'main',
+  () => import('./traylist'),
+  (m) => m.Tray,
+);
+const Asked = later(
+  'lists',
+  () => import('./colleagues'),
+  (m) => m.Asked,
+);
+const Plus = later(
+  'main',
+  () => import('./plus'),
+  (m) => m.PlusSheet,
+);
 
 /** The length of the text is shown when fewer characters than this remain. */
 const SHOW_COUNT = 500;
@@ -60,7 +90,13 @@ export function Composer({ row, own, ref }: Props) {
   const [finishes, setFinishes] = useState(false);
   if (owned !== own) {
     setOwned(own);
-    setFinishes(!own && wanted === 'reply' && box.current !== null && box.current === document.activeElement && box.current.value !== '');
+    setFinishes(
+      !own &&
+        wanted === 'reply' &&
+        box.current !== null &&
+        box.current === document.activeElement &&
+        box.current.value !== '',
+    );
   }
   const mode: Mode = own || finishes ? wanted : 'note';
   const note = mode === 'note';
@@ -79,7 +115,8 @@ export function Composer({ row, own, ref }: Props) {
       if (at?.selectionEnd === 0) at.setSelectionRange(at.value.length, at.value.length);
     };
     setMode(next);
-    if (next === mode) focus(); // at once: somebody who has clicked Accept may be typing
+    if (next === mode)
+      focus(); // at once: somebody who has clicked Accept may be typing
     else requestAnimationFrame(focus);
   };
   // The response to the command may arrive before the event that assigns the conversation.
@@ -123,7 +160,13 @@ export function Composer({ row, own, ref }: Props) {
   const whispered = whisper(live.thread(row.conv).events, self.id);
   const [heard, setHeard] = useState(0);
   const lists = useRef<Inserts>(null);
-  const { submit, problem } = useSubmit(row.conv, mode, draft, tray, { ready, over, rival: other?.seq ?? 0, to: note ? only : undefined, sent: () => lists.current?.sent() });
+  const { submit, problem } = useSubmit(row.conv, mode, draft, tray, {
+    ready,
+    over,
+    rival: other?.seq ?? 0,
+    to: note ? only : undefined,
+    sent: () => lists.current?.sent(),
+  });
   const early = useRef(false);
   const [canned, setCanned] = useState(false);
   const [plus, setPlus] = useState(false);
@@ -141,7 +184,10 @@ export function Composer({ row, own, ref }: Props) {
   useCommand('note', to('note'));
   useCommand('attach', () => files.current?.click());
   // With the focus on a row of the list, the agent may mean that conversation.
-  useCommand('sendResolve', resolves && ready ? () => !document.activeElement?.closest('.listpane') && sendResolve() : null);
+  useCommand(
+    'sendResolve',
+    resolves && ready ? () => !document.activeElement?.closest('.listpane') && sendResolve() : null,
+  );
 
   const keys = (e: KeyboardEvent) => {
     if (composes(e.nativeEvent) || lists.current?.keys(e)) return;
@@ -149,12 +195,16 @@ export function Composer({ row, own, ref }: Props) {
     const enter = e.key === 'Enter' && !e.altKey;
     // The canned responses are not loaded yet; once they are, they decide what Enter does.
     if (enter && finishes) void (e.preventDefault(), box.current?.blur());
-    else if (enter && !mod && !lists.current && /(^|\s)\/\S+$/.test(draft.text)) void (e.preventDefault(), (early.current = true));
+    else if (enter && !mod && !lists.current && /(^|\s)\/\S+$/.test(draft.text))
+      void (e.preventDefault(), (early.current = true));
     else if (enter && mod && !e.shiftKey) void (e.preventDefault(), submit());
-    else if (enter && !mod && !e.shiftKey && prefs.enterSends && !matchMedia('(pointer: coarse)').matches) void (e.preventDefault(), submit());
+    else if (enter && !mod && !e.shiftKey && prefs.enterSends && !matchMedia('(pointer: coarse)').matches)
+      void (e.preventDefault(), submit());
     else if (e.key === 'Escape') box.current?.blur();
-    else if (e.key === 'PageUp' || e.key === 'PageDown') void (e.preventDefault(), scrollLog(e.currentTarget, e.key === 'PageUp' ? -1 : 1));
-    else if (e.key === 'ArrowUp' && draft.text === '' && !mod && !e.shiftKey) void (lastOwn(e.currentTarget) && e.preventDefault());
+    else if (e.key === 'PageUp' || e.key === 'PageDown')
+      void (e.preventDefault(), scrollLog(e.currentTarget, e.key === 'PageUp' ? -1 : 1));
+    else if (e.key === 'ArrowUp' && draft.text === '' && !mod && !e.shiftKey)
+      void (lastOwn(e.currentTarget) && e.preventDefault());
   };
   const paste = (e: ClipboardEvent) => {
     const list = [...e.clipboardData.files];
@@ -174,7 +224,17 @@ export function Composer({ row, own, ref }: Props) {
       rows={1}
       dir={draft.text === '' ? undefined : 'auto'}
       aria-label={note ? t('noteForTeam') : row.name ? t('replyTo', { name: row.name }) : t('replyToCustomer')}
-      placeholder={note ? (only ? t('onlyForMeans', { name: only.name }) : phone ? t('noteForTeam') : t('onlyTeamReads')) : phone || row.name === '' || row.name.length > 28 ? t('writeMessage') : t('writeTo', { name: row.name })}
+      placeholder={
+        note
+          ? only
+            ? t('onlyForMeans', { name: only.name })
+            : phone
+              ? t('noteForTeam')
+              : t('onlyTeamReads')
+          : phone || row.name === '' || row.name.length > 28
+            ? t('writeMessage')
+            : t('writeTo', { name: row.name })
+      }
       value={draft.text}
       onChange={(e) => {
         // A note that is being written stays a note when the conversation is assigned to this agent; otherwise the
@@ -192,46 +252,147 @@ export function Composer({ row, own, ref }: Props) {
   );
   return (
     <>
-      {!own && (asked(row, live.session.agent.id) ? <Suspense><Asked row={row} /></Suspense> : <ReadOnly row={row} />)}
+      {!own &&
+        (asked(row, live.session.agent.id) ? (
+          <Suspense>
+            <Asked row={row} />
+          </Suspense>
+        ) : (
+          <ReadOnly row={row} />
+        ))}
       {!own && draft.reply.trim() !== '' && <Unsent text={draft.reply} drop={draft.drop} />}
       {other && <RivalStrip name={other.name} at={other.at} />}
       {whispered && whispered.seq > heard && <Whisper of={whispered} close={() => setHeard(whispered.seq)} />}
       <div className={`comp ${note ? 'is-note' : ''}`}>
         <Suspense>
-          <InsertLists ref={lists} row={row} note={note} box={box} draft={draft} early={early.current} enter={submit} sheet={canned} setSheet={setCanned} />
+          <InsertLists
+            ref={lists}
+            row={row}
+            note={note}
+            box={box}
+            draft={draft}
+            early={early.current}
+            enter={submit}
+            sheet={canned}
+            setSheet={setCanned}
+          />
         </Suspense>
         <div className="tabs">
           <div role="tablist" aria-label={t('composerMode')} className="row" style={{ gap: 2 }}>
-            {own && <Tab on={!note} name={t('reply')} icon="reply" tip={tip('reply', t('reply'))} press={to('reply')} />}
+            {own && (
+              <Tab on={!note} name={t('reply')} icon="reply" tip={tip('reply', t('reply'))} press={to('reply')} />
+            )}
             <Tab on={note} name={t('note')} icon="note" tip={tip('note', t('note'))} press={to('note')} />
           </div>
-          <span className="meta grow" role="status">{draft.saved}</span>
-          {note && agent && <button type="button" className="chip only" aria-pressed={only !== undefined} title={t('onlyForMeans', { name: agent.name })} onClick={() => draft.choose(only ? undefined : agent)}><span className="cut">{t('onlyFor', { name: agent.name })}</span></button>}
-          {note && !only && draft.saved === '' && <span className="meta row" style={{ gap: 4 }}><Icon name="lock" className="sm" />{t('teamOnly')}</span>}
-          {!note && row.kind === 'ticket' && draft.saved === '' && <span className="meta cut" title={t(row.mail ? 'alsoByMail' : 'onlyInChat')}>{t(row.mail ? 'alsoByMail' : 'onlyInChat')}</span>}
-          {count > limits.text - SHOW_COUNT && <span className={`meta cnt ${over ? 'over' : ''}`} role="status">{t('ofMost', { n: number(count), most: number(limits.text) })}</span>}
+          <span className="meta grow" role="status">
+            {draft.saved}
+          </span>
+          {note && agent && (
+            <button
+              type="button"
+              className="chip only"
+              aria-pressed={only !== undefined}
+              title={t('onlyForMeans', { name: agent.name })}
+              onClick={() => draft.choose(only ? undefined : agent)}
+            >
+              <span className="cut">{t('onlyFor', { name: agent.name })}</span>
+            </button>
+          )}
+          {note && !only && draft.saved === '' && (
+            <span className="meta row" style={{ gap: 4 }}>
+              <Icon name="lock" className="sm" />
+              {t('teamOnly')}
+            </span>
+          )}
+          {!note && row.kind === 'ticket' && draft.saved === '' && (
+            <span className="meta cut" title={t(row.mail ? 'alsoByMail' : 'onlyInChat')}>
+              {t(row.mail ? 'alsoByMail' : 'onlyInChat')}
+            </span>
+          )}
+          {count > limits.text - SHOW_COUNT && (
+            <span className={`meta cnt ${over ? 'over' : ''}`} role="status">
+              {t('ofMost', { n: number(count), most: number(limits.text) })}
+            </span>
+          )}
         </div>
         {!phone && text}
-        {tray.entries.length > 0 && <Suspense><Tray tray={tray} /></Suspense>}
-        {problem !== '' && <div className="err" role="alert"><Icon name="oct" className="sm" />{problem}</div>}
+        {tray.entries.length > 0 && (
+          <Suspense>
+            <Tray tray={tray} />
+          </Suspense>
+        )}
+        {problem !== '' && (
+          <div className="err" role="alert">
+            <Icon name="oct" className="sm" />
+            {problem}
+          </div>
+        )}
         <FileInput ref={files} add={tray.add} />
         {phone ? (
           <div className="line">
-            <button type="button" className="ib" aria-label={t('attachOrEmoji')} aria-haspopup="dialog" onClick={() => setPlus(true)}><Icon name="plus" className="lg" /></button>
-            {plus && <Suspense><Plus close={() => setPlus(false)} attach={() => files.current?.click()} insert={insert} canned={() => setCanned(true)} after={resolves && ready ? sendResolve : undefined} /></Suspense>}
+            <button
+              type="button"
+              className="ib"
+              aria-label={t('attachOrEmoji')}
+              aria-haspopup="dialog"
+              onClick={() => setPlus(true)}
+            >
+              <Icon name="plus" className="lg" />
+            </button>
+            {plus && (
+              <Suspense>
+                <Plus
+                  close={() => setPlus(false)}
+                  attach={() => files.current?.click()}
+                  insert={insert}
+                  canned={() => setCanned(true)}
+                  after={resolves && ready ? sendResolve : undefined}
+                />
+              </Suspense>
+            )}
             {text}
-            <button type="button" className={`ib go ${note ? 'note' : ''}`} aria-label={note ? t('addNote') : t('send')} disabled={!ready} onClick={() => void submit()}><Icon name="up" className="lg" /></button>
+            <button
+              type="button"
+              className={`ib go ${note ? 'note' : ''}`}
+              aria-label={note ? t('addNote') : t('send')}
+              disabled={!ready}
+              onClick={() => void submit()}
+            >
+              <Icon name="up" className="lg" />
+            </button>
           </div>
         ) : (
           <div className="tools">
-            <button type="button" className="ib sm" aria-label={t('attachFile')} title={tip('attach', t('attachFile'))} onClick={() => files.current?.click()}><Icon name="clip" /></button>
+            <button
+              type="button"
+              className="ib sm"
+              aria-label={t('attachFile')}
+              title={tip('attach', t('attachFile'))}
+              onClick={() => files.current?.click()}
+            >
+              <Icon name="clip" />
+            </button>
             <EmojiButton insert={insert} />
-            <button type="button" className="ib sm" aria-label={t('cannedResponses')} title={t('cannedResponses')} onClick={() => setCanned(true)}><Icon name="slash" /></button>
-            <Suspense><Formatting box={box} /></Suspense>
+            <button
+              type="button"
+              className="ib sm"
+              aria-label={t('cannedResponses')}
+              title={t('cannedResponses')}
+              onClick={() => setCanned(true)}
+            >
+              <Icon name="slash" />
+            </button>
+            <Suspense>
+              <Formatting box={box} />
+            </Suspense>
             <span className="end">
               {note ? (
-                <button type="button" className="btn note" disabled={!ready} onClick={press}>{t('addNote')} <Keys keys={prefs.enterSends ? ['↵'] : [MAC ? '⌘' : 'Ctrl', '↵']} /></button>
-              ) : <Send ready={ready} submit={press} after={resolves ? sendResolve : undefined} />}
+                <button type="button" className="btn note" disabled={!ready} onClick={press}>
+                  {t('addNote')} <Keys keys={prefs.enterSends ? ['↵'] : [MAC ? '⌘' : 'Ctrl', '↵']} />
+                </button>
+              ) : (
+                <Send ready={ready} submit={press} after={resolves ? sendResolve : undefined} />
+              )}
             </span>
           </div>
         )}
@@ -255,8 +416,25 @@ function lastOwn(from: EventTarget & Element): boolean {
   return last !== undefined;
 }
 
-function Tab({ on, name, icon, tip, press }: { on: boolean; name: string; icon: 'reply' | 'note'; tip: string; press: () => void }) {
-  return <button type="button" className="tab" role="tab" aria-selected={on} title={tip} onClick={press}><Icon name={icon} className="sm" />{name}</button>;
+function Tab({
+  on,
+  name,
+  icon,
+  tip,
+  press,
+}: {
+  on: boolean;
+  name: string;
+  icon: 'reply' | 'note';
+  tip: string;
+  press: () => void;
+}) {
+  return (
+    <button type="button" className="tab" role="tab" aria-selected={on} title={tip} onClick={press}>
+      <Icon name={icon} className="sm" />
+      {name}
+    </button>
+  );
 }
 
 function ReadOnly({ row }: { row: Row }) {
@@ -264,20 +442,41 @@ function ReadOnly({ row }: { row: Row }) {
   const awaited = useAwaited(row);
   const may = useLiveState((s) => takes(s.queues, row));
   const words =
-    row.status === 'closed' ? t('closedMeans') :
-    !may && (row.status === 'new' || resolved(row)) ? t('readOnlyNot', { queue: row.queue.name }) :
-    resolved(row) ? t('resolvedMeans') :
-    awaited !== undefined ? t(awaited === id ? 'returnsToYouMeans' : 'returnsMeans') :
-    row.status === 'new' ? t('newMeans') :
-    row.owner ? rich(t('readOnlyHas'), { name: <bdi>{row.owner.name}</bdi> }) : t('readOnly');
+    row.status === 'closed'
+      ? t('closedMeans')
+      : !may && (row.status === 'new' || resolved(row))
+        ? t('readOnlyNot', { queue: row.queue.name })
+        : resolved(row)
+          ? t('resolvedMeans')
+          : awaited !== undefined
+            ? t(awaited === id ? 'returnsToYouMeans' : 'returnsMeans')
+            : row.status === 'new'
+              ? t('newMeans')
+              : row.owner
+                ? rich(t('readOnlyHas'), { name: <bdi>{row.owner.name}</bdi> })
+                : t('readOnly');
   const phone = usePhone();
-  const follows = row.status !== 'closed' && !resolved(row) && row.status !== 'new' && row.owner && role !== 'agent' && may;
+  const follows =
+    row.status !== 'closed' && !resolved(row) && row.status !== 'new' && row.owner && role !== 'agent' && may;
   return (
     <div className="bar info ro" style={{ marginBottom: 8 }}>
-      <Icon name="lock" className="sm" /><span>{words}</span>
-      {follows && <button type="button" className="btn sm" onClick={() => perform('takeOver')}>{t('takeOver')}</button>}
-      {phone && row.status === 'new' && may && <button type="button" className="btn sm pri" onClick={() => perform('take')}>{t('pick')}</button>}
-      {phone && resolved(row) && may && <button type="button" className="btn sm" onClick={() => perform('reopen')}>{t('reopen')}</button>}
+      <Icon name="lock" className="sm" />
+      <span>{words}</span>
+      {follows && (
+        <button type="button" className="btn sm" onClick={() => perform('takeOver')}>
+          {t('takeOver')}
+        </button>
+      )}
+      {phone && row.status === 'new' && may && (
+        <button type="button" className="btn sm pri" onClick={() => perform('take')}>
+          {t('pick')}
+        </button>
+      )}
+      {phone && resolved(row) && may && (
+        <button type="button" className="btn sm" onClick={() => perform('reopen')}>
+          {t('reopen')}
+        </button>
+      )}
     </div>
   );
 }
@@ -286,9 +485,14 @@ function ReadOnly({ row }: { row: Row }) {
 function Unsent({ text, drop }: { text: string; drop: () => void }) {
   return (
     <div className="bar warn ro" style={{ marginBottom: 8 }}>
-      <Icon name="reply" className="sm" /><span className="cut grow" title={text}>{rich(t('answerNotSent'), { text: <bdi>{text}</bdi> })}</span>
+      <Icon name="reply" className="sm" />
+      <span className="cut grow" title={text}>
+        {rich(t('answerNotSent'), { text: <bdi>{text}</bdi> })}
+      </span>
       <Copy text={text} what={t('yourAnswer')} />
-      <button type="button" className="ib" aria-label={t('discardAnswer')} title={t('discard')} onClick={drop}><Icon name="x" className="sm" /></button>
+      <button type="button" className="ib" aria-label={t('discardAnswer')} title={t('discard')} onClick={drop}>
+        <Icon name="x" className="sm" />
+      </button>
     </div>
   );
 }
@@ -297,7 +501,11 @@ function Unsent({ text, drop }: { text: string; drop: () => void }) {
 function Send({ ready, submit, after }: { ready: boolean; submit: () => void; after?: () => void }) {
   const { enterSends } = usePrefs();
   const [open, setOpen] = useState(false);
-  const send = <button type="button" className="btn pri" disabled={!ready} onClick={submit}>{t('send')} <Keys keys={enterSends ? ['↵'] : [MAC ? '⌘' : 'Ctrl', '↵']} /></button>;
+  const send = (
+    <button type="button" className="btn pri" disabled={!ready} onClick={submit}>
+      {t('send')} <Keys keys={enterSends ? ['↵'] : [MAC ? '⌘' : 'Ctrl', '↵']} />
+    </button>
+  );
   if (!after) return send;
   return (
     <span className="split">
@@ -308,9 +516,28 @@ function Send({ ready, submit, after }: { ready: boolean; submit: () => void; af
         label={t('afterSending')}
         end
         width={250}
-        target={<button type="button" className="btn pri" disabled={!ready} aria-label={t('afterSending')} title={t('afterSending')} aria-haspopup="menu" aria-expanded={open} onClick={() => setOpen(!open)}><Icon name="cdown" className="sm" /></button>}
+        target={
+          <button
+            type="button"
+            className="btn pri"
+            disabled={!ready}
+            aria-label={t('afterSending')}
+            title={t('afterSending')}
+            aria-haspopup="menu"
+            aria-expanded={open}
+            onClick={() => setOpen(!open)}
+          >
+            <Icon name="cdown" className="sm" />
+          </button>
+        }
       >
-        <PopItem left={<Icon name="check" />} right={<CommandKeys id="sendResolve" />} onClick={() => (setOpen(false), after())}>{t('sendAndResolve')}</PopItem>
+        <PopItem
+          left={<Icon name="check" />}
+          right={<CommandKeys id="sendResolve" />}
+          onClick={() => (setOpen(false), after())}
+        >
+          {t('sendAndResolve')}
+        </PopItem>
       </PopMenu>
     </span>
   );
@@ -320,10 +547,15 @@ function RivalStrip({ name, at }: { name: string; at: number }) {
   const now = useNow(1_000);
   const ago = now - at;
   const time = ago < 60_000 ? `${Math.round(ago / 1000)} s` : clock(ago);
-  const when = <span aria-hidden="true" className="num">{ago < 1_500 ? t('justNow') : t('ago', { time })}</span>;
+  const when = (
+    <span aria-hidden="true" className="num">
+      {ago < 1_500 ? t('justNow') : t('ago', { time })}
+    </span>
+  );
   return (
     <div className="bar warn ro" role="status" style={{ marginBottom: 8 }}>
-      <Icon name="user" className="sm" /><span>{rich(t('rivalAnswered'), { name: <bdi>{name}</bdi>, when })}</span>
+      <Icon name="user" className="sm" />
+      <span>{rich(t('rivalAnswered'), { name: <bdi>{name}</bdi>, when })}</span>
     </div>
   );
 }

@@ -23,17 +23,30 @@ export function ContactsPage() {
   const [deleted, setDeleted] = useState<ListRow[]>([]);
   useEffect(() => {
     let gone = false;
-    const timer = setTimeout(() => {
-      const hidden = after || live.session.agent.role === 'agent' ? undefined : findDeleted(live, { text: query.trim() }).catch(() => []);
-      void Promise.all([findCustomers(live, query, after), hidden]).then(([page, rows]) => {
-        if (gone) return;
-        if (rows) setDeleted(customersOf(rows, query));
-        setFound((old) => {
-          const before = after ? old?.contacts ?? [] : [];
-          return { next: page.next, partial: page.partial || (after !== undefined && old?.partial), contacts: [...before, ...page.contacts.filter((c) => !before.some((b) => b.contact === c.contact))] };
-        });
-      }, () => {});
-    }, after ? 0 : PAUSE_MS);
+    const timer = setTimeout(
+      () => {
+        const hidden =
+          after || live.session.agent.role === 'agent'
+            ? undefined
+            : findDeleted(live, { text: query.trim() }).catch(() => []);
+        void Promise.all([findCustomers(live, query, after), hidden]).then(
+          ([page, rows]) => {
+            if (gone) return;
+            if (rows) setDeleted(customersOf(rows, query));
+            setFound((old) => {
+              const before = after ? (old?.contacts ?? []) : [];
+              return {
+                next: page.next,
+                partial: page.partial || (after !== undefined && old?.partial),
+                contacts: [...before, ...page.contacts.filter((c) => !before.some((b) => b.contact === c.contact))],
+              };
+            });
+          },
+          () => {},
+        );
+      },
+      after ? 0 : PAUSE_MS,
+    );
     return () => {
       gone = true;
       clearTimeout(timer);
@@ -42,16 +55,51 @@ export function ContactsPage() {
   const others = deleted.filter((d) => !found?.contacts.some((c) => c.contact === d.contact));
   return (
     <>
-      <div className="top"><h1 className="grow cut">{t('customers')}</h1></div>
+      <div className="top">
+        <h1 className="grow cut">{t('customers')}</h1>
+      </div>
       <Strips />
-      <div className="chips"><input type="search" className="in grow" dir="auto" maxLength={200} aria-label={t('findCustomer')} placeholder={t('findCustomer')} value={query} onChange={(e) => (setAfter(undefined), setQuery(e.target.value))} /></div>
-      {found?.partial && <p className="meta lnote" role="status">{t('customersMissing')}</p>}
-      {found === null ? <Skeleton rows={5} height={60} /> : found.contacts.length + others.length === 0 ? <Empty icon="search" title={t('noCustomer')}>{t('noCustomerWhy')}</Empty> : (
+      <div className="chips">
+        <input
+          type="search"
+          className="in grow"
+          dir="auto"
+          maxLength={200}
+          aria-label={t('findCustomer')}
+          placeholder={t('findCustomer')}
+          value={query}
+          onChange={(e) => (setAfter(undefined), setQuery(e.target.value))}
+        />
+      </div>
+      {found?.partial && (
+        <p className="meta lnote" role="status">
+          {t('customersMissing')}
+        </p>
+      )}
+      {found === null ? (
+        <Skeleton rows={5} height={60} />
+      ) : found.contacts.length + others.length === 0 ? (
+        <Empty icon="search" title={t('noCustomer')}>
+          {t('noCustomerWhy')}
+        </Empty>
+      ) : (
         <div className="page" role="region" aria-label={t('customers')} tabIndex={0}>
-          {found.contacts.map((c) => <Customer key={c.contact} of={c} />)}
-          {found.next && <button type="button" className="btn" onClick={() => setAfter(found.next)}>{t('moreCustomers')}</button>}
-          {others.length > 0 && <h2 className="meta" style={{ marginBottom: 8 }}>{t('onlyDeleted')}</h2>}
-          {others.map((c) => <Customer key={c.contact} of={c} />)}
+          {found.contacts.map((c) => (
+            <Customer key={c.contact} of={c} />
+          ))}
+          {found.next && (
+            <button type="button" className="btn" onClick={() => setAfter(found.next)}>
+              {t('moreCustomers')}
+            </button>
+          )}
+          {others.length > 0 && (
+            <h2 className="meta" style={{ marginBottom: 8 }}>
+              {t('onlyDeleted')}
+            </h2>
+          )}
+          {others.map((c) => (
+            <Customer key={c.contact} of={c} />
+          ))}
         </div>
       )}
     </>
@@ -62,7 +110,14 @@ function Customer({ of: c }: { of: Pick<ListRow, 'contact' | 'name' | 'email' | 
   return (
     <Link to={`/contacts/${c.contact}`} className="card row" style={{ gap: 12 }}>
       <Avatar id={c.contact} name={c.name} size={32} />
-      <span className="grow" style={{ minWidth: 0 }}><b className="cut" dir="auto" style={{ display: 'block' }}>{c.name || t('anonymous')}</b><span className="meta cut" style={{ display: 'block' }}>{c.email ?? t('noEmail')}</span></span>
+      <span className="grow" style={{ minWidth: 0 }}>
+        <b className="cut" dir="auto" style={{ display: 'block' }}>
+          {c.name || t('anonymous')}
+        </b>
+        <span className="meta cut" style={{ display: 'block' }}>
+          {c.email ?? t('noEmail')}
+        </span>
+      </span>
       <When at={c.active_at} />
     </Link>
   );
@@ -72,7 +127,17 @@ function Customer({ of: c }: { of: Pick<ListRow, 'contact' | 'name' | 'email' | 
  * Changes the name and the e-mail address of a customer. An empty field stays as it was. Only changed fields are sent, because a colleague
  * may have changed the others in the meantime.
  */
-export function EditSheet({ contact, name, email, close }: { contact: string; name: string; email?: string; close: (saved: boolean) => void }) {
+export function EditSheet({
+  contact,
+  name,
+  email,
+  close,
+}: {
+  contact: string;
+  name: string;
+  email?: string;
+  close: (saved: boolean) => void;
+}) {
   const live = useLive();
   const [problem, setProblem] = useState('');
   const save = (e: FormEvent<HTMLFormElement>) => {
@@ -88,10 +153,30 @@ export function EditSheet({ contact, name, email, close }: { contact: string; na
     <Sheet label={t('editCustomer')} close={() => close(false)}>
       <h2>{t('editCustomer')}</h2>
       <form onSubmit={save} style={{ display: 'grid', gap: 12, marginTop: 12 }}>
-        <label>{t('customerName')}<input name="name" className="in" dir="auto" maxLength={200} defaultValue={name} style={{ width: '100%' }} /></label>
-        <label>{t('email')}<input name="email" type="email" className="in" dir="ltr" maxLength={254} defaultValue={email} style={{ width: '100%' }} /></label>
-        {problem && <p role="alert" className="t-bad">{problem}</p>}
-        <button type="submit" className="btn pri">{t('saveCustomer')}</button>
+        <label>
+          {t('customerName')}
+          <input name="name" className="in" dir="auto" maxLength={200} defaultValue={name} style={{ width: '100%' }} />
+        </label>
+        <label>
+          {t('email')}
+          <input
+            name="email"
+            type="email"
+            className="in"
+            dir="ltr"
+            maxLength={254}
+            defaultValue={email}
+            style={{ width: '100%' }}
+          />
+        </label>
+        {problem && (
+          <p role="alert" className="t-bad">
+            {problem}
+          </p>
+        )}
+        <button type="submit" className="btn pri">
+          {t('saveCustomer')}
+        </button>
       </form>
     </Sheet>
   );

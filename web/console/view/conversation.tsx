@@ -12,8 +12,16 @@ import { rich } from './rich';
 import { Strips } from './strips';
 import { Timeline } from './timeline';
 
-const Colleagues = later('lists', () => import('./colleagues'), (m) => m.Colleagues);
-const Deleted = later('lists', () => import('./deleted'), (m) => m.Deleted);
+const Colleagues = later(
+  'lists',
+  () => import('./colleagues'),
+  (m) => m.Colleagues,
+);
+const Deleted = later(
+  'lists',
+  () => import('./deleted'),
+  (m) => m.Deleted,
+);
 
 interface Props {
   row: Row;
@@ -54,18 +62,43 @@ export const Conversation = memo(function Conversation({ row, found, toggleCard 
     setOver(0);
     composer.current?.attach([...e.dataTransfer.files]);
   };
-  const enter = (by: number) => (e: DragEvent) => e.dataTransfer.types.includes('Files') && setOver((n) => Math.max(0, n + by));
+  const enter = (by: number) => (e: DragEvent) =>
+    e.dataTransfer.types.includes('Files') && setOver((n) => Math.max(0, n + by));
   return (
-    <div className="pane" onDragEnter={enter(1)} onDragLeave={enter(-1)} onDragOver={(e) => e.preventDefault()} onDrop={drop}>
+    <div
+      className="pane"
+      onDragEnter={enter(1)}
+      onDragLeave={enter(-1)}
+      onDragOver={(e) => e.preventDefault()}
+      onDrop={drop}
+    >
       <Header row={row} own={own} toggleCard={toggleCard} write={() => composer.current?.write()} />
       <Refused conv={row.conv} />
-      <div className="narrow-strips"><Strips writing /></div>
-      {(row.participants ?? row.invited ?? row.transfers) !== undefined && <Suspense><Colleagues row={row} /></Suspense>}
+      <div className="narrow-strips">
+        <Strips writing />
+      </div>
+      {(row.participants ?? row.invited ?? row.transfers) !== undefined && (
+        <Suspense>
+          <Colleagues row={row} />
+        </Suspense>
+      )}
       {row.kind === 'ticket' && row.owner?.id === live.session.agent.id && resolved(row) && <NextTicket />}
       <Timeline key={found} conv={row.conv} row={row} found={found} />
       <Writing conv={row.conv} />
-      {row.deleted_at ? <Suspense><Deleted conv={row.conv} at={row.deleted_at} /></Suspense> : <Composer ref={composer} row={row} own={own || partakes} />}
-      {over > 0 && <div className="drop"><span><Icon name="clip" /> {t('dropToAttach')}</span></div>}
+      {row.deleted_at ? (
+        <Suspense>
+          <Deleted conv={row.conv} at={row.deleted_at} />
+        </Suspense>
+      ) : (
+        <Composer ref={composer} row={row} own={own || partakes} />
+      )}
+      {over > 0 && (
+        <div className="drop">
+          <span>
+            <Icon name="clip" /> {t('dropToAttach')}
+          </span>
+        </div>
+      )}
     </div>
   );
 });
@@ -79,8 +112,16 @@ function NextTicket() {
   return (
     <div className="strips">
       <div className="bar info">
-        <Icon name="note" /><span className="grow">{t('ticketsWait', { n })}</span>
-        <button type="button" className="btn sm" disabled={busy} onClick={() => (setBusy(true), void pickTicket(live).finally(() => setBusy(false)))}>{t('nextTicket')}</button>
+        <Icon name="note" />
+        <span className="grow">{t('ticketsWait', { n })}</span>
+        <button
+          type="button"
+          className="btn sm"
+          disabled={busy}
+          onClick={() => (setBusy(true), void pickTicket(live).finally(() => setBusy(false)))}
+        >
+          {t('nextTicket')}
+        </button>
       </div>
     </div>
   );
@@ -94,9 +135,21 @@ function Refused({ conv }: { conv: string }) {
   return (
     <div className="strips">
       <div className="bar bad" role="alert">
-        <Icon name="oct" /><span className="grow">{refused.words}</span>
-        {refused.again && <button type="button" className="btn sm" onClick={refused.again}>{refused.way ?? t('tryAgain')}</button>}
-        <button type="button" className="ib sm" aria-label={t('close')} onClick={() => live.store.set({ refused: null })}><Icon name="x" /></button>
+        <Icon name="oct" />
+        <span className="grow">{refused.words}</span>
+        {refused.again && (
+          <button type="button" className="btn sm" onClick={refused.again}>
+            {refused.way ?? t('tryAgain')}
+          </button>
+        )}
+        <button
+          type="button"
+          className="ib sm"
+          aria-label={t('close')}
+          onClick={() => live.store.set({ refused: null })}
+        >
+          <Icon name="x" />
+        </button>
       </div>
     </div>
   );
@@ -107,12 +160,26 @@ function Writing({ conv }: { conv: string }) {
   const customer = useLiveState((s) => s.typing.has(conv) && !s.peek.has(conv));
   const viewers = useLiveState((s) => s.viewers.get(conv)) ?? [];
   const writing = viewers.filter((v) => v.tab === 'typing');
-  const watching = viewers.filter((v, i) => v.tab !== 'typing' && !writing.some((w) => w.id === v.id) && viewers.findIndex((w) => w.id === v.id) === i);
+  const watching = viewers.filter(
+    (v, i) =>
+      v.tab !== 'typing' && !writing.some((w) => w.id === v.id) && viewers.findIndex((w) => w.id === v.id) === i,
+  );
   return (
     <div className="tline">
-      {(customer || writing.length > 0) && <span className="dots" aria-hidden="true"><i /><i /><i /></span>}
+      {(customer || writing.length > 0) && (
+        <span className="dots" aria-hidden="true">
+          <i />
+          <i />
+          <i />
+        </span>
+      )}
       {customer && <span className="cut">{rich(t('isTyping'), { name: t('customer') })}</span>}
-      {[...writing, ...watching].map((v) => <span key={v.id} className="cut viewer"><Icon name={v.does === 'isViewing' ? 'eye' : 'note'} className="sm" /> {rich(t(v.does), { name: <bdi>{v.name}</bdi> })}</span>)}
+      {[...writing, ...watching].map((v) => (
+        <span key={v.id} className="cut viewer">
+          <Icon name={v.does === 'isViewing' ? 'eye' : 'note'} className="sm" />{' '}
+          {rich(t(v.does), { name: <bdi>{v.name}</bdi> })}
+        </span>
+      ))}
     </div>
   );
 }

@@ -6,8 +6,11 @@ export function Crashed() {
   return (
     <main role="alert" style={{ display: 'grid', height: '100dvh' }}>
       <Empty icon="oct" title={t('crashed')}>
-        {t('crashedMeans')}<br />
-        <button type="button" className="btn pri accept" onClick={() => location.reload()}>{t('reloadPage')}</button>
+        {t('crashedMeans')}
+        <br />
+        <button type="button" className="btn pri accept" onClick={() => location.reload()}>
+          {t('reloadPage')}
+        </button>
       </Empty>
     </main>
   );

@@ -14,12 +14,18 @@ export function Deleted({ conv, at }: { conv: string; at: number }) {
   const [busy, setBusy] = useState(false);
   const restore = () => {
     setBusy(true);
-    void live.command('restore', { conv }).catch((error: unknown) => live.toast(words(error), { bad: true })).finally(() => setBusy(false));
+    void live
+      .command('restore', { conv })
+      .catch((error: unknown) => live.toast(words(error), { bad: true }))
+      .finally(() => setBusy(false));
   };
   return (
     <div className="bar info ro">
-      <Icon name="trash" className="sm" /><span className="grow">{t('deletedUntil', { time: full(at + RESTORE_MS) })}</span>
-      <button type="button" className="btn sm" disabled={busy} onClick={restore}>{t('restore')}</button>
+      <Icon name="trash" className="sm" />
+      <span className="grow">{t('deletedUntil', { time: full(at + RESTORE_MS) })}</span>
+      <button type="button" className="btn sm" disabled={busy} onClick={restore}>
+        {t('restore')}
+      </button>
     </div>
   );
 }

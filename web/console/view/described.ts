@@ -12,4 +12,5 @@ export const ConvLabels = later('lists', code, (m) => m.ConvLabels);
 export const loadLabels = () => early('lists', code);
 
 /** Reports which attributes are required to resolve a conversation. */
-export const required = (live: Live, row: Row, error: unknown) => loadLabels().then((m) => m.required(live, row, error as Refusal));
+export const required = (live: Live, row: Row, error: unknown) =>
+  loadLabels().then((m) => m.required(live, row, error as Refusal));

@@ -27,7 +27,8 @@ export interface Draft {
 }
 
 /** Whether there is a note to which the choice of its reader belongs. Its files are kept apart from its text. */
-const begun = (live: Live, conv: string, note: string) => note.trim() !== '' || live.trays.of(conv).some((e) => e.mode === 'note');
+const begun = (live: Live, conv: string, note: string) =>
+  note.trim() !== '' || live.trays.of(conv).some((e) => e.mode === 'note');
 
 /**
  * The draft for one conversation and mode. It is stored after each pause in typing and when the conversation is left.
@@ -39,7 +40,11 @@ export function useDraft(conv: string, mode: Mode, own: boolean, wanted: Mode): 
   const live = useLive();
   const [texts, setTexts] = useState(() => {
     const note = live.drafts.get(conv, 'note');
-    return { reply: live.drafts.get(conv, 'reply'), note, only: begun(live, conv, note) ? live.drafts.only(conv) : undefined };
+    return {
+      reply: live.drafts.get(conv, 'reply'),
+      note,
+      only: begun(live, conv, note) ? live.drafts.only(conv) : undefined,
+    };
   });
   const [saved, setSaved] = useState('');
   const since = useRef(0);
@@ -51,7 +56,8 @@ export function useDraft(conv: string, mode: Mode, own: boolean, wanted: Mode): 
   useEffect(() => {
     if (live.drafts.get(conv, mode) === text) return;
     const timer = setTimeout(() => {
-      const stays = mode === 'note' ? live.drafts.setNote(conv, text, latest.current.only) : live.drafts.set(conv, mode, text);
+      const stays =
+        mode === 'note' ? live.drafts.setNote(conv, text, latest.current.only) : live.drafts.set(conv, mode, text);
       setSaved(text.trim() === '' ? '' : stays ? t('draftSaved') : t('draftKept'));
     }, SAVE_MS);
     return () => clearTimeout(timer);
@@ -64,7 +70,8 @@ export function useDraft(conv: string, mode: Mode, own: boolean, wanted: Mode): 
     };
     const follows = (m: Mode) => !document.hasFocus() || (!edited.current[m] && latest.current[m] !== '');
     const other = (e: StorageEvent) => {
-      if (e.key === live.drafts.name(conv, 'only') && follows('note')) setTexts((old) => ({ ...old, only: live.drafts.only(conv) }));
+      if (e.key === live.drafts.name(conv, 'only') && follows('note'))
+        setTexts((old) => ({ ...old, only: live.drafts.only(conv) }));
       for (const m of ['reply', 'note'] as const) {
         if (e.key !== live.drafts.name(conv, m) || !follows(m)) continue;
         edited.current[m] = false;
@@ -80,10 +87,14 @@ export function useDraft(conv: string, mode: Mode, own: boolean, wanted: Mode): 
       live.lane.quiet();
     };
   }, [conv, live]);
-  useEffect(() => live.drafts.onAppend(conv, (more) => {
-    edited.current[wanted] = true;
-    setTexts((old) => ({ ...old, [wanted]: old[wanted] + more }));
-  }), [conv, live, wanted]);
+  useEffect(
+    () =>
+      live.drafts.onAppend(conv, (more) => {
+        edited.current[wanted] = true;
+        setTexts((old) => ({ ...old, [wanted]: old[wanted] + more }));
+      }),
+    [conv, live, wanted],
+  );
   const put = (next: string) => {
     edited.current[mode] = true;
     setTexts((old) => ({ ...old, [mode]: next }));

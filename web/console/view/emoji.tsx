@@ -6,7 +6,11 @@ import { later } from './later';
 import { ON_TOP } from './pop';
 
 /** Loaded when it is first opened. */
-const EmojiGrid = later('main', () => import('./emojigrid'), (m) => m.EmojiGrid);
+const EmojiGrid = later(
+  'main',
+  () => import('./emojigrid'),
+  (m) => m.EmojiGrid,
+);
 
 export function EmojiButton({ insert }: { insert: (text: string) => void }) {
   const [open, setOpen] = useState(false);
@@ -14,12 +18,32 @@ export function EmojiButton({ insert }: { insert: (text: string) => void }) {
   const [chosen, setChosen] = useState(false);
   const toggle = () => void (setOpen(!open), setChosen(false));
   return (
-    <Popover opened={open} onChange={setOpen} position="top-start" trapFocus returnFocus={!chosen} withRoles={false} withinPortal={false}>
+    <Popover
+      opened={open}
+      onChange={setOpen}
+      position="top-start"
+      trapFocus
+      returnFocus={!chosen}
+      withRoles={false}
+      withinPortal={false}
+    >
       <Popover.Target>
-        <button type="button" className="ib sm" aria-label={t('emojis')} title={t('emojiTip')} aria-expanded={open} aria-haspopup="dialog" onClick={toggle}><Icon name="smile" /></button>
+        <button
+          type="button"
+          className="ib sm"
+          aria-label={t('emojis')}
+          title={t('emojiTip')}
+          aria-expanded={open}
+          aria-haspopup="dialog"
+          onClick={toggle}
+        >
+          <Icon name="smile" />
+        </button>
       </Popover.Target>
       <Popover.Dropdown {...ON_TOP} role="dialog" aria-label={t('emojis')}>
-        <Suspense fallback={<div className="emo" />}><EmojiGrid insert={(char) => (setOpen(false), setChosen(true), insert(char))} /></Suspense>
+        <Suspense fallback={<div className="emo" />}>
+          <EmojiGrid insert={(char) => (setOpen(false), setChosen(true), insert(char))} />
+        </Suspense>
       </Popover.Dropdown>
     </Popover>
   );

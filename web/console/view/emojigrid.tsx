@@ -6,6 +6,9 @@ export function EmojiGrid({ insert }: { insert: (text: string) => void }) {
   const box = useRef<HTMLDivElement>(null);
   const pick = useRef(insert);
   pick.current = insert;
-  useEffect(() => void emojis().then((all) => box.current && showEmojis(box.current, all, (char) => pick.current(char))), []);
+  useEffect(
+    () => void emojis().then((all) => box.current && showEmojis(box.current, all, (char) => pick.current(char))),
+    [],
+  );
   return <div ref={box} className="emo" />;
 }

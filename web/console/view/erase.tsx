@@ -27,22 +27,53 @@ export function EraseAsk({ title, of, erase, close, warning, children }: Ask) {
   const run = () => {
     setBusy(true);
     erase().then(close, (error: unknown) => {
-      setProblem(t('eraseFailed', { why: of === 'customer' && (error as Refusal).code === 'forbidden' ? t('eraseOtherQueues') : refusal(error).said }));
+      setProblem(
+        t('eraseFailed', {
+          why:
+            of === 'customer' && (error as Refusal).code === 'forbidden' ? t('eraseOtherQueues') : refusal(error).said,
+        }),
+      );
       setBusy(false);
     });
   };
   return (
     <Sheet label={title} close={close}>
       <div className="privacy">
-        <div><h2>{title}</h2>{children && <p className="meta" style={{ overflowWrap: 'anywhere' }}><bdi>{children}</bdi></p>}</div>
-        <div><h3>{t('eraseGoes')}</h3><p>{t(of === 'customer' ? 'eraseCustomerGoes' : 'eraseConvGoes')}</p></div>
-        <div><h3>{t('eraseStays')}</h3><p>{t(of === 'customer' ? 'eraseBanStays' : 'eraseCardStays')} {t('eraseFiguresStay')}</p></div>
+        <div>
+          <h2>{title}</h2>
+          {children && (
+            <p className="meta" style={{ overflowWrap: 'anywhere' }}>
+              <bdi>{children}</bdi>
+            </p>
+          )}
+        </div>
+        <div>
+          <h3>{t('eraseGoes')}</h3>
+          <p>{t(of === 'customer' ? 'eraseCustomerGoes' : 'eraseConvGoes')}</p>
+        </div>
+        <div>
+          <h3>{t('eraseStays')}</h3>
+          <p>
+            {t(of === 'customer' ? 'eraseBanStays' : 'eraseCardStays')} {t('eraseFiguresStay')}
+          </p>
+        </div>
         {warning}
-        <label className="row"><input type="checkbox" checked={understood} onChange={(e) => setUnderstood(e.target.checked)} />{t('eraseUnderstood')}</label>
-        {problem && <p role="alert" className="t-bad">{problem}</p>}
+        <label className="row">
+          <input type="checkbox" checked={understood} onChange={(e) => setUnderstood(e.target.checked)} />
+          {t('eraseUnderstood')}
+        </label>
+        {problem && (
+          <p role="alert" className="t-bad">
+            {problem}
+          </p>
+        )}
         <p className="acts">
-          <button type="button" className="btn bad" disabled={!understood || busy} onClick={run}>{t('eraseForGood')}</button>
-          <button type="button" className="btn" onClick={close}>{t('eraseCancel')}</button>
+          <button type="button" className="btn bad" disabled={!understood || busy} onClick={run}>
+            {t('eraseForGood')}
+          </button>
+          <button type="button" className="btn" onClick={close}>
+            {t('eraseCancel')}
+          </button>
         </p>
       </div>
     </Sheet>
@@ -59,10 +90,29 @@ export function EraseSheet({ row, close }: { row: Row; close: () => void }) {
     if (live.store.state.current === conv) live.go(list);
     live.toast(t('convErased', { number }), { action: { name: t('showReceipt'), run: () => live.go('/erasures') } });
   };
-  return <EraseAsk title={t('eraseConvAsk', { number })} of="conversation" erase={erase} close={close}>{nameOf(row)}</EraseAsk>;
+  return (
+    <EraseAsk title={t('eraseConvAsk', { number })} of="conversation" erase={erase} close={close}>
+      {nameOf(row)}
+    </EraseAsk>
+  );
 }
 
 /** Asks before the selected conversations of a list are erased. The list shows the progress and the results; told is its text for the erased ones. */
-export function EraseSome({ n, run, close }: { n: number; run: (told: (n: number) => string) => void; close: () => void }) {
-  return <EraseAsk title={count('eraseSomeAsk', n)} of="conversation" erase={async () => run((k) => count('someErased', k))} close={close} />;
+export function EraseSome({
+  n,
+  run,
+  close,
+}: {
+  n: number;
+  run: (told: (n: number) => string) => void;
+  close: () => void;
+}) {
+  return (
+    <EraseAsk
+      title={count('eraseSomeAsk', n)}
+      of="conversation"
+      erase={async () => run((k) => count('someErased', k))}
+      close={close}
+    />
+  );
 }

@@ -31,10 +31,13 @@ export function useErasures(wanted: Wanted, pages: number) {
     let reads = 0;
     let timer: ReturnType<typeof setTimeout>;
     const again = (soon: boolean) => void (timer = setTimeout(read, soon ? RUNNING_MS : RESTING_MS));
-    const read = () => void readErasures(live.connection, JSON.parse(query) as Wanted, pages).then(
-      (ok) => gone || (setReceipts(ok), setProblem(''), again(++reads < QUICK_READS || ok.erasures.some((e) => !e.done))),
-      (error: unknown) => gone || (setProblem(t('erasuresFailed', { why: refusal(error).said })), again(refusal(error).again)),
-    );
+    const read = () =>
+      void readErasures(live.connection, JSON.parse(query) as Wanted, pages).then(
+        (ok) =>
+          gone || (setReceipts(ok), setProblem(''), again(++reads < QUICK_READS || ok.erasures.some((e) => !e.done))),
+        (error: unknown) =>
+          gone || (setProblem(t('erasuresFailed', { why: refusal(error).said })), again(refusal(error).again)),
+      );
     read();
     return () => {
       gone = true;
@@ -51,7 +54,9 @@ export function ErasuresPage() {
   const wanted = wantedOf(search, new Intl.DateTimeFormat().resolvedOptions().timeZone);
   return (
     <>
-      <div className="top"><h1 className="grow cut">{t('erasures')}</h1></div>
+      <div className="top">
+        <h1 className="grow cut">{t('erasures')}</h1>
+      </div>
       <Strips />
       <Filters />
       {wanted ? <Found key={JSON.stringify(wanted)} wanted={wanted} /> : <NoneFound />}
@@ -67,34 +72,74 @@ function Filters() {
   const set = useChange();
   return (
     <div className="receipt-choice" role="search">
-      <label><span>{t('findReceipt')}</span><input className="in" type="search" dir="ltr" value={text} onChange={(e) => setText(e.target.value)} /></label>
+      <label>
+        <span>{t('findReceipt')}</span>
+        <input className="in" type="search" dir="ltr" value={text} onChange={(e) => setText(e.target.value)} />
+      </label>
       <label>
         <span>{t('receiptBy')}</span>
         <select className="in" value={search.get('who') ?? ''} onChange={(e) => set({ who: e.target.value })}>
           <option value="">{t('receiptAnybody')}</option>
-          {[...agents, ...former].map((a) => <option key={a.id} value={a.id} dir="auto">{a.name}</option>)}
+          {[...agents, ...former].map((a) => (
+            <option key={a.id} value={a.id} dir="auto">
+              {a.name}
+            </option>
+          ))}
         </select>
       </label>
-      {(['first', 'last'] as const).map((day) => <label key={day}><span>{t(day === 'first' ? 'receiptFirstDay' : 'receiptLastDay')}</span><DayField value={search.get(day) ?? ''} onDay={(chosen) => set({ [day]: chosen })} /></label>)}
+      {(['first', 'last'] as const).map((day) => (
+        <label key={day}>
+          <span>{t(day === 'first' ? 'receiptFirstDay' : 'receiptLastDay')}</span>
+          <DayField value={search.get(day) ?? ''} onDay={(chosen) => set({ [day]: chosen })} />
+        </label>
+      ))}
     </div>
   );
 }
 
 function NoneFound() {
-  return <Empty icon="search" title={t('noReceiptFound')}>{t('noReceiptFoundWhy')}</Empty>;
+  return (
+    <Empty icon="search" title={t('noReceiptFound')}>
+      {t('noReceiptFoundWhy')}
+    </Empty>
+  );
 }
 
 function Found({ wanted }: { wanted: Wanted }) {
   const [pages, setPages] = useState(1);
   const { receipts, problem } = useErasures(wanted, pages);
-  const none = Object.keys(wanted).length > 0 ? <NoneFound /> : <Empty icon="trash" title={t('noErasures')}>{t('noErasuresWhy')}</Empty>;
+  const none =
+    Object.keys(wanted).length > 0 ? (
+      <NoneFound />
+    ) : (
+      <Empty icon="trash" title={t('noErasures')}>
+        {t('noErasuresWhy')}
+      </Empty>
+    );
   return (
     <>
-      {problem && <div className="strips"><div className="bar bad" role="alert"><Icon name="oct" /><span>{problem}</span></div></div>}
-      {receipts === null ? !problem && <Skeleton rows={4} height={120} /> : receipts.erasures.length === 0 ? none : (
+      {problem && (
+        <div className="strips">
+          <div className="bar bad" role="alert">
+            <Icon name="oct" />
+            <span>{problem}</span>
+          </div>
+        </div>
+      )}
+      {receipts === null ? (
+        !problem && <Skeleton rows={4} height={120} />
+      ) : receipts.erasures.length === 0 ? (
+        none
+      ) : (
         <div className="page" role="region" aria-label={t('erasures')} tabIndex={0}>
-          {receipts.erasures.map((e) => <Receipt key={`${e.contact ?? e.conv} ${e.at}`} of={e} />)}
-          {receipts.more && <button type="button" className="btn" onClick={() => setPages(pages + 1)}>{t('more')}</button>}
+          {receipts.erasures.map((e) => (
+            <Receipt key={`${e.contact ?? e.conv} ${e.at}`} of={e} />
+          ))}
+          {receipts.more && (
+            <button type="button" className="btn" onClick={() => setPages(pages + 1)}>
+              {t('more')}
+            </button>
+          )}
         </div>
       )}
     </>
@@ -110,23 +155,81 @@ export function Receipt({ of: e, title }: { of: Erasure; title?: string }) {
   return (
     <section className="card receipt">
       <header>
-        <h2>{title ?? (e.contact ? t('customer') : e.number ? t('receiptOfConv', { number: e.number }) : t('conversation'))}</h2>
-        {e.backups.length + lost.length > 0 && <span className="chip warn"><Icon name="warn" />{t('receiptCopies')}</span>}
-        <span className={`chip ${e.done ? 'ok' : ''}`} role="status"><Icon name={e.done ? 'check' : 'clock'} />{t(e.done ? 'receiptDone' : 'receiptRuns')}</span>
+        <h2>
+          {title ??
+            (e.contact ? t('customer') : e.number ? t('receiptOfConv', { number: e.number }) : t('conversation'))}
+        </h2>
+        {e.backups.length + lost.length > 0 && (
+          <span className="chip warn">
+            <Icon name="warn" />
+            {t('receiptCopies')}
+          </span>
+        )}
+        <span className={`chip ${e.done ? 'ok' : ''}`} role="status">
+          <Icon name={e.done ? 'check' : 'clock'} />
+          {t(e.done ? 'receiptDone' : 'receiptRuns')}
+        </span>
       </header>
       <dl>
-        <dt>{t('receiptAt')}</dt><dd>{full(e.at)}</dd>
-        {e.by && <><dt>{t('receiptBy')}</dt><dd><bdi>{e.by.name}</bdi></dd></>}
-        {why && <><dt>{t('receiptWhy')}</dt><dd>{t(why)}</dd></>}
-        {e.contact && <><dt>{t('receiptId')}</dt><dd><bdi>{e.contact}</bdi></dd></>}
-        {e.contact && (e.done || e.conversations > 0) && <><dt>{t('receiptConvs')}</dt><dd>{number(e.conversations)}</dd></>}
-        {e.nodes.length > 0 && <><dt>{t('receiptNodes')}</dt><dd><bdi>{e.nodes.join(', ')}</bdi></dd></>}
-        {lost.length > 0 && <><dt>{t('receiptLost')}</dt><dd><bdi>{lost.join(', ')}</bdi></dd></>}
+        <dt>{t('receiptAt')}</dt>
+        <dd>{full(e.at)}</dd>
+        {e.by && (
+          <>
+            <dt>{t('receiptBy')}</dt>
+            <dd>
+              <bdi>{e.by.name}</bdi>
+            </dd>
+          </>
+        )}
+        {why && (
+          <>
+            <dt>{t('receiptWhy')}</dt>
+            <dd>{t(why)}</dd>
+          </>
+        )}
+        {e.contact && (
+          <>
+            <dt>{t('receiptId')}</dt>
+            <dd>
+              <bdi>{e.contact}</bdi>
+            </dd>
+          </>
+        )}
+        {e.contact && (e.done || e.conversations > 0) && (
+          <>
+            <dt>{t('receiptConvs')}</dt>
+            <dd>{number(e.conversations)}</dd>
+          </>
+        )}
+        {e.nodes.length > 0 && (
+          <>
+            <dt>{t('receiptNodes')}</dt>
+            <dd>
+              <bdi>{e.nodes.join(', ')}</bdi>
+            </dd>
+          </>
+        )}
+        {lost.length > 0 && (
+          <>
+            <dt>{t('receiptLost')}</dt>
+            <dd>
+              <bdi>{lost.join(', ')}</bdi>
+            </dd>
+          </>
+        )}
         {e.backups.length > 0 && (
           <>
             <dt>{t('receiptBackups')}</dt>
             <dd>
-              {e.backups.map((b) => <p key={b.name}>{full(b.at)}<br /><bdi className="meta">{b.name}, {b.path}</bdi></p>)}
+              {e.backups.map((b) => (
+                <p key={b.name}>
+                  {full(b.at)}
+                  <br />
+                  <bdi className="meta">
+                    {b.name}, {b.path}
+                  </bdi>
+                </p>
+              ))}
               {e.older_backups ? <p>{t('receiptOlder', { n: number(e.older_backups) })}</p> : null}
             </dd>
           </>

@@ -32,7 +32,12 @@ export function ExportSheet({ contact, warning, close }: { contact: string; warn
     }
     setBusy(false);
   };
-  const choice = (value: typeof format, name: string) => <label className="row"><input type="radio" name="format" checked={format === value} onChange={() => setFormat(value)} />{name}</label>;
+  const choice = (value: typeof format, name: string) => (
+    <label className="row">
+      <input type="radio" name="format" checked={format === value} onChange={() => setFormat(value)} />
+      {name}
+    </label>
+  );
   return (
     <Sheet label={t('exportData')} close={close}>
       <form className="privacy" onSubmit={(e) => void run(e)}>
@@ -45,15 +50,30 @@ export function ExportSheet({ contact, warning, close }: { contact: string; warn
           {t('exportLanguage')}
           <select name="language" className="in" disabled={format !== 'html'}>
             <option value="">{t('exportTheirLanguage')}</option>
-            {Object.entries(LANGUAGES).map(([code, name]) => <option key={code} value={code} lang={code}>{name}</option>)}
+            {Object.entries(LANGUAGES).map(([code, name]) => (
+              <option key={code} value={code} lang={code}>
+                {name}
+              </option>
+            ))}
           </select>
         </label>
-        <label className="row"><input type="checkbox" name="notes" />{t('exportNotes')}</label>
+        <label className="row">
+          <input type="checkbox" name="notes" />
+          {t('exportNotes')}
+        </label>
         <p className="meta">{t('exportCheck')}</p>
-        {problem && <p role="alert" className="t-bad">{problem}</p>}
+        {problem && (
+          <p role="alert" className="t-bad">
+            {problem}
+          </p>
+        )}
         <p className="acts">
-          <button type="submit" className="btn pri" disabled={busy}>{t(busy ? 'exportRuns' : 'exportSave')}</button>
-          <button type="button" className="btn" onClick={close}>{t('close')}</button>
+          <button type="submit" className="btn pri" disabled={busy}>
+            {t(busy ? 'exportRuns' : 'exportSave')}
+          </button>
+          <button type="button" className="btn" onClick={close}>
+            {t('close')}
+          </button>
         </p>
       </form>
     </Sheet>

@@ -22,8 +22,16 @@ export function useFilter(): Filter {
   const bucket = bucketOf(params.bucket ?? search.get('in'));
   const queue = search.get('queue') ?? undefined;
   const beside = search.get('in');
-  const list = beside === 'all' ? allPath(search) : beside === 'search' ? searchPath(search.get('q') ?? '') : listPath(bucket, queue);
-  return useMemo(() => ({ bucket, queue, list, conv: (number, id) => convPath(number, bucket, queue, id) }), [list, bucket, queue]);
+  const list =
+    beside === 'all'
+      ? allPath(search)
+      : beside === 'search'
+        ? searchPath(search.get('q') ?? '')
+        : listPath(bucket, queue);
+  return useMemo(
+    () => ({ bucket, queue, list, conv: (number, id) => convPath(number, bucket, queue, id) }),
+    [list, bucket, queue],
+  );
 }
 
 interface Props {
@@ -47,15 +55,43 @@ export function FilterButton({ filter, queues: only }: Props) {
       label={t('show')}
       end
       width={240}
-      target={<button type="button" className="ib" aria-label={t(on ? 'filterOn' : 'filter')} title={t('filter')} aria-haspopup="menu" aria-expanded={open} aria-pressed={undefined} onClick={() => setOpen(!open)}><Icon name="filter" className={`${only ? 'lg' : ''} ${on ? 's-open' : ''}`} /></button>}
+      target={
+        <button
+          type="button"
+          className="ib"
+          aria-label={t(on ? 'filterOn' : 'filter')}
+          title={t('filter')}
+          aria-haspopup="menu"
+          aria-expanded={open}
+          aria-pressed={undefined}
+          onClick={() => setOpen(!open)}
+        >
+          <Icon name="filter" className={`${only ? 'lg' : ''} ${on ? 's-open' : ''}`} />
+        </button>
+      }
     >
-      {!only && <PopItem checked={filter.bucket === undefined} onClick={() => pick(undefined, filter.queue)}>{t('everythingMine')}</PopItem>}
-      {!only && BUCKETS.map((b) => <PopItem key={b.id} checked={filter.bucket === b.id} onClick={() => pick(b.id, filter.queue)}>{t(b.name)}</PopItem>)}
+      {!only && (
+        <PopItem checked={filter.bucket === undefined} onClick={() => pick(undefined, filter.queue)}>
+          {t('everythingMine')}
+        </PopItem>
+      )}
+      {!only &&
+        BUCKETS.map((b) => (
+          <PopItem key={b.id} checked={filter.bucket === b.id} onClick={() => pick(b.id, filter.queue)}>
+            {t(b.name)}
+          </PopItem>
+        ))}
       {queues.length > 1 && (
         <>
           {!only && <PopLine />}
-          <PopItem checked={filter.queue === undefined} onClick={() => pick(filter.bucket, undefined)}>{t('allQueues')}</PopItem>
-          {queues.map((q) => <PopItem key={q.id} checked={filter.queue === q.id} onClick={() => pick(filter.bucket, q.id)}><bdi>{q.name}</bdi></PopItem>)}
+          <PopItem checked={filter.queue === undefined} onClick={() => pick(filter.bucket, undefined)}>
+            {t('allQueues')}
+          </PopItem>
+          {queues.map((q) => (
+            <PopItem key={q.id} checked={filter.queue === q.id} onClick={() => pick(filter.bucket, q.id)}>
+              <bdi>{q.name}</bdi>
+            </PopItem>
+          ))}
         </>
       )}
     </PopMenu>
@@ -70,14 +106,21 @@ export function FilterChips({ filter, queues: only }: Props) {
   const queue = queues.find((q) => q.id === filter.queue)?.name ?? t('oneQueue');
   return (
     <div className="chips">
-      {!only && filter.bucket && <Chip name={t(BUCKETS.find((b) => b.id === filter.bucket)!.name)} off={() => set(undefined, filter.queue)} />}
+      {!only && filter.bucket && (
+        <Chip name={t(BUCKETS.find((b) => b.id === filter.bucket)!.name)} off={() => set(undefined, filter.queue)} />
+      )}
       {filter.queue && <Chip name={queue} off={() => set(filter.bucket, undefined)} />}
     </div>
   );
 }
 
 function Chip({ name, off }: { name: string; off: () => void }) {
-  return <button type="button" className="chip acc" aria-label={t('removeFilter', { name })} onClick={off}><span className="cut">{name}</span><Icon name="x" /></button>;
+  return (
+    <button type="button" className="chip acc" aria-label={t('removeFilter', { name })} onClick={off}>
+      <span className="cut">{name}</span>
+      <Icon name="x" />
+    </button>
+  );
 }
 
 function useSetFilter(filter: Filter) {
@@ -86,6 +129,10 @@ function useSetFilter(filter: Filter) {
   const navigate = useNavigate();
   return (bucket: Bucket | undefined, queue: string | undefined) => {
     if (bucket === filter.bucket && queue === filter.queue) return;
-    void navigate(number === undefined ? listPath(bucket, queue) : convPath(Number(number), bucket, queue, search.get('id') ?? undefined));
+    void navigate(
+      number === undefined
+        ? listPath(bucket, queue)
+        : convPath(Number(number), bucket, queue, search.get('id') ?? undefined),
+    );
   };
 }

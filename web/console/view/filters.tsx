@@ -20,13 +20,33 @@ import { useChange, useTyped } from './typed';
 const DELETED = 'deleted';
 
 const STATUSES: readonly (readonly [string, Key])[] = [
-  ['active', 'statusActive'], ['ended', 'statusEnded'], ['new', 'statusWaiting'], ['open', 'statusOpen'], ['pending', 'statusPending'],
-  ['on_hold', 'statusOnHold'], ['snoozed', 'statusSnoozed'], ['resolved', 'statusResolved'], ['closed', 'statusClosed'],
-  ['answered', 'statusAnswered'], ['late', 'statusLate'], ['abandoned', 'statusAbandoned'], ['rated', 'statusRated'], [DELETED, 'statusDeleted'],
+  ['active', 'statusActive'],
+  ['ended', 'statusEnded'],
+  ['new', 'statusWaiting'],
+  ['open', 'statusOpen'],
+  ['pending', 'statusPending'],
+  ['on_hold', 'statusOnHold'],
+  ['snoozed', 'statusSnoozed'],
+  ['resolved', 'statusResolved'],
+  ['closed', 'statusClosed'],
+  ['answered', 'statusAnswered'],
+  ['late', 'statusLate'],
+  ['abandoned', 'statusAbandoned'],
+  ['rated', 'statusRated'],
+  [DELETED, 'statusDeleted'],
 ];
-const STYLES: typeof STATUSES = [['live', 'styleLive'], ['live_return', 'styleReturn'], ['messaging', 'styleMessaging']];
+const STYLES: typeof STATUSES = [
+  ['live', 'styleLive'],
+  ['live_return', 'styleReturn'],
+  ['messaging', 'styleMessaging'],
+];
 const PERIODS: typeof STATUSES = [
-  ['today', 'startedToday'], ['yesterday', 'startedYesterday'], ['week', 'startedWeek'], ['month', 'startedMonth'], ['year', 'startedYear'], ['days', 'startedDays'],
+  ['today', 'startedToday'],
+  ['yesterday', 'startedYesterday'],
+  ['week', 'startedWeek'],
+  ['month', 'startedMonth'],
+  ['year', 'startedYear'],
+  ['days', 'startedDays'],
 ];
 const named = (of: typeof STATUSES) => of.map(([id, name]) => ({ id, name: t(name) }));
 
@@ -51,8 +71,23 @@ export function Whose({ counts }: { counts: Counts | undefined }) {
   };
   return (
     <nav className="chips" aria-label={t('whose')}>
-      {([['mine', 'ofMine'], ['unassigned', 'ofNobody'], [null, 'ofAll']] as const).map(([of, name]) => (
-        <Link key={name} className={`chip ${at === of ? 'acc' : ''}`} to={to(of)} replace aria-current={at === of ? 'page' : undefined}>{t(name)}{counts && <span className="num"> {counts[of ?? 'all']}</span>}</Link>
+      {(
+        [
+          ['mine', 'ofMine'],
+          ['unassigned', 'ofNobody'],
+          [null, 'ofAll'],
+        ] as const
+      ).map(([of, name]) => (
+        <Link
+          key={name}
+          className={`chip ${at === of ? 'acc' : ''}`}
+          to={to(of)}
+          replace
+          aria-current={at === of ? 'page' : undefined}
+        >
+          {t(name)}
+          {counts && <span className="num"> {counts[of ?? 'all']}</span>}
+        </Link>
       ))}
     </nav>
   );
@@ -73,27 +108,85 @@ export function Filters({ beside, children }: { beside: boolean; children: React
   return (
     <div className="chips lfilters" role="group" aria-label={t('filter')}>
       <Typed field="text" label={t('findInList')} type="search" />
-      {shows('status') && <Choice field="status" all={t('anyStatus')} of={named(STATUSES).filter(({ id }) => id !== DELETED || leads(live))} />}
-      {shows('kind') && <Choice field="kind" all={t('anyKind')} of={[{ id: 'live', name: t('chats') }, { id: 'ticket', name: t('tickets') }]} />}
+      {shows('status') && (
+        <Choice
+          field="status"
+          all={t('anyStatus')}
+          of={named(STATUSES).filter(({ id }) => id !== DELETED || leads(live))}
+        />
+      )}
+      {shows('kind') && (
+        <Choice
+          field="kind"
+          all={t('anyKind')}
+          of={[
+            { id: 'live', name: t('chats') },
+            { id: 'ticket', name: t('tickets') },
+          ]}
+        />
+      )}
       {shows('queue') && <Choice field="queue" all={t('allQueues')} of={centre?.queues ?? []} />}
       {shows('owner') && <Choice field="owner" all={t('allAgents')} of={[...(centre?.agents ?? []), ...former]} />}
-      {shows('label') && properties.labels.length > 0 && <Choice field="label" all={t('anyLabel')} of={properties.labels} />}
+      {shows('label') && properties.labels.length > 0 && (
+        <Choice field="label" all={t('anyLabel')} of={properties.labels} />
+      )}
       {shows('period') && <Choice field="period" all={t('startedAnyTime')} of={named(PERIODS)} />}
       {search.get('period') === 'days' && <Days />}
       {shows('style') && <Choice field="style" all={t('anyStyle')} of={named(STYLES)} />}
-      {shows('attribute') && attributes.length > 0 && <Choice field="attribute" all={t('anyAttribute')} of={attributes.map(({ key, name }) => ({ id: key, name }))} with="value" />}
+      {shows('attribute') && attributes.length > 0 && (
+        <Choice
+          field="attribute"
+          all={t('anyAttribute')}
+          of={attributes.map(({ key, name }) => ({ id: key, name }))}
+          with="value"
+        />
+      )}
       {attribute && <Value key={attribute.key} of={attribute} />}
-      {hidden.length > 0 && <button type="button" className="chip" aria-expanded={more} onClick={() => setMore(!more)}><Icon name="filter" />{t('moreFilters')}</button>}
-      {shows('by') && <Choice field="by" all={t('newestFirst')} of={COLUMNS.flatMap(({ id, name }) => [{ id, name: `${t(name)} ↑` }, { id: `-${id}`, name: `${t(name)} ↓` }])} />}
+      {hidden.length > 0 && (
+        <button type="button" className="chip" aria-expanded={more} onClick={() => setMore(!more)}>
+          <Icon name="filter" />
+          {t('moreFilters')}
+        </button>
+      )}
+      {shows('by') && (
+        <Choice
+          field="by"
+          all={t('newestFirst')}
+          of={COLUMNS.flatMap(({ id, name }) => [
+            { id, name: `${t(name)} ↑` },
+            { id: `-${id}`, name: `${t(name)} ↓` },
+          ])}
+        />
+      )}
       {children}
     </div>
   );
 }
 
 /** A filter that is typed. It takes effect when nobody has typed for a moment. */
-function Typed({ field, label, type }: { field: string; label: string; type: 'search' | 'text' | 'url' | 'date' | 'number' }) {
+function Typed({
+  field,
+  label,
+  type,
+}: {
+  field: string;
+  label: string;
+  type: 'search' | 'text' | 'url' | 'date' | 'number';
+}) {
   const [text, setText] = useTyped(field);
-  return <input type={type} step="any" className={`in ${type === 'search' ? 'ltext' : ''}`} dir="auto" maxLength={200} aria-label={label} placeholder={label} value={text} onChange={(e) => setText(e.target.value)} />;
+  return (
+    <input
+      type={type}
+      step="any"
+      className={`in ${type === 'search' ? 'ltext' : ''}`}
+      dir="auto"
+      maxLength={200}
+      aria-label={label}
+      placeholder={label}
+      value={text}
+      onChange={(e) => setText(e.target.value)}
+    />
+  );
 }
 
 /** The first and the last day on which the conversations started. */
@@ -103,8 +196,22 @@ function Days() {
   const { first, last } = periodOf(search, useNow(60_000), useZone());
   return (
     <>
-      <DayField required aria-label={t('startedFrom')} title={t('startedFrom')} max={last} value={first} onDay={(day) => change({ first: day, last })} />
-      <DayField required aria-label={t('startedUpTo')} title={t('startedUpTo')} min={first} value={last} onDay={(day) => change({ first, last: day })} />
+      <DayField
+        required
+        aria-label={t('startedFrom')}
+        title={t('startedFrom')}
+        max={last}
+        value={first}
+        onDay={(day) => change({ first: day, last })}
+      />
+      <DayField
+        required
+        aria-label={t('startedUpTo')}
+        title={t('startedUpTo')}
+        min={first}
+        value={last}
+        onDay={(day) => change({ first, last: day })}
+      />
     </>
   );
 }
@@ -114,18 +221,44 @@ function Value({ of: { name, type, choices = [] } }: { of: Attribute }) {
   const [search] = useSearchParams();
   const change = useChange();
   const label = t('attributeIs', { name });
-  if (type !== 'choice' && type !== 'checkbox') return <Typed field="value" label={label} type={type === 'link' ? 'url' : type} />;
-  const options = type === 'choice' ? choices.map((c) => [c, c]) : [['true', t('isChecked')], ['false', t('notChecked')]];
+  if (type !== 'choice' && type !== 'checkbox')
+    return <Typed field="value" label={label} type={type === 'link' ? 'url' : type} />;
+  const options =
+    type === 'choice'
+      ? choices.map((c) => [c, c])
+      : [
+          ['true', t('isChecked')],
+          ['false', t('notChecked')],
+        ];
   return (
-    <select className="in" aria-label={label} value={search.get('value') ?? ''} onChange={(e) => change({ value: e.target.value })}>
+    <select
+      className="in"
+      aria-label={label}
+      value={search.get('value') ?? ''}
+      onChange={(e) => change({ value: e.target.value })}
+    >
       <option value="">{label}</option>
-      {options.map(([id, text]) => <option key={id} value={id} dir="auto">{text}</option>)}
+      {options.map(([id, text]) => (
+        <option key={id} value={id} dir="auto">
+          {text}
+        </option>
+      ))}
     </select>
   );
 }
 
 /** One filter: its current value and a menu to change it. with: a field that belongs to the value and goes with it. */
-function Choice({ field, all, of, with: also }: { field: string; all: string; of: readonly { id: string; name: string }[]; with?: string }) {
+function Choice({
+  field,
+  all,
+  of,
+  with: also,
+}: {
+  field: string;
+  all: string;
+  of: readonly { id: string; name: string }[];
+  with?: string;
+}) {
   const [open, setOpen] = useState(false);
   const [search] = useSearchParams();
   const change = useChange();
@@ -140,10 +273,27 @@ function Choice({ field, all, of, with: also }: { field: string; all: string; of
       open={open}
       setOpen={setOpen}
       label={all}
-      target={<button type="button" className={`chip ${at === null ? '' : 'acc'}`} aria-haspopup="menu" aria-expanded={open} onClick={() => setOpen(!open)}><span className="cut">{name}</span><Icon name="cdown" /></button>}
+      target={
+        <button
+          type="button"
+          className={`chip ${at === null ? '' : 'acc'}`}
+          aria-haspopup="menu"
+          aria-expanded={open}
+          onClick={() => setOpen(!open)}
+        >
+          <span className="cut">{name}</span>
+          <Icon name="cdown" />
+        </button>
+      }
     >
-      <PopItem checked={at === null} onClick={() => choose('')}>{all}</PopItem>
-      {of.map((o) => <PopItem key={o.id} checked={at === o.id} onClick={() => choose(o.id)}><bdi>{o.name}</bdi></PopItem>)}
+      <PopItem checked={at === null} onClick={() => choose('')}>
+        {all}
+      </PopItem>
+      {of.map((o) => (
+        <PopItem key={o.id} checked={at === o.id} onClick={() => choose(o.id)}>
+          <bdi>{o.name}</bdi>
+        </PopItem>
+      ))}
     </PopMenu>
   );
 }

@@ -27,7 +27,16 @@ export function Formatting({ box }: Props) {
   useCommand('bold', press('bold'));
   useCommand('italic', press('italic'));
   const button = (style: Style, name: string, sign: ReactNode, title = name) => (
-    <button type="button" className="ib sm" aria-label={name} title={title} onPointerDown={(e) => e.preventDefault()} onClick={press(style)}><span aria-hidden="true">{sign}</span></button>
+    <button
+      type="button"
+      className="ib sm"
+      aria-label={name}
+      title={title}
+      onPointerDown={(e) => e.preventDefault()}
+      onClick={press(style)}
+    >
+      <span aria-hidden="true">{sign}</span>
+    </button>
   );
   return (
     <span className="fmt" role="group" aria-label={t('formatting')}>

@@ -6,7 +6,8 @@ import { useLive } from './context';
 import { rich } from './rich';
 
 /** Letters that were meant for the reply field must not run commands. */
-const swallow = (e: KeyboardEvent) => e.key.length === 1 && !e.ctrlKey && !e.metaKey && !e.altKey && e.stopPropagation();
+const swallow = (e: KeyboardEvent) =>
+  e.key.length === 1 && !e.ctrlKey && !e.metaKey && !e.altKey && e.stopPropagation();
 
 /** In place of a conversation that this page has shown and that the reader may not read any more, with the reply that was not sent. */
 export function Gone({ conv, number }: { conv: string; number: string }) {
@@ -21,8 +22,19 @@ export function Gone({ conv, number }: { conv: string; number: string }) {
   const drop = () => (drafts.set(conv, 'reply', ''), setDropped(true));
   return (
     <Empty icon={erased ? 'trash' : 'lock'} title={t(erased ? 'convWasErased' : 'convGone', { number })}>
-      <span ref={reason} tabIndex={-1} style={{ outline: 'none' }} onKeyDown={swallow}>{t(erased ? 'convWasErasedWhy' : 'convGoneWhy')}</span>
-      {draft !== '' && <><br /><br />{rich(main('answerNotSent'), { text: <bdi>{draft}</bdi> })} <Copy text={draft} what={main('yourAnswer')} /> <button type="button" className="btn sm" onClick={drop}>{main('discard')}</button></>}
+      <span ref={reason} tabIndex={-1} style={{ outline: 'none' }} onKeyDown={swallow}>
+        {t(erased ? 'convWasErasedWhy' : 'convGoneWhy')}
+      </span>
+      {draft !== '' && (
+        <>
+          <br />
+          <br />
+          {rich(main('answerNotSent'), { text: <bdi>{draft}</bdi> })} <Copy text={draft} what={main('yourAnswer')} />{' '}
+          <button type="button" className="btn sm" onClick={drop}>
+            {main('discard')}
+          </button>
+        </>
+      )}
     </Empty>
   );
 }

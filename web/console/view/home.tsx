@@ -33,7 +33,9 @@ interface Waits {
 export function HomePage() {
   return (
     <>
-      <div className="top"><h1 className="grow cut">{main('waitsForYou')}</h1></div>
+      <div className="top">
+        <h1 className="grow cut">{main('waitsForYou')}</h1>
+      </div>
       <div className="grow" style={{ overflow: 'auto' }} role="region" aria-label={main('waitsForYou')} tabIndex={0}>
         <Lines {...useWaits()} empty />
       </div>
@@ -45,7 +47,18 @@ export function HomePage() {
 export function Home() {
   const { of: all, more } = useWaits();
   if (!all || all.length === 0) return null;
-  return <section className="narrow" aria-label={main('waitsForYou')} style={{ overflow: 'auto', alignSelf: 'stretch', maxHeight: '60%' }}><h2 className="over" style={{ padding: '18px 16px 6px' }}>{main('waitsForYou')}</h2><Lines of={all} more={more} /></section>;
+  return (
+    <section
+      className="narrow"
+      aria-label={main('waitsForYou')}
+      style={{ overflow: 'auto', alignSelf: 'stretch', maxHeight: '60%' }}
+    >
+      <h2 className="over" style={{ padding: '18px 16px 6px' }}>
+        {main('waitsForYou')}
+      </h2>
+      <Lines of={all} more={more} />
+    </section>
+  );
 }
 
 /** What waits; of is null until the lists have arrived, more says that there are further tickets. */
@@ -61,16 +74,42 @@ function Lines({ of, more, empty = false }: All & { empty?: boolean }) {
   const all = shown.current;
   const hands = useAim(hold, (all ?? []).map((w) => w.conv).join());
   if (!all) return <Skeleton rows={4} height={60} />;
-  if (all.length === 0) return empty ? <Empty icon="check" title={t('nothingWaits')}>{t('waitsMean')}</Empty> : null;
+  if (all.length === 0)
+    return empty ? (
+      <Empty icon="check" title={t('nothingWaits')}>
+        {t('waitsMean')}
+      </Empty>
+    ) : null;
   const lines = all.map(({ conv, number, who, what, text, at }) => (
     <Link key={`${conv} ${what}`} data-conv={conv} className="arow" to={`/c/${number}?id=${conv}`}>
       <Avatar id={who.id} name={who.name} />
-      <span className="cut" style={{ gridArea: 'name' }}><b><bdi>{who.name}</bdi></b> <span className="meta num">#{number}</span></span>
-      <span className="sub cut" style={{ gridArea: 'last' }}><span>{what}</span>{text && <>: <bdi>{text}</bdi></>}</span>
+      <span className="cut" style={{ gridArea: 'name' }}>
+        <b>
+          <bdi>{who.name}</bdi>
+        </b>{' '}
+        <span className="meta num">#{number}</span>
+      </span>
+      <span className="sub cut" style={{ gridArea: 'last' }}>
+        <span>{what}</span>
+        {text && (
+          <>
+            : <bdi>{text}</bdi>
+          </>
+        )}
+      </span>
       <When at={at} className="sub num at" />
     </Link>
   ));
-  return <div {...hands}>{lines}{more && <p style={{ padding: 16 }}><Link to="/all?kind=ticket&status=new">{t('allTickets')}</Link></p>}</div>;
+  return (
+    <div {...hands}>
+      {lines}
+      {more && (
+        <p style={{ padding: 16 }}>
+          <Link to="/all?kind=ticket&status=new">{t('allTickets')}</Link>
+        </p>
+      )}
+    </div>
+  );
 }
 
 function useWaits(): All {
@@ -81,13 +120,27 @@ function useWaits(): All {
   const queues = useLiveState((s) => s.queues);
   const now = useNow(AGAIN_MS);
   useEffect(() => live.watch('queues'), [live]);
-  const changes = JSON.stringify([queues?.map((q) => [q.id, q.tickets, q.oldest_ticket]), me?.work?.map((w) => w.conv), useReturning()]);
+  const changes = JSON.stringify([
+    queues?.map((q) => [q.id, q.tickets, q.oldest_ticket]),
+    me?.work?.map((w) => w.conv),
+    useReturning(),
+  ]);
   const [pages, setPages] = useState<{ rows: ListRow[]; more: boolean }[] | null>(null);
   useEffect(() => {
     if (!online) return;
     let gone = false;
-    const list = (query: ListQuery) => live.connection.request<{ rows: ListRow[]; more: boolean }>('list', { sort: 'unanswered', limit: PAGE, ...query });
-    void Promise.all([list({ kind: 'ticket', status: 'new' }), list({ kind: 'ticket', owner: self, status: 'open' }), list({ kind: 'ticket', owner: self, status: 'on_hold' }), list({ kind: 'live', status: 'new' })]).then(
+    const list = (query: ListQuery) =>
+      live.connection.request<{ rows: ListRow[]; more: boolean }>('list', {
+        sort: 'unanswered',
+        limit: PAGE,
+        ...query,
+      });
+    void Promise.all([
+      list({ kind: 'ticket', status: 'new' }),
+      list({ kind: 'ticket', owner: self, status: 'open' }),
+      list({ kind: 'ticket', owner: self, status: 'on_hold' }),
+      list({ kind: 'live', status: 'new' }),
+    ]).then(
       (read) => gone || setPages(read),
       () => {},
     );
@@ -95,7 +148,19 @@ function useWaits(): All {
       gone = true;
     };
   }, [live, self, online, now, changes]);
-  return { of: pages && waits(pages.flatMap((p) => p.rows), me?.mentions ?? [], self, queues, lookedAt(live), leftAt(live)), more: pages?.slice(0, -1).some((p) => p.more) ?? false };
+  return {
+    of:
+      pages &&
+      waits(
+        pages.flatMap((p) => p.rows),
+        me?.mentions ?? [],
+        self,
+        queues,
+        lookedAt(live),
+        leftAt(live),
+      ),
+    more: pages?.slice(0, -1).some((p) => p.more) ?? false,
+  };
 }
 
 /**
@@ -103,17 +168,36 @@ function useWaits(): All {
  * oldest of it before the others. What needs no answer is left out from when the agent has looked at it until its next message.
  * A customer who waits for this agent alone stays, because no other list of the agent has the conversation.
  */
-export function waits(rows: readonly ListRow[], mentions: readonly Mention[], self: string, queues: readonly QueueView[] | null, looked: ReadonlyMap<string, number>, left: number): Waits[] {
+export function waits(
+  rows: readonly ListRow[],
+  mentions: readonly Mention[],
+  self: string,
+  queues: readonly QueueView[] | null,
+  looked: ReadonlyMap<string, number>,
+  left: number,
+): Waits[] {
   const returned = (r: ListRow) => r.returns_to?.id === self;
-  const ticket = (r: ListRow) => (r.status === 'new' ? takes(queues, r) : r.owner?.id === self && (r.status !== 'open' || r.unanswered_since !== undefined));
-  const unseen = (r: ListRow) => waitsForAgent(r, self) || (r.kind === 'ticket' && r.status !== 'on_hold') || (looked.get(r.conv) ?? 0) < r.active_at;
+  const ticket = (r: ListRow) =>
+    r.status === 'new'
+      ? takes(queues, r)
+      : r.owner?.id === self && (r.status !== 'open' || r.unanswered_since !== undefined);
+  const unseen = (r: ListRow) =>
+    waitsForAgent(r, self) ||
+    (r.kind === 'ticket' && r.status !== 'on_hold') ||
+    (looked.get(r.conv) ?? 0) < r.active_at;
   return [
     ...rows
       .filter((r) => (r.kind === 'ticket' ? ticket(r) : returned(r)) && unseen(r))
       .map((r) => ({
-        conv: r.conv, number: r.number, who: { id: r.contact, name: nameOf(r) }, what: t(r.kind === 'ticket' ? 'aTicket' : 'cameBack'),
-        text: r.subject ?? (r.last && oneLine(r.last.text)), at: r.unanswered_since ?? r.queued_at ?? r.started_at,
+        conv: r.conv,
+        number: r.number,
+        who: { id: r.contact, name: nameOf(r) },
+        what: t(r.kind === 'ticket' ? 'aTicket' : 'cameBack'),
+        text: r.subject ?? (r.last && oneLine(r.last.text)),
+        at: r.unanswered_since ?? r.queued_at ?? r.started_at,
       })),
-    ...mentions.filter((m) => m.unread).map((m) => ({ conv: m.conv, number: m.number, who: m.by, what: t('mentionsYou'), at: m.at })),
+    ...mentions
+      .filter((m) => m.unread)
+      .map((m) => ({ conv: m.conv, number: m.number, who: m.by, what: t('mentionsYou'), at: m.at })),
   ].toSorted((a, b) => Number(a.at <= left) - Number(b.at <= left) || a.at - b.at);
 }

@@ -1,5 +1,14 @@
 import type { Action, Canned, Row } from '@parley/client';
-import { type KeyboardEvent, type RefObject, Suspense, useEffect, useId, useImperativeHandle, useRef, useState } from 'react';
+import {
+  type KeyboardEvent,
+  type RefObject,
+  Suspense,
+  useEffect,
+  useId,
+  useImperativeHandle,
+  useRef,
+  useState,
+} from 'react';
 import type { Emoji } from '../../kit/emojilist';
 import { CannedList, filled, slashWord, unfilled } from '../live/canned';
 import type { Live } from '../live/live';
@@ -15,7 +24,11 @@ import { touch } from './media-query';
 import { Colleagues, useMention } from './mention';
 import { useListbox } from './suggestions';
 
-const Sheet = later('canned', () => import('./canned'), (m) => m.CannedSheet);
+const Sheet = later(
+  'canned',
+  () => import('./canned'),
+  (m) => m.CannedSheet,
+);
 
 /** The interface between the text field and the lists that open while somebody types. */
 export interface Inserts {
@@ -65,7 +78,13 @@ export function InsertLists({ row, note, box, draft, ref, early, enter, sheet, s
       <ActionChips actions={actions.all} set={actions.set} />
       {sheet && (
         <Suspense>
-          <Sheet list={canned.source} text={draft.text} values={canned.values} close={() => setSheet(false)} insert={(answer) => (setSheet(false), requestAnimationFrame(() => canned.insert(answer)))} />
+          <Sheet
+            list={canned.source}
+            text={draft.text}
+            values={canned.values}
+            close={() => setSheet(false)}
+            insert={(answer) => (setSheet(false), requestAnimationFrame(() => canned.insert(answer)))}
+          />
         </Suspense>
       )}
     </>
@@ -88,7 +107,8 @@ function useActions(source: CannedList, conv: string, note: boolean, text: strin
   return {
     all,
     set,
-    add: (more: readonly Action[]) => set([...all, ...more.filter((a) => !all.some((b) => a.do === b.do && a.value === b.value))]),
+    add: (more: readonly Action[]) =>
+      set([...all, ...more.filter((a) => !all.some((b) => a.do === b.do && a.value === b.value))]),
     run: () => {
       if (all.length > 0) void perform(live, conv, note, all);
       set([]);
@@ -97,13 +117,30 @@ function useActions(source: CannedList, conv: string, note: boolean, text: strin
 }
 
 /** The emojis that match the word after a colon. The text field handles the keys. */
-function EmojiList({ id, list, at, pick }: { id: string; list: readonly Emoji[]; at: number; pick: (e: Emoji) => void }) {
+function EmojiList({
+  id,
+  list,
+  at,
+  pick,
+}: {
+  id: string;
+  list: readonly Emoji[];
+  at: number;
+  pick: (e: Emoji) => void;
+}) {
   return (
     <ul className="pop emolist" role="listbox" id={id} aria-label={t('emojis')}>
       {list.map((e, i) => (
         // Prevents the press from taking the focus from the text field.
-        <li key={e[0]} role="option" id={`${id}-${i}`} aria-selected={i === at} onPointerDown={(p) => (p.preventDefault(), pick(e))}>
-          <span aria-hidden="true">{e[0]}</span>{e[1]}
+        <li
+          key={e[0]}
+          role="option"
+          id={`${id}-${i}`}
+          aria-selected={i === at}
+          onPointerDown={(p) => (p.preventDefault(), pick(e))}
+        >
+          <span aria-hidden="true">{e[0]}</span>
+          {e[1]}
         </li>
       ))}
     </ul>
@@ -112,13 +149,26 @@ function EmojiList({ id, list, at, pick }: { id: string; list: readonly Emoji[];
 
 function CannedOptions({ canned: { id, list, at, pick, values, scope } }: { canned: ReturnType<typeof useCanned> }) {
   const box = useRef<HTMLUListElement>(null);
-  useEffect(() => void box.current?.querySelector('[aria-selected=true]')?.scrollIntoView({ block: 'nearest' }), [at, list]);
+  useEffect(
+    () => void box.current?.querySelector('[aria-selected=true]')?.scrollIntoView({ block: 'nearest' }),
+    [at, list],
+  );
   return (
     <ul ref={box} className="pop emolist canned" role="listbox" id={id} aria-label={t('cannedResponses')}>
       {list.map((a, i) => (
-        <li key={a.answer} role="option" id={`${id}-${i}`} aria-selected={i === at} onPointerDown={(p) => (p.preventDefault(), pick(a))}>
-          <b className="cut" dir="auto" translate="no">/{a.short}</b>
-          <bdi className="grow cut meta" translate="no">{filled(a.text, values)}</bdi>
+        <li
+          key={a.answer}
+          role="option"
+          id={`${id}-${i}`}
+          aria-selected={i === at}
+          onPointerDown={(p) => (p.preventDefault(), pick(a))}
+        >
+          <b className="cut" dir="auto" translate="no">
+            /{a.short}
+          </b>
+          <bdi className="grow cut meta" translate="no">
+            {filled(a.text, values)}
+          </bdi>
           <bdi className="meta cut scope">{scope(a)}</bdi>
         </li>
       ))}
@@ -144,11 +194,22 @@ const SHOWN = 50;
 /** Returns who can use a response: "yours", "everyone" or the name of the queue, in the current language. */
 export function useScope(): (a: Pick<Canned, 'scope' | 'queue'>) => string {
   const queues = useLiveState((s) => s.centre)?.queues ?? [];
-  return (a) => (a.scope === 'own' ? t('forYou') : a.scope === 'everyone' ? t('forEveryone') : (queues.find((q) => q.id === a.queue)?.name ?? t('queue')));
+  return (a) =>
+    a.scope === 'own'
+      ? t('forYou')
+      : a.scope === 'everyone'
+        ? t('forEveryone')
+        : (queues.find((q) => q.id === a.queue)?.name ?? t('queue'));
 }
 
 /** The canned responses that match a slash and a word. */
-function useCanned(row: Row, box: RefObject<HTMLTextAreaElement | null>, draft: Draft, enter: () => void, early: boolean) {
+function useCanned(
+  row: Row,
+  box: RefObject<HTMLTextAreaElement | null>,
+  draft: Draft,
+  enter: () => void,
+  early: boolean,
+) {
   const live = useLive();
   const id = useId();
   const scope = useScope();
@@ -164,13 +225,23 @@ function useCanned(row: Row, box: RefObject<HTMLTextAreaElement | null>, draft: 
   send.current = enter;
   const agent = live.session.agent.name;
   const values = {
-    'customer.name': row.name, 'customer.first_name': firstName(row.name), 'customer.email': row.email, customer: row.name, name: row.name,
-    'agent.name': agent, 'agent.first_name': firstName(agent), agent, 'queue.name': row.queue.name, queue: row.queue.name,
+    'customer.name': row.name,
+    'customer.first_name': firstName(row.name),
+    'customer.email': row.email,
+    customer: row.name,
+    name: row.name,
+    'agent.name': agent,
+    'agent.first_name': firstName(agent),
+    agent,
+    'queue.name': row.queue.name,
+    queue: row.queue.name,
   };
 
   const word = (): Typed | null => {
     const field = box.current;
-    return (field && field.selectionStart === field.selectionEnd && slashWord(field.value, field.selectionStart)) || null;
+    return (
+      (field && field.selectionStart === field.selectionEnd && slashWord(field.value, field.selectionStart)) || null
+    );
   };
   const look = () => {
     const next = word();
@@ -209,11 +280,14 @@ function useCanned(row: Row, box: RefObject<HTMLTextAreaElement | null>, draft: 
    */
   const hurry = (of: Typed, sending: boolean) => {
     const before = box.current?.value;
-    source.find(of.word).then((found) => {
-      const field = box.current;
-      if (found[0] && field?.value.startsWith(`/${of.word}`, of.from)) pick(found[0], of);
-      else if (sending && !found[0] && field?.value === before) send.current();
-    }, () => setGone(of.from)); // the next Enter sends the text as typed
+    source.find(of.word).then(
+      (found) => {
+        const field = box.current;
+        if (found[0] && field?.value.startsWith(`/${of.word}`, of.from)) pick(found[0], of);
+        else if (sending && !found[0] && field?.value === before) send.current();
+      },
+      () => setGone(of.from),
+    ); // the next Enter sends the text as typed
   };
   useEffect(() => {
     const of = early && word();
@@ -229,21 +303,21 @@ function useCanned(row: Row, box: RefObject<HTMLTextAreaElement | null>, draft: 
     const known = now && source.known(now.word);
     // A variable without a value is selected once before the text can be sent.
     const missing = draft.answer() && box.current ? unfilled(box.current.value) : undefined;
-    const left = e.key === 'Tab' && !e.shiftKey && box.current ? unfilled(box.current.value, box.current.selectionEnd) : undefined;
+    const left =
+      e.key === 'Tab' && !e.shiftKey && box.current ? unfilled(box.current.value, box.current.selectionEnd) : undefined;
     if (now && now.from !== gone && !known) {
       // Enter inserts a line break here and does not choose a response.
       if (e.key === 'Enter' && !sends) return false;
       hurry(now, e.key === 'Enter');
-    }
-    else if (now && now.from !== gone && known?.[0]) pick((now.word === typed?.word && known[at]) || known[0], now);
-    else if (open && (e.key === 'ArrowDown' || e.key === 'ArrowUp')) setAt((at + (e.key === 'ArrowDown' ? 1 : -1) + list.length) % list.length);
+    } else if (now && now.from !== gone && known?.[0]) pick((now.word === typed?.word && known[at]) || known[0], now);
+    else if (open && (e.key === 'ArrowDown' || e.key === 'ArrowUp'))
+      setAt((at + (e.key === 'ArrowDown' ? 1 : -1) + list.length) % list.length);
     else if (open && e.key === 'Escape') setGone(typed.from);
     else if (left) box.current!.setSelectionRange(left.from, left.to);
     else if (e.key === 'Enter' && chooses && missing && asked.current !== box.current!.value) {
       asked.current = box.current!.value;
       box.current!.setSelectionRange(missing.from, missing.to);
-    }
-    else return false;
+    } else return false;
     e.preventDefault();
     e.stopPropagation();
     return true;

@@ -1,4 +1,14 @@
-import { createElement, type FocusEvent, Fragment, memo, type PointerEvent, type ReactElement, Suspense, useEffect, useState } from 'react';
+import {
+  createElement,
+  type FocusEvent,
+  Fragment,
+  memo,
+  type PointerEvent,
+  type ReactElement,
+  Suspense,
+  useEffect,
+  useState,
+} from 'react';
 import { useSearchParams } from 'react-router';
 import { copyText } from '../../kit/copy';
 import { onlyEmoji } from '../../kit/emoji';
@@ -15,7 +25,11 @@ import { later } from './later';
 import { Files } from './media';
 import { rich } from './rich';
 
-const LineActs = later('lists', () => import('./lineacts'), (m) => m.LineActs);
+const LineActs = later(
+  'lists',
+  () => import('./lineacts'),
+  (m) => m.LineActs,
+);
 
 /** Texts with more characters or lines than this are collapsed; the reader can expand them. */
 const LONG = 900;
@@ -34,7 +48,13 @@ interface Props {
 
 /** One row of the timeline. */
 export const TimelineRow = memo(function TimelineRow({ item, conv, customer, newest, found, last }: Props) {
-  return <div className={`it k-${item.kind === 'line' ? item.side : item.kind} ${last ? 'last' : ''} ${found ? 'found' : ''}`}>{body(item, conv, customer, newest)}</div>;
+  return (
+    <div
+      className={`it k-${item.kind === 'line' ? item.side : item.kind} ${last ? 'last' : ''} ${found ? 'found' : ''}`}
+    >
+      {body(item, conv, customer, newest)}
+    </div>
+  );
 });
 
 function body(item: TimelineItem, conv: string, customer: string, newest: boolean) {
@@ -42,7 +62,11 @@ function body(item: TimelineItem, conv: string, customer: string, newest: boolea
     case 'day':
       return <Day at={item.at} />;
     case 'new':
-      return <div className="day new"><span>{t('newSince', { n: item.n })}</span></div>;
+      return (
+        <div className="day new">
+          <span>{t('newSince', { n: item.n })}</span>
+        </div>
+      );
     case 'started':
       return <Born item={item} />;
     case 'act':
@@ -50,26 +74,59 @@ function body(item: TimelineItem, conv: string, customer: string, newest: boolea
     case 'fold':
       return <Fold acts={item.acts} />;
     case 'line':
-      return item.side === 'note' ? <Note line={item} conv={conv} /> : <Bubble line={item} conv={conv} customer={customer} newest={newest} />;
+      return item.side === 'note' ? (
+        <Note line={item} conv={conv} />
+      ) : (
+        <Bubble line={item} conv={conv} customer={customer} newest={newest} />
+      );
   }
 }
 
 function Day({ at }: { at: number }) {
   const now = useNow(60_000);
-  return <div className="day"><span>{day(at, now)}</span></div>;
+  return (
+    <div className="day">
+      <span>{day(at, now)}</span>
+    </div>
+  );
 }
 
 function Born({ item }: { item: Extract<TimelineItem, { kind: 'started' }> }) {
   return (
     <div className="born">
       {item.previous && <Before conv={item.previous} />}
-      <div>{rich(t(item.page ? 'startedOn' : 'startedAt', { number: item.number }), { time: <Time at={item.at} />, page: <bdi>{item.page}</bdi> })}</div>
+      <div>
+        {rich(t(item.page ? 'startedOn' : 'startedAt', { number: item.number }), {
+          time: <Time at={item.at} />,
+          page: <bdi>{item.page}</bdi>,
+        })}
+      </div>
       {(item.name || item.email || item.topic || item.consent) && (
         <dl>
-          {item.name && <><dt>{t('name')}</dt><dd dir="auto">{item.name}</dd></>}
-          {item.email && <><dt>{t('email')}</dt><dd dir="auto">{item.email}</dd></>}
-          {item.topic && <><dt>{t('topicChosen')}</dt><dd dir="auto">{item.topic}</dd></>}
-          {item.consent && <><dt>{t('agreedTo')}</dt><dd dir="auto">{item.consent}</dd></>}
+          {item.name && (
+            <>
+              <dt>{t('name')}</dt>
+              <dd dir="auto">{item.name}</dd>
+            </>
+          )}
+          {item.email && (
+            <>
+              <dt>{t('email')}</dt>
+              <dd dir="auto">{item.email}</dd>
+            </>
+          )}
+          {item.topic && (
+            <>
+              <dt>{t('topicChosen')}</dt>
+              <dd dir="auto">{item.topic}</dd>
+            </>
+          )}
+          {item.consent && (
+            <>
+              <dt>{t('agreedTo')}</dt>
+              <dd dir="auto">{item.consent}</dd>
+            </>
+          )}
         </dl>
       )}
       {item.proactive && <p>{rich(t('answersProactive'), { text: <bdi>{item.proactive}</bdi> })}</p>}
@@ -94,36 +151,74 @@ function Before({ conv }: { conv: string }) {
   return (
     <button type="button" className="before" onClick={look}>
       <Icon name="hist" className="sm" />
-      <span>{row ? <>{rich(t('goesOnFrom', { number: row.number }), { when: <When at={row.ended_at ?? row.started_at} /> })}{row.score && ` · ${rated(row.score)}`}</> : t('goesOnEarlier')}</span>
+      <span>
+        {row ? (
+          <>
+            {rich(t('goesOnFrom', { number: row.number }), { when: <When at={row.ended_at ?? row.started_at} /> })}
+            {row.score && ` · ${rated(row.score)}`}
+          </>
+        ) : (
+          t('goesOnEarlier')
+        )}
+      </span>
     </button>
   );
 }
 
 function Time({ at }: { at: number }) {
-  return <time dateTime={new Date(at).toISOString()} onPointerEnter={whole(at)}>{time(at)}</time>;
+  return (
+    <time dateTime={new Date(at).toISOString()} onPointerEnter={whole(at)}>
+      {time(at)}
+    </time>
+  );
 }
 
 function Activity({ act }: { act: Act }) {
   return (
     <div className={`act ${act.tone ?? ''}`}>
       <Icon name={iconOf(act.icon)} />
-      <span>{act.event ? <Suspense><Changed event={act.event} /></Suspense> : act.parts.map(part)}</span>
+      <span>
+        {act.event ? (
+          <Suspense>
+            <Changed event={act.event} />
+          </Suspense>
+        ) : (
+          act.parts.map(part)
+        )}
+      </span>
       <Time at={act.at} />
     </div>
   );
 }
 
 function part(p: Part, i: number) {
-  return typeof p === 'string' ? <bdi key={i}>{p}</bdi> : <b key={i}><bdi>{p.b}</bdi></b>;
+  return typeof p === 'string' ? (
+    <bdi key={i}>{p}</bdi>
+  ) : (
+    <b key={i}>
+      <bdi>{p.b}</bdi>
+    </b>
+  );
 }
 
 function Fold({ acts }: { acts: Act[] }) {
   const [open, setOpen] = useState(false);
-  if (open) return <>{acts.map((a) => <Activity key={a.key} act={a} />)}</>;
+  if (open)
+    return (
+      <>
+        {acts.map((a) => (
+          <Activity key={a.key} act={a} />
+        ))}
+      </>
+    );
   return (
     <div className="act">
       <Icon name="list" />
-      <span><button type="button" onClick={() => setOpen(true)}><SumOf acts={acts} /></button></span>
+      <span>
+        <button type="button" onClick={() => setOpen(true)}>
+          <SumOf acts={acts} />
+        </button>
+      </span>
       <Time at={acts.at(-1)!.at} />
     </div>
   );
@@ -136,7 +231,9 @@ function SumOf({ acts }: { acts: Act[] }) {
   const hand = acts[0]!.hand;
   if (!hand || acts.some((a) => a.hand?.id !== hand.id)) return changes;
   if (hand.id === self) return t('changesByYou', { changes });
-  return hand === CUSTOMER ? t('changesByCustomer', { changes }) : rich(t('changesBy', { changes }), { name: <bdi>{hand.name}</bdi> });
+  return hand === CUSTOMER
+    ? t('changesByCustomer', { changes })
+    : rich(t('changesBy', { changes }), { name: <bdi>{hand.name}</bdi> });
 }
 
 function Words({ text }: { text: string }) {
@@ -150,8 +247,12 @@ function Text({ text }: { text: string }) {
   if (!long) return <Words text={text} />;
   return (
     <>
-      <div className={open ? '' : 'fold'}><Words text={text} /></div>
-      <button type="button" className="more" onClick={() => setOpen(!open)}>{open ? t('showLess') : t('showAll')}</button>
+      <div className={open ? '' : 'fold'}>
+        <Words text={text} />
+      </div>
+      <button type="button" className="more" onClick={() => setOpen(!open)}>
+        {open ? t('showLess') : t('showAll')}
+      </button>
     </>
   );
 }
@@ -161,12 +262,15 @@ const Deleted = () => <i className="meta">{t('messageDeleted')} </i>;
 /** Whether the actions of a message are shown: while the pointer or the focus is on it, and after a tap. */
 function useNear() {
   const [near, set] = useState(false);
-  return [near, {
-    onPointerEnter: (e: PointerEvent) => e.pointerType !== 'touch' && set(true),
-    onPointerLeave: (e: PointerEvent) => e.pointerType !== 'touch' && set(false),
-    onFocus: () => set(true),
-    onBlur: (e: FocusEvent) => e.currentTarget.contains(e.relatedTarget) || set(false),
-  }] as const;
+  return [
+    near,
+    {
+      onPointerEnter: (e: PointerEvent) => e.pointerType !== 'touch' && set(true),
+      onPointerLeave: (e: PointerEvent) => e.pointerType !== 'touch' && set(false),
+      onFocus: () => set(true),
+      onBlur: (e: FocusEvent) => e.currentTarget.contains(e.relatedTarget) || set(false),
+    },
+  ] as const;
 }
 
 function Bubble({ line, conv, customer, newest }: { line: Line; conv: string; customer: string; newest: boolean }) {
@@ -178,20 +282,43 @@ function Bubble({ line, conv, customer, newest }: { line: Line; conv: string; cu
   const foot = line.tail || line.state === 'failed' || line.state === 'sending';
   const [near, hands] = useNear();
   return (
-    <div {...hands} tabIndex={-1} data-line={line.key} className={`m ${out ? 'out' : ''} ${colleague ? 'with' : ''} ${line.cont ? 'cont' : ''} ${line.state === 'failed' ? 'fail' : ''}`}>
+    <div
+      {...hands}
+      tabIndex={-1}
+      data-line={line.key}
+      className={`m ${out ? 'out' : ''} ${colleague ? 'with' : ''} ${line.cont ? 'cont' : ''} ${line.state === 'failed' ? 'fail' : ''}`}
+    >
       {!out && (face ? <Avatar id={line.who.id} name={customer} size={28} /> : <span />)}
       <div className="bs">
-        <span className="vh" dir="auto">{line.own ? t('you') : name || t('customer')}: </span>
+        <span className="vh" dir="auto">
+          {line.own ? t('you') : name || t('customer')}:{' '}
+        </span>
         {(line.text !== '' || line.files.length > 0 || line.deleted) && (
           <div className={`b ${large ? 'emoji' : ''}`} dir="auto">
             {line.deleted && <Deleted />}
             {line.text !== '' && <Text text={line.text} />}
             {line.files.length > 0 && <Files conv={conv} files={line.files} />}
-            {line.quoted && <details><summary>{t('quotedText')}</summary><div className="txt"><Words text={line.quoted} /></div></details>}
+            {line.quoted && (
+              <details>
+                <summary>{t('quotedText')}</summary>
+                <div className="txt">
+                  <Words text={line.quoted} />
+                </div>
+              </details>
+            )}
           </div>
         )}
-        {line.doubt && <div className="ft" role="note"><Icon name="oct" /><span>{t(line.doubt === 'forged' ? 'senderForged' : 'senderOther')}</span></div>}
-        {near && <Suspense><LineActs line={line} conv={conv} /></Suspense>}
+        {line.doubt && (
+          <div className="ft" role="note">
+            <Icon name="oct" />
+            <span>{t(line.doubt === 'forged' ? 'senderForged' : 'senderOther')}</span>
+          </div>
+        )}
+        {near && (
+          <Suspense>
+            <LineActs line={line} conv={conv} />
+          </Suspense>
+        )}
       </div>
       {colleague && (face ? <Avatar id={line.who.id} name={line.who.name} size={28} /> : <span />)}
       {foot && <Foot line={line} newest={newest} colleague={colleague} />}
@@ -203,9 +330,24 @@ function Foot({ line, newest, colleague }: { line: Line; newest: boolean; collea
   if (line.state === 'failed') return <Failed line={line} />;
   return (
     <div className="ft">
-      {colleague && <><bdi>{line.who.name}</bdi><span aria-hidden="true">·</span></>}
-      {line.own && line.side === 'out' && <><span>{t('you')}</span><span aria-hidden="true">·</span></>}
-      {line.via && <><span>{t('byEmail')}</span><span aria-hidden="true">·</span></>}
+      {colleague && (
+        <>
+          <bdi>{line.who.name}</bdi>
+          <span aria-hidden="true">·</span>
+        </>
+      )}
+      {line.own && line.side === 'out' && (
+        <>
+          <span>{t('you')}</span>
+          <span aria-hidden="true">·</span>
+        </>
+      )}
+      {line.via && (
+        <>
+          <span>{t('byEmail')}</span>
+          <span aria-hidden="true">·</span>
+        </>
+      )}
       <Time at={line.at} />
       {line.side === 'out' && (newest || line.state === 'sending') && <State state={line.state} />}
     </div>
@@ -216,13 +358,33 @@ function Foot({ line, newest, colleague }: { line: Line; newest: boolean; collea
 function State({ state }: { state: Line['state'] }) {
   switch (state) {
     case 'sending':
-      return <span className="st going"><Icon name="clock" />{t('sending')}</span>;
+      return (
+        <span className="st going">
+          <Icon name="clock" />
+          {t('sending')}
+        </span>
+      );
     case 'delivered':
-      return <span className="st"><Icon name="checks" />{t('delivered')}</span>;
+      return (
+        <span className="st">
+          <Icon name="checks" />
+          {t('delivered')}
+        </span>
+      );
     case 'seen':
-      return <span className="st seen"><Icon name="checks" />{t('seen')}</span>;
+      return (
+        <span className="st seen">
+          <Icon name="checks" />
+          {t('seen')}
+        </span>
+      );
     default:
-      return <span className="st" title={t('storedOnServer')}><Icon name="check" />{t('sent')}</span>;
+      return (
+        <span className="st" title={t('storedOnServer')}>
+          <Icon name="check" />
+          {t('sent')}
+        </span>
+      );
   }
 }
 
@@ -231,10 +393,19 @@ function Failed({ line }: { line: Line }) {
   const box = line.side === 'note' ? live.notes : live.outbox;
   return (
     <div className="ft" role="alert">
-      <Icon name="oct" /><span title={line.error}>{line.error ? t('notSentWhy', { why: line.error.replace(/\.$/, '') }) : t('notSent')}</span>
-      <button type="button" className="link" onClick={() => box.retry(line.key)}>{t('tryAgain')}</button>
-      <button type="button" className="link" onClick={() => void copyText(line.text)}>{t('copy')}</button>
-      <button type="button" className="link" onClick={() => box.discard(line.key)}>{t('discard')}</button>
+      <Icon name="oct" />
+      <span title={line.error}>
+        {line.error ? t('notSentWhy', { why: line.error.replace(/\.$/, '') }) : t('notSent')}
+      </span>
+      <button type="button" className="link" onClick={() => box.retry(line.key)}>
+        {t('tryAgain')}
+      </button>
+      <button type="button" className="link" onClick={() => void copyText(line.text)}>
+        {t('copy')}
+      </button>
+      <button type="button" className="link" onClick={() => box.discard(line.key)}>
+        {t('discard')}
+      </button>
     </div>
   );
 }
@@ -242,14 +413,33 @@ function Failed({ line }: { line: Line }) {
 function Note({ line, conv }: { line: Line; conv: string }) {
   const [near, hands] = useNear();
   return (
-    <div {...hands} tabIndex={-1} data-line={line.key} className={`nt ${line.state === 'sending' ? 'sendin' : ''} ${line.state === 'failed' ? 'fail' : ''}`}>
+    <div
+      {...hands}
+      tabIndex={-1}
+      data-line={line.key}
+      className={`nt ${line.state === 'sending' ? 'sendin' : ''} ${line.state === 'failed' ? 'fail' : ''}`}
+    >
       <Avatar id={line.who.id} name={line.who.name} size={28} />
       <div>
         <div className="hd">
-          <b className="cut" dir="auto">{line.own ? t('you') : line.who.name}</b><Icon name="lock" className="sm" /><span>{line.to ? t('onlyFor', { name: line.to.name }) : t('noteForTeam')}</span><Time at={line.at} />{near && <Suspense><LineActs line={line} conv={conv} /></Suspense>}
+          <b className="cut" dir="auto">
+            {line.own ? t('you') : line.who.name}
+          </b>
+          <Icon name="lock" className="sm" />
+          <span>{line.to ? t('onlyFor', { name: line.to.name }) : t('noteForTeam')}</span>
+          <Time at={line.at} />
+          {near && (
+            <Suspense>
+              <LineActs line={line} conv={conv} />
+            </Suspense>
+          )}
         </div>
         {line.deleted && <Deleted />}
-        {line.text !== '' && <div className="txt" dir="auto"><Text text={line.text} /></div>}
+        {line.text !== '' && (
+          <div className="txt" dir="auto">
+            <Text text={line.text} />
+          </div>
+        )}
         {line.files.length > 0 && <Files conv={conv} files={line.files} />}
         {line.state === 'failed' && <Failed line={line} />}
         {line.state === 'sending' && <div className="ft">{t('sending')}</div>}
@@ -264,8 +454,13 @@ export function PeekBubble({ text }: { text: string }) {
     <div className="it last">
       <div className="m peek" aria-hidden="true">
         <span />
-        <div className="b" dir="auto">{text}</div>
-        <div className="ft"><Icon name="eye" />{t('typingNotSent')}</div>
+        <div className="b" dir="auto">
+          {text}
+        </div>
+        <div className="ft">
+          <Icon name="eye" />
+          {t('typingNotSent')}
+        </div>
       </div>
     </div>
   );

@@ -21,8 +21,15 @@ export function useCommand(id: string, run: Run | null, first = false): void {
   const can = run !== null;
   useEffect(() => {
     if (!can) return;
-    handlers.set(id, [...(handlers.get(id) ?? []), ref].sort((a, b) => Number(a.first) - Number(b.first)));
-    return () => void handlers.set(id, (handlers.get(id) ?? []).filter((r) => r !== ref));
+    handlers.set(
+      id,
+      [...(handlers.get(id) ?? []), ref].sort((a, b) => Number(a.first) - Number(b.first)),
+    );
+    return () =>
+      void handlers.set(
+        id,
+        (handlers.get(id) ?? []).filter((r) => r !== ref),
+      );
   }, [id, can]);
 }
 
@@ -33,7 +40,8 @@ export function available(id: string): boolean {
 
 /** Runs a command as if its key had been pressed, and reports whether a handler accepted it. */
 export function perform(id: string): boolean {
-  for (const { current } of (handlers.get(id) ?? []).toReversed()) if (current !== null && current() !== false) return true;
+  for (const { current } of (handlers.get(id) ?? []).toReversed())
+    if (current !== null && current() !== false) return true;
   return false;
 }
 
@@ -53,10 +61,13 @@ export function useCaps(id: string): string[] {
 export function useTip(): (id: string, name: string) => string {
   const { keymap } = useLive();
   usePrefs();
-  return useCallback((id, name) => {
-    const keys = caps(keymap.keyOf(id), MAC);
-    return keys.length === 0 ? name : `${name} (${keys.join(keys[0]!.length > 1 ? '+' : ' ')})`;
-  }, [keymap]);
+  return useCallback(
+    (id, name) => {
+      const keys = caps(keymap.keyOf(id), MAC);
+      return keys.length === 0 ? name : `${name} (${keys.join(keys[0]!.length > 1 ? '+' : ' ')})`;
+    },
+    [keymap],
+  );
 }
 
 /** The keys of a command inside a button. They are hidden from screen readers, which read out the button's name. */
@@ -65,7 +76,12 @@ export function CommandKeys({ id }: { id: string }) {
 }
 
 export function inText(target: EventTarget | null): boolean {
-  return target instanceof HTMLElement && (target.isContentEditable || (/^(INPUT|TEXTAREA|SELECT)$/.test(target.tagName) && !/^(checkbox|radio|range)$/.test((target as HTMLInputElement).type)));
+  return (
+    target instanceof HTMLElement &&
+    (target.isContentEditable ||
+      (/^(INPUT|TEXTAREA|SELECT)$/.test(target.tagName) &&
+        !/^(checkbox|radio|range)$/.test((target as HTMLInputElement).type)))
+  );
 }
 
 /** Commands that move through the list, often right after another command. */
@@ -88,7 +104,7 @@ export function KeyListener() {
     };
     const press = (e: KeyboardEvent) => {
       if (e.defaultPrevented && e.key.length > 1) letters.end(); // for example Enter in the palette
-      if (e.defaultPrevented || composes(e) || e.repeat && before !== '') return;
+      if (e.defaultPrevented || composes(e) || (e.repeat && before !== '')) return;
       const now = stroke(e, MAC);
       if (now === null) return;
       const time = performance.now();
@@ -109,7 +125,12 @@ export function KeyListener() {
       if (layered && command?.id !== 'accept' && command?.id !== 'decline') return;
       if (types && !(command && available(command.id))) return letters.text(time);
       if (!command || (typing && !command.always)) return;
-      if ((command.id === 'newest' || command.id === 'oldest') && !(e.target instanceof HTMLElement && e.target.closest('.conv, body > #root > .app') !== null) && e.target !== document.body) return;
+      if (
+        (command.id === 'newest' || command.id === 'oldest') &&
+        !(e.target instanceof HTMLElement && e.target.closest('.conv, body > #root > .app') !== null) &&
+        e.target !== document.body
+      )
+        return;
       if (types && command.quiet) return letters.quietly(() => void perform(command.id));
       if (perform(command.id)) e.preventDefault();
     };

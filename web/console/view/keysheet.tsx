@@ -36,17 +36,27 @@ export function KeySheet({ close }: { close: () => void }) {
     <Sheet label={t('keyboardShortcuts')} close={close} wide>
       <div className="row" style={{ marginBottom: 4 }}>
         <h2 className="grow">{t('keyboardShortcuts')}</h2>
-        <Link className="btn sm" to="/me#keys" onClick={close}>{t('changeKeys')}</Link>
-        <button type="button" className="ib sm" aria-label={t('close')} onClick={close}><Icon name="x" /></button>
+        <Link className="btn sm" to="/me#keys" onClick={close}>
+          {t('changeKeys')}
+        </Link>
+        <button type="button" className="ib sm" aria-label={t('close')} onClick={close}>
+          <Icon name="x" />
+        </button>
       </div>
-      <p className="meta" style={{ marginBottom: 12 }}>{prefs.letters ? t('singleKeysOn') : t('singleKeysOff')}</p>
+      <p className="meta" style={{ marginBottom: 12 }}>
+        {prefs.letters ? t('singleKeysOn') : t('singleKeysOff')}
+      </p>
       <div className="keygrid">
         {GROUPS.map(([group, title]) => (
           <section key={group}>
             <h3 className="over">{t(title)}</h3>
             <dl className="keylist">
-              {COMMANDS.filter((c) => c.group === group && keymap.keyOf(c.id) !== '').map((c) => <Row key={c.id} name={t(c.name)} keys={caps(keymap.keyOf(c.id), MAC)} />)}
-              {BUILT_IN.filter((b) => b.group === group).map((b) => <Row key={b.name} name={t(b.name)} keys={caps(b.key, MAC)} />)}
+              {COMMANDS.filter((c) => c.group === group && keymap.keyOf(c.id) !== '').map((c) => (
+                <Row key={c.id} name={t(c.name)} keys={caps(keymap.keyOf(c.id), MAC)} />
+              ))}
+              {BUILT_IN.filter((b) => b.group === group).map((b) => (
+                <Row key={b.name} name={t(b.name)} keys={caps(b.key, MAC)} />
+              ))}
             </dl>
           </section>
         ))}
@@ -59,7 +69,9 @@ function Row({ name, keys }: { name: string; keys: string[] }) {
   return (
     <>
       <dt>{name}</dt>
-      <dd><Keys keys={keys} spoken /></dd>
+      <dd>
+        <Keys keys={keys} spoken />
+      </dd>
     </>
   );
 }

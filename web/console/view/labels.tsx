@@ -24,7 +24,12 @@ export function useProperties(): Properties {
 }
 
 /** The priorities with their names, the most urgent first. Normal is not shown in lists. */
-export const PRIORITIES = { urgent: 'priorityUrgent', high: 'priorityHigh', normal: 'priorityNormal', low: 'priorityLow' } as const;
+export const PRIORITIES = {
+  urgent: 'priorityUrgent',
+  high: 'priorityHigh',
+  normal: 'priorityNormal',
+  low: 'priorityLow',
+} as const;
 
 const TONES = { urgent: 'bad', high: 'warn', low: '' };
 
@@ -33,13 +38,26 @@ export function Chips({ ids = [], priority }: { ids?: readonly string[]; priorit
   const { labels } = useProperties();
   return (
     <>
-      {priority && <span className={`chip lb ${TONES[priority]}`} title={t('convPriority')}><span className="vh">{t('convPriority')}: </span>{t(PRIORITIES[priority])}</span>}
-      {ids.flatMap((id) => labels.find((l) => l.id === id) ?? []).map((l) => <Chip key={l.id} label={l} />)}
+      {priority && (
+        <span className={`chip lb ${TONES[priority]}`} title={t('convPriority')}>
+          <span className="vh">{t('convPriority')}: </span>
+          {t(PRIORITIES[priority])}
+        </span>
+      )}
+      {ids
+        .flatMap((id) => labels.find((l) => l.id === id) ?? [])
+        .map((l) => (
+          <Chip key={l.id} label={l} />
+        ))}
     </>
   );
 }
 
-const Chip = ({ label: { name, color } }: { label: Label }) => <bdi className={`chip lb ${color ?? ''}`} title={name}>{name}</bdi>;
+const Chip = ({ label: { name, color } }: { label: Label }) => (
+  <bdi className={`chip lb ${color ?? ''}`} title={name}>
+    {name}
+  </bdi>
+);
 
 /** The sheet that changes the labels of a conversation, opened from its header. */
 export function ConvLabels({ row, close }: { row: Row; close: () => void }) {
@@ -47,10 +65,22 @@ export function ConvLabels({ row, close }: { row: Row; close: () => void }) {
 }
 
 /** Changes the labels of one conversation or customer. */
-export function LabelPicker({ of, present, changed, close }: { of: Subject; present: readonly string[]; changed?: () => void; close: () => void }) {
+export function LabelPicker({
+  of,
+  present,
+  changed,
+  close,
+}: {
+  of: Subject;
+  present: readonly string[];
+  changed?: () => void;
+  close: () => void;
+}) {
   const live = useLive();
   const toggle = (change: LabelChange) => {
-    live.connection.call('label', { ...of, ...change }).then(changed, (error: unknown) => live.toast(`${t('labelsNotChanged')}. ${words(error)}`, { bad: true }));
+    live.connection
+      .call('label', { ...of, ...change })
+      .then(changed, (error: unknown) => live.toast(`${t('labelsNotChanged')}. ${words(error)}`, { bad: true }));
   };
   return <LabelSheet present={present} toggle={toggle} close={close} several />;
 }
@@ -59,22 +89,58 @@ export function LabelPicker({ of, present, changed, close }: { of: Subject; pres
 export type LabelChange = { add: string[] } | { remove: string[] };
 
 /** Changes a label of several conversations: it is removed if all of them have it, otherwise added. */
-export function ManyLabels({ of, run, close }: { of: readonly { labels?: readonly string[] }[]; run: (change: LabelChange) => void; close: () => void }) {
+export function ManyLabels({
+  of,
+  run,
+  close,
+}: {
+  of: readonly { labels?: readonly string[] }[];
+  run: (change: LabelChange) => void;
+  close: () => void;
+}) {
   const present = (of[0]?.labels ?? []).filter((l) => of.every(({ labels }) => labels?.includes(l)));
   return <LabelSheet present={present} toggle={(change) => (close(), run(change))} close={close} />;
 }
 
 /** Finds labels by their name or group. Enter adds or removes a label and closes the sheet; with several, Shift+Enter keeps it open. */
-function LabelSheet({ present, toggle: change, close, several = false }: { present: readonly string[]; toggle: (change: LabelChange) => void; close: () => void; several?: boolean }) {
+function LabelSheet({
+  present,
+  toggle: change,
+  close,
+  several = false,
+}: {
+  present: readonly string[];
+  toggle: (change: LabelChange) => void;
+  close: () => void;
+  several?: boolean;
+}) {
   const { labels } = useProperties();
   const [typed, setTyped] = useState('');
   const [at, setAt] = useState(0);
   const list = useId();
   const box = useRef<HTMLDivElement>(null);
-  useEffect(() => void box.current?.querySelector('[aria-selected=true]')?.scrollIntoView({ block: 'nearest' }), [at, typed]);
+  useEffect(
+    () => void box.current?.querySelector('[aria-selected=true]')?.scrollIntoView({ block: 'nearest' }),
+    [at, typed],
+  );
   const toggle = (id: string) => change(present.includes(id) ? { remove: [id] } : { add: [id] });
-  const entries = labels.filter((l) => !l.archived || present.includes(l.id)).map((l) => ({ id: l.id, name: l.name, group: l.group ?? '', also: l.group, icon: 'tag', label: l, run: () => toggle(l.id) }));
-  const found = search(entries.sort((a, b) => a.group.localeCompare(b.group)), typed, [], entries.length);
+  const entries = labels
+    .filter((l) => !l.archived || present.includes(l.id))
+    .map((l) => ({
+      id: l.id,
+      name: l.name,
+      group: l.group ?? '',
+      also: l.group,
+      icon: 'tag',
+      label: l,
+      run: () => toggle(l.id),
+    }));
+  const found = search(
+    entries.sort((a, b) => a.group.localeCompare(b.group)),
+    typed,
+    [],
+    entries.length,
+  );
   const drawn = found.slice(0, useDrawn(found.length));
   const keys = (e: KeyboardEvent) => {
     const to = { ArrowDown: at + 1, ArrowUp: at - 1 }[e.key];
@@ -91,26 +157,64 @@ function LabelSheet({ present, toggle: change, close, several = false }: { prese
       <div className="q" onKeyDown={keys}>
         <Icon name="tag" />
         <input
-          role="combobox" aria-expanded="true" aria-controls={list} aria-activedescendant={found[at] && `${list}-${at}`} aria-autocomplete="list"
-          aria-label={t('findLabel')} placeholder={t('findLabel')} autoComplete="off" spellCheck={false} autoFocus
-          value={typed} onChange={(e) => (setTyped(e.target.value), setAt(0))}
+          role="combobox"
+          aria-expanded="true"
+          aria-controls={list}
+          aria-activedescendant={found[at] && `${list}-${at}`}
+          aria-autocomplete="list"
+          aria-label={t('findLabel')}
+          placeholder={t('findLabel')}
+          autoComplete="off"
+          spellCheck={false}
+          autoFocus
+          value={typed}
+          onChange={(e) => (setTyped(e.target.value), setAt(0))}
         />
         <kbd aria-hidden="true">Esc</kbd>
       </div>
       <div className="hits" role="listbox" id={list} aria-label={t('labels')} aria-multiselectable="true" ref={box}>
         {[...new Set(drawn.map((e) => e.group))].map((group) => (
           <div key={group} role="group" aria-label={group || t('labels')}>
-            {group !== '' && <div className="over cut" aria-hidden="true" dir="auto">{group}</div>}
-            {drawn.map((e, i) => e.group === group && (
-              <div key={e.id} role="option" id={`${list}-${i}`} aria-selected={i === at} aria-checked={present.includes(e.id)} className="hit" onPointerMove={() => setAt(i)} onClick={e.run}>
-                <Icon name="check" /><Chip label={e.label} />
+            {group !== '' && (
+              <div className="over cut" aria-hidden="true" dir="auto">
+                {group}
               </div>
-            ))}
+            )}
+            {drawn.map(
+              (e, i) =>
+                e.group === group && (
+                  <div
+                    key={e.id}
+                    role="option"
+                    id={`${list}-${i}`}
+                    aria-selected={i === at}
+                    aria-checked={present.includes(e.id)}
+                    className="hit"
+                    onPointerMove={() => setAt(i)}
+                    onClick={e.run}
+                  >
+                    <Icon name="check" />
+                    <Chip label={e.label} />
+                  </div>
+                ),
+            )}
           </div>
         ))}
       </div>
-      <p className="meta none" role="status">{found.length > 0 ? '' : t(labels.length > 0 ? 'noLabelFound' : 'noLabelsYet')}</p>
-      <div className="row foot meta">{several && <><Keys keys={['Shift', 'Enter']} />{t('enterForMore')}</>}<button type="button" className="btn sm" onClick={close}>{t('close')}</button></div>
+      <p className="meta none" role="status">
+        {found.length > 0 ? '' : t(labels.length > 0 ? 'noLabelFound' : 'noLabelsYet')}
+      </p>
+      <div className="row foot meta">
+        {several && (
+          <>
+            <Keys keys={['Shift', 'Enter']} />
+            {t('enterForMore')}
+          </>
+        )}
+        <button type="button" className="btn sm" onClick={close}>
+          {t('close')}
+        </button>
+      </div>
     </Sheet>
   );
 }

@@ -6,10 +6,15 @@ import { Empty } from './bits';
 const loaded = new Map<unknown, unknown>();
 
 /** Loads a part of the console before it is needed, so that it opens immediately and receives the keys typed next. */
-export const early = <M,>(name: Part, code: () => Promise<M>): Promise<M> => load(() => part(name, code())).then((module) => (loaded.set(code, module), module));
+export const early = <M,>(name: Part, code: () => Promise<M>): Promise<M> =>
+  load(() => part(name, code())).then((module) => (loaded.set(code, module), module));
 
 /** Returns a component whose code is loaded when it is first shown. */
-export function later<M, P extends object>(name: Part, code: () => Promise<M>, of: (module: M) => ComponentType<P>): ComponentType<P> {
+export function later<M, P extends object>(
+  name: Part,
+  code: () => Promise<M>,
+  of: (module: M) => ComponentType<P>,
+): ComponentType<P> {
   const Late = lazy(() => early(name, code).then((module) => ({ default: of(module) }))) as ComponentType<P>;
   return (props) => {
     const [Part] = useState(() => (loaded.has(code) ? of(loaded.get(code) as M) : Late));
@@ -23,5 +28,15 @@ export function later<M, P extends object>(name: Part, code: () => Promise<M>, o
  */
 export function page<M, P extends object>(...of: Parameters<typeof later<M, P>>) {
   const Page = later(...of) as ComponentType<P>;
-  return (props: P) => <Suspense fallback={<div className="page-late" role="status"><Empty icon="warn" title={t('notLoadedYet')} /></div>}><Page {...props} /></Suspense>;
+  return (props: P) => (
+    <Suspense
+      fallback={
+        <div className="page-late" role="status">
+          <Empty icon="warn" title={t('notLoadedYet')} />
+        </div>
+      }
+    >
+      <Page {...props} />
+    </Suspense>
+  );
 }

@@ -1,5 +1,15 @@
 import type { Row } from '@parley/client';
-import { type CSSProperties, Fragment, type ReactNode, Suspense, useCallback, useEffect, useMemo, useRef, useState } from 'react';
+import {
+  type CSSProperties,
+  Fragment,
+  type ReactNode,
+  Suspense,
+  useCallback,
+  useEffect,
+  useMemo,
+  useRef,
+  useState,
+} from 'react';
 import { Link, useNavigate } from 'react-router';
 import { type CustomItemComponentProps, Virtualizer, type VirtualizerHandle } from 'virtua';
 import { type Group, grouped, inNoQueue, ticketsToPick } from '../live/groups';
@@ -18,8 +28,16 @@ import { Strips } from './strips';
 
 const bulkBar = () => import('./bulkbar');
 const BulkBar = later('lists', bulkBar, (m) => m.BulkBar);
-const Buckets = later('main', () => import('./phone'), (m) => m.Buckets);
-const Waiting = later('lists', () => import('./waiting'), (m) => m.Waiting);
+const Buckets = later(
+  'main',
+  () => import('./phone'),
+  (m) => m.Buckets,
+);
+const Waiting = later(
+  'lists',
+  () => import('./waiting'),
+  (m) => m.Waiting,
+);
 
 /** Above this number of rows, only those near the visible area are rendered. */
 const DRAW_ALL = 150;
@@ -46,26 +64,68 @@ export function List({ current, quiet }: { current: string | undefined; quiet: b
   const loading = me === null || (me.work ?? []).some(({ conv }) => !rows.has(conv));
   return (
     <section className="listpane" aria-label={t('myWork')} ref={pane} data-pane>
-      {picked.size > 0 ? <Suspense fallback={<div className="top bulk" />}><BulkBar rows={[...picked].flatMap((c) => rows.get(c) ?? [])} clear={() => setPicked(new Set())} /></Suspense> : (
+      {picked.size > 0 ? (
+        <Suspense fallback={<div className="top bulk" />}>
+          <BulkBar rows={[...picked].flatMap((c) => rows.get(c) ?? [])} clear={() => setPicked(new Set())} />
+        </Suspense>
+      ) : (
         <div className="top">
           <h1 className="grow">{bucket === 'new' && !phone ? t('statusWaiting') : t('myWork')}</h1>
-          {changes > 0 && <button type="button" className="btn sm pillx" title={tip('apply', t('applyHeld'))} onClick={apply}>{count('changes', changes)}</button>}
-          {phone && <button type="button" className="ib" aria-label={t('findAnything')} onClick={() => perform('palette')}><Icon name="search" className="lg" /></button>}
+          {changes > 0 && (
+            <button type="button" className="btn sm pillx" title={tip('apply', t('applyHeld'))} onClick={apply}>
+              {count('changes', changes)}
+            </button>
+          )}
+          {phone && (
+            <button type="button" className="ib" aria-label={t('findAnything')} onClick={() => perform('palette')}>
+              <Icon name="search" className="lg" />
+            </button>
+          )}
           <FilterButton filter={filter} queues={phone} />
           <Presence pill />
         </div>
       )}
-      {phone && <Suspense fallback={<div className="buckets"><a /></div>}><Buckets groups={mineNow} at={bucket ?? 'reply'} queue={filter.queue} /></Suspense>}
+      {phone && (
+        <Suspense
+          fallback={
+            <div className="buckets">
+              <a />
+            </div>
+          }
+        >
+          <Buckets groups={mineNow} at={bucket ?? 'reply'} queue={filter.queue} />
+        </Suspense>
+      )}
       <FilterChips filter={filter} queues={phone} />
       <Strips writing />
       {phone && <Tickets />}
       {!quiet && <Offers pane={pane} />}
       <div className="rows" role="region" aria-label={t('conversations')} tabIndex={0} {...hold}>
-        {bucket === 'new' ? <Suspense><Waiting queue={filter.queue} plain current={current} /></Suspense> : (
+        {bucket === 'new' ? (
+          <Suspense>
+            <Waiting queue={filter.queue} plain current={current} />
+          </Suspense>
+        ) : (
           <>
-            {open === 0 && loading && <Late><Skeleton rows={4} height={60} /></Late>}
-            {open === 0 && !loading && (shown.length === 0 || bucket === undefined) && <Nothing accepting={me?.presence === 'accepting'} bucket={bucket} filter={filter} others={mineNow} />}
-            <Rows shown={shown} rows={rows} current={current} filter={filter} picked={picked} setPicked={setPicked} marks={marks} handle={reveal} titles={!phone} />
+            {open === 0 && loading && (
+              <Late>
+                <Skeleton rows={4} height={60} />
+              </Late>
+            )}
+            {open === 0 && !loading && (shown.length === 0 || bucket === undefined) && (
+              <Nothing accepting={me?.presence === 'accepting'} bucket={bucket} filter={filter} others={mineNow} />
+            )}
+            <Rows
+              shown={shown}
+              rows={rows}
+              current={current}
+              filter={filter}
+              picked={picked}
+              setPicked={setPicked}
+              marks={marks}
+              handle={reveal}
+              titles={!phone}
+            />
             {phone && shown.length > 0 && <Rest groups={mineNow} at={bucket ?? 'reply'} />}
           </>
         )}
@@ -78,7 +138,17 @@ export function List({ current, quiet }: { current: string | undefined; quiet: b
 /** On phones, which have no room for the home page beside the list: the way to the tickets that wait. */
 function Tickets() {
   const n = useLiveState((s) => ticketsToPick(s.queues));
-  return n > 0 && <div className="strips"><Link className="bar info" to="/home"><Icon name="note" className="sm" /><span className="grow">{t('ticketsWait', { n })}</span><Icon name="cright" className="sm" /></Link></div>;
+  return (
+    n > 0 && (
+      <div className="strips">
+        <Link className="bar info" to="/home">
+          <Icon name="note" className="sm" />
+          <span className="grow">{t('ticketsWait', { n })}</span>
+          <Icon name="cright" className="sm" />
+        </Link>
+      </div>
+    )
+  );
 }
 
 const rowsOf = (all: Group[]) => all.reduce((n, g) => n + (g.name === 'done' ? 0 : g.rows.length), 0);
@@ -102,28 +172,69 @@ function Rows({ shown, rows, current, filter, picked, setPicked, marks, handle, 
   const last = useRef('');
   const pick = useRef((_: string, __: boolean) => {});
   pick.current = (conv, range) => {
-    setPicked(toggle(picked, shown.flatMap((g) => g.rows.map((r) => r.conv)), conv, range ? last.current : ''));
+    setPicked(
+      toggle(
+        picked,
+        shown.flatMap((g) => g.rows.map((r) => r.conv)),
+        conv,
+        range ? last.current : '',
+      ),
+    );
     last.current = conv;
   };
   const stable = useCallback((conv: string, range: boolean) => pick.current(conv, range), []);
   const many = shown.reduce((n, g) => n + g.rows.length, 0) > DRAW_ALL;
-  const items = useMemo<(readonly [Group, Row | undefined])[]>(() => shown.flatMap((g) => [...(titles ? [[g, undefined] as const] : []), ...g.rows.map((row) => [g, row] as const)]), [shown, titles]);
+  const items = useMemo<(readonly [Group, Row | undefined])[]>(
+    () =>
+      shown.flatMap((g) => [...(titles ? [[g, undefined] as const] : []), ...g.rows.map((row) => [g, row] as const)]),
+    [shown, titles],
+  );
   const draw = ([g, row]: readonly [Group, Row | undefined]) =>
-    row === undefined ? <h2 className="gh"><b>{t(g.title)}</b><span>{g.rows.length}</span></h2> : (
-      <ListRow row={rows.get(row.conv) ?? row} current={row.conv === current} group={g.name} filter={filter} picked={picked.size > 0 ? picked.has(row.conv) : undefined} pick={stable} mark={marks.get(row.conv)} />
+    row === undefined ? (
+      <h2 className="gh">
+        <b>{t(g.title)}</b>
+        <span>{g.rows.length}</span>
+      </h2>
+    ) : (
+      <ListRow
+        row={rows.get(row.conv) ?? row}
+        current={row.conv === current}
+        group={g.name}
+        filter={filter}
+        picked={picked.size > 0 ? picked.has(row.conv) : undefined}
+        pick={stable}
+        mark={marks.get(row.conv)}
+      />
     );
   const ref = useCallback((at: HTMLDivElement | null) => {
     scroll.current = at?.closest<HTMLElement>('.rows') ?? null;
     ready(true);
   }, []);
-  if (many) return <div ref={ref}>{scroll.current && <Virtualizer ref={handle} data={items} scrollRef={scroll} itemSize={60} bufferSize={400} item={Raised}>{(item) => <Fragment key={keyOf(item)}>{draw(item)}</Fragment>}</Virtualizer>}</div>;
+  if (many)
+    return (
+      <div ref={ref}>
+        {scroll.current && (
+          <Virtualizer ref={handle} data={items} scrollRef={scroll} itemSize={60} bufferSize={400} item={Raised}>
+            {(item) => <Fragment key={keyOf(item)}>{draw(item)}</Fragment>}
+          </Virtualizer>
+        )}
+      </div>
+    );
   let heads = 0;
   const placed = items.map((item, i) => {
     const above = { '--heads': heads, '--rows': i - heads } as CSSProperties;
     if (item[1] === undefined) heads += 1;
-    return <div key={keyOf(item)} style={above}>{draw(item)}</div>;
+    return (
+      <div key={keyOf(item)} style={above}>
+        {draw(item)}
+      </div>
+    );
   });
-  return <div className="placed" style={{ '--heads': heads, '--rows': items.length - heads } as CSSProperties}>{placed}</div>;
+  return (
+    <div className="placed" style={{ '--heads': heads, '--rows': items.length - heads } as CSSProperties}>
+      {placed}
+    </div>
+  );
 }
 
 const keyOf = ([g, row]: readonly [Group, Row | undefined]) => row?.conv ?? `g-${g.name}`;
@@ -132,22 +243,60 @@ const keyOf = ([g, row]: readonly [Group, Row | undefined]) => row?.conv ?? `g-$
  * Positions an item of the long list by a transform, as .placed in list.css does, so that moving it does not shift
  * others.
  */
-const Raised = ({ style: { top, ...style }, children, ref }: CustomItemComponentProps) => <div ref={ref} style={{ ...style, top: 0, transform: `translateY(${top}px)` }}>{children}</div>;
+const Raised = ({ style: { top, ...style }, children, ref }: CustomItemComponentProps) => (
+  <div ref={ref} style={{ ...style, top: 0, transform: `translateY(${top}px)` }}>
+    {children}
+  </div>
+);
 
-function Nothing({ accepting, bucket, filter, others }: { accepting: boolean; bucket: string | undefined; filter: Filter; others: Group[] }) {
+function Nothing({
+  accepting,
+  bucket,
+  filter,
+  others,
+}: {
+  accepting: boolean;
+  bucket: string | undefined;
+  filter: Filter;
+  others: Group[];
+}) {
   const navigate = useNavigate();
   const alone = useLiveState((s) => inNoQueue(s.queues));
   const offered = useLiveState((s) => s.offers.some((c) => c.state !== 'ended'));
   if (filter.queue !== undefined || (filter.bucket !== undefined && rowsOf(others) > 0 && bucket !== 'reply')) {
-    return <Empty icon="filter" title={t('nothingHere')}>{filter.queue !== undefined ? t('otherQueues') : t('fillsAsYouWork')}<br /><button type="button" className="btn sm accept" onClick={() => void navigate('/work')}>{t('showAllMine')}</button></Empty>;
+    return (
+      <Empty icon="filter" title={t('nothingHere')}>
+        {filter.queue !== undefined ? t('otherQueues') : t('fillsAsYouWork')}
+        <br />
+        <button type="button" className="btn sm accept" onClick={() => void navigate('/work')}>
+          {t('showAllMine')}
+        </button>
+      </Empty>
+    );
   }
-  if (bucket === 'done') return <Empty icon="stResolved" title={t('nothingDone')}>{t('resolvedStandHere')}</Empty>;
-  if (alone && rowsOf(others) === 0) return <Empty icon="stNew" title={t('inNoQueue')}>{t('adminAdds')}</Empty>;
+  if (bucket === 'done')
+    return (
+      <Empty icon="stResolved" title={t('nothingDone')}>
+        {t('resolvedStandHere')}
+      </Empty>
+    );
+  if (alone && rowsOf(others) === 0)
+    return (
+      <Empty icon="stNew" title={t('inNoQueue')}>
+        {t('adminAdds')}
+      </Empty>
+    );
   if (offered) return null; // the offer above says what to do
-  if (accepting || rowsOf(others) > 0) return <Empty icon="smile" title={t('allAnswered')}>{rowsOf(others) > 0 ? t('othersWithCustomer') : t('nextComes')}</Empty>;
+  if (accepting || rowsOf(others) > 0)
+    return (
+      <Empty icon="smile" title={t('allAnswered')}>
+        {rowsOf(others) > 0 ? t('othersWithCustomer') : t('nextComes')}
+      </Empty>
+    );
   return (
     <Empty icon="pause" title={t('noOffersYet')}>
-      {t('offeredWhileAccepting')}<br />
+      {t('offeredWhileAccepting')}
+      <br />
       <AcceptOffers className="btn pri accept">{t('acceptOffers')}</AcceptOffers>
     </Empty>
   );
@@ -161,7 +310,12 @@ function Rest({ groups: all, at }: { groups: Group[]; at: string }) {
   if (at !== 'reply') return null;
   const rows = (name: Group['name']) => all.find((g) => g.name === name)?.rows.length ?? 0;
   const n = rows('customer');
-  return <p key={`${rows('reply')} ${n}`} className="meta rest">{t('nobodyElseWaits')}{n > 0 && ` ${count('othersWait', n)}`}</p>;
+  return (
+    <p key={`${rows('reply')} ${n}`} className="meta rest">
+      {t('nobodyElseWaits')}
+      {n > 0 && ` ${count('othersWait', n)}`}
+    </p>
+  );
 }
 
 /** Reports conversations of this agent whose rows could not be loaded, and offers to try again. */
@@ -184,7 +338,15 @@ function Unloaded() {
     setLate(false);
     for (const conv of missing) void live.view(conv).catch(() => setLate(true));
   };
-  return <div className="empty" role="alert"><Icon name="warn" className="xl" /><b>{count('convsNotLoaded', missing.length)}</b><button type="button" className="btn sm" onClick={again}>{t('tryAgain')}</button></div>;
+  return (
+    <div className="empty" role="alert">
+      <Icon name="warn" className="xl" />
+      <b>{count('convsNotLoaded', missing.length)}</b>
+      <button type="button" className="btn sm" onClick={again}>
+        {t('tryAgain')}
+      </button>
+    </div>
+  );
 }
 
 /** Renders its children after 150 ms, so that content that loads quickly causes no flicker. */

@@ -35,24 +35,57 @@ export function Listed({ query, first, children, empty, beside }: Props) {
   const steps = rows !== null && rows.length > 0;
   useCommand('next', steps ? step(1) : null);
   useCommand('previous', steps ? step(-1) : null);
-  const hands = useAim(listing.hold, useMemo(() => (rows ?? []).map((r) => r.conv).join(), [rows]));
+  const hands = useAim(
+    listing.hold,
+    useMemo(() => (rows ?? []).map((r) => r.conv).join(), [rows]),
+  );
   if (rows === null) return failed ? <Failed again={listing.refresh} /> : <Skeleton rows={5} height={60} />;
   return (
     <div {...hands}>
-      {partial && <p className="meta lnote" role="status">{t('partMissing')}</p>}
-      {rows.length === 0 ? empty : <Rows rows={rows} current={beside.current} gone={gone} look={listing.look} further={more ? listing.further : undefined}>{children}</Rows>}
+      {partial && (
+        <p className="meta lnote" role="status">
+          {t('partMissing')}
+        </p>
+      )}
+      {rows.length === 0 ? (
+        empty
+      ) : (
+        <Rows
+          rows={rows}
+          current={beside.current}
+          gone={gone}
+          look={listing.look}
+          further={more ? listing.further : undefined}
+        >
+          {children}
+        </Rows>
+      )}
     </div>
   );
 }
 
 function headed(rows: readonly ListRow[], first: readonly string[] | undefined): readonly ListRow[] {
   if (!first) return rows;
-  const place = (row: ListRow) => (first.indexOf(row.conv) + 1 || Infinity);
+  const place = (row: ListRow) => first.indexOf(row.conv) + 1 || Infinity;
   return rows.toSorted((a, b) => (place(a) === place(b) ? 0 : place(a) - place(b)));
 }
 
 /** Renders only the rows near the visible area. The region around the list scrolls, not the list itself. */
-function Rows({ rows, current, gone, look, further, children }: { rows: readonly ListRow[]; current: string | undefined; gone: ReadonlySet<string>; look: (first: number, last: number) => void; further: (() => void) | undefined; children: Props['children'] }) {
+function Rows({
+  rows,
+  current,
+  gone,
+  look,
+  further,
+  children,
+}: {
+  rows: readonly ListRow[];
+  current: string | undefined;
+  gone: ReadonlySet<string>;
+  look: (first: number, last: number) => void;
+  further: (() => void) | undefined;
+  children: Props['children'];
+}) {
   const scroll = useRef<HTMLElement | null>(null);
   const handle = useRef<VirtualizerHandle>(null);
   const [, ready] = useState(false);
@@ -79,8 +112,21 @@ function Rows({ rows, current, gone, look, further, children }: { rows: readonly
   return (
     <div ref={ref}>
       {scroll.current && (
-        <Virtualizer ref={handle} data={rows} scrollRef={scroll} itemSize={60} bufferSize={400} onScroll={near} as="ol" item="li">
-          {(row, i) => <div key={row.conv} data-conv={row.conv} className={gone.has(row.conv) ? 'gone' : undefined}>{children(row, i, gone.has(row.conv))}</div>}
+        <Virtualizer
+          ref={handle}
+          data={rows}
+          scrollRef={scroll}
+          itemSize={60}
+          bufferSize={400}
+          onScroll={near}
+          as="ol"
+          item="li"
+        >
+          {(row, i) => (
+            <div key={row.conv} data-conv={row.conv} className={gone.has(row.conv) ? 'gone' : undefined}>
+              {children(row, i, gone.has(row.conv))}
+            </div>
+          )}
         </Virtualizer>
       )}
     </div>
@@ -88,5 +134,12 @@ function Rows({ rows, current, gone, look, further, children }: { rows: readonly
 }
 
 function Failed({ again }: { again: () => void }) {
-  return <div className="empty" role="alert"><b>{t('listNotLoaded')}</b><button type="button" className="btn sm" onClick={again}>{t('tryAgain')}</button></div>;
+  return (
+    <div className="empty" role="alert">
+      <b>{t('listNotLoaded')}</b>
+      <button type="button" className="btn sm" onClick={again}>
+        {t('tryAgain')}
+      </button>
+    </div>
+  );
 }

@@ -18,9 +18,20 @@ export const writeOn = () => document.querySelector<HTMLElement>('.comp textarea
  * Keeps the order and the rows of the list while somebody is about to select one. Rows are still updated in place.
  * Rows that would move do so when the pointer and the focus have been idle for a while, or on apply.
  */
-export function useHeld(all: Group[], rows: ReadonlyMap<string, Row>, me: Me | null, self: string, current: string | undefined, bucket: Filter['bucket'], queue: string | undefined) {
+export function useHeld(
+  all: Group[],
+  rows: ReadonlyMap<string, Row>,
+  me: Me | null,
+  self: string,
+  current: string | undefined,
+  bucket: Filter['bucket'],
+  queue: string | undefined,
+) {
   const last = useRef<Group[]>([]);
-  const { groups: fresh, kept } = useMemo(() => withCurrent(filtered(all, bucket, queue), last.current, current, rows), [all, bucket, queue, current, rows]);
+  const { groups: fresh, kept } = useMemo(
+    () => withCurrent(filtered(all, bucket, queue), last.current, current, rows),
+    [all, bucket, queue, current, rows],
+  );
   // Nothing is held after the filter has changed or the list has finished loading.
   const full = useFull(me, rows);
   const of = `${bucket} ${queue} ${full}`;
@@ -38,7 +49,10 @@ export function useHeld(all: Group[], rows: ReadonlyMap<string, Row>, me: Me | n
   useEffect(() => {
     if (result.changes === 0) setFrozen((f) => (f ? latest.current : null));
   }, [result.changes, fresh, of]);
-  const hold = useAim(freeze, useMemo(() => result.shown.flatMap((g) => g.rows.map((r) => r.conv)).join(), [result.shown]));
+  const hold = useAim(
+    freeze,
+    useMemo(() => result.shown.flatMap((g) => g.rows.map((r) => r.conv)).join(), [result.shown]),
+  );
   return { ...result, apply: () => setFrozen(latest.current), hold };
 }
 
@@ -62,12 +76,18 @@ export function useFull(me: Me | null, rows: ReadonlyMap<string, Row>): boolean 
  * selects all rows between. Escape clears the selection. going is the one from useStep, so that keys pressed faster
  * than the page renders apply to the right row.
  */
-export function usePicked(shown: Group[], rows: ReadonlyMap<string, Row>, going: RefObject<string | undefined>, pane: RefObject<HTMLElement | null>) {
+export function usePicked(
+  shown: Group[],
+  rows: ReadonlyMap<string, Row>,
+  going: RefObject<string | undefined>,
+  pane: RefObject<HTMLElement | null>,
+) {
   const [picked, set] = useState<ReadonlySet<string>>(NONE);
   const last = useRef('');
   // Computed when a key is pressed and not in each render, because the list may be long.
   const inOrder = () => shown.flatMap((g) => g.rows.map((r) => r.conv));
-  const still = (of: ReadonlySet<string>) => new Set(of.size === 0 ? [] : inOrder().filter((c) => of.has(c) && rows.has(c)));
+  const still = (of: ReadonlySet<string>) =>
+    new Set(of.size === 0 ? [] : inOrder().filter((c) => of.has(c) && rows.has(c)));
   const here = still(picked);
   const mark = (range: boolean) => () => {
     const at = rowOfFocus(pane.current) ?? going.current;
@@ -125,7 +145,9 @@ export function useStep(shown: Group[], current: string | undefined, filter: Fil
   const unread = () => {
     const all = inOrder();
     const at = all.findIndex((r) => r.conv === going.current);
-    const next = [...all.slice(at + 1), ...all.slice(0, Math.max(0, at))].find((r) => live.store.state.unread.has(r.conv));
+    const next = [...all.slice(at + 1), ...all.slice(0, Math.max(0, at))].find((r) =>
+      live.store.state.unread.has(r.conv),
+    );
     return next ? open(next) : false;
   };
   useCommand('next', shown.length > 0 ? step(1) : null);

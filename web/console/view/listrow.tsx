@@ -53,19 +53,90 @@ export const ListRow = memo(function ListRow({ row, current, group, filter, pick
     live.go(address);
   };
   return (
-    <div className={`cvx ${mark === '' ? 'moves' : mark ? 'leaves' : ''} ${swipe.dx > 0 ? 'swiped' : ''}`} {...swipe.hands} onPointerEnter={(e) => e.pointerType !== 'touch' && setNear(true)} onPointerLeave={() => setNear(false)}>
-      {swipe.dx > 0 && <span className={`under ${swipe.far ? 'far' : ''}`} aria-hidden="true"><Icon name="check" />{t('resolve')}</span>}
-      <a className={`cv ${unread > 0 ? 'un' : ''}`} href={ROOT + to.slice(1)} {...rest.hands} onClick={(e) => (rest.over() ? e.preventDefault() : (follow(e, to, open), current && writeOn()))} aria-current={current ? 'true' : undefined} data-conv={row.conv} style={swipe.dx > 0 ? { transform: `translateX(${swipe.dx}px)` } : undefined}>
-        {picked === undefined ? <Avatar id={row.contact} name={row.name} glyph={row.status === 'closed' || row.kind === 'ticket' ? undefined : row.customer_online ? 'on' : 'off'} /> : <span className="ckslot" />}
-        <span className="nm cut" dir="auto" title={name}>{row.priority && <Suspense><Chips priority={row.priority} /></Suspense>}{row.kind === 'ticket' && <><Icon name="note" className="sm" /><span className="vh">{t('ticket')} </span></>}{name}{row.labels && <Suspense><Chips ids={row.labels} /></Suspense>}</span>
+    <div
+      className={`cvx ${mark === '' ? 'moves' : mark ? 'leaves' : ''} ${swipe.dx > 0 ? 'swiped' : ''}`}
+      {...swipe.hands}
+      onPointerEnter={(e) => e.pointerType !== 'touch' && setNear(true)}
+      onPointerLeave={() => setNear(false)}
+    >
+      {swipe.dx > 0 && (
+        <span className={`under ${swipe.far ? 'far' : ''}`} aria-hidden="true">
+          <Icon name="check" />
+          {t('resolve')}
+        </span>
+      )}
+      <a
+        className={`cv ${unread > 0 ? 'un' : ''}`}
+        href={ROOT + to.slice(1)}
+        {...rest.hands}
+        onClick={(e) => (rest.over() ? e.preventDefault() : (follow(e, to, open), current && writeOn()))}
+        aria-current={current ? 'true' : undefined}
+        data-conv={row.conv}
+        style={swipe.dx > 0 ? { transform: `translateX(${swipe.dx}px)` } : undefined}
+      >
+        {picked === undefined ? (
+          <Avatar
+            id={row.contact}
+            name={row.name}
+            glyph={row.status === 'closed' || row.kind === 'ticket' ? undefined : row.customer_online ? 'on' : 'off'}
+          />
+        ) : (
+          <span className="ckslot" />
+        )}
+        <span className="nm cut" dir="auto" title={name}>
+          {row.priority && (
+            <Suspense>
+              <Chips priority={row.priority} />
+            </Suspense>
+          )}
+          {row.kind === 'ticket' && (
+            <>
+              <Icon name="note" className="sm" />
+              <span className="vh">{t('ticket')} </span>
+            </>
+          )}
+          {name}
+          {row.labels && (
+            <Suspense>
+              <Chips ids={row.labels} />
+            </Suspense>
+          )}
+        </span>
         {mark ? <span className="tm" /> : <Clock row={row} group={group} />}
-        <Snippet row={row} peek={now.peek} typing={now.typing} draft={own && !current ? live.drafts.get(row.conv, 'reply') : ''} />
-        {now.failed ? <span className="rt why t-bad">{t('notSent')}</span> : mark ? <span className="rt why">{mark}</span> : <Sign row={row} unread={unread} peek={now.peek !== undefined} group={group} />}
+        <Snippet
+          row={row}
+          peek={now.peek}
+          typing={now.typing}
+          draft={own && !current ? live.drafts.get(row.conv, 'reply') : ''}
+        />
+        {now.failed ? (
+          <span className="rt why t-bad">{t('notSent')}</span>
+        ) : mark ? (
+          <span className="rt why">{mark}</span>
+        ) : (
+          <Sign row={row} unread={unread} peek={now.peek !== undefined} group={group} />
+        )}
       </a>
       {picked !== undefined && (
-        <input type="checkbox" className="ck" aria-label={t('selectConv', { name, number: row.number })} checked={picked} onChange={(e) => pick(row.conv, (e.nativeEvent as globalThis.MouseEvent).shiftKey)} />
+        <input
+          type="checkbox"
+          className="ck"
+          aria-label={t('selectConv', { name, number: row.number })}
+          checked={picked}
+          onChange={(e) => pick(row.conv, (e.nativeEvent as globalThis.MouseEvent).shiftKey)}
+        />
       )}
-      {near && picked === undefined && <input type="checkbox" className="ck soft" tabIndex={-1} aria-label={t('selectConv', { name, number: row.number })} title={t('selectKey')} checked={false} onChange={() => pick(row.conv, false)} />}
+      {near && picked === undefined && (
+        <input
+          type="checkbox"
+          className="ck soft"
+          tabIndex={-1}
+          aria-label={t('selectConv', { name, number: row.number })}
+          title={t('selectKey')}
+          checked={false}
+          onChange={() => pick(row.conv, false)}
+        />
+      )}
       {near && !mark && picked === undefined && <Quick row={row} own={own} />}
     </div>
   );
@@ -77,9 +148,32 @@ function Quick({ row, own }: { row: Row; own: boolean }) {
   // The button covers the waiting time, so it is not shown while the customer waits for an answer: a click there must not
   // resolve the conversation.
   if (own && (row.unanswered_since !== undefined || live.drafts.get(row.conv, 'reply') !== '')) return null;
-  if (own) return <button type="button" className="ib sm quick" tabIndex={-1} aria-label={t('resolveNumber', { number: row.number })} title={t('resolve')} onClick={() => void resolveRow(live, row)}><Icon name="check" /></button>;
+  if (own)
+    return (
+      <button
+        type="button"
+        className="ib sm quick"
+        tabIndex={-1}
+        aria-label={t('resolveNumber', { number: row.number })}
+        title={t('resolve')}
+        onClick={() => void resolveRow(live, row)}
+      >
+        <Icon name="check" />
+      </button>
+    );
   if (!resolved(row)) return null;
-  return <button type="button" className="ib sm quick" tabIndex={-1} aria-label={t('reopenNumber', { number: row.number })} title={t('reopen')} onClick={() => void reopenRow(live, row)}><Icon name="refresh" /></button>;
+  return (
+    <button
+      type="button"
+      className="ib sm quick"
+      tabIndex={-1}
+      aria-label={t('reopenNumber', { number: row.number })}
+      title={t('reopen')}
+      onClick={() => void reopenRow(live, row)}
+    >
+      <Icon name="refresh" />
+    </button>
+  );
 }
 
 /** State of a conversation that is stored outside its row. lines changes whenever the messages have changed. */
@@ -95,9 +189,23 @@ interface RowNow {
 function useRowNow(conv: string): RowNow {
   const last = useRef<RowNow>(undefined);
   return useLiveState((s) => {
-    const next = { unread: s.unread.get(conv), peek: s.peek.get(conv)?.text, typing: s.typing.has(conv), lines: s.lines.get(conv), failed: refused(s.outbox, conv) || refused(s.notes, conv) };
+    const next = {
+      unread: s.unread.get(conv),
+      peek: s.peek.get(conv)?.text,
+      typing: s.typing.has(conv),
+      lines: s.lines.get(conv),
+      failed: refused(s.outbox, conv) || refused(s.notes, conv),
+    };
     const old = last.current;
-    if (old && old.unread === next.unread && old.peek === next.peek && old.typing === next.typing && old.lines === next.lines && old.failed === next.failed) return old;
+    if (
+      old &&
+      old.unread === next.unread &&
+      old.peek === next.peek &&
+      old.typing === next.typing &&
+      old.lines === next.lines &&
+      old.failed === next.failed
+    )
+      return old;
     return (last.current = next);
   });
 }
@@ -130,13 +238,16 @@ function useRest(run: () => void) {
     onPointerDown: (e: PointerEvent) => {
       stop();
       rested.current = false;
-      if (e.pointerType === 'touch') from.current = { x: e.clientX, y: e.clientY, timer: window.setTimeout(done, REST_MS) };
+      if (e.pointerType === 'touch')
+        from.current = { x: e.clientX, y: e.clientY, timer: window.setTimeout(done, REST_MS) };
     },
-    onPointerMove: (e: PointerEvent) => Math.hypot(e.clientX - from.current.x, e.clientY - from.current.y) > 10 && stop(),
+    onPointerMove: (e: PointerEvent) =>
+      Math.hypot(e.clientX - from.current.x, e.clientY - from.current.y) > 10 && stop(),
     onPointerUp: stop,
     onPointerCancel: stop,
     // Android reports a long press this way; by default it would open the context menu of the link.
-    onContextMenu: (e: MouseEvent) => (e.nativeEvent as globalThis.PointerEvent).pointerType === 'touch' && (e.preventDefault(), done()),
+    onContextMenu: (e: MouseEvent) =>
+      (e.nativeEvent as globalThis.PointerEvent).pointerType === 'touch' && (e.preventDefault(), done()),
   };
   const over = () => {
     const was = rested.current;
@@ -178,7 +289,11 @@ function useSwipe(run: (() => void) | undefined) {
 function Clock({ row, group }: { row: Row; group: string }) {
   // A conversation that was answered while the order is held shows a time instead of a wait.
   if (group === 'reply' && row.unanswered_since !== undefined && row.kind !== 'ticket') return <Wait row={row} />;
-  return <span className="tm"><When at={group === 'done' ? (row.ended_at ?? since(row)) : since(row)} /></span>;
+  return (
+    <span className="tm">
+      <When at={group === 'done' ? (row.ended_at ?? since(row)) : since(row)} />
+    </span>
+  );
 }
 
 function Wait({ row }: { row: Row }) {
@@ -186,40 +301,99 @@ function Wait({ row }: { row: Row }) {
   const waited = now - since(row);
   const { warn, due } = replyDue(row);
   const tone = now >= due ? 'bad' : now >= warn ? 'warn' : '';
-  const waiting = <><span className="vh">{t('waitingTime')} </span>{clock(waited)}</>;
+  const waiting = (
+    <>
+      <span className="vh">{t('waitingTime')} </span>
+      {clock(waited)}
+    </>
+  );
   if (tone === '') return <span className="tm">{waiting}</span>;
   // The customer may have waited in the queue before, so the time that is over says nothing about the answer.
   return (
     <span className={`tm t-${tone}`} title={`${t('waitingTime')} ${clock(waited)}`}>
-      <Icon name={tone === 'bad' ? 'oct' : 'clock'} />{now < due ? t('dueIn', { time: clock(due - now) }) : t('lateBy', { time: clock(now - due) })}
+      <Icon name={tone === 'bad' ? 'oct' : 'clock'} />
+      {now < due ? t('dueIn', { time: clock(due - now) }) : t('lateBy', { time: clock(now - due) })}
     </span>
   );
 }
 
 function Snippet({ row, peek, typing, draft }: { row: Row; peek: string | undefined; typing: boolean; draft: string }) {
   const live = useLive();
-  if (peek) return <span className="sn cut typing" dir="auto"><bdi>{t('typingText')}</bdi> “{oneLine(peek)}”</span>;
+  if (peek)
+    return (
+      <span className="sn cut typing" dir="auto">
+        <bdi>{t('typingText')}</bdi> “{oneLine(peek)}”
+      </span>
+    );
   if (typing) return <span className="sn cut typing">{t('typing')}</span>;
-  if (draft.trim() !== '') return <span key="draft" className="sn cut" dir="auto"><bdi className="t-warn">{t('draft')}</bdi> {oneLine(draft)}</span>;
+  if (draft.trim() !== '')
+    return (
+      <span key="draft" className="sn cut" dir="auto">
+        <bdi className="t-warn">{t('draft')}</bdi> {oneLine(draft)}
+      </span>
+    );
   const last = row.last;
-  if (!last) return <span className="sn cut" dir="auto">{row.subject ?? t('noMessage')}</span>;
+  if (!last)
+    return (
+      <span className="sn cut" dir="auto">
+        {row.subject ?? t('noMessage')}
+      </span>
+    );
   const by = writer(last, live.session.agent.id);
   // The direction follows the text, or a line in Arabic would lose its beginning; a bdi does not affect it. The key
   // creates a new element for another author, because the old text would otherwise shift behind the name.
-  return <span key={by} className="sn cut" dir="auto">{by && <><bdi>{by.trimEnd()}</bdi> </>}{last.file && <><Icon name="clip" className="sm" /> </>}{last.deleted ? t('messageDeleted') : oneLine(last.text) || t('file')}</span>;
+  return (
+    <span key={by} className="sn cut" dir="auto">
+      {by && (
+        <>
+          <bdi>{by.trimEnd()}</bdi>{' '}
+        </>
+      )}
+      {last.file && (
+        <>
+          <Icon name="clip" className="sm" />{' '}
+        </>
+      )}
+      {last.deleted ? t('messageDeleted') : oneLine(last.text) || t('file')}
+    </span>
+  );
 }
 
 function Sign({ row, unread, peek, group }: { row: Row; unread: number; peek: boolean; group: string }) {
   const live = useLive();
-  if (unread > 0) return <span className="rt"><span className="unread" aria-label={t('newCount', { n: unread })}>{unread > 99 ? '99+' : unread}</span></span>;
-  if (peek) return <span className="rt"><Icon name="eye" /><span className="vh">{t('typedSeen')}</span></span>;
-  if (group === 'parked') return <span className="rt meta"><StatusMark row={row} bare />{row.snoozed_until !== undefined && ` ${moment(row.snoozed_until)}`}</span>;
+  if (unread > 0)
+    return (
+      <span className="rt">
+        <span className="unread" aria-label={t('newCount', { n: unread })}>
+          {unread > 99 ? '99+' : unread}
+        </span>
+      </span>
+    );
+  if (peek)
+    return (
+      <span className="rt">
+        <Icon name="eye" />
+        <span className="vh">{t('typedSeen')}</span>
+      </span>
+    );
+  if (group === 'parked')
+    return (
+      <span className="rt meta">
+        <StatusMark row={row} bare />
+        {row.snoozed_until !== undefined && ` ${moment(row.snoozed_until)}`}
+      </span>
+    );
   if (group === 'done') {
     return <span className="rt">{row.score && <RatingMark score={row.score} />}</span>;
   }
   const { events } = live.thread(row.conv);
   const away = row.customer_online || row.kind === 'ticket' ? 0 : awaySince(events);
-  if (group === 'customer' && away > 0) return <span className="rt"><Away at={away} /></span>;
+  if (group === 'customer' && away > 0)
+    return (
+      <span className="rt">
+        <Away at={away} />
+      </span>
+    );
   if (!row.last || row.last.note || byCustomer(row.last)) return null;
   const own = lastOwn(events);
   const seen = own > 0 && (row.seen ?? 0) >= own;
@@ -235,7 +409,15 @@ function Sign({ row, unread, peek, group }: { row: Row; unread: number; peek: bo
 function Away({ at }: { at: number }) {
   const now = useNow(60_000);
   const minutes = Math.floor((now - at) / 60_000);
-  return <span className="meta">{minutes < 1 ? t('away') : minutes < 60 ? t('awayMinutes', { minutes }) : t('awayHours', { hours: Math.floor(minutes / 60) })}</span>;
+  return (
+    <span className="meta">
+      {minutes < 1
+        ? t('away')
+        : minutes < 60
+          ? t('awayMinutes', { minutes })
+          : t('awayHours', { hours: Math.floor(minutes / 60) })}
+    </span>
+  );
 }
 
 /** Returns the time at which the customer's last window was closed; 0 if it is open or not known. */

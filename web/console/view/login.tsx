@@ -49,9 +49,19 @@ export function Login({ notice, session, enter }: Props) {
   return (
     <main className="login">
       {busy && link !== null ? (
-        <div className="box" role="status"><Title /><p className="meta">{t('signingInByLink')}</p></div>
+        <div className="box" role="status">
+          <Title />
+          <p className="meta">{t('signingInByLink')}</p>
+        </div>
       ) : (
-        <Form notice={notice} problem={problem} setProblem={setProblem} busy={busy} setBusy={setBusy} enter={(s) => enter(s, to)} />
+        <Form
+          notice={notice}
+          problem={problem}
+          setProblem={setProblem}
+          busy={busy}
+          setBusy={setBusy}
+          enter={(s) => enter(s, to)}
+        />
       )}
     </main>
   );
@@ -63,7 +73,12 @@ function inside(to: string | null): string | null {
 }
 
 function Title() {
-  return <h1><Icon name="logo" />{t('signInToParley')}</h1>;
+  return (
+    <h1>
+      <Icon name="logo" />
+      {t('signInToParley')}
+    </h1>
+  );
 }
 
 interface FormProps {
@@ -99,17 +114,51 @@ function Form({ notice, problem, setProblem, busy, setBusy, enter }: FormProps) 
   return (
     <form onSubmit={(e) => void submit(e)} noValidate>
       <Title />
-      {notice !== '' && problem === '' && <div className="bar info" role="status"><Icon name="lock" />{notice}</div>}
-      {problem !== '' && <div className="bar bad" role="alert"><Icon name="oct" />{problem}</div>}
+      {notice !== '' && problem === '' && (
+        <div className="bar info" role="status">
+          <Icon name="lock" />
+          {notice}
+        </div>
+      )}
+      {problem !== '' && (
+        <div className="bar bad" role="alert">
+          <Icon name="oct" />
+          {problem}
+        </div>
+      )}
       <div>
-        <label className="lbl" htmlFor="login">{t('loginName')}</label>
-        <input id="login" ref={first} className="in" autoComplete="username" autoCapitalize="none" spellCheck={false} autoFocus value={login} onChange={(e) => setLogin(e.target.value)} />
+        <label className="lbl" htmlFor="login">
+          {t('loginName')}
+        </label>
+        <input
+          id="login"
+          ref={first}
+          className="in"
+          autoComplete="username"
+          autoCapitalize="none"
+          spellCheck={false}
+          autoFocus
+          value={login}
+          onChange={(e) => setLogin(e.target.value)}
+        />
       </div>
       <div>
-        <label className="lbl" htmlFor="password">{t('password')}</label>
-        <input id="password" ref={second} className="in" type="password" autoComplete="current-password" value={password} onChange={(e) => setPassword(e.target.value)} />
+        <label className="lbl" htmlFor="password">
+          {t('password')}
+        </label>
+        <input
+          id="password"
+          ref={second}
+          className="in"
+          type="password"
+          autoComplete="current-password"
+          value={password}
+          onChange={(e) => setPassword(e.target.value)}
+        />
       </div>
-      <button className="btn pri" type="submit" disabled={busy}>{busy ? t('signingIn') : t('signIn')}</button>
+      <button className="btn pri" type="submit" disabled={busy}>
+        {busy ? t('signingIn') : t('signIn')}
+      </button>
       <p className="meta">{t('linkNeedsNeither')}</p>
     </form>
   );

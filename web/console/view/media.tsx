@@ -13,7 +13,9 @@ import { useLive } from './context';
 export function Files({ conv, files }: { conv: string; files: FileRef[] }) {
   return (
     <div className="pics">
-      {files.map((f) => (isPicture(f) ? <Picture key={f.hash} conv={conv} file={f} /> : <FileRow key={f.hash} conv={conv} file={f} />))}
+      {files.map((f) =>
+        isPicture(f) ? <Picture key={f.hash} conv={conv} file={f} /> : <FileRow key={f.hash} conv={conv} file={f} />,
+      )}
     </div>
   );
 }
@@ -26,7 +28,10 @@ export function reserve({ width, height }: FileRef): { width: number; height: nu
   const w = width && width > 0 ? width : 4;
   const h = height && height > 0 ? height : 3;
   const scale = Math.min(160 / w, 120 / h);
-  return { width: Math.round(Math.min(160, Math.max(72, w * scale))), height: Math.round(Math.min(120, Math.max(72, h * scale))) };
+  return {
+    width: Math.round(Math.min(160, Math.max(72, w * scale))),
+    height: Math.round(Math.min(120, Math.max(72, h * scale))),
+  };
 }
 
 function useBlob(conv: string, file: FileRef) {
@@ -36,7 +41,10 @@ function useBlob(conv: string, file: FileRef) {
   useEffect(() => {
     if (url) return;
     let gone = false;
-    fetchBlob(live.access, conv, file).then((u) => gone || setUrl(u), (e: unknown) => gone || setProblem(words(e)));
+    fetchBlob(live.access, conv, file).then(
+      (u) => gone || setUrl(u),
+      (e: unknown) => gone || setProblem(words(e)),
+    );
     return () => {
       gone = true;
     };
@@ -49,9 +57,20 @@ function Picture({ conv, file }: { conv: string; file: FileRef }) {
   const { url, problem } = useBlob(conv, file);
   const [broken, setBroken] = useState(false);
   if (problem || broken) return <FileRow conv={conv} file={file} problem={problem} />;
-  const open = () => void load(() => import('./pictures')).then((m) => m.showPicture(live, conv, file), () => {});
+  const open = () =>
+    void load(() => import('./pictures')).then(
+      (m) => m.showPicture(live, conv, file),
+      () => {},
+    );
   return (
-    <button type="button" className="pic" style={reserve(file)} aria-label={t('picture', { name: file.name })} title={file.name} onClick={open}>
+    <button
+      type="button"
+      className="pic"
+      style={reserve(file)}
+      aria-label={t('picture', { name: file.name })}
+      title={file.name}
+      onClick={open}
+    >
       {url ? <img src={url} alt="" onError={() => setBroken(true)} /> : <Icon name="file" className="lg" />}
     </button>
   );
@@ -65,8 +84,13 @@ function kind(file: FileRef): string {
 export function FileRow({ conv, file, problem = '' }: { conv: string; file: FileRef; problem?: string }) {
   return (
     <span className={`fl ${problem ? 'bad' : ''}`}>
-      <span className="ic"><Icon name="file" /></span>
-      <span className="grow"><Ends name={file.name} className="nmx" /><span className="meta">{problem || kind(file)}</span></span>
+      <span className="ic">
+        <Icon name="file" />
+      </span>
+      <span className="grow">
+        <Ends name={file.name} className="nmx" />
+        <span className="meta">{problem || kind(file)}</span>
+      </span>
       <Save conv={conv} file={file} />
     </span>
   );
@@ -92,5 +116,16 @@ function Save({ conv, file }: { conv: string; file: FileRef }) {
       setBusy(false);
     }
   };
-  return <button type="button" className="ib sm" aria-label={t('downloadFile', { name: file.name })} title={t('download')} disabled={busy} onClick={() => void save()}><Icon name="down" /></button>;
+  return (
+    <button
+      type="button"
+      className="ib sm"
+      aria-label={t('downloadFile', { name: file.name })}
+      title={t('download')}
+      disabled={busy}
+      onClick={() => void save()}
+    >
+      <Icon name="down" />
+    </button>
+  );
 }

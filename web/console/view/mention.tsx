@@ -10,11 +10,17 @@ import { useSuggestions } from './suggestions';
 const SHOWN = 8;
 
 /** Suggests colleagues after an "@" in a note, until a name is complete. */
-export function useMention(box: RefObject<HTMLTextAreaElement | null>, draft: Pick<Draft, 'text' | 'change'>, note: boolean) {
+export function useMention(
+  box: RefObject<HTMLTextAreaElement | null>,
+  draft: Pick<Draft, 'text' | 'change'>,
+  note: boolean,
+) {
   const self = useLive().session.agent.id;
   const agents = useLiveState((s) => s.centre)?.agents ?? [];
   const find = (word: string) => {
-    const found = agentsFor(agents, word).filter((a) => a.id !== self).slice(0, SHOWN);
+    const found = agentsFor(agents, word)
+      .filter((a) => a.id !== self)
+      .slice(0, SHOWN);
     return found.length === 1 && found[0]!.name === word ? [] : found;
   };
   return useSuggestions(box, draft, { word: atWord, find, text: (a) => a.name, before: 0 }, note);
@@ -25,8 +31,15 @@ export function Colleagues({ id, list, at, pick }: Pick<ReturnType<typeof useMen
     <ul className="pop emolist" role="listbox" id={id} aria-label={t('agents')}>
       {list.map((a, i) => (
         // Prevents the press from taking the focus from the text field.
-        <li key={a.id} role="option" id={`${id}-${i}`} aria-selected={i === at} onPointerDown={(p) => (p.preventDefault(), pick(a))}>
-          <Avatar id={a.id} name={a.name} size={24} /><bdi className="cut">{a.name}</bdi>
+        <li
+          key={a.id}
+          role="option"
+          id={`${id}-${i}`}
+          aria-selected={i === at}
+          onPointerDown={(p) => (p.preventDefault(), pick(a))}
+        >
+          <Avatar id={a.id} name={a.name} size={24} />
+          <bdi className="cut">{a.name}</bdi>
         </li>
       ))}
     </ul>

@@ -26,7 +26,9 @@ export function MePage({ leave }: { leave: (why: string) => void }) {
   }, [hash]);
   return (
     <>
-      <div className="top"><h1 className="grow">{t('mySettings')}</h1></div>
+      <div className="top">
+        <h1 className="grow">{t('mySettings')}</h1>
+      </div>
       <div className="page" role="region" aria-label={t('settings')} tabIndex={0}>
         <Look />
         <Writing />
@@ -38,19 +40,57 @@ export function MePage({ leave }: { leave: (why: string) => void }) {
   );
 }
 
-function Choice<T extends string>({ label, value, options, set }: { label: string; value: T; options: readonly (readonly [T, string])[]; set: (value: T) => void }) {
+function Choice<T extends string>({
+  label,
+  value,
+  options,
+  set,
+}: {
+  label: string;
+  value: T;
+  options: readonly (readonly [T, string])[];
+  set: (value: T) => void;
+}) {
   return (
     <div className="seg" role="group" aria-label={label}>
-      {options.map(([v, name]) => <button key={v} type="button" aria-pressed={value === v} onClick={() => set(v)}>{name}</button>)}
+      {options.map(([v, name]) => (
+        <button key={v} type="button" aria-pressed={value === v} onClick={() => set(v)}>
+          {name}
+        </button>
+      ))}
     </div>
   );
 }
 
-function Switch({ label, on, set, disabled = false }: { label: string; on: boolean; set: (on: boolean) => void; disabled?: boolean }) {
-  return <input type="checkbox" role="switch" className="sw" aria-label={label} checked={on} disabled={disabled} onChange={(e) => set(e.target.checked)} />;
+function Switch({
+  label,
+  on,
+  set,
+  disabled = false,
+}: {
+  label: string;
+  on: boolean;
+  set: (on: boolean) => void;
+  disabled?: boolean;
+}) {
+  return (
+    <input
+      type="checkbox"
+      role="switch"
+      className="sw"
+      aria-label={label}
+      checked={on}
+      disabled={disabled}
+      onChange={(e) => set(e.target.checked)}
+    />
+  );
 }
 
-const DENSITIES: readonly (readonly [Density, Key])[] = [['compact', 'compact'], ['default', 'normal'], ['comfortable', 'roomy']];
+const DENSITIES: readonly (readonly [Density, Key])[] = [
+  ['compact', 'compact'],
+  ['default', 'normal'],
+  ['comfortable', 'roomy'],
+];
 
 function Look() {
   const { prefs } = useLive();
@@ -59,9 +99,29 @@ function Look() {
   return (
     <section className="card" aria-labelledby="look">
       <h2 id="look">{t('look')}</h2>
-      <Setting name={t('colours')}><Choice label={t('colours')} value={colorScheme} options={[['auto', t('asDevice')], ['light', t('light')], ['dark', t('dark')]] as const} set={setColorScheme} /></Setting>
+      <Setting name={t('colours')}>
+        <Choice
+          label={t('colours')}
+          value={colorScheme}
+          options={
+            [
+              ['auto', t('asDevice')],
+              ['light', t('light')],
+              ['dark', t('dark')],
+            ] as const
+          }
+          set={setColorScheme}
+        />
+      </Setting>
       <Language />
-      <Setting name={t('rowHeight')}><Choice label={t('rowHeight')} value={density} options={DENSITIES.map(([id, name]) => [id, t(name)] as const)} set={(d) => prefs.set({ density: d })} /></Setting>
+      <Setting name={t('rowHeight')}>
+        <Choice
+          label={t('rowHeight')}
+          value={density}
+          options={DENSITIES.map(([id, name]) => [id, t(name)] as const)}
+          set={(d) => prefs.set({ density: d })}
+        />
+      </Setting>
     </section>
   );
 }
@@ -76,9 +136,18 @@ function Language() {
   };
   return (
     <Setting name={t('language')}>
-      <select className="in" aria-label={t('language')} value={language} onChange={(e) => set(e.target.value as Locale | '')}>
+      <select
+        className="in"
+        aria-label={t('language')}
+        value={language}
+        onChange={(e) => set(e.target.value as Locale | '')}
+      >
         <option value="">{t('asBrowser')}</option>
-        {Object.entries(LANGUAGES).map(([id, name]) => <option key={id} value={id} lang={id}>{name}</option>)}
+        {Object.entries(LANGUAGES).map(([id, name]) => (
+          <option key={id} value={id} lang={id}>
+            {name}
+          </option>
+        ))}
       </select>
     </Setting>
   );
@@ -123,25 +192,67 @@ function Alerts() {
     <section className="card" aria-labelledby="alerts">
       <h2 id="alerts">{t('soundAndNotes')}</h2>
       <Setting name={t('volume')} means={blocked ? t('soundBlocked') : t('oneTabSounds')}>
-        <input type="range" min={0} max={100} step={5} value={p.volume} aria-label={t('volume')} style={{ '--v': `${p.volume}%` } as React.CSSProperties} onChange={(e) => prefs.set({ volume: Number(e.target.value) })} />
-        <span className="num meta" style={{ width: 36, textAlign: 'end' }}>{p.volume} %</span>
-        <button type="button" className="btn sm" disabled={p.volume === 0} onClick={() => void test()}>{t('testSound')}</button>
+        <input
+          type="range"
+          min={0}
+          max={100}
+          step={5}
+          value={p.volume}
+          aria-label={t('volume')}
+          style={{ '--v': `${p.volume}%` } as React.CSSProperties}
+          onChange={(e) => prefs.set({ volume: Number(e.target.value) })}
+        />
+        <span className="num meta" style={{ width: 36, textAlign: 'end' }}>
+          {p.volume} %
+        </span>
+        <button type="button" className="btn sm" disabled={p.volume === 0} onClick={() => void test()}>
+          {t('testSound')}
+        </button>
       </Setting>
       <Allow />
       <table className="tbl switches">
-        <thead><tr><th>{t('tellsMeOf')}</th><th>{t('sound')}</th><th>{t('alsoInFront')}</th><th>{t('onDesktop')}</th></tr></thead>
+        <thead>
+          <tr>
+            <th>{t('tellsMeOf')}</th>
+            <th>{t('sound')}</th>
+            <th>{t('alsoInFront')}</th>
+            <th>{t('onDesktop')}</th>
+          </tr>
+        </thead>
         <tbody>
           {(Object.keys(WHAT) as Kind[]).map((kind) => (
             <tr key={kind}>
-              <th scope="row">{t(WHAT[kind].name)}<span className="meta means">{t(WHAT[kind].means)}</span></th>
-              <td data-of={t('sound')}><Switch label={`${t('sound')}: ${t(WHAT[kind].name)}`} on={p.sound[kind]} set={turn('sound', kind)} /></td>
-              <td data-of={t('alsoInFront')}><Switch label={`${t('alsoInFront')}: ${t(WHAT[kind].name)}`} on={p.inFront[kind] && p.sound[kind]} disabled={!p.sound[kind]} set={turn('inFront', kind)} /></td>
-              <td data-of={t('onDesktop')}><Switch label={`${t('onDesktop')}: ${t(WHAT[kind].name)}`} on={p.desktop[kind]} set={turn('desktop', kind)} /></td>
+              <th scope="row">
+                {t(WHAT[kind].name)}
+                <span className="meta means">{t(WHAT[kind].means)}</span>
+              </th>
+              <td data-of={t('sound')}>
+                <Switch label={`${t('sound')}: ${t(WHAT[kind].name)}`} on={p.sound[kind]} set={turn('sound', kind)} />
+              </td>
+              <td data-of={t('alsoInFront')}>
+                <Switch
+                  label={`${t('alsoInFront')}: ${t(WHAT[kind].name)}`}
+                  on={p.inFront[kind] && p.sound[kind]}
+                  disabled={!p.sound[kind]}
+                  set={turn('inFront', kind)}
+                />
+              </td>
+              <td data-of={t('onDesktop')}>
+                <Switch
+                  label={`${t('onDesktop')}: ${t(WHAT[kind].name)}`}
+                  on={p.desktop[kind]}
+                  set={turn('desktop', kind)}
+                />
+              </td>
             </tr>
           ))}
         </tbody>
       </table>
-      {live.session.agent.role !== 'agent' && <Setting name={t('badRatingsAtOnce')} means={t('badRatingsMean')}><Switch label={t('badRatingsAtOnce')} on={p.badRatings} set={(badRatings) => prefs.set({ badRatings })} /></Setting>}
+      {live.session.agent.role !== 'agent' && (
+        <Setting name={t('badRatingsAtOnce')} means={t('badRatingsMean')}>
+          <Switch label={t('badRatingsAtOnce')} on={p.badRatings} set={(badRatings) => prefs.set({ badRatings })} />
+        </Setting>
+      )}
     </section>
   );
 }
@@ -159,8 +270,17 @@ function Allow() {
   return (
     <>
       <Setting name={t('notifications')} means={means}>
-        {state === 'default' && <button type="button" className="btn sm" onClick={() => void desktop.ask().then(setState)}>{t('allowNotes')}</button>}
-        {state === 'granted' && <span className="meta row" style={{ gap: 4 }}><Icon name="check" className="sm t-ok" />{t('allowed')}</span>}
+        {state === 'default' && (
+          <button type="button" className="btn sm" onClick={() => void desktop.ask().then(setState)}>
+            {t('allowNotes')}
+          </button>
+        )}
+        {state === 'granted' && (
+          <span className="meta row" style={{ gap: 4 }}>
+            <Icon name="check" className="sm t-ok" />
+            {t('allowed')}
+          </span>
+        )}
       </Setting>
       {state === 'granted' && 'PushManager' in window && <WhileClosed />}
     </>
@@ -188,8 +308,19 @@ function WhileClosed() {
     }
     setBusy(false);
   };
-  const means = problem === '' ? t('closedMeansPush') : <span className="t-bad" role="alert">{problem}</span>;
-  return <Setting name={t('alsoClosed')} means={means}><Switch label={t('notesClosed')} on={push} disabled={busy} set={(on) => void turn(on)} /></Setting>;
+  const means =
+    problem === '' ? (
+      t('closedMeansPush')
+    ) : (
+      <span className="t-bad" role="alert">
+        {problem}
+      </span>
+    );
+  return (
+    <Setting name={t('alsoClosed')} means={means}>
+      <Switch label={t('notesClosed')} on={push} disabled={busy} set={(on) => void turn(on)} />
+    </Setting>
+  );
 }
 
 function KeySettings() {
@@ -198,9 +329,19 @@ function KeySettings() {
   return (
     <section className="card" id="keys" aria-labelledby="keys-h">
       <h2 id="keys-h">{t('keyboardShortcuts')}</h2>
-      <Setting name={t('singleKeys')} means={t('singleKeysMeans')}><Switch label={t('singleKeys')} on={letters} set={(on) => prefs.set({ letters: on })} /></Setting>
-      <ul className="remap">{COMMANDS.filter((c) => !c.fixed).map((c) => <KeyRow key={c.id} id={c.id} name={t(c.name)} />)}</ul>
-      {Object.keys(keys).length > 0 && <button type="button" className="btn sm" onClick={() => prefs.set({ keys: {} })}>{t('resetKeys')}</button>}
+      <Setting name={t('singleKeys')} means={t('singleKeysMeans')}>
+        <Switch label={t('singleKeys')} on={letters} set={(on) => prefs.set({ letters: on })} />
+      </Setting>
+      <ul className="remap">
+        {COMMANDS.filter((c) => !c.fixed).map((c) => (
+          <KeyRow key={c.id} id={c.id} name={t(c.name)} />
+        ))}
+      </ul>
+      {Object.keys(keys).length > 0 && (
+        <button type="button" className="btn sm" onClick={() => prefs.set({ keys: {} })}>
+          {t('resetKeys')}
+        </button>
+      )}
     </section>
   );
 }
@@ -239,9 +380,33 @@ function KeyRow({ id, name }: { id: string; name: string }) {
   const at = keymap.keyOf(id);
   return (
     <li>
-      <span className="grow">{name}{problem !== '' && <span className="meta means t-bad" role="alert">{problem}</span>}</span>
-      {own && <button type="button" className="link meta" onClick={() => put(undefined)}>{t('resetKey')}</button>}
-      <button ref={button} type="button" className="btn sm" aria-label={waits ? t('pressKeyFor', { name }) : t('keyOfCommand', { name, key: at === '' ? t('noKey') : caps(at, MAC).join(' ') })} onMouseDown={(e) => e.preventDefault()} onClick={() => (button.current?.focus(), setWaits(!waits))} onKeyDown={press} onBlur={() => (setWaits(false), setProblem(''))}>
+      <span className="grow">
+        {name}
+        {problem !== '' && (
+          <span className="meta means t-bad" role="alert">
+            {problem}
+          </span>
+        )}
+      </span>
+      {own && (
+        <button type="button" className="link meta" onClick={() => put(undefined)}>
+          {t('resetKey')}
+        </button>
+      )}
+      <button
+        ref={button}
+        type="button"
+        className="btn sm"
+        aria-label={
+          waits
+            ? t('pressKeyFor', { name })
+            : t('keyOfCommand', { name, key: at === '' ? t('noKey') : caps(at, MAC).join(' ') })
+        }
+        onMouseDown={(e) => e.preventDefault()}
+        onClick={() => (button.current?.focus(), setWaits(!waits))}
+        onKeyDown={press}
+        onBlur={() => (setWaits(false), setProblem(''))}
+      >
         {waits ? t('pressKey') : at === '' ? <span className="meta">{t('noKey')}</span> : <Keys keys={caps(at, MAC)} />}
       </button>
     </li>

@@ -21,14 +21,33 @@ export function MoveButton({ from, name }: { from: Source; name: string }) {
   const label = t('queue' in from ? 'moveWaitingOf' : 'moveThoseOf', { name });
   return (
     <>
-      <button type="button" className="btn sm" aria-label={label} onClick={() => setAsks(true)}>{t('moveAll')}</button>
-      {asks && <MoveSheet from={from} label={label} close={() => setAsks(false)} done={(out) => (setAsks(false), setRefused(out.not))} />}
+      <button type="button" className="btn sm" aria-label={label} onClick={() => setAsks(true)}>
+        {t('moveAll')}
+      </button>
+      {asks && (
+        <MoveSheet
+          from={from}
+          label={label}
+          close={() => setAsks(false)}
+          done={(out) => (setAsks(false), setRefused(out.not))}
+        />
+      )}
       {refused.length > 0 && <NotDone of={refused} close={() => setRefused([])} />}
     </>
   );
 }
 
-function MoveSheet({ from, label, close, done }: { from: Source; label: string; close: () => void; done: (out: Outcome) => void }) {
+function MoveSheet({
+  from,
+  label,
+  close,
+  done,
+}: {
+  from: Source;
+  label: string;
+  close: () => void;
+  done: (out: Outcome) => void;
+}) {
   const live = useLive();
   const centre = useLiveState((s) => s.centre);
   const queues = (centre?.queues ?? []).filter((q) => !('queue' in from) || q.id !== from.queue);
@@ -51,26 +70,57 @@ function MoveSheet({ from, label, close, done }: { from: Source; label: string; 
     const queue = to.startsWith(QUEUE);
     const named = [...queues, ...agents].find((one) => one.id === id)?.name ?? '';
     let n = 0;
-    const out = await each(rows, (row) => live.command(queue ? 'transfer' : 'assign', { ...asRead(row), ...(queue ? { queue: id, anyway } : { agent: id, forced: anyway }) }).finally(() => setProgress({ done: ++n, of: rows.length })));
-    live.toast(summary(out, (k) => (queue ? count('someTransferred', k, { queue: named }) : count('someAssigned', k, { name: named }))), { bad: out.not.length > 0 });
+    const out = await each(rows, (row) =>
+      live
+        .command(queue ? 'transfer' : 'assign', {
+          ...asRead(row),
+          ...(queue ? { queue: id, anyway } : { agent: id, forced: anyway }),
+        })
+        .finally(() => setProgress({ done: ++n, of: rows.length })),
+    );
+    live.toast(
+      summary(out, (k) =>
+        queue ? count('someTransferred', k, { queue: named }) : count('someAssigned', k, { name: named }),
+      ),
+      { bad: out.not.length > 0 },
+    );
     return done(out);
   };
-  const options = (kind: string, of: readonly { id: string; name: string }[]) => of.map((one) => <option key={one.id} value={kind + one.id} dir="auto">{one.name}</option>);
+  const options = (kind: string, of: readonly { id: string; name: string }[]) =>
+    of.map((one) => (
+      <option key={one.id} value={kind + one.id} dir="auto">
+        {one.name}
+      </option>
+    ));
   return (
     <Sheet label={label} close={close} className="shutq">
       <SheetTitle text={label} close={close} />
       <form onSubmit={(e) => void move(e)}>
-        <label>{t('moveTo')}
+        <label>
+          {t('moveTo')}
           <select className="in" required value={to} onChange={(e) => setTo(e.target.value)}>
             <option value="" />
             <optgroup label={main('queues')}>{options(QUEUE, queues)}</optgroup>
             <optgroup label={main('agents')}>{options(AGENT, agents)}</optgroup>
           </select>
         </label>
-        <label className="row"><input type="checkbox" className="ck" checked={anyway} onChange={(e) => setAnyway(e.target.checked)} /><span>{t('moveAnyway')}</span></label>
-        {progress && progress.of > 0 && <p role="status" className="meta">{t('doneOf', { n: progress.done, of: progress.of })}</p>}
-        {problem && <p role="alert" className="t-bad">{problem}</p>}
-        <button type="submit" className="btn pri" disabled={progress !== null || to === ''}>{t('moveAll')}</button>
+        <label className="row">
+          <input type="checkbox" className="ck" checked={anyway} onChange={(e) => setAnyway(e.target.checked)} />
+          <span>{t('moveAnyway')}</span>
+        </label>
+        {progress && progress.of > 0 && (
+          <p role="status" className="meta">
+            {t('doneOf', { n: progress.done, of: progress.of })}
+          </p>
+        )}
+        {problem && (
+          <p role="alert" className="t-bad">
+            {problem}
+          </p>
+        )}
+        <button type="submit" className="btn pri" disabled={progress !== null || to === ''}>
+          {t('moveAll')}
+        </button>
       </form>
     </Sheet>
   );

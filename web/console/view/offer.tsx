@@ -18,7 +18,13 @@ import { steady } from './steady';
 export function Offers({ pane }: { pane: React.RefObject<HTMLElement | null> }) {
   const box = useRef<HTMLDivElement>(null);
   useEffect(() => steady(box.current!), []);
-  return <div className="offers" ref={box}><div><Cards pane={pane} /></div></div>;
+  return (
+    <div className="offers" ref={box}>
+      <div>
+        <Cards pane={pane} />
+      </div>
+    </div>
+  );
 }
 
 /** The open offers, oldest first: the first one and those of colleagues in full, the others in one line each. An offer never takes the focus. */
@@ -35,8 +41,13 @@ function Cards({ pane }: { pane: React.RefObject<HTMLElement | null> }) {
     <>
       <Announce cards={cards} />
       {cards.map((card) =>
-        card.state === 'ended' ? <Ended key={card.offer} card={card} /> :
-        card === first || invites(card.conv) ? <Whole key={card.offer} card={card} settled={settled} answer={answer} keys={card === first} /> : <Short key={card.offer} card={card} settled={settled} answer={answer} />,
+        card.state === 'ended' ? (
+          <Ended key={card.offer} card={card} />
+        ) : card === first || invites(card.conv) ? (
+          <Whole key={card.offer} card={card} settled={settled} answer={answer} keys={card === first} />
+        ) : (
+          <Short key={card.offer} card={card} settled={settled} answer={answer} />
+        ),
       )}
     </>
   );
@@ -67,7 +78,11 @@ function useSettled(offer: string | undefined): boolean {
 /** The offers on pages without a list, at the bottom left. */
 export function FloatingOffers() {
   const pane = useRef<HTMLDivElement>(null);
-  return <div className="float" role="region" aria-label={t('offers')} ref={pane}><Cards pane={pane} /></div>;
+  return (
+    <div className="float" role="region" aria-label={t('offers')} ref={pane}>
+      <Cards pane={pane} />
+    </div>
+  );
 }
 
 type Answer = (card: Card, what: 'accept' | 'decline') => void;
@@ -103,9 +118,19 @@ function Announce({ cards }: { cards: readonly Card[] }) {
   const newest = open.at(-1);
   const row = newest && live.store.state.rows.get(newest.conv);
   const late = newest && newest.until - now <= 10_000;
-  const text = newest ? (late ? t('offerTenSeconds') : row ? t('newOfferFrom', { queue: row.queue.name, name: nameOf(row) }) : t('newOffer')) : '';
+  const text = newest
+    ? late
+      ? t('offerTenSeconds')
+      : row
+        ? t('newOfferFrom', { queue: row.queue.name, name: nameOf(row) })
+        : t('newOffer')
+    : '';
   const ended = cards.filter((c) => c.state === 'ended').at(-1);
-  return <div className="vh" role="status">{text || [ended?.end?.words, ended?.end?.means].filter(Boolean).join('. ')}</div>;
+  return (
+    <div className="vh" role="status">
+      {text || [ended?.end?.words, ended?.end?.means].filter(Boolean).join('. ')}
+    </div>
+  );
 }
 
 function useFacts(card: Card) {
@@ -139,14 +164,16 @@ function useEarlier(contact: string | undefined, conv: string): Earlier | null {
   useEffect(() => {
     if (!contact) return;
     let gone = false;
-    live.connection.request<{ conversations: { conv: string; owner?: { id: string; name: string } }[] }>('card', { contact }).then(
-      ({ conversations }) => {
-        const others = conversations.filter((c) => c.conv !== conv);
-        const owner = others[0]?.owner;
-        if (!gone) set({ count: others.length, last: owner, you: owner?.id === live.session.agent.id });
-      },
-      () => {},
-    );
+    live.connection
+      .request<{ conversations: { conv: string; owner?: { id: string; name: string } }[] }>('card', { contact })
+      .then(
+        ({ conversations }) => {
+          const others = conversations.filter((c) => c.conv !== conv);
+          const owner = others[0]?.owner;
+          if (!gone) set({ count: others.length, last: owner, you: owner?.id === live.session.agent.id });
+        },
+        () => {},
+      );
     return () => {
       gone = true;
     };
@@ -157,7 +184,17 @@ function useEarlier(contact: string | undefined, conv: string): Earlier | null {
 function Ring({ card }: { card: Card }) {
   const now = useNow(1_000);
   const { percent, seconds } = ring(card, now);
-  return <span className="ring" role="timer" aria-live="off" aria-label={count('secondsLeft', seconds)} style={{ '--p': percent } as React.CSSProperties}>{seconds}</span>;
+  return (
+    <span
+      className="ring"
+      role="timer"
+      aria-live="off"
+      aria-label={count('secondsLeft', seconds)}
+      style={{ '--p': percent } as React.CSSProperties}
+    >
+      {seconds}
+    </span>
+  );
 }
 
 function Whole({ card, settled, answer, keys }: OfferProps & { keys: boolean }) {
@@ -176,30 +213,106 @@ function Whole({ card, settled, answer, keys }: OfferProps & { keys: boolean }) 
       <div className="head">
         <Ring card={card} />
         <div className="grow">
-          <div className="cut" style={invitation && { whiteSpace: 'normal' }}>{invitation ? t(questionWords(invitation), { name: invitation.by.name }) : t('newOffer')}</div>
-          <div className="meta cut">{!row ? ' ' : since === undefined ? <bdi>{row.queue.name}</bdi> : t('queueWaited', { queue: row.queue.name, time: clock(now - since) })}</div>
+          <div className="cut" style={invitation && { whiteSpace: 'normal' }}>
+            {invitation ? t(questionWords(invitation), { name: invitation.by.name }) : t('newOffer')}
+          </div>
+          <div className="meta cut">
+            {!row ? (
+              ' '
+            ) : since === undefined ? (
+              <bdi>{row.queue.name}</bdi>
+            ) : (
+              t('queueWaited', { queue: row.queue.name, time: clock(now - since) })
+            )}
+          </div>
         </div>
       </div>
-      <div className="who cut" dir="auto" title={row?.name}>{invitation ? <Link to={`/c/${row.number}?id=${row.conv}`}>{nameOf(row)}</Link> : row ? nameOf(row) : ' '}</div>
-      {invitation?.note && <p className="t-note" dir="auto">{invitation.note}</p>}
+      <div className="who cut" dir="auto" title={row?.name}>
+        {invitation ? <Link to={`/c/${row.number}?id=${row.conv}`}>{nameOf(row)}</Link> : row ? nameOf(row) : ' '}
+      </div>
+      {invitation?.note && (
+        <p className="t-note" dir="auto">
+          {invitation.note}
+        </p>
+      )}
       {asks.text !== '' && <q dir="auto">{oneLine(asks.text)}</q>}
       <div className="facts">
-        {row?.priority && <Suspense><Chips priority={row.priority} /></Suspense>}
-        {row?.topic && <span className="cut" dir="auto" title={row.topic}>{row.topic}</span>}
-        {asks.file && <span><Icon name="clip" className="sm" /><Ends name={asks.file} /></span>}
-        {row?.kind === 'ticket' ? <span className="cut" dir="auto" title={row.subject}><Icon name="note" className="sm" />{row.subject ? t('ticketNamed', { subject: row.subject }) : t('ticket')}</span> : row && !row.customer_online && <span className="t-warn"><span className="pz off" />{t('away')}</span>}
-        {had && !invitation ? <span><Icon name="hist" className="sm" />{had.id === self ? t('wasYours') : t('wasWith', { name: had.name })}</span> :
-          earlier && <span><Icon name="hist" className="sm" />{earlier.count === 0 ? t('firstConversation') : before(earlier)}</span>}
+        {row?.priority && (
+          <Suspense>
+            <Chips priority={row.priority} />
+          </Suspense>
+        )}
+        {row?.topic && (
+          <span className="cut" dir="auto" title={row.topic}>
+            {row.topic}
+          </span>
+        )}
+        {asks.file && (
+          <span>
+            <Icon name="clip" className="sm" />
+            <Ends name={asks.file} />
+          </span>
+        )}
+        {row?.kind === 'ticket' ? (
+          <span className="cut" dir="auto" title={row.subject}>
+            <Icon name="note" className="sm" />
+            {row.subject ? t('ticketNamed', { subject: row.subject }) : t('ticket')}
+          </span>
+        ) : (
+          row &&
+          !row.customer_online && (
+            <span className="t-warn">
+              <span className="pz off" />
+              {t('away')}
+            </span>
+          )
+        )}
+        {had && !invitation ? (
+          <span>
+            <Icon name="hist" className="sm" />
+            {had.id === self ? t('wasYours') : t('wasWith', { name: had.name })}
+          </span>
+        ) : (
+          earlier && (
+            <span>
+              <Icon name="hist" className="sm" />
+              {earlier.count === 0 ? t('firstConversation') : before(earlier)}
+            </span>
+          )
+        )}
         {invitation?.unattended && <Replies conv={card.conv} owner={invitation.by} />}
-        {row?.language && <span><Icon name="globe" className="sm" />{languageName(row.language)}</span>}
+        {row?.language && (
+          <span>
+            <Icon name="globe" className="sm" />
+            {languageName(row.language)}
+          </span>
+        )}
       </div>
       <div className="acts">
         <button type="button" className="btn pri" disabled={busy} onClick={() => answer(card, 'accept')}>
-          {card.state === 'accepting' ? t('acceptingNow') : <>{t('accept')} {keys && <CommandKeys id="accept" />}</>}
+          {card.state === 'accepting' ? (
+            t('acceptingNow')
+          ) : (
+            <>
+              {t('accept')} {keys && <CommandKeys id="accept" />}
+            </>
+          )}
         </button>
-        <button type="button" className="btn" disabled={busy} title={keys ? tip('decline', t('decline')) : undefined} onClick={() => answer(card, 'decline')}>{t('decline')}</button>
+        <button
+          type="button"
+          className="btn"
+          disabled={busy}
+          title={keys ? tip('decline', t('decline')) : undefined}
+          onClick={() => answer(card, 'decline')}
+        >
+          {t('decline')}
+        </button>
       </div>
-      {silenced && <p className="meta" style={{ marginTop: 8 }}>{t('noSoundYet')}</p>}
+      {silenced && (
+        <p className="meta" style={{ marginTop: 8 }}>
+          {t('noSoundYet')}
+        </p>
+      )}
     </section>
   );
 }
@@ -207,7 +320,12 @@ function Whole({ card, settled, answer, keys }: OfferProps & { keys: boolean }) 
 /** Shows that the owner, who did not reply in time, is writing a reply at the moment. */
 function Replies({ conv, owner }: { conv: string; owner: Named }) {
   const writes = useLiveState((s) => s.viewers.get(conv)?.some((v) => v.id === owner.id && v.does === 'writesReply'));
-  return writes ? <span className="t-warn"><Icon name="note" className="sm" />{t('writesReply', { name: owner.name })}</span> : null;
+  return writes ? (
+    <span className="t-warn">
+      <Icon name="note" className="sm" />
+      {t('writesReply', { name: owner.name })}
+    </span>
+  ) : null;
 }
 
 /**
@@ -227,8 +345,31 @@ function Short({ card, settled, answer }: OfferProps) {
   return (
     <section className="offer line" aria-label={t('offerFrom', { name: nameOf(row) })}>
       <Ring card={card} />
-      <span className="grow cut" dir="auto">{row?.priority && <Suspense><Chips priority={row.priority} /></Suspense>}<b>{nameOf(row)}</b> <span className="meta">{[row?.topic, row?.kind === 'ticket' ? t('ticket') : row && !row.customer_online && t('away'), oneLine(asks.text) || asks.file].filter(Boolean).join(', ')}</span></span>
-      <button type="button" className="btn sm pri" disabled={!settled || card.state !== 'open'} onClick={() => answer(card, 'accept')}>{t('accept')}</button>
+      <span className="grow cut" dir="auto">
+        {row?.priority && (
+          <Suspense>
+            <Chips priority={row.priority} />
+          </Suspense>
+        )}
+        <b>{nameOf(row)}</b>{' '}
+        <span className="meta">
+          {[
+            row?.topic,
+            row?.kind === 'ticket' ? t('ticket') : row && !row.customer_online && t('away'),
+            oneLine(asks.text) || asks.file,
+          ]
+            .filter(Boolean)
+            .join(', ')}
+        </span>
+      </span>
+      <button
+        type="button"
+        className="btn sm pri"
+        disabled={!settled || card.state !== 'open'}
+        onClick={() => answer(card, 'accept')}
+      >
+        {t('accept')}
+      </button>
     </section>
   );
 }
@@ -241,14 +382,21 @@ function Ended({ card }: { card: Card }) {
   return (
     <div className="offer ended">
       <Icon name={icon} />
-      <b className="cut who" title={row?.name}><bdi>{nameOf(row)}</bdi></b>{' '}
-      {means ? <span className="grow">{what}. {means}</span> : (
+      <b className="cut who" title={row?.name}>
+        <bdi>{nameOf(row)}</bdi>
+      </b>{' '}
+      {means ? (
+        <span className="grow">
+          {what}. {means}
+        </span>
+      ) : (
         <>
           <span className="grow">{what}</span>
-          <span className="meta num">{now - (card.end?.at ?? now) < 2_000 ? t('justNow') : clock(now - (card.end?.at ?? now))}</span>
+          <span className="meta num">
+            {now - (card.end?.at ?? now) < 2_000 ? t('justNow') : clock(now - (card.end?.at ?? now))}
+          </span>
         </>
       )}
     </div>
   );
 }
-

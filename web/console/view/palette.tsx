@@ -40,11 +40,24 @@ export function Palette({ close, newTicket }: { close: () => void; newTicket: ()
   const found = useMemo(() => {
     const ids = new Set(entries.map((e) => e.id));
     const text = typed.trim();
-    const all: Entry = { id: 'texts', group: t('findAnything'), name: t('searchTextsFor', { text }), icon: 'search', run: () => void navigate(searchPath(text)) };
-    const matches = search(withNumber([...entries, ...others.filter((e) => !ids.has(e.id))], typed, navigate), typed, recent);
+    const all: Entry = {
+      id: 'texts',
+      group: t('findAnything'),
+      name: t('searchTextsFor', { text }),
+      icon: 'search',
+      run: () => void navigate(searchPath(text)),
+    };
+    const matches = search(
+      withNumber([...entries, ...others.filter((e) => !ids.has(e.id))], typed, navigate),
+      typed,
+      recent,
+    );
     return text === '' ? matches : [...withArticles(matches, articles, text), all];
   }, [entries, others, articles, typed, recent, navigate]);
-  const at = Math.max(0, found.findIndex((e) => e.id === chosen));
+  const at = Math.max(
+    0,
+    found.findIndex((e) => e.id === chosen),
+  );
   const setAt = (i: number) => choose(found[i]?.id);
   // Shows next to an agent why they would not expect a conversation.
   const agents = useLiveState((s) => s.agents);
@@ -70,7 +83,17 @@ export function Palette({ close, newTicket }: { close: () => void; newTicket: ()
   };
   const keys = (e: KeyboardEvent) => {
     const to = { ArrowDown: at + 1, ArrowUp: at - 1, PageDown: at + 8, PageUp: at - 8 }[e.key];
-    if (to !== undefined) void (e.preventDefault(), setAt(found.length === 0 ? 0 : e.key.startsWith('Page') ? Math.max(0, Math.min(found.length - 1, to)) : (to + found.length) % found.length));
+    if (to !== undefined)
+      void (
+        e.preventDefault(),
+        setAt(
+          found.length === 0
+            ? 0
+            : e.key.startsWith('Page')
+              ? Math.max(0, Math.min(found.length - 1, to))
+              : (to + found.length) % found.length,
+        )
+      );
     else if (e.key === 'Enter' && !composes(e.nativeEvent)) void (e.preventDefault(), run(found[at]));
   };
   if (reading) return <ArticleSheet article={reading} inserts={inserts} close={close} />;
@@ -98,18 +121,42 @@ export function Palette({ close, newTicket }: { close: () => void; newTicket: ()
       <div className="hits" role="listbox" id={list} aria-label={t('results')} ref={box}>
         {grouped(found).map(([group, hits]) => (
           <div key={group} role="group" aria-label={group}>
-            <div className="over cut" aria-hidden="true">{group}</div>
+            <div className="over cut" aria-hidden="true">
+              {group}
+            </div>
             {hits.map(([entry, i]) => (
-              <div key={entry.id} role="option" id={`${list}-${i}`} aria-selected={i === at} className="hit" onPointerMove={() => setAt(i)} onClick={() => run(entry)}>
-                {entry.face ? <Avatar id={entry.face.id} name={entry.face.name} size={20} /> : entry.icon.startsWith('pz ') ? <span className={entry.icon} /> : <Icon name={iconOf(entry.icon)} />}
-                <span className="grow cut" dir="auto">{entry.name}</span>
-                {entry.keys && entry.keys.length > 0 ? <Keys keys={entry.keys} /> : (entry.hint || away(entry)) && <span className="meta">{entry.hint || away(entry)}</span>}
+              <div
+                key={entry.id}
+                role="option"
+                id={`${list}-${i}`}
+                aria-selected={i === at}
+                className="hit"
+                onPointerMove={() => setAt(i)}
+                onClick={() => run(entry)}
+              >
+                {entry.face ? (
+                  <Avatar id={entry.face.id} name={entry.face.name} size={20} />
+                ) : entry.icon.startsWith('pz ') ? (
+                  <span className={entry.icon} />
+                ) : (
+                  <Icon name={iconOf(entry.icon)} />
+                )}
+                <span className="grow cut" dir="auto">
+                  {entry.name}
+                </span>
+                {entry.keys && entry.keys.length > 0 ? (
+                  <Keys keys={entry.keys} />
+                ) : (
+                  (entry.hint || away(entry)) && <span className="meta">{entry.hint || away(entry)}</span>
+                )}
               </div>
             ))}
           </div>
         ))}
       </div>
-      <p className="meta none" role="status">{found.every((e) => e.id === 'texts') ? t('nothingFound') : ''}</p>
+      <p className="meta none" role="status">
+        {found.every((e) => e.id === 'texts') ? t('nothingFound') : ''}
+      </p>
     </Sheet>
   );
 }
@@ -123,16 +170,34 @@ function grouped(found: Entry[]): [string, [Entry, number][]][] {
 /** Adds an entry for a number such as `4821` or `#4821` that opens this conversation, even if it is not loaded. */
 function withNumber(entries: Entry[], typed: string, navigate: NavigateFunction): Entry[] {
   const number = /^#?(\d{1,10})$/.exec(typed.trim())?.[1];
-  if (number === undefined || entries.some((e) => e.id.startsWith('conv:') && e.name.startsWith(`#${number},`))) return entries;
-  return [...entries, { id: `open:${number}`, group: t('conversations'), name: t('openNumber', { number }), icon: 'arrow', run: () => void navigate(`/c/${number}`) }];
+  if (number === undefined || entries.some((e) => e.id.startsWith('conv:') && e.name.startsWith(`#${number},`)))
+    return entries;
+  return [
+    ...entries,
+    {
+      id: `open:${number}`,
+      group: t('conversations'),
+      name: t('openNumber', { number }),
+      icon: 'arrow',
+      run: () => void navigate(`/c/${number}`),
+    },
+  ];
 }
 
 type Talk = Pick<ListRow, 'conv' | 'number' | 'name' | 'email' | 'last' | 'status' | 'route'>;
 
-const talk = (navigate: NavigateFunction) => (r: Talk): Entry => ({
-  id: `conv:${r.conv}`, group: t('conversations'), name: `#${r.number}, ${nameOf(r)}`, icon: 'chat', also: `${r.email ?? ''} ${r.last?.text ?? ''}`, hint: statusWord(r), quiet: true,
-  run: () => void navigate(`/c/${r.number}?id=${r.conv}`),
-});
+const talk =
+  (navigate: NavigateFunction) =>
+  (r: Talk): Entry => ({
+    id: `conv:${r.conv}`,
+    group: t('conversations'),
+    name: `#${r.number}, ${nameOf(r)}`,
+    icon: 'chat',
+    also: `${r.email ?? ''} ${r.last?.text ?? ''}`,
+    hint: statusWord(r),
+    quiet: true,
+    run: () => void navigate(`/c/${r.number}?id=${r.conv}`),
+  });
 
 /**
  * Returns the newest conversations of all agents, because a customer may ask about one that this page has not loaded.
@@ -142,7 +207,10 @@ function useOthers(navigate: NavigateFunction): Entry[] {
   const { connection } = useLive();
   const [others, set] = useState<Entry[]>([]);
   useEffect(() => {
-    connection.request<{ rows: ListRow[] }>('list', { limit: 200 }).then(({ rows }) => set(rows.map((r) => ({ ...talk(navigate)(r), group: t('moreConvs') }))), () => {});
+    connection.request<{ rows: ListRow[] }>('list', { limit: 200 }).then(
+      ({ rows }) => set(rows.map((r) => ({ ...talk(navigate)(r), group: t('moreConvs') }))),
+      () => {},
+    );
   }, [connection, navigate]);
   return others;
 }
@@ -153,19 +221,67 @@ function collect(live: Live, navigate: NavigateFunction, newTicket: () => void):
   const selection = row ? `#${row.number}, ${nameOf(row)}` : t('conversation');
   const of = (groups: Group[], title: string): Entry[] =>
     COMMANDS.filter((c) => groups.includes(c.group) && !c.keyOnly && available(c.id)).map((c) => ({
-      id: `cmd:${c.id}`, group: title, name: t(c.name), icon: c.icon, keys: caps(live.keymap.keyOf(c.id), MAC), run: () => void perform(c.id),
+      id: `cmd:${c.id}`,
+      group: title,
+      name: t(c.name),
+      icon: c.icon,
+      keys: caps(live.keymap.keyOf(c.id), MAC),
+      run: () => void perform(c.id),
     }));
-  const queues: Entry[] = (centre?.queues ?? []).map((q) => ({ id: `queue:${q.id}`, group: t('goTo'), name: t('queueNamed', { queue: q.name }), icon: 'stNew', run: () => void navigate(`/queues/${q.id}`) }));
+  const queues: Entry[] = (centre?.queues ?? []).map((q) => ({
+    id: `queue:${q.id}`,
+    group: t('goTo'),
+    name: t('queueNamed', { queue: q.name }),
+    icon: 'stNew',
+    run: () => void navigate(`/queues/${q.id}`),
+  }));
   const presence: Entry[] = choices(centre).map((c, i) => ({
-    id: `presence:${c.state}:${c.reason ?? ''}`, group: t('presence'), name: c.name, icon: `pz ${presenceGlyph(c.state)}`, also: t('presence'),
-    hint: me?.presence === c.state && (c.reason === undefined || c.reason === me.reason) ? t('now') : undefined, keys: [], quiet: i > 3, run: () => void setPresence(live, c),
+    id: `presence:${c.state}:${c.reason ?? ''}`,
+    group: t('presence'),
+    name: c.name,
+    icon: `pz ${presenceGlyph(c.state)}`,
+    also: t('presence'),
+    hint: me?.presence === c.state && (c.reason === undefined || c.reason === me.reason) ? t('now') : undefined,
+    keys: [],
+    quiet: i > 3,
+    run: () => void setPresence(live, c),
   }));
   const talks = [...rows.values()].map(talk(navigate));
-  const people: Entry[] = row && row.status !== 'closed' && available('assign')
-    ? (centre?.agents ?? []).filter((a) => a.id !== row.owner?.id).map((a) => ({
-        id: `assign:${a.id}`, group: t('people'), name: t('assignNumberToName', { number: row.number, name: a.id === live.session.agent.id ? t('nameYou', { name: a.name }) : a.name }), icon: 'swap', face: a, quiet: true, run: () => void assignTo(live, row, a),
-      }))
-    : [];
-  const ticket: Entry = { id: 'newTicket', group: t('everywhere'), name: t('newTicket'), icon: 'plus', quiet: true, run: newTicket };
-  return [...of(['offer'], t('offer')), ...of(['conversation', 'write'], selection), ...of(['list'], t('list')), ...of(['go'], t('goTo')), ...queues, ...presence, ...of(['page'], t('everywhere')), ticket, ...talks, ...people];
+  const people: Entry[] =
+    row && row.status !== 'closed' && available('assign')
+      ? (centre?.agents ?? [])
+          .filter((a) => a.id !== row.owner?.id)
+          .map((a) => ({
+            id: `assign:${a.id}`,
+            group: t('people'),
+            name: t('assignNumberToName', {
+              number: row.number,
+              name: a.id === live.session.agent.id ? t('nameYou', { name: a.name }) : a.name,
+            }),
+            icon: 'swap',
+            face: a,
+            quiet: true,
+            run: () => void assignTo(live, row, a),
+          }))
+      : [];
+  const ticket: Entry = {
+    id: 'newTicket',
+    group: t('everywhere'),
+    name: t('newTicket'),
+    icon: 'plus',
+    quiet: true,
+    run: newTicket,
+  };
+  return [
+    ...of(['offer'], t('offer')),
+    ...of(['conversation', 'write'], selection),
+    ...of(['list'], t('list')),
+    ...of(['go'], t('goTo')),
+    ...queues,
+    ...presence,
+    ...of(['page'], t('everywhere')),
+    ticket,
+    ...talks,
+    ...people,
+  ];
 }

@@ -3,7 +3,9 @@ import { useCommand } from './keys';
 /** F6 and Shift+F6 move the focus through the visible panes and the toast. */
 export function usePanes(): void {
   const step = (by: number) => () => {
-    const all = [...document.querySelectorAll<HTMLElement>('[data-pane]')].filter((p) => p.offsetParent !== null || getComputedStyle(p).position === 'fixed');
+    const all = [...document.querySelectorAll<HTMLElement>('[data-pane]')].filter(
+      (p) => p.offsetParent !== null || getComputedStyle(p).position === 'fixed',
+    );
     if (all.length === 0) return false;
     const at = all.findLastIndex((p) => p.contains(document.activeElement));
     for (let i = 1; i <= all.length; i++) {
@@ -21,7 +23,9 @@ export function usePanes(): void {
  * focus.
  */
 function enter(pane: HTMLElement): boolean {
-  const best = pane.querySelector<HTMLElement>('[aria-current=true], [aria-current=page], textarea') ?? pane.querySelector<HTMLElement>('a[href], button:not(:disabled), input, [tabindex="0"]');
+  const best =
+    pane.querySelector<HTMLElement>('[aria-current=true], [aria-current=page], textarea') ??
+    pane.querySelector<HTMLElement>('a[href], button:not(:disabled), input, [tabindex="0"]');
   best?.focus();
   return best !== null && document.activeElement === best;
 }

@@ -25,29 +25,52 @@ export function PersonalData({ contact, who, others, erased }: Props) {
     erased();
   };
   const close = () => setSheet(null);
-  const warning = others && <p className="t-warn"><b>{t('othersNotIncluded')}</b></p>;
+  const warning = others && (
+    <p className="t-warn">
+      <b>{t('othersNotIncluded')}</b>
+    </p>
+  );
   const acts = (means: Key) => (
     <section className="card privacy" aria-label={t('personalData')}>
       <h2>{t('personalData')}</h2>
       <p className="meta">{t(means)}</p>
       <p className="acts">
-        <button type="button" className="btn" onClick={() => setSheet('export')}>{t('exportData')}</button>
-        <button type="button" className="btn t-bad" onClick={() => setSheet('erase')}>{t('eraseCustomer')}</button>
+        <button type="button" className="btn" onClick={() => setSheet('export')}>
+          {t('exportData')}
+        </button>
+        <button type="button" className="btn t-bad" onClick={() => setSheet('erase')}>
+          {t('eraseCustomer')}
+        </button>
       </p>
     </section>
   );
   return (
     <>
-      {who === undefined ? <Erased key={erasures} contact={contact}>{acts('customerUnread')}</Erased> : <>{acts('personalDataMeans')}<ErasedEarlier key={contact} contact={contact} /></>}
+      {who === undefined ? (
+        <Erased key={erasures} contact={contact}>
+          {acts('customerUnread')}
+        </Erased>
+      ) : (
+        <>
+          {acts('personalDataMeans')}
+          <ErasedEarlier key={contact} contact={contact} />
+        </>
+      )}
       {sheet === 'export' && <ExportSheet contact={contact} warning={warning} close={close} />}
-      {sheet === 'erase' && <EraseAsk title={t('eraseCustomerAsk')} of="customer" warning={warning} erase={erase} close={close}>{who}</EraseAsk>}
+      {sheet === 'erase' && (
+        <EraseAsk title={t('eraseCustomerAsk')} of="customer" warning={warning} erase={erase} close={close}>
+          {who}
+        </EraseAsk>
+      )}
     </>
   );
 }
 
 /** The receipts of a customer who has written again after an erasure, and so has the same identifier. */
 function ErasedEarlier({ contact }: { contact: string }) {
-  return useErasures({ contact }, 1).receipts?.erasures.filter((e) => e.contact).map((e) => <Receipt key={e.at} of={e} title={t('erasedEarlier')} />);
+  return useErasures({ contact }, 1)
+    .receipts?.erasures.filter((e) => e.contact)
+    .map((e) => <Receipt key={e.at} of={e} title={t('erasedEarlier')} />);
 }
 
 /** The newest receipt of a customer. The children are shown if there is none, or on request: the customer may have written again since. */
@@ -59,7 +82,13 @@ function Erased({ contact, children }: { contact: string; children: ReactNode })
   return (
     <>
       <Receipt of={newest} title={t('customerErased')} />
-      {more ? children : <button type="button" className="btn" onClick={() => setMore(true)}>{t('more')}</button>}
+      {more ? (
+        children
+      ) : (
+        <button type="button" className="btn" onClick={() => setMore(true)}>
+          {t('more')}
+        </button>
+      )}
     </>
   );
 }

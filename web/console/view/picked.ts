@@ -22,14 +22,22 @@ const AT_ONCE = 20;
  * Takes conversations out of the selection when they leave the list. A row that is missing may only have moved behind the loaded ones, so its
  * conversation is read.
  */
-export function useStillListed(listing: Listing, { rows, more, gone }: Listed, picked: Picked, pick: (next: Picked) => void, paused: boolean) {
+export function useStillListed(
+  listing: Listing,
+  { rows, more, gone }: Listed,
+  picked: Picked,
+  pick: (next: Picked) => void,
+  paused: boolean,
+) {
   const shown = useRef(new Set<string>());
   useEffect(() => {
     if (picked.size === 0) shown.current.clear();
     if (paused || picked.size === 0 || !rows) return;
     const here = new Set(rows.map((r) => r.conv).filter((conv) => picked.has(conv) && !gone.has(conv)));
     for (const conv of here) shown.current.add(conv);
-    const missing = [...picked.values()].filter(({ conv }) => !here.has(conv) && (!more || shown.current.has(conv))).slice(0, AT_ONCE);
+    const missing = [...picked.values()]
+      .filter(({ conv }) => !here.has(conv) && (!more || shown.current.has(conv)))
+      .slice(0, AT_ONCE);
     let current = true;
     void listing.left(missing).then((left) => {
       if (!current) return;

@@ -15,9 +15,17 @@ export function PlusSheet({ close, attach, insert, canned, after }: Props) {
   return (
     <Sheet label={t('attachOrEmoji')} close={close} className="below">
       <ul className="actions">
-        <Action icon="clip" run={() => (close(), attach())}>{t('attachFile')}</Action>
-        <Action icon="slash" run={() => (close(), canned())}>{t('cannedResponses')}</Action>
-        {after && <Action icon="check" run={() => (close(), after())}>{t('sendAndResolve')}</Action>}
+        <Action icon="clip" run={() => (close(), attach())}>
+          {t('attachFile')}
+        </Action>
+        <Action icon="slash" run={() => (close(), canned())}>
+          {t('cannedResponses')}
+        </Action>
+        {after && (
+          <Action icon="check" run={() => (close(), after())}>
+            {t('sendAndResolve')}
+          </Action>
+        )}
       </ul>
       <EmojiGrid insert={(char) => (close(), requestAnimationFrame(() => insert(char)))} />
     </Sheet>

@@ -30,17 +30,40 @@ export const ON_TOP = {
  */
 export function PopMenu({ open, setOpen, label, target, header, width = 260, end = false, onKey, children }: Props) {
   return (
-    <Popover opened={open} onChange={setOpen} position={end ? 'bottom-end' : 'bottom-start'} offset={4} width={width} withRoles={false} withinPortal={false} classNames={{ dropdown: 'pmenu' }}>
+    <Popover
+      opened={open}
+      onChange={setOpen}
+      position={end ? 'bottom-end' : 'bottom-start'}
+      offset={4}
+      width={width}
+      withRoles={false}
+      withinPortal={false}
+      classNames={{ dropdown: 'pmenu' }}
+    >
       <Popover.Target>{target}</Popover.Target>
       <Popover.Dropdown {...ON_TOP}>
         {header}
-        {open && <Items label={label} close={() => setOpen(false)} onKey={onKey}>{children}</Items>}
+        {open && (
+          <Items label={label} close={() => setOpen(false)} onKey={onKey}>
+            {children}
+          </Items>
+        )}
       </Popover.Dropdown>
     </Popover>
   );
 }
 
-function Items({ label, close, onKey, children }: { label: string; close: () => void; onKey?: (e: KeyboardEvent) => void; children: ReactNode }) {
+function Items({
+  label,
+  close,
+  onKey,
+  children,
+}: {
+  label: string;
+  close: () => void;
+  onKey?: (e: KeyboardEvent) => void;
+  children: ReactNode;
+}) {
   const box = useRef<HTMLDivElement>(null);
   const items = () => [...(box.current?.querySelectorAll<HTMLElement>('[role^=menuitem]:not(:disabled)') ?? [])];
   useEffect(() => {
@@ -49,7 +72,12 @@ function Items({ label, close, onKey, children }: { label: string; close: () => 
     return () => {
       cancelAnimationFrame(timer);
       // Restores the focus only if it would be lost with the menu, and not after a click on another element.
-      if (box.current === null || box.current.contains(document.activeElement) || document.activeElement === document.body) before?.focus();
+      if (
+        box.current === null ||
+        box.current.contains(document.activeElement) ||
+        document.activeElement === document.body
+      )
+        before?.focus();
     };
   }, []);
   const keys = (e: KeyboardEvent) => {
@@ -61,7 +89,11 @@ function Items({ label, close, onKey, children }: { label: string; close: () => 
     else if (e.key === 'Tab') close();
     else onKey?.(e);
   };
-  return <div role="menu" aria-label={label} ref={box} onKeyDown={keys}>{children}</div>;
+  return (
+    <div role="menu" aria-label={label} ref={box} onKeyDown={keys}>
+      {children}
+    </div>
+  );
 }
 
 interface ItemProps {
@@ -76,8 +108,18 @@ interface ItemProps {
 
 export function PopItem({ left, right, checked, disabled, onClick, children }: ItemProps) {
   return (
-    <button type="button" className="pmenu-item" role={checked === undefined ? 'menuitem' : 'menuitemradio'} aria-checked={checked} disabled={disabled} tabIndex={-1} onClick={() => onClick()}>
-      {left}<span className="grow cut">{children}</span>{right}
+    <button
+      type="button"
+      className="pmenu-item"
+      role={checked === undefined ? 'menuitem' : 'menuitemradio'}
+      aria-checked={checked}
+      disabled={disabled}
+      tabIndex={-1}
+      onClick={() => onClick()}
+    >
+      {left}
+      <span className="grow cut">{children}</span>
+      {right}
     </button>
   );
 }

@@ -56,7 +56,11 @@ export async function setPresence(live: Live, wanted: Wanted): Promise<void> {
 }
 
 function notChanged(live: Live, wanted: Wanted, why: string): void {
-  live.toast(why, { bad: true, action: { name: t('tryAgain'), run: () => void setPresence(live, wanted) }, cause: ({ me }) => me?.presence !== wanted.state });
+  live.toast(why, {
+    bad: true,
+    action: { name: t('tryAgain'), run: () => void setPresence(live, wanted) },
+    cause: ({ me }) => me?.presence !== wanted.state,
+  });
 }
 
 /**
@@ -95,13 +99,17 @@ export function Presence({ pill = false }: { pill?: boolean }) {
     if (choice && !e.ctrlKey && !e.metaKey && !e.altKey) void (e.preventDefault(), choose(choice));
   };
   // A digit that follows the key of this menu at once comes before the menu has the focus.
-  const early = useEffectEvent((e: globalThis.KeyboardEvent) => stands.current && !e.defaultPrevented && !inText(e.target) && digit(e));
+  const early = useEffectEvent(
+    (e: globalThis.KeyboardEvent) => stands.current && !e.defaultPrevented && !inText(e.target) && digit(e),
+  );
   useEffect(() => {
     const press = (e: globalThis.KeyboardEvent) => void (/^\d$/.test(e.key) && setTimeout(() => early(e)));
     window.addEventListener('keydown', press);
     return () => window.removeEventListener('keydown', press);
   }, []);
-  const reasonName = me?.reason ? (centre?.break_reasons.find((r) => r.id === me.reason)?.name ?? me.reason) : undefined;
+  const reasonName = me?.reason
+    ? (centre?.break_reasons.find((r) => r.id === me.reason)?.name ?? me.reason)
+    : undefined;
   const word = me ? presenceWord(me.presence, reasonName) : t('connecting');
   return (
     <PopMenu
@@ -111,16 +119,39 @@ export function Presence({ pill = false }: { pill?: boolean }) {
       end={pill}
       width={252}
       onKey={digit}
-      header={<>{me && <Header since={me.since} word={word} />}{refused && <div className="pmenu-label" role="alert"><span className="t-bad">{refused.why}</span></div>}</>}
+      header={
+        <>
+          {me && <Header since={me.since} word={word} />}
+          {refused && (
+            <div className="pmenu-label" role="alert">
+              <span className="t-bad">{refused.why}</span>
+            </div>
+          )}
+        </>
+      }
       target={
-        <button type="button" className={pill ? 'pme' : 'me'} aria-label={t('changePresence', { name: self.name, word })} aria-haspopup="menu" aria-expanded={open} title={tip('presence', t('presence'))} onClick={() => setOpen(!open)}>
+        <button
+          type="button"
+          className={pill ? 'pme' : 'me'}
+          aria-label={t('changePresence', { name: self.name, word })}
+          aria-haspopup="menu"
+          aria-expanded={open}
+          title={tip('presence', t('presence'))}
+          onClick={() => setOpen(!open)}
+        >
           <Avatar id={self.id} name={self.name} size={28} glyph={me ? presenceGlyph(me.presence) : 'off'} />
-          {pill ? me && <MySlots me={me} /> : (
+          {pill ? (
+            me && <MySlots me={me} />
+          ) : (
             <>
-              <b className="cut" dir="auto">{self.name}</b>
+              <b className="cut" dir="auto">
+                {self.name}
+              </b>
               <Icon name="cdown" className="sm" />
               <span className="l2">
-                <span className="meta cut" title={word}>{word}</span>
+                <span className="meta cut" title={word}>
+                  {word}
+                </span>
                 {me && <MySlots me={me} />}
               </span>
             </>
@@ -128,11 +159,17 @@ export function Presence({ pill = false }: { pill?: boolean }) {
         </button>
       }
     >
-      {refused && <PopItem left={<Icon name="refresh" />} onClick={() => void choose(refused.choice)}>{t('tryAgain')}</PopItem>}
+      {refused && (
+        <PopItem left={<Icon name="refresh" />} onClick={() => void choose(refused.choice)}>
+          {t('tryAgain')}
+        </PopItem>
+      )}
       {list.map((c, i) => (
         <PopItem
           key={c.name}
-          checked={me?.presence === c.state && (c.state !== 'break' || c.reason === undefined || c.reason === me.reason)}
+          checked={
+            me?.presence === c.state && (c.state !== 'break' || c.reason === undefined || c.reason === me.reason)
+          }
           left={<span className={`pz ${presenceGlyph(c.state)}`} />}
           right={<kbd aria-hidden="true">{i + 1}</kbd>}
           onClick={() => void choose(c)}
@@ -141,8 +178,12 @@ export function Presence({ pill = false }: { pill?: boolean }) {
         </PopItem>
       ))}
       <PopLine />
-      <PopItem left={<Icon name="settings" />} onClick={() => (setOpen(false), void navigate('/me'))}>{t('mySettings')}</PopItem>
-      <PopItem left={<Icon name="power" />} onClick={() => (setOpen(false), void perform('signOut'))}>{t('signOut')}</PopItem>
+      <PopItem left={<Icon name="settings" />} onClick={() => (setOpen(false), void navigate('/me'))}>
+        {t('mySettings')}
+      </PopItem>
+      <PopItem left={<Icon name="power" />} onClick={() => (setOpen(false), void perform('signOut'))}>
+        {t('signOut')}
+      </PopItem>
     </PopMenu>
   );
 }
@@ -151,7 +192,10 @@ export function Presence({ pill = false }: { pill?: boolean }) {
 export function signOut(live: Live, leave: (why: string) => void): void {
   void live.desktop.leave().catch(() => {});
   if (!live.connection.online) return leave('');
-  void live.command('sign_out', {}).catch(() => {}).finally(() => leave(''));
+  void live
+    .command('sign_out', {})
+    .catch(() => {})
+    .finally(() => leave(''));
 }
 
 function Header({ since, word }: { since: number; word: string }) {
@@ -166,15 +210,36 @@ function MySlots({ me }: { me: Me }) {
 }
 
 /** A button that sets the presence, to accepting if nothing else is given; also shown in an empty list. */
-export function AcceptOffers({ className, children, wanted = { state: 'accepting' } }: { className: string; children: ReactNode; wanted?: Wanted }) {
+export function AcceptOffers({
+  className,
+  children,
+  wanted = { state: 'accepting' },
+}: {
+  className: string;
+  children: ReactNode;
+  wanted?: Wanted;
+}) {
   const live = useLive();
   const [busy, setBusy] = useState(false);
   const [why, setWhy] = useState('');
   const accept = () => {
     setBusy(true);
-    void ask(live, wanted).then(setWhy).finally(() => setBusy(false));
+    void ask(live, wanted)
+      .then(setWhy)
+      .finally(() => setBusy(false));
   };
-  return <>{why !== '' && <span className="means t-bad" role="alert">{why}</span>}<button type="button" className={className} disabled={busy} onClick={accept}>{why === '' ? children : t('tryAgain')}</button></>;
+  return (
+    <>
+      {why !== '' && (
+        <span className="means t-bad" role="alert">
+          {why}
+        </span>
+      )}
+      <button type="button" className={className} disabled={busy} onClick={accept}>
+        {why === '' ? children : t('tryAgain')}
+      </button>
+    </>
+  );
 }
 
 /** How long the agent has been on a phone call or in the wrap-up after it, with a button to end it. */
@@ -184,8 +249,16 @@ function OnCall({ me }: { me: Me }) {
   return (
     <div className="bar info">
       <span className="pz call" />
-      <span className="num">{t('wordFor', { word: presenceWord(me.presence, me.reason), time: clock(now - me.since) })}</span>
-      {over ? <AcceptOffers className="btn sm">{t('acceptOffers')}</AcceptOffers> : <AcceptOffers className="btn sm" wanted={{ state: 'call', ended: true }}>{t('endCall')}</AcceptOffers>}
+      <span className="num">
+        {t('wordFor', { word: presenceWord(me.presence, me.reason), time: clock(now - me.since) })}
+      </span>
+      {over ? (
+        <AcceptOffers className="btn sm">{t('acceptOffers')}</AcceptOffers>
+      ) : (
+        <AcceptOffers className="btn sm" wanted={{ state: 'call', ended: true }}>
+          {t('endCall')}
+        </AcceptOffers>
+      )}
     </div>
   );
 }
@@ -198,13 +271,32 @@ export function AutomaticPresence({ work }: { work: boolean }) {
   const online = useLiveState((s) => s.net.kind === 'online');
   if (!me || !online) return null; // while the connection is lost, its own message is shown instead
   if (me.presence === 'call') return <OnCall me={me} />;
-  if (me.unreported) return <div className="bar warn" role="status"><Icon name="warn" />{t('callUnreported')}<AcceptOffers className="btn sm">{t('acceptOffers')}</AcceptOffers></div>;
+  if (me.unreported)
+    return (
+      <div className="bar warn" role="status">
+        <Icon name="warn" />
+        {t('callUnreported')}
+        <AcceptOffers className="btn sm">{t('acceptOffers')}</AcceptOffers>
+      </div>
+    );
   if (!me.automatic) return null;
   if (me.presence === 'break') {
     const missed = me.misses && me.misses > 0 ? count('missedOffersBreak', me.misses) : t('missedSome');
-    return <div className="bar warn" role="status"><Icon name="pause" />{missed}<AcceptOffers className="btn sm">{t('acceptAgain')}</AcceptOffers></div>;
+    return (
+      <div className="bar warn" role="status">
+        <Icon name="pause" />
+        {missed}
+        <AcceptOffers className="btn sm">{t('acceptAgain')}</AcceptOffers>
+      </div>
+    );
   }
   // Without conversations, the empty list already shows this button.
   if (!work || me.presence !== 'not_accepting' || ![...rows.values()].some((r) => mine(r, self))) return null;
-  return <div className="bar info" role="status"><Icon name="pause" />{me.reason === 'connection_lost' ? t('wereAwayNoOffers') : t('noOffersYet')}<AcceptOffers className="btn sm">{t('acceptOffers')}</AcceptOffers></div>;
+  return (
+    <div className="bar info" role="status">
+      <Icon name="pause" />
+      {me.reason === 'connection_lost' ? t('wereAwayNoOffers') : t('noOffersYet')}
+      <AcceptOffers className="btn sm">{t('acceptOffers')}</AcceptOffers>
+    </div>
+  );
 }

@@ -47,10 +47,30 @@ export function PropertyList({ of, row, labels = [], values = {}, queue = '', ch
       <dl className="kv props">
         {row && <Priority row={row} />}
         <dt>{t('labels')}</dt>
-        <dd className="lbs"><Chips ids={labels} /><button type="button" className="ib" aria-label={t('changeLabels')} title={t('changeLabels')} onClick={() => setPicking(true)}><Icon name="plus" className="sm" /></button></dd>
-        <Gradually list={shown} each={(a) => <Field key={a.key} of={of} a={a} value={values[a.key]} must={must.includes(a.key)} changed={changed} />} />
+        <dd className="lbs">
+          <Chips ids={labels} />
+          <button
+            type="button"
+            className="ib"
+            aria-label={t('changeLabels')}
+            title={t('changeLabels')}
+            onClick={() => setPicking(true)}
+          >
+            <Icon name="plus" className="sm" />
+          </button>
+        </dd>
+        <Gradually
+          list={shown}
+          each={(a) => (
+            <Field key={a.key} of={of} a={a} value={values[a.key]} must={must.includes(a.key)} changed={changed} />
+          )}
+        />
       </dl>
-      {shown.length < own.length && <button type="button" className="more" onClick={() => setAll(true)}>{t('allAttributes', { n: own.length })}</button>}
+      {shown.length < own.length && (
+        <button type="button" className="more" onClick={() => setAll(true)}>
+          {t('allAttributes', { n: own.length })}
+        </button>
+      )}
       {picking && <LabelPicker of={of} present={labels} changed={changed} close={() => setPicking(false)} />}
     </>
   );
@@ -59,13 +79,28 @@ export function PropertyList({ of, row, labels = [], values = {}, queue = '', ch
 function Priority({ row: { conv, priority, status } }: { row: Row }) {
   const live = useLive();
   const id = useId();
-  const set = (next: string) => live.connection.call('set_priority', { conv, priority: next }).catch((error: unknown) => live.toast(`${t('priorityNotChanged')}. ${words(error)}`, { bad: true }));
+  const set = (next: string) =>
+    live.connection
+      .call('set_priority', { conv, priority: next })
+      .catch((error: unknown) => live.toast(`${t('priorityNotChanged')}. ${words(error)}`, { bad: true }));
   return (
     <>
-      <dt><label htmlFor={id}>{t('convPriority')}</label></dt>
+      <dt>
+        <label htmlFor={id}>{t('convPriority')}</label>
+      </dt>
       <dd>
-        <select id={id} className="in" disabled={status === 'closed'} value={priority ?? 'normal'} onChange={(e) => void set(e.target.value)}>
-          {Object.entries(PRIORITIES).map(([value, name]) => <option key={value} value={value}>{t(name)}</option>)}
+        <select
+          id={id}
+          className="in"
+          disabled={status === 'closed'}
+          value={priority ?? 'normal'}
+          onChange={(e) => void set(e.target.value)}
+        >
+          {Object.entries(PRIORITIES).map(([value, name]) => (
+            <option key={value} value={value}>
+              {t(name)}
+            </option>
+          ))}
         </select>
       </dd>
     </>
@@ -76,7 +111,19 @@ function Priority({ row: { conv, priority, status } }: { row: Row }) {
  * The name of an attribute and a control for its type. The value is saved on Enter or when the control loses the
  * focus; Escape restores the previous one.
  */
-function Field({ of, a, value, must, changed }: { of: Subject; a: Attribute; value: unknown; must: boolean; changed?: () => void }) {
+function Field({
+  of,
+  a,
+  value,
+  must,
+  changed,
+}: {
+  of: Subject;
+  a: Attribute;
+  value: unknown;
+  must: boolean;
+  changed?: () => void;
+}) {
   const live = useLive();
   const id = useId();
   const box = useRef<HTMLInputElement & HTMLSelectElement>(null);
@@ -93,7 +140,12 @@ function Field({ of, a, value, must, changed }: { of: Subject; a: Attribute; val
     if (next === (value ?? null)) return setTyped(null);
     live.connection.call('set_attributes', { ...of, values: { [a.key]: next } }).then(
       () => (setTyped(null), changed?.()),
-      (error: unknown) => setProblem((error as { code?: string }).code === 'invalid' ? t(a.type === 'link' ? 'needsLink' : 'valueRefused') : words(error)),
+      (error: unknown) =>
+        setProblem(
+          (error as { code?: string }).code === 'invalid'
+            ? t(a.type === 'link' ? 'needsLink' : 'valueRefused')
+            : words(error),
+        ),
     );
   };
   const save = () => {
@@ -107,28 +159,86 @@ function Field({ of, a, value, must, changed }: { of: Subject; a: Attribute; val
     if (e.key === 'Enter') save();
     else if (e.key === 'Escape' && typed !== null) void (e.stopPropagation(), setTyped(null), setProblem(''));
   };
-  const common = { id, ref: box, disabled: a.archived, 'aria-required': must || undefined, 'aria-invalid': problem !== '' || undefined, 'aria-describedby': problem === '' ? undefined : `${id}-p` };
+  const common = {
+    id,
+    ref: box,
+    disabled: a.archived,
+    'aria-required': must || undefined,
+    'aria-invalid': problem !== '' || undefined,
+    'aria-describedby': problem === '' ? undefined : `${id}-p`,
+  };
   const missing = must && value === undefined;
   const control = () => {
-    if (a.type === 'checkbox') return <input {...common} ref={(at) => void ((box as { current: HTMLInputElement | null }).current = at, at && (at.indeterminate = value === undefined))} type="checkbox" checked={value === true} onChange={(e) => put(e.target.checked)} />;
+    if (a.type === 'checkbox')
+      return (
+        <input
+          {...common}
+          ref={(at) =>
+            void (
+              ((box as { current: HTMLInputElement | null }).current = at),
+              at && (at.indeterminate = value === undefined)
+            )
+          }
+          type="checkbox"
+          checked={value === true}
+          onChange={(e) => put(e.target.checked)}
+        />
+      );
     if (a.type === 'choice') {
       const gone = typeof value === 'string' && !a.choices?.includes(value);
       return (
         <select {...common} className="in" value={String(value ?? '')} onChange={(e) => put(e.target.value || null)}>
           <option value="" />
-          {[...(gone ? [value] : []), ...(a.choices ?? [])].map((c) => <option key={c} dir="auto">{c}</option>)}
+          {[...(gone ? [value] : []), ...(a.choices ?? [])].map((c) => (
+            <option key={c} dir="auto">
+              {c}
+            </option>
+          ))}
         </select>
       );
     }
-    return <input {...common} className="in" type={a.type === 'link' ? 'url' : a.type} step="any" dir="auto" autoComplete="off" value={typed ?? String(value ?? '')} onChange={(e) => setTyped(e.target.value)} onBlur={save} onKeyDown={keys} />;
+    return (
+      <input
+        {...common}
+        className="in"
+        type={a.type === 'link' ? 'url' : a.type}
+        step="any"
+        dir="auto"
+        autoComplete="off"
+        value={typed ?? String(value ?? '')}
+        onChange={(e) => setTyped(e.target.value)}
+        onBlur={save}
+        onKeyDown={keys}
+      />
+    );
   };
   return (
     <>
-      <dt className={missing ? 't-warn' : ''}><label htmlFor={id} dir="auto">{a.name}</label>{must && <span className="req">{t('requiredToResolve')}</span>}</dt>
+      <dt className={missing ? 't-warn' : ''}>
+        <label htmlFor={id} dir="auto">
+          {a.name}
+        </label>
+        {must && <span className="req">{t('requiredToResolve')}</span>}
+      </dt>
       <dd>
         {control()}
-        {a.type === 'link' && typeof value === 'string' && /^https?:/.test(value) && <a className="ib" href={value} target="_blank" rel="noreferrer noopener" aria-label={t('openLink', { name: a.name })} title={value}><Icon name="arrow" className="sm" /></a>}
-        {problem !== '' && <p id={`${id}-p`} className="t-bad" role="alert">{problem}</p>}
+        {a.type === 'link' && typeof value === 'string' && /^https?:/.test(value) && (
+          <a
+            className="ib"
+            href={value}
+            target="_blank"
+            rel="noreferrer noopener"
+            aria-label={t('openLink', { name: a.name })}
+            title={value}
+          >
+            <Icon name="arrow" className="sm" />
+          </a>
+        )}
+        {problem !== '' && (
+          <p id={`${id}-p`} className="t-bad" role="alert">
+            {problem}
+          </p>
+        )}
       </dd>
     </>
   );
@@ -138,7 +248,11 @@ function Field({ of, a, value, must, changed }: { of: Subject; a: Attribute; val
 export function said(value: unknown, type: string | undefined, now: number): string {
   if (value === null || value === undefined) return t('noValue');
   if (typeof value === 'boolean') return t(value ? 'isChecked' : 'notChecked');
-  return typeof value === 'number' ? number(value, { maximumFractionDigits: 20 }) : type === 'date' ? day(new Date(`${String(value)}T12:00`).getTime(), now) : String(value);
+  return typeof value === 'number'
+    ? number(value, { maximumFractionDigits: 20 })
+    : type === 'date'
+      ? day(new Date(`${String(value)}T12:00`).getTime(), now)
+      : String(value);
 }
 
 /** A change of priority, labels or attributes in the timeline, made by a person or by the website. */
@@ -149,16 +263,41 @@ export function Changed({ event }: { event: EventOf<'labelled' | 'attributes_set
   const who = event.by ? (event.by.id === self ? t('you') : event.by.name) : t('theWebsite');
   return (
     <>
-      <b><bdi>{who}</bdi></b>{': '}
-      {event.ev === 'priority_set' ? <>{t('convPriority')} = <b>{t(PRIORITIES[event.body.priority ?? 'normal'])}</b></> : event.ev === 'labelled' ? (
+      <b>
+        <bdi>{who}</bdi>
+      </b>
+      {': '}
+      {event.ev === 'priority_set' ? (
         <>
-          {event.body.added && <>{t('labelsAdded')} <Chips ids={event.body.added} /> </>}
-          {event.body.removed && <>{t('labelsRemoved')} <Chips ids={event.body.removed} /></>}
+          {t('convPriority')} = <b>{t(PRIORITIES[event.body.priority ?? 'normal'])}</b>
         </>
-      ) : Object.entries(event.body.values).map(([key, value], i) => {
-        const a = attributes.find((one) => one.key === key);
-        return <span key={key}>{i > 0 && ', '}<bdi>{a?.name ?? key}</bdi> = <b><bdi>{said(value, a?.type, now)}</bdi></b></span>;
-      })}
+      ) : event.ev === 'labelled' ? (
+        <>
+          {event.body.added && (
+            <>
+              {t('labelsAdded')} <Chips ids={event.body.added} />{' '}
+            </>
+          )}
+          {event.body.removed && (
+            <>
+              {t('labelsRemoved')} <Chips ids={event.body.removed} />
+            </>
+          )}
+        </>
+      ) : (
+        Object.entries(event.body.values).map(([key, value], i) => {
+          const a = attributes.find((one) => one.key === key);
+          return (
+            <span key={key}>
+              {i > 0 && ', '}
+              <bdi>{a?.name ?? key}</bdi> ={' '}
+              <b>
+                <bdi>{said(value, a?.type, now)}</bdi>
+              </b>
+            </span>
+          );
+        })
+      )}
     </>
   );
 }

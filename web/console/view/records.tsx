@@ -30,19 +30,27 @@ export function AttachmentsSheet({ row, close }: { row: Row; close: () => void }
   const live = useLive();
   const [events, setEvents] = useState<readonly Event[] | null>(null);
   const [problem, setProblem] = useState('');
-  useEffect(() => void new Thread(live.connection, row.conv).whole().then(setEvents, (e: unknown) => setProblem(words(e))), [live, row.conv]);
+  useEffect(
+    () => void new Thread(live.connection, row.conv).whole().then(setEvents, (e: unknown) => setProblem(words(e))),
+    [live, row.conv],
+  );
   return (
     <Sheet label={t('attachments')} close={close} className="below">
       <h2>{t('attachments')}</h2>
       {problem && <p className="meta t-bad">{t('notLoadedWhy', { why: problem })}</p>}
       {events && filesOf(events).length === 0 && <p className="meta">{t('noAttachments')}</p>}
       <ul>
-        {messages(events ?? []).filter((e) => e.body.files?.length).toReversed().map(({ seq, at, body: { from, files } }) => (
-          <li key={seq} style={{ marginTop: 12 }}>
-            <p className="meta"><bdi>{from.kind === 'customer' ? nameOf(row) : from.name}</bdi>, <When at={at} /></p>
-            <Files conv={row.conv} files={files!} />
-          </li>
-        ))}
+        {messages(events ?? [])
+          .filter((e) => e.body.files?.length)
+          .toReversed()
+          .map(({ seq, at, body: { from, files } }) => (
+            <li key={seq} style={{ marginTop: 12 }}>
+              <p className="meta">
+                <bdi>{from.kind === 'customer' ? nameOf(row) : from.name}</bdi>, <When at={at} />
+              </p>
+              <Files conv={row.conv} files={files!} />
+            </li>
+          ))}
       </ul>
     </Sheet>
   );
@@ -66,7 +74,12 @@ export function SendSheet({ row, close }: { row: Row; close: () => void }) {
     }
   };
   const choice = (value: string, name: string) => (
-    <label className="row" style={{ minHeight: 'var(--ctl)' }}><input type="radio" name="to" value={value} checked={to === value} onChange={() => setTo(value)} /> <span className="cut" dir="auto">{name}</span></label>
+    <label className="row" style={{ minHeight: 'var(--ctl)' }}>
+      <input type="radio" name="to" value={value} checked={to === value} onChange={() => setTo(value)} />{' '}
+      <span className="cut" dir="auto">
+        {name}
+      </span>
+    </label>
   );
   return (
     <Sheet label={t('sendByMail')} close={close}>
@@ -76,9 +89,28 @@ export function SendSheet({ row, close }: { row: Row; close: () => void }) {
         {row.email && choice('customer', row.email)}
         {row.owner && choice('agent', row.owner.name)}
         {choice('other', t('otherAddress'))}
-        {to === 'other' && <input type="email" className="in" dir="ltr" required autoFocus aria-label={t('otherAddress')} value={address} onChange={(e) => setAddress(e.target.value)} />}
-        {problem && <p className="meta t-bad" role="alert">{problem}</p>}
-        <p className="row" style={{ marginTop: 12 }}><button type="submit" className="btn pri" disabled={busy}>{t('send')}</button></p>
+        {to === 'other' && (
+          <input
+            type="email"
+            className="in"
+            dir="ltr"
+            required
+            autoFocus
+            aria-label={t('otherAddress')}
+            value={address}
+            onChange={(e) => setAddress(e.target.value)}
+          />
+        )}
+        {problem && (
+          <p className="meta t-bad" role="alert">
+            {problem}
+          </p>
+        )}
+        <p className="row" style={{ marginTop: 12 }}>
+          <button type="submit" className="btn pri" disabled={busy}>
+            {t('send')}
+          </button>
+        </p>
       </form>
     </Sheet>
   );

@@ -44,7 +44,10 @@ export function Behind({ body, title, all, zone, pages, show, whyNot }: Props) {
   useEffect(() => {
     if (!loading) return undefined;
     let outdated = false;
-    live.connection.request<Report>('report', { ...(JSON.parse(body) as object), after }).then((page) => outdated || setLoaded((before) => [...before, page]), (error: unknown) => outdated || setWhy(whyNot(error)));
+    live.connection.request<Report>('report', { ...(JSON.parse(body) as object), after }).then(
+      (page) => outdated || setLoaded((before) => [...before, page]),
+      (error: unknown) => outdated || setWhy(whyNot(error)),
+    );
     return () => {
       outdated = true;
     };
@@ -65,18 +68,39 @@ export function Behind({ body, title, all, zone, pages, show, whyNot }: Props) {
             const key = `${c.conv} ${c.at} ${c.took_ms ?? c.messages ?? 0}`;
             return (
               <li key={key}>
-                <Link to={convPath(c.number, undefined, undefined, c.conv)} ref={left === body + key ? resume : undefined} onClick={() => (left = body + key)}>#{c.number} <bdi>{c.name || t('anonymous')}</bdi></Link>
-                {' '}<span className="meta num">{measured(c, title !== undefined)}{moment(c.at, zone)}</span>
+                <Link
+                  to={convPath(c.number, undefined, undefined, c.conv)}
+                  ref={left === body + key ? resume : undefined}
+                  onClick={() => (left = body + key)}
+                >
+                  #{c.number} <bdi>{c.name || t('anonymous')}</bdi>
+                </Link>{' '}
+                <span className="meta num">
+                  {measured(c, title !== undefined)}
+                  {moment(c.at, zone)}
+                </span>
               </li>
             );
           })}
         </ul>
       )}
-      {why && <p className="t-bad" role="alert">{why}</p>}
+      {why && (
+        <p className="t-bad" role="alert">
+          {why}
+        </p>
+      )}
       {(why || after !== undefined || (loaded.length > 0 && found.length < all)) && (
         <div className="row">
-          {loaded.length > 0 && <span className="meta num" role="status">{t('ofMost', { n: number(found.length), most: number(Math.max(all, found.length)) })}</span>}
-          {(why || after !== undefined) && <button type="button" className="btn sm" onClick={more}>{t(why ? 'tryAgain' : 'moreBehind')}</button>}
+          {loaded.length > 0 && (
+            <span className="meta num" role="status">
+              {t('ofMost', { n: number(found.length), most: number(Math.max(all, found.length)) })}
+            </span>
+          )}
+          {(why || after !== undefined) && (
+            <button type="button" className="btn sm" onClick={more}>
+              {t(why ? 'tryAgain' : 'moreBehind')}
+            </button>
+          )}
         </div>
       )}
     </div>

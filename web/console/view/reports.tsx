@@ -5,7 +5,29 @@ import { clock } from '../format/clock';
 import { csv, saveCsv } from '../format/csv';
 import { wallTime } from '../format/snooze';
 import type { Live } from '../live/live';
-import { ALL_ABANDONED, behind, type Choice, choiceOf, CLOSED, heightOf, INTERVALS, LIMITS, METRICS, newestFirst, openedOf, PERIODS, type Query, queryOf, type Report, type ReportRow, rowId, shortOf, shownOf, TIMED, wholeOf } from '../live/report';
+import {
+  ALL_ABANDONED,
+  behind,
+  type Choice,
+  choiceOf,
+  CLOSED,
+  heightOf,
+  INTERVALS,
+  LIMITS,
+  METRICS,
+  newestFirst,
+  openedOf,
+  PERIODS,
+  type Query,
+  queryOf,
+  type Report,
+  type ReportRow,
+  rowId,
+  shortOf,
+  shownOf,
+  TIMED,
+  wholeOf,
+} from '../live/report';
 import type { States } from '../live/states';
 import { refusal } from '../live/words';
 import { number, tag } from '../speech';
@@ -36,7 +58,10 @@ export function Reports() {
     const show = (next: { report?: Report; whole?: Report; why?: string }) => outdated || setAnswer({ query, ...next });
     const ask = (of: object) => live.connection.request('report', of) as Promise<unknown> as Promise<Report>;
     const of = JSON.parse(query) as Query;
-    Promise.all([ask(of), ask(wholeOf(of))]).then(([report, whole]) => show({ report, whole }), (error: unknown) => show({ why: whyNot(error) }));
+    Promise.all([ask(of), ask(wholeOf(of))]).then(
+      ([report, whole]) => show({ report, whole }),
+      (error: unknown) => show({ why: whyNot(error) }),
+    );
     return () => {
       outdated = true;
     };
@@ -47,12 +72,34 @@ export function Reports() {
     <>
       <div className="top">
         <h1 className="grow">{t('reports')}</h1>
-        <button type="button" className="btn sm" disabled={!(ofAgents ? states?.agents : report?.rows)?.length} onClick={() => (ofAgents ? saveStates(live, states!, choice, zone) : saveReport(live, report!, choice))}><Icon name="down" className="sm" />{t('saveReport')}</button>
+        <button
+          type="button"
+          className="btn sm"
+          disabled={!(ofAgents ? states?.agents : report?.rows)?.length}
+          onClick={() => (ofAgents ? saveStates(live, states!, choice, zone) : saveReport(live, report!, choice))}
+        >
+          <Icon name="down" className="sm" />
+          {t('saveReport')}
+        </button>
       </div>
       <Strips />
       <div className="rep" role="region" aria-label={t('reports')} tabIndex={0}>
         <Choose choice={choice} set={(change) => set({ ...change, ...CLOSED })} />
-        {ofAgents ? <StatesOfAgents choice={choice} zone={zone} got={setStates} whyNot={whyNot} /> : answer?.query !== query ? <Skeleton rows={4} height={60} /> : report ? <Figure key={query} report={report} whole={answer.whole?.rows[0]} choice={choice} query={JSON.parse(query) as Query} /> : <Empty icon="warn" title={answer.why!} />}
+        {ofAgents ? (
+          <StatesOfAgents choice={choice} zone={zone} got={setStates} whyNot={whyNot} />
+        ) : answer?.query !== query ? (
+          <Skeleton rows={4} height={60} />
+        ) : report ? (
+          <Figure
+            key={query}
+            report={report}
+            whole={answer.whole?.rows[0]}
+            choice={choice}
+            query={JSON.parse(query) as Query}
+          />
+        ) : (
+          <Empty icon="warn" title={answer.why!} />
+        )}
       </div>
     </>
   );
@@ -71,29 +118,117 @@ function Choose({ choice, set }: { choice: Choice; set: ReturnType<typeof useCha
   const former = useLiveState((s) => s.former);
   const agents = shownOf(choice.metric).includes('agent');
   const shorts = shortOf(choice.metric);
-  const names = (of: readonly string[], texts: Readonly<Record<string, string>>) => of.map((id) => <option key={id} value={id}>{texts[id]}</option>);
-  const people = (of: readonly { id: string; name: string }[]) => of.map(({ id, name }) => <option key={id} value={id} dir="auto">{name}</option>);
+  const names = (of: readonly string[], texts: Readonly<Record<string, string>>) =>
+    of.map((id) => (
+      <option key={id} value={id}>
+        {texts[id]}
+      </option>
+    ));
+  const people = (of: readonly { id: string; name: string }[]) =>
+    of.map(({ id, name }) => (
+      <option key={id} value={id} dir="auto">
+        {name}
+      </option>
+    ));
   const select = (label: string, name: string, value: string, options: ReactNode) => (
-    <label><span>{label}</span><select className="in" value={value} onChange={(e) => set({ [name]: e.target.value })}>{options}</select></label>
+    <label>
+      <span>{label}</span>
+      <select className="in" value={value} onChange={(e) => set({ [name]: e.target.value })}>
+        {options}
+      </select>
+    </label>
   );
   return (
     <div className="card rep-choice">
       {select(t('figure'), 'figure', choice.metric, names(METRICS, list('figureNames')))}
-      <label><span>{t('period')}</span><select className="in" value={choice.period} onChange={(e) => set({ period: e.target.value, by: '', ...(e.target.value === 'days' && { first: choice.first, last: choice.last }) })}>{names(PERIODS, list('periods'))}</select></label>
-      {choice.period === 'days' && (['first', 'last'] as const).map((day) => (
-        <label key={day}><span>{day === 'first' ? t('firstDay') : t('lastDay')}</span><DayField required value={choice[day]} onDay={(chosen) => set({ [day]: chosen })} /></label>
-      ))}
-      {choice.metric !== 'states' && select(t('groupedBy'), 'by', choice.by, names(shownOf(choice.metric), list('groupNames')))}
-      {choice.metric === 'service_level' && select(t('limitOfLevel'), 'within', String(choice.within || ''), <><option value="">{t('limitOfQueue')}</option>{LIMITS.map((s) => <option key={s} value={s}>{seconds(s)}</option>)}</>)}
-      {shorts.length > 0 && select(t('abandonedChats'), 'short', String(choice.short || ''), <><option value="">{t('allAbandonedCount')}</option>{shorts.map((s) => <option key={s} value={s}>{s === ALL_ABANDONED ? t('noAbandonedCount') : t('abandonedFrom', { time: seconds(s) })}</option>)}</>)}
-      {TIMED.includes(choice.metric) && select(t('hoursCounted'), 'hours', choice.business ? 'business' : '', <><option value="">{t('allHours')}</option><option value="business">{t('businessHoursOnly')}</option></>)}
-      {select(t('queue'), 'queue', choice.queue, <><option value="">{t('allQueues')}</option>{people(centre?.queues ?? [])}</>)}
-      {agents && select(list('groupNames')['agent']!, 'agent', choice.agent, <><option value="">{t('everyAgent')}</option>{people([...(centre?.agents ?? []), ...former])}</>)}
+      <label>
+        <span>{t('period')}</span>
+        <select
+          className="in"
+          value={choice.period}
+          onChange={(e) =>
+            set({
+              period: e.target.value,
+              by: '',
+              ...(e.target.value === 'days' && { first: choice.first, last: choice.last }),
+            })
+          }
+        >
+          {names(PERIODS, list('periods'))}
+        </select>
+      </label>
+      {choice.period === 'days' &&
+        (['first', 'last'] as const).map((day) => (
+          <label key={day}>
+            <span>{day === 'first' ? t('firstDay') : t('lastDay')}</span>
+            <DayField required value={choice[day]} onDay={(chosen) => set({ [day]: chosen })} />
+          </label>
+        ))}
+      {choice.metric !== 'states' &&
+        select(t('groupedBy'), 'by', choice.by, names(shownOf(choice.metric), list('groupNames')))}
+      {choice.metric === 'service_level' &&
+        select(
+          t('limitOfLevel'),
+          'within',
+          String(choice.within || ''),
+          <>
+            <option value="">{t('limitOfQueue')}</option>
+            {LIMITS.map((s) => (
+              <option key={s} value={s}>
+                {seconds(s)}
+              </option>
+            ))}
+          </>,
+        )}
+      {shorts.length > 0 &&
+        select(
+          t('abandonedChats'),
+          'short',
+          String(choice.short || ''),
+          <>
+            <option value="">{t('allAbandonedCount')}</option>
+            {shorts.map((s) => (
+              <option key={s} value={s}>
+                {s === ALL_ABANDONED ? t('noAbandonedCount') : t('abandonedFrom', { time: seconds(s) })}
+              </option>
+            ))}
+          </>,
+        )}
+      {TIMED.includes(choice.metric) &&
+        select(
+          t('hoursCounted'),
+          'hours',
+          choice.business ? 'business' : '',
+          <>
+            <option value="">{t('allHours')}</option>
+            <option value="business">{t('businessHoursOnly')}</option>
+          </>,
+        )}
+      {select(
+        t('queue'),
+        'queue',
+        choice.queue,
+        <>
+          <option value="">{t('allQueues')}</option>
+          {people(centre?.queues ?? [])}
+        </>,
+      )}
+      {agents &&
+        select(
+          list('groupNames')['agent']!,
+          'agent',
+          choice.agent,
+          <>
+            <option value="">{t('everyAgent')}</option>
+            {people([...(centre?.agents ?? []), ...former])}
+          </>,
+        )}
     </div>
   );
 }
 
-const share = (n: number | undefined) => (n === undefined ? UNKNOWN : number(n, { style: 'percent', maximumFractionDigits: 1 }));
+const share = (n: number | undefined) =>
+  n === undefined ? UNKNOWN : number(n, { style: 'percent', maximumFractionDigits: 1 });
 
 function shownValue(row: ReportRow, unit: Report['definition']['unit']): string {
   const value = heightOf(row, unit);
@@ -103,15 +238,24 @@ function shownValue(row: ReportRow, unit: Report['definition']['unit']): string 
 
 /** The name of a row: its interval by the clocks of the centre, or its group. */
 function nameOf(row: ReportRow, { by }: Choice, zone: string): string {
-  const time = (options: Intl.DateTimeFormatOptions) => new Intl.DateTimeFormat(tag(), { timeZone: zone, ...options }).format(row.from);
+  const time = (options: Intl.DateTimeFormatOptions) =>
+    new Intl.DateTimeFormat(tag(), { timeZone: zone, ...options }).format(row.from);
   switch (by) {
-    case '15m': case 'hour': return time({ weekday: 'short', day: 'numeric', month: 'short', hour: '2-digit', minute: '2-digit' });
-    case 'day': return time({ weekday: 'short', day: 'numeric', month: 'short', year: 'numeric' });
-    case 'week': return time({ day: 'numeric', month: 'short', year: 'numeric' });
-    case 'month': return time({ month: 'long', year: 'numeric' });
-    case 'hours': return `${row.key}:00`;
-    case 'style': return list('styleNames')[row.key ?? ''] ?? t('noGroup');
-    default: return row.name || (by === 'topic' && row.key) || t('noGroup');
+    case '15m':
+    case 'hour':
+      return time({ weekday: 'short', day: 'numeric', month: 'short', hour: '2-digit', minute: '2-digit' });
+    case 'day':
+      return time({ weekday: 'short', day: 'numeric', month: 'short', year: 'numeric' });
+    case 'week':
+      return time({ day: 'numeric', month: 'short', year: 'numeric' });
+    case 'month':
+      return time({ month: 'long', year: 'numeric' });
+    case 'hours':
+      return `${row.key}:00`;
+    case 'style':
+      return list('styleNames')[row.key ?? ''] ?? t('noGroup');
+    default:
+      return row.name || (by === 'topic' && row.key) || t('noGroup');
   }
 }
 
@@ -140,19 +284,39 @@ function cell(row: ReportRow, column: Column | 'missed'): string {
   return row.count ? clock(row[`${column}_ms`] ?? 0) : UNKNOWN;
 }
 
-function Figure({ report: { definition, rows, partial }, whole, choice, query }: { report: Report; whole: ReportRow | undefined; choice: Choice; query: Query }) {
+function Figure({
+  report: { definition, rows, partial },
+  whole,
+  choice,
+  query,
+}: {
+  report: Report;
+  whole: ReportRow | undefined;
+  choice: Choice;
+  query: Query;
+}) {
   const opened = openedOf(useSearchParams()[0]);
   const set = useChange();
   const { unit, zone } = definition;
   const target = TARGETS[choice.metric];
   const columns = target ? WITH_MISSED : COLUMNS[unit];
-  const heading = (c: Column | 'missed') => list('columnNames')[target && (c === 'count' || c === 'missed') ? target[c] : c]!;
+  const heading = (c: Column | 'missed') =>
+    list('columnNames')[target && (c === 'count' || c === 'missed') ? target[c] : c]!;
   const missed = opened.missed && target !== undefined;
   const figure = (row: ReportRow, id: string, c: Column | 'missed') => {
     const opens = c === 'missed' ? missedOf(row) > 0 : c === 'count' && row.count > 0 && choice.metric !== 'deflected';
     if (!opens) return cell(row, c);
     const open = opened.row === id && missed === (c === 'missed');
-    return <button type="button" className="rep-n" aria-expanded={open} onClick={() => set(open ? CLOSED : { ...CLOSED, open: id, missed: c === 'missed' ? '1' : '' })}>{cell(row, c)}</button>;
+    return (
+      <button
+        type="button"
+        className="rep-n"
+        aria-expanded={open}
+        onClick={() => set(open ? CLOSED : { ...CLOSED, open: id, missed: c === 'missed' ? '1' : '' })}
+      >
+        {cell(row, c)}
+      </button>
+    );
   };
   const names = rows.map((row) => nameOf(row, choice, zone));
   const sum = (of: 'count' | 'of') => rows.reduce((all, row) => all + (row[of] ?? 0), 0);
@@ -162,38 +326,97 @@ function Figure({ report: { definition, rows, partial }, whole, choice, query }:
   const shown = order.map((i) => ({ row: rows[i]!, i, name: names[i]!, next: rows[i + 1], of: query }));
   // The rows of agents count a first response from the assignment, so even a single one differs from the total.
   const differs = choice.metric === 'first_response' && choice.by === 'agent' && !choice.agent;
-  if (whole && rows.length > (differs ? 0 : 1)) shown.unshift({ row: whole, i: -1, name: t('wholeTime'), next: undefined, of: wholeOf(query) });
+  if (whole && rows.length > (differs ? 0 : 1))
+    shown.unshift({ row: whole, i: -1, name: t('wholeTime'), next: undefined, of: wholeOf(query) });
   const highest = Math.max(...rows.map((row) => heightOf(row, unit) ?? 0), LEAST_SCALE[unit]);
   return (
     <>
       <div className="card rep-figure">
         <h2>{list('figureNames')[choice.metric]}</h2>
-        {whole && rows.length > 0 && <span className="total">{shownValue(whole, unit)}{COLUMNS[unit] === SPREAD && <small> {list('columnNames')['median']}</small>}</span>}
+        {whole && rows.length > 0 && (
+          <span className="total">
+            {shownValue(whole, unit)}
+            {COLUMNS[unit] === SPREAD && <small> {list('columnNames')['median']}</small>}
+          </span>
+        )}
         <p>{list('figureMeans')[choice.metric]}</p>
-        {choice.metric === 'deflected' && <p>{t('solvedHasNoConversation')} <Link to="/settings/articles">{t('countsOfArticles')}</Link></p>}
+        {choice.metric === 'deflected' && (
+          <p>
+            {t('solvedHasNoConversation')} <Link to="/settings/articles">{t('countsOfArticles')}</Link>
+          </p>
+        )}
         {differs && <p>{t('totalFromQueue')}</p>}
-        <p className="meta">{t('zoneOfReport', { zone })}{partial && ` ${t('partialReport')}`}</p>
-        {!grouped && rows.length > 1 && sum('count') > 0 && <Bars rows={rows} names={names} unit={unit} highest={highest} timed={timed} />}
+        <p className="meta">
+          {t('zoneOfReport', { zone })}
+          {partial && ` ${t('partialReport')}`}
+        </p>
+        {!grouped && rows.length > 1 && sum('count') > 0 && (
+          <Bars rows={rows} names={names} unit={unit} highest={highest} timed={timed} />
+        )}
       </div>
-      {rows.length === 0 || sum('count') + sum('of') === 0 ? <Empty icon="chart" title={t('nothingCounted')} /> : (
+      {rows.length === 0 || sum('count') + sum('of') === 0 ? (
+        <Empty icon="chart" title={t('nothingCounted')} />
+      ) : (
         <section className="card rep-table" aria-label={list('figureNames')[choice.metric]} tabIndex={0}>
           <table className="tbl blocks">
-            <thead><tr><th>{list('groupNames')[choice.by]}</th>{columns.map((c) => <th key={c} className="r">{heading(c)}</th>)}{grouped && <th aria-hidden="true" />}</tr></thead>
+            <thead>
+              <tr>
+                <th>{list('groupNames')[choice.by]}</th>
+                {columns.map((c) => (
+                  <th key={c} className="r">
+                    {heading(c)}
+                  </th>
+                ))}
+                {grouped && <th aria-hidden="true" />}
+              </tr>
+            </thead>
             <tbody>
               {shown.map(({ row, i, name, next, of }) => {
                 const id = rowId(of, row);
-                const body = opened.row === id && choice.metric !== 'deflected' && JSON.stringify({ ...behind(of, row, next), ...(missed && { missed }) });
+                const body =
+                  opened.row === id &&
+                  choice.metric !== 'deflected' &&
+                  JSON.stringify({ ...behind(of, row, next), ...(missed && { missed }) });
                 return (
                   <Fragment key={id}>
                     <tr className={i < 0 ? 'whole' : undefined}>
-                      <td><bdi>{name}</bdi>{timed && i >= 0 && row.incomplete && <> <span className="chip">{t('notOver')}</span></>}</td>
-                      {columns.map((c) => <td key={c} className="r num" data-of={heading(c)}>{figure(row, id, c)}</td>)}
-                      {grouped && <td aria-hidden="true">{i >= 0 && <span className="rep-share"><i style={{ width: `${(100 * (heightOf(row, unit) ?? 0)) / (highest || 1)}%` }} /></span>}</td>}
+                      <td>
+                        <bdi>{name}</bdi>
+                        {timed && i >= 0 && row.incomplete && (
+                          <>
+                            {' '}
+                            <span className="chip">{t('notOver')}</span>
+                          </>
+                        )}
+                      </td>
+                      {columns.map((c) => (
+                        <td key={c} className="r num" data-of={heading(c)}>
+                          {figure(row, id, c)}
+                        </td>
+                      ))}
+                      {grouped && (
+                        <td aria-hidden="true">
+                          {i >= 0 && (
+                            <span className="rep-share">
+                              <i style={{ width: `${(100 * (heightOf(row, unit) ?? 0)) / (highest || 1)}%` }} />
+                            </span>
+                          )}
+                        </td>
+                      )}
                     </tr>
                     {body && (
                       <tr>
                         <td colSpan={columns.length + (grouped ? 2 : 1)}>
-                          <Behind key={body} body={body} title={target && heading(missed ? 'missed' : 'count')} all={missed ? missedOf(row) : row.count} zone={zone} pages={opened.pages} show={(pages) => set({ pages: String(pages) })} whyNot={whyNot} />
+                          <Behind
+                            key={body}
+                            body={body}
+                            title={target && heading(missed ? 'missed' : 'count')}
+                            all={missed ? missedOf(row) : row.count}
+                            zone={zone}
+                            pages={opened.pages}
+                            show={(pages) => set({ pages: String(pages) })}
+                            whyNot={whyNot}
+                          />
                         </td>
                       </tr>
                     )}
@@ -209,10 +432,24 @@ function Figure({ report: { definition, rows, partial }, whole, choice, query }:
 }
 
 /** A bar for each interval. The table below has the same values, so the drawing is hidden from screen readers. */
-function Bars({ rows, names, unit, highest, timed }: { rows: readonly ReportRow[]; names: readonly string[]; unit: Report['definition']['unit']; highest: number; timed: boolean }) {
+function Bars({
+  rows,
+  names,
+  unit,
+  highest,
+  timed,
+}: {
+  rows: readonly ReportRow[];
+  names: readonly string[];
+  unit: Report['definition']['unit'];
+  highest: number;
+  timed: boolean;
+}) {
   return (
     <div className="rep-chart" aria-hidden="true">
-      <span className="meta num">{unit === 'share' ? share(highest) : unit === 'duration' ? clock(highest) : number(highest)}</span>
+      <span className="meta num">
+        {unit === 'share' ? share(highest) : unit === 'duration' ? clock(highest) : number(highest)}
+      </span>
       <svg className="rep-bars" viewBox={`0 0 ${rows.length} 100`} preserveAspectRatio="none">
         {rows.map((row, i) => {
           const height = (100 * (heightOf(row, unit) ?? 0)) / (highest || 1);
@@ -220,12 +457,21 @@ function Bars({ rows, names, unit, highest, timed }: { rows: readonly ReportRow[
             <g key={row.from + (row.key ?? '')}>
               <title>{`${names[i]}: ${shownValue(row, unit)}`}</title>
               <rect className="hit" x={i} y={0} width={1} height={100} />
-              <rect className={timed && row.incomplete ? 'part' : ''} x={i + 0.1} y={100 - height} width={0.8} height={height} />
+              <rect
+                className={timed && row.incomplete ? 'part' : ''}
+                x={i + 0.1}
+                y={100 - height}
+                width={0.8}
+                height={height}
+              />
             </g>
           );
         })}
       </svg>
-      <div className="rep-axis"><span>{names[0]}</span><span>{names.at(-1)}</span></div>
+      <div className="rep-axis">
+        <span>{names[0]}</span>
+        <span>{names.at(-1)}</span>
+      </div>
     </div>
   );
 }
@@ -240,8 +486,16 @@ function saveReport(live: Live, { definition: { metric, unit, zone }, rows }: Re
     return row.count ? Math.floor((row[`${column}_ms`] ?? 0) / 1000) : '';
   };
   const table = [
-    [list('groupNames')[choice.by]!, ...COLUMNS[unit].map((c) => list('columnNames')[c]! + (unit === 'duration' && c !== 'count' ? ' (s)' : '')), ...(time ? [t('notOver')] : [])],
-    ...rows.map((row) => [time ? wallTime(row.from, zone).replace('T', ' ') : nameOf(row, choice, zone), ...COLUMNS[unit].map((c) => value(row, c)), ...(time ? [row.incomplete ? 1 : 0] : [])]),
+    [
+      list('groupNames')[choice.by]!,
+      ...COLUMNS[unit].map((c) => list('columnNames')[c]! + (unit === 'duration' && c !== 'count' ? ' (s)' : '')),
+      ...(time ? [t('notOver')] : []),
+    ],
+    ...rows.map((row) => [
+      time ? wallTime(row.from, zone).replace('T', ' ') : nameOf(row, choice, zone),
+      ...COLUMNS[unit].map((c) => value(row, c)),
+      ...(time ? [row.incomplete ? 1 : 0] : []),
+    ]),
   ];
   saveCsv(live, `${metric}${choice.business ? ' business hours' : ''} ${choice.first} ${choice.last}.csv`, csv(table));
 }

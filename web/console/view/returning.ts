@@ -8,7 +8,8 @@ import { useLive, useLiveState, useNow, useToday } from './context';
 const AGAIN_MS = 30_000;
 
 /** Whether a conversation is in no queue, because it waits for this agent alone. */
-export const waitsForAgent = (row: ListRow, self: string): boolean => row.returns_to?.id === self && row.route === 'idle';
+export const waitsForAgent = (row: ListRow, self: string): boolean =>
+  row.returns_to?.id === self && row.route === 'idle';
 
 /** Returns the agent for the end of whose break a conversation waits: '' if its loaded events do not name them, undefined if it waits for no break. */
 export function useAwaited({ conv, status, route }: Row): string | undefined {
@@ -16,7 +17,10 @@ export function useAwaited({ conv, status, route }: Row): string | undefined {
   return useLiveState(() => {
     if (status !== 'new' || route !== 'idle') return undefined;
     const { events } = live.thread(conv);
-    if (events.findLast(({ ev }) => ev === 'return_waits' || ev === 'queued' || ev === 'assigned')?.ev !== 'return_waits') return undefined;
+    if (
+      events.findLast(({ ev }) => ev === 'return_waits' || ev === 'queued' || ev === 'assigned')?.ev !== 'return_waits'
+    )
+      return undefined;
     return events.findLast((e) => e.ev === 'assigned')?.body.agent.id ?? '';
   });
 }
@@ -27,7 +31,9 @@ export function useReturning(): number {
   const self = live.session.agent.id;
   const today = useToday();
   const onBreak = useLiveState((s) => s.net.kind === 'online' && s.me?.presence === 'break');
-  const parked = useLiveState((s) => (onBreak ? grouped(s.rows, self, s.me, today).find((g) => g.name === 'parked')?.rows.length : 0));
+  const parked = useLiveState((s) =>
+    onBreak ? grouped(s.rows, self, s.me, today).find((g) => g.name === 'parked')?.rows.length : 0,
+  );
   const work = useLiveState((s) => s.me?.work?.length);
   const now = useNow(AGAIN_MS);
   const [n, set] = useState(0);

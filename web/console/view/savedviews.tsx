@@ -24,9 +24,21 @@ export function ViewPage() {
   const { id } = useParams();
   const view = useLiveState((s) => s.saved)?.views.find((v) => v.view === id);
   const [read, setRead] = useState(false);
-  useEffect(() => void readViews(live).catch(() => {}).finally(() => setRead(true)), [live, id]);
+  useEffect(
+    () =>
+      void readViews(live)
+        .catch(() => {})
+        .finally(() => setRead(true)),
+    [live, id],
+  );
   if (view) return <Navigate to={`/all?view=${view.view}&${view.query}`} replace />;
-  return read ? <Empty icon="search" title={t('viewNotFound')}>{t('viewNotFoundWhy')}</Empty> : <Skeleton rows={5} height={60} />;
+  return read ? (
+    <Empty icon="search" title={t('viewNotFound')}>
+      {t('viewNotFoundWhy')}
+    </Empty>
+  ) : (
+    <Skeleton rows={5} height={60} />
+  );
 }
 
 /** Saves the list as a view, or changes the view that it was opened from. */
@@ -35,7 +47,10 @@ export function SaveView() {
   const [open, setOpen] = useState(false);
   return (
     <>
-      <button type="button" className="chip" onClick={() => setOpen(true)}><Icon name="list" />{view?.editing ? t('changeView') : t('saveView')}</button>
+      <button type="button" className="chip" onClick={() => setOpen(true)}>
+        <Icon name="list" />
+        {view?.editing ? t('changeView') : t('saveView')}
+      </button>
       {open && <ViewSheet view={view?.editing ? view : undefined} close={() => setOpen(false)} />}
     </>
   );
@@ -45,7 +60,10 @@ function ViewSheet({ view, close }: { view: SavedView | undefined; close: () => 
   const live = useLive();
   const navigate = useNavigate();
   const [search] = useSearchParams();
-  const query = keptOf(search, useColumns().map((c) => c.id));
+  const query = keptOf(
+    search,
+    useColumns().map((c) => c.id),
+  );
   const [problem, setProblem] = useState('');
   const [busy, setBusy] = useState(false);
   const [asks, setAsks] = useState(false);
@@ -78,21 +96,63 @@ function ViewSheet({ view, close }: { view: SavedView | undefined; close: () => 
         <h2>{view ? t('changeView') : t('saveView')}</h2>
         <form onSubmit={save} className="viewform">
           <p className="meta">{t('viewMeans')}</p>
-          <label>{t('viewName')}<input name="name" className="in" dir="auto" required maxLength={100} autoFocus autoComplete="off" defaultValue={view?.name} /></label>
-          {leads(live) && <label className="row"><input type="checkbox" name="shared" defaultChecked={view?.shared} />{t('viewShared')}</label>}
+          <label>
+            {t('viewName')}
+            <input
+              name="name"
+              className="in"
+              dir="auto"
+              required
+              maxLength={100}
+              autoFocus
+              autoComplete="off"
+              defaultValue={view?.name}
+            />
+          </label>
+          {leads(live) && (
+            <label className="row">
+              <input type="checkbox" name="shared" defaultChecked={view?.shared} />
+              {t('viewShared')}
+            </label>
+          )}
           {leads(live) && <p className="meta">{t('viewSharedMeans')}</p>}
-          {problem !== '' && <p className="t-bad" role="alert">{problem}</p>}
+          {problem !== '' && (
+            <p className="t-bad" role="alert">
+              {problem}
+            </p>
+          )}
           <div className="row" style={{ gap: 8, flexWrap: 'wrap' }}>
-            <button type="submit" className="btn pri" disabled={busy}>{t('saveView')}</button>
-            {view && <button type="submit" className="btn" value="new" disabled={busy}>{t('saveAsNew')}</button>}
-            {view && <button type="button" className="btn bad" disabled={busy} onClick={() => setAsks(true)}>{t('deleteView')}</button>}
-            <button type="button" className="btn" onClick={close}>{main('close')}</button>
+            <button type="submit" className="btn pri" disabled={busy}>
+              {t('saveView')}
+            </button>
+            {view && (
+              <button type="submit" className="btn" value="new" disabled={busy}>
+                {t('saveAsNew')}
+              </button>
+            )}
+            {view && (
+              <button type="button" className="btn bad" disabled={busy} onClick={() => setAsks(true)}>
+                {t('deleteView')}
+              </button>
+            )}
+            <button type="button" className="btn" onClick={close}>
+              {main('close')}
+            </button>
           </div>
         </form>
       </Sheet>
       {view && asks && (
-        <Confirm title={t('deleteViewAsk', { name: view.name })} action={t('deleteView')} run={() => void run('delete_view', { view: view.view })} close={() => setAsks(false)}>
-          {view.shared && <p className="meta" style={{ marginTop: 6 }}>{t('viewShared')}</p>}
+        <Confirm
+          title={t('deleteViewAsk', { name: view.name })}
+          action={t('deleteView')}
+          run={() => void run('delete_view', { view: view.view })}
+          close={() => setAsks(false)}
+        >
+          {view.shared && (
+            <p className="meta" style={{ marginTop: 6 }}>
+              {t('viewShared')}
+            </p>
+          )}
         </Confirm>
       )}
     </>

@@ -21,19 +21,34 @@ import { useSearch } from './usesearch';
 import { WhichYouSee } from './whichyousee';
 
 const MEANS: Record<Filter, Key> = {
-  from: 'filterFrom', queue: 'filterQueue', label: 'filterLabel', status: 'filterStatus', is: 'filterIs', before: 'filterBefore', after: 'filterAfter',
+  from: 'filterFrom',
+  queue: 'filterQueue',
+  label: 'filterLabel',
+  status: 'filterStatus',
+  is: 'filterIs',
+  before: 'filterBefore',
+  after: 'filterAfter',
 };
 
 /** What is wrong with a query, by the server's word for it. */
 const WRONG: Partial<Record<string, Key>> = {
-  too_long: 'queryTooLong', too_many: 'queryTooMany', nothing: 'queryNothing', no_queue: 'queryNoQueue', no_label: 'queryNoLabel', no_status: 'queryNoStatus', no_kind: 'queryNoKind', no_date: 'queryNoDate',
+  too_long: 'queryTooLong',
+  too_many: 'queryTooMany',
+  nothing: 'queryNothing',
+  no_queue: 'queryNoQueue',
+  no_label: 'queryNoLabel',
+  no_status: 'queryNoStatus',
+  no_kind: 'queryNoKind',
+  no_date: 'queryNoDate',
 };
 
 /** Finds conversations by their text. The query is kept in the address. */
 export function SearchPage() {
   return (
     <>
-      <div className="top"><h1 className="grow cut">{main('searchTexts')}</h1></div>
+      <div className="top">
+        <h1 className="grow cut">{main('searchTexts')}</h1>
+      </div>
       <Results />
     </>
   );
@@ -44,7 +59,9 @@ export function SearchBeside({ current, quiet }: { current: string | undefined; 
   const pane = useRef<HTMLElement>(null);
   return (
     <section className="listpane narrow" aria-label={main('searchTexts')} ref={pane} data-pane>
-      <div className="top"><h1 className="grow cut">{main('searchTexts')}</h1></div>
+      <div className="top">
+        <h1 className="grow cut">{main('searchTexts')}</h1>
+      </div>
       {!quiet && <Offers pane={pane} />}
       <Results current={current} />
     </section>
@@ -85,17 +102,55 @@ function Results({ current }: { current?: string | undefined }) {
   return (
     <div className="pane finder" onKeyDown={keys}>
       <div className="chips">
-        <input ref={field} type="search" className="in" dir="auto" autoFocus={current === undefined} maxLength={500} autoComplete="off" spellCheck={false} aria-label={t('searchFor')} placeholder={t('searchFor')} value={text} onChange={(e) => setText(e.target.value)} />
+        <input
+          ref={field}
+          type="search"
+          className="in"
+          dir="auto"
+          autoFocus={current === undefined}
+          maxLength={500}
+          autoComplete="off"
+          spellCheck={false}
+          aria-label={t('searchFor')}
+          placeholder={t('searchFor')}
+          value={text}
+          onChange={(e) => setText(e.target.value)}
+        />
         {text !== '' && <Filters text={text} set={type} />}
       </div>
       <Strips />
-      <div className="grow" style={{ overflow: 'auto' }} role="region" aria-label={t('results')} aria-busy={busy} tabIndex={0}>
-        {query === '' ? <Help add={(filter) => type(withFilter(text, filter))} /> : found.hits === null && busy ? <Skeleton rows={5} height={60} /> : (
+      <div
+        className="grow"
+        style={{ overflow: 'auto' }}
+        role="region"
+        aria-label={t('results')}
+        aria-busy={busy}
+        tabIndex={0}
+      >
+        {query === '' ? (
+          <Help add={(filter) => type(withFilter(text, filter))} />
+        ) : found.hits === null && busy ? (
+          <Skeleton rows={5} height={60} />
+        ) : (
           <>
             <Summary found={found} again={found.hits === null ? search.load : search.more} />
-            {found.hits?.length === 0 && !found.error && <Empty icon="search" title={t('noneContains')}>{t('foundLater')} <WhichYouSee /></Empty>}
-            <ol className="hits">{hits.map((hit) => <li key={hit.conv}><HitRow hit={hit} to={searchPath(query, hit)} current={hit.conv === current} /></li>)}</ol>
-            {found.next && !found.error && <button type="button" className="btn more" onClick={() => void search.more()}>{t('moreCustomers')}</button>}
+            {found.hits?.length === 0 && !found.error && (
+              <Empty icon="search" title={t('noneContains')}>
+                {t('foundLater')} <WhichYouSee />
+              </Empty>
+            )}
+            <ol className="hits">
+              {hits.map((hit) => (
+                <li key={hit.conv}>
+                  <HitRow hit={hit} to={searchPath(query, hit)} current={hit.conv === current} />
+                </li>
+              ))}
+            </ol>
+            {found.next && !found.error && (
+              <button type="button" className="btn more" onClick={() => void search.more()}>
+                {t('moreCustomers')}
+              </button>
+            )}
             {hits.length > 0 && <p className="meta lnote">{t('foundLater')}</p>}
           </>
         )}
@@ -110,7 +165,12 @@ function Summary({ found, again }: { found: Found; again: () => Promise<void> })
   const { error } = found;
   const details = error instanceof Refusal ? error.details : {};
   const wrong = WRONG[String(details.problem)];
-  if (wrong) return <p className="lnote t-warn" role="status"><Icon name="warn" className="sm" /> {t(wrong, { value: String(details.value ?? '') })}</p>;
+  if (wrong)
+    return (
+      <p className="lnote t-warn" role="status">
+        <Icon name="warn" className="sm" /> {t(wrong, { value: String(details.value ?? '') })}
+      </p>
+    );
   return (
     <>
       <p className="meta lnote" role="status">
@@ -118,7 +178,15 @@ function Summary({ found, again }: { found: Found; again: () => Promise<void> })
         {found.partial && <> {t('partMissing')}</>}
         {found.behind && <> {t('searchBehind', { time: stamp(found.behind, now) })}</>}
       </p>
-      {error !== undefined && <div className="lnote row" role="alert"><Icon name="warn" /><span className="grow">{refusal(error).said}</span><button type="button" className="btn sm" onClick={() => void again()}>{main('tryAgain')}</button></div>}
+      {error !== undefined && (
+        <div className="lnote row" role="alert">
+          <Icon name="warn" />
+          <span className="grow">{refusal(error).said}</span>
+          <button type="button" className="btn sm" onClick={() => void again()}>
+            {main('tryAgain')}
+          </button>
+        </div>
+      )}
     </>
   );
 }
@@ -131,10 +199,36 @@ function Filters({ text, set }: { text: string; set: (text: string) => void }) {
   const names = (of: readonly { name: string }[] = []) => of.map(({ name }) => name);
   const days = [0, 7, 30].map((n) => plus(today, -n));
   const typed = valuesFor(text, {
-    from: names(centre?.agents), queue: names(centre?.queues), label: names(labels), status: ['waiting', 'open', 'pending', 'on_hold', 'snoozed', 'resolved', 'closed'], is: ['ticket', 'live'], before: days, after: days,
+    from: names(centre?.agents),
+    queue: names(centre?.queues),
+    label: names(labels),
+    status: ['waiting', 'open', 'pending', 'on_hold', 'snoozed', 'resolved', 'closed'],
+    is: ['ticket', 'live'],
+    before: days,
+    after: days,
   });
-  if (typed) return <>{typed.values.map((value) => <button key={value} type="button" className="chip acc" onClick={() => set(withValue(text, value))}><bdi className="cut">{value}</bdi></button>)}<span className="meta">{t(MEANS[typed.filter])}</span></>;
-  return FILTERS.map((filter) => <button key={filter} type="button" className="chip" title={t(MEANS[filter])} onClick={() => set(withFilter(text, filter))}><bdi dir="ltr">{filter}:</bdi></button>);
+  if (typed)
+    return (
+      <>
+        {typed.values.map((value) => (
+          <button key={value} type="button" className="chip acc" onClick={() => set(withValue(text, value))}>
+            <bdi className="cut">{value}</bdi>
+          </button>
+        ))}
+        <span className="meta">{t(MEANS[typed.filter])}</span>
+      </>
+    );
+  return FILTERS.map((filter) => (
+    <button
+      key={filter}
+      type="button"
+      className="chip"
+      title={t(MEANS[filter])}
+      onClick={() => set(withFilter(text, filter))}
+    >
+      <bdi dir="ltr">{filter}:</bdi>
+    </button>
+  ));
 }
 
 /** Before anything was typed: what can be found, and what each filter means. */
@@ -143,9 +237,20 @@ function Help({ add }: { add: (filter: Filter) => void }) {
     <div className="finding">
       <p>{t('searchMeans')}</p>
       <dl>
-        {FILTERS.map((filter) => <Fragment key={filter}><dt><button type="button" className="chip" onClick={() => add(filter)}><bdi dir="ltr">{filter}:</bdi></button></dt><dd>{t(MEANS[filter])}</dd></Fragment>)}
+        {FILTERS.map((filter) => (
+          <Fragment key={filter}>
+            <dt>
+              <button type="button" className="chip" onClick={() => add(filter)}>
+                <bdi dir="ltr">{filter}:</bdi>
+              </button>
+            </dt>
+            <dd>{t(MEANS[filter])}</dd>
+          </Fragment>
+        ))}
       </dl>
-      <p className="meta">{t('searchExample')} <code dir="ltr">{EXAMPLE}</code></p>
+      <p className="meta">
+        {t('searchExample')} <code dir="ltr">{EXAMPLE}</code>
+      </p>
       <p className="meta">{t('foundLater')}</p>
     </div>
   );
@@ -155,10 +260,28 @@ function HitRow({ hit, to, current }: { hit: Hit; to: string; current: boolean }
   return (
     <Link className="arow" to={to} state={{ stay: true }} aria-current={current || undefined}>
       <Avatar id={hit.contact} name={hit.name} />
-      <span className="cut"><b><bdi>{hit.name || main('anonymous')}</bdi></b> <span className="meta num">#{hit.number}</span>{hit.kind === 'ticket' && <> <span className="chip">{main('ticket')}</span></>}</span>
-      <span className="sub cut" dir="auto">{hit.note && <Icon name="lock" className="sm" />}{atMatches(hit).map((part, i) => (i % 2 ? <mark key={i}>{part}</mark> : part))}</span>
-      <span className="sub cut who" dir="auto">{hit.queue.name}</span>
-      <span className="sub st"><StatusMark row={{ ...hit, route: 'queued' }} /></span>
+      <span className="cut">
+        <b>
+          <bdi>{hit.name || main('anonymous')}</bdi>
+        </b>{' '}
+        <span className="meta num">#{hit.number}</span>
+        {hit.kind === 'ticket' && (
+          <>
+            {' '}
+            <span className="chip">{main('ticket')}</span>
+          </>
+        )}
+      </span>
+      <span className="sub cut" dir="auto">
+        {hit.note && <Icon name="lock" className="sm" />}
+        {atMatches(hit).map((part, i) => (i % 2 ? <mark key={i}>{part}</mark> : part))}
+      </span>
+      <span className="sub cut who" dir="auto">
+        {hit.queue.name}
+      </span>
+      <span className="sub st">
+        <StatusMark row={{ ...hit, route: 'queued' }} />
+      </span>
       <When at={hit.at} className="sub num at" />
     </Link>
   );

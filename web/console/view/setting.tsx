@@ -4,7 +4,10 @@ import type { ReactNode } from 'react';
 export function Setting({ name, means, children }: { name: ReactNode; means?: ReactNode; children: ReactNode }) {
   return (
     <div className="setting">
-      <span className="grow">{name}{means && <span className="meta means">{means}</span>}</span>
+      <span className="grow">
+        {name}
+        {means && <span className="meta means">{means}</span>}
+      </span>
       {children}
     </div>
   );

@@ -26,7 +26,23 @@ function useTyped() {
  * sheet appears from below and can be dragged down to close it. `bare` means that the content has its own padding.
  * If a text was typed, a click beside the sheet, Escape and Back ask before it is lost. `keeps` means that the content keeps it as a draft.
  */
-export function Sheet({ label, close, wide = false, bare = false, keeps = bare, className = '', children }: { label: string; close: () => void; wide?: boolean; bare?: boolean; keeps?: boolean; className?: string; children: ReactNode }) {
+export function Sheet({
+  label,
+  close,
+  wide = false,
+  bare = false,
+  keeps = bare,
+  className = '',
+  children,
+}: {
+  label: string;
+  close: () => void;
+  wide?: boolean;
+  bare?: boolean;
+  keeps?: boolean;
+  className?: string;
+  children: ReactNode;
+}) {
   const box = useRef<HTMLDialogElement>(null);
   const typed = useTyped();
   const [asks, setAsks] = useState(false);
@@ -36,7 +52,8 @@ export function Sheet({ label, close, wide = false, bare = false, keeps = bare, 
   const begin = (e: TouchEvent) => {
     let at = e.target as Element | null;
     while (at && at !== box.current && at.scrollTop <= 0) at = at.parentElement;
-    from.current = className.includes('below') && at === box.current && at!.scrollTop <= 0 ? e.touches[0]!.clientY : NaN;
+    from.current =
+      className.includes('below') && at === box.current && at!.scrollTop <= 0 ? e.touches[0]!.clientY : NaN;
   };
   const drawn = (e: TouchEvent) => Math.max(0, e.changedTouches[0]!.clientY - from.current) || 0;
   // Back closes the sheet and stays on the page, above all on phones.
@@ -76,8 +93,12 @@ export function Sheet({ label, close, wide = false, bare = false, keeps = bare, 
       {asks && (
         <div className="asks" role="alertdialog" aria-label={t('discardTyped')}>
           <span className="grow">{t('discardTyped')}</span>
-          <button type="button" className="btn sm" onClick={close}>{t('discard')}</button>
-          <button type="button" className="btn sm pri" autoFocus onClick={() => setAsks(false)}>{t('goOnWriting')}</button>
+          <button type="button" className="btn sm" onClick={close}>
+            {t('discard')}
+          </button>
+          <button type="button" className="btn sm pri" autoFocus onClick={() => setAsks(false)}>
+            {t('goOnWriting')}
+          </button>
         </div>
       )}
     </dialog>
@@ -90,18 +111,45 @@ export function SheetTitle({ text, close }: { text: string; close: () => void })
   useEffect(() => setShown(true), []);
   return (
     <div className="row" style={{ minHeight: 28 }}>
-      <h2 className="grow"><bdi>{text}</bdi></h2>
-      {shown && <button type="button" className="ib sm" aria-label={t('close')} title={t('close')} onClick={close}><Icon name="x" /></button>}
+      <h2 className="grow">
+        <bdi>{text}</bdi>
+      </h2>
+      {shown && (
+        <button type="button" className="ib sm" aria-label={t('close')} title={t('close')} onClick={close}>
+          <Icon name="x" />
+        </button>
+      )}
     </div>
   );
 }
 
 /** One entry in a sheet. */
-export function Action({ icon, left, on = false, disabled = false, run, children }: { icon?: IconName; left?: ReactNode; on?: boolean; disabled?: boolean; run: () => void; children: ReactNode }) {
+export function Action({
+  icon,
+  left,
+  on = false,
+  disabled = false,
+  run,
+  children,
+}: {
+  icon?: IconName;
+  left?: ReactNode;
+  on?: boolean;
+  disabled?: boolean;
+  run: () => void;
+  children: ReactNode;
+}) {
   return (
     <li>
       <button type="button" disabled={disabled} onClick={run}>
-        {icon ? <Icon name={icon} className="lg" /> : left}<span className="grow">{children}</span>{on && <><Icon name="check" /><span className="vh">{t('now')}</span></>}
+        {icon ? <Icon name={icon} className="lg" /> : left}
+        <span className="grow">{children}</span>
+        {on && (
+          <>
+            <Icon name="check" />
+            <span className="vh">{t('now')}</span>
+          </>
+        )}
       </button>
     </li>
   );

@@ -11,5 +11,9 @@ const Button = later('supervise', code, (m) => m.ShutButton);
 export function Shut({ q, as }: { q: QueueView; as: 'state' | 'strip' | 'button' | 'icon' }) {
   const acts = as === 'button' || as === 'icon';
   if (acts ? !q.manages : !q.by_hand) return null;
-  return <Suspense fallback={null}>{acts ? <Button q={q} small={as === 'icon'} /> : as === 'strip' ? <Strip q={q} /> : <State q={q} />}</Suspense>;
+  return (
+    <Suspense fallback={null}>
+      {acts ? <Button q={q} small={as === 'icon'} /> : as === 'strip' ? <Strip q={q} /> : <State q={q} />}
+    </Suspense>
+  );
 }

@@ -13,7 +13,14 @@ export function SignOut({ leave, close }: { leave: (why: string) => void; close:
   const live = useLive();
   const [own] = useState(() => [...live.store.state.rows.values()].filter((r) => mine(r, live.session.agent.id)));
   const [queues, setQueues] = useState<Config['queues'] | null>(null);
-  useEffect(() => void live.connection.request<Config>('config', {}).then((c) => setQueues(c.queues), () => setQueues([])), [live]);
+  useEffect(
+    () =>
+      void live.connection.request<Config>('config', {}).then(
+        (c) => setQueues(c.queues),
+        () => setQueues([]),
+      ),
+    [live],
+  );
   const { now, later, stay } = fate(queues ? own : [], queues ?? []);
   return (
     <Sheet label={t('signOutAsk')} close={close}>
@@ -26,8 +33,12 @@ export function SignOut({ leave, close }: { leave: (why: string) => void; close:
         {held() && <li>{t('unsavedLost')}</li>}
       </ul>
       <div className="row">
-        <button type="button" className="btn pri" onClick={() => signOut(live, leave)}>{t('signOut')}</button>
-        <button type="button" className="btn" onClick={close}>{t('stayIn')}</button>
+        <button type="button" className="btn pri" onClick={() => signOut(live, leave)}>
+          {t('signOut')}
+        </button>
+        <button type="button" className="btn" onClick={close}>
+          {t('stayIn')}
+        </button>
       </div>
     </Sheet>
   );

@@ -24,19 +24,55 @@ export function SnoozeTimes({ choose, close }: { choose: (until: string) => void
     <Sheet label={t('cmdSnooze')} close={close} className="below">
       <SheetTitle text={t('cmdSnooze')} close={close} />
       <ul className="actions">
-        <li><button type="button" onClick={() => snooze('reply')}>{t('untilReply')}</button></li>
+        <li>
+          <button type="button" onClick={() => snooze('reply')}>
+            {t('untilReply')}
+          </button>
+        </li>
         {[1, 3].map((hours) => {
           const until = live.now() + hours * 3_600_000;
-          return <li key={hours}><button type="button" onClick={() => snooze(String(until))}>{count('forHours', hours, { time: moment(until) })}</button></li>;
+          return (
+            <li key={hours}>
+              <button type="button" onClick={() => snooze(String(until))}>
+                {count('forHours', hours, { time: moment(until) })}
+              </button>
+            </li>
+          );
         })}
-        <li><button type="button" onClick={() => snooze('tomorrow')}>{t('untilTomorrow', { time: moment(tomorrow) })}</button></li>
-        {nextWeek !== tomorrow && <li><button type="button" onClick={() => snooze('next_week')}>{t('untilNextWeek', { time: moment(nextWeek) })}</button></li>}
+        <li>
+          <button type="button" onClick={() => snooze('tomorrow')}>
+            {t('untilTomorrow', { time: moment(tomorrow) })}
+          </button>
+        </li>
+        {nextWeek !== tomorrow && (
+          <li>
+            <button type="button" onClick={() => snooze('next_week')}>
+              {t('untilNextWeek', { time: moment(nextWeek) })}
+            </button>
+          </li>
+        )}
       </ul>
-      <form className="row" style={{ gap: 8, marginTop: 8 }} onSubmit={(e) => (e.preventDefault(), snooze(String(new Date(at).getTime())))}>
-        <input type="datetime-local" min={wallTime(live.now(), local)} className="in grow" required aria-label={t('untilTime')} value={at} onChange={(e) => setAt(e.target.value)} />
-        <button type="submit" className="btn">{t('cmdSnooze')}</button>
+      <form
+        className="row"
+        style={{ gap: 8, marginTop: 8 }}
+        onSubmit={(e) => (e.preventDefault(), snooze(String(new Date(at).getTime())))}
+      >
+        <input
+          type="datetime-local"
+          min={wallTime(live.now(), local)}
+          className="in grow"
+          required
+          aria-label={t('untilTime')}
+          value={at}
+          onChange={(e) => setAt(e.target.value)}
+        />
+        <button type="submit" className="btn">
+          {t('cmdSnooze')}
+        </button>
       </form>
-      <p className="meta" style={{ marginTop: 8 }}>{t('zoneIs', { zone: local })}</p>
+      <p className="meta" style={{ marginTop: 8 }}>
+        {t('zoneIs', { zone: local })}
+      </p>
     </Sheet>
   );
 }

@@ -15,7 +15,17 @@ import { useLive, useLiveState } from './context';
 const SHOWN = ['accepting', 'not_accepting', 'break', 'call'] as const satisfies State[];
 
 /** What agents did on each day, as bars over the day and as times. got is told what can be saved. */
-export function StatesOfAgents({ choice, zone, got, whyNot }: { choice: Choice; zone: string; got: (states: States | undefined) => void; whyNot: (error: unknown) => string }) {
+export function StatesOfAgents({
+  choice,
+  zone,
+  got,
+  whyNot,
+}: {
+  choice: Choice;
+  zone: string;
+  got: (states: States | undefined) => void;
+  whyNot: (error: unknown) => string;
+}) {
   const live = useLive();
   const online = useLiveState((s) => s.net.kind === 'online');
   const { metric: _, ...body } = queryOf(choice, zone);
@@ -25,7 +35,15 @@ export function StatesOfAgents({ choice, zone, got, whyNot }: { choice: Choice; 
     if (!online) return undefined;
     let outdated = false;
     got(undefined);
-    (live.connection.request('states', JSON.parse(query) as object) as Promise<unknown>).then((a) => outdated || (setAnswer({ query, states: a as States }), got(a as States)), (error: unknown) => outdated || setAnswer({ query, why: error instanceof Refusal && error.details['field'] === 'since' ? t('statesTooLong') : whyNot(error) }));
+    (live.connection.request('states', JSON.parse(query) as object) as Promise<unknown>).then(
+      (a) => outdated || (setAnswer({ query, states: a as States }), got(a as States)),
+      (error: unknown) =>
+        outdated ||
+        setAnswer({
+          query,
+          why: error instanceof Refusal && error.details['field'] === 'since' ? t('statesTooLong') : whyNot(error),
+        }),
+    );
     return () => {
       outdated = true;
     };
@@ -34,28 +52,70 @@ export function StatesOfAgents({ choice, zone, got, whyNot }: { choice: Choice; 
   const { states } = answer;
   if (!states) return <Empty icon="warn" title={answer.why!} />;
   const days = daysOf(choice.first, choice.last, zone)
-    .map((day) => ({ ...day, agents: states.agents.map((a) => ({ a, spans: spansOf(a, day.from, Math.min(day.until, states.until)) })).filter(({ spans }) => spans.some((s) => s.state !== 'offline')) }))
+    .map((day) => ({
+      ...day,
+      agents: states.agents
+        .map((a) => ({ a, spans: spansOf(a, day.from, Math.min(day.until, states.until)) }))
+        .filter(({ spans }) => spans.some((s) => s.state !== 'offline')),
+    }))
     .filter(({ agents }) => agents.length > 0);
   return (
     <>
       <div className="card rep-figure">
         <h2>{list('figureNames')['states']}</h2>
         <p>{list('figureMeans')['states']}</p>
-        <p className="meta">{t('zoneOfReport', { zone })}{states.partial && ` ${t('partialReport')}`}</p>
-        <ul className="rep-keys" aria-hidden="true">{SHOWN.map((state) => <li key={state}><i className={state} />{presenceWord(state)}</li>)}</ul>
+        <p className="meta">
+          {t('zoneOfReport', { zone })}
+          {states.partial && ` ${t('partialReport')}`}
+        </p>
+        <ul className="rep-keys" aria-hidden="true">
+          {SHOWN.map((state) => (
+            <li key={state}>
+              <i className={state} />
+              {presenceWord(state)}
+            </li>
+          ))}
+        </ul>
       </div>
-      {days.length === 0 ? <Empty icon="user" title={t('nobodySignedIn')} /> : (
+      {days.length === 0 ? (
+        <Empty icon="user" title={t('nobodySignedIn')} />
+      ) : (
         <section className="card rep-table" aria-label={list('figureNames')['states']} tabIndex={0}>
           <table className="tbl blocks rep-states">
-            <thead><tr><th>{list('groupNames')['agent']}</th><td />{SHOWN.map((state) => <th key={state} className="r">{presenceWord(state)}</th>)}</tr></thead>
+            <thead>
+              <tr>
+                <th>{list('groupNames')['agent']}</th>
+                <td />
+                {SHOWN.map((state) => (
+                  <th key={state} className="r">
+                    {presenceWord(state)}
+                  </th>
+                ))}
+              </tr>
+            </thead>
             {days.map(({ day, from, until, agents }) => (
               <tbody key={day}>
                 <tr>
-                  <th scope="rowgroup">{new Intl.DateTimeFormat(tag(), { weekday: 'short', day: 'numeric', month: 'short', timeZone: 'UTC' }).format(Date.parse(day))}</th>
-                  <td aria-hidden="true"><span className="rep-hours">{[0, 1, 2, 3].map((n) => <span key={n}>{wallTime(from + (n * (until - from)) / 4, zone).slice(11)}</span>)}</span></td>
+                  <th scope="rowgroup">
+                    {new Intl.DateTimeFormat(tag(), {
+                      weekday: 'short',
+                      day: 'numeric',
+                      month: 'short',
+                      timeZone: 'UTC',
+                    }).format(Date.parse(day))}
+                  </th>
+                  <td aria-hidden="true">
+                    <span className="rep-hours">
+                      {[0, 1, 2, 3].map((n) => (
+                        <span key={n}>{wallTime(from + (n * (until - from)) / 4, zone).slice(11)}</span>
+                      ))}
+                    </span>
+                  </td>
                   <td colSpan={SHOWN.length} />
                 </tr>
-                {agents.map(({ a, spans }) => <Row key={a.id} agent={a} spans={spans} from={from} until={until} zone={zone} />)}
+                {agents.map(({ a, spans }) => (
+                  <Row key={a.id} agent={a} spans={spans} from={from} until={until} zone={zone} />
+                ))}
               </tbody>
             ))}
           </table>
@@ -65,21 +125,58 @@ export function StatesOfAgents({ choice, zone, got, whyNot }: { choice: Choice; 
   );
 }
 
-function Row({ agent, spans, from, until, zone }: { agent: AgentStates; spans: readonly Span[]; from: number; until: number; zone: string }) {
+function Row({
+  agent,
+  spans,
+  from,
+  until,
+  zone,
+}: {
+  agent: AgentStates;
+  spans: readonly Span[];
+  from: number;
+  until: number;
+  zone: string;
+}) {
   const at = (time: number) => (1000 * (time - from)) / (until - from);
   const time = (ms: number) => wallTime(ms, zone).slice(11);
   return (
     <tr>
-      <td><bdi>{agent.name}</bdi></td>
+      <td>
+        <bdi>{agent.name}</bdi>
+      </td>
       <td aria-hidden="true">
         <svg viewBox="0 0 1000 20" preserveAspectRatio="none">
-          {[250, 500, 750].map((x) => <line key={x} x1={x} x2={x} y1={0} y2={20} />)}
-          {spans.filter((s) => s.state !== 'offline').map((s) => <rect key={s.from} className={s.state} x={at(s.from)} width={at(s.until) - at(s.from)}><title>{`${presenceWord(s.state, s.reason)}, ${time(s.from)}–${time(s.until)}`}</title></rect>)}
+          {[250, 500, 750].map((x) => (
+            <line key={x} x1={x} x2={x} y1={0} y2={20} />
+          ))}
+          {spans
+            .filter((s) => s.state !== 'offline')
+            .map((s) => (
+              <rect key={s.from} className={s.state} x={at(s.from)} width={at(s.until) - at(s.from)}>
+                <title>{`${presenceWord(s.state, s.reason)}, ${time(s.from)}–${time(s.until)}`}</title>
+              </rect>
+            ))}
         </svg>
       </td>
       {SHOWN.map((state) => {
         const { ms, reasons } = lasted(spans, state);
-        return <td key={state} className="r num" data-of={presenceWord(state)}><span>{ms ? clock(ms) : UNKNOWN}{state === 'break' && reasons.map(([reason, part]) => <Fragment key={reason}><br /><small className="meta"><bdi>{reasonWord(reason)}</bdi> {clock(part)}</small></Fragment>)}</span></td>;
+        return (
+          <td key={state} className="r num" data-of={presenceWord(state)}>
+            <span>
+              {ms ? clock(ms) : UNKNOWN}
+              {state === 'break' &&
+                reasons.map(([reason, part]) => (
+                  <Fragment key={reason}>
+                    <br />
+                    <small className="meta">
+                      <bdi>{reasonWord(reason)}</bdi> {clock(part)}
+                    </small>
+                  </Fragment>
+                ))}
+            </span>
+          </td>
+        );
       })}
     </tr>
   );
@@ -89,8 +186,28 @@ function Row({ agent, spans, from, until, zone }: { agent: AgentStates; spans: r
 export function saveStates(live: Live, { agents, until }: States, { first, last }: Choice, zone: string): void {
   const heads = list('stateColumns');
   const time = (ms: number) => wallTime(ms, zone).replace('T', ' ');
-  saveCsv(live, `states ${first} ${last}.csv`, csv([
-    [list('groupNames')['agent']!, heads['from']!, heads['until']!, heads['state']!, heads['reason']!, heads['seconds']!],
-    ...agents.flatMap((a) => spansOf(a, begins(first, zone), until).map((s) => [a.name, time(s.from), time(s.until), presenceWord(s.state), s.state === 'break' ? reasonWord(s.reason ?? '') : '', Math.round((s.until - s.from) / 1000)])),
-  ]));
+  saveCsv(
+    live,
+    `states ${first} ${last}.csv`,
+    csv([
+      [
+        list('groupNames')['agent']!,
+        heads['from']!,
+        heads['until']!,
+        heads['state']!,
+        heads['reason']!,
+        heads['seconds']!,
+      ],
+      ...agents.flatMap((a) =>
+        spansOf(a, begins(first, zone), until).map((s) => [
+          a.name,
+          time(s.from),
+          time(s.until),
+          presenceWord(s.state),
+          s.state === 'break' ? reasonWord(s.reason ?? '') : '',
+          Math.round((s.until - s.from) / 1000),
+        ]),
+      ),
+    ]),
+  );
 }

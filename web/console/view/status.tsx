@@ -27,11 +27,30 @@ export function statusWord(row: Standing): string {
 /** The status of a conversation as an icon and a word, so that it does not depend on colour. */
 export function StatusMark({ row, bare = false }: { row: Standing; bare?: boolean }) {
   const look = LOOK[row.resolve_at === undefined ? row.status : 'resolved'] ?? LOOK.open;
-  if (bare) return <><Icon name={look.icon} className={look.tone} /><span className="vh">{statusWord(row)}</span></>;
-  return <span className="row" style={{ gap: 4, color: row.status === 'open' ? 'var(--accent-ink)' : undefined }}><Icon name={look.icon} className={look.tone} />{statusWord(row)}</span>;
+  if (bare)
+    return (
+      <>
+        <Icon name={look.icon} className={look.tone} />
+        <span className="vh">{statusWord(row)}</span>
+      </>
+    );
+  return (
+    <span className="row" style={{ gap: 4, color: row.status === 'open' ? 'var(--accent-ink)' : undefined }}>
+      <Icon name={look.icon} className={look.tone} />
+      {statusWord(row)}
+    </span>
+  );
 }
 
 /** The customer's rating as an icon. */
 export function RatingMark({ score }: { score: NonNullable<Row['score']> }) {
-  return <><Icon name={score === 'bad' ? 'sad' : score === 'fine' ? 'meh' : 'smile'} className={score === 'bad' ? 't-bad' : ''} /><span className="vh">{rated(score)}</span></>;
+  return (
+    <>
+      <Icon
+        name={score === 'bad' ? 'sad' : score === 'fine' ? 'meh' : 'smile'}
+        className={score === 'bad' ? 't-bad' : ''}
+      />
+      <span className="vh">{rated(score)}</span>
+    </>
+  );
 }

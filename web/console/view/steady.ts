@@ -29,7 +29,9 @@ export function steady(box: HTMLElement): () => void {
   const sizes = new ResizeObserver(() => {
     if (timer === undefined) return;
     if (content.offsetHeight <= box.offsetHeight) delete box.dataset.over;
-    else box.dataset.over ??= y < (box.getBoundingClientRect().top + pane.getBoundingClientRect().bottom) / 2 ? 'end' : 'start';
+    else
+      box.dataset.over ??=
+        y < (box.getBoundingClientRect().top + pane.getBoundingClientRect().bottom) / 2 ? 'end' : 'start';
   });
   sizes.observe(content);
   pane.addEventListener('pointermove', point);

@@ -42,19 +42,42 @@ function Connection({ writing }: { writing: boolean }) {
   if (net.kind === 'stopped') {
     return (
       <div className="bar bad" role="alert">
-        <Icon name="oct" />{net.error.message ? refusal(net.error).said : t('serverClosed')}
-        <button type="button" className="btn sm" onClick={() => live.connection.start()}>{t('tryAgain')}</button>
+        <Icon name="oct" />
+        {net.error.message ? refusal(net.error).said : t('serverClosed')}
+        <button type="button" className="btn sm" onClick={() => live.connection.start()}>
+          {t('tryAgain')}
+        </button>
       </div>
     );
   }
   if (away && late) {
     // retryAt is in the device's time, whereas now is in the server's.
-    const left = net.kind === 'waiting' ? Math.max(0, Math.ceil((net.retryAt - (now - live.connection.offset)) / 1000)) : 0;
+    const left =
+      net.kind === 'waiting' ? Math.max(0, Math.ceil((net.retryAt - (now - live.connection.offset)) / 1000)) : 0;
     return (
       <div className="bar warn" role="status">
         <Icon name="cutoff" />
-        <span>{away.why && `${refusal(new Refusal(away.why)).said.replace(/\.$/, '')}. `}{t('reconnecting')}{left > 0 ? <span aria-hidden="true" className="num">, {left} s</span> : ''}.{writing && ` ${t('canGoOn')}`}</span>
-        <button type="button" className="ib sm" aria-label={t('now')} title={t('tryNow')} onClick={() => live.connection.retry()}><Icon name="refresh" className="sm" /></button>
+        <span>
+          {away.why && `${refusal(new Refusal(away.why)).said.replace(/\.$/, '')}. `}
+          {t('reconnecting')}
+          {left > 0 ? (
+            <span aria-hidden="true" className="num">
+              , {left} s
+            </span>
+          ) : (
+            ''
+          )}
+          .{writing && ` ${t('canGoOn')}`}
+        </span>
+        <button
+          type="button"
+          className="ib sm"
+          aria-label={t('now')}
+          title={t('tryNow')}
+          onClick={() => live.connection.retry()}
+        >
+          <Icon name="refresh" className="sm" />
+        </button>
       </div>
     );
   }
@@ -74,7 +97,11 @@ const STAY_MS = 5_000;
 
 /** Reports that the server has not accepted a message within 3 s although the connection is open. */
 function Slow() {
-  const oldest = useLiveState((s) => (s.net.kind === 'online' && navigator.onLine ? [...s.outbox, ...s.notes].find((i) => i.state !== 'failed')?.key : undefined));
+  const oldest = useLiveState((s) =>
+    s.net.kind === 'online' && navigator.onLine
+      ? [...s.outbox, ...s.notes].find((i) => i.state !== 'failed')?.key
+      : undefined,
+  );
   const [late, setLate] = useState(false);
   const [shown, show] = useState(false);
   useEffect(() => {
@@ -88,5 +115,10 @@ function Slow() {
     return () => clearTimeout(timer);
   }, [late]);
   if (!shown) return null;
-  return <div className="bar bad" role="status"><Icon name="oct" />{t('serverSlow')}</div>;
+  return (
+    <div className="bar bad" role="status">
+      <Icon name="oct" />
+      {t('serverSlow')}
+    </div>
+  );
 }

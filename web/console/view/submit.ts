@@ -19,7 +19,13 @@ export function useRival(conv: string, since: number) {
  * Returns a function that sends the message, or reports why it cannot be sent. rival is the seq of a colleague's
  * reply, after which Send has to be pressed again; 0 if there is none.
  */
-export function useSubmit(conv: string, mode: Mode, draft: Draft, tray: ReturnType<typeof useTray>, now: { ready: boolean; over: boolean; rival: number; to: Named | undefined; sent: () => void }) {
+export function useSubmit(
+  conv: string,
+  mode: Mode,
+  draft: Draft,
+  tray: ReturnType<typeof useTray>,
+  now: { ready: boolean; over: boolean; rival: number; to: Named | undefined; sent: () => void },
+) {
   const live = useLive();
   const [problem, setProblem] = useState('');
   const warned = useRef(0);
@@ -39,11 +45,18 @@ export function useSubmit(conv: string, mode: Mode, draft: Draft, tray: ReturnTy
     const lost = tray.entries.filter((e) => e.state === 'failed');
     if (lost.some((e) => !without.current.has(e.id))) {
       without.current = new Set(lost.map((e) => e.id));
-      return refuse(lost.length === 1 ? t('fileNotAttached', { name: lost[0]!.name }) : t('filesNotAttached', { n: lost.length }));
+      return refuse(
+        lost.length === 1 ? t('fileNotAttached', { name: lost[0]!.name }) : t('filesNotAttached', { n: lost.length }),
+      );
     }
     const box = mode === 'note' ? live.notes : live.outbox;
     const files = tray.files;
-    box.post(conv, { text: blank(draft.text) ? '' : trimmed(draft.text), answer: draft.answer(), ...(now.to && { to: now.to }), ...(files.length > 0 ? { files } : {}) });
+    box.post(conv, {
+      text: blank(draft.text) ? '' : trimmed(draft.text),
+      answer: draft.answer(),
+      ...(now.to && { to: now.to }),
+      ...(files.length > 0 ? { files } : {}),
+    });
     now.sent();
     draft.clear();
     tray.clear();

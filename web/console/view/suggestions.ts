@@ -23,7 +23,12 @@ export function useListbox(box: RefObject<HTMLTextAreaElement | null>, id: strin
 }
 
 /** A list of suggestions that opens while somebody types, with its keys. Escape closes it until the word changes. */
-export function useSuggestions<T>(box: RefObject<HTMLTextAreaElement | null>, draft: Pick<Draft, 'text' | 'change'>, { word: wordAt, find, text, before }: Source<T>, on = true) {
+export function useSuggestions<T>(
+  box: RefObject<HTMLTextAreaElement | null>,
+  draft: Pick<Draft, 'text' | 'change'>,
+  { word: wordAt, find, text, before }: Source<T>,
+  on = true,
+) {
   const id = useId();
   const [word, setWord] = useState<string | null>(null);
   const [at, setAt] = useState(0);
@@ -32,7 +37,8 @@ export function useSuggestions<T>(box: RefObject<HTMLTextAreaElement | null>, dr
   useListbox(box, id, at, list.length > 0);
   const look = () => {
     const field = box.current;
-    const next = on && field && field.selectionStart === field.selectionEnd ? wordAt(field.value, field.selectionStart) : null;
+    const next =
+      on && field && field.selectionStart === field.selectionEnd ? wordAt(field.value, field.selectionStart) : null;
     if (next !== word) void (setWord(next), setAt(0), setGone(null));
   };
   useEffect(look, [draft.text, on]);
@@ -46,8 +52,10 @@ export function useSuggestions<T>(box: RefObject<HTMLTextAreaElement | null>, dr
   /** Returns true if the list has handled the key. */
   const keys = (e: KeyboardEvent): boolean => {
     if (list.length === 0) return false;
-    if (e.key === 'ArrowDown' || e.key === 'ArrowUp') setAt((at + (e.key === 'ArrowDown' ? 1 : -1) + list.length) % list.length);
-    else if ((e.key === 'Enter' && !e.shiftKey && !e.ctrlKey && !e.metaKey) || e.key === 'Tab') pick(list[at] ?? list[0]!);
+    if (e.key === 'ArrowDown' || e.key === 'ArrowUp')
+      setAt((at + (e.key === 'ArrowDown' ? 1 : -1) + list.length) % list.length);
+    else if ((e.key === 'Enter' && !e.shiftKey && !e.ctrlKey && !e.metaKey) || e.key === 'Tab')
+      pick(list[at] ?? list[0]!);
     else if (e.key === 'Escape') setGone(word);
     else return false;
     e.preventDefault();

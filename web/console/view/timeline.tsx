@@ -1,5 +1,15 @@
 import type { Event, Item, Row } from '@parley/client';
-import { type KeyboardEvent, Suspense, useCallback, useEffect, useLayoutEffect, useMemo, useReducer, useRef, useState } from 'react';
+import {
+  type KeyboardEvent,
+  Suspense,
+  useCallback,
+  useEffect,
+  useLayoutEffect,
+  useMemo,
+  useReducer,
+  useRef,
+  useState,
+} from 'react';
 import { Virtualizer, type VirtualizerHandle } from 'virtua';
 import { copyText } from '../../kit/copy';
 import type { Live } from '../live/live';
@@ -13,7 +23,11 @@ import { PeekBubble, TimelineRow } from './items';
 import { useCommand, useTip } from './keys';
 import { later } from './later';
 
-const DeleteSheet = later('lists', () => import('./lineacts'), (m) => m.DeleteSheet);
+const DeleteSheet = later(
+  'lists',
+  () => import('./lineacts'),
+  (m) => m.DeleteSheet,
+);
 
 /** Distance from the end, in pixels, that still counts as being at the end. */
 const NEAR = 48;
@@ -32,7 +46,17 @@ const NONE: never[] = [];
  * at the end while the reader is there. Older pages are added above without moving the text on screen, and new messages are
  * announced by a button while the reader is further up. With watch set, nothing is marked as seen.
  */
-export function Timeline({ conv, row, found, watch = false }: { conv: string; row: Row | undefined; found?: number | undefined; watch?: boolean }) {
+export function Timeline({
+  conv,
+  row,
+  found,
+  watch = false,
+}: {
+  conv: string;
+  row: Row | undefined;
+  found?: number | undefined;
+  watch?: boolean;
+}) {
   const live = useLive();
   const thread = live.thread(conv);
   useLiveState((s) => s.lines.get(conv));
@@ -46,7 +70,11 @@ export function Timeline({ conv, row, found, watch = false }: { conv: string; ro
   const self = live.session.agent;
   const drawn = useRef<TimelineItem[]>(NONE);
   const items = useMemo(
-    () => (drawn.current = same(timeline(events, { self: self.id, leads: self.role !== 'agent', name: self.name, row, divider, outbox, notes }), drawn.current)),
+    () =>
+      (drawn.current = same(
+        timeline(events, { self: self.id, leads: self.role !== 'agent', name: self.name, row, divider, outbox, notes }),
+        drawn.current,
+      )),
     [events, self.id, self.name, row, divider, outbox, notes],
   );
 
@@ -69,7 +97,11 @@ export function Timeline({ conv, row, found, watch = false }: { conv: string; ro
   const first = events[0]?.seq ?? 0;
   const reached = thread.reaches(found ?? divider + 1) || (found === undefined && events.length >= MOST_UNREAD);
   // The thread may have events that are drawn only in the next render; see useOneEnd.
-  const ready = events === thread.events && events.length > 0 && reached && (found !== undefined || thread.loaded || events.length >= FEW);
+  const ready =
+    events === thread.events &&
+    events.length > 0 &&
+    reached &&
+    (found !== undefined || thread.loaded || events.length >= FEW);
   const wantsEnd = useRef(false);
   const settled = useOpening(items, found, ready, scroll, list, stick, wantsEnd);
   useEffect(() => {
@@ -104,28 +136,87 @@ export function Timeline({ conv, row, found, watch = false }: { conv: string; ro
     if (box.scrollTop < AHEAD && !thread.loading) load();
   };
 
-  const again = <button type="button" className="btn sm" onClick={() => load()}>{t('tryAgain')}</button>;
-  const instead = items.length > 0 ? null : problem ? (
-    <Empty icon="warn" title={t('messagesNotLoaded')}>{problem}<br />{again}</Empty>
-  ) : away && <Empty icon="warn" title={t('notLoadedYet')}>{t('messagesComeLater')}</Empty>;
+  const again = (
+    <button type="button" className="btn sm" onClick={() => load()}>
+      {t('tryAgain')}
+    </button>
+  );
+  const instead =
+    items.length > 0 ? null : problem ? (
+      <Empty icon="warn" title={t('messagesNotLoaded')}>
+        {problem}
+        <br />
+        {again}
+      </Empty>
+    ) : (
+      away && (
+        <Empty icon="warn" title={t('notLoadedYet')}>
+          {t('messagesComeLater')}
+        </Empty>
+      )
+    );
   return (
     <div className="pane">
-      {instead || (problem && <div className="bar warn" role="status" style={{ margin: 'var(--s-4)' }}><Icon name="warn" />{t('messagesNotLoaded')}{again}</div>)}
-      <div className="log" role="log" aria-live="off" aria-label={t('messages')} tabIndex={0} ref={scroll} style={{ flexDirection: 'column', display: instead ? 'none' : undefined }} onWheel={touched} onTouchMove={touched} onKeyDown={(e) => (touched(), lineKeys(e, (key) => items.find((i) => i.key === key), live))} onPointerMove={(e) => e.buttons > 0 && touched()} onPointerDown={touched}>
+      {instead ||
+        (problem && (
+          <div className="bar warn" role="status" style={{ margin: 'var(--s-4)' }}>
+            <Icon name="warn" />
+            {t('messagesNotLoaded')}
+            {again}
+          </div>
+        ))}
+      <div
+        className="log"
+        role="log"
+        aria-live="off"
+        aria-label={t('messages')}
+        tabIndex={0}
+        ref={scroll}
+        style={{ flexDirection: 'column', display: instead ? 'none' : undefined }}
+        onWheel={touched}
+        onTouchMove={touched}
+        onKeyDown={(e) => (touched(), lineKeys(e, (key) => items.find((i) => i.key === key), live))}
+        onPointerMove={(e) => e.buttons > 0 && touched()}
+        onPointerDown={touched}
+      >
         <div className="grow" />
-        <Virtualizer ref={list} data={peek ? [...items, PEEK] : items} shift={shift} scrollRef={scroll} startMargin={0} onScroll={moved} bufferSize={600}>
+        <Virtualizer
+          ref={list}
+          data={peek ? [...items, PEEK] : items}
+          shift={shift}
+          scrollRef={scroll}
+          startMargin={0}
+          onScroll={moved}
+          bufferSize={600}
+        >
           {(item: TimelineItem | typeof PEEK, i) =>
-            item === PEEK ? <PeekBubble key="peek" text={peek?.text ?? ''} /> : (
-              <TimelineRow key={(item as TimelineItem).key} item={item as TimelineItem} conv={conv} customer={row?.name ?? ''} newest={!watch && i >= newest} found={found !== undefined && isFound(item as TimelineItem, found)} last={i === items.length - 1 && !peek} />
-            )}
+            item === PEEK ? (
+              <PeekBubble key="peek" text={peek?.text ?? ''} />
+            ) : (
+              <TimelineRow
+                key={(item as TimelineItem).key}
+                item={item as TimelineItem}
+                conv={conv}
+                customer={row?.name ?? ''}
+                newest={!watch && i >= newest}
+                found={found !== undefined && isFound(item as TimelineItem, found)}
+                last={i === items.length - 1 && !peek}
+              />
+            )
+          }
         </Virtualizer>
       </div>
       {below > 0 && (
         <button type="button" className="btn jump" title={tip('newest', t('toNewest'))} onClick={goEnd}>
-          <Icon name="up" className="sm" />{count('newMessages', below)}
+          <Icon name="up" className="sm" />
+          {count('newMessages', below)}
         </button>
       )}
-      {deleting?.conv === conv && <Suspense><DeleteSheet {...deleting} /></Suspense>}
+      {deleting?.conv === conv && (
+        <Suspense>
+          <DeleteSheet {...deleting} />
+        </Suspense>
+      )}
       <Speak conv={conv} name={row?.name || t('customer')} />
     </div>
   );
@@ -154,7 +245,10 @@ function lineKeys(e: KeyboardEvent<HTMLElement>, find: (key: string) => Timeline
   else if (e.key.toLowerCase() === 'c') {
     const item = find(key);
     if (item?.kind !== 'line') return;
-    void copyText(item.text).then(() => live.toast(t('messageCopied')), () => live.toast(t('notCopied'), { bad: true }));
+    void copyText(item.text).then(
+      () => live.toast(t('messageCopied')),
+      () => live.toast(t('notCopied'), { bad: true }),
+    );
   } else if (e.key === 'Delete') at.querySelector<HTMLElement>('[data-delete]')?.click();
   else return;
   e.preventDefault();
@@ -167,14 +261,28 @@ const isFound = (item: TimelineItem, seq: number) => item.kind === 'line' && ite
  * Decides where a conversation opens: at the message with the seq found, or at the first unread message if that would be above the
  * window, or else at the end. Nothing is marked as seen before that. An agent who has written meanwhile (wantsEnd) stays at the end.
  */
-function useOpening(items: readonly TimelineItem[], found: number | undefined, ready: boolean, scroll: React.RefObject<HTMLDivElement | null>, list: React.RefObject<VirtualizerHandle | null>, stick: React.RefObject<boolean>, wantsEnd: React.RefObject<boolean>): boolean {
+function useOpening(
+  items: readonly TimelineItem[],
+  found: number | undefined,
+  ready: boolean,
+  scroll: React.RefObject<HTMLDivElement | null>,
+  list: React.RefObject<VirtualizerHandle | null>,
+  stick: React.RefObject<boolean>,
+  wantsEnd: React.RefObject<boolean>,
+): boolean {
   const [settled, set] = useState(false);
   const divider = items.findIndex((i) => (found === undefined ? i.kind === 'new' : isFound(i, found)));
   const place = useRef(() => {});
   place.current = () => {
     const box = scroll.current;
     const mark = box?.querySelector('.day.new');
-    if (!box || !stick.current || wantsEnd.current || (found === undefined && mark && mark.getBoundingClientRect().top >= box.getBoundingClientRect().top)) return;
+    if (
+      !box ||
+      !stick.current ||
+      wantsEnd.current ||
+      (found === undefined && mark && mark.getBoundingClientRect().top >= box.getBoundingClientRect().top)
+    )
+      return;
     stick.current = false;
     list.current?.scrollToIndex(divider, { align: found === undefined ? 'start' : 'center' });
   };
@@ -273,7 +381,8 @@ function useHistory(conv: string, first: number, found: number | undefined) {
   }, [online, load, conv, live]);
   // The messages are removed and loaded again when the conversation begins to be followed, so this also depends on the first one.
   useEffect(() => {
-    if (online && found !== undefined && !live.thread(conv).reaches(found)) live.reach(conv, found).catch((error: unknown) => setProblem(words(error)));
+    if (online && found !== undefined && !live.thread(conv).reaches(found))
+      live.reach(conv, found).catch((error: unknown) => setProblem(words(error)));
   }, [online, found, first, conv, live]);
   return { problem, load, shift };
 }
@@ -296,7 +405,12 @@ function useGrowAbove(scroll: React.RefObject<HTMLDivElement | null>, shift: boo
 }
 
 /** Keeps the end in view while the reader is there, when messages arrive, the text field grows or images are loaded. */
-function useStickToEnd(scroll: React.RefObject<HTMLDivElement | null>, stick: React.RefObject<boolean>, toEnd: () => void, drawn: number) {
+function useStickToEnd(
+  scroll: React.RefObject<HTMLDivElement | null>,
+  stick: React.RefObject<boolean>,
+  toEnd: () => void,
+  drawn: number,
+) {
   useLayoutEffect(() => {
     if (stick.current) toEnd();
   }, [drawn, stick, toEnd]);
@@ -321,7 +435,12 @@ function useWritten(items: readonly Item[], goEnd: () => void) {
 }
 
 /** Counts the messages from others that arrived while the reader was further up. */
-function useBelow(events: readonly Event[], self: string, stick: React.RefObject<boolean>, set: (n: (old: number) => number) => void) {
+function useBelow(
+  events: readonly Event[],
+  self: string,
+  stick: React.RefObject<boolean>,
+  set: (n: (old: number) => number) => void,
+) {
   const known = useRef(events.at(-1)?.seq ?? 0);
   useEffect(() => {
     const last = events.at(-1)?.seq ?? 0;
@@ -341,7 +460,8 @@ function useSeen(conv: string, last: number, stick: React.RefObject<boolean>, no
   const live = useLive();
   useEffect(() => {
     if (not || last === 0) return;
-    const look = () => stick.current && document.visibilityState === 'visible' && document.hasFocus() && live.saw(conv, last);
+    const look = () =>
+      stick.current && document.visibilityState === 'visible' && document.hasFocus() && live.saw(conv, last);
     look();
     window.addEventListener('focus', look);
     return () => window.removeEventListener('focus', look);
@@ -357,5 +477,9 @@ function Speak({ conv, name }: { conv: string; name: string }) {
   const newest = events.at(-1);
   if (from.current === 0) from.current = newest?.seq ?? 0;
   const say = newest?.ev === 'message' && newest.seq > from.current && newest.body.from.kind === 'customer';
-  return <div className="vh" role="status">{say ? `${name}: ${newest.body.text}` : ''}</div>;
+  return (
+    <div className="vh" role="status">
+      {say ? `${name}: ${newest.body.text}` : ''}
+    </div>
+  );
 }

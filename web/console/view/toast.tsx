@@ -17,9 +17,12 @@ export function Toast() {
     // The pointer may only be there because of the previous message.
     held.current = false;
     if (!toast || toast.bad) return;
-    const timer = setInterval(() => {
-      if (!held.current && live.store.state.toast === toast) live.store.set({ toast: null });
-    }, toast.action ? UNDO_MS - 500 : 6_000);
+    const timer = setInterval(
+      () => {
+        if (!held.current && live.store.state.toast === toast) live.store.set({ toast: null });
+      },
+      toast.action ? UNDO_MS - 500 : 6_000,
+    );
     return () => clearInterval(timer);
   }, [toast, live]);
   const act = () => {
@@ -42,9 +45,19 @@ export function Toast() {
       <Icon name={toast.bad ? 'oct' : 'check'} />
       <span className="grow">{toast.words}</span>
       {toast.action && (
-        <button type="button" className="btn sm" onClick={act}>{toast.action.name}{toast.action.command && <> <CommandKeys id={toast.action.command} /></>}</button>
+        <button type="button" className="btn sm" onClick={act}>
+          {toast.action.name}
+          {toast.action.command && (
+            <>
+              {' '}
+              <CommandKeys id={toast.action.command} />
+            </>
+          )}
+        </button>
       )}
-      <button type="button" className="ib sm" aria-label={t('close')} onClick={close}><Icon name="x" /></button>
+      <button type="button" className="ib sm" aria-label={t('close')} onClick={close}>
+        <Icon name="x" />
+      </button>
     </div>
   );
 }

@@ -12,10 +12,33 @@ export function Tray({ tray }: { tray: ReturnType<typeof useTray> }) {
       {tray.entries.map((e) => (
         <li key={e.id} className={`fl ${e.state === 'failed' ? 'bad' : ''}`}>
           <Face entry={e} />
-          <span><Ends name={e.name} className="nmx" /><span className="meta" role={e.state === 'failed' ? 'alert' : undefined}>{e.state === 'going' ? t('uploading') : e.state === 'failed' ? e.words : size(e.size)}</span></span>
+          <span>
+            <Ends name={e.name} className="nmx" />
+            <span className="meta" role={e.state === 'failed' ? 'alert' : undefined}>
+              {e.state === 'going' ? t('uploading') : e.state === 'failed' ? e.words : size(e.size)}
+            </span>
+          </span>
           {e.state === 'going' && <progress value={e.progress ?? 0} aria-label={e.name} />}
-          {e.state === 'failed' && !e.final && <button type="button" className="ib sm" aria-label={t('tryFileAgain', { name: e.name })} title={t('tryAgain')} onClick={() => tray.again(e)}><Icon name="refresh" className="sm" /></button>}
-          <button type="button" className="ib sm" aria-label={t('removeFile', { name: e.name })} title={t('remove')} onClick={() => tray.remove(e)}><Icon name="x" className="sm" /></button>
+          {e.state === 'failed' && !e.final && (
+            <button
+              type="button"
+              className="ib sm"
+              aria-label={t('tryFileAgain', { name: e.name })}
+              title={t('tryAgain')}
+              onClick={() => tray.again(e)}
+            >
+              <Icon name="refresh" className="sm" />
+            </button>
+          )}
+          <button
+            type="button"
+            className="ib sm"
+            aria-label={t('removeFile', { name: e.name })}
+            title={t('remove')}
+            onClick={() => tray.remove(e)}
+          >
+            <Icon name="x" className="sm" />
+          </button>
         </li>
       ))}
     </ul>
@@ -32,7 +55,16 @@ function Face({ entry }: { entry: Entry }) {
     setUrl(made);
     return () => URL.revokeObjectURL(made);
   }, [entry.source, picture]);
-  if (entry.state === 'failed') return <span className="ic"><Icon name="oct" /></span>;
+  if (entry.state === 'failed')
+    return (
+      <span className="ic">
+        <Icon name="oct" />
+      </span>
+    );
   if (picture && url !== '') return <img src={url} alt="" onError={() => setUrl('')} />;
-  return <span className="ic"><Icon name="file" /></span>;
+  return (
+    <span className="ic">
+      <Icon name="file" />
+    </span>
+  );
 }

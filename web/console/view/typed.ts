@@ -10,14 +10,17 @@ const TYPED_MS = 300;
  */
 export function useChange(): (change: Readonly<Record<string, string>>) => void {
   const [, setSearch] = useSearchParams();
-  return useCallback((change) => {
-    const next = new URLSearchParams(location.search);
-    for (const [name, value] of Object.entries(change)) {
-      if (value === '') next.delete(name);
-      else next.set(name, value);
-    }
-    setSearch(next, { replace: true });
-  }, [setSearch]);
+  return useCallback(
+    (change) => {
+      const next = new URLSearchParams(location.search);
+      for (const [name, value] of Object.entries(change)) {
+        if (value === '') next.delete(name);
+        else next.set(name, value);
+      }
+      setSearch(next, { replace: true });
+    },
+    [setSearch],
+  );
 }
 
 /** Returns the text of a search field, which is kept in the address under this name, and functions to change it and to search at once. */

@@ -19,7 +19,11 @@ export function useMailState({ inbox, queues }: Scope): [MailState | null, () =>
   const last = useRef(state);
   useEffect(() => {
     let outdated = false;
-    if (online) void mailState(live, { inbox, queues }, last.current).then((s) => outdated || set((last.current = s)), () => {});
+    if (online)
+      void mailState(live, { inbox, queues }, last.current).then(
+        (s) => outdated || set((last.current = s)),
+        () => {},
+      );
     return () => {
       outdated = true;
     };
@@ -37,5 +41,10 @@ export function SendNow({ what, about, sent }: { what: { conv: string } | Scope;
     setBusy(false);
     sent?.();
   };
-  return <button type="button" className="btn sm" disabled={busy} onClick={() => void send()}>{t('conv' in what ? 'sendNow' : 'sendAllNow')}{about && <span className="vh">: {about}</span>}</button>;
+  return (
+    <button type="button" className="btn sm" disabled={busy} onClick={() => void send()}>
+      {t('conv' in what ? 'sendNow' : 'sendAllNow')}
+      {about && <span className="vh">: {about}</span>}
+    </button>
+  );
 }

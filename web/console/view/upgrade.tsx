@@ -78,8 +78,13 @@ export function Upgrade() {
   if (!stale) return null;
   return (
     <div className="bar info" role="status">
-      <Icon name="refresh" className="sm" /><span>{t('newerConsole', { until: until ?? t('whenYouPause') })}</span>
-      {until === undefined && <button type="button" className="btn sm" onClick={() => location.reload()}>{t('now')}</button>}
+      <Icon name="refresh" className="sm" />
+      <span>{t('newerConsole', { until: until ?? t('whenYouPause') })}</span>
+      {until === undefined && (
+        <button type="button" className="btn sm" onClick={() => location.reload()}>
+          {t('now')}
+        </button>
+      )}
     </div>
   );
 }

@@ -14,7 +14,18 @@ const last = new WeakMap<Live, { key: string; listing: Listing }>();
 
 function listingOf(live: Live, key: string): Listing {
   let one = last.get(live);
-  if (one?.key !== key) last.set(live, (one = { key, listing: new Listing((cmd, body) => live.connection.request(cmd, body), JSON.parse(key) as ListQuery, live.session.agent.id) }));
+  if (one?.key !== key)
+    last.set(
+      live,
+      (one = {
+        key,
+        listing: new Listing(
+          (cmd, body) => live.connection.request(cmd, body),
+          JSON.parse(key) as ListQuery,
+          live.session.agent.id,
+        ),
+      }),
+    );
   return one.listing;
 }
 

@@ -16,7 +16,8 @@ export function useSearch(query: string, keep: boolean): { search: Search; found
   const online = useLiveState((s) => s.net.kind === 'online');
   const search = useMemo(() => {
     let one = last.get(live);
-    if (one?.query !== query) last.set(live, (one = new Search((cmd, body) => live.connection.request(cmd, body), query)));
+    if (one?.query !== query)
+      last.set(live, (one = new Search((cmd, body) => live.connection.request(cmd, body), query)));
     return one;
   }, [live, query]);
   const found = useSyncExternalStore(search.watch, search.state);

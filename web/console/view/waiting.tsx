@@ -24,13 +24,23 @@ import { PopMenu } from './pop';
  * The conversations waiting in one queue, in the order of the places that their customers are told, or in all, the longest unanswered first. plain is the version for the narrow
  * list beside an open conversation.
  */
-export function Waiting({ queue, plain = false, current }: { queue: string | undefined; plain?: boolean; current?: string }) {
+export function Waiting({
+  queue,
+  plain = false,
+  current,
+}: {
+  queue: string | undefined;
+  plain?: boolean;
+  current?: string;
+}) {
   const navigate = useNavigate();
   // The address includes the list, so that it stays beside the conversation.
   const look = (row: ListRow, state?: object) => void navigate(convPath(row.number, 'new', queue, row.conv), { state });
   const counted = useLiveState((s) => waitingIn(s.queues, queue));
   // For those who see the conversations, the list is only ahead of the count.
-  const sees = useLiveState((s) => queue !== undefined && takes(s.queues, { queue: { id: queue, name: '' }, status: 'new' }));
+  const sees = useLiveState(
+    (s) => queue !== undefined && takes(s.queues, { queue: { id: queue, name: '' }, status: 'new' }),
+  );
   const first = useLiveState((s) => s.queues?.find((q) => q.id === queue)?.first);
   return (
     <div className={plain ? 'plainq' : ''}>
@@ -38,9 +48,31 @@ export function Waiting({ queue, plain = false, current }: { queue: string | und
         query={{ status: 'new', kind: 'live', sort: 'unanswered', ...(queue === undefined ? {} : { queue }) }}
         first={first?.map((w) => w.conv)}
         beside={{ current, open: (row) => look(row, { stay: true }) }}
-        empty={counted === undefined || (counted > 0 && sees) ? <Skeleton rows={3} height={60} /> : counted === 0 ? <Empty icon="check" title={t('nobodyWaits')}>{t('newAppearHere')}</Empty> : <Empty icon="stNew" title={t('waitingCount', { n: counted })}>{t('membersSee')}</Empty>}
+        empty={
+          counted === undefined || (counted > 0 && sees) ? (
+            <Skeleton rows={3} height={60} />
+          ) : counted === 0 ? (
+            <Empty icon="check" title={t('nobodyWaits')}>
+              {t('newAppearHere')}
+            </Empty>
+          ) : (
+            <Empty icon="stNew" title={t('waitingCount', { n: counted })}>
+              {t('membersSee')}
+            </Empty>
+          )
+        }
       >
-        {(row, i, gone) => <Waiter listed={row} place={i + 1} queue={queue === undefined ? row.queue.name : undefined} plain={plain} gone={gone} current={row.conv === current} look={() => look(row)} />}
+        {(row, i, gone) => (
+          <Waiter
+            listed={row}
+            place={i + 1}
+            queue={queue === undefined ? row.queue.name : undefined}
+            plain={plain}
+            gone={gone}
+            current={row.conv === current}
+            look={() => look(row)}
+          />
+        )}
       </Listed>
     </div>
   );
@@ -76,7 +108,8 @@ function Waiter({ listed, place, queue, plain, gone, current, look }: WaiterProp
   useEffect(() => {
     if (live.connection.online) void live.view(conv).catch(() => {});
   }, [turn, conv, live]);
-  const press = (e: MouseEvent) => (e.target as Element).closest('button, [popover]') === null && getSelection()?.isCollapsed !== false && look();
+  const press = (e: MouseEvent) =>
+    (e.target as Element).closest('button, [popover]') === null && getSelection()?.isCollapsed !== false && look();
   const pick = async () => {
     setBusy(true);
     setProblem('');
@@ -93,28 +126,77 @@ function Waiter({ listed, place, queue, plain, gone, current, look }: WaiterProp
   };
   // A returning customer's conversation is kept for their agent for a while and has not entered the queue yet.
   const waited = clock(now - (listed.queued_at ?? listed.unanswered_since ?? listed.started_at));
-  const where = [listed.kind === 'ticket' ? t('ticket') : row && !row.customer_online && t('away'), queue, listed.offered_to && t('offeredToShort', { name: listed.offered_to.name })].filter(Boolean).join(', ');
+  const where = [
+    listed.kind === 'ticket' ? t('ticket') : row && !row.customer_online && t('away'),
+    queue,
+    listed.offered_to && t('offeredToShort', { name: listed.offered_to.name }),
+  ]
+    .filter(Boolean)
+    .join(', ');
   const asks = useQuestion(conv, row?.last ?? listed.last);
   return (
     <div className="qrow" aria-current={current || undefined} onClick={press}>
       {!plain && <span className="pos">{place}</span>}
-      <Avatar id={listed.contact} name={listed.name} glyph={row && row.kind !== 'ticket' ? (row.customer_online ? 'on' : 'off') : undefined} />
+      <Avatar
+        id={listed.contact}
+        name={listed.name}
+        glyph={row && row.kind !== 'ticket' ? (row.customer_online ? 'on' : 'off') : undefined}
+      />
       <div style={{ minWidth: 0 }}>
-        <div className="cut" dir="auto" style={{ fontWeight: 500 }}>{nameOf(listed)}</div>
-        {problem ? <div className="sub cut t-bad" role="alert">{problem}</div> : (
+        <div className="cut" dir="auto" style={{ fontWeight: 500 }}>
+          {nameOf(listed)}
+        </div>
+        {problem ? (
+          <div className="sub cut t-bad" role="alert">
+            {problem}
+          </div>
+        ) : (
           <div className="sub said">
-            {asks.text !== '' && <span className="cut" dir="auto">{oneLine(asks.text)}</span>}
-            {asks.file && <span className="att"><Icon name="clip" className="sm" /><Ends name={asks.file} /></span>}
+            {asks.text !== '' && (
+              <span className="cut" dir="auto">
+                {oneLine(asks.text)}
+              </span>
+            )}
+            {asks.file && (
+              <span className="att">
+                <Icon name="clip" className="sm" />
+                <Ends name={asks.file} />
+              </span>
+            )}
           </div>
         )}
-        {below && <div className="sub cut"><span className="num">{waited}</span>{where && `, ${where}`}</div>}
+        {below && (
+          <div className="sub cut">
+            <span className="num">{waited}</span>
+            {where && `, ${where}`}
+          </div>
+        )}
       </div>
-      {!below && <span className="sub" style={{ textAlign: 'end' }}><span className="num">{waited}</span>{where && <><br />{where}</>}</span>}
-      {gone ? <span className="sub">{reason(listed, live.session.agent.id)}</span> : (
+      {!below && (
+        <span className="sub" style={{ textAlign: 'end' }}>
+          <span className="num">{waited}</span>
+          {where && (
+            <>
+              <br />
+              {where}
+            </>
+          )}
+        </span>
+      )}
+      {gone ? (
+        <span className="sub">{reason(listed, live.session.agent.id)}</span>
+      ) : (
         <span className="row">
           {row && !plain && live.session.agent.role !== 'agent' && <Give row={row} />}
-          <button type="button" className="btn sm ghost" onClick={look}>{t('view')}</button>
-          {may && <button type="button" className="btn sm" disabled={busy} onClick={() => void pick()}><Icon name="check" className="sm" />{busy ? t('picking') : t('pick')}</button>}
+          <button type="button" className="btn sm ghost" onClick={look}>
+            {t('view')}
+          </button>
+          {may && (
+            <button type="button" className="btn sm" disabled={busy} onClick={() => void pick()}>
+              <Icon name="check" className="sm" />
+              {busy ? t('picking') : t('pick')}
+            </button>
+          )}
         </span>
       )}
     </div>
@@ -145,7 +227,19 @@ function Give({ row }: { row: Row }) {
       end
       width={348}
       header={<div className="pmenu-label">{t('assignTo')}</div>}
-      target={<button type="button" className="ib sm" aria-label={name} title={t('assign')} aria-haspopup="menu" aria-expanded={open} onClick={() => setOpen(!open)}><Icon name="swap" /></button>}
+      target={
+        <button
+          type="button"
+          className="ib sm"
+          aria-label={name}
+          title={t('assign')}
+          aria-haspopup="menu"
+          aria-expanded={open}
+          onClick={() => setOpen(!open)}
+        >
+          <Icon name="swap" />
+        </button>
+      }
     >
       <Assignees row={row} close={() => setOpen(false)} />
     </PopMenu>

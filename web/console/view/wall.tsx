@@ -3,7 +3,17 @@ import { useEffect, useRef, useState } from 'react';
 import { Link, useSearchParams } from 'react-router';
 import { clock } from '../format/clock';
 import { type AgentView, presenceGlyph, presenceWord, stands, unattendable } from '../live/me';
-import { byNeed, inHand, isLate, oldTicket, type Ratings, satisfaction, serviceLevel, type Totals, totals } from '../live/needs';
+import {
+  byNeed,
+  inHand,
+  isLate,
+  oldTicket,
+  type Ratings,
+  satisfaction,
+  serviceLevel,
+  type Totals,
+  totals,
+} from '../live/needs';
 import type { Metric } from '../live/report';
 import { tag } from '../speech';
 import { count, t } from '../words/wall';
@@ -60,7 +70,11 @@ export function Wall() {
   const ratings = useRatings(team);
   const service = useServiceLevel(team);
   const sound = search.has('sound');
-  useLateSound(live.bell, sound, told?.filter(isLate(now)).map((q) => q.id));
+  useLateSound(
+    live.bell,
+    sound,
+    told?.filter(isLate(now)).map((q) => q.id),
+  );
   return (
     <>
       <div className="top walltop">
@@ -69,16 +83,52 @@ export function Wall() {
         <span className="grow" />
         <AsOf known={known} />
         <div className="seg" role="group" aria-label={t('showAs')}>
-          <button type="button" aria-pressed={!table} onClick={() => set('view', null)}><Icon name="wall" className="sm" />{t('wall')}</button>
-          <button type="button" aria-pressed={table} onClick={() => set('view', 'table')}><Icon name="list" className="sm" />{t('table')}</button>
+          <button type="button" aria-pressed={!table} onClick={() => set('view', null)}>
+            <Icon name="wall" className="sm" />
+            {t('wall')}
+          </button>
+          <button type="button" aria-pressed={table} onClick={() => set('view', 'table')}>
+            <Icon name="list" className="sm" />
+            {t('table')}
+          </button>
         </div>
-        <button type="button" className="ib" aria-pressed={sound} aria-label={t('lateSound')} title={t('lateSound')} onClick={() => set('sound', sound ? null : '1')}><Icon name="bell" /></button>
-        {table && <button type="button" className="btn sm fullb" onClick={() => saveTables(live, queues, list, now)}><Icon name="down" className="sm" />{t('saveCsv')}</button>}
-        <button type="button" className="btn sm fullb" title={tip('full', full ? t('leaveFull') : t('fullScreen'))} onClick={() => set('full', full ? null : '1')}>{full ? t('leaveFull') : t('fullScreen')} <CommandKeys id="full" /></button>
+        <button
+          type="button"
+          className="ib"
+          aria-pressed={sound}
+          aria-label={t('lateSound')}
+          title={t('lateSound')}
+          onClick={() => set('sound', sound ? null : '1')}
+        >
+          <Icon name="bell" />
+        </button>
+        {table && (
+          <button type="button" className="btn sm fullb" onClick={() => saveTables(live, queues, list, now)}>
+            <Icon name="down" className="sm" />
+            {t('saveCsv')}
+          </button>
+        )}
+        <button
+          type="button"
+          className="btn sm fullb"
+          title={tip('full', full ? t('leaveFull') : t('fullScreen'))}
+          onClick={() => set('full', full ? null : '1')}
+        >
+          {full ? t('leaveFull') : t('fullScreen')} <CommandKeys id="full" />
+        </button>
       </div>
       {!full && <Strips />}
-      <div className={`board ${online ? '' : 'stale'} ${table ? 'as-table' : ''}`} role="region" aria-label={t('centreNow')} tabIndex={0}>
-        {!known ? <Skeleton rows={6} height={60} /> : table ? <Tables queues={queues} agents={list} sums={sums} ratings={ratings} service={service} now={now} /> : (
+      <div
+        className={`board ${online ? '' : 'stale'} ${table ? 'as-table' : ''}`}
+        role="region"
+        aria-label={t('centreNow')}
+        tabIndex={0}
+      >
+        {!known ? (
+          <Skeleton rows={6} height={60} />
+        ) : table ? (
+          <Tables queues={queues} agents={list} sums={sums} ratings={ratings} service={service} now={now} />
+        ) : (
           <>
             <Figures sums={sums} ratings={ratings} service={service} agents={list} team={team} now={now} />
             <Queues queues={queues} now={now} />
@@ -100,15 +150,55 @@ function AsOf({ known }: { known: boolean }) {
   const online = useLiveState((s) => s.net.kind === 'online');
   const now = useNow(1_000);
   const time = (ms: number) => new Intl.DateTimeFormat(tag(), { timeStyle: 'medium' }).format(ms);
-  return <span className="meta row num asof" style={{ gap: 6 }}><span className={`pz ${online && known ? 'on' : 'off'}`} />{online && known ? t('liveAt', { time: time(now) }) : at ? t('asOf', { time: time(at) }) : t('noFigures')}</span>;
+  return (
+    <span className="meta row num asof" style={{ gap: 6 }}>
+      <span className={`pz ${online && known ? 'on' : 'off'}`} />
+      {online && known ? t('liveAt', { time: time(now) }) : at ? t('asOf', { time: time(at) }) : t('noFigures')}
+    </span>
+  );
 }
 
-function Figures({ sums, ratings, service, agents, team, now }: { sums: Totals; ratings: Ratings | null; service: ServiceLevel | null; agents: AgentView[]; team: Team | undefined; now: number }) {
+function Figures({
+  sums,
+  ratings,
+  service,
+  agents,
+  team,
+  now,
+}: {
+  sums: Totals;
+  ratings: Ratings | null;
+  service: ServiceLevel | null;
+  agents: AgentView[];
+  team: Team | undefined;
+  now: number;
+}) {
   const acceptingLink = useAcceptingLink();
-  const { waiting, attendable, late, oldest, tickets, oldestTicket, accepting, here, free, limit, answered, abandoned } = sums;
+  const {
+    waiting,
+    attendable,
+    late,
+    oldest,
+    tickets,
+    oldestTicket,
+    accepting,
+    here,
+    free,
+    limit,
+    answered,
+    abandoned,
+  } = sums;
   const wait = oldest ? now - oldest.oldest_since! : 0;
-  const others = ([['break', 'nBreak'], ['call', 'nCall'], ['not_accepting', 'nNot'], ['offline', 'nOffline']] as const)
-    .map(([p, w]) => [agents.filter((a) => stands(a) === p).length, w] as const).filter(([n]) => n > 0);
+  const others = (
+    [
+      ['break', 'nBreak'],
+      ['call', 'nCall'],
+      ['not_accepting', 'nNot'],
+      ['offline', 'nOffline'],
+    ] as const
+  )
+    .map(([p, w]) => [agents.filter((a) => stands(a) === p).length, w] as const)
+    .filter(([n]) => n > 0);
   // The link includes the figure and its time, so that the list can state both.
   const then = `n=${waiting}&at=${Math.floor(now / 1000) * 1000}`;
   const none = waiting === 0 ? t('nobodyWaiting') : t('waitForOpening');
@@ -120,15 +210,82 @@ function Figures({ sums, ratings, service, agents, team, now }: { sums: Totals; 
   const waitingList = ofTeam(`/queues/all?${then}`, `/queues/${only}?${then}`);
   return (
     <ul className={`card kpis ${tickets > 0 ? 'nine' : ''}`}>
-      <Figure to={waitingList} name={t('statusWaiting')} value={String(waiting)} tone={late > 0 ? 'bad' : ''} words={attendable === 0 ? none : late > 0 ? count('queuesBeyond', late) : t('allWithin')} />
-      <Figure to={oldest ? `/queues/${oldest.id}?n=${oldest.waiting}&at=${Math.floor(now / 1000) * 1000}` : ofTeam('/queues/all', `/queues/${only}`)} name={t('waitLongest')} value={oldest ? clock(wait) : t('noneNow')} tone={oldest ? lateness(wait, oldest.reply_ms) : ''} words={oldest?.name ?? none} />
-      {tickets > 0 && <Figure to={ofTeam('/all?kind=ticket&status=new')} name={t('waitingTickets')} value={String(tickets)} tone={old ? 'warn' : ''} words={oldestTicket ? t('oldestTicket', { time: clock(now - oldestTicket.oldest_ticket!) }) : ''} />}
-      <Figure to={reportOfToday('service_level')} name={t('serviceLevel')} value={percent(serviceLevel(service?.today))} tone="" words={service?.today.all ? t('lastHalfHour', { share: percent(serviceLevel(service.lately)) }) : t('noChatsYet')} caveat={late > 0 && service?.today.all ? t('lateNotCounted') : undefined} />
-      <Figure to={acceptingLink} name={t('accepting')} value={String(accepting)} of={t('ofHere', { here })} tone={attendable > 0 && accepting === 0 ? 'bad' : ''} words={others.map(([n, w]) => t(w, { n })).join(', ') || t('everybody')} />
-      <Figure to={acceptingLink} name={t('freeSlots')} value={String(free)} of={t('ofN', { n: limit })} tone={attendable > 0 && free === 0 ? 'warn' : ''} words={free === 0 ? (limit === 0 ? t('nobodyAccepts') : t('allInUse')) : t('ofAccepting')} />
-      <Figure to={team ? undefined : '/all?status=open'} name={t('inHand')} value={String(sums.inHand)} tone="" words={t('openNow')} />
-      <Figure to={ofTeam('/all?status=abandoned')} name={t('abandoned')} value={String(abandoned)} of={t('ofN', { n: abandoned + answered })} tone="" words={t('sinceBeginning')} />
-      <Figure to={reportOfToday('satisfaction')} name={t('satisfaction')} value={percent(satisfaction(ratings))} tone="" words={ratings?.all ? count('ratingsToday', ratings.all) : t('noRatings')} more={lastHour(ratings)} />
+      <Figure
+        to={waitingList}
+        name={t('statusWaiting')}
+        value={String(waiting)}
+        tone={late > 0 ? 'bad' : ''}
+        words={attendable === 0 ? none : late > 0 ? count('queuesBeyond', late) : t('allWithin')}
+      />
+      <Figure
+        to={
+          oldest
+            ? `/queues/${oldest.id}?n=${oldest.waiting}&at=${Math.floor(now / 1000) * 1000}`
+            : ofTeam('/queues/all', `/queues/${only}`)
+        }
+        name={t('waitLongest')}
+        value={oldest ? clock(wait) : t('noneNow')}
+        tone={oldest ? lateness(wait, oldest.reply_ms) : ''}
+        words={oldest?.name ?? none}
+      />
+      {tickets > 0 && (
+        <Figure
+          to={ofTeam('/all?kind=ticket&status=new')}
+          name={t('waitingTickets')}
+          value={String(tickets)}
+          tone={old ? 'warn' : ''}
+          words={oldestTicket ? t('oldestTicket', { time: clock(now - oldestTicket.oldest_ticket!) }) : ''}
+        />
+      )}
+      <Figure
+        to={reportOfToday('service_level')}
+        name={t('serviceLevel')}
+        value={percent(serviceLevel(service?.today))}
+        tone=""
+        words={
+          service?.today.all ? t('lastHalfHour', { share: percent(serviceLevel(service.lately)) }) : t('noChatsYet')
+        }
+        caveat={late > 0 && service?.today.all ? t('lateNotCounted') : undefined}
+      />
+      <Figure
+        to={acceptingLink}
+        name={t('accepting')}
+        value={String(accepting)}
+        of={t('ofHere', { here })}
+        tone={attendable > 0 && accepting === 0 ? 'bad' : ''}
+        words={others.map(([n, w]) => t(w, { n })).join(', ') || t('everybody')}
+      />
+      <Figure
+        to={acceptingLink}
+        name={t('freeSlots')}
+        value={String(free)}
+        of={t('ofN', { n: limit })}
+        tone={attendable > 0 && free === 0 ? 'warn' : ''}
+        words={free === 0 ? (limit === 0 ? t('nobodyAccepts') : t('allInUse')) : t('ofAccepting')}
+      />
+      <Figure
+        to={team ? undefined : '/all?status=open'}
+        name={t('inHand')}
+        value={String(sums.inHand)}
+        tone=""
+        words={t('openNow')}
+      />
+      <Figure
+        to={ofTeam('/all?status=abandoned')}
+        name={t('abandoned')}
+        value={String(abandoned)}
+        of={t('ofN', { n: abandoned + answered })}
+        tone=""
+        words={t('sinceBeginning')}
+      />
+      <Figure
+        to={reportOfToday('satisfaction')}
+        name={t('satisfaction')}
+        value={percent(satisfaction(ratings))}
+        tone=""
+        words={ratings?.all ? count('ratingsToday', ratings.all) : t('noRatings')}
+        more={lastHour(ratings)}
+      />
     </ul>
   );
 }
@@ -152,25 +309,70 @@ function Figure({ to, name, value, of, tone, words, more, caveat }: FigureProps)
   const shown = (
     <>
       <span className="k">{name}</span>
-      <span className="v">{value}{of && <small> {of}</small>}</span>
-      <span className={`w ${tone ? `t-${tone}` : 'q'}`}>{tone && <><Icon name={MARK[tone]} /><span className="vh">{t(WORD[tone])}: </span></>}<span className="cut">{words}</span></span>
+      <span className="v">
+        {value}
+        {of && <small> {of}</small>}
+      </span>
+      <span className={`w ${tone ? `t-${tone}` : 'q'}`}>
+        {tone && (
+          <>
+            <Icon name={MARK[tone]} />
+            <span className="vh">{t(WORD[tone])}: </span>
+          </>
+        )}
+        <span className="cut">{words}</span>
+      </span>
       {more && <span className="w q">{more}</span>}
       {caveat && <span className="w t-warn">{caveat}</span>}
     </>
   );
-  return <li>{to ? <Link to={to} className={className}>{shown}</Link> : <div className={className}>{shown}</div>}</li>;
+  return (
+    <li>
+      {to ? (
+        <Link to={to} className={className}>
+          {shown}
+        </Link>
+      ) : (
+        <div className={className}>{shown}</div>
+      )}
+    </li>
+  );
 }
 
-function Agents({ agents, only, show }: { agents: AgentView[]; only: Presence | undefined; show: (p: Presence | undefined) => void }) {
+function Agents({
+  agents,
+  only,
+  show,
+}: {
+  agents: AgentView[];
+  only: Presence | undefined;
+  show: (p: Presence | undefined) => void;
+}) {
   return (
     <section className="card agents" aria-labelledby="wa">
       <div className="hd2">
-        <h2 id="wa" className="grow">{t('agents')}</h2>
+        <h2 id="wa" className="grow">
+          {t('agents')}
+        </h2>
         <div className="seg" role="group" aria-label={t('showAgents')}>
-          <button type="button" aria-pressed={only === undefined} onClick={() => show(undefined)}>{t('allN', { n: agents.length })}</button>
+          <button type="button" aria-pressed={only === undefined} onClick={() => show(undefined)}>
+            {t('allN', { n: agents.length })}
+          </button>
           {STATES.map((p) => {
             const n = agents.filter((a) => stands(a) === p).length;
-            return <button key={p} type="button" aria-pressed={only === p} aria-label={`${presenceWord(p)}, ${n}`} title={presenceWord(p)} onClick={() => show(only === p ? undefined : p)}><span className={`pz ${presenceGlyph(p)}`} />{n}</button>;
+            return (
+              <button
+                key={p}
+                type="button"
+                aria-pressed={only === p}
+                aria-label={`${presenceWord(p)}, ${n}`}
+                title={presenceWord(p)}
+                onClick={() => show(only === p ? undefined : p)}
+              >
+                <span className={`pz ${presenceGlyph(p)}`} />
+                {n}
+              </button>
+            );
           })}
         </div>
       </div>
@@ -189,8 +391,14 @@ function Cards({ agents, only }: { agents: AgentView[]; only: Presence | undefin
   const hands = useAim(hold, order.current.join());
   return (
     <ul className="ag" aria-labelledby="wa" tabIndex={0} {...hands}>
-      {shown.map((a) => <Agent key={a.id} a={a} />)}
-      {shown.length === 0 && <li className="meta" style={{ padding: 12 }}>{agents.length === 0 ? t('noAgents') : t('nobodyInState')}</li>}
+      {shown.map((a) => (
+        <Agent key={a.id} a={a} />
+      ))}
+      {shown.length === 0 && (
+        <li className="meta" style={{ padding: 12 }}>
+          {agents.length === 0 ? t('noAgents') : t('nobodyInState')}
+        </li>
+      )}
     </ul>
   );
 }
@@ -201,8 +409,19 @@ function Agent({ a }: { a: AgentView }) {
   return (
     <li className={`agc ${late ? 'late' : ''}`} data-conv={a.id}>
       <Avatar id={a.id} name={a.name} glyph={presenceGlyph(stands(a))} />
-      <Link className="nm" to={`/all?status=open&owner=${a.id}`} title={t('openOfAgent', { name: a.name })}><bdi>{a.name}</bdi></Link>
-      <span className="st">{late && <Icon name="warn" className="sm" />} {stateOf(a, now)}{a.tickets ? <span className="num" title={t('waitingTickets')}> · <Icon name="note" className="sm" /><span className="vh">{t('waitingTickets')}</span> {a.tickets}</span> : null}</span>
+      <Link className="nm" to={`/all?status=open&owner=${a.id}`} title={t('openOfAgent', { name: a.name })}>
+        <bdi>{a.name}</bdi>
+      </Link>
+      <span className="st">
+        {late && <Icon name="warn" className="sm" />} {stateOf(a, now)}
+        {a.tickets ? (
+          <span className="num" title={t('waitingTickets')}>
+            {' '}
+            · <Icon name="note" className="sm" />
+            <span className="vh">{t('waitingTickets')}</span> {a.tickets}
+          </span>
+        ) : null}
+      </span>
       <Slots used={inHand(a)} offered={a.offered ?? 0} limit={a.limit} />
       {a.presence !== 'offline' && <SetState of={a} small />}
     </li>

@@ -15,12 +15,21 @@ export function useFull(on: boolean, set: (on: boolean) => void): void {
     // The browser refuses full screen without a key press or click, for example after a reload. The side bar is hidden
     // anyway.
     let entered = false;
-    void document.documentElement.requestFullscreen?.().then(() => (entered = true), () => {});
+    void document.documentElement.requestFullscreen?.().then(
+      () => (entered = true),
+      () => {},
+    );
     const left = () => entered && !document.fullscreenElement && now.current(false);
     let lock: { release: () => Promise<void> } | null = null;
     const wake = () => {
-      const { wakeLock } = navigator as { wakeLock?: { request: (kind: 'screen') => Promise<{ release: () => Promise<void> }> } };
-      if (document.visibilityState === 'visible') void wakeLock?.request('screen').then((l) => (lock = l), () => {});
+      const { wakeLock } = navigator as {
+        wakeLock?: { request: (kind: 'screen') => Promise<{ release: () => Promise<void> }> };
+      };
+      if (document.visibilityState === 'visible')
+        void wakeLock?.request('screen').then(
+          (l) => (lock = l),
+          () => {},
+        );
     };
     let timer: ReturnType<typeof setTimeout>;
     const still = () => {

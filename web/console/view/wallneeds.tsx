@@ -30,7 +30,17 @@ const UNRESOLVED: ListQuery = { ended: false, column: 'started' };
 const TICKETS_MOST = 5;
 
 /** Problems with e-mail, which no tile shows, then conversations that need action, the longest wait first, then queues and agents. */
-export function Needs({ queues, agents, team, now }: { queues: readonly QueueView[]; agents: readonly AgentView[]; team: Team | undefined; now: number }) {
+export function Needs({
+  queues,
+  agents,
+  team,
+  now,
+}: {
+  queues: readonly QueueView[];
+  agents: readonly AgentView[];
+  team: Team | undefined;
+  now: number;
+}) {
   const [chats, { rows, failed }] = useListing(CHATS);
   // Tickets get old within a day, and the times for resolving are long: these two do not follow each change of a queue.
   const [tickets, { rows: ofTickets }] = useListing(TICKETS, true);
@@ -43,7 +53,15 @@ export function Needs({ queues, agents, team, now }: { queues: readonly QueueVie
   const mailShown = useRef(mailNow);
   if (!held) mailShown.current = mailNow;
   if (!held) hinted.current = hints(queues, agents);
-  if (!held) shown.current = unattended([...new Map([...(unresolved ?? []), ...(rows ?? []), ...(ofTickets ?? [])].map((r) => [r.conv, r])).values()].filter((r) => !team || team.queues.has(r.queue.id)), queues, agents, now);
+  if (!held)
+    shown.current = unattended(
+      [
+        ...new Map([...(unresolved ?? []), ...(rows ?? []), ...(ofTickets ?? [])].map((r) => [r.conv, r])).values(),
+      ].filter((r) => !team || team.queues.has(r.queue.id)),
+      queues,
+      agents,
+      now,
+    );
   const old = shown.current.filter((of) => of.row.kind === 'ticket');
   const rest = new Set(old.slice(TICKETS_MOST));
   const late = shown.current.filter((of) => !rest.has(of));
@@ -54,13 +72,59 @@ export function Needs({ queues, agents, team, now }: { queues: readonly QueueVie
   const urgent = late.length + mail.length + others.filter((of) => of.tone !== '').length;
   return (
     <section className="card feed" aria-labelledby="wf">
-      <div className="hd2"><h2 id="wf">{t('needsYou')}{urgent > 0 && <span className="count" style={{ marginInlineStart: 8 }}>{urgent}</span>}</h2></div>
-      {n === 0 ? rows !== null || failed ? <p className="meta" style={{ padding: 16 }}>{t('nothingNeedsYou')}</p> : <Skeleton rows={2} height={60} /> : (
+      <div className="hd2">
+        <h2 id="wf">
+          {t('needsYou')}
+          {urgent > 0 && (
+            <span className="count" style={{ marginInlineStart: 8 }}>
+              {urgent}
+            </span>
+          )}
+        </h2>
+      </div>
+      {n === 0 ? (
+        rows !== null || failed ? (
+          <p className="meta" style={{ padding: 16 }}>
+            {t('nothingNeedsYou')}
+          </p>
+        ) : (
+          <Skeleton rows={2} height={60} />
+        )
+      ) : (
         <ol {...hands}>
-          {mail.map((of) => <Line key={of.key} need={of} now={now} to={of.to}>{of.act}</Line>)}
-          {late.map((of) => <Line key={of.key} need={of} now={now} to={convPath(of.row.number, undefined, undefined, of.row.conv)}><Acts of={of} queues={queues} done={of.row.kind === 'ticket' ? tickets.refresh : chats.refresh} /></Line>)}
-          {rest.size > 0 && <li><span className="gl warn"><Icon name="note" /></span><p>{t('moreOldTickets')}</p><span className="acts meta"><Link className="btn sm" to="/all?kind=ticket&status=new">{t('showTickets')}</Link></span></li>}
-          {others.map((of) => <Line key={of.key} need={of} now={now}><Link className="btn sm" to={of.to}>{of.act}<span className="vh">: {of.about}</span></Link>{of.agent && <SetState of={of.agent} />}{of.move && <MoveAll from={of.move} name={of.about} />}</Line>)}
+          {mail.map((of) => (
+            <Line key={of.key} need={of} now={now} to={of.to}>
+              {of.act}
+            </Line>
+          ))}
+          {late.map((of) => (
+            <Line key={of.key} need={of} now={now} to={convPath(of.row.number, undefined, undefined, of.row.conv)}>
+              <Acts of={of} queues={queues} done={of.row.kind === 'ticket' ? tickets.refresh : chats.refresh} />
+            </Line>
+          ))}
+          {rest.size > 0 && (
+            <li>
+              <span className="gl warn">
+                <Icon name="note" />
+              </span>
+              <p>{t('moreOldTickets')}</p>
+              <span className="acts meta">
+                <Link className="btn sm" to="/all?kind=ticket&status=new">
+                  {t('showTickets')}
+                </Link>
+              </span>
+            </li>
+          )}
+          {others.map((of) => (
+            <Line key={of.key} need={of} now={now}>
+              <Link className="btn sm" to={of.to}>
+                {of.act}
+                <span className="vh">: {of.about}</span>
+              </Link>
+              {of.agent && <SetState of={of.agent} />}
+              {of.move && <MoveAll from={of.move} name={of.about} />}
+            </Line>
+          ))}
         </ol>
       )}
     </section>
@@ -69,19 +133,38 @@ export function Needs({ queues, agents, team, now }: { queues: readonly QueueVie
 
 /** One entry, with the link to its conversation and what can be done about it. */
 export function Line({ need, now, to, children }: { need: Need; now: number; to?: string; children: ReactNode }) {
-  const name = <b><bdi>{need.about}</bdi></b>;
+  const name = (
+    <b>
+      <bdi>{need.about}</bdi>
+    </b>
+  );
   return (
     <li data-conv={need.key}>
-      <span className={`gl ${need.tone}`}><Icon name={iconOf(need.icon)} /></span>
+      <span className={`gl ${need.tone}`}>
+        <Icon name={iconOf(need.icon)} />
+      </span>
       <p>{rich(need.words, { name: to ? <Link to={to}>{name}</Link> : name })}</p>
-      {need.since !== undefined && <span className="meta num">{t(need.lasts ? 'waitedSoFar' : 'ago', { time: clock(now - need.since) })}</span>}
+      {need.since !== undefined && (
+        <span className="meta num">{t(need.lasts ? 'waitedSoFar' : 'ago', { time: clock(now - need.since) })}</span>
+      )}
       <span className="acts meta">{children}</span>
     </li>
   );
 }
 
 /** Buttons to answer a conversation or to assign it to somebody. */
-function Acts({ of: { row: { conv, number, status, owner, queue }, about }, queues, done }: { of: Unattended; queues: readonly QueueView[]; done: () => void }) {
+function Acts({
+  of: {
+    row: { conv, number, status, owner, queue },
+    about,
+  },
+  queues,
+  done,
+}: {
+  of: Unattended;
+  queues: readonly QueueView[];
+  done: () => void;
+}) {
   const live = useLive();
   const navigate = useNavigate();
   const [people, setPeople] = useState<People | null>(null);
@@ -105,12 +188,26 @@ function Acts({ of: { row: { conv, number, status, owner, queue }, about }, queu
     done();
   };
   const row = () => live.store.state.rows.get(conv)!;
-  const take = run(async (p) => (status === 'new' ? (await pickRow(live, row())) && write() : p.assignTo(live, row(), self, write)));
+  const take = run(async (p) =>
+    status === 'new' ? (await pickRow(live, row())) && write() : p.assignTo(live, row(), self, write),
+  );
   const what = <span className="vh">: {about}</span>;
   return (
     <>
-      {owner?.id === self.id ? <button type="button" className="btn sm" onClick={write}>{t('reply')}{what}</button> :
-        may && (status === 'new' || self.role !== 'agent') && <button type="button" className="btn sm" disabled={busy} onClick={() => void take()}>{t(status === 'new' ? 'pick' : 'takeOver')}{what}</button>}
+      {owner?.id === self.id ? (
+        <button type="button" className="btn sm" onClick={write}>
+          {t('reply')}
+          {what}
+        </button>
+      ) : (
+        may &&
+        (status === 'new' || self.role !== 'agent') && (
+          <button type="button" className="btn sm" disabled={busy} onClick={() => void take()}>
+            {t(status === 'new' ? 'pick' : 'takeOver')}
+            {what}
+          </button>
+        )
+      )}
       <PopMenu
         open={people !== null}
         setOpen={(open) => open || setPeople(null)}
@@ -118,7 +215,19 @@ function Acts({ of: { row: { conv, number, status, owner, queue }, about }, queu
         end
         width={348}
         header={<div className="pmenu-label">{t('assignTo')}</div>}
-        target={<button type="button" className="btn sm" disabled={busy} aria-haspopup="menu" aria-expanded={people !== null} onClick={() => void (people ? setPeople(null) : run(setPeople)())}>{t('assign')}{what}</button>}
+        target={
+          <button
+            type="button"
+            className="btn sm"
+            disabled={busy}
+            aria-haspopup="menu"
+            aria-expanded={people !== null}
+            onClick={() => void (people ? setPeople(null) : run(setPeople)())}
+          >
+            {t('assign')}
+            {what}
+          </button>
+        }
       >
         {people && <people.Assignees row={row()} close={() => setPeople(null)} />}
       </PopMenu>

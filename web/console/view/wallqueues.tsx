@@ -17,7 +17,9 @@ export const WORD: Record<Tone, Key> = { '': 'allWithin', warn: 'atRisk', bad: '
 export function Queues({ queues, now }: { queues: readonly QueueView[]; now: number }) {
   return (
     <section className="card wallq" aria-labelledby="wq">
-      <div className="hd2"><h2 id="wq">{t('queues')}</h2></div>
+      <div className="hd2">
+        <h2 id="wq">{t('queues')}</h2>
+      </div>
       <QueueTable queues={queues} now={now} />
     </section>
   );
@@ -32,11 +34,34 @@ function QueueTable({ queues, now }: { queues: readonly QueueView[]; now: number
   return (
     <table className="tbl blocks">
       <thead>
-        <tr><th>{t('queue')}</th><th className="r">{t('statusWaiting')}</th>{tickets && <th className="r">{t('waitingTickets')}</th>}<th className="r">{t('oldest')}</th><th className="r">{t('estimate')}</th><th className="r">{t('accepting')}</th><th className="r">{t('freeAgents')}</th><th className="r" title={t('answeredMeans')}>{t('answered')}</th><th className="r" title={t('lateMeans')}>{t('late')}</th><th className="r" title={t('abandonedMeans')}>{t('abandoned')}</th></tr>
+        <tr>
+          <th>{t('queue')}</th>
+          <th className="r">{t('statusWaiting')}</th>
+          {tickets && <th className="r">{t('waitingTickets')}</th>}
+          <th className="r">{t('oldest')}</th>
+          <th className="r">{t('estimate')}</th>
+          <th className="r">{t('accepting')}</th>
+          <th className="r">{t('freeAgents')}</th>
+          <th className="r" title={t('answeredMeans')}>
+            {t('answered')}
+          </th>
+          <th className="r" title={t('lateMeans')}>
+            {t('late')}
+          </th>
+          <th className="r" title={t('abandonedMeans')}>
+            {t('abandoned')}
+          </th>
+        </tr>
       </thead>
       <tbody>
-        {queues.map((q) => <QueueRow key={q.id} q={q} now={now} tickets={tickets} />)}
-        {queues.length === 0 && <tr className="shut"><td colSpan={9}>{t('noFigures')}</td></tr>}
+        {queues.map((q) => (
+          <QueueRow key={q.id} q={q} now={now} tickets={tickets} />
+        ))}
+        {queues.length === 0 && (
+          <tr className="shut">
+            <td colSpan={9}>{t('noFigures')}</td>
+          </tr>
+        )}
       </tbody>
     </table>
   );
@@ -53,16 +78,89 @@ function QueueRow({ q, now, tickets }: { q: QueueView; now: number; tickets: boo
   const to = `/queues/${q.id}?n=${q.waiting}&at=${Math.floor(now / 1000) * 1000}`;
   return (
     <tr>
-      <td><div className="q-cell"><Link to={`/queues/${q.id}`} className="q-name"><Icon name={rests && q.waiting + (q.tickets ?? 0) > 0 ? 'moon' : MARK[mark]} className={mark ? `t-${mark}` : rests ? '' : 't-ok'} /><span className="cut" dir="auto">{q.name}</span>{mark && <span className={`chip ${mark}`}>{t(tone ? WORD[tone] : 'oldTickets')}</span>}<ClosedMark q={q} /></Link><Shut q={q} as="icon" /></div>{q.by_hand && <div className="meta by-hand"><Shut q={q} as="state" /></div>}</td>
-      <td className="r" data-of={t('statusWaiting')}><Link to={to}>{hot ? <b className={hot}>{q.waiting}</b> : q.waiting}<span className="vh"> {t('waitingIn', { queue: q.name })}</span></Link></td>
-      {tickets && <td className="r" data-of={t('waitingTickets')}><Link to={`/all?kind=ticket&status=new&queue=${q.id}`}>{q.tickets ?? 0}<span className="vh"> {t('ticketsIn', { queue: q.name })}</span></Link>{q.oldest_ticket && <div className={`meta num ${old ? 't-warn' : ''}`} title={t('oldestTicket', { time: clock(now - q.oldest_ticket) })}>{clock(now - q.oldest_ticket)}</div>}</td>}
-      <td className="r" data-of={t('oldest')}>{q.oldest_since ? <Link to={to}>{hot ? <b className={hot}>{clock(wait)}</b> : clock(wait)}<span className="vh"> {t('waitLongest')}, <bdi>{q.name}</bdi></span></Link> : t('noneNow')}</td>
-      <td className="r" data-of={t('estimate')}>{estimate(q)}</td>
-      <td className="r" data-of={t('accepting')}><Link to={acceptingLink}>{q.accepting}<span className="vh"> {t('acceptingIn', { queue: q.name })}</span></Link></td>
-      <td className="r" data-of={t('freeAgents')}><Link to={acceptingLink}>{q.free === 0 && q.waiting > 0 && !rests ? <b className="mid">0</b> : q.free}<span className="vh"> {t('freeAgents')}, <bdi>{q.name}</bdi></span></Link></td>
-      <td className="r" data-of={t('answered')}><Counted q={q} figure="answered" n={q.assigned} /></td>
-      <td className="r" data-of={t('late')}><Counted q={q} figure="late" n={q.late} /></td>
-      <td className="r" data-of={t('abandoned')}><Counted q={q} figure="abandoned" n={q.ended} /></td>
+      <td>
+        <div className="q-cell">
+          <Link to={`/queues/${q.id}`} className="q-name">
+            <Icon
+              name={rests && q.waiting + (q.tickets ?? 0) > 0 ? 'moon' : MARK[mark]}
+              className={mark ? `t-${mark}` : rests ? '' : 't-ok'}
+            />
+            <span className="cut" dir="auto">
+              {q.name}
+            </span>
+            {mark && <span className={`chip ${mark}`}>{t(tone ? WORD[tone] : 'oldTickets')}</span>}
+            <ClosedMark q={q} />
+          </Link>
+          <Shut q={q} as="icon" />
+        </div>
+        {q.by_hand && (
+          <div className="meta by-hand">
+            <Shut q={q} as="state" />
+          </div>
+        )}
+      </td>
+      <td className="r" data-of={t('statusWaiting')}>
+        <Link to={to}>
+          {hot ? <b className={hot}>{q.waiting}</b> : q.waiting}
+          <span className="vh"> {t('waitingIn', { queue: q.name })}</span>
+        </Link>
+      </td>
+      {tickets && (
+        <td className="r" data-of={t('waitingTickets')}>
+          <Link to={`/all?kind=ticket&status=new&queue=${q.id}`}>
+            {q.tickets ?? 0}
+            <span className="vh"> {t('ticketsIn', { queue: q.name })}</span>
+          </Link>
+          {q.oldest_ticket && (
+            <div
+              className={`meta num ${old ? 't-warn' : ''}`}
+              title={t('oldestTicket', { time: clock(now - q.oldest_ticket) })}
+            >
+              {clock(now - q.oldest_ticket)}
+            </div>
+          )}
+        </td>
+      )}
+      <td className="r" data-of={t('oldest')}>
+        {q.oldest_since ? (
+          <Link to={to}>
+            {hot ? <b className={hot}>{clock(wait)}</b> : clock(wait)}
+            <span className="vh">
+              {' '}
+              {t('waitLongest')}, <bdi>{q.name}</bdi>
+            </span>
+          </Link>
+        ) : (
+          t('noneNow')
+        )}
+      </td>
+      <td className="r" data-of={t('estimate')}>
+        {estimate(q)}
+      </td>
+      <td className="r" data-of={t('accepting')}>
+        <Link to={acceptingLink}>
+          {q.accepting}
+          <span className="vh"> {t('acceptingIn', { queue: q.name })}</span>
+        </Link>
+      </td>
+      <td className="r" data-of={t('freeAgents')}>
+        <Link to={acceptingLink}>
+          {q.free === 0 && q.waiting > 0 && !rests ? <b className="mid">0</b> : q.free}
+          <span className="vh">
+            {' '}
+            {t('freeAgents')}, <bdi>{q.name}</bdi>
+          </span>
+        </Link>
+      </td>
+      <td className="r" data-of={t('answered')}>
+        <Counted q={q} figure="answered" n={q.assigned} />
+      </td>
+      <td className="r" data-of={t('late')}>
+        <Counted q={q} figure="late" n={q.late} />
+      </td>
+      <td className="r" data-of={t('abandoned')}>
+        <Counted q={q} figure="abandoned" n={q.ended} />
+      </td>
     </tr>
   );
 }
@@ -71,7 +169,12 @@ const COUNTED_IN = { answered: 'answeredIn', late: 'lateIn', abandoned: 'abandon
 
 /** A figure that opens the conversations that the queue has counted, wherever they are now. */
 function Counted({ q, figure, n = 0 }: { q: QueueView; figure: keyof typeof COUNTED_IN; n: number | undefined }) {
-  return <Link to={`/all?status=${figure}&queue=${q.id}`}>{n}<span className="vh"> {t(COUNTED_IN[figure], { queue: q.name })}</span></Link>;
+  return (
+    <Link to={`/all?status=${figure}&queue=${q.id}`}>
+      {n}
+      <span className="vh"> {t(COUNTED_IN[figure], { queue: q.name })}</span>
+    </Link>
+  );
 }
 
 /** Returns the estimated wait of the next customer, with the numbers that the chat says. */

@@ -27,7 +27,11 @@ export function useRatings(team: Team | undefined): Ratings | null {
   const [ratings, set] = useState<Ratings | null>(null);
   useEffect(() => {
     let outdated = false;
-    if (online) void load(live, todayOf(now, zone), now, team).then((r) => outdated || set(r), () => outdated || set(null));
+    if (online)
+      void load(live, todayOf(now, zone), now, team).then(
+        (r) => outdated || set(r),
+        () => outdated || set(null),
+      );
     return () => {
       outdated = true;
     };
@@ -50,9 +54,20 @@ export function BadRatings({ ratings, now }: { ratings: Ratings | null; now: num
   if (bad.length === 0) return null;
   return (
     <section className="card feed rated" aria-labelledby="wr">
-      <div className="hd2"><h2 id="wr"><Link to={RATED_TODAY}>{t('badRatings')}</Link><span className="count" style={{ marginInlineStart: 8 }}>{bad.length}</span></h2></div>
+      <div className="hd2">
+        <h2 id="wr">
+          <Link to={RATED_TODAY}>{t('badRatings')}</Link>
+          <span className="count" style={{ marginInlineStart: 8 }}>
+            {bad.length}
+          </span>
+        </h2>
+      </div>
       <ol>
-        {bad.map((of) => <Line key={of.key} need={of} now={now} to={convPath(of.row.number, undefined, undefined, of.row.conv)}>{of.row.comment && <q dir="auto">{of.row.comment}</q>}</Line>)}
+        {bad.map((of) => (
+          <Line key={of.key} need={of} now={now} to={convPath(of.row.number, undefined, undefined, of.row.conv)}>
+            {of.row.comment && <q dir="auto">{of.row.comment}</q>}
+          </Line>
+        ))}
       </ol>
     </section>
   );

@@ -25,7 +25,14 @@ export function useServiceLevel(team: Team | undefined): ServiceLevel | null {
   const [level, set] = useState<ServiceLevel | null>(null);
   useEffect(() => {
     let outdated = false;
-    if (online) void Promise.all([shareOf(live, 'service_level', todayOf(now, zone), now, team), shareOf(live, 'service_level', now - LATELY_MS, now, team)]).then(([day, lately]) => outdated || set({ today: day, lately }), () => outdated || set(null));
+    if (online)
+      void Promise.all([
+        shareOf(live, 'service_level', todayOf(now, zone), now, team),
+        shareOf(live, 'service_level', now - LATELY_MS, now, team),
+      ]).then(
+        ([day, lately]) => outdated || set({ today: day, lately }),
+        () => outdated || set(null),
+      );
     return () => {
       outdated = true;
     };
@@ -34,9 +41,20 @@ export function useServiceLevel(team: Team | undefined): ServiceLevel | null {
 }
 
 /** Counts a share of the queues of a team, or of all that the reader sees. Rejects if a part of the cluster does not answer, because the share would be wrong. */
-export async function shareOf(live: Live, metric: Metric, since: number, now: number, team: Team | undefined): Promise<Answered> {
+export async function shareOf(
+  live: Live,
+  metric: Metric,
+  since: number,
+  now: number,
+  team: Team | undefined,
+): Promise<Answered> {
   // What happened in this moment counts too.
-  const { rows, partial } = await live.connection.request<Report>('report', { metric, by: 'queue', since, until: now + AGAIN_MS });
+  const { rows, partial } = await live.connection.request<Report>('report', {
+    metric,
+    by: 'queue',
+    since,
+    until: now + AGAIN_MS,
+  });
   if (partial) throw new Error('the report is partial');
   return answeredOf(rows.filter((r) => !team || team.queues.has(r.key!)));
 }

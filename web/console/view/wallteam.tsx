@@ -47,17 +47,34 @@ export function useAcceptingLink(): string {
 }
 
 /** Says whose figures the wall shows, and chooses a team. */
-export function TeamButton({ team, show }: { team: Team | undefined; show: (name: string, queues: readonly string[]) => void }) {
+export function TeamButton({
+  team,
+  show,
+}: {
+  team: Team | undefined;
+  show: (name: string, queues: readonly string[]) => void;
+}) {
   const [open, setOpen] = useState(false);
   return (
     <>
-      <button type="button" className="btn sm" aria-haspopup="dialog" onClick={() => setOpen(true)}><bdi className="cut">{team ? team.name || t('aTeam') : main('allQueues')}</bdi><Icon name="cdown" className="sm" /></button>
+      <button type="button" className="btn sm" aria-haspopup="dialog" onClick={() => setOpen(true)}>
+        <bdi className="cut">{team ? team.name || t('aTeam') : main('allQueues')}</bdi>
+        <Icon name="cdown" className="sm" />
+      </button>
       {open && <TeamSheet team={team} show={(...to) => (setOpen(false), show(...to))} close={() => setOpen(false)} />}
     </>
   );
 }
 
-function TeamSheet({ team, show, close }: { team: Team | undefined; show: (name: string, queues: readonly string[]) => void; close: () => void }) {
+function TeamSheet({
+  team,
+  show,
+  close,
+}: {
+  team: Team | undefined;
+  show: (name: string, queues: readonly string[]) => void;
+  close: () => void;
+}) {
   const queues = useLiveState((s) => s.queues) ?? [];
   const [name, setName] = useState(team?.name ?? '');
   const [picked, setPicked] = useState(team?.queues ?? new Set<string>());
@@ -76,11 +93,28 @@ function TeamSheet({ team, show, close }: { team: Team | undefined; show: (name:
       <h2>{t('teamWall')}</h2>
       <p className="meta">{t('teamWallMeans')}</p>
       <form className="wteam" onSubmit={save}>
-        <label>{t('teamName')}<input className="in" dir="auto" maxLength={100} value={name} onChange={(e) => setName(e.target.value)} /></label>
-        <fieldset><legend>{t('queues')}</legend>{queues.map((q) => <label key={q.id} className="row"><input type="checkbox" checked={picked.has(q.id)} onChange={() => toggle(q.id)} /><bdi>{q.name}</bdi></label>)}</fieldset>
+        <label>
+          {t('teamName')}
+          <input className="in" dir="auto" maxLength={100} value={name} onChange={(e) => setName(e.target.value)} />
+        </label>
+        <fieldset>
+          <legend>{t('queues')}</legend>
+          {queues.map((q) => (
+            <label key={q.id} className="row">
+              <input type="checkbox" checked={picked.has(q.id)} onChange={() => toggle(q.id)} />
+              <bdi>{q.name}</bdi>
+            </label>
+          ))}
+        </fieldset>
         <div className="row">
-          <button type="submit" className="btn pri" disabled={picked.size === 0}>{t('showTeam')}</button>
-          {team && <button type="button" className="btn" onClick={() => show('', [])}>{main('allQueues')}</button>}
+          <button type="submit" className="btn pri" disabled={picked.size === 0}>
+            {t('showTeam')}
+          </button>
+          {team && (
+            <button type="button" className="btn" onClick={() => show('', [])}>
+              {main('allQueues')}
+            </button>
+          )}
         </div>
       </form>
       <DisplayLinks name={name.trim()} queues={ids} />

@@ -6,6 +6,8 @@ import { useLive, useLiveState } from './context';
 export function WhichYouSee() {
   const live = useLive();
   useEffect(() => live.watch('queues'), [live]);
-  const limited = useLiveState(({ queues, centre }) => queues !== null && centre !== null && queues.length < centre.queues.length);
+  const limited = useLiveState(
+    ({ queues, centre }) => queues !== null && centre !== null && queues.length < centre.queues.length,
+  );
   return limited ? t('whichYouSee') : null;
 }

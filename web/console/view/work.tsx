@@ -16,10 +16,26 @@ const conversation = () => import('./conversation');
 const Conversation = later('main', conversation, (m) => m.Conversation);
 const card = () => import('./card');
 const Card = later('lists', card, (m) => m.Card);
-const AllBeside = later('lists', () => import('./all'), (m) => m.AllBeside);
-const SearchBeside = later('lists', () => import('./search'), (m) => m.SearchBeside);
-const Gone = later('lists', () => import('./gone'), (m) => m.Gone);
-const Home = later('lists', () => import('./home'), (m) => m.Home);
+const AllBeside = later(
+  'lists',
+  () => import('./all'),
+  (m) => m.AllBeside,
+);
+const SearchBeside = later(
+  'lists',
+  () => import('./search'),
+  (m) => m.SearchBeside,
+);
+const Gone = later(
+  'lists',
+  () => import('./gone'),
+  (m) => m.Gone,
+);
+const Home = later(
+  'lists',
+  () => import('./home'),
+  (m) => m.Home,
+);
 const Beside = later('lists', card, (m) => m.Beside);
 
 /** Lists that stay beside a conversation that was opened from them, by their name in the address. */
@@ -37,7 +53,7 @@ export function Work() {
   const online = useLiveState((s) => s.net.kind === 'online');
   // Only ids and single rows are selected, not the whole map, so that events in other conversations cause no render.
   const known = useLiveState((s) => (number === undefined ? undefined : find(s.rows, Number(number))));
-  const conv = number === undefined ? undefined : known ?? search.get('id') ?? convOf(Number(number));
+  const conv = number === undefined ? undefined : (known ?? search.get('id') ?? convOf(Number(number)));
   const row = useLiveState((s) => (conv === undefined ? undefined : s.rows.get(conv)));
   const beside = search.get('beside') ?? undefined;
   const Results = BESIDE[search.get('in') ?? ''];
@@ -81,18 +97,41 @@ export function Work() {
 
   return (
     <div className={`work ${number === undefined ? '' : 'has-conv'} ${cardOpen ? 'card-open' : ''}`}>
-      {Results ? <Suspense fallback={<section className="listpane" />}><Results current={conv} quiet={phone} /></Suspense> : <List current={conv} quiet={phone && number !== undefined} />}
-      <section className="conv" data-pane aria-label={row ? t('convNumber', { number: row.number }) : t('conversation')}>
+      {Results ? (
+        <Suspense fallback={<section className="listpane" />}>
+          <Results current={conv} quiet={phone} />
+        </Suspense>
+      ) : (
+        <List current={conv} quiet={phone && number !== undefined} />
+      )}
+      <section
+        className="conv"
+        data-pane
+        aria-label={row ? t('convNumber', { number: row.number }) : t('conversation')}
+      >
         {row ? (
-          <Suspense fallback={<div aria-busy="true" className="pane" />}><Conversation key={row.conv} row={row} found={Number(search.get('seq')) || undefined} toggleCard={toggle} /></Suspense>
+          <Suspense fallback={<div aria-busy="true" className="pane" />}>
+            <Conversation key={row.conv} row={row} found={Number(search.get('seq')) || undefined} toggleCard={toggle} />
+          </Suspense>
         ) : missing && shown.current.number === number ? (
-          <Suspense><Gone {...shown.current} /></Suspense>
+          <Suspense>
+            <Gone {...shown.current} />
+          </Suspense>
         ) : missing ? (
-          <Empty icon="search" title={t('numberNotHere', { number: number ?? '' })}>{t('numberNotHereWhy')}</Empty>
+          <Empty icon="search" title={t('numberNotHere', { number: number ?? '' })}>
+            {t('numberNotHereWhy')}
+          </Empty>
         ) : number !== undefined ? (
           <div aria-busy="true" className="pane" />
         ) : (
-          <>{online && !phone && <Suspense><Home /></Suspense>}<Resting /></>
+          <>
+            {online && !phone && (
+              <Suspense>
+                <Home />
+              </Suspense>
+            )}
+            <Resting />
+          </>
         )}
       </section>
       {row && (
@@ -115,9 +154,19 @@ function Resting() {
   const some = useLiveState((s) => (s.me?.work ?? []).length > 0);
   const alone = useLiveState((s) => inNoQueue(s.queues));
   const full = useLiveState((s) => s.me !== null && s.me.workload >= s.me.limit);
-  if (alone && !some) return <Empty icon="stNew" title={t('inNoQueue')}>{t('adminAdds')}</Empty>;
+  if (alone && !some)
+    return (
+      <Empty icon="stNew" title={t('inNoQueue')}>
+        {t('adminAdds')}
+      </Empty>
+    );
   const next = alone ? '' : t(!accepting ? 'pickOrAccept' : full ? 'slotsFull' : 'nextIsOffered');
-  return <Empty icon="inbox" title={t('noConvOpen')}>{some && `${t('chooseOne')} `}{next}</Empty>;
+  return (
+    <Empty icon="inbox" title={t('noConvOpen')}>
+      {some && `${t('chooseOne')} `}
+      {next}
+    </Empty>
+  );
 }
 
 /**
@@ -145,7 +194,10 @@ function useMissing(number: string | undefined, conv: string | undefined, here: 
     // Right after signing in, the rows of the agent's own conversations are still arriving.
     const timer = setTimeout(() => {
       const asked = conv === undefined ? live.find(Number(number)) : live.view(conv);
-      asked.then((row) => row || set(true), () => set(true));
+      asked.then(
+        (row) => row || set(true),
+        () => set(true),
+      );
     }, 300);
     return () => clearTimeout(timer);
   }, [number, conv, here, online, live]);

@@ -32,7 +32,10 @@ function Nodes() {
     let over = false;
     const look = (): void =>
       void fetchCluster()
-        .then((c) => (setCluster(c), setAway(false)), () => setAway(true))
+        .then(
+          (c) => (setCluster(c), setAway(false)),
+          () => setAway(true),
+        )
         .then(() => !over && setTimeout(look, LOOK_MS));
     look();
     return () => void (over = true);
@@ -79,7 +82,13 @@ function Nodes() {
           )}
           <div class="nodes">
             {cluster.nodes.map((node) => (
-              <Card key={node.name} node={node} busy={busy === node.name} last={down === cluster.nodes.length - 1} tell={tell} />
+              <Card
+                key={node.name}
+                node={node}
+                busy={busy === node.name}
+                last={down === cluster.nodes.length - 1}
+                tell={tell}
+              />
             ))}
           </div>
         </>
@@ -103,7 +112,12 @@ function Card({ node, busy, last, tell }: CardProps) {
       <header class="row">
         <h2 id={`node-${node.name}`}>Node {node.name}</h2>
         <span class="meta">{up ? `process ${node.pid}` : 'down'}</span>
-        <button type="button" class={up ? 'btn sm danger' : 'btn sm'} disabled={busy || (up && last)} onClick={() => tell(up ? 'kill' : 'start', node.name)}>
+        <button
+          type="button"
+          class={up ? 'btn sm danger' : 'btn sm'}
+          disabled={busy || (up && last)}
+          onClick={() => tell(up ? 'kill' : 'start', node.name)}
+        >
           <Icon of={up ? power : refresh} small />
           {busy ? 'One moment' : up ? 'Kill' : 'Start again'}
         </button>

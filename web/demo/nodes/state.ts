@@ -30,7 +30,13 @@ export async function fetchCluster(): Promise<Cluster> {
 
 /** Kills or starts the process of a node. Errors: the server's message. */
 export async function order(what: 'kill' | 'start', node: string): Promise<Cluster> {
-  return answer(await fetch(`/nodes/${what}`, { method: 'POST', headers: { 'Content-Type': 'application/json' }, body: JSON.stringify(node) }));
+  return answer(
+    await fetch(`/nodes/${what}`, {
+      method: 'POST',
+      headers: { 'Content-Type': 'application/json' },
+      body: JSON.stringify(node),
+    }),
+  );
 }
 
 async function answer(response: Response): Promise<Cluster> {

@@ -65,7 +65,12 @@ function Both() {
 function Next({ live }: { live: Live }) {
   const { walked, state, away } = live;
   const next = TOURS.managers.find((s) => !walked.done.includes(s));
-  if (away) return <p class="grow" role="status">The server is stopped. <Again state={state} /></p>;
+  if (away)
+    return (
+      <p class="grow" role="status">
+        The server is stopped. <Again state={state} />
+      </p>
+    );
   if (!state) return <p class="grow" />;
   if (!next) {
     return (

@@ -7,10 +7,18 @@ import { dirname, extname, join, normalize } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 const dist = join(dirname(fileURLToPath(import.meta.url)), '..', '..', 'dist');
-const TYPES = { '.js': 'text/javascript; charset=utf-8', '.css': 'text/css; charset=utf-8', '.html': 'text/html; charset=utf-8', '.svg': 'image/svg+xml', '.woff2': 'font/woff2' };
-const POLICY = "default-src 'none'; script-src 'self'; style-src 'self' 'unsafe-inline'; img-src 'self' data: blob:; font-src 'self'; frame-src 'self'; connect-src 'self' ws:; base-uri 'none'; form-action 'none'";
+const TYPES = {
+  '.js': 'text/javascript; charset=utf-8',
+  '.css': 'text/css; charset=utf-8',
+  '.html': 'text/html; charset=utf-8',
+  '.svg': 'image/svg+xml',
+  '.woff2': 'font/woff2',
+};
+const POLICY =
+  "default-src 'none'; script-src 'self'; style-src 'self' 'unsafe-inline'; img-src 'self' data: blob:; font-src 'self'; frame-src 'self'; connect-src 'self' ws:; base-uri 'none'; form-action 'none'";
 
-const listen = (server) => new Promise((resolve) => server.listen(0, '127.0.0.1', () => resolve(`http://127.0.0.1:${server.address().port}`)));
+const listen = (server) =>
+  new Promise((resolve) => server.listen(0, '127.0.0.1', () => resolve(`http://127.0.0.1:${server.address().port}`)));
 
 /** Serves the built pages; routes answers what is not a file. */
 export async function serve(routes = {}) {
@@ -25,7 +33,12 @@ export async function serve(routes = {}) {
     const name = normalize(pathname).replace(/\/$/, '/index.html');
     try {
       const body = await readFile(join(dist, name));
-      response.writeHead(200, { 'Content-Type': TYPES[extname(name)] ?? 'application/octet-stream', 'Content-Security-Policy': POLICY, 'Cross-Origin-Resource-Policy': 'cross-origin', 'Access-Control-Allow-Origin': '*' });
+      response.writeHead(200, {
+        'Content-Type': TYPES[extname(name)] ?? 'application/octet-stream',
+        'Content-Security-Policy': POLICY,
+        'Cross-Origin-Resource-Policy': 'cross-origin',
+        'Access-Control-Allow-Origin': '*',
+      });
       response.end(body);
     } catch {
       response.writeHead(404).end();
@@ -36,7 +49,9 @@ export async function serve(routes = {}) {
 
 /** The strictest policy of a site that still allows the chat: what docs/install.md asks for, and nothing else. */
 export function strict(gateway) {
-  const [asked] = /script-src .* blob:/.exec(readFileSync(new URL('../../../docs/install.md', import.meta.url), 'utf8'));
+  const [asked] = /script-src .* blob:/.exec(
+    readFileSync(new URL('../../../docs/install.md', import.meta.url), 'utf8'),
+  );
   return `default-src 'none'; ${asked.replaceAll('https://chat.example.org', gateway)}; require-trusted-types-for 'script'; trusted-types 'none'`;
 }
 
@@ -44,17 +59,30 @@ export function strict(gateway) {
 export async function host(gateway, { key = 'inb_1', attributes = '', inside = '' } = {}) {
   const policy = strict(gateway);
   const body = `<!doctype html><html lang="en"><title>Host</title><main><h1>A page of somebody else</h1><p>Text <a href="#x">link</a></p>${inside}</main><script async src="${gateway}/widget.js" data-key="${key}" ${attributes}></script></html>`;
-  const server = createServer((_, response) => response.writeHead(200, { 'Content-Type': 'text/html', 'Content-Security-Policy': policy }).end(body));
+  const server = createServer((_, response) =>
+    response.writeHead(200, { 'Content-Type': 'text/html', 'Content-Security-Policy': policy }).end(body),
+  );
   return { base: await listen(server), close: () => server.close() };
 }
 
-export const INBOX = { id: 'inb_1', name: 'Nordlicht Outdoor', anonymous: false, peek: true, rating: true, brand: '#0b6c80', centre: 'Nordlicht Outdoor' };
+export const INBOX = {
+  id: 'inb_1',
+  name: 'Nordlicht Outdoor',
+  anonymous: false,
+  peek: true,
+  rating: true,
+  brand: '#0b6c80',
+  centre: 'Nordlicht Outdoor',
+};
 const LIMITS = { text: 10000, file_bytes: 26214400, files: 10, ping_ms: 25000, frame_bytes: 65536 };
 export const MARTA = { id: 'agt_2', name: 'Marta Kowalczyk' };
 export const CUSTOMER = { kind: 'customer', id: 'ctc_1', name: 'Anna-Lena' };
 
 /** Plays the server to every socket the page opens. */
-export async function play(page, { conversations = [], history = {}, inbox = INBOX, availability, now = Date.now(), answers = {} } = {}) {
+export async function play(
+  page,
+  { conversations = [], history = {}, inbox = INBOX, availability, now = Date.now(), answers = {} } = {},
+) {
   const game = { frames: [], socket: null, refuse: false };
   const say = (frame) => game.socket.send(JSON.stringify(frame));
   game.say = say;
@@ -75,7 +103,20 @@ export async function play(page, { conversations = [], history = {}, inbox = INB
       const frame = JSON.parse(text);
       game.frames.push(frame);
       const { id, cmd, body } = frame;
-      if (cmd === 'hello') say({ re: id, ok: { now, session: 's', self: { ...CUSTOMER, role: 'customer' }, limits: LIMITS, inbox, availability, conversations, resumed: body.resume } });
+      if (cmd === 'hello')
+        say({
+          re: id,
+          ok: {
+            now,
+            session: 's',
+            self: { ...CUSTOMER, role: 'customer' },
+            limits: LIMITS,
+            inbox,
+            availability,
+            conversations,
+            resumed: body.resume,
+          },
+        });
       else if (cmd === 'history') say({ re: id, ok: { events: history[body.conv] ?? [], more: false } });
       else if (cmd === 'ping') say({ re: id, ok: {} });
       else if (answers[cmd]) answers[cmd](frame, game);
@@ -90,15 +131,38 @@ export function talk(conv = 'cnv_1', base = Date.now() - 600_000) {
   const e = (seq, ev, s, body) => ({ ev, conv, seq, at: at(s), body });
   return [
     e(1, 'started', 0, { number: 4823, queue: { id: 'que_1', name: 'Support' }, name: 'Anna-Lena' }),
-    e(2, 'message', 1, { from: CUSTOMER, text: 'Hello! The second box arrived today, but the pole set is missing 😕', key: 'k1' }),
+    e(2, 'message', 1, {
+      from: CUSTOMER,
+      text: 'Hello! The second box arrived today, but the pole set is missing 😕',
+      key: 'k1',
+    }),
     e(3, 'assigned', 38, { agent: MARTA, how: 'accepted' }),
-    e(4, 'message', 100, { from: { kind: 'agent', ...MARTA }, text: "Thanks for the photos, that helps. I'm asking our warehouse right now." }),
+    e(4, 'message', 100, {
+      from: { kind: 'agent', ...MARTA },
+      text: "Thanks for the photos, that helps. I'm asking our warehouse right now.",
+    }),
     e(5, 'message', 110, { from: { kind: 'agent', ...MARTA }, text: 'See https://example.com/track?x=1. One moment.' }),
-    e(6, 'message', 200, { from: CUSTOMER, text: 'The label says «صُنع في البرتغال», is that the right one?', key: 'k2' }),
+    e(6, 'message', 200, {
+      from: CUSTOMER,
+      text: 'The label says «صُنع في البرتغال», is that the right one?',
+      key: 'k2',
+    }),
     e(7, 'message', 210, { from: CUSTOMER, text: 'I need it on Friday, we leave at 6 🙏', key: 'k3' }),
   ];
 }
 
 export function conversation(over = {}) {
-  return { conv: 'cnv_1', number: 4823, status: 'open', seq: 7, agent: MARTA, started_at: Date.now() - 600_000, survey: false, delivered: 7, seen: 7, unread: 0, ...over };
+  return {
+    conv: 'cnv_1',
+    number: 4823,
+    status: 'open',
+    seq: 7,
+    agent: MARTA,
+    started_at: Date.now() - 600_000,
+    survey: false,
+    delivered: 7,
+    seen: 7,
+    unread: 0,
+    ...over,
+  };
 }

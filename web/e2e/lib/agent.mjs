@@ -13,8 +13,14 @@ export async function agent(browser, url, { url: _, context, ...options } = {}) 
   return Object.assign(one, {
     offer,
     async presence(word) {
-      await page.getByRole('button', { name: /Change status$/ }).filter({ visible: true }).click();
-      await page.getByRole('menuitemradio', { name: new RegExp(`^${word}`) }).first().click();
+      await page
+        .getByRole('button', { name: /Change status$/ })
+        .filter({ visible: true })
+        .click();
+      await page
+        .getByRole('menuitemradio', { name: new RegExp(`^${word}`) })
+        .first()
+        .click();
       await one.stands(word);
     },
     /** The word of the presence, as the side bar says it. */
@@ -36,8 +42,12 @@ export async function agent(browser, url, { url: _, context, ...options } = {}) 
     },
     resolve: () => page.getByRole('button', { name: 'Resolve', exact: true }).click(),
     /** The texts of both sides as they stand on the screen, without notes; long ones unfolded or not. */
-    lines: () => page.locator('.log .m:not(.peek) .b').evaluateAll((all) => all.map((b) => (b.querySelector('.fold') ?? b).textContent)),
-    notes: () => page.locator('.log .nt .txt').evaluateAll((all) => all.map((b) => (b.querySelector('.fold') ?? b).textContent)),
+    lines: () =>
+      page
+        .locator('.log .m:not(.peek) .b')
+        .evaluateAll((all) => all.map((b) => (b.querySelector('.fold') ?? b).textContent)),
+    notes: () =>
+      page.locator('.log .nt .txt').evaluateAll((all) => all.map((b) => (b.querySelector('.fold') ?? b).textContent)),
     line: (text) => page.locator('.log .m:not(.peek) .b', { hasText: text }),
     row: (name) => page.locator('a.cv', { hasText: name }),
     attach: (file) => page.getByLabel('Files to attach').setInputFiles(file),

@@ -13,7 +13,10 @@ const SOURCE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe
 async function partials(frame, context, options) {
   if (!(await frame.evaluate(() => 'axe' in window))) await frame.evaluate(`${SOURCE};0`);
   // As text, because Playwright copies a large object field by field.
-  const [inner, own] = await frame.evaluate(async ([within, how]) => [axe.utils.getFrameContexts(within), JSON.stringify(await axe.runPartial(within, how))], [context, options]);
+  const [inner, own] = await frame.evaluate(
+    async ([within, how]) => [axe.utils.getFrameContexts(within), JSON.stringify(await axe.runPartial(within, how))],
+    [context, options],
+  );
   const all = [own];
   for (const { frameSelector, frameContext } of inner) {
     const element = await frame.evaluateHandle((selector) => axe.utils.shadowSelect(selector), frameSelector);
@@ -27,17 +30,29 @@ async function partials(frame, context, options) {
 export async function accessible({ page }, what) {
   // Half faded in, a text has half its contrast. What spins for ever is not waited for.
   await page.evaluate(() => {
-    const passing = document.getAnimations().filter((a) => a.effect?.getComputedTiming().endTime !== Infinity && a.playState === 'running');
+    const passing = document
+      .getAnimations()
+      .filter((a) => a.effect?.getComputedTiming().endTime !== Infinity && a.playState === 'running');
     return Promise.allSettled(passing.map((a) => a.finished)).then(() => undefined);
   });
   const options = { runOnly: { type: 'tag', values: TAGS }, resultTypes: ['violations'] };
   // Full screen on a phone the chat makes the page behind inert: its own landmarks are out of reach by intent.
-  if (await page.evaluate(() => document.body.inert)) options.rules = { 'landmark-one-main': { enabled: false }, 'page-has-heading-one': { enabled: false } };
+  if (await page.evaluate(() => document.body.inert))
+    options.rules = { 'landmark-one-main': { enabled: false }, 'page-has-heading-one': { enabled: false } };
   const parts = await partials(page.mainFrame(), { exclude: [] }, options);
-  const words = await page.evaluate(async ([texts, how]) => {
-    const { violations } = await axe.finishRun(texts.map((text) => JSON.parse(text)), how);
-    return violations.map((v) => `${v.id}: ${v.nodes.map((n) => `${n.target.join(' ')} (${n.any[0]?.message ?? n.failureSummary})`).join(', ')}`);
-  }, [parts, options]);
+  const words = await page.evaluate(
+    async ([texts, how]) => {
+      const { violations } = await axe.finishRun(
+        texts.map((text) => JSON.parse(text)),
+        how,
+      );
+      return violations.map(
+        (v) =>
+          `${v.id}: ${v.nodes.map((n) => `${n.target.join(' ')} (${n.any[0]?.message ?? n.failureSummary})`).join(', ')}`,
+      );
+    },
+    [parts, options],
+  );
   assert.deepEqual(words, [], what);
 }
 
@@ -45,7 +60,10 @@ export async function accessible({ page }, what) {
 export async function narrow({ page }, what) {
   for (const frame of page.frames()) {
     if (!frame.url().startsWith('http')) continue;
-    const [wide, window] = await frame.evaluate(() => [document.documentElement.scrollWidth, document.documentElement.clientWidth]);
+    const [wide, window] = await frame.evaluate(() => [
+      document.documentElement.scrollWidth,
+      document.documentElement.clientWidth,
+    ]);
     assert.ok(wide <= window, `${what}: ${wide} px in a window of ${window}`);
   }
 }

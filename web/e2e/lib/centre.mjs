@@ -45,7 +45,10 @@ export async function centre(options) {
 
 /** Nothing in the browser's console, nothing from a third host, no script of somebody's text. */
 export function peaceful({ complaints, strangers, ran }, allow = /^$/) {
-  assert.deepEqual(complaints.filter((c) => !allow.test(c)), []);
+  assert.deepEqual(
+    complaints.filter((c) => !allow.test(c)),
+    [],
+  );
   assert.deepEqual(strangers, []);
   assert.deepEqual(ran, []);
 }

@@ -39,14 +39,23 @@ export async function desk() {
  * self: first name of who looks; past, calm: the scene has them; before(scene, line): goes on with the scene until the page opens;
  * hold: as wire's. Answers the person with all of the scene.
  */
-export async function enter(centres, one, path = '/work', { self = 'Marta', past, calm, before = () => {}, hold, init, signedOut = false } = {}) {
+export async function enter(
+  centres,
+  one,
+  path = '/work',
+  { self = 'Marta', past, calm, before = () => {}, hold, init, signedOut = false } = {},
+) {
   const s = await scene(centres, { past, calm });
   const { centre } = s;
   const { page, context } = one;
   const line = await wire(context, hold);
   await before(s, line);
   const me = centre.agents[self];
-  if (!signedOut) await page.addInitScript((session) => localStorage.setItem('parley.session', session), JSON.stringify({ token: me.token, agent: { id: me.id, name: me.name, role: me.role } }));
+  if (!signedOut)
+    await page.addInitScript(
+      (session) => localStorage.setItem('parley.session', session),
+      JSON.stringify({ token: me.token, agent: { id: me.id, name: me.name, role: me.role } }),
+    );
   if (init) await page.addInitScript(typeof init === 'string' ? { content: init } : init);
   await page.goto(centre.url + (typeof path === 'function' ? await path(s) : path));
   if (!signedOut) {
@@ -72,7 +81,13 @@ export async function enter(centres, one, path = '/work', { self = 'Marta', past
     async answers(conv, text) {
       const { Ines, Jonas } = centre.agents;
       const { seq } = (await Ines.call('view', { conv })).row;
-      line.say({ ev: 'message', conv, seq: seq + 1, at: centre.now(), body: { from: { kind: 'agent', id: Jonas.id, name: Jonas.name }, text } });
+      line.say({
+        ev: 'message',
+        conv,
+        seq: seq + 1,
+        at: centre.now(),
+        body: { from: { kind: 'agent', id: Jonas.id, name: Jonas.name }, text },
+      });
     },
     async leave() {
       await context.close();
@@ -120,7 +135,9 @@ async function wire(context, hold = {}) {
       void page.close({ code: 4408 });
       void server.close();
     });
-    server.onMessage((text) => (late && !('re' in JSON.parse(text)) ? late.push(() => page.send(text)) : page.send(text)));
+    server.onMessage((text) =>
+      late && !('re' in JSON.parse(text)) ? late.push(() => page.send(text)) : page.send(text),
+    );
     page.onMessage(async (text) => {
       const frame = JSON.parse(text);
       line.said.push(frame);
@@ -142,6 +159,14 @@ export async function aim(page, list) {
   const at = page.locator(list);
   await at.hover();
   // By the page's own clock: on a busy machine the test's would be late, and the pointer would rest.
-  const timer = await at.evaluate((pane) => setInterval(() => (pane.querySelector('a') ?? pane).dispatchEvent(new PointerEvent('pointermove', { bubbles: true, pointerType: 'mouse' })), 100));
+  const timer = await at.evaluate((pane) =>
+    setInterval(
+      () =>
+        (pane.querySelector('a') ?? pane).dispatchEvent(
+          new PointerEvent('pointermove', { bubbles: true, pointerType: 'mouse' }),
+        ),
+      100,
+    ),
+  );
   return () => page.evaluate((id) => clearInterval(id), timer);
 }

@@ -19,6 +19,9 @@ export async function guest(browser, site, { script, before, given, closed = fal
 /** Nothing in the browser's console, nothing from a third host. */
 export async function leave({ context, complaints, strangers }, allow = /^$/) {
   await context.close();
-  assert.deepEqual(complaints.filter((c) => !allow.test(c)), []);
+  assert.deepEqual(
+    complaints.filter((c) => !allow.test(c)),
+    [],
+  );
   assert.deepEqual(strangers, []);
 }

@@ -3,11 +3,15 @@ import { PATIENCE_MS, until } from './listen.mjs';
 /** Waits until an agent finds so many conversations. The index writes one when nobody has written in it for a minute. */
 export async function indexed(centre, agent, query, hits = 1) {
   let passed = 0;
-  await until(async () => {
-    if (Date.now() - passed > 4_000) {
-      await centre.pass(61_000);
-      passed = Date.now();
-    }
-    return (await centre.agents[agent].call('search', { query })).hits.length >= hits;
-  }, `${query} in the index`, 2 * PATIENCE_MS);
+  await until(
+    async () => {
+      if (Date.now() - passed > 4_000) {
+        await centre.pass(61_000);
+        passed = Date.now();
+      }
+      return (await centre.agents[agent].call('search', { query })).hits.length >= hits;
+    },
+    `${query} in the index`,
+    2 * PATIENCE_MS,
+  );
 }

@@ -36,7 +36,11 @@ export async function makers() {
       const phone = { ecdh: createECDH('prime256v1'), auth: randomBytes(16) };
       phone.ecdh.generateKeys();
       phones.set(path, phone);
-      return { endpoint: `https://${HOST}${path}`, p256dh: phone.ecdh.getPublicKey('base64'), auth: phone.auth.toString('base64') };
+      return {
+        endpoint: `https://${HOST}${path}`,
+        p256dh: phone.ecdh.getPublicKey('base64'),
+        auth: phone.auth.toString('base64'),
+      };
     },
     async take() {
       await until(() => came.length > 0, 'the centre sends a notification');
@@ -50,9 +54,18 @@ export async function makers() {
 function open({ ecdh, auth }, body) {
   const sender = body.subarray(21, 21 + body[20]);
   const derive = (secret, salt, info, size) => Buffer.from(hkdfSync('sha256', secret, salt, info, size));
-  const input = derive(ecdh.computeSecret(sender), auth, Buffer.concat([Buffer.from('WebPush: info\0'), ecdh.getPublicKey(), sender]), 32);
+  const input = derive(
+    ecdh.computeSecret(sender),
+    auth,
+    Buffer.concat([Buffer.from('WebPush: info\0'), ecdh.getPublicKey(), sender]),
+    32,
+  );
   const salt = body.subarray(0, 16);
-  const decipher = createDecipheriv('aes-128-gcm', derive(input, salt, 'Content-Encoding: aes128gcm\0', 16), derive(input, salt, 'Content-Encoding: nonce\0', 12));
+  const decipher = createDecipheriv(
+    'aes-128-gcm',
+    derive(input, salt, 'Content-Encoding: aes128gcm\0', 16),
+    derive(input, salt, 'Content-Encoding: nonce\0', 12),
+  );
   const sealed = body.subarray(21 + body[20]);
   decipher.setAuthTag(sealed.subarray(-16));
   const plain = Buffer.concat([decipher.update(sealed.subarray(0, -16)), decipher.final()]);
@@ -67,7 +80,12 @@ export function subscribable({ endpoint, p256dh, auth }) {
   PushManager.prototype.subscribe = async ({ applicationServerKey, userVisibleOnly }) => {
     const raw = bytes(applicationServerKey.replace(/-/g, '+').replace(/_/g, '/'));
     if (!userVisibleOnly || raw.byteLength !== 65) throw new DOMException('refused', 'NotAllowedError');
-    now = { endpoint, options: { applicationServerKey: raw }, getKey: (name) => bytes(name === 'auth' ? auth : p256dh), unsubscribe: async () => ((now = null), true) };
+    now = {
+      endpoint,
+      options: { applicationServerKey: raw },
+      getKey: (name) => bytes(name === 'auth' ? auth : p256dh),
+      unsubscribe: async () => ((now = null), true),
+    };
     return now;
   };
 }
@@ -80,29 +98,34 @@ export function pocket({ page, context }, base) {
     /** Chromium's own way to say what the maker's servers would. */
     async line() {
       const cdp = await context.newCDPSession(page);
-      const found = new Promise((resolve) => cdp.on('ServiceWorker.workerRegistrationUpdated', ({ registrations }) => {
-        const console = registrations.find((r) => r.scopeURL === `${base}/console/` && !r.isDeleted);
-        if (console) resolve(console.registrationId);
-      }));
+      const found = new Promise((resolve) =>
+        cdp.on('ServiceWorker.workerRegistrationUpdated', ({ registrations }) => {
+          const console = registrations.find((r) => r.scopeURL === `${base}/console/` && !r.isDeleted);
+          if (console) resolve(console.registrationId);
+        }),
+      );
       await cdp.send('ServiceWorker.enable');
       const registrationId = await found;
-      return (data) => cdp.send('ServiceWorker.deliverPushMessage', { origin: new URL(base).origin, registrationId, data });
+      return (data) =>
+        cdp.send('ServiceWorker.deliverPushMessage', { origin: new URL(base).origin, registrationId, data });
     },
-    shown: () => page.evaluate(async (scope) => {
-      const all = await (await navigator.serviceWorker.getRegistration(scope)).getNotifications();
-      return all.map(({ tag, title, body, data, icon, actions }) => ({ tag, title, body, data, icon, actions }));
-    }, `${base}/console/`),
+    shown: () =>
+      page.evaluate(async (scope) => {
+        const all = await (await navigator.serviceWorker.getRegistration(scope)).getNotifications();
+        return all.map(({ tag, title, body, data, icon, actions }) => ({ tag, title, body, data, icon, actions }));
+      }, `${base}/console/`),
     /** Presses a notification, or its button; answers what the worker opens. No test can press a real one. */
-    press: (action) => worker().evaluate(async (pressed) => {
-      const [notification] = await self.registration.getNotifications();
-      const event = new NotificationEvent('notificationclick', { notification, action: pressed });
-      let done;
-      Object.defineProperty(event, 'waitUntil', { value: (work) => (done = work) });
-      let opened;
-      Clients.prototype.openWindow = async (url) => void (opened = url);
-      self.dispatchEvent(event);
-      await done;
-      return opened;
-    }, action),
+    press: (action) =>
+      worker().evaluate(async (pressed) => {
+        const [notification] = await self.registration.getNotifications();
+        const event = new NotificationEvent('notificationclick', { notification, action: pressed });
+        let done;
+        Object.defineProperty(event, 'waitUntil', { value: (work) => (done = work) });
+        let opened;
+        Clients.prototype.openWindow = async (url) => void (opened = url);
+        self.dispatchEvent(event);
+        await done;
+        return opened;
+      }, action),
   };
 }

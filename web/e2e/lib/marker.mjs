@@ -11,7 +11,8 @@ export async function marked(...people) {
 
 marked.still = async (...people) => {
   for (const one of people) {
-    for (const frame of windows(one)) assert.equal(await frame.evaluate(() => window.marker), 'here', 'the page was loaded again');
+    for (const frame of windows(one))
+      assert.equal(await frame.evaluate(() => window.marker), 'here', 'the page was loaded again');
   }
 };
 
@@ -23,7 +24,9 @@ export async function same(customer, agent, texts, only = () => true) {
   const read = async () => [(await customer.lines()).filter(only), (await agent.lines()).filter(only)];
   const whole = async () => {
     const both = await read();
-    return both.every((lines) => texts.every((text) => lines.includes(text))) && String(both[0]) === String(both[1]) ? both : null;
+    return both.every((lines) => texts.every((text) => lines.includes(text))) && String(both[0]) === String(both[1])
+      ? both
+      : null;
   };
   const [one, other] = await until(whole, 'all lines on both sides', 45_000).catch(async () => read());
   assert.deepEqual([...one].sort(), [...texts].sort(), 'the customer has each line once');

@@ -1,7 +1,18 @@
 // What window.$parley has, and the shape of what its calls answer while a conversation is there.
 const CALLS = [
-  ['isOpen'], ['get', 'state'], ['get', 'chat'], ['get', 'customer'], ['close'], ['open'], ['toggle'], ['toggle', 'open'],
-  ['toggleBubbleVisibility', 'hide'], ['toggleBubbleVisibility', 'show'], ['setLocale', 'de'], ['setColorScheme', 'dark'], ['on', 'unread', 'listener'],
+  ['isOpen'],
+  ['get', 'state'],
+  ['get', 'chat'],
+  ['get', 'customer'],
+  ['close'],
+  ['open'],
+  ['toggle'],
+  ['toggle', 'open'],
+  ['toggleBubbleVisibility', 'hide'],
+  ['toggleBubbleVisibility', 'show'],
+  ['setLocale', 'de'],
+  ['setColorScheme', 'dark'],
+  ['on', 'unread', 'listener'],
 ];
 
 /** Calls everything in a page with an open chat. An object is answered as the list of its fields, anything else as its type. */

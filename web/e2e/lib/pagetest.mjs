@@ -96,7 +96,11 @@ class Centre {
         const body = new FormData();
         body.set('conv', conv);
         body.set('file', new Blob([content], { type }), name);
-        const answer = await fetch(`${this.url}/api/v1/files`, { method: 'POST', headers: { Authorization: authorization }, body });
+        const answer = await fetch(`${this.url}/api/v1/files`, {
+          method: 'POST',
+          headers: { Authorization: authorization },
+          body,
+        });
         if (!answer.ok) throw new Error(`${name}: ${await answer.text()}`);
         return (await answer.json()).file;
       },
@@ -120,7 +124,11 @@ class Centre {
 
   /** An agent beside those of the seed. */
   async hire(name, part) {
-    const { id } = await this.put('agent', name, { login: `a${randomBytes(4).toString('hex')}`, role: 'agent', ...part });
+    const { id } = await this.put('agent', name, {
+      login: `a${randomBytes(4).toString('hex')}`,
+      role: 'agent',
+      ...part,
+    });
     const { link } = await this.agents.Lindiwe.call('issue_link', { agent: id });
     this.#agent(await this.ask('redeem', { link }));
   }

@@ -24,5 +24,10 @@ export function png(width = 240, height = 160) {
       rows.set(tent ? [214, 120, 44] : hill ? [72, 110, 84] : [168, 204, 220], y * (1 + width * 3) + 1 + x * 3);
     }
   }
-  return Buffer.concat([Buffer.from('\x89PNG\r\n\x1a\n', 'latin1'), chunk('IHDR', head), chunk('IDAT', deflateSync(rows)), chunk('IEND', Buffer.alloc(0))]);
+  return Buffer.concat([
+    Buffer.from('\x89PNG\r\n\x1a\n', 'latin1'),
+    chunk('IHDR', head),
+    chunk('IDAT', deflateSync(rows)),
+    chunk('IEND', Buffer.alloc(0)),
+  ]);
 }

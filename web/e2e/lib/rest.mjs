@@ -42,5 +42,10 @@ export async function administrator(demo) {
     await call(command, { ...found, ...part });
     return found.id;
   };
-  return { call, changeQueue: change('queues', 'put_queue'), changeInbox: change('inboxes', 'put_inbox'), changeAgent: change('agents', 'put_agent') };
+  return {
+    call,
+    changeQueue: change('queues', 'put_queue'),
+    changeInbox: change('inboxes', 'put_inbox'),
+    changeAgent: change('agents', 'put_agent'),
+  };
 }

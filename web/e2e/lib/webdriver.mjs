@@ -14,7 +14,10 @@ import { until } from './listen.mjs';
 async function program(command, args, { env, stdio = ['ignore', 'pipe', 'pipe'] }, output, pattern) {
   const child = spawn(command, args, { env: { ...process.env, ...env }, stdio });
   const found = await new Promise((resolve, reject) => {
-    createInterface({ input: child.stdio[output] }).on('line', (line) => pattern.test(line) && resolve(pattern.exec(line)[0]));
+    createInterface({ input: child.stdio[output] }).on(
+      'line',
+      (line) => pattern.test(line) && resolve(pattern.exec(line)[0]),
+    );
     child.once('exit', () => reject(new Error(`${command} ended before it was ready`)));
   });
   return { found, end: () => (child.kill(), once(child, 'exit')) };
@@ -24,9 +27,31 @@ async function program(command, args, { env, stdio = ['ignore', 'pipe', 'pipe'] 
 export async function firefox() {
   const profile = mkdtempSync(join(tmpdir(), 'parley-firefox-'));
   // It asks its maker for many things: with a proxy that is not there it reaches this machine alone.
-  const settings = { 'network.proxy.type': 1, 'network.proxy.http': '127.0.0.1', 'network.proxy.http_port': 9, 'network.proxy.ssl': '127.0.0.1', 'network.proxy.ssl_port': 9 };
-  writeFileSync(join(profile, 'user.js'), Object.entries(settings).map(([name, value]) => `user_pref('${name}', ${JSON.stringify(value)});\n`).join(''));
-  const args = ['--headless', '--no-remote', '--profile', profile, '--remote-debugging-port', '0', '--width', '1440', '--height', '900'];
+  const settings = {
+    'network.proxy.type': 1,
+    'network.proxy.http': '127.0.0.1',
+    'network.proxy.http_port': 9,
+    'network.proxy.ssl': '127.0.0.1',
+    'network.proxy.ssl_port': 9,
+  };
+  writeFileSync(
+    join(profile, 'user.js'),
+    Object.entries(settings)
+      .map(([name, value]) => `user_pref('${name}', ${JSON.stringify(value)});\n`)
+      .join(''),
+  );
+  const args = [
+    '--headless',
+    '--no-remote',
+    '--profile',
+    profile,
+    '--remote-debugging-port',
+    '0',
+    '--width',
+    '1440',
+    '--height',
+    '900',
+  ];
   const browser = await program('firefox-esr', args, {}, 2, /ws:\S+/);
   const socket = new WebSocket(`${browser.found}/session`);
   await once(socket, 'open');
@@ -48,7 +73,11 @@ export async function firefox() {
     open: (url) => call('browsingContext.navigate', { context, url, wait: 'complete' }),
     reload: () => call('browsingContext.reload', { context, wait: 'complete' }),
     run: async (script) => {
-      const { result, exceptionDetails } = await call('script.evaluate', { expression: `JSON.stringify(${script})`, target: { context }, awaitPromise: false });
+      const { result, exceptionDetails } = await call('script.evaluate', {
+        expression: `JSON.stringify(${script})`,
+        target: { context },
+        awaitPromise: false,
+      });
       if (exceptionDetails) throw new Error(exceptionDetails.text);
       return result.value && JSON.parse(result.value);
     },
@@ -63,11 +92,23 @@ export async function firefox() {
 
 /** WebKit, the engine of Safari, by classic WebDriver on a screen that nobody sees. */
 export async function webkit() {
-  const screen = await program('Xvfb', ['-displayfd', '3', '-screen', '0', '1440x1000x24', '-nolisten', 'tcp'], { stdio: ['ignore', 'ignore', 'ignore', 'pipe'] }, 3, /^\d+$/);
+  const screen = await program(
+    'Xvfb',
+    ['-displayfd', '3', '-screen', '0', '1440x1000x24', '-nolisten', 'tcp'],
+    { stdio: ['ignore', 'ignore', 'ignore', 'pipe'] },
+    3,
+    /^\d+$/,
+  );
   const port = await free();
-  const driver = spawn('WebKitWebDriver', [`--port=${port}`], { env: { ...process.env, DISPLAY: `:${screen.found}` }, stdio: 'ignore' });
+  const driver = spawn('WebKitWebDriver', [`--port=${port}`], {
+    env: { ...process.env, DISPLAY: `:${screen.found}` },
+    stdio: 'ignore',
+  });
   const call = async (path, body, method = 'POST') => {
-    const answer = await fetch(`http://127.0.0.1:${port}/session${path}`, { method, body: body && JSON.stringify(body) });
+    const answer = await fetch(`http://127.0.0.1:${port}/session${path}`, {
+      method,
+      body: body && JSON.stringify(body),
+    });
     const { value } = await answer.json();
     if (!answer.ok) throw new Error(`${path}: ${value.message}`);
     return value;
@@ -107,19 +148,35 @@ function page(browser) {
         const [was, at] = [await place(name), await place(name)];
         if (!was || was.x !== at?.x || was.y !== at.y) return false;
         const move = { type: 'pointerMove', ...at, duration: 0 };
-        await browser.act([{ type: 'pointer', id: 'mouse', actions: [move, { type: 'pointerDown', button: 0 }, { type: 'pointerUp', button: 0 }] }]);
+        await browser.act([
+          {
+            type: 'pointer',
+            id: 'mouse',
+            actions: [move, { type: 'pointerDown', button: 0 }, { type: 'pointerUp', button: 0 }],
+          },
+        ]);
         return true;
       };
       const hands = {
         sees: (name) => until(() => place(name), `“${name}” in ${frame}`),
         click: (name) => until(() => press(name), `“${name}” to stand still in ${frame}`),
         /** Clicks until what the click opens is there: a list that moves in that moment takes the click away. */
-        opens: (name, what) => until(async () => (await place(what)) || void (await press(name)), `“${what}” in ${frame}`),
+        opens: (name, what) =>
+          until(async () => (await place(what)) || void (await press(name)), `“${what}” in ${frame}`),
         /** A line break is the Enter key. */
         async type(name, text) {
           await hands.click(name);
           const keys = [...text].map((c) => (c === '\n' ? '\ue007' : c));
-          await browser.act([{ type: 'key', id: 'keys', actions: keys.flatMap((value) => [{ type: 'keyDown', value }, { type: 'keyUp', value }]) }]);
+          await browser.act([
+            {
+              type: 'key',
+              id: 'keys',
+              actions: keys.flatMap((value) => [
+                { type: 'keyDown', value },
+                { type: 'keyUp', value },
+              ]),
+            },
+          ]);
         },
       };
       return hands;
@@ -132,9 +189,17 @@ function locate(root, name, title, left = 0, top = 0) {
   for (const at of root.querySelectorAll('*')) {
     const box = at.getBoundingClientRect();
     if (!at.shadowRoot && (box.width === 0 || getComputedStyle(at).visibility !== 'visible')) continue;
-    const own = at.getAttribute('aria-label') ?? at.labels?.[0]?.textContent ?? [...at.childNodes].map((n) => (n.nodeType === 3 ? n.data : '')).join('');
-    if (!title && new RegExp(`^${name}`).test(own.trim())) return { x: Math.round(left + box.x + box.width / 2), y: Math.round(top + box.y + box.height / 2) };
-    const found = at.shadowRoot ? locate(at.shadowRoot, name, title, left, top) : at.contentDocument && (!title || at.title.startsWith(title)) && locate(at.contentDocument, name, '', left + box.x, top + box.y);
+    const own =
+      at.getAttribute('aria-label') ??
+      at.labels?.[0]?.textContent ??
+      [...at.childNodes].map((n) => (n.nodeType === 3 ? n.data : '')).join('');
+    if (!title && new RegExp(`^${name}`).test(own.trim()))
+      return { x: Math.round(left + box.x + box.width / 2), y: Math.round(top + box.y + box.height / 2) };
+    const found = at.shadowRoot
+      ? locate(at.shadowRoot, name, title, left, top)
+      : at.contentDocument &&
+        (!title || at.title.startsWith(title)) &&
+        locate(at.contentDocument, name, '', left + box.x, top + box.y);
     if (found) return found;
   }
   return null;

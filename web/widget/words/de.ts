@@ -49,8 +49,16 @@ export const de: Words = {
   looking: 'Wir suchen jemanden für Sie',
   yourPlace: 'Ihr Platz in der Reihe',
   places: [
-    'Sie sind als Nächstes dran', 'Sie sind an zweiter Stelle', 'Sie sind an dritter Stelle', 'Sie sind an vierter Stelle', 'Sie sind an fünfter Stelle',
-    'Sie sind an sechster Stelle', 'Sie sind an siebter Stelle', 'Sie sind an achter Stelle', 'Sie sind an neunter Stelle', 'Sie sind an zehnter Stelle',
+    'Sie sind als Nächstes dran',
+    'Sie sind an zweiter Stelle',
+    'Sie sind an dritter Stelle',
+    'Sie sind an vierter Stelle',
+    'Sie sind an fünfter Stelle',
+    'Sie sind an sechster Stelle',
+    'Sie sind an siebter Stelle',
+    'Sie sind an achter Stelle',
+    'Sie sind an neunter Stelle',
+    'Sie sind an zehnter Stelle',
   ],
   placeN: 'Sie sind an {n}. Stelle',
   waitLess: 'Weniger als eine Minute.',
@@ -61,7 +69,8 @@ export const de: Words = {
   keepsPlace: 'Lesen Sie ruhig weiter. Ihr Platz bleibt Ihnen, solange diese Seite offen ist.',
   waiting: 'Warten',
   nobodyAvailable: 'Im Moment ist niemand erreichbar',
-  messageKept: 'Ihre Nachricht bleibt gespeichert. Die Antwort finden Sie hier, auch wenn Sie die Seite schließen und später wiederkommen.',
+  messageKept:
+    'Ihre Nachricht bleibt gespeichert. Die Antwort finden Sie hier, auch wenn Sie die Seite schließen und später wiederkommen.',
   subject: 'Betreff',
   sendMessage: 'Nachricht senden',
   mailInstead: 'Antwort per E-Mail erhalten',
@@ -153,7 +162,8 @@ export const de: Words = {
 
   messages: 'Nachrichten',
   isWriting: '{name} schreibt',
-  patience: '{name} hat Ihre Nachricht. Eine Antwort kann einige Minuten dauern. Sie finden sie hier, auch wenn Sie später wiederkommen.',
+  patience:
+    '{name} hat Ihre Nachricht. Eine Antwort kann einige Minuten dauern. Sie finden sie hier, auch wenn Sie später wiederkommen.',
   newMessages: { one: '{n} neue Nachricht', other: '{n} neue Nachrichten' },
   youSay: 'Sie:',
   sending: 'Wird gesendet',
@@ -185,14 +195,18 @@ export const de: Words = {
   hasEnded: 'Dieser Chat ist beendet',
 
   busyTitle: 'Gerade ist viel los',
-  busyText: 'Im Moment können wir Sie nicht verbinden. Was Sie geschrieben haben, bleibt in diesem Fenster. Schauen Sie in einer Minute wieder.',
+  busyText:
+    'Im Moment können wir Sie nicht verbinden. Was Sie geschrieben haben, bleibt in diesem Fenster. Schauen Sie in einer Minute wieder.',
   signInTitle: 'Melden Sie sich an, um zu chatten',
   signInText: 'Dieser Chat ist für Kunden, die auf dieser Website angemeldet sind.',
   goneTitle: 'Der Chat ist hier nicht verfügbar',
-  goneText: 'Diese Seite darf den Chat nicht öffnen, oder er wurde abgeschaltet. Die anderen Wege zu uns bleiben offen.',
+  goneText:
+    'Diese Seite darf den Chat nicht öffnen, oder er wurde abgeschaltet. Die anderen Wege zu uns bleiben offen.',
   bannedTitle: 'Sie können diesen Chat nicht nutzen',
-  bannedText: 'Das Team hat Nachrichten von hier gesperrt. Wenn das ein Irrtum ist, schreiben Sie uns auf einem anderen Weg.',
-  bannedUntil: 'Das Team hat Nachrichten von hier gesperrt, bis {time}. Wenn das ein Irrtum ist, schreiben Sie uns auf einem anderen Weg.',
+  bannedText:
+    'Das Team hat Nachrichten von hier gesperrt. Wenn das ein Irrtum ist, schreiben Sie uns auf einem anderen Weg.',
+  bannedUntil:
+    'Das Team hat Nachrichten von hier gesperrt, bis {time}. Wenn das ein Irrtum ist, schreiben Sie uns auf einem anderen Weg.',
   oldTitle: 'Der Chat wurde erneuert',
   oldText: 'Dieses Fenster ist von vorher. Laden Sie die Seite neu; Ihr Gespräch ist noch da.',
   lookAgain: 'Noch einmal schauen',
@@ -210,7 +224,8 @@ export const de: Words = {
     too_large: 'Das ist zu groß.',
     file_refused: 'Diese Datei wurde nicht angenommen.',
     file_gone: 'Diese Datei ist nicht mehr da. Hängen Sie sie noch einmal an.',
-    unsent_files: 'Zu viele Dateien wurden angehängt und nicht gesendet. Senden Sie sie zuerst, oder hängen Sie diese morgen an.',
+    unsent_files:
+      'Zu viele Dateien wurden angehängt und nicht gesendet. Senden Sie sie zuerst, oder hängen Sie diese morgen an.',
     attachment_invalid: 'Diese Datei wurde nicht angenommen. Hängen Sie sie noch einmal an.',
     too_many_attachments: 'Eine Nachricht nimmt bis zu 10 Dateien.',
     name_required: 'Ihr Name fehlt',

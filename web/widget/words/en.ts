@@ -48,8 +48,16 @@ export const en = {
   looking: 'Looking for somebody for you',
   yourPlace: 'Your place in the queue',
   places: [
-    'You are next in line', 'You are second in line', 'You are third in line', 'You are fourth in line', 'You are fifth in line',
-    'You are sixth in line', 'You are seventh in line', 'You are eighth in line', 'You are ninth in line', 'You are tenth in line',
+    'You are next in line',
+    'You are second in line',
+    'You are third in line',
+    'You are fourth in line',
+    'You are fifth in line',
+    'You are sixth in line',
+    'You are seventh in line',
+    'You are eighth in line',
+    'You are ninth in line',
+    'You are tenth in line',
   ],
   placeN: 'You are number {n} in line',
   waitLess: 'Less than a minute.',
@@ -152,7 +160,8 @@ export const en = {
 
   messages: 'Messages',
   isWriting: '{name} is writing',
-  patience: '{name} has your message. An answer can take a few minutes. You’ll find it here, even if you come back later.',
+  patience:
+    '{name} has your message. An answer can take a few minutes. You’ll find it here, even if you come back later.',
   newMessages: { one: '{n} new message', other: '{n} new messages' },
   youSay: 'You:',
   sending: 'Sending',

@@ -49,8 +49,16 @@ export const es: Words = {
   looking: 'Buscamos a alguien para usted',
   yourPlace: 'Su puesto en la cola',
   places: [
-    'Le toca enseguida', 'Está en segundo lugar', 'Está en tercer lugar', 'Está en cuarto lugar', 'Está en quinto lugar',
-    'Está en sexto lugar', 'Está en séptimo lugar', 'Está en octavo lugar', 'Está en noveno lugar', 'Está en décimo lugar',
+    'Le toca enseguida',
+    'Está en segundo lugar',
+    'Está en tercer lugar',
+    'Está en cuarto lugar',
+    'Está en quinto lugar',
+    'Está en sexto lugar',
+    'Está en séptimo lugar',
+    'Está en octavo lugar',
+    'Está en noveno lugar',
+    'Está en décimo lugar',
   ],
   placeN: 'Está en el puesto {n}',
   waitLess: 'Menos de un minuto.',
@@ -153,7 +161,8 @@ export const es: Words = {
 
   messages: 'Mensajes',
   isWriting: '{name} está escribiendo',
-  patience: '{name} tiene su mensaje. La respuesta puede tardar unos minutos. La encontrará aquí, también si vuelve más tarde.',
+  patience:
+    '{name} tiene su mensaje. La respuesta puede tardar unos minutos. La encontrará aquí, también si vuelve más tarde.',
   newMessages: { one: '{n} mensaje nuevo', other: '{n} mensajes nuevos' },
   youSay: 'Usted:',
   sending: 'Enviando',
@@ -185,11 +194,13 @@ export const es: Words = {
   hasEnded: 'Este chat ha terminado',
 
   busyTitle: 'Ahora hay mucho movimiento',
-  busyText: 'En este momento no podemos conectarle. Lo que escribió queda en esta ventana. Vuelva a mirar en un minuto.',
+  busyText:
+    'En este momento no podemos conectarle. Lo que escribió queda en esta ventana. Vuelva a mirar en un minuto.',
   signInTitle: 'Inicie sesión para chatear',
   signInText: 'Este chat es para clientes que han iniciado sesión en este sitio.',
   goneTitle: 'El chat no está disponible aquí',
-  goneText: 'Esta página no puede abrir el chat, o se ha desactivado. Las otras formas de contactarnos siguen abiertas.',
+  goneText:
+    'Esta página no puede abrir el chat, o se ha desactivado. Las otras formas de contactarnos siguen abiertas.',
   bannedTitle: 'No puedes usar este chat',
   bannedText: 'El equipo ha bloqueado los mensajes desde aquí. Si es un error, contáctanos por otra vía.',
   bannedUntil: 'El equipo ha bloqueado los mensajes desde aquí hasta {time}. Si es un error, contáctanos por otra vía.',

@@ -49,8 +49,16 @@ export const fr: Words = {
   looking: 'Nous cherchons quelqu’un pour vous',
   yourPlace: 'Votre place dans la file',
   places: [
-    'C’est bientôt à vous', 'Vous êtes en deuxième position', 'Vous êtes en troisième position', 'Vous êtes en quatrième position', 'Vous êtes en cinquième position',
-    'Vous êtes en sixième position', 'Vous êtes en septième position', 'Vous êtes en huitième position', 'Vous êtes en neuvième position', 'Vous êtes en dixième position',
+    'C’est bientôt à vous',
+    'Vous êtes en deuxième position',
+    'Vous êtes en troisième position',
+    'Vous êtes en quatrième position',
+    'Vous êtes en cinquième position',
+    'Vous êtes en sixième position',
+    'Vous êtes en septième position',
+    'Vous êtes en huitième position',
+    'Vous êtes en neuvième position',
+    'Vous êtes en dixième position',
   ],
   placeN: 'Vous êtes en position {n}',
   waitLess: 'Moins d’une minute.',
@@ -61,7 +69,8 @@ export const fr: Words = {
   keepsPlace: 'Continuez votre lecture si vous voulez. Votre place est gardée tant que cette page est ouverte.',
   waiting: 'Attente',
   nobodyAvailable: 'Personne n’est disponible pour le moment',
-  messageKept: 'Votre message est conservé. Vous trouverez la réponse ici, même si vous fermez cette page et revenez plus tard.',
+  messageKept:
+    'Votre message est conservé. Vous trouverez la réponse ici, même si vous fermez cette page et revenez plus tard.',
   subject: 'Objet',
   sendMessage: 'Envoyer le message',
   mailInstead: 'Recevoir la réponse par e-mail',
@@ -153,7 +162,8 @@ export const fr: Words = {
 
   messages: 'Messages',
   isWriting: '{name} écrit',
-  patience: '{name} a votre message. La réponse peut prendre quelques minutes. Vous la trouverez ici, même si vous revenez plus tard.',
+  patience:
+    '{name} a votre message. La réponse peut prendre quelques minutes. Vous la trouverez ici, même si vous revenez plus tard.',
   newMessages: { one: '{n} nouveau message', other: '{n} nouveaux messages' },
   youSay: 'Vous :',
   sending: 'Envoi',
@@ -185,14 +195,17 @@ export const fr: Words = {
   hasEnded: 'Ce chat est terminé',
 
   busyTitle: 'Il y a beaucoup de monde',
-  busyText: 'Nous ne pouvons pas vous connecter pour le moment. Ce que vous avez écrit reste dans cette fenêtre. Revenez dans une minute.',
+  busyText:
+    'Nous ne pouvons pas vous connecter pour le moment. Ce que vous avez écrit reste dans cette fenêtre. Revenez dans une minute.',
   signInTitle: 'Connectez-vous pour discuter',
   signInText: 'Ce chat est réservé aux clients connectés sur ce site.',
   goneTitle: 'Le chat n’est pas disponible ici',
-  goneText: 'Cette page ne peut pas ouvrir le chat, ou il a été désactivé. Les autres moyens de nous joindre restent ouverts.',
+  goneText:
+    'Cette page ne peut pas ouvrir le chat, ou il a été désactivé. Les autres moyens de nous joindre restent ouverts.',
   bannedTitle: 'Vous ne pouvez pas utiliser ce chat',
   bannedText: 'L’équipe a bloqué les messages d’ici. S’il s’agit d’une erreur, contactez-nous autrement.',
-  bannedUntil: 'L’équipe a bloqué les messages d’ici jusqu’au {time}. S’il s’agit d’une erreur, contactez-nous autrement.',
+  bannedUntil:
+    'L’équipe a bloqué les messages d’ici jusqu’au {time}. S’il s’agit d’une erreur, contactez-nous autrement.',
   oldTitle: 'Le chat a été renouvelé',
   oldText: 'Cette fenêtre date d’avant. Rechargez la page ; votre conversation est toujours là.',
   lookAgain: 'Regarder de nouveau',

@@ -6,7 +6,8 @@ import { deedOf, type Entry, valueOf } from './audit';
 await part('supervise');
 
 test('a queue that was closed by hand until the time of the entry follows its hours again', () => {
-  const said = (until: number) => valueOf({ at: 5_000 } as Entry, { field: 'by_hand' }, { open: false, until }, () => '');
+  const said = (until: number) =>
+    valueOf({ at: 5_000 } as Entry, { field: 'by_hand' }, { open: false, until }, () => '');
   expect(said(5_000)).toBe(t('byHours'));
   expect(said(6_000)).toContain(t('handClosed'));
 });
@@ -14,5 +15,7 @@ test('a queue that was closed by hand until the time of the entry follows its ho
 test('an intervention names who had the conversation, if anybody did', () => {
   const entry = { kind: 'intervention', did: 'transferred', number: 7, to: { id: 'q', name: 'Sales' } } as Entry;
   expect(deedOf(entry)).toBe('Transferred conversation #7 to Sales');
-  expect(deedOf({ ...entry, owner: { id: 'a', name: 'Marta' } })).toBe('Transferred conversation #7 from Marta to Sales');
+  expect(deedOf({ ...entry, owner: { id: 'a', name: 'Marta' } })).toBe(
+    'Transferred conversation #7 from Marta to Sales',
+  );
 });

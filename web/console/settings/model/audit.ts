@@ -13,7 +13,18 @@ export type Entry = components['schemas']['AuditEntry'];
 export type Page = components['schemas']['AuditOK'];
 type Change = NonNullable<Entry['changes']>[number];
 
-export const ENTRY_KINDS = ['settings', 'rights', 'state', 'export', 'observed', 'take_over', 'intervention', 'removal', 'display', 'content'] as const;
+export const ENTRY_KINDS = [
+  'settings',
+  'rights',
+  'state',
+  'export',
+  'observed',
+  'take_over',
+  'intervention',
+  'removal',
+  'display',
+  'content',
+] as const;
 
 /** The body of the command `audit` for what the address of the page says. Days are those of the centre. */
 export function auditQuery(search: URLSearchParams, zone: string): Record<string, string | number> {
@@ -26,7 +37,8 @@ export function auditQuery(search: URLSearchParams, zone: string): Record<string
 export type Words = (key: Key, name: string, value: unknown) => string;
 
 const kindOf = (entry: Entry) => KINDS.find((kind) => kind === entry.object?.kind);
-const setting = (kind: Kind | undefined, name: string) => kind !== undefined && SETTINGS[kind].some((one) => one.name === name);
+const setting = (kind: Kind | undefined, name: string) =>
+  kind !== undefined && SETTINGS[kind].some((one) => one.name === name);
 
 /** Names of fields that are no settings are those of the protocol, such as `smtp.host`. */
 export function fieldName(entry: Entry, { field: name }: Change): string {
@@ -50,18 +62,31 @@ export function whoDid({ by }: Entry): string {
   return by.name || (by.kind === 'operator' ? t('operatorName') : 'parley');
 }
 
-const DID = { deleted: 'auditDeleted', restored: 'auditRestored', erased: 'auditErased', made: 'auditLinkMade', ended: 'auditLinkEnded' } as const;
+const DID = {
+  deleted: 'auditDeleted',
+  restored: 'auditRestored',
+  erased: 'auditErased',
+  made: 'auditLinkMade',
+  ended: 'auditLinkEnded',
+} as const;
 
 /** The texts for a conversation that an agent had, and for one that nobody had. */
 const INTERVENED = {
-  resolved: ['auditResolvedOf', 'auditResolved'], transferred: ['auditTransferredOf', 'auditTransferred'], assigned: ['auditAssignedOf', 'auditAssigned'],
+  resolved: ['auditResolvedOf', 'auditResolved'],
+  transferred: ['auditTransferredOf', 'auditTransferred'],
+  assigned: ['auditAssignedOf', 'auditAssigned'],
 } as const;
 
 /** What somebody did, in a sentence; '' for a change of the settings or of content. */
 export function deedOf({ kind, file = '', number = 0, owner, to, did, contact, team }: Entry): string {
   if (contact) return t('auditErasedCustomer', { id: contact });
   if (kind === 'content' || did === 'changed') return '';
-  if (did === 'resolved' || did === 'transferred' || did === 'assigned') return t(INTERVENED[did][owner ? 0 : 1], { number: `#${number}`, name: owner?.name ?? '', to: to?.name || s('none') });
+  if (did === 'resolved' || did === 'transferred' || did === 'assigned')
+    return t(INTERVENED[did][owner ? 0 : 1], {
+      number: `#${number}`,
+      name: owner?.name ?? '',
+      to: to?.name || s('none'),
+    });
   if (did) return t(DID[did], { number: `#${number}`, name: team || s('none') });
   if (kind === 'export') return t('auditExport', { file });
   if (!owner) return '';
@@ -84,14 +109,22 @@ export function auditTable(entries: readonly Entry[], zone: string, words: Words
   return [
     ['time', 'who', 'what', 'name', 'field', 'from', 'to'].map((name) => heads[name]!),
     ...entries.flatMap((entry) => {
-      const start = [`${wallTime(entry.at, zone).replace('T', ' ')}:${new Date(entry.at).toISOString().slice(17, 19)}`, whoDid(entry), objectOf(entry), entry.object?.name ?? ''];
+      const start = [
+        `${wallTime(entry.at, zone).replace('T', ' ')}:${new Date(entry.at).toISOString().slice(17, 19)}`,
+        whoDid(entry),
+        objectOf(entry),
+        entry.object?.name ?? '',
+      ];
       const deed = deedOf(entry);
       if (deed) return [[...start.slice(0, 2), deed, '', '', '', '']];
       if (entry.state) return [[...start, t('auditState'), '', presenceWord(entry.state.state, entry.state.reason)]];
       if (!entry.changes?.length) return [[...start, '', '', fateOf(entry)]];
       return entry.changes.map((change) => [
-        ...start, fieldName(entry, change),
-        ...(change.secret ? ['', t('secretChanged')] : [entry.new ? '' : valueOf(entry, change, change.from, words), valueOf(entry, change, change.to, words)]),
+        ...start,
+        fieldName(entry, change),
+        ...(change.secret
+          ? ['', t('secretChanged')]
+          : [entry.new ? '' : valueOf(entry, change, change.from, words), valueOf(entry, change, change.to, words)]),
       ]);
     }),
   ];

@@ -3,9 +3,19 @@ import { look, steps } from './begin';
 import type { Config } from './config';
 
 type Parts = Pick<Config, 'queues' | 'agents' | 'inboxes'>;
-const agent = (id: string): Config['agents'][number] => ({ id, name: id, login: id, role: 'agent', queues: [{ queue: 'q' }] });
+const agent = (id: string): Config['agents'][number] => ({
+  id,
+  name: id,
+  login: id,
+  role: 'agent',
+  queues: [{ queue: 'q' }],
+});
 const empty: Parts = { queues: [], inboxes: [], agents: [agent('me')] };
-const whole: Parts = { queues: [{ id: 'q', name: 'Support', pool: 'p' }], inboxes: [{ id: 'i', name: 'Shop', style: 'live', queue: 'q' }], agents: [agent('me'), agent('marta')] };
+const whole: Parts = {
+  queues: [{ id: 'q', name: 'Support', pool: 'p' }],
+  inboxes: [{ id: 'i', name: 'Shop', style: 'live', queue: 'q' }],
+  agents: [agent('me'), agent('marta')],
+};
 const done = (parts: Parts, talked = false) => steps(parts, 'me', talked).map((s) => s.done);
 
 test('what is there is done, and each leads to where it is made once that can be', () => {

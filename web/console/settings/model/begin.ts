@@ -17,10 +17,22 @@ export function steps(config: Pick<Config, 'queues' | 'agents' | 'inboxes'>, sel
   const queue = config.queues.length > 0;
   return [
     { name: t('stepQueue'), means: t('stepQueueMeans'), done: queue, to: '/settings/queues' },
-    { name: t('stepAgent'), means: t('stepAgentMeans'), done: config.agents.some((a) => a.id !== self && (a.queues ?? []).length > 0), to: '/settings/agents' },
-    { name: t('stepInbox'), means: queue ? t('stepInboxMeans') : t('stepInboxNeeds'), done: inbox !== undefined, to: queue ? '/settings/inboxes' : '' },
     {
-      name: t('stepFirst'), done: talked, to: inbox ? `/settings/inboxes/${inbox.id}/install` : '',
+      name: t('stepAgent'),
+      means: t('stepAgentMeans'),
+      done: config.agents.some((a) => a.id !== self && (a.queues ?? []).length > 0),
+      to: '/settings/agents',
+    },
+    {
+      name: t('stepInbox'),
+      means: queue ? t('stepInboxMeans') : t('stepInboxNeeds'),
+      done: inbox !== undefined,
+      to: queue ? '/settings/inboxes' : '',
+    },
+    {
+      name: t('stepFirst'),
+      done: talked,
+      to: inbox ? `/settings/inboxes/${inbox.id}/install` : '',
       means: inbox ? t('stepFirstMeans') : t('stepFirstNeeds'),
     },
   ];

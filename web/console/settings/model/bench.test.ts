@@ -7,15 +7,24 @@ import { type Config, thing, withThing } from './config';
 function server() {
   const self = {
     config: {
-      version: 31, settings: { name: 'Nordlicht' }, pools: [{ id: 'pol_1', name: 'All' }], inboxes: [], labels: [], attributes: [],
-      queues: [{ id: 'que_1', name: 'Support', pool: 'pol_1' }], agents: [{ id: 'agt_1', name: 'Marta', login: 'marta', role: 'agent', limit: -1 }],
+      version: 31,
+      settings: { name: 'Nordlicht' },
+      pools: [{ id: 'pol_1', name: 'All' }],
+      inboxes: [],
+      labels: [],
+      attributes: [],
+      queues: [{ id: 'que_1', name: 'Support', pool: 'pol_1' }],
+      agents: [{ id: 'agt_1', name: 'Marta', login: 'marta', role: 'agent', limit: -1 }],
     } as Config,
     told: [] as [string, object][],
     refuse: new Map<string, Refusal>(),
     /** Changes by others between the read and the write of a save, one for each write. */
     faster: [] as (() => void)[],
     put(key: string, part: object) {
-      self.config = { ...withThing(self.config, key, { ...thing(self.config, key), ...part }), version: self.config.version + 1 };
+      self.config = {
+        ...withThing(self.config, key, { ...thing(self.config, key), ...part }),
+        version: self.config.version + 1,
+      };
     },
     key: () => '0197f0a0-0000-7000-8000-000000000001',
     self: 'agt_0',
@@ -24,7 +33,11 @@ function server() {
       if (cmd === 'config') return structuredClone(self.config) as T;
       self.faster.shift()?.();
       const { expect: read, ...object } = body as { expect: number; id: string };
-      if (read !== self.config.version) throw new Refusal({ code: 'config_changed', message: 'Somebody has changed the settings meanwhile. Read them again.' });
+      if (read !== self.config.version)
+        throw new Refusal({
+          code: 'config_changed',
+          message: 'Somebody has changed the settings meanwhile. Read them again.',
+        });
       self.told.push([cmd, object]);
       self.put(cmd === 'put_settings' ? 'settings' : `${cmd.slice(4)} ${object.id}`, object);
       return { version: self.config.version } as T;
@@ -88,13 +101,20 @@ test('somebody else’s change of another field is kept, and said while there ar
 test('somebody is faster than a save: asked only where the fields are the same', async () => {
   const { s, bench } = await loaded();
   bench.type('queue que_1', 'offer_ms', '20');
-  s.faster.push(() => s.put('queue que_1', { priority: 7 }), () => s.put('agent agt_1', { name: 'Marta K' }));
+  s.faster.push(
+    () => s.put('queue que_1', { priority: 7 }),
+    () => s.put('agent agt_1', { name: 'Marta K' }),
+  );
   expect(await bench.save()).toBe('saved');
   expect(s.config.queues[0]).toMatchObject({ offer_ms: 20_000, priority: 7 });
   bench.type('queue que_1', 'offer_ms', '25');
   s.faster.push(() => s.put('queue que_1', { offer_ms: 45_000 }));
   expect(await bench.save()).toBe('clash');
-  expect([s.config.queues[0]!.offer_ms, bench.state.theirs, bench.state.clashes.length]).toEqual([45_000, s.config.version, 1]);
+  expect([s.config.queues[0]!.offer_ms, bench.state.theirs, bench.state.clashes.length]).toEqual([
+    45_000,
+    s.config.version,
+    1,
+  ]);
   bench.drop('queue que_1', 'offer_ms');
   expect([bench.state.edits.count, bench.of('queue que_1')]).toMatchObject([0, { offer_ms: 45_000 }]);
 });
@@ -122,7 +142,9 @@ test('a refusal that names a field stands there, one that names none in the bar;
   s.refuse.set('put_agent', new Refusal({ code: 'login_taken', message: 'Another agent has this login name.' }));
   expect(await bench.save()).toBe('refused');
   expect(s.told.map(([cmd]) => cmd)).toEqual(['put_queue']);
-  expect(bench.state.edits.faults(bench.state.config!)).toEqual([{ key: 'agent agt_1', name: 'login', fault: 'Another agent has this login name.' }]);
+  expect(bench.state.edits.faults(bench.state.config!)).toEqual([
+    { key: 'agent agt_1', name: 'login', fault: 'Another agent has this login name.' },
+  ]);
   bench.type('agent agt_1', 'login', 'marta2');
   s.refuse.set('put_agent', new Refusal({ code: 'forbidden', message: 'You may not do this.' }));
   expect(await bench.save()).toBe('refused');
@@ -133,12 +155,23 @@ test('a refusal that names a field stands there, one that names none in the bar;
 async function crowded() {
   const { s, bench } = await loaded();
   const { call } = s;
-  for (const [id, role] of [['agt_0', 'administrator'], ['agt_2', 'agent'], ['agt_3', 'administrator']]) s.put(`agent ${id}`, { id, name: `N${id}`, login: id, role, limit: -1 });
+  for (const [id, role] of [
+    ['agt_0', 'administrator'],
+    ['agt_2', 'agent'],
+    ['agt_3', 'administrator'],
+  ])
+    s.put(`agent ${id}`, { id, name: `N${id}`, login: id, role, limit: -1 });
   const leads = (id: string) => s.config.agents.some((a) => a.id === id && a.role === 'administrator');
   s.call = async <T>(cmd: string, body: object): Promise<T> => {
     const { id, role } = body as { id: string; role: string };
-    if (cmd === 'put_agent' && !leads(s.self)) throw new Refusal({ code: 'forbidden', message: 'You may not do this.' });
-    if (cmd === 'put_agent' && role !== 'administrator' && leads(id) && s.config.agents.filter((a) => leads(a.id)).length === 1) {
+    if (cmd === 'put_agent' && !leads(s.self))
+      throw new Refusal({ code: 'forbidden', message: 'You may not do this.' });
+    if (
+      cmd === 'put_agent' &&
+      role !== 'administrator' &&
+      leads(id) &&
+      s.config.agents.filter((a) => leads(a.id)).length === 1
+    ) {
       throw new Refusal({ code: 'last_administrator', message: 'This would leave nobody who can change settings.' });
     }
     return call.call(s, cmd, body) as Promise<T>;
@@ -161,8 +194,15 @@ test('one who is refused holds up no other, says why, and is asked again with th
   const { s, bench, all } = await crowded();
   bench.each(all, 'role', () => 'supervisor');
   expect(await bench.save()).toBe('refused');
-  expect(s.config.agents.map((a) => [a.id, a.role])).toEqual([['agt_1', 'supervisor'], ['agt_0', 'administrator'], ['agt_2', 'supervisor'], ['agt_3', 'supervisor']]);
-  expect(bench.state.edits.faults(bench.state.config!)).toEqual([{ key: 'agent agt_0', name: 'role', fault: 'This would leave nobody who can change settings.' }]);
+  expect(s.config.agents.map((a) => [a.id, a.role])).toEqual([
+    ['agt_1', 'supervisor'],
+    ['agt_0', 'administrator'],
+    ['agt_2', 'supervisor'],
+    ['agt_3', 'supervisor'],
+  ]);
+  expect(bench.state.edits.faults(bench.state.config!)).toEqual([
+    { key: 'agent agt_0', name: 'role', fault: 'This would leave nobody who can change settings.' },
+  ]);
   bench.set('agent agt_2', 'role', 'administrator');
   expect(await bench.save()).toBe('saved');
   expect(s.config.agents.filter((a) => a.role === 'administrator').map((a) => a.id)).toEqual(['agt_2']);

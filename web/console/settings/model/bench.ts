@@ -2,7 +2,19 @@ import { Refusal } from '@parley/client';
 import { words } from '../../live/words';
 import { t } from '../../words/settings';
 import { type Clash, Edits } from './edits';
-import { type Config, idOf, type Key, keyOf, type Kind, kindOf, type Member, newId, type Thing, thing, withThing } from './config';
+import {
+  type Config,
+  idOf,
+  type Key,
+  keyOf,
+  type Kind,
+  kindOf,
+  type Member,
+  newId,
+  type Thing,
+  thing,
+  withThing,
+} from './config';
 import { moves, withRank } from './members';
 
 /** How often a save is retried automatically when others have saved in the meantime. */
@@ -43,7 +55,15 @@ export type Saved = 'saved' | 'faults' | 'clash' | 'refused';
  * was read, so that changes by others are never overwritten unnoticed.
  */
 export class Bench {
-  #state: Workbench = { config: null, broken: '', edits: new Edits(), clashes: [], saving: false, refused: '', theirs: 0 };
+  #state: Workbench = {
+    config: null,
+    broken: '',
+    edits: new Edits(),
+    clashes: [],
+    saving: false,
+    refused: '',
+    theirs: 0,
+  };
   #listeners = new Set<() => void>();
   #asker: Asker;
 
@@ -80,7 +100,13 @@ export class Bench {
     const next = edits.rebase(config);
     const other = old !== null && config.version > old.version && edits.count > 0 && !this.#state.saving;
     const theirs = other ? config.version : this.#state.theirs;
-    this.#set({ config, broken: '', edits: next, clashes: next.clashes(config), theirs: next.count === 0 ? 0 : theirs });
+    this.#set({
+      config,
+      broken: '',
+      edits: next,
+      clashes: next.clashes(config),
+      theirs: next.count === 0 ? 0 : theirs,
+    });
   }
 
   set(key: Key, name: string, value: unknown): void {
@@ -191,7 +217,8 @@ export class Bench {
   #inOrder(): Key[] {
     const { edits } = this.#state;
     const own = keyOf('agent', this.#asker.self);
-    const turn = (key: Key) => (kindOf(key) !== 'agent' ? 0 : key === own ? 3 : edits.edit(key, 'role')?.now === 'administrator' ? 1 : 2);
+    const turn = (key: Key) =>
+      kindOf(key) !== 'agent' ? 0 : key === own ? 3 : edits.edit(key, 'role')?.now === 'administrator' ? 1 : 2;
     return edits.keys.sort((a, b) => turn(a) - turn(b));
   }
 
@@ -214,7 +241,8 @@ export class Bench {
   /** Writes an object and returns the version of the configuration with it. */
   async #write(key: Key, value: Thing): Promise<number> {
     const put = async (cmd: string, body: object) => (await this.#asker.call<{ version: number }>(cmd, body)).version;
-    if (!this.#asker.supervisor || kindOf(key) !== 'agent') return put(`put_${kindOf(key)}`, { ...value, expect: this.#config.version });
+    if (!this.#asker.supervisor || kindOf(key) !== 'agent')
+      return put(`put_${kindOf(key)}`, { ...value, expect: this.#config.version });
     let { version } = this.#config;
     for (const { queue, rank } of moves(thing(this.#config, key) ?? {}, value)) {
       version = await put('put_member', { queue, agent: idOf(key), ...(rank === null ? { gone: true } : { rank }) });
@@ -261,7 +289,12 @@ export class Bench {
 
   #edit(edits: Edits): void {
     const { config } = this.#state;
-    this.#set({ edits, clashes: config ? edits.clashes(config) : [], refused: '', ...(edits.count === 0 ? { theirs: 0 } : {}) });
+    this.#set({
+      edits,
+      clashes: config ? edits.clashes(config) : [],
+      refused: '',
+      ...(edits.count === 0 ? { theirs: 0 } : {}),
+    });
   }
 
   #set(change: Partial<Workbench>): void {

@@ -47,7 +47,14 @@ export function idOf(key: Key): string {
   return key.split(' ')[1] ?? '';
 }
 
-const LISTS = { pool: 'pools', label: 'labels', attribute: 'attributes', queue: 'queues', inbox: 'inboxes', agent: 'agents' } as const;
+const LISTS = {
+  pool: 'pools',
+  label: 'labels',
+  attribute: 'attributes',
+  queue: 'queues',
+  inbox: 'inboxes',
+  agent: 'agents',
+} as const;
 
 /** Returns an object as stored on the server; undefined if it does not exist. */
 export function thing(config: Config, key: Key): Thing | undefined {
@@ -61,7 +68,9 @@ export function withThing(config: Config, key: Key, value: Thing): Config {
   const kind = kindOf(key);
   if (kind === 'settings') return { ...config, settings: value as Settings };
   const list = (config[LISTS[kind]] as { id: string; name: string }[]).filter((o) => o.id !== idOf(key));
-  const next = [...list, value as { id: string; name: string }].sort((a, b) => a.name.localeCompare(b.name) || (a.id < b.id ? -1 : 1));
+  const next = [...list, value as { id: string; name: string }].sort(
+    (a, b) => a.name.localeCompare(b.name) || (a.id < b.id ? -1 : 1),
+  );
   return { ...config, [LISTS[kind]]: next };
 }
 
@@ -84,7 +93,17 @@ export function same(a: unknown, b: unknown): boolean {
 
 function plain(value: unknown): unknown {
   if (value === undefined || value === null || value === 0 || value === false || value === '') return null;
-  if (Array.isArray(value)) return value.length === 0 ? null : typeof value[0] === 'object' && (!('name' in value[0]) || 'date' in value[0]) ? value.map((v) => JSON.stringify(plain(v))).sort() : value.map(plain);
-  if (typeof value === 'object') return Object.fromEntries(Object.entries(value).filter(([, v]) => plain(v) !== null).sort(([x], [y]) => (x < y ? -1 : 1)));
+  if (Array.isArray(value))
+    return value.length === 0
+      ? null
+      : typeof value[0] === 'object' && (!('name' in value[0]) || 'date' in value[0])
+        ? value.map((v) => JSON.stringify(plain(v))).sort()
+        : value.map(plain);
+  if (typeof value === 'object')
+    return Object.fromEntries(
+      Object.entries(value)
+        .filter(([, v]) => plain(v) !== null)
+        .sort(([x], [y]) => (x < y ? -1 : 1)),
+    );
   return value;
 }

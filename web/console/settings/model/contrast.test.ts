@@ -9,7 +9,10 @@ test('by the formula of WCAG 2', () => {
 });
 
 const GREYS = Array.from({ length: 256 }, (_, i) => `#${i.toString(16).padStart(2, '0').repeat(3)}`);
-const COLOURS = Array.from({ length: 4096 }, (_, i) => `#${[...i.toString(16).padStart(3, '0')].map((c) => c + c).join('')}`);
+const COLOURS = Array.from(
+  { length: 4096 },
+  (_, i) => `#${[...i.toString(16).padStart(3, '0')].map((c) => c + c).join('')}`,
+);
 
 test('the ink is the one that the widget takes', () => {
   for (const c of [...GREYS, ...COLOURS]) expect(inkOn(c).ink, c).toBe(bright(c) ? INK : WHITE);

@@ -52,7 +52,13 @@ export function inkOn(colour: string): { ink: string; ratio: number } {
 
 function mix(colour: string, to: string, part: number): string {
   const [a, b] = [channels(colour), channels(to)];
-  return `#${a.map((v, i) => Math.round(v + (b[i]! - v) * part).toString(16).padStart(2, '0')).join('')}`;
+  return `#${a
+    .map((v, i) =>
+      Math.round(v + (b[i]! - v) * part)
+        .toString(16)
+        .padStart(2, '0'),
+    )
+    .join('')}`;
 }
 
 /** Returns the nearest lighter or darker shade on which text is readable, or the colour itself if it passes. */

@@ -92,7 +92,12 @@ export class Edits {
       return this.set(config, key, name, f.read(text));
     } catch (error) {
       if (!(error instanceof Fault)) throw error;
-      return this.#with(key, name, { was: this.#was(config, key, name), now: this.#base(config, key, name), raw: text, fault: error.message });
+      return this.#with(key, name, {
+        was: this.#was(config, key, name),
+        now: this.#base(config, key, name),
+        raw: text,
+        fault: error.message,
+      });
     }
   }
 
@@ -137,7 +142,8 @@ export class Edits {
     for (const [key, fields] of this.objects) {
       const base = thing(config, key);
       if (!base) continue;
-      for (const [name, e] of Object.entries(fields)) if (e.raw === undefined && same(e.now, base[name])) next = next.#without(key, name);
+      for (const [name, e] of Object.entries(fields))
+        if (e.raw === undefined && same(e.now, base[name])) next = next.#without(key, name);
     }
     return next;
   }
@@ -149,7 +155,8 @@ export class Edits {
       const base = thing(config, key);
       if (!base) continue;
       for (const [name, e] of Object.entries(fields)) {
-        if (!same(e.was, base[name]) && !same(e.now, base[name])) found.push({ key, name, was: e.was, mine: e.now, theirs: base[name] });
+        if (!same(e.was, base[name]) && !same(e.now, base[name]))
+          found.push({ key, name, was: e.was, mine: e.now, theirs: base[name] });
       }
     }
     return found;
@@ -159,10 +166,16 @@ export class Edits {
    * Returns the fields that cannot be saved as they are, in order. For new objects this includes required fields that
    * nobody has filled in.
    */
-  faults(config: Config, required: Readonly<Record<string, readonly string[]>> = MUST): { key: Key; name: string; fault: string }[] {
+  faults(
+    config: Config,
+    required: Readonly<Record<string, readonly string[]>> = MUST,
+  ): { key: Key; name: string; fault: string }[] {
     return this.keys.flatMap((key) => {
       const of = this.of(config, key) ?? {};
-      const names = new Set([...(this.fresh.has(key) ? (required[kindOf(key)] ?? []) : []), ...Object.keys(this.objects.get(key) ?? {})]);
+      const names = new Set([
+        ...(this.fresh.has(key) ? (required[kindOf(key)] ?? []) : []),
+        ...Object.keys(this.objects.get(key) ?? {}),
+      ]);
       return [...names].flatMap((name) => {
         const fault = this.edit(key, name)?.fault ?? field(kindOf(key), name).fault(of[name]);
         return fault ? [{ key, name, fault }] : [];
@@ -194,7 +207,14 @@ export class Edits {
 }
 
 /** Fields that are required to save a new object. */
-const MUST = { label: ['name'], attribute: ['name', 'key', 'type', 'subject'], queue: ['name'], pool: ['name'], inbox: ['name', 'queue'], agent: ['name', 'login', 'role'] };
+const MUST = {
+  label: ['name'],
+  attribute: ['name', 'key', 'type', 'subject'],
+  queue: ['name'],
+  pool: ['name'],
+  inbox: ['name', 'queue'],
+  agent: ['name', 'login', 'role'],
+};
 
 function wrong(f: Field, now: unknown): { fault?: string } {
   const fault = f.fault(now);

@@ -3,27 +3,61 @@ import { Fault, field, fieldsOf, originFault, takes } from './fields';
 import { KINDS } from './config';
 
 test('an empty field is the zero, and shows the default that the zero means', () => {
-  const shown = (['queue', 'settings'] as const).flatMap((k) => fieldsOf(k).filter((f) => f.zero).map((f) => [f.name, f.read(''), f.write(0), f.zero!({})]));
+  const shown = (['queue', 'settings'] as const).flatMap((k) =>
+    fieldsOf(k)
+      .filter((f) => f.zero)
+      .map((f) => [f.name, f.read(''), f.write(0), f.zero!({})]),
+  );
   expect(shown).toEqual([
-    ['priority', 0, '', '50'], ['offer_ms', 0, '', '30'], ['misses', 0, '', '2'], ['max_wait_ms', 0, '', 'no limit'], ['reply_ms', 0, '', '3'], ['first_reply_ms', 0, '', '3'], ['next_reply_ms', 0, '', '5'], ['resolve_ms', 0, '', 'no limit'], ['limit', 0, '', 'no limit'],
-    ['exclude_ms', 0, '', '60'], ['break_return_ms', 0, '', '120'], ['max_waiting', 0, '', 'no limit'],
-    ['limit', 0, '', '4'], ['ticket_limit', 0, '', '5'], ['agent_grace_ms', 0, '', '30'], ['customer_grace_ms', 0, '', '60'], ['call_wrap_up_ms', 0, '', 'none'],
+    ['priority', 0, '', '50'],
+    ['offer_ms', 0, '', '30'],
+    ['misses', 0, '', '2'],
+    ['max_wait_ms', 0, '', 'no limit'],
+    ['reply_ms', 0, '', '3'],
+    ['first_reply_ms', 0, '', '3'],
+    ['next_reply_ms', 0, '', '5'],
+    ['resolve_ms', 0, '', 'no limit'],
+    ['limit', 0, '', 'no limit'],
+    ['exclude_ms', 0, '', '60'],
+    ['break_return_ms', 0, '', '120'],
+    ['max_waiting', 0, '', 'no limit'],
+    ['limit', 0, '', '4'],
+    ['ticket_limit', 0, '', '5'],
+    ['agent_grace_ms', 0, '', '30'],
+    ['customer_grace_ms', 0, '', '60'],
+    ['call_wrap_up_ms', 0, '', 'none'],
   ]);
 });
 
 test('the default of an inbox hangs on its style', () => {
   const close = field('inbox', 'close_after_ms');
-  expect(['live', 'live_return', 'messaging'].map((style) => [close.zero!({ style }), close.words(0, { style })])).toEqual([['at once', 'at once'], ['2', '2 hours'], ['96', '4 days']]);
+  expect(
+    ['live', 'live_return', 'messaging'].map((style) => [close.zero!({ style }), close.words(0, { style })]),
+  ).toEqual([
+    ['at once', 'at once'],
+    ['2', '2 hours'],
+    ['96', '4 days'],
+  ]);
 });
 
 test('an inbox that closes immediately has 0 in its field, and the default leaves it empty', () => {
   const close = field('inbox', 'close_after_ms');
-  expect([close.read(''), close.read('0'), close.write(-1), close.write(0), close.fault(-1)]).toEqual([0, -1, '0', '', '']);
+  expect([close.read(''), close.read('0'), close.write(-1), close.write(0), close.fault(-1)]).toEqual([
+    0,
+    -1,
+    '0',
+    '',
+    '',
+  ]);
   expect(close.words(-1, { style: 'messaging' })).toBe('immediately');
 });
 
 test('a retention period is said with its unit', () => {
-  expect([0, 1, 100].map((v) => field('inbox', 'retention_days').words(v, {}))).toEqual(['for ever', '1 day', '100 days']);
+  expect([0, 1, 100].map((v) => field('inbox', 'retention_days').words(v, {}))).toEqual([
+    'for ever',
+    '1 day',
+    '100 days',
+  ]);
 });
 
 test('of an agent 0 is a value and nothing is the centre’s', () => {
@@ -33,10 +67,21 @@ test('of an agent 0 is a value and nothing is the centre’s', () => {
 });
 
 test.each([
-  ['queue', 'offer_ms', '4', 'From 5 seconds to 5 minutes'], ['queue', 'offer_ms', '5', ''], ['queue', 'offer_ms', '5 min', ''], ['queue', 'offer_ms', '301', 'From 5 seconds to 5 minutes'],
-  ['queue', 'priority', '101', 'From 1 to 100'], ['queue', 'name', '  ', 'Name is missing'], ['queue', 'name', '👋'.repeat(200), ''], ['queue', 'name', 'x'.repeat(201), 'At most 200 characters, these are 201'],
-  ['queue', 'max_wait_ms', '8 d', 'From 1 second to 7 days'], ['inbox', 'brand', '', ''], ['inbox', 'brand', 'red', 'A colour such as #0b6c80'], ['inbox', 'brand', '#797979', 'Text on this colour has a contrast of 4.3:1. At least 4.5:1 is needed'],
-  ['agent', 'login', 'Marta', 'Lower-case letters, without spaces around them'], ['agent', 'limit', '1001', 'From 0 to 1,000'], ['settings', 'break_reasons', 'Lunch\nLunch', '“Lunch” is in the list twice'],
+  ['queue', 'offer_ms', '4', 'From 5 seconds to 5 minutes'],
+  ['queue', 'offer_ms', '5', ''],
+  ['queue', 'offer_ms', '5 min', ''],
+  ['queue', 'offer_ms', '301', 'From 5 seconds to 5 minutes'],
+  ['queue', 'priority', '101', 'From 1 to 100'],
+  ['queue', 'name', '  ', 'Name is missing'],
+  ['queue', 'name', '👋'.repeat(200), ''],
+  ['queue', 'name', 'x'.repeat(201), 'At most 200 characters, these are 201'],
+  ['queue', 'max_wait_ms', '8 d', 'From 1 second to 7 days'],
+  ['inbox', 'brand', '', ''],
+  ['inbox', 'brand', 'red', 'A colour such as #0b6c80'],
+  ['inbox', 'brand', '#797979', 'Text on this colour has a contrast of 4.3:1. At least 4.5:1 is needed'],
+  ['agent', 'login', 'Marta', 'Lower-case letters, without spaces around them'],
+  ['agent', 'limit', '1001', 'From 0 to 1,000'],
+  ['settings', 'break_reasons', 'Lunch\nLunch', '“Lunch” is in the list twice'],
 ] as const)('%s.%s of “%s”', (kind, name, text, fault) => {
   const f = field(kind, name);
   expect(f.fault(f.read(text))).toBe(fault);
@@ -67,6 +112,10 @@ test('each field has a name, words and a time when it acts', () => {
 
 test('how many an agent takes is a sentence, also for none and for the centre’s', () => {
   expect([takes(3, 6), takes(0, 6), takes(-1, 6), takes(9, 6), takes(undefined, 0)]).toEqual([
-    'Up to 3 conversations at once.', 'Gets no conversations.', 'Up to 6 conversations at once, the centre’s limit.', 'Up to 6 conversations at once, the centre’s limit.', 'Up to 4 conversations at once, the centre’s limit.',
+    'Up to 3 conversations at once.',
+    'Gets no conversations.',
+    'Up to 6 conversations at once, the centre’s limit.',
+    'Up to 6 conversations at once, the centre’s limit.',
+    'Up to 4 conversations at once, the centre’s limit.',
   ]);
 });

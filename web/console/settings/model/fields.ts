@@ -77,7 +77,8 @@ function whole(s: Setting): Behaviour {
       return Number(typed);
     },
     write: (v) => (isUnset(v) ? '' : String(v)),
-    fault: (v) => (isUnset(v) || (Number(v) >= s.min && Number(v) <= s.max) ? '' : t('fromTo', { from: s.min, to: number(s.max) })),
+    fault: (v) =>
+      isUnset(v) || (Number(v) >= s.min && Number(v) <= s.max) ? '' : t('fromTo', { from: s.min, to: number(s.max) }),
     words: (v) => (isUnset(v) ? otherwise : String(v)),
   };
 }
@@ -105,7 +106,12 @@ function span(s: Setting): Behaviour {
       return ms;
     },
     write: (v) => (Number(v ?? 0) === 0 ? '' : v === IMMEDIATELY ? '0' : spanText(Number(v), unit)),
-    fault: (v) => (Number(v ?? 0) === 0 || ((s.immediate || s.canBeOff) && v === IMMEDIATELY) || (Number(v) >= s.min && Number(v) <= s.max) ? '' : t('fromTo', { from: spanWords(s.min), to: spanWords(s.max) })),
+    fault: (v) =>
+      Number(v ?? 0) === 0 ||
+      ((s.immediate || s.canBeOff) && v === IMMEDIATELY) ||
+      (Number(v) >= s.min && Number(v) <= s.max)
+        ? ''
+        : t('fromTo', { from: spanWords(s.min), to: spanWords(s.max) }),
     words: (v, of) => {
       if (v === IMMEDIATELY) return t(s.canBeOff ? 'noLimit' : 'immediately');
       const ms = Number(v ?? 0) || byDefault(of);
@@ -133,17 +139,34 @@ function choice(s: Setting): Behaviour {
 
 /** A reference to another object by its identifier; `useWords` provides the names. */
 function reference(s: Setting): Behaviour {
-  return { read: (typed) => typed, write: (v) => String(v ?? ''), fault: (v) => (v || !s.must ? '' : t('isMissing', { label: s.label })), words: (v) => String(v || (s.none ?? t('none'))) };
+  return {
+    read: (typed) => typed,
+    write: (v) => String(v ?? ''),
+    fault: (v) => (v || !s.must ? '' : t('isMissing', { label: s.label })),
+    words: (v) => String(v || (s.none ?? t('none'))),
+  };
 }
 
 function flag(): Behaviour {
-  return { read: (typed) => typed === 'true', write: (v) => String(v === true), fault: () => '', words: (v) => t(v === true ? 'yes' : 'no') };
+  return {
+    read: (typed) => typed === 'true',
+    write: (v) => String(v === true),
+    fault: () => '',
+    words: (v) => t(v === true ? 'yes' : 'no'),
+  };
 }
 
 function lines(s: Setting, check?: (text: string) => string): Behaviour {
-  const wrong = (typed: string) => (s.each && length(typed) > s.each ? t('mostCharsEach', { text: typed.slice(0, 20), n: s.each }) : (check?.(typed) ?? ''));
+  const wrong = (typed: string) =>
+    s.each && length(typed) > s.each
+      ? t('mostCharsEach', { text: typed.slice(0, 20), n: s.each })
+      : (check?.(typed) ?? '');
   return {
-    read: (typed) => typed.split('\n').map((l) => l.trim()).filter(Boolean),
+    read: (typed) =>
+      typed
+        .split('\n')
+        .map((l) => l.trim())
+        .filter(Boolean),
     write: (v) => ((v as string[] | undefined) ?? []).join('\n'),
     fault: (v) => {
       const all = (v as string[] | undefined) ?? [];
@@ -156,8 +179,16 @@ function lines(s: Setting, check?: (text: string) => string): Behaviour {
 }
 
 function members(): Behaviour {
-  const ranked = (v: unknown) => ((v as { rank?: number }[] | undefined) ?? []).every(({ rank = 0 }) => Number.isInteger(rank) && rank >= 0 && rank <= 100);
-  return { read: (typed) => typed, write: (v) => JSON.stringify(v), fault: (v) => (ranked(v) ? '' : t('rankRange')), words: (v) => count('someQueues', (v as unknown[] | undefined)?.length ?? 0) };
+  const ranked = (v: unknown) =>
+    ((v as { rank?: number }[] | undefined) ?? []).every(
+      ({ rank = 0 }) => Number.isInteger(rank) && rank >= 0 && rank <= 100,
+    );
+  return {
+    read: (typed) => typed,
+    write: (v) => JSON.stringify(v),
+    fault: (v) => (ranked(v) ? '' : t('rankRange')),
+    words: (v) => count('someQueues', (v as unknown[] | undefined)?.length ?? 0),
+  };
 }
 
 /** The times of a week with their days: `Mon–Fri 09:00-17:00, Sat 10:00-14:00`. Days on which it is closed are left out. */
@@ -170,15 +201,20 @@ export function weekText(week: Week): string {
     else groups.push({ from: i, to: i, times });
   }
   // 2024-01-01 was a Monday.
-  const name = (day: number) => new Intl.DateTimeFormat(tag(), { weekday: 'short', timeZone: 'UTC' }).format(Date.UTC(2024, 0, 1 + day));
-  return groups.filter((g) => g.times).map((g) => `${name(g.from)}${g.to > g.from ? `–${name(g.to)}` : ''} ${g.times}`).join(', ');
+  const name = (day: number) =>
+    new Intl.DateTimeFormat(tag(), { weekday: 'short', timeZone: 'UTC' }).format(Date.UTC(2024, 0, 1 + day));
+  return groups
+    .filter((g) => g.times)
+    .map((g) => `${name(g.from)}${g.to > g.from ? `–${name(g.to)}` : ''} ${g.times}`)
+    .join(', ');
 }
 
 /** The business hours of a queue. */
 function opening(s: Setting): Behaviour {
   const always = s.none ?? '';
   return {
-    read: (typed) => typed, write: (v) => JSON.stringify(v),
+    read: (typed) => typed,
+    write: (v) => JSON.stringify(v),
     fault: (v) => {
       const { zone, week = {}, holidays = [] } = (v ?? {}) as Hours;
       const dates = holidays.map((h) => h.date);
@@ -186,11 +222,19 @@ function opening(s: Setting): Behaviour {
       if (zone && !knownZone(zone)) return t('zoneUnknown');
       if (!dates.every(Boolean)) return t('dateNeeds');
       if (twice) return t('standsTwice', { text: twice });
-      return [...Object.values(week), ...holidays.map((h) => h.hours ?? [])].flat().every(validSpan) ? '' : t('spanNeeds');
+      return [...Object.values(week), ...holidays.map((h) => h.hours ?? [])].flat().every(validSpan)
+        ? ''
+        : t('spanNeeds');
     },
     words: (v) => {
       const { week, holidays = [] } = (v ?? {}) as Hours;
-      return [week ? weekText(week) || t('neverOpens') : always, ...holidays.slice(0, 3).map((h) => h.name || h.date), holidays.length > 3 && '…'].filter(Boolean).join(', ');
+      return [
+        week ? weekText(week) || t('neverOpens') : always,
+        ...holidays.slice(0, 3).map((h) => h.name || h.date),
+        holidays.length > 3 && '…',
+      ]
+        .filter(Boolean)
+        .join(', ');
     },
   };
 }
@@ -199,7 +243,8 @@ function opening(s: Setting): Behaviour {
 function topics(s: Setting): Behaviour {
   const names = (v: unknown) => ((v as { name: string }[] | undefined) ?? []).map(({ name }) => name.trim());
   return {
-    read: (typed) => typed, write: (v) => JSON.stringify(v),
+    read: (typed) => typed,
+    write: (v) => JSON.stringify(v),
     fault: (v) => {
       const all = names(v);
       if (all.length > s.max) return t('mostEntries', { most: s.max, n: all.length });
@@ -246,16 +291,26 @@ const WORDS: Record<string, (value: unknown, usual: string) => string> = {
 
 function behaviour(s: Setting, check?: (text: string) => string): Behaviour {
   switch (s.type) {
-    case 'text': return wording(s, check);
-    case 'number': return whole(s);
-    case 'length': return span(s);
-    case 'flag': return flag();
-    case 'choice': return choice(s);
-    case 'list': return lines(s, check);
-    case 'reference': return reference(s);
-    case 'members': return members();
-    case 'topics': return topics(s);
-    case 'opening': return opening(s);
+    case 'text':
+      return wording(s, check);
+    case 'number':
+      return whole(s);
+    case 'length':
+      return span(s);
+    case 'flag':
+      return flag();
+    case 'choice':
+      return choice(s);
+    case 'list':
+      return lines(s, check);
+    case 'reference':
+      return reference(s);
+    case 'members':
+      return members();
+    case 'topics':
+      return topics(s);
+    case 'opening':
+      return opening(s);
   }
 }
 
@@ -277,7 +332,11 @@ function worded(kind: Kind, s: Setting): Setting {
     // translated.
     unit: s.type === 'length' ? s.unit : phrase(s.unit),
     none: s.type === 'choice' ? s.none : phrase(s.none),
-    words: s.words?.map((w) => ({ word: w.word, label: fields[`${of}.${w.word}`] ?? w.label, doc: fields[`${of}.${w.word}.doc`] ?? w.doc })),
+    words: s.words?.map((w) => ({
+      word: w.word,
+      label: fields[`${of}.${w.word}`] ?? w.label,
+      doc: fields[`${of}.${w.word}.doc`] ?? w.doc,
+    })),
   };
 }
 
@@ -294,7 +353,17 @@ function fieldFor(kind: Kind, setting: Setting): Field {
   const usual = behaviour(s, CHECKS[key]);
   const words = WORDS[key];
   return {
-    kind, name: s.name, type: s.type, section: s.section ?? '', long: s.type === 'list' || s.max >= 300, none: s.none, label: s.label, doc: docOf(s), unit: s.unit, acts: s.acts, ...usual,
+    kind,
+    name: s.name,
+    type: s.type,
+    section: s.section ?? '',
+    long: s.type === 'list' || s.max >= 300,
+    none: s.none,
+    label: s.label,
+    doc: docOf(s),
+    unit: s.unit,
+    acts: s.acts,
+    ...usual,
     ...(words ? { words: (v: unknown, of: Thing) => words(v, usual.words(v, of)) } : {}),
   };
 }
@@ -308,7 +377,9 @@ const made = new Map<string, ReadonlyMap<string, Field>>();
 function everyField(): ReadonlyMap<string, Field> {
   let fields = made.get(locale());
   if (!fields) {
-    fields = new Map(KINDS.flatMap((kind) => SETTINGS[kind].map((s: Setting) => [`${kind} ${s.name}`, fieldFor(kind, s)] as const)));
+    fields = new Map(
+      KINDS.flatMap((kind) => SETTINGS[kind].map((s: Setting) => [`${kind} ${s.name}`, fieldFor(kind, s)] as const)),
+    );
     made.set(locale(), fields);
   }
   return fields;

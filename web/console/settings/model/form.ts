@@ -5,7 +5,10 @@ import type { Attribute, Inbox } from './config';
 export const BASIC = ['name', 'email'];
 
 /** Returns the keys that an inbox asks for before the chat, and those that are required: name and e-mail address unless it has a list. */
-export function asked(inbox: Pick<Inbox, 'form' | 'form_required' | 'anonymous'>): { keys: string[]; required: string[] } {
+export function asked(inbox: Pick<Inbox, 'form' | 'form_required' | 'anonymous'>): {
+  keys: string[];
+  required: string[];
+} {
   if (!inbox.form?.length) return { keys: BASIC, required: inbox.anonymous ? [] : BASIC };
   return { keys: inbox.form, required: inbox.form_required ?? [] };
 }
@@ -14,17 +17,25 @@ export function asked(inbox: Pick<Inbox, 'form' | 'form_required' | 'anonymous'>
 export const ALWAYS = ['email', 'text'];
 
 /** Returns the keys that an inbox asks for a message that is answered by e-mail, and those that are required. The chat shows the text last. */
-export function askedForTicket(inbox: Pick<Inbox, 'ticket_form' | 'ticket_required'>): { keys: string[]; required: string[] } {
+export function askedForTicket(inbox: Pick<Inbox, 'ticket_form' | 'ticket_required'>): {
+  keys: string[];
+  required: string[];
+} {
   if (!inbox.ticket_form?.length) return { keys: ['email', 'subject', 'text'], required: ['email', 'subject', 'text'] };
   const keys = [...new Set([...inbox.ticket_form, 'email'])].filter((key) => key !== 'text').concat('text');
   return { keys, required: [...(inbox.ticket_required ?? []), ...ALWAYS] };
 }
 
 /** Returns the fields before a chat, or those of a ticket, as the server describes them to the chat. */
-export function fieldsBefore(inbox: Inbox, attributes: readonly Attribute[], ticket = false): NonNullable<Shown['form']> {
+export function fieldsBefore(
+  inbox: Inbox,
+  attributes: readonly Attribute[],
+  ticket = false,
+): NonNullable<Shown['form']> {
   const { keys, required } = (ticket ? askedForTicket : asked)(inbox);
   return keys.flatMap((key) => {
-    if (BASIC.includes(key) || (ticket && (key === 'subject' || key === 'text'))) return [{ key, required: required.includes(key) }];
+    if (BASIC.includes(key) || (ticket && (key === 'subject' || key === 'text')))
+      return [{ key, required: required.includes(key) }];
     const a = attributes.find((one) => one.key === key && !one.archived);
     return a ? [{ key, required: required.includes(key), name: a.name, type: a.type, choices: a.choices }] : [];
   });

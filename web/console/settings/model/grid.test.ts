@@ -2,7 +2,10 @@ import { expect, test } from 'vitest';
 import type { Agent, Queue } from './config';
 import { readGrid, writeGrid } from './grid';
 
-const queues = [{ id: 'que_1', name: 'Sales' }, { id: 'que_2', name: '=SUM(A1)' }] as Queue[];
+const queues = [
+  { id: 'que_1', name: 'Sales' },
+  { id: 'que_2', name: '=SUM(A1)' },
+] as Queue[];
 const agents = [
   { id: 'agt_1', name: 'Ana', login: 'ana', queues: [{ queue: 'que_1', rank: 2 }] },
   { id: 'agt_2', name: 'Bo', login: 'bo' },
@@ -19,14 +22,23 @@ test('a saved grid changes nothing, and no cell of it is a formula', () => {
 test('ranks are set, and an empty cell takes the agent out of the queue', () => {
   // As Excel saves it in many countries: with a mark, semicolons and its own order of columns.
   expect(read('\uFEFFSales;Login\r\n;ANA\r\n3;bo\r\n')).toEqual({
-    places: [{ agent: 'agt_1', queue: 'que_1', rank: null }, { agent: 'agt_2', queue: 'que_1', rank: 3 }], faults: [],
+    places: [
+      { agent: 'agt_1', queue: 'que_1', rank: null },
+      { agent: 'agt_2', queue: 'que_1', rank: 3 },
+    ],
+    faults: [],
   });
 });
 
 test('what cannot be read is named, and the rest is used', () => {
   expect(read('login,Sales,Other\nana,=1+1,\nbo,5,\nbo,6,\ncy,1,\n')).toEqual({
     places: [{ agent: 'agt_2', queue: 'que_1', rank: 5 }],
-    faults: [{ row: 1, what: 'column', name: 'Other' }, { row: 2, what: 'rank', name: '=1+1' }, { row: 4, what: 'twice', name: 'bo' }, { row: 5, what: 'agent', name: 'cy' }],
+    faults: [
+      { row: 1, what: 'column', name: 'Other' },
+      { row: 2, what: 'rank', name: '=1+1' },
+      { row: 4, what: 'twice', name: 'bo' },
+      { row: 5, what: 'agent', name: 'cy' },
+    ],
   });
   expect(read('a,b\n1,2\n')).toBeUndefined();
 });

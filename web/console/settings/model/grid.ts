@@ -17,14 +17,21 @@ const NAME = /^(name|agent)$/i;
 
 /** The agents with their ranks as a file that spreadsheets open and `readGrid` takes back. */
 export function writeGrid(agents: readonly Agent[], queues: readonly Queue[]): string {
-  return csv([['login', 'name', ...queues.map((q) => q.name)], ...agents.map((a) => [a.login, a.name, ...queues.map((q) => rankOf(a, q.id) ?? '')])]);
+  return csv([
+    ['login', 'name', ...queues.map((q) => q.name)],
+    ...agents.map((a) => [a.login, a.name, ...queues.map((q) => rankOf(a, q.id) ?? '')]),
+  ]);
 }
 
 /**
  * The places in a file with one row for each agent and one column for each queue. An agent or a queue that is not in the file stays as it
  * is. Undefined: the file has no column for the sign-in names.
  */
-export function readGrid(file: ArrayBuffer, agents: readonly Agent[], queues: readonly Queue[]): { places: Place[]; faults: Fault[] } | undefined {
+export function readGrid(
+  file: ArrayBuffer,
+  agents: readonly Agent[],
+  queues: readonly Queue[],
+): { places: Place[]; faults: Fault[] } | undefined {
   const rows = readCsv(file).map((row) => row.map((cell) => unescaped(cell.trim())));
   const head = rows.findIndex((row) => row.some((cell) => LOGIN.test(cell)));
   if (head < 0) return undefined;
@@ -52,7 +59,8 @@ export function readGrid(file: ArrayBuffer, agents: readonly Agent[], queues: re
     for (const [at, queue] of columns) {
       const cell = cells[at] ?? '';
       const rank = cell === '' ? null : Number(cell);
-      if (rank !== null && (!/^\d{1,3}$/.test(cell) || rank < FIRST || rank > LAST)) faults.push({ row, what: 'rank', name: cell });
+      if (rank !== null && (!/^\d{1,3}$/.test(cell) || rank < FIRST || rank > LAST))
+        faults.push({ row, what: 'rank', name: cell });
       else if (rank !== (rankOf(agent, queue) ?? null)) places.push({ agent: agent.id, queue, rank });
     }
   });

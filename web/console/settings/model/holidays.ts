@@ -38,9 +38,12 @@ export function readCalendar(file: ArrayBuffer, today: string): Calendar | null 
     if (dates.length === 0) out.unread.push(name || (/^DTSTART.*$/im.exec(event)?.[0] ?? '?'));
     const ahead = dates.filter((date) => date >= today);
     out.past += dates.length > 0 && ahead.length === 0 ? 1 : 0;
-    for (const date of ahead) found.set(date, [...new Set([found.get(date), name].filter(Boolean))].join(', ').slice(0, 200));
+    for (const date of ahead)
+      found.set(date, [...new Set([found.get(date), name].filter(Boolean))].join(', ').slice(0, 200));
   }
-  out.holidays = [...found].sort(([a], [b]) => (a < b ? -1 : 1)).map(([date, name]) => ({ date, ...(name && { name }) }));
+  out.holidays = [...found]
+    .sort(([a], [b]) => (a < b ? -1 : 1))
+    .map(([date, name]) => ({ date, ...(name && { name }) }));
   return out;
 }
 
@@ -48,9 +51,11 @@ export function readCalendar(file: ArrayBuffer, today: string): Calendar | null 
 function unfolded(text: string): string {
   const lines: string[] = [];
   for (const line of text.split(/\r\n|\r|\n/)) {
-    if (/^[^:]*QUOTED-PRINTABLE.*=$/i.test(lines.at(-1) ?? '')) lines[lines.length - 1] = lines.at(-1)!.slice(0, -1) + line;
+    if (/^[^:]*QUOTED-PRINTABLE.*=$/i.test(lines.at(-1) ?? ''))
+      lines[lines.length - 1] = lines.at(-1)!.slice(0, -1) + line;
     else if (/^[ \t]/.test(line) && lines.length > 0) lines[lines.length - 1] += line.slice(1);
-    else if (/^\uFEFF?[A-Za-z0-9-]+[;:]/.test(line) || lines.length === 0) lines.push(line.replace('\uFEFF', '').trimEnd());
+    else if (/^\uFEFF?[A-Za-z0-9-]+[;:]/.test(line) || lines.length === 0)
+      lines.push(line.replace('\uFEFF', '').trimEnd());
     else lines[lines.length - 1] += line;
   }
   return lines.join('\n');
@@ -58,7 +63,9 @@ function unfolded(text: string): string {
 
 /** Returns the dates of an event that takes whole days, or none if it does not. */
 function daysOf(event: string, today: string): string[] {
-  const component = new ICAL.Component(ICAL.parse(`BEGIN:VCALENDAR\n${event}\nEND:VCALENDAR`) as never).getFirstSubcomponent('vevent')!;
+  const component = new ICAL.Component(
+    ICAL.parse(`BEGIN:VCALENDAR\n${event}\nEND:VCALENDAR`) as never,
+  ).getFirstSubcomponent('vevent')!;
   const { startDate: start, endDate: end } = new ICAL.Event(component);
   const utc = (at: ICAL.Time) => Date.UTC(at.year, at.month - 1, at.day, at.hour, at.minute);
   const days = Math.max(start.isDate ? 1 : 0, Math.round((utc(end) - utc(start)) / DAY));
@@ -66,7 +73,8 @@ function daysOf(event: string, today: string): string[] {
   const out: string[] = [];
   const last = Number(today.slice(0, 4)) + YEARS;
   const add = (at: ICAL.Time) => {
-    for (let i = 0; i < days; i += 1) out.push(new Date(Date.UTC(at.year, at.month - 1, at.day + i)).toISOString().slice(0, 10));
+    for (let i = 0; i < days; i += 1)
+      out.push(new Date(Date.UTC(at.year, at.month - 1, at.day + i)).toISOString().slice(0, 10));
   };
   if (!component.getFirstProperty('rrule') && !component.getFirstProperty('rdate')) add(start);
   else {
@@ -79,7 +87,11 @@ function daysOf(event: string, today: string): string[] {
 /** Returns the text of a SUMMARY line. Calendars of phones and of vCalendar 1.0 write it as quoted-printable. */
 function plain(line: string): string {
   const value = line.slice(line.indexOf(':') + 1);
-  if (!/ENCODING=QUOTED-PRINTABLE/i.test(line.slice(0, line.indexOf(':')))) return value.replace(/\\([,;\\])/g, '$1').replace(/\\n/gi, ' ').trim();
+  if (!/ENCODING=QUOTED-PRINTABLE/i.test(line.slice(0, line.indexOf(':'))))
+    return value
+      .replace(/\\([,;\\])/g, '$1')
+      .replace(/\\n/gi, ' ')
+      .trim();
   const bytes = value.replace(/=([0-9A-F]{2})/gi, (_, hex: string) => String.fromCharCode(parseInt(hex, 16)));
   return decoded(Uint8Array.from(bytes, (c) => c.charCodeAt(0))).trim();
 }

@@ -58,7 +58,11 @@ export function stateAt({ week, holidays = [] }: Hours, clock: string): Now {
   for (let day = today - 1; day <= last + 8; day += 1) {
     const date = new Date(day * MINUTES * 60_000);
     const holiday = dates.get(date.toISOString().slice(0, 10));
-    const spans = holiday ? (holiday.hours ?? []) : week ? (week[DAYS[(date.getUTCDay() + 6) % 7]!] ?? []) : ['00:00-24:00'];
+    const spans = holiday
+      ? (holiday.hours ?? [])
+      : week
+        ? (week[DAYS[(date.getUTCDay() + 6) % 7]!] ?? [])
+        : ['00:00-24:00'];
     for (const span of spans.filter(validSpan)) {
       const [from, to] = [minutes(span), minutes(span.slice(6))];
       open.push([day * MINUTES + from, day * MINUTES + to + (to <= from ? MINUTES : 0)]);

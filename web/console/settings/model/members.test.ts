@@ -3,17 +3,36 @@ import { type Agent, type Config, keyOf } from './config';
 import { Edits } from './edits';
 import { emptied, leavers, membersOf, rankOf, withRank } from './members';
 
-const agent = (name: string, queues: Agent['queues'], deactivated = false): Agent => ({ id: name, name, login: name, role: 'agent', queues, deactivated });
+const agent = (name: string, queues: Agent['queues'], deactivated = false): Agent => ({
+  id: name,
+  name,
+  login: name,
+  role: 'agent',
+  queues,
+  deactivated,
+});
 
 test('members stand in the order in which they are asked', () => {
-  const all = [agent('Zoe', [{ queue: 'q' }]), agent('Ana', [{ queue: 'q', rank: 2 }]), agent('Bo', [{ queue: 'q', rank: 1 }]), agent('Off', [{ queue: 'q' }], true), agent('Else', [{ queue: 'x' }])];
+  const all = [
+    agent('Zoe', [{ queue: 'q' }]),
+    agent('Ana', [{ queue: 'q', rank: 2 }]),
+    agent('Bo', [{ queue: 'q', rank: 1 }]),
+    agent('Off', [{ queue: 'q' }], true),
+    agent('Else', [{ queue: 'x' }]),
+  ];
   expect(membersOf(all, 'q').map((a) => a.name)).toEqual(['Bo', 'Zoe', 'Ana']);
   expect(rankOf(all[0]!, 'q')).toBe(1);
 });
 
 test('a rank is put, kept within its bounds, and taken out', () => {
-  const queues = [{ queue: 'a', rank: 3 }, { queue: 'b', rank: 1 }];
-  expect(withRank(queues, 'b', 2)).toEqual([{ queue: 'a', rank: 3 }, { queue: 'b', rank: 2 }]);
+  const queues = [
+    { queue: 'a', rank: 3 },
+    { queue: 'b', rank: 1 },
+  ];
+  expect(withRank(queues, 'b', 2)).toEqual([
+    { queue: 'a', rank: 3 },
+    { queue: 'b', rank: 2 },
+  ]);
   expect(withRank(queues, 'c', 1)).toEqual([...queues, { queue: 'c', rank: 1 }]);
   expect(withRank(queues, 'a', 0)[0]).toEqual({ queue: 'a', rank: 1 });
   expect(withRank(queues, 'a', 1_000)[0]).toEqual({ queue: 'a', rank: 100 });
@@ -33,9 +52,17 @@ test('a queue that loses its last member is named with the queues that can serve
   expect(found(new Edits().set(config, ana, 'queues', [{ queue: 'b' }]))).toEqual([['a', ['b']]]);
   const off = new Edits().set(config, ana, 'deactivated', true);
   expect(found(off)).toEqual([['a', ['b']]]);
-  expect(found(off.set(config, keyOf('queue', 'a'), 'fallback', 'c')), 'a choice that was made stays').toEqual([['a', ['b', 'c']]]);
-  expect(found(off.set(config, bo, 'queues', []))).toEqual([['a', []], ['b', []]]);
-  expect(found(off.begin(keyOf('agent', 'Cy'), { ...agent('Cy', [{ queue: 'a' }]) })), 'a new agent takes over').toEqual([]);
+  expect(found(off.set(config, keyOf('queue', 'a'), 'fallback', 'c')), 'a choice that was made stays').toEqual([
+    ['a', ['b', 'c']],
+  ]);
+  expect(found(off.set(config, bo, 'queues', []))).toEqual([
+    ['a', []],
+    ['b', []],
+  ]);
+  expect(
+    found(off.begin(keyOf('agent', 'Cy'), { ...agent('Cy', [{ queue: 'a' }]) })),
+    'a new agent takes over',
+  ).toEqual([]);
 });
 
 test('who leaves a queue is named, unless the account is deactivated', () => {

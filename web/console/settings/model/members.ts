@@ -28,9 +28,14 @@ export function managed({ agents, queues }: Pick<Config, 'agents' | 'queues'>, p
 }
 
 /** Returns the queues in which an agent's place differs, with the new rank; null = the agent leaves the queue. */
-export function moves(was: Pick<Agent, 'queues'>, now: Pick<Agent, 'queues'>): { queue: string; rank: number | null }[] {
+export function moves(
+  was: Pick<Agent, 'queues'>,
+  now: Pick<Agent, 'queues'>,
+): { queue: string; rank: number | null }[] {
   const all = new Set([...(was.queues ?? []), ...(now.queues ?? [])].map((m) => m.queue));
-  return [...all].filter((queue) => rankOf(was, queue) !== rankOf(now, queue)).map((queue) => ({ queue, rank: rankOf(now, queue) ?? null }));
+  return [...all]
+    .filter((queue) => rankOf(was, queue) !== rankOf(now, queue))
+    .map((queue) => ({ queue, rank: rankOf(now, queue) ?? null }));
 }
 
 /** Returns an agent's queues with a different rank in one of them; null removes the agent from that queue. */
@@ -38,12 +43,17 @@ export function withRank(queues: readonly Member[] | undefined, queue: string, r
   const all = queues ?? [];
   if (rank === null) return all.filter((m) => m.queue !== queue);
   const kept = Number.isFinite(rank) ? Math.min(LAST, Math.max(FIRST, Math.round(rank))) : FIRST;
-  return all.some((m) => m.queue === queue) ? all.map((m) => (m.queue === queue ? { ...m, rank: kept } : m)) : [...all, { queue, rank: kept }];
+  return all.some((m) => m.queue === queue)
+    ? all.map((m) => (m.queue === queue ? { ...m, rank: kept } : m))
+    : [...all, { queue, rank: kept }];
 }
 
 /** Returns all agents with the unsaved changes applied; new agents come first. */
 export function agentsWith(config: Config, edits: Edits): Agent[] {
-  const keys = [...[...edits.fresh.keys()].filter((key) => kindOf(key) === 'agent'), ...config.agents.map((a) => keyOf('agent', a.id))];
+  const keys = [
+    ...[...edits.fresh.keys()].filter((key) => kindOf(key) === 'agent'),
+    ...config.agents.map((a) => keyOf('agent', a.id)),
+  ];
   return keys.map((key) => edits.of(config, key) as unknown as Agent);
 }
 
@@ -60,7 +70,10 @@ export function emptied(config: Config, edits: Edits): Emptied[] {
     .filter((q) => config.agents.some(serves(q.id)) && !now.some(serves(q.id)))
     .map((q) => {
       const queue = edits.of(config, keyOf('queue', q.id)) as unknown as Queue;
-      return { queue, others: config.queues.filter((o) => o.id !== q.id && (now.some(serves(o.id)) || o.id === queue.fallback)) };
+      return {
+        queue,
+        others: config.queues.filter((o) => o.id !== q.id && (now.some(serves(o.id)) || o.id === queue.fallback)),
+      };
     });
 }
 
@@ -78,6 +91,8 @@ export function leavers(config: Config, edits: Edits): Leaver[] {
   return config.agents.flatMap((agent) => {
     const now = edits.of(config, keyOf('agent', agent.id)) as unknown as Agent;
     if (agent.deactivated || now.deactivated) return [];
-    return config.queues.filter((q) => rankOf(agent, q.id) !== undefined && rankOf(now, q.id) === undefined).map((queue) => ({ agent, queue }));
+    return config.queues
+      .filter((q) => rankOf(agent, q.id) !== undefined && rankOf(now, q.id) === undefined)
+      .map((queue) => ({ agent, queue }));
   });
 }

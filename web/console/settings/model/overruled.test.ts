@@ -4,7 +4,11 @@ import { Edits } from './edits';
 import { overruled } from './overruled';
 
 const config: Config = {
-  version: 1, settings: { name: 'Nordlicht' }, pools: [{ id: 'pol_1', name: 'All' }], labels: [], attributes: [],
+  version: 1,
+  settings: { name: 'Nordlicht' },
+  pools: [{ id: 'pol_1', name: 'All' }],
+  labels: [],
+  attributes: [],
   queues: [{ id: 'que_1', name: 'Support', pool: 'pol_1', greeting: 'Hello' }],
   inboxes: [{ id: 'inb_1', name: 'Shop', style: 'live', queue: 'que_1' }],
   agents: [{ id: 'agt_1', name: 'Marta', login: 'marta', role: 'supervisor', limit: 6, access: 'own_queues' }],
@@ -18,7 +22,9 @@ test('a setting says that another one takes its effect, as soon as the form has 
   expect(said(none.set(config, 'settings', 'limit', 6), 'agent agt_1', 'limit')).toBe('');
   expect(said(none.set(config, 'agent agt_1', 'limit', -1), 'agent agt_1', 'limit')).toBe('');
   expect(said(none, 'queue que_1', 'limit')).toBe('');
-  expect(said(none.set(config, 'queue que_1', 'limit', 5), 'queue que_1', 'limit')).toBe('No effect above 4, the centre’s limit.');
+  expect(said(none.set(config, 'queue que_1', 'limit', 5), 'queue que_1', 'limit')).toBe(
+    'No effect above 4, the centre’s limit.',
+  );
 
   expect(said(none, 'agent agt_1', 'access')).toBe('');
   expect(said(none.set(config, 'settings', 'open_conversations', true), 'agent agt_1', 'access')).not.toBe('');
@@ -30,7 +36,14 @@ test('a setting says that another one takes its effect, as soon as the form has 
   const tickets = none.set(config, 'queue que_1', 'nobody', 'ticket');
   expect(said(none, 'queue que_1', 'nobody')).toBe('');
   expect(said(tickets, 'queue que_1', 'nobody')).toContain('Shop');
-  expect(overruled({ ...config, mail: { inb_1: { smtp: { host: 'mail', from: 'a@b.example' } } } } as never, tickets, 'queue que_1', 'nobody')).toBe('');
+  expect(
+    overruled(
+      { ...config, mail: { inb_1: { smtp: { host: 'mail', from: 'a@b.example' } } } } as never,
+      tickets,
+      'queue que_1',
+      'nobody',
+    ),
+  ).toBe('');
 
   expect(said(none, 'inbox inb_1', 'greeting')).toContain('Support');
   expect(said(none.set(config, 'queue que_1', 'greeting', ''), 'inbox inb_1', 'greeting')).toBe('');

@@ -24,7 +24,8 @@ const withoutMessage: Ruling = (of) => (of.proactive ? '' : t('needsMessage'));
  */
 const RULINGS: Readonly<Record<string, Ruling>> = {
   'agent limit': centres,
-  'agent access': (of, other) => (other('settings')?.open_conversations && of.access === 'own_queues' ? t('allOpen') : ''),
+  'agent access': (of, other) =>
+    other('settings')?.open_conversations && of.access === 'own_queues' ? t('allOpen') : '',
   'queue limit': centres,
   'queue priority': byHand,
   'queue offer_ms': byHand,
@@ -41,8 +42,14 @@ const RULINGS: Readonly<Record<string, Ruling>> = {
 
 /** Returns which inboxes of a queue that takes tickets have no account by which the answers could be sent; '' if all have one. */
 function mailMissing(config: Config, edits: Edits, queue: Key): string {
-  const without = config.inboxes.map((i) => edits.of(config, keyOf('inbox', i.id)) as typeof i | undefined).filter((i) => i && keyOf('queue', i.queue) === queue && !config.mail?.[i.id]?.smtp);
-  return without.length > 0 ? t('ticketsNeedMail', { inboxes: new Intl.ListFormat(tag(), { type: 'conjunction' }).format(without.map((i) => i!.name)) }) : '';
+  const without = config.inboxes
+    .map((i) => edits.of(config, keyOf('inbox', i.id)) as typeof i | undefined)
+    .filter((i) => i && keyOf('queue', i.queue) === queue && !config.mail?.[i.id]?.smtp);
+  return without.length > 0
+    ? t('ticketsNeedMail', {
+        inboxes: new Intl.ListFormat(tag(), { type: 'conjunction' }).format(without.map((i) => i!.name)),
+      })
+    : '';
 }
 
 /** Returns why a setting has no effect, with unsaved changes applied; '' if it has. */

@@ -2,7 +2,14 @@ import { expect, test } from 'vitest';
 import type { Agent } from './config';
 import { common, pressed, rankBy, shareOf } from './several';
 
-const agent = (id: string, rank?: number, more: Partial<Agent> = {}): Agent => ({ id, name: id, login: id, role: 'agent', queues: rank === undefined ? [] : [{ queue: 'q', rank }], ...more });
+const agent = (id: string, rank?: number, more: Partial<Agent> = {}): Agent => ({
+  id,
+  name: id,
+  login: id,
+  role: 'agent',
+  queues: rank === undefined ? [] : [{ queue: 'q', rank }],
+  ...more,
+});
 
 test('what all have, or nothing', () => {
   const two = [agent('a'), agent('b')];
@@ -25,6 +32,11 @@ test('a press puts all in, then none, then as it was; ranks come back', () => {
 });
 
 test('where all or none were in it there are two states', () => {
-  expect([pressed('all', 'all'), pressed('none', 'all'), pressed('all', 'none'), pressed('none', 'none')]).toEqual(['none', 'all', 'none', 'all']);
+  expect([pressed('all', 'all'), pressed('none', 'all'), pressed('all', 'none'), pressed('none', 'none')]).toEqual([
+    'none',
+    'all',
+    'none',
+    'all',
+  ]);
   expect(rankBy('all', 'q', agent('a'), agent('a', 7))).toBe(7);
 });

@@ -2,8 +2,17 @@ import { expect, test } from 'vitest';
 import { parseSpan, spanText, spanWords } from './span';
 
 test.each([
-  ['20', 's', 20_000], ['20 s', 'min', 20_000], ['1.5', 's', 1_500], ['3:00', 'min', 180_000], ['0:45', 'min', 45_000],
-  ['1:30', 'h', 5_400_000], ['1:00:05', 'min', 3_605_000], ['2 h', 's', 7_200_000], ['4 days', 'h', 345_600_000], [' 2  min ', 's', 120_000], ['1,5', 'min', 90_000],
+  ['20', 's', 20_000],
+  ['20 s', 'min', 20_000],
+  ['1.5', 's', 1_500],
+  ['3:00', 'min', 180_000],
+  ['0:45', 'min', 45_000],
+  ['1:30', 'h', 5_400_000],
+  ['1:00:05', 'min', 3_605_000],
+  ['2 h', 's', 7_200_000],
+  ['4 days', 'h', 345_600_000],
+  [' 2  min ', 's', 120_000],
+  ['1,5', 'min', 90_000],
 ] as const)('%s in a field of %s is %d ms', (text, unit, ms) => {
   expect(parseSpan(text, unit)).toBe(ms);
 });
@@ -21,5 +30,12 @@ test('what a field shows is read as the same length', () => {
 });
 
 test('in words', () => {
-  expect([1_000, 20_000, 90_000, 120_000, 3_600_000, 345_600_000].map(spanWords)).toEqual(['1 second', '20 seconds', '90 seconds', '2 minutes', '1 hour', '4 days']);
+  expect([1_000, 20_000, 90_000, 120_000, 3_600_000, 345_600_000].map(spanWords)).toEqual([
+    '1 second',
+    '20 seconds',
+    '90 seconds',
+    '2 minutes',
+    '1 hour',
+    '4 days',
+  ]);
 });

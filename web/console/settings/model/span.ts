@@ -6,10 +6,20 @@ export type Unit = 's' | 'min' | 'h';
 const MS: Record<string, number> = { s: 1_000, min: 60_000, h: 3_600_000, d: 86_400_000 };
 
 const WORDS: Record<string, string> = {
-  s: 's', sec: 's', second: 's', seconds: 's',
-  m: 'min', min: 'min', minute: 'min', minutes: 'min',
-  h: 'h', hour: 'h', hours: 'h',
-  d: 'd', day: 'd', days: 'd',
+  s: 's',
+  sec: 's',
+  second: 's',
+  seconds: 's',
+  m: 'min',
+  min: 'min',
+  minute: 'min',
+  minutes: 'min',
+  h: 'h',
+  hour: 'h',
+  hours: 'h',
+  d: 'd',
+  day: 'd',
+  days: 'd',
 };
 
 /**
@@ -22,7 +32,8 @@ export function parseSpan(text: string, unit: Unit): number | null {
   if (colons) {
     const [, a, b, c] = colons;
     // Two numbers are minutes and seconds, or hours and minutes in a field whose unit is hours.
-    if (c === undefined) return unit === 'h' ? Number(a) * MS.h! + Number(b) * MS.min! : Number(a) * MS.min! + Number(b) * MS.s!;
+    if (c === undefined)
+      return unit === 'h' ? Number(a) * MS.h! + Number(b) * MS.min! : Number(a) * MS.min! + Number(b) * MS.s!;
     return Number(a) * MS.h! + Number(b) * MS.min! + Number(c) * MS.s!;
   }
   const words = /^(\d+(?:\.\d+)?)\s*([a-z]*)$/.exec(t);
@@ -44,6 +55,13 @@ export function spanText(ms: number, unit: Unit): string {
 
 /** Formats a duration for a sentence, in the largest unit that gives a whole number: `90 seconds`, `2 minutes`, `4 days`. */
 export function spanWords(ms: number): string {
-  const [name, size] = ([['days', MS.d!], ['hours', MS.h!], ['minutes', MS.min!], ['seconds', MS.s!]] as const).find(([, m]) => ms >= m && ms % m === 0) ?? ['seconds', 1_000];
+  const [name, size] = (
+    [
+      ['days', MS.d!],
+      ['hours', MS.h!],
+      ['minutes', MS.min!],
+      ['seconds', MS.s!],
+    ] as const
+  ).find(([, m]) => ms >= m && ms % m === 0) ?? ['seconds', 1_000];
   return count(name, ms / size);
 }

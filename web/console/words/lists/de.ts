@@ -36,7 +36,8 @@ export const words: Lists = {
   banRange: 'Adressbereich, z. B. 203.0.113.0/24',
   banDone: '{name} ist gesperrt',
   muteAsk: 'Dieses Gespräch stummschalten?',
-  muteMeans: 'Es wird gelöst, und was der Kunde danach schreibt, wird niemandem gemeldet. Der Kunde erfährt davon nichts und kann in diesem Kanal kein anderes Gespräch beginnen, bis die Stummschaltung aufgehoben ist.',
+  muteMeans:
+    'Es wird gelöst, und was der Kunde danach schreibt, wird niemandem gemeldet. Der Kunde erfährt davon nichts und kann in diesem Kanal kein anderes Gespräch beginnen, bis die Stummschaltung aufgehoben ist.',
   muteResolve: 'Stummschalten und lösen',
   cancel: 'Abbrechen',
   notBanned: 'Nicht gesperrt',
@@ -58,7 +59,8 @@ export const words: Lists = {
   merge: 'Zusammenführen…',
   mergeCustomers: 'Zwei Kunden zusammenführen',
   mergeWhom: 'Welcher andere Eintrag gehört zu diesem Kunden?',
-  mergeMeans: 'Für Ihr Team werden sie zu einem Kunden mit allen Gesprächen. Der Kunde erfährt davon nichts. Sie können das 30 Tage lang rückgängig machen.',
+  mergeMeans:
+    'Für Ihr Team werden sie zu einem Kunden mit allen Gesprächen. Der Kunde erfährt davon nichts. Sie können das 30 Tage lang rückgängig machen.',
   mergeBoth: 'Zusammenführen',
   merged: 'Einträge zusammengeführt',
   notMerged: 'Die Einträge wurden nicht zusammengeführt',
@@ -170,7 +172,8 @@ export const words: Lists = {
   listMatches: 'Dieser Filter prüft nur den Kunden, die Nummer, den Betreff und die letzte Nachricht.',
   searchFor: 'Wörter, Namen, Nummern oder Dateinamen',
   searchTextsFor: 'Alle Texte nach „{text}“ durchsuchen',
-  searchMeans: 'Findet Gespräche nach Nachrichten, Notizen, Kunden, Nummern, Labels und Dateinamen. Ein Gespräch wird gefunden, wenn es alle Wörter enthält. Filter grenzen die Ergebnisse ein:',
+  searchMeans:
+    'Findet Gespräche nach Nachrichten, Notizen, Kunden, Nummern, Labels und Dateinamen. Ein Gespräch wird gefunden, wenn es alle Wörter enthält. Filter grenzen die Ergebnisse ein:',
   searchExample: 'Zum Beispiel:',
   filterFrom: 'Name eines Kunden oder Agenten, der beteiligt war',
   filterQueue: 'Name einer Warteschlange',
@@ -195,11 +198,14 @@ export const words: Lists = {
   selectAll: 'Alle {n} auswählen',
   restore: 'Wiederherstellen',
   toCustomerPage: 'Seite des Kunden öffnen',
-  deletedUntil: 'Dieses Gespräch ist gelöscht. Sie können es bis {time} wiederherstellen. Danach wird es endgültig gelöscht.',
+  deletedUntil:
+    'Dieses Gespräch ist gelöscht. Sie können es bis {time} wiederherstellen. Danach wird es endgültig gelöscht.',
   deleteConvs: 'Löschen',
-  deleteSomeMeans: 'Offene Gespräche enden. Die Kunden sehen sie nicht mehr. Sie können sie 30 Tage lang unter „Gelöscht“ wiederherstellen.',
+  deleteSomeMeans:
+    'Offene Gespräche enden. Die Kunden sehen sie nicht mehr. Sie können sie 30 Tage lang unter „Gelöscht“ wiederherstellen.',
   orderOfQueue: 'Die Priorität geht der Wartezeit vor. Kunden, die schon länger fort sind, kommen zuletzt.',
-  convGoneWhy: 'Ein Supervisor hat das Gespräch gelöscht, oder es gehört zu einer Warteschlange, die Sie nicht betreuen.',
+  convGoneWhy:
+    'Ein Supervisor hat das Gespräch gelöscht, oder es gehört zu einer Warteschlange, die Sie nicht betreuen.',
   convGone: '#{number} ist für Sie nicht mehr verfügbar',
   convWasErased: '#{number} wurde endgültig gelöscht',
   convWasErasedWhy: 'Die Nachrichten sind für immer entfernt, ebenso das, was Sie noch nicht gesendet hatten.',
@@ -326,9 +332,18 @@ export const words: Lists = {
   partWrote: 'hat geantwortet',
   partNoted: 'hat eine Notiz hinterlassen',
   signOutAsk: 'Jetzt abmelden?',
-  goBackNow: { one: '{n} Kunde wartet auf Ihre Antwort und kommt sofort zurück in die Warteschlange.', other: '{n} Kunden warten auf Ihre Antwort und kommen sofort zurück in die Warteschlange.' },
-  goBackLater: { one: '{n} Gespräch geht zurück in die Warteschlange, sobald der Kunde schreibt.', other: '{n} Gespräche gehen zurück in die Warteschlange, sobald ihre Kunden schreiben.' },
-  stayYours: { one: '{n} Gespräch bleibt bei Ihnen, bis Sie zurück sind.', other: '{n} Gespräche bleiben bei Ihnen, bis Sie zurück sind.' },
+  goBackNow: {
+    one: '{n} Kunde wartet auf Ihre Antwort und kommt sofort zurück in die Warteschlange.',
+    other: '{n} Kunden warten auf Ihre Antwort und kommen sofort zurück in die Warteschlange.',
+  },
+  goBackLater: {
+    one: '{n} Gespräch geht zurück in die Warteschlange, sobald der Kunde schreibt.',
+    other: '{n} Gespräche gehen zurück in die Warteschlange, sobald ihre Kunden schreiben.',
+  },
+  stayYours: {
+    one: '{n} Gespräch bleibt bei Ihnen, bis Sie zurück sind.',
+    other: '{n} Gespräche bleiben bei Ihnen, bis Sie zurück sind.',
+  },
   signedInElsewhere: 'Sie bleiben bei Ihnen, wenn Sie auf einem anderen Gerät angemeldet sind.',
   unsavedLost: 'Nicht gespeicherte Änderungen der Einstellungen gehen verloren.',
   stayIn: 'Angemeldet bleiben',

@@ -34,7 +34,8 @@ export const words = {
   banRange: 'Address range, such as 203.0.113.0/24',
   banDone: '{name} is banned',
   muteAsk: 'Mute this conversation?',
-  muteMeans: 'It is resolved, and nobody is notified of what the customer writes from then on. The customer is not told, and cannot begin another conversation in this inbox until it is unmuted.',
+  muteMeans:
+    'It is resolved, and nobody is notified of what the customer writes from then on. The customer is not told, and cannot begin another conversation in this inbox until it is unmuted.',
   muteResolve: 'Mute and resolve',
   cancel: 'Cancel',
   notBanned: 'Not banned',
@@ -56,7 +57,8 @@ export const words = {
   merge: 'Merge…',
   mergeCustomers: 'Merge two customers',
   mergeWhom: 'Which other record belongs to this customer?',
-  mergeMeans: 'For your team they become one customer with all conversations. The customer is not told. You can undo this for 30 days.',
+  mergeMeans:
+    'For your team they become one customer with all conversations. The customer is not told. You can undo this for 30 days.',
   mergeBoth: 'Merge',
   merged: 'Records merged',
   notMerged: 'The records were not merged',
@@ -168,7 +170,8 @@ export const words = {
   listMatches: 'This filter looks at the customer, the number, the subject and the last message only.',
   searchFor: 'Words, names, numbers or file names',
   searchTextsFor: 'Search all text for “{text}”',
-  searchMeans: 'Finds conversations by their messages, notes, customers, numbers, labels and file names. A conversation is found if it contains all words. Filters narrow the results:',
+  searchMeans:
+    'Finds conversations by their messages, notes, customers, numbers, labels and file names. A conversation is found if it contains all words. Filters narrow the results:',
   searchExample: 'For example:',
   filterFrom: 'Name of a customer or an agent who took part',
   filterQueue: 'Name of a queue',
@@ -195,7 +198,8 @@ export const words = {
   toCustomerPage: 'Open the customer’s page',
   deletedUntil: 'This conversation is deleted. You can restore it until {time}. Then it is erased.',
   deleteConvs: 'Delete',
-  deleteSomeMeans: 'Open conversations end. The customers no longer see them. You can restore them for 30 days under “Deleted”.',
+  deleteSomeMeans:
+    'Open conversations end. The customers no longer see them. You can restore them for 30 days under “Deleted”.',
   orderOfQueue: 'Priority comes before the time waited. Customers who left some time ago come last.',
   convGoneWhy: 'A supervisor deleted it, or it belongs to a queue that you do not serve.',
   convGone: '#{number} is no longer available to you',
@@ -324,9 +328,18 @@ export const words = {
   partWrote: 'replied',
   partNoted: 'left a note',
   signOutAsk: 'Sign out now?',
-  goBackNow: { one: '{n} customer waits for your answer and goes back to the queue now.', other: '{n} customers wait for your answer and go back to the queue now.' },
-  goBackLater: { one: '{n} conversation goes back to the queue when the customer writes.', other: '{n} conversations go back to the queue when their customers write.' },
-  stayYours: { one: '{n} conversation stays with you until you are back.', other: '{n} conversations stay with you until you are back.' },
+  goBackNow: {
+    one: '{n} customer waits for your answer and goes back to the queue now.',
+    other: '{n} customers wait for your answer and go back to the queue now.',
+  },
+  goBackLater: {
+    one: '{n} conversation goes back to the queue when the customer writes.',
+    other: '{n} conversations go back to the queue when their customers write.',
+  },
+  stayYours: {
+    one: '{n} conversation stays with you until you are back.',
+    other: '{n} conversations stay with you until you are back.',
+  },
   signedInElsewhere: 'They stay with you if you are signed in on another device.',
   unsavedLost: 'Changes in the settings that are not saved are lost.',
   stayIn: 'Stay signed in',

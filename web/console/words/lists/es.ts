@@ -36,7 +36,8 @@ export const words: Lists = {
   banRange: 'Rango de direcciones, por ejemplo 203.0.113.0/24',
   banDone: '{name}: bloqueo activo',
   muteAsk: '¿Silenciar esta conversación?',
-  muteMeans: 'Se resuelve, y nadie recibe aviso de lo que el cliente escriba después. El cliente no lo sabe y no puede empezar otra conversación en este canal hasta que deje de estar silenciada.',
+  muteMeans:
+    'Se resuelve, y nadie recibe aviso de lo que el cliente escriba después. El cliente no lo sabe y no puede empezar otra conversación en este canal hasta que deje de estar silenciada.',
   muteResolve: 'Silenciar y resolver',
   cancel: 'Cancelar',
   notBanned: 'Sin bloquear',
@@ -58,7 +59,8 @@ export const words: Lists = {
   merge: 'Combinar…',
   mergeCustomers: 'Combinar dos clientes',
   mergeWhom: '¿Qué otro registro pertenece a este cliente?',
-  mergeMeans: 'Para su equipo pasan a ser un solo cliente con todas las conversaciones. El cliente no se entera. Puede deshacerlo durante 30 días.',
+  mergeMeans:
+    'Para su equipo pasan a ser un solo cliente con todas las conversaciones. El cliente no se entera. Puede deshacerlo durante 30 días.',
   mergeBoth: 'Combinar',
   merged: 'Registros combinados',
   notMerged: 'Los registros no se combinaron',
@@ -170,7 +172,8 @@ export const words: Lists = {
   listMatches: 'Este filtro solo mira el cliente, el número, el asunto y el último mensaje.',
   searchFor: 'Palabras, nombres, números o archivos',
   searchTextsFor: 'Buscar «{text}» en todos los textos',
-  searchMeans: 'Encuentra conversaciones por sus mensajes, notas, clientes, números, etiquetas y nombres de archivo. Una conversación debe contener todas las palabras. Los filtros reducen los resultados:',
+  searchMeans:
+    'Encuentra conversaciones por sus mensajes, notas, clientes, números, etiquetas y nombres de archivo. Una conversación debe contener todas las palabras. Los filtros reducen los resultados:',
   searchExample: 'Por ejemplo:',
   filterFrom: 'Nombre de un cliente o agente que participó',
   filterQueue: 'Nombre de una cola',
@@ -197,7 +200,8 @@ export const words: Lists = {
   toCustomerPage: 'Abrir la página del cliente',
   deletedUntil: 'Esta conversación está eliminada. Puedes restaurarla hasta el {time}. Después se borrará.',
   deleteConvs: 'Eliminar',
-  deleteSomeMeans: 'Las conversaciones abiertas terminan. Los clientes dejan de verlas. Puede restaurarlas durante 30 días en «Eliminadas».',
+  deleteSomeMeans:
+    'Las conversaciones abiertas terminan. Los clientes dejan de verlas. Puede restaurarlas durante 30 días en «Eliminadas».',
   orderOfQueue: 'La prioridad va antes que el tiempo de espera. Los clientes que se fueron hace un rato van al final.',
   convGoneWhy: 'Un supervisor la eliminó, o pertenece a una cola que no atiendes.',
   convGone: 'Ya no tienes acceso a #{number}',
@@ -326,9 +330,18 @@ export const words: Lists = {
   partWrote: 'ha respondido',
   partNoted: 'ha dejado una nota',
   signOutAsk: '¿Cerrar sesión ahora?',
-  goBackNow: { one: '{n} cliente espera tu respuesta y vuelve ahora a la cola.', other: '{n} clientes esperan tu respuesta y vuelven ahora a la cola.' },
-  goBackLater: { one: '{n} conversación vuelve a la cola cuando el cliente escriba.', other: '{n} conversaciones vuelven a la cola cuando sus clientes escriban.' },
-  stayYours: { one: '{n} conversación te espera hasta que vuelvas.', other: '{n} conversaciones te esperan hasta que vuelvas.' },
+  goBackNow: {
+    one: '{n} cliente espera tu respuesta y vuelve ahora a la cola.',
+    other: '{n} clientes esperan tu respuesta y vuelven ahora a la cola.',
+  },
+  goBackLater: {
+    one: '{n} conversación vuelve a la cola cuando el cliente escriba.',
+    other: '{n} conversaciones vuelven a la cola cuando sus clientes escriban.',
+  },
+  stayYours: {
+    one: '{n} conversación te espera hasta que vuelvas.',
+    other: '{n} conversaciones te esperan hasta que vuelvas.',
+  },
   signedInElsewhere: 'Siguen contigo si tienes otra sesión en otro dispositivo.',
   unsavedLost: 'Los cambios de los ajustes sin guardar se pierden.',
   stayIn: 'Seguir aquí',

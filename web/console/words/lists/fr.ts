@@ -36,7 +36,8 @@ export const words: Lists = {
   banRange: 'Plage d’adresses, par exemple 203.0.113.0/24',
   banDone: '{name} : bloqué',
   muteAsk: 'Mettre cette conversation en sourdine ?',
-  muteMeans: 'Elle est résolue, et personne n’est averti de ce que le client écrit ensuite. Le client n’en sait rien et ne peut pas commencer d’autre conversation dans ce canal tant qu’elle est en sourdine.',
+  muteMeans:
+    'Elle est résolue, et personne n’est averti de ce que le client écrit ensuite. Le client n’en sait rien et ne peut pas commencer d’autre conversation dans ce canal tant qu’elle est en sourdine.',
   muteResolve: 'Mettre en sourdine et résoudre',
   cancel: 'Annuler',
   notBanned: 'Non bloqué',
@@ -58,7 +59,8 @@ export const words: Lists = {
   merge: 'Fusionner…',
   mergeCustomers: 'Fusionner deux clients',
   mergeWhom: 'Quelle autre fiche appartient à ce client ?',
-  mergeMeans: 'Pour votre équipe, ils deviennent un seul client avec toutes les conversations. Le client n’en est pas informé. Vous pouvez annuler pendant 30 jours.',
+  mergeMeans:
+    'Pour votre équipe, ils deviennent un seul client avec toutes les conversations. Le client n’en est pas informé. Vous pouvez annuler pendant 30 jours.',
   mergeBoth: 'Fusionner',
   merged: 'Fiches fusionnées',
   notMerged: 'Les fiches n’ont pas été fusionnées',
@@ -170,7 +172,8 @@ export const words: Lists = {
   listMatches: 'Ce filtre ne porte que sur le client, le numéro, l’objet et le dernier message.',
   searchFor: 'Mots, noms, numéros ou noms de fichiers',
   searchTextsFor: 'Chercher « {text} » dans tous les textes',
-  searchMeans: 'Trouve les conversations par leurs messages, notes, clients, numéros, étiquettes et noms de fichiers. Une conversation doit contenir tous les mots. Les filtres réduisent les résultats :',
+  searchMeans:
+    'Trouve les conversations par leurs messages, notes, clients, numéros, étiquettes et noms de fichiers. Une conversation doit contenir tous les mots. Les filtres réduisent les résultats :',
   searchExample: 'Par exemple :',
   filterFrom: 'Nom d’un client ou d’un conseiller qui a participé',
   filterQueue: 'Nom d’une file d’attente',
@@ -195,9 +198,11 @@ export const words: Lists = {
   selectAll: 'Tout sélectionner ({n})',
   restore: 'Restaurer',
   toCustomerPage: 'Ouvrir la page du client',
-  deletedUntil: 'Cette conversation est supprimée. Vous pouvez la restaurer jusqu’au {time}. Elle sera ensuite effacée.',
+  deletedUntil:
+    'Cette conversation est supprimée. Vous pouvez la restaurer jusqu’au {time}. Elle sera ensuite effacée.',
   deleteConvs: 'Supprimer',
-  deleteSomeMeans: 'Les conversations ouvertes se terminent. Les clients ne les voient plus. Vous pouvez les restaurer pendant 30 jours sous « Supprimées ».',
+  deleteSomeMeans:
+    'Les conversations ouvertes se terminent. Les clients ne les voient plus. Vous pouvez les restaurer pendant 30 jours sous « Supprimées ».',
   orderOfQueue: 'La priorité passe avant le temps d’attente. Les clients partis depuis un moment viennent en dernier.',
   convGoneWhy: 'Un superviseur l’a supprimée, ou elle appartient à une file d’attente dont vous ne faites pas partie.',
   convGone: 'Vous n’avez plus accès à #{number}',
@@ -213,7 +218,8 @@ export const words: Lists = {
   moveWaitingOf: 'Déplacer toutes les conversations en attente dans {name}',
   moveThoseOf: 'Déplacer toutes les conversations de {name}',
   moveTo: 'Vers',
-  moveAnyway: 'Même si la file d’attente est fermée, pleine ou sans conseiller, ou si le conseiller n’a pas de place libre',
+  moveAnyway:
+    'Même si la file d’attente est fermée, pleine ou sans conseiller, ou si le conseiller n’a pas de place libre',
   noneToMove: 'Il n’y a plus rien à déplacer.',
   someRestored: { one: 'Restaurées : {n}', other: 'Restaurées : {n}' },
   someTransferred: { one: 'Transférées à {queue} : {n}', other: 'Transférées à {queue} : {n}' },
@@ -326,9 +332,18 @@ export const words: Lists = {
   partWrote: 'a répondu',
   partNoted: 'a laissé une note',
   signOutAsk: 'Se déconnecter maintenant ?',
-  goBackNow: { one: '{n} client attend votre réponse et retourne aussitôt dans la file.', other: '{n} clients attendent votre réponse et retournent aussitôt dans la file.' },
-  goBackLater: { one: '{n} conversation retourne dans la file quand le client écrit.', other: '{n} conversations retournent dans la file quand leurs clients écrivent.' },
-  stayYours: { one: '{n} conversation reste à vous jusqu’à votre retour.', other: '{n} conversations restent à vous jusqu’à votre retour.' },
+  goBackNow: {
+    one: '{n} client attend votre réponse et retourne aussitôt dans la file.',
+    other: '{n} clients attendent votre réponse et retournent aussitôt dans la file.',
+  },
+  goBackLater: {
+    one: '{n} conversation retourne dans la file quand le client écrit.',
+    other: '{n} conversations retournent dans la file quand leurs clients écrivent.',
+  },
+  stayYours: {
+    one: '{n} conversation reste à vous jusqu’à votre retour.',
+    other: '{n} conversations restent à vous jusqu’à votre retour.',
+  },
   signedInElsewhere: 'Elles restent à vous si vous êtes connecté sur un autre appareil.',
   unsavedLost: 'Les réglages non enregistrés sont perdus.',
   stayIn: 'Rester connecté',

@@ -28,7 +28,8 @@ export const words: Main = {
     line_waits: 'Ihre letzte Nachricht wird noch gesendet',
     line_refused: 'Ihre letzte Nachricht wurde nicht gesendet',
     no_push: 'Dieser Browser zeigt keine Mitteilungen, solange parley geschlossen ist',
-    no_push_service: 'Dieser Browser erreicht den Push-Dienst seines Herstellers nicht. Erlauben Sie ihn in den Browsereinstellungen, oder versuchen Sie ein anderes Netz',
+    no_push_service:
+      'Dieser Browser erreicht den Push-Dienst seines Herstellers nicht. Erlauben Sie ihn in den Browsereinstellungen, oder versuchen Sie ein anderes Netz',
     http_404: 'Der Server kennt das nicht',
     http_413: 'Zu groß',
     http_500: 'Auf dem Server ist ein Fehler aufgetreten',
@@ -40,7 +41,8 @@ export const words: Main = {
     too_large: 'Das ist zu groß',
     file_refused: 'Diese Datei wurde nicht angenommen',
     file_gone: 'Diese Datei ist nicht mehr da. Hängen Sie sie noch einmal an',
-    unsent_files: 'Zu viele Dateien wurden angehängt und nicht gesendet. Senden Sie sie zuerst, oder hängen Sie diese morgen an',
+    unsent_files:
+      'Zu viele Dateien wurden angehängt und nicht gesendet. Senden Sie sie zuerst, oder hängen Sie diese morgen an',
     not_found: 'Das gibt es hier nicht, oder Sie haben keinen Zugriff',
     forbidden: 'Das ist Ihnen nicht erlaubt',
     text_empty: 'Es gibt noch nichts zu senden',
@@ -53,7 +55,8 @@ export const words: Main = {
     banned: 'Der Kunde ist gesperrt',
     own_address: 'Das ist die Adresse, von der Sie arbeiten. Eine Sperre träfe Kunden in Ihrem eigenen Netz',
     same_contact: 'Das ist derselbe Kunde',
-    contact_merged: 'Einer der Einträge ist schon zusammengeführt. Führen Sie den anderen mit ihm zusammen, oder machen Sie das erst rückgängig',
+    contact_merged:
+      'Einer der Einträge ist schon zusammengeführt. Führen Sie den anderen mit ihm zusammen, oder machen Sie das erst rückgängig',
     contact_verified: 'Beide Kunden sind von der Website bestätigt, also verschiedene Personen',
     merge_over: 'Das lässt sich nur 30 Tage lang rückgängig machen',
     too_many_bans: 'Es ist kein Platz für weitere Sperren. Heben Sie einige auf',
@@ -114,8 +117,10 @@ export const words: Main = {
     link_invalid: 'Dieser Link funktioniert nicht oder nicht mehr. Bitten Sie um einen neuen',
     deactivated: 'Dieses Konto ist deaktiviert',
     push_off: 'Mitteilungen bei geschlossenem parley sind auf diesem Server ausgeschaltet',
-    push_service_unknown: 'Dieser Server sendet an Browser dieses Herstellers keine Mitteilungen. Der Betreiber kann es mit push_services erlauben',
-    cluster_version: 'Das geht erst, wenn das Upgrade dieses Servers abgeschlossen ist: Ein Betreiber beendet es mit parley cluster raise-version',
+    push_service_unknown:
+      'Dieser Server sendet an Browser dieses Herstellers keine Mitteilungen. Der Betreiber kann es mit push_services erlauben',
+    cluster_version:
+      'Das geht erst, wenn das Upgrade dieses Servers abgeschlossen ist: Ein Betreiber beendet es mit parley cluster raise-version',
     rate_limited: 'Das war viel auf einmal. Warten Sie einen Moment',
     too_many_connections: 'Zu viele Verbindungen von hier. Schließen Sie eine, oder warten Sie einen Moment',
     busy: 'Gerade ist viel los',
@@ -172,7 +177,8 @@ export const words: Main = {
   resolvedMeans: 'Gelöst. Öffnen Sie das Gespräch wieder, um dem Kunden zu schreiben',
   newMeans: 'Dieses Gespräch hat noch niemand. Übernehmen Sie es, um zu antworten',
   returnsToYouMeans: 'Der Kunde wartet auf das Ende Ihrer Pause. Übernehmen Sie das Gespräch, um jetzt zu antworten',
-  returnsMeans: 'Der Kunde wartet auf das Ende der Pause des Agenten. Übernehmen Sie das Gespräch, um jetzt zu antworten',
+  returnsMeans:
+    'Der Kunde wartet auf das Ende der Pause des Agenten. Übernehmen Sie das Gespräch, um jetzt zu antworten',
   readOnly: 'Nur Lesen',
   readOnlyNot: 'Nur Lesen: Sie gehören nicht zu {queue}',
   takeOver: 'Übernehmen',
@@ -337,7 +343,8 @@ export const words: Main = {
   sendNowDone: 'Keine E-Mail wartet mehr.',
   sendNowFailed: 'Das Senden ist erneut fehlgeschlagen. Der Grund steht im Gespräch.',
   sendNowUnknown: 'Ob das Senden gelungen ist, steht noch nicht fest.',
-  mailRemoveMeans: 'Ohne dieses Konto endet der E-Mail-Verkehr sofort. Um es wieder einzurichten, brauchen Sie das Passwort.',
+  mailRemoveMeans:
+    'Ohne dieses Konto endet der E-Mail-Verkehr sofort. Um es wieder einzurichten, brauchen Sie das Passwort.',
   mailKeepAccount: 'Konto behalten',
   mailPartial: 'Ein Teil des Clusters hat nicht geantwortet, deshalb können E-Mail-Probleme fehlen oder veraltet sein.',
   returnWaits: 'Wartet, bis die Pause des Agenten vorbei ist.',
@@ -349,7 +356,8 @@ export const words: Main = {
   messagesNotLoaded: 'Die Nachrichten konnten nicht geladen werden',
   notLoadedYet: 'Noch nicht geladen',
   crashed: 'Die Konsole wurde wegen eines Fehlers angehalten',
-  crashedMeans: 'Laden Sie die Seite jetzt neu, um verbunden zu bleiben. Ihre Antworten und Notizen bleiben als Entwürfe erhalten.',
+  crashedMeans:
+    'Laden Sie die Seite jetzt neu, um verbunden zu bleiben. Ihre Antworten und Notizen bleiben als Entwürfe erhalten.',
   reloadPage: 'Neu laden',
   messagesComeLater: 'Die Nachrichten erscheinen, sobald die Verbindung wieder steht.',
   messages: 'Nachrichten',
@@ -369,7 +377,8 @@ export const words: Main = {
   showAll: 'Alles anzeigen',
   byEmail: 'per E-Mail',
   quotedText: 'Zitierter Text',
-  senderOther: 'Diese E-Mail ging an die Antwortadresse eines anderen Gesprächs, aber von einem anderen Absender. Deshalb hat sie ein eigenes Gespräch begonnen.',
+  senderOther:
+    'Diese E-Mail ging an die Antwortadresse eines anderen Gesprächs, aber von einem anderen Absender. Deshalb hat sie ein eigenes Gespräch begonnen.',
   senderForged: 'Der Mailserver des Absenders hat diese E-Mail nicht bestätigt. Sie kann gefälscht sein.',
   you: 'Sie',
   theMessage: 'die Nachricht',
@@ -416,7 +425,10 @@ export const words: Main = {
   wereAwayNoOffers: 'Sie waren getrennt und erhalten keine Anfragen',
   noOffersYet: 'Sie erhalten keine Anfragen',
   acceptOffers: 'Anfragen annehmen',
-  missedOffersBreak: { one: 'Sie haben {n} Anfrage verpasst und sind jetzt in der Pause', other: 'Sie haben {n} Anfragen verpasst und sind jetzt in der Pause' },
+  missedOffersBreak: {
+    one: 'Sie haben {n} Anfrage verpasst und sind jetzt in der Pause',
+    other: 'Sie haben {n} Anfragen verpasst und sind jetzt in der Pause',
+  },
   changePresence: '{name}, {word}. Status ändern',
   statusBot: 'Beim Bot',
   statusNew: 'Neu',
@@ -477,7 +489,10 @@ export const words: Main = {
   tryNow: 'Jetzt versuchen',
   backNothing: 'Wieder verbunden. Sie haben nichts verpasst.',
   serverSlow: 'Der Server ist ausgelastet. Das Senden dauert länger, nichts geht verloren.',
-  backCaughtUp: { one: 'Wieder verbunden. {n} Nachricht nachgeholt.', other: 'Wieder verbunden. {n} Nachrichten nachgeholt.' },
+  backCaughtUp: {
+    one: 'Wieder verbunden. {n} Nachricht nachgeholt.',
+    other: 'Wieder verbunden. {n} Nachrichten nachgeholt.',
+  },
   reconnecting: 'Verbindung wird wiederhergestellt',
   canGoOn: 'Sie können weiterschreiben.',
   newerConsole: 'Eine neue Version ist da. Sie wird geladen, {until}.',
@@ -556,7 +571,10 @@ export const words: Main = {
   offeredWhileAccepting: 'Gespräche werden Ihnen angeboten, solange Sie Anfragen annehmen',
   nobodyElseWaits: 'Kein weiterer Kunde wartet auf Ihre Antwort.',
   othersWait: { one: '{n} Gespräch wartet auf den Kunden.', other: '{n} Gespräche warten auf den Kunden.' },
-  convsNotLoaded: { one: '{n} Gespräch konnte nicht geladen werden', other: '{n} Gespräche konnten nicht geladen werden' },
+  convsNotLoaded: {
+    one: '{n} Gespräch konnte nicht geladen werden',
+    other: '{n} Gespräche konnten nicht geladen werden',
+  },
   wall: 'Wallboard',
   reports: 'Berichte',
   queue: 'Warteschlange',

@@ -60,7 +60,8 @@ export const words = {
     line_waits: 'Your last message is still being sent',
     line_refused: 'Your last message was not sent',
     no_push: 'This browser shows no notifications while parley is closed',
-    no_push_service: 'This browser does not reach the push service of its maker. Allow it in the browser’s settings, or try another network',
+    no_push_service:
+      'This browser does not reach the push service of its maker. Allow it in the browser’s settings, or try another network',
     http_404: 'The server does not know this',
     http_413: 'Too large',
     http_500: 'The server failed at this',
@@ -310,7 +311,8 @@ export const words = {
   showAll: 'Show all',
   byEmail: 'by e-mail',
   quotedText: 'Quoted text',
-  senderOther: 'This e-mail went to the reply address of another conversation, but from another sender. It therefore began a conversation of its own.',
+  senderOther:
+    'This e-mail went to the reply address of another conversation, but from another sender. It therefore began a conversation of its own.',
   senderForged: 'The sender’s mail server did not confirm this e-mail. It may be forged.',
   you: 'You',
   theMessage: 'the message',
@@ -357,7 +359,10 @@ export const words = {
   wereAwayNoOffers: 'You were disconnected and get no offers',
   noOffersYet: 'You get no offers',
   acceptOffers: 'Accept offers',
-  missedOffersBreak: { one: 'You missed {n} offer and were put on a break', other: 'You missed {n} offers and were put on a break' },
+  missedOffersBreak: {
+    one: 'You missed {n} offer and were put on a break',
+    other: 'You missed {n} offers and were put on a break',
+  },
   changePresence: '{name}, {word}. Change status',
   statusBot: 'With the bot',
   statusNew: 'New',

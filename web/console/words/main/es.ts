@@ -28,7 +28,8 @@ export const words: Main = {
     line_waits: 'Tu último mensaje todavía se está enviando',
     line_refused: 'Tu último mensaje no se ha enviado',
     no_push: 'Este navegador no muestra notificaciones con parley cerrado',
-    no_push_service: 'Este navegador no puede conectar con el servicio push de su fabricante. Permítelo en los ajustes del navegador o prueba otra red',
+    no_push_service:
+      'Este navegador no puede conectar con el servicio push de su fabricante. Permítelo en los ajustes del navegador o prueba otra red',
     http_404: 'El servidor no lo reconoce',
     http_413: 'Demasiado grande',
     http_500: 'Se ha producido un error en el servidor',
@@ -114,8 +115,10 @@ export const words: Main = {
     link_invalid: 'Este enlace no funciona o ya no es válido. Pide uno nuevo',
     deactivated: 'Esta cuenta está desactivada',
     push_off: 'Las notificaciones con parley cerrado están desactivadas en este servidor',
-    push_service_unknown: 'Este servidor no envía notificaciones a navegadores de este fabricante. El operador puede permitirlo con push_services',
-    cluster_version: 'Será posible cuando termine la actualización del servidor: el operador la completa con parley cluster raise-version',
+    push_service_unknown:
+      'Este servidor no envía notificaciones a navegadores de este fabricante. El operador puede permitirlo con push_services',
+    cluster_version:
+      'Será posible cuando termine la actualización del servidor: el operador la completa con parley cluster raise-version',
     rate_limited: 'Demasiadas cosas a la vez. Espera un momento',
     too_many_connections: 'Demasiadas conexiones desde aquí. Cierra una o espera un momento',
     busy: 'Hay mucha actividad en este momento',
@@ -339,7 +342,8 @@ export const words: Main = {
   sendNowUnknown: 'Aún no se sabe si el envío ha funcionado.',
   mailRemoveMeans: 'Sin esta cuenta, el correo se detiene de inmediato. Para restaurarla necesita la contraseña.',
   mailKeepAccount: 'Conservar la cuenta',
-  mailPartial: 'Una parte del clúster no ha respondido, por lo que los problemas de correo pueden faltar o estar desactualizados.',
+  mailPartial:
+    'Una parte del clúster no ha respondido, por lo que los problemas de correo pueden faltar o estar desactualizados.',
   returnWaits: 'Espera a que el agente vuelva de la pausa.',
   returnWaitsForYou: 'Espera a que vuelvas de la pausa.',
   ratedBad: 'Valoración: mala',
@@ -369,7 +373,8 @@ export const words: Main = {
   showAll: 'Mostrar todo',
   byEmail: 'por correo',
   quotedText: 'Texto citado',
-  senderOther: 'Este correo llegó a la dirección de respuesta de otra conversación, pero de otro remitente. Por eso ha iniciado una conversación propia.',
+  senderOther:
+    'Este correo llegó a la dirección de respuesta de otra conversación, pero de otro remitente. Por eso ha iniciado una conversación propia.',
   senderForged: 'El servidor del remitente no ha confirmado este correo. Puede ser falso.',
   you: 'Tú',
   theMessage: 'el mensaje',
@@ -416,7 +421,10 @@ export const words: Main = {
   wereAwayNoOffers: 'Has estado sin conexión y no recibes solicitudes',
   noOffersYet: 'No recibes solicitudes',
   acceptOffers: 'Aceptar solicitudes',
-  missedOffersBreak: { one: 'Has perdido {n} solicitud y ahora estás en pausa', other: 'Has perdido {n} solicitudes y ahora estás en pausa' },
+  missedOffersBreak: {
+    one: 'Has perdido {n} solicitud y ahora estás en pausa',
+    other: 'Has perdido {n} solicitudes y ahora estás en pausa',
+  },
   changePresence: '{name}, {word}. Cambiar el estado',
   statusBot: 'Con el bot',
   statusNew: 'Nueva',
@@ -477,7 +485,10 @@ export const words: Main = {
   tryNow: 'Intentar ahora',
   backNothing: 'Conexión restablecida. No te has perdido nada.',
   serverSlow: 'El servidor está ocupado. El envío tarda más, no se pierde nada.',
-  backCaughtUp: { one: 'Conexión restablecida. {n} mensaje recuperado.', other: 'Conexión restablecida. {n} mensajes recuperados.' },
+  backCaughtUp: {
+    one: 'Conexión restablecida. {n} mensaje recuperado.',
+    other: 'Conexión restablecida. {n} mensajes recuperados.',
+  },
   reconnecting: 'Reconectando',
   canGoOn: 'Puedes seguir escribiendo.',
   newerConsole: 'Hay una versión nueva. Se cargará {until}.',
@@ -556,7 +567,10 @@ export const words: Main = {
   offeredWhileAccepting: 'Se te ofrecen conversaciones mientras aceptas solicitudes',
   nobodyElseWaits: 'Ningún otro cliente espera tu respuesta.',
   othersWait: { one: '{n} conversación espera al cliente.', other: '{n} conversaciones esperan al cliente.' },
-  convsNotLoaded: { one: 'No se ha podido cargar {n} conversación', other: 'No se han podido cargar {n} conversaciones' },
+  convsNotLoaded: {
+    one: 'No se ha podido cargar {n} conversación',
+    other: 'No se han podido cargar {n} conversaciones',
+  },
   wall: 'Panel en vivo',
   reports: 'Informes',
   queue: 'Cola',

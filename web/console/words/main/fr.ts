@@ -11,7 +11,8 @@ export const words: Main = {
   password: 'Mot de passe',
   signingIn: 'Connexion…',
   signIn: 'Se connecter',
-  linkNeedsNeither: 'Si vous avez un lien à usage unique, ouvrez-le dans ce navigateur : aucun mot de passe n’est nécessaire.',
+  linkNeedsNeither:
+    'Si vous avez un lien à usage unique, ouvrez-le dans ce navigateur : aucun mot de passe n’est nécessaire.',
   signedOut: 'Votre session est terminée. Reconnectez-vous.',
   signedOutBy: '{name} a mis fin à votre session.',
   signedOutSaying: '{name} a mis fin à votre session : {text}',
@@ -28,7 +29,8 @@ export const words: Main = {
     line_waits: 'Votre dernier message est encore en cours d’envoi',
     line_refused: 'Votre dernier message n’a pas été envoyé',
     no_push: 'Ce navigateur n’affiche pas de notifications quand parley est fermé',
-    no_push_service: 'Ce navigateur n’atteint pas le service push de son éditeur. Autorisez-le dans les réglages du navigateur, ou essayez un autre réseau',
+    no_push_service:
+      'Ce navigateur n’atteint pas le service push de son éditeur. Autorisez-le dans les réglages du navigateur, ou essayez un autre réseau',
     http_404: 'Le serveur ne connaît pas cela',
     http_413: 'Trop volumineux',
     http_500: 'Une erreur s’est produite sur le serveur',
@@ -114,8 +116,10 @@ export const words: Main = {
     link_invalid: 'Ce lien ne fonctionne pas ou plus. Demandez-en un nouveau',
     deactivated: 'Ce compte est désactivé',
     push_off: 'Les notifications quand parley est fermé sont désactivées sur ce serveur',
-    push_service_unknown: 'Ce serveur n’envoie pas de notifications aux navigateurs de cet éditeur. L’exploitant peut l’autoriser avec push_services',
-    cluster_version: 'Possible une fois la mise à niveau du serveur terminée : l’exploitant la termine avec parley cluster raise-version',
+    push_service_unknown:
+      'Ce serveur n’envoie pas de notifications aux navigateurs de cet éditeur. L’exploitant peut l’autoriser avec push_services',
+    cluster_version:
+      'Possible une fois la mise à niveau du serveur terminée : l’exploitant la termine avec parley cluster raise-version',
     rate_limited: 'C’était beaucoup à la fois. Patientez un instant',
     too_many_connections: 'Trop de connexions depuis ici. Fermez-en une ou patientez un instant',
     busy: 'Le serveur est très sollicité en ce moment',
@@ -171,8 +175,10 @@ export const words: Main = {
   closedMeans: 'Cette conversation est fermée. Si le client écrit de nouveau, une autre commence',
   resolvedMeans: 'Résolue. Rouvrez-la pour écrire au client',
   newMeans: 'Personne n’a encore cette conversation. Prenez-la en charge pour répondre',
-  returnsToYouMeans: 'Le client attend la fin de votre pause. Prenez la conversation en charge pour répondre maintenant',
-  returnsMeans: 'Le client attend la fin de la pause du conseiller. Prenez la conversation en charge pour répondre maintenant',
+  returnsToYouMeans:
+    'Le client attend la fin de votre pause. Prenez la conversation en charge pour répondre maintenant',
+  returnsMeans:
+    'Le client attend la fin de la pause du conseiller. Prenez la conversation en charge pour répondre maintenant',
   readOnly: 'Lecture seule',
   readOnlyNot: 'Lecture seule : vous ne faites pas partie de {queue}',
   takeOver: 'Reprendre',
@@ -349,7 +355,8 @@ export const words: Main = {
   messagesNotLoaded: 'Les messages n’ont pas pu être chargés',
   notLoadedYet: 'Pas encore chargé',
   crashed: 'La console s’est arrêtée à cause d’une erreur',
-  crashedMeans: 'Rechargez la page maintenant pour rester connecté. Vos réponses et vos notes sont conservées comme brouillons.',
+  crashedMeans:
+    'Rechargez la page maintenant pour rester connecté. Vos réponses et vos notes sont conservées comme brouillons.',
   reloadPage: 'Recharger',
   messagesComeLater: 'Les messages s’afficheront au retour de la connexion.',
   messages: 'Messages',
@@ -369,7 +376,8 @@ export const words: Main = {
   showAll: 'Tout afficher',
   byEmail: 'par e-mail',
   quotedText: 'Texte cité',
-  senderOther: 'Cet e-mail a été envoyé à l’adresse de réponse d’une autre conversation, mais par un autre expéditeur. Il a donc ouvert sa propre conversation.',
+  senderOther:
+    'Cet e-mail a été envoyé à l’adresse de réponse d’une autre conversation, mais par un autre expéditeur. Il a donc ouvert sa propre conversation.',
   senderForged: 'Le serveur de l’expéditeur n’a pas confirmé cet e-mail. Il peut être falsifié.',
   you: 'Vous',
   theMessage: 'le message',
@@ -416,7 +424,10 @@ export const words: Main = {
   wereAwayNoOffers: 'Vous étiez hors ligne et ne recevez pas de demandes',
   noOffersYet: 'Vous ne recevez pas de demandes',
   acceptOffers: 'Accepter les demandes',
-  missedOffersBreak: { one: 'Vous avez manqué {n} demande et êtes maintenant en pause', other: 'Vous avez manqué {n} demandes et êtes maintenant en pause' },
+  missedOffersBreak: {
+    one: 'Vous avez manqué {n} demande et êtes maintenant en pause',
+    other: 'Vous avez manqué {n} demandes et êtes maintenant en pause',
+  },
   changePresence: '{name}, {word}. Changer de statut',
   statusBot: 'Avec le bot',
   statusNew: 'Nouvelle',
@@ -477,7 +488,10 @@ export const words: Main = {
   tryNow: 'Essayer maintenant',
   backNothing: 'Connexion rétablie. Vous n’avez rien manqué.',
   serverSlow: 'Le serveur est très sollicité. L’envoi prend plus de temps, rien n’est perdu.',
-  backCaughtUp: { one: 'Connexion rétablie. {n} message récupéré.', other: 'Connexion rétablie. {n} messages récupérés.' },
+  backCaughtUp: {
+    one: 'Connexion rétablie. {n} message récupéré.',
+    other: 'Connexion rétablie. {n} messages récupérés.',
+  },
   reconnecting: 'Reconnexion',
   canGoOn: 'Vous pouvez continuer à écrire.',
   newerConsole: 'Une nouvelle version est disponible. Elle se chargera {until}.',
@@ -556,7 +570,10 @@ export const words: Main = {
   offeredWhileAccepting: 'Les conversations vous sont proposées tant que vous acceptez les demandes',
   nobodyElseWaits: 'Aucun autre client n’attend votre réponse.',
   othersWait: { one: '{n} conversation attend le client.', other: '{n} conversations attendent le client.' },
-  convsNotLoaded: { one: '{n} conversation n’a pas pu être chargée', other: '{n} conversations n’ont pas pu être chargées' },
+  convsNotLoaded: {
+    one: '{n} conversation n’a pas pu être chargée',
+    other: '{n} conversations n’ont pas pu être chargées',
+  },
   wall: 'Supervision',
   reports: 'Rapports',
   queue: 'File d’attente',

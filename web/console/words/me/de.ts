@@ -32,14 +32,16 @@ export const words: Me = {
   alsoInFront: 'Auch während ich parley benutze',
   onDesktop: 'Auf dem Desktop',
   notesGranted: 'Sie erscheinen, solange dieser Tab verdeckt ist. Texte von Notizen stehen nie darin',
-  notesDenied: 'In diesem Browser gesperrt. Öffnen Sie die Website-Einstellungen neben der Adresse, und erlauben Sie Mitteilungen',
+  notesDenied:
+    'In diesem Browser gesperrt. Öffnen Sie die Website-Einstellungen neben der Adresse, und erlauben Sie Mitteilungen',
   notesDefault: 'Damit Sie eine Anfrage erreicht, auch wenn dieser Tab verdeckt ist',
   notesHomeScreen: 'Verfügbar, sobald parley auf dem Home-Bildschirm ist: Teilen, dann Zum Home-Bildschirm',
   notesNone: 'In diesem Browser nicht verfügbar oder nicht ohne https-Adresse',
   notifications: 'Mitteilungen',
   allowNotes: 'Mitteilungen erlauben',
   allowed: 'Erlaubt',
-  closedMeansPush: 'Auf diesem Gerät, bis Sie sich abmelden: Nachrichten, die niemand gesehen hat, und Anfragen, solange Sie parley anderswo offen haben',
+  closedMeansPush:
+    'Auf diesem Gerät, bis Sie sich abmelden: Nachrichten, die niemand gesehen hat, und Anfragen, solange Sie parley anderswo offen haben',
   alsoClosed: 'Auch wenn parley geschlossen ist',
   notesClosed: 'Mitteilungen, wenn parley geschlossen ist',
   singleKeys: 'Einzelne Buchstaben',

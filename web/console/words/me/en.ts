@@ -37,7 +37,8 @@ export const words = {
   notifications: 'Notifications',
   allowNotes: 'Allow notifications',
   allowed: 'Allowed',
-  closedMeansPush: 'On this device, until you sign out: messages that nobody has seen, and offers while you have parley open elsewhere',
+  closedMeansPush:
+    'On this device, until you sign out: messages that nobody has seen, and offers while you have parley open elsewhere',
   alsoClosed: 'Also while parley is closed',
   notesClosed: 'Notifications while parley is closed',
   singleKeys: 'Single-letter shortcuts',

@@ -32,14 +32,17 @@ export const words: Me = {
   alsoInFront: 'También mientras uso parley',
   onDesktop: 'En el escritorio',
   notesGranted: 'Aparecen cuando esta pestaña está oculta. Nunca contienen el texto de las notas',
-  notesDenied: 'Bloqueadas en este navegador. Abre los ajustes del sitio junto a la dirección y permite las notificaciones',
+  notesDenied:
+    'Bloqueadas en este navegador. Abre los ajustes del sitio junto a la dirección y permite las notificaciones',
   notesDefault: 'Para que te llegue una solicitud con esta pestaña oculta',
-  notesHomeScreen: 'Disponible cuando parley esté en la pantalla de inicio: Compartir y luego Añadir a pantalla de inicio',
+  notesHomeScreen:
+    'Disponible cuando parley esté en la pantalla de inicio: Compartir y luego Añadir a pantalla de inicio',
   notesNone: 'No disponibles en este navegador o sin una dirección https',
   notifications: 'Notificaciones',
   allowNotes: 'Permitir notificaciones',
   allowed: 'Permitidas',
-  closedMeansPush: 'En este dispositivo, hasta que cierres sesión: mensajes que nadie ha visto y solicitudes mientras tengas parley abierto en otro sitio',
+  closedMeansPush:
+    'En este dispositivo, hasta que cierres sesión: mensajes que nadie ha visto y solicitudes mientras tengas parley abierto en otro sitio',
   alsoClosed: 'También con parley cerrado',
   notesClosed: 'Notificaciones con parley cerrado',
   singleKeys: 'Atajos de una letra',

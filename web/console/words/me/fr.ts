@@ -32,14 +32,16 @@ export const words: Me = {
   alsoInFront: 'Même quand j’utilise parley',
   onDesktop: 'Sur le bureau',
   notesGranted: 'Elles s’affichent quand cet onglet est masqué. Elles ne contiennent jamais le texte des notes',
-  notesDenied: 'Bloquées dans ce navigateur. Ouvrez les paramètres du site à côté de l’adresse et autorisez les notifications',
+  notesDenied:
+    'Bloquées dans ce navigateur. Ouvrez les paramètres du site à côté de l’adresse et autorisez les notifications',
   notesDefault: 'Pour qu’une demande vous parvienne quand cet onglet est masqué',
   notesHomeScreen: 'Disponible une fois parley sur l’écran d’accueil : Partager, puis Sur l’écran d’accueil',
   notesNone: 'Indisponibles dans ce navigateur, ou sans adresse https',
   notifications: 'Notifications',
   allowNotes: 'Autoriser les notifications',
   allowed: 'Autorisées',
-  closedMeansPush: 'Sur cet appareil, jusqu’à votre déconnexion : les messages que personne n’a vus, et les demandes tant que parley est ouvert ailleurs',
+  closedMeansPush:
+    'Sur cet appareil, jusqu’à votre déconnexion : les messages que personne n’a vus, et les demandes tant que parley est ouvert ailleurs',
   alsoClosed: 'Même quand parley est fermé',
   notesClosed: 'Notifications quand parley est fermé',
   singleKeys: 'Raccourcis à une lettre',

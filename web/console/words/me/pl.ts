@@ -39,7 +39,8 @@ export const words: Me = {
   notifications: 'Powiadomienia',
   allowNotes: 'Zezwól na powiadomienia',
   allowed: 'Dozwolone',
-  closedMeansPush: 'Na tym urządzeniu, do wylogowania: wiadomości, których nikt nie widział, oraz zapytania, gdy masz parley otwarte gdzie indziej',
+  closedMeansPush:
+    'Na tym urządzeniu, do wylogowania: wiadomości, których nikt nie widział, oraz zapytania, gdy masz parley otwarte gdzie indziej',
   alsoClosed: 'Także gdy parley jest zamknięte',
   notesClosed: 'Powiadomienia, gdy parley jest zamknięte',
   singleKeys: 'Skróty jednoliterowe',

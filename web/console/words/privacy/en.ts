@@ -2,9 +2,11 @@
 export const words = {
   personalData: 'Personal data',
   personalDataMeans: 'Customers may ask for a copy of their data, or that it is erased.',
-  othersNotIncluded: 'Other records have the same e-mail address and are not included. If they are the same person, merge them first.',
+  othersNotIncluded:
+    'Other records have the same e-mail address and are not included. If they are the same person, merge them first.',
   exportData: 'Export data',
-  exportMeans: 'One file with the customer’s details, merged records, bans and all conversations, also deleted ones. Attachments are listed by name.',
+  exportMeans:
+    'One file with the customer’s details, merged records, bans and all conversations, also deleted ones. Attachments are listed by name.',
   exportPage: 'Page for reading and printing (HTML)',
   exportJson: 'Data for other programs (JSON)',
   exportLanguage: 'Language of the page',
@@ -14,7 +16,8 @@ export const words = {
   exportSave: 'Save file',
   exportRuns: 'Collecting the data…',
   exportFailed: 'Not exported. {why}',
-  exportLeftOut: 'The file was saved, but it is incomplete. Conversations that you may not read: {n}. Somebody with access to all queues can export everything.',
+  exportLeftOut:
+    'The file was saved, but it is incomplete. Conversations that you may not read: {n}. Somebody with access to all queues can export everything.',
   eraseCustomer: 'Erase customer',
   eraseForGood: 'Erase for good',
   eraseCustomerAsk: 'Erase this customer for good?',
@@ -22,12 +25,16 @@ export const words = {
   eraseSomeAsk: { one: 'Erase {n} conversation for good?', other: 'Erase {n} conversations for good?' },
   eraseGoes: 'What is erased',
   eraseStays: 'What stays',
-  eraseCustomerGoes: 'Name, e-mail address and attributes, the records that were merged into this one, and all conversations with their messages, notes and files. Open conversations end. A customer who writes again from the same browser or account starts with an empty record under the same identifier.',
-  eraseConvGoes: 'Messages, notes, files, attributes and comments, and the names and addresses in them. An open conversation ends.',
+  eraseCustomerGoes:
+    'Name, e-mail address and attributes, the records that were merged into this one, and all conversations with their messages, notes and files. Open conversations end. A customer who writes again from the same browser or account starts with an empty record under the same identifier.',
+  eraseConvGoes:
+    'Messages, notes, files, attributes and comments, and the names and addresses in them. An open conversation ends.',
   eraseCardStays: 'The customer’s other conversations and, if there are any, the customer’s card.',
   eraseBanStays: 'A ban, without name and reason.',
-  eraseOtherQueues: 'This customer also has conversations in queues that you do not see. Ask somebody who sees all queues.',
-  eraseFiguresStay: 'Who did what, when and in which queue, so that reports stay correct. Older backups, saved files and sent e-mails are not changed.',
+  eraseOtherQueues:
+    'This customer also has conversations in queues that you do not see. Ask somebody who sees all queues.',
+  eraseFiguresStay:
+    'Who did what, when and in which queue, so that reports stay correct. Older backups, saved files and sent e-mails are not changed.',
   eraseUnderstood: 'I understand that this cannot be undone.',
   eraseCancel: 'Cancel',
   eraseFailed: 'Not erased. {why}',
@@ -36,7 +43,8 @@ export const words = {
   showReceipt: 'Show receipt',
   customerErased: 'This customer was erased',
   erasedEarlier: 'Earlier data of this customer was erased',
-  customerUnread: 'There is no conversation of this customer that you can read. The customer’s details may still be stored.',
+  customerUnread:
+    'There is no conversation of this customer that you can read. The customer’s details may still be stored.',
   noErasures: 'Nothing has been erased',
   noErasuresWhy: 'When a customer or a conversation is erased for good, the receipt appears here.',
   findReceipt: 'Conversation number or customer identifier',
@@ -44,7 +52,8 @@ export const words = {
   receiptFirstDay: 'First day',
   receiptLastDay: 'Last day',
   noReceiptFound: 'No receipt found',
-  noReceiptFoundWhy: 'Receipts have no names or addresses. A conversation that was erased with its customer has no receipt of its own.',
+  noReceiptFoundWhy:
+    'Receipts have no names or addresses. A conversation that was erased with its customer has no receipt of its own.',
   erasuresFailed: 'The receipts could not be loaded. {why}',
   receiptOfConv: 'Conversation #{number}',
   receiptRuns: 'In progress',

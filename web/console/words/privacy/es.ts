@@ -3,19 +3,23 @@ import type { Privacy } from '../privacy';
 export const words: Privacy = {
   personalData: 'Datos personales',
   personalDataMeans: 'Los clientes pueden pedir una copia de sus datos o que se borren.',
-  othersNotIncluded: 'Otras fichas tienen el mismo correo y no se incluyen. Si son de la misma persona, combínalas primero.',
+  othersNotIncluded:
+    'Otras fichas tienen el mismo correo y no se incluyen. Si son de la misma persona, combínalas primero.',
   exportData: 'Exportar datos',
-  exportMeans: 'Un archivo con los datos del cliente, las fichas combinadas, los bloqueos y todas las conversaciones, también las eliminadas. Los adjuntos aparecen por su nombre.',
+  exportMeans:
+    'Un archivo con los datos del cliente, las fichas combinadas, los bloqueos y todas las conversaciones, también las eliminadas. Los adjuntos aparecen por su nombre.',
   exportPage: 'Página para leer e imprimir (HTML)',
   exportJson: 'Datos para otros programas (JSON)',
   exportLanguage: 'Idioma de la página',
   exportTheirLanguage: 'Idioma del cliente',
   exportNotes: 'Incluir las notas del equipo',
-  exportCheck: 'Comprueba quién lo pide y lee el archivo antes de enviarlo. La exportación queda en el registro de auditoría.',
+  exportCheck:
+    'Comprueba quién lo pide y lee el archivo antes de enviarlo. La exportación queda en el registro de auditoría.',
   exportSave: 'Guardar archivo',
   exportRuns: 'Reuniendo los datos…',
   exportFailed: 'No se ha exportado. {why}',
-  exportLeftOut: 'El archivo se ha guardado, pero está incompleto. Conversaciones que no puedes leer: {n}. Quien tenga acceso a todas las colas puede exportarlo todo.',
+  exportLeftOut:
+    'El archivo se ha guardado, pero está incompleto. Conversaciones que no puedes leer: {n}. Quien tenga acceso a todas las colas puede exportarlo todo.',
   eraseCustomer: 'Borrar cliente',
   eraseForGood: 'Borrar para siempre',
   eraseCustomerAsk: '¿Borrar este cliente para siempre?',
@@ -23,12 +27,16 @@ export const words: Privacy = {
   eraseSomeAsk: { other: '¿Borrar las conversaciones ({n}) para siempre?' },
   eraseGoes: 'Qué se borra',
   eraseStays: 'Qué queda',
-  eraseCustomerGoes: 'El nombre, el correo y los atributos, las fichas combinadas y todas las conversaciones con sus mensajes, notas y archivos. Las conversaciones abiertas terminan. Si el cliente vuelve a escribir desde el mismo navegador o cuenta, empieza una ficha vacía con el mismo identificador.',
-  eraseConvGoes: 'Los mensajes, notas, archivos, atributos y comentarios, y los nombres y direcciones que contienen. Una conversación abierta termina.',
+  eraseCustomerGoes:
+    'El nombre, el correo y los atributos, las fichas combinadas y todas las conversaciones con sus mensajes, notas y archivos. Las conversaciones abiertas terminan. Si el cliente vuelve a escribir desde el mismo navegador o cuenta, empieza una ficha vacía con el mismo identificador.',
+  eraseConvGoes:
+    'Los mensajes, notas, archivos, atributos y comentarios, y los nombres y direcciones que contienen. Una conversación abierta termina.',
   eraseCardStays: 'Las otras conversaciones del cliente, y su ficha mientras quede alguna.',
   eraseBanStays: 'Un bloqueo, sin nombre ni motivo.',
-  eraseOtherQueues: 'Este cliente también tiene conversaciones en colas que no ves. Pídeselo a alguien que vea todas las colas.',
-  eraseFiguresStay: 'Quién hizo qué, cuándo y en qué cola, para que los informes sigan siendo correctos. Las copias de seguridad anteriores, los archivos guardados y los correos enviados no cambian.',
+  eraseOtherQueues:
+    'Este cliente también tiene conversaciones en colas que no ves. Pídeselo a alguien que vea todas las colas.',
+  eraseFiguresStay:
+    'Quién hizo qué, cuándo y en qué cola, para que los informes sigan siendo correctos. Las copias de seguridad anteriores, los archivos guardados y los correos enviados no cambian.',
   eraseUnderstood: 'Entiendo que no se puede deshacer.',
   eraseCancel: 'Cancelar',
   eraseFailed: 'No se ha borrado. {why}',
@@ -45,7 +53,8 @@ export const words: Privacy = {
   receiptFirstDay: 'Primer día',
   receiptLastDay: 'Último día',
   noReceiptFound: 'No se encontró ningún comprobante',
-  noReceiptFoundWhy: 'Los comprobantes no contienen nombres ni direcciones. Una conversación borrada junto con su cliente no tiene comprobante propio.',
+  noReceiptFoundWhy:
+    'Los comprobantes no contienen nombres ni direcciones. Una conversación borrada junto con su cliente no tiene comprobante propio.',
   erasuresFailed: 'No se han podido cargar los comprobantes. {why}',
   receiptOfConv: 'Conversación #{number}',
   receiptRuns: 'En curso',

@@ -3,9 +3,11 @@ import type { Privacy } from '../privacy';
 export const words: Privacy = {
   personalData: 'Dane osobowe',
   personalDataMeans: 'Klienci mogą zażądać kopii swoich danych lub ich usunięcia.',
-  othersNotIncluded: 'Inne rekordy mają ten sam adres e-mail i nie są uwzględnione. Jeśli to ta sama osoba, najpierw je scal.',
+  othersNotIncluded:
+    'Inne rekordy mają ten sam adres e-mail i nie są uwzględnione. Jeśli to ta sama osoba, najpierw je scal.',
   exportData: 'Eksportuj dane',
-  exportMeans: 'Jeden plik z danymi klienta, scalonymi rekordami, blokadami i wszystkimi rozmowami, także usuniętymi. Załączniki są wymienione z nazwy.',
+  exportMeans:
+    'Jeden plik z danymi klienta, scalonymi rekordami, blokadami i wszystkimi rozmowami, także usuniętymi. Załączniki są wymienione z nazwy.',
   exportPage: 'Strona do czytania i druku (HTML)',
   exportJson: 'Dane dla innych programów (JSON)',
   exportLanguage: 'Język strony',
@@ -15,7 +17,8 @@ export const words: Privacy = {
   exportSave: 'Zapisz plik',
   exportRuns: 'Zbieranie danych…',
   exportFailed: 'Nie wyeksportowano. {why}',
-  exportLeftOut: 'Plik zapisano, ale jest niepełny. Rozmowy, których nie możesz czytać: {n}. Osoba z dostępem do wszystkich kolejek może wyeksportować całość.',
+  exportLeftOut:
+    'Plik zapisano, ale jest niepełny. Rozmowy, których nie możesz czytać: {n}. Osoba z dostępem do wszystkich kolejek może wyeksportować całość.',
   eraseCustomer: 'Trwale usuń klienta',
   eraseForGood: 'Usuń trwale',
   eraseCustomerAsk: 'Trwale usunąć tego klienta?',
@@ -23,12 +26,16 @@ export const words: Privacy = {
   eraseSomeAsk: { other: 'Trwale usunąć rozmowy ({n})?' },
   eraseGoes: 'Co zostanie usunięte',
   eraseStays: 'Co pozostanie',
-  eraseCustomerGoes: 'Imię i nazwisko, adres e-mail i atrybuty, scalone rekordy oraz wszystkie rozmowy z wiadomościami, notatkami i plikami. Otwarte rozmowy zostaną zakończone. Jeśli klient napisze ponownie z tej samej przeglądarki lub konta, powstanie pusty rekord z tym samym identyfikatorem.',
-  eraseConvGoes: 'Wiadomości, notatki, pliki, atrybuty i komentarze oraz zawarte w nich nazwiska i adresy. Otwarta rozmowa zostanie zakończona.',
+  eraseCustomerGoes:
+    'Imię i nazwisko, adres e-mail i atrybuty, scalone rekordy oraz wszystkie rozmowy z wiadomościami, notatkami i plikami. Otwarte rozmowy zostaną zakończone. Jeśli klient napisze ponownie z tej samej przeglądarki lub konta, powstanie pusty rekord z tym samym identyfikatorem.',
+  eraseConvGoes:
+    'Wiadomości, notatki, pliki, atrybuty i komentarze oraz zawarte w nich nazwiska i adresy. Otwarta rozmowa zostanie zakończona.',
   eraseCardStays: 'Pozostałe rozmowy klienta oraz jego karta, dopóki istnieje choć jedna.',
   eraseBanStays: 'Blokada, bez nazwiska i powodu.',
-  eraseOtherQueues: 'Ten klient ma też rozmowy w kolejkach, których nie widzisz. Poproś osobę, która widzi wszystkie kolejki.',
-  eraseFiguresStay: 'Kto, co, kiedy i w której kolejce zrobił, aby raporty były poprawne. Starsze kopie zapasowe, zapisane pliki i wysłane e-maile pozostają bez zmian.',
+  eraseOtherQueues:
+    'Ten klient ma też rozmowy w kolejkach, których nie widzisz. Poproś osobę, która widzi wszystkie kolejki.',
+  eraseFiguresStay:
+    'Kto, co, kiedy i w której kolejce zrobił, aby raporty były poprawne. Starsze kopie zapasowe, zapisane pliki i wysłane e-maile pozostają bez zmian.',
   eraseUnderstood: 'Rozumiem, że tego nie można cofnąć.',
   eraseCancel: 'Anuluj',
   eraseFailed: 'Nie usunięto. {why}',
@@ -45,7 +52,8 @@ export const words: Privacy = {
   receiptFirstDay: 'Pierwszy dzień',
   receiptLastDay: 'Ostatni dzień',
   noReceiptFound: 'Nie znaleziono potwierdzenia',
-  noReceiptFoundWhy: 'Potwierdzenia nie zawierają nazwisk ani adresów. Rozmowa usunięta razem z klientem nie ma własnego potwierdzenia.',
+  noReceiptFoundWhy:
+    'Potwierdzenia nie zawierają nazwisk ani adresów. Rozmowa usunięta razem z klientem nie ma własnego potwierdzenia.',
   erasuresFailed: 'Nie udało się wczytać potwierdzeń. {why}',
   receiptOfConv: 'Rozmowa #{number}',
   receiptRuns: 'W toku',

@@ -28,13 +28,17 @@ export const words: Reports = {
   noGroup: 'ohne',
   nothingCounted: 'In diesem Zeitraum ist nichts geschehen.',
   endsBefore: 'Der letzte Tag liegt vor dem ersten.',
-  tooManyRows: 'Dieser Bericht hätte {n} Zeilen, möglich sind {most}. Wählen Sie einen kürzeren Zeitraum oder längere Abschnitte.',
+  tooManyRows:
+    'Dieser Bericht hätte {n} Zeilen, möglich sind {most}. Wählen Sie einen kürzeren Zeitraum oder längere Abschnitte.',
   partialReport: 'Ein Teil des Clusters hat nicht geantwortet. Die Zahlen können zu niedrig sein.',
   zoneOfReport: 'Zeiten gelten für {zone}.',
   totalFromQueue: 'Der Gesamtwert enthält die Zeit vor der Zuweisung, die Zeilen der einzelnen Personen nicht.',
   statesTooLong: 'Der Status der Agenten wird für höchstens 31 Tage angezeigt. Einen kürzeren Zeitraum wählen.',
   nobodySignedIn: 'Kein Agent war angemeldet.',
-  stateColumns: { from: 'Von', until: 'Bis', state: 'Status', reason: 'Grund', seconds: 'Dauer (s)' } as Record<string, string>,
+  stateColumns: { from: 'Von', until: 'Bis', state: 'Status', reason: 'Grund', seconds: 'Dauer (s)' } as Record<
+    string,
+    string
+  >,
   figureNames: {
     volume: 'Gespräche',
     waiting: 'Wartezeit',
@@ -52,18 +56,30 @@ export const words: Reports = {
   },
   figureMeans: {
     volume: 'Gespräche, die begonnen haben: Chats und Tickets.',
-    waiting: 'Wie lange Kunden in Chats auf den ersten Agenten gewartet haben. Ein Chat zählt einmal, sobald er diesen Agenten bekommt, in der Warteschlange, in der er gewartet hat.',
-    service_level: 'Chats, die ihren ersten Agenten innerhalb der Frist bekommen haben, als Anteil an allen, die einen bekommen haben oder abgebrochen wurden. Die Frist ist „Antwort innerhalb von“ der jeweiligen Warteschlange, wenn Sie keine andere wählen.',
-    abandoned: 'Chats, die endeten, bevor ein Agent sie hatte, als Anteil an diesen und denen, die einen Agenten bekommen haben.',
-    first_response: 'Wie lange Kunden in Chats auf die erste Nachricht eines Agenten gewartet haben, seit der Chat in einer Warteschlange stand oder der Kunde ihn wieder geöffnet hat. Notizen und Bots zählen nicht. Bei einem einzelnen Agenten zählt auch die Zeit vor der Zuweisung nicht.',
-    handling: 'Wie lange ein Agent ein Gespräch hatte, bis es endete, geparkt oder weitergeleitet wurde oder in die Warteschlange zurückging. Jedes Mal zählt für sich.',
-    resolution: 'Zeit vom Beginn eines Gesprächs oder seiner letzten Wiederöffnung bis zum Ende. Gespräche, die kein Agent hatte, zählen nicht.',
-    messages: 'Nachrichten des Kunden und der Agenten vom Beginn eines Gesprächs bis zum Ende, und nach einer Wiederöffnung von Neuem. Notizen zählen nicht, ebenso wenig Gespräche, die kein Agent hatte.',
-    reopened: 'Gespräche, die nach ihrem Ende wieder geöffnet wurden, verglichen mit denen, die in derselben Zeit endeten.',
-    transfers: 'Wie oft Gespräche an eine andere Warteschlange oder direkt an einen anderen Agenten gingen. Nach Agent: wer das Gespräch vorher hatte.',
-    satisfaction: 'Gute Bewertungen als Anteil an allen. Ein Gespräch zählt einmal, mit seiner letzten Bewertung, zur Zeit der ersten.',
-    deflected: 'Fragen, die ein vorgeschlagener Artikel gelöst hat, als Anteil an diesen und allen begonnenen Gesprächen. Eine Frage zählt in der Warteschlange ihres Kanals.',
-    states: 'Wann Agenten Gespräche angenommen haben, keine angenommen haben, in der Pause oder am Telefon waren. Den Rest des Tages waren sie offline.',
+    waiting:
+      'Wie lange Kunden in Chats auf den ersten Agenten gewartet haben. Ein Chat zählt einmal, sobald er diesen Agenten bekommt, in der Warteschlange, in der er gewartet hat.',
+    service_level:
+      'Chats, die ihren ersten Agenten innerhalb der Frist bekommen haben, als Anteil an allen, die einen bekommen haben oder abgebrochen wurden. Die Frist ist „Antwort innerhalb von“ der jeweiligen Warteschlange, wenn Sie keine andere wählen.',
+    abandoned:
+      'Chats, die endeten, bevor ein Agent sie hatte, als Anteil an diesen und denen, die einen Agenten bekommen haben.',
+    first_response:
+      'Wie lange Kunden in Chats auf die erste Nachricht eines Agenten gewartet haben, seit der Chat in einer Warteschlange stand oder der Kunde ihn wieder geöffnet hat. Notizen und Bots zählen nicht. Bei einem einzelnen Agenten zählt auch die Zeit vor der Zuweisung nicht.',
+    handling:
+      'Wie lange ein Agent ein Gespräch hatte, bis es endete, geparkt oder weitergeleitet wurde oder in die Warteschlange zurückging. Jedes Mal zählt für sich.',
+    resolution:
+      'Zeit vom Beginn eines Gesprächs oder seiner letzten Wiederöffnung bis zum Ende. Gespräche, die kein Agent hatte, zählen nicht.',
+    messages:
+      'Nachrichten des Kunden und der Agenten vom Beginn eines Gesprächs bis zum Ende, und nach einer Wiederöffnung von Neuem. Notizen zählen nicht, ebenso wenig Gespräche, die kein Agent hatte.',
+    reopened:
+      'Gespräche, die nach ihrem Ende wieder geöffnet wurden, verglichen mit denen, die in derselben Zeit endeten.',
+    transfers:
+      'Wie oft Gespräche an eine andere Warteschlange oder direkt an einen anderen Agenten gingen. Nach Agent: wer das Gespräch vorher hatte.',
+    satisfaction:
+      'Gute Bewertungen als Anteil an allen. Ein Gespräch zählt einmal, mit seiner letzten Bewertung, zur Zeit der ersten.',
+    deflected:
+      'Fragen, die ein vorgeschlagener Artikel gelöst hat, als Anteil an diesen und allen begonnenen Gesprächen. Eine Frage zählt in der Warteschlange ihres Kanals.',
+    states:
+      'Wann Agenten Gespräche angenommen haben, keine angenommen haben, in der Pause oder am Telefon waren. Den Rest des Tages waren sie offline.',
   },
   periods: {
     today: 'Heute',

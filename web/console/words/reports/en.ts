@@ -32,7 +32,10 @@ export const words = {
   totalFromQueue: 'The total includes the time before the assignment. The rows of the agents do not.',
   statesTooLong: 'Agent states are shown for at most 31 days. Choose a shorter time.',
   nobodySignedIn: 'No agent was signed in.',
-  stateColumns: { from: 'From', until: 'Until', state: 'State', reason: 'Reason', seconds: 'Duration (s)' } as Record<string, string>,
+  stateColumns: { from: 'From', until: 'Until', state: 'State', reason: 'Reason', seconds: 'Duration (s)' } as Record<
+    string,
+    string
+  >,
   figureNames: {
     volume: 'Conversations',
     waiting: 'Waiting time',
@@ -51,18 +54,28 @@ export const words = {
   /** As docs/supervisors.md defines the figures. */
   figureMeans: {
     volume: 'Conversations that began, chats and tickets.',
-    waiting: 'How long customers of chats waited for their first agent. A chat counts once, when it gets that agent, in the queue in which it waited.',
-    service_level: 'Chats that got their first agent within the limit, as a share of all that got one or were abandoned. The limit is “Reply within” of each queue, unless you choose another.',
+    waiting:
+      'How long customers of chats waited for their first agent. A chat counts once, when it gets that agent, in the queue in which it waited.',
+    service_level:
+      'Chats that got their first agent within the limit, as a share of all that got one or were abandoned. The limit is “Reply within” of each queue, unless you choose another.',
     abandoned: 'Chats that ended before an agent had them, as a share of these and those that got an agent.',
-    first_response: 'How long customers of chats waited for the first message of an agent, since the chat began to wait in a queue or the customer reopened it. Notes and bots do not count. For one agent, the time before the assignment does not count either.',
-    handling: 'How long an agent had a conversation, until it ended, was parked, was transferred or went back to the queue. Each time counts by itself.',
-    resolution: 'Time from the start of a conversation, or its last reopening, to its end. Conversations that no agent had do not count.',
-    messages: 'Messages of the customer and the agents from the start of a conversation to its end, and again if it is reopened. Notes do not count, nor do conversations that no agent had.',
+    first_response:
+      'How long customers of chats waited for the first message of an agent, since the chat began to wait in a queue or the customer reopened it. Notes and bots do not count. For one agent, the time before the assignment does not count either.',
+    handling:
+      'How long an agent had a conversation, until it ended, was parked, was transferred or went back to the queue. Each time counts by itself.',
+    resolution:
+      'Time from the start of a conversation, or its last reopening, to its end. Conversations that no agent had do not count.',
+    messages:
+      'Messages of the customer and the agents from the start of a conversation to its end, and again if it is reopened. Notes do not count, nor do conversations that no agent had.',
     reopened: 'Conversations that were reopened after their end, compared with those that ended in the same time.',
-    transfers: 'How often conversations were passed on to another queue or directly to another agent. By agent: who had the conversation before.',
-    satisfaction: 'Good ratings as a share of all. A conversation counts once, with its last score, at the time of the first.',
-    deflected: 'Questions that a suggested article has solved, as a share of these and all conversations that began. A question counts in the queue of its inbox.',
-    states: 'When agents accepted conversations, did not accept any, were on a break or on a call. The rest of the day they were offline.',
+    transfers:
+      'How often conversations were passed on to another queue or directly to another agent. By agent: who had the conversation before.',
+    satisfaction:
+      'Good ratings as a share of all. A conversation counts once, with its last score, at the time of the first.',
+    deflected:
+      'Questions that a suggested article has solved, as a share of these and all conversations that began. A question counts in the queue of its inbox.',
+    states:
+      'When agents accepted conversations, did not accept any, were on a break or on a call. The rest of the day they were offline.',
   } as Record<string, string>,
   periods: {
     today: 'Today',

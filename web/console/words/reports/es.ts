@@ -28,13 +28,17 @@ export const words: Reports = {
   noGroup: 'ninguno',
   nothingCounted: 'No ocurrió nada en este periodo.',
   endsBefore: 'El último día es anterior al primero.',
-  tooManyRows: 'Este informe tendría {n} filas, y son posibles {most}. Elige un periodo más corto o intervalos más largos.',
+  tooManyRows:
+    'Este informe tendría {n} filas, y son posibles {most}. Elige un periodo más corto o intervalos más largos.',
   partialReport: 'Una parte del clúster no respondió. Las cifras pueden ser demasiado bajas.',
   zoneOfReport: 'Horas de {zone}.',
   totalFromQueue: 'El total incluye el tiempo anterior a la asignación. Las filas de los agentes no.',
   statesTooLong: 'Los estados de los agentes se muestran para 31 días como máximo. Elige un período más corto.',
   nobodySignedIn: 'Ningún agente había iniciado sesión.',
-  stateColumns: { from: 'Desde', until: 'Hasta', state: 'Estado', reason: 'Motivo', seconds: 'Duración (s)' } as Record<string, string>,
+  stateColumns: { from: 'Desde', until: 'Hasta', state: 'Estado', reason: 'Motivo', seconds: 'Duración (s)' } as Record<
+    string,
+    string
+  >,
   figureNames: {
     volume: 'Conversaciones',
     waiting: 'Tiempo de espera',
@@ -52,18 +56,29 @@ export const words: Reports = {
   },
   figureMeans: {
     volume: 'Conversaciones que empezaron, chats y tickets.',
-    waiting: 'Cuánto esperaron los clientes de los chats a su primer agente. Un chat cuenta una vez, cuando recibe a ese agente, en la cola en la que esperaba.',
-    service_level: 'Chats que recibieron a su primer agente dentro del plazo, como parte de todos los que recibieron uno o se abandonaron. El plazo es «Responder en» de cada cola, salvo que elijas otro.',
-    abandoned: 'Chats que terminaron antes de que los tuviera un agente, como parte de estos y de los que recibieron un agente.',
-    first_response: 'Cuánto esperaron los clientes de los chats el primer mensaje de un agente, desde que el chat entró en una cola o el cliente lo reabrió. Las notas y los bots no cuentan. Para un solo agente tampoco cuenta el tiempo anterior a la asignación.',
-    handling: 'Cuánto tiempo tuvo un agente una conversación, hasta que terminó, se aparcó, se transfirió o volvió a la cola. Cada vez cuenta por separado.',
-    resolution: 'Tiempo desde el inicio de una conversación, o su última reapertura, hasta su fin. Las conversaciones que no tuvo ningún agente no cuentan.',
-    messages: 'Mensajes del cliente y de los agentes desde el inicio de una conversación hasta su fin, y de nuevo si se reabre. No cuentan las notas ni las conversaciones que no tuvo ningún agente.',
+    waiting:
+      'Cuánto esperaron los clientes de los chats a su primer agente. Un chat cuenta una vez, cuando recibe a ese agente, en la cola en la que esperaba.',
+    service_level:
+      'Chats que recibieron a su primer agente dentro del plazo, como parte de todos los que recibieron uno o se abandonaron. El plazo es «Responder en» de cada cola, salvo que elijas otro.',
+    abandoned:
+      'Chats que terminaron antes de que los tuviera un agente, como parte de estos y de los que recibieron un agente.',
+    first_response:
+      'Cuánto esperaron los clientes de los chats el primer mensaje de un agente, desde que el chat entró en una cola o el cliente lo reabrió. Las notas y los bots no cuentan. Para un solo agente tampoco cuenta el tiempo anterior a la asignación.',
+    handling:
+      'Cuánto tiempo tuvo un agente una conversación, hasta que terminó, se aparcó, se transfirió o volvió a la cola. Cada vez cuenta por separado.',
+    resolution:
+      'Tiempo desde el inicio de una conversación, o su última reapertura, hasta su fin. Las conversaciones que no tuvo ningún agente no cuentan.',
+    messages:
+      'Mensajes del cliente y de los agentes desde el inicio de una conversación hasta su fin, y de nuevo si se reabre. No cuentan las notas ni las conversaciones que no tuvo ningún agente.',
     reopened: 'Conversaciones reabiertas después de su fin, comparadas con las que terminaron en el mismo tiempo.',
-    transfers: 'Cuántas veces pasaron conversaciones a otra cola o directamente a otro agente. Por agente: quién tenía antes la conversación.',
-    satisfaction: 'Valoraciones buenas como parte de todas. Una conversación cuenta una vez, con su última valoración, en el momento de la primera.',
-    deflected: 'Preguntas que resolvió un artículo sugerido, como parte de estas y de todas las conversaciones iniciadas. Una pregunta cuenta en la cola de su canal.',
-    states: 'Cuándo los agentes aceptaban conversaciones, no aceptaban ninguna, estaban en pausa o al teléfono. El resto del día estaban desconectados.',
+    transfers:
+      'Cuántas veces pasaron conversaciones a otra cola o directamente a otro agente. Por agente: quién tenía antes la conversación.',
+    satisfaction:
+      'Valoraciones buenas como parte de todas. Una conversación cuenta una vez, con su última valoración, en el momento de la primera.',
+    deflected:
+      'Preguntas que resolvió un artículo sugerido, como parte de estas y de todas las conversaciones iniciadas. Una pregunta cuenta en la cola de su canal.',
+    states:
+      'Cuándo los agentes aceptaban conversaciones, no aceptaban ninguna, estaban en pausa o al teléfono. El resto del día estaban desconectados.',
   },
   periods: {
     today: 'Hoy',

@@ -34,7 +34,10 @@ export const words: Reports = {
   totalFromQueue: 'Wartość łączna obejmuje czas przed przypisaniem. Wiersze poszczególnych osób go nie obejmują.',
   statesTooLong: 'Statusy konsultantów są pokazywane za najwyżej 31 dni. Wybierz krótszy okres.',
   nobodySignedIn: 'Nikt nie był zalogowany.',
-  stateColumns: { from: 'Od', until: 'Do', state: 'Status', reason: 'Powód', seconds: 'Czas trwania (s)' } as Record<string, string>,
+  stateColumns: { from: 'Od', until: 'Do', state: 'Status', reason: 'Powód', seconds: 'Czas trwania (s)' } as Record<
+    string,
+    string
+  >,
   figureNames: {
     volume: 'Rozmowy',
     waiting: 'Czas oczekiwania',
@@ -52,18 +55,28 @@ export const words: Reports = {
   },
   figureMeans: {
     volume: 'Rozmowy, które się rozpoczęły: czaty i zgłoszenia.',
-    waiting: 'Jak długo klienci czatów czekali na pierwszego konsultanta. Czat liczy się raz, gdy dostaje tego konsultanta, w kolejce, w której czekał.',
-    service_level: 'Czaty, które dostały pierwszego konsultanta w terminie, jako część wszystkich, które go dostały albo zostały porzucone. Termin to ustawienie „Odpowiedź w ciągu” każdej kolejki, chyba że wybierzesz inny.',
-    abandoned: 'Czaty, które skończyły się, zanim miał je konsultant, jako część ich i tych, które dostały konsultanta.',
-    first_response: 'Jak długo klienci czatów czekali na pierwszą wiadomość konsultanta, odkąd czat trafił do kolejki albo klient otworzył go ponownie. Notatki i boty się nie liczą. Dla jednego konsultanta nie liczy się też czas przed przydzieleniem.',
-    handling: 'Jak długo konsultant miał rozmowę, zanim się skończyła, została odłożona, przekazana albo wróciła do kolejki. Każdy raz liczy się osobno.',
-    resolution: 'Czas od początku rozmowy albo jej ostatniego ponownego otwarcia do końca. Rozmowy, których nie miał żaden konsultant, się nie liczą.',
-    messages: 'Wiadomości klienta i konsultantów od początku rozmowy do jej końca, a po ponownym otwarciu od nowa. Nie liczą się notatki ani rozmowy, których nie miał żaden konsultant.',
+    waiting:
+      'Jak długo klienci czatów czekali na pierwszego konsultanta. Czat liczy się raz, gdy dostaje tego konsultanta, w kolejce, w której czekał.',
+    service_level:
+      'Czaty, które dostały pierwszego konsultanta w terminie, jako część wszystkich, które go dostały albo zostały porzucone. Termin to ustawienie „Odpowiedź w ciągu” każdej kolejki, chyba że wybierzesz inny.',
+    abandoned:
+      'Czaty, które skończyły się, zanim miał je konsultant, jako część ich i tych, które dostały konsultanta.',
+    first_response:
+      'Jak długo klienci czatów czekali na pierwszą wiadomość konsultanta, odkąd czat trafił do kolejki albo klient otworzył go ponownie. Notatki i boty się nie liczą. Dla jednego konsultanta nie liczy się też czas przed przydzieleniem.',
+    handling:
+      'Jak długo konsultant miał rozmowę, zanim się skończyła, została odłożona, przekazana albo wróciła do kolejki. Każdy raz liczy się osobno.',
+    resolution:
+      'Czas od początku rozmowy albo jej ostatniego ponownego otwarcia do końca. Rozmowy, których nie miał żaden konsultant, się nie liczą.',
+    messages:
+      'Wiadomości klienta i konsultantów od początku rozmowy do jej końca, a po ponownym otwarciu od nowa. Nie liczą się notatki ani rozmowy, których nie miał żaden konsultant.',
     reopened: 'Rozmowy otwarte ponownie po zakończeniu w porównaniu z tymi, które skończyły się w tym samym czasie.',
-    transfers: 'Ile razy rozmowy przekazano do innej kolejki albo wprost innemu konsultantowi. Według konsultanta: kto miał rozmowę wcześniej.',
+    transfers:
+      'Ile razy rozmowy przekazano do innej kolejki albo wprost innemu konsultantowi. Według konsultanta: kto miał rozmowę wcześniej.',
     satisfaction: 'Dobre oceny jako część wszystkich. Rozmowa liczy się raz, z ostatnią oceną, w czasie pierwszej.',
-    deflected: 'Pytania rozwiązane przez zaproponowany artykuł jako część tych pytań i wszystkich rozpoczętych rozmów. Pytanie liczy się w kolejce swojego kanału.',
-    states: 'Kiedy konsultanci przyjmowali rozmowy, nie przyjmowali ich, byli na przerwie lub rozmawiali przez telefon. Przez resztę dnia byli offline.',
+    deflected:
+      'Pytania rozwiązane przez zaproponowany artykuł jako część tych pytań i wszystkich rozpoczętych rozmów. Pytanie liczy się w kolejce swojego kanału.',
+    states:
+      'Kiedy konsultanci przyjmowali rozmowy, nie przyjmowali ich, byli na przerwie lub rozmawiali przez telefon. Przez resztę dnia byli offline.',
   },
   periods: {
     today: 'Dzisiaj',

@@ -5,7 +5,8 @@ export const words: Settings = {
     'settings.name': 'Name',
     'settings.name.doc': 'Name des Contact Centers, wie Kunden und Agenten ihn lesen.',
     'settings.zone': 'Zeitzone',
-    'settings.zone.doc': 'Wo das Contact Center arbeitet, etwa Europe/Berlin. Gespräche, die auf einen Tag verschoben sind, kommen um 9:00 dortiger Zeit zurück.',
+    'settings.zone.doc':
+      'Wo das Contact Center arbeitet, etwa Europe/Berlin. Gespräche, die auf einen Tag verschoben sind, kommen um 9:00 dortiger Zeit zurück.',
     'settings.limit': 'Gespräche gleichzeitig',
     'settings.limit.doc': 'Wie viele Gespräche ein Agent gleichzeitig hat.',
     'settings.ticket_limit': 'Tickets gleichzeitig',
@@ -19,11 +20,13 @@ export const words: Settings = {
     'settings.call_wrap_up_ms': 'Nach einem Telefonat',
     'settings.call_wrap_up_ms.doc': 'Wie lange ein Agent nach dem Ende eines Telefonats keine neuen Chats bekommt.',
     'settings.open_conversations': 'Agenten können alle Gespräche lesen',
-    'settings.open_conversations.doc': 'Jeder Agent kann die Gespräche aller Warteschlangen lesen. Sonst lesen Agenten die ihrer eigenen Warteschlangen, die, an denen sie beteiligt waren, und alle eines Kunden, den sie gerade betreuen.',
+    'settings.open_conversations.doc':
+      'Jeder Agent kann die Gespräche aller Warteschlangen lesen. Sonst lesen Agenten die ihrer eigenen Warteschlangen, die, an denen sie beteiligt waren, und alle eines Kunden, den sie gerade betreuen.',
     'pool.name': 'Name',
     'pool.name.doc': 'Name des Pools.',
     'queue.name': 'Name',
-    'queue.name.doc': 'Name der Warteschlange, wie Agenten und Kunden ihn lesen. Keine zwei Warteschlangen heißen gleich.',
+    'queue.name.doc':
+      'Name der Warteschlange, wie Agenten und Kunden ihn lesen. Keine zwei Warteschlangen heißen gleich.',
     'queue.pool': 'Pool',
     'queue.pool.doc': 'Warteschlangen eines Pools teilen sich Agenten. Eine Warteschlange bleibt in ihrem Pool.',
     'queue.priority': 'Priorität',
@@ -35,43 +38,59 @@ export const words: Settings = {
     'queue.misses': 'Pause nach verpassten Anfragen',
     'queue.misses.doc': 'Wie viele Anfragen nacheinander ein Agent verpassen kann, bevor für ihn eine Pause beginnt.',
     'queue.max_wait_ms': 'Längste Wartezeit',
-    'queue.max_wait_ms.doc': 'Nach dieser Zeit in der Warteschlange endet das Gespräch, und der Kunde erfährt es. Sie beginnt neu nach einer Zeit, in der niemand verfügbar war.',
+    'queue.max_wait_ms.doc':
+      'Nach dieser Zeit in der Warteschlange endet das Gespräch, und der Kunde erfährt es. Sie beginnt neu nach einer Zeit, in der niemand verfügbar war.',
     'queue.reply_ms': 'Antwort innerhalb von',
-    'queue.reply_ms.doc': 'Wie lange ein Kunde auf einen Agenten oder eine Antwort warten darf. Danach gilt das Gespräch als verspätet, und das Wallboard zeigt es Supervisoren.',
+    'queue.reply_ms.doc':
+      'Wie lange ein Kunde auf einen Agenten oder eine Antwort warten darf. Danach gilt das Gespräch als verspätet, und das Wallboard zeigt es Supervisoren.',
     'queue.first_reply_ms': 'Erste Antwort innerhalb von',
-    'queue.first_reply_ms.doc': 'Wie lange ein Agent für die erste Antwort hat, nachdem er ein Gespräch übernommen hat, in Geschäftszeiten gerechnet. Nach der Hälfte der Zeit wird er gewarnt, danach zeigt das Wallboard das Gespräch, und andere Agenten mit freiem Platz werden um Übernahme gebeten. Ohne Wert gilt „Antwort innerhalb von“, wenn das gesetzt ist.',
+    'queue.first_reply_ms.doc':
+      'Wie lange ein Agent für die erste Antwort hat, nachdem er ein Gespräch übernommen hat, in Geschäftszeiten gerechnet. Nach der Hälfte der Zeit wird er gewarnt, danach zeigt das Wallboard das Gespräch, und andere Agenten mit freiem Platz werden um Übernahme gebeten. Ohne Wert gilt „Antwort innerhalb von“, wenn das gesetzt ist.',
     'queue.next_reply_ms': 'Weitere Antworten innerhalb von',
     'queue.next_reply_ms.doc': 'Dasselbe für jede spätere Antwort.',
     'queue.resolve_ms': 'Gelöst innerhalb von',
-    'queue.resolve_ms.doc': 'Wie lange ein Gespräch von seinem Beginn bis zur Lösung dauern darf, in Geschäftszeiten gerechnet. Danach zeigt es das Wallboard. Kommt der Kunde später zurück, beginnt die Zeit neu.',
+    'queue.resolve_ms.doc':
+      'Wie lange ein Gespräch von seinem Beginn bis zur Lösung dauern darf, in Geschäftszeiten gerechnet. Danach zeigt es das Wallboard. Kommt der Kunde später zurück, beginnt die Zeit neu.',
     'queue.limit': 'Aus dieser Warteschlange gleichzeitig',
-    'queue.limit.doc': 'Wie viele Gespräche dieser Warteschlange ein Agent gleichzeitig hat, innerhalb seines eigenen Limits.',
+    'queue.limit.doc':
+      'Wie viele Gespräche dieser Warteschlange ein Agent gleichzeitig hat, innerhalb seines eigenen Limits.',
     'queue.exclude_ms': 'Nach Ablehnung übergehen',
-    'queue.exclude_ms.doc': 'Wie lange ein Agent ein abgelehntes Gespräch nicht wieder angeboten bekommt; nach einer verpassten Anfrage höchstens 10 Sekunden.',
+    'queue.exclude_ms.doc':
+      'Wie lange ein Agent ein abgelehntes Gespräch nicht wieder angeboten bekommt; nach einer verpassten Anfrage höchstens 10 Sekunden.',
     'queue.break_return_ms': 'Wartezeit bei Rückkehr in einer Pause',
-    'queue.break_return_ms.doc': 'Wie lange ein zurückkehrender Kunde auf das Ende der Pause seines Agenten wartet, bevor andere gefragt werden.',
+    'queue.break_return_ms.doc':
+      'Wie lange ein zurückkehrender Kunde auf das Ende der Pause seines Agenten wartet, bevor andere gefragt werden.',
     'queue.agent_lost': 'Wenn ein Agent getrennt wird',
-    'queue.agent_lost.doc': 'Was mit Gesprächen geschieht, deren Agent die Verbindung verloren oder sich abgemeldet hat.',
+    'queue.agent_lost.doc':
+      'Was mit Gesprächen geschieht, deren Agent die Verbindung verloren oder sich abgemeldet hat.',
     'queue.agent_lost.requeue': 'Zurück in die Warteschlange',
-    'queue.agent_lost.requeue.doc': 'Sofort, wenn der Kunde auf eine Antwort wartet, sonst mit seiner nächsten Nachricht',
+    'queue.agent_lost.requeue.doc':
+      'Sofort, wenn der Kunde auf eine Antwort wartet, sonst mit seiner nächsten Nachricht',
     'queue.agent_lost.on_next_message': 'Mit der nächsten Nachricht',
     'queue.agent_lost.on_next_message.doc': 'Bleibt beim Agenten, bis der Kunde schreibt',
     'queue.agent_lost.keep': 'Bleibt beim Agenten',
     'queue.agent_lost.keep.doc': 'Wartet auf den Agenten, so lange es dauert',
     'queue.pull_beyond_limit': 'Übernehmen von Hand darf über das Limit gehen',
-    'queue.pull_beyond_limit.doc': 'Ein Agent, der ein Gespräch aus der Liste übernimmt, kann mehr haben als das Limit. Anfragen überschreiten es nie.',
+    'queue.pull_beyond_limit.doc':
+      'Ein Agent, der ein Gespräch aus der Liste übernimmt, kann mehr haben als das Limit. Anfragen überschreiten es nie.',
     'queue.fallback': 'Solange sie keine Mitglieder hat',
-    'queue.fallback.doc': 'Die Warteschlange, die die Gespräche dieser erhält, solange sie keine Mitglieder hat. Wählen Sie eine, wenn das letzte Mitglied geht oder zwei Warteschlangen zusammengelegt werden.',
+    'queue.fallback.doc':
+      'Die Warteschlange, die die Gespräche dieser erhält, solange sie keine Mitglieder hat. Wählen Sie eine, wenn das letzte Mitglied geht oder zwei Warteschlangen zusammengelegt werden.',
     'queue.pull_only': 'Nur Übernehmen von Hand',
-    'queue.pull_only.doc': 'Gespräche dieser Warteschlange werden niemandem angeboten: Sie warten, bis ein Agent sie aus der Liste übernimmt.',
+    'queue.pull_only.doc':
+      'Gespräche dieser Warteschlange werden niemandem angeboten: Sie warten, bis ein Agent sie aus der Liste übernimmt.',
     'queue.required_attributes': 'Zum Erledigen nötig',
-    'queue.required_attributes.doc': 'Schlüssel der Attribute, die ein Gespräch haben muss, bevor ein Agent es erledigen kann.',
+    'queue.required_attributes.doc':
+      'Schlüssel der Attribute, die ein Gespräch haben muss, bevor ein Agent es erledigen kann.',
     'queue.hours': 'Geschäftszeiten',
-    'queue.hours.doc': 'Wann die Warteschlange geöffnet ist, nach Wochentagen, mit Feiertagen und anderen Ausnahmen. Außerhalb dieser Zeiten hinterlassen Kunden eine Nachricht.',
+    'queue.hours.doc':
+      'Wann die Warteschlange geöffnet ist, nach Wochentagen, mit Feiertagen und anderen Ausnahmen. Außerhalb dieser Zeiten hinterlassen Kunden eine Nachricht.',
     'queue.max_waiting': 'Wartende gleichzeitig',
-    'queue.max_waiting.doc': 'Solange so viele Gespräche warten, bekommen neue Kunden, was für Zeiten eingestellt ist, in denen niemand verfügbar ist.',
+    'queue.max_waiting.doc':
+      'Solange so viele Gespräche warten, bekommen neue Kunden, was für Zeiten eingestellt ist, in denen niemand verfügbar ist.',
     'queue.nobody': 'Wenn niemand verfügbar ist',
-    'queue.nobody.doc': 'Was Kunden tun können, solange die Warteschlange geschlossen oder voll ist oder kein Agent sie bedient.',
+    'queue.nobody.doc':
+      'Was Kunden tun können, solange die Warteschlange geschlossen oder voll ist oder kein Agent sie bedient.',
     'queue.nobody.wait': 'Im Chat warten',
     'queue.nobody.wait.doc': 'Die Nachricht bleibt im Chat und wartet auf einen Agenten',
     'queue.nobody.ticket': 'Ein Ticket hinterlassen',
@@ -89,31 +108,40 @@ export const words: Settings = {
     'inbox.queue': 'Warteschlange',
     'inbox.queue.doc': 'Warteschlange, in der die Gespräche dieses Kanals warten.',
     'inbox.anonymous': 'Beginn ohne Name und E-Mail möglich',
-    'inbox.anonymous.doc': 'Kunden können ohne Name und E-Mail-Adresse beginnen. Sonst wird nach beidem gefragt, damit eine Antwort sie erreicht.',
+    'inbox.anonymous.doc':
+      'Kunden können ohne Name und E-Mail-Adresse beginnen. Sonst wird nach beidem gefragt, damit eine Antwort sie erreicht.',
     'inbox.verified_only': 'Nur angemeldete Kunden',
-    'inbox.verified_only.doc': 'Nur Kunden, die die Website mit einem Token angemeldet hat, können den Chat benutzen. Alle anderen werden abgewiesen.',
+    'inbox.verified_only.doc':
+      'Nur Kunden, die die Website mit einem Token angemeldet hat, können den Chat benutzen. Alle anderen werden abgewiesen.',
     'inbox.issuer': 'Aussteller der Tokens',
     'inbox.issuer.doc': 'Tokens der Website werden nur angenommen, wenn ihre Angabe iss diesen Wert hat.',
     'inbox.peek': 'Agenten sehen, was getippt wird',
-    'inbox.peek.doc': 'Agenten sehen den Text eines Kunden, bevor er gesendet wird; das Formular weist darauf hin. Nicht jedes Land erlaubt das.',
+    'inbox.peek.doc':
+      'Agenten sehen den Text eines Kunden, bevor er gesendet wird; das Formular weist darauf hin. Nicht jedes Land erlaubt das.',
     'inbox.rating': 'Am Ende um eine Bewertung bitten',
-    'inbox.rating.doc': 'Kunden werden einmal gefragt, wie es war, mit drei Gesichtern und Platz für eine Bemerkung, wenn ein Agent geantwortet hat.',
+    'inbox.rating.doc':
+      'Kunden werden einmal gefragt, wie es war, mit drei Gesichtern und Platz für eine Bemerkung, wenn ein Agent geantwortet hat.',
     'inbox.greeting': 'Begrüßung',
-    'inbox.greeting.doc': 'Wird einmal gesendet, sobald das Gespräch beginnt, wenn die Warteschlange keine Begrüßung hat.',
+    'inbox.greeting.doc':
+      'Wird einmal gesendet, sobald das Gespräch beginnt, wenn die Warteschlange keine Begrüßung hat.',
     'inbox.origins': 'Websites, die den Chat zeigen können',
     'inbox.origins.doc': 'Websites, die den Chat einbetten können: Adressen wie https://shop.example, ohne Pfad.',
     'inbox.visitor_starts': 'Neue Gespräche eines Browsers',
     'inbox.visitor_starts.doc': 'Wie viele Gespräche ein Browser beginnen kann, die Hälfte davon auf einmal.',
     'inbox.address_starts': 'Neue Gespräche einer Netzwerkadresse',
-    'inbox.address_starts.doc': 'Wie viele Gespräche von einer Netzwerkadresse aus beginnen können. Alle in einem Büro oder einer Schule können dieselbe haben.',
+    'inbox.address_starts.doc':
+      'Wie viele Gespräche von einer Netzwerkadresse aus beginnen können. Alle in einem Büro oder einer Schule können dieselbe haben.',
     'inbox.retention_days': 'Gespräche aufbewahren für',
-    'inbox.retention_days.doc': 'Geschlossene Gespräche werden so lange nach ihrem Ende endgültig gelöscht, und ein Kunde mit dem letzten davon. Berichte behalten ihre Zahlen.',
+    'inbox.retention_days.doc':
+      'Geschlossene Gespräche werden so lange nach ihrem Ende endgültig gelöscht, und ein Kunde mit dem letzten davon. Berichte behalten ihre Zahlen.',
     'inbox.inbox_starts': 'Neue Gespräche aller Kunden',
     'inbox.inbox_starts.doc': 'Wie viele Gespräche in diesem Kanal auf jedem Server des Clusters beginnen können.',
     'inbox.pull_only': 'Nur Übernehmen von Hand',
-    'inbox.pull_only.doc': 'Gespräche dieses Kanals werden niemandem angeboten: Sie warten ohne Agent, bis jemand sie übernimmt.',
+    'inbox.pull_only.doc':
+      'Gespräche dieses Kanals werden niemandem angeboten: Sie warten ohne Agent, bis jemand sie übernimmt.',
     'inbox.close_after_ms': 'Von gelöst bis geschlossen',
-    'inbox.close_after_ms.doc': 'Wie lange ein gelöstes Gespräch offen bleibt: Bis dahin kann der Kunde demselben Agenten weiterschreiben.',
+    'inbox.close_after_ms.doc':
+      'Wie lange ein gelöstes Gespräch offen bleibt: Bis dahin kann der Kunde demselben Agenten weiterschreiben.',
     'inbox.brand': 'Farbe',
     'inbox.brand.doc': 'Farbe des Chats, #rrggbb. Weißer oder dunkler Text darauf wird nach Kontrast gewählt.',
     'inbox.logo': 'Logo',
@@ -121,7 +149,8 @@ export const words: Settings = {
     'inbox.notice': 'Hinweis',
     'inbox.notice.doc': 'Zeile unter dem Kopf des Chats, zum Beispiel „Am 24. Dezember geschlossen“.',
     'inbox.links': 'Links',
-    'inbox.links.doc': 'Links unter dem Hinweis, jeder mit Text und Adresse, zum Beispiel „Rücksendung https://shop.example/returns“.',
+    'inbox.links.doc':
+      'Links unter dem Hinweis, jeder mit Text und Adresse, zum Beispiel „Rücksendung https://shop.example/returns“.',
     'inbox.side': 'Seite',
     'inbox.side.doc': 'Seite des Fensters, an der der Chat steht, wenn die Website keine andere festlegt.',
     'inbox.side.right': 'Rechts',
@@ -133,41 +162,54 @@ export const words: Settings = {
     'inbox.gap_below': 'Abstand nach unten',
     'inbox.gap_below.doc': 'Abstand zwischen dem Chat-Button und dem unteren Rand des Fensters.',
     'inbox.proactive': 'Nachricht',
-    'inbox.proactive.doc': 'Erscheint über dem geschlossenen Chat für Besucher ohne offenes Gespräch, bis sie antworten oder sie schließen. Ein Gespräch beginnt erst mit ihrer Antwort.',
+    'inbox.proactive.doc':
+      'Erscheint über dem geschlossenen Chat für Besucher ohne offenes Gespräch, bis sie antworten oder sie schließen. Ein Gespräch beginnt erst mit ihrer Antwort.',
     'inbox.proactive_pages': 'Seiten',
-    'inbox.proactive_pages.doc': 'Adressen, auf denen die Nachricht erscheint; * steht für beliebigen Text, wie in /tents*.',
+    'inbox.proactive_pages.doc':
+      'Adressen, auf denen die Nachricht erscheint; * steht für beliebigen Text, wie in /tents*.',
     'inbox.proactive_after_ms': 'Nach',
     'inbox.proactive_after_ms.doc': 'Zeit auf der Seite, bevor die Nachricht erscheint.',
     'inbox.proactive_agent': 'Im Namen von',
     'inbox.proactive_agent.doc': 'Der Agent, in dessen Namen die Nachricht erscheint.',
     'inbox.form': 'Felder',
-    'inbox.form.doc': 'Was Kunden vor dem Chat gefragt werden, in dieser Reihenfolge: name, email und Schlüssel von Attributen. Die Antworten beweisen nichts.',
+    'inbox.form.doc':
+      'Was Kunden vor dem Chat gefragt werden, in dieser Reihenfolge: name, email und Schlüssel von Attributen. Die Antworten beweisen nichts.',
     'inbox.form_required': 'Pflichtfelder',
     'inbox.form_required.doc': 'Die Felder, ohne die kein Gespräch beginnt, wenn der Kanal eine Liste von Feldern hat.',
     'inbox.ticket_form': 'Felder eines Tickets',
-    'inbox.ticket_form.doc': 'Wonach Kunden für ein Ticket gefragt werden, das per E-Mail beantwortet wird, in dieser Reihenfolge: name, email, subject, text und Schlüssel von Attributen. Nach E-Mail-Adresse und Text wird immer gefragt.',
+    'inbox.ticket_form.doc':
+      'Wonach Kunden für ein Ticket gefragt werden, das per E-Mail beantwortet wird, in dieser Reihenfolge: name, email, subject, text und Schlüssel von Attributen. Nach E-Mail-Adresse und Text wird immer gefragt.',
     'inbox.ticket_required': 'Pflichtfelder eines Tickets',
-    'inbox.ticket_required.doc': 'Die Felder, ohne die kein Ticket hinterlassen werden kann, wenn der Kanal eine Liste davon hat.',
+    'inbox.ticket_required.doc':
+      'Die Felder, ohne die kein Ticket hinterlassen werden kann, wenn der Kanal eine Liste davon hat.',
     'inbox.topics': 'Themen',
-    'inbox.topics.doc': 'Kunden wählen vor dem Chat eines. Es bestimmt, in welcher Warteschlange sie warten, und kann Stil und Priorität festlegen.',
+    'inbox.topics.doc':
+      'Kunden wählen vor dem Chat eines. Es bestimmt, in welcher Warteschlange sie warten, und kann Stil und Priorität festlegen.',
     'inbox.consent': 'Einwilligung',
-    'inbox.consent.doc': 'Text, dem Kunden vor dem Chat zustimmen müssen, etwa zur Verarbeitung ihrer Daten. Das Gespräch bewahrt ihn mit seiner Zeit auf.',
+    'inbox.consent.doc':
+      'Text, dem Kunden vor dem Chat zustimmen müssen, etwa zur Verarbeitung ihrer Daten. Das Gespräch bewahrt ihn mit seiner Zeit auf.',
     'inbox.consent_link': 'Link zu den Einzelheiten',
     'inbox.consent_link.doc': 'Adresse der Seite, die die Einwilligung erklärt.',
     'inbox.articles': 'Zuerst Artikel vorschlagen',
-    'inbox.articles.doc': 'Kunden sehen Artikel der Wissensdatenbank, die ihre erste Frage beantworten könnten. Sie können jederzeit zu einem Agenten weitergehen.',
+    'inbox.articles.doc':
+      'Kunden sehen Artikel der Wissensdatenbank, die ihre erste Frage beantworten könnten. Sie können jederzeit zu einem Agenten weitergehen.',
     'inbox.ask_email': 'Im Chat nach der E-Mail-Adresse fragen',
-    'inbox.ask_email.doc': 'Kunden, die keine angegeben haben, werden nach ihrer ersten Nachricht einmal danach gefragt.',
+    'inbox.ask_email.doc':
+      'Kunden, die keine angegeben haben, werden nach ihrer ersten Nachricht einmal danach gefragt.',
     'inbox.mail_unread_off': 'Ungelesene Antworten nicht senden',
-    'inbox.mail_unread_off.doc': 'Antworten, die ein Kunde nach dem Verlassen des Chats nicht gelesen hat, werden nicht per E-Mail gesendet.',
+    'inbox.mail_unread_off.doc':
+      'Antworten, die ein Kunde nach dem Verlassen des Chats nicht gelesen hat, werden nicht per E-Mail gesendet.',
     'inbox.mail_after_ms': 'Ungelesene Antworten senden nach',
-    'inbox.mail_after_ms.doc': 'Wie lange nach dem Verlassen des Chats ein Kunde ungelesene Antworten per E-Mail bekommt.',
+    'inbox.mail_after_ms.doc':
+      'Wie lange nach dem Verlassen des Chats ein Kunde ungelesene Antworten per E-Mail bekommt.',
     'inbox.mail_every_ms': 'Höchstens alle',
     'inbox.mail_every_ms.doc': 'Kürzeste Zeit zwischen zwei E-Mails mit ungelesenen Antworten an einen Kunden.',
     'inbox.mail_messages': 'Nachrichten in einer E-Mail',
-    'inbox.mail_messages.doc': 'Wie viele ungelesene Antworten eine E-Mail höchstens hat. Die übrigen folgen in der nächsten.',
+    'inbox.mail_messages.doc':
+      'Wie viele ungelesene Antworten eine E-Mail höchstens hat. Die übrigen folgen in der nächsten.',
     'inbox.mail_text': 'Text',
-    'inbox.mail_text.doc': 'Text jeder E-Mail dieses Kanals. Die Teile in Klammern werden in der Sprache des Kunden ausgefüllt: {hello}, {intro}, {messages}, {link}, {answer}, {signature}.',
+    'inbox.mail_text.doc':
+      'Text jeder E-Mail dieses Kanals. Die Teile in Klammern werden in der Sprache des Kunden ausgefüllt: {hello}, {intro}, {messages}, {link}, {answer}, {signature}.',
     'inbox.mail_signature': 'Signatur',
     'inbox.mail_signature.doc': 'Text unter jeder E-Mail dieses Kanals, etwa Name und Anschrift der Firma.',
     'inbox.mail_page': 'Seite mit dem Chat',
@@ -187,19 +229,24 @@ export const words: Settings = {
     'agent.role.administrator': 'Administrator',
     'agent.role.administrator.doc': 'Ändert auch die Einstellungen',
     'agent.queues': 'Warteschlangen',
-    'agent.queues.doc': 'Die Warteschlangen, die der Agent betreut, jede mit einem Rang von 1 bis 100: Agenten mit niedrigerem Rang werden zuerst gefragt.',
+    'agent.queues.doc':
+      'Die Warteschlangen, die der Agent betreut, jede mit einem Rang von 1 bis 100: Agenten mit niedrigerem Rang werden zuerst gefragt.',
     'agent.limit': 'Limit',
-    'agent.limit.doc': 'Wie viele Gespräche der Agent gleichzeitig hat, innerhalb des Limits des Contact Centers; 0 = keine, -1 = so viele, wie das Contact Center erlaubt.',
+    'agent.limit.doc':
+      'Wie viele Gespräche der Agent gleichzeitig hat, innerhalb des Limits des Contact Centers; 0 = keine, -1 = so viele, wie das Contact Center erlaubt.',
     'agent.ticket_limit': 'Limit für Tickets',
-    'agent.ticket_limit.doc': 'Wie viele offene Tickets der Agent neben diesen Gesprächen hat, innerhalb des Limits des Contact Centers. Wer keine Gespräche bekommt, bekommt auch keine Tickets.',
+    'agent.ticket_limit.doc':
+      'Wie viele offene Tickets der Agent neben diesen Gesprächen hat, innerhalb des Limits des Contact Centers. Wer keine Gespräche bekommt, bekommt auch keine Tickets.',
     'agent.access': 'Gespräche von',
-    'agent.access.doc': 'Welche Gespräche ein Supervisor oder Administrator sieht. Agenten sehen die ihrer eigenen Warteschlangen, was immer hier steht.',
+    'agent.access.doc':
+      'Welche Gespräche ein Supervisor oder Administrator sieht. Agenten sehen die ihrer eigenen Warteschlangen, was immer hier steht.',
     'agent.access.all_queues': 'Allen Warteschlangen',
     'agent.access.all_queues.doc': 'Sieht und verwaltet die Gespräche aller Warteschlangen',
     'agent.access.own_queues': 'Eigenen Warteschlangen',
     'agent.access.own_queues.doc': 'Sieht und verwaltet nur die der Warteschlangen, die die Person betreut',
     'agent.deactivated': 'Konto',
-    'agent.deactivated.doc': 'Beendet die Sitzungen der Person, und niemand kann sich mit dem Konto anmelden. Frühere Gespräche bleiben.',
+    'agent.deactivated.doc':
+      'Beendet die Sitzungen der Person, und niemand kann sich mit dem Konto anmelden. Frühere Gespräche bleiben.',
     'label.name': 'Name',
     'label.name.doc': 'Name des Labels, wie Agenten ihn lesen. Keine zwei Labels heißen gleich.',
     'label.color': 'Farbe',
@@ -216,11 +263,13 @@ export const words: Settings = {
     'label.group': 'Gruppe',
     'label.group.doc': 'Labels einer Gruppe stehen überall zusammen, wo Agenten eines wählen.',
     'label.website': 'Websites können es setzen',
-    'label.website.doc': 'Die Seite, die den Chat zeigt, kann das Label setzen und entfernen. Besucher können das dann auch, also darf nichts davon abhängen.',
+    'label.website.doc':
+      'Die Seite, die den Chat zeigt, kann das Label setzen und entfernen. Besucher können das dann auch, also darf nichts davon abhängen.',
     'label.archived': 'Archiviert',
     'label.archived.doc': 'Niemand kann das Label mehr setzen. Wo es steht, bleibt es.',
     'attribute.key': 'Schlüssel',
-    'attribute.key.doc': 'Name des Attributs für Programme: Kleinbuchstaben, Ziffern und _, am Anfang ein Buchstabe. Er ändert sich nie, und keine zwei Attribute haben denselben.',
+    'attribute.key.doc':
+      'Name des Attributs für Programme: Kleinbuchstaben, Ziffern und _, am Anfang ein Buchstabe. Er ändert sich nie, und keine zwei Attribute haben denselben.',
     'attribute.name': 'Name',
     'attribute.name.doc': 'Name des Attributs, wie ihn Agenten lesen, und Kunden in einem Formular vor dem Chat.',
     'attribute.type': 'Typ',
@@ -244,9 +293,11 @@ export const words: Settings = {
     'attribute.subject.contact': 'Kunde',
     'attribute.subject.contact.doc': 'Den Kunden, in allen Gesprächen',
     'attribute.choices': 'Möglichkeiten',
-    'attribute.choices.doc': 'Werte eines Attributs vom Typ Auswahl, in dieser Reihenfolge. Ein Wert, der aus der Liste entfernt wird, bleibt, wo er gesetzt ist.',
+    'attribute.choices.doc':
+      'Werte eines Attributs vom Typ Auswahl, in dieser Reihenfolge. Ein Wert, der aus der Liste entfernt wird, bleibt, wo er gesetzt ist.',
     'attribute.website': 'Websites können es setzen',
-    'attribute.website.doc': 'Die Seite, die den Chat zeigt, kann das Attribut setzen. Besucher können das dann auch, also darf nichts davon abhängen.',
+    'attribute.website.doc':
+      'Die Seite, die den Chat zeigt, kann das Attribut setzen. Besucher können das dann auch, also darf nichts davon abhängen.',
     'attribute.archived': 'Archiviert',
     'attribute.archived.doc': 'Niemand kann das Attribut mehr setzen. Seine Werte bleiben.',
   },
@@ -263,13 +314,13 @@ export const words: Settings = {
     'within an hour, also for older conversations': 'innerhalb einer Stunde, auch für ältere Gespräche',
     'no limit': 'kein Limit',
     'always open': 'immer geöffnet',
-    'none': 'keine',
+    none: 'keine',
     'any site': 'jede Website',
     'email, subject and text': 'E-Mail, Betreff und Text',
     'name and email': 'Name und E-Mail',
     'not asked for': 'wird nicht verlangt',
     'parley’s own': 'die von parley',
-    'nothing': 'nichts',
+    nothing: 'nichts',
     'every page': 'jede Seite',
     'the centre': 'das Contact Center',
     'the centre’s': 'das des Contact Centers',
@@ -324,8 +375,10 @@ export const words: Settings = {
   changeYourPassword: 'Passwort ändern',
   accountOf: 'Konto',
   deactivated: 'deaktiviert',
-  offMeans: '{name} kann sich nicht anmelden. Beim Aktivieren gelten Warteschlangen, Ränge und Passwort wieder wie hier.',
-  onMeans: 'Beim Deaktivieren wird {name} sofort überall abgemeldet, Links und Passwort gelten nicht mehr. Anfragen gehen an ihre Warteschlangen zurück. Gespräche mit wartendem Kunden gehen sofort zurück, die anderen, sobald der Kunde schreibt. Nichts wird gelöscht.',
+  offMeans:
+    '{name} kann sich nicht anmelden. Beim Aktivieren gelten Warteschlangen, Ränge und Passwort wieder wie hier.',
+  onMeans:
+    'Beim Deaktivieren wird {name} sofort überall abgemeldet, Links und Passwort gelten nicht mehr. Anfragen gehen an ihre Warteschlangen zurück. Gespräche mit wartendem Kunden gehen sofort zurück, die anderen, sobald der Kunde schreibt. Nichts wird gelöscht.',
   yourOwnAccount: 'Das ist Ihr eigenes Konto.',
   activate: 'Aktivieren',
   deactivate: 'Deaktivieren',
@@ -383,7 +436,8 @@ export const words: Settings = {
   centreAndBreaks: 'Center und Pausen',
   nothingChanged: 'Nichts ist geändert. Ihre Änderungen stehen hier mit dem alten Wert, bis Sie speichern.',
   whoIsFull: 'Wann ist ein Agent ausgelastet?',
-  tightest: 'Es gilt das niedrigste von drei Limits: das des Contact Centers, das des Agenten und für ihre Gespräche das der Warteschlange.',
+  tightest:
+    'Es gilt das niedrigste von drei Limits: das des Contact Centers, das des Agenten und für ihre Gespräche das der Warteschlange.',
   centreMeans: 'Der Name, den Kunden und Agenten lesen',
   limits: 'Limits',
   limitsMeans: 'Wie viele Gespräche ein Agent hat',
@@ -401,7 +455,10 @@ export const words: Settings = {
   keepMineOf: 'Meine behalten, {label}',
   keepMine: 'Meine behalten',
   savedMeanwhile: 'Inzwischen wurde Version {version} gespeichert',
-  clashing: { one: '{n} von Ihnen geändertes Feld hat dort einen anderen Wert. Wählen Sie, was gelten soll.', other: '{n} von Ihnen geänderte Felder haben dort andere Werte. Wählen Sie, was gelten soll.' },
+  clashing: {
+    one: '{n} von Ihnen geändertes Feld hat dort einen anderen Wert. Wählen Sie, was gelten soll.',
+    other: '{n} von Ihnen geänderte Felder haben dort andere Werte. Wählen Sie, was gelten soll.',
+  },
   yourChanges: 'Ihre Änderungen',
   undoLabel: 'Rückgängig: {label}',
   undoThis: 'Diese Änderung rückgängig machen',
@@ -412,7 +469,11 @@ export const words: Settings = {
   customersGoTo: 'Die Kunden gehen an',
   noneMayWait: 'Keine: Sie müssen vielleicht warten',
   leavesQueue: '{name} betreut {queue} nicht mehr.',
-  goBack: { one: '{n} offenes Gespräch geht zurück in die Warteschlange: sofort, wenn der Kunde auf eine Antwort wartet, sonst mit der nächsten Nachricht.', other: '{n} offene Gespräche gehen zurück in die Warteschlange: sofort, wenn der Kunde auf eine Antwort wartet, sonst mit der nächsten Nachricht.' },
+  goBack: {
+    one: '{n} offenes Gespräch geht zurück in die Warteschlange: sofort, wenn der Kunde auf eine Antwort wartet, sonst mit der nächsten Nachricht.',
+    other:
+      '{n} offene Gespräche gehen zurück in die Warteschlange: sofort, wenn der Kunde auf eine Antwort wartet, sonst mit der nächsten Nachricht.',
+  },
   losesLast: '{queue} verliert das letzte Mitglied.',
   customersWaitThere: { one: 'Dort wartet jetzt {n} Kunde.', other: 'Dort warten jetzt {n} Kunden.' },
   defaultMark: ', Standard',
@@ -453,7 +514,8 @@ export const words: Settings = {
   addField: 'Feld hinzufügen',
   addFieldDots: 'Feld hinzufügen …',
   textLast: 'Der Text ist immer das letzte Feld.',
-  fieldsMean: 'Antworten werden beim Kunden oder beim Gespräch gespeichert und beweisen nichts. Weitere Felder gibt es unter',
+  fieldsMean:
+    'Antworten werden beim Kunden oder beim Gespräch gespeichert und beweisen nichts. Weitere Felder gibt es unter',
   topicName: 'Name des Themas',
   queueOfTopic: 'Warteschlange von {name}',
   styleOfTopic: 'Stil von {name}',
@@ -507,9 +569,11 @@ export const words: Settings = {
   mailRemove: 'Konto entfernen',
   mailSaved: 'Gespeichert. Senden Sie eine Test-E-Mail, um zu sehen, ob es funktioniert.',
   mailRemoved: 'Entfernt.',
-  mailSavedAtOnce: 'Das Konto wird getrennt von den übrigen Einstellungen gespeichert. Passwörter und Schlüssel werden nie wieder angezeigt.',
+  mailSavedAtOnce:
+    'Das Konto wird getrennt von den übrigen Einstellungen gespeichert. Passwörter und Schlüssel werden nie wieder angezeigt.',
   mailFieldWrong: 'Das fehlt oder ist nicht verwendbar.',
-  mailPasswordAgain: 'Geben Sie das Passwort ein. Nach einer Änderung von Server oder Benutzer wird es erneut gebraucht.',
+  mailPasswordAgain:
+    'Geben Sie das Passwort ein. Nach einer Änderung von Server oder Benutzer wird es erneut gebraucht.',
   mailTest: 'Test-E-Mail senden an',
   mailTestSend: 'Testen',
   mailTesting: 'Verbindung zum Server wird hergestellt…',
@@ -517,25 +581,31 @@ export const words: Settings = {
   mail_sent: 'Der Server hat die E-Mail angenommen. Sehen Sie nach, ob sie ankommt, auch im Spam-Ordner.',
   mail_unreachable: 'Der Server ist nicht erreichbar. Prüfen Sie Server und Port.',
   mail_host_unknown: 'Es gibt keinen Server mit diesem Namen. Prüfen Sie die Schreibweise.',
-  mail_timeout: 'Der Server antwortet nicht rechtzeitig. Prüfen Sie Port und Verschlüsselung, und ob eine Firewall die Verbindung sperrt.',
+  mail_timeout:
+    'Der Server antwortet nicht rechtzeitig. Prüfen Sie Port und Verschlüsselung, und ob eine Firewall die Verbindung sperrt.',
   mail_cert_expired: 'Das Zertifikat des Servers ist abgelaufen. Sein Betreiber muss es erneuern.',
-  mail_cert_name: 'Das Zertifikat gehört zu einem anderen Servernamen. Geben Sie den Namen ein, der im Zertifikat steht.',
+  mail_cert_name:
+    'Das Zertifikat gehört zu einem anderen Servernamen. Geben Sie den Namen ein, der im Zertifikat steht.',
   mail_cert_unknown: 'Das Zertifikat stammt von einer Stelle, die dieser Computer nicht kennt.',
-  mail_no_encryption: 'Die Verbindung lässt sich nicht verschlüsseln. Versuchen Sie eine andere Verschlüsselung oder einen anderen Port.',
-  mail_sign_in_wrong: 'Der Server lehnt die Anmeldung ab. Prüfen Sie Benutzer und Passwort. Manche Anbieter verlangen ein App-Passwort.',
+  mail_no_encryption:
+    'Die Verbindung lässt sich nicht verschlüsseln. Versuchen Sie eine andere Verschlüsselung oder einen anderen Port.',
+  mail_sign_in_wrong:
+    'Der Server lehnt die Anmeldung ab. Prüfen Sie Benutzer und Passwort. Manche Anbieter verlangen ein App-Passwort.',
   mail_sign_in_clear: 'Das Passwort wird nicht unverschlüsselt gesendet. Wählen Sie TLS oder STARTTLS.',
   mail_sender_refused: 'Der Server lehnt die Adresse des Absenders ab. Sie muss zum Konto gehören.',
   mail_recipient_refused: 'Der Server lehnt den Empfänger ab. Prüfen Sie die Adresse.',
   mail_content_refused: 'Der Server lehnt die E-Mail ab.',
   mail_mail_off: 'Der Kanal hat kein Konto, das E-Mails sendet.',
   mail_dns_failed: 'Die Domain konnte nicht nachgeschlagen werden. Versuchen Sie es später wieder.',
-  mail_spf_missing: 'Die Domain hat keinen SPF-Eintrag. Legen Sie einen an, der Ihren Mailserver nennt, sonst halten Empfänger E-Mails vielleicht für Spam.',
+  mail_spf_missing:
+    'Die Domain hat keinen SPF-Eintrag. Legen Sie einen an, der Ihren Mailserver nennt, sonst halten Empfänger E-Mails vielleicht für Spam.',
   mail_spf_several: 'Die Domain hat mehrere SPF-Einträge, deshalb werden sie ignoriert. Behalten Sie einen.',
   mail_spf_found: 'Die Domain hat einen SPF-Eintrag. Prüfen Sie, ob er Ihren Mailserver nennt.',
   mail_dkim_off: 'E-Mails werden hier nicht signiert. Vielleicht signiert sie Ihr Mailserver.',
   mail_dkim_missing: 'Der öffentliche DKIM-Schlüssel steht nicht im DNS. Veröffentlichen Sie ihn unter diesem Namen.',
   mail_dkim_key: 'Der DKIM-Schlüssel ist nicht verwendbar. Geben Sie einen privaten Schlüssel im PEM-Format ein.',
-  mail_dkim_other: 'Im DNS steht ein anderer DKIM-Schlüssel. Veröffentlichen Sie den, der zu Ihrem privaten Schlüssel gehört.',
+  mail_dkim_other:
+    'Im DNS steht ein anderer DKIM-Schlüssel. Veröffentlichen Sie den, der zu Ihrem privaten Schlüssel gehört.',
   mail_dkim_found: 'Der öffentliche DKIM-Schlüssel steht im DNS.',
   mail_dmarc_missing: 'Die Domain hat keinen DMARC-Eintrag. Einige große Anbieter verlangen einen.',
   mail_dmarc_found: 'Die Domain hat einen DMARC-Eintrag.',
@@ -547,8 +617,10 @@ export const words: Settings = {
   identityHasSecret: 'Ein Geheimnis ist gesetzt (HS256). Es kann nicht angezeigt werden.',
   identityHasKeys: 'Öffentliche Schlüssel sind gesetzt (RS256, ES256, EdDSA).',
   identityHasNone: 'Kein Schlüssel ist gesetzt, deshalb wird jedes Token abgewiesen.',
-  identityKeyHint: 'Fügen Sie ein Geheimnis mit mindestens 32 Zeichen ein oder ein JSON Web Key Set mit öffentlichen Schlüsseln. Es wird sofort gespeichert.',
-  identityKeyWrong: 'Das ist weder ein Geheimnis mit mindestens 32 Zeichen noch ein JSON Web Key Set mit öffentlichen Schlüsseln.',
+  identityKeyHint:
+    'Fügen Sie ein Geheimnis mit mindestens 32 Zeichen ein oder ein JSON Web Key Set mit öffentlichen Schlüsseln. Es wird sofort gespeichert.',
+  identityKeyWrong:
+    'Das ist weder ein Geheimnis mit mindestens 32 Zeichen noch ein JSON Web Key Set mit öffentlichen Schlüsseln.',
   identityKeySaved: 'Gespeichert. Es wird nicht wieder angezeigt.',
   identityKeyRemoved: 'Entfernt. Tokens werden abgewiesen.',
   identityCopyIt: 'Kopieren Sie das Geheimnis vor dem Speichern auf Ihren Server: Es wird nicht wieder angezeigt.',
@@ -558,7 +630,8 @@ export const words: Settings = {
   identityRemove: 'Schlüssel entfernen',
   tokenTest: 'Token prüfen',
   tokenTry: 'Prüfen',
-  tokenHint: 'Fügen Sie ein Token Ihrer Website ein, um zu sehen, ob es angenommen wird. Die Prüfung verbraucht es nicht.',
+  tokenHint:
+    'Fügen Sie ein Token Ihrer Website ein, um zu sehen, ob es angenommen wird. Die Prüfung verbraucht es nicht.',
   tokenAccepted: 'Angenommen: {who}',
   tokenNoKey: 'Abgewiesen: Kein Schlüssel ist gesetzt.',
   tokenMalformed: 'Abgewiesen: Das ist kein JSON Web Token.',
@@ -573,11 +646,13 @@ export const words: Settings = {
   tokenClaims: 'Abgewiesen: sub, aud, iat und exp werden gebraucht, und Name und E-Mail-Adresse müssen gültig sein.',
   sitesMeans: 'Welche Websites diesen Chat zeigen können',
   retentionTitle: 'Aufbewahrung',
-  retentionMeans: 'Eine Frist gilt auch für Gespräche, die schon geschlossen sind. Das Löschen lässt sich nicht rückgängig machen.',
+  retentionMeans:
+    'Eine Frist gilt auch für Gespräche, die schon geschlossen sind. Das Löschen lässt sich nicht rückgängig machen.',
   retentionAsk: 'Ältere Gespräche endgültig löschen?',
   retentionErases: 'Geschlossene Gespräche von {inbox} werden {days} aufbewahrt und dann endgültig gelöscht.',
   retentionCount: 'Gespräche, die schon älter sind: etwa {n}',
-  retentionBegins: 'Das Löschen beginnt innerhalb einer Stunde, hat keine Belege und lässt sich nicht rückgängig machen.',
+  retentionBegins:
+    'Das Löschen beginnt innerhalb einer Stunde, hat keine Belege und lässt sich nicht rückgängig machen.',
   retentionSave: 'Speichern und löschen',
   retentionCancel: 'Abbrechen',
   startsTitle: 'Neue Gespräche',
@@ -596,7 +671,8 @@ export const words: Settings = {
   greeting: 'Begrüßung',
   greetingMeans: 'Wird einmal gesendet, wenn das Gespräch beginnt, auch wenn niemand erreichbar ist',
   greetingOverruled: 'Ohne Wirkung: Die Warteschlange {queue} hat eine eigene Begrüßung.',
-  ticketsNeedMail: 'Tickets können noch nicht beantwortet werden: {inboxes} hat kein Konto für ausgehende E-Mails. Richten Sie es auf der Seite des Kanals unter „E-Mail“ ein.',
+  ticketsNeedMail:
+    'Tickets können noch nicht beantwortet werden: {inboxes} hat kein Konto für ausgehende E-Mails. Richten Sie es auf der Seite des Kanals unter „E-Mail“ ein.',
   aboveCentres: 'Ohne Wirkung über {limit}, dem Limit des Contact Centers.',
   onlyPicked: 'Ohne Wirkung: Agenten übernehmen die Gespräche dieser Warteschlange von Hand.',
   allOpen: 'Ohne Wirkung: Alle Agenten dürfen alle Gespräche lesen.',
@@ -605,7 +681,8 @@ export const words: Settings = {
   inboxesAndWidget: 'Kanäle und Widget',
   needsQueueFirst: 'Dafür braucht es zuerst eine Warteschlange',
   noInboxYet: 'Noch kein Kanal',
-  whatIsInbox: 'Ein Kanal ist der Chat auf einer Website: sein Aussehen, sein Formular und die Warteschlange, zu der er führt.',
+  whatIsInbox:
+    'Ein Kanal ist der Chat auf einer Website: sein Aussehen, sein Formular und die Warteschlange, zu der er führt.',
   inbox: 'Kanal',
   leadsTo: 'Führt zu',
   lookOf: 'Aussehen',
@@ -624,7 +701,8 @@ export const words: Settings = {
   addressWord: 'Adresse',
   ownLinks: 'Links und Schaltflächen',
   ownLinksMean: 'Überall in einer Seite, beliebig viele',
-  ownLinksWork: 'Jedes Element mit dem Attribut data-parley öffnet den Chat der Seite. Wo die Seite keinen Chat hat, führt der Link zur Seite oben. Das Symbol zeigt, ob jemand sofort antwortet.',
+  ownLinksWork:
+    'Jedes Element mit dem Attribut data-parley öffnet den Chat der Seite. Wo die Seite keinen Chat hat, führt der Link zur Seite oben. Das Symbol zeigt, ob jemand sofort antwortet.',
   linkText: 'Mit uns chatten',
   strictPages: 'Strenge Seiten',
   strictMeans: 'Nur wenn Ihre Website eine Content-Security-Policy sendet',
@@ -643,7 +721,10 @@ export const words: Settings = {
   saveAndLeave: 'Speichern und verlassen',
   stay: 'Bleiben',
   leaveNow: 'Ohne Speichern verlassen',
-  wouldBeLost: { one: '{n} Änderung ist nicht gespeichert und ginge verloren.', other: '{n} Änderungen sind nicht gespeichert und gingen verloren.' },
+  wouldBeLost: {
+    one: '{n} Änderung ist nicht gespeichert und ginge verloren.',
+    other: '{n} Änderungen sind nicht gespeichert und gingen verloren.',
+  },
   theCentreWord: 'das Contact Center',
   nobodyMember: 'Noch niemand: Gespräche warten hier, bis es ein Mitglied gibt.',
   addMember: 'Mitglied hinzufügen',
@@ -655,7 +736,11 @@ export const words: Settings = {
   rank: 'Rang',
   agentsInQueues: 'Agenten in Warteschlangen',
   members: 'Mitglieder',
-  membersMean: { one: '{n} Agent. Rang 1 wird zuerst gefragt, bei gleichem Rang, wer am längsten frei ist. Alt ↑ ↓ ändert den Rang.', other: '{n} Agenten. Rang 1 wird zuerst gefragt, bei gleichem Rang, wer am längsten frei ist. Alt ↑ ↓ ändert den Rang.' },
+  membersMean: {
+    one: '{n} Agent. Rang 1 wird zuerst gefragt, bei gleichem Rang, wer am längsten frei ist. Alt ↑ ↓ ändert den Rang.',
+    other:
+      '{n} Agenten. Rang 1 wird zuerst gefragt, bei gleichem Rang, wer am längsten frei ist. Alt ↑ ↓ ändert den Rang.',
+  },
   effectOfChanges: 'Wirkung Ihrer Änderungen',
   backTo: 'Zurück zu {page}',
   versionN: 'Version {version}',
@@ -744,7 +829,8 @@ export const words: Settings = {
   noLabelsMade: 'Noch keine Labels',
   whatIsLabel: 'Agenten kennzeichnen Gespräche und Kunden mit Labels wie Erstattung oder VIP.',
   noAttributesMade: 'Noch keine Attribute',
-  whatIsAttribute: 'Attribute sind eigene Felder, etwa eine Bestellnummer. Eine Warteschlange kann sie verlangen, bevor ein Gespräch gelöst wird.',
+  whatIsAttribute:
+    'Attribute sind eigene Felder, etwa eine Bestellnummer. Eine Warteschlange kann sie verlangen, bevor ein Gespräch gelöst wird.',
   requiredMeans: 'Ein Gespräch muss sie haben, bevor ein Agent es lösen kann.',
   keyLetters: 'Kleinbuchstaben a bis z, Ziffern und _, am Anfang ein Buchstabe',
   priority: 'Priorität',

@@ -33,7 +33,8 @@ export const words = {
   accountOf: 'Account',
   deactivated: 'deactivated',
   offMeans: '{name} cannot sign in. Activating brings back queues, ranks and the password as they are here.',
-  onMeans: 'Deactivating signs {name} out everywhere at once, and links and password stop working. Offers go back to their queues. Conversations with a waiting customer go back at once, the others when the customer writes. Nothing is deleted.',
+  onMeans:
+    'Deactivating signs {name} out everywhere at once, and links and password stop working. Offers go back to their queues. Conversations with a waiting customer go back at once, the others when the customer writes. Nothing is deleted.',
   yourOwnAccount: 'This is your own account.',
   activate: 'Activate',
   deactivate: 'Deactivate',
@@ -109,7 +110,10 @@ export const words = {
   keepMineOf: 'Keep mine, {label}',
   keepMine: 'Keep mine',
   savedMeanwhile: 'Version {version} was saved meanwhile',
-  clashing: { one: '{n} field that you changed has another value there. Choose which one to keep.', other: '{n} fields that you changed have other values there. Choose which ones to keep.' },
+  clashing: {
+    one: '{n} field that you changed has another value there. Choose which one to keep.',
+    other: '{n} fields that you changed have other values there. Choose which ones to keep.',
+  },
   yourChanges: 'Your changes',
   undoLabel: 'Undo {label}',
   undoThis: 'Undo this change',
@@ -120,7 +124,11 @@ export const words = {
   customersGoTo: 'Its customers go to',
   noneMayWait: 'None: they may have to wait',
   leavesQueue: '{name} will no longer serve {queue}.',
-  goBack: { one: '{n} open conversation goes back to the queue: at once if the customer waits for an answer, otherwise with their next message.', other: '{n} open conversations go back to the queue: at once if the customer waits for an answer, otherwise with their next message.' },
+  goBack: {
+    one: '{n} open conversation goes back to the queue: at once if the customer waits for an answer, otherwise with their next message.',
+    other:
+      '{n} open conversations go back to the queue: at once if the customer waits for an answer, otherwise with their next message.',
+  },
   losesLast: '{queue} loses its last member.',
   customersWaitThere: { one: '{n} customer waits there now.', other: '{n} customers wait there now.' },
   defaultMark: ', default',
@@ -225,7 +233,8 @@ export const words = {
   mail_sent: 'The server has accepted the e-mail. Check that it arrives, also in the spam folder.',
   mail_unreachable: 'The server cannot be reached. Check server and port.',
   mail_host_unknown: 'There is no server with this name. Check its spelling.',
-  mail_timeout: 'The server does not answer in time. Check port and encryption, and whether a firewall blocks the connection.',
+  mail_timeout:
+    'The server does not answer in time. Check port and encryption, and whether a firewall blocks the connection.',
   mail_cert_expired: 'The certificate of the server has expired. Its operator has to renew it.',
   mail_cert_name: 'The certificate belongs to another server name. Enter the name that is in the certificate.',
   mail_cert_unknown: 'The certificate was issued by an authority that this computer does not know.',
@@ -237,7 +246,8 @@ export const words = {
   mail_content_refused: 'The server refuses the e-mail.',
   mail_mail_off: 'The inbox has no account that sends e-mail.',
   mail_dns_failed: 'The domain could not be looked up. Try again later.',
-  mail_spf_missing: 'The domain has no SPF record. Add one that names your mail server, otherwise receivers may treat e-mails as spam.',
+  mail_spf_missing:
+    'The domain has no SPF record. Add one that names your mail server, otherwise receivers may treat e-mails as spam.',
   mail_spf_several: 'The domain has several SPF records, so receivers ignore them. Keep one.',
   mail_spf_found: 'The domain has an SPF record. Check that it names your mail server.',
   mail_dkim_off: 'E-mails are not signed here. Your mail server may sign them.',
@@ -255,7 +265,8 @@ export const words = {
   identityHasSecret: 'A secret is set (HS256). It cannot be shown.',
   identityHasKeys: 'A set of public keys is set (RS256, ES256, EdDSA).',
   identityHasNone: 'No key is set, so every token is refused.',
-  identityKeyHint: 'Paste a secret of at least 32 characters, or a JSON Web Key Set with public keys. It is saved at once.',
+  identityKeyHint:
+    'Paste a secret of at least 32 characters, or a JSON Web Key Set with public keys. It is saved at once.',
   identityKeyWrong: 'This is neither a secret of at least 32 characters nor a JSON Web Key Set with public keys.',
   identityKeySaved: 'Saved. It is not shown again.',
   identityKeyRemoved: 'Removed. Tokens are refused.',
@@ -304,7 +315,8 @@ export const words = {
   greeting: 'Greeting',
   greetingMeans: 'Sent once, when the conversation begins, also while nobody is available',
   greetingOverruled: 'No effect: the queue {queue} has its own greeting.',
-  ticketsNeedMail: 'Tickets cannot be answered yet: {inboxes} has no account for sending e-mail. Set it up on the page of the inbox, under “E-mail”.',
+  ticketsNeedMail:
+    'Tickets cannot be answered yet: {inboxes} has no account for sending e-mail. Set it up on the page of the inbox, under “E-mail”.',
   aboveCentres: 'No effect above {limit}, the centre’s limit.',
   onlyPicked: 'No effect: agents pick the conversations of this queue by hand.',
   allOpen: 'No effect: the centre lets all agents read all conversations.',
@@ -332,7 +344,8 @@ export const words = {
   addressWord: 'address',
   ownLinks: 'Links and buttons',
   ownLinksMean: 'Anywhere in a page, as many as you like',
-  ownLinksWork: 'Any element with the attribute data-parley opens the chat of the page. Where the page has no chat, the link leads to the page above. The icon shows whether somebody answers at once.',
+  ownLinksWork:
+    'Any element with the attribute data-parley opens the chat of the page. Where the page has no chat, the link leads to the page above. The icon shows whether somebody answers at once.',
   linkText: 'Chat with us',
   strictPages: 'Strict pages',
   strictMeans: 'Only where your site sends a Content-Security-Policy',
@@ -351,7 +364,10 @@ export const words = {
   saveAndLeave: 'Save and leave',
   stay: 'Stay',
   leaveNow: 'Leave without saving',
-  wouldBeLost: { one: '{n} change is not saved and would be lost.', other: '{n} changes are not saved and would be lost.' },
+  wouldBeLost: {
+    one: '{n} change is not saved and would be lost.',
+    other: '{n} changes are not saved and would be lost.',
+  },
   theCentreWord: 'the centre',
   nobodyMember: 'Nobody yet: conversations wait here until there is a member.',
   addMember: 'Add a member',
@@ -363,7 +379,11 @@ export const words = {
   rank: 'rank',
   agentsInQueues: 'Agents in queues',
   members: 'Members',
-  membersMean: { one: '{n} agent. Rank 1 is asked first; among equal ranks, whoever has been idle longest. Alt ↑ ↓ changes the rank.', other: '{n} agents. Rank 1 is asked first; among equal ranks, whoever has been idle longest. Alt ↑ ↓ changes the rank.' },
+  membersMean: {
+    one: '{n} agent. Rank 1 is asked first; among equal ranks, whoever has been idle longest. Alt ↑ ↓ changes the rank.',
+    other:
+      '{n} agents. Rank 1 is asked first; among equal ranks, whoever has been idle longest. Alt ↑ ↓ changes the rank.',
+  },
   effectOfChanges: 'Effect of your changes',
   backTo: 'Back to {page}',
   versionN: 'Version {version}',
@@ -452,7 +472,8 @@ export const words = {
   noLabelsMade: 'No labels yet',
   whatIsLabel: 'Agents mark conversations and customers with labels, such as Refund or VIP.',
   noAttributesMade: 'No attributes yet',
-  whatIsAttribute: 'Attributes are fields of your own, such as an order number. A queue can require them before a conversation is resolved.',
+  whatIsAttribute:
+    'Attributes are fields of your own, such as an order number. A queue can require them before a conversation is resolved.',
   requiredMeans: 'A conversation must have them before an agent can resolve it.',
   keyLetters: 'Small letters a to z, digits and _, beginning with a letter',
   priority: 'Priority',

@@ -5,29 +5,35 @@ export const words: Settings = {
     'settings.name': 'Nom',
     'settings.name.doc': 'Nom du centre, tel que le lisent clients et conseillers.',
     'settings.zone': 'Fuseau horaire',
-    'settings.zone.doc': 'Où travaille le centre, par exemple Europe/Berlin. Les conversations reportées à un jour reviennent à 9:00, heure du lieu.',
+    'settings.zone.doc':
+      'Où travaille le centre, par exemple Europe/Berlin. Les conversations reportées à un jour reviennent à 9:00, heure du lieu.',
     'settings.limit': 'Conversations à la fois',
     'settings.limit.doc': 'Combien de conversations un conseiller a en même temps.',
     'settings.ticket_limit': 'Tickets à la fois',
     'settings.ticket_limit.doc': 'Combien de tickets ouverts un conseiller a en plus de ces conversations.',
     'settings.agent_grace_ms': 'Délai pour le conseiller',
-    'settings.agent_grace_ms.doc': 'Combien de temps un conseiller dont la connexion est perdue compte encore comme connecté.',
+    'settings.agent_grace_ms.doc':
+      'Combien de temps un conseiller dont la connexion est perdue compte encore comme connecté.',
     'settings.customer_grace_ms': 'Délai pour le client',
     'settings.customer_grace_ms.doc': 'Combien de temps un client dont la connexion est perdue reste dans la file.',
     'settings.break_reasons': 'Motifs de pause',
     'settings.break_reasons.doc': 'Motifs parmi lesquels les conseillers choisissent pour une pause, dans cet ordre.',
     'settings.call_wrap_up_ms': 'Après un appel',
-    'settings.call_wrap_up_ms.doc': 'Pendant combien de temps un conseiller ne reçoit pas de nouveaux chats après un appel.',
+    'settings.call_wrap_up_ms.doc':
+      'Pendant combien de temps un conseiller ne reçoit pas de nouveaux chats après un appel.',
     'settings.open_conversations': 'Les conseillers peuvent lire toutes les conversations',
-    'settings.open_conversations.doc': 'Chaque conseiller peut lire les conversations de toutes les files. Sinon, il lit celles de ses files, celles auxquelles il a participé, et toutes celles d’un client dont il s’occupe.',
+    'settings.open_conversations.doc':
+      'Chaque conseiller peut lire les conversations de toutes les files. Sinon, il lit celles de ses files, celles auxquelles il a participé, et toutes celles d’un client dont il s’occupe.',
     'pool.name': 'Nom',
     'pool.name.doc': 'Nom du groupe.',
     'queue.name': 'Nom',
-    'queue.name.doc': 'Nom de la file, tel que le lisent conseillers et clients. Deux files ne peuvent pas porter le même nom.',
+    'queue.name.doc':
+      'Nom de la file, tel que le lisent conseillers et clients. Deux files ne peuvent pas porter le même nom.',
     'queue.pool': 'Groupe',
     'queue.pool.doc': 'Les files d’un même groupe partagent des conseillers. Une file reste dans son groupe.',
     'queue.priority': 'Priorité',
-    'queue.priority.doc': 'La file qui passe en premier chez les conseillers qui en ont plusieurs : celle au plus petit nombre.',
+    'queue.priority.doc':
+      'La file qui passe en premier chez les conseillers qui en ont plusieurs : celle au plus petit nombre.',
     'queue.greeting': 'Message d’accueil',
     'queue.greeting.doc': 'Envoyé une fois, dès le début de la conversation, à la place de celui du canal.',
     'queue.offer_ms': 'Durée d’une demande',
@@ -35,23 +41,30 @@ export const words: Settings = {
     'queue.misses': 'Pause après demandes manquées',
     'queue.misses.doc': 'Combien de demandes de suite un conseiller peut manquer avant d’être mis en pause.',
     'queue.max_wait_ms': 'Attente maximale',
-    'queue.max_wait_ms.doc': 'Après ce temps dans la file, la conversation prend fin et le client en est informé. Elle recommence après une période où personne n’était disponible.',
+    'queue.max_wait_ms.doc':
+      'Après ce temps dans la file, la conversation prend fin et le client en est informé. Elle recommence après une période où personne n’était disponible.',
     'queue.reply_ms': 'Répondre sous',
-    'queue.reply_ms.doc': 'Combien de temps un client peut attendre un conseiller ou une réponse. Ensuite la conversation est en retard, et le tableau de supervision la montre aux superviseurs.',
+    'queue.reply_ms.doc':
+      'Combien de temps un client peut attendre un conseiller ou une réponse. Ensuite la conversation est en retard, et le tableau de supervision la montre aux superviseurs.',
     'queue.first_reply_ms': 'Première réponse sous',
-    'queue.first_reply_ms.doc': 'De combien de temps un conseiller dispose pour la première réponse après avoir pris une conversation, en heures d’ouverture. Il est averti à la moitié du temps, et à la fin le tableau montre la conversation et d’autres conseillers disponibles sont invités à la reprendre. Sans valeur, « Répondre sous » s’applique s’il est défini.',
+    'queue.first_reply_ms.doc':
+      'De combien de temps un conseiller dispose pour la première réponse après avoir pris une conversation, en heures d’ouverture. Il est averti à la moitié du temps, et à la fin le tableau montre la conversation et d’autres conseillers disponibles sont invités à la reprendre. Sans valeur, « Répondre sous » s’applique s’il est défini.',
     'queue.next_reply_ms': 'Réponses suivantes sous',
     'queue.next_reply_ms.doc': 'La même chose pour chaque réponse suivante.',
     'queue.resolve_ms': 'Résoudre sous',
-    'queue.resolve_ms.doc': 'Combien de temps une conversation peut durer de son début à sa résolution, en heures d’ouverture. Ensuite, le tableau la montre. Si le client revient plus tard, le temps recommence.',
+    'queue.resolve_ms.doc':
+      'Combien de temps une conversation peut durer de son début à sa résolution, en heures d’ouverture. Ensuite, le tableau la montre. Si le client revient plus tard, le temps recommence.',
     'queue.limit': 'De cette file à la fois',
     'queue.limit.doc': 'Combien de conversations de cette file un conseiller a en même temps, dans sa propre limite.',
     'queue.exclude_ms': 'Mise à l’écart après refus',
-    'queue.exclude_ms.doc': 'Pendant combien de temps une conversation refusée n’est plus proposée au même conseiller ; après une demande manquée, 10 secondes au plus.',
+    'queue.exclude_ms.doc':
+      'Pendant combien de temps une conversation refusée n’est plus proposée au même conseiller ; après une demande manquée, 10 secondes au plus.',
     'queue.break_return_ms': 'Attente au retour d’un client',
-    'queue.break_return_ms.doc': 'Combien de temps un client qui revient attend la fin de la pause de son conseiller avant que d’autres soient sollicités.',
+    'queue.break_return_ms.doc':
+      'Combien de temps un client qui revient attend la fin de la pause de son conseiller avant que d’autres soient sollicités.',
     'queue.agent_lost': 'Quand un conseiller est déconnecté',
-    'queue.agent_lost.doc': 'Ce que deviennent les conversations d’un conseiller dont la connexion est perdue ou la session fermée.',
+    'queue.agent_lost.doc':
+      'Ce que deviennent les conversations d’un conseiller dont la connexion est perdue ou la session fermée.',
     'queue.agent_lost.requeue': 'Retour dans la file',
     'queue.agent_lost.requeue.doc': 'Aussitôt si le client attend une réponse, sinon à son prochain message',
     'queue.agent_lost.on_next_message': 'Au prochain message',
@@ -59,19 +72,26 @@ export const words: Settings = {
     'queue.agent_lost.keep': 'Reste au conseiller',
     'queue.agent_lost.keep.doc': 'Attend le retour du conseiller, quelle que soit la durée',
     'queue.pull_beyond_limit': 'La prise en charge manuelle peut dépasser la limite',
-    'queue.pull_beyond_limit.doc': 'Un conseiller qui prend une conversation dans la liste peut dépasser la limite. Les demandes ne la dépassent jamais.',
+    'queue.pull_beyond_limit.doc':
+      'Un conseiller qui prend une conversation dans la liste peut dépasser la limite. Les demandes ne la dépassent jamais.',
     'queue.fallback': 'Tant qu’elle n’a pas de membres',
-    'queue.fallback.doc': 'La file qui reçoit les conversations de celle-ci tant qu’elle n’a pas de membres. Choisissez-en une quand le dernier membre part ou quand deux files sont réunies.',
+    'queue.fallback.doc':
+      'La file qui reçoit les conversations de celle-ci tant qu’elle n’a pas de membres. Choisissez-en une quand le dernier membre part ou quand deux files sont réunies.',
     'queue.pull_only': 'Prise en charge manuelle uniquement',
-    'queue.pull_only.doc': 'Les conversations de cette file ne sont proposées à personne : elles attendent qu’un conseiller les prenne dans la liste.',
+    'queue.pull_only.doc':
+      'Les conversations de cette file ne sont proposées à personne : elles attendent qu’un conseiller les prenne dans la liste.',
     'queue.required_attributes': 'Requis pour résoudre',
-    'queue.required_attributes.doc': 'Clés des attributs qu’une conversation doit avoir avant qu’un conseiller puisse la résoudre.',
+    'queue.required_attributes.doc':
+      'Clés des attributs qu’une conversation doit avoir avant qu’un conseiller puisse la résoudre.',
     'queue.hours': 'Horaires d’ouverture',
-    'queue.hours.doc': 'Quand la file est ouverte, par jour de la semaine, avec les jours fériés et les autres exceptions. En dehors de ces horaires, les clients laissent un message.',
+    'queue.hours.doc':
+      'Quand la file est ouverte, par jour de la semaine, avec les jours fériés et les autres exceptions. En dehors de ces horaires, les clients laissent un message.',
     'queue.max_waiting': 'En attente en même temps',
-    'queue.max_waiting.doc': 'Tant que ce nombre de conversations attend, les nouveaux clients ont ce qui est réglé pour les moments où personne n’est disponible.',
+    'queue.max_waiting.doc':
+      'Tant que ce nombre de conversations attend, les nouveaux clients ont ce qui est réglé pour les moments où personne n’est disponible.',
     'queue.nobody': 'Quand personne n’est disponible',
-    'queue.nobody.doc': 'Ce que les clients peuvent faire quand la file est fermée ou pleine, ou qu’aucun conseiller ne s’en occupe.',
+    'queue.nobody.doc':
+      'Ce que les clients peuvent faire quand la file est fermée ou pleine, ou qu’aucun conseiller ne s’en occupe.',
     'queue.nobody.wait': 'Attendre dans le chat',
     'queue.nobody.wait.doc': 'Le message reste dans le chat et attend un conseiller',
     'queue.nobody.ticket': 'Laisser un ticket',
@@ -89,15 +109,19 @@ export const words: Settings = {
     'inbox.queue': 'File d’attente',
     'inbox.queue.doc': 'File dans laquelle attendent les conversations de ce canal.',
     'inbox.anonymous': 'Possible sans nom ni e-mail',
-    'inbox.anonymous.doc': 'Les clients peuvent commencer sans donner leur nom ni leur adresse e-mail. Sinon les deux sont demandés, pour qu’une réponse puisse leur parvenir.',
+    'inbox.anonymous.doc':
+      'Les clients peuvent commencer sans donner leur nom ni leur adresse e-mail. Sinon les deux sont demandés, pour qu’une réponse puisse leur parvenir.',
     'inbox.verified_only': 'Clients connectés uniquement',
-    'inbox.verified_only.doc': 'Seuls les clients que le site a connectés avec un jeton peuvent utiliser le chat. Tous les autres sont refusés.',
+    'inbox.verified_only.doc':
+      'Seuls les clients que le site a connectés avec un jeton peuvent utiliser le chat. Tous les autres sont refusés.',
     'inbox.issuer': 'Émetteur des jetons',
     'inbox.issuer.doc': 'Les jetons du site ne sont acceptés que si leur valeur iss est celle-ci.',
     'inbox.peek': 'Les conseillers voient la saisie en cours',
-    'inbox.peek.doc': 'Les conseillers voient le texte d’un client avant l’envoi ; le formulaire l’indique. Tous les pays ne l’autorisent pas.',
+    'inbox.peek.doc':
+      'Les conseillers voient le texte d’un client avant l’envoi ; le formulaire l’indique. Tous les pays ne l’autorisent pas.',
     'inbox.rating': 'Demander une évaluation à la fin',
-    'inbox.rating.doc': 'Les clients sont interrogés une fois, avec trois visages et un espace pour un commentaire, si un conseiller a répondu.',
+    'inbox.rating.doc':
+      'Les clients sont interrogés une fois, avec trois visages et un espace pour un commentaire, si un conseiller a répondu.',
     'inbox.greeting': 'Message d’accueil',
     'inbox.greeting.doc': 'Envoyé une fois, dès le début de la conversation, sauf si la file en a un.',
     'inbox.origins': 'Sites qui peuvent afficher le chat',
@@ -105,23 +129,30 @@ export const words: Settings = {
     'inbox.visitor_starts': 'Nouvelles conversations d’un navigateur',
     'inbox.visitor_starts.doc': 'Combien de conversations un navigateur peut commencer, dont la moitié à la fois.',
     'inbox.address_starts': 'Nouvelles conversations d’une adresse réseau',
-    'inbox.address_starts.doc': 'Combien de conversations peuvent commencer depuis une adresse réseau. Tout un bureau ou une école peut avoir la même.',
+    'inbox.address_starts.doc':
+      'Combien de conversations peuvent commencer depuis une adresse réseau. Tout un bureau ou une école peut avoir la même.',
     'inbox.retention_days': 'Conserver les conversations pendant',
-    'inbox.retention_days.doc': 'Les conversations fermées sont effacées définitivement après ce délai, et un client avec la dernière d’entre elles. Les rapports gardent leurs chiffres.',
+    'inbox.retention_days.doc':
+      'Les conversations fermées sont effacées définitivement après ce délai, et un client avec la dernière d’entre elles. Les rapports gardent leurs chiffres.',
     'inbox.inbox_starts': 'Nouvelles conversations de tous les clients',
-    'inbox.inbox_starts.doc': 'Combien de conversations peuvent commencer dans cette boîte sur chaque serveur du cluster.',
+    'inbox.inbox_starts.doc':
+      'Combien de conversations peuvent commencer dans cette boîte sur chaque serveur du cluster.',
     'inbox.pull_only': 'Prise en charge manuelle uniquement',
-    'inbox.pull_only.doc': 'Les conversations de ce canal ne sont proposées à personne : elles attendent, non attribuées, qu’un conseiller les prenne.',
+    'inbox.pull_only.doc':
+      'Les conversations de ce canal ne sont proposées à personne : elles attendent, non attribuées, qu’un conseiller les prenne.',
     'inbox.close_after_ms': 'De la résolution à la fermeture',
-    'inbox.close_after_ms.doc': 'Combien de temps une conversation résolue reste ouverte : jusque-là, le client peut continuer avec le même conseiller.',
+    'inbox.close_after_ms.doc':
+      'Combien de temps une conversation résolue reste ouverte : jusque-là, le client peut continuer avec le même conseiller.',
     'inbox.brand': 'Couleur',
     'inbox.brand.doc': 'Couleur du chat, #rrggbb. Le texte, blanc ou sombre, est choisi selon le contraste.',
     'inbox.logo': 'Logo',
-    'inbox.logo.doc': 'Image en haut du chat tant qu’aucun agent n’est là : PNG, JPEG ou WebP sous forme d’adresse data:.',
+    'inbox.logo.doc':
+      'Image en haut du chat tant qu’aucun agent n’est là : PNG, JPEG ou WebP sous forme d’adresse data:.',
     'inbox.notice': 'Information',
     'inbox.notice.doc': 'Ligne sous l’en-tête du chat, par exemple « Fermé le 24 décembre ».',
     'inbox.links': 'Liens',
-    'inbox.links.doc': 'Liens sous l’information, chacun avec un texte et une adresse, par exemple « Retours https://shop.example/returns ».',
+    'inbox.links.doc':
+      'Liens sous l’information, chacun avec un texte et une adresse, par exemple « Retours https://shop.example/returns ».',
     'inbox.side': 'Côté',
     'inbox.side.doc': 'Côté de la fenêtre où se trouve le chat, sauf si le site en fixe un autre.',
     'inbox.side.right': 'À droite',
@@ -133,45 +164,60 @@ export const words: Settings = {
     'inbox.gap_below': 'Distance du bas',
     'inbox.gap_below.doc': 'Distance entre le bouton du chat et le bas de la fenêtre.',
     'inbox.proactive': 'Message',
-    'inbox.proactive.doc': 'Affiché au-dessus du chat fermé aux visiteurs sans conversation ouverte, jusqu’à ce qu’ils répondent ou le ferment. Une conversation ne commence qu’avec leur réponse.',
+    'inbox.proactive.doc':
+      'Affiché au-dessus du chat fermé aux visiteurs sans conversation ouverte, jusqu’à ce qu’ils répondent ou le ferment. Une conversation ne commence qu’avec leur réponse.',
     'inbox.proactive_pages': 'Pages',
-    'inbox.proactive_pages.doc': 'Adresses où le message s’affiche ; * remplace n’importe quel texte, comme dans /tents*.',
+    'inbox.proactive_pages.doc':
+      'Adresses où le message s’affiche ; * remplace n’importe quel texte, comme dans /tents*.',
     'inbox.proactive_after_ms': 'Après',
     'inbox.proactive_after_ms.doc': 'Temps passé sur la page avant l’affichage du message.',
     'inbox.proactive_agent': 'Au nom de',
     'inbox.proactive_agent.doc': 'Le conseiller au nom duquel le message s’affiche.',
     'inbox.form': 'Champs',
-    'inbox.form.doc': 'Ce qui est demandé aux clients avant le chat, dans cet ordre : name, email et clés d’attributs. Les réponses ne prouvent rien.',
+    'inbox.form.doc':
+      'Ce qui est demandé aux clients avant le chat, dans cet ordre : name, email et clés d’attributs. Les réponses ne prouvent rien.',
     'inbox.form_required': 'Champs obligatoires',
-    'inbox.form_required.doc': 'Les champs sans lesquels aucune conversation ne commence, si le canal a une liste de champs.',
+    'inbox.form_required.doc':
+      'Les champs sans lesquels aucune conversation ne commence, si le canal a une liste de champs.',
     'inbox.ticket_form': 'Champs d’un ticket',
-    'inbox.ticket_form.doc': 'Ce qui est demandé aux clients pour un ticket, auquel on répond par e-mail, dans cet ordre : name, email, subject, text et clés d’attributs. L’adresse e-mail et le texte sont toujours demandés.',
+    'inbox.ticket_form.doc':
+      'Ce qui est demandé aux clients pour un ticket, auquel on répond par e-mail, dans cet ordre : name, email, subject, text et clés d’attributs. L’adresse e-mail et le texte sont toujours demandés.',
     'inbox.ticket_required': 'Champs obligatoires d’un ticket',
-    'inbox.ticket_required.doc': 'Les champs sans lesquels aucun ticket ne peut être laissé, si le canal en a une liste.',
+    'inbox.ticket_required.doc':
+      'Les champs sans lesquels aucun ticket ne peut être laissé, si le canal en a une liste.',
     'inbox.topics': 'Sujets',
-    'inbox.topics.doc': 'Les clients en choisissent un avant le chat. Il détermine leur file d’attente et peut fixer le style et la priorité.',
+    'inbox.topics.doc':
+      'Les clients en choisissent un avant le chat. Il détermine leur file d’attente et peut fixer le style et la priorité.',
     'inbox.consent': 'Consentement',
-    'inbox.consent.doc': 'Texte que les clients doivent accepter avant le chat, par exemple pour le traitement de leurs données. La conversation le conserve avec son heure.',
+    'inbox.consent.doc':
+      'Texte que les clients doivent accepter avant le chat, par exemple pour le traitement de leurs données. La conversation le conserve avec son heure.',
     'inbox.consent_link': 'Lien vers les détails',
     'inbox.consent_link.doc': 'Adresse de la page qui explique le consentement.',
     'inbox.articles': 'Proposer d’abord des articles',
-    'inbox.articles.doc': 'Les clients voient les articles de la base de connaissances qui peuvent répondre à leur première question. Ils peuvent passer à un agent à tout moment.',
+    'inbox.articles.doc':
+      'Les clients voient les articles de la base de connaissances qui peuvent répondre à leur première question. Ils peuvent passer à un agent à tout moment.',
     'inbox.ask_email': 'Demander l’adresse e-mail dans le chat',
-    'inbox.ask_email.doc': 'Les clients qui n’en ont pas donné sont invités une fois à le faire, après leur premier message.',
+    'inbox.ask_email.doc':
+      'Les clients qui n’en ont pas donné sont invités une fois à le faire, après leur premier message.',
     'inbox.mail_unread_off': 'Ne pas envoyer les réponses non lues',
     'inbox.mail_unread_off.doc': 'Les réponses qu’un client parti n’a pas lues ne sont pas envoyées par e-mail.',
     'inbox.mail_after_ms': 'Envoyer les réponses non lues après',
-    'inbox.mail_after_ms.doc': 'Combien de temps après le départ d’un client les réponses non lues sont envoyées par e-mail.',
+    'inbox.mail_after_ms.doc':
+      'Combien de temps après le départ d’un client les réponses non lues sont envoyées par e-mail.',
     'inbox.mail_every_ms': 'Au plus toutes les',
     'inbox.mail_every_ms.doc': 'Durée minimale entre deux e-mails de réponses non lues à un même client.',
     'inbox.mail_messages': 'Messages par e-mail',
-    'inbox.mail_messages.doc': 'Nombre maximal de réponses non lues dans un e-mail. Les autres suivent dans le prochain.',
+    'inbox.mail_messages.doc':
+      'Nombre maximal de réponses non lues dans un e-mail. Les autres suivent dans le prochain.',
     'inbox.mail_text': 'Texte',
-    'inbox.mail_text.doc': 'Texte de chaque e-mail de ce canal. Les parties entre accolades sont remplies dans la langue du client : {hello}, {intro}, {messages}, {link}, {answer}, {signature}.',
+    'inbox.mail_text.doc':
+      'Texte de chaque e-mail de ce canal. Les parties entre accolades sont remplies dans la langue du client : {hello}, {intro}, {messages}, {link}, {answer}, {signature}.',
     'inbox.mail_signature': 'Signature',
-    'inbox.mail_signature.doc': 'Texte sous chaque e-mail de ce canal, par exemple le nom et l’adresse de l’entreprise.',
+    'inbox.mail_signature.doc':
+      'Texte sous chaque e-mail de ce canal, par exemple le nom et l’adresse de l’entreprise.',
     'inbox.mail_page': 'Page avec le chat',
-    'inbox.mail_page.doc': 'Adresse à laquelle les e-mails renvoient, pour que les clients y poursuivent la conversation.',
+    'inbox.mail_page.doc':
+      'Adresse à laquelle les e-mails renvoient, pour que les clients y poursuivent la conversation.',
     'agent.name': 'Nom',
     'agent.name.doc': 'Nom du conseiller, tel que le lisent clients et collègues.',
     'agent.login': 'Identifiant',
@@ -187,19 +233,24 @@ export const words: Settings = {
     'agent.role.administrator': 'Administrateur',
     'agent.role.administrator.doc': 'Modifie aussi les paramètres',
     'agent.queues': 'Files d’attente',
-    'agent.queues.doc': 'Les files du conseiller, chacune avec un rang de 1 à 100 : les conseillers de rang inférieur sont sollicités d’abord.',
+    'agent.queues.doc':
+      'Les files du conseiller, chacune avec un rang de 1 à 100 : les conseillers de rang inférieur sont sollicités d’abord.',
     'agent.limit': 'Limite',
-    'agent.limit.doc': 'Combien de conversations le conseiller a en même temps, dans la limite du centre ; 0 = aucune, -1 = autant que le centre le permet.',
+    'agent.limit.doc':
+      'Combien de conversations le conseiller a en même temps, dans la limite du centre ; 0 = aucune, -1 = autant que le centre le permet.',
     'agent.ticket_limit': 'Limite de tickets',
-    'agent.ticket_limit.doc': 'Combien de tickets ouverts le conseiller a en plus de ces conversations, dans la limite du centre. Qui ne reçoit pas de conversations ne reçoit pas de tickets non plus.',
+    'agent.ticket_limit.doc':
+      'Combien de tickets ouverts le conseiller a en plus de ces conversations, dans la limite du centre. Qui ne reçoit pas de conversations ne reçoit pas de tickets non plus.',
     'agent.access': 'Conversations de',
-    'agent.access.doc': 'Quelles conversations voit un superviseur ou un administrateur. Les conseillers voient celles de leurs files, quel que soit ce réglage.',
+    'agent.access.doc':
+      'Quelles conversations voit un superviseur ou un administrateur. Les conseillers voient celles de leurs files, quel que soit ce réglage.',
     'agent.access.all_queues': 'Toutes les files',
     'agent.access.all_queues.doc': 'Voit et gère les conversations de toutes les files',
     'agent.access.own_queues': 'Ses propres files',
     'agent.access.own_queues.doc': 'Ne voit et ne gère que celles des files dont la personne s’occupe',
     'agent.deactivated': 'Compte',
-    'agent.deactivated.doc': 'Met fin aux sessions de la personne, et personne ne peut se connecter avec ce compte. Les conversations passées restent.',
+    'agent.deactivated.doc':
+      'Met fin aux sessions de la personne, et personne ne peut se connecter avec ce compte. Les conversations passées restent.',
     'label.name': 'Nom',
     'label.name.doc': 'Nom de l’étiquette, tel que les conseillers le lisent. Deux étiquettes n’ont jamais le même.',
     'label.color': 'Couleur',
@@ -216,15 +267,19 @@ export const words: Settings = {
     'label.group': 'Groupe',
     'label.group.doc': 'Les étiquettes d’un groupe sont réunies partout où les conseillers en choisissent une.',
     'label.website': 'Les sites peuvent la poser',
-    'label.website.doc': 'La page qui affiche le chat peut ajouter et retirer l’étiquette. Les visiteurs le peuvent donc aussi : rien ne doit en dépendre.',
+    'label.website.doc':
+      'La page qui affiche le chat peut ajouter et retirer l’étiquette. Les visiteurs le peuvent donc aussi : rien ne doit en dépendre.',
     'label.archived': 'Archivée',
     'label.archived.doc': 'Plus personne ne peut ajouter l’étiquette. Elle reste là où elle est.',
     'attribute.key': 'Clé',
-    'attribute.key.doc': 'Nom de l’attribut pour les programmes : minuscules, chiffres et _, avec une lettre au début. Elle ne change jamais, et deux attributs n’ont jamais la même.',
+    'attribute.key.doc':
+      'Nom de l’attribut pour les programmes : minuscules, chiffres et _, avec une lettre au début. Elle ne change jamais, et deux attributs n’ont jamais la même.',
     'attribute.name': 'Nom',
-    'attribute.name.doc': 'Nom de l’attribut, tel que le lisent les conseillers, et les clients dans un formulaire avant le chat.',
+    'attribute.name.doc':
+      'Nom de l’attribut, tel que le lisent les conseillers, et les clients dans un formulaire avant le chat.',
     'attribute.type': 'Type',
-    'attribute.type.doc': 'Quelles valeurs il a. Le type ne change jamais, car des conversations ont de telles valeurs.',
+    'attribute.type.doc':
+      'Quelles valeurs il a. Le type ne change jamais, car des conversations ont de telles valeurs.',
     'attribute.type.text': 'Texte',
     'attribute.type.text.doc': 'Jusqu’à 1 000 caractères',
     'attribute.type.number': 'Nombre',
@@ -244,9 +299,11 @@ export const words: Settings = {
     'attribute.subject.contact': 'Client',
     'attribute.subject.contact.doc': 'Le client, dans toutes ses conversations',
     'attribute.choices': 'Choix',
-    'attribute.choices.doc': 'Valeurs d’un attribut de type choix, dans cet ordre. Une valeur retirée de la liste reste là où elle est définie.',
+    'attribute.choices.doc':
+      'Valeurs d’un attribut de type choix, dans cet ordre. Une valeur retirée de la liste reste là où elle est définie.',
     'attribute.website': 'Les sites peuvent le définir',
-    'attribute.website.doc': 'La page qui affiche le chat peut définir l’attribut. Les visiteurs le peuvent donc aussi : rien ne doit en dépendre.',
+    'attribute.website.doc':
+      'La page qui affiche le chat peut définir l’attribut. Les visiteurs le peuvent donc aussi : rien ne doit en dépendre.',
     'attribute.archived': 'Archivé',
     'attribute.archived.doc': 'Plus personne ne peut définir l’attribut. Ses valeurs restent.',
   },
@@ -263,13 +320,13 @@ export const words: Settings = {
     'within an hour, also for older conversations': 'dans l’heure, y compris pour les conversations plus anciennes',
     'no limit': 'aucune limite',
     'always open': 'toujours ouverte',
-    'none': 'aucun',
+    none: 'aucun',
     'any site': 'tous les sites',
     'email, subject and text': 'e-mail, objet et texte',
     'name and email': 'nom et e-mail',
     'not asked for': 'non demandé',
     'parley’s own': 'celle de parley',
-    'nothing': 'rien',
+    nothing: 'rien',
     'every page': 'toutes les pages',
     'the centre': 'le centre',
     'the centre’s': 'celle du centre',
@@ -324,8 +381,10 @@ export const words: Settings = {
   changeYourPassword: 'Modifier votre mot de passe',
   accountOf: 'Compte',
   deactivated: 'désactivé',
-  offMeans: '{name} ne peut pas se connecter. L’activation rétablit les files, les rangs et le mot de passe tels qu’ici.',
-  onMeans: 'La désactivation déconnecte {name} partout immédiatement ; liens et mot de passe ne fonctionnent plus. Les demandes retournent dans leurs files. Les conversations où un client attend y retournent aussitôt, les autres quand le client écrit. Rien n’est supprimé.',
+  offMeans:
+    '{name} ne peut pas se connecter. L’activation rétablit les files, les rangs et le mot de passe tels qu’ici.',
+  onMeans:
+    'La désactivation déconnecte {name} partout immédiatement ; liens et mot de passe ne fonctionnent plus. Les demandes retournent dans leurs files. Les conversations où un client attend y retournent aussitôt, les autres quand le client écrit. Rien n’est supprimé.',
   yourOwnAccount: 'C’est votre propre compte.',
   activate: 'Activer',
   deactivate: 'Désactiver',
@@ -381,9 +440,11 @@ export const words: Settings = {
   articles: 'Articles',
   auditLog: 'Journal d’audit',
   centreAndBreaks: 'Centre et pauses',
-  nothingChanged: 'Rien n’a été modifié. Vos modifications s’affichent ici avec l’ancienne valeur jusqu’à l’enregistrement.',
+  nothingChanged:
+    'Rien n’a été modifié. Vos modifications s’affichent ici avec l’ancienne valeur jusqu’à l’enregistrement.',
   whoIsFull: 'Quand un conseiller est-il complet ?',
-  tightest: 'La plus basse de trois limites s’applique : celle du centre, celle du conseiller et, pour ses conversations, celle de la file.',
+  tightest:
+    'La plus basse de trois limites s’applique : celle du centre, celle du conseiller et, pour ses conversations, celle de la file.',
   centreMeans: 'Le nom que lisent clients et conseillers',
   limits: 'Limites',
   limitsMeans: 'Combien de conversations a un conseiller',
@@ -401,7 +462,10 @@ export const words: Settings = {
   keepMineOf: 'Garder le mien, {label}',
   keepMine: 'Garder le mien',
   savedMeanwhile: 'La version {version} a été enregistrée entre-temps',
-  clashing: { one: '{n} champ que vous avez modifié y a une autre valeur. Choisissez laquelle garder.', other: '{n} champs que vous avez modifiés y ont d’autres valeurs. Choisissez lesquelles garder.' },
+  clashing: {
+    one: '{n} champ que vous avez modifié y a une autre valeur. Choisissez laquelle garder.',
+    other: '{n} champs que vous avez modifiés y ont d’autres valeurs. Choisissez lesquelles garder.',
+  },
   yourChanges: 'Vos modifications',
   undoLabel: 'Annuler {label}',
   undoThis: 'Annuler cette modification',
@@ -412,7 +476,11 @@ export const words: Settings = {
   customersGoTo: 'Ses clients vont vers',
   noneMayWait: 'Aucune : ils devront peut-être attendre',
   leavesQueue: '{name} ne traitera plus {queue}.',
-  goBack: { one: '{n} conversation ouverte retourne dans la file : tout de suite si le client attend une réponse, sinon à son prochain message.', other: '{n} conversations ouvertes retournent dans la file : tout de suite si le client attend une réponse, sinon à son prochain message.' },
+  goBack: {
+    one: '{n} conversation ouverte retourne dans la file : tout de suite si le client attend une réponse, sinon à son prochain message.',
+    other:
+      '{n} conversations ouvertes retournent dans la file : tout de suite si le client attend une réponse, sinon à son prochain message.',
+  },
   losesLast: '{queue} perd son dernier membre.',
   customersWaitThere: { one: '{n} client y attend en ce moment.', other: '{n} clients y attendent en ce moment.' },
   defaultMark: ', par défaut',
@@ -437,7 +505,8 @@ export const words: Settings = {
   beginningMeans: 'Ce que le client remplit avant le premier message',
   topics: 'Sujets',
   ticketForm: 'Formulaire de ticket',
-  ticketFormMeans: 'Quand personne n’est disponible ou qu’un client ne veut pas attendre. Les clients lisent « message ».',
+  ticketFormMeans:
+    'Quand personne n’est disponible ou qu’un client ne veut pas attendre. Les clients lisent « message ».',
   fieldSubject: 'Objet',
   fieldText: 'Texte',
   topicsMean: 'Les clients choisissent de quoi il s’agit',
@@ -453,7 +522,8 @@ export const words: Settings = {
   addField: 'Ajouter un champ',
   addFieldDots: 'Ajouter un champ…',
   textLast: 'Le texte est toujours le dernier champ.',
-  fieldsMean: 'Les réponses sont enregistrées avec le client ou la conversation et ne prouvent rien. Définissez d’autres champs dans',
+  fieldsMean:
+    'Les réponses sont enregistrées avec le client ou la conversation et ne prouvent rien. Définissez d’autres champs dans',
   topicName: 'Nom du sujet',
   queueOfTopic: 'File d’attente de {name}',
   styleOfTopic: 'Style de {name}',
@@ -507,7 +577,8 @@ export const words: Settings = {
   mailRemove: 'Supprimer le compte',
   mailSaved: 'Enregistré. Envoyez un e-mail de test pour voir s’il fonctionne.',
   mailRemoved: 'Supprimé.',
-  mailSavedAtOnce: 'Le compte est enregistré à part des autres réglages. Les mots de passe et les clés ne sont plus jamais affichés.',
+  mailSavedAtOnce:
+    'Le compte est enregistré à part des autres réglages. Les mots de passe et les clés ne sont plus jamais affichés.',
   mailFieldWrong: 'Ce champ est vide ou inutilisable.',
   mailPasswordAgain: 'Saisissez le mot de passe. Il faut le redonner après un changement de serveur ou d’utilisateur.',
   mailTest: 'Envoyer un e-mail de test à',
@@ -522,14 +593,16 @@ export const words: Settings = {
   mail_cert_name: 'Le certificat appartient à un autre nom de serveur. Saisissez le nom du certificat.',
   mail_cert_unknown: 'Le certificat vient d’une autorité que cet ordinateur ne connaît pas.',
   mail_no_encryption: 'La connexion ne peut pas être chiffrée. Essayez un autre chiffrement ou un autre port.',
-  mail_sign_in_wrong: 'Le serveur refuse la connexion. Vérifiez l’utilisateur et le mot de passe. Certains fournisseurs exigent un mot de passe d’application.',
+  mail_sign_in_wrong:
+    'Le serveur refuse la connexion. Vérifiez l’utilisateur et le mot de passe. Certains fournisseurs exigent un mot de passe d’application.',
   mail_sign_in_clear: 'Le mot de passe n’est pas envoyé sans chiffrement. Choisissez TLS ou STARTTLS.',
   mail_sender_refused: 'Le serveur refuse l’adresse de l’expéditeur. Elle doit appartenir au compte.',
   mail_recipient_refused: 'Le serveur refuse le destinataire. Vérifiez l’adresse.',
   mail_content_refused: 'Le serveur refuse l’e-mail.',
   mail_mail_off: 'Le canal n’a pas de compte qui envoie des e-mails.',
   mail_dns_failed: 'Le domaine n’a pas pu être consulté. Réessayez plus tard.',
-  mail_spf_missing: 'Le domaine n’a pas d’enregistrement SPF. Ajoutez-en un qui nomme votre serveur de messagerie, sinon les e-mails peuvent passer pour indésirables.',
+  mail_spf_missing:
+    'Le domaine n’a pas d’enregistrement SPF. Ajoutez-en un qui nomme votre serveur de messagerie, sinon les e-mails peuvent passer pour indésirables.',
   mail_spf_several: 'Le domaine a plusieurs enregistrements SPF, ils sont donc ignorés. Gardez-en un.',
   mail_spf_found: 'Le domaine a un enregistrement SPF. Vérifiez qu’il nomme votre serveur de messagerie.',
   mail_dkim_off: 'Les e-mails ne sont pas signés ici. Votre serveur de messagerie les signe peut-être.',
@@ -539,7 +612,8 @@ export const words: Settings = {
   mail_dkim_found: 'La clé publique DKIM est dans le DNS.',
   mail_dmarc_missing: 'Le domaine n’a pas d’enregistrement DMARC. Certains grands fournisseurs en exigent un.',
   mail_dmarc_found: 'Le domaine a un enregistrement DMARC.',
-  mail_mailbox_ready: 'La boîte peut être lue. Les nouveaux e-mails deviennent des tickets, et les réponses rejoignent leur conversation.',
+  mail_mailbox_ready:
+    'La boîte peut être lue. Les nouveaux e-mails deviennent des tickets, et les réponses rejoignent leur conversation.',
   mail_folder_unknown: 'La boîte n’a pas ce dossier. Vérifiez son nom.',
   identityTitle: 'Qui peut écrire',
   identityMeans: 'Votre site peut prouver par un jeton signé qui est son visiteur.',
@@ -547,7 +621,8 @@ export const words: Settings = {
   identityHasSecret: 'Un secret est défini (HS256). Il ne peut pas être affiché.',
   identityHasKeys: 'Des clés publiques sont définies (RS256, ES256, EdDSA).',
   identityHasNone: 'Aucune clé n’est définie : chaque jeton est refusé.',
-  identityKeyHint: 'Collez un secret d’au moins 32 caractères, ou un JSON Web Key Set avec des clés publiques. Il est enregistré aussitôt.',
+  identityKeyHint:
+    'Collez un secret d’au moins 32 caractères, ou un JSON Web Key Set avec des clés publiques. Il est enregistré aussitôt.',
   identityKeyWrong: 'Ce n’est ni un secret d’au moins 32 caractères, ni un JSON Web Key Set avec des clés publiques.',
   identityKeySaved: 'Enregistré. Il ne sera plus affiché.',
   identityKeyRemoved: 'Supprimée. Les jetons sont refusés.',
@@ -596,7 +671,8 @@ export const words: Settings = {
   greeting: 'Message d’accueil',
   greetingMeans: 'Envoyé une fois, au début de la conversation, même si personne n’est disponible',
   greetingOverruled: 'Sans effet : la file {queue} a son propre message d’accueil.',
-  ticketsNeedMail: 'On ne peut pas encore répondre aux tickets : {inboxes} n’a pas de compte pour envoyer des e-mails. Configurez-le sur la page du canal, sous « E-mail ».',
+  ticketsNeedMail:
+    'On ne peut pas encore répondre aux tickets : {inboxes} n’a pas de compte pour envoyer des e-mails. Configurez-le sur la page du canal, sous « E-mail ».',
   aboveCentres: 'Sans effet au-delà de {limit}, la limite du centre.',
   onlyPicked: 'Sans effet : les conseillers prennent eux-mêmes les conversations de cette file.',
   allOpen: 'Sans effet : tous les conseillers peuvent lire toutes les conversations.',
@@ -624,7 +700,8 @@ export const words: Settings = {
   addressWord: 'l’adresse',
   ownLinks: 'Liens et boutons',
   ownLinksMean: 'N’importe où dans une page, autant que vous voulez',
-  ownLinksWork: 'Tout élément avec l’attribut data-parley ouvre le chat de la page. Si la page n’a pas de chat, le lien mène à la page ci-dessus. L’icône montre si quelqu’un répond tout de suite.',
+  ownLinksWork:
+    'Tout élément avec l’attribut data-parley ouvre le chat de la page. Si la page n’a pas de chat, le lien mène à la page ci-dessus. L’icône montre si quelqu’un répond tout de suite.',
   linkText: 'Discuter avec nous',
   strictPages: 'Pages strictes',
   strictMeans: 'Seulement si votre site envoie une Content-Security-Policy',
@@ -643,7 +720,10 @@ export const words: Settings = {
   saveAndLeave: 'Enregistrer et quitter',
   stay: 'Rester',
   leaveNow: 'Quitter sans enregistrer',
-  wouldBeLost: { one: '{n} modification n’est pas enregistrée et serait perdue.', other: '{n} modifications ne sont pas enregistrées et seraient perdues.' },
+  wouldBeLost: {
+    one: '{n} modification n’est pas enregistrée et serait perdue.',
+    other: '{n} modifications ne sont pas enregistrées et seraient perdues.',
+  },
   theCentreWord: 'le centre',
   nobodyMember: 'Encore personne : les conversations attendent ici qu’il y ait un membre.',
   addMember: 'Ajouter un membre',
@@ -655,7 +735,11 @@ export const words: Settings = {
   rank: 'rang',
   agentsInQueues: 'Conseillers par file d’attente',
   members: 'Membres',
-  membersMean: { one: '{n} conseiller. Le rang 1 est sollicité d’abord ; à rang égal, la personne libre depuis le plus longtemps. Alt ↑ ↓ change le rang.', other: '{n} conseillers. Le rang 1 est sollicité d’abord ; à rang égal, la personne libre depuis le plus longtemps. Alt ↑ ↓ change le rang.' },
+  membersMean: {
+    one: '{n} conseiller. Le rang 1 est sollicité d’abord ; à rang égal, la personne libre depuis le plus longtemps. Alt ↑ ↓ change le rang.',
+    other:
+      '{n} conseillers. Le rang 1 est sollicité d’abord ; à rang égal, la personne libre depuis le plus longtemps. Alt ↑ ↓ change le rang.',
+  },
   effectOfChanges: 'Effet de vos modifications',
   backTo: 'Retour à {page}',
   versionN: 'Version {version}',
@@ -742,9 +826,11 @@ export const words: Settings = {
   newLabel: 'Nouvelle étiquette',
   newAttribute: 'Nouvel attribut',
   noLabelsMade: 'Pas encore d’étiquettes',
-  whatIsLabel: 'Les conseillers marquent les conversations et les clients avec des étiquettes comme Remboursement ou VIP.',
+  whatIsLabel:
+    'Les conseillers marquent les conversations et les clients avec des étiquettes comme Remboursement ou VIP.',
   noAttributesMade: 'Pas encore d’attributs',
-  whatIsAttribute: 'Les attributs sont vos propres champs, comme un numéro de commande. Une file peut les exiger avant qu’une conversation soit résolue.',
+  whatIsAttribute:
+    'Les attributs sont vos propres champs, comme un numéro de commande. Une file peut les exiger avant qu’une conversation soit résolue.',
   requiredMeans: 'Une conversation doit les avoir avant qu’un conseiller puisse la résoudre.',
   keyLetters: 'Minuscules de a à z, chiffres et _, en commençant par une lettre',
   priority: 'Priorité',

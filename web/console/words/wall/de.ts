@@ -36,11 +36,13 @@ export const words: Wall = {
   lateSound: 'Ton, wenn eine Warteschlange überfällig ist',
   aTeam: 'Ein Team',
   teamWall: 'Wallboard eines Teams',
-  teamWallMeans: 'Es zeigt diese Warteschlangen und die Agenten, die sie bedienen. Die Adresse der Seite enthält die Auswahl: Behalten Sie sie als Lesezeichen.',
+  teamWallMeans:
+    'Es zeigt diese Warteschlangen und die Agenten, die sie bedienen. Die Adresse der Seite enthält die Auswahl: Behalten Sie sie als Lesezeichen.',
   teamName: 'Name des Teams',
   showTeam: 'Anzeigen',
   displayLinks: 'Links für Wandanzeigen',
-  displayLinksMean: 'Ein Link zeigt die Zahlen dieser Warteschlangen ohne Anmeldung und ohne Namen von Kunden. Er gilt ein Jahr oder bis Sie ihn beenden oder Ihr Passwort ändern.',
+  displayLinksMean:
+    'Ein Link zeigt die Zahlen dieser Warteschlangen ohne Anmeldung und ohne Namen von Kunden. Er gilt ein Jahr oder bis Sie ihn beenden oder Ihr Passwort ändern.',
   displayLink: 'Link für eine Wandanzeige',
   makeDisplayLink: 'Link erstellen',
   madeAt: 'Erstellt: {time}',

@@ -34,11 +34,13 @@ export const words = {
   lateSound: 'Sound when a queue is late',
   aTeam: 'A team',
   teamWall: 'Wallboard of a team',
-  teamWallMeans: 'It shows these queues and the agents who serve them. The address of the page contains the choice, so keep it as a bookmark.',
+  teamWallMeans:
+    'It shows these queues and the agents who serve them. The address of the page contains the choice, so keep it as a bookmark.',
   teamName: 'Name of the team',
   showTeam: 'Show',
   displayLinks: 'Links for wall displays',
-  displayLinksMean: 'A link shows the figures of these queues without signing in, and no names of customers. It works for a year, or until you end it or change your password.',
+  displayLinksMean:
+    'A link shows the figures of these queues without signing in, and no names of customers. It works for a year, or until you end it or change your password.',
   displayLink: 'Link for a wall display',
   makeDisplayLink: 'Make a link',
   madeAt: 'Made {time}',

@@ -36,11 +36,13 @@ export const words: Wall = {
   lateSound: 'Sonido cuando una cola va con retraso',
   aTeam: 'Un equipo',
   teamWall: 'Panel de un equipo',
-  teamWallMeans: 'Muestra estas colas y los agentes que las atienden. La dirección de la página contiene la selección: guárdala como marcador.',
+  teamWallMeans:
+    'Muestra estas colas y los agentes que las atienden. La dirección de la página contiene la selección: guárdala como marcador.',
   teamName: 'Nombre del equipo',
   showTeam: 'Mostrar',
   displayLinks: 'Enlaces para pantallas de pared',
-  displayLinksMean: 'Un enlace muestra las cifras de estas colas sin iniciar sesión y sin nombres de clientes. Vale un año, o hasta que lo desactives o cambies tu contraseña.',
+  displayLinksMean:
+    'Un enlace muestra las cifras de estas colas sin iniciar sesión y sin nombres de clientes. Vale un año, o hasta que lo desactives o cambies tu contraseña.',
   displayLink: 'Enlace para una pantalla de pared',
   makeDisplayLink: 'Crear un enlace',
   madeAt: 'Creado: {time}',

@@ -36,11 +36,13 @@ export const words: Wall = {
   lateSound: 'Son quand une file est en retard',
   aTeam: 'Une équipe',
   teamWall: 'Tableau d’une équipe',
-  teamWallMeans: 'Il montre ces files et les conseillers qui les servent. L’adresse de la page contient ce choix : gardez-la comme favori.',
+  teamWallMeans:
+    'Il montre ces files et les conseillers qui les servent. L’adresse de la page contient ce choix : gardez-la comme favori.',
   teamName: 'Nom de l’équipe',
   showTeam: 'Afficher',
   displayLinks: 'Liens pour écrans muraux',
-  displayLinksMean: 'Un lien montre les chiffres de ces files sans connexion et sans noms de clients. Il est valable un an, ou jusqu’à ce que vous le désactiviez ou changiez de mot de passe.',
+  displayLinksMean:
+    'Un lien montre les chiffres de ces files sans connexion et sans noms de clients. Il est valable un an, ou jusqu’à ce que vous le désactiviez ou changiez de mot de passe.',
   displayLink: 'Lien pour un écran mural',
   makeDisplayLink: 'Créer un lien',
   madeAt: 'Créé : {time}',

@@ -36,11 +36,13 @@ export const words: Wall = {
   lateSound: 'Dźwięk, gdy kolejka przekracza limit',
   aTeam: 'Zespół',
   teamWall: 'Tablica zespołu',
-  teamWallMeans: 'Pokazuje te kolejki i konsultantów, którzy je obsługują. Adres strony zawiera wybór, więc zachowaj go jako zakładkę.',
+  teamWallMeans:
+    'Pokazuje te kolejki i konsultantów, którzy je obsługują. Adres strony zawiera wybór, więc zachowaj go jako zakładkę.',
   teamName: 'Nazwa zespołu',
   showTeam: 'Pokaż',
   displayLinks: 'Linki do ekranów na ścianie',
-  displayLinksMean: 'Link pokazuje liczby tych kolejek bez logowania i bez nazw klientów. Działa przez rok albo do czasu, gdy go wyłączysz lub zmienisz hasło.',
+  displayLinksMean:
+    'Link pokazuje liczby tych kolejek bez logowania i bez nazw klientów. Działa przez rok albo do czasu, gdy go wyłączysz lub zmienisz hasło.',
   displayLink: 'Link do ekranu na ścianie',
   makeDisplayLink: 'Utwórz link',
   madeAt: 'Utworzono: {time}',
