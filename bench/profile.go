@@ -206,8 +206,8 @@ func sharesOf(p *profile.Profile) []Share {
 	return all
 }
 
-var feedFunctions = []string{"parley/cluster/feed", "parley/cluster/conversations", "parley/cluster/reports", "parley/cluster/search", "parley/cluster/audit",
-	"parley/cluster/indexstore"}
+var feedFunctions = []string{"parley/cluster/feed", "parley/index/list", "parley/index/report", "parley/index/search", "parley/index/audit",
+	"parley/index/store"}
 
 // feedShare returns the percentage of the CPU time whose stacks have a function of the feed or of a consumer anywhere.
 func feedShare(p *profile.Profile) float64 {

@@ -41,7 +41,7 @@ func TestTheFeedsShareIncludesWhatItCalls(t *testing.T) {
 		return s
 	}
 	const commit = "github.com/cockroachdb/pebble/v2.(*Batch).Commit"
-	p := &profile.Profile{Sample: []*profile.Sample{sample(1, commit, "parley/cluster/search.(*Index).Apply"), sample(3, commit, "parley/cluster/journal.(*Store).Write")}}
+	p := &profile.Profile{Sample: []*profile.Sample{sample(1, commit, "parley/index/search.(*Index).Apply"), sample(3, commit, "parley/cluster/journal.(*Store).Write")}}
 	if got := feedShare(p); got != 25 {
 		t.Errorf("%v %%, want 25", got)
 	}

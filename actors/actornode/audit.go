@@ -10,7 +10,7 @@ import (
 	"parley/engine/id"
 )
 
-// AuditLog has the audit log of the shards that this node holds. It is implemented by cluster/audit.
+// AuditLog has the audit log of the shards that this node holds. It is implemented by index/audit.
 type AuditLog interface {
 	// Audit returns a page of entries, and the shards that it covers.
 	Audit(q *audit.Query) (*audit.Page, error)

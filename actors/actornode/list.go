@@ -11,7 +11,7 @@ import (
 )
 
 // Conversations answers queries about the conversations of the shards that this node holds. It is implemented by
-// cluster/conversations.
+// index/list.
 type Conversations interface {
 	// Query returns a page and the shards of the query that it covers.
 	Query(q *listing.Query) (*listing.Page, error)

@@ -10,7 +10,7 @@ import (
 	"parley/engine/report"
 )
 
-// Reports counts figures of the shards that this node holds. It is implemented by cluster/reports.
+// Reports counts figures of the shards that this node holds. It is implemented by index/report.
 type Reports interface {
 	// Report returns the rows of a query with a known metric, and the shards that it covers.
 	Report(q *report.Query) (*report.Answer, error)

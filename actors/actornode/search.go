@@ -9,7 +9,7 @@ import (
 	"parley/engine/listing"
 )
 
-// Texts finds conversations by their text, in the shards that this node holds. It is implemented by cluster/search.
+// Texts finds conversations by their text, in the shards that this node holds. It is implemented by index/search.
 type Texts interface {
 	// Search returns a page of hits and the shards of the query that it covers.
 	Search(q *listing.Search) (*listing.Found, error)

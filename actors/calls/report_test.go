@@ -16,7 +16,6 @@ import (
 	"parley/actors/entityactor"
 	"parley/actors/internal/threenodes"
 	"parley/cluster/feed"
-	"parley/cluster/reports"
 	"parley/engine/articles"
 	"parley/engine/centre"
 	"parley/engine/event"
@@ -27,12 +26,13 @@ import (
 	"parley/engine/msg/ctc"
 	"parley/engine/org"
 	"parley/engine/report"
+	reportindex "parley/index/report"
 	"parley/internal/zone"
 )
 
 // reportNode is the index of a node with its feed, and the node's clock.
 type reportNode struct {
-	index *reports.Index
+	index *reportindex.Index
 	feed  *feed.Feed
 	skew  atomic.Int64
 }
@@ -63,8 +63,8 @@ func TestReportsOfAllNodesAreThoseOfTheRecount(t *testing.T) {
 		}
 		r := &d.nodes[n.Index]
 		var err error
-		if r.index, err = reports.Open(reports.Options{Dir: "reports", FS: n.FS, Config: func() *centre.Config { return n.Actors.Config() },
-			CatchUp: func(ctx context.Context) []uint16 { return r.feed.CatchUp(ctx, reports.Name) }}); err != nil {
+		if r.index, err = reportindex.Open(reportindex.Options{Dir: "reports", FS: n.FS, Config: func() *centre.Config { return n.Actors.Config() },
+			CatchUp: func(ctx context.Context) []uint16 { return r.feed.CatchUp(ctx, reportindex.Name) }}); err != nil {
 			n.T.Fatal(err)
 		}
 		o.Reports, o.Now = r.index, func() time.Time { return time.Now().Add(ahead + time.Duration(r.skew.Load())) }

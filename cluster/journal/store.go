@@ -12,8 +12,8 @@ import (
 	"github.com/cockroachdb/pebble/v2/bloom"
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"parley/cluster/internal/freshfs"
 	"parley/engine/id"
+	"parley/internal/freshfs"
 )
 
 // Store is the storage of one node: the logs, states and attachments of its shards. It does not run the groups: their owner

@@ -15,11 +15,11 @@ import (
 
 	"parley/actors"
 	"parley/cluster/backup"
-	"parley/cluster/conversations"
-	"parley/cluster/search"
 	"parley/engine/erasures"
 	"parley/engine/id"
 	"parley/engine/msg/era"
+	"parley/index/list"
+	"parley/index/search"
 )
 
 // questionPurged asks a node for its purgeReport.
@@ -63,7 +63,7 @@ func (n *node) purgeReport(ctx context.Context) (r purgeReport, err error) {
 	}
 	ctx, cancel := context.WithTimeout(ctx, purgeWait/2)
 	defer cancel()
-	r.Indexes = len(n.feed.CatchUp(ctx, conversations.Name))+len(n.feed.CatchUp(ctx, search.Name)) == 0 && !n.conversations.Erasing() && !n.texts.Erasing()
+	r.Indexes = len(n.feed.CatchUp(ctx, list.Name))+len(n.feed.CatchUp(ctx, search.Name)) == 0 && !n.conversations.Erasing() && !n.texts.Erasing()
 	return r, nil
 }
 

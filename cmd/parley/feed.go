@@ -9,14 +9,14 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 
 	"parley/actors/entityactor"
-	"parley/cluster/audit"
-	"parley/cluster/conversations"
 	"parley/cluster/feed"
 	"parley/cluster/journal"
-	"parley/cluster/reports"
-	"parley/cluster/search"
 	"parley/engine/centre"
 	"parley/engine/id"
+	"parley/index/audit"
+	"parley/index/list"
+	"parley/index/report"
+	"parley/index/search"
 )
 
 // consumers are added to the feed of a node.
@@ -48,14 +48,14 @@ func (n *node) openIndexes(log *journal.Store) (err error) {
 	catchUp := func(name string) func(context.Context) []uint16 {
 		return func(ctx context.Context) []uint16 { return n.feed.CatchUp(ctx, name) }
 	}
-	n.conversations, err = conversations.Open(conversations.Options{
-		Dir: dir(conversations.Name), Log: source, Now: wallClock, Logger: n.log, Config: config, ClusterVersion: n.clusterVersion, CatchUp: catchUp(conversations.Name),
+	n.conversations, err = list.Open(list.Options{
+		Dir: dir(list.Name), Log: source, Now: wallClock, Logger: n.log, Config: config, ClusterVersion: n.clusterVersion, CatchUp: catchUp(list.Name),
 	})
 	if err != nil {
 		return err
 	}
-	n.reports, err = reports.Open(reports.Options{
-		Dir: dir(reports.Name), Log: source, Logger: n.log, Config: config, ClusterVersion: n.clusterVersion, CatchUp: catchUp(reports.Name),
+	n.reports, err = report.Open(report.Options{
+		Dir: dir(report.Name), Log: source, Logger: n.log, Config: config, ClusterVersion: n.clusterVersion, CatchUp: catchUp(report.Name),
 	})
 	if err != nil {
 		return errors.Join(err, n.conversations.Close())

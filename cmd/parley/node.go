@@ -22,17 +22,17 @@ import (
 	"parley/channel/mail/intake"
 	"parley/channel/mail/send"
 	"parley/channel/mail/text"
-	"parley/cluster/audit"
-	"parley/cluster/conversations"
 	"parley/cluster/feed"
 	"parley/cluster/replica"
-	"parley/cluster/reports"
-	"parley/cluster/search"
 	"parley/cmd/parley/internal/mailing"
 	"parley/config"
 	"parley/engine/id"
 	"parley/gateway"
 	"parley/gateway/webpush"
+	"parley/index/audit"
+	"parley/index/list"
+	"parley/index/report"
+	"parley/index/search"
 	"parley/internal/zone"
 	"parley/ops"
 	"parley/web"
@@ -45,8 +45,8 @@ type node struct {
 	replicas      *replica.Host
 	actors        *actornode.Node
 	feed          *feed.Feed
-	conversations *conversations.Index
-	reports       *reports.Index
+	conversations *list.Index
+	reports       *report.Index
 	texts         *search.Index
 	audit         *audit.Index
 	peers         *peers   // nil: this node is alone

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"net/http"
 
-	"parley/cluster/search"
+	"parley/index/search"
 )
 
 // searchCmd is `parley search`.

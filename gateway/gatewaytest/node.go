@@ -16,16 +16,16 @@ import (
 	"parley/actors"
 	"parley/actors/actornode"
 	"parley/actors/entityactor"
-	"parley/cluster/audit"
-	"parley/cluster/conversations"
 	"parley/cluster/feed"
 	"parley/cluster/journal"
 	"parley/cluster/journal/journaltest"
-	"parley/cluster/reports"
-	"parley/cluster/search"
 	"parley/engine/centre"
 	"parley/engine/entities"
 	"parley/engine/id"
+	"parley/index/audit"
+	"parley/index/list"
+	"parley/index/report"
+	"parley/index/search"
 	"parley/internal/randtest"
 )
 
@@ -90,8 +90,8 @@ func New(ctx context.Context, o Options) (*Node, error) {
 
 func start(o Options) (*Node, error) {
 	options := actornode.Options{Now: o.Now, Rand: o.Rand, Types: entities.Types(), Handlers: o.Handlers}
-	var lists *conversations.Index
-	var figures *reports.Index
+	var lists *list.Index
+	var figures *report.Index
 	var texts *search.Index
 	var log *audit.Index
 	var f *feed.Feed
@@ -99,14 +99,14 @@ func start(o Options) (*Node, error) {
 	var host *journaltest.Host
 	if o.Lists {
 		var err error
-		if lists, err = conversations.Open(conversations.Options{Dir: "lists", FS: vfs.NewMem(), Now: o.Now,
+		if lists, err = list.Open(list.Options{Dir: "lists", FS: vfs.NewMem(), Now: o.Now,
 			Config:  func() *centre.Config { return node.Config() },
-			CatchUp: func(ctx context.Context) []uint16 { return f.CatchUp(ctx, conversations.Name) }}); err != nil {
+			CatchUp: func(ctx context.Context) []uint16 { return f.CatchUp(ctx, list.Name) }}); err != nil {
 			return nil, err
 		}
-		if figures, err = reports.Open(reports.Options{Dir: "reports", FS: vfs.NewMem(),
+		if figures, err = report.Open(report.Options{Dir: "reports", FS: vfs.NewMem(),
 			Config:  func() *centre.Config { return node.Config() },
-			CatchUp: func(ctx context.Context) []uint16 { return f.CatchUp(ctx, reports.Name) }}); err != nil {
+			CatchUp: func(ctx context.Context) []uint16 { return f.CatchUp(ctx, report.Name) }}); err != nil {
 			return nil, err
 		}
 		if texts, err = search.Open(search.Options{Now: o.Now, Config: func() *centre.Config { return node.Config() },

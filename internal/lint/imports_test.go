@@ -14,6 +14,7 @@ var mayImport = map[string][]string{
 	"engine":  {},
 	"cluster": {"engine"},
 	"actors":  {"engine", "cluster"},
+	"index":   {"engine", "cluster", "actors"},
 	"service": {"engine", "actors", "gateway"},
 	"gateway": {"engine", "actors", "service"},
 	"client":  {"engine", "gateway"},
@@ -25,13 +26,13 @@ var mayImport = map[string][]string{
 	"config":  {},
 	"ops":     {},
 	"tools":   {}, // a module of its own: programs that build a release
-	"cmd":     {"engine", "cluster", "actors", "service", "gateway", "client", "channel", "bench", "demo", "web", "config", "ops"},
+	"cmd":     {"engine", "cluster", "actors", "index", "service", "gateway", "client", "channel", "bench", "demo", "web", "config", "ops"},
 }
 
 // owners may import what nobody else may. The value lists path prefixes of ours; a module's own sub-packages count
 // unless they are listed in free.
 var owners = map[string][]string{
-	"github.com/cockroachdb/pebble":         {"cluster/journal", "cluster/indexstore", "bench/floor"},
+	"github.com/cockroachdb/pebble":         {"cluster/journal", "index/store", "bench/floor"},
 	"github.com/asynkron/protoactor-go":     {"actors"},
 	"go.etcd.io/raft":                       {"cluster/replica"},
 	"github.com/hashicorp/memberlist":       {"cluster/member"},

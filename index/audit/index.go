@@ -1,0 +1,139 @@
+// Package audit is the index behind the audit log: what the events of the configuration, of agents and of shared content add to it, by time.
+package audit
+
+import (
+	"context"
+	"fmt"
+	"log/slog"
+	"time"
+
+	"github.com/cockroachdb/pebble/v2/vfs"
+
+	"parley/cluster/feed"
+	"parley/engine/id"
+	"parley/index/store"
+)
+
+// Options configures an Index. Dir has no default.
+type Options struct {
+	Dir    string       // a folder of its own, created when missing
+	FS     vfs.FS       // nil: the machine's own
+	Log    string       // names the log that the index is derived from: an index of another log is rebuilt
+	Logger *slog.Logger // nil: discarded
+
+	// CatchUp waits until the index has what this node has applied, or until ctx ends, and returns the shards that still lack something:
+	// Feed.CatchUp. nil: queries read the index as it is.
+	CatchUp func(ctx context.Context) (behind []uint16)
+	// ClusterVersion is the version that all nodes have agreed on; nil: this build's. Before feed.Version a shard that changes is
+	// reset again and again.
+	ClusterVersion func() uint32
+}
+
+// Name is the index's name in the feed.
+const Name = "audit"
+
+// format numbers the keys and values of the store, and the rules by which entries are made. An index of another format is rebuilt.
+const format = 4
+
+// resetBatch is the number of entities that are written together when a shard is read again.
+const resetBatch = 1000
+
+// The keys of the store: one of these bytes and the shard, followed by what is named here.
+const (
+	keySeq    = 2 // entity: seq of its last event that was read
+	keyEntry  = 3 // audit.EntryKind, audit.Entry.Position
+	keyObject = 4 // kind and id of an object of the configuration: the object, with hashes in place of secrets
+	keyState  = 5 // agent, audit.Entry.Position without the agent: audit.State
+	keyName   = 6 // article, shared view or shared canned response: its last name
+)
+
+// Index has the audit log of all shards that this node holds. It implements feed.Index, whose methods are called by one goroutine;
+// Audit is safe for concurrent use.
+type Index struct {
+	opts  Options
+	store *store.Sharded
+}
+
+var _ feed.Patient = (*Index)(nil)
+
+// Open opens the index, or creates it. Errors: those of the file system.
+func Open(o Options) (*Index, error) {
+	if o.Logger == nil {
+		o.Logger = slog.New(slog.DiscardHandler)
+	}
+	if o.ClusterVersion == nil {
+		o.ClusterVersion = func() uint32 { return feed.Version }
+	}
+	s, err := store.OpenSharded(store.Options{Dir: o.Dir, FS: o.FS, Logger: o.Logger, Stamp: fmt.Sprintf("audit %d of %s", format, o.Log)}, o.CatchUp)
+	if err != nil {
+		return nil, err
+	}
+	return &Index{opts: o, store: s}, nil
+}
+
+// Close waits for queries and closes the store. The feed must have ended.
+func (x *Index) Close() error { return x.store.Close() }
+
+// Name implements feed.Index.
+func (x *Index) Name() string { return Name }
+
+// GatherFor implements feed.Patient. Queries do not wait for it, see Options.CatchUp.
+func (x *Index) GatherFor() time.Duration { return 10 * time.Second }
+
+// Kinds implements feed.Index.
+func (x *Index) Kinds() []id.Kind { return []id.Kind{id.Org, id.Agent, id.Articles, id.Answers} }
+
+// Cursor implements feed.Index.
+func (x *Index) Cursor(shard uint16) (uint64, error) { return x.store.Cursor(shard) }
+
+// Reset implements feed.Index. While there is no feed, only what is new is read of each entity.
+func (x *Index) Reset(shard uint16, at feed.Pinned) error {
+	if x.opts.ClusterVersion() >= feed.Version {
+		if err := x.Drop(shard); err != nil {
+			return err
+		}
+	}
+	w, n := x.writer(shard), 0
+	for _, kind := range x.Kinds() {
+		for e, err := range at.Entities(kind) {
+			if err != nil {
+				return err
+			}
+			seq, err := w.read(e.Ref)
+			if err != nil {
+				return err
+			}
+			if seq >= e.Version || private(e.Ref) {
+				continue
+			}
+			events, err := at.Events(e.Ref, seq+1, 0)
+			if err != nil {
+				return err
+			}
+			if err := w.apply(e.Ref, events); err != nil {
+				return err
+			}
+			if n++; n%resetBatch == 0 {
+				if err := w.commit(0); err != nil {
+					return err
+				}
+				w = x.writer(shard)
+			}
+		}
+	}
+	return w.commit(at.Index())
+}
+
+// Apply implements feed.Index.
+func (x *Index) Apply(shard uint16, upTo uint64, changes []feed.Change) error {
+	w := x.writer(shard)
+	for _, c := range changes {
+		if err := w.apply(c.Entity, c.Events); err != nil {
+			return err
+		}
+	}
+	return w.commit(upTo)
+}
+
+// Drop implements feed.Index.
+func (x *Index) Drop(shard uint16) error { return x.store.Drop(shard, keyName) }

@@ -1,0 +1,132 @@
+package audit
+
+import (
+	"bytes"
+	"math"
+	"slices"
+
+	"parley/engine/audit"
+	"parley/engine/event"
+	"parley/engine/id"
+	"parley/index/store"
+)
+
+// Audit returns a page of the entries of the query's shards, and those shards that this index contains completely. Errors: those of the
+// store. A closed index contains nothing.
+func (x *Index) Audit(q *audit.Query) (*audit.Page, error) {
+	p := &audit.Page{}
+	if q.Limit == 0 || q.Limit > audit.MaxLimit || len(q.After) != 0 && len(q.After) != audit.PositionSize {
+		return p, nil
+	}
+	kinds := q.Kinds
+	for k := 1; len(q.Kinds) == 0 && k < len(audit.EntryKind_name); k++ {
+		kinds = append(kinds, audit.EntryKind(k))
+	}
+	err := x.store.Query(func(held *store.Query) error {
+		for _, shard := range q.Shards {
+			if !held.Has(shard) {
+				continue
+			}
+			for _, k := range kinds {
+				if err := x.find(uint16(shard), byte(k), q, p); err != nil {
+					return err
+				}
+			}
+			if held.Complete(shard) {
+				p.Shards = append(p.Shards, shard)
+			}
+		}
+		return nil
+	})
+	if err != nil {
+		return nil, err
+	}
+	return p, nil
+}
+
+// States returns the states of agents, and the shards that this index contains completely. Errors: those of the store.
+func (x *Index) States(q *audit.StatesQuery) (*audit.States, error) {
+	a := &audit.States{}
+	err := x.store.Query(func(held *store.Query) error {
+		for _, agent := range q.Agents {
+			shard := id.ShardOf(id.Agent, id.FromBytes(agent))
+			if !slices.Contains(q.Shards, uint32(shard)) {
+				continue
+			}
+			states, err := x.statesOf(shard, agent, q)
+			if err != nil {
+				return err
+			}
+			if len(states) > 0 {
+				a.Agents = append(a.Agents, &audit.AgentStates{Agent: agent, States: states})
+			}
+		}
+		for _, shard := range q.Shards {
+			if held.Complete(shard) {
+				a.Shards = append(a.Shards, shard)
+			}
+		}
+		return nil
+	})
+	if err != nil {
+		return nil, err
+	}
+	return a, nil
+}
+
+// statesOf returns the states of an agent in the time of the query, and the one before it, the oldest first.
+func (x *Index) statesOf(shard uint16, agent []byte, q *audit.StatesQuery) (states []*audit.State, err error) {
+	prefix := store.Key(keyState, shard, agent...)
+	for e, err := range x.store.Range(stateKey(shard, agent, q.Until-1, math.MaxUint64), append(prefix, bytes.Repeat([]byte{0xff}, audit.PositionSize)...)) {
+		if err != nil {
+			return nil, err
+		}
+		s := &audit.State{}
+		if err := s.UnmarshalVT(e.Value); err != nil {
+			return nil, err
+		}
+		if states = append(states, s); s.At <= q.Since {
+			break
+		}
+	}
+	slices.Reverse(states)
+	return states, nil
+}
+
+// find adds the entries of one kind to a page that stays sorted and within its limit.
+func (x *Index) find(shard uint16, kind byte, q *audit.Query, p *audit.Page) error {
+	prefix := store.Key(keyEntry, shard, kind)
+	from := prefix
+	if q.Until > 0 {
+		from = append(slices.Clone(prefix), (&audit.Entry{At: q.Until - 1}).Position()[:8]...)
+	}
+	if len(q.After) > 0 {
+		from = slices.MaxFunc([][]byte{from, append(append(slices.Clone(prefix), q.After...), 0)}, bytes.Compare)
+	}
+	before := append(slices.Clone(prefix), (&audit.Entry{At: q.Since}).Position()[:8]...)
+	before = append(before, bytes.Repeat([]byte{0xff}, audit.PositionSize)...) // behind all entries of that time
+	most := int(q.Limit) + 1
+	for e, err := range x.store.Range(from, before) {
+		if err != nil {
+			return err
+		}
+		position := e.Key[len(prefix):]
+		if len(p.Entries) == most && bytes.Compare(position, p.Entries[most-1].Position()) > 0 {
+			return nil // the rest is older still
+		}
+		if !bytes.Contains(e.Value, q.Who) { // decoding takes longer
+			continue
+		}
+		one := &audit.Entry{}
+		if err := one.UnmarshalVT(e.Value); err != nil {
+			return err
+		}
+		if len(q.Who) > 0 && (one.By.GetKind() != event.Actor_AGENT || !bytes.Equal(one.By.GetId(), q.Who)) {
+			continue
+		}
+		at, _ := slices.BinarySearchFunc(p.Entries, position, func(o *audit.Entry, position []byte) int { return bytes.Compare(o.Position(), position) })
+		p.Entries = slices.Insert(p.Entries, at, one)
+		p.Entries = p.Entries[:min(len(p.Entries), most)]
+	}
+	return nil
+}

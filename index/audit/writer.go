@@ -1,0 +1,190 @@
+package audit
+
+import (
+	"encoding/binary"
+
+	"parley/cluster/journal"
+	"parley/engine/answers"
+	"parley/engine/audit"
+	"parley/engine/event"
+	"parley/engine/id"
+	"parley/engine/msg/agt"
+	"parley/engine/msg/ans"
+	"parley/engine/msg/art"
+	"parley/engine/msg/cfg"
+	"parley/index/store"
+)
+
+// writer collects what some events change in a shard.
+type writer struct {
+	x       *Index
+	shard   uint16
+	seqs    map[id.Ref]uint64
+	objects map[string]*cfg.Event
+	entries []*audit.Entry
+	states  map[id.ID]*audit.State // the last one of each agent
+	names   map[id.ID]string       // of content
+}
+
+func (x *Index) writer(shard uint16) *writer {
+	return &writer{x: x, shard: shard, seqs: map[id.Ref]uint64{}, objects: map[string]*cfg.Event{}, states: map[id.ID]*audit.State{}, names: map[id.ID]string{}}
+}
+
+func entityKey(shard uint16, e id.Ref) []byte {
+	return store.Key(keySeq, shard, append([]byte{byte(e.Kind)}, e.ID[:]...)...)
+}
+
+// read returns the seq of the last event that was read of an entity.
+func (w *writer) read(e id.Ref) (uint64, error) {
+	if seq, ok := w.seqs[e]; ok {
+		return seq, nil
+	}
+	stored, err := w.x.store.Get(entityKey(w.shard, e))
+	if err != nil || len(stored) != 8 {
+		return 0, err
+	}
+	return binary.BigEndian.Uint64(stored), nil
+}
+
+// private reports whether an entity has the views and canned responses of one agent, which are not audited.
+func private(e id.Ref) bool { return e.Kind == id.Answers && e != answers.Shared }
+
+func (w *writer) apply(entity id.Ref, events []journal.Event) error {
+	if private(entity) {
+		return nil
+	}
+	seq, err := w.read(entity)
+	if err != nil {
+		return err
+	}
+	body, add := func() event.Message { return &cfg.Event{} }, w.configured
+	switch entity.Kind {
+	case id.Articles:
+		body, add = func() event.Message { return &art.Event{} }, w.edited
+	case id.Answers:
+		body, add = func() event.Message { return &ans.Event{} }, w.edited
+	case id.Agent:
+		body, add = func() event.Message { return &agt.Event{} }, func(e *event.Event) error { return w.acted(entity.ID, e) }
+	}
+	for _, raw := range events {
+		if raw.Seq <= seq {
+			continue // erased meanwhile
+		}
+		seq = raw.Seq
+		e, err := event.Decode(raw.Data, body)
+		if err != nil {
+			w.x.opts.Logger.Warn("an event cannot be decoded, and the audit log ignores it", "entity", entity, "seq", raw.Seq, "err", err)
+			continue
+		}
+		if err := add(&e); err != nil {
+			return err
+		}
+	}
+	w.seqs[entity] = seq
+	return nil
+}
+
+func (w *writer) configured(e *event.Event) error {
+	body, ok := e.Body.(*cfg.Event)
+	object := audit.Object(body)
+	if !ok || object == nil {
+		return nil
+	}
+	name := string(binary.BigEndian.AppendUint32(nil, e.Kind))
+	if f := object.Descriptor().Fields().ByName("id"); f != nil {
+		name += string(object.Get(f).Bytes())
+	}
+	before := w.objects[name]
+	if before == nil {
+		stored, err := w.x.store.Get(store.Key(keyObject, w.shard, []byte(name)...))
+		if err != nil {
+			return err
+		}
+		if stored != nil {
+			before = &cfg.Event{}
+			if err := before.UnmarshalVT(stored); err != nil {
+				return err
+			}
+		}
+	}
+	entry, now := audit.Configured(e, before)
+	w.objects[name] = now
+	w.entries = append(w.entries, entry)
+	return nil
+}
+
+// edited adds changes of articles, shared views and shared canned responses.
+func (w *writer) edited(e *event.Event) error {
+	for _, entry := range audit.ContentChanged(e) {
+		of := id.FromBytes(entry.Entity)
+		name, known := w.names[of]
+		if !known {
+			stored, err := w.x.store.Get(store.Key(keyName, w.shard, of[:]...))
+			if err != nil {
+				return err
+			}
+			name = string(stored)
+		}
+		entry.Content.After(name)
+		w.names[of] = entry.Content.Name
+		w.entries = append(w.entries, entry)
+	}
+	return nil
+}
+
+// acted adds what happened to an agent.
+func (w *writer) acted(agent id.ID, e *event.Event) error {
+	if deed := audit.DeedNoted(e, agent); deed != nil {
+		w.entries = append(w.entries, deed)
+		return nil
+	}
+	before, known := w.states[agent]
+	if !known {
+		for stored, err := range w.x.store.Prefix(store.Key(keyState, w.shard, agent[:]...)) {
+			if err != nil {
+				return err
+			}
+			before = &audit.State{}
+			if err := before.UnmarshalVT(stored.Value); err != nil {
+				return err
+			}
+			break
+		}
+		w.states[agent] = before
+	}
+	if s := audit.StateAfter(e, before); s != nil {
+		w.states[agent] = s
+		w.entries = append(w.entries, audit.StateSet(e, agent, s))
+	}
+	return nil
+}
+
+// stateKey returns the key of a state of an agent. The newest one comes first.
+func stateKey(shard uint16, agent []byte, at int64, seq uint64) []byte {
+	k := binary.BigEndian.AppendUint64(store.Key(keyState, shard, agent...), ^uint64(at))
+	return binary.BigEndian.AppendUint64(k, ^seq)
+}
+
+// commit writes everything in one step, with the log index that the shard has reached; 0 = it has not reached one yet.
+func (w *writer) commit(upTo uint64) error {
+	b := w.x.store.Batch()
+	for _, e := range w.entries {
+		value, _ := e.MarshalVT() // has no error
+		b.Set(store.Key(keyEntry, w.shard, append([]byte{byte(e.Kind)}, e.Position()...)...), value)
+		if e.State != nil {
+			state, _ := e.State.MarshalVT()
+			b.Set(stateKey(w.shard, e.Entity, e.At, e.Seq), state)
+		}
+	}
+	for name, object := range w.objects {
+		value, _ := object.MarshalVT()
+		b.Set(store.Key(keyObject, w.shard, []byte(name)...), value)
+	}
+	for of, name := range w.names {
+		b.Set(store.Key(keyName, w.shard, of[:]...), []byte(name))
+	}
+	for e, seq := range w.seqs {
+		b.Set(entityKey(w.shard, e), binary.BigEndian.AppendUint64(nil, seq))
+	}
+	return w.x.store.CommitUpTo(b, w.shard, upTo)
+}

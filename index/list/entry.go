@@ -1,0 +1,153 @@
+package list
+
+import (
+	"errors"
+
+	"parley/engine/conversation"
+	"parley/engine/event"
+	"parley/engine/id"
+	"parley/engine/listing"
+	"parley/engine/msg/conv"
+)
+
+// entry contains the fields by which a conversation is filtered and sorted. There is one for every conversation, so it has no
+// pointers, which the garbage collector would have to follow.
+type entry struct {
+	id, contact  id.ID
+	times        listing.Times
+	queue, owner uint32              // numbers of the dictionary
+	inbox        uint32              // likewise
+	agents       uint32              // number of the set of all who took part
+	present      uint32              // likewise, of those who take part now or are invited
+	labels       uint32              // number of the set
+	text         uint32              // where the shard's texts have it, of closed conversations
+	lasted       uint32              // from the start to the end in seconds
+	deleted      uint32              // unix time in seconds, 0 = not deleted
+	seq          uint32              // of the last event
+	rated        uint32              // unix time of the rating in seconds, 0 = none
+	unsent       uint32              // see listing.UnsentUntil
+	counted      [figureCount]uint32 // for each figure, the number of the set of queues that have counted it
+	status       conv.Status
+	abandoned    bool
+	ticket       bool
+	score        uint8 // of the rating
+	style        uint8
+}
+
+// ended reports whether the conversation is resolved or closed.
+func (e *entry) ended() bool {
+	return e.status == conv.Status_RESOLVED || e.status == conv.Status_CLOSED
+}
+
+// tracked is a conversation that is open, or has changed since the index was written.
+type tracked struct {
+	state  *conversation.State
+	seq    uint64  // of the last event
+	agents []id.ID // who had it or wrote in it, sorted
+	wait   firstWait
+	entry  entry  // as of the last look
+	text   []byte // likewise, see textOf
+	stale  bool   // the state has changed since
+
+	written bool // it was closed and written, and something happened to it after all
+}
+
+// apply applies an event. The entry is updated only when somebody asks for a list.
+func (t *tracked) apply(e *event.Event) {
+	if e.Seq <= t.seq {
+		if e.Erased != "" {
+			t.forget()
+		}
+		return
+	}
+	t.state.Evolve(e)
+	t.wait.apply(e)
+	t.seq, t.stale = e.Seq, true
+	for _, a := range conversation.Participants(e) {
+		t.agents = including(t.agents, a)
+	}
+}
+
+// forget removes the text of the last message, because an erased message may be the last one.
+func (t *tracked) forget() {
+	var m conv.State
+	if m.UnmarshalVT(t.state.Head()) != nil || m.Last == nil {
+		return
+	}
+	m.Last = &conv.Posted{}
+	head, err := m.MarshalVT()
+	if err != nil {
+		return
+	}
+	s := conversation.New()
+	if s.LoadHead(head) == nil {
+		t.state, t.stale = s, true
+	}
+}
+
+// record encodes a conversation for the store: the agents, the first wait, and the head row of the state.
+func (t *tracked) record() []byte {
+	t.state.Dirty() // rows of sessions, which lists do not show
+	return append(t.wait.appendTo(appendSets(nil, t.agents)), t.state.Head()...)
+}
+
+var errRecord = errors.New("conversations: a record of the index cannot be read")
+
+func readRecord(data []byte) (*tracked, error) {
+	r := entryReader{data}
+	t := &tracked{state: conversation.New(), stale: true, agents: r.set()}
+	if t.wait.read(&r); r.rest == nil {
+		return nil, errRecord
+	}
+	if err := t.state.LoadHead(r.rest); err != nil {
+		return nil, errors.Join(errRecord, err)
+	}
+	t.seq = t.state.View().Seq
+	return t, nil
+}
+
+// refresh updates the entry.
+func (t *tracked) refresh(x *Index, self id.ID) *entry {
+	if t.stale {
+		v := t.state.View()
+		t.entry = entry{
+			id: self, contact: id.FromBytes(conversation.Customer(v).Contact), times: listing.TimesOf(v), status: v.Status,
+			queue: x.ids.number(id.FromBytes(v.Queue)), owner: x.ids.number(id.FromBytes(listing.Owner(v))), agents: x.agents.number(t.agents), seq: uint32(t.seq),
+			inbox: x.ids.number(id.FromBytes(v.Inbox)), abandoned: listing.Abandoned(v), ticket: v.Kind == conv.Kind_KIND_TICKET,
+			rated: uint32(v.RatedAt / 1000), score: uint8(v.Score), style: uint8(v.Style), deleted: deletedAt(v), unsent: listing.UnsentUntil(v),
+			present: x.agents.number(present(v)), labels: x.labels.number(id.ListFromBytes(v.Labels)), lasted: uint32(max(0, v.EndedAt-v.StartedAt) / 1000),
+		}
+		for n, queues := range t.wait.counted {
+			t.entry.counted[n] = x.queues.number(queues)
+		}
+		t.text, t.stale = textOf(v), false
+	}
+	return &t.entry
+}
+
+// erased is the time of deletion of an erased conversation. It counts as deleted long ago, so no list has it.
+const erased = 1
+
+// deletedAt returns when a conversation was deleted, in seconds.
+func deletedAt(v *conv.View) uint32 {
+	if v.ErasedAt != 0 {
+		return erased
+	}
+	return uint32(v.DeletedAt / 1000)
+}
+
+// present returns who takes part beside the owner, is invited or has an offer.
+func present(v *conv.View) (all []id.ID) {
+	for _, i := range v.Invitations {
+		all = append(all, id.FromBytes(i.Agent))
+	}
+	if len(v.OfferedTo) > 0 {
+		all = append(all, id.FromBytes(v.OfferedTo))
+	}
+	return all
+}
+
+// ended reports whether nothing more is expected to happen in the conversation. It is then written and removed from memory.
+func (t *tracked) ended(x *Index, self id.ID) bool {
+	return t.refresh(x, self).status == conv.Status_CLOSED
+}

@@ -1,0 +1,222 @@
+// Package list is the index behind the list of all conversations: those that are open in memory, those that are
+// closed on disk with what they are filtered by in memory.
+package list
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"sync"
+	"time"
+
+	"github.com/cockroachdb/pebble/v2/vfs"
+
+	"parley/cluster/feed"
+	"parley/cluster/journal"
+	"parley/engine/centre"
+	"parley/engine/id"
+	"parley/index/store"
+)
+
+// Options configures an Index. Dir and Now have no default.
+type Options struct {
+	Dir    string // a folder of its own, created when missing
+	FS     vfs.FS // nil: the machine's own
+	Log    string // names the log that the index is derived from: an index of another log is rebuilt
+	Now    func() time.Time
+	Logger *slog.Logger // nil: discarded
+
+	// CatchUp waits until the index has what this node has applied, or until ctx ends, and returns the shards that still lack something:
+	// Feed.CatchUp. nil: queries read the index as it is.
+	CatchUp func(ctx context.Context) (behind []uint16)
+
+	// Config returns the configuration by which readable conversations are selected. nil: queries name the queues.
+	Config func() *centre.Config
+
+	// ClusterVersion is the version that all nodes have agreed on; nil: this build's. Before feed.Version a shard that changes is
+	// reset again and again.
+	ClusterVersion func() uint32
+}
+
+// Name is the index's name in the feed.
+const Name = "conversations"
+
+// catchUpWithin is how long a query waits for the index. Then it reads the index as it is, and does not report the shards that are behind
+// as covered.
+const catchUpWithin = 500 * time.Millisecond
+
+// format numbers the keys and values of the store. An index of another format is rebuilt.
+const format = 8
+
+// What is written at the latest when so much has changed, or so much time has passed.
+const (
+	maxUnsaved = 4096 // conversations
+	saveEvery  = 10 * time.Second
+)
+
+// Index knows the conversations of all shards that this node holds. It implements feed.Index, whose methods are called
+// by one goroutine; Query is safe for concurrent use.
+type Index struct {
+	opts   Options
+	store  *store.Store
+	ids    dictionary
+	agents sets
+	labels sets
+	queues sets
+	shards [id.Shards]shard
+
+	open struct {
+		sync.RWMutex // held while a query reads
+		closed       bool
+	}
+
+	changed int // conversations that were changed since saved; the feed's goroutine alone uses these three
+	saved   time.Time
+	erased  bool // some of them have lost their text
+
+	purger purger
+}
+
+var _ feed.Index = (*Index)(nil)
+
+// Open opens the index, or creates it. Errors: those of the file system.
+func Open(o Options) (*Index, error) {
+	if o.Logger == nil {
+		o.Logger = slog.New(slog.DiscardHandler)
+	}
+	if o.CatchUp == nil {
+		o.CatchUp = func(context.Context) []uint16 { return nil }
+	}
+	if o.ClusterVersion == nil {
+		o.ClusterVersion = func() uint32 { return feed.Version }
+	}
+	s, err := store.Open(store.Options{Dir: o.Dir, FS: o.FS, Logger: o.Logger, Stamp: fmt.Sprintf("conversations %d of %s", format, o.Log)})
+	if err != nil {
+		return nil, err
+	}
+	x := &Index{opts: o, store: s, saved: o.Now()}
+	for n := range x.shards {
+		x.shards[n].index, x.shards[n].number = x, uint16(n)
+	}
+	if err := x.startPurger(); err != nil {
+		return nil, errors.Join(err, x.Close())
+	}
+	return x, nil
+}
+
+// Close waits for queries, writes what has changed and closes the store. The feed must have ended.
+func (x *Index) Close() error {
+	x.purger.cancel()
+	<-x.purger.ended
+	x.open.Lock()
+	defer x.open.Unlock()
+	x.open.closed = true
+	return errors.Join(x.save(), x.store.Close())
+}
+
+// Name implements feed.Index.
+func (x *Index) Name() string { return Name }
+
+// Kinds implements feed.Index.
+func (x *Index) Kinds() []id.Kind { return []id.Kind{id.Conversation} }
+
+// Cursor implements feed.Index: it reads the shard from disk, so that what a failed write has left in memory is gone.
+func (x *Index) Cursor(shard uint16) (uint64, error) { return x.shards[shard].load() }
+
+// Reset implements feed.Index. While there is no feed, only what is new is read of each conversation: nothing that was written
+// can have been erased meanwhile, since that is younger than the feed.
+func (x *Index) Reset(shard uint16, at feed.Pinned) error {
+	s := &x.shards[shard]
+	known := map[id.ID]uint64{}
+	if x.opts.ClusterVersion() < feed.Version {
+		known = s.seqs()
+	} else if err := s.drop(); err != nil {
+		return err
+	}
+	for e, err := range at.Entities(id.Conversation) {
+		if err != nil {
+			return err
+		}
+		seq := known[e.Ref.ID]
+		if seq >= e.Version {
+			continue
+		}
+		events, err := at.Events(e.Ref, seq+1, 0)
+		if err != nil {
+			return err
+		}
+		if err := s.apply(e.Ref.ID, events); err != nil {
+			return err
+		}
+		if x.changed++; x.changed >= maxUnsaved {
+			if err := x.save(); err != nil {
+				return err
+			}
+		}
+	}
+	s.setIndex(at.Index())
+	return x.saveIfDue()
+}
+
+// Apply implements feed.Index.
+func (x *Index) Apply(shard uint16, upTo uint64, changes []feed.Change) error {
+	s := &x.shards[shard]
+	for _, c := range changes {
+		if err := s.apply(c.Entity.ID, c.Events); err != nil {
+			return err
+		}
+		x.changed++
+	}
+	s.setIndex(upTo)
+	return x.saveIfDue()
+}
+
+// Drop implements feed.Index. The index does not learn of later erasures in the shard, so its texts leave the files.
+func (x *Index) Drop(shard uint16) error {
+	defer x.purge()
+	return x.shards[shard].drop()
+}
+
+func (x *Index) saveIfDue() error {
+	if x.erased || x.changed >= maxUnsaved || x.opts.Now().Sub(x.saved) >= saveEvery {
+		return x.save()
+	}
+	return nil
+}
+
+// save writes all that has changed in one step, each shard with the log index that it has reached.
+func (x *Index) save() error {
+	b := x.store.Batch()
+	for n := range x.shards {
+		x.shards[n].save(b)
+	}
+	if x.erased {
+		b.Set(keyPurge, nil)
+	}
+	if err := b.Commit(); err != nil {
+		return fmt.Errorf("conversations: write the index: %w", err)
+	}
+	if x.erased {
+		x.purge()
+	}
+	for n := range x.shards {
+		x.shards[n].written()
+	}
+	x.changed, x.saved, x.erased = 0, x.opts.Now(), false
+	return nil
+}
+
+// forget removes a shard from the store.
+func (x *Index) forget(shard uint16) error {
+	b := x.store.Batch()
+	for _, kind := range [...]byte{keyCursor, keyOpen, keyClosed, keyEntry} {
+		b.DeletePrefix(key(kind, shard))
+	}
+	return b.Commit()
+}
+
+// broken logs an event that cannot be decoded. The index ignores it.
+func (x *Index) broken(conversation id.ID, e journal.Event, err error) {
+	x.opts.Logger.Warn("an event cannot be decoded, and the list of conversations ignores it", "conversation", conversation.String(), "seq", e.Seq, "err", err)
+}

@@ -1,0 +1,185 @@
+package list_test
+
+import (
+	"bytes"
+	"cmp"
+	"iter"
+	"slices"
+	"strings"
+
+	"parley/cluster/feed"
+	"parley/cluster/journal"
+	"parley/engine/conversation"
+	"parley/engine/event"
+	"parley/engine/id"
+	"parley/engine/listing"
+	"parley/engine/msg/conv"
+)
+
+// model is the log of some conversations, and the slow way to list them: each query replays all events of all conversations.
+type model struct {
+	log     map[id.ID][]journal.Event
+	changes [id.Shards][]feed.Change
+}
+
+// firstIndex is the index of a log without events.
+const firstIndex = 10
+
+// write appends an event to a conversation and returns the change that the feed makes of it.
+func (m *model) write(c id.ID, by event.Author, at int64, body *conv.Event) feed.Change {
+	e := event.Event{Seq: uint64(len(m.log[c]) + 1), At: ms(at), By: by, Body: body}
+	return m.append(c, e)
+}
+
+func (m *model) append(c id.ID, e event.Event) feed.Change {
+	data, err := event.Encode(&e)
+	if err != nil {
+		panic(err)
+	}
+	raw := journal.Event{Seq: e.Seq, Data: data}
+	m.log[c] = append(m.log[c], raw)
+	shard := shardOf(c)
+	change := feed.Change{Index: firstIndex + uint64(len(m.changes[shard])) + 1, Entity: ref(c), Events: []journal.Event{raw}}
+	m.changes[shard] = append(m.changes[shard], change)
+	return change
+}
+
+func ref(c id.ID) id.Ref     { return id.Ref{Kind: id.Conversation, ID: c} }
+func shardOf(c id.ID) uint16 { return id.ShardOf(id.Conversation, c) }
+
+// read replays a conversation.
+func (m *model) read(c id.ID) (v *conv.View, agents []id.ID) {
+	s := conversation.New()
+	for _, raw := range m.log[c] {
+		e, err := event.Decode(raw.Data, func() event.Message { return &conv.Event{} })
+		if err != nil {
+			panic(err)
+		}
+		s.Evolve(&e)
+		if a := e.Body.(*conv.Event).GetAssigned(); a != nil {
+			agents = append(agents, id.FromBytes(a.Agent))
+		}
+		if e.By.IsAgent() && e.Body.(*conv.Event).GetPosted() != nil {
+			agents = append(agents, e.By.ID)
+		}
+	}
+	v = s.View()
+	v.Id = c.Bytes()
+	return v, agents
+}
+
+// counts reports whether the figure of a query counts a conversation.
+func (m *model) counts(c id.ID, q *listing.Query) bool {
+	var waitsIn []byte
+	wanted := func() bool { return waitsIn != nil && (q.Queue == nil || bytes.Equal(q.Queue, waitsIn)) }
+	for _, raw := range m.log[c] {
+		e, err := event.Decode(raw.Data, func() event.Message { return &conv.Event{} })
+		if err != nil {
+			panic(err)
+		}
+		switch b := e.Body.(*conv.Event); {
+		case b.GetQueued() != nil:
+			waitsIn = b.GetQueued().Queue
+		case b.GetAssigned() != nil:
+			return wanted() && (q.Figure == listing.Figure_ANSWERED || q.Figure == listing.Figure_LATE && b.GetAssigned().Late)
+		case b.GetResolved() != nil || b.GetClosed() != nil:
+			if wanted() && (q.Figure == listing.Figure_ABANDONED || q.Figure == listing.Figure_LATE && b.GetClosed().GetLate()) {
+				return true
+			}
+			waitsIn = nil
+		}
+	}
+	return q.Figure == listing.Figure_LATE && wanted() && q.Now != 0 // these waits began at the time 0
+}
+
+// list returns all conversations that a query selects, in order and without a limit.
+func (m *model) list(q *listing.Query) []*listing.Row {
+	var rows []*listing.Row
+	for c := range m.log {
+		v, agents := m.read(c)
+		viewer := id.FromBytes(q.Viewer)
+		sees := slices.ContainsFunc(q.Queues, func(x []byte) bool { return bytes.Equal(x, v.Queue) })
+		if q.Readable {
+			sees = conversation.SeenBy(&conv.View{Queue: v.Queue, Inbox: v.Inbox, Status: v.Status}, config, viewer)
+		}
+		owner, ended := v.Agent, v.Status == conv.Status_RESOLVED || v.Status == conv.Status_CLOSED
+		if ended {
+			owner = v.LastAgent
+		}
+		mine := bytes.Equal(owner, q.Viewer) || bytes.Equal(v.OfferedTo, q.Viewer)
+		if ended {
+			mine = slices.Contains(agents, viewer)
+		}
+		sees = sees || v.DeletedAt == 0 && (mine || slices.Contains(agents, viewer))
+		if !sees || q.Figure != 0 && !m.counts(c, q) || q.Figure == 0 && q.Queue != nil && !bytes.Equal(q.Queue, v.Queue) || q.Owner != nil && !bytes.Equal(q.Owner, owner) ||
+			q.Contact != nil && !bytes.Equal(q.Contact, v.Contact) || q.Status != 0 && q.Status != v.Status ||
+			v.RatedAt < q.RatedSince || q.Score != 0 && q.Score != v.Score ||
+			q.Abandoned && (!ended || v.AssignedAt != 0 || v.Kind != conv.Kind_KIND_LIVE) || q.Kind != nil && *q.Kind != v.Kind ||
+			q.Unsent && v.MailNext == 0 && v.MailFailedAt == 0 || q.Inbox != nil && !bytes.Equal(q.Inbox, v.Inbox) ||
+			v.StartedAt < q.Since || q.Until != 0 && v.StartedAt >= q.Until ||
+			q.Ended != nil && *q.Ended != ended || q.Deleted != (v.DeletedAt != 0) || q.Style != 0 && q.Style != v.Style ||
+			!strings.Contains(strings.ToLower(v.Name), strings.ToLower(q.Text)) || slices.ContainsFunc(q.Labels, func(l []byte) bool {
+			return !slices.ContainsFunc(v.Labels, func(x []byte) bool { return bytes.Equal(x, l) })
+		}) {
+			continue
+		}
+		if q.Mine && !mine || q.Unassigned && (ended || owner != nil) {
+			continue
+		}
+		row := &listing.Row{View: v, Owner: owner, Rank: listing.TimesOf(v).Rank(q.Sort)}
+		if q.Column != 0 {
+			row.Rank = -listing.TimesOf(v).Active
+		}
+		rows = append(rows, row)
+	}
+	slices.SortFunc(rows, func(a, b *listing.Row) int {
+		n := cmp.Or(column(q, a.View, b.View), cmp.Compare(a.Rank, b.Rank), bytes.Compare(a.View.Id, b.View.Id))
+		if q.Descending {
+			return -n
+		}
+		return n
+	})
+	return rows
+}
+
+// column compares two conversations by the column of a query.
+func column(q *listing.Query, a, b *conv.View) int {
+	lasted := func(v *conv.View) int64 {
+		end := v.EndedAt
+		if !conversation.Ended(v) { // the random events also queue conversations that have ended
+			end = q.Now
+		}
+		return max(0, end-v.StartedAt) / 1000
+	}
+	switch q.Column {
+	case listing.Column_NAME:
+		return strings.Compare(a.Name, b.Name)
+	case listing.Column_STARTED:
+		return cmp.Compare(a.StartedAt, b.StartedAt)
+	case listing.Column_DURATION:
+		return cmp.Compare(lasted(a), lasted(b))
+	}
+	return 0
+}
+
+// pinned is the model's log of one shard in the form in which the feed pins it.
+type pinned struct {
+	model *model
+	shard uint16
+}
+
+func (p pinned) Index() uint64 { return firstIndex + uint64(len(p.model.changes[p.shard])) }
+
+func (p pinned) Entities(id.Kind) iter.Seq2[feed.Entity, error] {
+	return func(yield func(feed.Entity, error) bool) {
+		for c := range p.model.log {
+			if shardOf(c) == p.shard && !yield(feed.Entity{Ref: ref(c), Version: uint64(len(p.model.log[c]))}, nil) {
+				return
+			}
+		}
+	}
+}
+
+func (p pinned) Events(e id.Ref, from uint64, _ int) ([]journal.Event, error) {
+	return p.model.log[e.ID][from-1:], nil
+}

@@ -1,0 +1,140 @@
+package list
+
+import (
+	"bytes"
+	"encoding/binary"
+	"strconv"
+	"strings"
+
+	"parley/engine/centre"
+	"parley/engine/conversation"
+	"parley/engine/msg/conv"
+	"parley/engine/spelling"
+)
+
+// The text of a conversation contains what a row shows, as it is searched and sorted: name, e-mail address, number, subject and
+// last line. The attributes follow after a mark. Each part ends with a zero byte.
+const (
+	endOfPart  = 0
+	attributes = 1 // begins each of them
+)
+
+// longestValue bounds the values of attributes in a text, in bytes.
+const longestValue = 100
+
+func textOf(v *conv.View) []byte {
+	customer := conversation.Customer(v)
+	b := make([]byte, 0, 256)
+	for _, part := range [...]string{customer.Name, customer.Email, "#" + strconv.FormatUint(v.Number, 10), v.Subject, v.Last.GetText()} {
+		b = append(append(b, strings.Map(printable, spelling.Search(part))...), endOfPart)
+	}
+	for _, a := range v.Attributes {
+		b = append(b, attributeText(a)...)
+	}
+	return b
+}
+
+func attributeText(v *centre.Value) []byte {
+	var s string
+	switch of := v.GetValue().(type) {
+	case *centre.Value_Text:
+		s = of.Text
+	case *centre.Value_Number:
+		s = strconv.FormatFloat(of.Number, 'g', -1, 64)
+	case *centre.Value_Checked:
+		s = strconv.FormatBool(of.Checked)
+	}
+	s = strings.Map(printable, spelling.Search(s))
+	b := append(append([]byte{attributes}, v.GetKey()...), '=')
+	return append(append(b, s[:min(len(s), longestValue)]...), endOfPart)
+}
+
+// printable replaces the bytes that separate the parts.
+func printable(r rune) rune {
+	if r == endOfPart || r == attributes {
+		return ' '
+	}
+	return r
+}
+
+// part returns the first or second part of a text: name or e-mail address.
+func part(text []byte, n int) []byte {
+	for ; n > 0; n-- {
+		text = text[bytes.IndexByte(text, endOfPart)+1:]
+	}
+	return text[:bytes.IndexByte(text, endOfPart)]
+}
+
+// word is searched in texts by its rarest byte. bytes.Index stops at each occurrence of the first one, which takes three times as long for
+// a word that begins with a common letter.
+type word struct {
+	bytes []byte
+	rare  int
+}
+
+// common has the bytes that occur often in texts, the most frequent one last.
+const common = "@.vkbpygfwmculdhrsnioate"
+
+func wordOf(s string) word {
+	w := word{bytes: []byte(s)}
+	for n, b := range w.bytes {
+		if rarity(b) > rarity(w.bytes[w.rare]) {
+			w.rare = n
+		}
+	}
+	return w
+}
+
+func rarity(b byte) int {
+	if b >= 0xc0 { // begins many characters of a script
+		return -len(common)
+	}
+	return -strings.IndexByte(common, b)
+}
+
+// index is bytes.Index.
+func (w word) index(text []byte) int {
+	for at := 0; at+len(w.bytes) <= len(text); at++ {
+		n := bytes.IndexByte(text[at+w.rare:], w.bytes[w.rare])
+		if n < 0 {
+			break
+		}
+		if at += n; bytes.HasPrefix(text[at:], w.bytes) {
+			return at
+		}
+	}
+	return -1
+}
+
+// texts contains the texts of closed conversations one after the other, each with its length before it, because a string for
+// each would have to be followed by the garbage collector.
+type texts struct {
+	all    []byte
+	unused int // bytes of removed texts
+}
+
+func (t *texts) add(text []byte) uint32 {
+	at := len(t.all)
+	t.all = append(binary.AppendUvarint(t.all, uint64(len(text))), text...)
+	return uint32(at)
+}
+
+func (t *texts) at(n uint32) []byte {
+	length, l := binary.Uvarint(t.all[n:])
+	return t.all[int(n)+l:][:length:length]
+}
+
+// remove overwrites a text, which may have been erased. When half of all texts are removed, the others are copied, and their
+// entries changed.
+func (t *texts) remove(n uint32, others []entry) {
+	text := t.at(n)
+	clear(text)
+	if t.unused += len(text); t.unused < len(t.all)/2+1<<16 {
+		return
+	}
+	var kept texts
+	for i := range others {
+		others[i].text = kept.add(t.at(others[i].text))
+	}
+	*t = kept
+}

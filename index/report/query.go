@@ -1,0 +1,81 @@
+package report
+
+import (
+	"slices"
+
+	"parley/engine/id"
+	"parley/engine/report"
+	"parley/index/store"
+	"parley/internal/zone"
+)
+
+// Report counts the measurements of the query's shards, and returns those that this index contains completely. The metric must be known.
+// Errors: those of the store. A closed index contains nothing.
+func (x *Index) Report(q *report.Query) (*report.Answer, error) {
+	a := &report.Answer{}
+	if len(q.Bounds) < 2 || q.By == report.By_HOUR && len(q.Hours) != len(q.Bounds)-1 {
+		return a, nil
+	}
+	err := x.store.Query(func(held *store.Query) error { return x.report(q, held, a) })
+	if err != nil {
+		return nil, err
+	}
+	return a, nil
+}
+
+func (x *Index) report(q *report.Query, held *store.Query, a *report.Answer) error {
+	config, viewer := x.opts.Config(), id.FromBytes(q.Viewer)
+	labels := map[id.ID][]id.ID{} // of the shard that is being counted
+	table := report.NewTable(q, report.Scope{Config: config, Zone: zone.OrUTC, Sees: func(queue id.ID) bool { return config.Sees(viewer, queue) },
+		Labels: func(conversation id.ID) []id.ID { return labels[conversation] }})
+	for _, n := range q.Shards {
+		if !held.Has(n) {
+			continue
+		}
+		if q.By == report.By_LABEL {
+			var err error
+			if labels, err = x.labels(uint16(n)); err != nil {
+				return err
+			}
+		}
+		for _, kind := range report.Find(q.Metric).Kinds() {
+			if err := x.count(uint16(n), kind, q.Bounds, table); err != nil {
+				return err
+			}
+		}
+		if held.Complete(n) {
+			a.Shards = append(a.Shards, n)
+		}
+	}
+	counted := table.Answer()
+	a.Conversations = counted.Conversations
+	a.Rows = counted.Rows[:min(len(counted.Rows), report.MaxRows+1)] // one more shows that there are too many
+	return nil
+}
+
+// labels returns the present labels of a shard's conversations.
+func (x *Index) labels(shard uint16) (map[id.ID][]id.ID, error) {
+	of := map[id.ID][]id.ID{}
+	for e, err := range x.store.Prefix(store.Key(keyLabels, shard)) {
+		if err != nil {
+			return nil, err
+		}
+		of[id.FromBytes(e.Key[len(e.Key)-16:])] = id.ListFromBytes(slices.Collect(slices.Chunk(slices.Clone(e.Value), 16)))
+	}
+	return of, nil
+}
+
+func (x *Index) count(shard uint16, kind report.Kind, bounds []int64, table *report.Table) error {
+	conversationAt := len(timeKey(shard, kind, 0))
+	for e, err := range x.store.Range(timeKey(shard, kind, bounds[0]), timeKey(shard, kind, bounds[len(bounds)-1])) {
+		if err != nil {
+			return err
+		}
+		m := &report.Measurement{}
+		if err := m.UnmarshalVT(e.Value); err != nil {
+			return err
+		}
+		table.Add(id.FromBytes(e.Key[conversationAt:conversationAt+16]), m)
+	}
+	return nil
+}
