@@ -10,9 +10,9 @@ import (
 	"parley/engine/answers"
 	"parley/engine/event"
 	"parley/engine/id"
-	"parley/engine/msg/act"
 	"parley/engine/msg/ans"
 	"parley/gateway/protocol"
+	"parley/service/wire"
 )
 
 // canned are the commands about canned responses.
@@ -153,7 +153,7 @@ func findAnswers(ctx context.Context, x *Exec, b *protocol.FindAnswers) (*protoc
 
 func (x *Exec) canned(f *ans.Found) protocol.Canned {
 	a, c, me := f.Answer, x.Backend.Config(), x.Caller.ID
-	out := protocol.Canned{Answer: id.Format(id.Answers, id.FromBytes(a.Id)), CannedText: protocol.CannedText{Short: a.Short, Text: a.Text}, Actions: actionsOf(a.Actions), Uses: f.Uses, Cursor: cursorOf(f.Place)}
+	out := protocol.Canned{Answer: id.Format(id.Answers, id.FromBytes(a.Id)), CannedText: protocol.CannedText{Short: a.Short, Text: a.Text}, Actions: wire.Actions(a.Actions), Uses: f.Uses, Cursor: cursorOf(f.Place)}
 	queue := id.FromBytes(a.Queue)
 	switch {
 	case answers.Home(id.FromBytes(a.Id), me) != answers.Shared:
@@ -162,46 +162,6 @@ func (x *Exec) canned(f *ans.Found) protocol.Canned {
 		out.Scope, out.Editing = "everyone", c.IsAdministrator(me)
 	default:
 		out.Scope, out.Queue, out.Editing = "queue", id.Format(id.Queue, queue), c.Manages(me, queue)
-	}
-	return out
-}
-
-// actionWords are the actions as clients write them.
-var actionWords = map[string]act.Do{"add_label": act.Do_ADD_LABEL, "remove_label": act.Do_REMOVE_LABEL, "assign": act.Do_ASSIGN, "set_status": act.Do_SET_STATUS,
-	"transfer": act.Do_TRANSFER, "set_priority": act.Do_SET_PRIORITY}
-
-func (r *reader) actions(all []protocol.Action) (out []*act.Action) {
-	for _, a := range all {
-		does := &act.Action{Do: word(r, "actions", a.Do, actionWords)}
-		switch does.Do {
-		case act.Do_SET_STATUS:
-			does.Status = a.Value
-		case act.Do_SET_PRIORITY:
-			does.Priority = a.Value
-		case act.Do_TRANSFER:
-			does.Id = r.idBytes(id.Queue, "actions", a.Value)
-		case act.Do_ASSIGN:
-			does.Id = r.idBytes(id.Agent, "actions", a.Value)
-		default:
-			does.Id = r.idBytes(id.Label, "actions", a.Value)
-		}
-		out = append(out, does)
-	}
-	return out
-}
-
-func actionsOf(all []*act.Action) (out []protocol.Action) {
-	for _, a := range all {
-		does := protocol.Action{Do: protocol.Word(a.Do.String()), Value: a.Status + a.Priority}
-		switch a.Do {
-		case act.Do_ADD_LABEL, act.Do_REMOVE_LABEL:
-			does.Value = id.Format(id.Label, id.FromBytes(a.Id))
-		case act.Do_ASSIGN:
-			does.Value = id.Format(id.Agent, id.FromBytes(a.Id))
-		case act.Do_TRANSFER:
-			does.Value = id.Format(id.Queue, id.FromBytes(a.Id))
-		}
-		out = append(out, does)
 	}
 	return out
 }

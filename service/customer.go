@@ -136,6 +136,10 @@ func post(ctx context.Context, x *Exec, b *protocol.Send, note bool) (plan, *pro
 			r.fail("to")
 		}
 	}
+	var acting *conv.PostWithActions
+	if r.err == nil && len(b.Actions) > 0 {
+		acting, r.err = x.withActions(ctx, p, b)
+	}
 	if r.err == nil && len(b.Files) > 0 {
 		var v *conv.View
 		if v, r.err = x.view(ctx, target.ID); r.err == nil { // a caller without access must not learn which files exist
@@ -143,6 +147,9 @@ func post(ctx context.Context, x *Exec, b *protocol.Send, note bool) (plan, *pro
 		}
 	}
 	say := func(resolved [][]byte) event.Message {
+		if acting != nil {
+			return &conv.Command{Body: &conv.Command_PostWithActions{PostWithActions: acting}}
+		}
 		p := p
 		if len(resolved) > 0 {
 			p = proto.CloneOf(p)
@@ -187,9 +194,12 @@ func (x *Exec) position(r *conv.Reply) uint64 {
 	return r.GetSeq()
 }
 
-// withFiles marks a command that blocks when its message has files, because they are read.
+// withFiles marks a command that blocks when its message has files or a transfer, because the files and the queue are read.
 func withFiles(c *Command) *Command {
-	c.blocks = func(_ *Exec, body any) bool { return len(body.(*protocol.Send).Files) > 0 }
+	c.blocks = func(_ *Exec, body any) bool {
+		b := body.(*protocol.Send)
+		return len(b.Files) > 0 || slices.ContainsFunc(b.Actions, func(a protocol.Action) bool { return a.Do == "transfer" })
+	}
 	return c
 }
 

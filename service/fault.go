@@ -14,6 +14,7 @@ import (
 	"parley/engine/msg/conv"
 	"parley/engine/msg/ctc"
 	"parley/gateway/protocol"
+	"parley/service/wire"
 )
 
 // retryAfter is how long a client waits before it repeats a command of unknown outcome.
@@ -63,12 +64,18 @@ func (x *Exec) refused(a *actors.Answer) *protocol.Error {
 	if code == protocol.Forbidden && x.Caller.Role == Customer {
 		code = protocol.NotFound // does not reveal whether the conversation exists
 	}
+	if a.Refusal.Code == entity.ErrUnknownCommand.Code { // the entity runs on a node of an older release
+		code = string(entity.ErrClusterVersion.Code)
+	}
 	e := protocol.NewError(code)
 	if d := a.Refusal.Detail; code == protocol.Invalid && d != "" && !strings.Contains(d, " ") {
 		e = e.With("field", d)
 	}
 	switch r := reply(a).(type) {
 	case *conv.Reply:
+		if r.Action != nil {
+			e = becauseOf(wire.Action(r.Action), e)
+		}
 		if agent := id.FromBytes(r.Agent); !agent.IsZero() {
 			return withOwner(e, agent, x.Backend.Config())
 		}

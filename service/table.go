@@ -17,13 +17,14 @@ var views = []*Command{
 	session[protocol.Watch, protocol.Empty](Command{Name: "unwatch", From: Agent, Does: "End this subscription."}),
 }
 
-var byName = func() map[string]*Command {
-	m := make(map[string]*Command, len(Table))
+// byName is filled by init, because rows of the table call Find.
+var byName = map[string]*Command{}
+
+func init() {
 	for _, c := range Table {
-		m[c.Name] = c
+		byName[c.Name] = c
 	}
-	return m
-}()
+}
 
 // Find returns a command by its name; nil when there is none.
 func Find(name string) *Command { return byName[name] }

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"parley/engine/centre"
+	"parley/engine/channel"
 	"parley/engine/conversation"
 	"parley/engine/entity"
 	"parley/engine/event"
@@ -33,15 +34,16 @@ func (s *State) start(c *ctc.Start, in entity.Input, env *entity.Env) (entity.Ou
 // startAfter is start for somebody who may do so.
 func (s *State) startAfter(c *ctc.Start, after, key id.ID, env *entity.Env) (entity.Outcome, error) {
 	inbox, err := checkStart(c, key, env)
+	via := channel.Of(c.Message.GetVia())
 	switch {
 	case err != nil:
 		return entity.Outcome{}, err
 	case !s.joined.IsZero():
 		return entity.Outcome{}, ErrSignedIn
-	case inbox.VerifiedOnly && !s.verified && c.Created == nil && c.Message.GetVia() == "": // an e-mail proves nothing, and is answered by e-mail only
+	case inbox.VerifiedOnly && !s.verified && c.Created == nil && via.SignIn:
 		return entity.Outcome{}, ErrIdentityRequired
 	}
-	f := s.fill(c, inbox, !after.IsZero() || c.Message.GetVia() != "", env.Config)
+	f := s.fill(c, inbox, !after.IsZero() || !via.Form, env.Config)
 	if s.verified { // what the site has signed is not replaced by what somebody types (F5)
 		f.name, f.email = cmp.Or(s.name, f.name), cmp.Or(s.email, f.email)
 	}
@@ -51,7 +53,7 @@ func (s *State) startAfter(c *ctc.Start, after, key id.ID, env *entity.Env) (ent
 	if i := slices.IndexFunc(s.conversations, func(l *ctc.Line) bool { return id.FromBytes(l.Key) == key }); i >= 0 {
 		return s.ask(entity.Outcome{}, id.FromBytes(s.conversations[i].Conversation), f, inbox, c, env), nil
 	}
-	free := c.Created != nil || c.Message.Via != "" // of agents, and by e-mail
+	free := c.Created != nil || via.Parallel
 	open := slices.IndexFunc(s.conversations, func(l *ctc.Line) bool {
 		beside := slices.ContainsFunc(c.Beside, func(b []byte) bool { return bytes.Equal(b, l.Conversation) })
 		return !l.Ended && !beside && !free && bytes.Equal(l.Inbox, c.Inbox) && id.FromBytes(l.Conversation) != after

@@ -107,6 +107,8 @@ func (d *draft) agent(cmd *conv.Command) error {
 	switch c := cmd.Body.(type) {
 	case *conv.Command_Post:
 		return d.agentPost(who, c.Post)
+	case *conv.Command_PostWithActions:
+		return d.postWithActions(who, c.PostWithActions)
 	case *conv.Command_Accept:
 		return d.accept(idOf(c.Accept.R))
 	case *conv.Command_Decline:

@@ -21,6 +21,7 @@ type draft struct {
 	had     bool // an agent had the conversation before this decision
 	overdue bool // its wait for the first agent has reached the limit of the queue
 	returns bool // this decision reopened the conversation for its last agent
+	acting  bool // an action is running
 	in      entity.Input
 	env     *entity.Env
 	out     entity.Outcome

@@ -186,7 +186,7 @@ func (c *core) applyStarted(b *conv.Started, at int64) {
 	c.style, c.name, c.email, c.page, c.language = b.Style, b.Name, b.Email, b.Page, b.Language
 	c.number, c.startedAt, c.verified = b.Number, at, b.Verified
 	c.status, c.route, c.activity = conv.Status_NEW, conv.Route_IDLE, conv.Activity_ACTIVE
-	c.topic, c.kind, c.subject = b.Topic, b.Kind, b.Subject
+	c.topic, c.kind, c.subject, c.channel = b.Topic, b.Kind, b.Subject, b.Channel
 	if b.Origin != nil {
 		c.links, c.unansweredSince = []*conv.Link{b.Origin}, at
 	}
@@ -236,7 +236,7 @@ func (c *core) applyQueued(b *conv.Queued) {
 
 func (c *core) applySeeking(b *conv.Seeking) {
 	c.n = max(c.n, b.N)
-	c.search = search{r: id.FromBytes(b.R), agent: id.FromBytes(b.Agent), by: id.FromBytes(b.By), n: b.N, forced: b.Forced, how: b.How, until: b.Until}
+	c.search = searchOf(b)
 	c.returnUntil = 0
 }
 

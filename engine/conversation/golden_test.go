@@ -40,6 +40,7 @@ func everyKind(t fataler) *talk {
 	k.do(event.Agent(bo), relabel([]id.ID{refund, vip}, nil))
 	k.do(event.Agent(bo), relabel(nil, []id.ID{vip}))
 	k.do(event.Agent(bo), describe(numberOf("order", 4711), textOf("plan", "gold")))
+	k.do(event.Agent(bo), acting(note("For billing"), assignTo(gone)))
 	k.do(event.Agent(bo), invite(sue))
 	k.do(event.Agent(sue), accept(k.granted()))
 	k.do(event.Agent(sue), leave(id.ID{}))

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"parley/engine/centre"
+	"parley/engine/channel"
 	"parley/engine/entity"
 	"parley/engine/event"
 	"parley/engine/id"
@@ -44,7 +45,7 @@ func (d *draft) customerPost(p *conv.Post) error {
 // contact counts resolved conversations as open, so the sender of the message names those that it has considered.
 func (d *draft) moveOn(p *conv.Post) {
 	kind := conv.Kind_KIND_LIVE
-	if p.Via != "" {
+	if !channel.Of(p.Via).Live {
 		kind = conv.Kind_KIND_TICKET
 	}
 	d.out.Await = d.send(id.Contact, d.contact, &ctc.Command{Body: &ctc.Command_Start{Start: &ctc.Start{

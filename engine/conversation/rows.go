@@ -72,7 +72,7 @@ func (s *State) Head() []byte {
 		Invitations: s.invitations, Transfers: id.ListBytes(s.transfers),
 		NotHeld: id.ListBytes(s.notHeld), Labels: id.ListBytes(s.labels), Attributes: s.attributes, Deleted: s.deleted, Mentioned: id.ListBytes(s.mentioned), Record: s.record,
 		Mail: s.mail.message(), Awaiting: s.awaiting, ReopenedAt: s.reopenedAt, ReplyUntil: s.replyUntil, UnattendedN: s.unattendedN,
-		DeletedAt: s.deletedAt, ErasedAt: s.erasedAt,
+		DeletedAt: s.deletedAt, ErasedAt: s.erasedAt, Channel: s.channel,
 	}
 	m.ProtoReflect().SetUnknown(s.unknown)
 	return entity.EncodeRow(m)
@@ -98,7 +98,7 @@ func (s *State) LoadHead(head []byte) error {
 		invitations: m.Invitations, transfers: id.ListFromBytes(m.Transfers),
 		notHeld: id.ListFromBytes(m.NotHeld), labels: id.ListFromBytes(m.Labels), attributes: m.Attributes, deleted: m.Deleted, mentioned: id.ListFromBytes(m.Mentioned), record: m.Record,
 		mail: ledgerOf(m.Mail), awaiting: m.Awaiting, reopenedAt: m.ReopenedAt, replyUntil: m.ReplyUntil, unattendedN: m.UnattendedN,
-		deletedAt: m.DeletedAt, erasedAt: m.ErasedAt,
+		deletedAt: m.DeletedAt, erasedAt: m.ErasedAt, channel: m.Channel,
 		sessions: s.sessions,
 	}
 	s.unknown = m.ProtoReflect().GetUnknown()
@@ -109,9 +109,9 @@ func (k search) message() *conv.Seeking {
 	if k.r.IsZero() {
 		return nil
 	}
-	return &conv.Seeking{R: k.r.Bytes(), Agent: k.agent.Bytes(), N: k.n, By: k.by.Bytes(), Forced: k.forced, How: k.how, Until: k.until}
+	return &conv.Seeking{R: k.r.Bytes(), Agent: k.agent.Bytes(), N: k.n, By: k.by.Bytes(), Forced: k.forced, How: k.how, Until: k.until, Action: k.action}
 }
 
 func searchOf(m *conv.Seeking) search {
-	return search{r: idOf(m.GetR()), agent: idOf(m.GetAgent()), n: m.GetN(), by: idOf(m.GetBy()), forced: m.GetForced(), how: m.GetHow(), until: m.GetUntil()}
+	return search{r: idOf(m.GetR()), agent: idOf(m.GetAgent()), n: m.GetN(), by: idOf(m.GetBy()), forced: m.GetForced(), how: m.GetHow(), until: m.GetUntil(), action: m.GetAction()}
 }

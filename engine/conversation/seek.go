@@ -5,6 +5,7 @@ import (
 
 	"parley/engine/entity"
 	"parley/engine/id"
+	"parley/engine/msg/act"
 	"parley/engine/msg/agt"
 	"parley/engine/msg/conv"
 	"parley/engine/msg/ctc"
@@ -23,7 +24,7 @@ func (d *draft) seekAgent(agent, by id.ID, how conv.How, forced bool) uint64 {
 	r := d.env.NewID()
 	n := d.n + 1
 	d.emit(&conv.Event{Body: &conv.Event_Seeking{Seeking: &conv.Seeking{
-		R: r.Bytes(), Agent: agent.Bytes(), N: n, By: by.Bytes(), Forced: forced, How: how, Until: d.after(seekWait),
+		R: r.Bytes(), Agent: agent.Bytes(), N: n, By: by.Bytes(), Forced: forced, How: how, Until: d.after(seekWait), Action: d.acting,
 	}}})
 	queue := d.queueOf(agent)
 	lease := d.env.Config.Queue(queue).OfferLease()
@@ -255,5 +256,9 @@ func (d *draft) endSeek(code string) {
 	if d.search.r.IsZero() {
 		return
 	}
-	d.emit(&conv.Event{Body: &conv.Event_SeekEnded{SeekEnded: &conv.SeekEnded{R: d.search.r.Bytes(), Code: code}}})
+	s := d.search
+	d.emit(&conv.Event{Body: &conv.Event_SeekEnded{SeekEnded: &conv.SeekEnded{R: s.r.Bytes(), Code: code}}})
+	if s.action && (code != "taken" || s.agent != d.offeredTo) { // the agent may have accepted an offer instead
+		d.actionRefused(&act.Action{Do: act.Do_ASSIGN, Id: s.agent.Bytes()}, entity.Code(code))
+	}
 }

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"parley/engine/centre"
+	"parley/engine/channel"
 	"parley/engine/entity"
 	"parley/engine/event"
 	"parley/engine/id"
@@ -48,6 +49,9 @@ func (d *draft) start(c *conv.Start) error {
 	}
 	if c.Proactive != "" && c.Proactive == inbox.GetProactive() { // otherwise it was changed after it was shown, or was never shown
 		started.Proactive, started.ProactiveAgent = c.Proactive, inbox.GetProactiveAgent()
+	}
+	if d.env.ClusterVersion >= 4 {
+		started.Channel = channel.Of(c.Message.Via).ID
 	}
 	started.AskEmail = c.Kind == conv.Kind_KIND_LIVE && inbox.GetAskEmail() && c.Email == "" && started.Proactive == ""
 	by, key := event.Customer(contact), idOf(c.Key)

@@ -50,6 +50,7 @@ type core struct {
 	language string
 	topic    string
 	kind     conv.Kind
+	channel  conv.Channel
 	subject  string       // of a ticket
 	links    []*conv.Link // linked conversations, oldest first; never changed in place
 
@@ -126,6 +127,7 @@ type search struct {
 	forced bool
 	how    conv.How
 	until  int64
+	action bool
 }
 
 func rankOf(m *conv.Rank) *conv.Rank {
@@ -180,6 +182,7 @@ func Type() entity.Type {
 			"linked":     3,
 			"unattended": 3,
 			"deleted":    3, "restored": 3, "erased": 3,
+			"action_refused": 4,
 		}),
 		Redact: redact,
 		Creates: func(cmd event.Message) bool {

@@ -47,7 +47,7 @@ func (c *core) view() *conv.View {
 		Rank: c.rank, Messages: c.messages, LastAgent: c.lastAgent.Bytes(), ResolveAt: c.resolveAt, ReturnUntil: c.returnUntil, SnoozedUntil: c.snoozedUntil, Muted: c.muted,
 		Labels: id.ListBytes(c.labels), Attributes: c.attributes, Deleted: c.deleted, Mentioned: id.ListBytes(c.mentioned), Invitations: c.invitations, Transfers: id.ListBytes(c.transfers), Record: c.record,
 		EmailFailed: c.mail.failed, MailNext: c.mail.next, MailFailedAt: c.mail.failedAt, Awaiting: c.awaiting, ReopenedAt: c.reopenedAt,
-		DeletedAt: c.deletedAt, ErasedAt: c.erasedAt,
+		DeletedAt: c.deletedAt, ErasedAt: c.erasedAt, Channel: c.channel,
 	}
 	if c.reason == conv.CloseReason_BANNED { // no replies are sent
 		v.MailNext, v.MailFailedAt = 0, 0
@@ -84,7 +84,7 @@ func coreOf(v *conv.View) core {
 		rank: rankOf(v.Rank), messages: v.Messages, lastAgent: idOf(v.LastAgent), resolveAt: v.ResolveAt, returnUntil: v.ReturnUntil, snoozedUntil: v.SnoozedUntil, muted: v.Muted,
 		labels: id.ListFromBytes(v.Labels), attributes: v.Attributes, deleted: v.Deleted, mentioned: id.ListFromBytes(v.Mentioned), invitations: v.Invitations, transfers: id.ListFromBytes(v.Transfers), record: v.Record,
 		mail: mailLedger{failed: v.EmailFailed, next: v.MailNext, failedAt: v.MailFailedAt}, awaiting: v.Awaiting, reopenedAt: v.ReopenedAt,
-		deletedAt: v.DeletedAt, erasedAt: v.ErasedAt,
+		deletedAt: v.DeletedAt, erasedAt: v.ErasedAt, channel: v.Channel,
 	}
 	if v.CustomerConnected {
 		c.sessions = unnamed

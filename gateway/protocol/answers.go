@@ -8,7 +8,7 @@ type PutAnswer struct {
 	Actions []Action `json:"actions,omitempty" doc:"at most 10"`
 }
 
-// Action is done to a conversation when a canned response is sent. The client sends it as the command of that name, or as label.
+// Action is done to a conversation after a message or a note. It needs the permission of the command of that name, or of label.
 type Action struct {
 	Do    string `json:"do" enum:"add_label,remove_label,assign,set_status,transfer,set_priority"`
 	Value string `json:"value" doc:"the label, the agent, the status (pending, on_hold, snoozed or resolved), the queue, or the priority (urgent, high, normal or low)"`

@@ -85,8 +85,11 @@ type Send struct {
 	Text  string `json:"text" doc:"1 to 10,000 characters unless there are files"`
 	Files []File `json:"files,omitempty"`
 
-	Answer string `json:"answer,omitempty" doc:"agents: the canned response that the text came from, to count its uses"`
+	Answer string `json:"answer,omitempty" doc:"agents: the canned response that the text came from, to count its uses. Its actions run only if they are in actions"`
 	To     string `json:"to,omitempty" doc:"note: the agent who has the conversation or takes part. Only that agent and supervisors read it. From supervisors only"`
+
+	Actions        []Action `json:"actions,omitempty" doc:"agents: at most 10 actions that follow the message. If the sender may not run one, nothing is sent, and the error names it as action. Any other refusal is the event action_refused"`
+	ResolveAfterMS int64    `json:"resolve_after_ms,omitempty" doc:"after_ms for an action that resolves, as in resolve"`
 }
 
 // SendOK is the answer to send and note.

@@ -32,6 +32,7 @@ var Events = []Kind{
 	{"attributes_set", AttributesSetBody{}},
 	{"status_set", StatusSetBody{}},
 	{"priority_set", PrioritySetBody{}},
+	{"action_refused", ActionRefusedBody{}},
 	{"message_deleted", PublicDeleted{}},
 	{"muted", MutedBody{}},
 	{"deleted", Empty{}},
@@ -160,6 +161,12 @@ type StatusSetBody struct {
 // PrioritySetBody has the new priority.
 type PrioritySetBody struct {
 	Priority string `json:"priority,omitempty" enum:"urgent,high,low" doc:"normal when left out"`
+}
+
+// ActionRefusedBody reports an action of a message that had no effect.
+type ActionRefusedBody struct {
+	Action
+	Code string `json:"code" doc:"the error that the command would have returned, or as in seek_ended"`
 }
 
 // MutedBody reports that the customer's messages do not reopen the conversation, or that they do again.

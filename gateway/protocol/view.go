@@ -80,6 +80,7 @@ type Row struct {
 	MySeen          uint64 `json:"my_seen"`
 	Peek            bool   `json:"peek" doc:"whether the inbox allows agents to see text while it is typed"`
 
+	Channel string   `json:"channel,omitempty" enum:"web,email" doc:"where it began; left out if that was before cluster version 4"`
 	Kind    string   `json:"kind" required:"false" enum:"live,ticket" doc:"a ticket is answered later, by e-mail"`
 	Subject string   `json:"subject,omitempty" doc:"of a ticket"`
 	Linked  []Linked `json:"linked,omitempty" doc:"tickets that were created from it, or the conversation from which it was created"`

@@ -93,6 +93,8 @@ func body(s *Scope, e *event.Event) (string, any) {
 		return "message_deleted", protocol.PublicDeleted{Seq: b.MessageDeleted.Seq}
 	case *conv.Event_PrioritySet:
 		return "priority_set", protocol.PrioritySetBody{Priority: priorities[b.PrioritySet.Priority]}
+	case *conv.Event_ActionRefused:
+		return "action_refused", protocol.ActionRefusedBody{Action: Action(b.ActionRefused.Action), Code: b.ActionRefused.Code}
 	case *conv.Event_Muted:
 		return "muted", protocol.MutedBody{Off: b.Muted.Off}
 	case *conv.Event_Deleted:

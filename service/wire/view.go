@@ -50,6 +50,7 @@ func plainRow(v *conv.View, c *centre.Config) protocol.Row {
 		CloseReason: closeReasons[v.CloseReason],
 		Peek:        c.Inbox(id.FromBytes(v.Inbox)).GetPeek(),
 		Topic:       v.Topic,
+		Channel:     channels[v.Channel],
 		Kind:        kinds[v.Kind], Subject: v.Subject, Verified: v.Verified, Transfers: len(v.Transfers), EmailFailed: v.EmailFailed, MailNext: v.MailNext, MailFailedAt: v.MailFailedAt,
 	}
 	r.Mail = v.Kind == conv.Kind_KIND_TICKET && customer.Email != "" && c.Mailboxes[id.FromBytes(v.Inbox)].GetSmtp() != nil

@@ -10,6 +10,7 @@ import (
 	protoreflect "google.golang.org/protobuf/reflect/protoreflect"
 	protoimpl "google.golang.org/protobuf/runtime/protoimpl"
 	centre "parley/engine/centre"
+	act "parley/engine/msg/act"
 	reflect "reflect"
 	sync "sync"
 	unsafe "unsafe"
@@ -308,6 +309,56 @@ func (Kind) EnumDescriptor() ([]byte, []int) {
 	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{4}
 }
 
+// Channel is where a conversation began. Package engine/channel has the capabilities of each.
+type Channel int32
+
+const (
+	Channel_CHANNEL_UNSET Channel = 0 // it began before cluster version 4
+	Channel_WEB           Channel = 1
+	Channel_EMAIL         Channel = 2
+)
+
+// Enum value maps for Channel.
+var (
+	Channel_name = map[int32]string{
+		0: "CHANNEL_UNSET",
+		1: "WEB",
+		2: "EMAIL",
+	}
+	Channel_value = map[string]int32{
+		"CHANNEL_UNSET": 0,
+		"WEB":           1,
+		"EMAIL":         2,
+	}
+)
+
+func (x Channel) Enum() *Channel {
+	p := new(Channel)
+	*p = x
+	return p
+}
+
+func (x Channel) String() string {
+	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
+}
+
+func (Channel) Descriptor() protoreflect.EnumDescriptor {
+	return file_engine_msg_conv_conv_proto_enumTypes[5].Descriptor()
+}
+
+func (Channel) Type() protoreflect.EnumType {
+	return &file_engine_msg_conv_conv_proto_enumTypes[5]
+}
+
+func (x Channel) Number() protoreflect.EnumNumber {
+	return protoreflect.EnumNumber(x)
+}
+
+// Deprecated: Use Channel.Descriptor instead.
+func (Channel) EnumDescriptor() ([]byte, []int) {
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{5}
+}
+
 // Why an offer ended.
 type OfferEnd int32
 
@@ -357,11 +408,11 @@ func (x OfferEnd) String() string {
 }
 
 func (OfferEnd) Descriptor() protoreflect.EnumDescriptor {
-	return file_engine_msg_conv_conv_proto_enumTypes[5].Descriptor()
+	return file_engine_msg_conv_conv_proto_enumTypes[6].Descriptor()
 }
 
 func (OfferEnd) Type() protoreflect.EnumType {
-	return &file_engine_msg_conv_conv_proto_enumTypes[5]
+	return &file_engine_msg_conv_conv_proto_enumTypes[6]
 }
 
 func (x OfferEnd) Number() protoreflect.EnumNumber {
@@ -370,7 +421,7 @@ func (x OfferEnd) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use OfferEnd.Descriptor instead.
 func (OfferEnd) EnumDescriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{5}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{6}
 }
 
 // How an owner came to the conversation.
@@ -419,11 +470,11 @@ func (x How) String() string {
 }
 
 func (How) Descriptor() protoreflect.EnumDescriptor {
-	return file_engine_msg_conv_conv_proto_enumTypes[6].Descriptor()
+	return file_engine_msg_conv_conv_proto_enumTypes[7].Descriptor()
 }
 
 func (How) Type() protoreflect.EnumType {
-	return &file_engine_msg_conv_conv_proto_enumTypes[6]
+	return &file_engine_msg_conv_conv_proto_enumTypes[7]
 }
 
 func (x How) Number() protoreflect.EnumNumber {
@@ -432,7 +483,7 @@ func (x How) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use How.Descriptor instead.
 func (How) EnumDescriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{6}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{7}
 }
 
 // EraseWhy is why a conversation is erased.
@@ -472,11 +523,11 @@ func (x EraseWhy) String() string {
 }
 
 func (EraseWhy) Descriptor() protoreflect.EnumDescriptor {
-	return file_engine_msg_conv_conv_proto_enumTypes[7].Descriptor()
+	return file_engine_msg_conv_conv_proto_enumTypes[8].Descriptor()
 }
 
 func (EraseWhy) Type() protoreflect.EnumType {
-	return &file_engine_msg_conv_conv_proto_enumTypes[7]
+	return &file_engine_msg_conv_conv_proto_enumTypes[8]
 }
 
 func (x EraseWhy) Number() protoreflect.EnumNumber {
@@ -485,7 +536,7 @@ func (x EraseWhy) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use EraseWhy.Descriptor instead.
 func (EraseWhy) EnumDescriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{7}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{8}
 }
 
 // MailKind is why an e-mail is sent.
@@ -525,11 +576,11 @@ func (x MailKind) String() string {
 }
 
 func (MailKind) Descriptor() protoreflect.EnumDescriptor {
-	return file_engine_msg_conv_conv_proto_enumTypes[8].Descriptor()
+	return file_engine_msg_conv_conv_proto_enumTypes[9].Descriptor()
 }
 
 func (MailKind) Type() protoreflect.EnumType {
-	return &file_engine_msg_conv_conv_proto_enumTypes[8]
+	return &file_engine_msg_conv_conv_proto_enumTypes[9]
 }
 
 func (x MailKind) Number() protoreflect.EnumNumber {
@@ -538,7 +589,7 @@ func (x MailKind) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use MailKind.Descriptor instead.
 func (MailKind) EnumDescriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{8}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{9}
 }
 
 // MailState is how far an e-mail is.
@@ -581,11 +632,11 @@ func (x MailState) String() string {
 }
 
 func (MailState) Descriptor() protoreflect.EnumDescriptor {
-	return file_engine_msg_conv_conv_proto_enumTypes[9].Descriptor()
+	return file_engine_msg_conv_conv_proto_enumTypes[10].Descriptor()
 }
 
 func (MailState) Type() protoreflect.EnumType {
-	return &file_engine_msg_conv_conv_proto_enumTypes[9]
+	return &file_engine_msg_conv_conv_proto_enumTypes[10]
 }
 
 func (x MailState) Number() protoreflect.EnumNumber {
@@ -594,7 +645,7 @@ func (x MailState) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use MailState.Descriptor instead.
 func (MailState) EnumDescriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{9}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{10}
 }
 
 type Attachment struct {
@@ -834,6 +885,7 @@ type Command struct {
 	//	*Command_Transfer
 	//	*Command_SetStatus
 	//	*Command_SetPriority
+	//	*Command_PostWithActions
 	//	*Command_Mute
 	//	*Command_Invite
 	//	*Command_Leave
@@ -1100,6 +1152,15 @@ func (x *Command) GetSetPriority() *SetPriority {
 	return nil
 }
 
+func (x *Command) GetPostWithActions() *PostWithActions {
+	if x != nil {
+		if x, ok := x.Body.(*Command_PostWithActions); ok {
+			return x.PostWithActions
+		}
+	}
+	return nil
+}
+
 func (x *Command) GetMute() *Mute {
 	if x != nil {
 		if x, ok := x.Body.(*Command_Mute); ok {
@@ -1347,6 +1408,10 @@ type Command_SetPriority struct {
 	SetPriority *SetPriority `protobuf:"bytes,20,opt,name=set_priority,json=setPriority,proto3,oneof"` // agent
 }
 
+type Command_PostWithActions struct {
+	PostWithActions *PostWithActions `protobuf:"bytes,21,opt,name=post_with_actions,json=postWithActions,proto3,oneof"` // agent (F42)
+}
+
 type Command_Mute struct {
 	Mute *Mute `protobuf:"bytes,70,opt,name=mute,proto3,oneof"` // agent (T24, T31)
 }
@@ -1456,6 +1521,8 @@ func (*Command_Transfer) isCommand_Body() {}
 func (*Command_SetStatus) isCommand_Body() {}
 
 func (*Command_SetPriority) isCommand_Body() {}
+
+func (*Command_PostWithActions) isCommand_Body() {}
 
 func (*Command_Mute) isCommand_Body() {}
 
@@ -2235,7 +2302,7 @@ type Post struct {
 	Note          bool                   `protobuf:"varint,3,opt,name=note,proto3" json:"note,omitempty"`                    // visible to agents only (F43)
 	Beside        [][]byte               `protobuf:"bytes,4,rep,name=beside,proto3" json:"beside,omitempty"`                 // to a closed conversation: resolved ones that do not keep a new one from beginning
 	Answer        []byte                 `protobuf:"bytes,5,opt,name=answer,proto3" json:"answer,omitempty"`                 // the canned response that an agent's text came from
-	Via           string                 `protobuf:"bytes,130,opt,name=via,proto3" json:"via,omitempty"`                     // email: the customer has written by e-mail; empty = in the chat
+	Via           string                 `protobuf:"bytes,130,opt,name=via,proto3" json:"via,omitempty"`                     // the channel of a customer's message (channel.Channel.Via); empty = the chat
 	Quoted        string                 `protobuf:"bytes,131,opt,name=quoted,proto3" json:"quoted,omitempty"`               // what the e-mail repeats: signature and earlier messages
 	Doubt         string                 `protobuf:"bytes,132,opt,name=doubt,proto3" json:"doubt,omitempty"`                 // why an e-mail begins a conversation of its own: other_sender or forged
 	MailId        string                 `protobuf:"bytes,520,opt,name=mail_id,json=mailId,proto3" json:"mail_id,omitempty"` // Message-ID of the e-mail, to which the answer refers
@@ -2344,6 +2411,76 @@ func (x *Post) GetTo() []byte {
 	return nil
 }
 
+// PostWithActions is a message or a note with the actions that follow it. It is a command of its own because a node of an older release
+// refuses an unknown command, but would ignore an unknown field of Post.
+type PostWithActions struct {
+	state          protoimpl.MessageState `protogen:"open.v1"`
+	Post           *Post                  `protobuf:"bytes,1,opt,name=post,proto3" json:"post,omitempty"`
+	Actions        []*act.Action          `protobuf:"bytes,2,rep,name=actions,proto3" json:"actions,omitempty"`                                        // at most 10
+	ResolveAfterMs int64                  `protobuf:"varint,3,opt,name=resolve_after_ms,json=resolveAfterMs,proto3" json:"resolve_after_ms,omitempty"` // after_ms of an action that resolves
+	Refused        []*ActionRefused       `protobuf:"bytes,4,rep,name=refused,proto3" json:"refused,omitempty"`                                        // transfers to queues that take no conversations at the moment, which only the service can know
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
+}
+
+func (x *PostWithActions) Reset() {
+	*x = PostWithActions{}
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[13]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *PostWithActions) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*PostWithActions) ProtoMessage() {}
+
+func (x *PostWithActions) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[13]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use PostWithActions.ProtoReflect.Descriptor instead.
+func (*PostWithActions) Descriptor() ([]byte, []int) {
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{13}
+}
+
+func (x *PostWithActions) GetPost() *Post {
+	if x != nil {
+		return x.Post
+	}
+	return nil
+}
+
+func (x *PostWithActions) GetActions() []*act.Action {
+	if x != nil {
+		return x.Actions
+	}
+	return nil
+}
+
+func (x *PostWithActions) GetResolveAfterMs() int64 {
+	if x != nil {
+		return x.ResolveAfterMs
+	}
+	return 0
+}
+
+func (x *PostWithActions) GetRefused() []*ActionRefused {
+	if x != nil {
+		return x.Refused
+	}
+	return nil
+}
+
 type Offer struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	R             []byte                 `protobuf:"bytes,1,opt,name=r,proto3" json:"r,omitempty"` // the reservation
@@ -2356,7 +2493,7 @@ type Offer struct {
 
 func (x *Offer) Reset() {
 	*x = Offer{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[13]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2368,7 +2505,7 @@ func (x *Offer) String() string {
 func (*Offer) ProtoMessage() {}
 
 func (x *Offer) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[13]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2381,7 +2518,7 @@ func (x *Offer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Offer.ProtoReflect.Descriptor instead.
 func (*Offer) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{13}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *Offer) GetR() []byte {
@@ -2421,7 +2558,7 @@ type Accept struct {
 
 func (x *Accept) Reset() {
 	*x = Accept{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[14]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2433,7 +2570,7 @@ func (x *Accept) String() string {
 func (*Accept) ProtoMessage() {}
 
 func (x *Accept) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[14]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2446,7 +2583,7 @@ func (x *Accept) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Accept.ProtoReflect.Descriptor instead.
 func (*Accept) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{14}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *Accept) GetR() []byte {
@@ -2465,7 +2602,7 @@ type Decline struct {
 
 func (x *Decline) Reset() {
 	*x = Decline{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[15]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2477,7 +2614,7 @@ func (x *Decline) String() string {
 func (*Decline) ProtoMessage() {}
 
 func (x *Decline) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[15]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2490,7 +2627,7 @@ func (x *Decline) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Decline.ProtoReflect.Descriptor instead.
 func (*Decline) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{15}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *Decline) GetR() []byte {
@@ -2510,7 +2647,7 @@ type Holds struct {
 
 func (x *Holds) Reset() {
 	*x = Holds{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[16]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2522,7 +2659,7 @@ func (x *Holds) String() string {
 func (*Holds) ProtoMessage() {}
 
 func (x *Holds) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[16]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2535,7 +2672,7 @@ func (x *Holds) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Holds.ProtoReflect.Descriptor instead.
 func (*Holds) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{16}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *Holds) GetR() []byte {
@@ -2562,7 +2699,7 @@ type Withdraw struct {
 
 func (x *Withdraw) Reset() {
 	*x = Withdraw{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[17]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2574,7 +2711,7 @@ func (x *Withdraw) String() string {
 func (*Withdraw) ProtoMessage() {}
 
 func (x *Withdraw) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[17]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2587,7 +2724,7 @@ func (x *Withdraw) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Withdraw.ProtoReflect.Descriptor instead.
 func (*Withdraw) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{17}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *Withdraw) GetR() []byte {
@@ -2616,7 +2753,7 @@ type AgentGone struct {
 
 func (x *AgentGone) Reset() {
 	*x = AgentGone{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[18]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2628,7 +2765,7 @@ func (x *AgentGone) String() string {
 func (*AgentGone) ProtoMessage() {}
 
 func (x *AgentGone) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[18]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2641,7 +2778,7 @@ func (x *AgentGone) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentGone.ProtoReflect.Descriptor instead.
 func (*AgentGone) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{18}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *AgentGone) GetAgent() []byte {
@@ -2681,7 +2818,7 @@ type OwnerBack struct {
 
 func (x *OwnerBack) Reset() {
 	*x = OwnerBack{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[19]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2693,7 +2830,7 @@ func (x *OwnerBack) String() string {
 func (*OwnerBack) ProtoMessage() {}
 
 func (x *OwnerBack) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[19]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2706,7 +2843,7 @@ func (x *OwnerBack) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OwnerBack.ProtoReflect.Descriptor instead.
 func (*OwnerBack) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{19}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *OwnerBack) GetAgent() []byte {
@@ -2724,7 +2861,7 @@ type Reroute struct {
 
 func (x *Reroute) Reset() {
 	*x = Reroute{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[20]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2736,7 +2873,7 @@ func (x *Reroute) String() string {
 func (*Reroute) ProtoMessage() {}
 
 func (x *Reroute) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[20]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2749,7 +2886,7 @@ func (x *Reroute) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reroute.ProtoReflect.Descriptor instead.
 func (*Reroute) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{20}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{21}
 }
 
 type Resolve struct {
@@ -2761,7 +2898,7 @@ type Resolve struct {
 
 func (x *Resolve) Reset() {
 	*x = Resolve{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[21]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2773,7 +2910,7 @@ func (x *Resolve) String() string {
 func (*Resolve) ProtoMessage() {}
 
 func (x *Resolve) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[21]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2786,7 +2923,7 @@ func (x *Resolve) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Resolve.ProtoReflect.Descriptor instead.
 func (*Resolve) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{21}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *Resolve) GetAfterMs() int64 {
@@ -2804,7 +2941,7 @@ type Reopen struct {
 
 func (x *Reopen) Reset() {
 	*x = Reopen{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[22]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2816,7 +2953,7 @@ func (x *Reopen) String() string {
 func (*Reopen) ProtoMessage() {}
 
 func (x *Reopen) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[22]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2829,7 +2966,7 @@ func (x *Reopen) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reopen.ProtoReflect.Descriptor instead.
 func (*Reopen) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{22}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{23}
 }
 
 type End struct {
@@ -2840,7 +2977,7 @@ type End struct {
 
 func (x *End) Reset() {
 	*x = End{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[23]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2852,7 +2989,7 @@ func (x *End) String() string {
 func (*End) ProtoMessage() {}
 
 func (x *End) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[23]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2865,7 +3002,7 @@ func (x *End) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use End.ProtoReflect.Descriptor instead.
 func (*End) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{23}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{24}
 }
 
 // Delete and Restore are both the commands and their events.
@@ -2877,7 +3014,7 @@ type Delete struct {
 
 func (x *Delete) Reset() {
 	*x = Delete{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[24]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2889,7 +3026,7 @@ func (x *Delete) String() string {
 func (*Delete) ProtoMessage() {}
 
 func (x *Delete) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[24]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2902,7 +3039,7 @@ func (x *Delete) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Delete.ProtoReflect.Descriptor instead.
 func (*Delete) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{24}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{25}
 }
 
 type Restore struct {
@@ -2913,7 +3050,7 @@ type Restore struct {
 
 func (x *Restore) Reset() {
 	*x = Restore{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[25]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2925,7 +3062,7 @@ func (x *Restore) String() string {
 func (*Restore) ProtoMessage() {}
 
 func (x *Restore) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[25]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2938,7 +3075,7 @@ func (x *Restore) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Restore.ProtoReflect.Descriptor instead.
 func (*Restore) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{25}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{26}
 }
 
 // Erase is both the command and its event.
@@ -2951,7 +3088,7 @@ type Erase struct {
 
 func (x *Erase) Reset() {
 	*x = Erase{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[26]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2963,7 +3100,7 @@ func (x *Erase) String() string {
 func (*Erase) ProtoMessage() {}
 
 func (x *Erase) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[26]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2976,7 +3113,7 @@ func (x *Erase) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Erase.ProtoReflect.Descriptor instead.
 func (*Erase) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{26}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *Erase) GetWhy() EraseWhy {
@@ -2996,7 +3133,7 @@ type Assign struct {
 
 func (x *Assign) Reset() {
 	*x = Assign{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[27]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3008,7 +3145,7 @@ func (x *Assign) String() string {
 func (*Assign) ProtoMessage() {}
 
 func (x *Assign) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[27]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3021,7 +3158,7 @@ func (x *Assign) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Assign.ProtoReflect.Descriptor instead.
 func (*Assign) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{27}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *Assign) GetAgent() []byte {
@@ -3046,7 +3183,7 @@ type Unassign struct {
 
 func (x *Unassign) Reset() {
 	*x = Unassign{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[28]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3058,7 +3195,7 @@ func (x *Unassign) String() string {
 func (*Unassign) ProtoMessage() {}
 
 func (x *Unassign) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[28]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3071,7 +3208,7 @@ func (x *Unassign) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unassign.ProtoReflect.Descriptor instead.
 func (*Unassign) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{28}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{29}
 }
 
 type Transfer struct {
@@ -3086,7 +3223,7 @@ type Transfer struct {
 
 func (x *Transfer) Reset() {
 	*x = Transfer{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[29]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3098,7 +3235,7 @@ func (x *Transfer) String() string {
 func (*Transfer) ProtoMessage() {}
 
 func (x *Transfer) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[29]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3111,7 +3248,7 @@ func (x *Transfer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Transfer.ProtoReflect.Descriptor instead.
 func (*Transfer) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{29}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *Transfer) GetQueue() []byte {
@@ -3152,7 +3289,7 @@ type Invite struct {
 
 func (x *Invite) Reset() {
 	*x = Invite{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[30]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3164,7 +3301,7 @@ func (x *Invite) String() string {
 func (*Invite) ProtoMessage() {}
 
 func (x *Invite) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[30]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3177,7 +3314,7 @@ func (x *Invite) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Invite.ProtoReflect.Descriptor instead.
 func (*Invite) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{30}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *Invite) GetAgent() []byte {
@@ -3203,7 +3340,7 @@ type Leave struct {
 
 func (x *Leave) Reset() {
 	*x = Leave{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[31]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3215,7 +3352,7 @@ func (x *Leave) String() string {
 func (*Leave) ProtoMessage() {}
 
 func (x *Leave) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[31]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3228,7 +3365,7 @@ func (x *Leave) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Leave.ProtoReflect.Descriptor instead.
 func (*Leave) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{31}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *Leave) GetAgent() []byte {
@@ -3248,7 +3385,7 @@ type SetStatus struct {
 
 func (x *SetStatus) Reset() {
 	*x = SetStatus{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[32]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3260,7 +3397,7 @@ func (x *SetStatus) String() string {
 func (*SetStatus) ProtoMessage() {}
 
 func (x *SetStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[32]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3273,7 +3410,7 @@ func (x *SetStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetStatus.ProtoReflect.Descriptor instead.
 func (*SetStatus) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{32}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *SetStatus) GetStatus() Status {
@@ -3299,7 +3436,7 @@ type SetPriority struct {
 
 func (x *SetPriority) Reset() {
 	*x = SetPriority{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[33]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3311,7 +3448,7 @@ func (x *SetPriority) String() string {
 func (*SetPriority) ProtoMessage() {}
 
 func (x *SetPriority) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[33]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3324,7 +3461,7 @@ func (x *SetPriority) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetPriority.ProtoReflect.Descriptor instead.
 func (*SetPriority) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{33}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *SetPriority) GetPriority() int32 {
@@ -3343,7 +3480,7 @@ type Mute struct {
 
 func (x *Mute) Reset() {
 	*x = Mute{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[34]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3355,7 +3492,7 @@ func (x *Mute) String() string {
 func (*Mute) ProtoMessage() {}
 
 func (x *Mute) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[34]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3368,7 +3505,7 @@ func (x *Mute) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mute.ProtoReflect.Descriptor instead.
 func (*Mute) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{34}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{35}
 }
 
 func (x *Mute) GetOff() bool {
@@ -3387,7 +3524,7 @@ type Transcript struct {
 
 func (x *Transcript) Reset() {
 	*x = Transcript{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[35]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3399,7 +3536,7 @@ func (x *Transcript) String() string {
 func (*Transcript) ProtoMessage() {}
 
 func (x *Transcript) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[35]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3412,7 +3549,7 @@ func (x *Transcript) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Transcript.ProtoReflect.Descriptor instead.
 func (*Transcript) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{35}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *Transcript) GetTo() string {
@@ -3430,7 +3567,7 @@ type SendMail struct {
 
 func (x *SendMail) Reset() {
 	*x = SendMail{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[36]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3442,7 +3579,7 @@ func (x *SendMail) String() string {
 func (*SendMail) ProtoMessage() {}
 
 func (x *SendMail) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[36]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3455,7 +3592,7 @@ func (x *SendMail) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SendMail.ProtoReflect.Descriptor instead.
 func (*SendMail) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{36}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{37}
 }
 
 type MailFailed struct {
@@ -3469,7 +3606,7 @@ type MailFailed struct {
 
 func (x *MailFailed) Reset() {
 	*x = MailFailed{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[37]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3481,7 +3618,7 @@ func (x *MailFailed) String() string {
 func (*MailFailed) ProtoMessage() {}
 
 func (x *MailFailed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[37]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3494,7 +3631,7 @@ func (x *MailFailed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailFailed.ProtoReflect.Descriptor instead.
 func (*MailFailed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{37}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *MailFailed) GetTo() string {
@@ -3539,7 +3676,7 @@ type Mail struct {
 
 func (x *Mail) Reset() {
 	*x = Mail{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[38]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3551,7 +3688,7 @@ func (x *Mail) String() string {
 func (*Mail) ProtoMessage() {}
 
 func (x *Mail) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[38]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3564,7 +3701,7 @@ func (x *Mail) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mail.ProtoReflect.Descriptor instead.
 func (*Mail) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{38}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *Mail) GetKind() MailKind {
@@ -3664,7 +3801,7 @@ type Banned struct {
 
 func (x *Banned) Reset() {
 	*x = Banned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[39]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3676,7 +3813,7 @@ func (x *Banned) String() string {
 func (*Banned) ProtoMessage() {}
 
 func (x *Banned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[39]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3689,7 +3826,7 @@ func (x *Banned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Banned.ProtoReflect.Descriptor instead.
 func (*Banned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{39}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *Banned) GetAgent() []byte {
@@ -3730,7 +3867,7 @@ type Rate struct {
 
 func (x *Rate) Reset() {
 	*x = Rate{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[40]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3742,7 +3879,7 @@ func (x *Rate) String() string {
 func (*Rate) ProtoMessage() {}
 
 func (x *Rate) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[40]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3755,7 +3892,7 @@ func (x *Rate) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Rate.ProtoReflect.Descriptor instead.
 func (*Rate) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{40}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{41}
 }
 
 func (x *Rate) GetScore() int32 {
@@ -3781,7 +3918,7 @@ type Connected struct {
 
 func (x *Connected) Reset() {
 	*x = Connected{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[41]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3793,7 +3930,7 @@ func (x *Connected) String() string {
 func (*Connected) ProtoMessage() {}
 
 func (x *Connected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[41]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3806,7 +3943,7 @@ func (x *Connected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Connected.ProtoReflect.Descriptor instead.
 func (*Connected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{41}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{42}
 }
 
 func (x *Connected) GetSession() []byte {
@@ -3826,7 +3963,7 @@ type Disconnected struct {
 
 func (x *Disconnected) Reset() {
 	*x = Disconnected{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[42]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3838,7 +3975,7 @@ func (x *Disconnected) String() string {
 func (*Disconnected) ProtoMessage() {}
 
 func (x *Disconnected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[42]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3851,7 +3988,7 @@ func (x *Disconnected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Disconnected.ProtoReflect.Descriptor instead.
 func (*Disconnected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{42}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{43}
 }
 
 func (x *Disconnected) GetSession() []byte {
@@ -3882,13 +4019,14 @@ type Reply struct {
 	Void          bool                   `protobuf:"varint,9,opt,name=void,proto3" json:"void,omitempty"`                             // refused Offer: this attempt waits no longer
 	Attributes    []string               `protobuf:"bytes,10,rep,name=attributes,proto3" json:"attributes,omitempty"`                 // refused Resolve: keys of those that the queue requires
 	ResolveAt     int64                  `protobuf:"varint,11,opt,name=resolve_at,json=resolveAt,proto3" json:"resolve_at,omitempty"` // Resolve that takes effect later
+	Action        *act.Action            `protobuf:"bytes,12,opt,name=action,proto3" json:"action,omitempty"`                         // refused PostWithActions: the action that is the reason
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Reply) Reset() {
 	*x = Reply{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[43]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3900,7 +4038,7 @@ func (x *Reply) String() string {
 func (*Reply) ProtoMessage() {}
 
 func (x *Reply) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[43]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3913,7 +4051,7 @@ func (x *Reply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reply.ProtoReflect.Descriptor instead.
 func (*Reply) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{43}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{44}
 }
 
 func (x *Reply) GetSeq() uint64 {
@@ -3993,6 +4131,13 @@ func (x *Reply) GetResolveAt() int64 {
 	return 0
 }
 
+func (x *Reply) GetAction() *act.Action {
+	if x != nil {
+		return x.Action
+	}
+	return nil
+}
+
 type Event struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// Types that are valid to be assigned to Body:
@@ -4022,6 +4167,7 @@ type Event struct {
 	//	*Event_AttributesSet
 	//	*Event_StatusSet
 	//	*Event_PrioritySet
+	//	*Event_ActionRefused
 	//	*Event_Muted
 	//	*Event_Invited
 	//	*Event_InvitationEnded
@@ -4046,7 +4192,7 @@ type Event struct {
 
 func (x *Event) Reset() {
 	*x = Event{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[44]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4058,7 +4204,7 @@ func (x *Event) String() string {
 func (*Event) ProtoMessage() {}
 
 func (x *Event) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[44]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4071,7 +4217,7 @@ func (x *Event) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Event.ProtoReflect.Descriptor instead.
 func (*Event) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{44}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *Event) GetBody() isEvent_Body {
@@ -4301,6 +4447,15 @@ func (x *Event) GetPrioritySet() *PrioritySet {
 	if x != nil {
 		if x, ok := x.Body.(*Event_PrioritySet); ok {
 			return x.PrioritySet
+		}
+	}
+	return nil
+}
+
+func (x *Event) GetActionRefused() *ActionRefused {
+	if x != nil {
+		if x, ok := x.Body.(*Event_ActionRefused); ok {
+			return x.ActionRefused
 		}
 	}
 	return nil
@@ -4563,6 +4718,10 @@ type Event_PrioritySet struct {
 	PrioritySet *PrioritySet `protobuf:"bytes,23,opt,name=priority_set,json=prioritySet,proto3,oneof"`
 }
 
+type Event_ActionRefused struct {
+	ActionRefused *ActionRefused `protobuf:"bytes,24,opt,name=action_refused,json=actionRefused,proto3,oneof"`
+}
+
 type Event_Muted struct {
 	Muted *Muted `protobuf:"bytes,70,opt,name=muted,proto3,oneof"`
 }
@@ -4681,6 +4840,8 @@ func (*Event_StatusSet) isEvent_Body() {}
 
 func (*Event_PrioritySet) isEvent_Body() {}
 
+func (*Event_ActionRefused) isEvent_Body() {}
+
 func (*Event_Muted) isEvent_Body() {}
 
 func (*Event_Invited) isEvent_Body() {}
@@ -4740,13 +4901,14 @@ type Started struct {
 	Kind           Kind                   `protobuf:"varint,113,opt,name=kind,proto3,enum=parley.conv.Kind" json:"kind,omitempty"`
 	Subject        string                 `protobuf:"bytes,114,opt,name=subject,proto3" json:"subject,omitempty"`
 	Origin         *Link                  `protobuf:"bytes,115,opt,name=origin,proto3" json:"origin,omitempty"` // the conversation from which an agent has created the ticket
+	Channel        Channel                `protobuf:"varint,16,opt,name=channel,proto3,enum=parley.conv.Channel" json:"channel,omitempty"`
 	unknownFields  protoimpl.UnknownFields
 	sizeCache      protoimpl.SizeCache
 }
 
 func (x *Started) Reset() {
 	*x = Started{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[45]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4758,7 +4920,7 @@ func (x *Started) String() string {
 func (*Started) ProtoMessage() {}
 
 func (x *Started) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[45]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4771,7 +4933,7 @@ func (x *Started) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Started.ProtoReflect.Descriptor instead.
 func (*Started) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{45}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{46}
 }
 
 func (x *Started) GetContact() []byte {
@@ -4935,6 +5097,13 @@ func (x *Started) GetOrigin() *Link {
 	return nil
 }
 
+func (x *Started) GetChannel() Channel {
+	if x != nil {
+		return x.Channel
+	}
+	return Channel_CHANNEL_UNSET
+}
+
 // KindSet makes a live conversation a ticket, or the reverse. The style of a ticket is messaging, and the presence of its customer does not
 // count.
 type KindSet struct {
@@ -4950,7 +5119,7 @@ type KindSet struct {
 
 func (x *KindSet) Reset() {
 	*x = KindSet{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[46]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4962,7 +5131,7 @@ func (x *KindSet) String() string {
 func (*KindSet) ProtoMessage() {}
 
 func (x *KindSet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[46]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4975,7 +5144,7 @@ func (x *KindSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KindSet.ProtoReflect.Descriptor instead.
 func (*KindSet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{46}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{47}
 }
 
 func (x *KindSet) GetKind() Kind {
@@ -5024,7 +5193,7 @@ type Unattended struct {
 
 func (x *Unattended) Reset() {
 	*x = Unattended{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[47]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5036,7 +5205,7 @@ func (x *Unattended) String() string {
 func (*Unattended) ProtoMessage() {}
 
 func (x *Unattended) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[47]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5049,7 +5218,7 @@ func (x *Unattended) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unattended.ProtoReflect.Descriptor instead.
 func (*Unattended) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{47}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{48}
 }
 
 func (x *Unattended) GetN() uint64 {
@@ -5088,7 +5257,7 @@ type Posted struct {
 
 func (x *Posted) Reset() {
 	*x = Posted{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[48]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[49]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5100,7 +5269,7 @@ func (x *Posted) String() string {
 func (*Posted) ProtoMessage() {}
 
 func (x *Posted) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[48]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[49]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5113,7 +5282,7 @@ func (x *Posted) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Posted.ProtoReflect.Descriptor instead.
 func (*Posted) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{48}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{49}
 }
 
 func (x *Posted) GetText() string {
@@ -5229,7 +5398,7 @@ type Queued struct {
 
 func (x *Queued) Reset() {
 	*x = Queued{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[49]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[50]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5241,7 +5410,7 @@ func (x *Queued) String() string {
 func (*Queued) ProtoMessage() {}
 
 func (x *Queued) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[49]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[50]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5254,7 +5423,7 @@ func (x *Queued) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Queued.ProtoReflect.Descriptor instead.
 func (*Queued) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{49}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{50}
 }
 
 func (x *Queued) GetN() uint64 {
@@ -5318,7 +5487,7 @@ type Offered struct {
 
 func (x *Offered) Reset() {
 	*x = Offered{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[50]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[51]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5330,7 +5499,7 @@ func (x *Offered) String() string {
 func (*Offered) ProtoMessage() {}
 
 func (x *Offered) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[50]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[51]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5343,7 +5512,7 @@ func (x *Offered) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Offered.ProtoReflect.Descriptor instead.
 func (*Offered) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{50}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{51}
 }
 
 func (x *Offered) GetR() []byte {
@@ -5385,7 +5554,7 @@ type OfferEnded struct {
 
 func (x *OfferEnded) Reset() {
 	*x = OfferEnded{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[51]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[52]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5397,7 +5566,7 @@ func (x *OfferEnded) String() string {
 func (*OfferEnded) ProtoMessage() {}
 
 func (x *OfferEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[51]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[52]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5410,7 +5579,7 @@ func (x *OfferEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OfferEnded.ProtoReflect.Descriptor instead.
 func (*OfferEnded) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{51}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{52}
 }
 
 func (x *OfferEnded) GetR() []byte {
@@ -5449,7 +5618,7 @@ type Assigned struct {
 
 func (x *Assigned) Reset() {
 	*x = Assigned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[52]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[53]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5461,7 +5630,7 @@ func (x *Assigned) String() string {
 func (*Assigned) ProtoMessage() {}
 
 func (x *Assigned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[52]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[53]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5474,7 +5643,7 @@ func (x *Assigned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Assigned.ProtoReflect.Descriptor instead.
 func (*Assigned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{52}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{53}
 }
 
 func (x *Assigned) GetR() []byte {
@@ -5534,14 +5703,15 @@ type Seeking struct {
 	By            []byte                 `protobuf:"bytes,4,opt,name=by,proto3" json:"by,omitempty"`
 	Forced        bool                   `protobuf:"varint,5,opt,name=forced,proto3" json:"forced,omitempty"`
 	How           How                    `protobuf:"varint,6,opt,name=how,proto3,enum=parley.conv.How" json:"how,omitempty"`
-	Until         int64                  `protobuf:"varint,7,opt,name=until,proto3" json:"until,omitempty"` // when an agent who does not answer is given up
+	Until         int64                  `protobuf:"varint,7,opt,name=until,proto3" json:"until,omitempty"`   // when an agent who does not answer is given up
+	Action        bool                   `protobuf:"varint,8,opt,name=action,proto3" json:"action,omitempty"` // an action has asked for it, so no sender waits for the result
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Seeking) Reset() {
 	*x = Seeking{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[53]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[54]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5553,7 +5723,7 @@ func (x *Seeking) String() string {
 func (*Seeking) ProtoMessage() {}
 
 func (x *Seeking) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[53]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[54]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5566,7 +5736,7 @@ func (x *Seeking) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Seeking.ProtoReflect.Descriptor instead.
 func (*Seeking) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{53}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{54}
 }
 
 func (x *Seeking) GetR() []byte {
@@ -5618,6 +5788,13 @@ func (x *Seeking) GetUntil() int64 {
 	return 0
 }
 
+func (x *Seeking) GetAction() bool {
+	if x != nil {
+		return x.Action
+	}
+	return false
+}
+
 type SeekEnded struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	R             []byte                 `protobuf:"bytes,1,opt,name=r,proto3" json:"r,omitempty"`
@@ -5628,7 +5805,7 @@ type SeekEnded struct {
 
 func (x *SeekEnded) Reset() {
 	*x = SeekEnded{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[54]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[55]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5640,7 +5817,7 @@ func (x *SeekEnded) String() string {
 func (*SeekEnded) ProtoMessage() {}
 
 func (x *SeekEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[54]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[55]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5653,7 +5830,7 @@ func (x *SeekEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SeekEnded.ProtoReflect.Descriptor instead.
 func (*SeekEnded) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{54}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{55}
 }
 
 func (x *SeekEnded) GetR() []byte {
@@ -5683,7 +5860,7 @@ type Resolved struct {
 
 func (x *Resolved) Reset() {
 	*x = Resolved{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[55]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[56]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5695,7 +5872,7 @@ func (x *Resolved) String() string {
 func (*Resolved) ProtoMessage() {}
 
 func (x *Resolved) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[55]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[56]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5708,7 +5885,7 @@ func (x *Resolved) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Resolved.ProtoReflect.Descriptor instead.
 func (*Resolved) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{55}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{56}
 }
 
 func (x *Resolved) GetBy() CloseReason {
@@ -5757,7 +5934,7 @@ type Reopened struct {
 
 func (x *Reopened) Reset() {
 	*x = Reopened{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[56]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[57]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5769,7 +5946,7 @@ func (x *Reopened) String() string {
 func (*Reopened) ProtoMessage() {}
 
 func (x *Reopened) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[56]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[57]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5782,7 +5959,7 @@ func (x *Reopened) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reopened.ProtoReflect.Descriptor instead.
 func (*Reopened) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{56}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{57}
 }
 
 func (x *Reopened) GetByCustomer() bool {
@@ -5817,7 +5994,7 @@ type Closed struct {
 
 func (x *Closed) Reset() {
 	*x = Closed{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[57]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[58]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5829,7 +6006,7 @@ func (x *Closed) String() string {
 func (*Closed) ProtoMessage() {}
 
 func (x *Closed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[57]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[58]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5842,7 +6019,7 @@ func (x *Closed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Closed.ProtoReflect.Descriptor instead.
 func (*Closed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{57}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{58}
 }
 
 func (x *Closed) GetReason() CloseReason {
@@ -5877,7 +6054,7 @@ type Unassigned struct {
 
 func (x *Unassigned) Reset() {
 	*x = Unassigned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[58]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[59]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5889,7 +6066,7 @@ func (x *Unassigned) String() string {
 func (*Unassigned) ProtoMessage() {}
 
 func (x *Unassigned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[58]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[59]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5902,7 +6079,7 @@ func (x *Unassigned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unassigned.ProtoReflect.Descriptor instead.
 func (*Unassigned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{58}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{59}
 }
 
 func (x *Unassigned) GetAgent() []byte {
@@ -5935,7 +6112,7 @@ type CustomerConnected struct {
 
 func (x *CustomerConnected) Reset() {
 	*x = CustomerConnected{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[59]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[60]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5947,7 +6124,7 @@ func (x *CustomerConnected) String() string {
 func (*CustomerConnected) ProtoMessage() {}
 
 func (x *CustomerConnected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[59]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[60]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5960,7 +6137,7 @@ func (x *CustomerConnected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CustomerConnected.ProtoReflect.Descriptor instead.
 func (*CustomerConnected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{59}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{60}
 }
 
 func (x *CustomerConnected) GetSession() []byte {
@@ -5980,7 +6157,7 @@ type CustomerDisconnected struct {
 
 func (x *CustomerDisconnected) Reset() {
 	*x = CustomerDisconnected{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[60]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[61]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5992,7 +6169,7 @@ func (x *CustomerDisconnected) String() string {
 func (*CustomerDisconnected) ProtoMessage() {}
 
 func (x *CustomerDisconnected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[60]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[61]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6005,7 +6182,7 @@ func (x *CustomerDisconnected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CustomerDisconnected.ProtoReflect.Descriptor instead.
 func (*CustomerDisconnected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{60}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{61}
 }
 
 func (x *CustomerDisconnected) GetSession() []byte {
@@ -6030,7 +6207,7 @@ type CustomerLeft struct {
 
 func (x *CustomerLeft) Reset() {
 	*x = CustomerLeft{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[61]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[62]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6042,7 +6219,7 @@ func (x *CustomerLeft) String() string {
 func (*CustomerLeft) ProtoMessage() {}
 
 func (x *CustomerLeft) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[61]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[62]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6055,7 +6232,7 @@ func (x *CustomerLeft) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CustomerLeft.ProtoReflect.Descriptor instead.
 func (*CustomerLeft) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{61}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{62}
 }
 
 type Rated struct {
@@ -6068,7 +6245,7 @@ type Rated struct {
 
 func (x *Rated) Reset() {
 	*x = Rated{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[62]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[63]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6080,7 +6257,7 @@ func (x *Rated) String() string {
 func (*Rated) ProtoMessage() {}
 
 func (x *Rated) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[62]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[63]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6093,7 +6270,7 @@ func (x *Rated) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Rated.ProtoReflect.Descriptor instead.
 func (*Rated) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{62}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{63}
 }
 
 func (x *Rated) GetScore() int32 {
@@ -6119,7 +6296,7 @@ type NotHeld struct {
 
 func (x *NotHeld) Reset() {
 	*x = NotHeld{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[63]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[64]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6131,7 +6308,7 @@ func (x *NotHeld) String() string {
 func (*NotHeld) ProtoMessage() {}
 
 func (x *NotHeld) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[63]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[64]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6144,7 +6321,7 @@ func (x *NotHeld) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NotHeld.ProtoReflect.Descriptor instead.
 func (*NotHeld) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{63}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{64}
 }
 
 func (x *NotHeld) GetR() []byte {
@@ -6163,7 +6340,7 @@ type ReturnWaits struct {
 
 func (x *ReturnWaits) Reset() {
 	*x = ReturnWaits{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[64]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[65]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6175,7 +6352,7 @@ func (x *ReturnWaits) String() string {
 func (*ReturnWaits) ProtoMessage() {}
 
 func (x *ReturnWaits) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[64]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[65]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6188,7 +6365,7 @@ func (x *ReturnWaits) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReturnWaits.ProtoReflect.Descriptor instead.
 func (*ReturnWaits) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{64}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{65}
 }
 
 func (x *ReturnWaits) GetUntil() int64 {
@@ -6207,7 +6384,7 @@ type ResolveScheduled struct {
 
 func (x *ResolveScheduled) Reset() {
 	*x = ResolveScheduled{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[65]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[66]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6219,7 +6396,7 @@ func (x *ResolveScheduled) String() string {
 func (*ResolveScheduled) ProtoMessage() {}
 
 func (x *ResolveScheduled) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[65]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[66]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6232,7 +6409,7 @@ func (x *ResolveScheduled) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResolveScheduled.ProtoReflect.Descriptor instead.
 func (*ResolveScheduled) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{65}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{66}
 }
 
 func (x *ResolveScheduled) GetAt() int64 {
@@ -6250,7 +6427,7 @@ type ResolveCancelled struct {
 
 func (x *ResolveCancelled) Reset() {
 	*x = ResolveCancelled{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[66]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[67]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6262,7 +6439,7 @@ func (x *ResolveCancelled) String() string {
 func (*ResolveCancelled) ProtoMessage() {}
 
 func (x *ResolveCancelled) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[66]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[67]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6275,7 +6452,7 @@ func (x *ResolveCancelled) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResolveCancelled.ProtoReflect.Descriptor instead.
 func (*ResolveCancelled) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{66}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{67}
 }
 
 type StatusSet struct {
@@ -6289,7 +6466,7 @@ type StatusSet struct {
 
 func (x *StatusSet) Reset() {
 	*x = StatusSet{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[67]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[68]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6301,7 +6478,7 @@ func (x *StatusSet) String() string {
 func (*StatusSet) ProtoMessage() {}
 
 func (x *StatusSet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[67]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[68]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6314,7 +6491,7 @@ func (x *StatusSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StatusSet.ProtoReflect.Descriptor instead.
 func (*StatusSet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{67}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{68}
 }
 
 func (x *StatusSet) GetStatus() Status {
@@ -6347,7 +6524,7 @@ type PrioritySet struct {
 
 func (x *PrioritySet) Reset() {
 	*x = PrioritySet{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[68]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[69]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6359,7 +6536,7 @@ func (x *PrioritySet) String() string {
 func (*PrioritySet) ProtoMessage() {}
 
 func (x *PrioritySet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[68]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[69]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6372,7 +6549,7 @@ func (x *PrioritySet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PrioritySet.ProtoReflect.Descriptor instead.
 func (*PrioritySet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{68}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{69}
 }
 
 func (x *PrioritySet) GetPriority() int32 {
@@ -6380,6 +6557,59 @@ func (x *PrioritySet) GetPriority() int32 {
 		return x.Priority
 	}
 	return 0
+}
+
+// ActionRefused records an action that had no effect.
+type ActionRefused struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Action        *act.Action            `protobuf:"bytes,1,opt,name=action,proto3" json:"action,omitempty"`
+	Code          string                 `protobuf:"bytes,2,opt,name=code,proto3" json:"code,omitempty"` // of the refusal, or as in SeekEnded
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ActionRefused) Reset() {
+	*x = ActionRefused{}
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[70]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ActionRefused) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ActionRefused) ProtoMessage() {}
+
+func (x *ActionRefused) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[70]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ActionRefused.ProtoReflect.Descriptor instead.
+func (*ActionRefused) Descriptor() ([]byte, []int) {
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{70}
+}
+
+func (x *ActionRefused) GetAction() *act.Action {
+	if x != nil {
+		return x.Action
+	}
+	return nil
+}
+
+func (x *ActionRefused) GetCode() string {
+	if x != nil {
+		return x.Code
+	}
+	return ""
 }
 
 // Muted is followed by Resolved unless the conversation is resolved already. It then stays so, also when the customer writes.
@@ -6393,7 +6623,7 @@ type Muted struct {
 
 func (x *Muted) Reset() {
 	*x = Muted{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[69]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[71]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6405,7 +6635,7 @@ func (x *Muted) String() string {
 func (*Muted) ProtoMessage() {}
 
 func (x *Muted) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[69]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[71]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6418,7 +6648,7 @@ func (x *Muted) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Muted.ProtoReflect.Descriptor instead.
 func (*Muted) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{69}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{71}
 }
 
 func (x *Muted) GetOff() bool {
@@ -6450,7 +6680,7 @@ type MessageRef struct {
 
 func (x *MessageRef) Reset() {
 	*x = MessageRef{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[70]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[72]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6462,7 +6692,7 @@ func (x *MessageRef) String() string {
 func (*MessageRef) ProtoMessage() {}
 
 func (x *MessageRef) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[70]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[72]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6475,7 +6705,7 @@ func (x *MessageRef) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MessageRef.ProtoReflect.Descriptor instead.
 func (*MessageRef) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{70}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{72}
 }
 
 func (x *MessageRef) GetSeq() uint64 {
@@ -6523,7 +6753,7 @@ type OwnerLost struct {
 
 func (x *OwnerLost) Reset() {
 	*x = OwnerLost{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[71]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[73]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6535,7 +6765,7 @@ func (x *OwnerLost) String() string {
 func (*OwnerLost) ProtoMessage() {}
 
 func (x *OwnerLost) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[71]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[73]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6548,7 +6778,7 @@ func (x *OwnerLost) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OwnerLost.ProtoReflect.Descriptor instead.
 func (*OwnerLost) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{71}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{73}
 }
 
 func (x *OwnerLost) GetAgent() []byte {
@@ -6583,7 +6813,7 @@ type Invitation struct {
 
 func (x *Invitation) Reset() {
 	*x = Invitation{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[72]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6595,7 +6825,7 @@ func (x *Invitation) String() string {
 func (*Invitation) ProtoMessage() {}
 
 func (x *Invitation) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[72]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6608,7 +6838,7 @@ func (x *Invitation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Invitation.ProtoReflect.Descriptor instead.
 func (*Invitation) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{72}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{74}
 }
 
 func (x *Invitation) GetR() []byte {
@@ -6686,7 +6916,7 @@ type InvitationEnded struct {
 
 func (x *InvitationEnded) Reset() {
 	*x = InvitationEnded{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[73]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6698,7 +6928,7 @@ func (x *InvitationEnded) String() string {
 func (*InvitationEnded) ProtoMessage() {}
 
 func (x *InvitationEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[73]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6711,7 +6941,7 @@ func (x *InvitationEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InvitationEnded.ProtoReflect.Descriptor instead.
 func (*InvitationEnded) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{73}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{75}
 }
 
 func (x *InvitationEnded) GetR() []byte {
@@ -6752,7 +6982,7 @@ type MailPlanned struct {
 
 func (x *MailPlanned) Reset() {
 	*x = MailPlanned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[74]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6764,7 +6994,7 @@ func (x *MailPlanned) String() string {
 func (*MailPlanned) ProtoMessage() {}
 
 func (x *MailPlanned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[74]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6777,7 +7007,7 @@ func (x *MailPlanned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailPlanned.ProtoReflect.Descriptor instead.
 func (*MailPlanned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{74}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{76}
 }
 
 func (x *MailPlanned) GetAt() int64 {
@@ -6797,7 +7027,7 @@ type Joined struct {
 
 func (x *Joined) Reset() {
 	*x = Joined{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[75]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[77]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6809,7 +7039,7 @@ func (x *Joined) String() string {
 func (*Joined) ProtoMessage() {}
 
 func (x *Joined) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[75]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[77]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6822,7 +7052,7 @@ func (x *Joined) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Joined.ProtoReflect.Descriptor instead.
 func (*Joined) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{75}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{77}
 }
 
 func (x *Joined) GetR() []byte {
@@ -6850,7 +7080,7 @@ type Left struct {
 
 func (x *Left) Reset() {
 	*x = Left{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[76]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6862,7 +7092,7 @@ func (x *Left) String() string {
 func (*Left) ProtoMessage() {}
 
 func (x *Left) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[76]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6875,7 +7105,7 @@ func (x *Left) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Left.ProtoReflect.Descriptor instead.
 func (*Left) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{76}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{78}
 }
 
 func (x *Left) GetR() []byte {
@@ -6908,7 +7138,7 @@ type Transferred struct {
 
 func (x *Transferred) Reset() {
 	*x = Transferred{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[77]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[79]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6920,7 +7150,7 @@ func (x *Transferred) String() string {
 func (*Transferred) ProtoMessage() {}
 
 func (x *Transferred) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[77]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[79]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6933,7 +7163,7 @@ func (x *Transferred) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Transferred.ProtoReflect.Descriptor instead.
 func (*Transferred) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{77}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{79}
 }
 
 func (x *Transferred) GetQueue() []byte {
@@ -6952,7 +7182,7 @@ type Marks struct {
 
 func (x *Marks) Reset() {
 	*x = Marks{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[78]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[80]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6964,7 +7194,7 @@ func (x *Marks) String() string {
 func (*Marks) ProtoMessage() {}
 
 func (x *Marks) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[78]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[80]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6977,7 +7207,7 @@ func (x *Marks) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Marks.ProtoReflect.Descriptor instead.
 func (*Marks) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{78}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{80}
 }
 
 func (x *Marks) GetOf() map[string]*Mark {
@@ -6997,7 +7227,7 @@ type Mark struct {
 
 func (x *Mark) Reset() {
 	*x = Mark{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[79]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7009,7 +7239,7 @@ func (x *Mark) String() string {
 func (*Mark) ProtoMessage() {}
 
 func (x *Mark) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[79]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7022,7 +7252,7 @@ func (x *Mark) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mark.ProtoReflect.Descriptor instead.
 func (*Mark) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{79}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{81}
 }
 
 func (x *Mark) GetDelivered() uint64 {
@@ -7090,6 +7320,7 @@ type View struct {
 	Labels            [][]byte               `protobuf:"bytes,50,rep,name=labels,proto3" json:"labels,omitempty"`
 	Attributes        []*centre.Value        `protobuf:"bytes,51,rep,name=attributes,proto3" json:"attributes,omitempty"`
 	SnoozedUntil      int64                  `protobuf:"varint,41,opt,name=snoozed_until,json=snoozedUntil,proto3" json:"snoozed_until,omitempty"` // 0 = until the customer writes
+	Channel           Channel                `protobuf:"varint,42,opt,name=channel,proto3,enum=parley.conv.Channel" json:"channel,omitempty"`
 	Muted             bool                   `protobuf:"varint,70,opt,name=muted,proto3" json:"muted,omitempty"`
 	Invitations       []*Invitation          `protobuf:"bytes,80,rep,name=invitations,proto3" json:"invitations,omitempty"`                           // open ones, and agents who take part
 	Transfers         [][]byte               `protobuf:"bytes,81,rep,name=transfers,proto3" json:"transfers,omitempty"`                               // agents and queues that got it by a transfer since the customer last came, at most 16
@@ -7111,7 +7342,7 @@ type View struct {
 
 func (x *View) Reset() {
 	*x = View{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[80]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[82]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7123,7 +7354,7 @@ func (x *View) String() string {
 func (*View) ProtoMessage() {}
 
 func (x *View) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[80]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[82]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7136,7 +7367,7 @@ func (x *View) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use View.ProtoReflect.Descriptor instead.
 func (*View) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{80}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{82}
 }
 
 func (x *View) GetId() []byte {
@@ -7475,6 +7706,13 @@ func (x *View) GetSnoozedUntil() int64 {
 	return 0
 }
 
+func (x *View) GetChannel() Channel {
+	if x != nil {
+		return x.Channel
+	}
+	return Channel_CHANNEL_UNSET
+}
+
 func (x *View) GetMuted() bool {
 	if x != nil {
 		return x.Muted
@@ -7580,7 +7818,9 @@ func (x *View) GetErasedAt() int64 {
 	return 0
 }
 
-// State is the head row: all of a conversation that is in no other row (sessions and marks are).
+// State is the head row: all of a conversation that is in no other row (sessions and marks are). It declares the fields of the state:
+// internal/genfields generates their Go struct, and copies each to the field of View that has the same name. Bytes are identifiers, and
+// times are unix milliseconds, 0 = none.
 type State struct {
 	state           protoimpl.MessageState `protogen:"open.v1"`
 	Seq             uint64                 `protobuf:"varint,1,opt,name=seq,proto3" json:"seq,omitempty"`
@@ -7594,8 +7834,8 @@ type State struct {
 	Email           string                 `protobuf:"bytes,9,opt,name=email,proto3" json:"email,omitempty"`
 	Topic           string                 `protobuf:"bytes,110,opt,name=topic,proto3" json:"topic,omitempty"` // chosen before the chat
 	Kind            Kind                   `protobuf:"varint,113,opt,name=kind,proto3,enum=parley.conv.Kind" json:"kind,omitempty"`
-	Subject         string                 `protobuf:"bytes,114,opt,name=subject,proto3" json:"subject,omitempty"`
-	Links           []*Link                `protobuf:"bytes,115,rep,name=links,proto3" json:"links,omitempty"`
+	Subject         string                 `protobuf:"bytes,114,opt,name=subject,proto3" json:"subject,omitempty"` // of a ticket
+	Links           []*Link                `protobuf:"bytes,115,rep,name=links,proto3" json:"links,omitempty"`     // linked conversations, oldest first
 	Page            string                 `protobuf:"bytes,10,opt,name=page,proto3" json:"page,omitempty"`
 	Language        string                 `protobuf:"bytes,11,opt,name=language,proto3" json:"language,omitempty"`
 	Previous        []byte                 `protobuf:"bytes,12,opt,name=previous,proto3" json:"previous,omitempty"`
@@ -7604,20 +7844,20 @@ type State struct {
 	Activity        Activity               `protobuf:"varint,15,opt,name=activity,proto3,enum=parley.conv.Activity" json:"activity,omitempty"`
 	Reason          CloseReason            `protobuf:"varint,16,opt,name=reason,proto3,enum=parley.conv.CloseReason" json:"reason,omitempty"`
 	N               uint64                 `protobuf:"varint,17,opt,name=n,proto3" json:"n,omitempty"`                            // highest attempt
-	QueuedN         uint64                 `protobuf:"varint,18,opt,name=queued_n,json=queuedN,proto3" json:"queued_n,omitempty"` // the attempt the queue knows
-	Rank            *Rank                  `protobuf:"bytes,19,opt,name=rank,proto3" json:"rank,omitempty"`
-	R               []byte                 `protobuf:"bytes,20,opt,name=r,proto3" json:"r,omitempty"` // of the offer or the assignment
+	QueuedN         uint64                 `protobuf:"varint,18,opt,name=queued_n,json=queuedN,proto3" json:"queued_n,omitempty"` // the attempt the queue knows, 0 = none
+	Rank            *Rank                  `protobuf:"bytes,19,opt,name=rank,proto3" json:"rank,omitempty"`                       // never nil in memory; events, views and the queue share it
+	R               []byte                 `protobuf:"bytes,20,opt,name=r,proto3" json:"r,omitempty"`                             // of the offer or the assignment, never both
 	OfferedTo       []byte                 `protobuf:"bytes,21,opt,name=offered_to,json=offeredTo,proto3" json:"offered_to,omitempty"`
 	Owner           []byte                 `protobuf:"bytes,22,opt,name=owner,proto3" json:"owner,omitempty"`
-	LastAgent       []byte                 `protobuf:"bytes,23,opt,name=last_agent,json=lastAgent,proto3" json:"last_agent,omitempty"` // who a return goes to
+	LastAgent       []byte                 `protobuf:"bytes,23,opt,name=last_agent,json=lastAgent,proto3" json:"last_agent,omitempty"` // the agent to whom a customer returns (T14)
 	Seek            *Seeking               `protobuf:"bytes,24,opt,name=seek,proto3" json:"seek,omitempty"`
 	OfferUntil      int64                  `protobuf:"varint,25,opt,name=offer_until,json=offerUntil,proto3" json:"offer_until,omitempty"`
-	WaitUntil       int64                  `protobuf:"varint,26,opt,name=wait_until,json=waitUntil,proto3" json:"wait_until,omitempty"`
-	ReturnUntil     int64                  `protobuf:"varint,27,opt,name=return_until,json=returnUntil,proto3" json:"return_until,omitempty"`
-	GraceUntil      int64                  `protobuf:"varint,28,opt,name=grace_until,json=graceUntil,proto3" json:"grace_until,omitempty"`
+	WaitUntil       int64                  `protobuf:"varint,26,opt,name=wait_until,json=waitUntil,proto3" json:"wait_until,omitempty"`       // longest wait; counts while queued
+	ReturnUntil     int64                  `protobuf:"varint,27,opt,name=return_until,json=returnUntil,proto3" json:"return_until,omitempty"` // a returning customer waits for an owner who is on a break
+	GraceUntil      int64                  `protobuf:"varint,28,opt,name=grace_until,json=graceUntil,proto3" json:"grace_until,omitempty"`    // of the customer
 	CloseAt         int64                  `protobuf:"varint,29,opt,name=close_at,json=closeAt,proto3" json:"close_at,omitempty"`
 	ReturnWaited    bool                   `protobuf:"varint,30,opt,name=return_waited,json=returnWaited,proto3" json:"return_waited,omitempty"` // this return has waited for a break once
-	Lost            bool                   `protobuf:"varint,31,opt,name=lost,proto3" json:"lost,omitempty"`                                     // OwnerLost and nothing since
+	Lost            bool                   `protobuf:"varint,31,opt,name=lost,proto3" json:"lost,omitempty"`                                     // the owner is lost; the customer's next message takes the conversation from them (T21)
 	Answered        bool                   `protobuf:"varint,32,opt,name=answered,proto3" json:"answered,omitempty"`                             // a human agent has written publicly
 	Survey          bool                   `protobuf:"varint,33,opt,name=survey,proto3" json:"survey,omitempty"`
 	Score           int32                  `protobuf:"varint,34,opt,name=score,proto3" json:"score,omitempty"`
@@ -7627,38 +7867,39 @@ type State struct {
 	AssignedAt      int64                  `protobuf:"varint,38,opt,name=assigned_at,json=assignedAt,proto3" json:"assigned_at,omitempty"`
 	EndedAt         int64                  `protobuf:"varint,39,opt,name=ended_at,json=endedAt,proto3" json:"ended_at,omitempty"`
 	UnansweredSince int64                  `protobuf:"varint,40,opt,name=unanswered_since,json=unansweredSince,proto3" json:"unanswered_since,omitempty"`
-	Last            *Posted                `protobuf:"bytes,41,opt,name=last,proto3" json:"last,omitempty"`
+	Last            *Posted                `protobuf:"bytes,41,opt,name=last,proto3" json:"last,omitempty"` // shortened
 	LastAt          int64                  `protobuf:"varint,42,opt,name=last_at,json=lastAt,proto3" json:"last_at,omitempty"`
 	LastByCustomer  bool                   `protobuf:"varint,43,opt,name=last_by_customer,json=lastByCustomer,proto3" json:"last_by_customer,omitempty"`
 	Messages        uint64                 `protobuf:"varint,44,opt,name=messages,proto3" json:"messages,omitempty"`
-	NotHeld         [][]byte               `protobuf:"bytes,45,rep,name=not_held,json=notHeld,proto3" json:"not_held,omitempty"` // reservations refused for ever, newest last
-	Key             []byte                 `protobuf:"bytes,46,opt,name=key,proto3" json:"key,omitempty"`                        // of the first message
-	ResolveAt       int64                  `protobuf:"varint,47,opt,name=resolve_at,json=resolveAt,proto3" json:"resolve_at,omitempty"`
-	Resolver        []byte                 `protobuf:"bytes,48,opt,name=resolver,proto3" json:"resolver,omitempty"` // the agent who resolves it at that time
-	Labels          [][]byte               `protobuf:"bytes,60,rep,name=labels,proto3" json:"labels,omitempty"`
-	Attributes      []*centre.Value        `protobuf:"bytes,61,rep,name=attributes,proto3" json:"attributes,omitempty"` // by key
-	SnoozedUntil    int64                  `protobuf:"varint,49,opt,name=snoozed_until,json=snoozedUntil,proto3" json:"snoozed_until,omitempty"`
-	Muted           bool                   `protobuf:"varint,70,opt,name=muted,proto3" json:"muted,omitempty"`
-	Invitations     []*Invitation          `protobuf:"bytes,80,rep,name=invitations,proto3" json:"invitations,omitempty"`
-	Transfers       [][]byte               `protobuf:"bytes,81,rep,name=transfers,proto3" json:"transfers,omitempty"`
-	Verified        bool                   `protobuf:"varint,100,opt,name=verified,proto3" json:"verified,omitempty"`
-	Deleted         []uint64               `protobuf:"varint,90,rep,packed,name=deleted,proto3" json:"deleted,omitempty"`
-	Mentioned       [][]byte               `protobuf:"bytes,91,rep,name=mentioned,proto3" json:"mentioned,omitempty"`
-	Record          *Record                `protobuf:"bytes,140,opt,name=record,proto3" json:"record,omitempty"`
+	NotHeld         [][]byte               `protobuf:"bytes,45,rep,name=not_held,json=notHeld,proto3" json:"not_held,omitempty"`                 // reservations refused for ever, newest last
+	Key             []byte                 `protobuf:"bytes,46,opt,name=key,proto3" json:"key,omitempty"`                                        // of the first message
+	ResolveAt       int64                  `protobuf:"varint,47,opt,name=resolve_at,json=resolveAt,proto3" json:"resolve_at,omitempty"`          // an agent has resolved it and can undo this until then
+	Resolver        []byte                 `protobuf:"bytes,48,opt,name=resolver,proto3" json:"resolver,omitempty"`                              // the agent who resolves it at that time
+	Labels          [][]byte               `protobuf:"bytes,60,rep,name=labels,proto3" json:"labels,omitempty"`                                  // in the order in which they were added
+	Attributes      []*centre.Value        `protobuf:"bytes,61,rep,name=attributes,proto3" json:"attributes,omitempty"`                          // sorted by key
+	SnoozedUntil    int64                  `protobuf:"varint,49,opt,name=snoozed_until,json=snoozedUntil,proto3" json:"snoozed_until,omitempty"` // 0 = until the customer writes, or not snoozed
+	Channel         Channel                `protobuf:"varint,50,opt,name=channel,proto3,enum=parley.conv.Channel" json:"channel,omitempty"`
+	Muted           bool                   `protobuf:"varint,70,opt,name=muted,proto3" json:"muted,omitempty"`            // a message of the customer does not reopen it
+	Invitations     []*Invitation          `protobuf:"bytes,80,rep,name=invitations,proto3" json:"invitations,omitempty"` // open ones and agents who take part, oldest first
+	Transfers       [][]byte               `protobuf:"bytes,81,rep,name=transfers,proto3" json:"transfers,omitempty"`     // agents and queues that got it by a transfer since the customer last came, newest last
+	Verified        bool                   `protobuf:"varint,100,opt,name=verified,proto3" json:"verified,omitempty"`     // the site has signed who the customer is
+	Deleted         []uint64               `protobuf:"varint,90,rep,packed,name=deleted,proto3" json:"deleted,omitempty"` // seqs of deleted messages
+	Mentioned       [][]byte               `protobuf:"bytes,91,rep,name=mentioned,proto3" json:"mentioned,omitempty"`     // agents who were mentioned in notes, newest last
+	Record          *Record                `protobuf:"bytes,140,opt,name=record,proto3" json:"record,omitempty"`          // what agents see instead of the contact; none = the contact itself
 	Mail            *MailLedger            `protobuf:"bytes,120,opt,name=mail,proto3" json:"mail,omitempty"`
-	Awaiting        []int64                `protobuf:"varint,180,rep,packed,name=awaiting,proto3" json:"awaiting,omitempty"` // as in View
-	ReopenedAt      int64                  `protobuf:"varint,181,opt,name=reopened_at,json=reopenedAt,proto3" json:"reopened_at,omitempty"`
+	Awaiting        []int64                `protobuf:"varint,180,rep,packed,name=awaiting,proto3" json:"awaiting,omitempty"`                   // as in View
+	ReopenedAt      int64                  `protobuf:"varint,181,opt,name=reopened_at,json=reopenedAt,proto3" json:"reopened_at,omitempty"`    // after it was resolved
 	ReplyUntil      int64                  `protobuf:"varint,183,opt,name=reply_until,json=replyUntil,proto3" json:"reply_until,omitempty"`    // when the time for the owner's reply is over (T20)
-	UnattendedN     uint64                 `protobuf:"varint,184,opt,name=unattended_n,json=unattendedN,proto3" json:"unattended_n,omitempty"` // attempt in which the queue offers it to others
-	DeletedAt       int64                  `protobuf:"varint,280,opt,name=deleted_at,json=deletedAt,proto3" json:"deleted_at,omitempty"`
-	ErasedAt        int64                  `protobuf:"varint,380,opt,name=erased_at,json=erasedAt,proto3" json:"erased_at,omitempty"`
+	UnattendedN     uint64                 `protobuf:"varint,184,opt,name=unattended_n,json=unattendedN,proto3" json:"unattended_n,omitempty"` // attempt in which the queue offers it to others; 0 = it does not
+	DeletedAt       int64                  `protobuf:"varint,280,opt,name=deleted_at,json=deletedAt,proto3" json:"deleted_at,omitempty"`       // 0 = not deleted
+	ErasedAt        int64                  `protobuf:"varint,380,opt,name=erased_at,json=erasedAt,proto3" json:"erased_at,omitempty"`          // 0 = not erased
 	unknownFields   protoimpl.UnknownFields
 	sizeCache       protoimpl.SizeCache
 }
 
 func (x *State) Reset() {
 	*x = State{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[81]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[83]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7670,7 +7911,7 @@ func (x *State) String() string {
 func (*State) ProtoMessage() {}
 
 func (x *State) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[81]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[83]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7683,7 +7924,7 @@ func (x *State) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use State.ProtoReflect.Descriptor instead.
 func (*State) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{81}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{83}
 }
 
 func (x *State) GetSeq() uint64 {
@@ -8071,6 +8312,13 @@ func (x *State) GetSnoozedUntil() int64 {
 	return 0
 }
 
+func (x *State) GetChannel() Channel {
+	if x != nil {
+		return x.Channel
+	}
+	return Channel_CHANNEL_UNSET
+}
+
 func (x *State) GetMuted() bool {
 	if x != nil {
 		return x.Muted
@@ -8190,7 +8438,7 @@ type MailLedger struct {
 
 func (x *MailLedger) Reset() {
 	*x = MailLedger{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[82]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[84]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8202,7 +8450,7 @@ func (x *MailLedger) String() string {
 func (*MailLedger) ProtoMessage() {}
 
 func (x *MailLedger) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[82]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[84]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8215,7 +8463,7 @@ func (x *MailLedger) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailLedger.ProtoReflect.Descriptor instead.
 func (*MailLedger) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{82}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{84}
 }
 
 func (x *MailLedger) GetDue() int64 {
@@ -8313,7 +8561,7 @@ type MailRange struct {
 
 func (x *MailRange) Reset() {
 	*x = MailRange{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[83]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[85]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8325,7 +8573,7 @@ func (x *MailRange) String() string {
 func (*MailRange) ProtoMessage() {}
 
 func (x *MailRange) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[83]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[85]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8338,7 +8586,7 @@ func (x *MailRange) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailRange.ProtoReflect.Descriptor instead.
 func (*MailRange) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{83}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{85}
 }
 
 func (x *MailRange) GetAfter() uint64 {
@@ -8359,7 +8607,7 @@ var File_engine_msg_conv_conv_proto protoreflect.FileDescriptor
 
 const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\n" +
-	"\x1aengine/msg/conv/conv.proto\x12\vparley.conv\x1a\x1aengine/centre/centre.proto\"\x8a\x01\n" +
+	"\x1aengine/msg/conv/conv.proto\x12\vparley.conv\x1a\x1aengine/centre/centre.proto\x1a\x18engine/msg/act/act.proto\"\x8a\x01\n" +
 	"\n" +
 	"Attachment\x12\x12\n" +
 	"\x04hash\x18\x01 \x01(\fR\x04hash\x12\x12\n" +
@@ -8380,7 +8628,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x06ticket\x18n \x01(\bR\x06ticket\x12\x15\n" +
 	"\x05owner\x18\xb4\x01 \x01(\fR\x05owner\x12#\n" +
 	"\fparticipants\x18\x9a\x03 \x03(\fR\fparticipants\x12\x19\n" +
-	"\bahead_ms\x18\v \x01(\x03R\aaheadMs\"\x9c\x10\n" +
+	"\bahead_ms\x18\v \x01(\x03R\aaheadMs\"\xe8\x10\n" +
 	"\aCommand\x12*\n" +
 	"\x05start\x18\x01 \x01(\v2\x12.parley.conv.StartH\x00R\x05start\x12'\n" +
 	"\x04post\x18\x02 \x01(\v2\x11.parley.conv.PostH\x00R\x04post\x12*\n" +
@@ -8408,7 +8656,8 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\btransfer\x18  \x01(\v2\x15.parley.conv.TransferH\x00R\btransfer\x127\n" +
 	"\n" +
 	"set_status\x18\x13 \x01(\v2\x16.parley.conv.SetStatusH\x00R\tsetStatus\x12=\n" +
-	"\fset_priority\x18\x14 \x01(\v2\x18.parley.conv.SetPriorityH\x00R\vsetPriority\x12'\n" +
+	"\fset_priority\x18\x14 \x01(\v2\x18.parley.conv.SetPriorityH\x00R\vsetPriority\x12J\n" +
+	"\x11post_with_actions\x18\x15 \x01(\v2\x1c.parley.conv.PostWithActionsH\x00R\x0fpostWithActions\x12'\n" +
 	"\x04mute\x18F \x01(\v2\x11.parley.conv.MuteH\x00R\x04mute\x12-\n" +
 	"\x06invite\x18P \x01(\v2\x13.parley.conv.InviteH\x00R\x06invite\x12*\n" +
 	"\x05leave\x18Q \x01(\v2\x12.parley.conv.LeaveH\x00R\x05leave\x12:\n" +
@@ -8507,7 +8756,12 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x06quoted\x18\x83\x01 \x01(\tR\x06quoted\x12\x15\n" +
 	"\x05doubt\x18\x84\x01 \x01(\tR\x05doubt\x12\x18\n" +
 	"\amail_id\x18\x88\x04 \x01(\tR\x06mailId\x12\x0f\n" +
-	"\x02to\x18\x86\x03 \x01(\fR\x02to\"T\n" +
+	"\x02to\x18\x86\x03 \x01(\fR\x02to\"\xc6\x01\n" +
+	"\x0fPostWithActions\x12%\n" +
+	"\x04post\x18\x01 \x01(\v2\x11.parley.conv.PostR\x04post\x12,\n" +
+	"\aactions\x18\x02 \x03(\v2\x12.parley.act.ActionR\aactions\x12(\n" +
+	"\x10resolve_after_ms\x18\x03 \x01(\x03R\x0eresolveAfterMs\x124\n" +
+	"\arefused\x18\x04 \x03(\v2\x1a.parley.conv.ActionRefusedR\arefused\"T\n" +
 	"\x05Offer\x12\f\n" +
 	"\x01r\x18\x01 \x01(\fR\x01r\x12\x14\n" +
 	"\x05agent\x18\x02 \x01(\fR\x05agent\x12\f\n" +
@@ -8599,7 +8853,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\asession\x18\x01 \x01(\fR\asession\"A\n" +
 	"\fDisconnected\x12\x18\n" +
 	"\asession\x18\x01 \x01(\fR\asession\x12\x17\n" +
-	"\agone_ms\x18\x02 \x01(\x03R\x06goneMs\"\x8a\x02\n" +
+	"\agone_ms\x18\x02 \x01(\x03R\x06goneMs\"\xb6\x02\n" +
 	"\x05Reply\x12\x10\n" +
 	"\x03seq\x18\x01 \x01(\x04R\x03seq\x12\x10\n" +
 	"\x03pub\x18\x02 \x01(\x04R\x03pub\x12\x0e\n" +
@@ -8615,7 +8869,8 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	" \x03(\tR\n" +
 	"attributes\x12\x1d\n" +
 	"\n" +
-	"resolve_at\x18\v \x01(\x03R\tresolveAt\"\xe3\x12\n" +
+	"resolve_at\x18\v \x01(\x03R\tresolveAt\x12*\n" +
+	"\x06action\x18\f \x01(\v2\x12.parley.act.ActionR\x06action\"\xa8\x13\n" +
 	"\x05Event\x120\n" +
 	"\astarted\x18\x01 \x01(\v2\x14.parley.conv.StartedH\x00R\astarted\x12-\n" +
 	"\x06posted\x18\x02 \x01(\v2\x13.parley.conv.PostedH\x00R\x06posted\x12-\n" +
@@ -8648,7 +8903,8 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x0eattributes_set\x18\x1f \x01(\v2\x1a.parley.centre.ValueChangeH\x00R\rattributesSet\x127\n" +
 	"\n" +
 	"status_set\x18\x16 \x01(\v2\x16.parley.conv.StatusSetH\x00R\tstatusSet\x12=\n" +
-	"\fpriority_set\x18\x17 \x01(\v2\x18.parley.conv.PrioritySetH\x00R\vprioritySet\x12*\n" +
+	"\fpriority_set\x18\x17 \x01(\v2\x18.parley.conv.PrioritySetH\x00R\vprioritySet\x12C\n" +
+	"\x0eaction_refused\x18\x18 \x01(\v2\x1a.parley.conv.ActionRefusedH\x00R\ractionRefused\x12*\n" +
 	"\x05muted\x18F \x01(\v2\x12.parley.conv.MutedH\x00R\x05muted\x123\n" +
 	"\ainvited\x18P \x01(\v2\x17.parley.conv.InvitationH\x00R\ainvited\x12I\n" +
 	"\x10invitation_ended\x18Q \x01(\v2\x1c.parley.conv.InvitationEndedH\x00R\x0finvitationEnded\x12-\n" +
@@ -8669,7 +8925,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\adeleted\x18\x98\x02 \x01(\v2\x13.parley.conv.DeleteH\x00R\adeleted\x123\n" +
 	"\brestored\x18\x99\x02 \x01(\v2\x14.parley.conv.RestoreH\x00R\brestored\x12-\n" +
 	"\x06erased\x18\xfc\x02 \x01(\v2\x12.parley.conv.EraseH\x00R\x06erasedB\x06\n" +
-	"\x04body\"\x89\x05\n" +
+	"\x04body\"\xb9\x05\n" +
 	"\aStarted\x12\x18\n" +
 	"\acontact\x18\x01 \x01(\fR\acontact\x12\x14\n" +
 	"\x05inbox\x18\x02 \x01(\fR\x05inbox\x12\x14\n" +
@@ -8694,7 +8950,8 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\task_email\x18! \x01(\bR\baskEmail\x12%\n" +
 	"\x04kind\x18q \x01(\x0e2\x11.parley.conv.KindR\x04kind\x12\x18\n" +
 	"\asubject\x18r \x01(\tR\asubject\x12)\n" +
-	"\x06origin\x18s \x01(\v2\x11.parley.conv.LinkR\x06origin\"\xa1\x01\n" +
+	"\x06origin\x18s \x01(\v2\x11.parley.conv.LinkR\x06origin\x12.\n" +
+	"\achannel\x18\x10 \x01(\x0e2\x14.parley.conv.ChannelR\achannel\"\xa1\x01\n" +
 	"\aKindSet\x12%\n" +
 	"\x04kind\x18\x01 \x01(\x0e2\x11.parley.conv.KindR\x04kind\x12\x18\n" +
 	"\asubject\x18\x02 \x01(\tR\asubject\x12\x14\n" +
@@ -8748,7 +9005,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x05queue\x18\x05 \x01(\fR\x05queue\x12 \n" +
 	"\vreply_until\x18\xb4\x01 \x01(\x03R\n" +
 	"replyUntil\x12\x13\n" +
-	"\x04late\x18\xec\x04 \x01(\bR\x04late\"\x9d\x01\n" +
+	"\x04late\x18\xec\x04 \x01(\bR\x04late\"\xb5\x01\n" +
 	"\aSeeking\x12\f\n" +
 	"\x01r\x18\x01 \x01(\fR\x01r\x12\x14\n" +
 	"\x05agent\x18\x02 \x01(\fR\x05agent\x12\f\n" +
@@ -8756,7 +9013,8 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x02by\x18\x04 \x01(\fR\x02by\x12\x16\n" +
 	"\x06forced\x18\x05 \x01(\bR\x06forced\x12\"\n" +
 	"\x03how\x18\x06 \x01(\x0e2\x10.parley.conv.HowR\x03how\x12\x14\n" +
-	"\x05until\x18\a \x01(\x03R\x05until\"-\n" +
+	"\x05until\x18\a \x01(\x03R\x05until\x12\x16\n" +
+	"\x06action\x18\b \x01(\bR\x06action\"-\n" +
 	"\tSeekEnded\x12\f\n" +
 	"\x01r\x18\x01 \x01(\fR\x01r\x12\x12\n" +
 	"\x04code\x18\x02 \x01(\tR\x04code\"\x8a\x01\n" +
@@ -8803,7 +9061,10 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x05until\x18\x02 \x01(\x03R\x05until\x12\f\n" +
 	"\x01r\x18\x03 \x01(\fR\x01r\")\n" +
 	"\vPrioritySet\x12\x1a\n" +
-	"\bpriority\x18\x01 \x01(\x05R\bpriority\"4\n" +
+	"\bpriority\x18\x01 \x01(\x05R\bpriority\"O\n" +
+	"\rActionRefused\x12*\n" +
+	"\x06action\x18\x01 \x01(\v2\x12.parley.act.ActionR\x06action\x12\x12\n" +
+	"\x04code\x18\x02 \x01(\tR\x04code\"4\n" +
 	"\x05Muted\x12\x10\n" +
 	"\x03off\x18\x01 \x01(\bR\x03off\x12\x19\n" +
 	"\bclose_at\x18\x02 \x01(\x03R\acloseAt\"f\n" +
@@ -8853,7 +9114,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x05value\x18\x02 \x01(\v2\x11.parley.conv.MarkR\x05value:\x028\x01\"8\n" +
 	"\x04Mark\x12\x1c\n" +
 	"\tdelivered\x18\x01 \x01(\x04R\tdelivered\x12\x12\n" +
-	"\x04seen\x18\x02 \x01(\x04R\x04seen\"\xc8\x0f\n" +
+	"\x04seen\x18\x02 \x01(\x04R\x04seen\"\xf8\x0f\n" +
 	"\x04View\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\x12\x16\n" +
 	"\x06number\x18\x02 \x01(\x04R\x06number\x12\x18\n" +
@@ -8911,7 +9172,8 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\n" +
 	"attributes\x183 \x03(\v2\x14.parley.centre.ValueR\n" +
 	"attributes\x12#\n" +
-	"\rsnoozed_until\x18) \x01(\x03R\fsnoozedUntil\x12\x14\n" +
+	"\rsnoozed_until\x18) \x01(\x03R\fsnoozedUntil\x12.\n" +
+	"\achannel\x18* \x01(\x0e2\x14.parley.conv.ChannelR\achannel\x12\x14\n" +
 	"\x05muted\x18F \x01(\bR\x05muted\x129\n" +
 	"\vinvitations\x18P \x03(\v2\x17.parley.conv.InvitationR\vinvitations\x12\x1c\n" +
 	"\ttransfers\x18Q \x03(\fR\ttransfers\x12\x1a\n" +
@@ -8928,7 +9190,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"reopenedAt\x12\x1e\n" +
 	"\n" +
 	"deleted_at\x18\x98\x02 \x01(\x03R\tdeletedAt\x12\x1c\n" +
-	"\terased_at\x18\xfc\x02 \x01(\x03R\berasedAt\"\xe4\x10\n" +
+	"\terased_at\x18\xfc\x02 \x01(\x03R\berasedAt\"\x94\x11\n" +
 	"\x05State\x12\x10\n" +
 	"\x03seq\x18\x01 \x01(\x04R\x03seq\x12\x10\n" +
 	"\x03pub\x18\x02 \x01(\x04R\x03pub\x12\x16\n" +
@@ -8995,7 +9257,8 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\n" +
 	"attributes\x18= \x03(\v2\x14.parley.centre.ValueR\n" +
 	"attributes\x12#\n" +
-	"\rsnoozed_until\x181 \x01(\x03R\fsnoozedUntil\x12\x14\n" +
+	"\rsnoozed_until\x181 \x01(\x03R\fsnoozedUntil\x12.\n" +
+	"\achannel\x182 \x01(\x0e2\x14.parley.conv.ChannelR\achannel\x12\x14\n" +
 	"\x05muted\x18F \x01(\bR\x05muted\x129\n" +
 	"\vinvitations\x18P \x03(\v2\x17.parley.conv.InvitationR\vinvitations\x12\x1c\n" +
 	"\ttransfers\x18Q \x03(\fR\ttransfers\x12\x1a\n" +
@@ -9067,7 +9330,11 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\bMAX_WAIT\x10\b*&\n" +
 	"\x04Kind\x12\r\n" +
 	"\tKIND_LIVE\x10\x00\x12\x0f\n" +
-	"\vKIND_TICKET\x10\x01*\x8d\x01\n" +
+	"\vKIND_TICKET\x10\x01*0\n" +
+	"\aChannel\x12\x11\n" +
+	"\rCHANNEL_UNSET\x10\x00\x12\a\n" +
+	"\x03WEB\x10\x01\x12\t\n" +
+	"\x05EMAIL\x10\x02*\x8d\x01\n" +
 	"\bOfferEnd\x12\x13\n" +
 	"\x0fOFFER_END_UNSET\x10\x00\x12\f\n" +
 	"\bDECLINED\x10\x01\x12\n" +
@@ -9122,259 +9389,273 @@ func file_engine_msg_conv_conv_proto_rawDescGZIP() []byte {
 	return file_engine_msg_conv_conv_proto_rawDescData
 }
 
-var file_engine_msg_conv_conv_proto_enumTypes = make([]protoimpl.EnumInfo, 10)
-var file_engine_msg_conv_conv_proto_msgTypes = make([]protoimpl.MessageInfo, 85)
+var file_engine_msg_conv_conv_proto_enumTypes = make([]protoimpl.EnumInfo, 11)
+var file_engine_msg_conv_conv_proto_msgTypes = make([]protoimpl.MessageInfo, 87)
 var file_engine_msg_conv_conv_proto_goTypes = []any{
 	(Status)(0),                  // 0: parley.conv.Status
 	(Route)(0),                   // 1: parley.conv.Route
 	(Activity)(0),                // 2: parley.conv.Activity
 	(CloseReason)(0),             // 3: parley.conv.CloseReason
 	(Kind)(0),                    // 4: parley.conv.Kind
-	(OfferEnd)(0),                // 5: parley.conv.OfferEnd
-	(How)(0),                     // 6: parley.conv.How
-	(EraseWhy)(0),                // 7: parley.conv.EraseWhy
-	(MailKind)(0),                // 8: parley.conv.MailKind
-	(MailState)(0),               // 9: parley.conv.MailState
-	(*Attachment)(nil),           // 10: parley.conv.Attachment
-	(*Rank)(nil),                 // 11: parley.conv.Rank
-	(*Command)(nil),              // 12: parley.conv.Command
-	(*ExpectOwner)(nil),          // 13: parley.conv.ExpectOwner
-	(*Start)(nil),                // 14: parley.conv.Start
-	(*CreateTicket)(nil),         // 15: parley.conv.CreateTicket
-	(*Creation)(nil),             // 16: parley.conv.Creation
-	(*Link)(nil),                 // 17: parley.conv.Link
-	(*Ticket)(nil),               // 18: parley.conv.Ticket
-	(*Live)(nil),                 // 19: parley.conv.Live
-	(*SetContact)(nil),           // 20: parley.conv.SetContact
-	(*Record)(nil),               // 21: parley.conv.Record
-	(*Post)(nil),                 // 22: parley.conv.Post
-	(*Offer)(nil),                // 23: parley.conv.Offer
-	(*Accept)(nil),               // 24: parley.conv.Accept
-	(*Decline)(nil),              // 25: parley.conv.Decline
-	(*Holds)(nil),                // 26: parley.conv.Holds
-	(*Withdraw)(nil),             // 27: parley.conv.Withdraw
-	(*AgentGone)(nil),            // 28: parley.conv.AgentGone
-	(*OwnerBack)(nil),            // 29: parley.conv.OwnerBack
-	(*Reroute)(nil),              // 30: parley.conv.Reroute
-	(*Resolve)(nil),              // 31: parley.conv.Resolve
-	(*Reopen)(nil),               // 32: parley.conv.Reopen
-	(*End)(nil),                  // 33: parley.conv.End
-	(*Delete)(nil),               // 34: parley.conv.Delete
-	(*Restore)(nil),              // 35: parley.conv.Restore
-	(*Erase)(nil),                // 36: parley.conv.Erase
-	(*Assign)(nil),               // 37: parley.conv.Assign
-	(*Unassign)(nil),             // 38: parley.conv.Unassign
-	(*Transfer)(nil),             // 39: parley.conv.Transfer
-	(*Invite)(nil),               // 40: parley.conv.Invite
-	(*Leave)(nil),                // 41: parley.conv.Leave
-	(*SetStatus)(nil),            // 42: parley.conv.SetStatus
-	(*SetPriority)(nil),          // 43: parley.conv.SetPriority
-	(*Mute)(nil),                 // 44: parley.conv.Mute
-	(*Transcript)(nil),           // 45: parley.conv.Transcript
-	(*SendMail)(nil),             // 46: parley.conv.SendMail
-	(*MailFailed)(nil),           // 47: parley.conv.MailFailed
-	(*Mail)(nil),                 // 48: parley.conv.Mail
-	(*Banned)(nil),               // 49: parley.conv.Banned
-	(*Rate)(nil),                 // 50: parley.conv.Rate
-	(*Connected)(nil),            // 51: parley.conv.Connected
-	(*Disconnected)(nil),         // 52: parley.conv.Disconnected
-	(*Reply)(nil),                // 53: parley.conv.Reply
-	(*Event)(nil),                // 54: parley.conv.Event
-	(*Started)(nil),              // 55: parley.conv.Started
-	(*KindSet)(nil),              // 56: parley.conv.KindSet
-	(*Unattended)(nil),           // 57: parley.conv.Unattended
-	(*Posted)(nil),               // 58: parley.conv.Posted
-	(*Queued)(nil),               // 59: parley.conv.Queued
-	(*Offered)(nil),              // 60: parley.conv.Offered
-	(*OfferEnded)(nil),           // 61: parley.conv.OfferEnded
-	(*Assigned)(nil),             // 62: parley.conv.Assigned
-	(*Seeking)(nil),              // 63: parley.conv.Seeking
-	(*SeekEnded)(nil),            // 64: parley.conv.SeekEnded
-	(*Resolved)(nil),             // 65: parley.conv.Resolved
-	(*Reopened)(nil),             // 66: parley.conv.Reopened
-	(*Closed)(nil),               // 67: parley.conv.Closed
-	(*Unassigned)(nil),           // 68: parley.conv.Unassigned
-	(*CustomerConnected)(nil),    // 69: parley.conv.CustomerConnected
-	(*CustomerDisconnected)(nil), // 70: parley.conv.CustomerDisconnected
-	(*CustomerLeft)(nil),         // 71: parley.conv.CustomerLeft
-	(*Rated)(nil),                // 72: parley.conv.Rated
-	(*NotHeld)(nil),              // 73: parley.conv.NotHeld
-	(*ReturnWaits)(nil),          // 74: parley.conv.ReturnWaits
-	(*ResolveScheduled)(nil),     // 75: parley.conv.ResolveScheduled
-	(*ResolveCancelled)(nil),     // 76: parley.conv.ResolveCancelled
-	(*StatusSet)(nil),            // 77: parley.conv.StatusSet
-	(*PrioritySet)(nil),          // 78: parley.conv.PrioritySet
-	(*Muted)(nil),                // 79: parley.conv.Muted
-	(*MessageRef)(nil),           // 80: parley.conv.MessageRef
-	(*OwnerLost)(nil),            // 81: parley.conv.OwnerLost
-	(*Invitation)(nil),           // 82: parley.conv.Invitation
-	(*InvitationEnded)(nil),      // 83: parley.conv.InvitationEnded
-	(*MailPlanned)(nil),          // 84: parley.conv.MailPlanned
-	(*Joined)(nil),               // 85: parley.conv.Joined
-	(*Left)(nil),                 // 86: parley.conv.Left
-	(*Transferred)(nil),          // 87: parley.conv.Transferred
-	(*Marks)(nil),                // 88: parley.conv.Marks
-	(*Mark)(nil),                 // 89: parley.conv.Mark
-	(*View)(nil),                 // 90: parley.conv.View
-	(*State)(nil),                // 91: parley.conv.State
-	(*MailLedger)(nil),           // 92: parley.conv.MailLedger
-	(*MailRange)(nil),            // 93: parley.conv.MailRange
-	nil,                          // 94: parley.conv.Marks.OfEntry
-	(*centre.LabelChange)(nil),   // 95: parley.centre.LabelChange
-	(*centre.ValueChange)(nil),   // 96: parley.centre.ValueChange
-	(centre.Style)(0),            // 97: parley.centre.Style
-	(*centre.Value)(nil),         // 98: parley.centre.Value
+	(Channel)(0),                 // 5: parley.conv.Channel
+	(OfferEnd)(0),                // 6: parley.conv.OfferEnd
+	(How)(0),                     // 7: parley.conv.How
+	(EraseWhy)(0),                // 8: parley.conv.EraseWhy
+	(MailKind)(0),                // 9: parley.conv.MailKind
+	(MailState)(0),               // 10: parley.conv.MailState
+	(*Attachment)(nil),           // 11: parley.conv.Attachment
+	(*Rank)(nil),                 // 12: parley.conv.Rank
+	(*Command)(nil),              // 13: parley.conv.Command
+	(*ExpectOwner)(nil),          // 14: parley.conv.ExpectOwner
+	(*Start)(nil),                // 15: parley.conv.Start
+	(*CreateTicket)(nil),         // 16: parley.conv.CreateTicket
+	(*Creation)(nil),             // 17: parley.conv.Creation
+	(*Link)(nil),                 // 18: parley.conv.Link
+	(*Ticket)(nil),               // 19: parley.conv.Ticket
+	(*Live)(nil),                 // 20: parley.conv.Live
+	(*SetContact)(nil),           // 21: parley.conv.SetContact
+	(*Record)(nil),               // 22: parley.conv.Record
+	(*Post)(nil),                 // 23: parley.conv.Post
+	(*PostWithActions)(nil),      // 24: parley.conv.PostWithActions
+	(*Offer)(nil),                // 25: parley.conv.Offer
+	(*Accept)(nil),               // 26: parley.conv.Accept
+	(*Decline)(nil),              // 27: parley.conv.Decline
+	(*Holds)(nil),                // 28: parley.conv.Holds
+	(*Withdraw)(nil),             // 29: parley.conv.Withdraw
+	(*AgentGone)(nil),            // 30: parley.conv.AgentGone
+	(*OwnerBack)(nil),            // 31: parley.conv.OwnerBack
+	(*Reroute)(nil),              // 32: parley.conv.Reroute
+	(*Resolve)(nil),              // 33: parley.conv.Resolve
+	(*Reopen)(nil),               // 34: parley.conv.Reopen
+	(*End)(nil),                  // 35: parley.conv.End
+	(*Delete)(nil),               // 36: parley.conv.Delete
+	(*Restore)(nil),              // 37: parley.conv.Restore
+	(*Erase)(nil),                // 38: parley.conv.Erase
+	(*Assign)(nil),               // 39: parley.conv.Assign
+	(*Unassign)(nil),             // 40: parley.conv.Unassign
+	(*Transfer)(nil),             // 41: parley.conv.Transfer
+	(*Invite)(nil),               // 42: parley.conv.Invite
+	(*Leave)(nil),                // 43: parley.conv.Leave
+	(*SetStatus)(nil),            // 44: parley.conv.SetStatus
+	(*SetPriority)(nil),          // 45: parley.conv.SetPriority
+	(*Mute)(nil),                 // 46: parley.conv.Mute
+	(*Transcript)(nil),           // 47: parley.conv.Transcript
+	(*SendMail)(nil),             // 48: parley.conv.SendMail
+	(*MailFailed)(nil),           // 49: parley.conv.MailFailed
+	(*Mail)(nil),                 // 50: parley.conv.Mail
+	(*Banned)(nil),               // 51: parley.conv.Banned
+	(*Rate)(nil),                 // 52: parley.conv.Rate
+	(*Connected)(nil),            // 53: parley.conv.Connected
+	(*Disconnected)(nil),         // 54: parley.conv.Disconnected
+	(*Reply)(nil),                // 55: parley.conv.Reply
+	(*Event)(nil),                // 56: parley.conv.Event
+	(*Started)(nil),              // 57: parley.conv.Started
+	(*KindSet)(nil),              // 58: parley.conv.KindSet
+	(*Unattended)(nil),           // 59: parley.conv.Unattended
+	(*Posted)(nil),               // 60: parley.conv.Posted
+	(*Queued)(nil),               // 61: parley.conv.Queued
+	(*Offered)(nil),              // 62: parley.conv.Offered
+	(*OfferEnded)(nil),           // 63: parley.conv.OfferEnded
+	(*Assigned)(nil),             // 64: parley.conv.Assigned
+	(*Seeking)(nil),              // 65: parley.conv.Seeking
+	(*SeekEnded)(nil),            // 66: parley.conv.SeekEnded
+	(*Resolved)(nil),             // 67: parley.conv.Resolved
+	(*Reopened)(nil),             // 68: parley.conv.Reopened
+	(*Closed)(nil),               // 69: parley.conv.Closed
+	(*Unassigned)(nil),           // 70: parley.conv.Unassigned
+	(*CustomerConnected)(nil),    // 71: parley.conv.CustomerConnected
+	(*CustomerDisconnected)(nil), // 72: parley.conv.CustomerDisconnected
+	(*CustomerLeft)(nil),         // 73: parley.conv.CustomerLeft
+	(*Rated)(nil),                // 74: parley.conv.Rated
+	(*NotHeld)(nil),              // 75: parley.conv.NotHeld
+	(*ReturnWaits)(nil),          // 76: parley.conv.ReturnWaits
+	(*ResolveScheduled)(nil),     // 77: parley.conv.ResolveScheduled
+	(*ResolveCancelled)(nil),     // 78: parley.conv.ResolveCancelled
+	(*StatusSet)(nil),            // 79: parley.conv.StatusSet
+	(*PrioritySet)(nil),          // 80: parley.conv.PrioritySet
+	(*ActionRefused)(nil),        // 81: parley.conv.ActionRefused
+	(*Muted)(nil),                // 82: parley.conv.Muted
+	(*MessageRef)(nil),           // 83: parley.conv.MessageRef
+	(*OwnerLost)(nil),            // 84: parley.conv.OwnerLost
+	(*Invitation)(nil),           // 85: parley.conv.Invitation
+	(*InvitationEnded)(nil),      // 86: parley.conv.InvitationEnded
+	(*MailPlanned)(nil),          // 87: parley.conv.MailPlanned
+	(*Joined)(nil),               // 88: parley.conv.Joined
+	(*Left)(nil),                 // 89: parley.conv.Left
+	(*Transferred)(nil),          // 90: parley.conv.Transferred
+	(*Marks)(nil),                // 91: parley.conv.Marks
+	(*Mark)(nil),                 // 92: parley.conv.Mark
+	(*View)(nil),                 // 93: parley.conv.View
+	(*State)(nil),                // 94: parley.conv.State
+	(*MailLedger)(nil),           // 95: parley.conv.MailLedger
+	(*MailRange)(nil),            // 96: parley.conv.MailRange
+	nil,                          // 97: parley.conv.Marks.OfEntry
+	(*centre.LabelChange)(nil),   // 98: parley.centre.LabelChange
+	(*centre.ValueChange)(nil),   // 99: parley.centre.ValueChange
+	(centre.Style)(0),            // 100: parley.centre.Style
+	(*centre.Value)(nil),         // 101: parley.centre.Value
+	(*act.Action)(nil),           // 102: parley.act.Action
 }
 var file_engine_msg_conv_conv_proto_depIdxs = []int32{
-	14,  // 0: parley.conv.Command.start:type_name -> parley.conv.Start
-	22,  // 1: parley.conv.Command.post:type_name -> parley.conv.Post
-	23,  // 2: parley.conv.Command.offer:type_name -> parley.conv.Offer
-	24,  // 3: parley.conv.Command.accept:type_name -> parley.conv.Accept
-	25,  // 4: parley.conv.Command.decline:type_name -> parley.conv.Decline
-	26,  // 5: parley.conv.Command.holds:type_name -> parley.conv.Holds
-	27,  // 6: parley.conv.Command.withdraw:type_name -> parley.conv.Withdraw
-	28,  // 7: parley.conv.Command.agent_gone:type_name -> parley.conv.AgentGone
-	31,  // 8: parley.conv.Command.resolve:type_name -> parley.conv.Resolve
-	32,  // 9: parley.conv.Command.reopen:type_name -> parley.conv.Reopen
-	33,  // 10: parley.conv.Command.end:type_name -> parley.conv.End
-	37,  // 11: parley.conv.Command.assign:type_name -> parley.conv.Assign
-	38,  // 12: parley.conv.Command.unassign:type_name -> parley.conv.Unassign
-	50,  // 13: parley.conv.Command.rate:type_name -> parley.conv.Rate
-	51,  // 14: parley.conv.Command.connected:type_name -> parley.conv.Connected
-	52,  // 15: parley.conv.Command.disconnected:type_name -> parley.conv.Disconnected
-	29,  // 16: parley.conv.Command.owner_back:type_name -> parley.conv.OwnerBack
-	30,  // 17: parley.conv.Command.reroute:type_name -> parley.conv.Reroute
-	95,  // 18: parley.conv.Command.label:type_name -> parley.centre.LabelChange
-	96,  // 19: parley.conv.Command.set_attributes:type_name -> parley.centre.ValueChange
-	39,  // 20: parley.conv.Command.transfer:type_name -> parley.conv.Transfer
-	42,  // 21: parley.conv.Command.set_status:type_name -> parley.conv.SetStatus
-	43,  // 22: parley.conv.Command.set_priority:type_name -> parley.conv.SetPriority
-	44,  // 23: parley.conv.Command.mute:type_name -> parley.conv.Mute
-	40,  // 24: parley.conv.Command.invite:type_name -> parley.conv.Invite
-	41,  // 25: parley.conv.Command.leave:type_name -> parley.conv.Leave
-	20,  // 26: parley.conv.Command.set_contact:type_name -> parley.conv.SetContact
-	80,  // 27: parley.conv.Command.delete_message:type_name -> parley.conv.MessageRef
-	49,  // 28: parley.conv.Command.banned:type_name -> parley.conv.Banned
-	18,  // 29: parley.conv.Command.ticket:type_name -> parley.conv.Ticket
-	45,  // 30: parley.conv.Command.transcript:type_name -> parley.conv.Transcript
-	47,  // 31: parley.conv.Command.mail_failed:type_name -> parley.conv.MailFailed
-	46,  // 32: parley.conv.Command.send_mail:type_name -> parley.conv.SendMail
-	17,  // 33: parley.conv.Command.link:type_name -> parley.conv.Link
-	15,  // 34: parley.conv.Command.create_ticket:type_name -> parley.conv.CreateTicket
-	34,  // 35: parley.conv.Command.delete:type_name -> parley.conv.Delete
-	35,  // 36: parley.conv.Command.restore:type_name -> parley.conv.Restore
-	19,  // 37: parley.conv.Command.live:type_name -> parley.conv.Live
-	36,  // 38: parley.conv.Command.erase:type_name -> parley.conv.Erase
-	13,  // 39: parley.conv.Command.expect_owner:type_name -> parley.conv.ExpectOwner
-	97,  // 40: parley.conv.Start.style:type_name -> parley.centre.Style
-	22,  // 41: parley.conv.Start.message:type_name -> parley.conv.Post
-	98,  // 42: parley.conv.Start.attributes:type_name -> parley.centre.Value
-	4,   // 43: parley.conv.Start.kind:type_name -> parley.conv.Kind
-	16,  // 44: parley.conv.Start.created:type_name -> parley.conv.Creation
-	17,  // 45: parley.conv.Creation.origin:type_name -> parley.conv.Link
-	4,   // 46: parley.conv.Link.kind:type_name -> parley.conv.Kind
-	0,   // 47: parley.conv.Link.status:type_name -> parley.conv.Status
-	22,  // 48: parley.conv.Ticket.message:type_name -> parley.conv.Post
-	98,  // 49: parley.conv.Ticket.attributes:type_name -> parley.centre.Value
-	21,  // 50: parley.conv.SetContact.record:type_name -> parley.conv.Record
-	10,  // 51: parley.conv.Post.attachments:type_name -> parley.conv.Attachment
-	7,   // 52: parley.conv.Erase.why:type_name -> parley.conv.EraseWhy
-	0,   // 53: parley.conv.SetStatus.status:type_name -> parley.conv.Status
-	8,   // 54: parley.conv.Mail.kind:type_name -> parley.conv.MailKind
-	9,   // 55: parley.conv.Mail.state:type_name -> parley.conv.MailState
-	55,  // 56: parley.conv.Event.started:type_name -> parley.conv.Started
-	58,  // 57: parley.conv.Event.posted:type_name -> parley.conv.Posted
-	59,  // 58: parley.conv.Event.queued:type_name -> parley.conv.Queued
-	60,  // 59: parley.conv.Event.offered:type_name -> parley.conv.Offered
-	61,  // 60: parley.conv.Event.offer_ended:type_name -> parley.conv.OfferEnded
-	62,  // 61: parley.conv.Event.assigned:type_name -> parley.conv.Assigned
-	63,  // 62: parley.conv.Event.seeking:type_name -> parley.conv.Seeking
-	64,  // 63: parley.conv.Event.seek_ended:type_name -> parley.conv.SeekEnded
-	65,  // 64: parley.conv.Event.resolved:type_name -> parley.conv.Resolved
-	66,  // 65: parley.conv.Event.reopened:type_name -> parley.conv.Reopened
-	67,  // 66: parley.conv.Event.closed:type_name -> parley.conv.Closed
-	68,  // 67: parley.conv.Event.unassigned:type_name -> parley.conv.Unassigned
-	69,  // 68: parley.conv.Event.customer_connected:type_name -> parley.conv.CustomerConnected
-	70,  // 69: parley.conv.Event.customer_disconnected:type_name -> parley.conv.CustomerDisconnected
-	71,  // 70: parley.conv.Event.customer_left:type_name -> parley.conv.CustomerLeft
-	72,  // 71: parley.conv.Event.rated:type_name -> parley.conv.Rated
-	73,  // 72: parley.conv.Event.not_held:type_name -> parley.conv.NotHeld
-	74,  // 73: parley.conv.Event.return_waits:type_name -> parley.conv.ReturnWaits
-	81,  // 74: parley.conv.Event.owner_lost:type_name -> parley.conv.OwnerLost
-	75,  // 75: parley.conv.Event.resolve_scheduled:type_name -> parley.conv.ResolveScheduled
-	76,  // 76: parley.conv.Event.resolve_cancelled:type_name -> parley.conv.ResolveCancelled
-	95,  // 77: parley.conv.Event.labelled:type_name -> parley.centre.LabelChange
-	96,  // 78: parley.conv.Event.attributes_set:type_name -> parley.centre.ValueChange
-	77,  // 79: parley.conv.Event.status_set:type_name -> parley.conv.StatusSet
-	78,  // 80: parley.conv.Event.priority_set:type_name -> parley.conv.PrioritySet
-	79,  // 81: parley.conv.Event.muted:type_name -> parley.conv.Muted
-	82,  // 82: parley.conv.Event.invited:type_name -> parley.conv.Invitation
-	83,  // 83: parley.conv.Event.invitation_ended:type_name -> parley.conv.InvitationEnded
-	85,  // 84: parley.conv.Event.joined:type_name -> parley.conv.Joined
-	86,  // 85: parley.conv.Event.left:type_name -> parley.conv.Left
-	87,  // 86: parley.conv.Event.transferred:type_name -> parley.conv.Transferred
-	20,  // 87: parley.conv.Event.contact_set:type_name -> parley.conv.SetContact
-	80,  // 88: parley.conv.Event.message_deleted:type_name -> parley.conv.MessageRef
-	49,  // 89: parley.conv.Event.banned:type_name -> parley.conv.Banned
-	56,  // 90: parley.conv.Event.kind_set:type_name -> parley.conv.KindSet
-	84,  // 91: parley.conv.Event.mail_planned:type_name -> parley.conv.MailPlanned
-	48,  // 92: parley.conv.Event.mail:type_name -> parley.conv.Mail
-	17,  // 93: parley.conv.Event.linked:type_name -> parley.conv.Link
-	57,  // 94: parley.conv.Event.unattended:type_name -> parley.conv.Unattended
-	34,  // 95: parley.conv.Event.deleted:type_name -> parley.conv.Delete
-	35,  // 96: parley.conv.Event.restored:type_name -> parley.conv.Restore
-	36,  // 97: parley.conv.Event.erased:type_name -> parley.conv.Erase
-	97,  // 98: parley.conv.Started.style:type_name -> parley.centre.Style
-	4,   // 99: parley.conv.Started.kind:type_name -> parley.conv.Kind
-	17,  // 100: parley.conv.Started.origin:type_name -> parley.conv.Link
-	4,   // 101: parley.conv.KindSet.kind:type_name -> parley.conv.Kind
-	97,  // 102: parley.conv.KindSet.style:type_name -> parley.centre.Style
-	10,  // 103: parley.conv.Posted.attachments:type_name -> parley.conv.Attachment
-	11,  // 104: parley.conv.Queued.rank:type_name -> parley.conv.Rank
-	5,   // 105: parley.conv.OfferEnded.why:type_name -> parley.conv.OfferEnd
-	6,   // 106: parley.conv.Assigned.how:type_name -> parley.conv.How
-	6,   // 107: parley.conv.Seeking.how:type_name -> parley.conv.How
-	3,   // 108: parley.conv.Resolved.by:type_name -> parley.conv.CloseReason
-	3,   // 109: parley.conv.Closed.reason:type_name -> parley.conv.CloseReason
-	5,   // 110: parley.conv.Unassigned.why:type_name -> parley.conv.OfferEnd
-	0,   // 111: parley.conv.StatusSet.status:type_name -> parley.conv.Status
-	5,   // 112: parley.conv.InvitationEnded.why:type_name -> parley.conv.OfferEnd
-	5,   // 113: parley.conv.Left.why:type_name -> parley.conv.OfferEnd
-	94,  // 114: parley.conv.Marks.of:type_name -> parley.conv.Marks.OfEntry
-	97,  // 115: parley.conv.View.style:type_name -> parley.centre.Style
-	0,   // 116: parley.conv.View.status:type_name -> parley.conv.Status
-	1,   // 117: parley.conv.View.route:type_name -> parley.conv.Route
-	2,   // 118: parley.conv.View.activity:type_name -> parley.conv.Activity
-	3,   // 119: parley.conv.View.close_reason:type_name -> parley.conv.CloseReason
-	58,  // 120: parley.conv.View.last:type_name -> parley.conv.Posted
-	4,   // 121: parley.conv.View.kind:type_name -> parley.conv.Kind
-	17,  // 122: parley.conv.View.links:type_name -> parley.conv.Link
-	11,  // 123: parley.conv.View.rank:type_name -> parley.conv.Rank
-	88,  // 124: parley.conv.View.marks:type_name -> parley.conv.Marks
-	98,  // 125: parley.conv.View.attributes:type_name -> parley.centre.Value
-	82,  // 126: parley.conv.View.invitations:type_name -> parley.conv.Invitation
-	21,  // 127: parley.conv.View.record:type_name -> parley.conv.Record
-	97,  // 128: parley.conv.State.style:type_name -> parley.centre.Style
-	4,   // 129: parley.conv.State.kind:type_name -> parley.conv.Kind
-	17,  // 130: parley.conv.State.links:type_name -> parley.conv.Link
-	0,   // 131: parley.conv.State.status:type_name -> parley.conv.Status
-	1,   // 132: parley.conv.State.route:type_name -> parley.conv.Route
-	2,   // 133: parley.conv.State.activity:type_name -> parley.conv.Activity
-	3,   // 134: parley.conv.State.reason:type_name -> parley.conv.CloseReason
-	11,  // 135: parley.conv.State.rank:type_name -> parley.conv.Rank
-	63,  // 136: parley.conv.State.seek:type_name -> parley.conv.Seeking
-	58,  // 137: parley.conv.State.last:type_name -> parley.conv.Posted
-	98,  // 138: parley.conv.State.attributes:type_name -> parley.centre.Value
-	82,  // 139: parley.conv.State.invitations:type_name -> parley.conv.Invitation
-	21,  // 140: parley.conv.State.record:type_name -> parley.conv.Record
-	92,  // 141: parley.conv.State.mail:type_name -> parley.conv.MailLedger
-	93,  // 142: parley.conv.MailLedger.unsent:type_name -> parley.conv.MailRange
-	89,  // 143: parley.conv.Marks.OfEntry.value:type_name -> parley.conv.Mark
-	144, // [144:144] is the sub-list for method output_type
-	144, // [144:144] is the sub-list for method input_type
-	144, // [144:144] is the sub-list for extension type_name
-	144, // [144:144] is the sub-list for extension extendee
-	0,   // [0:144] is the sub-list for field type_name
+	15,  // 0: parley.conv.Command.start:type_name -> parley.conv.Start
+	23,  // 1: parley.conv.Command.post:type_name -> parley.conv.Post
+	25,  // 2: parley.conv.Command.offer:type_name -> parley.conv.Offer
+	26,  // 3: parley.conv.Command.accept:type_name -> parley.conv.Accept
+	27,  // 4: parley.conv.Command.decline:type_name -> parley.conv.Decline
+	28,  // 5: parley.conv.Command.holds:type_name -> parley.conv.Holds
+	29,  // 6: parley.conv.Command.withdraw:type_name -> parley.conv.Withdraw
+	30,  // 7: parley.conv.Command.agent_gone:type_name -> parley.conv.AgentGone
+	33,  // 8: parley.conv.Command.resolve:type_name -> parley.conv.Resolve
+	34,  // 9: parley.conv.Command.reopen:type_name -> parley.conv.Reopen
+	35,  // 10: parley.conv.Command.end:type_name -> parley.conv.End
+	39,  // 11: parley.conv.Command.assign:type_name -> parley.conv.Assign
+	40,  // 12: parley.conv.Command.unassign:type_name -> parley.conv.Unassign
+	52,  // 13: parley.conv.Command.rate:type_name -> parley.conv.Rate
+	53,  // 14: parley.conv.Command.connected:type_name -> parley.conv.Connected
+	54,  // 15: parley.conv.Command.disconnected:type_name -> parley.conv.Disconnected
+	31,  // 16: parley.conv.Command.owner_back:type_name -> parley.conv.OwnerBack
+	32,  // 17: parley.conv.Command.reroute:type_name -> parley.conv.Reroute
+	98,  // 18: parley.conv.Command.label:type_name -> parley.centre.LabelChange
+	99,  // 19: parley.conv.Command.set_attributes:type_name -> parley.centre.ValueChange
+	41,  // 20: parley.conv.Command.transfer:type_name -> parley.conv.Transfer
+	44,  // 21: parley.conv.Command.set_status:type_name -> parley.conv.SetStatus
+	45,  // 22: parley.conv.Command.set_priority:type_name -> parley.conv.SetPriority
+	24,  // 23: parley.conv.Command.post_with_actions:type_name -> parley.conv.PostWithActions
+	46,  // 24: parley.conv.Command.mute:type_name -> parley.conv.Mute
+	42,  // 25: parley.conv.Command.invite:type_name -> parley.conv.Invite
+	43,  // 26: parley.conv.Command.leave:type_name -> parley.conv.Leave
+	21,  // 27: parley.conv.Command.set_contact:type_name -> parley.conv.SetContact
+	83,  // 28: parley.conv.Command.delete_message:type_name -> parley.conv.MessageRef
+	51,  // 29: parley.conv.Command.banned:type_name -> parley.conv.Banned
+	19,  // 30: parley.conv.Command.ticket:type_name -> parley.conv.Ticket
+	47,  // 31: parley.conv.Command.transcript:type_name -> parley.conv.Transcript
+	49,  // 32: parley.conv.Command.mail_failed:type_name -> parley.conv.MailFailed
+	48,  // 33: parley.conv.Command.send_mail:type_name -> parley.conv.SendMail
+	18,  // 34: parley.conv.Command.link:type_name -> parley.conv.Link
+	16,  // 35: parley.conv.Command.create_ticket:type_name -> parley.conv.CreateTicket
+	36,  // 36: parley.conv.Command.delete:type_name -> parley.conv.Delete
+	37,  // 37: parley.conv.Command.restore:type_name -> parley.conv.Restore
+	20,  // 38: parley.conv.Command.live:type_name -> parley.conv.Live
+	38,  // 39: parley.conv.Command.erase:type_name -> parley.conv.Erase
+	14,  // 40: parley.conv.Command.expect_owner:type_name -> parley.conv.ExpectOwner
+	100, // 41: parley.conv.Start.style:type_name -> parley.centre.Style
+	23,  // 42: parley.conv.Start.message:type_name -> parley.conv.Post
+	101, // 43: parley.conv.Start.attributes:type_name -> parley.centre.Value
+	4,   // 44: parley.conv.Start.kind:type_name -> parley.conv.Kind
+	17,  // 45: parley.conv.Start.created:type_name -> parley.conv.Creation
+	18,  // 46: parley.conv.Creation.origin:type_name -> parley.conv.Link
+	4,   // 47: parley.conv.Link.kind:type_name -> parley.conv.Kind
+	0,   // 48: parley.conv.Link.status:type_name -> parley.conv.Status
+	23,  // 49: parley.conv.Ticket.message:type_name -> parley.conv.Post
+	101, // 50: parley.conv.Ticket.attributes:type_name -> parley.centre.Value
+	22,  // 51: parley.conv.SetContact.record:type_name -> parley.conv.Record
+	11,  // 52: parley.conv.Post.attachments:type_name -> parley.conv.Attachment
+	23,  // 53: parley.conv.PostWithActions.post:type_name -> parley.conv.Post
+	102, // 54: parley.conv.PostWithActions.actions:type_name -> parley.act.Action
+	81,  // 55: parley.conv.PostWithActions.refused:type_name -> parley.conv.ActionRefused
+	8,   // 56: parley.conv.Erase.why:type_name -> parley.conv.EraseWhy
+	0,   // 57: parley.conv.SetStatus.status:type_name -> parley.conv.Status
+	9,   // 58: parley.conv.Mail.kind:type_name -> parley.conv.MailKind
+	10,  // 59: parley.conv.Mail.state:type_name -> parley.conv.MailState
+	102, // 60: parley.conv.Reply.action:type_name -> parley.act.Action
+	57,  // 61: parley.conv.Event.started:type_name -> parley.conv.Started
+	60,  // 62: parley.conv.Event.posted:type_name -> parley.conv.Posted
+	61,  // 63: parley.conv.Event.queued:type_name -> parley.conv.Queued
+	62,  // 64: parley.conv.Event.offered:type_name -> parley.conv.Offered
+	63,  // 65: parley.conv.Event.offer_ended:type_name -> parley.conv.OfferEnded
+	64,  // 66: parley.conv.Event.assigned:type_name -> parley.conv.Assigned
+	65,  // 67: parley.conv.Event.seeking:type_name -> parley.conv.Seeking
+	66,  // 68: parley.conv.Event.seek_ended:type_name -> parley.conv.SeekEnded
+	67,  // 69: parley.conv.Event.resolved:type_name -> parley.conv.Resolved
+	68,  // 70: parley.conv.Event.reopened:type_name -> parley.conv.Reopened
+	69,  // 71: parley.conv.Event.closed:type_name -> parley.conv.Closed
+	70,  // 72: parley.conv.Event.unassigned:type_name -> parley.conv.Unassigned
+	71,  // 73: parley.conv.Event.customer_connected:type_name -> parley.conv.CustomerConnected
+	72,  // 74: parley.conv.Event.customer_disconnected:type_name -> parley.conv.CustomerDisconnected
+	73,  // 75: parley.conv.Event.customer_left:type_name -> parley.conv.CustomerLeft
+	74,  // 76: parley.conv.Event.rated:type_name -> parley.conv.Rated
+	75,  // 77: parley.conv.Event.not_held:type_name -> parley.conv.NotHeld
+	76,  // 78: parley.conv.Event.return_waits:type_name -> parley.conv.ReturnWaits
+	84,  // 79: parley.conv.Event.owner_lost:type_name -> parley.conv.OwnerLost
+	77,  // 80: parley.conv.Event.resolve_scheduled:type_name -> parley.conv.ResolveScheduled
+	78,  // 81: parley.conv.Event.resolve_cancelled:type_name -> parley.conv.ResolveCancelled
+	98,  // 82: parley.conv.Event.labelled:type_name -> parley.centre.LabelChange
+	99,  // 83: parley.conv.Event.attributes_set:type_name -> parley.centre.ValueChange
+	79,  // 84: parley.conv.Event.status_set:type_name -> parley.conv.StatusSet
+	80,  // 85: parley.conv.Event.priority_set:type_name -> parley.conv.PrioritySet
+	81,  // 86: parley.conv.Event.action_refused:type_name -> parley.conv.ActionRefused
+	82,  // 87: parley.conv.Event.muted:type_name -> parley.conv.Muted
+	85,  // 88: parley.conv.Event.invited:type_name -> parley.conv.Invitation
+	86,  // 89: parley.conv.Event.invitation_ended:type_name -> parley.conv.InvitationEnded
+	88,  // 90: parley.conv.Event.joined:type_name -> parley.conv.Joined
+	89,  // 91: parley.conv.Event.left:type_name -> parley.conv.Left
+	90,  // 92: parley.conv.Event.transferred:type_name -> parley.conv.Transferred
+	21,  // 93: parley.conv.Event.contact_set:type_name -> parley.conv.SetContact
+	83,  // 94: parley.conv.Event.message_deleted:type_name -> parley.conv.MessageRef
+	51,  // 95: parley.conv.Event.banned:type_name -> parley.conv.Banned
+	58,  // 96: parley.conv.Event.kind_set:type_name -> parley.conv.KindSet
+	87,  // 97: parley.conv.Event.mail_planned:type_name -> parley.conv.MailPlanned
+	50,  // 98: parley.conv.Event.mail:type_name -> parley.conv.Mail
+	18,  // 99: parley.conv.Event.linked:type_name -> parley.conv.Link
+	59,  // 100: parley.conv.Event.unattended:type_name -> parley.conv.Unattended
+	36,  // 101: parley.conv.Event.deleted:type_name -> parley.conv.Delete
+	37,  // 102: parley.conv.Event.restored:type_name -> parley.conv.Restore
+	38,  // 103: parley.conv.Event.erased:type_name -> parley.conv.Erase
+	100, // 104: parley.conv.Started.style:type_name -> parley.centre.Style
+	4,   // 105: parley.conv.Started.kind:type_name -> parley.conv.Kind
+	18,  // 106: parley.conv.Started.origin:type_name -> parley.conv.Link
+	5,   // 107: parley.conv.Started.channel:type_name -> parley.conv.Channel
+	4,   // 108: parley.conv.KindSet.kind:type_name -> parley.conv.Kind
+	100, // 109: parley.conv.KindSet.style:type_name -> parley.centre.Style
+	11,  // 110: parley.conv.Posted.attachments:type_name -> parley.conv.Attachment
+	12,  // 111: parley.conv.Queued.rank:type_name -> parley.conv.Rank
+	6,   // 112: parley.conv.OfferEnded.why:type_name -> parley.conv.OfferEnd
+	7,   // 113: parley.conv.Assigned.how:type_name -> parley.conv.How
+	7,   // 114: parley.conv.Seeking.how:type_name -> parley.conv.How
+	3,   // 115: parley.conv.Resolved.by:type_name -> parley.conv.CloseReason
+	3,   // 116: parley.conv.Closed.reason:type_name -> parley.conv.CloseReason
+	6,   // 117: parley.conv.Unassigned.why:type_name -> parley.conv.OfferEnd
+	0,   // 118: parley.conv.StatusSet.status:type_name -> parley.conv.Status
+	102, // 119: parley.conv.ActionRefused.action:type_name -> parley.act.Action
+	6,   // 120: parley.conv.InvitationEnded.why:type_name -> parley.conv.OfferEnd
+	6,   // 121: parley.conv.Left.why:type_name -> parley.conv.OfferEnd
+	97,  // 122: parley.conv.Marks.of:type_name -> parley.conv.Marks.OfEntry
+	100, // 123: parley.conv.View.style:type_name -> parley.centre.Style
+	0,   // 124: parley.conv.View.status:type_name -> parley.conv.Status
+	1,   // 125: parley.conv.View.route:type_name -> parley.conv.Route
+	2,   // 126: parley.conv.View.activity:type_name -> parley.conv.Activity
+	3,   // 127: parley.conv.View.close_reason:type_name -> parley.conv.CloseReason
+	60,  // 128: parley.conv.View.last:type_name -> parley.conv.Posted
+	4,   // 129: parley.conv.View.kind:type_name -> parley.conv.Kind
+	18,  // 130: parley.conv.View.links:type_name -> parley.conv.Link
+	12,  // 131: parley.conv.View.rank:type_name -> parley.conv.Rank
+	91,  // 132: parley.conv.View.marks:type_name -> parley.conv.Marks
+	101, // 133: parley.conv.View.attributes:type_name -> parley.centre.Value
+	5,   // 134: parley.conv.View.channel:type_name -> parley.conv.Channel
+	85,  // 135: parley.conv.View.invitations:type_name -> parley.conv.Invitation
+	22,  // 136: parley.conv.View.record:type_name -> parley.conv.Record
+	100, // 137: parley.conv.State.style:type_name -> parley.centre.Style
+	4,   // 138: parley.conv.State.kind:type_name -> parley.conv.Kind
+	18,  // 139: parley.conv.State.links:type_name -> parley.conv.Link
+	0,   // 140: parley.conv.State.status:type_name -> parley.conv.Status
+	1,   // 141: parley.conv.State.route:type_name -> parley.conv.Route
+	2,   // 142: parley.conv.State.activity:type_name -> parley.conv.Activity
+	3,   // 143: parley.conv.State.reason:type_name -> parley.conv.CloseReason
+	12,  // 144: parley.conv.State.rank:type_name -> parley.conv.Rank
+	65,  // 145: parley.conv.State.seek:type_name -> parley.conv.Seeking
+	60,  // 146: parley.conv.State.last:type_name -> parley.conv.Posted
+	101, // 147: parley.conv.State.attributes:type_name -> parley.centre.Value
+	5,   // 148: parley.conv.State.channel:type_name -> parley.conv.Channel
+	85,  // 149: parley.conv.State.invitations:type_name -> parley.conv.Invitation
+	22,  // 150: parley.conv.State.record:type_name -> parley.conv.Record
+	95,  // 151: parley.conv.State.mail:type_name -> parley.conv.MailLedger
+	96,  // 152: parley.conv.MailLedger.unsent:type_name -> parley.conv.MailRange
+	92,  // 153: parley.conv.Marks.OfEntry.value:type_name -> parley.conv.Mark
+	154, // [154:154] is the sub-list for method output_type
+	154, // [154:154] is the sub-list for method input_type
+	154, // [154:154] is the sub-list for extension type_name
+	154, // [154:154] is the sub-list for extension extendee
+	0,   // [0:154] is the sub-list for field type_name
 }
 
 func init() { file_engine_msg_conv_conv_proto_init() }
@@ -9406,6 +9687,7 @@ func file_engine_msg_conv_conv_proto_init() {
 		(*Command_Transfer)(nil),
 		(*Command_SetStatus)(nil),
 		(*Command_SetPriority)(nil),
+		(*Command_PostWithActions)(nil),
 		(*Command_Mute)(nil),
 		(*Command_Invite)(nil),
 		(*Command_Leave)(nil),
@@ -9423,7 +9705,7 @@ func file_engine_msg_conv_conv_proto_init() {
 		(*Command_Live)(nil),
 		(*Command_Erase)(nil),
 	}
-	file_engine_msg_conv_conv_proto_msgTypes[44].OneofWrappers = []any{
+	file_engine_msg_conv_conv_proto_msgTypes[45].OneofWrappers = []any{
 		(*Event_Started)(nil),
 		(*Event_Posted)(nil),
 		(*Event_Queued)(nil),
@@ -9449,6 +9731,7 @@ func file_engine_msg_conv_conv_proto_init() {
 		(*Event_AttributesSet)(nil),
 		(*Event_StatusSet)(nil),
 		(*Event_PrioritySet)(nil),
+		(*Event_ActionRefused)(nil),
 		(*Event_Muted)(nil),
 		(*Event_Invited)(nil),
 		(*Event_InvitationEnded)(nil),
@@ -9472,8 +9755,8 @@ func file_engine_msg_conv_conv_proto_init() {
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_engine_msg_conv_conv_proto_rawDesc), len(file_engine_msg_conv_conv_proto_rawDesc)),
-			NumEnums:      10,
-			NumMessages:   85,
+			NumEnums:      11,
+			NumMessages:   87,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -3,12 +3,15 @@ package conv
 import "google.golang.org/protobuf/proto"
 
 // Repeats is what a repeat of this command's key must say again, encoded: all of it but the resolved conversations that a
-// message names, which the gateway determines again each time.
+// message names and the transfers that are refused, which the service determines again each time.
 func (x *Command) Repeats() ([]byte, error) {
-	if x.GetPost().GetBeside() == nil {
-		return x.MarshalVT()
+	switch {
+	case x.GetPost().GetBeside() != nil:
+		x = proto.CloneOf(x)
+		x.GetPost().Beside = nil
+	case x.GetPostWithActions().GetRefused() != nil:
+		x = proto.CloneOf(x)
+		x.GetPostWithActions().Refused = nil
 	}
-	same := proto.CloneOf(x)
-	same.GetPost().Beside = nil
-	return same.MarshalVT()
+	return x.MarshalVT()
 }

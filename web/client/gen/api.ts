@@ -2016,6 +2016,14 @@ export interface components {
             /** @description the label, the agent, the status (pending, on_hold, snoozed or resolved), the queue, or the priority (urgent, high, normal or low) */
             value: string;
         };
+        ActionRefusedBody: {
+            /** @description the error that the command would have returned, or as in seek_ended */
+            code: string;
+            /** @enum {string} */
+            do: "add_label" | "remove_label" | "assign" | "set_status" | "transfer" | "set_priority";
+            /** @description the label, the agent, the status (pending, on_hold, snoozed or resolved), the queue, or the priority (urgent, high, normal or low) */
+            value: string;
+        };
         AgentConfig: {
             /**
              * @description Which conversations a supervisor or an administrator sees. Agents see those of their own queues, whatever is set here. Default: all_queues. A change without this field leaves it as it is.
@@ -3168,6 +3176,21 @@ export interface components {
             conv: string;
             /** @enum {string} */
             ev: "priority_set";
+            /** Format: int64 */
+            seq: number;
+            /** @description live events only: the fields of the row that changed */
+            set?: {
+                [key: string]: unknown;
+            };
+        } | {
+            /** Format: int64 */
+            at: number;
+            body: components["schemas"]["ActionRefusedBody"];
+            /** @description who did it; absent when the system did, and on messages, which have from */
+            by?: components["schemas"]["Who"];
+            conv: string;
+            /** @enum {string} */
+            ev: "action_refused";
             /** Format: int64 */
             seq: number;
             /** @description live events only: the fields of the row that changed */
@@ -5418,6 +5441,11 @@ export interface components {
             attributes?: {
                 [key: string]: unknown;
             };
+            /**
+             * @description where it began; left out if that was before cluster version 4
+             * @enum {string}
+             */
+            channel?: "web" | "email";
             close_reason?: string;
             comment?: string;
             contact: string;
@@ -5635,10 +5663,17 @@ export interface components {
             role: "customer" | "agent" | "supervisor" | "administrator";
         };
         Send: {
-            /** @description agents: the canned response that the text came from, to count its uses */
+            /** @description agents: at most 10 actions that follow the message. If the sender may not run one, nothing is sent, and the error names it as action. Any other refusal is the event action_refused */
+            actions?: components["schemas"]["Action"][];
+            /** @description agents: the canned response that the text came from, to count its uses. Its actions run only if they are in actions */
             answer?: string;
             conv: string;
             files?: components["schemas"]["File"][];
+            /**
+             * Format: int64
+             * @description after_ms for an action that resolves, as in resolve
+             */
+            resolve_after_ms?: number;
             /** @description 1 to 10,000 characters unless there are files */
             text: string;
             /** @description note: the agent who has the conversation or takes part. Only that agent and supervisors read it. From supervisors only */

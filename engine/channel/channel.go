@@ -1,0 +1,37 @@
+// Package channel declares the ways in which customers write, and what each of them can do. Rules ask for a capability, never for a
+// particular channel, so that a new channel is a new entry here.
+package channel
+
+import "parley/engine/msg/conv"
+
+// Channel is a way in which customers write. A conversation has the channel of its first message. Later messages may come by another one.
+type Channel struct {
+	ID conv.Channel
+	// Via is the name of the channel in messages (conv.Post.Via).
+	Via string
+
+	// Live is set if the customer stays connected and waits for the answer. Otherwise a conversation begins as a ticket.
+	Live bool
+	// Form is set if the customer fills in the inbox's form before a conversation begins.
+	Form bool
+	// SignIn is set if the site can sign who the customer is. An inbox for verified customers requires this only of such channels.
+	SignIn bool
+	// Parallel is set if a customer may begin a conversation while another one is open in the same inbox.
+	Parallel bool
+	// ProvesAddress is set if a message shows that the customer has the e-mail address of its conversation, unless the sender is in doubt.
+	ProvesAddress bool
+}
+
+// The channels. They must not be changed.
+var (
+	Web   = &Channel{ID: conv.Channel_WEB, Live: true, Form: true, SignIn: true}
+	Email = &Channel{ID: conv.Channel_EMAIL, Via: "email", Parallel: true, ProvesAddress: true}
+)
+
+// Of returns the channel of a message by its field Via.
+func Of(via string) *Channel {
+	if via == Email.Via {
+		return Email
+	}
+	return Web
+}

@@ -1,0 +1,148 @@
+package conversation
+
+import (
+	"errors"
+	"slices"
+	"strings"
+
+	"google.golang.org/protobuf/proto"
+
+	"parley/engine/centre"
+	"parley/engine/entity"
+	"parley/engine/msg/act"
+	"parley/engine/msg/conv"
+)
+
+// MaxActions is how many actions a message can have.
+const MaxActions = 10
+
+// postWithActions handles a message or a note and its actions in one decision (F42). An action that is malformed, or that the sender may
+// not run, refuses all of it. Any other refusal of an action is recorded, and the others run.
+//
+// Errors: those of agentPost, entity.ErrClusterVersion, and with the action in the reply entity.ErrInvalid, ErrNotOwner, ErrNotMember and
+// entity.ErrForbidden.
+func (d *draft) postWithActions(who *centre.Agent, c *conv.PostWithActions) error {
+	switch {
+	case d.env.ClusterVersion < 4:
+		return entity.ErrClusterVersion
+	case len(c.Actions) > MaxActions:
+		return entity.Invalid("actions")
+	}
+	if err := d.agentPost(who, c.Post); err != nil {
+		return err
+	}
+	undo := c.ResolveAfterMs
+	if slices.ContainsFunc(c.Actions, handsOver) {
+		undo = 0 // a new assignee would cancel the resolution
+	}
+	for _, a := range inOrder(c.Actions) {
+		if !d.wellFormed(a) {
+			return becauseOf(a, entity.Invalid("actions"))
+		}
+		refusal := d.refusedByService(who, a, c.Refused)
+		if refusal == nil {
+			refusal = d.runAction(who, a, undo)
+		}
+		switch {
+		case refusal == nil:
+		case d.deniesSender(who, a, refusal):
+			return becauseOf(a, refusal)
+		default:
+			d.actionRefused(a, refusal.Code)
+		}
+	}
+	return nil
+}
+
+// wellFormed reports whether an action is complete and names something that exists. An agent who is deactivated exists: a canned response
+// that assigns to that agent can still be sent.
+func (d *draft) wellFormed(a *act.Action) bool {
+	return d.env.Config.Can(a) || a.GetDo() == act.Do_ASSIGN && d.env.Config.Agent(idOf(a.Id)) != nil
+}
+
+// handsOver reports whether an action gives the conversation to an agent or a queue.
+func handsOver(a *act.Action) bool {
+	return a.GetDo() == act.Do_ASSIGN || a.GetDo() == act.Do_TRANSFER
+}
+
+// inOrder returns actions in the order in which they run: labels and priority, then the status, then those that hand the conversation
+// over, each group as given. The later groups can take the conversation from the sender, and an assignment takes effect only when the agent
+// has answered.
+func inOrder(actions []*act.Action) []*act.Action {
+	group := func(a *act.Action) int {
+		switch {
+		case handsOver(a):
+			return 2
+		case a.GetDo() == act.Do_SET_STATUS:
+			return 1
+		}
+		return 0
+	}
+	return slices.SortedStableFunc(slices.Values(actions), func(a, b *act.Action) int { return group(a) - group(b) })
+}
+
+// actionPriorities are the priorities of actions as in conv.Rank.
+var actionPriorities = map[string]int32{"urgent": 1, "high": 2, "normal": 0, "low": 4}
+
+// runAction runs a well-formed action with the decision of the command that it equals. It returns the refusal of that command, which
+// has changed nothing, or nil. The answer to the input stays as it is and waits for no verdict, so endSeek records an assignment that the
+// agent refuses later. undoMs is for how long a resolution can be undone.
+func (d *draft) runAction(who *centre.Agent, a *act.Action, undoMs int64) (refusal *entity.Refusal) {
+	reply, await := d.out.Reply, d.out.Await
+	d.acting = true
+	err := d.decideAction(who, a, undoMs)
+	d.acting, d.out.Reply, d.out.Await = false, reply, await
+	if err != nil && !errors.As(err, &refusal) {
+		return entity.ErrInvalid
+	}
+	return refusal
+}
+
+func (d *draft) decideAction(who *centre.Agent, a *act.Action, undoMs int64) error {
+	switch a.Do {
+	case act.Do_ADD_LABEL:
+		return d.label(&centre.LabelChange{Add: [][]byte{a.Id}})
+	case act.Do_REMOVE_LABEL:
+		return d.label(&centre.LabelChange{Remove: [][]byte{a.Id}})
+	case act.Do_SET_PRIORITY:
+		return d.setPriority(who, &conv.SetPriority{Priority: actionPriorities[a.Priority]})
+	case act.Do_SET_STATUS:
+		status := conv.Status(conv.Status_value[strings.ToUpper(a.Status)])
+		if status == conv.Status_RESOLVED {
+			return d.resolve(who, &conv.Resolve{AfterMs: undoMs})
+		}
+		return d.setStatus(who, &conv.SetStatus{Status: status})
+	case act.Do_ASSIGN:
+		return d.assign(who, &conv.Assign{Agent: a.Id})
+	case act.Do_TRANSFER:
+		return d.transfer(who, &conv.Transfer{Queue: a.Id})
+	}
+	return entity.ErrInvalid
+}
+
+// refusedByService returns the refusal of a transfer whose queue takes no conversations at the moment, or nil.
+func (d *draft) refusedByService(who *centre.Agent, a *act.Action, refused []*conv.ActionRefused) *entity.Refusal {
+	i := slices.IndexFunc(refused, func(r *conv.ActionRefused) bool { return proto.Equal(r.Action, a) })
+	if i < 0 || d.mayTransfer(who) != nil { // transfer refuses the sender first
+		return nil
+	}
+	return entity.Refuse(entity.Code(refused[i].Code), "")
+}
+
+// deniesSender reports whether a refusal means that the sender may not run the action.
+func (d *draft) deniesSender(who *centre.Agent, a *act.Action, refusal *entity.Refusal) bool {
+	if a.Do == act.Do_ASSIGN { // its ErrNotMember may be about the other agent
+		return d.mayAssign(who) != nil
+	}
+	return refusal.Is(ErrNotOwner) || refusal.Is(ErrNotMember) || refusal.Is(entity.ErrForbidden)
+}
+
+// becauseOf adds the action to its refusal.
+func becauseOf(a *act.Action, refusal *entity.Refusal) error {
+	owner, _ := refusal.Reply.(*conv.Reply)
+	return refusal.With(&conv.Reply{Action: a, Agent: owner.GetAgent()})
+}
+
+func (d *draft) actionRefused(a *act.Action, code entity.Code) {
+	d.emit(&conv.Event{Body: &conv.Event_ActionRefused{ActionRefused: &conv.ActionRefused{Action: a, Code: string(code)}}})
+}
