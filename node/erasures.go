@@ -1,11 +1,11 @@
-package main
+package node
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
 	"io/fs"
-	"os"
 	"path/filepath"
 	"slices"
 	"sync"
@@ -20,6 +20,7 @@ import (
 	"parley/engine/msg/era"
 	"parley/index/list"
 	"parley/index/search"
+	"parley/node/keystore"
 )
 
 // questionPurged asks a node for its purgeReport.
@@ -35,7 +36,7 @@ type purgeReport struct {
 // purgeWait is how long a node has for its report.
 const purgeWait = 5 * time.Second
 
-func (n *node) purgeReport(ctx context.Context) (r purgeReport, err error) {
+func (n *Node) purgeReport(ctx context.Context) (r purgeReport, err error) {
 	members := map[id.ID]bool{}
 	for _, m := range n.members() {
 		members[id.FromBytes(m.Id)] = true
@@ -63,11 +64,11 @@ func (n *node) purgeReport(ctx context.Context) (r purgeReport, err error) {
 	}
 	ctx, cancel := context.WithTimeout(ctx, purgeWait/2)
 	defer cancel()
-	r.Indexes = len(n.feed.CatchUp(ctx, list.Name))+len(n.feed.CatchUp(ctx, search.Name)) == 0 && !n.conversations.Erasing() && !n.texts.Erasing()
+	r.Indexes = len(n.core.Feed.CatchUp(ctx, list.Name))+len(n.core.Feed.CatchUp(ctx, search.Name)) == 0 && !n.core.List.Erasing() && !n.core.Search.Erasing()
 	return r, nil
 }
 
-func (n *node) answerPurged() {
+func (n *Node) answerPurged() {
 	n.peers.requests.Answer(questionPurged, func(id.ID, []byte) ([]byte, error) {
 		r, err := n.purgeReport(context.Background())
 		if err != nil {
@@ -79,7 +80,7 @@ func (n *node) answerPurged() {
 
 // purges implements actornode.Purges. The nodes are asked twice. A node that has purged the log has applied the erasure, and only after that
 // does the state of its indexes count.
-func (n *node) purges(ctx context.Context) (done, waiting []*era.Node, err error) {
+func (n *Node) purges(ctx context.Context) (done, waiting []*era.Node, err error) {
 	members := n.members()
 	logs := n.purgeReports(ctx, members)
 	led, unpurged := map[uint16]bool{}, map[id.ID]bool{}
@@ -102,9 +103,9 @@ func (n *node) purges(ctx context.Context) (done, waiting []*era.Node, err error
 }
 
 // members returns the nodes of the cluster, also those that are down.
-func (n *node) members() (all []*era.Node) {
+func (n *Node) members() (all []*era.Node) {
 	if n.peers == nil {
-		name, _ := nodeName(n.conf)
+		name, _ := keystore.NodeName(n.conf)
 		return []*era.Node{{Id: n.replicas.NodeID().Bytes(), Name: name}}
 	}
 	view, _ := n.peers.members.Load().View()
@@ -117,7 +118,7 @@ func (n *node) members() (all []*era.Node) {
 }
 
 // purgeReports asks nodes for their reports. That of a node which does not answer is empty.
-func (n *node) purgeReports(ctx context.Context, nodes []*era.Node) []purgeReport {
+func (n *Node) purgeReports(ctx context.Context, nodes []*era.Node) []purgeReport {
 	ctx, cancel := context.WithTimeout(ctx, purgeWait)
 	defer cancel()
 	reports := make([]purgeReport, len(nodes))
@@ -144,7 +145,7 @@ func (n *node) purgeReports(ctx context.Context, nodes []*era.Node) []purgeRepor
 }
 
 // listErasures returns all entries of the register. An erasure that is redacted has two.
-func (n *node) listErasures(ctx context.Context) (all []*era.Erasure, err error) {
+func (n *Node) listErasures(ctx context.Context) (all []*era.Erasure, err error) {
 	for h := (actors.History{Target: erasures.Register, Limit: 1000}); ; {
 		events, err := n.actors.History(ctx, h)
 		if err != nil || len(events) == 0 {
@@ -164,9 +165,9 @@ func (n *node) listErasures(ctx context.Context) (all []*era.Erasure, err error)
 
 // repeatErasures repeats the erasures that are newer than the backup from which the data folder was restored, and waits until nobody can
 // read that data. The list is removed last, so a start that is interrupted continues.
-func (n *node) repeatErasures(ctx context.Context) error {
-	name := filepath.Join(n.conf.Data, backup.ErasuresName)
-	listed, err := backup.ReadErasures(vfs.Default, name)
+func (n *Node) repeatErasures(ctx context.Context) error {
+	files, name := cmp.Or(n.opts.FS, vfs.Default), filepath.Join(n.conf.Data, backup.ErasuresName)
+	listed, err := backup.ReadErasures(files, name)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil
 	}
@@ -199,10 +200,10 @@ func (n *node) repeatErasures(ctx context.Context) error {
 	if err := n.awaitRedacted(ctx); err != nil {
 		return err
 	}
-	return os.Remove(name)
+	return files.Remove(name)
 }
 
-func (n *node) awaitRedacted(ctx context.Context) error {
+func (n *Node) awaitRedacted(ctx context.Context) error {
 	look := time.NewTicker(200 * time.Millisecond)
 	defer look.Stop()
 	for looks := 0; ; looks++ {
@@ -230,7 +231,7 @@ const retainEvery = time.Hour
 
 // eraseExpired erases conversations by the retention periods of their inboxes until ctx ends. The first look comes soon, because a restored
 // backup may have many.
-func (n *node) eraseExpired(ctx context.Context) {
+func (n *Node) eraseExpired(ctx context.Context) {
 	for next := 10 * time.Second; ; next = min(2*next, retainEvery) {
 		select {
 		case <-time.After(next):

@@ -1,4 +1,4 @@
-package main
+package node
 
 import (
 	"context"
@@ -17,7 +17,7 @@ const (
 
 // handOver transfers the leadership of this node's shards before it stops, so that no election is needed. Without other
 // nodes, or when it takes too long, it gives up.
-func (n *node) handOver(ctx context.Context) {
+func (n *Node) handOver(ctx context.Context) {
 	if len(n.otherGateways()()) == 0 {
 		return
 	}
@@ -40,7 +40,7 @@ func (n *node) handOver(ctx context.Context) {
 	}
 }
 
-func (n *node) leadsAny() bool {
+func (n *Node) leadsAny() bool {
 	for s := range uint16(id.Shards) {
 		if n.replicas.Term(s) != 0 {
 			return true

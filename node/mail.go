@@ -1,20 +1,21 @@
-package main
+package node
 
 import (
+	"net/http"
+
 	"github.com/prometheus/client_golang/prometheus"
 
-	"parley/channel/mail/fetch"
-	"parley/cmd/parley/internal/mailing"
+	"parley/channel/mail"
 	"parley/engine/id"
 )
 
-// startMail begins to receive e-mail. It returns what stops it.
-func (n *node) startMail(registry prometheus.Registerer) (stop func()) {
-	var fetcher *fetch.Fetcher
-	n.intake, fetcher = mailing.Receive(mailing.Options{
-		Backend: n.actors, Upload: int64(n.conf.Limits.Upload), Now: wallClock, Logger: n.log, Registerer: registry,
+// startMail begins to read mailboxes, until stopMail is called. It returns the handler that takes e-mails over HTTP.
+func (n *Node) startMail(registry prometheus.Registerer) http.Handler {
+	in, fetcher := mail.Receive(mail.Options{
+		Backend: n.actors, Upload: int64(n.conf.Limits.Upload), TLS: n.sender.TLS, Now: n.opts.Now, Logger: n.log, Registerer: registry,
 		Leads: func(inbox id.ID) bool { return n.replicas.Term(id.ShardOf(id.Mailbox, inbox)) != 0 },
 	})
 	n.checks.Note("mail", fetcher.Status)
-	return mailing.Run(fetcher)
+	n.stopMail = mail.Run(fetcher)
+	return in.Push()
 }

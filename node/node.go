@@ -1,16 +1,14 @@
-package main
+// Package node assembles a parley server from the other packages, and defines the order in which its parts start and stop. See DESIGN.md.
+package node
 
 import (
 	"context"
-	"crypto/rand"
 	"errors"
 	"fmt"
-	"io"
 	"log/slog"
 	"net"
 	"net/http"
-	"net/netip"
-	"strconv"
+	"path/filepath"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -19,52 +17,43 @@ import (
 
 	"parley/actors"
 	"parley/actors/actornode"
-	"parley/channel/mail/intake"
+	"parley/channel/mail"
 	"parley/channel/mail/send"
 	"parley/channel/mail/text"
-	"parley/cluster/feed"
+	"parley/cluster/journal"
 	"parley/cluster/replica"
-	"parley/cmd/parley/internal/mailing"
 	"parley/config"
 	"parley/engine/id"
 	"parley/gateway"
 	"parley/gateway/webpush"
-	"parley/index/audit"
-	"parley/index/list"
-	"parley/index/report"
-	"parley/index/search"
 	"parley/internal/zone"
+	"parley/node/admin"
+	"parley/node/core"
+	"parley/node/keystore"
+	"parley/node/listen"
 	"parley/ops"
 	"parley/web"
 )
 
-// node is a running server: log, actors, gateway and the two listeners.
-type node struct {
-	conf          config.Config
-	log           *slog.Logger
-	replicas      *replica.Host
-	actors        *actornode.Node
-	feed          *feed.Feed
-	conversations *list.Index
-	reports       *report.Index
-	texts         *search.Index
-	audit         *audit.Index
-	peers         *peers   // nil: this node is alone
-	backups       *backups // nil: this node is alone
-	gateway       *gateway.Gateway
-	sender        *send.Sender
-	checks        ops.Checks
-	clients       net.Listener
-	ops           net.Listener
-	server        *http.Server
-	stopOps       context.CancelFunc
-	stopSweep     context.CancelFunc
-	purgedBefore  [id.Shards]atomic.Uint64 // all nodes have purged the erasures before this log index
-	retention     sync.WaitGroup
-	intake        *intake.Intake
-	stopMail      func()
-	opsEnded      chan error
-	page          atomic.Pointer[demoPage] // set by the demo
+// Node is a running server: log, actors, indexes, gateway, e-mail and the two listeners.
+type Node struct {
+	opts         Options
+	conf         config.Config
+	log          *slog.Logger
+	core         *core.Core
+	replicas     *replica.Host
+	actors       *actornode.Node
+	peers        *peers // nil: this node is alone
+	gateway      *gateway.Gateway
+	admin        *admin.Server
+	sender       *send.Sender
+	checks       ops.Checks
+	server       *http.Server
+	stopOps      func() error
+	stopSweep    context.CancelFunc
+	stopMail     func()
+	purgedBefore [id.Shards]atomic.Uint64 // all nodes have purged the erasures before this log index
+	retention    sync.WaitGroup
 }
 
 // stopWithin bounds each step of stopping, so that a client that does not read cannot keep a node running.
@@ -76,127 +65,114 @@ const (
 	idleWithin = time.Minute
 )
 
-// startNode starts each part after those that it needs: the listeners come first, because a taken port is the most common
-// error and must not change the data folder; then the log, the actors that read it, and the gateway. Clients are accepted
-// last.
-//
-// m is how the node finds the others of its cluster, nil for one that is alone.
-func startNode(ctx context.Context, conf config.Config, clients, opsListener net.Listener, m *discovery, stderr io.Writer) (*node, error) {
-	log, err := ops.NewLogger(stderr, conf.Log.Format, conf.Log.Level)
-	if err != nil {
-		return nil, err
-	}
-	slog.SetDefault(log)
-	n := &node{conf: conf, log: log, clients: clients, ops: opsListener, opsEnded: make(chan error, 1)}
-	registry := ops.NewRegistry(version)
-	if err := n.startEngine(ctx, registry, m); err != nil {
-		return nil, err
-	}
-	proxies, err := conf.TrustedProxies()
-	if err != nil {
-		return nil, err
-	}
-	n.gateway = gateway.New(gateway.Options{
-		Backend: n.actors, UI: web.Handler(), Now: wallClock, Rand: rand.Reader, Limits: limits(conf), Logger: log, Registerer: registry, Version: version,
-		OtherGateways: n.otherGateways(), ClusterGateways: n.clusterGateways(), Push: gateway.Push{Subscribed: n.actors.Subscribed, Services: webpush.ParseServices(conf.PushServices)},
-		Proxies: proxies, Mail: mailing.Tests(n.sender), Format: text.HTML, Upgrading: func() bool { return n.clusterVersion() < uint32(newestVersion) },
-	})
-	if p := n.peers; p != nil {
-		n.checks.Note("clock", p.members.Load().ClockOff)
-		n.checks.Note("certificate", func() string { return renewal(p.keys.identity, wallClock()) })
-		n.answerDrain()
-		n.openBackups()
-	}
-	n.serveOps(registry)
-	n.server = &http.Server{
-		ReadHeaderTimeout: time.Duration(conf.Limits.Hello), ReadTimeout: readWithin, IdleTimeout: idleWithin, MaxHeaderBytes: 16 << 10,
-		ErrorLog: slog.NewLogLogger(log.Handler(), slog.LevelDebug),
-	}
-	n.stopMail = func() {}
-	if err := n.repeatErasures(ctx); err != nil { // operators can release an entity meanwhile; no client and no e-mail comes before
-		return nil, errors.Join(fmt.Errorf("repeat the erasures since the backup: %w", err), n.stop())
-	}
-	n.stopMail = n.startMail(registry)
-	n.server.Handler = n.pages() // one of them takes e-mail
-	go func() {
-		if err := n.server.Serve(clients); !errors.Is(err, http.ErrServerClosed) {
-			log.Error("the server for clients has stopped", "err", err)
+// Start starts a node and returns when it serves. Each part starts after those that it needs: the listeners come first, then the log, the actors
+// that read it, and the gateway. Clients are accepted last. ctx bounds only the start.
+func Start(ctx context.Context, o Options) (*Node, error) {
+	o.ensureDefaults()
+	n := &Node{opts: o, conf: o.Config, log: o.Logger, stopMail: func() {}, stopOps: func() error { return nil }}
+	var m *discovery
+	var err error
+	if o.Clustered {
+		if m, err = n.listenForPeers(); err != nil {
+			return nil, errors.Join(err, closeListeners(o.Clients, o.Ops))
 		}
-	}()
-	return n, nil
+	}
+	if err = n.start(ctx, m); err == nil {
+		return n, nil
+	}
+	if m != nil {
+		err = errors.Join(err, closeListeners(m.listener))
+	}
+	return nil, errors.Join(err, closeListeners(o.Clients, o.Ops))
 }
 
-// startEngine opens the data folder and waits until every shard has a leader, here or on another node, and the configuration
-// is known.
-func (n *node) startEngine(ctx context.Context, registry prometheus.Registerer, m *discovery) error {
-	stop := func(err error) {
-		if h := n.replicas; h != nil && n.peers != nil && h.Condemn(err) {
-			n.log.Error("the data on this disk is damaged. The other nodes have all of it, so this node restarts as a new one and copies it from them")
+// closeListeners closes listeners that may be nil, or closed already by a part that has failed later.
+func closeListeners(all ...net.Listener) (errs error) {
+	for _, l := range all {
+		if l == nil {
+			continue
 		}
-		fatal(n.log, err)
+		if err := l.Close(); !errors.Is(err, net.ErrClosed) {
+			errs = errors.Join(errs, err)
+		}
 	}
-	store, err := n.openLog(ctx, registry, m, stop)
+	return errs
+}
+
+// start starts all parts. m is how the node finds the others of its cluster, nil for one that is alone.
+func (n *Node) start(ctx context.Context, m *discovery) error {
+	o := &n.opts
+	proxies, err := n.conf.TrustedProxies()
 	if err != nil {
 		return err
 	}
-	if err := n.openIndexes(store); err != nil {
-		return errors.Join(err, store.Close(), n.closePeers())
+	registry := ops.NewRegistry(o.Version)
+	if err := n.startCore(ctx, registry, m); err != nil {
+		return err
 	}
-	quit := func(err error) error { return errors.Join(err, n.closeIndexes(), store.Close(), n.closePeers()) }
-	n.sender = send.New(send.Options{Now: wallClock, Zone: zone.OrUTC, ChatURL: n.conf.PublicURL, Logger: n.log})
-	o := actornode.Options{
-		Handlers:      []actors.Handler{n.sender.Handler()},
-		Conversations: n.conversations,
-		Reports:       n.reports,
-		Texts:         n.texts,
-		AuditLog:      n.audit,
-		Purges:        n.purges,
-		Types:         entityTypes(), Newest: uint32(newestVersion), ClusterVersion: n.clusterVersion,
-		Now: wallClock, Rand: rand.Reader, Logger: n.log, Registerer: registry,
+	n.gateway = gateway.New(changed(gateway.Options{
+		Backend: n.actors, UI: web.Handler(), Now: o.Now, Rand: o.Rand, Limits: limits(n.conf), Logger: n.log, Registerer: registry, Version: o.Version,
+		OtherGateways: n.otherGateways(), ClusterGateways: n.clusterGateways(), Push: gateway.Push{Subscribed: n.actors.Subscribed, Services: webpush.ParseServices(n.conf.PushServices)},
+		Proxies: proxies, Mail: mail.Tests(n.sender), Format: text.HTML, Upgrading: func() bool { return n.clusterVersion() < uint32(o.NewestVersion) },
+	}, o.Gateway))
+	n.serveOps(registry)
+	n.server = &http.Server{
+		ReadHeaderTimeout: time.Duration(n.conf.Limits.Hello), ReadTimeout: readWithin, IdleTimeout: idleWithin, MaxHeaderBytes: 16 << 10,
+		ErrorLog: slog.NewLogLogger(n.log.Handler(), slog.LevelDebug),
 	}
-	r := replica.Options{
-		Store: store, Now: wallClock, Logger: n.log, Registerer: registry, Fatal: stop,
-		ShardBatches: n.conf.Limits.ShardBatches, ShardBytes: int(n.conf.Limits.ShardBytes), NodeBytes: int(n.conf.Limits.NodeBytes),
+	if err := n.repeatErasures(ctx); err != nil { // operators can release an entity meanwhile; no client and no e-mail comes before
+		return errors.Join(fmt.Errorf("repeat the erasures since the backup: %w", err), n.Stop())
 	}
-	if p := n.peers; p != nil {
-		o.Calls, o.Pushes, r.Transport = p.calls, p.pushes, &p.transport
-		r.Holders = p.holders
+	mux := http.NewServeMux()
+	mux.Handle("/", n.gateway)
+	mux.Handle("POST /mail/{inbox}", n.startMail(registry))
+	n.server.Handler = mux
+	if o.Middleware != nil {
+		n.server.Handler = o.Middleware(mux)
 	}
-	if n.actors, err = actornode.New(o); err != nil {
-		return quit(err)
+	go func() {
+		if err := n.server.Serve(o.Clients); !errors.Is(err, http.ErrServerClosed) {
+			n.log.Error("the server for clients has stopped", "err", err)
+		}
+	}()
+	return nil
+}
+
+// startCore opens the data folder and waits until every shard has a leader, here or on another node, and the configuration
+// is known.
+func (n *Node) startCore(ctx context.Context, registry prometheus.Registerer, m *discovery) error {
+	store, err := n.openLog(ctx, registry, m)
+	if err != nil {
+		return err
 	}
-	n.sender.Backend = n.actors
-	r.Watcher = n.actors.Watcher()
-	if n.replicas, err = replica.New(r); err != nil {
-		return quit(err)
-	}
-	n.actors.Start(n.replicas)
-	if err := n.openFeed(registry); err != nil {
-		return errors.Join(err, n.stopEngine())
+	if err := n.openCore(store, registry); err != nil {
+		if n.replicas == nil { // otherwise they have closed the store
+			err = errors.Join(err, store.Close())
+		}
+		return errors.Join(err, n.closePeers())
 	}
 	if n.peers != nil {
 		n.answerPurged()
-		if err := n.peers.bind(n.replicas, n.actors, n.feed.Status, time.Duration(n.conf.Peers.ReplaceIn)); err != nil {
-			return errors.Join(err, n.stopEngine())
+		if err := n.peers.bind(n.replicas, n.core); err != nil {
+			return errors.Join(err, n.stopCore())
 		}
 	}
-	if err := n.replicas.Start(); err != nil {
-		return errors.Join(err, n.stopEngine())
+	if err := n.core.Start(); err != nil {
+		return errors.Join(err, n.stopCore())
 	}
-	n.feed.Start()
 	if n.peers != nil {
 		if err := n.peers.serving(n.replicas); err != nil {
-			return errors.Join(err, n.stopEngine())
+			return errors.Join(err, n.stopCore())
 		}
 	}
 	opening, cancel := context.WithTimeout(ctx, readyWithin)
 	defer cancel()
 	if err := n.actors.Ready(opening); err != nil {
-		return errors.Join(fmt.Errorf("open the shards: %w", err), n.stopEngine())
+		return errors.Join(fmt.Errorf("open the shards: %w", err), n.stopCore())
 	}
 	n.awaitVersion(opening)
-	if v := n.clusterVersion(); v < uint32(newestVersion) {
-		n.log.Info("the upgrade is not complete: features of the new release wait for parley cluster raise-version", "cluster_version", v, "newest", newestVersion)
+	if v := n.clusterVersion(); v < uint32(n.opts.NewestVersion) {
+		n.log.Info("the upgrade is not complete: features of the new release wait for parley cluster raise-version", "cluster_version", v, "newest", n.opts.NewestVersion)
 	}
 	var sweeping context.Context
 	sweeping, n.stopSweep = context.WithCancel(context.Background())
@@ -210,61 +186,129 @@ func (n *node) startEngine(ctx context.Context, registry prometheus.Registerer, 
 // readyWithin is how long a node waits until all shards have a leader.
 const readyWithin = 30 * time.Second
 
-// reserve converts the configuration's zero, which means no reserve, to the journal's.
-func reserve(bytes int64) int64 {
-	if bytes == 0 {
-		return -1
+// openCore creates actors, replicas and indexes on a store. The indexes are stored beside the log that they are derived from.
+func (n *Node) openCore(store *journal.Store, registry prometheus.Registerer) (err error) {
+	o := &n.opts
+	n.sender = send.New(changed(send.Options{Now: o.Now, Zone: zone.OrUTC, ChatURL: n.conf.PublicURL, Logger: n.log}, o.Mail))
+	a := actornode.Options{
+		Handlers: []actors.Handler{n.sender.Handler()},
+		Purges:   n.purges,
+		Types:    o.Types, Newest: uint32(o.NewestVersion), ClusterVersion: n.clusterVersion,
+		Now: o.Now, Rand: o.Rand, Logger: n.log, Registerer: registry,
 	}
-	return bytes
+	r := replica.Options{
+		Store: store, Now: o.Now, Logger: n.log, Registerer: registry, Fatal: n.fatal,
+		ShardBatches: n.conf.Limits.ShardBatches, ShardBytes: int(n.conf.Limits.ShardBytes), NodeBytes: int(n.conf.Limits.NodeBytes),
+	}
+	if p := n.peers; p != nil {
+		a.Calls, a.Pushes, r.Transport, r.Holders = p.Calls, p.Pushes, &p.Raft, p.holders
+	}
+	n.core, err = core.New(core.Options{
+		Actors: a,
+		NewHost: func(w journal.Watcher) (_ core.Host, err error) {
+			r.Watcher = w
+			n.replicas, err = replica.New(r)
+			return n.replicas, err
+		},
+		Indexes: &core.Indexes{
+			Dir: filepath.Join(n.conf.Data, journal.IndexName), FS: o.FS, Log: fmt.Sprintf("%s %v", store.NodeID(), store.Lineage()),
+			Lag: n.furthestLag, Deliveries: o.Deliveries,
+		},
+	})
+	if err != nil {
+		return err
+	}
+	n.actors, n.sender.Backend = n.core.Actors, n.core.Actors
+	return nil
 }
 
-func (n *node) serveOps(registry *prometheus.Registry) {
+// furthestLag returns how many entries the furthest replica of the shards led here lacks.
+func (n *Node) furthestLag(shard uint16) (most uint64) {
+	p, _ := n.replicas.Progress(shard)
+	for _, r := range p.Replicas {
+		most = max(most, r.Lag)
+	}
+	return most
+}
+
+// fatal ends the process after the log of this node has failed. The contents of the disk are then unknown, and nothing may
+// be answered from memory.
+func (n *Node) fatal(err error) {
+	if h := n.replicas; h != nil && n.peers != nil && h.Condemn(err) {
+		n.log.Error("the data on this disk is damaged. The other nodes have all of it, so this node restarts as a new one and copies it from them")
+	}
+	LogFailure(n.log, err)
+	n.opts.Exit()
+}
+
+// LogFailure reports that the process ends because the log of its node has failed.
+func LogFailure(log *slog.Logger, err error) {
+	log.Error("the log of this node has failed and the process ends. Check the disk, then start the node again", "err", err)
+}
+
+// serveOps serves metrics, health and the pages for operators.
+func (n *Node) serveOps(registry *prometheus.Registry) {
+	o := admin.Options{
+		Core: n.core, Replicas: n.replicas, Erasures: n.listErasures, Version: n.opts.Version, ClusterVersion: n.clusterVersion,
+		Now: n.opts.Now, Rand: n.opts.Rand, Logger: n.log,
+	}
+	if p := n.peers; p != nil {
+		n.checks.Note("clock", p.members.Load().ClockOff)
+		n.checks.Note("certificate", func() string { return keystore.RenewalNote(p.keys.Identity, n.opts.Now()) })
+		o.Cluster = &admin.Cluster{
+			Self: p.node, Keys: p.keys, Members: p.members.Load(), Requests: p.requests, Steward: p.steward, Leader: p.Calls.Leader, Drain: n.drain,
+		}
+	}
+	n.admin = admin.New(o)
+	if n.opts.Ops == nil {
+		return
+	}
+	server := &ops.Server{Metrics: registry, Checks: &n.checks, Log: n.log, Version: n.opts.Version, More: n.admin.Pages()}
 	ctx, cancel := context.WithCancel(context.Background())
-	n.stopOps = cancel
-	server := &ops.Server{Metrics: registry, Checks: &n.checks, Log: n.log, Version: version, More: n.opsPages()}
-	go func() { n.opsEnded <- server.Serve(ctx, n.ops) }()
+	ended := make(chan error, 1)
+	go func() { ended <- server.Serve(ctx, n.opts.Ops) }()
+	n.stopOps = func() error {
+		cancel()
+		return <-ended
+	}
 }
 
-// url returns the address of the node for browsers.
-func (n *node) url() string { return publicURL(n.conf, n.clients.Addr()) }
-
-// ownURL returns the address of the node for this process, without a proxy.
-func (n *node) ownURL() string { return "http://" + shown(n.clients.Addr()) }
-
-// publicURL returns the address that browsers use: the configured one, otherwise the one on which the node listens.
-// When it listens on every address of the machine, it is the one by which other nodes reach it.
-func publicURL(conf config.Config, listens net.Addr) string {
-	if conf.PublicURL != "" {
-		return conf.PublicURL
-	}
-	tcp, ok := listens.(*net.TCPAddr)
-	if peers, err := netip.ParseAddr(conf.Peers.Bind); ok && tcp.IP.IsUnspecified() && err == nil && !peers.IsLoopback() {
-		return "http://" + netip.AddrPortFrom(peers, uint16(tcp.Port)).String()
-	}
-	return "http://" + shown(listens)
+// Addresses tells where a node is found.
+type Addresses struct {
+	URL    string `json:"url"`     // for browsers
+	OpsURL string `json:"ops_url"` // empty without Options.Ops
+	Gossip string `json:"gossip"`  // for --join of another node; empty unless the node is clustered
+	Data   string `json:"data"`    // the data folder
 }
 
-func (n *node) opsURL() string { return "http://" + shown(n.ops.Addr()) }
-
-func shown(a net.Addr) string {
-	tcp, ok := a.(*net.TCPAddr)
-	if !ok {
-		return a.String()
+// Addresses returns the addresses of the node.
+func (n *Node) Addresses() Addresses {
+	at := Addresses{URL: n.url(), Data: n.conf.Data}
+	if n.opts.Ops != nil {
+		at.OpsURL = listen.URL(n.opts.Ops.Addr())
 	}
-	host := tcp.IP.String()
-	if tcp.IP.IsUnspecified() {
-		host = "127.0.0.1"
+	if n.peers != nil {
+		at.Gossip = n.peers.members.Load().Addr()
 	}
-	return net.JoinHostPort(host, strconv.Itoa(tcp.Port))
+	return at
 }
 
-// stop reports that the node is not ready, transfers the leadership of its shards, tells clients when to reconnect, refuses
+func (n *Node) url() string { return listen.PublicURL(n.conf, n.opts.Clients.Addr()) }
+
+// LocalURL returns the address of the node for clients on this machine, without a proxy.
+func (n *Node) LocalURL() string { return listen.URL(n.opts.Clients.Addr()) }
+
+// Core returns the actors and indexes, for programs that run a node in their own process.
+func (n *Node) Core() *core.Core { return n.core }
+
+// Replicas returns the log.
+func (n *Node) Replicas() *replica.Host { return n.replicas }
+
+// Stop reports that the node is not ready, transfers the leadership of its shards, tells clients when to reconnect, refuses
 // new commands, waits for those under way, and closes the log last, so that everything acknowledged is on disk.
-func (n *node) stop() error {
+func (n *Node) Stop() error {
 	n.checks.Drain("the node is stopping")
-	if n.backups != nil {
-		n.backups.coordinator.Close() // its pins would keep the log open
-	}
+	n.admin.Close()
 	ctx, cancel := context.WithTimeout(context.Background(), stopWithin)
 	defer cancel()
 	if n.peers != nil {
@@ -276,42 +320,22 @@ func (n *node) stop() error {
 	if err != nil {
 		err = n.server.Close()
 	}
-	err = errors.Join(err, n.stopEngine())
-	n.stopOps()
-	return errors.Join(err, <-n.opsEnded)
+	return errors.Join(err, n.stopCore(), n.stopOps())
 }
 
-func (n *node) stopEngine() error {
+func (n *Node) stopCore() error {
 	ctx, cancel := context.WithTimeout(context.Background(), stopWithin)
 	defer cancel()
-	if n.replicas == nil {
-		return nil
-	}
 	if n.stopSweep != nil {
 		n.stopSweep()
 		n.retention.Wait()
 	}
-	if n.feed != nil {
-		n.feed.Close()
-	}
-	err := n.actors.Drain(ctx)
-	n.actors.Stop()
-	return errors.Join(err, n.closeIndexes(), n.replicas.Close(), n.closePeers())
+	return errors.Join(n.core.Shutdown(ctx), n.closePeers())
 }
 
-func (n *node) closePeers() error {
+func (n *Node) closePeers() error {
 	if n.peers == nil {
 		return nil
 	}
 	return n.peers.close()
-}
-
-// limits returns the gateway's limits from the configuration.
-func limits(c config.Config) gateway.Limits {
-	l := gateway.DefaultLimits()
-	l.Frame, l.Text, l.FileBytes, l.OutBuffer = int(c.Limits.Frame), c.Limits.Text, int64(c.Limits.Upload), int(c.Limits.OutBuffer)
-	l.Hello, l.Ping, l.Dead = time.Duration(c.Limits.Hello), time.Duration(c.Limits.Ping), time.Duration(c.Limits.Dead)
-	l.Connections, l.PerAddress, l.Commands = c.Limits.Connections, c.Limits.PerAddress, c.Limits.Commands
-	l.StartsMinute, l.Passwords = c.Limits.StartsMinute, c.Limits.Passwords
-	return l
 }

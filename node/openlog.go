@@ -1,8 +1,7 @@
-package main
+package node
 
 import (
 	"context"
-	"crypto/rand"
 	"errors"
 	"fmt"
 	"io"
@@ -14,21 +13,22 @@ import (
 	"parley/cluster/member"
 	"parley/cluster/steward"
 	"parley/engine/id"
+	"parley/node/keystore"
 )
 
 // openLog opens the data folder and connects to the other nodes. An existing folder identifies the node. With a new one the
 // node begins a cluster, or joins one.
-func (n *node) openLog(ctx context.Context, registry prometheus.Registerer, m *discovery, stop func(error)) (*journal.Store, error) {
-	o := journal.Options{
-		Dir: n.conf.Data, Now: wallClock, Logger: n.log, Registerer: registry, Newest: newestVersion,
-		ReserveBytes: reserve(int64(n.conf.Limits.DiskReserve)), Fatal: stop,
-	}
+func (n *Node) openLog(ctx context.Context, registry prometheus.Registerer, m *discovery) (*journal.Store, error) {
+	o := changed(journal.Options{
+		Dir: n.conf.Data, FS: n.opts.FS, Rand: n.opts.Rand, Now: n.opts.Now, Logger: n.log, Registerer: registry, Newest: n.opts.NewestVersion,
+		ReserveBytes: reserve(int64(n.conf.Limits.DiskReserve)), Fatal: n.fatal,
+	}, n.opts.Journal)
 	if m == nil {
 		store, err := journal.OpenStore(o)
 		if err != nil {
 			return nil, err
 		}
-		return store, store.MarkVersion(newestVersion)
+		return store, store.MarkVersion(n.opts.NewestVersion)
 	}
 	made, err := n.renew(m)
 	if err != nil {
@@ -38,30 +38,30 @@ func (n *node) openLog(ctx context.Context, registry prometheus.Registerer, m *d
 		return n.joinCluster(ctx, registry, m, o)
 	}
 	m.must = false // all nodes may be starting, and one has to be the first
-	var k nodeKeys
+	var k keystore.Keys
 	if !made {
-		if k, err = findKeys(n.conf, id.ID{}, false); err != nil {
+		if k, err = keystore.Find(n.conf, id.ID{}, false, n.opts.Now()); err != nil {
 			return nil, err
 		}
-		o.Cluster = k.identity.Cluster()
+		o.Cluster = k.Identity.Cluster()
 	}
 	store, err := journal.OpenStore(o)
 	if err != nil {
 		return nil, err
 	}
 	if made {
-		if k, err = findKeys(n.conf, store.ClusterID(), false); err != nil {
+		if k, err = keystore.Find(n.conf, store.ClusterID(), false, n.opts.Now()); err != nil {
 			return nil, errors.Join(err, store.Close())
 		}
 	}
-	if k.identity.Cluster() != store.ClusterID() {
-		return nil, errors.Join(fmt.Errorf("%s belongs to cluster %s, but the keys belong to %s: give the keys of this cluster, or an empty data folder", n.conf.Data, store.ClusterID(), k.identity.Cluster()), store.Close())
+	if k.Identity.Cluster() != store.ClusterID() {
+		return nil, errors.Join(fmt.Errorf("%s belongs to cluster %s, but the keys belong to %s: give the keys of this cluster, or an empty data folder", n.conf.Data, store.ClusterID(), k.Identity.Cluster()), store.Close())
 	}
-	if m.version = steward.VersionIn(store.Load); m.version > newestVersion {
-		return nil, errors.Join(member.TooOld(k.identity.Name(), newestVersion, m.version), store.Close())
+	if m.version = steward.VersionIn(store.Load); m.version > n.opts.NewestVersion {
+		return nil, errors.Join(member.TooOld(k.Identity.Name(), n.opts.NewestVersion, m.version), store.Close())
 	}
-	if err = k.keep(); err == nil {
-		n.peers, err = openPeers(ctx, *m, k, store.NodeID(), secretOf(store), n.log, registry)
+	if err = k.Save(); err == nil {
+		n.peers, err = openPeers(ctx, &n.opts, *m, k, store.NodeID(), secretOf(store), registry)
 	}
 	if err != nil {
 		return nil, errors.Join(err, store.Close())
@@ -71,7 +71,7 @@ func (n *node) openLog(ctx context.Context, registry prometheus.Registerer, m *d
 
 // renew empties a folder that was condemned: its contents must not be served, and the other nodes will send them again. It
 // reports whether there is a folder to open.
-func (n *node) renew(m *discovery) (bool, error) {
+func (n *Node) renew(m *discovery) (bool, error) {
 	before, err := journal.Exists(vfs.Default, n.conf.Data)
 	if err != nil || !before {
 		return false, err
@@ -88,16 +88,16 @@ func (n *node) renew(m *discovery) (bool, error) {
 }
 
 // joinCluster connects to the cluster first, because a new folder contains the cluster's key.
-func (n *node) joinCluster(ctx context.Context, registry prometheus.Registerer, m *discovery, o journal.Options) (*journal.Store, error) {
-	k, err := findKeys(n.conf, id.ID{}, true)
+func (n *Node) joinCluster(ctx context.Context, registry prometheus.Registerer, m *discovery, o journal.Options) (*journal.Store, error) {
+	k, err := keystore.Find(n.conf, id.ID{}, true, n.opts.Now())
 	if err != nil {
 		return nil, err
 	}
-	o.Cluster = k.identity.Cluster()
-	if _, err := io.ReadFull(rand.Reader, o.Node[:]); err != nil {
+	o.Cluster = k.Identity.Cluster()
+	if _, err := io.ReadFull(n.opts.Rand, o.Node[:]); err != nil {
 		return nil, err
 	}
-	if n.peers, err = openPeers(ctx, *m, k, o.Node, member.Secret{}, n.log, registry); err != nil {
+	if n.peers, err = openPeers(ctx, &n.opts, *m, k, o.Node, member.Secret{}, registry); err != nil {
 		return nil, err
 	}
 	ctx, cancel := context.WithTimeout(ctx, joinWithin)
@@ -111,20 +111,20 @@ func (n *node) joinCluster(ctx context.Context, registry prometheus.Registerer, 
 	if err != nil {
 		return nil, errors.Join(err, n.closePeers())
 	}
-	if err := k.keep(); err != nil {
+	if err := k.Save(); err != nil {
 		return nil, errors.Join(err, store.Close(), n.closePeers())
 	}
 	return store, nil
 }
 
-// log is what is needed of a node's log to describe its cluster: journal.Store.
-type log interface {
+// clusterLog is what is needed of a node's log to describe its cluster: journal.Store.
+type clusterLog interface {
 	ClusterKey() [32]byte
 	Lineage() journal.Lineage
 }
 
 // secretOf returns the secret that joining nodes get.
-func secretOf(l log) member.Secret {
+func secretOf(l clusterLog) member.Secret {
 	lineage := l.Lineage()
 	return member.Secret{Key: l.ClusterKey(), Recovered: lineage.Count, Mark: lineage.Mark}
 }

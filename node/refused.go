@@ -1,4 +1,4 @@
-package main
+package node
 
 import (
 	"context"
@@ -17,7 +17,7 @@ const refusedLook = time.Second
 // led reports whether this node knows the leader of any shard, and so takes part in a cluster.
 func (p *peers) led() bool {
 	for shard := range uint16(id.Shards) {
-		if leader, _ := p.calls.Leader(shard); !leader.IsZero() {
+		if leader, _ := p.Calls.Leader(shard); !leader.IsZero() {
 			return true
 		}
 	}
@@ -28,7 +28,7 @@ func (p *peers) led() bool {
 // among nodes like this one, it continues, and the operator decides.
 func (p *peers) abandoned(err error) {
 	if !p.led() {
-		leave(p.log, err)
+		p.leave(err)
 	}
 }
 
@@ -41,15 +41,15 @@ const copiedLooks = 10
 func (p *peers) leaveIfRefused(ctx context.Context) {
 	for copied := 1; ; copied++ {
 		if err := p.refused(member.ErrReplaced); err != nil {
-			leave(p.log, err)
+			p.leave(err)
 		}
 		switch err := p.refused(link.ErrCopied); {
 		case err == nil:
 			copied = 0
 		case copied == copiedLooks:
-			leave(p.log, err)
+			p.leave(err)
 		}
-		if !pace.Wait(ctx.Done(), wallClock(), refusedLook) {
+		if !pace.Wait(ctx.Done(), p.opts.Now(), refusedLook) {
 			return
 		}
 	}

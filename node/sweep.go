@@ -1,4 +1,4 @@
-package main
+package node
 
 import (
 	"bytes"
@@ -18,12 +18,12 @@ const (
 
 // sweepFiles removes attachments that no message names until ctx ends. They belong to customers who chose a file and never
 // sent it.
-func (n *node) sweepFiles(ctx context.Context) {
+func (n *Node) sweepFiles(ctx context.Context) {
 	tick := time.NewTicker(sweepEveryLow)
 	defer tick.Stop()
 	var last time.Time
 	for {
-		if now := wallClock(); now.Sub(last) >= sweepEvery || n.replicas.DiskLow() {
+		if now := n.opts.Now(); now.Sub(last) >= sweepEvery || n.replicas.DiskLow() {
 			last = now
 			n.sweep(now)
 		}
@@ -35,7 +35,7 @@ func (n *node) sweepFiles(ctx context.Context) {
 	}
 }
 
-func (n *node) sweep(now time.Time) {
+func (n *Node) sweep(now time.Time) {
 	removed, err := n.replicas.SweepFiles(now, n.named)
 	switch {
 	case err != nil:
@@ -49,7 +49,7 @@ func (n *node) sweep(now time.Time) {
 // node sweeps its own disk. An unreadable conversation counts as naming it, so that no attachment of a message is removed.
 // Messages from before there were rows for attachments are searched for the hash. Without a replica of the shard, nothing is
 // named.
-func (n *node) named(shard uint16, c id.ID, hash [32]byte) bool {
+func (n *Node) named(shard uint16, c id.ID, hash [32]byte) bool {
 	if n.replicas.Group(shard).State != journal.Held {
 		return false
 	}

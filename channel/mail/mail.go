@@ -1,5 +1,5 @@
-// Package mailing connects the packages of e-mail with a node and its gateway.
-package mailing
+// Package mail is the e-mail channel. It connects the packages below it with a node and its gateway.
+package mail
 
 import (
 	"context"

@@ -18,6 +18,8 @@ import (
 	"parley/cluster/journal"
 	"parley/config"
 	"parley/engine/id"
+	"parley/node/admin"
+	"parley/node/keystore"
 )
 
 // backupCreateCmd is `parley backup create`.
@@ -98,29 +100,29 @@ func (c *backupCreateCmd) keys() (dir string, gossip []byte, err error) {
 	if err != nil {
 		return "", nil, err
 	}
-	own := filepath.Join(loaded.Config.Data, keysFolder)
+	own := filepath.Join(loaded.Config.Data, keystore.Folder)
 	looked := []string{}
 	for _, dir := range []string{own, loaded.Config.Peers.Keys} { // as the node itself does
 		if dir == "" {
 			continue
 		}
-		gossip, err := readGossip(dir)
+		gossip, err := keystore.ReadGossip(dir)
 		if err == nil || !errors.Is(err, fs.ErrNotExist) {
 			return dir, gossip, err
 		}
 		looked = append(looked, dir)
 	}
-	return "", nil, fmt.Errorf("no %s in %s: a backup needs the cluster's keys. Give the node's data folder with --data, or the folder of the keys with --keys", gossipFile, strings.Join(looked, " and "))
+	return "", nil, fmt.Errorf("no %s in %s: a backup needs the cluster's keys. Give the node's data folder with --data, or the folder of the keys with --keys", keystore.GossipFile, strings.Join(looked, " and "))
 }
 
 // begin answers the node's challenge and starts the backup.
-func (c *backupCreateCmd) begin(ctx context.Context, gossip []byte) (string, backupPoint, error) {
-	var q backupChallenge
-	var at backupPoint
+func (c *backupCreateCmd) begin(ctx context.Context, gossip []byte) (string, admin.BackupPoint, error) {
+	var q admin.BackupChallenge
+	var at admin.BackupPoint
 	if err := c.call(ctx, http.MethodPost, "/backup", nil, &q); err != nil {
 		return "", at, err
 	}
-	err := c.callWithin(ctx, time.Minute, http.MethodPost, "/backup/"+q.Backup, backupProof{backup.Proof(gossip, q.Backup)}, &at)
+	err := c.client().CallWithin(ctx, time.Minute, http.MethodPost, "/backup/"+q.Backup, admin.BackupProof{Proof: backup.Proof(gossip, q.Backup)}, &at)
 	if err == nil && len(at.Shards) != id.Shards {
 		err = fmt.Errorf("the node at %s reports %d shards: check that it has the same version of parley", c.Ops, len(at.Shards))
 	}
@@ -200,7 +202,7 @@ func (c *backupCreateCmd) fetch(ctx context.Context, path string, take func(io.R
 var errBroken = errors.New("the connection to the node ended before its answer was complete")
 
 func (c *backupCreateCmd) fetchOnce(ctx context.Context, path string, take func(io.Reader) error) error {
-	req, err := http.NewRequestWithContext(ctx, http.MethodGet, c.url(path), nil)
+	req, err := http.NewRequestWithContext(ctx, http.MethodGet, c.client().URL(path), nil)
 	if err != nil {
 		return err
 	}
@@ -212,7 +214,7 @@ func (c *backupCreateCmd) fetchOnce(ctx context.Context, path string, take func(
 	switch {
 	case resp.StatusCode == http.StatusGone:
 		return errGone
-	case resp.StatusCode == statusMissing:
+	case resp.StatusCode == admin.StatusMissing:
 		return errMissing
 	case resp.StatusCode != http.StatusOK:
 		text, _ := io.ReadAll(io.LimitReader(resp.Body, 4<<10))

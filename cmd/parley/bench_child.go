@@ -11,6 +11,7 @@ import (
 
 	"parley/bench"
 	"parley/config"
+	"parley/node/datadir"
 )
 
 // child is another process of this program, mostly a server with a temporary folder.
@@ -28,7 +29,7 @@ func startServer(s streams, connections int, args ...string) (*child, error) {
 
 // startChild starts this program with a temporary data folder.
 func startChild(s streams, name string, env, args []string) (*child, error) {
-	dir, remove, err := temporaryFolder()
+	dir, remove, err := datadir.Temporary()
 	if err != nil {
 		return nil, err
 	}

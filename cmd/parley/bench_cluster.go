@@ -11,6 +11,7 @@ import (
 	"parley/cluster/placement"
 	"parley/cluster/steward"
 	"parley/engine/id"
+	"parley/node/keystore"
 )
 
 // onCluster starts so many nodes, each with room for so many connections, and calls measure when they have shared their shards.
@@ -19,7 +20,7 @@ func onCluster(ctx context.Context, s streams, count, connections int, progress 
 	for i := range count {
 		args := []string{"--name", fmt.Sprint("node", i+1), "--join", ""}
 		if i > 0 {
-			args = append(args[:3], nodes[0].Gossip, "--keys", filepath.Join(nodes[0].Data, keysFolder))
+			args = append(args[:3], nodes[0].Gossip, "--keys", filepath.Join(nodes[0].Data, keystore.Folder))
 		}
 		n, err := startServer(s, connections, args...)
 		if err != nil {

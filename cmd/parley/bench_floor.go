@@ -8,6 +8,7 @@ import (
 	"net"
 
 	"parley/bench/floor"
+	"parley/node"
 )
 
 // benchFloorCmd runs the reference relay in its own process, so that its CPU time can be measured.
@@ -20,7 +21,7 @@ func (c *benchFloorCmd) Run(ctx context.Context, s streams) error {
 	if err != nil {
 		return err
 	}
-	if err := json.NewEncoder(s.Out).Encode(serveOutput{URL: "http://" + l.Addr().String(), Data: c.Data}); err != nil {
+	if err := json.NewEncoder(s.Out).Encode(node.Addresses{URL: "http://" + l.Addr().String(), Data: c.Data}); err != nil {
 		return err
 	}
 	return floor.Serve(ctx, c.Data, l)

@@ -18,6 +18,9 @@ import (
 	"parley/demo"
 	"parley/engine/event"
 	"parley/engine/id"
+	"parley/node"
+	"parley/node/datadir"
+	"parley/node/listen"
 	"parley/ops/probe"
 )
 
@@ -58,13 +61,13 @@ func (c *benchHistoryCmd) Run(ctx context.Context, s streams) (err error) {
 	run := bench.History{Conversations: c.Conversations, Corpus: corpus, Until: wallClock(), Span: pastSpan, Queries: c.Queries, Commit: benchCommit(),
 		Settings: bench.Settings{Corpus: c.Corpus, Profile: c.Profile}, Progress: bench.ProgressOn(s.Err)}
 	var report historyReport
-	if _, err := serveHistory(ctx, s, dir, !c.Again, run, func(n *node, run bench.History) (err error) {
+	if _, err := serveHistory(ctx, s, dir, !c.Again, run, func(n *node.Node, run bench.History) (err error) {
 		report, err = c.measure(ctx, n, run)
 		return err
 	}); err != nil {
 		return err
 	}
-	if report.StartFilled, err = serveHistory(ctx, s, dir, false, run, func(_ *node, served bench.History) error {
+	if report.StartFilled, err = serveHistory(ctx, s, dir, false, run, func(_ *node.Node, served bench.History) error {
 		run.Token = served.Token
 		return served.AwaitList(ctx)
 	}); err != nil {
@@ -97,11 +100,11 @@ func (r historyReport) Write(w io.Writer) {
 }
 
 // measure writes the conversations and asks for them.
-func (c *benchHistoryCmd) measure(ctx context.Context, n *node, run bench.History) (report historyReport, err error) {
-	past := &bench.Past{Config: n.actors.Config(), Corpus: run.Corpus, Until: run.Until, Span: run.Span, Count: c.Conversations}
+func (c *benchHistoryCmd) measure(ctx context.Context, n *node.Node, run bench.History) (report historyReport, err error) {
+	past := &bench.Past{Config: n.Core().Actors.Config(), Corpus: run.Corpus, Until: run.Until, Span: run.Span, Count: c.Conversations}
 	began := time.Now()
 	if !c.Again {
-		if err := n.remember(ctx, past, run.Progress); err != nil {
+		if err := remember(ctx, n, past, run.Progress); err != nil {
 			return report, err
 		}
 	}
@@ -118,14 +121,14 @@ func (c *benchHistoryCmd) measure(ctx context.Context, n *node, run bench.Histor
 	if err != nil {
 		return report, err
 	}
-	report.FillSeconds, report.TextBytes, report.SearchBytes = filled.Seconds(), past.Text, int64(n.texts.Status().Bytes)
+	report.FillSeconds, report.TextBytes, report.SearchBytes = filled.Seconds(), past.Text, int64(n.Core().Search.Status().Bytes)
 	return report, nil
 }
 
 // folder returns the data folder, and what removes it if it is a temporary one.
 func (c *benchHistoryCmd) folder() (dir string, remove func() error, err error) {
 	if c.Data == "" && !c.Again {
-		return temporaryFolder()
+		return datadir.Temporary()
 	}
 	if dir, err = filepath.Abs(c.Data); err != nil {
 		return "", nil, err
@@ -135,7 +138,7 @@ func (c *benchHistoryCmd) folder() (dir string, remove func() error, err error) 
 		if fits, err = journal.Exists(vfs.Default, dir); err == nil && (!fits || c.Data == "") {
 			err = usageError{errors.New("bench history: --again needs --data with the folder of an earlier run")}
 		}
-	} else if fits, err = emptyFolder(dir); err == nil && !fits {
+	} else if fits, err = datadir.Empty(dir); err == nil && !fits {
 		err = usageError{fmt.Errorf("bench history: %s is not empty. Give a new folder, or --again", dir)}
 	}
 	return dir, func() error { return nil }, err
@@ -169,46 +172,49 @@ func killedStart(ctx context.Context, s streams, dir string, run bench.History) 
 
 // emptyStart measures the second start of a node without conversations. The first one creates the shards.
 func emptyStart(ctx context.Context, s streams) (start bench.HistoryStart, err error) {
-	dir, remove, err := temporaryFolder()
+	dir, remove, err := datadir.Temporary()
 	if err != nil {
 		return start, err
 	}
 	run := bench.History{Progress: func(string, int, int) {}}
 	for _, seed := range []bool{true, false} {
 		if err == nil {
-			start, err = serveHistory(ctx, s, dir, seed, run, func(_ *node, run bench.History) error { return run.AwaitList(ctx) })
+			start, err = serveHistory(ctx, s, dir, seed, run, func(_ *node.Node, run bench.History) error { return run.AwaitList(ctx) })
 		}
 	}
 	return start, errors.Join(err, remove())
 }
 
 // serveHistory serves a folder, with seed an empty one with the demo's centre, until use returns. use gets run with the node's address and a token.
-func serveHistory(ctx context.Context, s streams, dir string, seed bool, run bench.History, use func(*node, bench.History) error) (start bench.HistoryStart, err error) {
+func serveHistory(ctx context.Context, s streams, dir string, seed bool, run bench.History, use func(*node.Node, bench.History) error) (start bench.HistoryStart, err error) {
 	conf := config.Default()
 	conf.Log.Level, conf.Data = "error", dir
-	clients, opsListener, err := listenBoth(conf.Bind, 0, conf.OpsBind, 0, false, false)
+	o, err := nodeOptions(conf, s.Err)
 	if err != nil {
+		return start, err
+	}
+	if o.Clients, o.Ops, err = listen.Both(conf.Bind, 0, conf.OpsBind, 0, false, false); err != nil {
 		return start, err
 	}
 	began, cpu := time.Now(), bench.OwnCPU()
-	n, err := startNode(ctx, conf, clients, opsListener, nil, s.Err)
-	if err != nil {
-		return start, errors.Join(err, clients.Close(), opsListener.Close())
-	}
-	defer func() { err = errors.Join(err, n.stop()) }()
-	start.Ready, start.CPU = time.Since(began).Seconds(), (bench.OwnCPU() - cpu).Seconds()
-	if seed {
-		if err := demo.Seed(ctx, n.actors); err != nil {
-			return start, err
-		}
-	}
-	secret, err := n.gateway.IssueLink(ctx, demo.People[2].ID, linkLife) // a supervisor
+	n, err := node.Start(ctx, o)
 	if err != nil {
 		return start, err
 	}
-	run.URL = n.url()
-	if run.Token, err = bench.Redeem(ctx, run.URL, secret); err != nil {
-		return start, fmt.Errorf("sign in to the server: %w", err)
+	defer func() { err = errors.Join(err, n.Stop()) }()
+	start.Ready, start.CPU = time.Since(began).Seconds(), (bench.OwnCPU() - cpu).Seconds()
+	if seed {
+		if err := demo.Seed(ctx, n.Core().Actors); err != nil {
+			return start, err
+		}
+	}
+	link, err := n.SignInLink(ctx, demo.People[2].ID) // a supervisor
+	if err != nil {
+		return start, err
+	}
+	run.URL = n.Addresses().URL
+	if run.Token, err = bench.Administrator(ctx, run.URL, link); err != nil {
+		return start, err
 	}
 	err = use(n, run)
 	start.List = time.Since(began).Seconds()
@@ -234,7 +240,7 @@ const pastInFlight = 1024
 
 // remember writes past conversations to the log, one entry each. Actors load them only on request, so those that wait are
 // not offered to agents.
-func (n *node) remember(ctx context.Context, past *bench.Past, progress func(stage string, done, of int)) error {
+func remember(ctx context.Context, n *node.Node, past *bench.Past, progress func(stage string, done, of int)) error {
 	results := make(chan journal.Result, pastInFlight)
 	wait := func() error {
 		select {
@@ -253,7 +259,7 @@ func (n *node) remember(ctx context.Context, past *bench.Past, progress func(sta
 		if err != nil {
 			return err
 		}
-		b, err := n.entry(c)
+		b, err := entry(n, c)
 		if err != nil {
 			return err
 		}
@@ -264,7 +270,7 @@ func (n *node) remember(ctx context.Context, past *bench.Past, progress func(sta
 				}
 				flying--
 			}
-			err = n.replicas.Propose(journal.Proposal{Batch: b, Done: func(r journal.Result) { results <- r }})
+			err = n.Replicas().Propose(journal.Proposal{Batch: b, Done: func(r journal.Result) { results <- r }})
 			if !errors.Is(err, journal.ErrBusy) || flying == 0 {
 				break
 			}
@@ -290,9 +296,9 @@ func (n *node) remember(ctx context.Context, past *bench.Past, progress func(sta
 }
 
 // entry encodes a conversation as one entry of its shard's log.
-func (n *node) entry(c bench.Conversation) (*journal.Batch, error) {
+func entry(n *node.Node, c bench.Conversation) (*journal.Batch, error) {
 	shard := id.ShardOf(id.Conversation, c.ID)
-	b := &journal.Batch{Shard: shard, Entity: id.Ref{Kind: id.Conversation, ID: c.ID}, Epoch: n.replicas.Term(shard),
+	b := &journal.Batch{Shard: shard, Entity: id.Ref{Kind: id.Conversation, ID: c.ID}, Epoch: n.Replicas().Term(shard),
 		Rows: []journal.Row{{Sub: journal.SubNumbers, Rest: binary.BigEndian.AppendUint64(nil, c.Number)}}}
 	for i := range c.Events {
 		e := &c.Events[i]

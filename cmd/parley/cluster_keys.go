@@ -6,13 +6,9 @@ import (
 	"fmt"
 	"io/fs"
 	"os"
-	"path/filepath"
-	"strings"
 	"time"
 
-	"parley/cluster/link/keys"
-	"parley/cluster/member"
-	"parley/engine/id"
+	"parley/node/keystore"
 )
 
 // clusterCmd is `parley cluster`.
@@ -36,8 +32,8 @@ func (c *initKeysCmd) Run(s streams) error {
 	if err := os.MkdirAll(c.Dir, 0o700); err != nil {
 		return fmt.Errorf("folder for keys: %w", err)
 	}
-	write := writerTo(c.Dir)
-	authority, made, err := openAuthority(c.Dir, write)
+	write := keystore.WriterTo(c.Dir)
+	authority, made, err := keystore.OpenAuthority(c.Dir, wallClock())
 	if err != nil {
 		return err
 	}
@@ -57,32 +53,6 @@ func (c *initKeysCmd) Run(s streams) error {
 	if made {
 		fmt.Fprintf(s.Out, "\ncluster %s\n", authority.Cluster())
 	}
-	fmt.Fprintf(s.Out, "\nCopy ca.crt, %s and the node's own two files, such as %s.crt and %s.key, to a folder on each node, and start the node with --keys FOLDER.\nca.key signs new nodes: do not copy it to a node.\n", gossipFile, c.Name[0], c.Name[0])
+	fmt.Fprintf(s.Out, "\nCopy ca.crt, %s and the node's own two files, such as %s.crt and %s.key, to a folder on each node, and start the node with --keys FOLDER.\nca.key signs new nodes: do not copy it to a node.\n", keystore.GossipFile, c.Name[0], c.Name[0])
 	return nil
-}
-
-// openAuthority reads the authority in a folder, or creates it together with the gossip key.
-func openAuthority(dir string, write keys.WriteNew) (_ *keys.Authority, made bool, err error) {
-	a, err := keys.LoadAuthority(os.DirFS(dir))
-	if err == nil || !errors.Is(err, fs.ErrNotExist) {
-		return a, false, err
-	}
-	if left, _ := filepath.Glob(filepath.Join(dir, "ca.*")); len(left) > 0 {
-		return nil, false, fmt.Errorf("%s contains %s, but not both ca.crt and ca.key: give the whole folder of the operator, or an empty one for a new cluster", dir, strings.Join(left, ", "))
-	}
-	var cluster id.ID
-	gossip := make([]byte, member.KeyLength)
-	if _, err := rand.Read(cluster[:]); err != nil {
-		return nil, false, err
-	}
-	if _, err := rand.Read(gossip); err != nil {
-		return nil, false, err
-	}
-	if a, err = keys.NewAuthority(cluster, wallClock(), rand.Reader); err != nil {
-		return nil, false, err
-	}
-	if err := write(gossipFile, gossip, true); err != nil {
-		return nil, false, fmt.Errorf("write %s: %w", gossipFile, err)
-	}
-	return a, true, a.Save(write)
 }

@@ -27,6 +27,8 @@ import (
 	"parley/cluster/steward"
 	"parley/config"
 	"parley/engine/id"
+	"parley/node"
+	"parley/node/keystore"
 	"parley/ops"
 )
 
@@ -78,7 +80,7 @@ func (c *recoverCmd) Run(ctx context.Context, s streams) error {
 	if err != nil {
 		return err
 	}
-	store, err := journal.OpenStore(journal.Options{Dir: conf.Data, Now: wallClock, Logger: log, Newest: newestVersion, ReserveBytes: -1, Fatal: func(err error) { fatal(log, err) }})
+	store, err := journal.OpenStore(journal.Options{Dir: conf.Data, Now: wallClock, Logger: log, Newest: newestVersion, ReserveBytes: -1, Fatal: func(err error) { node.LogFailure(log, err); os.Exit(1) }})
 	if errors.Is(err, journal.ErrLocked) {
 		return fmt.Errorf("stop this node before recovering: %w", err)
 	}
@@ -196,7 +198,7 @@ func lostFor(err error) bool {
 
 // survivorKeys returns the keys of the folder's own node, whatever its name.
 func survivorKeys(conf config.Config) (*keys.Identity, error) {
-	for _, dir := range []string{filepath.Join(conf.Data, keysFolder), conf.Peers.Keys} {
+	for _, dir := range []string{filepath.Join(conf.Data, keystore.Folder), conf.Peers.Keys} {
 		if dir == "" {
 			continue
 		}
@@ -214,7 +216,7 @@ func survivorKeys(conf config.Config) (*keys.Identity, error) {
 			}
 		}
 	}
-	return nil, fmt.Errorf("no keys of this node in %s: give them with --keys DIR, and the node's name with --name if the certificate has another one. They are needed to check that the other nodes are really gone", filepath.Join(conf.Data, keysFolder))
+	return nil, fmt.Errorf("no keys of this node in %s: give them with --keys DIR, and the node's name with --name if the certificate has another one. They are needed to check that the other nodes are really gone", filepath.Join(conf.Data, keystore.Folder))
 }
 
 func (r *recovery) text(w io.Writer) error {

@@ -16,6 +16,7 @@ import (
 	"parley/cluster/link/keys"
 	"parley/cluster/member"
 	"parley/config"
+	"parley/node/keystore"
 )
 
 // A node counts as lost only if that is certain. The kernel of a machine still accepts connections for a paused process.
@@ -33,7 +34,7 @@ func TestRecoverAsksWhetherTheOthersAreGone(t *testing.T) {
 		return k
 	}
 	conf := config.Config{Data: t.TempDir()}
-	own := filepath.Join(conf.Data, keysFolder)
+	own := filepath.Join(conf.Data, keystore.Folder)
 	if err := (&initKeysCmd{Dir: own, Name: []string{"a", "b"}}).Run(streams{Out: io.Discard, Err: io.Discard}); err != nil {
 		t.Fatal(err)
 	}

@@ -14,7 +14,11 @@ import (
 	"parley/demo"
 	"parley/engine/centre"
 	"parley/engine/id"
+	"parley/node"
+	"parley/node/datadir"
+	"parley/node/listen"
 )
+
 
 // demoCmd is `parley demo`.
 type demoCmd struct {
@@ -53,36 +57,41 @@ func (c *demoCmd) Run(ctx context.Context, s streams) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, remove()) }()
-	clients, opsListener, err := listenBoth(conf.Bind, conf.Port, conf.OpsBind, conf.OpsPort, c.Port == nil, c.OpsPort == nil)
+	o, err := nodeOptions(conf, s.Err)
 	if err != nil {
 		return err
 	}
-	n, err := startNode(ctx, conf, clients, opsListener, nil, s.Err)
-	if err != nil {
-		return errors.Join(err, clients.Close(), opsListener.Close())
+	site := &demoSite{log: o.Logger}
+	o.Middleware = site.pages
+	if o.Clients, o.Ops, err = listen.Both(conf.Bind, conf.Port, conf.OpsBind, conf.OpsPort, c.Port == nil, c.OpsPort == nil); err != nil {
+		return err
 	}
-	defer func() { err = errors.Join(err, n.stop()) }()
-	resumed := demo.Seeded(n.actors.Config())
+	n, err := node.Start(ctx, o)
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, n.Stop()) }()
+	resumed := demo.Seeded(n.Core().Actors.Config())
 	if !resumed {
-		if err := demo.Seed(ctx, n.actors); err != nil {
+		if err := demo.Seed(ctx, n.Core().Actors); err != nil {
 			return err
 		}
 	}
-	crowd := demo.NewCrowd(n.log)
+	crowd := demo.NewCrowd(site.log)
 	if err := crowd.Set(demo.Rate{AnHour: min(c.Customers*demo.PerCustomer, demo.MostAnHour)}); err != nil {
 		return err
 	}
-	tour := demo.NewTour(n.actors, resumed)
+	tour := demo.NewTour(n.Core().Actors, resumed)
 	defer tour.Close()
-	n.page.Store(&demoPage{node: n, data: conf.Data, temporary: c.Data == "", crowd: crowd, tour: tour, ready: wallClock().Sub(began)})
-	at, err := n.demoLinks(ctx)
+	site.page.Store(&demoPage{node: n, data: conf.Data, temporary: c.Data == "", crowd: crowd, tour: tour, ready: wallClock().Sub(began)})
+	at, err := demoLinks(ctx, n)
 	if err != nil {
 		return err
 	}
 	if err := c.tell(s.Out, at, conf); err != nil {
 		return err
 	}
-	return crowd.Run(ctx, n.ownURL())
+	return crowd.Run(ctx, n.LocalURL())
 }
 
 // configure returns the default configuration with the demo's flags. remove deletes a temporary folder.
@@ -96,7 +105,7 @@ func (c *demoCmd) configure() (conf config.Config, remove func() error, err erro
 		conf.OpsPort = *c.OpsPort
 	}
 	if c.Data == "" {
-		conf.Data, remove, err = temporaryFolder()
+		conf.Data, remove, err = datadir.Temporary()
 	} else if conf.Data, err = filepath.Abs(c.Data); err == nil {
 		conf.Data = filepath.Clean(conf.Data)
 	}
@@ -104,25 +113,25 @@ func (c *demoCmd) configure() (conf config.Config, remove func() error, err erro
 }
 
 // demonstrate serves the demo on this node of a cluster. The first node creates the centre.
-func (n *node) demonstrate(ctx context.Context) (*demoOutput, error) {
+func (site *demoSite) demonstrate(ctx context.Context, n *node.Node) (*demoOutput, error) {
 	began := wallClock()
-	resumed := demo.Seeded(n.actors.Config())
+	resumed := demo.Seeded(n.Core().Actors.Config())
 	if !resumed {
-		if err := demo.Seed(ctx, n.actors); err != nil {
+		if err := demo.Seed(ctx, n.Core().Actors); err != nil {
 			return nil, err
 		}
 	}
-	crowd := demo.NewCrowd(n.log)
-	n.page.Store(&demoPage{node: n, data: n.conf.Data, crowd: crowd, tour: demo.NewTour(n.actors, resumed), ready: wallClock().Sub(began)})
-	go func() { _ = crowd.Run(ctx, n.ownURL()) }()
-	at, err := n.demoLinks(ctx)
+	crowd := demo.NewCrowd(site.log)
+	site.page.Store(&demoPage{node: n, data: n.Addresses().Data, crowd: crowd, tour: demo.NewTour(n.Core().Actors, resumed), ready: wallClock().Sub(began)})
+	go func() { _ = crowd.Run(ctx, n.LocalURL()) }()
+	at, err := demoLinks(ctx, n)
 	return &at, err
 }
 
-func (n *node) demoLinks(ctx context.Context) (demoOutput, error) {
-	at := demoOutput{ShopURL: n.url() + "/shop/", DemoURL: n.url() + "/demo/", OpsURL: n.opsURL(), Data: n.conf.Data}
-	for _, p := range n.demoPeople() {
-		url, err := n.link(ctx, p.ID)
+func demoLinks(ctx context.Context, n *node.Node) (demoOutput, error) {
+	at := demoOutput{ShopURL: n.Addresses().URL + "/shop/", DemoURL: n.Addresses().URL + "/demo/", OpsURL: n.Addresses().OpsURL, Data: n.Addresses().Data}
+	for _, p := range demoPeople(n) {
+		url, err := n.SignInLink(ctx, p.ID)
 		if err != nil {
 			return at, err
 		}
@@ -139,22 +148,12 @@ func (n *node) demoLinks(ctx context.Context) (demoOutput, error) {
 }
 
 // demoPeople are the people of the demo who can still sign in: an administrator may have deactivated some.
-func (n *node) demoPeople() []demo.Person {
-	c := n.actors.Config()
+func demoPeople(n *node.Node) []demo.Person {
+	c := n.Core().Actors.Config()
 	return slices.DeleteFunc(slices.Clone(demo.People), func(p demo.Person) bool {
 		a := c.Agent(p.ID)
 		return a == nil || a.Deactivated
 	})
-}
-
-// link returns a one-time link that signs an agent in. Its secret is after the #, which browsers do not send to servers, so
-// it is in no server's log.
-func (n *node) link(ctx context.Context, agent id.ID) (string, error) {
-	secret, err := n.gateway.IssueLink(ctx, agent, linkLife)
-	if err != nil {
-		return "", err
-	}
-	return n.url() + "/login#link=" + secret, nil
 }
 
 // people prints the links of the centre's agents.
@@ -190,7 +189,7 @@ func (c *demoCmd) tell(w io.Writer, at demoOutput, conf config.Config) error {
 
 // demoPage answers GET /demo/state for the demo's start page.
 type demoPage struct {
-	node      *node
+	node      *node.Node
 	data      string
 	temporary bool
 	crowd     *demo.Crowd
@@ -228,13 +227,13 @@ type demoPerson struct {
 
 // state returns new one-time links in each call, because earlier ones may have been used.
 func (p *demoPage) state(ctx context.Context) (demoState, error) {
-	c := p.node.actors.Config()
+	c := p.node.Core().Actors.Config()
 	s := demoState{
-		Inbox: id.Format(id.Inbox, demo.ShopInbox), Centre: c.Settings.GetName(), Queues: len(c.Queues), Address: p.node.url(),
-		Metrics: p.node.opsURL() + "/metrics", Data: p.data, Temporary: p.temporary, ReadyMS: p.ready.Milliseconds(), demoProgress: p.now(),
+		Inbox: id.Format(id.Inbox, demo.ShopInbox), Centre: c.Settings.GetName(), Queues: len(c.Queues), Address: p.node.Addresses().URL,
+		Metrics: p.node.Addresses().OpsURL + "/metrics", Data: p.data, Temporary: p.temporary, ReadyMS: p.ready.Milliseconds(), demoProgress: p.now(),
 	}
-	for _, person := range p.node.demoPeople() {
-		url, err := p.node.link(ctx, person.ID)
+	for _, person := range demoPeople(p.node) {
+		url, err := p.node.SignInLink(ctx, person.ID)
 		if err != nil {
 			return s, err
 		}

@@ -17,6 +17,9 @@ import (
 
 	"parley/cluster/steward"
 	"parley/demo"
+	"parley/node/datadir"
+	"parley/node/keystore"
+	"parley/node/listen"
 )
 
 // demoNodeNames are the nodes of parley demo --nodes 3.
@@ -24,6 +27,9 @@ var demoNodeNames = []string{"a", "b", "c"}
 
 // startWithin bounds how long a node of the demo takes to serve.
 const startWithin = time.Minute
+
+// stopWithin bounds each step in which a node stops.
+const stopWithin = 5 * time.Second
 
 // demoNodes is the demo's cluster. This process starts, watches and kills those of the nodes.
 type demoNodes struct {
@@ -40,7 +46,7 @@ func (c *demoCmd) runNodes(ctx context.Context, s streams) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, remove()) }()
-	door, err := listen(conf.Bind, conf.Port, "--port", c.Port == nil)
+	door, err := listen.TCP(conf.Bind, conf.Port, "--port", c.Port == nil)
 	if err != nil {
 		return err
 	}
@@ -81,7 +87,7 @@ func (c *demoCmd) runNodes(ctx context.Context, s streams) (err error) {
 func (d *demoNodes) startAll(ctx context.Context) error {
 	var back, fresh []*demoNode
 	for _, n := range d.nodes {
-		empty, err := emptyFolder(filepath.Join(d.dir, n.name))
+		empty, err := datadir.Empty(filepath.Join(d.dir, n.name))
 		switch {
 		case err != nil:
 			return err
@@ -143,7 +149,7 @@ func (d *demoNodes) start(ctx context.Context, n *demoNode) error {
 	others := d.gossip(n)
 	args = append(args, "--join", strings.Join(others, ","))
 	if len(others) > 0 {
-		args = append(args, "--keys", filepath.Join(d.dir, d.nodes[0].name, keysFolder))
+		args = append(args, "--keys", filepath.Join(d.dir, d.nodes[0].name, keystore.Folder))
 	}
 	process := exec.Command(program, args...)
 	process.Stderr = d.stderr

@@ -10,6 +10,7 @@ import (
 	"sync"
 	"time"
 
+	"parley/node/admin"
 	"parley/web"
 )
 
@@ -23,9 +24,9 @@ type nodesState struct {
 
 type nodeState struct {
 	nodeOutput
-	Leads    int           `json:"leads"`
-	Held     int           `json:"held"`
-	Entities []namedEntity `json:"entities"`
+	Leads    int                 `json:"leads"`
+	Held     int                 `json:"held"`
+	Entities []admin.NamedEntity `json:"entities"`
 }
 
 func (d *demoNodes) state(ctx context.Context) nodesState {
@@ -38,7 +39,7 @@ func (d *demoNodes) state(ctx context.Context) nodesState {
 	for i, n := range d.nodes {
 		at := n.serves()
 		out := &s.Nodes[i]
-		out.nodeOutput, out.Entities = nodeOutput{n.name, n.pid(), at.URL, at.OpsURL, at.Data}, []namedEntity{}
+		out.nodeOutput, out.Entities = nodeOutput{n.name, n.pid(), at.URL, at.OpsURL, at.Data}, []admin.NamedEntity{}
 		if out.PID == 0 {
 			continue
 		}
@@ -51,7 +52,7 @@ func (d *demoNodes) state(ctx context.Context) nodesState {
 			}
 		}
 		all.Go(func() {
-			var l entitiesAnswer
+			var l admin.LedEntities
 			if (opsClient{Ops: at.OpsURL}).call(ctx, http.MethodGet, "/cluster/entities", nil, &l) == nil {
 				out.Entities = l.Entities
 			}

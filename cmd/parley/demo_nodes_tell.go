@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"io"
 	"net"
+
+	"parley/node/listen"
 )
 
 // nodesOutput is what demo --nodes --json prints: the demo's own object, and the nodes.
@@ -24,7 +26,7 @@ type nodeOutput struct {
 // tellNodes prints all addresses. The shop is on one node and the agents are on others, so that messages pass between nodes.
 func (c *demoCmd) tellNodes(w io.Writer, d *demoNodes, door net.Listener) error {
 	first, second, third := d.nodes[0].serves(), d.nodes[1].serves(), d.nodes[2].serves()
-	at := nodesOutput{demoOutput: *first.Demo, NodesURL: "http://" + shown(door.Addr()) + "/"}
+	at := nodesOutput{demoOutput: *first.Demo, NodesURL: listen.URL(door.Addr()) + "/"}
 	at.Data = d.dir
 	for i := range at.Agents {
 		at.Agents[i] = []serveOutput{second, third}[i%2].Demo.Agents[i]

@@ -2,25 +2,32 @@ package main
 
 import (
 	"encoding/json"
+	"log/slog"
 	"net"
 	"net/http"
 	"net/netip"
 	"net/url"
 	"strconv"
 	"strings"
+	"sync/atomic"
 
 	"parley/demo"
 )
+
+// demoSite adds the demo to a node.
+type demoSite struct {
+	log  *slog.Logger
+	page atomic.Pointer[demoPage] // nil until the centre is seeded
+}
 
 // mostRate bounds the body of POST /demo/customers.
 const mostRate = 1 << 10
 
 // pages adds the demo's own page to the gateway. Its state contains sign-in links, so only pages that were opened on this
 // machine under a loopback name get it; a foreign page whose name resolves to this machine does not.
-func (n *node) pages() http.Handler {
+func (n *demoSite) pages(gateway http.Handler) http.Handler {
 	mux := http.NewServeMux()
-	mux.Handle("/", n.framed())
-	mux.Handle("POST /mail/{inbox}", n.intake.Push())
+	mux.Handle("/", n.framed(gateway))
 	mux.HandleFunc("GET /demo/state", n.onlyDemo(func(w http.ResponseWriter, r *http.Request, page *demoPage) {
 		state, err := page.state(r.Context())
 		if err != nil {
@@ -52,7 +59,7 @@ func (n *node) pages() http.Handler {
 }
 
 // onlyDemo answers only on a demo, and only to this machine under a loopback name.
-func (n *node) onlyDemo(answer func(http.ResponseWriter, *http.Request, *demoPage)) http.HandlerFunc {
+func (n *demoSite) onlyDemo(answer func(http.ResponseWriter, *http.Request, *demoPage)) http.HandlerFunc {
 	return func(w http.ResponseWriter, r *http.Request) {
 		page := n.page.Load()
 		if page == nil || !loopback(r.RemoteAddr) || !loopback(r.Host) {
@@ -63,20 +70,14 @@ func (n *node) onlyDemo(answer func(http.ResponseWriter, *http.Request, *demoPag
 	}
 }
 
-func tell(w http.ResponseWriter, v any) {
-	w.Header().Set("Content-Type", "application/json")
-	w.Header().Set("Cache-Control", "no-store")
-	_ = json.NewEncoder(w).Encode(v) // the client is gone
-}
-
 // framed returns the gateway, whose pages must not be framed by others. The demo shows the shop and the console side by
 // side, so its own pages may frame them; only that header is changed.
-func (n *node) framed() http.Handler {
+func (n *demoSite) framed(gateway http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if n.page.Load() != nil && r.Method == http.MethodGet && !strings.HasPrefix(r.URL.Path, "/api/") && r.URL.Path != "/ws" {
 			w = &framing{ResponseWriter: w}
 		}
-		n.gateway.ServeHTTP(w, r)
+		gateway.ServeHTTP(w, r)
 	})
 }
 
@@ -122,4 +123,10 @@ func loopback(hostPort string) bool {
 func samePort(address string, port int) bool {
 	u, err := url.Parse(address)
 	return err == nil && u.Port() == strconv.Itoa(port)
+}
+
+func tell(w http.ResponseWriter, v any) {
+	w.Header().Set("Content-Type", "application/json")
+	w.Header().Set("Cache-Control", "no-store")
+	_ = json.NewEncoder(w).Encode(v) // the client is gone
 }

@@ -17,6 +17,9 @@ import (
 	"parley/cluster/journal"
 	"parley/config"
 	"parley/engine/id"
+	"parley/node/datadir"
+	"parley/node/keystore"
+	"parley/node/listen"
 	"parley/ops/probe"
 )
 
@@ -167,7 +170,7 @@ func examineSync(dir string) finding {
 
 // examinePort tries to open a port on each of the networks.
 func examinePort(name, flag, host string, port int, networks ...string) finding {
-	err := tryPort(host, port, networks...)
+	err := listen.Try(host, port, networks...)
 	if errors.Is(err, syscall.EADDRNOTAVAIL) {
 		return finding{Name: name, Status: fail, Detail: err.Error(), Hint: "this machine has no address " + host + ": give one of its addresses"}
 	}
@@ -186,7 +189,7 @@ const reachWithin = time.Second
 // examineNodes connects to the nodes that this one knows: to their gossip, and to their links when the cluster uses the same
 // ports everywhere.
 func examineNodes(ctx context.Context, c config.Config) finding {
-	known, err := knownNodes(c.Data)
+	known, err := datadir.KnownNodes(c.Data)
 	if err != nil {
 		return finding{Name: "nodes", Status: warn, Detail: err.Error()}
 	}
@@ -216,18 +219,18 @@ func examineNodes(ctx context.Context, c config.Config) finding {
 // examineKeys checks this node's certificate.
 func examineKeys(c config.Config) finding {
 	f := finding{Name: "keys", Status: ok}
-	k, err := findKeys(c, id.ID{}, false)
+	k, err := keystore.Find(c, id.ID{}, false, wallClock())
 	switch {
 	case err != nil:
 		f.Status, f.Detail = fail, err.Error() // the error includes the remedy
 		return f
-	case k.save != nil:
+	case k.Unsaved():
 		f.Detail = "will be created at the first start"
 		return f
 	}
-	now, ends := wallClock(), k.identity.Ends()
-	f.Detail = fmt.Sprintf("certificate of %s, valid until %s", k.identity.Name(), ends.Format(time.DateOnly))
-	if f.Hint = renewal(k.identity, now); f.Hint != "" {
+	now, ends := wallClock(), k.Identity.Ends()
+	f.Detail = fmt.Sprintf("certificate of %s, valid until %s", k.Identity.Name(), ends.Format(time.DateOnly))
+	if f.Hint = keystore.RenewalNote(k.Identity, now); f.Hint != "" {
 		f.Status = warn
 	}
 	if !now.Before(ends) {
@@ -280,15 +283,15 @@ func examineFiles(connections int) finding {
 
 // examinePublic warns of a public address that only this machine can reach.
 func examinePublic(ctx context.Context, c config.Config) finding {
-	host, err := hostAddress(ctx, "bind", c.Bind)
+	host, err := listen.Resolve(ctx, "bind", c.Bind)
 	if err == nil {
-		c.Peers.Bind, err = hostAddress(ctx, "peers.bind", c.Peers.Bind)
+		c.Peers.Bind, err = listen.Resolve(ctx, "peers.bind", c.Peers.Bind)
 	}
 	if err != nil {
 		return finding{Name: "public", Status: fail, Detail: err.Error()}
 	}
 	bind := netip.MustParseAddr(host)
-	url := publicURL(c, &net.TCPAddr{IP: bind.AsSlice(), Port: c.Port})
+	url := listen.PublicURL(c, &net.TCPAddr{IP: bind.AsSlice(), Port: c.Port})
 	f := finding{Name: "public", Status: ok, Detail: "browsers use " + strings.TrimSuffix(url, ":0")}
 	if bind.IsUnspecified() && strings.HasPrefix(url, "http://127.0.0.1:") {
 		f.Status, f.Hint = warn, "only this machine can reach that address: set public_url"

@@ -11,6 +11,8 @@ import (
 	"strings"
 	"text/tabwriter"
 	"time"
+
+	"parley/node/admin"
 )
 
 // entityCmd is `parley entity`.
@@ -30,9 +32,9 @@ type entitySelector struct {
 }
 
 // run sends a request and prints the result.
-func (c *entitySelector) run(ctx context.Context, s streams, path string, o entityRequest) error {
+func (c *entitySelector) run(ctx context.Context, s streams, path string, o admin.EntityRequest) error {
 	o.Kind, o.ID = strings.ToLower(c.Kind), c.ID
-	var shown entityAnswer
+	var shown admin.EntityResponse
 	if err := c.call(ctx, http.MethodPost, path, o, &shown); err != nil {
 		return err
 	}
@@ -43,7 +45,7 @@ func (c *entitySelector) run(ctx context.Context, s streams, path string, o enti
 		_, err := fmt.Fprintf(s.Out, "%s: %s\n", shown.Entity, shown.Done)
 		return err
 	}
-	return shown.text(s.Out)
+	return printEntity(s.Out, &shown)
 }
 
 // entityShowCmd is `parley entity show`.
@@ -51,7 +53,7 @@ type entityShowCmd struct{ entitySelector }
 
 // Run sends the request and prints the answer.
 func (c *entityShowCmd) Run(ctx context.Context, s streams) error {
-	return c.run(ctx, s, "/entity", entityRequest{})
+	return c.run(ctx, s, "/entity", admin.EntityRequest{})
 }
 
 // entityReleaseCmd is `parley entity release-quarantine`.
@@ -62,7 +64,7 @@ type entityReleaseCmd struct {
 
 // Run sends the request.
 func (c *entityReleaseCmd) Run(ctx context.Context, s streams) error {
-	return c.run(ctx, s, "/entity/release", entityRequest{DryRun: c.DryRun})
+	return c.run(ctx, s, "/entity/release", admin.EntityRequest{DryRun: c.DryRun})
 }
 
 // entityRetryCmd is `parley entity retry`.
@@ -74,7 +76,7 @@ type entityRetryCmd struct {
 
 // Run sends the request.
 func (c *entityRetryCmd) Run(ctx context.Context, s streams) error {
-	o := entityRequest{DryRun: c.DryRun}
+	o := admin.EntityRequest{DryRun: c.DryRun}
 	var err error
 	if o.Effect, err = strconv.ParseUint(c.What, 10, 64); err != nil {
 		o.Consumer = c.What
@@ -90,7 +92,7 @@ type quarantinedCmd struct {
 
 // Run asks every node, through one of them.
 func (c *quarantinedCmd) Run(ctx context.Context, s streams) error {
-	var list quarantinedList
+	var list admin.QuarantinedList
 	if err := c.call(ctx, http.MethodGet, "/entity/quarantined", nil, &list); err != nil {
 		return err
 	}
@@ -129,7 +131,7 @@ func stamp(t time.Time) string {
 	return t.UTC().Format("2006-01-02 15:04:05.000Z")
 }
 
-func (e *entityAnswer) text(w io.Writer) error {
+func printEntity(w io.Writer, e *admin.EntityResponse) error {
 	t := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
 	awake := "on disk"
 	if e.Awake {

@@ -10,14 +10,15 @@ import (
 
 	"parley/cluster/feed"
 	"parley/cluster/journal"
+	"parley/config"
 	"parley/engine/id"
 )
 
 // withPost adds a delivery consumer to this program that needs a mailbox: a folder "box" beside the data folder.
 func withPost() {
-	consumers = append(consumers, func(n *node) error {
-		return n.feed.AddDelivery(mailDelivery{filepath.Join(filepath.Dir(n.conf.Data), "box")})
-	})
+	deliveries = func(conf config.Config) []feed.Delivery {
+		return []feed.Delivery{mailDelivery{filepath.Join(filepath.Dir(conf.Data), "box")}}
+	}
 }
 
 type mailDelivery struct{ box string }

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"crypto/rand"
 	"encoding/json"
 	"fmt"
 	"io"
@@ -10,7 +11,12 @@ import (
 	"strings"
 	"time"
 
+	"parley/cluster/feed"
 	"parley/config"
+	"parley/engine/entities"
+	"parley/engine/entity"
+	"parley/node"
+	"parley/ops"
 )
 
 // Only this file uses the clock, the environment and the files of the machine. Everything below main gets them as
@@ -95,15 +101,23 @@ func writeJSON(w io.Writer, v any) error {
 	return e.Encode(v)
 }
 
-// fatal ends the process after the log of this node has failed. The contents of the disk are then unknown, and nothing may
-// be answered from memory. It must not be a panic, which the supervisor of an actor could recover.
-func fatal(log *slog.Logger, err error) {
-	log.Error("the log of this node has failed and the process ends. Check the disk, then start the node again", "err", err)
-	os.Exit(1)
-}
+// What tests replace to simulate another release: the newest cluster version that this program supports, its entities, and further consumers of
+// the feed.
+var (
+	newestVersion = entity.Version
+	entityTypes   = entities.Types
+	deliveries    = func(config.Config) []feed.Delivery { return nil }
+)
 
-// leave ends the process of a node that can no longer take part in its cluster.
-func leave(log *slog.Logger, err error) {
-	log.Error("this node can no longer take part in the cluster, and the process ends", "err", err)
-	os.Exit(1)
+// nodeOptions returns the options of a node in this process, without its listeners. Its log is written to stderr.
+func nodeOptions(conf config.Config, stderr io.Writer) (node.Options, error) {
+	log, err := ops.NewLogger(stderr, conf.Log.Format, conf.Log.Level)
+	if err != nil {
+		return node.Options{}, err
+	}
+	slog.SetDefault(log)
+	return node.Options{
+		Config: conf, Version: version, NewestVersion: newestVersion, Types: entityTypes(), Deliveries: deliveries(conf),
+		Now: wallClock, Rand: rand.Reader, Logger: log, Exit: func() { os.Exit(1) },
+	}, nil
 }

@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"os"
 	"path/filepath"
 	"slices"
 	"time"
@@ -14,10 +13,9 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"parley/cluster/backup"
-	"parley/cluster/link/keys"
 	"parley/config"
-	"parley/engine/id"
 	"parley/engine/msg/era"
+	"parley/node/keystore"
 )
 
 // restoreCmd is `parley restore`.
@@ -49,7 +47,7 @@ func (c *restoreCmd) Run(ctx context.Context, s streams) error {
 		return err
 	}
 	conf := loaded.Config
-	name, err := nodeName(conf)
+	name, err := keystore.NodeName(conf)
 	if err != nil {
 		return err
 	}
@@ -64,7 +62,7 @@ func (c *restoreCmd) Run(ctx context.Context, s streams) error {
 		return err
 	}
 	if conf.Peers.Keys != "" {
-		if t.Cluster, err = clusterOf(conf.Peers.Keys, name); err != nil {
+		if t.Cluster, err = keystore.ClusterOf(conf.Peers.Keys, name); err != nil {
 			return err
 		}
 	}
@@ -76,9 +74,9 @@ func (c *restoreCmd) Run(ctx context.Context, s streams) error {
 		return err
 	}
 	if conf.Peers.Keys == "" {
-		k, err := newKeys(filepath.Join(data, keysFolder), name, made.Cluster)
+		k, err := keystore.New(filepath.Join(data, keystore.Folder), name, made.Cluster, wallClock())
 		if err == nil {
-			err = k.keep()
+			err = k.Save()
 		}
 		if err != nil {
 			return fmt.Errorf("keys of the new cluster: %w. On loopback parley serve creates them", err)
@@ -109,22 +107,6 @@ func (c *restoreCmd) erasuresSince(from string, m *backup.Manifest) (all []*era.
 		later := len(e.Conversation) > 0 && e.Since > m.Ended.Add(clockSlack).UnixMilli()
 		return later || e.At < m.Began.Add(-clockSlack).UnixMilli()
 	}), name, err
-}
-
-// clusterOf returns the cluster whose keys a folder contains.
-func clusterOf(dir, name string) (id.ID, error) {
-	a, err := keys.LoadAuthority(os.DirFS(dir))
-	if err == nil {
-		return a.Cluster(), nil
-	}
-	k, kerr := keys.Load(os.DirFS(dir), name)
-	if kerr == nil {
-		return k.Cluster(), nil
-	}
-	if errors.Is(kerr, fs.ErrNotExist) {
-		return id.ID{}, fmt.Errorf("--keys %s: the folder has neither a certificate for %s nor ca.key: create keys for the new cluster with\n  parley cluster init-keys --dir KEYS --name %s", dir, name, name)
-	}
-	return id.ID{}, fmt.Errorf("--keys %s: %w", dir, kerr)
 }
 
 func (c *restoreCmd) tell(s streams, conf config.Config, name string, r restoreOutput) error {

@@ -55,15 +55,3 @@ func (c *searchRebuildCmd) Run(ctx context.Context, s streams) error {
 	fmt.Fprintf(s.Out, "the node builds its search index again; parley search status --ops %s shows how far it is\n", c.Ops)
 	return nil
 }
-
-func (n *node) searchPages() map[string]http.HandlerFunc {
-	return map[string]http.HandlerFunc{
-		"GET /search": func(w http.ResponseWriter, _ *http.Request) { tell(w, n.texts.Status()) },
-		"POST /search/rebuild": func(w http.ResponseWriter, r *http.Request) {
-			if order(w, r, &struct{}{}) {
-				n.texts.Rebuild()
-				w.WriteHeader(http.StatusNoContent)
-			}
-		},
-	}
-}

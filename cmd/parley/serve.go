@@ -2,19 +2,16 @@ package main
 
 import (
 	"context"
-	"crypto/rand"
 	"errors"
 	"fmt"
 	"io"
-	"net"
 	"strings"
-	"time"
 
-	"parley/actors"
 	"parley/config"
-	"parley/demo"
-	"parley/engine/centre"
 	"parley/internal/heap"
+	"parley/node"
+	"parley/node/datadir"
+	"parley/node/listen"
 )
 
 // serveCmd is `parley serve`.
@@ -28,10 +25,7 @@ type serveCmd struct {
 
 // serveOutput is the output of serve --json when the node serves.
 type serveOutput struct {
-	URL      string      `json:"url"`
-	OpsURL   string      `json:"ops_url"`
-	Gossip   string      `json:"gossip"` // the address for --join of another node
-	Data     string      `json:"data"`
+	node.Addresses
 	Demo     *demoOutput `json:"demo,omitempty"`
 	AdminURL string      `json:"admin_url,omitempty"` // one-time link of the first administrator, only while the centre is empty
 }
@@ -48,44 +42,46 @@ func (c *serveCmd) Run(ctx context.Context, s streams) error {
 	if err := c.mayStart(conf.Data); err != nil {
 		return err
 	}
-	if conf.Peers.Bind, err = hostAddress(ctx, "peers.bind", conf.Peers.Bind); err != nil {
+	if conf.Peers.Bind, err = listen.Resolve(ctx, "peers.bind", conf.Peers.Bind); err != nil {
 		return err
 	}
-	clients, opsListener, err := listenBoth(conf.Bind, conf.Port, conf.OpsBind, conf.OpsPort, false, false)
+	o, err := nodeOptions(conf, s.Err)
 	if err != nil {
 		return err
 	}
-	m, err := c.discovery(conf, clients)
-	if err != nil {
-		return errors.Join(err, clients.Close(), opsListener.Close())
+	if o.Clustered = true; c.Join != nil && *c.Join != "" {
+		o.Join = strings.Split(*c.Join, ",")
 	}
-	n, err := startNode(ctx, conf, clients, opsListener, m, s.Err)
-	if err != nil {
-		return errors.Join(err, clients.Close(), opsListener.Close(), shut(m.listener))
-	}
-	at := serveOutput{URL: n.url(), OpsURL: n.opsURL(), Gossip: n.peers.members.Load().Addr(), Data: conf.Data}
+	site := &demoSite{log: o.Logger}
 	if c.Demo {
-		if at.Demo, err = n.demonstrate(ctx); err != nil {
-			return errors.Join(err, n.stop())
-		}
-	} else if c := n.actors.Config(); len(c.Agents) == 0 || onlyFirst(c) {
-		link, err := firstAdministrator(ctx, n)
-		if err != nil {
-			return errors.Join(err, n.stop())
-		}
-		at.AdminURL = link
+		o.Middleware = site.pages
 	}
-	if err := c.tell(s.Out, at); err != nil {
-		return errors.Join(err, n.stop())
+	if o.Clients, o.Ops, err = listen.Both(conf.Bind, conf.Port, conf.OpsBind, conf.OpsPort, false, false); err != nil {
+		return err
 	}
-	<-ctx.Done()
-	return n.stop()
+	n, err := node.Start(ctx, o)
+	if err != nil {
+		return err
+	}
+	at := serveOutput{Addresses: n.Addresses()}
+	if c.Demo {
+		at.Demo, err = site.demonstrate(ctx, n)
+	} else {
+		at.AdminURL, err = n.FirstAdministrator(ctx)
+	}
+	if err == nil {
+		err = c.tell(s.Out, at)
+	}
+	if err == nil {
+		<-ctx.Done()
+	}
+	return errors.Join(err, n.Stop())
 }
 
 // mayStart refuses an empty folder without --join. A node that should join, or whose folder was mistyped, must not silently
 // begin a second cluster.
 func (c *serveCmd) mayStart(dir string) error {
-	fresh, err := emptyFolder(dir)
+	fresh, err := datadir.Empty(dir)
 	switch {
 	case err != nil:
 		return err
@@ -93,29 +89,6 @@ func (c *serveCmd) mayStart(dir string) error {
 		return fmt.Errorf("%s contains no data yet. Run the command again with\n  --join \"\"    to create a new cluster\n  --join HOST  to join the cluster of the node HOST", dir)
 	}
 	return nil
-}
-
-// discovery opens the listener for the other nodes.
-func (c *serveCmd) discovery(conf config.Config, clients net.Listener) (*discovery, error) {
-	// The gossip opens its port when the data folder is created. Check the port here, because a taken port must not change
-	// the folder.
-	if err := tryPort(conf.Peers.Bind, conf.Peers.GossipPort, "tcp", "udp"); err != nil {
-		return nil, notFree(err, conf.Peers.Bind, conf.Peers.GossipPort, "--gossip-port")
-	}
-	l, err := listen(conf.Peers.Bind, conf.Peers.LinkPort, "--link-port", false)
-	if err != nil {
-		return nil, err
-	}
-	m := &discovery{conf: conf, listener: l, client: publicURL(conf, clients.Addr())}
-	if c.Join != nil && *c.Join != "" {
-		m.seeds, m.must, m.named = strings.Split(*c.Join, ","), true, true
-	}
-	known, err := knownNodes(conf.Data)
-	if err != nil {
-		return nil, errors.Join(err, l.Close())
-	}
-	m.seeds = append(m.seeds, known...)
-	return m, nil
 }
 
 func (c *serveCmd) tell(w io.Writer, at serveOutput) error {
@@ -128,24 +101,3 @@ func (c *serveCmd) tell(w io.Writer, at serveOutput) error {
 	}
 	return nil
 }
-
-// linkLife is how long a one-time link is valid.
-const linkLife = 30 * time.Minute
-
-// firstAdministrator creates the first agent of an empty centre and returns the sign-in link.
-func firstAdministrator(ctx context.Context, n *node) (string, error) {
-	for agent := range n.actors.Config().Agents {
-		return n.link(ctx, agent)
-	}
-	who, err := demo.Administrator(ctx, n.actors, wallClock(), rand.Reader)
-	if errors.Is(err, actors.ErrDiskFull) {
-		return "", fmt.Errorf("%s: this disk has less free space than limits.disk_reserve (%s). Free disk space, or lower limits.disk_reserve", n.conf.Data, n.conf.Limits.DiskReserve)
-	}
-	if err != nil {
-		return "", err
-	}
-	return n.link(ctx, who)
-}
-
-// onlyFirst reports whether the centre has only the first administrator, who may still need the link.
-func onlyFirst(c *centre.Config) bool { return len(c.Agents) == 1 && c.ByLogin("admin") != nil }

@@ -15,18 +15,12 @@ import (
 
 	"parley/actors"
 	"parley/actors/actornode"
-	"parley/actors/entityactor"
-	"parley/cluster/feed"
 	"parley/cluster/journal"
 	"parley/cluster/journal/journaltest"
-	"parley/engine/centre"
 	"parley/engine/entities"
-	"parley/engine/id"
-	"parley/index/audit"
-	"parley/index/list"
-	"parley/index/report"
 	"parley/index/search"
 	"parley/internal/randtest"
+	"parley/node/core"
 )
 
 // Options are what tests may want otherwise. The zero value is a node with the centre of Seed.
@@ -45,7 +39,7 @@ type Node struct {
 	Backend
 	t        testing.TB
 	Texts    *search.Index // nil without lists
-	close    func()
+	stop     func()
 	contacts sync.Map // of the conversations that Write was called for
 }
 
@@ -88,81 +82,34 @@ func New(ctx context.Context, o Options) (*Node, error) {
 	return n, nil
 }
 
+// start starts the core of a node on a log without Raft, whose ticks would make a week in a bubble take minutes.
 func start(o Options) (*Node, error) {
-	options := actornode.Options{Now: o.Now, Rand: o.Rand, Types: entities.Types(), Handlers: o.Handlers}
-	var lists *list.Index
-	var figures *report.Index
-	var texts *search.Index
-	var log *audit.Index
-	var f *feed.Feed
-	var node *actornode.Node
-	var host *journaltest.Host
+	options := core.Options{
+		Actors: actornode.Options{Now: o.Now, Rand: o.Rand, Types: entities.Types(), Handlers: o.Handlers},
+		NewHost: func(w journal.Watcher) (core.Host, error) {
+			jo := journaltest.Options(vfs.NewMem())
+			jo.Now, jo.Rand = o.Now, o.Rand
+			if o.Journal != nil {
+				o.Journal(&jo)
+			}
+			return journaltest.NewHost(jo, o.Watch(w))
+		},
+	}
 	if o.Lists {
-		var err error
-		if lists, err = list.Open(list.Options{Dir: "lists", FS: vfs.NewMem(), Now: o.Now,
-			Config:  func() *centre.Config { return node.Config() },
-			CatchUp: func(ctx context.Context) []uint16 { return f.CatchUp(ctx, list.Name) }}); err != nil {
-			return nil, err
-		}
-		if figures, err = report.Open(report.Options{Dir: "reports", FS: vfs.NewMem(),
-			Config:  func() *centre.Config { return node.Config() },
-			CatchUp: func(ctx context.Context) []uint16 { return f.CatchUp(ctx, report.Name) }}); err != nil {
-			return nil, err
-		}
-		if texts, err = search.Open(search.Options{Now: o.Now, Config: func() *centre.Config { return node.Config() },
-			Events: func(shard uint16, e id.Ref, fromSeq uint64, limit int) ([]journal.Event, error) {
-				return host.Events(shard, e, fromSeq, limit)
-			}, Restart: func() { f.Restart(search.Name) }}); err != nil {
-			return nil, errors.Join(err, lists.Close(), figures.Close())
-		}
-		if log, err = audit.Open(audit.Options{Dir: "audit", FS: vfs.NewMem(),
-			CatchUp: func(ctx context.Context) []uint16 { return f.CatchUp(ctx, audit.Name) }}); err != nil {
-			return nil, errors.Join(err, lists.Close())
-		}
-		options.Conversations, options.Reports, options.Texts, options.AuditLog = lists, figures, texts, log
+		options.Indexes = &core.Indexes{Dir: "index", FS: vfs.NewMem()}
 	}
-	node, err := actornode.New(options)
+	c, err := core.New(options)
 	if err != nil {
 		return nil, err
 	}
-	jo := journaltest.Options(vfs.NewMem())
-	jo.Now, jo.Rand = o.Now, o.Rand
-	if o.Journal != nil {
-		o.Journal(&jo)
-	}
-	host, err = journaltest.NewHost(jo, o.Watch(node.Watcher()))
-	if err != nil {
-		return nil, err
-	}
-	node.Start(host)
-	n := &Node{Backend: Backend{Node: node}, Texts: texts}
-	if !o.Lists {
-		n.close = sync.OnceFunc(func() {
-			node.Stop()
-			_ = host.Close()
-		})
-		return n, host.Start()
-	}
-	f, err = feed.New(feed.Options{Log: host, HeadSeq: entityactor.HeadSeq, Now: o.Now})
-	if err != nil {
-		return nil, err
-	}
-	if err := errors.Join(f.AddIndex(lists), f.AddIndex(figures), f.AddIndex(texts), f.AddIndex(log), host.Start()); err != nil {
-		return nil, err
-	}
-	f.Start()
-	n.close = sync.OnceFunc(func() {
-		f.Close()
-		node.Stop()
-		_ = errors.Join(lists.Close(), figures.Close(), texts.Close(), log.Close(), host.Close())
+	n := &Node{Backend: Backend{Node: c.Actors}, Texts: c.Search}
+	n.stop = sync.OnceFunc(func() {
+		ctx, cancel := context.WithTimeout(context.Background(), 3*time.Second)
+		defer cancel()
+		_ = c.Shutdown(ctx) // a test may leave commands unanswered
 	})
-	return n, nil
+	return n, c.Start()
 }
 
 // Stop ends the node. Gateways that use it are closed before.
-func (n *Node) Stop() {
-	ctx, cancel := context.WithTimeout(context.Background(), 3*time.Second)
-	defer cancel()
-	_ = n.Drain(ctx)
-	n.close()
-}
+func (n *Node) Stop() { n.stop() }

@@ -7,9 +7,9 @@ import (
 	"testing"
 )
 
-// mayImport is the one way of imports between rooms: cmd -> gateway, channel -> service -> actors -> cluster -> engine, with bench beside.
+// mayImport is the one way of imports between rooms: cmd -> node -> gateway, channel -> service -> actors -> cluster -> engine, with bench beside.
 // A room may always import itself. The service states the interface it needs (service/backend) in the actors' message
-// types, and cmd hands it the actors that fulfil it.
+// types, and node hands it the actors that fulfil it.
 var mayImport = map[string][]string{
 	"engine":  {},
 	"cluster": {"engine"},
@@ -18,7 +18,8 @@ var mayImport = map[string][]string{
 	"service": {"engine", "actors", "gateway"},
 	"gateway": {"engine", "actors", "service"},
 	"client":  {"engine", "gateway"},
-	"channel": {"engine", "cluster", "actors", "service"},
+	"channel": {"engine", "cluster", "actors", "service", "gateway"}, // the types of the protocol, and the store of files
+	"node":    {"engine", "cluster", "index", "actors", "service", "gateway", "channel", "web", "config", "ops"},
 	"bench":   {"engine", "gateway", "client", "ops"},
 	"demo":    {"engine", "actors", "service", "gateway", "client", "bench"}, // a seeded centre and its customers
 	"docs":    {},                                                            // the pages of /help, embedded
@@ -26,7 +27,7 @@ var mayImport = map[string][]string{
 	"config":  {},
 	"ops":     {},
 	"tools":   {}, // a module of its own: programs that build a release
-	"cmd":     {"engine", "cluster", "actors", "index", "service", "gateway", "client", "channel", "bench", "demo", "web", "config", "ops"},
+	"cmd":     {"engine", "cluster", "actors", "index", "service", "gateway", "client", "channel", "node", "bench", "demo", "web", "config", "ops"},
 }
 
 // owners may import what nobody else may. The value lists path prefixes of ours; a module's own sub-packages count
@@ -39,7 +40,7 @@ var owners = map[string][]string{
 	"github.com/alecthomas/kong":            {"cmd/parley"},
 	"github.com/gorilla/websocket":          {"gateway", "client", "bench/floor", "bench/peers"},
 	"github.com/goccy/go-yaml":              {"config"},
-	"github.com/prometheus/client_golang":   {"ops", "actors", "cluster", "gateway", "channel", "cmd/parley"},
+	"github.com/prometheus/client_golang":   {"ops", "actors", "cluster", "gateway", "channel", "node"},
 	"github.com/danielgtaylor/huma":         {"gateway"},
 	"github.com/SherClockHolmes/webpush-go": {"gateway/webpush"},
 	"github.com/alexedwards/argon2id":       {"gateway"},

@@ -1,54 +1,112 @@
-package main
+// Package admin is the API for operators on the operations port of a node: cluster, backups, entities, search and erasures. It has the server,
+// and the client that the commands of parley use.
+package admin
 
 import (
+	"context"
 	"encoding/json"
 	"errors"
+	"io"
+	"log/slog"
 	"maps"
 	"net/http"
 	"strings"
+	"time"
 
 	"parley/actors"
+	"parley/cluster/member"
+	"parley/cluster/replica"
 	"parley/cluster/steward"
+	"parley/engine/id"
+	"parley/engine/msg/era"
+	"parley/node/core"
+	"parley/node/keystore"
 )
 
-// opsPages are the pages for operators beside metrics and health.
-func (n *node) opsPages() map[string]http.HandlerFunc {
-	pages := map[string]http.HandlerFunc{}
-	maps.Copy(pages, n.clusterPages())
-	maps.Copy(pages, n.replacePages())
-	maps.Copy(pages, n.entityPages())
-	maps.Copy(pages, n.searchPages())
-	maps.Copy(pages, n.erasurePages())
-	return pages
+// Options are the parts of a node that the pages show and control.
+type Options struct {
+	Core           *core.Core
+	Replicas       *replica.Host
+	Cluster        *Cluster                                      // nil: the node is alone, and has no pages about the cluster and backups
+	Erasures       func(context.Context) ([]*era.Erasure, error) // returns all entries of the register of erasures
+	Version        string                                        // of the program
+	ClusterVersion func() uint32
+	Now            func() time.Time
+	Rand           io.Reader
+	Logger         *slog.Logger
 }
 
-// maxOrder bounds the body of a request, in bytes.
-const maxOrder = 4 << 10
+// Cluster is what a node knows of the others.
+type Cluster struct {
+	Self     id.ID
+	Keys     keystore.Keys
+	Members  *member.Cluster
+	Requests *member.PeerRequests
+	Steward  *steward.Steward
+	Leader   func(shard uint16) (node id.ID, term uint64)
+	Drain    func(on bool) error // makes this node hand over its shards and clients, or take part again
+}
 
-// order reads the body of a request. It returns false when the request was answered already. Requests from web pages, which
+// Server answers the requests of operators, and those that other nodes pass on for them.
+type Server struct {
+	opts    Options
+	pages   map[string]http.HandlerFunc
+	backups *backups // nil: the node is alone
+}
+
+// New returns a Server, and registers its answers to the requests of other nodes.
+func New(o Options) *Server {
+	s := &Server{opts: o, pages: map[string]http.HandlerFunc{}}
+	maps.Copy(s.pages, s.clusterPages())
+	maps.Copy(s.pages, s.entityPages())
+	maps.Copy(s.pages, s.searchPages())
+	maps.Copy(s.pages, s.erasurePages())
+	return s
+}
+
+// Pages returns the handlers by their pattern, for ops.Server.
+func (s *Server) Pages() map[string]http.HandlerFunc { return s.pages }
+
+// Close ends the backups under way, because their pins would keep the log open.
+func (s *Server) Close() {
+	if s.backups != nil {
+		s.backups.coordinator.Close()
+	}
+}
+
+// maxRequest bounds the body of a request, in bytes.
+const maxRequest = 4 << 10
+
+// readRequest reads the body of a request. It returns false when the request was answered already. Requests from web pages, which
 // have an Origin, are refused.
-func order(w http.ResponseWriter, r *http.Request, into any) bool {
+func readRequest(w http.ResponseWriter, r *http.Request, into any) bool {
 	if r.Header.Get("Origin") != "" || !strings.HasPrefix(r.Header.Get("Content-Type"), "application/json") {
 		http.Error(w, "only the parley command can use this address, not a browser", http.StatusForbidden)
 		return false
 	}
-	if err := json.NewDecoder(http.MaxBytesReader(w, r.Body, maxOrder)).Decode(into); err != nil {
+	if err := json.NewDecoder(http.MaxBytesReader(w, r.Body, maxRequest)).Decode(into); err != nil {
 		http.Error(w, "invalid request: "+err.Error(), http.StatusBadRequest)
 		return false
 	}
 	return true
 }
 
-// refuseOrder answers with the error of a request.
-func refuseOrder(w http.ResponseWriter, err error) {
+// writeError answers with the error of a request.
+func writeError(w http.ResponseWriter, err error) {
 	code := http.StatusBadGateway
 	switch {
 	case errors.Is(err, steward.ErrNoSuchNode), errors.Is(err, errNoEntity):
 		code = http.StatusNotFound
-	case errors.Is(err, steward.ErrStillAlive), errors.Is(err, steward.ErrLastCopy), errors.Is(err, steward.ErrHeldBack), errors.Is(err, errNotSo):
+	case errors.Is(err, steward.ErrStillAlive), errors.Is(err, steward.ErrLastCopy), errors.Is(err, steward.ErrHeldBack), errors.Is(err, errNothingToDo):
 		code = http.StatusConflict
 	case errors.Is(err, actors.ErrNotHere), errors.Is(err, actors.ErrBusy):
 		code = http.StatusServiceUnavailable
 	}
 	http.Error(w, err.Error(), code)
+}
+
+func writeJSON(w http.ResponseWriter, v any) {
+	w.Header().Set("Content-Type", "application/json")
+	w.Header().Set("Cache-Control", "no-store")
+	_ = json.NewEncoder(w).Encode(v) // the client is gone
 }

@@ -1,8 +1,7 @@
-package main
+package admin
 
 import (
 	"cmp"
-	"crypto/rand"
 	"encoding/binary"
 	"encoding/hex"
 	"encoding/json"
@@ -20,8 +19,8 @@ import (
 	"parley/engine/id"
 )
 
-// backupPoint is the answer of POST /backup/{backup}: the moment of the backup.
-type backupPoint struct {
+// BackupPoint is the answer of POST /backup/{backup}: the moment of the backup.
+type BackupPoint struct {
 	Cluster string         `json:"cluster"`
 	Node    string         `json:"node"`
 	NodeID  string         `json:"node_id"`
@@ -30,12 +29,12 @@ type backupPoint struct {
 	At      time.Time      `json:"at,omitzero"` // by the node's clock; zero while the cluster has no register of erasures
 }
 
-// backupChallenge is the answer of POST /backup, and backupProof the body of the request that begins the backup.
+// BackupChallenge is the answer of POST /backup, and BackupProof the body of the request that begins the backup.
 type (
-	backupChallenge struct {
+	BackupChallenge struct {
 		Backup string `json:"backup"`
 	}
-	backupProof struct {
+	BackupProof struct {
 		Proof string `json:"proof"`
 	}
 )
@@ -48,7 +47,7 @@ const (
 
 // backups are the requested backups on this node.
 type backups struct {
-	n           *node
+	server      *Server
 	coordinator *backup.Coordinator
 	mu          struct {
 		sync.Mutex
@@ -58,16 +57,16 @@ type backups struct {
 }
 
 // openBackups creates the coordinator when the replicas exist.
-func (n *node) openBackups() {
-	b := &backups{n: n}
+func (s *Server) openBackups() {
+	b := &backups{server: s}
 	b.mu.waiting, b.mu.begun = map[string]time.Time{}, map[string]uint64{}
-	b.coordinator = backup.New(backup.Options{Host: n.replicas, Requests: n.peers.requests, Others: n.peers.alive, Now: wallClock, Logger: n.log})
-	n.backups = b
+	b.coordinator = backup.New(backup.Options{Host: s.opts.Replicas, Requests: s.opts.Cluster.Requests, Others: s.opts.Cluster.alive, Now: s.opts.Now, Logger: s.opts.Logger})
+	s.backups = b
 }
 
 // alive returns the other nodes that may lead shards.
-func (p *peers) alive() (all []id.ID) {
-	for _, m := range p.aliveOthers() {
+func (c *Cluster) alive() (all []id.ID) {
+	for _, m := range c.aliveOthers() {
 		all = append(all, m.ID)
 	}
 	return all
@@ -90,11 +89,11 @@ func (b *backups) challenge(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	var random [16]byte
-	if _, err := io.ReadFull(rand.Reader, random[:]); err != nil {
+	if _, err := io.ReadFull(b.server.opts.Rand, random[:]); err != nil {
 		http.Error(w, err.Error(), http.StatusInternalServerError)
 		return
 	}
-	name, now := hex.EncodeToString(random[:]), wallClock()
+	name, now := hex.EncodeToString(random[:]), b.server.opts.Now()
 	b.mu.Lock()
 	maps.DeleteFunc(b.mu.waiting, func(_ string, since time.Time) bool { return now.Sub(since) > challengeLife })
 	full := len(b.mu.waiting) >= maxChallenges
@@ -106,7 +105,7 @@ func (b *backups) challenge(w http.ResponseWriter, r *http.Request) {
 		http.Error(w, "too many requests for a backup: try again in a minute", http.StatusTooManyRequests)
 		return
 	}
-	tell(w, backupChallenge{name})
+	writeJSON(w, BackupChallenge{name})
 }
 
 // begin begins a backup for a client that has the cluster's gossip key.
@@ -116,9 +115,9 @@ func (b *backups) begin(w http.ResponseWriter, r *http.Request) {
 	_, ok := b.mu.waiting[name]
 	delete(b.mu.waiting, name)
 	b.mu.Unlock()
-	var p backupProof
+	var p BackupProof
 	err := json.NewDecoder(http.MaxBytesReader(w, r.Body, 1<<10)).Decode(&p)
-	if !ok || err != nil || !backup.Proves(b.n.peers.keys.gossip, name, p.Proof) {
+	if !ok || err != nil || !backup.Proves(b.server.opts.Cluster.Keys.Gossip, name, p.Proof) {
 		http.Error(w, "the keys are not those of this cluster: run parley backup create as the user that runs the node, with the node's --data or --keys", http.StatusForbidden)
 		return
 	}
@@ -136,18 +135,18 @@ func (b *backups) begin(w http.ResponseWriter, r *http.Request) {
 	b.mu.Lock()
 	b.mu.begun[name] = token
 	b.mu.Unlock()
-	b.n.log.Info("a backup was started", "backup", name[:8]) // a client with the whole name may read the backup
-	tell(w, b.point(places))
+	b.server.opts.Logger.Info("a backup was started", "backup", name[:8]) // a client with the whole name may read the backup
+	writeJSON(w, b.point(places))
 }
 
 // point returns the moment of the backup, with the names of the nodes.
-func (b *backups) point(places []backup.ShardLocation) backupPoint {
-	at := backupPoint{Cluster: b.n.replicas.ClusterID().String(), Node: b.n.peers.keys.identity.Name(), NodeID: b.n.peers.node.String(), Version: version}
-	if b.n.clusterVersion() >= 3 {
-		at.At = wallClock()
+func (b *backups) point(places []backup.ShardLocation) BackupPoint {
+	at := BackupPoint{Cluster: b.server.opts.Replicas.ClusterID().String(), Node: b.server.opts.Cluster.Keys.Identity.Name(), NodeID: b.server.opts.Cluster.Self.String(), Version: b.server.opts.Version}
+	if b.server.opts.ClusterVersion() >= 3 {
+		at.At = b.server.opts.Now()
 	}
 	for _, p := range places {
-		at.Shards = append(at.Shards, backup.Shard{Shard: p.Shard, Index: p.Index, Term: p.Term, Node: cmp.Or(b.n.nameOf(p.Node), p.Node.String())})
+		at.Shards = append(at.Shards, backup.Shard{Shard: p.Shard, Index: p.Index, Term: p.Term, Node: cmp.Or(b.server.nameOf(p.Node), p.Node.String())})
 	}
 	return at
 }
@@ -205,8 +204,8 @@ func (s *writeTracker) Write(p []byte) (int, error) {
 	return s.ResponseWriter.Write(p)
 }
 
-// statusMissing is the status for an attachment that a message names and that no available node has.
-const statusMissing = http.StatusFailedDependency
+// StatusMissing is the status for an attachment that a message names and that no available node has.
+const StatusMissing = http.StatusFailedDependency
 
 // file sends an attachment from this or another node. 410: it was erased.
 func (b *backups) file(w http.ResponseWriter, r *http.Request) {
@@ -223,13 +222,13 @@ func (b *backups) file(w http.ResponseWriter, r *http.Request) {
 	}
 	ref.Conv = id.FromBytes(conv)
 	copy(ref.Hash[:], hash)
-	f, size, err := b.n.replicas.OpenFile(uint16(shard), ref.Conv, ref.Hash)
+	f, size, err := b.server.opts.Replicas.OpenFile(uint16(shard), ref.Conv, ref.Hash)
 	if errors.Is(err, journal.ErrNoFile) {
-		if named, nerr := b.n.replicas.FileNamed(uint16(shard), ref); nerr == nil && !named && b.n.replicas.Group(uint16(shard)).State == journal.Held {
+		if named, nerr := b.server.opts.Replicas.FileNamed(uint16(shard), ref); nerr == nil && !named && b.server.opts.Replicas.Group(uint16(shard)).State == journal.Held {
 			http.Error(w, "erased", http.StatusGone)
 			return
 		}
-		http.Error(w, "missing", statusMissing)
+		http.Error(w, "missing", StatusMissing)
 		return
 	}
 	if err != nil {
@@ -256,6 +255,6 @@ func (b *backups) end(w http.ResponseWriter, r *http.Request) {
 	}
 	b.forget(r.PathValue("backup"))
 	b.coordinator.End(r.Context(), token)
-	b.n.log.Info("a backup has ended", "backup", r.PathValue("backup")[:8])
+	b.server.opts.Logger.Info("a backup has ended", "backup", r.PathValue("backup")[:8])
 	w.WriteHeader(http.StatusNoContent)
 }

@@ -1,4 +1,4 @@
-package main
+package admin
 
 import (
 	"context"
@@ -25,33 +25,33 @@ type deliveriesAnswer struct {
 }
 
 // deliveries asks the leader of the shard, which may be this node.
-func (n *node) deliveries(ctx context.Context, o deliveriesRequest) (a deliveriesAnswer, err error) {
-	if n.peers == nil || n.replicas.Term(o.Shard) != 0 {
-		return n.deliveriesHere(o), nil
+func (s *Server) deliveries(ctx context.Context, o deliveriesRequest) (a deliveriesAnswer, err error) {
+	if s.opts.Cluster == nil || s.opts.Replicas.Term(o.Shard) != 0 {
+		return s.deliveriesHere(o), nil
 	}
 	body, err := json.Marshal(o)
 	if err != nil {
 		return a, err
 	}
-	leader, _ := n.peers.calls.Leader(o.Shard)
-	if body, err = n.peers.requests.Ask(ctx, leader, questionDeliveries, body); err != nil {
+	leader, _ := s.opts.Cluster.Leader(o.Shard)
+	if body, err = s.opts.Cluster.Requests.Ask(ctx, leader, questionDeliveries, body); err != nil {
 		return a, err
 	}
 	return a, json.Unmarshal(body, &a)
 }
 
-func (n *node) deliveriesHere(o deliveriesRequest) (a deliveriesAnswer) {
+func (s *Server) deliveriesHere(o deliveriesRequest) (a deliveriesAnswer) {
 	if o.Release != "" {
-		a.Released = n.feed.Release(o.Shard, o.Entity, o.Release)
+		a.Released = s.opts.Core.Feed.Release(o.Shard, o.Entity, o.Release)
 	}
-	a.Held = n.feed.Held(o.Shard, o.Entity)
+	a.Held = s.opts.Core.Feed.Held(o.Shard, o.Entity)
 	return a
 }
 
-func (n *node) answerDeliveries(_ id.ID, body []byte) ([]byte, error) {
+func (s *Server) answerDeliveries(_ id.ID, body []byte) ([]byte, error) {
 	var o deliveriesRequest
 	if err := json.Unmarshal(body, &o); err != nil {
 		return nil, err
 	}
-	return json.Marshal(n.deliveriesHere(o))
+	return json.Marshal(s.deliveriesHere(o))
 }

@@ -1,4 +1,4 @@
-package main
+package admin
 
 import (
 	"cmp"
@@ -26,22 +26,22 @@ import (
 	"parley/engine/msg/que"
 )
 
-// questionBarred asks a node for the quarantined entities that it leads.
-const questionBarred = "entity-barred"
+// questionQuarantined asks a node for the quarantined entities that it leads.
+const questionQuarantined = "entity-barred"
 
-// barredWithin is how long the list of quarantined entities waits for one node.
-const barredWithin = 2 * time.Second
+// answerWithin is how long the list of quarantined entities waits for one node.
+const answerWithin = 2 * time.Second
 
 var (
-	errNoEntity = errors.New("no such entity")
-	errNotSo    = errors.New("nothing to do")
+	errNoEntity    = errors.New("no such entity")
+	errNothingToDo = errors.New("nothing to do")
 )
 
 // named are the kinds of entities that a command may name.
 var named = []id.Kind{id.Conversation, id.Agent, id.Queue, id.Contact, id.Identity, id.Org, id.Answers, id.Articles, id.Bans, id.Mailbox, id.Erasures}
 
-// entityRequest is the body of POST /entity and of the pages below it.
-type entityRequest struct {
+// EntityRequest is the body of POST /entity and of the pages below it.
+type EntityRequest struct {
 	Kind     string `json:"kind"`
 	ID       string `json:"id"`                 // as clients know it, 32 hex digits, a conversation's number, an agent's login, a queue's name
 	Effect   uint64 `json:"effect,omitempty"`   // of retry
@@ -49,8 +49,8 @@ type entityRequest struct {
 	DryRun   bool   `json:"dry_run,omitempty"`
 }
 
-// entityAnswer is the answer to an entityRequest.
-type entityAnswer struct {
+// EntityResponse is the answer to an EntityRequest.
+type EntityResponse struct {
 	actors.EntityStatus
 	Leader string `json:"leader,omitempty"`
 	Status string `json:"status,omitempty"` // as its kind names it; empty while it is quarantined
@@ -59,8 +59,8 @@ type entityAnswer struct {
 	Deliveries []feed.Held `json:"deliveries,omitempty"` // that failed, by consumer
 }
 
-// quarantinedEntity is an entity in quarantine.
-type quarantinedEntity struct {
+// QuarantinedEntity is an entity in quarantine.
+type QuarantinedEntity struct {
 	Entity string    `json:"entity"`
 	Kind   string    `json:"kind"`
 	Node   string    `json:"node,omitempty"`
@@ -68,48 +68,48 @@ type quarantinedEntity struct {
 	Since  time.Time `json:"since"`
 }
 
-// quarantinedList is the answer of GET /entity/quarantined.
-type quarantinedList struct {
-	Entities []quarantinedEntity `json:"entities"`
+// QuarantinedList is the answer of GET /entity/quarantined.
+type QuarantinedList struct {
+	Entities []QuarantinedEntity `json:"entities"`
 	Silent   []string            `json:"silent,omitempty"` // nodes that are alive and did not answer
 }
 
 // entityPages adds the pages that show entities to operators, and release them from quarantine.
-func (n *node) entityPages() map[string]http.HandlerFunc {
-	if n.peers != nil {
-		n.peers.requests.Answer(questionDeliveries, n.answerDeliveries)
-		n.peers.requests.Answer(questionBarred, func(id.ID, []byte) ([]byte, error) { return json.Marshal(n.quarantinedHere()) })
+func (s *Server) entityPages() map[string]http.HandlerFunc {
+	if s.opts.Cluster != nil {
+		s.opts.Cluster.Requests.Answer(questionDeliveries, s.answerDeliveries)
+		s.opts.Cluster.Requests.Answer(questionQuarantined, func(id.ID, []byte) ([]byte, error) { return json.Marshal(s.quarantinedHere()) })
 	}
-	page := func(do func(context.Context, entityRequest, id.Ref) (entityAnswer, error)) http.HandlerFunc {
+	page := func(do func(context.Context, EntityRequest, id.Ref) (EntityResponse, error)) http.HandlerFunc {
 		return func(w http.ResponseWriter, r *http.Request) {
-			var o entityRequest
-			if !order(w, r, &o) {
+			var o EntityRequest
+			if !readRequest(w, r, &o) {
 				return
 			}
-			ref, err := n.resolve(r.Context(), o)
-			var shown entityAnswer
+			ref, err := s.resolve(r.Context(), o)
+			var shown EntityResponse
 			if err == nil {
 				shown, err = do(r.Context(), o, ref)
 			}
 			if err != nil {
-				refuseOrder(w, entityError(o, err))
+				writeError(w, entityError(o, err))
 				return
 			}
-			tell(w, shown)
+			writeJSON(w, shown)
 		}
 	}
 	return map[string]http.HandlerFunc{
-		"POST /entity": page(func(ctx context.Context, _ entityRequest, r id.Ref) (entityAnswer, error) {
-			return n.showEntity(ctx, r)
+		"POST /entity": page(func(ctx context.Context, _ EntityRequest, r id.Ref) (EntityResponse, error) {
+			return s.showEntity(ctx, r)
 		}),
-		"POST /entity/release":    page(n.releaseEntity),
-		"POST /entity/retry":      page(n.retryEffect),
-		"GET /entity/quarantined": func(w http.ResponseWriter, r *http.Request) { tell(w, n.quarantined(r.Context())) },
+		"POST /entity/release":    page(s.releaseEntity),
+		"POST /entity/retry":      page(s.retryEffect),
+		"GET /entity/quarantined": func(w http.ResponseWriter, r *http.Request) { writeJSON(w, s.quarantined(r.Context())) },
 	}
 }
 
 // entityError adds the remedy to an error about an entity that does not exist or cannot be reached.
-func entityError(o entityRequest, err error) error {
+func entityError(o EntityRequest, err error) error {
 	switch {
 	case errors.Is(err, entity.ErrUnknownEntity):
 		return fmt.Errorf("%w: %s %s. Give an id, as in the console's address or in the logs, a conversation's number, an agent's login or a queue's name", errNoEntity, o.Kind, o.ID)
@@ -120,7 +120,7 @@ func entityError(o entityRequest, err error) error {
 }
 
 // resolve returns the entity that a request names.
-func (n *node) resolve(ctx context.Context, o entityRequest) (id.Ref, error) {
+func (s *Server) resolve(ctx context.Context, o EntityRequest) (id.Ref, error) {
 	i := slices.IndexFunc(named, func(k id.Kind) bool { return k.String() == o.Kind })
 	if i < 0 {
 		var names []string
@@ -138,11 +138,11 @@ func (n *node) resolve(ctx context.Context, o entityRequest) (id.Ref, error) {
 	if r.ID, err = id.Parse(k, k.Prefix()+"_"+strings.TrimPrefix(o.ID, k.Prefix()+"_")); err == nil {
 		return r, nil
 	}
-	c := n.actors.Config()
+	c := s.opts.Core.Actors.Config()
 	switch k {
 	case id.Conversation:
 		if number, err := strconv.ParseUint(strings.TrimPrefix(o.ID, "#"), 10, 64); err == nil {
-			return n.actors.Find(ctx, number)
+			return s.opts.Core.Actors.Find(ctx, number)
 		}
 	case id.Agent:
 		if a := c.ByLogin(o.ID); a != nil {
@@ -177,25 +177,25 @@ func (n *node) resolve(ctx context.Context, o entityRequest) (id.Ref, error) {
 	return r, entity.ErrUnknownEntity
 }
 
-func (n *node) showEntity(ctx context.Context, r id.Ref) (s entityAnswer, err error) {
-	if s.EntityStatus, err = n.actors.EntityStatus(ctx, r); err != nil {
-		return s, err
+func (s *Server) showEntity(ctx context.Context, r id.Ref) (e EntityResponse, err error) {
+	if e.EntityStatus, err = s.opts.Core.Actors.EntityStatus(ctx, r); err != nil {
+		return e, err
 	}
-	s.Leader = n.leaderName(s.Shard)
-	if d, err := n.deliveries(ctx, deliveriesRequest{Shard: s.Shard, Entity: r}); err == nil { // a leader with an older version does not answer this
-		s.Deliveries = d.Held
+	e.Leader = s.leaderName(e.Shard)
+	if d, err := s.deliveries(ctx, deliveriesRequest{Shard: e.Shard, Entity: r}); err == nil { // a leader with an older version does not answer this
+		e.Deliveries = d.Held
 	}
-	if s.Quarantine == nil && s.Closed == "" {
-		s.Status = n.statusOf(ctx, r)
+	if e.Quarantine == nil && e.Closed == "" {
+		e.Status = s.statusOf(ctx, r)
 	}
-	return s, nil
+	return e, nil
 }
 
 // statusOf returns the entity's state in one word. It contains no text of a conversation.
-func (n *node) statusOf(ctx context.Context, r id.Ref) string {
-	ctx, cancel := context.WithTimeout(ctx, barredWithin)
+func (s *Server) statusOf(ctx context.Context, r id.Ref) string {
+	ctx, cancel := context.WithTimeout(ctx, answerWithin)
 	defer cancel()
-	v, err := n.actors.View(ctx, r)
+	v, err := s.opts.Core.Actors.View(ctx, r)
 	if err != nil {
 		return ""
 	}
@@ -211,19 +211,19 @@ func (n *node) statusOf(ctx context.Context, r id.Ref) string {
 }
 
 // leaderName returns the name of a shard's leader as far as this node knows; empty on a node that is alone.
-func (n *node) leaderName(shard uint16) string {
-	if n.peers == nil {
+func (s *Server) leaderName(shard uint16) string {
+	if s.opts.Cluster == nil {
 		return ""
 	}
-	leader, _ := n.peers.calls.Leader(shard)
-	if n.replicas.Term(shard) != 0 {
-		leader = n.peers.node
+	leader, _ := s.opts.Cluster.Leader(shard)
+	if s.opts.Replicas.Term(shard) != 0 {
+		leader = s.opts.Cluster.Self
 	}
-	return n.nameOf(leader)
+	return s.nameOf(leader)
 }
 
-func (n *node) nameOf(node id.ID) string {
-	view, _ := n.peers.members.Load().View()
+func (s *Server) nameOf(node id.ID) string {
+	view, _ := s.opts.Cluster.Members.View()
 	for _, m := range view.Members {
 		if m.ID == node {
 			return m.Name
@@ -233,104 +233,104 @@ func (n *node) nameOf(node id.ID) string {
 }
 
 // releaseEntity releases an entity from quarantine.
-func (n *node) releaseEntity(ctx context.Context, o entityRequest, r id.Ref) (entityAnswer, error) {
-	s, err := n.showEntity(ctx, r)
+func (s *Server) releaseEntity(ctx context.Context, o EntityRequest, r id.Ref) (EntityResponse, error) {
+	e, err := s.showEntity(ctx, r)
 	switch {
 	case err != nil:
-		return s, err
-	case s.Quarantine == nil:
-		return s, fmt.Errorf("%w: %s is not in quarantine. parley entity quarantined lists all entities that are", errNotSo, s.Entity)
+		return e, err
+	case e.Quarantine == nil:
+		return e, fmt.Errorf("%w: %s is not in quarantine. parley entity quarantined lists all entities that are", errNothingToDo, e.Entity)
 	case o.DryRun:
-		s.Done = "would be released from quarantine; its next command loads it again, and returns it to quarantine if the error is still there"
-		return s, nil
+		e.Done = "would be released from quarantine; its next command loads it again, and returns it to quarantine if the error is still there"
+		return e, nil
 	}
-	out, err := n.actors.Release(ctx, r)
+	out, err := s.opts.Core.Actors.Release(ctx, r)
 	if err == nil && !out {
-		err = fmt.Errorf("%w: %s is no longer in quarantine: its shard has moved, or somebody else has released it", errNotSo, s.Entity)
+		err = fmt.Errorf("%w: %s is no longer in quarantine: its shard has moved, or somebody else has released it", errNothingToDo, e.Entity)
 	}
-	s.Done, s.Quarantine = "was released from quarantine", nil
-	return s, err
+	e.Done, e.Quarantine = "was released from quarantine", nil
+	return e, err
 }
 
 // retryEffect sends a parked effect again.
-func (n *node) retryEffect(ctx context.Context, o entityRequest, r id.Ref) (entityAnswer, error) {
-	s, err := n.showEntity(ctx, r)
+func (s *Server) retryEffect(ctx context.Context, o EntityRequest, r id.Ref) (EntityResponse, error) {
+	e, err := s.showEntity(ctx, r)
 	if err != nil {
-		return s, err
+		return e, err
 	}
 	if o.Consumer != "" {
-		return n.retryDeliveries(ctx, s, o, r)
+		return s.retryDeliveries(ctx, e, o, r)
 	}
-	i := slices.IndexFunc(s.Effects, func(p actors.PendingEffect) bool { return p.Seq == o.Effect })
+	i := slices.IndexFunc(e.Effects, func(p actors.PendingEffect) bool { return p.Seq == o.Effect })
 	switch {
 	case i < 0:
-		return s, fmt.Errorf("%w: %s has no unfinished effect %d. parley entity show %s %s lists them", errNotSo, s.Entity, o.Effect, o.Kind, o.ID)
-	case s.Effects[i].State != "parked":
-		return s, fmt.Errorf("%w: effect %d of %s is %s after %d tries: parley repeats it until it is answered", errNotSo, o.Effect, s.Entity, s.Effects[i].State, s.Effects[i].Tries)
+		return e, fmt.Errorf("%w: %s has no unfinished effect %d. parley entity show %s %s lists them", errNothingToDo, e.Entity, o.Effect, o.Kind, o.ID)
+	case e.Effects[i].State != "parked":
+		return e, fmt.Errorf("%w: effect %d of %s is %s after %d tries: parley repeats it until it is answered", errNothingToDo, o.Effect, e.Entity, e.Effects[i].State, e.Effects[i].Tries)
 	case o.DryRun:
-		s.Done = fmt.Sprintf("effect %d would be sent to %s again", o.Effect, s.Effects[i].Target)
-		return s, nil
+		e.Done = fmt.Sprintf("effect %d would be sent to %s again", o.Effect, e.Effects[i].Target)
+		return e, nil
 	}
-	again, err := n.actors.RetryEffect(ctx, r, o.Effect)
+	again, err := s.opts.Core.Actors.RetryEffect(ctx, r, o.Effect)
 	if err == nil && !again {
-		err = fmt.Errorf("%w: effect %d of %s cannot be sent: %s", errNotSo, o.Effect, s.Entity, cmp.Or(s.Effects[i].Why, "it is no longer parked"))
+		err = fmt.Errorf("%w: effect %d of %s cannot be sent: %s", errNothingToDo, o.Effect, e.Entity, cmp.Or(e.Effects[i].Why, "it is no longer parked"))
 	}
-	s.Done = fmt.Sprintf("effect %d is sent to %s again", o.Effect, s.Effects[i].Target)
-	return s, err
+	e.Done = fmt.Sprintf("effect %d is sent to %s again", o.Effect, e.Effects[i].Target)
+	return e, err
 }
 
 // retryDeliveries releases the parked deliveries of an entity.
-func (n *node) retryDeliveries(ctx context.Context, s entityAnswer, o entityRequest, r id.Ref) (entityAnswer, error) {
-	i := slices.IndexFunc(s.Deliveries, func(h feed.Held) bool { return h.Consumer == o.Consumer })
+func (s *Server) retryDeliveries(ctx context.Context, e EntityResponse, o EntityRequest, r id.Ref) (EntityResponse, error) {
+	i := slices.IndexFunc(e.Deliveries, func(h feed.Held) bool { return h.Consumer == o.Consumer })
 	switch {
 	case i < 0:
-		return s, fmt.Errorf("%w: %s has no failed deliveries of the consumer %q. parley entity show %s %s lists failed deliveries and effects", errNotSo, s.Entity, o.Consumer, o.Kind, o.ID)
-	case s.Deliveries[i].State != "parked":
-		return s, fmt.Errorf("%w: the deliveries of %s by %s are not parked: parley repeats them; they have failed %d times so far", errNotSo, s.Entity, o.Consumer, s.Deliveries[i].Tries)
+		return e, fmt.Errorf("%w: %s has no failed deliveries of the consumer %q. parley entity show %s %s lists failed deliveries and effects", errNothingToDo, e.Entity, o.Consumer, o.Kind, o.ID)
+	case e.Deliveries[i].State != "parked":
+		return e, fmt.Errorf("%w: the deliveries of %s by %s are not parked: parley repeats them; they have failed %d times so far", errNothingToDo, e.Entity, o.Consumer, e.Deliveries[i].Tries)
 	case o.DryRun:
-		s.Done = fmt.Sprintf("%s would again deliver its events from %d on", o.Consumer, s.Deliveries[i].Seq)
-		return s, nil
+		e.Done = fmt.Sprintf("%s would again deliver its events from %d on", o.Consumer, e.Deliveries[i].Seq)
+		return e, nil
 	}
-	d, err := n.deliveries(ctx, deliveriesRequest{Shard: s.Shard, Entity: r, Release: o.Consumer})
+	d, err := s.deliveries(ctx, deliveriesRequest{Shard: e.Shard, Entity: r, Release: o.Consumer})
 	if err == nil && !d.Released {
-		err = fmt.Errorf("%w: the deliveries of %s by %s are no longer parked", errNotSo, s.Entity, o.Consumer)
+		err = fmt.Errorf("%w: the deliveries of %s by %s are no longer parked", errNothingToDo, e.Entity, o.Consumer)
 	}
-	s.Done = fmt.Sprintf("%s delivers its events from %d on again", o.Consumer, s.Deliveries[i].Seq)
-	return s, err
+	e.Done = fmt.Sprintf("%s delivers its events from %d on again", o.Consumer, e.Deliveries[i].Seq)
+	return e, err
 }
 
 // quarantinedHere returns the quarantined entities that this node leads.
-func (n *node) quarantinedHere() []quarantinedEntity {
-	all := []quarantinedEntity{}
-	for r, b := range n.actors.Quarantined() {
-		all = append(all, quarantinedEntity{Entity: r.String(), Kind: r.Kind.String(), Why: b.Why, Since: b.Since})
+func (s *Server) quarantinedHere() []QuarantinedEntity {
+	all := []QuarantinedEntity{}
+	for r, b := range s.opts.Core.Actors.Quarantined() {
+		all = append(all, QuarantinedEntity{Entity: r.String(), Kind: r.Kind.String(), Why: b.Why, Since: b.Since})
 	}
 	return all
 }
 
 // quarantined asks every node that is alive.
-func (n *node) quarantined(ctx context.Context) quarantinedList {
-	list := quarantinedList{Entities: n.quarantinedHere()}
-	if n.peers != nil {
-		n.quarantinedElsewhere(ctx, &list)
+func (s *Server) quarantined(ctx context.Context) QuarantinedList {
+	list := QuarantinedList{Entities: s.quarantinedHere()}
+	if s.opts.Cluster != nil {
+		s.quarantinedElsewhere(ctx, &list)
 	}
-	slices.SortFunc(list.Entities, func(a, b quarantinedEntity) int { return cmp.Compare(a.Entity, b.Entity) })
+	slices.SortFunc(list.Entities, func(a, b QuarantinedEntity) int { return cmp.Compare(a.Entity, b.Entity) })
 	slices.Sort(list.Silent)
 	return list
 }
 
-func (n *node) quarantinedElsewhere(ctx context.Context, list *quarantinedList) {
-	ctx, cancel := context.WithTimeout(ctx, barredWithin)
+func (s *Server) quarantinedElsewhere(ctx context.Context, list *QuarantinedList) {
+	ctx, cancel := context.WithTimeout(ctx, answerWithin)
 	defer cancel()
 	for i := range list.Entities {
-		list.Entities[i].Node = n.nameOf(n.peers.node)
+		list.Entities[i].Node = s.nameOf(s.opts.Cluster.Self)
 	}
 	var mu sync.Mutex
 	var all sync.WaitGroup
-	for _, m := range n.peers.aliveOthers() {
+	for _, m := range s.opts.Cluster.aliveOthers() {
 		all.Go(func() {
-			var theirs []quarantinedEntity
-			b, err := n.peers.requests.Ask(ctx, m.ID, questionBarred, nil)
+			var theirs []QuarantinedEntity
+			b, err := s.opts.Cluster.Requests.Ask(ctx, m.ID, questionQuarantined, nil)
 			if err == nil {
 				err = json.Unmarshal(b, &theirs)
 			}

@@ -1,13 +1,13 @@
-package main
+package core
 
 import (
 	"context"
 	"errors"
-	"fmt"
 	"path/filepath"
 
-	"github.com/prometheus/client_golang/prometheus"
+	"github.com/cockroachdb/pebble/v2/vfs"
 
+	"parley/actors/actornode"
 	"parley/actors/entityactor"
 	"parley/cluster/feed"
 	"parley/cluster/journal"
@@ -19,73 +19,83 @@ import (
 	"parley/index/search"
 )
 
-// consumers are added to the feed of a node.
-var consumers = []func(*node) error{
-	func(n *node) error { return n.feed.AddIndex(n.conversations) },
-	func(n *node) error { return n.feed.AddIndex(n.reports) },
-	func(n *node) error { return n.feed.AddIndex(n.texts) },
-	func(n *node) error { return n.feed.AddIndex(n.audit) },
+// Indexes configures the indexes of a node.
+type Indexes struct {
+	Dir string // contains a folder for each index
+	FS  vfs.FS // nil: the machine's file system. With any other, the search index is kept in memory
+	Log string // names the log that the indexes are derived from; indexes of another log are rebuilt
+
+	Lag        func(shard uint16) uint64 // as in feed.Options
+	Deliveries []feed.Delivery           // further consumers of the feed
 }
 
-// openFeed opens the event feed with all its consumers. It follows the log from its first entry.
-func (n *node) openFeed(registry prometheus.Registerer) (err error) {
-	n.feed, err = feed.New(feed.Options{
-		Log: n.replicas, HeadSeq: entityactor.HeadSeq, Now: wallClock, Logger: n.log, Registerer: registry,
-		ClusterVersion: n.clusterVersion, Lag: n.furthestLag,
-	})
-	for _, add := range consumers {
-		if err == nil {
-			err = add(n)
-		}
-	}
-	return err
+// index is a consumer of the feed that has a store.
+type index interface {
+	feed.Index
+	Close() error
 }
 
-// openIndexes opens the indexes, which are stored beside the log that they are derived from.
-func (n *node) openIndexes(log *journal.Store) (err error) {
-	dir := func(name string) string { return filepath.Join(n.conf.Data, journal.IndexName, name) }
-	source, config := fmt.Sprintf("%s %v", log.NodeID(), log.Lineage()), func() *centre.Config { return n.actors.Config() }
+// openIndexes opens the indexes and adds them to the options of the actors, which answer queries from them.
+func (c *Core) openIndexes(o *Indexes, a *actornode.Options) (err error) {
+	dir := func(name string) string { return filepath.Join(o.Dir, name) }
+	config := func() *centre.Config { return c.Actors.Config() }
 	catchUp := func(name string) func(context.Context) []uint16 {
-		return func(ctx context.Context) []uint16 { return n.feed.CatchUp(ctx, name) }
+		return func(ctx context.Context) []uint16 { return c.Feed.CatchUp(ctx, name) }
 	}
-	n.conversations, err = list.Open(list.Options{
-		Dir: dir(list.Name), Log: source, Now: wallClock, Logger: n.log, Config: config, ClusterVersion: n.clusterVersion, CatchUp: catchUp(list.Name),
+	c.List, err = list.Open(list.Options{
+		Dir: dir(list.Name), FS: o.FS, Log: o.Log, Now: a.Now, Logger: a.Logger, Config: config, ClusterVersion: a.ClusterVersion, CatchUp: catchUp(list.Name),
 	})
 	if err != nil {
 		return err
 	}
-	n.reports, err = report.Open(report.Options{
-		Dir: dir(report.Name), Log: source, Logger: n.log, Config: config, ClusterVersion: n.clusterVersion, CatchUp: catchUp(report.Name),
+	c.indexes, a.Conversations = append(c.indexes, c.List), c.List
+
+	reports, err := report.Open(report.Options{
+		Dir: dir(report.Name), FS: o.FS, Log: o.Log, Logger: a.Logger, Config: config, ClusterVersion: a.ClusterVersion, CatchUp: catchUp(report.Name),
 	})
 	if err != nil {
-		return errors.Join(err, n.conversations.Close())
+		return err
 	}
-	n.texts, err = search.Open(search.Options{
-		Dir: dir(search.Name), Log: source, Now: wallClock, Logger: n.log, Config: config, Restart: func() { n.feed.Restart(search.Name) },
+	c.indexes, a.Reports = append(c.indexes, reports), reports
+
+	texts := search.Options{
+		Log: o.Log, Now: a.Now, Logger: a.Logger, Config: config, Restart: func() { c.Feed.Restart(search.Name) },
 		Events: func(shard uint16, e id.Ref, fromSeq uint64, limit int) ([]journal.Event, error) {
-			return n.replicas.Events(shard, e, fromSeq, limit)
+			return c.host.Events(shard, e, fromSeq, limit)
 		},
+	}
+	if o.FS == nil {
+		texts.Dir = dir(search.Name)
+	}
+	if c.Search, err = search.Open(texts); err != nil {
+		return err
+	}
+	c.indexes, a.Texts = append(c.indexes, c.Search), c.Search
+
+	auditLog, err := audit.Open(audit.Options{
+		Dir: dir(audit.Name), FS: o.FS, Log: o.Log, Logger: a.Logger, ClusterVersion: a.ClusterVersion, CatchUp: catchUp(audit.Name),
 	})
 	if err != nil {
-		return errors.Join(err, n.conversations.Close(), n.reports.Close())
+		return err
 	}
-	n.audit, err = audit.Open(audit.Options{Dir: dir(audit.Name), Log: source, Logger: n.log, ClusterVersion: n.clusterVersion, CatchUp: catchUp(audit.Name)})
-	if err != nil {
-		return errors.Join(err, n.conversations.Close(), n.reports.Close(), n.texts.Close())
-	}
+	c.indexes, a.AuditLog = append(c.indexes, auditLog), auditLog
 	return nil
 }
 
-// closeIndexes writes what the indexes have not written.
-func (n *node) closeIndexes() error {
-	return errors.Join(n.conversations.Close(), n.reports.Close(), n.texts.Close(), n.audit.Close())
-}
-
-// furthestLag returns how many entries the furthest replica of the shards led here lacks.
-func (n *node) furthestLag(shard uint16) (most uint64) {
-	p, _ := n.replicas.Progress(shard)
-	for _, r := range p.Replicas {
-		most = max(most, r.Lag)
+// openFeed opens the event feed with all its consumers. It follows the log from its first entry.
+func (c *Core) openFeed(o *Indexes, a *actornode.Options) (err error) {
+	c.Feed, err = feed.New(feed.Options{
+		Log: c.host, HeadSeq: entityactor.HeadSeq, Now: a.Now, Logger: a.Logger, Registerer: a.Registerer,
+		ClusterVersion: a.ClusterVersion, Lag: o.Lag,
+	})
+	if err != nil {
+		return err
 	}
-	return most
+	for _, i := range c.indexes {
+		err = errors.Join(err, c.Feed.AddIndex(i))
+	}
+	for _, d := range o.Deliveries {
+		err = errors.Join(err, c.Feed.AddDelivery(d))
+	}
+	return err
 }

@@ -1,4 +1,5 @@
-package main
+// Package datadir examines and creates data folders, and stores the addresses of the other nodes in them.
+package datadir
 
 import (
 	"errors"
@@ -9,8 +10,8 @@ import (
 	"parley/cluster/journal"
 )
 
-// emptyFolder reports whether a data folder is missing, or contains only a node's keys and the addresses of other nodes.
-func emptyFolder(dir string) (bool, error) {
+// Empty reports whether a data folder is missing, or contains only a node's keys and the addresses of other nodes.
+func Empty(dir string) (bool, error) {
 	entries, err := os.ReadDir(dir)
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
@@ -26,8 +27,8 @@ func emptyFolder(dir string) (bool, error) {
 	return true, nil
 }
 
-// temporaryFolder creates a folder that the demo may delete.
-func temporaryFolder() (dir string, remove func() error, err error) {
+// Temporary creates a folder for a demo or a benchmark, and returns a function that deletes it.
+func Temporary() (dir string, remove func() error, err error) {
 	if dir, err = os.MkdirTemp("", "parley-demo-"); err != nil {
 		return "", nil, fmt.Errorf("data folder: %w", err)
 	}

@@ -1,4 +1,4 @@
-package main
+package datadir
 
 import (
 	"bytes"
@@ -15,8 +15,8 @@ import (
 	"parley/cluster/member"
 )
 
-// knownNodes returns the gossip addresses of known nodes, so that --join is needed only once.
-func knownNodes(dir string) ([]string, error) {
+// KnownNodes returns the gossip addresses of known nodes, so that --join is needed only once.
+func KnownNodes(dir string) ([]string, error) {
 	text, err := os.ReadFile(filepath.Join(dir, journal.NodesName))
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, nil
@@ -24,9 +24,9 @@ func knownNodes(dir string) ([]string, error) {
 	return strings.Fields(string(text)), err
 }
 
-// rememberNodes stores the addresses of the other nodes until ctx ends. Those of missing nodes are kept, because they may
+// RememberNodes stores the addresses of the other nodes until ctx ends. Those of missing nodes are kept, because they may
 // come back. A file that cannot be written is logged, and does not stop the node.
-func rememberNodes(ctx context.Context, dir string, c *member.Cluster, log *slog.Logger) {
+func RememberNodes(ctx context.Context, dir string, c *member.Cluster, log *slog.Logger) {
 	var last []byte
 	for {
 		view, changed := c.View()

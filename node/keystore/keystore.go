@@ -1,4 +1,5 @@
-package main
+// Package keystore finds, creates and stores the keys with which the nodes of a cluster authenticate each other.
+package keystore
 
 import (
 	"crypto/rand"
@@ -18,29 +19,32 @@ import (
 	"parley/engine/id"
 )
 
-// keysFolder is the default folder of a node's keys, within its data folder.
-const keysFolder = journal.KeysName
+// Folder is the default folder of a node's keys, within its data folder.
+const Folder = journal.KeysName
 
-// gossipFile contains the gossip key, beside the certificates.
-const gossipFile = "gossip.key"
+// GossipFile contains the gossip key, beside the certificates.
+const GossipFile = "gossip.key"
 
-// nodeKeys are the keys with which a node authenticates itself to the others.
-type nodeKeys struct {
-	identity *keys.Identity
-	gossip   []byte
+// Keys are the keys with which a node authenticates itself to the others.
+type Keys struct {
+	Identity *keys.Identity
+	Gossip   []byte
 	save     func() error // writes new keys when the data folder exists; nil: there are none
 }
 
-// keep writes new keys.
-func (k nodeKeys) keep() error {
+// Unsaved reports whether the keys were created in memory, and not read from a folder.
+func (k Keys) Unsaved() bool { return k.save != nil }
+
+// Save writes new keys.
+func (k Keys) Save() error {
 	if k.save == nil {
 		return nil
 	}
 	return k.save()
 }
 
-// nodeName returns the configured name of the node, or the host's.
-func nodeName(conf config.Config) (string, error) {
+// NodeName returns the configured name of the node, or the host's.
+func NodeName(conf config.Config) (string, error) {
 	name := conf.Name
 	if name == "" {
 		host, err := os.Hostname()
@@ -52,16 +56,16 @@ func nodeName(conf config.Config) (string, error) {
 	return strings.ToLower(name), nil
 }
 
-// findKeys reads the node's keys. On loopback they are created when they are missing: the first node of a cluster creates
+// Find reads the node's keys. On loopback they are created when they are missing: the first node of a cluster creates
 // all of them, and a node that gets another one's folder, with the authority's key, creates its own certificate. cluster is
 // the id in an existing data folder, zero for a new one. joins reports that the node joins a cluster, whose keys it cannot
 // create.
-func findKeys(conf config.Config, cluster id.ID, joins bool) (nodeKeys, error) {
-	name, err := nodeName(conf)
+func Find(conf config.Config, cluster id.ID, joins bool, now time.Time) (Keys, error) {
+	name, err := NodeName(conf)
 	if err != nil {
-		return nodeKeys{}, err
+		return Keys{}, err
 	}
-	own := filepath.Join(conf.Data, keysFolder)
+	own := filepath.Join(conf.Data, Folder)
 	for _, dir := range []string{own, conf.Peers.Keys} {
 		if dir == "" {
 			continue
@@ -73,23 +77,23 @@ func findKeys(conf config.Config, cluster id.ID, joins bool) (nodeKeys, error) {
 	}
 	switch {
 	case !onLoopback(conf.Peers.Bind):
-		return nodeKeys{}, fmt.Errorf("no keys for %s: nodes that are not on loopback need certificates. Create them with\n  parley cluster init-keys --dir KEYS --name %s --name ...\nand start the node with --keys KEYS", name, name)
+		return Keys{}, fmt.Errorf("no keys for %s: nodes that are not on loopback need certificates. Create them with\n  parley cluster init-keys --dir KEYS --name %s --name ...\nand start the node with --keys KEYS", name, name)
 	case conf.Peers.Keys != "":
-		return issueKeys(conf.Peers.Keys, own, name)
+		return issueKeys(conf.Peers.Keys, own, name, now)
 	case exists(own): // the node's name has changed
-		return issueKeys(own, own, name)
+		return issueKeys(own, own, name, now)
 	case joins:
-		return nodeKeys{}, errors.New("no keys of the cluster to join: give them with --keys; on the same computer, use the folder keys in the first node's data folder")
+		return Keys{}, errors.New("no keys of the cluster to join: give them with --keys; on the same computer, use the folder keys in the first node's data folder")
 	}
-	return newKeys(own, name, cluster)
+	return New(own, name, cluster, now)
 }
 
 // renewBefore is how long before its expiry a certificate should be replaced.
 const renewBefore = 30 * 24 * time.Hour
 
-// renewal describes what to do about a certificate that expires soon, "" while there is time. Nodes read their own when they
+// RenewalNote describes what to do about a certificate that expires soon, "" while there is time. Nodes read their own when they
 // start, and check those of the others with each new connection.
-func renewal(i *keys.Identity, now time.Time) string {
+func RenewalNote(i *keys.Identity, now time.Time) string {
 	if now.Add(renewBefore).Before(i.Ends()) {
 		return ""
 	}
@@ -108,62 +112,63 @@ func onLoopback(host string) bool {
 	return err == nil && a.IsLoopback() || host == "localhost"
 }
 
-func readKeys(dir, name string) (nodeKeys, error) {
+func readKeys(dir, name string) (Keys, error) {
 	i, err := keys.Load(os.DirFS(dir), name)
 	if err != nil {
-		return nodeKeys{}, fmt.Errorf("%s: %w", dir, err)
+		return Keys{}, fmt.Errorf("%s: %w", dir, err)
 	}
-	g, err := readGossip(dir)
-	return nodeKeys{identity: i, gossip: g}, err
+	g, err := ReadGossip(dir)
+	return Keys{Identity: i, Gossip: g}, err
 }
 
-func readGossip(dir string) ([]byte, error) {
-	g, err := os.ReadFile(filepath.Join(dir, gossipFile))
+// ReadGossip returns the gossip key in a folder.
+func ReadGossip(dir string) ([]byte, error) {
+	g, err := os.ReadFile(filepath.Join(dir, GossipFile))
 	if err == nil && len(g) != member.KeyLength {
-		err = fmt.Errorf("%s has %d bytes instead of %d, so it is not the cluster's gossip key", filepath.Join(dir, gossipFile), len(g), member.KeyLength)
+		err = fmt.Errorf("%s has %d bytes instead of %d, so it is not the cluster's gossip key", filepath.Join(dir, GossipFile), len(g), member.KeyLength)
 	}
 	return g, err
 }
 
 // issueKeys creates a certificate with an authority whose key is in a folder of this machine.
-func issueKeys(from, own, name string) (nodeKeys, error) {
+func issueKeys(from, own, name string, now time.Time) (Keys, error) {
 	authority, err := keys.LoadAuthority(os.DirFS(from))
 	if err != nil {
-		return nodeKeys{}, fmt.Errorf("--keys %s: the folder has neither a certificate for %s nor ca.key to create one: %w", from, name, err)
+		return Keys{}, fmt.Errorf("--keys %s: the folder has neither a certificate for %s nor ca.key to create one: %w", from, name, err)
 	}
-	g, err := readGossip(from)
+	g, err := ReadGossip(from)
 	if err != nil {
-		return nodeKeys{}, fmt.Errorf("--keys %s: %w", from, err)
+		return Keys{}, fmt.Errorf("--keys %s: %w", from, err)
 	}
-	return issued(authority, own, name, g, false)
+	return issued(authority, own, name, g, false, now)
 }
 
-// newKeys creates all keys of a cluster on loopback.
-func newKeys(own, name string, cluster id.ID) (nodeKeys, error) {
+// New creates all keys of a cluster on loopback.
+func New(own, name string, cluster id.ID, now time.Time) (Keys, error) {
 	if cluster.IsZero() {
 		if _, err := rand.Read(cluster[:]); err != nil {
-			return nodeKeys{}, err
+			return Keys{}, err
 		}
 	}
-	authority, err := keys.NewAuthority(cluster, wallClock(), rand.Reader)
+	authority, err := keys.NewAuthority(cluster, now, rand.Reader)
 	if err != nil {
-		return nodeKeys{}, err
+		return Keys{}, err
 	}
 	g := make([]byte, member.KeyLength)
 	if _, err := rand.Read(g); err != nil {
-		return nodeKeys{}, err
+		return Keys{}, err
 	}
-	return issued(authority, own, name, g, true)
+	return issued(authority, own, name, g, true, now)
 }
 
-func issued(authority *keys.Authority, own, name string, gossip []byte, first bool) (nodeKeys, error) {
-	i, err := authority.Issue(name, wallClock(), 0, rand.Reader)
+func issued(authority *keys.Authority, own, name string, gossip []byte, first bool, now time.Time) (Keys, error) {
+	i, err := authority.Issue(name, now, 0, rand.Reader)
 	if err != nil {
-		return nodeKeys{}, err
+		return Keys{}, err
 	}
 	save := func() error {
 		if exists(own) { // the cluster's keys exist
-			return i.Save(writerTo(own), false)
+			return i.Save(WriterTo(own), false)
 		}
 		return whole(own, func(write keys.WriteNew) error {
 			if first {
@@ -174,10 +179,10 @@ func issued(authority *keys.Authority, own, name string, gossip []byte, first bo
 			if err := i.Save(write, !first); err != nil {
 				return err
 			}
-			return write(gossipFile, gossip, true)
+			return write(GossipFile, gossip, true)
 		})
 	}
-	return nodeKeys{identity: i, gossip: gossip, save: save}, nil
+	return Keys{Identity: i, Gossip: gossip, save: save}, nil
 }
 
 // whole creates a folder with all of its files or none, so that a crash leaves no incomplete keys.
@@ -189,14 +194,14 @@ func whole(dir string, fill func(keys.WriteNew) error) error {
 	if err := os.MkdirAll(next, 0o700); err != nil {
 		return err
 	}
-	if err := fill(writerTo(next)); err != nil {
+	if err := fill(WriterTo(next)); err != nil {
 		return err
 	}
 	return os.Rename(next, dir)
 }
 
-// writerTo returns a function that creates synced files in a folder and never overwrites one.
-func writerTo(dir string) keys.WriteNew {
+// WriterTo returns a function that creates synced files in a folder and never overwrites one.
+func WriterTo(dir string) keys.WriteNew {
 	return func(name string, data []byte, private bool) error {
 		mode := fs.FileMode(0o644)
 		if private {
@@ -212,4 +217,47 @@ func writerTo(dir string) keys.WriteNew {
 		}
 		return errors.Join(err, f.Close())
 	}
+}
+
+// OpenAuthority reads the authority in a folder, or creates it together with the gossip key.
+func OpenAuthority(dir string, now time.Time) (_ *keys.Authority, made bool, err error) {
+	write := WriterTo(dir)
+	a, err := keys.LoadAuthority(os.DirFS(dir))
+	if err == nil || !errors.Is(err, fs.ErrNotExist) {
+		return a, false, err
+	}
+	if left, _ := filepath.Glob(filepath.Join(dir, "ca.*")); len(left) > 0 {
+		return nil, false, fmt.Errorf("%s contains %s, but not both ca.crt and ca.key: give the whole folder of the operator, or an empty one for a new cluster", dir, strings.Join(left, ", "))
+	}
+	var cluster id.ID
+	gossip := make([]byte, member.KeyLength)
+	if _, err := rand.Read(cluster[:]); err != nil {
+		return nil, false, err
+	}
+	if _, err := rand.Read(gossip); err != nil {
+		return nil, false, err
+	}
+	if a, err = keys.NewAuthority(cluster, now, rand.Reader); err != nil {
+		return nil, false, err
+	}
+	if err := write(GossipFile, gossip, true); err != nil {
+		return nil, false, fmt.Errorf("write %s: %w", GossipFile, err)
+	}
+	return a, true, a.Save(write)
+}
+
+// ClusterOf returns the cluster whose keys a folder contains.
+func ClusterOf(dir, name string) (id.ID, error) {
+	a, err := keys.LoadAuthority(os.DirFS(dir))
+	if err == nil {
+		return a.Cluster(), nil
+	}
+	k, kerr := keys.Load(os.DirFS(dir), name)
+	if kerr == nil {
+		return k.Cluster(), nil
+	}
+	if errors.Is(kerr, fs.ErrNotExist) {
+		return id.ID{}, fmt.Errorf("--keys %s: the folder has neither a certificate for %s nor ca.key: create keys for the new cluster with\n  parley cluster init-keys --dir KEYS --name %s", dir, name, name)
+	}
+	return id.ID{}, fmt.Errorf("--keys %s: %w", dir, kerr)
 }

@@ -1,4 +1,5 @@
-package main
+// Package listen opens the ports of a node, with errors that name the remedy, and formats their addresses.
+package listen
 
 import (
 	"context"
@@ -10,11 +11,13 @@ import (
 	"slices"
 	"strconv"
 	"syscall"
+
+	"parley/config"
 )
 
-// listen opens an address. When next is set and the port is taken, it tries the following hundred: a demo should start, but
+// TCP opens an address. When next is set and the port is taken, it tries the following hundred: a demo should start, but
 // a server should use the configured port. Errors name the port and the remedy.
-func listen(bind string, port int, flag string, next bool) (net.Listener, error) {
+func TCP(bind string, port int, flag string, next bool) (net.Listener, error) {
 	tries := 1
 	if next && port != 0 {
 		tries = 100
@@ -29,12 +32,12 @@ func listen(bind string, port int, flag string, next bool) (net.Listener, error)
 			break
 		}
 	}
-	return nil, notFree(err, bind, port, flag)
+	return nil, Explain(err, bind, port, flag)
 }
 
-// hostAddress returns the address of a host name of this machine. The gossip accepts only addresses; for a name it would
+// Resolve returns the address of a host name of this machine. The gossip accepts only addresses; for a name it would
 // listen on every address of the machine. Like net.Listen it prefers IPv4.
-func hostAddress(ctx context.Context, setting, host string) (string, error) {
+func Resolve(ctx context.Context, setting, host string) (string, error) {
 	if _, err := netip.ParseAddr(host); err == nil {
 		return host, nil
 	}
@@ -46,8 +49,8 @@ func hostAddress(ctx context.Context, setting, host string) (string, error) {
 	return all[0].Unmap().String(), nil
 }
 
-// notFree returns the reason why a port cannot be opened, with the remedy.
-func notFree(err error, bind string, port int, flag string) error {
+// Explain returns the reason why a port cannot be opened, with the remedy.
+func Explain(err error, bind string, port int, flag string) error {
 	switch {
 	case errors.Is(err, syscall.EADDRINUSE):
 		return fmt.Errorf("port %d on %s is taken by another program: stop that program, or choose another port with %s (0 takes any free one)", port, bind, flag)
@@ -57,8 +60,8 @@ func notFree(err error, bind string, port int, flag string) error {
 	return fmt.Errorf("listen on %s, port %d: %w", bind, port, err)
 }
 
-// tryPort checks whether a port is free on each of the networks.
-func tryPort(bind string, port int, networks ...string) error {
+// Try checks whether a port is free on each of the networks.
+func Try(bind string, port int, networks ...string) error {
 	address := net.JoinHostPort(bind, strconv.Itoa(port))
 	for _, network := range networks {
 		var c io.Closer
@@ -78,21 +81,41 @@ func tryPort(bind string, port int, networks ...string) error {
 	return nil
 }
 
-// shut closes a listener that may be closed already, because its owner failed later.
-func shut(l net.Listener) error {
-	if err := l.Close(); !errors.Is(err, net.ErrClosed) {
-		return err
-	}
-	return nil
-}
-
-// listenBoth opens the two listeners of a node. After an error neither is open.
-func listenBoth(bind string, port int, opsBind string, opsPort int, next, nextOps bool) (clients, ops net.Listener, err error) {
-	if clients, err = listen(bind, port, "--port", next); err != nil {
+// Both opens the listeners for clients and for operators. After an error neither is open.
+func Both(bind string, port int, opsBind string, opsPort int, next, nextOps bool) (clients, ops net.Listener, err error) {
+	if clients, err = TCP(bind, port, "--port", next); err != nil {
 		return nil, nil, err
 	}
-	if ops, err = listen(opsBind, opsPort, "--ops-port", nextOps); err != nil {
+	if ops, err = TCP(opsBind, opsPort, "--ops-port", nextOps); err != nil {
 		return nil, nil, errors.Join(err, clients.Close())
 	}
 	return clients, ops, nil
+}
+
+// PublicURL returns the address that browsers use: the configured one, otherwise the one on which the node listens.
+// When it listens on every address of the machine, it is the one by which other nodes reach it.
+func PublicURL(conf config.Config, listens net.Addr) string {
+	if conf.PublicURL != "" {
+		return conf.PublicURL
+	}
+	tcp, ok := listens.(*net.TCPAddr)
+	if peers, err := netip.ParseAddr(conf.Peers.Bind); ok && tcp.IP.IsUnspecified() && err == nil && !peers.IsLoopback() {
+		return "http://" + netip.AddrPortFrom(peers, uint16(tcp.Port)).String()
+	}
+	return URL(listens)
+}
+
+// URL returns the address at which this machine reaches a listener.
+func URL(a net.Addr) string { return "http://" + hostPort(a) }
+
+func hostPort(a net.Addr) string {
+	tcp, ok := a.(*net.TCPAddr)
+	if !ok {
+		return a.String()
+	}
+	host := tcp.IP.String()
+	if tcp.IP.IsUnspecified() {
+		host = "127.0.0.1"
+	}
+	return net.JoinHostPort(host, strconv.Itoa(tcp.Port))
 }

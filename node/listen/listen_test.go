@@ -1,4 +1,4 @@
-package main
+package listen
 
 import (
 	"errors"
@@ -21,7 +21,7 @@ func TestListenTakesTheNextPort(t *testing.T) {
 	defer taken.Close()
 	port := taken.Addr().(*net.TCPAddr).Port
 
-	next, err := listen("127.0.0.1", port, "--port", true)
+	next, err := TCP("127.0.0.1", port, "--port", true)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -30,7 +30,7 @@ func TestListenTakesTheNextPort(t *testing.T) {
 		t.Errorf("took port %d after %d", got, port)
 	}
 
-	if l, err := listen("127.0.0.1", port, "--port", false); err == nil {
+	if l, err := TCP("127.0.0.1", port, "--port", false); err == nil {
 		l.Close()
 		t.Error("a taken port was taken again")
 	} else if !strings.Contains(err.Error(), "--port") || !strings.Contains(err.Error(), "taken") {
@@ -50,7 +50,7 @@ func TestListenBothLeavesNothingOpen(t *testing.T) {
 	}
 	port := free.Addr().(*net.TCPAddr).Port
 	free.Close()
-	if _, _, err := listenBoth("127.0.0.1", port, "127.0.0.1", taken.Addr().(*net.TCPAddr).Port, false, false); err == nil {
+	if _, _, err := Both("127.0.0.1", port, "127.0.0.1", taken.Addr().(*net.TCPAddr).Port, false, false); err == nil {
 		t.Fatal("the operations port was taken twice")
 	}
 	again, err := net.Listen("tcp", net.JoinHostPort("127.0.0.1", strconv.Itoa(port)))
@@ -68,7 +68,7 @@ func TestTryPortLooksAtEachNetwork(t *testing.T) {
 	}
 	defer taken.Close()
 	port := taken.LocalAddr().(*net.UDPAddr).Port
-	if err := tryPort("127.0.0.1", port, "tcp", "udp"); !errors.Is(err, syscall.EADDRINUSE) {
+	if err := Try("127.0.0.1", port, "tcp", "udp"); !errors.Is(err, syscall.EADDRINUSE) {
 		t.Errorf("taken by UDP, and it says %v", err)
 	}
 }
@@ -76,11 +76,11 @@ func TestTryPortLooksAtEachNetwork(t *testing.T) {
 // Gossip needs addresses, so host names are resolved.
 func TestHostNamesAreResolved(t *testing.T) {
 	for host, want := range map[string]string{"localhost": "127.0.0.1", "127.0.0.1": "127.0.0.1", "::1": "::1"} {
-		if got, err := hostAddress(t.Context(), "peers.bind", host); err != nil || got != want {
+		if got, err := Resolve(t.Context(), "peers.bind", host); err != nil || got != want {
 			t.Errorf("%s is %s, %v", host, got, err)
 		}
 	}
-	if _, err := hostAddress(t.Context(), "peers.bind", "no-such-host.invalid"); err == nil || !strings.Contains(err.Error(), "peers.bind: cannot find an address for the host name no-such-host.invalid") {
+	if _, err := Resolve(t.Context(), "peers.bind", "no-such-host.invalid"); err == nil || !strings.Contains(err.Error(), "peers.bind: cannot find an address for the host name no-such-host.invalid") {
 		t.Errorf("an unknown name: %v", err)
 	}
 }
@@ -96,21 +96,9 @@ func TestAddressForBrowsers(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			conf := config.Default()
 			conf.PublicURL, conf.Peers.Bind = c.public, c.peers
-			if got := publicURL(conf, net.TCPAddrFromAddrPort(netip.MustParseAddrPort(c.listens))); got != c.want {
+			if got := PublicURL(conf, net.TCPAddrFromAddrPort(netip.MustParseAddrPort(c.listens))); got != c.want {
 				t.Errorf("browsers use %s, want %s", got, c.want)
 			}
 		})
-	}
-}
-
-func TestDoctorResolvesHostNames(t *testing.T) {
-	conf := config.Default()
-	conf.Bind = "localhost"
-	if f := examinePublic(t.Context(), conf); f.Status != ok || f.Detail != "browsers use http://127.0.0.1:8080" {
-		t.Errorf("doctor says %+v", f)
-	}
-	conf.Bind = "no-such-host.invalid"
-	if f := examinePublic(t.Context(), conf); f.Status != fail || !strings.Contains(f.Detail, conf.Bind) {
-		t.Errorf("of an unknown name: %+v", f)
 	}
 }

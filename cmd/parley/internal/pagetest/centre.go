@@ -17,11 +17,11 @@ import (
 
 	"parley/actors"
 	"parley/actors/actornode"
+	"parley/channel/mail"
 	"parley/channel/mail/mailtest"
 	"parley/channel/mail/send"
 	"parley/channel/mail/text"
 	"parley/client"
-	"parley/cmd/parley/internal/mailing"
 	"parley/demo"
 	"parley/engine/id"
 	"parley/gateway"
@@ -71,15 +71,15 @@ func start(ctx context.Context, behind time.Duration) (*centre, error) {
 	sender.Backend = c.node
 	limits := gateway.DefaultLimits()
 	limits.Messages, limits.Burst, limits.Commands = 1000, 1000, 1000 // a test writes a long conversation at once
-	c.gateway = gateway.New(gateway.Options{Backend: c.node.Node, Limits: limits, Mail: mailing.Tests(sender), Format: text.HTML, UI: web.Handler(), Now: c.now, Rand: rand.Reader, Version: "test"})
+	c.gateway = gateway.New(gateway.Options{Backend: c.node.Node, Limits: limits, Mail: mail.Tests(sender), Format: text.HTML, UI: web.Handler(), Now: c.now, Rand: rand.Reader, Version: "test"})
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		return nil, err
 	}
 	c.url = "http://" + l.Addr().String()
-	_, fetcher := mailing.Receive(mailing.Options{Backend: c.node.Node, Leads: func(id.ID) bool { return true }, TLS: c.mail.TLS, Upload: limits.FileBytes,
+	_, fetcher := mail.Receive(mail.Options{Backend: c.node.Node, Leads: func(id.ID) bool { return true }, TLS: c.mail.TLS, Upload: limits.FileBytes,
 		Now: c.now, Logger: slog.New(slog.DiscardHandler), Registerer: prometheus.NewRegistry()})
-	c.stopReading = mailing.Run(fetcher)
+	c.stopReading = mail.Run(fetcher)
 	c.server = &http.Server{Handler: c.gateway, ReadHeaderTimeout: 5 * time.Second}
 	go func() { _ = c.server.Serve(lagging{l, c}) }() // ends with stop
 	return c, nil

@@ -1,0 +1,20 @@
+package main
+
+import (
+	"strings"
+	"testing"
+
+	"parley/config"
+)
+
+func TestDoctorResolvesHostNames(t *testing.T) {
+	conf := config.Default()
+	conf.Bind = "localhost"
+	if f := examinePublic(t.Context(), conf); f.Status != ok || f.Detail != "browsers use http://127.0.0.1:8080" {
+		t.Errorf("doctor says %+v", f)
+	}
+	conf.Bind = "no-such-host.invalid"
+	if f := examinePublic(t.Context(), conf); f.Status != fail || !strings.Contains(f.Detail, conf.Bind) {
+		t.Errorf("of an unknown name: %+v", f)
+	}
+}

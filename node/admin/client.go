@@ -1,0 +1,63 @@
+package admin
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"strings"
+	"time"
+)
+
+// Client sends requests to a running node.
+type Client struct {
+	Addr string // operations address of the node: HOST:PORT, with or without http://
+}
+
+// Call sends a request and decodes the answer into out, unless that is nil.
+func (c Client) Call(ctx context.Context, method, path string, body, out any) error {
+	return c.CallWithin(ctx, 10*time.Second, method, path, body, out)
+}
+
+// URL returns the address of a page of the node.
+func (c Client) URL(path string) string {
+	return "http://" + strings.TrimPrefix(c.Addr, "http://") + path
+}
+
+// CallWithin is Call with another timeout than 10 s.
+func (c Client) CallWithin(ctx context.Context, most time.Duration, method, path string, body, out any) error {
+	raw, err := json.Marshal(body)
+	if err != nil {
+		return err
+	}
+	ctx, cancel := context.WithTimeout(ctx, most)
+	defer cancel()
+	req, err := http.NewRequestWithContext(ctx, method, c.URL(path), bytes.NewReader(raw))
+	if err != nil {
+		return fmt.Errorf("--ops %s: %w", c.Addr, err)
+	}
+	req.Header.Set("Content-Type", "application/json")
+	resp, err := http.DefaultClient.Do(req)
+	if err != nil {
+		return fmt.Errorf("no node answers at %s: give the operations address of a running node with --ops: %w", c.Addr, err)
+	}
+	defer resp.Body.Close()
+	text, err := io.ReadAll(io.LimitReader(resp.Body, 16<<20))
+	switch {
+	case err != nil:
+		return err
+	case resp.StatusCode == http.StatusNotFound && strings.TrimSpace(string(text)) == "404 page not found": // net/http's own
+		if path == "/cluster" { // every version that can be part of a cluster has this page
+			return fmt.Errorf("the node at %s is not part of a cluster: start it with parley serve, so that other nodes can join it", c.Addr)
+		}
+		return fmt.Errorf("the node at %s is not part of a cluster, or its version of parley does not have this command: check with parley cluster status", c.Addr)
+	case resp.StatusCode >= 300:
+		return errors.New(strings.TrimSpace(string(text)))
+	case out == nil:
+		return nil
+	}
+	return json.Unmarshal(text, out)
+}

@@ -1,0 +1,94 @@
+package node
+
+import (
+	"io"
+	"log/slog"
+	"net"
+	"net/http"
+	"time"
+
+	"github.com/cockroachdb/pebble/v2/vfs"
+
+	"parley/channel/mail/send"
+	"parley/cluster/feed"
+	"parley/cluster/journal"
+	"parley/config"
+	"parley/engine/entities"
+	"parley/engine/entity"
+	"parley/gateway"
+)
+
+// Options configures a Node. Config, Clients, Now, Rand and Logger are required.
+type Options struct {
+	Config config.Config
+
+	// Clients and Ops are the listeners for clients and for operators. The node owns them: it closes them when it stops, or fails to start. The caller
+	// opens them, because a taken port is the most common error and must not change the data folder. Without Ops there are no pages for operators.
+	Clients, Ops net.Listener
+
+	// Clustered makes the node part of a cluster, which may have only this node. It then needs keys, and opens the ports of Config.Peers, whose Bind
+	// must be an IP address. Join contains gossip addresses of the cluster; without any, an empty data folder creates a new cluster.
+	Clustered bool
+	Join      []string
+
+	Version       string          // of the program
+	NewestVersion int             // the newest cluster version that the program supports; 0: entity.Version
+	Types         []entity.Type   // nil: entities.Types
+	Deliveries    []feed.Delivery // consumers of the feed beside the indexes
+
+	Now    func() time.Time
+	Rand   io.Reader // safe for use from several goroutines
+	FS     vfs.FS    // for log and indexes of a node that is not clustered; nil: the machine's file system
+	Logger *slog.Logger
+
+	// Exit ends the process when the node's log has failed, or its cluster refuses it. The reason was logged before. Exit must not return, and outside
+	// of tests it must not panic, because the supervisor of an actor could recover. nil: panics.
+	Exit func()
+
+	// Middleware wraps the handler for clients; nil: it is used as it is.
+	Middleware func(http.Handler) http.Handler
+
+	// Tests may change the options of these parts before they are used; nil: no change. The TLS configuration of the sender is also used for reading
+	// mailboxes.
+	Journal func(*journal.Options)
+	Gateway func(*gateway.Options)
+	Mail    func(*send.Options)
+}
+
+func (o *Options) ensureDefaults() {
+	if o.NewestVersion == 0 {
+		o.NewestVersion = entity.Version
+	}
+	if o.Types == nil {
+		o.Types = entities.Types()
+	}
+	if o.Exit == nil {
+		o.Exit = func() { panic("node: the node cannot continue; its log has the reason") }
+	}
+}
+
+// changed returns options after a test has had the opportunity to change them.
+func changed[O any](o O, change func(*O)) O {
+	if change != nil {
+		change(&o)
+	}
+	return o
+}
+
+// reserve converts the configuration's zero, which means no reserve, to the journal's.
+func reserve(bytes int64) int64 {
+	if bytes == 0 {
+		return -1
+	}
+	return bytes
+}
+
+// limits returns the gateway's limits from the configuration.
+func limits(c config.Config) gateway.Limits {
+	l := gateway.DefaultLimits()
+	l.Frame, l.Text, l.FileBytes, l.OutBuffer = int(c.Limits.Frame), c.Limits.Text, int64(c.Limits.Upload), int(c.Limits.OutBuffer)
+	l.Hello, l.Ping, l.Dead = time.Duration(c.Limits.Hello), time.Duration(c.Limits.Ping), time.Duration(c.Limits.Dead)
+	l.Connections, l.PerAddress, l.Commands = c.Limits.Connections, c.Limits.PerAddress, c.Limits.Commands
+	l.StartsMinute, l.Passwords = c.Limits.StartsMinute, c.Limits.Passwords
+	return l
+}

@@ -1,0 +1,74 @@
+package node
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"time"
+
+	"parley/actors"
+	"parley/engine/centre"
+	"parley/engine/event"
+	"parley/engine/id"
+	"parley/engine/msg/cfg"
+)
+
+// linkLife is how long a one-time link is valid.
+const linkLife = 30 * time.Minute
+
+// SignInLink returns a one-time link that signs an agent in. Its secret is after the #, which browsers do not send to servers, so
+// it is in no server's log.
+func (n *Node) SignInLink(ctx context.Context, agent id.ID) (string, error) {
+	secret, err := n.gateway.IssueLink(ctx, agent, linkLife)
+	if err != nil {
+		return "", err
+	}
+	return n.url() + "/login#link=" + secret, nil
+}
+
+// FirstAdministrator creates the first agent of an empty centre and returns the sign-in link. It also returns a link while that administrator is
+// the only agent, and "" after that.
+func (n *Node) FirstAdministrator(ctx context.Context) (string, error) {
+	c := n.actors.Config()
+	if first := c.ByLogin("admin"); first != nil && len(c.Agents) == 1 {
+		return n.SignInLink(ctx, id.FromBytes(first.Id))
+	}
+	if len(c.Agents) > 0 {
+		return "", nil
+	}
+	who, err := n.createAdministrator(ctx)
+	if errors.Is(err, actors.ErrDiskFull) {
+		return "", fmt.Errorf("%s: this disk has less free space than limits.disk_reserve (%s). Free disk space, or lower limits.disk_reserve", n.conf.Data, n.conf.Limits.DiskReserve)
+	}
+	if err != nil {
+		return "", fmt.Errorf("first administrator: %w", err)
+	}
+	return n.SignInLink(ctx, who)
+}
+
+// createAdministrator adds the agent with the login admin, in the name of the operator.
+func (n *Node) createAdministrator(ctx context.Context) (id.ID, error) {
+	var random [10]byte
+	if _, err := io.ReadFull(n.opts.Rand, random[:]); err != nil {
+		return id.ID{}, err
+	}
+	who := id.V7(n.opts.Now(), random)
+	put := &cfg.Command{Body: &cfg.Command_PutAgent{PutAgent: &centre.Agent{
+		Id: who.Bytes(), Name: "Administrator", Login: "admin", Role: centre.Role_ADMINISTRATOR, Limit: -1,
+	}}}
+	done := make(chan actors.Answer, 1)
+	n.actors.Ask(actors.Ask{
+		Target: id.Ref{Kind: id.Org}, By: event.Author{Kind: event.Actor_OPERATOR}, Body: put, Deadline: 10 * time.Second,
+		Done: func(a actors.Answer) { done <- a },
+	})
+	select {
+	case a := <-done:
+		if a.Refusal != nil {
+			return who, a.Refusal
+		}
+		return who, a.Err
+	case <-ctx.Done():
+		return who, ctx.Err()
+	}
+}
