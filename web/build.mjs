@@ -62,8 +62,9 @@ function page(
 
 /** A catalogue is named by its part and language: `wall-pl`. */
 function chunkFileNames({ facadeModuleId }) {
-  const [, part, language] = /\/words\/(\w+)\/(\w+)\.ts$/.exec(facadeModuleId ?? '') ?? [];
-  return `assets/${language ? `${part}-${language}` : '[name]'}-[hash].js`;
+  const [, feature, shared, language] =
+    /\/(?:console(?:\/(\w+))?\/locales|kit\/locales\/(\w+))\/(\w\w)\.ts$/.exec(facadeModuleId ?? '') ?? [];
+  return `assets/${language ? `${feature ?? shared ?? 'main'}-${language}` : '[name]'}-[hash].js`;
 }
 
 /**
@@ -128,8 +129,8 @@ const steps = {
       groups: [
         // The parser of calendars and the names of emoji are loaded when they are needed.
         { name: 'vendor', test: /node_modules\/(?!ical\.js\/|emojibase-data\/)/ },
-        { name: 'speech', test: /\/(speech|kit\/locale|kit\/words)\.ts/ },
-        { name: 'first', test: /\/console\/(live|view|format|app|theme|root)/, tags: ['$initial'] },
+        { name: 'i18n', test: /\/(i18n|kit\/locale)\.ts/ },
+        { name: 'first', test: /\/console\/(?!main\.|language\.).*\.tsx?$/, tags: ['$initial'] },
       ],
       pages: ['index.html', 'language.ts'],
       plugins: [textsFirst],

@@ -10,6 +10,6 @@ export default defineConfig({
   test: {
     environment: 'node',
     include: ['{client,kit,loader,widget,console,demo,shop}/**/*.test.{ts,tsx}'],
-    setupFiles: ['console/speech.setup.ts'],
+    setupFiles: ['console/i18n.setup.ts'],
   },
 });

@@ -1,93 +1,93 @@
 import { useCallback, useEffect, useState } from 'react';
 import { Navigate, Route, Routes, useLocation, useNavigate } from 'react-router';
-import { local } from './live/keep';
-import { Live } from './live/live';
-import { PrefStore } from './live/prefs';
-import { home, keep, restore, type Session } from './live/session';
+import { local } from './session/storage';
+import { Live } from './session/live';
+import { PrefStore } from './session/prefs';
+import { home, keep, restore, type Session } from './session/session';
 import { ROOT } from './root';
-import { change, t } from './speech';
-import { Stops } from './view/blocker';
-import { LiveProvider } from './view/context';
-import { page } from './view/later';
-import { Login } from './view/login';
-import { Shell } from './view/shell';
-import { Work } from './view/work';
+import { change, t } from './i18n';
+import { Stops } from './ui/NavigationGuards';
+import { LiveProvider } from './session/context';
+import { page } from './ui/lazyComponent';
+import { Login } from './shell/Login';
+import { Shell } from './shell/Shell';
+import { Work } from './lists/Work';
 
 const kept = local();
 
 const ViewPage = page(
   'lists',
-  () => import('./view/all'),
+  () => import('./lists/AllPage'),
   (m) => m.ViewPage,
 );
 const AllPage = page(
   'lists',
-  () => import('./view/all'),
+  () => import('./lists/AllPage'),
   (m) => m.AllPage,
 );
 const MentionsPage = page(
   'lists',
-  () => import('./view/mentions'),
+  () => import('./lists/MentionsPage'),
   (m) => m.MentionsPage,
 );
 const HomePage = page(
   'lists',
-  () => import('./view/home'),
+  () => import('./lists/HomePage'),
   (m) => m.HomePage,
 );
 const ContactPage = page(
   'lists',
-  () => import('./view/contact'),
+  () => import('./contacts/ContactPage'),
   (m) => m.ContactPage,
 );
 const ContactsPage = page(
   'lists',
-  () => import('./view/contacts'),
+  () => import('./contacts/ContactsPage'),
   (m) => m.ContactsPage,
 );
 const BansPage = page(
   'lists',
-  () => import('./view/contacts'),
+  () => import('./contacts/ContactsPage'),
   (m) => m.BansPage,
 );
 const ErasuresPage = page(
   'privacy',
-  () => import('./view/erasures'),
+  () => import('./privacy/ErasuresPage'),
   (m) => m.ErasuresPage,
 );
 const SearchPage = page(
   'lists',
-  () => import('./view/search'),
+  () => import('./lists/search/SearchPage'),
   (m) => m.SearchPage,
 );
 const QueuesPage = page(
   'lists',
-  () => import('./view/queue'),
+  () => import('./lists/QueuePage'),
   (m) => m.QueuesPage,
 );
 const QueuePage = page(
   'lists',
-  () => import('./view/queue'),
+  () => import('./lists/QueuePage'),
   (m) => m.QueuePage,
 );
 const MePage = page(
   'me',
-  () => import('./view/mepage'),
+  () => import('./me/MePage'),
   (m) => m.MePage,
 );
 const Wall = page(
   'wall',
-  () => import('./view/wall'),
+  () => import('./wall/Wall'),
   (m) => m.Wall,
 );
 const Display = page(
   'wall',
-  () => import('./view/display'),
+  () => import('./wall/Display'),
   (m) => m.Display,
 );
 const Reports = page(
   'reports',
-  () => import('./view/reports'),
+  () => import('./reports/Reports'),
   (m) => m.Reports,
 );
 const Settings = page(

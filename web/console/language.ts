@@ -1,4 +1,4 @@
-import { chosen, declare, speak } from './speech';
+import { chosen, declare, speak } from './i18n';
 
 /**
  * The first script of the page. It requests the texts while the browser still loads the other scripts (build.mjs puts it

@@ -8,7 +8,7 @@ self.addEventListener('activate', (event) => event.waitUntil(self.clients.claim(
 /** Path of the gateway on its host: `/`, or `/support/` behind a proxy. */
 const ROOT = new URL('..', self.location.href).pathname;
 
-/** Words of the console in its language; its pages write them into this script's address (console/live/desktop.ts). None: English. */
+/** Words of the console in its language; its pages write them into this script's address (console/notifications/desktop.ts). None: English. */
 const WORDS = Object.fromEntries(new URL(self.location.href).searchParams);
 
 /** The open pages of the console. */

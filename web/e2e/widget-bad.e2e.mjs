@@ -259,7 +259,7 @@ test('an upgrade under an open window: told while somebody looks, loaded when no
 test('a conversation whose script and styles could not be loaded at first is shown with its styles', async () => {
   const one = await guest(browser, site, { script: talks, closed: true });
   const refused = new Set();
-  await one.page.route('**/assets/talk-*', (route) => {
+  await one.page.route('**/assets/conversation-*', (route) => {
     const url = route.request().url();
     if (refused.has(url)) return route.continue();
     refused.add(url);

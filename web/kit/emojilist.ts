@@ -1,5 +1,5 @@
 import type { Locale } from './locale';
-import type { words as english } from './words/emoji/en';
+import type { words as english } from './locales/emoji/en';
 
 /** The first name is shown. */
 export type Emoji = readonly [char: string, ...names: string[]];
@@ -15,7 +15,7 @@ export interface Emojis {
   skin: string;
 }
 
-const FILES = import.meta.glob<{ words: typeof english }>('./words/emoji/*.ts');
+const FILES = import.meta.glob<{ words: typeof english }>('./locales/emoji/*.ts');
 /** All emoji with their names, in the form that emojidata.mjs gives them. */
 const DATA = import.meta.glob<{ default: string }>('../node_modules/emojibase-data/{en,de,pl,fr,es}/compact.json');
 const dataOf = (language: Locale): (() => Promise<{ default: string }>) =>
@@ -23,7 +23,7 @@ const dataOf = (language: Locale): (() => Promise<{ default: string }>) =>
 
 /** Loads the emoji with their names in a language. The data has no Arabic: there, names of less common ones are English. */
 export async function loadEmojis(language: Locale): Promise<Emojis> {
-  const [{ words }, data] = await Promise.all([FILES[`./words/emoji/${language}.ts`]!(), dataOf(language)()]);
+  const [{ words }, data] = await Promise.all([FILES[`./locales/emoji/${language}.ts`]!(), dataOf(language)()]);
   const tinted = new Set<string>();
   const named = new Map<string, string[]>(
     Object.entries(words.emoji).map(([char, names]) => [char, names.split(', ')]),

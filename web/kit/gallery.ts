@@ -2,10 +2,10 @@ import type { FileRef } from '@parley/client';
 import './gallery.css';
 import { cleft, cright, down, x } from './icons';
 import type { Locale } from './locale';
-import { directionOf } from './words';
-import type { words as english } from './words/gallery/en';
+import { directionOf } from './i18n';
+import type { words as english } from './locales/gallery/en';
 
-const FILES = import.meta.glob<{ words: typeof english }>('./words/gallery/*.ts');
+const FILES = import.meta.glob<{ words: typeof english }>('./locales/gallery/*.ts');
 /** How far a finger moves for the next picture. */
 const SWIPE_PX = 50;
 
@@ -25,7 +25,7 @@ interface Gallery {
  * The result is settled when the dialog is closed.
  */
 export async function openGallery({ language, first, all, load, back }: Gallery): Promise<void> {
-  const { words } = await FILES[`./words/gallery/${language}.ts`]!();
+  const { words } = await FILES[`./locales/gallery/${language}.ts`]!();
   const before = document.activeElement as HTMLElement | null;
   const ahead = directionOf(language) === 'rtl' ? -1 : 1;
   let files: readonly FileRef[] = [first];

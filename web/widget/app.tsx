@@ -6,14 +6,14 @@ import type { Host } from './host';
 import { useChanges } from './hooks';
 import { later } from './later';
 import { inLine } from './format';
-import { t } from './speech';
+import { t } from './i18n';
 import { Refused } from './refused';
 import type { Session } from './session';
 import { Strip } from './strip';
 
 const Form = later(() => import('./form').then((m) => m.Form));
 const List = later(() => import('./list').then((m) => m.List));
-const Talk = later(() => import('./talk').then((m) => m.Talk));
+const Talk = later(() => import('./conversation').then((m) => m.Talk));
 
 /** Nothing is rendered for this long, so that a fast connection shows no skeleton. */
 const PATIENCE_MS = 150;

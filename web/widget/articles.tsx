@@ -3,7 +3,7 @@ import { h } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { markup } from '../kit/markup';
 import type { Session } from './session';
-import { t } from './speech';
+import { t } from './i18n';
 import './articles.css';
 
 /** The conversation begins without suggestions if there are none by then. */

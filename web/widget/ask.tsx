@@ -4,7 +4,7 @@ import { oct } from '../kit/icons';
 import { emailFault } from './format';
 import { Avatar, Icon } from './icon';
 import type { Session } from './session';
-import { t, worded } from './speech';
+import { t, worded } from './i18n';
 
 /** Two automatic messages: what the e-mail address is for, and the field for it. The answer is no message. */
 export function Ask({ session }: { session: Session }) {

@@ -6,7 +6,7 @@ import { save } from '../kit/save';
 import { bytes } from './format';
 import { FileName, Icon } from './icon';
 import type { Session } from './session';
-import { t } from './speech';
+import { t } from './i18n';
 
 const WIDEST = 220;
 const HIGHEST = 200;

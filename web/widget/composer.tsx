@@ -6,7 +6,7 @@ import { clip, oct, refresh, smile, up, x } from '../kit/icons';
 import { bytes } from './format';
 import { FileName, Icon } from './icon';
 import type { Session } from './session';
-import { autoDir, number, t } from './speech';
+import { autoDir, number, t } from './i18n';
 import { type Upload, useUploads } from './uploads';
 
 /** The length of the text is shown from this share of the limit. */

@@ -1,6 +1,6 @@
 import { loadEmojis } from '../kit/emojilist';
 import { showEmojis } from '../kit/emojipicker';
-import { speech } from './speech';
+import { speech } from './i18n';
 
 /** Shows the emoji in an empty element until one is chosen, Escape is pressed or the focus leaves it. */
 export async function openEmojis(host: HTMLElement, label: string, pick: (char: string) => void): Promise<void> {

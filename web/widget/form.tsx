@@ -7,7 +7,7 @@ import { useCalm } from './hooks';
 import { Avatar, Icon } from './icon';
 import { later } from './later';
 import type { Session } from './session';
-import { autoDir, number, t, worded } from './speech';
+import { autoDir, number, t, worded } from './i18n';
 import { answerWords, availabilityWords } from './wait';
 
 const Articles = later(() => import('./articles').then((m) => m.Articles));

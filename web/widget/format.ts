@@ -1,5 +1,5 @@
 import { waitRange } from '../kit/waitrange';
-import { count, number, speech, t } from './speech';
+import { count, number, speech, t } from './i18n';
 
 const DAY = 86_400_000;
 const HOUR_MIN = 60;

@@ -2,7 +2,7 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import type { ComponentChildren } from 'preact';
 import { arrow, cdown, dots, logo } from '../kit/icons';
 import { Avatar, Icon } from './icon';
-import { count, number, t } from './speech';
+import { count, number, t } from './i18n';
 
 interface Props {
   title: string;

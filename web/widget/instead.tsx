@@ -2,7 +2,7 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import { EmailForm, refusalOf } from './ask';
 import { leaveMessage } from './leave';
 import type { Session } from './session';
-import { t } from './speech';
+import { t } from './i18n';
 import { answerWords } from './wait';
 
 /**

@@ -1,6 +1,6 @@
 import type { Conv, Event, FileRef, Item, Named, Sent, Who } from '@parley/client';
 import { day } from './format';
-import { t, worded } from './speech';
+import { t, worded } from './i18n';
 
 /** Messages of one sender within this time are grouped. */
 const GROUP_MS = 120_000;

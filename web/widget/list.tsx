@@ -5,7 +5,7 @@ import { unmarked } from '../kit/markup';
 import { when } from './format';
 import { Avatar, Icon } from './icon';
 import type { Session } from './session';
-import { count, number, t } from './speech';
+import { count, number, t } from './i18n';
 
 /** The list of the visitor's conversations, newest first. */
 export function List({ session }: { session: Session }) {

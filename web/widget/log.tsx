@@ -11,7 +11,7 @@ import { later } from './later';
 import { useCalm, useClock } from './hooks';
 import { type Line, type Note, type Progress, lines, unanswered } from './lines';
 import type { Session } from './session';
-import { count as counted, t } from './speech';
+import { count as counted, t } from './i18n';
 import { Waiting } from './waiting';
 
 const Instead = later(() => import('./instead').then((m) => m.Instead));

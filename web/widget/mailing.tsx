@@ -3,7 +3,7 @@ import { check, clock, oct } from '../kit/icons';
 import { EmailForm, refusalOf } from './ask';
 import { Icon } from './icon';
 import type { Session } from './session';
-import { t } from './speech';
+import { t } from './i18n';
 
 /** Requests the conversation by e-mail when it is shown (F37), and says what becomes of it. Without a known address it asks for one. */
 export function Mailing({ session, close }: { session: Session; close: () => void }) {

@@ -9,7 +9,7 @@ import { App } from './app';
 import { Host } from './host';
 import { keptView, local } from './local';
 import { Session } from './session';
-import { direction, speak, speech, TEXTS } from './speech';
+import { direction, speak, speech, TEXTS } from './i18n';
 
 const query = new URLSearchParams(location.search);
 const key = query.get('key') ?? '';

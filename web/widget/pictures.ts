@@ -3,7 +3,7 @@ import { filesOf } from '../kit/files';
 import { openGallery } from '../kit/gallery';
 import { isPicture } from '../kit/picture';
 import type { Session } from './session';
-import { speech } from './speech';
+import { speech } from './i18n';
 
 /** Shows a picture as large as the chat, and leads to the others of the conversation. */
 export async function showPicture(session: Session, conv: string, first: FileRef): Promise<void> {

@@ -5,7 +5,7 @@ import { check, down, mail as envelope, meh, oct, reply, sad, smile } from '../k
 import { useCalm } from './hooks';
 import { Icon } from './icon';
 import type { Session } from './session';
-import { autoDir, t, worded } from './speech';
+import { autoDir, t, worded } from './i18n';
 
 const FACES: [Score, string][] = [
   ['bad', sad],

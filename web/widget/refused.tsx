@@ -3,7 +3,7 @@ import { ban, clock, refresh } from '../kit/icons';
 import { until } from './format';
 import { Icon } from './icon';
 import type { Session } from './session';
-import { t } from './speech';
+import { t } from './i18n';
 
 /** Errors caused by overload, after which trying again later helps. */
 const FULL = new Set(['too_many_connections', 'rate_limited', 'busy', 'draining', 'disk_full']);

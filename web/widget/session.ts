@@ -36,7 +36,7 @@ import type { CustomerStatus, User } from '../loader/messages';
 import { Credentials, subjectOf } from './credentials';
 import type { Describer } from './describer';
 import type { Host, Proactive } from './host';
-import { count, t } from './speech';
+import { count, t } from './i18n';
 import { Tick } from './tick';
 import { answerWords, formerAgent, ticketWords, waitWords } from './wait';
 

@@ -3,7 +3,7 @@ import { Icon } from './icon';
 import { useClock } from './hooks';
 import { Notice } from './notice';
 import { OUTAGE_MS, type Session } from './session';
-import { count, t, worded } from './speech';
+import { count, t, worded } from './i18n';
 
 /** What stands below the head on every screen: problems with the connection, and the notice of the inbox. */
 export function Strip({ session }: { session: Session }) {

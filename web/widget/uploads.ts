@@ -3,7 +3,7 @@ import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { stillThere } from '../kit/files';
 import { bytes } from './format';
 import type { Session } from './session';
-import { t, worded } from './speech';
+import { t, worded } from './i18n';
 
 export interface Upload {
   id: number;

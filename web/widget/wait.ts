@@ -1,7 +1,7 @@
 import type { Availability, Event } from '@parley/client';
 import { when } from './format';
 import type { Place } from './session';
-import { t } from './speech';
+import { t } from './i18n';
 
 /**
  * Returns why a customer is waiting. The title is shown in the header and above the text field, and `more` explains

@@ -1,4 +1,4 @@
-import { locale as language, number, t, tag } from '../speech';
+import { locale as language, number, t, tag } from '../i18n';
 
 /** A duration: `m:ss` under an hour, then `h:mm h`. A negative ms counts as zero. */
 export function clock(ms: number): string {

@@ -1,5 +1,5 @@
 import { save } from '../../kit/save';
-import type { Live } from '../live/live';
+import type { Live } from '../session/live';
 
 /**
  * The places at which a spreadsheet may begin a cell with a formula. Where its separator is the semicolon, as in most of Europe, it

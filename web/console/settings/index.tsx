@@ -1,33 +1,33 @@
 import { Navigate, Route, Routes } from 'react-router';
 import './settings.css';
-import { Empty } from '../view/bits';
-import { useLive, useLiveState } from '../view/context';
-import { page } from '../view/later';
-import { t } from '../words/settings';
-import { AgentsPage } from './agents';
-import { Begin } from './begin';
-import { BenchProvider } from './bench-context';
-import { CentrePage } from './centre';
-import { InboxPage } from './inbox';
-import { InboxesPage } from './inboxes';
-import { Leave } from './leave';
-import { LabelsPage, PropertyPage } from './properties';
-import { QueuePage } from './queue';
-import { QueuesPage } from './queues';
+import { Empty } from '../ui/bits';
+import { useLive, useLiveState } from '../session/context';
+import { page } from '../ui/lazyComponent';
+import { t } from './locales';
+import { AgentsPage } from './AgentsPage';
+import { Begin } from './Checklist';
+import { BenchProvider } from './editorContext';
+import { CentrePage } from './CentrePage';
+import { InboxPage } from './InboxPage';
+import { InboxesPage } from './InboxesPage';
+import { Leave } from './ConfirmLeave';
+import { LabelsPage, PropertyPage } from './PropertyPage';
+import { QueuePage } from './QueuePage';
+import { QueuesPage } from './QueuesPage';
 
 const ArticlesPage = page(
   'supervise',
-  () => import('./articles'),
+  () => import('./ArticlesPage'),
   (m) => m.ArticlesPage,
 );
 const AuditPage = page(
   'supervise',
-  () => import('./audit'),
+  () => import('./AuditPage'),
   (m) => m.AuditPage,
 );
 const GridPage = page(
   'supervise',
-  () => import('./grid'),
+  () => import('./GridPage'),
   (m) => m.GridPage,
 );
 

@@ -1,4 +1,4 @@
-import type { Key as Text } from '../words/settings';
+import type { Key as Text } from './locales';
 import { SETTINGS } from './gen/settings';
 import { idOf, type Key, type Kind, kindOf } from './model/config';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { part } from '../../speech';
-import { t } from '../../words/supervise';
+import { part } from '../../i18n';
+import { t } from '../../supervise/locales';
 import { deedOf, type Entry, valueOf } from './audit';
 
 await part('supervise');

@@ -1,10 +1,10 @@
 import type { components } from '../../../client/gen/api';
 import { moment } from '../../format/clock';
 import { wallTime } from '../../format/snooze';
-import { presenceWord } from '../../live/me';
-import { daysAsked } from '../../live/report';
-import { t as s } from '../../words/settings';
-import { list, t } from '../../words/supervise';
+import { presenceWord } from '../../session/me';
+import { daysAsked } from '../../reports/report';
+import { t as s } from '../locales';
+import { list, t } from '../../supervise/locales';
 import { SETTINGS } from '../gen/settings';
 import { type Key, keyOf, type Kind, KINDS } from './config';
 import { field } from './fields';

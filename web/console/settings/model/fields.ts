@@ -1,6 +1,6 @@
 import { length } from '../../format/text';
-import { locale, number, tag } from '../../speech';
-import { count, type Key as TextKey, list, t } from '../../words/settings';
+import { locale, number, tag } from '../../i18n';
+import { count, type Key as TextKey, list, t } from '../locales';
 import { SETTINGS } from '../gen/settings';
 import { type Kind, KINDS, type Style, type Thing } from './config';
 import { isColour, inkOn, LEAST, ratioText } from './contrast';

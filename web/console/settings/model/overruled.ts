@@ -1,5 +1,5 @@
-import { tag } from '../../speech';
-import { t } from '../../words/settings';
+import { tag } from '../../i18n';
+import { t } from '../locales';
 import { type Config, type Key, keyOf, kindOf, type Thing } from './config';
 import type { Edits } from './edits';
 import { field } from './fields';

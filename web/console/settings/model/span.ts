@@ -1,4 +1,4 @@
-import { count } from '../../words/settings';
+import { count } from '../locales';
 
 /** Durations as people write them: `20`, `20 s`, `3:00`, `1:30:00`, `2 h`, `4 days`. */
 export type Unit = 's' | 'min' | 'h';

@@ -1,0 +1,112 @@
+import type { Action, Row } from '@parley/client';
+import { commandOf } from './cannedList';
+import type { Live } from '../session/live';
+import { words } from '../session/errorText';
+import { t } from './locales';
+import { Icon } from '../ui/bits';
+import { useLiveState } from '../session/context';
+import { useProperties } from '../conversation/properties/Labels';
+import { statusWord } from '../conversation/StatusMark';
+
+const STATUSES = ['pending', 'on_hold', 'snoozed', 'resolved'] as const;
+
+const PRIORITIES = { urgent: 'doUrgent', high: 'doHigh', normal: 'doNormal', low: 'doLow' } as const;
+
+const same = (a: Action) => (b: Action) => a.do === b.do && a.value === b.value;
+
+/** Runs the actions that belong to a message after the server has accepted it. */
+export async function perform(live: Live, conv: string, note: boolean, actions: readonly Action[]): Promise<void> {
+  if (!(await (note ? live.notes : live.outbox).settled(conv))) return;
+  for (const action of actions) {
+    try {
+      await live.command(...commandOf(action, conv));
+    } catch (error) {
+      live.toast(words(error), { bad: true });
+    }
+  }
+}
+
+function useNames() {
+  const centre = useLiveState((s) => s.centre);
+  const agents = centre?.agents ?? [];
+  const queues = centre?.queues ?? [];
+  const { labels } = useProperties();
+  const name = ({ do: what, value }: Action): string => {
+    if (what === 'set_status')
+      return t('doStatus', { status: statusWord({ status: value as Row['status'], route: 'idle' }) });
+    if (what === 'assign') return t('doAssign', { name: agents.find((a) => a.id === value)?.name ?? '' });
+    if (what === 'transfer') return t('doTransfer', { name: queues.find((q) => q.id === value)?.name ?? '' });
+    if (what === 'set_priority') return t(PRIORITIES[value as keyof typeof PRIORITIES]);
+    return t(what === 'add_label' ? 'doLabel' : 'doUnlabel', { name: labels.find((l) => l.id === value)?.name ?? '' });
+  };
+  return { agents, queues, labels, name };
+}
+
+/** The actions that will run; each can be removed. */
+export function ActionChips({
+  actions,
+  set,
+}: {
+  actions: readonly Action[];
+  set: (actions: readonly Action[]) => void;
+}) {
+  const { name } = useNames();
+  if (actions.length === 0) return null;
+  return (
+    <ul className="actchips" aria-label={t('whenSent')}>
+      {actions.map((a) => (
+        <li key={`${a.do} ${a.value}`} className="chip acc">
+          <bdi>{name(a)}</bdi>
+          <button
+            type="button"
+            aria-label={t('withoutAction', { name: name(a) })}
+            title={t('withoutAction', { name: name(a) })}
+            onClick={() => set(actions.filter((b) => !same(a)(b)))}
+          >
+            <Icon name="x" className="sm" />
+          </button>
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+/** Selects the actions that run when a response is sent. */
+export function ActionEditor({
+  id,
+  actions,
+  set,
+}: {
+  id: string;
+  actions: readonly Action[];
+  set: (actions: readonly Action[]) => void;
+}) {
+  const { agents, queues, labels, name } = useNames();
+  const all: Action[] = [
+    ...STATUSES.map((value): Action => ({ do: 'set_status', value })),
+    ...labels.flatMap(({ id: value, archived }): Action[] => [
+      ...(archived ? [] : [{ do: 'add_label', value } as const]),
+      { do: 'remove_label', value },
+    ]),
+    ...Object.keys(PRIORITIES).map((value): Action => ({ do: 'set_priority', value })),
+    ...agents.map(({ id: value }): Action => ({ do: 'assign', value })),
+    ...queues.map(({ id: value }): Action => ({ do: 'transfer', value })),
+  ];
+  return (
+    <>
+      <label htmlFor={id}>{t('whenSent')}</label>
+      <ActionChips actions={actions} set={set} />
+      <select id={id} className="in" value="" onChange={(e) => set([...actions, all[Number(e.target.value)]!])}>
+        <option value="">{t('addAction')}</option>
+        {all.map(
+          (a, i) =>
+            !actions.some(same(a)) && (
+              <option key={`${a.do} ${a.value}`} value={i}>
+                {name(a)}
+              </option>
+            ),
+        )}
+      </select>
+    </>
+  );
+}

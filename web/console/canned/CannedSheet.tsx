@@ -1,0 +1,460 @@
+import type { Canned, Refusal } from '@parley/client';
+import { type FormEvent, useEffect, useId, useRef, useState } from 'react';
+import { saveCsv } from '../format/csv';
+import { type CannedList, filled } from './cannedList';
+import { parts, read, write } from './cannedFile';
+import type { Live } from '../session/live';
+import { words } from '../session/errorText';
+import { number } from '../i18n';
+import { count, t } from './locales';
+import { ActionEditor } from './ActionEditor';
+import { Gradually, Icon } from '../ui/bits';
+import './canned.css';
+import { useLive, useLiveState } from '../session/context';
+import { useScope } from '../conversation/composer/InsertLists';
+import { Sheet } from '../ui/Sheet';
+
+type Edited = Pick<Canned, 'short' | 'text' | 'scope' | 'queue' | 'actions'> & { answer?: string };
+
+const NEW: Edited = { short: '', text: '', scope: 'own' };
+
+interface Props {
+  list: CannedList;
+  /** Current content of the text field, which can be saved as a new response. */
+  text: string;
+  values: Readonly<Record<string, string | undefined>>;
+  insert: (answer: Canned) => void;
+  close: () => void;
+}
+
+/** All canned responses available to this person, to insert them and to write new ones. */
+export function CannedSheet({ list, text, values, insert, close }: Props) {
+  const [edited, setEdited] = useState<Edited | null>(null);
+  const [file, setFile] = useState<File | null>(null);
+  const done = () => (list.forget(), setEdited(null), setFile(null));
+  return (
+    <Sheet label={t('cannedResponses')} close={close} wide className="responses">
+      <div className="row">
+        <h2 className="grow">
+          {edited
+            ? edited.answer
+              ? t('editResponse', { name: edited.short })
+              : t('newResponse')
+            : t('cannedResponses')}
+        </h2>
+        {!edited && (
+          <button type="button" className="btn sm" onClick={() => setEdited(NEW)}>
+            <Icon name="plus" className="sm" />
+            {t('newResponse')}
+          </button>
+        )}
+        <button type="button" className="ib sm" aria-label={t('close')} onClick={close}>
+          <Icon name="x" />
+        </button>
+      </div>
+      {edited ? (
+        <Editor edited={edited} done={done} cancel={() => setEdited(null)} />
+      ) : file ? (
+        <Import file={file} done={done} changed={() => list.forget()} />
+      ) : (
+        <>
+          {text.trim() !== '' && !text.startsWith('/') && (
+            <button type="button" className="btn" onClick={() => setEdited({ ...NEW, text })}>
+              {t('saveWritten')}
+            </button>
+          )}
+          <Responses values={values} insert={insert} edit={setEdited} />
+          <Files open={setFile} />
+        </>
+      )}
+    </Sheet>
+  );
+}
+
+function Responses({ values, insert, edit }: Pick<Props, 'values' | 'insert'> & { edit: (answer: Canned) => void }) {
+  const live = useLive();
+  const scope = useScope();
+  const [query, setQuery] = useState('');
+  const [found, setFound] = useState<{ answers: readonly Canned[]; more: boolean } | null>(null);
+  const [problem, setProblem] = useState('');
+  const page = (after?: string) =>
+    live.connection.call<{ answers: Canned[]; more: boolean }>('answers', { query, after });
+  useEffect(() => {
+    let current = true;
+    page().then(
+      (next) => current && (setFound(next), setProblem('')),
+      (error: unknown) => current && setProblem(words(error)),
+    );
+    return () => void (current = false);
+  }, [query]);
+  const on = () =>
+    page(found?.answers.at(-1)?.cursor).then(
+      (next) => setFound((old) => ({ answers: [...(old?.answers ?? []), ...next.answers], more: next.more })),
+      (error: unknown) => setProblem(words(error)),
+    );
+  return (
+    <>
+      <input
+        className="in"
+        type="search"
+        aria-label={t('findResponse')}
+        placeholder={t('findResponse')}
+        autoFocus
+        data-first
+        value={query}
+        onChange={(e) => setQuery(e.target.value)}
+      />
+      {problem !== '' && (
+        <p className="t-bad" role="alert">
+          {problem}
+        </p>
+      )}
+      {found?.answers.length === 0 && (
+        <p className="meta" role="status">
+          {query === '' ? (
+            <>
+              <b>{t('noneYet')}</b>
+              <br />
+              {t('noneYetMeans')}
+            </>
+          ) : (
+            t('noneMatch')
+          )}
+        </p>
+      )}
+      <ul>
+        <Gradually
+          list={found?.answers ?? []}
+          some={10}
+          each={(a) => (
+            <li key={a.answer} className="row">
+              <button type="button" className="grow" onClick={() => insert(a)}>
+                <b dir="auto" translate="no">
+                  /{a.short}
+                </b>{' '}
+                <span className="meta">
+                  <bdi>{scope(a)}</bdi>
+                  {a.uses > 0 && `, ${count('timesUsed', a.uses)}`}
+                </span>
+                <span className="cut" dir="auto" translate="no">
+                  {filled(a.text, values)}
+                </span>
+              </button>
+              {a.editing && (
+                <button
+                  type="button"
+                  className="ib sm"
+                  aria-label={t('editResponse', { name: a.short })}
+                  title={t('editResponse', { name: a.short })}
+                  onClick={() => edit(a)}
+                >
+                  <Icon name="note" />
+                </button>
+              )}
+            </li>
+          )}
+        />
+      </ul>
+      {found?.more && (
+        <button type="button" className="btn sm" onClick={() => void on()}>
+          {t('showMore')}
+        </button>
+      )}
+      {(query !== '' || found?.answers.length === 0) && <Articles query={query} insert={insert} />}
+    </>
+  );
+}
+
+/** Articles of the knowledge base, whose text can be inserted like a response. */
+function Articles({ query, insert }: { query: string; insert: (answer: Canned) => void }) {
+  const live = useLive();
+  const [found, setFound] = useState<readonly { article: string; title: string; text: string }[]>([]);
+  useEffect(() => {
+    let current = true;
+    live.connection.call<{ articles: typeof found }>('articles', { query, limit: 10 }).then(
+      (ok) => current && setFound(ok.articles),
+      () => current && setFound([]),
+    );
+    return () => void (current = false);
+  }, [query]);
+  if (found.length === 0) return null;
+  return (
+    <>
+      <h3>{t('knowledgeBase')}</h3>
+      <ul>
+        {found.map((a) => (
+          <li key={a.article} className="row">
+            <button
+              type="button"
+              className="grow"
+              onClick={() =>
+                insert({
+                  answer: '',
+                  short: a.title,
+                  text: a.text,
+                  scope: 'everyone',
+                  uses: 0,
+                  editing: false,
+                  cursor: '',
+                })
+              }
+            >
+              <b dir="auto">{a.title}</b>
+              <span className="cut" dir="auto">
+                {a.text}
+              </span>
+            </button>
+          </li>
+        ))}
+      </ul>
+    </>
+  );
+}
+
+/** Examples of variables, in the syntax that responses use. */
+const VARIABLES = '{{customer.name|there}}, {{agent.name}}, {{queue.name}}';
+
+function Editor({ edited, done, cancel }: { edited: Edited; done: () => void; cancel: () => void }) {
+  const live = useLive();
+  const id = useId();
+  const [short, setShort] = useState(edited.short);
+  const [text, setText] = useState(edited.text);
+  const [whose, setWhose] = useState(edited.scope === 'queue' ? edited.queue! : edited.scope);
+  const [actions, setActions] = useState(edited.actions ?? []);
+  const [problem, setProblem] = useState('');
+  const [asks, setAsks] = useState(false);
+  const [busy, setBusy] = useState(false);
+  const run = async (cmd: string, body: object) => {
+    setBusy(true);
+    try {
+      await live.connection.call(cmd, body);
+      done();
+    } catch (error) {
+      setProblem((error as Refusal).code === 'short_taken' ? t('shortTaken', { name: short }) : words(error));
+      setBusy(false);
+    }
+  };
+  const save = (e: FormEvent) => {
+    e.preventDefault();
+    void run('put_answer', { answer: edited.answer, short, text, actions, ...scopeOf(whose) });
+  };
+  return (
+    <form onSubmit={save} onChange={() => setProblem('')}>
+      <label htmlFor={`${id}s`}>{t('shortName')}</label>
+      <input
+        id={`${id}s`}
+        className="in"
+        required
+        maxLength={51}
+        pattern="/?\S+"
+        title={t('shortMeans')}
+        placeholder={t('shortMeans')}
+        autoComplete="off"
+        spellCheck={false}
+        autoFocus={edited.short === ''}
+        value={short}
+        onChange={(e) => setShort(e.target.value)}
+      />
+      <label htmlFor={`${id}t`}>{t('responseText')}</label>
+      <textarea
+        id={`${id}t`}
+        className="in"
+        rows={6}
+        style={{ height: 'auto' }}
+        required
+        maxLength={10_000}
+        dir="auto"
+        aria-describedby={`${id}v`}
+        value={text}
+        onChange={(e) => setText(e.target.value)}
+      />
+      <p id={`${id}v`} className="meta">
+        {t('variablesMean', { variables: VARIABLES })}
+      </p>
+      <Whose id={`${id}w`} value={whose} set={setWhose} />
+      <ActionEditor id={`${id}a`} actions={actions} set={(next) => setActions([...next])} />
+      {problem !== '' && (
+        <p className="t-bad" role="alert">
+          {problem}
+        </p>
+      )}
+      <div className="row">
+        <button type="submit" className="btn pri" disabled={busy}>
+          {t('saveResponse')}
+        </button>
+        <button type="button" className="btn" onClick={cancel}>
+          {t('cancelEdit')}
+        </button>
+        <span className="grow" />
+        {edited.answer && (
+          <button
+            type="button"
+            className="btn bad"
+            disabled={busy}
+            onClick={(e) =>
+              void (asks ? e.detail < 2 && run('delete_answer', { answer: edited.answer }) : setAsks(true))
+            }
+          >
+            {asks ? t('deleteAsk') : t('deleteResponse')}
+          </button>
+        )}
+      </div>
+    </form>
+  );
+}
+
+/**
+ * Chooses who can use a response. Agents write their own, supervisors also those of their queues, administrators also
+ * those for everyone.
+ */
+function Whose({ id, value, set }: { id: string; value: string; set: (value: string) => void }) {
+  const { role } = useLive().session.agent;
+  const seen = useLiveState((s) => s.queues);
+  const all = useLiveState((s) => s.centre)?.queues ?? [];
+  if (role === 'agent') return null;
+  return (
+    <>
+      <label htmlFor={id}>{t('whoUsesIt')}</label>
+      <select id={id} className="in" value={value} onChange={(e) => set(e.target.value)}>
+        <option value="own">{t('forYou')}</option>
+        {(role === 'administrator' ? all : (seen ?? all)).map((q) => (
+          <option key={q.id} value={q.id} dir="auto">
+            {q.name}
+          </option>
+        ))}
+        {role === 'administrator' && <option value="everyone">{t('forEveryone')}</option>}
+      </select>
+    </>
+  );
+}
+
+/** Converts a value chosen in Whose to the fields that the server expects. */
+const scopeOf = (whose: string): Pick<Canned, 'scope' | 'queue'> =>
+  whose === 'own' || whose === 'everyone' ? { scope: whose } : { scope: 'queue', queue: whose };
+
+const COLUMNS = 'short_name, text';
+
+/** Buttons that import responses from a file and export them. */
+function Files({ open }: { open: (file: File) => void }) {
+  const live = useLive();
+  const queues = useLiveState((s) => s.centre)?.queues ?? [];
+  const input = useRef<HTMLInputElement>(null);
+  const [problem, setProblem] = useState('');
+  const out = () =>
+    everything(live).then(
+      (all) => saveCsv(live, 'canned-responses.csv', write(all, queues)),
+      (error: unknown) => setProblem(words(error)),
+    );
+  return (
+    <div className="row">
+      <input
+        ref={input}
+        type="file"
+        hidden
+        accept=".csv,.txt,text/csv"
+        aria-label={t('importFile')}
+        onChange={(e) => e.target.files?.[0] && open(e.target.files[0])}
+      />
+      <button type="button" className="btn sm" onClick={() => input.current?.click()}>
+        {t('importFile')}
+      </button>
+      <button type="button" className="btn sm" onClick={() => void out()}>
+        {t('exportFile')}
+      </button>
+      {problem !== '' && (
+        <span className="t-bad" role="alert">
+          {problem}
+        </span>
+      )}
+    </div>
+  );
+}
+
+async function everything(live: Live): Promise<Canned[]> {
+  const all: Canned[] = [];
+  for (let more = true; more;) {
+    const page = await live.connection.call<{ answers: Canned[]; more: boolean }>('answers', {
+      sort: 'short',
+      limit: 200,
+      after: all.at(-1)?.cursor,
+    });
+    all.push(...page.answers);
+    more = page.more;
+  }
+  return all;
+}
+
+/** At most this many invalid rows are listed. */
+const NAMED = 5;
+
+const FAULTS = {
+  short: 'rowShort',
+  text: 'rowText',
+  twice: 'rowTwice',
+  queue: 'rowQueue',
+  broken: 'rowBroken',
+} as const;
+
+function Import({ file, done, changed }: { file: File; done: () => void; changed: () => void }) {
+  const live = useLive();
+  const id = useId();
+  const queues = useLiveState((s) => s.centre)?.queues ?? [];
+  const [bytes, setBytes] = useState<ArrayBuffer | null>(null);
+  const [whose, setWhose] = useState('own');
+  const [said, setSaid] = useState('');
+  const [busy, setBusy] = useState(false);
+  useEffect(() => void file.arrayBuffer().then(setBytes, () => setSaid(t('noColumns', { columns: COLUMNS }))), [file]);
+  const found = bytes && read(bytes, queues, scopeOf(whose));
+  const run = async () => {
+    setBusy(true);
+    const sum = { added: 0, changed: 0 };
+    const told = () => t('imported', { added: number(sum.added), changed: number(sum.changed) });
+    try {
+      for (const part of parts(found!.lines)) {
+        const ok = await live.connection.call<typeof sum>('import_answers', part);
+        sum.added += ok.added;
+        sum.changed += ok.changed;
+      }
+      setSaid(told());
+    } catch (error) {
+      setSaid(`${told()}. ${words(error)}`);
+    }
+    changed();
+  };
+  return (
+    <>
+      {found === undefined && (
+        <p className="t-bad" role="alert">
+          {t('noColumns', { columns: COLUMNS })}
+        </p>
+      )}
+      {found && (
+        <p>
+          <b>{count('inFile', found.lines.length)}</b>
+          <br />
+          <span className="meta">{t('importMeans')}</span>
+        </p>
+      )}
+      {found && found.faults.length > 0 && (
+        <ul className="t-bad">
+          {found.faults.slice(0, NAMED).map((f) => (
+            <li key={f.row}>{t(FAULTS[f.what], { row: f.row, name: f.name })}</li>
+          ))}
+          {found.faults.length > NAMED && <li>{count('moreFaults', found.faults.length - NAMED)}</li>}
+        </ul>
+      )}
+      {found && <Whose id={id} value={whose} set={setWhose} />}
+      {said !== '' && <p role="status">{said}</p>}
+      <div className="row">
+        {found && !busy && (
+          <button type="button" className="btn pri" disabled={found.lines.length === 0} onClick={() => void run()}>
+            {t('importThem')}
+          </button>
+        )}
+        <button type="button" className="btn" onClick={done}>
+          {said === '' ? t('cancelEdit') : t('importDone')}
+        </button>
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,94 @@
+import type { Canned } from '@parley/client';
+import { expect, test } from 'vitest';
+import { parts, read, write } from './cannedFile';
+
+const QUEUES = [{ id: 'que_1', name: 'Sales' }];
+const canned = (short: string, text: string, scope: Canned['scope'] = 'own', queue?: string): Canned => ({
+  answer: `ans_${short}`,
+  short,
+  text,
+  scope,
+  queue,
+  uses: 0,
+  editing: true,
+  cursor: '',
+});
+const bytes = (text: string) => new TextEncoder().encode(text).buffer as ArrayBuffer;
+const utf16 = (text: string, mark: boolean) =>
+  Uint16Array.from([...(mark ? '\uFEFF' : ''), ...text].map((c) => c.charCodeAt(0))).buffer as ArrayBuffer;
+const lines = (file: ArrayBuffer) => read(file, QUEUES, { scope: 'own' })?.lines.map((l) => [l.row, l.short, l.text]);
+
+test('what is written is read back, formulas and quotes with it', () => {
+  const all = [
+    canned('sum', '=1+1'),
+    canned('quoted', 'He said "no",\r\nand left; so', 'everyone'),
+    canned('q', '-5 %', 'queue', 'que_1'),
+    canned('@home', "'tis"),
+  ];
+  const file = write(all, QUEUES);
+  expect(file).toContain("'=1+1");
+  const back = read(bytes(`\uFEFF${file}`), QUEUES, { scope: 'own' })!;
+  expect(back.faults).toEqual([]);
+  expect(back.lines.map(({ row: _, ...line }) => line)).toEqual(
+    all.map(({ short, text, scope, queue }) => ({ short, text, scope, queue })),
+  );
+});
+
+const TABLE = 'Short name;Text\r\nhi;Grüße, Anna\r\n\r\nbye;Tschüss\r\n';
+const WANT = [
+  [2, 'hi', 'Grüße, Anna'],
+  [4, 'bye', 'Tschüss'],
+];
+
+test.each<[string, ArrayBuffer, unknown]>([
+  ['semicolons', bytes(TABLE), WANT],
+  ['tabs', bytes(TABLE.replaceAll(';', '\t')), WANT],
+  ['UTF-16 with a mark', utf16(TABLE, true), WANT],
+  ['UTF-16 without one', utf16(TABLE, false), WANT],
+  ['Windows-1252', Uint8Array.from([...TABLE].map((c) => c.charCodeAt(0))).buffer, WANT],
+  [
+    'a line about the separator',
+    bytes(`sep=;\r\n${TABLE}`),
+    [
+      [3, 'hi', 'Grüße, Anna'],
+      [5, 'bye', 'Tschüss'],
+    ],
+  ],
+  [
+    'a title and an empty row above',
+    bytes(`Our answers, 2026;\r\n;\r\n${TABLE}`),
+    [
+      [4, 'hi', 'Grüße, Anna'],
+      [6, 'bye', 'Tschüss'],
+    ],
+  ],
+  ['quotes, and old line ends', bytes('"short_code","content"\r"hi","a ""b""\nc"\r'), [[2, 'hi', 'a "b"\nc']]],
+  ['no names of columns', bytes('hi;Hello\r\n'), undefined],
+  ['nothing', bytes(''), undefined],
+])('a file with %s', (_, file, want) => expect(lines(file)).toEqual(want));
+
+test('each row that cannot be taken is named', () => {
+  const file = bytes('short,text,queue\n,x\ntwo words,x\nempty,\nhi,Hello\n/HI,Again\ns,x,Service\n');
+  const found = read(file, QUEUES, { scope: 'everyone' })!;
+  expect(found.lines).toEqual([{ row: 5, short: 'hi', text: 'Hello', scope: 'everyone' }]);
+  expect(found.faults.map((f) => `${f.row} ${f.what} ${f.name}`)).toEqual([
+    '2 short ',
+    '3 short two words',
+    '4 text empty',
+    '6 twice HI',
+    '7 queue Service',
+  ]);
+});
+
+test('a broken byte is named, and the rest of the file is read', () => {
+  const file = new Uint8Array([...new Uint8Array(bytes('short,text\na,Grüße\nb,x')), 0xff]).buffer;
+  const found = read(file, QUEUES, { scope: 'own' })!;
+  expect([found.lines.map((l) => l.text), found.faults]).toEqual([['Grüße'], [{ row: 3, what: 'broken', name: 'b' }]]);
+});
+
+test('a file is sent in parts that fit into a frame', () => {
+  const line = (n: number, text: string, scope: Canned['scope'] = 'own') => ({ row: n, short: `s${n}`, text, scope });
+  const many = Array.from({ length: 450 }, (_, n) => line(n, 'x'));
+  expect(parts([...many, line(451, 'y', 'everyone')]).map((p) => p.answers.length)).toEqual([200, 200, 50, 1]);
+  expect(parts([1, 2, 3, 4].map((n) => line(n, 'x'.repeat(9_000)))).map((p) => p.answers.length)).toEqual([3, 1]);
+});

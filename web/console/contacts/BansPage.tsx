@@ -1,0 +1,82 @@
+import type { Ban } from '@parley/client';
+import { useCallback, useEffect, useState } from 'react';
+import { Link } from 'react-router';
+import { moment } from '../format/clock';
+import { refusal } from '../session/errorText';
+import { t } from '../lists/locales';
+import { Empty, Skeleton } from '../ui/bits';
+import { useLive } from '../session/context';
+import { Strips } from '../shell/Strips';
+
+/** The customers who are banned. Supervisors lift bans here. */
+export function BansPage() {
+  const live = useLive();
+  const [bans, setBans] = useState<Ban[] | null>(null);
+  const [more, setMore] = useState(false);
+  const load = useCallback(
+    async (after?: string) => {
+      const page = (await live.command('bans', { after })) as { bans: Ban[]; more: boolean };
+      setBans((old) => [...(after ? (old ?? []) : []), ...page.bans]);
+      setMore(page.more);
+    },
+    [live],
+  );
+  useEffect(() => void load().catch(() => {}), [load]);
+  const lift = (ban: string) =>
+    void live.command('unban', { ban }).then(
+      () => setBans((old) => old!.filter((b) => b.ban !== ban)),
+      (error) => live.toast(`${t('notLifted')}. ${refusal(error).said}`, { bad: true }),
+    );
+  return (
+    <>
+      <div className="top">
+        <h1 className="grow cut">{t('bans')}</h1>
+      </div>
+      <Strips />
+      {bans === null ? (
+        <Skeleton rows={5} height={60} />
+      ) : bans.length === 0 ? (
+        <Empty icon="ban" title={t('noBans')}>
+          {t('noBansWhy')}
+        </Empty>
+      ) : (
+        <div className="page" role="region" aria-label={t('bans')} tabIndex={0}>
+          {bans.map((b) => (
+            <section key={b.ban} className="card row" style={{ gap: 12 }}>
+              <div className="grow" style={{ minWidth: 0 }}>
+                <h2 className="cut">
+                  <Link to={`/contacts/${b.contact}`} dir="auto">
+                    {b.name || t('anonymous')}
+                  </Link>
+                </h2>
+                <p dir="auto" style={{ overflowWrap: 'anywhere' }}>
+                  {b.reason}
+                </p>
+                <p className="meta">
+                  {t('bannedBy', {
+                    until: b.until ? t('banUntil', { time: moment(b.until) }) : t('banForever'),
+                    name: b.by.name,
+                  })}
+                  {b.range && (
+                    <>
+                      {' '}
+                      · <bdi>{b.range}</bdi>
+                    </>
+                  )}
+                </p>
+              </div>
+              <button type="button" className="btn" onClick={() => lift(b.ban)}>
+                {t('liftBan')}
+              </button>
+            </section>
+          ))}
+          {more && (
+            <button type="button" className="btn" onClick={() => void load(bans.at(-1)!.ban).catch(() => {})}>
+              {t('more')}
+            </button>
+          )}
+        </div>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,44 @@
+import type { ContactRow } from '@parley/client';
+import { fold } from '../format/text';
+import type { ListRow } from '../lists/listing';
+import type { Live } from '../session/live';
+
+export interface FoundCustomers {
+  contacts: ContactRow[];
+  /** The position from which to search on; undefined if everything was searched. */
+  next?: string;
+  /** A part of the cluster did not answer, so customers may be missing. */
+  partial?: boolean;
+}
+
+/** Searches customers by name or e-mail address. The server searches in steps, of which some find nobody. */
+export async function findCustomers(
+  live: Pick<Live, 'command'>,
+  query: string,
+  after?: string,
+  limit?: number,
+  signal?: AbortSignal,
+): Promise<FoundCustomers> {
+  for (let partial = false; ;) {
+    const found = (await live.command('contacts', { query, after, limit })) as FoundCustomers;
+    signal?.throwIfAborted();
+    partial ||= found.partial ?? false;
+    if (found.contacts.length > 0 || !found.next) return { ...found, partial };
+    after = found.next;
+  }
+}
+
+/** The newest deleted conversations that match a filter. Only supervisors may ask. Errors: Refusal. */
+export async function findDeleted(
+  live: Pick<Live, 'command'>,
+  filter: { text: string } | { contact: string },
+): Promise<ListRow[]> {
+  return ((await live.command('list', { ...filter, deleted: true, limit: 200 })) as { rows: ListRow[] }).rows;
+}
+
+/** The customers of conversations, each once, whose name or e-mail address has the words of a query. A list also finds them in messages. */
+export function customersOf(rows: readonly ListRow[], query: string): ListRow[] {
+  const words = fold(query).split(/\s+/);
+  const named = rows.filter((r) => words.every((word) => fold(`${r.name} ${r.email ?? ''}`).includes(word)));
+  return named.filter((r, i) => named.findIndex((other) => other.contact === r.contact) === i);
+}

@@ -1,0 +1,40 @@
+import { type KeyboardEvent, useLayoutEffect, useRef, useState } from 'react';
+import { t as main } from '../i18n';
+import { t } from '../lists/locales';
+import { Copy, Empty } from '../ui/bits';
+import { useLive } from '../session/context';
+import { rich } from '../ui/rich';
+
+/** Letters that were meant for the reply field must not run commands. */
+const swallow = (e: KeyboardEvent) =>
+  e.key.length === 1 && !e.ctrlKey && !e.metaKey && !e.altKey && e.stopPropagation();
+
+/** In place of a conversation that this page has shown and that the reader may not read any more, with the reply that was not sent. */
+export function Gone({ conv, number }: { conv: string; number: string }) {
+  const { drafts } = useLive();
+  const erased = drafts.erased(conv);
+  const [dropped, setDropped] = useState(false);
+  const draft = dropped ? '' : drafts.get(conv, 'reply');
+  const reason = useRef<HTMLSpanElement>(null);
+  useLayoutEffect(() => {
+    if (document.activeElement === document.body) reason.current?.focus();
+  }, []);
+  const drop = () => (drafts.set(conv, 'reply', ''), setDropped(true));
+  return (
+    <Empty icon={erased ? 'trash' : 'lock'} title={t(erased ? 'convWasErased' : 'convGone', { number })}>
+      <span ref={reason} tabIndex={-1} style={{ outline: 'none' }} onKeyDown={swallow}>
+        {t(erased ? 'convWasErasedWhy' : 'convGoneWhy')}
+      </span>
+      {draft !== '' && (
+        <>
+          <br />
+          <br />
+          {rich(main('answerNotSent'), { text: <bdi>{draft}</bdi> })} <Copy text={draft} what={main('yourAnswer')} />{' '}
+          <button type="button" className="btn sm" onClick={drop}>
+            {main('discard')}
+          </button>
+        </>
+      )}
+    </Empty>
+  );
+}

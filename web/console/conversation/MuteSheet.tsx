@@ -1,0 +1,16 @@
+import type { Row } from '@parley/client';
+import { t } from '../lists/locales';
+import { muteRow } from './actions';
+import { Confirm } from '../ui/Confirm';
+import { useLive } from '../session/context';
+
+export function MuteSheet({ row, close }: { row: Row; close: () => void }) {
+  const live = useLive();
+  return (
+    <Confirm title={t('muteAsk')} action={t('muteResolve')} run={() => void muteRow(live, row)} close={close}>
+      <p className="meta" style={{ marginTop: 6 }}>
+        {t('muteMeans')}
+      </p>
+    </Confirm>
+  );
+}

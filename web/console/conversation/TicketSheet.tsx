@@ -1,0 +1,154 @@
+import type { Refusal, Row } from '@parley/client';
+import { useEffect, useState } from 'react';
+import { withIds } from './mentions';
+import { refusal, words } from '../session/errorText';
+import { t as main } from '../i18n';
+import { t } from '../lists/locales';
+import { useLive, useLiveState } from '../session/context';
+import { Sheet } from '../ui/Sheet';
+
+/** The button for a ticket without a conversation, for a customer who has telephoned, for example. */
+export function NewTicket({ customer }: { customer?: Customer }) {
+  const [open, setOpen] = useState(false);
+  return (
+    <>
+      <button type="button" className="btn" onClick={() => setOpen(true)}>
+        {t('newTicket')}
+      </button>
+      {open && <TicketSheet customer={customer} close={() => setOpen(false)} />}
+    </>
+  );
+}
+
+interface Customer {
+  contact: string;
+  email?: string;
+}
+
+/** Creates a ticket: from a conversation, to which it is linked, for a customer, or for the owner of an e-mail address. */
+export function TicketSheet({ row, customer, close }: { row?: Row; customer?: Customer; close: () => void }) {
+  const live = useLive();
+  const centre = useLiveState((s) => s.centre);
+  const draft = row?.conv ?? customer?.contact ?? 'new';
+  // A click beside the sheet or Escape closes it: what was typed is there when it is opened again.
+  const empty = {
+    subject: '',
+    text: '',
+    name: '',
+    email: row?.email ?? customer?.email ?? '',
+    queue: row?.queue.id ?? '',
+    agent: '',
+  };
+  const [form, setForm] = useState(() => ({
+    ...empty,
+    ...(JSON.parse(live.drafts.get(draft, 'ticket') || '{}') as object),
+  }));
+  const change = (part: Partial<typeof form>) => {
+    const next = { ...form, ...part };
+    setForm(next);
+    live.drafts.set(
+      draft,
+      'ticket',
+      (['subject', 'text', 'name', 'email'] as const).every((name) => next[name] === empty[name])
+        ? ''
+        : JSON.stringify(next),
+    );
+  };
+  const [error, setError] = useState<Refusal | null>(null);
+  const [busy, setBusy] = useState(false);
+  useEffect(() => void live.refresh().catch(() => {}), [live]);
+  const field = (name: keyof typeof form) => ({
+    value: form[name],
+    onChange: (e: { target: { value: string } }) => change({ [name]: e.target.value }),
+  });
+  const queues = centre?.queues ?? (row ? [row.queue] : []);
+  const queue = form.queue || (queues[0]?.id ?? '');
+  const members = useLiveState((s) => s.properties)?.members[queue];
+  const agents = (centre?.agents ?? []).filter((a) => !members || members.includes(a.id));
+  const agent = agents.some((a) => a.id === form.agent) ? form.agent : '';
+  const send = () => {
+    if (busy) return;
+    setBusy(true);
+    live
+      .command('ticket', {
+        conv: row?.conv,
+        contact: customer?.contact,
+        ...form,
+        queue,
+        agent,
+        text: withIds(form.text, centre?.agents ?? []),
+      })
+      .then(
+        (ok) => {
+          const { number, conv } = ok as { number: number; conv: string };
+          live.drafts.set(draft, 'ticket', '');
+          close();
+          live.toast(t('ticketCreated', { number }), {
+            action: { name: main('open'), run: () => live.go(`/c/${number}?id=${conv}`) },
+          });
+        },
+        (e: Refusal) => (setBusy(false), setError(e)),
+      );
+  };
+  return (
+    <Sheet label={t('newTicket')} close={close} keeps className="below">
+      <form className="colleagues" onSubmit={(e) => (e.preventDefault(), send())}>
+        <h2>{t('newTicket')}</h2>
+        <label>
+          {t('ticketSubject')}
+          <input className="in" dir="auto" required maxLength={200} {...field('subject')} />
+        </label>
+        <label>
+          {t('ticketText')}
+          <textarea className="in" dir="auto" rows={4} required {...field('text')} />
+        </label>
+        {!row && !customer && (
+          <label>
+            {t('customerName')}
+            <input className="in" dir="auto" maxLength={200} {...field('name')} />
+          </label>
+        )}
+        {!row?.email && !customer?.email && (
+          <label>
+            {t('email')}
+            <input className="in" type="email" dir="ltr" required={!row} {...field('email')} />
+          </label>
+        )}
+        <label>
+          {t('queue')}
+          <select className="in" {...field('queue')} value={queue}>
+            {queues.map((q) => (
+              <option key={q.id} value={q.id} dir="auto">
+                {q.name}
+              </option>
+            ))}
+          </select>
+        </label>
+        <label>
+          {t('ticketFor')}
+          <select className="in" {...field('agent')} value={agent}>
+            <option value="">{t('wholeQueue')}</option>
+            {agents.map((a) => (
+              <option key={a.id} value={a.id} dir="auto">
+                {a.name}
+              </option>
+            ))}
+          </select>
+        </label>
+        {error && (
+          <p className="t-bad" role="alert">
+            {refusal(error).said || words(error)}
+          </p>
+        )}
+        <div className="row" style={{ gap: 8 }}>
+          <button type="submit" className="btn pri" disabled={busy}>
+            {t('createTicket')}
+          </button>
+          <button type="button" className="btn" onClick={close}>
+            {t('cancel')}
+          </button>
+        </div>
+      </form>
+    </Sheet>
+  );
+}

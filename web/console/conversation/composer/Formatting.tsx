@@ -1,0 +1,53 @@
+import type { ReactNode, RefObject } from 'react';
+import { formatted, type Style } from './formatText';
+import { t as main } from '../../i18n';
+import { t } from '../../canned/locales';
+import { Icon } from '../../ui/bits';
+import './formatting.css';
+import { inText, useCommand, useTip } from '../../keyboard/KeyListener';
+
+interface Props {
+  box: RefObject<HTMLTextAreaElement | null>;
+}
+
+/** The buttons that format the selected text. */
+export function Formatting({ box }: Props) {
+  const tip = useTip();
+  const press = (style: Style) => () => {
+    const field = box.current;
+    if (!field || (document.activeElement !== field && inText(document.activeElement))) return false;
+    const { from, to, text, select } = formatted(field.value, field.selectionStart, field.selectionEnd, style);
+    field.focus();
+    field.setSelectionRange(from, to);
+    // Unlike setRangeText, the command can be undone with Ctrl+Z.
+    document.execCommand(text === '' ? 'delete' : 'insertText', false, text);
+    field.setSelectionRange(from + select[0], from + select[1]);
+    return true;
+  };
+  useCommand('bold', press('bold'));
+  useCommand('italic', press('italic'));
+  const button = (style: Style, name: string, sign: ReactNode, title = name) => (
+    <button
+      type="button"
+      className="ib sm"
+      aria-label={name}
+      title={title}
+      onPointerDown={(e) => e.preventDefault()}
+      onClick={press(style)}
+    >
+      <span aria-hidden="true">{sign}</span>
+    </button>
+  );
+  return (
+    <span className="fmt" role="group" aria-label={t('formatting')}>
+      {button('bold', main('bold'), <b>B</b>, tip('bold', main('bold')))}
+      {button('italic', main('italic'), <i>I</i>, tip('italic', main('italic')))}
+      {button('struck', t('struck'), <s>S</s>)}
+      {button('code', t('code'), '<>')}
+      {button('link', t('link'), <Icon name="link" />)}
+      {button('bullets', t('bullets'), <Icon name="list" />)}
+      {button('numbers', t('numbers'), '1.')}
+      {button('quote', t('quote'), '❝')}
+    </span>
+  );
+}

@@ -1,0 +1,334 @@
+import type { Action, Canned, Row } from '@parley/client';
+import {
+  type KeyboardEvent,
+  type RefObject,
+  Suspense,
+  useEffect,
+  useId,
+  useImperativeHandle,
+  useRef,
+  useState,
+} from 'react';
+import type { Emoji } from '../../../kit/emojilist';
+import { CannedList, filled, slashWord, unfilled } from '../../canned/cannedList';
+import type { Live } from '../../session/live';
+import { firstName } from '../rows';
+import { t } from '../../canned/locales';
+import { useEmoji } from './useEmoji';
+import { useLive, useLiveState } from '../../session/context';
+import { ActionChips, perform } from '../../canned/ActionEditor';
+import type { Draft } from './useDraft';
+import { usePrefs } from '../../keyboard/KeyListener';
+import { later } from '../../ui/lazyComponent';
+import { touch } from '../../ui/mediaQuery';
+import { Colleagues, useMention } from './useMention';
+import { useListbox } from './useSuggestions';
+
+const Sheet = later(
+  'canned',
+  () => import('../../canned/CannedSheet'),
+  (m) => m.CannedSheet,
+);
+
+/** The interface between the text field and the lists that open while somebody types. */
+export interface Inserts {
+  /** Returns true if a list has handled the key. */
+  keys: (e: KeyboardEvent) => boolean;
+  look: () => void;
+  close: () => void;
+  /** Called when the text has been sent; runs the actions that belong to it. */
+  sent: () => void;
+}
+
+interface Props {
+  row: Row;
+  note: boolean;
+  box: RefObject<HTMLTextAreaElement | null>;
+  draft: Draft;
+  ref: RefObject<Inserts | null>;
+  /** Enter was pressed after a slash and a word before this module was loaded. */
+  early: boolean;
+  /** What Enter does if the word is not a canned response. */
+  enter: () => void;
+  /** Whether the sheet with all canned responses is open. */
+  sheet: boolean;
+  setSheet: (open: boolean) => void;
+}
+
+/** The lists that open after ":" and "/", and after "@" in a note. */
+export function InsertLists({ row, note, box, draft, ref, early, enter, sheet, setSheet }: Props) {
+  const emoji = useEmoji(box, draft);
+  const mention = useMention(box, draft, note);
+  const canned = useCanned(row, box, draft, enter, early);
+  const actions = useActions(canned.source, row.conv, note, draft.text);
+  canned.inserted.current = (a) => actions.add(a.actions ?? []);
+  useImperativeHandle(ref, () => ({
+    keys: (e) => emoji.keys(e) || mention.keys(e) || canned.keys(e),
+    look: () => void (emoji.look(), mention.look(), canned.look()),
+    close: () => void (emoji.close(), mention.close(), canned.close()),
+    sent: actions.run,
+  }));
+  const open = emoji.list.length > 0 ? emoji : mention.list.length > 0 ? mention : canned.open ? canned : undefined;
+  useListbox(box, canned.id, canned.at, open === canned);
+  return (
+    <>
+      {emoji.list.length > 0 && <EmojiList id={emoji.id} list={emoji.list} at={emoji.at} pick={emoji.pick} />}
+      {open === mention && <Colleagues {...mention} />}
+      {open === canned && <CannedOptions canned={canned} />}
+      <ActionChips actions={actions.all} set={actions.set} />
+      {sheet && (
+        <Suspense>
+          <Sheet
+            list={canned.source}
+            text={draft.text}
+            values={canned.values}
+            close={() => setSheet(false)}
+            insert={(answer) => (setSheet(false), requestAnimationFrame(() => canned.insert(answer)))}
+          />
+        </Suspense>
+      )}
+    </>
+  );
+}
+
+/** The actions that run after the text is sent. They are removed if the text is deleted. */
+function useActions(source: CannedList, conv: string, note: boolean, text: string) {
+  const live = useLive();
+  const key = `${conv} ${note}`;
+  const [, draw] = useState(0);
+  const all = source.actions.get(key) ?? [];
+  const set = (next: readonly Action[]) => {
+    source.actions.set(key, next);
+    draw((n) => n + 1);
+  };
+  useEffect(() => {
+    if (text === '' && all.length > 0) set([]);
+  }, [text]);
+  return {
+    all,
+    set,
+    add: (more: readonly Action[]) =>
+      set([...all, ...more.filter((a) => !all.some((b) => a.do === b.do && a.value === b.value))]),
+    run: () => {
+      if (all.length > 0) void perform(live, conv, note, all);
+      set([]);
+    },
+  };
+}
+
+/** The emojis that match the word after a colon. The text field handles the keys. */
+function EmojiList({
+  id,
+  list,
+  at,
+  pick,
+}: {
+  id: string;
+  list: readonly Emoji[];
+  at: number;
+  pick: (e: Emoji) => void;
+}) {
+  return (
+    <ul className="pop emolist" role="listbox" id={id} aria-label={t('emojis')}>
+      {list.map((e, i) => (
+        // Prevents the press from taking the focus from the text field.
+        <li
+          key={e[0]}
+          role="option"
+          id={`${id}-${i}`}
+          aria-selected={i === at}
+          onPointerDown={(p) => (p.preventDefault(), pick(e))}
+        >
+          <span aria-hidden="true">{e[0]}</span>
+          {e[1]}
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+function CannedOptions({ canned: { id, list, at, pick, values, scope } }: { canned: ReturnType<typeof useCanned> }) {
+  const box = useRef<HTMLUListElement>(null);
+  useEffect(
+    () => void box.current?.querySelector('[aria-selected=true]')?.scrollIntoView({ block: 'nearest' }),
+    [at, list],
+  );
+  return (
+    <ul ref={box} className="pop emolist canned" role="listbox" id={id} aria-label={t('cannedResponses')}>
+      {list.map((a, i) => (
+        <li
+          key={a.answer}
+          role="option"
+          id={`${id}-${i}`}
+          aria-selected={i === at}
+          onPointerDown={(p) => (p.preventDefault(), pick(a))}
+        >
+          <b className="cut" dir="auto" translate="no">
+            /{a.short}
+          </b>
+          <bdi className="grow cut meta" translate="no">
+            {filled(a.text, values)}
+          </bdi>
+          <bdi className="meta cut scope">{scope(a)}</bdi>
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+/** A slash in the text field and the word after it. */
+type Typed = { from: number; word: string };
+
+/** One list of canned responses for each session, shared by all its conversations. */
+const lists = new WeakMap<Live, CannedList>();
+
+function listOf(live: Live): CannedList {
+  let list = lists.get(live);
+  if (!list) lists.set(live, (list = new CannedList(live.connection)));
+  return list;
+}
+
+/** Maximum number of responses shown; a longer word finds the others. */
+const SHOWN = 50;
+
+/** Returns who can use a response: "yours", "everyone" or the name of the queue, in the current language. */
+export function useScope(): (a: Pick<Canned, 'scope' | 'queue'>) => string {
+  const queues = useLiveState((s) => s.centre)?.queues ?? [];
+  return (a) =>
+    a.scope === 'own'
+      ? t('forYou')
+      : a.scope === 'everyone'
+        ? t('forEveryone')
+        : (queues.find((q) => q.id === a.queue)?.name ?? t('queue'));
+}
+
+/** The canned responses that match a slash and a word. */
+function useCanned(
+  row: Row,
+  box: RefObject<HTMLTextAreaElement | null>,
+  draft: Draft,
+  enter: () => void,
+  early: boolean,
+) {
+  const live = useLive();
+  const id = useId();
+  const scope = useScope();
+  const source = listOf(live);
+  const [typed, setTyped] = useState<Typed | null>(null);
+  const [at, setAt] = useState(0);
+  const [list, setList] = useState<readonly Canned[]>([]);
+  /** Position of the slash at which Escape was pressed; it stays ordinary text. */
+  const [gone, setGone] = useState(-1);
+  const asked = useRef('');
+  const inserted = useRef((_: Canned) => {});
+  const send = useRef(enter);
+  send.current = enter;
+  const agent = live.session.agent.name;
+  const values = {
+    'customer.name': row.name,
+    'customer.first_name': firstName(row.name),
+    'customer.email': row.email,
+    customer: row.name,
+    name: row.name,
+    'agent.name': agent,
+    'agent.first_name': firstName(agent),
+    agent,
+    'queue.name': row.queue.name,
+    queue: row.queue.name,
+  };
+
+  const word = (): Typed | null => {
+    const field = box.current;
+    return (
+      (field && field.selectionStart === field.selectionEnd && slashWord(field.value, field.selectionStart)) || null
+    );
+  };
+  const look = () => {
+    const next = word();
+    if (next?.from === typed?.from && next?.word === typed?.word) return;
+    setTyped(next);
+    setAt(0);
+    if (!next) void (setGone(-1), setList([]));
+  };
+  useEffect(look, [draft.text]);
+  useEffect(() => {
+    if (!typed) return;
+    let shown = true;
+    const show = (found: readonly Canned[]) => shown && setList(found.slice(0, SHOWN));
+    const known = source.known(typed.word);
+    if (known) show(known);
+    else source.find(typed.word).then(show, () => {});
+    return () => void (shown = false);
+  }, [typed]);
+
+  const put = (a: Canned, from: number, to: number) => {
+    const field = box.current;
+    if (!field) return;
+    const text = filled(a.text, values);
+    // If the agent has typed on after the word, the cursor stays where it is.
+    field.setRangeText(text, from, to, field.selectionStart > to ? 'preserve' : 'end');
+    draft.change(field.value, a.answer);
+    inserted.current(a);
+    const left = unfilled(text);
+    if (left) field.setSelectionRange(from + left.from, from + left.to);
+    setTyped(null);
+  };
+  const pick = (a: Canned, of = typed) => of && put(a, of.from, of.from + 1 + of.word.length);
+  /**
+   * Handles a key that was pressed before the server has answered. A word that is not a canned response is sent as
+   * typed, unless the text has changed meanwhile.
+   */
+  const hurry = (of: Typed, sending: boolean) => {
+    const before = box.current?.value;
+    source.find(of.word).then(
+      (found) => {
+        const field = box.current;
+        if (found[0] && field?.value.startsWith(`/${of.word}`, of.from)) pick(found[0], of);
+        else if (sending && !found[0] && field?.value === before) send.current();
+      },
+      () => setGone(of.from),
+    ); // the next Enter sends the text as typed
+  };
+  useEffect(() => {
+    const of = early && word();
+    if (of) hurry(of, true);
+  }, []);
+
+  const open = typed !== null && typed.from !== gone && list.length > 0;
+  const sends = usePrefs().enterSends && !touch();
+  const keys = (e: KeyboardEvent): boolean => {
+    const chooses = (e.key === 'Enter' && !e.shiftKey && !e.ctrlKey && !e.metaKey) || (e.key === 'Tab' && !e.shiftKey);
+    // When somebody types fast, the text field is ahead of the rendered state.
+    const now = chooses ? word() : null;
+    const known = now && source.known(now.word);
+    // A variable without a value is selected once before the text can be sent.
+    const missing = draft.answer() && box.current ? unfilled(box.current.value) : undefined;
+    const left =
+      e.key === 'Tab' && !e.shiftKey && box.current ? unfilled(box.current.value, box.current.selectionEnd) : undefined;
+    if (now && now.from !== gone && !known) {
+      // Enter inserts a line break here and does not choose a response.
+      if (e.key === 'Enter' && !sends) return false;
+      hurry(now, e.key === 'Enter');
+    } else if (now && now.from !== gone && known?.[0]) pick((now.word === typed?.word && known[at]) || known[0], now);
+    else if (open && (e.key === 'ArrowDown' || e.key === 'ArrowUp'))
+      setAt((at + (e.key === 'ArrowDown' ? 1 : -1) + list.length) % list.length);
+    else if (open && e.key === 'Escape') setGone(typed.from);
+    else if (left) box.current!.setSelectionRange(left.from, left.to);
+    else if (e.key === 'Enter' && chooses && missing && asked.current !== box.current!.value) {
+      asked.current = box.current!.value;
+      box.current!.setSelectionRange(missing.from, missing.to);
+    } else return false;
+    e.preventDefault();
+    e.stopPropagation();
+    return true;
+  };
+  /** Inserts a response from the sheet at the cursor. */
+  const insert = (a: Canned) => {
+    const field = box.current;
+    const of = word();
+    field?.focus();
+    if (of) pick(a, of);
+    else if (field) put(a, field.selectionStart, field.selectionEnd);
+  };
+  return { id, list, at, open, look, keys, pick, insert, inserted, values, scope, source, close: () => setTyped(null) };
+}

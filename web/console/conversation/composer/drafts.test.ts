@@ -1,0 +1,47 @@
+import { memory } from '../../../client';
+import { expect, test } from 'vitest';
+import { Drafts } from './drafts';
+import { asNotes } from './notes';
+
+test('a draft belongs to an agent, a conversation and a mode, and outlives the page', () => {
+  const store = memory();
+  const drafts = new Drafts(store, 'agt_1');
+  drafts.set('c1', 'reply', 'Hello');
+  drafts.set('c1', 'note', 'psst');
+  const reloaded = new Drafts(store, 'agt_1');
+  expect([reloaded.get('c1', 'reply'), reloaded.get('c1', 'note'), reloaded.get('c2', 'reply')]).toEqual([
+    'Hello',
+    'psst',
+    '',
+  ]);
+  expect(new Drafts(store, 'agt_2').get('c1', 'reply')).toBe('');
+});
+
+test('a note for one agent stays for that agent after a reload and in another conversation', () => {
+  const store = memory();
+  const ana = { id: 'agt_2', name: 'Ana' };
+  new Drafts(store, 'agt_1').setNote('c1', 'psst', ana);
+  const drafts = new Drafts(store, 'agt_1');
+  expect(drafts.only('c1')).toEqual(ana);
+  drafts.move('c1', 'c2');
+  expect([drafts.get('c2', 'note'), drafts.only('c2'), drafts.only('c1')]).toEqual(['psst', ana, undefined]);
+  drafts.setNote('c2', 'psst', undefined);
+  expect(drafts.only('c2')).toBeUndefined();
+});
+
+test('white space alone is no draft', () => {
+  const store = memory();
+  const drafts = new Drafts(store, 'agt_1');
+  drafts.set('c1', 'reply', 'Hello');
+  drafts.set('c1', 'reply', ' \n');
+  expect(store.names('')).toEqual([]);
+});
+
+test('notes go out under their own command and key', async () => {
+  const sent: unknown[] = [];
+  const connection = { request: (...args: unknown[]) => (sent.push(args), Promise.resolve({})), online: true } as never;
+  const notes = asNotes(connection, () => [{ id: 'agt_1', name: 'Jonas' }]);
+  await notes.request('send', { conv: 'c', text: 'Ask @Jonas' }, 'k');
+  expect(sent).toEqual([['note', { conv: 'c', text: 'Ask @agt_1' }, 'k']]);
+  expect(notes.online).toBe(true);
+});

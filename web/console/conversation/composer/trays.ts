@@ -1,0 +1,190 @@
+import type { FileRef, Limits, Refusal, Store } from '@parley/client';
+import { stillThere } from '../../../kit/files';
+import { size } from '../../format/clock';
+import { t } from '../../i18n';
+import type { Mode } from './drafts';
+import { words } from '../../session/errorText';
+
+export interface Entry {
+  id: number;
+  mode: Mode;
+  name: string;
+  size: number;
+  /** Undefined after a reload. */
+  source?: File;
+  state: 'going' | 'there' | 'failed';
+  /** Why it failed. */
+  words?: string;
+  /** The file itself is the reason, so another attempt cannot help. */
+  final?: boolean;
+  file?: FileRef;
+  /** When it was uploaded, by this computer's clock. */
+  at?: number;
+  /** The uploaded share, 0 to 1. */
+  progress?: number;
+  abort: AbortController;
+}
+
+export type Send = (conv: string, file: File, abort: AbortSignal, progress: (part: number) => void) => Promise<FileRef>;
+
+const FINAL = new Set(['too_large', 'file_refused']);
+
+type Stored = Pick<Entry, 'mode' | 'name' | 'size' | 'file' | 'at'>;
+
+const lost = (e: Entry): Entry => ({ ...e, state: 'failed', file: undefined, words: t('attachAgain'), final: true });
+
+const NONE: readonly Entry[] = [];
+
+/**
+ * Files for messages that are being written, by conversation. They are uploaded at once and are kept like a draft while the
+ * agent looks at another conversation. After a reload the uploaded ones are attached again, and the others say that they are not.
+ */
+export class Trays {
+  #all = new Map<string, readonly Entry[]>();
+  #listeners = new Set<() => void>();
+  #send: Send;
+  #limits: () => Limits;
+  #store: Store;
+  #prefix: string;
+  #ids = 0;
+
+  /** store is that of one tab, because another tab would not learn that a file was sent. */
+  constructor(send: Send, limits: () => Limits, store: Store, agent: string) {
+    this.#send = send;
+    this.#limits = limits;
+    this.#store = store;
+    this.#prefix = `parley.files.${agent}.`;
+    for (const name of store.names(this.#prefix)) {
+      const list = (JSON.parse(store.get(name) ?? '[]') as Stored[]).map((kept) => {
+        const entry: Entry = { ...kept, id: ++this.#ids, state: 'there', abort: new AbortController() };
+        return stillThere(kept.at) ? entry : lost(entry);
+      });
+      this.#set(name.slice(this.#prefix.length), list);
+    }
+  }
+
+  subscribe = (listener: () => void): (() => void) => {
+    this.#listeners.add(listener);
+    return () => void this.#listeners.delete(listener);
+  };
+
+  of(conv: string): readonly Entry[] {
+    return this.#all.get(conv) ?? NONE;
+  }
+
+  /** Whether any file is being uploaded. */
+  get busy(): boolean {
+    return [...this.#all.values()].some((list) => list.some((e) => e.state === 'going'));
+  }
+
+  add(conv: string, mode: Mode, files: readonly File[]): void {
+    let room = this.#room(conv, mode);
+    const fresh = files.map((source): Entry => {
+      const entry: Entry = {
+        id: ++this.#ids,
+        mode,
+        name: source.name || 'picture.png',
+        size: source.size,
+        source,
+        state: 'going',
+        abort: new AbortController(),
+      };
+      const problem = this.#problem(source, room);
+      if (problem !== '') return { ...entry, state: 'failed', words: problem, final: this.#problem(source, 1) !== '' };
+      room--;
+      return entry;
+    });
+    this.#set(conv, [...this.of(conv), ...fresh]);
+    for (const e of fresh) if (e.state === 'going') void this.#go(conv, e);
+  }
+
+  again(conv: string, id: number): void {
+    const entry = this.of(conv).find((e) => e.id === id && e.state === 'failed');
+    if (!entry?.source) return;
+    const problem = this.#problem(entry.source, this.#room(conv, entry.mode));
+    if (problem !== '') return this.#change(conv, id, { words: problem });
+    this.#change(conv, id, { state: 'going', words: undefined });
+    void this.#go(conv, entry);
+  }
+
+  remove(conv: string, id: number): void {
+    this.of(conv)
+      .find((e) => e.id === id)
+      ?.abort.abort();
+    this.#set(
+      conv,
+      this.of(conv).filter((e) => e.id !== id),
+    );
+  }
+
+  /** The message contains the files. A refused file stays, so that it is noticed. */
+  clear(conv: string, mode: Mode): void {
+    this.#set(
+      conv,
+      this.of(conv).filter((e) => e.mode !== mode || e.state === 'failed'),
+    );
+  }
+
+  /** The text being written moves to another conversation. Uploaded files belong to the old one and are uploaded again. */
+  move(from: string, to: string): void {
+    const list = this.of(from);
+    this.drop(from);
+    for (const mode of ['reply', 'note'] as const) {
+      const files = list.filter((e) => e.mode === mode).flatMap((e) => e.source ?? []);
+      if (files.length > 0) this.add(to, mode, files);
+    }
+    this.#set(to, [...this.of(to), ...list.filter((e) => !e.source).map(lost)]);
+  }
+
+  /** Removes all files of a conversation. */
+  drop(conv: string): void {
+    for (const e of this.of(conv)) e.abort.abort();
+    this.#set(conv, []);
+  }
+
+  /** How many more files the message can have. */
+  #room(conv: string, mode: Mode): number {
+    return this.#limits().files - this.of(conv).filter((e) => e.mode === mode && e.state !== 'failed').length;
+  }
+
+  /** Why a file cannot be uploaded; '' = it can. */
+  #problem(source: File, room: number): string {
+    const max = this.#limits();
+    if (room < 1) return t('mostFiles', { n: max.files });
+    if (source.size > max.file_bytes) return t('largerThan', { size: size(max.file_bytes) });
+    return source.size === 0 ? t('emptyFile') : '';
+  }
+
+  async #go(conv: string, { id, source, abort }: Entry): Promise<void> {
+    try {
+      this.#change(conv, id, {
+        state: 'there',
+        file: await this.#send(conv, source!, abort.signal, (progress) => this.#change(conv, id, { progress })),
+        at: Date.now(),
+      });
+    } catch (error) {
+      if ((error as Error).name !== 'AbortError')
+        this.#change(conv, id, { state: 'failed', words: words(error), final: FINAL.has((error as Refusal).code) });
+    }
+  }
+
+  #change(conv: string, id: number, part: Partial<Entry>): void {
+    if (this.of(conv).some((e) => e.id === id))
+      this.#set(
+        conv,
+        this.of(conv).map((e) => (e.id === id ? { ...e, ...part } : e)),
+      );
+  }
+
+  #set(conv: string, list: readonly Entry[]): void {
+    if (list.length === 0) this.#all.delete(conv);
+    else this.#all.set(conv, list);
+    const kept = list
+      .filter((e) => !e.final)
+      .map((e): Stored => ({ mode: e.mode, name: e.name, size: e.size, file: e.file, at: e.at }));
+    const [name, text] = [this.#prefix + conv, JSON.stringify(kept)];
+    if (kept.length === 0) this.#store.remove(name);
+    else if (text !== this.#store.get(name)) this.#store.set(name, text); // progress is not stored
+    for (const listener of this.#listeners) listener();
+  }
+}

@@ -1,0 +1,129 @@
+// @vitest-environment happy-dom
+import { memory } from '@parley/client';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { typeAhead } from './typeAhead';
+import { Drafts } from './drafts';
+
+let drafts: Drafts;
+let previous: HTMLTextAreaElement;
+const field = () => document.body.appendChild(document.createElement('textarea'));
+
+function type(text: string) {
+  const at = document.activeElement as HTMLTextAreaElement;
+  at.value += text;
+  at.dispatchEvent(new Event('input'));
+}
+
+function enter() {
+  if (document.activeElement!.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', cancelable: true })))
+    type('\n');
+}
+
+const post = vi.fn();
+const toast = vi.fn();
+const begin = () =>
+  typeAhead(
+    {
+      drafts,
+      outbox: { post },
+      toast,
+      trays: { of: () => [] },
+      prefs: { value: { enterSends: true } },
+      store: { state: { limits: { text: 40 } } },
+    } as never,
+    'cnv_2',
+  )!;
+
+beforeEach(() => {
+  vi.clearAllMocks();
+  vi.useFakeTimers();
+  drafts = new Drafts(memory(), 'agt_1');
+  previous = field();
+  previous.focus();
+});
+afterEach(() => {
+  vi.useRealTimers();
+  document.body.replaceChildren();
+});
+
+test('what is typed before a conversation opens reaches its field', () => {
+  const ahead = begin();
+  type('Hello ');
+  ahead.opens();
+  type('dear');
+  const got: string[] = [];
+  drafts.onAppend('cnv_2', (text) => got.push(text));
+  const next = field();
+  next.focus();
+  vi.runAllTimers();
+  expect([got, previous.value, document.querySelector('.ahead'), document.activeElement === next]).toEqual([
+    ['Hello dear'],
+    '',
+    null,
+    true,
+  ]);
+});
+
+test('after a refusal, the rest of the sentence does not go to the previous customer', () => {
+  drafts.set('cnv_2', 'reply', 'Hi. ');
+  const ahead = begin();
+  ahead.fails();
+  for (const word of ['How ', 'can I ', 'help?']) {
+    vi.advanceTimersByTime(1_000);
+    type(word);
+  }
+  vi.runAllTimers();
+  expect([drafts.get('cnv_2', 'reply'), previous.value, document.activeElement === previous]).toEqual([
+    'Hi. How can I help?',
+    '',
+    true,
+  ]);
+});
+
+test('a half-written note goes on, and nothing of it reaches the reply', () => {
+  drafts.set('cnv_2', 'note', 'Seems ');
+  begin().opens();
+  type('to be fraud');
+  enter();
+  vi.runAllTimers();
+  expect([drafts.get('cnv_2', 'note'), drafts.get('cnv_2', 'reply'), post.mock.calls]).toEqual([
+    'Seems to be fraud\n',
+    '',
+    [],
+  ]);
+});
+
+test('Enter sends as soon as the conversation is accepted', () => {
+  const ahead = begin();
+  enter();
+  type('Hi');
+  enter();
+  type('and more');
+  expect(post).not.toHaveBeenCalled();
+  ahead.opens();
+  field().focus();
+  expect([post.mock.calls, drafts.get('cnv_2', 'reply'), toast.mock.calls]).toEqual([
+    [['cnv_2', { text: 'Hi' }]],
+    'and more',
+    [],
+  ]);
+});
+
+test.each([
+  ['a refusal', '', 'Hi', 'fails'],
+  ['an earlier draft', 'Dear ', 'Olga', 'opens'],
+  ['a short name', '', '/hello', 'opens'],
+  ['a text that is too long', '', 'x'.repeat(41), 'opens'],
+] as const)('with %s, Enter sends nothing and the agent is told', (_, draft, text, then) => {
+  drafts.set('cnv_2', 'reply', draft);
+  const ahead = begin();
+  type(text);
+  enter();
+  ahead[then]();
+  vi.runAllTimers();
+  expect([post.mock.calls, drafts.get('cnv_2', 'reply'), toast.mock.calls.length]).toEqual([
+    [],
+    `${draft}${text}\n`,
+    1,
+  ]);
+});

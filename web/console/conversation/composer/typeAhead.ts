@@ -1,0 +1,100 @@
+import { blank, trimmed } from '../../../kit/blank';
+import { composes } from '../../../kit/composition';
+import { length, oneLine } from '../../format/text';
+import { t } from '../../i18n';
+import type { Live } from '../../session/live';
+
+/** If the conversation does not open, the field is removed after this time without typing. */
+const IDLE_MS = 1_500;
+
+export interface Ahead {
+  /** The conversation is the agent's, and is being opened. */
+  opens: () => void;
+  /** It is not opened. The sentence can be finished, and then the focus returns. */
+  fails: () => void;
+}
+
+/**
+ * Gives the focus to a temporary field until the reply field of a conversation takes it. What is typed meanwhile is added to
+ * the draft of that conversation. It would otherwise go to the previous customer, or be read as commands.
+ * A message that is finished with Enter is sent as soon as the conversation is the agent's. It stays in the draft if the agent has to see
+ * the composer first: with an earlier draft or files, with the short name of a canned response, or if it is too long.
+ * Returns undefined on touch screens, where the field would open the keyboard.
+ */
+export function typeAhead(
+  live: Pick<Live, 'drafts' | 'trays' | 'outbox' | 'prefs' | 'store' | 'toast'>,
+  conv: string,
+): Ahead | undefined {
+  const { drafts } = live;
+  if (!globalThis.matchMedia || matchMedia('(pointer: coarse)').matches) return undefined;
+  const before = document.activeElement as HTMLElement | null;
+  const field = Object.assign(document.createElement('textarea'), {
+    className: 'ahead',
+    dir: 'auto',
+    placeholder: ' ',
+  });
+  field.setAttribute('aria-label', t('writeMessage'));
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  let ended = false;
+  let own = false;
+  /** Messages that wait until the conversation is the agent's. */
+  const finished: string[] = [];
+  /** Enter has become a line break, so the rest belongs to the same draft. */
+  let kept = false;
+  const send = () => {
+    if (own) for (const text of finished.splice(0)) live.outbox.post(conv, { text });
+  };
+  const enter = (e: KeyboardEvent) => {
+    const text = field.value;
+    if (blank(text)) return e.preventDefault();
+    const begun = drafts.get(conv, 'reply') !== '' || drafts.get(conv, 'note') !== '' || live.trays.of(conv).length > 0;
+    kept ||= begun || /(^|\s)\/\S+$/.test(text) || length(text) > live.store.state.limits.text;
+    if (kept) return;
+    e.preventDefault();
+    finished.push(trimmed(text));
+    field.value = '';
+    send();
+  };
+  const end = () => {
+    if (ended) return;
+    ended = true;
+    clearTimeout(timer);
+    const text = [...finished, field.value].join('\n');
+    if ((kept || finished.length > 0) && drafts.mode(conv) === 'reply')
+      live.toast(t('answerNotSent', { text: oneLine(text) }));
+    finished.length = 0;
+    if (text !== '') drafts.append(conv, text);
+    // Removing it while the focus is on its way elsewhere would stop the focus.
+    setTimeout(() => field.remove());
+  };
+  const leave = () => {
+    if (ended) return;
+    end();
+    before?.focus();
+  };
+  const whenIdle = (run: () => void, ms: number) => {
+    const wait = () => {
+      clearTimeout(timer);
+      timer = setTimeout(run, ms);
+    };
+    field.addEventListener('input', wait);
+    wait();
+  };
+  field.addEventListener('blur', end);
+  field.addEventListener('keydown', (e) => {
+    // Commands would apply to the conversation that is still shown.
+    e.stopPropagation();
+    if (composes(e)) return;
+    if (e.key === 'Escape') leave();
+    else if (e.key === 'Enter' && !e.altKey && !e.shiftKey && (e.ctrlKey || e.metaKey || live.prefs.value.enterSends))
+      enter(e);
+  });
+  (document.querySelector('main') ?? document.body).append(field);
+  field.focus({ preventScroll: true });
+  const opens = () => {
+    own = true;
+    send();
+    whenIdle(end, 4 * IDLE_MS);
+  };
+  return { opens, fails: () => whenIdle(leave, IDLE_MS) };
+}

@@ -1,0 +1,135 @@
+import type { Named } from '@parley/client';
+import { useEffect, useRef, useState } from 'react';
+import type { Mode } from './drafts';
+import type { Live } from '../../session/live';
+import { t } from '../../i18n';
+import { useLive } from '../../session/context';
+
+const SAVE_MS = 400;
+
+export interface Draft {
+  text: string;
+  /** Set after each pause in typing: whether the draft was stored, or is kept only until the page is closed. */
+  saved: string;
+  /** Server time at which typing began; 0 if nothing is being typed. */
+  since: number;
+  /** answer is the canned response that the text comes from. */
+  change: (text: string, answer?: string) => void;
+  answer: () => string | undefined;
+  clear: () => void;
+  quiet: () => void;
+  /** The draft of the reply, whichever mode is selected; drop deletes it. */
+  reply: string;
+  drop: () => void;
+  /** The agent for whom alone the note is; undefined: it is for the team. */
+  only: Named | undefined;
+  choose: (only: Named | undefined) => void;
+}
+
+/** Whether there is a note to which the choice of its reader belongs. Its files are kept apart from its text. */
+const begun = (live: Live, conv: string, note: string) =>
+  note.trim() !== '' || live.trays.of(conv).some((e) => e.mode === 'note');
+
+/**
+ * The draft for one conversation and mode. It is stored after each pause in typing and when the conversation is left.
+ * Changes from another tab are applied while this window does not have the focus, or shows a draft that was not edited in it.
+ * own: the customer can be answered, and sees the typing.
+ * wanted: the mode as soon as the customer can be answered; text that was typed ahead is added to its draft.
+ */
+export function useDraft(conv: string, mode: Mode, own: boolean, wanted: Mode): Draft {
+  const live = useLive();
+  const [texts, setTexts] = useState(() => {
+    const note = live.drafts.get(conv, 'note');
+    return {
+      reply: live.drafts.get(conv, 'reply'),
+      note,
+      only: begun(live, conv, note) ? live.drafts.only(conv) : undefined,
+    };
+  });
+  const [saved, setSaved] = useState('');
+  const since = useRef(0);
+  const text = texts[mode];
+  const answers = useRef<{ [m in Mode]?: string }>({});
+  const edited = useRef({ reply: false, note: false });
+  const latest = useRef(texts);
+  latest.current = texts;
+  useEffect(() => {
+    if (live.drafts.get(conv, mode) === text) return;
+    const timer = setTimeout(() => {
+      const stays =
+        mode === 'note' ? live.drafts.setNote(conv, text, latest.current.only) : live.drafts.set(conv, mode, text);
+      setSaved(text.trim() === '' ? '' : stays ? t('draftSaved') : t('draftKept'));
+    }, SAVE_MS);
+    return () => clearTimeout(timer);
+  }, [text, conv, mode, live]);
+  useEffect(() => {
+    const keep = () => {
+      live.drafts.set(conv, 'reply', latest.current.reply);
+      const { note, only } = latest.current;
+      live.drafts.setNote(conv, note, begun(live, conv, note) ? only : undefined);
+    };
+    const follows = (m: Mode) => !document.hasFocus() || (!edited.current[m] && latest.current[m] !== '');
+    const other = (e: StorageEvent) => {
+      if (e.key === live.drafts.name(conv, 'only') && follows('note'))
+        setTexts((old) => ({ ...old, only: live.drafts.only(conv) }));
+      for (const m of ['reply', 'note'] as const) {
+        if (e.key !== live.drafts.name(conv, m) || !follows(m)) continue;
+        edited.current[m] = false;
+        setTexts((old) => ({ ...old, [m]: e.newValue ?? '' }));
+      }
+    };
+    window.addEventListener('pagehide', keep);
+    window.addEventListener('storage', other);
+    return () => {
+      window.removeEventListener('pagehide', keep);
+      window.removeEventListener('storage', other);
+      keep();
+      live.lane.quiet();
+    };
+  }, [conv, live]);
+  useEffect(
+    () =>
+      live.drafts.onAppend(conv, (more) => {
+        edited.current[wanted] = true;
+        setTexts((old) => ({ ...old, [wanted]: old[wanted] + more }));
+      }),
+    [conv, live, wanted],
+  );
+  const put = (next: string) => {
+    edited.current[mode] = true;
+    setTexts((old) => ({ ...old, [mode]: next }));
+  };
+  return {
+    reply: texts.reply,
+    drop: () => {
+      setTexts((old) => ({ ...old, reply: '' }));
+      live.drafts.set(conv, 'reply', '');
+    },
+    only: texts.only,
+    choose: (only) => {
+      edited.current.note = true;
+      setTexts((old) => ({ ...old, only }));
+      live.drafts.setNote(conv, texts.note, only);
+    },
+    text,
+    saved,
+    since: text === '' ? 0 : since.current,
+    quiet: () => live.lane.quiet(),
+    answer: () => answers.current[mode],
+    change: (next, answer) => {
+      if (answer || next === '') answers.current[mode] = answer;
+      if (text === '' || since.current === 0) since.current = live.now();
+      put(next);
+      setSaved('');
+      if (own || mode === 'note') live.lane.typed(conv, next, false, mode === 'note');
+    },
+    clear: () => {
+      since.current = 0;
+      answers.current = {};
+      put('');
+      setSaved('');
+      live.drafts.set(conv, mode, '');
+      live.lane.quiet();
+    },
+  };
+}

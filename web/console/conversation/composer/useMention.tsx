@@ -1,0 +1,47 @@
+import type { RefObject } from 'react';
+import { agentsFor, atWord } from '../mentions';
+import { t } from '../../i18n';
+import { Avatar } from '../../ui/bits';
+import { useLive, useLiveState } from '../../session/context';
+import type { Draft } from './useDraft';
+import { useSuggestions } from './useSuggestions';
+
+/** At most this many colleagues are suggested; more letters find the others. */
+const SHOWN = 8;
+
+/** Suggests colleagues after an "@" in a note, until a name is complete. */
+export function useMention(
+  box: RefObject<HTMLTextAreaElement | null>,
+  draft: Pick<Draft, 'text' | 'change'>,
+  note: boolean,
+) {
+  const self = useLive().session.agent.id;
+  const agents = useLiveState((s) => s.centre)?.agents ?? [];
+  const find = (word: string) => {
+    const found = agentsFor(agents, word)
+      .filter((a) => a.id !== self)
+      .slice(0, SHOWN);
+    return found.length === 1 && found[0]!.name === word ? [] : found;
+  };
+  return useSuggestions(box, draft, { word: atWord, find, text: (a) => a.name, before: 0 }, note);
+}
+
+export function Colleagues({ id, list, at, pick }: Pick<ReturnType<typeof useMention>, 'id' | 'list' | 'at' | 'pick'>) {
+  return (
+    <ul className="pop emolist" role="listbox" id={id} aria-label={t('agents')}>
+      {list.map((a, i) => (
+        // Prevents the press from taking the focus from the text field.
+        <li
+          key={a.id}
+          role="option"
+          id={`${id}-${i}`}
+          aria-selected={i === at}
+          onPointerDown={(p) => (p.preventDefault(), pick(a))}
+        >
+          <Avatar id={a.id} name={a.name} size={24} />
+          <bdi className="cut">{a.name}</bdi>
+        </li>
+      ))}
+    </ul>
+  );
+}

@@ -1,0 +1,66 @@
+import type { Named } from '@parley/client';
+import { useEffect, useRef, useState } from 'react';
+import { blank, trimmed } from '../../../kit/blank';
+import type { Mode } from './drafts';
+import { rival } from './concurrentReply';
+import { t } from '../../i18n';
+import { useLive, useLiveState } from '../../session/context';
+import type { Draft } from './useDraft';
+import type { useTray } from './useTray';
+
+/** Returns a colleague's reply that was sent since this one was started; undefined if there is none. */
+export function useRival(conv: string, since: number) {
+  const live = useLive();
+  useLiveState((s) => s.lines.get(conv));
+  return rival(live.thread(conv).events, live.session.agent.id, since);
+}
+
+/**
+ * Returns a function that sends the message, or reports why it cannot be sent. rival is the seq of a colleague's
+ * reply, after which Send has to be pressed again; 0 if there is none.
+ */
+export function useSubmit(
+  conv: string,
+  mode: Mode,
+  draft: Draft,
+  tray: ReturnType<typeof useTray>,
+  now: { ready: boolean; over: boolean; rival: number; to: Named | undefined; sent: () => void },
+) {
+  const live = useLive();
+  const [problem, setProblem] = useState('');
+  const warned = useRef(0);
+  /** Failed files that the agent has already been warned about. */
+  const without = useRef<ReadonlySet<number>>(new Set());
+  useEffect(() => setProblem(''), [draft.text, mode]);
+  /** Returns true if the message is being sent. */
+  const submit = (): boolean => {
+    const refuse = (words: string) => (setProblem(words), false);
+    if (now.over) return refuse(t('tooLongToSend'));
+    if (tray.busy) return refuse(t('fileUploading'));
+    if (!now.ready) return false;
+    if (now.rival > warned.current) {
+      warned.current = now.rival;
+      return refuse(t('pressAgainToSend'));
+    }
+    const lost = tray.entries.filter((e) => e.state === 'failed');
+    if (lost.some((e) => !without.current.has(e.id))) {
+      without.current = new Set(lost.map((e) => e.id));
+      return refuse(
+        lost.length === 1 ? t('fileNotAttached', { name: lost[0]!.name }) : t('filesNotAttached', { n: lost.length }),
+      );
+    }
+    const box = mode === 'note' ? live.notes : live.outbox;
+    const files = tray.files;
+    box.post(conv, {
+      text: blank(draft.text) ? '' : trimmed(draft.text),
+      answer: draft.answer(),
+      ...(now.to && { to: now.to }),
+      ...(files.length > 0 ? { files } : {}),
+    });
+    now.sent();
+    draft.clear();
+    tray.clear();
+    return true;
+  };
+  return { submit, problem };
+}

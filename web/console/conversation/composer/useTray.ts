@@ -1,0 +1,20 @@
+import { useSyncExternalStore } from 'react';
+import type { Mode } from './drafts';
+import type { Entry } from './trays';
+import { useLive } from '../../session/context';
+
+/** Returns the files attached to the reply or note being written in a conversation. */
+export function useTray(conv: string, mode: Mode) {
+  const { trays } = useLive();
+  const all = useSyncExternalStore(trays.subscribe, () => trays.of(conv));
+  const entries = all.filter((e) => e.mode === mode);
+  return {
+    entries,
+    files: entries.flatMap((e) => (e.state === 'there' && e.file ? [e.file] : [])),
+    busy: entries.some((e) => e.state === 'going'),
+    add: (files: readonly File[]) => trays.add(conv, mode, files),
+    again: (e: Entry) => trays.again(conv, e.id),
+    remove: (e: Entry) => trays.remove(conv, e.id),
+    clear: () => trays.clear(conv, mode),
+  };
+}

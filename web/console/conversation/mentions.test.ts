@@ -1,0 +1,41 @@
+import { expect, test } from 'vitest';
+import { row } from '../../client/fake';
+import { agentsFor, atWord, toldOf, withIds, withNames } from './mentions';
+
+const agents = [
+  { id: 'agt_1', name: 'Jonas' },
+  { id: 'agt_2', name: 'Jonas Berger' },
+  { id: 'agt_3', name: 'Élodie Desrosiers' },
+];
+
+test('a name can follow an @ at the beginning of a word', () => {
+  expect(['@', 'Hi @jo', '(@Jonas Be', 'a@b', '@jo\n', 'Hi'].map((text) => atWord(text, text.length))).toEqual([
+    '',
+    'jo',
+    'Jonas Be',
+    null,
+    null,
+    null,
+  ]);
+  expect(agentsFor(agents, 'elo').map((a) => a.id)).toEqual(['agt_3']);
+  expect(agentsFor(agents, 'ber').map((a) => a.id)).toEqual(['agt_2']);
+  expect(agentsFor(agents, '')).toHaveLength(3);
+});
+
+test('notes are sent with ids and shown with names', () => {
+  const text = '@Jonas Berger, @Jonas: ask @Élodie Desrosiers, not @Jonasson';
+  const sent = withIds(text, agents);
+  expect(sent).toBe('@agt_2, @agt_1: ask @agt_3, not @Jonasson');
+  expect(withNames(sent, agents)).toBe(text);
+  expect(withNames(sent, [{ id: 'agt_2', name: 'Jonas Weber' }])).toContain('@Jonas Weber');
+});
+
+test('a ticket that a colleague has created for the agent is not a mention; a later note in it is', () => {
+  const ticket = row({ kind: 'ticket', owner: agents[0], started_at: 1_000 });
+  expect([
+    toldOf({ at: 1_200 }, ticket, 'agt_1'),
+    toldOf({ at: 90_000 }, ticket, 'agt_1'),
+    toldOf({ at: 1_200 }, ticket, 'agt_2'),
+    toldOf({ at: 1_200 }, row({ started_at: 1_000, owner: agents[0] }), 'agt_1'),
+  ]).toEqual(['ticketForYou', 'mentionedYou', 'mentionedYou', 'mentionedYou']);
+});

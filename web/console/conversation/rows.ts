@@ -1,0 +1,34 @@
+import type { LastLine, Row } from '@parley/client';
+import { t } from '../i18n';
+
+/** The customer's name, or else their e-mail address: the form of a ticket may ask only for that. */
+export function nameOf(of: Pick<Row, 'name' | 'email'> | undefined): string {
+  return of?.name || of?.email || t('anonymous');
+}
+
+/** `Greta Holm #371`: a conversation within a sentence. The direction of the name is isolated. */
+export function called({ number, ...of }: Pick<Row, 'name' | 'email' | 'number'>): string {
+  return `\u2068${nameOf(of)}\u2069 #${number}`;
+}
+
+/** Whether the customer wrote this message. */
+export function byCustomer(last: LastLine | undefined): boolean {
+  return last?.from === 'customer';
+}
+
+/** The author, as shown before the text in a list; empty for the customer. */
+export function writer(last: LastLine, self: string): string {
+  if (last.note) return `${t('noteSays')} `;
+  if (byCustomer(last) || !last.by) return '';
+  return last.by.id === self ? `${t('youSay')} ` : `${t('nameSays', { name: firstName(last.by.name) })} `;
+}
+
+/** `Rated bad`: the customer's rating. */
+export function rated(score: string): string {
+  return t(score === 'bad' ? 'ratedBad' : score === 'fine' ? 'ratedFine' : 'ratedGood');
+}
+
+/** Dr. Jonas Berger is called Jonas. */
+export function firstName(name: string): string {
+  return name.split(' ').find((word) => !word.endsWith('.')) ?? name;
+}

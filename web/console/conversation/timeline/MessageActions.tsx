@@ -1,0 +1,68 @@
+import type { Line } from './timelineItems';
+import { words } from '../../session/errorText';
+import { t } from '../../lists/locales';
+import { Copy, Icon } from '../../ui/bits';
+import { Confirm } from '../../ui/Confirm';
+import { useLive } from '../../session/context';
+
+/** How long authors can delete their messages (docs/rules.md, F45). */
+const DELETE_MS = 15 * 60_000;
+
+/** What can be done with one message: copy its text, and delete it. */
+export function LineActs({ line, conv }: { line: Line; conv: string }) {
+  const live = useLive();
+  const may =
+    line.seq > 0 &&
+    !line.deleted &&
+    (live.session.agent.role !== 'agent' || (line.own && live.now() - line.at < DELETE_MS));
+  return (
+    <span className="lacts">
+      {line.text !== '' && <Copy text={line.text} what={t('theMessage')} />}
+      {may && (
+        <button
+          type="button"
+          className="ib"
+          data-delete
+          aria-label={t('deleteMessage')}
+          title={t('deleteMessage')}
+          onClick={() => live.store.set({ deleting: { conv, line } })}
+        >
+          <Icon name="x" className="sm" />
+        </button>
+      )}
+    </span>
+  );
+}
+
+/** Deleting cannot be undone, so it has to be confirmed. */
+export function DeleteSheet({ conv, line }: { conv: string; line: Line }) {
+  const live = useLive();
+  const run = () =>
+    void live.connection
+      .call('delete_message', { conv, seq: line.seq })
+      .catch((error: unknown) => live.toast(`${t('messageNotDeleted')}. ${words(error)}`, { bad: true }));
+  return (
+    <Confirm
+      title={t('deleteMessage')}
+      action={t('deleteMessage')}
+      run={run}
+      close={() => live.store.set({ deleting: null })}
+    >
+      <blockquote
+        dir="auto"
+        style={{
+          margin: '10px 0',
+          paddingInlineStart: 8,
+          borderInlineStart: '3px solid var(--line-2)',
+          lineHeight: 1.5,
+          maxHeight: '4.5em',
+          overflow: 'hidden',
+          overflowWrap: 'anywhere',
+        }}
+      >
+        {line.text || line.files.map((f) => f.name).join(', ')}
+      </blockquote>
+      <p>{t('deleteMessageAsk')}</p>
+    </Confirm>
+  );
+}

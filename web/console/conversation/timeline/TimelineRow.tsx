@@ -1,0 +1,467 @@
+import {
+  createElement,
+  type FocusEvent,
+  Fragment,
+  memo,
+  type PointerEvent,
+  type ReactElement,
+  Suspense,
+  useEffect,
+  useState,
+} from 'react';
+import { useSearchParams } from 'react-router';
+import { copyText } from '../../../kit/copy';
+import { onlyEmoji } from '../../../kit/emoji';
+import { markup } from '../../../kit/markup';
+import { day, time } from '../../format/clock';
+import { CUSTOMER, type Part } from './activity';
+import { rated } from '../rows';
+import type { Act, Line, TimelineItem } from './timelineItems';
+import { count, t } from '../../i18n';
+import { Avatar, Icon, iconOf, When, whole } from '../../ui/bits';
+import { useLive, useLiveState, useNow } from '../../session/context';
+import { Changed } from '../properties/lazyProperties';
+import { later } from '../../ui/lazyComponent';
+import { Files } from './Files';
+import { rich } from '../../ui/rich';
+
+const LineActs = later(
+  'lists',
+  () => import('./MessageActions'),
+  (m) => m.LineActs,
+);
+
+/** Texts with more characters or lines than this are collapsed; the reader can expand them. */
+const LONG = 900;
+const LINES = 12;
+
+interface Props {
+  item: TimelineItem;
+  conv: string;
+  customer: string;
+  /** This is the newest own message, which shows its delivery state. */
+  newest: boolean;
+  /** A search has found this message. */
+  found: boolean;
+  last: boolean;
+}
+
+/** One row of the timeline. */
+export const TimelineRow = memo(function TimelineRow({ item, conv, customer, newest, found, last }: Props) {
+  return (
+    <div
+      className={`it k-${item.kind === 'line' ? item.side : item.kind} ${last ? 'last' : ''} ${found ? 'found' : ''}`}
+    >
+      {body(item, conv, customer, newest)}
+    </div>
+  );
+});
+
+function body(item: TimelineItem, conv: string, customer: string, newest: boolean) {
+  switch (item.kind) {
+    case 'day':
+      return <Day at={item.at} />;
+    case 'new':
+      return (
+        <div className="day new">
+          <span>{t('newSince', { n: item.n })}</span>
+        </div>
+      );
+    case 'started':
+      return <Born item={item} />;
+    case 'act':
+      return <Activity act={item} />;
+    case 'fold':
+      return <Fold acts={item.acts} />;
+    case 'line':
+      return item.side === 'note' ? (
+        <Note line={item} conv={conv} />
+      ) : (
+        <Bubble line={item} conv={conv} customer={customer} newest={newest} />
+      );
+  }
+}
+
+function Day({ at }: { at: number }) {
+  const now = useNow(60_000);
+  return (
+    <div className="day">
+      <span>{day(at, now)}</span>
+    </div>
+  );
+}
+
+function Born({ item }: { item: Extract<TimelineItem, { kind: 'started' }> }) {
+  return (
+    <div className="born">
+      {item.previous && <Before conv={item.previous} />}
+      <div>
+        {rich(t(item.page ? 'startedOn' : 'startedAt', { number: item.number }), {
+          time: <Time at={item.at} />,
+          page: <bdi>{item.page}</bdi>,
+        })}
+      </div>
+      {(item.name || item.email || item.topic || item.consent) && (
+        <dl>
+          {item.name && (
+            <>
+              <dt>{t('name')}</dt>
+              <dd dir="auto">{item.name}</dd>
+            </>
+          )}
+          {item.email && (
+            <>
+              <dt>{t('email')}</dt>
+              <dd dir="auto">{item.email}</dd>
+            </>
+          )}
+          {item.topic && (
+            <>
+              <dt>{t('topicChosen')}</dt>
+              <dd dir="auto">{item.topic}</dd>
+            </>
+          )}
+          {item.consent && (
+            <>
+              <dt>{t('agreedTo')}</dt>
+              <dd dir="auto">{item.consent}</dd>
+            </>
+          )}
+        </dl>
+      )}
+      {item.proactive && <p>{rich(t('answersProactive'), { text: <bdi>{item.proactive}</bdi> })}</p>}
+      {item.greeting && <p dir="auto">{item.greeting}</p>}
+    </div>
+  );
+}
+
+/** A link to the conversation that this one continues, which opens beside it. */
+function Before({ conv }: { conv: string }) {
+  const live = useLive();
+  const row = useLiveState((s) => s.rows.get(conv));
+  const [search, setSearch] = useSearchParams();
+  useEffect(() => {
+    if (!row) void live.view(conv).catch(() => {});
+  }, [row, conv, live]);
+  const look = () => {
+    const next = new URLSearchParams(search);
+    next.set('beside', conv);
+    setSearch(next);
+  };
+  return (
+    <button type="button" className="before" onClick={look}>
+      <Icon name="hist" className="sm" />
+      <span>
+        {row ? (
+          <>
+            {rich(t('goesOnFrom', { number: row.number }), { when: <When at={row.ended_at ?? row.started_at} /> })}
+            {row.score && ` · ${rated(row.score)}`}
+          </>
+        ) : (
+          t('goesOnEarlier')
+        )}
+      </span>
+    </button>
+  );
+}
+
+function Time({ at }: { at: number }) {
+  return (
+    <time dateTime={new Date(at).toISOString()} onPointerEnter={whole(at)}>
+      {time(at)}
+    </time>
+  );
+}
+
+function Activity({ act }: { act: Act }) {
+  return (
+    <div className={`act ${act.tone ?? ''}`}>
+      <Icon name={iconOf(act.icon)} />
+      <span>
+        {act.event ? (
+          <Suspense>
+            <Changed event={act.event} />
+          </Suspense>
+        ) : (
+          act.parts.map(part)
+        )}
+      </span>
+      <Time at={act.at} />
+    </div>
+  );
+}
+
+function part(p: Part, i: number) {
+  return typeof p === 'string' ? (
+    <bdi key={i}>{p}</bdi>
+  ) : (
+    <b key={i}>
+      <bdi>{p.b}</bdi>
+    </b>
+  );
+}
+
+function Fold({ acts }: { acts: Act[] }) {
+  const [open, setOpen] = useState(false);
+  if (open)
+    return (
+      <>
+        {acts.map((a) => (
+          <Activity key={a.key} act={a} />
+        ))}
+      </>
+    );
+  return (
+    <div className="act">
+      <Icon name="list" />
+      <span>
+        <button type="button" onClick={() => setOpen(true)}>
+          <SumOf acts={acts} />
+        </button>
+      </span>
+      <Time at={acts.at(-1)!.at} />
+    </div>
+  );
+}
+
+/** The number of changes, and who made them if it was one person. */
+function SumOf({ acts }: { acts: Act[] }) {
+  const self = useLive().session.agent.id;
+  const changes = count('changes', acts.length);
+  const hand = acts[0]!.hand;
+  if (!hand || acts.some((a) => a.hand?.id !== hand.id)) return changes;
+  if (hand.id === self) return t('changesByYou', { changes });
+  return hand === CUSTOMER
+    ? t('changesByCustomer', { changes })
+    : rich(t('changesBy', { changes }), { name: <bdi>{hand.name}</bdi> });
+}
+
+function Words({ text }: { text: string }) {
+  return createElement(Fragment, null, ...markup<ReactElement>(text, createElement));
+}
+
+/** The text of a message or note; long texts are collapsed. */
+function Text({ text }: { text: string }) {
+  const [open, setOpen] = useState(false);
+  const long = text.length > LONG || text.split('\n').length > LINES;
+  if (!long) return <Words text={text} />;
+  return (
+    <>
+      <div className={open ? '' : 'fold'}>
+        <Words text={text} />
+      </div>
+      <button type="button" className="more" onClick={() => setOpen(!open)}>
+        {open ? t('showLess') : t('showAll')}
+      </button>
+    </>
+  );
+}
+
+const Deleted = () => <i className="meta">{t('messageDeleted')} </i>;
+
+/** Whether the actions of a message are shown: while the pointer or the focus is on it, and after a tap. */
+function useNear() {
+  const [near, set] = useState(false);
+  return [
+    near,
+    {
+      onPointerEnter: (e: PointerEvent) => e.pointerType !== 'touch' && set(true),
+      onPointerLeave: (e: PointerEvent) => e.pointerType !== 'touch' && set(false),
+      onFocus: () => set(true),
+      onBlur: (e: FocusEvent) => e.currentTarget.contains(e.relatedTarget) || set(false),
+    },
+  ] as const;
+}
+
+function Bubble({ line, conv, customer, newest }: { line: Line; conv: string; customer: string; newest: boolean }) {
+  const out = line.side === 'out';
+  const colleague = out && !line.own;
+  const name = out ? line.who.name : customer;
+  const large = line.text !== '' && line.files.length === 0 && onlyEmoji(line.text);
+  const face = line.tail && (!out || colleague);
+  const foot = line.tail || line.state === 'failed' || line.state === 'sending';
+  const [near, hands] = useNear();
+  return (
+    <div
+      {...hands}
+      tabIndex={-1}
+      data-line={line.key}
+      className={`m ${out ? 'out' : ''} ${colleague ? 'with' : ''} ${line.cont ? 'cont' : ''} ${line.state === 'failed' ? 'fail' : ''}`}
+    >
+      {!out && (face ? <Avatar id={line.who.id} name={customer} size={28} /> : <span />)}
+      <div className="bs">
+        <span className="vh" dir="auto">
+          {line.own ? t('you') : name || t('customer')}:{' '}
+        </span>
+        {(line.text !== '' || line.files.length > 0 || line.deleted) && (
+          <div className={`b ${large ? 'emoji' : ''}`} dir="auto">
+            {line.deleted && <Deleted />}
+            {line.text !== '' && <Text text={line.text} />}
+            {line.files.length > 0 && <Files conv={conv} files={line.files} />}
+            {line.quoted && (
+              <details>
+                <summary>{t('quotedText')}</summary>
+                <div className="txt">
+                  <Words text={line.quoted} />
+                </div>
+              </details>
+            )}
+          </div>
+        )}
+        {line.doubt && (
+          <div className="ft" role="note">
+            <Icon name="oct" />
+            <span>{t(line.doubt === 'forged' ? 'senderForged' : 'senderOther')}</span>
+          </div>
+        )}
+        {near && (
+          <Suspense>
+            <LineActs line={line} conv={conv} />
+          </Suspense>
+        )}
+      </div>
+      {colleague && (face ? <Avatar id={line.who.id} name={line.who.name} size={28} /> : <span />)}
+      {foot && <Foot line={line} newest={newest} colleague={colleague} />}
+    </div>
+  );
+}
+
+function Foot({ line, newest, colleague }: { line: Line; newest: boolean; colleague: boolean }) {
+  if (line.state === 'failed') return <Failed line={line} />;
+  return (
+    <div className="ft">
+      {colleague && (
+        <>
+          <bdi>{line.who.name}</bdi>
+          <span aria-hidden="true">·</span>
+        </>
+      )}
+      {line.own && line.side === 'out' && (
+        <>
+          <span>{t('you')}</span>
+          <span aria-hidden="true">·</span>
+        </>
+      )}
+      {line.via && (
+        <>
+          <span>{t('byEmail')}</span>
+          <span aria-hidden="true">·</span>
+        </>
+      )}
+      <Time at={line.at} />
+      {line.side === 'out' && (newest || line.state === 'sending') && <State state={line.state} />}
+    </div>
+  );
+}
+
+/** One tick means stored, two mean delivered, and two in the accent colour mean seen. */
+function State({ state }: { state: Line['state'] }) {
+  switch (state) {
+    case 'sending':
+      return (
+        <span className="st going">
+          <Icon name="clock" />
+          {t('sending')}
+        </span>
+      );
+    case 'delivered':
+      return (
+        <span className="st">
+          <Icon name="checks" />
+          {t('delivered')}
+        </span>
+      );
+    case 'seen':
+      return (
+        <span className="st seen">
+          <Icon name="checks" />
+          {t('seen')}
+        </span>
+      );
+    default:
+      return (
+        <span className="st" title={t('storedOnServer')}>
+          <Icon name="check" />
+          {t('sent')}
+        </span>
+      );
+  }
+}
+
+function Failed({ line }: { line: Line }) {
+  const live = useLive();
+  const box = line.side === 'note' ? live.notes : live.outbox;
+  return (
+    <div className="ft" role="alert">
+      <Icon name="oct" />
+      <span title={line.error}>
+        {line.error ? t('notSentWhy', { why: line.error.replace(/\.$/, '') }) : t('notSent')}
+      </span>
+      <button type="button" className="link" onClick={() => box.retry(line.key)}>
+        {t('tryAgain')}
+      </button>
+      <button type="button" className="link" onClick={() => void copyText(line.text)}>
+        {t('copy')}
+      </button>
+      <button type="button" className="link" onClick={() => box.discard(line.key)}>
+        {t('discard')}
+      </button>
+    </div>
+  );
+}
+
+function Note({ line, conv }: { line: Line; conv: string }) {
+  const [near, hands] = useNear();
+  return (
+    <div
+      {...hands}
+      tabIndex={-1}
+      data-line={line.key}
+      className={`nt ${line.state === 'sending' ? 'sendin' : ''} ${line.state === 'failed' ? 'fail' : ''}`}
+    >
+      <Avatar id={line.who.id} name={line.who.name} size={28} />
+      <div>
+        <div className="hd">
+          <b className="cut" dir="auto">
+            {line.own ? t('you') : line.who.name}
+          </b>
+          <Icon name="lock" className="sm" />
+          <span>{line.to ? t('onlyFor', { name: line.to.name }) : t('noteForTeam')}</span>
+          <Time at={line.at} />
+          {near && (
+            <Suspense>
+              <LineActs line={line} conv={conv} />
+            </Suspense>
+          )}
+        </div>
+        {line.deleted && <Deleted />}
+        {line.text !== '' && (
+          <div className="txt" dir="auto">
+            <Text text={line.text} />
+          </div>
+        )}
+        {line.files.length > 0 && <Files conv={conv} files={line.files} />}
+        {line.state === 'failed' && <Failed line={line} />}
+        {line.state === 'sending' && <div className="ft">{t('sending')}</div>}
+      </div>
+    </div>
+  );
+}
+
+/** What the customer is typing, if the inbox allows agents to see it. It has not been sent and is never stored. */
+export function PeekBubble({ text }: { text: string }) {
+  return (
+    <div className="it last">
+      <div className="m peek" aria-hidden="true">
+        <span />
+        <div className="b" dir="auto">
+          {text}
+        </div>
+        <div className="ft">
+          <Icon name="eye" />
+          {t('typingNotSent')}
+        </div>
+      </div>
+    </div>
+  );
+}

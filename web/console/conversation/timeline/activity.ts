@@ -1,0 +1,309 @@
+import type { Event, EventOf, Named } from '@parley/client';
+import { clock, moment } from '../../format/clock';
+import { type Key, t } from '../../i18n';
+import { rated as ratedText } from '../rows';
+import type { Act } from './timelineItems';
+
+/** A part of an activity line; `b` is a name. */
+export type Part = string | { b: string };
+
+/** A sentence whose {places} contain names as separate parts. */
+function said(key: Key, names: Record<string, string> = {}): Part[] {
+  return t(key)
+    .split(/\{(\w+)\}/)
+    .flatMap((piece, i): Part[] => (i % 2 === 1 ? [{ b: names[piece]! }] : piece === '' ? [] : [piece]));
+}
+
+/** The same about a person who may be the reader, because languages use different sentences for the two. */
+function did(who: Named | undefined, self: string, you: Key, name: Key, names: Record<string, string> = {}): Part[] {
+  return who?.id === self ? said(you, names) : said(name, { name: who?.name ?? t('somebody'), ...names });
+}
+
+/** The outcome of an offer that did not lead to the conversation: for the reader, for another agent. */
+const ENDED: Record<string, [Key, Key]> = {
+  declined: ['youDeclined', 'nameDeclined'],
+  lapsed: ['youLapsed', 'nameLapsed'],
+  agent_gone: ['youLost', 'nameLost'],
+  removed: ['youRemoved', 'nameRemoved'],
+  withdrawn: ['youWereNotFree', 'nameWasNotFree'],
+};
+const ASKED: [Key, Key] = ['youAsked', 'nameAsked'];
+const INVITED: [Key, Key] = ['youInvited', 'nameInvited'];
+const OFFERED: [Key, Key] = ['youWereOffered', 'nameWasOffered'];
+
+interface Wait {
+  key: string;
+  at: number;
+  queue: string;
+  head: boolean;
+  offered?: Named;
+  ended: { agent: Named; why: string }[];
+}
+
+/**
+ * Describes the way through a queue in one line: "Waited 0:38. Jonas let the offer lapse, you accepted." Separate lines for
+ * its steps (queued, offered, offer_ended, seeking) would distract from the messages.
+ */
+export class Routing {
+  #self: string;
+  #wait: Wait | null = null;
+  /** The last owner. */
+  owner: Named | undefined;
+
+  constructor(self: string) {
+    this.#self = self;
+  }
+
+  /** A transfer to a queue also writes unassigned and queued, which have no lines of their own then. */
+  moving = false;
+
+  /** The line that an event completes; undefined if it only adds to one or is not of this kind. */
+  take(event: Event): Act | undefined {
+    const { ev, seq, at, by, body } = event;
+    if (ev === 'transferred') {
+      this.moving = true;
+      return {
+        kind: 'act',
+        key: `e${seq}`,
+        at,
+        icon: 'swap',
+        hand: by,
+        parts: did(by, this.#self, 'youMoved', 'nameMoved', { queue: body.queue.name }),
+      };
+    }
+    if (ev === 'queued') {
+      const queue = body.queue.name;
+      const moved = this.#wait && this.#wait.queue !== queue && !this.moving;
+      this.moving = false;
+      this.#wait ??= { key: `w${seq}`, at, queue, head: body.head === true, ended: [] };
+      this.#wait.queue = queue;
+      if (moved)
+        return {
+          kind: 'act',
+          key: `e${seq}`,
+          at,
+          icon: 'swap',
+          hand: by,
+          parts: by ? did(by, this.#self, 'youMoved', 'nameMoved', { queue }) : said('movedTo', { queue }),
+        };
+    } else if (ev === 'offered' && this.#wait) {
+      this.#wait.offered = body.agent;
+    } else if (ev === 'offer_ended' && this.#wait) {
+      this.#wait.offered = undefined;
+      // The accepted offer ends as well, but the line describes that differently.
+      if (body.why !== 'superseded') this.#wait.ended.push(body);
+    } else if (ev === 'resolved' || ev === 'closed') {
+      this.#wait = null;
+    } else if (ev === 'assigned') {
+      return this.#assigned(event);
+    }
+    return undefined;
+  }
+
+  /** For a customer who still waits, at the end of the timeline. */
+  still(): Act | undefined {
+    const w = this.#wait;
+    if (!w) return undefined;
+    const queue = w.queue || t('theQueue');
+    const sentences = [said(w.head ? 'waitsAtHead' : 'waitsIn', { queue }), ...this.#misses(w)];
+    if (w.offered) sentences.push(did(w.offered, this.#self, 'offeredToYou', 'offeredToName'));
+    return { kind: 'act', key: w.key, at: w.at, icon: 'clock', parts: together(sentences) };
+  }
+
+  #assigned({ seq, at, by, body }: EventOf<'assigned'>): Act {
+    const { agent } = body;
+    const w = this.#wait;
+    // Passed directly from one agent to another, without waiting.
+    const from = w || this.owner?.id === agent.id ? undefined : this.owner;
+    this.owner = agent;
+    this.#wait = null;
+    const sentences: Part[][] = [];
+    if (w && at - w.at >= 1_000) sentences.push([t('waited', { time: clock(at - w.at) })]);
+    if (w) sentences.push(...this.#misses(w));
+    const giver = by ?? body.by;
+    sentences.push(
+      body.how === 'by_hand' && giver?.id !== agent.id ? this.#gave(giver, agent) : this.#came(agent, body.how, from),
+    );
+    return { kind: 'act', key: `e${seq}`, at, icon: 'arrow', hand: giver ?? agent, parts: together(sentences) };
+  }
+
+  #gave(giver: Named | undefined, agent: Named): Part[] {
+    if (agent.id === this.#self) return said('nameAssignedYou', { name: giver?.name ?? t('somebody') });
+    return did(giver, this.#self, 'youAssigned', 'nameAssigned', { agent: agent.name });
+  }
+
+  /** How it came to an agent without an assignment by a person; from: the previous owner. */
+  #came(agent: Named, how: string, from: Named | undefined): Part[] {
+    const one = (you: Key, name: Key) => did(agent, this.#self, you, name);
+    if (how === 'returned') return one('backWithYou', 'backWithName');
+    if (how === 'reopened') return one('youReopened', 'nameReopened');
+    if (how !== 'picked' && how !== 'by_hand' && how !== 'relieved') return one('youAccepted', 'nameAccepted');
+    if (!from) return one('youPicked', 'namePicked');
+    return from.id === this.#self
+      ? said('nameTookFromYou', { name: agent.name })
+      : did(agent, this.#self, 'youTookFrom', 'nameTookFrom', { from: from.name });
+  }
+
+  /** An outcome that recurs with the same agent is said once. */
+  #misses(w: Wait): Part[][] {
+    const once = new Map(w.ended.map((end) => [`${end.agent.id} ${end.why}`, end]));
+    return [...once.values()].map(({ agent, why }) => did(agent, this.#self, ...(ENDED[why] ?? OFFERED)));
+  }
+}
+
+/** Several sentences in a row. */
+const together = (sentences: Part[][]): Part[] => sentences.flatMap((s, i) => (i === 0 ? s : [' ', ...s]));
+
+export const STATUS = { pending: 'statusPending', on_hold: 'statusOnHold', snoozed: 'statusSnoozed' } as const;
+
+const CLOSED: Record<string, Key> = {
+  agent: 'closedPlain',
+  customer: 'closedByCustomer',
+  timer: 'closedByTimer',
+  abandoned: 'closedAbandoned',
+  max_wait: 'closedMaxWait',
+};
+
+/** The customer's actions in a timeline. */
+export const CUSTOMER: Named = { id: 'customer', name: '' };
+
+/** The line for all other events that are shown; connections of the customer are not. owner: the last owner. */
+export function activity(event: Event, self: string, owner: Named | undefined): Act | undefined {
+  const { ev, seq, at, by, body } = event;
+  const act = (icon: string, hand: Named | undefined, parts: Part[]): Act => ({
+    kind: 'act',
+    key: `e${seq}`,
+    at,
+    icon,
+    hand,
+    parts,
+  });
+  switch (ev) {
+    case 'unassigned':
+      if (body.why === 'agent_gone')
+        return act('cutoff', undefined, did(owner, self, 'yourConnectionLost', 'connectionLost'));
+      if (body.why === 'removed')
+        return act(
+          'swap',
+          undefined,
+          together([did(owner, self, 'youRemoved', 'nameRemoved'), said('backInItsQueue')]),
+        );
+      return act('swap', by, by ? did(by, self, 'youGaveBack', 'nameGaveBack') : said('backInItsQueue'));
+    case 'invited':
+      if (body.unattended) return act('clock', body.unattended, late(body.unattended, body.agent, self));
+      return act('user', by, did(by, self, ...(body.transfer ? ASKED : INVITED), { agent: body.agent.name }));
+    case 'invitation_ended':
+      if (body.why === 'withdrawn' && !by) return undefined; // the queue had asked, and the owner has replied
+      return act(
+        'user',
+        body.agent,
+        body.why === 'withdrawn'
+          ? did(by, self, 'youTookBack', 'nameTookBack')
+          : did(body.agent, self, ...(ENDED[body.why] ?? OFFERED)),
+      );
+    case 'joined':
+      return act('user', body.agent, did(body.agent, self, 'youJoined', 'nameJoined'));
+    case 'left':
+      return act('user', body.agent, did(body.agent, self, 'youLeft', 'nameLeft'));
+    case 'resolved': {
+      if (body.by === 'customer') return act('stResolved', CUSTOMER, said('customerEnded'));
+      const done = by ? did(by, self, 'youResolved', 'nameResolved') : said('resolvedPlain');
+      return act('stResolved', by, body.survey ? together([done, said('ratingAsked')]) : done);
+    }
+    case 'reopened':
+      if (body.snooze_over) return act('stSnoozed', undefined, said('snoozeOver'));
+      return body.by_customer ? act('refresh', CUSTOMER, said('customerWroteAgain')) : undefined;
+    case 'status_set': {
+      const set = did(by, self, 'youSetStatus', 'nameSetStatus', { status: t(STATUS[body.status]) });
+      return act('clock', by, body.until ? together([set, said('comesBack', { time: moment(body.until) })]) : set);
+    }
+    case 'deleted':
+      return act('x', by, did(by, self, 'youDeletedConv', 'nameDeletedConv'));
+    case 'restored':
+      return act('refresh', by, did(by, self, 'youRestoredConv', 'nameRestoredConv'));
+    case 'muted':
+      return body.off
+        ? act('chat', by, did(by, self, 'youUnmuted', 'nameUnmuted'))
+        : act('moon', by, did(by, self, 'youMuted', 'nameMuted'));
+    case 'banned':
+      return act(
+        'ban',
+        by,
+        body.lifted ? said('banOver') : [...did(by, self, 'youBanned', 'nameBanned'), ` “${body.reason}”`],
+      );
+    case 'closed':
+      if (body.reason === 'banned') return undefined;
+      return act(
+        'stClosed',
+        by,
+        body.reason === 'agent' && by
+          ? did(by, self, 'youClosed', 'nameClosed')
+          : said(CLOSED[body.reason] ?? 'closedPlain'),
+      );
+    case 'rated':
+      return rated(body.score, body.comment ?? '', (icon, parts) => act(icon, undefined, parts));
+    case 'labelled':
+    case 'attributes_set':
+    case 'priority_set':
+      return { ...act('tag', by ?? CUSTOMER, []), event };
+    case 'message_deleted':
+      return act(
+        'x',
+        by,
+        by?.kind === 'customer'
+          ? said('customerDeletedMessage')
+          : did(by, self, 'youDeletedMessage', 'nameDeletedMessage'),
+      );
+    case 'customer_left':
+      return act('user', CUSTOMER, said('customerLeft'));
+    case 'contact_set':
+      return body.verified ? act('shield', CUSTOMER, said('customerSignedIn')) : undefined;
+    case 'mail':
+      return mailed(body, (icon, parts) => act(icon, by, parts));
+    case 'kind_set':
+      return body.kind === 'live' ? act('chat', CUSTOMER, said('becameLive')) : act('note', by, said('becameTicket'));
+    case 'linked':
+      return by && body.kind === 'ticket'
+        ? act('note', by, did(by, self, 'youCreatedTicket', 'nameCreatedTicket', { number: `#${body.number}` }))
+        : undefined;
+    case 'return_waits':
+      return act('clock', undefined, did(owner, self, 'returnWaitsForYou', 'returnWaits'));
+  }
+  return undefined;
+}
+
+/** The queue asks another agent to take over, because the owner has not replied in time (T20). */
+function late(owner: Named, asked: Named, self: string): Part[] {
+  const names = { from: owner.name, name: asked.name };
+  return said(owner.id === self ? 'lateAskedYours' : asked.id === self ? 'lateAskedYou' : 'lateAsked', names);
+}
+
+const WHY_FAILED: Record<string, Key> = {
+  mail_refused: 'mailRefused',
+  mail_returned: 'mailReturned',
+  mail_rejected: 'mailRejected',
+  mail_given_up: 'mailGivenUp',
+  mail_off: 'mailOff',
+};
+
+function mailed(
+  { kind, state, to = '', why, detail }: EventOf<'mail'>['body'],
+  act: (icon: string, parts: Part[]) => Act,
+): Act | undefined {
+  if (state === 'failed') {
+    const parts = said('mailFailed', { to, why: t(WHY_FAILED[why ?? ''] ?? 'mailRejected') });
+    return { ...act('mail', detail ? [...parts, ` (${detail})`] : parts), tone: 'bad' };
+  }
+  if (state === 'delayed')
+    return detail ? { ...act('mail', [...said('mailDelayed', { to }), ` (${detail})`]), tone: 'bad' } : undefined;
+  if (state === 'requested' && kind === 'transcript') return act('mail', said('transcriptAsked', { to }));
+  return state === 'sent'
+    ? act('mail', said(kind === 'transcript' ? 'transcriptSent' : 'unreadMailed', { to }))
+    : undefined;
+}
+
+function rated(score: string, comment: string, act: (icon: string, parts: Part[]) => Act): Act {
+  const icon = { bad: 'sad', fine: 'meh', good: 'smile' }[score] ?? 'smile';
+  const line = act(icon, [{ b: ratedText(score) }, comment === '' ? '' : `: “${comment}”`]);
+  return score === 'bad' ? { ...line, tone: 'bad' } : line;
+}

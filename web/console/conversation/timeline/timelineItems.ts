@@ -1,0 +1,244 @@
+import type { Event, EventOf, FileRef, Item as Waiting, Named, Row, Who } from '@parley/client';
+import { Refusal } from '@parley/client';
+import { type Day, dayOf } from '../../format/clock';
+import { activity, type Part, Routing } from './activity';
+import { withNames } from '../mentions';
+import { refusal } from '../../session/errorText';
+
+/** The state of an own message; `stored` means on disk on a majority of replicas. */
+export type SendState = 'sending' | 'stored' | 'delivered' | 'seen' | 'failed';
+
+export interface Line {
+  kind: 'line';
+  key: string;
+  /** 0 until the server has numbered it. */
+  seq: number;
+  at: number;
+  side: 'in' | 'out' | 'note';
+  who: Who;
+  own: boolean;
+  text: string;
+  files: FileRef[];
+  deleted?: boolean;
+  /** Of a note: the only agent who reads it. */
+  to?: Named;
+  /** How the customer has written, if not in the chat. */
+  via?: 'email';
+  /** What the e-mail repeats. */
+  quoted?: string;
+  /** Why the e-mail is not part of the conversation to whose address it went. */
+  doubt?: 'other_sender' | 'forged';
+  /** It follows a message of the same author within two minutes. */
+  cont: boolean;
+  /** The last message of such a group, which has avatar and time. */
+  tail: boolean;
+  /** Only for own messages, and only if it is worth showing. */
+  state?: SendState;
+  /** Why it failed. */
+  error?: string;
+}
+
+export interface Act {
+  kind: 'act';
+  key: string;
+  at: number;
+  icon: string;
+  /** The person who caused it; undefined if there is none or it is not known. */
+  hand?: Named;
+  parts: Part[];
+  tone?: 'bad';
+  /** The view describes it with the names of labels and attributes, instead of parts. */
+  event?: EventOf<'labelled' | 'attributes_set' | 'priority_set'>;
+}
+
+export type TimelineItem =
+  | Line
+  | Act
+  | { kind: 'fold'; key: string; acts: Act[] }
+  | { kind: 'day'; key: string; at: number }
+  | { kind: 'new'; key: string; n: number }
+  | {
+      kind: 'started';
+      key: string;
+      at: number;
+      number: number;
+      page?: string;
+      name?: string;
+      email?: string;
+      greeting?: string;
+      previous?: string;
+      proactive?: string;
+      topic?: string;
+      consent?: string;
+    };
+
+export interface Look {
+  self: string;
+  /** Supervisors still see the text of deleted messages. */
+  leads?: boolean;
+  row: Row | undefined;
+  /** Customer messages after this seq are unread; Infinity = no divider. */
+  divider: number;
+  outbox: readonly Waiting[];
+  notes: readonly Waiting[];
+  name: string;
+}
+
+const GROUP_MS = 120_000;
+
+/** The items of a timeline for events in the order of seq and messages that are being sent. */
+export function timeline(events: readonly Event[], look: Look): TimelineItem[] {
+  const items: TimelineItem[] = [];
+  const routing = new Routing(look.self);
+  const keys = new Set<string>();
+  let day: Day | undefined;
+  let fresh = 0;
+  for (const event of events) if (isCustomers(event) && event.seq > look.divider) fresh++;
+  let divided = fresh === 0;
+  for (const event of events) {
+    const made = itemOf(event, look, routing, keys);
+    if (made.length === 0) continue;
+    if (!day || event.at < day.from || event.at >= day.to) {
+      day = dayOf(event.at);
+      items.push({ kind: 'day', key: `day-${new Date(event.at).toDateString()}`, at: event.at });
+    }
+    if (!divided && event.seq > look.divider && isCustomers(event)) {
+      divided = true;
+      items.push({ kind: 'new', key: `new-${look.divider}`, n: fresh });
+    }
+    items.push(...made);
+  }
+  const still = routing.still();
+  if (still) items.push(still);
+  items.push(...waiting(look, keys));
+  group(items);
+  states(items, look.row);
+  return fold(items);
+}
+
+function isCustomers(event: Event): boolean {
+  return event.ev === 'message' && event.body.from.kind === 'customer';
+}
+
+function itemOf(event: Event, look: Look, routing: Routing, keys: Set<string>): TimelineItem[] {
+  const { ev, seq, at, body } = event;
+  if (ev === 'message') {
+    const { from, files, note, to, deleted, via, quoted, doubt } = body;
+    const text = deleted && !look.leads ? '' : withNames(body.text, body.mentions);
+    if (body.key) keys.add(body.key);
+    const side = note ? 'note' : from.kind === 'customer' ? 'in' : 'out';
+    const own = from.kind === 'agent' && from.id === look.self;
+    // It keeps the key that it had while it was being sent, so that its element is reused.
+    const key = own && body.key ? body.key : `e${seq}`;
+    return [
+      {
+        kind: 'line',
+        key,
+        seq,
+        at,
+        side,
+        who: from,
+        own,
+        text,
+        files: files ?? [],
+        deleted,
+        to,
+        via,
+        quoted,
+        doubt,
+        cont: false,
+        tail: true,
+      },
+    ];
+  }
+  if (ev === 'started') {
+    const { number, page, name, email, greeting, previous, proactive, topic, consent } = body;
+    return [
+      { kind: 'started', key: `e${seq}`, at, number, page, name, email, greeting, previous, proactive, topic, consent },
+    ];
+  }
+  if (ev === 'unassigned' && routing.moving) return [];
+  const act = routing.take(event) ?? activity(event, look.self, routing.owner);
+  return act ? [act] : [];
+}
+
+/** Messages without an answer are at the end, in the order of writing. */
+function waiting(look: Look, keys: Set<string>): Line[] {
+  const lines: Line[] = [];
+  const who: Who = { kind: 'agent', id: look.self, name: look.name };
+  for (const [list, side] of [
+    [look.outbox, 'out'],
+    [look.notes, 'note'],
+  ] as const) {
+    for (const { key, at, text, files, to, state, error } of list) {
+      if (keys.has(key)) continue;
+      lines.push({
+        kind: 'line',
+        key,
+        seq: 0,
+        at,
+        side,
+        who,
+        own: true,
+        text,
+        files: files ?? [],
+        to,
+        cont: false,
+        tail: true,
+        state: state === 'failed' ? 'failed' : 'sending',
+        error: error && refusal(new Refusal(error)).said,
+      });
+    }
+  }
+  return lines.sort((a, b) => a.at - b.at);
+}
+
+function group(items: TimelineItem[]): void {
+  let before: Line | null = null;
+  for (const item of items) {
+    if (item.kind !== 'line' || item.side === 'note') {
+      before = null;
+      continue;
+    }
+    if (
+      before &&
+      before.side === item.side &&
+      before.who.id === item.who.id &&
+      item.at - before.at < GROUP_MS &&
+      before.state !== 'failed'
+    ) {
+      item.cont = true;
+      before.tail = false;
+    }
+    before = item;
+  }
+}
+
+/** Adds the state to each own message; the view has the texts. */
+function states(items: TimelineItem[], row: Row | undefined): void {
+  for (const item of items) {
+    if (item.kind !== 'line' || item.side !== 'out' || item.state) continue;
+    if (item.seq <= (row?.seen ?? 0)) item.state = 'seen';
+    else if (item.seq <= (row?.delivered ?? 0)) item.state = 'delivered';
+    else item.state = 'stored';
+  }
+}
+
+/** Three or more activity lines in a row are folded into one, except at the end, where they show the current state. */
+function fold(items: TimelineItem[]): TimelineItem[] {
+  const out: TimelineItem[] = [];
+  let run: Act[] = [];
+  const flush = () => {
+    if (run.length >= 3) out.push({ kind: 'fold', key: `f${run[0]!.key}`, acts: run });
+    else out.push(...run);
+    run = [];
+  };
+  for (const item of items) {
+    if (item.kind === 'act' && item.icon !== 'rated' && !item.tone) run.push(item);
+    else {
+      flush();
+      out.push(item);
+    }
+  }
+  return [...out, ...run];
+}

@@ -1,0 +1,139 @@
+import { type Locale, pick } from '../kit/locale';
+import { directionOf, fill, type Kept, type Plural, type Values } from '../kit/i18n';
+import type { words as main } from './locales/en';
+
+/** The languages of the console, each with its own name. */
+export const LANGUAGES: Record<Locale, string> = {
+  en: 'English',
+  de: 'Deutsch',
+  pl: 'Polski',
+  fr: 'Français',
+  es: 'Español',
+  ar: 'العربية',
+};
+
+/**
+ * Texts are loaded with the part of the console that shows them. `main` is on every page. `lists` is for the pages with
+ * lists and for what opens beside the first page: customer card, palette, waiting customers.
+ */
+export type Part = 'main' | 'canned' | 'lists' | 'me' | 'wall' | 'reports' | 'settings' | 'supervise' | 'privacy';
+
+type Texts = Record<string, string | Plural | Record<string, string>>;
+
+const FILES = import.meta.glob<{ words: Texts }>(['./locales/??.ts', './*/locales/??.ts']);
+
+const speech = { locale: 'en' as Locale, tag: 'en', texts: {} as Texts, parts: new Set<Part>(['main']) };
+
+async function load(name: Part, language: Locale): Promise<Texts> {
+  return (await FILES[`./${name === 'main' ? '' : `${name}/`}locales/${language}.ts`]!()).words;
+}
+
+/** Changes the language. Everything on the screen must be drawn again. */
+export async function speak(language: Locale): Promise<void> {
+  const parts = [...speech.parts];
+  const all = await Promise.all(parts.map((name) => load(name, language)));
+  if (speech.parts.size > parts.length) return speak(language); // another part was requested meanwhile
+  Object.assign(speech, { locale: language, tag: tagOf(language), texts: Object.assign({}, ...all) });
+}
+
+/** Loads the texts of a part of the console and its code at the same time. */
+export async function part<T>(name: Part, code?: Promise<T>): Promise<T> {
+  speech.parts.add(name);
+  const language = speech.locale;
+  const [texts, module] = await Promise.all([load(name, language), code as Promise<T>]);
+  if (language !== speech.locale) return part(name, code); // the language has changed meanwhile
+  Object.assign(speech.texts, texts);
+  return module;
+}
+
+type Keys<W, T> = { [K in keyof W]: W[K] extends T ? K : never }[keyof W] & string;
+
+/** The functions that return the texts of a catalogue. */
+export interface Speech<W> {
+  /** A text with its {places} filled in. */
+  t(key: Keys<W, string>, values?: Values): string;
+  /** A text for a number; {n} is the number in the format of the language. */
+  count(key: Exclude<Keys<W, Plural>, Keys<W, string>>, n: number, values?: Values): string;
+  /** Texts by a name that the console does not define, such as a code of the server. */
+  list(key: Keys<W, Record<string, string>>): Readonly<Record<string, string>>;
+}
+
+export type Main = Kept<typeof main>;
+/** A text of the first page. Constants of a module store the key, and the text is read when it is drawn. */
+export type Key = Keys<Main, string>;
+/** The same for a part. */
+export type KeyOf<W> = Keys<Main & W, string>;
+
+function text(key: string): Texts[string] {
+  const found = speech.texts[key];
+  if (found === undefined)
+    throw new Error(`no text ${key}: texts are there once the page is drawn, those of a part with the part`);
+  return found;
+}
+
+const all = {
+  t: (key: string, values?: Values) => fill(text(key) as string, speech.locale, values),
+  count: (key: string, n: number, values?: Values) => {
+    const forms = text(key) as Plural;
+    return fill(forms[new Intl.PluralRules(speech.locale).select(n)] ?? forms.other, speech.locale, {
+      n: number(n),
+      ...values,
+    });
+  },
+  list: text,
+};
+
+/** Texts of a part and of the first page. */
+export const speechOf = <W>() => all as unknown as Speech<Main & W>;
+
+export const { t, count, list } = speechOf<Main>();
+
+/** The locale for Intl: the language on the screen, with the browser's region for dates and numbers. */
+export const tag = () => speech.tag;
+export const locale = () => speech.locale;
+
+export function number(n: number, options?: Intl.NumberFormatOptions): string {
+  return new Intl.NumberFormat(speech.tag, options).format(n);
+}
+
+/** Arabic uses Western digits, because conversation numbers, durations and addresses have them too. */
+function tagOf(language: Locale): string {
+  const own =
+    wanted().find((one) => one.toLowerCase().split('-')[0] === language) ?? (language === 'en' ? 'en-GB' : language);
+  return language === 'ar' ? `${own}-u-nu-latn` : own;
+}
+
+const wanted = (): readonly string[] => globalThis.navigator?.languages ?? [];
+
+const NAME = 'parley.language';
+
+/** The language chosen on this device; none: the browser's. */
+export function chosen(): Locale {
+  let kept: string | undefined;
+  try {
+    kept = localStorage.getItem(NAME) ?? undefined;
+  } catch {
+    // The browser stores nothing, so its own language is used.
+  }
+  return pick(LANGUAGES, [kept, ...wanted()]);
+}
+
+/** Uses the chosen language, '' = the browser's, now and on further pages of this device. */
+export async function change(language: Locale | ''): Promise<void> {
+  try {
+    if (language) localStorage.setItem(NAME, language);
+    else localStorage.removeItem(NAME);
+  } catch {
+    // It still applies to this page.
+  }
+  const next = language || pick(LANGUAGES, wanted());
+  if (next === speech.locale) return;
+  await speak(next).then(declare, () => {}); // it could not be loaded, so the language on the screen stays
+}
+
+/** Sets the language and the reading direction of the page. */
+export function declare(): void {
+  const { documentElement: html } = document;
+  html.lang = speech.locale;
+  html.dir = directionOf(speech.locale);
+}

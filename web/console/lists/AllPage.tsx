@@ -1,0 +1,216 @@
+import { type CSSProperties, Suspense, useRef, useState } from 'react';
+import { Link, useNavigate, useSearchParams } from 'react-router';
+import { clock } from '../format/clock';
+import { oneLine } from '../format/text';
+import { allPath, searchPath } from './buckets';
+import { type Column, gridOf } from './columns';
+import type { ListRow } from './listing';
+import { nameOf, writer } from '../conversation/rows';
+import { t as main } from '../i18n';
+import { t } from './locales';
+import { Avatar, Empty, Icon, When } from '../ui/bits';
+import { Heads, useColumns } from './ColumnHeads';
+import { useLive, useNow } from '../session/context';
+import { Chips } from '../conversation/properties/lazyProperties';
+import { Filters, useQuery, Whose } from './Filters';
+import { ListActs } from './bulk/ListActions';
+import { Listed } from './PagedList';
+import { writeOn } from './listHooks';
+import { Offers } from '../offers/Offers';
+import { type Picked, toggled } from './bulk/selection';
+import { SaveView, useView } from './ViewPage';
+import { RatingMark, StatusMark } from '../conversation/StatusMark';
+import { Strips } from '../shell/Strips';
+import { NewTicket } from '../conversation/TicketSheet';
+import { useListed } from './useListing';
+import { WhichYouSee } from './VisibilityHint';
+
+export { ViewPage } from './ViewPage';
+
+/** All conversations in the agent's queues, whoever they are or were assigned to. The filters are stored in the address. */
+export function AllPage() {
+  return (
+    <>
+      <div className="top">
+        <Name />
+        <NewTicket />
+      </div>
+      <All />
+    </>
+  );
+}
+
+/** The same list beside a conversation that was opened from it. quiet hides the offers, which are shown elsewhere. */
+export function AllBeside({ current, quiet }: { current: string | undefined; quiet: boolean }) {
+  const pane = useRef<HTMLElement>(null);
+  return (
+    <section className="listpane narrow" aria-label={t('allConversations')} ref={pane} data-pane>
+      <div className="top">
+        <Name />
+      </div>
+      {!quiet && <Offers pane={pane} />}
+      <All current={current} />
+    </section>
+  );
+}
+
+function Name() {
+  const view = useView();
+  return (
+    <h1 className="grow cut" dir="auto">
+      {view?.name ?? t('allConversations')}
+    </h1>
+  );
+}
+
+function All({ current }: { current?: string }) {
+  const navigate = useNavigate();
+  const [search] = useSearchParams();
+  const open = (row: ListRow) => void navigate(allPath(search, row), { state: { stay: true } });
+  const query = useQuery(search);
+  const [, { counts, total, rows, gone }] = useListed(query);
+  const key = JSON.stringify(query);
+  const [selection, setSelection] = useState<{ key: string; picked: Picked }>({ key, picked: new Map() });
+  // A selection belongs to the list in which it was made.
+  if (selection.key !== key) setSelection({ key, picked: new Map() });
+  const picked = selection.key === key ? selection.picked : new Map<string, ListRow>();
+  const pick = (next: Picked) => setSelection({ key, picked: next });
+  const clicked = useRef<string>(undefined);
+  const toggle = (row: ListRow, range: boolean) => {
+    pick(
+      toggled(
+        picked,
+        rows?.filter((r) => !gone.has(r.conv)) ?? [],
+        row,
+        range && picked.size > 0 ? clicked.current : undefined,
+      ),
+    );
+    clicked.current = row.conv;
+  };
+  const wide = current === undefined;
+  const text = (search.get('text') ?? '').trim();
+  const columns = useColumns();
+  const style = { '--columns': gridOf(columns) } as CSSProperties;
+  return (
+    <>
+      <Whose counts={counts} />
+      <Filters beside={!wide}>{wide && <SaveView />}</Filters>
+      {text !== '' && (
+        <p className="meta lnote">
+          {t('listMatches')}{' '}
+          <Link to={searchPath(text)} style={{ textDecoration: 'underline' }}>
+            {main('searchTexts')}
+          </Link>
+        </p>
+      )}
+      {wide && total > 0 && <ListActs query={query} picked={picked} pick={pick} />}
+      <Strips />
+      {wide && (
+        <div className="arowx overheads" style={style}>
+          <Heads columns={columns} />
+        </div>
+      )}
+      <div className="grow lrows" style={style} role="region" aria-label={t('allConversations')} tabIndex={0}>
+        <Listed
+          query={query}
+          beside={{ current, open }}
+          empty={
+            <Empty icon="search" title={t('noConvFound')}>
+              {text === '' && <WhichYouSee />}
+            </Empty>
+          }
+        >
+          {(row) => (
+            <div className={wide ? 'arowx' : undefined}>
+              {wide && (
+                <input
+                  type="checkbox"
+                  className="ck"
+                  aria-label={main('selectConv', { name: nameOf(row), number: row.number })}
+                  checked={picked.has(row.conv)}
+                  disabled={gone.has(row.conv)}
+                  onChange={(e) => toggle(row, (e.nativeEvent as MouseEvent).shiftKey)}
+                />
+              )}
+              <Line
+                row={row}
+                to={allPath(search, row)}
+                current={row.conv === current}
+                columns={wide ? columns : undefined}
+              />
+            </div>
+          )}
+        </Listed>
+      </div>
+    </>
+  );
+}
+
+/** How long a conversation has lasted, or since when nobody has written in an open one. */
+function Lasted({ row, idle = false }: { row: ListRow; idle?: boolean }) {
+  const now = useNow(1_000);
+  if (idle) return <span className="sub num id">{row.ended_at === undefined && clock(now - row.active_at)}</span>;
+  return <span className="sub num du">{clock((row.ended_at ?? now) - row.started_at)}</span>;
+}
+
+/** columns: those that are shown if there is room; undefined beside a conversation. */
+function Line({
+  row,
+  to,
+  current,
+  columns,
+}: {
+  row: ListRow;
+  to: string;
+  current: boolean;
+  columns: readonly Column[] | undefined;
+}) {
+  const { session } = useLive();
+  const has = (id: string) => columns?.some((c) => c.id === id);
+  const by = row.last && writer(row.last, session.agent.id);
+  return (
+    <Link className="arow" to={to} aria-current={current || undefined} onClick={current ? writeOn : undefined}>
+      <Avatar id={row.contact} name={row.name} />
+      <span className="cut">
+        <b>
+          <bdi>{nameOf(row)}</bdi>
+        </b>{' '}
+        <span className="meta num">#{row.number}</span>
+        {row.kind === 'ticket' && (
+          <>
+            {' '}
+            <span className="chip">{main('ticket')}</span>
+          </>
+        )}
+      </span>
+      <span className="sub cut" dir="auto">
+        {by && <bdi>{by}</bdi>}
+        {row.last?.file && (
+          <>
+            <Icon name="clip" className="sm" />{' '}
+          </>
+        )}
+        {row.last?.deleted ? main('messageDeleted') : row.last ? oneLine(row.last.text) : (row.subject ?? ' ')}
+      </span>
+      <span className={`sub cut who ${columns && !has('served') ? 'off' : ''}`}>
+        {(row.labels ?? row.priority) && (
+          <Suspense>
+            <Chips ids={row.labels} priority={row.priority} />
+          </Suspense>
+        )}
+        {[row.owner?.name, row.queue.name].filter(Boolean).join(', ')}
+      </span>
+      <span className="sub st">
+        <span className="row" style={{ gap: 6 }}>
+          <StatusMark row={row} />
+          {row.score && <RatingMark score={row.score} />}
+        </span>
+      </span>
+      {has('email') && <span className="sub cut em">{row.email ? <bdi>{row.email}</bdi> : t('noEmail')}</span>}
+      {has('started') && <When at={row.started_at} className="sub num su" />}
+      {has('duration') && <Lasted row={row} />}
+      {has('idle') && <Lasted row={row} idle />}
+      <When at={row.active_at} className="sub num at" />
+    </Link>
+  );
+}

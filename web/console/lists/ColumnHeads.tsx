@@ -1,0 +1,112 @@
+import { useState } from 'react';
+import { useSearchParams } from 'react-router';
+import { type Column, COLUMNS, columnsOf } from './columns';
+import { words } from '../session/errorText';
+import { t as main } from '../i18n';
+import { t } from './locales';
+import { Icon } from '../ui/bits';
+import { useLive, useLiveState } from '../session/context';
+import { useChange } from '../ui/useTyped';
+import { Sheet } from '../ui/Sheet';
+
+/** The columns of the list that the address stands for. */
+export function useColumns(): readonly Column[] {
+  const [search] = useSearchParams();
+  const saved = useLiveState((s) => s.saved);
+  return columnsOf(search.get('columns'), saved?.columns ?? []);
+}
+
+/** The names of the columns. Pressing one sorts by it, and then in the opposite order. */
+export function Heads({ columns }: { columns: readonly Column[] }) {
+  const [search] = useSearchParams();
+  const change = useChange();
+  const [choosing, setChoosing] = useState(false);
+  const by = search.get('by');
+  return (
+    <div className="arow heads" role="group" aria-label={t('columns')}>
+      {columns.map(({ id, name, area }) => {
+        const text = `${t(name)}${by === id ? ' ↑' : by === `-${id}` ? ' ↓' : ''}`;
+        return (
+          <button
+            key={id}
+            type="button"
+            className="cut"
+            style={{ gridArea: area }}
+            aria-label={t('sortBy', { name: text })}
+            title={text}
+            onClick={() => change({ by: by === id ? `-${id}` : id })}
+          >
+            {text}
+          </button>
+        );
+      })}
+      <span className="st">
+        {main('presence')}
+        <button
+          type="button"
+          className="ib sm"
+          aria-label={t('columns')}
+          title={t('columns')}
+          onClick={() => setChoosing(true)}
+        >
+          <Icon name="settings" className="sm" />
+        </button>
+      </span>
+      {choosing && <Choose columns={columns} close={() => setChoosing(false)} />}
+    </div>
+  );
+}
+
+/** Chooses the columns and their order: those of the address if it has some, as that of a view does, otherwise the agent's own. */
+function Choose({ columns, close }: { columns: readonly Column[]; close: () => void }) {
+  const live = useLive();
+  const [search] = useSearchParams();
+  const change = useChange();
+  const set = (next: readonly Column[]) => {
+    const ids = next.map((c) => c.id);
+    if (search.has('columns')) return change({ columns: ids.join() });
+    const before = live.store.state.saved;
+    live.store.set({ saved: { views: before?.views ?? [], columns: ids } });
+    live.connection.call('set_columns', { columns: ids }).catch((error: unknown) => {
+      live.store.set({ saved: before });
+      live.toast(`${t('columnsNotSaved')}. ${words(error)}`, { bad: true });
+    });
+  };
+  const up = (i: number) => set(columns.toSpliced(i - 1, 2, columns[i]!, columns[i - 1]!));
+  const toggle = (c: Column) => set(columns.includes(c) ? columns.filter((other) => other !== c) : [...columns, c]);
+  return (
+    <Sheet label={t('columns')} close={close}>
+      <h2>{t('columns')}</h2>
+      {!search.has('columns') && <p className="meta">{t('columnsMean')}</p>}
+      <ul className="colpick">
+        {[...columns, ...COLUMNS.filter((c) => !columns.includes(c))].map((c, i) => (
+          <li key={c.id}>
+            <label className="grow">
+              <input
+                type="checkbox"
+                checked={columns.includes(c)}
+                disabled={c.id === 'name'}
+                onChange={() => toggle(c)}
+              />
+              {t(c.name)}
+            </label>
+            {i > 0 && i < columns.length && (
+              <button
+                type="button"
+                className="ib"
+                aria-label={t('moveNameUp', { name: t(c.name) })}
+                title={t('moveUp')}
+                onClick={() => up(i)}
+              >
+                <Icon name="up" />
+              </button>
+            )}
+          </li>
+        ))}
+      </ul>
+      <button type="button" className="btn" onClick={close}>
+        {main('close')}
+      </button>
+    </Sheet>
+  );
+}

@@ -1,0 +1,299 @@
+import { type ReactNode, useState } from 'react';
+import { Link, useSearchParams } from 'react-router';
+import { allPath } from './buckets';
+import { COLUMNS } from './columns';
+import { queryOf } from './filterQuery';
+import type { Counts, ListQuery } from './listing';
+import { periodOf } from '../reports/report';
+import type { Attribute } from '../settings/model/config';
+import { type Key, t } from './locales';
+import { leads } from '../conversation/Assignees';
+import { Icon } from '../ui/bits';
+import { useLive, useLiveState, useNow, useZone } from '../session/context';
+import { DayField } from '../ui/DayField';
+import { useProperties } from '../conversation/properties/Labels';
+import { usePhone } from '../ui/mediaQuery';
+import { PopItem, PopMenu } from '../ui/PopMenu';
+import { useChange, useTyped } from '../ui/useTyped';
+
+/** For supervisors. */
+const DELETED = 'deleted';
+
+const STATUSES: readonly (readonly [string, Key])[] = [
+  ['active', 'statusActive'],
+  ['ended', 'statusEnded'],
+  ['new', 'statusWaiting'],
+  ['open', 'statusOpen'],
+  ['pending', 'statusPending'],
+  ['on_hold', 'statusOnHold'],
+  ['snoozed', 'statusSnoozed'],
+  ['resolved', 'statusResolved'],
+  ['closed', 'statusClosed'],
+  ['answered', 'statusAnswered'],
+  ['late', 'statusLate'],
+  ['abandoned', 'statusAbandoned'],
+  ['rated', 'statusRated'],
+  [DELETED, 'statusDeleted'],
+];
+const STYLES: typeof STATUSES = [
+  ['live', 'styleLive'],
+  ['live_return', 'styleReturn'],
+  ['messaging', 'styleMessaging'],
+];
+const PERIODS: typeof STATUSES = [
+  ['today', 'startedToday'],
+  ['yesterday', 'startedYesterday'],
+  ['week', 'startedWeek'],
+  ['month', 'startedMonth'],
+  ['year', 'startedYear'],
+  ['days', 'startedDays'],
+];
+const named = (of: typeof STATUSES) => of.map(([id, name]) => ({ id, name: t(name) }));
+
+/** These are shown when somebody asks for more, or when they are set. Where there is little room, this holds for all. */
+const FURTHER = ['period', 'style', 'attribute'];
+const ALL = ['status', 'kind', 'queue', 'owner', 'label', ...FURTHER, 'by'];
+
+/** The query that the address stands for. */
+export function useQuery(search: URLSearchParams): ListQuery {
+  return queryOf(search, useProperties().attributes, { now: useNow(60_000), zone: useZone() });
+}
+
+/** The list of the agent's own conversations, of those that nobody has, or of all, each with its number. */
+export function Whose({ counts }: { counts: Counts | undefined }) {
+  const [search] = useSearchParams();
+  const at = search.get('of');
+  const to = (of: string | null) => {
+    const next = new URLSearchParams(search);
+    if (of === null) next.delete('of');
+    else next.set('of', of);
+    return allPath(next);
+  };
+  return (
+    <nav className="chips" aria-label={t('whose')}>
+      {(
+        [
+          ['mine', 'ofMine'],
+          ['unassigned', 'ofNobody'],
+          [null, 'ofAll'],
+        ] as const
+      ).map(([of, name]) => (
+        <Link
+          key={name}
+          className={`chip ${at === of ? 'acc' : ''}`}
+          to={to(of)}
+          replace
+          aria-current={at === of ? 'page' : undefined}
+        >
+          {t(name)}
+          {counts && <span className="num"> {counts[of ?? 'all']}</span>}
+        </Link>
+      ))}
+    </nav>
+  );
+}
+
+/** The filters and the order of the list. They stand in the address, so a link shows the same list. beside: in a narrow column. */
+export function Filters({ beside, children }: { beside: boolean; children: ReactNode }) {
+  const live = useLive();
+  const centre = useLiveState((s) => s.centre);
+  const former = useLiveState((s) => s.former).map(({ id, name }) => ({ id, name: t('nameDeactivated', { name }) }));
+  const properties = useProperties();
+  const attributes = properties.attributes.filter((a) => a.subject === 'conversation');
+  const [search] = useSearchParams();
+  const [more, setMore] = useState(false);
+  const hidden = (usePhone() || beside ? ALL : FURTHER).filter((name) => !search.has(name));
+  const shows = (name: string) => more || !hidden.includes(name);
+  const attribute = attributes.find((a) => a.key === search.get('attribute'));
+  return (
+    <div className="chips lfilters" role="group" aria-label={t('filter')}>
+      <Typed field="text" label={t('findInList')} type="search" />
+      {shows('status') && (
+        <Choice
+          field="status"
+          all={t('anyStatus')}
+          of={named(STATUSES).filter(({ id }) => id !== DELETED || leads(live))}
+        />
+      )}
+      {shows('kind') && (
+        <Choice
+          field="kind"
+          all={t('anyKind')}
+          of={[
+            { id: 'live', name: t('chats') },
+            { id: 'ticket', name: t('tickets') },
+          ]}
+        />
+      )}
+      {shows('queue') && <Choice field="queue" all={t('allQueues')} of={centre?.queues ?? []} />}
+      {shows('owner') && <Choice field="owner" all={t('allAgents')} of={[...(centre?.agents ?? []), ...former]} />}
+      {shows('label') && properties.labels.length > 0 && (
+        <Choice field="label" all={t('anyLabel')} of={properties.labels} />
+      )}
+      {shows('period') && <Choice field="period" all={t('startedAnyTime')} of={named(PERIODS)} />}
+      {search.get('period') === 'days' && <Days />}
+      {shows('style') && <Choice field="style" all={t('anyStyle')} of={named(STYLES)} />}
+      {shows('attribute') && attributes.length > 0 && (
+        <Choice
+          field="attribute"
+          all={t('anyAttribute')}
+          of={attributes.map(({ key, name }) => ({ id: key, name }))}
+          with="value"
+        />
+      )}
+      {attribute && <Value key={attribute.key} of={attribute} />}
+      {hidden.length > 0 && (
+        <button type="button" className="chip" aria-expanded={more} onClick={() => setMore(!more)}>
+          <Icon name="filter" />
+          {t('moreFilters')}
+        </button>
+      )}
+      {shows('by') && (
+        <Choice
+          field="by"
+          all={t('newestFirst')}
+          of={COLUMNS.flatMap(({ id, name }) => [
+            { id, name: `${t(name)} ↑` },
+            { id: `-${id}`, name: `${t(name)} ↓` },
+          ])}
+        />
+      )}
+      {children}
+    </div>
+  );
+}
+
+/** A filter that is typed. It takes effect when nobody has typed for a moment. */
+function Typed({
+  field,
+  label,
+  type,
+}: {
+  field: string;
+  label: string;
+  type: 'search' | 'text' | 'url' | 'date' | 'number';
+}) {
+  const [text, setText] = useTyped(field);
+  return (
+    <input
+      type={type}
+      step="any"
+      className={`in ${type === 'search' ? 'ltext' : ''}`}
+      dir="auto"
+      maxLength={200}
+      aria-label={label}
+      placeholder={label}
+      value={text}
+      onChange={(e) => setText(e.target.value)}
+    />
+  );
+}
+
+/** The first and the last day on which the conversations started. */
+function Days() {
+  const [search] = useSearchParams();
+  const change = useChange();
+  const { first, last } = periodOf(search, useNow(60_000), useZone());
+  return (
+    <>
+      <DayField
+        required
+        aria-label={t('startedFrom')}
+        title={t('startedFrom')}
+        max={last}
+        value={first}
+        onDay={(day) => change({ first: day, last })}
+      />
+      <DayField
+        required
+        aria-label={t('startedUpTo')}
+        title={t('startedUpTo')}
+        min={first}
+        value={last}
+        onDay={(day) => change({ first, last: day })}
+      />
+    </>
+  );
+}
+
+/** The value of the chosen attribute. */
+function Value({ of: { name, type, choices = [] } }: { of: Attribute }) {
+  const [search] = useSearchParams();
+  const change = useChange();
+  const label = t('attributeIs', { name });
+  if (type !== 'choice' && type !== 'checkbox')
+    return <Typed field="value" label={label} type={type === 'link' ? 'url' : type} />;
+  const options =
+    type === 'choice'
+      ? choices.map((c) => [c, c])
+      : [
+          ['true', t('isChecked')],
+          ['false', t('notChecked')],
+        ];
+  return (
+    <select
+      className="in"
+      aria-label={label}
+      value={search.get('value') ?? ''}
+      onChange={(e) => change({ value: e.target.value })}
+    >
+      <option value="">{label}</option>
+      {options.map(([id, text]) => (
+        <option key={id} value={id} dir="auto">
+          {text}
+        </option>
+      ))}
+    </select>
+  );
+}
+
+/** One filter: its current value and a menu to change it. with: a field that belongs to the value and goes with it. */
+function Choice({
+  field,
+  all,
+  of,
+  with: also,
+}: {
+  field: string;
+  all: string;
+  of: readonly { id: string; name: string }[];
+  with?: string;
+}) {
+  const [open, setOpen] = useState(false);
+  const [search] = useSearchParams();
+  const change = useChange();
+  const at = search.get(field);
+  const choose = (id: string) => {
+    setOpen(false);
+    change({ [field]: id, ...(also && { [also]: '' }) });
+  };
+  const name = at === null ? all : (of.find((o) => o.id === at)?.name ?? at);
+  return (
+    <PopMenu
+      open={open}
+      setOpen={setOpen}
+      label={all}
+      target={
+        <button
+          type="button"
+          className={`chip ${at === null ? '' : 'acc'}`}
+          aria-haspopup="menu"
+          aria-expanded={open}
+          onClick={() => setOpen(!open)}
+        >
+          <span className="cut">{name}</span>
+          <Icon name="cdown" />
+        </button>
+      }
+    >
+      <PopItem checked={at === null} onClick={() => choose('')}>
+        {all}
+      </PopItem>
+      {of.map((o) => (
+        <PopItem key={o.id} checked={at === o.id} onClick={() => choose(o.id)}>
+          <bdi>{o.name}</bdi>
+        </PopItem>
+      ))}
+    </PopMenu>
+  );
+}

@@ -1,0 +1,203 @@
+import type { Named } from '@parley/client';
+import { useEffect, useRef, useState } from 'react';
+import { Link } from 'react-router';
+import { oneLine } from '../format/text';
+import { takes } from './groups';
+import type { ListQuery, ListRow } from './listing';
+import { leftAt, lookedAt } from '../conversation/lastViewed';
+import type { Mention, QueueView } from '../session/me';
+import { nameOf } from '../conversation/rows';
+import { t as main } from '../i18n';
+import { t } from './locales';
+import { useAim } from './useStableRows';
+import { Avatar, Empty, Skeleton, When } from '../ui/bits';
+import { useLive, useLiveState, useNow } from '../session/context';
+import { useReturning, waitsForAgent } from '../conversation/useReturning';
+
+/** The lists are read when the number of tickets or the agent's own work changes, and so often for what neither shows. */
+const AGAIN_MS = 60_000;
+/** The most rows that the server gives at once. */
+const PAGE = 200;
+
+/** Something that waits for the agent. */
+interface Waits {
+  conv: string;
+  number: number;
+  who: Named;
+  what: string;
+  text?: string;
+  at: number;
+}
+
+/** What waits for the agent: tickets, customers who returned, and mentions. */
+export function HomePage() {
+  return (
+    <>
+      <div className="top">
+        <h1 className="grow cut">{main('waitsForYou')}</h1>
+      </div>
+      <div className="grow" style={{ overflow: 'auto' }} role="region" aria-label={main('waitsForYou')} tabIndex={0}>
+        <Lines {...useWaits()} empty />
+      </div>
+    </>
+  );
+}
+
+/** The same above the hint of an empty page. It is not shown if nothing waits. */
+export function Home() {
+  const { of: all, more } = useWaits();
+  if (!all || all.length === 0) return null;
+  return (
+    <section
+      className="narrow"
+      aria-label={main('waitsForYou')}
+      style={{ overflow: 'auto', alignSelf: 'stretch', maxHeight: '60%' }}
+    >
+      <h2 className="over" style={{ padding: '18px 16px 6px' }}>
+        {main('waitsForYou')}
+      </h2>
+      <Lines of={all} more={more} />
+    </section>
+  );
+}
+
+/** What waits; of is null until the lists have arrived, more says that there are further tickets. */
+interface All {
+  of: Waits[] | null;
+  more: boolean;
+}
+
+function Lines({ of, more, empty = false }: All & { empty?: boolean }) {
+  const [held, hold] = useState(false);
+  const shown = useRef(of);
+  if (!held) shown.current = of;
+  const all = shown.current;
+  const hands = useAim(hold, (all ?? []).map((w) => w.conv).join());
+  if (!all) return <Skeleton rows={4} height={60} />;
+  if (all.length === 0)
+    return empty ? (
+      <Empty icon="check" title={t('nothingWaits')}>
+        {t('waitsMean')}
+      </Empty>
+    ) : null;
+  const lines = all.map(({ conv, number, who, what, text, at }) => (
+    <Link key={`${conv} ${what}`} data-conv={conv} className="arow" to={`/c/${number}?id=${conv}`}>
+      <Avatar id={who.id} name={who.name} />
+      <span className="cut" style={{ gridArea: 'name' }}>
+        <b>
+          <bdi>{who.name}</bdi>
+        </b>{' '}
+        <span className="meta num">#{number}</span>
+      </span>
+      <span className="sub cut" style={{ gridArea: 'last' }}>
+        <span>{what}</span>
+        {text && (
+          <>
+            : <bdi>{text}</bdi>
+          </>
+        )}
+      </span>
+      <When at={at} className="sub num at" />
+    </Link>
+  ));
+  return (
+    <div {...hands}>
+      {lines}
+      {more && (
+        <p style={{ padding: 16 }}>
+          <Link to="/all?kind=ticket&status=new">{t('allTickets')}</Link>
+        </p>
+      )}
+    </div>
+  );
+}
+
+function useWaits(): All {
+  const live = useLive();
+  const self = live.session.agent.id;
+  const online = useLiveState((s) => s.net.kind === 'online');
+  const me = useLiveState((s) => s.me);
+  const queues = useLiveState((s) => s.queues);
+  const now = useNow(AGAIN_MS);
+  useEffect(() => live.watch('queues'), [live]);
+  const changes = JSON.stringify([
+    queues?.map((q) => [q.id, q.tickets, q.oldest_ticket]),
+    me?.work?.map((w) => w.conv),
+    useReturning(),
+  ]);
+  const [pages, setPages] = useState<{ rows: ListRow[]; more: boolean }[] | null>(null);
+  useEffect(() => {
+    if (!online) return;
+    let gone = false;
+    const list = (query: ListQuery) =>
+      live.connection.request<{ rows: ListRow[]; more: boolean }>('list', {
+        sort: 'unanswered',
+        limit: PAGE,
+        ...query,
+      });
+    void Promise.all([
+      list({ kind: 'ticket', status: 'new' }),
+      list({ kind: 'ticket', owner: self, status: 'open' }),
+      list({ kind: 'ticket', owner: self, status: 'on_hold' }),
+      list({ kind: 'live', status: 'new' }),
+    ]).then(
+      (read) => gone || setPages(read),
+      () => {},
+    );
+    return () => {
+      gone = true;
+    };
+  }, [live, self, online, now, changes]);
+  return {
+    of:
+      pages &&
+      waits(
+        pages.flatMap((p) => p.rows),
+        me?.mentions ?? [],
+        self,
+        queues,
+        lookedAt(live),
+        leftAt(live),
+      ),
+    more: pages?.slice(0, -1).some((p) => p.more) ?? false,
+  };
+}
+
+/**
+ * Tickets that the agent can answer, customers who came back to the agent, and unread mentions. What came since the agent left is first, the
+ * oldest of it before the others. What needs no answer is left out from when the agent has looked at it until its next message.
+ * A customer who waits for this agent alone stays, because no other list of the agent has the conversation.
+ */
+export function waits(
+  rows: readonly ListRow[],
+  mentions: readonly Mention[],
+  self: string,
+  queues: readonly QueueView[] | null,
+  looked: ReadonlyMap<string, number>,
+  left: number,
+): Waits[] {
+  const returned = (r: ListRow) => r.returns_to?.id === self;
+  const ticket = (r: ListRow) =>
+    r.status === 'new'
+      ? takes(queues, r)
+      : r.owner?.id === self && (r.status !== 'open' || r.unanswered_since !== undefined);
+  const unseen = (r: ListRow) =>
+    waitsForAgent(r, self) ||
+    (r.kind === 'ticket' && r.status !== 'on_hold') ||
+    (looked.get(r.conv) ?? 0) < r.active_at;
+  return [
+    ...rows
+      .filter((r) => (r.kind === 'ticket' ? ticket(r) : returned(r)) && unseen(r))
+      .map((r) => ({
+        conv: r.conv,
+        number: r.number,
+        who: { id: r.contact, name: nameOf(r) },
+        what: t(r.kind === 'ticket' ? 'aTicket' : 'cameBack'),
+        text: r.subject ?? (r.last && oneLine(r.last.text)),
+        at: r.unanswered_since ?? r.queued_at ?? r.started_at,
+      })),
+    ...mentions
+      .filter((m) => m.unread)
+      .map((m) => ({ conv: m.conv, number: m.number, who: m.by, what: t('mentionsYou'), at: m.at })),
+  ].toSorted((a, b) => Number(a.at <= left) - Number(b.at <= left) || a.at - b.at);
+}

@@ -1,0 +1,41 @@
+import { Link } from 'react-router';
+import { toldOf } from '../conversation/mentions';
+import { t as main } from '../i18n';
+import { t } from './locales';
+import { Avatar, Empty, When } from '../ui/bits';
+import { useLive, useLiveState } from '../session/context';
+import { rich } from '../ui/rich';
+
+/** The notes that mention this agent, the newest first. */
+export function MentionsPage() {
+  const mentions = useLiveState((s) => s.me)?.mentions ?? [];
+  const rows = useLiveState((s) => s.rows);
+  const self = useLive().session.agent.id;
+  return (
+    <>
+      <div className="top">
+        <h1 className="grow cut">{main('mentions')}</h1>
+      </div>
+      <div className="grow" style={{ overflow: 'auto' }} role="region" aria-label={main('mentions')} tabIndex={0}>
+        {mentions.length === 0 && (
+          <Empty icon="note" title={t('noMentions')}>
+            {t('mentionsMean')}
+          </Empty>
+        )}
+        {mentions.map(({ conv, number, by, at, unread }) => {
+          const said = rich(main(toldOf({ at }, rows.get(conv), self)), { name: <bdi>{by.name}</bdi> });
+          return (
+            <Link key={conv} className="arow" to={`/c/${number}?id=${conv}`}>
+              <Avatar id={by.id} name={by.name} />
+              <span className="cut">{unread ? <b>{said}</b> : said}</span>
+              <span className="sub cut">
+                <span className="num">#{number}</span> <bdi>{rows.get(conv)?.name}</bdi>
+              </span>
+              <When at={at} className="sub num at" />
+            </Link>
+          );
+        })}
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,13 @@
+import { useEffect } from 'react';
+import { t } from './locales';
+import { useLive, useLiveState } from '../session/context';
+
+/** Says why a conversation may not be found, to those who do not see all queues. */
+export function WhichYouSee() {
+  const live = useLive();
+  useEffect(() => live.watch('queues'), [live]);
+  const limited = useLiveState(
+    ({ queues, centre }) => queues !== null && centre !== null && queues.length < centre.queues.length,
+  );
+  return limited ? t('whichYouSee') : null;
+}

@@ -1,0 +1,205 @@
+import { Suspense, useCallback, useEffect, useRef, useState } from 'react';
+import { useLocation, useNavigate, useParams, useSearchParams } from 'react-router';
+import { inNoQueue } from './groups';
+import { look } from '../conversation/lastViewed';
+import { remember, convOf } from '../conversation/numbers';
+import { t } from '../i18n';
+import { Empty } from '../ui/bits';
+import { useLive, useLiveState } from '../session/context';
+import { useFilter } from './FilterButton';
+import { useCommand } from '../keyboard/KeyListener';
+import { early, later } from '../ui/lazyComponent';
+import { List } from './List';
+import { usePhone } from '../ui/mediaQuery';
+
+const conversation = () => import('../conversation/Conversation');
+const Conversation = later('main', conversation, (m) => m.Conversation);
+const card = () => import('../contacts/Card');
+const Card = later('lists', card, (m) => m.Card);
+const AllBeside = later(
+  'lists',
+  () => import('./AllPage'),
+  (m) => m.AllBeside,
+);
+const SearchBeside = later(
+  'lists',
+  () => import('./search/SearchPage'),
+  (m) => m.SearchBeside,
+);
+const Gone = later(
+  'lists',
+  () => import('../conversation/Gone'),
+  (m) => m.Gone,
+);
+const Home = later(
+  'lists',
+  () => import('./HomePage'),
+  (m) => m.Home,
+);
+const Beside = later('lists', card, (m) => m.Beside);
+
+/** Lists that stay beside a conversation that was opened from them, by their name in the address. */
+const BESIDE: Partial<Record<string, typeof AllBeside>> = { all: AllBeside, search: SearchBeside };
+
+/** The main page: the list, the conversation in the address and the customer's card. */
+export function Work() {
+  const { number } = useParams();
+  const live = useLive();
+  const navigate = useNavigate();
+  const { pathname } = useLocation();
+  const filter = useFilter();
+  const phone = usePhone();
+  const [search, setSearch] = useSearchParams();
+  const online = useLiveState((s) => s.net.kind === 'online');
+  // Only ids and single rows are selected, not the whole map, so that events in other conversations cause no render.
+  const known = useLiveState((s) => (number === undefined ? undefined : find(s.rows, Number(number))));
+  const conv = number === undefined ? undefined : (known ?? search.get('id') ?? convOf(Number(number)));
+  const row = useLiveState((s) => (conv === undefined ? undefined : s.rows.get(conv)));
+  const beside = search.get('beside') ?? undefined;
+  const Results = BESIDE[search.get('in') ?? ''];
+  const cardOpen = search.get('card') === '1' || beside !== undefined;
+  const missing = useMissing(number, conv, row !== undefined, online);
+  const shown = useRef({ number: '', conv: '' });
+  if (row && number !== undefined) shown.current = { number, conv: row.conv };
+
+  // Loaded while the rows arrive or the agent looks at the list, so that a conversation opens immediately.
+  useEffect(() => void early('main', conversation), []);
+  useEffect(() => {
+    if (row) remember(row.number, row.conv);
+  }, [row?.number, row?.conv]);
+
+  useEffect(() => {
+    live.store.set({ current: conv ?? null });
+    if (conv) look(live, conv);
+    return () => {
+      if (conv) look(live, conv);
+      live.store.set({ current: null, refused: null });
+    };
+  }, [conv, live]);
+
+  const change = (name: string, value: string | undefined) => {
+    const next = new URLSearchParams(search);
+    if (value === undefined) next.delete(name);
+    else next.set(name, value);
+    setSearch(next, { replace: value === undefined });
+  };
+  const toggle = useSame(() => change('card', cardOpen ? undefined : '1'));
+  const shut = useSame(() => change('card', undefined));
+  const showBeside = useSame((c: string) => change('beside', c));
+  useCommand('card', row ? () => change('card', cardOpen ? undefined : '1') : null);
+  useCommand('back', () => {
+    if (beside !== undefined) return change('beside', undefined);
+    if (search.get('card') === '1') return change('card', undefined);
+    if (pathname.startsWith('/work')) return false;
+    void navigate(filter.list);
+    return undefined;
+  });
+
+  return (
+    <div className={`work ${number === undefined ? '' : 'has-conv'} ${cardOpen ? 'card-open' : ''}`}>
+      {Results ? (
+        <Suspense fallback={<section className="listpane" />}>
+          <Results current={conv} quiet={phone} />
+        </Suspense>
+      ) : (
+        <List current={conv} quiet={phone && number !== undefined} />
+      )}
+      <section
+        className="conv"
+        data-pane
+        aria-label={row ? t('convNumber', { number: row.number }) : t('conversation')}
+      >
+        {row ? (
+          <Suspense fallback={<div aria-busy="true" className="pane" />}>
+            <Conversation key={row.conv} row={row} found={Number(search.get('seq')) || undefined} toggleCard={toggle} />
+          </Suspense>
+        ) : missing && shown.current.number === number ? (
+          <Suspense>
+            <Gone {...shown.current} />
+          </Suspense>
+        ) : missing ? (
+          <Empty icon="search" title={t('numberNotHere', { number: number ?? '' })}>
+            {t('numberNotHereWhy')}
+          </Empty>
+        ) : number !== undefined ? (
+          <div aria-busy="true" className="pane" />
+        ) : (
+          <>
+            {online && !phone && (
+              <Suspense>
+                <Home />
+              </Suspense>
+            )}
+            <Resting />
+          </>
+        )}
+      </section>
+      {row && (
+        <aside aria-label={t('customer')} data-pane>
+          <Suspense>
+            {beside !== undefined ? (
+              <Beside key={beside} conv={beside} close={() => change('beside', undefined)} />
+            ) : (
+              <Card row={row} open={showBeside} close={search.get('card') === '1' ? shut : undefined} />
+            )}
+          </Suspense>
+        </aside>
+      )}
+    </div>
+  );
+}
+
+function Resting() {
+  const accepting = useLiveState((s) => s.me === null || s.me.presence === 'accepting');
+  const some = useLiveState((s) => (s.me?.work ?? []).length > 0);
+  const alone = useLiveState((s) => inNoQueue(s.queues));
+  const full = useLiveState((s) => s.me !== null && s.me.workload >= s.me.limit);
+  if (alone && !some)
+    return (
+      <Empty icon="stNew" title={t('inNoQueue')}>
+        {t('adminAdds')}
+      </Empty>
+    );
+  const next = alone ? '' : t(!accepting ? 'pickOrAccept' : full ? 'slotsFull' : 'nextIsOffered');
+  return (
+    <Empty icon="inbox" title={t('noConvOpen')}>
+      {some && `${t('chooseOne')} `}
+      {next}
+    </Empty>
+  );
+}
+
+/**
+ * Returns a function that stays the same in every render and calls the latest version of run, so that components
+ * receiving it do not render again.
+ */
+function useSame<A extends unknown[]>(run: (...args: A) => void): (...args: A) => void {
+  const ref = useRef(run);
+  ref.current = run;
+  return useCallback((...args: A) => ref.current(...args), []);
+}
+
+function find(rows: ReadonlyMap<string, { number: number; conv: string }>, number: number): string | undefined {
+  for (const row of rows.values()) if (row.number === number) return row.conv;
+  return undefined;
+}
+
+/** Requests a conversation that is not loaded; returns true if it does not exist. */
+function useMissing(number: string | undefined, conv: string | undefined, here: boolean, online: boolean): boolean {
+  const live = useLive();
+  const [missing, set] = useState(false);
+  useEffect(() => {
+    set(false);
+    if (number === undefined || here || !online) return;
+    // Right after signing in, the rows of the agent's own conversations are still arriving.
+    const timer = setTimeout(() => {
+      const asked = conv === undefined ? live.find(Number(number)) : live.view(conv);
+      asked.then(
+        (row) => row || set(true),
+        () => set(true),
+      );
+    }, 300);
+    return () => clearTimeout(timer);
+  }, [number, conv, here, online, live]);
+  return missing && !here;
+}

@@ -1,0 +1,33 @@
+import type { Key } from './locales';
+
+/** A column of the list of all conversations. */
+export interface Column {
+  /** Its name in commands and addresses. */
+  id: string;
+  name: Key;
+  /** The part of a row that shows it (lists/all.css). */
+  area: string;
+  width: string;
+}
+
+export const COLUMNS: readonly Column[] = [
+  { id: 'name', name: 'colCustomer', area: 'name', width: 'minmax(160px, 1fr)' },
+  { id: 'email', name: 'colEmail', area: 'em', width: 'minmax(0, 190px)' },
+  { id: 'served', name: 'colServed', area: 'who', width: 'minmax(0, 190px)' },
+  { id: 'started', name: 'colStarted', area: 'su', width: '96px' },
+  { id: 'duration', name: 'colDuration', area: 'du', width: '84px' },
+  { id: 'idle', name: 'colIdle', area: 'id', width: '84px' },
+];
+
+/** The columns of a list: those of its address, or those that the agent has chosen. The customer is always among them. */
+export function columnsOf(address: string | null, chosen: readonly string[]): readonly Column[] {
+  const ids = address === null ? chosen : address.split(',');
+  const found = [...new Set(ids)].flatMap((id) => COLUMNS.find((c) => c.id === id) ?? []);
+  return found.length === 0 ? COLUMNS : found.some((c) => c.id === 'name') ? found : [COLUMNS[0]!, ...found];
+}
+
+/** The grid of a row with these columns. The customer has two lines, and the status comes last. */
+export function gridOf(columns: readonly Column[]): string {
+  const line = (name: string) => `"av ${columns.map((c) => (c.id === 'name' ? name : c.area)).join(' ')} st" auto`;
+  return `${line('name')} ${line('last')} / 32px ${columns.map((c) => c.width).join(' ')} 110px`;
+}

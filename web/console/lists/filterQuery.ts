@@ -1,0 +1,47 @@
+import type { Status } from '@parley/client';
+import type { Attribute } from '../settings/model/config';
+import type { ListQuery } from './listing';
+import { momentsOf, periodOf, todayOf } from '../reports/report';
+
+/** Entries of the status filter that stand for other fields of a query. */
+const MORE_STATUSES: Readonly<Record<string, (at: Moment) => ListQuery>> = {
+  /** Everything that has not ended, or has. */
+  active: () => ({ ended: false }),
+  ended: () => ({ ended: true }),
+  /** What the figures of the wall count. */
+  answered: () => ({ figure: 'answered' }),
+  late: () => ({ figure: 'late' }),
+  abandoned: () => ({ figure: 'abandoned' }),
+  rated: ({ now, zone }) => ({ rated_since: todayOf(now, zone) }),
+  /** For supervisors. */
+  deleted: () => ({ deleted: true }),
+};
+
+export interface Moment {
+  now: number;
+  /** Of the centre. */
+  zone: string;
+}
+
+/** The query that an address stands for. attributes are those of the centre. */
+export function queryOf(search: URLSearchParams, attributes: readonly Attribute[], { now, zone }: Moment): ListQuery {
+  const query: ListQuery = {};
+  for (const name of ['queue', 'owner', 'kind', 'style', 'text'] as const)
+    if (search.has(name)) Object.assign(query, { [name]: search.get(name) });
+  const status = search.get('status');
+  if (status !== null) Object.assign(query, MORE_STATUSES[status]?.({ now, zone }) ?? { status: status as Status });
+  if (search.has('label')) query.labels = [search.get('label')!];
+  if (search.has('period')) Object.assign(query, momentsOf(periodOf(search, now, zone), zone));
+  const attribute = attributes.find((a) => a.key === search.get('attribute'));
+  const value = search.get('value');
+  if (attribute && value)
+    query.attributes = {
+      [attribute.key]:
+        attribute.type === 'number' ? Number(value) || 0 : attribute.type === 'checkbox' ? value === 'true' : value,
+    };
+  const of = search.get('of');
+  if (of === 'mine' || of === 'unassigned') query[of] = true;
+  const by = search.get('by');
+  if (by) Object.assign(query, { column: by.replace('-', ''), descending: by.startsWith('-') });
+  return query;
+}

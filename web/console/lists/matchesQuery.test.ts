@@ -1,0 +1,44 @@
+import { expect, test } from 'vitest';
+import { belongs } from './matchesQuery';
+import type { Became, ListQuery } from './listing';
+
+const row = {
+  conv: 'c',
+  number: 4711,
+  name: 'Zoë',
+  status: 'open',
+  queue: { id: 'q', name: 'Sales' },
+  owner: { id: 'me', name: 'Marta' },
+  last: { text: 'Where is my tent?' },
+} as Became;
+
+test.each<[ListQuery, Partial<Became>]>([
+  [{ mine: true }, { owner: { id: 'other', name: 'Jonas' } }],
+  [{ labels: ['vip'] }, { labels: ['late'] }],
+  [{ text: 'zoe tent' }, { last: { text: 'Thank you' } as Became['last'] }],
+  [{ text: '#4711' }, { number: 12 }],
+  [{}, { deleted_at: 1 }],
+  [{ deleted: true }, {}],
+  [{ attributes: { city: 'Berlin', paid: true } }, { attributes: { city: 'Berlin', paid: false } }],
+  [{ score: 'bad' }, { score: 'good' }],
+  [{ status: 'open' }, { status: 'snoozed' }],
+  [{ unassigned: true }, {}],
+])('a conversation that left the list %j', (query, change) => {
+  expect(belongs(query, { ...row, ...change }, 'me')).toBe(false);
+});
+
+test.each<[ListQuery, Partial<Became>]>([
+  [{ mine: true }, {}],
+  [{ mine: true }, { owner: { id: 'other', name: 'Jonas' }, participants: [{ id: 'me', name: 'Marta' }] }],
+  [
+    { mine: true, ended: true },
+    { owner: undefined, ended_at: 1 },
+  ],
+  [{ labels: ['vip'] }, { labels: ['late', 'vip'] }],
+  [{ text: ' Zoe  TENT ' }, {}],
+  [{ deleted: true }, { deleted_at: 1 }],
+  [{ attributes: { city: 'berlin', paid: true } }, { attributes: { city: 'Berlin', paid: true } }],
+  [{ since: 1, until: 2, style: 'messaging', contact: 'ctc_1', column: 'idle' }, {}],
+])('a conversation that is only further down in the list %j', (query, change) => {
+  expect(belongs(query, { ...row, ...change }, 'me')).toBe(true);
+});

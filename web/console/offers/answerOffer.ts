@@ -1,0 +1,72 @@
+import type { Refusal } from '@parley/client';
+import { t } from '../i18n';
+import { typeAhead } from '../conversation/composer/typeAhead';
+import { isMine } from '../session/causes';
+import { asked } from '../lists/groups';
+import type { Live } from '../session/live';
+import type { OfferCard } from './offerCards';
+import { called } from '../conversation/rows';
+import { words } from '../session/errorText';
+
+/** Accepts or declines an offer and shows the result on its card. An accepted conversation is opened, unless a text would be interrupted or lost. */
+export async function answer(live: Live, card: OfferCard, what: 'accept' | 'decline'): Promise<void> {
+  if (live.store.state.offers.find((c) => c.offer === card.offer)?.state !== 'open') return;
+  const { conv, offer } = card;
+  const before = live.store.state.rows.get(conv);
+  const question = before && asked(before, live.session.agent.id);
+  live.offers({ type: 'pressed', offer, what: what === 'accept' ? 'accepting' : 'declining' });
+  // A reply or a note is kept as a draft. The text of a form would be lost with its page.
+  const stays = writing() && !document.activeElement?.closest('.comp');
+  const ahead = what === 'accept' && !stays ? typeAhead(live, conv) : undefined;
+  try {
+    await live.command(what, { conv, offer });
+  } catch (error) {
+    ahead?.fails();
+    const refusal = error as Refusal;
+    live.offers({
+      type: 'refused',
+      offer,
+      words: words(error),
+      again: refusal.do === 'retry',
+      taken: refusal.code === 'offer_taken',
+      now: live.now(),
+    });
+    if (refusal.do === 'retry')
+      live.toast(words(error), {
+        bad: true,
+        cause: (s) => s.offers.some((o) => o.offer === offer && o.state === 'open'),
+      });
+    return;
+  }
+  live.offers({ type: what === 'accept' ? 'mine' : 'declined', offer });
+  if (what === 'decline') return;
+  const row = live.store.state.rows.get(conv) ?? (await live.view(conv).catch(() => undefined));
+  if (!row) return ahead?.fails();
+  ahead?.opens();
+  const open = () => live.go(`/c/${row.number}?id=${conv}`, { compose: true });
+  // The agent writes in a form, or has gone back to a draft since accepting.
+  if (writing())
+    live.toast(question && !question.transfer ? t('youJoined') : t('convIsYours', { conv: called(row) }), {
+      action: { name: t('open'), run: open },
+      cause: isMine(conv, live.session.agent.id),
+    });
+  else open();
+}
+
+/**
+ * Accepts an offer by its id after a click on a notification while no page was open. It is sent if the connection is
+ * established within 5 s.
+ */
+export function take(live: Live, offer: string, tries = 50): void {
+  const { offers, me, net } = live.store.state;
+  if (net.kind === 'idle') return; // signed out meanwhile
+  const card = offers.find((c) => c.offer === offer);
+  if (card) return void answer(live, card, 'accept');
+  if (tries === 0) return live.toast(t('offerOver'));
+  setTimeout(() => take(live, offer, net.kind === 'online' && me ? tries - 1 : tries), 100);
+}
+
+function writing(): boolean {
+  const at = globalThis.document?.activeElement;
+  return at?.matches('textarea:not(.ahead)') === true && (at as HTMLTextAreaElement).value.trim() !== '';
+}

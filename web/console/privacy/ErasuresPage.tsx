@@ -1,0 +1,240 @@
+import type { Erasure } from '@parley/client';
+import { useEffect, useState } from 'react';
+import { useSearchParams } from 'react-router';
+import { full } from '../format/clock';
+import { readErasures, type Receipts, type Wanted, wantedOf } from './erasures';
+import { refusal } from '../session/errorText';
+import { number } from '../i18n';
+import { type Key, t } from './locales';
+import { Empty, Icon, Skeleton } from '../ui/bits';
+import { useLive, useLiveState } from '../session/context';
+import { DayField } from '../ui/DayField';
+import './privacy.css';
+import { Strips } from '../shell/Strips';
+import { useChange, useTyped } from '../ui/useTyped';
+
+/** Receipts are read again after this time while one is not complete, and otherwise for new ones and for backups that were destroyed. */
+const [RUNNING_MS, RESTING_MS] = [2_000, 30_000];
+/** The receipt of a conversation appears some moments after its erasure, so the first reads follow each other quickly. */
+const QUICK_READS = 5;
+
+/** The first pages of the receipts. */
+export function useErasures(wanted: Wanted, pages: number) {
+  const query = JSON.stringify(wanted);
+  const live = useLive();
+  const online = useLiveState((s) => s.net.kind === 'online');
+  const [receipts, setReceipts] = useState<Receipts | null>(null);
+  const [problem, setProblem] = useState('');
+  useEffect(() => {
+    if (!online) return;
+    let gone = false;
+    let reads = 0;
+    let timer: ReturnType<typeof setTimeout>;
+    const again = (soon: boolean) => void (timer = setTimeout(read, soon ? RUNNING_MS : RESTING_MS));
+    const read = () =>
+      void readErasures(live.connection, JSON.parse(query) as Wanted, pages).then(
+        (ok) =>
+          gone || (setReceipts(ok), setProblem(''), again(++reads < QUICK_READS || ok.erasures.some((e) => !e.done))),
+        (error: unknown) =>
+          gone || (setProblem(t('erasuresFailed', { why: refusal(error).said })), again(refusal(error).again)),
+      );
+    read();
+    return () => {
+      gone = true;
+      clearTimeout(timer);
+    };
+  }, [live, online, query, pages]);
+  return { receipts, problem };
+}
+
+/** The receipts of all erasures, the newest first. The filters stand in the address. */
+export function ErasuresPage() {
+  const [search] = useSearchParams();
+  // The days are the reader's, as the times on the receipts are.
+  const wanted = wantedOf(search, new Intl.DateTimeFormat().resolvedOptions().timeZone);
+  return (
+    <>
+      <div className="top">
+        <h1 className="grow cut">{t('erasures')}</h1>
+      </div>
+      <Strips />
+      <Filters />
+      {wanted ? <Found key={JSON.stringify(wanted)} wanted={wanted} /> : <NoneFound />}
+    </>
+  );
+}
+
+function Filters() {
+  const [search] = useSearchParams();
+  const [text, setText] = useTyped('find');
+  const agents = useLiveState((s) => s.centre)?.agents ?? [];
+  const former = useLiveState((s) => s.former);
+  const set = useChange();
+  return (
+    <div className="receipt-choice" role="search">
+      <label>
+        <span>{t('findReceipt')}</span>
+        <input className="in" type="search" dir="ltr" value={text} onChange={(e) => setText(e.target.value)} />
+      </label>
+      <label>
+        <span>{t('receiptBy')}</span>
+        <select className="in" value={search.get('who') ?? ''} onChange={(e) => set({ who: e.target.value })}>
+          <option value="">{t('receiptAnybody')}</option>
+          {[...agents, ...former].map((a) => (
+            <option key={a.id} value={a.id} dir="auto">
+              {a.name}
+            </option>
+          ))}
+        </select>
+      </label>
+      {(['first', 'last'] as const).map((day) => (
+        <label key={day}>
+          <span>{t(day === 'first' ? 'receiptFirstDay' : 'receiptLastDay')}</span>
+          <DayField value={search.get(day) ?? ''} onDay={(chosen) => set({ [day]: chosen })} />
+        </label>
+      ))}
+    </div>
+  );
+}
+
+function NoneFound() {
+  return (
+    <Empty icon="search" title={t('noReceiptFound')}>
+      {t('noReceiptFoundWhy')}
+    </Empty>
+  );
+}
+
+function Found({ wanted }: { wanted: Wanted }) {
+  const [pages, setPages] = useState(1);
+  const { receipts, problem } = useErasures(wanted, pages);
+  const none =
+    Object.keys(wanted).length > 0 ? (
+      <NoneFound />
+    ) : (
+      <Empty icon="trash" title={t('noErasures')}>
+        {t('noErasuresWhy')}
+      </Empty>
+    );
+  return (
+    <>
+      {problem && (
+        <div className="strips">
+          <div className="bar bad" role="alert">
+            <Icon name="oct" />
+            <span>{problem}</span>
+          </div>
+        </div>
+      )}
+      {receipts === null ? (
+        !problem && <Skeleton rows={4} height={120} />
+      ) : receipts.erasures.length === 0 ? (
+        none
+      ) : (
+        <div className="page" role="region" aria-label={t('erasures')} tabIndex={0}>
+          {receipts.erasures.map((e) => (
+            <Receipt key={`${e.contact ?? e.conv} ${e.at}`} of={e} />
+          ))}
+          {receipts.more && (
+            <button type="button" className="btn" onClick={() => setPages(pages + 1)}>
+              {t('more')}
+            </button>
+          )}
+        </div>
+      )}
+    </>
+  );
+}
+
+const WHY: Partial<Record<string, Key>> = { on_request: 'whyOnRequest', deleted_before: 'whyDeletedBefore' };
+
+/** One erasure: who did it, how far it is, and where the data still is. */
+export function Receipt({ of: e, title }: { of: Erasure; title?: string }) {
+  const why = WHY[e.why];
+  const lost = e.lost ?? [];
+  return (
+    <section className="card receipt">
+      <header>
+        <h2>
+          {title ??
+            (e.contact ? t('customer') : e.number ? t('receiptOfConv', { number: e.number }) : t('conversation'))}
+        </h2>
+        {e.backups.length + lost.length > 0 && (
+          <span className="chip warn">
+            <Icon name="warn" />
+            {t('receiptCopies')}
+          </span>
+        )}
+        <span className={`chip ${e.done ? 'ok' : ''}`} role="status">
+          <Icon name={e.done ? 'check' : 'clock'} />
+          {t(e.done ? 'receiptDone' : 'receiptRuns')}
+        </span>
+      </header>
+      <dl>
+        <dt>{t('receiptAt')}</dt>
+        <dd>{full(e.at)}</dd>
+        {e.by && (
+          <>
+            <dt>{t('receiptBy')}</dt>
+            <dd>
+              <bdi>{e.by.name}</bdi>
+            </dd>
+          </>
+        )}
+        {why && (
+          <>
+            <dt>{t('receiptWhy')}</dt>
+            <dd>{t(why)}</dd>
+          </>
+        )}
+        {e.contact && (
+          <>
+            <dt>{t('receiptId')}</dt>
+            <dd>
+              <bdi>{e.contact}</bdi>
+            </dd>
+          </>
+        )}
+        {e.contact && (e.done || e.conversations > 0) && (
+          <>
+            <dt>{t('receiptConvs')}</dt>
+            <dd>{number(e.conversations)}</dd>
+          </>
+        )}
+        {e.nodes.length > 0 && (
+          <>
+            <dt>{t('receiptNodes')}</dt>
+            <dd>
+              <bdi>{e.nodes.join(', ')}</bdi>
+            </dd>
+          </>
+        )}
+        {lost.length > 0 && (
+          <>
+            <dt>{t('receiptLost')}</dt>
+            <dd>
+              <bdi>{lost.join(', ')}</bdi>
+            </dd>
+          </>
+        )}
+        {e.backups.length > 0 && (
+          <>
+            <dt>{t('receiptBackups')}</dt>
+            <dd>
+              {e.backups.map((b) => (
+                <p key={b.name}>
+                  {full(b.at)}
+                  <br />
+                  <bdi className="meta">
+                    {b.name}, {b.path}
+                  </bdi>
+                </p>
+              ))}
+              {e.older_backups ? <p>{t('receiptOlder', { n: number(e.older_backups) })}</p> : null}
+            </dd>
+          </>
+        )}
+      </dl>
+    </section>
+  );
+}

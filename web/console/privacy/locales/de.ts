@@ -1,0 +1,75 @@
+import type { Privacy } from './.';
+
+export const words: Privacy = {
+  personalData: 'Personenbezogene Daten',
+  personalDataMeans: 'Kunden können eine Kopie ihrer Daten verlangen oder deren Löschung.',
+  othersNotIncluded:
+    'Andere Datensätze haben dieselbe E-Mail-Adresse und sind nicht eingeschlossen. Wenn es dieselbe Person ist, führen Sie sie zuerst zusammen.',
+  exportData: 'Daten exportieren',
+  exportMeans:
+    'Eine Datei mit den Angaben des Kunden, zusammengeführten Datensätzen, Sperren und allen Gesprächen, auch gelöschten. Anhänge werden mit Namen aufgeführt.',
+  exportPage: 'Seite zum Lesen und Drucken (HTML)',
+  exportJson: 'Daten für andere Programme (JSON)',
+  exportLanguage: 'Sprache der Seite',
+  exportTheirLanguage: 'Sprache des Kunden',
+  exportNotes: 'Notizen des Teams einschließen',
+  exportCheck:
+    'Prüfen Sie, wer anfragt, und lesen Sie die Datei vor dem Versenden. Der Export steht im Änderungsprotokoll.',
+  exportSave: 'Datei speichern',
+  exportRuns: 'Daten werden gesammelt …',
+  exportFailed: 'Nicht exportiert. {why}',
+  exportLeftOut:
+    'Die Datei wurde gespeichert, ist aber unvollständig. Gespräche, die Sie nicht lesen dürfen: {n}. Wer Zugriff auf alle Warteschlangen hat, kann alles exportieren.',
+  eraseCustomer: 'Kunden endgültig löschen',
+  eraseForGood: 'Endgültig löschen',
+  eraseCustomerAsk: 'Diesen Kunden endgültig löschen?',
+  eraseConvAsk: 'Gespräch #{number} endgültig löschen?',
+  eraseSomeAsk: { one: '{n} Gespräch endgültig löschen?', other: '{n} Gespräche endgültig löschen?' },
+  eraseGoes: 'Was gelöscht wird',
+  eraseStays: 'Was bleibt',
+  eraseCustomerGoes:
+    'Name, E-Mail-Adresse und Attribute, die zusammengeführten Datensätze und alle Gespräche mit Nachrichten, Notizen und Dateien. Offene Gespräche enden. Schreibt der Kunde wieder aus demselben Browser oder Konto, beginnt ein leerer Datensatz mit derselben Kennung.',
+  eraseConvGoes:
+    'Nachrichten, Notizen, Dateien, Attribute und Kommentare sowie die Namen und Adressen darin. Ein offenes Gespräch endet.',
+  eraseCardStays: 'Die anderen Gespräche des Kunden und die Kundenkarte, solange es noch eines gibt.',
+  eraseBanStays: 'Eine Sperre, ohne Namen und Grund.',
+  eraseOtherQueues:
+    'Dieser Kunde hat auch Gespräche in Warteschlangen, die Sie nicht sehen. Fragen Sie jemanden, der alle Warteschlangen sieht.',
+  eraseFiguresStay:
+    'Wer wann in welcher Warteschlange was getan hat, damit Berichte stimmen. Ältere Sicherungen, gespeicherte Dateien und gesendete E-Mails bleiben unverändert.',
+  eraseUnderstood: 'Mir ist klar, dass sich das nicht rückgängig machen lässt.',
+  eraseCancel: 'Abbrechen',
+  eraseFailed: 'Nicht gelöscht. {why}',
+  convErased: 'Gespräch #{number} endgültig gelöscht',
+  someErased: { one: '{n} endgültig gelöscht', other: '{n} endgültig gelöscht' },
+  showReceipt: 'Beleg anzeigen',
+  customerErased: 'Dieser Kunde wurde endgültig gelöscht',
+  erasedEarlier: 'Frühere Daten dieses Kunden wurden endgültig gelöscht',
+  customerUnread:
+    'Es gibt kein Gespräch dieses Kunden, das Sie lesen können. Die Angaben des Kunden können trotzdem noch gespeichert sein.',
+  noErasures: 'Es wurde nichts endgültig gelöscht',
+  noErasuresWhy: 'Wird ein Kunde oder ein Gespräch endgültig gelöscht, erscheint hier der Beleg.',
+  findReceipt: 'Gesprächsnummer oder Kundenkennung',
+  receiptAnybody: 'Alle',
+  receiptFirstDay: 'Erster Tag',
+  receiptLastDay: 'Letzter Tag',
+  noReceiptFound: 'Kein Beleg gefunden',
+  noReceiptFoundWhy:
+    'Belege enthalten keine Namen und Adressen. Ein Gespräch, das mit seinem Kunden gelöscht wurde, hat keinen eigenen Beleg.',
+  erasuresFailed: 'Die Belege konnten nicht geladen werden. {why}',
+  receiptOfConv: 'Gespräch #{number}',
+  receiptRuns: 'Läuft',
+  receiptDone: 'Auf allen Knoten gelöscht',
+  receiptAt: 'Wann',
+  receiptBy: 'Von',
+  receiptWhy: 'Grund',
+  receiptId: 'Kennung',
+  receiptConvs: 'Gespräche',
+  receiptNodes: 'Knoten, die noch nicht fertig sind',
+  receiptLost: 'Entfernte Knoten, deren Platten die Daten noch enthalten',
+  receiptBackups: 'Sicherungen, die die Daten noch enthalten',
+  receiptOlder: 'Ältere: {n}',
+  receiptCopies: 'Kopien vorhanden',
+  whyOnRequest: 'Auf Anforderung',
+  whyDeletedBefore: '30 Tage zuvor gelöscht',
+};

@@ -1,0 +1,75 @@
+import type { Privacy } from './.';
+
+export const words: Privacy = {
+  personalData: 'Données personnelles',
+  personalDataMeans: 'Les clients peuvent demander une copie de leurs données, ou leur effacement.',
+  othersNotIncluded:
+    'D’autres fiches ont la même adresse e-mail et ne sont pas incluses. S’il s’agit de la même personne, fusionnez-les d’abord.',
+  exportData: 'Exporter les données',
+  exportMeans:
+    'Un fichier avec les informations du client, les fiches fusionnées, les blocages et toutes les conversations, même supprimées. Les pièces jointes sont citées par leur nom.',
+  exportPage: 'Page à lire et à imprimer (HTML)',
+  exportJson: 'Données pour d’autres logiciels (JSON)',
+  exportLanguage: 'Langue de la page',
+  exportTheirLanguage: 'Langue du client',
+  exportNotes: 'Inclure les notes de l’équipe',
+  exportCheck:
+    'Vérifiez qui fait la demande et lisez le fichier avant de l’envoyer. L’export est noté dans le journal d’audit.',
+  exportSave: 'Enregistrer le fichier',
+  exportRuns: 'Collecte des données…',
+  exportFailed: 'Export impossible. {why}',
+  exportLeftOut:
+    'Le fichier est enregistré, mais incomplet. Conversations que vous ne pouvez pas lire : {n}. Une personne ayant accès à toutes les files peut tout exporter.',
+  eraseCustomer: 'Effacer le client',
+  eraseForGood: 'Effacer définitivement',
+  eraseCustomerAsk: 'Effacer définitivement ce client ?',
+  eraseConvAsk: 'Effacer définitivement la conversation #{number} ?',
+  eraseSomeAsk: { other: 'Effacer définitivement les conversations ({n}) ?' },
+  eraseGoes: 'Ce qui est effacé',
+  eraseStays: 'Ce qui reste',
+  eraseCustomerGoes:
+    'Le nom, l’adresse e-mail et les attributs, les fiches fusionnées et toutes les conversations avec leurs messages, notes et fichiers. Les conversations ouvertes se terminent. Si le client écrit de nouveau depuis le même navigateur ou compte, une fiche vide commence sous le même identifiant.',
+  eraseConvGoes:
+    'Les messages, notes, fichiers, attributs et commentaires, ainsi que les noms et adresses qu’ils contiennent. Une conversation ouverte se termine.',
+  eraseCardStays: 'Les autres conversations du client, et sa fiche tant qu’il en reste une.',
+  eraseBanStays: 'Un blocage, sans le nom ni le motif.',
+  eraseOtherQueues:
+    'Ce client a aussi des conversations dans des files que vous ne voyez pas. Demandez à une personne qui voit toutes les files.',
+  eraseFiguresStay:
+    'Qui a fait quoi, quand et dans quelle file, pour que les rapports restent justes. Les sauvegardes antérieures, les fichiers enregistrés et les e-mails envoyés ne changent pas.',
+  eraseUnderstood: 'Je comprends que c’est irréversible.',
+  eraseCancel: 'Annuler',
+  eraseFailed: 'Effacement impossible. {why}',
+  convErased: 'Conversation #{number} effacée',
+  someErased: { other: 'Effacées : {n}' },
+  showReceipt: 'Voir le reçu',
+  customerErased: 'Ce client a été effacé',
+  erasedEarlier: 'Des données antérieures de ce client ont été effacées',
+  customerUnread:
+    'Vous ne pouvez lire aucune conversation de ce client. Ses informations sont peut-être encore conservées.',
+  noErasures: 'Rien n’a été effacé',
+  noErasuresWhy: 'Quand un client ou une conversation est effacé définitivement, le reçu apparaît ici.',
+  findReceipt: 'Numéro de conversation ou identifiant du client',
+  receiptAnybody: 'Tout le monde',
+  receiptFirstDay: 'Premier jour',
+  receiptLastDay: 'Dernier jour',
+  noReceiptFound: 'Aucun reçu trouvé',
+  noReceiptFoundWhy:
+    'Les reçus ne contiennent ni noms ni adresses. Une conversation effacée avec son client n’a pas de reçu propre.',
+  erasuresFailed: 'Les reçus n’ont pas pu être chargés. {why}',
+  receiptOfConv: 'Conversation #{number}',
+  receiptRuns: 'En cours',
+  receiptDone: 'Effacé sur tous les nœuds',
+  receiptAt: 'Quand',
+  receiptBy: 'Par',
+  receiptWhy: 'Motif',
+  receiptId: 'Identifiant',
+  receiptConvs: 'Conversations',
+  receiptNodes: 'Nœuds qui n’ont pas terminé',
+  receiptLost: 'Nœuds retirés dont les disques contiennent encore les données',
+  receiptBackups: 'Sauvegardes qui contiennent encore les données',
+  receiptOlder: 'Plus anciennes : {n}',
+  receiptCopies: 'Des copies subsistent',
+  whyOnRequest: 'Sur demande',
+  whyDeletedBefore: 'Supprimée 30 jours plus tôt',
+};

@@ -1,0 +1,213 @@
+import { Refusal } from '@parley/client';
+import { Fragment, useEffect, useState } from 'react';
+import { clock } from '../format/clock';
+import { csv, saveCsv } from '../format/csv';
+import { wallTime } from '../format/snooze';
+import type { Live } from '../session/live';
+import { presenceWord, reasonWord } from '../session/me';
+import { begins, type Choice, queryOf } from './report';
+import { type AgentStates, daysOf, lasted, type Span, spansOf, type State, type States } from './states';
+import { tag } from '../i18n';
+import { list, t } from './locales';
+import { Empty, Skeleton, UNKNOWN } from '../ui/bits';
+import { useLive, useLiveState } from '../session/context';
+
+const SHOWN = ['accepting', 'not_accepting', 'break', 'call'] as const satisfies State[];
+
+/** What agents did on each day, as bars over the day and as times. got is told what can be saved. */
+export function StatesOfAgents({
+  choice,
+  zone,
+  got,
+  whyNot,
+}: {
+  choice: Choice;
+  zone: string;
+  got: (states: States | undefined) => void;
+  whyNot: (error: unknown) => string;
+}) {
+  const live = useLive();
+  const online = useLiveState((s) => s.net.kind === 'online');
+  const { metric: _, ...body } = queryOf(choice, zone);
+  const query = JSON.stringify(body);
+  const [answer, setAnswer] = useState<{ query: string; states?: States; why?: string } | null>(null);
+  useEffect(() => {
+    if (!online) return undefined;
+    let outdated = false;
+    got(undefined);
+    (live.connection.request('states', JSON.parse(query) as object) as Promise<unknown>).then(
+      (a) => outdated || (setAnswer({ query, states: a as States }), got(a as States)),
+      (error: unknown) =>
+        outdated ||
+        setAnswer({
+          query,
+          why: error instanceof Refusal && error.details['field'] === 'since' ? t('statesTooLong') : whyNot(error),
+        }),
+    );
+    return () => {
+      outdated = true;
+    };
+  }, [live, online, query, got, whyNot]);
+  if (answer?.query !== query) return <Skeleton rows={4} height={60} />;
+  const { states } = answer;
+  if (!states) return <Empty icon="warn" title={answer.why!} />;
+  const days = daysOf(choice.first, choice.last, zone)
+    .map((day) => ({
+      ...day,
+      agents: states.agents
+        .map((a) => ({ a, spans: spansOf(a, day.from, Math.min(day.until, states.until)) }))
+        .filter(({ spans }) => spans.some((s) => s.state !== 'offline')),
+    }))
+    .filter(({ agents }) => agents.length > 0);
+  return (
+    <>
+      <div className="card rep-figure">
+        <h2>{list('figureNames')['states']}</h2>
+        <p>{list('figureMeans')['states']}</p>
+        <p className="meta">
+          {t('zoneOfReport', { zone })}
+          {states.partial && ` ${t('partialReport')}`}
+        </p>
+        <ul className="rep-keys" aria-hidden="true">
+          {SHOWN.map((state) => (
+            <li key={state}>
+              <i className={state} />
+              {presenceWord(state)}
+            </li>
+          ))}
+        </ul>
+      </div>
+      {days.length === 0 ? (
+        <Empty icon="user" title={t('nobodySignedIn')} />
+      ) : (
+        <section className="card rep-table" aria-label={list('figureNames')['states']} tabIndex={0}>
+          <table className="tbl blocks rep-states">
+            <thead>
+              <tr>
+                <th>{list('groupNames')['agent']}</th>
+                <td />
+                {SHOWN.map((state) => (
+                  <th key={state} className="r">
+                    {presenceWord(state)}
+                  </th>
+                ))}
+              </tr>
+            </thead>
+            {days.map(({ day, from, until, agents }) => (
+              <tbody key={day}>
+                <tr>
+                  <th scope="rowgroup">
+                    {new Intl.DateTimeFormat(tag(), {
+                      weekday: 'short',
+                      day: 'numeric',
+                      month: 'short',
+                      timeZone: 'UTC',
+                    }).format(Date.parse(day))}
+                  </th>
+                  <td aria-hidden="true">
+                    <span className="rep-hours">
+                      {[0, 1, 2, 3].map((n) => (
+                        <span key={n}>{wallTime(from + (n * (until - from)) / 4, zone).slice(11)}</span>
+                      ))}
+                    </span>
+                  </td>
+                  <td colSpan={SHOWN.length} />
+                </tr>
+                {agents.map(({ a, spans }) => (
+                  <Row key={a.id} agent={a} spans={spans} from={from} until={until} zone={zone} />
+                ))}
+              </tbody>
+            ))}
+          </table>
+        </section>
+      )}
+    </>
+  );
+}
+
+function Row({
+  agent,
+  spans,
+  from,
+  until,
+  zone,
+}: {
+  agent: AgentStates;
+  spans: readonly Span[];
+  from: number;
+  until: number;
+  zone: string;
+}) {
+  const at = (time: number) => (1000 * (time - from)) / (until - from);
+  const time = (ms: number) => wallTime(ms, zone).slice(11);
+  return (
+    <tr>
+      <td>
+        <bdi>{agent.name}</bdi>
+      </td>
+      <td aria-hidden="true">
+        <svg viewBox="0 0 1000 20" preserveAspectRatio="none">
+          {[250, 500, 750].map((x) => (
+            <line key={x} x1={x} x2={x} y1={0} y2={20} />
+          ))}
+          {spans
+            .filter((s) => s.state !== 'offline')
+            .map((s) => (
+              <rect key={s.from} className={s.state} x={at(s.from)} width={at(s.until) - at(s.from)}>
+                <title>{`${presenceWord(s.state, s.reason)}, ${time(s.from)}–${time(s.until)}`}</title>
+              </rect>
+            ))}
+        </svg>
+      </td>
+      {SHOWN.map((state) => {
+        const { ms, reasons } = lasted(spans, state);
+        return (
+          <td key={state} className="r num" data-of={presenceWord(state)}>
+            <span>
+              {ms ? clock(ms) : UNKNOWN}
+              {state === 'break' &&
+                reasons.map(([reason, part]) => (
+                  <Fragment key={reason}>
+                    <br />
+                    <small className="meta">
+                      <bdi>{reasonWord(reason)}</bdi> {clock(part)}
+                    </small>
+                  </Fragment>
+                ))}
+            </span>
+          </td>
+        );
+      })}
+    </tr>
+  );
+}
+
+/** Saves one line for each state. Times are those of the centre. */
+export function saveStates(live: Live, { agents, until }: States, { first, last }: Choice, zone: string): void {
+  const heads = list('stateColumns');
+  const time = (ms: number) => wallTime(ms, zone).replace('T', ' ');
+  saveCsv(
+    live,
+    `states ${first} ${last}.csv`,
+    csv([
+      [
+        list('groupNames')['agent']!,
+        heads['from']!,
+        heads['until']!,
+        heads['state']!,
+        heads['reason']!,
+        heads['seconds']!,
+      ],
+      ...agents.flatMap((a) =>
+        spansOf(a, begins(first, zone), until).map((s) => [
+          a.name,
+          time(s.from),
+          time(s.until),
+          presenceWord(s.state),
+          s.state === 'break' ? reasonWord(s.reason ?? '') : '',
+          Math.round((s.until - s.from) / 1000),
+        ]),
+      ),
+    ]),
+  );
+}

@@ -1,0 +1,67 @@
+import { Refusal } from '@parley/client';
+import { afterEach, expect, test } from 'vitest';
+import { speak } from '../i18n';
+import { notTaken } from '../conversation/assignRefusal';
+import { refusal, words } from './errorText';
+
+const refused = (code: string, message = 'Is not connected right now.') => new Refusal({ code, message });
+
+afterEach(() => speak('en'));
+
+test('a refusal about an agent has a subject', () => {
+  const said = (code: string, agent: string) => notTaken(refused(code), agent, 'Sales');
+  expect([
+    said('offline', 'Jonas'),
+    said('full', 'Jonas'),
+    said('full', ''),
+    said('on_call', ''),
+    said('not_member', 'Jonas'),
+    said('other', 'Jonas'),
+  ]).toEqual([
+    'Jonas is not connected',
+    'Jonas has no free slot',
+    'You have no free slot',
+    'You are on a call',
+    'Jonas is not in Sales',
+    'Is not connected right now.',
+  ]);
+});
+
+test('the client’s own codes are not the server’s', () => {
+  expect([words(refused('no_connection', 'No connection')), words(refused('offline')), words(new Error('x'))]).toEqual([
+    'No connection. Try again',
+    'Is not connected right now.',
+    'This did not work. Try again',
+  ]);
+});
+
+test('beside a button for another try nothing speaks of it; where none can help there is no button', () => {
+  const of = (code: string, message?: string) => Object.values(refusal(refused(code, message)));
+  expect([
+    of('no_answer'),
+    of('busy', 'A lot is going on right now. Trying again.'),
+    of('internal', 'Nothing was changed.'),
+    of('not_owner', 'Take it over first.'),
+  ]).toEqual([
+    ['No answer from the server', true],
+    ['A lot is going on right now.', true],
+    ['Nothing was changed.', true],
+    ['Take it over first.', false],
+  ]);
+});
+
+test('in another language the server’s English is not shown', async () => {
+  await speak('pl');
+  const busy = refused('busy', 'A lot is going on right now. Trying again.');
+  expect([
+    words(busy),
+    refusal(busy).said,
+    words(refused('of_tomorrow')),
+    notTaken(refused('full'), '', 'Sales'),
+  ]).toEqual([
+    'Serwer jest teraz bardzo obciążony. Spróbuj ponownie',
+    'Serwer jest teraz bardzo obciążony',
+    'To się nie udało',
+    'Nie masz wolnych miejsc',
+  ]);
+});

@@ -1,0 +1,33 @@
+import { Refusal } from '@parley/client';
+import { list, locale, t } from '../i18n';
+
+/** The reason of a refusal, without advice. The server's texts are English. */
+function said({ code, message }: Refusal): string {
+  return list('faults')[code] ?? (locale() === 'en' && message.trim() !== '' ? sentence(message) : t('notDone'));
+}
+
+/** Whether another attempt can help. */
+function again(error: unknown): boolean {
+  return !(error instanceof Refusal) || error.do !== 'stop' || /^internal|^http_5/.test(error.code);
+}
+
+/** A sentence for any kind of error, never only a code. */
+export function words(error: unknown): string {
+  if (!(error instanceof Refusal)) return t('thenTryAgain', { why: t('notDone') });
+  return list('faults')[error.code] !== undefined && error.do !== 'fix' && again(error)
+    ? t('thenTryAgain', { why: said(error) })
+    : said(error);
+}
+
+/** The same next to a button for another attempt, without the advice; again: whether an attempt can help. */
+export function refusal(error: unknown): { said: string; again: boolean } {
+  return {
+    said: error instanceof Refusal ? said(error).replace(/ Trying again.*/, '') : t('notDone'),
+    again: again(error),
+  };
+}
+
+function sentence(message: string): string {
+  const text = message.trim();
+  return text[0]!.toLocaleUpperCase() + text.slice(1);
+}

@@ -1,0 +1,600 @@
+import {
+  Connection,
+  type Env,
+  type Event,
+  type EventOf,
+  type FileAccess,
+  type HelloOK,
+  type Item,
+  Lane,
+  lineText,
+  type Named,
+  Outbox,
+  type Push,
+  Refusal,
+  type Row,
+  type Store as Kept,
+  system,
+  type Thread,
+  upload,
+} from '@parley/client';
+import { originOf } from '../../kit/gateway';
+import type { Config } from '../settings/model/config';
+import { t } from '../i18n';
+import { answer, take } from '../offers/answerOffer';
+import { clearWithCause, isMine } from './causes';
+import { namesOf, renameCentre, renameRow } from './centre';
+import { Conversations } from './conversations';
+import { Desktop, PUSH_OWNER } from '../notifications/desktop';
+import { Drafts } from '../conversation/composer/drafts';
+import { Given } from '../offers/assignmentTracker';
+import { mine, parked, takesPart } from '../lists/groups';
+import { Notifier } from '../notifications/notifier';
+import { local } from './storage';
+import { Keymap } from '../keyboard/keymap';
+import { Leader, type Locks } from '../notifications/leader';
+import { SeenBuckets } from '../lists/seenBuckets';
+import { UseCounts } from './refCounts';
+import type { AgentView, Me, Mention, QueueView } from './me';
+import { ofEvent, ofMe } from '../offers/offerActions';
+import { type OfferAct, type OfferCard, reduceOffers } from '../offers/offerCards';
+import { toldOf } from '../conversation/mentions';
+import { asNotes } from '../conversation/composer/notes';
+import { PrefStore } from './prefs';
+import { called, firstName } from '../conversation/rows';
+import type { Session } from './session';
+import { Bell } from '../notifications/sound';
+import { Store, type Toast } from './store';
+import { Subjects } from '../offers/subjects';
+import { Trays } from '../conversation/composer/trays';
+import { newer } from '../shell/version';
+import { volatile } from './volatile';
+import { refusal } from './errorText';
+
+/** Commands that may change who has the conversation. */
+const PARTS = new Set(['resolve', 'unassign', 'assign', 'transfer', 'leave', 'set_status']);
+
+/** How often the page repeats which conversation it shows. */
+const SHOWN_MS = 25_000;
+
+/** How long a message is awaited. After that the customer may have written again, so the agent should look again before the next step. */
+const LATE_MS = 8_000;
+
+/** How often the page looks for parked conversations that a colleague has assigned to the agent. */
+const PARKED_MS = 20_000;
+
+/** The state of one agent's console: updates from the server go to the store, and the agent's actions to the server. */
+export class Live {
+  readonly session: Session;
+  readonly connection: Connection;
+  readonly access: FileAccess;
+  readonly lane: Lane;
+  readonly outbox: Outbox;
+  readonly notes: Outbox;
+  readonly drafts: Drafts;
+  readonly trays: Trays;
+  readonly prefs: PrefStore;
+  readonly keymap: Keymap;
+  readonly store = new Store();
+  readonly bell = new Bell();
+  readonly desktop = new Desktop();
+  readonly leader: Leader;
+  readonly looked = new SeenBuckets();
+  readonly conversations: Conversations;
+  readonly subjects: Subjects;
+  readonly kept: Kept;
+  /** Opens an address of the console; set by the page. */
+  go: (to: string, state?: object) => void = () => {};
+
+  #notifier: Notifier;
+  #given: Given;
+  #watched = new UseCounts<string>();
+  #names = new Map<string, string>();
+  #caughtUp = 0;
+  #wasOnline = false;
+  #readNow = new Set<string>();
+  #shown = { conv: '', until: 0 };
+  #timers: ReturnType<typeof setInterval>[] = [];
+  #toasts = 0;
+  #refreshed = -Infinity;
+  #reading = Promise.resolve();
+
+  constructor(session: Session, kept: Kept, url: string, env: Env = system()) {
+    this.session = session;
+    this.kept = kept;
+    this.prefs = new PrefStore(kept, session.agent.id);
+    this.keymap = new Keymap(() => this.prefs.value);
+    this.leader = new Leader((globalThis.navigator as { locks?: Locks } | undefined)?.locks, session.agent.id);
+    this.#notifier = new Notifier({
+      bell: this.bell,
+      desktop: this.desktop,
+      leader: this.leader,
+      prefs: () => this.prefs.value,
+      inFront: () => globalThis.document?.visibilityState === 'visible' && document.hasFocus(),
+      hidden: () => globalThis.document?.visibilityState === 'hidden',
+      open: (row) => this.#open(row),
+      accept: (card) => void this.answer(card, 'accept'),
+    });
+    const connection = new Connection({ url, hello: () => ({ role: 'agent', token: session.token }), env });
+    this.connection = connection;
+    this.access = {
+      get origin() {
+        return originOf(connection.address);
+      },
+      authorization: () => `Bearer ${session.token}`,
+    };
+    this.trays = new Trays(
+      (conv, file, abort, progress) => upload(this.access, conv, file.name, file, abort, progress),
+      () => this.store.state.limits,
+      local('sessionStorage'),
+      session.agent.id,
+    );
+    this.lane = new Lane(this.connection);
+    this.conversations = new Conversations(this.connection, this.lane, this.store, session.agent.id);
+    this.conversations.told = (conv) => this.#gave(conv);
+    this.#given = new Given(session.agent.id);
+    this.subjects = new Subjects((conv, before) => this.connection.request('history', { conv, before }));
+    this.outbox = new Outbox(this.connection, kept, `parley.line.${session.agent.id}.`);
+    this.notes = new Outbox(
+      asNotes(this.connection, () => this.store.state.centre?.agents ?? []),
+      kept,
+      `parley.note.${session.agent.id}.`,
+    );
+    this.drafts = new Drafts(kept, session.agent.id);
+    this.desktop.go = (to) => this.go(to);
+    this.store.set({ self: session.agent, outbox: [...this.outbox.items], notes: [...this.notes.items] });
+    clearWithCause(this.store);
+    this.#listen();
+  }
+
+  #open(row: Row | undefined): void {
+    this.go(row ? `/c/${row.number}?id=${row.conv}` : '/work');
+  }
+
+  now(): number {
+    return this.connection.now();
+  }
+
+  start(): void {
+    this.leader.start();
+    this.desktop.start();
+    // A page that was used before it was reloaded may play sounds at once.
+    void this.bell.wake();
+    this.connection.start();
+    this.#timers.push(
+      setInterval(() => this.#sweep(), 1_000),
+      setInterval(() => void this.findParked().catch(() => {}), PARKED_MS),
+    );
+  }
+
+  stop(): void {
+    for (const timer of this.#timers) clearInterval(timer);
+    this.bell.ring(false);
+    this.leader.stop();
+    this.connection.stop();
+  }
+
+  // The agent's actions; each promise settles with the server's answer.
+
+  /** Errors: Refusal; line_refused and line_waits if an earlier message was refused or is still being sent. */
+  async command(cmd: string, body: { conv?: string; [field: string]: unknown }): Promise<unknown> {
+    if (body.conv && PARTS.has(cmd)) await this.#linesFirst(body.conv);
+    return this.connection.call(cmd, body);
+  }
+
+  /**
+   * Messages that were just written are sent first. Otherwise they could be refused after this command, and the customer
+   * would never get them.
+   */
+  async #linesFirst(conv: string): Promise<void> {
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    const late = new Promise<never>((_, refuse) => {
+      timer = setTimeout(() => refuse(new Refusal({ code: 'line_waits', message: '' })), LATE_MS);
+    });
+    try {
+      if (!(await Promise.race([this.outbox.settled(conv), late])))
+        throw new Refusal({ code: 'line_refused', message: '' });
+    } finally {
+      clearTimeout(timer);
+    }
+  }
+
+  /** The current names of the centre; those in hello may be hours old. They are loaded at most once a minute, because there are many. */
+  refresh(): Promise<void> {
+    if (performance.now() - this.#refreshed > 60_000) {
+      this.#refreshed = performance.now();
+      this.#reading = this.#read();
+      this.#reading.catch(() => (this.#refreshed = -Infinity));
+    }
+    return this.#reading;
+  }
+
+  async #read(): Promise<void> {
+    const names = namesOf(await this.connection.call<Config>('config', {}));
+    const { centre, former, properties } = this.store.state;
+    if (JSON.stringify(names) !== JSON.stringify({ centre, former, properties })) this.store.set(names);
+  }
+
+  thread(conv: string): Thread {
+    return this.conversations.thread(conv);
+  }
+
+  older(conv: string): Promise<void> {
+    return this.conversations.older(conv);
+  }
+
+  reach(conv: string, seq: number): Promise<void> {
+    return this.conversations.reach(conv, seq);
+  }
+
+  view(conv: string): Promise<Row | undefined> {
+    return this.conversations.view(conv);
+  }
+
+  find(number: number): Promise<Row | undefined> {
+    return this.conversations.find(number);
+  }
+
+  /**
+   * Fetches parked conversations that a colleague has assigned to this agent. They take no capacity, so no push tells of them.
+   * The server follows each from its `view` on. Errors: Refusal.
+   */
+  async findParked(): Promise<void> {
+    if (!this.connection.online) return;
+    const self = this.session.agent.id;
+    const has = (conv: string) => this.store.state.rows.get(conv)?.owner?.id === self;
+    const { rows } = await this.connection.request<{ rows: Pick<Row, 'conv' | 'status'>[] }>('list', {
+      owner: self,
+      ended: false,
+      limit: 200,
+    });
+    for (const { conv } of rows.filter(parked)) {
+      if (has(conv)) continue;
+      await this.view(conv);
+      if (!has(conv)) continue; // the list was behind
+      this.#given.parked(conv);
+      this.#gave(conv);
+    }
+  }
+
+  follow(conv: string): () => void {
+    return this.conversations.follow(conv);
+  }
+
+  seen(conv: string): number {
+    return this.conversations.seen(conv);
+  }
+
+  /** The agent has read up to seq. */
+  saw(conv: string, seq: number): void {
+    this.#notifier.seen(conv);
+    this.conversations.saw(conv, seq);
+    this.#readMentions();
+  }
+
+  watch(view: 'queues' | 'agents'): () => void {
+    const say = (cmd: 'watch' | 'unwatch') => () =>
+      void (this.connection.online && this.connection.request(cmd, { view }).catch(() => {}));
+    return this.#watched.look(view, say('watch'), () => {
+      say('unwatch')();
+      // Otherwise the next agent would take them for current ones.
+      if (view === 'agents') this.store.set({ agents: null });
+    });
+  }
+
+  offers(act: OfferAct): void {
+    const offers = reduceOffers(this.store.state.offers as never, act);
+    if (offers === this.store.state.offers) return;
+    this.store.set({ offers });
+    this.#ring();
+  }
+
+  /** While an offer is being answered and the answer can still arrive in time. */
+  #ring(): void {
+    const { offers, rows, silenced } = this.store.state;
+    this.#notifier.offers(offers, rows, this.now());
+    const quiet =
+      this.prefs.value.sound.offer &&
+      this.prefs.value.volume > 0 &&
+      this.bell.blocked &&
+      offers.some((c) => c.state === 'open');
+    if (quiet !== silenced) this.store.set({ silenced: quiet });
+  }
+
+  /** Accepts or declines an offer and shows the result on its card. */
+  answer(card: OfferCard, what: 'accept' | 'decline'): Promise<void> {
+    return answer(this, card, what);
+  }
+
+  /** Accepts an offer after a click on a notification. */
+  take(offer: string): void {
+    take(this, offer);
+  }
+
+  /** Turns notifications in this browser while no page is open on or off, according to the preferences. Errors: Refusal. */
+  async push(): Promise<void> {
+    const { subscribe } = await import('../notifications/push');
+    await subscribe({
+      worker: this.desktop.worker,
+      kept: this.kept,
+      agent: this.session.agent.id,
+      prefs: this.prefs.value,
+      call: (cmd, body) => this.connection.call(cmd, body),
+    });
+  }
+
+  toast(text: string, more: Omit<Toast, 'id' | 'words'> = {}): void {
+    this.store.set({ toast: { id: ++this.#toasts, words: text, ...more } });
+  }
+
+  // From the server.
+
+  #listen(): void {
+    const { connection, store } = this;
+    connection.on('state', (net) => {
+      if (net.kind !== 'online' && this.#wasOnline) this.#caughtUp = 0;
+      if (net.kind === 'connecting') this.conversations.prune();
+      store.set({ net });
+    });
+    connection.on('hello', (ok) => this.#hello(ok));
+    connection.on('event', (event) => this.#event(event));
+    connection.on('push', (push) => this.#push(push));
+    connection.on('reset', ({ conv }) => this.conversations.reset(conv));
+    const put = (name: 'outbox' | 'notes') => (items: Item[]) => {
+      const failed = items.find(
+        (i) =>
+          i.state === 'failed' &&
+          i.conv !== store.state.current &&
+          store.state[name].some((old) => old.key === i.key && old.state !== 'failed'),
+      );
+      store.set({ [name]: items });
+      if (failed) this.#notSent(failed);
+    };
+    this.outbox.on('sent', ({ item, moved }) => {
+      if (moved) this.#moved(item.conv, moved);
+    });
+    this.outbox.on('change', put('outbox'));
+    this.notes.on('change', put('notes'));
+  }
+
+  #hello(ok: HelloOK): void {
+    this.store.set({ self: ok.self, centre: ok.centre ?? null, limits: { ...this.store.state.limits, ...ok.limits } });
+    this.conversations.resumed();
+    for (const view of this.#watched.keys()) void this.connection.request('watch', { view }).catch(() => {});
+    if (this.#wasOnline) {
+      // Missed events follow at once and can be counted after a moment.
+      setTimeout(() => this.store.set({ back: { lines: this.#caughtUp, at: this.now() } }), 600);
+      // A server that was unreachable may have been upgraded.
+      void this.checkVersion();
+    } else if (this.prefs.value.push || this.kept.get(PUSH_OWNER)) {
+      // The server keeps the subscription until the session ends, and one of another agent ends now. Problems are shown in the settings.
+      this.push().catch(() => {});
+    }
+    this.#wasOnline = true;
+  }
+
+  /** The message was refused while its author looks at something else. */
+  #notSent({ conv, error, key }: Item): void {
+    const row = this.store.state.rows.get(conv);
+    if (row)
+      this.toast(t('lineNotSent', { conv: called(row), why: error ? refusal(new Refusal(error)).said : '' }).trim(), {
+        bad: true,
+        action: { name: t('open'), run: () => this.#open(row) },
+        cause: ({ outbox, notes }) => [...outbox, ...notes].some((i) => i.key === key && i.state === 'failed'),
+      });
+  }
+
+  /** The conversation was closed, so the message started a new one. The text being written moves there. */
+  #moved(from: string, { conv, number }: { conv: string; number: number }): void {
+    this.trays.move(from, conv);
+    this.drafts.move(from, conv);
+    const open = () => this.go(`/c/${number}?id=${conv}`);
+    this.toast(t('lineBegan', { number }), { action: { name: t('openNumber', { number }), run: open } });
+  }
+
+  /** Checks whether this tab is older than its server. */
+  async checkVersion(): Promise<void> {
+    if (!this.store.state.stale && (await newer())) this.store.set({ stale: true });
+  }
+
+  #event(event: Event): void {
+    const { conv } = event;
+    const had = this.store.state.rows.get(conv);
+    this.#caughtUp += event.ev === 'message' ? 1 : 0;
+    this.conversations.event(event);
+    const act = ofEvent(
+      event,
+      this.session.agent.id,
+      this.store.state.me?.misses ?? 0,
+      this.now(),
+      this.store.state.rows.get(conv),
+    );
+    if (act) this.offers(act);
+    if (event.ev === 'message') this.#message(event);
+    if (event.ev === 'invitation_ended') this.#stays(event);
+    if (
+      event.ev === 'assigned' &&
+      event.body.how === 'relieved' &&
+      had &&
+      event.seq > had.seq &&
+      mine(had, this.session.agent.id)
+    )
+      this.toast(t('lateTaken', { name: event.body.agent.name, conv: called(had) }));
+    this.conversations.changed(conv);
+  }
+
+  /** A colleague did not take over or join a conversation of this agent. Its customer may be waiting for somebody. */
+  #stays({ conv, at, body: { agent, why } }: EventOf<'invitation_ended'>): void {
+    const row = this.store.state.rows.get(conv);
+    if (
+      !row ||
+      conv === this.store.state.current ||
+      why === 'withdrawn' ||
+      !mine(row, this.session.agent.id) ||
+      this.now() - at > 60_000
+    )
+      return;
+    const said = t(why === 'declined' ? 'nameDeclined' : why === 'lapsed' ? 'nameLapsed' : 'nameLost', {
+      name: agent.name,
+    });
+    this.toast(`${called(row)}: ${said}`, {
+      action: { name: t('open'), run: () => this.#open(row) },
+      cause: isMine(conv, this.session.agent.id),
+    });
+  }
+
+  #message({ conv, body: { from, text, files } }: EventOf<'message'>): void {
+    if (from.kind === 'customer') {
+      this.store.put('peek', conv, undefined);
+      this.store.put('typing', conv, undefined);
+      const row = this.store.state.rows.get(conv);
+      if (row && (mine(row, this.session.agent.id) || takesPart(row, this.session.agent.id)))
+        this.#notifier.message(row, lineText(text, files), this.now());
+    }
+  }
+
+  /** The conversation came without an offer: somebody assigned it, or its customer wrote again. */
+  #gave(conv: string): void {
+    const row = this.store.state.rows.get(conv);
+    const came = row && this.#given.how(conv, this.thread(conv).events);
+    if (!came) return;
+    if (came.how === 'returned') return this.#notifier.message(row, row.last?.text ?? '', this.now());
+    const said = came.by
+      ? t('gaveYou', { name: firstName(came.by.name), conv: called(row) })
+      : t('wereGiven', { conv: called(row) });
+    this.#notifier.given(row, said, this.now());
+    this.toast(said, {
+      action: { name: t('open'), run: () => this.#open(row) },
+      cause: isMine(conv, this.session.agent.id),
+    });
+  }
+
+  /** What was written for an erased conversation and not sent goes with it. */
+  #hidden(conv: string, erased: boolean): void {
+    if (erased) {
+      this.drafts.erase(conv);
+      this.trays.drop(conv);
+      for (const box of [this.outbox, this.notes]) for (const { key } of box.of(conv)) box.discard(key);
+    }
+    this.conversations.hide(conv);
+  }
+
+  #push(push: Push): void {
+    const { ev, conv } = push;
+    if (ev === 'me') this.#me(push.body);
+    else if (ev === 'row') this.conversations.row(push.body.row);
+    else if (ev === 'queues') this.#queues(push.body.queues);
+    else if (ev === 'agents') this.#agents(push.body.agents, push.body.all);
+    else if (ev === 'hidden' && conv) this.#hidden(conv, push.body.erased === true);
+    else if (conv) this.#volatile(conv, ev, push.body);
+  }
+
+  #volatile(conv: string, ev: string, body: Record<string, unknown>): void {
+    // A colleague who has just come does not know of this page yet.
+    if (volatile(this.store, this.session.agent.id, this.now(), conv, ev, body)) this.#shown.until = 0;
+    // The agent has read further on another device.
+    if (ev === 'marks' && body.of === this.session.agent.id) this.conversations.count(conv);
+  }
+
+  /** Queues and agents contain current names, which may differ from those loaded before. */
+  #named(told: readonly Named[]): void {
+    const names = new Map(
+      told.filter(({ id, name }) => this.#names.get(id) !== name).map(({ id, name }) => [id, name]),
+    );
+    if (names.size === 0) return;
+    for (const [id, name] of names) this.#names.set(id, name);
+    const { centre, rows } = this.store.state;
+    if (centre) this.store.set({ centre: renameCentre(centre, names) });
+    for (const [conv, row] of rows) this.store.put('rows', conv, renameRow(row, names));
+  }
+
+  #queues(queues: QueueView[]): void {
+    this.#named(queues);
+    this.#notifier.queues(queues);
+    this.store.set({ queues, figuresAt: this.now() });
+  }
+
+  #me(me: Me): void {
+    const before = this.store.state.me;
+    this.store.set({ me });
+    this.#notifier.me(me);
+    for (const m of me.mentions ?? [])
+      if (m.unread && before && !before.mentions?.some((old) => old.conv === m.conv && old.seq >= m.seq))
+        void this.#mentioned(m);
+    this.#readMentions();
+    for (const conv of this.#given.me(me, before)) this.#gave(conv);
+    for (const act of ofMe(me, before, this.store.state.offers, this.now())) this.offers(act);
+    const { rows } = this.store.state;
+    for (const { conv } of [...(me.offers ?? []), ...(me.work ?? []), ...(me.done ?? [])]) {
+      if (!rows.has(conv))
+        setTimeout(() => this.store.state.rows.has(conv) || void this.view(conv).catch(() => {}), 250);
+    }
+    // The agent had it in the last state and no longer has it: find out what happened.
+    const work = new Set((me.work ?? []).map((w) => w.conv));
+    for (const { conv } of before?.work ?? []) {
+      const row = rows.get(conv);
+      if (row && !work.has(conv) && mine(row, this.session.agent.id))
+        setTimeout(() => void this.view(conv).catch(() => {}), 500);
+    }
+  }
+
+  /** A colleague mentions this agent in a note. */
+  async #mentioned(mention: Mention): Promise<void> {
+    const { conv, by, seq } = mention;
+    const row = this.store.state.rows.get(conv) ?? (await this.view(conv).catch(() => undefined));
+    if (!row || this.seen(conv) >= seq) return;
+    const said = t(toldOf(mention, row, this.session.agent.id), { name: by.name });
+    this.#notifier.given(row, said, this.now());
+    this.toast(`${said}: ${called(row)}`, { action: { name: t('open'), run: () => this.#open(row) } });
+  }
+
+  #readMentions(): void {
+    for (const { conv, seq, unread } of this.store.state.me?.mentions ?? []) {
+      if (!unread || this.seen(conv) < seq || this.#readNow.has(`${conv} ${seq}`)) continue;
+      this.#readNow.add(`${conv} ${seq}`);
+      this.connection.call('read_mention', { conv }).catch(() => this.#readNow.delete(`${conv} ${seq}`));
+    }
+  }
+
+  /** Tells colleagues which conversation this page shows, and again from time to time, because a page can go without a word. */
+  #show(now: number): void {
+    const { current } = this.store.state;
+    const conv = current && this.connection.online && globalThis.document?.visibilityState === 'visible' ? current : '';
+    const old = this.#shown;
+    if (conv === old.conv && now < old.until) return;
+    if (old.conv && old.conv !== conv && this.connection.online)
+      this.connection.tell('viewing', { conv: old.conv, on: false });
+    const next = { conv, until: now + SHOWN_MS };
+    this.#shown = next;
+    // It may not be followed yet.
+    if (conv) this.connection.request('viewing', { conv, on: true }).catch(() => (next.until = now + 2_000));
+  }
+
+  /** all: they replace the agents sent earlier. */
+  #agents(changed: AgentView[], all = false): void {
+    if (!this.#watched.has('agents')) return;
+    const agents = new Map<string, AgentView>(all ? [] : this.store.state.agents);
+    for (const a of changed) agents.set(a.id, a);
+    this.#named(changed);
+    this.store.set({ agents, figuresAt: this.now() });
+  }
+
+  #sweep(): void {
+    const now = this.now();
+    this.offers({ type: 'sweep', now });
+    this.#ring();
+    for (const name of ['typing', 'peek'] as const) {
+      for (const [conv, { until }] of this.store.state[name]) if (until < now) this.store.put(name, conv, undefined);
+    }
+    this.#show(now);
+    for (const [conv, all] of this.store.state.viewers)
+      if (all.some((v) => v.until < now))
+        this.store.put(
+          'viewers',
+          conv,
+          all.filter((v) => v.until >= now),
+        );
+    const { back } = this.store.state;
+    if (back && now - back.at > 3_000) this.store.set({ back: null });
+  }
+}

@@ -1,0 +1,303 @@
+import { Popover } from '@mantine/core';
+import { useState } from 'react';
+import { Link, useNavigate, useParams } from 'react-router';
+import { fold } from '../format/text';
+import { Avatar, Empty, Icon } from '../ui/bits';
+import { media, usePhone } from '../ui/mediaQuery';
+import { ON_TOP } from '../ui/PopMenu';
+import { t } from './locales';
+import { AccountState, AgentPanel } from './AgentPanel';
+import { useBench, useWork } from './editorContext';
+import { FaultLine, useField, useTyped } from './Fields';
+import { RankBox } from './Members';
+import { type Agent, idOf, keyOf } from './model/config';
+import { optionsOf } from './model/fields';
+import { agentsWith, FIRST, rankOf, withRank } from './model/members';
+import { centreLimit } from './model/overruled';
+import { Gone, Page } from './Page';
+import { nameFirst } from './SaveBar';
+import { AllBox, type Picks, SeveralBar, usePicks } from './BulkEditBar';
+import { Unsaved } from './Unsaved';
+
+/**
+ * Whether there is room for an agent's panel beside the table. Otherwise the panel is below the table, which then
+ * shows only that agent.
+ */
+const useBeside = media('(min-width: 1280px)');
+
+/**
+ * All agents of the centre, edited in the table, one by one or several at once. The agent that is open has a panel on
+ * the right.
+ */
+export function AgentsPage() {
+  const { id } = useParams();
+  const { config, edits } = useWork();
+  const bench = useBench();
+  const navigate = useNavigate();
+  const phone = usePhone();
+  const beside = useBeside();
+  const [words, setWords] = useState('');
+  const all = config ? agentsWith(config, edits) : [];
+  const wanted = fold(words);
+  const list = all.filter((a) => fold(`${a.name} ${a.login}`).includes(wanted) || a.id === id);
+  const open = all.find((a) => a.id === id);
+  const alone = open !== undefined && !beside;
+  const shown = alone ? [open] : list;
+  const picks = usePicks(all, shown);
+  if (config && id && !open) return <Gone what={t('anAgent')} to="/settings/agents" icon="user" />;
+  const add = () => {
+    // If there is only one queue, new agents are added to it.
+    const queues = config?.queues.length === 1 ? [{ queue: config.queues[0]!.id, rank: 1 }] : [];
+    const key = bench.begin('agent', { name: '', login: '', role: 'agent', limit: -1, queues });
+    nameFirst(key);
+    void navigate(`/settings/agents/${idOf(key)}`);
+  };
+  return (
+    <Page
+      crumbs={
+        open
+          ? [
+              [t('settings'), '/settings'],
+              [t('agents'), '/settings/agents'],
+            ]
+          : [[t('settings'), '/settings']]
+      }
+      title={open ? open.name || t('newAgent') : t('agents')}
+      full
+      actions={
+        <button type="button" className="btn sm" onClick={add}>
+          <Icon name="userplus" className="sm" />
+          {t('newAgent')}
+        </button>
+      }
+      effectName={open ? t('aboutName', { name: open.name || t('theNewAgent') }) : t('agents')}
+      effect={open ? <AgentPanel key={open.id} agent={open} /> : undefined}
+    >
+      {all.length > 1 && !alone && (
+        <div className="tools">
+          {all.length > 8 && (
+            <div className="in find">
+              <Icon name="search" className="sm" />
+              <input
+                type="search"
+                aria-label={t('findAgent')}
+                placeholder={t('findAgent')}
+                value={words}
+                onChange={(e) => setWords(e.target.value)}
+              />
+            </div>
+          )}
+          <div className="picks">
+            {phone && <AllBox picks={picks} shown={shown} />}
+            {picks.agents.length > 0 ? (
+              <SeveralBar picks={picks} shown={shown} />
+            ) : phone ? (
+              <label htmlFor="all-agents">{t('allShown')}</label>
+            ) : (
+              <span className="meta">{t('tickSeveral')}</span>
+            )}
+          </div>
+        </div>
+      )}
+      {shown.length === 0 ? (
+        <Empty icon="user" title={words ? t('nobodyNamed') : t('nobodyYet')}>
+          {words ? t('noNameMatches') : t('makeAgentFirst')}
+        </Empty>
+      ) : (
+        <div className="tblwrap" tabIndex={0} role="region" aria-label={t('agents')}>
+          <table className="tbl edit">
+            <thead>
+              <tr>
+                <th scope="col">
+                  {phone ? null : <AllBox picks={picks} shown={shown} />}
+                  <span className="vh">{t('open')}</span>
+                </th>
+                <th scope="col">{t('name')}</th>
+                <th scope="col">{t('signInName')}</th>
+                <th scope="col">{t('role')}</th>
+                <th scope="col">{t('queuesRank')}</th>
+                {!open && <th scope="col">{t('limitShort')}</th>}
+              </tr>
+            </thead>
+            <tbody>
+              {shown.map((a) => (
+                <AgentRow key={a.id} agent={a} on={a.id === id} limit={!open} picks={picks} />
+              ))}
+            </tbody>
+          </table>
+        </div>
+      )}
+    </Page>
+  );
+}
+
+/** One agent in the table. limit: whether the column for the limit is shown; the panel takes its space. */
+function AgentRow({ agent, on, limit, picks }: { agent: Agent; on: boolean; limit: boolean; picks: Picks }) {
+  const key = keyOf('agent', agent.id);
+  const { config, edits } = useWork();
+  const off = config?.agents.find((a) => a.id === agent.id)?.deactivated;
+  const who = agent.name || t('theNewAgent');
+  return (
+    <tr aria-current={on ? 'true' : undefined} className={off ? 'off' : ''} data-agent={agent.id}>
+      <td className="pick">
+        <input
+          type="checkbox"
+          className="ck"
+          aria-label={t('selectName', { name: who })}
+          checked={picks.has(agent.id)}
+          onChange={(e) => picks.pick(agent.id, (e.nativeEvent as MouseEvent).shiftKey)}
+        />
+        <Link
+          to={`/settings/agents/${agent.id}`}
+          aria-label={t(off ? 'openNameOff' : 'openName', { name: who })}
+          title={`${t('openName', { name: who })}: ${t('linkPasswordAccount')}`}
+        >
+          <Avatar id={agent.id} name={agent.name} size={24} />
+          {edits.objects.has(key) && <i className="dot" title={t('notSaved')} />}
+          <span className="openword" aria-hidden="true">
+            {t('linkPasswordAccount')}
+          </span>
+        </Link>
+      </td>
+      <td data-h={t('name')} className="name">
+        <Cell of={key} name="name" label={t('nameOf', { name: who })} />
+        <AccountState agent={agent} />
+        {edits.fresh.has(key) && <Unsaved of={key} />}
+      </td>
+      <td data-h={t('signInName')}>
+        <Cell of={key} name="login" label={t('signInNameOf', { name: who })} />
+      </td>
+      <td data-h={t('role')}>
+        <RoleCell of={key} label={t('roleOf', { name: who })} />
+      </td>
+      <td data-h={t('queuesRank')}>
+        <QueuesCell of={key} agent={agent} who={who} />
+      </td>
+      {limit && (
+        <td data-h={t('limitShort')}>
+          <Cell of={key} name="limit" label={t('limitOf', { name: who })} narrow />
+        </td>
+      )}
+    </tr>
+  );
+}
+
+function Cell({ of: key, name, label, narrow = false }: { of: string; name: string; label: string; narrow?: boolean }) {
+  const b = useField(key, name);
+  const typed = useTyped(b);
+  const { config } = useWork();
+  return (
+    <span className={`cell ${narrow ? 'narrow' : ''} ${b.changed ? 'chg' : ''}`}>
+      <input
+        {...b.aria}
+        {...typed}
+        type="text"
+        dir="auto"
+        title={b.text || b.f.none}
+        aria-label={changed(label, b.changed)}
+        className={`in ${b.fault ? 'bad' : ''}`}
+        placeholder={narrow ? String(centreLimit(config?.settings)) : undefined}
+        inputMode={narrow ? 'numeric' : 'text'}
+        autoComplete="off"
+        spellCheck={false}
+      />
+      <FaultLine b={b} />
+      {b.overruled && <p className="hint t-warn">{b.overruled}</p>}
+    </span>
+  );
+}
+
+function RoleCell({ of: key, label }: { of: string; label: string }) {
+  const b = useField(key, 'role');
+  return (
+    <span className={`cell ${b.changed ? 'chg' : ''}`}>
+      <select
+        {...b.aria}
+        className={`in ${b.fault ? 'bad' : ''}`}
+        aria-label={changed(label, b.changed)}
+        value={b.text}
+        onChange={(e) => b.set(e.target.value)}
+      >
+        {Object.entries(optionsOf('agent', 'role')).map(([value, o]) => (
+          <option key={value} value={value}>
+            {o.name}
+          </option>
+        ))}
+      </select>
+      <FaultLine b={b} />
+    </span>
+  );
+}
+
+/** The queues of an agent in one line. When opened, it has a switch and a rank for each queue. */
+function QueuesCell({ of: key, agent, who }: { of: string; agent: Agent; who: string }) {
+  const b = useField(key, 'queues');
+  const { config } = useWork();
+  const [open, setOpen] = useState(false);
+  const own = (config?.queues ?? []).filter((q) => rankOf(agent, q.id) !== undefined);
+  const said = own.map((q) => `${q.name} ${rankOf(agent, q.id)}`).join(', ');
+  return (
+    <span className={`cell ${b.changed ? 'chg' : ''}`}>
+      <Popover
+        opened={open}
+        onChange={setOpen}
+        position="bottom-start"
+        offset={4}
+        width={300}
+        trapFocus
+        withRoles={false}
+        withinPortal={false}
+        returnFocus
+      >
+        <Popover.Target>
+          <button
+            type="button"
+            id={b.id}
+            className="in queues"
+            aria-expanded={open}
+            aria-label={changed(t('queuesOfAre', { name: who, queues: said || t('none') }), b.changed)}
+            onClick={() => setOpen(!open)}
+          >
+            <span className="cut" dir="auto">
+              {said || t('none')}
+            </span>
+            <Icon name="cdown" className="sm" />
+          </button>
+        </Popover.Target>
+        <Popover.Dropdown {...ON_TOP}>
+          <div className="places" role="group" aria-label={t('queuesOf', { name: who })}>
+            {(config?.queues ?? []).map((q) => {
+              const rank = rankOf(agent, q.id);
+              return (
+                <div key={q.id} className="place">
+                  <label className="cut" dir="auto">
+                    <input
+                      type="checkbox"
+                      checked={rank !== undefined}
+                      onChange={(e) => b.set(withRank(agent.queues, q.id, e.target.checked ? FIRST : null))}
+                    />{' '}
+                    {q.name}
+                  </label>
+                  {rank !== undefined && (
+                    <RankBox
+                      label={t('rankIn', { queue: q.name })}
+                      rank={rank}
+                      put={(r) => b.set(withRank(agent.queues, q.id, r))}
+                    />
+                  )}
+                </div>
+              );
+            })}
+            {config?.queues.length === 0 && <p className="hint">{t('noQueueYet')}</p>}
+            <button type="button" className="btn sm" onClick={() => setOpen(false)}>
+              {t('done')}
+            </button>
+          </div>
+        </Popover.Dropdown>
+      </Popover>
+      <FaultLine b={b} />
+    </span>
+  );
+}
+
+const changed = (label: string, on: boolean) => (on ? t('labelUnsaved', { label }) : label);

@@ -1,0 +1,275 @@
+import type { Refusal } from '@parley/client';
+import { createElement, useEffect, useState } from 'react';
+import { blank } from '../../kit/blank';
+import { markup } from '../../kit/markup';
+import { refusal } from '../session/errorText';
+import { address } from '../root';
+import { number } from '../i18n';
+import { Empty, Icon, Skeleton } from '../ui/bits';
+import { useLive } from '../session/context';
+import { useCommand } from '../keyboard/KeyListener';
+import { languageName } from '../offers/Offers';
+import { useHold } from '../shell/Upgrade';
+import { t as s } from './locales';
+import { t } from '../supervise/locales';
+import './articles.css';
+import { useWork } from './editorContext';
+import { Unsaved } from './ConfirmLeave';
+import { Page } from './Page';
+
+interface Article {
+  article?: string;
+  version?: string;
+  title: string;
+  text: string;
+  language?: string;
+  inbox?: string;
+}
+
+interface Row extends Article {
+  suggested: number;
+  solved: number;
+  cursor: string;
+}
+
+const FIELDS = ['title', 'text', 'language', 'inbox'] as const;
+
+const NEW: Article = { title: '', text: '' };
+
+/** The knowledge base: articles that are suggested to customers before they reach an agent. */
+export function ArticlesPage() {
+  const live = useLive();
+  const [query, setQuery] = useState('');
+  const [found, setFound] = useState<{ query: string; articles: Row[]; more: boolean } | null>(null);
+  const [edited, setEdited] = useState<Article | null>(null);
+  const [why, setWhy] = useState('');
+  const read = (after?: string) =>
+    live.connection.call<{ articles: Row[]; more: boolean }>('articles', { query, after });
+  useEffect(() => {
+    let current = true;
+    if (!edited)
+      read().then(
+        (page) => current && (setFound({ query, ...page }), setWhy('')),
+        (error: unknown) => current && setWhy(refusal(error).said),
+      );
+    return () => void (current = false);
+  }, [query, edited]);
+  const on = (before: NonNullable<typeof found>) =>
+    read(before.articles.at(-1)!.cursor).then(
+      // Another list may have taken its place since.
+      ({ articles, more }) =>
+        setFound((current) =>
+          current === before ? { query, articles: [...before.articles, ...articles], more } : current,
+        ),
+      (error: unknown) => live.toast(refusal(error).said, { bad: true }),
+    );
+  return (
+    <Page
+      crumbs={[[s('settings'), '/settings']]}
+      title={s('articles')}
+      full
+      actions={
+        !edited && (
+          <button type="button" className="btn sm" onClick={() => setEdited(NEW)}>
+            <Icon name="plus" className="sm" />
+            {t('newArticle')}
+          </button>
+        )
+      }
+    >
+      {edited ? (
+        <Editor key={edited.article ?? ''} article={edited} done={() => setEdited(null)} />
+      ) : (
+        <>
+          <p className="hint" style={{ marginBottom: 12 }}>
+            {t('articlesMean')}
+          </p>
+          <input
+            className="in"
+            type="search"
+            aria-label={t('findArticle')}
+            placeholder={t('findArticle')}
+            value={query}
+            onChange={(e) => setQuery(e.target.value)}
+          />
+          {why && (
+            <p className="t-bad" role="alert">
+              {why}
+            </p>
+          )}
+          {!found ? (
+            !why && <Skeleton rows={4} height={56} />
+          ) : found.articles.length === 0 ? (
+            <Empty icon="note" title={t(found.query ? 'noArticleFound' : 'noArticles')} />
+          ) : (
+            <ul className="articles">
+              {found.articles.map((a) => (
+                <li key={a.article}>
+                  <button type="button" onClick={() => setEdited(a)}>
+                    <b dir="auto">{a.title}</b>
+                    <span className="meta num">
+                      {a.language}{' '}
+                      {a.suggested > 0 && t('suggestedSolved', { n: number(a.suggested), m: number(a.solved) })}
+                    </span>
+                  </button>
+                </li>
+              ))}
+            </ul>
+          )}
+          {found?.more && found.query === query && (
+            <button type="button" className="btn" onClick={() => void on(found)}>
+              {t('more')}
+            </button>
+          )}
+        </>
+      )}
+    </Page>
+  );
+}
+
+/** The languages of the chat. */
+const LANGUAGES = ['en', 'de', 'es', 'pl', 'fr', 'ar'];
+
+const differ = (a: Article, b: Article, field: (typeof FIELDS)[number]) => (a[field] ?? '') !== (b[field] ?? '');
+
+function Editor({ article: opened, done }: { article: Article; done: () => void }) {
+  const [article, setArticle] = useState(opened); // as it is saved, as far as this page knows
+  const live = useLive();
+  const { config } = useWork();
+  const [now, setNow] = useState(article);
+  const [why, setWhy] = useState('');
+  const [asks, setAsks] = useState(false);
+  const [busy, setBusy] = useState(false);
+  const put = (change: Partial<Article>) => (setNow({ ...now, ...change }), setWhy(''));
+  const run = async (act: () => Promise<boolean>) => {
+    setBusy(true);
+    try {
+      const ok = await act();
+      if (ok) done();
+      else setBusy(false);
+      return ok;
+    } catch (error) {
+      setWhy(refusal(error).said);
+      setBusy(false);
+      return false;
+    }
+  };
+  const { title, text, language = '', inbox = '' } = now;
+  const mine = FIELDS.filter((field) => differ(now, article, field));
+  // What somebody else has saved meanwhile is kept. If both have changed a field, only a second Save replaces it.
+  const saveOver = async (saved: Article): Promise<boolean> => {
+    const merged: Article = { ...saved, ...Object.fromEntries(mine.map((field) => [field, now[field]])) };
+    if (mine.some((field) => differ(saved, article, field) && differ(saved, now, field))) {
+      setArticle(saved);
+      setNow(merged);
+      setWhy(t('articleChanged'));
+      return false;
+    }
+    try {
+      await live.connection.call('put_article', {
+        article: saved.article,
+        expect: saved.version,
+        ...Object.fromEntries(FIELDS.map((field) => [field, merged[field] ?? ''])),
+      });
+      return true;
+    } catch (error) {
+      if ((error as Refusal).code !== 'article_changed') throw error;
+      return saveOver(
+        (await live.connection.call<{ articles: [Row] }>('articles', { article: saved.article })).articles[0],
+      );
+    }
+  };
+  const save = () => run(() => saveOver(article));
+  const remove = () => run(() => live.connection.call('delete_article', { article: article.article }).then(() => true));
+  const changed = mine.length > 0;
+  useHold(changed ? s('whenSavedOrDiscarded') : '');
+  const ready = !busy && !blank(title) && !blank(text);
+  useCommand('save', () => void (ready && save()), true);
+  const shown = inbox || config?.inboxes[0]?.id;
+  return (
+    <div className="article">
+      <label>
+        <span className="lbl">{t('articleTitle')}</span>
+        <input
+          className="in"
+          autoFocus={!title}
+          dir="auto"
+          maxLength={200}
+          value={title}
+          placeholder={t('articleTitleLike')}
+          onChange={(e) => put({ title: e.target.value })}
+        />
+      </label>
+      <label>
+        <span className="lbl">{t('articleText')}</span>
+        <textarea
+          className="in"
+          rows={12}
+          dir="auto"
+          maxLength={20_000}
+          value={text}
+          onChange={(e) => put({ text: e.target.value })}
+        />
+      </label>
+      {!blank(text) && (
+        <div className="shown" dir="auto" aria-label={t('articlePreview')} role="group">
+          {markup(text, createElement)}
+        </div>
+      )}
+      <div className="row">
+        <label>
+          <span className="lbl">{t('articleLanguage')}</span>
+          <select className="in" value={language} onChange={(e) => put({ language: e.target.value })}>
+            <option value="">{t('anyLanguage')}</option>
+            {[...new Set([...LANGUAGES, ...(language ? [language] : [])])].map((l) => (
+              <option key={l} value={l}>
+                {languageName(l)}
+              </option>
+            ))}
+          </select>
+        </label>
+        <label>
+          <span className="lbl">{t('articleInbox')}</span>
+          <select className="in" value={inbox} onChange={(e) => put({ inbox: e.target.value })}>
+            <option value="">{t('allInboxes')}</option>
+            {config?.inboxes.map((i) => (
+              <option key={i.id} value={i.id} dir="auto">
+                {i.name}
+              </option>
+            ))}
+          </select>
+        </label>
+      </div>
+      {why && (
+        <p className="t-bad" role="alert">
+          {why}
+        </p>
+      )}
+      <div className="row">
+        <button type="button" className="btn pri" disabled={!ready} onClick={() => void save()}>
+          {t('saveArticle')}
+        </button>
+        <button type="button" className="btn" onClick={done}>
+          {t('cancelArticle')}
+        </button>
+        <span className="grow" />
+        {article.article && shown && (
+          <a className="btn" href={`${address()}/articles/${shown}/${article.article}`} target="_blank" rel="noopener">
+            {t('publicPage')}
+          </a>
+        )}
+        {article.article && (
+          <button
+            type="button"
+            className="btn bad"
+            disabled={busy}
+            onClick={(e) => void (asks ? e.detail < 2 && remove() : setAsks(true))}
+          >
+            {t(asks ? 'deleteArticleAsk' : 'deleteArticle')}
+          </button>
+        )}
+      </div>
+      <Unsaved changes={changed ? 1 : 0} save={save} stops={() => true} />
+    </div>
+  );
+}

@@ -1,0 +1,232 @@
+import { useEffect, useState } from 'react';
+import { Link, useSearchParams } from 'react-router';
+import { moment } from '../format/clock';
+import { csv, saveCsv } from '../format/csv';
+import { convPath } from '../lists/buckets';
+import { presenceWord } from '../session/me';
+import { refusal } from '../session/errorText';
+import { number } from '../i18n';
+import { Empty, Icon, Skeleton, whole } from '../ui/bits';
+import { useLive } from '../session/context';
+import { DayField } from '../ui/DayField';
+import { useChange } from '../ui/useTyped';
+import { t as s } from './locales';
+import { list, t } from '../supervise/locales';
+import './audit.css';
+import { useWork } from './editorContext';
+import {
+  auditQuery,
+  auditTable,
+  deedOf,
+  type Entry,
+  fateOf,
+  fieldName,
+  objectOf,
+  type Page as Found,
+  valueOf,
+  ENTRY_KINDS,
+  whoDid,
+} from './model/audit';
+import { keyOf, type Kind, KINDS } from './model/config';
+import { Page } from './Page';
+import { pathOf } from './paths';
+import { useWords } from './useValueText';
+
+/** The audit log: who changed what, and when. The filters stand in the address. */
+export function AuditPage() {
+  const live = useLive();
+  const { config } = useWork();
+  const words = useWords();
+  const zone = config?.settings.zone || 'UTC';
+  const [search] = useSearchParams();
+  const query = JSON.stringify(auditQuery(search, zone));
+  const [found, setFound] = useState<{
+    query: string;
+    entries: Entry[];
+    more: boolean;
+    partial: boolean;
+    why?: string;
+  } | null>(null);
+  const read = (after?: string, limit = 50) =>
+    live.connection.request('audit', {
+      ...(JSON.parse(query) as object),
+      after,
+      limit,
+    }) as Promise<unknown> as Promise<Found>;
+  const known = config !== null;
+  useEffect(() => {
+    let outdated = false;
+    if (known)
+      read().then(
+        (page) => outdated || setFound({ query, ...page, partial: page.partial ?? false }),
+        (error: unknown) =>
+          outdated || setFound({ query, entries: [], more: false, partial: false, why: refusal(error).said }),
+      );
+    return () => {
+      outdated = true;
+    };
+  }, [live, query, known]);
+  const set = useChange();
+  const save = async () => {
+    const all: Entry[] = [];
+    for (let more = true; more && all.length < MOST;) {
+      const page = await read(all.at(-1)?.cursor, 200);
+      all.push(...page.entries);
+      more = page.more;
+      if (more && all.length >= MOST) live.toast(t('auditCut', { n: number(all.length) }));
+    }
+    saveCsv(live, `audit ${new Date().toISOString().slice(0, 10)}.csv`, csv(auditTable(all, zone, words)));
+  };
+  const now = found?.query === query ? found : null;
+  const on = (before: NonNullable<typeof now>) =>
+    read(before.entries.at(-1)!.cursor).then(
+      // Another list may have taken its place since.
+      ({ entries, more, partial = false }) =>
+        setFound((current) =>
+          current === before ? { query, entries: [...before.entries, ...entries], more, partial } : current,
+        ),
+      (error: unknown) => live.toast(refusal(error).said, { bad: true }),
+    );
+  return (
+    <Page
+      crumbs={[[s('settings'), '/settings']]}
+      title={s('auditLog')}
+      full
+      actions={
+        <button
+          type="button"
+          className="btn sm"
+          disabled={!now?.entries.length}
+          onClick={() => void save().catch((error: unknown) => live.toast(refusal(error).said, { bad: true }))}
+        >
+          <Icon name="down" className="sm" />
+          {t('saveGrid')}
+        </button>
+      }
+    >
+      <div className="audit-choice">
+        <label>
+          <span className="lbl">{t('auditWhat')}</span>
+          <select className="in" value={search.get('kind') ?? ''} onChange={(e) => set({ kind: e.target.value })}>
+            <option value="">{t('auditAll')}</option>
+            {ENTRY_KINDS.map((w) => (
+              <option key={w} value={w}>
+                {list('auditWhats')[w]}
+              </option>
+            ))}
+          </select>
+        </label>
+        <label>
+          <span className="lbl">{t('auditWho')}</span>
+          <select className="in" value={search.get('who') ?? ''} onChange={(e) => set({ who: e.target.value })}>
+            <option value="">{t('auditAnybody')}</option>
+            {config?.agents.map((a) => (
+              <option key={a.id} value={a.id} dir="auto">
+                {a.name}
+              </option>
+            ))}
+          </select>
+        </label>
+        {(['first', 'last'] as const).map((day) => (
+          <label key={day}>
+            <span className="lbl">{t(day === 'first' ? 'auditFrom' : 'auditTo')}</span>
+            <DayField value={search.get(day) ?? ''} onDay={(chosen) => set({ [day]: chosen })} />
+          </label>
+        ))}
+      </div>
+      {now?.partial && (
+        <p className="hint" role="status">
+          {t('auditPartial')}
+        </p>
+      )}
+      {!now ? (
+        <Skeleton rows={6} height={60} />
+      ) : now.why ? (
+        <Empty icon="warn" title={now.why} />
+      ) : now.entries.length === 0 ? (
+        <Empty icon="list" title={t('auditNone')} />
+      ) : (
+        <ol className="audit">
+          {now.entries.map((entry) => (
+            <Row key={entry.cursor} entry={entry} />
+          ))}
+        </ol>
+      )}
+      {now?.more && (
+        <button type="button" className="btn" onClick={() => void on(now)}>
+          {t('more')}
+        </button>
+      )}
+    </Page>
+  );
+}
+
+/** How many entries a file has at most. */
+const MOST = 10_000;
+
+function Row({ entry }: { entry: Entry }) {
+  const words = useWords();
+  const { object, changes = [] } = entry;
+  const kind = object?.kind === 'mail' || object?.kind === 'identity_key' ? 'inbox' : object?.kind;
+  const name = <b dir="auto">{object?.name || objectOf(entry)}</b>;
+  const deed = deedOf(entry);
+  const fate = fateOf(entry);
+  const to =
+    entry.did === 'erased'
+      ? entry.contact
+        ? `/contacts/${entry.contact}`
+        : '/erasures'
+      : entry.conv && convPath(entry.number!, undefined, undefined, entry.conv);
+  return (
+    <li>
+      <time dateTime={new Date(entry.at).toISOString()} onPointerEnter={whole(entry.at)} className="meta num">
+        {moment(entry.at)}
+      </time>
+      <span className="cut" dir="auto">
+        {whoDid(entry)}
+      </span>
+      {deed ? (
+        <p dir="auto">{to ? <Link to={to}>{deed}</Link> : deed}</p>
+      ) : (
+        <div>
+          <p>
+            {object?.name && <span className="meta">{objectOf(entry)} </span>}
+            {KINDS.some((k) => k === kind) ? <Link to={pathOf(keyOf(kind as Kind, object?.id))}>{name}</Link> : name}
+            {fate && (
+              <>
+                {' '}
+                <span className="chip">{fate}</span>
+              </>
+            )}
+          </p>
+          <ul>
+            {entry.state && (
+              <li>
+                <span className="k">{t('auditState')}</span>{' '}
+                <b dir="auto">{presenceWord(entry.state.state, entry.state.reason)}</b>
+              </li>
+            )}
+            {changes.map((change) => (
+              <li key={change.field}>
+                <span className="k">{fieldName(entry, change)}</span>{' '}
+                {change.secret ? (
+                  <span className="meta">{t('secretChanged')}</span>
+                ) : (
+                  <span dir="auto">
+                    {!entry.new && (
+                      <>
+                        <s>{valueOf(entry, change, change.from, words)}</s> <Icon name="arrow" className="sm" />
+                        <span className="vh"> {s('becomes')} </span>{' '}
+                      </>
+                    )}
+                    <b>{valueOf(entry, change, change.to, words)}</b>
+                  </span>
+                )}
+              </li>
+            ))}
+          </ul>
+        </div>
+      )}
+    </li>
+  );
+}

@@ -1,0 +1,322 @@
+import { Popover } from '@mantine/core';
+import { type ComponentProps, type KeyboardEvent, type ReactNode, useRef, useState } from 'react';
+import { toggle } from '../lists/listHooks';
+import { Icon } from '../ui/bits';
+import { useLive } from '../session/context';
+import { useCommand } from '../keyboard/KeyListener';
+import { ON_TOP, PopItem, PopMenu } from '../ui/PopMenu';
+import { count, t } from './locales';
+import { useBench, useWork } from './editorContext';
+import { type Agent, keyOf, type Member } from './model/config';
+import { Fault, field, optionsOf } from './model/fields';
+import { withRank } from './model/members';
+import { common, pressed, rankBy, type Share, shareOf } from './model/bulkEdit';
+
+const NONE: ReadonlySet<string> = new Set();
+
+export interface Picks {
+  agents: readonly Agent[];
+  has: (id: string) => boolean;
+  /** Selects an agent or clears the selection; with range, selects everybody between the last one and this one. */
+  pick: (id: string, range: boolean) => void;
+  /** Selects everybody who is shown, or clears their selection. */
+  shown: (on: boolean) => void;
+  clear: () => void;
+}
+
+/**
+ * The agents selected for a common change, by check box or by keyboard as in the list of conversations. The selection
+ * is kept when the search changes.
+ */
+export function usePicks(all: readonly Agent[], shown: readonly Agent[]): Picks {
+  const [picked, set] = useState(NONE);
+  const last = useRef('');
+  const order = shown.map((a) => a.id);
+  const pick = (id: string, range: boolean) => {
+    set(toggle(picked, order, id, range ? last.current : ''));
+    last.current = id;
+  };
+  const mark = (range: boolean) => () => {
+    const id = document.activeElement?.closest<HTMLElement>('tr[data-agent]')?.dataset.agent;
+    if (id === undefined) return false;
+    return pick(id, range);
+  };
+  useCommand('mark', mark(false));
+  useCommand('markTo', mark(true));
+  useCommand('back', picked.size > 0 ? () => set(NONE) : null);
+  return {
+    agents: all.filter((a) => picked.has(a.id)),
+    has: (id) => picked.has(id),
+    pick,
+    shown: (on) => set(new Set(on ? [...picked, ...order] : [...picked].filter((id) => !order.includes(id)))),
+    clear: () => set(NONE),
+  };
+}
+
+/** A check box that can be indeterminate, which is a DOM property and has no attribute. */
+function ShareBox({ share, ...more }: { share: Share } & ComponentProps<'input'>) {
+  return (
+    <input
+      {...more}
+      type="checkbox"
+      className="ck"
+      checked={share === 'all'}
+      ref={(box) => void (box && (box.indeterminate = share === 'some'))}
+    />
+  );
+}
+
+/** The check box that selects all agents shown. */
+export function AllBox({ picks, shown }: { picks: Picks; shown: readonly Agent[] }) {
+  const n = shown.filter((a) => picks.has(a.id)).length;
+  const share = n === 0 ? 'none' : n === shown.length ? 'all' : 'some';
+  return (
+    <ShareBox
+      share={share}
+      id="all-agents"
+      aria-label={t('selectAllShown')}
+      title={t('allShown')}
+      onChange={() => picks.shown(share !== 'all')}
+    />
+  );
+}
+
+/**
+ * The controls that change all selected agents. The changes also appear in the rows of the agents and are saved with
+ * them.
+ */
+export function SeveralBar({ picks, shown }: { picks: Picks; shown: readonly Agent[] }) {
+  const { agents, clear } = picks;
+  const away = agents.filter((a) => !shown.some((s) => s.id === a.id)).length;
+  return (
+    <div className="several" role="group" aria-label={t('forAllSelected')}>
+      <b role="status">
+        {agents.length}
+        <span className="word"> {t('selectedWord')}</span>
+        {away > 0 && <span className="meta">{t('notShown', { n: away })}</span>}
+      </b>
+      <Roles agents={agents} />
+      <Queues agents={agents} />
+      <Limit agents={agents} />
+      <button
+        type="button"
+        className="ib sm"
+        aria-label={t('clearSelection')}
+        title={t('clearSelectionEsc')}
+        onClick={clear}
+      >
+        <Icon name="x" />
+      </button>
+    </div>
+  );
+}
+
+const keysOf = (agents: readonly Agent[]) => agents.map((a) => keyOf('agent', a.id));
+const people = (n: number) => count('nAgents', n);
+
+function Roles({ agents }: { agents: readonly Agent[] }) {
+  const bench = useBench();
+  const self = useLive().session.agent.id;
+  const [open, setOpen] = useState(false);
+  const now = common(agents, (a) => a.role);
+  const put = (role: string) => (setOpen(false), bench.each(keysOf(agents), 'role', () => role));
+  return (
+    <PopMenu
+      open={open}
+      setOpen={setOpen}
+      label={t('role')}
+      width={230}
+      header={
+        <div className="pmenu-label">
+          {t(agents.some((a) => a.id === self) ? 'roleOfSomeYou' : 'roleOfSome', { agents: people(agents.length) })}
+        </div>
+      }
+      target={
+        <button
+          type="button"
+          className="btn sm"
+          aria-haspopup="menu"
+          aria-expanded={open}
+          onClick={() => setOpen(!open)}
+        >
+          {t('role')}
+        </button>
+      }
+    >
+      {Object.entries(optionsOf('agent', 'role')).map(([role, o]) => (
+        <PopItem key={role} checked={role === now} onClick={() => put(role)}>
+          {o.name}
+        </PopItem>
+      ))}
+    </PopMenu>
+  );
+}
+
+/**
+ * A button that opens a few controls below it. Escape closes only these: if Popover handled the key, the page would
+ * receive it too and clear the selection.
+ */
+function Drop({
+  name,
+  open,
+  setOpen,
+  children,
+}: {
+  name: string;
+  open: boolean;
+  setOpen: (open: boolean) => void;
+  children: ReactNode;
+}) {
+  const escape = (e: KeyboardEvent) => e.key === 'Escape' && (e.preventDefault(), setOpen(false));
+  return (
+    <Popover
+      opened={open}
+      onChange={setOpen}
+      position="bottom-start"
+      offset={4}
+      width={280}
+      trapFocus
+      closeOnEscape={false}
+      withRoles={false}
+      withinPortal={false}
+      returnFocus
+      classNames={{ dropdown: 'pmenu' }}
+    >
+      <Popover.Target>
+        <button type="button" className="btn sm" aria-expanded={open} onClick={() => setOpen(!open)}>
+          {name}
+        </button>
+      </Popover.Target>
+      <Popover.Dropdown {...ON_TOP}>
+        <div role="group" aria-label={name} onKeyDown={escape}>
+          {children}
+        </div>
+      </Popover.Dropdown>
+    </Popover>
+  );
+}
+
+/** Adds the agents to queues and removes them. If only some were in a queue, the third press restores the original state. */
+function Queues({ agents }: { agents: readonly Agent[] }) {
+  const bench = useBench();
+  const { config } = useWork();
+  /** The agents as they were when the controls were opened; null while closed. */
+  const [was, setWas] = useState<readonly Agent[] | null>(null);
+  const press = (queue: string) => {
+    const share = pressed(shareOf(agents, queue), shareOf(was!, queue));
+    bench.each(keysOf(agents), 'queues', (of) => {
+      const now = of as unknown as Agent;
+      return withRank(
+        of.queues as Member[] | undefined,
+        queue,
+        rankBy(
+          share,
+          queue,
+          now,
+          was!.find((a) => a.id === now.id),
+        ),
+      );
+    });
+  };
+  return (
+    <Drop name={t('queues')} open={was !== null} setOpen={(open) => setWas(open ? agents : null)}>
+      <div className="pmenu-label">{t('queuesOfSome', { agents: people(agents.length) })}</div>
+      <div className="shares">
+        {(config?.queues ?? []).map((q) => (
+          <QueueBox key={q.id} name={q.name} agents={agents} queue={q.id} press={() => press(q.id)} />
+        ))}
+      </div>
+      {config?.queues.length === 0 ? (
+        <p className="hint">{t('noQueueYet')}</p>
+      ) : (
+        <p className="hint">{t('joinsRankOne')}</p>
+      )}
+      <div className="row">
+        <button type="button" className="btn sm" onClick={() => setWas(null)}>
+          {t('done')}
+        </button>
+      </div>
+    </Drop>
+  );
+}
+
+function QueueBox({
+  name,
+  agents,
+  queue,
+  press,
+}: {
+  name: string;
+  agents: readonly Agent[];
+  queue: string;
+  press: () => void;
+}) {
+  const share = shareOf(agents, queue);
+  const n = agents.filter((a) => a.queues?.some((m) => m.queue === queue)).length;
+  return (
+    <label className="share">
+      <ShareBox share={share} onChange={press} />
+      <span className="cut" dir="auto" title={name}>
+        {name}
+      </span>
+      <span className="meta num">{share === 'none' ? t('none') : t('ofMost', { n, most: agents.length })}</span>
+    </label>
+  );
+}
+
+function Limit({ agents }: { agents: readonly Agent[] }) {
+  const bench = useBench();
+  const { config } = useWork();
+  const f = field('agent', 'limit');
+  const now = common(agents, (a) => f.write(a.limit));
+  const [typed, setTyped] = useState<string | null>(null);
+  const [fault, setFault] = useState('');
+  const open = (on: boolean) => (setFault(''), setTyped(on ? (now ?? '') : null));
+  const put = () => {
+    const [value, wrong] = read(f, typed ?? '');
+    if (wrong) return setFault(wrong);
+    bench.each(keysOf(agents), 'limit', () => value);
+    open(false);
+  };
+  return (
+    <Drop name={t('limitShort')} open={typed !== null} setOpen={open}>
+      <label className="pmenu-label" htmlFor="limit-of-all">
+        {t('limitOfSome', { agents: people(agents.length) })}
+      </label>
+      <div className="row">
+        <div className={`in ${fault ? 'bad' : ''}`}>
+          <input
+            id="limit-of-all"
+            type="text"
+            inputMode="numeric"
+            autoComplete="off"
+            placeholder={f.zero?.({})}
+            value={typed ?? ''}
+            onChange={(e) => (setFault(''), setTyped(e.target.value))}
+            aria-invalid={fault ? true : undefined}
+            aria-describedby="limit-of-all-says"
+            onKeyDown={(e) => e.key === 'Enter' && (e.preventDefault(), put())}
+          />
+        </div>
+        <button type="button" className="btn sm" onClick={put}>
+          {t('setIt')}
+        </button>
+      </div>
+      <p id="limit-of-all-says" className={fault ? 'fault' : 'hint'}>
+        {fault ||
+          `${now === undefined ? `${t('limitsDiffer')} ` : ''}${t('limitEmptyMeans', { limit: field('settings', 'limit').words(config?.settings.limit, {}) })}`}
+      </p>
+    </Drop>
+  );
+}
+
+/** Parses the text; returns the value, or an error message if it is not valid. */
+function read(f: ReturnType<typeof field>, text: string): [value: unknown, fault: string] {
+  try {
+    const value = f.read(text);
+    return [value, f.fault(value)];
+  } catch (error) {
+    if (!(error instanceof Fault)) throw error;
+    return [undefined, error.message];
+  }
+}

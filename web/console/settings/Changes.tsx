@@ -1,0 +1,53 @@
+import { Icon } from '../ui/bits';
+import { t } from './locales';
+import { useBench, useWork } from './editorContext';
+import { type Key, kindOf, type Thing, thing } from './model/config';
+import { field } from './model/fields';
+import { useWords } from './useValueText';
+
+/** The old and new values of all changes on this page, and when they take effect. */
+export function Changes({ keys, none }: { keys: readonly Key[]; none: string }) {
+  const bench = useBench();
+  const { config, edits } = useWork();
+  const words = useWords();
+  if (!config) return null;
+  const list = keys.flatMap((key) =>
+    edits.fresh.has(key) ? [] : Object.entries(edits.objects.get(key) ?? {}).map(([name, e]) => ({ key, name, e })),
+  );
+  return (
+    <section className="card" aria-labelledby="eff-changes">
+      <h2 id="eff-changes">
+        {t('yourChanges')}
+        {list.length > 0 && <span className="count">{list.length}</span>}
+      </h2>
+      {list.length === 0 && <p className="hint">{none}</p>}
+      <ul className="ba">
+        {list.map(({ key, name, e }) => {
+          const f = field(kindOf(key), name);
+          const label =
+            key === keys[0] ? f.label : `${String((edits.of(config, key) as Thing | undefined)?.name)}: ${f.label}`;
+          return (
+            <li key={`${key} ${name}`}>
+              <span className="k">{label}</span>
+              <button
+                type="button"
+                className="ib sm"
+                aria-label={t('undoLabel', { label })}
+                title={t('undoThis')}
+                onClick={() => bench.drop(key, name)}
+              >
+                <Icon name="refresh" className="sm" />
+              </button>
+              <span className="v" dir="auto">
+                <s>{words(key, name, thing(config, key)?.[name])}</s> <Icon name="arrow" className="sm" />
+                <span className="vh"> {t('becomes')} </span>{' '}
+                {e.raw !== undefined ? <em>{t('noValueYet')}</em> : <b>{words(key, name, e.now)}</b>}
+              </span>
+              <span className="hint">{t('actsWhen', { acts: f.acts })}</span>
+            </li>
+          );
+        })}
+      </ul>
+    </section>
+  );
+}

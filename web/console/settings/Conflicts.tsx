@@ -1,0 +1,69 @@
+import { Icon } from '../ui/bits';
+import { count, t } from './locales';
+import { useBench, useWork } from './editorContext';
+import { kindOf, type Thing } from './model/config';
+import type { Clash } from './model/edits';
+import { field } from './model/fields';
+import { useWords } from './useValueText';
+
+/**
+ * Conflicts with changes that somebody else has saved. Both values are shown side by side, and one has to be chosen
+ * for each field.
+ */
+export function Clashes() {
+  const bench = useBench();
+  const { clashes, theirs, config, edits } = useWork();
+  const words = useWords();
+  if (clashes.length === 0 || !config) return null;
+  const name = (c: Clash) => String((edits.of(config, c.key) as Thing | undefined)?.name ?? '');
+  return (
+    <section className="clashes" id="clashes" tabIndex={-1} role="alert" aria-labelledby="clashes-h">
+      <h2 id="clashes-h">
+        <Icon name="warn" />
+        {t('savedMeanwhile', { version: theirs || config.version })}
+      </h2>
+      <p>{count('clashing', clashes.length)}</p>
+      <table>
+        <thead>
+          <tr>
+            <th scope="col">{t('field')}</th>
+            <th scope="col">{t('savedByOther')}</th>
+            <th scope="col">{t('yours')}</th>
+          </tr>
+        </thead>
+        <tbody>
+          {clashes.map((c) => {
+            const label = `${name(c)}: ${field(kindOf(c.key), c.name).label}`;
+            return (
+              <tr key={`${c.key} ${c.name}`}>
+                <th scope="row">{label}</th>
+                <td data-h={t('savedByOther')}>
+                  {words(c.key, c.name, c.theirs)}
+                  <button
+                    type="button"
+                    className="btn sm"
+                    aria-label={t('takeTheirsOf', { label })}
+                    onClick={() => bench.drop(c.key, c.name)}
+                  >
+                    {t('takeTheirs')}
+                  </button>
+                </td>
+                <td data-h={t('yours')}>
+                  {words(c.key, c.name, c.mine)}
+                  <button
+                    type="button"
+                    className="btn sm"
+                    aria-label={t('keepMineOf', { label })}
+                    onClick={() => bench.hold(c)}
+                  >
+                    {t('keepMine')}
+                  </button>
+                </td>
+              </tr>
+            );
+          })}
+        </tbody>
+      </table>
+    </section>
+  );
+}

@@ -1,0 +1,46 @@
+import { useEffect } from 'react';
+import { Icon } from '../ui/bits';
+import { useLive, useLiveState } from '../session/context';
+import { rich } from '../ui/rich';
+import { count, t } from './locales';
+import { useBench, useWork } from './editorContext';
+import { keyOf } from './model/config';
+import { type Emptied, emptied } from './model/members';
+
+/** Warns above the save bar that changes take the last member out of a queue, and asks which queue gets its customers. */
+export function EmptiedQueues() {
+  const { config, edits } = useWork();
+  if (!config || edits.count === 0) return null;
+  return emptied(config, edits).map((e) => <EmptiedQueue key={e.queue.id} {...e} />);
+}
+
+function EmptiedQueue({ queue, others }: Emptied) {
+  const bench = useBench();
+  const live = useLive();
+  useEffect(() => live.watch('queues'), [live]);
+  const waiting = useLiveState((s) => s.queues)?.find((q) => q.id === queue.id)?.waiting;
+  const id = `emptied-${queue.id}`;
+  return (
+    <section className="bar warn emptied" aria-label={t('withoutMembers', { queue: queue.name })}>
+      <Icon name="warn" />
+      <span className="grow">
+        <span role="alert">{rich(t('losesLast'), { queue: <b dir="auto">{queue.name}</b> })}</span>
+        {waiting !== undefined && ` ${count('customersWaitThere', waiting)}`}
+      </span>
+      <label htmlFor={id}>{t('customersGoTo')}</label>
+      <select
+        id={id}
+        className="in"
+        value={queue.fallback ?? ''}
+        onChange={(e) => bench.set(keyOf('queue', queue.id), 'fallback', e.target.value)}
+      >
+        <option value="">{t('noneMayWait')}</option>
+        {others.map((o) => (
+          <option key={o.id} value={o.id} dir="auto">
+            {o.name}
+          </option>
+        ))}
+      </select>
+    </section>
+  );
+}

@@ -1,0 +1,330 @@
+import { type ReactNode, useState } from 'react';
+import { Link } from 'react-router';
+import { t } from './locales';
+import { useBench, useWork } from './editorContext';
+import { HoursField } from './HoursField';
+import { type Attribute, idOf, type Key, kindOf, type Thing } from './model/config';
+import { type Field, field, fieldsOf } from './model/fields';
+import { overruled } from './model/overruled';
+import { fieldId } from './paths';
+
+interface Bound {
+  f: Field;
+  id: string;
+  of: Thing;
+  value: unknown;
+  /** The value as shown in a text field. */
+  text: string;
+  changed: boolean;
+  fault: string;
+  /** Why the setting has no effect; '' if it has. */
+  overruled: string;
+  set: (value: unknown) => void;
+  type: (text: string) => void;
+  /** Attributes of the control. */
+  aria: { id: string; 'aria-invalid': true | undefined; 'aria-describedby': string | undefined };
+}
+
+/** Returns one field of an object, with unsaved changes applied. */
+export function useField(key: Key, name: string): Bound {
+  const bench = useBench();
+  const { edits, config } = useWork();
+  const f = field(kindOf(key), name);
+  const of = (config && edits.of(config, key)) ?? {};
+  const edit = edits.edit(key, name);
+  const id = fieldId(key, name);
+  const fault = edit?.fault ?? '';
+  return {
+    f,
+    id,
+    of,
+    value: of[name],
+    text: edit?.raw ?? f.write(of[name]),
+    changed: edit !== undefined && !edits.fresh.has(key),
+    fault,
+    overruled: config ? overruled(config, edits, key, name) : '',
+    set: (value) => bench.set(key, name, value),
+    type: (text) => bench.type(key, name, text),
+    aria: { id, 'aria-invalid': fault ? true : undefined, 'aria-describedby': fault ? `${id}-fault` : undefined },
+  };
+}
+
+export function Label({ b }: { b: Bound }) {
+  return (
+    <label className="lbl" htmlFor={b.id}>
+      {b.f.label}
+      {b.changed && <span className="was"> {t('notSaved')}</span>}
+    </label>
+  );
+}
+
+export function FaultLine({ b }: { b: Bound }) {
+  return b.fault ? (
+    <p className="fault" id={`${b.id}-fault`}>
+      {b.fault}
+    </p>
+  ) : null;
+}
+
+/** The explanation of the field, or the reason why another setting overrides it. */
+function Hint({ b, children = b.f.doc }: { b: Bound; children?: ReactNode }) {
+  return <p className={`hint ${b.overruled ? 't-warn' : ''}`}>{b.overruled || children}</p>;
+}
+
+/** Keeps the text as typed while the field has the focus, so that `3:00` does not become `3` while somebody is typing. */
+export function useTyped(b: Bound) {
+  const [typed, setTyped] = useState<string | null>(null);
+  return {
+    value: typed ?? b.text,
+    onFocus: () => setTyped(b.text),
+    onBlur: () => setTyped(null),
+    onChange: (e: { target: { value: string } }) => (setTyped(e.target.value), b.type(e.target.value)),
+  };
+}
+
+/** A field for a text, a number or a duration. If it is empty, the default is shown in grey. */
+export function TextField({
+  of: key,
+  name,
+  wide = false,
+  hint,
+}: {
+  of: Key;
+  name: string;
+  wide?: boolean;
+  hint?: ReactNode;
+}) {
+  const b = useField(key, name);
+  const zero = b.f.zero?.(b.of);
+  const typed = useTyped(b);
+  return (
+    <div className={wide ? 'wide' : ''}>
+      <Label b={b} />
+      <div className={`in ${b.fault ? 'bad' : ''}`}>
+        <input
+          {...b.aria}
+          {...typed}
+          type="text"
+          dir="auto"
+          autoComplete="off"
+          spellCheck={false}
+          inputMode={b.f.type === 'number' || b.f.unit === 'seconds' ? 'numeric' : 'text'}
+          placeholder={zero}
+        />
+        {b.f.unit && (
+          <span className="u">
+            <span>{b.f.unit}</span>
+            {zero !== undefined && typed.value === '' && /^\d/.test(zero) && <span>{t('defaultMark')}</span>}
+          </span>
+        )}
+      </div>
+      <FaultLine b={b} />
+      <Hint b={b}>{hint}</Hint>
+    </div>
+  );
+}
+
+/** A field with several lines, for a greeting or a list with one entry per line. */
+export function AreaField({
+  of: key,
+  name,
+  rows = 3,
+  placeholder,
+}: {
+  of: Key;
+  name: string;
+  rows?: number;
+  placeholder?: string;
+}) {
+  const b = useField(key, name);
+  const typed = useTyped(b);
+  return (
+    <div className="wide">
+      <Label b={b} />
+      <textarea
+        {...b.aria}
+        {...typed}
+        className={`in area ${b.fault ? 'bad' : ''}`}
+        dir="auto"
+        rows={rows}
+        placeholder={placeholder}
+      />
+      <FaultLine b={b} />
+      <Hint b={b} />
+    </div>
+  );
+}
+
+export function SwitchField({ of: key, name }: { of: Key; name: string }) {
+  const b = useField(key, name);
+  return (
+    <div className="swrow wide">
+      <input
+        {...b.aria}
+        type="checkbox"
+        role="switch"
+        className="sw"
+        checked={b.value === true}
+        onChange={(e) => b.set(e.target.checked)}
+      />
+      <div>
+        <Label b={b} />
+        <p className="hint">{b.f.doc}</p>
+        <FaultLine b={b} />
+      </div>
+    </div>
+  );
+}
+
+/** A choice between a few options, each on a card with its explanation. */
+export function CardsField({ of: key, name }: { of: Key; name: string }) {
+  const b = useField(key, name);
+  return (
+    <fieldset className="wide" id={b.id} tabIndex={-1}>
+      <legend className="lbl">
+        {b.f.label}
+        {b.changed && <span className="was"> {t('notSaved')}</span>}
+      </legend>
+      <div className="modes">
+        {Object.entries(b.f.options ?? {}).map(([value, o]) => (
+          <label key={value}>
+            <input type="radio" name={b.id} value={value} checked={b.text === value} onChange={() => b.set(value)} />
+            <b>{o.name}</b>
+            <span>{o.means}</span>
+          </label>
+        ))}
+      </div>
+      <FaultLine b={b} />
+      {b.overruled && <Hint b={b} />}
+    </fieldset>
+  );
+}
+
+export function SelectField({
+  of: key,
+  name,
+  options,
+  none,
+}: {
+  of: Key;
+  name: string;
+  options: readonly { id: string; name: string }[];
+  none?: string;
+}) {
+  const b = useField(key, name);
+  return (
+    <div>
+      <Label b={b} />
+      <select
+        {...b.aria}
+        className={`in ${b.fault ? 'bad' : ''}`}
+        value={b.text}
+        onChange={(e) => b.set(e.target.value)}
+      >
+        {none && b.text === '' && <option value="">{none}</option>}
+        {options.map((o) => (
+          <option key={o.id} value={o.id} dir="auto">
+            {o.name}
+          </option>
+        ))}
+      </select>
+      <FaultLine b={b} />
+      <Hint b={b} />
+    </div>
+  );
+}
+
+/** The controls of all settings in a section. */
+export function Fields({ of: key, section }: { of: Key; section: string }) {
+  return fieldsOf(kindOf(key))
+    .filter((f) => f.section === section)
+    .map((f) => <Control key={f.name} of={key} f={f} />);
+}
+
+function Control({ of: key, f }: { of: Key; f: Field }) {
+  switch (f.type) {
+    case 'flag':
+      return <SwitchField of={key} name={f.name} />;
+    case 'choice':
+      return <CardsField of={key} name={f.name} />;
+    case 'text':
+    case 'list':
+      if (f.name === 'required_attributes') return <RequiredField of={key} name={f.name} />;
+      return f.long ? (
+        <AreaField of={key} name={f.name} placeholder={f.none} />
+      ) : (
+        <TextField of={key} name={f.name} wide />
+      );
+    case 'opening':
+      return <HoursField of={key} />;
+    case 'reference':
+      return <QueueField of={key} name={f.name} />;
+    default:
+      return <TextField of={key} name={f.name} />;
+  }
+}
+
+/** The attributes of conversations as check boxes; required ones are checked. */
+function RequiredField({ of: key, name }: { of: Key; name: string }) {
+  const b = useField(key, name);
+  const { config, edits } = useWork();
+  const chosen = (b.value as string[] | undefined) ?? [];
+  const fresh = [...edits.fresh.keys()]
+    .filter((k) => kindOf(k) === 'attribute')
+    .map((k) => edits.of(config!, k) as unknown as Attribute);
+  const list = [...(config?.attributes ?? []), ...fresh].filter(
+    (a) => a.key && a.subject === 'conversation' && (!a.archived || chosen.includes(a.key)),
+  );
+  return (
+    <fieldset className="wide" id={b.id} tabIndex={-1}>
+      <legend className="lbl">
+        {b.f.label}
+        {b.changed && <span className="was"> {t('notSaved')}</span>}
+      </legend>
+      {list.map((a) => (
+        <label key={a.key} className="tick">
+          <input
+            type="checkbox"
+            checked={chosen.includes(a.key)}
+            onChange={(e) => b.set(e.target.checked ? [...chosen, a.key] : chosen.filter((k) => k !== a.key))}
+          />{' '}
+          <bdi>{a.name}</bdi>
+        </label>
+      ))}
+      <FaultLine b={b} />
+      <Hint b={b}>
+        {list.length === 0 ? <Link to="/settings/labels">{t('noAttributesMade')}</Link> : t('requiredMeans')}
+      </Hint>
+    </fieldset>
+  );
+}
+
+/** Selects another queue or none. */
+function QueueField({ of: key, name }: { of: Key; name: string }) {
+  const { config } = useWork();
+  const others = (config?.queues ?? []).filter((q) => q.id !== idOf(key));
+  return <SelectField of={key} name={name} options={[{ id: '', name: t('noneOption') }, ...others]} />;
+}
+
+/** A group of fields with a heading and one line of explanation on the left. */
+export function Section({
+  id,
+  title,
+  means,
+  children,
+}: {
+  id: string;
+  title: string;
+  means?: ReactNode;
+  children: ReactNode;
+}) {
+  return (
+    <section id={id}>
+      <h2>
+        {title}
+        {means && <span>{means}</span>}
+      </h2>
+      <div className="f2">{children}</div>
+    </section>
+  );
+}

@@ -1,0 +1,250 @@
+import { useRef } from 'react';
+import { Link } from 'react-router';
+import { Icon } from '../ui/bits';
+import { t } from './locales';
+import { useWork } from './editorContext';
+import { AreaField, FaultLine, Section, SwitchField, TextField, useField } from './Fields';
+import { type Attribute, type Key, type Topic } from './model/config';
+import { optionsOf } from './model/fields';
+import { ALWAYS, asked, askedForTicket } from './model/form';
+
+/** What customers see before the chat: the fields, the topics and the consent. */
+export function FormPart({ of: key }: { of: Key }) {
+  return (
+    <>
+      <Section id="begin" title={t('beginning')} means={t('beginningMeans')}>
+        <FormFields of={key} />
+      </Section>
+      <Section id="ticket" title={t('ticketForm')} means={t('ticketFormMeans')}>
+        <FormFields of={key} ticket />
+      </Section>
+      <Section id="topics" title={t('topics')} means={t('topicsMean')}>
+        <Topics of={key} />
+      </Section>
+      <Section id="consent" title={t('consent')} means={t('consentMeans')}>
+        <AreaField of={key} name="consent" placeholder={t('consentExample')} />
+        <TextField of={key} name="consent_link" wide />
+      </Section>
+      <Section id="end" title={t('inTheChat')}>
+        <SwitchField of={key} name="articles" />
+        <SwitchField of={key} name="ask_email" />
+        <SwitchField of={key} name="rating" />
+      </Section>
+    </>
+  );
+}
+
+/** The order of a list changes with buttons, which also work by keyboard and on phones. */
+function Order<T>({
+  name,
+  list,
+  at,
+  put,
+  fixed = false,
+}: {
+  name: string;
+  list: readonly T[];
+  at: number;
+  put: (list: T[]) => void;
+  fixed?: boolean;
+}) {
+  const swap = (to: number) => put(list.map((one, i) => (i === at ? list[to]! : i === to ? list[at]! : one)));
+  return (
+    <>
+      <button
+        type="button"
+        className="ib sm"
+        aria-label={t('moveOneUp', { name })}
+        disabled={at === 0}
+        onClick={() => swap(at - 1)}
+      >
+        <Icon name="up" className="sm" />
+      </button>
+      <button
+        type="button"
+        className="ib sm"
+        aria-label={t('moveOneDown', { name })}
+        disabled={at === list.length - 1}
+        onClick={() => swap(at + 1)}
+      >
+        <Icon name="up" className="sm flip" />
+      </button>
+      <button
+        type="button"
+        className="ib sm"
+        aria-label={t('takeOutName', { name })}
+        title={t('remove')}
+        disabled={fixed}
+        onClick={() => put(list.filter((_, i) => i !== at))}
+      >
+        <Icon name="x" className="sm" />
+      </button>
+    </>
+  );
+}
+
+/** The fields before a chat, or those of a ticket. */
+function FormFields({ of: key, ticket = false }: { of: Key; ticket?: boolean }) {
+  const { config } = useWork();
+  const form = useField(key, ticket ? 'ticket_form' : 'form');
+  const must = useField(key, ticket ? 'ticket_required' : 'form_required');
+  const { keys: listed, required } = (ticket ? askedForTicket : asked)(form.of);
+  const fixed = ticket ? ALWAYS : [];
+  const put = (next: string[], needed: string[] = required) => {
+    form.set(next);
+    must.set(next.filter((k) => needed.includes(k)));
+  };
+  const movable = ticket ? listed.slice(0, -1) : listed;
+  const arrange = (next: string[]) => put(ticket ? [...next, 'text'] : next);
+  const attributes = (config?.attributes ?? []).filter((a) => !a.archived || listed.includes(a.key));
+  const all: Pick<Attribute, 'key' | 'name'>[] = [
+    { key: 'name', name: t('fieldName') },
+    { key: 'email', name: t('fieldEmail') },
+    ...(ticket
+      ? [
+          { key: 'subject', name: t('fieldSubject') },
+          { key: 'text', name: t('fieldText') },
+        ]
+      : []),
+  ];
+  all.push(...attributes.filter((a) => !all.some((one) => one.key === a.key)));
+  const nameOf = (k: string) => all.find((a) => a.key === k)?.name ?? k;
+  const others = all.filter((a) => !listed.includes(a.key));
+  return (
+    <fieldset className="wide" id={form.id} tabIndex={-1}>
+      <legend className="lbl">
+        {form.f.label}
+        {(form.changed || must.changed) && <span className="was"> {t('notSaved')}</span>}
+      </legend>
+      <ul className="asked">
+        {listed.map((k, i) => (
+          <li key={k}>
+            <span className="cut" dir="auto">
+              {nameOf(k)}
+            </span>
+            <label className="tick">
+              <input
+                type="checkbox"
+                checked={required.includes(k)}
+                disabled={fixed.includes(k)}
+                onChange={(e) => put(listed, e.target.checked ? [...required, k] : required.filter((r) => r !== k))}
+              />{' '}
+              {t('requiredField')}
+              <span className="vh">: {nameOf(k)}</span>
+            </label>
+            {i < movable.length && (
+              <span className="ends">
+                <Order name={nameOf(k)} list={movable} at={i} put={arrange} fixed={fixed.includes(k)} />
+              </span>
+            )}
+          </li>
+        ))}
+      </ul>
+      {others.length > 0 && (
+        <select
+          className="in addmem"
+          aria-label={t('addField')}
+          value=""
+          onChange={(e) => arrange([...movable, e.target.value])}
+        >
+          <option value="">{t('addFieldDots')}</option>
+          {others.map((a) => (
+            <option key={a.key} value={a.key} dir="auto">
+              {a.name}
+            </option>
+          ))}
+        </select>
+      )}
+      <FaultLine b={form} />
+      <p className="hint">
+        {ticket && t('textLast')} {t('fieldsMean')} <Link to="/settings/labels">{t('labelsAndAttributes')}</Link>
+      </p>
+    </fieldset>
+  );
+}
+
+function Topics({ of: key }: { of: Key }) {
+  const { config } = useWork();
+  const b = useField(key, 'topics');
+  const list = useRef<HTMLUListElement>(null);
+  const topics = (b.value as Topic[] | undefined) ?? [];
+  const queues = config?.queues ?? [];
+  const change = (at: number, part: Partial<Topic>) =>
+    b.set(topics.map((one, i) => (i === at ? { ...one, ...part } : one)));
+  const add = () => {
+    b.set([...topics, { name: '', queue: String(b.of.queue ?? '') }]);
+    setTimeout(() => list.current?.querySelector<HTMLInputElement>('li:last-child input')?.focus());
+  };
+  return (
+    <fieldset className="wide" id={b.id} tabIndex={-1}>
+      <legend className="lbl">
+        {b.f.label}
+        {b.changed && <span className="was"> {t('notSaved')}</span>}
+      </legend>
+      <ul className="asked topics" ref={list}>
+        {topics.map((one, i) => (
+          <li key={i}>
+            <input
+              className="in"
+              type="text"
+              dir="auto"
+              maxLength={100}
+              aria-label={t('topicName')}
+              placeholder={t('topicName')}
+              value={one.name}
+              onChange={(e) => change(i, { name: e.target.value })}
+            />
+            <select
+              className="in"
+              aria-label={t('queueOfTopic', { name: one.name })}
+              value={one.queue}
+              onChange={(e) => change(i, { queue: e.target.value })}
+            >
+              {!queues.some((q) => q.id === one.queue) && <option value={one.queue}>{t('pickQueue')}</option>}
+              {queues.map((q) => (
+                <option key={q.id} value={q.id} dir="auto">
+                  {q.name}
+                </option>
+              ))}
+            </select>
+            <select
+              className="in"
+              aria-label={t('styleOfTopic', { name: one.name })}
+              value={one.style ?? ''}
+              onChange={(e) => change(i, { style: (e.target.value || undefined) as Topic['style'] })}
+            >
+              <option value="">{t('styleOfInbox')}</option>
+              {Object.entries(optionsOf('inbox', 'style')).map(([value, o]) => (
+                <option key={value} value={value}>
+                  {o.name}
+                </option>
+              ))}
+            </select>
+            <select
+              className="in"
+              aria-label={t('priorityOfTopic', { name: one.name })}
+              value={one.priority ?? 'normal'}
+              onChange={(e) =>
+                change(i, { priority: (e.target.value === 'normal' ? undefined : e.target.value) as Topic['priority'] })
+              }
+            >
+              <option value="urgent">{t('urgentTopic')}</option>
+              <option value="high">{t('highTopic')}</option>
+              <option value="normal">{t('normalTopic')}</option>
+              <option value="low">{t('lowTopic')}</option>
+            </select>
+            <span className="ends">
+              <Order name={one.name} list={topics} at={i} put={b.set} />
+            </span>
+          </li>
+        ))}
+      </ul>
+      <button type="button" className="btn sm" onClick={add}>
+        <Icon name="plus" className="sm" />
+        {t('addTopic')}
+      </button>
+      <FaultLine b={b} />
+      <p className="hint">{b.f.doc}</p>
+    </fieldset>
+  );
+}

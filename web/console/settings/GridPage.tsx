@@ -1,0 +1,225 @@
+import { type KeyboardEvent, useEffect, useState } from 'react';
+import { saveCsv } from '../format/csv';
+import { fold } from '../format/text';
+import { Avatar, Empty, Icon } from '../ui/bits';
+import { useLive } from '../session/context';
+import { t as s } from './locales';
+import { type Key, t } from '../supervise/locales';
+import { useBench, useWork } from './editorContext';
+import { type Agent, keyOf, type Queue } from './model/config';
+import { type Fault, readGrid, writeGrid } from './model/grid';
+import { agentsWith, FIRST, LAST, managed, rankOf, withRank } from './model/members';
+import { Page } from './Page';
+
+/** All agents with their ranks in each queue, to change several at once. The save bar saves them. */
+export function GridPage() {
+  const { config, edits } = useWork();
+  const self = useLive().session.agent.id;
+  const [wanted, setWanted] = useState('');
+  const [report, setReport] = useState<Report | null>(null);
+  const unsaved = edits.count > 0;
+  useEffect(() => {
+    if (!unsaved) setReport(null);
+  }, [unsaved]);
+  const queues = config ? managed(config, self) : [];
+  const agents = config ? agentsWith(config, edits).filter((a) => !a.deactivated) : [];
+  const shown = agents.filter((a) => fold(a.name).includes(fold(wanted)));
+  return (
+    <Page
+      crumbs={[[s('settings'), '/settings']]}
+      title={s('agentsInQueues')}
+      full
+      actions={queues.length > 0 && <Files agents={agents} queues={queues} report={setReport} />}
+    >
+      {queues.length === 0 || agents.length === 0 ? (
+        <Empty icon="user" title={s('noQueuesYet')}>
+          {s('whatIsQueue')}
+        </Empty>
+      ) : (
+        <>
+          <div className="tools">
+            <div className="in find">
+              <Icon name="search" className="sm" />
+              <input
+                type="search"
+                aria-label={s('findAgent')}
+                placeholder={s('findAgent')}
+                value={wanted}
+                onChange={(e) => setWanted(e.target.value)}
+              />
+            </div>
+            <span className="meta">{t('gridMeans')}</span>
+          </div>
+          {report && <Imported {...report} />}
+          <div className="tblwrap" tabIndex={0} role="region" aria-label={s('agentsInQueues')}>
+            <table className="tbl ranks">
+              <thead>
+                <tr>
+                  <th scope="col">{s('name')}</th>
+                  {queues.map((q) => (
+                    <th key={q.id} scope="col">
+                      <span className="cut" dir="auto" title={q.name}>
+                        {q.name}
+                      </span>
+                    </th>
+                  ))}
+                </tr>
+              </thead>
+              <tbody>
+                {shown.map((a) => (
+                  <tr key={a.id}>
+                    <th scope="row">
+                      <span className="row">
+                        <Avatar id={a.id} name={a.name} size={24} />
+                        <span className="cut" dir="auto" title={a.name}>
+                          {a.name}
+                        </span>
+                      </span>
+                    </th>
+                    {queues.map((q) => (
+                      <td key={q.id}>
+                        <Rank agent={a} queue={q} />
+                      </td>
+                    ))}
+                  </tr>
+                ))}
+              </tbody>
+            </table>
+          </div>
+        </>
+      )}
+    </Page>
+  );
+}
+
+/** The rank of an agent in a queue; an empty field takes the agent out of it. Arrow keys move to the next agent. */
+function Rank({ agent, queue }: { agent: Agent; queue: Queue }) {
+  const live = useLive();
+  const bench = useBench();
+  const { config } = useWork();
+  const [typed, setTyped] = useState<string | null>(null);
+  const rank = rankOf(agent, queue.id);
+  const saved = config?.agents.find((a) => a.id === agent.id);
+  const changed = rank !== (saved && rankOf(saved, queue.id));
+  const valid = (text: string) =>
+    text === '' || (/^\d{1,3}$/.test(text) && Number(text) >= FIRST && Number(text) <= LAST);
+  const read = (text: string) => {
+    setTyped(text);
+    if (valid(text))
+      bench.set(
+        keyOf('agent', agent.id),
+        'queues',
+        withRank(agent.queues, queue.id, text === '' ? null : Number(text)),
+      );
+  };
+  const wrong = typed !== null && !valid(typed);
+  const leave = () => {
+    if (wrong) live.toast(t('noRank', { name: typed }), { bad: true });
+    setTyped(null);
+  };
+  const move = (e: KeyboardEvent<HTMLInputElement>) => {
+    const cell = e.currentTarget.closest('td')!;
+    const row = { ArrowUp: 'previousElementSibling', ArrowDown: 'nextElementSibling', Enter: 'nextElementSibling' }[
+      e.key
+    ] as 'nextElementSibling' | undefined;
+    const to = row && cell.parentElement![row]?.children[cell.cellIndex]?.querySelector('input');
+    if (!to) return;
+    e.preventDefault();
+    to.focus();
+    to.select();
+  };
+  return (
+    <input
+      className={`in ${changed ? 'chg' : ''}`}
+      type="text"
+      inputMode="numeric"
+      autoComplete="off"
+      maxLength={3}
+      value={typed ?? String(rank ?? '')}
+      aria-label={t(changed ? 'placeOfUnsaved' : 'placeOf', { name: agent.name, queue: queue.name })}
+      onChange={(e) => read(e.target.value)}
+      aria-invalid={wrong}
+      onBlur={leave}
+      onKeyDown={move}
+    />
+  );
+}
+
+const FAULTS: Record<Fault['what'], Key> = {
+  column: 'gridColumn',
+  agent: 'gridAgent',
+  twice: 'gridTwice',
+  rank: 'gridRank',
+};
+/** How many faults of a file are listed. */
+const NAMED = 10;
+
+interface Report {
+  said: string;
+  faults: readonly Fault[];
+}
+
+/** What a file has changed and what was not used, above the grid until the changes are saved or discarded. */
+function Imported({ said, faults }: Report) {
+  return (
+    <div className="imported" role="status">
+      <p>{said}</p>
+      {faults.length > 0 && <p className="t-bad">{t('fileFaults', { n: faults.length })}</p>}
+      {faults.length > 0 && (
+        <ul>
+          {faults.slice(0, NAMED).map((f, i) => (
+            <li key={i}>{t(FAULTS[f.what], { row: f.row, name: f.name })}</li>
+          ))}
+        </ul>
+      )}
+    </div>
+  );
+}
+
+/** Saves the grid as a file, and reads one. What it changes is shown in the grid and saved with the save bar. */
+function Files({
+  agents,
+  queues,
+  report,
+}: {
+  agents: readonly Agent[];
+  queues: readonly Queue[];
+  report: (of: Report) => void;
+}) {
+  const bench = useBench();
+  const live = useLive();
+  const open = async (file: File) => {
+    const found = readGrid(await file.arrayBuffer(), agents, queues);
+    if (!found) return report({ said: t('noLoginColumn'), faults: [] });
+    for (const p of found.places)
+      bench.each([keyOf('agent', p.agent)], 'queues', (a) => withRank((a as unknown as Agent).queues, p.queue, p.rank));
+    report({
+      said: found.places.length === 0 ? t('fileChangesNothing') : t('fileChanges', { n: found.places.length }),
+      faults: found.faults,
+    });
+  };
+  return (
+    <>
+      <label className="btn sm">
+        {t('importGrid')}
+        <input
+          type="file"
+          accept=".csv,.txt,.tsv,text/csv"
+          className="vh"
+          onChange={(e) => {
+            const [file] = e.target.files ?? [];
+            e.target.value = '';
+            if (file) void open(file);
+          }}
+        />
+      </label>
+      <button
+        type="button"
+        className="btn sm"
+        onClick={() => saveCsv(live, 'agents-in-queues.csv', writeGrid(agents, queues))}
+      >
+        {t('saveGrid')}
+      </button>
+    </>
+  );
+}

@@ -1,0 +1,402 @@
+import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
+import { words } from '../session/errorText';
+import { useLive } from '../session/context';
+import { type Key as Text, t } from './locales';
+import { useBench, useWork } from './editorContext';
+import { AreaField, Section, SwitchField, TextField } from './Fields';
+import { Unsaved } from './ConfirmLeave';
+import { Problems } from './MailProblems';
+import type { Inbox, Key, Mail, MailFinding, MailPreview } from './model/config';
+
+interface Said {
+  bad: boolean;
+  words: string;
+}
+type Part = 'smtp' | 'imap';
+
+const LANGUAGES = { en: 'English', de: 'Deutsch', pl: 'Polski', fr: 'Français', es: 'Español', ar: 'العربية' };
+
+const FINDINGS: Record<MailFinding['code'], Text> = {
+  sent: 'mail_sent',
+  unreachable: 'mail_unreachable',
+  host_unknown: 'mail_host_unknown',
+  timeout: 'mail_timeout',
+  cert_expired: 'mail_cert_expired',
+  cert_name: 'mail_cert_name',
+  cert_unknown: 'mail_cert_unknown',
+  no_encryption: 'mail_no_encryption',
+  sign_in_wrong: 'mail_sign_in_wrong',
+  sign_in_clear: 'mail_sign_in_clear',
+  sender_refused: 'mail_sender_refused',
+  recipient_refused: 'mail_recipient_refused',
+  content_refused: 'mail_content_refused',
+  mail_off: 'mail_mail_off',
+  dns_failed: 'mail_dns_failed',
+  spf_missing: 'mail_spf_missing',
+  spf_several: 'mail_spf_several',
+  spf_found: 'mail_spf_found',
+  dkim_off: 'mail_dkim_off',
+  dkim_missing: 'mail_dkim_missing',
+  dkim_key: 'mail_dkim_key',
+  dkim_other: 'mail_dkim_other',
+  dkim_found: 'mail_dkim_found',
+  dmarc_missing: 'mail_dmarc_missing',
+  dmarc_found: 'mail_dmarc_found',
+  mailbox_ready: 'mail_mailbox_ready',
+  folder_unknown: 'mail_folder_unknown',
+};
+const SECURITY = { tls: 'TLS', starttls: 'STARTTLS' };
+/** The usual ports, which the server uses if none is set. */
+const PORTS: Record<Part, Record<string, number>> = {
+  smtp: { tls: 465, starttls: 587, none: 25 },
+  imap: { tls: 993, starttls: 143, none: 143 },
+};
+
+/** The e-mail of an inbox: its account, which is saved at once because of its secrets, and what its e-mails say. */
+export function MailPart({ of: key, inbox, fresh }: { of: Key; inbox: Inbox; fresh: boolean }) {
+  const { config } = useWork();
+  const account = config?.mail?.[inbox.id];
+  return (
+    <>
+      <Section id="account" title={t('mailSending')} means={t('mailSendingMeans')}>
+        {fresh ? (
+          <p className="hint wide">{t('saveInboxFirst')}</p>
+        ) : (
+          <Account key={inbox.id} inbox={inbox.id} part="smtp" account={account} />
+        )}
+      </Section>
+      {!fresh && (
+        <Section id="receiving" title={t('mailReceiving')} means={t('mailReceivingMeans')}>
+          <Account key={inbox.id} inbox={inbox.id} part="imap" account={account} />
+        </Section>
+      )}
+      {account && <Problems key={inbox.id} inbox={inbox.id} />}
+      <Section id="unread" title={t('mailUnread')} means={t('mailUnreadMeans')}>
+        <SwitchField of={key} name="mail_unread_off" />
+        <TextField of={key} name="mail_after_ms" />
+        <TextField of={key} name="mail_every_ms" />
+        <TextField of={key} name="mail_messages" />
+      </Section>
+      <Section id="text" title={t('mailText')}>
+        <AreaField
+          of={key}
+          name="mail_text"
+          rows={8}
+          placeholder={'{hello}\n\n{intro}\n\n{messages}\n\n{link}\n\n{answer}\n\n{signature}'}
+        />
+        <AreaField of={key} name="mail_signature" placeholder={t('noneOption')} />
+        <TextField of={key} name="mail_page" wide />
+        {!fresh && <Preview inbox={inbox} />}
+      </Section>
+    </>
+  );
+}
+
+/**
+ * The account that sends or reads e-mail, with its test. Its secrets cannot be loaded, so it is not one of the edits of the page, and its own
+ * button saves it.
+ */
+function Account({ inbox, part, account }: { inbox: string; part: Part; account?: Mail }) {
+  const live = useLive();
+  const bench = useBench();
+  const box = useRef<HTMLDivElement>(null);
+  const old = account?.[part];
+  const smtp = part === 'smtp' ? account?.smtp : undefined;
+  const [round, setRound] = useState(0); // the fields begin again with what was saved
+  const [security, setSecurity] = useState<string>(old?.security ?? 'tls');
+  const [changed, setChanged] = useState(false);
+  const [busy, setBusy] = useState(false);
+  const [fault, setFault] = useState('');
+  const [said, setSaid] = useState<Said>({ bad: false, words: t('mailSavedAtOnce') });
+  const [found, setFound] = useState<MailFinding[]>([]);
+  const [removing, setRemoving] = useState(false);
+  const [to, setTo] = useState('');
+
+  const blame = (name: string) => {
+    const field = box.current!.querySelector<HTMLInputElement>(`[name="${name}"]`);
+    field?.closest('details')?.setAttribute('open', '');
+    field?.focus();
+    setFault(name);
+    return false;
+  };
+  const act = async (work: () => Promise<void>) => {
+    setBusy(true);
+    setFound([]);
+    try {
+      await work();
+      return true;
+    } catch (error) {
+      const field = (error as { details?: { field?: string } }).details?.field?.replace(`${part}.`, '');
+      if (field && box.current!.querySelector(`[name="${field}"]`)) blame(field);
+      else setSaid({ bad: true, words: words(error) });
+      return false;
+    } finally {
+      setBusy(false);
+    }
+  };
+  const put = (value: object, done: Text) =>
+    act(async () => {
+      await live.connection.call('put_mail', { inbox, [part]: value });
+      await bench.load();
+      setRound((n) => n + 1);
+      setChanged(false);
+      setSaid({ bad: false, words: t(done) });
+    });
+  const save = async () => {
+    const value: Record<string, unknown> = {};
+    for (const field of box.current!.querySelectorAll<HTMLInputElement>('[name]')) {
+      if (field.type === 'checkbox') value[field.name] = field.checked;
+      else if (field.value.trim() !== '')
+        value[field.name] = field.type === 'number' ? Number(field.value) : field.value.trim();
+    }
+    if (!value.host) return blame('host'); // without a server, the account would be removed
+    if (value.password && !value.user) return blame('user');
+    if (old?.oauth && !value.password) value.oauth = old.oauth;
+    return put(value, 'mailSaved');
+  };
+  const check = () =>
+    act(async () => {
+      setSaid({ bad: false, words: t('mailTesting') });
+      const { findings } = await live.connection.call<{ findings: MailFinding[] }>('test_mail', {
+        inbox,
+        language: document.documentElement.lang,
+        ...(part === 'smtp' && { to: to.trim() }),
+      });
+      setFound(findings);
+      setSaid({ bad: false, words: '' });
+    });
+  const test = async () => (!changed || (await save())) && check();
+  const keep = async () => (await save()) && part === 'imap' && check();
+  const onEnter = (done: () => unknown) => (e: KeyboardEvent) => {
+    if (e.key !== 'Enter' || !(e.target instanceof HTMLInputElement)) return;
+    e.preventDefault();
+    if (!busy) void done();
+  };
+
+  const wrong = (name: string) =>
+    fault === name && (
+      <p className="fault" id={`${part}-fault`}>
+        {t(name === 'password' ? 'mailPasswordAgain' : 'mailFieldWrong')}
+      </p>
+    );
+  const aria = (name: string) => ({
+    id: `${part}-${name}`,
+    name,
+    'aria-invalid': fault === name || undefined,
+    'aria-describedby': fault === name ? `${part}-fault` : undefined,
+  });
+  const field = (name: string, label: Text, more: object = {}, wide = false) => (
+    <div className={wide ? 'wide' : ''}>
+      <label className="lbl" htmlFor={`${part}-${name}`}>
+        {t(label)}
+      </label>
+      <input
+        {...aria(name)}
+        className={`in ${fault === name ? 'bad' : ''}`}
+        dir="ltr"
+        spellCheck={false}
+        autoComplete="off"
+        defaultValue={(old as Record<string, string> | undefined)?.[name]}
+        {...more}
+      />
+      {wrong(name)}
+    </div>
+  );
+  const port = field('port', 'mailPort', { type: 'number', min: 1, max: 65535, placeholder: PORTS[part][security] });
+  const encryption = (
+    <div>
+      <label className="lbl" htmlFor={`${part}-security`}>
+        {t('mailSecurity')}
+      </label>
+      <select
+        id={`${part}-security`}
+        name="security"
+        className="in"
+        value={security}
+        onChange={(e) => setSecurity(e.target.value)}
+      >
+        {Object.entries(SECURITY).map(([value, name]) => (
+          <option key={value} value={value}>
+            {name}
+          </option>
+        ))}
+        <option value="none">{t('noneOption')}</option>
+      </select>
+    </div>
+  );
+  return (
+    <div role="group" aria-label={t(part === 'smtp' ? 'mailSending' : 'mailReceiving')} className="wide mailform">
+      <div
+        ref={box}
+        key={round}
+        className="wide mailform"
+        onChange={() => (setChanged(true), setFault(''), setFound([]))}
+        onKeyDown={onEnter(keep)}
+      >
+        {part === 'smtp' && field('from', 'mailFrom', { type: 'email', placeholder: 'help@shop.example' })}
+        {part === 'smtp' && field('name', 'mailName', { dir: 'auto' })}
+        {field('host', 'mailHost', { placeholder: `${part}.shop.example` }, part === 'imap')}
+        {part === 'smtp' && port}
+        {field('user', 'mailUser')}
+        {field('password', 'mailPassword', {
+          type: 'password',
+          autoComplete: 'new-password',
+          placeholder: old?.user ? t('mailKept') : undefined,
+        })}
+        {part === 'smtp' && encryption}
+        <details className="wide">
+          <summary>{t('mailMore')}</summary>
+          <div className="mailform">
+            {part === 'imap' && port}
+            {part === 'imap' && encryption}
+            {part === 'imap' && field('folder', 'mailFolder', { placeholder: 'INBOX' })}
+            {part === 'imap' && field('checked_by', 'mailCheckedBy', { placeholder: 'mx.shop.example' })}
+            {part === 'smtp' && field('dkim_selector', 'mailSelector')}
+            {part === 'smtp' && (
+              <div className="wide">
+                <label className="lbl" htmlFor="smtp-dkim_key">
+                  {t('mailKey')}
+                </label>
+                <textarea
+                  {...aria('dkim_key')}
+                  className={`in area ${fault === 'dkim_key' ? 'bad' : ''}`}
+                  rows={2}
+                  dir="ltr"
+                  spellCheck={false}
+                  placeholder={smtp?.dkim_selector ? t('mailKept') : undefined}
+                />
+                {wrong('dkim_key')}
+              </div>
+            )}
+            {part === 'smtp' && (
+              <label className="wide tick">
+                <input type="checkbox" className="ck" name="plain_reply" defaultChecked={smtp?.plain_reply} />{' '}
+                <span>{t('mailPlainReply')}</span>
+              </label>
+            )}
+          </div>
+        </details>
+      </div>
+      <div className="row wide">
+        <button type="button" className="btn" disabled={busy} onClick={() => void keep()}>
+          {t('mailSave')}
+        </button>
+        {old && part === 'imap' && (
+          <button type="button" className="btn" disabled={busy} onClick={() => void test()}>
+            {t('mailTestSend')}
+          </button>
+        )}
+        {old && (
+          <button
+            type="button"
+            className="btn ghost"
+            disabled={busy}
+            aria-expanded={removing}
+            onClick={() => setRemoving(!removing)}
+          >
+            {t(removing ? 'mailKeepAccount' : 'mailRemove')}
+          </button>
+        )}
+      </div>
+      {old && removing && (
+        <div className="wide">
+          <p className="fault" role="alert">
+            {t('mailRemoveMeans')}
+          </p>
+          <button
+            type="button"
+            className="btn"
+            disabled={busy}
+            onClick={() => void put({ host: '' }, 'mailRemoved').then(() => setRemoving(false))}
+          >
+            {t('mailRemove')}
+          </button>
+        </div>
+      )}
+      <p className={`wide ${said.bad ? 'fault' : 'hint'}`} role="status">
+        {said.words}
+      </p>
+      {smtp && (
+        <div className="wide">
+          <label className="lbl" htmlFor="mail-test">
+            {t('mailTest')}
+          </label>
+          <div className="row">
+            <input
+              id="mail-test"
+              className="in"
+              type="email"
+              dir="ltr"
+              value={to}
+              onChange={(e) => setTo(e.target.value)}
+              onKeyDown={onEnter(() => to.includes('@') && test())}
+            />
+            <button type="button" className="btn" disabled={busy || !to.includes('@')} onClick={() => void test()}>
+              {t('mailTestSend')}
+            </button>
+          </div>
+        </div>
+      )}
+      <div className="wide" role="status">
+        {found.length > 0 && (
+          <ul className="mailfound">
+            {found.map((f) => (
+              <li key={f.check} className={f.ok ? 'hint' : 'fault'}>
+                <b>{f.check.toUpperCase()}</b>: {t(FINDINGS[f.code])}
+                {f.detail && (
+                  <small dir="ltr">
+                    <br />
+                    {f.detail}
+                  </small>
+                )}
+              </li>
+            ))}
+          </ul>
+        )}
+      </div>
+      <Unsaved changes={changed ? 1 : 0} save={save} stops={() => true} />
+    </div>
+  );
+}
+
+/** Shows the text as it is being edited, before it is saved. */
+function Preview({ inbox }: { inbox: Inbox }) {
+  const live = useLive();
+  const [language, setLanguage] = useState('en');
+  const [shown, setShown] = useState<MailPreview | null>(null);
+  const { id, mail_text: text = '', mail_signature: signature = '' } = inbox;
+  useEffect(() => {
+    let late = false;
+    const soon = setTimeout(() => {
+      live.connection.call<MailPreview>('preview_mail', { inbox: id, language, text, signature }).then(
+        (p) => late || setShown(p),
+        () => undefined,
+      );
+    }, 300);
+    return () => {
+      late = true;
+      clearTimeout(soon);
+    };
+  }, [live, id, language, text, signature]);
+  return (
+    <div className="wide">
+      <label className="lbl" htmlFor="mail-language">
+        {t('mailPreview')}
+      </label>
+      <select id="mail-language" className="in" value={language} onChange={(e) => setLanguage(e.target.value)}>
+        {Object.entries(LANGUAGES).map(([code, name]) => (
+          <option key={code} value={code} lang={code}>
+            {name}
+          </option>
+        ))}
+      </select>
+      {shown && (
+        <pre className="mailpreview" dir="auto" lang={language} translate="no">
+          <b>{shown.subject}</b>
+          {'\n\n'}
+          {shown.text}
+        </pre>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,82 @@
+import { Link } from 'react-router';
+import { moment, time } from '../format/clock';
+import { convPath } from '../lists/buckets';
+import type { ListRow } from '../lists/listing';
+import { rich } from '../ui/rich';
+import { SendNow, useMailState } from '../conversation/SendNow';
+import { t } from './locales';
+import { Section } from './Fields';
+
+/** Conversations that are named. */
+const UNSENT_MOST = 10;
+
+/** The e-mails of an inbox that were not sent or not taken, and why its mailbox cannot be read. */
+export function Problems({ inbox }: { inbox: string }) {
+  const [state, sent] = useMailState({ inbox });
+  const unsent = state?.unsent ?? [];
+  const { failing_since: since, why, held = [], left_out: leftOut = [] } = state?.mailboxes[0] ?? {};
+  const none = !state?.partial && since === undefined && unsent.length + held.length + leftOut.length === 0;
+  return (
+    <Section id="problems" title={t('mailProblems')} means={t('mailProblemsMeans')}>
+      {none ? (
+        <p className="hint wide">{state && t('mailNoProblems')}</p>
+      ) : (
+        <ul className="wide mailproblems" aria-label={t('mailProblems')}>
+          {state?.partial && <Incoming words={t('mailPartial')} why={undefined} />}
+          {since !== undefined && <Incoming bad words={t('mailboxFailing', { time: moment(since) })} why={why} />}
+          {held.map((m) => (
+            <Incoming key={m.uid} bad words={t('mailHeld', { time: moment(m.at) })} why={m.why} />
+          ))}
+          {unsent.slice(0, UNSENT_MOST).map((row) => (
+            <Unsent key={row.conv} row={row} sent={sent} />
+          ))}
+          {unsent.length > 1 && (
+            <li>
+              <span>{unsent.length > UNSENT_MOST && t('mailMoreUnsent')}</span>
+              <SendNow what={{ inbox }} sent={sent} />
+            </li>
+          )}
+          {leftOut.toReversed().map((m) => (
+            <Incoming key={`${m.at} ${m.uid}`} words={t('mailLeftOut', { time: moment(m.at) })} why={m.why} />
+          ))}
+        </ul>
+      )}
+    </Section>
+  );
+}
+
+function Incoming({ words, why, bad }: { words: string; why: string | undefined; bad?: boolean }) {
+  return (
+    <li>
+      <span className={bad ? 't-bad' : ''}>
+        {words}
+        {why && (
+          <>
+            <br />
+            <small dir="ltr">{why}</small>
+          </>
+        )}
+      </span>
+    </li>
+  );
+}
+
+function Unsent({ row: { conv, number, mail_next: next, ...row }, sent }: { row: ListRow; sent: () => void }) {
+  const about = row.name || row.email || `#${number}`;
+  const words =
+    next === undefined ? t('mailNotSent', { name: '{name}' }) : t('mailLate', { name: '{name}', time: time(next) });
+  return (
+    <li>
+      <span>
+        {rich(words, {
+          name: (
+            <Link to={convPath(number, undefined, undefined, conv)}>
+              <bdi>{about}</bdi>
+            </Link>
+          ),
+        })}
+      </span>
+      <SendNow what={{ conv }} about={about} sent={sent} />
+    </li>
+  );
+}

@@ -1,0 +1,139 @@
+import { type KeyboardEvent, useEffect, useState } from 'react';
+import { presenceGlyph, presenceWord } from '../session/me';
+import { Avatar, Icon, Slots } from '../ui/bits';
+import { useLive, useLiveState } from '../session/context';
+import { count, t } from './locales';
+import { useBench, useWork } from './editorContext';
+import { type Agent, keyOf, same } from './model/config';
+import { FIRST, LAST, membersOf, rankOf, withRank } from './model/members';
+
+/**
+ * The agents who serve a queue, in the order in which they get offers. The list is sorted again only after saving, so
+ * that a row does not move while its rank is being edited.
+ */
+export function Members({ queue }: { queue: string }) {
+  const live = useLive();
+  const bench = useBench();
+  const { config, edits } = useWork();
+  useEffect(() => live.watch('agents'), [live]);
+  if (!config) return null;
+  const now = config.agents.map((a) => edits.of(config, keyOf('agent', a.id)) as unknown as Agent);
+  const saved = membersOf(config.agents, queue);
+  const all = [...saved, ...membersOf(now, queue).filter((a) => !saved.some((s) => s.id === a.id))].map((a) =>
+    now.find((n) => n.id === a.id)!,
+  );
+  const others = now.filter(
+    (a) => !a.deactivated && rankOf(a, queue) === undefined && !saved.some((s) => s.id === a.id),
+  );
+  const put = (a: Agent, rank: number | null) =>
+    bench.set(keyOf('agent', a.id), 'queues', withRank(a.queues, queue, rank));
+  const left = all.filter((a) => rankOf(a, queue) === undefined).length;
+  return (
+    <section id="members">
+      <h2>
+        {t('members')}
+        <span>{count('membersMean', all.length - left)}</span>
+      </h2>
+      <div>
+        {all.length === 0 && <p className="hint none">{t('nobodyMember')}</p>}
+        <ul className="mems">
+          {all.map((a) => (
+            <MemberRow key={a.id} agent={a} queue={queue} put={(rank) => put(a, rank)} />
+          ))}
+        </ul>
+        {others.length > 0 && (
+          <select
+            className="in addmem"
+            aria-label={t('addMember')}
+            value=""
+            onChange={(e) =>
+              put(
+                others.find((a) => a.id === e.target.value)!,
+                FIRST,
+              )
+            }
+          >
+            <option value="">{t('addMemberDots')}</option>
+            {others.map((a) => (
+              <option key={a.id} value={a.id} dir="auto">
+                {a.name}
+              </option>
+            ))}
+          </select>
+        )}
+      </div>
+    </section>
+  );
+}
+
+function MemberRow({ agent, queue, put }: { agent: Agent; queue: string; put: (rank: number | null) => void }) {
+  const { config, edits } = useWork();
+  const view = useLiveState((s) => s.agents)?.get(agent.id);
+  const rank = rankOf(agent, queue);
+  const was = config?.agents.find((a) => a.id === agent.id)?.queues?.find((m) => m.queue === queue);
+  const changed =
+    !same(was && (was.rank || FIRST), rank) || edits.edit(keyOf('agent', agent.id), 'deactivated') !== undefined;
+  const move = (e: KeyboardEvent) => {
+    const by = { ArrowUp: -1, ArrowDown: 1 }[e.key];
+    if (!e.altKey || by === undefined || rank === undefined) return;
+    e.preventDefault();
+    put(rank + by);
+  };
+  return (
+    <li className={`mem ${rank === undefined || agent.deactivated ? 'out' : ''}`} onKeyDown={move}>
+      <Avatar id={agent.id} name={agent.name} size={24} glyph={presenceGlyph(view?.presence ?? 'offline')} />
+      <span className="cut" dir="auto" title={agent.name}>
+        {agent.name}
+        <span className="vh">, {presenceWord(view?.presence ?? 'offline')}</span>
+      </span>
+      <span>{changed && <span className="was">{t('notSaved')}</span>}</span>
+      {rank === undefined ? <span /> : <RankBox label={t('rankOf', { name: agent.name })} rank={rank} put={put} />}
+      <span className="sl">{view && <Slots used={view.workload} offered={0} limit={view.limit} />}</span>
+      {rank === undefined ? (
+        <button
+          type="button"
+          className="ib sm"
+          aria-label={t('keepName', { name: agent.name })}
+          title={t('keep')}
+          onClick={() => put(was?.rank || FIRST)}
+        >
+          <Icon name="refresh" className="sm" />
+        </button>
+      ) : (
+        <button
+          type="button"
+          className="ib sm"
+          aria-label={t('takeOutName', { name: agent.name })}
+          title={t('remove')}
+          onClick={() => put(null)}
+        >
+          <Icon name="x" className="sm" />
+        </button>
+      )}
+    </li>
+  );
+}
+
+/** A field for a rank from 1 to 100; it may be empty while somebody is typing. */
+export function RankBox({ label, rank, put }: { label: string; rank: number; put: (rank: number) => void }) {
+  const [typed, setTyped] = useState<string | null>(null);
+  const read = (text: string) => {
+    setTyped(text);
+    const n = Number(text);
+    if (/^\d{1,3}$/.test(text) && n >= FIRST && n <= LAST) put(n);
+  };
+  return (
+    <span className="in rank">
+      <span className="u">{t('rank')}</span>
+      <input
+        type="text"
+        inputMode="numeric"
+        aria-label={label}
+        value={typed ?? String(rank)}
+        onChange={(e) => read(e.target.value)}
+        onBlur={() => setTyped(null)}
+        onKeyDown={(e) => e.altKey && setTyped(null)}
+      />
+    </span>
+  );
+}

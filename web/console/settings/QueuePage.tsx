@@ -1,0 +1,170 @@
+import { useEffect } from 'react';
+import { Link, useNavigate, useParams } from 'react-router';
+import { Icon, Since } from '../ui/bits';
+import { useLive, useLiveState } from '../session/context';
+import { t } from './locales';
+import { useBench, useWork } from './editorContext';
+import { Changes } from './Changes';
+import { Fields, Section } from './Fields';
+import { Members } from './Members';
+import { keyOf, type Queue } from './model/config';
+import { Gone, Page } from './Page';
+
+const JUMPS = [
+  ['basics', 'basics'],
+  ['handing', 'handingOut'],
+  ['hours', 'businessHours'],
+  ['limits', 'limits'],
+  ['gone', 'lostAgents'],
+  ['members', 'members'],
+] as const;
+
+/** The settings of one queue: how its conversations are assigned, and which agents serve it. */
+export function QueuePage() {
+  const { id = '' } = useParams();
+  const { config, edits } = useWork();
+  const bench = useBench();
+  const navigate = useNavigate();
+  const key = keyOf('queue', id);
+  const queue = config && (edits.of(config, key) as unknown as Queue | undefined);
+  if (config && !queue) return <Gone what={t('aQueue')} to="/settings/queues" icon="stNew" />;
+  const fresh = edits.fresh.has(key);
+  const members = [...edits.objects.keys()].filter((k) => k.startsWith('agent ') && edits.edit(k, 'queues'));
+  const drop = () => (bench.forget(key), void navigate('/settings/queues'));
+  return (
+    <Page
+      crumbs={[
+        [t('settings'), '/settings'],
+        [t('queues'), '/settings/queues'],
+      ]}
+      title={queue?.name || t('newQueue')}
+      of={key}
+      actions={
+        fresh ? (
+          <button type="button" className="btn sm ghost" onClick={drop}>
+            {t('dropIt')}
+          </button>
+        ) : undefined
+      }
+      jump={
+        <nav className="sjump" aria-label={t('sections')}>
+          {JUMPS.map(([to, name]) => (
+            <a
+              key={to}
+              href={`#${to}`}
+              onClick={(e) => (e.preventDefault(), document.getElementById(to)?.scrollIntoView())}
+            >
+              {t(name)}
+            </a>
+          ))}
+        </nav>
+      }
+      effect={
+        <>
+          <Changes keys={[key, ...members]} none={t('nothingChanged')} />
+          {!fresh && <Waiting id={id} />}
+          <UsedBy id={id} />
+        </>
+      }
+    >
+      {queue && (
+        <>
+          <Section id="basics" title={t('basics')} means={t('basicsMeans')}>
+            <Fields of={key} section="basics" />
+            {fresh && config.pools.length > 1 && <PoolField of={key} />}
+          </Section>
+          <Section id="handing" title={t('handingOut')} means={t('handingMeans')}>
+            <Fields of={key} section="handing" />
+          </Section>
+          <Section id="hours" title={t('businessHours')} means={t('businessHoursMean')}>
+            <Fields of={key} section="hours" />
+          </Section>
+          <Section id="limits" title={t('limits')} means={t('queueLimitsMean')}>
+            <Fields of={key} section="limits" />
+          </Section>
+          <Section id="gone" title={t('lostAgents')} means={t('lostAgentsMean')}>
+            <Fields of={key} section="gone" />
+          </Section>
+          <Members queue={id} />
+        </>
+      )}
+    </Page>
+  );
+}
+
+function PoolField({ of: key }: { of: string }) {
+  const { config, edits } = useWork();
+  const bench = useBench();
+  const pool = String((config && edits.of(config, key)?.pool) ?? '');
+  return (
+    <div>
+      <label className="lbl" htmlFor="pool">
+        {t('pool')}
+      </label>
+      <select id="pool" className="in" value={pool} onChange={(e) => bench.renew(key, { pool: e.target.value })}>
+        {config?.pools.map((p) => (
+          <option key={p.id} value={p.id} dir="auto">
+            {p.name}
+          </option>
+        ))}
+      </select>
+      <p className="hint">{t('poolMeans')}</p>
+    </div>
+  );
+}
+
+function Waiting({ id }: { id: string }) {
+  const live = useLive();
+  useEffect(() => live.watch('queues'), [live]);
+  const q = useLiveState((s) => s.queues)?.find((v) => v.id === id);
+  return (
+    <section className="card" aria-labelledby="eff-waiting">
+      <h2 id="eff-waiting">
+        {t('waitingNow')}
+        <span className="count">{q?.waiting ?? t('none')}</span>
+      </h2>
+      <dl className="facts">
+        <dt>{t('longestWaitNow')}</dt>
+        <dd>{q?.oldest_since ? <Since at={q.oldest_since} /> : t('none')}</dd>
+        <dt>{t('accepting')}</dt>
+        <dd>{q?.accepting ?? 0}</dd>
+        <dt>{t('withFreeSlot')}</dt>
+        <dd>{q?.free ?? 0}</dd>
+      </dl>
+      <p className="hint">
+        {t('orderStays')} <Link to={`/queues/${id}`}>{t('seeThem')}</Link>
+      </p>
+    </section>
+  );
+}
+
+function UsedBy({ id }: { id: string }) {
+  const { config } = useWork();
+  const administrator = useLive().session.agent.role === 'administrator';
+  const inboxes = config?.inboxes.filter((i) => i.queue === id) ?? [];
+  return (
+    <section className="card" aria-labelledby="eff-used">
+      <h2 id="eff-used">{t('usedBy')}</h2>
+      {inboxes.length === 0 ? (
+        <p className="hint">{t('noInboxUses')}</p>
+      ) : (
+        <ul>
+          {inboxes.map((i) => (
+            <li key={i.id}>
+              <Icon name="inbox" className="sm" />
+              {administrator ? (
+                <Link className="cut" dir="auto" to={`/settings/inboxes/${i.id}/work`}>
+                  {i.name}
+                </Link>
+              ) : (
+                <span className="cut" dir="auto">
+                  {i.name}
+                </span>
+              )}
+            </li>
+          ))}
+        </ul>
+      )}
+    </section>
+  );
+}

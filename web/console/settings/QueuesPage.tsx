@@ -1,0 +1,129 @@
+import { useEffect } from 'react';
+import { Link, useNavigate } from 'react-router';
+import { Empty, Icon } from '../ui/bits';
+import { useLive, useLiveState } from '../session/context';
+import { t } from './locales';
+import { useBench, useWork } from './editorContext';
+import { idOf, keyOf, kindOf, type Queue } from './model/config';
+import { field } from './model/fields';
+import { managed, membersOf } from './model/members';
+import { Page } from './Page';
+import { nameFirst } from './SaveBar';
+import { Unsaved } from './Unsaved';
+
+/** The list of queues. */
+export function QueuesPage() {
+  const live = useLive();
+  const { config, edits } = useWork();
+  const figures = useLiveState((s) => s.queues);
+  const add = useNewQueue();
+  useEffect(() => live.watch('queues'), [live]);
+  const fresh = [...edits.fresh.keys()]
+    .filter((k) => k.startsWith('queue '))
+    .map((k) => edits.of(config!, k) as unknown as Queue);
+  const list = config
+    ? [
+        ...fresh,
+        ...managed(config, live.session.agent.id).map(
+          (q) => (edits.of(config, keyOf('queue', q.id)) as unknown as Queue) ?? q,
+        ),
+      ]
+    : [];
+  return (
+    <Page
+      crumbs={[[t('settings'), '/settings']]}
+      title={t('queues')}
+      full
+      actions={
+        <button type="button" className="btn sm" onClick={add}>
+          <Icon name="plus" className="sm" />
+          {t('newQueue')}
+        </button>
+      }
+    >
+      {list.length === 0 ? (
+        <Empty icon="stNew" title={t('noQueuesYet')}>
+          {t('whatIsQueue')}
+        </Empty>
+      ) : (
+        <div className="tblwrap" tabIndex={0} role="region" aria-label={t('queues')}>
+          <table className="tbl blocks">
+            <thead>
+              <tr>
+                <th scope="col">{t('queue')}</th>
+                <th scope="col" className="r">
+                  {t('priority')}
+                </th>
+                <th scope="col" className="r">
+                  {t('offerLasts')}
+                </th>
+                <th scope="col" className="r">
+                  {t('longestWaitNow')}
+                </th>
+                <th scope="col" className="r">
+                  {t('members')}
+                </th>
+                <th scope="col" className="r">
+                  {t('waitingNow')}
+                </th>
+              </tr>
+            </thead>
+            <tbody>
+              {list.map((q) => {
+                const key = keyOf('queue', q.id);
+                const say = (name: string) =>
+                  field('queue', name).words((q as unknown as Record<string, unknown>)[name], q as never);
+                return (
+                  <tr key={q.id}>
+                    <td>
+                      <Link className="q-name" to={`/settings/queues/${q.id}`}>
+                        <Icon name="stNew" />
+                        <span className="cut" dir="auto">
+                          {q.name || t('newQueue')}
+                        </span>
+                      </Link>
+                      <Unsaved of={key} />
+                    </td>
+                    <td className="r" data-of={t('priority')}>
+                      {say('priority')}
+                    </td>
+                    <td className="r" data-of={t('offerLasts')}>
+                      {say('offer_ms')}
+                    </td>
+                    <td className="r" data-of={t('longestWaitNow')}>
+                      {say('max_wait_ms')}
+                    </td>
+                    <td className="r" data-of={t('members')}>
+                      {membersOf(config!.agents, q.id).length}
+                    </td>
+                    <td className="r" data-of={t('waitingNow')}>
+                      {figures?.find((f) => f.id === q.id)?.waiting ?? t('none')}
+                    </td>
+                  </tr>
+                );
+              })}
+            </tbody>
+          </table>
+        </div>
+      )}
+    </Page>
+  );
+}
+
+/**
+ * Returns a function that creates a queue and opens it. For the first queue it also creates the pool that the agents
+ * share.
+ */
+function useNewQueue(): () => void {
+  const bench = useBench();
+  const navigate = useNavigate();
+  return () => {
+    const { config, edits } = bench.state;
+    if (!config) return;
+    const begun = [...edits.fresh.keys()].find((k) => kindOf(k) === 'pool');
+    const pool = config.pools[0]?.id ?? idOf(begun ?? bench.begin('pool', { name: t('everybodyPool') }));
+    const key = bench.begin('queue', { name: '', pool });
+    nameFirst(key);
+    void navigate(`/settings/queues/${idOf(key)}`);
+  };
+}

@@ -1,0 +1,157 @@
+import { type ReactNode, useCallback, useState } from 'react';
+import { useLocation, useNavigate } from 'react-router';
+import { namesOf } from '../session/centre';
+import { tag } from '../i18n';
+import { Icon } from '../ui/bits';
+import { useLive } from '../session/context';
+import { CommandKeys, useCommand } from '../keyboard/KeyListener';
+import { count, t } from './locales';
+import { useBench, useWork } from './editorContext';
+import { idOf, type Key, kindOf, type Thing } from './model/config';
+import type { Edits } from './model/edits';
+import { field } from './model/fields';
+import { shortened } from './model/retention';
+import { fieldId, pathOf } from './paths';
+import { RetentionAsk } from './RetentionConfirm';
+
+/**
+ * Returns a function that saves all changes, and the question that it asks before changes that erase conversations; the caller renders it.
+ * If a field is invalid, the first such field gets the focus.
+ */
+export function useSave(): [save: () => Promise<boolean>, question: ReactNode] {
+  const bench = useBench();
+  const live = useLive();
+  const jump = useJump();
+  const [question, setQuestion] = useState<ReactNode>(null);
+  const save = useCallback(async () => {
+    const { edits, config: stored } = bench.state;
+    if (edits.count === 0) return true;
+    const periods = stored ? shortened(stored, edits) : [];
+    if (periods.length > 0) {
+      const agreed = await new Promise<boolean>((answer) =>
+        setQuestion(<RetentionAsk periods={periods} answer={answer} />),
+      );
+      setQuestion(null);
+      if (!agreed) return false;
+    }
+    const n = edits.count;
+    const done = await bench.save();
+    // The names from hello are older than this save. They are updated even after an error, because the other changes were
+    // written.
+    const { config } = bench.state;
+    if (config) live.store.set(namesOf(config));
+    if (done === 'saved') live.toast(count('changesSaved', n));
+    const left = bench.state.edits.count;
+    if (done === 'refused' && left < n)
+      live.toast(t('savedAndNot', { saved: count('changesSaved', n - left), n: left }));
+    if (done === 'faults' || done === 'refused') jump();
+    if (done === 'clash') requestAnimationFrame(() => document.getElementById('clashes')?.focus());
+    return done === 'saved';
+  }, [bench, live, jump]);
+  return [save, question];
+}
+
+/** Id of the field to focus once its page is shown; '' if there is none. */
+let wanted = '';
+
+/** Focuses the name of a new object when its page opens. */
+export function nameFirst(key: Key): void {
+  wanted = fieldId(key, 'name');
+}
+
+/** Focuses the requested field; each page calls it after rendering. */
+export function arrive(): void {
+  const box = wanted === '' ? null : document.getElementById(wanted);
+  if (!box) return;
+  wanted = '';
+  box.scrollIntoView({ block: 'center' });
+  box.focus();
+}
+
+/** Returns a function that goes to the first field that cannot be saved, on whichever page it is. */
+function useJump(): () => void {
+  const bench = useBench();
+  const navigate = useNavigate();
+  return useCallback(() => {
+    const { config, edits } = bench.state;
+    const first = config && edits.faults(config)[0];
+    if (!first) return;
+    wanted = fieldId(first.key, first.name);
+    arrive();
+    if (wanted !== '') void navigate(pathOf(first.key, first.name));
+  }, [bench, navigate]);
+}
+
+/** Returns one sentence that says when the changes take effect, without repetitions. */
+function acts(edits: Edits): string {
+  const words = new Set<string>();
+  for (const [key, fields] of edits.objects)
+    if (!edits.fresh.has(key)) for (const name of Object.keys(fields)) words.add(field(kindOf(key), name).acts);
+  const all = [...words];
+  if (all.length === 0) return t('thereOnceSaved');
+  if (all.length > 2) return t('eachAtItsTime');
+  return count('takeEffect', edits.count, { when: new Intl.ListFormat(tag(), { type: 'conjunction' }).format(all) });
+}
+
+/**
+ * Appears with the first change. It shows the number of changes and when they take effect, with buttons to save and
+ * to discard them.
+ */
+export function SaveBar() {
+  const bench = useBench();
+  const { edits, config, saving, refused, clashes, theirs } = useWork();
+  const [save, question] = useSave();
+  const jump = useJump();
+  const shown = edits.count > 0;
+  // Registered even without changes, because the browser would otherwise offer to save the page.
+  useCommand('save', saving ? null : () => void (question || save()));
+  const { pathname } = useLocation();
+  const navigate = useNavigate();
+  const discard = () => {
+    // The page of a new object disappears when its changes are discarded.
+    const gone = [...edits.fresh.keys()].some((k) => pathname.includes(`/${idOf(k)}`));
+    bench.discard();
+    if (gone) void navigate(pathname.split('/').slice(0, 3).join('/'), { replace: true });
+  };
+  const faults = config && shown ? edits.faults(config) : [];
+  const names = config
+    ? [...new Set(edits.keys.map((k) => String((edits.of(config, k) as Thing | undefined)?.name || t('notSaved'))))]
+    : [];
+  return (
+    <>
+      <div className="vh" role="status">
+        {shown ? count('changesUnsaved', edits.count) : ''}
+      </div>
+      {question}
+      {shown && (
+        <section className="save" aria-label={t('changesNotSaved')}>
+          <span className="chip warn" title={names.join(', ')}>
+            {count('changes', edits.count)}
+          </span>
+          {refused ? (
+            <span className="grow t-bad" role="alert">
+              <Icon name="oct" className="sm" /> {refused}
+            </span>
+          ) : clashes.length > 0 ? (
+            <span className="grow t-bad">{t('savedPickBelow', { version: theirs || config?.version || '' })}</span>
+          ) : faults.length > 0 ? (
+            <button type="button" className="link t-bad grow" onClick={jump}>
+              {count('fieldsWrong', faults.length)}
+            </button>
+          ) : (
+            <span className="meta grow">
+              {acts(edits)}
+              {theirs > 0 ? ` ${t('savedOtherFields', { version: theirs })}` : ''}
+            </span>
+          )}
+          <button type="button" className="btn ghost" disabled={saving} onClick={discard}>
+            {t('discard')}
+          </button>
+          <button type="button" className="btn pri" disabled={saving || clashes.length > 0} onClick={() => void save()}>
+            {saving ? t('saving') : t('save')} <CommandKeys id="save" />
+          </button>
+        </section>
+      )}
+    </>
+  );
+}

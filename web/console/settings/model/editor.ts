@@ -1,0 +1,304 @@
+import { Refusal } from '@parley/client';
+import { words } from '../../session/errorText';
+import { t } from '../locales';
+import { type Clash, Edits } from './edits';
+import {
+  type Config,
+  idOf,
+  type Key,
+  keyOf,
+  type Kind,
+  kindOf,
+  type Member,
+  newId,
+  type Thing,
+  thing,
+  withThing,
+} from './config';
+import { moves, withRank } from './members';
+
+/** How often a save is retried automatically when others have saved in the meantime. */
+const AGAIN = 4;
+
+/** The part of the connection that the settings use. */
+export interface Asker {
+  /** Sends one command with one key, which is repeated after a reconnect. Errors: Refusal. */
+  call<T>(cmd: string, body: object): Promise<T>;
+  /** Returns a new UUIDv7. */
+  key(): string;
+  /** The agent who changes the settings. */
+  self: string;
+  /** Supervisors change queues and their members, and nothing else of an agent. */
+  supervisor?: boolean;
+}
+
+export interface Workbench {
+  /** The configuration; null until it is loaded. */
+  config: Config | null;
+  /** Why the configuration could not be loaded, in words; '' if it was loaded. */
+  broken: string;
+  edits: Edits;
+  clashes: readonly Clash[];
+  saving: boolean;
+  /** Why the last save was refused, in words, if the error does not belong to a field. */
+  refused: string;
+  /** The version that somebody else saved while there were unsaved changes here; 0 if there is none. */
+  theirs: number;
+}
+
+/** Result of a save. */
+export type Saved = 'saved' | 'faults' | 'clash' | 'refused';
+
+/**
+ * Bench holds the configuration that the settings pages edit. It is read from the server, changed here field by field
+ * and written back object by object. It is read again just before writing, and each command includes the version that
+ * was read, so that changes by others are never overwritten unnoticed.
+ */
+export class Bench {
+  #state: Workbench = {
+    config: null,
+    broken: '',
+    edits: new Edits(),
+    clashes: [],
+    saving: false,
+    refused: '',
+    theirs: 0,
+  };
+  #listeners = new Set<() => void>();
+  #asker: Asker;
+
+  constructor(asker: Asker) {
+    this.#asker = asker;
+  }
+
+  get state(): Workbench {
+    return this.#state;
+  }
+
+  subscribe = (listener: () => void): (() => void) => {
+    this.#listeners.add(listener);
+    return () => void this.#listeners.delete(listener);
+  };
+
+  /** Reads the configuration again and keeps the unsaved changes. Returns whether it succeeded. */
+  async load(): Promise<boolean> {
+    try {
+      const config = await this.#asker.call<Config>('config', {});
+      this.#take(config);
+      return true;
+    } catch (error) {
+      // The configuration that was loaded earlier remains usable, so the error is only shown if there is none.
+      if (this.#state.config === null) this.#set({ broken: words(error) });
+      return false;
+    }
+  }
+
+  /** Uses a new configuration. An older version than the current one comes from a node that is behind and is ignored. */
+  #take(config: Config): void {
+    const { config: old, edits } = this.#state;
+    if (old && config.version < old.version) return;
+    const next = edits.rebase(config);
+    const other = old !== null && config.version > old.version && edits.count > 0 && !this.#state.saving;
+    const theirs = other ? config.version : this.#state.theirs;
+    this.#set({
+      config,
+      broken: '',
+      edits: next,
+      clashes: next.clashes(config),
+      theirs: next.count === 0 ? 0 : theirs,
+    });
+  }
+
+  set(key: Key, name: string, value: unknown): void {
+    this.#edit(this.#state.edits.set(this.#config, key, name, value));
+  }
+
+  type(key: Key, name: string, text: string): void {
+    this.#edit(this.#state.edits.type(this.#config, key, name, text));
+  }
+
+  drop(key: Key, name: string): void {
+    this.#edit(this.#state.edits.drop(key, name));
+  }
+
+  /**
+   * Changes one field of several objects at once. now returns the new value for each object; returning the same value
+   * changes nothing.
+   */
+  each(keys: readonly Key[], name: string, now: (of: Thing) => unknown): void {
+    let { edits } = this.#state;
+    for (const key of keys) {
+      const of = edits.of(this.#config, key);
+      if (of) edits = edits.set(this.#config, key, name, now(of));
+    }
+    this.#edit(edits);
+  }
+
+  hold(clash: Clash): void {
+    this.#edit(this.#state.edits.hold(this.#config, clash));
+  }
+
+  discard(): void {
+    this.#edit(new Edits());
+  }
+
+  /**
+   * Discards the changes of an object, or the object itself if it is new. References to a new queue are removed from
+   * agents and inboxes.
+   */
+  forget(key: Key): void {
+    if (kindOf(key) === 'queue') {
+      const of = (kind: Kind) => this.#state.edits.keys.filter((k) => kindOf(k) === kind);
+      this.each(of('agent'), 'queues', (agent) => withRank(agent.queues as Member[], idOf(key), null));
+      for (const inbox of of('inbox')) if (this.of<Thing>(inbox)?.queue === idOf(key)) this.drop(inbox, 'queue');
+    }
+    this.#edit(this.#state.edits.forget(key));
+  }
+
+  /** Creates a new object and returns its key. */
+  begin(kind: Exclude<Kind, 'settings'>, value: Thing): Key {
+    const id = newId(kind, this.#asker.key());
+    const key = keyOf(kind, id);
+    this.#edit(this.#state.edits.begin(key, { id, ...value }));
+    return key;
+  }
+
+  /** Changes the initial values of a new object, for fields that cannot be changed once it is saved. */
+  renew(key: Key, part: Thing): void {
+    this.#edit(this.#state.edits.renew(key, part));
+  }
+
+  /** Returns the object with the unsaved changes applied. */
+  of<T>(key: Key): T | undefined {
+    return this.#state.config ? (this.#state.edits.of(this.#state.config, key) as T | undefined) : undefined;
+  }
+
+  /**
+   * Writes all changes, one object after the other. Objects that were written stay written if a later one is refused.
+   * After an error in a field, the other objects of the same kind are still written, but not those of later kinds,
+   * which may refer to the refused object.
+   */
+  async save(): Promise<Saved> {
+    if (this.#state.saving) return 'refused';
+    this.#set({ saving: true, refused: '' });
+    try {
+      // Fields that the server refused are sent again, because another change may have resolved the conflict.
+      const { edits } = this.#state;
+      if (edits.faults(this.#config).some(({ key, name }) => !edits.edit(key, name)?.refused)) return 'faults';
+      this.#take(await this.#asker.call<Config>('config', {}));
+      if (this.#state.clashes.length > 0) {
+        this.#set({ theirs: this.#config.version });
+        return 'clash';
+      }
+      let refused: Kind | undefined;
+      for (const key of this.#inOrder()) {
+        if (refused !== undefined && kindOf(key) !== refused) break;
+        const done = await this.#put(key);
+        if (done === 'refused') refused = kindOf(key);
+        if (done === 'clash' || this.#state.refused !== '') return done;
+      }
+      if (refused !== undefined) return 'refused';
+      this.#set({ theirs: 0 });
+      if (this.#asker.supervisor) await this.load(); // the creator of a queue may have become a member of it
+      return 'saved';
+    } catch (error) {
+      this.#set({ refused: words(error) });
+      return 'refused';
+    } finally {
+      this.#set({ saving: false });
+    }
+  }
+
+  /**
+   * Returns the objects in the order in which they are written. New administrators come before other agents, so that
+   * the last administrator can give up the role. The user's own account comes last, because the user may not be
+   * allowed to write anything after it.
+   */
+  #inOrder(): Key[] {
+    const { edits } = this.#state;
+    const own = keyOf('agent', this.#asker.self);
+    const turn = (key: Key) =>
+      kindOf(key) !== 'agent' ? 0 : key === own ? 3 : edits.edit(key, 'role')?.now === 'administrator' ? 1 : 2;
+    return edits.keys.sort((a, b) => turn(a) - turn(b));
+  }
+
+  async #put(key: Key, again = AGAIN): Promise<Saved> {
+    const value = this.of<Thing>(key);
+    if (!value) return 'saved';
+    try {
+      const version = await this.#write(key, value);
+      const config = { ...withThing(this.#config, key, value), version: Math.max(version, this.#config.version) };
+      const edits = this.#state.edits.rebase(config);
+      this.#set({ config, edits, clashes: edits.clashes(config) });
+      return 'saved';
+    } catch (error) {
+      if (again > 0 && error instanceof Refusal && error.code === 'config_changed') return this.#behind(key, again - 1);
+      this.#refuse(key, error);
+      return 'refused';
+    }
+  }
+
+  /** Writes an object and returns the version of the configuration with it. */
+  async #write(key: Key, value: Thing): Promise<number> {
+    const put = async (cmd: string, body: object) => (await this.#asker.call<{ version: number }>(cmd, body)).version;
+    if (!this.#asker.supervisor || kindOf(key) !== 'agent')
+      return put(`put_${kindOf(key)}`, { ...value, expect: this.#config.version });
+    let { version } = this.#config;
+    for (const { queue, rank } of moves(thing(this.#config, key) ?? {}, value)) {
+      version = await put('put_member', { queue, agent: idOf(key), ...(rank === null ? { gone: true } : { rank }) });
+    }
+    return version;
+  }
+
+  /**
+   * Handles a save by somebody else in the meantime: reads their changes, and writes again unless they conflict with
+   * the changes here.
+   */
+  async #behind(key: Key, again: number): Promise<Saved> {
+    this.#take(await this.#asker.call<Config>('config', {}));
+    if (this.#state.clashes.length === 0) return this.#put(key, again);
+    this.#set({ theirs: this.#config.version });
+    return 'clash';
+  }
+
+  #refuse(key: Key, error: unknown): void {
+    const name = error instanceof Refusal ? this.#about(key, error) : '';
+    const said = error instanceof Refusal && error.code === 'invalid' ? t('serverRefuses') : words(error);
+    try {
+      this.#set({ edits: this.#state.edits.refuse(this.#config, key, name, said) });
+    } catch {
+      // There is no control for that field, so the save bar shows the error.
+      const who = String(this.of<Thing>(key)?.name ?? idOf(key));
+      this.#set({ refused: `${who}: ${words(error)}` });
+    }
+  }
+
+  /** Returns the field that a refusal refers to; '' if it names none. */
+  #about(key: Key, { code, details }: Refusal): string {
+    if (code === 'login_taken') return 'login';
+    if (code === 'queue_name_taken' || code === 'label_name_taken') return 'name';
+    if (code === 'attribute_key_taken') return 'key';
+    if (code === 'last_administrator') return this.#state.edits.edit(key, 'deactivated') ? 'deactivated' : 'role';
+    return String(details.field ?? '');
+  }
+
+  get #config(): Config {
+    if (!this.#state.config) throw new Error('settings: not loaded');
+    return this.#state.config;
+  }
+
+  #edit(edits: Edits): void {
+    const { config } = this.#state;
+    this.#set({
+      edits,
+      clashes: config ? edits.clashes(config) : [],
+      refused: '',
+      ...(edits.count === 0 ? { theirs: 0 } : {}),
+    });
+  }
+
+  #set(change: Partial<Workbench>): void {
+    this.#state = { ...this.#state, ...change };
+    for (const listener of this.#listeners) listener();
+  }
+}

@@ -1,0 +1,32 @@
+import { useCallback } from 'react';
+import { t } from './locales';
+import { useWork } from './editorContext';
+import { type Key, kindOf, type Member, type Thing } from './model/config';
+import { field } from './model/fields';
+
+/** Returns a function that formats the value of a field, with names in place of identifiers. */
+export function useWords(): (key: Key, name: string, value: unknown) => string {
+  const { config, edits } = useWork();
+  return useCallback(
+    (key, name, value) => {
+      if (!config) return '';
+      const queue = (id: string) =>
+        (edits.of(config, `queue ${id}`) as { name?: string } | undefined)?.name ?? t('none');
+      if (name === 'queue' || name === 'fallback') return queue(String(value));
+      if (name === 'proactive_agent') return config.agents.find((a) => a.id === value)?.name ?? t('theCentreWord');
+      if (name === 'queues')
+        return (
+          ((value as Member[] | undefined) ?? []).map((m) => `${queue(m.queue)} ${m.rank || 1}`).join(', ') || t('none')
+        );
+      if (/^(required_attributes|(form|ticket)(_form|_required)?)$/.test(name))
+        return (
+          ((value as string[] | undefined) ?? [])
+            .map((k) => config.attributes.find((a) => a.key === k)?.name ?? k)
+            .join(', ') || t('none')
+        );
+      if (name === 'logo' && value) return t('newLogo');
+      return field(kindOf(key), name).words(value, (edits.of(config, key) ?? {}) as Thing);
+    },
+    [config, edits],
+  );
+}

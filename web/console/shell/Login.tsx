@@ -1,0 +1,165 @@
+import { Refusal } from '@parley/client';
+import { type FormEvent, useEffect, useRef, useState } from 'react';
+import { Navigate, useLocation, useNavigate, useSearchParams } from 'react-router';
+import { home, linkOf, redeem, type Session, signIn } from '../session/session';
+import { words } from '../session/errorText';
+import { t } from '../i18n';
+import { Icon } from '../ui/bits';
+
+/** The links redeemed in this page. A link works only once, so a second attempt would fail. */
+const used = new Map<string, Promise<Session>>();
+
+function once(link: string): Promise<Session> {
+  const running = used.get(link) ?? redeem(link);
+  used.set(link, running);
+  return running;
+}
+
+interface Props {
+  notice: string;
+  session: Session | null;
+  enter: (session: Session, to: string | null) => void;
+}
+
+/** Signs in with a name and password, or with a one-time link whose secret is in the fragment of the address. */
+export function Login({ notice, session, enter }: Props) {
+  const { hash } = useLocation();
+  const navigate = useNavigate();
+  const [search] = useSearchParams();
+  const to = inside(search.get('to'));
+  const [link] = useState(() => linkOf(hash));
+  const [problem, setProblem] = useState('');
+  const [busy, setBusy] = useState(link !== null);
+
+  useEffect(() => {
+    document.title = t('signInTitle');
+    if (link === null) return;
+    // Removes the secret from the address and the history before anything else can read it.
+    void navigate('/login', { replace: true });
+    once(link).then(
+      (s) => enter(s, to),
+      (error: unknown) => {
+        setBusy(false);
+        setProblem(words(error));
+      },
+    );
+  }, [link, enter, navigate, to]);
+
+  if (session && link === null) return <Navigate to={to ?? home(session.agent.role)} replace />;
+  return (
+    <main className="login">
+      {busy && link !== null ? (
+        <div className="box" role="status">
+          <Title />
+          <p className="meta">{t('signingInByLink')}</p>
+        </div>
+      ) : (
+        <Form
+          notice={notice}
+          problem={problem}
+          setProblem={setProblem}
+          busy={busy}
+          setBusy={setBusy}
+          enter={(s) => enter(s, to)}
+        />
+      )}
+    </main>
+  );
+}
+
+/** Returns the address if it is within this console, or else null, so that a link cannot redirect to another site. */
+function inside(to: string | null): string | null {
+  return to !== null && to.startsWith('/') && !to.startsWith('//') && !to.startsWith('/\\') ? to : null;
+}
+
+function Title() {
+  return (
+    <h1>
+      <Icon name="logo" />
+      {t('signInToParley')}
+    </h1>
+  );
+}
+
+interface FormProps {
+  notice: string;
+  problem: string;
+  setProblem: (words: string) => void;
+  busy: boolean;
+  setBusy: (busy: boolean) => void;
+  enter: (session: Session) => void;
+}
+
+function Form({ notice, problem, setProblem, busy, setBusy, enter }: FormProps) {
+  const [login, setLogin] = useState('');
+  const [password, setPassword] = useState('');
+  const first = useRef<HTMLInputElement>(null);
+  const second = useRef<HTMLInputElement>(null);
+
+  const submit = async (e: FormEvent) => {
+    e.preventDefault();
+    if (login.trim() === '') return void (setProblem(t('enterName')), first.current?.focus());
+    if (password === '') return void (setProblem(t('enterPassword')), second.current?.focus());
+    setBusy(true);
+    setProblem('');
+    try {
+      enter(await signIn(login.trim(), password));
+    } catch (error) {
+      setBusy(false);
+      setProblem(words(error));
+      if (error instanceof Refusal && error.code === 'wrong_password') second.current?.select();
+    }
+  };
+
+  return (
+    <form onSubmit={(e) => void submit(e)} noValidate>
+      <Title />
+      {notice !== '' && problem === '' && (
+        <div className="bar info" role="status">
+          <Icon name="lock" />
+          {notice}
+        </div>
+      )}
+      {problem !== '' && (
+        <div className="bar bad" role="alert">
+          <Icon name="oct" />
+          {problem}
+        </div>
+      )}
+      <div>
+        <label className="lbl" htmlFor="login">
+          {t('loginName')}
+        </label>
+        <input
+          id="login"
+          ref={first}
+          className="in"
+          autoComplete="username"
+          autoCapitalize="none"
+          spellCheck={false}
+          autoFocus
+          value={login}
+          onChange={(e) => setLogin(e.target.value)}
+        />
+      </div>
+      <div>
+        <label className="lbl" htmlFor="password">
+          {t('password')}
+        </label>
+        <input
+          id="password"
+          ref={second}
+          className="in"
+          type="password"
+          autoComplete="current-password"
+          value={password}
+          onChange={(e) => setPassword(e.target.value)}
+        />
+      </div>
+      <button className="btn pri" type="submit" disabled={busy}>
+        {busy ? t('signingIn') : t('signIn')}
+      </button>
+      <p className="meta">{t('linkNeedsNeither')}</p>
+    </form>
+  );
+}

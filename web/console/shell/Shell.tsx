@@ -1,0 +1,481 @@
+import { useComputedColorScheme, useMantineColorScheme } from '@mantine/core';
+import { Suspense, useEffect, useMemo, useState } from 'react';
+import { Link, NavLink, Outlet, useLocation, useNavigate } from 'react-router';
+import { grouped, mine, ticketsFor } from '../lists/groups';
+import { replyLimit, unattendable } from '../session/me';
+import { followViews } from '../lists/savedViews';
+import { type Key, t } from '../i18n';
+import { Icon, UNKNOWN } from '../ui/bits';
+import { useLive, useLiveState, useNow, useToday } from '../session/context';
+import { KeyListener, perform, useCommand, usePrefs, useTip } from '../keyboard/KeyListener';
+import { early, later } from '../ui/lazyComponent';
+import { useFull } from '../lists/listHooks';
+import { lateness } from '../lists/ListRow';
+import { usePhone } from '../ui/mediaQuery';
+import { FloatingOffers } from '../offers/Offers';
+import { usePanes } from './usePanes';
+import { Presence, signOut } from './Presence';
+import { useReturning } from '../conversation/useReturning';
+import { Toast } from './Toast';
+import { held, useUpgrade } from './Upgrade';
+import { ROOT } from '../root';
+
+const palette = () => import('../keyboard/Palette');
+const Palette = later('lists', palette, (m) => m.Palette);
+const TicketSheet = later('lists', palette, (m) => m.TicketSheet);
+const TabBar = later(
+  'main',
+  () => import('./PhoneNavigation'),
+  (m) => m.TabBar,
+);
+const SignOut = later(
+  'lists',
+  () => import('./SignOut'),
+  (m) => m.SignOut,
+);
+const BadRatings = later(
+  'lists',
+  () => import('./BadRatings'),
+  (m) => m.BadRatings,
+);
+const KeySheet = later(
+  'lists',
+  () => import('../keyboard/KeySheet'),
+  (m) => m.KeySheet,
+);
+
+/** The layout of every page: the side bar and the content. */
+export function Shell({ leave }: { leave: (why: string) => void }) {
+  const { pathname, search } = useLocation();
+  const phone = usePhone();
+  const prefs = usePrefs();
+  const live = useLive();
+  const talk = pathname.startsWith('/c/');
+  const work = pathname.startsWith('/work') || talk;
+  const full = pathname === '/wall' && new URLSearchParams(search).has('full');
+  usePanes();
+  useUpgrade();
+  useGo();
+  useCommand('fold', phone || full ? null : () => live.prefs.set({ folded: !prefs.folded }));
+  useEffect(() => {
+    document.documentElement.dataset.density = prefs.density;
+  }, [prefs.density]);
+  const online = useLiveState((s) => s.net.kind === 'online');
+  useEffect(() => (online ? followViews(live) : undefined), [live, online]);
+  // On a phone the list is hidden while a conversation is open.
+  const floats = !work || (phone && talk);
+  return (
+    <div className={`app ${talk ? 'in-conv' : ''} ${prefs.folded ? 'folded' : ''} ${full ? 'full' : ''}`}>
+      {!full && <Side />}
+      <main className="sheet">
+        <Outlet />
+      </main>
+      {phone && !full && (
+        <Suspense>
+          <TabBar />
+        </Suspense>
+      )}
+      <div className="corner">
+        {floats && <FloatingOffers />}
+        <Toast />
+      </div>
+      {live.session.agent.role !== 'agent' && (
+        <Suspense>
+          <BadRatings />
+        </Suspense>
+      )}
+      <Title />
+      <KeyListener />
+      <KeysCommand />
+      <PaletteCommand />
+      <SignOutCommand leave={leave} />
+    </div>
+  );
+}
+
+/** The command palette. Its script is loaded in advance, or the first letters typed would go elsewhere. */
+function PaletteCommand() {
+  const [open, setOpen] = useState(false);
+  const [ticket, setTicket] = useState(false);
+  useCommand('palette', () => setOpen(true));
+  useCommand('find', () => setOpen(true));
+  useEffect(() => void early('lists', palette), []);
+  return (
+    <>
+      {ticket && (
+        <Suspense>
+          <TicketSheet close={() => setTicket(false)} />
+        </Suspense>
+      )}
+      {open && (
+        <Suspense>
+          <Palette close={() => setOpen(false)} newTicket={() => setTicket(true)} />
+        </Suspense>
+      )}
+    </>
+  );
+}
+
+/** Opens the list of keyboard shortcuts with `?`. */
+function KeysCommand() {
+  const [open, setOpen] = useState(false);
+  useCommand('?', () => setOpen(true));
+  return (
+    open && (
+      <Suspense>
+        <KeySheet close={() => setOpen(false)} />
+      </Suspense>
+    )
+  );
+}
+
+/** Signs out, and asks first if the agent has conversations or unsaved changes. */
+function SignOutCommand({ leave }: { leave: (why: string) => void }) {
+  const live = useLive();
+  const [open, setOpen] = useState(false);
+  const busy = () => held() || [...live.store.state.rows.values()].some((r) => mine(r, live.session.agent.id));
+  useCommand('signOut', () => (busy() ? setOpen(true) : signOut(live, leave)));
+  return (
+    open && (
+      <Suspense>
+        <SignOut leave={leave} close={() => setOpen(false)} />
+      </Suspense>
+    )
+  );
+}
+
+/** Titles of pages by the first part of their address; all others are the agent's own work. */
+const TITLES: Partial<Record<string, Key>> = {
+  wall: 'wall',
+  queues: 'queue',
+  all: 'allConversations',
+  search: 'searchTexts',
+  mentions: 'mentions',
+  home: 'waitsForYou',
+  contacts: 'customer',
+  bans: 'bans',
+  erasures: 'erasures',
+  me: 'mySettings',
+  settings: 'settings',
+};
+
+/** Shows the number of open offers, unread mentions and conversations with new messages in the title of the tab. */
+function Title() {
+  const { pathname } = useLocation();
+  const offers = useLiveState((s) => s.offers);
+  const unread = useLiveState((s) => s.unread);
+  const rows = useLiveState((s) => s.rows);
+  const self = useLive().session.agent.id;
+  const lines = useMemo(
+    () => [...unread.keys()].filter((c) => rows.get(c)?.owner?.id === self && rows.get(c)?.status === 'open').length,
+    [unread, rows, self],
+  );
+  const mentions = useLiveState((s) => s.me)?.mentions?.filter((m) => m.unread).length ?? 0;
+  const n = offers.filter((o) => o.state === 'open').length + lines + mentions;
+  const page = t(TITLES[pathname.split('/')[1]!] ?? 'myWork');
+  useEffect(() => {
+    document.title = `${n > 0 ? `(${n}) ` : ''}${page} · parley`;
+    // An installed console shows the number on its icon.
+    const badge = navigator as { setAppBadge?: (n: number) => Promise<void> };
+    void badge.setAppBadge?.(n).catch(() => {});
+  }, [n, page]);
+  return null;
+}
+
+/** Registers the commands that navigate; they are available on every page. */
+function useGo() {
+  const live = useLive();
+  const navigate = useNavigate();
+  const { setColorScheme } = useMantineColorScheme();
+  const scheme = useComputedColorScheme('light');
+  const to = (path: string) => () => void navigate(path);
+  useCommand('goWork', to('/work'));
+  useCommand('goHome', to('/home'));
+  useCommand('goDone', to('/work/done'));
+  useCommand('goAll', to('/all'));
+  useCommand('goSearch', to('/search'));
+  useCommand('goQueues', to('/queues'));
+  useCommand('goWall', live.session.agent.role === 'agent' ? null : to('/wall'));
+  useCommand('goReports', live.session.agent.role === 'agent' ? null : to('/reports'));
+  useCommand('goSettings', live.session.agent.role !== 'agent' ? to('/settings') : null);
+  useCommand('goMe', to('/me'));
+  useCommand('goHelp', () => void window.open(`${ROOT}help`, '_blank', 'noopener'));
+  useCommand('scheme', () => setColorScheme(scheme === 'dark' ? 'light' : 'dark'));
+}
+
+function Side() {
+  const live = useLive();
+  const centre = useLiveState((s) => s.centre);
+  const role = live.session.agent.role;
+  const tip = useTip();
+  return (
+    <header className="side" data-pane>
+      <div className="brand">
+        <Icon name="logo" />
+        <span className="grow cut" dir="auto">
+          {centre?.name || 'parley'}
+        </span>
+        <button
+          type="button"
+          className="ib sm"
+          aria-label={t('findAnything')}
+          title={tip('palette', t('findAnything'))}
+          onClick={() => perform('palette')}
+        >
+          <Icon name="search" />
+        </button>
+      </div>
+      <Presence />
+      <nav aria-label={t('mainNav')}>
+        <WorkLinks />
+        <QueueLinks />
+        <ViewLinks />
+        {role !== 'agent' && (
+          <>
+            <h2 className="over">{t('centre')}</h2>
+            <NavLink className="nav" to="/wall" title={tip('goWall', t('wall'))}>
+              <Icon name="wall" />
+              <span>{t('wall')}</span>
+            </NavLink>
+            <NavLink className="nav" to="/reports" title={tip('goReports', t('reports'))}>
+              <Icon name="chart" />
+              <span>{t('reports')}</span>
+            </NavLink>
+            <NavLink className="nav" to="/bans">
+              <Icon name="ban" />
+              <span>{t('bans')}</span>
+            </NavLink>
+            <NavLink className="nav" to="/erasures" title={t('erasures')}>
+              <Icon name="trash" />
+              <span>{t('erasures')}</span>
+            </NavLink>
+            <NavLink className="nav" to="/settings" title={tip('goSettings', t('settings'))}>
+              <Icon name="settings" />
+              <span>{t('settings')}</span>
+            </NavLink>
+          </>
+        )}
+      </nav>
+      <Foot />
+    </header>
+  );
+}
+
+/** The saved views, the agent's own and the shared ones. */
+function ViewLinks() {
+  const views = useLiveState((s) => s.saved)?.views ?? [];
+  const at = new URLSearchParams(useLocation().search).get('view');
+  if (views.length === 0) return null;
+  return (
+    <>
+      <h2 className="over">{t('savedViews')}</h2>
+      {views.map((v) => (
+        <Link
+          key={v.view}
+          className="nav"
+          to={`/views/${v.view}`}
+          aria-current={v.view === at ? 'page' : undefined}
+          title={v.name}
+        >
+          <Icon name="list" />
+          <span dir="auto">{v.name}</span>
+        </Link>
+      ))}
+    </>
+  );
+}
+
+function QueueLinks() {
+  const live = useLive();
+  const centre = useLiveState((s) => s.centre);
+  const queues = useLiveState((s) => s.queues);
+  const now = useNow(5_000);
+  const { pathname, search } = useLocation();
+  const beside = new URLSearchParams(search);
+  const at = beside.get('in') === 'new' ? beside.get('queue') : pathname.replace(/^\/queues\//, '');
+  useEffect(() => live.watch('queues'), [live]);
+  const list =
+    queues ?? (centre?.queues ?? []).map((q) => ({ ...q, waiting: undefined, oldest_since: undefined, accepting: 0 }));
+  if (list.length === 0) return null;
+  return (
+    <>
+      <h2 className="over">{t('queues')}</h2>
+      {list.map((q) => {
+        const late =
+          q.oldest_since !== undefined &&
+          !unattendable(q) &&
+          lateness(now - q.oldest_since, replyLimit(queues, q.id)) === 'bad';
+        return (
+          <Link
+            key={q.id}
+            className="nav"
+            to={`/queues/${q.id}`}
+            aria-current={q.id === at ? 'page' : undefined}
+            title={
+              q.waiting === undefined ? q.name : t(late ? 'queueTipLate' : 'queueTip', { queue: q.name, n: q.waiting })
+            }
+          >
+            <Icon name="stNew" />
+            <span dir="auto">{q.name}</span>
+            {q.waiting === undefined ? (
+              <span className="count">{UNKNOWN}</span>
+            ) : (
+              <span key={q.waiting} className={`count ${late ? 't-bad' : ''}`}>
+                {late && <Icon name="oct" className="sm" />}
+                {q.waiting}
+                <span className="vh"> {t(late ? 'waitingAfterLate' : 'waitingAfter')}</span>
+              </span>
+            )}
+          </Link>
+        );
+      })}
+    </>
+  );
+}
+
+/** The server sends at most this many finished conversations (engine/agent/state.go). */
+const DONE_MOST = 50;
+
+function WorkLinks() {
+  const live = useLive();
+  const rows = useLiveState((s) => s.rows);
+  const me = useLiveState((s) => s.me);
+  const { pathname, search } = useLocation();
+  const tip = useTip();
+  const all = grouped(rows, live.session.agent.id, me, useToday());
+  const full = useFull(me, rows);
+  const n = (name: string) => all.find((g) => g.name === name)?.rows.length ?? 0;
+  const mentions = me?.mentions ?? [];
+  const fresh = mentions.filter((m) => m.unread).length;
+  const waits =
+    ticketsFor(
+      useLiveState((s) => s.queues),
+      rows.values(),
+      live.session.agent.id,
+    ) +
+    fresh +
+    useReturning();
+  const beside = new URLSearchParams(search).get('in');
+  const done = pathname === '/work/done' || beside === 'done';
+  const on =
+    !done &&
+    beside !== 'new' &&
+    beside !== 'all' &&
+    beside !== 'search' &&
+    (pathname.startsWith('/work') || pathname.startsWith('/c/'));
+  // The counts are right-aligned. The key creates a new element for each value, because a longer number would otherwise
+  // count as a layout shift.
+  return (
+    <>
+      <Link className="nav" to="/work" aria-current={on ? 'page' : undefined} title={tip('goWork', t('myWork'))}>
+        <Icon name="inbox" />
+        <span>{t('myWork')}</span>
+        {!full ? (
+          <span className="count">{UNKNOWN}</span>
+        ) : (
+          <span key={`${n('reply')} ${n('customer')}`} className="count">
+            <span aria-hidden="true">
+              {n('reply')}
+              <span className="of"> / {n('reply') + n('customer')}</span>
+            </span>
+            <span className="vh">{t('needReplyOf', { n: n('reply'), all: n('reply') + n('customer') })}</span>
+          </span>
+        )}
+      </Link>
+      <Link
+        className="nav"
+        to="/work/done"
+        aria-current={done ? 'page' : undefined}
+        title={tip('goDone', t('doneToday'))}
+      >
+        <Icon name="check" />
+        <span>{t('doneToday')}</span>
+        <span key={n('done')} className="count">
+          {full ? n('done') : UNKNOWN}
+          {n('done') >= DONE_MOST && '+'}
+        </span>
+      </Link>
+      <NavLink className="nav" to="/home">
+        <Icon name="clock" />
+        <span>{t('waitsForYou')}</span>
+        <span key={waits} className="count">
+          {waits}
+        </span>
+      </NavLink>
+      {mentions.length > 0 && (
+        <NavLink className="nav" to="/mentions">
+          <Icon name="note" />
+          <span>{t('mentions')}</span>
+          <span key={fresh} className={`count ${fresh > 0 ? 't-warn' : ''}`}>
+            {fresh}
+          </span>
+        </NavLink>
+      )}
+      <Link
+        className="nav"
+        to="/all"
+        aria-current={
+          (pathname === '/all' || beside === 'all') && !new URLSearchParams(search).has('view') ? 'page' : undefined
+        }
+        title={tip('goAll', t('allConversations'))}
+      >
+        <Icon name="list" />
+        <span>{t('allConversations')}</span>
+      </Link>
+      <Link
+        className="nav"
+        to="/search"
+        aria-current={pathname === '/search' || beside === 'search' ? 'page' : undefined}
+        title={tip('goSearch', t('searchTexts'))}
+      >
+        <Icon name="search" />
+        <span>{t('searchTexts')}</span>
+      </Link>
+      <NavLink className="nav" to="/contacts">
+        <Icon name="user" />
+        <span>{t('customers')}</span>
+      </NavLink>
+    </>
+  );
+}
+
+function Foot() {
+  const net = useLiveState((s) => s.net);
+  const tip = useTip();
+  const scheme = useComputedColorScheme('light');
+  const online = net.kind === 'online';
+  return (
+    <div className="net">
+      <span className={`pz ${online ? 'on' : 'off'}`} />
+      <span className="grow">{online ? t('live') : net.kind === 'stopped' ? t('stopped') : t('reconnecting')}</span>
+      <a
+        className="ib sm"
+        href={`${ROOT}help`}
+        target="_blank"
+        rel="noopener"
+        aria-label={t('help')}
+        title={tip('goHelp', t('help'))}
+      >
+        <Icon name="help" />
+      </a>
+      <button
+        type="button"
+        className="ib sm"
+        aria-label={t('keyboardShortcuts')}
+        title={tip('?', t('keyboardShortcuts'))}
+        onClick={() => perform('?')}
+      >
+        <Icon name="key" />
+      </button>
+      <button
+        type="button"
+        className="ib sm"
+        aria-label={scheme === 'dark' ? t('toLight') : t('toDark')}
+        title={scheme === 'dark' ? t('toLight') : t('toDark')}
+        onClick={() => perform('scheme')}
+      >
+        <Icon name="moon" />
+      </button>
+    </div>
+  );
+}

@@ -1,0 +1,50 @@
+import { Suspense } from 'react';
+import type { whisper } from '../conversation/whisper';
+import { useLiveState } from '../session/context';
+import { later } from '../ui/lazyComponent';
+import type { Source } from '../lists/bulk/MoveButton';
+
+const code = () => import('./StateButton');
+const Button = later('supervise', code, (m) => m.StateButton);
+const Strip = later('supervise', code, (m) => m.SetByStrip);
+const Note = later('supervise', code, (m) => m.Whispered);
+
+const Move = later(
+  'lists',
+  () => import('../lists/bulk/MoveButton'),
+  (m) => m.MoveButton,
+);
+
+/** What setstate.tsx shows, loaded only for supervisors and for agents whom a supervisor addresses. */
+export function SetState(props: { of: { id: string; name: string }; small?: boolean }) {
+  return (
+    <Suspense fallback={null}>
+      <Button {...props} />
+    </Suspense>
+  );
+}
+
+/** Moves all conversations of a queue or an agent. */
+export function MoveAll(props: { from: Source; name: string }) {
+  return (
+    <Suspense fallback={null}>
+      <Move {...props} />
+    </Suspense>
+  );
+}
+
+export function SetBy() {
+  return useLiveState((s) => s.me?.by) ? (
+    <Suspense fallback={null}>
+      <Strip />
+    </Suspense>
+  ) : null;
+}
+
+export function Whisper(props: { of: NonNullable<ReturnType<typeof whisper>>; close: () => void }) {
+  return (
+    <Suspense fallback={null}>
+      <Note {...props} />
+    </Suspense>
+  );
+}

@@ -1,0 +1,236 @@
+import { type ReactNode, useRef, useState } from 'react';
+import { Link, useNavigate } from 'react-router';
+import { clock } from '../format/clock';
+import { convPath } from '../lists/buckets';
+import { takes } from '../lists/groups';
+import type { ListQuery } from '../lists/listing';
+import type { AgentView, QueueView } from '../session/me';
+import { type Hint, hints, type Need, type Unattended, unattended } from './alerts';
+import { words } from '../session/errorText';
+import { t } from './locales';
+import { pickRow } from '../conversation/actions';
+import { useAim } from '../lists/useStableRows';
+import { Icon, iconOf, Skeleton } from '../ui/bits';
+import { useLive } from '../session/context';
+import { loaded, type People } from '../conversation/Header';
+import { PopMenu } from '../ui/PopMenu';
+import { rich } from '../ui/rich';
+import { MoveAll, SetState } from '../supervise/lazyState';
+import { useMailState } from '../conversation/SendNow';
+import { useListing } from '../lists/useListing';
+import { mailNeeds } from './mailAlerts';
+import type { Team } from './TeamButton';
+
+const CHATS: ListQuery = { sort: 'unanswered', kind: 'live' };
+const TICKETS: ListQuery = { sort: 'unanswered', kind: 'ticket' };
+/** The oldest first, because only the first page is read: those that should have been resolved, also if nobody waits for an answer. */
+const UNRESOLVED: ListQuery = { ended: false, column: 'started' };
+
+/** Old tickets that are named; a link leads to the others. */
+const TICKETS_MOST = 5;
+
+/** Problems with e-mail, which no tile shows, then conversations that need action, the longest wait first, then queues and agents. */
+export function Needs({
+  queues,
+  agents,
+  team,
+  now,
+}: {
+  queues: readonly QueueView[];
+  agents: readonly AgentView[];
+  team: Team | undefined;
+  now: number;
+}) {
+  const [chats, { rows, failed }] = useListing(CHATS);
+  // Tickets get old within a day, and the times for resolving are long: these two do not follow each change of a queue.
+  const [tickets, { rows: ofTickets }] = useListing(TICKETS, true);
+  const [, { rows: unresolved }] = useListing(UNRESOLVED, true);
+  const administrator = useLive().session.agent.role === 'administrator';
+  const [held, hold] = useState(false);
+  const shown = useRef<Unattended[]>([]);
+  const hinted = useRef<Hint[]>([]);
+  const [mailNow, sent] = useMailState({ queues: team?.queues });
+  const mailShown = useRef(mailNow);
+  if (!held) mailShown.current = mailNow;
+  if (!held) hinted.current = hints(queues, agents);
+  if (!held)
+    shown.current = unattended(
+      [
+        ...new Map([...(unresolved ?? []), ...(rows ?? []), ...(ofTickets ?? [])].map((r) => [r.conv, r])).values(),
+      ].filter((r) => !team || team.queues.has(r.queue.id)),
+      queues,
+      agents,
+      now,
+    );
+  const old = shown.current.filter((of) => of.row.kind === 'ticket');
+  const rest = new Set(old.slice(TICKETS_MOST));
+  const late = shown.current.filter((of) => !rest.has(of));
+  const others = hinted.current;
+  const mail = mailNeeds(mailShown.current, team, administrator, sent);
+  const hands = useAim(hold, [...mail, ...late, ...others].map((of) => of.key).join());
+  const n = late.length + mail.length + others.length;
+  const urgent = late.length + mail.length + others.filter((of) => of.tone !== '').length;
+  return (
+    <section className="card feed" aria-labelledby="wf">
+      <div className="hd2">
+        <h2 id="wf">
+          {t('needsYou')}
+          {urgent > 0 && (
+            <span className="count" style={{ marginInlineStart: 8 }}>
+              {urgent}
+            </span>
+          )}
+        </h2>
+      </div>
+      {n === 0 ? (
+        rows !== null || failed ? (
+          <p className="meta" style={{ padding: 16 }}>
+            {t('nothingNeedsYou')}
+          </p>
+        ) : (
+          <Skeleton rows={2} height={60} />
+        )
+      ) : (
+        <ol {...hands}>
+          {mail.map((of) => (
+            <Line key={of.key} need={of} now={now} to={of.to}>
+              {of.act}
+            </Line>
+          ))}
+          {late.map((of) => (
+            <Line key={of.key} need={of} now={now} to={convPath(of.row.number, undefined, undefined, of.row.conv)}>
+              <Acts of={of} queues={queues} done={of.row.kind === 'ticket' ? tickets.refresh : chats.refresh} />
+            </Line>
+          ))}
+          {rest.size > 0 && (
+            <li>
+              <span className="gl warn">
+                <Icon name="note" />
+              </span>
+              <p>{t('moreOldTickets')}</p>
+              <span className="acts meta">
+                <Link className="btn sm" to="/all?kind=ticket&status=new">
+                  {t('showTickets')}
+                </Link>
+              </span>
+            </li>
+          )}
+          {others.map((of) => (
+            <Line key={of.key} need={of} now={now}>
+              <Link className="btn sm" to={of.to}>
+                {of.act}
+                <span className="vh">: {of.about}</span>
+              </Link>
+              {of.agent && <SetState of={of.agent} />}
+              {of.move && <MoveAll from={of.move} name={of.about} />}
+            </Line>
+          ))}
+        </ol>
+      )}
+    </section>
+  );
+}
+
+/** One entry, with the link to its conversation and what can be done about it. */
+export function Line({ need, now, to, children }: { need: Need; now: number; to?: string; children: ReactNode }) {
+  const name = (
+    <b>
+      <bdi>{need.about}</bdi>
+    </b>
+  );
+  return (
+    <li data-conv={need.key}>
+      <span className={`gl ${need.tone}`}>
+        <Icon name={iconOf(need.icon)} />
+      </span>
+      <p>{rich(need.words, { name: to ? <Link to={to}>{name}</Link> : name })}</p>
+      {need.since !== undefined && (
+        <span className="meta num">{t(need.lasts ? 'waitedSoFar' : 'ago', { time: clock(now - need.since) })}</span>
+      )}
+      <span className="acts meta">{children}</span>
+    </li>
+  );
+}
+
+/** Buttons to answer a conversation or to assign it to somebody. */
+function Acts({
+  of: {
+    row: { conv, number, status, owner, queue },
+    about,
+  },
+  queues,
+  done,
+}: {
+  of: Unattended;
+  queues: readonly QueueView[];
+  done: () => void;
+}) {
+  const live = useLive();
+  const navigate = useNavigate();
+  const [people, setPeople] = useState<People | null>(null);
+  const [busy, setBusy] = useState(false);
+  const self = live.session.agent;
+  const may = takes(queues, { queue, status });
+  const write = () => void navigate(convPath(number, undefined, undefined, conv), { state: { compose: true } });
+  /**
+   * Loads the conversation first, because the list does not contain everything needed to assign it and may be some
+   * seconds old.
+   */
+  const run = (what: (people: People) => unknown) => async () => {
+    setBusy(true);
+    try {
+      const [loadedPeople] = await Promise.all([loaded(), live.view(conv)]);
+      await what(loadedPeople);
+    } catch (error) {
+      live.toast(words(error), { bad: true });
+    }
+    setBusy(false);
+    done();
+  };
+  const row = () => live.store.state.rows.get(conv)!;
+  const take = run(async (p) =>
+    status === 'new' ? (await pickRow(live, row())) && write() : p.assignTo(live, row(), self, write),
+  );
+  const what = <span className="vh">: {about}</span>;
+  return (
+    <>
+      {owner?.id === self.id ? (
+        <button type="button" className="btn sm" onClick={write}>
+          {t('reply')}
+          {what}
+        </button>
+      ) : (
+        may &&
+        (status === 'new' || self.role !== 'agent') && (
+          <button type="button" className="btn sm" disabled={busy} onClick={() => void take()}>
+            {t(status === 'new' ? 'pick' : 'takeOver')}
+            {what}
+          </button>
+        )
+      )}
+      <PopMenu
+        open={people !== null}
+        setOpen={(open) => open || setPeople(null)}
+        label={t('assignTo')}
+        end
+        width={348}
+        header={<div className="pmenu-label">{t('assignTo')}</div>}
+        target={
+          <button
+            type="button"
+            className="btn sm"
+            disabled={busy}
+            aria-haspopup="menu"
+            aria-expanded={people !== null}
+            onClick={() => void (people ? setPeople(null) : run(setPeople)())}
+          >
+            {t('assign')}
+            {what}
+          </button>
+        }
+      >
+        {people && <people.Assignees row={row()} close={() => setPeople(null)} />}
+      </PopMenu>
+    </>
+  );
+}

@@ -1,0 +1,219 @@
+import type { DisplayOK } from '@parley/client';
+import { type CSSProperties, useEffect, useState } from 'react';
+import { useLocation, useSearchParams } from 'react-router';
+import { clock } from '../format/clock';
+import { ask } from '../session/rest';
+import { linkOf } from '../session/session';
+import { Bell } from '../notifications/sound';
+import { t as main, tag } from '../i18n';
+import { count, t } from './locales';
+import { Empty, Icon, Skeleton } from '../ui/bits';
+import { useNow } from '../session/context';
+import { lateness } from '../lists/ListRow';
+import { MARK, type Tone, WORD } from './Queues';
+import { useLateSound } from './useLateSound';
+import { lastHour, percent } from './Tables';
+
+/** How often the figures are read. */
+const EVERY_MS = 5_000;
+
+const share = (s: DisplayOK['today']) => percent(s.of ? s.count / s.of : undefined);
+
+/** The figures of a team on a screen without sign-in. The secret of its link is in the fragment of the address, which stays there for a reload. */
+export function Display() {
+  const { hash } = useLocation();
+  const [search] = useSearchParams();
+  const [team, ids] = [search.get('team') ?? '', search.get('queues') ?? ''];
+  const [shown, set] = useState<{ ok: DisplayOK; ahead: number } | null>(null);
+  const [problem, setProblem] = useState<'' | 'lost' | 'ended'>('');
+  const [bell] = useState(() => new Bell());
+  const [sound, setSound] = useState(false);
+  const now = useNow(1_000) + (shown?.ahead ?? 0);
+  useEffect(() => {
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    let gone = false;
+    const read = async () => {
+      try {
+        const ok = await ask<DisplayOK>('display', { link: linkOf(hash) ?? '', name: team, queues: ids.split(',') });
+        if (!gone) void (set({ ok, ahead: ok.at - Date.now() }), setProblem(''));
+      } catch (error) {
+        if (!gone) setProblem((error as { code?: string }).code === 'link_invalid' ? 'ended' : 'lost');
+      }
+      if (!gone) timer = setTimeout(() => void read(), EVERY_MS);
+    };
+    void read();
+    return () => {
+      gone = true;
+      clearTimeout(timer);
+    };
+  }, [hash, team, ids]);
+  const ok = shown?.ok;
+  const queues = (ok?.queues ?? []).map((q) => {
+    const wait = q.oldest_since === undefined ? 0 : now - q.oldest_since;
+    return { ...q, wait, tone: (q.oldest_since === undefined || q.closed ? '' : lateness(wait, q.reply_ms)) as Tone };
+  });
+  useLateSound(bell, sound, ok && queues.filter((q) => q.tone === 'bad').map((q) => q.name));
+  useEffect(() => {
+    document.title = `${team || t('wall')} · parley`;
+  }, [team]);
+  if (problem === 'ended')
+    return (
+      <main className="sheet">
+        <h1 className="vh">{t('wall')}</h1>
+        <Empty icon="warn" title={t('displayEnded')}>
+          {t('displayEndedWhy')}
+        </Empty>
+      </main>
+    );
+  const worst = queues.some((q) => q.tone === 'bad') ? 'bad' : queues.some((q) => q.tone === 'warn') ? 'warn' : '';
+  const longest = queues.filter((q) => !q.closed && q.oldest_since !== undefined).sort((a, b) => b.wait - a.wait)[0];
+  const unserved = queues.some((q) => !q.closed && q.waiting > 0);
+  // The last part says that the tone is not about lateness, and so has no word of its own.
+  const figures: [name: string, value: string, words: string, tone: Tone, plain?: boolean][] = ok
+    ? [
+        [main('statusWaiting'), String(queues.reduce((n, q) => n + q.waiting, 0)), '', worst],
+        [t('waitLongest'), longest ? clock(longest.wait) : t('noneNow'), longest?.name ?? '', longest?.tone ?? ''],
+        [
+          t('serviceLevel'),
+          share(ok.today),
+          ok.today.of
+            ? worst === 'bad'
+              ? t('lateNotCounted')
+              : t('lastHalfHour', { share: share(ok.lately) })
+            : t('noChatsYet'),
+          '',
+        ],
+        [
+          t('accepting'),
+          String(ok.accepting),
+          ok.accepting === 0 ? t('nobodyAccepts') : '',
+          unserved && ok.accepting === 0 ? 'bad' : '',
+          true,
+        ],
+        [
+          t('freeSlots'),
+          String(ok.free),
+          ok.free > 0 ? '' : t(ok.accepting === 0 ? 'nobodyAccepts' : 'allInUse'),
+          unserved && ok.free === 0 ? 'warn' : '',
+          true,
+        ],
+        [
+          t('satisfaction'),
+          share(ok.satisfaction),
+          [
+            ok.satisfaction.of ? count('ratingsToday', ok.satisfaction.of) : t('noRatings'),
+            lastHour({ all: ok.satisfaction.of, lately: { within: ok.last_hour.count, all: ok.last_hour.of } }),
+          ]
+            .filter(Boolean)
+            .join('; '),
+          '',
+        ],
+      ]
+    : [];
+  return (
+    <div className="app full wall-display" style={{ '--rows': queues.length + 1 } as CSSProperties}>
+      <main className="sheet">
+        <div className="top">
+          <h1 className="grow cut" dir="auto">
+            {team || t('wall')}
+          </h1>
+          <button
+            type="button"
+            className="ib"
+            aria-pressed={sound}
+            aria-label={t('lateSound')}
+            title={t('lateSound')}
+            onClick={() => void bell.wake().then(() => setSound(!sound))}
+          >
+            <Icon name="bell" />
+          </button>
+          {shown && (
+            <span className="meta num" role="status">
+              {t(problem === 'lost' ? 'asOf' : 'liveAt', {
+                time: new Intl.DateTimeFormat(tag(), { timeStyle: 'medium' }).format(
+                  problem === 'lost' ? shown.ok.at : now,
+                ),
+              })}
+            </span>
+          )}
+        </div>
+        <div
+          className={`board as-table ${problem === 'lost' ? 'stale' : ''}`}
+          role="region"
+          aria-label={t('figures')}
+          tabIndex={0}
+        >
+          {!ok ? (
+            problem === 'lost' ? (
+              <Empty icon="warn" title={t('noFigures')}>
+                {main('reconnecting')}
+              </Empty>
+            ) : (
+              <Skeleton rows={4} height={60} />
+            )
+          ) : (
+            <>
+              <ul className="card kpis six">
+                {figures.map(([name, value, words, tone, plain]) => (
+                  <li key={name}>
+                    <div className={`kpi ${tone && `is-${tone}`}`}>
+                      <span className="k">{name}</span>
+                      <span className="v">{value}</span>
+                      <span className={`w ${tone ? `t-${tone}` : 'q'}`}>
+                        {tone && (
+                          <>
+                            <Icon name={MARK[tone]} />
+                            {!plain && <span>{t(WORD[tone])}</span>}
+                          </>
+                        )}{' '}
+                        <bdi>{words}</bdi>
+                      </span>
+                    </div>
+                  </li>
+                ))}
+              </ul>
+              <section className="card wallq">
+                <table className="tbl blocks">
+                  <thead>
+                    <tr>
+                      <th>{t('queue')}</th>
+                      <th className="r">{main('statusWaiting')}</th>
+                      <th className="r">{t('oldest')}</th>
+                      <th className="r">{t('accepting')}</th>
+                    </tr>
+                  </thead>
+                  <tbody>
+                    {queues.map((q) => (
+                      <tr key={q.name}>
+                        <td>
+                          <span className="q-name">
+                            <Icon
+                              name={q.closed ? 'moon' : MARK[q.tone]}
+                              className={q.tone ? `t-${q.tone}` : q.closed ? '' : 't-ok'}
+                            />
+                            <bdi className="cut">{q.name}</bdi>
+                            {q.tone && <span className={`chip ${q.tone}`}>{t(WORD[q.tone])}</span>}
+                            {q.closed && <span className="chip">{main('statusClosed')}</span>}
+                          </span>
+                        </td>
+                        <td className="r" data-of={main('statusWaiting')}>
+                          {q.waiting}
+                        </td>
+                        <td className="r" data-of={t('oldest')}>
+                          {q.oldest_since === undefined ? t('noneNow') : clock(q.wait)}
+                        </td>
+                        <td className="r" data-of={t('accepting')}>
+                          {q.accepting}
+                        </td>
+                      </tr>
+                    ))}
+                  </tbody>
+                </table>
+              </section>
+            </>
+          )}
+        </div>
+      </main>
+    </div>
+  );
+}

@@ -1,0 +1,429 @@
+import type { Presence } from '@parley/client';
+import { useEffect, useRef, useState } from 'react';
+import { Link, useSearchParams } from 'react-router';
+import { clock } from '../format/clock';
+import { type AgentView, presenceGlyph, presenceWord, stands, unattendable } from '../session/me';
+import {
+  byNeed,
+  inHand,
+  isLate,
+  oldTicket,
+  type Ratings,
+  satisfaction,
+  serviceLevel,
+  type Totals,
+  totals,
+} from './alerts';
+import type { Metric } from '../reports/report';
+import { tag } from '../i18n';
+import { count, t } from './locales';
+import { useAim } from '../lists/useStableRows';
+import { Avatar, Icon, Skeleton, Slots } from '../ui/bits';
+import { useLive, useLiveState, useNow } from '../session/context';
+import { CommandKeys, useTip } from '../keyboard/KeyListener';
+import { lateness } from '../lists/ListRow';
+import { SetState } from '../supervise/lazyState';
+import { Strips } from '../shell/Strips';
+import { useFull } from './useFullScreen';
+import { Needs } from './AlertList';
+import { BadRatings, useRatings } from './Ratings';
+import { MARK, Queues, type Tone, WORD } from './Queues';
+import { type ServiceLevel, useServiceLevel } from './useServiceLevel';
+import { useLateSound } from './useLateSound';
+import { type Team, TeamButton, useAcceptingLink, useTeam } from './TeamButton';
+import { lastHour, percent, saveTables, stateOf, Tables } from './Tables';
+
+/** Presences in the order of the filter. */
+const STATES: readonly Presence[] = ['accepting', 'break', 'call', 'not_accepting', 'offline'];
+
+/** The current state of the centre: figures that link to their lists, queues, conversations that need action, and agents. */
+export function Wall() {
+  const live = useLive();
+  const [search, setSearch] = useSearchParams();
+  useEffect(() => live.watch('queues'), [live]);
+  useEffect(() => live.watch('agents'), [live]);
+  const team = useTeam(search);
+  const all = useLiveState((s) => s.queues);
+  const told = all && team ? all.filter((q) => team.queues.has(q.id)) : all;
+  const queues = told ?? [];
+  const agents = useLiveState((s) => s.agents);
+  const online = useLiveState((s) => s.net.kind === 'online');
+  // Until the data is loaded, no figures are shown, because zeros would be wrong.
+  const known = told !== null && agents !== null && (!team || team.agents !== undefined);
+  const now = useNow(1_000);
+  const list = byNeed([...(agents?.values() ?? [])].filter((a) => !team || team.agents?.has(a.id)));
+  const table = search.get('view') === 'table';
+  const full = search.has('full');
+  const state = STATES.find((p) => p === search.get('state'));
+  const change = (values: Record<string, string | null>) => {
+    const next = new URLSearchParams(location.search); // as in useChange, which removes empty values
+    for (const [name, value] of Object.entries(values)) {
+      if (value === null) next.delete(name);
+      else next.set(name, value);
+    }
+    setSearch(next, { replace: true });
+  };
+  const set = (name: string, value: string | null) => change({ [name]: value });
+  useFull(full, (on) => set('full', on ? '1' : null));
+  const tip = useTip();
+  const sums = totals(queues, list, now);
+  const ratings = useRatings(team);
+  const service = useServiceLevel(team);
+  const sound = search.has('sound');
+  useLateSound(
+    live.bell,
+    sound,
+    told?.filter(isLate(now)).map((q) => q.id),
+  );
+  return (
+    <>
+      <div className="top walltop">
+        <h1>{t('wall')}</h1>
+        <TeamButton team={team} show={(name, ids) => change({ team: name || null, queues: ids.join() || null })} />
+        <span className="grow" />
+        <AsOf known={known} />
+        <div className="seg" role="group" aria-label={t('showAs')}>
+          <button type="button" aria-pressed={!table} onClick={() => set('view', null)}>
+            <Icon name="wall" className="sm" />
+            {t('wall')}
+          </button>
+          <button type="button" aria-pressed={table} onClick={() => set('view', 'table')}>
+            <Icon name="list" className="sm" />
+            {t('table')}
+          </button>
+        </div>
+        <button
+          type="button"
+          className="ib"
+          aria-pressed={sound}
+          aria-label={t('lateSound')}
+          title={t('lateSound')}
+          onClick={() => set('sound', sound ? null : '1')}
+        >
+          <Icon name="bell" />
+        </button>
+        {table && (
+          <button type="button" className="btn sm fullb" onClick={() => saveTables(live, queues, list, now)}>
+            <Icon name="down" className="sm" />
+            {t('saveCsv')}
+          </button>
+        )}
+        <button
+          type="button"
+          className="btn sm fullb"
+          title={tip('full', full ? t('leaveFull') : t('fullScreen'))}
+          onClick={() => set('full', full ? null : '1')}
+        >
+          {full ? t('leaveFull') : t('fullScreen')} <CommandKeys id="full" />
+        </button>
+      </div>
+      {!full && <Strips />}
+      <div
+        className={`board ${online ? '' : 'stale'} ${table ? 'as-table' : ''}`}
+        role="region"
+        aria-label={t('centreNow')}
+        tabIndex={0}
+      >
+        {!known ? (
+          <Skeleton rows={6} height={60} />
+        ) : table ? (
+          <Tables queues={queues} agents={list} sums={sums} ratings={ratings} service={service} now={now} />
+        ) : (
+          <>
+            <Figures sums={sums} ratings={ratings} service={service} agents={list} team={team} now={now} />
+            <Queues queues={queues} now={now} />
+            <div className="feeds">
+              <Needs queues={queues} agents={list} team={team} now={now} />
+              <BadRatings ratings={ratings} now={now} />
+            </div>
+            <Agents agents={list} only={state} show={(p) => set('state', p ?? null)} />
+          </>
+        )}
+      </div>
+    </>
+  );
+}
+
+/** Says that the figures are live, or gives the time of the last ones while there is no connection. */
+function AsOf({ known }: { known: boolean }) {
+  const at = useLiveState((s) => s.figuresAt);
+  const online = useLiveState((s) => s.net.kind === 'online');
+  const now = useNow(1_000);
+  const time = (ms: number) => new Intl.DateTimeFormat(tag(), { timeStyle: 'medium' }).format(ms);
+  return (
+    <span className="meta row num asof" style={{ gap: 6 }}>
+      <span className={`pz ${online && known ? 'on' : 'off'}`} />
+      {online && known ? t('liveAt', { time: time(now) }) : at ? t('asOf', { time: time(at) }) : t('noFigures')}
+    </span>
+  );
+}
+
+function Figures({
+  sums,
+  ratings,
+  service,
+  agents,
+  team,
+  now,
+}: {
+  sums: Totals;
+  ratings: Ratings | null;
+  service: ServiceLevel | null;
+  agents: AgentView[];
+  team: Team | undefined;
+  now: number;
+}) {
+  const acceptingLink = useAcceptingLink();
+  const {
+    waiting,
+    attendable,
+    late,
+    oldest,
+    tickets,
+    oldestTicket,
+    accepting,
+    here,
+    free,
+    limit,
+    answered,
+    abandoned,
+  } = sums;
+  const wait = oldest ? now - oldest.oldest_since! : 0;
+  const others = (
+    [
+      ['break', 'nBreak'],
+      ['call', 'nCall'],
+      ['not_accepting', 'nNot'],
+      ['offline', 'nOffline'],
+    ] as const
+  )
+    .map(([p, w]) => [agents.filter((a) => stands(a) === p).length, w] as const)
+    .filter(([n]) => n > 0);
+  // The link includes the figure and its time, so that the list can state both.
+  const then = `n=${waiting}&at=${Math.floor(now / 1000) * 1000}`;
+  const none = waiting === 0 ? t('nobodyWaiting') : t('waitForOpening');
+  const old = oldestTicket && !unattendable(oldestTicket) && oldTicket(oldestTicket.oldest_ticket, now);
+  // Lists and reports are of one queue or of all. The sums of several queues open nothing: the rows of the queues do.
+  const [only, ...more] = team?.queues ?? [];
+  const ofTeam = (all: string, one = `${all}&queue=${only}`) => (!team ? all : more.length === 0 ? one : undefined);
+  const reportOfToday = (figure: Metric) => ofTeam(`/reports?figure=${figure}&period=today&by=queue`);
+  const waitingList = ofTeam(`/queues/all?${then}`, `/queues/${only}?${then}`);
+  return (
+    <ul className={`card kpis ${tickets > 0 ? 'nine' : ''}`}>
+      <Figure
+        to={waitingList}
+        name={t('statusWaiting')}
+        value={String(waiting)}
+        tone={late > 0 ? 'bad' : ''}
+        words={attendable === 0 ? none : late > 0 ? count('queuesBeyond', late) : t('allWithin')}
+      />
+      <Figure
+        to={
+          oldest
+            ? `/queues/${oldest.id}?n=${oldest.waiting}&at=${Math.floor(now / 1000) * 1000}`
+            : ofTeam('/queues/all', `/queues/${only}`)
+        }
+        name={t('waitLongest')}
+        value={oldest ? clock(wait) : t('noneNow')}
+        tone={oldest ? lateness(wait, oldest.reply_ms) : ''}
+        words={oldest?.name ?? none}
+      />
+      {tickets > 0 && (
+        <Figure
+          to={ofTeam('/all?kind=ticket&status=new')}
+          name={t('waitingTickets')}
+          value={String(tickets)}
+          tone={old ? 'warn' : ''}
+          words={oldestTicket ? t('oldestTicket', { time: clock(now - oldestTicket.oldest_ticket!) }) : ''}
+        />
+      )}
+      <Figure
+        to={reportOfToday('service_level')}
+        name={t('serviceLevel')}
+        value={percent(serviceLevel(service?.today))}
+        tone=""
+        words={
+          service?.today.all ? t('lastHalfHour', { share: percent(serviceLevel(service.lately)) }) : t('noChatsYet')
+        }
+        caveat={late > 0 && service?.today.all ? t('lateNotCounted') : undefined}
+      />
+      <Figure
+        to={acceptingLink}
+        name={t('accepting')}
+        value={String(accepting)}
+        of={t('ofHere', { here })}
+        tone={attendable > 0 && accepting === 0 ? 'bad' : ''}
+        words={others.map(([n, w]) => t(w, { n })).join(', ') || t('everybody')}
+      />
+      <Figure
+        to={acceptingLink}
+        name={t('freeSlots')}
+        value={String(free)}
+        of={t('ofN', { n: limit })}
+        tone={attendable > 0 && free === 0 ? 'warn' : ''}
+        words={free === 0 ? (limit === 0 ? t('nobodyAccepts') : t('allInUse')) : t('ofAccepting')}
+      />
+      <Figure
+        to={team ? undefined : '/all?status=open'}
+        name={t('inHand')}
+        value={String(sums.inHand)}
+        tone=""
+        words={t('openNow')}
+      />
+      <Figure
+        to={ofTeam('/all?status=abandoned')}
+        name={t('abandoned')}
+        value={String(abandoned)}
+        of={t('ofN', { n: abandoned + answered })}
+        tone=""
+        words={t('sinceBeginning')}
+      />
+      <Figure
+        to={reportOfToday('satisfaction')}
+        name={t('satisfaction')}
+        value={percent(satisfaction(ratings))}
+        tone=""
+        words={ratings?.all ? count('ratingsToday', ratings.all) : t('noRatings')}
+        more={lastHour(ratings)}
+      />
+    </ul>
+  );
+}
+
+interface FigureProps {
+  /** undefined: no list has just what is counted. */
+  to: string | undefined;
+  name: string;
+  value: string;
+  of?: string;
+  tone: Tone;
+  words: string;
+  /** A second line of words. */
+  more?: string;
+  /** Why the figure looks better than things are. */
+  caveat?: string;
+}
+
+function Figure({ to, name, value, of, tone, words, more, caveat }: FigureProps) {
+  const className = `kpi ${tone ? `is-${tone}` : ''}`;
+  const shown = (
+    <>
+      <span className="k">{name}</span>
+      <span className="v">
+        {value}
+        {of && <small> {of}</small>}
+      </span>
+      <span className={`w ${tone ? `t-${tone}` : 'q'}`}>
+        {tone && (
+          <>
+            <Icon name={MARK[tone]} />
+            <span className="vh">{t(WORD[tone])}: </span>
+          </>
+        )}
+        <span className="cut">{words}</span>
+      </span>
+      {more && <span className="w q">{more}</span>}
+      {caveat && <span className="w t-warn">{caveat}</span>}
+    </>
+  );
+  return (
+    <li>
+      {to ? (
+        <Link to={to} className={className}>
+          {shown}
+        </Link>
+      ) : (
+        <div className={className}>{shown}</div>
+      )}
+    </li>
+  );
+}
+
+function Agents({
+  agents,
+  only,
+  show,
+}: {
+  agents: AgentView[];
+  only: Presence | undefined;
+  show: (p: Presence | undefined) => void;
+}) {
+  return (
+    <section className="card agents" aria-labelledby="wa">
+      <div className="hd2">
+        <h2 id="wa" className="grow">
+          {t('agents')}
+        </h2>
+        <div className="seg" role="group" aria-label={t('showAgents')}>
+          <button type="button" aria-pressed={only === undefined} onClick={() => show(undefined)}>
+            {t('allN', { n: agents.length })}
+          </button>
+          {STATES.map((p) => {
+            const n = agents.filter((a) => stands(a) === p).length;
+            return (
+              <button
+                key={p}
+                type="button"
+                aria-pressed={only === p}
+                aria-label={`${presenceWord(p)}, ${n}`}
+                title={presenceWord(p)}
+                onClick={() => show(only === p ? undefined : p)}
+              >
+                <span className={`pz ${presenceGlyph(p)}`} />
+                {n}
+              </button>
+            );
+          })}
+        </div>
+      </div>
+      <Cards key={only} agents={agents} only={only} />
+    </section>
+  );
+}
+
+/** The cards of the agents. They stay in place while somebody points at one or has a dialog of it open. */
+function Cards({ agents, only }: { agents: AgentView[]; only: Presence | undefined }) {
+  const [held, hold] = useState(false);
+  const order = useRef<string[]>([]);
+  if (!held) order.current = agents.filter((a) => only === undefined || stands(a) === only).map((a) => a.id);
+  const known = new Map(agents.map((a) => [a.id, a]));
+  const shown = order.current.flatMap((id) => known.get(id) ?? []);
+  const hands = useAim(hold, order.current.join());
+  return (
+    <ul className="ag" aria-labelledby="wa" tabIndex={0} {...hands}>
+      {shown.map((a) => (
+        <Agent key={a.id} a={a} />
+      ))}
+      {shown.length === 0 && (
+        <li className="meta" style={{ padding: 12 }}>
+          {agents.length === 0 ? t('noAgents') : t('nobodyInState')}
+        </li>
+      )}
+    </ul>
+  );
+}
+
+function Agent({ a }: { a: AgentView }) {
+  const now = useNow(1_000);
+  const late = (a.presence === 'break' && a.reason === 'missed_offers') || (!a.connected && a.presence !== 'offline');
+  return (
+    <li className={`agc ${late ? 'late' : ''}`} data-conv={a.id}>
+      <Avatar id={a.id} name={a.name} glyph={presenceGlyph(stands(a))} />
+      <Link className="nm" to={`/all?status=open&owner=${a.id}`} title={t('openOfAgent', { name: a.name })}>
+        <bdi>{a.name}</bdi>
+      </Link>
+      <span className="st">
+        {late && <Icon name="warn" className="sm" />} {stateOf(a, now)}
+        {a.tickets ? (
+          <span className="num" title={t('waitingTickets')}>
+            {' '}
+            · <Icon name="note" className="sm" />
+            <span className="vh">{t('waitingTickets')}</span> {a.tickets}
+          </span>
+        ) : null}
+      </span>
+      <Slots used={inHand(a)} offered={a.offered ?? 0} limit={a.limit} />
+      {a.presence !== 'offline' && <SetState of={a} small />}
+    </li>
+  );
+}

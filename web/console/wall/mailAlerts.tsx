@@ -1,0 +1,80 @@
+import type { ReactNode } from 'react';
+import { Link } from 'react-router';
+import { time } from '../format/clock';
+import { convPath } from '../lists/buckets';
+import type { Need } from './alerts';
+import type { MailState } from '../conversation/mailState';
+import { t } from './locales';
+import { SendNow } from '../conversation/SendNow';
+import type { Team } from './TeamButton';
+
+/** A problem with e-mail, with the address of its conversation and its button. */
+interface MailNeed extends Need {
+  to?: string;
+  act?: ReactNode;
+}
+
+/** Conversations that are named; one entry stands for the others. */
+const UNSENT_MOST = 5;
+
+/** The page formats the name. */
+const name = '{name}';
+
+/** Mailboxes that cannot be read or hold messages, then conversations whose e-mails are not sent. sent: called after "Send now". */
+export function mailNeeds(
+  state: MailState | null,
+  team: Team | undefined,
+  administrator: boolean,
+  sent: () => void,
+): MailNeed[] {
+  const out: MailNeed[] = [];
+  if (!state) return out;
+  for (const { inbox, failing_since: since, held } of state.mailboxes) {
+    const act = administrator && (
+      <Link className="btn sm" to={`/settings/inboxes/${inbox.id}/mail`}>
+        {t('mailSettings')}
+        <span className="vh">
+          : <bdi>{inbox.name}</bdi>
+        </span>
+      </Link>
+    );
+    const mailbox = { icon: 'mail', about: inbox.name, lasts: true, act };
+    if (since !== undefined)
+      out.push({ ...mailbox, key: `mailbox-${inbox.id}`, tone: 'bad', words: t('needMailbox', { name }), since });
+    if (held)
+      out.push({
+        ...mailbox,
+        key: `held-${inbox.id}`,
+        tone: 'warn',
+        words: t('needHeld', { name, n: held.length }),
+        since: held[0]!.at,
+      });
+  }
+  for (const { conv, number, mail_next: next, mail_failed_at: since, ...row } of state.unsent.slice(0, UNSENT_MOST)) {
+    const about = row.name || row.email || `#${number}`;
+    const unsent = {
+      key: `unsent-${conv}`,
+      icon: 'mail',
+      about,
+      to: convPath(number, undefined, undefined, conv),
+      act: <SendNow what={{ conv }} about={about} sent={sent} />,
+    };
+    out.push(
+      next === undefined
+        ? { ...unsent, tone: 'bad', words: t('needMailFailed', { name }), since }
+        : { ...unsent, tone: 'warn', words: t('needMailLate', { name, time: time(next) }) },
+    );
+  }
+  if (state.more || state.unsent.length > UNSENT_MOST) {
+    out.push({
+      key: 'unsent',
+      tone: 'warn',
+      icon: 'mail',
+      about: '',
+      words: t('moreUnsent'),
+      act: <SendNow what={{ queues: team?.queues }} sent={sent} />,
+    });
+  }
+  if (state.partial) out.push({ key: 'mail-partial', tone: 'warn', icon: 'mail', about: '', words: t('mailPartial') });
+  return out;
+}

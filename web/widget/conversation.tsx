@@ -1,0 +1,208 @@
+import './conversation.css';
+import { type Conv, ended, NEW } from '@parley/client';
+import { useEffect, useRef, useState } from 'preact/hooks';
+import { save } from '../kit/save';
+import { when } from './format';
+import { Composer } from './composer';
+import { Head } from './head';
+import { useCalm } from './hooks';
+import { later } from './later';
+import { lines } from './lines';
+import { Log } from './log';
+import type { Session } from './session';
+import { t } from './i18n';
+import { Strip } from './strip';
+
+const Rating = later(() => import('./rating').then((m) => m.Rating));
+const Mailing = later(() => import('./mailing').then((m) => m.Mailing));
+
+/** How long after its end a conversation can be rated. */
+const RATABLE_MS = 24 * 3_600_000;
+
+/** One conversation: waiting, open, or ended and ready to be rated. */
+export function Talk({ session, back }: { session: Session; back?: () => void }) {
+  const { conv, inbox } = session;
+  const title = inbox?.centre || inbox?.name || t('chat');
+  const [ending, setEnding] = useState<'' | 'asked' | 'going' | 'failed'>('');
+  const over = conv !== null && ended(conv);
+  /**
+   * Whether to show the messages instead of the rating, because the conversation is open or rated, or has an unsent
+   * draft or files.
+   */
+  const writes = () => !over || Boolean(conv.score) || session.draft(conv.conv) !== '' || session.holding > 0;
+  const [reading, setReading] = useState(writes);
+  const [sound, setSound] = useState(session.tick.on);
+  const [mailing, setMailing] = useState(false);
+  const mail = over && inbox?.mail ? () => setMailing(true) : undefined;
+  const waiting = !conv || conv.status === 'new' || conv.status === 'bot';
+  const ratable =
+    over && conv.survey === true && inbox?.rating !== false && session.connection.now() - endOf(conv) < RATABLE_MS;
+  const asks = ratable && !reading;
+  const calm = useCalm(asks);
+  useEffect(() => {
+    setEnding('');
+    setMailing(false);
+    setReading(writes());
+  }, [conv?.conv, over]);
+  // The conversation was rated in another tab, so this one does not ask again.
+  useEffect(() => {
+    if (conv?.score && session.rated !== conv.conv) setReading(true);
+  }, [conv?.score]);
+  const below = useRef<HTMLDivElement>(null);
+  const stay = useRef<HTMLButtonElement>(null);
+  useEffect(() => {
+    if (ending === 'asked') stay.current?.focus();
+    // The element that had the focus is gone; focus the next one, so that key presses are not lost.
+    else if (document.activeElement === document.body && session.host.focused)
+      below.current?.querySelector<HTMLElement>(asks ? '.wb' : '.tx textarea')?.focus();
+  }, [ending, asks]);
+
+  /** Removes the report on the e-mail, so that another one can be requested. */
+  function closeMailing(): void {
+    setMailing(false);
+    below.current?.querySelector<HTMLElement>('.wb')?.focus();
+  }
+
+  async function end(): Promise<void> {
+    setEnding('going');
+    try {
+      await session.end();
+      setEnding('');
+    } catch {
+      setEnding('failed');
+    }
+  }
+
+  /** Saves the conversation as a text file. If older messages cannot be loaded, it contains the ones that are. */
+  async function keep(): Promise<void> {
+    const { transcript } = await import('./transcript');
+    const events = await session.whole().catch(() => session.thread?.events ?? []);
+    const shown = lines({
+      events,
+      echoes: [],
+      items: [],
+      conv,
+      online: true,
+      centre: inbox?.centre,
+      now: session.connection.now(),
+    });
+    const text = transcript(`${inbox?.centre ?? ''} ${conv?.number ?? ''}`.trim(), shown);
+    save(`${title} ${conv?.number ?? ''}.txt`, new Blob([text], { type: 'text/plain;charset=utf-8' }));
+  }
+
+  const sub = over
+    ? t('endedAt', { when: when(endOf(conv), session.connection.now()) })
+    : waiting
+      ? session.wait.title
+      : (inbox?.centre ?? '');
+  return (
+    <>
+      <Head
+        title={conv?.agent?.name ?? title}
+        sub={sub}
+        person={conv?.agent}
+        picture={inbox?.logo}
+        close={session.host.shut}
+        back={back}
+        unread={session.unread - (conv?.unread ?? 0)}
+        menu={
+          <>
+            {conv && !over && (
+              <button type="button" role="menuitem" onClick={() => setEnding('asked')}>
+                {t('endChat')}
+              </button>
+            )}
+            {conv && (
+              <button type="button" role="menuitem" onClick={() => void keep()}>
+                {t('saveChat')}
+              </button>
+            )}
+            {mail && (
+              <button type="button" role="menuitem" onClick={mail}>
+                {t('mailChat')}
+              </button>
+            )}
+            <button
+              type="button"
+              role="menuitem"
+              onClick={() => {
+                session.tick.on = !sound;
+                session.tick.wake();
+                setSound(!sound);
+              }}
+            >
+              {sound ? t('soundOff') : t('soundOn')}
+            </button>
+            {asks && (
+              <button type="button" role="menuitem" onClick={() => setReading(true)}>
+                {t('readAgain')}
+              </button>
+            )}
+            {ratable && reading && (
+              <button type="button" role="menuitem" onClick={() => setReading(false)}>
+                {conv.score ? t('changeRating') : t('rateChat')}
+              </button>
+            )}
+            {over && !asks && (
+              <button type="button" role="menuitem" onClick={() => session.show(NEW)}>
+                {t('newConversation')}
+              </button>
+            )}
+          </>
+        }
+      />
+      <Strip session={session} />
+      {ending && (
+        <div class="strip ask" role="alertdialog" aria-label={t('endThis')}>
+          <span>
+            {ending === 'failed'
+              ? t('notEnded')
+              : session.ticket
+                ? t('endTicket')
+                : session.place?.shown
+                  ? t('endWaiting')
+                  : t('endThis')}
+          </span>
+          <button type="button" disabled={ending === 'going'} onClick={() => void end()}>
+            {t('end')}
+          </button>
+          <button ref={stay} type="button" onClick={() => setEnding('')}>
+            {t('keepIt')}
+          </button>
+        </div>
+      )}
+      {mailing && <Mailing session={session} close={closeMailing} />}
+      <div ref={below} class="below">
+        <Log key={session.current === NEW ? 'new' : 'log'} session={session} />
+        {asks ? (
+          <Rating
+            key={conv.conv}
+            session={session}
+            conv={conv}
+            write={() => setReading(true)}
+            keep={() => void keep()}
+            mail={mail}
+          />
+        ) : (
+          <>
+            {ratable && !conv.score && (
+              <div class="foot" style={calm}>
+                <button type="button" class="btn" onClick={() => setReading(false)}>
+                  {t('rateChat')}
+                </button>
+              </div>
+            )}
+            <Composer
+              session={session}
+              hint={over ? t('writeAgain') : waiting ? t('addSomething') : t('writeMessage')}
+            />
+          </>
+        )}
+      </div>
+    </>
+  );
+}
+
+function endOf(conv: Conv): number {
+  return conv.ended_at ?? conv.started_at;
+}
