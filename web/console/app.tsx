@@ -5,92 +5,92 @@ import { Live } from './session/live';
 import { PrefStore } from './session/prefs';
 import { home, keep, restore, type Session } from './session/session';
 import { ROOT } from './root';
-import { change, t } from './i18n';
-import { Stops } from './ui/NavigationGuards';
+import { changeLocale, t } from './i18n';
+import { NavigationGuards } from './ui/NavigationGuards';
 import { LiveProvider } from './session/context';
-import { page } from './ui/lazyComponent';
+import { lazyPage } from './ui/lazyComponent';
 import { Login } from './shell/Login';
 import { Shell } from './shell/Shell';
 import { Work } from './lists/Work';
 
 const kept = local();
 
-const ViewPage = page(
+const ViewPage = lazyPage(
   'lists',
   () => import('./lists/AllPage'),
   (m) => m.ViewPage,
 );
-const AllPage = page(
+const AllPage = lazyPage(
   'lists',
   () => import('./lists/AllPage'),
   (m) => m.AllPage,
 );
-const MentionsPage = page(
+const MentionsPage = lazyPage(
   'lists',
   () => import('./lists/MentionsPage'),
   (m) => m.MentionsPage,
 );
-const HomePage = page(
+const HomePage = lazyPage(
   'lists',
   () => import('./lists/HomePage'),
   (m) => m.HomePage,
 );
-const ContactPage = page(
+const ContactPage = lazyPage(
   'lists',
   () => import('./contacts/ContactPage'),
   (m) => m.ContactPage,
 );
-const ContactsPage = page(
+const ContactsPage = lazyPage(
   'lists',
   () => import('./contacts/ContactsPage'),
   (m) => m.ContactsPage,
 );
-const BansPage = page(
+const BansPage = lazyPage(
   'lists',
   () => import('./contacts/ContactsPage'),
   (m) => m.BansPage,
 );
-const ErasuresPage = page(
+const ErasuresPage = lazyPage(
   'privacy',
   () => import('./privacy/ErasuresPage'),
   (m) => m.ErasuresPage,
 );
-const SearchPage = page(
+const SearchPage = lazyPage(
   'lists',
   () => import('./lists/search/SearchPage'),
   (m) => m.SearchPage,
 );
-const QueuesPage = page(
+const QueuesPage = lazyPage(
   'lists',
   () => import('./lists/QueuePage'),
   (m) => m.QueuesPage,
 );
-const QueuePage = page(
+const QueuePage = lazyPage(
   'lists',
   () => import('./lists/QueuePage'),
   (m) => m.QueuePage,
 );
-const MePage = page(
+const MePage = lazyPage(
   'me',
   () => import('./me/MePage'),
   (m) => m.MePage,
 );
-const Wall = page(
+const Wall = lazyPage(
   'wall',
   () => import('./wall/Wall'),
   (m) => m.Wall,
 );
-const Display = page(
+const Display = lazyPage(
   'wall',
   () => import('./wall/Display'),
   (m) => m.Display,
 );
-const Reports = page(
+const Reports = lazyPage(
   'reports',
   () => import('./reports/Reports'),
   (m) => m.Reports,
 );
-const Settings = page(
+const Settings = lazyPage(
   'settings',
   () => import('./settings'),
   (m) => m.Settings,
@@ -109,7 +109,7 @@ export function App() {
     (next: Session, to: string | null) => {
       keep(kept, next);
       // Another agent may want another language on this device.
-      void change(new PrefStore(kept, next.agent.id).value.language).then(() => {
+      void changeLocale(new PrefStore(kept, next.agent.id).value.language).then(() => {
         setNotice('');
         setSession(next);
         void navigate(to ?? home(next.agent.role), { replace: true });
@@ -207,9 +207,9 @@ function Signed({ session, leave }: { session: Session; leave: (why: string) => 
       <Routes>
         <Route
           element={
-            <Stops>
+            <NavigationGuards>
               <Shell leave={leave} />
-            </Stops>
+            </NavigationGuards>
           }
         >
           <Route path="/work" element={<Work />} />

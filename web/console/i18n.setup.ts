@@ -1,7 +1,7 @@
-import { part, type Part, speak } from './i18n';
+import { loadNamespace, type Namespace, loadLocale } from './i18n';
 
-const PARTS: readonly Part[] = ['canned', 'lists', 'me', 'wall', 'reports', 'settings'];
+const PARTS: readonly Namespace[] = ['canned', 'lists', 'me', 'wall', 'reports', 'settings'];
 
 // Tests use the English texts of the console unless they choose another language.
-await speak('en');
-await Promise.all(PARTS.map((name) => part(name)));
+await loadLocale('en');
+await Promise.all(PARTS.map((name) => loadNamespace(name)));

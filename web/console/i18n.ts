@@ -1,5 +1,5 @@
 import { type Locale, pick } from '../kit/locale';
-import { directionOf, fill, type Kept, type Plural, type Values } from '../kit/i18n';
+import { directionOf, fill, type Catalogue, type Plural, type Values } from '../kit/i18n';
 import type { words as main } from './locales/en';
 
 /** The languages of the console, each with its own name. */
@@ -16,40 +16,40 @@ export const LANGUAGES: Record<Locale, string> = {
  * Texts are loaded with the part of the console that shows them. `main` is on every page. `lists` is for the pages with
  * lists and for what opens beside the first page: customer card, palette, waiting customers.
  */
-export type Part = 'main' | 'canned' | 'lists' | 'me' | 'wall' | 'reports' | 'settings' | 'supervise' | 'privacy';
+export type Namespace = 'main' | 'canned' | 'lists' | 'me' | 'wall' | 'reports' | 'settings' | 'supervise' | 'privacy';
 
 type Texts = Record<string, string | Plural | Record<string, string>>;
 
 const FILES = import.meta.glob<{ words: Texts }>(['./locales/??.ts', './*/locales/??.ts']);
 
-const speech = { locale: 'en' as Locale, tag: 'en', texts: {} as Texts, parts: new Set<Part>(['main']) };
+const state = { locale: 'en' as Locale, tag: 'en', texts: {} as Texts, parts: new Set<Namespace>(['main']) };
 
-async function load(name: Part, language: Locale): Promise<Texts> {
+async function load(name: Namespace, language: Locale): Promise<Texts> {
   return (await FILES[`./${name === 'main' ? '' : `${name}/`}locales/${language}.ts`]!()).words;
 }
 
 /** Changes the language. Everything on the screen must be drawn again. */
-export async function speak(language: Locale): Promise<void> {
-  const parts = [...speech.parts];
+export async function loadLocale(language: Locale): Promise<void> {
+  const parts = [...state.parts];
   const all = await Promise.all(parts.map((name) => load(name, language)));
-  if (speech.parts.size > parts.length) return speak(language); // another part was requested meanwhile
-  Object.assign(speech, { locale: language, tag: tagOf(language), texts: Object.assign({}, ...all) });
+  if (state.parts.size > parts.length) return loadLocale(language); // another part was requested meanwhile
+  Object.assign(state, { locale: language, tag: tagOf(language), texts: Object.assign({}, ...all) });
 }
 
 /** Loads the texts of a part of the console and its code at the same time. */
-export async function part<T>(name: Part, code?: Promise<T>): Promise<T> {
-  speech.parts.add(name);
-  const language = speech.locale;
+export async function loadNamespace<T>(name: Namespace, code?: Promise<T>): Promise<T> {
+  state.parts.add(name);
+  const language = state.locale;
   const [texts, module] = await Promise.all([load(name, language), code as Promise<T>]);
-  if (language !== speech.locale) return part(name, code); // the language has changed meanwhile
-  Object.assign(speech.texts, texts);
+  if (language !== state.locale) return loadNamespace(name, code); // the language has changed meanwhile
+  Object.assign(state.texts, texts);
   return module;
 }
 
 type Keys<W, T> = { [K in keyof W]: W[K] extends T ? K : never }[keyof W] & string;
 
 /** The functions that return the texts of a catalogue. */
-export interface Speech<W> {
+export interface Translator<W> {
   /** A text with its {places} filled in. */
   t(key: Keys<W, string>, values?: Values): string;
   /** A text for a number; {n} is the number in the format of the language. */
@@ -58,24 +58,24 @@ export interface Speech<W> {
   list(key: Keys<W, Record<string, string>>): Readonly<Record<string, string>>;
 }
 
-export type Main = Kept<typeof main>;
+export type Main = Catalogue<typeof main>;
 /** A text of the first page. Constants of a module store the key, and the text is read when it is drawn. */
 export type Key = Keys<Main, string>;
 /** The same for a part. */
 export type KeyOf<W> = Keys<Main & W, string>;
 
 function text(key: string): Texts[string] {
-  const found = speech.texts[key];
+  const found = state.texts[key];
   if (found === undefined)
     throw new Error(`no text ${key}: texts are there once the page is drawn, those of a part with the part`);
   return found;
 }
 
 const all = {
-  t: (key: string, values?: Values) => fill(text(key) as string, speech.locale, values),
+  t: (key: string, values?: Values) => fill(text(key) as string, state.locale, values),
   count: (key: string, n: number, values?: Values) => {
     const forms = text(key) as Plural;
-    return fill(forms[new Intl.PluralRules(speech.locale).select(n)] ?? forms.other, speech.locale, {
+    return fill(forms[new Intl.PluralRules(state.locale).select(n)] ?? forms.other, state.locale, {
       n: number(n),
       ...values,
     });
@@ -84,16 +84,16 @@ const all = {
 };
 
 /** Texts of a part and of the first page. */
-export const speechOf = <W>() => all as unknown as Speech<Main & W>;
+export const translator = <W>() => all as unknown as Translator<Main & W>;
 
-export const { t, count, list } = speechOf<Main>();
+export const { t, count, list } = translator<Main>();
 
 /** The locale for Intl: the language on the screen, with the browser's region for dates and numbers. */
-export const tag = () => speech.tag;
-export const locale = () => speech.locale;
+export const tag = () => state.tag;
+export const locale = () => state.locale;
 
 export function number(n: number, options?: Intl.NumberFormatOptions): string {
-  return new Intl.NumberFormat(speech.tag, options).format(n);
+  return new Intl.NumberFormat(state.tag, options).format(n);
 }
 
 /** Arabic uses Western digits, because conversation numbers, durations and addresses have them too. */
@@ -108,7 +108,7 @@ const wanted = (): readonly string[] => globalThis.navigator?.languages ?? [];
 const NAME = 'parley.language';
 
 /** The language chosen on this device; none: the browser's. */
-export function chosen(): Locale {
+export function preferredLocale(): Locale {
   let kept: string | undefined;
   try {
     kept = localStorage.getItem(NAME) ?? undefined;
@@ -119,7 +119,7 @@ export function chosen(): Locale {
 }
 
 /** Uses the chosen language, '' = the browser's, now and on further pages of this device. */
-export async function change(language: Locale | ''): Promise<void> {
+export async function changeLocale(language: Locale | ''): Promise<void> {
   try {
     if (language) localStorage.setItem(NAME, language);
     else localStorage.removeItem(NAME);
@@ -127,13 +127,13 @@ export async function change(language: Locale | ''): Promise<void> {
     // It still applies to this page.
   }
   const next = language || pick(LANGUAGES, wanted());
-  if (next === speech.locale) return;
-  await speak(next).then(declare, () => {}); // it could not be loaded, so the language on the screen stays
+  if (next === state.locale) return;
+  await loadLocale(next).then(applyLocale, () => {}); // it could not be loaded, so the language on the screen stays
 }
 
 /** Sets the language and the reading direction of the page. */
-export function declare(): void {
+export function applyLocale(): void {
   const { documentElement: html } = document;
-  html.lang = speech.locale;
-  html.dir = directionOf(speech.locale);
+  html.lang = state.locale;
+  html.dir = directionOf(state.locale);
 }

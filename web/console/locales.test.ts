@@ -15,7 +15,8 @@ const sources = import.meta.glob<string>(
 );
 const PARTS = [...new Set(Object.keys(catalogues).map((path) => /(\w+)\/locales/.exec(path)?.[1] ?? 'main'))];
 const LOCALES = Object.keys(LANGUAGES) as Locale[];
-const of = (part: string, locale: string) => catalogues[`./${part === 'main' ? '' : `${part}/`}locales/${locale}.ts`] ?? {};
+const of = (part: string, locale: string) =>
+  catalogues[`./${part === 'main' ? '' : `${part}/`}locales/${locale}.ts`] ?? {};
 
 const holes = (text: string) => [...new Set([...text.matchAll(/\{\w+\}/g)].map(([hole]) => hole))].sort();
 const isPlural = (text: Text | undefined): text is Record<string, string> =>

@@ -15,7 +15,7 @@ import { createBrowserRouter, RouterProvider } from 'react-router';
 import { retryStyles } from '../kit/styles';
 import { App } from './app';
 import { ready } from './language';
-import { load } from './ui/loadWithRetry';
+import { loadWithRetry } from './ui/loadWithRetry';
 import { ROOT } from './root';
 import { resolver, theme } from './theme';
 import { Crashed } from './shell/Crashed';
@@ -26,13 +26,13 @@ retryStyles();
 // The page refers to them relative to its first address, but routes have different depths.
 for (const link of document.querySelectorAll<HTMLLinkElement>('link:is([rel$=icon], [rel=manifest])'))
   link.setAttribute('href', link.href);
-void load(() => import('../kit/translation')).then(({ allowTranslation }) => allowTranslation(document));
+void loadWithRetry(() => import('../kit/translation')).then(({ allowTranslation }) => allowTranslation(document));
 
 // A router that can delay a navigation, because the settings ask before unsaved changes are left.
 const router = createBrowserRouter([{ path: '*', element: <App />, errorElement: <Crashed /> }], { basename: ROOT });
 
 // Nothing is drawn before its texts are loaded, so that the page does not change its language while it is visible.
-void load(() => ready).then(() =>
+void loadWithRetry(() => ready).then(() =>
   createRoot(document.getElementById('root')!).render(
     <StrictMode>
       <DirectionProvider>

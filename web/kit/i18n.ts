@@ -2,14 +2,14 @@
 export type Plural = Partial<Record<Intl.LDMLPluralRule, string>> & { other: string };
 
 /** A catalogue with the keys of T and other texts. */
-export type Kept<T> = {
+export type Catalogue<T> = {
   [K in keyof T]: T[K] extends string
     ? string
     : T[K] extends readonly string[]
       ? readonly string[]
       : T[K] extends Plural
         ? Plural
-        : Kept<T[K]>;
+        : Catalogue<T[K]>;
 };
 
 export type Values = Record<string, string | number>;

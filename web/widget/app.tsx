@@ -13,7 +13,7 @@ import { Strip } from './strip';
 
 const Form = later(() => import('./form').then((m) => m.Form));
 const List = later(() => import('./list').then((m) => m.List));
-const Talk = later(() => import('./conversation').then((m) => m.Talk));
+const ConversationView = later(() => import('./conversation').then((m) => m.ConversationView));
 
 /** Nothing is rendered for this long, so that a fast connection shows no skeleton. */
 const PATIENCE_MS = 150;
@@ -31,7 +31,7 @@ export function App({ session, host }: Props) {
   useChanges(session);
   useTheme(session, host);
   // What is shown next is loaded while the chat connects: the form first, because new visitors wait for it.
-  useEffect(() => void Form.early().then(Talk.early), []);
+  useEffect(() => void Form.early().then(ConversationView.early), []);
   useEffect(() => {
     const keys = (event: KeyboardEvent) => event.key === 'Escape' && host.close();
     const looked = () => session.looked();
@@ -106,7 +106,13 @@ function Screen({ session, host }: Props) {
     </>
   );
   if (session.conv || begun) {
-    return <Talk session={session} back={convs.length > 1 ? () => session.show(null) : undefined} before={opening} />;
+    return (
+      <ConversationView
+        session={session}
+        back={convs.length > 1 ? () => session.show(null) : undefined}
+        before={opening}
+      />
+    );
   }
   if (!inbox) return opening;
   if (current === null && convs.length > 0) {

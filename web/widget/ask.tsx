@@ -4,7 +4,7 @@ import { oct } from '../kit/icons';
 import { emailFault } from './format';
 import { Avatar, Icon } from './icon';
 import type { Session } from './session';
-import { t, worded } from './i18n';
+import { t, errorText } from './i18n';
 
 /** Two automatic messages: what the e-mail address is for, and the field for it. The answer is no message. */
 export function Ask({ session }: { session: Session }) {
@@ -39,7 +39,7 @@ export function Ask({ session }: { session: Session }) {
 /** Returns the code of a refused command, and its text in the current language. */
 export function refusalOf(error: unknown): { code: string; words: string } {
   const { code = '', message } = error as { code?: string; message?: string };
-  return { code, words: worded(code, message) };
+  return { code, words: errorText(code, message) };
 }
 
 interface Props {

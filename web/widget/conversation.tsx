@@ -20,7 +20,7 @@ const Mailing = later(() => import('./mailing').then((m) => m.Mailing));
 const RATABLE_MS = 24 * 3_600_000;
 
 /** One conversation: waiting, open, or ended and ready to be rated. */
-export function Talk({ session, back }: { session: Session; back?: () => void }) {
+export function ConversationView({ session, back }: { session: Session; back?: () => void }) {
   const { conv, inbox } = session;
   const title = inbox?.centre || inbox?.name || t('chat');
   const [ending, setEnding] = useState<'' | 'asked' | 'going' | 'failed'>('');

@@ -1,11 +1,11 @@
 import { loadEmojis } from '../kit/emojilist';
 import { showEmojis } from '../kit/emojipicker';
-import { speech } from './i18n';
+import { i18n } from './i18n';
 
 /** Shows the emoji in an empty element until one is chosen, Escape is pressed or the focus leaves it. */
 export async function openEmojis(host: HTMLElement, label: string, pick: (char: string) => void): Promise<void> {
   if (host.firstChild) return;
-  const list = await loadEmojis(speech.locale);
+  const list = await loadEmojis(i18n.locale);
   const box = Object.assign(document.createElement('div'), { className: 'pop emo', tabIndex: -1 });
   box.setAttribute('role', 'dialog');
   box.setAttribute('aria-label', label);

@@ -7,7 +7,7 @@ import { useCalm } from './hooks';
 import { Avatar, Icon } from './icon';
 import { later } from './later';
 import type { Session } from './session';
-import { autoDir, number, t, worded } from './i18n';
+import { autoDir, number, t, errorText } from './i18n';
 import { answerWords, availabilityWords } from './wait';
 
 const Articles = later(() => import('./articles').then((m) => m.Articles));
@@ -280,7 +280,7 @@ function read(
  */
 function told(refused: Session['formFault']): Faults {
   if (!refused) return {};
-  const own = worded(refused.code, refused.message);
+  const own = errorText(refused.code, refused.message);
   const {
     missing = [],
     invalid: wrong = [],

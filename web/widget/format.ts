@@ -1,5 +1,5 @@
 import { waitRange } from '../kit/waitrange';
-import { count, number, speech, t } from './i18n';
+import { count, number, i18n, t } from './i18n';
 
 const DAY = 86_400_000;
 const HOUR_MIN = 60;
@@ -8,9 +8,9 @@ const HOUR_MIN = 60;
 const formats = new Map<string, Intl.DateTimeFormat>();
 
 function format(options: Intl.DateTimeFormatOptions): Intl.DateTimeFormat {
-  const name = speech.locale + JSON.stringify(options);
+  const name = i18n.locale + JSON.stringify(options);
   let made = formats.get(name);
-  if (!made) formats.set(name, (made = new Intl.DateTimeFormat(regional(speech.locale), options)));
+  if (!made) formats.set(name, (made = new Intl.DateTimeFormat(regional(i18n.locale), options)));
   return made;
 }
 
@@ -50,7 +50,7 @@ function midnight(at: number): number {
 
 /** Returns a position in the queue in words. */
 export function inLine(position: number): string {
-  return speech.words.places[position - 1] ?? t('placeN', { n: number(position) });
+  return i18n.words.places[position - 1] ?? t('placeN', { n: number(position) });
 }
 
 /** Returns an estimated wait in words; empty if there is no estimate. */
@@ -65,7 +65,7 @@ export function estimate(ms: number | undefined): string {
 
 /** Returns a file size with familiar units. Intl uses "byte" and "kB", and French uses octets. */
 export function bytes(size: number): string {
-  const [b, kb, mb] = speech.locale === 'fr' ? ['o', 'Ko', 'Mo'] : ['B', 'KB', 'MB'];
+  const [b, kb, mb] = i18n.locale === 'fr' ? ['o', 'Ko', 'Mo'] : ['B', 'KB', 'MB'];
   if (size < 1024) return `${number(size)} ${b}`;
   if (size < 1000 * 1024) return `${number(Math.round(size / 1024))} ${kb}`;
   return `${number(Math.round((size / 2 ** 20) * 10) / 10)} ${mb}`;

@@ -1,7 +1,7 @@
 import { afterEach, expect, test } from 'vitest';
 import { type Locale, pick } from '../kit/locale';
 import { bytes, estimate, inLine } from './format';
-import { count, direction, number, speak, speech, t, TEXTS, type Words, worded } from './i18n';
+import { count, direction, number, loadLocale, i18n, t, CATALOGUES, type Texts, errorText } from './i18n';
 import { ar } from './locales/ar';
 import { de } from './locales/de';
 import { en } from './locales/en';
@@ -9,10 +9,10 @@ import { es } from './locales/es';
 import { fr } from './locales/fr';
 import { pl } from './locales/pl';
 
-const ALL: Record<string, Words> = { en, de, pl, fr, es, ar };
-const LOCALES = Object.keys(TEXTS) as Locale[];
+const ALL: Record<string, Texts> = { en, de, pl, fr, es, ar };
+const LOCALES = Object.keys(CATALOGUES) as Locale[];
 
-afterEach(() => speak('en'));
+afterEach(() => loadLocale('en'));
 
 /** Returns all texts by their path, including the {placeholders}. */
 function texts(words: object, path = ''): Map<string, string> {
@@ -62,10 +62,10 @@ test.each([
   [['xx'], 'en'],
   [['constructor', 'fr'], 'fr'],
   [[], 'en'],
-] as const)('%j is answered in %s', (wanted, want) => expect(pick(TEXTS, wanted)).toBe(want));
+] as const)('%j is answered in %s', (wanted, want) => expect(pick(CATALOGUES, wanted)).toBe(want));
 
 test('a language is spoken whole: words, numbers, plurals, direction', async () => {
-  await speak('pl');
+  await loadLocale('pl');
   expect([1, 2, 5, 22].map((n) => count('newMessages', n))).toEqual([
     '1 nowa wiadomość',
     '2 nowe wiadomości',
@@ -73,23 +73,23 @@ test('a language is spoken whole: words, numbers, plurals, direction', async () 
     '22 nowe wiadomości',
   ]);
   expect(direction()).toBe('ltr');
-  await speak('de');
+  await loadLocale('de');
   expect(number(10_000)).toBe('10.000');
   expect(t('closed')).toBe('Dieser Chat ist geschlossen');
   expect(bytes(1_572_864)).toBe('1,5 MB');
   expect(inLine(12)).toBe('Sie sind an 12. Stelle');
   expect(estimate(150_000)).toBe('Etwa 2 bis 4 Minuten.');
-  await speak('ar');
+  await loadLocale('ar');
   expect(direction()).toBe('rtl');
   expect(count('newMessages', 2)).toBe('رسالتان جديدتان');
   expect(t('talkingTo', { name: 'Marta' })).toBe('أنت تتحدث مع \u2068Marta\u2069');
 });
 
 test('a refusal is told in the language on screen, whatever the server says in English', async () => {
-  expect(worded('email_invalid', 'from the server')).toBe('This is not an e-mail address');
-  expect(worded('of_tomorrow', 'from the server')).toBe('from the server');
-  await speak('fr');
-  expect(worded('email_invalid', 'from the server')).toBe('Ce n’est pas une adresse e-mail');
-  expect(worded('of_tomorrow', 'from the server')).toBe('Cela n’a pas fonctionné. Réessayez.');
-  expect(speech.locale).toBe('fr');
+  expect(errorText('email_invalid', 'from the server')).toBe('This is not an e-mail address');
+  expect(errorText('of_tomorrow', 'from the server')).toBe('from the server');
+  await loadLocale('fr');
+  expect(errorText('email_invalid', 'from the server')).toBe('Ce n’est pas une adresse e-mail');
+  expect(errorText('of_tomorrow', 'from the server')).toBe('Cela n’a pas fonctionné. Réessayez.');
+  expect(i18n.locale).toBe('fr');
 });

@@ -1,11 +1,11 @@
 import type { Locale } from '../kit/locale';
-import { directionOf, fill, type Kept, type Plural, type Values } from '../kit/i18n';
+import { directionOf, fill, type Catalogue, type Plural, type Values } from '../kit/i18n';
 import { en } from './locales/en';
 
 /** All texts of the widget in one language. English defines which texts there are. */
-export type Words = Kept<typeof en>;
+export type Texts = Catalogue<typeof en>;
 
-type Keys<T> = { [K in keyof Words]: Words[K] extends T ? K : never }[keyof Words];
+type Keys<T> = { [K in keyof Texts]: Texts[K] extends T ? K : never }[keyof Texts];
 type Said = Exclude<Keys<string>, undefined>;
 type Counted = Exclude<Exclude<Keys<Plural>, Said>, 'faults'>;
 
@@ -13,7 +13,7 @@ type Counted = Exclude<Exclude<Keys<Plural>, Said>, 'faults'>;
  * The texts by language. English is part of the app itself, so that there are texts even if no other language can be
  * loaded.
  */
-export const TEXTS: Record<Locale, () => Words | Promise<Words>> = {
+export const CATALOGUES: Record<Locale, () => Texts | Promise<Texts>> = {
   en: () => en,
   de: async () => (await import('./locales/de')).de,
   pl: async () => (await import('./locales/pl')).pl,
@@ -23,14 +23,14 @@ export const TEXTS: Record<Locale, () => Words | Promise<Words>> = {
 };
 
 /** The current language; a frame uses one language at a time. */
-export const speech: { locale: Locale; words: Words } = { locale: 'en', words: en };
+export const i18n: { locale: Locale; words: Texts } = { locale: 'en', words: en };
 
 /** Switches to another language. Returns false if its texts could not be loaded; the current language then stays. */
-export async function speak(locale: Locale): Promise<boolean> {
-  if (locale === speech.locale) return true;
+export async function loadLocale(locale: Locale): Promise<boolean> {
+  if (locale === i18n.locale) return true;
   try {
-    const words = await TEXTS[locale]();
-    Object.assign(speech, { locale, words });
+    const words = await CATALOGUES[locale]();
+    Object.assign(i18n, { locale, words });
     return true;
   } catch {
     return false;
@@ -39,32 +39,32 @@ export async function speak(locale: Locale): Promise<boolean> {
 
 /** Returns a text with its {placeholders} filled in. */
 export function t(key: Said, values?: Values): string {
-  return fill(speech.words[key] as string, speech.locale, values);
+  return fill(i18n.words[key] as string, i18n.locale, values);
 }
 
 /** Returns the form of a text for a number; {n} is the formatted number. */
 export function count(key: Counted, n: number, values?: Values): string {
-  const forms = speech.words[key] as Plural;
-  const rule = new Intl.PluralRules(speech.locale).select(n);
-  return fill(forms[rule] ?? forms.other, speech.locale, { n: number(n), ...values });
+  const forms = i18n.words[key] as Plural;
+  const rule = new Intl.PluralRules(i18n.locale).select(n);
+  return fill(forms[rule] ?? forms.other, i18n.locale, { n: number(n), ...values });
 }
 
 export function number(n: number): string {
-  return new Intl.NumberFormat(speech.locale).format(n);
+  return new Intl.NumberFormat(i18n.locale).format(n);
 }
 
 /**
  * Returns the text of an error in the current language. If there is none, English falls back to the server's message
  * and other languages to a general text.
  */
-export function worded(code: string, message = ''): string {
-  const own = (speech.words.faults as Record<string, string>)[code];
-  return own ?? (speech.locale === 'en' && message ? message : t('notDone'));
+export function errorText(code: string, message = ''): string {
+  const own = (i18n.words.faults as Record<string, string>)[code];
+  return own ?? (i18n.locale === 'en' && message ? message : t('notDone'));
 }
 
 /** Returns the writing direction of the current language. */
 export function direction(): 'ltr' | 'rtl' {
-  return directionOf(speech.locale);
+  return directionOf(i18n.locale);
 }
 
 /**

@@ -1,6 +1,6 @@
 import type { Conv, Event, FileRef, Item, Named, Sent, Who } from '@parley/client';
 import { day } from './format';
-import { t, worded } from './i18n';
+import { t, errorText } from './i18n';
 
 /** Messages of one sender within this time are grouped. */
 const GROUP_MS = 120_000;
@@ -143,7 +143,7 @@ export function lines({ events, echoes, items, conv, online, centre, now }: Give
         files: item.files ?? [],
         at: item.at,
         progress,
-        fault: item.error && worded(item.error.code, item.error.message),
+        fault: item.error && errorText(item.error.code, item.error.message),
       }),
     );
   }

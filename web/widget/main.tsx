@@ -9,7 +9,7 @@ import { App } from './app';
 import { Host } from './host';
 import { keptView, local } from './local';
 import { Session } from './session';
-import { direction, speak, speech, TEXTS } from './i18n';
+import { direction, loadLocale, i18n, CATALOGUES } from './i18n';
 
 const query = new URLSearchParams(location.search);
 const key = query.get('key') ?? '';
@@ -57,9 +57,11 @@ async function start(): Promise<void> {
  * else the visitor's.
  */
 async function language(session: Session): Promise<void> {
-  const there = await speak(pick(TEXTS, [host.mode.locale || query.get('lang') || undefined, ...navigator.languages]));
+  const there = await loadLocale(
+    pick(CATALOGUES, [host.mode.locale || query.get('lang') || undefined, ...navigator.languages]),
+  );
   if (!there) setTimeout(() => void language(session), AGAIN_MS);
-  document.documentElement.lang = speech.locale;
+  document.documentElement.lang = i18n.locale;
   document.documentElement.dir = direction();
   session.reworded();
 }

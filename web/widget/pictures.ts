@@ -3,7 +3,7 @@ import { filesOf } from '../kit/files';
 import { openGallery } from '../kit/gallery';
 import { isPicture } from '../kit/picture';
 import type { Session } from './session';
-import { speech } from './i18n';
+import { i18n } from './i18n';
 
 /** Shows a picture as large as the chat, and leads to the others of the conversation. */
 export async function showPicture(session: Session, conv: string, first: FileRef): Promise<void> {
@@ -16,7 +16,7 @@ export async function showPicture(session: Session, conv: string, first: FileRef
     return url;
   };
   await openGallery({
-    language: speech.locale,
+    language: i18n.locale,
     first,
     all: session.whole().then((events) => filesOf(events).filter(isPicture)),
     load,

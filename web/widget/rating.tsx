@@ -5,7 +5,7 @@ import { check, down, mail as envelope, meh, oct, reply, sad, smile } from '../k
 import { useCalm } from './hooks';
 import { Icon } from './icon';
 import type { Session } from './session';
-import { autoDir, t, worded } from './i18n';
+import { autoDir, t, errorText } from './i18n';
 
 const FACES: [Score, string][] = [
   ['bad', sad],
@@ -54,7 +54,7 @@ export function Rating({ session, conv, write, keep, mail }: Props) {
     } catch (error) {
       setState('asking');
       setFault(
-        t('notSentBecause', { reason: error instanceof Refusal ? worded(error.code, error.message) : t('notDone') }),
+        t('notSentBecause', { reason: error instanceof Refusal ? errorText(error.code, error.message) : t('notDone') }),
       );
     }
   }

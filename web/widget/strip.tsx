@@ -3,7 +3,7 @@ import { Icon } from './icon';
 import { useClock } from './hooks';
 import { Notice } from './notice';
 import { OUTAGE_MS, type Session } from './session';
-import { count, t, worded } from './i18n';
+import { count, t, errorText } from './i18n';
 
 /** What stands below the head on every screen: problems with the connection, and the notice of the inbox. */
 export function Strip({ session }: { session: Session }) {
@@ -29,7 +29,7 @@ function State({ session }: { session: Session }) {
       <div class="strip">
         <Icon of={cutoff} />
         <span>
-          <span role="status">{state.why ? worded(state.why.code, state.why.message) : t('offline')}</span>{' '}
+          <span role="status">{state.why ? errorText(state.why.code, state.why.message) : t('offline')}</span>{' '}
           {seconds > 0 ? count('tryingIn', seconds) : t('tryingNow')}
         </span>
         {state.kind === 'waiting' && (

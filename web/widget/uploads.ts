@@ -3,7 +3,7 @@ import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { stillThere } from '../kit/files';
 import { bytes } from './format';
 import type { Session } from './session';
-import { t, worded } from './i18n';
+import { t, errorText } from './i18n';
 
 export interface Upload {
   id: number;
@@ -75,7 +75,7 @@ export function useUploads(session: Session) {
     if (one.size > file_bytes) return { fault: t('largerThan', { size: bytes(file_bytes) }), final: true };
     if (one.size === 0) return { fault: t('emptyFile'), final: true };
     const others = latest.current.filter((u) => u.id !== one.id && u.state !== 'failed').length;
-    return others >= files ? { fault: worded('too_many_attachments') } : undefined;
+    return others >= files ? { fault: errorText('too_many_attachments') } : undefined;
   }
 
   async function go(one: Upload): Promise<void> {
@@ -97,7 +97,7 @@ export function useUploads(session: Session) {
       const { code, message } = error instanceof Refusal ? error : { code: '', message: '' };
       put(one.id, {
         state: 'failed',
-        fault: worded(code, message),
+        fault: errorText(code, message),
         final: code === 'too_large' || code === 'file_refused',
       });
     }

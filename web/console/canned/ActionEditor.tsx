@@ -1,7 +1,7 @@
 import type { Action, Row } from '@parley/client';
 import { commandOf } from './cannedList';
 import type { Live } from '../session/live';
-import { words } from '../session/errorText';
+import { errorText } from '../session/errorText';
 import { t } from './locales';
 import { Icon } from '../ui/bits';
 import { useLiveState } from '../session/context';
@@ -21,7 +21,7 @@ export async function perform(live: Live, conv: string, note: boolean, actions: 
     try {
       await live.command(...commandOf(action, conv));
     } catch (error) {
-      live.toast(words(error), { bad: true });
+      live.toast(errorText(error), { bad: true });
     }
   }
 }

@@ -4,7 +4,7 @@ import { saveCsv } from '../format/csv';
 import { type CannedList, filled } from './cannedList';
 import { parts, read, write } from './cannedFile';
 import type { Live } from '../session/live';
-import { words } from '../session/errorText';
+import { errorText } from '../session/errorText';
 import { number } from '../i18n';
 import { count, t } from './locales';
 import { ActionEditor } from './ActionEditor';
@@ -83,14 +83,14 @@ function Responses({ values, insert, edit }: Pick<Props, 'values' | 'insert'> & 
     let current = true;
     page().then(
       (next) => current && (setFound(next), setProblem('')),
-      (error: unknown) => current && setProblem(words(error)),
+      (error: unknown) => current && setProblem(errorText(error)),
     );
     return () => void (current = false);
   }, [query]);
   const on = () =>
     page(found?.answers.at(-1)?.cursor).then(
       (next) => setFound((old) => ({ answers: [...(old?.answers ?? []), ...next.answers], more: next.more })),
-      (error: unknown) => setProblem(words(error)),
+      (error: unknown) => setProblem(errorText(error)),
     );
   return (
     <>
@@ -230,7 +230,7 @@ function Editor({ edited, done, cancel }: { edited: Edited; done: () => void; ca
       await live.connection.call(cmd, body);
       done();
     } catch (error) {
-      setProblem((error as Refusal).code === 'short_taken' ? t('shortTaken', { name: short }) : words(error));
+      setProblem((error as Refusal).code === 'short_taken' ? t('shortTaken', { name: short }) : errorText(error));
       setBusy(false);
     }
   };
@@ -343,7 +343,7 @@ function Files({ open }: { open: (file: File) => void }) {
   const out = () =>
     everything(live).then(
       (all) => saveCsv(live, 'canned-responses.csv', write(all, queues)),
-      (error: unknown) => setProblem(words(error)),
+      (error: unknown) => setProblem(errorText(error)),
     );
   return (
     <div className="row">
@@ -417,7 +417,7 @@ function Import({ file, done, changed }: { file: File; done: () => void; changed
       }
       setSaid(told());
     } catch (error) {
-      setSaid(`${told()}. ${words(error)}`);
+      setSaid(`${told()}. ${errorText(error)}`);
     }
     changed();
   };

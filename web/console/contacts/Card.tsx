@@ -5,20 +5,20 @@ import { time } from '../format/clock';
 import { oneLine } from '../format/text';
 import { people } from '../conversation/people';
 import { nameOf, rated } from '../conversation/rows';
-import { words } from '../session/errorText';
+import { errorText } from '../session/errorText';
 import { t } from '../lists/locales';
 import { Avatar, Copy, Icon, When } from '../ui/bits';
 import { useLive, useLiveState } from '../session/context';
 import { usePrefs } from '../keyboard/KeyListener';
 import { Chips } from '../conversation/properties/Labels';
-import { later } from '../ui/lazyComponent';
+import { lazyComponent } from '../ui/lazyComponent';
 import { languageName } from '../offers/Offers';
 import { PropertyList } from '../conversation/properties/PropertyList';
 import { StatusMark } from '../conversation/StatusMark';
 import { Timeline } from '../conversation/timeline/Timeline';
 import { SendNow } from '../conversation/SendNow';
 
-export const MergeButton = later(
+export const MergeButton = lazyComponent(
   'lists',
   () => import('./MergeButton'),
   (m) => m.MergeButton,
@@ -58,7 +58,8 @@ export function useCard(contact: string, stamp: string) {
       (ok) => gone || (setCard(ok), setAsked(contact), setProblem(''), setMissing('')),
       (e: unknown) =>
         gone ||
-        (setProblem(words(e)), (e as { code?: string }).code === 'not_found' && (setCard(null), setMissing(contact))),
+        (setProblem(errorText(e)),
+        (e as { code?: string }).code === 'not_found' && (setCard(null), setMissing(contact))),
     );
     return () => {
       gone = true;

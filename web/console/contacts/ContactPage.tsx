@@ -9,18 +9,18 @@ import { Avatar, Empty, Icon, Skeleton, When } from '../ui/bits';
 import { Mail, MergeButton, Often, Past, Proof, useCard } from './Card';
 import { EditSheet } from './ContactsPage';
 import { useLive } from '../session/context';
-import { later } from '../ui/lazyComponent';
+import { lazyComponent } from '../ui/lazyComponent';
 import { languageName } from '../offers/Offers';
 import { PropertyList } from '../conversation/properties/PropertyList';
 import { Strips } from '../shell/Strips';
 import { NewTicket } from '../conversation/TicketSheet';
 
-const Merged = later(
+const Merged = lazyComponent(
   'lists',
   () => import('./MergeButton'),
   (m) => m.Merged,
 );
-const PersonalData = later(
+const PersonalData = lazyComponent(
   'privacy',
   () => import('../privacy/PersonalData'),
   (m) => m.PersonalData,

@@ -4,9 +4,9 @@ import { offline } from '../session/causes';
 import { mine, owns, resolved } from '../lists/groups';
 import type { Live } from '../session/live';
 import { type AgentView, presenceGlyph, presenceWord } from '../session/me';
-import { notTaken } from './assignRefusal';
+import { assignRefusal } from './assignRefusal';
 import { type Obstacle, obstacle, overLimit } from './obstacle';
-import { called } from './rows';
+import { conversationLabel } from './rows';
 import type { State } from '../session/store';
 import { type Key, t } from '../lists/locales';
 import { unassignRow } from './actions';
@@ -24,8 +24,8 @@ export async function assignTo(live: Live, row: Row, agent: Named, then = () => 
     await live.command('assign', { conv: row.conv, agent: agent.id, ...(forced ? { forced } : {}) });
     live.toast(
       agent.id === self
-        ? t('assignedToYou', { conv: called(row) })
-        : t('assignedTo', { conv: called(row), name: agent.name }),
+        ? t('assignedToYou', { conv: conversationLabel(row) })
+        : t('assignedTo', { conv: conversationLabel(row), name: agent.name }),
       {
         action: leads(live)
           ? { name: t('undo'), command: 'reopen', run: () => void undo(live, row, agent) }
@@ -47,11 +47,14 @@ export async function assignTo(live: Live, row: Row, agent: Named, then = () => 
     // misunderstood.
     const { current } = live.store.state;
     const cause = offline(error) ?? ((s: State) => s.current === current);
-    live.toast(`${called(row)}: ${notTaken(error, agent.id === self ? '' : agent.name, row.queue.name)}`, {
-      bad: true,
-      action,
-      cause,
-    });
+    live.toast(
+      `${conversationLabel(row)}: ${assignRefusal(error, agent.id === self ? '' : agent.name, row.queue.name)}`,
+      {
+        bad: true,
+        action,
+        cause,
+      },
+    );
   }
 }
 
@@ -73,11 +76,11 @@ async function undo(live: Live, row: Row, from: Named): Promise<void> {
     await takeBack(live, row, from);
     live.toast(
       owner
-        ? t('backWith', { conv: called(row), name: owner.name })
-        : t('backInQueue', { conv: called(row), queue: queue.name }),
+        ? t('backWith', { conv: conversationLabel(row), name: owner.name })
+        : t('backInQueue', { conv: conversationLabel(row), queue: queue.name }),
     );
   } catch (error) {
-    live.toast(notTaken(error, owner?.name ?? '', queue.name), { bad: true });
+    live.toast(assignRefusal(error, owner?.name ?? '', queue.name), { bad: true });
   }
 }
 

@@ -6,9 +6,9 @@ import { fold } from '../format/text';
 import { asked, questionWords } from '../lists/groups';
 import type { Live } from '../session/live';
 import { type AgentView, presenceGlyph, presenceWord } from '../session/me';
-import { called } from './rows';
+import { conversationLabel } from './rows';
 import { withIds } from './mentions';
-import { refusal, words } from '../session/errorText';
+import { refusal, errorText } from '../session/errorText';
 import { t } from '../lists/locales';
 import { Avatar, Icon, Slots } from '../ui/bits';
 import { useLive, useLiveState } from '../session/context';
@@ -141,7 +141,7 @@ function Choose({ row, close, invites }: Props & { invites: boolean }) {
                 <bdi>{chosen.name}</bdi>:{' '}
               </>
             )}
-            {refusal(error).said || words(error)}
+            {refusal(error).said || errorText(error)}
           </p>
         )}
         <div className="row" style={{ gap: 8 }}>
@@ -216,7 +216,7 @@ async function ask(
     ...(note && { note }),
     ...(anyway && { anyway }),
   });
-  const conv = called(row);
+  const conv = conversationLabel(row);
   live.toast(
     kind === 'queue'
       ? t('transferredTo', { conv, queue: name })
@@ -232,7 +232,7 @@ export function Colleagues({ row }: { row: Row }) {
   const end = (agent: Named) =>
     void live
       .command('leave', { conv: row.conv, agent: agent.id })
-      .catch((error) => live.toast(words(error), { bad: true }));
+      .catch((error) => live.toast(errorText(error), { bad: true }));
   const others = (row.participants ?? []).filter((a) => a.id !== self.id);
   const waits = (row.invited ?? []).filter((i) => i.agent.id !== self.id);
   const often = (row.transfers ?? 0) > 1;

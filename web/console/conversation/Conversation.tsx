@@ -7,17 +7,17 @@ import { Icon } from '../ui/bits';
 import { Composer, type ComposerHandle } from './composer/Composer';
 import { useLive, useLiveState } from '../session/context';
 import { Header } from './Header';
-import { later } from '../ui/lazyComponent';
+import { lazyComponent } from '../ui/lazyComponent';
 import { rich } from '../ui/rich';
 import { Strips } from '../shell/Strips';
 import { Timeline } from './timeline/Timeline';
 
-const Colleagues = later(
+const Colleagues = lazyComponent(
   'lists',
   () => import('./Colleagues'),
   (m) => m.Colleagues,
 );
-const Deleted = later(
+const Deleted = lazyComponent(
   'lists',
   () => import('./Deleted'),
   (m) => m.Deleted,

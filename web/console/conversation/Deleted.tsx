@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { full } from '../format/clock';
-import { words } from '../session/errorText';
+import { errorText } from '../session/errorText';
 import { t } from '../lists/locales';
 import { Icon } from '../ui/bits';
 import { useLive } from '../session/context';
@@ -16,7 +16,7 @@ export function Deleted({ conv, at }: { conv: string; at: number }) {
     setBusy(true);
     void live
       .command('restore', { conv })
-      .catch((error: unknown) => live.toast(words(error), { bad: true }))
+      .catch((error: unknown) => live.toast(errorText(error), { bad: true }))
       .finally(() => setBusy(false));
   };
   return (

@@ -6,17 +6,17 @@ import { clock, moment } from '../format/clock';
 import { typeAhead } from './composer/typeAhead';
 import { command } from '../keyboard/commands';
 import { LIVE, parked, resolved, takes, takesPart } from '../lists/groups';
-import { load } from '../ui/loadWithRetry';
+import { loadWithRetry } from '../ui/loadWithRetry';
 import { replyDue } from '../session/me';
 import { nameOf } from './rows';
-import { type Key, part, t } from '../i18n';
+import { type Key, loadNamespace, t } from '../i18n';
 import { leaveRow, muteRow, pickRow, reopenRow, resolveRow, setStatus, unassignRow } from './actions';
 import { Icon, type IconName, iconOf, When } from '../ui/bits';
 import { useLive, useLiveState, useNow } from '../session/context';
 import { ConvLabels, loadLabels } from './properties/lazyProperties';
 import { useFilter } from '../lists/FilterButton';
 import { CommandKeys, perform, useCommand, useTip } from '../keyboard/KeyListener';
-import { later } from '../ui/lazyComponent';
+import { lazyComponent } from '../ui/lazyComponent';
 import { usePhone } from '../ui/mediaQuery';
 import { PopItem, PopLine, PopMenu } from '../ui/PopMenu';
 import { rich } from '../ui/rich';
@@ -25,7 +25,7 @@ import { StatusMark } from './StatusMark';
 import { address as root } from '../root';
 
 /** Loads the list of agents before the menu opens, because its first item gets the focus. */
-export const loaded = () => load(() => part('lists', import('./Assignees')));
+export const loaded = () => loadWithRetry(() => loadNamespace('lists', import('./Assignees')));
 export type People = Awaited<ReturnType<typeof loaded>>;
 
 /** State of the agent menu; people is null while it is closed. */
@@ -67,39 +67,39 @@ const named = (id: string) => (
 const colleagues = () => import('./Colleagues');
 const SHEETS = {
   label: ConvLabels,
-  snooze: later(
+  snooze: lazyComponent(
     'lists',
     () => import('./SnoozeSheet'),
     (m) => m.SnoozeSheet,
   ),
-  transfer: later('lists', colleagues, (m) => m.TransferSheet),
-  invite: later('lists', colleagues, (m) => m.InviteSheet),
-  ticket: later(
+  transfer: lazyComponent('lists', colleagues, (m) => m.TransferSheet),
+  invite: lazyComponent('lists', colleagues, (m) => m.InviteSheet),
+  ticket: lazyComponent(
     'lists',
     () => import('./TicketSheet'),
     (m) => m.TicketSheet,
   ),
-  attachments: later(
+  attachments: lazyComponent(
     'lists',
     () => import('./TranscriptSheets'),
     (m) => m.AttachmentsSheet,
   ),
-  sendMail: later(
+  sendMail: lazyComponent(
     'lists',
     () => import('./TranscriptSheets'),
     (m) => m.SendSheet,
   ),
-  mute: later(
+  mute: lazyComponent(
     'lists',
     () => import('./MuteSheet'),
     (m) => m.MuteSheet,
   ),
-  ban: later(
+  ban: lazyComponent(
     'lists',
     () => import('../contacts/BanSheet'),
     (m) => m.BanSheet,
   ),
-  erase: later(
+  erase: lazyComponent(
     'privacy',
     () => import('../privacy/EraseSheet'),
     (m) => m.EraseSheet,
@@ -465,7 +465,10 @@ function useActs(row: Row, own: boolean, write: () => void) {
     ban: leads || kept ? () => setSheet('ban') : null,
     copyLink: copy,
     attachments: () => setSheet('attachments'),
-    saveFile: () => void load(() => part('lists', import('./TranscriptSheets'))).then((m) => m.saveConversation(live, row)),
+    saveFile: () =>
+      void loadWithRetry(() => loadNamespace('lists', import('./TranscriptSheets'))).then((m) =>
+        m.saveConversation(live, row),
+      ),
     sendMail: handles ? () => setSheet('sendMail') : null,
     erase: leads ? () => setSheet('erase') : null,
   };

@@ -1,7 +1,7 @@
 import type { Refusal, Row } from '@parley/client';
 import { useEffect, useState } from 'react';
 import { withIds } from './mentions';
-import { refusal, words } from '../session/errorText';
+import { refusal, errorText } from '../session/errorText';
 import { t as main } from '../i18n';
 import { t } from '../lists/locales';
 import { useLive, useLiveState } from '../session/context';
@@ -137,7 +137,7 @@ export function TicketSheet({ row, customer, close }: { row?: Row; customer?: Cu
         </label>
         {error && (
           <p className="t-bad" role="alert">
-            {refusal(error).said || words(error)}
+            {refusal(error).said || errorText(error)}
           </p>
         )}
         <div className="row" style={{ gap: 8 }}>

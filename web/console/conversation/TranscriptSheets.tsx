@@ -6,7 +6,7 @@ import { noteExport } from '../format/csv';
 import type { Live } from '../session/live';
 import { nameOf } from './rows';
 import { transcript } from './transcript';
-import { refusal, words } from '../session/errorText';
+import { refusal, errorText } from '../session/errorText';
 import { t } from '../lists/locales';
 import { When } from '../ui/bits';
 import { useLive } from '../session/context';
@@ -21,7 +21,7 @@ export async function saveConversation(live: Live, row: Row): Promise<void> {
     noteExport(live, `${title}.txt`);
     save(`${title}.txt`, new Blob([transcript(title, row, events)], { type: 'text/plain;charset=utf-8' }));
   } catch (error) {
-    live.toast(t('notLoadedWhy', { why: words(error) }), { bad: true });
+    live.toast(t('notLoadedWhy', { why: errorText(error) }), { bad: true });
   }
 }
 
@@ -31,7 +31,7 @@ export function AttachmentsSheet({ row, close }: { row: Row; close: () => void }
   const [events, setEvents] = useState<readonly Event[] | null>(null);
   const [problem, setProblem] = useState('');
   useEffect(
-    () => void new Thread(live.connection, row.conv).whole().then(setEvents, (e: unknown) => setProblem(words(e))),
+    () => void new Thread(live.connection, row.conv).whole().then(setEvents, (e: unknown) => setProblem(errorText(e))),
     [live, row.conv],
   );
   return (

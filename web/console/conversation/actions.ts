@@ -5,10 +5,10 @@ import { UNDO_MS } from '../keyboard/commands';
 import { mine, takes } from '../lists/groups';
 import type { ListRow } from '../lists/listing';
 import type { Live } from '../session/live';
-import { called } from './rows';
+import { conversationLabel } from './rows';
 import { refusal } from '../session/errorText';
-import { part, t } from '../i18n';
-import { required } from './properties/lazyProperties';
+import { loadNamespace, t } from '../i18n';
+import { reportRequired } from './properties/lazyProperties';
 
 /** What is said if a command fails. */
 const NOT = {
@@ -23,7 +23,7 @@ const NOT = {
 } as const;
 
 const notPicked = async (error: unknown, row: Row) =>
-  (await part('lists', import('./assignRefusal'))).aboutAgent(error, '', row.queue.name);
+  (await loadNamespace('lists', import('./assignRefusal'))).aboutAgent(error, '', row.queue.name);
 
 /**
  * Sends a command for a conversation. An error is shown in the conversation if it is open, or else as a toast. again
@@ -42,7 +42,7 @@ async function act(
     live.store.set({ refused: null });
     return ok as { resolve_at?: number };
   } catch (error) {
-    if ((error as Refusal).code === 'attributes_required') return (void required(live, row, error), false);
+    if ((error as Refusal).code === 'attributes_required') return (void reportRequired(live, row, error), false);
     const { said, again: use } = refusal(error);
     // The server's text speaks of the agent as of somebody else.
     const why = cmd === 'pick' && !offline(error) ? await notPicked(error, row).catch(() => undefined) : undefined;
@@ -51,7 +51,7 @@ async function act(
     if (live.store.state.current === conv)
       live.store.set({ refused: { conv, words: text, again: run, cause: offline(error) } });
     else
-      live.toast(`${called(row)}: ${text}`, {
+      live.toast(`${conversationLabel(row)}: ${text}`, {
         bad: true,
         action: run && { name: t('tryAgain'), run },
         cause: offline(error),
@@ -71,7 +71,7 @@ export async function resolveRow(live: Live, row: Row): Promise<void> {
     action: { name: t('undo'), command: 'reopen' as const, run: () => void reopenRow(live, row) },
     cause: canReopen(row.conv),
   };
-  live.toast(t('convResolved', { conv: called(row) }), done.resolve_at ? undo : {});
+  live.toast(t('convResolved', { conv: conversationLabel(row) }), done.resolve_at ? undo : {});
 }
 
 /** Sets a conversation to pending, on hold or snoozed. until is the end of a snooze, in the format of set_status. */
@@ -85,7 +85,7 @@ export async function setStatus(
   // Reopening assigns the conversation to the agent who does it, so only its owner can undo the change.
   const own = row.owner?.id === live.session.agent.id;
   if (done)
-    live.toast(`${called(row)}: ${t(STATUS[status])}`, {
+    live.toast(`${conversationLabel(row)}: ${t(STATUS[status])}`, {
       action: own ? { name: t('undo'), command: 'reopen', run: () => void reopenRow(live, row) } : undefined,
       cause: isParked(row.conv),
     });
@@ -97,7 +97,7 @@ export async function reopenRow(live: Live, row: Row): Promise<boolean> {
 
 export async function unassignRow(live: Live, row: Row): Promise<void> {
   if (await act(live, row, 'unassign', unassignRow))
-    live.toast(t('backInQueue', { conv: called(row), queue: row.queue.name }), {
+    live.toast(t('backInQueue', { conv: conversationLabel(row), queue: row.queue.name }), {
       action:
         row.owner?.id === live.session.agent.id && live.session.agent.role === 'agent'
           ? { name: t('undo'), run: () => void pickRow(live, row) }
@@ -134,7 +134,7 @@ export async function pickTicket(live: Live): Promise<void> {
 export async function muteRow(live: Live, row: Row): Promise<void> {
   const done = await act(live, row, row.muted ? 'unmute' : 'mute', muteRow);
   if (!done || row.muted || !mine(row, live.session.agent.id)) return;
-  live.toast(t('convMuted', { conv: called(row) }), {
+  live.toast(t('convMuted', { conv: conversationLabel(row) }), {
     action: { name: t('undo'), command: 'reopen', run: () => void reopenRow(live, row) },
     cause: canReopen(row.conv),
   });

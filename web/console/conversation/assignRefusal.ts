@@ -1,6 +1,6 @@
 import { Refusal } from '@parley/client';
 import { type Key, t } from '../lists/locales';
-import { words } from '../session/errorText';
+import { errorText } from '../session/errorText';
 
 /** Refusals about the agent who was to get a conversation, as sentences with the agent's name. */
 const AGENT: Record<string, { other: Key; you: Key }> = {
@@ -19,6 +19,6 @@ export function aboutAgent(error: unknown, agent: string, queue: string): string
 }
 
 /** Why an agent did not get a conversation. */
-export function notTaken(error: unknown, agent: string, queue: string): string {
-  return aboutAgent(error, agent, queue) ?? words(error);
+export function assignRefusal(error: unknown, agent: string, queue: string): string {
+  return aboutAgent(error, agent, queue) ?? errorText(error);
 }

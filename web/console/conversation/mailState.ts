@@ -2,7 +2,7 @@ import type { Named, Row } from '@parley/client';
 import { t } from '../i18n';
 import type { ListRow } from '../lists/listing';
 import type { Live } from '../session/live';
-import { words } from '../session/errorText';
+import { errorText } from '../session/errorText';
 
 /** A message of a mailbox that is in no conversation. Only administrators get the reason. */
 export interface Untaken {
@@ -121,7 +121,7 @@ export async function sendNow(live: Live, what: { conv: string } | Scope): Promi
     } while (after);
   };
   await ('conv' in what ? send(what.conv) : all(what).catch(refused));
-  if (refusals.length > 0) return live.toast(words(refusals[0]), { bad: true });
+  if (refusals.length > 0) return live.toast(errorText(refusals[0]), { bad: true });
   const said = await result(live, begun).catch(() => 'sendNowUnknown' as const);
   if (said === 'sendNowDone' && !partial) live.toast(t(said));
   else live.toast(t(said === 'sendNowDone' ? 'mailPartial' : said), { bad: true });

@@ -7,7 +7,7 @@ export function nameOf(of: Pick<Row, 'name' | 'email'> | undefined): string {
 }
 
 /** `Greta Holm #371`: a conversation within a sentence. The direction of the name is isolated. */
-export function called({ number, ...of }: Pick<Row, 'name' | 'email' | 'number'>): string {
+export function conversationLabel({ number, ...of }: Pick<Row, 'name' | 'email' | 'number'>): string {
   return `\u2068${nameOf(of)}\u2069 #${number}`;
 }
 

@@ -184,11 +184,11 @@ function withNumber(entries: Entry[], typed: string, navigate: NavigateFunction)
   ];
 }
 
-type Talk = Pick<ListRow, 'conv' | 'number' | 'name' | 'email' | 'last' | 'status' | 'route'>;
+type Summary = Pick<ListRow, 'conv' | 'number' | 'name' | 'email' | 'last' | 'status' | 'route'>;
 
 const talk =
   (navigate: NavigateFunction) =>
-  (r: Talk): Entry => ({
+  (r: Summary): Entry => ({
     id: `conv:${r.conv}`,
     group: t('conversations'),
     name: `#${r.number}, ${nameOf(r)}`,

@@ -9,12 +9,12 @@ import { nameOf, writer } from '../conversation/rows';
 import { t as main } from '../i18n';
 import { t } from './locales';
 import { Avatar, Empty, Icon, When } from '../ui/bits';
-import { Heads, useColumns } from './ColumnHeads';
+import { ColumnHeads, useColumns } from './ColumnHeads';
 import { useLive, useNow } from '../session/context';
 import { Chips } from '../conversation/properties/lazyProperties';
 import { Filters, useQuery, Whose } from './Filters';
-import { ListActs } from './bulk/ListActions';
-import { Listed } from './PagedList';
+import { ListActions } from './bulk/ListActions';
+import { PagedList } from './PagedList';
 import { writeOn } from './listHooks';
 import { Offers } from '../offers/Offers';
 import { type Picked, toggled } from './bulk/selection';
@@ -23,7 +23,7 @@ import { RatingMark, StatusMark } from '../conversation/StatusMark';
 import { Strips } from '../shell/Strips';
 import { NewTicket } from '../conversation/TicketSheet';
 import { useListed } from './useListing';
-import { WhichYouSee } from './VisibilityHint';
+import { VisibilityHint } from './VisibilityHint';
 
 export { ViewPage } from './ViewPage';
 
@@ -103,20 +103,20 @@ function All({ current }: { current?: string }) {
           </Link>
         </p>
       )}
-      {wide && total > 0 && <ListActs query={query} picked={picked} pick={pick} />}
+      {wide && total > 0 && <ListActions query={query} picked={picked} pick={pick} />}
       <Strips />
       {wide && (
         <div className="arowx overheads" style={style}>
-          <Heads columns={columns} />
+          <ColumnHeads columns={columns} />
         </div>
       )}
       <div className="grow lrows" style={style} role="region" aria-label={t('allConversations')} tabIndex={0}>
-        <Listed
+        <PagedList
           query={query}
           beside={{ current, open }}
           empty={
             <Empty icon="search" title={t('noConvFound')}>
-              {text === '' && <WhichYouSee />}
+              {text === '' && <VisibilityHint />}
             </Empty>
           }
         >
@@ -140,7 +140,7 @@ function All({ current }: { current?: string }) {
               />
             </div>
           )}
-        </Listed>
+        </PagedList>
       </div>
     </>
   );

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { useSearchParams } from 'react-router';
 import { type Column, COLUMNS, columnsOf } from './columns';
-import { words } from '../session/errorText';
+import { errorText } from '../session/errorText';
 import { t as main } from '../i18n';
 import { t } from './locales';
 import { Icon } from '../ui/bits';
@@ -17,7 +17,7 @@ export function useColumns(): readonly Column[] {
 }
 
 /** The names of the columns. Pressing one sorts by it, and then in the opposite order. */
-export function Heads({ columns }: { columns: readonly Column[] }) {
+export function ColumnHeads({ columns }: { columns: readonly Column[] }) {
   const [search] = useSearchParams();
   const change = useChange();
   const [choosing, setChoosing] = useState(false);
@@ -69,7 +69,7 @@ function Choose({ columns, close }: { columns: readonly Column[]; close: () => v
     live.store.set({ saved: { views: before?.views ?? [], columns: ids } });
     live.connection.call('set_columns', { columns: ids }).catch((error: unknown) => {
       live.store.set({ saved: before });
-      live.toast(`${t('columnsNotSaved')}. ${words(error)}`, { bad: true });
+      live.toast(`${t('columnsNotSaved')}. ${errorText(error)}`, { bad: true });
     });
   };
   const up = (i: number) => set(columns.toSpliced(i - 1, 2, columns[i]!, columns[i - 1]!));

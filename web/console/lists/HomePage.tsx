@@ -9,7 +9,7 @@ import type { Mention, QueueView } from '../session/me';
 import { nameOf } from '../conversation/rows';
 import { t as main } from '../i18n';
 import { t } from './locales';
-import { useAim } from './useStableRows';
+import { useStableRows } from './useStableRows';
 import { Avatar, Empty, Skeleton, When } from '../ui/bits';
 import { useLive, useLiveState, useNow } from '../session/context';
 import { useReturning, waitsForAgent } from '../conversation/useReturning';
@@ -72,7 +72,7 @@ function Lines({ of, more, empty = false }: All & { empty?: boolean }) {
   const shown = useRef(of);
   if (!held) shown.current = of;
   const all = shown.current;
-  const hands = useAim(hold, (all ?? []).map((w) => w.conv).join());
+  const hands = useStableRows(hold, (all ?? []).map((w) => w.conv).join());
   if (!all) return <Skeleton rows={4} height={60} />;
   if (all.length === 0)
     return empty ? (

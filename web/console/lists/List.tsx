@@ -18,7 +18,7 @@ import { Empty, Icon, Skeleton } from '../ui/bits';
 import { useLive, useLiveState, useToday } from '../session/context';
 import { type Filter, FilterButton, FilterChips, useFilter } from './FilterButton';
 import { perform, useCommand, useTip } from '../keyboard/KeyListener';
-import { early, later } from '../ui/lazyComponent';
+import { preload, lazyComponent } from '../ui/lazyComponent';
 import { toggle, useHeld, usePicked, useStep } from './listHooks';
 import { ListRow } from './ListRow';
 import { usePhone } from '../ui/mediaQuery';
@@ -27,13 +27,13 @@ import { AcceptOffers, Presence } from '../shell/Presence';
 import { Strips } from '../shell/Strips';
 
 const bulkBar = () => import('./bulk/BulkBar');
-const BulkBar = later('lists', bulkBar, (m) => m.BulkBar);
-const Buckets = later(
+const BulkBar = lazyComponent('lists', bulkBar, (m) => m.BulkBar);
+const Buckets = lazyComponent(
   'main',
   () => import('../shell/PhoneNavigation'),
   (m) => m.Buckets,
 );
-const Waiting = later(
+const Waiting = lazyComponent(
   'lists',
   () => import('./Waiting'),
   (m) => m.Waiting,
@@ -59,7 +59,7 @@ export function List({ current, quiet }: { current: string | undefined; quiet: b
   const tip = useTip();
   useCommand('apply', changes > 0 ? apply : null);
   // Loaded before a row is selected, because the keys pressed next apply to the whole selection.
-  useEffect(() => void early('lists', bulkBar), []);
+  useEffect(() => void preload('lists', bulkBar), []);
   const open = rowsOf(shown);
   const loading = me === null || (me.work ?? []).some(({ conv }) => !rows.has(conv));
   return (

@@ -2,7 +2,7 @@ import { type ReactNode, useCallback, useEffect, useMemo, useRef, useState } fro
 import { Virtualizer, type VirtualizerHandle } from 'virtua';
 import type { ListQuery, ListRow } from './listing';
 import { t } from './locales';
-import { useAim } from './useStableRows';
+import { useStableRows } from './useStableRows';
 import { Skeleton } from '../ui/bits';
 import { useCommand } from '../keyboard/KeyListener';
 import { useListing } from './useListing';
@@ -23,7 +23,7 @@ interface Props {
 }
 
 /** A list of conversations from the server, in the server's order. */
-export function Listed({ query, first, children, empty, beside }: Props) {
+export function PagedList({ query, first, children, empty, beside }: Props) {
   const [listing, { rows: listed, more, partial, failed, gone }] = useListing(query);
   const latest = useRef(first);
   latest.current = first;
@@ -35,7 +35,7 @@ export function Listed({ query, first, children, empty, beside }: Props) {
   const steps = rows !== null && rows.length > 0;
   useCommand('next', steps ? step(1) : null);
   useCommand('previous', steps ? step(-1) : null);
-  const hands = useAim(
+  const hands = useStableRows(
     listing.hold,
     useMemo(() => (rows ?? []).map((r) => r.conv).join(), [rows]),
   );

@@ -3,7 +3,7 @@ import { t } from './locales';
 import { useLive, useLiveState } from '../session/context';
 
 /** Says why a conversation may not be found, to those who do not see all queues. */
-export function WhichYouSee() {
+export function VisibilityHint() {
   const live = useLive();
   useEffect(() => live.watch('queues'), [live]);
   const limited = useLiveState(

@@ -9,14 +9,14 @@ import { takes } from './groups';
 import { reason } from './held';
 import type { ListRow } from './listing';
 import { waitingIn } from '../session/me';
-import { notTaken } from '../conversation/assignRefusal';
+import { assignRefusal } from '../conversation/assignRefusal';
 import { nameOf } from '../conversation/rows';
 import type { Question } from '../offers/subjects';
 import { t } from './locales';
 import { Assignees } from '../conversation/Assignees';
-import { Avatar, Empty, Ends, Icon, Skeleton } from '../ui/bits';
+import { Avatar, Empty, FileName, Icon, Skeleton } from '../ui/bits';
 import { useLive, useLiveState, useNow } from '../session/context';
-import { Listed } from './PagedList';
+import { PagedList } from './PagedList';
 import { usePhone } from '../ui/mediaQuery';
 import { PopMenu } from '../ui/PopMenu';
 
@@ -44,7 +44,7 @@ export function Waiting({
   const first = useLiveState((s) => s.queues?.find((q) => q.id === queue)?.first);
   return (
     <div className={plain ? 'plainq' : ''}>
-      <Listed
+      <PagedList
         query={{ status: 'new', kind: 'live', sort: 'unanswered', ...(queue === undefined ? {} : { queue }) }}
         first={first?.map((w) => w.conv)}
         beside={{ current, open: (row) => look(row, { stay: true }) }}
@@ -73,7 +73,7 @@ export function Waiting({
             look={() => look(row)}
           />
         )}
-      </Listed>
+      </PagedList>
     </div>
   );
 }
@@ -120,7 +120,7 @@ function Waiter({ listed, place, queue, plain, gone, current, look }: WaiterProp
       void navigate(`/c/${number}?id=${conv}`, { state: { compose: true } });
     } catch (error) {
       ahead?.fails();
-      setProblem(notTaken(error, '', listed.queue.name));
+      setProblem(assignRefusal(error, '', listed.queue.name));
       setBusy(false);
     }
   };
@@ -160,7 +160,7 @@ function Waiter({ listed, place, queue, plain, gone, current, look }: WaiterProp
             {asks.file && (
               <span className="att">
                 <Icon name="clip" className="sm" />
-                <Ends name={asks.file} />
+                <FileName name={asks.file} />
               </span>
             )}
           </div>

@@ -8,35 +8,35 @@ import { Empty } from '../ui/bits';
 import { useLive, useLiveState } from '../session/context';
 import { useFilter } from './FilterButton';
 import { useCommand } from '../keyboard/KeyListener';
-import { early, later } from '../ui/lazyComponent';
+import { preload, lazyComponent } from '../ui/lazyComponent';
 import { List } from './List';
 import { usePhone } from '../ui/mediaQuery';
 
 const conversation = () => import('../conversation/Conversation');
-const Conversation = later('main', conversation, (m) => m.Conversation);
+const Conversation = lazyComponent('main', conversation, (m) => m.Conversation);
 const card = () => import('../contacts/Card');
-const Card = later('lists', card, (m) => m.Card);
-const AllBeside = later(
+const Card = lazyComponent('lists', card, (m) => m.Card);
+const AllBeside = lazyComponent(
   'lists',
   () => import('./AllPage'),
   (m) => m.AllBeside,
 );
-const SearchBeside = later(
+const SearchBeside = lazyComponent(
   'lists',
   () => import('./search/SearchPage'),
   (m) => m.SearchBeside,
 );
-const Gone = later(
+const Gone = lazyComponent(
   'lists',
   () => import('../conversation/Gone'),
   (m) => m.Gone,
 );
-const Home = later(
+const Home = lazyComponent(
   'lists',
   () => import('./HomePage'),
   (m) => m.Home,
 );
-const Beside = later('lists', card, (m) => m.Beside);
+const Beside = lazyComponent('lists', card, (m) => m.Beside);
 
 /** Lists that stay beside a conversation that was opened from them, by their name in the address. */
 const BESIDE: Partial<Record<string, typeof AllBeside>> = { all: AllBeside, search: SearchBeside };
@@ -63,7 +63,7 @@ export function Work() {
   if (row && number !== undefined) shown.current = { number, conv: row.conv };
 
   // Loaded while the rows arrive or the agent looks at the list, so that a conversation opens immediately.
-  useEffect(() => void early('main', conversation), []);
+  useEffect(() => void preload('main', conversation), []);
   useEffect(() => {
     if (row) remember(row.number, row.conv);
   }, [row?.number, row?.conv]);

@@ -49,7 +49,7 @@ export function searchPath(query: string, hit?: { number: number; conv: string; 
   return `${hit ? `/c/${hit.number}` : '/search'}${text ? `?${text}` : ''}`;
 }
 
-/** What an address says about the list of all conversations (filters.ts). */
+/** What an address says about the list of all conversations (filterQuery.ts). */
 export const OF_LIST = [
   'view',
   'of',

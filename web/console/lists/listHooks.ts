@@ -6,7 +6,7 @@ import { filtered } from './buckets';
 import { type Group, mine } from './groups';
 import { held, reason, withCurrent } from './held';
 import type { Me } from '../session/me';
-import { useAim } from './useStableRows';
+import { useStableRows } from './useStableRows';
 import { useLive } from '../session/context';
 import type { Filter } from './FilterButton';
 import { useCommand } from '../keyboard/KeyListener';
@@ -49,7 +49,7 @@ export function useHeld(
   useEffect(() => {
     if (result.changes === 0) setFrozen((f) => (f ? latest.current : null));
   }, [result.changes, fresh, of]);
-  const hold = useAim(
+  const hold = useStableRows(
     freeze,
     useMemo(() => result.shown.flatMap((g) => g.rows.map((r) => r.conv)).join(), [result.shown]),
   );

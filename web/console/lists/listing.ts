@@ -1,5 +1,5 @@
 import type { Named, Refusal, Route, Row, Status } from '@parley/client';
-import { belongs } from './matchesQuery';
+import { matchesQuery } from './matchesQuery';
 
 /** One conversation in a list, as returned by the command `list`. */
 export interface ListRow {
@@ -265,7 +265,7 @@ export class Listing {
         rated_at: old.rated_at,
         cursor: old.cursor,
       };
-      return { row: now, left: !belongs(this.#query, now, this.#self) };
+      return { row: now, left: !matchesQuery(this.#query, now, this.#self) };
     } catch (error) {
       return { row: old, left: (error as Refusal).code === 'not_found' };
     }

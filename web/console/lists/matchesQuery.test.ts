@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { belongs } from './matchesQuery';
+import { matchesQuery } from './matchesQuery';
 import type { Became, ListQuery } from './listing';
 
 const row = {
@@ -24,7 +24,7 @@ test.each<[ListQuery, Partial<Became>]>([
   [{ status: 'open' }, { status: 'snoozed' }],
   [{ unassigned: true }, {}],
 ])('a conversation that left the list %j', (query, change) => {
-  expect(belongs(query, { ...row, ...change }, 'me')).toBe(false);
+  expect(matchesQuery(query, { ...row, ...change }, 'me')).toBe(false);
 });
 
 test.each<[ListQuery, Partial<Became>]>([
@@ -40,5 +40,5 @@ test.each<[ListQuery, Partial<Became>]>([
   [{ attributes: { city: 'berlin', paid: true } }, { attributes: { city: 'Berlin', paid: true } }],
   [{ since: 1, until: 2, style: 'messaging', contact: 'ctc_1', column: 'idle' }, {}],
 ])('a conversation that is only further down in the list %j', (query, change) => {
-  expect(belongs(query, { ...row, ...change }, 'me')).toBe(true);
+  expect(matchesQuery(query, { ...row, ...change }, 'me')).toBe(true);
 });

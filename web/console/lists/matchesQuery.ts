@@ -5,7 +5,7 @@ import type { Became, ListQuery } from './listing';
  * Whether a conversation still matches a query, at any position. It was in the list before, so what never changes is not compared:
  * its customer, its style, when it started, and the figures that have counted it.
  */
-export function belongs(query: ListQuery, row: Became, self: string): boolean {
+export function matchesQuery(query: ListQuery, row: Became, self: string): boolean {
   const { queue, owner, status, score, kind = 'live', labels = [], attributes = {}, participants = [] } = row;
   const ended = row.ended_at !== undefined;
   if (query.unassigned && (ended || owner)) return false;

@@ -20,7 +20,7 @@ const LATE_MS = 300;
  * move under it just before a click, the click goes to the element that was there before. Each row has its
  * conversation in `data-conv`. order changes whenever the rows do.
  */
-export function useAim(hold: (on: boolean) => void, order: string) {
+export function useStableRows(hold: (on: boolean) => void, order: string) {
   const timer = useRef<ReturnType<typeof setTimeout>>(undefined);
   const moved = useRef(0);
   const aimed = useRef<{ at: number; on: Element | null }>({ at: 0, on: null });

@@ -1,6 +1,6 @@
 import { Refusal } from '@parley/client';
 import { type FormEvent, useState } from 'react';
-import { words } from '../session/errorText';
+import { errorText } from '../session/errorText';
 import { t } from './locales';
 import { useLive } from '../session/context';
 import { perform } from '../keyboard/KeyListener';
@@ -53,7 +53,7 @@ function Password() {
       setSaid({ bad: false, words: t('passwordSet') });
     } catch (error) {
       if (error instanceof Refusal && error.code === 'password_needed') setPresent('');
-      setSaid({ bad: true, words: words(error) });
+      setSaid({ bad: true, words: errorText(error) });
     }
     setBusy(false);
   };
@@ -118,7 +118,7 @@ function Everywhere({ leave }: { leave: (why: string) => void }) {
       void live.desktop.leave().catch(() => {});
       leave('');
     } catch (error) {
-      setProblem(words(error));
+      setProblem(errorText(error));
       setBusy(false);
     }
   };

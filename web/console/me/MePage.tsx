@@ -6,8 +6,8 @@ import { COMMANDS } from '../keyboard/commands';
 import { permission } from '../notifications/desktop';
 import { caps, stroke } from '../keyboard/keymap';
 import type { Density, Kind, Prefs } from '../session/prefs';
-import { words } from '../session/errorText';
-import { change, LANGUAGES } from '../i18n';
+import { errorText } from '../session/errorText';
+import { changeLocale, LANGUAGES } from '../i18n';
 import { type Key, t } from './locales';
 import { Account } from './Account';
 import { Icon, Keys, MAC } from '../ui/bits';
@@ -132,7 +132,7 @@ function Language() {
   const { language } = usePrefs();
   const set = (next: Locale | '') => {
     prefs.set({ language: next });
-    void change(next).then(() => location.reload());
+    void changeLocale(next).then(() => location.reload());
   };
   return (
     <Setting name={t('language')}>
@@ -304,7 +304,7 @@ function WhileClosed() {
       await live.push();
     } catch (error) {
       live.prefs.set({ push: false });
-      setProblem(words(error));
+      setProblem(errorText(error));
     }
     setBusy(false);
   };

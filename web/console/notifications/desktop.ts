@@ -1,4 +1,4 @@
-import { load } from '../ui/loadWithRetry';
+import { loadWithRetry } from '../ui/loadWithRetry';
 import type { Notifications } from './notifications';
 
 /** The actions of a desktop notification. */
@@ -33,7 +33,7 @@ export class Desktop {
   /** null if notifications are not allowed. */
   #notifications(): Promise<Notifications> | null {
     if (permission() !== 'granted') return null;
-    return (this.#loaded ??= load(() => import('./notifications')).then(
+    return (this.#loaded ??= loadWithRetry(() => import('./notifications')).then(
       (m) => new m.Notifications((url) => this.go(url)),
     ));
   }

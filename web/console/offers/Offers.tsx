@@ -8,16 +8,16 @@ import { type OfferCard as Card, ring } from './offerCards';
 import { nameOf } from '../conversation/rows';
 import { question } from './subjects';
 import { count, t, tag } from '../i18n';
-import { Ends, Icon } from '../ui/bits';
+import { FileName, Icon } from '../ui/bits';
 import { useLive, useLiveState, useNow } from '../session/context';
 import { Chips } from '../conversation/properties/lazyProperties';
 import { CommandKeys, useCommand, useTip } from '../keyboard/KeyListener';
-import { steady } from './keepHeight';
+import { keepHeight } from './keepHeight';
 
 /** The offers above a list. They do not shift its rows while the pointer moves in it. */
 export function Offers({ pane }: { pane: React.RefObject<HTMLElement | null> }) {
   const box = useRef<HTMLDivElement>(null);
-  useEffect(() => steady(box.current!), []);
+  useEffect(() => keepHeight(box.current!), []);
   return (
     <div className="offers" ref={box}>
       <div>
@@ -250,7 +250,7 @@ function Whole({ card, settled, answer, keys }: OfferProps & { keys: boolean }) 
         {asks.file && (
           <span>
             <Icon name="clip" className="sm" />
-            <Ends name={asks.file} />
+            <FileName name={asks.file} />
           </span>
         )}
         {row?.kind === 'ticket' ? (

@@ -5,11 +5,11 @@ import { isMine } from '../session/causes';
 import { asked } from '../lists/groups';
 import type { Live } from '../session/live';
 import type { OfferCard } from './offerCards';
-import { called } from '../conversation/rows';
-import { words } from '../session/errorText';
+import { conversationLabel } from '../conversation/rows';
+import { errorText } from '../session/errorText';
 
 /** Accepts or declines an offer and shows the result on its card. An accepted conversation is opened, unless a text would be interrupted or lost. */
-export async function answer(live: Live, card: OfferCard, what: 'accept' | 'decline'): Promise<void> {
+export async function answerOffer(live: Live, card: OfferCard, what: 'accept' | 'decline'): Promise<void> {
   if (live.store.state.offers.find((c) => c.offer === card.offer)?.state !== 'open') return;
   const { conv, offer } = card;
   const before = live.store.state.rows.get(conv);
@@ -26,13 +26,13 @@ export async function answer(live: Live, card: OfferCard, what: 'accept' | 'decl
     live.offers({
       type: 'refused',
       offer,
-      words: words(error),
+      words: errorText(error),
       again: refusal.do === 'retry',
       taken: refusal.code === 'offer_taken',
       now: live.now(),
     });
     if (refusal.do === 'retry')
-      live.toast(words(error), {
+      live.toast(errorText(error), {
         bad: true,
         cause: (s) => s.offers.some((o) => o.offer === offer && o.state === 'open'),
       });
@@ -46,7 +46,7 @@ export async function answer(live: Live, card: OfferCard, what: 'accept' | 'decl
   const open = () => live.go(`/c/${row.number}?id=${conv}`, { compose: true });
   // The agent writes in a form, or has gone back to a draft since accepting.
   if (writing())
-    live.toast(question && !question.transfer ? t('youJoined') : t('convIsYours', { conv: called(row) }), {
+    live.toast(question && !question.transfer ? t('youJoined') : t('convIsYours', { conv: conversationLabel(row) }), {
       action: { name: t('open'), run: open },
       cause: isMine(conv, live.session.agent.id),
     });
@@ -57,13 +57,13 @@ export async function answer(live: Live, card: OfferCard, what: 'accept' | 'decl
  * Accepts an offer by its id after a click on a notification while no page was open. It is sent if the connection is
  * established within 5 s.
  */
-export function take(live: Live, offer: string, tries = 50): void {
+export function acceptOfferById(live: Live, offer: string, tries = 50): void {
   const { offers, me, net } = live.store.state;
   if (net.kind === 'idle') return; // signed out meanwhile
   const card = offers.find((c) => c.offer === offer);
-  if (card) return void answer(live, card, 'accept');
+  if (card) return void answerOffer(live, card, 'accept');
   if (tries === 0) return live.toast(t('offerOver'));
-  setTimeout(() => take(live, offer, net.kind === 'online' && me ? tries - 1 : tries), 100);
+  setTimeout(() => acceptOfferById(live, offer, net.kind === 'online' && me ? tries - 1 : tries), 100);
 }
 
 function writing(): boolean {

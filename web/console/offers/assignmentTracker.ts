@@ -2,7 +2,7 @@ import type { Event, Named } from '@parley/client';
 import type { Me } from '../session/me';
 
 /** How a conversation came without an offer: assigned by hand (by: the person, if known), or because its customer wrote again. */
-export interface Came {
+export interface Assignment {
   how: 'by_hand' | 'returned';
   by?: Named;
 }
@@ -11,7 +11,7 @@ export interface Came {
  * Finds out how this agent got a conversation without an offer. It arrives with `me` and its row. The event is already in
  * its loaded messages, or still to come if they were loaded.
  */
-export class Given {
+export class AssignmentTracker {
   #self: string;
   /** Conversations that this agent got for a reason that is not known yet. */
   #fresh = new Set<string>();
@@ -38,7 +38,7 @@ export class Given {
   }
 
   /** Returns once for each of them. Undefined: the agent took it or had it before, or the reason is not known yet. */
-  how(conv: string, lines: readonly Event[]): Came | undefined {
+  how(conv: string, lines: readonly Event[]): Assignment | undefined {
     if (!this.#fresh.has(conv) && !this.#parked.has(conv)) return undefined;
     // If the agent had it before, it may be back before the event with the reason.
     const last = lines.findLast((e) => /assigned|resolved|reopened/.test(e.ev));

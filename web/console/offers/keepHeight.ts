@@ -5,7 +5,7 @@ import { REST_MS } from '../lists/useStableRows';
  * content needs more room meanwhile, it is drawn over the end of the list that is further from the pointer.
  * Returns a function that ends this.
  */
-export function steady(box: HTMLElement): () => void {
+export function keepHeight(box: HTMLElement): () => void {
   const pane = box.parentElement!;
   const content = box.firstElementChild as HTMLElement;
   let timer: ReturnType<typeof setTimeout> | undefined;

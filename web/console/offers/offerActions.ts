@@ -1,7 +1,7 @@
 import type { Event, Row } from '@parley/client';
 import { asked } from '../lists/groups';
 import type { Me } from '../session/me';
-import type { OfferAct, OfferCard } from './offerCards';
+import type { OfferAction, OfferCard } from './offerCards';
 
 /** What an event changes in this agent's offers; undefined: nothing. misses: the last count of the server. row: the conversation after the event. */
 export function ofEvent(
@@ -10,7 +10,7 @@ export function ofEvent(
   misses: number,
   now: number,
   row?: Row,
-): OfferAct | undefined {
+): OfferAction | undefined {
   if (ev === 'offered' && body.agent.id === self && body.until > now) {
     return { type: 'appear', conv, offer: body.offer, until: body.until, of: 0, now };
   }
@@ -25,8 +25,8 @@ export function ofEvent(
 }
 
 /** What a new push me changes in the offers, in order. */
-export function ofMe(me: Me, before: Me | null, cards: readonly OfferCard[], now: number): OfferAct[] {
-  const acts: OfferAct[] = [];
+export function ofMe(me: Me, before: Me | null, cards: readonly OfferCard[], now: number): OfferAction[] {
+  const acts: OfferAction[] = [];
   const lapsed = cards.findLast((c) => c.end?.why === 'lapsed');
   const onBreak = me.automatic && me.presence === 'break' && before?.presence !== 'break';
   // The break that follows the last of them begins the count anew.

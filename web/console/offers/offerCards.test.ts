@@ -1,16 +1,22 @@
 import { describe, expect, test } from 'vitest';
-import { LINGER_MS, type OfferAct, type OfferCard, reduceOffers, ring } from './offerCards';
+import { LINGER_MS, type OfferAction, type OfferCard, reduceOffers, ring } from './offerCards';
 
-const appear: OfferAct = { type: 'appear', conv: 'c1', offer: 'o1', until: 31_000, of: 0, now: 1_000 };
-const run = (...acts: OfferAct[]): OfferCard[] => acts.reduce(reduceOffers, [] as OfferCard[]);
-const words = (...acts: OfferAct[]) => {
+const appear: OfferAction = { type: 'appear', conv: 'c1', offer: 'o1', until: 31_000, of: 0, now: 1_000 };
+const run = (...acts: OfferAction[]): OfferCard[] => acts.reduce(reduceOffers, [] as OfferCard[]);
+const words = (...acts: OfferAction[]) => {
   const { words: what, means } = run(appear, ...acts)[0]?.end ?? {};
   return [what, means].filter(Boolean).join(' / ');
 };
 
 describe('every end of an offer', () => {
-  const ended = (why: string, misses = 0): OfferAct => ({ type: 'offer_ended', offer: 'o1', why, misses, now: 5_000 });
-  const assigned = (id: string): OfferAct => ({
+  const ended = (why: string, misses = 0): OfferAction => ({
+    type: 'offer_ended',
+    offer: 'o1',
+    why,
+    misses,
+    now: 5_000,
+  });
+  const assigned = (id: string): OfferAction => ({
     type: 'assigned',
     conv: 'c1',
     agent: { id, name: 'Jonas Berger' },
@@ -33,7 +39,7 @@ describe('every end of an offer', () => {
         again: false,
         taken: true,
         now: 5_000,
-      } as OfferAct,
+      } as OfferAction,
       'Taken by Jonas Berger',
     ],
   ])('%s', (_, act, want) => expect(words(act)).toBe(want));
@@ -45,27 +51,27 @@ describe('every end of an offer', () => {
   });
 
   test('where the limit of misses is known, it is said', () => {
-    const told: OfferAct = { ...appear, of: 2 } as OfferAct;
+    const told: OfferAction = { ...appear, of: 2 } as OfferAction;
     expect(words(told, ended('lapsed', 1))).toBe('Missed / 1 of 2 before a break');
     expect(words(told, ended('lapsed', 2))).toBe('Missed / 2 of 2: you are on a break');
   });
 
   test('the count that comes a moment after the lapse corrects its words', () => {
     expect(
-      words({ ...appear, of: 3 } as OfferAct, ended('lapsed', 0), { type: 'missed', offer: 'o1', misses: 1 }),
+      words({ ...appear, of: 3 } as OfferAction, ended('lapsed', 0), { type: 'missed', offer: 'o1', misses: 1 }),
     ).toBe('Missed / 1 of 3 before a break');
     expect(words(assigned('other'), { type: 'missed', offer: 'o1', misses: 1 })).toBe('Taken by Jonas Berger');
   });
 
   test('no longer standing: its reason may come later, and replaces the words', () => {
-    const gone: OfferAct = { type: 'standing', offers: [], now: 5_000 };
+    const gone: OfferAction = { type: 'standing', offers: [], now: 5_000 };
     expect(words(gone)).toBe('No longer offered');
     expect(words(gone, assigned('other'))).toBe('Taken by Jonas Berger');
     expect(words({ ...gone, now: 32_000 })).toBe('Missed');
   });
 
   test('a server that has just come back knows it a moment later: it stands again, in its place', () => {
-    const other = { ...appear, conv: 'c2', offer: 'o2' } as OfferAct;
+    const other = { ...appear, conv: 'c2', offer: 'o2' } as OfferAction;
     const cards = run(appear, other, { type: 'standing', offers: ['o2'], now: 5_000 }, appear);
     expect(cards.map((c) => [c.offer, c.state, c.end])).toEqual([
       ['o1', 'open', undefined],
@@ -85,7 +91,7 @@ describe('every end of an offer', () => {
   });
 
   test('pressed while under way; a refusal that may be repeated opens it again', () => {
-    const pressed: OfferAct = { type: 'pressed', offer: 'o1', what: 'accepting' };
+    const pressed: OfferAction = { type: 'pressed', offer: 'o1', what: 'accepting' };
     expect(run(appear, pressed)[0]?.state).toBe('accepting');
     expect(
       run(appear, pressed, { type: 'refused', offer: 'o1', words: 'Busy', again: true, now: 2_000 })[0]?.state,

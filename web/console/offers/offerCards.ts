@@ -19,7 +19,7 @@ export interface OfferCard {
 /** How long an ended offer is shown as one line. */
 export const LINGER_MS = 6_000;
 
-export type OfferAct =
+export type OfferAction =
   | { type: 'appear'; conv: string; offer: string; until: number; of: number; now: number }
   | { type: 'pressed'; offer: string; what: 'accepting' | 'declining' }
   /** The answer to a click was an error; again: the offer is still open and the click may be repeated. */
@@ -38,7 +38,7 @@ export type OfferAct =
   | { type: 'sweep'; now: number };
 
 /** Applies one change to the cards, oldest first. An ended card never opens again, unless its end was `gone`. */
-export function reduceOffers(cards: OfferCard[], act: OfferAct): OfferCard[] {
+export function reduceOffers(cards: OfferCard[], act: OfferAction): OfferCard[] {
   switch (act.type) {
     case 'appear': {
       // The event contains the offer first, and the push me its limit a moment later. A server that has just restarted does not know its

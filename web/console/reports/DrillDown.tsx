@@ -34,7 +34,7 @@ interface Props {
 }
 
 /** The conversations behind a figure: the longest first, then the newest. */
-export function Behind({ body, title, all, zone, pages, show, whyNot }: Props) {
+export function DrillDown({ body, title, all, zone, pages, show, whyNot }: Props) {
   const live = useLive();
   const [loaded, setLoaded] = useState<Report[]>([]);
   const [most, setMost] = useState(MOST_AT_ONCE);

@@ -35,7 +35,7 @@ import { list, t } from './locales';
 import { Empty, Icon, Skeleton, UNKNOWN } from '../ui/bits';
 import { useLive, useLiveState, useNow, useZone } from '../session/context';
 import { DayField } from '../ui/DayField';
-import { Behind } from './DrillDown';
+import { DrillDown } from './DrillDown';
 import { saveStates, StatesOfAgents } from './StatesOfAgents';
 import { Strips } from '../shell/Strips';
 import { useChange } from '../ui/useTyped';
@@ -407,7 +407,7 @@ function Figure({
                     {body && (
                       <tr>
                         <td colSpan={columns.length + (grouped ? 2 : 1)}>
-                          <Behind
+                          <DrillDown
                             key={body}
                             body={body}
                             title={target && heading(missed ? 'missed' : 'count')}

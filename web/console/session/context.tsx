@@ -1,7 +1,7 @@
 import { createContext, useContext, useSyncExternalStore } from 'react';
 import type { Live } from './live';
 import { type State, useStore } from './store';
-import { Ticks } from './ticker';
+import { Ticker } from './ticker';
 
 const Context = createContext<Live | null>(null);
 export const LiveProvider = Context.Provider;
@@ -40,13 +40,13 @@ export function useToday(): number {
 
 /** Key of the clocks for pages without a session, which use the device's time. */
 const outside = {};
-const clocks = new WeakMap<object, Map<number, Ticks>>();
+const clocks = new WeakMap<object, Map<number, Ticker>>();
 
-function ticksOf(live: Live | null, ms: number): Ticks {
+function ticksOf(live: Live | null, ms: number): Ticker {
   const of = live ?? outside;
   let all = clocks.get(of);
   if (!all) clocks.set(of, (all = new Map()));
   let ticks = all.get(ms);
-  if (!ticks) all.set(ms, (ticks = new Ticks(() => (live ? live.now() : Date.now()), ms)));
+  if (!ticks) all.set(ms, (ticks = new Ticker(() => (live ? live.now() : Date.now()), ms)));
   return ticks;
 }

@@ -1,6 +1,6 @@
 import { type Connection, deriveRow, type Event, type Lane, type Row, take, Thread } from '@parley/client';
 import { asked, owns, takesPart } from '../lists/groups';
-import { UseCounts } from './refCounts';
+import { RefCounts } from './refCounts';
 import type { Store } from './store';
 import { unread } from '../conversation/unread';
 
@@ -18,7 +18,7 @@ export class Conversations {
   #threads = new Map<string, Thread>();
   #seen = new Map<string, number>();
   /** Open conversations of other agents. */
-  #opened = new UseCounts<string>();
+  #opened = new RefCounts<string>();
   #asking = new Set<string>();
 
   /** self: the agent's id. */

@@ -1,15 +1,15 @@
 import { Refusal } from '@parley/client';
 import { afterEach, expect, test } from 'vitest';
-import { speak } from '../i18n';
-import { notTaken } from '../conversation/assignRefusal';
-import { refusal, words } from './errorText';
+import { loadLocale } from '../i18n';
+import { assignRefusal } from '../conversation/assignRefusal';
+import { refusal, errorText } from './errorText';
 
 const refused = (code: string, message = 'Is not connected right now.') => new Refusal({ code, message });
 
-afterEach(() => speak('en'));
+afterEach(() => loadLocale('en'));
 
 test('a refusal about an agent has a subject', () => {
-  const said = (code: string, agent: string) => notTaken(refused(code), agent, 'Sales');
+  const said = (code: string, agent: string) => assignRefusal(refused(code), agent, 'Sales');
   expect([
     said('offline', 'Jonas'),
     said('full', 'Jonas'),
@@ -28,11 +28,11 @@ test('a refusal about an agent has a subject', () => {
 });
 
 test('the client’s own codes are not the server’s', () => {
-  expect([words(refused('no_connection', 'No connection')), words(refused('offline')), words(new Error('x'))]).toEqual([
-    'No connection. Try again',
-    'Is not connected right now.',
-    'This did not work. Try again',
-  ]);
+  expect([
+    errorText(refused('no_connection', 'No connection')),
+    errorText(refused('offline')),
+    errorText(new Error('x')),
+  ]).toEqual(['No connection. Try again', 'Is not connected right now.', 'This did not work. Try again']);
 });
 
 test('beside a button for another try nothing speaks of it; where none can help there is no button', () => {
@@ -51,13 +51,13 @@ test('beside a button for another try nothing speaks of it; where none can help 
 });
 
 test('in another language the server’s English is not shown', async () => {
-  await speak('pl');
+  await loadLocale('pl');
   const busy = refused('busy', 'A lot is going on right now. Trying again.');
   expect([
-    words(busy),
+    errorText(busy),
     refusal(busy).said,
-    words(refused('of_tomorrow')),
-    notTaken(refused('full'), '', 'Sales'),
+    errorText(refused('of_tomorrow')),
+    assignRefusal(refused('full'), '', 'Sales'),
   ]).toEqual([
     'Serwer jest teraz bardzo obciążony. Spróbuj ponownie',
     'Serwer jest teraz bardzo obciążony',

@@ -12,7 +12,7 @@ function again(error: unknown): boolean {
 }
 
 /** A sentence for any kind of error, never only a code. */
-export function words(error: unknown): string {
+export function errorText(error: unknown): string {
   if (!(error instanceof Refusal)) return t('thenTryAgain', { why: t('notDone') });
   return list('faults')[error.code] !== undefined && error.do !== 'fix' && again(error)
     ? t('thenTryAgain', { why: said(error) })

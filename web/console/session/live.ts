@@ -21,27 +21,27 @@ import {
 import { originOf } from '../../kit/gateway';
 import type { Config } from '../settings/model/config';
 import { t } from '../i18n';
-import { answer, take } from '../offers/answerOffer';
+import { answerOffer, acceptOfferById } from '../offers/answerOffer';
 import { clearWithCause, isMine } from './causes';
 import { namesOf, renameCentre, renameRow } from './centre';
 import { Conversations } from './conversations';
 import { Desktop, PUSH_OWNER } from '../notifications/desktop';
 import { Drafts } from '../conversation/composer/drafts';
-import { Given } from '../offers/assignmentTracker';
+import { AssignmentTracker } from '../offers/assignmentTracker';
 import { mine, parked, takesPart } from '../lists/groups';
 import { Notifier } from '../notifications/notifier';
 import { local } from './storage';
 import { Keymap } from '../keyboard/keymap';
 import { Leader, type Locks } from '../notifications/leader';
 import { SeenBuckets } from '../lists/seenBuckets';
-import { UseCounts } from './refCounts';
+import { RefCounts } from './refCounts';
 import type { AgentView, Me, Mention, QueueView } from './me';
 import { ofEvent, ofMe } from '../offers/offerActions';
-import { type OfferAct, type OfferCard, reduceOffers } from '../offers/offerCards';
+import { type OfferAction, type OfferCard, reduceOffers } from '../offers/offerCards';
 import { toldOf } from '../conversation/mentions';
 import { asNotes } from '../conversation/composer/notes';
 import { PrefStore } from './prefs';
-import { called, firstName } from '../conversation/rows';
+import { conversationLabel, firstName } from '../conversation/rows';
 import type { Session } from './session';
 import { Bell } from '../notifications/sound';
 import { Store, type Toast } from './store';
@@ -87,8 +87,8 @@ export class Live {
   go: (to: string, state?: object) => void = () => {};
 
   #notifier: Notifier;
-  #given: Given;
-  #watched = new UseCounts<string>();
+  #given: AssignmentTracker;
+  #watched = new RefCounts<string>();
   #names = new Map<string, string>();
   #caughtUp = 0;
   #wasOnline = false;
@@ -132,7 +132,7 @@ export class Live {
     this.lane = new Lane(this.connection);
     this.conversations = new Conversations(this.connection, this.lane, this.store, session.agent.id);
     this.conversations.told = (conv) => this.#gave(conv);
-    this.#given = new Given(session.agent.id);
+    this.#given = new AssignmentTracker(session.agent.id);
     this.subjects = new Subjects((conv, before) => this.connection.request('history', { conv, before }));
     this.outbox = new Outbox(this.connection, kept, `parley.line.${session.agent.id}.`);
     this.notes = new Outbox(
@@ -282,7 +282,7 @@ export class Live {
     });
   }
 
-  offers(act: OfferAct): void {
+  offers(act: OfferAction): void {
     const offers = reduceOffers(this.store.state.offers as never, act);
     if (offers === this.store.state.offers) return;
     this.store.set({ offers });
@@ -303,12 +303,12 @@ export class Live {
 
   /** Accepts or declines an offer and shows the result on its card. */
   answer(card: OfferCard, what: 'accept' | 'decline'): Promise<void> {
-    return answer(this, card, what);
+    return answerOffer(this, card, what);
   }
 
   /** Accepts an offer after a click on a notification. */
   take(offer: string): void {
-    take(this, offer);
+    acceptOfferById(this, offer);
   }
 
   /** Turns notifications in this browser while no page is open on or off, according to the preferences. Errors: Refusal. */
@@ -377,11 +377,14 @@ export class Live {
   #notSent({ conv, error, key }: Item): void {
     const row = this.store.state.rows.get(conv);
     if (row)
-      this.toast(t('lineNotSent', { conv: called(row), why: error ? refusal(new Refusal(error)).said : '' }).trim(), {
-        bad: true,
-        action: { name: t('open'), run: () => this.#open(row) },
-        cause: ({ outbox, notes }) => [...outbox, ...notes].some((i) => i.key === key && i.state === 'failed'),
-      });
+      this.toast(
+        t('lineNotSent', { conv: conversationLabel(row), why: error ? refusal(new Refusal(error)).said : '' }).trim(),
+        {
+          bad: true,
+          action: { name: t('open'), run: () => this.#open(row) },
+          cause: ({ outbox, notes }) => [...outbox, ...notes].some((i) => i.key === key && i.state === 'failed'),
+        },
+      );
   }
 
   /** The conversation was closed, so the message started a new one. The text being written moves there. */
@@ -419,7 +422,7 @@ export class Live {
       event.seq > had.seq &&
       mine(had, this.session.agent.id)
     )
-      this.toast(t('lateTaken', { name: event.body.agent.name, conv: called(had) }));
+      this.toast(t('lateTaken', { name: event.body.agent.name, conv: conversationLabel(had) }));
     this.conversations.changed(conv);
   }
 
@@ -437,7 +440,7 @@ export class Live {
     const said = t(why === 'declined' ? 'nameDeclined' : why === 'lapsed' ? 'nameLapsed' : 'nameLost', {
       name: agent.name,
     });
-    this.toast(`${called(row)}: ${said}`, {
+    this.toast(`${conversationLabel(row)}: ${said}`, {
       action: { name: t('open'), run: () => this.#open(row) },
       cause: isMine(conv, this.session.agent.id),
     });
@@ -460,8 +463,8 @@ export class Live {
     if (!came) return;
     if (came.how === 'returned') return this.#notifier.message(row, row.last?.text ?? '', this.now());
     const said = came.by
-      ? t('gaveYou', { name: firstName(came.by.name), conv: called(row) })
-      : t('wereGiven', { conv: called(row) });
+      ? t('gaveYou', { name: firstName(came.by.name), conv: conversationLabel(row) })
+      : t('wereGiven', { conv: conversationLabel(row) });
     this.#notifier.given(row, said, this.now());
     this.toast(said, {
       action: { name: t('open'), run: () => this.#open(row) },
@@ -545,7 +548,7 @@ export class Live {
     if (!row || this.seen(conv) >= seq) return;
     const said = t(toldOf(mention, row, this.session.agent.id), { name: by.name });
     this.#notifier.given(row, said, this.now());
-    this.toast(`${said}: ${called(row)}`, { action: { name: t('open'), run: () => this.#open(row) } });
+    this.toast(`${said}: ${conversationLabel(row)}`, { action: { name: t('open'), run: () => this.#open(row) } });
   }
 
   #readMentions(): void {

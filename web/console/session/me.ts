@@ -59,7 +59,7 @@ export function replyDue({
 }
 
 /** The effective presence: an agent without a connection gets no conversation, whatever they chose. */
-export function stands({ connected, presence }: AgentView): Presence {
+export function effectivePresence({ connected, presence }: AgentView): Presence {
   return connected ? presence : 'offline';
 }
 

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { UseCounts } from './refCounts';
+import { RefCounts } from './refCounts';
 
 test('the first look begins, the last one ends, and it can begin again', () => {
-  const uses = new UseCounts<string>();
+  const uses = new RefCounts<string>();
   const did: string[] = [];
   const look = () =>
     uses.look(

@@ -1,5 +1,5 @@
 /** Objects that are in use, and by how many panes. The first use starts something, and the last one ends it. */
-export class UseCounts<K> {
+export class RefCounts<K> {
   #panes = new Map<K, number>();
 
   has(key: K): boolean {

@@ -1,12 +1,12 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { day } from '../format/clock';
-import { Ticks } from './ticker';
+import { Ticker } from './ticker';
 
 beforeEach(() => void vi.useFakeTimers({ now: 10_300 }));
 afterEach(() => void vi.useRealTimers());
 
 test('one timer tells everybody each full step, and ends with the last of them', () => {
-  const ticks = new Ticks(() => Date.now(), 1_000);
+  const ticks = new Ticker(() => Date.now(), 1_000);
   const heard: number[] = [];
   const off = [ticks.subscribe(() => heard.push(ticks.step())), ticks.subscribe(() => heard.push(-ticks.step()))];
   expect(ticks.step()).toBe(10_000);
@@ -24,7 +24,7 @@ test('one timer tells everybody each full step, and ends with the last of them',
 
 test('the step follows a clock that was put right', () => {
   let off = 0;
-  const ticks = new Ticks(() => Date.now() + off, 1_000);
+  const ticks = new Ticker(() => Date.now() + off, 1_000);
   off = 172_800_000;
   expect(ticks.step()).toBe(172_810_000);
 });
@@ -32,7 +32,7 @@ test('the step follows a clock that was put right', () => {
 test('"Today" is "Yesterday" from midnight on', () => {
   const written = new Date(2026, 1, 3, 23, 58, 30).getTime();
   vi.setSystemTime(written);
-  const ticks = new Ticks(() => Date.now(), 60_000);
+  const ticks = new Ticker(() => Date.now(), 60_000);
   let heading = '';
   const off = ticks.subscribe(() => (heading = day(written, ticks.step())));
   vi.advanceTimersByTime(60_000);

@@ -1,5 +1,5 @@
 /** A clock with whole steps and one timer for all subscribers. With a timer for each row, scrolling a list was noticeably slower. */
-export class Ticks {
+export class Ticker {
   #now: () => number;
   #every: number;
   #listeners = new Set<() => void>();

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { Link, useNavigate } from 'react-router';
 import { firstName } from '../conversation/rows';
-import { words } from '../session/errorText';
+import { errorText } from '../session/errorText';
 import { Avatar } from '../ui/bits';
 import { useLive } from '../session/context';
 import { rich } from '../ui/rich';
@@ -9,7 +9,7 @@ import { SetState } from '../supervise/lazyState';
 import { useHold } from '../shell/Upgrade';
 import { length } from '../format/text';
 import { t } from './locales';
-import { useBench, useWork } from './editorContext';
+import { useEditor, useEditorState } from './editorContext';
 import { Changes } from './Changes';
 import { Fields, TextField, useField } from './Fields';
 import { Copy } from './Install';
@@ -21,9 +21,9 @@ import { address } from '../root';
 
 /** The panel of one agent, beside the table: sign-in link, password and account. */
 export function AgentPanel({ agent }: { agent: Agent }) {
-  const bench = useBench();
+  const editor = useEditor();
   const navigate = useNavigate();
-  const { config, edits } = useWork();
+  const { config, edits } = useEditorState();
   const key = keyOf('agent', agent.id);
   const fresh = edits.fresh.has(key);
   const self = agent.id === useLive().session.agent.id;
@@ -42,7 +42,7 @@ export function AgentPanel({ agent }: { agent: Agent }) {
           <button
             type="button"
             className="btn sm ghost"
-            onClick={() => (bench.forget(key), void navigate('/settings/agents'))}
+            onClick={() => (editor.forget(key), void navigate('/settings/agents'))}
           >
             {t('dropIt')}
           </button>
@@ -66,7 +66,7 @@ export function AgentPanel({ agent }: { agent: Agent }) {
 }
 
 function Offered({ agent }: { agent: Agent }) {
-  const { config } = useWork();
+  const { config } = useEditorState();
   const own = (config?.queues ?? []).filter((q) => rankOf(agent, q.id) !== undefined);
   if (agent.deactivated) return <p className="hint">{t('deactivatedNoOffers')}</p>;
   return (
@@ -100,7 +100,7 @@ function Invite({ agent }: { agent: Agent }) {
       const ok = await live.connection.call<{ link: string }>('issue_link', { agent: agent.id, valid_ms: valid });
       setLink(`${address()}/login#link=${ok.link}`);
     } catch (error) {
-      setFault(words(error));
+      setFault(errorText(error));
     }
     setBusy(false);
   };
@@ -180,7 +180,7 @@ function Password({ agent }: { agent: Agent }) {
       setText('');
       setSaid({ bad: false, words: t('passwordSetFor', { name: agent.name, login: agent.login }) });
     } catch (error) {
-      setSaid({ bad: true, words: words(error) });
+      setSaid({ bad: true, words: errorText(error) });
     }
     setBusy(false);
   };

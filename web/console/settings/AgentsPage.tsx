@@ -7,7 +7,7 @@ import { media, usePhone } from '../ui/mediaQuery';
 import { ON_TOP } from '../ui/PopMenu';
 import { t } from './locales';
 import { AccountState, AgentPanel } from './AgentPanel';
-import { useBench, useWork } from './editorContext';
+import { useEditor, useEditorState } from './editorContext';
 import { FaultLine, useField, useTyped } from './Fields';
 import { RankBox } from './Members';
 import { type Agent, idOf, keyOf } from './model/config';
@@ -16,7 +16,7 @@ import { agentsWith, FIRST, rankOf, withRank } from './model/members';
 import { centreLimit } from './model/overruled';
 import { Gone, Page } from './Page';
 import { nameFirst } from './SaveBar';
-import { AllBox, type Picks, SeveralBar, usePicks } from './BulkEditBar';
+import { AllBox, type Picks, BulkEditBar, usePicks } from './BulkEditBar';
 import { Unsaved } from './Unsaved';
 
 /**
@@ -31,8 +31,8 @@ const useBeside = media('(min-width: 1280px)');
  */
 export function AgentsPage() {
   const { id } = useParams();
-  const { config, edits } = useWork();
-  const bench = useBench();
+  const { config, edits } = useEditorState();
+  const editor = useEditor();
   const navigate = useNavigate();
   const phone = usePhone();
   const beside = useBeside();
@@ -48,7 +48,7 @@ export function AgentsPage() {
   const add = () => {
     // If there is only one queue, new agents are added to it.
     const queues = config?.queues.length === 1 ? [{ queue: config.queues[0]!.id, rank: 1 }] : [];
-    const key = bench.begin('agent', { name: '', login: '', role: 'agent', limit: -1, queues });
+    const key = editor.begin('agent', { name: '', login: '', role: 'agent', limit: -1, queues });
     nameFirst(key);
     void navigate(`/settings/agents/${idOf(key)}`);
   };
@@ -90,7 +90,7 @@ export function AgentsPage() {
           <div className="picks">
             {phone && <AllBox picks={picks} shown={shown} />}
             {picks.agents.length > 0 ? (
-              <SeveralBar picks={picks} shown={shown} />
+              <BulkEditBar picks={picks} shown={shown} />
             ) : phone ? (
               <label htmlFor="all-agents">{t('allShown')}</label>
             ) : (
@@ -134,7 +134,7 @@ export function AgentsPage() {
 /** One agent in the table. limit: whether the column for the limit is shown; the panel takes its space. */
 function AgentRow({ agent, on, limit, picks }: { agent: Agent; on: boolean; limit: boolean; picks: Picks }) {
   const key = keyOf('agent', agent.id);
-  const { config, edits } = useWork();
+  const { config, edits } = useEditorState();
   const off = config?.agents.find((a) => a.id === agent.id)?.deactivated;
   const who = agent.name || t('theNewAgent');
   return (
@@ -185,7 +185,7 @@ function AgentRow({ agent, on, limit, picks }: { agent: Agent; on: boolean; limi
 function Cell({ of: key, name, label, narrow = false }: { of: string; name: string; label: string; narrow?: boolean }) {
   const b = useField(key, name);
   const typed = useTyped(b);
-  const { config } = useWork();
+  const { config } = useEditorState();
   return (
     <span className={`cell ${narrow ? 'narrow' : ''} ${b.changed ? 'chg' : ''}`}>
       <input
@@ -232,7 +232,7 @@ function RoleCell({ of: key, label }: { of: string; label: string }) {
 /** The queues of an agent in one line. When opened, it has a switch and a rank for each queue. */
 function QueuesCell({ of: key, agent, who }: { of: string; agent: Agent; who: string }) {
   const b = useField(key, 'queues');
-  const { config } = useWork();
+  const { config } = useEditorState();
   const [open, setOpen] = useState(false);
   const own = (config?.queues ?? []).filter((q) => rankOf(agent, q.id) !== undefined);
   const said = own.map((q) => `${q.name} ${rankOf(agent, q.id)}`).join(', ');

@@ -13,7 +13,7 @@ import { useHold } from '../shell/Upgrade';
 import { t as s } from './locales';
 import { t } from '../supervise/locales';
 import './articles.css';
-import { useWork } from './editorContext';
+import { useEditorState } from './editorContext';
 import { Unsaved } from './ConfirmLeave';
 import { Page } from './Page';
 
@@ -135,7 +135,7 @@ const differ = (a: Article, b: Article, field: (typeof FIELDS)[number]) => (a[fi
 function Editor({ article: opened, done }: { article: Article; done: () => void }) {
   const [article, setArticle] = useState(opened); // as it is saved, as far as this page knows
   const live = useLive();
-  const { config } = useWork();
+  const { config } = useEditorState();
   const [now, setNow] = useState(article);
   const [why, setWhy] = useState('');
   const [asks, setAsks] = useState(false);

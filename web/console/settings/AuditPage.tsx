@@ -6,20 +6,20 @@ import { convPath } from '../lists/buckets';
 import { presenceWord } from '../session/me';
 import { refusal } from '../session/errorText';
 import { number } from '../i18n';
-import { Empty, Icon, Skeleton, whole } from '../ui/bits';
+import { Empty, Icon, Skeleton, fullDateTooltip } from '../ui/bits';
 import { useLive } from '../session/context';
 import { DayField } from '../ui/DayField';
 import { useChange } from '../ui/useTyped';
 import { t as s } from './locales';
 import { list, t } from '../supervise/locales';
 import './audit.css';
-import { useWork } from './editorContext';
+import { useEditorState } from './editorContext';
 import {
   auditQuery,
   auditTable,
-  deedOf,
+  auditActionText,
   type Entry,
-  fateOf,
+  changeText,
   fieldName,
   objectOf,
   type Page as Found,
@@ -30,13 +30,13 @@ import {
 import { keyOf, type Kind, KINDS } from './model/config';
 import { Page } from './Page';
 import { pathOf } from './paths';
-import { useWords } from './useValueText';
+import { useValueText } from './useValueText';
 
 /** The audit log: who changed what, and when. The filters stand in the address. */
 export function AuditPage() {
   const live = useLive();
-  const { config } = useWork();
-  const words = useWords();
+  const { config } = useEditorState();
+  const words = useValueText();
   const zone = config?.settings.zone || 'UTC';
   const [search] = useSearchParams();
   const query = JSON.stringify(auditQuery(search, zone));
@@ -165,12 +165,12 @@ export function AuditPage() {
 const MOST = 10_000;
 
 function Row({ entry }: { entry: Entry }) {
-  const words = useWords();
+  const words = useValueText();
   const { object, changes = [] } = entry;
   const kind = object?.kind === 'mail' || object?.kind === 'identity_key' ? 'inbox' : object?.kind;
   const name = <b dir="auto">{object?.name || objectOf(entry)}</b>;
-  const deed = deedOf(entry);
-  const fate = fateOf(entry);
+  const deed = auditActionText(entry);
+  const chip = changeText(entry);
   const to =
     entry.did === 'erased'
       ? entry.contact
@@ -179,7 +179,7 @@ function Row({ entry }: { entry: Entry }) {
       : entry.conv && convPath(entry.number!, undefined, undefined, entry.conv);
   return (
     <li>
-      <time dateTime={new Date(entry.at).toISOString()} onPointerEnter={whole(entry.at)} className="meta num">
+      <time dateTime={new Date(entry.at).toISOString()} onPointerEnter={fullDateTooltip(entry.at)} className="meta num">
         {moment(entry.at)}
       </time>
       <span className="cut" dir="auto">
@@ -192,10 +192,10 @@ function Row({ entry }: { entry: Entry }) {
           <p>
             {object?.name && <span className="meta">{objectOf(entry)} </span>}
             {KINDS.some((k) => k === kind) ? <Link to={pathOf(keyOf(kind as Kind, object?.id))}>{name}</Link> : name}
-            {fate && (
+            {chip && (
               <>
                 {' '}
-                <span className="chip">{fate}</span>
+                <span className="chip">{chip}</span>
               </>
             )}
           </p>

@@ -1,5 +1,5 @@
 import { t } from './locales';
-import { useBench } from './editorContext';
+import { useEditor } from './editorContext';
 import { FaultLine, Label, useField, useTyped } from './Fields';
 import {
   contrast,
@@ -26,7 +26,7 @@ const SEEN = {
  * light and dark schemes.
  */
 export function BrandField({ of: key }: { of: string }) {
-  const bench = useBench();
+  const editor = useEditor();
   const b = useField(key, 'brand');
   const typed = useTyped(b);
   const text = String(b.value ?? '');
@@ -61,7 +61,7 @@ export function BrandField({ of: key }: { of: string }) {
       {b.fault && isColour(text) && better !== colour && (
         <p className="offer-shade">
           <span className="sw8" style={{ background: better }} aria-hidden="true" />
-          <button type="button" className="btn sm" onClick={() => bench.set(key, 'brand', better)}>
+          <button type="button" className="btn sm" onClick={() => editor.set(key, 'brand', better)}>
             {t('takeShade', { colour: better, ratio: ratioText(inkOn(better).ratio) })}
           </button>
           <span className="hint">{t('nearestShade')}</span>

@@ -6,7 +6,7 @@ import { useLive } from '../session/context';
 import { useCommand } from '../keyboard/KeyListener';
 import { ON_TOP, PopItem, PopMenu } from '../ui/PopMenu';
 import { count, t } from './locales';
-import { useBench, useWork } from './editorContext';
+import { useEditor, useEditorState } from './editorContext';
 import { type Agent, keyOf, type Member } from './model/config';
 import { Fault, field, optionsOf } from './model/fields';
 import { withRank } from './model/members';
@@ -85,7 +85,7 @@ export function AllBox({ picks, shown }: { picks: Picks; shown: readonly Agent[]
  * The controls that change all selected agents. The changes also appear in the rows of the agents and are saved with
  * them.
  */
-export function SeveralBar({ picks, shown }: { picks: Picks; shown: readonly Agent[] }) {
+export function BulkEditBar({ picks, shown }: { picks: Picks; shown: readonly Agent[] }) {
   const { agents, clear } = picks;
   const away = agents.filter((a) => !shown.some((s) => s.id === a.id)).length;
   return (
@@ -115,11 +115,11 @@ const keysOf = (agents: readonly Agent[]) => agents.map((a) => keyOf('agent', a.
 const people = (n: number) => count('nAgents', n);
 
 function Roles({ agents }: { agents: readonly Agent[] }) {
-  const bench = useBench();
+  const editor = useEditor();
   const self = useLive().session.agent.id;
   const [open, setOpen] = useState(false);
   const now = common(agents, (a) => a.role);
-  const put = (role: string) => (setOpen(false), bench.each(keysOf(agents), 'role', () => role));
+  const put = (role: string) => (setOpen(false), editor.each(keysOf(agents), 'role', () => role));
   return (
     <PopMenu
       open={open}
@@ -198,13 +198,13 @@ function Drop({
 
 /** Adds the agents to queues and removes them. If only some were in a queue, the third press restores the original state. */
 function Queues({ agents }: { agents: readonly Agent[] }) {
-  const bench = useBench();
-  const { config } = useWork();
+  const editor = useEditor();
+  const { config } = useEditorState();
   /** The agents as they were when the controls were opened; null while closed. */
   const [was, setWas] = useState<readonly Agent[] | null>(null);
   const press = (queue: string) => {
     const share = pressed(shareOf(agents, queue), shareOf(was!, queue));
-    bench.each(keysOf(agents), 'queues', (of) => {
+    editor.each(keysOf(agents), 'queues', (of) => {
       const now = of as unknown as Agent;
       return withRank(
         of.queues as Member[] | undefined,
@@ -265,8 +265,8 @@ function QueueBox({
 }
 
 function Limit({ agents }: { agents: readonly Agent[] }) {
-  const bench = useBench();
-  const { config } = useWork();
+  const editor = useEditor();
+  const { config } = useEditorState();
   const f = field('agent', 'limit');
   const now = common(agents, (a) => f.write(a.limit));
   const [typed, setTyped] = useState<string | null>(null);
@@ -275,7 +275,7 @@ function Limit({ agents }: { agents: readonly Agent[] }) {
   const put = () => {
     const [value, wrong] = read(f, typed ?? '');
     if (wrong) return setFault(wrong);
-    bench.each(keysOf(agents), 'limit', () => value);
+    editor.each(keysOf(agents), 'limit', () => value);
     open(false);
   };
   return (

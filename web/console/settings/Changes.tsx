@@ -1,15 +1,15 @@
 import { Icon } from '../ui/bits';
 import { t } from './locales';
-import { useBench, useWork } from './editorContext';
+import { useEditor, useEditorState } from './editorContext';
 import { type Key, kindOf, type Thing, thing } from './model/config';
 import { field } from './model/fields';
-import { useWords } from './useValueText';
+import { useValueText } from './useValueText';
 
 /** The old and new values of all changes on this page, and when they take effect. */
 export function Changes({ keys, none }: { keys: readonly Key[]; none: string }) {
-  const bench = useBench();
-  const { config, edits } = useWork();
-  const words = useWords();
+  const editor = useEditor();
+  const { config, edits } = useEditorState();
+  const words = useValueText();
   if (!config) return null;
   const list = keys.flatMap((key) =>
     edits.fresh.has(key) ? [] : Object.entries(edits.objects.get(key) ?? {}).map(([name, e]) => ({ key, name, e })),
@@ -34,7 +34,7 @@ export function Changes({ keys, none }: { keys: readonly Key[]; none: string }) 
                 className="ib sm"
                 aria-label={t('undoLabel', { label })}
                 title={t('undoThis')}
-                onClick={() => bench.drop(key, name)}
+                onClick={() => editor.drop(key, name)}
               >
                 <Icon name="refresh" className="sm" />
               </button>

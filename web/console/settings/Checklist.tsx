@@ -4,7 +4,7 @@ import { Icon } from '../ui/bits';
 import { useLive, useLiveState } from '../session/context';
 import { usePhone } from '../ui/mediaQuery';
 import { t } from './locales';
-import { useWork } from './editorContext';
+import { useEditorState } from './editorContext';
 import { look, type Mark, type Step, steps } from './model/checklist';
 import { Page, SettingsNav } from './Page';
 
@@ -12,7 +12,7 @@ import { Page, SettingsNav } from './Page';
  * The first page of the settings: the steps that a new centre still needs, and later the inboxes. On a phone it shows
  * the navigation.
  */
-export function Begin() {
+export function Checklist() {
   const phone = usePhone();
   const { list, over, hide } = useSteps();
   if (phone) {
@@ -46,7 +46,7 @@ export function Begin() {
  */
 function useSteps() {
   const live = useLive();
-  const { config } = useWork();
+  const { config } = useEditorState();
   const figures = useLiveState((s) => s.queues);
   const name = `parley.begin.${live.session.agent.id}`;
   const [mark] = useState(() => live.kept.get(name) as Mark);

@@ -1,26 +1,26 @@
 import { useEffect } from 'react';
-import { useStop } from '../ui/NavigationGuards';
+import { useNavigationGuard } from '../ui/NavigationGuards';
 import { Sheet } from '../ui/Sheet';
 import { useHold } from '../shell/Upgrade';
 import { count, t } from './locales';
-import { useBench, useWork } from './editorContext';
+import { useEditor, useEditorState } from './editorContext';
 import { useSave } from './SaveBar';
 
 /**
  * Asks for confirmation when somebody leaves the settings with unsaved changes. Changes are kept when moving between
  * pages of the settings.
  */
-export function Leave() {
-  const bench = useBench();
+export function ConfirmLeave() {
+  const editor = useEditor();
   const [save, question] = useSave();
-  const { edits } = useWork();
+  const { edits } = useEditorState();
   useHold(edits.count > 0 ? t('whenSavedOrDiscarded') : '');
   return (
     <>
       <Unsaved
         changes={edits.count}
         save={save}
-        discard={() => bench.discard()}
+        discard={() => editor.discard()}
         stops={(to) => !to.startsWith('/settings')}
       />
       {question}
@@ -41,7 +41,7 @@ export function Unsaved({
   stops: (to: string) => boolean;
 }) {
   const dirty = changes > 0;
-  const blocker = useStop(({ nextLocation }) => dirty && stops(nextLocation.pathname));
+  const blocker = useNavigationGuard(({ nextLocation }) => dirty && stops(nextLocation.pathname));
   useEffect(() => {
     if (!dirty) return;
     const hold = (e: BeforeUnloadEvent) => e.preventDefault();

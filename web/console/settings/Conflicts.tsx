@@ -1,19 +1,19 @@
 import { Icon } from '../ui/bits';
 import { count, t } from './locales';
-import { useBench, useWork } from './editorContext';
+import { useEditor, useEditorState } from './editorContext';
 import { kindOf, type Thing } from './model/config';
 import type { Clash } from './model/edits';
 import { field } from './model/fields';
-import { useWords } from './useValueText';
+import { useValueText } from './useValueText';
 
 /**
  * Conflicts with changes that somebody else has saved. Both values are shown side by side, and one has to be chosen
  * for each field.
  */
-export function Clashes() {
-  const bench = useBench();
-  const { clashes, theirs, config, edits } = useWork();
-  const words = useWords();
+export function Conflicts() {
+  const editor = useEditor();
+  const { clashes, theirs, config, edits } = useEditorState();
+  const words = useValueText();
   if (clashes.length === 0 || !config) return null;
   const name = (c: Clash) => String((edits.of(config, c.key) as Thing | undefined)?.name ?? '');
   return (
@@ -43,7 +43,7 @@ export function Clashes() {
                     type="button"
                     className="btn sm"
                     aria-label={t('takeTheirsOf', { label })}
-                    onClick={() => bench.drop(c.key, c.name)}
+                    onClick={() => editor.drop(c.key, c.name)}
                   >
                     {t('takeTheirs')}
                   </button>
@@ -54,7 +54,7 @@ export function Clashes() {
                     type="button"
                     className="btn sm"
                     aria-label={t('keepMineOf', { label })}
-                    onClick={() => bench.hold(c)}
+                    onClick={() => editor.hold(c)}
                   >
                     {t('keepMine')}
                   </button>

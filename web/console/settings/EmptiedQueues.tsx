@@ -3,19 +3,19 @@ import { Icon } from '../ui/bits';
 import { useLive, useLiveState } from '../session/context';
 import { rich } from '../ui/rich';
 import { count, t } from './locales';
-import { useBench, useWork } from './editorContext';
+import { useEditor, useEditorState } from './editorContext';
 import { keyOf } from './model/config';
 import { type Emptied, emptied } from './model/members';
 
 /** Warns above the save bar that changes take the last member out of a queue, and asks which queue gets its customers. */
 export function EmptiedQueues() {
-  const { config, edits } = useWork();
+  const { config, edits } = useEditorState();
   if (!config || edits.count === 0) return null;
   return emptied(config, edits).map((e) => <EmptiedQueue key={e.queue.id} {...e} />);
 }
 
 function EmptiedQueue({ queue, others }: Emptied) {
-  const bench = useBench();
+  const editor = useEditor();
   const live = useLive();
   useEffect(() => live.watch('queues'), [live]);
   const waiting = useLiveState((s) => s.queues)?.find((q) => q.id === queue.id)?.waiting;
@@ -32,7 +32,7 @@ function EmptiedQueue({ queue, others }: Emptied) {
         id={id}
         className="in"
         value={queue.fallback ?? ''}
-        onChange={(e) => bench.set(keyOf('queue', queue.id), 'fallback', e.target.value)}
+        onChange={(e) => editor.set(keyOf('queue', queue.id), 'fallback', e.target.value)}
       >
         <option value="">{t('noneMayWait')}</option>
         {others.map((o) => (

@@ -1,7 +1,7 @@
 import { type ReactNode, useState } from 'react';
 import { Link } from 'react-router';
 import { t } from './locales';
-import { useBench, useWork } from './editorContext';
+import { useEditor, useEditorState } from './editorContext';
 import { HoursField } from './HoursField';
 import { type Attribute, idOf, type Key, kindOf, type Thing } from './model/config';
 import { type Field, field, fieldsOf } from './model/fields';
@@ -27,8 +27,8 @@ interface Bound {
 
 /** Returns one field of an object, with unsaved changes applied. */
 export function useField(key: Key, name: string): Bound {
-  const bench = useBench();
-  const { edits, config } = useWork();
+  const editor = useEditor();
+  const { edits, config } = useEditorState();
   const f = field(kindOf(key), name);
   const of = (config && edits.of(config, key)) ?? {};
   const edit = edits.edit(key, name);
@@ -43,8 +43,8 @@ export function useField(key: Key, name: string): Bound {
     changed: edit !== undefined && !edits.fresh.has(key),
     fault,
     overruled: config ? overruled(config, edits, key, name) : '',
-    set: (value) => bench.set(key, name, value),
-    type: (text) => bench.type(key, name, text),
+    set: (value) => editor.set(key, name, value),
+    type: (text) => editor.type(key, name, text),
     aria: { id, 'aria-invalid': fault ? true : undefined, 'aria-describedby': fault ? `${id}-fault` : undefined },
   };
 }
@@ -267,7 +267,7 @@ function Control({ of: key, f }: { of: Key; f: Field }) {
 /** The attributes of conversations as check boxes; required ones are checked. */
 function RequiredField({ of: key, name }: { of: Key; name: string }) {
   const b = useField(key, name);
-  const { config, edits } = useWork();
+  const { config, edits } = useEditorState();
   const chosen = (b.value as string[] | undefined) ?? [];
   const fresh = [...edits.fresh.keys()]
     .filter((k) => kindOf(k) === 'attribute')
@@ -301,7 +301,7 @@ function RequiredField({ of: key, name }: { of: Key; name: string }) {
 
 /** Selects another queue or none. */
 function QueueField({ of: key, name }: { of: Key; name: string }) {
-  const { config } = useWork();
+  const { config } = useEditorState();
   const others = (config?.queues ?? []).filter((q) => q.id !== idOf(key));
   return <SelectField of={key} name={name} options={[{ id: '', name: t('noneOption') }, ...others]} />;
 }

@@ -2,7 +2,7 @@ import { useRef } from 'react';
 import { Link } from 'react-router';
 import { Icon } from '../ui/bits';
 import { t } from './locales';
-import { useWork } from './editorContext';
+import { useEditorState } from './editorContext';
 import { AreaField, FaultLine, Section, SwitchField, TextField, useField } from './Fields';
 import { type Attribute, type Key, type Topic } from './model/config';
 import { optionsOf } from './model/fields';
@@ -85,7 +85,7 @@ function Order<T>({
 
 /** The fields before a chat, or those of a ticket. */
 function FormFields({ of: key, ticket = false }: { of: Key; ticket?: boolean }) {
-  const { config } = useWork();
+  const { config } = useEditorState();
   const form = useField(key, ticket ? 'ticket_form' : 'form');
   const must = useField(key, ticket ? 'ticket_required' : 'form_required');
   const { keys: listed, required } = (ticket ? askedForTicket : asked)(form.of);
@@ -164,7 +164,7 @@ function FormFields({ of: key, ticket = false }: { of: Key; ticket?: boolean }) 
 }
 
 function Topics({ of: key }: { of: Key }) {
-  const { config } = useWork();
+  const { config } = useEditorState();
   const b = useField(key, 'topics');
   const list = useRef<HTMLUListElement>(null);
   const topics = (b.value as Topic[] | undefined) ?? [];

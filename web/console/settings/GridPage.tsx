@@ -5,7 +5,7 @@ import { Avatar, Empty, Icon } from '../ui/bits';
 import { useLive } from '../session/context';
 import { t as s } from './locales';
 import { type Key, t } from '../supervise/locales';
-import { useBench, useWork } from './editorContext';
+import { useEditor, useEditorState } from './editorContext';
 import { type Agent, keyOf, type Queue } from './model/config';
 import { type Fault, readGrid, writeGrid } from './model/grid';
 import { agentsWith, FIRST, LAST, managed, rankOf, withRank } from './model/members';
@@ -13,7 +13,7 @@ import { Page } from './Page';
 
 /** All agents with their ranks in each queue, to change several at once. The save bar saves them. */
 export function GridPage() {
-  const { config, edits } = useWork();
+  const { config, edits } = useEditorState();
   const self = useLive().session.agent.id;
   const [wanted, setWanted] = useState('');
   const [report, setReport] = useState<Report | null>(null);
@@ -95,8 +95,8 @@ export function GridPage() {
 /** The rank of an agent in a queue; an empty field takes the agent out of it. Arrow keys move to the next agent. */
 function Rank({ agent, queue }: { agent: Agent; queue: Queue }) {
   const live = useLive();
-  const bench = useBench();
-  const { config } = useWork();
+  const editor = useEditor();
+  const { config } = useEditorState();
   const [typed, setTyped] = useState<string | null>(null);
   const rank = rankOf(agent, queue.id);
   const saved = config?.agents.find((a) => a.id === agent.id);
@@ -106,7 +106,7 @@ function Rank({ agent, queue }: { agent: Agent; queue: Queue }) {
   const read = (text: string) => {
     setTyped(text);
     if (valid(text))
-      bench.set(
+      editor.set(
         keyOf('agent', agent.id),
         'queues',
         withRank(agent.queues, queue.id, text === '' ? null : Number(text)),
@@ -186,13 +186,15 @@ function Files({
   queues: readonly Queue[];
   report: (of: Report) => void;
 }) {
-  const bench = useBench();
+  const editor = useEditor();
   const live = useLive();
   const open = async (file: File) => {
     const found = readGrid(await file.arrayBuffer(), agents, queues);
     if (!found) return report({ said: t('noLoginColumn'), faults: [] });
     for (const p of found.places)
-      bench.each([keyOf('agent', p.agent)], 'queues', (a) => withRank((a as unknown as Agent).queues, p.queue, p.rank));
+      editor.each([keyOf('agent', p.agent)], 'queues', (a) =>
+        withRank((a as unknown as Agent).queues, p.queue, p.rank),
+      );
     report({
       said: found.places.length === 0 ? t('fileChangesNothing') : t('fileChanges', { n: found.places.length }),
       faults: found.faults,

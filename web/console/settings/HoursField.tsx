@@ -1,13 +1,13 @@
 import { useEffect, useRef, useState } from 'react';
 import { wallTime } from '../format/snooze';
 import { local } from '../session/storage';
-import { load as loaded } from '../ui/loadWithRetry';
+import { loadWithRetry } from '../ui/loadWithRetry';
 import { tag } from '../i18n';
 import { Icon } from '../ui/bits';
 import { useNow } from '../session/context';
 import { PopItem, PopMenu } from '../ui/PopMenu';
 import { t } from './locales';
-import { useWork } from './editorContext';
+import { useEditorState } from './editorContext';
 import { FaultLine, useField } from './Fields';
 import type { Key } from './model/config';
 import {
@@ -30,7 +30,7 @@ const dayText = (day: number) =>
 /** The business hours of a queue: a week, and dates with other times. */
 export function HoursField({ of: key }: { of: Key }) {
   const b = useField(key, 'hours');
-  const { config } = useWork();
+  const { config } = useEditorState();
   const hours = (b.value as Hours | undefined) ?? {};
   const centreZone = config?.settings.zone || 'UTC';
   // Without week and dates the queue is always open, whatever its zone is: the server stores nothing then.
@@ -287,7 +287,7 @@ function Exceptions({
   const latest = useRef({ holidays, put });
   latest.current = { holidays, put };
   const load = async (file: File) => {
-    const { readCalendar } = await loaded(() => import('./model/holidays'));
+    const { readCalendar } = await loadWithRetry(() => import('./model/holidays'));
     const found = readCalendar(await file.arrayBuffer(), today);
     const now = latest.current;
     if (!found) return setTold({ text: t('notCalendar', { file: file.name }) });

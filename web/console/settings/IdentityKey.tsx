@@ -1,8 +1,8 @@
 import { useState } from 'react';
 import { useLive } from '../session/context';
-import { words } from '../session/errorText';
+import { errorText } from '../session/errorText';
 import { t } from './locales';
-import { useBench, useWork } from './editorContext';
+import { useEditor, useEditorState } from './editorContext';
 import { Copy } from './Install';
 
 const SHORTEST = 32;
@@ -34,8 +34,8 @@ interface Said {
 /** The key with which the site signs who its visitor is: it can be set and tested, but the server never sends it. It is saved at once. */
 export function IdentityKey({ inbox }: { inbox: string }) {
   const live = useLive();
-  const bench = useBench();
-  const { config } = useWork();
+  const editor = useEditor();
+  const { config } = useEditorState();
   const [key, setKey] = useState('');
   const [made, setMade] = useState(false);
   const [said, setSaid] = useState<Said | null>(null);
@@ -55,11 +55,11 @@ export function IdentityKey({ inbox }: { inbox: string }) {
       setKey('');
       setMade(false);
       setSaid({ bad: false, words: t(value ? 'identityKeySaved' : 'identityKeyRemoved') });
-      void bench.load();
+      void editor.load();
     } catch (error) {
       setSaid({
         bad: true,
-        words: (error as { code?: string }).code === 'invalid' ? t('identityKeyWrong') : words(error),
+        words: (error as { code?: string }).code === 'invalid' ? t('identityKeyWrong') : errorText(error),
       });
     }
     setBusy(false);
@@ -129,7 +129,7 @@ function TestToken({ inbox }: { inbox: string }) {
         words: accepted ? t('tokenAccepted', { who: name ? `${name} (${id})` : id }) : t(WHY[why!] ?? 'tokenClaims'),
       });
     } catch (error) {
-      setSaid({ bad: true, words: words(error) });
+      setSaid({ bad: true, words: errorText(error) });
     }
   };
   return (

@@ -2,7 +2,7 @@ import { useEffect } from 'react';
 import { Link, useNavigate, useParams } from 'react-router';
 import { rich } from '../ui/rich';
 import { t } from './locales';
-import { useBench, useWork } from './editorContext';
+import { useEditor, useEditorState } from './editorContext';
 import { BrandField } from './BrandField';
 import { Changes } from './Changes';
 import { AreaField, CardsField, Section, SelectField, SwitchField, TextField } from './Fields';
@@ -19,8 +19,8 @@ import { Preview } from './Preview';
 /** The settings of one inbox in tabs, with a preview of the chat that is updated while somebody types. */
 export function InboxPage() {
   const { id = '', tab = 'look' } = useParams();
-  const { config, edits } = useWork();
-  const bench = useBench();
+  const { config, edits } = useEditorState();
+  const editor = useEditor();
   const navigate = useNavigate();
   const key = keyOf('inbox', id);
   // On a phone there is no room for all tabs.
@@ -47,7 +47,7 @@ export function InboxPage() {
           <button
             type="button"
             className="btn sm ghost"
-            onClick={() => (bench.forget(key), void navigate('/settings/inboxes'))}
+            onClick={() => (editor.forget(key), void navigate('/settings/inboxes'))}
           >
             {t('dropIt')}
           </button>
@@ -87,7 +87,7 @@ export function InboxPage() {
 }
 
 function Parts({ of: key, tab, inbox, fresh }: { of: string; tab: Tab; inbox: Inbox; fresh: boolean }) {
-  const { config } = useWork();
+  const { config } = useEditorState();
   switch (tab) {
     case 'proactive':
       return (

@@ -1,7 +1,7 @@
 import { Link, useNavigate } from 'react-router';
 import { Empty, Icon } from '../ui/bits';
 import { count, t } from './locales';
-import { useBench, useWork } from './editorContext';
+import { useEditor, useEditorState } from './editorContext';
 import { idOf, type Inbox, keyOf } from './model/config';
 import { field } from './model/fields';
 import { Page } from './Page';
@@ -10,9 +10,9 @@ import { Unsaved } from './Unsaved';
 
 /** The list of inboxes; each belongs to a website or a part of one. */
 export function InboxesPage() {
-  const bench = useBench();
+  const editor = useEditor();
   const navigate = useNavigate();
-  const { config, edits } = useWork();
+  const { config, edits } = useEditorState();
   const fresh = [...edits.fresh.keys()]
     .filter((k) => k.startsWith('inbox '))
     .map((k) => edits.of(config!, k) as unknown as Inbox);
@@ -21,7 +21,7 @@ export function InboxesPage() {
     : [];
   const none = config?.queues.length === 0;
   const add = () => {
-    const key = bench.begin('inbox', { name: '', style: 'live_return', queue: config?.queues[0]?.id, rating: true });
+    const key = editor.begin('inbox', { name: '', style: 'live_return', queue: config?.queues[0]?.id, rating: true });
     nameFirst(key);
     void navigate(`/settings/inboxes/${idOf(key)}/look`);
   };

@@ -3,7 +3,7 @@ import { Icon } from '../ui/bits';
 import { useLive } from '../session/context';
 import { rich } from '../ui/rich';
 import { count, t } from './locales';
-import { useWork } from './editorContext';
+import { useEditorState } from './editorContext';
 import { type Leaver, leavers } from './model/members';
 
 /**
@@ -14,7 +14,7 @@ const MOST = 10;
 
 /** Warns above the save bar about agents who are removed from a queue while they have conversations from it. */
 export function Leavers() {
-  const { config, edits } = useWork();
+  const { config, edits } = useEditorState();
   if (!config || edits.count === 0) return null;
   return leavers(config, edits)
     .slice(0, MOST)

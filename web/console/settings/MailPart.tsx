@@ -1,11 +1,11 @@
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
-import { words } from '../session/errorText';
+import { errorText } from '../session/errorText';
 import { useLive } from '../session/context';
 import { type Key as Text, t } from './locales';
-import { useBench, useWork } from './editorContext';
+import { useEditor, useEditorState } from './editorContext';
 import { AreaField, Section, SwitchField, TextField } from './Fields';
 import { Unsaved } from './ConfirmLeave';
-import { Problems } from './MailProblems';
+import { MailProblems } from './MailProblems';
 import type { Inbox, Key, Mail, MailFinding, MailPreview } from './model/config';
 
 interface Said {
@@ -54,7 +54,7 @@ const PORTS: Record<Part, Record<string, number>> = {
 
 /** The e-mail of an inbox: its account, which is saved at once because of its secrets, and what its e-mails say. */
 export function MailPart({ of: key, inbox, fresh }: { of: Key; inbox: Inbox; fresh: boolean }) {
-  const { config } = useWork();
+  const { config } = useEditorState();
   const account = config?.mail?.[inbox.id];
   return (
     <>
@@ -70,7 +70,7 @@ export function MailPart({ of: key, inbox, fresh }: { of: Key; inbox: Inbox; fre
           <Account key={inbox.id} inbox={inbox.id} part="imap" account={account} />
         </Section>
       )}
-      {account && <Problems key={inbox.id} inbox={inbox.id} />}
+      {account && <MailProblems key={inbox.id} inbox={inbox.id} />}
       <Section id="unread" title={t('mailUnread')} means={t('mailUnreadMeans')}>
         <SwitchField of={key} name="mail_unread_off" />
         <TextField of={key} name="mail_after_ms" />
@@ -98,7 +98,7 @@ export function MailPart({ of: key, inbox, fresh }: { of: Key; inbox: Inbox; fre
  */
 function Account({ inbox, part, account }: { inbox: string; part: Part; account?: Mail }) {
   const live = useLive();
-  const bench = useBench();
+  const editor = useEditor();
   const box = useRef<HTMLDivElement>(null);
   const old = account?.[part];
   const smtp = part === 'smtp' ? account?.smtp : undefined;
@@ -128,7 +128,7 @@ function Account({ inbox, part, account }: { inbox: string; part: Part; account?
     } catch (error) {
       const field = (error as { details?: { field?: string } }).details?.field?.replace(`${part}.`, '');
       if (field && box.current!.querySelector(`[name="${field}"]`)) blame(field);
-      else setSaid({ bad: true, words: words(error) });
+      else setSaid({ bad: true, words: errorText(error) });
       return false;
     } finally {
       setBusy(false);
@@ -137,7 +137,7 @@ function Account({ inbox, part, account }: { inbox: string; part: Part; account?
   const put = (value: object, done: Text) =>
     act(async () => {
       await live.connection.call('put_mail', { inbox, [part]: value });
-      await bench.load();
+      await editor.load();
       setRound((n) => n + 1);
       setChanged(false);
       setSaid({ bad: false, words: t(done) });

@@ -11,7 +11,7 @@ import { Section } from './Fields';
 const UNSENT_MOST = 10;
 
 /** The e-mails of an inbox that were not sent or not taken, and why its mailbox cannot be read. */
-export function Problems({ inbox }: { inbox: string }) {
+export function MailProblems({ inbox }: { inbox: string }) {
   const [state, sent] = useMailState({ inbox });
   const unsent = state?.unsent ?? [];
   const { failing_since: since, why, held = [], left_out: leftOut = [] } = state?.mailboxes[0] ?? {};

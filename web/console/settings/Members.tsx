@@ -3,7 +3,7 @@ import { presenceGlyph, presenceWord } from '../session/me';
 import { Avatar, Icon, Slots } from '../ui/bits';
 import { useLive, useLiveState } from '../session/context';
 import { count, t } from './locales';
-import { useBench, useWork } from './editorContext';
+import { useEditor, useEditorState } from './editorContext';
 import { type Agent, keyOf, same } from './model/config';
 import { FIRST, LAST, membersOf, rankOf, withRank } from './model/members';
 
@@ -13,8 +13,8 @@ import { FIRST, LAST, membersOf, rankOf, withRank } from './model/members';
  */
 export function Members({ queue }: { queue: string }) {
   const live = useLive();
-  const bench = useBench();
-  const { config, edits } = useWork();
+  const editor = useEditor();
+  const { config, edits } = useEditorState();
   useEffect(() => live.watch('agents'), [live]);
   if (!config) return null;
   const now = config.agents.map((a) => edits.of(config, keyOf('agent', a.id)) as unknown as Agent);
@@ -26,7 +26,7 @@ export function Members({ queue }: { queue: string }) {
     (a) => !a.deactivated && rankOf(a, queue) === undefined && !saved.some((s) => s.id === a.id),
   );
   const put = (a: Agent, rank: number | null) =>
-    bench.set(keyOf('agent', a.id), 'queues', withRank(a.queues, queue, rank));
+    editor.set(keyOf('agent', a.id), 'queues', withRank(a.queues, queue, rank));
   const left = all.filter((a) => rankOf(a, queue) === undefined).length;
   return (
     <section id="members">
@@ -67,7 +67,7 @@ export function Members({ queue }: { queue: string }) {
 }
 
 function MemberRow({ agent, queue, put }: { agent: Agent; queue: string; put: (rank: number | null) => void }) {
-  const { config, edits } = useWork();
+  const { config, edits } = useEditorState();
   const view = useLiveState((s) => s.agents)?.get(agent.id);
   const rank = rankOf(agent, queue);
   const was = config?.agents.find((a) => a.id === agent.id)?.queues?.find((m) => m.queue === queue);

@@ -4,8 +4,8 @@ import { Empty, Icon, type IconName, Skeleton } from '../ui/bits';
 import { useLive } from '../session/context';
 import { Strips } from '../shell/Strips';
 import { t } from './locales';
-import { useBench, useWork } from './editorContext';
-import { Clashes } from './Conflicts';
+import { useEditor, useEditorState } from './editorContext';
+import { Conflicts } from './Conflicts';
 import { EmptiedQueues } from './EmptiedQueues';
 import { Leavers } from './Leavers';
 import { type Key, kindOf } from './model/config';
@@ -45,8 +45,8 @@ export function Page({
   full = false,
   children,
 }: Props) {
-  const { config, broken } = useWork();
-  const bench = useBench();
+  const { config, broken } = useEditorState();
+  const editor = useEditor();
   const up = crumbs.at(-1);
   useEffect(arrive);
   return (
@@ -81,7 +81,7 @@ export function Page({
             <Empty icon="oct" title={t('settingsNotRead')}>
               {broken}
               <br />
-              <button type="button" className="btn" style={{ marginTop: 10 }} onClick={() => void bench.load()}>
+              <button type="button" className="btn" style={{ marginTop: 10 }} onClick={() => void editor.load()}>
                 {t('tryAgain')}
               </button>
             </Empty>
@@ -89,7 +89,7 @@ export function Page({
         ) : (
           <form className="form" aria-label={title} noValidate onSubmit={(e) => e.preventDefault()}>
             {jump}
-            <Clashes />
+            <Conflicts />
             {config ? children : <Skeleton rows={6} height={60} />}
           </form>
         )}
@@ -108,7 +108,7 @@ export function Page({
 
 /** The navigation of the settings; a dot marks pages with unsaved changes. */
 export function SettingsNav() {
-  const { edits } = useWork();
+  const { edits } = useEditorState();
   const supervisor = useLive().session.agent.role === 'supervisor';
   const places = supervisor
     ? PLACES.map(({ group, pages }) => ({ group, pages: pages.filter((p) => OF_SUPERVISORS.includes(p.path)) })).filter(

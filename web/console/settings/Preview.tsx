@@ -2,7 +2,7 @@ import { useComputedColorScheme } from '@mantine/core';
 import { useEffect, useRef, useState } from 'react';
 import { locale } from '../i18n';
 import { t } from './locales';
-import { useWork } from './editorContext';
+import { useEditorState } from './editorContext';
 import type { Inbox } from './model/config';
 import { fieldsBefore } from './model/form';
 import { ROOT } from '../root';
@@ -44,7 +44,7 @@ export function Preview({ inbox, centre, greeting }: { inbox: Inbox; centre: str
   const [picked, setTheme] = useState<'light' | 'dark' | null>(null);
   const theme = picked ?? scheme;
   const [phone, setPhone] = useState(false);
-  const { config } = useWork();
+  const { config } = useEditorState();
   const look = JSON.stringify({
     parley: 'preview',
     greeting,

@@ -4,7 +4,7 @@ import { fold } from '../format/text';
 import { Empty, Gradually, Icon } from '../ui/bits';
 import '../conversation/properties/labels.css';
 import { t } from './locales';
-import { useBench, useWork } from './editorContext';
+import { useEditor, useEditorState } from './editorContext';
 import { Changes } from './Changes';
 import { AreaField, CardsField, FaultLine, Section, SwitchField, TextField, useField } from './Fields';
 import { type Attribute, idOf, type Key, keyOf, type Label, type Thing } from './model/config';
@@ -15,12 +15,12 @@ import { Unsaved } from './Unsaved';
 
 /** The labels and attributes with which agents describe conversations and customers. */
 export function LabelsPage() {
-  const bench = useBench();
+  const editor = useEditor();
   const navigate = useNavigate();
   const labels = useAll<Label>('label').sort((a, b) => (a.group ?? '').localeCompare(b.group ?? ''));
   const attributes = useAll<Attribute>('attribute');
   const add = (kind: 'label' | 'attribute', value: Thing) => {
-    const key = bench.begin(kind, { name: '', ...value });
+    const key = editor.begin(kind, { name: '', ...value });
     nameFirst(key);
     void navigate(`/settings/labels/${idOf(key)}`);
   };
@@ -86,7 +86,7 @@ export function LabelsPage() {
 
 /** Returns all objects of a kind with unsaved changes applied, new ones first. */
 function useAll<T>(kind: 'label' | 'attribute'): T[] {
-  const { config, edits } = useWork();
+  const { config, edits } = useEditorState();
   if (!config) return [];
   const fresh = [...edits.fresh.keys()].filter((k) => k.startsWith(`${kind} `));
   const saved = config[`${kind}s`].map((one) => {
@@ -155,15 +155,15 @@ function Table<T extends Label | Attribute>({
 /** The page of one label or attribute; the prefix of the identifier tells which. */
 export function PropertyPage() {
   const { id = '' } = useParams();
-  const { config, edits } = useWork();
-  const bench = useBench();
+  const { config, edits } = useEditorState();
+  const editor = useEditor();
   const navigate = useNavigate();
   const kind = id.startsWith('lbl_') ? 'label' : 'attribute';
   const key = keyOf(kind, id);
   const of = config && edits.of(config, key);
   if (config && !of)
     return <Gone what={t(kind === 'label' ? 'aLabel' : 'anAttribute')} to="/settings/labels" icon="tag" />;
-  const drop = () => (bench.forget(key), void navigate('/settings/labels'));
+  const drop = () => (editor.forget(key), void navigate('/settings/labels'));
   return (
     <Page
       crumbs={[
@@ -229,15 +229,15 @@ const keyFor = (name: unknown) =>
     .slice(0, 40);
 
 function AttributeFields({ of: key }: { of: Key }) {
-  const bench = useBench();
-  const { edits } = useWork();
+  const editor = useEditor();
+  const { edits } = useEditorState();
   const { of } = useField(key, 'key');
   const fresh = edits.fresh.has(key);
   const before = useRef(of.name);
   useEffect(() => {
     // The key follows the name until somebody enters a different key.
     if (fresh && of.name !== before.current && String(of.key ?? '') === keyFor(before.current))
-      bench.set(key, 'key', keyFor(of.name));
+      editor.set(key, 'key', keyFor(of.name));
     before.current = of.name;
   }, [of.name]);
   const fixed = ['key', 'type', 'subject'].map((name) => field('attribute', name));

@@ -3,7 +3,7 @@ import { Link, useNavigate, useParams } from 'react-router';
 import { Icon, Since } from '../ui/bits';
 import { useLive, useLiveState } from '../session/context';
 import { t } from './locales';
-import { useBench, useWork } from './editorContext';
+import { useEditor, useEditorState } from './editorContext';
 import { Changes } from './Changes';
 import { Fields, Section } from './Fields';
 import { Members } from './Members';
@@ -22,15 +22,15 @@ const JUMPS = [
 /** The settings of one queue: how its conversations are assigned, and which agents serve it. */
 export function QueuePage() {
   const { id = '' } = useParams();
-  const { config, edits } = useWork();
-  const bench = useBench();
+  const { config, edits } = useEditorState();
+  const editor = useEditor();
   const navigate = useNavigate();
   const key = keyOf('queue', id);
   const queue = config && (edits.of(config, key) as unknown as Queue | undefined);
   if (config && !queue) return <Gone what={t('aQueue')} to="/settings/queues" icon="stNew" />;
   const fresh = edits.fresh.has(key);
   const members = [...edits.objects.keys()].filter((k) => k.startsWith('agent ') && edits.edit(k, 'queues'));
-  const drop = () => (bench.forget(key), void navigate('/settings/queues'));
+  const drop = () => (editor.forget(key), void navigate('/settings/queues'));
   return (
     <Page
       crumbs={[
@@ -93,15 +93,15 @@ export function QueuePage() {
 }
 
 function PoolField({ of: key }: { of: string }) {
-  const { config, edits } = useWork();
-  const bench = useBench();
+  const { config, edits } = useEditorState();
+  const editor = useEditor();
   const pool = String((config && edits.of(config, key)?.pool) ?? '');
   return (
     <div>
       <label className="lbl" htmlFor="pool">
         {t('pool')}
       </label>
-      <select id="pool" className="in" value={pool} onChange={(e) => bench.renew(key, { pool: e.target.value })}>
+      <select id="pool" className="in" value={pool} onChange={(e) => editor.renew(key, { pool: e.target.value })}>
         {config?.pools.map((p) => (
           <option key={p.id} value={p.id} dir="auto">
             {p.name}
@@ -139,7 +139,7 @@ function Waiting({ id }: { id: string }) {
 }
 
 function UsedBy({ id }: { id: string }) {
-  const { config } = useWork();
+  const { config } = useEditorState();
   const administrator = useLive().session.agent.role === 'administrator';
   const inboxes = config?.inboxes.filter((i) => i.queue === id) ?? [];
   return (

@@ -3,7 +3,7 @@ import { Link, useNavigate } from 'react-router';
 import { Empty, Icon } from '../ui/bits';
 import { useLive, useLiveState } from '../session/context';
 import { t } from './locales';
-import { useBench, useWork } from './editorContext';
+import { useEditor, useEditorState } from './editorContext';
 import { idOf, keyOf, kindOf, type Queue } from './model/config';
 import { field } from './model/fields';
 import { managed, membersOf } from './model/members';
@@ -14,7 +14,7 @@ import { Unsaved } from './Unsaved';
 /** The list of queues. */
 export function QueuesPage() {
   const live = useLive();
-  const { config, edits } = useWork();
+  const { config, edits } = useEditorState();
   const figures = useLiveState((s) => s.queues);
   const add = useNewQueue();
   useEffect(() => live.watch('queues'), [live]);
@@ -115,14 +115,14 @@ export function QueuesPage() {
  * share.
  */
 function useNewQueue(): () => void {
-  const bench = useBench();
+  const editor = useEditor();
   const navigate = useNavigate();
   return () => {
-    const { config, edits } = bench.state;
+    const { config, edits } = editor.state;
     if (!config) return;
     const begun = [...edits.fresh.keys()].find((k) => kindOf(k) === 'pool');
-    const pool = config.pools[0]?.id ?? idOf(begun ?? bench.begin('pool', { name: t('everybodyPool') }));
-    const key = bench.begin('queue', { name: '', pool });
+    const pool = config.pools[0]?.id ?? idOf(begun ?? editor.begin('pool', { name: t('everybodyPool') }));
+    const key = editor.begin('queue', { name: '', pool });
     nameFirst(key);
     void navigate(`/settings/queues/${idOf(key)}`);
   };

@@ -6,48 +6,48 @@ import { Icon } from '../ui/bits';
 import { useLive } from '../session/context';
 import { CommandKeys, useCommand } from '../keyboard/KeyListener';
 import { count, t } from './locales';
-import { useBench, useWork } from './editorContext';
+import { useEditor, useEditorState } from './editorContext';
 import { idOf, type Key, kindOf, type Thing } from './model/config';
 import type { Edits } from './model/edits';
 import { field } from './model/fields';
 import { shortened } from './model/retention';
 import { fieldId, pathOf } from './paths';
-import { RetentionAsk } from './RetentionConfirm';
+import { RetentionConfirm } from './RetentionConfirm';
 
 /**
  * Returns a function that saves all changes, and the question that it asks before changes that erase conversations; the caller renders it.
  * If a field is invalid, the first such field gets the focus.
  */
 export function useSave(): [save: () => Promise<boolean>, question: ReactNode] {
-  const bench = useBench();
+  const editor = useEditor();
   const live = useLive();
   const jump = useJump();
   const [question, setQuestion] = useState<ReactNode>(null);
   const save = useCallback(async () => {
-    const { edits, config: stored } = bench.state;
+    const { edits, config: stored } = editor.state;
     if (edits.count === 0) return true;
     const periods = stored ? shortened(stored, edits) : [];
     if (periods.length > 0) {
       const agreed = await new Promise<boolean>((answer) =>
-        setQuestion(<RetentionAsk periods={periods} answer={answer} />),
+        setQuestion(<RetentionConfirm periods={periods} answer={answer} />),
       );
       setQuestion(null);
       if (!agreed) return false;
     }
     const n = edits.count;
-    const done = await bench.save();
+    const done = await editor.save();
     // The names from hello are older than this save. They are updated even after an error, because the other changes were
     // written.
-    const { config } = bench.state;
+    const { config } = editor.state;
     if (config) live.store.set(namesOf(config));
     if (done === 'saved') live.toast(count('changesSaved', n));
-    const left = bench.state.edits.count;
+    const left = editor.state.edits.count;
     if (done === 'refused' && left < n)
       live.toast(t('savedAndNot', { saved: count('changesSaved', n - left), n: left }));
     if (done === 'faults' || done === 'refused') jump();
     if (done === 'clash') requestAnimationFrame(() => document.getElementById('clashes')?.focus());
     return done === 'saved';
-  }, [bench, live, jump]);
+  }, [editor, live, jump]);
   return [save, question];
 }
 
@@ -70,16 +70,16 @@ export function arrive(): void {
 
 /** Returns a function that goes to the first field that cannot be saved, on whichever page it is. */
 function useJump(): () => void {
-  const bench = useBench();
+  const editor = useEditor();
   const navigate = useNavigate();
   return useCallback(() => {
-    const { config, edits } = bench.state;
+    const { config, edits } = editor.state;
     const first = config && edits.faults(config)[0];
     if (!first) return;
     wanted = fieldId(first.key, first.name);
     arrive();
     if (wanted !== '') void navigate(pathOf(first.key, first.name));
-  }, [bench, navigate]);
+  }, [editor, navigate]);
 }
 
 /** Returns one sentence that says when the changes take effect, without repetitions. */
@@ -98,8 +98,8 @@ function acts(edits: Edits): string {
  * to discard them.
  */
 export function SaveBar() {
-  const bench = useBench();
-  const { edits, config, saving, refused, clashes, theirs } = useWork();
+  const editor = useEditor();
+  const { edits, config, saving, refused, clashes, theirs } = useEditorState();
   const [save, question] = useSave();
   const jump = useJump();
   const shown = edits.count > 0;
@@ -110,7 +110,7 @@ export function SaveBar() {
   const discard = () => {
     // The page of a new object disappears when its changes are discarded.
     const gone = [...edits.fresh.keys()].some((k) => pathname.includes(`/${idOf(k)}`));
-    bench.discard();
+    editor.discard();
     if (gone) void navigate(pathname.split('/').slice(0, 3).join('/'), { replace: true });
   };
   const faults = config && shown ? edits.faults(config) : [];

@@ -1,9 +1,9 @@
 import { t } from './locales';
-import { useWork } from './editorContext';
+import { useEditorState } from './editorContext';
 import type { Key } from './model/config';
 
 /** Marks an object that is new or has unsaved changes. */
 export function Unsaved({ of: key }: { of: Key }) {
-  const { edits } = useWork();
+  const { edits } = useEditorState();
   return edits.fresh.has(key) || edits.objects.has(key) ? <span className="was"> {t('notSaved')}</span> : null;
 }

@@ -1,18 +1,18 @@
 import { createContext, type ReactNode, useContext, useEffect, useState, useSyncExternalStore } from 'react';
 import { useLive } from '../session/context';
-import { Bench, type Workbench } from './model/editor';
+import { SettingsEditor, type EditorState } from './model/editor';
 
-const Context = createContext<Bench | null>(null);
+const Context = createContext<SettingsEditor | null>(null);
 
 /** How often the configuration is read again while the page is visible, because the server does not push changes of it. */
 const AGAIN_MS = 15_000;
 
-/** Provides one Bench to all pages of the settings, so that unsaved changes are kept when moving between them. */
-export function BenchProvider({ children }: { children: ReactNode }) {
+/** Provides one SettingsEditor to all pages of the settings, so that unsaved changes are kept when moving between them. */
+export function EditorProvider({ children }: { children: ReactNode }) {
   const live = useLive();
-  const [bench] = useState(
+  const [editor] = useState(
     () =>
-      new Bench({
+      new SettingsEditor({
         call: (cmd, body) => live.connection.call(cmd, body),
         key: () => live.connection.key(),
         self: live.session.agent.id,
@@ -20,8 +20,8 @@ export function BenchProvider({ children }: { children: ReactNode }) {
       }),
   );
   useEffect(() => {
-    const seen = () => document.visibilityState === 'visible' && void bench.load();
-    void bench.load();
+    const seen = () => document.visibilityState === 'visible' && void editor.load();
+    void editor.load();
     const off = live.connection.on('hello', seen);
     const timer = setInterval(seen, AGAIN_MS);
     document.addEventListener('visibilitychange', seen);
@@ -32,17 +32,17 @@ export function BenchProvider({ children }: { children: ReactNode }) {
       document.removeEventListener('visibilitychange', seen);
       window.removeEventListener('focus', seen);
     };
-  }, [bench, live]);
-  return <Context.Provider value={bench}>{children}</Context.Provider>;
+  }, [editor, live]);
+  return <Context.Provider value={editor}>{children}</Context.Provider>;
 }
 
-export function useBench(): Bench {
-  const bench = useContext(Context);
-  if (!bench) throw new Error('outside of the settings');
-  return bench;
+export function useEditor(): SettingsEditor {
+  const editor = useContext(Context);
+  if (!editor) throw new Error('outside of the settings');
+  return editor;
 }
 
-export function useWork(): Workbench {
-  const bench = useBench();
-  return useSyncExternalStore(bench.subscribe, () => bench.state);
+export function useEditorState(): EditorState {
+  const editor = useEditor();
+  return useSyncExternalStore(editor.subscribe, () => editor.state);
 }

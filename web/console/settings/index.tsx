@@ -2,30 +2,30 @@ import { Navigate, Route, Routes } from 'react-router';
 import './settings.css';
 import { Empty } from '../ui/bits';
 import { useLive, useLiveState } from '../session/context';
-import { page } from '../ui/lazyComponent';
+import { lazyPage } from '../ui/lazyComponent';
 import { t } from './locales';
 import { AgentsPage } from './AgentsPage';
-import { Begin } from './Checklist';
-import { BenchProvider } from './editorContext';
+import { Checklist } from './Checklist';
+import { EditorProvider } from './editorContext';
 import { CentrePage } from './CentrePage';
 import { InboxPage } from './InboxPage';
 import { InboxesPage } from './InboxesPage';
-import { Leave } from './ConfirmLeave';
+import { ConfirmLeave } from './ConfirmLeave';
 import { LabelsPage, PropertyPage } from './PropertyPage';
 import { QueuePage } from './QueuePage';
 import { QueuesPage } from './QueuesPage';
 
-const ArticlesPage = page(
+const ArticlesPage = lazyPage(
   'supervise',
   () => import('./ArticlesPage'),
   (m) => m.ArticlesPage,
 );
-const AuditPage = page(
+const AuditPage = lazyPage(
   'supervise',
   () => import('./AuditPage'),
   (m) => m.AuditPage,
 );
-const GridPage = page(
+const GridPage = lazyPage(
   'supervise',
   () => import('./GridPage'),
   (m) => m.GridPage,
@@ -58,19 +58,19 @@ export function Settings() {
   }
   if (role === 'supervisor') {
     return (
-      <BenchProvider>
+      <EditorProvider>
         <Routes>
           {SHARED}
           <Route path="*" element={<Navigate to="/settings/queues" replace />} />
         </Routes>
-        <Leave />
-      </BenchProvider>
+        <ConfirmLeave />
+      </EditorProvider>
     );
   }
   return (
-    <BenchProvider>
+    <EditorProvider>
       <Routes>
-        <Route index element={<Begin />} />
+        <Route index element={<Checklist />} />
         <Route path="centre" element={<CentrePage />} />
         {SHARED}
         <Route path="inboxes" element={<InboxesPage />} />
@@ -83,7 +83,7 @@ export function Settings() {
         <Route path="labels/:id" element={<PropertyPage />} />
         <Route path="*" element={<Navigate to="/settings" replace />} />
       </Routes>
-      <Leave />
-    </BenchProvider>
+      <ConfirmLeave />
+    </EditorProvider>
   );
 }

@@ -1,12 +1,12 @@
 import { useCallback } from 'react';
 import { t } from './locales';
-import { useWork } from './editorContext';
+import { useEditorState } from './editorContext';
 import { type Key, kindOf, type Member, type Thing } from './model/config';
 import { field } from './model/fields';
 
 /** Returns a function that formats the value of a field, with names in place of identifiers. */
-export function useWords(): (key: Key, name: string, value: unknown) => string {
-  const { config, edits } = useWork();
+export function useValueText(): (key: Key, name: string, value: unknown) => string {
+  const { config, edits } = useEditorState();
   return useCallback(
     (key, name, value) => {
       if (!config) return '';

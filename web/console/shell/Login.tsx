@@ -2,7 +2,7 @@ import { Refusal } from '@parley/client';
 import { type FormEvent, useEffect, useRef, useState } from 'react';
 import { Navigate, useLocation, useNavigate, useSearchParams } from 'react-router';
 import { home, linkOf, redeem, type Session, signIn } from '../session/session';
-import { words } from '../session/errorText';
+import { errorText } from '../session/errorText';
 import { t } from '../i18n';
 import { Icon } from '../ui/bits';
 
@@ -40,7 +40,7 @@ export function Login({ notice, session, enter }: Props) {
       (s) => enter(s, to),
       (error: unknown) => {
         setBusy(false);
-        setProblem(words(error));
+        setProblem(errorText(error));
       },
     );
   }, [link, enter, navigate, to]);
@@ -106,7 +106,7 @@ function Form({ notice, problem, setProblem, busy, setBusy, enter }: FormProps) 
       enter(await signIn(login.trim(), password));
     } catch (error) {
       setBusy(false);
-      setProblem(words(error));
+      setProblem(errorText(error));
       if (error instanceof Refusal && error.code === 'wrong_password') second.current?.select();
     }
   };

@@ -8,7 +8,7 @@ import { type Key, t } from '../i18n';
 import { Icon, UNKNOWN } from '../ui/bits';
 import { useLive, useLiveState, useNow, useToday } from '../session/context';
 import { KeyListener, perform, useCommand, usePrefs, useTip } from '../keyboard/KeyListener';
-import { early, later } from '../ui/lazyComponent';
+import { preload, lazyComponent } from '../ui/lazyComponent';
 import { useFull } from '../lists/listHooks';
 import { lateness } from '../lists/ListRow';
 import { usePhone } from '../ui/mediaQuery';
@@ -21,24 +21,24 @@ import { held, useUpgrade } from './Upgrade';
 import { ROOT } from '../root';
 
 const palette = () => import('../keyboard/Palette');
-const Palette = later('lists', palette, (m) => m.Palette);
-const TicketSheet = later('lists', palette, (m) => m.TicketSheet);
-const TabBar = later(
+const Palette = lazyComponent('lists', palette, (m) => m.Palette);
+const TicketSheet = lazyComponent('lists', palette, (m) => m.TicketSheet);
+const TabBar = lazyComponent(
   'main',
   () => import('./PhoneNavigation'),
   (m) => m.TabBar,
 );
-const SignOut = later(
+const SignOut = lazyComponent(
   'lists',
   () => import('./SignOut'),
   (m) => m.SignOut,
 );
-const BadRatings = later(
+const BadRatings = lazyComponent(
   'lists',
   () => import('./BadRatings'),
   (m) => m.BadRatings,
 );
-const KeySheet = later(
+const KeySheet = lazyComponent(
   'lists',
   () => import('../keyboard/KeySheet'),
   (m) => m.KeySheet,
@@ -99,7 +99,7 @@ function PaletteCommand() {
   const [ticket, setTicket] = useState(false);
   useCommand('palette', () => setOpen(true));
   useCommand('find', () => setOpen(true));
-  useEffect(() => void early('lists', palette), []);
+  useEffect(() => void preload('lists', palette), []);
   return (
     <>
       {ticket && (

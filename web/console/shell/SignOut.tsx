@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import { fate } from './signOutImpact';
+import { signOutImpact } from './signOutImpact';
 import { mine } from '../lists/groups';
 import type { Config } from '../settings/model/config';
 import { count, t } from '../lists/locales';
@@ -21,7 +21,7 @@ export function SignOut({ leave, close }: { leave: (why: string) => void; close:
       ),
     [live],
   );
-  const { now, later, stay } = fate(queues ? own : [], queues ?? []);
+  const { now, later, stay } = signOutImpact(queues ? own : [], queues ?? []);
   return (
     <Sheet label={t('signOutAsk')} close={close}>
       <h2>{t('signOutAsk')}</h2>

@@ -1,7 +1,7 @@
 import type { Row } from '@parley/client';
 import { expect, test } from 'vitest';
 import type { Queue } from '../settings/model/config';
-import { fate } from './signOutImpact';
+import { signOutImpact } from './signOutImpact';
 
 test('who signs out leaves their conversations by the rules of the queues', () => {
   const queues: Queue[] = [
@@ -11,7 +11,9 @@ test('who signs out leaves their conversations by the rules of the queues', () =
   ];
   const row = (queue: string, unanswered?: number, online = true) =>
     ({ queue: { id: queue, name: queue }, unanswered_since: unanswered, customer_online: online }) as Row;
-  expect(fate([row('a', 1), row('a'), row('a', 1, false), row('b', 1), row('c', 1), row('gone', 1)], queues)).toEqual({
+  expect(
+    signOutImpact([row('a', 1), row('a'), row('a', 1, false), row('b', 1), row('c', 1), row('gone', 1)], queues),
+  ).toEqual({
     now: 2,
     later: 3,
     stay: 1,

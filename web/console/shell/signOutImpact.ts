@@ -2,15 +2,15 @@ import type { Row } from '@parley/client';
 import type { Queue } from '../settings/model/config';
 
 /** What becomes of one's conversations when one signs out: so many go back to their queue now or later, or stay. */
-export interface Fate {
+export interface SignOutImpact {
   now: number;
   later: number;
   stay: number;
 }
 
 /** By the rule of each queue for lost agents (docs/rules.md, T21 and T27). */
-export function fate(rows: readonly Row[], queues: readonly Queue[]): Fate {
-  const of: Fate = { now: 0, later: 0, stay: 0 };
+export function signOutImpact(rows: readonly Row[], queues: readonly Queue[]): SignOutImpact {
+  const of: SignOutImpact = { now: 0, later: 0, stay: 0 };
   for (const row of rows) {
     const rule = queues.find((q) => q.id === row.queue.id)?.agent_lost ?? 'requeue';
     const waits = row.unanswered_since !== undefined && row.customer_online;

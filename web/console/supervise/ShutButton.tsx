@@ -1,5 +1,5 @@
 import { type FormEvent, type ReactNode, useEffect, useState } from 'react';
-import { speak } from '../../widget/i18n';
+import { loadLocale } from '../../widget/i18n';
 import { waitWords } from '../../widget/wait';
 import { moment } from '../format/clock';
 import { wallTime } from '../format/snooze';
@@ -176,7 +176,7 @@ function Preview({
   children: ReactNode;
 }) {
   const [ready, setReady] = useState(false);
-  useEffect(() => void speak(locale()).then(() => setReady(true)), []);
+  useEffect(() => void loadLocale(locale()).then(() => setReady(true)), []);
   const words = ready && waitWords({ shown: 0, overtaken: false, ...place });
   return (
     <figure>

@@ -1,13 +1,13 @@
 import { Suspense } from 'react';
 import type { QueueView } from '../session/me';
-import { later } from '../ui/lazyComponent';
+import { lazyComponent } from '../ui/lazyComponent';
 
 const code = () => import('./ShutButton');
-const State = later('supervise', code, (m) => m.ShutState);
-const Strip = later('supervise', code, (m) => m.ShutStrip);
-const Button = later('supervise', code, (m) => m.ShutButton);
+const State = lazyComponent('supervise', code, (m) => m.ShutState);
+const Strip = lazyComponent('supervise', code, (m) => m.ShutStrip);
+const Button = lazyComponent('supervise', code, (m) => m.ShutButton);
 
-/** What shut.tsx shows of a queue, loaded only for queues that are closed or opened by hand and for those who may do so. */
+/** What ShutButton.tsx shows of a queue, loaded only for queues that are closed or opened by hand and for those who may do so. */
 export function Shut({ q, as }: { q: QueueView; as: 'state' | 'strip' | 'button' | 'icon' }) {
   const acts = as === 'button' || as === 'icon';
   if (acts ? !q.manages : !q.by_hand) return null;

@@ -1,21 +1,21 @@
 import { Suspense } from 'react';
 import type { whisper } from '../conversation/whisper';
 import { useLiveState } from '../session/context';
-import { later } from '../ui/lazyComponent';
+import { lazyComponent } from '../ui/lazyComponent';
 import type { Source } from '../lists/bulk/MoveButton';
 
 const code = () => import('./StateButton');
-const Button = later('supervise', code, (m) => m.StateButton);
-const Strip = later('supervise', code, (m) => m.SetByStrip);
-const Note = later('supervise', code, (m) => m.Whispered);
+const Button = lazyComponent('supervise', code, (m) => m.StateButton);
+const Strip = lazyComponent('supervise', code, (m) => m.SetByStrip);
+const Note = lazyComponent('supervise', code, (m) => m.Whispered);
 
-const Move = later(
+const Move = lazyComponent(
   'lists',
   () => import('../lists/bulk/MoveButton'),
   (m) => m.MoveButton,
 );
 
-/** What setstate.tsx shows, loaded only for supervisors and for agents whom a supervisor addresses. */
+/** What StateButton.tsx shows, loaded only for supervisors and for agents whom a supervisor addresses. */
 export function SetState(props: { of: { id: string; name: string }; small?: boolean }) {
   return (
     <Suspense fallback={null}>

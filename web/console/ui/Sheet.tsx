@@ -1,7 +1,7 @@
 import { type FocusEvent, type ReactNode, type TouchEvent, useEffect, useRef, useState } from 'react';
 import { t } from '../i18n';
 import { Icon, type IconName } from './bits';
-import { useStop } from './NavigationGuards';
+import { useNavigationGuard } from './NavigationGuards';
 
 /** Dragging a sheet down by this many pixels closes it. */
 const FAR = 80;
@@ -57,7 +57,7 @@ export function Sheet({
   };
   const drawn = (e: TouchEvent) => Math.max(0, e.changedTouches[0]!.clientY - from.current) || 0;
   // Back closes the sheet and stays on the page, above all on phones.
-  const back = useStop(({ historyAction }) => historyAction === 'POP');
+  const back = useNavigationGuard(({ historyAction }) => historyAction === 'POP');
   useEffect(() => {
     if (back) void (back.reset(), leave());
   }, [back, close]);

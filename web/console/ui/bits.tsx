@@ -76,7 +76,7 @@ export function Slots({ used, offered, limit }: { used: number; offered: number;
 }
 
 /** The name of a file, shortened in the middle if it does not fit. */
-export function Ends({ name, className = '' }: { name: string; className?: string }) {
+export function FileName({ name, className = '' }: { name: string; className?: string }) {
   const [start, end] = splitFileName(name);
   return (
     <span className={`ends ${className}`} dir="auto" title={name}>
@@ -90,7 +90,7 @@ export function Ends({ name, className = '' }: { name: string; className?: strin
 export function When({ at, className }: { at: number; className?: string }) {
   const now = useNow(60_000);
   return (
-    <time className={className} dateTime={new Date(at).toISOString()} onPointerEnter={whole(at)}>
+    <time className={className} dateTime={new Date(at).toISOString()} onPointerEnter={fullDateTooltip(at)}>
       {stamp(at, now)}
     </time>
   );
@@ -100,7 +100,8 @@ export function When({ at, className }: { at: number; className?: string }) {
  * Sets the tooltip to the full date when the pointer enters. Formatting it for every row in advance costs more than
  * rendering the row.
  */
-export const whole = (at: number) => (e: PointerEvent<HTMLElement>) => void (e.currentTarget.title = full(at));
+export const fullDateTooltip = (at: number) => (e: PointerEvent<HTMLElement>) =>
+  void (e.currentTarget.title = full(at));
 
 /** The time since a moment, updated continuously. */
 export function Since({ at }: { at: number }) {

@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { load } from './loadWithRetry';
+import { loadWithRetry } from './loadWithRetry';
 
 const reload = vi.fn();
 let fetched = vi.fn();
@@ -29,14 +29,14 @@ const after = (failures: number) => {
 
 test('a server that is away for a while is asked until it answers', async () => {
   fetched.mockRejectedValue(new TypeError('Failed to fetch'));
-  const part = load(after(5));
+  const part = loadWithRetry(after(5));
   await vi.advanceTimersByTimeAsync(20_000);
   expect(await part).toBe('part');
   expect(reload).not.toHaveBeenCalled();
 });
 
 test('a server without the part has a newer page: it is loaded, but only once', async () => {
-  const part = load(after(5));
+  const part = loadWithRetry(after(5));
   await vi.advanceTimersByTimeAsync(20_000);
   expect(reload).toHaveBeenCalledTimes(1);
   expect(await part).toBe('part');

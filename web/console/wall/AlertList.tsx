@@ -5,11 +5,11 @@ import { convPath } from '../lists/buckets';
 import { takes } from '../lists/groups';
 import type { ListQuery } from '../lists/listing';
 import type { AgentView, QueueView } from '../session/me';
-import { type Hint, hints, type Need, type Unattended, unattended } from './alerts';
-import { words } from '../session/errorText';
+import { type Hint, hints, type Alert, type Unattended, unattended } from './alerts';
+import { errorText } from '../session/errorText';
 import { t } from './locales';
 import { pickRow } from '../conversation/actions';
-import { useAim } from '../lists/useStableRows';
+import { useStableRows } from '../lists/useStableRows';
 import { Icon, iconOf, Skeleton } from '../ui/bits';
 import { useLive } from '../session/context';
 import { loaded, type People } from '../conversation/Header';
@@ -18,7 +18,7 @@ import { rich } from '../ui/rich';
 import { MoveAll, SetState } from '../supervise/lazyState';
 import { useMailState } from '../conversation/SendNow';
 import { useListing } from '../lists/useListing';
-import { mailNeeds } from './mailAlerts';
+import { mailAlerts } from './mailAlerts';
 import type { Team } from './TeamButton';
 
 const CHATS: ListQuery = { sort: 'unanswered', kind: 'live' };
@@ -30,7 +30,7 @@ const UNRESOLVED: ListQuery = { ended: false, column: 'started' };
 const TICKETS_MOST = 5;
 
 /** Problems with e-mail, which no tile shows, then conversations that need action, the longest wait first, then queues and agents. */
-export function Needs({
+export function AlertList({
   queues,
   agents,
   team,
@@ -66,8 +66,8 @@ export function Needs({
   const rest = new Set(old.slice(TICKETS_MOST));
   const late = shown.current.filter((of) => !rest.has(of));
   const others = hinted.current;
-  const mail = mailNeeds(mailShown.current, team, administrator, sent);
-  const hands = useAim(hold, [...mail, ...late, ...others].map((of) => of.key).join());
+  const mail = mailAlerts(mailShown.current, team, administrator, sent);
+  const hands = useStableRows(hold, [...mail, ...late, ...others].map((of) => of.key).join());
   const n = late.length + mail.length + others.length;
   const urgent = late.length + mail.length + others.filter((of) => of.tone !== '').length;
   return (
@@ -132,7 +132,7 @@ export function Needs({
 }
 
 /** One entry, with the link to its conversation and what can be done about it. */
-export function Line({ need, now, to, children }: { need: Need; now: number; to?: string; children: ReactNode }) {
+export function Line({ need, now, to, children }: { need: Alert; now: number; to?: string; children: ReactNode }) {
   const name = (
     <b>
       <bdi>{need.about}</bdi>
@@ -182,7 +182,7 @@ function Acts({
       const [loadedPeople] = await Promise.all([loaded(), live.view(conv)]);
       await what(loadedPeople);
     } catch (error) {
-      live.toast(words(error), { bad: true });
+      live.toast(errorText(error), { bad: true });
     }
     setBusy(false);
     done();

@@ -2,7 +2,7 @@ import type { Presence } from '@parley/client';
 import { useEffect, useRef, useState } from 'react';
 import { Link, useSearchParams } from 'react-router';
 import { clock } from '../format/clock';
-import { type AgentView, presenceGlyph, presenceWord, stands, unattendable } from '../session/me';
+import { type AgentView, presenceGlyph, presenceWord, effectivePresence, unattendable } from '../session/me';
 import {
   byNeed,
   inHand,
@@ -17,15 +17,15 @@ import {
 import type { Metric } from '../reports/report';
 import { tag } from '../i18n';
 import { count, t } from './locales';
-import { useAim } from '../lists/useStableRows';
+import { useStableRows } from '../lists/useStableRows';
 import { Avatar, Icon, Skeleton, Slots } from '../ui/bits';
 import { useLive, useLiveState, useNow } from '../session/context';
 import { CommandKeys, useTip } from '../keyboard/KeyListener';
 import { lateness } from '../lists/ListRow';
 import { SetState } from '../supervise/lazyState';
 import { Strips } from '../shell/Strips';
-import { useFull } from './useFullScreen';
-import { Needs } from './AlertList';
+import { useFullScreen } from './useFullScreen';
+import { AlertList } from './AlertList';
 import { BadRatings, useRatings } from './Ratings';
 import { MARK, Queues, type Tone, WORD } from './Queues';
 import { type ServiceLevel, useServiceLevel } from './useServiceLevel';
@@ -64,7 +64,7 @@ export function Wall() {
     setSearch(next, { replace: true });
   };
   const set = (name: string, value: string | null) => change({ [name]: value });
-  useFull(full, (on) => set('full', on ? '1' : null));
+  useFullScreen(full, (on) => set('full', on ? '1' : null));
   const tip = useTip();
   const sums = totals(queues, list, now);
   const ratings = useRatings(team);
@@ -133,7 +133,7 @@ export function Wall() {
             <Figures sums={sums} ratings={ratings} service={service} agents={list} team={team} now={now} />
             <Queues queues={queues} now={now} />
             <div className="feeds">
-              <Needs queues={queues} agents={list} team={team} now={now} />
+              <AlertList queues={queues} agents={list} team={team} now={now} />
               <BadRatings ratings={ratings} now={now} />
             </div>
             <Agents agents={list} only={state} show={(p) => set('state', p ?? null)} />
@@ -197,7 +197,7 @@ function Figures({
       ['offline', 'nOffline'],
     ] as const
   )
-    .map(([p, w]) => [agents.filter((a) => stands(a) === p).length, w] as const)
+    .map(([p, w]) => [agents.filter((a) => effectivePresence(a) === p).length, w] as const)
     .filter(([n]) => n > 0);
   // The link includes the figure and its time, so that the list can state both.
   const then = `n=${waiting}&at=${Math.floor(now / 1000) * 1000}`;
@@ -359,7 +359,7 @@ function Agents({
             {t('allN', { n: agents.length })}
           </button>
           {STATES.map((p) => {
-            const n = agents.filter((a) => stands(a) === p).length;
+            const n = agents.filter((a) => effectivePresence(a) === p).length;
             return (
               <button
                 key={p}
@@ -385,10 +385,10 @@ function Agents({
 function Cards({ agents, only }: { agents: AgentView[]; only: Presence | undefined }) {
   const [held, hold] = useState(false);
   const order = useRef<string[]>([]);
-  if (!held) order.current = agents.filter((a) => only === undefined || stands(a) === only).map((a) => a.id);
+  if (!held) order.current = agents.filter((a) => only === undefined || effectivePresence(a) === only).map((a) => a.id);
   const known = new Map(agents.map((a) => [a.id, a]));
   const shown = order.current.flatMap((id) => known.get(id) ?? []);
-  const hands = useAim(hold, order.current.join());
+  const hands = useStableRows(hold, order.current.join());
   return (
     <ul className="ag" aria-labelledby="wa" tabIndex={0} {...hands}>
       {shown.map((a) => (
@@ -408,7 +408,7 @@ function Agent({ a }: { a: AgentView }) {
   const late = (a.presence === 'break' && a.reason === 'missed_offers') || (!a.connected && a.presence !== 'offline');
   return (
     <li className={`agc ${late ? 'late' : ''}`} data-conv={a.id}>
-      <Avatar id={a.id} name={a.name} glyph={presenceGlyph(stands(a))} />
+      <Avatar id={a.id} name={a.name} glyph={presenceGlyph(effectivePresence(a))} />
       <Link className="nm" to={`/all?status=open&owner=${a.id}`} title={t('openOfAgent', { name: a.name })}>
         <bdi>{a.name}</bdi>
       </Link>

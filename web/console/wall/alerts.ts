@@ -8,13 +8,13 @@ import {
   type QueueView,
   replyDue,
   replyLimit,
-  stands,
+  effectivePresence,
   unattendable,
   waitingIn,
 } from '../session/me';
 
 /** What needs a supervisor now. It is computed from the current figures, so an entry disappears with its cause. */
-export interface Need {
+export interface Alert {
   key: string;
   /** Empty: only information, which nobody has to act on now. */
   tone: 'bad' | 'warn' | '';
@@ -29,13 +29,13 @@ export interface Need {
 }
 
 /** A conversation in which somebody has to act. */
-export interface Unattended extends Need {
+export interface Unattended extends Alert {
   row: ListRow;
   since: number;
 }
 
 /** A queue or an agent, with the address of the page that helps and the label of its button. */
-export interface Hint extends Need {
+export interface Hint extends Alert {
   to: string;
   act: string;
   /** An agent whose status a supervisor may want to change. */
@@ -99,7 +99,7 @@ export function unattended(
           words: t('needLate', { name, queue: row.queue.name, time: clock(limit) }),
         });
     } else if (agent && absence(agent)) {
-      const state = presenceWord(stands(agent), agent.reason);
+      const state = presenceWord(effectivePresence(agent), agent.reason);
       out.push({
         ...about,
         tone: 'bad',
@@ -218,7 +218,7 @@ export function hints(queues: readonly QueueView[], agents: readonly AgentView[]
         about: a.name,
         words: t('needCallEnd', { name }),
         since: a.since,
-        to: `/wall?state=${stands(a)}`,
+        to: `/wall?state=${effectivePresence(a)}`,
         act: t('showAgents'),
         agent: a,
       });
@@ -229,7 +229,7 @@ export function hints(queues: readonly QueueView[], agents: readonly AgentView[]
         icon: 'cutoff',
         about: a.name,
         words: t(a.presence === 'offline' ? 'needOffline' : 'needCut', { name, n: inHand(a) }),
-        to: `/wall?state=${stands(a)}`,
+        to: `/wall?state=${effectivePresence(a)}`,
         act: t('showAgents'),
         agent: a.presence === 'offline' ? undefined : a,
         move,
@@ -285,7 +285,7 @@ export const isLate =
 
 /** The figures of the wall, computed from the two views. */
 export function totals(queues: readonly QueueView[], agents: readonly AgentView[], now: number): Totals {
-  const accepting = agents.filter((a) => stands(a) === 'accepting');
+  const accepting = agents.filter((a) => effectivePresence(a) === 'accepting');
   const room = accepting.reduce((n, a) => n + a.limit, 0);
   const used = accepting.reduce((n, a) => n + Math.min(a.limit, a.workload), 0);
   const attended = queues.filter((q) => !unattendable(q));
@@ -299,7 +299,7 @@ export function totals(queues: readonly QueueView[], agents: readonly AgentView[
     tickets: queues.reduce((n, q) => n + (q.tickets ?? 0), 0),
     oldestTicket: first(queues, (q) => q.oldest_ticket),
     accepting: accepting.length,
-    here: agents.filter((a) => stands(a) !== 'offline').length,
+    here: agents.filter((a) => effectivePresence(a) !== 'offline').length,
     free: room - used,
     limit: room,
     inHand: agents.reduce((n, a) => n + inHand(a), 0),

@@ -2,14 +2,14 @@ import type { ReactNode } from 'react';
 import { Link } from 'react-router';
 import { time } from '../format/clock';
 import { convPath } from '../lists/buckets';
-import type { Need } from './alerts';
+import type { Alert } from './alerts';
 import type { MailState } from '../conversation/mailState';
 import { t } from './locales';
 import { SendNow } from '../conversation/SendNow';
 import type { Team } from './TeamButton';
 
 /** A problem with e-mail, with the address of its conversation and its button. */
-interface MailNeed extends Need {
+interface MailNeed extends Alert {
   to?: string;
   act?: ReactNode;
 }
@@ -21,7 +21,7 @@ const UNSENT_MOST = 5;
 const name = '{name}';
 
 /** Mailboxes that cannot be read or hold messages, then conversations whose e-mails are not sent. sent: called after "Send now". */
-export function mailNeeds(
+export function mailAlerts(
   state: MailState | null,
   team: Team | undefined,
   administrator: boolean,

@@ -5,7 +5,7 @@ import { useCommand } from '../keyboard/KeyListener';
  * Full-screen mode. It keeps the screen on and hides an idle pointer. Leaving it with the browser's own key ends the
  * mode too.
  */
-export function useFull(on: boolean, set: (on: boolean) => void): void {
+export function useFullScreen(on: boolean, set: (on: boolean) => void): void {
   const now = useRef(set);
   now.current = set;
   useCommand('full', () => set(!on));

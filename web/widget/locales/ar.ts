@@ -1,6 +1,6 @@
-import type { Words } from '../i18n';
+import type { Texts } from '../i18n';
 
-export const ar: Words = {
+export const ar: Texts = {
   chat: 'المحادثة',
   chatWith: 'محادثة مع {name}',
   chatWithUs: 'تحدث معنا',

@@ -1,6 +1,6 @@
-import type { Words } from '../i18n';
+import type { Texts } from '../i18n';
 
-export const de: Words = {
+export const de: Texts = {
   chat: 'Chat',
   chatWith: 'Chat mit {name}',
   chatWithUs: 'Chat mit uns',

@@ -1,6 +1,6 @@
-import type { Words } from '../i18n';
+import type { Texts } from '../i18n';
 
-export const es: Words = {
+export const es: Texts = {
   chat: 'Chat',
   chatWith: 'Chat con {name}',
   chatWithUs: 'Chat con nosotros',

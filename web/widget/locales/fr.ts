@@ -1,6 +1,6 @@
-import type { Words } from '../i18n';
+import type { Texts } from '../i18n';
 
-export const fr: Words = {
+export const fr: Texts = {
   chat: 'Chat',
   chatWith: 'Chat avec {name}',
   chatWithUs: 'Chat avec nous',

@@ -1,6 +1,6 @@
-import type { Words } from '../i18n';
+import type { Texts } from '../i18n';
 
-export const pl: Words = {
+export const pl: Texts = {
   chat: 'Czat',
   chatWith: 'Czat z {name}',
   chatWithUs: 'Czat z nami',

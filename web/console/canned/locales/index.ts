@@ -1,7 +1,7 @@
-import type { Kept } from '../../../kit/i18n';
-import { type KeyOf, speechOf } from '../../i18n';
+import type { Catalogue } from '../../../kit/i18n';
+import { type KeyOf, translator } from '../../i18n';
 import type { words } from './en';
 
-export type Texts = Kept<typeof words>;
+export type Texts = Catalogue<typeof words>;
 export type Key = KeyOf<Texts>;
-export const { t, count, list } = speechOf<Texts>();
+export const { t, count, list } = translator<Texts>();

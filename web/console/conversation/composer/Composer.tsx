@@ -26,36 +26,36 @@ import { useDraft } from './useDraft';
 import { EmojiButton } from './EmojiButton';
 import type { Inserts } from './InsertLists';
 import { CommandKeys, perform, useCommand, usePrefs, useTip } from '../../keyboard/KeyListener';
-import { later } from '../../ui/lazyComponent';
+import { lazyComponent } from '../../ui/lazyComponent';
 import { touch, usePhone } from '../../ui/mediaQuery';
 import { PopItem, PopMenu } from '../../ui/PopMenu';
 import { useAwaited } from '../useReturning';
 import { rich } from '../../ui/rich';
 import { Whisper } from '../../supervise/lazyState';
-import { useRival, useSubmit } from './useSubmit';
+import { useConcurrentReply, useSubmit } from './useSubmit';
 import { useTray } from './useTray';
 
-const InsertLists = later(
+const InsertLists = lazyComponent(
   'canned',
   () => import('./InsertLists'),
   (m) => m.InsertLists,
 );
-const Formatting = later(
+const Formatting = lazyComponent(
   'canned',
   () => import('./Formatting'),
   (m) => m.Formatting,
 );
-const Tray = later(
+const Tray = lazyComponent(
   'main',
   () => import('./Tray'),
   (m) => m.Tray,
 );
-const Asked = later(
+const Asked = lazyComponent(
   'lists',
   () => import('../Colleagues'),
   (m) => m.Asked,
 );
-const Plus = later(
+const Plus = lazyComponent(
   'main',
   () => import('./PlusSheet'),
   (m) => m.PlusSheet,
@@ -152,7 +152,7 @@ export function Composer({ row, own, ref }: Props) {
   const count = length(draft.text);
   const over = count > limits.text;
   const ready = (own || note) && (!blank(draft.text) || tray.files.length > 0) && !over && !tray.busy;
-  const other = useRival(row.conv, note ? 0 : draft.since);
+  const other = useConcurrentReply(row.conv, note ? 0 : draft.since);
   // Supervisors can write to the agent of the conversation only. The note stays for that agent if another one gets the conversation.
   const self = live.session.agent;
   const { only } = draft;
@@ -163,7 +163,7 @@ export function Composer({ row, own, ref }: Props) {
   const { submit, problem } = useSubmit(row.conv, mode, draft, tray, {
     ready,
     over,
-    rival: other?.seq ?? 0,
+    concurrentSeq: other?.seq ?? 0,
     to: note ? only : undefined,
     sent: () => lists.current?.sent(),
   });

@@ -2,11 +2,11 @@ import { Popover } from '@mantine/core';
 import { Suspense, useState } from 'react';
 import { t } from '../../i18n';
 import { Icon } from '../../ui/bits';
-import { later } from '../../ui/lazyComponent';
+import { lazyComponent } from '../../ui/lazyComponent';
 import { ON_TOP } from '../../ui/PopMenu';
 
 /** Loaded when it is first opened. */
-const EmojiGrid = later(
+const EmojiGrid = lazyComponent(
   'main',
   () => import('./EmojiGrid'),
   (m) => m.EmojiGrid,

@@ -1,5 +1,5 @@
 import type { ReactNode, RefObject } from 'react';
-import { formatted, type Style } from './formatText';
+import { formatText, type Style } from './formatText';
 import { t as main } from '../../i18n';
 import { t } from '../../canned/locales';
 import { Icon } from '../../ui/bits';
@@ -16,7 +16,7 @@ export function Formatting({ box }: Props) {
   const press = (style: Style) => () => {
     const field = box.current;
     if (!field || (document.activeElement !== field && inText(document.activeElement))) return false;
-    const { from, to, text, select } = formatted(field.value, field.selectionStart, field.selectionEnd, style);
+    const { from, to, text, select } = formatText(field.value, field.selectionStart, field.selectionEnd, style);
     field.focus();
     field.setSelectionRange(from, to);
     // Unlike setRangeText, the command can be undone with Ctrl+Z.

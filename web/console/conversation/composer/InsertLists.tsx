@@ -19,12 +19,12 @@ import { useLive, useLiveState } from '../../session/context';
 import { ActionChips, perform } from '../../canned/ActionEditor';
 import type { Draft } from './useDraft';
 import { usePrefs } from '../../keyboard/KeyListener';
-import { later } from '../../ui/lazyComponent';
+import { lazyComponent } from '../../ui/lazyComponent';
 import { touch } from '../../ui/mediaQuery';
 import { Colleagues, useMention } from './useMention';
 import { useListbox } from './useSuggestions';
 
-const Sheet = later(
+const Sheet = lazyComponent(
   'canned',
   () => import('../../canned/CannedSheet'),
   (m) => m.CannedSheet,

@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react';
 import { size } from '../../format/clock';
 import type { Entry } from './trays';
 import { t } from '../../i18n';
-import { Ends, Icon } from '../../ui/bits';
+import { FileName, Icon } from '../../ui/bits';
 import type { useTray } from './useTray';
 
 /** The files attached to the message being written; this module is loaded with the first file. */
@@ -13,7 +13,7 @@ export function Tray({ tray }: { tray: ReturnType<typeof useTray> }) {
         <li key={e.id} className={`fl ${e.state === 'failed' ? 'bad' : ''}`}>
           <Face entry={e} />
           <span>
-            <Ends name={e.name} className="nmx" />
+            <FileName name={e.name} className="nmx" />
             <span className="meta" role={e.state === 'failed' ? 'alert' : undefined}>
               {e.state === 'going' ? t('uploading') : e.state === 'failed' ? e.words : size(e.size)}
             </span>

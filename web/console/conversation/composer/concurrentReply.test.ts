@@ -1,6 +1,6 @@
 import type { Event } from '@parley/client';
 import { expect, test } from 'vitest';
-import { rival } from './concurrentReply';
+import { concurrentReply } from './concurrentReply';
 
 const line = (seq: number, at: number, id: string, more = {}): Event => ({
   ev: 'message',
@@ -21,4 +21,4 @@ test.each([
   ['one since then', 25, 3],
   ['none since then', 35, undefined],
   ['nothing is being written', 0, undefined],
-])('%s', (_, since, want) => expect(rival(events, 'me', since)?.seq).toBe(want));
+])('%s', (_, since, want) => expect(concurrentReply(events, 'me', since)?.seq).toBe(want));

@@ -1,13 +1,13 @@
 import type { Event } from '@parley/client';
 
-export interface Rival {
+export interface ConcurrentReply {
   seq: number;
   name: string;
   at: number;
 }
 
 /** The newest public message of another agent after since (server's time, 0 = nothing is being written). */
-export function rival(events: readonly Event[], self: string, since: number): Rival | undefined {
+export function concurrentReply(events: readonly Event[], self: string, since: number): ConcurrentReply | undefined {
   if (since === 0) return undefined;
   for (let i = events.length - 1; i >= 0; i--) {
     const { ev, seq, at, body } = events[i]!;

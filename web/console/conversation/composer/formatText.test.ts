@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { formatted, type Style } from './formatText';
+import { formatText, type Style } from './formatText';
 
 /** Formats the text between two bars, and returns the text with bars around the new selection. */
 function press(style: Style, marked: string): string {
   const from = marked.indexOf('|');
   const to = marked.lastIndexOf('|') - (marked.split('|').length > 2 ? 1 : 0);
   const text = marked.replaceAll('|', '');
-  const edit = formatted(text, from, to, style);
+  const edit = formatText(text, from, to, style);
   const all = text.slice(0, edit.from) + edit.text + text.slice(edit.to);
   const [a, b] = edit.select.map((n) => n + edit.from) as [number, number];
   return a === b ? `${all.slice(0, a)}|${all.slice(a)}` : `${all.slice(0, a)}|${all.slice(a, b)}|${all.slice(b)}`;

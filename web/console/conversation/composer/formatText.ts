@@ -19,7 +19,7 @@ const STARTS: Partial<Record<Style, (i: number) => string>> = {
 const START = /^(?:[-*] |\d{1,3}\. |> )/;
 
 /** Returns how to format the selected text. A selection that has the format already loses it. */
-export function formatted(text: string, from: number, to: number, style: Style): Edit {
+export function formatText(text: string, from: number, to: number, style: Style): Edit {
   const chosen = text.slice(from, to);
   const start = STARTS[style];
   if (start)

@@ -3,7 +3,7 @@ import { stillThere } from '../../../kit/files';
 import { size } from '../../format/clock';
 import { t } from '../../i18n';
 import type { Mode } from './drafts';
-import { words } from '../../session/errorText';
+import { errorText } from '../../session/errorText';
 
 export interface Entry {
   id: number;
@@ -164,7 +164,7 @@ export class Trays {
       });
     } catch (error) {
       if ((error as Error).name !== 'AbortError')
-        this.#change(conv, id, { state: 'failed', words: words(error), final: FINAL.has((error as Refusal).code) });
+        this.#change(conv, id, { state: 'failed', words: errorText(error), final: FINAL.has((error as Refusal).code) });
     }
   }
 

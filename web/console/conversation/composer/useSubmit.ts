@@ -2,21 +2,21 @@ import type { Named } from '@parley/client';
 import { useEffect, useRef, useState } from 'react';
 import { blank, trimmed } from '../../../kit/blank';
 import type { Mode } from './drafts';
-import { rival } from './concurrentReply';
+import { concurrentReply } from './concurrentReply';
 import { t } from '../../i18n';
 import { useLive, useLiveState } from '../../session/context';
 import type { Draft } from './useDraft';
 import type { useTray } from './useTray';
 
 /** Returns a colleague's reply that was sent since this one was started; undefined if there is none. */
-export function useRival(conv: string, since: number) {
+export function useConcurrentReply(conv: string, since: number) {
   const live = useLive();
   useLiveState((s) => s.lines.get(conv));
-  return rival(live.thread(conv).events, live.session.agent.id, since);
+  return concurrentReply(live.thread(conv).events, live.session.agent.id, since);
 }
 
 /**
- * Returns a function that sends the message, or reports why it cannot be sent. rival is the seq of a colleague's
+ * Returns a function that sends the message, or reports why it cannot be sent. concurrentSeq is the seq of a colleague's
  * reply, after which Send has to be pressed again; 0 if there is none.
  */
 export function useSubmit(
@@ -24,7 +24,7 @@ export function useSubmit(
   mode: Mode,
   draft: Draft,
   tray: ReturnType<typeof useTray>,
-  now: { ready: boolean; over: boolean; rival: number; to: Named | undefined; sent: () => void },
+  now: { ready: boolean; over: boolean; concurrentSeq: number; to: Named | undefined; sent: () => void },
 ) {
   const live = useLive();
   const [problem, setProblem] = useState('');
@@ -38,8 +38,8 @@ export function useSubmit(
     if (now.over) return refuse(t('tooLongToSend'));
     if (tray.busy) return refuse(t('fileUploading'));
     if (!now.ready) return false;
-    if (now.rival > warned.current) {
-      warned.current = now.rival;
+    if (now.concurrentSeq > warned.current) {
+      warned.current = now.concurrentSeq;
       return refuse(t('pressAgainToSend'));
     }
     const lost = tray.entries.filter((e) => e.state === 'failed');

@@ -3,7 +3,7 @@ import { type KeyboardEvent, useEffect, useId, useRef, useState } from 'react';
 import { composes } from '../../../kit/composition';
 import type { Properties } from '../../session/centre';
 import { search } from '../../keyboard/paletteSearch';
-import { words } from '../../session/errorText';
+import { errorText } from '../../session/errorText';
 import type { Label } from '../../settings/model/config';
 import { t } from '../../lists/locales';
 import { Icon, Keys, useDrawn } from '../../ui/bits';
@@ -80,7 +80,7 @@ export function LabelPicker({
   const toggle = (change: LabelChange) => {
     live.connection
       .call('label', { ...of, ...change })
-      .then(changed, (error: unknown) => live.toast(`${t('labelsNotChanged')}. ${words(error)}`, { bad: true }));
+      .then(changed, (error: unknown) => live.toast(`${t('labelsNotChanged')}. ${errorText(error)}`, { bad: true }));
   };
   return <LabelSheet present={present} toggle={toggle} close={close} several />;
 }

@@ -3,7 +3,7 @@ import { type KeyboardEvent, useEffect, useId, useRef, useState } from 'react';
 import { useLocation } from 'react-router';
 import { day } from '../../format/clock';
 import type { Attribute } from '../../settings/model/config';
-import { words } from '../../session/errorText';
+import { errorText } from '../../session/errorText';
 import { number } from '../../i18n';
 import { t } from '../../lists/locales';
 import { Gradually, Icon } from '../../ui/bits';
@@ -11,7 +11,7 @@ import { useLive, useNow } from '../../session/context';
 import { Chips, LabelPicker, PRIORITIES, type Subject, useProperties } from './Labels';
 
 export { Chips, ConvLabels } from './Labels';
-export { required } from './reportRequired';
+export { reportRequired } from './reportRequired';
 
 type Values = Readonly<Record<string, unknown>>;
 
@@ -82,7 +82,7 @@ function Priority({ row: { conv, priority, status } }: { row: Row }) {
   const set = (next: string) =>
     live.connection
       .call('set_priority', { conv, priority: next })
-      .catch((error: unknown) => live.toast(`${t('priorityNotChanged')}. ${words(error)}`, { bad: true }));
+      .catch((error: unknown) => live.toast(`${t('priorityNotChanged')}. ${errorText(error)}`, { bad: true }));
   return (
     <>
       <dt>
@@ -144,7 +144,7 @@ function Field({
         setProblem(
           (error as { code?: string }).code === 'invalid'
             ? t(a.type === 'link' ? 'needsLink' : 'valueRefused')
-            : words(error),
+            : errorText(error),
         ),
     );
   };

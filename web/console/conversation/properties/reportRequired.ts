@@ -1,10 +1,10 @@
 import type { Refusal, Row } from '@parley/client';
 import type { Live } from '../../session/live';
-import { called } from '../rows';
+import { conversationLabel } from '../rows';
 import { t } from '../../lists/locales';
 
 /** Reports which attributes are required to resolve a conversation, with a button that opens them. */
-export async function required(live: Live, row: Row, { details }: Refusal): Promise<void> {
+export async function reportRequired(live: Live, row: Row, { details }: Refusal): Promise<void> {
   const { conv, number } = row;
   const keys = details.attributes as string[];
   await live.refresh().catch(() => {});
@@ -22,5 +22,5 @@ export async function required(live: Live, row: Row, { details }: Refusal): Prom
     keys.some((key) => rows.get(conv)?.attributes?.[key] === undefined);
   if (live.store.state.current === conv)
     live.store.set({ refused: { conv, words: said, again: action.run, way: action.name, cause } });
-  else live.toast(`${called(row)}: ${said}`, { bad: true, action, cause });
+  else live.toast(`${conversationLabel(row)}: ${said}`, { bad: true, action, cause });
 }

@@ -3,10 +3,10 @@ import { useEffect, useState } from 'react';
 import { isPicture } from '../../../kit/picture';
 import { size } from '../../format/clock';
 import { blobOf, fetchBlob } from './blobs';
-import { load } from '../../ui/loadWithRetry';
-import { words } from '../../session/errorText';
+import { loadWithRetry } from '../../ui/loadWithRetry';
+import { errorText } from '../../session/errorText';
 import { t } from '../../i18n';
-import { Ends, Icon } from '../../ui/bits';
+import { FileName, Icon } from '../../ui/bits';
 import { useLive } from '../../session/context';
 
 /** The files of a message: images as thumbnails, others as rows. */
@@ -43,7 +43,7 @@ function useBlob(conv: string, file: FileRef) {
     let gone = false;
     fetchBlob(live.access, conv, file).then(
       (u) => gone || setUrl(u),
-      (e: unknown) => gone || setProblem(words(e)),
+      (e: unknown) => gone || setProblem(errorText(e)),
     );
     return () => {
       gone = true;
@@ -58,7 +58,7 @@ function Picture({ conv, file }: { conv: string; file: FileRef }) {
   const [broken, setBroken] = useState(false);
   if (problem || broken) return <FileRow conv={conv} file={file} problem={problem} />;
   const open = () =>
-    void load(() => import('./showPicture')).then(
+    void loadWithRetry(() => import('./showPicture')).then(
       (m) => m.showPicture(live, conv, file),
       () => {},
     );
@@ -88,7 +88,7 @@ export function FileRow({ conv, file, problem = '' }: { conv: string; file: File
         <Icon name="file" />
       </span>
       <span className="grow">
-        <Ends name={file.name} className="nmx" />
+        <FileName name={file.name} className="nmx" />
         <span className="meta">{problem || kind(file)}</span>
       </span>
       <Save conv={conv} file={file} />
@@ -111,7 +111,7 @@ function Save({ conv, file }: { conv: string; file: FileRef }) {
       a.download = file.name;
       a.click();
     } catch (error) {
-      live.toast(`${file.name}: ${words(error)}`, { bad: true });
+      live.toast(`${file.name}: ${errorText(error)}`, { bad: true });
     } finally {
       setBusy(false);
     }

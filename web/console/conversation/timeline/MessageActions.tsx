@@ -1,5 +1,5 @@
 import type { Line } from './timelineItems';
-import { words } from '../../session/errorText';
+import { errorText } from '../../session/errorText';
 import { t } from '../../lists/locales';
 import { Copy, Icon } from '../../ui/bits';
 import { Confirm } from '../../ui/Confirm';
@@ -9,7 +9,7 @@ import { useLive } from '../../session/context';
 const DELETE_MS = 15 * 60_000;
 
 /** What can be done with one message: copy its text, and delete it. */
-export function LineActs({ line, conv }: { line: Line; conv: string }) {
+export function MessageActions({ line, conv }: { line: Line; conv: string }) {
   const live = useLive();
   const may =
     line.seq > 0 &&
@@ -40,7 +40,7 @@ export function DeleteSheet({ conv, line }: { conv: string; line: Line }) {
   const run = () =>
     void live.connection
       .call('delete_message', { conv, seq: line.seq })
-      .catch((error: unknown) => live.toast(`${t('messageNotDeleted')}. ${words(error)}`, { bad: true }));
+      .catch((error: unknown) => live.toast(`${t('messageNotDeleted')}. ${errorText(error)}`, { bad: true }));
   return (
     <Confirm
       title={t('deleteMessage')}

@@ -13,17 +13,17 @@ import {
 import { Virtualizer, type VirtualizerHandle } from 'virtua';
 import { copyText } from '../../../kit/copy';
 import type { Live } from '../../session/live';
-import { same } from './reuseUnchanged';
+import { reuseUnchanged } from './reuseUnchanged';
 import { timeline, type TimelineItem } from './timelineItems';
-import { words } from '../../session/errorText';
+import { errorText } from '../../session/errorText';
 import { count, t } from '../../i18n';
 import { Empty, Icon } from '../../ui/bits';
 import { useLive, useLiveState } from '../../session/context';
 import { PeekBubble, TimelineRow } from './TimelineRow';
 import { useCommand, useTip } from '../../keyboard/KeyListener';
-import { later } from '../../ui/lazyComponent';
+import { lazyComponent } from '../../ui/lazyComponent';
 
-const DeleteSheet = later(
+const DeleteSheet = lazyComponent(
   'lists',
   () => import('./MessageActions'),
   (m) => m.DeleteSheet,
@@ -71,7 +71,7 @@ export function Timeline({
   const drawn = useRef<TimelineItem[]>(NONE);
   const items = useMemo(
     () =>
-      (drawn.current = same(
+      (drawn.current = reuseUnchanged(
         timeline(events, { self: self.id, leads: self.role !== 'agent', name: self.name, row, divider, outbox, notes }),
         drawn.current,
       )),
@@ -374,7 +374,7 @@ function useHistory(conv: string, first: number, found: number | undefined) {
     if (!live.thread(conv).more) return;
     setProblem('');
     // A page that is on its way is not requested again, but its failure is shown.
-    live.older(conv).catch((error: unknown) => setProblem(words(error)));
+    live.older(conv).catch((error: unknown) => setProblem(errorText(error)));
   }, [conv, live]);
   useEffect(() => {
     if (online && live.thread(conv).events.length < FEW) load();
@@ -382,7 +382,7 @@ function useHistory(conv: string, first: number, found: number | undefined) {
   // The messages are removed and loaded again when the conversation begins to be followed, so this also depends on the first one.
   useEffect(() => {
     if (online && found !== undefined && !live.thread(conv).reaches(found))
-      live.reach(conv, found).catch((error: unknown) => setProblem(words(error)));
+      live.reach(conv, found).catch((error: unknown) => setProblem(errorText(error)));
   }, [online, found, first, conv, live]);
   return { problem, load, shift };
 }

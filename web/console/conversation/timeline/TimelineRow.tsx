@@ -16,19 +16,19 @@ import { markup } from '../../../kit/markup';
 import { day, time } from '../../format/clock';
 import { CUSTOMER, type Part } from './activity';
 import { rated } from '../rows';
-import type { Act, Line, TimelineItem } from './timelineItems';
+import type { ActivityItem, Line, TimelineItem } from './timelineItems';
 import { count, t } from '../../i18n';
-import { Avatar, Icon, iconOf, When, whole } from '../../ui/bits';
+import { Avatar, Icon, iconOf, When, fullDateTooltip } from '../../ui/bits';
 import { useLive, useLiveState, useNow } from '../../session/context';
 import { Changed } from '../properties/lazyProperties';
-import { later } from '../../ui/lazyComponent';
+import { lazyComponent } from '../../ui/lazyComponent';
 import { Files } from './Files';
 import { rich } from '../../ui/rich';
 
-const LineActs = later(
+const LineActs = lazyComponent(
   'lists',
   () => import('./MessageActions'),
-  (m) => m.LineActs,
+  (m) => m.MessageActions,
 );
 
 /** Texts with more characters or lines than this are collapsed; the reader can expand them. */
@@ -167,13 +167,13 @@ function Before({ conv }: { conv: string }) {
 
 function Time({ at }: { at: number }) {
   return (
-    <time dateTime={new Date(at).toISOString()} onPointerEnter={whole(at)}>
+    <time dateTime={new Date(at).toISOString()} onPointerEnter={fullDateTooltip(at)}>
       {time(at)}
     </time>
   );
 }
 
-function Activity({ act }: { act: Act }) {
+function Activity({ act }: { act: ActivityItem }) {
   return (
     <div className={`act ${act.tone ?? ''}`}>
       <Icon name={iconOf(act.icon)} />
@@ -201,7 +201,7 @@ function part(p: Part, i: number) {
   );
 }
 
-function Fold({ acts }: { acts: Act[] }) {
+function Fold({ acts }: { acts: ActivityItem[] }) {
   const [open, setOpen] = useState(false);
   if (open)
     return (
@@ -225,7 +225,7 @@ function Fold({ acts }: { acts: Act[] }) {
 }
 
 /** The number of changes, and who made them if it was one person. */
-function SumOf({ acts }: { acts: Act[] }) {
+function SumOf({ acts }: { acts: ActivityItem[] }) {
   const self = useLive().session.agent.id;
   const changes = count('changes', acts.length);
   const hand = acts[0]!.hand;

@@ -2,7 +2,7 @@ import type { Event, EventOf, Named } from '@parley/client';
 import { clock, moment } from '../../format/clock';
 import { type Key, t } from '../../i18n';
 import { rated as ratedText } from '../rows';
-import type { Act } from './timelineItems';
+import type { ActivityItem } from './timelineItems';
 
 /** A part of an activity line; `b` is a name. */
 export type Part = string | { b: string };
@@ -58,7 +58,7 @@ export class Routing {
   moving = false;
 
   /** The line that an event completes; undefined if it only adds to one or is not of this kind. */
-  take(event: Event): Act | undefined {
+  take(event: Event): ActivityItem | undefined {
     const { ev, seq, at, by, body } = event;
     if (ev === 'transferred') {
       this.moving = true;
@@ -101,7 +101,7 @@ export class Routing {
   }
 
   /** For a customer who still waits, at the end of the timeline. */
-  still(): Act | undefined {
+  still(): ActivityItem | undefined {
     const w = this.#wait;
     if (!w) return undefined;
     const queue = w.queue || t('theQueue');
@@ -110,7 +110,7 @@ export class Routing {
     return { kind: 'act', key: w.key, at: w.at, icon: 'clock', parts: together(sentences) };
   }
 
-  #assigned({ seq, at, by, body }: EventOf<'assigned'>): Act {
+  #assigned({ seq, at, by, body }: EventOf<'assigned'>): ActivityItem {
     const { agent } = body;
     const w = this.#wait;
     // Passed directly from one agent to another, without waiting.
@@ -168,9 +168,9 @@ const CLOSED: Record<string, Key> = {
 export const CUSTOMER: Named = { id: 'customer', name: '' };
 
 /** The line for all other events that are shown; connections of the customer are not. owner: the last owner. */
-export function activity(event: Event, self: string, owner: Named | undefined): Act | undefined {
+export function activity(event: Event, self: string, owner: Named | undefined): ActivityItem | undefined {
   const { ev, seq, at, by, body } = event;
-  const act = (icon: string, hand: Named | undefined, parts: Part[]): Act => ({
+  const act = (icon: string, hand: Named | undefined, parts: Part[]): ActivityItem => ({
     kind: 'act',
     key: `e${seq}`,
     at,
@@ -288,8 +288,8 @@ const WHY_FAILED: Record<string, Key> = {
 
 function mailed(
   { kind, state, to = '', why, detail }: EventOf<'mail'>['body'],
-  act: (icon: string, parts: Part[]) => Act,
-): Act | undefined {
+  act: (icon: string, parts: Part[]) => ActivityItem,
+): ActivityItem | undefined {
   if (state === 'failed') {
     const parts = said('mailFailed', { to, why: t(WHY_FAILED[why ?? ''] ?? 'mailRejected') });
     return { ...act('mail', detail ? [...parts, ` (${detail})`] : parts), tone: 'bad' };
@@ -302,7 +302,7 @@ function mailed(
     : undefined;
 }
 
-function rated(score: string, comment: string, act: (icon: string, parts: Part[]) => Act): Act {
+function rated(score: string, comment: string, act: (icon: string, parts: Part[]) => ActivityItem): ActivityItem {
   const icon = { bad: 'sad', fine: 'meh', good: 'smile' }[score] ?? 'smile';
   const line = act(icon, [{ b: ratedText(score) }, comment === '' ? '' : `: “${comment}”`]);
   return score === 'bad' ? { ...line, tone: 'bad' } : line;

@@ -1,6 +1,6 @@
 import type { Event } from '@parley/client';
 import { expect, test } from 'vitest';
-import { same } from './reuseUnchanged';
+import { reuseUnchanged } from './reuseUnchanged';
 import { type Look, timeline } from './timelineItems';
 
 const ANNA = { kind: 'customer', id: 'ctc_1', name: 'Anna' } as const;
@@ -17,7 +17,7 @@ const look: Look = { self: 'agt_1', row: undefined, divider: Infinity, outbox: [
 test('a page of older lines leaves the items that stand as they are, but the one whose neighbour is another', () => {
   const now = [line(11, ANNA), line(12, ANNA), line(13, MARTA)];
   const before = timeline(now, look);
-  const after = same(timeline([line(9, MARTA), line(10, ANNA), ...now], look), before);
+  const after = reuseUnchanged(timeline([line(9, MARTA), line(10, ANNA), ...now], look), before);
   const kept = after.filter((item) => before.includes(item)).map((item) => item.key);
   expect(kept).toEqual(['e12', 'e13']);
   expect(after.find((item) => item.key === 'e11')).toMatchObject({ cont: true });
@@ -26,6 +26,6 @@ test('a page of older lines leaves the items that stand as they are, but the one
 test('a line that was seen meanwhile is another item', () => {
   const events = [line(1, ANNA), line(2, MARTA)];
   const before = timeline(events, { ...look, row: { seen: 0, delivered: 2 } as Look['row'] });
-  const after = same(timeline(events, { ...look, row: { seen: 2, delivered: 2 } as Look['row'] }), before);
+  const after = reuseUnchanged(timeline(events, { ...look, row: { seen: 2, delivered: 2 } as Look['row'] }), before);
   expect(after.map((item, i) => item === before[i])).toEqual([true, true, false]);
 });

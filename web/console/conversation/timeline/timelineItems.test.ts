@@ -1,6 +1,6 @@
 import type { Event, Item } from '@parley/client';
 import { describe, expect, test } from 'vitest';
-import type { Act, Line, Look, TimelineItem } from './timelineItems';
+import type { ActivityItem, Line, Look, TimelineItem } from './timelineItems';
 import { timeline } from './timelineItems';
 
 const marta = { id: 'agt_1', name: 'Marta' };
@@ -17,7 +17,7 @@ const says = (text: string, at = NOON) => event('message', { from: customer, tex
 const answers = (text: string, at = NOON, more = {}) =>
   event('message', { from: { kind: 'agent', ...marta }, text, ...more }, at);
 const lines = (items: TimelineItem[]) => items.filter((i): i is Line => i.kind === 'line');
-const text = (act: TimelineItem) => (act as Act).parts.map((p) => (typeof p === 'string' ? p : p.b)).join('');
+const text = (act: TimelineItem) => (act as ActivityItem).parts.map((p) => (typeof p === 'string' ? p : p.b)).join('');
 const acts = (events: Event[]) =>
   timeline(events, look)
     .filter((i) => i.kind === 'act')

@@ -38,7 +38,7 @@ export interface Line {
   error?: string;
 }
 
-export interface Act {
+export interface ActivityItem {
   kind: 'act';
   key: string;
   at: number;
@@ -53,8 +53,8 @@ export interface Act {
 
 export type TimelineItem =
   | Line
-  | Act
-  | { kind: 'fold'; key: string; acts: Act[] }
+  | ActivityItem
+  | { kind: 'fold'; key: string; acts: ActivityItem[] }
   | { kind: 'day'; key: string; at: number }
   | { kind: 'new'; key: string; n: number }
   | {
@@ -227,7 +227,7 @@ function states(items: TimelineItem[], row: Row | undefined): void {
 /** Three or more activity lines in a row are folded into one, except at the end, where they show the current state. */
 function fold(items: TimelineItem[]): TimelineItem[] {
   const out: TimelineItem[] = [];
-  let run: Act[] = [];
+  let run: ActivityItem[] = [];
   const flush = () => {
     if (run.length >= 3) out.push({ kind: 'fold', key: `f${run[0]!.key}`, acts: run });
     else out.push(...run);

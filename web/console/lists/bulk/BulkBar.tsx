@@ -5,7 +5,7 @@ import { useState } from 'react';
 import { asRead, each, summary } from './bulk';
 import { canReopen } from '../../session/causes';
 import { mine, resolved } from '../groups';
-import { notTaken } from '../../conversation/assignRefusal';
+import { assignRefusal } from '../../conversation/assignRefusal';
 import { count, t } from '../locales';
 import { AgentList, leads, takeBack } from '../../conversation/Assignees';
 import { Icon } from '../../ui/bits';
@@ -98,7 +98,7 @@ export function BulkBar({ rows, clear }: { rows: Row[]; clear: () => void }) {
   const give = (a: Named, forced: boolean) => {
     setOpen(false);
     const name = a.id === self ? '' : a.name;
-    const refused = (error: unknown, row: Row) => notTaken(error, name, row.queue.name);
+    const refused = (error: unknown, row: Row) => assignRefusal(error, name, row.queue.name);
     void run(
       movable,
       (n) => (name === '' ? count('someAssignedYou', n) : count('someAssigned', n, { name })),

@@ -2,21 +2,21 @@ import { ended, type Named, type Refusal } from '@parley/client';
 import { Suspense, useState } from 'react';
 import { ANYWAY, asRead, byReason, each, inTurn, type Outcome, summary } from './bulk';
 import { everyRow, type ListQuery, type ListRow } from '../listing';
-import { notTaken } from '../../conversation/assignRefusal';
-import { words } from '../../session/errorText';
+import { assignRefusal } from '../../conversation/assignRefusal';
+import { errorText } from '../../session/errorText';
 import { t as main } from '../../i18n';
 import { count, t } from '../locales';
 import { AgentList, leads } from '../../conversation/Assignees';
 import { useLive, useLiveState } from '../../session/context';
 import { type LabelChange, ManyLabels } from '../../conversation/properties/Labels';
-import { later } from '../../ui/lazyComponent';
+import { lazyComponent } from '../../ui/lazyComponent';
 import { DeleteSome, ResolveSome } from './BulkConfirm';
 import { type Picked, useStillListed } from './selection';
 import { PopItem, PopMenu } from '../../ui/PopMenu';
 import { Sheet } from '../../ui/Sheet';
 import { useListed } from '../useListing';
 
-const EraseSome = later(
+const EraseSome = lazyComponent(
   'privacy',
   () => import('../../privacy/EraseSheet'),
   (m) => m.EraseSome,
@@ -26,7 +26,15 @@ const EraseSome = later(
 const TAKES = new Set(['resolve', 'delete', 'transfer', 'assign']);
 
 /** The actions for the selected conversations of a list. Each conversation has its own result. */
-export function ListActs({ query, picked, pick }: { query: ListQuery; picked: Picked; pick: (next: Picked) => void }) {
+export function ListActions({
+  query,
+  picked,
+  pick,
+}: {
+  query: ListQuery;
+  picked: Picked;
+  pick: (next: Picked) => void;
+}) {
   const live = useLive();
   const [listing, state] = useListed(query);
   const { total } = state;
@@ -58,7 +66,7 @@ export function ListActs({ query, picked, pick }: { query: ListQuery; picked: Pi
     cmd: string,
     more: object = {},
     of = rows,
-    say: (error: unknown, row: ListRow) => string = words,
+    say: (error: unknown, row: ListRow) => string = errorText,
   ) => {
     setMenu(null);
     setProgress({ done: 0, of: of.length });
@@ -97,7 +105,7 @@ export function ListActs({ query, picked, pick }: { query: ListQuery; picked: Pi
     const name = agent.id === live.session.agent.id ? '' : agent.name;
     const told = (k: number) => (name === '' ? count('someAssignedYou', k) : count('someAssigned', k, { name }));
     void run(told, 'assign', { agent: agent.id, ...(forced && { forced }) }, rows, (error, row) =>
-      notTaken(error, name, row.queue.name),
+      assignRefusal(error, name, row.queue.name),
     );
   };
   const opens = (which: typeof menu, label: string) => (

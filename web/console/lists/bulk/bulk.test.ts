@@ -5,7 +5,7 @@ import { count } from '../locales';
 vi.mock('@parley/client', () => import('../../../client'));
 const { Refusal } = await import('@parley/client');
 const { each, inTurn, summary } = await import('./bulk');
-const { notTaken } = await import('../../conversation/assignRefusal');
+const { assignRefusal } = await import('../../conversation/assignRefusal');
 
 const resolved = (n: number) => count('someResolved', n);
 
@@ -37,7 +37,7 @@ test('why somebody did not get one', async () => {
       await each(
         rows.slice(0, 1),
         () => Promise.reject(refusal),
-        (error) => notTaken(error, name, 'Sales'),
+        (error) => assignRefusal(error, name, 'Sales'),
       ),
       () => 'None',
     );

@@ -1,7 +1,7 @@
 import { ended } from '@parley/client';
 import { count } from '../locales';
 import type { ListRow } from '../listing';
-import { words } from '../../session/errorText';
+import { errorText } from '../../session/errorText';
 
 /** Refusals of a transfer that the sender may overrule: nobody is there at the moment, or the conversation was there before. */
 export const ANYWAY = new Set([
@@ -40,7 +40,7 @@ export function inTurn<R extends Pick<ListRow, 'priority' | 'queued_at' | 'start
 export async function each<R extends { number: number }>(
   rows: readonly R[],
   run: (row: R) => Promise<unknown>,
-  say: (error: unknown, row: R) => string = words,
+  say: (error: unknown, row: R) => string = errorText,
 ): Promise<Outcome> {
   const out: Outcome = { done: 0, not: [] };
   for (const row of rows) {

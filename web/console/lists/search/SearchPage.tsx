@@ -18,7 +18,7 @@ import { StatusMark } from '../../conversation/StatusMark';
 import { Strips } from '../../shell/Strips';
 import { useTyped } from '../../ui/useTyped';
 import { useSearch } from './useSearch';
-import { WhichYouSee } from '../VisibilityHint';
+import { VisibilityHint } from '../VisibilityHint';
 
 const MEANS: Record<Filter, Key> = {
   from: 'filterFrom',
@@ -136,7 +136,7 @@ function Results({ current }: { current?: string | undefined }) {
             <Summary found={found} again={found.hits === null ? search.load : search.more} />
             {found.hits?.length === 0 && !found.error && (
               <Empty icon="search" title={t('noneContains')}>
-                {t('foundLater')} <WhichYouSee />
+                {t('foundLater')} <VisibilityHint />
               </Empty>
             )}
             <ol className="hits">

@@ -1,6 +1,6 @@
-import type { Kept } from '../../../kit/i18n';
-import { speechOf } from '../../i18n';
+import type { Catalogue } from '../../../kit/i18n';
+import { translator } from '../../i18n';
 import type { words } from './en';
 
-export type Reports = Kept<typeof words>;
-export const { t, count, list } = speechOf<Reports>();
+export type Reports = Catalogue<typeof words>;
+export const { t, count, list } = translator<Reports>();

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { part } from '../../i18n';
+import { loadNamespace } from '../../i18n';
 import { t } from '../../supervise/locales';
-import { deedOf, type Entry, valueOf } from './audit';
+import { auditActionText, type Entry, valueOf } from './audit';
 
-await part('supervise');
+await loadNamespace('supervise');
 
 test('a queue that was closed by hand until the time of the entry follows its hours again', () => {
   const said = (until: number) =>
@@ -14,8 +14,8 @@ test('a queue that was closed by hand until the time of the entry follows its ho
 
 test('an intervention names who had the conversation, if anybody did', () => {
   const entry = { kind: 'intervention', did: 'transferred', number: 7, to: { id: 'q', name: 'Sales' } } as Entry;
-  expect(deedOf(entry)).toBe('Transferred conversation #7 to Sales');
-  expect(deedOf({ ...entry, owner: { id: 'a', name: 'Marta' } })).toBe(
+  expect(auditActionText(entry)).toBe('Transferred conversation #7 to Sales');
+  expect(auditActionText({ ...entry, owner: { id: 'a', name: 'Marta' } })).toBe(
     'Transferred conversation #7 from Marta to Sales',
   );
 });

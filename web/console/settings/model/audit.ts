@@ -33,7 +33,7 @@ export function auditQuery(search: URLSearchParams, zone: string): Record<string
   return { ...daysAsked(search, zone), ...(kind && { kind }), ...(who && { who }) };
 }
 
-/** Formats the value of a field of the settings, see `useWords`. */
+/** Formats the value of a field of the settings, see `useValueText`. */
 export type Words = (key: Key, name: string, value: unknown) => string;
 
 const kindOf = (entry: Entry) => KINDS.find((kind) => kind === entry.object?.kind);
@@ -78,7 +78,7 @@ const INTERVENED = {
 } as const;
 
 /** What somebody did, in a sentence; '' for a change of the settings or of content. */
-export function deedOf({ kind, file = '', number = 0, owner, to, did, contact, team }: Entry): string {
+export function auditActionText({ kind, file = '', number = 0, owner, to, did, contact, team }: Entry): string {
   if (contact) return t('auditErasedCustomer', { id: contact });
   if (kind === 'content' || did === 'changed') return '';
   if (did === 'resolved' || did === 'transferred' || did === 'assigned')
@@ -94,7 +94,7 @@ export function deedOf({ kind, file = '', number = 0, owner, to, did, contact, t
 }
 
 /** Whether an object is new, or what was done to content; '' for changed settings. */
-export function fateOf(entry: Entry): string {
+export function changeText(entry: Entry): string {
   if (entry.new || entry.did === 'made') return t('auditNew');
   return entry.kind === 'content' ? t(entry.did === 'deleted' ? 'auditGone' : 'auditChanged') : '';
 }
@@ -115,10 +115,10 @@ export function auditTable(entries: readonly Entry[], zone: string, words: Words
         objectOf(entry),
         entry.object?.name ?? '',
       ];
-      const deed = deedOf(entry);
+      const deed = auditActionText(entry);
       if (deed) return [[...start.slice(0, 2), deed, '', '', '', '']];
       if (entry.state) return [[...start, t('auditState'), '', presenceWord(entry.state.state, entry.state.reason)]];
-      if (!entry.changes?.length) return [[...start, '', '', fateOf(entry)]];
+      if (!entry.changes?.length) return [[...start, '', '', changeText(entry)]];
       return entry.changes.map((change) => [
         ...start,
         fieldName(entry, change),

@@ -1,6 +1,6 @@
 import { Refusal } from '@parley/client';
 import { expect, test } from 'vitest';
-import { Bench } from './editor';
+import { SettingsEditor } from './editor';
 import { type Config, thing, withThing } from './config';
 
 /** A fake server with one queue and one agent that records the commands it receives. */
@@ -48,112 +48,112 @@ function server() {
 
 async function loaded() {
   const s = server();
-  const bench = new Bench(s);
-  await bench.load();
-  return { s, bench };
+  const editor = new SettingsEditor(s);
+  await editor.load();
+  return { s, editor };
 }
 
 test('saves the whole object with the changed field, and has no change left', async () => {
-  const { s, bench } = await loaded();
-  bench.type('queue que_1', 'offer_ms', '20');
-  expect(await bench.save()).toBe('saved');
+  const { s, editor } = await loaded();
+  editor.type('queue que_1', 'offer_ms', '20');
+  expect(await editor.save()).toBe('saved');
   expect(s.told).toEqual([['put_queue', { id: 'que_1', name: 'Support', pool: 'pol_1', offer_ms: 20_000 }]]);
-  expect([bench.state.edits.count, bench.state.config!.version]).toEqual([0, 32]);
+  expect([editor.state.edits.count, editor.state.config!.version]).toEqual([0, 32]);
 });
 
 test('a new queue that is dropped leaves nobody in it, and no inbox that leads there', async () => {
-  const { s, bench } = await loaded();
+  const { s, editor } = await loaded();
   s.put('inbox inb_1', { id: 'inb_1', name: 'Shop', style: 'live_return', queue: 'que_1' });
-  await bench.load();
-  const key = bench.begin('queue', { name: 'Sales', pool: 'pol_1' });
+  await editor.load();
+  const key = editor.begin('queue', { name: 'Sales', pool: 'pol_1' });
   const queue = key.split(' ')[1]!;
-  bench.set('agent agt_1', 'queues', [{ queue, rank: 1 }]);
-  bench.set('inbox inb_1', 'queue', queue);
-  expect(bench.state.edits.count).toBe(3);
-  bench.forget(key);
-  expect(bench.state.edits.keys).toEqual([]);
+  editor.set('agent agt_1', 'queues', [{ queue, rank: 1 }]);
+  editor.set('inbox inb_1', 'queue', queue);
+  expect(editor.state.edits.count).toBe(3);
+  editor.forget(key);
+  expect(editor.state.edits.keys).toEqual([]);
 });
 
 test('somebody else’s change of the same field is found before writing, and one picks', async () => {
-  const { s, bench } = await loaded();
-  bench.type('queue que_1', 'offer_ms', '20');
+  const { s, editor } = await loaded();
+  editor.type('queue que_1', 'offer_ms', '20');
   s.put('queue que_1', { offer_ms: 45_000, priority: 7 });
-  expect(await bench.save()).toBe('clash');
-  expect([s.told, bench.state.clashes.length, bench.state.theirs]).toEqual([[], 1, 32]);
-  bench.hold(bench.state.clashes[0]!);
-  expect(await bench.save()).toBe('saved');
+  expect(await editor.save()).toBe('clash');
+  expect([s.told, editor.state.clashes.length, editor.state.theirs]).toEqual([[], 1, 32]);
+  editor.hold(editor.state.clashes[0]!);
+  expect(await editor.save()).toBe('saved');
   expect(s.told[0]![1]).toMatchObject({ offer_ms: 20_000, priority: 7 });
 });
 
 test('somebody else’s change of another field is kept, and said while there are changes here', async () => {
-  const { s, bench } = await loaded();
+  const { s, editor } = await loaded();
   s.put('queue que_1', { priority: 3 });
-  await bench.load();
-  expect(bench.state.theirs).toBe(0);
-  bench.type('queue que_1', 'offer_ms', '20');
+  await editor.load();
+  expect(editor.state.theirs).toBe(0);
+  editor.type('queue que_1', 'offer_ms', '20');
   s.put('queue que_1', { priority: 7 });
-  await bench.load();
-  expect([bench.state.theirs, bench.state.clashes]).toEqual([33, []]);
-  bench.discard();
-  expect(bench.state.theirs).toBe(0);
+  await editor.load();
+  expect([editor.state.theirs, editor.state.clashes]).toEqual([33, []]);
+  editor.discard();
+  expect(editor.state.theirs).toBe(0);
 });
 
 test('somebody is faster than a save: asked only where the fields are the same', async () => {
-  const { s, bench } = await loaded();
-  bench.type('queue que_1', 'offer_ms', '20');
+  const { s, editor } = await loaded();
+  editor.type('queue que_1', 'offer_ms', '20');
   s.faster.push(
     () => s.put('queue que_1', { priority: 7 }),
     () => s.put('agent agt_1', { name: 'Marta K' }),
   );
-  expect(await bench.save()).toBe('saved');
+  expect(await editor.save()).toBe('saved');
   expect(s.config.queues[0]).toMatchObject({ offer_ms: 20_000, priority: 7 });
-  bench.type('queue que_1', 'offer_ms', '25');
+  editor.type('queue que_1', 'offer_ms', '25');
   s.faster.push(() => s.put('queue que_1', { offer_ms: 45_000 }));
-  expect(await bench.save()).toBe('clash');
-  expect([s.config.queues[0]!.offer_ms, bench.state.theirs, bench.state.clashes.length]).toEqual([
+  expect(await editor.save()).toBe('clash');
+  expect([s.config.queues[0]!.offer_ms, editor.state.theirs, editor.state.clashes.length]).toEqual([
     45_000,
     s.config.version,
     1,
   ]);
-  bench.drop('queue que_1', 'offer_ms');
-  expect([bench.state.edits.count, bench.of('queue que_1')]).toMatchObject([0, { offer_ms: 45_000 }]);
+  editor.drop('queue que_1', 'offer_ms');
+  expect([editor.state.edits.count, editor.of('queue que_1')]).toMatchObject([0, { offer_ms: 45_000 }]);
 });
 
 test('others who never stop: it is said, and nothing is lost', async () => {
-  const { s, bench } = await loaded();
-  bench.type('queue que_1', 'offer_ms', '20');
+  const { s, editor } = await loaded();
+  editor.type('queue que_1', 'offer_ms', '20');
   for (let i = 0; i < 9; i++) s.faster.push(() => s.put('queue que_1', { priority: i + 1 }));
-  expect(await bench.save()).toBe('refused');
-  expect(bench.state.refused).toBe('Support: Somebody has changed the settings meanwhile. Read them again.');
-  expect(bench.state.edits.count).toBe(1);
+  expect(await editor.save()).toBe('refused');
+  expect(editor.state.refused).toBe('Support: Somebody has changed the settings meanwhile. Read them again.');
+  expect(editor.state.edits.count).toBe(1);
 });
 
 test('a fault is never sent', async () => {
-  const { s, bench } = await loaded();
-  bench.type('queue que_1', 'offer_ms', '2');
-  expect(await bench.save()).toBe('faults');
+  const { s, editor } = await loaded();
+  editor.type('queue que_1', 'offer_ms', '2');
+  expect(await editor.save()).toBe('faults');
   expect(s.told).toEqual([]);
 });
 
 test('a refusal that names a field stands there, one that names none in the bar; what was written before stays', async () => {
-  const { s, bench } = await loaded();
-  bench.type('queue que_1', 'offer_ms', '20');
-  bench.type('agent agt_1', 'login', 'jonas');
+  const { s, editor } = await loaded();
+  editor.type('queue que_1', 'offer_ms', '20');
+  editor.type('agent agt_1', 'login', 'jonas');
   s.refuse.set('put_agent', new Refusal({ code: 'login_taken', message: 'Another agent has this login name.' }));
-  expect(await bench.save()).toBe('refused');
+  expect(await editor.save()).toBe('refused');
   expect(s.told.map(([cmd]) => cmd)).toEqual(['put_queue']);
-  expect(bench.state.edits.faults(bench.state.config!)).toEqual([
+  expect(editor.state.edits.faults(editor.state.config!)).toEqual([
     { key: 'agent agt_1', name: 'login', fault: 'Another agent has this login name.' },
   ]);
-  bench.type('agent agt_1', 'login', 'marta2');
+  editor.type('agent agt_1', 'login', 'marta2');
   s.refuse.set('put_agent', new Refusal({ code: 'forbidden', message: 'You may not do this.' }));
-  expect(await bench.save()).toBe('refused');
-  expect(bench.state.refused).toBe('Marta: You may not do this.');
+  expect(await editor.save()).toBe('refused');
+  expect(editor.state.refused).toBe('Marta: You may not do this.');
 });
 
 /** A fake server with three more agents. It refuses to remove the last administrator, and only administrators may write. */
 async function crowded() {
-  const { s, bench } = await loaded();
+  const { s, editor } = await loaded();
   const { call } = s;
   for (const [id, role] of [
     ['agt_0', 'administrator'],
@@ -176,71 +176,71 @@ async function crowded() {
     }
     return call.call(s, cmd, body) as Promise<T>;
   };
-  await bench.load();
-  return { s, bench, all: s.config.agents.map((a) => `agent ${a.id}`) };
+  await editor.load();
+  return { s, editor, all: s.config.agents.map((a) => `agent ${a.id}`) };
 }
 
 test('several at once: each has the change, who had it already has none', async () => {
-  const { s, bench, all } = await crowded();
-  bench.each(all, 'role', () => 'agent');
-  expect(bench.state.edits.keys).toEqual(['agent agt_0', 'agent agt_3']);
-  bench.each([...all, 'agent agt_gone'], 'limit', (of) => (of.id === 'agt_2' ? 3 : 5));
-  expect([bench.state.edits.count, bench.of('agent agt_2')]).toMatchObject([6, { limit: 3 }]);
-  bench.discard();
-  expect([bench.state.edits.count, s.told]).toEqual([0, []]);
+  const { s, editor, all } = await crowded();
+  editor.each(all, 'role', () => 'agent');
+  expect(editor.state.edits.keys).toEqual(['agent agt_0', 'agent agt_3']);
+  editor.each([...all, 'agent agt_gone'], 'limit', (of) => (of.id === 'agt_2' ? 3 : 5));
+  expect([editor.state.edits.count, editor.of('agent agt_2')]).toMatchObject([6, { limit: 3 }]);
+  editor.discard();
+  expect([editor.state.edits.count, s.told]).toEqual([0, []]);
 });
 
 test('one who is refused holds up no other, says why, and is asked again with the next save', async () => {
-  const { s, bench, all } = await crowded();
-  bench.each(all, 'role', () => 'supervisor');
-  expect(await bench.save()).toBe('refused');
+  const { s, editor, all } = await crowded();
+  editor.each(all, 'role', () => 'supervisor');
+  expect(await editor.save()).toBe('refused');
   expect(s.config.agents.map((a) => [a.id, a.role])).toEqual([
     ['agt_1', 'supervisor'],
     ['agt_0', 'administrator'],
     ['agt_2', 'supervisor'],
     ['agt_3', 'supervisor'],
   ]);
-  expect(bench.state.edits.faults(bench.state.config!)).toEqual([
+  expect(editor.state.edits.faults(editor.state.config!)).toEqual([
     { key: 'agent agt_0', name: 'role', fault: 'This would leave nobody who can change settings.' },
   ]);
-  bench.set('agent agt_2', 'role', 'administrator');
-  expect(await bench.save()).toBe('saved');
+  editor.set('agent agt_2', 'role', 'administrator');
+  expect(await editor.save()).toBe('saved');
   expect(s.config.agents.filter((a) => a.role === 'administrator').map((a) => a.id)).toEqual(['agt_2']);
 });
 
 test('what may name a refused object waits for it', async () => {
-  const { s, bench } = await loaded();
-  bench.type('queue que_1', 'name', 'Help');
-  bench.type('agent agt_1', 'login', 'marta2');
+  const { s, editor } = await loaded();
+  editor.type('queue que_1', 'name', 'Help');
+  editor.type('agent agt_1', 'login', 'marta2');
   s.refuse.set('put_queue', new Refusal({ code: 'invalid', message: 'No.', details: { field: 'name' } }));
-  expect(await bench.save()).toBe('refused');
-  expect([s.told, bench.state.edits.count]).toEqual([[], 2]);
+  expect(await editor.save()).toBe('refused');
+  expect([s.told, editor.state.edits.count]).toEqual([[], 2]);
 });
 
 test('an answer of a node that is behind does not take a change back', async () => {
-  const { s, bench } = await loaded();
+  const { s, editor } = await loaded();
   const old = s.config;
-  bench.type('queue que_1', 'offer_ms', '20');
-  await bench.save();
+  editor.type('queue que_1', 'offer_ms', '20');
+  await editor.save();
   s.config = old;
-  await bench.load();
-  expect(bench.of('queue que_1')).toMatchObject({ offer_ms: 20_000 });
+  await editor.load();
+  expect(editor.of('queue que_1')).toMatchObject({ offer_ms: 20_000 });
 });
 
 test('a new object gets an identifier of its kind', async () => {
-  const { s, bench } = await loaded();
-  const key = bench.begin('queue', { name: '', pool: 'pol_1' });
+  const { s, editor } = await loaded();
+  const key = editor.begin('queue', { name: '', pool: 'pol_1' });
   expect(key).toBe('queue que_0197f0a0000070008000000000000001');
-  bench.type(key, 'name', 'Sales');
-  expect(await bench.save()).toBe('saved');
+  editor.type(key, 'name', 'Sales');
+  expect(await editor.save()).toBe('saved');
   expect(s.config.queues.map((q) => q.name)).toEqual(['Sales', 'Support']);
 });
 
 test('what could not be read is said, and read when asked again', async () => {
   const s = server();
   s.refuse.set('config', new Refusal({ code: 'busy', message: 'A lot is going on right now. Trying again.' }));
-  const bench = new Bench(s);
-  expect([await bench.load(), bench.state.broken]).toEqual([false, 'A lot is going on right now. Trying again.']);
+  const editor = new SettingsEditor(s);
+  expect([await editor.load(), editor.state.broken]).toEqual([false, 'A lot is going on right now. Trying again.']);
   s.refuse.clear();
-  expect([await bench.load(), bench.state.broken]).toEqual([true, '']);
+  expect([await editor.load(), editor.state.broken]).toEqual([true, '']);
 });

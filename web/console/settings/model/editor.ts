@@ -1,5 +1,5 @@
 import { Refusal } from '@parley/client';
-import { words } from '../../session/errorText';
+import { errorText } from '../../session/errorText';
 import { t } from '../locales';
 import { type Clash, Edits } from './edits';
 import {
@@ -21,7 +21,7 @@ import { moves, withRank } from './members';
 const AGAIN = 4;
 
 /** The part of the connection that the settings use. */
-export interface Asker {
+export interface EditorConnection {
   /** Sends one command with one key, which is repeated after a reconnect. Errors: Refusal. */
   call<T>(cmd: string, body: object): Promise<T>;
   /** Returns a new UUIDv7. */
@@ -32,7 +32,7 @@ export interface Asker {
   supervisor?: boolean;
 }
 
-export interface Workbench {
+export interface EditorState {
   /** The configuration; null until it is loaded. */
   config: Config | null;
   /** Why the configuration could not be loaded, in words; '' if it was loaded. */
@@ -50,12 +50,12 @@ export interface Workbench {
 export type Saved = 'saved' | 'faults' | 'clash' | 'refused';
 
 /**
- * Bench holds the configuration that the settings pages edit. It is read from the server, changed here field by field
+ * SettingsEditor holds the configuration that the settings pages edit. It is read from the server, changed here field by field
  * and written back object by object. It is read again just before writing, and each command includes the version that
  * was read, so that changes by others are never overwritten unnoticed.
  */
-export class Bench {
-  #state: Workbench = {
+export class SettingsEditor {
+  #state: EditorState = {
     config: null,
     broken: '',
     edits: new Edits(),
@@ -65,13 +65,13 @@ export class Bench {
     theirs: 0,
   };
   #listeners = new Set<() => void>();
-  #asker: Asker;
+  #asker: EditorConnection;
 
-  constructor(asker: Asker) {
+  constructor(asker: EditorConnection) {
     this.#asker = asker;
   }
 
-  get state(): Workbench {
+  get state(): EditorState {
     return this.#state;
   }
 
@@ -88,7 +88,7 @@ export class Bench {
       return true;
     } catch (error) {
       // The configuration that was loaded earlier remains usable, so the error is only shown if there is none.
-      if (this.#state.config === null) this.#set({ broken: words(error) });
+      if (this.#state.config === null) this.#set({ broken: errorText(error) });
       return false;
     }
   }
@@ -202,7 +202,7 @@ export class Bench {
       if (this.#asker.supervisor) await this.load(); // the creator of a queue may have become a member of it
       return 'saved';
     } catch (error) {
-      this.#set({ refused: words(error) });
+      this.#set({ refused: errorText(error) });
       return 'refused';
     } finally {
       this.#set({ saving: false });
@@ -263,13 +263,13 @@ export class Bench {
 
   #refuse(key: Key, error: unknown): void {
     const name = error instanceof Refusal ? this.#about(key, error) : '';
-    const said = error instanceof Refusal && error.code === 'invalid' ? t('serverRefuses') : words(error);
+    const said = error instanceof Refusal && error.code === 'invalid' ? t('serverRefuses') : errorText(error);
     try {
       this.#set({ edits: this.#state.edits.refuse(this.#config, key, name, said) });
     } catch {
       // There is no control for that field, so the save bar shows the error.
       const who = String(this.of<Thing>(key)?.name ?? idOf(key));
-      this.#set({ refused: `${who}: ${words(error)}` });
+      this.#set({ refused: `${who}: ${errorText(error)}` });
     }
   }
 
@@ -297,7 +297,7 @@ export class Bench {
     });
   }
 
-  #set(change: Partial<Workbench>): void {
+  #set(change: Partial<EditorState>): void {
     this.#state = { ...this.#state, ...change };
     for (const listener of this.#listeners) listener();
   }

@@ -137,7 +137,7 @@ function choice(s: Setting): Behaviour {
   };
 }
 
-/** A reference to another object by its identifier; `useWords` provides the names. */
+/** A reference to another object by its identifier; `useValueText` provides the names. */
 function reference(s: Setting): Behaviour {
   return {
     read: (typed) => typed,

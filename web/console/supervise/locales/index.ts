@@ -1,7 +1,7 @@
-import type { Kept } from '../../../kit/i18n';
-import { type KeyOf, speechOf } from '../../i18n';
+import type { Catalogue } from '../../../kit/i18n';
+import { type KeyOf, translator } from '../../i18n';
 import type { words } from './en';
 
-export type Supervise = Kept<typeof words>;
+export type Supervise = Catalogue<typeof words>;
 export type Key = KeyOf<Supervise>;
-export const { t, count, list } = speechOf<Supervise>();
+export const { t, count, list } = translator<Supervise>();
