@@ -18,6 +18,6 @@ const lines = rows
   .map(([code, what]) => `  ${code}: '${what}',\n`);
 writeFileSync(
   join(here, 'client/codes.ts'),
-  `import type { Do } from './errors';\n\n/** What to do about a code; one that is not here ends it. Made by \`npm run codes\` from gateway/protocol/codes.go. */\nexport const CODES: Record<string, Do> = {\n${lines.join('')}};\n`,
+  `import type { Do } from './wire';\n\n/** What to do about a code; one that is not here ends it. Made by \`npm run codes\` from gateway/protocol/codes.go. */\nexport const CODES: Record<string, Do> = {\n${lines.join('')}};\n`,
 );
 console.log(`${rows.length} codes, ${lines.length} with something to do`);

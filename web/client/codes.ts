@@ -1,4 +1,4 @@
-import type { Do } from './errors';
+import type { Do } from './wire';
 
 /** What to do about a code; one that is not here ends it. Made by `npm run codes` from gateway/protocol/codes.go. */
 export const CODES: Record<string, Do> = {

@@ -1,8 +1,5 @@
 import { CODES } from './codes';
-import type { WireError } from './wire';
-
-/** What a client does about an error: correct the request, send it again with the same key, sign in again, or give up. */
-export type Do = 'fix' | 'retry' | 'sign_in' | 'stop';
+import type { Do, WireError } from './wire';
 
 /** Codes of this client itself; they never come from a server. */
 export const OFFLINE = 'no_connection';

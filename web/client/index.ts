@@ -3,7 +3,7 @@ export { backoff } from './backoff';
 export { ANSWER_MS, Connection, type Options, PROTOCOL, type State } from './connection';
 export { Emitter } from './emitter';
 export { type Env, memory, type Socket, type Store, system } from './env';
-export { type Do, DISCONNECTED, NO_ANSWER, OFFLINE, Refusal } from './errors';
+export { DISCONNECTED, NO_ANSWER, OFFLINE, Refusal } from './errors';
 export { download, type FileAccess, upload } from './files';
 export { makeKey, makeSecret } from './key';
 export { Lane } from './lane';

@@ -6,6 +6,9 @@ import type { components } from './gen/api';
 
 type Server = components['schemas'];
 
+/** What a client does about an error: correct the request, send it again with the same key, sign in again, or give up. */
+export type Do = 'fix' | 'retry' | 'sign_in' | 'stop';
+
 export type Named = Server['Named'];
 export type Who = Server['Who'];
 /** A stored file; hash identifies it within its conversation. */

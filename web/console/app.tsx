@@ -1,17 +1,17 @@
 import { useCallback, useEffect, useState } from 'react';
 import { Navigate, Route, Routes, useLocation, useNavigate } from 'react-router';
-import { local } from './session/storage';
+import { changeLocale, t } from './i18n';
+import { Work } from './lists/Work';
+import { ROOT } from './root';
+import { LiveProvider } from './session/context';
 import { Live } from './session/live';
 import { PrefStore } from './session/prefs';
 import { home, keep, restore, type Session } from './session/session';
-import { ROOT } from './root';
-import { changeLocale, t } from './i18n';
-import { NavigationGuards } from './ui/NavigationGuards';
-import { LiveProvider } from './session/context';
-import { lazyPage } from './ui/lazyComponent';
+import { local } from './session/storage';
 import { Login } from './shell/Login';
 import { Shell } from './shell/Shell';
-import { Work } from './lists/Work';
+import { lazyPage } from './ui/lazyComponent';
+import { NavigationGuards } from './ui/NavigationGuards';
 
 const kept = local();
 

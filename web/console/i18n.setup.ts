@@ -1,4 +1,4 @@
-import { loadNamespace, type Namespace, loadLocale } from './i18n';
+import { loadLocale, loadNamespace, type Namespace } from './i18n';
 
 const PARTS: readonly Namespace[] = ['canned', 'lists', 'me', 'wall', 'reports', 'settings'];
 

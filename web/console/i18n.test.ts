@@ -1,7 +1,7 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import { emojis } from './conversation/composer/emoji';
+import { loadLocale, loadNamespace, translator } from './i18n';
 import { field } from './settings/model/fields';
-import { loadNamespace, loadLocale, translator } from './i18n';
 import type { words as wall } from './wall/locales/en';
 
 afterEach(() => loadLocale('en'));

@@ -1,5 +1,5 @@
+import { type Catalogue, directionOf, fill, type Plural, type Values } from '../kit/i18n';
 import { type Locale, pick } from '../kit/locale';
-import { directionOf, fill, type Catalogue, type Plural, type Values } from '../kit/i18n';
 import type { words as main } from './locales/en';
 
 /** The languages of the console, each with its own name. */

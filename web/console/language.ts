@@ -1,4 +1,4 @@
-import { preferredLocale, applyLocale, loadLocale } from './i18n';
+import { applyLocale, loadLocale, preferredLocale } from './i18n';
 
 /**
  * The first script of the page. It requests the texts while the browser still loads the other scripts (build.mjs puts it

@@ -1,8 +1,10 @@
 import {
   type Availability,
-  type Conv,
   Connection,
+  type Conv,
+  deriveConv,
   Emitter,
+  ended,
   type Env,
   type Event,
   type EventOf,
@@ -21,14 +23,12 @@ import {
   type Start,
   type State,
   type Store,
-  type Ticket,
-  type WireError,
   system,
   take,
   Thread,
+  type Ticket,
   type Who,
-  deriveConv,
-  ended,
+  type WireError,
 } from '@parley/client';
 import { trimmed } from '../kit/blank';
 import { originOf } from '../kit/gateway';
@@ -38,7 +38,7 @@ import type { Describer } from './describer';
 import type { Host, Proactive } from './host';
 import { count, t } from './i18n';
 import { Tick } from './tick';
-import { answerWords, formerAgent, ticketWords, waitWords } from './wait';
+import { answerWords, formerAgent, type Place, ticketWords, waitWords } from './wait';
 
 /** How long a typing indicator is shown without being renewed. */
 const TYPING_ENDS_MS = 10_000;
@@ -52,27 +52,6 @@ const BACK_MS = 3000;
 const TOKEN_MS = 5_000;
 /** Used until the server's hello provides the actual limits. */
 const LIMITS: Limits = { text: 10_000, file_bytes: 25 * 2 ** 20, files: 10, ping_ms: 25_000, frame_bytes: 65_536 };
-
-export interface Place {
-  /** Position in the queue as displayed; it never increases while on screen. 0 means not known yet. */
-  shown: number;
-  /** True if a returning customer was placed ahead, which is why the displayed position does not change. */
-  overtaken: boolean;
-  /** Estimated wait; undefined if there is no estimate. */
-  waitMs?: number;
-  /** The estimated wait has passed. */
-  late?: boolean;
-  /** No agent is serving the queue at the moment, so there is no position. */
-  unstaffed?: boolean;
-  /** A supervisor has closed the queue; the conversation still waits. */
-  closed?: boolean;
-  /** When a closed queue opens. */
-  opensAt?: number;
-  /** What a supervisor tells everybody who waits. */
-  say?: string;
-  /** Until this time the conversation is kept for its previous agent, who is on a break; there is no position. */
-  returnUntil?: number;
-}
 
 export interface Identity {
   name: string;

@@ -1,7 +1,27 @@
 import type { Availability, Event } from '@parley/client';
 import { when } from './format';
-import type { Place } from './session';
 import { t } from './i18n';
+
+export interface Place {
+  /** Position in the queue as displayed; it never increases while on screen. 0 means not known yet. */
+  shown: number;
+  /** True if a returning customer was placed ahead, which is why the displayed position does not change. */
+  overtaken: boolean;
+  /** Estimated wait; undefined if there is no estimate. */
+  waitMs?: number;
+  /** The estimated wait has passed. */
+  late?: boolean;
+  /** No agent is serving the queue at the moment, so there is no position. */
+  unstaffed?: boolean;
+  /** A supervisor has closed the queue; the conversation still waits. */
+  closed?: boolean;
+  /** When a closed queue opens. */
+  opensAt?: number;
+  /** What a supervisor tells everybody who waits. */
+  say?: string;
+  /** Until this time the conversation is kept for its previous agent, who is on a break; there is no position. */
+  returnUntil?: number;
+}
 
 /**
  * Returns why a customer is waiting. The title is shown in the header and above the text field, and `more` explains

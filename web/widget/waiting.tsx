@@ -1,7 +1,7 @@
 import type { ComponentChildren } from 'preact';
 import { estimate, inLine } from './format';
-import type { Place } from './session';
 import { number, t } from './i18n';
+import type { Place } from './wait';
 
 /** Number of cells in the bar. */
 const CELLS = 5;

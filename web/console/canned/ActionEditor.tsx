@@ -1,12 +1,12 @@
 import type { Action, Row } from '@parley/client';
-import { commandOf } from './cannedList';
-import type { Live } from '../session/live';
-import { errorText } from '../session/errorText';
-import { t } from './locales';
-import { Icon } from '../ui/bits';
-import { useLiveState } from '../session/context';
 import { useProperties } from '../conversation/properties/Labels';
 import { statusWord } from '../conversation/StatusMark';
+import { useLiveState } from '../session/context';
+import { errorText } from '../session/errorText';
+import type { Live } from '../session/live';
+import { Icon } from '../ui/Icon';
+import { commandOf } from './cannedList';
+import { t } from './locales';
 
 const STATUSES = ['pending', 'on_hold', 'snoozed', 'resolved'] as const;
 

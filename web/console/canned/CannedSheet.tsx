@@ -1,18 +1,19 @@
 import type { Canned, Refusal } from '@parley/client';
 import { type FormEvent, useEffect, useId, useRef, useState } from 'react';
 import { saveCsv } from '../format/csv';
-import { type CannedList, filled } from './cannedList';
-import { parts, read, write } from './cannedFile';
-import type { Live } from '../session/live';
-import { errorText } from '../session/errorText';
 import { number } from '../i18n';
-import { count, t } from './locales';
-import { ActionEditor } from './ActionEditor';
-import { Gradually, Icon } from '../ui/bits';
-import './canned.css';
 import { useLive, useLiveState } from '../session/context';
-import { useScope } from '../conversation/composer/InsertLists';
+import { errorText } from '../session/errorText';
+import type { Live } from '../session/live';
+import { Gradually } from '../ui/Gradually';
+import { Icon } from '../ui/Icon';
 import { Sheet } from '../ui/Sheet';
+import { ActionEditor } from './ActionEditor';
+import { parts, read, write } from './cannedFile';
+import { type CannedList, filled } from './cannedList';
+import { count, t } from './locales';
+import { useScope } from './useScope';
+import './canned.css';
 
 type Edited = Pick<Canned, 'short' | 'text' | 'scope' | 'queue' | 'actions'> & { answer?: string };
 

@@ -1,9 +1,9 @@
 import type { Row } from '@parley/client';
 import { type FormEvent, useState } from 'react';
 import { nameOf } from '../conversation/rows';
-import { refusal } from '../session/errorText';
 import { type Key, t } from '../lists/locales';
 import { useLive } from '../session/context';
+import { refusal } from '../session/errorText';
 import { Sheet } from '../ui/Sheet';
 
 const DAY = 86_400_000;

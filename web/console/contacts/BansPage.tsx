@@ -2,11 +2,11 @@ import type { Ban } from '@parley/client';
 import { useCallback, useEffect, useState } from 'react';
 import { Link } from 'react-router';
 import { moment } from '../format/clock';
-import { refusal } from '../session/errorText';
 import { t } from '../lists/locales';
-import { Empty, Skeleton } from '../ui/bits';
 import { useLive } from '../session/context';
+import { refusal } from '../session/errorText';
 import { Strips } from '../shell/Strips';
+import { Empty, Skeleton } from '../ui/Placeholders';
 
 /** The customers who are banned. Supervisors lift bans here. */
 export function BansPage() {

@@ -1,22 +1,25 @@
 import { ended, type Row } from '@parley/client';
 import { memo, type ReactNode, useEffect, useMemo, useState } from 'react';
 import { Link, useNavigate } from 'react-router';
-import { time } from '../format/clock';
-import { oneLine } from '../format/text';
 import { people } from '../conversation/people';
-import { nameOf, rated } from '../conversation/rows';
-import { errorText } from '../session/errorText';
-import { t } from '../lists/locales';
-import { Avatar, Copy, Icon, When } from '../ui/bits';
-import { useLive, useLiveState } from '../session/context';
-import { usePrefs } from '../keyboard/KeyListener';
 import { Chips } from '../conversation/properties/Labels';
-import { lazyComponent } from '../ui/lazyComponent';
-import { languageName } from '../offers/Offers';
 import { PropertyList } from '../conversation/properties/PropertyList';
+import { nameOf, rated } from '../conversation/rows';
+import { SendNow } from '../conversation/SendNow';
 import { StatusMark } from '../conversation/StatusMark';
 import { Timeline } from '../conversation/timeline/Timeline';
-import { SendNow } from '../conversation/SendNow';
+import { time } from '../format/clock';
+import { oneLine } from '../format/text';
+import { usePrefs } from '../keyboard/KeyListener';
+import { t } from '../lists/locales';
+import { languageName } from '../offers/Offers';
+import { useLive, useLiveState } from '../session/context';
+import { Avatar } from '../ui/Avatar';
+import { Copy } from '../ui/Copy';
+import { Icon } from '../ui/Icon';
+import { lazyComponent } from '../ui/lazyComponent';
+import { When } from '../ui/When';
+import { useCard } from './useCard';
 
 export const MergeButton = lazyComponent(
   'lists',
@@ -26,53 +29,6 @@ export const MergeButton = lazyComponent(
 
 /** Number of earlier conversations shown in the card; the customer's page lists more. */
 const FEW = 6;
-
-export interface CardOK {
-  contact: {
-    id: string;
-    name: string;
-    email?: string;
-    verified?: boolean;
-    site_id?: string;
-    since?: number;
-    labels?: string[];
-    attributes?: Record<string, unknown>;
-  };
-  conversations: Row[];
-  maybe_same?: Row[];
-  merged?: { contact: string; name: string; email?: string; at: number; by: { name: string }; undo_until?: number }[];
-}
-
-export function useCard(contact: string, stamp: string) {
-  const live = useLive();
-  const online = useLiveState((s) => s.net.kind === 'online');
-  const [card, setCard] = useState<CardOK | null>(null);
-  const [asked, setAsked] = useState('');
-  const [problem, setProblem] = useState('');
-  const [missing, setMissing] = useState('');
-  const [reads, setReads] = useState(0);
-  useEffect(() => {
-    if (!online) return;
-    let gone = false;
-    live.connection.request<CardOK>('card', { contact }).then(
-      (ok) => gone || (setCard(ok), setAsked(contact), setProblem(''), setMissing('')),
-      (e: unknown) =>
-        gone ||
-        (setProblem(errorText(e)),
-        (e as { code?: string }).code === 'not_found' && (setCard(null), setMissing(contact))),
-    );
-    return () => {
-      gone = true;
-    };
-  }, [contact, stamp, reads, online, live]);
-  // Until the response arrives, do not show the previous customer.
-  return {
-    card: asked === contact ? card : null,
-    problem,
-    missing: missing === contact,
-    again: () => setReads((n) => n + 1),
-  };
-}
 
 /** The customer's details, attributes and earlier conversations. */
 export const Card = memo(function Card({

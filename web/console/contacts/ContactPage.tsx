@@ -1,19 +1,23 @@
 import type { Row } from '@parley/client';
 import { Suspense, useEffect, useState } from 'react';
 import { Link, useNavigate, useParams } from 'react-router';
-import { findDeleted } from './customers';
-import type { ListRow } from '../lists/listing';
-import { nameOf } from '../conversation/rows';
-import { t } from '../lists/locales';
-import { Avatar, Empty, Icon, Skeleton, When } from '../ui/bits';
-import { Mail, MergeButton, Often, Past, Proof, useCard } from './Card';
-import { EditSheet } from './ContactsPage';
-import { useLive } from '../session/context';
-import { lazyComponent } from '../ui/lazyComponent';
-import { languageName } from '../offers/Offers';
 import { PropertyList } from '../conversation/properties/PropertyList';
-import { Strips } from '../shell/Strips';
+import { nameOf } from '../conversation/rows';
 import { NewTicket } from '../conversation/TicketSheet';
+import type { ListRow } from '../lists/listTypes';
+import { t } from '../lists/locales';
+import { languageName } from '../offers/Offers';
+import { useLive } from '../session/context';
+import { Strips } from '../shell/Strips';
+import { Avatar } from '../ui/Avatar';
+import { Icon } from '../ui/Icon';
+import { lazyComponent } from '../ui/lazyComponent';
+import { Empty, Skeleton } from '../ui/Placeholders';
+import { When } from '../ui/When';
+import { Mail, MergeButton, Often, Past, Proof } from './Card';
+import { EditSheet } from './ContactsPage';
+import { findDeleted } from './customers';
+import { useCard } from './useCard';
 
 const Merged = lazyComponent(
   'lists',

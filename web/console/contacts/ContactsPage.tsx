@@ -1,13 +1,15 @@
 import { type FormEvent, useEffect, useState } from 'react';
 import { Link } from 'react-router';
-import { customersOf, findCustomers, findDeleted, type FoundCustomers } from './customers';
-import type { ListRow } from '../lists/listing';
-import { refusal } from '../session/errorText';
+import type { ListRow } from '../lists/listTypes';
 import { t } from '../lists/locales';
-import { Avatar, Empty, Skeleton, When } from '../ui/bits';
 import { useLive } from '../session/context';
-import { Sheet } from '../ui/Sheet';
+import { refusal } from '../session/errorText';
 import { Strips } from '../shell/Strips';
+import { Avatar } from '../ui/Avatar';
+import { Empty, Skeleton } from '../ui/Placeholders';
+import { Sheet } from '../ui/Sheet';
+import { When } from '../ui/When';
+import { customersOf, findCustomers, findDeleted, type FoundCustomers } from './customers';
 
 export { BansPage } from './BansPage';
 

@@ -1,16 +1,19 @@
 import type { ContactRow, Row } from '@parley/client';
 import { useEffect, useState } from 'react';
 import { useLocation, useNavigate } from 'react-router';
-import { findCustomers } from './customers';
-import type { Live } from '../session/live';
-import { refusal } from '../session/errorText';
-import { t } from '../lists/locales';
-import { Avatar, Icon, Skeleton, When } from '../ui/bits';
-import { type CardOK, useCard } from './Card';
-import { useLive, useNow } from '../session/context';
 import { useProperties } from '../conversation/properties/Labels';
 import { said } from '../conversation/properties/PropertyList';
+import { t } from '../lists/locales';
+import { useLive, useNow } from '../session/context';
+import { refusal } from '../session/errorText';
+import type { Live } from '../session/live';
+import { Avatar } from '../ui/Avatar';
+import { Icon } from '../ui/Icon';
+import { Skeleton } from '../ui/Placeholders';
 import { Sheet } from '../ui/Sheet';
+import { When } from '../ui/When';
+import { findCustomers } from './customers';
+import { type CardOK, useCard } from './useCard';
 import './merge.css';
 
 interface Props {

@@ -1,6 +1,6 @@
 import type { ContactRow } from '@parley/client';
 import { fold } from '../format/text';
-import type { ListRow } from '../lists/listing';
+import type { ListRow } from '../lists/listTypes';
 import type { Live } from '../session/live';
 
 export interface FoundCustomers {

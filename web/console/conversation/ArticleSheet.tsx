@@ -1,9 +1,9 @@
 import { createElement, useEffect, useState } from 'react';
 import { markup } from '../../kit/markup';
+import { perform } from '../keyboard/KeyListener';
 import type { Entry } from '../keyboard/paletteSearch';
 import { t } from '../lists/locales';
 import { useLive } from '../session/context';
-import { perform } from '../keyboard/KeyListener';
 import { Sheet, SheetTitle } from '../ui/Sheet';
 
 export interface Article {

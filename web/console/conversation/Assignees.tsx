@@ -1,18 +1,19 @@
 import type { Named, Refusal, Row } from '@parley/client';
 import { type ReactNode, useEffect, useRef, useState } from 'react';
-import { offline } from '../session/causes';
 import { mine, owns, resolved } from '../lists/groups';
+import { type Key, t } from '../lists/locales';
+import { offline } from '../session/causes';
+import { useLive, useLiveState } from '../session/context';
 import type { Live } from '../session/live';
 import { type AgentView, presenceGlyph, presenceWord } from '../session/me';
+import type { State } from '../session/store';
+import { Avatar } from '../ui/Avatar';
+import { PopItem } from '../ui/PopMenu';
+import { Slots } from '../ui/Slots';
+import { unassignRow } from './actions';
 import { assignRefusal } from './assignRefusal';
 import { type Obstacle, obstacle, overLimit } from './obstacle';
 import { conversationLabel } from './rows';
-import type { State } from '../session/store';
-import { type Key, t } from '../lists/locales';
-import { unassignRow } from './actions';
-import { Avatar, Slots } from '../ui/bits';
-import { useLive, useLiveState } from '../session/context';
-import { PopItem } from '../ui/PopMenu';
 
 /**
  * Assigns a conversation to an agent and reports the result. then runs after success. forced assigns it even if the

@@ -1,20 +1,22 @@
 import type { Named, Refusal, Row } from '@parley/client';
 import { type KeyboardEvent, type ReactNode, useEffect, useRef, useState } from 'react';
-import { ANYWAY } from '../lists/bulk/bulk';
 import { composes } from '../../kit/composition';
 import { fold } from '../format/text';
+import { ANYWAY } from '../lists/bulk/bulk';
 import { asked, questionWords } from '../lists/groups';
+import { t } from '../lists/locales';
+import { useLive, useLiveState } from '../session/context';
+import { errorText, refusal } from '../session/errorText';
 import type { Live } from '../session/live';
 import { type AgentView, presenceGlyph, presenceWord } from '../session/me';
-import { conversationLabel } from './rows';
-import { withIds } from './mentions';
-import { refusal, errorText } from '../session/errorText';
-import { t } from '../lists/locales';
-import { Avatar, Icon, Slots } from '../ui/bits';
-import { useLive, useLiveState } from '../session/context';
-import { Colleagues as Mentionable, useMention } from './composer/useMention';
+import { Avatar } from '../ui/Avatar';
+import { Icon } from '../ui/Icon';
 import { rich } from '../ui/rich';
 import { Sheet, SheetTitle } from '../ui/Sheet';
+import { Slots } from '../ui/Slots';
+import { Colleagues as Mentionable, useMention } from './composer/useMention';
+import { withIds } from './mentions';
+import { conversationLabel } from './rows';
 
 /** More names than anybody reads; the others are found by name. */
 const MOST = 50;

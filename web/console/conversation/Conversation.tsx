@@ -1,15 +1,15 @@
 import type { Row } from '@parley/client';
 import { type DragEvent, memo, Suspense, useEffect, useRef, useState } from 'react';
-import { mine, resolved, takesPart, ticketsToPick } from '../lists/groups';
 import { t } from '../i18n';
-import { pickTicket } from './actions';
-import { Icon } from '../ui/bits';
-import { Composer, type ComposerHandle } from './composer/Composer';
+import { mine, resolved, takesPart, ticketsToPick } from '../lists/groups';
 import { useLive, useLiveState } from '../session/context';
-import { Header } from './Header';
+import { Strips } from '../shell/Strips';
+import { Icon } from '../ui/Icon';
 import { lazyComponent } from '../ui/lazyComponent';
 import { rich } from '../ui/rich';
-import { Strips } from '../shell/Strips';
+import { pickTicket } from './actions';
+import { Composer, type ComposerHandle } from './composer/Composer';
+import { Header } from './Header';
 import { Timeline } from './timeline/Timeline';
 
 const Colleagues = lazyComponent(

@@ -1,9 +1,9 @@
 import { useState } from 'react';
 import { full } from '../format/clock';
-import { errorText } from '../session/errorText';
 import { t } from '../lists/locales';
-import { Icon } from '../ui/bits';
 import { useLive } from '../session/context';
+import { errorText } from '../session/errorText';
+import { Icon } from '../ui/Icon';
 
 /** How long a deleted conversation can be restored: RestoreWithin of the engine. */
 const RESTORE_MS = 30 * 24 * 3_600_000;

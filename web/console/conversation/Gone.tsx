@@ -1,8 +1,9 @@
 import { type KeyboardEvent, useLayoutEffect, useRef, useState } from 'react';
 import { t as main } from '../i18n';
 import { t } from '../lists/locales';
-import { Copy, Empty } from '../ui/bits';
 import { useLive } from '../session/context';
+import { Copy } from '../ui/Copy';
+import { Empty } from '../ui/Placeholders';
 import { rich } from '../ui/rich';
 
 /** Letters that were meant for the reply field must not run commands. */

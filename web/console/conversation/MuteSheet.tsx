@@ -1,8 +1,8 @@
 import type { Row } from '@parley/client';
 import { t } from '../lists/locales';
-import { muteRow } from './actions';
-import { Confirm } from '../ui/Confirm';
 import { useLive } from '../session/context';
+import { Confirm } from '../ui/Confirm';
+import { muteRow } from './actions';
 
 export function MuteSheet({ row, close }: { row: Row; close: () => void }) {
   const live = useLive();

@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from 'react';
-import { type MailState, mailState, type Scope, sendNow } from './mailState';
 import { t } from '../i18n';
 import { useLive, useLiveState, useNow } from '../session/context';
+import { type MailState, mailState, type Scope, sendNow } from './mailState';
 
 /** How often the state is loaded. No counter of a queue tells of it. */
 const AGAIN_MS = 15_000;

@@ -3,9 +3,9 @@ import { useState } from 'react';
 import { moment } from '../format/clock';
 import { mornings, wallTime } from '../format/snooze';
 import { count, t } from '../lists/locales';
-import { setStatus } from './actions';
 import { useLive, useLiveState } from '../session/context';
 import { Sheet, SheetTitle } from '../ui/Sheet';
+import { setStatus } from './actions';
 
 export function SnoozeSheet({ row, close }: { row: Row; close: () => void }) {
   const live = useLive();

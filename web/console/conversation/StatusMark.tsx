@@ -1,7 +1,7 @@
 import type { Row, Status } from '@parley/client';
 import { type Key, t } from '../i18n';
+import { Icon, type IconName } from '../ui/Icon';
 import { rated } from './rows';
-import { Icon, type IconName } from '../ui/bits';
 
 const LOOK: Record<Status, { icon: IconName; word: Key; tone: string }> = {
   bot: { icon: 'bot', word: 'statusBot', tone: 's-bot' },

@@ -1,11 +1,11 @@
 import type { Refusal, Row } from '@parley/client';
 import { useEffect, useState } from 'react';
-import { withIds } from './mentions';
-import { refusal, errorText } from '../session/errorText';
 import { t as main } from '../i18n';
 import { t } from '../lists/locales';
 import { useLive, useLiveState } from '../session/context';
+import { errorText, refusal } from '../session/errorText';
 import { Sheet } from '../ui/Sheet';
+import { withIds } from './mentions';
 
 /** The button for a ticket without a conversation, for a customer who has telephoned, for example. */
 export function NewTicket({ customer }: { customer?: Customer }) {

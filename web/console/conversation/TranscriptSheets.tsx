@@ -3,15 +3,15 @@ import { useEffect, useState } from 'react';
 import { filesOf, messages } from '../../kit/files';
 import { save } from '../../kit/save';
 import { noteExport } from '../format/csv';
-import type { Live } from '../session/live';
-import { nameOf } from './rows';
-import { transcript } from './transcript';
-import { refusal, errorText } from '../session/errorText';
 import { t } from '../lists/locales';
-import { When } from '../ui/bits';
 import { useLive } from '../session/context';
-import { Files } from './timeline/Files';
+import { errorText, refusal } from '../session/errorText';
+import type { Live } from '../session/live';
 import { Sheet, SheetTitle } from '../ui/Sheet';
+import { When } from '../ui/When';
+import { nameOf } from './rows';
+import { Files } from './timeline/Files';
+import { transcript } from './transcript';
 
 /** Saves the messages of a conversation as a text file. */
 export async function saveConversation(live: Live, row: Row): Promise<void> {

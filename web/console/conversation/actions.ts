@@ -1,14 +1,14 @@
 import type { Refusal, Row } from '@parley/client';
-import { STATUS } from './timeline/activity';
-import { canReopen, isParked, offline } from '../session/causes';
+import { loadNamespace, t } from '../i18n';
 import { UNDO_MS } from '../keyboard/commands';
 import { mine, takes } from '../lists/groups';
-import type { ListRow } from '../lists/listing';
-import type { Live } from '../session/live';
-import { conversationLabel } from './rows';
+import type { ListRow } from '../lists/listTypes';
+import { canReopen, isParked, offline } from '../session/causes';
 import { refusal } from '../session/errorText';
-import { loadNamespace, t } from '../i18n';
+import type { Live } from '../session/live';
 import { reportRequired } from './properties/lazyProperties';
+import { conversationLabel } from './rows';
+import { STATUS } from './timeline/activity';
 
 /** What is said if a command fails. */
 const NOT = {

@@ -1,8 +1,8 @@
 import type { Named, Row } from '@parley/client';
 import { t } from '../i18n';
-import type { ListRow } from '../lists/listing';
-import type { Live } from '../session/live';
+import type { ListRow } from '../lists/listTypes';
 import { errorText } from '../session/errorText';
+import type { Live } from '../session/live';
 
 /** A message of a mailbox that is in no conversation. Only administrators get the reason. */
 export interface Untaken {

@@ -1,7 +1,7 @@
 import type { Event, Row } from '@parley/client';
 import { expect, test } from 'vitest';
-import { activity } from './timeline/activity';
 import { groups } from '../lists/groups';
+import { activity } from './timeline/activity';
 import { timeline } from './timeline/timelineItems';
 
 const jonas = { id: 'agt_j', name: 'Jonas' };

@@ -1,7 +1,7 @@
 import type { Row } from '@parley/client';
 import { useEffect, useState } from 'react';
 import { grouped } from '../lists/groups';
-import type { ListRow } from '../lists/listing';
+import type { ListRow } from '../lists/listTypes';
 import { useLive, useLiveState, useNow, useToday } from '../session/context';
 
 /** A customer who comes back to a resolved conversation changes nothing that this page follows, so the list is read this often. */

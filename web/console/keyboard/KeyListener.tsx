@@ -1,10 +1,10 @@
 import { useCallback, useEffect, useRef, useSyncExternalStore } from 'react';
 import { composes } from '../../kit/composition';
+import { useLive } from '../session/context';
+import type { Prefs } from '../session/prefs';
+import { Keys, MAC } from '../ui/Keys';
 import { caps, single, stroke } from './keymap';
 import { Letters } from './letters';
-import type { Prefs } from '../session/prefs';
-import { Keys, MAC } from '../ui/bits';
-import { useLive } from '../session/context';
 
 /** Runs a command; `false` passes it on to the handler registered before. */
 export type Run = () => boolean | void;

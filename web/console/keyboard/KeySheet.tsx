@@ -1,11 +1,12 @@
-import { COMMANDS, type Group } from './commands';
-import { caps } from './keymap';
-import { type Key, t } from '../lists/locales';
-import { Icon, Keys, MAC } from '../ui/bits';
-import { useLive } from '../session/context';
-import { usePrefs } from './KeyListener';
-import { Sheet } from '../ui/Sheet';
 import { Link } from 'react-router';
+import { type Key, t } from '../lists/locales';
+import { useLive } from '../session/context';
+import { Icon } from '../ui/Icon';
+import { Keys, MAC } from '../ui/Keys';
+import { Sheet } from '../ui/Sheet';
+import { COMMANDS, type Group } from './commands';
+import { usePrefs } from './KeyListener';
+import { caps } from './keymap';
 
 const GROUPS: readonly [Group, Key][] = [
   ['offer', 'offers'],

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { COMMANDS, command } from './commands';
-import { caps, Keymap, type Press, single, stroke } from './keymap';
 import { DEFAULTS, type Prefs } from '../session/prefs';
+import { command, COMMANDS } from './commands';
+import { caps, Keymap, type Press, single, stroke } from './keymap';
 
 const none = { ctrlKey: false, metaKey: false, shiftKey: false, altKey: false };
 const graph = (name: string) => name === 'AltGraph';

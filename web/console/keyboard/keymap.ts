@@ -1,6 +1,6 @@
 import { t } from '../i18n';
-import { COMMANDS, type Command, command } from './commands';
 import type { Prefs } from '../session/prefs';
+import { type Command, command, COMMANDS } from './commands';
 
 /** The relevant properties of a key event. */
 export interface Press {

@@ -1,13 +1,13 @@
 import { useState } from 'react';
 import { useSearchParams } from 'react-router';
-import { type Column, COLUMNS, columnsOf } from './columns';
-import { errorText } from '../session/errorText';
 import { t as main } from '../i18n';
-import { t } from './locales';
-import { Icon } from '../ui/bits';
 import { useLive, useLiveState } from '../session/context';
-import { useChange } from '../ui/useTyped';
+import { errorText } from '../session/errorText';
+import { Icon } from '../ui/Icon';
 import { Sheet } from '../ui/Sheet';
+import { useChange } from '../ui/useTyped';
+import { type Column, COLUMNS, columnsOf } from './columns';
+import { t } from './locales';
 
 /** The columns of the list that the address stands for. */
 export function useColumns(): readonly Column[] {

@@ -1,10 +1,10 @@
 import { useMemo, useState } from 'react';
 import { useNavigate, useParams, useSearchParams } from 'react-router';
-import { allPath, type Bucket, BUCKETS, bucketOf, convPath, listPath, searchPath } from './buckets';
 import { t } from '../i18n';
-import { Icon } from '../ui/bits';
 import { useLiveState } from '../session/context';
+import { Icon } from '../ui/Icon';
 import { PopItem, PopLine, PopMenu } from '../ui/PopMenu';
+import { allPath, type Bucket, bucketOf, BUCKETS, convPath, listPath, searchPath } from './buckets';
 
 export interface Filter {
   bucket: Bucket | undefined;

@@ -1,20 +1,21 @@
 import { type ReactNode, useState } from 'react';
 import { Link, useSearchParams } from 'react-router';
-import { allPath } from './buckets';
-import { COLUMNS } from './columns';
-import { queryOf } from './filterQuery';
-import type { Counts, ListQuery } from './listing';
-import { periodOf } from '../reports/report';
-import type { Attribute } from '../settings/model/config';
-import { type Key, t } from './locales';
 import { leads } from '../conversation/Assignees';
-import { Icon } from '../ui/bits';
-import { useLive, useLiveState, useNow, useZone } from '../session/context';
-import { DayField } from '../ui/DayField';
 import { useProperties } from '../conversation/properties/Labels';
+import { periodOf } from '../reports/report';
+import { useLive, useLiveState, useNow, useZone } from '../session/context';
+import type { Attribute } from '../settings/model/config';
+import { DayField } from '../ui/DayField';
+import { Icon } from '../ui/Icon';
 import { usePhone } from '../ui/mediaQuery';
 import { PopItem, PopMenu } from '../ui/PopMenu';
 import { useChange, useTyped } from '../ui/useTyped';
+import { allPath } from './buckets';
+import { COLUMNS } from './columns';
+import { queryOf } from './filterQuery';
+import type { Counts } from './listing';
+import type { ListQuery } from './listTypes';
+import { type Key, t } from './locales';
 
 /** For supervisors. */
 const DELETED = 'deleted';

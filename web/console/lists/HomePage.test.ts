@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { ListRow } from './listing';
 import { waits } from './HomePage';
+import type { ListRow } from './listTypes';
 
 const row = (conv: string, at: number, more: Partial<ListRow>): ListRow => ({
   conv,

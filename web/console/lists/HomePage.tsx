@@ -1,18 +1,20 @@
 import type { Named } from '@parley/client';
 import { useEffect, useRef, useState } from 'react';
 import { Link } from 'react-router';
-import { oneLine } from '../format/text';
-import { takes } from './groups';
-import type { ListQuery, ListRow } from './listing';
 import { leftAt, lookedAt } from '../conversation/lastViewed';
-import type { Mention, QueueView } from '../session/me';
 import { nameOf } from '../conversation/rows';
+import { useReturning, waitsForAgent } from '../conversation/useReturning';
+import { oneLine } from '../format/text';
 import { t as main } from '../i18n';
+import { useLive, useLiveState, useNow } from '../session/context';
+import type { Mention, QueueView } from '../session/me';
+import { Avatar } from '../ui/Avatar';
+import { Empty, Skeleton } from '../ui/Placeholders';
+import { When } from '../ui/When';
+import { takes } from './groups';
+import type { ListQuery, ListRow } from './listTypes';
 import { t } from './locales';
 import { useStableRows } from './useStableRows';
-import { Avatar, Empty, Skeleton, When } from '../ui/bits';
-import { useLive, useLiveState, useNow } from '../session/context';
-import { useReturning, waitsForAgent } from '../conversation/useReturning';
 
 /** The lists are read when the number of tickets or the agent's own work changes, and so often for what neither shows. */
 const AGAIN_MS = 60_000;

@@ -12,19 +12,20 @@ import {
 } from 'react';
 import { Link, useNavigate } from 'react-router';
 import { type CustomItemComponentProps, Virtualizer, type VirtualizerHandle } from 'virtua';
-import { type Group, grouped, inNoQueue, ticketsToPick } from './groups';
 import { count, t } from '../i18n';
-import { Empty, Icon, Skeleton } from '../ui/bits';
-import { useLive, useLiveState, useToday } from '../session/context';
-import { type Filter, FilterButton, FilterChips, useFilter } from './FilterButton';
 import { perform, useCommand, useTip } from '../keyboard/KeyListener';
-import { preload, lazyComponent } from '../ui/lazyComponent';
-import { toggle, useHeld, usePicked, useStep } from './listHooks';
-import { ListRow } from './ListRow';
-import { usePhone } from '../ui/mediaQuery';
 import { Offers } from '../offers/Offers';
+import { useLive, useLiveState, useToday } from '../session/context';
 import { AcceptOffers, Presence } from '../shell/Presence';
 import { Strips } from '../shell/Strips';
+import { Icon } from '../ui/Icon';
+import { lazyComponent, preload } from '../ui/lazyComponent';
+import { usePhone } from '../ui/mediaQuery';
+import { Empty, Skeleton } from '../ui/Placeholders';
+import { type Filter, FilterButton, FilterChips, useFilter } from './FilterButton';
+import { type Group, grouped, inNoQueue, ticketsToPick } from './groups';
+import { toggle, useHeld, usePicked, useStep } from './listHooks';
+import { ListRow } from './ListRow';
 
 const bulkBar = () => import('./bulk/BulkBar');
 const BulkBar = lazyComponent('lists', bulkBar, (m) => m.BulkBar);

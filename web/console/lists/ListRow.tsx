@@ -1,21 +1,23 @@
 import type { Event, Item, Row } from '@parley/client';
 import { memo, type MouseEvent, type PointerEvent, Suspense, useRef, useState } from 'react';
+import { reopenRow, resolveRow } from '../conversation/actions';
+import { typeAhead } from '../conversation/composer/typeAhead';
+import { Chips } from '../conversation/properties/lazyProperties';
+import { byCustomer, nameOf, writer } from '../conversation/rows';
+import { RatingMark, StatusMark } from '../conversation/StatusMark';
 import { clock, moment } from '../format/clock';
 import { oneLine } from '../format/text';
-import { typeAhead } from '../conversation/composer/typeAhead';
-import { mine, resolved, since } from './groups';
-import { replyDue } from '../session/me';
-import { byCustomer, nameOf, writer } from '../conversation/rows';
 import { t } from '../i18n';
-import { reopenRow, resolveRow } from '../conversation/actions';
-import { Avatar, Icon, When } from '../ui/bits';
-import { useLive, useLiveState, useNow } from '../session/context';
-import { Chips } from '../conversation/properties/lazyProperties';
-import type { Filter } from './FilterButton';
-import { writeOn } from './listHooks';
-import { touch } from '../ui/mediaQuery';
-import { RatingMark, StatusMark } from '../conversation/StatusMark';
 import { ROOT } from '../root';
+import { useLive, useLiveState, useNow } from '../session/context';
+import { replyDue } from '../session/me';
+import { Avatar } from '../ui/Avatar';
+import { Icon } from '../ui/Icon';
+import { touch } from '../ui/mediaQuery';
+import { When } from '../ui/When';
+import type { Filter } from './FilterButton';
+import { mine, resolved, since } from './groups';
+import { writeOn } from './listHooks';
 
 /** Returns how urgent a wait is, from its share of the queue's limit. */
 export function lateness(waited: number, limit: number): '' | 'warn' | 'bad' {

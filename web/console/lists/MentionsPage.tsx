@@ -1,10 +1,12 @@
 import { Link } from 'react-router';
 import { toldOf } from '../conversation/mentions';
 import { t as main } from '../i18n';
-import { t } from './locales';
-import { Avatar, Empty, When } from '../ui/bits';
 import { useLive, useLiveState } from '../session/context';
+import { Avatar } from '../ui/Avatar';
+import { Empty } from '../ui/Placeholders';
 import { rich } from '../ui/rich';
+import { When } from '../ui/When';
+import { t } from './locales';
 
 /** The notes that mention this agent, the newest first. */
 export function MentionsPage() {

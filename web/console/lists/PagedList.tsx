@@ -1,11 +1,11 @@
 import { type ReactNode, useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import { Virtualizer, type VirtualizerHandle } from 'virtua';
-import type { ListQuery, ListRow } from './listing';
-import { t } from './locales';
-import { useStableRows } from './useStableRows';
-import { Skeleton } from '../ui/bits';
 import { useCommand } from '../keyboard/KeyListener';
+import { Skeleton } from '../ui/Placeholders';
+import type { ListQuery, ListRow } from './listTypes';
+import { t } from './locales';
 import { useListing } from './useListing';
+import { useStableRows } from './useStableRows';
 
 /** The next page is requested when this many rows remain below the visible ones. */
 const AHEAD = 15;

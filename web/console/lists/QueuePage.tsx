@@ -1,15 +1,17 @@
 import { useEffect } from 'react';
 import { Link, useParams, useSearchParams } from 'react-router';
 import { clock, moment, time } from '../format/clock';
-import { type QueueView, unattendable, waitingIn } from '../session/me';
-import { t } from './locales';
-import { ClosedMark, Empty, Icon, Skeleton } from '../ui/bits';
 import { useLive, useLiveState, useNow } from '../session/context';
-import { lateness } from './ListRow';
-import { rich } from '../ui/rich';
+import { type QueueView, unattendable, waitingIn } from '../session/me';
+import { Strips } from '../shell/Strips';
 import { Shut } from '../supervise/lazyShut';
 import { MoveAll } from '../supervise/lazyState';
-import { Strips } from '../shell/Strips';
+import { ClosedMark } from '../ui/ClosedMark';
+import { Icon } from '../ui/Icon';
+import { Empty, Skeleton } from '../ui/Placeholders';
+import { rich } from '../ui/rich';
+import { lateness } from './ListRow';
+import { t } from './locales';
 import { Waiting } from './Waiting';
 
 /** All queues with the number of waiting conversations. Phones open queues from here. */

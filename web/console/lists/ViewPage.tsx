@@ -1,15 +1,17 @@
 import { type FormEvent, useEffect, useState } from 'react';
 import { Navigate, useNavigate, useParams, useSearchParams } from 'react-router';
-import { keptOf, nameTaken, readViews, type SavedView } from './savedViews';
-import { refusal } from '../session/errorText';
-import { t as main } from '../i18n';
-import { t } from './locales';
 import { leads } from '../conversation/Assignees';
-import { Empty, Icon, Skeleton } from '../ui/bits';
-import { useColumns } from './ColumnHeads';
-import { Confirm } from '../ui/Confirm';
+import { t as main } from '../i18n';
 import { useLive, useLiveState } from '../session/context';
+import { refusal } from '../session/errorText';
+import type { SavedView } from '../session/store';
+import { Confirm } from '../ui/Confirm';
+import { Icon } from '../ui/Icon';
+import { Empty, Skeleton } from '../ui/Placeholders';
 import { Sheet } from '../ui/Sheet';
+import { useColumns } from './ColumnHeads';
+import { t } from './locales';
+import { keptOf, nameTaken, readViews } from './savedViews';
 
 /** The view that the address was opened from. */
 export function useView(): SavedView | undefined {

@@ -1,6 +1,6 @@
 import { useEffect } from 'react';
-import { t } from './locales';
 import { useLive, useLiveState } from '../session/context';
+import { t } from './locales';
 
 /** Says why a conversation may not be found, to those who do not see all queues. */
 export function VisibilityHint() {

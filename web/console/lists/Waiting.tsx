@@ -1,24 +1,27 @@
 import type { Row } from '@parley/client';
 import { type MouseEvent, useEffect, useState } from 'react';
 import { useNavigate } from 'react-router';
+import { Assignees } from '../conversation/Assignees';
+import { assignRefusal } from '../conversation/assignRefusal';
+import { typeAhead } from '../conversation/composer/typeAhead';
+import { nameOf } from '../conversation/rows';
 import { clock } from '../format/clock';
 import { oneLine } from '../format/text';
-import { typeAhead } from '../conversation/composer/typeAhead';
+import type { Question } from '../offers/subjects';
+import { useLive, useLiveState, useNow } from '../session/context';
+import { waitingIn } from '../session/me';
+import { Avatar } from '../ui/Avatar';
+import { FileName } from '../ui/FileName';
+import { Icon } from '../ui/Icon';
+import { usePhone } from '../ui/mediaQuery';
+import { Empty, Skeleton } from '../ui/Placeholders';
+import { PopMenu } from '../ui/PopMenu';
 import { convPath } from './buckets';
 import { takes } from './groups';
 import { reason } from './held';
-import type { ListRow } from './listing';
-import { waitingIn } from '../session/me';
-import { assignRefusal } from '../conversation/assignRefusal';
-import { nameOf } from '../conversation/rows';
-import type { Question } from '../offers/subjects';
+import type { ListRow } from './listTypes';
 import { t } from './locales';
-import { Assignees } from '../conversation/Assignees';
-import { Avatar, Empty, FileName, Icon, Skeleton } from '../ui/bits';
-import { useLive, useLiveState, useNow } from '../session/context';
 import { PagedList } from './PagedList';
-import { usePhone } from '../ui/mediaQuery';
-import { PopMenu } from '../ui/PopMenu';
 
 /**
  * The conversations waiting in one queue, in the order of the places that their customers are told, or in all, the longest unanswered first. plain is the version for the narrow

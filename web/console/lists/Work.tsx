@@ -1,16 +1,16 @@
 import { Suspense, useCallback, useEffect, useRef, useState } from 'react';
 import { useLocation, useNavigate, useParams, useSearchParams } from 'react-router';
-import { inNoQueue } from './groups';
 import { look } from '../conversation/lastViewed';
-import { remember, convOf } from '../conversation/numbers';
+import { convOf, remember } from '../conversation/numbers';
 import { t } from '../i18n';
-import { Empty } from '../ui/bits';
-import { useLive, useLiveState } from '../session/context';
-import { useFilter } from './FilterButton';
 import { useCommand } from '../keyboard/KeyListener';
-import { preload, lazyComponent } from '../ui/lazyComponent';
-import { List } from './List';
+import { useLive, useLiveState } from '../session/context';
+import { lazyComponent, preload } from '../ui/lazyComponent';
 import { usePhone } from '../ui/mediaQuery';
+import { Empty } from '../ui/Placeholders';
+import { useFilter } from './FilterButton';
+import { inNoQueue } from './groups';
+import { List } from './List';
 
 const conversation = () => import('../conversation/Conversation');
 const Conversation = lazyComponent('main', conversation, (m) => m.Conversation);

@@ -1,4 +1,4 @@
-import { type Key } from '../i18n';
+import type { Key } from '../i18n';
 import type { Group, GroupName } from './groups';
 
 /** Parts of the agent's work that have an address; `new`: offered, or waiting in a queue (F4). */

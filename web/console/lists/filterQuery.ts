@@ -1,7 +1,7 @@
 import type { Status } from '@parley/client';
-import type { Attribute } from '../settings/model/config';
-import type { ListQuery } from './listing';
 import { momentsOf, periodOf, todayOf } from '../reports/report';
+import type { Attribute } from '../settings/model/config';
+import type { ListQuery } from './listTypes';
 
 /** Entries of the status filter that stand for other fields of a query. */
 const MORE_STATUSES: Readonly<Record<string, (at: Moment) => ListQuery>> = {

@@ -1,7 +1,7 @@
 import type { Row } from '@parley/client';
 import { expect, test } from 'vitest';
-import { groups } from './groups';
 import type { Me } from '../session/me';
+import { groups } from './groups';
 
 const MIN = 60_000;
 const me = { done: [{ conv: 'c1', at: 10 * MIN }] } as Me;

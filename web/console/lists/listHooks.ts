@@ -2,14 +2,14 @@ import type { Row } from '@parley/client';
 import { type RefObject, useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import { useNavigate } from 'react-router';
 import type { VirtualizerHandle } from 'virtua';
+import { useCommand } from '../keyboard/KeyListener';
+import { useLive } from '../session/context';
+import type { Me } from '../session/me';
 import { filtered } from './buckets';
+import type { Filter } from './FilterButton';
 import { type Group, mine } from './groups';
 import { held, reason, withCurrent } from './held';
-import type { Me } from '../session/me';
 import { useStableRows } from './useStableRows';
-import { useLive } from '../session/context';
-import type { Filter } from './FilterButton';
-import { useCommand } from '../keyboard/KeyListener';
 
 /** Focuses the text field; used when the conversation that is already open is clicked. */
 export const writeOn = () => document.querySelector<HTMLElement>('.comp textarea')?.focus();

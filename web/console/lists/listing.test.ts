@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { AGAIN_MS, Listing, type ListQuery, type ListRow } from './listing';
+import { AGAIN_MS, Listing } from './listing';
+import type { ListQuery, ListRow } from './listTypes';
 
 const row = (n: number) =>
   ({ conv: `c${n}`, number: n, status: 'new', queue: { id: 'q', name: 'Sales' }, cursor: `${n}` }) as ListRow;

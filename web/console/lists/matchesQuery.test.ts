@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import type { Became, ListQuery } from './listTypes';
 import { matchesQuery } from './matchesQuery';
-import type { Became, ListQuery } from './listing';
 
 const row = {
   conv: 'c',

@@ -1,5 +1,5 @@
 import { fold } from '../format/text';
-import type { Became, ListQuery } from './listing';
+import type { Became, ListQuery } from './listTypes';
 
 /**
  * Whether a conversation still matches a query, at any position. It was in the list before, so what never changes is not compared:

@@ -1,8 +1,8 @@
 // @vitest-environment happy-dom
 import { afterEach, expect, test, vi } from 'vitest';
 import type { Live } from '../session/live';
-import { followViews, nameTaken, type Saved } from './savedViews';
-import { Store } from '../session/store';
+import { type Saved, Store } from '../session/store';
+import { followViews, nameTaken } from './savedViews';
 
 afterEach(() => vi.useRealTimers());
 

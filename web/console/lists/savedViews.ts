@@ -1,23 +1,6 @@
 import type { Live } from '../session/live';
+import type { Saved, SavedView } from '../session/store';
 import { OF_LIST } from './buckets';
-
-/** A saved list of conversations. */
-export interface SavedView {
-  view: string;
-  name: string;
-  /** Its filters, columns and order, as in the address of the list. */
-  query: string;
-  /** Everybody has it. */
-  shared: boolean;
-  /** Whether this agent may change it. */
-  editing: boolean;
-}
-
-export interface Saved {
-  views: readonly SavedView[];
-  /** The agent's own choice; empty: the default columns. */
-  columns: readonly string[];
-}
 
 /** Loads the views and the columns, which the agent may have changed on another device. */
 export async function readViews(live: Pick<Live, 'connection' | 'store'>): Promise<void> {

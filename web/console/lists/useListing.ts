@@ -1,7 +1,8 @@
 import { useEffect, useMemo, useSyncExternalStore } from 'react';
-import type { Live } from '../session/live';
-import { type Listed, Listing, type ListQuery } from './listing';
 import { useLive, useLiveState, useNow } from '../session/context';
+import type { Live } from '../session/live';
+import { type Listed, Listing } from './listing';
+import type { ListQuery } from './listTypes';
 
 /** Maximum age of details that do not affect the counters of a queue, such as the last message. */
 const OLD_MS = 15_000;

@@ -1,9 +1,9 @@
 import { Refusal } from '@parley/client';
 import { type FormEvent, useState } from 'react';
+import { perform } from '../keyboard/KeyListener';
+import { useLive } from '../session/context';
 import { errorText } from '../session/errorText';
 import { t } from './locales';
-import { useLive } from '../session/context';
-import { perform } from '../keyboard/KeyListener';
 import { Setting } from './Setting';
 
 const ROLE = {

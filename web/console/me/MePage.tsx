@@ -2,17 +2,18 @@ import { useMantineColorScheme } from '@mantine/core';
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
 import { useLocation } from 'react-router';
 import type { Locale } from '../../kit/locale';
-import { COMMANDS } from '../keyboard/commands';
-import { permission } from '../notifications/desktop';
-import { caps, stroke } from '../keyboard/keymap';
-import type { Density, Kind, Prefs } from '../session/prefs';
-import { errorText } from '../session/errorText';
 import { changeLocale, LANGUAGES } from '../i18n';
-import { type Key, t } from './locales';
-import { Account } from './Account';
-import { Icon, Keys, MAC } from '../ui/bits';
-import { useLive } from '../session/context';
+import { COMMANDS } from '../keyboard/commands';
 import { usePrefs } from '../keyboard/KeyListener';
+import { caps, stroke } from '../keyboard/keymap';
+import { permission } from '../notifications/desktop';
+import { useLive } from '../session/context';
+import { errorText } from '../session/errorText';
+import type { Density, Kind, Prefs } from '../session/prefs';
+import { Icon } from '../ui/Icon';
+import { Keys, MAC } from '../ui/Keys';
+import { Account } from './Account';
+import { type Key, t } from './locales';
 import { Setting } from './Setting';
 
 /**

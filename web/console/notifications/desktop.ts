@@ -1,18 +1,5 @@
 import { loadWithRetry } from '../ui/loadWithRetry';
-import type { Notifications } from './notifications';
-
-/** The actions of a desktop notification. */
-export interface Note {
-  /** A notification replaces an earlier one with the same tag. */
-  tag: string;
-  title: string;
-  body: string;
-  /** Only offers have the button. */
-  accept?: () => void;
-  /** The system plays its sound, because the page may not. */
-  loud?: boolean;
-  open: () => void;
-}
+import type { Note, Notifications } from './notifications';
 
 export type Permission = 'granted' | 'denied' | 'default' | 'none';
 

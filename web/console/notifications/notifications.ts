@@ -1,6 +1,18 @@
-import { ROOT } from '../root';
 import { t } from '../i18n';
-import type { Note } from './desktop';
+import { ROOT } from '../root';
+
+/** The actions of a desktop notification. */
+export interface Note {
+  /** A notification replaces an earlier one with the same tag. */
+  tag: string;
+  title: string;
+  body: string;
+  /** Only offers have the button. */
+  accept?: () => void;
+  /** The system plays its sound, because the page may not. */
+  loud?: boolean;
+  open: () => void;
+}
 
 /** A message of the worker to a page: a click on a notification, with the address to open if the page does not know it. */
 interface Press {

@@ -1,10 +1,10 @@
 import type { Row } from '@parley/client';
 import { beforeEach, expect, test } from 'vitest';
-import type { Note } from './desktop';
-import { Notifier, type Surroundings } from './notifier';
-import type { Me, QueueView } from '../session/me';
 import type { OfferCard } from '../offers/offerCards';
+import type { Me, QueueView } from '../session/me';
 import { DEFAULTS, type Prefs } from '../session/prefs';
+import type { Note } from './notifications';
+import { Notifier, type Surroundings } from './notifier';
 import { Bell } from './sound';
 
 class Heard extends Bell {

@@ -1,12 +1,12 @@
 import type { Row } from '@parley/client';
+import { nameOf } from '../conversation/rows';
 import { oneLine } from '../format/text';
 import { number, t } from '../i18n';
+import type { OfferCard } from '../offers/offerCards';
+import type { Me, QueueView } from '../session/me';
+import type { Kind, Prefs } from '../session/prefs';
 import type { Desktop } from './desktop';
 import type { Leader } from './leader';
-import type { Me, QueueView } from '../session/me';
-import type { OfferCard } from '../offers/offerCards';
-import type { Kind, Prefs } from '../session/prefs';
-import { nameOf } from '../conversation/rows';
 import type { Bell } from './sound';
 
 /** What the notifier needs from its page. */

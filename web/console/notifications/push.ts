@@ -1,6 +1,6 @@
 import { Refusal, type Store as Kept } from '@parley/client';
-import { PUSH_OWNER } from './desktop';
 import type { Prefs } from '../session/prefs';
+import { PUSH_OWNER } from './desktop';
 
 /** What is needed from the page to notify this browser while none is open. */
 export interface Surroundings {

@@ -1,18 +1,19 @@
-import { type Named } from '@parley/client';
+import type { Named } from '@parley/client';
 import { Suspense, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { Link } from 'react-router';
+import { Chips } from '../conversation/properties/lazyProperties';
+import { nameOf } from '../conversation/rows';
 import { clock } from '../format/clock';
 import { oneLine } from '../format/text';
-import { asked, questionWords } from '../lists/groups';
-import { type OfferCard as Card, ring } from './offerCards';
-import { nameOf } from '../conversation/rows';
-import { question } from './subjects';
 import { count, t, tag } from '../i18n';
-import { FileName, Icon } from '../ui/bits';
-import { useLive, useLiveState, useNow } from '../session/context';
-import { Chips } from '../conversation/properties/lazyProperties';
 import { CommandKeys, useCommand, useTip } from '../keyboard/KeyListener';
+import { asked, questionWords } from '../lists/groups';
+import { useLive, useLiveState, useNow } from '../session/context';
+import { FileName } from '../ui/FileName';
+import { Icon } from '../ui/Icon';
 import { keepHeight } from './keepHeight';
+import { type OfferCard as Card, ring } from './offerCards';
+import { question } from './subjects';
 
 /** The offers above a list. They do not shift its rows while the pointer moves in it. */
 export function Offers({ pane }: { pane: React.RefObject<HTMLElement | null> }) {

@@ -1,15 +1,25 @@
-import type { Refusal } from '@parley/client';
-import { t } from '../i18n';
-import { typeAhead } from '../conversation/composer/typeAhead';
-import { isMine } from '../session/causes';
-import { asked } from '../lists/groups';
-import type { Live } from '../session/live';
-import type { OfferCard } from './offerCards';
+import type { Refusal, Row } from '@parley/client';
+import { typeAhead, type TypeAheadContext } from '../conversation/composer/typeAhead';
 import { conversationLabel } from '../conversation/rows';
+import { t } from '../i18n';
+import { asked } from '../lists/groups';
+import { isMine } from '../session/causes';
 import { errorText } from '../session/errorText';
+import type { Session } from '../session/session';
+import type { OfferAction, OfferCard } from './offerCards';
+
+/** The part of `Live` that answering an offer uses. */
+interface OfferContext extends TypeAheadContext {
+  session: Session;
+  now(): number;
+  go(to: string, state?: object): void;
+  offers(action: OfferAction): void;
+  command(cmd: 'accept' | 'decline', body: { conv: string; offer: string }): Promise<unknown>;
+  view(conv: string): Promise<Row | undefined>;
+}
 
 /** Accepts or declines an offer and shows the result on its card. An accepted conversation is opened, unless a text would be interrupted or lost. */
-export async function answerOffer(live: Live, card: OfferCard, what: 'accept' | 'decline'): Promise<void> {
+export async function answerOffer(live: OfferContext, card: OfferCard, what: 'accept' | 'decline'): Promise<void> {
   if (live.store.state.offers.find((c) => c.offer === card.offer)?.state !== 'open') return;
   const { conv, offer } = card;
   const before = live.store.state.rows.get(conv);
@@ -57,7 +67,7 @@ export async function answerOffer(live: Live, card: OfferCard, what: 'accept' | 
  * Accepts an offer by its id after a click on a notification while no page was open. It is sent if the connection is
  * established within 5 s.
  */
-export function acceptOfferById(live: Live, offer: string, tries = 50): void {
+export function acceptOfferById(live: OfferContext, offer: string, tries = 50): void {
   const { offers, me, net } = live.store.state;
   if (net.kind === 'idle') return; // signed out meanwhile
   const card = offers.find((c) => c.offer === offer);

@@ -1,12 +1,12 @@
 import type { Refusal, Row } from '@parley/client';
 import { type ReactNode, useState } from 'react';
 import { nameOf } from '../conversation/rows';
-import { refusal } from '../session/errorText';
-import { count, t } from './locales';
-import { useLive } from '../session/context';
 import { useFilter } from '../lists/FilterButton';
-import './privacy.css';
+import { useLive } from '../session/context';
+import { refusal } from '../session/errorText';
 import { Sheet } from '../ui/Sheet';
+import { count, t } from './locales';
+import './privacy.css';
 
 interface Ask {
   title: string;

@@ -2,16 +2,17 @@ import type { Erasure } from '@parley/client';
 import { useEffect, useState } from 'react';
 import { useSearchParams } from 'react-router';
 import { full } from '../format/clock';
-import { readErasures, type Receipts, type Wanted, wantedOf } from './erasures';
-import { refusal } from '../session/errorText';
 import { number } from '../i18n';
-import { type Key, t } from './locales';
-import { Empty, Icon, Skeleton } from '../ui/bits';
 import { useLive, useLiveState } from '../session/context';
-import { DayField } from '../ui/DayField';
-import './privacy.css';
+import { refusal } from '../session/errorText';
 import { Strips } from '../shell/Strips';
+import { DayField } from '../ui/DayField';
+import { Icon } from '../ui/Icon';
+import { Empty, Skeleton } from '../ui/Placeholders';
 import { useChange, useTyped } from '../ui/useTyped';
+import { readErasures, type Receipts, type Wanted, wantedOf } from './erasures';
+import { type Key, t } from './locales';
+import './privacy.css';
 
 /** Receipts are read again after this time while one is not complete, and otherwise for new ones and for backups that were destroyed. */
 const [RUNNING_MS, RESTING_MS] = [2_000, 30_000];

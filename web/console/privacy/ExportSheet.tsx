@@ -1,12 +1,12 @@
 import { type FormEvent, type ReactNode, useState } from 'react';
 import { save } from '../../kit/save';
-import { post } from '../session/rest';
-import { refusal } from '../session/errorText';
 import { LANGUAGES, number } from '../i18n';
-import { t } from './locales';
 import { useLive } from '../session/context';
-import './privacy.css';
+import { refusal } from '../session/errorText';
+import { post } from '../session/rest';
 import { Sheet } from '../ui/Sheet';
+import { t } from './locales';
+import './privacy.css';
 
 /** Saves what is stored about a customer as a file. It stays open if the file is incomplete. */
 export function ExportSheet({ contact, warning, close }: { contact: string; warning: ReactNode; close: () => void }) {

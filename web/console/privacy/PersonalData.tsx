@@ -1,9 +1,9 @@
 import { type ReactNode, useState } from 'react';
-import { type Key, t } from './locales';
 import { useLive } from '../session/context';
 import { EraseAsk } from './EraseSheet';
 import { Receipt, useErasures } from './ErasuresPage';
 import { ExportSheet } from './ExportSheet';
+import { type Key, t } from './locales';
 
 interface Props {
   contact: string;

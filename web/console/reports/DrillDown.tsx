@@ -1,12 +1,12 @@
 import { useEffect, useState } from 'react';
 import { Link } from 'react-router';
 import { clock, moment } from '../format/clock';
-import { convPath } from '../lists/buckets';
-import type { Counted, Report } from './report';
 import { number } from '../i18n';
-import { t } from './locales';
-import { Skeleton } from '../ui/bits';
+import { convPath } from '../lists/buckets';
 import { useLive } from '../session/context';
+import { Skeleton } from '../ui/Placeholders';
+import { t } from './locales';
+import type { Counted, Report } from './report';
 
 /** An address loads at most so many pages by itself, because each of them is a report of its own. */
 const MOST_AT_ONCE = 20;

@@ -4,7 +4,17 @@ import { Link, useSearchParams } from 'react-router';
 import { clock } from '../format/clock';
 import { csv, saveCsv } from '../format/csv';
 import { wallTime } from '../format/snooze';
+import { number, tag } from '../i18n';
+import { useLive, useLiveState, useNow, useZone } from '../session/context';
+import { refusal } from '../session/errorText';
 import type { Live } from '../session/live';
+import { Strips } from '../shell/Strips';
+import { DayField } from '../ui/DayField';
+import { Icon } from '../ui/Icon';
+import { Empty, Skeleton, UNKNOWN } from '../ui/Placeholders';
+import { useChange } from '../ui/useTyped';
+import { DrillDown } from './DrillDown';
+import { list, t } from './locales';
 import {
   ALL_ABANDONED,
   behind,
@@ -29,16 +39,7 @@ import {
   wholeOf,
 } from './report';
 import type { States } from './states';
-import { refusal } from '../session/errorText';
-import { number, tag } from '../i18n';
-import { list, t } from './locales';
-import { Empty, Icon, Skeleton, UNKNOWN } from '../ui/bits';
-import { useLive, useLiveState, useNow, useZone } from '../session/context';
-import { DayField } from '../ui/DayField';
-import { DrillDown } from './DrillDown';
 import { saveStates, StatesOfAgents } from './StatesOfAgents';
-import { Strips } from '../shell/Strips';
-import { useChange } from '../ui/useTyped';
 import './reports.css';
 
 /** One figure over time or by group, as a chart and as a table. What is chosen stands in the address. */

@@ -3,14 +3,14 @@ import { Fragment, useEffect, useState } from 'react';
 import { clock } from '../format/clock';
 import { csv, saveCsv } from '../format/csv';
 import { wallTime } from '../format/snooze';
+import { tag } from '../i18n';
+import { useLive, useLiveState } from '../session/context';
 import type { Live } from '../session/live';
 import { presenceWord, reasonWord } from '../session/me';
+import { Empty, Skeleton, UNKNOWN } from '../ui/Placeholders';
+import { list, t } from './locales';
 import { begins, type Choice, queryOf } from './report';
 import { type AgentStates, daysOf, lasted, type Span, spansOf, type State, type States } from './states';
-import { tag } from '../i18n';
-import { list, t } from './locales';
-import { Empty, Skeleton, UNKNOWN } from '../ui/bits';
-import { useLive, useLiveState } from '../session/context';
 
 const SHOWN = ['accepting', 'not_accepting', 'break', 'call'] as const satisfies State[];
 

@@ -1,5 +1,5 @@
-import { wallTime } from '../format/snooze';
 import { isDay } from '../format/day';
+import { wallTime } from '../format/snooze';
 
 /** One row of the answer to `report`. */
 export interface ReportRow {

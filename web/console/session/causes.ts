@@ -1,9 +1,6 @@
 import { Refusal } from '@parley/client';
 import { mine, parked, resolved } from '../lists/groups';
-import type { State, Store } from './store';
-
-/** Whether the cause of a message on the page still exists. */
-export type Cause = (state: State) => boolean;
+import type { Cause, Store } from './store';
 
 /** As long as there is no connection, if that was the reason of the refusal. */
 export function offline(error: unknown): Cause | undefined {

@@ -1,8 +1,8 @@
 import { type Connection, deriveRow, type Event, type Lane, type Row, take, Thread } from '@parley/client';
+import { unread } from '../conversation/unread';
 import { asked, owns, takesPart } from '../lists/groups';
 import { RefCounts } from './refCounts';
 import type { Store } from './store';
-import { unread } from '../conversation/unread';
 
 /**
  * The conversations that this agent has, is offered or has open: their rows, their loaded messages, how far they are read,

@@ -1,12 +1,39 @@
 import type { Centre, Item, Limits, Named, Role, Row, State as Net, VisitedPage } from '@parley/client';
 import { useSyncExternalStore } from 'react';
-import type { Cause } from './causes';
+import type { Line } from '../conversation/timeline/timelineItems';
+import type { OfferCard } from '../offers/offerCards';
 import type { Properties } from './centre';
 import type { AgentView, Me, QueueView } from './me';
-import type { OfferCard } from '../offers/offerCards';
-import type { Saved } from '../lists/savedViews';
-import type { Line } from '../conversation/timeline/timelineItems';
-import type { Viewer } from './volatile';
+
+/** A saved list of conversations. */
+export interface SavedView {
+  view: string;
+  name: string;
+  /** Its filters, columns and order, as in the address of the list. */
+  query: string;
+  /** Everybody has it. */
+  shared: boolean;
+  /** Whether this agent may change it. */
+  editing: boolean;
+}
+
+export interface Saved {
+  views: readonly SavedView[];
+  /** The agent's own choice; empty: the default columns. */
+  columns: readonly string[];
+}
+
+/** One page of a colleague that shows a conversation, or the text that they are writing. */
+export interface Viewer {
+  id: string;
+  name: string;
+  tab: string;
+  does: 'isViewing' | 'writesReply' | 'writesNote';
+  until: number;
+}
+
+/** Whether the cause of a message on the page still exists. */
+export type Cause = (state: State) => boolean;
 
 export interface Toast {
   id: number;

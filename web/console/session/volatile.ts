@@ -7,15 +7,6 @@ const SILENCE_MS = 10_000;
 /** A colleague's page that shows a conversation is reported again before this time. */
 const VIEW_MS = 60_000;
 
-/** One page of a colleague that shows a conversation, or the text that they are writing. */
-export interface Viewer {
-  id: string;
-  name: string;
-  tab: string;
-  does: 'isViewing' | 'writesReply' | 'writesNote';
-  until: number;
-}
-
 /**
  * Applies pushes without a number to the store: typing, peek, visited pages, viewing, the customer's connection, and marks. Returns whether
  * a colleague has opened the conversation.

@@ -1,23 +1,24 @@
 import { useState } from 'react';
 import { Link, useNavigate } from 'react-router';
 import { firstName } from '../conversation/rows';
-import { errorText } from '../session/errorText';
-import { Avatar } from '../ui/bits';
-import { useLive } from '../session/context';
-import { rich } from '../ui/rich';
-import { SetState } from '../supervise/lazyState';
-import { useHold } from '../shell/Upgrade';
 import { length } from '../format/text';
-import { t } from './locales';
-import { useEditor, useEditorState } from './editorContext';
+import { address } from '../root';
+import { useLive } from '../session/context';
+import { errorText } from '../session/errorText';
+import { useHold } from '../shell/Upgrade';
+import { SetState } from '../supervise/lazyState';
+import { Avatar } from '../ui/Avatar';
+import { rich } from '../ui/rich';
 import { Changes } from './Changes';
-import { Fields, TextField, useField } from './Fields';
+import { useEditor, useEditorState } from './editorContext';
+import { Fields, TextField } from './Fields';
 import { Copy } from './Install';
+import { t } from './locales';
 import { type Agent, keyOf } from './model/config';
 import { takes } from './model/fields';
-import { centreLimit } from './model/overruled';
 import { rankOf } from './model/members';
-import { address } from '../root';
+import { centreLimit } from './model/overruled';
+import { useField } from './useField';
 
 /** The panel of one agent, beside the table: sign-in link, password and account. */
 export function AgentPanel({ agent }: { agent: Agent }) {

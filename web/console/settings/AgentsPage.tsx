@@ -2,13 +2,16 @@ import { Popover } from '@mantine/core';
 import { useState } from 'react';
 import { Link, useNavigate, useParams } from 'react-router';
 import { fold } from '../format/text';
-import { Avatar, Empty, Icon } from '../ui/bits';
+import { Avatar } from '../ui/Avatar';
+import { Icon } from '../ui/Icon';
 import { media, usePhone } from '../ui/mediaQuery';
+import { Empty } from '../ui/Placeholders';
 import { ON_TOP } from '../ui/PopMenu';
-import { t } from './locales';
 import { AccountState, AgentPanel } from './AgentPanel';
+import { AllBox, BulkEditBar, type Picks, usePicks } from './BulkEditBar';
 import { useEditor, useEditorState } from './editorContext';
-import { FaultLine, useField, useTyped } from './Fields';
+import { useTyped } from './Fields';
+import { t } from './locales';
 import { RankBox } from './Members';
 import { type Agent, idOf, keyOf } from './model/config';
 import { optionsOf } from './model/fields';
@@ -16,8 +19,8 @@ import { agentsWith, FIRST, rankOf, withRank } from './model/members';
 import { centreLimit } from './model/overruled';
 import { Gone, Page } from './Page';
 import { nameFirst } from './SaveBar';
-import { AllBox, type Picks, BulkEditBar, usePicks } from './BulkEditBar';
 import { Unsaved } from './Unsaved';
+import { FaultLine, useField } from './useField';
 
 /**
  * Whether there is room for an agent's panel beside the table. Otherwise the panel is below the table, which then

@@ -2,20 +2,21 @@ import type { Refusal } from '@parley/client';
 import { createElement, useEffect, useState } from 'react';
 import { blank } from '../../kit/blank';
 import { markup } from '../../kit/markup';
-import { refusal } from '../session/errorText';
-import { address } from '../root';
 import { number } from '../i18n';
-import { Empty, Icon, Skeleton } from '../ui/bits';
-import { useLive } from '../session/context';
 import { useCommand } from '../keyboard/KeyListener';
 import { languageName } from '../offers/Offers';
+import { address } from '../root';
+import { useLive } from '../session/context';
+import { refusal } from '../session/errorText';
 import { useHold } from '../shell/Upgrade';
-import { t as s } from './locales';
 import { t } from '../supervise/locales';
-import './articles.css';
-import { useEditorState } from './editorContext';
+import { Icon } from '../ui/Icon';
+import { Empty, Skeleton } from '../ui/Placeholders';
 import { Unsaved } from './ConfirmLeave';
+import { useEditorState } from './editorContext';
+import { t as s } from './locales';
 import { Page } from './Page';
+import './articles.css';
 
 interface Article {
   article?: string;

@@ -2,35 +2,37 @@ import { useEffect, useState } from 'react';
 import { Link, useSearchParams } from 'react-router';
 import { moment } from '../format/clock';
 import { csv, saveCsv } from '../format/csv';
-import { convPath } from '../lists/buckets';
-import { presenceWord } from '../session/me';
-import { refusal } from '../session/errorText';
 import { number } from '../i18n';
-import { Empty, Icon, Skeleton, fullDateTooltip } from '../ui/bits';
+import { convPath } from '../lists/buckets';
 import { useLive } from '../session/context';
-import { DayField } from '../ui/DayField';
-import { useChange } from '../ui/useTyped';
-import { t as s } from './locales';
+import { refusal } from '../session/errorText';
+import { presenceWord } from '../session/me';
 import { list, t } from '../supervise/locales';
-import './audit.css';
+import { DayField } from '../ui/DayField';
+import { Icon } from '../ui/Icon';
+import { Empty, Skeleton } from '../ui/Placeholders';
+import { useChange } from '../ui/useTyped';
+import { fullDateTooltip } from '../ui/When';
 import { useEditorState } from './editorContext';
+import { t as s } from './locales';
 import {
+  auditActionText,
   auditQuery,
   auditTable,
-  auditActionText,
-  type Entry,
   changeText,
+  type Entry,
+  ENTRY_KINDS,
   fieldName,
   objectOf,
   type Page as Found,
   valueOf,
-  ENTRY_KINDS,
   whoDid,
 } from './model/audit';
 import { keyOf, type Kind, KINDS } from './model/config';
 import { Page } from './Page';
 import { pathOf } from './paths';
 import { useValueText } from './useValueText';
+import './audit.css';
 
 /** The audit log: who changed what, and when. The filters stand in the address. */
 export function AuditPage() {

@@ -1,6 +1,6 @@
-import { t } from './locales';
 import { useEditor } from './editorContext';
-import { FaultLine, Label, useField, useTyped } from './Fields';
+import { useTyped } from './Fields';
+import { t } from './locales';
 import {
   contrast,
   inkOn,
@@ -12,6 +12,7 @@ import {
   SURFACE,
   tidyColour,
 } from './model/contrast';
+import { FaultLine, Label, useField } from './useField';
 
 /** The widget's default colour; the dark scheme uses its own shade of it. */
 const OWN = '#0b6c80';

@@ -1,16 +1,16 @@
 import { Popover } from '@mantine/core';
 import { type ComponentProps, type KeyboardEvent, type ReactNode, useRef, useState } from 'react';
-import { toggle } from '../lists/listHooks';
-import { Icon } from '../ui/bits';
-import { useLive } from '../session/context';
 import { useCommand } from '../keyboard/KeyListener';
+import { toggle } from '../lists/listHooks';
+import { useLive } from '../session/context';
+import { Icon } from '../ui/Icon';
 import { ON_TOP, PopItem, PopMenu } from '../ui/PopMenu';
-import { count, t } from './locales';
 import { useEditor, useEditorState } from './editorContext';
+import { count, t } from './locales';
+import { common, pressed, rankBy, type Share, shareOf } from './model/bulkEdit';
 import { type Agent, keyOf, type Member } from './model/config';
 import { Fault, field, optionsOf } from './model/fields';
 import { withRank } from './model/members';
-import { common, pressed, rankBy, type Share, shareOf } from './model/bulkEdit';
 
 const NONE: ReadonlySet<string> = new Set();
 

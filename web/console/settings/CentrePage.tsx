@@ -1,6 +1,6 @@
-import { t } from './locales';
-import { Fields, Section } from './Fields';
 import { Changes } from './Changes';
+import { Fields, Section } from './Fields';
+import { t } from './locales';
 import { Page } from './Page';
 
 /** The settings that apply to the whole centre. */

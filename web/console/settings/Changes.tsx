@@ -1,6 +1,6 @@
-import { Icon } from '../ui/bits';
-import { t } from './locales';
+import { Icon } from '../ui/Icon';
 import { useEditor, useEditorState } from './editorContext';
+import { t } from './locales';
 import { type Key, kindOf, type Thing, thing } from './model/config';
 import { field } from './model/fields';
 import { useValueText } from './useValueText';

@@ -1,10 +1,10 @@
 import { useEffect, useRef, useState } from 'react';
 import { Link, Navigate } from 'react-router';
-import { Icon } from '../ui/bits';
 import { useLive, useLiveState } from '../session/context';
+import { Icon } from '../ui/Icon';
 import { usePhone } from '../ui/mediaQuery';
-import { t } from './locales';
 import { useEditorState } from './editorContext';
+import { t } from './locales';
 import { look, type Mark, type Step, steps } from './model/checklist';
 import { Page, SettingsNav } from './Page';
 

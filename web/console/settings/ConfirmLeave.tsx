@@ -1,9 +1,9 @@
 import { useEffect } from 'react';
+import { useHold } from '../shell/Upgrade';
 import { useNavigationGuard } from '../ui/NavigationGuards';
 import { Sheet } from '../ui/Sheet';
-import { useHold } from '../shell/Upgrade';
-import { count, t } from './locales';
 import { useEditor, useEditorState } from './editorContext';
+import { count, t } from './locales';
 import { useSave } from './SaveBar';
 
 /**

@@ -1,6 +1,6 @@
-import { Icon } from '../ui/bits';
-import { count, t } from './locales';
+import { Icon } from '../ui/Icon';
 import { useEditor, useEditorState } from './editorContext';
+import { count, t } from './locales';
 import { kindOf, type Thing } from './model/config';
 import type { Clash } from './model/edits';
 import { field } from './model/fields';

@@ -1,9 +1,9 @@
 import { useEffect } from 'react';
-import { Icon } from '../ui/bits';
 import { useLive, useLiveState } from '../session/context';
+import { Icon } from '../ui/Icon';
 import { rich } from '../ui/rich';
-import { count, t } from './locales';
 import { useEditor, useEditorState } from './editorContext';
+import { count, t } from './locales';
 import { keyOf } from './model/config';
 import { type Emptied, emptied } from './model/members';
 

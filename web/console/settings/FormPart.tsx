@@ -1,12 +1,13 @@
 import { useRef } from 'react';
 import { Link } from 'react-router';
-import { Icon } from '../ui/bits';
-import { t } from './locales';
+import { Icon } from '../ui/Icon';
 import { useEditorState } from './editorContext';
-import { AreaField, FaultLine, Section, SwitchField, TextField, useField } from './Fields';
-import { type Attribute, type Key, type Topic } from './model/config';
+import { AreaField, Section, SwitchField, TextField } from './Fields';
+import { t } from './locales';
+import type { Attribute, Key, Topic } from './model/config';
 import { optionsOf } from './model/fields';
 import { ALWAYS, asked, askedForTicket } from './model/form';
+import { FaultLine, useField } from './useField';
 
 /** What customers see before the chat: the fields, the topics and the consent. */
 export function FormPart({ of: key }: { of: Key }) {

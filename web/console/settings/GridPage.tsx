@@ -1,11 +1,13 @@
 import { type KeyboardEvent, useEffect, useState } from 'react';
 import { saveCsv } from '../format/csv';
 import { fold } from '../format/text';
-import { Avatar, Empty, Icon } from '../ui/bits';
 import { useLive } from '../session/context';
-import { t as s } from './locales';
 import { type Key, t } from '../supervise/locales';
+import { Avatar } from '../ui/Avatar';
+import { Icon } from '../ui/Icon';
+import { Empty } from '../ui/Placeholders';
 import { useEditor, useEditorState } from './editorContext';
+import { t as s } from './locales';
 import { type Agent, keyOf, type Queue } from './model/config';
 import { type Fault, readGrid, writeGrid } from './model/grid';
 import { agentsWith, FIRST, LAST, managed, rankOf, withRank } from './model/members';

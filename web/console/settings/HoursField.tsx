@@ -1,14 +1,13 @@
 import { useEffect, useRef, useState } from 'react';
 import { wallTime } from '../format/snooze';
-import { local } from '../session/storage';
-import { loadWithRetry } from '../ui/loadWithRetry';
 import { tag } from '../i18n';
-import { Icon } from '../ui/bits';
 import { useNow } from '../session/context';
+import { local } from '../session/storage';
+import { Icon } from '../ui/Icon';
+import { loadWithRetry } from '../ui/loadWithRetry';
 import { PopItem, PopMenu } from '../ui/PopMenu';
-import { t } from './locales';
 import { useEditorState } from './editorContext';
-import { FaultLine, useField } from './Fields';
+import { t } from './locales';
 import type { Key } from './model/config';
 import {
   type DayName,
@@ -22,6 +21,7 @@ import {
   stateAt,
   WORKDAYS,
 } from './model/hours';
+import { FaultLine, useField } from './useField';
 
 /** 2024-01-01 was a Monday. */
 const dayText = (day: number) =>

@@ -1,9 +1,9 @@
 import { useState } from 'react';
 import { useLive } from '../session/context';
 import { errorText } from '../session/errorText';
-import { t } from './locales';
 import { useEditor, useEditorState } from './editorContext';
 import { Copy } from './Install';
+import { t } from './locales';
 
 const SHORTEST = 32;
 const WHY = {

@@ -1,7 +1,8 @@
 import { Link, useNavigate } from 'react-router';
-import { Empty, Icon } from '../ui/bits';
-import { count, t } from './locales';
+import { Icon } from '../ui/Icon';
+import { Empty } from '../ui/Placeholders';
 import { useEditor, useEditorState } from './editorContext';
+import { count, t } from './locales';
 import { idOf, type Inbox, keyOf } from './model/config';
 import { field } from './model/fields';
 import { Page } from './Page';

@@ -1,9 +1,9 @@
 import { useEffect, useState } from 'react';
-import { Icon } from '../ui/bits';
 import { useLive } from '../session/context';
+import { Icon } from '../ui/Icon';
 import { rich } from '../ui/rich';
-import { count, t } from './locales';
 import { useEditorState } from './editorContext';
+import { count, t } from './locales';
 import { type Leaver, leavers } from './model/members';
 
 /**

@@ -1,6 +1,6 @@
 import { useRef, useState } from 'react';
 import { t } from './locales';
-import { FaultLine, Label, useField } from './Fields';
+import { FaultLine, Label, useField } from './useField';
 
 /** Width and height of the largest logo in pixels: twice the size at which the chat shows it. */
 const SIZE = 72;

@@ -1,10 +1,10 @@
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
-import { errorText } from '../session/errorText';
 import { useLive } from '../session/context';
-import { type Key as Text, t } from './locales';
+import { errorText } from '../session/errorText';
+import { Unsaved } from './ConfirmLeave';
 import { useEditor, useEditorState } from './editorContext';
 import { AreaField, Section, SwitchField, TextField } from './Fields';
-import { Unsaved } from './ConfirmLeave';
+import { type Key as Text, t } from './locales';
 import { MailProblems } from './MailProblems';
 import type { Inbox, Key, Mail, MailFinding, MailPreview } from './model/config';
 

@@ -1,11 +1,11 @@
 import { Link } from 'react-router';
+import { SendNow, useMailState } from '../conversation/SendNow';
 import { moment, time } from '../format/clock';
 import { convPath } from '../lists/buckets';
-import type { ListRow } from '../lists/listing';
+import type { ListRow } from '../lists/listTypes';
 import { rich } from '../ui/rich';
-import { SendNow, useMailState } from '../conversation/SendNow';
-import { t } from './locales';
 import { Section } from './Fields';
+import { t } from './locales';
 
 /** Conversations that are named. */
 const UNSENT_MOST = 10;

@@ -1,9 +1,11 @@
 import { type KeyboardEvent, useEffect, useState } from 'react';
-import { presenceGlyph, presenceWord } from '../session/me';
-import { Avatar, Icon, Slots } from '../ui/bits';
 import { useLive, useLiveState } from '../session/context';
-import { count, t } from './locales';
+import { presenceGlyph, presenceWord } from '../session/me';
+import { Avatar } from '../ui/Avatar';
+import { Icon } from '../ui/Icon';
+import { Slots } from '../ui/Slots';
 import { useEditor, useEditorState } from './editorContext';
+import { count, t } from './locales';
 import { type Agent, keyOf, same } from './model/config';
 import { FIRST, LAST, membersOf, rankOf, withRank } from './model/members';
 

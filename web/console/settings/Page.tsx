@@ -1,13 +1,14 @@
 import { Fragment, type ReactNode, useEffect } from 'react';
 import { Link, NavLink } from 'react-router';
-import { Empty, Icon, type IconName, Skeleton } from '../ui/bits';
 import { useLive } from '../session/context';
 import { Strips } from '../shell/Strips';
-import { t } from './locales';
-import { useEditor, useEditorState } from './editorContext';
+import { Icon, type IconName } from '../ui/Icon';
+import { Empty, Skeleton } from '../ui/Placeholders';
 import { Conflicts } from './Conflicts';
+import { useEditor, useEditorState } from './editorContext';
 import { EmptiedQueues } from './EmptiedQueues';
 import { Leavers } from './Leavers';
+import { t } from './locales';
 import { type Key, kindOf } from './model/config';
 import { OF_SUPERVISORS, PLACES } from './paths';
 import { arrive, SaveBar } from './SaveBar';

@@ -1,11 +1,11 @@
 import { useComputedColorScheme } from '@mantine/core';
 import { useEffect, useRef, useState } from 'react';
 import { locale } from '../i18n';
-import { t } from './locales';
+import { ROOT } from '../root';
 import { useEditorState } from './editorContext';
+import { t } from './locales';
 import type { Inbox } from './model/config';
 import { fieldsBefore } from './model/form';
-import { ROOT } from '../root';
 
 /** The states that the preview can show; web/widget/preview.ts simulates them in the actual frame. */
 const STATES = [

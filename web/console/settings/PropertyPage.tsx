@@ -1,17 +1,20 @@
 import { useEffect, useRef } from 'react';
 import { Link, useNavigate, useParams } from 'react-router';
 import { fold } from '../format/text';
-import { Empty, Gradually, Icon } from '../ui/bits';
-import '../conversation/properties/labels.css';
-import { t } from './locales';
-import { useEditor, useEditorState } from './editorContext';
+import { Gradually } from '../ui/Gradually';
+import { Icon } from '../ui/Icon';
+import { Empty } from '../ui/Placeholders';
 import { Changes } from './Changes';
-import { AreaField, CardsField, FaultLine, Section, SwitchField, TextField, useField } from './Fields';
+import { useEditor, useEditorState } from './editorContext';
+import { AreaField, CardsField, Section, SwitchField, TextField } from './Fields';
+import { t } from './locales';
 import { type Attribute, idOf, type Key, keyOf, type Label, type Thing } from './model/config';
 import { field } from './model/fields';
 import { Gone, Page } from './Page';
 import { nameFirst } from './SaveBar';
 import { Unsaved } from './Unsaved';
+import { FaultLine, useField } from './useField';
+import '../conversation/properties/labels.css';
 
 /** The labels and attributes with which agents describe conversations and customers. */
 export function LabelsPage() {

@@ -1,11 +1,12 @@
 import { useEffect } from 'react';
 import { Link, useNavigate, useParams } from 'react-router';
-import { Icon, Since } from '../ui/bits';
 import { useLive, useLiveState } from '../session/context';
-import { t } from './locales';
-import { useEditor, useEditorState } from './editorContext';
+import { Icon } from '../ui/Icon';
+import { Since } from '../ui/When';
 import { Changes } from './Changes';
+import { useEditor, useEditorState } from './editorContext';
 import { Fields, Section } from './Fields';
+import { t } from './locales';
 import { Members } from './Members';
 import { keyOf, type Queue } from './model/config';
 import { Gone, Page } from './Page';

@@ -1,9 +1,10 @@
 import { useEffect } from 'react';
 import { Link, useNavigate } from 'react-router';
-import { Empty, Icon } from '../ui/bits';
 import { useLive, useLiveState } from '../session/context';
-import { t } from './locales';
+import { Icon } from '../ui/Icon';
+import { Empty } from '../ui/Placeholders';
 import { useEditor, useEditorState } from './editorContext';
+import { t } from './locales';
 import { idOf, keyOf, kindOf, type Queue } from './model/config';
 import { field } from './model/fields';
 import { managed, membersOf } from './model/members';

@@ -1,12 +1,12 @@
 import { type ReactNode, useCallback, useState } from 'react';
 import { useLocation, useNavigate } from 'react-router';
-import { namesOf } from '../session/centre';
 import { tag } from '../i18n';
-import { Icon } from '../ui/bits';
-import { useLive } from '../session/context';
 import { CommandKeys, useCommand } from '../keyboard/KeyListener';
-import { count, t } from './locales';
+import { namesOf } from '../session/centre';
+import { useLive } from '../session/context';
+import { Icon } from '../ui/Icon';
 import { useEditor, useEditorState } from './editorContext';
+import { count, t } from './locales';
 import { idOf, type Key, kindOf, type Thing } from './model/config';
 import type { Edits } from './model/edits';
 import { field } from './model/fields';

@@ -1,5 +1,5 @@
-import { t } from './locales';
 import { useEditorState } from './editorContext';
+import { t } from './locales';
 import type { Key } from './model/config';
 
 /** Marks an object that is new or has unsaved changes. */

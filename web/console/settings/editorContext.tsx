@@ -1,6 +1,6 @@
 import { createContext, type ReactNode, useContext, useEffect, useState, useSyncExternalStore } from 'react';
 import { useLive } from '../session/context';
-import { SettingsEditor, type EditorState } from './model/editor';
+import { type EditorState, SettingsEditor } from './model/editor';
 
 const Context = createContext<SettingsEditor | null>(null);
 

@@ -1,19 +1,19 @@
 import { Navigate, Route, Routes } from 'react-router';
-import './settings.css';
-import { Empty } from '../ui/bits';
 import { useLive, useLiveState } from '../session/context';
 import { lazyPage } from '../ui/lazyComponent';
-import { t } from './locales';
+import { Empty } from '../ui/Placeholders';
 import { AgentsPage } from './AgentsPage';
-import { Checklist } from './Checklist';
-import { EditorProvider } from './editorContext';
 import { CentrePage } from './CentrePage';
-import { InboxPage } from './InboxPage';
-import { InboxesPage } from './InboxesPage';
+import { Checklist } from './Checklist';
 import { ConfirmLeave } from './ConfirmLeave';
+import { EditorProvider } from './editorContext';
+import { InboxesPage } from './InboxesPage';
+import { InboxPage } from './InboxPage';
+import { t } from './locales';
 import { LabelsPage, PropertyPage } from './PropertyPage';
 import { QueuePage } from './QueuePage';
 import { QueuesPage } from './QueuesPage';
+import './settings.css';
 
 const ArticlesPage = lazyPage(
   'supervise',

@@ -1,5 +1,5 @@
-import type { Key as Text } from './locales';
 import { SETTINGS } from './gen/settings';
+import type { Key as Text } from './locales';
 import { idOf, type Key, type Kind, kindOf } from './model/config';
 
 /** The pages of the settings, as listed in the navigation. */

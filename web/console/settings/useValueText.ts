@@ -1,6 +1,6 @@
 import { useCallback } from 'react';
-import { t } from './locales';
 import { useEditorState } from './editorContext';
+import { t } from './locales';
 import { type Key, kindOf, type Member, type Thing } from './model/config';
 import { field } from './model/fields';
 

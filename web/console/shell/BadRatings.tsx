@@ -1,11 +1,11 @@
 import { useEffect, useRef } from 'react';
 import { useLocation } from 'react-router';
-import { convPath } from '../lists/buckets';
-import type { ListRow } from '../lists/listing';
 import { nameOf } from '../conversation/rows';
+import { usePrefs } from '../keyboard/KeyListener';
+import { convPath } from '../lists/buckets';
+import type { ListRow } from '../lists/listTypes';
 import { t } from '../lists/locales';
 import { useLive, useLiveState } from '../session/context';
-import { usePrefs } from '../keyboard/KeyListener';
 
 const AGAIN_MS = 5_000;
 /** A rating can be changed for an hour, and keeps the time of the first one. */

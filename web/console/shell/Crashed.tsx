@@ -1,5 +1,5 @@
 import { t } from '../i18n';
-import { Empty } from '../ui/bits';
+import { Empty } from '../ui/Placeholders';
 
 /** In place of the whole console after an error in one of its components. The router writes the error to the browser's console. */
 export function Crashed() {

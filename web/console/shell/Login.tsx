@@ -1,10 +1,10 @@
 import { Refusal } from '@parley/client';
 import { type FormEvent, useEffect, useRef, useState } from 'react';
 import { Navigate, useLocation, useNavigate, useSearchParams } from 'react-router';
-import { home, linkOf, redeem, type Session, signIn } from '../session/session';
-import { errorText } from '../session/errorText';
 import { t } from '../i18n';
-import { Icon } from '../ui/bits';
+import { errorText } from '../session/errorText';
+import { home, linkOf, redeem, type Session, signIn } from '../session/session';
+import { Icon } from '../ui/Icon';
 
 /** The links redeemed in this page. A link works only once, so a second attempt would fail. */
 const used = new Map<string, Promise<Session>>();

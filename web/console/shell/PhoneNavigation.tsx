@@ -1,16 +1,17 @@
 import { useComputedColorScheme, useMantineColorScheme } from '@mantine/core';
 import { useEffect, useState } from 'react';
 import { Link, NavLink, useLocation, useNavigate } from 'react-router';
+import { t } from '../i18n';
+import { perform } from '../keyboard/KeyListener';
 import { type Bucket, BUCKETS, filtered, listPath } from '../lists/buckets';
 import type { Group } from '../lists/groups';
-import { presenceGlyph, presenceWord, waitingIn } from '../session/me';
-import { t } from '../i18n';
-import { Icon, UNKNOWN } from '../ui/bits';
-import { useLive, useLiveState } from '../session/context';
 import { useFull } from '../lists/listHooks';
-import { perform } from '../keyboard/KeyListener';
-import { choices, setPresence } from './Presence';
+import { useLive, useLiveState } from '../session/context';
+import { presenceGlyph, presenceWord, waitingIn } from '../session/me';
+import { Icon } from '../ui/Icon';
+import { UNKNOWN } from '../ui/Placeholders';
 import { Action, Sheet } from '../ui/Sheet';
+import { choices, setPresence } from './Presence';
 
 /**
  * The four groups of conversations on a phone with their counts, for one queue if it is selected. A dot marks a group

@@ -2,16 +2,18 @@ import type { Centre, Presence as State } from '@parley/client';
 import { type KeyboardEvent, type ReactNode, useEffect, useEffectEvent, useRef, useState } from 'react';
 import { useNavigate } from 'react-router';
 import { clock } from '../format/clock';
+import { count, t } from '../i18n';
+import { inText, perform, useCommand, useTip } from '../keyboard/KeyListener';
 import { mine } from '../lists/groups';
+import { useLive, useLiveState, useNow } from '../session/context';
+import { refusal } from '../session/errorText';
 import type { Live } from '../session/live';
 import { type Me, presenceGlyph, presenceWord } from '../session/me';
-import { refusal } from '../session/errorText';
-import { count, t } from '../i18n';
-import { Avatar, Icon, Slots } from '../ui/bits';
-import { useLive, useLiveState, useNow } from '../session/context';
-import { perform, inText, useCommand, useTip } from '../keyboard/KeyListener';
+import { Avatar } from '../ui/Avatar';
+import { Icon } from '../ui/Icon';
 import { usePhone } from '../ui/mediaQuery';
 import { PopItem, PopLine, PopMenu } from '../ui/PopMenu';
+import { Slots } from '../ui/Slots';
 
 export interface Choice {
   state: State;

@@ -1,11 +1,11 @@
 import { useEffect, useState } from 'react';
-import { signOutImpact } from './signOutImpact';
 import { mine } from '../lists/groups';
-import type { Config } from '../settings/model/config';
 import { count, t } from '../lists/locales';
 import { useLive } from '../session/context';
-import { signOut } from './Presence';
+import type { Config } from '../settings/model/config';
 import { Sheet } from '../ui/Sheet';
+import { signOut } from './Presence';
+import { signOutImpact } from './signOutImpact';
 import { held } from './Upgrade';
 
 /** Asks for confirmation before signing out, and says what will happen to open conversations and unsaved changes. */

@@ -1,11 +1,11 @@
 import { Refusal } from '@parley/client';
 import { useEffect, useState } from 'react';
-import { refusal } from '../session/errorText';
 import { count, t } from '../i18n';
-import { Icon } from '../ui/bits';
 import { useLive, useLiveState, useNow } from '../session/context';
-import { AutomaticPresence } from './Presence';
+import { refusal } from '../session/errorText';
 import { SetBy } from '../supervise/lazyState';
+import { Icon } from '../ui/Icon';
+import { AutomaticPresence } from './Presence';
 import { Upgrade } from './Upgrade';
 
 /**

@@ -1,9 +1,9 @@
 import { useEffect, useRef } from 'react';
-import { UNDO_MS } from '../keyboard/commands';
 import { t } from '../i18n';
-import { Icon } from '../ui/bits';
-import { useLive, useLiveState } from '../session/context';
+import { UNDO_MS } from '../keyboard/commands';
 import { CommandKeys, useCommand } from '../keyboard/KeyListener';
+import { useLive, useLiveState } from '../session/context';
+import { Icon } from '../ui/Icon';
 
 /**
  * A message about the result of an action. There is one at a time; it stays while the pointer moves over it, and

@@ -1,8 +1,8 @@
 import { useEffect, useSyncExternalStore } from 'react';
-import { IDLE_MS } from './version';
 import { t } from '../i18n';
-import { Icon } from '../ui/bits';
 import { useLive, useLiveState } from '../session/context';
+import { Icon } from '../ui/Icon';
+import { IDLE_MS } from './version';
 
 /** Reasons not to reload the page, oldest first. until says when the reason ends. */
 let holds: readonly { until: string }[] = [];

@@ -3,13 +3,13 @@ import { loadLocale } from '../../widget/i18n';
 import { waitWords } from '../../widget/wait';
 import { moment } from '../format/clock';
 import { wallTime } from '../format/snooze';
-import type { QueueView } from '../session/me';
-import { refusal } from '../session/errorText';
 import { locale } from '../i18n';
-import { type Key, t } from './locales';
-import { Icon } from '../ui/bits';
 import { useLive } from '../session/context';
+import { refusal } from '../session/errorText';
+import type { QueueView } from '../session/me';
+import { Icon } from '../ui/Icon';
 import { Sheet, SheetTitle } from '../ui/Sheet';
+import { type Key, t } from './locales';
 import './supervise.css';
 
 type State = 'closed' | 'open' | 'hours';

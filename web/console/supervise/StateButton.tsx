@@ -1,14 +1,14 @@
 import { type FormEvent, useState } from 'react';
-import { presenceWord } from '../session/me';
 import type { whisper } from '../conversation/whisper';
-import { refusal } from '../session/errorText';
 import { t as main } from '../i18n';
-import { t } from './locales';
-import { Icon } from '../ui/bits';
 import { useLive, useLiveState } from '../session/context';
+import { refusal } from '../session/errorText';
+import { presenceWord } from '../session/me';
 import { AcceptOffers, choices } from '../shell/Presence';
+import { Icon } from '../ui/Icon';
 import { rich } from '../ui/rich';
 import { Sheet, SheetTitle } from '../ui/Sheet';
+import { t } from './locales';
 import './supervise.css';
 
 interface Person {

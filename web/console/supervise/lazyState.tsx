@@ -1,8 +1,8 @@
 import { Suspense } from 'react';
 import type { whisper } from '../conversation/whisper';
+import type { Source } from '../lists/bulk/MoveButton';
 import { useLiveState } from '../session/context';
 import { lazyComponent } from '../ui/lazyComponent';
-import type { Source } from '../lists/bulk/MoveButton';
 
 const code = () => import('./StateButton');
 const Button = lazyComponent('supervise', code, (m) => m.StateButton);

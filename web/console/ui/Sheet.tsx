@@ -1,6 +1,6 @@
 import { type FocusEvent, type ReactNode, type TouchEvent, useEffect, useRef, useState } from 'react';
 import { t } from '../i18n';
-import { Icon, type IconName } from './bits';
+import { Icon, type IconName } from './Icon';
 import { useNavigationGuard } from './NavigationGuards';
 
 /** Dragging a sheet down by this many pixels closes it. */

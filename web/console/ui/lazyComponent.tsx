@@ -1,7 +1,7 @@
 import { type ComponentType, lazy, Suspense, useState } from 'react';
+import { loadNamespace, type Namespace, t } from '../i18n';
 import { loadWithRetry } from './loadWithRetry';
-import { type Namespace, loadNamespace, t } from '../i18n';
-import { Empty } from './bits';
+import { Empty } from './Placeholders';
 
 const loaded = new Map<unknown, unknown>();
 

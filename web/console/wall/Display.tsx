@@ -2,17 +2,18 @@ import type { DisplayOK } from '@parley/client';
 import { type CSSProperties, useEffect, useState } from 'react';
 import { useLocation, useSearchParams } from 'react-router';
 import { clock } from '../format/clock';
+import { t as main, tag } from '../i18n';
+import { lateness } from '../lists/ListRow';
+import { Bell } from '../notifications/sound';
+import { useNow } from '../session/context';
 import { ask } from '../session/rest';
 import { linkOf } from '../session/session';
-import { Bell } from '../notifications/sound';
-import { t as main, tag } from '../i18n';
+import { Icon } from '../ui/Icon';
+import { Empty, Skeleton } from '../ui/Placeholders';
 import { count, t } from './locales';
-import { Empty, Icon, Skeleton } from '../ui/bits';
-import { useNow } from '../session/context';
-import { lateness } from '../lists/ListRow';
 import { MARK, type Tone, WORD } from './Queues';
-import { useLateSound } from './useLateSound';
 import { lastHour, percent } from './Tables';
+import { useLateSound } from './useLateSound';
 
 /** How often the figures are read. */
 const EVERY_MS = 5_000;

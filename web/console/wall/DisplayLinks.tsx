@@ -1,10 +1,10 @@
 import { useCallback, useEffect, useState } from 'react';
 import { moment } from '../format/clock';
-import { refusal } from '../session/errorText';
 import { address } from '../root';
-import { t } from './locales';
-import { Copy } from '../ui/bits';
 import { useLive } from '../session/context';
+import { refusal } from '../session/errorText';
+import { Copy } from '../ui/Copy';
+import { t } from './locales';
 
 interface Link {
   id: string;

@@ -1,12 +1,13 @@
 import { Link } from 'react-router';
 import { waitRange } from '../../kit/waitrange';
 import { clock } from '../format/clock';
+import { lateness } from '../lists/ListRow';
 import { type QueueView, unattendable } from '../session/me';
+import { Shut } from '../supervise/lazyShut';
+import { ClosedMark } from '../ui/ClosedMark';
+import { Icon, type IconName } from '../ui/Icon';
 import { oldTicket } from './alerts';
 import { type Key, t } from './locales';
-import { ClosedMark, Icon, type IconName } from '../ui/bits';
-import { lateness } from '../lists/ListRow';
-import { Shut } from '../supervise/lazyShut';
 import { useAcceptingLink } from './TeamButton';
 
 export type Tone = '' | 'warn' | 'bad';

@@ -1,15 +1,15 @@
 import { useEffect, useState } from 'react';
 import { Link } from 'react-router';
 import { convPath } from '../lists/buckets';
-import type { Live } from '../session/live';
-import type { ListRow } from '../lists/listing';
-import { ratedBad, type Ratings } from './alerts';
+import type { ListRow } from '../lists/listTypes';
 import { todayOf } from '../reports/report';
-import { t } from './locales';
 import { useLive, useLiveState, useNow, useZone } from '../session/context';
+import type { Live } from '../session/live';
 import { Line } from './AlertList';
-import { shareOf } from './useServiceLevel';
+import { ratedBad, type Ratings } from './alerts';
+import { t } from './locales';
 import type { Team } from './TeamButton';
+import { shareOf } from './useServiceLevel';
 
 /** How often the ratings are loaded. No counter of a queue tells of a new one. */
 const AGAIN_MS = 5_000;

@@ -1,10 +1,10 @@
 import { Link } from 'react-router';
 import { clock } from '../format/clock';
 import { csv, saveCsv } from '../format/csv';
+import { number } from '../i18n';
 import type { Live } from '../session/live';
 import { type AgentView, presenceWord, type QueueView } from '../session/me';
 import { inHand, type Ratings, satisfaction, serviceLevel, type Totals } from './alerts';
-import { number } from '../i18n';
 import { count, t } from './locales';
 import { Queues } from './Queues';
 import type { ServiceLevel } from './useServiceLevel';

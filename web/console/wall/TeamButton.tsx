@@ -1,11 +1,11 @@
 import { type FormEvent, useEffect, useMemo, useState } from 'react';
 import { useSearchParams } from 'react-router';
 import { t as main } from '../i18n';
-import { t } from './locales';
-import { Icon } from '../ui/bits';
 import { useLive, useLiveState } from '../session/context';
+import { Icon } from '../ui/Icon';
 import { Sheet } from '../ui/Sheet';
 import { DisplayLinks } from './DisplayLinks';
+import { t } from './locales';
 
 /** How often the agents of the queues are read. A wallboard stays open for days. */
 const EVERY_MS = 5 * 60_000;

@@ -2,7 +2,20 @@ import type { Presence } from '@parley/client';
 import { useEffect, useRef, useState } from 'react';
 import { Link, useSearchParams } from 'react-router';
 import { clock } from '../format/clock';
-import { type AgentView, presenceGlyph, presenceWord, effectivePresence, unattendable } from '../session/me';
+import { tag } from '../i18n';
+import { CommandKeys, useTip } from '../keyboard/KeyListener';
+import { lateness } from '../lists/ListRow';
+import { useStableRows } from '../lists/useStableRows';
+import type { Metric } from '../reports/report';
+import { useLive, useLiveState, useNow } from '../session/context';
+import { type AgentView, effectivePresence, presenceGlyph, presenceWord, unattendable } from '../session/me';
+import { Strips } from '../shell/Strips';
+import { SetState } from '../supervise/lazyState';
+import { Avatar } from '../ui/Avatar';
+import { Icon } from '../ui/Icon';
+import { Skeleton } from '../ui/Placeholders';
+import { Slots } from '../ui/Slots';
+import { AlertList } from './AlertList';
 import {
   byNeed,
   inHand,
@@ -14,24 +27,14 @@ import {
   type Totals,
   totals,
 } from './alerts';
-import type { Metric } from '../reports/report';
-import { tag } from '../i18n';
 import { count, t } from './locales';
-import { useStableRows } from '../lists/useStableRows';
-import { Avatar, Icon, Skeleton, Slots } from '../ui/bits';
-import { useLive, useLiveState, useNow } from '../session/context';
-import { CommandKeys, useTip } from '../keyboard/KeyListener';
-import { lateness } from '../lists/ListRow';
-import { SetState } from '../supervise/lazyState';
-import { Strips } from '../shell/Strips';
-import { useFullScreen } from './useFullScreen';
-import { AlertList } from './AlertList';
-import { BadRatings, useRatings } from './Ratings';
 import { MARK, Queues, type Tone, WORD } from './Queues';
-import { type ServiceLevel, useServiceLevel } from './useServiceLevel';
-import { useLateSound } from './useLateSound';
-import { type Team, TeamButton, useAcceptingLink, useTeam } from './TeamButton';
+import { BadRatings, useRatings } from './Ratings';
 import { lastHour, percent, saveTables, stateOf, Tables } from './Tables';
+import { type Team, TeamButton, useAcceptingLink, useTeam } from './TeamButton';
+import { useFullScreen } from './useFullScreen';
+import { useLateSound } from './useLateSound';
+import { type ServiceLevel, useServiceLevel } from './useServiceLevel';
 
 /** Presences in the order of the filter. */
 const STATES: readonly Presence[] = ['accepting', 'break', 'call', 'not_accepting', 'offline'];

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { ListRow } from '../lists/listing';
+import type { ListRow } from '../lists/listTypes';
 import type { AgentView, QueueView } from '../session/me';
 import { answeredOf, byNeed, hints, ratedBad, satisfaction, serviceLevel, totals, unattended } from './alerts';
 

@@ -1,17 +1,17 @@
 import { clock, moment } from '../format/clock';
-import { t } from './locales';
-import type { ListRow } from '../lists/listing';
+import type { ListRow } from '../lists/listTypes';
 import {
   absence,
   type AgentView,
+  effectivePresence,
   presenceWord,
   type QueueView,
   replyDue,
   replyLimit,
-  effectivePresence,
   unattendable,
   waitingIn,
 } from '../session/me';
+import { t } from './locales';
 
 /** What needs a supervisor now. It is computed from the current figures, so an entry disappears with its cause. */
 export interface Alert {

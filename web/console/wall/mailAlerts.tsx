@@ -1,11 +1,11 @@
 import type { ReactNode } from 'react';
 import { Link } from 'react-router';
+import type { MailState } from '../conversation/mailState';
+import { SendNow } from '../conversation/SendNow';
 import { time } from '../format/clock';
 import { convPath } from '../lists/buckets';
 import type { Alert } from './alerts';
-import type { MailState } from '../conversation/mailState';
 import { t } from './locales';
-import { SendNow } from '../conversation/SendNow';
 import type { Team } from './TeamButton';
 
 /** A problem with e-mail, with the address of its conversation and its button. */

@@ -1,8 +1,8 @@
 import { useEffect, useState } from 'react';
-import type { Live } from '../session/live';
-import { type Answered, answeredOf } from './alerts';
 import { type Metric, type Report, todayOf } from '../reports/report';
 import { useLive, useLiveState, useNow, useZone } from '../session/context';
+import type { Live } from '../session/live';
+import { type Answered, answeredOf } from './alerts';
 import type { Team } from './TeamButton';
 
 /** How often the service level is loaded. No counter of a queue tells of it. */

@@ -1,7 +1,7 @@
 import { Popover } from '@mantine/core';
 import { Suspense, useState } from 'react';
 import { t } from '../../i18n';
-import { Icon } from '../../ui/bits';
+import { Icon } from '../../ui/Icon';
 import { lazyComponent } from '../../ui/lazyComponent';
 import { ON_TOP } from '../../ui/PopMenu';
 

@@ -1,10 +1,10 @@
 import type { ReactNode, RefObject } from 'react';
-import { formatText, type Style } from './formatText';
-import { t as main } from '../../i18n';
 import { t } from '../../canned/locales';
-import { Icon } from '../../ui/bits';
-import './formatting.css';
+import { t as main } from '../../i18n';
 import { inText, useCommand, useTip } from '../../keyboard/KeyListener';
+import { Icon } from '../../ui/Icon';
+import { formatText, type Style } from './formatText';
+import './formatting.css';
 
 interface Props {
   box: RefObject<HTMLTextAreaElement | null>;

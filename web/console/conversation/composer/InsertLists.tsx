@@ -10,17 +10,18 @@ import {
   useState,
 } from 'react';
 import type { Emoji } from '../../../kit/emojilist';
-import { CannedList, filled, slashWord, unfilled } from '../../canned/cannedList';
-import type { Live } from '../../session/live';
-import { firstName } from '../rows';
-import { t } from '../../canned/locales';
-import { useEmoji } from './useEmoji';
-import { useLive, useLiveState } from '../../session/context';
 import { ActionChips, perform } from '../../canned/ActionEditor';
-import type { Draft } from './useDraft';
+import { CannedList, filled, slashWord, unfilled } from '../../canned/cannedList';
+import { t } from '../../canned/locales';
+import { useScope } from '../../canned/useScope';
 import { usePrefs } from '../../keyboard/KeyListener';
+import { useLive } from '../../session/context';
+import type { Live } from '../../session/live';
 import { lazyComponent } from '../../ui/lazyComponent';
 import { touch } from '../../ui/mediaQuery';
+import { firstName } from '../rows';
+import type { Draft } from './useDraft';
+import { useEmoji } from './useEmoji';
 import { Colleagues, useMention } from './useMention';
 import { useListbox } from './useSuggestions';
 
@@ -190,17 +191,6 @@ function listOf(live: Live): CannedList {
 
 /** Maximum number of responses shown; a longer word finds the others. */
 const SHOWN = 50;
-
-/** Returns who can use a response: "yours", "everyone" or the name of the queue, in the current language. */
-export function useScope(): (a: Pick<Canned, 'scope' | 'queue'>) => string {
-  const queues = useLiveState((s) => s.centre)?.queues ?? [];
-  return (a) =>
-    a.scope === 'own'
-      ? t('forYou')
-      : a.scope === 'everyone'
-        ? t('forEveryone')
-        : (queues.find((q) => q.id === a.queue)?.name ?? t('queue'));
-}
 
 /** The canned responses that match a slash and a word. */
 function useCanned(

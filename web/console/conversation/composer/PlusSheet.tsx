@@ -1,6 +1,6 @@
 import { t } from '../../i18n';
-import { EmojiGrid } from './EmojiGrid';
 import { Action, Sheet } from '../../ui/Sheet';
+import { EmojiGrid } from './EmojiGrid';
 
 interface Props {
   close: () => void;

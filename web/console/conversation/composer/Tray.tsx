@@ -1,8 +1,9 @@
 import { useEffect, useState } from 'react';
 import { size } from '../../format/clock';
-import type { Entry } from './trays';
 import { t } from '../../i18n';
-import { FileName, Icon } from '../../ui/bits';
+import { FileName } from '../../ui/FileName';
+import { Icon } from '../../ui/Icon';
+import type { Entry } from './trays';
 import type { useTray } from './useTray';
 
 /** The files attached to the message being written; this module is loaded with the first file. */

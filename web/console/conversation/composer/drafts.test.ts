@@ -1,5 +1,5 @@
-import { memory } from '../../../client';
 import { expect, test } from 'vitest';
+import { memory } from '../../../client';
 import { Drafts } from './drafts';
 import { asNotes } from './notes';
 

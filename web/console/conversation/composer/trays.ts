@@ -2,8 +2,8 @@ import type { FileRef, Limits, Refusal, Store } from '@parley/client';
 import { stillThere } from '../../../kit/files';
 import { size } from '../../format/clock';
 import { t } from '../../i18n';
-import type { Mode } from './drafts';
 import { errorText } from '../../session/errorText';
+import type { Mode } from './drafts';
 
 export interface Entry {
   id: number;

@@ -1,8 +1,8 @@
 // @vitest-environment happy-dom
 import { memory } from '@parley/client';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { typeAhead } from './typeAhead';
 import { Drafts } from './drafts';
+import { typeAhead } from './typeAhead';
 
 let drafts: Drafts;
 let previous: HTMLTextAreaElement;

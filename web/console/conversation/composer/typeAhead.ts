@@ -1,11 +1,25 @@
+import type { Outbox } from '@parley/client';
 import { blank, trimmed } from '../../../kit/blank';
 import { composes } from '../../../kit/composition';
 import { length, oneLine } from '../../format/text';
 import { t } from '../../i18n';
-import type { Live } from '../../session/live';
+import type { PrefStore } from '../../session/prefs';
+import type { Store, Toast } from '../../session/store';
+import type { Drafts } from './drafts';
+import type { Trays } from './trays';
 
 /** If the conversation does not open, the field is removed after this time without typing. */
 const IDLE_MS = 1_500;
+
+/** The part of `Live` that typeAhead uses. */
+export interface TypeAheadContext {
+  drafts: Drafts;
+  trays: Trays;
+  outbox: Outbox;
+  prefs: PrefStore;
+  store: Store;
+  toast(text: string, more?: Omit<Toast, 'id' | 'words'>): void;
+}
 
 export interface Ahead {
   /** The conversation is the agent's, and is being opened. */
@@ -21,10 +35,7 @@ export interface Ahead {
  * the composer first: with an earlier draft or files, with the short name of a canned response, or if it is too long.
  * Returns undefined on touch screens, where the field would open the keyboard.
  */
-export function typeAhead(
-  live: Pick<Live, 'drafts' | 'trays' | 'outbox' | 'prefs' | 'store' | 'toast'>,
-  conv: string,
-): Ahead | undefined {
+export function typeAhead(live: TypeAheadContext, conv: string): Ahead | undefined {
   const { drafts } = live;
   if (!globalThis.matchMedia || matchMedia('(pointer: coarse)').matches) return undefined;
   const before = document.activeElement as HTMLElement | null;

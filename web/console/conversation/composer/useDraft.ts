@@ -1,9 +1,9 @@
 import type { Named } from '@parley/client';
 import { useEffect, useRef, useState } from 'react';
-import type { Mode } from './drafts';
-import type { Live } from '../../session/live';
 import { t } from '../../i18n';
 import { useLive } from '../../session/context';
+import type { Live } from '../../session/live';
+import type { Mode } from './drafts';
 
 const SAVE_MS = 400;
 

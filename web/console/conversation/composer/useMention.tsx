@@ -1,8 +1,8 @@
 import type { RefObject } from 'react';
-import { agentsFor, atWord } from '../mentions';
 import { t } from '../../i18n';
-import { Avatar } from '../../ui/bits';
 import { useLive, useLiveState } from '../../session/context';
+import { Avatar } from '../../ui/Avatar';
+import { agentsFor, atWord } from '../mentions';
 import type { Draft } from './useDraft';
 import { useSuggestions } from './useSuggestions';
 

@@ -1,10 +1,10 @@
 import type { Named } from '@parley/client';
 import { useEffect, useRef, useState } from 'react';
 import { blank, trimmed } from '../../../kit/blank';
-import type { Mode } from './drafts';
-import { concurrentReply } from './concurrentReply';
 import { t } from '../../i18n';
 import { useLive, useLiveState } from '../../session/context';
+import { concurrentReply } from './concurrentReply';
+import type { Mode } from './drafts';
 import type { Draft } from './useDraft';
 import type { useTray } from './useTray';
 

@@ -1,7 +1,7 @@
 import { useSyncExternalStore } from 'react';
+import { useLive } from '../../session/context';
 import type { Mode } from './drafts';
 import type { Entry } from './trays';
-import { useLive } from '../../session/context';
 
 /** Returns the files attached to the reply or note being written in a conversation. */
 export function useTray(conv: string, mode: Mode) {

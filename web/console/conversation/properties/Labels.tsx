@@ -1,15 +1,17 @@
 import type { Row } from '@parley/client';
 import { type KeyboardEvent, useEffect, useId, useRef, useState } from 'react';
 import { composes } from '../../../kit/composition';
-import type { Properties } from '../../session/centre';
 import { search } from '../../keyboard/paletteSearch';
+import { t } from '../../lists/locales';
+import type { Properties } from '../../session/centre';
+import { useLive, useLiveState } from '../../session/context';
 import { errorText } from '../../session/errorText';
 import type { Label } from '../../settings/model/config';
-import { t } from '../../lists/locales';
-import { Icon, Keys, useDrawn } from '../../ui/bits';
-import { useLive, useLiveState } from '../../session/context';
-import './labels.css';
+import { useDrawn } from '../../ui/Gradually';
+import { Icon } from '../../ui/Icon';
+import { Keys } from '../../ui/Keys';
 import { Sheet } from '../../ui/Sheet';
+import './labels.css';
 
 /** Identifies the conversation or customer to which labels and attributes belong. */
 export type Subject = { conv: string } | { contact: string };

@@ -2,12 +2,13 @@ import type { EventOf, Row } from '@parley/client';
 import { type KeyboardEvent, useEffect, useId, useRef, useState } from 'react';
 import { useLocation } from 'react-router';
 import { day } from '../../format/clock';
-import type { Attribute } from '../../settings/model/config';
-import { errorText } from '../../session/errorText';
 import { number } from '../../i18n';
 import { t } from '../../lists/locales';
-import { Gradually, Icon } from '../../ui/bits';
 import { useLive, useNow } from '../../session/context';
+import { errorText } from '../../session/errorText';
+import type { Attribute } from '../../settings/model/config';
+import { Gradually } from '../../ui/Gradually';
+import { Icon } from '../../ui/Icon';
 import { Chips, LabelPicker, PRIORITIES, type Subject, useProperties } from './Labels';
 
 export { Chips, ConvLabels } from './Labels';

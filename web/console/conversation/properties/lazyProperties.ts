@@ -1,6 +1,6 @@
 import type { Refusal, Row } from '@parley/client';
 import type { Live } from '../../session/live';
-import { preload, lazyComponent } from '../../ui/lazyComponent';
+import { lazyComponent, preload } from '../../ui/lazyComponent';
 
 // The code for labels and attributes is in one script, which is loaded when the first of them is shown.
 const code = () => import('./PropertyList');

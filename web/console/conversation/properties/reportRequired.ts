@@ -1,7 +1,7 @@
 import type { Refusal, Row } from '@parley/client';
+import { t } from '../../lists/locales';
 import type { Live } from '../../session/live';
 import { conversationLabel } from '../rows';
-import { t } from '../../lists/locales';
 
 /** Reports which attributes are required to resolve a conversation, with a button that opens them. */
 export async function reportRequired(live: Live, row: Row, { details }: Refusal): Promise<void> {

@@ -2,12 +2,13 @@ import type { FileRef } from '@parley/client';
 import { useEffect, useState } from 'react';
 import { isPicture } from '../../../kit/picture';
 import { size } from '../../format/clock';
-import { blobOf, fetchBlob } from './blobs';
-import { loadWithRetry } from '../../ui/loadWithRetry';
-import { errorText } from '../../session/errorText';
 import { t } from '../../i18n';
-import { FileName, Icon } from '../../ui/bits';
 import { useLive } from '../../session/context';
+import { errorText } from '../../session/errorText';
+import { FileName } from '../../ui/FileName';
+import { Icon } from '../../ui/Icon';
+import { loadWithRetry } from '../../ui/loadWithRetry';
+import { blobOf, fetchBlob } from './blobs';
 
 /** The files of a message: images as thumbnails, others as rows. */
 export function Files({ conv, files }: { conv: string; files: FileRef[] }) {

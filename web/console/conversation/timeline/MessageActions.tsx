@@ -1,9 +1,10 @@
-import type { Line } from './timelineItems';
-import { errorText } from '../../session/errorText';
 import { t } from '../../lists/locales';
-import { Copy, Icon } from '../../ui/bits';
-import { Confirm } from '../../ui/Confirm';
 import { useLive } from '../../session/context';
+import { errorText } from '../../session/errorText';
+import { Confirm } from '../../ui/Confirm';
+import { Copy } from '../../ui/Copy';
+import { Icon } from '../../ui/Icon';
+import type { Line } from './timelineItems';
 
 /** How long authors can delete their messages (docs/rules.md, F45). */
 const DELETE_MS = 15 * 60_000;

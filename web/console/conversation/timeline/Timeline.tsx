@@ -12,16 +12,17 @@ import {
 } from 'react';
 import { Virtualizer, type VirtualizerHandle } from 'virtua';
 import { copyText } from '../../../kit/copy';
+import { count, t } from '../../i18n';
+import { useCommand, useTip } from '../../keyboard/KeyListener';
+import { useLive, useLiveState } from '../../session/context';
+import { errorText } from '../../session/errorText';
 import type { Live } from '../../session/live';
+import { Icon } from '../../ui/Icon';
+import { lazyComponent } from '../../ui/lazyComponent';
+import { Empty } from '../../ui/Placeholders';
 import { reuseUnchanged } from './reuseUnchanged';
 import { timeline, type TimelineItem } from './timelineItems';
-import { errorText } from '../../session/errorText';
-import { count, t } from '../../i18n';
-import { Empty, Icon } from '../../ui/bits';
-import { useLive, useLiveState } from '../../session/context';
 import { PeekBubble, TimelineRow } from './TimelineRow';
-import { useCommand, useTip } from '../../keyboard/KeyListener';
-import { lazyComponent } from '../../ui/lazyComponent';
 
 const DeleteSheet = lazyComponent(
   'lists',

@@ -14,16 +14,18 @@ import { copyText } from '../../../kit/copy';
 import { onlyEmoji } from '../../../kit/emoji';
 import { markup } from '../../../kit/markup';
 import { day, time } from '../../format/clock';
-import { CUSTOMER, type Part } from './activity';
-import { rated } from '../rows';
-import type { ActivityItem, Line, TimelineItem } from './timelineItems';
 import { count, t } from '../../i18n';
-import { Avatar, Icon, iconOf, When, fullDateTooltip } from '../../ui/bits';
 import { useLive, useLiveState, useNow } from '../../session/context';
-import { Changed } from '../properties/lazyProperties';
+import { Avatar } from '../../ui/Avatar';
+import { Icon, iconOf } from '../../ui/Icon';
 import { lazyComponent } from '../../ui/lazyComponent';
-import { Files } from './Files';
 import { rich } from '../../ui/rich';
+import { fullDateTooltip, When } from '../../ui/When';
+import { Changed } from '../properties/lazyProperties';
+import { rated } from '../rows';
+import { type ActivityItem, CUSTOMER, type Part } from './activity';
+import { Files } from './Files';
+import type { Line, TimelineItem } from './timelineItems';
 
 const LineActs = lazyComponent(
   'lists',

@@ -2,7 +2,19 @@ import type { Event, EventOf, Named } from '@parley/client';
 import { clock, moment } from '../../format/clock';
 import { type Key, t } from '../../i18n';
 import { rated as ratedText } from '../rows';
-import type { ActivityItem } from './timelineItems';
+
+export interface ActivityItem {
+  kind: 'act';
+  key: string;
+  at: number;
+  icon: string;
+  /** The person who caused it; undefined if there is none or it is not known. */
+  hand?: Named;
+  parts: Part[];
+  tone?: 'bad';
+  /** The view describes it with the names of labels and attributes, instead of parts. */
+  event?: EventOf<'labelled' | 'attributes_set' | 'priority_set'>;
+}
 
 /** A part of an activity line; `b` is a name. */
 export type Part = string | { b: string };

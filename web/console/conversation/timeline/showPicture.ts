@@ -2,9 +2,9 @@ import { type FileRef, Thread } from '@parley/client';
 import { filesOf } from '../../../kit/files';
 import { openGallery } from '../../../kit/gallery';
 import { isPicture } from '../../../kit/picture';
-import { fetchBlob } from './blobs';
-import type { Live } from '../../session/live';
 import { locale } from '../../i18n';
+import type { Live } from '../../session/live';
+import { fetchBlob } from './blobs';
 
 /** Shows a picture large, and leads to the others of the conversation. */
 export function showPicture(live: Live, conv: string, first: FileRef): void {

@@ -1,7 +1,7 @@
 import type { Event, Item } from '@parley/client';
 import { describe, expect, test } from 'vitest';
-import type { ActivityItem, Line, Look, TimelineItem } from './timelineItems';
-import { timeline } from './timelineItems';
+import type { ActivityItem } from './activity';
+import { type Line, type Look, timeline, type TimelineItem } from './timelineItems';
 
 const marta = { id: 'agt_1', name: 'Marta' };
 const jonas = { id: 'agt_2', name: 'Jonas' };

@@ -1,9 +1,16 @@
-import type { Event, EventOf, FileRef, Item as Waiting, Named, Row, Who } from '@parley/client';
-import { Refusal } from '@parley/client';
+import {
+  type Event,
+  type FileRef,
+  type Item as Waiting,
+  type Named,
+  Refusal,
+  type Row,
+  type Who,
+} from '@parley/client';
 import { type Day, dayOf } from '../../format/clock';
-import { activity, type Part, Routing } from './activity';
-import { withNames } from '../mentions';
 import { refusal } from '../../session/errorText';
+import { withNames } from '../mentions';
+import { activity, type ActivityItem, Routing } from './activity';
 
 /** The state of an own message; `stored` means on disk on a majority of replicas. */
 export type SendState = 'sending' | 'stored' | 'delivered' | 'seen' | 'failed';
@@ -36,19 +43,6 @@ export interface Line {
   state?: SendState;
   /** Why it failed. */
   error?: string;
-}
-
-export interface ActivityItem {
-  kind: 'act';
-  key: string;
-  at: number;
-  icon: string;
-  /** The person who caused it; undefined if there is none or it is not known. */
-  hand?: Named;
-  parts: Part[];
-  tone?: 'bad';
-  /** The view describes it with the names of labels and attributes, instead of parts. */
-  event?: EventOf<'labelled' | 'attributes_set' | 'priority_set'>;
 }
 
 export type TimelineItem =

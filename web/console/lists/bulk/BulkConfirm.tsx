@@ -1,7 +1,7 @@
-import type { ListRow } from '../listing';
 import { t as main } from '../../i18n';
-import { count, t } from '../locales';
 import { Confirm } from '../../ui/Confirm';
+import type { ListRow } from '../listTypes';
+import { count, t } from '../locales';
 
 interface Props {
   rows: readonly ListRow[];

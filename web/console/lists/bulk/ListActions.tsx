@@ -1,20 +1,21 @@
 import { ended, type Named, type Refusal } from '@parley/client';
 import { Suspense, useState } from 'react';
-import { ANYWAY, asRead, byReason, each, inTurn, type Outcome, summary } from './bulk';
-import { everyRow, type ListQuery, type ListRow } from '../listing';
-import { assignRefusal } from '../../conversation/assignRefusal';
-import { errorText } from '../../session/errorText';
-import { t as main } from '../../i18n';
-import { count, t } from '../locales';
 import { AgentList, leads } from '../../conversation/Assignees';
-import { useLive, useLiveState } from '../../session/context';
+import { assignRefusal } from '../../conversation/assignRefusal';
 import { type LabelChange, ManyLabels } from '../../conversation/properties/Labels';
+import { t as main } from '../../i18n';
+import { useLive, useLiveState } from '../../session/context';
+import { errorText } from '../../session/errorText';
 import { lazyComponent } from '../../ui/lazyComponent';
-import { DeleteSome, ResolveSome } from './BulkConfirm';
-import { type Picked, useStillListed } from './selection';
 import { PopItem, PopMenu } from '../../ui/PopMenu';
 import { Sheet } from '../../ui/Sheet';
+import { everyRow } from '../listing';
+import type { ListQuery, ListRow } from '../listTypes';
+import { count, t } from '../locales';
 import { useListed } from '../useListing';
+import { ANYWAY, asRead, byReason, each, inTurn, type Outcome, summary } from './bulk';
+import { DeleteSome, ResolveSome } from './BulkConfirm';
+import { type Picked, useStillListed } from './selection';
 
 const EraseSome = lazyComponent(
   'privacy',

@@ -1,11 +1,12 @@
 import { type FormEvent, useState } from 'react';
-import { asRead, each, type Outcome, summary } from './bulk';
-import { everyRow, type ListQuery } from '../listing';
 import { t as main } from '../../i18n';
-import { count, t } from '../locales';
 import { useLive, useLiveState } from '../../session/context';
-import { NotDone } from './ListActions';
 import { Sheet, SheetTitle } from '../../ui/Sheet';
+import { everyRow } from '../listing';
+import type { ListQuery } from '../listTypes';
+import { count, t } from '../locales';
+import { asRead, each, type Outcome, summary } from './bulk';
+import { NotDone } from './ListActions';
 import '../../supervise/supervise.css';
 
 /** Whose conversations are moved: those that wait in a queue, or those that an agent has. */

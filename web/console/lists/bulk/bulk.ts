@@ -1,7 +1,7 @@
 import { ended } from '@parley/client';
-import { count } from '../locales';
-import type { ListRow } from '../listing';
 import { errorText } from '../../session/errorText';
+import type { ListRow } from '../listTypes';
+import { count } from '../locales';
 
 /** Refusals of a transfer that the sender may overrule: nobody is there at the moment, or the conversation was there before. */
 export const ANYWAY = new Set([

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { ListRow } from '../listing';
+import type { ListRow } from '../listTypes';
 import { toggled } from './selection';
 
 const row = (conv: string) => ({ conv }) as ListRow;

@@ -1,5 +1,6 @@
 import { useEffect, useRef } from 'react';
-import type { Listed, Listing, ListRow } from '../listing';
+import type { Listed, Listing } from '../listing';
+import type { ListRow } from '../listTypes';
 
 /** What is selected in a list, as it was read then. It can contain rows that the page has not loaded. */
 export type Picked = ReadonlyMap<string, ListRow>;

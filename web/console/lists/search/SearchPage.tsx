@@ -1,24 +1,27 @@
 import { type Hit, Refusal } from '@parley/client';
 import { Fragment, type KeyboardEvent, useRef } from 'react';
 import { Link, useNavigate, useSearchParams } from 'react-router';
-import { stamp } from '../../format/clock';
-import { searchPath } from '../buckets';
-import { dateOf, plus } from '../../reports/report';
-import { atMatches, EXAMPLE, type Filter, FILTERS, type Found, valuesFor, withFilter, withValue } from './search';
-import { refusal } from '../../session/errorText';
-import { t as main } from '../../i18n';
-import { count, type Key, t } from '../locales';
-import { Avatar, Empty, Icon, Skeleton, When } from '../../ui/bits';
-import { useLiveState, useNow, useZone } from '../../session/context';
-import { useCommand } from '../../keyboard/KeyListener';
 import { useProperties } from '../../conversation/properties/Labels';
-import { Offers } from '../../offers/Offers';
-import './search.css';
 import { StatusMark } from '../../conversation/StatusMark';
+import { stamp } from '../../format/clock';
+import { t as main } from '../../i18n';
+import { useCommand } from '../../keyboard/KeyListener';
+import { Offers } from '../../offers/Offers';
+import { dateOf, plus } from '../../reports/report';
+import { useLiveState, useNow, useZone } from '../../session/context';
+import { refusal } from '../../session/errorText';
 import { Strips } from '../../shell/Strips';
+import { Avatar } from '../../ui/Avatar';
+import { Icon } from '../../ui/Icon';
+import { Empty, Skeleton } from '../../ui/Placeholders';
 import { useTyped } from '../../ui/useTyped';
-import { useSearch } from './useSearch';
+import { When } from '../../ui/When';
+import { searchPath } from '../buckets';
+import { count, type Key, t } from '../locales';
 import { VisibilityHint } from '../VisibilityHint';
+import { atMatches, EXAMPLE, type Filter, FILTERS, type Found, valuesFor, withFilter, withValue } from './search';
+import { useSearch } from './useSearch';
+import './search.css';
 
 const MEANS: Record<Filter, Key> = {
   from: 'filterFrom',

@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useRef, useSyncExternalStore } from 'react';
+import { useLive, useLiveState } from '../../session/context';
 import type { Live } from '../../session/live';
 import { type Found, Search } from './search';
-import { useLive, useLiveState } from '../../session/context';
 
 /** The last search of each session. It keeps its pages when a conversation is opened from it. */
 const last = new WeakMap<Live, Search>();

@@ -1,11 +1,11 @@
 import type { components } from '../../../client/gen/api';
 import { moment } from '../../format/clock';
 import { wallTime } from '../../format/snooze';
-import { presenceWord } from '../../session/me';
 import { daysAsked } from '../../reports/report';
-import { t as s } from '../locales';
+import { presenceWord } from '../../session/me';
 import { list, t } from '../../supervise/locales';
 import { SETTINGS } from '../gen/settings';
+import { t as s } from '../locales';
 import { type Key, keyOf, type Kind, KINDS } from './config';
 import { field } from './fields';
 

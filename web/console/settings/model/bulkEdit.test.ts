@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { Agent } from './config';
 import { common, pressed, rankBy, shareOf } from './bulkEdit';
+import type { Agent } from './config';
 
 const agent = (id: string, rank?: number, more: Partial<Agent> = {}): Agent => ({
   id,

@@ -1,7 +1,7 @@
 import { Refusal } from '@parley/client';
 import { expect, test } from 'vitest';
-import { SettingsEditor } from './editor';
 import { type Config, thing, withThing } from './config';
+import { SettingsEditor } from './editor';
 
 /** A fake server with one queue and one agent that records the commands it receives. */
 function server() {

@@ -1,7 +1,6 @@
 import { Refusal } from '@parley/client';
 import { errorText } from '../../session/errorText';
 import { t } from '../locales';
-import { type Clash, Edits } from './edits';
 import {
   type Config,
   idOf,
@@ -15,6 +14,7 @@ import {
   thing,
   withThing,
 } from './config';
+import { type Clash, Edits } from './edits';
 import { moves, withRank } from './members';
 
 /** How often a save is retried automatically when others have saved in the meantime. */

@@ -1,5 +1,5 @@
-import { type Config, idOf, type Key, KINDS, kindOf, same, type Thing, thing } from './config';
-import { type Field, Fault, field } from './fields';
+import { type Config, idOf, type Key, kindOf, KINDS, same, type Thing, thing } from './config';
+import { Fault, type Field, field } from './fields';
 
 /** One unsaved change of a field. */
 export interface Edit {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { Fault, field, fieldsOf, originFault, takes } from './fields';
 import { KINDS } from './config';
+import { Fault, field, fieldsOf, originFault, takes } from './fields';
 
 test('an empty field is the zero, and shows the default that the zero means', () => {
   const shown = (['queue', 'settings'] as const).flatMap((k) =>

@@ -1,9 +1,9 @@
 import { length } from '../../format/text';
 import { locale, number, tag } from '../../i18n';
-import { count, type Key as TextKey, list, t } from '../locales';
 import { SETTINGS } from '../gen/settings';
+import { count, type Key as TextKey, list, t } from '../locales';
 import { type Kind, KINDS, type Style, type Thing } from './config';
-import { isColour, inkOn, LEAST, ratioText } from './contrast';
+import { inkOn, isColour, LEAST, ratioText } from './contrast';
 import { DAYS, type Hours, knownZone, validSpan, type Week } from './hours';
 import type { Setting } from './setting';
 import { parseSpan, spanText, spanWords, type Unit } from './span';

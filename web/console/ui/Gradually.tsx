@@ -1,0 +1,24 @@
+import { type ReactNode, startTransition, useEffect, useState } from 'react';
+
+/** How many entries of a long list are drawn: some at once, and all others after these are painted, so that the list opens at once. */
+export function useDrawn(length: number, some = 20): number {
+  const [before, setBefore] = useState(0);
+  useEffect(() => {
+    const timer = setTimeout(() => startTransition(() => setBefore(length)), 50);
+    return () => clearTimeout(timer);
+  }, [length]);
+  return before + some;
+}
+
+/** A list that is drawn as useDrawn says. */
+export function Gradually<T>({
+  list,
+  some,
+  each,
+}: {
+  list: readonly T[];
+  some?: number;
+  each: (one: T, at: number) => ReactNode;
+}) {
+  return list.slice(0, useDrawn(list.length, some)).map(each);
+}
