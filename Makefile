@@ -1,5 +1,5 @@
 # Each target is one script or one command; the scripts say what they need and install it where they may.
-.PHONY: build test race lint gen ui pages shots pictures demo bench sim faults mail repair privacy release ci
+.PHONY: build test race lint gen ui translations pages shots pictures demo bench sim faults mail repair privacy release ci
 
 build: ## bin/parley
 	go build -trimpath -o bin/parley ./cmd/parley
@@ -18,6 +18,9 @@ gen: ## Go and TypeScript made from .proto files and the command table
 
 ui: ## web/dist from web/
 	tools/ui.sh
+
+translations: ## the texts of console and widget that are left to translate
+	npm --prefix web run --silent translations
 
 pages: ## every browser test; make test runs the shorter ones
 	npm --prefix web run --silent e2e -- all

@@ -7,6 +7,7 @@ import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';
 import { build } from 'vite';
 import { emojiData } from './emojidata.mjs';
+import { englishFallback } from './translations.mjs';
 
 const here = dirname(fileURLToPath(import.meta.url));
 const dist = process.env.PARLEY_DIST ?? join(here, 'dist');
@@ -40,7 +41,7 @@ function page(
     ...shared(runtime),
     root: join(here, name),
     base,
-    plugins: [emojiData, ...plugins],
+    plugins: [emojiData, englishFallback, ...plugins],
     build: {
       outDir: join(dist, name),
       emptyOutDir: true,
@@ -62,9 +63,9 @@ function page(
 
 /** A catalogue is named by its part and language: `wall-pl`. */
 function chunkFileNames({ facadeModuleId }) {
-  const [, feature, shared, language] =
+  const [, feature, kit, language] =
     /\/(?:console(?:\/(\w+))?\/locales|kit\/locales\/(\w+))\/(\w\w)\.ts$/.exec(facadeModuleId ?? '') ?? [];
-  return `assets/${language ? `${feature ?? shared ?? 'main'}-${language}` : '[name]'}-[hash].js`;
+  return `assets/${language ? `${feature ?? kit ?? 'main'}-${language}` : '[name]'}-[hash].js`;
 }
 
 /**

@@ -1,15 +1,16 @@
 import { defineConfig } from 'vitest/config';
 import { emojiData } from './emojidata.mjs';
+import { englishFallback } from './translations.mjs';
 
 // Only for vitest; pages are built by build.mjs. Tests that touch the DOM say
 // `// @vitest-environment happy-dom` in their first line.
 export default defineConfig({
-  plugins: [emojiData],
+  plugins: [emojiData, englishFallback],
   oxc: { jsx: { runtime: 'automatic', importSource: 'preact' } },
   resolve: { alias: { '@parley/client': new URL('client/index.ts', import.meta.url).pathname } },
   test: {
     environment: 'node',
-    include: ['{client,kit,loader,widget,console,demo,shop}/**/*.test.{ts,tsx}'],
+    include: ['{client,kit,loader,widget,console,demo,shop}/**/*.test.{ts,tsx}', '*.test.mjs'],
     setupFiles: ['console/i18n.setup.ts'],
   },
 });

@@ -1,102 +1,25 @@
-// Every text of the console stands in a catalogue, in every language.
+// Every text of the console is in an English catalogue. `make translations` checks the other languages.
 import { parseSync } from 'vite';
-import { describe, expect, test } from 'vitest';
-import type { Locale } from '../kit/locale';
-import codes from '../../gateway/protocol/codes.go?raw';
-import { SETTINGS } from './settings/gen/settings';
-import type { Setting } from './settings/model/setting';
-import { LANGUAGES } from './i18n';
+import { expect, test } from 'vitest';
 
 type Text = string | Record<string, string>;
-const catalogues = import.meta.glob<Record<string, Text>>('./**/locales/??.ts', { eager: true, import: 'words' });
+const catalogues = import.meta.glob<Record<string, Text>>('./**/locales/en.ts', { eager: true, import: 'words' });
 const sources = import.meta.glob<string>(
   ['./**/*.{ts,tsx}', '!./**/locales/**', '!./**/*.{test,setup}.ts', '!./settings/gen/**'],
   { eager: true, query: '?raw', import: 'default' },
 );
-const PARTS = [...new Set(Object.keys(catalogues).map((path) => /(\w+)\/locales/.exec(path)?.[1] ?? 'main'))];
-const LOCALES = Object.keys(LANGUAGES) as Locale[];
-const of = (part: string, locale: string) =>
-  catalogues[`./${part === 'main' ? '' : `${part}/`}locales/${locale}.ts`] ?? {};
 
 const holes = (text: string) => [...new Set([...text.matchAll(/\{\w+\}/g)].map(([hole]) => hole))].sort();
 const isPlural = (text: Text | undefined): text is Record<string, string> =>
   typeof text === 'object' && 'other' in text;
 
-describe.each(PARTS)('texts of %s', (part) => {
-  const english = of(part, 'en');
-
-  test.each(LOCALES.filter((l) => l !== 'en'))(
-    '%s has each of them, with the same {places}, and none more',
-    (locale) => {
-      const mine = of(part, locale);
-      expect(Object.keys(mine).sort()).toEqual(Object.keys(english).sort());
-      for (const [key, text] of Object.entries(english)) {
-        const own = mine[key]!;
-        if (isPlural(text))
-          for (const form of Object.values(own))
-            expect(
-              holes(text.other!).filter((h) => h !== '{n}'),
-              key,
-            ).toEqual(holes(form).filter((h) => h !== '{n}'));
-        else if (typeof text === 'string')
-          expect([typeof own, (own as string).trim() !== '', holes(own as string)], key).toEqual([
-            'string',
-            true,
-            holes(text),
-          ]);
-      }
-      // Words that are the same by chance are few.
-      const same = Object.entries(english).filter(
-        ([key, text]) =>
-          typeof text === 'string' &&
-          mine[key] === text &&
-          /\p{L}{3}.*\s\p{L}{3}/u.test(text.replaceAll(/\{\w+\}/g, '')),
-      );
-      expect(same).toEqual([]);
-    },
-  );
-
-  test.each(LOCALES)('%s has a form for every number up to a hundred, or one that suits all', (locale) => {
-    const rules = new Intl.PluralRules(locale);
-    const needed = [...new Set(Array.from({ length: 101 }, (_, n) => rules.select(n)))].sort();
-    for (const [key, text] of Object.entries(of(part, locale)))
-      if (isPlural(text) && Object.keys(text).length > 1)
-        expect(Object.keys(text).sort(), key).toEqual([...new Set([...needed, 'other'])].sort());
-  });
-});
-
-/** Codes that only a program can cause: the console has no text for them. */
-const PROGRAM =
-  /^(bad_json|unknown_field|unknown_command|key_\w+|only_socket|hello_first|origin_refused|rating_\w+|name_\w+|email_\w+|identity_\w+|form_\w+|consent_\w+)$/;
-
-describe.each(LOCALES.filter((l) => l !== 'en'))('what comes from the server has its words in %s', (locale) => {
-  const named = (part: string, key: string) => of(part, locale)[key] as Record<string, string>;
-
-  test('refusals', () => {
-    const names = Object.fromEntries([...codes.matchAll(/^\t(\w+)\s+= "(\w+)"$/gm)].map((m) => [m[1], m[2]]));
-    const all = [...codes.matchAll(/^\t\{(?:(\w+)|"(\w+)"), http\.\w+, \w+,/gm)].map((m) => m[2] ?? names[m[1]!]!);
-    expect(all.length).toBeGreaterThan(60);
-    expect(all.filter((code) => !PROGRAM.test(code) && !named('main', 'faults')[code])).toEqual([]);
-  });
-
-  test('settings, and none that is gone', () => {
-    const [fields, phrases] = [new Set<string>(), new Set<string>()];
-    for (const [kind, list] of Object.entries(SETTINGS)) {
-      for (const s of list as readonly Setting[]) {
-        fields.add(`${kind}.${s.name}`).add(`${kind}.${s.name}.doc`);
-        for (const w of s.words ?? [])
-          for (const name of [w.word, ...(w.doc ? [`${w.word}.doc`] : [])]) fields.add(`${kind}.${s.name}.${name}`);
-        for (const text of [s.acts, s.type === 'length' ? undefined : s.unit, s.type === 'choice' ? undefined : s.none])
-          if (text) phrases.add(text);
-      }
-    }
-    expect(Object.keys(named('settings', 'fields')).sort()).toEqual([...fields].sort());
-    expect(Object.keys(named('settings', 'phrases')).sort()).toEqual([...phrases].sort());
-  });
+test('each plural has the forms of English, or one that suits all numbers', () => {
+  for (const [key, text] of Object.values(catalogues).flatMap((one) => Object.entries(one)))
+    if (isPlural(text)) expect(Object.keys(text).join(), key).toMatch(/^(one,)?other$/);
 });
 
 test('a key is in one catalogue, and in use', () => {
-  const keys = PARTS.flatMap((part) => Object.keys(of(part, 'en')));
+  const keys = Object.values(catalogues).flatMap(Object.keys);
   expect(keys.filter((key, i) => keys.indexOf(key) !== i)).toEqual([]);
   const code = Object.values(sources).join('\n');
   expect(keys.filter((key) => !code.includes(`'${key}'`))).toEqual([]);
@@ -180,7 +103,7 @@ function texts(path: string): string[] {
 test.each(Object.keys(sources))('%s has no text of its own', (path) => expect(texts(path)).toEqual([]));
 
 test('texts are asked for with their {places}, and not before the page is drawn', () => {
-  const english: Record<string, Text> = Object.assign({}, ...PARTS.map((part) => of(part, 'en')));
+  const english: Record<string, Text> = Object.assign({}, ...Object.values(catalogues));
   for (const path of Object.keys(sources)) {
     /** drawn: inside of a function, which runs later than its module; open: `rich` fills the places. */
     const look =

@@ -11,9 +11,9 @@ type Counted = Exclude<Exclude<Keys<Plural>, Said>, 'faults'>;
 
 /**
  * The texts by language. English is part of the app itself, so that there are texts even if no other language can be
- * loaded.
+ * loaded. The build adds the English texts that a language lacks (../translations.mjs).
  */
-export const CATALOGUES: Record<Locale, () => Texts | Promise<Texts>> = {
+export const CATALOGUES: Record<Locale, () => object | Promise<object>> = {
   en: () => en,
   de: async () => (await import('./locales/de')).de,
   pl: async () => (await import('./locales/pl')).pl,

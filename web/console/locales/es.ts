@@ -1,7 +1,5 @@
-import type { Main } from '../i18n';
-
 // The terms are in the table of en.ts.
-export const words: Main = {
+export const words = {
   signInTitle: 'Iniciar sesión · parley',
   signingInByLink: 'Iniciando sesión con tu enlace…',
   signInToParley: 'Iniciar sesión en parley',

@@ -1,8 +1,8 @@
 import { Refusal } from '@parley/client';
 import { afterEach, expect, test } from 'vitest';
-import { loadLocale } from '../i18n';
 import { assignRefusal } from '../conversation/assignRefusal';
-import { refusal, errorText } from './errorText';
+import { loadLocale } from '../i18n';
+import { errorText, refusal } from './errorText';
 
 const refused = (code: string, message = 'Is not connected right now.') => new Refusal({ code, message });
 
@@ -50,7 +50,7 @@ test('beside a button for another try nothing speaks of it; where none can help 
   ]);
 });
 
-test('in another language the server’s English is not shown', async () => {
+test('in another language the server’s English is shown only for a code without a translation', async () => {
   await loadLocale('pl');
   const busy = refused('busy', 'A lot is going on right now. Trying again.');
   expect([
@@ -61,7 +61,7 @@ test('in another language the server’s English is not shown', async () => {
   ]).toEqual([
     'Serwer jest teraz bardzo obciążony. Spróbuj ponownie',
     'Serwer jest teraz bardzo obciążony',
-    'To się nie udało',
+    'Is not connected right now.',
     'Nie masz wolnych miejsc',
   ]);
 });

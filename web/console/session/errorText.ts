@@ -1,9 +1,9 @@
 import { Refusal } from '@parley/client';
-import { list, locale, t } from '../i18n';
+import { list, t } from '../i18n';
 
-/** The reason of a refusal, without advice. The server's texts are English. */
+/** The reason of a refusal, without advice. A code without a translation gets the server's English text. */
 function said({ code, message }: Refusal): string {
-  return list('faults')[code] ?? (locale() === 'en' && message.trim() !== '' ? sentence(message) : t('notDone'));
+  return list('faults')[code] ?? (message.trim() !== '' ? sentence(message) : t('notDone'));
 }
 
 /** Whether another attempt can help. */

@@ -1,6 +1,4 @@
-import type { Texts } from '../i18n';
-
-export const ar: Texts = {
+export const ar = {
   chat: 'المحادثة',
   chatWith: 'محادثة مع {name}',
   chatWithUs: 'تحدث معنا',

@@ -1,6 +1,4 @@
-import type { Texts } from '../i18n';
-
-export const de: Texts = {
+export const de = {
   chat: 'Chat',
   chatWith: 'Chat mit {name}',
   chatWithUs: 'Chat mit uns',

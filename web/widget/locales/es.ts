@@ -1,6 +1,4 @@
-import type { Texts } from '../i18n';
-
-export const es: Texts = {
+export const es = {
   chat: 'Chat',
   chatWith: 'Chat con {name}',
   chatWithUs: 'Chat con nosotros',

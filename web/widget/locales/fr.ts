@@ -1,6 +1,4 @@
-import type { Texts } from '../i18n';
-
-export const fr: Texts = {
+export const fr = {
   chat: 'Chat',
   chatWith: 'Chat avec {name}',
   chatWithUs: 'Chat avec nous',

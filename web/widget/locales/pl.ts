@@ -1,6 +1,4 @@
-import type { Texts } from '../i18n';
-
-export const pl: Texts = {
+export const pl = {
   chat: 'Czat',
   chatWith: 'Czat z {name}',
   chatWithUs: 'Czat z nami',

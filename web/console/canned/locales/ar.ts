@@ -1,6 +1,4 @@
-import type { Texts } from './.';
-
-export const words: Texts = {
+export const words = {
   formatting: 'التنسيق',
   struck: 'يتوسطه خط',
   code: 'رمز برمجي',

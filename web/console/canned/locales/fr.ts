@@ -1,6 +1,4 @@
-import type { Texts } from './.';
-
-export const words: Texts = {
+export const words = {
   formatting: 'Mise en forme',
   struck: 'Barré',
   code: 'Code',

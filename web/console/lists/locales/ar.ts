@@ -1,6 +1,4 @@
-import type { Lists } from './.';
-
-export const words: Lists = {
+export const words = {
   nameDeactivated: '{name}، حساب معطّل',
   anyStatus: 'أي حالة',
   statusAbandoned: 'انتهت دون موظف',

@@ -1,6 +1,4 @@
-import type { Lists } from './.';
-
-export const words: Lists = {
+export const words = {
   nameDeactivated: '{name}, deaktiviert',
   anyStatus: 'Jeder Status',
   statusAbandoned: 'Ohne Agenten beendet',

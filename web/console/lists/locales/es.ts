@@ -1,6 +1,4 @@
-import type { Lists } from './.';
-
-export const words: Lists = {
+export const words = {
   nameDeactivated: '{name}, cuenta desactivada',
   anyStatus: 'Cualquier estado',
   statusAbandoned: 'Terminadas sin agente',

@@ -1,6 +1,4 @@
-import type { Lists } from './.';
-
-export const words: Lists = {
+export const words = {
   nameDeactivated: '{name}, compte désactivé',
   anyStatus: 'Tous les statuts',
   statusAbandoned: 'Terminées sans conseiller',

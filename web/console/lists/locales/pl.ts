@@ -1,6 +1,4 @@
-import type { Lists } from './.';
-
-export const words: Lists = {
+export const words = {
   nameDeactivated: '{name}, konto wyłączone',
   anyStatus: 'Każdy status',
   statusAbandoned: 'Zakończone bez konsultanta',

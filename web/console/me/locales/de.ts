@@ -1,6 +1,4 @@
-import type { Me } from './.';
-
-export const words: Me = {
+export const words = {
   asBrowser: 'Wie im Browser',
 
   compact: 'Kompakt',

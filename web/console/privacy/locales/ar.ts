@@ -1,6 +1,4 @@
-import type { Privacy } from './.';
-
-export const words: Privacy = {
+export const words = {
   personalData: 'البيانات الشخصية',
   personalDataMeans: 'يحق للعملاء طلب نسخة من بياناتهم أو طلب محوها.',
   othersNotIncluded: 'توجد سجلات أخرى بالبريد الإلكتروني نفسه وهي غير مشمولة. إذا كانت للشخص نفسه، فادمجها أولًا.',

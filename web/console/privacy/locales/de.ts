@@ -1,6 +1,4 @@
-import type { Privacy } from './.';
-
-export const words: Privacy = {
+export const words = {
   personalData: 'Personenbezogene Daten',
   personalDataMeans: 'Kunden können eine Kopie ihrer Daten verlangen oder deren Löschung.',
   othersNotIncluded:

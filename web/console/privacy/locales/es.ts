@@ -1,6 +1,4 @@
-import type { Privacy } from './.';
-
-export const words: Privacy = {
+export const words = {
   personalData: 'Datos personales',
   personalDataMeans: 'Los clientes pueden pedir una copia de sus datos o que se borren.',
   othersNotIncluded:

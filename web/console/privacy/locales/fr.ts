@@ -1,6 +1,4 @@
-import type { Privacy } from './.';
-
-export const words: Privacy = {
+export const words = {
   personalData: 'Données personnelles',
   personalDataMeans: 'Les clients peuvent demander une copie de leurs données, ou leur effacement.',
   othersNotIncluded:

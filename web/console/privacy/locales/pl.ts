@@ -1,6 +1,4 @@
-import type { Privacy } from './.';
-
-export const words: Privacy = {
+export const words = {
   personalData: 'Dane osobowe',
   personalDataMeans: 'Klienci mogą zażądać kopii swoich danych lub ich usunięcia.',
   othersNotIncluded:

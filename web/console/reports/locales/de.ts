@@ -1,6 +1,4 @@
-import type { Reports } from './.';
-
-export const words: Reports = {
+export const words = {
   figure: 'Kennzahl',
   period: 'Zeitraum',
   firstDay: 'Erster Tag',

@@ -1,6 +1,4 @@
-import type { Reports } from './.';
-
-export const words: Reports = {
+export const words = {
   figure: 'Indicateur',
   period: 'Période',
   firstDay: 'Premier jour',

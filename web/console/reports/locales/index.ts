@@ -2,5 +2,5 @@ import type { Catalogue } from '../../../kit/i18n';
 import { translator } from '../../i18n';
 import type { words } from './en';
 
-export type Reports = Catalogue<typeof words>;
-export const { t, count, list } = translator<Reports>();
+type Texts = Catalogue<typeof words>;
+export const { t, count, list } = translator<Texts>();

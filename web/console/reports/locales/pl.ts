@@ -1,6 +1,4 @@
-import type { Reports } from './.';
-
-export const words: Reports = {
+export const words = {
   figure: 'Wskaźnik',
   period: 'Okres',
   firstDay: 'Pierwszy dzień',

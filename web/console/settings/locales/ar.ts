@@ -1,6 +1,4 @@
-import type { Settings } from './.';
-
-export const words: Settings = {
+export const words = {
   fields: {
     'settings.name': 'الاسم',
     'settings.name.doc': 'اسم المركز كما يراه العملاء والموظفون.',

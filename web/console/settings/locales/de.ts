@@ -1,6 +1,4 @@
-import type { Settings } from './.';
-
-export const words: Settings = {
+export const words = {
   fields: {
     'settings.name': 'Name',
     'settings.name.doc': 'Name des Contact Centers, wie Kunden und Agenten ihn lesen.',

@@ -1,6 +1,4 @@
-import type { Settings } from './.';
-
-export const words: Settings = {
+export const words = {
   fields: {
     'settings.name': 'Nombre',
     'settings.name.doc': 'Nombre del centro, tal como lo leen clientes y agentes.',

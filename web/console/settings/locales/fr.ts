@@ -1,6 +1,4 @@
-import type { Settings } from './.';
-
-export const words: Settings = {
+export const words = {
   fields: {
     'settings.name': 'Nom',
     'settings.name.doc': 'Nom du centre, tel que le lisent clients et conseillers.',

@@ -1,6 +1,4 @@
-import type { Settings } from './.';
-
-export const words: Settings = {
+export const words = {
   fields: {
     'settings.name': 'Nazwa',
     'settings.name.doc': 'Nazwa centrum widoczna dla klientów i konsultantów.',

@@ -1,6 +1,4 @@
-import type { Supervise } from './.';
-
-export const words: Supervise = {
+export const words = {
   auditWhat: 'Quoi',
   auditAll: 'Tout',
   auditWho: 'Qui',

@@ -1,6 +1,4 @@
-import type { Wall } from './.';
-
-export const words: Wall = {
+export const words = {
   showAs: 'العرض كـ',
   table: 'جدول',
   saveCsv: 'حفظ بصيغة CSV',

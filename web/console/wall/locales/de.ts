@@ -1,6 +1,4 @@
-import type { Wall } from './.';
-
-export const words: Wall = {
+export const words = {
   showAs: 'Anzeigen als',
   table: 'Tabelle',
   saveCsv: 'Als CSV speichern',

@@ -1,6 +1,4 @@
-import type { Wall } from './.';
-
-export const words: Wall = {
+export const words = {
   showAs: 'Mostrar como',
   table: 'Tabla',
   saveCsv: 'Guardar como CSV',

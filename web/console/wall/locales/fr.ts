@@ -1,6 +1,4 @@
-import type { Wall } from './.';
-
-export const words: Wall = {
+export const words = {
   showAs: 'Afficher en',
   table: 'Tableau',
   saveCsv: 'Enregistrer en CSV',

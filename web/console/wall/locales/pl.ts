@@ -1,6 +1,4 @@
-import type { Wall } from './.';
-
-export const words: Wall = {
+export const words = {
   showAs: 'Pokaż jako',
   table: 'Tabela',
   saveCsv: 'Zapisz jako CSV',

@@ -1,6 +1,4 @@
-import type { words as english } from './en';
-
-export const words: typeof english = {
+export const words = {
   findEmoji: 'البحث عن رمز تعبيري',
   noEmoji: 'لا توجد رموز مطابقة',
   skinTone: 'لون البشرة',

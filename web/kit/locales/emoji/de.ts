@@ -1,6 +1,4 @@
-import type { words as english } from './en';
-
-export const words: typeof english = {
+export const words = {
   findEmoji: 'Emoji suchen',
   noEmoji: 'Kein Emoji gefunden',
   skinTone: 'Hautton',

@@ -1,6 +1,4 @@
-import type { words as english } from './en';
-
-export const words: typeof english = {
+export const words = {
   findEmoji: 'Buscar un emoji',
   noEmoji: 'No se ha encontrado ningún emoji',
   skinTone: 'Tono de piel',

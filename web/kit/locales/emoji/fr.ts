@@ -1,6 +1,4 @@
-import type { words as english } from './en';
-
-export const words: typeof english = {
+export const words = {
   findEmoji: 'Rechercher un emoji',
   noEmoji: 'Aucun emoji trouvé',
   skinTone: 'Couleur de peau',

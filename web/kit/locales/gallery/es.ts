@@ -1,6 +1,4 @@
-import type { words as english } from './en';
-
-export const words: typeof english = {
+export const words = {
   previous: 'Imagen anterior',
   next: 'Imagen siguiente',
   download: 'Descargar',

@@ -1,6 +1,4 @@
-import type { words as english } from './en';
-
-export const words: typeof english = {
+export const words = {
   previous: 'Poprzedni obraz',
   next: 'Następny obraz',
   download: 'Pobierz',
