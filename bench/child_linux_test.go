@@ -8,10 +8,13 @@ import (
 	"syscall"
 	"testing"
 	"time"
+
+	"parley/internal/testlevel"
 )
 
 // The test starts itself as the benchmark, whose child inherits a pipe. The pipe ends when both processes have ended.
 func TestAChildEndsWithAKilledBenchmark(t *testing.T) {
+	testlevel.Slow(t)
 	if os.Getenv("BENCH_TEST_PARENT") != "" {
 		sleep := exec.Command("sleep", "60")
 		sleep.Stdout = os.Stdout

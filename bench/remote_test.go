@@ -15,6 +15,7 @@ import (
 	"github.com/gorilla/websocket"
 
 	"parley/gateway/protocol"
+	"parley/internal/testlevel"
 )
 
 func wantError(t *testing.T, err error, text string) {
@@ -66,6 +67,7 @@ func TestChatsCountFromWhenAMessageWasDue(t *testing.T) {
 }
 
 func TestAChildThatStopsEndsTheRun(t *testing.T) {
+	testlevel.Slow(t)
 	child, err := StartChild("the server", exec.Command("sleep", "600"))
 	if err != nil {
 		t.Skip(err)

@@ -36,6 +36,7 @@ import (
 	"parley/gateway"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
+	"parley/internal/testlevel"
 	"parley/service/backend"
 )
 
@@ -61,6 +62,7 @@ func TestMain(m *testing.M) {
 // PARLEY_WEIGHT=4000 sets the number of customers. PARLEY_WEIGHT_PROFILE=FILE writes memory profiles to FILE.customers and
 // FILE.agents.
 func TestTheWeightOfAnIdleConnection(t *testing.T) {
+	testlevel.Slow(t)
 	customers := 1000
 	if n, err := strconv.Atoi(os.Getenv("PARLEY_WEIGHT")); err == nil {
 		customers = n

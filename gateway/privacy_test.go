@@ -29,9 +29,10 @@ import (
 	"parley/engine/id"
 	"parley/engine/msg/conv"
 	"parley/gateway/protocol"
+	"parley/internal/testlevel"
 )
 
-var privacyFrames = flag.Int("privacy.frames", 20_000, "frames that customers get in TestNothingPrivateReachesCustomers")
+var privacyFrames = flag.Int("privacy.frames", testlevel.Size(20_000, 1_000_000), "frames that customers get in TestNothingPrivateReachesCustomers")
 
 // framesPerCentre bounds the log of one centre, which is in memory.
 const framesPerCentre = 10_000
@@ -51,6 +52,7 @@ var unmarked = []string{"Started.greeting", "Started.proactive", "Started.langua
 // Customers and agents act at random, and every text that they write has a marker. Customers never receive a private one, nor one of
 // another customer, nor that of a deleted message.
 func TestNothingPrivateReachesCustomers(t *testing.T) {
+	testlevel.Slow(t)
 	var marked sync.Map
 	t.Run("centres", func(t *testing.T) {
 		for seed := range max(1, *privacyFrames/framesPerCentre) {

@@ -1,5 +1,7 @@
 //go:build !race
 
+// Too slow for the race detector: each test of this package starts a whole node on Pebble.
+
 package gateway_test
 
 import (
@@ -12,17 +14,22 @@ import (
 	"parley/engine/id"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
+	"parley/internal/testlevel"
 	"parley/internal/zone"
 )
 
 // Pages stay open for a week in which the clocks change and Tuesday is a holiday. Each follows the hours of its queue, in that queue's zone.
 func TestF53AWeekWithAHolidayAndAChangeOfTheClocks(t *testing.T) {
+	testlevel.Slow(t)
 	queues := []struct {
 		name, zone string
 		inbox      id.ID
 	}{{"Sales", "Europe/Berlin", demo.OpenInbox}, {"Support", "Europe/London", demo.ShopInbox}}
 	for season, friday := range map[string]time.Time{"spring": time.Date(2000, 3, 24, 0, 0, 0, 0, time.UTC), "autumn": time.Date(2000, 10, 27, 0, 0, 0, 0, time.UTC)} {
 		t.Run(season, func(t *testing.T) {
+			if season == "autumn" {
+				testlevel.Proof(t)
+			}
 			bubble(t, func(t *testing.T) {
 				time.Sleep(time.Until(friday))
 				h := &testCentre{t: t, registry: prometheus.NewRegistry(), pushServices: &pushServices{}, listener: gatewaytest.Listen()}

@@ -1,6 +1,6 @@
 //go:build !race
 
-// 128 Raft groups on three hosts are too slow for the race detector. The tests of cluster/replica run under it.
+// Too slow for the race detector: these tests run 128 Raft groups on three hosts.
 
 package backup_test
 

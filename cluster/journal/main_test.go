@@ -1,11 +1,15 @@
+// Too slow for the race detector: Pebble checks its invariants under it, and the searches take fifty times as long.
+
 package journal_test
 
 import (
 	"flag"
 	"os"
+	"strconv"
 	"testing"
 
 	_ "parley/cluster/internal/sim" // its flags
+	"parley/internal/testlevel"
 )
 
 func TestMain(m *testing.M) {
@@ -13,7 +17,7 @@ func TestMain(m *testing.M) {
 		set("rapid.checks", "3")
 		set("rapid.steps", "12")
 	} else {
-		set("rapid.checks", "20")
+		set("rapid.checks", strconv.Itoa(testlevel.Size(20, 500)))
 	}
 	flag.Parse()
 	os.Exit(m.Run())

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"parley/cluster/link"
+	"parley/internal/testlevel"
 )
 
 // relay forwards bytes until the test makes it drop them. TCP acknowledgements continue, but answers do not arrive.
@@ -71,9 +72,7 @@ func (w writer) Write(b []byte) (int, error) {
 // A peer whose machine acknowledges packets but whose process does not answer is down after 13 s and not earlier, because a
 // frozen process may continue. Raft has its own timeouts.
 func TestSilentPeerGoesDown(t *testing.T) {
-	if testing.Short() {
-		t.Skip("takes 13 s")
-	}
+	testlevel.Slow(t)
 	t.Parallel() // nothing to do but wait
 	ca := newAuthority(t, cluster)
 	told := newTurns()

@@ -7,10 +7,12 @@ import (
 
 	"parley/cluster/internal/sim"
 	"parley/cluster/journal"
+	"parley/internal/testlevel"
 )
 
 // The checker proves itself: each planted bug is found within 200 rounds.
 func TestSimFindsPlantedBugs(t *testing.T) {
+	testlevel.Slow(t)
 	for _, bug := range []struct {
 		name  string
 		store journal.Faults

@@ -1,5 +1,7 @@
 //go:build !race
 
+// Too slow for the race detector: the simulation plays hundreds of rounds on Pebble.
+
 package replica
 
 import (
@@ -16,6 +18,7 @@ import (
 	"parley/cluster/internal/sim"
 	"parley/cluster/journal"
 	"parley/engine/id"
+	"parley/internal/testlevel"
 )
 
 // drainFor is how long a healed cluster may take to come to rest, in its own time.
@@ -177,6 +180,7 @@ func TestSim(t *testing.T) {
 
 // The same seed is the same round, down to every message. In the rounds of 51 and 55, a crash comes while a snapshot is installed.
 func TestSimIsTheSameTwice(t *testing.T) {
+	testlevel.Slow(t)
 	first := sim.Seed()
 	for _, seed := range []uint64{first, first + 1, first + 2, 51, 55} {
 		t.Run(fmt.Sprintf("seed=%d", seed), func(t *testing.T) {

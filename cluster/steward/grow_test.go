@@ -1,5 +1,7 @@
 //go:build !race
 
+// Too slow for the race detector: these tests move the replicas of all shards.
+
 package steward_test
 
 import (

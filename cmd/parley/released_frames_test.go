@@ -21,6 +21,7 @@ import (
 	"github.com/gorilla/websocket"
 
 	"parley/client"
+	"parley/internal/testlevel"
 )
 
 // recorded is one frame or one request over HTTP between a released client and its server, in the order of a whole run.
@@ -41,6 +42,7 @@ type recorded struct {
 // recorded with a new demo. The runs are compared together, because a short-lived state is pushed only if the client is slow
 // enough.
 func TestReleasedClientsAreServed(t *testing.T) {
+	testlevel.Slow(t)
 	then, now := shapes{}, shapes{}
 	for _, run := range []struct{ name, file string }{
 		{"widget and console", "testdata/released/pages.ndjson.gz"},

@@ -21,6 +21,7 @@ import (
 	"parley/client"
 	"parley/demo"
 	"parley/engine/id"
+	"parley/internal/testlevel"
 )
 
 // The fixtures of a released program. Its data folder was packed while the program was running.
@@ -386,6 +387,7 @@ type program struct {
 // startProgram starts a program with the data folder of a node and waits until it serves.
 func startProgram(t *testing.T, path, dir string, args ...string) *program {
 	t.Helper()
+	testlevel.Slow(t)
 	args = append([]string{"serve", "--json", "--data", dir, "--port", "0", "--ops-port", "0", "--gossip-port", "0", "--link-port", "0", "--log-level", "warn"}, args...)
 	p := exec.Command(path, args...)
 	p.Stderr = os.Stderr
@@ -424,6 +426,7 @@ func (n *program) stop(t *testing.T) {
 // runProgram runs a command until it ends.
 func runProgram(t *testing.T, path string, args ...string) []byte {
 	t.Helper()
+	testlevel.Slow(t)
 	out, err := exec.CommandContext(t.Context(), path, args...).Output()
 	var failed *exec.ExitError
 	if errors.As(err, &failed) {

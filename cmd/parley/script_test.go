@@ -1,3 +1,5 @@
+// Too slow for the race detector: the nodes of these tests are processes of this test program, on Pebble.
+
 package main
 
 import (
@@ -12,6 +14,8 @@ import (
 	"time"
 
 	"github.com/rogpeppe/go-internal/testscript"
+
+	"parley/internal/testlevel"
 )
 
 // TestMain makes this test binary the program that scripts run: `exec parley doctor` starts a process with real sockets and
@@ -41,7 +45,7 @@ func TestRepair(t *testing.T) {
 	scripts(t, "repair")
 }
 
-var repair = flag.Bool("repair", false, "run the scripts that lose and replace nodes")
+var repair = flag.Bool("repair", testlevel.Proofs, "run the scripts that lose and replace nodes")
 
 // TestUpgrade upgrades whole clusters from this release to a simulated next one: go test ./cmd/parley -run Upgrade -upgrade.
 func TestUpgrade(t *testing.T) {
@@ -51,9 +55,10 @@ func TestUpgrade(t *testing.T) {
 	scripts(t, "upgrade")
 }
 
-var upgrade = flag.Bool("upgrade", false, "run the scripts that upgrade whole clusters")
+var upgrade = flag.Bool("upgrade", testlevel.Proofs, "run the scripts that upgrade whole clusters")
 
 func scripts(t *testing.T, dir string) {
+	testlevel.Slow(t)
 	testscript.Run(t, testscript.Params{
 		Dir:                 filepath.Join("testdata", dir),
 		RequireExplicitExec: true,

@@ -8,10 +8,11 @@ import (
 	"testing"
 
 	"parley/engine/explorer"
+	"parley/internal/testlevel"
 )
 
 var (
-	states = flag.Int("states", 500_000, "distinct states to explore, at least")
+	states = flag.Int("states", testlevel.Size(500_000, 5_000_000), "distinct states to explore, at least")
 	seed   = flag.Uint64("seed", 0, "another order of the walk")
 )
 
@@ -35,6 +36,7 @@ func dice(seed uint64) func(int) int { return rand.New(rand.NewPCG(seed, 1)).Int
 
 // Each scenario reaches its minimum number of states.
 func TestExplorer(t *testing.T) {
+	testlevel.Slow(t)
 	share := (*states + len(scenarios) - 1) / len(scenarios)
 	for i, s := range scenarios {
 		t.Run(s.name, func(t *testing.T) {
@@ -53,6 +55,7 @@ func TestExplorer(t *testing.T) {
 }
 
 func TestExplorerFindsPlantedFaults(t *testing.T) {
+	testlevel.Slow(t)
 	for name, f := range map[string]explorer.Fault{
 		"old release frees the newer":  explorer.ReleaseFreesNewer,
 		"confirm takes an unknown one": explorer.ConfirmTakesUnknown,

@@ -1,5 +1,7 @@
 //go:build !race
 
+// Too slow for the race detector: this test runs up to five nodes on Pebble.
+
 package loadtest_test
 
 import (
@@ -15,10 +17,11 @@ import (
 	"parley/actors/internal/threenodes"
 	"parley/engine/id"
 	"parley/gateway/hub"
+	"parley/internal/testlevel"
 )
 
 var (
-	roundsFlag = flag.Int("storm.rounds", 1, "seeds for each number of nodes")
+	roundsFlag = flag.Int("storm.rounds", testlevel.Size(1, 50), "seeds for each number of nodes")
 	seedFlag   = flag.Uint64("storm.seed", 1, "the first seed")
 )
 
@@ -50,6 +53,7 @@ type loadRound struct {
 // TestStorm runs a contact centre on three nodes, and on five nodes whose shards move, under every fault that is possible in a
 // bubble.
 func TestStorm(t *testing.T) {
+	testlevel.Slow(t)
 	seen := map[string]int{}
 	for i := range *roundsFlag {
 		for _, nodes := range []int{3, 5} {

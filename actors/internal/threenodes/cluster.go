@@ -18,6 +18,7 @@ import (
 	"parley/cluster/memnet"
 	"parley/cluster/replica"
 	"parley/engine/id"
+	"parley/internal/testlevel"
 )
 
 // Options configures the nodes. The zero value stands for three nodes on a fast network.
@@ -51,6 +52,7 @@ const beatApart = replica.TickEvery / 3
 // Run runs a test in a bubble with nodes whose shards all have a leader, and stops the nodes afterwards.
 func Run(t *testing.T, o Options, play func(t *Cluster)) {
 	t.Helper()
+	testlevel.Slow(t)
 	if o.Nodes == 0 {
 		o.Nodes = Nodes
 	}

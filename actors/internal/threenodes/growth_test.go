@@ -1,5 +1,7 @@
 //go:build !race
 
+// Too slow for the race detector: these tests run up to five nodes on Pebble.
+
 package threenodes_test
 
 import (

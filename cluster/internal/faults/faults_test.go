@@ -9,6 +9,7 @@ import (
 
 	"parley/cluster/internal/sim"
 	"parley/engine/id"
+	"parley/internal/testlevel"
 )
 
 // manyRounds are enough for every kind of fault to occur.
@@ -17,9 +18,7 @@ const manyRounds = 50
 // TestFaults kills, pauses and cuts off real nodes under load. After each round it looks for every acknowledged key on every
 // node: each must be there once, and in the same order on all nodes.
 func TestFaults(t *testing.T) {
-	if testing.Short() {
-		t.Skip("starts processes")
-	}
+	testlevel.Slow(t)
 	began := time.Now()
 	g := newGroup(t, "")
 	run := ledgerEntry{Commit: *commitFlag, Seed: *seedFlag}

@@ -1,5 +1,7 @@
 //go:build !race && unix
 
+// Too slow for the race detector: the nodes are processes of this test program, under load.
+
 package faults_test
 
 import (
@@ -9,12 +11,13 @@ import (
 	"testing"
 
 	_ "parley/cluster/internal/sim" // its flags
+	"parley/internal/testlevel"
 )
 
 var (
-	roundsFlag    = flag.Int("faults.rounds", 3, "rounds of kills and pauses")
-	failoversFlag = flag.Int("faults.failovers", 0, "kills, and as many pauses, whose gaps are measured; 0: none")
-	powerFlag     = flag.Int("faults.power", 0, "rounds in which the power of all nodes is cut; 0: 5 in a run of many rounds, else none")
+	roundsFlag    = flag.Int("faults.rounds", testlevel.Size(3, 150), "rounds of kills and pauses")
+	failoversFlag = flag.Int("faults.failovers", testlevel.Size(0, 10), "kills, and as many pauses, whose gaps are measured; 0: none")
+	powerFlag     = flag.Int("faults.power", testlevel.Size(0, 5), "rounds in which the power of all nodes is cut; 0: 5 in a run of many rounds, else none")
 	seedFlag      = flag.Uint64("faults.seed", 1, "seed of the first round; the next ones count up")
 	ledgerFlag    = flag.String("faults.ledger", "", "file to which the run is added; empty: to none")
 	commitFlag    = flag.String("faults.commit", "", "what the ledger calls the code that ran")

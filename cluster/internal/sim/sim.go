@@ -10,6 +10,8 @@ import (
 	"math/rand/v2"
 	"os"
 	"testing"
+
+	"parley/internal/testlevel"
 )
 
 // DefaultRounds is how many rounds an everyday test run plays.
@@ -22,16 +24,16 @@ const fixedSeed = 20_000
 const enoughFailures = 3
 
 var (
-	roundsFlag = flag.Int("sim.rounds", DefaultRounds, "rounds each simulation plays")
+	roundsFlag = flag.Int("sim.rounds", testlevel.Size(DefaultRounds, 10_000), "rounds each simulation plays")
 	seedFlag   = flag.Uint64("sim.seed", 0, "seed of the first round, the next ones count up; 0: a fixed one")
 )
 
 // Rounds is the value of -sim.rounds, at least 1. Read it inside of tests only: flags are parsed by then.
 func Rounds() int { return max(1, *roundsFlag) }
 
-// RoundsOr is what a simulation with rounds of another weight plays: n unless -sim.rounds was given, then that.
+// RoundsOr is what a simulation with rounds of another weight plays: n, but Rounds in the proofs or if -sim.rounds was given.
 func RoundsOr(n int) int {
-	given := false
+	given := testlevel.Proofs
 	flag.Visit(func(f *flag.Flag) { given = given || f.Name == "sim.rounds" })
 	if given {
 		return Rounds()
@@ -59,6 +61,7 @@ func Rand(seed uint64, name string) *rand.Rand {
 // how to play that round alone. It stops after the third failure.
 func Each(t *testing.T, rounds int, round func(t *testing.T, seed uint64)) {
 	t.Helper()
+	testlevel.Slow(t)
 	failures := 0
 	for i := range rounds {
 		seed := Seed() + uint64(i)
