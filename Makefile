@@ -1,14 +1,23 @@
 # Each target is one script or one command; the scripts say what they need and install it where they may.
-.PHONY: build test race lint gen ui translations pages shots pictures demo bench sim faults mail repair privacy release ci
+.PHONY: build quick test proofs race lint gen ui translations pages shots pictures demo bench sim faults mail repair privacy release ci
+
+# With -trimpath everywhere, tests, browser tests and builds share their compiled packages, also between clones.
+export GOFLAGS := $(filter-out -trimpath,$(shell go env GOFLAGS)) -trimpath
 
 build: ## bin/parley
-	go build -trimpath -o bin/parley ./cmd/parley
+	go build -o bin/parley ./cmd/parley
 
-test: ## everything: Go, web, browser; sets itself up
+quick: ## formats, lints and tests what differs from the last commit, or make quick SINCE=main
+	tools/quick.sh $(SINCE)
+
+test: ## the everyday tests: Go, web, browser; sets itself up
 	tools/test.sh
 
-race: ## the Go tests alone
-	go test -race -shuffle=on ./...
+proofs: ## every test in its full size, which takes hours; includes race and pages
+	tools/proofs.sh
+
+race: ## every Go package with goroutines under the race detector, in random order
+	tools/proofs.sh race
 
 lint: ## gofmt, vet, staticcheck
 	tools/lint.sh
@@ -22,8 +31,8 @@ ui: ## web/dist from web/
 translations: ## the texts of console and widget that are left to translate
 	npm --prefix web run --silent translations
 
-pages: ## every browser test; make test runs the shorter ones
-	npm --prefix web run --silent e2e -- all
+pages: ## every browser test; make test runs the everyday ones
+	tools/proofs.sh browser
 
 shots: ## pictures of every page and state into shots/, or make shots ONLY=settings
 	node web/e2e/shots.mjs $(ONLY)

@@ -3,6 +3,7 @@
 # tables of the protocol's page and the types of the API from the command table.
 set -euo pipefail
 cd "$(dirname "$0")/.."
+. tools/lib.sh
 [ -x tools/node_modules/.bin/buf ] || (cd tools && npm ci --ignore-scripts --no-audit --no-fund)
 tools/node_modules/.bin/buf lint
 tools/node_modules/.bin/buf generate

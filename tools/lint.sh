@@ -2,6 +2,7 @@
 # gofmt, go vet and staticcheck over our own code. staticcheck is pinned in tools/go.mod.
 set -euo pipefail
 cd "$(dirname "$0")/.."
+. tools/lib.sh
 unformatted=$(go list -f '{{$d := .Dir}}{{range .GoFiles}}{{$d}}/{{.}}
 {{end}}{{range .IgnoredGoFiles}}{{$d}}/{{.}}
 {{end}}{{range .TestGoFiles}}{{$d}}/{{.}}

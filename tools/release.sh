@@ -3,6 +3,7 @@
 # checksums. tools/release.sh linux/amd64 builds for that system only.
 set -euo pipefail
 cd "$(dirname "$0")/.."
+. tools/lib.sh
 systems=("$@")
 [ $# -gt 0 ] || systems=(linux/amd64 linux/arm64 darwin/amd64 darwin/arm64 windows/amd64)
 
@@ -44,7 +45,7 @@ for system in "${systems[@]}"; do
   folder=release/build/parley-$version-$os-$arch
   program=$folder/parley
   [ "$os" != windows ] || program+=.exe
-  GOOS=$os GOARCH=$arch go build -trimpath -ldflags "-s -w -X main.version=$version -X main.commit=$(git rev-parse HEAD)" -o "$program" ./cmd/parley
+  GOOS=$os GOARCH=$arch go build -ldflags "-s -w -X main.version=$version -X main.commit=$(git rev-parse HEAD)" -o "$program" ./cmd/parley
   cp LICENSE NOTICE CHANGELOG.md README.md web/THIRD_PARTY "$folder"
   packed -C release/build -czf "release/${folder##*/}.tar.gz" "${folder##*/}"
   [ "$os" = linux ] || continue

@@ -12,7 +12,7 @@ export function build() {
   const scratch = mkdtempSync(join(tmpdir(), 'parley-e2e-'));
   process.env.PARLEY_BINARY = join(scratch, 'parley');
   process.env.PAGETEST_BINARY = join(scratch, 'pagetest');
-  execFileSync('go', ['build', '-o', scratch, './cmd/parley', './cmd/parley/internal/pagetest'], {
+  execFileSync('go', ['build', '-trimpath', '-o', scratch, './cmd/parley', './cmd/parley/internal/pagetest'], {
     cwd: root,
     stdio: 'inherit',
   });
