@@ -76,7 +76,7 @@ type Gateway struct {
 	auth     *auth.Auth
 	hub      *hub.Hub
 	sessions *session.Server
-	uses     *service.Uses
+	service  *service.Env
 	notifier *webpush.Notifier // nil: there are no notifications
 	proxies  *proxies
 }
@@ -107,7 +107,7 @@ func New(o Options) *Gateway {
 		Uses: &service.Uses{Backend: o.Backend}, Mail: o.Mail, Bans: func() *bans.State { return g.hub.Bans() }}
 	env.Starts.Rate, env.Starts.Burst = float64(l.StartsHour)/3600, max(1, l.StartsHour/2)
 	env.InboxStarts.Rate, env.InboxStarts.Burst = 1, 1 // only inboxes with a limit of their own are counted
-	g.uses = env.Uses
+	g.service = env
 	g.notify(env)
 	starts := session.StartsAMinute(l.StartsMinute)
 	g.hub = hub.New(hub.Options{Backend: o.Backend, Now: o.Now, Logger: o.Logger, Registerer: o.Registerer, Faults: o.Faults})
@@ -141,6 +141,9 @@ func (g *Gateway) notify(env *service.Env) {
 	})
 }
 
+// Service returns the service that the gateway's clients use, for the channels of the same node.
+func (g *Gateway) Service() *service.Env { return g.service }
+
 // ServeHTTP implements http.Handler.
 func (g *Gateway) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	g.proxies.resolve(r)
@@ -159,7 +162,7 @@ func (g *Gateway) Close(ctx context.Context) {
 		g.notifier.Close()
 	}
 	g.sessions.Close(ctx)
-	g.uses.Flush()
+	g.service.Uses.Flush()
 	g.hub.Close()
 }
 

@@ -33,7 +33,11 @@ func (e *Env) Banned(c *Caller) *protocol.Error {
 	if c.Role != Customer {
 		return nil
 	}
-	b := e.Bans().Find(bans.Visitor{Contact: c.ID, Device: c.Device, Network: c.Network, Address: c.Address}, e.Now())
+	return e.bannedBy(e.Bans(), c)
+}
+
+func (e *Env) bannedBy(all *bans.State, c *Caller) *protocol.Error {
+	b := all.Find(bans.Visitor{Contact: c.ID, Device: c.Device, Network: c.Network, Address: c.Address}, e.Now())
 	if b == nil {
 		return nil
 	}

@@ -120,7 +120,8 @@ func send(ctx context.Context, x *Exec, b *protocol.Send) (plan, *protocol.Error
 func post(ctx context.Context, x *Exec, b *protocol.Send, note bool) (plan, *protocol.Error) {
 	var r reader
 	target := r.conv(b.Conv)
-	p := &conv.Post{Text: r.text(b.Text, len(b.Files), x.TextLimit), Note: note}
+	p := x.newPost(r.text(b.Text, len(b.Files)+len(x.inbound.GetAttachments()), x.TextLimit))
+	p.Note = note
 	var answer id.ID
 	switch {
 	case b.Answer == "":

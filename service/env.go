@@ -65,6 +65,8 @@ type Exec struct {
 	Key    id.ID
 	// Followed finds a conversation for a volatile command; nil when the caller does not follow it.
 	Followed func(conversation id.ID) FollowedConversation
+
+	inbound *conv.Post // the message of a Sender; nil for a command of a client
 }
 
 // view reads a conversation that the caller may read.

@@ -13,7 +13,7 @@ import (
 
 // mayStart limits how many conversations a browser begins.
 func (x *Exec) mayStart() *protocol.Error {
-	if x.Caller.Address.IsLoopback() || x.Starts.Rate == 0 {
+	if x.inbound != nil || x.Caller.Address.IsLoopback() || x.Starts.Rate == 0 {
 		return nil
 	}
 	rate, burst := x.Starts.Rate, x.Starts.Burst

@@ -26,6 +26,7 @@ import (
 // Options configure the receiving of e-mail. All fields but TLS are required.
 type Options struct {
 	Backend    *actornode.Node
+	Service    *service.Env
 	Leads      func(inbox id.ID) bool // whether this node reads the mailbox of an inbox
 	TLS        *tls.Config            // for connections to mail servers; nil: the certificates of the system
 	Upload     int64                  // largest file in bytes
@@ -38,7 +39,7 @@ type Options struct {
 func Receive(o Options) (*intake.Intake, *fetch.Fetcher) {
 	store := &files.Store{Backend: o.Backend, Now: o.Now, Bytes: o.Upload}
 	in := intake.New(intake.Options{
-		Backend: o.Backend, Now: o.Now, Logger: o.Logger, Registerer: o.Registerer,
+		Service: o.Service, Now: o.Now, Logger: o.Logger, Registerer: o.Registerer,
 		Store: func(_ context.Context, c id.ID, by event.Author, f receive.File) (*conv.Attachment, error) {
 			return store.Attach(c, by, f.Name, f.Data)
 		},

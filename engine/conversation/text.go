@@ -8,9 +8,11 @@ import (
 	"parley/engine/spelling"
 )
 
-// Bounds of a message (F41; 10,000 characters are code points).
+// MaxText is how many code points the text of a message can have (F41).
+const MaxText = 10_000
+
+// Other bounds of a message.
 const (
-	maxText        = 10_000
 	maxAttachments = 10
 	maxName        = 255
 	maxPage        = 2_000
@@ -27,9 +29,9 @@ func CheckPost(p *conv.Post) error {
 	switch {
 	case !utf8.ValidString(text):
 		return ErrTextInvalid
-	case len(text) > maxText && utf8.RuneCountInString(text) > maxText:
+	case len(text) > MaxText && utf8.RuneCountInString(text) > MaxText:
 		return ErrTextTooLong
-	case !short(p.GetQuoted(), maxText) || !short(p.GetVia(), maxName) || !short(p.GetDoubt(), maxName) || !short(p.GetMailId(), maxText):
+	case !short(p.GetQuoted(), MaxText) || !short(p.GetVia(), maxName) || !short(p.GetDoubt(), maxName) || !short(p.GetMailId(), MaxText):
 		return ErrTextInvalid
 	case len(files) > maxAttachments:
 		return ErrTooManyAttachments

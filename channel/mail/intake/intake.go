@@ -15,31 +15,24 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
-	"parley/actors"
 	"parley/channel/mail/receive"
 	"parley/channel/mail/text"
-	"parley/engine/centre"
+	"parley/engine/channel"
 	"parley/engine/contact"
+	"parley/engine/conversation"
 	"parley/engine/entity"
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/conv"
 	"parley/engine/msg/ctc"
 	"parley/engine/spelling"
+	"parley/gateway/protocol"
+	"parley/service"
 )
-
-// Backend runs the entities.
-type Backend interface {
-	Ask(actors.Ask)
-	View(ctx context.Context, ref id.Ref) (event.Message, error)
-	History(ctx context.Context, h actors.History) ([]event.Event, error)
-	Config() *centre.Config
-	Derive(purpose string, value []byte) id.ID
-}
 
 // Options configure an Intake. All fields are required.
 type Options struct {
-	Backend Backend
+	Service *service.Env
 	// Store stores a file of a conversation. It returns nil if no message can have the file.
 	Store      func(ctx context.Context, conv id.ID, by event.Author, f receive.File) (*conv.Attachment, error)
 	Now        func() time.Time
@@ -77,9 +70,8 @@ func New(o Options) *Intake {
 
 // Limits of a message in a conversation (F41).
 const (
-	maxText  = 10_000
 	maxFiles = 10
-	maxTitle = 200
+	maxTitle = 200 // code points of a subject and of a name
 )
 
 // Take gives a message to its conversation, or begins a ticket with it. A message that is taken again changes nothing. checkedBy is
@@ -113,14 +105,14 @@ func (i *Intake) take(ctx context.Context, inbox id.ID, raw []byte, checkedBy st
 	if m.Kind == receive.Bounce || m.Kind == receive.Complaint {
 		return i.report(ctx, m)
 	}
-	derive := text.Derive(i.Backend.Derive)
+	derive := text.Derive(i.Service.Backend.Derive)
 	if _, own := derive.FromMessageIDs(m.ID); own {
 		return i.ignore(inbox, m, "it was sent by parley")
 	}
 	if m.Kind == receive.AutoReply {
 		return i.ignore(inbox, m, "it is an automatic reply")
 	}
-	from, direct := i.sender(m)
+	from, direct := i.author(m)
 	if from.Address, err = contact.NormaliseEmail(from.Address); err != nil || from.Address == "" {
 		return "", &Refused{"the sender has no valid address"}
 	}
@@ -143,12 +135,11 @@ func (i *Intake) take(ctx context.Context, inbox id.ID, raw []byte, checkedBy st
 	if t.doubt == "" && answered != nil && answered.Email != from.Address {
 		t.doubt = "other_sender"
 	}
-	refused, muted, err := t.blocked(ctx, answered)
-	switch joins := t.doubt == "" && answered != nil; {
-	case err != nil:
-		return "", err
-	case refused:
-		return "", &Refused{"the sender is banned"}
+	var refusal *protocol.Error
+	if t.sender, refusal = i.Service.Sender(ctx, inbox, from.Address, answered); refusal != nil {
+		return "", failure(refusal)
+	}
+	switch joins, muted := t.doubt == "" && answered != nil, t.sender.Muted; {
 	case muted != nil && (!joins || answered.Status == conv.Status_CLOSED):
 		return "reply", t.reply(ctx, muted)
 	case joins:
@@ -163,7 +154,7 @@ func (i *Intake) take(ctx context.Context, inbox id.ID, raw []byte, checkedBy st
 // toGroup reports whether the message came by a mailing list that customers write to, such as a group of Google: the list has the address of
 // the inbox, or is one of the same domain and the sender is not.
 func (t *taken) toGroup() bool {
-	box := t.Backend.Config().Mailboxes[t.inbox]
+	box := t.Service.Backend.Config().Mailboxes[t.inbox]
 	for _, address := range []string{box.GetSmtp().GetFrom(), box.GetImap().GetServer().GetUser()} {
 		address = strings.ToLower(address)
 		_, domain, ok := strings.Cut(address, "@")
@@ -181,11 +172,11 @@ func isList(list, address string) bool {
 // noReply is how addresses begin from which programs send, and to which nobody should answer.
 var noReply = regexp.MustCompile(`^(no[-_.]?reply|do[-_.]?not[-_.]?reply|(mailer|wordpress|www-data|website|forms?|notifications?)[@+])`)
 
-// sender returns who has written. Forms of websites send e-mails in the name of the inbox or from an address that nobody reads, and name the
+// author returns who has written. Forms of websites send e-mails in the name of the inbox or from an address that nobody reads, and name the
 // customer in Reply-To. Groups do the same for customers whose domain allows no other server to send in its name. direct is false if a
 // confirmed From says nothing about the customer, because it is that of a group or of somebody else's program.
-func (i *Intake) sender(m *receive.Mail) (from receive.Address, direct bool) {
-	for _, b := range i.Backend.Config().Mailboxes {
+func (i *Intake) author(m *receive.Mail) (from receive.Address, direct bool) {
+	for _, b := range i.Service.Backend.Config().Mailboxes {
 		if strings.EqualFold(b.GetSmtp().GetFrom(), m.From.Address) && m.From.Address != "" && !isList(m.List, m.From.Address) {
 			return m.ReplyTo, m.List == ""
 		}
@@ -199,17 +190,18 @@ func (i *Intake) sender(m *receive.Mail) (from receive.Address, direct bool) {
 // taken is a message that is being taken.
 type taken struct {
 	*Intake
-	mail  *receive.Mail
-	from  receive.Address // normalised
-	inbox id.ID
-	doubt string // as in conv.Post
+	mail   *receive.Mail
+	from   receive.Address // normalised
+	inbox  id.ID
+	doubt  string // as in conv.Post
+	sender *service.Sender
 }
 
 // conversation returns the conversation that the message answers, or nil: by the address to which it went, or by the ids of the
 // messages before it.
 func (t *taken) conversation(ctx context.Context) (*conv.View, error) {
 	of, ok := id.ID{}, false
-	derive := text.Derive(t.Backend.Derive)
+	derive := text.Derive(t.Service.Backend.Derive)
 	for _, to := range t.mail.To {
 		if of, ok = derive.FromAddress(to); ok {
 			break
@@ -229,12 +221,12 @@ func (t *taken) continued(ctx context.Context) (*conv.View, error) {
 	if len(t.mail.References) == 0 || t.from.Address == "" {
 		return nil, nil
 	}
-	card, err := t.Backend.View(ctx, id.Ref{Kind: id.Contact, ID: contact.ByEmail(t.Backend.Derive, t.from.Address)})
+	card, err := t.Service.Backend.View(ctx, id.Ref{Kind: id.Contact, ID: contact.ByEmail(t.Service.Backend.Derive, t.from.Address)})
 	if errors.Is(err, entity.ErrUnknownEntity) {
 		return nil, nil
 	}
 	if err != nil {
-		return nil, held(err)
+		return nil, failure(service.Fault(err))
 	}
 	for _, earlier := range t.mail.References {
 		key := t.startKey(t.mail.KeyOf(earlier))
@@ -248,13 +240,13 @@ func (t *taken) continued(ctx context.Context) (*conv.View, error) {
 }
 
 // view returns a conversation, or nil if it does not exist: a restored backup may lack one that a record names.
-func (t *taken) view(ctx context.Context, conversation id.ID) (*conv.View, error) {
-	v, err := t.Backend.View(ctx, id.Ref{Kind: id.Conversation, ID: conversation})
+func (t *taken) view(ctx context.Context, c id.ID) (*conv.View, error) {
+	v, err := t.Service.Backend.View(ctx, id.Ref{Kind: id.Conversation, ID: c})
 	if errors.Is(err, entity.ErrUnknownEntity) {
 		return nil, nil
 	}
 	if err != nil {
-		return nil, held(err)
+		return nil, failure(service.Fault(err))
 	}
 	return v.(*conv.View), nil
 }
@@ -262,44 +254,74 @@ func (t *taken) view(ctx context.Context, conversation id.ID) (*conv.View, error
 // usableID is a Message-ID that can stand in a header of the answer.
 var usableID = regexp.MustCompile(`^[!-~]{1,250}$`)
 
+// wholeText is the name of the file with the whole text of an e-mail that is longer than a message can be.
+const wholeText = "message.txt"
+
+// limit shortens a text to what a message can have.
+func (t *taken) limit(text string) string { return receive.Limit(text, t.Service.MessageLimit()) }
+
 // post returns the message without files. Texts beyond the limits are in a file as well, so that nothing is lost.
 func (t *taken) post() (*conv.Post, []receive.File) {
-	p := &conv.Post{Text: receive.Limit(t.mail.Text, maxText), Quoted: receive.Limit(t.mail.Quoted, maxText), Via: "email", Doubt: t.doubt}
+	p := &conv.Post{Text: t.limit(t.mail.Text), Quoted: receive.Limit(t.mail.Quoted, conversation.MaxText), Via: channel.Email.Via, Doubt: t.doubt}
 	if usableID.MatchString(t.mail.ID) {
 		p.MailId = t.mail.ID
 	}
 	files := t.mail.Files
 	if p.Text != t.mail.Text || p.Quoted != t.mail.Quoted {
-		all := receive.File{Name: "message.txt", Type: "text/plain", Data: []byte(t.mail.Text + "\n\n" + t.mail.Quoted)}
+		all := receive.File{Name: wholeText, Type: "text/plain", Data: []byte(t.mail.Text + "\n\n" + t.mail.Quoted)}
 		files = append([]receive.File{all}, files...)
 	}
 	return p, files
+}
+
+// maxParts is how many more messages the text of one e-mail can become.
+const maxParts = 100
+
+// rest returns the text behind the first message in further messages, for the case that the file with the whole text is refused.
+func (t *taken) rest() (parts []string) {
+	text := t.mail.Text[len(t.limit(t.mail.Text)):]
+	for text != "" && len(parts) < maxParts {
+		part := t.limit(text)
+		parts, text = append(parts, part), text[min(len(part), len(text)):]
+	}
+	return parts
 }
 
 // reply adds the message to the conversation. If that is closed, a new one begins that follows it.
 func (t *taken) reply(ctx context.Context, to *conv.View) error {
 	p, files := t.post()
 	if spelling.Blank(p.Text) && len(files) == 0 {
-		p.Text = cmp.Or(t.mail.Subject, "…")
+		p.Text = t.subjectAsText()
 	}
-	return t.say(ctx, id.FromBytes(to.Id), event.Customer(id.FromBytes(to.Contact)), p, files, 0)
+	return t.say(ctx, id.FromBytes(to.Id), id.FromBytes(to.Contact), p, files, 0)
+}
+
+// subjectAsText returns the text of a message that has none.
+func (t *taken) subjectAsText() string {
+	if text := t.limit(t.mail.Subject); !spelling.Blank(text) {
+		return text
+	}
+	return "…"
 }
 
 // say sends a message with its files, in several messages if there are many. The last one names what is missing. n is the number of messages
 // before it.
-func (t *taken) say(ctx context.Context, to id.ID, by event.Author, p *conv.Post, files []receive.File, n int) error {
-	var missing []string
+func (t *taken) say(ctx context.Context, to, customer id.ID, p *conv.Post, files []receive.File, n int) error {
+	var missing, rest []string
 	if t.mail.Cut {
 		missing = append(missing, "a part of the e-mail")
 	}
 	for {
 		for len(files) > 0 && len(p.Attachments) < maxFiles {
-			a, err := t.Store(ctx, to, by, files[0])
+			a, err := t.Store(ctx, to, event.Customer(customer), files[0])
 			if err != nil {
 				return err
 			}
 			if a == nil {
 				missing = append(missing, files[0].Name)
+				if files[0].Name == wholeText {
+					rest = t.rest()
+				}
 				t.Logger.Warn("a file of an e-mail was refused", "conv", id.Format(id.Conversation, to), "type", files[0].Type, "bytes", len(files[0].Data))
 			} else {
 				p.Attachments = append(p.Attachments, a)
@@ -307,20 +329,20 @@ func (t *taken) say(ctx context.Context, to id.ID, by event.Author, p *conv.Post
 			files = files[1:]
 		}
 		if !spelling.Blank(p.Text) || len(p.Attachments) > 0 {
-			reply, err := t.ask(ctx, id.Ref{Kind: id.Conversation, ID: to}, by, t.key(n), &conv.Command{Body: &conv.Command_Post{Post: p}})
-			if err != nil {
-				return err
+			var err *protocol.Error
+			if to, err = t.sender.Send(ctx, t.key(n), to, customer, p); err != nil {
+				return failure(err)
 			}
-			if r, _ := reply.(*conv.Reply); r.GetMoved() {
-				to = id.FromBytes(r.Conversation)
-			}
-		}
-		if len(files) == 0 && len(missing) == 0 {
-			return nil
 		}
 		p, n = &conv.Post{Via: p.Via}, n+1
-		if len(files) == 0 {
-			p.Text, missing = receive.Limit("[Left out, because it is too large or not allowed: "+strings.Join(missing, ", ")+"]", maxText), nil
+		switch {
+		case len(rest) > 0:
+			p.Text, rest = rest[0], rest[1:]
+		case len(files) > 0:
+		case len(missing) > 0:
+			p.Text, missing = t.limit("[Left out, because it is too large or not allowed: "+strings.Join(missing, ", ")+"]"), nil
+		default:
+			return nil
 		}
 	}
 }
@@ -328,21 +350,15 @@ func (t *taken) say(ctx context.Context, to id.ID, by event.Author, p *conv.Post
 // ticket begins a conversation. Everybody who writes by e-mail has a customer card by address.
 func (t *taken) ticket(ctx context.Context) error {
 	p, files := t.post()
-	subject := receive.Limit(t.mail.Subject, maxTitle)
 	if spelling.Blank(p.Text) {
-		p.Text = cmp.Or(subject, "…")
+		p.Text = t.subjectAsText()
 	}
-	key := t.startKey(t.mail.Key)
-	start := &ctc.Start{
-		Inbox: t.inbox.Bytes(), Kind: conv.Kind_KIND_TICKET, Name: t.from.Name, Email: t.from.Address, Subject: cmp.Or(subject, "…"), Key: key.Bytes(), Message: p,
+	subject := cmp.Or(receive.Limit(t.mail.Subject, maxTitle), "…")
+	began, err := t.sender.Ticket(ctx, t.startKey(t.mail.Key), receive.Limit(t.from.Name, maxTitle), subject, p)
+	if err != nil {
+		return failure(err)
 	}
-	card := contact.ByEmail(t.Backend.Derive, t.from.Address)
-	reply, err := t.ask(ctx, id.Ref{Kind: id.Contact, ID: card}, event.Customer(card), key, &ctc.Command{Body: &ctc.Command_Start{Start: start}})
-	if err != nil || len(files) == 0 && !t.mail.Cut {
-		return err
-	}
-	began := id.FromBytes(reply.(*ctc.Reply).Conversation)
-	return t.say(ctx, began, event.Customer(card), &conv.Post{Via: "email"}, files, 1)
+	return t.say(ctx, began, t.sender.Contact, &conv.Post{Via: p.Via}, files, 1)
 }
 
 // startKey identifies the ticket that a message begins. One that went to two inboxes begins a ticket in each.
@@ -357,28 +373,19 @@ func (t *taken) key(n int) id.ID {
 	return id.FromBytes(sum[:16])
 }
 
-// ask sends a command. Errors: *Refused for refusals.
-func (i *Intake) ask(ctx context.Context, to id.Ref, by event.Author, key id.ID, body event.Message) (event.Message, error) {
-	answered := make(chan actors.Answer, 1)
-	i.Backend.Ask(actors.Ask{Target: to, By: by, Key: key, Body: body, Done: func(a actors.Answer) { answered <- a }})
-	select {
-	case <-ctx.Done():
-		return nil, ctx.Err()
-	case a := <-answered:
-		switch {
-		case a.Refusal != nil:
-			return nil, &Refused{a.Refusal.Error()}
-		case errors.Is(a.Err, actors.ErrKeyReused):
-			return nil, &Refused{"another message with the same Message-ID was taken before"}
-		}
-		return a.Reply, held(a.Err)
-	}
-}
-
-// held returns a *Held for the errors of an entity that an operator has to repair.
-func held(err error) error {
-	if errors.Is(err, actors.ErrInternal) || errors.Is(err, actors.ErrQuarantined) {
+// failure converts an error of the service to one of Take. err may be nil.
+func failure(err *protocol.Error) error {
+	switch {
+	case err == nil:
+		return nil
+	case err.Code == protocol.Internal, err.Code == protocol.Quarantined: // an operator has to repair the entity
 		return &Held{err.Error()}
+	case err.Row().Do == protocol.Retry:
+		return err
+	case err.Code == protocol.Banned:
+		return &Refused{"the sender is banned"}
+	case err.Code == protocol.KeyReused:
+		return &Refused{"another message with the same Message-ID was taken before"}
 	}
-	return err
+	return &Refused{err.Error()}
 }

@@ -36,6 +36,8 @@ import (
 	"parley/engine/msg/ctc"
 	"parley/gateway/files"
 	"parley/gateway/gatewaytest"
+	"parley/service"
+	"parley/service/backend"
 )
 
 const secret = "sixteen characters and more"
@@ -43,9 +45,10 @@ const secret = "sixteen characters and more"
 // rig is an intake with a contact centre behind it.
 type rig struct {
 	*intake.Intake
-	t    *testing.T
-	node *gatewaytest.Node
-	n    int
+	t     *testing.T
+	node  *gatewaytest.Node
+	store *files.Store
+	n     int
 }
 
 func in(t *testing.T, f func(t *testing.T, r *rig)) {
@@ -58,8 +61,10 @@ func in(t *testing.T, f func(t *testing.T, r *rig)) {
 			Smtp: &centre.Smtp{Server: &centre.MailServer{Host: "mail.example", Security: centre.MailTLS}, From: "help@shop.example"},
 		}}})
 		store := &files.Store{Backend: n, Now: time.Now, Bytes: 25 << 20}
-		f(t, &rig{t: t, node: n, Intake: intake.New(intake.Options{
-			Backend: n, Now: time.Now, Logger: slog.New(slog.DiscardHandler), Registerer: prometheus.NewRegistry(),
+		env := &service.Env{Backend: n, Now: time.Now, TextLimit: 10_000, Sent: store.Sent, Carry: store.Carry}
+		env.Starts.Rate, env.Starts.Burst = 1e-6, 1 // the limit of browsers must not refuse e-mails
+		f(t, &rig{t: t, node: n, store: store, Intake: intake.New(intake.Options{
+			Service: env, Now: time.Now, Logger: slog.New(slog.DiscardHandler), Registerer: prometheus.NewRegistry(),
 			Store: func(_ context.Context, c id.ID, by event.Author, f receive.File) (*conv.Attachment, error) {
 				return store.Attach(c, by, f.Name, f.Data)
 			},
@@ -280,7 +285,7 @@ func TestAMutedCustomerBeginsNoTicket(t *testing.T) {
 
 // lacking is a backend without one conversation, as after a backup was restored.
 type lacking struct {
-	intake.Backend
+	backend.Backend
 	conversation id.ID
 }
 
@@ -295,7 +300,7 @@ func (l lacking) View(ctx context.Context, ref id.Ref) (event.Message, error) {
 func TestAMissingConversationHoldsUpNothing(t *testing.T) {
 	in(t, func(t *testing.T, r *rig) {
 		c, _ := r.begin()
-		r.Backend = lacking{r.Backend, id.FromBytes(c.Id)}
+		r.Service.Backend = lacking{r.Service.Backend, id.FromBytes(c.Id)}
 		r.take(r.mail(ann, "help@shop.example", "Another matter"), "")
 	})
 }
@@ -361,6 +366,66 @@ func TestFilesAndLongTexts(t *testing.T) {
 		if len(m) != 3 || len(m[1].Attachments) != 10 || len(m[2].Attachments) != 3 || m[1].Attachments[0].Name != "message.txt" || m[2].Attachments[2].Name != "11.pdf" {
 			t.Errorf("%.2000v", m)
 		}
+	})
+}
+
+// The limit of the node applies to e-mails, and a longer one still arrives: as a file, or in several messages if the file is refused.
+func TestTheTextLimitOfTheNode(t *testing.T) {
+	for _, tt := range []struct {
+		name          string
+		limit, length int
+		upload        int64
+		want          string // lengths of the texts, and names of the files
+	}{
+		{"lower", 500, 1200, 25 << 20, "500 0 message.txt"},
+		{"higher than a conversation allows", 100_000, 12_000, 25 << 20, "10000 0 message.txt"},
+		{"the file is too large", 500, 1200, 1 << 10, "500 500 200 63"},
+	} {
+		t.Run(tt.name, func(t *testing.T) {
+			in(t, func(t *testing.T, r *rig) {
+				r.Service.TextLimit, r.store.Bytes = tt.limit, tt.upload
+				r.take(r.mail(ann, "help@shop.example", strings.Repeat("a", tt.length)), "")
+				var got []string
+				c := r.count(ann, 1)[0]
+				for _, m := range r.messages(c) {
+					got = append(got, strconv.Itoa(len(m.Text)))
+					for _, a := range m.Attachments {
+						got = append(got, a.Name)
+					}
+				}
+				if strings.Join(got, " ") != tt.want || c.Channel != conv.Channel_EMAIL {
+					t.Errorf("got %v by %v, want %s", got, c.Channel, tt.want)
+				}
+			})
+		})
+	}
+}
+
+// failing is a backend that fails every command.
+type failing struct {
+	backend.Backend
+	err error
+}
+
+func (f failing) Ask(a actors.Ask) { a.Done(actors.Answer{Err: f.err}) }
+
+// A message is not refused, and thereby lost, because of an error of the cluster.
+func TestErrorsOfTheClusterRefuseNothing(t *testing.T) {
+	in(t, func(t *testing.T, r *rig) {
+		raw := r.mail(ann, "help@shop.example", "Hello")
+		for cause, held := range map[error]bool{
+			actors.ErrBusy: false, actors.ErrNotHere: false, actors.ErrUnknown: false, actors.ErrDiskFull: false, actors.ErrStopped: false,
+			actors.ErrInternal: true, actors.ErrQuarantined: true,
+		} {
+			r.Service.Backend = failing{r.node, cause}
+			err := r.Take(t.Context(), gatewaytest.Inbox, raw, "")
+			if err == nil || errors.As(err, new(*intake.Refused)) || errors.As(err, new(*intake.Held)) != held {
+				t.Errorf("%v: %T %v", cause, err, err)
+			}
+		}
+		r.Service.Backend = r.node
+		r.take(raw, "")
+		r.count(ann, 1)
 	})
 }
 

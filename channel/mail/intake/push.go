@@ -63,7 +63,7 @@ func (i *Intake) Push() http.Handler {
 	reading, taking := &pushes{from: map[string]int{}}, make(chan struct{}, maxTaken)
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		inbox, err := id.Parse(id.Inbox, r.PathValue("inbox"))
-		push := i.Backend.Config().Mailboxes[inbox].GetPush()
+		push := i.Service.Backend.Config().Mailboxes[inbox].GetPush()
 		seconds, wrong := strconv.ParseInt(r.Header.Get("Parley-Time"), 10, 64)
 		if off := i.Now().Sub(time.Unix(seconds, 0)).Abs(); err != nil || push == nil || wrong != nil || off > maxSkew {
 			http.Error(w, "the request is not signed, or its time is wrong", http.StatusUnauthorized)

@@ -5,7 +5,6 @@ import (
 	"context"
 
 	"parley/channel/mail/receive"
-	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/conv"
 )
@@ -23,7 +22,5 @@ func (i *Intake) report(ctx context.Context, m *receive.Mail) (string, error) {
 		detail = "marked as spam by the recipient"
 	}
 	failed := &conv.MailFailed{To: cmp.Or(m.Report.Recipient, about.Email), Detail: detail}
-	_, err = i.ask(ctx, id.Ref{Kind: id.Conversation, ID: id.FromBytes(about.Id)}, event.System, t.key(0),
-		&conv.Command{Body: &conv.Command_MailFailed{MailFailed: failed}})
-	return "report", err
+	return "report", failure(i.Service.MailFailed(ctx, t.key(0), id.FromBytes(about.Id), failed))
 }

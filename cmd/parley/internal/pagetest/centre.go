@@ -77,7 +77,7 @@ func start(ctx context.Context, behind time.Duration) (*centre, error) {
 		return nil, err
 	}
 	c.url = "http://" + l.Addr().String()
-	_, fetcher := mail.Receive(mail.Options{Backend: c.node.Node, Leads: func(id.ID) bool { return true }, TLS: c.mail.TLS, Upload: limits.FileBytes,
+	_, fetcher := mail.Receive(mail.Options{Backend: c.node.Node, Service: c.gateway.Service(), Leads: func(id.ID) bool { return true }, TLS: c.mail.TLS, Upload: limits.FileBytes,
 		Now: c.now, Logger: slog.New(slog.DiscardHandler), Registerer: prometheus.NewRegistry()})
 	c.stopReading = mail.Run(fetcher)
 	c.server = &http.Server{Handler: c.gateway, ReadHeaderTimeout: 5 * time.Second}
