@@ -3,10 +3,6 @@
 package answers
 
 import (
-	"bytes"
-	"fmt"
-	"maps"
-	"slices"
 	"time"
 
 	"google.golang.org/protobuf/reflect/protoreflect"
@@ -16,6 +12,7 @@ import (
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/ans"
+	"parley/engine/rows"
 	"parley/engine/spelling"
 )
 
@@ -75,28 +72,44 @@ func nameOf(a *ans.Answer) name { return name{id.FromBytes(a.Queue), spelling.Se
 
 // State is the responses of one entity. It implements entity.Machine; make it with New.
 type State struct {
+	*rows.Store
 	all     map[id.ID]*response
 	names   map[name]id.ID
 	views   map[id.ID]*ans.View
 	columns []string // of an agent's lists; nil = the default ones
-	dirty   map[string]struct{}
-	unknown []byte // fields of a head row that a newer version wrote
 }
+
+// Prefixes of the rows of responses, of their uses, and of views.
+const (
+	rowAnswer = "a"
+	rowUses   = "u"
+	rowView   = "v"
+)
 
 // New returns an entity without responses.
 func New() *State {
-	return &State{all: map[id.ID]*response{}, names: map[name]id.ID{}, views: map[id.ID]*ans.View{}, dirty: map[string]struct{}{}}
+	s := &State{all: map[id.ID]*response{}, names: map[name]id.ID{}, views: map[id.ID]*ans.View{}}
+	s.Store = rows.NewStore("answers",
+		rows.TableOf(rowAnswer, s.answerRow, func(_ id.ID, a *ans.Answer) { s.put(a) }),
+		rows.TableOf(rowUses, s.usesRow, func(i id.ID, u *ans.Uses) { s.at(i).uses = u.Count }),
+		rows.TableOf(rowView, func(i id.ID) *ans.View { return s.views[i] }, func(i id.ID, v *ans.View) { s.views[i] = v }),
+	)
+	return s
 }
 
-// Row keys: kind byte, then the id of the response or the view.
-const (
-	rowAnswer = 'a'
-	rowUses   = 'u'
-	rowView   = 'v'
-)
+func (s *State) answerRow(i id.ID) *ans.Answer {
+	if r := s.all[i]; r != nil {
+		return r.Answer
+	}
+	return nil
+}
 
-func (s *State) touch(row byte, answer id.ID) {
-	s.dirty[string(row)+string(answer[:])] = struct{}{}
+// usesRow returns nil for a response that was never used.
+func (s *State) usesRow(i id.ID) *ans.Uses {
+	if r := s.all[i]; r != nil && r.uses > 0 {
+		return &ans.Uses{Count: r.uses}
+	}
+	return nil
 }
 
 // Evolve applies one event.
@@ -109,7 +122,7 @@ func (s *State) Evolve(e *event.Event) {
 	case *ans.Event_AnswersPut:
 		for _, a := range ev.AnswersPut.Answers {
 			s.put(a)
-			s.touch(rowAnswer, id.FromBytes(a.Id))
+			s.Touch(rowAnswer, id.FromBytes(a.Id))
 		}
 	case *ans.Event_AnswerRemoved:
 		i := id.FromBytes(ev.AnswerRemoved.Id)
@@ -117,13 +130,13 @@ func (s *State) Evolve(e *event.Event) {
 			s.releaseName(i, r)
 			delete(s.all, i)
 		}
-		s.touch(rowAnswer, i)
-		s.touch(rowUses, i)
+		s.Touch(rowAnswer, i)
+		s.Touch(rowUses, i)
 	case *ans.Event_AnswersUsed:
 		for _, u := range ev.AnswersUsed.Uses {
 			if r := s.all[id.FromBytes(u.Id)]; r != nil {
 				r.uses += u.Count
-				s.touch(rowUses, id.FromBytes(u.Id))
+				s.Touch(rowUses, id.FromBytes(u.Id))
 			}
 		}
 	default:
@@ -159,71 +172,13 @@ func (s *State) at(i id.ID) *response {
 // Wake returns zero: responses have no deadlines.
 func (s *State) Wake() time.Time { return time.Time{} }
 
-// Dirty returns the rows that changed, in the order of their keys. A response that was never used has no row for that.
-func (s *State) Dirty() []entity.Row {
-	rows := make([]entity.Row, 0, len(s.dirty))
-	for _, k := range slices.Sorted(maps.Keys(s.dirty)) {
-		row := entity.Row{Rest: []byte(k)}
-		i := id.FromBytes([]byte(k[1:]))
-		switch r := s.all[i]; {
-		case k[0] == rowView:
-			row.Value = entity.EncodeRow(s.views[i])
-		case r == nil:
-		case k[0] == rowAnswer:
-			row.Value = entity.EncodeRow(r.Answer)
-		case r.uses > 0:
-			row.Value = entity.EncodeRow(&ans.Uses{Count: r.uses})
-		}
-		rows = append(rows, row)
-	}
-	clear(s.dirty)
-	return rows
-}
-
 // Head encodes what is in no other row.
-func (s *State) Head() []byte {
-	m := &ans.Head{Columns: s.columns}
-	m.ProtoReflect().SetUnknown(s.unknown)
-	return entity.EncodeRow(m)
-}
+func (s *State) Head() []byte { return s.EncodeHead(&ans.Head{Columns: s.columns}) }
 
 // LoadHead reads what Head returned.
 func (s *State) LoadHead(head []byte) error {
 	var m ans.Head
-	if err := m.UnmarshalVT(head); err != nil {
-		return fmt.Errorf("answers: head row: %w", err)
-	}
-	s.columns, s.unknown = m.Columns, m.ProtoReflect().GetUnknown()
-	return nil
-}
-
-// LoadRow reads a row that Dirty returned.
-func (s *State) LoadRow(rest, value []byte, _ bool) error {
-	if len(rest) != 1+len(id.ID{}) {
-		return fmt.Errorf("answers: unknown row %q", rest)
-	}
-	i := id.FromBytes(bytes.Clone(rest[1:]))
-	switch rest[0] {
-	case rowAnswer:
-		a := &ans.Answer{}
-		if err := a.UnmarshalVT(value); err != nil {
-			return fmt.Errorf("answers: response: %w", err)
-		}
-		s.put(a)
-	case rowUses:
-		u := &ans.Uses{}
-		if err := u.UnmarshalVT(value); err != nil {
-			return fmt.Errorf("answers: uses: %w", err)
-		}
-		s.at(i).uses = u.Count
-	case rowView:
-		v := &ans.View{}
-		if err := v.UnmarshalVT(value); err != nil {
-			return fmt.Errorf("answers: view: %w", err)
-		}
-		s.views[i] = v
-	default:
-		return fmt.Errorf("answers: unknown row %q", rest)
-	}
-	return nil
+	err := s.DecodeHead(head, &m)
+	s.columns = m.Columns
+	return err
 }

@@ -3,10 +3,10 @@ package answers
 // TouchAll makes Dirty return every row.
 func (s *State) TouchAll() {
 	for i := range s.all {
-		s.touch(rowAnswer, i)
-		s.touch(rowUses, i)
+		s.Touch(rowAnswer, i)
+		s.Touch(rowUses, i)
 	}
 	for i := range s.views {
-		s.touch(rowView, i)
+		s.Touch(rowView, i)
 	}
 }

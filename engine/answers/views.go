@@ -97,11 +97,11 @@ func (s *State) evolveView(body *ans.Event) {
 	case *ans.Event_ViewPut:
 		i := id.FromBytes(ev.ViewPut.Id)
 		s.views[i] = ev.ViewPut
-		s.touch(rowView, i)
+		s.Touch(rowView, i)
 	case *ans.Event_ViewRemoved:
 		i := id.FromBytes(ev.ViewRemoved.Id)
 		delete(s.views, i)
-		s.touch(rowView, i)
+		s.Touch(rowView, i)
 	case *ans.Event_ColumnsSet:
 		s.columns = ev.ColumnsSet.Columns
 	}

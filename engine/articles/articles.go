@@ -2,12 +2,8 @@
 package articles
 
 import (
-	"bytes"
 	"crypto/sha256"
 	"encoding/hex"
-	"fmt"
-	"maps"
-	"slices"
 	"time"
 
 	"google.golang.org/protobuf/reflect/protoreflect"
@@ -17,6 +13,7 @@ import (
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/art"
+	"parley/engine/rows"
 	"parley/engine/spelling"
 )
 
@@ -51,22 +48,44 @@ type article struct {
 
 // State is the knowledge base. It implements entity.Machine; make it with New.
 type State struct {
-	all     map[id.ID]*article
-	found   *index // nil: it must be made again
-	dirty   map[string]struct{}
-	unknown []byte // fields of a head row that a newer version wrote
+	*rows.Store
+	all   map[id.ID]*article
+	found *index // nil: it must be made again
 }
 
-// New returns a knowledge base without articles.
-func New() *State { return &State{all: map[id.ID]*article{}, dirty: map[string]struct{}{}} }
-
-// Row keys: kind byte, then the article's id.
+// Prefixes of the rows of articles and of their counts.
 const (
-	rowArticle = 'a'
-	rowCounts  = 'c'
+	rowArticle = "a"
+	rowCounts  = "c"
 )
 
-func (s *State) touch(row byte, i id.ID) { s.dirty[string(row)+string(i[:])] = struct{}{} }
+// New returns a knowledge base without articles.
+func New() *State {
+	s := &State{all: map[id.ID]*article{}}
+	s.Store = rows.NewStore("articles",
+		rows.TableOf(rowArticle, s.articleRow, func(_ id.ID, a *art.Article) { s.put(a) }),
+		rows.TableOf(rowCounts, s.countsRow, func(i id.ID, c *art.Counts) {
+			a := s.at(i)
+			a.counts.Suggested, a.counts.Solved = c.Suggested, c.Solved
+		}),
+	)
+	return s
+}
+
+func (s *State) articleRow(i id.ID) *art.Article {
+	if a := s.all[i]; a != nil {
+		return a.Article
+	}
+	return nil
+}
+
+// countsRow returns nil for an article that was never counted.
+func (s *State) countsRow(i id.ID) *art.Counts {
+	if a := s.all[i]; a != nil && a.counts.Suggested+a.counts.Solved > 0 {
+		return &a.counts
+	}
+	return nil
+}
 
 // Evolve applies one event.
 func (s *State) Evolve(e *event.Event) {
@@ -77,19 +96,19 @@ func (s *State) Evolve(e *event.Event) {
 	switch ev := body.Body.(type) {
 	case *art.Event_ArticlePut:
 		s.put(ev.ArticlePut.Article)
-		s.touch(rowArticle, id.FromBytes(ev.ArticlePut.Article.Id))
+		s.Touch(rowArticle, id.FromBytes(ev.ArticlePut.Article.Id))
 	case *art.Event_ArticleRemoved:
 		i := id.FromBytes(ev.ArticleRemoved.Id)
 		delete(s.all, i)
 		s.found = nil
-		s.touch(rowArticle, i)
-		s.touch(rowCounts, i)
+		s.Touch(rowArticle, i)
+		s.Touch(rowCounts, i)
 	case *art.Event_ArticlesCounted:
 		for _, c := range ev.ArticlesCounted.Counts {
 			if a := s.all[id.FromBytes(c.Id)]; a != nil {
 				a.counts.Suggested += c.Suggested
 				a.counts.Solved += c.Solved
-				s.touch(rowCounts, id.FromBytes(c.Id))
+				s.Touch(rowCounts, id.FromBytes(c.Id))
 			}
 		}
 	}
@@ -121,60 +140,8 @@ func (s *State) at(i id.ID) *article {
 // Wake returns zero: articles have no deadlines.
 func (s *State) Wake() time.Time { return time.Time{} }
 
-// Dirty returns the rows that changed, in the order of their keys.
-func (s *State) Dirty() []entity.Row {
-	rows := make([]entity.Row, 0, len(s.dirty))
-	for _, k := range slices.Sorted(maps.Keys(s.dirty)) {
-		row := entity.Row{Rest: []byte(k)}
-		switch a := s.all[id.FromBytes([]byte(k[1:]))]; {
-		case a == nil:
-		case k[0] == rowArticle:
-			row.Value = entity.EncodeRow(a.Article)
-		case a.counts.Suggested+a.counts.Solved > 0:
-			row.Value = entity.EncodeRow(&art.Counts{Suggested: a.counts.Suggested, Solved: a.counts.Solved})
-		}
-		rows = append(rows, row)
-	}
-	clear(s.dirty)
-	return rows
-}
-
 // Head encodes what is in no other row.
-func (s *State) Head() []byte {
-	m := &art.Head{}
-	m.ProtoReflect().SetUnknown(s.unknown)
-	return entity.EncodeRow(m)
-}
+func (s *State) Head() []byte { return s.EncodeHead(&art.Head{}) }
 
 // LoadHead reads what Head returned.
-func (s *State) LoadHead(head []byte) error {
-	var m art.Head
-	if err := m.UnmarshalVT(head); err != nil {
-		return fmt.Errorf("articles: head row: %w", err)
-	}
-	s.unknown = m.ProtoReflect().GetUnknown()
-	return nil
-}
-
-// LoadRow reads a row that Dirty returned.
-func (s *State) LoadRow(rest, value []byte, _ bool) error {
-	if len(rest) != 1+len(id.ID{}) {
-		return fmt.Errorf("articles: unknown row %q", rest)
-	}
-	i := id.FromBytes(bytes.Clone(rest[1:]))
-	switch rest[0] {
-	case rowArticle:
-		a := &art.Article{}
-		if err := a.UnmarshalVT(value); err != nil {
-			return fmt.Errorf("articles: article: %w", err)
-		}
-		s.put(a)
-	case rowCounts:
-		if err := s.at(i).counts.UnmarshalVT(value); err != nil {
-			return fmt.Errorf("articles: counts: %w", err)
-		}
-	default:
-		return fmt.Errorf("articles: unknown row %q", rest)
-	}
-	return nil
-}
+func (s *State) LoadHead(head []byte) error { return s.DecodeHead(head, &art.Head{}) }

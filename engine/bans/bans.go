@@ -4,7 +4,6 @@ package bans
 import (
 	"bytes"
 	"cmp"
-	"fmt"
 	"net/netip"
 	"slices"
 	"time"
@@ -16,6 +15,7 @@ import (
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/ban"
+	"parley/engine/rows"
 )
 
 // All names the only entity of this kind.
@@ -41,17 +41,21 @@ func Type() entity.Type {
 
 // State is all bans. It implements entity.Machine; make it with New. Gateways keep one too, with the same events.
 type State struct {
+	*rows.Store
 	all      map[id.ID]*ban.Ban
 	of       map[id.ID]id.ID // ban by contacts, device and network, which are keyed hashes and never equal
 	ranges   map[id.ID]netip.Prefix
-	dirty    map[id.ID]struct{}
-	redacted bool   // nothing has happened since the events lost their texts
-	unknown  []byte // fields of a head row that a newer version wrote
+	redacted bool // nothing has happened since the events lost their texts
 }
+
+// rowBan is the prefix of the rows of bans: the key of a row is the id alone.
+const rowBan = ""
 
 // New returns an entity without bans.
 func New() *State {
-	return &State{all: map[id.ID]*ban.Ban{}, of: map[id.ID]id.ID{}, ranges: map[id.ID]netip.Prefix{}, dirty: map[id.ID]struct{}{}}
+	s := &State{all: map[id.ID]*ban.Ban{}, of: map[id.ID]id.ID{}, ranges: map[id.ID]netip.Prefix{}}
+	s.Store = rows.NewStore("bans", rows.TableOf(rowBan, func(i id.ID) *ban.Ban { return s.all[i] }, func(_ id.ID, b *ban.Ban) { s.put(b) }))
+	return s
 }
 
 // Evolve applies one event.
@@ -64,11 +68,11 @@ func (s *State) Evolve(e *event.Event) {
 	switch b := body.Body.(type) {
 	case *ban.Event_Banned:
 		s.put(b.Banned)
-		s.dirty[id.FromBytes(b.Banned.Id)] = struct{}{}
+		s.Touch(rowBan, id.FromBytes(b.Banned.Id))
 	case *ban.Event_Lifted:
 		for _, raw := range b.Lifted.Ids {
 			s.drop(id.FromBytes(raw))
-			s.dirty[id.FromBytes(raw)] = struct{}{}
+			s.Touch(rowBan, id.FromBytes(raw))
 		}
 	}
 }
@@ -171,44 +175,13 @@ func (s *State) Wake() time.Time {
 	return time.UnixMilli(first).UTC()
 }
 
-// Dirty returns the rows that changed.
-func (s *State) Dirty() []entity.Row {
-	rows := make([]entity.Row, 0, len(s.dirty))
-	for i := range s.dirty {
-		row := entity.Row{Rest: i.Bytes()}
-		if b := s.all[i]; b != nil {
-			row.Value = entity.EncodeRow(b)
-		}
-		rows = append(rows, row)
-	}
-	slices.SortFunc(rows, func(a, b entity.Row) int { return bytes.Compare(a.Rest, b.Rest) })
-	clear(s.dirty)
-	return rows
-}
-
 // Head encodes what is in no other row.
-func (s *State) Head() []byte {
-	m := &ban.Head{Redacted: s.redacted}
-	m.ProtoReflect().SetUnknown(s.unknown)
-	return entity.EncodeRow(m)
-}
+func (s *State) Head() []byte { return s.EncodeHead(&ban.Head{Redacted: s.redacted}) }
 
 // LoadHead reads what Head returned.
 func (s *State) LoadHead(head []byte) error {
 	var m ban.Head
-	if err := m.UnmarshalVT(head); err != nil {
-		return fmt.Errorf("bans: head row: %w", err)
-	}
-	s.redacted, s.unknown = m.Redacted, m.ProtoReflect().GetUnknown()
-	return nil
-}
-
-// LoadRow reads a row that Dirty returned.
-func (s *State) LoadRow(rest, value []byte, _ bool) error {
-	b := &ban.Ban{}
-	if err := b.UnmarshalVT(value); err != nil || len(rest) != len(id.ID{}) || !bytes.Equal(rest, b.Id) {
-		return fmt.Errorf("bans: row %q: %v", rest, err)
-	}
-	s.put(b)
-	return nil
+	err := s.DecodeHead(head, &m)
+	s.redacted = m.Redacted
+	return err
 }

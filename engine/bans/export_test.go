@@ -3,6 +3,6 @@ package bans
 // TouchAll makes Dirty return every row.
 func (s *State) TouchAll() {
 	for i := range s.all {
-		s.dirty[i] = struct{}{}
+		s.Touch(rowBan, i)
 	}
 }
