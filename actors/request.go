@@ -12,7 +12,7 @@ import (
 // RequestKind is the kind of a request between nodes. The numbers are part of the protocol and must never change.
 type RequestKind uint32
 
-// Kinds of requests to other nodes.
+// Kinds of requests to other nodes. The queries of the package index have further kinds; a number is used only once in both.
 const (
 	Command       RequestKind = 1 // Body: a Command of the target; answered with its Reply
 	View          RequestKind = 2 // view of the target; answered with its View
@@ -27,13 +27,6 @@ const (
 	Purge   RequestKind = 38 // every node removes from its files what was deleted in the shard of the target
 	Release RequestKind = 10 // releases the target from quarantine; answered with 1 byte: 1 = it was in quarantine
 
-	List RequestKind = 11 // conversations of all shards that the node leads; Body: listing.Query; answered with a listing.Page
-
-	Search RequestKind = 26 // conversations with a text, of all shards that the node leads; Body: listing.Search; answered with a listing.Found
-	Report RequestKind = 30 // figures of all shards that the node leads; Body: report.Query; answered with a report.Answer
-
-	Audit  RequestKind = 370 // audit log of all shards that the node leads; Body: audit.Query; answered with an audit.Page
-	States RequestKind = 371 // states of the agents of all shards that the node leads; Body: audit.StatesQuery; answered with audit.States
 )
 
 // PeerRequests sends requests to the nodes that lead their shards. It is implemented by calls.Calls.
@@ -62,6 +55,7 @@ type Request struct {
 	Body   []byte       // depends on Kind
 	Within time.Duration
 	Doubt  bool   // an earlier attempt may have been executed; not sent to other nodes
+	Query  bool   // Kind is that of a Query; not sent to other nodes
 	Config uint64 // version of the configuration that the sender used; a node with an older one answers ErrBehind
 	Done   func(Response)
 }
@@ -74,10 +68,10 @@ func (r *Request) Repeatable() bool {
 // Reads reports whether the request changes nothing.
 func (r *Request) Reads() bool {
 	switch r.Kind {
-	case View, Configuration, Candidate, Log, Number, Status, List, Report, Search, Audit, States:
+	case View, Configuration, Candidate, Log, Number, Status:
 		return true
 	}
-	return false
+	return r.Query
 }
 
 // Response is the result of a request. Err is nil if the entity has decided, otherwise one of the errors of this package.

@@ -108,11 +108,12 @@ func (*idleBackend) Derive(_ string, value []byte) id.ID {
 	h := sha256.Sum256(value)
 	return id.FromBytes(h[:16])
 }
-func (*idleBackend) List(context.Context, *listing.Query) (*listing.Page, bool) {
-	return &listing.Page{}, false
-}
-func (*idleBackend) Report(context.Context, *report.Query) (*report.Answer, bool) {
-	return &report.Answer{}, false
+func (*idleBackend) Query(_ context.Context, q actors.Query) []event.Message {
+	shards := make([]uint32, id.Shards-1)
+	if _, list := q.NewAnswer().(*listing.Page); list {
+		return []event.Message{&listing.Page{Shards: shards}}
+	}
+	return []event.Message{&report.Answer{Shards: shards}}
 }
 func (*idleBackend) History(context.Context, actors.History) ([]event.Event, error) { return nil, nil }
 

@@ -9,6 +9,8 @@ import (
 	"testing/synctest"
 	"time"
 
+	"parley/actors"
+	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/listing"
 	"parley/engine/msg/conv"
@@ -49,18 +51,19 @@ func TestACustomerIsFoundAndRenamed(t *testing.T) {
 // many is a backend with a list of 10,000 conversations, each of another customer, the newest first.
 type many struct{ gateway.Backend }
 
-func (many) List(_ context.Context, q *listing.Query) (*listing.Page, bool) {
+func (many) Query(_ context.Context, list actors.Query) []event.Message {
+	q := list.For(nil).(*listing.Query)
 	from := 0
 	if q.After != nil {
 		from = int(q.After.Rank) + 1
 	}
-	p := &listing.Page{Total: 10_000}
+	p := &listing.Page{Total: 10_000, Version: listing.FieldsVersion, Shards: make([]uint32, id.Shards-1)}
 	for n := from; n < min(from+int(q.Limit), 10_000); n++ {
 		c := id.ID{14: byte(n >> 8), 15: byte(n), 0: 1}.Bytes()
 		p.Rows = append(p.Rows, &listing.Row{View: &conv.View{Id: c, Contact: c, Name: fmt.Sprintf("Customer %05d", n)}, Rank: int64(n)})
 	}
 	p.More = from+len(p.Rows) < 10_000
-	return p, false
+	return []event.Message{p}
 }
 
 func TestTheOldestOf10000CustomersIsFound(t *testing.T) {

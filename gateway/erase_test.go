@@ -163,7 +163,7 @@ func TestT36RetentionPeriod(t *testing.T) {
 			inbox := proto.CloneOf(r.backend.Config().Inbox(gatewaytest.Inbox))
 			inbox.RetentionDays = step.days
 			r.configure(&cfg.Command{Body: &cfg.Command_PutInbox{PutInbox: inbox}})
-			if erased, err := r.backend.EraseExpired(context.Background()); erased != step.want || err != nil {
+			if erased, err := r.backend.Eraser.EraseExpired(context.Background()); erased != step.want || err != nil {
 				t.Errorf("%d days: %d are erased, want %d: %v", step.days, erased, step.want, err)
 			}
 		}

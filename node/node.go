@@ -10,7 +10,6 @@ import (
 	"net/http"
 	"path/filepath"
 	"sync"
-	"sync/atomic"
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
@@ -23,7 +22,6 @@ import (
 	"parley/cluster/journal"
 	"parley/cluster/replica"
 	"parley/config"
-	"parley/engine/id"
 	"parley/gateway"
 	"parley/gateway/webpush"
 	"parley/internal/zone"
@@ -32,28 +30,29 @@ import (
 	"parley/node/keystore"
 	"parley/node/listen"
 	"parley/ops"
+	"parley/privacy"
 	"parley/web"
 )
 
 // Node is a running server: log, actors, indexes, gateway, e-mail and the two listeners.
 type Node struct {
-	opts         Options
-	conf         config.Config
-	log          *slog.Logger
-	core         *core.Core
-	replicas     *replica.Host
-	actors       *actornode.Node
-	peers        *peers // nil: this node is alone
-	gateway      *gateway.Gateway
-	admin        *admin.Server
-	sender       *send.Sender
-	checks       ops.Checks
-	server       *http.Server
-	stopOps      func() error
-	stopSweep    context.CancelFunc
-	stopMail     func()
-	purgedBefore [id.Shards]atomic.Uint64 // all nodes have purged the erasures before this log index
-	retention    sync.WaitGroup
+	opts      Options
+	conf      config.Config
+	log       *slog.Logger
+	core      *core.Core
+	replicas  *replica.Host
+	actors    *actornode.Node
+	peers     *peers // nil: this node is alone
+	gateway   *gateway.Gateway
+	admin     *admin.Server
+	sender    *send.Sender
+	checks    ops.Checks
+	server    *http.Server
+	stopOps   func() error
+	stopSweep context.CancelFunc
+	stopMail  func()
+	purges    *privacy.Purges
+	retention sync.WaitGroup
 }
 
 // stopWithin bounds each step of stopping, so that a client that does not read cannot keep a node running.
@@ -177,7 +176,7 @@ func (n *Node) startCore(ctx context.Context, registry prometheus.Registerer, m 
 	var sweeping context.Context
 	sweeping, n.stopSweep = context.WithCancel(context.Background())
 	go n.sweepFiles(sweeping)
-	n.retention.Go(func() { n.eraseExpired(sweeping) })
+	n.retention.Go(func() { n.core.Eraser.RunRetention(sweeping) })
 	n.checks.Add("shards", n.actors.Ready)
 	n.checks.Add("journal", func(context.Context) error { return n.replicas.Stats().Failed })
 	return nil
@@ -192,7 +191,6 @@ func (n *Node) openCore(store *journal.Store, registry prometheus.Registerer) (e
 	n.sender = send.New(changed(send.Options{Now: o.Now, Zone: zone.OrUTC, ChatURL: n.conf.PublicURL, Logger: n.log}, o.Mail))
 	a := actornode.Options{
 		Handlers: []actors.Handler{n.sender.Handler()},
-		Purges:   n.purges,
 		Types:    o.Types, Newest: uint32(o.NewestVersion), ClusterVersion: n.clusterVersion,
 		Now: o.Now, Rand: o.Rand, Logger: n.log, Registerer: registry,
 	}
@@ -203,7 +201,9 @@ func (n *Node) openCore(store *journal.Store, registry prometheus.Registerer) (e
 	if p := n.peers; p != nil {
 		a.Calls, a.Pushes, r.Transport, r.Holders = p.Calls, p.Pushes, &p.Raft, p.holders
 	}
+	n.purges = n.newPurges()
 	n.core, err = core.New(core.Options{
+		Purged: n.purges.Check,
 		Actors: a,
 		NewHost: func(w journal.Watcher) (_ core.Host, err error) {
 			r.Watcher = w
@@ -219,6 +219,7 @@ func (n *Node) openCore(store *journal.Store, registry prometheus.Registerer) (e
 		return err
 	}
 	n.actors, n.sender.Backend = n.core.Actors, n.core.Actors
+	n.purges.Log = n.replicas
 	return nil
 }
 
@@ -249,7 +250,7 @@ func LogFailure(log *slog.Logger, err error) {
 // serveOps serves metrics, health and the pages for operators.
 func (n *Node) serveOps(registry *prometheus.Registry) {
 	o := admin.Options{
-		Core: n.core, Replicas: n.replicas, Erasures: n.listErasures, Version: n.opts.Version, ClusterVersion: n.clusterVersion,
+		Core: n.core, Replicas: n.replicas, Erasures: n.core.Eraser.Erasures, Version: n.opts.Version, ClusterVersion: n.clusterVersion,
 		Now: n.opts.Now, Rand: n.opts.Rand, Logger: n.log,
 	}
 	if p := n.peers; p != nil {

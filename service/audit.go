@@ -12,6 +12,7 @@ import (
 	"parley/engine/msg/agt"
 	"parley/engine/msg/conv"
 	"parley/gateway/protocol"
+	"parley/index"
 	"parley/service/wire"
 )
 
@@ -61,7 +62,7 @@ func auditLog(ctx context.Context, x *Exec, b *protocol.Audit) (*protocol.AuditO
 	if bad != nil {
 		return nil, bad
 	}
-	page, partial := x.Backend.Audit(ctx, q)
+	page, partial := index.Audit.Ask(ctx, x.Backend, q)
 	ok := &protocol.AuditOK{Entries: []protocol.AuditEntry{}, Partial: partial}
 	for _, e := range page.Entries {
 		entry := wire.AuditEntry(e, x.Backend.Config())

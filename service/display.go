@@ -19,6 +19,7 @@ import (
 	"parley/engine/msg/que"
 	"parley/engine/report"
 	"parley/gateway/protocol"
+	"parley/index"
 	"parley/internal/zone"
 	"parley/service/wire"
 )
@@ -205,7 +206,7 @@ func (e *Env) figures(ctx context.Context, maker id.ID, names []string, now time
 		{"service_level", midnight, &ok.Today}, {"service_level", now.Add(-lately), &ok.Lately},
 		{"satisfaction", midnight, &ok.Satisfaction}, {"satisfaction", now.Add(-time.Hour), &ok.LastHour},
 	} {
-		a, partial := e.Backend.Report(ctx, &report.Query{Metric: of.metric, By: report.By_QUEUE, Viewer: maker.Bytes(), Bounds: []int64{of.since.UnixMilli(), now.UnixMilli() + 1}})
+		a, partial := index.Report.Ask(ctx, e.Backend, &report.Query{Metric: of.metric, By: report.By_QUEUE, Viewer: maker.Bytes(), Bounds: []int64{of.since.UnixMilli(), now.UnixMilli() + 1}})
 		if partial {
 			return nil, protocol.NewError(protocol.Busy)
 		}

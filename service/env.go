@@ -31,6 +31,8 @@ type Env struct {
 	// Confirm checks the current password before an agent replaces it by next. It computes too.
 	// Errors: password_needed, wrong_password.
 	Confirm func(ctx context.Context, agent id.ID, token []byte, present, next string) *protocol.Error
+	// Exporter collects what is stored about a customer.
+	Exporter Exporter
 	// Uses counts how often canned responses are used.
 	Uses *Uses
 	// Bans returns the customers, browsers and addresses that are refused.

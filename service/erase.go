@@ -16,6 +16,7 @@ import (
 	"parley/engine/msg/ctc"
 	"parley/engine/msg/era"
 	"parley/gateway/protocol"
+	"parley/index"
 )
 
 func erase(ctx context.Context, x *Exec, b *protocol.Erase) (plan, *protocol.Error) {
@@ -51,7 +52,7 @@ func (x *Exec) mayErase(ctx context.Context, customer *ctc.View) *protocol.Error
 	}
 	seen, hidden := 0, 0
 	for _, record := range records {
-		for v, err := range listing.All(&listing.Query{All: true, Contact: record}, func(q *listing.Query) (*listing.Page, bool) { return x.Backend.List(ctx, q) }) {
+		for v, err := range listing.All(&listing.Query{All: true, Contact: record}, func(q *listing.Query) (*listing.Page, bool) { return index.List.Ask(ctx, x.Backend, q) }) {
 			switch {
 			case err != nil:
 				return Fault(actors.ErrBusy)

@@ -4,14 +4,34 @@ import (
 	"cmp"
 	"context"
 	"reflect"
+	"time"
 
 	"parley/actors"
 	"parley/engine/id"
 	"parley/engine/msg/agt"
 	"parley/engine/msg/conv"
-	"parley/gateway/export"
 	"parley/gateway/protocol"
 )
+
+// ExportRequest says whose data is collected, and for whom.
+type ExportRequest struct {
+	Contact id.ID // any record of the customer
+	Reader  id.ID // the agent who asks
+	Notes   bool
+	Now     time.Time
+	// MayRead reports whether the reader may read a conversation. An error ends the export.
+	MayRead func(*conv.View) (bool, error)
+}
+
+// Exporter collects what is stored about a customer. It is implemented by privacy/export.
+type Exporter interface {
+	// Collect may block. Errors: those of Backend.View, Backend.History and ExportRequest.MayRead.
+	Collect(ctx context.Context, r ExportRequest) (*protocol.CustomerData, error)
+	// Page returns the data as HTML. An empty language is that of the customer. Errors: those of its template.
+	Page(data *protocol.CustomerData, language string) ([]byte, error)
+	// HasLanguage reports whether Page can use a language.
+	HasLanguage(language string) bool
+}
 
 // Download is the result of a command of the kind Exports: a file.
 type Download struct {
@@ -40,13 +60,13 @@ func exportContact(ctx context.Context, x *Exec, b *protocol.ExportContact) (*Do
 	var r reader
 	contact := r.id(id.Contact, "contact", b.Contact)
 	page := word(&r, "format", b.Format, map[string]bool{"": false, "json": false, "html": true})
-	if b.Language != "" && !export.Speaks(b.Language) {
+	if b.Language != "" && !x.Exporter.HasLanguage(b.Language) {
 		r.fail("language")
 	}
 	if r.err != nil {
 		return nil, r.err
 	}
-	data, failed := export.Collect(ctx, x.Backend, export.Request{Contact: contact, Reader: x.Caller.ID, Notes: b.Notes, Now: x.Now(), MayRead: x.readsForExport(ctx)})
+	data, failed := x.Exporter.Collect(ctx, ExportRequest{Contact: contact, Reader: x.Caller.ID, Notes: b.Notes, Now: x.Now(), MayRead: x.readsForExport(ctx)})
 	if failed != nil {
 		return nil, Fault(failed)
 	}
@@ -59,14 +79,14 @@ func exportContact(ctx context.Context, x *Exec, b *protocol.ExportContact) (*Do
 	}
 	file.Name += "." + cmp.Or(b.Format, "json")
 	if page {
-		if file.Page, failed = export.Page(data, b.Language); failed != nil {
+		if file.Page, failed = x.Exporter.Page(data, b.Language); failed != nil {
 			return nil, Fault(failed)
 		}
 	}
 	return file, x.noteExport(ctx, file.Name)
 }
 
-// readsForExport returns MayRead for export.Collect. If the answer is not known, the export fails, and does not leave a conversation out.
+// readsForExport returns MayRead for an ExportRequest. If the answer is not known, the export fails, and does not leave a conversation out.
 func (x *Exec) readsForExport(ctx context.Context) func(*conv.View) (bool, error) {
 	return func(v *conv.View) (bool, error) {
 		switch err := x.MayRead(ctx, x.Caller, v); {

@@ -9,6 +9,7 @@ import (
 	"parley/engine/id"
 	"parley/engine/listing"
 	"parley/gateway/protocol"
+	"parley/index"
 	"parley/service/wire"
 )
 
@@ -63,7 +64,7 @@ func (x *Exec) list(ctx context.Context, b *protocol.List) (*protocol.ListOK, *p
 			q.Queues = append(q.Queues, queue.Bytes())
 		}
 	}
-	page, partial := x.Backend.List(ctx, q)
+	page, partial := index.List.Ask(ctx, x.Backend, q)
 	ok := &protocol.ListOK{Rows: []protocol.ListRow{}, More: page.More, Total: int(page.Total), Partial: partial,
 		Counts: protocol.Counts{Mine: int(page.Mine), Unassigned: int(page.Unassigned), All: int(page.All)}}
 	for _, r := range page.Rows {

@@ -11,6 +11,7 @@ import (
 	"parley/engine/id"
 	"parley/engine/report"
 	"parley/gateway/protocol"
+	"parley/index"
 	"parley/internal/zone"
 )
 
@@ -31,7 +32,7 @@ func reportOn(ctx context.Context, x *Exec, b *protocol.Report) (*protocol.Repor
 		if q.Viewer = x.Caller.ID.Bytes(); q.Conversations > 0 {
 			q.Conversations++ // one more shows that others follow
 		}
-		a, partial := x.Backend.Report(ctx, q)
+		a, partial := index.Report.Ask(ctx, x.Backend, q)
 		counted = a.Conversations
 		return a, partial
 	})
@@ -73,7 +74,7 @@ func readNextCounted(text string) *report.Counted {
 	return &report.Counted{Value: int64(binary.BigEndian.Uint64(b)), At: int64(binary.BigEndian.Uint64(b[8:])), Conversation: b[16:]}
 }
 
-// Count makes a report of what count returns for its query. partial is as in backend.Backend.
+// Count makes a report of what count returns for its query. partial is as in index.Query.Ask.
 func Count(b *protocol.Report, config *centre.Config, now time.Time, count func(*report.Query) (a *report.Answer, partial bool)) (*protocol.ReportOK, *protocol.Error) {
 	at := zone.OrUTC(config.Settings.GetZone())
 	q, bad := reportQuery(b, at)

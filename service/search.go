@@ -15,6 +15,7 @@ import (
 	"parley/engine/msg/conv"
 	"parley/engine/spelling"
 	"parley/gateway/protocol"
+	"parley/index"
 	"parley/internal/zone"
 	"parley/service/wire"
 )
@@ -45,7 +46,7 @@ func search(ctx context.Context, x *Exec, b *protocol.Search) (*protocol.SearchO
 	if err := p.parse(b.Query); err != nil {
 		return nil, err
 	}
-	found, partial := x.Backend.Search(ctx, q)
+	found, partial := index.Search.Ask(ctx, x.Backend, q)
 	ok := &protocol.SearchOK{Hits: []protocol.Hit{}, Total: int(found.Total), Partial: partial, Behind: found.Behind, Missing: int(found.Missing)}
 	for _, h := range found.Hits {
 		ok.Hits = append(ok.Hits, wire.Hit(h, c))

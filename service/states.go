@@ -10,6 +10,7 @@ import (
 	"parley/engine/centre"
 	"parley/engine/id"
 	"parley/gateway/protocol"
+	"parley/index"
 	"parley/internal/zone"
 	"parley/service/wire"
 )
@@ -41,7 +42,7 @@ func states(ctx context.Context, x *Exec, b *protocol.States) (*protocol.StatesO
 			q.Agents = append(q.Agents, agent.Bytes())
 		}
 	}
-	found, partial := x.Backend.States(ctx, q)
+	found, partial := index.States.Ask(ctx, x.Backend, q)
 	all := map[id.ID][]*audit.State{}
 	for _, a := range found.Agents {
 		all[id.FromBytes(a.Agent)] = a.Within(b.Since)

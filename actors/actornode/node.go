@@ -8,7 +8,6 @@ import (
 	"crypto/sha256"
 	"encoding/binary"
 	"log/slog"
-	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -39,6 +38,7 @@ type Node struct {
 	options    Options
 	journal    Journal
 	types      map[id.Kind]*entity.Type
+	queries    map[actors.RequestKind]*actors.QueryHandler
 	log        *slog.Logger
 	now        func() time.Time // UTC in milliseconds, for decisions and deadlines
 	clock      func() time.Time // with a higher resolution, to measure durations for metrics
@@ -74,6 +74,10 @@ func New(o Options) (*Node, error) {
 		}
 		n.types[t.Kind] = &t
 	}
+	n.queries = map[actors.RequestKind]*actors.QueryHandler{}
+	for _, h := range o.Queries {
+		n.queries[h.Kind] = &h
+	}
 	n.settings.mu.config = &centre.Config{}
 	n.settings.mu.watchers = map[int]func(*centre.Config){}
 	n.ready.is = make(chan struct{})
@@ -90,7 +94,7 @@ func (n *Node) newHost() *shardactor.Host {
 	e.Node, e.Types, e.Derive, e.Log, e.Now, e.Clock = actorEnv{n}, n.types, n.Derive, n.log, n.now, n.clock
 	e.IDs, e.System, e.Dispatcher, e.Loaders = entityactor.NewIDs(o.Rand), mailbox.NewSystem(o.Logger), n.dispatcher, n.loaders
 	e.EntityCap, e.FlightCap, e.KeyCap, e.Newest, e.Faults = o.EntityCap, o.FlightCap, o.KeyCap, o.Newest, o.Faults
-	return &shardactor.Host{Host: e, ShardNode: actorEnv{n}, Files: files{n}, Copiers: mailbox.NewWorkers(copiers), Handlers: shardactor.NewHandlers(append(slices.Clip(o.Handlers), n.eraser(), n.completer())),
+	return &shardactor.Host{Host: e, ShardNode: actorEnv{n}, Files: files{n}, Copiers: mailbox.NewWorkers(copiers), Handlers: shardactor.NewHandlers(o.Handlers),
 		Metrics: shardactor.NewMetrics(o.Registerer), ShardCap: o.ShardCap, Idle: o.Idle}
 }
 

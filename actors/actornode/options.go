@@ -24,12 +24,7 @@ type Options struct {
 	Logger     *slog.Logger          // nil: messages are discarded
 	Registerer prometheus.Registerer // nil: metrics are collected but not published
 	Calls      actors.PeerRequests   // sends requests to shards that other nodes lead; nil: this is the only node
-
-	Conversations Conversations // answers queries about all conversations; nil: lists are empty and marked as partial
-	Reports       Reports       // answers queries about figures; nil: reports are empty and marked as partial
-	Texts         Texts         // finds conversations by their text; nil: nothing is found, and results are marked as partial
-	AuditLog      AuditLog      // answers queries about the audit log; nil: it is empty and marked as partial
-	Purges        Purges        // for the receipts of erasures; nil: they wait for no node
+	Queries    []actors.QueryHandler // at most one per kind; for a query without a handler, the shards of this node are left out
 
 	Pushes actors.Pushes // connects to subscriptions and sessions of shards that other nodes lead; nil: this is the only node
 
@@ -97,6 +92,13 @@ func (o *Options) Validate() error {
 		}
 		kinds[h.Kind] = true
 		errs = append(errs, h.Retry.Validate())
+	}
+	queries := map[actors.RequestKind]bool{}
+	for _, h := range o.Queries {
+		if queries[h.Kind] {
+			errs = append(errs, fmt.Errorf("actors: Queries: kind %d of %s is taken", h.Kind, h.Name))
+		}
+		queries[h.Kind] = true
 	}
 	return errors.Join(errs...)
 }

@@ -22,6 +22,7 @@ import (
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/internal/randtest"
+	"parley/privacy"
 )
 
 // rig is a node with its log in memory, inside a synctest bubble.
@@ -58,10 +59,13 @@ func (r *rig) start() {
 	if r.opts != nil {
 		r.opts(&o)
 	}
+	eraser := privacy.New(privacy.Options{Now: o.Now})
+	o.Handlers = append(eraser.Handlers(), o.Handlers...)
 	n, err := actornode.New(o)
 	if err != nil {
 		r.t.Fatal(err)
 	}
+	eraser.Use(n)
 	r.node = n
 	jo := journaltest.Options(r.fs)
 	jo.Now, jo.Rand = time.Now, randtest.New(7)

@@ -52,16 +52,9 @@ func (n *Node) serve(r actors.Request) error {
 		return n.serveNumber(r)
 	case actors.News:
 		return n.serveCandidate(l, r)
-	case actors.List:
-		return n.serveList(r)
-	case actors.Report:
-		return n.serveReport(r)
-	case actors.Search:
-		return n.serveSearch(r)
-	case actors.Audit:
-		return n.serveAudit(r)
-	case actors.States:
-		return n.serveStates(r)
+	}
+	if h := n.queries[r.Kind]; h != nil {
+		return n.serveQuery(h, r)
 	}
 	if shard, known := cfg.Shard(r.Target); !known || n.types[r.Target.Kind] == nil {
 		return entity.ErrUnknownEntity

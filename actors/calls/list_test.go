@@ -7,11 +7,13 @@ import (
 	"testing"
 	"time"
 
+	"parley/actors"
 	"parley/actors/actornode"
 	"parley/actors/internal/threenodes"
 	"parley/engine/id"
 	"parley/engine/listing"
 	"parley/engine/msg/conv"
+	"parley/index"
 )
 
 // fakeIndex is an index with one conversation in each shard, and counts who was asked.
@@ -37,11 +39,13 @@ func TestListOfAllNodes(t *testing.T) {
 	shelves := map[id.ID]*fakeIndex{}
 	put := func(n *threenodes.Node, o *actornode.Options) {
 		s := &fakeIndex{}
-		shelves[n.ID], o.Conversations = s, s
+		shelves[n.ID], o.Queries = s, []actors.QueryHandler{index.List.Handler(s.Query)}
 	}
 	threenodes.Run(t, threenodes.Options{Seed: 11, Before: put}, func(c *threenodes.Cluster) {
 		a := c.Nodes[0]
-		list := func() (*listing.Page, bool) { return a.Actors.List(context.Background(), &listing.Query{Limit: 10}) }
+		list := func() (*listing.Page, bool) {
+			return index.List.Ask(context.Background(), a.Actors, &listing.Query{Limit: 10})
+		}
 		p, partial := list()
 		if partial || p.Total != id.Shards-1 || len(p.Rows) != 10 || !p.More {
 			t.Fatalf("%d of %d rows, more %v, partial %v", len(p.Rows), p.Total, p.More, partial)

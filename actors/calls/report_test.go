@@ -26,6 +26,7 @@ import (
 	"parley/engine/msg/ctc"
 	"parley/engine/org"
 	"parley/engine/report"
+	"parley/index"
 	reportindex "parley/index/report"
 	"parley/internal/zone"
 )
@@ -67,7 +68,8 @@ func TestReportsOfAllNodesAreThoseOfTheRecount(t *testing.T) {
 			CatchUp: func(ctx context.Context) []uint16 { return r.feed.CatchUp(ctx, reportindex.Name) }}); err != nil {
 			n.T.Fatal(err)
 		}
-		o.Reports, o.Now = r.index, func() time.Time { return time.Now().Add(ahead + time.Duration(r.skew.Load())) }
+		o.Queries = []actors.QueryHandler{index.Report.Handler(r.index.Report)}
+		o.Now = func() time.Time { return time.Now().Add(ahead + time.Duration(r.skew.Load())) }
 	}
 	threenodes.Run(t, threenodes.Options{Seed: 16, Before: before}, func(c *threenodes.Cluster) {
 		d.Cluster = c
@@ -240,7 +242,7 @@ func (d *reportDay) compare(when string) map[string]uint64 {
 			}
 			q := &report.Query{Metric: m.Name, By: by, Bounds: bounds, Viewer: reportSupervisor.Bytes()}
 			d.Eventually("a complete report", time.Minute, func() bool {
-				got, partial := n.Actors.Report(d.T.Context(), q)
+				got, partial := index.Report.Ask(d.T.Context(), n.Actors, q)
 				if partial {
 					return false
 				}

@@ -21,6 +21,7 @@ import (
 	"parley/index/search"
 	"parley/internal/randtest"
 	"parley/node/core"
+	"parley/privacy"
 )
 
 // Options are what tests may want otherwise. The zero value is a node with the centre of Seed.
@@ -39,6 +40,7 @@ type Node struct {
 	Backend
 	t        testing.TB
 	Texts    *search.Index // nil without lists
+	Eraser   *privacy.Eraser
 	stop     func()
 	contacts sync.Map // of the conversations that Write was called for
 }
@@ -102,7 +104,7 @@ func start(o Options) (*Node, error) {
 	if err != nil {
 		return nil, err
 	}
-	n := &Node{Backend: Backend{Node: c.Actors}, Texts: c.Search}
+	n := &Node{Backend: Backend{Node: c.Actors}, Texts: c.Search, Eraser: c.Eraser}
 	n.stop = sync.OnceFunc(func() {
 		ctx, cancel := context.WithTimeout(context.Background(), 3*time.Second)
 		defer cancel()

@@ -11,6 +11,7 @@ import (
 	"parley/engine/msg/agt"
 	"parley/engine/msg/conv"
 	"parley/gateway/protocol"
+	"parley/index"
 )
 
 // findParked finds the agent's parked conversations. The agent's entity does not know them, because they take no capacity.
@@ -23,7 +24,7 @@ func (s *Session) findParked(again time.Duration) {
 	defer cancel()
 	self := s.caller.Load().ID.Bytes()
 	for _, status := range [...]conv.Status{conv.Status_PENDING, conv.Status_ON_HOLD, conv.Status_SNOOZED} {
-		page, partial := s.server.Env.Backend.List(ctx, &listing.Query{Viewer: self, Owner: self, Status: status, Limit: listing.MaxLimit, Readable: true})
+		page, partial := index.List.Ask(ctx, s.server.Env.Backend, &listing.Query{Viewer: self, Owner: self, Status: status, Limit: listing.MaxLimit, Readable: true})
 		missing = missing || partial
 		for _, r := range page.Rows {
 			s.mayBeParked(id.FromBytes(r.View.Id))

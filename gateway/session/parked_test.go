@@ -6,6 +6,8 @@ import (
 	"testing"
 	"testing/synctest"
 
+	"parley/actors"
+	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/listing"
 	"parley/engine/msg/conv"
@@ -23,11 +25,12 @@ type listBackend struct {
 	partial      atomic.Int32
 }
 
-func (b *listBackend) List(context.Context, *listing.Query) (*listing.Page, bool) {
+func (b *listBackend) Query(context.Context, actors.Query) []event.Message {
 	if b.partial.Add(-1) >= 0 {
-		return &listing.Page{}, true
+		return nil
 	}
-	return &listing.Page{Rows: []*listing.Row{{View: &conv.View{Id: b.conversation}}}}, false
+	rows := []*listing.Row{{View: &conv.View{Id: b.conversation}}}
+	return []event.Message{&listing.Page{Rows: rows, Shards: make([]uint32, id.Shards-1)}}
 }
 
 // An agent who connects while a part of the cluster does not answer gets the parked conversations later.

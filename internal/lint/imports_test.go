@@ -7,19 +7,21 @@ import (
 	"testing"
 )
 
-// mayImport is the one way of imports between rooms: cmd -> node -> gateway, channel -> service -> actors -> cluster -> engine, with bench beside.
-// A room may always import itself. The service states the interface it needs (service/backend) in the actors' message
-// types, and node hands it the actors that fulfil it.
+// mayImport is the one way of imports between rooms: cmd -> node -> channel -> gateway -> privacy -> service -> index -> actors ->
+// cluster -> engine, with bench beside. A room may always import itself. The service states the interface it needs (service/backend) in the
+// actors' message types, and node hands it the actors that fulfil it.
 var mayImport = map[string][]string{
 	"engine":  {},
 	"cluster": {"engine"},
 	"actors":  {"engine", "cluster"},
 	"index":   {"engine", "cluster", "actors"},
-	"service": {"engine", "actors", "gateway"},
-	"gateway": {"engine", "actors", "service"},
-	"client":  {"engine", "gateway"},
-	"channel": {"engine", "cluster", "actors", "service", "gateway"}, // the types of the protocol, and the store of files
-	"node":    {"engine", "cluster", "index", "actors", "service", "gateway", "channel", "web", "config", "ops"},
+	protocol:  {"engine"},
+	"service": {"engine", "actors", "index", protocol},
+	"privacy": {"engine", "cluster", "actors", "index", protocol, "service"},
+	"gateway": {"engine", "actors", "index", protocol, "service", "privacy"},
+	"client":  {"engine", protocol},
+	"channel": {"engine", "cluster", "actors", "index", "service", "gateway"}, // the types of the protocol, and the store of files
+	"node":    {"engine", "cluster", "index", "actors", "service", "privacy", "gateway", "channel", "web", "config", "ops"},
 	"bench":   {"engine", "gateway", "client", "ops"},
 	"demo":    {"engine", "actors", "service", "gateway", "client", "bench"}, // a seeded centre and its customers
 	"docs":    {},                                                            // the pages of /help, embedded
@@ -27,7 +29,20 @@ var mayImport = map[string][]string{
 	"config":  {},
 	"ops":     {},
 	"tools":   {}, // a module of its own: programs that build a release
-	"cmd":     {"engine", "cluster", "actors", "index", "service", "gateway", "client", "channel", "node", "bench", "demo", "web", "config", "ops"},
+	"cmd":     {"engine", "cluster", "actors", "index", "service", "privacy", "gateway", "client", "channel", "node", "bench", "demo", "web", "config", "ops"},
+}
+
+// protocol counts as a room of its own. It has the public types of the protocol, and stays in gateway because other programs import
+// it. A room that may import gateway may import it too.
+const protocol = "gateway/protocol"
+
+// roomOf returns the room of a package or a file.
+func roomOf(p string) string {
+	if under(p, protocol) {
+		return protocol
+	}
+	room, _, _ := strings.Cut(p, "/")
+	return room
 }
 
 // owners may import what nobody else may. The value lists path prefixes of ours; a module's own sub-packages count
@@ -80,9 +95,10 @@ func breaches(s source) []string {
 
 func breach(s source, p string) string {
 	if inner, ok := strings.CutPrefix(p, "parley/"); ok {
-		room, _, _ := strings.Cut(inner, "/")
-		if room != s.room() && room != "internal" && !slices.Contains(mayImport[s.room()], room) {
-			return "imports point one way, and not from " + s.room() + " to " + room
+		from, to := roomOf(s.path), roomOf(inner)
+		allowed := slices.Contains(mayImport[from], to) || to == protocol && slices.Contains(mayImport[from], "gateway")
+		if to != from && to != "internal" && !allowed {
+			return "imports point one way, and not from " + from + " to " + to
 		}
 		return ""
 	}
@@ -144,6 +160,21 @@ func TestImportsPointOneWay(t *testing.T) {
 	}
 }
 
+func TestRoomsDoNotImportEachOther(t *testing.T) {
+	var visit func(path []string)
+	visit = func(path []string) {
+		for _, next := range mayImport[path[len(path)-1]] {
+			if slices.Contains(path, next) {
+				t.Fatalf("mayImport has a cycle: %s -> %s", strings.Join(path, " -> "), next)
+			}
+			visit(append(slices.Clip(path), next))
+		}
+	}
+	for room := range mayImport {
+		visit([]string{room})
+	}
+}
+
 func TestEngineIsPure(t *testing.T) {
 	for _, s := range sources(t) {
 		if s.room() == "engine" && !s.generated {
@@ -172,6 +203,11 @@ func TestRulesCatchPlantedBreaches(t *testing.T) {
 		{"cluster/journal/x.go", `import "github.com/cockroachdb/pebble/v2"`, 0},
 		{"cluster/journal/x.go", `import "parley/actors"`, 1},
 		{"gateway/hub/x.go", `import "github.com/asynkron/protoactor-go/actor"`, 1},
+		{"service/x.go", `import "parley/gateway/protocol"`, 0},
+		{"service/x.go", `import "parley/gateway/hub"`, 1},
+		{"service/x.go", `import "parley/privacy/export"`, 1},
+		{"gateway/protocol/x.go", `import "parley/service"`, 1},
+		{"actors/x.go", `import "parley/index"`, 1},
 		{"cmd/parley/x.go", `import "parley/actors"`, 0},
 		{"engine/queue/x.go", "import \"time\"\nfunc f() { go f(); time.Sleep(1); var c chan int; _ = c }", 3},
 	} {

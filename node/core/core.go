@@ -9,10 +9,11 @@ import (
 	"parley/actors/actornode"
 	"parley/cluster/feed"
 	"parley/cluster/journal"
+	"parley/engine/msg/era"
 	"parley/index/list"
 	"parley/index/search"
+	"parley/privacy"
 )
-
 
 // Host is the log of a node. It is implemented by replica.Host, and by journaltest.Host for tests without Raft.
 type Host interface {
@@ -30,17 +31,20 @@ type Options struct {
 	NewHost func(journal.Watcher) (Host, error)
 	// Indexes is nil for a node without indexes and without a feed.
 	Indexes *Indexes
+	// Purged is as in privacy.Options.
+	Purged func(context.Context) (done, waiting []*era.Node, err error)
 }
 
 // Core is the actors and indexes of one node, on its log.
 type Core struct {
 	Actors *actornode.Node
+	Eraser *privacy.Eraser
 	Feed   *feed.Feed    // nil without indexes
 	List   *list.Index   // nil without indexes
 	Search *search.Index // nil without indexes
 
 	host    Host
-	indexes []index
+	indexes []storedIndex
 }
 
 // New opens indexes, actors, log and feed. Nothing is applied or proposed before Start. The Core owns the host that NewHost has returned, and
@@ -53,9 +57,12 @@ func New(o Options) (*Core, error) {
 			return nil, errors.Join(err, c.closeIndexes())
 		}
 	}
+	c.Eraser = privacy.New(privacy.Options{Now: o.Actors.Now, Logger: o.Actors.Logger, List: c.List.Query, Purged: o.Purged})
+	o.Actors.Handlers = append(c.Eraser.Handlers(), o.Actors.Handlers...)
 	if c.Actors, err = actornode.New(o.Actors); err != nil {
 		return nil, errors.Join(err, c.closeIndexes())
 	}
+	c.Eraser.Use(c.Actors)
 	if c.host, err = o.NewHost(c.Actors.Watcher()); err != nil {
 		return nil, errors.Join(err, c.closeIndexes())
 	}

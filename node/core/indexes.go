@@ -7,12 +7,14 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
+	"parley/actors"
 	"parley/actors/actornode"
 	"parley/actors/entityactor"
 	"parley/cluster/feed"
 	"parley/cluster/journal"
 	"parley/engine/centre"
 	"parley/engine/id"
+	"parley/index"
 	"parley/index/audit"
 	"parley/index/list"
 	"parley/index/report"
@@ -29,8 +31,8 @@ type Indexes struct {
 	Deliveries []feed.Delivery           // further consumers of the feed
 }
 
-// index is a consumer of the feed that has a store.
-type index interface {
+// storedIndex is a consumer of the feed that has a store.
+type storedIndex interface {
 	feed.Index
 	Close() error
 }
@@ -42,13 +44,16 @@ func (c *Core) openIndexes(o *Indexes, a *actornode.Options) (err error) {
 	catchUp := func(name string) func(context.Context) []uint16 {
 		return func(ctx context.Context) []uint16 { return c.Feed.CatchUp(ctx, name) }
 	}
+	add := func(i storedIndex, queries ...actors.QueryHandler) {
+		c.indexes, a.Queries = append(c.indexes, i), append(a.Queries, queries...)
+	}
 	c.List, err = list.Open(list.Options{
 		Dir: dir(list.Name), FS: o.FS, Log: o.Log, Now: a.Now, Logger: a.Logger, Config: config, ClusterVersion: a.ClusterVersion, CatchUp: catchUp(list.Name),
 	})
 	if err != nil {
 		return err
 	}
-	c.indexes, a.Conversations = append(c.indexes, c.List), c.List
+	add(c.List, index.List.Handler(c.List.Query))
 
 	reports, err := report.Open(report.Options{
 		Dir: dir(report.Name), FS: o.FS, Log: o.Log, Logger: a.Logger, Config: config, ClusterVersion: a.ClusterVersion, CatchUp: catchUp(report.Name),
@@ -56,7 +61,7 @@ func (c *Core) openIndexes(o *Indexes, a *actornode.Options) (err error) {
 	if err != nil {
 		return err
 	}
-	c.indexes, a.Reports = append(c.indexes, reports), reports
+	add(reports, index.Report.Handler(reports.Report))
 
 	texts := search.Options{
 		Log: o.Log, Now: a.Now, Logger: a.Logger, Config: config, Restart: func() { c.Feed.Restart(search.Name) },
@@ -70,7 +75,7 @@ func (c *Core) openIndexes(o *Indexes, a *actornode.Options) (err error) {
 	if c.Search, err = search.Open(texts); err != nil {
 		return err
 	}
-	c.indexes, a.Texts = append(c.indexes, c.Search), c.Search
+	add(c.Search, index.Search.Handler(c.Search.Search))
 
 	auditLog, err := audit.Open(audit.Options{
 		Dir: dir(audit.Name), FS: o.FS, Log: o.Log, Logger: a.Logger, ClusterVersion: a.ClusterVersion, CatchUp: catchUp(audit.Name),
@@ -78,7 +83,7 @@ func (c *Core) openIndexes(o *Indexes, a *actornode.Options) (err error) {
 	if err != nil {
 		return err
 	}
-	c.indexes, a.AuditLog = append(c.indexes, auditLog), auditLog
+	add(auditLog, index.Audit.Handler(auditLog.Audit), index.States.Handler(auditLog.States))
 	return nil
 }
 
@@ -98,4 +103,11 @@ func (c *Core) openFeed(o *Indexes, a *actornode.Options) (err error) {
 		err = errors.Join(err, c.Feed.AddDelivery(d))
 	}
 	return err
+}
+
+// IndexesPurged reports whether the files of the indexes contain no text that is erased in this node's replicas. It waits for the
+// indexes until ctx ends.
+func (c *Core) IndexesPurged(ctx context.Context) bool {
+	behind := len(c.Feed.CatchUp(ctx, list.Name)) + len(c.Feed.CatchUp(ctx, search.Name))
+	return behind == 0 && !c.List.Erasing() && !c.Search.Erasing()
 }

@@ -5,12 +5,9 @@ import (
 	"context"
 
 	"parley/actors"
-	"parley/engine/audit"
 	"parley/engine/centre"
 	"parley/engine/event"
 	"parley/engine/id"
-	"parley/engine/listing"
-	"parley/engine/report"
 )
 
 // Backend runs the entities of a contact centre. All methods may be called from any goroutine at any time.
@@ -32,16 +29,8 @@ type Backend interface {
 	History(ctx context.Context, h actors.History) ([]event.Event, error)
 	// Find returns the conversation of the number that people see; it may block. Errors: as View.
 	Find(ctx context.Context, number uint64) (id.Ref, error)
-	// List returns a page of conversations; it may block. partial: the conversations of nodes that did not answer are missing.
-	List(ctx context.Context, q *listing.Query) (page *listing.Page, partial bool)
-	// Report counts a figure; it may block. partial: as List.
-	Report(ctx context.Context, q *report.Query) (a *report.Answer, partial bool)
-	// Search returns a page of the conversations that contain a text; it may block. partial is as in List.
-	Search(ctx context.Context, q *listing.Search) (found *listing.Found, partial bool)
-	// Audit returns a page of the audit log; it may block. partial: as List.
-	Audit(ctx context.Context, q *audit.Query) (page *audit.Page, partial bool)
-	// States returns what agents did in a time; it may block. partial: as List.
-	States(ctx context.Context, q *audit.StatesQuery) (a *audit.States, partial bool)
+	// Query asks the indexes of all nodes; it may block. It is called through the queries of the package index, such as index.List.
+	Query(ctx context.Context, q actors.Query) []event.Message
 	// Beat passes the list of all sessions of this gateway. It is called every 5 s.
 	Beat(live []actors.SessionPair)
 	// Config returns the present configuration. It is never nil and must not be changed.

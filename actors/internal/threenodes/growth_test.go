@@ -12,6 +12,7 @@ import (
 	"testing"
 	"time"
 
+	"parley/actors"
 	"parley/actors/actornode"
 	"parley/actors/internal/threenodes"
 	"parley/cluster/link"
@@ -22,6 +23,7 @@ import (
 	"parley/engine/msg/cfg"
 	"parley/engine/msg/conv"
 	"parley/engine/org"
+	"parley/index"
 )
 
 var nodesFlag = flag.Int("growth.nodes", 5, "nodes that TestGrowth compares with three, at most 26")
@@ -80,7 +82,9 @@ func TestGrowth(t *testing.T) {
 func measure(t *testing.T, nodes int) (got costs) {
 	questions := make(chan int, id.Shards)
 	o := threenodes.Options{Nodes: nodes, Seed: 1, Placed: true, Shape: memnet.Shape{Delay: 400 * time.Microsecond},
-		Before: func(_ *threenodes.Node, o *actornode.Options) { o.Conversations = countingIndex(questions) }}
+		Before: func(_ *threenodes.Node, o *actornode.Options) {
+			o.Queries = []actors.QueryHandler{index.List.Handler(countingIndex(questions).Query)}
+		}}
 	threenodes.Run(t, o, func(c *threenodes.Cluster) {
 		c.Nodes[0].Seed(3)
 		c.Balance()
@@ -136,7 +140,7 @@ func (asked countingIndex) Query(q *listing.Query) (*listing.Page, error) {
 
 func (k *costs) measureList(c *threenodes.Cluster, questions chan int) {
 	began := time.Now()
-	if p, partial := c.Nodes[0].Actors.List(context.Background(), &listing.Query{Limit: 50}); partial || len(p.Rows) != 50 {
+	if p, partial := index.List.Ask(context.Background(), c.Nodes[0].Actors, &listing.Query{Limit: 50}); partial || len(p.Rows) != 50 {
 		c.T.Fatalf("a list has %d rows, partial %v", len(p.Rows), partial)
 	}
 	k.listTime, k.listQuestions = time.Since(began), len(questions)

@@ -1,4 +1,4 @@
-package actornode
+package privacy
 
 import (
 	"bytes"
@@ -25,21 +25,18 @@ import (
 	"parley/engine/msg/conv"
 	"parley/engine/msg/ctc"
 	"parley/engine/msg/era"
+	"parley/index"
 )
 
-// Purges asks all nodes of the cluster whether their files may still contain text that was erased before the call. A node that does not
-// answer is waiting. It may block.
-type Purges func(ctx context.Context) (done, waiting []*era.Node, err error)
-
 // errIncomplete has the effect repeated, because a step of an erasure is under way.
-var errIncomplete = errors.New("actors: erasures are not complete")
+var errIncomplete = errors.New("privacy: erasures are not complete")
 
-// completer returns the handler of the register's effect. It is repeated until all receipts are complete, which takes as long as a node is down.
-func (n *Node) completer() actors.Handler {
+// receiptHandler returns the handler of the register's effect. It is repeated until all receipts are complete, which takes as long as a node is down.
+func (x *Eraser) receiptHandler() actors.Handler {
 	return actors.Handler{
 		Kind: id.Receipt, Command: func() event.Message { return &era.Complete{} },
 		Do: func(ctx context.Context, _ id.Ref, _ uint64, _ entity.Send) (event.Message, error) {
-			if err := n.complete(ctx); err != nil {
+			if err := x.complete(ctx); err != nil {
 				return nil, errors.New(err.Error()) // a refusal would end the effect
 			}
 			return nil, nil
@@ -49,29 +46,29 @@ func (n *Node) completer() actors.Handler {
 }
 
 // complete advances the pending erasures, and then records which nodes have purged the redacted ones. Every step can be repeated.
-func (n *Node) complete(ctx context.Context) error {
-	m, err := n.View(ctx, erasures.Register)
+func (x *Eraser) complete(ctx context.Context) error {
+	m, err := x.node.View(ctx, erasures.Register)
 	if err != nil {
 		return err
 	}
 	v := m.(*era.View)
-	redacted, failed := n.redactAll(ctx, v.Pending)
+	redacted, failed := x.redactAll(ctx, v.Pending)
 	if len(redacted) > 0 {
-		if err := n.Do(ctx, erasures.Register, &era.Command{Body: &era.Command_Redacted{Redacted: &era.Redacted{Erasures: redacted}}}); err != nil {
+		if err := x.node.Do(ctx, erasures.Register, &era.Command{Body: &era.Command_Redacted{Redacted: &era.Redacted{Erasures: redacted}}}); err != nil {
 			return err
 		}
-		return n.complete(ctx)
+		return x.complete(ctx)
 	}
 	if erasures.Purged(v.Head) {
 		return failed
 	}
 	checked := &era.Checked{Seq: v.Head.Redacted}
-	if n.options.Purges != nil {
-		if checked.Done, checked.Waiting, err = n.options.Purges(ctx); err != nil {
+	if x.opts.Purged != nil {
+		if checked.Done, checked.Waiting, err = x.opts.Purged(ctx); err != nil {
 			return err
 		}
 	}
-	err = n.Do(ctx, erasures.Register, &era.Command{Body: &era.Command_Checked{Checked: checked}})
+	err = x.node.Do(ctx, erasures.Register, &era.Command{Body: &era.Command_Checked{Checked: checked}})
 	return cmp.Or(failed, err, errIncomplete) // the next attempt sees whether erasures were recorded meanwhile
 }
 
@@ -79,14 +76,14 @@ func (n *Node) complete(ctx context.Context) error {
 const redactWithin = 40 * time.Second
 
 // redactAll returns the erasures that are redacted, and why the first of the others is not.
-func (n *Node) redactAll(ctx context.Context, pending []*era.Erasure) (redacted []*era.Erasure, first error) {
+func (x *Eraser) redactAll(ctx context.Context, pending []*era.Erasure) (redacted []*era.Erasure, first error) {
 	ctx, cancel := context.WithTimeout(ctx, redactWithin)
 	defer cancel()
 	errs := make([]error, len(pending))
 	var all sync.WaitGroup
 	for i, e := range pending {
 		pending[i] = proto.CloneOf(e)
-		all.Go(func() { errs[i] = n.redact(ctx, pending[i]) })
+		all.Go(func() { errs[i] = x.redact(ctx, pending[i]) })
 	}
 	all.Wait()
 	for i, err := range errs {
@@ -101,12 +98,12 @@ func (n *Node) redactAll(ctx context.Context, pending []*era.Erasure) (redacted 
 
 // redact has all entities of an erasure erased, and adds to the entry what it has found. Errors: errIncomplete while some of them still have
 // text in their events, and those of Do.
-func (n *Node) redact(ctx context.Context, e *era.Erasure) error {
+func (x *Eraser) redact(ctx context.Context, e *era.Erasure) error {
 	if len(e.Contacts) == 0 {
 		e.Conversations = 1
-		return n.eraseAll(ctx, eraseConversation(e.Why), erasures.Target(e))
+		return x.eraseAll(ctx, eraseConversation(e.Why), erasures.Target(e))
 	}
-	if err := n.addJoined(ctx, e); err != nil {
+	if err := x.addJoined(ctx, e); err != nil {
 		return err
 	}
 	var records, unerased, erased []id.Ref
@@ -114,11 +111,11 @@ func (n *Node) redact(ctx context.Context, e *era.Erasure) error {
 		records = append(records, id.Ref{Kind: id.Contact, ID: id.FromBytes(c)})
 	}
 	// The records come first. Then no conversation begins with the customer's name any more, and the index has all that did.
-	if err := n.eraseAll(ctx, &ctc.Command{Body: &ctc.Command_Erase{Erase: &ctc.Erase{At: e.At}}}, records...); err != nil {
+	if err := x.eraseAll(ctx, &ctc.Command{Body: &ctc.Command_Erase{Erase: &ctc.Erase{At: e.At}}}, records...); err != nil {
 		return err
 	}
 	for _, c := range e.Contacts {
-		for v, err := range listing.All(&listing.Query{All: true, Contact: c}, func(q *listing.Query) (*listing.Page, bool) { return n.List(ctx, q) }) {
+		for v, err := range listing.All(&listing.Query{All: true, Contact: c}, func(q *listing.Query) (*listing.Page, bool) { return index.List.Ask(ctx, x.node, q) }) {
 			if err != nil {
 				return err
 			}
@@ -137,17 +134,20 @@ func (n *Node) redact(ctx context.Context, e *era.Erasure) error {
 			}
 		}
 	}
-	if err := cmp.Or(n.eraseAll(ctx, eraseConversation(conv.EraseWhy_WITH_CUSTOMER), unerased...), n.eraseAll(ctx, nil, erased...)); err != nil {
+	if err := cmp.Or(x.eraseAll(ctx, eraseConversation(conv.EraseWhy_WITH_CUSTOMER), unerased...), x.eraseAll(ctx, nil, erased...)); err != nil {
 		return err
 	}
-	return n.redacted(ctx, bans.All)
+	return x.redacted(ctx, bans.All)
 }
 
+// historyPage is how many events are read at a time.
+const historyPage = 1000
+
 // addJoined adds the anonymous records that the customer's record has taken over at a sign-in.
-func (n *Node) addJoined(ctx context.Context, e *era.Erasure) error {
-	h := actors.History{Target: erasures.Target(e), Limit: maxHistory}
+func (x *Eraser) addJoined(ctx context.Context, e *era.Erasure) error {
+	h := actors.History{Target: erasures.Target(e), Limit: historyPage}
 	for {
-		events, err := n.History(ctx, h)
+		events, err := x.node.History(ctx, h)
 		if err != nil {
 			return err
 		}
@@ -161,7 +161,7 @@ func (n *Node) addJoined(ctx context.Context, e *era.Erasure) error {
 		if len(events) < h.Limit {
 			return nil
 		}
-		nextPage(&h, events)
+		h.After = events[len(events)-1].Seq
 	}
 }
 
@@ -174,7 +174,7 @@ const eraseAtOnce = 16
 
 // eraseAll sends a command that erases to entities, or only asks how far they are if it is nil. One that fails does not hold up the others. Those
 // that do not exist, as after a restore, count as erased. Errors: as redact.
-func (n *Node) eraseAll(ctx context.Context, erase event.Message, all ...id.Ref) error {
+func (x *Eraser) eraseAll(ctx context.Context, erase event.Message, all ...id.Ref) error {
 	var group errgroup.Group
 	group.SetLimit(eraseAtOnce)
 	for _, r := range all {
@@ -183,10 +183,10 @@ func (n *Node) eraseAll(ctx context.Context, erase event.Message, all ...id.Ref)
 		}
 		group.Go(func() (err error) {
 			if erase != nil {
-				err = n.Do(ctx, r, erase)
+				err = x.node.Do(ctx, r, erase)
 			}
 			if err == nil {
-				err = n.redacted(ctx, r)
+				err = x.redacted(ctx, r)
 			}
 			if err != nil && !errors.Is(err, entity.ErrUnknownEntity) {
 				return fmt.Errorf("%s: %w", r, err)
@@ -198,8 +198,8 @@ func (n *Node) eraseAll(ctx context.Context, erase event.Message, all ...id.Ref)
 }
 
 // redacted returns errIncomplete while the erasure of an entity's events is under way.
-func (n *Node) redacted(ctx context.Context, r id.Ref) error {
-	s, err := n.EntityStatus(ctx, r)
+func (x *Eraser) redacted(ctx context.Context, r id.Ref) error {
+	s, err := x.node.EntityStatus(ctx, r)
 	switch {
 	case errors.Is(err, entity.ErrUnknownEntity):
 		return nil

@@ -36,7 +36,7 @@ func TestAPageShowsEverything(t *testing.T) {
 		}},
 	}
 	for _, language := range languages {
-		raw, err := Page(data, language)
+		raw, err := (Exporter{}).Page(data, language)
 		page := string(raw)
 		if err != nil || strings.Contains(page, "<i>") {
 			t.Fatalf("%s: %v\n%s", language, err, page)

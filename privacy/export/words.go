@@ -5,8 +5,8 @@ import "slices"
 // languages are those of the chat, in the order of the texts.
 var languages = [...]string{"en", "de", "pl", "fr", "es", "ar"}
 
-// Speaks reports whether pages can be written in a language, such as de.
-func Speaks(language string) bool { return slices.Contains(languages[:], language) }
+// HasLanguage reports whether pages can be written in a language, such as de.
+func (Exporter) HasLanguage(language string) bool { return slices.Contains(languages[:], language) }
 
 func wordsOf(language string) map[string]string {
 	n, words := slices.Index(languages[:], language), map[string]string{}

@@ -7,7 +7,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"time"
 
 	"parley/engine/bans"
 	"parley/engine/centre"
@@ -15,27 +14,20 @@ import (
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/ban"
-	"parley/engine/msg/conv"
 	"parley/engine/msg/ctc"
 	"parley/gateway/protocol"
 	"parley/internal/zone"
+	"parley/service"
 	"parley/service/backend"
 	"parley/service/wire"
 )
 
-// Request says whose data is collected, and for whom.
-type Request struct {
-	Contact id.ID // any record of the customer
-	Reader  id.ID // the agent who asks
-	Notes   bool
-	Now     time.Time
-	// MayRead reports whether the reader may read a conversation. An error ends the export.
-	MayRead func(*conv.View) (bool, error)
-}
+// Exporter implements service.Exporter.
+type Exporter struct{ Backend backend.Backend }
 
 // collector is one export in progress.
 type collector struct {
-	Request
+	service.ExportRequest
 	backend backend.Backend
 	config  *centre.Config
 	data    *protocol.CustomerData
@@ -43,9 +35,9 @@ type collector struct {
 	begun   map[id.ID]bool // conversations that these records began or took over
 }
 
-// Collect reads the data of a customer. It may block. Errors: those of Backend.View, Backend.History and Request.MayRead.
-func Collect(ctx context.Context, b backend.Backend, r Request) (*protocol.CustomerData, error) {
-	c := &collector{Request: r, backend: b, config: b.Config(), records: map[id.ID]bool{}, begun: map[id.ID]bool{}}
+// Collect reads the data of a customer. It may block. Errors: those of Backend.View, Backend.History and ExportRequest.MayRead.
+func (x Exporter) Collect(ctx context.Context, r service.ExportRequest) (*protocol.CustomerData, error) {
+	c := &collector{ExportRequest: r, backend: x.Backend, config: x.Backend.Config(), records: map[id.ID]bool{}, begun: map[id.ID]bool{}}
 	c.data = &protocol.CustomerData{
 		Centre: c.config.Settings.GetName(), At: r.Now.UnixMilli(), Zone: zone.OrUTC(c.config.Settings.GetZone()).String(), Notes: r.Notes,
 		Records: []protocol.DataRecord{}, Bans: []protocol.DataBan{}, Conversations: []protocol.DataConversation{},

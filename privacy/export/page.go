@@ -26,13 +26,13 @@ type page struct {
 	zone     *time.Location
 }
 
-// Page returns the data as an HTML page that needs no other file. language is one for which Speaks is true; if it is empty, the page has that of
+// Page returns the data as an HTML page that needs no other file. language is one for which HasLanguage is true; if it is empty, the page has that of
 // the customer's newest conversation, or English.
-func Page(data *protocol.CustomerData, language string) ([]byte, error) {
+func (x Exporter) Page(data *protocol.CustomerData, language string) ([]byte, error) {
 	if n := len(data.Conversations); language == "" && n > 0 {
 		language, _, _ = strings.Cut(strings.ToLower(data.Conversations[n-1].Language), "-")
 	}
-	if !Speaks(language) {
+	if !x.HasLanguage(language) {
 		language = "en"
 	}
 	var out bytes.Buffer

@@ -1,0 +1,105 @@
+package actornode
+
+import (
+	"context"
+	"slices"
+	"sync"
+
+	"parley/actors"
+	"parley/engine/entity"
+	"parley/engine/event"
+	"parley/engine/id"
+)
+
+// Query sends a query once to each node, for the shards that the node leads, and returns the answers in no particular order. Shards
+// without a leader are left out, and so are nodes that fail or do not answer in time. Query blocks, so it must not be called from
+// Done or a Sink.
+func (n *Node) Query(ctx context.Context, q actors.Query) []event.Message {
+	ctx, cancel := context.WithTimeout(ctx, q.Within)
+	defer cancel()
+	leaders := n.leaders(q.FirstShard)
+	answers := make([]event.Message, len(leaders))
+	var asked sync.WaitGroup
+	next := 0
+	for node, shards := range leaders {
+		answer := &answers[next]
+		next++
+		asked.Go(func() {
+			if !node.IsZero() {
+				*answer = n.queryRemote(ctx, q, shards)
+			} else if h := n.queries[q.Kind]; h != nil {
+				*answer = n.queryLocal(h, q.For(shards), shards)
+			}
+		})
+	}
+	asked.Wait()
+	return slices.DeleteFunc(answers, func(a event.Message) bool { return a == nil })
+}
+
+// leaders returns the shards from one on, grouped by their leader. The zero ID stands for this node. Shards without a leader are left out.
+func (n *Node) leaders(first uint16) map[id.ID][]uint32 {
+	of := map[id.ID][]uint32{}
+	for shard := first; shard < id.Shards; shard++ {
+		if n.shards[shard].Load() != nil {
+			of[id.ID{}] = append(of[id.ID{}], uint32(shard))
+		} else if n.options.Calls != nil {
+			if node, _ := n.options.Calls.Leader(shard); !node.IsZero() {
+				of[node] = append(of[node], uint32(shard))
+			}
+		}
+	}
+	return of
+}
+
+// queryLocal answers for those of the shards that this node leads. It returns nil if the handler fails, and before the configuration
+// is known, which decides what the viewer may read.
+func (n *Node) queryLocal(h *actors.QueryHandler, query event.Message, shards []uint32) event.Message {
+	if !n.configLoaded() {
+		return nil
+	}
+	led := slices.DeleteFunc(slices.Clone(shards), func(s uint32) bool { return s >= id.Shards || n.shards[s].Load() == nil })
+	answer, err := h.Answer(query, led)
+	if err != nil {
+		n.log.Error("an index cannot be read", "query", h.Name, "err", err)
+		return nil
+	}
+	return answer
+}
+
+// queryRemote returns the answer of another node, or nil. The request is addressed to the first shard. If that shard has a new
+// leader, that node answers for those of the shards that it leads.
+func (n *Node) queryRemote(ctx context.Context, q actors.Query, shards []uint32) event.Message {
+	body, err := q.For(shards).MarshalVT()
+	if err != nil {
+		return nil
+	}
+	got, err := n.wait(ctx, actors.Request{Kind: q.Kind, Shard: uint16(shards[0]), Body: body, Query: true})
+	if err != nil {
+		return nil
+	}
+	answer := q.NewAnswer()
+	if answer.UnmarshalVT(got.Body) != nil {
+		n.metrics.broken.Inc()
+		return nil
+	}
+	return answer
+}
+
+// serveQuery answers a query of another node.
+func (n *Node) serveQuery(h *actors.QueryHandler, r actors.Request) error {
+	query, shards, ok := h.Decode(r.Body)
+	if !ok {
+		n.metrics.broken.Inc()
+		return entity.ErrInvalid
+	}
+	n.loaders.Do(func() {
+		answer := n.queryLocal(h, query, shards)
+		if answer == nil {
+			r.Done(actors.Response{Err: actors.ErrInternal})
+			return
+		}
+		body, err := answer.MarshalVT()
+		r.Done(actors.Response{Body: body, Err: err})
+	})
+	return nil
+}

@@ -1,0 +1,129 @@
+package actornode
+
+import (
+	"context"
+
+	"parley/actors"
+	"parley/actors/entityactor"
+	"parley/actors/shardactor"
+	"parley/cluster/journal"
+	"parley/engine/entity"
+	"parley/engine/id"
+)
+
+// Stored is what the log contains of an entity whose shard this node leads. It lets the package privacy rewrite events without the
+// entity's actor. It is valid for one term of the shard. Its methods may block.
+type Stored struct {
+	Type  *entity.Type
+	node  *Node
+	shard *shardactor.Shard
+	ref   id.Ref
+}
+
+// Stored returns the stored data of an entity. Errors: actors.ErrNotHere.
+func (n *Node) Stored(r id.Ref) (*Stored, error) {
+	l := n.leaseOf(r)
+	if l == nil {
+		return nil, actors.ErrNotHere
+	}
+	return &Stored{Type: n.types[r.Kind], node: n, shard: l, ref: r}, nil
+}
+
+// Load reads the entity's state. Errors: those of the journal.
+func (s *Stored) Load() (journal.Loaded, error) {
+	return s.node.journal.Load(s.shard.Lease.Shard, s.ref, entityactor.HeadSeq)
+}
+
+// Events reads at most limit events, starting with fromSeq. Errors: those of the journal.
+func (s *Stored) Events(fromSeq uint64, limit int) ([]journal.Event, error) {
+	return s.node.journal.Events(s.shard.Lease.Shard, s.ref, fromSeq, limit)
+}
+
+// Pending sorts the entity's unanswered effects. outside are those that a Handler executes, and onEntities reports whether there
+// are others. The effect of an erasure counts as neither.
+func (s *Stored) Pending(effects []journal.Effect) (outside []journal.EffectRef, onEntities bool) {
+	for _, e := range effects {
+		var sent entity.Effect
+		_ = sent.UnmarshalVT(e.Data) // an effect that cannot be read is on an entity of a newer version
+		switch to := id.Kind(sent.Kind); {
+		case to == id.Erasure:
+		case s.node.host.Handlers.Has(to):
+			outside = append(outside, journal.EffectRef{Entity: s.ref, Seq: e.Seq})
+		default:
+			onEntities = true
+		}
+	}
+	return outside, onEntities
+}
+
+// Commit proposes a batch for the entity, and waits until it is applied. It sets the batch's Shard, Entity and Epoch.
+//
+// Errors: actors.ErrBusy if the batch has to be decided again, those of the journal and those of ctx.
+func (s *Stored) Commit(ctx context.Context, b *journal.Batch) error {
+	b.Shard, b.Entity, b.Epoch = s.shard.Lease.Shard, s.ref, s.shard.Term
+	got := make(chan error, 1)
+	if err := s.shard.Propose(b, func(r journal.Result) { got <- busyUnlessApplied(r) }); err != nil {
+		return err
+	}
+	select {
+	case err := <-got:
+		return err
+	case <-ctx.Done():
+		return ctx.Err()
+	}
+}
+
+// Purge has every replica of the entity's shard remove from its files what was deleted in the shard before. It blocks.
+//
+// Errors: ErrBusy while the entity has effects that are not answered, the other sentinels of actors, and those of ctx.
+func (n *Node) Purge(ctx context.Context, r id.Ref) error {
+	shard, known := n.Config().Shard(r)
+	if !known {
+		return n.notHereError(r)
+	}
+	l := n.shards[shard].Load()
+	if l == nil {
+		_, err := n.wait(ctx, actors.Request{Kind: actors.Purge, Shard: shard, Target: r, Inner: true})
+		return err
+	}
+	got := make(chan error, 1)
+	n.purgeHere(l, r, func(err error) { got <- err })
+	select {
+	case err := <-got:
+		return err
+	case <-ctx.Done():
+		return ctx.Err()
+	}
+}
+
+func (n *Node) servePurge(l *shardactor.Shard, r actors.Request) error {
+	n.purgeHere(l, r.Target, func(err error) { r.Done(actors.Response{Err: err}) })
+	return nil
+}
+
+// purgeHere writes a batch that erases nothing. It is an erasure nevertheless, after which the replicas purge their files.
+func (n *Node) purgeHere(l *shardactor.Shard, r id.Ref, done func(error)) {
+	n.loaders.Do(func() {
+		s := &Stored{node: n, shard: l, ref: r}
+		state, err := s.Load()
+		if err != nil {
+			done(actors.ErrBusy)
+			return
+		}
+		if _, unanswered := s.Pending(state.Effects); unanswered {
+			done(actors.ErrBusy)
+			return
+		}
+		b := &journal.Batch{Shard: l.Lease.Shard, Entity: id.Ref{Kind: id.Shard}, Epoch: l.Term, Erased: []journal.Event{{Seq: 1}}}
+		if l.Propose(b, func(r journal.Result) { done(busyUnlessApplied(r)) }) != nil {
+			done(actors.ErrBusy)
+		}
+	})
+}
+
+func busyUnlessApplied(r journal.Result) error {
+	if r.Outcome != journal.Applied {
+		return actors.ErrBusy
+	}
+	return nil
+}

@@ -1,0 +1,77 @@
+package privacy
+
+import (
+	"context"
+	"time"
+
+	"parley/actors"
+	"parley/engine/erasures"
+	"parley/engine/msg/era"
+)
+
+// Erasures returns all entries of the register. An erasure that is redacted has two. Errors: those of actornode.Node.History.
+func (x *Eraser) Erasures(ctx context.Context) (all []*era.Erasure, err error) {
+	for h := (actors.History{Target: erasures.Register, Limit: historyPage}); ; {
+		events, err := x.node.History(ctx, h)
+		if err != nil || len(events) == 0 {
+			return all, err
+		}
+		for _, e := range events {
+			body, _ := e.Body.(*era.Event)
+			for _, entry := range [...]*era.Erasure{body.GetRecorded(), body.GetRedacted()} {
+				if entry != nil {
+					all = append(all, entry)
+				}
+			}
+			h.After = e.Seq
+		}
+	}
+}
+
+// Repeat repeats those of the listed erasures that the register lacks, because they are newer than the backup from which it was
+// restored. It waits until nobody can read their data, and may be called again after an interruption.
+//
+// Errors: a *entity.Refusal, the sentinels of actors, and those of ctx.
+func (x *Eraser) Repeat(ctx context.Context, listed []*era.Erasure) error {
+	registered, err := x.Erasures(ctx)
+	if err != nil {
+		return err
+	}
+	known := map[string]bool{}
+	for _, e := range registered {
+		known[erasures.Key(e)] = true
+	}
+	for _, e := range listed {
+		if known[erasures.Key(e)] {
+			continue
+		}
+		if err := x.node.Do(ctx, erasures.Register, &era.Command{Body: &era.Command_Record{Record: e}}); err != nil {
+			return err
+		}
+	}
+	return x.awaitRegister(ctx)
+}
+
+// awaitRegister waits until all erasures of the register are redacted.
+func (x *Eraser) awaitRegister(ctx context.Context) error {
+	look := time.NewTicker(200 * time.Millisecond)
+	defer look.Stop()
+	for looks := 0; ; looks++ {
+		m, err := x.node.View(ctx, erasures.Register)
+		if v, _ := m.(*era.View); err == nil && len(v.GetPending()) == 0 {
+			return nil
+		}
+		if looks%50 == 25 {
+			why := ""
+			if s, _ := x.node.EntityStatus(ctx, erasures.Register); len(s.Effects) > 0 {
+				why = s.Effects[0].Why
+			}
+			x.opts.Logger.Warn("the node serves when the erasures since the backup are repeated", "waits_for", why)
+		}
+		select {
+		case <-look.C:
+		case <-ctx.Done():
+			return ctx.Err()
+		}
+	}
+}
