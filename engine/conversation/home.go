@@ -67,7 +67,7 @@ func LedBy(v *conv.View, config *centre.Config, agent id.ID) bool {
 
 // placeOf returns the part of a view that decides who sees the conversation.
 func placeOf(v *conv.View) core {
-	return core{queue: idOf(v.Queue), inbox: idOf(v.Inbox), topic: v.Topic, status: v.Status, lastAgent: idOf(v.LastAgent)}
+	return core{fields: fields{queue: idOf(v.Queue), inbox: idOf(v.Inbox), topic: v.Topic, status: v.Status, lastAgent: idOf(v.LastAgent)}}
 }
 
 // seen reports whether an agent sees the conversations of the queue or of the home.

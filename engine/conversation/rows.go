@@ -58,22 +58,7 @@ func (s *State) LoadRow(rest, value []byte, session bool) error {
 
 // Head encodes everything that is in no other row.
 func (s *State) Head() []byte {
-	m := &conv.State{
-		Seq: s.seq, Pub: s.pub, Number: s.number, Contact: s.contact.Bytes(), Inbox: s.inbox.Bytes(), Queue: s.queue.Bytes(),
-		Style: s.style, Name: s.name, Email: s.email, Verified: s.verified, Page: s.page, Language: s.language, Topic: s.topic, Kind: s.kind, Subject: s.subject, Links: s.links, Previous: s.previous.Bytes(), Key: s.key.Bytes(),
-		Status: s.status, Route: s.route, Activity: s.activity, Reason: s.reason,
-		N: s.n, QueuedN: s.queuedN, Rank: s.rank, R: s.r.Bytes(), OfferedTo: s.offeredTo.Bytes(),
-		Owner: s.owner.Bytes(), LastAgent: s.lastAgent.Bytes(), Seek: s.search.message(),
-		OfferUntil: s.offerUntil, WaitUntil: s.waitUntil, ReturnUntil: s.returnUntil, GraceUntil: s.graceUntil, CloseAt: s.closeAt,
-		ResolveAt: s.resolveAt, Resolver: s.resolver.Bytes(), SnoozedUntil: s.snoozedUntil, Muted: s.muted,
-		ReturnWaited: s.returnWaited, Lost: s.lost, Answered: s.answered, Survey: s.survey, Score: s.score, Comment: s.comment,
-		RatedAt: s.ratedAt, StartedAt: s.startedAt, AssignedAt: s.assignedAt, EndedAt: s.endedAt, UnansweredSince: s.unansweredSince,
-		Last: s.last, LastAt: s.lastAt, LastByCustomer: s.lastByCustomer, Messages: s.messages,
-		Invitations: s.invitations, Transfers: id.ListBytes(s.transfers),
-		NotHeld: id.ListBytes(s.notHeld), Labels: id.ListBytes(s.labels), Attributes: s.attributes, Deleted: s.deleted, Mentioned: id.ListBytes(s.mentioned), Record: s.record,
-		Mail: s.mail.message(), Awaiting: s.awaiting, ReopenedAt: s.reopenedAt, ReplyUntil: s.replyUntil, UnattendedN: s.unattendedN,
-		DeletedAt: s.deletedAt, ErasedAt: s.erasedAt, Channel: s.channel,
-	}
+	m := s.toState()
 	m.ProtoReflect().SetUnknown(s.unknown)
 	return entity.EncodeRow(m)
 }
@@ -84,23 +69,7 @@ func (s *State) LoadHead(head []byte) error {
 	if err := m.UnmarshalVT(head); err != nil {
 		return fmt.Errorf("conversation: head row: %w", err)
 	}
-	s.core = core{
-		seq: m.Seq, pub: m.Pub, number: m.Number, contact: idOf(m.Contact), inbox: idOf(m.Inbox), queue: idOf(m.Queue),
-		style: m.Style, name: m.Name, email: m.Email, verified: m.Verified, page: m.Page, language: m.Language, topic: m.Topic, kind: m.Kind, subject: m.Subject, links: m.Links, previous: idOf(m.Previous), key: idOf(m.Key),
-		status: m.Status, route: m.Route, activity: m.Activity, reason: m.Reason,
-		n: m.N, queuedN: m.QueuedN, rank: rankOf(m.Rank), r: idOf(m.R), offeredTo: idOf(m.OfferedTo),
-		owner: idOf(m.Owner), lastAgent: idOf(m.LastAgent), search: searchOf(m.Seek),
-		offerUntil: m.OfferUntil, waitUntil: m.WaitUntil, returnUntil: m.ReturnUntil, graceUntil: m.GraceUntil, closeAt: m.CloseAt,
-		resolveAt: m.ResolveAt, resolver: idOf(m.Resolver), snoozedUntil: m.SnoozedUntil, muted: m.Muted,
-		returnWaited: m.ReturnWaited, lost: m.Lost, answered: m.Answered, survey: m.Survey, score: m.Score, comment: m.Comment,
-		ratedAt: m.RatedAt, startedAt: m.StartedAt, assignedAt: m.AssignedAt, endedAt: m.EndedAt, unansweredSince: m.UnansweredSince,
-		last: m.Last, lastAt: m.LastAt, lastByCustomer: m.LastByCustomer, messages: m.Messages,
-		invitations: m.Invitations, transfers: id.ListFromBytes(m.Transfers),
-		notHeld: id.ListFromBytes(m.NotHeld), labels: id.ListFromBytes(m.Labels), attributes: m.Attributes, deleted: m.Deleted, mentioned: id.ListFromBytes(m.Mentioned), record: m.Record,
-		mail: ledgerOf(m.Mail), awaiting: m.Awaiting, reopenedAt: m.ReopenedAt, replyUntil: m.ReplyUntil, unattendedN: m.UnattendedN,
-		deletedAt: m.DeletedAt, erasedAt: m.ErasedAt, channel: m.Channel,
-		sessions: s.sessions,
-	}
+	s.fromState(&m)
 	s.unknown = m.ProtoReflect().GetUnknown()
 	return nil
 }

@@ -31,91 +31,12 @@ type State struct {
 	dirtySessions map[id.ID]bool
 }
 
-// core is the part of a state that events determine. A decision works on a copy of it, so slices are replaced, never changed in place.
-// Times are unix milliseconds, 0 = none.
+// core is the part of a state that events determine. A decision works on a copy of it, and views share its messages, so slices and messages
+// are replaced, never changed in place.
 type core struct {
-	seq, pub uint64
-	number   uint64
-	contact  id.ID
-	record   *conv.Record // what agents see instead of the contact; nil = the contact itself
-	inbox    id.ID
-	queue    id.ID
-	previous id.ID
-	key      id.ID // of the first message
-	style    centre.Style
-	name     string
-	email    string
-	verified bool // the site has signed who the customer is
-	page     string
-	language string
-	topic    string
-	kind     conv.Kind
-	channel  conv.Channel
-	subject  string       // of a ticket
-	links    []*conv.Link // linked conversations, oldest first; never changed in place
-
-	status   conv.Status
-	route    conv.Route
-	activity conv.Activity
-	reason   conv.CloseReason
-
-	n         uint64     // highest attempt
-	queuedN   uint64     // the attempt the queue knows, 0 = none
-	rank      *conv.Rank // never nil; never changed in place, because events, views and the queue share it
-	r         id.ID      // of the offer or the assignment, never both
-	offeredTo id.ID
-	owner     id.ID
-	lastAgent id.ID // the agent to whom a customer returns (T14)
-	resolver  id.ID // the agent who resolves it at resolveAt
-	search    search
-
-	offerUntil  int64
-	waitUntil   int64 // longest wait; counts while queued
-	returnUntil int64 // a returning customer waits for an owner who is on a break
-	graceUntil  int64 // of the customer
-	closeAt     int64
-	resolveAt   int64 // an agent has resolved it and can undo this until then
-
-	snoozedUntil int64 // 0 = until the customer writes, or not snoozed
-
-	returnWaited bool // this return has already waited for a break
-	lost         bool // the owner is lost; the customer's next message takes the conversation from them (T21)
-	answered     bool // an agent has written to the customer
-	survey       bool
-	muted        bool // a message of the customer does not reopen it
-	score        int32
-	comment      string
-
-	ratedAt         int64
-	startedAt       int64
-	assignedAt      int64
-	endedAt         int64
-	unansweredSince int64
-	awaiting        []int64 // times of the customer's messages without a reply, oldest first
-	reopenedAt      int64   // after it was resolved
-	replyUntil      int64   // the time for the owner's reply is over (T20)
-	unattendedN     uint64  // attempt in which the queue offers it to others; 0 = it does not
-
-	last           *conv.Posted // shortened; never changed once made
-	lastAt         int64
-	lastByCustomer bool
-	messages       uint64
-
-	labels     []id.ID         // in the order in which they were added
-	attributes []*centre.Value // sorted by key; values are replaced, never changed
-
-	deletedAt int64    // 0 = the conversation is not deleted
-	erasedAt  int64    // 0 = it is not erased
-	deleted   []uint64 // seqs of deleted messages
-	mentioned []id.ID  // agents who were mentioned in notes, newest last
-
+	fields           // generated from conv.State
 	sessions []id.ID // live, sorted
-	notHeld  []id.ID // newest last
-
-	invitations []*conv.Invitation // open ones and agents who take part, oldest first; never changed in place
-	mail        mailLedger
-	transfers   []id.ID // agents and queues that got it by a transfer since the customer last came, newest last
-	unknown     []byte  // fields of a head row of a newer version, kept when the row is rewritten
+	unknown  []byte  // fields of a head row of a newer version, kept when the row is rewritten
 }
 
 // search is a reservation that the conversation itself has requested from an agent. Zero r = none.
@@ -145,7 +66,7 @@ func (c *core) reranked(change func(*conv.Rank)) *conv.Rank {
 }
 
 // New returns a conversation that has not started.
-func New() *State { return &State{core: core{rank: &conv.Rank{}}} }
+func New() *State { return &State{core: core{fields: fields{rank: &conv.Rank{}}}} }
 
 // Type describes conversations to their host.
 func Type() entity.Type {

@@ -35,20 +35,11 @@ func ApplyTo(v *conv.View, e *event.Event) *conv.View {
 	return next
 }
 
+// view returns the fields that conv.View shares with conv.State, and those that are derived from the state.
 func (c *core) view() *conv.View {
-	v := &conv.View{
-		Number: c.number, Contact: c.contact.Bytes(), Inbox: c.inbox.Bytes(), Queue: c.queue.Bytes(),
-		Style: c.style, Status: c.status, Route: c.route, Activity: c.activity, CloseReason: c.reason,
-		Agent: c.owner.Bytes(), OfferedTo: c.offeredTo.Bytes(), R: c.r.Bytes(), OfferUntil: c.offerUntil, N: c.n,
-		Name: c.name, Email: c.email, Verified: c.verified, Page: c.page, Language: c.language, Topic: c.topic, Kind: c.kind, Subject: c.subject, Links: c.links, Previous: c.previous.Bytes(),
-		Seq: c.seq, Pub: c.pub, StartedAt: c.startedAt, AssignedAt: c.assignedAt, EndedAt: c.endedAt,
-		UnansweredSince: c.unansweredSince, Answered: c.answered, Last: c.last, LastAt: c.lastAt, LastByCustomer: c.lastByCustomer,
-		CustomerConnected: len(c.sessions) > 0, Survey: c.survey, Score: c.score, Comment: c.comment, RatedAt: c.ratedAt,
-		Rank: c.rank, Messages: c.messages, LastAgent: c.lastAgent.Bytes(), ResolveAt: c.resolveAt, ReturnUntil: c.returnUntil, SnoozedUntil: c.snoozedUntil, Muted: c.muted,
-		Labels: id.ListBytes(c.labels), Attributes: c.attributes, Deleted: c.deleted, Mentioned: id.ListBytes(c.mentioned), Invitations: c.invitations, Transfers: id.ListBytes(c.transfers), Record: c.record,
-		EmailFailed: c.mail.failed, MailNext: c.mail.next, MailFailedAt: c.mail.failedAt, Awaiting: c.awaiting, ReopenedAt: c.reopenedAt,
-		DeletedAt: c.deletedAt, ErasedAt: c.erasedAt, Channel: c.channel,
-	}
+	v := c.toView()
+	v.CustomerConnected = len(c.sessions) > 0
+	v.EmailFailed, v.MailNext, v.MailFailedAt = c.mail.failed, c.mail.next, c.mail.failedAt
 	if c.reason == conv.CloseReason_BANNED { // no replies are sent
 		v.MailNext, v.MailFailedAt = 0, 0
 	}
@@ -72,20 +63,9 @@ func (c *core) waitsSince() int64 {
 var unnamed = []id.ID{{0xff}}
 
 // coreOf returns the part of a state that is in a view. Attempts, searches and deadlines are not.
-func coreOf(v *conv.View) core {
-	c := core{
-		number: v.Number, contact: idOf(v.Contact), inbox: idOf(v.Inbox), queue: idOf(v.Queue),
-		style: v.Style, status: v.Status, route: v.Route, activity: v.Activity, reason: v.CloseReason,
-		owner: idOf(v.Agent), offeredTo: idOf(v.OfferedTo), r: idOf(v.R), offerUntil: v.OfferUntil, n: v.N,
-		name: v.Name, email: v.Email, verified: v.Verified, page: v.Page, language: v.Language, topic: v.Topic, kind: v.Kind, subject: v.Subject, links: v.Links, previous: idOf(v.Previous),
-		seq: v.Seq, pub: v.Pub, startedAt: v.StartedAt, assignedAt: v.AssignedAt, endedAt: v.EndedAt,
-		unansweredSince: v.UnansweredSince, answered: v.Answered, last: v.Last, lastAt: v.LastAt, lastByCustomer: v.LastByCustomer,
-		survey: v.Survey, score: v.Score, comment: v.Comment, ratedAt: v.RatedAt,
-		rank: rankOf(v.Rank), messages: v.Messages, lastAgent: idOf(v.LastAgent), resolveAt: v.ResolveAt, returnUntil: v.ReturnUntil, snoozedUntil: v.SnoozedUntil, muted: v.Muted,
-		labels: id.ListFromBytes(v.Labels), attributes: v.Attributes, deleted: v.Deleted, mentioned: id.ListFromBytes(v.Mentioned), invitations: v.Invitations, transfers: id.ListFromBytes(v.Transfers), record: v.Record,
-		mail: mailLedger{failed: v.EmailFailed, next: v.MailNext, failedAt: v.MailFailedAt}, awaiting: v.Awaiting, reopenedAt: v.ReopenedAt,
-		deletedAt: v.DeletedAt, erasedAt: v.ErasedAt, channel: v.Channel,
-	}
+func coreOf(v *conv.View) (c core) {
+	c.fromView(v)
+	c.mail = mailLedger{failed: v.EmailFailed, next: v.MailNext, failedAt: v.MailFailedAt}
 	if v.CustomerConnected {
 		c.sessions = unnamed
 	}

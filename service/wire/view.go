@@ -43,16 +43,12 @@ func RowOf(v *conv.View, c *centre.Config) protocol.Row {
 func plainRow(v *conv.View, c *centre.Config) protocol.Row {
 	customer := conversation.Customer(v)
 	r := protocol.Row{
-		Number: v.Number, Status: Status(v.Status), Route: routes.of(v.Route), Activity: activities.of(v.Activity),
-		Name: customer.Name, Email: customer.Email, Page: v.Page, Language: v.Language,
-		Seq: v.Seq, StartedAt: v.StartedAt, QueuedAt: v.QueuedAt, AssignedAt: v.AssignedAt, EndedAt: v.EndedAt, ResolveAt: v.ResolveAt, SnoozedUntil: v.SnoozedUntil, Muted: v.Muted, DeletedAt: v.DeletedAt, Priority: priorities[v.Rank.GetPriority()],
-		UnansweredSince: v.UnansweredSince, Last: last(v), CustomerOnline: v.CustomerConnected, Score: scores[v.Score], Comment: v.Comment,
-		CloseReason: closeReasons[v.CloseReason],
-		Peek:        c.Inbox(id.FromBytes(v.Inbox)).GetPeek(),
-		Topic:       v.Topic,
-		Channel:     channels[v.Channel],
-		Kind:        kinds[v.Kind], Subject: v.Subject, Verified: v.Verified, Transfers: len(v.Transfers), EmailFailed: v.EmailFailed, MailNext: v.MailNext, MailFailedAt: v.MailFailedAt,
+		Status: Status(v.Status), Route: routes.of(v.Route), Activity: activities.of(v.Activity), CloseReason: closeReasons[v.CloseReason],
+		Kind: kinds[v.Kind], Channel: channels[v.Channel], Priority: priorities[v.Rank.GetPriority()], Score: scores[v.Score],
+		Name: customer.Name, Email: customer.Email, CustomerOnline: v.CustomerConnected, Last: last(v), Transfers: len(v.Transfers),
+		Peek: c.Inbox(id.FromBytes(v.Inbox)).GetPeek(),
 	}
+	copyToRow(&r, v)
 	r.Mail = v.Kind == conv.Kind_KIND_TICKET && customer.Email != "" && c.Mailboxes[id.FromBytes(v.Inbox)].GetSmtp() != nil
 	r.ReplyWarn, r.ReplyDue = replyDue(v, c)
 	r.ResolveDue = resolveDue(v, c)
