@@ -7,8 +7,9 @@ cd "$(dirname "$0")/.."
 systems=("$@")
 [ $# -gt 0 ] || systems=(linux/amd64 linux/arm64 darwin/amd64 darwin/arm64 windows/amd64)
 
-# v1.2.3 is 1.2.3; a commit after it 1.2.3+5.gabcdef, and before the first tag 0.0.0+N.gabcdef.
-version=$(git describe --tags --match 'v[0-9]*' --long 2>/dev/null || echo "v0.0.0-$(git rev-list --count HEAD)-g$(git rev-parse --short HEAD)")
+# v1.2.3 is 1.2.3; a commit after it 1.2.3+5.gabcdef, and in a clone without tags the version of a plain build: 1.3.0-dev+N.gabcdef.
+plain=$(sed -nE 's/^\s*version = "(.*)"$/\1/p' cmd/parley/version.go)
+version=$(git describe --tags --match 'v[0-9]*' --long 2>/dev/null || echo "v$plain-$(git rev-list --count HEAD)-g$(git rev-parse --short HEAD)")
 version=$(sed -E 's/^v//; s/-0-g[0-9a-f]+$//; s/-([0-9]+)-(g[0-9a-f]+)$/+\1.\2/' <<<"$version")
 [ -z "$(git status --porcelain --untracked-files=no)" ] || version+=.changed
 SOURCE_DATE_EPOCH=$(git log -1 --format=%ct) # the time in archives, so that they can be built again byte by byte

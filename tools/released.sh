@@ -1,14 +1,19 @@
 #!/usr/bin/env bash
-# Makes cmd/parley/testdata/released anew: data folder, backup, settings and traffic of the commit that counts as released. The
-# files are committed; nobody needs to run this unless a test wants something that they lack.
+# tools/released.sh 0.2.0 records the fixtures of a release anew, in cmd/parley/testdata/released: data folder, backup, settings and
+# traffic. The files are committed. Run this for a new release, or when a test needs something that they lack.
 set -euo pipefail
 cd "$(dirname "$0")/.."
-commit=${1:-39b5cbc}
+release=${1:-}
+case $release in # a new release is also added to releases in cmd/parley/released_test.go
+0.1.0) commit=39b5cbc ;;
+0.2.0) commit=e70f1c12 ;;
+*) echo "usage: tools/released.sh 0.1.0|0.2.0" >&2; exit 2 ;;
+esac
 scratch=$(mktemp -d)
 trap 'git worktree remove --force "$scratch/tree"; rm -rf "$scratch"' EXIT
 
 git worktree add --detach "$scratch/tree" "$commit"
 (cd "$scratch/tree" && go build -o "$scratch/parley" ./cmd/parley)
 ln -s "$PWD/web/node_modules" "$scratch/tree/web/node_modules"
-LIB=$scratch/tree/web/e2e/lib go test ./cmd/parley -run '^TestRecordReleased$' -count=1 -v -record "$scratch/parley"
-ls -l cmd/parley/testdata/released
+LIB=$scratch/tree/web/e2e/lib go test ./cmd/parley -run "^TestRecordReleased\$/^$release\$" -count=1 -v -record "$scratch/parley"
+ls -l "cmd/parley/testdata/released/$release"

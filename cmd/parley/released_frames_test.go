@@ -10,6 +10,7 @@ import (
 	"maps"
 	"net/http"
 	"os"
+	"path"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -29,6 +30,7 @@ type recorded struct {
 	Conn  int             `json:"conn,omitempty"` // number of the WebSocket, 0: HTTP
 	Up    bool            `json:"up,omitempty"`   // from the client; false: from the server
 	Frame json.RawMessage `json:"frame,omitempty"`
+	Ended bool            `json:"ended,omitempty"` // the client has closed the connection
 
 	Method string            `json:"method,omitempty"`
 	Path   string            `json:"path,omitempty"`
@@ -43,18 +45,22 @@ type recorded struct {
 // enough.
 func TestReleasedClientsAreServed(t *testing.T) {
 	testlevel.Slow(t)
+	eachRelease(t, clientsAreServed)
+}
+
+func clientsAreServed(t *testing.T, of releasedProgram) {
 	then, now := shapes{}, shapes{}
 	for _, run := range []struct{ name, file string }{
-		{"widget and console", "testdata/released/pages.ndjson.gz"},
-		{"Go client", "testdata/released/goclient.ndjson.gz"},
-		{"other commands", "testdata/released/calls.ndjson.gz"},
+		{"widget and console", "pages.ndjson.gz"},
+		{"Go client", "goclient.ndjson.gz"},
+		{"other commands", "calls.ndjson.gz"},
 	} {
 		t.Run(run.name, func(t *testing.T) {
 			n := startProgram(t, "parley", filepath.Join(t.TempDir(), "centre"), "--join", "", "--demo")
 			r := &replay{t: t, base: n.at.URL, same: map[string]string{}, conns: map[int]*replayed{}, then: then, now: now, missing: map[string]bool{}}
 			r.greet(n.at.Demo)
 			r.links(n.at.Demo)
-			for _, one := range readRun(t, run.file) {
+			for _, one := range readRun(t, of.file(run.file)) {
 				r.step(one)
 			}
 			n.stop(t)
@@ -82,6 +88,7 @@ type replayed struct {
 	sent   map[uint64]string // commands by the id of the request
 	frames chan client.Frame
 	seen   []client.Frame
+	ended  bool
 }
 
 // links collects the sign-in links of the new demo: agents, supervisor, administrator.
@@ -129,8 +136,12 @@ func (r *replay) wait(admin string, queue map[string]any, agents []map[string]an
 	do(r.t, client.REST(r.t.Context(), r.base, client.Visitor(inbox, client.NewSecret()), "start", map[string]any{"text": "Hello"}, nil))
 }
 
+// fromIndex has the commands whose answers depend on how far an index has followed the log. A replay does not wait for that, so their
+// fields are compared by the test of the data folder.
+var fromIndex = map[string]bool{"audit": true, "list": true, "search": true, "contacts": true, "report": true}
+
 // made matches identifiers and keys. Those that a server creates differ between runs.
-var made = regexp.MustCompile(`\b(cnv|off|ctc)_[0-9a-f]{32}\b|\b(pst|link)_[\w-]+|\b[0-9a-f]{8}-[0-9a-f]{4}-7[0-9a-f]{3}-[0-9a-f]{4}-[0-9a-f]{12}\b`)
+var made = regexp.MustCompile(`\b(cnv|off|ctc|ans|art|ban|viw)_[0-9a-f]{32}\b|\b(pst|link)_[\w-]+|\b[0-9a-f]{8}-[0-9a-f]{4}-7[0-9a-f]{3}-[0-9a-f]{4}-[0-9a-f]{12}\b`)
 
 // present replaces recorded identifiers with those of this run. Keys of commands are created anew, because old ones would be
 // refused.
@@ -168,6 +179,12 @@ func (r *replay) step(one recorded) {
 	switch {
 	case one.Conn == 0:
 		r.request(one)
+	case r.conns[one.Conn] != nil && r.conns[one.Conn].ended: // the client did not read this
+	case one.Ended:
+		if c := r.conns[one.Conn]; c != nil {
+			c.ended = true
+			_ = c.ws.Close()
+		}
 	case one.Up:
 		r.send(one)
 	default:
@@ -190,7 +207,7 @@ func (r *replay) request(one recorded) {
 	if resp.StatusCode != one.Status {
 		r.t.Errorf("%s %s is answered %d, was %d: %s", one.Method, one.Path, resp.StatusCode, one.Status, answer)
 	}
-	if one.Answer != nil {
+	if one.Answer != nil && !fromIndex[path.Base(one.Path)] {
 		what := fmt.Sprint(one.Method, " ", made.ReplaceAllString(one.Path, "…"), " ", one.Status)
 		r.learn(what, one.Answer, answer)
 	}
@@ -213,7 +230,8 @@ func (r *replay) send(one recorded) {
 		r.conns[one.Conn] = c
 	}
 	c.sent[f.ID] = f.Cmd
-	do(r.t, c.ws.WriteMessage(websocket.TextMessage, r.present(one.Frame)))
+	frame := bytes.Replace(one.Frame, []byte(`"after_ms":10000`), []byte(`"after_ms":1000`), 1) // the run waits for this time to pass
+	do(r.t, c.ws.WriteMessage(websocket.TextMessage, r.present(frame)))
 }
 
 func (r *replay) connect() *replayed {
@@ -264,7 +282,7 @@ func (r *replay) expect(one recorded) {
 		r.t.Errorf("%s to %s is answered %v, was %v", c.sent[want.Re], c.role, got.Error, want.Error)
 	case want.Error != nil && want.Error.Code != got.Error.Code:
 		r.t.Errorf("%s to %s is refused as %s, was %s", c.sent[want.Re], c.role, got.Error.Code, want.Error.Code)
-	case want.Error == nil:
+	case want.Error == nil && !fromIndex[c.sent[want.Re]]:
 		r.learn(c.role+" answer to "+c.sent[want.Re], want.OK, got.OK)
 	}
 }
@@ -274,10 +292,12 @@ func (r *replay) expect(one recorded) {
 func (r *replay) push(c *replayed, want client.Frame) {
 	what := c.role + " push " + want.Ev
 	r.then.add(what, want.Body)
+	delete(r.then[what], ".conv.position") // it is there only if the push happens to be sent while the conversation waits
 	for !r.missing[what] && (!r.now.have(r.then, what) || r.newOffer(want.Body)) {
 		got, err := c.next(func(f client.Frame) bool { return f.Ev == want.Ev && f.Seq == 0 })
 		if err != nil {
-			r.missing[what] = true // compare reports it
+			r.t.Logf("no %s like %s: %v", what, want.Body, err)
+			r.missing[what] = true // compare reports it, unless another run has it
 			return
 		}
 		r.now.add(what, got.Body)

@@ -19,25 +19,25 @@ import (
 
 // The interface of the released program, as printed by itself.
 const (
-	releasedCommands = "testdata/released/commands.json" // flags by command
-	releasedSettings = "testdata/released/settings.json" // parley config doc --json
-	releasedFile     = "testdata/released/parley.yaml"   // parley config init
-	releasedREST     = "testdata/released/openapi.json"
+	releasedCommands = "commands.json" // flags by command
+	releasedSettings = "settings.json" // parley config doc --json
+	releasedFile     = "parley.yaml"   // parley config init
+	releasedREST     = "openapi.json"
 )
 
 // recordInterface records the commands, settings and REST operations of the released program.
-func recordInterface(t *testing.T) {
+func recordInterface(t *testing.T, r releasedProgram) {
 	commands := map[string][]string{}
 	for _, command := range commandsOf(string(runProgram(t, *recordWith, "--help"))) {
 		commands[command] = flagsOf(string(runProgram(t, *recordWith, append(strings.Fields(command), "--help")...)))
 	}
 	var text bytes.Buffer
 	do(t, writeJSON(&text, commands))
-	do(t, os.WriteFile(releasedCommands, text.Bytes(), 0o644))
-	do(t, os.WriteFile(releasedSettings, runProgram(t, *recordWith, "config", "doc", "--json"), 0o644))
-	do(t, os.WriteFile(releasedFile, runProgram(t, *recordWith, "config", "init", "-"), 0o644))
+	do(t, os.WriteFile(r.file(releasedCommands), text.Bytes(), 0o644))
+	do(t, os.WriteFile(r.file(releasedSettings), runProgram(t, *recordWith, "config", "doc", "--json"), 0o644))
+	do(t, os.WriteFile(r.file(releasedFile), runProgram(t, *recordWith, "config", "init", "-"), 0o644))
 	n := startProgram(t, *recordWith, filepath.Join(t.TempDir(), "centre"), "--join", "")
-	do(t, os.WriteFile(releasedREST, openAPI(t, n.at.URL), 0o644))
+	do(t, os.WriteFile(r.file(releasedREST), openAPI(t, n.at.URL), 0o644))
 }
 
 // commandsOf lists the commands of the first help page: lines such as "  config init [<file>] [flags]".
@@ -67,9 +67,11 @@ func openAPI(t *testing.T, base string) []byte {
 }
 
 // Every command and flag of the released program still exists.
-func TestReleasedFlagsAreTaken(t *testing.T) {
+func TestReleasedFlagsAreTaken(t *testing.T) { eachRelease(t, flagsAreTaken) }
+
+func flagsAreTaken(t *testing.T, r releasedProgram) {
 	var then map[string][]string
-	readJSON(t, releasedCommands, &then)
+	readJSON(t, r.file(releasedCommands), &then)
 	if len(then) < 10 {
 		t.Fatalf("%d commands were recorded", len(then))
 	}
@@ -89,8 +91,10 @@ func TestReleasedFlagsAreTaken(t *testing.T) {
 }
 
 // Every setting of the released program is read from file and environment, with every value that was allowed.
-func TestReleasedSettingsAreRead(t *testing.T) {
-	file, err := os.ReadFile(releasedFile)
+func TestReleasedSettingsAreRead(t *testing.T) { eachRelease(t, settingsAreRead) }
+
+func settingsAreRead(t *testing.T, r releasedProgram) {
+	file, err := os.ReadFile(r.file(releasedFile))
 	do(t, err)
 	fromFile, err := config.Load(config.Sources{FileName: "parley.yaml", File: file})
 	do(t, err)
@@ -100,7 +104,7 @@ func TestReleasedSettingsAreRead(t *testing.T) {
 			Allowed           []string
 		}
 	}
-	readJSON(t, releasedSettings, &then)
+	readJSON(t, r.file(releasedSettings), &then)
 	if len(then.Settings) < 30 {
 		t.Fatalf("%d settings were recorded", len(then.Settings))
 	}
@@ -150,9 +154,15 @@ func faultOf(err error, key string) string {
 // the same fields.
 func TestReleasedOperationsAreThere(t *testing.T) {
 	n := startProgram(t, "parley", filepath.Join(t.TempDir(), "centre"), "--join", "")
-	var then, now map[string]any
-	readJSON(t, releasedREST, &then)
+	var now map[string]any
 	do(t, json.Unmarshal(openAPI(t, n.at.URL), &now))
+	n.stop(t)
+	eachRelease(t, func(t *testing.T, r releasedProgram) { operationsAreThere(t, r, now) })
+}
+
+func operationsAreThere(t *testing.T, r releasedProgram, now map[string]any) {
+	var then map[string]any
+	readJSON(t, r.file(releasedREST), &then)
 	operations := 0
 	for path, methods := range then["paths"].(map[string]any) {
 		for method, was := range methods.(map[string]any) {
@@ -177,7 +187,6 @@ func TestReleasedOperationsAreThere(t *testing.T) {
 	if operations < 30 {
 		t.Errorf("%d operations were recorded", operations)
 	}
-	n.stop(t)
 }
 
 // schemas compares the schemas of bodies.

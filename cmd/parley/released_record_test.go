@@ -15,55 +15,75 @@ import (
 	"parley/client"
 	"parley/cluster/journal"
 	"parley/demo"
+	"parley/engine/entity"
 	"parley/engine/id"
 )
 
-var recordWith = flag.String("record", "", "absolute path of a released program that records testdata/released anew; tools/released.sh builds it")
+var recordWith = flag.String("record", "", "absolute path of a released program that records its fixtures anew; tools/released.sh builds it")
 
 // TestRecordReleased creates the fixtures for the other tests of released programs. The released program writes all data and
-// answers; this test only plays the people. The subtests record one part each.
+// answers; this test only plays the people. -run selects the release of the program: TestRecordReleased/0.2.0.
 func TestRecordReleased(t *testing.T) {
 	if *recordWith == "" {
 		t.Skip("-record makes the fixtures; tools/released.sh calls it")
 	}
-	t.Run("centre", recordCentre)
-	recordRuns(t)
-	t.Run("interface", recordInterface)
+	eachRelease(t, func(t *testing.T, r releasedProgram) {
+		n := startProgram(t, *recordWith, filepath.Join(t.TempDir(), "centre"), "--join", "")
+		if v := awaitVersion(t, n); v != r.clusterVersion {
+			t.Fatalf("the program has cluster version %d, so it is not release %s", v, r.name)
+		}
+		n.kill(t)
+		do(t, os.MkdirAll(r.file(""), 0o755))
+		t.Run("centre", func(t *testing.T) { recordCentre(t, r) })
+		recordRuns(t, r)
+		t.Run("interface", func(t *testing.T) { recordInterface(t, r) })
+	})
+}
+
+// awaitVersion returns the version of a new cluster. Release 0.1.0 records it some seconds after the start.
+func awaitVersion(t *testing.T, n *program) int {
+	for tick := time.Tick(time.Second); ; <-tick {
+		if v := clusterVersion(t, *recordWith, n); v != 0 {
+			return v
+		}
+	}
 }
 
 // recordCentre records a data folder, a backup, and the answers about them.
-func recordCentre(t *testing.T) {
+func recordCentre(t *testing.T, r releasedProgram) {
 	dir := filepath.Join(t.TempDir(), "centre")
 	// The certificates outlast the tests, because a program may refuse a node with an expired one.
 	runProgram(t, *recordWith, "cluster", "init-keys", "--dir", filepath.Join(dir, "keys"), "--name", "a", "--lasts", "876000h")
 	n := startProgram(t, *recordWith, dir, "--join", "", "--demo")
 	c := &releasedCentre{Password: "a long enough password", Files: map[string][]byte{}}
-	tick := time.NewTicker(time.Second)
-	defer tick.Stop()
-	for clusterVersion(t, *recordWith, n) == 0 { // it is recorded some seconds after the start
-		<-tick.C
-	}
-	c.populate(t, n)
+	awaitVersion(t, n)
+	c.populate(t, n, r)
 	backups := t.TempDir()
 	runProgram(t, *recordWith, "backup", "create", "--ops", n.ops(), "--data", dir, "--to", backups)
-	packFolder(t, onlyEntry(t, backups), releasedBackup)
+	packFolder(t, onlyEntry(t, backups), r.file(releasedBackup))
+	if r.clusterVersion >= 3 { // an orderly stop puts the indexes on the disk
+		n.stop(t)
+		n = startProgram(t, *recordWith, dir)
+	}
 	c.cutPower(t, n, dir)
-	packFolder(t, dir, releasedFolder)
+	packFolder(t, dir, r.file(releasedFolder))
 
 	// The released program completes the effects that were in flight on a copy.
 	again := filepath.Join(t.TempDir(), "again")
-	unpack(t, releasedFolder, again)
-	c.note(t, startProgram(t, *recordWith, again).at.URL)
+	unpack(t, r.file(releasedFolder), again)
+	base := startProgram(t, *recordWith, again).at.URL
+	c.note(t, base)
+	c.noteReads(t, base)
 	text, err := json.MarshalIndent(c, "", " ")
 	if err == nil {
-		err = os.WriteFile(releasedAnswers, append(text, '\n'), 0o644)
+		err = os.WriteFile(r.file(releasedAnswers), append(text, '\n'), 0o644)
 	}
 	do(t, err)
 }
 
 // populate creates a centre with conversations in every status: anna's is closed and has files and notes, bea's is open,
 // carl's is resolved, and dora waits. Jonas is on a break.
-func (c *releasedCentre) populate(t *testing.T, n *program) {
+func (c *releasedCentre) populate(t *testing.T, n *program, r releasedProgram) {
 	ctx, base := t.Context(), n.at.URL
 	admin := redeemed(t, base, n.at.Demo.AdminURL)
 	for _, p := range demo.People {
@@ -94,6 +114,10 @@ func (c *releasedCentre) populate(t *testing.T, n *program) {
 	do(t, marta.conn.Do(ctx, "send", map[string]any{"conv": carl.Conv, "text": "We do"}, nil))
 	do(t, marta.conn.Do(ctx, "resolve", map[string]any{"conv": carl.Conv}, nil))
 
+	if r.clusterVersion >= 3 {
+		c.populateVersion3(t, base, marta)
+	}
+
 	do(t, marta.conn.Do(ctx, "presence", map[string]any{"state": "not_accepting"}, nil))
 	do(t, jonas.conn.Do(ctx, "presence", map[string]any{"state": "break", "reason": "Lunch"}, nil))
 	c.begin(t, base, demo.ShopInbox, "dora", "Which tent for a family of five?")
@@ -119,7 +143,7 @@ func undone(t *testing.T, dir string) (n int) {
 	t.Helper()
 	dir2 := filepath.Join(t.TempDir(), "copy")
 	do(t, os.CopyFS(dir2, os.DirFS(dir)))
-	store, err := journal.OpenStore(journal.Options{Dir: dir2, Now: wallClock})
+	store, err := journal.OpenStore(journal.Options{Dir: dir2, Now: wallClock, Newest: entity.Version})
 	do(t, err)
 	for shard := range uint16(id.Shards) {
 		effects, err := store.Effects(shard)

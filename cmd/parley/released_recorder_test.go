@@ -24,42 +24,45 @@ import (
 )
 
 // recordRuns records the frames between the released program's server and its widget, console and Go client.
-func recordRuns(t *testing.T) {
+func recordRuns(t *testing.T, of releasedProgram) {
 	t.Run("pages", func(t *testing.T) {
 		n := startProgram(t, *recordWith, filepath.Join(t.TempDir(), "centre"), "--join", "", "--demo")
 		r := newRecorder(t, n.at.URL)
 		// The pages are controlled with the texts of the released program's own browser tests.
 		pages := exec.CommandContext(t.Context(), "node", "../../web/e2e/record.mjs")
 		agent, shop := strings.Replace(n.at.Demo.Agents[0].URL, n.at.URL, r.URL, 1), strings.Replace(n.at.Demo.ShopURL, n.at.URL, r.URL, 1)
-		pages.Env = append(os.Environ(), "AGENT="+agent, "SHOP="+shop, "PAGE_API=testdata/released/page-api.json")
+		pages.Env = append(os.Environ(), "AGENT="+agent, "SHOP="+shop, "PAGE_API="+of.file("page-api.json"))
 		pages.Stderr = os.Stderr
 		do(t, pages.Run())
-		r.write("testdata/released/pages.ndjson.gz")
+		r.write(of.file("pages.ndjson.gz"))
 	})
 	t.Run("goclient", func(t *testing.T) {
 		n := startProgram(t, *recordWith, filepath.Join(t.TempDir(), "centre"), "--join", "", "--demo")
 		r := newRecorder(t, n.at.URL)
 		admin := redeemed(t, r.URL, strings.Replace(n.at.Demo.AdminURL, n.at.URL, r.URL, 1))
 		runProgram(t, *recordWith, "bench", "chats", "--url", r.URL, "--token", admin, "--conversations", "1", "--duration", "1s")
-		r.write("testdata/released/goclient.ndjson.gz")
+		r.write(of.file("goclient.ndjson.gz"))
 	})
 	t.Run("calls", func(t *testing.T) {
 		n := startProgram(t, *recordWith, filepath.Join(t.TempDir(), "centre"), "--join", "", "--demo")
 		r := newRecorder(t, n.at.URL)
-		recordCalls(t, r.URL, strings.Replace(n.at.Demo.AdminURL, n.at.URL, r.URL, 1))
-		r.write("testdata/released/calls.ndjson.gz")
+		admin := redeemed(t, r.URL, strings.Replace(n.at.Demo.AdminURL, n.at.URL, r.URL, 1))
+		recordCalls(t, r.URL, admin)
+		if of.clusterVersion >= 3 {
+			recordCallsOfVersion3(t, r.URL, admin)
+		}
+		r.write(of.file("calls.ndjson.gz"))
 	})
 }
 
 // recordCalls uses the commands over REST that neither the pages nor the Go client need.
-func recordCalls(t *testing.T, base, adminURL string) {
+func recordCalls(t *testing.T, base, admin string) {
 	t.Helper()
 	c := &releasedCentre{Password: "a long enough password"}
 	call := func(token, command string, body map[string]any, ok any) {
 		t.Helper()
 		do(t, client.REST(t.Context(), base, token, command, body, ok))
 	}
-	admin := redeemed(t, base, adminURL)
 	agent := id.Format(id.Agent, demo.People[0].ID)
 	call(admin, "issue_link", map[string]any{"agent": agent}, nil)
 	call(admin, "set_password", map[string]any{"agent": agent, "password": c.Password}, nil)
@@ -175,6 +178,7 @@ func (r *recorder) socket(w http.ResponseWriter, q *http.Request) {
 		r.copy(conn, far, near, false)
 	}()
 	r.copy(conn, near, far, true)
+	r.note(&recorded{Conn: conn, Up: true, Ended: true})
 }
 
 func (r *recorder) copy(conn int, from, to *websocket.Conn, up bool) {

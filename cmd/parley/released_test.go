@@ -24,11 +24,32 @@ import (
 	"parley/internal/testlevel"
 )
 
-// The fixtures of a released program. Its data folder was packed while the program was running.
+// releasedProgram is one release. tools/released.sh has its commit, and records its fixtures.
+type releasedProgram struct {
+	name           string
+	clusterVersion int
+}
+
+// releases are all releases, the oldest first.
+var releases = []releasedProgram{{"0.1.0", 2}, {"0.2.0", 3}}
+
+// file returns the path of one of the release's fixtures.
+func (r releasedProgram) file(name string) string {
+	return filepath.Join("testdata", "released", r.name, name)
+}
+
+// eachRelease runs a subtest for each release.
+func eachRelease(t *testing.T, test func(*testing.T, releasedProgram)) {
+	for _, r := range releases {
+		t.Run(r.name, func(t *testing.T) { test(t, r) })
+	}
+}
+
+// The fixtures with a release's data. The data folder was packed after the program had been killed.
 const (
-	releasedFolder  = "testdata/released/folder.tar.gz"
-	releasedBackup  = "testdata/released/backup.tar.gz"
-	releasedAnswers = "testdata/released/answers.json"
+	releasedFolder  = "folder.tar.gz"
+	releasedBackup  = "backup.tar.gz"
+	releasedAnswers = "answers.json"
 )
 
 // releasedCentre has the answers of the released program about the contact centre in the fixtures.
@@ -37,6 +58,7 @@ type releasedCentre struct {
 	Customers []*releasedCustomer `json:"customers"`
 	Files     map[string][]byte   `json:"files"` // files by hash
 	Config    map[string]any      `json:"config"`
+	Reads     []*releasedRead     `json:"reads,omitempty"`
 }
 
 // releasedCustomer is a customer with one conversation.
@@ -55,30 +77,46 @@ func (c *releasedCustomer) auth() string {
 	return client.Visitor(c.Inbox, c.Secret)
 }
 
-func readReleased(t *testing.T) *releasedCentre {
+func readReleased(t *testing.T, r releasedProgram) *releasedCentre {
 	t.Helper()
-	text, err := os.ReadFile(releasedAnswers)
-	do(t, err)
 	var c releasedCentre
-	do(t, json.Unmarshal(text, &c))
+	readJSON(t, r.file(releasedAnswers), &c)
 	return &c
+}
+
+// A build without linker flags has a version of its own, which comes after that of the newest release.
+func TestVersionFollowsTheReleases(t *testing.T) {
+	numbers := func(text string) []int {
+		n := make([]int, 3)
+		_, err := fmt.Sscanf(text, "%d.%d.%d", &n[0], &n[1], &n[2])
+		do(t, err)
+		return n
+	}
+	if newest := releases[len(releases)-1].name; slices.Compare(numbers(version), numbers(newest)) <= 0 {
+		t.Errorf("this build is %s, but %s is released", version, newest)
+	}
 }
 
 // A data folder of a released program opens with all data, people continue their conversations, and it can be backed up. It stays
 // at the version of the released program until the operator raises it, which brings what is new.
-func TestReleasedFolderGoesOn(t *testing.T) {
-	c, dir := readReleased(t), filepath.Join(t.TempDir(), "centre")
-	unpack(t, releasedFolder, dir)
+func TestReleasedFolderGoesOn(t *testing.T) { eachRelease(t, folderGoesOn) }
+
+func folderGoesOn(t *testing.T, r releasedProgram) {
+	c, dir := readReleased(t, r), filepath.Join(t.TempDir(), "centre")
+	unpack(t, r.file(releasedFolder), dir)
 	database := filepath.Join(dir, "db")
 	format := oneOf(t, database, "marker.format-version.*")
 	n := startProgram(t, "parley", dir)
 	c.compare(t, n.at.URL)
 	c.goOn(t, n.at.URL)
-	if v := clusterVersion(t, "parley", n); v != 2 {
-		t.Errorf("the cluster is at version %d, was at 2", v)
+	if r.clusterVersion >= 3 {
+		c.useVersion3(t, n.at.URL, "ida")
+	}
+	if v := clusterVersion(t, "parley", n); v != r.clusterVersion {
+		t.Errorf("the cluster is at version %d, was at %d", v, r.clusterVersion)
 	}
 	runProgram(t, "parley", "cluster", "raise-version", "--ops", n.ops())
-	c.useNew(t, n.at.URL)
+	c.useVersion3(t, n.at.URL, "frida")
 	backups := t.TempDir()
 	runProgram(t, "parley", "backup", "create", "--ops", n.ops(), "--data", dir, "--to", backups)
 	runProgram(t, "parley", "backup", "verify", onlyEntry(t, backups))
@@ -89,9 +127,11 @@ func TestReleasedFolderGoesOn(t *testing.T) {
 }
 
 // A backup of a released program can be restored.
-func TestReleasedBackupIsRestored(t *testing.T) {
-	c, dir := readReleased(t), t.TempDir()
-	unpack(t, releasedBackup, filepath.Join(dir, "backup"))
+func TestReleasedBackupIsRestored(t *testing.T) { eachRelease(t, backupIsRestored) }
+
+func backupIsRestored(t *testing.T, r releasedProgram) {
+	c, dir := readReleased(t, r), t.TempDir()
+	unpack(t, r.file(releasedBackup), filepath.Join(dir, "backup"))
 	runProgram(t, "parley", "restore", filepath.Join(dir, "backup"), "--data", filepath.Join(dir, "new"), "--name", "new")
 	n := startProgram(t, "parley", filepath.Join(dir, "new"))
 	c.Customers = slices.DeleteFunc(c.Customers, func(v *releasedCustomer) bool { return v.Late })
@@ -108,7 +148,7 @@ func TestTruncatedFolderIsRefused(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			dir := filepath.Join(t.TempDir(), "centre")
-			unpack(t, releasedFolder, dir)
+			unpack(t, releases[0].file(releasedFolder), dir)
 			lose(t, filepath.Join(dir, "db"))
 			_, err := exec.CommandContext(t.Context(), "parley", "serve", "--data", dir, "--name", "a", "--port", "0", "--ops-port", "0", "--gossip-port", "0", "--link-port", "0").Output()
 			var failed *exec.ExitError
@@ -133,6 +173,11 @@ func (c *releasedCentre) compare(t *testing.T, base string) {
 				t.Errorf("%s: %s is %v, was %v", v.Name, field, row[field], v.Row[field])
 			}
 		}
+		for _, field := range []string{"kind", "subject", "labels", "attributes", "priority"} { // since 0.2.0
+			if was, ok := v.Row[field]; ok {
+				holds(t, v.Name+"."+field, was, row[field])
+			}
+		}
 		// Timers that were due while no program was running have added events.
 		holds(t, v.Name+", agents' history", v.Agents, agents[:min(len(agents), len(v.Agents))])
 		holds(t, v.Name+", customer's history", v.Public, public[:min(len(public), len(v.Public))])
@@ -153,6 +198,10 @@ func (c *releasedCentre) compare(t *testing.T, base string) {
 		if key != "version" { // counts changes
 			holds(t, "config."+key, was, config[key])
 		}
+	}
+	admin := c.token(t, base, "lindiwe")
+	for _, read := range c.Reads {
+		read.await(t, base, admin)
 	}
 }
 
@@ -201,14 +250,23 @@ func (c *releasedCentre) goOn(t *testing.T, base string) {
 	}
 }
 
-// useNew resolves a conversation with time to undo it, which needs version 3.
-func (c *releasedCentre) useNew(t *testing.T, base string) {
+// useVersion3 uses features of cluster version 3 with a new customer: it undoes a resolution, and deletes the conversation, which
+// makes exactly one entry in the audit log.
+func (c *releasedCentre) useVersion3(t *testing.T, base, customer string) {
 	marta := c.signIn(t, base, "marta")
 	do(t, marta.conn.Do(t.Context(), "presence", map[string]any{"state": "accepting"}, nil))
-	frida := c.begin(t, base, demo.OpenInbox, "frida", "Hello")
-	do(t, marta.conn.Do(t.Context(), "pick", map[string]any{"conv": frida.Conv}, nil))
-	do(t, marta.conn.Do(t.Context(), "resolve", map[string]any{"conv": frida.Conv, "after_ms": 60_000}, nil))
-	do(t, marta.conn.Do(t.Context(), "reopen", map[string]any{"conv": frida.Conv}, nil))
+	since := time.Now().UnixMilli()
+	v := c.begin(t, base, demo.OpenInbox, customer, "Hello")
+	do(t, marta.conn.Do(t.Context(), "pick", map[string]any{"conv": v.Conv}, nil))
+	do(t, marta.conn.Do(t.Context(), "resolve", map[string]any{"conv": v.Conv, "after_ms": 60_000}, nil))
+	do(t, marta.conn.Do(t.Context(), "reopen", map[string]any{"conv": v.Conv}, nil))
+	admin := c.token(t, base, "lindiwe")
+	do(t, client.REST(t.Context(), base, admin, "delete", map[string]any{"conv": v.Conv}, nil))
+	deletion := releasedRead{
+		Cmd: "audit", Body: map[string]any{"kind": "removal", "who": id.Format(id.Agent, demo.People[3].ID), "since": since},
+		OK: map[string]any{"entries": []any{map[string]any{"did": "deleted", "conv": v.Conv}}},
+	}
+	deletion.await(t, base, admin)
 }
 
 // clusterVersion asks a node for the version of its cluster, 0: not known yet.
@@ -224,26 +282,32 @@ func clusterVersion(t *testing.T, path string, n *program) int {
 // holds reports every field of want that got lacks or has with another value. Additional fields of got are ignored.
 func holds(t *testing.T, at string, want, got any) {
 	t.Helper()
+	for _, difference := range differences(at, want, got) {
+		t.Error(difference)
+	}
+}
+
+func differences(at string, want, got any) (all []string) {
 	switch want := want.(type) {
 	case map[string]any:
 		g, _ := got.(map[string]any)
 		for key, value := range want {
-			holds(t, at+"."+key, value, g[key])
+			all = append(all, differences(at+"."+key, value, g[key])...)
 		}
 	case []any:
 		g, _ := got.([]any)
 		if len(g) != len(want) {
-			t.Errorf("%s has %d entries, had %d", at, len(g), len(want))
-			return
+			return []string{fmt.Sprintf("%s has %d entries, had %d: %v", at, len(g), len(want), g)}
 		}
 		for i := range want {
-			holds(t, fmt.Sprintf("%s[%d]", at, i), want[i], g[i])
+			all = append(all, differences(fmt.Sprintf("%s[%d]", at, i), want[i], g[i])...)
 		}
 	default:
 		if want != got {
-			t.Errorf("%s is %v, was %v", at, got, want)
+			return []string{fmt.Sprintf("%s is %v, was %v", at, got, want)}
 		}
 	}
+	return all
 }
 
 // read returns a conversation's row and whole history for an agent and for its customer.
@@ -473,10 +537,12 @@ func oneOf(t *testing.T, dir, pattern string) string {
 	return all[0]
 }
 
+// onlyEntry returns the only backup in a folder. The list of erasures may be beside it.
 func onlyEntry(t *testing.T, dir string) string {
 	t.Helper()
 	all, err := os.ReadDir(dir)
 	do(t, err)
+	all = slices.DeleteFunc(all, func(e os.DirEntry) bool { return !e.IsDir() })
 	if len(all) != 1 {
 		t.Fatalf("%d entries in %s", len(all), dir)
 	}
