@@ -191,10 +191,11 @@ func rows(o *centre.Object) string {
 				meaning += " `" + w.Word + "`: " + strings.ToLower(w.Doc[:1]) + w.Doc[1:] + "."
 			}
 		}
+		name := "`" + s.Name + "`"
 		if s.Optional() {
-			meaning += " A change without this field leaves it as it is."
+			name += "\u00a0†" // the page explains the mark above the first table
 		}
-		fmt.Fprintf(&b, "| `%s` | %s | %s | %s |\n", s.Name, meaning, values, s.Otherwise())
+		fmt.Fprintf(&b, "| %s | %s | %s | %s |\n", name, meaning, values, s.Otherwise())
 	}
 	return b.String()
 }
