@@ -4,12 +4,15 @@ import (
 	"encoding/json"
 	"flag"
 	"fmt"
+	"maps"
 	"os"
 	"reflect"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
+	"parley/engine/centre"
 	"parley/gateway/protocol"
 	"parley/service"
 )
@@ -32,7 +35,10 @@ func read(t *testing.T) string {
 func TestTablesOfThePage(t *testing.T) {
 	text := read(t)
 	want := text
-	for name, table := range map[string]string{"commands": commandTable(), "codes": codeTable(), "closes": closeTable(), "views": viewTable()} {
+	for name, table := range map[string]string{
+		"hello": helloTable(), "commands": commandTable(), "events": eventTable(), "pushes": pushTable(), "objects": objectTable(),
+		"codes": codeTable(), "closes": closeTable(),
+	} {
 		begin, end := "<!-- "+name+" -->", "<!-- /"+name+" -->"
 		a, b := strings.Index(want, begin), strings.Index(want, end)
 		if a < 0 || b < a {
@@ -70,17 +76,21 @@ func commandTable() string {
 	return b.String()
 }
 
-// form describes a type. Types that are described in the text are written with their names.
+// inlineFields is the most fields of an inner struct that is written out. A larger one is given by its name.
+const inlineFields = 4
+
+// form describes a type.
 func form(t reflect.Type, depth int) string {
 	switch t.Kind() {
 	case reflect.Pointer:
 		return form(t.Elem(), depth)
 	case reflect.Slice:
+		if t.Elem().Kind() == reflect.Interface {
+			return "[Event…]"
+		}
 		return "[" + form(t.Elem(), depth) + "…]"
-	case reflect.Interface:
-		return "Event"
 	case reflect.Struct:
-		if depth > 0 && t.NumField() > 4 {
+		if depth > 0 && t.NumField() > inlineFields {
 			return t.Name()
 		}
 		return "{" + strings.Join(fields(t, depth), ", ") + "}"
@@ -90,28 +100,32 @@ func form(t reflect.Type, depth int) string {
 
 func fields(t reflect.Type, depth int) (out []string) {
 	for f := range t.Fields() {
-		name, options, _ := strings.Cut(f.Tag.Get("json"), ",")
-		if f.Anonymous && name == "" { // its fields are part of the object itself
-			if f.Type.NumField() > 4 {
+		if f.Anonymous { // its fields are part of the object itself
+			if f.Type.NumField() > inlineFields {
 				out = append(out, "fields of "+f.Type.Name())
 			} else {
 				out = append(out, fields(f.Type, depth)...)
 			}
 			continue
 		}
-		if strings.Contains(options, "omitempty") {
-			name += "?"
-		}
-		inner := form(f.Type, depth+1)
-		if words := f.Tag.Get("enum"); words != "" {
-			inner = `"` + strings.ReplaceAll(words, ",", "\\|") + `"`
-		}
-		if inner != "" && inner != "[…]" {
-			name += ":" + inner
-		}
-		out = append(out, name)
+		out = append(out, field(f, depth))
 	}
 	return out
+}
+
+func field(f reflect.StructField, depth int) string {
+	name, options, _ := strings.Cut(f.Tag.Get("json"), ",")
+	if strings.Contains(options, "omitempty") {
+		name += "?"
+	}
+	inner := form(f.Type, depth+1)
+	if words := f.Tag.Get("enum"); words != "" {
+		inner = `"` + strings.ReplaceAll(words, ",", "\\|") + `"`
+	}
+	if inner != "" && inner != "[…]" {
+		name += ":" + inner
+	}
+	return name
 }
 
 func codeTable() string {
@@ -132,22 +146,117 @@ func closeTable() string {
 	return b.String()
 }
 
-// viewTable lists the objects that clients keep or get in lists, with the descriptions of their fields.
-func viewTable() string {
+func helloTable() string {
+	return "| frame | fields |  |\n|---|---|---|\n" + objectRow("body", reflect.TypeFor[protocol.Hello]()) + objectRow("ok", reflect.TypeFor[protocol.HelloOK]())
+}
+
+func eventTable() string {
 	var b strings.Builder
-	b.WriteString("| object | fields |  |\n|---|---|---|\n")
-	for _, view := range []any{protocol.Conv{}, protocol.Row{}, protocol.ListRow{}, protocol.Line{}} {
-		t := reflect.TypeOf(view)
-		var notes []string
-		for f := range t.Fields() {
-			if doc := f.Tag.Get("doc"); doc != "" {
-				name, _, _ := strings.Cut(f.Tag.Get("json"), ",")
-				notes = append(notes, "`"+name+"`: "+doc)
-			}
+	b.WriteString("| ev | body | customers get |  |\n|---|---|---|---|\n")
+	for _, k := range protocol.Events {
+		t, public := reflect.TypeOf(k.Body), "nothing"
+		if p := reflect.TypeOf(protocol.PublicEvents[k.Ev]); p == t {
+			public = "the same"
+		} else if p != nil {
+			public = "`" + flat(p) + "`"
 		}
-		fmt.Fprintf(&b, "| %s | `%s` | %s |\n", t.Name(), form(t, 0), strings.Join(notes, "; "))
+		fmt.Fprintf(&b, "| %s | `%s` | %s | %s |\n", k.Ev, flat(t), public, strings.TrimSpace(k.Doc+" "+notes(t)))
 	}
 	return b.String()
+}
+
+func pushTable() string {
+	var b strings.Builder
+	b.WriteString("| ev | body |  |\n|---|---|---|\n")
+	for _, k := range protocol.Pushes {
+		t := reflect.TypeOf(k.Body)
+		fmt.Fprintf(&b, "| %s | `%s` | %s |\n", k.Ev, flat(t), strings.TrimSpace(k.Doc+" "+notes(t)))
+	}
+	return b.String()
+}
+
+// objectTable lists the types that the other tables give by name, without the settings, which have a page of their own.
+func objectTable() string {
+	roots := []reflect.Type{reflect.TypeFor[protocol.Hello](), reflect.TypeFor[protocol.HelloOK]()}
+	for _, k := range slices.Concat(protocol.Events, protocol.Pushes) {
+		roots = append(roots, reflect.TypeOf(k.Body))
+	}
+	for _, c := range service.Table {
+		roots = append(roots, c.Body, c.OK)
+	}
+	named := map[string]reflect.Type{}
+	for _, t := range roots {
+		collectNamed(t, 0, named)
+	}
+	for _, o := range centre.Objects {
+		delete(named, o.Type)
+	}
+	var b strings.Builder
+	b.WriteString("| object | fields |  |\n|---|---|---|\n")
+	for _, name := range slices.Sorted(maps.Keys(named)) {
+		b.WriteString(objectRow(name, named[name]))
+	}
+	return b.String()
+}
+
+// collectNamed adds the types below t that form gives by name.
+func collectNamed(t reflect.Type, depth int, named map[string]reflect.Type) {
+	switch t.Kind() {
+	case reflect.Pointer, reflect.Slice:
+		collectNamed(t.Elem(), depth, named)
+	case reflect.Struct:
+		if depth > 0 && t.NumField() > inlineFields {
+			if named[t.Name()] != nil {
+				return
+			}
+			named[t.Name()] = t
+		}
+		for f := range t.Fields() {
+			if f.Anonymous && (depth > 0 || strings.HasPrefix(f.Type.Name(), "Public")) { // flat writes its fields out
+				collectNamed(f.Type, 0, named)
+			} else {
+				collectNamed(f.Type, depth+1, named)
+			}
+		}
+	}
+}
+
+func objectRow(name string, t reflect.Type) string {
+	return fmt.Sprintf("| %s | `%s` | %s |\n", name, flat(t), notes(t))
+}
+
+// flat describes a struct with all its fields, including those of embedded structs.
+func flat(t reflect.Type) string {
+	var all []string
+	for _, f := range reflect.VisibleFields(t) {
+		if !f.Anonymous {
+			all = append(all, field(f, 0))
+		}
+	}
+	return "{" + strings.Join(all, ", ") + "}"
+}
+
+// notes returns the descriptions of the fields of a struct, and of the small structs in it.
+func notes(t reflect.Type) string { return strings.Join(notesBelow("", t), "; ") }
+
+func notesBelow(prefix string, t reflect.Type) (all []string) {
+	for _, f := range reflect.VisibleFields(t) {
+		if f.Anonymous {
+			continue
+		}
+		name, _, _ := strings.Cut(f.Tag.Get("json"), ",")
+		if doc := f.Tag.Get("doc"); doc != "" {
+			all = append(all, "`"+prefix+name+"`: "+strings.ReplaceAll(doc, "|", "\\|"))
+		}
+		inner := f.Type
+		for inner.Kind() == reflect.Pointer || inner.Kind() == reflect.Slice {
+			inner = inner.Elem()
+		}
+		if inner.Kind() == reflect.Struct && inner.NumField() <= inlineFields {
+			all = append(all, notesBelow(prefix+name+".", inner)...)
+		}
+	}
+	return all
 }
 
 var inline = regexp.MustCompile("`(\\{\"[^`]*)`")

@@ -14,6 +14,24 @@ type PublicEvent struct {
 // PublicBody is a body that customers may see. Only types of this file implement it.
 type PublicBody interface{ public() }
 
+// PublicEvents are the kinds of events that customers get, with their bodies. Events describes them.
+var PublicEvents = map[string]PublicBody{
+	"started":         PublicStarted{},
+	"message":         PublicMessage{},
+	"assigned":        PublicAssigned{},
+	"unassigned":      PublicNothing{},
+	"resolved":        PublicResolved{},
+	"reopened":        PublicReopened{},
+	"closed":          PublicClosed{},
+	"rated":           PublicRated{},
+	"message_deleted": PublicDeleted{},
+	"joined":          PublicJoined{},
+	"left":            PublicLeft{},
+	"kind_set":        PublicKindSet{},
+	"mail":            PublicMail{},
+	"other":           PublicNothing{},
+}
+
 // PublicStarted describes the start of the conversation.
 type PublicStarted struct {
 	Number   uint64 `json:"number"`

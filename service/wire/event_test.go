@@ -27,6 +27,13 @@ func TestEventsAreInTheTable(t *testing.T) {
 			t.Errorf("%s: %s has a body of type %v, the table says %v", kinds.Get(i).Name(), e.Ev, got, bodies[e.Ev])
 		}
 		written[e.Ev] = true
+		p, _ := wire.Public(&wire.Scope{Config: &centre.Config{}}, &event.Event{Pub: 1, Body: m})
+		if got, want := reflect.TypeOf(p.Body), reflect.TypeOf(protocol.PublicEvents[p.Ev]); got != want {
+			t.Errorf("%s: %s has a body of type %v for customers, the table says %v", kinds.Get(i).Name(), p.Ev, got, want)
+		}
+		if protocol.PublicEvents[e.Ev] != nil && p.Ev != e.Ev {
+			t.Errorf("customers get %s as %s, but the table lists it", e.Ev, p.Ev)
+		}
 	}
 	for ev := range bodies {
 		if !written[ev] {
