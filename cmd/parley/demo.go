@@ -19,7 +19,6 @@ import (
 	"parley/node/listen"
 )
 
-
 // demoCmd is `parley demo`.
 type demoCmd struct {
 	Data      string `help:"Data folder. Default: a temporary one that is removed at the end." placeholder:"DIR"`

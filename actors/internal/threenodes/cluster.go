@@ -30,10 +30,9 @@ type Options struct {
 	Placed bool
 	// Pushes may wrap the links that a node's pushes use; nil: they use the network directly.
 	Pushes func(n *Node, l pushes.Links) pushes.Links
-	// Before may change a node's options and add its own handlers to the links before the node starts. It is called at each start, in
-	// the order of the nodes.
+	// Before may change a node's options before the node starts. It is called at each start, in the order of the nodes.
 	Before func(n *Node, o *actornode.Options)
-	// Calls may change how a node reaches the shards of other nodes. It is called before Before.
+	// Calls may change how a node reaches the shards of other nodes. Pushes and relays use the same clock. It is called before Before.
 	Calls func(n *Node, o *calls.Options)
 }
 

@@ -1,6 +1,7 @@
 package threenodes
 
 import (
+	"io"
 	"sync"
 	"time"
 
@@ -10,7 +11,6 @@ import (
 	"parley/actors/actornode"
 	"parley/actors/calls"
 	"parley/actors/pushes"
-	"parley/cluster/detour"
 	"parley/cluster/journal"
 	"parley/cluster/journal/journaltest"
 	"parley/cluster/link"
@@ -20,28 +20,22 @@ import (
 	"parley/engine/entities"
 	"parley/engine/id"
 	"parley/internal/randtest"
+	"parley/node/core"
 )
 
 // Node is one node. Start replaces its components.
 type Node struct {
 	*Cluster
+	*core.Transport
 	Index  int
 	ID     id.ID
 	FS     *vfs.MemFS
 	Host   *replica.Host
 	Actors *actornode.Node
-	Calls  *calls.Calls
-	Pushes *pushes.Pushes
 	Links  *memnet.Node // nil while the node is stopped
-	Relays *detour.Relays
 	Reg    *prometheus.Registry
 
-	// Handle contains the handlers for messages by lane. Up and Closed are called when peers become reachable or unreachable, either
-	// directly or through a third node. They are set by Options.Before. The Raft lane is handled by the host.
-	Handle map[link.Lane]func(from id.ID, msg []byte)
-	Up     []func(peer id.ID)
-	Closed []func(peer id.ID)
-
+	core        *core.Core
 	addr        string
 	wiped       bool // the disk is empty: the node starts as a new node of the existing cluster
 	starts      uint64
@@ -76,7 +70,6 @@ func (n *Node) count(lane link.Lane, msg []byte) {
 func (n *Node) Start() {
 	n.T.Helper()
 	n.starts++
-	n.Handle, n.Up, n.Closed = map[link.Lane]func(id.ID, []byte){}, nil, nil
 	n.mu.open, n.mu.received = map[uint16]uint64{}, map[link.Lane]Traffic{}
 	random := randtest.New(n.opts.Seed<<16 | n.starts<<8 | uint64(n.Index) + 1)
 	jo := journaltest.Options(n.FS)
@@ -92,61 +85,16 @@ func (n *Node) Start() {
 		n.T.Fatal(err)
 	}
 	n.ID = store.NodeID()
-	o := actornode.Options{Types: entities.Types(), Now: time.Now, Rand: random, Registerer: n.Reg, Logger: n.logger(n)}
-	co := calls.Options{Node: n.ID, Now: time.Now, Rand: random, Registerer: n.Reg, Logger: n.logger(n)}
-	if n.opts.Calls != nil {
-		n.opts.Calls(n, &co)
-	}
-	if n.Calls, err = calls.New(co); err != nil {
+	if err := n.assemble(store, random); err != nil {
 		n.T.Fatal(err)
 	}
-	o.Calls = n.Calls
-	n.Handle[link.Command], n.Up, n.Closed = n.Calls.Receive, append(n.Up, n.Calls.Up), append(n.Closed, n.Calls.Down)
-	if n.Pushes, err = pushes.New(pushes.Options{Self: n.ID, Now: time.Now, Rand: random, Directory: n.Calls, Registerer: n.Reg, Logger: n.logger(n)}); err != nil {
-		n.T.Fatal(err)
-	}
-	o.Pushes = n.Pushes
-	n.Handle[link.Push], n.Up, n.Closed = n.Pushes.Message, append(n.Up, n.Pushes.Up), append(n.Closed, n.Pushes.Down)
-	if n.opts.Before != nil {
-		n.opts.Before(n, &o)
-	}
-	if n.Actors, err = actornode.New(o); err != nil {
-		n.T.Fatal(err)
-	}
-	transport := &replica.LinkTransport{}
-	w := n.Actors.Watcher()
-	lead := w.Lead
-	w.Lead = func(l journal.Leadership) {
-		lead(l)
-		n.leads(l)
-	}
-	n.Host, err = replica.New(replica.Options{Store: store, Transport: transport, Now: time.Now, Watcher: w, Logger: n.logger(n)})
-	if err != nil {
-		n.T.Fatal(err)
-	}
-	n.Actors.Start(n.Host)
-	n.Relays, err = detour.New(detour.Options{Node: n.ID, Now: time.Now, Registerer: n.Reg, Logger: n.logger(n),
-		Message: func(from id.ID, lane link.Lane, msg []byte) { n.Handle[lane](from, msg) }, Up: n.each(&n.Up), Down: n.each(&n.Closed)})
-	if err != nil {
-		n.T.Fatal(err)
-	}
-	n.Handle[link.Detour] = n.Relays.Receive
-	n.Links = n.Net.Join(n.ID, memnet.Config{Addr: n.addr, Handler: n.handler(), Lanes: []link.Lane{link.Raft, link.Command, link.Push, link.Detour}})
-	transport.Use(n.Links)
-	n.Relays.Use(n.Links)
-	n.Calls.Use(n.Actors, n.Relays, n.Host.Leader)
-	lane := pushes.Links(n.Relays)
-	if n.opts.Pushes != nil {
-		lane = n.opts.Pushes(n, lane)
-	}
-	n.Pushes.Start(n.Actors.LocalShards(), lane)
 	for _, other := range n.Nodes {
 		if other != nil && other != n && other.Links != nil {
 			other.Relays.AddPeer(n.ID, n.addr)
 			n.Relays.AddPeer(other.ID, other.addr)
 		}
 	}
-	if err := n.Host.Start(); err != nil {
+	if err := n.core.Start(); err != nil {
 		n.T.Fatal(err)
 	}
 	if n.opts.Placed {
@@ -154,34 +102,47 @@ func (n *Node) Start() {
 	}
 }
 
-// handler passes messages to the host and to the handlers of the test.
-func (n *Node) handler() link.Handler {
-	h := n.Host.Handler()
-	return link.Handler{
-		Message: func(from id.ID, lane link.Lane, msg []byte) {
-			n.count(lane, msg)
-			if f := n.Handle[lane]; f != nil {
-				f(from, msg)
-				return
-			}
-			h.Message(from, lane, msg)
-		},
-		Stream: h.Stream,
-		Up:     n.Relays.LinkUp,
-		Down: func(peer id.ID) {
-			h.Down(peer)
-			n.Relays.LinkDown(peer)
-		},
+// assemble creates the core of a node and its transport, with the hooks of the test, and connects them to the network.
+func (n *Node) assemble(store *journal.Store, random io.Reader) (err error) {
+	co := calls.Options{Node: n.ID, Now: time.Now, Rand: random, Registerer: n.Reg, Logger: n.logger(n)}
+	if n.opts.Calls != nil {
+		n.opts.Calls(n, &co)
 	}
-}
-
-// each returns a function that calls all functions that are in the list at that time.
-func (n *Node) each(list *[]func(id.ID)) func(peer id.ID) {
-	return func(peer id.ID) {
-		for _, f := range *list {
-			f(peer)
+	if n.Transport, err = core.NewTransport(co); err != nil {
+		return err
+	}
+	o := actornode.Options{Types: entities.Types(), Now: time.Now, Rand: random, Registerer: n.Reg, Logger: n.logger(n), Calls: n.Calls, Pushes: n.Pushes}
+	if n.opts.Before != nil {
+		n.opts.Before(n, &o)
+	}
+	n.core, err = core.New(core.Options{Actors: o, NewHost: func(w journal.Watcher) (_ core.Host, err error) {
+		lead := w.Lead
+		w.Lead = func(l journal.Leadership) {
+			lead(l)
+			n.leads(l)
 		}
+		n.Host, err = replica.New(replica.Options{Store: store, Transport: &n.Raft, Now: time.Now, Watcher: w, Logger: n.logger(n)})
+		return n.Host, err
+	}})
+	if err != nil {
+		return err
 	}
+	n.Actors = n.core.Actors
+
+	h := n.Handler()
+	receive := h.Message
+	h.Message = func(from id.ID, lane link.Lane, msg []byte) {
+		n.count(lane, msg)
+		receive(from, lane, msg)
+	}
+	n.Links = n.Net.Join(n.ID, memnet.Config{Addr: n.addr, Handler: h, Lanes: core.Lanes})
+	n.Use(n.Links)
+	pushLinks := pushes.Links(n.Relays)
+	if n.opts.Pushes != nil {
+		pushLinks = n.opts.Pushes(n, pushLinks)
+	}
+	n.Bind(n.Host, n.Actors, pushLinks)
+	return nil
 }
 
 // Down reports whether the node is stopped.
@@ -201,8 +162,7 @@ func (n *Node) Stop() {
 	n.Relays.Close()
 	n.Calls.Close()
 	n.Pushes.Close()
-	n.Actors.Stop()
-	if err := n.Host.Close(); err != nil {
+	if err := n.core.Close(); err != nil {
 		n.T.Error(err)
 	}
 }

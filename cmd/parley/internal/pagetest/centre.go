@@ -7,38 +7,30 @@ import (
 	"log/slog"
 	"maps"
 	"net"
-	"net/http"
 	"slices"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
 
-	"github.com/prometheus/client_golang/prometheus"
+	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"parley/actors"
-	"parley/actors/actornode"
-	"parley/channel/mail"
 	"parley/channel/mail/mailtest"
 	"parley/channel/mail/send"
-	"parley/channel/mail/text"
 	"parley/client"
+	"parley/cluster/journal"
+	"parley/config"
 	"parley/demo"
-	"parley/engine/id"
 	"parley/gateway"
-	"parley/gateway/gatewaytest"
-	"parley/internal/zone"
-	"parley/web"
+	"parley/node"
 )
 
 // centre is a whole node with a log in memory. Its clock is real, and may begin behind the real one.
 type centre struct {
-	url         string
-	behind      atomic.Int64 // ms
-	mail        *mailtest.Server
-	stopReading func() // of mailboxes
-	node        *gatewaytest.Node
-	gateway     *gateway.Gateway
-	server      *http.Server
+	url    string
+	behind atomic.Int64 // ms
+	mail   *mailtest.Server
+	node   *node.Node
 
 	mu    sync.Mutex
 	pages map[any]page // that connect opened, by secret
@@ -62,26 +54,29 @@ func start(ctx context.Context, behind time.Duration) (*centre, error) {
 	if c.mail, err = mailtest.Start(); err != nil {
 		return nil, err
 	}
-	sender := send.New(send.Options{Now: c.now, Zone: zone.OrUTC, TLS: c.mail.TLS, Resolver: c.mail, Logger: slog.New(slog.DiscardHandler)})
-	c.node, err = gatewaytest.New(ctx, gatewaytest.Options{Now: c.now, Rand: rand.Reader, Lists: true, Handlers: []actors.Handler{sender.Handler()},
-		Seed: func(ctx context.Context, n *actornode.Node) error { return demo.Seed(ctx, n) }})
-	if err != nil {
-		return nil, err
-	}
-	sender.Backend = c.node
-	limits := gateway.DefaultLimits()
-	limits.Messages, limits.Burst, limits.Commands = 1000, 1000, 1000 // a test writes a long conversation at once
-	c.gateway = gateway.New(gateway.Options{Backend: c.node.Node, Limits: limits, Mail: mail.Tests(sender), Format: text.HTML, UI: web.Handler(), Now: c.now, Rand: rand.Reader, Version: "test"})
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		return nil, err
 	}
-	c.url = "http://" + l.Addr().String()
-	_, fetcher := mail.Receive(mail.Options{Backend: c.node.Node, Service: c.gateway.Service(), Leads: func(id.ID) bool { return true }, TLS: c.mail.TLS, Upload: limits.FileBytes,
-		Now: c.now, Logger: slog.New(slog.DiscardHandler), Registerer: prometheus.NewRegistry()})
-	c.stopReading = mail.Run(fetcher)
-	c.server = &http.Server{Handler: c.gateway, ReadHeaderTimeout: 5 * time.Second}
-	go func() { _ = c.server.Serve(lagging{l, c}) }() // ends with stop
+	conf := config.Default()
+	conf.Limits.DiskReserve = 0
+	c.node, err = node.Start(ctx, node.Options{
+		Config: conf, Clients: newLagging(l, c), Version: "test", Now: c.now, Rand: rand.Reader, FS: vfs.NewMem(), Logger: slog.New(slog.DiscardHandler),
+		Journal: func(o *journal.Options) { o.MemTableBytes, o.CacheBytes = 1<<20, 1<<20 },
+		Mail:    func(o *send.Options) { o.TLS, o.Resolver = c.mail.TLS, c.mail },
+		Gateway: func(o *gateway.Options) {
+			o.Limits.Messages, o.Limits.Burst, o.Limits.Commands = 1000, 1000, 1000 // a test writes a long conversation at once
+			o.Push = gateway.Push{}                                                 // nothing is sent to the push services of browsers
+		},
+	})
+	if err != nil {
+		return nil, errors.Join(err, c.mail.Close())
+	}
+	c.url = c.node.LocalURL()
+	if err := demo.Seed(ctx, c.node.Core().Actors); err != nil {
+		c.stop()
+		return nil, err
+	}
 	return c, nil
 }
 
@@ -91,24 +86,19 @@ func (c *centre) stop() {
 	for _, p := range c.pages {
 		_ = p.session.Close()
 	}
-	ctx, cancel := context.WithTimeout(context.Background(), 3*time.Second)
-	defer cancel()
-	c.gateway.Close(ctx)
-	_ = c.server.Close()
-	c.stopReading()
-	c.node.Stop()
+	_ = c.node.Stop()
 	_ = c.mail.Close()
 }
 
-// links are one-time links of the seeded people by their names.
+// links returns the secrets of one-time links of the seeded people by their names.
 func (c *centre) links(ctx context.Context) (map[string]string, error) {
 	links := map[string]string{}
 	for _, p := range demo.People {
-		link, err := c.gateway.IssueLink(ctx, p.ID, time.Hour)
+		link, err := c.node.SignInLink(ctx, p.ID)
 		if err != nil {
 			return nil, err
 		}
-		links[p.Name] = link
+		_, links[p.Name], _ = strings.Cut(link, "#link=")
 	}
 	return links, nil
 }

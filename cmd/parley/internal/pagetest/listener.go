@@ -1,6 +1,7 @@
 package main
 
 import (
+	"context"
 	"net"
 	"time"
 )
@@ -10,6 +11,19 @@ import (
 type lagging struct {
 	net.Listener
 	centre *centre
+	open   context.Context // ends with Close
+	cancel context.CancelFunc
+}
+
+func newLagging(l net.Listener, c *centre) lagging {
+	open, cancel := context.WithCancel(context.Background())
+	return lagging{l, c, open, cancel}
+}
+
+// Close also closes all connections. A node that stops would wait 5 s for those that a browser has opened and not used.
+func (l lagging) Close() error {
+	l.cancel()
+	return l.Listener.Close()
 }
 
 func (l lagging) Accept() (net.Conn, error) {
@@ -17,6 +31,7 @@ func (l lagging) Accept() (net.Conn, error) {
 	if err != nil {
 		return nil, err
 	}
+	context.AfterFunc(l.open, func() { _ = conn.Close() })
 	return laggingConn{conn.(*net.TCPConn), l.centre}, nil
 }
 

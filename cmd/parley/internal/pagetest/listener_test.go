@@ -19,7 +19,7 @@ func TestWritesMeetDeadlinesOfAClockThatIsBehind(t *testing.T) {
 	defer peer.Close()
 	c := &centre{}
 	c.behind.Store(time.Hour.Milliseconds())
-	conn, err := lagging{l, c}.Accept()
+	conn, err := newLagging(l, c).Accept()
 	if err != nil {
 		t.Fatal(err)
 	}
