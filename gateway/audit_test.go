@@ -181,9 +181,14 @@ func TestAuditHasRemovalsAndDisplayLinks(t *testing.T) {
 		}
 		do("end_display", protocol.EndDisplay{ID: link.ID})
 		for _, cmd := range []string{"delete", "restore", "erase", "erase"} {
+			before := r.backend.Asked()
 			do(cmd, of)
+			if asked := r.backend.Asked() - before; asked != 1 {
+				t.Errorf("%s sends %d commands; a crash could lose all but the first", cmd, asked)
+			}
 		}
 		do("erase", protocol.Erase{Contact: row.Contact})
+		time.Sleep(time.Minute) // the events become tombstones
 		for kind, want := range map[string]string{
 			"display": "Sofia ended Hall 0;Sofia made Hall 0;",
 			"removal": fmt.Sprintf("Sofia erased %s 0;Sofia erased  %[2]d;Sofia restored  %[2]d;Sofia deleted  %[2]d;", row.Contact, row.Number),

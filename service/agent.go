@@ -34,7 +34,7 @@ var agents = []*Command{
 	blocking(ask[protocol.Delete, protocol.Empty](Command{Name: "delete", From: Supervisor, Does: "Delete a conversation. One that is open ends. Supervisors can restore it for 30 days."},
 		deleteConversation)),
 	blocking(ask[protocol.OfConv, protocol.Empty](Command{Name: "restore", From: Supervisor, Does: "Restore a deleted conversation. It stays closed."},
-		withRemovalNoted(&conv.Command{Body: &conv.Command_Restore{Restore: &conv.Restore{}}}))),
+		plain(&conv.Command{Body: &conv.Command_Restore{Restore: &conv.Restore{}}}))),
 	blocking(ask[protocol.Erase, protocol.Empty](Command{Name: "erase", From: Supervisor,
 		Does: "Erase a conversation, or a customer with all conversations, for good: texts, names, addresses and files. Open conversations end."}, erase)),
 	read[protocol.Erasures, protocol.ErasuresOK](Command{Name: "erasures", From: Supervisor,
@@ -97,7 +97,7 @@ func deleteConversation(ctx context.Context, x *Exec, b *protocol.Delete) (plan,
 	if r.err != nil {
 		return plan{}, r.err
 	}
-	return withRemovalNoted(c)(ctx, x, &protocol.OfConv{Conv: b.Conv})
+	return plain(c)(ctx, x, &protocol.OfConv{Conv: b.Conv})
 }
 
 func unassign(ctx context.Context, x *Exec, b *protocol.Unassign) (plan, *protocol.Error) {

@@ -12,6 +12,7 @@ import (
 	"time"
 	"unicode/utf8"
 
+	"parley/engine/agent"
 	"parley/engine/entity"
 	"parley/engine/event"
 	"parley/engine/id"
@@ -27,7 +28,7 @@ import (
 // A link for wall displays is stored as a token of the supervisor who made it. So it ends when the supervisor changes the password or is
 // deactivated, or signs out everywhere, and it shows nothing that the supervisor may not see. No session has such a token: the hash of a session's begins otherwise.
 const (
-	displayMark  = "display:"
+	displayMark  = agent.DisplayTokenPrefix
 	displayLife  = 365 * 24 * time.Hour
 	maxDisplays  = 10 // an agent has 20 tokens, and needs some to sign in
 	maxTeamName  = 100
@@ -80,8 +81,7 @@ func makeDisplay(ctx context.Context, x *Exec, b *protocol.Team) (plan, *protoco
 		return plan{}, invalid("link").Say("You have %d links for wall displays. End one of them first.", maxDisplays)
 	}
 	c := &agt.Command{Body: &agt.Command_OpenToken{OpenToken: &agt.OpenToken{TokenHash: token, ValidMs: displayLife.Milliseconds(), Name: b.Name}}}
-	return plan{target: id.Ref{Kind: id.Agent, ID: x.Caller.ID}, body: c, ok: func(event.Message) any { return &protocol.LinkOK{Link: link} },
-		then: x.noted(&agt.Deed{Body: &agt.Deed_DisplayMade{DisplayMade: b.Name}})}, nil
+	return plan{target: id.Ref{Kind: id.Agent, ID: x.Caller.ID}, body: c, ok: func(event.Message) any { return &protocol.LinkOK{Link: link} }}, nil
 }
 
 func listDisplays(ctx context.Context, x *Exec, _ *protocol.Empty) (*protocol.DisplaysOK, *protocol.Error) {
@@ -96,20 +96,13 @@ func listDisplays(ctx context.Context, x *Exec, _ *protocol.Empty) (*protocol.Di
 	return ok, err
 }
 
-func endDisplay(ctx context.Context, x *Exec, b *protocol.EndDisplay) (plan, *protocol.Error) {
+func endDisplay(_ context.Context, x *Exec, b *protocol.EndDisplay) (plan, *protocol.Error) {
 	token, err := hex.DecodeString(b.ID)
 	if err != nil || len(token) != sha256.Size-len(displayMark) {
 		return plan{}, invalid("id")
 	}
 	c := &agt.Command{Body: &agt.Command_CloseToken{CloseToken: &agt.CloseToken{TokenHash: append([]byte(displayMark), token...)}}}
-	p := plan{target: x.Caller.Own(), body: c}
-	present, bad := listDisplays(ctx, x, nil)
-	for _, d := range present.Displays {
-		if d.ID == hex.EncodeToString(token) {
-			p.then = x.noted(&agt.Deed{Body: &agt.Deed_DisplayEnded{DisplayEnded: d.Name}})
-		}
-	}
-	return p, bad
+	return plan{target: x.Caller.Own(), body: c}, nil
 }
 
 // viewOf reads the view of an entity. It is nil if nobody has used the entity yet.

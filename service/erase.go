@@ -11,7 +11,6 @@ import (
 	"parley/engine/erasures"
 	"parley/engine/id"
 	"parley/engine/listing"
-	"parley/engine/msg/agt"
 	"parley/engine/msg/conv"
 	"parley/engine/msg/ctc"
 	"parley/engine/msg/era"
@@ -22,7 +21,7 @@ import (
 func erase(ctx context.Context, x *Exec, b *protocol.Erase) (plan, *protocol.Error) {
 	var r reader
 	if b.Contact == "" {
-		return withRemovalNoted(&conv.Command{Body: &conv.Command_Erase{Erase: &conv.Erase{}}})(ctx, x, &protocol.OfConv{Conv: b.Conv})
+		return plain(&conv.Command{Body: &conv.Command_Erase{Erase: &conv.Erase{}}})(ctx, x, &protocol.OfConv{Conv: b.Conv})
 	}
 	target := id.Ref{Kind: id.Contact, ID: r.id(id.Contact, "contact", b.Contact)}
 	if b.Conv != "" {
@@ -39,8 +38,7 @@ func erase(ctx context.Context, x *Exec, b *protocol.Erase) (plan, *protocol.Err
 		return plan{}, err
 	}
 	target.ID = id.FromBytes(v.Id)
-	deed := &agt.Deed{Body: &agt.Deed_ErasedContact{ErasedContact: v.Id}}
-	return plan{target: target, body: &ctc.Command{Body: &ctc.Command_Erase{Erase: &ctc.Erase{}}}, then: x.noted(deed)}, x.mayErase(ctx, v)
+	return plan{target: target, body: &ctc.Command{Body: &ctc.Command_Erase{Erase: &ctc.Erase{}}}}, x.mayErase(ctx, v)
 }
 
 // mayErase checks that the caller could erase each conversation of a customer. Errors: forbidden, not_found if the caller sees none of them,

@@ -17,6 +17,9 @@ const (
 	maxEncoded  = 512                 // bytes of an encoded password
 )
 
+// DisplayTokenPrefix begins the hash of a token that is a link for wall displays, and not a session.
+const DisplayTokenPrefix = "display:"
+
 func validHash(hash []byte, validMs int64, longest time.Duration) bool {
 	return len(hash) == hashLen && validMs > 0 && validMs <= longest.Milliseconds()
 }

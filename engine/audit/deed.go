@@ -7,6 +7,9 @@ import (
 )
 
 // DeedNoted returns the entry of something that an agent did, or nil if the event is none.
+//
+// Version 0.2.0 also notes removals and links for wall displays. These notes have no entry, because Removed and DisplayChanged
+// derive it from the event that did it.
 func DeedNoted(e *event.Event, agent id.ID) *Entry {
 	body, _ := e.Body.(*agt.Event)
 	deed := body.GetDeedNoted()
@@ -20,10 +23,6 @@ func DeedNoted(e *event.Event, agent id.ID) *Entry {
 		kind = EntryKind_TAKE_OVER
 	case *agt.Deed_Resolved, *agt.Deed_Transferred, *agt.Deed_Assigned:
 		kind = EntryKind_INTERVENTION
-	case *agt.Deed_Deleted, *agt.Deed_Restored, *agt.Deed_Erased, *agt.Deed_ErasedContact:
-		kind = EntryKind_REMOVAL
-	case *agt.Deed_DisplayMade, *agt.Deed_DisplayEnded:
-		kind = EntryKind_DISPLAY
 	default:
 		return nil
 	}

@@ -1,4 +1,5 @@
-// Package audit is the index behind the audit log: what the events of the configuration, of agents and of shared content add to it, by time.
+// Package audit is the index behind the audit log: what the events of the configuration, of agents and of shared content add to it,
+// and the removals of conversations and customers, by time.
 package audit
 
 import (
@@ -10,17 +11,20 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"parley/cluster/feed"
+	"parley/cluster/journal"
 	"parley/engine/id"
 	"parley/index/store"
 )
 
-// Options configures an Index. Dir has no default.
+// Options configures an Index. Dir and Events have no default.
 type Options struct {
 	Dir    string       // a folder of its own, created when missing
 	FS     vfs.FS       // nil: the machine's own
 	Log    string       // names the log that the index is derived from: an index of another log is rebuilt
 	Logger *slog.Logger // nil: discarded
 
+	// Events reads events from the log of this node.
+	Events func(shard uint16, e id.Ref, fromSeq uint64, limit int) ([]journal.Event, error)
 	// CatchUp waits until the index has what this node has applied, or until ctx ends, and returns the shards that still lack something:
 	// Feed.CatchUp. nil: queries read the index as it is.
 	CatchUp func(ctx context.Context) (behind []uint16)
@@ -33,18 +37,19 @@ type Options struct {
 const Name = "audit"
 
 // format numbers the keys and values of the store, and the rules by which entries are made. An index of another format is rebuilt.
-const format = 4
+const format = 5
 
 // resetBatch is the number of entities that are written together when a shard is read again.
 const resetBatch = 1000
 
 // The keys of the store: one of these bytes and the shard, followed by what is named here.
 const (
-	keySeq    = 2 // entity: seq of its last event that was read
-	keyEntry  = 3 // audit.EntryKind, audit.Entry.Position
-	keyObject = 4 // kind and id of an object of the configuration: the object, with hashes in place of secrets
-	keyState  = 5 // agent, audit.Entry.Position without the agent: audit.State
-	keyName   = 6 // article, shared view or shared canned response: its last name
+	keySeq     = 2 // entity: seq of its last event that was read; conversations and contacts have one only while there is no feed
+	keyEntry   = 3 // audit.EntryKind, audit.Entry.Position
+	keyObject  = 4 // kind and id of an object of the configuration: the object, with hashes in place of secrets
+	keyState   = 5 // agent, audit.Entry.Position without the agent: audit.State
+	keyName    = 6 // article, shared view or shared canned response: its last name
+	keyDisplay = 7 // hash of a link for wall displays: agt.TokenOpened
 )
 
 // Index has the audit log of all shards that this node holds. It implements feed.Index, whose methods are called by one goroutine;
@@ -81,19 +86,22 @@ func (x *Index) Name() string { return Name }
 func (x *Index) GatherFor() time.Duration { return 10 * time.Second }
 
 // Kinds implements feed.Index.
-func (x *Index) Kinds() []id.Kind { return []id.Kind{id.Org, id.Agent, id.Articles, id.Answers} }
+func (x *Index) Kinds() []id.Kind {
+	return []id.Kind{id.Org, id.Agent, id.Articles, id.Answers, id.Conversation, id.Contact}
+}
 
 // Cursor implements feed.Index.
 func (x *Index) Cursor(shard uint16) (uint64, error) { return x.store.Cursor(shard) }
 
 // Reset implements feed.Index. While there is no feed, only what is new is read of each entity.
 func (x *Index) Reset(shard uint16, at feed.Pinned) error {
-	if x.opts.ClusterVersion() >= feed.Version {
+	hasFeed := x.opts.ClusterVersion() >= feed.Version
+	if hasFeed {
 		if err := x.Drop(shard); err != nil {
 			return err
 		}
 	}
-	w, n := x.writer(shard), 0
+	w, n := x.writer(shard, at.Events), 0
 	for _, kind := range x.Kinds() {
 		for e, err := range at.Entities(kind) {
 			if err != nil {
@@ -113,11 +121,14 @@ func (x *Index) Reset(shard uint16, at feed.Pinned) error {
 			if err := w.apply(e.Ref, events); err != nil {
 				return err
 			}
+			if !hasFeed {
+				w.seqs[e.Ref] = e.Version
+			}
 			if n++; n%resetBatch == 0 {
 				if err := w.commit(0); err != nil {
 					return err
 				}
-				w = x.writer(shard)
+				w = x.writer(shard, at.Events)
 			}
 		}
 	}
@@ -126,7 +137,9 @@ func (x *Index) Reset(shard uint16, at feed.Pinned) error {
 
 // Apply implements feed.Index.
 func (x *Index) Apply(shard uint16, upTo uint64, changes []feed.Change) error {
-	w := x.writer(shard)
+	w := x.writer(shard, func(e id.Ref, fromSeq uint64, limit int) ([]journal.Event, error) {
+		return x.opts.Events(shard, e, fromSeq, limit)
+	})
 	for _, c := range changes {
 		if err := w.apply(c.Entity, c.Events); err != nil {
 			return err
@@ -136,4 +149,4 @@ func (x *Index) Apply(shard uint16, upTo uint64, changes []feed.Change) error {
 }
 
 // Drop implements feed.Index.
-func (x *Index) Drop(shard uint16) error { return x.store.Drop(shard, keyName) }
+func (x *Index) Drop(shard uint16) error { return x.store.Drop(shard, keyDisplay) }

@@ -12,22 +12,32 @@ import (
 	"parley/engine/msg/ans"
 	"parley/engine/msg/art"
 	"parley/engine/msg/cfg"
+	"parley/engine/msg/conv"
+	"parley/engine/msg/ctc"
 	"parley/index/store"
 )
 
 // writer collects what some events change in a shard.
 type writer struct {
-	x       *Index
-	shard   uint16
-	seqs    map[id.Ref]uint64
-	objects map[string]*cfg.Event
-	entries []*audit.Entry
-	states  map[id.ID]*audit.State // the last one of each agent
-	names   map[id.ID]string       // of content
+	x        *Index
+	shard    uint16
+	events   eventReader
+	seqs     map[id.Ref]uint64
+	objects  map[string]*cfg.Event
+	entries  []*audit.Entry
+	states   map[id.ID]*audit.State      // the last one of each agent
+	names    map[id.ID]string            // of content
+	displays map[string]*agt.TokenOpened // by hash; nil: the link has ended
 }
 
-func (x *Index) writer(shard uint16) *writer {
-	return &writer{x: x, shard: shard, seqs: map[id.Ref]uint64{}, objects: map[string]*cfg.Event{}, states: map[id.ID]*audit.State{}, names: map[id.ID]string{}}
+// eventReader reads events of one shard, like feed.Pinned.Events.
+type eventReader func(e id.Ref, fromSeq uint64, limit int) ([]journal.Event, error)
+
+func (x *Index) writer(shard uint16, events eventReader) *writer {
+	return &writer{
+		x: x, shard: shard, events: events, seqs: map[id.Ref]uint64{}, objects: map[string]*cfg.Event{},
+		states: map[id.ID]*audit.State{}, names: map[id.ID]string{}, displays: map[string]*agt.TokenOpened{},
+	}
 }
 
 func entityKey(shard uint16, e id.Ref) []byte {
@@ -53,35 +63,53 @@ func (w *writer) apply(entity id.Ref, events []journal.Event) error {
 	if private(entity) {
 		return nil
 	}
+	if removable(entity) {
+		return w.removals(entity, events)
+	}
 	seq, err := w.read(entity)
 	if err != nil {
 		return err
 	}
-	body, add := func() event.Message { return &cfg.Event{} }, w.configured
+	add := w.configured
 	switch entity.Kind {
-	case id.Articles:
-		body, add = func() event.Message { return &art.Event{} }, w.edited
-	case id.Answers:
-		body, add = func() event.Message { return &ans.Event{} }, w.edited
+	case id.Articles, id.Answers:
+		add = w.edited
 	case id.Agent:
-		body, add = func() event.Message { return &agt.Event{} }, func(e *event.Event) error { return w.acted(entity.ID, e) }
+		add = func(e *event.Event) error { return w.acted(entity.ID, e) }
 	}
 	for _, raw := range events {
 		if raw.Seq <= seq {
 			continue // erased meanwhile
 		}
 		seq = raw.Seq
-		e, err := event.Decode(raw.Data, body)
-		if err != nil {
-			w.x.opts.Logger.Warn("an event cannot be decoded, and the audit log ignores it", "entity", entity, "seq", raw.Seq, "err", err)
-			continue
-		}
-		if err := add(&e); err != nil {
-			return err
+		if e := w.decode(entity, raw); e != nil {
+			if err := add(e); err != nil {
+				return err
+			}
 		}
 	}
 	w.seqs[entity] = seq
 	return nil
+}
+
+// bodies returns an empty event for each of Index.Kinds.
+var bodies = map[id.Kind]func() event.Message{
+	id.Org:          func() event.Message { return &cfg.Event{} },
+	id.Agent:        func() event.Message { return &agt.Event{} },
+	id.Articles:     func() event.Message { return &art.Event{} },
+	id.Answers:      func() event.Message { return &ans.Event{} },
+	id.Conversation: func() event.Message { return &conv.Event{} },
+	id.Contact:      func() event.Message { return &ctc.Event{} },
+}
+
+// decode returns nil for an event that cannot be decoded.
+func (w *writer) decode(entity id.Ref, raw journal.Event) *event.Event {
+	e, err := event.Decode(raw.Data, bodies[entity.Kind])
+	if err != nil {
+		w.x.opts.Logger.Warn("an event cannot be decoded, and the audit log ignores it", "entity", entity, "seq", raw.Seq, "err", err)
+		return nil
+	}
+	return &e
 }
 
 func (w *writer) configured(e *event.Event) error {
@@ -138,6 +166,9 @@ func (w *writer) acted(agent id.ID, e *event.Event) error {
 		w.entries = append(w.entries, deed)
 		return nil
 	}
+	if hash := audit.DisplayToken(e); hash != nil {
+		return w.displayChanged(agent, hash, e)
+	}
 	before, known := w.states[agent]
 	if !known {
 		for stored, err := range w.x.store.Prefix(store.Key(keyState, w.shard, agent[:]...)) {
@@ -155,6 +186,29 @@ func (w *writer) acted(agent id.ID, e *event.Event) error {
 	if s := audit.StateAfter(e, before); s != nil {
 		w.states[agent] = s
 		w.entries = append(w.entries, audit.StateSet(e, agent, s))
+	}
+	return nil
+}
+
+// displayChanged adds that a link for wall displays was made or ended. The link is stored, because only its first event has its name.
+func (w *writer) displayChanged(maker id.ID, hash []byte, e *event.Event) error {
+	before, known := w.displays[string(hash)]
+	if !known {
+		stored, err := w.x.store.Get(store.Key(keyDisplay, w.shard, hash...))
+		if err != nil {
+			return err
+		}
+		if stored != nil {
+			before = &agt.TokenOpened{}
+			if err := before.UnmarshalVT(stored); err != nil {
+				return err
+			}
+		}
+	}
+	entry, after := audit.DisplayChanged(e, maker, before)
+	w.displays[string(hash)] = after
+	if entry != nil {
+		w.entries = append(w.entries, entry)
 	}
 	return nil
 }
@@ -182,6 +236,14 @@ func (w *writer) commit(upTo uint64) error {
 	}
 	for of, name := range w.names {
 		b.Set(store.Key(keyName, w.shard, of[:]...), []byte(name))
+	}
+	for hash, link := range w.displays {
+		if key := store.Key(keyDisplay, w.shard, []byte(hash)...); link == nil {
+			b.Delete(key)
+		} else {
+			value, _ := link.MarshalVT()
+			b.Set(key, value)
+		}
 	}
 	for e, seq := range w.seqs {
 		b.Set(entityKey(w.shard, e), binary.BigEndian.AppendUint64(nil, seq))

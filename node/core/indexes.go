@@ -44,6 +44,9 @@ func (c *Core) openIndexes(o *Indexes, a *actornode.Options) (err error) {
 	catchUp := func(name string) func(context.Context) []uint16 {
 		return func(ctx context.Context) []uint16 { return c.Feed.CatchUp(ctx, name) }
 	}
+	events := func(shard uint16, e id.Ref, fromSeq uint64, limit int) ([]journal.Event, error) {
+		return c.host.Events(shard, e, fromSeq, limit)
+	}
 	add := func(i storedIndex, queries ...actors.QueryHandler) {
 		c.indexes, a.Queries = append(c.indexes, i), append(a.Queries, queries...)
 	}
@@ -65,9 +68,7 @@ func (c *Core) openIndexes(o *Indexes, a *actornode.Options) (err error) {
 
 	texts := search.Options{
 		Log: o.Log, Now: a.Now, Logger: a.Logger, Config: config, Restart: func() { c.Feed.Restart(search.Name) },
-		Events: func(shard uint16, e id.Ref, fromSeq uint64, limit int) ([]journal.Event, error) {
-			return c.host.Events(shard, e, fromSeq, limit)
-		},
+		Events: events,
 	}
 	if o.FS == nil {
 		texts.Dir = dir(search.Name)
@@ -79,6 +80,7 @@ func (c *Core) openIndexes(o *Indexes, a *actornode.Options) (err error) {
 
 	auditLog, err := audit.Open(audit.Options{
 		Dir: dir(audit.Name), FS: o.FS, Log: o.Log, Logger: a.Logger, ClusterVersion: a.ClusterVersion, CatchUp: catchUp(audit.Name),
+		Events: events,
 	})
 	if err != nil {
 		return err

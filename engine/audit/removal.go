@@ -1,0 +1,55 @@
+package audit
+
+import (
+	"parley/engine/event"
+	"parley/engine/id"
+	"parley/engine/msg/agt"
+)
+
+// Kinds of events: their numbers in conv.Event and ctc.Event. The kind is in the envelope, so an erasure does not remove it.
+const (
+	conversationDeleted  = 280
+	conversationRestored = 281
+	conversationErased   = 380
+	contactErased        = 180
+)
+
+// IsRemoval reports whether events of this kind delete, restore or erase an entity. Only those can have an entry of Removed.
+func IsRemoval(entity id.Kind, kind uint32) bool {
+	if entity == id.Contact {
+		return kind == contactErased
+	}
+	return entity == id.Conversation && (kind == conversationDeleted || kind == conversationRestored || kind == conversationErased)
+}
+
+// Removed returns the entry of an event by which somebody deleted, restored or erased a conversation, or erased a customer. It
+// returns nil for other events, and for what the cluster did by itself, such as the erasure of an erased customer's conversations.
+// It reads no bodies, so a tombstone has the same entry as the original event.
+//
+// number is that of the conversation. next is the entity's following event, or nil.
+func Removed(entity id.Ref, number uint64, e, next *event.Event) *Entry {
+	if !IsRemoval(entity.Kind, e.Kind) || byCluster(e) {
+		return nil
+	}
+	deed, of := &agt.Deed{}, &agt.Deed_Conversation{Id: entity.ID.Bytes(), Number: number}
+	switch {
+	case entity.Kind == id.Contact:
+		deed.Body = &agt.Deed_ErasedContact{ErasedContact: entity.ID.Bytes()}
+	case e.Kind == conversationErased:
+		deed.Body = &agt.Deed_Erased{Erased: of}
+	case e.Kind == conversationRestored:
+		deed.Body = &agt.Deed_Restored{Restored: of}
+	case next != nil && next.Kind == conversationErased && next.At.Equal(e.At) && next.By == e.By && next.Key == e.Key:
+		return nil // the command that erases a conversation deletes it first
+	default:
+		deed.Body = &agt.Deed_Deleted{Deleted: of}
+	}
+	entry := entryOf(e, EntryKind_REMOVAL)
+	entry.Entity, entry.Deed = entity.ID.Bytes(), deed
+	return entry
+}
+
+// byCluster reports whether a timer or another entity has caused an event, and no caller.
+func byCluster(e *event.Event) bool {
+	return e.By.Kind == event.Actor_NOBODY || e.By.Kind == event.Actor_SYSTEM || e.By.Kind == event.Actor_ENTITY
+}
