@@ -116,7 +116,7 @@ func New(o Options) *Gateway {
 		Env: env, Hub: g.hub, Auth: g.auth, Rand: o.Rand, Limits: l.Limits, Starts: starts, Logger: o.Logger, Registerer: o.Registerer, Reconnect: l.Reconnect, OtherGateways: o.OtherGateways, PageOrigins: pageOrigins,
 	})
 	api := rest.New(rest.Options{
-		Env: env, Auth: g.auth, Files: store, Limits: l.Limits, Starts: starts, Logger: o.Logger, Registerer: o.Registerer, Version: o.Version, PageOrigins: pageOrigins,
+		Env: env, Auth: g.auth, Files: store, Rand: o.Rand, Limits: l.Limits, Starts: starts, Logger: o.Logger, Registerer: o.Registerer, Version: o.Version, PageOrigins: pageOrigins,
 	})
 	g.mux.Handle("/ws", g.sessions)
 	g.mux.Handle("/api/", api)

@@ -19,12 +19,15 @@ import (
 // withLists runs a test in a bubble on a node with the index of conversations.
 func withLists(t *testing.T, f func(r *rig)) {
 	t.Helper()
-	bubble(t, func(t *testing.T) {
-		n := gatewaytest.Start(t, gatewaytest.Options{Lists: true})
-		r := newRigOn(t, n)
-		r.backend = n
-		f(r)
-	})
+	bubble(t, func(t *testing.T) { f(newRigWithLists(t)) })
+}
+
+func newRigWithLists(t *testing.T) *rig {
+	t.Helper()
+	n := gatewaytest.Start(t, gatewaytest.Options{Lists: true})
+	r := newRigOn(t, n)
+	r.backend = n
+	return r
 }
 
 // A value that is not allowed is refused, and the message contains the field.

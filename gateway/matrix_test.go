@@ -25,6 +25,7 @@ var allowed = map[string]string{
 	"articles": "asd", "put_article": "sd", "delete_article": "sd", "suggest": "casd", "solved": "c",
 	"label": "casd", "set_attributes": "casd", "put_label": "d", "put_attribute": "d", "put_identity_key": "d", "put_mail": "d", "test_mail": "d", "preview_mail": "d", "transcript": "casd", "send_mail": "asd", "mailboxes": "sd", "test_identity": "d",
 	"contacts": "asd", "edit_contact": "asd", "merge_contacts": "asd", "separate_contacts": "asd", "export_contact": "sd",
+	"create_api_key": "d", "api_keys": "d", "revoke_api_key": "d",
 	"ban": "asd", "unban": "sd", "bans": "sd",
 	"push_key": "asd", "subscribe_push": "asd", "unsubscribe_push": "asd",
 }
@@ -169,9 +170,13 @@ func bodyOf(cmd, conv, contact string) any {
 		return protocol.Exported{File: "volume.csv"}
 	case "erasures":
 		return protocol.Erasures{}
+	case "create_api_key":
+		return protocol.CreateAPIKey{Name: "Script", Role: "agent"}
+	case "revoke_api_key":
+		return protocol.OfAPIKey{ID: id.Format(id.APIKey, id.ID{1: 1})}
 	case "audit":
 		return protocol.Audit{}
-	case "config", "mailboxes", "views", "ping", "push_key", "unsubscribe_push":
+	case "api_keys", "config", "mailboxes", "views", "ping", "push_key", "unsubscribe_push":
 		return protocol.Empty{}
 	case "issue_link":
 		return protocol.IssueLink{Agent: ana}
@@ -201,7 +206,7 @@ func TestWhoMayDoWhatOverREST(t *testing.T) {
 				a := r.call(r.as(role), c.Name, bodyOf(c.Name, own, contact))
 				may := strings.Contains(want, letter)
 				switch {
-				case c.Kind == service.Sessions:
+				case c.Kind == service.Session:
 					if a.code() != protocol.OnlySocket {
 						t.Errorf("%s as %s: %d %s", c.Name, role, a.status, a.body)
 					}

@@ -75,11 +75,23 @@ func TestKeysOverREST(t *testing.T) {
 		if a := send(key, "two"); a.code() != protocol.KeyReused {
 			t.Errorf("another body: %s", a.body)
 		}
-		if a := send("", "three"); a.code() != protocol.KeyMissing {
-			t.Errorf("no key: %s", a.body)
+		if a, b := must[protocol.SendOK](t, send("", "three")), must[protocol.SendOK](t, send("", "three")); b.Seq != a.Seq+1 {
+			t.Errorf("two requests without a key are the messages %d and %d", a.Seq, b.Seq)
 		}
-		if a := send("nonsense", "three"); a.code() != protocol.Invalid {
-			t.Errorf("no key at all: %s", a.body)
+		for _, text := range []string{"order 4711", strings.Repeat("é", 255), "8c6f3a52-7d1e-4b9a-9f10-2e5c4d3b1a00"} {
+			time.Sleep(time.Minute) // stays below the limit of messages
+			first := must[protocol.SendOK](t, send(text, "text"))
+			if again := must[protocol.SendOK](t, send(text, "text")); again != first {
+				t.Errorf("the key %q again: %+v and %+v", text, first, again)
+			}
+			if a := send(text, "other"); a.code() != protocol.KeyReused {
+				t.Errorf("the key %q with another body: %s", text, a.body)
+			}
+		}
+		for _, n := range []int{256, 10_000} {
+			if a := send(strings.Repeat("k", n), "long"); a.code() != protocol.Invalid || !strings.Contains(string(a.body), "at most 255") {
+				t.Errorf("a key of %d characters: %s", n, a.body)
+			}
 		}
 		old := protocol.FormatKey(id.V7(time.Now().Add(-25*time.Hour), [10]byte{1}))
 		if a := send(old, "four"); a.code() != protocol.KeyTooOld || !strings.Contains(string(a.body), `"now"`) {
@@ -382,7 +394,7 @@ func TestTheDescription(t *testing.T) {
 			t.Errorf("OpenAPI %s", doc.OpenAPI)
 		}
 		for _, c := range service.Table {
-			if _, ok := doc.Paths["/api/v1/"+c.Name]; ok == (c.Kind == service.Sessions) {
+			if _, ok := doc.Paths["/api/v1/"+c.Name]; ok == (c.Kind == service.Session) {
 				t.Errorf("%s in the description: %v", c.Name, ok)
 			}
 		}

@@ -66,6 +66,9 @@ func (e *Env) mayRead(ctx context.Context, who *Caller, v *conv.View, serving fu
 	if sees {
 		return nil
 	}
+	if who.Key != nil { // a program serves nobody and takes part in nothing
+		return protocol.NewError(protocol.NotFound)
+	}
 	may, err := serving()
 	if err == nil && !may {
 		may, err = e.tookPart(ctx, who.ID, id.FromBytes(v.Id))

@@ -12,13 +12,13 @@ import (
 
 // accounts are the commands about signing in.
 var accounts = []*Command{
-	ask[protocol.IssueLink, protocol.LinkOK](Command{Name: "issue_link", From: Administrator, Does: "Create a link that signs an agent in once."}, issueLink),
-	blocking(ask[protocol.SetPassword, protocol.Empty](Command{Name: "set_password", From: Agent, Admin: "for anybody",
-		Does: "Set one's own password."}, setPassword)),
-	read[protocol.Empty, protocol.PushKeyOK](Command{Name: "push_key", From: Agent, Does: "Return the key with which a browser subscribes to notifications."}, pushKey),
-	ask[protocol.SubscribePush, protocol.Empty](Command{Name: "subscribe_push", From: Agent,
-		Does: "Notify this browser while no page is open, until the session ends. A second call replaces the subscription."}, subscribePush),
-	ask[protocol.Empty, protocol.Empty](Command{Name: "unsubscribe_push", From: Agent, Does: "Stop notifying this browser."}, unsubscribePush),
+	ask[protocol.IssueLink, protocol.LinkOK](Command{Name: "issue_link", Needs: agentManage, Summary: "Create a link that signs an agent in once."}, issueLink),
+	blocking(ask[protocol.SetPassword, protocol.Empty](Command{Name: "set_password", Needs: accountUse, Or: agentManage,
+		Summary: "Set one's own password."}, setPassword)),
+	read[protocol.Empty, protocol.PushKeyOK](Command{Name: "push_key", Needs: accountUse, Summary: "Return the key with which a browser subscribes to notifications."}, pushKey),
+	ask[protocol.SubscribePush, protocol.Empty](Command{Name: "subscribe_push", Needs: accountUse,
+		Summary: "Notify this browser while no page is open, until the session ends. A second call replaces the subscription."}, subscribePush),
+	ask[protocol.Empty, protocol.Empty](Command{Name: "unsubscribe_push", Needs: accountUse, Summary: "Stop notifying this browser."}, unsubscribePush),
 }
 
 // How long a one-time link is valid: the default and the bounds.
@@ -52,15 +52,12 @@ func issueLink(_ context.Context, x *Exec, b *protocol.IssueLink) (plan, *protoc
 
 func setPassword(ctx context.Context, x *Exec, b *protocol.SetPassword) (plan, *protocol.Error) {
 	var r reader
-	agent := x.Caller.ID
-	if b.Agent != "" {
-		agent = r.id(id.Agent, "agent", b.Agent)
-	}
+	agent := x.agentOrSelf(&r, b.Agent).ID
 	switch {
 	case r.err != nil:
 		return plan{}, r.err
-	case agent != x.Caller.ID && x.Caller.Role < Administrator:
-		return plan{}, protocol.NewError(protocol.Forbidden)
+	case agent != x.Caller.ID && !x.Caller.can(agentManage):
+		return plan{}, x.Caller.lacks(agentManage)
 	case x.Backend.Config().Agent(agent) == nil:
 		return plan{}, protocol.NewError("unknown_agent")
 	}
@@ -77,6 +74,14 @@ func setPassword(ctx context.Context, x *Exec, b *protocol.SetPassword) (plan, *
 	}
 	c := &agt.Command{Body: &agt.Command_SetPassword{SetPassword: set}}
 	return plan{target: id.Ref{Kind: id.Agent, ID: agent}, body: c}, nil
+}
+
+// agentOrSelf reads the field agent of a command that people can use for themselves by leaving it out. A program must name an agent.
+func (x *Exec) agentOrSelf(r *reader, agent string) id.Ref {
+	if agent == "" && x.Caller.Key == nil {
+		return x.Caller.Own()
+	}
+	return id.Ref{Kind: id.Agent, ID: r.id(id.Agent, "agent", agent)}
 }
 
 // blocking marks a command whose preparation may take a while: it computes, or reads an entity.

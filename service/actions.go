@@ -43,10 +43,10 @@ func (x *Exec) withActions(ctx context.Context, p *conv.Post, b *protocol.Send) 
 
 // mayRun refuses an action unless the caller may use the command that the action equals. Customers run no actions.
 func (x *Exec) mayRun(a *act.Action) *protocol.Error {
-	if x.Caller.Role == Customer || !commandOf(a).May(x.Caller.Role) {
+	if x.Caller.Role == Customer {
 		return protocol.NewError(protocol.Forbidden)
 	}
-	return nil
+	return x.Caller.needs(commandOf(a).Needs)
 }
 
 // commandOf returns the command that an action equals.

@@ -18,38 +18,38 @@ import (
 
 // agents are the commands of agents about conversations and themselves.
 var agents = []*Command{
-	withFiles(ask[protocol.Send, protocol.SendOK](Command{Name: "note", From: Agent, Does: "Write an internal note. Customers never see it."}, note)),
-	ask[protocol.OfOffer, protocol.SeqOK](Command{Name: "accept", From: Agent, Does: "Accept an offered conversation."}, accept),
-	ask[protocol.OfOffer, protocol.Empty](Command{Name: "decline", From: Agent, Does: "Decline an offered conversation."}, decline),
-	ask[protocol.Resolve, protocol.ResolveOK](Command{Name: "resolve", From: Agent, Does: "Resolve a conversation."}, resolve),
-	ask[protocol.OfConv, protocol.Empty](Command{Name: "reopen", From: Agent, Does: "Reopen a resolved conversation."},
+	withFiles(ask[protocol.Send, protocol.SendOK](Command{Name: "note", Needs: conversationNote, Summary: "Write an internal note. Customers never see it."}, note)),
+	ask[protocol.OfOffer, protocol.SeqOK](Command{Name: "accept", Needs: accountUse, Summary: "Accept an offered conversation."}, accept),
+	ask[protocol.OfOffer, protocol.Empty](Command{Name: "decline", Needs: accountUse, Summary: "Decline an offered conversation."}, decline),
+	ask[protocol.Resolve, protocol.ResolveOK](Command{Name: "resolve", Needs: conversationResolve, Summary: "Resolve a conversation."}, resolve),
+	ask[protocol.OfConv, protocol.Empty](Command{Name: "reopen", Needs: conversationResolve, Summary: "Reopen a resolved conversation."},
 		plain(&conv.Command{Body: &conv.Command_Reopen{Reopen: &conv.Reopen{}}})),
-	ask[protocol.Unassign, protocol.Empty](Command{Name: "unassign", From: Agent, Does: "Return a conversation to its queue."}, unassign),
-	ask[protocol.SetStatus, protocol.Empty](Command{Name: "set_status", From: Agent, Does: "Set the status by hand: pending, on hold and snoozed conversations use no slot."}, setStatus),
-	ask[protocol.SetPriority, protocol.Empty](Command{Name: "set_priority", From: Agent, Does: "Set which conversations of a queue come first."}, setPriority),
-	ask[protocol.OfConv, protocol.Empty](Command{Name: "mute", From: Agent, Does: "Resolve a conversation that the customer's messages do not reopen. The customer is not told."},
+	ask[protocol.Unassign, protocol.Empty](Command{Name: "unassign", Needs: conversationAssign, Summary: "Return a conversation to its queue."}, unassign),
+	ask[protocol.SetStatus, protocol.Empty](Command{Name: "set_status", Needs: conversationResolve, Summary: "Set the status by hand: pending, on hold and snoozed conversations use no slot."}, setStatus),
+	ask[protocol.SetPriority, protocol.Empty](Command{Name: "set_priority", Needs: conversationLabel, Summary: "Set which conversations of a queue come first."}, setPriority),
+	ask[protocol.OfConv, protocol.Empty](Command{Name: "mute", Needs: conversationResolve, Summary: "Resolve a conversation that the customer's messages do not reopen. The customer is not told."},
 		plain(&conv.Command{Body: &conv.Command_Mute{Mute: &conv.Mute{}}})),
-	ask[protocol.OfConv, protocol.Empty](Command{Name: "unmute", From: Agent, Does: "Let the customer's messages reopen the conversation again."},
+	ask[protocol.OfConv, protocol.Empty](Command{Name: "unmute", Needs: conversationResolve, Summary: "Let the customer's messages reopen the conversation again."},
 		plain(&conv.Command{Body: &conv.Command_Mute{Mute: &conv.Mute{Off: true}}})),
-	blocking(ask[protocol.Delete, protocol.Empty](Command{Name: "delete", From: Supervisor, Does: "Delete a conversation. One that is open ends. Supervisors can restore it for 30 days."},
+	blocking(ask[protocol.Delete, protocol.Empty](Command{Name: "delete", Needs: conversationDelete, Summary: "Delete a conversation. One that is open ends. Supervisors can restore it for 30 days."},
 		deleteConversation)),
-	blocking(ask[protocol.OfConv, protocol.Empty](Command{Name: "restore", From: Supervisor, Does: "Restore a deleted conversation. It stays closed."},
+	blocking(ask[protocol.OfConv, protocol.Empty](Command{Name: "restore", Needs: conversationDelete, Summary: "Restore a deleted conversation. It stays closed."},
 		plain(&conv.Command{Body: &conv.Command_Restore{Restore: &conv.Restore{}}}))),
-	blocking(ask[protocol.Erase, protocol.Empty](Command{Name: "erase", From: Supervisor,
-		Does: "Erase a conversation, or a customer with all conversations, for good: texts, names, addresses and files. Open conversations end."}, erase)),
-	read[protocol.Erasures, protocol.ErasuresOK](Command{Name: "erasures", From: Supervisor,
-		Does: "List the receipts of erasures: which nodes have not finished, and which backups contain the data."}, receipts),
-	ask[protocol.OfConv, protocol.Empty](Command{Name: "send_mail", From: Agent, Does: "Send the e-mails of a conversation now that are late, and again the replies whose e-mail has failed."},
+	blocking(ask[protocol.Erase, protocol.Empty](Command{Name: "erase", Needs: conversationErase, Or: contactErase,
+		Summary: "Erase a conversation, or a customer with all conversations, for good: texts, names, addresses and files. Open conversations end."}, erase)),
+	read[protocol.Erasures, protocol.ErasuresOK](Command{Name: "erasures", Needs: conversationErase, Or: contactErase,
+		Summary: "List the receipts of erasures: which nodes have not finished, and which backups contain the data."}, receipts),
+	ask[protocol.OfConv, protocol.Empty](Command{Name: "send_mail", Needs: conversationReply, Summary: "Send the e-mails of a conversation now that are late, and again the replies whose e-mail has failed."},
 		plain(&conv.Command{Body: &conv.Command_SendMail{SendMail: &conv.SendMail{}}})),
-	blocking(ask[protocol.Transfer, protocol.Empty](Command{Name: "transfer", From: Agent, Does: "Move a conversation to another queue, or ask another agent to take it over."}, transfer)),
-	ask[protocol.Invite, protocol.Empty](Command{Name: "invite", From: Agent, Does: "Ask another agent to take part in a conversation."}, invite),
-	ask[protocol.Leave, protocol.Empty](Command{Name: "leave", From: Agent, Does: "Stop taking part in a conversation, or take back an invitation or an open transfer."}, leave),
-	ask[protocol.OfConv, protocol.Empty](Command{Name: "pick", From: Agent, Does: "Take a waiting conversation from its queue."}, pick),
-	ask[protocol.Assign, protocol.Empty](Command{Name: "assign", From: Agent, Does: "Assign a conversation to an agent."}, assign),
-	ask[protocol.OfConv, protocol.Empty](Command{Name: "read_mention", From: Agent, Does: "Mark the mention of oneself in a conversation as read."}, readMention),
-	ask[protocol.Exported, protocol.Empty](Command{Name: "exported", From: Agent, Does: "Note in the audit log that one has saved data as a file."}, exported),
-	ask[protocol.SetPresence, protocol.Empty](Command{Name: "presence", From: Agent, Does: "Set one's own presence. Supervisors also set that of their agents."}, presence),
-	ask[protocol.SignOut, protocol.Empty](Command{Name: "sign_out", From: Agent, Does: "Sign out of this session, or of all one's sessions. Supervisors also sign out their agents."}, signOut),
+	blocking(ask[protocol.Transfer, protocol.Empty](Command{Name: "transfer", Needs: conversationAssign, Summary: "Move a conversation to another queue, or ask another agent to take it over."}, transfer)),
+	ask[protocol.Invite, protocol.Empty](Command{Name: "invite", Needs: conversationAssign, Summary: "Ask another agent to take part in a conversation."}, invite),
+	ask[protocol.Leave, protocol.Empty](Command{Name: "leave", Needs: accountUse, Summary: "Stop taking part in a conversation, or take back an invitation or an open transfer."}, leave),
+	ask[protocol.OfConv, protocol.Empty](Command{Name: "pick", Needs: accountUse, Summary: "Take a waiting conversation from its queue."}, pick),
+	ask[protocol.Assign, protocol.Empty](Command{Name: "assign", Needs: conversationAssign, Summary: "Assign a conversation to an agent."}, assign),
+	ask[protocol.OfConv, protocol.Empty](Command{Name: "read_mention", Needs: accountUse, Summary: "Mark the mention of oneself in a conversation as read."}, readMention),
+	ask[protocol.Exported, protocol.Empty](Command{Name: "exported", Needs: accountUse, Summary: "Note in the audit log that one has saved data as a file."}, exported),
+	ask[protocol.SetPresence, protocol.Empty](Command{Name: "presence", Needs: accountUse, Or: agentSupervise, Summary: "Set one's own presence. Supervisors also set that of their agents."}, presence),
+	ask[protocol.SignOut, protocol.Empty](Command{Name: "sign_out", Needs: accountUse, Or: agentSupervise, Summary: "Sign out of this session, or of all one's sessions. Supervisors also sign out their agents."}, signOut),
 }
 
 func note(ctx context.Context, x *Exec, b *protocol.Send) (plan, *protocol.Error) {
@@ -222,10 +222,7 @@ func presence(_ context.Context, x *Exec, b *protocol.SetPresence) (plan, *proto
 	if !ok {
 		r.fail("state")
 	}
-	target := x.Caller.Own()
-	if b.Agent != "" {
-		target = id.Ref{Kind: id.Agent, ID: r.id(id.Agent, "agent", b.Agent)}
-	}
+	target := x.agentOrSelf(&r, b.Agent)
 	if p != agt.Presence_CALL && (b.Call != "" || b.Ended) {
 		r.fail("state")
 	}
@@ -252,11 +249,8 @@ func exported(_ context.Context, x *Exec, b *protocol.Exported) (plan, *protocol
 
 func signOut(_ context.Context, x *Exec, b *protocol.SignOut) (plan, *protocol.Error) {
 	var r reader
-	target := x.Caller.Own()
+	target := x.agentOrSelf(&r, b.Agent)
 	c := &agt.SignOut{TokenHash: x.Caller.TokenHash, All: b.All, Say: r.limitText("say", b.Say, agent.MaxSay)}
-	if b.Agent != "" {
-		target = id.Ref{Kind: id.Agent, ID: r.id(id.Agent, "agent", b.Agent)}
-	}
 	switch {
 	case target != x.Caller.Own():
 		c.TokenHash = nil

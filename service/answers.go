@@ -17,11 +17,11 @@ import (
 
 // canned are the commands about canned responses.
 var canned = []*Command{
-	read[protocol.FindAnswers, protocol.AnswersOK](Command{Name: "answers", From: Agent, Does: "Search the canned responses that one may use."}, findAnswers),
-	ask[protocol.PutAnswer, protocol.OfAnswer](Command{Name: "put_answer", From: Agent,
-		Does: "Create or change a canned response: one's own, as a supervisor one of a queue, as an administrator one for everyone."}, putAnswer),
-	ask[protocol.ImportAnswers, protocol.ImportedOK](Command{Name: "import_answers", From: Agent, Does: "Create or change several canned responses, all or none."}, importAnswers),
-	ask[protocol.OfAnswer, protocol.Empty](Command{Name: "delete_answer", From: Agent, Does: "Delete a canned response."}, deleteAnswer),
+	read[protocol.FindAnswers, protocol.AnswersOK](Command{Name: "answers", Needs: responseRead, Summary: "Search the canned responses that one may use."}, findAnswers),
+	ask[protocol.PutAnswer, protocol.OfAnswer](Command{Name: "put_answer", Needs: responseEdit,
+		Summary: "Create or change a canned response: one's own, as a supervisor one of a queue, as an administrator one for everyone."}, putAnswer),
+	ask[protocol.ImportAnswers, protocol.ImportedOK](Command{Name: "import_answers", Needs: responseEdit, Summary: "Create or change several canned responses, all or none."}, importAnswers),
+	ask[protocol.OfAnswer, protocol.Empty](Command{Name: "delete_answer", Needs: responseEdit, Summary: "Delete a canned response."}, deleteAnswer),
 }
 
 // maxImported is how many responses one command brings.

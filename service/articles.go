@@ -19,11 +19,11 @@ import (
 
 // knowledge are the commands about articles.
 var knowledge = []*Command{
-	read[protocol.FindArticles, protocol.ArticlesOK](Command{Name: "articles", From: Agent, Does: "Search the articles of the knowledge base."}, findArticles),
-	ask[protocol.PutArticle, protocol.OfArticle](Command{Name: "put_article", From: Supervisor, Does: "Create or change an article."}, putArticle),
-	ask[protocol.OfArticle, protocol.Empty](Command{Name: "delete_article", From: Supervisor, Does: "Delete an article."}, deleteArticle),
-	read[protocol.Suggest, protocol.SuggestOK](Command{Name: "suggest", From: Customer, Both: true, Does: "Find articles that may answer a question."}, suggest),
-	read[protocol.OfArticle, protocol.Empty](Command{Name: "solved", From: Customer, Does: "Say that a suggested article has answered the question, so that no agent is needed."}, solved),
+	read[protocol.FindArticles, protocol.ArticlesOK](Command{Name: "articles", Needs: articleRead, Summary: "Search the articles of the knowledge base."}, findArticles),
+	ask[protocol.PutArticle, protocol.OfArticle](Command{Name: "put_article", Needs: articleEdit, Summary: "Create or change an article."}, putArticle),
+	ask[protocol.OfArticle, protocol.Empty](Command{Name: "delete_article", Needs: articleEdit, Summary: "Delete an article."}, deleteArticle),
+	read[protocol.Suggest, protocol.SuggestOK](Command{Name: "suggest", Customers: true, Needs: articleRead, Summary: "Find articles that may answer a question."}, suggest),
+	read[protocol.OfArticle, protocol.Empty](Command{Name: "solved", Customers: true, Summary: "Say that a suggested article has answered the question, so that no agent is needed."}, solved),
 }
 
 const maxArticleQuery = 200 // code points

@@ -11,14 +11,15 @@ import (
 	"parley/engine/id"
 	"parley/engine/msg/ban"
 	"parley/gateway/protocol"
+	"parley/service/wire"
 )
 
 // banning are the commands about banned customers.
 var banning = []*Command{
-	blocking(ask[protocol.PutBan, protocol.BanOK](Command{Name: "ban", From: Agent,
-		Does: "Refuse a customer, and on request the browser and addresses, and close the customer's conversations. Agents ban customers whom they have served."}, banContact)),
-	ask[protocol.Unban, protocol.Empty](Command{Name: "unban", From: Supervisor, Does: "Lift a ban."}, unban),
-	read[protocol.Page, protocol.BansOK](Command{Name: "bans", From: Supervisor, Does: "List the bans, the newest first."}, listBans),
+	blocking(ask[protocol.PutBan, protocol.BanOK](Command{Name: "ban", Needs: contactBan,
+		Summary: "Refuse a customer, and on request the browser and addresses, and close the customer's conversations. Agents ban customers whom they have served."}, banContact)),
+	ask[protocol.Unban, protocol.Empty](Command{Name: "unban", Needs: banManage, Summary: "Lift a ban."}, unban),
+	read[protocol.Page, protocol.BansOK](Command{Name: "bans", Needs: banManage, Summary: "List the bans, the newest first."}, listBans),
 }
 
 // Identify completes the caller of a customer's connection. Errors: banned.
@@ -73,7 +74,7 @@ func banContact(ctx context.Context, x *Exec, b *protocol.PutBan) (plan, *protoc
 		return plan{}, err
 	case len(rows) == 0:
 		return plan{}, protocol.NewError(protocol.NotFound)
-	case x.Caller.Role == Agent && !slices.ContainsFunc(rows, func(r protocol.Row) bool { return r.Owner != nil && r.Owner.ID == me }):
+	case x.Caller.Role == Agent && x.Caller.Key == nil && !slices.ContainsFunc(rows, func(r protocol.Row) bool { return r.Owner != nil && r.Owner.ID == me }):
 		return plan{}, protocol.NewError("not_owner")
 	}
 	put := &ban.Ban{Contact: v.Id, Name: v.Name, Until: b.Until, Reason: b.Reason}
@@ -151,6 +152,6 @@ func (x *Exec) ban(b *ban.Ban) protocol.Ban {
 	return protocol.Ban{
 		Ban: id.Format(id.Ban, id.FromBytes(b.Id)), Contact: id.Format(id.Contact, id.FromBytes(b.Contact)), Name: b.Name, Device: len(b.Device) > 0,
 		Address: len(b.Network) > 0, Range: b.Range, Until: b.Until, Reason: b.Reason, At: b.At,
-		By: protocol.Named{ID: id.Format(id.Agent, by), Name: x.Backend.Config().Agent(by).GetName()},
+		By: wire.Named(by, x.Backend.Config()),
 	}
 }

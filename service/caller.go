@@ -1,5 +1,5 @@
-// Package service is the table of everything that clients may request. WebSocket, REST, authorisation and the reference pages
-// use this table, so that permissions are defined in one place.
+// Package service is the table of everything that customers, agents and programs may request. It knows no transport: WebSocket,
+// REST and the channels call it, so the same checks apply to all.
 package service
 
 import (
@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"parley/engine/centre"
 	"parley/engine/event"
 	"parley/engine/id"
 )
@@ -31,24 +32,28 @@ func (r Role) String() string { return roleWords[r] }
 // RoleOf reads a role's word; Nobody for any other.
 func RoleOf(word string) Role { return Role(max(0, slices.Index(roleWords, word))) }
 
-// Caller is the authenticated sender of a command.
+// Caller is the authenticated sender of a command: a customer, an agent or a program.
 type Caller struct {
 	Role      Role
-	ID        id.ID      // contact or agent
-	Inbox     id.ID      // of a customer
-	Session   id.ID      // live session, zero over REST
-	TokenHash []byte     // of an agent's session token
-	Until     int64      // when that token ends unless it is used, unix ms; 0 = never (customers)
-	Address   netip.Addr // as limits count it
-	Device    id.ID      // of a customer: derived from the browser's secret, and the same in every inbox
-	Network   id.ID      // of a customer: derived from the address, which is not stored
-	Version   uint64     // of the agent in which the token was found; an older view does not show whether the token has ended
+	ID        id.ID          // contact, agent or API key
+	Key       *centre.APIKey // of a program; nil for a person
+	Inbox     id.ID          // of a customer
+	Session   id.ID          // live session, zero over REST
+	TokenHash []byte         // of an agent's session token
+	Until     int64          // when that token ends unless it is used, unix ms; 0 = never (customers)
+	Address   netip.Addr     // as limits count it
+	Device    id.ID          // of a customer: derived from the browser's secret, and the same in every inbox
+	Network   id.ID          // of a customer: derived from the address, which is not stored
+	Version   uint64         // of the agent in which the token was found; an older view does not show whether the token has ended
 }
 
 // Author is the caller as the engine sees it.
 func (c *Caller) Author() event.Author {
-	if c.Role == Customer {
+	switch {
+	case c.Role == Customer:
 		return event.Customer(c.ID)
+	case c.Key != nil:
+		return event.Program(c.ID)
 	}
 	return event.Agent(c.ID)
 }

@@ -106,7 +106,7 @@ func TestTheTablesAreInOrder(t *testing.T) {
 	}
 	seen := map[string]bool{}
 	for _, c := range service.Table {
-		if seen[c.Name] || c.Does == "" || service.Find(c.Name) != c {
+		if seen[c.Name] || c.Summary == "" || service.Find(c.Name) != c {
 			t.Errorf("command %s", c.Name)
 		}
 		seen[c.Name] = true

@@ -1,11 +1,11 @@
 package service
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
 	"reflect"
-	"time"
 
 	"parley/actors"
 	"parley/engine/event"
@@ -15,17 +15,17 @@ import (
 
 // Command is one row of the table.
 type Command struct {
-	Name   string
-	From   Role // least role; Customer means customers, and agents too when Both is set
-	Both   bool
-	Admin  string // what an administrator may do in addition, for the reference page
-	Keyed  bool
-	Does   string // for the reference page
-	Body   reflect.Type
-	OK     reflect.Type
-	Kind   Kind
-	run    func(ctx context.Context, x *Exec, body any, done Done)
-	blocks func(x *Exec, body any) bool
+	Name      string
+	Customers bool        // customers may use it
+	Needs     *Permission // of agents and programs; nil: they cannot use it
+	Or        *Permission // allows another use of it, such as for a contact or for another agent; the body decides which one is needed
+	Keyed     bool        // it has an idempotency key
+	Summary   string      // for the reference pages
+	Body      reflect.Type
+	OK        reflect.Type
+	Kind      Kind
+	run       func(ctx context.Context, x *Exec, body any, done Done)
+	blocks    func(x *Exec, body any) bool
 }
 
 // Kind is how a command is executed.
@@ -33,43 +33,25 @@ type Kind uint8
 
 // The kinds.
 const (
-	Asks     Kind = iota // sent to an entity, which answers later
-	Reads                // reads, and may block
-	Tells                // volatile: sent to connected participants, answered only on request
-	Sessions             // changes what a session follows; executed by the session, over WebSocket only
-	Exports              // reads much and answers with a Download; over REST only
+	Write    Kind = iota // sent to an entity, which answers later
+	Read                 // reads, and may block
+	Volatile             // sent to connected participants, answered only on request
+	Session              // changes what a session follows; executed by the session, over WebSocket only
+	Export               // reads much and answers with a Download; over REST only
 )
 
 // Done ends a command, once: ok, or an error.
 type Done func(ok any, err *protocol.Error)
 
-// May reports whether a role may use the command at all. Whether it may use it on a particular object is decided by the entity.
-func (c *Command) May(r Role) bool {
-	switch {
-	case r == Nobody:
-		return false
-	case r == Customer:
-		return c.From == Customer
-	case c.From == Customer:
-		return c.Both
-	default:
-		return r >= c.From
-	}
-}
-
-// keyLife is how long a key is remembered. keyAhead is how far the clock of a client may be ahead of the server's.
-const (
-	keyLife  = 24 * time.Hour
-	keyAhead = 5 * time.Minute
-)
-
-// Admit decodes the body of a command and makes all checks that need no entity: role, key and JSON.
+// Admit decodes the body of a command and makes all checks that need no entity: permission, key and JSON.
 func (c *Command) Admit(x *Exec, raw json.RawMessage) (any, *protocol.Error) {
-	if !c.May(x.Caller.Role) {
-		return nil, protocol.NewError(protocol.Forbidden)
-	}
-	if err := c.key(x); err != nil {
+	if err := c.Check(x.Caller); err != nil {
 		return nil, err
+	}
+	if c.Keyed {
+		if err := x.checkKey(); err != nil {
+			return nil, err
+		}
 	}
 	body := reflect.New(c.Body)
 	if len(raw) == 0 {
@@ -79,22 +61,6 @@ func (c *Command) Admit(x *Exec, raw json.RawMessage) (any, *protocol.Error) {
 		return nil, Unreadable(err)
 	}
 	return body.Interface(), nil
-}
-
-func (c *Command) key(x *Exec) *protocol.Error {
-	if !c.Keyed {
-		return nil
-	}
-	now := x.Now()
-	switch made := x.Key.Time(); {
-	case x.Key.IsZero():
-		return protocol.NewError(protocol.KeyMissing)
-	case made.Before(now.Add(-keyLife)):
-		return protocol.NewError(protocol.KeyTooOld).With("now", now.UnixMilli())
-	case made.After(now.Add(keyAhead)):
-		return protocol.NewError(protocol.KeyInFuture).With("now", now.UnixMilli())
-	}
-	return nil
 }
 
 // Unreadable is the error of a frame or body that Decode refused.
@@ -111,7 +77,7 @@ func Unreadable(err error) *protocol.Error {
 
 // Blocks reports whether Run may wait for disk, other nodes or a computation, and therefore needs its own goroutine.
 func (c *Command) Blocks(x *Exec, body any) bool {
-	return c.Kind == Reads || c.blocks != nil && c.blocks(x, body)
+	return c.Kind == Read || c.blocks != nil && c.blocks(x, body)
 }
 
 // Run executes an admitted command. done is called once, possibly from the goroutine of an actor, and must not block.
@@ -122,6 +88,7 @@ func (c *Command) Run(ctx context.Context, x *Exec, body any, done Done) {
 // plan is a command for an entity, and the conversion of its reply.
 type plan struct {
 	target id.Ref
+	key    id.ID // under which the entity remembers the command; zero: the key of the caller
 	body   event.Message
 	ok     func(reply event.Message) any
 	// instead returns another body for the same entity after a refusal, or nil; it may block. instead itself may be nil.
@@ -153,7 +120,7 @@ func (p *plan) finish(reply event.Message, done Done) {
 
 // ask makes a row that goes to an entity.
 func ask[B, O any](c Command, make func(ctx context.Context, x *Exec, b *B) (plan, *protocol.Error)) *Command {
-	c.Kind, c.Keyed, c.Body, c.OK = Asks, true, reflect.TypeFor[B](), reflect.TypeFor[O]()
+	c.Kind, c.Keyed, c.Body, c.OK = Write, true, reflect.TypeFor[B](), reflect.TypeFor[O]()
 	c.run = func(ctx context.Context, x *Exec, body any, done Done) {
 		p, err := make(ctx, x, body.(*B))
 		if err != nil {
@@ -163,7 +130,7 @@ func ask[B, O any](c Command, make func(ctx context.Context, x *Exec, b *B) (pla
 		var answered func(actors.Answer)
 		var refused *actors.Answer // the refusal after which another body was sent
 		send := func(body event.Message) {
-			x.Backend.Ask(actors.Ask{Target: p.target, By: x.Caller.Author(), Key: x.Key, Body: body, Done: answered})
+			x.Backend.Ask(actors.Ask{Target: p.target, By: x.Caller.Author(), Key: cmp.Or(p.key, x.Key), Body: body, Done: answered})
 		}
 		answered = func(a actors.Answer) {
 			switch {
@@ -197,7 +164,7 @@ func ask[B, O any](c Command, make func(ctx context.Context, x *Exec, b *B) (pla
 
 // read makes a row that reads.
 func read[B, O any](c Command, do func(ctx context.Context, x *Exec, b *B) (*O, *protocol.Error)) *Command {
-	c.Kind, c.Body, c.OK = Reads, reflect.TypeFor[B](), reflect.TypeFor[O]()
+	c.Kind, c.Body, c.OK = Read, reflect.TypeFor[B](), reflect.TypeFor[O]()
 	c.run = func(ctx context.Context, x *Exec, body any, done Done) {
 		ok, err := do(ctx, x, body.(*B))
 		if err != nil {
@@ -211,7 +178,7 @@ func read[B, O any](c Command, do func(ctx context.Context, x *Exec, b *B) (*O, 
 
 // tell makes a volatile row.
 func tell[B any](c Command, do func(ctx context.Context, x *Exec, b *B) *protocol.Error) *Command {
-	c.Kind, c.Body, c.OK = Tells, reflect.TypeFor[B](), reflect.TypeFor[protocol.Empty]()
+	c.Kind, c.Body, c.OK = Volatile, reflect.TypeFor[B](), reflect.TypeFor[protocol.Empty]()
 	c.run = func(ctx context.Context, x *Exec, body any, done Done) {
 		if err := do(ctx, x, body.(*B)); err != nil {
 			done(nil, err)
@@ -224,6 +191,6 @@ func tell[B any](c Command, do func(ctx context.Context, x *Exec, b *B) *protoco
 
 // session makes a row that the session carries out.
 func session[B, O any](c Command) *Command {
-	c.Kind, c.Body, c.OK = Sessions, reflect.TypeFor[B](), reflect.TypeFor[O]()
+	c.Kind, c.Body, c.OK = Session, reflect.TypeFor[B](), reflect.TypeFor[O]()
 	return &c
 }

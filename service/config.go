@@ -19,22 +19,22 @@ import (
 
 // configuration is the commands that change the centre.
 var configuration = []*Command{
-	ask[protocol.PutSettings, protocol.VersionOK](Command{Name: "put_settings", From: Administrator, Does: "Change the settings of the centre."}, putSettings),
-	ask[protocol.PutPool, protocol.VersionOK](Command{Name: "put_pool", From: Administrator, Does: "Create or change a pool."}, putPool),
-	ask[protocol.PutQueue, protocol.VersionOK](Command{Name: "put_queue", From: Supervisor, Does: "Create or change a queue. Supervisors change those that they manage."}, putQueue),
-	ask[protocol.PutMember, protocol.VersionOK](Command{Name: "put_member", From: Supervisor, Does: "Add an agent to a queue, change the rank, or remove the agent. Supervisors do so in the queues that they manage."}, putMember),
-	ask[protocol.ShutQueue, protocol.VersionOK](Command{Name: "shut_queue", From: Supervisor, Does: "Close or open a queue at once, whatever its business hours are, and tell the customers who wait."}, shutQueue),
-	ask[protocol.PutInbox, protocol.VersionOK](Command{Name: "put_inbox", From: Administrator, Does: "Create or change an inbox."}, putInbox),
-	ask[protocol.PutAgent, protocol.VersionOK](Command{Name: "put_agent", From: Administrator, Does: "Create or change an agent."}, putAgent),
-	ask[protocol.PutLabel, protocol.VersionOK](Command{Name: "put_label", From: Administrator, Does: "Create or change a label."}, putLabel),
-	ask[protocol.PutAttribute, protocol.VersionOK](Command{Name: "put_attribute", From: Administrator, Does: "Create or change a custom attribute."}, putAttribute),
-	ask[protocol.PutIdentityKey, protocol.VersionOK](Command{Name: "put_identity_key", From: Administrator, Does: "Set the key with which the site of an inbox signs who its visitor is. It cannot be read."}, putIdentityKey),
-	ask[protocol.PutMail, protocol.VersionOK](Command{Name: "put_mail", From: Administrator, Does: "Set the e-mail account of an inbox. Its secrets cannot be read."}, putMail),
-	read[protocol.TestMail, protocol.TestMailOK](Command{Name: "test_mail", From: Administrator, Does: "Send a test e-mail by the account of an inbox, or without `to` check the mailbox that it reads, and explain what is wrong."}, testMail),
-	read[protocol.PreviewMail, protocol.PreviewMailOK](Command{Name: "preview_mail", From: Administrator, Does: "Show an e-mail of an inbox with an example."}, previewMail),
-	read[protocol.TestIdentity, protocol.TestIdentityOK](Command{Name: "test_identity", From: Administrator, Does: "Check whether an inbox accepts a signed token."}, testIdentity),
-	read[protocol.Empty, protocol.ConfigOK](Command{Name: "config", From: Agent, Does: "Return the whole configuration."}, config),
-	read[protocol.Audit, protocol.AuditOK](Command{Name: "audit", From: Administrator, Does: "Return who did what, and when: changes of the configuration, states of agents, exports, and conversations of others that were opened or taken over."}, auditLog),
+	ask[protocol.PutSettings, protocol.VersionOK](Command{Name: "put_settings", Needs: configEdit, Summary: "Change the settings of the centre."}, putSettings),
+	ask[protocol.PutPool, protocol.VersionOK](Command{Name: "put_pool", Needs: configEdit, Summary: "Create or change a pool."}, putPool),
+	ask[protocol.PutQueue, protocol.VersionOK](Command{Name: "put_queue", Needs: queueManage, Summary: "Create or change a queue. Supervisors change those that they manage."}, putQueue),
+	ask[protocol.PutMember, protocol.VersionOK](Command{Name: "put_member", Needs: queueManage, Summary: "Add an agent to a queue, change the rank, or remove the agent. Supervisors do so in the queues that they manage."}, putMember),
+	ask[protocol.ShutQueue, protocol.VersionOK](Command{Name: "shut_queue", Needs: queueManage, Summary: "Close or open a queue at once, whatever its business hours are, and tell the customers who wait."}, shutQueue),
+	ask[protocol.PutInbox, protocol.VersionOK](Command{Name: "put_inbox", Needs: configEdit, Summary: "Create or change an inbox."}, putInbox),
+	ask[protocol.PutAgent, protocol.VersionOK](Command{Name: "put_agent", Needs: agentManage, Summary: "Create or change an agent."}, putAgent),
+	ask[protocol.PutLabel, protocol.VersionOK](Command{Name: "put_label", Needs: configEdit, Summary: "Create or change a label."}, putLabel),
+	ask[protocol.PutAttribute, protocol.VersionOK](Command{Name: "put_attribute", Needs: configEdit, Summary: "Create or change a custom attribute."}, putAttribute),
+	ask[protocol.PutIdentityKey, protocol.VersionOK](Command{Name: "put_identity_key", Needs: configEdit, Summary: "Set the key with which the site of an inbox signs who its visitor is. It cannot be read."}, putIdentityKey),
+	ask[protocol.PutMail, protocol.VersionOK](Command{Name: "put_mail", Needs: configEdit, Summary: "Set the e-mail account of an inbox. Its secrets cannot be read."}, putMail),
+	read[protocol.TestMail, protocol.TestMailOK](Command{Name: "test_mail", Needs: configEdit, Summary: "Send a test e-mail by the account of an inbox, or without `to` check the mailbox that it reads, and explain what is wrong."}, testMail),
+	read[protocol.PreviewMail, protocol.PreviewMailOK](Command{Name: "preview_mail", Needs: configEdit, Summary: "Show an e-mail of an inbox with an example."}, previewMail),
+	read[protocol.TestIdentity, protocol.TestIdentityOK](Command{Name: "test_identity", Needs: configEdit, Summary: "Check whether an inbox accepts a signed token."}, testIdentity),
+	read[protocol.Empty, protocol.ConfigOK](Command{Name: "config", Needs: configRead, Summary: "Return the whole configuration."}, config),
+	read[protocol.Audit, protocol.AuditOK](Command{Name: "audit", Needs: auditRead, Summary: "Return who did what, and when: changes of the configuration, states of agents, exports, and conversations of others that were opened or taken over."}, auditLog),
 }
 
 func config(_ context.Context, x *Exec, _ *protocol.Empty) (*protocol.ConfigOK, *protocol.Error) {
@@ -52,15 +52,24 @@ func config(_ context.Context, x *Exec, _ *protocol.Empty) (*protocol.ConfigOK, 
 	return &ok, nil
 }
 
-// put plans a change of one object. body is the object in the protocol's format; it is read into object, an empty message that is
-// part of c.
-func put(settings *centre.Object, body any, expect uint64, object proto.Message, c *cfg.Command) (plan, *protocol.Error) {
+// put plans a change of one object. body points to the object in the protocol's format, and name to its id, which is set if it is
+// empty; the centre's settings have none. body is read into object, an empty message that is part of c.
+func (x *Exec) put(settings *centre.Object, name *string, body any, expect uint64, object proto.Message, c *cfg.Command) (plan, *protocol.Error) {
+	if c.Create = name != nil && *name == ""; c.Create {
+		*name = id.Format(settings.ID, x.derive("new "+settings.Kind))
+	}
 	given, bad := wire.ReadObject(settings, body, object)
 	if bad != "" {
 		return plan{}, invalid(bad)
 	}
 	c.Expect, c.Given = expect, given
-	return plan{target: id.Ref{Kind: id.Org}, body: c, ok: versionOK}, nil
+	return plan{target: id.Ref{Kind: id.Org}, body: c, ok: func(reply event.Message) any {
+		ok := versionOK(reply).(*protocol.VersionOK)
+		if name != nil {
+			ok.ID = *name
+		}
+		return ok
+	}}, nil
 }
 
 func putIdentityKey(_ context.Context, _ *Exec, b *protocol.PutIdentityKey) (plan, *protocol.Error) {
@@ -126,29 +135,29 @@ func versionOK(reply event.Message) any {
 	return &protocol.VersionOK{Version: a.GetVersion()}
 }
 
-func putSettings(_ context.Context, _ *Exec, b *protocol.PutSettings) (plan, *protocol.Error) {
+func putSettings(_ context.Context, x *Exec, b *protocol.PutSettings) (plan, *protocol.Error) {
 	if b.Zone != nil {
 		if _, err := zone.Find(*b.Zone); err != nil {
 			return plan{}, invalid("zone")
 		}
 	}
 	o := &centre.Settings{}
-	return put(&centre.Centre, b.Settings, b.Expect, o, &cfg.Command{Body: &cfg.Command_PutSettings{PutSettings: o}})
+	return x.put(&centre.Centre, nil, &b.Settings, b.Expect, o, &cfg.Command{Body: &cfg.Command_PutSettings{PutSettings: o}})
 }
 
-func putPool(_ context.Context, _ *Exec, b *protocol.PutPool) (plan, *protocol.Error) {
+func putPool(_ context.Context, x *Exec, b *protocol.PutPool) (plan, *protocol.Error) {
 	o := &centre.Pool{}
-	return put(&centre.Pools, b.Pool, b.Expect, o, &cfg.Command{Body: &cfg.Command_PutPool{PutPool: o}})
+	return x.put(&centre.Pools, &b.ID, &b.Pool, b.Expect, o, &cfg.Command{Body: &cfg.Command_PutPool{PutPool: o}})
 }
 
-func putQueue(_ context.Context, _ *Exec, b *protocol.PutQueue) (plan, *protocol.Error) {
+func putQueue(_ context.Context, x *Exec, b *protocol.PutQueue) (plan, *protocol.Error) {
 	if b.Hours != nil {
 		if _, err := zone.Find(b.Hours.Zone); err != nil {
 			return plan{}, invalid("hours")
 		}
 	}
 	o := &centre.Queue{}
-	return put(&centre.Queues, b.Queue, b.Expect, o, &cfg.Command{Body: &cfg.Command_PutQueue{PutQueue: o}})
+	return x.put(&centre.Queues, &b.ID, &b.Queue, b.Expect, o, &cfg.Command{Body: &cfg.Command_PutQueue{PutQueue: o}})
 }
 
 func putMember(_ context.Context, _ *Exec, b *protocol.PutMember) (plan, *protocol.Error) {
@@ -173,22 +182,22 @@ func shutQueue(_ context.Context, _ *Exec, b *protocol.ShutQueue) (plan, *protoc
 	return plan{target: id.Ref{Kind: id.Org}, body: &cfg.Command{Body: &cfg.Command_ShutQueue{ShutQueue: c}}, ok: versionOK}, r.err
 }
 
-func putInbox(_ context.Context, _ *Exec, b *protocol.PutInbox) (plan, *protocol.Error) {
+func putInbox(_ context.Context, x *Exec, b *protocol.PutInbox) (plan, *protocol.Error) {
 	o := &centre.Inbox{}
-	return put(&centre.Inboxes, b.InboxConfig, b.Expect, o, &cfg.Command{Body: &cfg.Command_PutInbox{PutInbox: o}})
+	return x.put(&centre.Inboxes, &b.ID, &b.InboxConfig, b.Expect, o, &cfg.Command{Body: &cfg.Command_PutInbox{PutInbox: o}})
 }
 
-func putAgent(_ context.Context, _ *Exec, b *protocol.PutAgent) (plan, *protocol.Error) {
+func putAgent(_ context.Context, x *Exec, b *protocol.PutAgent) (plan, *protocol.Error) {
 	o := &centre.Agent{}
-	return put(&centre.Agents, b.AgentConfig, b.Expect, o, &cfg.Command{Body: &cfg.Command_PutAgent{PutAgent: o}})
+	return x.put(&centre.Agents, &b.ID, &b.AgentConfig, b.Expect, o, &cfg.Command{Body: &cfg.Command_PutAgent{PutAgent: o}})
 }
 
-func putLabel(_ context.Context, _ *Exec, b *protocol.PutLabel) (plan, *protocol.Error) {
+func putLabel(_ context.Context, x *Exec, b *protocol.PutLabel) (plan, *protocol.Error) {
 	o := &centre.Label{}
-	return put(&centre.Labels, b.Label, b.Expect, o, &cfg.Command{Body: &cfg.Command_PutLabel{PutLabel: o}})
+	return x.put(&centre.Labels, &b.ID, &b.Label, b.Expect, o, &cfg.Command{Body: &cfg.Command_PutLabel{PutLabel: o}})
 }
 
-func putAttribute(_ context.Context, _ *Exec, b *protocol.PutAttribute) (plan, *protocol.Error) {
+func putAttribute(_ context.Context, x *Exec, b *protocol.PutAttribute) (plan, *protocol.Error) {
 	o := &centre.Attribute{}
-	return put(&centre.Attributes, b.Attribute, b.Expect, o, &cfg.Command{Body: &cfg.Command_PutAttribute{PutAttribute: o}})
+	return x.put(&centre.Attributes, &b.ID, &b.Attribute, b.Expect, o, &cfg.Command{Body: &cfg.Command_PutAttribute{PutAttribute: o}})
 }

@@ -18,20 +18,20 @@ import (
 
 // customers are the commands of customers. Agents may use send too.
 var customers = []*Command{
-	ask[protocol.Start, protocol.StartOK](Command{Name: "start", From: Customer, Does: "Start a conversation with its first message."}, start),
-	withoutConv(ask[protocol.Ticket, protocol.StartOK](Command{Name: "ticket", From: Customer, Both: true,
-		Does: "Send a message that is answered by e-mail, or turn a waiting conversation into one. If that has ended, a new one begins. Agents create a ticket from a conversation, or for a customer who has telephoned, for example."}, ticket)),
-	withFiles(ask[protocol.Send, protocol.SendOK](Command{Name: "send", From: Customer, Both: true,
-		Does: "Send a message. A message to a closed conversation starts a new one that is linked to it."}, send)),
-	blocking(ask[protocol.OfMessage, protocol.Empty](Command{Name: "delete_message", From: Customer, Both: true,
-		Does: "Delete a message for both sides: one's own for 15 minutes, supervisors any."}, deleteMessage)),
-	ask[protocol.GiveEmail, protocol.Empty](Command{Name: "give_email", From: Customer, Does: "Answer the question for the e-mail address. It is stored with the customer, and proves nothing."}, giveEmail),
-	ask[protocol.OfConv, protocol.Empty](Command{Name: "end", From: Customer, Does: "End the conversation."}, end),
-	blocking(ask[protocol.OfConv, protocol.Empty](Command{Name: "live", From: Customer,
-		Does: "Chat instead of waiting for an e-mail: a ticket that no agent has becomes a live conversation, at the end of the line."}, live)),
-	ask[protocol.Transcript, protocol.Empty](Command{Name: "transcript", From: Customer, Both: true,
-		Does: "Send a conversation by e-mail, without notes. The event mail has the result."}, transcript),
-	ask[protocol.Rate, protocol.Empty](Command{Name: "rate", From: Customer, Does: "Rate a conversation after its end."}, rate),
+	ask[protocol.Start, protocol.StartOK](Command{Name: "start", Customers: true, Summary: "Start a conversation with its first message."}, start),
+	withoutConv(ask[protocol.Ticket, protocol.StartOK](Command{Name: "ticket", Customers: true, Needs: conversationCreate,
+		Summary: "Send a message that is answered by e-mail, or turn a waiting conversation into one. If that has ended, a new one begins. Agents create a ticket from a conversation, or for a customer who has telephoned, for example."}, ticket)),
+	withFiles(ask[protocol.Send, protocol.SendOK](Command{Name: "send", Customers: true, Needs: conversationReply,
+		Summary: "Send a message. A message to a closed conversation starts a new one that is linked to it."}, send)),
+	blocking(ask[protocol.OfMessage, protocol.Empty](Command{Name: "delete_message", Customers: true, Needs: messageDelete,
+		Summary: "Delete a message for both sides: one's own for 15 minutes, supervisors any."}, deleteMessage)),
+	ask[protocol.GiveEmail, protocol.Empty](Command{Name: "give_email", Customers: true, Summary: "Answer the question for the e-mail address. It is stored with the customer, and proves nothing."}, giveEmail),
+	ask[protocol.OfConv, protocol.Empty](Command{Name: "end", Customers: true, Summary: "End the conversation."}, end),
+	blocking(ask[protocol.OfConv, protocol.Empty](Command{Name: "live", Customers: true,
+		Summary: "Chat instead of waiting for an e-mail: a ticket that no agent has becomes a live conversation, at the end of the line."}, live)),
+	ask[protocol.Transcript, protocol.Empty](Command{Name: "transcript", Customers: true, Needs: conversationReply,
+		Summary: "Send a conversation by e-mail, without notes. The event mail has the result."}, transcript),
+	ask[protocol.Rate, protocol.Empty](Command{Name: "rate", Customers: true, Summary: "Rate a conversation after its end."}, rate),
 }
 
 func start(_ context.Context, x *Exec, b *protocol.Start) (plan, *protocol.Error) {

@@ -45,6 +45,8 @@ type Env struct {
 	InboxStarts limit.Buckets[id.ID]
 	// Push is needed for notifications while no page is open; nil: there are none.
 	Push *Push
+
+	keyUses keyUses
 }
 
 // Mail is what commands need of the part that sends e-mail.

@@ -1,6 +1,7 @@
 package service
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strconv"
@@ -16,19 +17,23 @@ import (
 	"parley/engine/msg/era"
 	"parley/gateway/protocol"
 	"parley/index"
+	"parley/service/wire"
 )
 
 func erase(ctx context.Context, x *Exec, b *protocol.Erase) (plan, *protocol.Error) {
 	var r reader
 	if b.Contact == "" {
+		if err := x.Caller.needs(conversationErase); err != nil {
+			return plan{}, err
+		}
 		return plain(&conv.Command{Body: &conv.Command_Erase{Erase: &conv.Erase{}}})(ctx, x, &protocol.OfConv{Conv: b.Conv})
 	}
 	target := id.Ref{Kind: id.Contact, ID: r.id(id.Contact, "contact", b.Contact)}
 	if b.Conv != "" {
 		r.fail("conv")
 	}
-	if r.err != nil {
-		return plan{}, r.err
+	if err := cmp.Or(x.Caller.needs(contactErase), r.err); err != nil {
+		return plan{}, err
 	}
 	v, err := x.contact(ctx, target)
 	if err == nil && len(v.Joined) > 0 {
@@ -127,7 +132,7 @@ func receipts(ctx context.Context, x *Exec, b *protocol.Erasures) (*protocol.Era
 
 // receiptFilter returns a function that reports whether an erasure, which may be nil, is one of those that are asked for.
 func (r *listReader) receiptFilter(b *protocol.Erasures) func(*era.Erasure) bool {
-	contact, one, who := r.filter(id.Contact, "contact", b.Contact), r.filter(id.Conversation, "conv", b.Conv), r.filter(id.Agent, "who", b.Who)
+	contact, one, who := r.filter(id.Contact, "contact", b.Contact), r.filter(id.Conversation, "conv", b.Conv), r.principal("who", b.Who)
 	if b.Since < 0 {
 		r.fail("since")
 	}
@@ -152,7 +157,7 @@ func receipt(e *era.Erasure, r erasures.Receipt, config *centre.Config) protocol
 		out.Conv = target.String()
 	}
 	if by := id.FromBytes(e.By); !by.IsZero() {
-		out.By = &protocol.Named{ID: id.Format(id.Agent, by), Name: config.Agent(by).GetName()}
+		out.By = new(wire.Named(by, config))
 	}
 	for _, b := range slices.Backward(r.Backups[out.OlderBackups:]) {
 		out.Backups = append(out.Backups, protocol.Backup{Name: b.Name, At: b.At, Path: b.Path})

@@ -33,7 +33,7 @@ type Exporter interface {
 	HasLanguage(language string) bool
 }
 
-// Download is the result of a command of the kind Exports: a file.
+// Download is the result of a command of the kind Export: a file.
 type Download struct {
 	Name string // contains no personal data, because the audit log keeps it after an erasure
 	Page []byte // HTML; nil: the file is Data as JSON
@@ -43,7 +43,7 @@ type Download struct {
 }
 
 var exports = []*Command{{
-	Name: "export_contact", From: Supervisor, Kind: Exports, Does: "Return what is stored about a customer, as JSON or as a page. The audit log records it.",
+	Name: "export_contact", Needs: contactExport, Kind: Export, Summary: "Return what is stored about a customer, as JSON or as a page. The audit log records it.",
 	Body: reflect.TypeFor[protocol.ExportContact](), OK: reflect.TypeFor[protocol.CustomerData](),
 	run: func(ctx context.Context, x *Exec, body any, done Done) {
 		file, err := exportContact(ctx, x, body.(*protocol.ExportContact))
@@ -70,7 +70,7 @@ func exportContact(ctx context.Context, x *Exec, b *protocol.ExportContact) (*Do
 	if failed != nil {
 		return nil, Fault(failed)
 	}
-	if len(data.Conversations) == 0 && !x.Backend.Config().Agent(x.Caller.ID).SeesAll() {
+	if len(data.Conversations) == 0 && !x.Backend.Config().Principal(x.Caller.ID).SeesAll() {
 		return nil, protocol.NewError(protocol.NotFound)
 	}
 	file := &Download{Name: data.Customer.Contact, Data: data, LeftOut: data.LeftOut}

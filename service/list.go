@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/base64"
 	"encoding/binary"
+	"strings"
 
 	"parley/engine/centre"
 	"parley/engine/id"
@@ -46,8 +47,8 @@ func (x *Exec) list(ctx context.Context, b *protocol.List) (*protocol.ListOK, *p
 	switch {
 	case bad != nil:
 		return nil, bad
-	case q.Deleted && x.Caller.Role < Supervisor:
-		return nil, protocol.NewError(protocol.Forbidden)
+	case q.Deleted && !x.Caller.can(conversationDelete):
+		return nil, x.Caller.lacks(conversationDelete)
 	case q.Now == 0:
 		q.Now = x.Now().UnixMilli()
 	}
@@ -147,6 +148,16 @@ func (r *listReader) filter(k id.Kind, field, s string) []byte {
 		return nil
 	}
 	return r.idBytes(k, field, s)
+}
+
+// principal reads a filter that names an agent or the API key of a program.
+func (r *listReader) principal(field, s string) []byte { return r.filter(principalKind(s), field, s) }
+
+func principalKind(s string) id.Kind {
+	if strings.HasPrefix(s, id.APIKey.Prefix()) {
+		return id.APIKey
+	}
+	return id.Agent
 }
 
 // The length of a cursor: the sort, the rank and the conversation's id. That of a column has also the query's time, and ends with the row's key.

@@ -1,6 +1,7 @@
 package service
 
 import (
+	"cmp"
 	"context"
 	"maps"
 	"slices"
@@ -15,11 +16,11 @@ import (
 
 // describing are the commands that label and describe conversations and contacts.
 var describing = []*Command{
-	ofContact(ask[protocol.Relabel, protocol.Empty](Command{Name: "label", From: Customer, Both: true,
-		Does: "Add and remove labels of a conversation or a contact. Customers set those that websites may set."}, label),
+	ofContact(ask[protocol.Relabel, protocol.Empty](Command{Name: "label", Customers: true, Needs: conversationLabel, Or: contactEdit,
+		Summary: "Add and remove labels of a conversation or a contact. Customers set those that websites may set."}, label),
 		func(b *protocol.Relabel) string { return b.Contact }),
-	ofContact(ask[protocol.SetAttributes, protocol.Empty](Command{Name: "set_attributes", From: Customer, Both: true,
-		Does: "Set custom attributes of a conversation or a contact. Customers set those that websites may set."}, setAttributes),
+	ofContact(ask[protocol.SetAttributes, protocol.Empty](Command{Name: "set_attributes", Customers: true, Needs: conversationLabel, Or: contactEdit,
+		Summary: "Set custom attributes of a conversation or a contact. Customers set those that websites may set."}, setAttributes),
 		func(b *protocol.SetAttributes) string { return b.Contact }),
 }
 
@@ -39,11 +40,11 @@ func (x *Exec) described(ctx context.Context, b *protocol.Described) (id.Ref, *p
 		return x.Caller.Own(), nil
 	case b.Contact == "":
 		target := r.conv(b.Conv)
-		return target, r.err
+		return target, cmp.Or(x.Caller.needs(conversationLabel), r.err)
 	}
 	target := id.Ref{Kind: id.Contact, ID: r.id(id.Contact, "contact", b.Contact)}
-	if r.err != nil {
-		return target, r.err
+	if err := cmp.Or(x.Caller.needs(contactEdit), r.err); err != nil {
+		return target, err
 	}
 	return x.mayReadContact(ctx, target)
 }

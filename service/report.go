@@ -116,7 +116,7 @@ func tooManyRows(n int) *protocol.Error {
 
 func reportQuery(b *protocol.Report, at *time.Location) (*report.Query, *protocol.Error) {
 	r := listReader{}
-	q := &report.Query{Metric: b.Metric, By: word(&r.reader, "by", b.By, Groups), Queue: r.filter(id.Queue, "queue", b.Queue), Agent: r.filter(id.Agent, "agent", b.Agent), Within: b.WithinMS,
+	q := &report.Query{Metric: b.Metric, By: word(&r.reader, "by", b.By, Groups), Queue: r.filter(id.Queue, "queue", b.Queue), Agent: r.principal("agent", b.Agent), Within: b.WithinMS,
 		Short: b.ShortMS, BusinessHours: b.BusinessHours, Key: b.Key, Conversations: uint32(min(max(b.Conversations, 0), maxCounted)), Missed: b.Missed, After: readNextCounted(b.After)}
 	metric := report.Find(b.Metric)
 	switch {
@@ -185,8 +185,8 @@ func groupName(by report.By, key string, c *centre.Config) string {
 		i, _ := id.Parse(id.Queue, key)
 		return c.Queue(i).GetName()
 	case report.By_AGENT:
-		i, _ := id.Parse(id.Agent, key)
-		return c.Agent(i).GetName()
+		i, _ := id.Parse(principalKind(key), key)
+		return c.Principal(i).GetName()
 	case report.By_LABEL:
 		i, _ := id.Parse(id.Label, key)
 		return c.Labels[i].GetName()

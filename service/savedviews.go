@@ -14,10 +14,10 @@ import (
 
 // saved are the commands about saved views and about the columns of lists.
 var saved = []*Command{
-	read[protocol.Empty, protocol.ViewsOK](Command{Name: "views", From: Agent, Does: "Return the saved views that one has, and the columns of one's lists."}, readSavedViews),
-	ask[protocol.PutView, protocol.OfView](Command{Name: "put_view", From: Agent, Does: "Save or change a view: one's own, or as a supervisor one for everybody."}, putView),
-	ask[protocol.OfView, protocol.Empty](Command{Name: "delete_view", From: Agent, Does: "Delete a saved view."}, deleteView),
-	ask[protocol.SetColumns, protocol.Empty](Command{Name: "set_columns", From: Agent, Does: "Choose the columns of one's lists."}, setColumns),
+	read[protocol.Empty, protocol.ViewsOK](Command{Name: "views", Needs: accountUse, Summary: "Return the saved views that one has, and the columns of one's lists."}, readSavedViews),
+	ask[protocol.PutView, protocol.OfView](Command{Name: "put_view", Needs: accountUse, Summary: "Save or change a view: one's own, or as a supervisor one for everybody."}, putView),
+	ask[protocol.OfView, protocol.Empty](Command{Name: "delete_view", Needs: accountUse, Summary: "Delete a saved view."}, deleteView),
+	ask[protocol.SetColumns, protocol.Empty](Command{Name: "set_columns", Needs: accountUse, Summary: "Choose the columns of one's lists."}, setColumns),
 }
 
 func readSavedViews(ctx context.Context, x *Exec, _ *protocol.Empty) (*protocol.ViewsOK, *protocol.Error) {

@@ -7,14 +7,14 @@ import (
 )
 
 // Table is every command, in the order of the reference pages.
-var Table = slices.Concat(customers, agents, banning, contacts, exports, describing, readers, canned, knowledge, saved, views, volatiles, configuration, displays, accounts)
+var Table = slices.Concat(customers, agents, banning, contacts, exports, describing, readers, canned, knowledge, saved, views, volatiles, configuration, displays, accounts, apiKeys)
 
 // views are the commands that change what a session follows.
 var views = []*Command{
-	session[protocol.OfConv, protocol.RowOK](Command{Name: "open", From: Agent, Does: "Follow a conversation that one does not have."}),
-	session[protocol.OfConv, protocol.Empty](Command{Name: "close", From: Agent, Does: "Stop following it."}),
-	session[protocol.Watch, protocol.Empty](Command{Name: "watch", From: Agent, Does: "Subscribe to pushes about the queues or the agents."}),
-	session[protocol.Watch, protocol.Empty](Command{Name: "unwatch", From: Agent, Does: "End this subscription."}),
+	session[protocol.OfConv, protocol.RowOK](Command{Name: "open", Needs: accountUse, Summary: "Follow a conversation that one does not have."}),
+	session[protocol.OfConv, protocol.Empty](Command{Name: "close", Needs: accountUse, Summary: "Stop following it."}),
+	session[protocol.Watch, protocol.Empty](Command{Name: "watch", Needs: accountUse, Summary: "Subscribe to pushes about the queues or the agents."}),
+	session[protocol.Watch, protocol.Empty](Command{Name: "unwatch", Needs: accountUse, Summary: "End this subscription."}),
 }
 
 // byName is filled by init, because rows of the table call Find.

@@ -11,12 +11,12 @@ import (
 
 // volatiles are sent to connected participants and not stored, except for marks.
 var volatiles = []*Command{
-	readsLog(tell(Command{Name: "marks", From: Customer, Both: true, Does: "Report how far one has received and read."}, marks)),
-	tell(Command{Name: "typing", From: Customer, Both: true, Does: "Report that one is typing."}, typing),
-	tell(Command{Name: "viewing", From: Agent, Does: "Report that one has a conversation on the screen. Repeat it every 25 s."}, viewing),
-	tell(Command{Name: "peek", From: Customer, Does: "Show the agent the whole text that one is typing. An empty text clears it."}, peek),
-	tell(Command{Name: "visit", From: Customer, Does: "Report the page that one looks at. Agents who answer see the last ten."}, visit),
-	tell(Command{Name: "ping", From: Customer, Both: true, Does: "Check the connection. The server only answers."}, ping),
+	readsLog(tell(Command{Name: "marks", Customers: true, Needs: accountUse, Summary: "Report how far one has received and read."}, marks)),
+	tell(Command{Name: "typing", Customers: true, Needs: accountUse, Summary: "Report that one is typing."}, typing),
+	tell(Command{Name: "viewing", Needs: accountUse, Summary: "Report that one has a conversation on the screen. Repeat it every 25 s."}, viewing),
+	tell(Command{Name: "peek", Customers: true, Summary: "Show the agent the whole text that one is typing. An empty text clears it."}, peek),
+	tell(Command{Name: "visit", Customers: true, Summary: "Report the page that one looks at. Agents who answer see the last ten."}, visit),
+	tell(Command{Name: "ping", Customers: true, Needs: accountUse, Summary: "Check the connection. The server only answers."}, ping),
 }
 
 // ping only answers. Clients use it as a heartbeat, because pages cannot see WebSocket pings.

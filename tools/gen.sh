@@ -10,4 +10,5 @@ tools/node_modules/.bin/buf generate
 go run ./internal/genfields
 go run ./gateway/protocol/settings
 go test ./gateway/protocol -run TestTablesOfThePage -update
+go test ./service -run TestPermissionsOfThePage -update
 tools/gen-api.sh

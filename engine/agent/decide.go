@@ -22,7 +22,7 @@ func (m *Machine) Decide(in entity.Input, env *entity.Env) (entity.Outcome, erro
 	if !ok {
 		return entity.Outcome{}, entity.ErrUnknownCommand
 	}
-	if m.head.Version == 0 && env.Config.Agent(env.Self.ID) == nil {
+	if program := env.Config.APIKeys[env.Self.ID] != nil; program && cmd.GetNoteDeed() == nil || m.head.Version == 0 && env.Config.Principal(env.Self.ID) == nil {
 		return entity.Outcome{}, entity.ErrUnknownEntity
 	}
 	if err := m.authorize(in.By, cmd, env); err != nil {
@@ -74,12 +74,12 @@ func (m *Machine) Decide(in entity.Input, env *entity.Env) (entity.Outcome, erro
 
 // authorize prevents customers from sending commands to agents, and agents from changing the presence of other agents and making
 // reservations, which only entities and the distributor do. Supervisors can set the presence of their agents, and sign them out. The other
-// permissions are checked by the gateway's command table.
+// permissions are checked by the service.
 func (m *Machine) authorize(by event.Author, cmd *agt.Command, env *entity.Env) error {
 	switch by.Kind {
 	case event.Actor_CUSTOMER, event.Actor_BOT:
 		return entity.ErrForbidden
-	case event.Actor_AGENT:
+	case event.Actor_AGENT, event.Actor_PROGRAM:
 	default:
 		return nil
 	}

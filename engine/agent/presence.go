@@ -25,7 +25,7 @@ const supervisedSince = 3 // cluster version
 // long or of the agent, entity.ErrClusterVersion.
 func setBy(by event.Author, say string, env *entity.Env) ([]byte, error) {
 	switch {
-	case !by.IsAgent() || by.ID == env.Self.ID:
+	case !by.IsStaff() || by.ID == env.Self.ID:
 		if say != "" {
 			return nil, entity.ErrInvalid
 		}

@@ -71,6 +71,7 @@ func New() *Machine {
 }
 
 // Type describes agents to their host. An agent exists as soon as it is configured, so any command may be its first.
+// An API key has an entity of this kind too, which records nothing but what its program did (noteDeed).
 func Type() entity.Type {
 	return entity.Type{
 		Kind:       id.Agent,
@@ -79,7 +80,7 @@ func Type() entity.Type {
 		Event:      func() event.Message { return &agt.Event{} },
 		Reply:      func() event.Message { return &agt.Reply{} },
 		HeadEvery:  1,
-		Configured: func(c *centre.Config, i id.ID) bool { return c.Agent(i) != nil },
+		Configured: func(c *centre.Config, i id.ID) bool { return c.Principal(i) != nil },
 		EmptyView:  func() event.Message { return &agt.View{} },
 		View:       func(m entity.Machine, self id.ID, c *centre.Config) event.Message { return m.(*Machine).View(self, c) },
 		ViewEvery:  250 * time.Millisecond,

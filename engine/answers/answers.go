@@ -47,7 +47,7 @@ func Type() entity.Type {
 		HeadEvery: 1,
 		Creates:   func(event.Message) bool { return false },
 		Configured: func(c *centre.Config, i id.ID) bool {
-			return i.IsZero() || c.Agent(i) != nil
+			return i.IsZero() || c.Principal(i) != nil
 		},
 		Since: entity.SinceOf(&ans.Event{}, map[protoreflect.Name]uint32{
 			"answers_put": 3, "answer_removed": 3, "answers_used": 3,

@@ -53,8 +53,7 @@ func (s *State) Decide(in entity.Input, env *entity.Env) (entity.Outcome, error)
 
 // sees reports whether somebody may read the entity's responses at all: agents the shared ones and their own.
 func (s *State) sees(by event.Author, env *entity.Env) bool {
-	a := env.Config.Agent(by.ID)
-	return by.IsAgent() && a != nil && !a.Deactivated && (env.Self == Shared || env.Self == Own(by.ID))
+	return env.Config.Staff(by) != nil && (env.Self == Shared || env.Self == Own(by.ID))
 }
 
 // writes reports whether somebody may change the responses of a queue, or those for everyone when there is no queue.

@@ -36,9 +36,8 @@ func (s *State) Decide(in entity.Input, env *entity.Env) (entity.Outcome, error)
 	if !ok {
 		return entity.Outcome{}, entity.ErrUnknownCommand
 	}
-	person := env.Config.Agent(in.By.ID)
-	agent := in.By.IsAgent() && person != nil && !person.Deactivated
-	if !agent && in.By.Kind != event.Actor_SYSTEM {
+	who := env.Config.Staff(in.By)
+	if who == nil && in.By.Kind != event.Actor_SYSTEM {
 		return entity.Outcome{}, entity.ErrForbidden
 	}
 	switch c := cmd.Body.(type) {
@@ -53,12 +52,12 @@ func (s *State) Decide(in entity.Input, env *entity.Env) (entity.Outcome, error)
 		}
 		return entity.Outcome{Reply: &art.Reply{Found: []*art.Found{a.result()}}}, nil
 	case *art.Command_Count:
-		if agent {
+		if who != nil {
 			return entity.Outcome{}, entity.ErrForbidden
 		}
 		return s.count(c.Count, env), nil
 	}
-	if !person.Leads() {
+	if !who.Leads() {
 		return entity.Outcome{}, entity.ErrForbidden
 	}
 	switch c := cmd.Body.(type) {

@@ -42,7 +42,7 @@ func Configured(e *event.Event, before *cfg.Event) (entry *Entry, now *cfg.Event
 		*secret = ""
 	}
 	slices.Sort(entry.Secrets)
-	if changed := onlyChanges(Object(entry.Before), Object(entry.After)); entry.After.GetAgentPut() != nil && slices.ContainsFunc(changed, isRight) {
+	if changed := onlyChanges(Object(entry.Before), Object(entry.After)); entry.After.GetAgentPut() != nil && slices.ContainsFunc(changed, isRight) || now.GetApiKeyPut() != nil {
 		entry.Kind = EntryKind_RIGHTS
 	}
 	return entry, now
@@ -91,6 +91,9 @@ func secretsOf(e *cfg.Event) map[string]*string {
 	all := map[string]*string{}
 	if k := e.GetIdentityKeyPut(); k != nil {
 		all["secret"], all["keys"] = &k.Secret, &k.Keys
+	}
+	if k := e.GetApiKeyPut(); k != nil {
+		all["token"] = &k.TokenHash
 	}
 	m := e.GetMailboxPut()
 	server := func(name string, s *centre.MailServer) {

@@ -47,8 +47,8 @@ func (s *State) Decide(in entity.Input, env *entity.Env) (entity.Outcome, error)
 	if cmd.GetErase() != nil && in.By.Kind == event.Actor_ENTITY {
 		return s.erase(cmd.GetErase(), env), nil
 	}
-	who := env.Config.Agent(in.By.ID)
-	if !in.By.IsAgent() || who == nil || who.Deactivated {
+	who := env.Config.Staff(in.By)
+	if who == nil {
 		return entity.Outcome{}, entity.ErrForbidden
 	}
 	switch c := cmd.Body.(type) {

@@ -15,10 +15,14 @@ const (
 
 // Sees reports whether a person may read the conversations of a queue without taking part in them (docs/rules.md 2.5). This is
 // the case for members, for supervisors with access to all queues, and for everybody if the centre opens its conversations to all
-// agents. Supervisors can also see a queue without members, because otherwise nobody would see its conversations.
+// agents. Supervisors can also see a queue without members, because otherwise nobody would see its conversations. A program sees
+// the queues of its key.
 func (c *Config) Sees(agent, queue id.ID) bool {
 	a := c.Agents[agent]
-	if a == nil || a.Deactivated {
+	if a == nil {
+		return c.APIKeys[agent].Covers(queue)
+	}
+	if a.Deactivated {
 		return false
 	}
 	if c.Settings.GetOpenConversations() {
@@ -30,21 +34,21 @@ func (c *Config) Sees(agent, queue id.ID) bool {
 	return a.Leads() && (a.Access != ownQueues || !c.Served(queue))
 }
 
-// Manages reports whether a person may change what the agents of a queue share. Supervisors of the queue and administrators may
+// Manages reports whether a person or a program may change what the agents of a queue share. Supervisors of the queue and administrators may
 // do so.
 func (c *Config) Manages(agent, queue id.ID) bool {
-	a := c.Agents[agent]
+	a := c.Principal(agent)
 	if a == nil || a.Deactivated || !a.Leads() || c.Queues[queue] == nil {
 		return false
 	}
 	_, member := c.Serves(agent, queue)
-	return member || a.Access != ownQueues || a.Role == Role_ADMINISTRATOR
+	return member || c.APIKeys[agent].Covers(queue) || a.Access != ownQueues || a.Role == Role_ADMINISTRATOR
 }
 
-// Supervises reports whether a person may act for another agent: an administrator, or a supervisor with access to all queues or
+// Supervises reports whether a person or a program may act for another agent: an administrator, or a supervisor with access to all queues or
 // to one that the agent serves.
 func (c *Config) Supervises(by, agent id.ID) bool {
-	a := c.Agents[by]
+	a := c.Principal(by)
 	if a == nil || a.Deactivated || !a.Leads() {
 		return false
 	}

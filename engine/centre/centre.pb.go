@@ -2282,6 +2282,123 @@ func (x *Agent) GetTicketLimit() int32 {
 	return 0
 }
 
+// APIKey lets a program use the API without the account of a person.
+type APIKey struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Id            []byte                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
+	Name          string                 `protobuf:"bytes,2,opt,name=name,proto3" json:"name,omitempty"`
+	Role          Role                   `protobuf:"varint,3,opt,name=role,proto3,enum=parley.centre.Role" json:"role,omitempty"`
+	Permissions   []string               `protobuf:"bytes,4,rep,name=permissions,proto3" json:"permissions,omitempty"`              // none = all of the role
+	Queues        [][]byte               `protobuf:"bytes,5,rep,name=queues,proto3" json:"queues,omitempty"`                        // none = all
+	Until         int64                  `protobuf:"varint,6,opt,name=until,proto3" json:"until,omitempty"`                         // unix ms; 0 = it does not expire
+	TokenHash     string                 `protobuf:"bytes,7,opt,name=token_hash,json=tokenHash,proto3" json:"token_hash,omitempty"` // SHA-256 of the token, in hex
+	CreatedBy     []byte                 `protobuf:"bytes,8,opt,name=created_by,json=createdBy,proto3" json:"created_by,omitempty"` // an agent or another key
+	CreatedAt     int64                  `protobuf:"varint,9,opt,name=created_at,json=createdAt,proto3" json:"created_at,omitempty"`
+	RevokedAt     int64                  `protobuf:"varint,10,opt,name=revoked_at,json=revokedAt,proto3" json:"revoked_at,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *APIKey) Reset() {
+	*x = APIKey{}
+	mi := &file_engine_centre_centre_proto_msgTypes[22]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *APIKey) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*APIKey) ProtoMessage() {}
+
+func (x *APIKey) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_centre_centre_proto_msgTypes[22]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use APIKey.ProtoReflect.Descriptor instead.
+func (*APIKey) Descriptor() ([]byte, []int) {
+	return file_engine_centre_centre_proto_rawDescGZIP(), []int{22}
+}
+
+func (x *APIKey) GetId() []byte {
+	if x != nil {
+		return x.Id
+	}
+	return nil
+}
+
+func (x *APIKey) GetName() string {
+	if x != nil {
+		return x.Name
+	}
+	return ""
+}
+
+func (x *APIKey) GetRole() Role {
+	if x != nil {
+		return x.Role
+	}
+	return Role_ROLE_UNSET
+}
+
+func (x *APIKey) GetPermissions() []string {
+	if x != nil {
+		return x.Permissions
+	}
+	return nil
+}
+
+func (x *APIKey) GetQueues() [][]byte {
+	if x != nil {
+		return x.Queues
+	}
+	return nil
+}
+
+func (x *APIKey) GetUntil() int64 {
+	if x != nil {
+		return x.Until
+	}
+	return 0
+}
+
+func (x *APIKey) GetTokenHash() string {
+	if x != nil {
+		return x.TokenHash
+	}
+	return ""
+}
+
+func (x *APIKey) GetCreatedBy() []byte {
+	if x != nil {
+		return x.CreatedBy
+	}
+	return nil
+}
+
+func (x *APIKey) GetCreatedAt() int64 {
+	if x != nil {
+		return x.CreatedAt
+	}
+	return 0
+}
+
+func (x *APIKey) GetRevokedAt() int64 {
+	if x != nil {
+		return x.RevokedAt
+	}
+	return 0
+}
+
 // Member is an agent's place in a queue.
 type Member struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -2293,7 +2410,7 @@ type Member struct {
 
 func (x *Member) Reset() {
 	*x = Member{}
-	mi := &file_engine_centre_centre_proto_msgTypes[22]
+	mi := &file_engine_centre_centre_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2305,7 +2422,7 @@ func (x *Member) String() string {
 func (*Member) ProtoMessage() {}
 
 func (x *Member) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_centre_centre_proto_msgTypes[22]
+	mi := &file_engine_centre_centre_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2318,7 +2435,7 @@ func (x *Member) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Member.ProtoReflect.Descriptor instead.
 func (*Member) Descriptor() ([]byte, []int) {
-	return file_engine_centre_centre_proto_rawDescGZIP(), []int{22}
+	return file_engine_centre_centre_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *Member) GetQueue() []byte {
@@ -2352,7 +2469,7 @@ type Settings struct {
 
 func (x *Settings) Reset() {
 	*x = Settings{}
-	mi := &file_engine_centre_centre_proto_msgTypes[23]
+	mi := &file_engine_centre_centre_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2364,7 +2481,7 @@ func (x *Settings) String() string {
 func (*Settings) ProtoMessage() {}
 
 func (x *Settings) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_centre_centre_proto_msgTypes[23]
+	mi := &file_engine_centre_centre_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2377,7 +2494,7 @@ func (x *Settings) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Settings.ProtoReflect.Descriptor instead.
 func (*Settings) Descriptor() ([]byte, []int) {
-	return file_engine_centre_centre_proto_rawDescGZIP(), []int{23}
+	return file_engine_centre_centre_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *Settings) GetName() string {
@@ -2632,7 +2749,23 @@ const file_engine_centre_centre_proto_rawDesc = "" +
 	"\vdeactivated\x18\a \x01(\bR\vdeactivated\x12\x16\n" +
 	"\x06access\x18\b \x01(\tR\x06access\x12\x14\n" +
 	"\x05email\x18x \x01(\tR\x05email\x12\"\n" +
-	"\fticket_limit\x18\xaa\x01 \x01(\x05R\vticketLimit\"2\n" +
+	"\fticket_limit\x18\xaa\x01 \x01(\x05R\vticketLimit\"\xa1\x02\n" +
+	"\x06APIKey\x12\x0e\n" +
+	"\x02id\x18\x01 \x01(\fR\x02id\x12\x12\n" +
+	"\x04name\x18\x02 \x01(\tR\x04name\x12'\n" +
+	"\x04role\x18\x03 \x01(\x0e2\x13.parley.centre.RoleR\x04role\x12 \n" +
+	"\vpermissions\x18\x04 \x03(\tR\vpermissions\x12\x16\n" +
+	"\x06queues\x18\x05 \x03(\fR\x06queues\x12\x14\n" +
+	"\x05until\x18\x06 \x01(\x03R\x05until\x12\x1d\n" +
+	"\n" +
+	"token_hash\x18\a \x01(\tR\ttokenHash\x12\x1d\n" +
+	"\n" +
+	"created_by\x18\b \x01(\fR\tcreatedBy\x12\x1d\n" +
+	"\n" +
+	"created_at\x18\t \x01(\x03R\tcreatedAt\x12\x1d\n" +
+	"\n" +
+	"revoked_at\x18\n" +
+	" \x01(\x03R\trevokedAt\"2\n" +
 	"\x06Member\x12\x14\n" +
 	"\x05queue\x18\x01 \x01(\fR\x05queue\x12\x12\n" +
 	"\x04rank\x18\x02 \x01(\x05R\x04rank\"\xba\x02\n" +
@@ -2686,7 +2819,7 @@ func file_engine_centre_centre_proto_rawDescGZIP() []byte {
 }
 
 var file_engine_centre_centre_proto_enumTypes = make([]protoimpl.EnumInfo, 4)
-var file_engine_centre_centre_proto_msgTypes = make([]protoimpl.MessageInfo, 24)
+var file_engine_centre_centre_proto_msgTypes = make([]protoimpl.MessageInfo, 25)
 var file_engine_centre_centre_proto_goTypes = []any{
 	(Style)(0),            // 0: parley.centre.Style
 	(Role)(0),             // 1: parley.centre.Role
@@ -2714,8 +2847,9 @@ var file_engine_centre_centre_proto_goTypes = []any{
 	(*ValueChange)(nil),   // 23: parley.centre.ValueChange
 	(*Pool)(nil),          // 24: parley.centre.Pool
 	(*Agent)(nil),         // 25: parley.centre.Agent
-	(*Member)(nil),        // 26: parley.centre.Member
-	(*Settings)(nil),      // 27: parley.centre.Settings
+	(*APIKey)(nil),        // 26: parley.centre.APIKey
+	(*Member)(nil),        // 27: parley.centre.Member
+	(*Settings)(nil),      // 28: parley.centre.Settings
 }
 var file_engine_centre_centre_proto_depIdxs = []int32{
 	0,  // 0: parley.centre.Inbox.style:type_name -> parley.centre.Style
@@ -2737,12 +2871,13 @@ var file_engine_centre_centre_proto_depIdxs = []int32{
 	3,  // 16: parley.centre.Attribute.subject:type_name -> parley.centre.Subject
 	21, // 17: parley.centre.ValueChange.values:type_name -> parley.centre.Value
 	1,  // 18: parley.centre.Agent.role:type_name -> parley.centre.Role
-	26, // 19: parley.centre.Agent.queues:type_name -> parley.centre.Member
-	20, // [20:20] is the sub-list for method output_type
-	20, // [20:20] is the sub-list for method input_type
-	20, // [20:20] is the sub-list for extension type_name
-	20, // [20:20] is the sub-list for extension extendee
-	0,  // [0:20] is the sub-list for field type_name
+	27, // 19: parley.centre.Agent.queues:type_name -> parley.centre.Member
+	1,  // 20: parley.centre.APIKey.role:type_name -> parley.centre.Role
+	21, // [21:21] is the sub-list for method output_type
+	21, // [21:21] is the sub-list for method input_type
+	21, // [21:21] is the sub-list for extension type_name
+	21, // [21:21] is the sub-list for extension extendee
+	0,  // [0:21] is the sub-list for field type_name
 }
 
 func init() { file_engine_centre_centre_proto_init() }
@@ -2761,7 +2896,7 @@ func file_engine_centre_centre_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_engine_centre_centre_proto_rawDesc), len(file_engine_centre_centre_proto_rawDesc)),
 			NumEnums:      4,
-			NumMessages:   24,
+			NumMessages:   25,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -23,6 +23,7 @@ type Config struct {
 	Attributes map[id.ID]*Attribute
 	Identities map[id.ID]*IdentityKey // by inbox; secret
 	Mailboxes  map[id.ID]*Mailbox     // by inbox; with secrets
+	APIKeys    map[id.ID]*APIKey      // also the revoked ones
 
 	logins map[string]*Agent // by login and by its spelling.Login; nil = not indexed
 	served map[id.ID]bool    // queues that have members
@@ -136,9 +137,9 @@ func (c *Config) QueueLimit(queue id.ID) int {
 // NoLimit is the result of QueueLimit for a queue without a limit.
 const NoLimit = 1 << 30
 
-// IsAdministrator reports whether the agent may change the configuration.
-func (c *Config) IsAdministrator(agent id.ID) bool {
-	a := c.Agents[agent]
+// IsAdministrator reports whether an agent or a program may change the configuration.
+func (c *Config) IsAdministrator(who id.ID) bool {
+	a := c.Principal(who)
 	return a != nil && !a.Deactivated && a.Role == Role_ADMINISTRATOR
 }
 

@@ -95,7 +95,7 @@ func (s *State) ended(conversation id.ID, in entity.Input) (entity.Outcome, erro
 func (s *State) update(c *ctc.Update, in entity.Input, env *entity.Env) (entity.Outcome, error) {
 	own := in.By.IsCustomer() && in.By.ID == env.Self.ID && c.Name == "" && !s.emailProven
 	switch {
-	case !byAgent(in, env) && !own:
+	case !byStaff(in, env) && !own:
 		return entity.Outcome{}, entity.ErrForbidden
 	case own && strings.TrimSpace(c.Email) == "":
 		return entity.Outcome{}, ErrEmailRequired
@@ -121,10 +121,7 @@ func (s *State) update(c *ctc.Update, in entity.Input, env *entity.Env) (entity.
 // maxRenamed is how many of the newest conversations get the new name of their customer.
 const maxRenamed = 20
 
-func byAgent(in entity.Input, env *entity.Env) bool {
-	a := env.Config.Agent(in.By.ID)
-	return in.By.IsAgent() && a != nil && !a.Deactivated
-}
+func byStaff(in entity.Input, env *entity.Env) bool { return env.Config.Staff(in.By) != nil }
 
 // maybeSame records other cards with the e-mail address that was entered here. This is a hint for agents, not a proof that it is
 // the same person.

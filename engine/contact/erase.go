@@ -29,7 +29,7 @@ func (s *State) erase(c *ctc.Erase, in entity.Input, env *entity.Env) (entity.Ou
 		return entity.Outcome{}, nil // what the card has since then is newer than the request
 	case in.By == event.System:
 		return s.erased(entity.Outcome{}, max(now, c.At), env), nil
-	case !byAgent(in, env) || !env.Config.Agent(in.By.ID).Leads():
+	case !env.Config.Staff(in.By).Leads():
 		return entity.Outcome{}, entity.ErrForbidden
 	}
 	entry := &era.Erasure{Contacts: [][]byte{env.Self.ID.Bytes()}, At: now, By: in.By.ID.Bytes(), Since: s.since}
@@ -47,7 +47,7 @@ func (s *State) erase(c *ctc.Erase, in entity.Input, env *entity.Env) (entity.Ou
 // Errors: entity.ErrForbidden.
 func (s *State) forget(c *ctc.Forget, in entity.Input, env *entity.Env) (entity.Outcome, error) {
 	switch {
-	case in.By.IsAgent() || in.By.IsCustomer():
+	case in.By.IsStaff() || in.By.IsCustomer():
 		return entity.Outcome{}, entity.ErrForbidden
 	case s.find(id.FromBytes(c.Conversation)) == nil && s.mergedFrom(id.FromBytes(c.Contact)) == nil:
 		return entity.Outcome{}, nil

@@ -34,7 +34,7 @@ func (s *State) merge(c *ctc.Merge, in entity.Input, env *entity.Env) (entity.Ou
 	switch {
 	case news && !known:
 		return entity.Outcome{}, nil // it was separated meanwhile
-	case !news && !byAgent(in, env):
+	case !news && !byStaff(in, env):
 		return entity.Outcome{}, entity.ErrForbidden
 	case env.ClusterVersion < 3:
 		return entity.Outcome{}, entity.ErrClusterVersion
@@ -86,7 +86,7 @@ func (s *State) separate(c *ctc.Separate, in entity.Input, env *entity.Env) (ent
 	other := id.FromBytes(c.Contact)
 	m := s.mergedFrom(other)
 	switch {
-	case !byAgent(in, env):
+	case !byStaff(in, env):
 		return entity.Outcome{}, entity.ErrForbidden
 	case m == nil:
 		return entity.Outcome{}, entity.ErrUnknownEntity

@@ -12,7 +12,7 @@ import (
 // Errors: entity.ErrForbidden, entity.ErrClusterVersion.
 func mayDescribe(in entity.Input, env *entity.Env) error {
 	switch {
-	case !byAgent(in, env) && !(in.By.IsCustomer() && in.By.ID == env.Self.ID):
+	case !byStaff(in, env) && !(in.By.IsCustomer() && in.By.ID == env.Self.ID):
 		return entity.ErrForbidden
 	case env.ClusterVersion < 3:
 		return entity.ErrClusterVersion

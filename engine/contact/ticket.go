@@ -47,7 +47,7 @@ func (s *State) becomeTicket(c *ctc.Start, f *filled, env *entity.Env) (entity.O
 func (s *State) createTicket(c *ctc.CreateTicket, in entity.Input, env *entity.Env) (entity.Outcome, error) {
 	inbox := env.Config.Inbox(id.FromBytes(c.Inbox))
 	switch {
-	case !in.By.IsAgent():
+	case !in.By.IsStaff():
 		return entity.Outcome{}, entity.ErrForbidden
 	case env.ClusterVersion < 3:
 		return entity.Outcome{}, entity.ErrClusterVersion
@@ -56,7 +56,7 @@ func (s *State) createTicket(c *ctc.CreateTicket, in entity.Input, env *entity.E
 	case c.Ticket.GetEmail() == "" && s.email == "":
 		return entity.Outcome{}, ErrEmailRequired
 	}
-	created, note, err := conversation.NewTicket(c.Ticket, in.By.ID, env.Config.Serving(id.FromBytes(inbox.Queue)), env.Config)
+	created, note, err := conversation.NewTicket(c.Ticket, in.By.ID, id.FromBytes(inbox.Queue), env.Config)
 	if err != nil {
 		return entity.Outcome{}, err
 	}

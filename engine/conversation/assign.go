@@ -91,21 +91,29 @@ func (d *draft) mayAssign(who *centre.Agent) error {
 
 // mayForce allows an agent to exceed the limit: supervisors always, others when the queue allows it for picking by hand.
 func (d *draft) mayForce(who *centre.Agent, asked bool) bool {
-	return asked && d.leads(who) || d.env.Config.Queue(d.home()).GetPullBeyondLimit()
+	return asked && d.supervises(who) || d.env.Config.Queue(d.home()).GetPullBeyondLimit()
 }
 
 // reopen assigns a resolved, parked or waiting conversation to the sender (T19). Only a supervisor may take it from another agent. It
-// undoes a resolution that has not taken effect; the owner stays.
+// undoes a resolution that has not taken effect; the owner stays. A program has no conversations, so one that it reopens is routed as
+// when the customer writes again.
 //
 // Errors: ErrEnded when closed, ErrNotMember, ErrNotOwner, ErrAssigning, and the agent's refusal.
 func (d *draft) reopen(who *centre.Agent) error {
-	me := d.in.By.ID
+	me, program := d.in.By.ID, d.in.By.IsProgram()
 	switch {
 	case d.status == conv.Status_CLOSED:
 		return ErrEnded
-	case d.resolveAt != 0 && (d.resolver == me || d.assignee() == me):
+	case program && !d.leads(who):
+		return ErrNotMember
+	case d.resolveAt != 0 && (d.resolver == me || d.assignee() == me || program):
 		d.emit(&conv.Event{Body: &conv.Event_ResolveCancelled{ResolveCancelled: &conv.ResolveCancelled{}}})
 		d.answer()
+		return nil
+	case program:
+		if d.status == conv.Status_RESOLVED || d.parked() {
+			d.comeBack(&conv.Reopened{})
+		}
 		return nil
 	case !d.serves(me) && !(d.leads(who) && d.unserved()):
 		return ErrNotMember

@@ -43,7 +43,7 @@ func (d *draft) decide() error {
 		return entity.ErrUnknownEntity
 	case d.in.By.IsCustomer():
 		return d.customer(cmd)
-	case d.in.By.IsAgent():
+	case d.in.By.IsStaff():
 		return d.agent(cmd)
 	}
 	return d.effect(cmd)
@@ -84,7 +84,7 @@ func (d *draft) customer(cmd *conv.Command) error {
 	return entity.ErrForbidden
 }
 
-// agent handles the commands of agents and supervisors.
+// agent handles the commands of agents, supervisors and programs.
 func (d *draft) agent(cmd *conv.Command) error {
 	who, err := d.agentInput()
 	if err != nil {

@@ -25,12 +25,12 @@ const maxDeleted = 1000
 // entity.ErrClusterVersion.
 func (d *draft) deleteMessage(c *conv.MessageRef) error {
 	leads := false
-	if d.in.By.IsAgent() {
+	if d.in.By.IsStaff() {
 		who, err := d.agentInput()
 		if err != nil {
 			return err
 		}
-		leads = d.leads(who)
+		leads = d.supervises(who)
 	}
 	own := idOf(c.By) == d.in.By.ID
 	switch {
@@ -65,7 +65,7 @@ func (d *draft) remove(who *centre.Agent) error {
 	switch {
 	case d.env.ClusterVersion < 3:
 		return entity.ErrClusterVersion
-	case !d.leads(who):
+	case !d.supervises(who):
 		return entity.ErrForbidden
 	case d.deletedAt != 0:
 		return nil
@@ -84,7 +84,7 @@ func (d *draft) restore(who *centre.Agent) error {
 	switch {
 	case d.env.ClusterVersion < 3:
 		return entity.ErrClusterVersion
-	case !d.leads(who):
+	case !d.supervises(who):
 		return entity.ErrForbidden
 	case d.deletedAt == 0:
 		return nil
@@ -132,7 +132,7 @@ func RefOf(e *event.Event, customer []byte) *conv.MessageRef {
 		return nil
 	}
 	by := e.By.ID.Bytes()
-	if !e.By.IsAgent() {
+	if !e.By.IsStaff() {
 		by = customer // the contact's effect delivers the first message
 	}
 	return &conv.MessageRef{Seq: e.Seq, Pub: e.Pub, At: e.At.UnixMilli(), By: by}

@@ -187,10 +187,10 @@ func (d *draft) enqueue(w enqueueOptions) {
 	}
 }
 
-// agentInput returns the agent who sent the input. Errors: entity.ErrForbidden.
+// agentInput returns the agent or the program that sent the input. Errors: entity.ErrForbidden.
 func (d *draft) agentInput() (*centre.Agent, error) {
-	a := d.env.Config.Agent(d.in.By.ID)
-	if !d.in.By.IsAgent() || a == nil || a.Deactivated {
+	a := d.env.Config.Staff(d.in.By)
+	if a == nil {
 		return nil, entity.ErrForbidden
 	}
 	return a, nil

@@ -19,7 +19,7 @@ func (d *draft) eraseByHand(who *centre.Agent) error {
 	switch {
 	case d.env.ClusterVersion < 3:
 		return entity.ErrClusterVersion
-	case !d.leads(who):
+	case !d.supervises(who):
 		return entity.ErrForbidden
 	case d.erasedAt != 0:
 		return nil

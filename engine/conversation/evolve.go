@@ -215,7 +215,7 @@ func (c *core) applyPosted(b *conv.Posted, e *event.Event, at int64) {
 		}
 		return
 	}
-	if e.By.IsAgent() {
+	if e.By.IsStaff() {
 		c.last.By = e.By.ID.Bytes()
 	}
 	c.unansweredSince, c.answered = 0, true

@@ -2,7 +2,6 @@ package conversation
 
 import (
 	"parley/engine/centre"
-	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/agt"
 	"parley/engine/msg/conv"
@@ -41,7 +40,7 @@ func (d *draft) agentGone(c *conv.AgentGone) error {
 		return nil
 	}
 	if d.resolveAt != 0 {
-		d.resolveBy(event.Agent(d.resolver))
+		d.resolveBy(d.env.Config.Author(d.resolver))
 		return nil
 	}
 	rule := d.env.Config.Queue(d.queue).GetAgentLost()

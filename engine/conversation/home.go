@@ -55,14 +55,19 @@ func (d *draft) serves(agent id.ID) bool {
 	return ok
 }
 
-// leads reports whether the sender may act in conversations of other agents: a supervisor or an administrator, in the queues
-// whose conversations they see.
-func (d *draft) leads(a *centre.Agent) bool { return a.Leads() && d.seen(d.env.Config, d.in.By.ID) }
+// leads reports whether the sender may act in conversations of other agents: a supervisor, an administrator or a program, in the
+// queues whose conversations they see.
+func (d *draft) leads(a *centre.Agent) bool {
+	return (a.Leads() || d.in.By.IsProgram()) && d.seen(d.env.Config, d.in.By.ID)
+}
+
+// supervises reports whether the sender leads the conversation with the role of a supervisor, which a program need not have.
+func (d *draft) supervises(a *centre.Agent) bool { return a.Leads() && d.leads(a) }
 
 // LedBy reports whether an agent is a supervisor of a conversation, and so may delete and erase it.
 func LedBy(v *conv.View, config *centre.Config, agent id.ID) bool {
 	c := placeOf(v)
-	return config.Agent(agent).Leads() && c.seen(config, agent)
+	return config.Principal(agent).Leads() && c.seen(config, agent)
 }
 
 // placeOf returns the part of a view that decides who sees the conversation.

@@ -7,7 +7,6 @@ import (
 
 	"parley/engine/centre"
 	"parley/engine/entity"
-	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/agt"
 	"parley/engine/msg/conv"
@@ -135,7 +134,7 @@ func (d *draft) askColleague(agent id.ID, ask *agt.Reserve) error {
 //
 // Errors: ErrEnded, ErrTaken with who has it, ErrInvited.
 func (d *draft) asked(a *entity.Answered, ask *agt.Reserve) error {
-	r, agent, by := idOf(ask.R), a.Effect.Target.ID, event.Agent(idOf(ask.By))
+	r, agent, by := idOf(ask.R), a.Effect.Target.ID, d.env.Config.Author(idOf(ask.By))
 	if a.Code != "" || d.invitation(r) != nil {
 		return nil
 	}

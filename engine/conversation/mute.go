@@ -54,7 +54,7 @@ func (d *draft) banned(c *conv.Banned) error {
 	}
 	d.actor = event.System
 	if agent := idOf(c.Agent); !agent.IsZero() {
-		d.actor = event.Agent(agent)
+		d.actor = d.env.Config.Author(agent)
 	}
 	d.emit(&conv.Event{Body: &conv.Event_Banned{Banned: &conv.Banned{Lifted: c.Lifted, Until: c.Until, Reason: c.Reason}}})
 	if !c.Lifted && d.status != conv.Status_CLOSED {

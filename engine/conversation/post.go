@@ -64,19 +64,21 @@ func (d *draft) moved(a *entity.Answered) error {
 	return nil
 }
 
-// agentPost handles an agent's message or note. The assignee and invited agents write to the customer. Members and supervisors write notes,
+// agentPost handles an agent's message or note. The assignee, invited agents and programs write to the customer. Members and supervisors write notes,
 // also after the end of the conversation (F43).
 //
-// Errors: what CheckPost returns, ErrNotOwner, ErrNotMember, those of checkWhisper.
+// Errors: what CheckPost returns, ErrNotOwner, ErrNotMember, ErrEnded, those of checkWhisper.
 func (d *draft) agentPost(who *centre.Agent, p *conv.Post) error {
 	if err := CheckPost(p); err != nil {
 		return err
 	}
-	me := d.in.By.ID
+	me, program := d.in.By.ID, d.in.By.IsProgram()
 	switch {
-	case p.Note && !d.mayNote(who):
+	case (p.Note || program) && !d.mayNote(who):
 		return ErrNotMember
-	case !p.Note && d.assignee() != me && !d.takesPart(me):
+	case !p.Note && program && d.ended():
+		return ErrEnded
+	case !p.Note && !program && d.assignee() != me && !d.takesPart(me):
 		return ErrNotOwner.With(&conv.Reply{Agent: d.assignee().Bytes()})
 	}
 	if err := d.checkWhisper(who, p); err != nil {
@@ -100,7 +102,7 @@ func (d *draft) checkWhisper(who *centre.Agent, p *conv.Post) error {
 	switch {
 	case to.IsZero():
 		return nil
-	case !d.leads(who):
+	case !d.supervises(who):
 		return entity.ErrForbidden
 	case !p.Note || to == d.in.By.ID:
 		return entity.ErrInvalid
@@ -117,7 +119,7 @@ func (d *draft) checkWhisper(who *centre.Agent, p *conv.Post) error {
 func ReadsNote(e *event.Event, reader id.ID, config *centre.Config) bool {
 	m, _ := e.Body.(*conv.Event)
 	to := idOf(m.GetPosted().GetTo())
-	return to.IsZero() || to == reader || e.By == event.Agent(reader) || config.Agent(reader).Leads()
+	return to.IsZero() || to == reader || e.By.IsStaff() && e.By.ID == reader || config.Principal(reader).Leads()
 }
 
 // mayNote reports whether an agent may write notes. Agents who were only mentioned may do nothing else (F44).

@@ -56,7 +56,7 @@ func (d *draft) start(c *conv.Start) error {
 	started.AskEmail = c.Kind == conv.Kind_KIND_LIVE && inbox.GetAskEmail() && c.Email == "" && started.Proactive == ""
 	by, key := event.Customer(contact), idOf(c.Key)
 	if c.Created != nil {
-		by, started.Origin = event.Agent(idOf(c.Created.Agent)), c.Created.Origin
+		by, started.Origin = d.env.Config.Author(idOf(c.Created.Agent)), c.Created.Origin
 	}
 	d.emitAs(&conv.Event{Body: &conv.Event_Started{Started: started}}, by, id.ID{})
 	d.emitAs(d.fromCustomer(c.Message), by, key)
@@ -85,7 +85,7 @@ func (d *draft) keepArrival(arrived int64) {
 }
 
 func (d *draft) checkStart(c *conv.Start) (*centre.Inbox, error) {
-	if d.in.By.IsCustomer() || d.in.By.IsAgent() {
+	if d.in.By.IsCustomer() || d.in.By.IsStaff() {
 		return nil, entity.ErrForbidden
 	}
 	if err := CheckPost(c.Message); err != nil {

@@ -3,7 +3,6 @@ package conversation
 import (
 	"parley/engine/centre"
 	"parley/engine/entity"
-	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/agt"
 	"parley/engine/msg/conv"
@@ -73,7 +72,7 @@ func (d *draft) setStatus(who *centre.Agent, c *conv.SetStatus) error {
 // reopened, is resolved.
 func (d *draft) snoozeOver() {
 	if d.resolveAt != 0 {
-		d.resolveBy(event.Agent(d.resolver))
+		d.resolveBy(d.env.Config.Author(d.resolver))
 		return
 	}
 	d.comeBack(&conv.Reopened{SnoozeOver: true})

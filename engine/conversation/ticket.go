@@ -81,13 +81,20 @@ func (d *draft) createTicket(who *centre.Agent, c *conv.CreateTicket) error {
 }
 
 // NewTicket returns what an agent has decided about a ticket, and the first note in it. The ticket waits in the given queue unless the
-// agent has chosen another one.
+// agent has chosen another one. A program can use a queue that nobody serves, because it may answer the ticket itself.
 //
 // Errors: ErrNotMember, ErrUnknownAgent, what CheckPost returns, entity.ErrInvalid for a queue that does not exist or that nobody serves.
 func NewTicket(c *conv.CreateTicket, by, queue id.ID, config *centre.Config) (*conv.Creation, *conv.Post, error) {
 	assignee := idOf(c.Assignee)
 	if len(c.Queue) > 0 {
-		queue = config.Serving(idOf(c.Queue))
+		queue = idOf(c.Queue)
+	}
+	key := config.APIKeys[by]
+	if key != nil && !key.Covers(queue) {
+		return nil, nil, ErrNotMember
+	}
+	if serving := config.Serving(queue); !serving.IsZero() || key == nil || config.Queue(queue) == nil {
+		queue = serving
 	}
 	note := &conv.Post{Text: c.Text, Note: true}
 	if !assignee.IsZero() && assignee != by {
@@ -122,7 +129,7 @@ func (d *draft) created(a *entity.Answered, c *conv.Creation) error {
 		}
 		d.emitAs(&conv.Event{Body: &conv.Event_Linked{Linked: &conv.Link{
 			Conversation: r.Conversation, Number: r.Number, Kind: conv.Kind_KIND_TICKET, Status: status,
-		}}}, event.Agent(idOf(c.Agent)), id.ID{})
+		}}}, d.env.Config.Author(idOf(c.Agent)), id.ID{})
 	}
 	d.out.Reply = &conv.Reply{Conversation: r.Conversation, Number: r.Number, Seq: r.Seq, At: r.At}
 	return nil

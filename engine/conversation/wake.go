@@ -3,7 +3,6 @@ package conversation
 import (
 	"time"
 
-	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/agt"
 	"parley/engine/msg/conv"
@@ -34,7 +33,7 @@ func (d *draft) renewDeadlines() {
 		d.emit(&conv.Event{Body: &conv.Event_CustomerDisconnected{CustomerDisconnected: &conv.CustomerDisconnected{GraceUntil: d.after(c.CustomerGrace())}}})
 	}
 	if d.env.TooFar(d.resolveAt, MaxUndo) {
-		d.resolveBy(event.Agent(d.resolver))
+		d.resolveBy(d.env.Config.Author(d.resolver))
 	}
 	if d.env.TooFar(d.search.until, seekWait) {
 		d.seekFailed("no_answer", agt.Presence_OFFLINE)
@@ -67,7 +66,7 @@ func (d *draft) expire(due int64) {
 	case d.closeAt:
 		d.shut(conv.CloseReason_BY_TIMER, d.survey) // T17
 	case d.resolveAt:
-		d.resolveBy(event.Agent(d.resolver))
+		d.resolveBy(d.env.Config.Author(d.resolver))
 	case d.snoozedUntil:
 		d.snoozeOver()
 	case d.graceUntil:

@@ -26,7 +26,7 @@ func (s *State) Decide(in entity.Input, env *entity.Env) (entity.Outcome, error)
 	}
 	cmd, _ := in.Body.(*era.Command)
 	switch {
-	case in.By.IsAgent() || in.By.IsCustomer():
+	case in.By.IsStaff() || in.By.IsCustomer():
 		return entity.Outcome{}, entity.ErrForbidden
 	case env.ClusterVersion < 3:
 		return entity.Outcome{}, entity.ErrClusterVersion

@@ -33,7 +33,7 @@ type Event struct {
 	Erased  string
 }
 
-// Author is who caused an event: a customer, an agent, an entity or the system. The zero value is nobody.
+// Author is who caused an event: a customer, an agent, a program, an entity or the system. The zero value is nobody.
 type Author struct {
 	Kind Actor_Kind
 	ID   id.ID
@@ -54,6 +54,9 @@ func Customer(contact id.ID) Author { return Author{Kind: Actor_CUSTOMER, ID: co
 // Agent is an agent as an actor.
 func Agent(agent id.ID) Author { return Author{Kind: Actor_AGENT, ID: agent} }
 
+// Program is the holder of an API key as an actor.
+func Program(key id.ID) Author { return Author{Kind: Actor_PROGRAM, ID: key} }
+
 // Entity is an entity whose effect acts.
 func Entity(r id.Ref) Author { return Author{Kind: Actor_ENTITY, ID: r.ID} }
 
@@ -62,6 +65,12 @@ func (a Author) IsCustomer() bool { return a.Kind == Actor_CUSTOMER }
 
 // IsAgent reports whether an agent acts.
 func (a Author) IsAgent() bool { return a.Kind == Actor_AGENT }
+
+// IsProgram reports whether a program acts with an API key.
+func (a Author) IsProgram() bool { return a.Kind == Actor_PROGRAM }
+
+// IsStaff reports whether the author acts for the centre: an agent or a program.
+func (a Author) IsStaff() bool { return a.IsAgent() || a.IsProgram() }
 
 // ErrBroken is returned for bytes that are not an event.
 var ErrBroken = errors.New("event: broken encoding")

@@ -7,6 +7,7 @@ type Kind uint8
 // gathered marks, number blocks, erase receipts. Pool is no entity: its name places the queues of a pool. Mail is none either:
 // it is the target of effects that send an e-mail, with the id of the inbox. Erasure is that of effects that erase the text of their
 // own source, and Receipt that of the effect by which the register of erasures has them completed. Views are in answers.
+// An APIKey is part of the configuration.
 const (
 	Conversation Kind = 1
 	Agent        Kind = 2
@@ -29,6 +30,7 @@ const (
 	Articles     Kind = 18
 	Erasures     Kind = 30
 	Receipt      Kind = 31
+	APIKey       Kind = 32
 )
 
 var kinds = map[Kind]struct{ name, prefix string }{
@@ -53,6 +55,7 @@ var kinds = map[Kind]struct{ name, prefix string }{
 	Articles:     {"articles", "art"},
 	Erasures:     {"erasures", "erl"},
 	Receipt:      {"receipt", "rcp"},
+	APIKey:       {"api_key", "key"},
 }
 
 // String returns the name that places an entity and labels a metric.

@@ -43,8 +43,9 @@ func (m *Machine) Decide(in entity.Input, env *entity.Env) (entity.Outcome, erro
 	if err := c.writable(env.ClusterVersion); err != nil {
 		return entity.Outcome{}, err
 	}
-	out, err := m.put(&c, cmd.Expect)
+	out, err := m.put(&c, cmd)
 	if c.row == rowQueue && m.queues[id.FromBytes(c.id)] == nil && err == nil {
+		m.createFirstPool(&out)
 		m.join(&out, in.By, c.id)
 	}
 	return out, err
@@ -57,6 +58,8 @@ func (m *Machine) may(by event.Author, cmd *cfg.Command) bool {
 		return true
 	case event.Actor_AGENT:
 		return administers(m.agents[by.ID]) || m.supervises(by.ID, cmd)
+	case event.Actor_PROGRAM:
+		return m.Config().IsAdministrator(by.ID) || m.supervises(by.ID, cmd)
 	default:
 		return false
 	}
@@ -80,7 +83,7 @@ type change struct {
 	object   object
 }
 
-// changeOf returns the object that a command stores. Errors: entity.ErrUnknownCommand, and those of placed and shut.
+// changeOf returns the object that a command stores. Errors: entity.ErrUnknownCommand, and those of the functions that it calls.
 func (m *Machine) changeOf(by event.Author, cmd *cfg.Command, env *entity.Env) (change, error) {
 	switch c := cmd.Body.(type) {
 	case *cfg.Command_PutMember:
@@ -89,13 +92,19 @@ func (m *Machine) changeOf(by event.Author, cmd *cfg.Command, env *entity.Env) (
 	case *cfg.Command_ShutQueue:
 		q, err := m.shut(c.ShutQueue, by, env)
 		return change{rowQueue, c.ShutQueue.GetQueue(), &centre.Queues, q}, err
+	case *cfg.Command_PutQueue:
+		q, err := m.withPool(m.withOverride(c.PutQueue))
+		return change{rowQueue, c.PutQueue.GetId(), &centre.Queues, q}, err
+	case *cfg.Command_CreateApiKey:
+		k, err := m.createdKey(c.CreateApiKey, by, env)
+		return change{rowAPIKey, k.GetId(), &centre.APIKeys, k}, err
+	case *cfg.Command_RevokeApiKey:
+		k, err := m.revokedKey(id.FromBytes(c.RevokeApiKey), env)
+		return change{rowAPIKey, k.GetId(), &centre.APIKeys, k}, err
 	}
 	c, ok := objectOf(cmd)
 	if !ok {
 		return c, entity.ErrUnknownCommand
-	}
-	if q, queue := c.object.(*centre.Queue); queue {
-		c.object = m.withOverride(q)
 	}
 	return c, nil
 }
@@ -106,8 +115,6 @@ func objectOf(cmd *cfg.Command) (change, bool) {
 		return change{rowSettings, nil, &centre.Centre, c.PutSettings}, true
 	case *cfg.Command_PutPool:
 		return change{rowPool, c.PutPool.GetId(), &centre.Pools, c.PutPool}, true
-	case *cfg.Command_PutQueue:
-		return change{rowQueue, c.PutQueue.GetId(), &centre.Queues, c.PutQueue}, true
 	case *cfg.Command_PutInbox:
 		return change{rowInbox, c.PutInbox.GetId(), &centre.Inboxes, c.PutInbox}, true
 	case *cfg.Command_PutAgent:
@@ -143,6 +150,8 @@ func (c *change) event() *cfg.Event {
 		return &cfg.Event{Body: &cfg.Event_IdentityKeyPut{IdentityKeyPut: o}}
 	case *centre.Mailbox:
 		return &cfg.Event{Body: &cfg.Event_MailboxPut{MailboxPut: o}}
+	case *centre.APIKey:
+		return &cfg.Event{Body: &cfg.Event_ApiKeyPut{ApiKeyPut: o}}
 	default:
 		return &cfg.Event{Body: &cfg.Event_AgentPut{AgentPut: o.(*centre.Agent)}}
 	}
@@ -195,14 +204,16 @@ func (c *change) writable(version uint32) error {
 	return nil
 }
 
-// put records an object unless an equal one is already stored. expect is the version that the sender has read, or 0 for any. If
+// put records an object unless an equal one is already stored. cmd.Expect is the version that the sender has read, or 0 for any. If
 // there is a later version, the change is refused, so that nobody overwrites a change without having seen it.
-func (m *Machine) put(c *change, expect uint64) (entity.Outcome, error) {
+func (m *Machine) put(c *change, cmd *cfg.Command) (entity.Outcome, error) {
 	present := m.object(c.row, id.FromBytes(c.id))
 	switch {
 	case present.ProtoReflect().IsValid() && bytes.Equal(entity.EncodeRow(present), entity.EncodeRow(c.object)):
 		return entity.Outcome{Reply: &cfg.Reply{Version: m.head.Version}}, nil
-	case expect != 0 && expect != m.head.Version:
+	case present.ProtoReflect().IsValid() && cmd.Create:
+		return entity.Outcome{}, ErrIDTaken
+	case cmd.Expect != 0 && cmd.Expect != m.head.Version:
 		return entity.Outcome{}, ErrChanged
 	}
 	return entity.Outcome{Events: []entity.New{{Body: c.event()}}, Reply: &cfg.Reply{Version: m.head.Version + 1}}, nil

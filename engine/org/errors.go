@@ -12,5 +12,7 @@ var (
 	ErrAttributeFixed    = entity.Refuse("attribute_fixed", "the key, the type and the subject of an attribute never change")
 	ErrUnknownReference  = entity.Refuse("unknown_reference", "the pool, queue, agent or attribute named does not exist")
 	ErrChanged           = entity.Refuse("config_changed", "the configuration has changed since the version the sender has read")
+	ErrIDTaken           = entity.Refuse("key_reused", "an object was created with this key before")
+	ErrTooManyAPIKeys    = entity.Refuse("too_many_api_keys", "the centre has as many API keys as it may have")
 	ErrLastAdministrator = entity.Refuse("last_administrator", "the centre would be left without an administrator")
 )

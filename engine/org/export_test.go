@@ -29,4 +29,7 @@ func (m *Machine) TouchAll() {
 	for _, b := range m.mailboxes {
 		m.touch(rowMailbox, b.Id)
 	}
+	for _, k := range m.apiKeys {
+		m.touch(rowAPIKey, k.Id)
+	}
 }

@@ -35,7 +35,8 @@ type Machine struct {
 	attributes map[id.ID]*centre.Attribute
 	identities map[id.ID]*centre.IdentityKey // by inbox
 	mailboxes  map[id.ID]*centre.Mailbox     // by inbox
-	logins     map[string]id.ID              // keys are results of spelling.Login
+	apiKeys    map[id.ID]*centre.APIKey
+	logins     map[string]id.ID // keys are results of spelling.Login
 	dirty      map[string]struct{}
 	config     *centre.Config // the current version; nil if it has to be built
 }
@@ -51,6 +52,7 @@ const (
 	rowAttribute = 'f'
 	rowIdentity  = 'k'
 	rowMailbox   = 'm'
+	rowAPIKey    = 'y'
 )
 
 // New returns an empty configuration.
@@ -65,6 +67,7 @@ func New() *Machine {
 		attributes: map[id.ID]*centre.Attribute{},
 		identities: map[id.ID]*centre.IdentityKey{},
 		mailboxes:  map[id.ID]*centre.Mailbox{},
+		apiKeys:    map[id.ID]*centre.APIKey{},
 		logins:     map[string]id.ID{},
 		dirty:      map[string]struct{}{},
 	}
@@ -81,7 +84,7 @@ func Type() entity.Type {
 		HeadEvery:  1,
 		Configured: func(*centre.Config, id.ID) bool { return true },
 		Creates:    func(event.Message) bool { return true },
-		Since:      entity.SinceOf(&cfg.Event{}, map[protoreflect.Name]uint32{"label_put": 3, "attribute_put": 3, "identity_key_put": 3, "mailbox_put": 3}),
+		Since:      entity.SinceOf(&cfg.Event{}, map[protoreflect.Name]uint32{"label_put": 3, "attribute_put": 3, "identity_key_put": 3, "mailbox_put": 3, "api_key_put": 4}),
 	}
 }
 
@@ -92,6 +95,7 @@ func (m *Machine) Config() *centre.Config {
 			Version: m.head.Version, Settings: m.settings,
 			Inboxes: maps.Clone(m.inboxes), Queues: maps.Clone(m.queues), Pools: maps.Clone(m.pools), Agents: maps.Clone(m.agents),
 			Labels: maps.Clone(m.labels), Attributes: maps.Clone(m.attributes), Identities: maps.Clone(m.identities), Mailboxes: maps.Clone(m.mailboxes),
+			APIKeys: maps.Clone(m.apiKeys),
 		}).Index()
 	}
 	return m.config
@@ -127,6 +131,8 @@ func (m *Machine) Evolve(e *event.Event) {
 		m.identities[m.touch(rowIdentity, ev.IdentityKeyPut.Id)] = ev.IdentityKeyPut
 	case *cfg.Event_MailboxPut:
 		m.mailboxes[m.touch(rowMailbox, ev.MailboxPut.Id)] = ev.MailboxPut
+	case *cfg.Event_ApiKeyPut:
+		m.apiKeys[m.touch(rowAPIKey, ev.ApiKeyPut.Id)] = ev.ApiKeyPut
 	}
 }
 
@@ -171,6 +177,8 @@ func (m *Machine) object(kind byte, i id.ID) object {
 		return m.identities[i]
 	case rowMailbox:
 		return m.mailboxes[i]
+	case rowAPIKey:
+		return m.apiKeys[i]
 	default:
 		return m.agents[i]
 	}
@@ -215,6 +223,9 @@ func (m *Machine) LoadRow(rest, value []byte, _ bool) error {
 	case rowMailbox:
 		m.mailboxes[i] = &centre.Mailbox{}
 		row = m.mailboxes[i]
+	case rowAPIKey:
+		m.apiKeys[i] = &centre.APIKey{}
+		row = m.apiKeys[i]
 	case rowAgent:
 		a := &centre.Agent{}
 		if err := a.UnmarshalVT(value); err != nil {

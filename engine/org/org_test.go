@@ -111,6 +111,14 @@ func TestConfigHoldsWhatWasPut(t *testing.T) {
 	if c := m.Config(); c.Labels[refund].GetName() != "Refund" || c.Attribute("order").GetName() != "Order" || c.Attribute("none") != nil || !c.Identities[site].Valid() || c.Mailboxes[site].GetSmtp().GetFrom() == "" {
 		t.Fatalf("config %+v", c)
 	}
+	key := stage.ID(8)
+	create := &centre.APIKey{Id: key.Bytes(), Name: "Script", Role: centre.Role_AGENT, Permissions: []string{"conversation.read"}, Queues: [][]byte{sales.Bytes()}, TokenHash: "00"}
+	if _, err := s.Command(event.Agent(boss), &cfg.Command{Body: &cfg.Command_CreateApiKey{CreateApiKey: create}}); err != nil || !m.Config().Sees(key, sales) {
+		t.Fatalf("a new key does not see its queue: %v", err)
+	}
+	if _, err := s.Command(event.Agent(boss), &cfg.Command{Body: &cfg.Command_RevokeApiKey{RevokeApiKey: key.Bytes()}}); err != nil || m.Config().Sees(key, sales) {
+		t.Fatalf("a revoked key sees its queue: %v", err)
+	}
 	if err := s.Check(); err != nil {
 		t.Fatal(err)
 	}

@@ -14,12 +14,13 @@ import (
 )
 
 // supervises reports whether a supervisor may make a change: in the queues that the supervisor manages, and to create a queue.
+// A program that is limited to some queues creates none, because it could not use them.
 func (m *Machine) supervises(by id.ID, cmd *cfg.Command) bool {
 	var queue []byte
 	switch c := cmd.Body.(type) {
 	case *cfg.Command_PutQueue:
 		if queue = c.PutQueue.GetId(); m.queues[id.FromBytes(queue)] == nil {
-			return leads(m.agents[by])
+			return leads(m.agents[by]) || m.apiKeys[by].Valid() && m.Config().Principal(by).SeesAll()
 		}
 	case *cfg.Command_PutMember:
 		queue = c.PutMember.GetQueue()
@@ -100,7 +101,7 @@ func (m *Machine) shut(c *cfg.ShutQueue, by event.Author, env *entity.Env) (*cen
 	}
 	q.Override = proto.CloneOf(c.Override)
 	q.Override.Since, q.Override.By = now, nil
-	if by.Kind == event.Actor_AGENT {
+	if by.IsStaff() {
 		q.Override.By = by.ID.Bytes()
 	}
 	if active && present.Open == c.Override.Open {

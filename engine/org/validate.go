@@ -185,7 +185,7 @@ func (m *Machine) refers(s *centre.Setting, to []byte) bool {
 	case len(to) == 0 && !s.Must:
 		return true
 	case s.Refers == id.Pool:
-		return m.pools[i] != nil
+		return m.pools[i] != nil || len(m.pools) == 0 && i == firstPool
 	case s.Refers == id.Queue:
 		return m.queues[i] != nil
 	default:
@@ -216,6 +216,9 @@ func nameTaken[T named](objects map[id.ID]T, o T) bool {
 
 func (m *Machine) validAgent(a *centre.Agent) error {
 	i := id.FromBytes(a.Id)
+	if m.apiKeys[i] != nil {
+		return entity.Invalid("id")
+	}
 	// Two logins that an older release treated as different remain valid until one of them is changed.
 	old := m.agents[i]
 	if other, taken := m.logins[spelling.Login(a.Login)]; taken && other != i && (old == nil || old.Login != a.Login) {

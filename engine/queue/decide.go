@@ -20,7 +20,7 @@ func (m *Machine) Decide(in entity.Input, env *entity.Env) (entity.Outcome, erro
 	if !ok {
 		return entity.Outcome{}, entity.ErrUnknownCommand
 	}
-	if in.By.Kind == event.Actor_CUSTOMER || in.By.Kind == event.Actor_AGENT || in.By.Kind == event.Actor_BOT {
+	if in.By.IsCustomer() || in.By.IsStaff() || in.By.Kind == event.Actor_BOT {
 		return entity.Outcome{}, entity.ErrForbidden
 	}
 	switch c := cmd.Body.(type) {

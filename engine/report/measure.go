@@ -86,6 +86,11 @@ func (m *measuring) apply(body *conv.Event, by event.Author) bool {
 		}
 		m.assigned(b.Assigned)
 	case *conv.Event_Posted:
+		if !b.Posted.Note && by.IsProgram() {
+			m.add(Kind_PROGRAM_REPLIED, 0).Agent = by.ID.Bytes()
+			m.ProgramReplied = true
+			return true
+		}
 		if b.Posted.Note || !by.IsAgent() {
 			return false
 		}
@@ -99,7 +104,7 @@ func (m *measuring) apply(body *conv.Event, by event.Author) bool {
 		if m.Ended {
 			return false
 		}
-		m.end()
+		m.end(by)
 	case *conv.Event_Reopened:
 		if !m.Ended {
 			return false // it was parked
@@ -188,9 +193,10 @@ func (m *measuring) writes(agent id.ID) bool {
 	return true
 }
 
-func (m *measuring) end() {
+// end measures the end of the conversation. A waiting chat that a program has answered and ended is not abandoned.
+func (m *measuring) end(by event.Author) {
 	m.release()
-	if m.Queued != 0 && !m.Ticket {
+	if m.Queued != 0 && !m.Ticket && !(by.IsProgram() && m.ProgramReplied) {
 		m.add(Kind_ABANDONED, m.at-m.Queued)
 	}
 	if m.Answered {

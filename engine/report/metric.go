@@ -53,6 +53,8 @@ var Metrics = []*Metric{
 		Means: "good ratings as a share of all. A conversation counts once, with its last score, at the time of the first"},
 	{Name: "deflected", Unit: Share, counts: Kind_SOLVED, of: []Kind{Kind_SOLVED, Kind_STARTED}, NoAgent: true,
 		Means: "questions that a suggested article has solved, as a share of these and all conversations that began. A question counts in the queue of its inbox"},
+	{Name: "program_replies", Unit: Count, counts: Kind_PROGRAM_REPLIED,
+		Means: "messages that programs sent to customers with an API key. They count for no agent. By agent: the program that sent them"},
 }
 
 // Find returns a figure by its name, or nil if there is none.

@@ -41,6 +41,8 @@ func Recount(events []event.Event) (out []*Measurement, labels []id.ID) {
 			if m := add(Kind_TRANSFERRED, 0); h.heldSince(i) < 0 {
 				m.Agent = nil
 			}
+		case h.programReplies(i):
+			add(Kind_PROGRAM_REPLIED, 0).Agent = h[i].By.ID.Bytes()
 		case h.replies(i):
 			if from := h.asksSince(i); from >= 0 && chat {
 				m, held := add(Kind_RESPONDED, h.between(from, i)), h.heldSince(i)
@@ -57,7 +59,7 @@ func Recount(events []event.Event) (out []*Measurement, labels []id.ID) {
 			if !h.ends(i) || h.ended(i) {
 				continue
 			}
-			if from := h.waitsSince(i); from >= 0 && chat {
+			if from := h.waitsSince(i); from >= 0 && chat && !(h[i].By.IsProgram() && h.last(i, h.programReplies) >= 0) {
 				add(Kind_ABANDONED, h.between(from, i))
 			}
 			if h.last(i, h.assigns) >= 0 {
@@ -161,6 +163,12 @@ func (h history) ends(i int) bool {
 func (h history) replies(i int) bool {
 	p := h.body(i).GetPosted()
 	return p != nil && !p.Note && h[i].By.IsAgent()
+}
+
+// programReplies reports whether a program writes to the customer.
+func (h history) programReplies(i int) bool {
+	p := h.body(i).GetPosted()
+	return p != nil && !p.Note && h[i].By.IsProgram()
 }
 
 // messages counts the messages before an event, since the conversation began or last ended. A deleted message has lost its body.

@@ -244,7 +244,7 @@ func TestMeasurementsAreThoseOfTheRecount(t *testing.T) {
 		for range rapid.IntRange(1, 40).Draw(t, "events") {
 			agent := rapid.SampledFrom([]id.ID{ana, bo}).Draw(t, "agent")
 			queue := rapid.SampledFrom([]id.ID{sales, support}).Draw(t, "queue")
-			by := rapid.SampledFrom([]event.Author{customer, event.System, event.Agent(ana), event.Agent(bo), {Kind: event.Actor_BOT}}).Draw(t, "by")
+			by := rapid.SampledFrom([]event.Author{customer, event.System, event.Agent(ana), event.Agent(bo), {Kind: event.Actor_BOT}, event.Program(id.ID{0: 8})}).Draw(t, "by")
 			body := []*conv.Event{
 				queued(queue), queued(queue), assigned(agent), assigned(agent), posted(false), posted(false), posted(true), resolved(), closed(), reopened(true), reopened(false), unassigned(), rated(1), rated(3),
 				{Body: &conv.Event_Assigned{Assigned: &conv.Assigned{R: []byte{2}, Agent: agent.Bytes(), Queue: queue.Bytes()}}},

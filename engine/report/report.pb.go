@@ -26,17 +26,18 @@ const (
 type Kind int32
 
 const (
-	Kind_KIND_UNSET  Kind = 0
-	Kind_STARTED     Kind = 1
-	Kind_ANSWERED    Kind = 2 // value: how long the customer waited for the first agent
-	Kind_ABANDONED   Kind = 3 // value: the same, until the end
-	Kind_RESPONDED   Kind = 4 // value: how long the customer waited for the first message of an agent
-	Kind_HELD        Kind = 5 // value: how long an agent had the conversation
-	Kind_ENDED       Kind = 6 // value: since the start or the last reopening
-	Kind_REOPENED    Kind = 7
-	Kind_RATED       Kind = 8 // value: the score
-	Kind_TRANSFERRED Kind = 9
-	Kind_SOLVED      Kind = 10 // by an article, so there is no conversation; value: how many questions
+	Kind_KIND_UNSET      Kind = 0
+	Kind_STARTED         Kind = 1
+	Kind_ANSWERED        Kind = 2 // value: how long the customer waited for the first agent
+	Kind_ABANDONED       Kind = 3 // value: the same, until the end
+	Kind_RESPONDED       Kind = 4 // value: how long the customer waited for the first message of an agent
+	Kind_HELD            Kind = 5 // value: how long an agent had the conversation
+	Kind_ENDED           Kind = 6 // value: since the start or the last reopening
+	Kind_REOPENED        Kind = 7
+	Kind_RATED           Kind = 8 // value: the score
+	Kind_TRANSFERRED     Kind = 9
+	Kind_SOLVED          Kind = 10 // by an article, so there is no conversation; value: how many questions
+	Kind_PROGRAM_REPLIED Kind = 11 // agent: the API key of the program
 )
 
 // Enum value maps for Kind.
@@ -53,19 +54,21 @@ var (
 		8:  "RATED",
 		9:  "TRANSFERRED",
 		10: "SOLVED",
+		11: "PROGRAM_REPLIED",
 	}
 	Kind_value = map[string]int32{
-		"KIND_UNSET":  0,
-		"STARTED":     1,
-		"ANSWERED":    2,
-		"ABANDONED":   3,
-		"RESPONDED":   4,
-		"HELD":        5,
-		"ENDED":       6,
-		"REOPENED":    7,
-		"RATED":       8,
-		"TRANSFERRED": 9,
-		"SOLVED":      10,
+		"KIND_UNSET":      0,
+		"STARTED":         1,
+		"ANSWERED":        2,
+		"ABANDONED":       3,
+		"RESPONDED":       4,
+		"HELD":            5,
+		"ENDED":           6,
+		"REOPENED":        7,
+		"RATED":           8,
+		"TRANSFERRED":     9,
+		"SOLVED":          10,
+		"PROGRAM_REPLIED": 11,
 	}
 )
 
@@ -293,27 +296,28 @@ func (x *Measurement) GetWrote() [][]byte {
 
 // Progress is what is known of a conversation to measure its next event.
 type Progress struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Seq           uint64                 `protobuf:"varint,1,opt,name=seq,proto3" json:"seq,omitempty"` // of the last event that changed it
-	Queue         []byte                 `protobuf:"bytes,2,opt,name=queue,proto3" json:"queue,omitempty"`
-	Agent         []byte                 `protobuf:"bytes,3,opt,name=agent,proto3" json:"agent,omitempty"` // who has the conversation, or had it last
-	Topic         string                 `protobuf:"bytes,4,opt,name=topic,proto3" json:"topic,omitempty"`
-	Style         centre.Style           `protobuf:"varint,5,opt,name=style,proto3,enum=parley.centre.Style" json:"style,omitempty"`
-	Ticket        bool                   `protobuf:"varint,6,opt,name=ticket,proto3" json:"ticket,omitempty"`
-	Began         int64                  `protobuf:"varint,7,opt,name=began,proto3" json:"began,omitempty"`          // start, or last reopening
-	Queued        int64                  `protobuf:"varint,8,opt,name=queued,proto3" json:"queued,omitempty"`        // since when it waits for its first agent; 0 = it does not
-	Held          int64                  `protobuf:"varint,9,opt,name=held,proto3" json:"held,omitempty"`            // since when the agent has it; 0 = nobody has it
-	Asked         int64                  `protobuf:"varint,10,opt,name=asked,proto3" json:"asked,omitempty"`         // since when the customer waits for the first message of an agent; 0 = the customer does not
-	Responded     bool                   `protobuf:"varint,11,opt,name=responded,proto3" json:"responded,omitempty"` // an agent has written since the start or the last reopening
-	Answered      bool                   `protobuf:"varint,12,opt,name=answered,proto3" json:"answered,omitempty"`   // an agent has had it
-	Ended         bool                   `protobuf:"varint,13,opt,name=ended,proto3" json:"ended,omitempty"`
-	RatedAt       int64                  `protobuf:"varint,14,opt,name=rated_at,json=ratedAt,proto3" json:"rated_at,omitempty"` // first rating
-	RatedSeq      uint64                 `protobuf:"varint,15,opt,name=rated_seq,json=ratedSeq,proto3" json:"rated_seq,omitempty"`
-	Labels        [][]byte               `protobuf:"bytes,16,rep,name=labels,proto3" json:"labels,omitempty"`
-	Uncounted     uint64                 `protobuf:"varint,17,opt,name=uncounted,proto3" json:"uncounted,omitempty"` // public events up to the last end, and those after it that are no messages
-	Wrote         [][]byte               `protobuf:"bytes,390,rep,name=wrote,proto3" json:"wrote,omitempty"`         // agents who have written to the customer
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	state          protoimpl.MessageState `protogen:"open.v1"`
+	Seq            uint64                 `protobuf:"varint,1,opt,name=seq,proto3" json:"seq,omitempty"` // of the last event that changed it
+	Queue          []byte                 `protobuf:"bytes,2,opt,name=queue,proto3" json:"queue,omitempty"`
+	Agent          []byte                 `protobuf:"bytes,3,opt,name=agent,proto3" json:"agent,omitempty"` // who has the conversation, or had it last
+	Topic          string                 `protobuf:"bytes,4,opt,name=topic,proto3" json:"topic,omitempty"`
+	Style          centre.Style           `protobuf:"varint,5,opt,name=style,proto3,enum=parley.centre.Style" json:"style,omitempty"`
+	Ticket         bool                   `protobuf:"varint,6,opt,name=ticket,proto3" json:"ticket,omitempty"`
+	Began          int64                  `protobuf:"varint,7,opt,name=began,proto3" json:"began,omitempty"`          // start, or last reopening
+	Queued         int64                  `protobuf:"varint,8,opt,name=queued,proto3" json:"queued,omitempty"`        // since when it waits for its first agent; 0 = it does not
+	Held           int64                  `protobuf:"varint,9,opt,name=held,proto3" json:"held,omitempty"`            // since when the agent has it; 0 = nobody has it
+	Asked          int64                  `protobuf:"varint,10,opt,name=asked,proto3" json:"asked,omitempty"`         // since when the customer waits for the first message of an agent; 0 = the customer does not
+	Responded      bool                   `protobuf:"varint,11,opt,name=responded,proto3" json:"responded,omitempty"` // an agent has written since the start or the last reopening
+	Answered       bool                   `protobuf:"varint,12,opt,name=answered,proto3" json:"answered,omitempty"`   // an agent has had it
+	Ended          bool                   `protobuf:"varint,13,opt,name=ended,proto3" json:"ended,omitempty"`
+	RatedAt        int64                  `protobuf:"varint,14,opt,name=rated_at,json=ratedAt,proto3" json:"rated_at,omitempty"` // first rating
+	RatedSeq       uint64                 `protobuf:"varint,15,opt,name=rated_seq,json=ratedSeq,proto3" json:"rated_seq,omitempty"`
+	Labels         [][]byte               `protobuf:"bytes,16,rep,name=labels,proto3" json:"labels,omitempty"`
+	Uncounted      uint64                 `protobuf:"varint,17,opt,name=uncounted,proto3" json:"uncounted,omitempty"`                                  // public events up to the last end, and those after it that are no messages
+	Wrote          [][]byte               `protobuf:"bytes,390,rep,name=wrote,proto3" json:"wrote,omitempty"`                                          // agents who have written to the customer
+	ProgramReplied bool                   `protobuf:"varint,400,opt,name=program_replied,json=programReplied,proto3" json:"program_replied,omitempty"` // a program has written to the customer
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
 }
 
 func (x *Progress) Reset() {
@@ -470,6 +474,13 @@ func (x *Progress) GetWrote() [][]byte {
 		return x.Wrote
 	}
 	return nil
+}
+
+func (x *Progress) GetProgramReplied() bool {
+	if x != nil {
+		return x.ProgramReplied
+	}
+	return false
 }
 
 // Query asks for one figure.
@@ -922,7 +933,7 @@ const file_engine_report_report_proto_rawDesc = "" +
 	"\x06ticket\x18\n" +
 	" \x01(\bR\x06ticket\x12\x1a\n" +
 	"\bmessages\x18\v \x01(\x03R\bmessages\x12\x15\n" +
-	"\x05wrote\x18\x86\x03 \x03(\fR\x05wrote\"\xcf\x03\n" +
+	"\x05wrote\x18\x86\x03 \x03(\fR\x05wrote\"\xf9\x03\n" +
 	"\bProgress\x12\x10\n" +
 	"\x03seq\x18\x01 \x01(\x04R\x03seq\x12\x14\n" +
 	"\x05queue\x18\x02 \x01(\fR\x05queue\x12\x14\n" +
@@ -942,7 +953,8 @@ const file_engine_report_report_proto_rawDesc = "" +
 	"\trated_seq\x18\x0f \x01(\x04R\bratedSeq\x12\x16\n" +
 	"\x06labels\x18\x10 \x03(\fR\x06labels\x12\x1c\n" +
 	"\tuncounted\x18\x11 \x01(\x04R\tuncounted\x12\x15\n" +
-	"\x05wrote\x18\x86\x03 \x03(\fR\x05wrote\"\xac\x03\n" +
+	"\x05wrote\x18\x86\x03 \x03(\fR\x05wrote\x12(\n" +
+	"\x0fprogram_replied\x18\x90\x03 \x01(\bR\x0eprogramReplied\"\xac\x03\n" +
 	"\x05Query\x12\x16\n" +
 	"\x06metric\x18\x01 \x01(\tR\x06metric\x12!\n" +
 	"\x02by\x18\x02 \x01(\x0e2\x11.parley.report.ByR\x02by\x12\x16\n" +
@@ -980,7 +992,7 @@ const file_engine_report_report_proto_rawDesc = "" +
 	"\fconversation\x18\x01 \x01(\fR\fconversation\x12\x0e\n" +
 	"\x02at\x18\x02 \x01(\x03R\x02at\x12\x14\n" +
 	"\x05value\x18\x03 \x01(\x03R\x05value\x12\x1c\n" +
-	"\tabandoned\x18\x04 \x01(\bR\tabandoned*\x9a\x01\n" +
+	"\tabandoned\x18\x04 \x01(\bR\tabandoned*\xaf\x01\n" +
 	"\x04Kind\x12\x0e\n" +
 	"\n" +
 	"KIND_UNSET\x10\x00\x12\v\n" +
@@ -995,7 +1007,8 @@ const file_engine_report_report_proto_rawDesc = "" +
 	"\vTRANSFERRED\x10\t\x12\n" +
 	"\n" +
 	"\x06SOLVED\x10\n" +
-	"*R\n" +
+	"\x12\x13\n" +
+	"\x0fPROGRAM_REPLIED\x10\v*R\n" +
 	"\x02By\x12\v\n" +
 	"\aNOTHING\x10\x00\x12\t\n" +
 	"\x05QUEUE\x10\x01\x12\t\n" +

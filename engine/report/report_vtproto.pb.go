@@ -159,6 +159,18 @@ func (m *Progress) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
 	}
+	if m.ProgramReplied {
+		i--
+		if m.ProgramReplied {
+			dAtA[i] = 1
+		} else {
+			dAtA[i] = 0
+		}
+		i--
+		dAtA[i] = 0x19
+		i--
+		dAtA[i] = 0x80
+	}
 	if len(m.Wrote) > 0 {
 		for iNdEx := len(m.Wrote) - 1; iNdEx >= 0; iNdEx-- {
 			i -= len(m.Wrote[iNdEx])
@@ -848,6 +860,9 @@ func (m *Progress) SizeVT() (n int) {
 			l = len(b)
 			n += 2 + l + protohelpers.SizeOfVarint(uint64(l))
 		}
+	}
+	if m.ProgramReplied {
+		n += 3
 	}
 	n += len(m.unknownFields)
 	return n
@@ -1809,6 +1824,26 @@ func (m *Progress) UnmarshalVT(dAtA []byte) error {
 			m.Wrote = append(m.Wrote, make([]byte, postIndex-iNdEx))
 			copy(m.Wrote[len(m.Wrote)-1], dAtA[iNdEx:postIndex])
 			iNdEx = postIndex
+		case 400:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field ProgramReplied", wireType)
+			}
+			var v int
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				v |= int(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			m.ProgramReplied = bool(v != 0)
 		default:
 			iNdEx = preIndex
 			skippy, err := protohelpers.Skip(dAtA[iNdEx:])

@@ -74,7 +74,7 @@ func (t *Table) Add(conversation id.ID, m *Measurement) {
 	case By_AGENT:
 		for _, a := range m.agents() {
 			if len(t.query.Agent) == 0 || bytes.Equal(t.query.Agent, a) {
-				t.count(conversation, from, agentKey(a), m)
+				t.count(conversation, from, agentKey(m.Kind, a), m)
 			}
 		}
 		return
@@ -121,9 +121,9 @@ func (x *Measurement) agents() [][]byte {
 	return [][]byte{x.Agent}
 }
 
-func agentKey(agent []byte) string {
-	if len(agent) == 0 {
-		return ""
+func agentKey(k Kind, agent []byte) string {
+	if k == Kind_PROGRAM_REPLIED {
+		return id.Format(id.APIKey, id.FromBytes(agent))
 	}
 	return id.Format(id.Agent, id.FromBytes(agent))
 }

@@ -90,6 +90,9 @@ var base = base64.RawURLEncoding.Strict()
 // Token authenticates an agent by a session token and extends the session. It may block.
 // Errors: not_signed_in for every invalid token, and those of the backend.
 func (a *Auth) Token(ctx context.Context, token string) (service.Caller, *protocol.Error) {
+	if strings.HasPrefix(token, service.APITokenPrefix) {
+		return service.Caller{}, protocol.NewError(protocol.NotSignedIn).Say("An API key works over REST only.")
+	}
 	agent, hash, ok := parse(tokenPrefix, token)
 	conf := a.Backend.Config().Agent(agent)
 	if !ok || conf == nil || conf.Deactivated {

@@ -22,7 +22,7 @@ type AuditEntry struct {
 	Cursor string   `json:"cursor"`
 	At     int64    `json:"at"`
 	By     AuditWho `json:"by"`
-	Kind   string   `json:"kind" enum:"settings,rights,state,export,observed,take_over,intervention,removal,display,content" doc:"rights: agents that were added, or whose login, role, queues, access or account has changed; settings: all else of the configuration; state: an agent accepts conversations, has a break and so on; export: something was saved as a file; observed, take_over: the conversation of another agent was opened or taken; intervention: somebody resolved, transferred or assigned a conversation that was not theirs; removal: something was deleted, restored or erased; display: a link for wall displays was made or ended; content: an article, a shared view or a shared canned response was created, changed or deleted"`
+	Kind   string   `json:"kind" enum:"settings,rights,state,export,observed,take_over,intervention,removal,display,content" doc:"rights: agents that were added, or whose login, role, queues, access or account has changed, and API keys; settings: all else of the configuration; state: an agent accepts conversations, has a break and so on; export: something was saved as a file; observed, take_over: the conversation of another agent was opened or taken; intervention: somebody resolved, transferred or assigned a conversation that was not theirs; removal: something was deleted, restored or erased; display: a link for wall displays was made or ended; content: an article, a shared view or a shared canned response was created, changed or deleted"`
 
 	Object  *AuditObject  `json:"object,omitempty" doc:"of the configuration, or the content with its name at that time; of a state: the agent"`
 	State   *AgentState   `json:"state,omitempty"`
@@ -40,14 +40,15 @@ type AuditEntry struct {
 
 // AuditWho is who did something.
 type AuditWho struct {
-	Kind string `json:"kind" enum:"agent,operator,system" doc:"operator: on the server, with the program itself"`
-	ID   string `json:"id,omitempty" doc:"of an agent"`
-	Name string `json:"name,omitempty"`
+	Kind    string `json:"kind" enum:"agent,operator,system" doc:"operator: on the server, with the program itself"`
+	ID      string `json:"id,omitempty" doc:"of an agent"`
+	Name    string `json:"name,omitempty"`
+	Program *Named `json:"program,omitempty" doc:"the API key, if a program did it; the kind is then system"`
 }
 
 // AuditObject is an object of the configuration with its present name.
 type AuditObject struct {
-	Kind string `json:"kind" enum:"settings,pool,queue,inbox,agent,label,attribute,identity_key,mail,article,view,answer"`
+	Kind string `json:"kind" enum:"settings,pool,queue,inbox,agent,label,attribute,identity_key,mail,api_key,article,view,answer"`
 	ID   string `json:"id,omitempty" doc:"of the inbox for identity_key and mail; left out for settings"`
 	Name string `json:"name,omitempty"`
 }

@@ -356,6 +356,7 @@ type Visit struct {
 
 // VersionOK is the answer to a change of the configuration.
 type VersionOK struct {
+	ID      string `json:"id,omitempty" doc:"of the pool, queue, inbox, agent, label or attribute"`
 	Version uint64 `json:"version"`
 }
 

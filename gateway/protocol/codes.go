@@ -189,6 +189,7 @@ var Codes = []Code{
 	{"too_many_views", http.StatusConflict, Fix, "There is no room for more views. Delete some that nobody uses."},
 
 	// Configuration.
+	{"too_many_api_keys", http.StatusConflict, Stop, "The centre has 200 API keys. Revoke one of them first."},
 	{"login_taken", http.StatusConflict, Fix, "Another agent has this login name."},
 	{"queue_name_taken", http.StatusConflict, Fix, "Another queue has this name."},
 	{"label_name_taken", http.StatusConflict, Fix, "Another label has this name."},

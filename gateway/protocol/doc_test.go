@@ -65,13 +65,13 @@ func commandTable() string {
 		if c.Keyed {
 			name += " K"
 		}
-		if c.Kind == service.Tells {
+		if c.Kind == service.Volatile {
 			name += " (volatile)"
 		}
-		if c.Kind == service.Exports {
+		if c.Kind == service.Export {
 			name += " (REST only)"
 		}
-		fmt.Fprintf(&b, "| %s | %s | `%s` | `%s` | %s |\n", name, service.RolesText(c), form(c.Body, 0), form(c.OK, 0), c.Does)
+		fmt.Fprintf(&b, "| %s | %s | `%s` | `%s` | %s |\n", name, service.Access(c), form(c.Body, 0), form(c.OK, 0), c.Summary)
 	}
 	return b.String()
 }

@@ -110,6 +110,7 @@ func (w *writer) line(before string, l *Line) {
 	w.flag(`,"deleted":`, l.Deleted)
 	w.named(`,"by":`, l.By)
 	w.optional(`,"via":`, l.Via)
+	w.named(`,"program":`, l.Program)
 	w.raw("}")
 }
 
@@ -118,6 +119,7 @@ func (w *writer) who(before string, who *Who) {
 	w.text(`{"kind":`, who.Kind)
 	w.text(`,"id":`, who.ID)
 	w.text(`,"name":`, who.Name)
+	w.named(`,"program":`, who.Program)
 	w.raw("}")
 }
 

@@ -66,9 +66,10 @@ type Event struct {
 
 // Who is the person who caused an event.
 type Who struct {
-	Kind string `json:"kind" enum:"customer,agent,system"`
-	ID   string `json:"id"`
-	Name string `json:"name"`
+	Kind    string `json:"kind" enum:"customer,agent,system"`
+	ID      string `json:"id"`
+	Name    string `json:"name"`
+	Program *Named `json:"program,omitempty" doc:"the API key, if a program acts; the kind is then system, and the id is empty"`
 }
 
 // ContactSetBody reports that the conversation belongs to another contact of the same person: the customer has signed in.

@@ -10,6 +10,7 @@ type Line struct {
 	Deleted bool   `json:"deleted,omitempty" doc:"the message was deleted, and its text is empty"`
 	By      *Named `json:"by,omitempty" doc:"to agents: the agent who wrote it"`
 	Via     string `json:"via,omitempty" enum:"email" doc:"to agents: how the customer has written, if not in the chat"`
+	Program *Named `json:"program,omitempty" doc:"the API key, if a program wrote it; from is then system"`
 }
 
 // Conv is a conversation as its customer sees it.

@@ -26,7 +26,7 @@ func (a *API) command(c *service.Command) {
 
 func (a *API) run(c *service.Command, w http.ResponseWriter, r *http.Request) *protocol.Error {
 	wait := readWait
-	if c.Kind == service.Exports {
+	if c.Kind == service.Export {
 		wait = exportWait
 	}
 	ctx, cancel := context.WithTimeout(r.Context(), wait)
@@ -35,9 +35,9 @@ func (a *API) run(c *service.Command, w http.ResponseWriter, r *http.Request) *p
 	if err != nil {
 		return err
 	}
-	key, bad := protocol.ParseKey(r.Header.Get("Idempotency-Key"))
-	if bad != nil {
-		return protocol.NewError(protocol.Invalid).With("field", "key")
+	key, err := a.key(r)
+	if err != nil {
+		return err
 	}
 	raw, err := a.body(w, r)
 	if err != nil {
@@ -73,6 +73,19 @@ func (a *API) run(c *service.Command, w http.ResponseWriter, r *http.Request) *p
 		a.ok(w, got.ok)
 	}
 	return got.err
+}
+
+// key returns the idempotency key of a request. A request without one gets a new key, so that it takes effect once although the
+// node may send it to the entity several times.
+func (a *API) key(r *http.Request) (id.ID, *protocol.Error) {
+	if text := r.Header.Get("Idempotency-Key"); text != "" {
+		return service.ParseKey(text)
+	}
+	var random [10]byte
+	if _, err := io.ReadFull(a.Rand, random[:]); err != nil {
+		return id.ID{}, service.Fault(err)
+	}
+	return id.V7(a.Env.Now(), random), nil
 }
 
 // attach answers with a file that browsers save and do not show.
@@ -118,7 +131,7 @@ func (a *API) checkRate(c *service.Command, caller *service.Caller, key id.ID, r
 			return err
 		}
 	}
-	if ok && c.Kind == service.Asks && caller.Role == service.Customer {
+	if ok && c.Kind == service.Write && caller.Role == service.Customer {
 		wait, ok = a.messages.TakeFor(caller.ID, key, now)
 	}
 	if !ok {

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"net/http"
 	"reflect"
+	"slices"
 
 	"github.com/danielgtaylor/huma/v2"
 	"github.com/danielgtaylor/huma/v2/adapters/humago"
@@ -23,11 +24,11 @@ func (a *API) describe() {
 		OpenAPI: &huma.OpenAPI{
 			OpenAPI: "3.1.0",
 			Info: &huma.Info{Title: "parley", Version: a.Version, Description: "Every command of the protocol over HTTP: the same bodies, answers and codes as over the WebSocket. " +
-				"Idempotency-Key is the command's key: a UUIDv7; the same key again gives the first answer again, for 24 hours."},
+				"Idempotency-Key is optional; the same key again gives the first answer again, for 24 hours."},
 			Components: &huma.Components{
 				Schemas: huma.NewMapRegistry("#/components/schemas/", huma.DefaultSchemaNamer),
 				SecuritySchemes: map[string]*huma.SecurityScheme{
-					"agent":    {Type: "http", Scheme: "bearer", Description: "A session token, pst_…"},
+					"agent":    {Type: "http", Scheme: "bearer", Description: "The token of an API key, pak_…, or of a session, pst_…"},
 					"customer": {Type: "apiKey", In: "header", Name: "Authorization", Description: "Visitor inb_…:secret"},
 				},
 			},
@@ -92,15 +93,19 @@ func (a *API) plain(name, method, path, does string, body, answer reflect.Type) 
 
 // about returns the description of a command.
 func (a *API) about(c *service.Command) huma.Operation {
-	op := a.plain(c.Name, http.MethodPost, "/api/v1/"+c.Name, c.Does, c.Body, c.OK)
+	op := a.plain(c.Name, http.MethodPost, "/api/v1/"+c.Name, c.Summary, c.Body, c.OK)
 	op.Security = security(c)
-	op.Description = fmt.Sprintf("Who: %s.", service.RolesText(c))
-	if c.Kind == service.Exports {
+	if c.OK == reflect.TypeFor[protocol.VersionOK]() { // objects have these fields in answers, but a command can leave them out
+		body := a.doc.OpenAPI().Components.Schemas.SchemaFromRef(a.schema(c.Body).Ref)
+		body.Required = slices.DeleteFunc(body.Required, func(name string) bool { return name == "id" || name == "pool" })
+	}
+	op.Description = fmt.Sprintf("Who: %s.", service.Access(c))
+	if c.Kind == service.Export {
 		op.Responses["200"].Content["text/html"] = &huma.MediaType{Schema: &huma.Schema{Type: "string"}}
 	}
 	if c.Keyed {
 		op.Parameters = append(op.Parameters, &huma.Param{
-			Name: "Idempotency-Key", In: "header", Required: true, Description: "UUIDv7 of this command", Schema: &huma.Schema{Type: "string", Format: "uuid"},
+			Name: "Idempotency-Key", In: "header", Description: "Any text of up to 255 characters that is used for this command only", Schema: &huma.Schema{Type: "string"},
 		})
 	}
 	return op

@@ -113,6 +113,9 @@ const formRoom = 64 << 10
 // conversation.
 func (a *API) put(w http.ResponseWriter, r *http.Request) *protocol.Error {
 	caller, err := a.caller(r)
+	if err == nil {
+		err = caller.MayUpload()
+	}
 	if err != nil {
 		return err
 	}
@@ -171,6 +174,9 @@ func (a *API) participant(ctx context.Context, name string, caller *service.Call
 // get serves a file. The headers prevent browsers from guessing its type and from running its content.
 func (a *API) get(w http.ResponseWriter, r *http.Request) *protocol.Error {
 	caller, err := a.caller(r)
+	if err == nil {
+		err = caller.MayDownload()
+	}
 	if err != nil {
 		return err
 	}

@@ -62,8 +62,8 @@ func typeName(t reflect.Type) string {
 }
 
 var pageTemplate = template.Must(template.New("docs").Funcs(template.FuncMap{
-	"fields": fieldsOf, "who": service.RolesText, "socket": func(c *service.Command) bool { return c.Kind == service.Sessions },
-	"rest": func(c *service.Command) bool { return c.Kind == service.Exports },
+	"fields": fieldsOf, "who": service.Access, "socket": func(c *service.Command) bool { return c.Kind == service.Session },
+	"rest": func(c *service.Command) bool { return c.Kind == service.Export },
 }).Parse(`<!doctype html>
 <html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1"><title>parley API</title>
 <style>
@@ -74,10 +74,10 @@ table{border-collapse:collapse;width:100%;margin:.5rem 0}th,td{text-align:left;p
 code{font-family:ui-monospace,monospace}p{margin:.25rem 0}
 </style></head><body>
 <h1>parley API {{.Version}}</h1>
-<p>Every command is <code>POST /api/v1/{command}</code> with <code>Authorization: Bearer pst_…</code> or <code>Authorization: Visitor inb_…:secret</code>,
+<p>Every command is <code>POST /api/v1/{command}</code> with <code>Authorization: Bearer pak_…</code> (an API key), <code>Bearer pst_…</code> (a session) or <code>Authorization: Visitor inb_…:secret</code>,
 and a frame over the WebSocket at <code>/ws</code>. For programs: <a href="openapi.json">openapi.json</a>.</p>
 <h2>Commands</h2>
-{{range .Commands}}<h3 id="{{.Name}}">{{.Name}}</h3><p>{{.Does}} {{who .}}.{{if .Keyed}} Needs a key.{{end}}{{if socket .}} WebSocket only.{{end}}{{if rest .}} REST only.{{end}}</p>
+{{range .Commands}}<h3 id="{{.Name}}">{{.Name}}</h3><p>{{.Summary}} {{who .}}.{{if .Keyed}} Has an idempotency key.{{end}}{{if socket .}} WebSocket only.{{end}}{{if rest .}} REST only.{{end}}</p>
 {{with fields .Body}}<table><tr><th>Body</th><th>Type</th><th></th></tr>{{range .}}<tr><td><code>{{.Name}}</code></td><td>{{.Type}}</td><td>{{.Doc}}</td></tr>{{end}}</table>{{end}}
 {{with fields .OK}}<table><tr><th>Answer</th><th>Type</th><th></th></tr>{{range .}}<tr><td><code>{{.Name}}</code></td><td>{{.Type}}</td><td>{{.Doc}}</td></tr>{{end}}</table>{{end}}
 {{end}}

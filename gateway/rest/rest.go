@@ -3,6 +3,7 @@ package rest
 
 import (
 	"encoding/json"
+	"io"
 	"log/slog"
 	"net/http"
 	"net/netip"
@@ -25,11 +26,12 @@ import (
 	"parley/service/limit"
 )
 
-// Options configures an API. Env, Auth, Files and Starts have no default.
+// Options configures an API. Env, Auth, Files, Rand and Starts have no default.
 type Options struct {
 	Env         *service.Env
 	Auth        *auth.Auth
 	Files       *files.Store
+	Rand        io.Reader // for the keys of commands that bring none
 	Limits      session.Limits
 	Starts      *limit.Buckets[netip.Addr]
 	Logger      *slog.Logger          // nil: messages are discarded
@@ -67,7 +69,7 @@ func New(o Options) *API {
 	}
 	a.describe()
 	for _, c := range service.Table {
-		if c.Kind == service.Sessions {
+		if c.Kind == service.Session {
 			a.handle("POST /api/v1/"+c.Name, c.Name, func(http.ResponseWriter, *http.Request) *protocol.Error {
 				return protocol.NewError(protocol.OnlySocket)
 			})
@@ -198,11 +200,15 @@ func (a *API) encode(w http.ResponseWriter, v any) {
 // readWait is how long a request waits for the disk and for other nodes.
 const readWait = 5 * time.Second
 
-// caller authenticates the request. Errors: those of Auth.Visitor and Auth.Token, and banned.
+// caller authenticates the request. Errors: those of Env.Program, Auth.Token and Auth.Visitor, and banned.
 func (a *API) caller(r *http.Request) (service.Caller, *protocol.Error) {
 	kind, value, _ := strings.Cut(r.Header.Get("Authorization"), " ")
 	from, _ := session.AddressOf(r.RemoteAddr)
 	switch {
+	case strings.EqualFold(kind, "bearer") && strings.HasPrefix(value, service.APITokenPrefix):
+		caller, err := a.Env.Program(value)
+		caller.Address = from
+		return caller, err
 	case strings.EqualFold(kind, "bearer"):
 		caller, err := a.Auth.Token(r.Context(), value)
 		caller.Address = from

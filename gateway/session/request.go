@@ -58,11 +58,11 @@ func (s *Session) frame(data []byte) {
 		s.answer(r.ID, nil, protocol.NewError(protocol.UnknownCommand))
 		return
 	}
-	if c.Kind == service.Exports {
+	if c.Kind == service.Export {
 		s.answer(r.ID, nil, protocol.NewError(protocol.UnknownCommand).Say("This command is available only over REST."))
 		return
 	}
-	if r.ID == 0 && c.Kind != service.Tells {
+	if r.ID == 0 && c.Kind != service.Volatile {
 		s.endWithError(protocol.NewError(protocol.Invalid).With("field", "id"))
 		return
 	}
@@ -98,9 +98,9 @@ func (s *Session) request(r *protocol.Request, c *service.Command, now time.Time
 	switch {
 	case err != nil:
 		done(nil, err)
-	case c.Kind == service.Sessions || c.Blocks(x, body):
+	case c.Kind == service.Session || c.Blocks(x, body):
 		s.runBlocking(func(ctx context.Context) {
-			if c.Kind == service.Sessions {
+			if c.Kind == service.Session {
 				s.runSessionCommand(ctx, x, c, body, done)
 				return
 			}
@@ -128,7 +128,7 @@ func (s *Session) runBlocking(run func(context.Context), done service.Done) {
 
 // checkRate limits the rate of a customer's messages. A message that is repeated because it was not answered counts only once.
 func (s *Session) checkRate(c *service.Command, key id.ID, now time.Time) *protocol.Error {
-	if s.loopback || c.Kind != service.Asks || s.caller.Load().Role != service.Customer {
+	if s.loopback || c.Kind != service.Write || s.caller.Load().Role != service.Customer {
 		return nil
 	}
 	if c.Starts() {

@@ -134,7 +134,7 @@ func (w *watcher) notifyMentions(view *agt.View, now time.Time) time.Duration {
 			continue
 		}
 		w.mentioned[c] = m.Seq
-		w.notify(view, ofMention(m, w.n.Backend.Config().Agent(id.FromBytes(m.By)).GetName(), now))
+		w.notify(view, ofMention(m, w.n.Backend.Config().Principal(id.FromBytes(m.By)).GetName(), now))
 	}
 	return next
 }

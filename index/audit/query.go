@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"parley/engine/audit"
-	"parley/engine/event"
 	"parley/engine/id"
 	"parley/index/store"
 )
@@ -121,7 +120,7 @@ func (x *Index) find(shard uint16, kind byte, q *audit.Query, p *audit.Page) err
 		if err := one.UnmarshalVT(e.Value); err != nil {
 			return err
 		}
-		if len(q.Who) > 0 && (one.By.GetKind() != event.Actor_AGENT || !bytes.Equal(one.By.GetId(), q.Who)) {
+		if len(q.Who) > 0 && !bytes.Equal(one.By.GetId(), q.Who) {
 			continue
 		}
 		at, _ := slices.BinarySearchFunc(p.Entries, position, func(o *audit.Entry, position []byte) int { return bytes.Compare(o.Position(), position) })

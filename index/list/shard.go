@@ -255,7 +255,7 @@ func (t *tracked) view(c id.ID) *conv.View {
 	v.Id, v.Page, v.Comment, v.Marks, v.Deleted, v.Transfers = c.Bytes(), "", conversation.Shorten(v.Comment), nil, nil, nil
 	v.Rank = &conv.Rank{Priority: v.Rank.GetPriority()}
 	if l := v.Last; l != nil && len(l.Attachments) > 1 {
-		v.Last = &conv.Posted{Text: l.Text, Attachments: l.Attachments[:1]}
+		v.Last = &conv.Posted{Text: l.Text, Attachments: l.Attachments[:1], By: l.By}
 	}
 	return v
 }

@@ -34,7 +34,7 @@ func Me(v *agt.View, c *centre.Config) protocol.Me {
 		by := id.FromBytes(x.By)
 		m.Mentions = append(m.Mentions, protocol.Mention{
 			Conv: id.Format(id.Conversation, id.FromBytes(x.Conversation)), Number: x.Number, Seq: x.Seq, At: x.At, Unread: !x.Read,
-			By: protocol.Named{ID: id.Format(id.Agent, by), Name: c.Agent(by).GetName()},
+			By: Named(by, c),
 		})
 	}
 	return m
@@ -46,7 +46,7 @@ func SetBy(v *agt.View, c *centre.Config) (*protocol.Named, string) {
 		return nil, ""
 	}
 	by := id.FromBytes(v.By)
-	return &protocol.Named{ID: id.Format(id.Agent, by), Name: c.Agent(by).GetName()}, v.Say
+	return new(Named(by, c)), v.Say
 }
 
 // AgentRow returns an agent for the supervisors' page. If the view is nil, the agent is shown as offline.

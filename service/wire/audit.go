@@ -43,10 +43,13 @@ func EntryKindOf(word string) (audit.EntryKind, bool) {
 // AuditEntry returns an entry of the audit log without its cursor. Names are the present ones.
 func AuditEntry(e *audit.Entry, c *centre.Config) protocol.AuditEntry {
 	out := protocol.AuditEntry{At: e.At, Kind: entryKinds[e.Kind], By: protocol.AuditWho{Kind: "system"}}
-	switch agent := id.FromBytes(e.By.GetId()); e.By.GetKind() {
-	case event.Actor_AGENT:
+	switch agent := id.FromBytes(e.By.GetId()); {
+	case c.APIKeys[agent] != nil:
+		program := Named(agent, c)
+		out.By = protocol.AuditWho{Kind: "system", Name: program.Name, Program: &program}
+	case e.By.GetKind() == event.Actor_AGENT:
 		out.By = protocol.AuditWho{Kind: "agent", ID: id.Format(id.Agent, agent), Name: c.Agent(agent).GetName()}
-	case event.Actor_OPERATOR:
+	case e.By.GetKind() == event.Actor_OPERATOR:
 		out.By.Kind = "operator"
 	}
 	if e.State != nil {
@@ -137,6 +140,8 @@ func configChange(before, after *cfg.Event, c *centre.Config) (*protocol.AuditOb
 		return object(&centre.Attributes, b.AttributePut.Id, c.Attributes[id.FromBytes(b.AttributePut.Id)].GetName()), changedFields[protocol.Attribute](&centre.Attributes, before.GetAttributePut(), b.AttributePut)
 	case *cfg.Event_IdentityKeyPut:
 		return object(&centre.IdentityKeys, b.IdentityKeyPut.Id, c.Inbox(id.FromBytes(b.IdentityKeyPut.Id)).GetName()), nil
+	case *cfg.Event_ApiKeyPut:
+		return object(&centre.APIKeys, b.ApiKeyPut.Id, c.APIKeys[id.FromBytes(b.ApiKeyPut.Id)].GetName()), changedAPIKey(b.ApiKeyPut, c)
 	case *cfg.Event_MailboxPut:
 		return object(&centre.Mailboxes, b.MailboxPut.Id, c.Inbox(id.FromBytes(b.MailboxPut.Id)).GetName()), changedMailbox(before.GetMailboxPut(), b.MailboxPut)
 	}

@@ -20,7 +20,7 @@ func Event(s *Scope, e *event.Event) protocol.Event {
 	return protocol.Event{Ev: ev, Conv: id.Format(id.Conversation, s.Conv), Seq: e.Seq, At: e.At.UnixMilli(), By: authorOf(s, e), Body: body}
 }
 
-// authorOf returns the person who caused the event. It is nil if nobody did, and for messages, because their body contains the
+// authorOf returns the person or the program that caused the event. It is nil if nobody did, and for messages, because their body contains the
 // author. Events that follow from a decision of an agent's entity count as caused by the system, except for a manual assignment,
 // which names the person who requested it.
 func authorOf(s *Scope, e *event.Event) *protocol.Who {
@@ -30,9 +30,9 @@ func authorOf(s *Scope, e *event.Event) *protocol.Who {
 		return nil
 	}
 	if a := m.GetAssigned().GetBy(); len(a) > 0 {
-		who = event.Agent(id.FromBytes(a))
+		who = s.Config.Author(id.FromBytes(a))
 	}
-	if who.IsAgent() || who.IsCustomer() || who.Kind == event.Actor_ENTITY && who.ID == s.Contact {
+	if who.IsStaff() || who.IsCustomer() || who.Kind == event.Actor_ENTITY && who.ID == s.Contact {
 		w := Author(s, who)
 		return &w
 	}

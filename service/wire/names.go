@@ -22,10 +22,16 @@ type Scope struct {
 // AgentName returns the name of an agent, or an empty string if the configuration does not contain the agent.
 func (s *Scope) AgentName(agent id.ID) string { return s.Config.Agent(agent).GetName() }
 
-func (s *Scope) agent(b []byte) protocol.Named {
-	a := id.FromBytes(b)
-	return protocol.Named{ID: id.Format(id.Agent, a), Name: s.AgentName(a)}
+// Named returns id and name of an agent, or of the API key of a program.
+func Named(who id.ID, c *centre.Config) protocol.Named {
+	a := c.Agent(who)
+	if a == nil && c.APIKeys[who] != nil {
+		return protocol.Named{ID: id.Format(id.APIKey, who), Name: c.APIKeys[who].Name}
+	}
+	return protocol.Named{ID: id.Format(id.Agent, who), Name: a.GetName()}
 }
+
+func (s *Scope) agent(b []byte) protocol.Named { return Named(id.FromBytes(b), s.Config) }
 
 func (s *Scope) agentOrNone(b []byte) *protocol.Named {
 	if len(b) == 0 {

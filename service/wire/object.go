@@ -89,7 +89,7 @@ func valueOut(s *centre.Setting, message protoreflect.Message, to reflect.Value)
 // ReadObject converts an object of the protocol to its message in the configuration. given lists the optional settings that the
 // sender has set. bad is the first invalid field, or empty if all are valid.
 func ReadObject(settings *centre.Object, from any, to proto.Message) (given []string, bad string) {
-	fields, message := reflect.ValueOf(from), to.ProtoReflect()
+	fields, message := reflect.Indirect(reflect.ValueOf(from)), to.ProtoReflect()
 	if settings.ID != 0 {
 		i, err := id.Parse(settings.ID, fields.Field(0).String())
 		if err != nil || i.IsZero() {
@@ -130,7 +130,7 @@ func valueIn(s *centre.Setting, from reflect.Value, message protoreflect.Message
 	case centre.Reference:
 		i, err := id.Parse(s.Refers, from.String())
 		switch {
-		case from.String() == "" && !s.Must:
+		case from.String() == "" && (!s.Must || s.Refers == id.Pool): // the org entity chooses the pool
 			return true
 		case err != nil || i.IsZero():
 			return false

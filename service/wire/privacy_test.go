@@ -23,6 +23,7 @@ import (
 // forCustomers lists the fields of events, views and configuration that reach customers. All others are private, also those that are
 // added later: a field gets into this list only if docs/rules.md 2.5 allows it.
 var forCustomers = strings.Fields(`
+centre.APIKey.name conv.Posted.by
 centre.Agent.name centre.Queue.name centre.Settings.name centre.Topic.name
 centre.Attribute.choices centre.Attribute.key centre.Attribute.name
 centre.Inbox.brand centre.Inbox.consent centre.Inbox.consent_link centre.Inbox.id centre.Inbox.links centre.Inbox.logo centre.Inbox.name centre.Inbox.notice
@@ -133,6 +134,7 @@ func TestCustomersGetOnlyListedFields(t *testing.T) {
 		events = append(events, e)
 	}
 	config := m.config()
+	delete(config.Agents, id.FromBytes(view.Last.By)) // the last message is that of a program
 	scope := wire.ScopeOf(view, config)
 	sent := []any{wire.ConvOf(view, config, nil)}
 	for _, b := range config.Inboxes {

@@ -97,13 +97,16 @@ func message(s *Scope, e *event.Event, b *conv.Posted) protocol.PublicMessage {
 	return m
 }
 
-// Author returns the person who caused an event.
+// Author returns the person or the program that caused an event.
 func Author(s *Scope, w event.Author) protocol.Who {
 	switch w.Kind {
 	case event.Actor_CUSTOMER:
 		return protocol.Who{Kind: "customer", ID: id.Format(id.Contact, w.ID), Name: s.Customer}
 	case event.Actor_AGENT:
 		return protocol.Who{Kind: "agent", ID: id.Format(id.Agent, w.ID), Name: s.AgentName(w.ID)}
+	case event.Actor_PROGRAM:
+		program := protocol.Named{ID: id.Format(id.APIKey, w.ID), Name: s.Config.APIKeys[w.ID].GetName()}
+		return protocol.Who{Kind: "system", Name: program.Name, Program: &program}
 	case event.Actor_ENTITY: // a start by the contact's entity, carried out by the conversation, is the customer's own message
 		return protocol.Who{Kind: "customer", ID: id.Format(id.Contact, s.Contact), Name: s.Customer}
 	default:

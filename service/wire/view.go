@@ -45,7 +45,7 @@ func plainRow(v *conv.View, c *centre.Config) protocol.Row {
 	r := protocol.Row{
 		Status: Status(v.Status), Route: routes.of(v.Route), Activity: activities.of(v.Activity), CloseReason: closeReasons[v.CloseReason],
 		Kind: kinds[v.Kind], Channel: channels[v.Channel], Priority: priorities[v.Rank.GetPriority()], Score: scores[v.Score],
-		Name: customer.Name, Email: customer.Email, CustomerOnline: v.CustomerConnected, Last: last(v), Transfers: len(v.Transfers),
+		Name: customer.Name, Email: customer.Email, CustomerOnline: v.CustomerConnected, Last: last(v, c), Transfers: len(v.Transfers),
 		Peek: c.Inbox(id.FromBytes(v.Inbox)).GetPeek(),
 	}
 	copyToRow(&r, v)
@@ -54,7 +54,7 @@ func plainRow(v *conv.View, c *centre.Config) protocol.Row {
 	r.ResolveDue = resolveDue(v, c)
 	if r.Last != nil {
 		r.Last.Via = v.Last.Via
-		if by := lastBy(v); len(by) > 0 {
+		if by := lastBy(v); len(by) > 0 && r.Last.Program == nil {
 			r.Last.By = ScopeOf(v, c).agentOrNone(by)
 		}
 	}
@@ -121,16 +121,16 @@ func Conv(v *conv.View, c *centre.Config, toPub func(seq uint64) uint64) protoco
 
 // ConvOf returns the conversation without the marks of agents. own is the customer's mark, or nil if there is none.
 func ConvOf(v *conv.View, c *centre.Config, own *conv.Mark) protocol.Conv {
-	out := plainConv(v, own)
+	out := plainConv(v, c, own)
 	out.Conv, out.Agent = id.Format(id.Conversation, id.FromBytes(v.Id)), ScopeOf(v, c).agentOrNone(listing.Owner(v))
 	return out
 }
 
 // plainConv returns the fields of the conversation that need no names or identifiers.
-func plainConv(v *conv.View, own *conv.Mark) protocol.Conv {
+func plainConv(v *conv.View, c *centre.Config, own *conv.Mark) protocol.Conv {
 	out := protocol.Conv{
 		Number: v.Number, Status: Status(conversation.PublicStatus(v)), Seq: v.Pub, StartedAt: v.StartedAt,
-		EndedAt: v.EndedAt, Survey: v.Survey, Score: scores[v.Score], Last: last(v), Kind: kinds[v.Kind], Subject: v.Subject,
+		EndedAt: v.EndedAt, Survey: v.Survey, Score: scores[v.Score], Last: last(v, c), Kind: kinds[v.Kind], Subject: v.Subject,
 	}
 	if own != nil {
 		out.Unread = v.Pub - min(v.Pub, own.Seen)
@@ -164,7 +164,7 @@ func ConvChanges(before, after *conv.View, c *centre.Config, own *conv.Mark) pro
 	defer convPairs.Put(convs)
 	defer clear(convs[:])
 	if bytes.Equal(before.Id, after.Id) && bytes.Equal(listing.Owner(before), listing.Owner(after)) {
-		convs[0], convs[1] = plainConv(before, own), plainConv(after, own)
+		convs[0], convs[1] = plainConv(before, c, own), plainConv(after, c, own)
 	} else {
 		convs[0], convs[1] = ConvOf(before, c, own), ConvOf(after, c, own)
 	}
@@ -174,7 +174,7 @@ func ConvChanges(before, after *conv.View, c *centre.Config, own *conv.Mark) pro
 // Status returns the name of a status.
 func Status(s conv.Status) string { return statuses.of(s) }
 
-func last(v *conv.View) *protocol.Line {
+func last(v *conv.View, c *centre.Config) *protocol.Line {
 	if v.Last == nil {
 		return nil
 	}
@@ -183,6 +183,9 @@ func last(v *conv.View) *protocol.Line {
 		from = "customer"
 	}
 	line := &protocol.Line{Text: v.Last.Text, At: v.LastAt, From: from, Deleted: v.Last.Deleted}
+	if by := id.FromBytes(v.Last.By); c.APIKeys[by] != nil {
+		line.From, line.Program = "system", new(Named(by, c))
+	}
 	if len(v.Last.Attachments) > 0 {
 		line.File = v.Last.Attachments[0].Name
 		line.Text = cmp.Or(line.Text, line.File)

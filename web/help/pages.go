@@ -7,7 +7,7 @@ var shelf = []struct {
 	Names []string
 }{
 	{"Start", []string{"index", "tour"}},
-	{"Your site", []string{"install", "page-api"}},
+	{"Your site", []string{"install", "page-api", "api"}},
 	{"Your people", []string{"agents", "supervisors", "administration", "privacy"}},
 	{"Running it", []string{"operations", "cluster", "configuration", "troubleshooting"}},
 	{"Reference", []string{"rules", "benchmarks"}},

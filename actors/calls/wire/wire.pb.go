@@ -712,6 +712,7 @@ type Configuration struct {
 	Attributes    []*centre.Attribute    `protobuf:"bytes,8,rep,name=attributes,proto3" json:"attributes,omitempty"`
 	Identities    []*centre.IdentityKey  `protobuf:"bytes,9,rep,name=identities,proto3" json:"identities,omitempty"`
 	Mailboxes     []*centre.Mailbox      `protobuf:"bytes,10,rep,name=mailboxes,proto3" json:"mailboxes,omitempty"`
+	ApiKeys       []*centre.APIKey       `protobuf:"bytes,11,rep,name=api_keys,json=apiKeys,proto3" json:"api_keys,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -812,6 +813,13 @@ func (x *Configuration) GetIdentities() []*centre.IdentityKey {
 func (x *Configuration) GetMailboxes() []*centre.Mailbox {
 	if x != nil {
 		return x.Mailboxes
+	}
+	return nil
+}
+
+func (x *Configuration) GetApiKeys() []*centre.APIKey {
+	if x != nil {
+		return x.ApiKeys
 	}
 	return nil
 }
@@ -1037,7 +1045,7 @@ const file_actors_calls_wire_wire_proto_rawDesc = "" +
 	"\x04data\x18\x03 \x01(\fR\x04data\"8\n" +
 	"\x04Part\x12\x18\n" +
 	"\aversion\x18\x01 \x01(\x04R\aversion\x12\x16\n" +
-	"\x06offset\x18\x02 \x01(\x04R\x06offset\"\xef\x03\n" +
+	"\x06offset\x18\x02 \x01(\x04R\x06offset\"\xa1\x04\n" +
 	"\rConfiguration\x12\x18\n" +
 	"\aversion\x18\x01 \x01(\x04R\aversion\x123\n" +
 	"\bsettings\x18\x02 \x01(\v2\x17.parley.centre.SettingsR\bsettings\x12.\n" +
@@ -1053,7 +1061,8 @@ const file_actors_calls_wire_wire_proto_rawDesc = "" +
 	"identities\x18\t \x03(\v2\x1a.parley.centre.IdentityKeyR\n" +
 	"identities\x124\n" +
 	"\tmailboxes\x18\n" +
-	" \x03(\v2\x16.parley.centre.MailboxR\tmailboxes\"\xf9\x01\n" +
+	" \x03(\v2\x16.parley.centre.MailboxR\tmailboxes\x120\n" +
+	"\bapi_keys\x18\v \x03(\v2\x15.parley.centre.APIKeyR\aapiKeys\"\xf9\x01\n" +
 	"\tCandidate\x12\x14\n" +
 	"\x05agent\x18\x01 \x01(\fR\x05agent\x12\x1c\n" +
 	"\tconnected\x18\x02 \x01(\bR\tconnected\x12\x1c\n" +
@@ -1105,6 +1114,7 @@ var file_actors_calls_wire_wire_proto_goTypes = []any{
 	(*centre.Attribute)(nil),   // 18: parley.centre.Attribute
 	(*centre.IdentityKey)(nil), // 19: parley.centre.IdentityKey
 	(*centre.Mailbox)(nil),     // 20: parley.centre.Mailbox
+	(*centre.APIKey)(nil),      // 21: parley.centre.APIKey
 }
 var file_actors_calls_wire_wire_proto_depIdxs = []int32{
 	12, // 0: parley.calls.Configuration.settings:type_name -> parley.centre.Settings
@@ -1116,12 +1126,13 @@ var file_actors_calls_wire_wire_proto_depIdxs = []int32{
 	18, // 6: parley.calls.Configuration.attributes:type_name -> parley.centre.Attribute
 	19, // 7: parley.calls.Configuration.identities:type_name -> parley.centre.IdentityKey
 	20, // 8: parley.calls.Configuration.mailboxes:type_name -> parley.centre.Mailbox
-	11, // 9: parley.calls.Candidate.places:type_name -> parley.calls.Place
-	10, // [10:10] is the sub-list for method output_type
-	10, // [10:10] is the sub-list for method input_type
-	10, // [10:10] is the sub-list for extension type_name
-	10, // [10:10] is the sub-list for extension extendee
-	0,  // [0:10] is the sub-list for field type_name
+	21, // 9: parley.calls.Configuration.api_keys:type_name -> parley.centre.APIKey
+	11, // 10: parley.calls.Candidate.places:type_name -> parley.calls.Place
+	11, // [11:11] is the sub-list for method output_type
+	11, // [11:11] is the sub-list for method input_type
+	11, // [11:11] is the sub-list for extension type_name
+	11, // [11:11] is the sub-list for extension extendee
+	0,  // [0:11] is the sub-list for field type_name
 }
 
 func init() { file_actors_calls_wire_wire_proto_init() }

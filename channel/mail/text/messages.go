@@ -44,8 +44,8 @@ func Messages(events []event.Event, v *conv.View, c *centre.Config) []Message {
 			continue
 		}
 		m := Message{Pub: e.Pub, At: e.At, Author: v.Name, Customer: true, Text: p.Text, Files: p.Attachments}
-		if e.By.IsAgent() {
-			m.Author, m.Customer = cmp.Or(c.Agent(e.By.ID).GetName(), inbox), false
+		if e.By.IsStaff() {
+			m.Author, m.Customer = cmp.Or(c.Principal(e.By.ID).GetName(), inbox), false
 		}
 		all = append(all, m)
 	}

@@ -3078,6 +3078,7 @@ type Deed struct {
 	//	*Deed_Resolved
 	//	*Deed_Transferred
 	//	*Deed_Assigned
+	//	*Deed_KeyUsed
 	Body          isDeed_Body `protobuf_oneof:"body"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -3228,6 +3229,15 @@ func (x *Deed) GetAssigned() *Deed_Conversation {
 	return nil
 }
 
+func (x *Deed) GetKeyUsed() bool {
+	if x != nil {
+		if x, ok := x.Body.(*Deed_KeyUsed); ok {
+			return x.KeyUsed
+		}
+	}
+	return false
+}
+
 type isDeed_Body interface {
 	isDeed_Body()
 }
@@ -3280,6 +3290,10 @@ type Deed_Assigned struct {
 	Assigned *Deed_Conversation `protobuf:"bytes,381,opt,name=assigned,proto3,oneof"` // to another agent
 }
 
+type Deed_KeyUsed struct {
+	KeyUsed bool `protobuf:"varint,400,opt,name=key_used,json=keyUsed,proto3,oneof"` // a program has used its API key; the audit log leaves it out
+}
+
 func (*Deed_Exported) isDeed_Body() {}
 
 func (*Deed_Observed) isDeed_Body() {}
@@ -3303,6 +3317,8 @@ func (*Deed_Resolved) isDeed_Body() {}
 func (*Deed_Transferred) isDeed_Body() {}
 
 func (*Deed_Assigned) isDeed_Body() {}
+
+func (*Deed_KeyUsed) isDeed_Body() {}
 
 // PushSubscription is a browser that shows notifications while no page of it is open (RFC 8030): a row named by the sign-in.
 type PushSubscription struct {
@@ -4585,7 +4601,7 @@ const file_engine_msg_agt_agt_proto_rawDesc = "" +
 	"\fsubscription\x18\x01 \x01(\v2\x1c.parley.agt.PushSubscriptionR\fsubscription\"1\n" +
 	"\x10PushUnsubscribed\x12\x1d\n" +
 	"\n" +
-	"token_hash\x18\x01 \x01(\fR\ttokenHash\"\xf6\x05\n" +
+	"token_hash\x18\x01 \x01(\fR\ttokenHash\"\x94\x06\n" +
 	"\x04Deed\x12\x1d\n" +
 	"\bexported\x18\xf2\x02 \x01(\tH\x00R\bexported\x12<\n" +
 	"\bobserved\x18\xf3\x02 \x01(\v2\x1d.parley.agt.Deed.ConversationH\x00R\bobserved\x12?\n" +
@@ -4599,7 +4615,8 @@ const file_engine_msg_agt_agt_proto_rawDesc = "" +
 	"\rdisplay_ended\x18\xfa\x02 \x01(\tH\x00R\fdisplayEnded\x12<\n" +
 	"\bresolved\x18\xfb\x02 \x01(\v2\x1d.parley.agt.Deed.ConversationH\x00R\bresolved\x12B\n" +
 	"\vtransferred\x18\xfc\x02 \x01(\v2\x1d.parley.agt.Deed.ConversationH\x00R\vtransferred\x12<\n" +
-	"\bassigned\x18\xfd\x02 \x01(\v2\x1d.parley.agt.Deed.ConversationH\x00R\bassigned\x1a\\\n" +
+	"\bassigned\x18\xfd\x02 \x01(\v2\x1d.parley.agt.Deed.ConversationH\x00R\bassigned\x12\x1c\n" +
+	"\bkey_used\x18\x90\x03 \x01(\bH\x00R\akeyUsed\x1a\\\n" +
 	"\fConversation\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\x12\x16\n" +
 	"\x06number\x18\x02 \x01(\x04R\x06number\x12\x14\n" +
@@ -4941,6 +4958,7 @@ func file_engine_msg_agt_agt_proto_init() {
 		(*Deed_Resolved)(nil),
 		(*Deed_Transferred)(nil),
 		(*Deed_Assigned)(nil),
+		(*Deed_KeyUsed)(nil),
 	}
 	type x struct{}
 	out := protoimpl.TypeBuilder{

@@ -37,11 +37,14 @@ type Command struct {
 	//	*Command_PutMailbox
 	//	*Command_PutMember
 	//	*Command_ShutQueue
+	//	*Command_CreateApiKey
+	//	*Command_RevokeApiKey
 	Body   isCommand_Body `protobuf_oneof:"body"`
 	Expect uint64         `protobuf:"varint,6,opt,name=expect,proto3" json:"expect,omitempty"` // version the sender has read; 0 = put over whatever stands
 	// Names of the optional fields (centre.Setting.Optional) that the sender has set. One that is neither named here nor holds a
 	// value stays as it is: the sender does not know it.
 	Given         []string `protobuf:"bytes,7,rep,name=given,proto3" json:"given,omitempty"`
+	Create        bool     `protobuf:"varint,402,opt,name=create,proto3" json:"create,omitempty"` // the id was derived from the key of the command, so no other object with that id may be replaced
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -182,6 +185,24 @@ func (x *Command) GetShutQueue() *ShutQueue {
 	return nil
 }
 
+func (x *Command) GetCreateApiKey() *centre.APIKey {
+	if x != nil {
+		if x, ok := x.Body.(*Command_CreateApiKey); ok {
+			return x.CreateApiKey
+		}
+	}
+	return nil
+}
+
+func (x *Command) GetRevokeApiKey() []byte {
+	if x != nil {
+		if x, ok := x.Body.(*Command_RevokeApiKey); ok {
+			return x.RevokeApiKey
+		}
+	}
+	return nil
+}
+
 func (x *Command) GetExpect() uint64 {
 	if x != nil {
 		return x.Expect
@@ -194,6 +215,13 @@ func (x *Command) GetGiven() []string {
 		return x.Given
 	}
 	return nil
+}
+
+func (x *Command) GetCreate() bool {
+	if x != nil {
+		return x.Create
+	}
+	return false
 }
 
 type isCommand_Body interface {
@@ -244,6 +272,14 @@ type Command_ShutQueue struct {
 	ShutQueue *ShutQueue `protobuf:"bytes,321,opt,name=shut_queue,json=shutQueue,proto3,oneof"`
 }
 
+type Command_CreateApiKey struct {
+	CreateApiKey *centre.APIKey `protobuf:"bytes,400,opt,name=create_api_key,json=createApiKey,proto3,oneof"`
+}
+
+type Command_RevokeApiKey struct {
+	RevokeApiKey []byte `protobuf:"bytes,401,opt,name=revoke_api_key,json=revokeApiKey,proto3,oneof"`
+}
+
 func (*Command_PutSettings) isCommand_Body() {}
 
 func (*Command_PutPool) isCommand_Body() {}
@@ -265,6 +301,10 @@ func (*Command_PutMailbox) isCommand_Body() {}
 func (*Command_PutMember) isCommand_Body() {}
 
 func (*Command_ShutQueue) isCommand_Body() {}
+
+func (*Command_CreateApiKey) isCommand_Body() {}
+
+func (*Command_RevokeApiKey) isCommand_Body() {}
 
 // PutMember changes an agent's place in one queue, and nothing else of the agent.
 type PutMember struct {
@@ -445,6 +485,7 @@ type Event struct {
 	//	*Event_AttributePut
 	//	*Event_IdentityKeyPut
 	//	*Event_MailboxPut
+	//	*Event_ApiKeyPut
 	Body          isEvent_Body `protobuf_oneof:"body"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -568,6 +609,15 @@ func (x *Event) GetMailboxPut() *centre.Mailbox {
 	return nil
 }
 
+func (x *Event) GetApiKeyPut() *centre.APIKey {
+	if x != nil {
+		if x, ok := x.Body.(*Event_ApiKeyPut); ok {
+			return x.ApiKeyPut
+		}
+	}
+	return nil
+}
+
 type isEvent_Body interface {
 	isEvent_Body()
 }
@@ -608,6 +658,10 @@ type Event_MailboxPut struct {
 	MailboxPut *centre.Mailbox `protobuf:"bytes,120,opt,name=mailbox_put,json=mailboxPut,proto3,oneof"`
 }
 
+type Event_ApiKeyPut struct {
+	ApiKeyPut *centre.APIKey `protobuf:"bytes,400,opt,name=api_key_put,json=apiKeyPut,proto3,oneof"`
+}
+
 func (*Event_SettingsPut) isEvent_Body() {}
 
 func (*Event_PoolPut) isEvent_Body() {}
@@ -625,6 +679,8 @@ func (*Event_AttributePut) isEvent_Body() {}
 func (*Event_IdentityKeyPut) isEvent_Body() {}
 
 func (*Event_MailboxPut) isEvent_Body() {}
+
+func (*Event_ApiKeyPut) isEvent_Body() {}
 
 // Head is org without its objects, which are rows.
 type Head struct {
@@ -676,7 +732,7 @@ var File_engine_msg_cfg_cfg_proto protoreflect.FileDescriptor
 const file_engine_msg_cfg_cfg_proto_rawDesc = "" +
 	"\n" +
 	"\x18engine/msg/cfg/cfg.proto\x12\n" +
-	"parley.cfg\x1a\x1aengine/centre/centre.proto\"\xb9\x05\n" +
+	"parley.cfg\x1a\x1aengine/centre/centre.proto\"\xbb\x06\n" +
 	"\aCommand\x12<\n" +
 	"\fput_settings\x18\x01 \x01(\v2\x17.parley.centre.SettingsH\x00R\vputSettings\x120\n" +
 	"\bput_pool\x18\x02 \x01(\v2\x13.parley.centre.PoolH\x00R\aputPool\x123\n" +
@@ -691,9 +747,12 @@ const file_engine_msg_cfg_cfg_proto_rawDesc = "" +
 	"\n" +
 	"put_member\x18\xc0\x02 \x01(\v2\x15.parley.cfg.PutMemberH\x00R\tputMember\x127\n" +
 	"\n" +
-	"shut_queue\x18\xc1\x02 \x01(\v2\x15.parley.cfg.ShutQueueH\x00R\tshutQueue\x12\x16\n" +
+	"shut_queue\x18\xc1\x02 \x01(\v2\x15.parley.cfg.ShutQueueH\x00R\tshutQueue\x12>\n" +
+	"\x0ecreate_api_key\x18\x90\x03 \x01(\v2\x15.parley.centre.APIKeyH\x00R\fcreateApiKey\x12'\n" +
+	"\x0erevoke_api_key\x18\x91\x03 \x01(\fH\x00R\frevokeApiKey\x12\x16\n" +
 	"\x06expect\x18\x06 \x01(\x04R\x06expect\x12\x14\n" +
-	"\x05given\x18\a \x03(\tR\x05givenB\x06\n" +
+	"\x05given\x18\a \x03(\tR\x05given\x12\x17\n" +
+	"\x06create\x18\x92\x03 \x01(\bR\x06createB\x06\n" +
 	"\x04body\"_\n" +
 	"\tPutMember\x12\x14\n" +
 	"\x05queue\x18\x01 \x01(\fR\x05queue\x12\x14\n" +
@@ -704,7 +763,7 @@ const file_engine_msg_cfg_cfg_proto_rawDesc = "" +
 	"\x05queue\x18\x01 \x01(\fR\x05queue\x123\n" +
 	"\boverride\x18\x02 \x01(\v2\x17.parley.centre.OverrideR\boverride\"!\n" +
 	"\x05Reply\x12\x18\n" +
-	"\aversion\x18\x01 \x01(\x04R\aversion\"\x97\x04\n" +
+	"\aversion\x18\x01 \x01(\x04R\aversion\"\xd1\x04\n" +
 	"\x05Event\x12<\n" +
 	"\fsettings_put\x18\x01 \x01(\v2\x17.parley.centre.SettingsH\x00R\vsettingsPut\x120\n" +
 	"\bpool_put\x18\x02 \x01(\v2\x13.parley.centre.PoolH\x00R\apoolPut\x123\n" +
@@ -715,7 +774,8 @@ const file_engine_msg_cfg_cfg_proto_rawDesc = "" +
 	"\rattribute_put\x18\a \x01(\v2\x18.parley.centre.AttributeH\x00R\fattributePut\x12F\n" +
 	"\x10identity_key_put\x18\x14 \x01(\v2\x1a.parley.centre.IdentityKeyH\x00R\x0eidentityKeyPut\x129\n" +
 	"\vmailbox_put\x18x \x01(\v2\x16.parley.centre.MailboxH\x00R\n" +
-	"mailboxPutB\x06\n" +
+	"mailboxPut\x128\n" +
+	"\vapi_key_put\x18\x90\x03 \x01(\v2\x15.parley.centre.APIKeyH\x00R\tapiKeyPutB\x06\n" +
 	"\x04body\" \n" +
 	"\x04Head\x12\x18\n" +
 	"\aversion\x18\x01 \x01(\x04R\aversionB\x17Z\x15parley/engine/msg/cfgb\x06proto3"
@@ -749,7 +809,8 @@ var file_engine_msg_cfg_cfg_proto_goTypes = []any{
 	(*centre.Attribute)(nil),   // 12: parley.centre.Attribute
 	(*centre.IdentityKey)(nil), // 13: parley.centre.IdentityKey
 	(*centre.Mailbox)(nil),     // 14: parley.centre.Mailbox
-	(*centre.Override)(nil),    // 15: parley.centre.Override
+	(*centre.APIKey)(nil),      // 15: parley.centre.APIKey
+	(*centre.Override)(nil),    // 16: parley.centre.Override
 }
 var file_engine_msg_cfg_cfg_proto_depIdxs = []int32{
 	6,  // 0: parley.cfg.Command.put_settings:type_name -> parley.centre.Settings
@@ -763,21 +824,23 @@ var file_engine_msg_cfg_cfg_proto_depIdxs = []int32{
 	14, // 8: parley.cfg.Command.put_mailbox:type_name -> parley.centre.Mailbox
 	1,  // 9: parley.cfg.Command.put_member:type_name -> parley.cfg.PutMember
 	2,  // 10: parley.cfg.Command.shut_queue:type_name -> parley.cfg.ShutQueue
-	15, // 11: parley.cfg.ShutQueue.override:type_name -> parley.centre.Override
-	6,  // 12: parley.cfg.Event.settings_put:type_name -> parley.centre.Settings
-	7,  // 13: parley.cfg.Event.pool_put:type_name -> parley.centre.Pool
-	8,  // 14: parley.cfg.Event.queue_put:type_name -> parley.centre.Queue
-	9,  // 15: parley.cfg.Event.inbox_put:type_name -> parley.centre.Inbox
-	10, // 16: parley.cfg.Event.agent_put:type_name -> parley.centre.Agent
-	11, // 17: parley.cfg.Event.label_put:type_name -> parley.centre.Label
-	12, // 18: parley.cfg.Event.attribute_put:type_name -> parley.centre.Attribute
-	13, // 19: parley.cfg.Event.identity_key_put:type_name -> parley.centre.IdentityKey
-	14, // 20: parley.cfg.Event.mailbox_put:type_name -> parley.centre.Mailbox
-	21, // [21:21] is the sub-list for method output_type
-	21, // [21:21] is the sub-list for method input_type
-	21, // [21:21] is the sub-list for extension type_name
-	21, // [21:21] is the sub-list for extension extendee
-	0,  // [0:21] is the sub-list for field type_name
+	15, // 11: parley.cfg.Command.create_api_key:type_name -> parley.centre.APIKey
+	16, // 12: parley.cfg.ShutQueue.override:type_name -> parley.centre.Override
+	6,  // 13: parley.cfg.Event.settings_put:type_name -> parley.centre.Settings
+	7,  // 14: parley.cfg.Event.pool_put:type_name -> parley.centre.Pool
+	8,  // 15: parley.cfg.Event.queue_put:type_name -> parley.centre.Queue
+	9,  // 16: parley.cfg.Event.inbox_put:type_name -> parley.centre.Inbox
+	10, // 17: parley.cfg.Event.agent_put:type_name -> parley.centre.Agent
+	11, // 18: parley.cfg.Event.label_put:type_name -> parley.centre.Label
+	12, // 19: parley.cfg.Event.attribute_put:type_name -> parley.centre.Attribute
+	13, // 20: parley.cfg.Event.identity_key_put:type_name -> parley.centre.IdentityKey
+	14, // 21: parley.cfg.Event.mailbox_put:type_name -> parley.centre.Mailbox
+	15, // 22: parley.cfg.Event.api_key_put:type_name -> parley.centre.APIKey
+	23, // [23:23] is the sub-list for method output_type
+	23, // [23:23] is the sub-list for method input_type
+	23, // [23:23] is the sub-list for extension type_name
+	23, // [23:23] is the sub-list for extension extendee
+	0,  // [0:23] is the sub-list for field type_name
 }
 
 func init() { file_engine_msg_cfg_cfg_proto_init() }
@@ -797,6 +860,8 @@ func file_engine_msg_cfg_cfg_proto_init() {
 		(*Command_PutMailbox)(nil),
 		(*Command_PutMember)(nil),
 		(*Command_ShutQueue)(nil),
+		(*Command_CreateApiKey)(nil),
+		(*Command_RevokeApiKey)(nil),
 	}
 	file_engine_msg_cfg_cfg_proto_msgTypes[4].OneofWrappers = []any{
 		(*Event_SettingsPut)(nil),
@@ -808,6 +873,7 @@ func file_engine_msg_cfg_cfg_proto_init() {
 		(*Event_AttributePut)(nil),
 		(*Event_IdentityKeyPut)(nil),
 		(*Event_MailboxPut)(nil),
+		(*Event_ApiKeyPut)(nil),
 	}
 	type x struct{}
 	out := protoimpl.TypeBuilder{

@@ -15,7 +15,7 @@ export interface paths {
         put?: never;
         /**
          * Accept an offered conversation.
-         * @description Who: agent.
+         * @description Who: agent (account.use).
          */
         post: operations["accept"];
         delete?: never;
@@ -35,9 +35,29 @@ export interface paths {
         put?: never;
         /**
          * Search the canned responses that one may use.
-         * @description Who: agent.
+         * @description Who: agent (canned_response.read).
          */
         post: operations["answers"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/api_keys": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * List the API keys that are not revoked, with their last use, and the permissions that a key can have.
+         * @description Who: administrator (api_key.manage).
+         */
+        post: operations["api_keys"];
         delete?: never;
         options?: never;
         head?: never;
@@ -55,7 +75,7 @@ export interface paths {
         put?: never;
         /**
          * Search the articles of the knowledge base.
-         * @description Who: agent.
+         * @description Who: agent (article.read).
          */
         post: operations["articles"];
         delete?: never;
@@ -75,7 +95,7 @@ export interface paths {
         put?: never;
         /**
          * Assign a conversation to an agent.
-         * @description Who: agent.
+         * @description Who: agent (conversation.assign).
          */
         post: operations["assign"];
         delete?: never;
@@ -95,7 +115,7 @@ export interface paths {
         put?: never;
         /**
          * Return who did what, and when: changes of the configuration, states of agents, exports, and conversations of others that were opened or taken over.
-         * @description Who: administrator.
+         * @description Who: administrator (audit.read).
          */
         post: operations["audit"];
         delete?: never;
@@ -115,7 +135,7 @@ export interface paths {
         put?: never;
         /**
          * Refuse a customer, and on request the browser and addresses, and close the customer's conversations. Agents ban customers whom they have served.
-         * @description Who: agent.
+         * @description Who: agent (contact.ban).
          */
         post: operations["ban"];
         delete?: never;
@@ -135,7 +155,7 @@ export interface paths {
         put?: never;
         /**
          * List the bans, the newest first.
-         * @description Who: supervisor.
+         * @description Who: supervisor (ban.manage).
          */
         post: operations["bans"];
         delete?: never;
@@ -155,7 +175,7 @@ export interface paths {
         put?: never;
         /**
          * Return a customer's contact details and conversations.
-         * @description Who: agent.
+         * @description Who: agent (contact.read).
          */
         post: operations["card"];
         delete?: never;
@@ -175,7 +195,7 @@ export interface paths {
         put?: never;
         /**
          * Return the whole configuration.
-         * @description Who: agent.
+         * @description Who: agent (config.read).
          */
         post: operations["config"];
         delete?: never;
@@ -195,9 +215,29 @@ export interface paths {
         put?: never;
         /**
          * Search the customers whose conversations one may read, the most recent first.
-         * @description Who: agent.
+         * @description Who: agent (contact.read).
          */
         post: operations["contacts"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/create_api_key": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Create an API key for a program. Only this answer contains its token.
+         * @description Who: administrator (api_key.manage).
+         */
+        post: operations["create_api_key"];
         delete?: never;
         options?: never;
         head?: never;
@@ -215,7 +255,7 @@ export interface paths {
         put?: never;
         /**
          * Decline an offered conversation.
-         * @description Who: agent.
+         * @description Who: agent (account.use).
          */
         post: operations["decline"];
         delete?: never;
@@ -235,7 +275,7 @@ export interface paths {
         put?: never;
         /**
          * Delete a conversation. One that is open ends. Supervisors can restore it for 30 days.
-         * @description Who: supervisor.
+         * @description Who: supervisor (conversation.delete).
          */
         post: operations["delete"];
         delete?: never;
@@ -255,7 +295,7 @@ export interface paths {
         put?: never;
         /**
          * Delete a canned response.
-         * @description Who: agent.
+         * @description Who: agent (canned_response.edit).
          */
         post: operations["delete_answer"];
         delete?: never;
@@ -275,7 +315,7 @@ export interface paths {
         put?: never;
         /**
          * Delete an article.
-         * @description Who: supervisor.
+         * @description Who: supervisor (article.edit).
          */
         post: operations["delete_article"];
         delete?: never;
@@ -295,7 +335,7 @@ export interface paths {
         put?: never;
         /**
          * Delete a message for both sides: one's own for 15 minutes, supervisors any.
-         * @description Who: customer, agent.
+         * @description Who: customer, agent (message.delete).
          */
         post: operations["delete_message"];
         delete?: never;
@@ -315,7 +355,7 @@ export interface paths {
         put?: never;
         /**
          * Delete a saved view.
-         * @description Who: agent.
+         * @description Who: agent (account.use).
          */
         post: operations["delete_view"];
         delete?: never;
@@ -352,7 +392,7 @@ export interface paths {
         put?: never;
         /**
          * List one's own links for wall displays.
-         * @description Who: supervisor.
+         * @description Who: supervisor (display.manage).
          */
         post: operations["displays"];
         delete?: never;
@@ -372,7 +412,7 @@ export interface paths {
         put?: never;
         /**
          * Change a customer's name and e-mail address.
-         * @description Who: agent.
+         * @description Who: agent (contact.edit).
          */
         post: operations["edit_contact"];
         delete?: never;
@@ -412,7 +452,7 @@ export interface paths {
         put?: never;
         /**
          * End a link for wall displays.
-         * @description Who: supervisor.
+         * @description Who: supervisor (display.manage).
          */
         post: operations["end_display"];
         delete?: never;
@@ -432,7 +472,7 @@ export interface paths {
         put?: never;
         /**
          * Erase a conversation, or a customer with all conversations, for good: texts, names, addresses and files. Open conversations end.
-         * @description Who: supervisor.
+         * @description Who: supervisor (conversation.erase or contact.erase).
          */
         post: operations["erase"];
         delete?: never;
@@ -452,7 +492,7 @@ export interface paths {
         put?: never;
         /**
          * List the receipts of erasures: which nodes have not finished, and which backups contain the data.
-         * @description Who: supervisor.
+         * @description Who: supervisor (conversation.erase or contact.erase).
          */
         post: operations["erasures"];
         delete?: never;
@@ -472,7 +512,7 @@ export interface paths {
         put?: never;
         /**
          * Return what is stored about a customer, as JSON or as a page. The audit log records it.
-         * @description Who: supervisor.
+         * @description Who: supervisor (contact.export).
          */
         post: operations["export_contact"];
         delete?: never;
@@ -492,7 +532,7 @@ export interface paths {
         put?: never;
         /**
          * Note in the audit log that one has saved data as a file.
-         * @description Who: agent.
+         * @description Who: agent (account.use).
          */
         post: operations["exported"];
         delete?: never;
@@ -546,7 +586,7 @@ export interface paths {
         put?: never;
         /**
          * Return a conversation by its number, as people see it.
-         * @description Who: agent.
+         * @description Who: agent (conversation.read).
          */
         post: operations["find"];
         delete?: never;
@@ -586,7 +626,7 @@ export interface paths {
         put?: never;
         /**
          * Return a page of a conversation's events in ascending order.
-         * @description Who: customer, agent.
+         * @description Who: customer, agent (conversation.read).
          */
         post: operations["history"];
         delete?: never;
@@ -606,7 +646,7 @@ export interface paths {
         put?: never;
         /**
          * Create or change several canned responses, all or none.
-         * @description Who: agent.
+         * @description Who: agent (canned_response.edit).
          */
         post: operations["import_answers"];
         delete?: never;
@@ -643,7 +683,7 @@ export interface paths {
         put?: never;
         /**
          * Ask another agent to take part in a conversation.
-         * @description Who: agent.
+         * @description Who: agent (conversation.assign).
          */
         post: operations["invite"];
         delete?: never;
@@ -663,7 +703,7 @@ export interface paths {
         put?: never;
         /**
          * Create a link that signs an agent in once.
-         * @description Who: administrator.
+         * @description Who: administrator (agent.manage).
          */
         post: operations["issue_link"];
         delete?: never;
@@ -683,7 +723,7 @@ export interface paths {
         put?: never;
         /**
          * Add and remove labels of a conversation or a contact. Customers set those that websites may set.
-         * @description Who: customer, agent.
+         * @description Who: customer, agent (conversation.label or contact.edit).
          */
         post: operations["label"];
         delete?: never;
@@ -703,7 +743,7 @@ export interface paths {
         put?: never;
         /**
          * Stop taking part in a conversation, or take back an invitation or an open transfer.
-         * @description Who: agent.
+         * @description Who: agent (account.use).
          */
         post: operations["leave"];
         delete?: never;
@@ -723,7 +763,7 @@ export interface paths {
         put?: never;
         /**
          * List the conversations of one's queues and those in which one took part.
-         * @description Who: agent.
+         * @description Who: agent (conversation.read).
          */
         post: operations["list"];
         delete?: never;
@@ -780,7 +820,7 @@ export interface paths {
         put?: never;
         /**
          * Return which mailboxes cannot be read, and their messages that are held or were left out.
-         * @description Who: supervisor.
+         * @description Who: supervisor (queue.manage).
          */
         post: operations["mailboxes"];
         delete?: never;
@@ -800,7 +840,7 @@ export interface paths {
         put?: never;
         /**
          * Create a link that shows the figures of some queues without signing in, for a year.
-         * @description Who: supervisor.
+         * @description Who: supervisor (display.manage).
          */
         post: operations["make_display"];
         delete?: never;
@@ -820,7 +860,7 @@ export interface paths {
         put?: never;
         /**
          * Report how far one has received and read.
-         * @description Who: customer, agent.
+         * @description Who: customer, agent (account.use).
          */
         post: operations["marks"];
         delete?: never;
@@ -840,7 +880,7 @@ export interface paths {
         put?: never;
         /**
          * Merge two records of one customer, for agents only. It can be undone for 30 days.
-         * @description Who: agent.
+         * @description Who: agent (contact.edit).
          */
         post: operations["merge_contacts"];
         delete?: never;
@@ -860,7 +900,7 @@ export interface paths {
         put?: never;
         /**
          * Resolve a conversation that the customer's messages do not reopen. The customer is not told.
-         * @description Who: agent.
+         * @description Who: agent (conversation.resolve).
          */
         post: operations["mute"];
         delete?: never;
@@ -880,7 +920,7 @@ export interface paths {
         put?: never;
         /**
          * Write an internal note. Customers never see it.
-         * @description Who: agent.
+         * @description Who: agent (conversation.note).
          */
         post: operations["note"];
         delete?: never;
@@ -920,7 +960,7 @@ export interface paths {
         put?: never;
         /**
          * Take a waiting conversation from its queue.
-         * @description Who: agent.
+         * @description Who: agent (account.use).
          */
         post: operations["pick"];
         delete?: never;
@@ -940,7 +980,7 @@ export interface paths {
         put?: never;
         /**
          * Check the connection. The server only answers.
-         * @description Who: customer, agent.
+         * @description Who: customer, agent (account.use).
          */
         post: operations["ping"];
         delete?: never;
@@ -960,7 +1000,7 @@ export interface paths {
         put?: never;
         /**
          * Set one's own presence. Supervisors also set that of their agents.
-         * @description Who: agent.
+         * @description Who: agent (account.use or agent.supervise).
          */
         post: operations["presence"];
         delete?: never;
@@ -980,7 +1020,7 @@ export interface paths {
         put?: never;
         /**
          * Show an e-mail of an inbox with an example.
-         * @description Who: administrator.
+         * @description Who: administrator (config.edit).
          */
         post: operations["preview_mail"];
         delete?: never;
@@ -1000,7 +1040,7 @@ export interface paths {
         put?: never;
         /**
          * Return the key with which a browser subscribes to notifications.
-         * @description Who: agent.
+         * @description Who: agent (account.use).
          */
         post: operations["push_key"];
         delete?: never;
@@ -1020,7 +1060,7 @@ export interface paths {
         put?: never;
         /**
          * Create or change an agent.
-         * @description Who: administrator.
+         * @description Who: administrator (agent.manage).
          */
         post: operations["put_agent"];
         delete?: never;
@@ -1040,7 +1080,7 @@ export interface paths {
         put?: never;
         /**
          * Create or change a canned response: one's own, as a supervisor one of a queue, as an administrator one for everyone.
-         * @description Who: agent.
+         * @description Who: agent (canned_response.edit).
          */
         post: operations["put_answer"];
         delete?: never;
@@ -1060,7 +1100,7 @@ export interface paths {
         put?: never;
         /**
          * Create or change an article.
-         * @description Who: supervisor.
+         * @description Who: supervisor (article.edit).
          */
         post: operations["put_article"];
         delete?: never;
@@ -1080,7 +1120,7 @@ export interface paths {
         put?: never;
         /**
          * Create or change a custom attribute.
-         * @description Who: administrator.
+         * @description Who: administrator (config.edit).
          */
         post: operations["put_attribute"];
         delete?: never;
@@ -1100,7 +1140,7 @@ export interface paths {
         put?: never;
         /**
          * Set the key with which the site of an inbox signs who its visitor is. It cannot be read.
-         * @description Who: administrator.
+         * @description Who: administrator (config.edit).
          */
         post: operations["put_identity_key"];
         delete?: never;
@@ -1120,7 +1160,7 @@ export interface paths {
         put?: never;
         /**
          * Create or change an inbox.
-         * @description Who: administrator.
+         * @description Who: administrator (config.edit).
          */
         post: operations["put_inbox"];
         delete?: never;
@@ -1140,7 +1180,7 @@ export interface paths {
         put?: never;
         /**
          * Create or change a label.
-         * @description Who: administrator.
+         * @description Who: administrator (config.edit).
          */
         post: operations["put_label"];
         delete?: never;
@@ -1160,7 +1200,7 @@ export interface paths {
         put?: never;
         /**
          * Set the e-mail account of an inbox. Its secrets cannot be read.
-         * @description Who: administrator.
+         * @description Who: administrator (config.edit).
          */
         post: operations["put_mail"];
         delete?: never;
@@ -1180,7 +1220,7 @@ export interface paths {
         put?: never;
         /**
          * Add an agent to a queue, change the rank, or remove the agent. Supervisors do so in the queues that they manage.
-         * @description Who: supervisor.
+         * @description Who: supervisor (queue.manage).
          */
         post: operations["put_member"];
         delete?: never;
@@ -1200,7 +1240,7 @@ export interface paths {
         put?: never;
         /**
          * Create or change a pool.
-         * @description Who: administrator.
+         * @description Who: administrator (config.edit).
          */
         post: operations["put_pool"];
         delete?: never;
@@ -1220,7 +1260,7 @@ export interface paths {
         put?: never;
         /**
          * Create or change a queue. Supervisors change those that they manage.
-         * @description Who: supervisor.
+         * @description Who: supervisor (queue.manage).
          */
         post: operations["put_queue"];
         delete?: never;
@@ -1240,7 +1280,7 @@ export interface paths {
         put?: never;
         /**
          * Change the settings of the centre.
-         * @description Who: administrator.
+         * @description Who: administrator (config.edit).
          */
         post: operations["put_settings"];
         delete?: never;
@@ -1260,7 +1300,7 @@ export interface paths {
         put?: never;
         /**
          * Save or change a view: one's own, or as a supervisor one for everybody.
-         * @description Who: agent.
+         * @description Who: agent (account.use).
          */
         post: operations["put_view"];
         delete?: never;
@@ -1300,7 +1340,7 @@ export interface paths {
         put?: never;
         /**
          * Mark the mention of oneself in a conversation as read.
-         * @description Who: agent.
+         * @description Who: agent (account.use).
          */
         post: operations["read_mention"];
         delete?: never;
@@ -1337,7 +1377,7 @@ export interface paths {
         put?: never;
         /**
          * Reopen a resolved conversation.
-         * @description Who: agent.
+         * @description Who: agent (conversation.resolve).
          */
         post: operations["reopen"];
         delete?: never;
@@ -1357,7 +1397,7 @@ export interface paths {
         put?: never;
         /**
          * Count a figure over time, or by queue, agent, topic, label or style.
-         * @description Who: supervisor.
+         * @description Who: supervisor (report.read).
          */
         post: operations["report"];
         delete?: never;
@@ -1377,7 +1417,7 @@ export interface paths {
         put?: never;
         /**
          * Resolve a conversation.
-         * @description Who: agent.
+         * @description Who: agent (conversation.resolve).
          */
         post: operations["resolve"];
         delete?: never;
@@ -1397,9 +1437,29 @@ export interface paths {
         put?: never;
         /**
          * Restore a deleted conversation. It stays closed.
-         * @description Who: supervisor.
+         * @description Who: supervisor (conversation.delete).
          */
         post: operations["restore"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/revoke_api_key": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Revoke an API key on all nodes.
+         * @description Who: administrator (api_key.manage).
+         */
+        post: operations["revoke_api_key"];
         delete?: never;
         options?: never;
         head?: never;
@@ -1417,7 +1477,7 @@ export interface paths {
         put?: never;
         /**
          * Find the conversations that one may read by their messages, notes, names, addresses, numbers, labels and files.
-         * @description Who: agent.
+         * @description Who: agent (conversation.read).
          */
         post: operations["search"];
         delete?: never;
@@ -1437,7 +1497,7 @@ export interface paths {
         put?: never;
         /**
          * Send a message. A message to a closed conversation starts a new one that is linked to it.
-         * @description Who: customer, agent.
+         * @description Who: customer, agent (conversation.reply).
          */
         post: operations["send"];
         delete?: never;
@@ -1457,7 +1517,7 @@ export interface paths {
         put?: never;
         /**
          * Send the e-mails of a conversation now that are late, and again the replies whose e-mail has failed.
-         * @description Who: agent.
+         * @description Who: agent (conversation.reply).
          */
         post: operations["send_mail"];
         delete?: never;
@@ -1477,7 +1537,7 @@ export interface paths {
         put?: never;
         /**
          * Undo a merge. Both records are as they were, and keep what was written to them since.
-         * @description Who: agent.
+         * @description Who: agent (contact.edit).
          */
         post: operations["separate_contacts"];
         delete?: never;
@@ -1497,7 +1557,7 @@ export interface paths {
         put?: never;
         /**
          * Set custom attributes of a conversation or a contact. Customers set those that websites may set.
-         * @description Who: customer, agent.
+         * @description Who: customer, agent (conversation.label or contact.edit).
          */
         post: operations["set_attributes"];
         delete?: never;
@@ -1517,7 +1577,7 @@ export interface paths {
         put?: never;
         /**
          * Choose the columns of one's lists.
-         * @description Who: agent.
+         * @description Who: agent (account.use).
          */
         post: operations["set_columns"];
         delete?: never;
@@ -1537,7 +1597,7 @@ export interface paths {
         put?: never;
         /**
          * Set one's own password.
-         * @description Who: agent; administrator for anybody.
+         * @description Who: agent (account.use or agent.manage).
          */
         post: operations["set_password"];
         delete?: never;
@@ -1557,7 +1617,7 @@ export interface paths {
         put?: never;
         /**
          * Set which conversations of a queue come first.
-         * @description Who: agent.
+         * @description Who: agent (conversation.label).
          */
         post: operations["set_priority"];
         delete?: never;
@@ -1577,7 +1637,7 @@ export interface paths {
         put?: never;
         /**
          * Set the status by hand: pending, on hold and snoozed conversations use no slot.
-         * @description Who: agent.
+         * @description Who: agent (conversation.resolve).
          */
         post: operations["set_status"];
         delete?: never;
@@ -1597,7 +1657,7 @@ export interface paths {
         put?: never;
         /**
          * Close or open a queue at once, whatever its business hours are, and tell the customers who wait.
-         * @description Who: supervisor.
+         * @description Who: supervisor (queue.manage).
          */
         post: operations["shut_queue"];
         delete?: never;
@@ -1617,7 +1677,7 @@ export interface paths {
         put?: never;
         /**
          * Sign out of this session, or of all one's sessions. Supervisors also sign out their agents.
-         * @description Who: agent.
+         * @description Who: agent (account.use or agent.supervise).
          */
         post: operations["sign_out"];
         delete?: never;
@@ -1677,7 +1737,7 @@ export interface paths {
         put?: never;
         /**
          * Return when agents accepted conversations, were on a break, on a call or offline.
-         * @description Who: supervisor.
+         * @description Who: supervisor (report.read).
          */
         post: operations["states"];
         delete?: never;
@@ -1697,7 +1757,7 @@ export interface paths {
         put?: never;
         /**
          * Notify this browser while no page is open, until the session ends. A second call replaces the subscription.
-         * @description Who: agent.
+         * @description Who: agent (account.use).
          */
         post: operations["subscribe_push"];
         delete?: never;
@@ -1717,7 +1777,7 @@ export interface paths {
         put?: never;
         /**
          * Find articles that may answer a question.
-         * @description Who: customer, agent.
+         * @description Who: customer, agent (article.read).
          */
         post: operations["suggest"];
         delete?: never;
@@ -1737,7 +1797,7 @@ export interface paths {
         put?: never;
         /**
          * Check whether an inbox accepts a signed token.
-         * @description Who: administrator.
+         * @description Who: administrator (config.edit).
          */
         post: operations["test_identity"];
         delete?: never;
@@ -1757,7 +1817,7 @@ export interface paths {
         put?: never;
         /**
          * Send a test e-mail by the account of an inbox, or without `to` check the mailbox that it reads, and explain what is wrong.
-         * @description Who: administrator.
+         * @description Who: administrator (config.edit).
          */
         post: operations["test_mail"];
         delete?: never;
@@ -1777,7 +1837,7 @@ export interface paths {
         put?: never;
         /**
          * Send a message that is answered by e-mail, or turn a waiting conversation into one. If that has ended, a new one begins. Agents create a ticket from a conversation, or for a customer who has telephoned, for example.
-         * @description Who: customer, agent.
+         * @description Who: customer, agent (conversation.create).
          */
         post: operations["ticket"];
         delete?: never;
@@ -1797,7 +1857,7 @@ export interface paths {
         put?: never;
         /**
          * Send a conversation by e-mail, without notes. The event mail has the result.
-         * @description Who: customer, agent.
+         * @description Who: customer, agent (conversation.reply).
          */
         post: operations["transcript"];
         delete?: never;
@@ -1817,7 +1877,7 @@ export interface paths {
         put?: never;
         /**
          * Move a conversation to another queue, or ask another agent to take it over.
-         * @description Who: agent.
+         * @description Who: agent (conversation.assign).
          */
         post: operations["transfer"];
         delete?: never;
@@ -1837,7 +1897,7 @@ export interface paths {
         put?: never;
         /**
          * Report that one is typing.
-         * @description Who: customer, agent.
+         * @description Who: customer, agent (account.use).
          */
         post: operations["typing"];
         delete?: never;
@@ -1857,7 +1917,7 @@ export interface paths {
         put?: never;
         /**
          * Return a conversation to its queue.
-         * @description Who: agent.
+         * @description Who: agent (conversation.assign).
          */
         post: operations["unassign"];
         delete?: never;
@@ -1877,7 +1937,7 @@ export interface paths {
         put?: never;
         /**
          * Lift a ban.
-         * @description Who: supervisor.
+         * @description Who: supervisor (ban.manage).
          */
         post: operations["unban"];
         delete?: never;
@@ -1897,7 +1957,7 @@ export interface paths {
         put?: never;
         /**
          * Let the customer's messages reopen the conversation again.
-         * @description Who: agent.
+         * @description Who: agent (conversation.resolve).
          */
         post: operations["unmute"];
         delete?: never;
@@ -1917,7 +1977,7 @@ export interface paths {
         put?: never;
         /**
          * Stop notifying this browser.
-         * @description Who: agent.
+         * @description Who: agent (account.use).
          */
         post: operations["unsubscribe_push"];
         delete?: never;
@@ -1937,7 +1997,7 @@ export interface paths {
         put?: never;
         /**
          * Return the current state of a conversation.
-         * @description Who: agent.
+         * @description Who: agent (conversation.read).
          */
         post: operations["view"];
         delete?: never;
@@ -1957,7 +2017,7 @@ export interface paths {
         put?: never;
         /**
          * Report that one has a conversation on the screen. Repeat it every 25 s.
-         * @description Who: agent.
+         * @description Who: agent (account.use).
          */
         post: operations["viewing"];
         delete?: never;
@@ -1977,7 +2037,7 @@ export interface paths {
         put?: never;
         /**
          * Return the saved views that one has, and the columns of one's lists.
-         * @description Who: agent.
+         * @description Who: agent (account.use).
          */
         post: operations["views"];
         delete?: never;
@@ -2010,6 +2070,35 @@ export interface paths {
 export type webhooks = Record<string, never>;
 export interface components {
     schemas: {
+        APIKey: {
+            /** Format: int64 */
+            created_at: number;
+            created_by: components["schemas"]["Named"];
+            id: string;
+            /**
+             * Format: int64
+             * @description left out: never; a use on another node can be 5 minutes late
+             */
+            last_used_at?: number;
+            /** @description of the program, up to 100 characters; agents and customers see it as the author of its messages */
+            name: string;
+            /** @description some of those of the role; default: all of them */
+            permissions?: string[];
+            /** @description the queues whose conversations it can use; default: all */
+            queues?: string[];
+            /** @enum {string} */
+            role: "agent" | "supervisor" | "administrator";
+            /**
+             * Format: int64
+             * @description when it expires, in unix milliseconds; default: never
+             */
+            until?: number;
+        };
+        APIKeysOK: {
+            keys: components["schemas"]["APIKey"][];
+            /** @description all that a key can have */
+            permissions: components["schemas"]["Permission"][];
+        };
         Action: {
             /** @enum {string} */
             do: "add_label" | "remove_label" | "assign" | "set_status" | "transfer" | "set_priority";
@@ -2236,7 +2325,7 @@ export interface components {
             /** @description name of an export */
             file?: string;
             /**
-             * @description rights: agents that were added, or whose login, role, queues, access or account has changed; settings: all else of the configuration; state: an agent accepts conversations, has a break and so on; export: something was saved as a file; observed, take_over: the conversation of another agent was opened or taken; intervention: somebody resolved, transferred or assigned a conversation that was not theirs; removal: something was deleted, restored or erased; display: a link for wall displays was made or ended; content: an article, a shared view or a shared canned response was created, changed or deleted
+             * @description rights: agents that were added, or whose login, role, queues, access or account has changed, and API keys; settings: all else of the configuration; state: an agent accepts conversations, has a break and so on; export: something was saved as a file; observed, take_over: the conversation of another agent was opened or taken; intervention: somebody resolved, transferred or assigned a conversation that was not theirs; removal: something was deleted, restored or erased; display: a link for wall displays was made or ended; content: an article, a shared view or a shared canned response was created, changed or deleted
              * @enum {string}
              */
             kind: "settings" | "rights" | "state" | "export" | "observed" | "take_over" | "intervention" | "removal" | "display" | "content";
@@ -2267,7 +2356,7 @@ export interface components {
             /** @description of the inbox for identity_key and mail; left out for settings */
             id?: string;
             /** @enum {string} */
-            kind: "settings" | "pool" | "queue" | "inbox" | "agent" | "label" | "attribute" | "identity_key" | "mail" | "article" | "view" | "answer";
+            kind: "settings" | "pool" | "queue" | "inbox" | "agent" | "label" | "attribute" | "identity_key" | "mail" | "api_key" | "article" | "view" | "answer";
             name?: string;
         };
         AuditWho: {
@@ -2279,6 +2368,8 @@ export interface components {
              */
             kind: "agent" | "operator" | "system";
             name?: string;
+            /** @description the API key, if a program did it; the kind is then system */
+            program?: components["schemas"]["Named"];
         };
         Availability: {
             /**
@@ -2515,6 +2606,27 @@ export interface components {
             mine: number;
             /** Format: int64 */
             unassigned: number;
+        };
+        CreateAPIKey: {
+            /** @description of the program, up to 100 characters; agents and customers see it as the author of its messages */
+            name: string;
+            /** @description some of those of the role; default: all of them */
+            permissions?: string[];
+            /** @description the queues whose conversations it can use; default: all */
+            queues?: string[];
+            /** @enum {string} */
+            role: "agent" | "supervisor" | "administrator";
+            /**
+             * Format: int64
+             * @description when it expires, in unix milliseconds; default: never
+             */
+            until?: number;
+        };
+        CreateAPIKeyOK: {
+            /** @description key_… */
+            id: string;
+            /** @description pak_…, for the header Authorization: Bearer */
+            token: string;
         };
         Cursor: {
             conv: string;
@@ -3959,6 +4071,8 @@ export interface components {
             /** @enum {string} */
             from: "customer" | "agent" | "system";
             note?: boolean;
+            /** @description the API key, if a program wrote it; from is then system */
+            program?: components["schemas"]["Named"];
             /** @description of a message without text the name of its first file */
             text: string;
             /**
@@ -4375,6 +4489,10 @@ export interface components {
             id: string;
             name: string;
         };
+        OfAPIKey: {
+            /** @description key_… */
+            id: string;
+        };
         OfAnswer: {
             answer: string;
         };
@@ -4443,6 +4561,15 @@ export interface components {
         };
         PeekPush: {
             text: string;
+        };
+        Permission: {
+            name: string;
+            /**
+             * @description the lowest role that has it
+             * @enum {string}
+             */
+            role: "agent" | "supervisor" | "administrator";
+            summary: string;
         };
         Person: {
             id: string;
@@ -4615,7 +4742,7 @@ export interface components {
              */
             expect?: number;
             /** @description agt_… */
-            id: string;
+            id?: string;
             /**
              * Format: int32
              * @description How many conversations the agent holds at once, within the centre’s limit; 0 = none, -1 = as many as the centre allows. 0 to 1000. Default: the centre’s.
@@ -4677,7 +4804,7 @@ export interface components {
              */
             expect?: number;
             /** @description att_… */
-            id: string;
+            id?: string;
             /** @description Name of the attribute for programs: small letters, digits and _, beginning with a letter. It never changes, and no two attributes have the same. Up to 40 characters. */
             key: string;
             /** @description Name of the attribute, as agents read it, and customers in a form before the chat. Up to 200 characters. */
@@ -4766,7 +4893,7 @@ export interface components {
             /** @description Sent once, as soon as the conversation begins, unless the queue has a greeting. Up to 10000 characters. Default: none. */
             greeting?: string;
             /** @description inb_… */
-            id: string;
+            id?: string;
             /**
              * Format: int32
              * @description How many conversations can begin in this inbox on each server of the cluster. 1 to 10000. Default: no limit. A change without this field leaves it as it is.
@@ -4871,7 +4998,7 @@ export interface components {
             /** @description Labels of one group stand together wherever agents choose one. Up to 100 characters. Default: none. */
             group?: string;
             /** @description lbl_… */
-            id: string;
+            id?: string;
             /** @description Name of the label, as agents read it. No two labels have the same. Up to 100 characters. */
             name: string;
             /** @description The page that shows the chat may add and remove the label. Visitors can do so too, so nothing may depend on it. */
@@ -4909,7 +5036,7 @@ export interface components {
              */
             expect?: number;
             /** @description pol_… */
-            id: string;
+            id?: string;
             /** @description Name of the pool. Up to 200 characters. */
             name: string;
         };
@@ -4946,7 +5073,7 @@ export interface components {
             /** @description When the queue is open, by day of the week, with holidays and other exceptions. Outside of these hours customers leave a message. Default: always open. A change without this field leaves it as it is. */
             hours?: components["schemas"]["Hours"];
             /** @description que_… */
-            id: string;
+            id?: string;
             /**
              * Format: int32
              * @description How many conversations of this queue an agent holds at once, within the agent’s own limit. 1 to 1000. Default: no limit.
@@ -4985,7 +5112,7 @@ export interface components {
              */
             offer_ms?: number;
             /** @description Queues of one pool share agents. A queue stays in its pool. */
-            pool: string;
+            pool?: string;
             /**
              * Format: int32
              * @description Which queue comes first for agents who serve several: the one with the lowest number. 1 to 100. Default: 50.
@@ -5304,7 +5431,7 @@ export interface components {
             /** @description with by: only this group; empty: what belongs to none */
             key?: string;
             /** @enum {string} */
-            metric: "volume" | "waiting" | "service_level" | "abandoned" | "first_response" | "handling" | "resolution" | "messages" | "reopened" | "transfers" | "satisfaction" | "deflected";
+            metric: "volume" | "waiting" | "service_level" | "abandoned" | "first_response" | "handling" | "resolution" | "messages" | "reopened" | "transfers" | "satisfaction" | "deflected" | "program_replies";
             /** @description of service_level and satisfaction: name the conversations that are in of and not in count instead */
             missed?: boolean;
             /** @description left out: all queues whose conversations one sees */
@@ -6074,6 +6201,8 @@ export interface components {
             until?: number;
         };
         VersionOK: {
+            /** @description of the pool, queue, inbox, agent, label or attribute */
+            id?: string;
             /** Format: int64 */
             version: number;
         };
@@ -6131,6 +6260,8 @@ export interface components {
             /** @enum {string} */
             kind: "customer" | "agent" | "system";
             name: string;
+            /** @description the API key, if a program acts; the kind is then system, and the id is empty */
+            program?: components["schemas"]["Named"];
         };
         Work: {
             conv: string;
@@ -6150,9 +6281,9 @@ export interface operations {
     accept: {
         parameters: {
             query?: never;
-            header: {
-                /** @description UUIDv7 of this command */
-                "Idempotency-Key": string;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
             };
             path?: never;
             cookie?: never;
@@ -6216,6 +6347,39 @@ export interface operations {
             };
         };
     };
+    api_keys: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Empty"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["APIKeysOK"];
+                };
+            };
+            /** @description An error with a code of the one table. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     articles: {
         parameters: {
             query?: never;
@@ -6252,9 +6416,9 @@ export interface operations {
     assign: {
         parameters: {
             query?: never;
-            header: {
-                /** @description UUIDv7 of this command */
-                "Idempotency-Key": string;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
             };
             path?: never;
             cookie?: never;
@@ -6321,9 +6485,9 @@ export interface operations {
     ban: {
         parameters: {
             query?: never;
-            header: {
-                /** @description UUIDv7 of this command */
-                "Idempotency-Key": string;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
             };
             path?: never;
             cookie?: never;
@@ -6486,12 +6650,48 @@ export interface operations {
             };
         };
     };
+    create_api_key: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["CreateAPIKey"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CreateAPIKeyOK"];
+                };
+            };
+            /** @description An error with a code of the one table. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     decline: {
         parameters: {
             query?: never;
-            header: {
-                /** @description UUIDv7 of this command */
-                "Idempotency-Key": string;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
             };
             path?: never;
             cookie?: never;
@@ -6525,9 +6725,9 @@ export interface operations {
     delete: {
         parameters: {
             query?: never;
-            header: {
-                /** @description UUIDv7 of this command */
-                "Idempotency-Key": string;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
             };
             path?: never;
             cookie?: never;
@@ -6561,9 +6761,9 @@ export interface operations {
     delete_answer: {
         parameters: {
             query?: never;
-            header: {
-                /** @description UUIDv7 of this command */
-                "Idempotency-Key": string;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
             };
             path?: never;
             cookie?: never;
@@ -6597,9 +6797,9 @@ export interface operations {
     delete_article: {
         parameters: {
             query?: never;
-            header: {
-                /** @description UUIDv7 of this command */
-                "Idempotency-Key": string;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
             };
             path?: never;
             cookie?: never;
@@ -6633,9 +6833,9 @@ export interface operations {
     delete_message: {
         parameters: {
             query?: never;
-            header: {
-                /** @description UUIDv7 of this command */
-                "Idempotency-Key": string;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
             };
             path?: never;
             cookie?: never;
@@ -6669,9 +6869,9 @@ export interface operations {
     delete_view: {
         parameters: {
             query?: never;
-            header: {
-                /** @description UUIDv7 of this command */
-                "Idempotency-Key": string;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
             };
             path?: never;
             cookie?: never;
@@ -6771,9 +6971,9 @@ export interface operations {
     edit_contact: {
         parameters: {
             query?: never;
-            header: {
-                /** @description UUIDv7 of this command */
-                "Idempotency-Key": string;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
             };
             path?: never;
             cookie?: never;
@@ -6807,9 +7007,9 @@ export interface operations {
     end: {
         parameters: {
             query?: never;
-            header: {
-                /** @description UUIDv7 of this command */
-                "Idempotency-Key": string;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
             };
             path?: never;
             cookie?: never;
@@ -6843,9 +7043,9 @@ export interface operations {
     end_display: {
         parameters: {
             query?: never;
-            header: {
-                /** @description UUIDv7 of this command */
-                "Idempotency-Key": string;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
             };
             path?: never;
             cookie?: never;
@@ -6879,9 +7079,9 @@ export interface operations {
     erase: {
         parameters: {
             query?: never;
-            header: {
-                /** @description UUIDv7 of this command */
-                "Idempotency-Key": string;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
             };
             path?: never;
             cookie?: never;
@@ -6982,9 +7182,9 @@ export interface operations {
     exported: {
         parameters: {
             query?: never;
-            header: {
-                /** @description UUIDv7 of this command */
-                "Idempotency-Key": string;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
             };
             path?: never;
             cookie?: never;
@@ -7123,9 +7323,9 @@ export interface operations {
     give_email: {
         parameters: {
             query?: never;
-            header: {
-                /** @description UUIDv7 of this command */
-                "Idempotency-Key": string;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
             };
             path?: never;
             cookie?: never;
@@ -7192,9 +7392,9 @@ export interface operations {
     import_answers: {
         parameters: {
             query?: never;
-            header: {
-                /** @description UUIDv7 of this command */
-                "Idempotency-Key": string;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
             };
             path?: never;
             cookie?: never;
@@ -7260,9 +7460,9 @@ export interface operations {
     invite: {
         parameters: {
             query?: never;
-            header: {
-                /** @description UUIDv7 of this command */
-                "Idempotency-Key": string;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
             };
             path?: never;
             cookie?: never;
@@ -7296,9 +7496,9 @@ export interface operations {
     issue_link: {
         parameters: {
             query?: never;
-            header: {
-                /** @description UUIDv7 of this command */
-                "Idempotency-Key": string;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
             };
             path?: never;
             cookie?: never;
@@ -7332,9 +7532,9 @@ export interface operations {
     label: {
         parameters: {
             query?: never;
-            header: {
-                /** @description UUIDv7 of this command */
-                "Idempotency-Key": string;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
             };
             path?: never;
             cookie?: never;
@@ -7368,9 +7568,9 @@ export interface operations {
     leave: {
         parameters: {
             query?: never;
-            header: {
-                /** @description UUIDv7 of this command */
-                "Idempotency-Key": string;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
             };
             path?: never;
             cookie?: never;
@@ -7437,9 +7637,9 @@ export interface operations {
     live: {
         parameters: {
             query?: never;
-            header: {
-                /** @description UUIDv7 of this command */
-                "Idempotency-Key": string;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
             };
             path?: never;
             cookie?: never;
@@ -7539,9 +7739,9 @@ export interface operations {
     make_display: {
         parameters: {
             query?: never;
-            header: {
-                /** @description UUIDv7 of this command */
-                "Idempotency-Key": string;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
             };
             path?: never;
             cookie?: never;
@@ -7608,9 +7808,9 @@ export interface operations {
     merge_contacts: {
         parameters: {
             query?: never;
-            header: {
-                /** @description UUIDv7 of this command */
-                "Idempotency-Key": string;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
             };
             path?: never;
             cookie?: never;
@@ -7644,9 +7844,9 @@ export interface operations {
     mute: {
         parameters: {
             query?: never;
-            header: {
-                /** @description UUIDv7 of this command */
-                "Idempotency-Key": string;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
             };
             path?: never;
             cookie?: never;
@@ -7680,9 +7880,9 @@ export interface operations {
     note: {
         parameters: {
             query?: never;
-            header: {
-                /** @description UUIDv7 of this command */
-                "Idempotency-Key": string;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
             };
             path?: never;
             cookie?: never;
@@ -7749,9 +7949,9 @@ export interface operations {
     pick: {
         parameters: {
             query?: never;
-            header: {
-                /** @description UUIDv7 of this command */
-                "Idempotency-Key": string;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
             };
             path?: never;
             cookie?: never;
@@ -7818,9 +8018,9 @@ export interface operations {
     presence: {
         parameters: {
             query?: never;
-            header: {
-                /** @description UUIDv7 of this command */
-                "Idempotency-Key": string;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
             };
             path?: never;
             cookie?: never;
@@ -7920,9 +8120,9 @@ export interface operations {
     put_agent: {
         parameters: {
             query?: never;
-            header: {
-                /** @description UUIDv7 of this command */
-                "Idempotency-Key": string;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
             };
             path?: never;
             cookie?: never;
@@ -7956,9 +8156,9 @@ export interface operations {
     put_answer: {
         parameters: {
             query?: never;
-            header: {
-                /** @description UUIDv7 of this command */
-                "Idempotency-Key": string;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
             };
             path?: never;
             cookie?: never;
@@ -7992,9 +8192,9 @@ export interface operations {
     put_article: {
         parameters: {
             query?: never;
-            header: {
-                /** @description UUIDv7 of this command */
-                "Idempotency-Key": string;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
             };
             path?: never;
             cookie?: never;
@@ -8028,9 +8228,9 @@ export interface operations {
     put_attribute: {
         parameters: {
             query?: never;
-            header: {
-                /** @description UUIDv7 of this command */
-                "Idempotency-Key": string;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
             };
             path?: never;
             cookie?: never;
@@ -8064,9 +8264,9 @@ export interface operations {
     put_identity_key: {
         parameters: {
             query?: never;
-            header: {
-                /** @description UUIDv7 of this command */
-                "Idempotency-Key": string;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
             };
             path?: never;
             cookie?: never;
@@ -8100,9 +8300,9 @@ export interface operations {
     put_inbox: {
         parameters: {
             query?: never;
-            header: {
-                /** @description UUIDv7 of this command */
-                "Idempotency-Key": string;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
             };
             path?: never;
             cookie?: never;
@@ -8136,9 +8336,9 @@ export interface operations {
     put_label: {
         parameters: {
             query?: never;
-            header: {
-                /** @description UUIDv7 of this command */
-                "Idempotency-Key": string;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
             };
             path?: never;
             cookie?: never;
@@ -8172,9 +8372,9 @@ export interface operations {
     put_mail: {
         parameters: {
             query?: never;
-            header: {
-                /** @description UUIDv7 of this command */
-                "Idempotency-Key": string;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
             };
             path?: never;
             cookie?: never;
@@ -8208,9 +8408,9 @@ export interface operations {
     put_member: {
         parameters: {
             query?: never;
-            header: {
-                /** @description UUIDv7 of this command */
-                "Idempotency-Key": string;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
             };
             path?: never;
             cookie?: never;
@@ -8244,9 +8444,9 @@ export interface operations {
     put_pool: {
         parameters: {
             query?: never;
-            header: {
-                /** @description UUIDv7 of this command */
-                "Idempotency-Key": string;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
             };
             path?: never;
             cookie?: never;
@@ -8280,9 +8480,9 @@ export interface operations {
     put_queue: {
         parameters: {
             query?: never;
-            header: {
-                /** @description UUIDv7 of this command */
-                "Idempotency-Key": string;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
             };
             path?: never;
             cookie?: never;
@@ -8316,9 +8516,9 @@ export interface operations {
     put_settings: {
         parameters: {
             query?: never;
-            header: {
-                /** @description UUIDv7 of this command */
-                "Idempotency-Key": string;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
             };
             path?: never;
             cookie?: never;
@@ -8352,9 +8552,9 @@ export interface operations {
     put_view: {
         parameters: {
             query?: never;
-            header: {
-                /** @description UUIDv7 of this command */
-                "Idempotency-Key": string;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
             };
             path?: never;
             cookie?: never;
@@ -8388,9 +8588,9 @@ export interface operations {
     rate: {
         parameters: {
             query?: never;
-            header: {
-                /** @description UUIDv7 of this command */
-                "Idempotency-Key": string;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
             };
             path?: never;
             cookie?: never;
@@ -8424,9 +8624,9 @@ export interface operations {
     read_mention: {
         parameters: {
             query?: never;
-            header: {
-                /** @description UUIDv7 of this command */
-                "Idempotency-Key": string;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
             };
             path?: never;
             cookie?: never;
@@ -8493,9 +8693,9 @@ export interface operations {
     reopen: {
         parameters: {
             query?: never;
-            header: {
-                /** @description UUIDv7 of this command */
-                "Idempotency-Key": string;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
             };
             path?: never;
             cookie?: never;
@@ -8562,9 +8762,9 @@ export interface operations {
     resolve: {
         parameters: {
             query?: never;
-            header: {
-                /** @description UUIDv7 of this command */
-                "Idempotency-Key": string;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
             };
             path?: never;
             cookie?: never;
@@ -8598,9 +8798,9 @@ export interface operations {
     restore: {
         parameters: {
             query?: never;
-            header: {
-                /** @description UUIDv7 of this command */
-                "Idempotency-Key": string;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
             };
             path?: never;
             cookie?: never;
@@ -8608,6 +8808,42 @@ export interface operations {
         requestBody: {
             content: {
                 "application/json": components["schemas"]["OfConv"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Empty"];
+                };
+            };
+            /** @description An error with a code of the one table. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    revoke_api_key: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["OfAPIKey"];
             };
         };
         responses: {
@@ -8667,9 +8903,9 @@ export interface operations {
     send: {
         parameters: {
             query?: never;
-            header: {
-                /** @description UUIDv7 of this command */
-                "Idempotency-Key": string;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
             };
             path?: never;
             cookie?: never;
@@ -8703,9 +8939,9 @@ export interface operations {
     send_mail: {
         parameters: {
             query?: never;
-            header: {
-                /** @description UUIDv7 of this command */
-                "Idempotency-Key": string;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
             };
             path?: never;
             cookie?: never;
@@ -8739,9 +8975,9 @@ export interface operations {
     separate_contacts: {
         parameters: {
             query?: never;
-            header: {
-                /** @description UUIDv7 of this command */
-                "Idempotency-Key": string;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
             };
             path?: never;
             cookie?: never;
@@ -8775,9 +9011,9 @@ export interface operations {
     set_attributes: {
         parameters: {
             query?: never;
-            header: {
-                /** @description UUIDv7 of this command */
-                "Idempotency-Key": string;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
             };
             path?: never;
             cookie?: never;
@@ -8811,9 +9047,9 @@ export interface operations {
     set_columns: {
         parameters: {
             query?: never;
-            header: {
-                /** @description UUIDv7 of this command */
-                "Idempotency-Key": string;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
             };
             path?: never;
             cookie?: never;
@@ -8847,9 +9083,9 @@ export interface operations {
     set_password: {
         parameters: {
             query?: never;
-            header: {
-                /** @description UUIDv7 of this command */
-                "Idempotency-Key": string;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
             };
             path?: never;
             cookie?: never;
@@ -8883,9 +9119,9 @@ export interface operations {
     set_priority: {
         parameters: {
             query?: never;
-            header: {
-                /** @description UUIDv7 of this command */
-                "Idempotency-Key": string;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
             };
             path?: never;
             cookie?: never;
@@ -8919,9 +9155,9 @@ export interface operations {
     set_status: {
         parameters: {
             query?: never;
-            header: {
-                /** @description UUIDv7 of this command */
-                "Idempotency-Key": string;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
             };
             path?: never;
             cookie?: never;
@@ -8955,9 +9191,9 @@ export interface operations {
     shut_queue: {
         parameters: {
             query?: never;
-            header: {
-                /** @description UUIDv7 of this command */
-                "Idempotency-Key": string;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
             };
             path?: never;
             cookie?: never;
@@ -8991,9 +9227,9 @@ export interface operations {
     sign_out: {
         parameters: {
             query?: never;
-            header: {
-                /** @description UUIDv7 of this command */
-                "Idempotency-Key": string;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
             };
             path?: never;
             cookie?: never;
@@ -9060,9 +9296,9 @@ export interface operations {
     start: {
         parameters: {
             query?: never;
-            header: {
-                /** @description UUIDv7 of this command */
-                "Idempotency-Key": string;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
             };
             path?: never;
             cookie?: never;
@@ -9129,9 +9365,9 @@ export interface operations {
     subscribe_push: {
         parameters: {
             query?: never;
-            header: {
-                /** @description UUIDv7 of this command */
-                "Idempotency-Key": string;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
             };
             path?: never;
             cookie?: never;
@@ -9264,9 +9500,9 @@ export interface operations {
     ticket: {
         parameters: {
             query?: never;
-            header: {
-                /** @description UUIDv7 of this command */
-                "Idempotency-Key": string;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
             };
             path?: never;
             cookie?: never;
@@ -9300,9 +9536,9 @@ export interface operations {
     transcript: {
         parameters: {
             query?: never;
-            header: {
-                /** @description UUIDv7 of this command */
-                "Idempotency-Key": string;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
             };
             path?: never;
             cookie?: never;
@@ -9336,9 +9572,9 @@ export interface operations {
     transfer: {
         parameters: {
             query?: never;
-            header: {
-                /** @description UUIDv7 of this command */
-                "Idempotency-Key": string;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
             };
             path?: never;
             cookie?: never;
@@ -9405,9 +9641,9 @@ export interface operations {
     unassign: {
         parameters: {
             query?: never;
-            header: {
-                /** @description UUIDv7 of this command */
-                "Idempotency-Key": string;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
             };
             path?: never;
             cookie?: never;
@@ -9441,9 +9677,9 @@ export interface operations {
     unban: {
         parameters: {
             query?: never;
-            header: {
-                /** @description UUIDv7 of this command */
-                "Idempotency-Key": string;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
             };
             path?: never;
             cookie?: never;
@@ -9477,9 +9713,9 @@ export interface operations {
     unmute: {
         parameters: {
             query?: never;
-            header: {
-                /** @description UUIDv7 of this command */
-                "Idempotency-Key": string;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
             };
             path?: never;
             cookie?: never;
@@ -9513,9 +9749,9 @@ export interface operations {
     unsubscribe_push: {
         parameters: {
             query?: never;
-            header: {
-                /** @description UUIDv7 of this command */
-                "Idempotency-Key": string;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
             };
             path?: never;
             cookie?: never;

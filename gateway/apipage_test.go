@@ -1,0 +1,56 @@
+package gateway_test
+
+import (
+	"context"
+	"net/http/httptest"
+	"os"
+	"os/exec"
+	"strings"
+	"testing"
+	"time"
+
+	"parley/actors/actornode"
+	"parley/engine/centre"
+	"parley/engine/id"
+	"parley/gateway/gatewaytest"
+	"parley/gateway/protocol"
+)
+
+// The commands of docs/api.md, as they stand there, lead from a centre that has only its administrator to an answered ticket.
+func TestTheCallsOfTheAPIPage(t *testing.T) {
+	if testing.Short() {
+		t.Skip("it starts processes")
+	}
+	t.Parallel()
+	page, err := os.ReadFile("../docs/api.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	_, calls, _ := strings.Cut(string(page), "Without a browser")
+	calls, _, _ = strings.Cut(calls, "## What a key can do")
+	script := "set -euo pipefail\n"
+	for line := range strings.Lines(calls) {
+		if code, ok := strings.CutPrefix(line, "    "); ok {
+			script += code
+		}
+	}
+	script += `curl -s "$URL/api/v1/view" -H "$AUTH" -d '{"conv":"'"$CONV"'"}' >&2`
+
+	n := gatewaytest.Start(t, gatewaytest.Options{Seed: func(context.Context, *actornode.Node) error { return nil }})
+	n.Put(&centre.Agent{Id: gatewaytest.Adam.Bytes(), Name: "Adam", Login: "adam", Role: centre.Role_ADMINISTRATOR})
+	r := newRigOn(t, n)
+	link := must[protocol.LinkOK](t, r.call("Bearer "+n.Token(gatewaytest.Adam, 0, time.Hour), "issue_link", protocol.IssueLink{Agent: id.Format(id.Agent, gatewaytest.Adam)}))
+	server := httptest.NewServer(r.gateway)
+	defer server.Close()
+
+	var view strings.Builder
+	shell := exec.CommandContext(t.Context(), "bash", "-c", script)
+	shell.Env, shell.Stderr = []string{"PATH=" + os.Getenv("PATH"), "URL=" + server.URL, "LINK=" + link.Link}, &view
+	if out, err := shell.Output(); err != nil {
+		t.Fatalf("%v; the test needs curl and jq\n%s%s", err, out, &view)
+	}
+	row := must[protocol.RowOK](t, answer{status: 200, body: []byte(view.String())}).Row
+	if row.Kind != "ticket" || row.Status != "resolved" || row.Last == nil || row.Last.Text != "Your parcel arrives on Monday." {
+		t.Errorf("the ticket is %s", &view)
+	}
+}

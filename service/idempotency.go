@@ -1,0 +1,56 @@
+package service
+
+import (
+	"crypto/sha256"
+	"time"
+	"unicode/utf8"
+
+	"parley/engine/id"
+	"parley/gateway/protocol"
+)
+
+const (
+	keyLife    = 24 * time.Hour  // how long the key of a command is remembered
+	keyAhead   = 5 * time.Minute // how far the clock of a client may be ahead of the server's
+	maxKeyText = 255             // characters
+)
+
+// ParseKey returns the key of a command for any text. A UUIDv7 is its own key, and the empty text gives the zero ID.
+// Errors: invalid for a text that is too long.
+func ParseKey(text string) (id.ID, *protocol.Error) {
+	if utf8.RuneCountInString(text) > maxKeyText {
+		return id.ID{}, invalid("key").With("limit", maxKeyText).Say("An idempotency key has at most %d characters.", maxKeyText)
+	}
+	if key, err := protocol.ParseKey(text); err == nil {
+		return key, nil
+	}
+	return hashedKey([]byte(text)), nil
+}
+
+// hashedKey returns a key that has no time: a UUID of version 8.
+func hashedKey(of []byte) id.ID {
+	sum := sha256.Sum256(of)
+	key := id.FromBytes(sum[:len(id.ID{})])
+	key[6], key[8] = key[6]&0x0f|0x80, key[8]&0x3f|0x80
+	return key
+}
+
+// checkKey refuses a missing key, and a UUIDv7 whose first use may have been forgotten.
+func (x *Exec) checkKey() *protocol.Error {
+	now := x.Now()
+	switch made := x.Key.Time(); {
+	case x.Key.IsZero():
+		return protocol.NewError(protocol.KeyMissing)
+	case x.Key[6]>>4 != 7:
+	case made.Before(now.Add(-keyLife)):
+		return protocol.NewError(protocol.KeyTooOld).With("now", now.UnixMilli())
+	case made.After(now.Add(keyAhead)):
+		return protocol.NewError(protocol.KeyInFuture).With("now", now.UnixMilli())
+	}
+	return nil
+}
+
+// derive returns an identifier that is the same for each repetition of the command, and differs between callers.
+func (x *Exec) derive(purpose string) id.ID {
+	return x.Backend.Derive(purpose, append(x.Caller.ID.Bytes(), x.Key[:]...))
+}

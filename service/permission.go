@@ -1,0 +1,142 @@
+package service
+
+import (
+	"slices"
+
+	"parley/gateway/protocol"
+)
+
+// Permission allows a group of commands. A role is a fixed set of permissions, and an API key has those of its role or some of them.
+// The entity decides whether a command is allowed on a particular object, such as a conversation in another queue.
+type Permission struct {
+	Name    string
+	Role    Role // the lowest role that has it
+	Summary string
+	// Personal is set if the permission concerns the account of a person, so that no program has it.
+	Personal bool
+}
+
+// Permissions are all permissions, in the order of the reference pages.
+var Permissions []*Permission
+
+func permission(p Permission) *Permission {
+	Permissions = append(Permissions, &p)
+	return &p
+}
+
+// The permissions. Their names are stored in API keys and never change.
+var (
+	conversationRead    = permission(Permission{Name: "conversation.read", Role: Agent, Summary: "Read, list and search conversations, and download their files."})
+	conversationCreate  = permission(Permission{Name: "conversation.create", Role: Agent, Summary: "Create tickets."})
+	conversationReply   = permission(Permission{Name: "conversation.reply", Role: Agent, Summary: "Write to customers, and send transcripts."})
+	conversationNote    = permission(Permission{Name: "conversation.note", Role: Agent, Summary: "Write internal notes."})
+	conversationLabel   = permission(Permission{Name: "conversation.label", Role: Agent, Summary: "Set the labels, attributes and priority of conversations."})
+	conversationAssign  = permission(Permission{Name: "conversation.assign", Role: Agent, Summary: "Assign and transfer conversations, and invite agents."})
+	conversationResolve = permission(Permission{Name: "conversation.resolve", Role: Agent, Summary: "Resolve, reopen, park and mute conversations."})
+	conversationDelete  = permission(Permission{Name: "conversation.delete", Role: Supervisor, Summary: "Delete and restore conversations."})
+	conversationErase   = permission(Permission{Name: "conversation.erase", Role: Supervisor, Summary: "Erase conversations for good."})
+	messageDelete       = permission(Permission{Name: "message.delete", Role: Agent, Summary: "Delete one's own messages; with the role supervisor, any message."})
+	contactRead         = permission(Permission{Name: "contact.read", Role: Agent, Summary: "Read and search customers."})
+	contactEdit         = permission(Permission{Name: "contact.edit", Role: Agent, Summary: "Change, label and merge customers."})
+	contactBan          = permission(Permission{Name: "contact.ban", Role: Agent, Summary: "Ban customers."})
+	contactExport       = permission(Permission{Name: "contact.export", Role: Supervisor, Summary: "Export what is stored about a customer."})
+	contactErase        = permission(Permission{Name: "contact.erase", Role: Supervisor, Summary: "Erase customers for good."})
+	banManage           = permission(Permission{Name: "ban.manage", Role: Supervisor, Summary: "List and lift bans."})
+	responseRead        = permission(Permission{Name: "canned_response.read", Role: Agent, Summary: "Search canned responses."})
+	responseEdit        = permission(Permission{Name: "canned_response.edit", Role: Agent, Summary: "Change one's own canned responses; with a higher role, shared ones."})
+	articleRead         = permission(Permission{Name: "article.read", Role: Agent, Summary: "Search the knowledge base."})
+	articleEdit         = permission(Permission{Name: "article.edit", Role: Supervisor, Summary: "Create, change and delete articles."})
+	reportRead          = permission(Permission{Name: "report.read", Role: Supervisor, Summary: "Read reports and the states of agents."})
+	queueManage         = permission(Permission{Name: "queue.manage", Role: Supervisor, Summary: "Change queues and their members, and see the state of their mailboxes."})
+	agentSupervise      = permission(Permission{Name: "agent.supervise", Role: Supervisor, Summary: "Set the presence of agents, report their calls, and sign them out."})
+	agentManage         = permission(Permission{Name: "agent.manage", Role: Administrator, Summary: "Create and change agents, their passwords and sign-in links. This gives access to any account."})
+	configRead          = permission(Permission{Name: "config.read", Role: Agent, Summary: "Read the configuration."})
+	configEdit          = permission(Permission{Name: "config.edit", Role: Administrator, Summary: "Change settings, pools, inboxes, e-mail accounts, labels and attributes."})
+	auditRead           = permission(Permission{Name: "audit.read", Role: Administrator, Summary: "Read the audit log."})
+	apiKeyManage        = permission(Permission{Name: "api_key.manage", Role: Administrator, Summary: "Create, list and revoke API keys."})
+	accountUse          = permission(Permission{Name: "account.use", Role: Agent, Personal: true, Summary: "Work in the console: one's own offers, presence, views and password."})
+	displayManage       = permission(Permission{Name: "display.manage", Role: Supervisor, Personal: true, Summary: "Create and end one's own links for wall displays."})
+)
+
+// findPermission returns a permission by its name, or nil if there is none.
+func findPermission(name string) *Permission {
+	if i := slices.IndexFunc(Permissions, func(p *Permission) bool { return p.Name == name }); i >= 0 {
+		return Permissions[i]
+	}
+	return nil
+}
+
+// can reports whether an agent or a program has a permission. Nobody has the permission nil.
+func (c *Caller) can(p *Permission) bool {
+	if p == nil || c.Role < p.Role {
+		return false
+	}
+	return c.Key == nil || !p.Personal && (len(c.Key.Permissions) == 0 || slices.Contains(c.Key.Permissions, p.Name))
+}
+
+// needs returns the refusal of an agent or a program that lacks a permission. Customers have no permissions and pass: the table and
+// the entities decide what they may do.
+func (c *Caller) needs(p *Permission) *protocol.Error {
+	if c.Role == Customer || c.can(p) {
+		return nil
+	}
+	return c.lacks(p)
+}
+
+// lacks returns the error that names a missing permission.
+func (c *Caller) lacks(p *Permission) *protocol.Error {
+	err := protocol.NewError(protocol.Forbidden).With("permission", p.Name)
+	switch {
+	case c.Key == nil:
+		return err
+	case p.Personal:
+		return err.Say("This command needs the permission %s, which only people have. An API key cannot use it.", p.Name)
+	}
+	return err.Say("This API key lacks the permission %s.", p.Name)
+}
+
+// MayDownload returns the refusal of a caller who may not download the files of conversations.
+func (c *Caller) MayDownload() *protocol.Error { return c.needs(conversationRead) }
+
+// MayUpload returns the refusal of a caller who may write neither messages nor notes.
+func (c *Caller) MayUpload() *protocol.Error {
+	if c.can(conversationNote) {
+		return nil
+	}
+	return c.needs(conversationReply)
+}
+
+// Check returns the refusal of a caller who may not use the command at all.
+func (c *Command) Check(who *Caller) *protocol.Error {
+	switch {
+	case who.Role == Customer && c.Customers, who.can(c.Needs), who.can(c.Or):
+		return nil
+	case who.Role < Agent || c.Needs == nil:
+		return protocol.NewError(protocol.Forbidden)
+	case who.Key != nil && c.Needs.Personal && c.Or != nil:
+		return who.lacks(c.Or)
+	}
+	return who.lacks(c.Needs)
+}
+
+// May reports whether a person of a role may use the command.
+func (c *Command) May(r Role) bool { return c.Check(&Caller{Role: r}) == nil }
+
+// Access describes who may use a command, for the reference pages: the lowest roles, and the permissions.
+func Access(c *Command) string {
+	var text string
+	if c.Customers {
+		text = Customer.String()
+	}
+	if c.Needs == nil {
+		return text
+	}
+	if c.Customers {
+		text += ", "
+	}
+	text += c.Needs.Role.String() + " (" + c.Needs.Name
+	if c.Or != nil {
+		text += " or " + c.Or.Name
+	}
+	return text + ")"
+}

@@ -1,0 +1,52 @@
+package service_test
+
+import (
+	"flag"
+	"fmt"
+	"os"
+	"strings"
+	"testing"
+
+	"parley/service"
+)
+
+var update = flag.Bool("update", false, "rewrite the table of permissions in docs/api.md")
+
+// The table of permissions in docs/api.md is that of the code, and each permission allows a command.
+func TestPermissionsOfThePage(t *testing.T) {
+	const page, begin, end = "../docs/api.md", "<!-- permissions -->\n", "<!-- /permissions -->"
+	table := "| Permission | Role | Allows | Commands |\n|---|---|---|---|\n"
+	for _, p := range service.Permissions {
+		var commands []string
+		for _, c := range service.Table {
+			if c.Needs == p || c.Or == p {
+				commands = append(commands, "`"+c.Name+"`")
+			}
+		}
+		if len(commands) == 0 {
+			t.Errorf("%s allows no command", p.Name)
+		}
+		role := p.Role.String()
+		if p.Personal {
+			role += ", people only"
+		}
+		table += fmt.Sprintf("| `%s` | %s | %s | %s |\n", p.Name, role, p.Summary, strings.Join(commands, ", "))
+	}
+	text, err := os.ReadFile(page)
+	if err != nil {
+		t.Fatal(err)
+	}
+	before, rest, _ := strings.Cut(string(text), begin)
+	present, after, found := strings.Cut(rest, end)
+	switch {
+	case !found:
+		t.Fatalf("no table of permissions in %s", page)
+	case present == table:
+	case !*update:
+		t.Errorf("%s differs from the permissions in the code; make gen rewrites it", page)
+	default:
+		if err := os.WriteFile(page, []byte(before+begin+table+end+after), 0o644); err != nil {
+			t.Fatal(err)
+		}
+	}
+}
