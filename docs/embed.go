@@ -3,7 +3,7 @@ package docs
 
 import "embed"
 
-// Files are the Markdown pages, named as in the repository.
+// Files are the Markdown pages and their diagrams, named as in the repository.
 //
-//go:embed *.md
+//go:embed *.md pictures/*.svg
 var Files embed.FS

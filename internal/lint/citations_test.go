@@ -28,6 +28,22 @@ func TestCitedRulesAreWritten(t *testing.T) {
 	}
 }
 
+// Whoever reads "(I3)" in a test or a DESIGN file finds it in docs/architecture.md.
+func TestCitedInvariantsAreWritten(t *testing.T) {
+	all := texts(t)
+	invariant := regexp.MustCompile(`\bI[1-9][0-9]?\b`)
+	for name, text := range all {
+		if !strings.HasSuffix(name, ".go") && !strings.HasSuffix(name, ".md") {
+			continue
+		}
+		for _, cited := range invariant.FindAllString(text, -1) {
+			if !strings.Contains(all["docs/architecture.md"], "\n| "+cited+" |") {
+				t.Errorf("%s: %s is not in docs/architecture.md", name, cited)
+			}
+		}
+	}
+}
+
 // Every transition has a test that is named after it: TestT14ReturnToTheSameAgent.
 func TestTransitionsHaveTests(t *testing.T) {
 	tested := map[string]bool{}

@@ -22,10 +22,11 @@ const index = "index"
 
 // Help is the rendered documentation; it never changes after New.
 type Help struct {
-	groups []group
-	pages  map[string]*page
-	style  []byte
-	tag    string // strong ETag of everything: pages change with the binary only
+	groups   []group
+	pages    map[string]*page
+	pictures map[string][]byte // SVG, by path
+	style    []byte
+	tag      string // strong ETag of everything: pages change with the binary only
 }
 
 type group struct {
@@ -35,9 +36,9 @@ type group struct {
 
 // New renders every .md file of files. style is the sheet of the pages' look; it is served beside them.
 //
-// Errors: a page that does not parse, a page without a title, a link between pages that leads nowhere: all of them, joined.
+// Errors: a page that does not parse, a page without a title, a link between pages that leads nowhere, a missing picture: all of them, joined.
 func New(files fs.FS, style []byte) (*Help, error) {
-	h := &Help{pages: map[string]*page{}, style: style}
+	h := &Help{pages: map[string]*page{}, pictures: map[string][]byte{}, style: style}
 	names, err := fs.Glob(files, "*.md")
 	if err != nil {
 		return nil, fmt.Errorf("help: list pages: %w", err)
@@ -57,6 +58,12 @@ func New(files fs.FS, style []byte) (*Help, error) {
 			continue
 		}
 		h.pages[p.Name] = p
+		for _, picture := range p.pictures {
+			if h.pictures[picture], err = fs.ReadFile(files, picture); err != nil {
+				faults = append(faults, fmt.Errorf("help: picture of %s: %w", name, err))
+			}
+			sum.Write(h.pictures[picture])
+		}
 	}
 	h.tag = `"` + hex.EncodeToString(sum.Sum(nil)[:12]) + `"`
 	faults = append(faults, h.arrange()...)
@@ -104,7 +111,7 @@ func (h *Help) check() (faults []error) {
 	return faults
 }
 
-// ServeHTTP answers /help, /help/NAME, /help/search?q= and /help/help.css. Policies are the gateway's, as for all pages.
+// ServeHTTP answers /help, /help/NAME, /help/search?q=, /help/help.css and the pictures. Policies are the gateway's, as for all pages.
 func (h *Help) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	name := strings.Trim(strings.TrimPrefix(path.Clean(r.URL.Path), "/help"), "/")
 	head := w.Header()
@@ -122,6 +129,11 @@ func (h *Help) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	if name == "help.css" {
 		head.Set("Content-Type", "text/css; charset=utf-8")
 		_, _ = w.Write(h.style) // the reader is gone, there is nobody to tell
+		return
+	}
+	if picture := h.pictures[name]; picture != nil {
+		head.Set("Content-Type", "image/svg+xml")
+		_, _ = w.Write(picture)
 		return
 	}
 	if name == "" {

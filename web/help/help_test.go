@@ -48,6 +48,8 @@ func TestPages(t *testing.T) {
 		{"where one is", "/help/operations", 200, `aria-current="page"`},
 		{"contents", "/help/operations", 200, `<a href="#the-data-folder">`},
 		{"tables scroll by key", "/help/configuration", 200, `tabindex="0"><table>`},
+		{"a page with a picture", "/help/architecture", 200, `<img src="../help/pictures/architecture.svg"`},
+		{"the picture", "/help/pictures/architecture.svg", 200, "<svg"},
 		{"none", "/help/nothing", 404, "no such page"},
 		{"not out of the folder", "/help/../../etc/passwd", 404, "no such page"},
 		{"the sheet", "/help/help.css", 200, "prefers-color-scheme: dark) { :root {"},
@@ -92,6 +94,7 @@ func TestFaults(t *testing.T) {
 	for _, tc := range []struct{ name, text, want string }{
 		{"no page", "# A\n[x](gone.md)", "gone.md, which is not there"},
 		{"no anchor", "# A\n[x](#gone)", "a.md#gone"},
+		{"no picture", "# A\n![x](gone.svg)", "picture of a.md"},
 		{"no title", "text", "has no title"},
 	} {
 		t.Run(tc.name, func(t *testing.T) {

@@ -10,5 +10,5 @@ var shelf = []struct {
 	{"Your site", []string{"install", "page-api", "api"}},
 	{"Your people", []string{"agents", "supervisors", "administration", "privacy"}},
 	{"Running it", []string{"operations", "cluster", "configuration", "troubleshooting"}},
-	{"Reference", []string{"rules", "benchmarks"}},
+	{"Reference", []string{"rules", "architecture", "benchmarks"}},
 }

@@ -23,6 +23,7 @@ type page struct {
 	texts    []passage
 	anchors  map[string]bool
 	links    []link
+	pictures []string // paths below docs/
 }
 
 // Href is the page's address.
@@ -57,6 +58,9 @@ func render(name string, source []byte) (*page, error) {
 			return ast.WalkSkipChildren, nil
 		case *ast.Link:
 			p.link(n)
+		case *ast.Image:
+			p.pictures = append(p.pictures, string(n.Destination))
+			n.Destination = append([]byte("/help/"), n.Destination...)
 		case *ast.Text:
 			current.text = append(append(current.text, n.Value(source)...), ' ')
 		case *ast.CodeBlock, *ast.FencedCodeBlock:
