@@ -2,19 +2,20 @@ package actors
 
 import (
 	"context"
+	"errors"
 	"time"
 
-	"parley/cluster/feed"
 	"parley/engine/entity"
 	"parley/engine/event"
 	"parley/engine/id"
 )
 
 // Handler executes effects outside the engine, such as calls of a service. The kind of an effect's target selects it.
+// DESIGN.md, "Sending something outside", says what it is for.
 type Handler struct {
 	Kind    id.Kind              // a kind that no entity has
 	Command func() event.Message // an empty command
-	Retry   feed.Retry
+	Retry   RetryPolicy
 
 	// Do executes an effect on the node that leads its source. A *entity.Refusal is a final answer; after any other error the effect
 	// is repeated. Source and seq identify the effect, because it may be executed again after a change of the leader.
@@ -27,3 +28,22 @@ type Handler struct {
 	// attempt fails, the time stays as it is. It must not block. nil = effects always wait for their time.
 	Hurried func(e entity.Send)
 }
+
+// RetryPolicy determines how a failed effect is repeated.
+type RetryPolicy struct {
+	Timeout  time.Duration // timeout of one call
+	First    time.Duration // delay after the first failure; it doubles after each further one
+	Most     time.Duration // longest delay
+	Deadline time.Duration // after failing for this time, the effect is parked until an operator retries it
+}
+
+// Validate returns an error if a duration is missing or inconsistent with another.
+func (r RetryPolicy) Validate() error {
+	if r.Timeout <= 0 || r.First <= 0 || r.Most < r.First || r.Deadline <= 0 {
+		return errors.New("actors: Retry: Timeout, First and Deadline must be positive, and Most must not be less than First")
+	}
+	return nil
+}
+
+// Backoff returns the delay after the given number of failures.
+func (r RetryPolicy) Backoff(fails int) time.Duration { return min(r.Most, r.First<<min(fails-1, 20)) }

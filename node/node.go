@@ -212,7 +212,7 @@ func (n *Node) openCore(store *journal.Store, registry prometheus.Registerer) (e
 		},
 		Indexes: &core.Indexes{
 			Dir: filepath.Join(n.conf.Data, journal.IndexName), FS: o.FS, Log: fmt.Sprintf("%s %v", store.NodeID(), store.Lineage()),
-			Lag: n.furthestLag, Deliveries: o.Deliveries,
+			Lag: n.furthestLag,
 		},
 	})
 	if err != nil {

@@ -10,7 +10,6 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"parley/channel/mail/send"
-	"parley/cluster/feed"
 	"parley/cluster/journal"
 	"parley/config"
 	"parley/engine/entities"
@@ -31,10 +30,9 @@ type Options struct {
 	Clustered bool
 	Join      []string
 
-	Version       string          // of the program
-	NewestVersion int             // the newest cluster version that the program supports; 0: entity.Version
-	Types         []entity.Type   // nil: entities.Types
-	Deliveries    []feed.Delivery // consumers of the feed beside the indexes
+	Version       string        // of the program
+	NewestVersion int           // the newest cluster version that the program supports; 0: entity.Version
+	Types         []entity.Type // nil: entities.Types
 
 	Now    func() time.Time
 	Rand   io.Reader // safe for use from several goroutines

@@ -15,7 +15,6 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"parley/actors"
-	"parley/cluster/feed"
 	"parley/engine/bans"
 	"parley/engine/entity"
 	"parley/engine/erasures"
@@ -41,7 +40,7 @@ func (x *Eraser) receiptHandler() actors.Handler {
 			}
 			return nil, nil
 		},
-		Retry: feed.Retry{Timeout: time.Minute, First: 500 * time.Millisecond, Most: 5 * time.Second, Deadline: 10 * 365 * 24 * time.Hour},
+		Retry: actors.RetryPolicy{Timeout: time.Minute, First: 500 * time.Millisecond, Most: 5 * time.Second, Deadline: 10 * 365 * 24 * time.Hour},
 	}
 }
 

@@ -9,7 +9,6 @@ import (
 	"parley/actors"
 	"parley/actors/actornode"
 	"parley/actors/entityactor"
-	"parley/cluster/feed"
 	"parley/cluster/journal"
 	"parley/engine/bans"
 	"parley/engine/entity"
@@ -23,7 +22,7 @@ import (
 func (x *Eraser) redactHandler() actors.Handler {
 	return actors.Handler{
 		Kind: id.Erasure, Command: func() event.Message { return &entity.Erase{} }, Do: x.redactEvents,
-		Retry: feed.Retry{Timeout: time.Minute, First: 250 * time.Millisecond, Most: 5 * time.Minute, Deadline: 30 * 24 * time.Hour},
+		Retry: actors.RetryPolicy{Timeout: time.Minute, First: 250 * time.Millisecond, Most: 5 * time.Minute, Deadline: 30 * 24 * time.Hour},
 	}
 }
 

@@ -11,7 +11,6 @@ import (
 
 	"parley/actors"
 	"parley/actors/actornode"
-	"parley/cluster/feed"
 	"parley/engine/entity"
 	"parley/engine/event"
 	"parley/engine/id"
@@ -60,7 +59,7 @@ func TestEffectsOnAHandlerOutsideTheEngine(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		s := &service{}
 		handler := actors.Handler{Kind: id.Inbox, Command: func() event.Message { return &textMessage{} }, Do: s.do, Delayed: s.delayed,
-			Retry: feed.Retry{Timeout: time.Second, First: time.Second, Most: 4 * time.Second, Deadline: 10 * time.Second}}
+			Retry: actors.RetryPolicy{Timeout: time.Second, First: time.Second, Most: 4 * time.Second, Deadline: 10 * time.Second}}
 		r := newRig(t, func(o *actornode.Options) { o.Handlers = []actors.Handler{handler} })
 		defer r.stop()
 		source := id.Ref{Kind: id.Contact, ID: named("source")}
@@ -93,7 +92,7 @@ func TestANewEffectHurriesThoseThatWait(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		s, hurried := &service{}, make(chan entity.Send, 10)
 		handler := actors.Handler{Kind: id.Inbox, Command: func() event.Message { return &textMessage{} }, Do: s.do, Delayed: s.delayed, Hurried: func(e entity.Send) { hurried <- e },
-			Retry: feed.Retry{Timeout: time.Second, First: time.Minute, Most: time.Hour, Deadline: time.Hour}}
+			Retry: actors.RetryPolicy{Timeout: time.Second, First: time.Minute, Most: time.Hour, Deadline: time.Hour}}
 		r := newRig(t, func(o *actornode.Options) { o.Handlers = []actors.Handler{handler} })
 		defer r.stop()
 		send := func(source, target string) {
@@ -114,7 +113,7 @@ func TestANewEffectHurriesThoseThatWait(t *testing.T) {
 }
 
 func TestHandlersAreChecked(t *testing.T) {
-	retry := feed.Retry{Timeout: 1, First: 1, Most: 1, Deadline: 1}
+	retry := actors.RetryPolicy{Timeout: 1, First: 1, Most: 1, Deadline: 1}
 	tests := []struct {
 		name string
 		list []actors.Handler
@@ -123,7 +122,7 @@ func TestHandlersAreChecked(t *testing.T) {
 		{"one", []actors.Handler{{Kind: id.Inbox, Retry: retry}}, true},
 		{"kind of an entity", []actors.Handler{{Kind: id.Contact, Retry: retry}}, false},
 		{"one kind twice", []actors.Handler{{Kind: id.Inbox, Retry: retry}, {Kind: id.Inbox, Retry: retry}}, false},
-		{"no deadline", []actors.Handler{{Kind: id.Inbox, Retry: feed.Retry{Timeout: 1, First: 1, Most: 1}}}, false},
+		{"no deadline", []actors.Handler{{Kind: id.Inbox, Retry: actors.RetryPolicy{Timeout: 1, First: 1, Most: 1}}}, false},
 	}
 	for _, tt := range tests {
 		o := actornode.Options{Types: fakeKinds(), Now: time.Now, Rand: randtest.New(7), Handlers: tt.list}

@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"parley/actors"
-	"parley/cluster/feed"
 	"parley/engine/entity"
 	"parley/engine/event"
 	"parley/engine/id"
@@ -18,7 +17,7 @@ import (
 func TestEffectsEndWithTheLease(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var began, ended, answers atomic.Int32
-		to := &actors.Handler{Retry: feed.Retry{Timeout: time.Hour}, Do: func(ctx context.Context, _ id.Ref, _ uint64, _ entity.Send) (event.Message, error) {
+		to := &actors.Handler{Retry: actors.RetryPolicy{Timeout: time.Hour}, Do: func(ctx context.Context, _ id.Ref, _ uint64, _ entity.Send) (event.Message, error) {
 			began.Add(1)
 			<-ctx.Done()
 			ended.Add(1)

@@ -7,7 +7,6 @@ import (
 
 	"parley/actors"
 	"parley/actors/entityactor"
-	"parley/cluster/feed"
 	"parley/cluster/journal"
 	"parley/engine/entity"
 	"parley/engine/event"
@@ -21,7 +20,7 @@ const (
 
 // entityRetry determines how an effect on an entity is repeated. Only internal errors, quarantine and a reused key count towards
 // the deadline, because an entity does not recover from them by itself.
-var entityRetry = feed.Retry{Timeout: 5 * time.Second, First: 50 * time.Millisecond, Most: 5 * time.Second, Deadline: time.Minute}
+var entityRetry = actors.RetryPolicy{Timeout: 5 * time.Second, First: 50 * time.Millisecond, Most: 5 * time.Second, Deadline: time.Minute}
 
 // outbox sends the effects of a shard's entities after they are committed. It repeats each effect until the target has answered,
 // and passes the answer to the source. Effects of one entity to the same target about the same subject are sent one after the
@@ -206,7 +205,7 @@ func (o *outbox) answer(x *effect, a actors.Answer) {
 }
 
 // again sends an effect again after a delay. An attempt that was hurried leaves the schedule as it is.
-func (o *outbox) again(x *effect, retry feed.Retry) {
+func (o *outbox) again(x *effect, retry actors.RetryPolicy) {
 	o.s.lease.host.Metrics.retries.Inc()
 	x.waits = true
 	if !x.due.IsZero() {

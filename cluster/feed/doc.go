@@ -1,4 +1,3 @@
-// Package feed passes the events of the log to consumers. An Index maintains its own store on every node that holds a shard. A
-// Delivery sends events to something outside the cluster, from the shard's leader. docs/development.md explains how to add a
-// consumer.
+// Package feed passes the events of the log to consumers. Each consumer is an Index, which maintains its own store on every node
+// that holds a shard. docs/development.md explains how to add one.
 package feed

@@ -1,7 +1,6 @@
 package feed
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -27,11 +26,9 @@ type Log interface {
 	Changes(shard uint16, behind uint64, limit int, kinds ...id.Kind) ([]journal.FeedEntry, uint64, error)
 	View(shard uint16) (*journal.View, error)
 	Events(shard uint16, e id.Ref, fromSeq uint64, limit int) ([]journal.Event, error)
-	ShardRows(shard uint16, sub journal.Sub, prefix []byte) ([]journal.Row, error)
 	OnChange(func(shard uint16))
 
 	Term(shard uint16) uint64
-	ReadIndex(shard uint16, term uint64, done func(error))
 	Propose(journal.Proposal) error
 }
 
@@ -54,7 +51,7 @@ type Options struct {
 // Version is the cluster version from which shards have a feed.
 const Version = 3
 
-// Errors of AddIndex and AddDelivery.
+// Errors of AddIndex.
 var (
 	ErrNameTaken = errors.New("feed: another consumer has that name")
 	ErrName      = errors.New("feed: a consumer's name is 1 to 32 lower-case letters, digits and hyphens")
@@ -64,25 +61,14 @@ var validName = regexp.MustCompile(`^[a-z][a-z0-9-]{0,31}$`)
 
 // Feed runs the consumers of one node.
 type Feed struct {
-	opts       Options
-	indexes    []*indexRunner
-	deliveries []*deliveryRunner
-	trimmer    trimmer
-	cancel     context.CancelFunc
-	done       sync.WaitGroup
+	opts    Options
+	indexes []*indexRunner
+	trimmer trimmer
+	cancel  context.CancelFunc
+	done    sync.WaitGroup
 }
 
-// consumer is implemented by both kinds of runners.
-type consumer interface {
-	name() string
-	todo() *shardSet
-	loop(context.Context)
-	// position returns the log index up to which the consumer does not need any changes. The result is 0 if this is not known yet,
-	// and needsNothing for a shard that the consumer has not started to follow.
-	position(shard uint16) uint64
-	status() Consumer
-}
-
+// needsNothing is the position of an index in a shard that it has not started to follow.
 const needsNothing = math.MaxUint64
 
 // New returns a feed without consumers. It follows the log from Start on.
@@ -113,34 +99,14 @@ func (f *Feed) AddIndex(i Index) error {
 	return nil
 }
 
-// AddDelivery adds a delivery consumer. It must be called before Start. Errors: ErrNameTaken, ErrName, and those of
-// Retry.Validate.
-func (f *Feed) AddDelivery(d Delivery) error {
-	if err := cmp.Or(f.mayAdd(d.Name()), d.Retry().Validate()); err != nil {
-		return err
-	}
-	f.deliveries = append(f.deliveries, newDeliveryRunner(f, d))
-	return nil
-}
-
 func (f *Feed) mayAdd(name string) error {
 	if !validName.MatchString(name) {
 		return fmt.Errorf("%w: %q", ErrName, name)
 	}
-	if slices.ContainsFunc(f.consumers(), func(c consumer) bool { return c.name() == name }) {
+	if slices.ContainsFunc(f.indexes, func(r *indexRunner) bool { return r.name() == name }) {
 		return fmt.Errorf("%w: %s", ErrNameTaken, name)
 	}
 	return nil
-}
-
-func (f *Feed) consumers() (all []consumer) {
-	for _, r := range f.indexes {
-		all = append(all, r)
-	}
-	for _, r := range f.deliveries {
-		all = append(all, r)
-	}
-	return all
 }
 
 // Start runs the consumers that were added. It must be called after the log has started.
@@ -150,8 +116,8 @@ func (f *Feed) Start() {
 	}
 	ctx, cancel := context.WithCancel(context.Background())
 	f.cancel = cancel
-	for _, c := range f.consumers() {
-		f.done.Go(func() { c.loop(ctx) })
+	for _, r := range f.indexes {
+		f.done.Go(func() { r.loop(ctx) })
 	}
 	f.done.Go(func() { f.trimmer.loop(ctx) })
 	f.opts.Log.OnChange(f.changed)
@@ -202,9 +168,6 @@ func (f *Feed) Close() {
 // changed is called while the log is applied, so it only records the shard.
 func (f *Feed) changed(shard uint16) {
 	for _, r := range f.indexes {
-		r.shards.add(shard)
-	}
-	for _, r := range f.deliveries {
 		r.shards.add(shard)
 	}
 	if f.opts.Log.Feed(shard).Floor == 0 {
@@ -274,25 +237,4 @@ func (f *Feed) withPinned(shard uint16, do func(Pinned) error) (uint64, error) {
 // Entities returns the entities of a kind.
 func (p pinned) Entities(kind id.Kind) iter.Seq2[Entity, error] {
 	return p.View.Entities(kind, p.headSeq)
-}
-
-// errNotWritten is returned for a batch that was not written to the log. The batch has to be proposed again.
-var errNotWritten = errors.New("feed: a batch was not written")
-
-// propose writes a batch of the shard's own entity and waits until it is applied.
-func (f *Feed) propose(ctx context.Context, b *journal.Batch) error {
-	b.Entity = id.Ref{Kind: id.Shard}
-	ended := make(chan journal.Result, 1)
-	if err := f.opts.Log.Propose(journal.Proposal{Batch: b, Done: func(r journal.Result) { ended <- r }}); err != nil {
-		return err
-	}
-	select {
-	case <-ctx.Done():
-		return ctx.Err()
-	case r := <-ended:
-		if r.Outcome != journal.Applied {
-			return errNotWritten
-		}
-		return nil
-	}
 }

@@ -61,8 +61,7 @@ func newIndexRunner(f *Feed, i Index) *indexRunner {
 	return r
 }
 
-func (r *indexRunner) name() string    { return r.index.Name() }
-func (r *indexRunner) todo() *shardSet { return r.shards }
+func (r *indexRunner) name() string { return r.index.Name() }
 
 func (r *indexRunner) loop(ctx context.Context) {
 	timer := time.NewTimer(0)
@@ -238,6 +237,7 @@ func (r *indexRunner) reset(shard uint16, at *indexed, feed journal.Feed, now ti
 	return now, err // there may have been further changes in the meantime
 }
 
+// position returns the log index up to which the index needs no changes: 0 if this is not known yet, or needsNothing.
 func (r *indexRunner) position(shard uint16) uint64 {
 	r.mu.Lock()
 	defer r.mu.Unlock()

@@ -202,15 +202,11 @@ func TestNamesOfConsumers(t *testing.T) {
 	}{
 		{"list", nil},
 		{"words", ErrNameTaken},
-		{"post", ErrNameTaken},
 		{"", ErrName},
 		{"Mail", ErrName},
 		{"a name", ErrName},
 	}
 	bubble(t, with(newWords(t)), func(r *rig) {
-		if err := r.f.AddDelivery(&recordingDelivery{t: t}); err != nil {
-			t.Fatal(err)
-		}
 		for _, tt := range tests {
 			if err := r.f.AddIndex(named{newWords(t), tt.name}); !errors.Is(err, tt.want) {
 				t.Errorf("%q: %v, want %v", tt.name, err, tt.want)
@@ -265,12 +261,7 @@ func TestFeedIsTrimmed(t *testing.T) {
 }
 
 func TestMetricsOfConsumers(t *testing.T) {
-	bubble(t, func(r *rig) {
-		with(newWords(t))(r)
-		if err := r.f.AddDelivery(&recordingDelivery{t: t}); err != nil {
-			t.Fatal(err)
-		}
-	}, func(r *rig) {
+	bubble(t, with(newWords(t)), func(r *rig) {
 		reg := prometheus.NewRegistry()
 		reg.MustRegister(collector{r.f})
 		families, err := reg.Gather()
@@ -281,7 +272,7 @@ func TestMetricsOfConsumers(t *testing.T) {
 		for _, f := range families {
 			got[f.GetName()] = len(f.GetMetric())
 		}
-		if want := map[string]int{"parley_feed_lag_entries": 2, "parley_feed_parked": 1}; !maps.Equal(got, want) {
+		if want := map[string]int{"parley_feed_lag_entries": 1}; !maps.Equal(got, want) {
 			t.Errorf("metrics %v, want %v", got, want)
 		}
 	})

@@ -1,9 +1,6 @@
 package feed
 
 import (
-	"context"
-	"errors"
-	"fmt"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -201,66 +198,4 @@ func (w *textIndex) done() []string {
 	ops := w.ops
 	w.ops = nil
 	return ops
-}
-
-// recordingDelivery is a delivery consumer that keeps what it delivered, and fails for some entities.
-type recordingDelivery struct {
-	t     testing.TB
-	mu    sync.Mutex
-	sent  []string
-	begun int
-	down  map[id.Ref]bool
-	tries int  // of failed deliveries
-	slow  bool // each call lasts until it is cancelled
-}
-
-func (p *recordingDelivery) Name() string { return "post" }
-
-func (p *recordingDelivery) Kinds() []id.Kind { return nil }
-
-func (p *recordingDelivery) Retry() Retry {
-	return Retry{Timeout: 10 * time.Second, First: time.Second, Most: 8 * time.Second, Deadline: time.Minute}
-}
-
-func (p *recordingDelivery) Begin(_ context.Context, shard uint16, _ Pinned) error {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	if shard == shard7 {
-		p.begun++
-	}
-	return nil
-}
-
-var errDown = errors.New("nobody answers")
-
-func (p *recordingDelivery) Deliver(ctx context.Context, e id.Ref, events []journal.Event) error {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	if p.slow {
-		<-ctx.Done()
-		return ctx.Err()
-	}
-	if p.down[e] {
-		p.tries++
-		return errDown
-	}
-	for _, ev := range events {
-		p.sent = append(p.sent, fmt.Sprintf("%d %s", e.ID[15], text(p.t, ev)))
-	}
-	return nil
-}
-
-func (p *recordingDelivery) set(e id.Ref, down bool) {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	p.down = map[id.Ref]bool{e: down}
-}
-
-// delivered returns what was delivered since the last call.
-func (p *recordingDelivery) delivered() []string {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	sent := p.sent
-	p.sent = nil
-	return sent
 }

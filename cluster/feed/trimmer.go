@@ -86,8 +86,8 @@ func (t *trimmer) raiseFloor(shard uint16) {
 func (t *trimmer) floor(shard uint16, feed journal.Feed) uint64 {
 	least := feed.Applied - min(feed.Applied, maxKept)
 	floor := feed.Applied - min(feed.Applied, keepEntries+t.f.opts.Lag(shard))
-	for _, c := range t.f.consumers() {
-		floor = min(floor, c.position(shard))
+	for _, r := range t.f.indexes {
+		floor = min(floor, r.position(shard))
 	}
 	return max(least, floor)
 }

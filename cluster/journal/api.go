@@ -12,10 +12,9 @@ type Sub uint8
 
 // Sub-ranges in which entities may store rows. The numbers are part of the disk format.
 const (
-	SubRows       Sub = 0x10 // rows of entities: a head row (empty rest), and one row per waiting conversation, reservation or object
-	SubSessions   Sub = 0x11 // rows that are read when a shard opens: connected sessions, agents' push subscriptions
-	SubDeliveries Sub = 0x13 // of the shard: cursors of delivery consumers, and what could not be delivered
-	SubNumbers    Sub = 0x12 // number -> conversation, for the whole shard (kind byte and id are the conversation's)
+	SubRows     Sub = 0x10 // rows of entities: a head row (empty rest), and one row per waiting conversation, reservation or object
+	SubSessions Sub = 0x11 // rows that are read when a shard opens: connected sessions, agents' push subscriptions
+	SubNumbers  Sub = 0x12 // number -> conversation, for the whole shard (kind byte and id are the conversation's)
 )
 
 // Row is a row to write or delete. Its key consists of sub, the kind and id of the entity, and Rest.

@@ -3,7 +3,6 @@ package journal
 import (
 	"encoding/binary"
 	"errors"
-	"strconv"
 
 	"github.com/cockroachdb/pebble/v2"
 
@@ -49,22 +48,6 @@ func (s *Store) ScanRows(shard uint16, kind id.Kind, fn func(e id.Ref, r Row) bo
 		}
 		return fn(e, Row{Sub: SubRows, Rest: append([]byte(nil), rest[16:]...), Value: value}), nil
 	}))
-}
-
-// ShardRows returns the rows of the shard's own entity whose Rest begins with the prefix, in key order.
-func (s *Store) ShardRows(shard uint16, sub Sub, prefix []byte) ([]Row, error) {
-	c, err := s.scan(shard)
-	if err != nil {
-		return nil, err
-	}
-	var out []Row
-	from := rowKey(shard, id.Ref{Kind: id.Shard}, sub, prefix)
-	err = c.close(c.each(from, from, func(rest, v []byte) (bool, error) {
-		value, err := readPlain("a row of shard "+strconv.Itoa(int(shard)), v)
-		out = append(out, Row{Sub: sub, Rest: append(append([]byte(nil), prefix...), rest...), Value: value})
-		return true, err
-	}))
-	return out, err
 }
 
 // scanSub reads all rows of one sub-range. Their keys must start with the entity, and their values must be plain.

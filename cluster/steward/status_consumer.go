@@ -32,9 +32,9 @@ func (s *Status) textConsumers(w io.Writer) error {
 		return nil
 	}
 	t := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
-	fmt.Fprintln(t, "\nCONSUMER\tNODE\tBEHIND\tPARKED\tERROR")
+	fmt.Fprintln(t, "\nCONSUMER\tNODE\tBEHIND\tERROR")
 	for _, c := range s.Consumers {
-		fmt.Fprintf(t, "%s\t%s\t%d\t%d\t%s\n", c.Name, c.Node, c.Behind, c.Parked, cmp.Or(c.Error, "-"))
+		fmt.Fprintf(t, "%s\t%s\t%d\t%s\n", c.Name, c.Node, c.Behind, cmp.Or(c.Error, "-"))
 	}
 	return t.Flush()
 }

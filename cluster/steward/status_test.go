@@ -116,13 +116,13 @@ func TestStatusOfTwoNodesOutOfSight(t *testing.T) {
 
 func TestStatusOfConsumers(t *testing.T) {
 	reports := []steward.Report{
-		{Node: nodeID(2), Consumers: []feed.Consumer{{Name: "mail", Kind: "delivery", Parked: 3}, {Name: "list", Kind: "index"}}},
+		{Node: nodeID(2), Consumers: []feed.Consumer{{Name: "search", Kind: "index", Behind: 3}, {Name: "list", Kind: "index"}}},
 		{Node: nodeID(1), Consumers: []feed.Consumer{{Name: "list", Kind: "index", Behind: 120, Error: "no room"}}},
 	}
 	s := steward.Combine(three(), reports, statusNow)
 	got, err := json.Marshal(s.Consumers)
 	const want = `[{"name":"list","kind":"index","behind":120,"error":"no room","node":"a"},{"name":"list","kind":"index","behind":0,"node":"b"},` +
-		`{"name":"mail","kind":"delivery","behind":0,"parked":3,"node":"b"}]`
+		`{"name":"search","kind":"index","behind":3,"node":"b"}]`
 	if err != nil || string(got) != want {
 		t.Errorf("%v\ngot  %s\nwant %s", err, got, want)
 	}
@@ -131,10 +131,10 @@ func TestStatusOfConsumers(t *testing.T) {
 		t.Fatal(err)
 	}
 	const table = `
-CONSUMER  NODE  BEHIND  PARKED  ERROR
-list      a     120     0       no room
-list      b     0       0       -
-mail      b     0       3       -
+CONSUMER  NODE  BEHIND  ERROR
+list      a     120     no room
+list      b     0       -
+search    b     3       -
 `
 	if !strings.HasSuffix(text.String(), table) {
 		t.Errorf("got\n%s\nwant at its end\n%s", text.String(), table)

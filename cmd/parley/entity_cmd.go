@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"io"
 	"net/http"
-	"strconv"
 	"strings"
 	"text/tabwriter"
 	"time"
@@ -20,7 +19,7 @@ type entityCmd struct {
 	Show        entityShowCmd    `cmd:"" help:"Show the state of an entity: shard, leader, last events without their text, and unfinished effects."`
 	Quarantined quarantinedCmd   `cmd:"" help:"List entities that accept no commands because an error occurred in them, on all nodes."`
 	Release     entityReleaseCmd `cmd:"" name:"release-quarantine" help:"Release an entity from quarantine."`
-	Retry       entityRetryCmd   `cmd:"" help:"Retry a parked effect of an entity, or its parked deliveries."`
+	Retry       entityRetryCmd   `cmd:"" help:"Retry a parked effect of an entity."`
 }
 
 // entitySelector is how a command names an entity.
@@ -70,18 +69,13 @@ func (c *entityReleaseCmd) Run(ctx context.Context, s streams) error {
 // entityRetryCmd is `parley entity retry`.
 type entityRetryCmd struct {
 	entitySelector
-	What   string `arg:"" name:"effect" help:"Number of the effect, or name of the consumer whose deliveries are parked, as parley entity show lists them."`
+	Effect uint64 `arg:"" name:"effect" help:"Number of the effect, as parley entity show lists it."`
 	DryRun bool   `name:"dry-run" help:"Show what would be done, without doing it."`
 }
 
 // Run sends the request.
 func (c *entityRetryCmd) Run(ctx context.Context, s streams) error {
-	o := admin.EntityRequest{DryRun: c.DryRun}
-	var err error
-	if o.Effect, err = strconv.ParseUint(c.What, 10, 64); err != nil {
-		o.Consumer = c.What
-	}
-	return c.run(ctx, s, "/entity/retry", o)
+	return c.run(ctx, s, "/entity/retry", admin.EntityRequest{Effect: c.Effect, DryRun: c.DryRun})
 }
 
 // quarantinedCmd is `parley entity quarantined`.
@@ -155,12 +149,6 @@ func printEntity(w io.Writer, e *admin.EntityResponse) error {
 	}
 	for _, p := range e.Effects {
 		fmt.Fprintf(t, "%d\t%s\t%s\t%s\t%d\t%s\n", p.Seq, p.Kind, p.Target, p.State, p.Tries, cmp.Or(p.Why, "-"))
-	}
-	if len(e.Deliveries) > 0 {
-		fmt.Fprintln(t, "\nCONSUMER\tFROM EVENT\tSINCE\tSTATE\tTRIES\tWHY")
-	}
-	for _, h := range e.Deliveries {
-		fmt.Fprintf(t, "%s\t%d\t%s\t%s\t%d\t%s\n", h.Consumer, h.Seq, stamp(h.Since), h.State, h.Tries, cmp.Or(h.Why, "-"))
 	}
 	if len(e.Events) > 0 {
 		fmt.Fprintln(t, "\nEVENT\tAT\tKIND\tBY")

@@ -11,7 +11,6 @@ import (
 	"strings"
 	"time"
 
-	"parley/cluster/feed"
 	"parley/config"
 	"parley/engine/entities"
 	"parley/engine/entity"
@@ -101,12 +100,10 @@ func writeJSON(w io.Writer, v any) error {
 	return e.Encode(v)
 }
 
-// What tests replace to simulate another release: the newest cluster version that this program supports, its entities, and further consumers of
-// the feed.
+// What tests replace to simulate another release: the newest cluster version that this program supports, and its entities.
 var (
 	newestVersion = entity.Version
 	entityTypes   = entities.Types
-	deliveries    = func(config.Config) []feed.Delivery { return nil }
 )
 
 // nodeOptions returns the options of a node in this process, without its listeners. Its log is written to stderr.
@@ -117,7 +114,7 @@ func nodeOptions(conf config.Config, stderr io.Writer) (node.Options, error) {
 	}
 	slog.SetDefault(log)
 	return node.Options{
-		Config: conf, Version: version, NewestVersion: newestVersion, Types: entityTypes(), Deliveries: deliveries(conf),
+		Config: conf, Version: version, NewestVersion: newestVersion, Types: entityTypes(),
 		Now: wallClock, Rand: rand.Reader, Logger: log, Exit: func() { os.Exit(1) },
 	}, nil
 }

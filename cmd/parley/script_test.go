@@ -30,7 +30,6 @@ func TestMain(m *testing.M) {
 		"parley":            parley,
 		"parley-next":       func() { next(); parley() },
 		"parley-previous":   func() { newestVersion = 2; parley() },
-		"parley-post":       func() { withPost(); parley() },
 		"parley-hour-ahead": func() { clock.mu.ahead = time.Hour; parley() }, // of the machine's clock
 	})
 }

@@ -75,7 +75,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.consumer }} on {{ $labels.instance }} is {{ $value }} log entries behind"
-          description: Lists are incomplete and deliveries late until it has caught up.
+          description: Lists, search and reports are incomplete until it has caught up.
       - alert: ParleyCertificateEnds
         expr: parley_link_certificate_ends_seconds - time() < 14 * 86400
         labels: {severity: warning}

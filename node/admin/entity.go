@@ -14,7 +14,6 @@ import (
 	"time"
 
 	"parley/actors"
-	"parley/cluster/feed"
 	"parley/engine/answers"
 	"parley/engine/articles"
 	"parley/engine/bans"
@@ -42,11 +41,10 @@ var named = []id.Kind{id.Conversation, id.Agent, id.Queue, id.Contact, id.Identi
 
 // EntityRequest is the body of POST /entity and of the pages below it.
 type EntityRequest struct {
-	Kind     string `json:"kind"`
-	ID       string `json:"id"`                 // as clients know it, 32 hex digits, a conversation's number, an agent's login, a queue's name
-	Effect   uint64 `json:"effect,omitempty"`   // of retry
-	Consumer string `json:"consumer,omitempty"` // of retry, instead of an effect: the consumer whose deliveries are parked
-	DryRun   bool   `json:"dry_run,omitempty"`
+	Kind   string `json:"kind"`
+	ID     string `json:"id"`               // as clients know it, 32 hex digits, a conversation's number, an agent's login, a queue's name
+	Effect uint64 `json:"effect,omitempty"` // of retry
+	DryRun bool   `json:"dry_run,omitempty"`
 }
 
 // EntityResponse is the answer to an EntityRequest.
@@ -56,7 +54,6 @@ type EntityResponse struct {
 	Status string `json:"status,omitempty"` // as its kind names it; empty while it is quarantined
 	Done   string `json:"done,omitempty"`   // what was done, or would be
 
-	Deliveries []feed.Held `json:"deliveries,omitempty"` // that failed, by consumer
 }
 
 // QuarantinedEntity is an entity in quarantine.
@@ -77,7 +74,6 @@ type QuarantinedList struct {
 // entityPages adds the pages that show entities to operators, and release them from quarantine.
 func (s *Server) entityPages() map[string]http.HandlerFunc {
 	if s.opts.Cluster != nil {
-		s.opts.Cluster.Requests.Answer(questionDeliveries, s.answerDeliveries)
 		s.opts.Cluster.Requests.Answer(questionQuarantined, func(id.ID, []byte) ([]byte, error) { return json.Marshal(s.quarantinedHere()) })
 	}
 	page := func(do func(context.Context, EntityRequest, id.Ref) (EntityResponse, error)) http.HandlerFunc {
@@ -182,9 +178,6 @@ func (s *Server) showEntity(ctx context.Context, r id.Ref) (e EntityResponse, er
 		return e, err
 	}
 	e.Leader = s.leaderName(e.Shard)
-	if d, err := s.deliveries(ctx, deliveriesRequest{Shard: e.Shard, Entity: r}); err == nil { // a leader with an older version does not answer this
-		e.Deliveries = d.Held
-	}
 	if e.Quarantine == nil && e.Closed == "" {
 		e.Status = s.statusOf(ctx, r)
 	}
@@ -258,9 +251,6 @@ func (s *Server) retryEffect(ctx context.Context, o EntityRequest, r id.Ref) (En
 	if err != nil {
 		return e, err
 	}
-	if o.Consumer != "" {
-		return s.retryDeliveries(ctx, e, o, r)
-	}
 	i := slices.IndexFunc(e.Effects, func(p actors.PendingEffect) bool { return p.Seq == o.Effect })
 	switch {
 	case i < 0:
@@ -276,26 +266,6 @@ func (s *Server) retryEffect(ctx context.Context, o EntityRequest, r id.Ref) (En
 		err = fmt.Errorf("%w: effect %d of %s cannot be sent: %s", errNothingToDo, o.Effect, e.Entity, cmp.Or(e.Effects[i].Why, "it is no longer parked"))
 	}
 	e.Done = fmt.Sprintf("effect %d is sent to %s again", o.Effect, e.Effects[i].Target)
-	return e, err
-}
-
-// retryDeliveries releases the parked deliveries of an entity.
-func (s *Server) retryDeliveries(ctx context.Context, e EntityResponse, o EntityRequest, r id.Ref) (EntityResponse, error) {
-	i := slices.IndexFunc(e.Deliveries, func(h feed.Held) bool { return h.Consumer == o.Consumer })
-	switch {
-	case i < 0:
-		return e, fmt.Errorf("%w: %s has no failed deliveries of the consumer %q. parley entity show %s %s lists failed deliveries and effects", errNothingToDo, e.Entity, o.Consumer, o.Kind, o.ID)
-	case e.Deliveries[i].State != "parked":
-		return e, fmt.Errorf("%w: the deliveries of %s by %s are not parked: parley repeats them; they have failed %d times so far", errNothingToDo, e.Entity, o.Consumer, e.Deliveries[i].Tries)
-	case o.DryRun:
-		e.Done = fmt.Sprintf("%s would again deliver its events from %d on", o.Consumer, e.Deliveries[i].Seq)
-		return e, nil
-	}
-	d, err := s.deliveries(ctx, deliveriesRequest{Shard: e.Shard, Entity: r, Release: o.Consumer})
-	if err == nil && !d.Released {
-		err = fmt.Errorf("%w: the deliveries of %s by %s are no longer parked", errNothingToDo, e.Entity, o.Consumer)
-	}
-	e.Done = fmt.Sprintf("%s delivers its events from %d on again", o.Consumer, e.Deliveries[i].Seq)
 	return e, err
 }
 

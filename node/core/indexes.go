@@ -27,8 +27,7 @@ type Indexes struct {
 	FS  vfs.FS // nil: the machine's file system. With any other, the search index is kept in memory
 	Log string // names the log that the indexes are derived from; indexes of another log are rebuilt
 
-	Lag        func(shard uint16) uint64 // as in feed.Options
-	Deliveries []feed.Delivery           // further consumers of the feed
+	Lag func(shard uint16) uint64 // as in feed.Options
 }
 
 // storedIndex is a consumer of the feed that has a store.
@@ -100,9 +99,6 @@ func (c *Core) openFeed(o *Indexes, a *actornode.Options) (err error) {
 	}
 	for _, i := range c.indexes {
 		err = errors.Join(err, c.Feed.AddIndex(i))
-	}
-	for _, d := range o.Deliveries {
-		err = errors.Join(err, c.Feed.AddDelivery(d))
 	}
 	return err
 }

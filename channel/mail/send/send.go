@@ -18,7 +18,6 @@ import (
 
 	"parley/actors"
 	"parley/channel/mail/text"
-	"parley/cluster/feed"
 	"parley/engine/centre"
 	"parley/engine/conversation"
 	"parley/engine/entity"
@@ -80,7 +79,7 @@ func New(o Options) *Sender {
 func (s *Sender) Handler() actors.Handler {
 	return actors.Handler{
 		Kind: id.Mail, Command: func() event.Message { return &conv.Mail{} }, Do: s.do, Delayed: s.delayed, Hurried: s.hurried,
-		Retry: feed.Retry{Timeout: connectIn + attemptIn, First: time.Minute, Most: 4 * time.Hour, Deadline: 2 * giveUp},
+		Retry: actors.RetryPolicy{Timeout: connectIn + attemptIn, First: time.Minute, Most: 4 * time.Hour, Deadline: 2 * giveUp},
 	}
 }
 
