@@ -1,4 +1,5 @@
-// Package demo creates a small contact centre with one-time links for its agents, and simulates customers.
+// Package demo is what parley demo adds to a node: a small contact centre with one-time links for its agents, a start page, simulated customers,
+// and a cluster of three processes.
 package demo
 
 import (

@@ -1,4 +1,4 @@
-package main
+package demo
 
 import (
 	"context"
@@ -12,82 +12,92 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"time"
 
 	"parley/cluster/steward"
-	"parley/demo"
+	"parley/node/admin"
 	"parley/node/datadir"
 	"parley/node/keystore"
-	"parley/node/listen"
 )
 
-// demoNodeNames are the nodes of parley demo --nodes 3.
-var demoNodeNames = []string{"a", "b", "c"}
+// NodeNames are the nodes of parley demo --nodes 3.
+var NodeNames = []string{"a", "b", "c"}
 
 // startWithin bounds how long a node of the demo takes to serve.
 const startWithin = time.Minute
 
-// stopWithin bounds each step in which a node stops.
-const stopWithin = 5 * time.Second
+// stopWithin is how long the nodes have to stop before they are killed.
+const stopWithin = 20 * time.Second
 
-// demoNodes is the demo's cluster. This process starts, watches and kills those of the nodes.
-type demoNodes struct {
+// Cluster is the demo's cluster. This process starts, watches and kills those of the nodes.
+type Cluster struct {
 	dir      string
 	logLevel string
 	stderr   io.Writer
-	nodes    []*demoNode
+	nodes    []*process
 }
 
-// runNodes is demo --nodes 3.
-func (c *demoCmd) runNodes(ctx context.Context, s streams) (err error) {
-	conf, remove, err := c.configure()
+// NewCluster returns a cluster whose nodes have their data folders in dir, and write their logs to stderr.
+func NewCluster(dir, logLevel string, stderr io.Writer) *Cluster {
+	c := &Cluster{dir: dir, logLevel: logLevel, stderr: stderr}
+	for _, name := range NodeNames {
+		c.nodes = append(c.nodes, &process{name: name})
+	}
+	return c
+}
+
+// NodeInfo describes a node of the cluster. PID is 0 while the node is down.
+type NodeInfo struct {
+	Name   string `json:"name"`
+	PID    int    `json:"pid"`
+	URL    string `json:"url"`
+	OpsURL string `json:"ops_url"`
+	Data   string `json:"data"`
+}
+
+// Nodes describes all nodes.
+func (c *Cluster) Nodes() (all []NodeInfo) {
+	for _, n := range c.nodes {
+		at := n.serves()
+		all = append(all, NodeInfo{n.name, n.pid(), at.URL, at.OpsURL, at.Data})
+	}
+	return all
+}
+
+// Links returns the addresses for people. The shop is on one node and the agents are on others, so that messages pass between nodes.
+func (c *Cluster) Links() Links {
+	at := *c.nodes[0].serves().Demo
+	at.Data, at.Agents = c.dir, slices.Clone(at.Agents)
+	for i := range at.Agents {
+		at.Agents[i] = c.nodes[1+i%2].serves().Demo.Agents[i]
+	}
+	return at
+}
+
+// Serve simulates customers and serves the page that shows the nodes, until ctx ends.
+func (c *Cluster) Serve(ctx context.Context, l net.Listener, customers int) error {
+	crowd, err := crowdOf(customers, slog.New(slog.DiscardHandler))
 	if err != nil {
 		return err
 	}
-	defer func() { err = errors.Join(err, remove()) }()
-	door, err := listen.TCP(conf.Bind, conf.Port, "--port", c.Port == nil)
-	if err != nil {
-		return err
-	}
-	d := &demoNodes{dir: conf.Data, logLevel: c.LogLevel, stderr: s.Err}
-	for _, name := range demoNodeNames {
-		d.nodes = append(d.nodes, &demoNode{name: name})
-	}
-	defer d.stop()
-	if !c.JSON {
-		fmt.Fprintf(s.Err, "starting nodes %s\n", strings.Join(demoNodeNames, ", "))
-	}
-	if err := d.startAll(ctx); err != nil {
-		return errors.Join(err, door.Close())
-	}
-	if err := d.settle(ctx, s.Err, c.JSON); err != nil {
-		return errors.Join(err, door.Close())
-	}
-	if err := c.tellNodes(s.Out, d, door); err != nil {
-		return errors.Join(err, door.Close())
-	}
-	crowd := demo.NewCrowd(slog.New(slog.DiscardHandler))
-	if err := crowd.Set(demo.Rate{AnHour: min(c.Customers*demo.PerCustomer, demo.MostAnHour)}); err != nil {
-		return errors.Join(err, door.Close())
-	}
-	go func() { _ = crowd.Run(ctx, d.nodes[0].serves().URL) }() // it runs as long as the demo
-	server := &http.Server{Handler: d.pages(), ReadHeaderTimeout: stopWithin}
-	stop := context.AfterFunc(ctx, func() { _ = server.Close() })
-	defer stop()
-	if err := server.Serve(door); !errors.Is(err, http.ErrServerClosed) {
+	go func() { _ = crowd.Run(ctx, c.nodes[0].serves().URL) }() // it runs as long as the demo
+	server := &http.Server{Handler: c.pages(), ReadHeaderTimeout: 5 * time.Second}
+	defer context.AfterFunc(ctx, func() { _ = server.Close() })()
+	if err := server.Serve(l); !errors.Is(err, http.ErrServerClosed) {
 		return err
 	}
 	return nil
 }
 
-// startAll starts nodes that have data at the same time, because none serves before most replicas of each shard exist. In a
+// Start starts nodes that have data at the same time, because none serves before most replicas of each shard exist. In a
 // new demo the first node begins the cluster alone and the others follow together, because shards with too few replicas move
 // to all new nodes at once.
-func (d *demoNodes) startAll(ctx context.Context) error {
-	var back, fresh []*demoNode
-	for _, n := range d.nodes {
-		empty, err := datadir.Empty(filepath.Join(d.dir, n.name))
+func (c *Cluster) Start(ctx context.Context) error {
+	var back, fresh []*process
+	for _, n := range c.nodes {
+		empty, err := datadir.Empty(filepath.Join(c.dir, n.name))
 		switch {
 		case err != nil:
 			return err
@@ -103,14 +113,14 @@ func (d *demoNodes) startAll(ctx context.Context) error {
 	if err := chooseGossip(back); err != nil {
 		return err
 	}
-	if err := d.startTogether(ctx, back); err != nil {
+	if err := c.startTogether(ctx, back); err != nil {
 		return err
 	}
-	return d.startTogether(ctx, fresh)
+	return c.startTogether(ctx, fresh)
 }
 
 // chooseGossip chooses the gossip addresses of the nodes, so that they find each other while all are starting.
-func chooseGossip(nodes []*demoNode) error {
+func chooseGossip(nodes []*process) error {
 	for _, n := range nodes {
 		l, err := net.Listen("tcp", "127.0.0.1:0")
 		if err != nil {
@@ -124,10 +134,10 @@ func chooseGossip(nodes []*demoNode) error {
 	return nil
 }
 
-func (d *demoNodes) startTogether(ctx context.Context, nodes []*demoNode) error {
+func (c *Cluster) startTogether(ctx context.Context, nodes []*process) error {
 	errs := make(chan error)
 	for _, n := range nodes {
-		go func() { errs <- d.start(ctx, n) }()
+		go func() { errs <- c.start(ctx, n) }()
 	}
 	var all []error
 	for range nodes {
@@ -138,55 +148,55 @@ func (d *demoNodes) startTogether(ctx context.Context, nodes []*demoNode) error 
 
 // start starts a node's process and waits until it serves. The first node begins the cluster. Every other one, and the first
 // when it comes back, gets the addresses of the others.
-func (d *demoNodes) start(ctx context.Context, n *demoNode) error {
+func (c *Cluster) start(ctx context.Context, n *process) error {
 	program, err := os.Executable()
 	if err != nil {
 		return err
 	}
-	args := []string{"serve", "--demo", "--json", "--name", n.name, "--data", filepath.Join(d.dir, n.name), "--log-level", d.logLevel,
+	args := []string{"serve", "--demo", "--json", "--name", n.name, "--data", filepath.Join(c.dir, n.name), "--log-level", c.logLevel,
 		"--link-port", "0"}
 	args = append(args, n.serves().ports()...) // browsers and nodes know its old ports
-	others := d.gossip(n)
+	others := c.gossip(n)
 	args = append(args, "--join", strings.Join(others, ","))
 	if len(others) > 0 {
-		args = append(args, "--keys", filepath.Join(d.dir, d.nodes[0].name, keystore.Folder))
+		args = append(args, "--keys", filepath.Join(c.dir, c.nodes[0].name, keystore.Folder))
 	}
-	process := exec.Command(program, args...)
-	process.Stderr = d.stderr
-	out, err := process.StdoutPipe()
+	cmd := exec.Command(program, args...)
+	cmd.Stderr = c.stderr
+	out, err := cmd.StdoutPipe()
 	if err != nil {
 		return err
 	}
-	if err := process.Start(); err != nil {
+	if err := cmd.Start(); err != nil {
 		return fmt.Errorf("node %s: %w", n.name, err)
 	}
-	late := time.AfterFunc(startWithin, func() { _ = process.Process.Kill() })
+	late := time.AfterFunc(startWithin, func() { _ = cmd.Process.Kill() })
 	defer late.Stop()
-	defer context.AfterFunc(ctx, func() { _ = process.Process.Kill() })()
+	defer context.AfterFunc(ctx, func() { _ = cmd.Process.Kill() })()
 	var at serveOutput
 	if err := json.NewDecoder(out).Decode(&at); err != nil || at.Demo == nil {
-		_ = process.Process.Kill()
-		_ = process.Wait()
+		_ = cmd.Process.Kill()
+		_ = cmd.Wait()
 		return fmt.Errorf("node %s did not start; its output is above: %w", n.name, err)
 	}
 	n.mu.Lock()
-	n.mu.process, n.mu.at = process, at
+	n.mu.cmd, n.mu.at = cmd, at
 	n.mu.Unlock()
 	go func() {
 		_, _ = io.Copy(io.Discard, out)
-		_ = process.Wait()
+		_ = cmd.Wait()
 		n.mu.Lock()
 		defer n.mu.Unlock()
-		if n.mu.process == process {
-			n.mu.process = nil
+		if n.mu.cmd == cmd {
+			n.mu.cmd = nil
 		}
 	}()
 	return nil
 }
 
 // gossip returns the gossip addresses of the other nodes.
-func (d *demoNodes) gossip(but *demoNode) (addrs []string) {
-	for _, n := range d.nodes {
+func (c *Cluster) gossip(but *process) (addrs []string) {
+	for _, n := range c.nodes {
 		if at := n.serves().Gossip; n != but && at != "" {
 			addrs = append(addrs, at)
 		}
@@ -195,8 +205,8 @@ func (d *demoNodes) gossip(but *demoNode) (addrs []string) {
 }
 
 // alive returns a running node, nil when there is none.
-func (d *demoNodes) alive() *demoNode {
-	for _, n := range d.nodes {
+func (c *Cluster) alive() *process {
+	for _, n := range c.nodes {
 		if n.pid() != 0 {
 			return n
 		}
@@ -204,21 +214,19 @@ func (d *demoNodes) alive() *demoNode {
 	return nil
 }
 
-// settle waits until every shard has three replicas, and shows the progress.
-func (d *demoNodes) settle(ctx context.Context, w io.Writer, quiet bool) error {
+// AwaitReplicas waits until every shard has three replicas, and shows the progress on w.
+func (c *Cluster) AwaitReplicas(ctx context.Context, w io.Writer) error {
 	ctx, cancel := context.WithTimeout(ctx, 5*time.Minute)
 	defer cancel()
 	tick := time.NewTicker(200 * time.Millisecond)
 	defer tick.Stop()
 	for {
-		status, err := d.status(ctx)
+		status, err := c.status(ctx)
 		if err == nil && status.Safe {
-			if !quiet {
-				fmt.Fprintln(w)
-			}
+			fmt.Fprintln(w)
 			return nil
 		}
-		if err == nil && !quiet {
+		if err == nil {
 			few := 0
 			for _, f := range status.Fewer {
 				few += f.Shards
@@ -234,29 +242,29 @@ func (d *demoNodes) settle(ctx context.Context, w io.Writer, quiet bool) error {
 	}
 }
 
-func (d *demoNodes) status(ctx context.Context) (status steward.Status, err error) {
-	n := d.alive()
+func (c *Cluster) status(ctx context.Context) (status steward.Status, err error) {
+	n := c.alive()
 	if n == nil {
 		return status, errors.New("no node is running")
 	}
-	err = opsClient{Ops: n.serves().OpsURL}.call(ctx, http.MethodGet, "/cluster", nil, &status)
+	err = admin.Client{Addr: n.serves().OpsURL}.Call(ctx, http.MethodGet, "/cluster", nil, &status)
 	return status, err
 }
 
-// stop asks the running processes to end, and waits for them.
-func (d *demoNodes) stop() {
-	for _, n := range d.nodes {
+// Stop asks the running processes to end, and waits for them.
+func (c *Cluster) Stop() {
+	for _, n := range c.nodes {
 		n.mu.Lock()
-		process := n.mu.process
+		cmd := n.mu.cmd
 		n.mu.Unlock()
-		if process != nil {
-			_ = process.Process.Signal(os.Interrupt)
+		if cmd != nil {
+			_ = cmd.Process.Signal(os.Interrupt)
 		}
 	}
-	for end := time.After(4 * stopWithin); d.alive() != nil; {
+	for end := time.After(stopWithin); c.alive() != nil; {
 		select {
 		case <-end:
-			for _, n := range d.nodes {
+			for _, n := range c.nodes {
 				n.kill()
 			}
 			return

@@ -1,4 +1,4 @@
-package main
+package demo
 
 import (
 	"bytes"
@@ -23,23 +23,22 @@ type nodesState struct {
 }
 
 type nodeState struct {
-	nodeOutput
+	NodeInfo
 	Leads    int                 `json:"leads"`
 	Held     int                 `json:"held"`
 	Entities []admin.NamedEntity `json:"entities"`
 }
 
-func (d *demoNodes) state(ctx context.Context) nodesState {
+func (c *Cluster) state(ctx context.Context) nodesState {
 	ctx, cancel := context.WithTimeout(ctx, 3*time.Second)
 	defer cancel()
-	s := nodesState{Nodes: make([]nodeState, len(d.nodes))}
-	status, err := d.status(ctx)
+	s := nodesState{Nodes: make([]nodeState, len(c.nodes))}
+	status, err := c.status(ctx)
 	s.Safe, s.Why = err == nil && status.Safe, status.Stands
 	var all sync.WaitGroup
-	for i, n := range d.nodes {
-		at := n.serves()
+	for i, at := range c.Nodes() {
 		out := &s.Nodes[i]
-		out.nodeOutput, out.Entities = nodeOutput{n.name, n.pid(), at.URL, at.OpsURL, at.Data}, []admin.NamedEntity{}
+		out.NodeInfo, out.Entities = at, []admin.NamedEntity{}
 		if out.PID == 0 {
 			continue
 		}
@@ -47,13 +46,13 @@ func (d *demoNodes) state(ctx context.Context) nodesState {
 			s.Shop = at.URL + "/shop/"
 		}
 		for _, l := range status.Nodes {
-			if l.Name == n.name && l.State == "serving" {
+			if l.Name == at.Name && l.State == "serving" {
 				out.Leads, out.Held = l.Leads, l.Held
 			}
 		}
 		all.Go(func() {
 			var l admin.LedEntities
-			if (opsClient{Ops: at.OpsURL}).call(ctx, http.MethodGet, "/cluster/entities", nil, &l) == nil {
+			if (admin.Client{Addr: at.OpsURL}).Call(ctx, http.MethodGet, "/cluster/entities", nil, &l) == nil {
 				out.Entities = l.Entities
 			}
 		})
@@ -63,19 +62,19 @@ func (d *demoNodes) state(ctx context.Context) nodesState {
 }
 
 // pages serves the page that shows the nodes and handles its requests, from this machine only.
-func (d *demoNodes) pages() http.Handler {
+func (c *Cluster) pages() http.Handler {
 	mux := http.NewServeMux()
 	mux.Handle("/", http.RedirectHandler("/demo/nodes/", http.StatusFound))
 	mux.Handle("/demo/", web.Handler())
-	mux.HandleFunc("GET /nodes/state", func(w http.ResponseWriter, r *http.Request) { tell(w, d.state(r.Context())) })
-	order := func(do func(context.Context, *demoNode) error) http.HandlerFunc {
+	mux.HandleFunc("GET /nodes/state", func(w http.ResponseWriter, r *http.Request) { writeJSON(w, c.state(r.Context())) })
+	order := func(do func(context.Context, *process) error) http.HandlerFunc {
 		return func(w http.ResponseWriter, r *http.Request) {
 			if !strings.HasPrefix(r.Header.Get("Content-Type"), "application/json") {
 				http.Error(w, "the Content-Type must be application/json", http.StatusUnsupportedMediaType)
 				return
 			}
 			name, _ := io.ReadAll(http.MaxBytesReader(w, r.Body, 64))
-			for _, n := range d.nodes {
+			for _, n := range c.nodes {
 				if string(bytes.Trim(name, `"`)) != n.name {
 					continue
 				}
@@ -83,18 +82,18 @@ func (d *demoNodes) pages() http.Handler {
 					http.Error(w, err.Error(), http.StatusConflict)
 					return
 				}
-				tell(w, d.state(r.Context()))
+				writeJSON(w, c.state(r.Context()))
 				return
 			}
 			http.Error(w, "no such node", http.StatusNotFound)
 		}
 	}
-	mux.HandleFunc("POST /nodes/kill", order(func(_ context.Context, n *demoNode) error { n.kill(); return nil }))
-	mux.HandleFunc("POST /nodes/start", order(func(ctx context.Context, n *demoNode) error {
+	mux.HandleFunc("POST /nodes/kill", order(func(_ context.Context, n *process) error { n.kill(); return nil }))
+	mux.HandleFunc("POST /nodes/start", order(func(ctx context.Context, n *process) error {
 		if n.pid() != 0 {
 			return fmt.Errorf("node %s is already running", n.name)
 		}
-		return d.start(context.WithoutCancel(ctx), n)
+		return c.start(context.WithoutCancel(ctx), n)
 	}))
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if !loopback(r.RemoteAddr) || !loopback(r.Host) {

@@ -1,20 +1,28 @@
-package main
+package demo
 
 import (
 	"net"
 	"os/exec"
 	"strings"
 	"sync"
+
+	"parley/node"
 )
 
-// demoNode is one process of the demo's cluster.
-type demoNode struct {
+// process is one process of the demo's cluster.
+type process struct {
 	name string
 	mu   struct {
 		sync.Mutex
-		process *exec.Cmd // nil while it is down
-		at      serveOutput
+		cmd *exec.Cmd // nil while it is down
+		at  serveOutput
 	}
+}
+
+// serveOutput is what parley serve --demo --json prints.
+type serveOutput struct {
+	node.Addresses
+	Demo *Links `json:"demo"`
 }
 
 // ports returns the flags with which a node starts again on its old ports; any free ones for a new node.
@@ -29,27 +37,27 @@ func (s serveOutput) ports() (flags []string) {
 	return flags
 }
 
-func (n *demoNode) serves() serveOutput {
+func (n *process) serves() serveOutput {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	return n.mu.at
 }
 
 // pid returns the id of the node's process, 0 while it is down.
-func (n *demoNode) pid() int {
+func (n *process) pid() int {
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	if n.mu.process == nil {
+	if n.mu.cmd == nil {
 		return 0
 	}
-	return n.mu.process.Process.Pid
+	return n.mu.cmd.Process.Pid
 }
 
 // kill ends the process as a power cut does.
-func (n *demoNode) kill() {
+func (n *process) kill() {
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	if n.mu.process != nil {
-		_ = n.mu.process.Process.Kill()
+	if n.mu.cmd != nil {
+		_ = n.mu.cmd.Process.Kill()
 	}
 }

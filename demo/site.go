@@ -1,50 +1,91 @@
-package main
+package demo
 
 import (
+	"context"
 	"encoding/json"
 	"log/slog"
 	"net"
 	"net/http"
 	"net/netip"
-	"net/url"
-	"strconv"
 	"strings"
 	"sync/atomic"
+	"time"
 
-	"parley/demo"
+	"parley/node"
 )
 
-// demoSite adds the demo to a node.
-type demoSite struct {
+// Site adds the demo to a node: the seeded centre, the start page and simulated customers. Its Middleware is an option of the node; Open and Run
+// follow when the node serves.
+type Site struct {
 	log  *slog.Logger
-	page atomic.Pointer[demoPage] // nil until the centre is seeded
+	page atomic.Pointer[startPage] // nil before Open
+}
+
+// NewSite returns a Site whose pages are not found until it is opened.
+func NewSite(log *slog.Logger) *Site { return &Site{log: log} }
+
+// SiteOptions configures Site.Open.
+type SiteOptions struct {
+	Customers int                  // simulated customers who chat repeatedly
+	Temporary bool                 // the data folder is deleted at the end
+	Elapsed   func() time.Duration // since the demo began to start
+}
+
+// Open seeds the centre, unless that was done before or by another node, and returns the addresses for people.
+func (s *Site) Open(ctx context.Context, n *node.Node, o SiteOptions) (Links, error) {
+	actors := n.Core().Actors
+	resumed := Seeded(actors.Config())
+	if !resumed {
+		if err := Seed(ctx, actors); err != nil {
+			return Links{}, err
+		}
+	}
+	crowd, err := crowdOf(o.Customers, s.log)
+	if err != nil {
+		return Links{}, err
+	}
+	s.page.Store(&startPage{node: n, temporary: o.Temporary, crowd: crowd, tour: NewTour(actors, resumed), ready: o.Elapsed()})
+	return linksOf(ctx, n)
+}
+
+// crowdOf returns a crowd that is as busy as so many customers who chat repeatedly.
+func crowdOf(customers int, log *slog.Logger) (*Crowd, error) {
+	crowd := NewCrowd(log)
+	return crowd, crowd.Set(Rate{AnHour: min(customers*PerCustomer, MostAnHour)})
+}
+
+// Run simulates customers until ctx ends.
+func (s *Site) Run(ctx context.Context) error {
+	page := s.page.Load()
+	defer page.tour.Close()
+	return page.crowd.Run(ctx, page.node.LocalURL())
 }
 
 // mostRate bounds the body of POST /demo/customers.
 const mostRate = 1 << 10
 
-// pages adds the demo's own page to the gateway. Its state contains sign-in links, so only pages that were opened on this
+// Middleware adds the demo's own page to the gateway. Its state contains sign-in links, so only pages that were opened on this
 // machine under a loopback name get it; a foreign page whose name resolves to this machine does not.
-func (n *demoSite) pages(gateway http.Handler) http.Handler {
+func (s *Site) Middleware(gateway http.Handler) http.Handler {
 	mux := http.NewServeMux()
-	mux.Handle("/", n.framed(gateway))
-	mux.HandleFunc("GET /demo/state", n.onlyDemo(func(w http.ResponseWriter, r *http.Request, page *demoPage) {
+	mux.Handle("/", s.framed(gateway))
+	mux.HandleFunc("GET /demo/state", s.localOnly(func(w http.ResponseWriter, r *http.Request, page *startPage) {
 		state, err := page.state(r.Context())
 		if err != nil {
-			n.log.Warn("the demo's page has no sign-in links", "err", err)
+			s.log.Warn("the demo's page has no sign-in links", "err", err)
 			http.Error(w, "no sign-in links at the moment: reload the page in a few seconds", http.StatusServiceUnavailable)
 			return
 		}
-		tell(w, state)
+		writeJSON(w, state)
 	}))
-	mux.HandleFunc("GET /demo/now", n.onlyDemo(func(w http.ResponseWriter, _ *http.Request, page *demoPage) { tell(w, page.now()) }))
-	mux.HandleFunc("POST /demo/customers", n.onlyDemo(func(w http.ResponseWriter, r *http.Request, page *demoPage) {
+	mux.HandleFunc("GET /demo/now", s.localOnly(func(w http.ResponseWriter, _ *http.Request, page *startPage) { writeJSON(w, page.now()) }))
+	mux.HandleFunc("POST /demo/customers", s.localOnly(func(w http.ResponseWriter, r *http.Request, page *startPage) {
 		// A form of a foreign page cannot send this type without a preflight request, which is not answered.
 		if !strings.HasPrefix(r.Header.Get("Content-Type"), "application/json") {
 			http.Error(w, "the Content-Type must be application/json", http.StatusUnsupportedMediaType)
 			return
 		}
-		var want demo.Rate
+		var want Rate
 		if err := json.NewDecoder(http.MaxBytesReader(w, r.Body, mostRate)).Decode(&want); err != nil {
 			http.Error(w, "invalid number of customers", http.StatusBadRequest)
 			return
@@ -53,15 +94,15 @@ func (n *demoSite) pages(gateway http.Handler) http.Handler {
 			http.Error(w, err.Error(), http.StatusUnprocessableEntity)
 			return
 		}
-		tell(w, page.now())
+		writeJSON(w, page.now())
 	}))
 	return mux
 }
 
-// onlyDemo answers only on a demo, and only to this machine under a loopback name.
-func (n *demoSite) onlyDemo(answer func(http.ResponseWriter, *http.Request, *demoPage)) http.HandlerFunc {
+// localOnly answers only when the site is open, and only to this machine under a loopback name.
+func (s *Site) localOnly(answer func(http.ResponseWriter, *http.Request, *startPage)) http.HandlerFunc {
 	return func(w http.ResponseWriter, r *http.Request) {
-		page := n.page.Load()
+		page := s.page.Load()
 		if page == nil || !loopback(r.RemoteAddr) || !loopback(r.Host) {
 			http.NotFound(w, r)
 			return
@@ -72,9 +113,9 @@ func (n *demoSite) onlyDemo(answer func(http.ResponseWriter, *http.Request, *dem
 
 // framed returns the gateway, whose pages must not be framed by others. The demo shows the shop and the console side by
 // side, so its own pages may frame them; only that header is changed.
-func (n *demoSite) framed(gateway http.Handler) http.Handler {
+func (s *Site) framed(gateway http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if n.page.Load() != nil && r.Method == http.MethodGet && !strings.HasPrefix(r.URL.Path, "/api/") && r.URL.Path != "/ws" {
+		if s.page.Load() != nil && r.Method == http.MethodGet && !strings.HasPrefix(r.URL.Path, "/api/") && r.URL.Path != "/ws" {
 			w = &framing{ResponseWriter: w}
 		}
 		gateway.ServeHTTP(w, r)
@@ -119,13 +160,7 @@ func loopback(hostPort string) bool {
 	return err == nil && addr.Unmap().IsLoopback()
 }
 
-// samePort reports whether an address has that port.
-func samePort(address string, port int) bool {
-	u, err := url.Parse(address)
-	return err == nil && u.Port() == strconv.Itoa(port)
-}
-
-func tell(w http.ResponseWriter, v any) {
+func writeJSON(w http.ResponseWriter, v any) {
 	w.Header().Set("Content-Type", "application/json")
 	w.Header().Set("Cache-Control", "no-store")
 	_ = json.NewEncoder(w).Encode(v) // the client is gone

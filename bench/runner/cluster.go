@@ -1,4 +1,4 @@
-package main
+package runner
 
 import (
 	"context"
@@ -11,18 +11,19 @@ import (
 	"parley/cluster/placement"
 	"parley/cluster/steward"
 	"parley/engine/id"
+	"parley/node/admin"
 	"parley/node/keystore"
 )
 
 // onCluster starts so many nodes, each with room for so many connections, and calls measure when they have shared their shards.
-func onCluster(ctx context.Context, s streams, count, connections int, progress func(stage string, done, of int), measure func(nodes []*child) error) error {
+func (r Runner) onCluster(ctx context.Context, count, connections int, progress func(stage string, done, of int), measure func(nodes []*child) error) error {
 	var nodes []*child
 	for i := range count {
 		args := []string{"--name", fmt.Sprint("node", i+1), "--join", ""}
 		if i > 0 {
 			args = append(args[:3], nodes[0].Gossip, "--keys", filepath.Join(nodes[0].Data, keystore.Folder))
 		}
-		n, err := startServer(s, connections, args...)
+		n, err := r.startServer(connections, args...)
 		if err != nil {
 			return err
 		}
@@ -53,7 +54,7 @@ func awaitBalance(ctx context.Context, ops string, nodes int, progress func(stag
 	copies := min(nodes, placement.Copies) * id.Shards
 	for {
 		var status steward.Status
-		err := opsClient{Ops: ops}.call(ctx, http.MethodGet, "/cluster", nil, &status)
+		err := admin.Client{Addr: ops}.Call(ctx, http.MethodGet, "/cluster", nil, &status)
 		held := 0
 		for _, n := range status.Nodes {
 			held += n.Held

@@ -1,4 +1,4 @@
-package main
+package runner
 
 import (
 	"context"
@@ -6,105 +6,66 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"os"
-	"path/filepath"
 	"time"
-
-	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"parley/bench"
 	"parley/cluster/journal"
 	"parley/config"
-	"parley/demo"
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/node"
 	"parley/node/datadir"
 	"parley/node/listen"
-	"parley/ops/probe"
 )
 
-type benchHistoryCmd struct {
-	Conversations int    `default:"100000" help:"Number of conversations to write."`
-	Queries       int    `default:"500" help:"Queries of each kind."`
-	Data          string `help:"New data folder for the conversations, which is kept and can be served. Default: a temporary one." placeholder:"DIR"`
-	Again         bool   `help:"Measure the folder of an earlier run, given with --data and the same --conversations, and write no conversations."`
-	Corpus        string `help:"Dialogues that contain the messages, as NDJSON, optionally gzipped. Default: twelve built-in ones." placeholder:"FILE"`
-	reportFlags
+// HistoryOptions describes the centre of the scenario history. Its node runs in this process, because past conversations are written to its log.
+type HistoryOptions struct {
+	Dir         string                                    // data folder
+	Again       bool                                      // the folder has the conversations of an earlier run
+	NodeOptions func(config.Config) (node.Options, error) // without listeners
+	Seed        func(context.Context, *node.Node) error   // configures an empty centre
+	Supervisor  id.ID                                     // of that centre; sends the queries
 }
 
-// pastSpan is the age of the simulated centre.
-const pastSpan = 365 * 24 * time.Hour
-
-func (c *benchHistoryCmd) Run(ctx context.Context, s streams) (err error) {
-	if c.Conversations < 1 || c.Queries < 1 {
-		return usageError{errors.New("bench history: --conversations and --queries must be greater than 0")}
-	}
-	if c.Quick {
-		c.Conversations, c.Queries = min(c.Conversations, 2000), min(c.Queries, 20)
-	}
-	if err := c.prepare(false); err != nil {
-		return err
-	}
-	corpus, err := bench.Corpus(c.Corpus)
-	if err != nil {
-		return err
-	}
-	dir, remove, err := c.folder()
-	if err != nil {
-		return err
-	}
-	defer func() { err = errors.Join(err, remove()) }()
-	if err := c.checkSpace(dir); err != nil {
-		return err
-	}
-	run := bench.History{Conversations: c.Conversations, Corpus: corpus, Until: wallClock(), Span: pastSpan, Queries: c.Queries, Commit: benchCommit(),
-		Settings: bench.Settings{Corpus: c.Corpus, Profile: c.Profile}, Progress: bench.ProgressOn(s.Err)}
-	var report historyReport
-	if _, err := serveHistory(ctx, s, dir, !c.Again, run, func(n *node.Node, run bench.History) (err error) {
-		report, err = c.measure(ctx, n, run)
+// History writes past conversations, and measures queries about them and the starts of their node. It has one round.
+func (r Runner) History(ctx context.Context, run bench.History, h HistoryOptions) (report HistoryReport, err error) {
+	if _, err := h.serve(ctx, h.Dir, !h.Again, run, func(n *node.Node, run bench.History) (err error) {
+		report, err = r.measureHistory(ctx, n, run, !h.Again)
 		return err
 	}); err != nil {
-		return err
+		return report, err
 	}
-	if report.StartFilled, err = serveHistory(ctx, s, dir, false, run, func(_ *node.Node, served bench.History) error {
+	if report.StartFilled, err = h.serve(ctx, h.Dir, false, run, func(_ *node.Node, served bench.History) error {
 		run.Token = served.Token
 		return served.AwaitList(ctx)
 	}); err != nil {
-		return err
+		return report, err
 	}
-	if report.StartKilled, err = killedStart(ctx, s, dir, run); err != nil {
-		return err
+	if report.StartKilled, err = r.killedStart(ctx, h.Dir, run); err != nil {
+		return report, err
 	}
-	if report.StartEmpty, err = emptyStart(ctx, s); err != nil {
-		return err
-	}
-	if err := c.write(s, report); err != nil {
-		return err
-	}
-	if !report.OK() {
-		return fmt.Errorf("bench history: the 99th percentile of a page is %.0f ms or more, or that of a report %.0f ms", bench.HistoryTarget, bench.ReportTarget)
-	}
-	return nil
+	report.StartEmpty, err = h.emptyStart(ctx)
+	return report, err
 }
 
-// historyReport adds the profile to the report.
-type historyReport struct {
+// HistoryReport adds the profile to the report.
+type HistoryReport struct {
 	*bench.HistoryReport
 	bench.Profile
 }
 
-func (r historyReport) Write(w io.Writer) {
+// Write prints the report for people.
+func (r HistoryReport) Write(w io.Writer) {
 	r.HistoryReport.Write(w)
 	r.Profile.Write(w)
 }
 
-// measure writes the conversations and asks for them.
-func (c *benchHistoryCmd) measure(ctx context.Context, n *node.Node, run bench.History) (report historyReport, err error) {
-	past := &bench.Past{Config: n.Core().Actors.Config(), Corpus: run.Corpus, Until: run.Until, Span: run.Span, Count: c.Conversations}
+// measureHistory asks for the conversations. With fill it writes them first.
+func (r Runner) measureHistory(ctx context.Context, n *node.Node, run bench.History, fill bool) (report HistoryReport, err error) {
+	past := &bench.Past{Config: n.Core().Actors.Config(), Corpus: run.Corpus, Until: run.Until, Span: run.Span, Count: run.Conversations}
 	began := time.Now()
-	if !c.Again {
-		if err := remember(ctx, n, past, run.Progress); err != nil {
+	if fill {
+		if err := writePast(ctx, n, past, run.Progress); err != nil {
 			return report, err
 		}
 	}
@@ -113,10 +74,10 @@ func (c *benchHistoryCmd) measure(ctx context.Context, n *node.Node, run bench.H
 		report.HistoryReport, err = run.Run(ctx)
 		return err
 	}
-	if c.Profile == "" {
+	if r.Profile == "" {
 		err = ask()
 	} else {
-		report.Profile, err = bench.ProfileSelf(c.Profile, ask)
+		report.Profile, err = bench.ProfileSelf(r.Profile, ask)
 	}
 	if err != nil {
 		return report, err
@@ -125,32 +86,13 @@ func (c *benchHistoryCmd) measure(ctx context.Context, n *node.Node, run bench.H
 	return report, nil
 }
 
-// folder returns the data folder, and what removes it if it is a temporary one.
-func (c *benchHistoryCmd) folder() (dir string, remove func() error, err error) {
-	if c.Data == "" && !c.Again {
-		return datadir.Temporary()
-	}
-	if dir, err = filepath.Abs(c.Data); err != nil {
-		return "", nil, err
-	}
-	var fits bool
-	if c.Again {
-		if fits, err = journal.Exists(vfs.Default, dir); err == nil && (!fits || c.Data == "") {
-			err = usageError{errors.New("bench history: --again needs --data with the folder of an earlier run")}
-		}
-	} else if fits, err = datadir.Empty(dir); err == nil && !fits {
-		err = usageError{fmt.Errorf("bench history: %s is not empty. Give a new folder, or --again", dir)}
-	}
-	return dir, func() error { return nil }, err
-}
-
 // killedStart serves a folder in another process, kills that after a note for every tenth conversation and at most 10,000, and measures the next
 // start. run has a token.
-func killedStart(ctx context.Context, s streams, dir string, run bench.History) (start bench.HistoryStart, err error) {
+func (r Runner) killedStart(ctx context.Context, dir string, run bench.History) (start bench.HistoryStart, err error) {
 	args, env := bench.ServeCommand(1)
 	serve := func(use func(context.Context, *child) error) error {
 		began := time.Now()
-		server, err := startSelf(s, "the server", env, append(args, "--data", dir))
+		server, err := r.startSelf("the server", env, append(args, "--data", dir))
 		if err != nil {
 			return err
 		}
@@ -171,7 +113,7 @@ func killedStart(ctx context.Context, s streams, dir string, run bench.History) 
 }
 
 // emptyStart measures the second start of a node without conversations. The first one creates the shards.
-func emptyStart(ctx context.Context, s streams) (start bench.HistoryStart, err error) {
+func (h HistoryOptions) emptyStart(ctx context.Context) (start bench.HistoryStart, err error) {
 	dir, remove, err := datadir.Temporary()
 	if err != nil {
 		return start, err
@@ -179,17 +121,17 @@ func emptyStart(ctx context.Context, s streams) (start bench.HistoryStart, err e
 	run := bench.History{Progress: func(string, int, int) {}}
 	for _, seed := range []bool{true, false} {
 		if err == nil {
-			start, err = serveHistory(ctx, s, dir, seed, run, func(_ *node.Node, run bench.History) error { return run.AwaitList(ctx) })
+			start, err = h.serve(ctx, dir, seed, run, func(_ *node.Node, run bench.History) error { return run.AwaitList(ctx) })
 		}
 	}
 	return start, errors.Join(err, remove())
 }
 
-// serveHistory serves a folder, with seed an empty one with the demo's centre, until use returns. use gets run with the node's address and a token.
-func serveHistory(ctx context.Context, s streams, dir string, seed bool, run bench.History, use func(*node.Node, bench.History) error) (start bench.HistoryStart, err error) {
+// serve serves a folder until use returns; with seed it configures the centre first. use gets run with the node's address and a token.
+func (h HistoryOptions) serve(ctx context.Context, dir string, seed bool, run bench.History, use func(*node.Node, bench.History) error) (start bench.HistoryStart, err error) {
 	conf := config.Default()
 	conf.Log.Level, conf.Data = "error", dir
-	o, err := nodeOptions(conf, s.Err)
+	o, err := h.NodeOptions(conf)
 	if err != nil {
 		return start, err
 	}
@@ -204,11 +146,11 @@ func serveHistory(ctx context.Context, s streams, dir string, seed bool, run ben
 	defer func() { err = errors.Join(err, n.Stop()) }()
 	start.Ready, start.CPU = time.Since(began).Seconds(), (bench.OwnCPU() - cpu).Seconds()
 	if seed {
-		if err := demo.Seed(ctx, n.Core().Actors); err != nil {
+		if err := h.Seed(ctx, n); err != nil {
 			return start, err
 		}
 	}
-	link, err := n.SignInLink(ctx, demo.People[2].ID) // a supervisor
+	link, err := n.SignInLink(ctx, h.Supervisor)
 	if err != nil {
 		return start, err
 	}
@@ -221,26 +163,12 @@ func serveHistory(ctx context.Context, s streams, dir string, seed bool, run ben
 	return start, err
 }
 
-// pastBytes is the room that a recorded conversation takes on the disk, with its indexes.
-const pastBytes = 3500
-
-// checkSpace returns an error if the conversations do not fit on the disk of dir.
-func (c *benchHistoryCmd) checkSpace(dir string) error {
-	if c.Again {
-		return enoughSpace(probe.FreeBytes, dir, 0)
-	}
-	if err := os.MkdirAll(dir, 0o700); err != nil {
-		return fmt.Errorf("bench history: %w", err)
-	}
-	return enoughSpace(probe.FreeBytes, dir, uint64(c.Conversations)*pastBytes)
-}
-
 // pastInFlight bounds the conversations that are being written.
 const pastInFlight = 1024
 
-// remember writes past conversations to the log, one entry each. Actors load them only on request, so those that wait are
+// writePast writes past conversations to the log, one entry each. Actors load them only on request, so those that wait are
 // not offered to agents.
-func remember(ctx context.Context, n *node.Node, past *bench.Past, progress func(stage string, done, of int)) error {
+func writePast(ctx context.Context, n *node.Node, past *bench.Past, progress func(stage string, done, of int)) error {
 	results := make(chan journal.Result, pastInFlight)
 	wait := func() error {
 		select {

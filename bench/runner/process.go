@@ -1,4 +1,4 @@
-package main
+package runner
 
 import (
 	"encoding/json"
@@ -10,7 +10,7 @@ import (
 	"path/filepath"
 
 	"parley/bench"
-	"parley/config"
+	"parley/node"
 	"parley/node/datadir"
 )
 
@@ -21,19 +21,25 @@ type child struct {
 	remove func() error
 }
 
+// serveOutput is what parley serve --json prints. Other processes print a part of it when they are ready.
+type serveOutput struct {
+	node.Addresses
+	AdminURL string `json:"admin_url"`
+}
+
 // startServer starts a node on free ports, with room for so many connections.
-func startServer(s streams, connections int, args ...string) (*child, error) {
+func (r Runner) startServer(connections int, args ...string) (*child, error) {
 	serve, env := bench.ServeCommand(connections)
-	return startChild(s, "the server", env, append(serve, args...))
+	return r.startChild("the server", env, append(serve, args...))
 }
 
 // startChild starts this program with a temporary data folder.
-func startChild(s streams, name string, env, args []string) (*child, error) {
+func (r Runner) startChild(name string, env, args []string) (*child, error) {
 	dir, remove, err := datadir.Temporary()
 	if err != nil {
 		return nil, err
 	}
-	c, err := startSelf(s, name, env, append(args, "--data", filepath.Join(dir, "data")))
+	c, err := r.startSelf(name, env, append(args, "--data", filepath.Join(dir, "data")))
 	if err != nil {
 		return nil, errors.Join(err, remove())
 	}
@@ -42,14 +48,14 @@ func startChild(s streams, name string, env, args []string) (*child, error) {
 }
 
 // startSelf starts this program, and waits until it has printed its addresses.
-func startSelf(s streams, name string, env, args []string) (*child, error) {
+func (r Runner) startSelf(name string, env, args []string) (*child, error) {
 	self, err := os.Executable()
 	if err != nil {
 		return nil, err
 	}
 	c := &child{remove: func() error { return nil }}
 	p := exec.Command(self, args...)
-	p.Stderr, p.Env = s.Err, append(os.Environ(), env...)
+	p.Stderr, p.Env = r.Stderr, append(os.Environ(), env...)
 	out, err := p.StdoutPipe()
 	if err == nil {
 		c.Child, err = bench.StartChild(name, p)
@@ -68,21 +74,4 @@ func (c *child) stop() {
 	http.DefaultClient.CloseIdleConnections() // a server that stops waits 5 s for those that were never used
 	c.Stop()
 	_ = c.remove()
-}
-
-// spareSpace is what a short run writes at most.
-const spareSpace = 256 * config.MiB
-
-// enoughSpace returns an error if a server in dir would refuse commands soon after it has written so many bytes, because its disk is full.
-func enoughSpace(freeBytes func(dir string) (uint64, error), dir string, written uint64) error {
-	loaded, err := loadConfig("", config.Flags{})
-	if err != nil {
-		return err
-	}
-	free, err := freeBytes(dir)
-	if need := uint64(loaded.Config.Limits.DiskReserve+spareSpace) + written; err == nil && free < need {
-		return fmt.Errorf("bench: the disk of %s is full: %d MiB are free, and the server needs %d MiB. Free some space, or name a folder on another disk (TMPDIR, if it is temporary)",
-			dir, free>>20, need>>20)
-	}
-	return nil
 }

@@ -1,4 +1,4 @@
-package main
+package backup_test
 
 import (
 	"context"
@@ -9,6 +9,8 @@ import (
 	"testing"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
+
+	"parley/cluster/backup"
 )
 
 // Reading a backup, which can take hours, ends with the first Ctrl+C.
@@ -18,7 +20,7 @@ func TestReadingEndsWithItsContext(t *testing.T) {
 		t.Fatal(err)
 	}
 	ctx, cancel := context.WithCancel(t.Context())
-	f, err := cancellableFS{vfs.Default, ctx}.Open(name)
+	f, err := backup.WithContext(ctx, vfs.Default).Open(name)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -146,3 +146,14 @@ func AddErasures(fs vfs.FS, dir string, more []*era.Erasure) (int, error) {
 	}
 	return bytes.Count(text, []byte("\n")), syncDir(fs, dir)
 }
+
+// clockSlack is how far the clocks of the nodes and of the computer that made a backup may differ.
+const clockSlack = time.Hour
+
+// ErasuresSince returns those erasures whose data the backup may contain. It reuses the memory of all.
+func (m *Manifest) ErasuresSince(all []*era.Erasure) []*era.Erasure {
+	return slices.DeleteFunc(all, func(e *era.Erasure) bool {
+		later := len(e.Conversation) > 0 && e.Since > m.Ended.Add(clockSlack).UnixMilli()
+		return later || e.At < m.Began.Add(-clockSlack).UnixMilli()
+	})
+}

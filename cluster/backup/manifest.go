@@ -94,6 +94,11 @@ func (m *Manifest) Attachments() (n int) {
 	return n
 }
 
+// HasAuthority reports whether the backup contains the key that signs certificates of new nodes.
+func (m *Manifest) HasAuthority() bool {
+	return slices.ContainsFunc(m.Files, func(f File) bool { return f.Path == "keys/ca.key" })
+}
+
 func shardPath(shard uint16) string { return fmt.Sprintf("%s/%03d", shardsName, shard) }
 
 func filePath(shard uint16, conv id.ID, hash [32]byte) string {

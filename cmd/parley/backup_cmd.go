@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"io"
 	"path/filepath"
-	"slices"
 	"strings"
 	"text/tabwriter"
 	"time"
@@ -55,14 +54,9 @@ func showBackup(name string, state backup.State, why string, m *backup.Manifest)
 	if m != nil {
 		s.Began, s.Cluster, s.Node, s.Version, s.Format = m.Began, m.Cluster, m.Node, m.Version, m.Format
 		s.Shards, s.Attachments, s.Size = len(m.Shards), m.Attachments(), m.Size()
-		s.Missing, s.Authority = m.Missing, holdsAuthority(m)
+		s.Missing, s.Authority = m.Missing, m.HasAuthority()
 	}
 	return s
-}
-
-// holdsAuthority reports whether the folder of keys has the one that signs certificates of new nodes.
-func holdsAuthority(m *backup.Manifest) bool {
-	return slices.ContainsFunc(m.Files, func(f backup.File) bool { return f.Path == "keys/ca.key" })
 }
 
 func (c *backupVerifyCmd) Run(ctx context.Context, s streams) error {
@@ -71,7 +65,7 @@ func (c *backupVerifyCmd) Run(ctx context.Context, s streams) error {
 	if err != nil {
 		return err
 	}
-	v, err := backup.Verify(cancellableFS{vfs.Default, ctx}, dir, readBar(s, c.JSON, "verify", m.Size()))
+	v, err := backup.Verify(backup.WithContext(ctx, vfs.Default), dir, readBar(s, c.JSON, "verify", m.Size()))
 	switch {
 	case err != nil && ctx.Err() != nil:
 		return errInterrupted // do not report damage, because not everything was read
@@ -110,34 +104,6 @@ func tellMissing(out io.Writer, m *backup.Manifest) error {
 
 // errInterrupted ends a command after an interrupt.
 var errInterrupted = errors.New("interrupted")
-
-// cancellableFS is a file system whose reads fail when the context ends, so that the first Ctrl C ends a long verification.
-type cancellableFS struct {
-	vfs.FS
-	ctx context.Context
-}
-
-// Open opens a file to be read.
-func (u cancellableFS) Open(name string, opts ...vfs.OpenOption) (vfs.File, error) {
-	f, err := u.FS.Open(name, opts...)
-	if err != nil {
-		return nil, err
-	}
-	return cancellableFile{f, u.ctx}, nil
-}
-
-type cancellableFile struct {
-	vfs.File
-	ctx context.Context
-}
-
-// Read reads until the context ends.
-func (f cancellableFile) Read(p []byte) (int, error) {
-	if err := f.ctx.Err(); err != nil {
-		return 0, err
-	}
-	return f.File.Read(p)
-}
 
 // readBar returns a progress bar for reading, on a terminal; nil elsewhere.
 func readBar(s streams, json bool, stage string, total int64) func(int64) {

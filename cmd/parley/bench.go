@@ -2,15 +2,20 @@ package main
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
+	"net"
 	"net/http"
 	"os"
 
 	"github.com/alecthomas/kong"
 
 	"parley/bench"
+	"parley/bench/floor"
+	"parley/bench/runner"
+	"parley/config"
+	"parley/node"
 	"parley/ops/probe"
 )
 
@@ -84,18 +89,14 @@ func (c *reportFlags) prepare(temporary bool) error {
 	return enoughSpace(probe.FreeBytes, os.TempDir(), 0)
 }
 
-// profilesOf returns nil without --profile.
-func (c *reportFlags) profilesOf(server *child) *bench.Profiles {
-	if c.Profile == "" {
-		return nil
-	}
-	return &bench.Profiles{Ops: server.OpsURL, Dir: c.Profile}
-}
-
 // roundFlags are the flags of the scenarios that can be repeated.
 type roundFlags struct {
 	Rounds int `default:"1" help:"Measure so many times, each with a new server, and report the medians."`
 	reportFlags
+}
+
+func (c *roundFlags) runner(s streams) runner.Runner {
+	return runner.Runner{Rounds: c.Rounds, Profile: c.Profile, Stderr: s.Err}
 }
 
 func (c *roundFlags) Validate() error {
@@ -108,23 +109,8 @@ func (c *roundFlags) Validate() error {
 	return nil
 }
 
-// announce returns a function that reports the beginning of the next round.
-func (c *roundFlags) announce(progress func(stage string, done, of int)) func() {
-	round := 0
-	return func() {
-		round++
-		progress(fmt.Sprintf("the server, round %d of %d:", round, c.Rounds), 0, 0)
-	}
-}
-
-// benchReport is the result of a scenario.
-type benchReport interface {
-	Write(io.Writer)
-	OK() bool
-}
-
 // tell writes a report, and fails if messages did not arrive as they should.
-func (c *reportFlags) tell(s streams, report benchReport) error {
+func (c *reportFlags) tell(s streams, report runner.Report) error {
 	if err := c.write(s, report); err != nil {
 		return err
 	}
@@ -138,9 +124,42 @@ func (c *reportFlags) tell(s streams, report benchReport) error {
 }
 
 // write prints a report for people, and writes the files that are named.
-func (c *reportFlags) write(s streams, report benchReport) error {
+func (c *reportFlags) write(s streams, report runner.Report) error {
 	if err := c.files().Write(s.Out, s.Err, report); err != nil {
 		return fmt.Errorf("bench: %w", err)
 	}
 	return nil
+}
+
+// spareSpace is what a short run writes at most.
+const spareSpace = 256 * config.MiB
+
+// enoughSpace returns an error if a server in dir would refuse commands soon after it has written so many bytes, because its disk is full.
+func enoughSpace(freeBytes func(dir string) (uint64, error), dir string, written uint64) error {
+	loaded, err := loadConfig("", config.Flags{})
+	if err != nil {
+		return err
+	}
+	free, err := freeBytes(dir)
+	if need := uint64(loaded.Config.Limits.DiskReserve+spareSpace) + written; err == nil && free < need {
+		return fmt.Errorf("bench: the disk of %s is full: %d MiB are free, and the server needs %d MiB. Free some space, or name a folder on another disk (TMPDIR, if it is temporary)",
+			dir, free>>20, need>>20)
+	}
+	return nil
+}
+
+// benchFloorCmd runs the reference relay in its own process, so that its CPU time can be measured.
+type benchFloorCmd struct {
+	Data string `help:"Folder of the messages. Default: they are not stored."`
+}
+
+func (c *benchFloorCmd) Run(ctx context.Context, s streams) error {
+	l, err := net.Listen("tcp", "127.0.0.1:0")
+	if err != nil {
+		return err
+	}
+	if err := json.NewEncoder(s.Out).Encode(node.Addresses{URL: "http://" + l.Addr().String(), Data: c.Data}); err != nil {
+		return err
+	}
+	return floor.Serve(ctx, c.Data, l)
 }

@@ -4,12 +4,10 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
-	"strconv"
 	"time"
 
-	"golang.org/x/sync/errgroup"
-
 	"parley/bench"
+	"parley/bench/runner"
 )
 
 // crowdFlags are the flags of the scenarios with many idle customers.
@@ -39,7 +37,7 @@ func (c *benchIdleCmd) Run(ctx context.Context, s streams) error {
 	if c.Connections < 0 {
 		return usageError{errors.New("bench idle: --connections must be 0 or more")}
 	}
-	if err := bench.EnoughHandles(c.share(0)); err != nil {
+	if err := bench.EnoughHandles(runner.Share(c.Connections, c.Nodes, 0)); err != nil {
 		return err
 	}
 	if err := c.prepare(true); err != nil {
@@ -47,56 +45,11 @@ func (c *benchIdleCmd) Run(ctx context.Context, s streams) error {
 	}
 	run := bench.Spread{Connections: c.Connections, Rest: c.Rest, Commit: benchCommit(), Settings: bench.Settings{Nodes: c.Nodes, Profile: c.Profile},
 		Progress: bench.ProgressOn(s.Err)}
-	next := c.announce(run.Progress)
-	report, err := bench.Interleave(c.Rounds, func() (report *bench.CrowdReport, err error) {
-		next()
-		err = onCluster(ctx, s, c.Nodes, c.share(0), run.Progress, func(nodes []*child) error {
-			return whileRunning(ctx, nodes, func(ctx context.Context) error {
-				report, err = c.spread(ctx, s, nodes, run)
-				return err
-			})
-		})
-		return report, err
-	}, nil)
+	report, err := c.runner(s).Spread(ctx, run, c.Nodes)
 	if err != nil {
 		return err
 	}
 	return c.tell(s, report)
-}
-
-// share returns how many customers a node has. None has more than the first.
-func (c *benchIdleCmd) share(node int) int { return (c.Connections + c.Nodes - 1 - node) / c.Nodes }
-
-// spread measures a cluster, with one process of customers for each node.
-func (c *benchIdleCmd) spread(ctx context.Context, s streams, nodes []*child, run bench.Spread) (*bench.CrowdReport, error) {
-	_, inbox, err := prepareInbox(ctx, nodes[0])
-	if err != nil {
-		return nil, err
-	}
-	for _, n := range nodes {
-		run.Ops, run.PIDs = append(run.Ops, n.OpsURL), append(run.PIDs, n.PID())
-	}
-	customers := make([]*child, len(nodes))
-	defer func() {
-		for _, p := range customers {
-			if p != nil {
-				p.Kill()
-				p.stop()
-			}
-		}
-	}()
-	run.Profiles, run.Connect = c.profilesOf(nodes[0]), func() error {
-		run.Progress("connecting customers", 0, 0)
-		var all errgroup.Group
-		for i, n := range nodes {
-			all.Go(func() (err error) {
-				customers[i], err = startSelf(s, "a process of customers", nil, []string{"bench", "hold", n.URL, inbox, strconv.Itoa(c.share(i))})
-				return err
-			})
-		}
-		return all.Wait()
-	}
-	return run.Run(ctx)
 }
 
 // benchHoldCmd keeps customers connected in a process of its own, which has its own limit of open files.
@@ -142,49 +95,9 @@ func (c *crowdFlags) run(ctx context.Context, s streams, run bench.Crowd) error 
 	if err := c.prepare(true); err != nil {
 		return err
 	}
-	var floor func() (*bench.CrowdReport, error)
-	if run.Storm {
-		floor = func() (*bench.CrowdReport, error) {
-			return onRelay(ctx, s, run.Progress, func(ctx context.Context, relay *child) (*bench.CrowdReport, error) {
-				run := run
-				run.URL, run.PID = relay.URL, relay.PID()
-				return run.Run(ctx)
-			})
-		}
-	}
-	next := c.announce(run.Progress)
-	report, err := bench.Interleave(c.Rounds, func() (*bench.CrowdReport, error) {
-		next()
-		return c.measure(ctx, s, run)
-	}, floor)
+	report, err := c.runner(s).Crowd(ctx, run)
 	if err != nil {
 		return err
 	}
 	return c.tell(s, report)
-}
-
-func (c *crowdFlags) measure(ctx context.Context, s streams, run bench.Crowd) (report *bench.CrowdReport, err error) {
-	server, err := startServer(s, run.Connections, "--join", "")
-	if err != nil {
-		return nil, err
-	}
-	defer server.stop()
-	err = server.During(ctx, func(ctx context.Context) error {
-		if run.Token, run.Inbox, err = prepareInbox(ctx, server); err != nil {
-			return err
-		}
-		run.URL, run.Ops, run.PID, run.Profiles = server.URL, []string{server.OpsURL}, server.PID(), c.profilesOf(server)
-		report, err = run.Run(ctx)
-		return err
-	})
-	return report, err
-}
-
-// prepareInbox signs in as the first administrator, and creates an inbox without agents.
-func prepareInbox(ctx context.Context, server *child) (token, inbox string, err error) {
-	if token, err = bench.Administrator(ctx, server.URL, server.AdminURL); err != nil {
-		return "", "", err
-	}
-	fixture, err := bench.Prepare(ctx, server.URL, token, 0, 1, nil)
-	return token, fixture.Inbox, err
 }

@@ -63,63 +63,19 @@ func (c *talkFlags) scenario(name string, s streams, settings bench.Settings) (r
 	return run, nil
 }
 
-// run measures all rounds and writes the report. The reference relay has half of the duration each time.
-func (c *talkFlags) run(ctx context.Context, s streams, run bench.Chats, floor bool, measure func(context.Context, streams, bench.Chats) (*bench.Report, error)) error {
+// run checks the machine, measures a scenario and writes the report. With floor, the reference relay is measured too.
+func (c *talkFlags) run(ctx context.Context, s streams, run bench.Chats, floor bool, measure func(context.Context, bench.Chats, bool) (*bench.Report, error)) error {
 	if err := bench.EnoughHandles(run.Connections()); err != nil {
 		return err
 	}
 	if err := c.prepare(run.URL == "" || floor); err != nil {
 		return err
 	}
-	var relay func() (*bench.Report, error)
-	if floor {
-		relay = func() (*bench.Report, error) {
-			return onRelay(ctx, s, run.Progress, func(ctx context.Context, relay *child) (*bench.Report, error) {
-				run := run
-				run.URL, run.PID, run.Duration, run.Relay, run.Audit = relay.URL, relay.PID(), run.Duration/2, true, false
-				report, err := run.Run(ctx)
-				if err == nil && report.Failed > 0 {
-					err = errors.New(report.FirstFault)
-				}
-				return report, err
-			})
-		}
-	}
-	next := c.announce(run.Progress)
-	report, err := bench.Interleave(c.Rounds, func() (*bench.Report, error) {
-		next()
-		return measure(ctx, s, run)
-	}, relay)
+	report, err := measure(ctx, run, floor)
 	if err != nil {
 		return err
 	}
 	return c.tell(s, report)
-}
-
-// measureNew measures a new server.
-func (c *talkFlags) measureNew(ctx context.Context, s streams, run bench.Chats) (*bench.Report, error) {
-	server, err := startServer(s, run.Connections(), "--join", "")
-	if err != nil {
-		return nil, err
-	}
-	defer server.stop()
-	run.PID, run.Ops = server.PID(), []string{server.OpsURL}
-	return c.measureOn(ctx, server, run)
-}
-
-func (c *talkFlags) measureOn(ctx context.Context, server *child, run bench.Chats) (report *bench.Report, err error) {
-	err = server.During(ctx, func(ctx context.Context) error {
-		if run.Token, err = bench.Administrator(ctx, server.URL, server.AdminURL); err != nil {
-			return err
-		}
-		profiles := c.profilesOf(server)
-		run.URL, run.Begun = server.URL, func() { profiles.Start(ctx, run.Duration) }
-		if report, err = run.Run(ctx); err == nil {
-			report.Profile, err = profiles.Finish(ctx)
-		}
-		return err
-	})
-	return report, err
 }
 
 type benchChatsCmd struct {
@@ -163,20 +119,13 @@ func (c *benchChatsCmd) Run(ctx context.Context, s streams) error {
 		return err
 	}
 	if run.Rate, run.Open = c.Rate, c.Open; c.URL == "" {
-		return c.run(ctx, s, run, c.floor(true), c.measureNew)
+		return c.run(ctx, s, run, c.floor(true), c.runner(s).Chats)
 	}
 	run.URL, run.Token, run.Borrowed = strings.TrimSuffix(c.URL, "/"), c.Token, true
-	server := bench.Remote{URL: run.URL, Token: run.Token}
-	if err := server.Check(ctx); err != nil {
+	if err := (bench.Remote{URL: run.URL, Token: run.Token}).Check(ctx); err != nil {
 		return fmt.Errorf("bench chats: %w", err)
 	}
-	return c.run(ctx, s, run, c.floor(false), func(ctx context.Context, _ streams, run bench.Chats) (report *bench.Report, err error) {
-		err = server.During(ctx, func(ctx context.Context) error {
-			report, err = run.Run(ctx)
-			return err
-		})
-		return report, err
-	})
+	return c.run(ctx, s, run, c.floor(false), c.runner(s).Remote)
 }
 
 type benchRoutingCmd struct {
@@ -202,7 +151,7 @@ func (c *benchRoutingCmd) Run(ctx context.Context, s streams) error {
 	if run.Queues = c.Queues; c.Queues < 0 || c.Queues > run.Agents {
 		return usageError{fmt.Errorf("bench routing: --queues must be from 1 to the number of agents, %d", run.Agents)}
 	}
-	return c.run(ctx, s, run, c.floor(run.Agents >= run.Conversations), c.measureNew) // nobody waits at the relay
+	return c.run(ctx, s, run, c.floor(run.Agents >= run.Conversations), c.runner(s).Chats) // nobody waits at the relay
 }
 
 type benchFanoutCmd struct {
@@ -221,7 +170,7 @@ func (c *benchFanoutCmd) Run(ctx context.Context, s streams) error {
 		return err
 	}
 	run.Watchers, run.Invited = c.Watchers, c.Invited
-	return c.run(ctx, s, run, c.floor(true), c.measureNew)
+	return c.run(ctx, s, run, c.floor(true), c.runner(s).Chats)
 }
 
 type benchMixedCmd struct {
@@ -241,5 +190,19 @@ func (c *benchMixedCmd) Run(ctx context.Context, s streams) error {
 		run.Duration = min(c.Duration, 4*quickDuration) // a conversation takes several seconds
 	}
 	run.Mixed, run.Rate = true, float64(run.Conversations)*c.Speed/bench.MixedPace.Seconds()
-	return c.run(ctx, s, run, false, c.measureNew)
+	return c.run(ctx, s, run, false, c.runner(s).Chats)
+}
+
+type benchFailoverCmd struct {
+	talkFlags
+	Rate float64 `default:"250" help:"Messages a second of all conversations together."`
+}
+
+func (c *benchFailoverCmd) Run(ctx context.Context, s streams) error {
+	run, err := c.scenario("failover", s, bench.Settings{Rate: c.Rate, Lines: 400})
+	if err != nil {
+		return err
+	}
+	run.Rate = c.Rate
+	return c.run(ctx, s, run, false, c.runner(s).Failover)
 }

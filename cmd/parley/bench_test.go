@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"parley/bench"
+	"parley/bench/runner"
 )
 
 func TestBenchRefusesAFullDisk(t *testing.T) {
@@ -19,7 +20,7 @@ func TestBenchRefusesAFullDisk(t *testing.T) {
 
 func TestBenchFailsIfMessagesWentWrong(t *testing.T) {
 	for _, c := range []struct {
-		report benchReport
+		report runner.Report
 		fails  bool
 	}{
 		{&bench.Report{}, false},

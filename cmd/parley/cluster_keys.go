@@ -1,10 +1,7 @@
 package main
 
 import (
-	"crypto/rand"
-	"errors"
 	"fmt"
-	"io/fs"
 	"os"
 	"time"
 
@@ -32,20 +29,13 @@ func (c *initKeysCmd) Run(s streams) error {
 	if err := os.MkdirAll(c.Dir, 0o700); err != nil {
 		return fmt.Errorf("folder for keys: %w", err)
 	}
-	write := keystore.WriterTo(c.Dir)
 	authority, made, err := keystore.OpenAuthority(c.Dir, wallClock())
 	if err != nil {
 		return err
 	}
 	for _, name := range c.Name {
-		i, err := authority.Issue(name, wallClock(), c.Lasts, rand.Reader)
+		i, err := keystore.Issue(authority, c.Dir, name, wallClock(), c.Lasts)
 		if err != nil {
-			return err
-		}
-		switch err := i.Save(write, false); {
-		case errors.Is(err, fs.ErrExist):
-			return fmt.Errorf("%s has keys of %s already: to create new ones, move %s.crt and %s.key away first", c.Dir, name, name, name)
-		case err != nil:
 			return err
 		}
 		fmt.Fprintf(s.Out, "%s  valid until %s\n", name, i.Ends().Format(time.DateOnly))

@@ -5,15 +5,12 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"os"
+	"net/url"
 	"path/filepath"
-	"slices"
-	"time"
+	"strconv"
 
 	"parley/config"
 	"parley/demo"
-	"parley/engine/centre"
-	"parley/engine/id"
 	"parley/node"
 	"parley/node/datadir"
 	"parley/node/listen"
@@ -31,20 +28,7 @@ type demoCmd struct {
 }
 
 // demoOutput is the output of demo --json when the node serves.
-type demoOutput struct {
-	ShopURL       string        `json:"shop_url"`
-	Agents        []agentOutput `json:"agents"`
-	SupervisorURL string        `json:"supervisor_url"`
-	AdminURL      string        `json:"admin_url"`
-	DemoURL       string        `json:"demo_url"`
-	OpsURL        string        `json:"ops_url"`
-	Data          string        `json:"data"`
-}
-
-type agentOutput struct {
-	Name string `json:"name"`
-	URL  string `json:"url"`
-}
+type demoOutput = demo.Links
 
 func (c *demoCmd) Run(ctx context.Context, s streams) (err error) {
 	if c.Nodes > 1 {
@@ -60,8 +44,8 @@ func (c *demoCmd) Run(ctx context.Context, s streams) (err error) {
 	if err != nil {
 		return err
 	}
-	site := &demoSite{log: o.Logger}
-	o.Middleware = site.pages
+	site := demo.NewSite(o.Logger)
+	o.Middleware = site.Middleware
 	if o.Clients, o.Ops, err = listen.Both(conf.Bind, conf.Port, conf.OpsBind, conf.OpsPort, c.Port == nil, c.OpsPort == nil); err != nil {
 		return err
 	}
@@ -70,27 +54,14 @@ func (c *demoCmd) Run(ctx context.Context, s streams) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, n.Stop()) }()
-	resumed := demo.Seeded(n.Core().Actors.Config())
-	if !resumed {
-		if err := demo.Seed(ctx, n.Core().Actors); err != nil {
-			return err
-		}
-	}
-	crowd := demo.NewCrowd(site.log)
-	if err := crowd.Set(demo.Rate{AnHour: min(c.Customers*demo.PerCustomer, demo.MostAnHour)}); err != nil {
-		return err
-	}
-	tour := demo.NewTour(n.Core().Actors, resumed)
-	defer tour.Close()
-	site.page.Store(&demoPage{node: n, data: conf.Data, temporary: c.Data == "", crowd: crowd, tour: tour, ready: wallClock().Sub(began)})
-	at, err := demoLinks(ctx, n)
+	at, err := site.Open(ctx, n, demo.SiteOptions{Customers: c.Customers, Temporary: c.Data == "", Elapsed: since(began)})
 	if err != nil {
 		return err
 	}
 	if err := c.tell(s.Out, at, conf); err != nil {
 		return err
 	}
-	return crowd.Run(ctx, n.LocalURL())
+	return site.Run(ctx)
 }
 
 // configure returns the default configuration with the demo's flags. remove deletes a temporary folder.
@@ -111,52 +82,8 @@ func (c *demoCmd) configure() (conf config.Config, remove func() error, err erro
 	return conf, remove, err
 }
 
-// demonstrate serves the demo on this node of a cluster. The first node creates the centre.
-func (site *demoSite) demonstrate(ctx context.Context, n *node.Node) (*demoOutput, error) {
-	began := wallClock()
-	resumed := demo.Seeded(n.Core().Actors.Config())
-	if !resumed {
-		if err := demo.Seed(ctx, n.Core().Actors); err != nil {
-			return nil, err
-		}
-	}
-	crowd := demo.NewCrowd(site.log)
-	site.page.Store(&demoPage{node: n, data: n.Addresses().Data, crowd: crowd, tour: demo.NewTour(n.Core().Actors, resumed), ready: wallClock().Sub(began)})
-	go func() { _ = crowd.Run(ctx, n.LocalURL()) }()
-	at, err := demoLinks(ctx, n)
-	return &at, err
-}
-
-func demoLinks(ctx context.Context, n *node.Node) (demoOutput, error) {
-	at := demoOutput{ShopURL: n.Addresses().URL + "/shop/", DemoURL: n.Addresses().URL + "/demo/", OpsURL: n.Addresses().OpsURL, Data: n.Addresses().Data}
-	for _, p := range demoPeople(n) {
-		url, err := n.SignInLink(ctx, p.ID)
-		if err != nil {
-			return at, err
-		}
-		switch p.Role {
-		case centre.Role_SUPERVISOR:
-			at.SupervisorURL = url
-		case centre.Role_ADMINISTRATOR:
-			at.AdminURL = url
-		default:
-			at.Agents = append(at.Agents, agentOutput{Name: p.Name, URL: url})
-		}
-	}
-	return at, nil
-}
-
-// demoPeople are the people of the demo who can still sign in: an administrator may have deactivated some.
-func demoPeople(n *node.Node) []demo.Person {
-	c := n.Core().Actors.Config()
-	return slices.DeleteFunc(slices.Clone(demo.People), func(p demo.Person) bool {
-		a := c.Agent(p.ID)
-		return a == nil || a.Deactivated
-	})
-}
-
-// people prints the links of the centre's agents.
-func (at *demoOutput) people(w io.Writer) {
+// printPeople prints the links of the centre's agents.
+func printPeople(w io.Writer, at demoOutput) {
 	fmt.Fprintf(w, "  Shop with the chat    %s\n", at.ShopURL)
 	for _, a := range at.Agents {
 		fmt.Fprintf(w, "  %-20s  %s\n", a.Name, a.URL)
@@ -171,7 +98,7 @@ func (c *demoCmd) tell(w io.Writer, at demoOutput, conf config.Config) error {
 	}
 	fmt.Fprintf(w, "\nA contact centre runs on this computer. Other computers cannot reach it.\n\n")
 	fmt.Fprintf(w, "  Start here            %s\n", at.DemoURL)
-	at.people(w)
+	printPeople(w, at)
 	fmt.Fprintf(w, "  Metrics               %s/metrics\n", at.OpsURL)
 	if c.Data == "" {
 		fmt.Fprintf(w, "  Data                  %s (removed at the end; keep it with --data DIR)\n", at.Data)
@@ -186,63 +113,8 @@ func (c *demoCmd) tell(w io.Writer, at demoOutput, conf config.Config) error {
 	return nil
 }
 
-// demoPage answers GET /demo/state for the demo's start page.
-type demoPage struct {
-	node      *node.Node
-	data      string
-	temporary bool
-	crowd     *demo.Crowd
-	tour      *demo.Tour
-	ready     time.Duration
+// samePort reports whether an address has that port.
+func samePort(address string, port int) bool {
+	u, err := url.Parse(address)
+	return err == nil && u.Port() == strconv.Itoa(port)
 }
-
-// demoState is the shape of web/demo/state.ts.
-type demoState struct {
-	Inbox     string       `json:"inbox"`
-	Centre    string       `json:"centre"`
-	People    []demoPerson `json:"people"`
-	Queues    int          `json:"queues"`
-	Address   string       `json:"address"`
-	Metrics   string       `json:"metrics"`
-	Data      string       `json:"data"`
-	ReadyMS   int64        `json:"ready_ms"`
-	Temporary bool         `json:"temporary,omitempty"` // the folder is deleted at the end
-	demoProgress
-}
-
-// demoProgress is the part of the state that changes; the page requests it every few seconds.
-type demoProgress struct {
-	PID       int        `json:"pid"`
-	Tour      demo.Steps `json:"tour"`
-	Customers demo.Rate  `json:"customers"`
-}
-
-type demoPerson struct {
-	ID   string `json:"id"`
-	Name string `json:"name"`
-	Role string `json:"role"`
-	URL  string `json:"url"`
-}
-
-// state returns new one-time links in each call, because earlier ones may have been used.
-func (p *demoPage) state(ctx context.Context) (demoState, error) {
-	c := p.node.Core().Actors.Config()
-	s := demoState{
-		Inbox: id.Format(id.Inbox, demo.ShopInbox), Centre: c.Settings.GetName(), Queues: len(c.Queues), Address: p.node.Addresses().URL,
-		Metrics: p.node.Addresses().OpsURL + "/metrics", Data: p.data, Temporary: p.temporary, ReadyMS: p.ready.Milliseconds(), demoProgress: p.now(),
-	}
-	for _, person := range demoPeople(p.node) {
-		url, err := p.node.SignInLink(ctx, person.ID)
-		if err != nil {
-			return s, err
-		}
-		s.People = append(s.People, demoPerson{ID: id.Format(id.Agent, person.ID), Name: person.Name, Role: roleWords[person.Role], URL: url})
-	}
-	return s, nil
-}
-
-func (p *demoPage) now() demoProgress {
-	return demoProgress{PID: os.Getpid(), Tour: p.tour.Steps(), Customers: p.crowd.Rate()}
-}
-
-var roleWords = map[centre.Role]string{centre.Role_AGENT: "agent", centre.Role_SUPERVISOR: "supervisor", centre.Role_ADMINISTRATOR: "administrator"}

@@ -5,6 +5,8 @@ import (
 	"os"
 	"os/exec"
 	"testing"
+
+	"parley/demo"
 )
 
 // The demo of three nodes starts again with its data, although no node could serve alone.
@@ -24,7 +26,7 @@ func TestRepairStartsTheDemoAgain(t *testing.T) {
 			t.Fatal(err)
 		}
 		var at nodesOutput
-		if err := json.NewDecoder(out).Decode(&at); err != nil || len(at.Nodes) != len(demoNodeNames) {
+		if err := json.NewDecoder(out).Decode(&at); err != nil || len(at.Nodes) != len(demo.NodeNames) {
 			t.Errorf("the %s time: nodes %+v, %v", when, at.Nodes, err)
 		}
 		_ = p.Process.Signal(os.Interrupt) // it may have ended

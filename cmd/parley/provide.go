@@ -36,6 +36,11 @@ func wallClock() time.Time {
 	return clock.at(now.Round(0).UTC(), ran)
 }
 
+// since returns a function that tells the time that has passed.
+func since(began time.Time) func() time.Duration {
+	return func() time.Duration { return wallClock().Sub(began) }
+}
+
 // environ returns the environment of the process as a map.
 func environ() map[string]string {
 	m := map[string]string{}

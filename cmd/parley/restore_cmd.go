@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"io/fs"
 	"path/filepath"
-	"slices"
 	"time"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
@@ -66,7 +65,7 @@ func (c *restoreCmd) Run(ctx context.Context, s streams) error {
 			return err
 		}
 	}
-	made, err := backup.Restore(cancellableFS{vfs.Default, ctx}, from, t)
+	made, err := backup.Restore(backup.WithContext(ctx, vfs.Default), from, t)
 	switch {
 	case err != nil && ctx.Err() != nil:
 		return fmt.Errorf("%w: %s is not a data folder of a node", errInterrupted, data)
@@ -88,9 +87,6 @@ func (c *restoreCmd) Run(ctx context.Context, s streams) error {
 	return tellMissing(s.Out, m)
 }
 
-// clockSlack is how far the clocks of the nodes and of the computer that made a backup may differ.
-const clockSlack = time.Hour
-
 // erasuresSince returns the erasures whose data a backup may contain, and the name of their list, which is empty if there is none.
 func (c *restoreCmd) erasuresSince(from string, m *backup.Manifest) (all []*era.Erasure, name string, err error) {
 	name = filepath.Join(from, "..", backup.ErasuresName)
@@ -103,10 +99,7 @@ func (c *restoreCmd) erasuresSince(from string, m *backup.Manifest) (all []*era.
 	if errors.Is(err, fs.ErrNotExist) && c.Erasures == nil {
 		return nil, "", nil
 	}
-	return slices.DeleteFunc(all, func(e *era.Erasure) bool {
-		later := len(e.Conversation) > 0 && e.Since > m.Ended.Add(clockSlack).UnixMilli()
-		return later || e.At < m.Began.Add(-clockSlack).UnixMilli()
-	}), name, err
+	return m.ErasuresSince(all), name, err
 }
 
 func (c *restoreCmd) tell(s streams, conf config.Config, name string, r restoreOutput) error {

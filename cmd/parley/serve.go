@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"parley/config"
+	"parley/demo"
 	"parley/internal/heap"
 	"parley/node"
 	"parley/node/datadir"
@@ -52,9 +53,9 @@ func (c *serveCmd) Run(ctx context.Context, s streams) error {
 	if o.Clustered = true; c.Join != nil && *c.Join != "" {
 		o.Join = strings.Split(*c.Join, ",")
 	}
-	site := &demoSite{log: o.Logger}
+	site := demo.NewSite(o.Logger)
 	if c.Demo {
-		o.Middleware = site.pages
+		o.Middleware = site.Middleware
 	}
 	if o.Clients, o.Ops, err = listen.Both(conf.Bind, conf.Port, conf.OpsBind, conf.OpsPort, false, false); err != nil {
 		return err
@@ -63,19 +64,29 @@ func (c *serveCmd) Run(ctx context.Context, s streams) error {
 	if err != nil {
 		return err
 	}
+	return errors.Join(c.serve(ctx, s, n, site), n.Stop())
+}
+
+// serve prints the addresses of the node, and returns when ctx ends.
+func (c *serveCmd) serve(ctx context.Context, s streams, n *node.Node, site *demo.Site) (err error) {
 	at := serveOutput{Addresses: n.Addresses()}
 	if c.Demo {
-		at.Demo, err = site.demonstrate(ctx, n)
+		at.Demo = new(demoOutput)
+		*at.Demo, err = site.Open(ctx, n, demo.SiteOptions{Elapsed: since(wallClock())})
 	} else {
 		at.AdminURL, err = n.FirstAdministrator(ctx)
 	}
-	if err == nil {
-		err = c.tell(s.Out, at)
+	if err != nil {
+		return err
 	}
-	if err == nil {
-		<-ctx.Done()
+	if err := c.tell(s.Out, at); err != nil {
+		return err
 	}
-	return errors.Join(err, n.Stop())
+	if c.Demo {
+		return site.Run(ctx)
+	}
+	<-ctx.Done()
+	return nil
 }
 
 // mayStart refuses an empty folder without --join. A node that should join, or whose folder was mistyped, must not silently

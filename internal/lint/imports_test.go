@@ -22,10 +22,10 @@ var mayImport = map[string][]string{
 	"client":  {"engine", protocol},
 	"channel": {"engine", "cluster", "actors", "index", "service", "gateway"}, // the types of the protocol, and the store of files
 	"node":    {"engine", "cluster", "index", "actors", "service", "privacy", "gateway", "channel", "web", "config", "ops"},
-	"bench":   {"engine", "gateway", "client", "ops"},
-	"demo":    {"engine", "actors", "service", "gateway", "client", "bench"}, // a seeded centre and its customers
-	"docs":    {},                                                            // the pages of /help, embedded
-	"web":     {"docs"},                                                      // renders them
+	"bench":   {"engine", "cluster", "gateway", "client", "node", "config", "ops"},                     // only bench/runner uses cluster, node and config
+	"demo":    {"engine", "cluster", "actors", "service", "gateway", "client", "node", "bench", "web"}, // a seeded centre and its customers
+	"docs":    {},                                                                                      // the pages of /help, embedded
+	"web":     {"docs"},                                                                                // renders them
 	"config":  {},
 	"ops":     {},
 	"tools":   {}, // a module of its own: programs that build a release

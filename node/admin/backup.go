@@ -19,8 +19,8 @@ import (
 	"parley/engine/id"
 )
 
-// BackupPoint is the answer of POST /backup/{backup}: the moment of the backup.
-type BackupPoint struct {
+// backupPoint is the answer of POST /backup/{backup}: the moment of the backup.
+type backupPoint struct {
 	Cluster string         `json:"cluster"`
 	Node    string         `json:"node"`
 	NodeID  string         `json:"node_id"`
@@ -29,12 +29,12 @@ type BackupPoint struct {
 	At      time.Time      `json:"at,omitzero"` // by the node's clock; zero while the cluster has no register of erasures
 }
 
-// BackupChallenge is the answer of POST /backup, and BackupProof the body of the request that begins the backup.
+// backupChallenge is the answer of POST /backup, and backupProof the body of the request that begins the backup.
 type (
-	BackupChallenge struct {
+	backupChallenge struct {
 		Backup string `json:"backup"`
 	}
-	BackupProof struct {
+	backupProof struct {
 		Proof string `json:"proof"`
 	}
 )
@@ -105,7 +105,7 @@ func (b *backups) challenge(w http.ResponseWriter, r *http.Request) {
 		http.Error(w, "too many requests for a backup: try again in a minute", http.StatusTooManyRequests)
 		return
 	}
-	writeJSON(w, BackupChallenge{name})
+	writeJSON(w, backupChallenge{name})
 }
 
 // begin begins a backup for a client that has the cluster's gossip key.
@@ -115,7 +115,7 @@ func (b *backups) begin(w http.ResponseWriter, r *http.Request) {
 	_, ok := b.mu.waiting[name]
 	delete(b.mu.waiting, name)
 	b.mu.Unlock()
-	var p BackupProof
+	var p backupProof
 	err := json.NewDecoder(http.MaxBytesReader(w, r.Body, 1<<10)).Decode(&p)
 	if !ok || err != nil || !backup.Proves(b.server.opts.Cluster.Keys.Gossip, name, p.Proof) {
 		http.Error(w, "the keys are not those of this cluster: run parley backup create as the user that runs the node, with the node's --data or --keys", http.StatusForbidden)
@@ -140,8 +140,8 @@ func (b *backups) begin(w http.ResponseWriter, r *http.Request) {
 }
 
 // point returns the moment of the backup, with the names of the nodes.
-func (b *backups) point(places []backup.ShardLocation) BackupPoint {
-	at := BackupPoint{Cluster: b.server.opts.Replicas.ClusterID().String(), Node: b.server.opts.Cluster.Keys.Identity.Name(), NodeID: b.server.opts.Cluster.Self.String(), Version: b.server.opts.Version}
+func (b *backups) point(places []backup.ShardLocation) backupPoint {
+	at := backupPoint{Cluster: b.server.opts.Replicas.ClusterID().String(), Node: b.server.opts.Cluster.Keys.Identity.Name(), NodeID: b.server.opts.Cluster.Self.String(), Version: b.server.opts.Version}
 	if b.server.opts.ClusterVersion() >= 3 {
 		at.At = b.server.opts.Now()
 	}
@@ -204,8 +204,8 @@ func (s *writeTracker) Write(p []byte) (int, error) {
 	return s.ResponseWriter.Write(p)
 }
 
-// StatusMissing is the status for an attachment that a message names and that no available node has.
-const StatusMissing = http.StatusFailedDependency
+// statusMissing is the status for an attachment that a message names and that no available node has.
+const statusMissing = http.StatusFailedDependency
 
 // file sends an attachment from this or another node. 410: it was erased.
 func (b *backups) file(w http.ResponseWriter, r *http.Request) {
@@ -228,7 +228,7 @@ func (b *backups) file(w http.ResponseWriter, r *http.Request) {
 			http.Error(w, "erased", http.StatusGone)
 			return
 		}
-		http.Error(w, "missing", StatusMissing)
+		http.Error(w, "missing", statusMissing)
 		return
 	}
 	if err != nil {

@@ -1,11 +1,10 @@
-package main
+package admin
 
 import (
 	"context"
 	"errors"
 	"fmt"
 	"io"
-	"io/fs"
 	"net/http"
 	"os"
 	"path/filepath"
@@ -18,124 +17,95 @@ import (
 	"parley/cluster/journal"
 	"parley/config"
 	"parley/engine/id"
-	"parley/node/admin"
+	"parley/engine/msg/era"
 	"parley/node/keystore"
 )
 
-// backupCreateCmd is `parley backup create`.
-type backupCreateCmd struct {
-	opsClient
-	To     string  `help:"Folder in which to create the backup. Each backup is a new folder there." required:"" placeholder:"DIR"`
-	Config string  `help:"Configuration file of the node; it says where the keys are." placeholder:"FILE" env:"PARLEY_CONFIG"`
-	Data   *string `help:"Data folder of the node, which contains the keys." placeholder:"DIR"`
-	Keys   *string `help:"Folder of the cluster's keys, if they are not in the data folder." placeholder:"DIR"`
-	JSON   bool    `name:"json" help:"Print one JSON object."`
+// BackupOptions configures CreateBackup. All fields but Progress are required.
+type BackupOptions struct {
+	Config   config.Config // of a node on this machine; it says where the cluster's keys are
+	FS       vfs.FS
+	To       string // the backup is a new folder in this one
+	Now      func() time.Time
+	Progress func(stage string, done, of int)
+}
 
-	show func(stage string, done, of int)
+// CreatedBackup is a complete backup.
+type CreatedBackup struct {
+	Dir       string
+	RecordErr error // why it was not entered in the register of erasures, or the list of erasures beside it was not updated
+}
+
+// backupDownload is a backup that is being read from a node.
+type backupDownload struct {
+	Client
+	BackupOptions
+}
+
+// CreateBackup backs up the cluster of the node. After an error, no part of the backup remains.
+func (c Client) CreateBackup(ctx context.Context, o BackupOptions) (made CreatedBackup, err error) {
+	keysDir, gossip, err := keystore.FindGossip(o.Config)
+	if err != nil {
+		return made, err
+	}
+	if o.Progress == nil {
+		o.Progress = func(string, int, int) {}
+	}
+	d := &backupDownload{c, o}
+	began := o.Now().Truncate(time.Second)
+	name, at, err := d.begin(ctx, gossip)
+	if err != nil {
+		return made, err
+	}
+	defer func() {
+		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), 5*time.Second)
+		defer cancel()
+		_ = c.Call(ctx, http.MethodDelete, "/backup/"+name, nil, nil) // otherwise it ends by itself after ten minutes
+	}()
+	w, err := backup.Create(o.FS, o.To, backupName(began, at.Cluster))
+	if err != nil {
+		return made, err
+	}
+	m := backup.Manifest{Began: began, Cluster: at.Cluster, Node: at.Node, NodeID: at.NodeID, Version: at.Version, Shards: at.Shards}
+	if err := d.fill(ctx, w, name, keysDir, &m); err != nil {
+		return made, errors.Join(err, w.Abort())
+	}
+	made.Dir = w.Dir()
+	if !at.At.IsZero() { // otherwise the node has a version without erasures
+		made.RecordErr = c.recordBackup(ctx, o.FS, made.Dir, at.At)
+	}
+	return made, nil
 }
 
 // tryFetch is how often a shard or an attachment is requested when its stream is interrupted.
 const tryFetch = 3
-
-func (c *backupCreateCmd) Run(ctx context.Context, s streams) error {
-	keysDir, gossip, err := c.keys()
-	if err != nil {
-		return err
-	}
-	c.show = progressOn(s.Err)
-	if c.show == nil || c.JSON {
-		c.show = func(string, int, int) {}
-	}
-	began := wallClock().Truncate(time.Second)
-	name, at, err := c.begin(ctx, gossip)
-	if err != nil {
-		return err
-	}
-	end := func() {
-		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), 5*time.Second)
-		defer cancel()
-		_ = c.call(ctx, http.MethodDelete, "/backup/"+name, nil, nil) // otherwise it ends by itself after ten minutes
-	}
-	defer end()
-	w, err := backup.Create(privateFS{vfs.Default}, filepath.Clean(c.To), backupName(began, at.Cluster))
-	if err != nil {
-		return err
-	}
-	m := backup.Manifest{Began: began, Cluster: at.Cluster, Node: at.Node, NodeID: at.NodeID, Version: at.Version, Shards: at.Shards}
-	if err := c.fill(ctx, w, name, keysDir, &m); err != nil {
-		return errors.Join(err, w.Abort())
-	}
-	if !at.At.IsZero() { // otherwise the node has a version without erasures
-		if err := c.reportBackup(ctx, w.Dir(), at.At); err != nil {
-			fmt.Fprintf(s.Err, "The backup is whole, but receipts of erasures may not list it, and the list of erasures may be old: %v\n", err)
-		}
-	}
-	return c.tell(s, w.Dir())
-}
-
-// privateFS creates files that only their owner may read. The folder of a backup is closed to others, but files that are
-// copied out of it, such as keys, keep their mode.
-type privateFS struct{ vfs.FS }
-
-// Create creates a file that only its owner may read.
-func (o privateFS) Create(name string, category vfs.DiskWriteCategory) (vfs.File, error) {
-	f, err := o.FS.Create(name, category)
-	if err != nil {
-		return nil, err
-	}
-	if err := os.Chmod(name, 0o600); err != nil {
-		return nil, errors.Join(err, f.Close())
-	}
-	return f, nil
-}
 
 // backupName returns a name that sorts by time and contains the cluster.
 func backupName(began time.Time, cluster string) string {
 	return "parley-" + began.UTC().Format("20060102T150405Z") + "-" + cluster[:min(8, len(cluster))]
 }
 
-// keys finds the folder of the cluster's keys on this machine.
-func (c *backupCreateCmd) keys() (dir string, gossip []byte, err error) {
-	loaded, err := loadConfig(c.Config, config.Flags{Data: c.Data, Keys: c.Keys})
-	if err != nil {
-		return "", nil, err
-	}
-	own := filepath.Join(loaded.Config.Data, keystore.Folder)
-	looked := []string{}
-	for _, dir := range []string{own, loaded.Config.Peers.Keys} { // as the node itself does
-		if dir == "" {
-			continue
-		}
-		gossip, err := keystore.ReadGossip(dir)
-		if err == nil || !errors.Is(err, fs.ErrNotExist) {
-			return dir, gossip, err
-		}
-		looked = append(looked, dir)
-	}
-	return "", nil, fmt.Errorf("no %s in %s: a backup needs the cluster's keys. Give the node's data folder with --data, or the folder of the keys with --keys", keystore.GossipFile, strings.Join(looked, " and "))
-}
-
 // begin answers the node's challenge and starts the backup.
-func (c *backupCreateCmd) begin(ctx context.Context, gossip []byte) (string, admin.BackupPoint, error) {
-	var q admin.BackupChallenge
-	var at admin.BackupPoint
-	if err := c.call(ctx, http.MethodPost, "/backup", nil, &q); err != nil {
+func (d *backupDownload) begin(ctx context.Context, gossip []byte) (string, backupPoint, error) {
+	var q backupChallenge
+	var at backupPoint
+	if err := d.Call(ctx, http.MethodPost, "/backup", nil, &q); err != nil {
 		return "", at, err
 	}
-	err := c.client().CallWithin(ctx, time.Minute, http.MethodPost, "/backup/"+q.Backup, admin.BackupProof{Proof: backup.Proof(gossip, q.Backup)}, &at)
+	err := d.callWithin(ctx, time.Minute, http.MethodPost, "/backup/"+q.Backup, backupProof{Proof: backup.Proof(gossip, q.Backup)}, &at)
 	if err == nil && len(at.Shards) != id.Shards {
-		err = fmt.Errorf("the node at %s reports %d shards: check that it has the same version of parley", c.Ops, len(at.Shards))
+		err = fmt.Errorf("the node at %s reports %d shards: check that it has the same version of parley", d.Addr, len(at.Shards))
 	}
 	return q.Backup, at, err
 }
 
 // fill fetches all files of the backup.
-func (c *backupCreateCmd) fill(ctx context.Context, w *backup.Writer, name, keysDir string, m *backup.Manifest) error {
+func (d *backupDownload) fill(ctx context.Context, w *backup.Writer, name, keysDir string, m *backup.Manifest) error {
 	var named [id.Shards][]journal.FileRef
 	files := 0
 	for i, s := range m.Shards {
 		path := fmt.Sprintf("/backup/%s/shards/%d", name, s.Shard)
-		err := c.fetch(ctx, path, func(r io.Reader) error {
+		err := d.fetch(ctx, path, func(r io.Reader) error {
 			seen, err := w.Shard(s.Shard, r)
 			if err == nil && seen.Index != s.Index {
 				err = fmt.Errorf("shard %d is at index %d, not %d", s.Shard, seen.Index, s.Index)
@@ -147,27 +117,28 @@ func (c *backupCreateCmd) fill(ctx context.Context, w *backup.Writer, name, keys
 			return err
 		}
 		files += len(named[i])
-		c.show("shards", i+1, len(m.Shards))
+		d.Progress("shards", i+1, len(m.Shards))
 	}
 	done := 0
 	for i, all := range named {
 		for _, ref := range all {
-			if err := c.attachment(ctx, w, name, uint16(i), ref); err != nil {
+			if err := d.attachment(ctx, w, name, uint16(i), ref); err != nil {
 				return err
 			}
 			done++
-			c.show("attachments", done, files)
+			d.Progress("attachments", done, files)
 		}
 	}
-	if err := copyKeys(w, keysDir); err != nil {
+	// Without the keys, the nodes of a restored cluster could not authenticate each other.
+	if err := keystore.Copy(keysDir, w.Key); err != nil {
 		return err
 	}
-	m.Ended = wallClock().Truncate(time.Second)
+	m.Ended = d.Now().Truncate(time.Second)
 	return w.Finish(*m)
 }
 
-func (c *backupCreateCmd) attachment(ctx context.Context, w *backup.Writer, name string, shard uint16, ref journal.FileRef) error {
-	err := c.fetch(ctx, fmt.Sprintf("/backup/%s/files/%d/%s/%x", name, shard, ref.Conv, ref.Hash), func(r io.Reader) error {
+func (d *backupDownload) attachment(ctx context.Context, w *backup.Writer, name string, shard uint16, ref journal.FileRef) error {
+	err := d.fetch(ctx, fmt.Sprintf("/backup/%s/files/%d/%s/%x", name, shard, ref.Conv, ref.Hash), func(r io.Reader) error {
 		return w.Attachment(shard, ref, r)
 	})
 	switch {
@@ -188,10 +159,10 @@ var (
 )
 
 // fetch requests a page and passes the body to take. It tries again when the stream is interrupted.
-func (c *backupCreateCmd) fetch(ctx context.Context, path string, take func(io.Reader) error) error {
+func (d *backupDownload) fetch(ctx context.Context, path string, take func(io.Reader) error) error {
 	var err error
 	for range tryFetch {
-		if err = c.fetchOnce(ctx, path, take); err == nil || errors.Is(err, errGone) || ctx.Err() != nil || !errors.Is(err, errBroken) {
+		if err = d.fetchOnce(ctx, path, take); err == nil || errors.Is(err, errGone) || ctx.Err() != nil || !errors.Is(err, errBroken) {
 			return err
 		}
 	}
@@ -201,8 +172,8 @@ func (c *backupCreateCmd) fetch(ctx context.Context, path string, take func(io.R
 // errBroken reports a stream that was interrupted, or never started.
 var errBroken = errors.New("the connection to the node ended before its answer was complete")
 
-func (c *backupCreateCmd) fetchOnce(ctx context.Context, path string, take func(io.Reader) error) error {
-	req, err := http.NewRequestWithContext(ctx, http.MethodGet, c.client().URL(path), nil)
+func (d *backupDownload) fetchOnce(ctx context.Context, path string, take func(io.Reader) error) error {
+	req, err := http.NewRequestWithContext(ctx, http.MethodGet, d.url(path), nil)
 	if err != nil {
 		return err
 	}
@@ -214,7 +185,7 @@ func (c *backupCreateCmd) fetchOnce(ctx context.Context, path string, take func(
 	switch {
 	case resp.StatusCode == http.StatusGone:
 		return errGone
-	case resp.StatusCode == admin.StatusMissing:
+	case resp.StatusCode == statusMissing:
 		return errMissing
 	case resp.StatusCode != http.StatusOK:
 		text, _ := io.ReadAll(io.LimitReader(resp.Body, 4<<10))
@@ -227,42 +198,34 @@ func (c *backupCreateCmd) fetchOnce(ctx context.Context, path string, take func(
 	return err
 }
 
-// copyKeys copies the folder of keys to the backup. Without it the nodes of a restored cluster could not authenticate each
-// other.
-func copyKeys(w *backup.Writer, dir string) error {
-	entries, err := os.ReadDir(dir)
+// Erasures returns all erasures of the cluster.
+func (c Client) Erasures(ctx context.Context) ([]*era.Erasure, error) {
+	req, err := http.NewRequestWithContext(ctx, http.MethodGet, c.url("/erasures"), nil)
 	if err != nil {
-		return fmt.Errorf("keys: %w", err)
+		return nil, fmt.Errorf("--ops %s: %w", c.Addr, err)
 	}
-	for _, e := range entries {
-		if !e.Type().IsRegular() {
-			continue
-		}
-		text, err := os.ReadFile(filepath.Join(dir, e.Name()))
-		if err != nil {
-			return fmt.Errorf("keys: %w", err)
-		}
-		if err := w.Key(e.Name(), text); err != nil {
-			return err
-		}
+	resp, err := http.DefaultClient.Do(req)
+	if err != nil {
+		return nil, fmt.Errorf("no node answers at %s: give the operations address of a running node with --ops: %w", c.Addr, err)
 	}
-	return nil
+	defer resp.Body.Close()
+	if resp.StatusCode != http.StatusOK {
+		return nil, fmt.Errorf("the node at %s does not send its erasures (%s): check the cluster with parley cluster status", c.Addr, resp.Status)
+	}
+	return backup.DecodeErasures(resp.Body)
 }
 
-func (c *backupCreateCmd) tell(s streams, dir string) error {
-	m, err := backup.Read(vfs.Default, dir)
+// recordBackup enters a backup in the register, so that receipts of erasures name it, and saves the list of erasures beside it. Until something
+// is erased there is no such file, because scripts may expect only backups in that folder.
+func (c Client) recordBackup(ctx context.Context, fs vfs.FS, dir string, at time.Time) error {
+	host, _ := os.Hostname()
+	path, err := filepath.Abs(dir)
 	if err != nil {
 		return err
 	}
-	if c.JSON {
-		return writeJSON(s.Out, showBackup(dir, backup.Whole, "", m))
+	all, err := c.Erasures(ctx)
+	if err == nil && len(all) > 0 {
+		_, err = backup.AddErasures(fs, filepath.Dir(dir), all)
 	}
-	_, err = fmt.Fprintf(s.Out, "%s\n%d shards, %d attachments, %s; cluster %s as of %s\n", dir, len(m.Shards), m.Attachments(), sizeText(m.Size()), m.Cluster, m.Began.Format(time.RFC3339))
-	if err == nil {
-		err = tellMissing(s.Out, m)
-	}
-	if err == nil && holdsAuthority(m) {
-		_, err = fmt.Fprintln(s.Out, "The backup contains ca.key, which signs certificates of new nodes: keep it where only operators can read it.")
-	}
-	return err
+	return errors.Join(err, c.Call(ctx, http.MethodPost, "/backups", BackupRecord{Name: filepath.Base(dir), At: at, Path: host + ":" + path}, nil))
 }

@@ -19,23 +19,23 @@ type Client struct {
 
 // Call sends a request and decodes the answer into out, unless that is nil.
 func (c Client) Call(ctx context.Context, method, path string, body, out any) error {
-	return c.CallWithin(ctx, 10*time.Second, method, path, body, out)
+	return c.callWithin(ctx, 10*time.Second, method, path, body, out)
 }
 
-// URL returns the address of a page of the node.
-func (c Client) URL(path string) string {
+// url returns the address of a page of the node.
+func (c Client) url(path string) string {
 	return "http://" + strings.TrimPrefix(c.Addr, "http://") + path
 }
 
-// CallWithin is Call with another timeout than 10 s.
-func (c Client) CallWithin(ctx context.Context, most time.Duration, method, path string, body, out any) error {
+// callWithin is Call with another timeout than 10 s.
+func (c Client) callWithin(ctx context.Context, most time.Duration, method, path string, body, out any) error {
 	raw, err := json.Marshal(body)
 	if err != nil {
 		return err
 	}
 	ctx, cancel := context.WithTimeout(ctx, most)
 	defer cancel()
-	req, err := http.NewRequestWithContext(ctx, method, c.URL(path), bytes.NewReader(raw))
+	req, err := http.NewRequestWithContext(ctx, method, c.url(path), bytes.NewReader(raw))
 	if err != nil {
 		return fmt.Errorf("--ops %s: %w", c.Addr, err)
 	}

@@ -1,4 +1,5 @@
-package main
+// Package doctor checks whether a machine is ready to run a node. It changes nothing except a probe file that it removes.
+package doctor
 
 import (
 	"context"
@@ -23,75 +24,33 @@ import (
 	"parley/ops/probe"
 )
 
-// doctorCmd is `parley doctor`. It checks whether the machine is ready for serve. It changes nothing except a probe file
-// that it removes.
-type doctorCmd struct {
-	config.Flags
-	Config string `help:"Configuration file." placeholder:"FILE" env:"PARLEY_CONFIG"`
-	JSON   bool   `name:"json" help:"Print one JSON object."`
-}
-
-// finding is the result of one check.
-type finding struct {
+// Finding is the result of one check.
+type Finding struct {
 	Name   string  `json:"name"`
-	Status verdict `json:"status"`
+	Status Verdict `json:"status"`
 	Detail string  `json:"detail"`
 	Hint   string  `json:"hint,omitempty"` // what to do about it
 }
 
-// verdict is ok, warn (it will run with a limitation) or fail (it will not run).
-type verdict string
+// Verdict says whether a node can run.
+type Verdict string
 
+// The verdicts.
 const (
-	ok   verdict = "ok"
-	warn verdict = "warn"
-	fail verdict = "fail"
+	OK   Verdict = "ok"
+	Warn Verdict = "warn" // it will run with a limitation
+	Fail Verdict = "fail" // it will not run
 )
 
 // slowSync is the duration of a sync from which on people notice it: each message waits for one or two syncs.
 const slowSync = 20 * time.Millisecond
 
-func (c *doctorCmd) Run(ctx context.Context, s streams) error {
-	l, err := loadConfig(c.Config, c.Flags)
-	if err != nil {
-		return err
-	}
-	findings := examine(ctx, l.Config)
-	failed := false
-	for _, f := range findings {
-		failed = failed || f.Status == fail
-	}
-	if c.JSON {
-		err = writeJSON(s.Out, map[string]any{"ok": !failed, "checks": findings})
-	} else {
-		err = printFindings(s, findings)
-	}
-	if err == nil && failed {
-		return errSilent
-	}
-	return err
-}
-
-func printFindings(s streams, findings []finding) error {
-	for _, f := range findings {
-		if _, err := fmt.Fprintf(s.Out, "%-4s  %-10s  %s\n", f.Status, f.Name, f.Detail); err != nil {
-			return err
-		}
-		if f.Hint != "" {
-			if _, err := fmt.Fprintf(s.Out, "%18s-> %s\n", "", f.Hint); err != nil {
-				return err
-			}
-		}
-	}
-	return nil
-}
-
-// examine makes all checks. Those of the folder come first, because the disk cannot be checked without it.
-func examine(ctx context.Context, c config.Config) []finding {
+// Examine makes all checks. Those of the folder come first, because the disk cannot be checked without it.
+func Examine(ctx context.Context, c config.Config, now func() time.Time) []Finding {
 	dir, folder := examineFolder(c.Data)
-	findings := []finding{folder}
-	if folder.Status == ok {
-		findings = append(findings, examineSpace(dir, c.Limits.DiskReserve), examineSync(dir))
+	findings := []Finding{folder}
+	if folder.Status == OK {
+		findings = append(findings, examineSpace(dir, c.Limits.DiskReserve), examineSync(dir, now))
 	}
 	return append(findings,
 		examinePort("port", "--port", c.Bind, c.Port, "tcp"),
@@ -100,87 +59,86 @@ func examine(ctx context.Context, c config.Config) []finding {
 		examinePort("links", "--link-port", c.Peers.Bind, c.Peers.LinkPort, "tcp"),
 		examinePublic(ctx, c),
 		examineNodes(ctx, c),
-		examineKeys(c),
-		examineClock(dir),
+		examineKeys(c, now()),
+		examineClock(dir, now()),
 		examineFiles(c.Limits.Connections),
-		finding{Name: "build", Status: ok, Detail: thisBuild().String()},
 	)
 }
 
 // examineFolder returns the folder whose disk is checked: the data folder, or its nearest existing parent.
-func examineFolder(data string) (string, finding) {
-	f := finding{Name: "data", Status: ok, Detail: data}
+func examineFolder(data string) (string, Finding) {
+	f := Finding{Name: "data", Status: OK, Detail: data}
 	dir, err := filepath.Abs(data)
 	if err != nil {
-		return data, finding{Name: "data", Status: fail, Detail: err.Error()}
+		return data, Finding{Name: "data", Status: Fail, Detail: err.Error()}
 	}
 	for {
 		info, err := os.Stat(dir)
 		if err == nil && !info.IsDir() {
-			return dir, finding{Name: "data", Status: fail, Detail: dir + " is a file", Hint: "name a folder with --data"}
+			return dir, Finding{Name: "data", Status: Fail, Detail: dir + " is a file", Hint: "name a folder with --data"}
 		}
 		if err == nil {
 			break
 		}
 		if !errors.Is(err, fs.ErrNotExist) || filepath.Dir(dir) == dir {
-			return dir, finding{Name: "data", Status: fail, Detail: err.Error(), Hint: "name a folder with --data"}
+			return dir, Finding{Name: "data", Status: Fail, Detail: err.Error(), Hint: "name a folder with --data"}
 		}
 		f.Detail = data + " does not exist yet and will be created"
 		dir = filepath.Dir(dir)
 	}
 	probeFile, err := os.CreateTemp(dir, "write-probe-")
 	if err != nil {
-		return dir, finding{Name: "data", Status: fail, Detail: "not writable: " + err.Error(), Hint: "make the user that runs parley the owner of the folder"}
+		return dir, Finding{Name: "data", Status: Fail, Detail: "not writable: " + err.Error(), Hint: "make the user that runs parley the owner of the folder"}
 	}
 	_ = probeFile.Close()
 	if err := os.Remove(probeFile.Name()); err != nil {
-		return dir, finding{Name: "data", Status: fail, Detail: err.Error()}
+		return dir, Finding{Name: "data", Status: Fail, Detail: err.Error()}
 	}
 	return dir, f
 }
 
-func examineSpace(dir string, reserve config.Bytes) finding {
+func examineSpace(dir string, reserve config.Bytes) Finding {
 	free, err := probe.FreeBytes(dir)
 	if err != nil {
-		return finding{Name: "space", Status: warn, Detail: err.Error()}
+		return Finding{Name: "space", Status: Warn, Detail: err.Error()}
 	}
-	f := finding{Name: "space", Status: ok, Detail: fmt.Sprintf("%d MiB free, reserve %s", free>>20, reserve)}
+	f := Finding{Name: "space", Status: OK, Detail: fmt.Sprintf("%d MiB free, reserve %s", free>>20, reserve)}
 	switch {
 	case free < uint64(reserve):
-		f.Status, f.Hint = fail, "parley would refuse new commands with disk_full: free disk space, or lower limits.disk_reserve"
+		f.Status, f.Hint = Fail, "parley would refuse new commands with disk_full: free disk space, or lower limits.disk_reserve"
 	case free < 4*uint64(reserve):
-		f.Status, f.Hint = warn, "below the reserve parley refuses new commands: free disk space soon"
+		f.Status, f.Hint = Warn, "below the reserve parley refuses new commands: free disk space soon"
 	}
 	return f
 }
 
-func examineSync(dir string) finding {
-	r, err := probe.Sync(dir, 50, wallClock)
+func examineSync(dir string, now func() time.Time) Finding {
+	r, err := probe.Sync(dir, 50, now)
 	if err != nil {
-		return finding{Name: "sync", Status: fail, Detail: err.Error()}
+		return Finding{Name: "sync", Status: Fail, Detail: err.Error()}
 	}
 	p50, p99 := r.Quantile(0.5), r.Quantile(0.99)
-	f := finding{Name: "sync", Status: ok, Detail: fmt.Sprintf("fdatasync p50 %.2f ms, p99 %.2f ms of 50 writes",
+	f := Finding{Name: "sync", Status: OK, Detail: fmt.Sprintf("fdatasync p50 %.2f ms, p99 %.2f ms of 50 writes",
 		p50.Seconds()*1e3, p99.Seconds()*1e3)}
 	if p50 > slowSync {
-		f.Status, f.Hint = warn, "every message waits for a sync of this disk: use a faster one, such as a local SSD"
+		f.Status, f.Hint = Warn, "every message waits for a sync of this disk: use a faster one, such as a local SSD"
 	}
 	return f
 }
 
 // examinePort tries to open a port on each of the networks.
-func examinePort(name, flag, host string, port int, networks ...string) finding {
+func examinePort(name, flag, host string, port int, networks ...string) Finding {
 	err := listen.Try(host, port, networks...)
 	if errors.Is(err, syscall.EADDRNOTAVAIL) {
-		return finding{Name: name, Status: fail, Detail: err.Error(), Hint: "this machine has no address " + host + ": give one of its addresses"}
+		return Finding{Name: name, Status: Fail, Detail: err.Error(), Hint: "this machine has no address " + host + ": give one of its addresses"}
 	}
 	if err != nil {
-		return finding{Name: name, Status: fail, Detail: err.Error(), Hint: "choose another port with " + flag + ", or 0 for any free one"}
+		return Finding{Name: name, Status: Fail, Detail: err.Error(), Hint: "choose another port with " + flag + ", or 0 for any free one"}
 	}
 	if port == 0 {
-		return finding{Name: name, Status: ok, Detail: "any free port on " + host}
+		return Finding{Name: name, Status: OK, Detail: "any free port on " + host}
 	}
-	return finding{Name: name, Status: ok, Detail: net.JoinHostPort(host, strconv.Itoa(port)) + " is free"}
+	return Finding{Name: name, Status: OK, Detail: net.JoinHostPort(host, strconv.Itoa(port)) + " is free"}
 }
 
 // reachWithin is how long a node has to answer.
@@ -188,10 +146,10 @@ const reachWithin = time.Second
 
 // examineNodes connects to the nodes that this one knows: to their gossip, and to their links when the cluster uses the same
 // ports everywhere.
-func examineNodes(ctx context.Context, c config.Config) finding {
+func examineNodes(ctx context.Context, c config.Config) Finding {
 	known, err := datadir.KnownNodes(c.Data)
 	if err != nil {
-		return finding{Name: "nodes", Status: warn, Detail: err.Error()}
+		return Finding{Name: "nodes", Status: Warn, Detail: err.Error()}
 	}
 	var silent []string
 	for _, gossip := range known {
@@ -210,50 +168,49 @@ func examineNodes(ctx context.Context, c config.Config) finding {
 		}
 	}
 	if len(silent) > 0 {
-		return finding{Name: "nodes", Status: warn, Detail: "no answer at " + strings.Join(silent, ", "),
+		return Finding{Name: "nodes", Status: Warn, Detail: "no answer at " + strings.Join(silent, ", "),
 			Hint: "check that these nodes run, and that firewalls between nodes allow the gossip port (TCP and UDP) and the link port (TCP)"}
 	}
-	return finding{Name: "nodes", Status: ok, Detail: fmt.Sprintf("all %d other known nodes answer", len(known))}
+	return Finding{Name: "nodes", Status: OK, Detail: fmt.Sprintf("all %d other known nodes answer", len(known))}
 }
 
 // examineKeys checks this node's certificate.
-func examineKeys(c config.Config) finding {
-	f := finding{Name: "keys", Status: ok}
-	k, err := keystore.Find(c, id.ID{}, false, wallClock())
+func examineKeys(c config.Config, now time.Time) Finding {
+	f := Finding{Name: "keys", Status: OK}
+	k, err := keystore.Find(c, id.ID{}, false, now)
 	switch {
 	case err != nil:
-		f.Status, f.Detail = fail, err.Error() // the error includes the remedy
+		f.Status, f.Detail = Fail, err.Error() // the error includes the remedy
 		return f
 	case k.Unsaved():
 		f.Detail = "will be created at the first start"
 		return f
 	}
-	now, ends := wallClock(), k.Identity.Ends()
+	ends := k.Identity.Ends()
 	f.Detail = fmt.Sprintf("certificate of %s, valid until %s", k.Identity.Name(), ends.Format(time.DateOnly))
 	if f.Hint = keystore.RenewalNote(k.Identity, now); f.Hint != "" {
-		f.Status = warn
+		f.Status = Warn
 	}
 	if !now.Before(ends) {
-		f.Status = fail
+		f.Status = Fail
 	}
 	return f
 }
 
 // examineClock checks whether the clock is earlier than the build of the program or the newest file of the folder, and
 // whether the kernel reports that it is synchronised.
-func examineClock(dir string) finding {
-	now := wallClock()
-	f := finding{Name: "clock", Status: ok, Detail: now.Format(time.RFC3339)}
+func examineClock(dir string, now time.Time) Finding {
+	f := Finding{Name: "clock", Status: OK, Detail: now.Format(time.RFC3339)}
 	written := time.Date(2026, 11, 1, 0, 0, 0, 0, time.UTC)
 	if now.Before(written) {
-		f.Status, f.Hint = fail, "the clock is earlier than the release of this program: correct it"
+		f.Status, f.Hint = Fail, "the clock is earlier than the release of this program: correct it"
 		return f
 	}
 	entries, err := os.ReadDir(dir)
 	if err == nil {
 		for _, e := range entries {
 			if info, err := e.Info(); err == nil && info.ModTime().After(now.Add(time.Minute)) {
-				f.Status, f.Hint = warn, e.Name()+" in the data folder has a date in the future: check the clock"
+				f.Status, f.Hint = Warn, e.Name()+" in the data folder has a date in the future: check the clock"
 				return f
 			}
 		}
@@ -269,32 +226,32 @@ func examineClock(dir string) finding {
 const nodeFiles = journal.OpenFiles + 500
 
 // examineFiles compares the limit of open files with what connections and node may need.
-func examineFiles(connections int) finding {
+func examineFiles(connections int) Finding {
 	n, err := probe.OpenFiles()
 	if err != nil {
-		return finding{Name: "files", Status: warn, Detail: err.Error()}
+		return Finding{Name: "files", Status: Warn, Detail: err.Error()}
 	}
-	f := finding{Name: "files", Status: ok, Detail: fmt.Sprintf("%d may be open; limits.connections is %d", n, connections)}
+	f := Finding{Name: "files", Status: OK, Detail: fmt.Sprintf("%d may be open; limits.connections is %d", n, connections)}
 	if need := connections + nodeFiles; n < uint64(need) {
-		f.Status, f.Hint = warn, fmt.Sprintf("raise the limit of open files to %d (ulimit -n, LimitNOFILE=), or lower limits.connections", need)
+		f.Status, f.Hint = Warn, fmt.Sprintf("raise the limit of open files to %d (ulimit -n, LimitNOFILE=), or lower limits.connections", need)
 	}
 	return f
 }
 
 // examinePublic warns of a public address that only this machine can reach.
-func examinePublic(ctx context.Context, c config.Config) finding {
+func examinePublic(ctx context.Context, c config.Config) Finding {
 	host, err := listen.Resolve(ctx, "bind", c.Bind)
 	if err == nil {
 		c.Peers.Bind, err = listen.Resolve(ctx, "peers.bind", c.Peers.Bind)
 	}
 	if err != nil {
-		return finding{Name: "public", Status: fail, Detail: err.Error()}
+		return Finding{Name: "public", Status: Fail, Detail: err.Error()}
 	}
 	bind := netip.MustParseAddr(host)
 	url := listen.PublicURL(c, &net.TCPAddr{IP: bind.AsSlice(), Port: c.Port})
-	f := finding{Name: "public", Status: ok, Detail: "browsers use " + strings.TrimSuffix(url, ":0")}
+	f := Finding{Name: "public", Status: OK, Detail: "browsers use " + strings.TrimSuffix(url, ":0")}
 	if bind.IsUnspecified() && strings.HasPrefix(url, "http://127.0.0.1:") {
-		f.Status, f.Hint = warn, "only this machine can reach that address: set public_url"
+		f.Status, f.Hint = Warn, "only this machine can reach that address: set public_url"
 	}
 	return f
 }

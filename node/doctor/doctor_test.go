@@ -1,4 +1,4 @@
-package main
+package doctor
 
 import (
 	"strings"
@@ -10,11 +10,11 @@ import (
 func TestDoctorResolvesHostNames(t *testing.T) {
 	conf := config.Default()
 	conf.Bind = "localhost"
-	if f := examinePublic(t.Context(), conf); f.Status != ok || f.Detail != "browsers use http://127.0.0.1:8080" {
+	if f := examinePublic(t.Context(), conf); f.Status != OK || f.Detail != "browsers use http://127.0.0.1:8080" {
 		t.Errorf("doctor says %+v", f)
 	}
 	conf.Bind = "no-such-host.invalid"
-	if f := examinePublic(t.Context(), conf); f.Status != fail || !strings.Contains(f.Detail, conf.Bind) {
+	if f := examinePublic(t.Context(), conf); f.Status != Fail || !strings.Contains(f.Detail, conf.Bind) {
 		t.Errorf("of an unknown name: %+v", f)
 	}
 }

@@ -117,12 +117,11 @@ func readKeys(dir, name string) (Keys, error) {
 	if err != nil {
 		return Keys{}, fmt.Errorf("%s: %w", dir, err)
 	}
-	g, err := ReadGossip(dir)
+	g, err := readGossip(dir)
 	return Keys{Identity: i, Gossip: g}, err
 }
 
-// ReadGossip returns the gossip key in a folder.
-func ReadGossip(dir string) ([]byte, error) {
+func readGossip(dir string) ([]byte, error) {
 	g, err := os.ReadFile(filepath.Join(dir, GossipFile))
 	if err == nil && len(g) != member.KeyLength {
 		err = fmt.Errorf("%s has %d bytes instead of %d, so it is not the cluster's gossip key", filepath.Join(dir, GossipFile), len(g), member.KeyLength)
@@ -136,7 +135,7 @@ func issueKeys(from, own, name string, now time.Time) (Keys, error) {
 	if err != nil {
 		return Keys{}, fmt.Errorf("--keys %s: the folder has neither a certificate for %s nor ca.key to create one: %w", from, name, err)
 	}
-	g, err := ReadGossip(from)
+	g, err := readGossip(from)
 	if err != nil {
 		return Keys{}, fmt.Errorf("--keys %s: %w", from, err)
 	}
@@ -168,7 +167,7 @@ func issued(authority *keys.Authority, own, name string, gossip []byte, first bo
 	}
 	save := func() error {
 		if exists(own) { // the cluster's keys exist
-			return i.Save(WriterTo(own), false)
+			return i.Save(writerTo(own), false)
 		}
 		return whole(own, func(write keys.WriteNew) error {
 			if first {
@@ -194,14 +193,14 @@ func whole(dir string, fill func(keys.WriteNew) error) error {
 	if err := os.MkdirAll(next, 0o700); err != nil {
 		return err
 	}
-	if err := fill(WriterTo(next)); err != nil {
+	if err := fill(writerTo(next)); err != nil {
 		return err
 	}
 	return os.Rename(next, dir)
 }
 
-// WriterTo returns a function that creates synced files in a folder and never overwrites one.
-func WriterTo(dir string) keys.WriteNew {
+// writerTo returns a function that creates synced files in a folder and never overwrites one.
+func writerTo(dir string) keys.WriteNew {
 	return func(name string, data []byte, private bool) error {
 		mode := fs.FileMode(0o644)
 		if private {
@@ -221,7 +220,7 @@ func WriterTo(dir string) keys.WriteNew {
 
 // OpenAuthority reads the authority in a folder, or creates it together with the gossip key.
 func OpenAuthority(dir string, now time.Time) (_ *keys.Authority, made bool, err error) {
-	write := WriterTo(dir)
+	write := writerTo(dir)
 	a, err := keys.LoadAuthority(os.DirFS(dir))
 	if err == nil || !errors.Is(err, fs.ErrNotExist) {
 		return a, false, err
@@ -246,18 +245,14 @@ func OpenAuthority(dir string, now time.Time) (_ *keys.Authority, made bool, err
 	return a, true, a.Save(write)
 }
 
-// ClusterOf returns the cluster whose keys a folder contains.
-func ClusterOf(dir, name string) (id.ID, error) {
-	a, err := keys.LoadAuthority(os.DirFS(dir))
-	if err == nil {
-		return a.Cluster(), nil
+// Issue writes the certificate and key of a node to the folder of an authority. lasts is how long they are valid; 0: keys.DefaultLasts.
+func Issue(authority *keys.Authority, dir, name string, now time.Time, lasts time.Duration) (*keys.Identity, error) {
+	i, err := authority.Issue(name, now, lasts, rand.Reader)
+	if err != nil {
+		return nil, err
 	}
-	k, kerr := keys.Load(os.DirFS(dir), name)
-	if kerr == nil {
-		return k.Cluster(), nil
+	if err = i.Save(writerTo(dir), false); errors.Is(err, fs.ErrExist) {
+		err = fmt.Errorf("%s has keys of %s already: to create new ones, move %s.crt and %s.key away first", dir, name, name, name)
 	}
-	if errors.Is(kerr, fs.ErrNotExist) {
-		return id.ID{}, fmt.Errorf("--keys %s: the folder has neither a certificate for %s nor ca.key: create keys for the new cluster with\n  parley cluster init-keys --dir KEYS --name %s", dir, name, name)
-	}
-	return id.ID{}, fmt.Errorf("--keys %s: %w", dir, kerr)
+	return i, err
 }

@@ -1,9 +1,8 @@
-package main
+// Package recovery turns the data folder of one stopped node into a whole cluster, after all other nodes were lost permanently.
+package recovery
 
 import (
-	"cmp"
 	"context"
-	"crypto/rand"
 	"crypto/tls"
 	"crypto/x509"
 	"encoding/binary"
@@ -12,93 +11,52 @@ import (
 	"io"
 	"log/slog"
 	"net"
-	"os"
-	"path/filepath"
 	"strings"
-	"text/tabwriter"
 	"time"
 
-	"github.com/cockroachdb/pebble/v2/vfs"
-
 	"parley/cluster/journal"
-	"parley/cluster/link/keys"
 	"parley/cluster/member"
 	"parley/cluster/replica"
 	"parley/cluster/steward"
 	"parley/config"
 	"parley/engine/id"
-	"parley/node"
 	"parley/node/keystore"
-	"parley/ops"
 )
 
 // answersWithin is how long each lost node has to answer.
 const answersWithin = 2 * time.Second
 
-// recoverCmd is `parley cluster recover`, for a cluster that has lost two of its three nodes permanently.
-type recoverCmd struct {
-	config.Flags
-	Config string `help:"Configuration file." placeholder:"FILE" env:"PARLEY_CONFIG"`
-	DryRun bool   `name:"dry-run" help:"Show what this node has and what may be missing, without changing anything."`
-	Yes    bool   `help:"Recover the cluster. This cannot be undone: copy the data folder first."`
-	JSON   bool   `name:"json" help:"Print one JSON object."`
-}
-
-// recovery describes the contents of a data folder, and what was done.
-type recovery struct {
+// Report describes the contents of a data folder, and what was done.
+type Report struct {
 	Data   string                `json:"data"`
 	Node   string                `json:"node"` // id
-	Lost   []lostNode            `json:"lost"` // the other nodes that are recorded here
+	Lost   []LostNode            `json:"lost"` // the other nodes that are recorded here
 	Shards []replica.ShardSurvey `json:"shards"`
 	Files  int                   `json:"files"` // attachments that are named and missing
 	Done   bool                  `json:"done"`
 }
 
-type lostNode struct {
+// LostNode is another node of the old cluster.
+type LostNode struct {
 	Name string `json:"name"`
 	ID   string `json:"id"`
 	Link string `json:"link,omitempty"`
 }
 
-// Run examines the folder of a stopped node and, with --yes, makes it a new cluster.
-func (c *recoverCmd) Run(ctx context.Context, s streams) error {
-	loaded, err := loadConfig(c.Config, c.Flags)
-	if err != nil {
-		return err
-	}
-	conf := loaded.Config
-	if c.DryRun == c.Yes {
-		return usageError{errors.New("parley cluster recover: give --dry-run to see what it would do, or --yes to do it")}
-	}
-	switch made, err := journal.Exists(vfs.Default, conf.Data); {
-	case err != nil:
-		return err
-	case !made:
-		return fmt.Errorf("%s contains no data of a node: give the data folder of the remaining node with --data", conf.Data)
-	}
-	log, err := ops.NewLogger(s.Err, conf.Log.Format, conf.Log.Level)
-	if err != nil {
-		return err
-	}
-	store, err := journal.OpenStore(journal.Options{Dir: conf.Data, Now: wallClock, Logger: log, Newest: newestVersion, ReserveBytes: -1, Fatal: func(err error) { node.LogFailure(log, err); os.Exit(1) }})
-	if errors.Is(err, journal.ErrLocked) {
-		return fmt.Errorf("stop this node before recovering: %w", err)
-	}
-	if err != nil {
-		return err
-	}
-	r, err := c.recover(ctx, conf, store, log)
-	if err = errors.Join(err, store.Close()); err != nil {
-		return err
-	}
-	if c.JSON {
-		return writeJSON(s.Out, r)
-	}
-	return r.text(s.Out)
+// Options configures Run. All fields but DryRun are required.
+type Options struct {
+	Config config.Config  // of the remaining node
+	Store  *journal.Store // its log
+	DryRun bool           // only check and report
+	Now    func() time.Time
+	Rand   io.Reader
+	Logger *slog.Logger
 }
 
-func (c *recoverCmd) recover(ctx context.Context, conf config.Config, store *journal.Store, log *slog.Logger) (recovery, error) {
-	r := recovery{Data: conf.Data, Node: store.NodeID().String(), Lost: []lostNode{}}
+// Run checks that the log is complete and that the other nodes are gone, and makes this node the only member of every shard.
+func Run(ctx context.Context, opts Options) (Report, error) {
+	conf, store := opts.Config, opts.Store
+	r := Report{Data: conf.Data, Node: store.NodeID().String(), Lost: []LostNode{}}
 	var err error
 	if r.Shards, err = replica.Survey(store); err != nil {
 		return r, err
@@ -111,25 +69,25 @@ func (c *recoverCmd) recover(ctx context.Context, conf config.Config, store *jou
 		return r, err
 	}
 	for _, o := range others {
-		r.Lost = append(r.Lost, lostNode{Name: o.Name, ID: o.ID.String(), Link: o.Link})
+		r.Lost = append(r.Lost, LostNode{Name: o.Name, ID: o.ID.String(), Link: o.Link})
 	}
 	for _, v := range r.Shards {
 		r.Files += v.Files
 	}
-	if err := nobodyAnswers(ctx, conf, store.ClusterID(), others); err != nil {
+	if err := nobodyAnswers(ctx, conf, store.ClusterID(), others, opts.Now); err != nil {
 		return r, err
 	}
-	if c.DryRun {
+	if opts.DryRun {
 		return r, nil
 	}
 	var mark [8]byte
-	if _, err := io.ReadFull(rand.Reader, mark[:]); err != nil {
+	if _, err := io.ReadFull(opts.Rand, mark[:]); err != nil {
 		return r, err
 	}
 	if err := replica.MakeOnlyMember(store, binary.BigEndian.Uint64(mark[:]), rows...); err != nil {
 		return r, err
 	}
-	log.Warn("the cluster continues with the data of this node", "data", conf.Data, "lost", len(others))
+	opts.Logger.Warn("the cluster continues with the data of this node", "data", conf.Data, "lost", len(others))
 	r.Done = true
 	return r, nil
 }
@@ -154,18 +112,18 @@ func mayRecover(dir string, self id.ID, shards []replica.ShardSurvey) error {
 }
 
 // nobodyAnswers checks that the other nodes are gone, by connecting to them and checking their certificates.
-func nobodyAnswers(ctx context.Context, conf config.Config, cluster id.ID, others []member.Record) error {
+func nobodyAnswers(ctx context.Context, conf config.Config, cluster id.ID, others []member.Record, now func() time.Time) error {
 	if len(others) == 0 {
 		return nil
 	}
-	k, err := survivorKeys(conf)
+	k, err := keystore.Survivor(conf)
 	if err != nil {
 		return err
 	}
 	if k.Cluster() != cluster {
 		return fmt.Errorf("%s belongs to cluster %s, but the keys belong to %s: give the keys of this cluster with --keys", conf.Data, cluster, k.Cluster())
 	}
-	dialer := tls.Dialer{NetDialer: &net.Dialer{Timeout: answersWithin}, Config: k.Client(wallClock)}
+	dialer := tls.Dialer{NetDialer: &net.Dialer{Timeout: answersWithin}, Config: k.Client(now)}
 	for _, o := range others {
 		if o.Link == "" {
 			continue
@@ -194,75 +152,4 @@ func lostFor(err error) bool {
 	var stranger x509.UnknownAuthorityError
 	var noTLS tls.RecordHeaderError
 	return errors.As(err, &network) && network.Op == "dial" || errors.As(err, &otherCluster) || errors.As(err, &stranger) || errors.As(err, &noTLS)
-}
-
-// survivorKeys returns the keys of the folder's own node, whatever its name.
-func survivorKeys(conf config.Config) (*keys.Identity, error) {
-	for _, dir := range []string{filepath.Join(conf.Data, keystore.Folder), conf.Peers.Keys} {
-		if dir == "" {
-			continue
-		}
-		certs, err := filepath.Glob(filepath.Join(dir, "*.crt"))
-		if err != nil {
-			return nil, err
-		}
-		for _, cert := range certs {
-			name := strings.TrimSuffix(filepath.Base(cert), ".crt")
-			if name == "ca" || conf.Name != "" && name != strings.ToLower(conf.Name) {
-				continue
-			}
-			if k, err := keys.Load(os.DirFS(dir), name); err == nil {
-				return k, nil
-			}
-		}
-	}
-	return nil, fmt.Errorf("no keys of this node in %s: give them with --keys DIR, and the node's name with --name if the certificate has another one. They are needed to check that the other nodes are really gone", filepath.Join(conf.Data, keystore.Folder))
-}
-
-func (r *recovery) text(w io.Writer) error {
-	t := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
-	fmt.Fprintln(t, "SHARD\tLAST ENTRY\tCOMMITTED UP TO\tLAST TIME\tREPLICAS")
-	var last time.Time
-	learners := 0
-	for _, v := range r.Shards {
-		of := fmt.Sprint(len(v.Members))
-		if v.Learner {
-			of += ", this one was not yet complete"
-			learners++
-		}
-		if v.At.After(last) {
-			last = v.At
-		}
-		fmt.Fprintf(t, "%d\t%d\t%d\t%s\t%s\n", v.Shard, v.Last, v.Known, stamp(v.At), of)
-	}
-	if err := t.Flush(); err != nil {
-		return err
-	}
-	var names []string
-	for _, o := range r.Lost {
-		names = append(names, o.Name)
-	}
-	others := cmp.Or(strings.Join(names, ", "), "the other nodes")
-	fmt.Fprintf(w, `
-%s contains all %d shards. The newest entry is of %s.
-All of this data is kept, including entries after "committed up to" that may never have been acknowledged. Data that %s
-acknowledged without this node is lost with them.
-`, r.Data, len(r.Shards), stamp(last), others)
-	if r.Files > 0 {
-		fmt.Fprintf(w, "%d attachments that messages refer to are missing. They are lost unless an old disk still has them.\n", r.Files)
-	}
-	if learners > 0 {
-		fmt.Fprintf(w, "%d replicas were not yet complete here: more of their data may be missing.\n", learners)
-	}
-	if !r.Done {
-		fmt.Fprintf(w, "Nothing was changed. With --yes this node continues alone, and %s can never rejoin with their data. Copy %s first.\n", others, r.Data)
-		return nil
-	}
-	fmt.Fprintf(w, `Done: this node is the cluster now. Start it as before, then add new nodes:
-  parley serve --data %s
-  parley serve --data NEW --join HOST
-%s are refused from now on. Empty their data folders before you start them again: two of them that cannot reach this node would
-otherwise continue the old cluster.
-`, r.Data, others)
-	return nil
 }

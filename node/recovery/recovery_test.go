@@ -1,4 +1,4 @@
-package main
+package recovery
 
 import (
 	"context"
@@ -21,38 +21,15 @@ import (
 
 // A node counts as lost only if that is certain. The kernel of a machine still accepts connections for a paused process.
 func TestRecoverAsksWhetherTheOthersAreGone(t *testing.T) {
-	stranger := func(name string) *keys.Identity {
-		t.Helper()
-		dir := t.TempDir()
-		if err := (&initKeysCmd{Dir: dir, Name: []string{name}}).Run(streams{Out: io.Discard, Err: io.Discard}); err != nil {
-			t.Fatal(err)
-		}
-		k, err := keys.Load(os.DirFS(dir), name)
-		if err != nil {
-			t.Fatal(err)
-		}
-		return k
-	}
-	conf := config.Config{Data: t.TempDir()}
-	own := filepath.Join(conf.Data, keystore.Folder)
-	if err := (&initKeysCmd{Dir: own, Name: []string{"a", "b"}}).Run(streams{Out: io.Discard, Err: io.Discard}); err != nil {
-		t.Fatal(err)
-	}
-	conf.Name = "a"
-	b, err := keys.Load(os.DirFS(own), "b")
-	if err != nil {
-		t.Fatal(err)
-	}
-	authority, err := keys.LoadAuthority(os.DirFS(own))
-	if err != nil {
-		t.Fatal(err)
-	}
-	expired, err := authority.Issue("b", wallClock().Add(-time.Hour), time.Minute, rand.Reader)
+	conf := config.Config{Data: t.TempDir(), Name: "a"}
+	authority, b := newCluster(t, filepath.Join(conf.Data, keystore.Folder), "a", "b")
+	_, stranger := newCluster(t, t.TempDir(), "b")
+	expired, err := authority.Issue("b", time.Now().Add(-time.Hour), time.Minute, rand.Reader)
 	if err != nil {
 		t.Fatal(err)
 	}
 	shows := func(k *keys.Identity) func(net.Conn) {
-		return func(c net.Conn) { _ = tls.Server(c, k.Server(wallClock)).Handshake() }
+		return func(c net.Conn) { _ = tls.Server(c, k.Server(time.Now)).Handshake() }
 	}
 	for _, tt := range []struct {
 		name    string
@@ -64,12 +41,12 @@ func TestRecoverAsksWhetherTheOthersAreGone(t *testing.T) {
 		{"hangs up", func(c net.Conn) { _ = c.Close() }, "does not identify itself"},
 		{"with a certificate that has expired", shows(expired), "does not identify itself"},
 		{"b itself", shows(b), "b still answers at"},
-		{"a node of another cluster", shows(stranger("b")), ""},
+		{"a node of another cluster", shows(stranger), ""},
 		{"another program", func(c net.Conn) { _, _ = io.WriteString(c, "SSH-2.0-OpenSSH_9.6\r\n") }, ""},
 	} {
 		t.Run(tt.name, func(t *testing.T) {
 			at := listenWith(t, tt.listens)
-			err := nobodyAnswers(t.Context(), conf, authority.Cluster(), []member.Record{{Name: "b", Link: at}})
+			err := nobodyAnswers(t.Context(), conf, authority.Cluster(), []member.Record{{Name: "b", Link: at}}, time.Now)
 			if tt.want == "" && err != nil || tt.want != "" && (err == nil || !strings.Contains(err.Error(), tt.want)) {
 				t.Errorf("%v, want %q", err, tt.want)
 			}
@@ -78,11 +55,29 @@ func TestRecoverAsksWhetherTheOthersAreGone(t *testing.T) {
 	t.Run("the operator goes", func(t *testing.T) {
 		ctx, cancel := context.WithCancel(t.Context())
 		cancel()
-		err := nobodyAnswers(ctx, conf, authority.Cluster(), []member.Record{{Name: "b", Link: listenWith(t, nil)}})
+		err := nobodyAnswers(ctx, conf, authority.Cluster(), []member.Record{{Name: "b", Link: listenWith(t, nil)}}, time.Now)
 		if !errors.Is(err, context.Canceled) {
 			t.Errorf("%v, and nobody was asked", err)
 		}
 	})
+}
+
+// newCluster writes the keys of a new cluster to a folder. It returns the authority and the keys of the last node.
+func newCluster(t *testing.T, dir string, names ...string) (authority *keys.Authority, last *keys.Identity) {
+	t.Helper()
+	err := os.MkdirAll(dir, 0o700)
+	if err == nil {
+		authority, _, err = keystore.OpenAuthority(dir, time.Now())
+	}
+	for _, name := range names {
+		if err == nil {
+			last, err = keystore.Issue(authority, dir, name, time.Now(), 0)
+		}
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	return authority, last
 }
 
 // listenWith handles each connection to the returned address with a function and keeps it open until the end of the test.

@@ -1,0 +1,105 @@
+package runner
+
+import (
+	"context"
+	"strconv"
+
+	"golang.org/x/sync/errgroup"
+
+	"parley/bench"
+)
+
+// Crowd measures idle customers on a new server. A storm of reconnections is also measured on the reference relay.
+func (r Runner) Crowd(ctx context.Context, run bench.Crowd) (*bench.CrowdReport, error) {
+	var floor func() (*bench.CrowdReport, error)
+	if run.Storm {
+		floor = func() (*bench.CrowdReport, error) {
+			return onRelay(ctx, r, run.Progress, func(ctx context.Context, relay *child) (*bench.CrowdReport, error) {
+				run := run
+				run.URL, run.PID = relay.URL, relay.PID()
+				return run.Run(ctx)
+			})
+		}
+	}
+	next := r.announce(run.Progress)
+	return bench.Interleave(r.Rounds, func() (*bench.CrowdReport, error) {
+		next()
+		return r.measureCrowd(ctx, run)
+	}, floor)
+}
+
+func (r Runner) measureCrowd(ctx context.Context, run bench.Crowd) (report *bench.CrowdReport, err error) {
+	server, err := r.startServer(run.Connections, "--join", "")
+	if err != nil {
+		return nil, err
+	}
+	defer server.stop()
+	err = server.During(ctx, func(ctx context.Context) error {
+		if run.Token, run.Inbox, err = prepareInbox(ctx, server); err != nil {
+			return err
+		}
+		run.URL, run.Ops, run.PID, run.Profiles = server.URL, []string{server.OpsURL}, server.PID(), r.profilesOf(server)
+		report, err = run.Run(ctx)
+		return err
+	})
+	return report, err
+}
+
+// Spread measures idle customers on a new cluster of count nodes.
+func (r Runner) Spread(ctx context.Context, run bench.Spread, count int) (*bench.CrowdReport, error) {
+	next := r.announce(run.Progress)
+	return bench.Interleave(r.Rounds, func() (report *bench.CrowdReport, err error) {
+		next()
+		err = r.onCluster(ctx, count, Share(run.Connections, count, 0), run.Progress, func(nodes []*child) error {
+			return whileRunning(ctx, nodes, func(ctx context.Context) error {
+				report, err = r.measureSpread(ctx, nodes, run)
+				return err
+			})
+		})
+		return report, err
+	}, nil)
+}
+
+// Share returns how many of the connections the node with that index has. None has more than the first.
+func Share(connections, nodes, index int) int { return (connections + nodes - 1 - index) / nodes }
+
+// measureSpread measures a cluster, with one process of customers for each node.
+func (r Runner) measureSpread(ctx context.Context, nodes []*child, run bench.Spread) (*bench.CrowdReport, error) {
+	_, inbox, err := prepareInbox(ctx, nodes[0])
+	if err != nil {
+		return nil, err
+	}
+	for _, n := range nodes {
+		run.Ops, run.PIDs = append(run.Ops, n.OpsURL), append(run.PIDs, n.PID())
+	}
+	customers := make([]*child, len(nodes))
+	defer func() {
+		for _, p := range customers {
+			if p != nil {
+				p.Kill()
+				p.stop()
+			}
+		}
+	}()
+	run.Profiles, run.Connect = r.profilesOf(nodes[0]), func() error {
+		run.Progress("connecting customers", 0, 0)
+		var all errgroup.Group
+		for i, n := range nodes {
+			all.Go(func() (err error) {
+				customers[i], err = r.startSelf("a process of customers", nil, []string{"bench", "hold", n.URL, inbox, strconv.Itoa(Share(run.Connections, len(nodes), i))})
+				return err
+			})
+		}
+		return all.Wait()
+	}
+	return run.Run(ctx)
+}
+
+// prepareInbox signs in as the first administrator, and creates an inbox without agents.
+func prepareInbox(ctx context.Context, server *child) (token, inbox string, err error) {
+	if token, err = bench.Administrator(ctx, server.URL, server.AdminURL); err != nil {
+		return "", "", err
+	}
+	fixture, err := bench.Prepare(ctx, server.URL, token, 0, 1, nil)
+	return token, fixture.Inbox, err
+}

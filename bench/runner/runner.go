@@ -1,0 +1,40 @@
+// Package runner starts the servers that the scenarios of package bench measure, and repeats the measurements. Servers, the reference relay and
+// crowds of customers are further processes of the running program, which must be parley.
+package runner
+
+import (
+	"fmt"
+	"io"
+
+	"parley/bench"
+)
+
+// Runner measures scenarios in rounds, each on new servers.
+type Runner struct {
+	Rounds  int       // at least 1; a report has the medians
+	Profile string    // folder for the profiles of the server; empty: none are taken
+	Stderr  io.Writer // for the messages of the servers
+}
+
+// profilesOf returns nil without a folder for profiles.
+func (r Runner) profilesOf(server *child) *bench.Profiles {
+	if r.Profile == "" {
+		return nil
+	}
+	return &bench.Profiles{Ops: server.OpsURL, Dir: r.Profile}
+}
+
+// announce returns a function that reports the beginning of the next round.
+func (r Runner) announce(progress func(stage string, done, of int)) func() {
+	round := 0
+	return func() {
+		round++
+		progress(fmt.Sprintf("the server, round %d of %d:", round, r.Rounds), 0, 0)
+	}
+}
+
+// Report is the result of a scenario.
+type Report interface {
+	Write(io.Writer)
+	OK() bool
+}

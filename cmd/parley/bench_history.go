@@ -1,0 +1,107 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"time"
+
+	"github.com/cockroachdb/pebble/v2/vfs"
+
+	"parley/bench"
+	"parley/bench/runner"
+	"parley/cluster/journal"
+	"parley/config"
+	"parley/demo"
+	"parley/node"
+	"parley/node/datadir"
+	"parley/ops/probe"
+)
+
+type benchHistoryCmd struct {
+	Conversations int    `default:"100000" help:"Number of conversations to write."`
+	Queries       int    `default:"500" help:"Queries of each kind."`
+	Data          string `help:"New data folder for the conversations, which is kept and can be served. Default: a temporary one." placeholder:"DIR"`
+	Again         bool   `help:"Measure the folder of an earlier run, given with --data and the same --conversations, and write no conversations."`
+	Corpus        string `help:"Dialogues that contain the messages, as NDJSON, optionally gzipped. Default: twelve built-in ones." placeholder:"FILE"`
+	reportFlags
+}
+
+// pastSpan is the age of the simulated centre.
+const pastSpan = 365 * 24 * time.Hour
+
+func (c *benchHistoryCmd) Run(ctx context.Context, s streams) (err error) {
+	if c.Conversations < 1 || c.Queries < 1 {
+		return usageError{errors.New("bench history: --conversations and --queries must be greater than 0")}
+	}
+	if c.Quick {
+		c.Conversations, c.Queries = min(c.Conversations, 2000), min(c.Queries, 20)
+	}
+	if err := c.prepare(false); err != nil {
+		return err
+	}
+	corpus, err := bench.Corpus(c.Corpus)
+	if err != nil {
+		return err
+	}
+	dir, remove, err := c.folder()
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, remove()) }()
+	if err := c.checkSpace(dir); err != nil {
+		return err
+	}
+	run := bench.History{Conversations: c.Conversations, Corpus: corpus, Until: wallClock(), Span: pastSpan, Queries: c.Queries, Commit: benchCommit(),
+		Settings: bench.Settings{Corpus: c.Corpus, Profile: c.Profile}, Progress: bench.ProgressOn(s.Err)}
+	report, err := runner.Runner{Profile: c.Profile, Stderr: s.Err}.History(ctx, run, runner.HistoryOptions{
+		Dir: dir, Again: c.Again, Supervisor: demo.People[2].ID,
+		Seed:        func(ctx context.Context, n *node.Node) error { return demo.Seed(ctx, n.Core().Actors) },
+		NodeOptions: func(conf config.Config) (node.Options, error) { return nodeOptions(conf, s.Err) },
+	})
+	if err != nil {
+		return err
+	}
+	if err := c.write(s, report); err != nil {
+		return err
+	}
+	if !report.OK() {
+		return fmt.Errorf("bench history: the 99th percentile of a page is %.0f ms or more, or that of a report %.0f ms", bench.HistoryTarget, bench.ReportTarget)
+	}
+	return nil
+}
+
+// folder returns the data folder, and what removes it if it is a temporary one.
+func (c *benchHistoryCmd) folder() (dir string, remove func() error, err error) {
+	if c.Data == "" && !c.Again {
+		return datadir.Temporary()
+	}
+	if dir, err = filepath.Abs(c.Data); err != nil {
+		return "", nil, err
+	}
+	var fits bool
+	if c.Again {
+		if fits, err = journal.Exists(vfs.Default, dir); err == nil && (!fits || c.Data == "") {
+			err = usageError{errors.New("bench history: --again needs --data with the folder of an earlier run")}
+		}
+	} else if fits, err = datadir.Empty(dir); err == nil && !fits {
+		err = usageError{fmt.Errorf("bench history: %s is not empty. Give a new folder, or --again", dir)}
+	}
+	return dir, func() error { return nil }, err
+}
+
+// pastBytes is the room that a recorded conversation takes on the disk, with its indexes.
+const pastBytes = 3500
+
+// checkSpace returns an error if the conversations do not fit on the disk of dir.
+func (c *benchHistoryCmd) checkSpace(dir string) error {
+	if c.Again {
+		return enoughSpace(probe.FreeBytes, dir, 0)
+	}
+	if err := os.MkdirAll(dir, 0o700); err != nil {
+		return fmt.Errorf("bench history: %w", err)
+	}
+	return enoughSpace(probe.FreeBytes, dir, uint64(c.Conversations)*pastBytes)
+}

@@ -1,0 +1,64 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"strings"
+
+	"parley/demo"
+	"parley/node/listen"
+)
+
+// nodesOutput is what demo --nodes --json prints: the demo's own object, and the nodes.
+type nodesOutput struct {
+	demoOutput
+	NodesURL string          `json:"nodes_url"`
+	Nodes    []demo.NodeInfo `json:"nodes"`
+}
+
+// runNodes is demo --nodes 3.
+func (c *demoCmd) runNodes(ctx context.Context, s streams) (err error) {
+	conf, remove, err := c.configure()
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, remove()) }()
+	l, err := listen.TCP(conf.Bind, conf.Port, "--port", c.Port == nil)
+	if err != nil {
+		return err
+	}
+	defer l.Close()
+	cluster := demo.NewCluster(conf.Data, c.LogLevel, s.Err)
+	defer cluster.Stop()
+	progress := s.Err
+	if c.JSON {
+		progress = io.Discard
+	}
+	fmt.Fprintf(progress, "starting nodes %s\n", strings.Join(demo.NodeNames, ", "))
+	if err := cluster.Start(ctx); err != nil {
+		return err
+	}
+	if err := cluster.AwaitReplicas(ctx, progress); err != nil {
+		return err
+	}
+	if err := c.tellNodes(s.Out, nodesOutput{cluster.Links(), listen.URL(l.Addr()) + "/", cluster.Nodes()}); err != nil {
+		return err
+	}
+	return cluster.Serve(ctx, l, c.Customers)
+}
+
+func (c *demoCmd) tellNodes(w io.Writer, at nodesOutput) error {
+	if c.JSON {
+		return writeJSON(w, at)
+	}
+	fmt.Fprintf(w, "\nA contact centre runs on three nodes on this computer. Other computers cannot reach it.\nIt continues when any one node is killed.\n\n")
+	fmt.Fprintf(w, "  Nodes, and kill one   %s\n", at.NodesURL)
+	printPeople(w, at.demoOutput)
+	for _, n := range at.Nodes {
+		fmt.Fprintf(w, "  Node %-15s  %s  (process %d, operations %s)\n", n.Name, n.URL, n.PID, n.OpsURL)
+	}
+	fmt.Fprintf(w, "  Data                  %s\n\nEach sign-in link works once, within 30 minutes. Stop the demo with Ctrl+C.\n\n", at.Data)
+	return nil
+}

@@ -1,0 +1,118 @@
+package demo
+
+import (
+	"context"
+	"os"
+	"slices"
+	"time"
+
+	"parley/engine/centre"
+	"parley/engine/id"
+	"parley/node"
+)
+
+// Links are the addresses of a demo. Those of people are one-time links.
+type Links struct {
+	ShopURL       string      `json:"shop_url"`
+	Agents        []AgentLink `json:"agents"`
+	SupervisorURL string      `json:"supervisor_url"`
+	AdminURL      string      `json:"admin_url"`
+	DemoURL       string      `json:"demo_url"`
+	OpsURL        string      `json:"ops_url"`
+	Data          string      `json:"data"`
+}
+
+// AgentLink is the sign-in link of an agent.
+type AgentLink struct {
+	Name string `json:"name"`
+	URL  string `json:"url"`
+}
+
+func linksOf(ctx context.Context, n *node.Node) (Links, error) {
+	at := Links{ShopURL: n.Addresses().URL + "/shop/", DemoURL: n.Addresses().URL + "/demo/", OpsURL: n.Addresses().OpsURL, Data: n.Addresses().Data}
+	for _, p := range activePeople(n) {
+		url, err := n.SignInLink(ctx, p.ID)
+		if err != nil {
+			return at, err
+		}
+		switch p.Role {
+		case centre.Role_SUPERVISOR:
+			at.SupervisorURL = url
+		case centre.Role_ADMINISTRATOR:
+			at.AdminURL = url
+		default:
+			at.Agents = append(at.Agents, AgentLink{Name: p.Name, URL: url})
+		}
+	}
+	return at, nil
+}
+
+// activePeople are the people of the demo who can still sign in: an administrator may have deactivated some.
+func activePeople(n *node.Node) []Person {
+	c := n.Core().Actors.Config()
+	return slices.DeleteFunc(slices.Clone(People), func(p Person) bool {
+		a := c.Agent(p.ID)
+		return a == nil || a.Deactivated
+	})
+}
+
+// startPage answers GET /demo/state for the demo's start page.
+type startPage struct {
+	node      *node.Node
+	temporary bool
+	crowd     *Crowd
+	tour      *Tour
+	ready     time.Duration
+}
+
+// State is the shape of web/demo/state.ts.
+type State struct {
+	Inbox     string       `json:"inbox"`
+	Centre    string       `json:"centre"`
+	People    []PersonLink `json:"people"`
+	Queues    int          `json:"queues"`
+	Address   string       `json:"address"`
+	Metrics   string       `json:"metrics"`
+	Data      string       `json:"data"`
+	ReadyMS   int64        `json:"ready_ms"`
+	Temporary bool         `json:"temporary,omitempty"` // the folder is deleted at the end
+	Progress
+}
+
+// Progress is the part of the state that changes; the page requests it every few seconds.
+type Progress struct {
+	PID       int   `json:"pid"`
+	Tour      Steps `json:"tour"`
+	Customers Rate  `json:"customers"`
+}
+
+// PersonLink is a seeded person with a one-time link.
+type PersonLink struct {
+	ID   string `json:"id"`
+	Name string `json:"name"`
+	Role string `json:"role"`
+	URL  string `json:"url"`
+}
+
+// state returns new one-time links in each call, because earlier ones may have been used.
+func (p *startPage) state(ctx context.Context) (State, error) {
+	c := p.node.Core().Actors.Config()
+	s := State{
+		Inbox: id.Format(id.Inbox, ShopInbox), Centre: c.Settings.GetName(), Queues: len(c.Queues), Address: p.node.Addresses().URL,
+		Metrics: p.node.Addresses().OpsURL + "/metrics", Data: p.node.Addresses().Data, Temporary: p.temporary, ReadyMS: p.ready.Milliseconds(), Progress: p.now(),
+	}
+	for _, person := range activePeople(p.node) {
+		url, err := p.node.SignInLink(ctx, person.ID)
+		if err != nil {
+			return s, err
+		}
+		s.People = append(s.People, PersonLink{ID: id.Format(id.Agent, person.ID), Name: person.Name, Role: roleNames[person.Role], URL: url})
+	}
+	return s, nil
+}
+
+func (p *startPage) now() Progress {
+	return Progress{PID: os.Getpid(), Tour: p.tour.Steps(), Customers: p.crowd.Rate()}
+}
+
+var roleNames = map[centre.Role]string{centre.Role_AGENT: "agent", centre.Role_SUPERVISOR: "supervisor", centre.Role_ADMINISTRATOR: "administrator"}
