@@ -1,5 +1,4 @@
-// Package demo is what parley demo adds to a node: a small contact centre with one-time links for its agents, a start page, simulated customers,
-// and a cluster of three processes.
+// Package demo creates a small contact centre, and simulates customers.
 package demo
 
 import (

@@ -10,7 +10,7 @@ import (
 	"strconv"
 
 	"parley/config"
-	"parley/demo"
+	"parley/demo/server"
 	"parley/node"
 	"parley/node/datadir"
 	"parley/node/listen"
@@ -28,7 +28,7 @@ type demoCmd struct {
 }
 
 // demoOutput is the output of demo --json when the node serves.
-type demoOutput = demo.Links
+type demoOutput = server.Links
 
 func (c *demoCmd) Run(ctx context.Context, s streams) (err error) {
 	if c.Nodes > 1 {
@@ -44,7 +44,7 @@ func (c *demoCmd) Run(ctx context.Context, s streams) (err error) {
 	if err != nil {
 		return err
 	}
-	site := demo.NewSite(o.Logger)
+	site := server.NewSite(o.Logger)
 	o.Middleware = site.Middleware
 	if o.Clients, o.Ops, err = listen.Both(conf.Bind, conf.Port, conf.OpsBind, conf.OpsPort, c.Port == nil, c.OpsPort == nil); err != nil {
 		return err
@@ -54,7 +54,7 @@ func (c *demoCmd) Run(ctx context.Context, s streams) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, n.Stop()) }()
-	at, err := site.Open(ctx, n, demo.SiteOptions{Customers: c.Customers, Temporary: c.Data == "", Elapsed: since(began)})
+	at, err := site.Open(ctx, n, server.SiteOptions{Customers: c.Customers, Temporary: c.Data == "", Elapsed: since(began)})
 	if err != nil {
 		return err
 	}

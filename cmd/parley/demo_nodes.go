@@ -7,15 +7,15 @@ import (
 	"io"
 	"strings"
 
-	"parley/demo"
+	"parley/demo/server"
 	"parley/node/listen"
 )
 
 // nodesOutput is what demo --nodes --json prints: the demo's own object, and the nodes.
 type nodesOutput struct {
 	demoOutput
-	NodesURL string          `json:"nodes_url"`
-	Nodes    []demo.NodeInfo `json:"nodes"`
+	NodesURL string            `json:"nodes_url"`
+	Nodes    []server.NodeInfo `json:"nodes"`
 }
 
 // runNodes is demo --nodes 3.
@@ -30,13 +30,13 @@ func (c *demoCmd) runNodes(ctx context.Context, s streams) (err error) {
 		return err
 	}
 	defer l.Close()
-	cluster := demo.NewCluster(conf.Data, c.LogLevel, s.Err)
+	cluster := server.NewCluster(conf.Data, c.LogLevel, s.Err)
 	defer cluster.Stop()
 	progress := s.Err
 	if c.JSON {
 		progress = io.Discard
 	}
-	fmt.Fprintf(progress, "starting nodes %s\n", strings.Join(demo.NodeNames, ", "))
+	fmt.Fprintf(progress, "starting nodes %s\n", strings.Join(server.NodeNames, ", "))
 	if err := cluster.Start(ctx); err != nil {
 		return err
 	}

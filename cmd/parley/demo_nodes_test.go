@@ -6,7 +6,7 @@ import (
 	"os/exec"
 	"testing"
 
-	"parley/demo"
+	"parley/demo/server"
 )
 
 // The demo of three nodes starts again with its data, although no node could serve alone.
@@ -26,7 +26,7 @@ func TestRepairStartsTheDemoAgain(t *testing.T) {
 			t.Fatal(err)
 		}
 		var at nodesOutput
-		if err := json.NewDecoder(out).Decode(&at); err != nil || len(at.Nodes) != len(demo.NodeNames) {
+		if err := json.NewDecoder(out).Decode(&at); err != nil || len(at.Nodes) != len(server.NodeNames) {
 			t.Errorf("the %s time: nodes %+v, %v", when, at.Nodes, err)
 		}
 		_ = p.Process.Signal(os.Interrupt) // it may have ended

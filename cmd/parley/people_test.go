@@ -17,7 +17,7 @@ import (
 
 	"parley/bench"
 	"parley/client"
-	"parley/demo"
+	"parley/demo/server"
 )
 
 // scriptState is the running demo and the people of a script.
@@ -127,7 +127,7 @@ func cmdAgent(ts *testscript.TestScript, _ bool, args []string) {
 	p := c.agents[name]
 	switch verb {
 	case "signs-in":
-		i := slices.IndexFunc(c.at.Agents, func(a demo.AgentLink) bool { return strings.HasPrefix(strings.ToLower(a.Name), name) })
+		i := slices.IndexFunc(c.at.Agents, func(a server.AgentLink) bool { return strings.HasPrefix(strings.ToLower(a.Name), name) })
 		_, secret, _ := strings.Cut(c.at.Agents[i].URL, "#link=")
 		token, err := bench.Redeem(c.ctx, c.base, secret)
 		ts.Check(err)
@@ -173,7 +173,7 @@ func cmdCustomer(ts *testscript.TestScript, _ bool, args []string) {
 }
 
 // state reads the data of the demo's page.
-func (c *scriptState) state(ts *testscript.TestScript) (s demo.State) {
+func (c *scriptState) state(ts *testscript.TestScript) (s server.State) {
 	ts.Check(getJSON(c.ctx, c.base+"/demo/state", &s))
 	return s
 }

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"parley/config"
-	"parley/demo"
+	"parley/demo/server"
 	"parley/internal/heap"
 	"parley/node"
 	"parley/node/datadir"
@@ -53,7 +53,7 @@ func (c *serveCmd) Run(ctx context.Context, s streams) error {
 	if o.Clustered = true; c.Join != nil && *c.Join != "" {
 		o.Join = strings.Split(*c.Join, ",")
 	}
-	site := demo.NewSite(o.Logger)
+	site := server.NewSite(o.Logger)
 	if c.Demo {
 		o.Middleware = site.Middleware
 	}
@@ -68,11 +68,11 @@ func (c *serveCmd) Run(ctx context.Context, s streams) error {
 }
 
 // serve prints the addresses of the node, and returns when ctx ends.
-func (c *serveCmd) serve(ctx context.Context, s streams, n *node.Node, site *demo.Site) (err error) {
+func (c *serveCmd) serve(ctx context.Context, s streams, n *node.Node, site *server.Site) (err error) {
 	at := serveOutput{Addresses: n.Addresses()}
 	if c.Demo {
 		at.Demo = new(demoOutput)
-		*at.Demo, err = site.Open(ctx, n, demo.SiteOptions{Elapsed: since(wallClock())})
+		*at.Demo, err = site.Open(ctx, n, server.SiteOptions{Elapsed: since(wallClock())})
 	} else {
 		at.AdminURL, err = n.FirstAdministrator(ctx)
 	}

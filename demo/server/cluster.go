@@ -1,4 +1,4 @@
-package demo
+package server
 
 import (
 	"context"
@@ -83,9 +83,9 @@ func (c *Cluster) Serve(ctx context.Context, l net.Listener, customers int) erro
 		return err
 	}
 	go func() { _ = crowd.Run(ctx, c.nodes[0].serves().URL) }() // it runs as long as the demo
-	server := &http.Server{Handler: c.pages(), ReadHeaderTimeout: 5 * time.Second}
-	defer context.AfterFunc(ctx, func() { _ = server.Close() })()
-	if err := server.Serve(l); !errors.Is(err, http.ErrServerClosed) {
+	s := &http.Server{Handler: c.pages(), ReadHeaderTimeout: 5 * time.Second}
+	defer context.AfterFunc(ctx, func() { _ = s.Close() })()
+	if err := s.Serve(l); !errors.Is(err, http.ErrServerClosed) {
 		return err
 	}
 	return nil

@@ -1,4 +1,6 @@
-package demo
+// Package server serves the demo: its start page on a node, and a cluster of three processes. It is apart from package demo, so that tests which only
+// seed a centre do not depend on the whole node.
+package server
 
 import (
 	"context"
@@ -11,6 +13,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"parley/demo"
 	"parley/node"
 )
 
@@ -34,9 +37,9 @@ type SiteOptions struct {
 // Open seeds the centre, unless that was done before or by another node, and returns the addresses for people.
 func (s *Site) Open(ctx context.Context, n *node.Node, o SiteOptions) (Links, error) {
 	actors := n.Core().Actors
-	resumed := Seeded(actors.Config())
+	resumed := demo.Seeded(actors.Config())
 	if !resumed {
-		if err := Seed(ctx, actors); err != nil {
+		if err := demo.Seed(ctx, actors); err != nil {
 			return Links{}, err
 		}
 	}
@@ -44,14 +47,14 @@ func (s *Site) Open(ctx context.Context, n *node.Node, o SiteOptions) (Links, er
 	if err != nil {
 		return Links{}, err
 	}
-	s.page.Store(&startPage{node: n, temporary: o.Temporary, crowd: crowd, tour: NewTour(actors, resumed), ready: o.Elapsed()})
+	s.page.Store(&startPage{node: n, temporary: o.Temporary, crowd: crowd, tour: demo.NewTour(actors, resumed), ready: o.Elapsed()})
 	return linksOf(ctx, n)
 }
 
 // crowdOf returns a crowd that is as busy as so many customers who chat repeatedly.
-func crowdOf(customers int, log *slog.Logger) (*Crowd, error) {
-	crowd := NewCrowd(log)
-	return crowd, crowd.Set(Rate{AnHour: min(customers*PerCustomer, MostAnHour)})
+func crowdOf(customers int, log *slog.Logger) (*demo.Crowd, error) {
+	crowd := demo.NewCrowd(log)
+	return crowd, crowd.Set(demo.Rate{AnHour: min(customers*demo.PerCustomer, demo.MostAnHour)})
 }
 
 // Run simulates customers until ctx ends.
@@ -85,7 +88,7 @@ func (s *Site) Middleware(gateway http.Handler) http.Handler {
 			http.Error(w, "the Content-Type must be application/json", http.StatusUnsupportedMediaType)
 			return
 		}
-		var want Rate
+		var want demo.Rate
 		if err := json.NewDecoder(http.MaxBytesReader(w, r.Body, mostRate)).Decode(&want); err != nil {
 			http.Error(w, "invalid number of customers", http.StatusBadRequest)
 			return

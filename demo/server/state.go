@@ -1,4 +1,4 @@
-package demo
+package server
 
 import (
 	"context"
@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"parley/demo"
 	"parley/engine/centre"
 	"parley/engine/id"
 	"parley/node"
@@ -48,9 +49,9 @@ func linksOf(ctx context.Context, n *node.Node) (Links, error) {
 }
 
 // activePeople are the people of the demo who can still sign in: an administrator may have deactivated some.
-func activePeople(n *node.Node) []Person {
+func activePeople(n *node.Node) []demo.Person {
 	c := n.Core().Actors.Config()
-	return slices.DeleteFunc(slices.Clone(People), func(p Person) bool {
+	return slices.DeleteFunc(slices.Clone(demo.People), func(p demo.Person) bool {
 		a := c.Agent(p.ID)
 		return a == nil || a.Deactivated
 	})
@@ -60,8 +61,8 @@ func activePeople(n *node.Node) []Person {
 type startPage struct {
 	node      *node.Node
 	temporary bool
-	crowd     *Crowd
-	tour      *Tour
+	crowd     *demo.Crowd
+	tour      *demo.Tour
 	ready     time.Duration
 }
 
@@ -81,9 +82,9 @@ type State struct {
 
 // Progress is the part of the state that changes; the page requests it every few seconds.
 type Progress struct {
-	PID       int   `json:"pid"`
-	Tour      Steps `json:"tour"`
-	Customers Rate  `json:"customers"`
+	PID       int        `json:"pid"`
+	Tour      demo.Steps `json:"tour"`
+	Customers demo.Rate  `json:"customers"`
 }
 
 // PersonLink is a seeded person with a one-time link.
@@ -98,7 +99,7 @@ type PersonLink struct {
 func (p *startPage) state(ctx context.Context) (State, error) {
 	c := p.node.Core().Actors.Config()
 	s := State{
-		Inbox: id.Format(id.Inbox, ShopInbox), Centre: c.Settings.GetName(), Queues: len(c.Queues), Address: p.node.Addresses().URL,
+		Inbox: id.Format(id.Inbox, demo.ShopInbox), Centre: c.Settings.GetName(), Queues: len(c.Queues), Address: p.node.Addresses().URL,
 		Metrics: p.node.Addresses().OpsURL + "/metrics", Data: p.node.Addresses().Data, Temporary: p.temporary, ReadyMS: p.ready.Milliseconds(), Progress: p.now(),
 	}
 	for _, person := range activePeople(p.node) {
