@@ -257,7 +257,7 @@ func (n *Node) serveOps(registry *prometheus.Registry) {
 		n.checks.Note("clock", p.members.Load().ClockOff)
 		n.checks.Note("certificate", func() string { return keystore.RenewalNote(p.keys.Identity, n.opts.Now()) })
 		o.Cluster = &admin.Cluster{
-			Self: p.node, Keys: p.keys, Members: p.members.Load(), Requests: p.requests, Steward: p.steward, Leader: p.Calls.Leader, Drain: n.drain,
+			Self: p.node, Keys: p.keys, Members: p.members.Load(), Requests: p.requests, Rebalancer: p.rebalancer, Leader: p.Calls.Leader, Drain: n.drain,
 		}
 	}
 	n.admin = admin.New(o)

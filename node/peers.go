@@ -17,8 +17,8 @@ import (
 	"parley/cluster/link"
 	"parley/cluster/member"
 	"parley/cluster/placement"
+	"parley/cluster/rebalancer"
 	"parley/cluster/replica"
-	"parley/cluster/steward"
 	"parley/engine/id"
 	"parley/node/core"
 	"parley/node/datadir"
@@ -33,15 +33,15 @@ const joinWithin = 30 * time.Second
 // open, because a joining node has none yet; bind adds the log.
 type peers struct {
 	*core.Transport
-	opts     *Options
-	keys     keystore.Keys
-	node     id.ID
-	log      *slog.Logger
-	links    *link.Links
-	members  atomic.Pointer[member.Cluster] // nil before it has joined the gossip
-	requests *member.PeerRequests
-	steward  *steward.Steward
-	stop     []context.CancelFunc
+	opts       *Options
+	keys       keystore.Keys
+	node       id.ID
+	log        *slog.Logger
+	links      *link.Links
+	members    atomic.Pointer[member.Cluster] // nil before it has joined the gossip
+	requests   *member.PeerRequests
+	rebalancer *rebalancer.Rebalancer
+	stop       []context.CancelFunc
 }
 
 // discovery is how a node finds the others.
@@ -157,15 +157,15 @@ func (p *peers) holders(shard uint16) []id.ID {
 
 // bind connects replicas and actors to the links. The replicas are started after it.
 func (p *peers) bind(host *replica.Host, c *core.Core) (err error) {
-	p.steward, err = steward.New(steward.Options{
+	p.rebalancer, err = rebalancer.New(rebalancer.Options{
 		Host: host, Members: p.members.Load(), Now: p.opts.Now, Limits: placement.Limits{Gone: time.Duration(p.opts.Config.Peers.ReplaceIn)}, Logger: p.log,
-		Release: p.opts.Version, Newest: p.opts.NewestVersion, Unsupported: func() []steward.UnsupportedEntity { return unsupportedEntities(c.Actors) },
+		Release: p.opts.Version, Newest: p.opts.NewestVersion, Unsupported: func() []rebalancer.UnsupportedEntity { return unsupportedEntities(c.Actors) },
 		Older: p.leave, Detours: p.Relays.Relayed, Consumers: c.Feed.Status,
 	})
 	if err != nil {
 		return err
 	}
-	p.steward.Answer(p.requests)
+	p.rebalancer.Answer(p.requests)
 	p.Bind(host, c.Actors, p.Relays)
 	p.requests.AnswerKey(secretOf(host))
 	p.requests.AnswerClock(p.opts.Now)
@@ -176,7 +176,7 @@ func (p *peers) bind(host *replica.Host, c *core.Core) (err error) {
 func (p *peers) serving(host *replica.Host) error {
 	moving, stop := context.WithCancel(context.Background())
 	p.stop = append(p.stop, stop)
-	go p.steward.Run(moving)
+	go p.rebalancer.Run(moving)
 	go p.leaveIfRefused(moving)
 	go datadir.RememberNodes(moving, p.opts.Config.Data, p.members.Load(), p.log)
 	go p.members.Load().WatchClock(moving, p.requests)

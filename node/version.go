@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"parley/actors/actornode"
-	"parley/cluster/steward"
+	"parley/cluster/rebalancer"
 )
 
 // oldestVersion is the oldest cluster version that this program supports.
@@ -39,9 +39,9 @@ func (n *Node) awaitVersion(ctx context.Context) {
 }
 
 // unsupportedEntities returns the entities that this node leads and cannot read.
-func unsupportedEntities(n *actornode.Node) (all []steward.UnsupportedEntity) {
+func unsupportedEntities(n *actornode.Node) (all []rebalancer.UnsupportedEntity) {
 	for _, b := range n.UnsupportedEntities() {
-		all = append(all, steward.UnsupportedEntity{Shard: b.Shard, Entity: b.Entity.String(), What: b.What, Version: int(b.Version)})
+		all = append(all, rebalancer.UnsupportedEntity{Shard: b.Shard, Entity: b.Entity.String(), What: b.What, Version: int(b.Version)})
 	}
 	return all
 }
@@ -55,7 +55,7 @@ func (n *Node) raiseAlone(ctx context.Context) error {
 		if ctx.Err() != nil || tries == 150 {
 			return fmt.Errorf("raise the cluster's version: %w", errors.Join(err, ctx.Err(), errors.New("it has not taken effect")))
 		}
-		_, err = n.peers.steward.RaiseVersion(ctx, steward.VersionRaise{})
+		_, err = n.peers.rebalancer.RaiseVersion(ctx, rebalancer.VersionRaise{})
 		<-again.C
 	}
 	n.log.Warn("the cluster's version was raised, so that erasures can be repeated", "cluster_version", n.opts.NewestVersion)

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"parley/cluster/placement"
-	"parley/cluster/steward"
+	"parley/cluster/rebalancer"
 	"parley/engine/id"
 	"parley/node/admin"
 	"parley/node/keystore"
@@ -53,7 +53,7 @@ func awaitBalance(ctx context.Context, ops string, nodes int, progress func(stag
 	defer again.Stop()
 	copies := min(nodes, placement.Copies) * id.Shards
 	for {
-		var status steward.Status
+		var status rebalancer.Status
 		err := admin.Client{Addr: ops}.Call(ctx, http.MethodGet, "/cluster", nil, &status)
 		held := 0
 		for _, n := range status.Nodes {
@@ -61,7 +61,7 @@ func awaitBalance(ctx context.Context, ops string, nodes int, progress func(stag
 		}
 		progress("copying shards", held, copies)
 		if held == copies && len(status.Nodes) == nodes && len(status.Moves) == 0 && status.Led == id.Shards &&
-			!slices.ContainsFunc(status.Nodes, func(n steward.NodeStatus) bool { return n.Leads > placement.Cap(nodes, 1)+1 }) {
+			!slices.ContainsFunc(status.Nodes, func(n rebalancer.NodeStatus) bool { return n.Leads > placement.Cap(nodes, 1)+1 }) {
 			return nil
 		}
 		select {

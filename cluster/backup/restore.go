@@ -11,7 +11,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"parley/cluster/journal"
-	"parley/cluster/steward"
+	"parley/cluster/rebalancer"
 	"parley/engine/id"
 	"parley/engine/msg/era"
 )
@@ -122,7 +122,7 @@ func (t *Target) build(dir string, v *Verified) (node id.ID, err error) {
 		err = forgetNodes(s)
 	}
 	if err == nil {
-		err = s.MarkVersion(steward.VersionIn(s.Load))
+		err = s.MarkVersion(rebalancer.VersionIn(s.Load))
 	}
 	node = s.NodeID()
 	return node, errors.Join(err, s.Close())
@@ -130,7 +130,7 @@ func (t *Target) build(dir string, v *Verified) (node id.ID, err error) {
 
 // forgetNodes deletes the records of the old cluster's nodes: the new one would wait for them.
 func forgetNodes(s *journal.Store) error {
-	rows, err := steward.WithoutNodes(s.Load)
+	rows, err := rebalancer.WithoutNodes(s.Load)
 	if err != nil {
 		return err
 	}

@@ -177,7 +177,7 @@ func (h *Host) Members(shard uint16) ([]Member, error) {
 	return m.list(), nil
 }
 
-// decodedMembers is the last result of Members, which the steward calls for every shard in each step.
+// decodedMembers is the last result of Members, which the rebalancer calls for every shard in each step.
 type decodedMembers struct {
 	conf []byte
 	list []Member

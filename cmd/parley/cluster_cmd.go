@@ -6,7 +6,7 @@ import (
 	"net/http"
 	"time"
 
-	"parley/cluster/steward"
+	"parley/cluster/rebalancer"
 	"parley/node/admin"
 )
 
@@ -29,7 +29,7 @@ type statusCmd struct {
 }
 
 func (c *statusCmd) Run(ctx context.Context, s streams) error {
-	var status steward.Status
+	var status rebalancer.Status
 	if err := c.call(ctx, http.MethodGet, "/cluster", nil, &status); err != nil {
 		return err
 	}
@@ -62,7 +62,7 @@ func (c *drainCmd) Run(ctx context.Context, s streams) error {
 	defer tick.Stop()
 	left := -1
 	for {
-		var status steward.Status
+		var status rebalancer.Status
 		if err := c.call(ctx, http.MethodGet, "/cluster", nil, &status); err != nil && ctx.Err() == nil {
 			return err
 		}

@@ -4,7 +4,7 @@ import (
 	"context"
 	"net/http"
 
-	"parley/cluster/steward"
+	"parley/cluster/rebalancer"
 	"parley/node/admin"
 )
 
@@ -18,7 +18,7 @@ type replaceCmd struct {
 
 // Run sends the request, or asks for the plan. Obstacles are returned as an error.
 func (c *replaceCmd) Run(ctx context.Context, s streams) error {
-	var r steward.Replacement
+	var r rebalancer.Replacement
 	if err := c.call(ctx, http.MethodPost, "/cluster/replace", admin.ReplaceRequest{Node: c.Node, DryRun: c.DryRun}, &r); err != nil {
 		return err
 	}

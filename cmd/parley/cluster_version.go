@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"net/http"
 
-	"parley/cluster/steward"
+	"parley/cluster/rebalancer"
 )
 
 // raiseCmd is `parley cluster raise-version`.
@@ -15,8 +15,8 @@ type raiseCmd struct {
 }
 
 func (c *raiseCmd) Run(ctx context.Context, s streams) error {
-	var done steward.VersionRaise
-	if err := c.call(ctx, http.MethodPost, "/cluster/version", steward.VersionRaise{WithoutGone: c.WithoutGone}, &done); err != nil {
+	var done rebalancer.VersionRaise
+	if err := c.call(ctx, http.MethodPost, "/cluster/version", rebalancer.VersionRaise{WithoutGone: c.WithoutGone}, &done); err != nil {
 		return err
 	}
 	_, err := fmt.Fprintf(s.Out, "the cluster's version was raised from %d to %d: nodes can no longer go back to an older parley\n", done.From, done.To)

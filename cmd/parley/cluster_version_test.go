@@ -5,12 +5,12 @@ import (
 	"path/filepath"
 	"testing"
 
-	"parley/cluster/steward"
+	"parley/cluster/rebalancer"
 )
 
 func TestANewClusterHasItsVersionWhenItServes(t *testing.T) {
 	n := startProgram(t, "parley", filepath.Join(t.TempDir(), "centre"), "--join", "")
-	var status steward.Status
+	var status rebalancer.Status
 	do(t, opsClient{Ops: n.at.OpsURL}.call(t.Context(), http.MethodGet, "/cluster", nil, &status))
 	if status.Version != newestVersion {
 		t.Errorf("the cluster has version %d, want %d", status.Version, newestVersion)

@@ -19,7 +19,7 @@ import (
 
 	"github.com/rogpeppe/go-internal/testscript"
 
-	"parley/cluster/steward"
+	"parley/cluster/rebalancer"
 	"parley/engine/id"
 )
 
@@ -41,13 +41,13 @@ func cmdServe(ts *testscript.TestScript, _ bool, args []string) {
 		c.startNode(ts, args[1], append([]string{"--gossip-port", port}, args[2:]...))
 		c.base = ts.Getenv("URL_" + args[1])
 	case "gone":
-		settle(ts, ts.Getenv("OPS_"+args[2]), args[1]+" gone", func(s *steward.Status) bool {
-			return s.Led == s.Shards && slices.ContainsFunc(s.Nodes, func(n steward.NodeStatus) bool { return n.Name == args[1] && n.State == "gone" })
+		settle(ts, ts.Getenv("OPS_"+args[2]), args[1]+" gone", func(s *rebalancer.Status) bool {
+			return s.Led == s.Shards && slices.ContainsFunc(s.Nodes, func(n rebalancer.NodeStatus) bool { return n.Name == args[1] && n.State == "gone" })
 		})
 	case "level":
 		ops := ts.Getenv("OPS_" + args[1])
-		settle(ts, ops, "level", func(s *steward.Status) bool {
-			return s.Led == s.Shards && !slices.ContainsFunc(s.Nodes, func(n steward.NodeStatus) bool { return n.State == "serving" && n.Lag > 0 })
+		settle(ts, ops, "level", func(s *rebalancer.Status) bool {
+			return s.Led == s.Shards && !slices.ContainsFunc(s.Nodes, func(n rebalancer.NodeStatus) bool { return n.State == "serving" && n.Lag > 0 })
 		})
 	case "stop":
 		ts.Check(c.nodes[args[1]].Process.Signal(os.Interrupt))
@@ -70,7 +70,7 @@ func cmdServe(ts *testscript.TestScript, _ bool, args []string) {
 		for _, pattern := range args[2:] {
 			want = append(want, regexp.MustCompile("(?m)"+pattern))
 		}
-		settle(ts, ts.Getenv("OPS_"+args[1]), fmt.Sprintf("saying %q", args[2:]), func(s *steward.Status) bool { return says(s, want) })
+		settle(ts, ts.Getenv("OPS_"+args[1]), fmt.Sprintf("saying %q", args[2:]), func(s *rebalancer.Status) bool { return says(s, want) })
 	case "ready":
 		resp, err := http.Get("http://" + ts.Getenv("OPS_"+args[1]) + "/readyz?verbose")
 		ts.Check(err)
@@ -109,7 +109,7 @@ func (c *scriptState) startNode(ts *testscript.TestScript, name string, args []s
 }
 
 // says reports whether the status, as text, matches all patterns.
-func says(s *steward.Status, want []*regexp.Regexp) bool {
+func says(s *rebalancer.Status, want []*regexp.Regexp) bool {
 	var shown strings.Builder
 	return s.Text(&shown) == nil && !slices.ContainsFunc(want, func(p *regexp.Regexp) bool { return !p.MatchString(shown.String()) })
 }
@@ -119,7 +119,7 @@ const settleWithin = 2 * time.Minute
 
 // settles waits until this many nodes have every shard and no shard moves.
 func settles(ts *testscript.TestScript, copies int, ops string) {
-	settle(ts, ops, "settled", func(s *steward.Status) bool {
+	settle(ts, ops, "settled", func(s *rebalancer.Status) bool {
 		full := 0
 		for _, n := range s.Nodes {
 			if n.State == "serving" && n.Held == id.Shards {
@@ -131,13 +131,13 @@ func settles(ts *testscript.TestScript, copies int, ops string) {
 }
 
 // settle reads the status from a node until it matches.
-func settle(ts *testscript.TestScript, ops, what string, is func(*steward.Status) bool) {
+func settle(ts *testscript.TestScript, ops, what string, is func(*rebalancer.Status) bool) {
 	ctx, cancel := context.WithTimeout(context.Background(), settleWithin)
 	defer cancel()
 	tick := time.NewTicker(200 * time.Millisecond)
 	defer tick.Stop()
 	for {
-		var status steward.Status
+		var status rebalancer.Status
 		err := (opsClient{Ops: ops}).call(ctx, http.MethodGet, "/cluster", nil, &status)
 		if err == nil && is(&status) {
 			return

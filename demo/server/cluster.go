@@ -16,7 +16,7 @@ import (
 	"strings"
 	"time"
 
-	"parley/cluster/steward"
+	"parley/cluster/rebalancer"
 	"parley/node/admin"
 	"parley/node/datadir"
 	"parley/node/keystore"
@@ -242,7 +242,7 @@ func (c *Cluster) AwaitReplicas(ctx context.Context, w io.Writer) error {
 	}
 }
 
-func (c *Cluster) status(ctx context.Context) (status steward.Status, err error) {
+func (c *Cluster) status(ctx context.Context) (status rebalancer.Status, err error) {
 	n := c.alive()
 	if n == nil {
 		return status, errors.New("no node is running")

@@ -15,8 +15,8 @@ import (
 
 	"parley/actors"
 	"parley/cluster/member"
+	"parley/cluster/rebalancer"
 	"parley/cluster/replica"
-	"parley/cluster/steward"
 	"parley/engine/id"
 	"parley/engine/msg/era"
 	"parley/node/core"
@@ -38,13 +38,13 @@ type Options struct {
 
 // Cluster is what a node knows of the others.
 type Cluster struct {
-	Self     id.ID
-	Keys     keystore.Keys
-	Members  *member.Cluster
-	Requests *member.PeerRequests
-	Steward  *steward.Steward
-	Leader   func(shard uint16) (node id.ID, term uint64)
-	Drain    func(on bool) error // makes this node hand over its shards and clients, or take part again
+	Self       id.ID
+	Keys       keystore.Keys
+	Members    *member.Cluster
+	Requests   *member.PeerRequests
+	Rebalancer *rebalancer.Rebalancer
+	Leader     func(shard uint16) (node id.ID, term uint64)
+	Drain      func(on bool) error // makes this node hand over its shards and clients, or take part again
 }
 
 // Server answers the requests of operators, and those that other nodes pass on for them.
@@ -95,9 +95,9 @@ func readRequest(w http.ResponseWriter, r *http.Request, into any) bool {
 func writeError(w http.ResponseWriter, err error) {
 	code := http.StatusBadGateway
 	switch {
-	case errors.Is(err, steward.ErrNoSuchNode), errors.Is(err, errNoEntity):
+	case errors.Is(err, rebalancer.ErrNoSuchNode), errors.Is(err, errNoEntity):
 		code = http.StatusNotFound
-	case errors.Is(err, steward.ErrStillAlive), errors.Is(err, steward.ErrLastCopy), errors.Is(err, steward.ErrHeldBack), errors.Is(err, errNothingToDo):
+	case errors.Is(err, rebalancer.ErrStillAlive), errors.Is(err, rebalancer.ErrLastCopy), errors.Is(err, rebalancer.ErrHeldBack), errors.Is(err, errNothingToDo):
 		code = http.StatusConflict
 	case errors.Is(err, actors.ErrNotHere), errors.Is(err, actors.ErrBusy):
 		code = http.StatusServiceUnavailable

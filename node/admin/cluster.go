@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"parley/cluster/member"
-	"parley/cluster/steward"
+	"parley/cluster/rebalancer"
 	"parley/engine/id"
 	"parley/engine/msg/conv"
 )
@@ -28,7 +28,7 @@ func (s *Server) clusterPages() map[string]http.HandlerFunc {
 	s.openBackups()
 	pages := map[string]http.HandlerFunc{
 		"GET /cluster": func(w http.ResponseWriter, r *http.Request) {
-			writeJSON(w, s.opts.Cluster.Steward.Status(r.Context(), s.opts.Cluster.Requests))
+			writeJSON(w, s.opts.Cluster.Rebalancer.Status(r.Context(), s.opts.Cluster.Requests))
 		},
 		"GET /cluster/entities": func(w http.ResponseWriter, r *http.Request) { writeJSON(w, s.leads(r.Context())) },
 		"POST /cluster/drain":   s.drainPage,
@@ -81,7 +81,7 @@ func (s *Server) requestDrain(ctx context.Context, o DrainRequest) error {
 		_, err := s.opts.Cluster.Requests.Ask(ctx, m.ID, questionDrain, body)
 		return err
 	}
-	return fmt.Errorf("%w: %s; the nodes are %s", steward.ErrNoSuchNode, o.Node, strings.Join(names, ", "))
+	return fmt.Errorf("%w: %s; the nodes are %s", rebalancer.ErrNoSuchNode, o.Node, strings.Join(names, ", "))
 }
 
 // answerDrain handles the request of another node.
@@ -153,7 +153,7 @@ func (s *Server) replacePage(w http.ResponseWriter, r *http.Request) {
 	if !readRequest(w, r, &o) {
 		return
 	}
-	done, err := s.opts.Cluster.Steward.Replace(r.Context(), s.opts.Cluster.Requests, o.Node, o.DryRun)
+	done, err := s.opts.Cluster.Rebalancer.Replace(r.Context(), s.opts.Cluster.Requests, o.Node, o.DryRun)
 	if err != nil {
 		writeError(w, err)
 		return
@@ -163,12 +163,12 @@ func (s *Server) replacePage(w http.ResponseWriter, r *http.Request) {
 
 // raisePage asks the leader of shard 0 to raise the version.
 func (s *Server) raisePage(w http.ResponseWriter, r *http.Request) {
-	var o steward.VersionRaise
+	var o rebalancer.VersionRaise
 	if !readRequest(w, r, &o) {
 		return
 	}
 	leader, _ := s.opts.Cluster.Leader(0)
-	done, err := s.opts.Cluster.Steward.AskRaise(r.Context(), s.opts.Cluster.Requests, leader, o)
+	done, err := s.opts.Cluster.Rebalancer.AskRaise(r.Context(), s.opts.Cluster.Requests, leader, o)
 	if err != nil {
 		writeError(w, err)
 		return

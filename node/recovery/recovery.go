@@ -16,8 +16,8 @@ import (
 
 	"parley/cluster/journal"
 	"parley/cluster/member"
+	"parley/cluster/rebalancer"
 	"parley/cluster/replica"
-	"parley/cluster/steward"
 	"parley/config"
 	"parley/engine/id"
 	"parley/node/keystore"
@@ -64,7 +64,7 @@ func Run(ctx context.Context, opts Options) (Report, error) {
 	if err := mayRecover(conf.Data, store.NodeID(), r.Shards); err != nil {
 		return r, err
 	}
-	others, rows, err := steward.Lost(store.Load, store.NodeID())
+	others, rows, err := rebalancer.Lost(store.Load, store.NodeID())
 	if err != nil {
 		return r, err
 	}

@@ -26,7 +26,7 @@ type Options struct {
 	Nodes int          // number of nodes; 0: the constant Nodes
 	Seed  uint64       // seed for the network's delays and the nodes' ids
 	Shape memnet.Shape // of every connection; zero: 0.2 to 0.5 ms
-	// Placed gives each shard the three voters of cluster/placement, and each node a steward, which moves leaders and replicas.
+	// Placed gives each shard the three voters of cluster/placement, and each node a rebalancer, which moves leaders and replicas.
 	Placed bool
 	// Pushes may wrap the links that a node's pushes use; nil: they use the network directly.
 	Pushes func(n *Node, l pushes.Links) pushes.Links

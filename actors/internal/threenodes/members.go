@@ -8,11 +8,11 @@ import (
 
 	"parley/cluster/member"
 	"parley/cluster/placement"
-	"parley/cluster/steward"
+	"parley/cluster/rebalancer"
 	"parley/engine/id"
 )
 
-// members is what one process knows of the nodes. It stands for gossip that takes no time, and implements steward.Members.
+// members is what one process knows of the nodes. It stands for gossip that takes no time, and implements rebalancer.Members.
 type members struct {
 	mu struct {
 		sync.Mutex
@@ -21,20 +21,20 @@ type members struct {
 	}
 }
 
-// View implements steward.Members.
+// View implements rebalancer.Members.
 func (m *members) View() (member.View, <-chan struct{}) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	return m.mu.view, m.mu.changed
 }
 
-// AddRecorded implements steward.Members.
+// AddRecorded implements rebalancer.Members.
 func (*members) AddRecorded([]member.Record) {}
 
-// Version implements steward.Members.
+// Version implements rebalancer.Members.
 func (*members) Version() int { return 0 }
 
-// SetVersion implements steward.Members.
+// SetVersion implements rebalancer.Members.
 func (*members) SetVersion(int) {}
 
 // hear notes the state of a node. As in package member, Since is when this process has seen it come or go.
@@ -57,7 +57,7 @@ func (m *members) hear(n *Node, state member.State) {
 	m.mu.view, m.mu.changed = member.View{Version: m.mu.view.Version + 1, Members: all}, make(chan struct{})
 }
 
-// announce tells the stewards of all running nodes about this one.
+// announce tells the rebalancers of all running nodes about this one.
 func (n *Node) announce(state member.State) {
 	for _, other := range n.Nodes {
 		if other != nil && other.members != nil && !other.Down() {
@@ -66,11 +66,11 @@ func (n *Node) announce(state member.State) {
 	}
 }
 
-// Drain has the node's steward hand over the leadership of its shards. It needs Options.Placed.
+// Drain has the node's rebalancer hand over the leadership of its shards. It needs Options.Placed.
 func (n *Node) Drain() { n.announce(member.Draining) }
 
-// startSteward runs a steward until stopSteward is called.
-func (n *Node) startSteward() {
+// startRebalancer runs a rebalancer until stopRebalancer is called.
+func (n *Node) startRebalancer() {
 	n.members = &members{}
 	for _, other := range n.Nodes {
 		if other != nil && !other.Down() {
@@ -78,14 +78,14 @@ func (n *Node) startSteward() {
 		}
 	}
 	n.announce(member.Serving)
-	s, err := steward.New(steward.Options{Host: n.Host, Members: n.members, Now: time.Now, Logger: n.logger(n)})
+	s, err := rebalancer.New(rebalancer.Options{Host: n.Host, Members: n.members, Now: time.Now, Logger: n.logger(n)})
 	if err != nil {
 		n.T.Fatal(err)
 	}
 	ctx, cancel := context.WithCancel(context.Background())
 	var running sync.WaitGroup
 	running.Go(func() { s.Run(ctx) })
-	n.stopSteward = func() {
+	n.stopRebalancer = func() {
 		cancel()
 		running.Wait()
 	}
@@ -100,7 +100,7 @@ func planOf(nodes []id.ID) *placement.Plan {
 	return new(placement.Make(all))
 }
 
-// Balance waits until the stewards have given each shard the leader of the plan. It needs Options.Placed, and all nodes must run.
+// Balance waits until the rebalancers have given each shard the leader of the plan. It needs Options.Placed, and all nodes must run.
 func (c *Cluster) Balance() {
 	c.T.Helper()
 	var ids []id.ID

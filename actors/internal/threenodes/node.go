@@ -35,13 +35,13 @@ type Node struct {
 	Links  *memnet.Node // nil while the node is stopped
 	Reg    *prometheus.Registry
 
-	core        *core.Core
-	addr        string
-	wiped       bool // the disk is empty: the node starts as a new node of the existing cluster
-	starts      uint64
-	members     *members // nil without Options.Placed
-	stopSteward func()
-	mu          struct {
+	core           *core.Core
+	addr           string
+	wiped          bool // the disk is empty: the node starts as a new node of the existing cluster
+	starts         uint64
+	members        *members // nil without Options.Placed
+	stopRebalancer func()
+	mu             struct {
 		sync.Mutex
 		open     map[uint16]uint64 // terms by shard
 		received map[link.Lane]Traffic
@@ -98,7 +98,7 @@ func (n *Node) Start() {
 		n.T.Fatal(err)
 	}
 	if n.opts.Placed {
-		n.startSteward()
+		n.startRebalancer()
 	}
 }
 
@@ -156,7 +156,7 @@ func (n *Node) Stop() {
 	_ = n.Links.Close() // nothing else closes it
 	n.Links = nil
 	if n.opts.Placed {
-		n.stopSteward()
+		n.stopRebalancer()
 		n.announce(member.Serving)
 	}
 	n.Relays.Close()

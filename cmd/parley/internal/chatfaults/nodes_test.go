@@ -16,7 +16,7 @@ import (
 	"time"
 
 	"parley/bench"
-	"parley/cluster/steward"
+	"parley/cluster/rebalancer"
 	"parley/engine/id"
 )
 
@@ -102,7 +102,7 @@ const settleWithin = 3 * time.Minute
 // settle waits until every node has every shard, no shard moves and every shard has a leader.
 func (c *nodes) settle() {
 	c.t.Helper()
-	var last steward.Status
+	var last rebalancer.Status
 	var err error
 	c.until(settleWithin, "every node holds every shard", func() bool {
 		last, err = c.status(c.all[0])
@@ -116,7 +116,7 @@ func (c *nodes) settle() {
 	}, func() string { return fmt.Sprintf("%+v %v", last, err) })
 }
 
-func (c *nodes) status(of *node) (s steward.Status, err error) {
+func (c *nodes) status(of *node) (s rebalancer.Status, err error) {
 	return s, c.ask(of, http.MethodGet, "/cluster", nil, &s)
 }
 

@@ -1,4 +1,4 @@
-package steward
+package rebalancer
 
 import (
 	"context"
@@ -19,7 +19,7 @@ const questionReport = "steward-report"
 const answerWithin = 2 * time.Second
 
 // Answer registers the functions that answer requests of other nodes.
-func (s *Steward) Answer(asks *member.PeerRequests) {
+func (s *Rebalancer) Answer(asks *member.PeerRequests) {
 	asks.Answer(questionReport, func(id.ID, []byte) ([]byte, error) { return json.Marshal(s.Report()) })
 	asks.Answer(questionRaise, s.answerRaise)
 	asks.Answer(questionReplaced, func(_ id.ID, body []byte) ([]byte, error) {
@@ -30,7 +30,7 @@ func (s *Steward) Answer(asks *member.PeerRequests) {
 }
 
 // Status requests the reports of all nodes that are alive and combines them. It takes at most two seconds.
-func (s *Steward) Status(ctx context.Context, asks *member.PeerRequests) Status {
+func (s *Rebalancer) Status(ctx context.Context, asks *member.PeerRequests) Status {
 	view, reports := s.gather(ctx, asks)
 	return Combine(view, reports, s.opts.Now())
 }
@@ -43,7 +43,7 @@ const (
 )
 
 // gather collects the reports of all nodes that are alive. It is sufficient if a shard is in one of the repeated reports.
-func (s *Steward) gather(ctx context.Context, asks *member.PeerRequests) (member.View, []Report) {
+func (s *Rebalancer) gather(ctx context.Context, asks *member.PeerRequests) (member.View, []Report) {
 	ctx, cancel := context.WithTimeout(ctx, answerWithin)
 	defer cancel()
 	view, reports := s.collectReports(ctx, asks)
@@ -78,7 +78,7 @@ func fill(reports, later []Report) []Report {
 }
 
 // collectReports asks each node once.
-func (s *Steward) collectReports(ctx context.Context, asks *member.PeerRequests) (member.View, []Report) {
+func (s *Rebalancer) collectReports(ctx context.Context, asks *member.PeerRequests) (member.View, []Report) {
 	view, _ := s.opts.Members.View()
 	reports := []Report{s.Report()}
 	var mu sync.Mutex

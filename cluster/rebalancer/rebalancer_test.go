@@ -1,4 +1,4 @@
-package steward_test
+package rebalancer_test
 
 import (
 	"cmp"
@@ -20,15 +20,15 @@ import (
 	"parley/cluster/member"
 	"parley/cluster/memnet"
 	"parley/cluster/placement"
+	"parley/cluster/rebalancer"
 	"parley/cluster/replica"
-	"parley/cluster/steward"
 	"parley/engine/id"
 )
 
 // held are the shards of the test: enough for every node to lead some, and few enough for the race detector.
 const held = 8
 
-// world is hosts with their stewards on a network in memory, in a bubble. The test determines which nodes are running.
+// world is hosts with their rebalancers on a network in memory, in a bubble. The test determines which nodes are running.
 type world struct {
 	t     *testing.T
 	net   *memnet.Net
@@ -42,20 +42,20 @@ type world struct {
 }
 
 type node struct {
-	w       *world
-	name    string
-	fs      *vfs.MemFS
-	id      id.ID
-	host    *replica.Host
-	links   *memnet.Node // nil: it is dead
-	steward *steward.Steward
-	asks    *member.PeerRequests
-	cancel  context.CancelFunc
-	ended   chan struct{}
+	w          *world
+	name       string
+	fs         *vfs.MemFS
+	id         id.ID
+	host       *replica.Host
+	links      *memnet.Node // nil: it is dead
+	rebalancer *rebalancer.Rebalancer
+	asks       *member.PeerRequests
+	cancel     context.CancelFunc
+	ended      chan struct{}
 
-	newest int                                // highest supported cluster version, 0: versions are not used
-	beyond func() []steward.UnsupportedEntity // nil: nothing
-	older  error                              // the error that it got
+	newest int                                   // highest supported cluster version, 0: versions are not used
+	beyond func() []rebalancer.UnsupportedEntity // nil: nothing
+	older  error                                 // the error that it got
 
 	detours map[id.ID]id.ID
 }
@@ -176,17 +176,17 @@ func (n *node) start() {
 		t.Fatal(err)
 	}
 	w.tell(n, func(m *member.Member) { m.Alive, m.Since, m.Newest = true, time.Now(), n.newest })
-	n.steward, err = steward.New(steward.Options{Host: n.host, Members: w, Now: time.Now, Newest: n.newest, Unsupported: n.beyond, Older: func(err error) { n.older = err },
+	n.rebalancer, err = rebalancer.New(rebalancer.Options{Host: n.host, Members: w, Now: time.Now, Newest: n.newest, Unsupported: n.beyond, Older: func(err error) { n.older = err },
 		Detours: func() map[id.ID]id.ID { return n.detours }})
 	if err != nil {
 		t.Fatal(err)
 	}
-	n.steward.Answer(n.asks)
+	n.rebalancer.Answer(n.asks)
 	ctx, cancel := context.WithCancel(context.Background())
 	n.cancel, n.ended = cancel, make(chan struct{})
 	go func() {
 		defer close(n.ended)
-		n.steward.Run(ctx)
+		n.rebalancer.Run(ctx)
 	}()
 }
 
@@ -217,7 +217,7 @@ func (w *world) until(what string, most time.Duration, ok func() bool) {
 		if time.Since(began) > most {
 			for _, n := range w.nodes {
 				if n.links != nil {
-					w.t.Log(n.steward.Report())
+					w.t.Log(n.rebalancer.Report())
 				}
 			}
 			w.t.Fatalf("after %v: not %s", most, what)
@@ -307,7 +307,7 @@ func TestClocksThatAreOff(t *testing.T) {
 }
 
 func TestValidate(t *testing.T) {
-	if _, err := steward.New(steward.Options{Changes: -1}); err == nil {
+	if _, err := rebalancer.New(rebalancer.Options{Changes: -1}); err == nil {
 		t.Error("nothing is needed")
 	}
 }

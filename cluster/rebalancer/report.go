@@ -1,4 +1,4 @@
-package steward
+package rebalancer
 
 import (
 	"parley/cluster/feed"
@@ -44,7 +44,7 @@ type ReplicaReport struct {
 }
 
 // Report returns the report of this node as of the last step.
-func (s *Steward) Report() Report {
+func (s *Rebalancer) Report() Report {
 	s.mu.Lock()
 	seen, moves := s.mu.seen, s.mu.moves
 	s.mu.Unlock()
@@ -63,7 +63,7 @@ func (s *Steward) Report() Report {
 }
 
 // copies returns a shard's replicas as known to its leader, or, in the first half second, as known from gossip.
-func (s *Steward) copies(seen *observation, shard uint16) (all []ReplicaReport) {
+func (s *Rebalancer) copies(seen *observation, shard uint16) (all []ReplicaReport) {
 	p, looked := s.opts.Host.Progress(shard)
 	for _, c := range p.Replicas {
 		all = append(all, ReplicaReport{c.Node, c.Learner, c.Lag, c.Active})

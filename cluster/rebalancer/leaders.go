@@ -1,4 +1,4 @@
-package steward
+package rebalancer
 
 import (
 	"slices"
@@ -9,7 +9,7 @@ import (
 )
 
 // handOver transfers the leadership of a shard to the node that should have it, if that node is currently able to lead.
-func (s *Steward) handOver(g *observation, plan *placement.Plan, shard uint16) bool {
+func (s *Rebalancer) handOver(g *observation, plan *placement.Plan, shard uint16) bool {
 	leaves := !plan.Leads(s.self) // this node is being drained, or its clock is wrong
 	if !leaves && g.now.Sub(s.ledFrom[shard]) < steady {
 		return false
@@ -47,7 +47,7 @@ func (s *Steward) handOver(g *observation, plan *placement.Plan, shard uint16) b
 	return s.transfer(shard, to)
 }
 
-func (s *Steward) transfer(shard uint16, to id.ID) bool {
+func (s *Rebalancer) transfer(shard uint16, to id.ID) bool {
 	if err := s.opts.Host.Transfer(shard, to); err != nil {
 		return false // this node does not lead the shard any more
 	}

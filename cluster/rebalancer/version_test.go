@@ -1,6 +1,6 @@
 //go:build !race
 
-package steward_test
+package rebalancer_test
 
 import (
 	"context"
@@ -13,7 +13,7 @@ import (
 	"parley/cluster/journal"
 	"parley/cluster/journal/journaltest"
 	"parley/cluster/member"
-	"parley/cluster/steward"
+	"parley/cluster/rebalancer"
 )
 
 // upgrade stops a node and starts it with another version.
@@ -23,9 +23,9 @@ func (n *node) upgrade(newest int) {
 	n.start()
 }
 
-func (n *node) raise(order steward.VersionRaise) (steward.VersionRaise, error) {
+func (n *node) raise(order rebalancer.VersionRaise) (rebalancer.VersionRaise, error) {
 	leader, _ := n.host.Leader(0)
-	return n.steward.AskRaise(context.Background(), n.asks, leader, order)
+	return n.rebalancer.AskRaise(context.Background(), n.asks, leader, order)
 }
 
 // A cluster starts with the version of its first node, accepts nodes of the next one, and can be raised when all nodes support
@@ -36,19 +36,19 @@ func TestVersionIsRaisedOnce(t *testing.T) {
 		w.until("version 3 from the start", 10*time.Second, func() bool { return w.Version() == 3 })
 		b, c := w.addNewest("b", 3), w.addNewest("c", 4)
 		w.until("on three nodes", time.Minute, func() bool { return w.settled(a, b, c) })
-		held := func(by *node, order steward.VersionRaise, who string) {
+		held := func(by *node, order rebalancer.VersionRaise, who string) {
 			t.Helper()
 			if _, err := by.raise(order); err == nil || !strings.Contains(err.Error(), who) {
 				t.Errorf("raised while held back: %v", err)
 			}
 		}
-		held(b, steward.VersionRaise{}, "b supports 3")
+		held(b, rebalancer.VersionRaise{}, "b supports 3")
 		b.upgrade(4)
 		a.kill()
 		w.pass(10 * time.Second)
-		held(b, steward.VersionRaise{}, "a supports 3 and is gone")
+		held(b, rebalancer.VersionRaise{}, "a supports 3 and is gone")
 		for _, by := range []*node{b, c} { // either of them may have to ask the other
-			done, err := by.raise(steward.VersionRaise{WithoutGone: true})
+			done, err := by.raise(rebalancer.VersionRaise{WithoutGone: true})
 			switch {
 			case by == b && (err != nil || done.From != 3 || done.To != 4):
 				t.Errorf("raised %+v, %v", done, err)
@@ -69,7 +69,7 @@ func TestVersionIsRaisedOnce(t *testing.T) {
 		w.version = 0 // all nodes that knew the version are gone, but the log has it
 		w.mu.Unlock()
 		w.until("read from the log", 10*time.Second, func() bool { return w.Version() == 4 })
-		if v := steward.VersionIn(a.host.Load); v != 4 {
+		if v := rebalancer.VersionIn(a.host.Load); v != 4 {
 			t.Errorf("the store says %d", v)
 		}
 		for _, n := range []*node{a, c} {
@@ -96,9 +96,9 @@ func TestUnsupportedShardMovesToANewerNode(t *testing.T) {
 		i := slices.IndexFunc(all, func(n *node) bool { return n.host.Term(shard) != 0 })
 		a, b, c = all[i], all[(i+1)%3], all[(i+2)%3]
 		a.kill()
-		a.beyond = func() (all []steward.UnsupportedEntity) {
+		a.beyond = func() (all []rebalancer.UnsupportedEntity) {
 			if a.host.Term(shard) != 0 {
-				all = append(all, steward.UnsupportedEntity{Shard: shard, Version: 4})
+				all = append(all, rebalancer.UnsupportedEntity{Shard: shard, Version: 4})
 			}
 			return all
 		}
@@ -108,7 +108,7 @@ func TestUnsupportedShardMovesToANewerNode(t *testing.T) {
 		if a.host.Term(shard) == 0 {
 			t.Error("handed to a node that knows no more")
 		}
-		s := c.steward.Status(context.Background(), c.asks)
+		s := c.rebalancer.Status(context.Background(), c.asks)
 		if len(s.Closed) != 1 || s.Closed[0].Node != a.name {
 			t.Errorf("closed: %+v", s.Closed)
 		}
@@ -118,7 +118,7 @@ func TestUnsupportedShardMovesToANewerNode(t *testing.T) {
 		if c.host.Term(shard) == 0 {
 			t.Error("it was handed back")
 		}
-		if s := c.steward.Status(context.Background(), c.asks); len(s.Closed) != 0 {
+		if s := c.rebalancer.Status(context.Background(), c.asks); len(s.Closed) != 0 {
 			t.Errorf("closed: %+v", s.Closed)
 		}
 		c.kill() // the only leader that supports them dies; no other node leads the shard for long

@@ -1,6 +1,6 @@
 //go:build !race
 
-package steward_test
+package rebalancer_test
 
 import (
 	"context"

@@ -1,4 +1,4 @@
-package steward
+package rebalancer
 
 import (
 	"bytes"
@@ -24,7 +24,7 @@ type DetourStatus struct {
 }
 
 // detours returns the nodes that this node can reach only through a third node.
-func (s *Steward) detours() (all []Detour) {
+func (s *Rebalancer) detours() (all []Detour) {
 	for node, by := range s.opts.Detours() {
 		all = append(all, Detour{node, by})
 	}

@@ -1,4 +1,4 @@
-package steward
+package rebalancer
 
 import (
 	"testing"
@@ -19,7 +19,7 @@ func TestWhoIsInThePlanWithoutASharedShard(t *testing.T) {
 	const s = time.Second
 	tests := []struct {
 		name   string
-		voters []id.ID // of a local replica when the steward starts
+		voters []id.ID // of a local replica when the rebalancer starts
 		steps  []step
 	}{
 		{"a new node settles", nil, []step{{0, 0, true, false}, {29 * s, 0, true, false}, {30 * s, 0, true, true}}},
@@ -30,14 +30,14 @@ func TestWhoIsInThePlanWithoutASharedShard(t *testing.T) {
 	}
 	for _, tt := range tests {
 		t.Run(tt.name, func(t *testing.T) {
-			began, other, steward := time.Unix(1000, 0), id.ID{9}, &Steward{}
-			steward.opts.Limits.EnsureDefaults()
+			began, other, rebalancer := time.Unix(1000, 0), id.ID{9}, &Rebalancer{}
+			rebalancer.opts.Limits.EnsureDefaults()
 			for _, step := range tt.steps {
 				g := observation{now: began.Add(step.at), members: map[id.ID]member.Member{
 					other: {Info: member.Info{ID: other, State: member.Serving}, Alive: step.alive, Since: began.Add(step.since)},
 				}}
 				g.shards[1].voters = tt.voters
-				settled, _ := placement.Count(steward.places(&g), g.now, steward.opts.Limits)
+				settled, _ := placement.Count(rebalancer.places(&g), g.now, rebalancer.opts.Limits)
 				if got := len(settled) > 0 && settled[len(settled)-1].ID == other; got != step.want {
 					t.Errorf("after %v: in the plan %v, want %v", step.at, got, step.want)
 				}

@@ -2,7 +2,7 @@
 
 // Too slow for the race detector: these tests move the replicas of all shards.
 
-package steward_test
+package rebalancer_test
 
 import (
 	"context"
@@ -29,7 +29,7 @@ func (n *node) leads() (count int) {
 // status asks one node for the status of all, and checks that it includes every shard of the test.
 func (w *world) status(by *node, safe bool, stands string) {
 	w.t.Helper()
-	s := by.steward.Status(context.Background(), by.asks)
+	s := by.rebalancer.Status(context.Background(), by.asks)
 	if s.Led != held {
 		w.t.Errorf("%d shards are led", s.Led)
 	}

@@ -1,4 +1,4 @@
-package steward
+package rebalancer
 
 import (
 	"slices"
@@ -13,7 +13,7 @@ import (
 // show only some of them: of 20 nodes, one in seven shares no shard with this one.
 type established struct {
 	nodes map[id.ID]bool
-	// Until this time every node that appears is taken to be established. A steward that starts beside replicas of an existing cluster sees all
+	// Until this time every node that appears is taken to be established. A rebalancer that starts beside replicas of an existing cluster sees all
 	// nodes for the first time, and must not wait for them as for new ones.
 	trustUntil time.Time
 }

@@ -1,4 +1,4 @@
-package steward
+package rebalancer
 
 import (
 	"context"
@@ -25,7 +25,7 @@ type UnsupportedEntity struct {
 
 // lookVersion collects the versions that the members and this node's shards report. It writes the cluster's version to the marker
 // of the data folder.
-func (s *Steward) lookVersion(g *observation) {
+func (s *Rebalancer) lookVersion(g *observation) {
 	version := s.opts.Members.Version()
 	if s.opts.Newest > 0 && version > s.opts.Newest {
 		s.opts.Older(member.TooOld(g.members[s.self].Name, s.opts.Newest, version))
@@ -42,14 +42,14 @@ func (s *Steward) lookVersion(g *observation) {
 }
 
 // lags reports whether a node does not support the cluster's version.
-func (s *Steward) lags(m member.Member) bool {
+func (s *Rebalancer) lags(m member.Member) bool {
 	return m.Newest > 0 && m.Newest < s.opts.Members.Version()
 }
 
 // pass transfers a shard that this node cannot read to a replica with a newer version. The shard is not transferred back, because
 // the plan assigns no shard to a node that supports an older version than its leader. If no node supports a newer version, the
 // shard stays, and the entities that cannot be read are unavailable.
-func (s *Steward) pass(g *observation, shard uint16) bool {
+func (s *Rebalancer) pass(g *observation, shard uint16) bool {
 	needs, beyond := s.beyond[shard]
 	if !beyond {
 		return false
@@ -96,7 +96,7 @@ type VersionRaise struct {
 // It cannot be undone, because the log may then contain events that older versions do not support.
 //
 // Errors: ErrNotLed, ErrHeldBack with the names of the nodes, ErrNotRaised.
-func (s *Steward) RaiseVersion(ctx context.Context, order VersionRaise) (VersionRaise, error) {
+func (s *Rebalancer) RaiseVersion(ctx context.Context, order VersionRaise) (VersionRaise, error) {
 	term := s.opts.Host.Term(0)
 	if term == 0 {
 		return order, ErrNotLed
@@ -146,7 +146,7 @@ func raisable(view member.View, order VersionRaise) (int, error) {
 	return to, nil
 }
 
-func (s *Steward) answerRaise(_ id.ID, body []byte) ([]byte, error) {
+func (s *Rebalancer) answerRaise(_ id.ID, body []byte) ([]byte, error) {
 	var order VersionRaise
 	if err := json.Unmarshal(body, &order); err != nil {
 		return nil, err
@@ -159,7 +159,7 @@ func (s *Steward) answerRaise(_ id.ID, body []byte) ([]byte, error) {
 }
 
 // AskRaise asks the leader of shard 0 to raise the version. The zero ID stands for this node.
-func (s *Steward) AskRaise(ctx context.Context, asks *member.PeerRequests, leader id.ID, order VersionRaise) (VersionRaise, error) {
+func (s *Rebalancer) AskRaise(ctx context.Context, asks *member.PeerRequests, leader id.ID, order VersionRaise) (VersionRaise, error) {
 	if leader.IsZero() || leader == s.self {
 		return s.RaiseVersion(ctx, order)
 	}

@@ -1,4 +1,4 @@
-package steward_test
+package rebalancer_test
 
 import (
 	"errors"
@@ -7,25 +7,25 @@ import (
 	"testing"
 
 	"parley/cluster/member"
-	"parley/cluster/steward"
+	"parley/cluster/rebalancer"
 	"parley/engine/id"
 )
 
 // everyShard returns the report of a node that leads all shards with these replicas.
-func everyShard(copies ...steward.ReplicaReport) []steward.Report {
-	r := steward.Report{Node: nodeID(1)}
+func everyShard(copies ...rebalancer.ReplicaReport) []rebalancer.Report {
+	r := rebalancer.Report{Node: nodeID(1)}
 	for shard := range uint16(id.Shards) {
 		r.Shards = append(r.Shards, reportedLeader(shard, 7, copies...))
 	}
-	return []steward.Report{r}
+	return []rebalancer.Report{r}
 }
 
 func TestPlanOfAReplacement(t *testing.T) {
-	good := func(n byte) steward.ReplicaReport {
-		return steward.ReplicaReport{Node: nodeID(n), Active: true, Lag: 2}
+	good := func(n byte) rebalancer.ReplicaReport {
+		return rebalancer.ReplicaReport{Node: nodeID(n), Active: true, Lag: 2}
 	}
-	dead := steward.ReplicaReport{Node: nodeID(3), Lag: 700}
-	behind := steward.ReplicaReport{Node: nodeID(2), Active: true, Lag: 5000}
+	dead := rebalancer.ReplicaReport{Node: nodeID(3), Lag: 700}
+	behind := rebalancer.ReplicaReport{Node: nodeID(2), Active: true, Lag: 5000}
 	without := func(name string) member.View {
 		v := three()
 		v.Members = slices.DeleteFunc(v.Members, func(m member.Member) bool { return m.Name == name })
@@ -36,7 +36,7 @@ func TestPlanOfAReplacement(t *testing.T) {
 	tests := []struct {
 		name    string
 		view    member.View
-		reports []steward.Report
+		reports []rebalancer.Report
 		node    string
 		takes   string
 		err     error
@@ -44,15 +44,15 @@ func TestPlanOfAReplacement(t *testing.T) {
 	}{
 		{"a node is free", three(), everyShard(good(1), good(2), dead), "c", "d", nil, ""},
 		{"nobody is free", without("d"), everyShard(good(1), good(2), dead), "c", "", nil, ""},
-		{"unknown", three(), everyShard(good(1)), "x", "", steward.ErrNoSuchNode, "the nodes are a, b, c, d"},
-		{"replaced before", was, everyShard(good(1)), "c", "", steward.ErrNoSuchNode, "has already been replaced"},
-		{"alive", three(), everyShard(good(1), good(2), dead), "b", "", steward.ErrStillAlive, "then stop it"},
+		{"unknown", three(), everyShard(good(1)), "x", "", rebalancer.ErrNoSuchNode, "the nodes are a, b, c, d"},
+		{"replaced before", was, everyShard(good(1)), "c", "", rebalancer.ErrNoSuchNode, "has already been replaced"},
+		{"alive", three(), everyShard(good(1), good(2), dead), "b", "", rebalancer.ErrStillAlive, "then stop it"},
 		{"one copy keeps up", three(), everyShard(good(1), behind, dead), "c", "d", nil, "only a has all data of 128 shards"},
 		{"no leader", three(), everyShard(good(1), good(2), dead)[:0], "c", "", nil, "128 of 128 shards have no leader"},
 	}
 	for _, tt := range tests {
 		t.Run(tt.name, func(t *testing.T) {
-			r, err := steward.PlanReplacement(tt.view, tt.reports, tt.node)
+			r, err := rebalancer.PlanReplacement(tt.view, tt.reports, tt.node)
 			if !errors.Is(err, tt.err) {
 				t.Fatalf("got %v, want %v", err, tt.err)
 			}

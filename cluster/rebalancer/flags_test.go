@@ -1,3 +1,3 @@
-package steward_test
+package rebalancer_test
 
 import _ "parley/cluster/internal/sim" // its flags, which every test package under cluster/ knows

@@ -1,4 +1,4 @@
-package steward_test
+package rebalancer_test
 
 import (
 	"context"
@@ -10,7 +10,7 @@ import (
 
 	"parley/cluster/feed"
 	"parley/cluster/member"
-	"parley/cluster/steward"
+	"parley/cluster/rebalancer"
 	"parley/engine/id"
 )
 
@@ -26,24 +26,24 @@ func three() member.View {
 	return member.View{Members: []member.Member{m(1, "a", member.Serving, true), m(2, "b", member.Draining, true), m(3, "c", member.Serving, false), m(4, "d", member.Serving, true)}}
 }
 
-func reportedLeader(shard uint16, term uint64, copies ...steward.ReplicaReport) steward.LedShard {
-	return steward.LedShard{Shard: shard, Term: term, Replicas: copies}
+func reportedLeader(shard uint16, term uint64, copies ...rebalancer.ReplicaReport) rebalancer.LedShard {
+	return rebalancer.LedShard{Shard: shard, Term: term, Replicas: copies}
 }
 
 func TestStatus(t *testing.T) {
-	good := func(n byte) steward.ReplicaReport {
-		return steward.ReplicaReport{Node: nodeID(n), Active: true, Lag: 2}
+	good := func(n byte) rebalancer.ReplicaReport {
+		return rebalancer.ReplicaReport{Node: nodeID(n), Active: true, Lag: 2}
 	}
-	dead := steward.ReplicaReport{Node: nodeID(3), Lag: 700}
-	a := steward.Report{Node: nodeID(1), Shards: []steward.LedShard{
-		reportedLeader(0, 7, good(1), good(2), dead, steward.ReplicaReport{Node: nodeID(4), Learner: true, Lag: 1234, Active: true}), reportedLeader(1, 7, good(1), good(2), dead),
-	}, Moves: []steward.Move{{Shard: 0, Add: []id.ID{nodeID(4)}, Remove: []id.ID{nodeID(3)}, Begun: true}, {Shard: 1, Add: []id.ID{nodeID(4)}, Remove: []id.ID{nodeID(3)}}}}
-	b := steward.Report{Node: nodeID(2), Shards: []steward.LedShard{reportedLeader(1, 6, good(1), good(2)), reportedLeader(2, 9, good(1), good(2), good(9))}}
+	dead := rebalancer.ReplicaReport{Node: nodeID(3), Lag: 700}
+	a := rebalancer.Report{Node: nodeID(1), Shards: []rebalancer.LedShard{
+		reportedLeader(0, 7, good(1), good(2), dead, rebalancer.ReplicaReport{Node: nodeID(4), Learner: true, Lag: 1234, Active: true}), reportedLeader(1, 7, good(1), good(2), dead),
+	}, Moves: []rebalancer.Move{{Shard: 0, Add: []id.ID{nodeID(4)}, Remove: []id.ID{nodeID(3)}, Begun: true}, {Shard: 1, Add: []id.ID{nodeID(4)}, Remove: []id.ID{nodeID(3)}}}}
+	b := rebalancer.Report{Node: nodeID(2), Shards: []rebalancer.LedShard{reportedLeader(1, 6, good(1), good(2)), reportedLeader(2, 9, good(1), good(2), good(9))}}
 	a.Release, a.Version = "1.4.0", 1
-	b.Unsupported = []steward.UnsupportedEntity{{Shard: 2, Entity: "cnv_7", What: "event 9 of kind 99"}, {Shard: 1, Entity: "cnv_8", What: "led by another by now"}}
+	b.Unsupported = []rebalancer.UnsupportedEntity{{Shard: 2, Entity: "cnv_7", What: "event 9 of kind 99"}, {Shard: 1, Entity: "cnv_8", What: "led by another by now"}}
 	view := three()
 	view.Members[0].Newest, view.Members[1].Newest, view.Members[3].Newest = 2, 1, 2
-	s := steward.Combine(view, []steward.Report{a, b}, statusNow)
+	s := rebalancer.Combine(view, []rebalancer.Report{a, b}, statusNow)
 	var text strings.Builder
 	if err := s.Text(&text); err != nil {
 		t.Fatal(err)
@@ -76,15 +76,15 @@ func TestStatusOfAHealthyCluster(t *testing.T) {
 	for n := byte(1); n <= 3; n++ {
 		v.Members = append(v.Members, member.Member{Info: member.Info{ID: nodeID(n), Name: string('a' - 1 + rune(n)), State: member.Serving}, Alive: true, Since: statusNow})
 	}
-	one := steward.Report{Node: nodeID(1)}
+	one := rebalancer.Report{Node: nodeID(1)}
 	for shard := range uint16(id.Shards) {
-		one.Shards = append(one.Shards, reportedLeader(shard, 6, steward.ReplicaReport{Node: nodeID(1), Active: true}, steward.ReplicaReport{Node: nodeID(2), Active: true}, steward.ReplicaReport{Node: nodeID(3), Active: true}))
+		one.Shards = append(one.Shards, reportedLeader(shard, 6, rebalancer.ReplicaReport{Node: nodeID(1), Active: true}, rebalancer.ReplicaReport{Node: nodeID(2), Active: true}, rebalancer.ReplicaReport{Node: nodeID(3), Active: true}))
 	}
-	s := steward.Combine(v, []steward.Report{one, {Node: nodeID(2)}, {Node: nodeID(3)}}, statusNow)
+	s := rebalancer.Combine(v, []rebalancer.Report{one, {Node: nodeID(2)}, {Node: nodeID(3)}}, statusNow)
 	if !s.Safe || len(s.Stands) > 0 || s.Nodes[0].Leads != id.Shards || s.Nodes[2].Held != id.Shards {
 		t.Errorf("got %+v", s)
 	}
-	alone := steward.Combine(member.View{Members: v.Members[:1]}, []steward.Report{{Node: nodeID(1), Shards: []steward.LedShard{reportedLeader(0, 6, steward.ReplicaReport{Node: nodeID(1), Active: true})}}}, statusNow)
+	alone := rebalancer.Combine(member.View{Members: v.Members[:1]}, []rebalancer.Report{{Node: nodeID(1), Shards: []rebalancer.LedShard{reportedLeader(0, 6, rebalancer.ReplicaReport{Node: nodeID(1), Active: true})}}}, statusNow)
 	if alone.Safe || !strings.Contains(strings.Join(alone.Stands, "; "), "the cluster has 1 nodes") {
 		t.Errorf("alone: %q", alone.Stands)
 	}
@@ -93,17 +93,17 @@ func TestStatusOfAHealthyCluster(t *testing.T) {
 // The status names two nodes that cannot reach each other, and says that their shards depend on the third.
 func TestStatusOfTwoNodesOutOfSight(t *testing.T) {
 	v := member.View{}
-	reports := make([]steward.Report, 3)
+	reports := make([]rebalancer.Report, 3)
 	for n := range byte(3) {
 		v.Members = append(v.Members, member.Member{Info: member.Info{ID: nodeID(n + 1), Name: string('a' + rune(n)), State: member.Serving}, Alive: true, Since: statusNow})
 		reports[n].Node = nodeID(n + 1)
 	}
 	for shard := range uint16(id.Shards) { // all led by c, which reaches both
-		reports[2].Shards = append(reports[2].Shards, reportedLeader(shard, 6, steward.ReplicaReport{Node: nodeID(1), Active: true}, steward.ReplicaReport{Node: nodeID(2), Active: true}, steward.ReplicaReport{Node: nodeID(3), Active: true}))
+		reports[2].Shards = append(reports[2].Shards, reportedLeader(shard, 6, rebalancer.ReplicaReport{Node: nodeID(1), Active: true}, rebalancer.ReplicaReport{Node: nodeID(2), Active: true}, rebalancer.ReplicaReport{Node: nodeID(3), Active: true}))
 	}
-	reports[0].Detours = []steward.Detour{{Node: nodeID(2), By: nodeID(3)}}
-	reports[1].Detours = []steward.Detour{{Node: nodeID(1), By: nodeID(3)}}
-	s := steward.Combine(v, reports, statusNow)
+	reports[0].Detours = []rebalancer.Detour{{Node: nodeID(2), By: nodeID(3)}}
+	reports[1].Detours = []rebalancer.Detour{{Node: nodeID(1), By: nodeID(3)}}
+	s := rebalancer.Combine(v, reports, statusNow)
 	got, err := json.Marshal(map[string]any{"detours": s.Detours, "stands": s.Stands, "safe": s.Safe})
 	if want := `{"detours":[{"nodes":["a","b"],"by":["c"]}],"safe":false,"stands":["128 shards would stop without c"]}`; err != nil || string(got) != want {
 		t.Errorf("got\n%s\nwant\n%s", got, want)
@@ -115,11 +115,11 @@ func TestStatusOfTwoNodesOutOfSight(t *testing.T) {
 }
 
 func TestStatusOfConsumers(t *testing.T) {
-	reports := []steward.Report{
+	reports := []rebalancer.Report{
 		{Node: nodeID(2), Consumers: []feed.Consumer{{Name: "search", Kind: "index", Behind: 3}, {Name: "list", Kind: "index"}}},
 		{Node: nodeID(1), Consumers: []feed.Consumer{{Name: "list", Kind: "index", Behind: 120, Error: "no room"}}},
 	}
-	s := steward.Combine(three(), reports, statusNow)
+	s := rebalancer.Combine(three(), reports, statusNow)
 	got, err := json.Marshal(s.Consumers)
 	const want = `[{"name":"list","kind":"index","behind":120,"error":"no room","node":"a"},{"name":"list","kind":"index","behind":0,"node":"b"},` +
 		`{"name":"search","kind":"index","behind":3,"node":"b"}]`
@@ -147,7 +147,7 @@ func TestDetoursOfOthers(t *testing.T) {
 		a, b, c := w.add("a"), w.add("b"), w.add("c")
 		w.pass(5 * time.Second)
 		b.detours = map[id.ID]id.ID{a.id: c.id}
-		if s := c.steward.Status(context.Background(), c.asks); len(s.Detours) != 1 || s.Detours[0].Nodes != [2]string{"a", "b"} || !slices.Equal(s.Detours[0].By, []string{"c"}) {
+		if s := c.rebalancer.Status(context.Background(), c.asks); len(s.Detours) != 1 || s.Detours[0].Nodes != [2]string{"a", "b"} || !slices.Equal(s.Detours[0].By, []string{"c"}) {
 			t.Errorf("got %+v", s.Detours)
 		}
 	})

@@ -1,4 +1,4 @@
-package steward
+package rebalancer
 
 import (
 	"context"
@@ -26,7 +26,7 @@ type replacedRequest struct {
 // is set, it only returns the plan.
 //
 // Errors: ErrNoSuchNode, ErrStillAlive, ErrLastCopy (the Replacement lists the obstacles), ErrNotReplaced.
-func (s *Steward) Replace(ctx context.Context, asks *member.PeerRequests, name string, dry bool) (Replacement, error) {
+func (s *Rebalancer) Replace(ctx context.Context, asks *member.PeerRequests, name string, dry bool) (Replacement, error) {
 	view, reports := s.gather(ctx, asks)
 	r, err := PlanReplacement(view, reports, name)
 	if err != nil || dry {
@@ -63,7 +63,7 @@ func (s *Steward) Replace(ctx context.Context, asks *member.PeerRequests, name s
 }
 
 // answerReplaced marks a node as replaced, and records it on the leader of shard 0.
-func (s *Steward) answerReplaced(ctx context.Context, body []byte) ([]byte, error) {
+func (s *Rebalancer) answerReplaced(ctx context.Context, body []byte) ([]byte, error) {
 	var k replacedRequest
 	if err := json.Unmarshal(body, &k); err != nil || k.ID.IsZero() || k.ID == s.self {
 		return nil, fmt.Errorf("steward: not a node to replace: %w", errors.Join(err, ErrNoSuchNode))

@@ -1,6 +1,6 @@
-// Package steward moves shards to the nodes that should hold them. On each node it compares the plan of cluster/placement with
+// Package rebalancer moves shards to the nodes that should hold them. On each node it compares the plan of cluster/placement with
 // the current replicas, and takes the next step for the shards that the node leads.
-package steward
+package rebalancer
 
 import (
 	"errors"
@@ -38,7 +38,7 @@ type Members interface {
 	SetVersion(version int)
 }
 
-// Options configures a Steward. Host, Members and Now have no default.
+// Options configures a Rebalancer. Host, Members and Now have no default.
 type Options struct {
 	Host    Host
 	Members Members
@@ -64,7 +64,7 @@ type Options struct {
 	Transfers int // leaderships that are transferred in each step; 0: 1, which is 5 a second; four times as many while draining
 }
 
-// Intervals of a steward's steps, normally and while members of shards change, and the delay after a node has come back or a
+// Intervals of a rebalancer's steps, normally and while members of shards change, and the delay after a node has come back or a
 // shard was transferred. During this delay the node can catch up, and the shard is not moved back and forth while two nodes see
 // different members.
 const (
@@ -73,7 +73,7 @@ const (
 	steady    = 5 * time.Second
 )
 
-// A steward that had nothing to do for restAfter takes a step once in restEvery.
+// A rebalancer that had nothing to do for restAfter takes a step once in restEvery.
 const (
 	restAfter = 10 * time.Second
 	restEvery = time.Second

@@ -1,4 +1,4 @@
-package steward
+package rebalancer
 
 import (
 	"context"
@@ -12,9 +12,9 @@ import (
 	"parley/internal/pace"
 )
 
-// Steward moves the shards that this node leads. It determines its state again in each step, so nothing is lost when it is
+// Rebalancer moves the shards that this node leads. It determines its state again in each step, so nothing is lost when it is
 // restarted.
-type Steward struct {
+type Rebalancer struct {
 	opts    Options
 	self    id.ID
 	began   time.Time
@@ -47,20 +47,20 @@ func (c *cached) of(nodes []placement.Node) *placement.Plan {
 	return &c.plan
 }
 
-// New returns a steward. It does nothing before Run is called.
-func New(opts Options) (*Steward, error) {
+// New returns a rebalancer. It does nothing before Run is called.
+func New(opts Options) (*Rebalancer, error) {
 	if err := opts.Validate(); err != nil {
 		return nil, err
 	}
 	opts.EnsureDefaults()
-	return &Steward{
+	return &Rebalancer{
 		opts: opts, self: opts.Host.NodeID(), began: opts.Now(), busy: opts.Now(),
 		records: records{host: opts.Host, members: opts.Members, newest: opts.Newest},
 	}, nil
 }
 
 // Run performs five steps a second until ctx ends, more for shards whose members change, and one while the cluster is as planned.
-func (s *Steward) Run(ctx context.Context) {
+func (s *Rebalancer) Run(ctx context.Context) {
 	t := time.NewTimer(0)
 	defer t.Stop()
 	_, changed := s.opts.Members.View()
@@ -93,7 +93,7 @@ func (s *Steward) Run(ctx context.Context) {
 }
 
 // resting reports whether the members have not changed, and the shards led here were as planned, for a while.
-func (s *Steward) resting() bool { return s.opts.Now().Sub(s.busy) >= restAfter }
+func (s *Rebalancer) resting() bool { return s.opts.Now().Sub(s.busy) >= restAfter }
 
 // observation is the input of one step: the members by id, and the shards of which this node has a replica.
 type observation struct {
@@ -109,7 +109,7 @@ type shard struct {
 	term             uint64 // 0: this node does not lead the shard
 }
 
-func (s *Steward) see() observation {
+func (s *Rebalancer) see() observation {
 	view, _ := s.opts.Members.View()
 	g := observation{now: s.opts.Now(), members: map[id.ID]member.Member{}}
 	for _, m := range view.Members {
@@ -147,7 +147,7 @@ func (g *observation) replaced(node id.ID) bool {
 
 // places converts the members to members of package placement. It includes nodes that are known only from the shards: they
 // existed before this node started, and are considered gone since then.
-func (s *Steward) places(g *observation) []placement.Member {
+func (s *Rebalancer) places(g *observation) []placement.Member {
 	holds := map[id.ID]bool{}
 	for n := range g.shards {
 		for _, node := range g.shards[n].voters {
@@ -177,7 +177,7 @@ func (s *Steward) places(g *observation) []placement.Member {
 }
 
 // step performs one step.
-func (s *Steward) step() {
+func (s *Rebalancer) step() {
 	g := s.see()
 	s.records.look(&g)
 	s.lookVersion(&g)
@@ -185,14 +185,14 @@ func (s *Steward) step() {
 }
 
 // moving reports whether members of shards that this node leads have to change.
-func (s *Steward) moving() bool {
+func (s *Rebalancer) moving() bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return len(s.mu.moves) > 0
 }
 
 // move sets the intended members of the shards that this node leads, and transfers the leadership of a limited number of shards.
-func (s *Steward) move(g *observation, transfers int) {
+func (s *Rebalancer) move(g *observation, transfers int) {
 	settled, hurry := placement.Count(s.places(g), g.now, s.opts.Limits)
 	full, few := s.plans[0].of(settled), s.plans[1].of(hurry)
 	var moves []Move
@@ -250,9 +250,9 @@ func (g *observation) replicas(sh *shard) int {
 	return n
 }
 
-func (s *Steward) draining(g *observation) bool { return g.members[s.self].State >= member.Draining }
+func (s *Rebalancer) draining(g *observation) bool { return g.members[s.self].State >= member.Draining }
 
-func (s *Steward) transfers(g *observation) int {
+func (s *Rebalancer) transfers(g *observation) int {
 	if s.draining(g) {
 		return 4 * s.opts.Transfers
 	}
