@@ -58,7 +58,7 @@ func TestActionsOfAMessage(t *testing.T) {
 		absent := id.Format(id.Agent, gatewaytest.Bo)
 		must[protocol.SendOK](t, r.call(ana, "send", with("Bo will help you", protocol.Action{Do: "assign", Value: absent})))
 		time.Sleep(time.Second)
-		if !strings.Contains(history(ana), `{"do":"assign","value":"`+absent+`","code":"offline"}`) || strings.Contains(history(visitor(1)), "action_refused") {
+		if !strings.Contains(history(ana), `{"do":"assign","value":"`+absent+`","code":"offline","message":"The agent is not connected."}`) || strings.Contains(history(visitor(1)), "action_refused") {
 			t.Errorf("agents read %s\nand the customer %s", history(ana), history(visitor(1)))
 		}
 

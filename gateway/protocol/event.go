@@ -168,7 +168,8 @@ type PrioritySetBody struct {
 // ActionRefusedBody reports an action of a message that had no effect.
 type ActionRefusedBody struct {
 	Action
-	Code string `json:"code" doc:"the error that the command would have returned, or as in seek_ended"`
+	Code    string `json:"code" doc:"the error that the command would have returned, or as in seek_ended"`
+	Message string `json:"message" doc:"the reason, for people"`
 }
 
 // MutedBody reports that the customer's messages do not reopen the conversation, or that they do again.

@@ -94,7 +94,8 @@ func body(s *Scope, e *event.Event) (string, any) {
 	case *conv.Event_PrioritySet:
 		return "priority_set", protocol.PrioritySetBody{Priority: priorities[b.PrioritySet.Priority]}
 	case *conv.Event_ActionRefused:
-		return "action_refused", protocol.ActionRefusedBody{Action: Action(b.ActionRefused.Action), Code: b.ActionRefused.Code}
+		r := b.ActionRefused
+		return "action_refused", protocol.ActionRefusedBody{Action: Action(r.Action), Code: r.Code, Message: protocol.NewError(r.Code).Message}
 	case *conv.Event_Muted:
 		return "muted", protocol.MutedBody{Off: b.Muted.Off}
 	case *conv.Event_Deleted:

@@ -36,6 +36,23 @@ test('after a lost connection and a reload it goes again under its key', async (
   expect(second.of('send')[0]!.key).toBe(first.of('send')[0]!.key);
 });
 
+test('actions stay with their message over a reload, and can be left out after a refusal', async () => {
+  const actions = [{ do: 'set_status', value: 'resolved' }] as const;
+  const closed = client();
+  closed.outbox.post('cnv_1', { text: 'Bye', actions, undoMs: 10_000 });
+  const { world, outbox } = client(closed.world, closed.store);
+  const peer = await world.connect();
+  const [first] = peer.of('send');
+  expect(first!.body).toEqual({ conv: 'cnv_1', text: 'Bye', actions, resolve_after_ms: 10_000 });
+  peer.refuse(first!, 'not_owner');
+  await settle();
+  outbox.retryWithoutActions(first!.key!);
+  await settle();
+  const second = peer.of('send')[1]!;
+  expect(second.body).toEqual({ conv: 'cnv_1', text: 'Bye' });
+  expect(second.key).not.toBe(first!.key);
+});
+
 test('lines of one conversation never overtake each other', async () => {
   const { world, outbox } = client();
   const peer = await world.connect();

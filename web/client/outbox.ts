@@ -2,13 +2,17 @@ import type { Connection } from './connection';
 import { Emitter } from './emitter';
 import type { Store } from './env';
 import { Refusal } from './errors';
-import type { FileRef, Named, Start, Ticket } from './wire';
+import type { Action, FileRef, Named, Start, Ticket } from './wire';
 
 export interface Draft {
   text: string;
   files?: FileRef[];
   /** The canned response that the text came from. */
   answer?: string;
+  /** The server runs these with the message. */
+  actions?: readonly Action[];
+  /** For how long an action that resolves the conversation can be undone, in ms. */
+  undoMs?: number;
   /** Of a note: the only agent who reads it. */
   to?: Named;
   /** The answers of the form; only the first message of a new conversation has them. That of a ticket has a subject. */
@@ -106,16 +110,18 @@ export class Outbox extends Emitter<Heard> {
     if (item.error?.code.startsWith('key_')) {
       // The author has seen the failure and wants the message to be sent.
       this.#remove(key);
-      return void this.post(item.conv, {
-        text: item.text,
-        files: item.files,
-        answer: item.answer,
-        to: item.to,
-        start: item.start,
-      });
+      return void this.post(item.conv, draftOf(item));
     }
     this.#put(item, { state: 'waiting', error: undefined });
     this.#run();
+  }
+
+  /** Sends a message that was refused because of its actions again without them. That is another command, so it gets a new key. */
+  retryWithoutActions(key: string): void {
+    const item = this.#items.find((i) => i.key === key && i.state === 'failed');
+    if (!item) return;
+    this.#remove(key);
+    this.post(item.conv, { ...draftOf(item), actions: undefined, undoMs: undefined });
   }
 
   discard(key: string): void {
@@ -162,10 +168,12 @@ export class Outbox extends Emitter<Heard> {
     this.#busy.add(lane);
     this.#put(item, { state: 'sending', tried: true });
     // The message may have got its conversation while it waited.
-    const { key, text, files, answer, to, start } = item;
+    const { key, text, files, answer, actions, undoMs, to, start } = item;
     const fresh = item.conv === NEW;
     const first = start && 'subject' in start ? 'ticket' : 'start';
-    const body = fresh ? { ...start, text, files } : { conv: item.conv, text, files, answer, to: to?.id };
+    const body = fresh
+      ? { ...start, text, files }
+      : { conv: item.conv, text, files, answer, actions, resolve_after_ms: undoMs, to: to?.id };
     let pause = 0;
     try {
       const ok = await this.#connection.request<Answer>(fresh ? first : 'send', body, key);
@@ -199,7 +207,7 @@ export class Outbox extends Emitter<Heard> {
     if (refusal.code === 'key_in_future') {
       // The key was made before hello returned the server's time and was refused only for that, so the command was never executed.
       this.#remove(item.key);
-      this.post(item.conv, { text: item.text, files: item.files, answer: item.answer, to: item.to, start: item.start });
+      this.post(item.conv, draftOf(item));
       return 0;
     }
     // The server's message is for developers of clients.
@@ -228,6 +236,11 @@ export class Outbox extends Emitter<Heard> {
   #changed(): void {
     this.emit('change', this.#items);
   }
+}
+
+/** What the author wrote, without the state of the attempts to send it. */
+function draftOf({ text, files, answer, actions, undoMs, to, start }: Item): Draft {
+  return { text, files, answer, actions, undoMs, to, start };
 }
 
 /** The messages that an earlier page has left, in the order of writing, because UUIDv7 keys sort by time. */

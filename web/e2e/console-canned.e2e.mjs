@@ -27,6 +27,13 @@ test('typed in a hurry, a short name is inserted before it can be sent, with its
         'hello',
         'Hello {{customer.name|there}}, this is {{agent.first_name}}. Your number is {{number}}.',
       );
+      await Jonas.call('sign_out', { all: true });
+      await Marta.call('put_answer', {
+        short: 'over',
+        text: 'Jonas will help you.',
+        scope: 'own',
+        actions: [{ do: 'assign', value: Jonas.id }],
+      });
       await Marta.call('put_answer', {
         short: 'later',
         text: 'I will ask.',
@@ -55,15 +62,21 @@ test('typed in a hurry, a short name is inserted before it can be sent, with its
   await one.box.press('Enter');
   await until(() => one.line.sent('send').length === 2, 'a word that is no short name is sent as it was typed');
   assert.equal(one.line.sent('send')[1].text, '/unknown');
+  // An action that the server refuses later is shown in the timeline.
+  await one.box.pressSequentially('/over');
+  await one.box.press('Enter');
+  await one.page.getByRole('button', { name: 'Leave out: Assign to Jonas' }).waitFor();
+  await one.box.press('Enter');
+  await one.page.getByText('Not done: Assign to Jonas Berger. The agent is not connected.').waitFor();
   // What a response does stands beside it, and can be taken out.
   await one.box.pressSequentially('/later');
   await one.box.press('Enter');
   await one.page.getByRole('button', { name: 'Leave out: Assign to Jonas' }).click();
   await one.page.getByRole('list', { name: 'When it is sent' }).getByText('Set status: Pending').waitFor();
   await one.box.press('Enter');
-  await until(() => one.line.sent('set_status').length === 1, 'the status');
-  assert.equal(one.line.sent('set_status')[0].status, 'pending');
-  assert.equal(one.line.sent('assign').length, 0);
+  await until(() => one.line.sent('send').length === 4, 'sent with its actions');
+  assert.deepEqual(one.line.sent('send')[3].actions, [{ do: 'set_status', value: 'pending' }]);
+  assert.equal(one.line.sent('set_status').length, 0);
   await one.leave();
 });
 

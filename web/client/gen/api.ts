@@ -2110,6 +2110,8 @@ export interface components {
             code: string;
             /** @enum {string} */
             do: "add_label" | "remove_label" | "assign" | "set_status" | "transfer" | "set_priority";
+            /** @description the reason, for people */
+            message: string;
             /** @description the label, the agent, the status (pending, on_hold, snoozed or resolved), the queue, or the priority (urgent, high, normal or low) */
             value: string;
         };

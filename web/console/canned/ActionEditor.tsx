@@ -2,10 +2,7 @@ import type { Action, Row } from '@parley/client';
 import { useProperties } from '../conversation/properties/Labels';
 import { statusWord } from '../conversation/StatusMark';
 import { useLiveState } from '../session/context';
-import { errorText } from '../session/errorText';
-import type { Live } from '../session/live';
 import { Icon } from '../ui/Icon';
-import { commandOf } from './cannedList';
 import { t } from './locales';
 
 const STATUSES = ['pending', 'on_hold', 'snoozed', 'resolved'] as const;
@@ -14,19 +11,8 @@ const PRIORITIES = { urgent: 'doUrgent', high: 'doHigh', normal: 'doNormal', low
 
 const same = (a: Action) => (b: Action) => a.do === b.do && a.value === b.value;
 
-/** Runs the actions that belong to a message after the server has accepted it. */
-export async function perform(live: Live, conv: string, note: boolean, actions: readonly Action[]): Promise<void> {
-  if (!(await (note ? live.notes : live.outbox).settled(conv))) return;
-  for (const action of actions) {
-    try {
-      await live.command(...commandOf(action, conv));
-    } catch (error) {
-      live.toast(errorText(error), { bad: true });
-    }
-  }
-}
-
-function useNames() {
+/** The names of actions, and the objects that they can refer to. */
+export function useNames() {
   const centre = useLiveState((s) => s.centre);
   const agents = centre?.agents ?? [];
   const queues = centre?.queues ?? [];

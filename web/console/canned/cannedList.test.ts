@@ -1,6 +1,6 @@
 import type { Canned } from '@parley/client';
 import { expect, test, vi } from 'vitest';
-import { CannedList, commandOf, filled, matching, slashWord, unfilled } from './cannedList';
+import { CannedList, filled, matching, slashWord, unfilled } from './cannedList';
 
 const answer = (short: string, text = ''): Canned => ({
   answer: `ans_${short}`,
@@ -62,25 +62,6 @@ test('short names come before texts, and the order of the server stays', () => {
   expect(matching(all, 'RETURN').map((a) => a.short)).toEqual(['return', 'returns', 'no-return']);
   expect(matching(all, 'ruck').map((a) => a.short)).toEqual(['Rückgabe', 'hours']);
   expect(matching(all, '')).toEqual(all);
-});
-
-test('actions are commands about the conversation', () => {
-  const all = [
-    ['add_label', 'lbl_1'],
-    ['remove_label', 'lbl_1'],
-    ['assign', 'agt_1'],
-    ['set_status', 'pending'],
-    ['transfer', 'que_1'],
-    ['set_priority', 'high'],
-  ] as const;
-  expect(all.map(([what, value]) => commandOf({ do: what, value }, 'cnv_1'))).toEqual([
-    ['label', { conv: 'cnv_1', add: ['lbl_1'] }],
-    ['label', { conv: 'cnv_1', remove: ['lbl_1'] }],
-    ['assign', { conv: 'cnv_1', agent: 'agt_1' }],
-    ['set_status', { conv: 'cnv_1', status: 'pending' }],
-    ['transfer', { conv: 'cnv_1', queue: 'que_1' }],
-    ['set_priority', { conv: 'cnv_1', priority: 'high' }],
-  ]);
 });
 
 test('a centre with few responses is asked once a minute, one with many for each word', async () => {

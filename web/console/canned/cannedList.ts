@@ -1,6 +1,5 @@
 import type { Action, Canned, Connection } from '@parley/client';
 import { fold } from '../format/text';
-import { UNDO_MS } from '../keyboard/commands';
 
 /** For how long what was read is good enough to choose from. */
 const FRESH_MS = 60_000;
@@ -67,19 +66,6 @@ export class CannedList {
   forget(): void {
     this.#read.clear();
   }
-}
-
-/** The command that does an action. */
-export function commandOf(
-  { do: what, value }: Action,
-  conv: string,
-): [cmd: string, body: { conv: string; [field: string]: unknown }] {
-  if (what === 'transfer') return ['transfer', { conv, queue: value }];
-  if (what === 'set_priority') return ['set_priority', { conv, priority: value }];
-  if (what === 'assign') return ['assign', { conv, agent: value }];
-  if (what === 'set_status')
-    return value === 'resolved' ? ['resolve', { conv, after_ms: UNDO_MS }] : ['set_status', { conv, status: value }];
-  return ['label', { conv, [what === 'add_label' ? 'add' : 'remove']: [value] }];
 }
 
 const VARIABLE = /\{\{\s*([\w.]+)\s*(?:\|([^{}]*))?\}\}/g;

@@ -331,6 +331,7 @@ export const words = {
   changesBy: '{changes} by {name}',
   changesByYou: '{changes} by you',
   changesByCustomer: '{changes} by the customer',
+  sendWithoutActions: 'Send without actions',
   notSentWhy: 'Not sent: {why}',
   notSent: 'Not sent',
   selectConv: 'Select {name}, #{number}',

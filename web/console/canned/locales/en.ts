@@ -45,6 +45,7 @@ export const words = {
   whenSent: 'When it is sent',
   addAction: 'Add an action',
   withoutAction: 'Leave out: {name}',
+  actionRefused: 'Not done: {name}. {why}',
   doStatus: 'Set status: {status}',
   doAssign: 'Assign to {name}',
   doTransfer: 'Transfer to {name}',

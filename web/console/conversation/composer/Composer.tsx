@@ -167,7 +167,7 @@ export function Composer({ row, own, ref }: Props) {
     over,
     concurrentSeq: other?.seq ?? 0,
     to: note ? only : undefined,
-    sent: () => lists.current?.sent(),
+    takeActions: () => lists.current?.takeActions() ?? [],
   });
   const early = useRef(false);
   const [canned, setCanned] = useState(false);

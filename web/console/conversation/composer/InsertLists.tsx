@@ -10,7 +10,7 @@ import {
   useState,
 } from 'react';
 import type { Emoji } from '../../../kit/emojilist';
-import { ActionChips, perform } from '../../canned/ActionEditor';
+import { ActionChips } from '../../canned/ActionEditor';
 import { CannedList, filled, slashWord, unfilled } from '../../canned/cannedList';
 import { t } from '../../canned/locales';
 import { useScope } from '../../canned/useScope';
@@ -37,8 +37,8 @@ export interface Inserts {
   keys: (e: KeyboardEvent) => boolean;
   look: () => void;
   close: () => void;
-  /** Called when the text has been sent; runs the actions that belong to it. */
-  sent: () => void;
+  /** Returns the actions that belong to the text, and removes them from the field. */
+  takeActions: () => readonly Action[];
 }
 
 interface Props {
@@ -67,7 +67,7 @@ export function InsertLists({ row, note, box, draft, ref, early, enter, sheet, s
     keys: (e) => emoji.keys(e) || mention.keys(e) || canned.keys(e),
     look: () => void (emoji.look(), mention.look(), canned.look()),
     close: () => void (emoji.close(), mention.close(), canned.close()),
-    sent: actions.run,
+    takeActions: actions.take,
   }));
   const open = emoji.list.length > 0 ? emoji : mention.list.length > 0 ? mention : canned.open ? canned : undefined;
   useListbox(box, canned.id, canned.at, open === canned);
@@ -92,9 +92,8 @@ export function InsertLists({ row, note, box, draft, ref, early, enter, sheet, s
   );
 }
 
-/** The actions that run after the text is sent. They are removed if the text is deleted. */
+/** The actions that are sent with the text. They are removed if the text is deleted. */
 function useActions(source: CannedList, conv: string, note: boolean, text: string) {
-  const live = useLive();
   const key = `${conv} ${note}`;
   const [, draw] = useState(0);
   const all = source.actions.get(key) ?? [];
@@ -110,9 +109,9 @@ function useActions(source: CannedList, conv: string, note: boolean, text: strin
     set,
     add: (more: readonly Action[]) =>
       set([...all, ...more.filter((a) => !all.some((b) => a.do === b.do && a.value === b.value))]),
-    run: () => {
-      if (all.length > 0) void perform(live, conv, note, all);
+    take: () => {
       set([]);
+      return all;
     },
   };
 }

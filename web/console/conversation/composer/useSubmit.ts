@@ -1,7 +1,8 @@
-import type { Named } from '@parley/client';
+import type { Action, Named } from '@parley/client';
 import { useEffect, useRef, useState } from 'react';
 import { blank, trimmed } from '../../../kit/blank';
 import { t } from '../../i18n';
+import { UNDO_MS } from '../../keyboard/commands';
 import { useLive, useLiveState } from '../../session/context';
 import { concurrentReply } from './concurrentReply';
 import type { Mode } from './drafts';
@@ -24,7 +25,13 @@ export function useSubmit(
   mode: Mode,
   draft: Draft,
   tray: ReturnType<typeof useTray>,
-  now: { ready: boolean; over: boolean; concurrentSeq: number; to: Named | undefined; sent: () => void },
+  now: {
+    ready: boolean;
+    over: boolean;
+    concurrentSeq: number;
+    to: Named | undefined;
+    takeActions: () => readonly Action[];
+  },
 ) {
   const live = useLive();
   const [problem, setProblem] = useState('');
@@ -51,13 +58,14 @@ export function useSubmit(
     }
     const box = mode === 'note' ? live.notes : live.outbox;
     const files = tray.files;
+    const actions = now.takeActions();
     box.post(conv, {
       text: blank(draft.text) ? '' : trimmed(draft.text),
       answer: draft.answer(),
+      ...(actions.length > 0 && { actions, undoMs: UNDO_MS }),
       ...(now.to && { to: now.to }),
       ...(files.length > 0 ? { files } : {}),
     });
-    now.sent();
     draft.clear();
     tray.clear();
     return true;

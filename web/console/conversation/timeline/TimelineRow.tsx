@@ -33,6 +33,12 @@ const LineActs = lazyComponent(
   (m) => m.MessageActions,
 );
 
+const RefusedAction = lazyComponent(
+  'canned',
+  () => import('../../canned/RefusedAction'),
+  (m) => m.RefusedAction,
+);
+
 /** Texts with more characters or lines than this are collapsed; the reader can expand them. */
 const LONG = 900;
 const LINES = 12;
@@ -182,7 +188,7 @@ function Activity({ act }: { act: ActivityItem }) {
       <span>
         {act.event ? (
           <Suspense>
-            <Changed event={act.event} />
+            {act.event.ev === 'action_refused' ? <RefusedAction event={act.event} /> : <Changed event={act.event} />}
           </Suspense>
         ) : (
           act.parts.map(part)
@@ -402,6 +408,11 @@ function Failed({ line }: { line: Line }) {
       <button type="button" className="link" onClick={() => box.retry(line.key)}>
         {t('tryAgain')}
       </button>
+      {line.hasActions && (
+        <button type="button" className="link" onClick={() => box.retryWithoutActions(line.key)}>
+          {t('sendWithoutActions')}
+        </button>
+      )}
       <button type="button" className="link" onClick={() => void copyText(line.text)}>
         {t('copy')}
       </button>

@@ -12,8 +12,8 @@ export interface ActivityItem {
   hand?: Named;
   parts: Part[];
   tone?: 'bad';
-  /** The view describes it with the names of labels and attributes, instead of parts. */
-  event?: EventOf<'labelled' | 'attributes_set' | 'priority_set'>;
+  /** The view describes it with the names of labels, attributes and actions, instead of parts. */
+  event?: EventOf<'labelled' | 'attributes_set' | 'priority_set' | 'action_refused'>;
 }
 
 /** A part of an activity line; `b` is a name. */
@@ -258,6 +258,8 @@ export function activity(event: Event, self: string, owner: Named | undefined): 
     case 'attributes_set':
     case 'priority_set':
       return { ...act('tag', by ?? CUSTOMER, []), event };
+    case 'action_refused':
+      return { ...act('warn', undefined, []), tone: 'bad', event };
     case 'message_deleted':
       return act(
         'x',

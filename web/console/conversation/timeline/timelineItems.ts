@@ -43,6 +43,8 @@ export interface Line {
   state?: SendState;
   /** Why it failed. */
   error?: string;
+  /** It is not sent yet, and has actions. */
+  hasActions?: boolean;
 }
 
 export type TimelineItem =
@@ -164,7 +166,7 @@ function waiting(look: Look, keys: Set<string>): Line[] {
     [look.outbox, 'out'],
     [look.notes, 'note'],
   ] as const) {
-    for (const { key, at, text, files, to, state, error } of list) {
+    for (const { key, at, text, files, to, actions, state, error } of list) {
       if (keys.has(key)) continue;
       lines.push({
         kind: 'line',
@@ -181,6 +183,7 @@ function waiting(look: Look, keys: Set<string>): Line[] {
         tail: true,
         state: state === 'failed' ? 'failed' : 'sending',
         error: error && refusal(new Refusal(error)).said,
+        ...(actions && { hasActions: true }),
       });
     }
   }
