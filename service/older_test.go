@@ -57,3 +57,32 @@ func TestMessageToAClosedConversationOfAnOlderNode(t *testing.T) {
 		t.Errorf("answered %+v, want conversation_open with the resolved one", err)
 	}
 }
+
+// nodeWithoutActions refuses a command that it does not know, as a conversation of an older release does.
+type nodeWithoutActions struct{ olderNode }
+
+func (nodeWithoutActions) Ask(a actors.Ask) {
+	if a.Body.(*conv.Command).GetPost() != nil {
+		a.Done(actors.Answer{Reply: &conv.Reply{}})
+		return
+	}
+	a.Done(actors.Answer{Refusal: entity.ErrUnknownCommand})
+}
+
+func (nodeWithoutActions) Config() *centre.Config {
+	return &centre.Config{Agents: map[id.ID]*centre.Agent{{4}: {Role: centre.Role_ADMINISTRATOR}}}
+}
+
+// During an upgrade an older node does not accept a message without its actions.
+func TestMessageWithActionsToAnOlderNode(t *testing.T) {
+	x := &service.Exec{
+		Env:    &service.Env{Backend: nodeWithoutActions{}, Now: time.Now, TextLimit: 100},
+		Caller: &service.Caller{Role: service.Administrator, ID: id.ID{4}},
+	}
+	body := &protocol.Send{Conv: id.Format(id.Conversation, id.ID{3}), Text: "Done", Actions: []protocol.Action{{Do: "set_status", Value: "pending"}}}
+	answered := make(chan *protocol.Error, 1)
+	service.Find("send").Run(t.Context(), x, body, func(_ any, err *protocol.Error) { answered <- err })
+	if err := <-answered; err == nil || err.Code != "cluster_version" {
+		t.Errorf("answered %+v, want cluster_version", err)
+	}
+}
