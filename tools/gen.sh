@@ -7,7 +7,7 @@ cd "$(dirname "$0")/.."
 [ -x tools/node_modules/.bin/buf ] || (cd tools && npm ci --ignore-scripts --no-audit --no-fund)
 tools/node_modules/.bin/buf lint
 tools/node_modules/.bin/buf generate
-go run ./internal/genfields
+go run ./service/wire/genfields
 go run ./gateway/protocol/settings
 go test ./gateway/protocol -run TestTablesOfThePage -update
 go test ./service -run TestPermissionsOfThePage -update

@@ -34,6 +34,7 @@ var providers = map[string]string{
 	"node/doctor/":                "examines the machine itself",
 	"node/keystore/":              "creates private keys, whose files need modes that the journal's file system does not have",
 	"ops/probe/":                  "measures the machine itself",
+	"service/wire/genfields/":     "generator that make gen runs; nothing imports it",
 	"tools/":                      "programs that build a release",
 }
 

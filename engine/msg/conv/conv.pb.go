@@ -7819,7 +7819,7 @@ func (x *View) GetErasedAt() int64 {
 }
 
 // State is the head row: all of a conversation that is in no other row (sessions and marks are). It declares the fields of the state:
-// internal/genfields generates their Go struct, and copies each to the field of View that has the same name. Bytes are identifiers, and
+// service/wire/genfields generates their Go struct, and copies each to the field of View that has the same name. Bytes are identifiers, and
 // times are unix milliseconds, 0 = none.
 type State struct {
 	state           protoimpl.MessageState `protogen:"open.v1"`
