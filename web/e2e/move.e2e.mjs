@@ -37,35 +37,23 @@ test('all that wait in a queue go to another one', async () => {
 });
 
 test('all that an absent agent has go to a colleague', async () => {
-  const one = await place.open('/wall', { self: 'Ines' });
-  const { page, centre } = one;
+  const one = await place.open('/wall', { self: 'Ines', calm: true });
+  const { page, centre, ids } = one;
   const { Ines, Marta, Élodie } = centre.agents;
-  await page.locator('.agc').first().waitFor();
-  // No short story leads to a break after missed offers: a frame as it would come.
-  one.line.say({
-    ev: 'agents',
-    body: {
-      agents: [
-        {
-          id: Marta.id,
-          name: Marta.name,
-          presence: 'break',
-          reason: 'missed_offers',
-          since: centre.now(),
-          connected: true,
-          workload: 5,
-          limit: 5,
-        },
-      ],
-    },
-  });
+  const missed = await one.missOffer();
+  await page.locator('.agc', { hasText: 'missed offers' }).waitFor();
+  const customer = await centre.customer(ids.shop);
+  const { conv } = await customer.call('start', { text: 'Hello', name: 'Ben', email: 'ben@example.org' });
+  for (const waiting of [missed, conv]) await one.give(waiting, 'Marta');
+  const has = async ({ id }) => (await Ines.call('list', { owner: id, ended: false })).total;
+  await until(async () => (await has(Marta)) === 2, 'both are listed as hers');
+  await Élodie.call('presence', { state: 'accepting' });
   await page.getByRole('button', { name: `Move all conversations of ${Marta.name}` }).click();
   const dialog = page.getByRole('dialog');
   await dialog.getByRole('combobox').selectOption(Élodie.name);
   await dialog.getByRole('checkbox').check();
   await dialog.getByRole('button', { name: 'Move all' }).click();
-  await page.getByText(`5 assigned to ${Élodie.name}`).waitFor();
-  const has = async ({ id }) => (await Ines.call('list', { owner: id, ended: false })).total;
-  assert.deepEqual([await has(Marta), await has(Élodie)], [0, 5]);
+  await page.getByText(`2 assigned to ${Élodie.name}`).waitFor();
+  await until(async () => (await has(Marta)) === 0 && (await has(Élodie)) === 2, 'both are listed as the colleague’s');
   await one.leave();
 });

@@ -199,20 +199,14 @@ test('the audit log has the erasures, and a look at a customer’s page opens no
 });
 
 test('a receipt names nodes and backups, and follows the erasure to its end', async () => {
-  const at = one.centre.now();
-  const receipt = {
-    contact,
-    at,
-    by: { id: one.me.id, name: one.me.name },
-    why: 'on_request',
-    conversations: 3,
-    backups: [{ name: '2026-03-01', at: at - 86_400_000, path: 'node-a:/backups/nightly' }],
-  };
-  one.line.tell.set('erasures', { erasures: [{ ...receipt, done: false, nodes: ['node-b', 'node-c'] }] });
+  const backups = [{ name: '2026-03-01', at: one.centre.now() - 86_400_000, path: 'node-a:/backups/nightly' }];
+  const cluster = (state) =>
+    one.line.amend.set('erasures', ({ erasures }) => ({ erasures: [{ ...erasures[0], backups, ...state }] }));
+  cluster({ done: false, nodes: ['node-b', 'node-c'] });
   await page.reload();
   await page.getByText('node-b, node-c').waitFor();
   await page.getByText('node-a:/backups/nightly').waitFor();
-  one.line.tell.set('erasures', { erasures: [{ ...receipt, done: true, nodes: [], lost: ['node-c'] }] });
+  cluster({ done: true, nodes: [], lost: ['node-c'] });
   await page.getByText('Erased on all nodes').waitFor();
   await accessible(one, 'the receipts');
   await shoot('erasures');

@@ -6,6 +6,9 @@ import { desk } from './lib/desk.mjs';
 import { indexed } from './lib/indexed.mjs';
 import { until } from './lib/listen.mjs';
 
+/** Hits on a page of results. */
+const PAGE = 50;
+
 let place;
 /** Marta, with a conversation that the index has. */
 let marta;
@@ -17,23 +20,6 @@ after(async () => {
   await marta?.leave();
   await place.close();
 });
-
-/** A hit whose snippet has a match of six letters: what no short story leads to. */
-function found(centre, number, snippet) {
-  const at = Math.max(0, snippet.search(/photos|refund/));
-  return {
-    conv: `cnv_${String(number).padStart(32, '0')}`,
-    number,
-    at: centre.now(),
-    snippet,
-    marks: [at, at + 6],
-    contact: `ctc_${number}`,
-    name: `Customer ${number}`,
-    queue: { id: 'que_1', name: 'Sales' },
-    status: 'closed',
-    kind: 'live',
-  };
-}
 
 const shot = (page, name) => process.env.SHOTS && page.screenshot({ path: `${process.env.SHOTS}/search-${name}.png` });
 
@@ -117,47 +103,50 @@ test('filters are explained and completed, and a wrong one is named', async () =
 });
 
 test('a part that does not answer, a lost line, and the next page', async () => {
-  const one = await place.open('/search');
-  const { page, line, centre } = one;
-  line.tell.set('search', {
-    hits: [found(centre, 1, 'refund')],
-    total: 2,
-    next: 'n1',
-    partial: true,
-    behind: centre.now() - 3_600_000,
-    missing: 4,
+  const one = await place.open('/search', {
+    before: async ({ centre, ids, begins }) => {
+      for (let n = 0; n <= PAGE; n++)
+        await begins(`asks${n}`, ids.shop, 'Where is my refund?', { name: `Customer ${n}` });
+      await until(async () => {
+        await indexed(centre, 'Marta', 'refund', PAGE);
+        return (await centre.agents.Marta.call('search', { query: 'refund' })).total > PAGE;
+      }, 'all of them in the index');
+    },
   });
+  const { page, line, centre } = one;
+  line.amend.set('search', (ok) => ({ ...ok, partial: true, behind: centre.now() - 3_600_000, missing: 4 }));
   const results = page.getByRole('region', { name: 'Results' });
   await results.getByText('For example:').waitFor();
   await page.locator('input:focus').fill('refund');
   await results
-    .getByText(/2 conversations\. A part of the cluster does not answer.* Messages since .* may be missing\./)
+    .getByText(/51 conversations\. A part of the cluster does not answer.* Messages since .* may be missing\./)
     .waitFor();
   line.refuse.set('search', { code: 'busy', message: 'busy' });
   await results.getByRole('button', { name: 'Show more' }).click();
   await results.getByRole('alert').waitFor();
-  assert.equal(await results.getByRole('link').count(), 1, 'what was found stays');
+  assert.equal(await results.getByRole('link').count(), PAGE, 'what was found stays');
   line.refuse.delete('search');
-  line.tell.set('search', { hits: [found(centre, 2, 'refund')], total: 2 });
+  line.amend.clear();
   await results.getByRole('button', { name: 'Try again' }).click();
-  await results.getByRole('link', { name: /Customer 2/ }).waitFor();
+  await results.getByRole('link').nth(PAGE).waitFor();
   assert.equal(await results.getByRole('button', { name: 'Show more' }).count(), 0);
   await one.leave();
 });
 
 test('on a phone, in the dark, and from right to left', async () => {
-  const one = await place.open('/search', { viewport: { width: 360, height: 740 }, colorScheme: 'dark', locale: 'ar' });
-  const { page, line } = one;
+  const one = await place.open('/search', {
+    viewport: { width: 360, height: 740 },
+    colorScheme: 'dark',
+    locale: 'ar',
+    before: async ({ centre, says }) => {
+      await says('maryam', 'هل يمكنني تغيير photos عنوان التوصيل');
+      await indexed(centre, 'Marta', 'photos', 2);
+    },
+  });
+  const { page } = one;
   await page.getByText('from:anna queue:sales').waitFor();
   await shot(page, 'phone-help');
   await narrow(one, 'the explanation of the filters');
-  line.tell.set('search', {
-    hits: [
-      found(one.centre, 1, 'I took two photos and attached the packing list'),
-      found(one.centre, 2, 'هل يمكنني تغيير photos عنوان التوصيل'),
-    ],
-    total: 2,
-  });
   await page.getByRole('searchbox').fill('photos');
   await page.locator('.hits mark').nth(1).waitFor();
   await narrow(one, 'results');

@@ -473,15 +473,13 @@ for (const [what, name] of [
   });
 }
 shot('settings-begin', async (page) => {
-  const bare = async ({ centre }, line) => {
-    const { queues, agents, ...more } = await centre.config;
-    line.tell.set('config', {
+  const bare = (_, line) =>
+    line.amend.set('config', ({ queues, agents, ...more }) => ({
       ...more,
       queues: queues.slice(0, 1),
       agents: agents.filter((a) => a.name === 'Lindiwe Nkosi'),
       inboxes: [],
-    });
-  };
+    }));
   await admin(page, '', { calm: true, before: bare });
   await page.getByText('Until the first conversation').waitFor();
 });

@@ -60,7 +60,7 @@ test('conversations that need action: the longest wait first, taken over and ass
 });
 
 test('a change of a queue loads one list again, and an agent who missed offers is there at once', async () => {
-  const one = await place.open('/wall', { self: 'Ines' });
+  const one = await place.open('/wall', { self: 'Ines', calm: true });
   const { page, centre, line } = one;
   const lists = (kind) => line.sent('list').filter((q) => q.sort === 'unanswered' && q.kind === kind).length;
   await until(() => lists('ticket') > 0, 'the lists are loaded');
@@ -72,23 +72,7 @@ test('a change of a queue loads one list again, and an agent who missed offers i
   assert.ok(lists('ticket') - first.ticket < 4, 'tickets do not follow each change');
 
   await page.locator('.agc').first().waitFor();
-  line.say({
-    ev: 'agents',
-    body: {
-      agents: [
-        {
-          id: centre.agents.Jonas.id,
-          name: 'Jonas Berger',
-          presence: 'break',
-          reason: 'missed_offers',
-          since: centre.now(),
-          connected: true,
-          workload: 0,
-          limit: 4,
-        },
-      ],
-    },
-  });
+  await one.missOffer();
   const tile = page.locator('.agc', { hasText: 'missed offers' });
   await tile.waitFor();
   assert.equal(await tile.evaluate((at) => getComputedStyle(at).animationName), 'none');

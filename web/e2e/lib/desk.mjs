@@ -19,11 +19,11 @@ export async function desk() {
   return {
     browser,
     people,
-    async open(path, { self, past, before, hold, init, signedOut, ...options } = {}) {
+    async open(path, { self, past, calm, before, hold, init, signedOut, ...options } = {}) {
       const one = listen(await person(browser, { reducedMotion: 'reduce', timezoneId: zone(), ...options }));
       people.push(one);
       one.page.setDefaultTimeout(PATIENCE_MS);
-      return enter(centres, one, path, { self, past, before, hold, init, signedOut });
+      return enter(centres, one, path, { self, past, calm, before, hold, init, signedOut });
     },
     /** allow: more than what Chromium writes when the line sends to a server that has just closed it. */
     async close(allow = /already in CLOSING or CLOSED state/) {
@@ -77,17 +77,23 @@ export async function enter(
     },
     /** The supervisor gives a conversation to somebody. */
     give: (conv, to) => centre.agents.Ines.call('assign', { conv, agent: centre.agents[to].id, forced: true }),
-    /** Jonas answers in somebody else's conversation. No story leads there while an answer is being written: a frame as it would come. */
+    /** Jonas is invited to somebody else's conversation, and answers in it. */
     async answers(conv, text) {
       const { Ines, Jonas } = centre.agents;
-      const { seq } = (await Ines.call('view', { conv })).row;
-      line.say({
-        ev: 'message',
-        conv,
-        seq: seq + 1,
-        at: centre.now(),
-        body: { from: { kind: 'agent', id: Jonas.id, name: Jonas.name }, text },
-      });
+      await Ines.call('invite', { conv, agent: Jonas.id });
+      const offered = async () =>
+        (await Ines.call('view', { conv })).row.invited?.find((i) => i.agent.id === Jonas.id)?.offer;
+      await Jonas.call('accept', { conv, offer: await until(offered, 'the invitation') });
+      await Jonas.call('send', { conv, text });
+    },
+    /**
+     * A customer writes, and Marta misses the offer, which sets her to a break after 5 s. Returns the conversation. The scene must be
+     * calm: after the clock was set forward, timers are late.
+     */
+    async missOffer() {
+      await centre.put('queue', 'Support', { misses: 1, offer_ms: 5_000 });
+      const customer = await centre.customer(s.ids.shop);
+      return (await customer.call('start', { text: 'Hello', name: 'Ada', email: 'ada@example.org' })).conv;
     },
     async leave() {
       await context.close();
@@ -97,22 +103,25 @@ export async function enter(
 }
 
 /**
- * Stands between a browser's pages and their gateway. `said` has what the pages sent; `refuse` maps a command to an error, or a
- * function of its body that gives one, which answers it here, for refusals that no story leads to, and `tell` to an answer; `down` and `cut()` end the line. After
- * `lag()` the pages get answers only, until the function that it returns is called. hold: by command, what its frames wait for.
+ * Stands between a browser's pages and their gateway. It makes up no event and no push, which a real one could overwrite.
+ *
+ * - `said` has what the pages sent, and `unanswered` the commands that wait for their answer, by id.
+ * - `refuse` maps a command to an error, or to a function of its body that may return one. The server does not get the command.
+ * - `amend` maps a command to a function that changes the server's answer, for what only a cluster of several nodes reports.
+ * - `down` and `cut()` interrupt the line.
+ * - After `lag()` the pages get answers only, until the function that it returns is called.
+ *
+ * hold: by command, what its frames wait for.
  */
 async function wire(context, hold = {}) {
   let late;
   const line = {
     said: [],
     refuse: new Map(),
-    tell: new Map(),
+    amend: new Map(),
+    unanswered: new Map(),
     down: false,
     sockets: new Set(),
-    pages: new Set(),
-    say(frame) {
-      for (const page of line.pages) page.send(JSON.stringify(frame));
-    },
     sent: (cmd) => line.said.filter((f) => f.cmd === cmd).map((f) => f.body),
     lag() {
       late = [];
@@ -124,28 +133,32 @@ async function wire(context, hold = {}) {
     cut() {
       for (const end of line.sockets) end();
       line.sockets.clear();
-      line.pages.clear();
+      line.unanswered.clear();
     },
   };
   await context.routeWebSocket(/\/ws$/, (page) => {
     if (line.down) return void page.close({ code: 4408 });
-    line.pages.add(page);
     const server = page.connectToServer();
     line.sockets.add(() => {
       void page.close({ code: 4408 });
       void server.close();
     });
-    server.onMessage((text) =>
-      late && !('re' in JSON.parse(text)) ? late.push(() => page.send(text)) : page.send(text),
-    );
+    server.onMessage((text) => {
+      const frame = JSON.parse(text);
+      if (!('re' in frame)) return late ? late.push(() => page.send(text)) : page.send(text);
+      const amend = frame.ok && line.amend.get(line.unanswered.get(frame.re));
+      line.unanswered.delete(frame.re);
+      page.send(amend ? JSON.stringify({ ...frame, ok: amend(frame.ok) }) : text);
+    });
     page.onMessage(async (text) => {
       const frame = JSON.parse(text);
       line.said.push(frame);
       if (hold[frame.cmd]) await hold[frame.cmd]();
-      const [refusal, ok] = [line.refuse.get(frame.cmd), line.tell.get(frame.cmd)];
+      const refusal = line.refuse.get(frame.cmd);
       const error = typeof refusal === 'function' ? refusal(frame.body) : refusal;
-      if (!error && !ok) return server.send(text);
-      if (frame.id) page.send(JSON.stringify({ re: frame.id, error, ok }));
+      if (frame.id && error) page.send(JSON.stringify({ re: frame.id, error }));
+      if (frame.id && !error) line.unanswered.set(frame.id, frame.cmd);
+      if (!error) server.send(text);
     });
   });
   return line;
