@@ -111,7 +111,7 @@ test('writing while waiting; then an answer by e-mail instead, for which only th
   await end();
 });
 
-test('outside business hours: the customer reads when the queue opens, and the agent gets the message with its time', async () => {
+test('everyday: outside business hours: the customer reads when the queue opens, and the agent gets the message with its time', async () => {
   const opens = new Date(Date.now() + 2 * 86_400_000).toISOString().slice(0, 10);
   const { page, centre, text, button, end } = await closed({
     nobody: 'ticket',

@@ -112,7 +112,7 @@ for (const [set, colorScheme] of [
     await anna.context.close();
   });
 
-  test(`${set}wall, ${colorScheme}`, async () => {
+  test(`long: wall, ${colorScheme}`, async () => {
     const waits = await place.visitor({ colorScheme });
     await waits.open();
     await waits.begin({ name: 'Waiting', email: 'w@example.org', text: 'I wait' });
@@ -139,7 +139,7 @@ for (const [set, colorScheme] of [
   });
 }
 
-test('320 px wide: nothing is lost to the side, in widget and console', async () => {
+test('long: 320 px wide: nothing is lost to the side, in widget and console', async () => {
   const phone = { viewport: { width: 320, height: 640 }, hasTouch: true };
   const anna = await place.visitor(phone);
   await narrow(anna, 'shop');

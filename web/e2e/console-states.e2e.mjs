@@ -53,23 +53,15 @@ for (const colorScheme of ['light', 'dark']) {
     await one.leave();
   });
 
-  test(`other pages, ${colorScheme}`, async () => {
+  test(`an offer on another page, and the wall as a table, ${colorScheme}`, async () => {
     const one = await place.open('/me', { colorScheme });
     await one.page.getByRole('heading', { name: 'Keyboard shortcuts' }).waitFor();
     await one.offer(OFFER_MS);
     await one.page.locator('.corner section.offer').waitFor();
     await accessible(one, 'my settings, an offer in the corner');
-    const contact = `/contacts/${(await one.me.call('view', { conv: one.anna })).row.contact}`;
-    for (const to of ['/queues', '/queues/all', '/work/new', '/work/done', '/work/reply?queue=que_none', contact]) {
-      await one.page.goto(one.url + to);
-      await one.page.getByRole('heading', { level: 1 }).first().waitFor();
-      await one.page.locator('.qline, .qrow, a.cv, .empty, .ev').first().waitFor();
-      await accessible(one, to);
-    }
     await one.leave();
     const ines = await place.open('/wall', { self: 'Ines', colorScheme });
     await ines.page.locator('.agc').first().waitFor();
-    await accessible(ines, 'wall');
     await ines.page.getByRole('button', { name: 'Table' }).click();
     await ines.page.getByRole('heading', { name: 'Figures' }).waitFor();
     await accessible(ines, 'wall as a table');

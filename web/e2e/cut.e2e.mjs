@@ -98,7 +98,7 @@ test('both are away at once', async () => {
   assert.equal((await anna.lines()).length, all.length + 2);
 });
 
-test('cut in the middle of a burst from both sides, three times', async () => {
+test('long: cut in the middle of a burst from both sides, three times', async () => {
   const said = [];
   for (let round = 0; round < 3; round++) {
     const burst = async (one, who, relay) => {

@@ -108,7 +108,7 @@ test('the line of the last step puts the chat on any page, also on a file', asyn
   await one.context.close();
 });
 
-test('without TLS there is no clipboard, and copying works', async () => {
+test('long: without TLS there is no clipboard, and copying works', async () => {
   const one = await person(place.browser);
   await one.page.addInitScript(() => Object.defineProperty(Navigator.prototype, 'clipboard', { value: undefined }));
   await one.page.goto(place.demo.demo_url);
@@ -121,7 +121,7 @@ test('without TLS there is no clipboard, and copying works', async () => {
   await one.context.close();
 });
 
-test('customers are switched on, come, and are paused; foreign pages can not do that', async () => {
+test('long: customers are switched on, come, and are paused; foreign pages can not do that', async () => {
   const one = await start();
   await one.page.getByRole('button', { name: 'Black Friday' }).click();
   await one.page.getByText('600', { exact: true }).waitFor();
@@ -149,7 +149,7 @@ test('customers are switched on, come, and are paused; foreign pages can not do 
   assert.equal(much.status, 422);
 });
 
-test('an agent who was deactivated has no door, and the page goes on', async () => {
+test('long: an agent who was deactivated has no door, and the page goes on', async () => {
   const admin = await administrator(place.demo);
   const { agents } = await admin.call('config');
   await admin.call('put_agent', { ...agents.find((a) => a.name === 'Jonas Berger'), deactivated: true });

@@ -167,7 +167,7 @@ test('a reply to a ticket is sent, and the answer to the e-mail is in the conver
   await shot(marta, 'ticket');
 });
 
-test('e-mails that are not sent and a mailbox that cannot be read are shown, and Send now sends', async () => {
+test('long: e-mails that are not sent and a mailbox that cannot be read are shown, and Send now sends', async () => {
   const { Marta, Lindiwe } = centre.agents;
   const account = (password, from = 'help@shop.example') => {
     const server = { host: '127.0.0.1', security: 'tls', user: 'help@shop.example', password };
@@ -253,7 +253,7 @@ test('e-mails that are not sent and a mailbox that cannot be read are shown, and
   await page.getByText('No e-mail is late').waitFor();
 });
 
-test('an account is removed only after a question', async () => {
+test('long: an account is removed only after a question', async () => {
   const server = {
     host: '127.0.0.1',
     security: 'tls',

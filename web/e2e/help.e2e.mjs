@@ -48,7 +48,7 @@ test('every page opens from the list and has one title; axe has nothing to say',
   await quiet(one);
 });
 
-test('dark, and on a phone without anything wider than the window', async () => {
+test('long: dark, and on a phone without anything wider than the window', async () => {
   const one = await reader({ colorScheme: 'dark', viewport: { width: 320, height: 640 } });
   for (const path of ['/help', '/help/configuration', '/help/search?q=queue']) {
     await one.page.goto(demo.base + path);

@@ -92,35 +92,31 @@ after(async () => {
 });
 
 for (const [n, path] of ['', '/support'].entries()) {
-  test(
-    `${path ? '' : 'long: '}a conversation with a file, notifications and a reload, at ${path || 'the root'}`,
-    { skip },
-    async () => {
-      const base = proxy.base + path;
-      const at = (address) => address.replace(place.demo.base, base);
-      const marta = await place.agent(n, { url: at(place.demo.agents[n].url), permissions: ['notifications'] });
-      await marta.presence('Accepting');
-      const anna = await place.visitor({ url: at(place.demo.shop_url) });
-      await anna.open();
-      await anna.begin({ ...ANNA, text: 'Hello' });
-      await marta.accept();
-      await anna.attach({ name: 'list.txt', mimeType: 'text/plain', buffer: Buffer.from('tent, poles') });
-      await anna.frame.getByRole('list', { name: 'Files to send' }).getByText(/\d B/).waitFor();
-      await anna.say('The list');
-      await marta.page.getByText('list.txt').first().waitFor();
-      assert.ok(marta.page.url().startsWith(`${base}/c/`), marta.page.url());
-      await marta.page.reload();
-      await marta.line('The list').waitFor();
-      const scopes = () =>
-        marta.page.evaluate(async () => (await navigator.serviceWorker.getRegistrations()).map((r) => r.scope));
-      await until(async () => (await scopes()).includes(`${base}/console/`), 'the worker of notifications');
-      await marta.page.goto(`${base}/help/operations`);
-      await marta.page.getByRole('link', { name: 'Console' }).click();
-      await marta.page.locator('.me').waitFor();
-      assert.ok(marta.page.url().startsWith(`${base}/`), marta.page.url());
-      await marta.presence('Not accepting');
-    },
-  );
+  test(`a conversation with a file, notifications and a reload, at ${path || 'the root'}`, { skip }, async () => {
+    const base = proxy.base + path;
+    const at = (address) => address.replace(place.demo.base, base);
+    const marta = await place.agent(n, { url: at(place.demo.agents[n].url), permissions: ['notifications'] });
+    await marta.presence('Accepting');
+    const anna = await place.visitor({ url: at(place.demo.shop_url) });
+    await anna.open();
+    await anna.begin({ ...ANNA, text: 'Hello' });
+    await marta.accept();
+    await anna.attach({ name: 'list.txt', mimeType: 'text/plain', buffer: Buffer.from('tent, poles') });
+    await anna.frame.getByRole('list', { name: 'Files to send' }).getByText(/\d B/).waitFor();
+    await anna.say('The list');
+    await marta.page.getByText('list.txt').first().waitFor();
+    assert.ok(marta.page.url().startsWith(`${base}/c/`), marta.page.url());
+    await marta.page.reload();
+    await marta.line('The list').waitFor();
+    const scopes = () =>
+      marta.page.evaluate(async () => (await navigator.serviceWorker.getRegistrations()).map((r) => r.scope));
+    await until(async () => (await scopes()).includes(`${base}/console/`), 'the worker of notifications');
+    await marta.page.goto(`${base}/help/operations`);
+    await marta.page.getByRole('link', { name: 'Console' }).click();
+    await marta.page.locator('.me').waitFor();
+    assert.ok(marta.page.url().startsWith(`${base}/`), marta.page.url());
+    await marta.presence('Not accepting');
+  });
 }
 
 test('a notification while the console is closed, below a path, in the language of the console', { skip }, async () => {

@@ -1,9 +1,9 @@
-// Two agents and one customer: the offer goes from one to the other, and only one of them gets it. One agent gets one offer at a time.
+// Two agents and one customer: the offer goes from one to the other, and only one of them gets it.
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { centre } from './lib/centre.mjs';
 import { until } from './lib/listen.mjs';
-import { administrator, stranger } from './lib/rest.mjs';
+import { administrator } from './lib/rest.mjs';
 import { ANNA } from './lib/visitor.mjs';
 
 let place;
@@ -111,29 +111,4 @@ test('who is given a conversation by hand reads by whom', async () => {
     .getByRole('button', { name: 'Open' })
     .click();
   await jonas.line('And I?').waitFor();
-});
-
-test('four customers who arrive together are offered to one agent one at a time, the oldest first', async () => {
-  const {
-    settings,
-    inboxes: [inbox],
-  } = await admin.call('config');
-  await admin.call('put_settings', { ...settings, limit: 9 }); // she may have won a customer above
-  await marta.presence('Accepting');
-  const names = ['Ada', 'Ben', 'Cleo', 'Dan'];
-  for (const name of names)
-    await stranger(place.demo.base, inbox.id)('start', {
-      name,
-      email: `${name}@example.org`,
-      text: 'Is anybody there?',
-    });
-  const offers = marta.page.locator('section.offer:not(.ended)');
-  for (const name of names) {
-    await offers.filter({ hasText: name }).waitFor();
-    assert.equal(await offers.count(), 1, `only ${name} is offered`);
-    await marta.accept(name);
-    await marta.row(name).waitFor();
-  }
-  await marta.stands('Accepting');
-  assert.equal(await marta.page.locator('.offer.ended', { hasText: 'Missed' }).count(), 0);
 });

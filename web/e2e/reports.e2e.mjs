@@ -12,7 +12,7 @@ before(async () => {
 });
 after(() => place.close());
 
-test('figures with their definition, by time and by queue, and as a file', async () => {
+test('everyday: figures with their definition, by time and by queue, and as a file', async () => {
   const one = await place.open('/reports', { self: 'Ines' });
   const { page } = one;
   const table = page.getByRole('region', { name: 'Conversations' }).getByRole('table');

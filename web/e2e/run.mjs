@@ -11,9 +11,11 @@ import { build } from './lib/build.mjs';
 const here = dirname(fileURLToPath(import.meta.url));
 const built = build();
 
-// What goes through every state or measures takes too long for every test run on two cores. Of these files, only the tests whose names
-// begin with "everyday: " are part of it. Of all other files, the tests whose names begin with "long: " are left out.
-const LONG = /^(console-|nodes|settings|widget-bad|widget-locale)/;
+// Of these files, only the tests whose names begin with "everyday: " are part of every test run. Of all other files, the tests whose
+// names begin with "long: " are left out. DESIGN.md says what belongs where.
+const LONG = `articles audit availability bulk call colleagues console-.* customer emoji filters form gallery hours keyboard list nodes
+  privacy proactive proxy push race reports roles search settings.* styles supervise.* tabs texts touch wall widget-bad widget-locale`;
+const isLong = (name) => new RegExp(`^(${LONG.replace(/\s+/g, '|')})\\.e2e`).test(name);
 const only = process.argv[2] ?? '';
 const all = readdirSync(here).filter((name) => name.endsWith('.e2e.mjs'));
 const named = all.filter((name) => only === 'all' || name.includes(only));
@@ -23,8 +25,8 @@ const rounds =
   only === ''
     ? [
         // A test also runs if its parent matches, and the parent of all is named <root>.
-        { names: all.filter((name) => !LONG.test(name)), testNamePatterns: [/^(?!long: |<root>)/] },
-        { names: all.filter((name) => LONG.test(name) && hasEveryday(name)), testNamePatterns: [/^everyday: /] },
+        { names: all.filter((name) => !isLong(name)), testNamePatterns: [/^(?!long: |<root>)/] },
+        { names: all.filter((name) => isLong(name) && hasEveryday(name)), testNamePatterns: [/^everyday: /] },
       ]
     : [
         { names: named.filter((name) => !name.includes('bench')) },
@@ -70,9 +72,11 @@ for (const { names, ...options } of rounds.filter((round) => round.names.length 
   for await (const text of events.compose(counted).compose(spec)) process.stdout.write(text);
 }
 built.remove();
-const slowest = [...took].sort((a, b) => b[1] - a[1]).slice(0, 10);
+const slowest = [...took].sort((a, b) => b[1] - a[1]).slice(0, 30);
 console.log(
   `slowest files: ${slowest.map(([name, ms]) => `${basename(name, '.e2e.mjs')} ${Math.round(ms / 1000)} s`).join(', ')}`,
 );
-console.log(`browser: ${counts.passed} passed, ${counts.failed} failed, ${counts.skipped} skipped`);
+console.log(
+  `browser: ${counts.passed} passed, ${counts.failed} failed, ${counts.skipped} skipped, ${Math.round(process.uptime())} s`,
+);
 process.exitCode = counts.failed > 0 || counts.passed === 0 ? 1 : 0;

@@ -38,7 +38,7 @@ async function written(scene) {
   await indexed(centre, 'Marta', 'engraved');
 }
 
-test('results while typing, with the match marked; the hit opens at its message', async () => {
+test('everyday: results while typing, with the match marked; the hit opens at its message', async () => {
   const one = marta;
   const { page, anna, numbers } = one;
   const results = page.getByRole('region', { name: 'Results' });

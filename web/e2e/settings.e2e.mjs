@@ -572,14 +572,9 @@ async function pages() {
 }
 
 for (const colorScheme of ['light', 'dark']) {
-  test(`no violation on any page, ${colorScheme}`, async () => {
+  test(`no violation with a fault and unsaved changes, ${colorScheme}`, async () => {
     const one = await admin('/settings', { colorScheme });
     await one.page.locator('.version').waitFor();
-    const all = await pages();
-    for (const path of colorScheme === 'light' ? [...all.lists, ...all.one] : all.one) {
-      await one.go(path);
-      await accessible(one, path);
-    }
     await one.go('agents');
     await one.page
       .getByRole('button', { name: /^Queues of/ })

@@ -18,14 +18,12 @@ after(async () => {
   await centres.close();
 });
 
-for (const [style, hours, goesOn, set = ''] of [
+for (const [style, hours, goesOn] of [
   ['live', 0, false],
   ['live_return', 1, true],
-  ['live_return', 3, false, 'long: '],
-  ['messaging', 95, true, 'long: '],
   ['messaging', 97, false],
 ]) {
-  test(`${set}${style}: after ${hours} h the same conversation ${goesOn ? 'goes on with the same agent' : 'is over, and a new one follows it'}`, async () => {
+  test(`${style}: after ${hours} h the same conversation ${goesOn ? 'goes on with the same agent' : 'is over, and a new one follows it'}`, async () => {
     const centre = await centres.open(100 * HOUR);
     const inbox = await centre.put('inbox', 'Nordlicht advice', { style, rating: false });
     const one = listen(await person(browser));

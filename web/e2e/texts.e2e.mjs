@@ -72,7 +72,7 @@ async function paste({ page }, box, text) {
   await page.keyboard.insertText(text);
 }
 
-test('long: naughty strings as messages and notes', async () => {
+test('naughty strings as messages and notes', async () => {
   const plain = NAUGHTY.map((text) => text.replaceAll(/`([^`]+)`/g, '$1').trim()); // code is shown without its marks
   for (const text of NAUGHTY) await anna.say(text);
   await until(async () => (await last(marta)) === plain.at(-1), 'the last naughty line');
@@ -112,7 +112,7 @@ async function gather({ page }, selector, wanted) {
   return seen;
 }
 
-test('long: naughty strings as names, in the list, on the card and in the queue', async () => {
+test('naughty strings as names, in the list, on the card and in the queue', async () => {
   const { inboxes, agents } = await admin.call('config');
   const shop = inboxes.find((i) => !i.anonymous).id;
   const agent = agents.find((a) => a.name === 'Jonas Berger').id;
@@ -170,7 +170,7 @@ test('naughty strings as names of files, both ways', async () => {
   await shown(anna.frame.locator('.wb .filerow .ends'), all, 'all names at the customer’s');
 });
 
-test('long: naughty strings as what an administrator enters: queues, agents, breaks', async () => {
+test('naughty strings as what an administrator enters: queues, agents, breaks', async () => {
   const { settings, queues } = await admin.call('config');
   const all = names(200);
   for (const [i, name] of all.entries()) {

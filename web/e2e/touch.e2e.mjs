@@ -37,11 +37,11 @@ async function readable(fields, where) {
 
 const FIELDS = 'input, textarea, select, [contenteditable=true]';
 
-for (const [set, name, device] of [
-  ['', 'phone', PHONE],
-  ['long: ', 'tablet', TABLET],
+for (const [name, device] of [
+  ['phone', PHONE],
+  ['tablet', TABLET],
 ]) {
-  test(`${set}the chat on a ${name}: large fields, and Enter begins a line`, async () => {
+  test(`the chat on a ${name}: large fields, and Enter begins a line`, async () => {
     const form = await guest(place.browser, site, { script: {}, ...device });
     await form.frame.getByLabel('How can we help?').waitFor();
     await readable(form.frame.locator(FIELDS), 'the form');
@@ -60,7 +60,7 @@ for (const [set, name, device] of [
     await leave(one);
   });
 
-  test(`${set}the console on a ${name}: large fields, and Enter begins a line`, async () => {
+  test(`the console on a ${name}: large fields, and Enter begins a line`, async () => {
     const marta = await place.open(talk('anna'), device);
     await marta.box.pressSequentially('two');
     await marta.box.press('Enter');

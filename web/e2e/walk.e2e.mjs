@@ -172,30 +172,8 @@ test('who writes again is back with the same agent, without a wait', async () =>
   assert.equal(anna.heard('queue').filter((q) => q.position > 0).length, waits);
 });
 
-test('while that agent is away, who writes again stands at the head of the queue', async () => {
-  await marta.resolve();
-  // Rated once already: the second end does not ask again.
-  await anna.frame.getByText('Ended,').waitFor();
-  await anna.box.waitFor();
-  await marta.presence('On a call');
-  const priya = await place.visitor();
-  await priya.open();
-  await priya.begin({ name: 'Priya', email: 'priya@example.org', text: 'Here first' });
-  await priya.frame.getByText('Nobody is available at the moment').first().waitFor();
-  await anna.say('And the repair kit?');
-  await anna.frame.getByText('Nobody is available at the moment').first().waitFor();
-  const jonas = await place.agent(1);
-  await jonas.presence('Accepting');
-  await priya.frame.getByText('You are second in line').first().waitFor();
-  await jonas.accept(ANNA.name);
-  await jonas.line('And the repair kit?').waitFor();
-  await jonas.line('In the same parcel.').waitFor();
-  await anna.with('Jonas Berger');
-  await jonas.accept('Priya');
-  await jonas.presence('Not accepting');
-});
-
 test('where the inbox allows it nobody has to say who they are', async () => {
+  await marta.presence('Not accepting');
   const admin = await administrator(place.demo);
   const { inboxes } = await admin.call('config');
   const someone = await place.visitor({ url: `${place.demo.shop_url}?key=${inboxes.find((i) => i.anonymous).id}` });

@@ -23,7 +23,7 @@ async function atNoon({ centre }) {
   return now.setUTCHours(-ahead, 0, 0, 0);
 }
 
-test('conversations that need action: the longest wait first, taken over and assigned from there', async () => {
+test('everyday: conversations that need action: the longest wait first, taken over and assigned from there', async () => {
   const one = await place.open('/wall', {
     self: 'Ines',
     before: ({ centre }) => centre.put('queue', 'Sales', { reply_ms: 60_000 }),
@@ -241,7 +241,7 @@ test('the wall of a team has its queues and agents, and a bookmark keeps it', as
   await one.leave();
 });
 
-test('a wall display shows the figures of a team without signing in, until its link is ended', async () => {
+test('everyday: a wall display shows the figures of a team without signing in, until its link is ended', async () => {
   const one = await place.open('/wall', { self: 'Ines' });
   const { page, context } = one;
   await page.getByRole('button', { name: 'All queues' }).click();

@@ -323,7 +323,7 @@ test('phone: full screen, the page behind is out of reach; unread shows on the l
   await leave(one);
 });
 
-test('dark passes the same checks', async () => {
+test('long: dark passes the same checks', async () => {
   const one = await guest(browser, site, {
     script: { conversations: [conversation({ delivered: 0, seen: 0 })], history: { cnv_1: talk() } },
     colorScheme: 'dark',

@@ -1,0 +1,96 @@
+// Every page of the console opens, without an error and without a violation of the rules of accessibility. The pages are read
+// from the routes in the source, so a new one is checked without a change here, unless its address has a parameter.
+import assert from 'node:assert/strict';
+import { readdirSync, readFileSync } from 'node:fs';
+import { after, before, test } from 'node:test';
+import { accessible } from './lib/axe.mjs';
+import { desk, talk } from './lib/desk.mjs';
+import { until } from './lib/listen.mjs';
+
+let place;
+before(async () => {
+  place = await desk();
+});
+after(() => place.close());
+
+/** The paths of all routes. Relative ones are those of the settings. */
+function routes() {
+  const source = new URL('../console/', import.meta.url);
+  return readdirSync(source, { recursive: true })
+    .filter((name) => name.endsWith('.tsx') && !name.includes('.test.'))
+    .flatMap((name) => [...readFileSync(new URL(name, source), 'utf8').matchAll(/<Route\s+path="([^"]+)"/g)])
+    .map(([, path]) => (path.startsWith('/') ? path : `/settings/${path}`).replace(/\/\*$/, ''))
+    .filter((path) => path !== '');
+}
+
+/** The addresses to open for each route that cannot be opened as it is. */
+async function examples(one) {
+  const { centre, ids, me } = one;
+  const { contact } = (await me.call('view', { conv: one.anna })).row;
+  const label = await centre.put('label', 'Refund', { color: 'red' });
+  const attribute = await centre.put('attribute', 'Order', { key: 'order', type: 'number', subject: 'conversation' });
+  await me.call('put_view', { name: 'Open ones', query: 'status=open' });
+  const [{ view }] = (await me.call('views')).views;
+  return {
+    // These two are for people who are not signed in: see axe.e2e.mjs and wall.e2e.mjs.
+    '/login': [],
+    '/display': [],
+    '/work/:bucket': ['/work/new', '/work/done', '/work/reply?queue=que_none'],
+    '/c/:number': [talk('anna')(one)],
+    '/views/:id': [`/views/${view}`],
+    '/queues/:id': [`/queues/${ids.sales}`, '/queues/all'],
+    '/contacts/:id': [`/contacts/${contact}`],
+    '/settings/queues/:id': [`/settings/queues/${ids.support}`, `/settings/queues/que_${'0'.repeat(31)}1`],
+    '/settings/inboxes/:id': [`/settings/inboxes/${ids.shop}`],
+    '/settings/inboxes/:id/:tab': [], // the test follows the links of an inbox
+    '/settings/agents/:id': [`/settings/agents/${centre.agents.Marta.id}`],
+    '/settings/labels/:id': [`/settings/labels/${label.id}`, `/settings/labels/${attribute.id}`],
+  };
+}
+
+/** Returns a function that shows a page without loading the console again, and waits for its code and its data. */
+function browse({ page, line }) {
+  const loading = new Set();
+  page.on('request', (request) => loading.add(request));
+  for (const end of ['requestfinished', 'requestfailed']) page.on(end, (request) => loading.delete(request));
+  const idle = async () => {
+    await page.evaluate(() => new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn))));
+    return loading.size + line.unanswered.size + (await page.locator('.page-late').count()) === 0;
+  };
+  return async (address) => {
+    await page.evaluate((to) => {
+      history.pushState({}, '', to);
+      dispatchEvent(new PopStateEvent('popstate', { state: {} }));
+    }, address);
+    // Twice, because code that has arrived asks for its data.
+    await until(async () => (await idle()) && (await idle()), address);
+    await page.locator('.app').getByRole('heading', { level: 1 }).first().waitFor();
+  };
+}
+
+for (const [set, colorScheme] of [
+  ['', 'light'],
+  ['long: ', 'dark'],
+]) {
+  test(`${set}every page of the console, ${colorScheme}`, async () => {
+    const one = await place.open('/me', { self: 'Lindiwe', colorScheme });
+    const { page } = one;
+    const show = browse(one);
+    const special = await examples(one);
+    const addresses = new Set(routes().flatMap((path) => special[path] ?? path));
+    assert.ok(addresses.has('/wall') && addresses.has('/settings/centre'), 'the routes were found in the source');
+    for (const address of addresses) {
+      assert.doesNotMatch(address, /:/, 'a route with a parameter needs an example');
+      assert.equal((await fetch(one.url + address, { method: 'HEAD' })).status, 200, `the server has ${address}`);
+      await show(address);
+      // An unknown address leads to the first page. A saved view leads to the list with its filters.
+      const expected = address.replace(/^\/views\/.*/, '/all').split('?')[0];
+      assert.ok(page.url().startsWith(one.url + expected), `${address} leads to ${page.url()}`);
+      await accessible(one, address);
+      const tabs = page.locator(`a[href^="/settings/inboxes/${one.ids.shop}/"]`);
+      for (const tab of await tabs.evaluateAll((links) => links.map((a) => a.pathname))) addresses.add(tab);
+    }
+    assert.ok(addresses.has(`/settings/inboxes/${one.ids.shop}/privacy`), 'the tabs of an inbox were found');
+    await one.leave();
+  });
+}
