@@ -9,7 +9,6 @@ export { makeKey, makeSecret } from './key';
 export { Lane } from './lane';
 export { type Draft, type Item, NEW, Outbox, type Sent } from './outbox';
 export { Streams } from './streams';
-export { deriveConv, deriveRow } from './older';
 export { PAGE, Thread } from './thread';
 export { ended, lineText, take } from './view';
 export type * from './wire';

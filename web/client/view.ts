@@ -2,11 +2,10 @@ import type { Conv, Event, FileRef, Row } from './wire';
 
 /**
  * Applies one event to a view of its conversation. An event that the view already includes has no effect. The server sends
- * the changed fields in `set`. derive is for events without `set`, see older.ts.
+ * the changed fields in `set`. Events that it reads from the log have none, and the whole view follows them.
  */
-export function take<V extends Row | Conv>(view: V, event: Event, derive: (view: V, event: Event) => V): V {
+export function take<V extends Row | Conv>(view: V, event: Event): V {
   if (event.seq <= view.seq) return view;
-  if (!event.set) return { ...derive(view, event), seq: event.seq };
   const next: Record<string, unknown> = { ...view, ...event.set, seq: event.seq };
   for (const name in next) if (next[name] == null) delete next[name];
   return next as unknown as V;

@@ -458,8 +458,9 @@ test('the page hears where its visitor stands and whether the chat can be reache
     seq: 2,
     at: 1,
     body: { agent: { id: 'a', name: 'Marta' }, how: 'accepted' },
+    set: { status: 'open', agent: { id: 'a', name: 'Marta' } },
   });
-  peer.say({ ev: 'resolved', conv: 'cnv_1', seq: 3, at: 1, body: { by: 'agent', survey: true } });
+  peer.say({ ev: 'resolved', conv: 'cnv_1', seq: 3, at: 1, body: { by: 'agent' }, set: { status: 'resolved' } });
   expect(of('customer_status_changed')).toEqual([{ status: 'queued' }, { status: 'chatting' }, { status: 'ended' }]);
   expect(of('greeting_displayed')).toEqual([{ conversation: 'cnv_1' }]);
   peer.drop();

@@ -2,7 +2,6 @@ import {
   type Availability,
   Connection,
   type Conv,
-  deriveConv,
   Emitter,
   ended,
   type Env,
@@ -632,7 +631,7 @@ export class Session extends Emitter<{ change: null; say: string }> {
   #event(event: Event): void {
     const known = this.convs.find((c) => c.conv === event.conv);
     const conv = known ?? fresh(event);
-    const next = take(conv, event, deriveConv);
+    const next = take(conv, event);
     // The badge counts messages, whereas the server's unread counts all events.
     next.unread = conv.unread + (event.ev === 'message' && event.body.from.kind !== 'customer' ? 1 : 0);
     this.convs = [next, ...this.convs.filter((c) => c.conv !== event.conv)].sort((a, b) => b.started_at - a.started_at);
@@ -872,8 +871,7 @@ export class Session extends Emitter<{ change: null; say: string }> {
       const { from, text, files } = event.body;
       if (from.kind !== 'customer') this.emit('say', `${from.name}: ${text || count('files', files?.length ?? 0)}`);
     } else if (event.ev === 'kind_set') this.emit('say', this.wait.title);
-    else if (event.ev === 'assigned' && conv.agent && !ended(conv))
-      this.emit('say', t('isHere', { name: conv.agent.name }));
+    else if (event.ev === 'assigned' && !ended(conv)) this.emit('say', t('isHere', { name: event.body.agent.name }));
     else if (event.ev === 'resolved' || event.ev === 'closed') this.emit('say', t('hasEnded'));
   }
 

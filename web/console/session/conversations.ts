@@ -1,4 +1,4 @@
-import { type Connection, deriveRow, type Event, type Lane, type Row, take, Thread } from '@parley/client';
+import { type Connection, type Event, type Lane, type Row, take, Thread } from '@parley/client';
 import { unread } from '../conversation/unread';
 import { asked, owns, takesPart } from '../lists/groups';
 import { RefCounts } from './refCounts';
@@ -112,7 +112,7 @@ export class Conversations {
     if (thread.last > 0 && seq > thread.last + 1) thread.clear();
     thread.add(event);
     const row = this.#row(conv);
-    if (row) this.#store.put('rows', conv, take(row, event, deriveRow));
+    if (row) this.#store.put('rows', conv, take(row, event));
     else void this.view(conv).catch(() => {});
     this.#lane.mark(conv, seq);
   }
@@ -125,7 +125,7 @@ export class Conversations {
     // same events follow live, or a newer row does.
     for (const event of thread.events) {
       if (event.seq > next.seq && !event.set) break;
-      next = take(next, event, deriveRow);
+      next = take(next, event);
     }
     if (old && old.seq > next.seq) return;
     next = {

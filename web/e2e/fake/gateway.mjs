@@ -86,7 +86,15 @@ export async function play(
   const game = { frames: [], socket: null, refuse: false };
   const say = (frame) => game.socket.send(JSON.stringify(frame));
   game.say = say;
-  game.event = (ev, conv, seq, body, at = Date.now()) => say({ ev, conv, seq, at, body });
+  game.event = (ev, conv, seq, body, at = Date.now()) => {
+    const set =
+      ev === 'assigned'
+        ? { status: 'open', agent: body.agent, position: null }
+        : ev === 'message'
+          ? { last: { text: body.text, at, from: body.from.kind } }
+          : {};
+    say({ ev, conv, seq, at, body, set });
+  };
   game.push = (ev, conv, body) => say({ ev, conv, body });
   game.of = (cmd) => game.frames.filter((f) => f.cmd === cmd);
   game.wait = async (cmd, n = 1) => {
