@@ -54,7 +54,7 @@ function page(
       rolldownOptions: {
         input: pages.map((file) => join(here, name, file)),
         output: { chunkFileNames, ...(groups && { codeSplitting: { groups } }) },
-        // Mantine marks every module "use client", which means nothing here.
+        // React Router and virtua mark modules "use client", which means nothing here.
         onLog: (level, log, next) => log.code === 'MODULE_LEVEL_DIRECTIVE' || next(level, log),
       },
     },

@@ -1,4 +1,3 @@
-import '@mantine/core/styles.css';
 import '../kit/inter.css';
 import '../kit/tokens.css';
 import '../kit/base.css';
@@ -8,7 +7,6 @@ import './conversation/conversation.css';
 import './lists/list.css';
 import './lists/all.css';
 import './wall/wall.css';
-import { DirectionProvider, MantineProvider } from '@mantine/core';
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { createBrowserRouter, RouterProvider } from 'react-router';
@@ -17,10 +15,11 @@ import { App } from './app';
 import { ready } from './language';
 import { loadWithRetry } from './ui/loadWithRetry';
 import { ROOT } from './root';
-import { resolver, theme } from './theme';
+import { followColorScheme } from './ui/colorScheme';
 import { Crashed } from './shell/Crashed';
 import { guardDoubleClicks } from './ui/guardDoubleClicks';
 
+followColorScheme();
 guardDoubleClicks();
 retryStyles();
 // The page refers to them relative to its first address, but routes have different depths.
@@ -35,11 +34,7 @@ const router = createBrowserRouter([{ path: '*', element: <App />, errorElement:
 void loadWithRetry(() => ready).then(() =>
   createRoot(document.getElementById('root')!).render(
     <StrictMode>
-      <DirectionProvider>
-        <MantineProvider theme={theme} cssVariablesResolver={resolver} defaultColorScheme="auto">
-          <RouterProvider router={router} />
-        </MantineProvider>
-      </DirectionProvider>
+      <RouterProvider router={router} />
     </StrictMode>,
   ),
 );

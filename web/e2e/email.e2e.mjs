@@ -93,7 +93,7 @@ test('the page explains a wrong port and a wrong password, and shows that the ri
   await accessible(boss, 'the page of the e-mail');
   await shot(boss, 'light');
   await page.emulateMedia({ colorScheme: 'dark' });
-  await page.locator('html[data-mantine-color-scheme=dark]').waitFor();
+  await page.locator('html[data-theme=dark]').waitFor();
   await accessible(boss, 'in the dark');
   await shot(boss, 'dark');
   await page.getByRole('button', { name: 'Discard' }).click();

@@ -11,7 +11,7 @@ import (
 	"parley/web/help"
 )
 
-const tokens = ":root {\n  --ink: #000;\n}\n[data-theme=\"dark\"],\n[data-mantine-color-scheme=\"dark\"] {\n  --ink: #fff;\n}\n.rest { }\n"
+const tokens = ":root {\n  --ink: #000;\n}\n[data-theme=\"dark\"] {\n  --ink: #fff;\n}\n.rest { }\n"
 
 func made(t *testing.T) *help.Help {
 	t.Helper()

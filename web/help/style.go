@@ -9,8 +9,7 @@ import (
 var sheet string
 
 // The dark half of the tokens, as kit/tokens.css writes it: pages with a script switch by an attribute.
-const darkOpen = `[data-theme="dark"],
-[data-mantine-color-scheme="dark"] {`
+const darkOpen = `[data-theme="dark"] {`
 
 // Style is the pages' sheet over the product's tokens. The pages have no script, so the device's own wish chooses the scheme.
 // It panics when the tokens have no dark half: that is a fault of the build.

@@ -1,4 +1,3 @@
-import { useMantineColorScheme } from '@mantine/core';
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
 import { useLocation } from 'react-router';
 import type { Locale } from '../../kit/locale';
@@ -10,6 +9,7 @@ import { permission } from '../notifications/desktop';
 import { useLive } from '../session/context';
 import { errorText } from '../session/errorText';
 import type { Density, Kind, Prefs } from '../session/prefs';
+import { setColorScheme, useChosenColorScheme } from '../ui/colorScheme';
 import { Icon } from '../ui/Icon';
 import { Keys, MAC } from '../ui/Keys';
 import { Account } from './Account';
@@ -96,7 +96,7 @@ const DENSITIES: readonly (readonly [Density, Key])[] = [
 function Look() {
   const { prefs } = useLive();
   const { density } = usePrefs();
-  const { colorScheme, setColorScheme } = useMantineColorScheme();
+  const colorScheme = useChosenColorScheme();
   return (
     <section className="card" aria-labelledby="look">
       <h2 id="look">{t('look')}</h2>

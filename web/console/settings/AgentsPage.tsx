@@ -1,4 +1,3 @@
-import { Popover } from '@mantine/core';
 import { useState } from 'react';
 import { Link, useNavigate, useParams } from 'react-router';
 import { fold } from '../format/text';
@@ -6,7 +5,7 @@ import { Avatar } from '../ui/Avatar';
 import { Icon } from '../ui/Icon';
 import { media, usePhone } from '../ui/mediaQuery';
 import { Empty } from '../ui/Placeholders';
-import { ON_TOP } from '../ui/PopMenu';
+import { Popover } from '../ui/Popover';
 import { AccountState, AgentPanel } from './AgentPanel';
 import { AllBox, BulkEditBar, type Picks, usePicks } from './BulkEditBar';
 import { useEditor, useEditorState } from './editorContext';
@@ -242,17 +241,11 @@ function QueuesCell({ of: key, agent, who }: { of: string; agent: Agent; who: st
   return (
     <span className={`cell ${b.changed ? 'chg' : ''}`}>
       <Popover
-        opened={open}
-        onChange={setOpen}
-        position="bottom-start"
-        offset={4}
+        open={open}
+        close={() => setOpen(false)}
         width={300}
         trapFocus
-        withRoles={false}
-        withinPortal={false}
-        returnFocus
-      >
-        <Popover.Target>
+        target={
           <button
             type="button"
             id={b.id}
@@ -266,37 +259,36 @@ function QueuesCell({ of: key, agent, who }: { of: string; agent: Agent; who: st
             </span>
             <Icon name="cdown" className="sm" />
           </button>
-        </Popover.Target>
-        <Popover.Dropdown {...ON_TOP}>
-          <div className="places" role="group" aria-label={t('queuesOf', { name: who })}>
-            {(config?.queues ?? []).map((q) => {
-              const rank = rankOf(agent, q.id);
-              return (
-                <div key={q.id} className="place">
-                  <label className="cut" dir="auto">
-                    <input
-                      type="checkbox"
-                      checked={rank !== undefined}
-                      onChange={(e) => b.set(withRank(agent.queues, q.id, e.target.checked ? FIRST : null))}
-                    />{' '}
-                    {q.name}
-                  </label>
-                  {rank !== undefined && (
-                    <RankBox
-                      label={t('rankIn', { queue: q.name })}
-                      rank={rank}
-                      put={(r) => b.set(withRank(agent.queues, q.id, r))}
-                    />
-                  )}
-                </div>
-              );
-            })}
-            {config?.queues.length === 0 && <p className="hint">{t('noQueueYet')}</p>}
-            <button type="button" className="btn sm" onClick={() => setOpen(false)}>
-              {t('done')}
-            </button>
-          </div>
-        </Popover.Dropdown>
+        }
+      >
+        <div className="places" role="group" aria-label={t('queuesOf', { name: who })}>
+          {(config?.queues ?? []).map((q) => {
+            const rank = rankOf(agent, q.id);
+            return (
+              <div key={q.id} className="place">
+                <label className="cut" dir="auto">
+                  <input
+                    type="checkbox"
+                    checked={rank !== undefined}
+                    onChange={(e) => b.set(withRank(agent.queues, q.id, e.target.checked ? FIRST : null))}
+                  />{' '}
+                  {q.name}
+                </label>
+                {rank !== undefined && (
+                  <RankBox
+                    label={t('rankIn', { queue: q.name })}
+                    rank={rank}
+                    put={(r) => b.set(withRank(agent.queues, q.id, r))}
+                  />
+                )}
+              </div>
+            );
+          })}
+          {config?.queues.length === 0 && <p className="hint">{t('noQueueYet')}</p>}
+          <button type="button" className="btn sm" onClick={() => setOpen(false)}>
+            {t('done')}
+          </button>
+        </div>
       </Popover>
       <FaultLine b={b} />
     </span>

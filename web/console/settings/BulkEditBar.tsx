@@ -1,10 +1,10 @@
-import { Popover } from '@mantine/core';
 import { type ComponentProps, type KeyboardEvent, type ReactNode, useRef, useState } from 'react';
 import { useCommand } from '../keyboard/KeyListener';
 import { toggle } from '../lists/listHooks';
 import { useLive } from '../session/context';
 import { Icon } from '../ui/Icon';
-import { ON_TOP, PopItem, PopMenu } from '../ui/PopMenu';
+import { PopItem, PopMenu } from '../ui/PopMenu';
+import { Popover } from '../ui/Popover';
 import { useEditor, useEditorState } from './editorContext';
 import { count, t } from './locales';
 import { common, pressed, rankBy, type Share, shareOf } from './model/bulkEdit';
@@ -152,10 +152,7 @@ function Roles({ agents }: { agents: readonly Agent[] }) {
   );
 }
 
-/**
- * A button that opens a few controls below it. Escape closes only these: if Popover handled the key, the page would
- * receive it too and clear the selection.
- */
+/** A button that opens a few controls below it. */
 function Drop({
   name,
   open,
@@ -167,31 +164,22 @@ function Drop({
   setOpen: (open: boolean) => void;
   children: ReactNode;
 }) {
-  const escape = (e: KeyboardEvent) => e.key === 'Escape' && (e.preventDefault(), setOpen(false));
   return (
     <Popover
-      opened={open}
-      onChange={setOpen}
-      position="bottom-start"
-      offset={4}
+      open={open}
+      close={() => setOpen(false)}
       width={280}
+      className="pmenu"
       trapFocus
-      closeOnEscape={false}
-      withRoles={false}
-      withinPortal={false}
-      returnFocus
-      classNames={{ dropdown: 'pmenu' }}
-    >
-      <Popover.Target>
+      target={
         <button type="button" className="btn sm" aria-expanded={open} onClick={() => setOpen(!open)}>
           {name}
         </button>
-      </Popover.Target>
-      <Popover.Dropdown {...ON_TOP}>
-        <div role="group" aria-label={name} onKeyDown={escape}>
-          {children}
-        </div>
-      </Popover.Dropdown>
+      }
+    >
+      <div role="group" aria-label={name}>
+        {children}
+      </div>
     </Popover>
   );
 }

@@ -1,7 +1,7 @@
-import { useComputedColorScheme } from '@mantine/core';
 import { useEffect, useRef, useState } from 'react';
 import { locale } from '../i18n';
 import { ROOT } from '../root';
+import { useColorScheme } from '../ui/colorScheme';
 import { useEditorState } from './editorContext';
 import { t } from './locales';
 import type { Inbox } from './model/config';
@@ -39,7 +39,7 @@ const ROOM = 246;
  */
 export function Preview({ inbox, centre, greeting }: { inbox: Inbox; centre: string; greeting: string }) {
   const frame = useRef<HTMLIFrameElement>(null);
-  const scheme = useComputedColorScheme('light');
+  const scheme = useColorScheme();
   const [state, setState] = useState<State>('form');
   const [picked, setTheme] = useState<'light' | 'dark' | null>(null);
   const theme = picked ?? scheme;

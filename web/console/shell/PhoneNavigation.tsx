@@ -1,4 +1,3 @@
-import { useComputedColorScheme, useMantineColorScheme } from '@mantine/core';
 import { useEffect, useState } from 'react';
 import { Link, NavLink, useLocation, useNavigate } from 'react-router';
 import { t } from '../i18n';
@@ -8,6 +7,7 @@ import type { Group } from '../lists/groups';
 import { useFull } from '../lists/listHooks';
 import { useLive, useLiveState } from '../session/context';
 import { presenceGlyph, presenceWord, waitingIn } from '../session/me';
+import { setColorScheme, useColorScheme } from '../ui/colorScheme';
 import { Icon } from '../ui/Icon';
 import { UNKNOWN } from '../ui/Placeholders';
 import { Action, Sheet } from '../ui/Sheet';
@@ -107,8 +107,7 @@ function More({ close }: { close: () => void }) {
   const me = useLiveState((s) => s.me);
   const centre = useLiveState((s) => s.centre);
   const views = useLiveState((s) => s.saved)?.views ?? [];
-  const { setColorScheme } = useMantineColorScheme();
-  const scheme = useComputedColorScheme('light');
+  const scheme = useColorScheme();
   const then = (run: () => void) => () => (close(), run());
   const fresh = me?.mentions?.filter((m) => m.unread).length ?? 0;
   return (

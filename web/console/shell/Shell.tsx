@@ -1,4 +1,3 @@
-import { useComputedColorScheme, useMantineColorScheme } from '@mantine/core';
 import { Suspense, useEffect, useMemo, useState } from 'react';
 import { Link, NavLink, Outlet, useLocation, useNavigate } from 'react-router';
 import { useReturning } from '../conversation/useReturning';
@@ -12,6 +11,7 @@ import { FloatingOffers } from '../offers/Offers';
 import { ROOT } from '../root';
 import { useLive, useLiveState, useNow, useToday } from '../session/context';
 import { replyLimit, unattendable } from '../session/me';
+import { setColorScheme, useColorScheme } from '../ui/colorScheme';
 import { Icon } from '../ui/Icon';
 import { lazyComponent, preload } from '../ui/lazyComponent';
 import { usePhone } from '../ui/mediaQuery';
@@ -187,8 +187,7 @@ function Title() {
 function useGo() {
   const live = useLive();
   const navigate = useNavigate();
-  const { setColorScheme } = useMantineColorScheme();
-  const scheme = useComputedColorScheme('light');
+  const scheme = useColorScheme();
   const to = (path: string) => () => void navigate(path);
   useCommand('goWork', to('/work'));
   useCommand('goHome', to('/home'));
@@ -443,7 +442,7 @@ function WorkLinks() {
 function Foot() {
   const net = useLiveState((s) => s.net);
   const tip = useTip();
-  const scheme = useComputedColorScheme('light');
+  const scheme = useColorScheme();
   const online = net.kind === 'online';
   return (
     <div className="net">

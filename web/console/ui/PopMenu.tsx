@@ -1,12 +1,12 @@
-import { Popover } from '@mantine/core';
 import { type KeyboardEvent, type ReactElement, type ReactNode, useEffect, useRef } from 'react';
+import { Popover } from './Popover';
 
 interface Props {
   open: boolean;
   setOpen: (open: boolean) => void;
   /** Name of the menu for a screen reader. */
   label: string;
-  /** The button that opens the menu; it receives the ref. */
+  /** The button that opens the menu. */
   target: ReactElement;
   /** Content above the items. */
   header?: ReactNode;
@@ -17,38 +17,15 @@ interface Props {
   children: ReactNode;
 }
 
-/** Shows a menu in the browser's top layer, because the following rows of a list would otherwise cover it. */
-export const ON_TOP = {
-  popover: 'manual',
-  ref: (at: HTMLElement | null) => void (at && 'showPopover' in at && !at.matches(':popover-open') && at.showPopover()),
-} as const;
-
-/**
- * A floating menu. The arrow keys move through it, Escape and Tab close it, and the focus returns to its button.
- * Mantine's Menu has helper elements inside role=menu that axe rejects, so only its Popover is used. It is rendered
- * in place and not in a portal, so that it stays inside the landmark.
- */
+/** A floating menu. The arrow keys move through it, Escape and Tab close it, and the focus returns to its button. */
 export function PopMenu({ open, setOpen, label, target, header, width = 260, end = false, onKey, children }: Props) {
+  const close = () => setOpen(false);
   return (
-    <Popover
-      opened={open}
-      onChange={setOpen}
-      position={end ? 'bottom-end' : 'bottom-start'}
-      offset={4}
-      width={width}
-      withRoles={false}
-      withinPortal={false}
-      classNames={{ dropdown: 'pmenu' }}
-    >
-      <Popover.Target>{target}</Popover.Target>
-      <Popover.Dropdown {...ON_TOP}>
-        {header}
-        {open && (
-          <Items label={label} close={() => setOpen(false)} onKey={onKey}>
-            {children}
-          </Items>
-        )}
-      </Popover.Dropdown>
+    <Popover open={open} close={close} target={target} end={end} width={width} className="pmenu">
+      {header}
+      <Items label={label} close={close} onKey={onKey}>
+        {children}
+      </Items>
     </Popover>
   );
 }
@@ -85,7 +62,6 @@ function Items({
     const at = all.indexOf(document.activeElement as HTMLElement);
     const to = { ArrowDown: at + 1, ArrowUp: at - 1, Home: 0, End: all.length - 1 }[e.key];
     if (to !== undefined) void (e.preventDefault(), all[(to + all.length) % all.length]?.focus());
-    else if (e.key === 'Escape') void (e.preventDefault(), e.stopPropagation(), close());
     else if (e.key === 'Tab') close();
     else onKey?.(e);
   };

@@ -1,9 +1,8 @@
-import { Popover } from '@mantine/core';
 import { Suspense, useState } from 'react';
 import { t } from '../../i18n';
 import { Icon } from '../../ui/Icon';
 import { lazyComponent } from '../../ui/lazyComponent';
-import { ON_TOP } from '../../ui/PopMenu';
+import { Popover } from '../../ui/Popover';
 
 /** Loaded when it is first opened. */
 const EmojiGrid = lazyComponent(
@@ -14,20 +13,16 @@ const EmojiGrid = lazyComponent(
 
 export function EmojiButton({ insert }: { insert: (text: string) => void }) {
   const [open, setOpen] = useState(false);
-  /** An emoji was chosen, and the text field has the focus. */
-  const [chosen, setChosen] = useState(false);
-  const toggle = () => void (setOpen(!open), setChosen(false));
   return (
     <Popover
-      opened={open}
-      onChange={setOpen}
-      position="top-start"
+      open={open}
+      close={() => setOpen(false)}
+      side="top"
+      gap={8}
+      role="dialog"
+      aria-label={t('emojis')}
       trapFocus
-      returnFocus={!chosen}
-      withRoles={false}
-      withinPortal={false}
-    >
-      <Popover.Target>
+      target={
         <button
           type="button"
           className="ib sm"
@@ -35,16 +30,15 @@ export function EmojiButton({ insert }: { insert: (text: string) => void }) {
           title={t('emojiTip')}
           aria-expanded={open}
           aria-haspopup="dialog"
-          onClick={toggle}
+          onClick={() => setOpen(!open)}
         >
           <Icon name="smile" />
         </button>
-      </Popover.Target>
-      <Popover.Dropdown {...ON_TOP} role="dialog" aria-label={t('emojis')}>
-        <Suspense fallback={<div className="emo" />}>
-          <EmojiGrid insert={(char) => (setOpen(false), setChosen(true), insert(char))} />
-        </Suspense>
-      </Popover.Dropdown>
+      }
+    >
+      <Suspense fallback={<div className="emo" />}>
+        <EmojiGrid insert={(char) => (setOpen(false), insert(char))} />
+      </Suspense>
     </Popover>
   );
 }
