@@ -43,7 +43,7 @@ export function useDemo(): Live {
       () => setAway(true),
     );
   }, []);
-  useEffect(renew, []);
+  useEffect(renew, [renew]);
   useEffect(() => {
     // Another process has created other links, so the whole state is loaded again.
     const look = () =>
@@ -53,7 +53,7 @@ export function useDemo(): Live {
       );
     const timer = setInterval(look, LOOK_MS);
     return () => clearInterval(timer);
-  }, [away, state?.pid]);
+  }, [away, state?.pid, renew, took]);
   const progress = (data: string, next: (before: Walked) => Walked) =>
     setWalked((old) => {
       const after = next(old.done.length > 0 || old.pid ? old : recall(data));

@@ -59,7 +59,7 @@ export function App({ session, host }: Props) {
       document.removeEventListener('visibilitychange', awake);
       window.removeEventListener('online', awake);
     };
-  }, []);
+  }, [session, host]);
   const name = session.inbox?.centre;
   const title = name ? t('chatWith', { name }) : t('chatWithUs');
   const { unread } = session;
@@ -155,6 +155,7 @@ function Spoken({ session }: { session: Session }) {
   const last = useRef({ position: 0, at: 0 });
   useEffect(() => session.on('say', setWords), [session]);
   const position = session.place?.shown ?? 0;
+  // oxlint-disable-next-line react/exhaustive-deps -- a position that is not due yet is announced after a later render
   useEffect(() => {
     const due = Date.now() - last.current.at >= SPOKEN_MS;
     if (position === 0 || position === last.current.position || !due) return;
@@ -172,7 +173,7 @@ function Spoken({ session }: { session: Session }) {
 function useTheme(session: Session, host: Host): void {
   const wanted = new URLSearchParams(location.search).get('theme') ?? host.mode.theme;
   const brand = session.inbox?.brand;
-  useLayoutEffect(() => host.on('mode', () => session.emit('change', null)), []);
+  useLayoutEffect(() => host.on('mode', () => session.emit('change', null)), [session, host]);
   useEffect(() => {
     const dark = matchMedia('(prefers-color-scheme: dark)');
     const apply = () => {

@@ -2,8 +2,9 @@ import type { SuggestOK } from '@parley/client';
 import { h } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { markup } from '../kit/markup';
-import type { Session } from './session';
+import { useEffectEvent } from '../kit/useEffectEvent';
 import { t } from './i18n';
+import type { Session } from './session';
 import './articles.css';
 
 /** The conversation begins without suggestions if there are none by then. */
@@ -29,7 +30,7 @@ export function Articles({ session, text, go, done, back }: Props) {
   const [open, setOpen] = useState('');
   const [solved, setSolved] = useState(false);
   const box = useRef<HTMLDivElement>(null);
-  useEffect(() => {
+  const suggest = useEffectEvent(() => {
     let waiting = true;
     const answered = (ok: SuggestOK) => {
       if (!waiting) return;
@@ -44,7 +45,8 @@ export function Articles({ session, text, go, done, back }: Props) {
       waiting = false;
       clearTimeout(timer);
     };
-  }, []);
+  });
+  useEffect(() => suggest(), []);
   useEffect(() => box.current?.focus(), [found, solved]);
   const person = (
     <button class="btn pri" type="button" onClick={() => go(arrival)}>

@@ -1,12 +1,13 @@
 import { download, type FileRef } from '@parley/client';
 import { useEffect, useState } from 'preact/hooks';
-import { isPicture } from '../kit/picture';
 import { clip, oct } from '../kit/icons';
+import { isPicture } from '../kit/picture';
 import { save } from '../kit/save';
+import { useEffectEvent } from '../kit/useEffectEvent';
 import { bytes } from './format';
+import { t } from './i18n';
 import { FileName, Icon } from './icon';
 import type { Session } from './session';
-import { t } from './i18n';
 
 const WIDEST = 220;
 const HIGHEST = 200;
@@ -25,7 +26,7 @@ function Picture({ session, file }: Props) {
   const conv = session.current;
   const [src, setSrc] = useState('');
   const [failed, setFailed] = useState(false);
-  useEffect(() => {
+  const load = useEffectEvent(() => {
     if (!conv) return;
     const abort = new AbortController();
     let url = '';
@@ -37,7 +38,8 @@ function Picture({ session, file }: Props) {
       abort.abort();
       if (url) URL.revokeObjectURL(url);
     };
-  }, [conv, file.hash]);
+  });
+  useEffect(() => load(), [conv, file.hash]);
   if (failed) return <Row session={session} file={file} />;
   const { width, height } = fitted(file);
   function open(event: MouseEvent): void {

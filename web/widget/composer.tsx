@@ -3,10 +3,11 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import { blank } from '../kit/blank';
 import { composes } from '../kit/composition';
 import { clip, oct, refresh, smile, up, x } from '../kit/icons';
+import { useEffectEvent } from '../kit/useEffectEvent';
 import { bytes } from './format';
+import { autoDir, number, t } from './i18n';
 import { FileName, Icon } from './icon';
 import type { Session } from './session';
-import { autoDir, number, t } from './i18n';
 import { type Upload, useUploads } from './uploads';
 
 /** The length of the text is shown from this share of the limit. */
@@ -31,20 +32,23 @@ export function Composer({ session, hint }: { session: Session; hint: string }) 
   const can = !tooLong && !busy && (!blank(text) || ready.length > 0);
   const canAttach = conv !== NEW;
 
-  useEffect(() => {
+  const focus = useEffectEvent(() => {
     if (session.host.focused) area.current?.focus();
-  }, [session.host.mode.open, conv]);
-  useEffect(() => {
+  });
+  useEffect(() => focus(), [session.host.mode.open, conv]);
+  const switchDraft = useEffectEvent(() => {
     // A new conversation receives its identifier while the visitor is typing; the draft moves to it.
     if (shownFor.current === NEW && conv !== NEW) {
       session.keepDraft(NEW, '');
       session.keepDraft(conv, text);
     } else if (shownFor.current !== conv) setText(session.draft(conv));
     shownFor.current = conv;
-  }, [conv]);
-  useEffect(() => setText(session.draft(conv)), [session.redrafted]);
+  });
+  useEffect(() => switchDraft(), [conv]);
+  const readDraft = useEffectEvent(() => setText(session.draft(conv)));
+  useEffect(() => readDraft(), [session.redrafted]);
   // Files can be dropped anywhere in the chat: the browser would open a file dropped beside the text field.
-  useEffect(() => {
+  const acceptDrops = useEffectEvent(() => {
     const over = (e: DragEvent) => {
       if (!e.dataTransfer?.types.includes('Files')) return;
       e.preventDefault();
@@ -56,7 +60,8 @@ export function Composer({ session, hint }: { session: Session; hint: string }) 
       document.removeEventListener('dragover', over);
       document.removeEventListener('drop', over);
     };
-  }, [conv]);
+  });
+  useEffect(() => acceptDrops(), [conv]);
 
   function write(value: string): void {
     setText(value);

@@ -2,15 +2,16 @@ import './conversation.css';
 import { type Conv, ended, NEW } from '@parley/client';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { save } from '../kit/save';
-import { when } from './format';
+import { useEffectEvent } from '../kit/useEffectEvent';
 import { Composer } from './composer';
+import { when } from './format';
 import { Head } from './head';
 import { useCalm } from './hooks';
+import { t } from './i18n';
 import { later } from './later';
 import { lines } from './lines';
 import { Log } from './log';
 import type { Session } from './session';
-import { t } from './i18n';
 import { Strip } from './strip';
 
 const Rating = later(() => import('./rating').then((m) => m.Rating));
@@ -39,23 +40,26 @@ export function ConversationView({ session, back }: { session: Session; back?: (
     over && conv.survey === true && inbox?.rating !== false && session.connection.now() - endOf(conv) < RATABLE_MS;
   const asks = ratable && !reading;
   const calm = useCalm(asks);
-  useEffect(() => {
+  const reset = useEffectEvent(() => {
     setEnding('');
     setMailing(false);
     setReading(writes());
-  }, [conv?.conv, over]);
+  });
+  useEffect(() => reset(), [conv?.conv, over]);
   // The conversation was rated in another tab, so this one does not ask again.
-  useEffect(() => {
+  const onRated = useEffectEvent(() => {
     if (conv?.score && session.rated !== conv.conv) setReading(true);
-  }, [conv?.score]);
+  });
+  useEffect(() => onRated(), [conv?.score]);
   const below = useRef<HTMLDivElement>(null);
   const stay = useRef<HTMLButtonElement>(null);
-  useEffect(() => {
+  const restoreFocus = useEffectEvent(() => {
     if (ending === 'asked') stay.current?.focus();
     // The element that had the focus is gone; focus the next one, so that key presses are not lost.
     else if (document.activeElement === document.body && session.host.focused)
       below.current?.querySelector<HTMLElement>(asks ? '.wb' : '.tx textarea')?.focus();
-  }, [ending, asks]);
+  });
+  useEffect(() => restoreFocus(), [ending, asks]);
 
   /** Removes the report on the e-mail, so that another one can be requested. */
   function closeMailing(): void {

@@ -2,12 +2,13 @@ import type { Inbox, Start } from '@parley/client';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { blank } from '../kit/blank';
 import { oct } from '../kit/icons';
+import { useEffectEvent } from '../kit/useEffectEvent';
 import { emailFault } from './format';
 import { useCalm } from './hooks';
+import { autoDir, errorText, number, t } from './i18n';
 import { Avatar, Icon } from './icon';
 import { later } from './later';
 import type { Session } from './session';
-import { autoDir, number, t, errorText } from './i18n';
 import { answerWords, availabilityWords } from './wait';
 
 const Articles = later(() => import('./articles').then((m) => m.Articles));
@@ -68,7 +69,7 @@ export function Form({ session }: { session: Session }) {
     [known.name, known.email],
   );
 
-  useLayoutEffect(() => {
+  const focusFirst = useEffectEvent(() => {
     // A visitor whose chat was removed in mid-sentence goes on typing the message.
     const text = session.removed && (document.getElementById(idOf(TEXT)) as HTMLTextAreaElement | null);
     if (text) text.selectionStart = text.value.length;
@@ -78,7 +79,8 @@ export function Form({ session }: { session: Session }) {
         ...(form.current?.querySelectorAll<HTMLInputElement>('input:not([type=checkbox]), select, textarea') ?? []),
       ].find((e) => !e.value);
     if (session.host.focused) empty?.focus();
-  }, [session.host.mode.open]);
+  });
+  useLayoutEffect(() => focusFirst(), [session.host.mode.open]);
 
   // The button that leads back from the articles disappears with the focus.
   useEffect(() => (asked ? () => document.getElementById(idOf(TEXT))?.focus() : undefined), [asked]);

@@ -21,7 +21,7 @@ export function later<P extends object>(load: () => Promise<ComponentType<P>>) {
     const [Shown, show] = useState(() => Part);
     useEffect(() => {
       if (!Shown) void early().then(() => show(() => Part));
-    }, []);
+    }, [Shown]);
     return Shown ? <Shown {...(props as unknown as P)} /> : <>{before}</>;
   };
   return Object.assign(Late, { early });

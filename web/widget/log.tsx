@@ -64,6 +64,7 @@ export function Log({ session }: { session: Session }) {
   useEffect(() => setInstead(false), [waiting, conv?.conv]);
   const count = shown.filter((s) => s.kind === 'line').length;
 
+  // oxlint-disable-next-line react/exhaustive-deps -- any render can change the height; state changes only with count
   useLayoutEffect(() => {
     const el = box.current!;
     const was = held.current;

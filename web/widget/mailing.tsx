@@ -1,9 +1,10 @@
 import { useEffect, useState } from 'preact/hooks';
 import { check, clock, oct } from '../kit/icons';
+import { useEffectEvent } from '../kit/useEffectEvent';
 import { EmailForm, refusalOf } from './ask';
+import { t } from './i18n';
 import { Icon } from './icon';
 import type { Session } from './session';
-import { t } from './i18n';
 
 /** Requests the conversation by e-mail when it is shown (F37), and says what becomes of it. Without a known address it asks for one. */
 export function Mailing({ session, close }: { session: Session; close: () => void }) {
@@ -23,7 +24,8 @@ export function Mailing({ session, close }: { session: Session; close: () => voi
       setAsked((now) => ({ ...now, asks: code === 'address_missing', fault: words }));
     }
   }
-  useEffect(() => void send(), []);
+  const onOpen = useEffectEvent(() => void send());
+  useEffect(() => onOpen(), []);
 
   if (asked.asks) {
     const give = (typed: string) => session.giveEmail(typed).then(send);

@@ -1,9 +1,10 @@
 import { type FileRef, Refusal, upload } from '@parley/client';
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { stillThere } from '../kit/files';
+import { useEffectEvent } from '../kit/useEffectEvent';
 import { bytes } from './format';
+import { errorText, t } from './i18n';
 import type { Session } from './session';
-import { t, errorText } from './i18n';
 
 export interface Upload {
   id: number;
@@ -41,7 +42,7 @@ function restored(kept: string): Upload[] {
 export function useUploads(session: Session) {
   const conv = session.current;
   // Each conversation has its own files: an upload that reports late changes those of its conversation.
-  const latest = useMemo(() => ({ current: restored(session.files(conv)) }), [conv]);
+  const latest = useMemo(() => ({ current: restored(session.files(conv)) }), [session, conv]);
   const uploads = latest.current;
   const [, redraw] = useState(uploads);
   const next = useRef(1);
@@ -60,14 +61,15 @@ export function useUploads(session: Session) {
   const put = (id: number, change: Partial<Upload>) =>
     update((all) => all.map((u) => (u.id === id ? { ...u, ...change } : u)));
   // The frame must not reload itself while files wait to be sent.
-  useEffect(() => void (session.holding = uploads.length), [uploads]);
-  useEffect(() => {
+  useEffect(() => void (session.holding = uploads.length), [session, uploads]);
+  const hold = useEffectEvent(() => {
     keep();
     return () => {
       latest.current.forEach((u) => u.abort.abort());
       session.holding = 0;
     };
-  }, [conv]);
+  });
+  useEffect(() => hold(), [conv]);
 
   /** Returns why a file cannot be part of this message; undefined if it can. */
   function refusal(one: Upload): Partial<Upload> | undefined {

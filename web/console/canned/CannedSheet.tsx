@@ -1,5 +1,5 @@
 import type { Canned, Refusal } from '@parley/client';
-import { type FormEvent, useEffect, useId, useRef, useState } from 'react';
+import { type FormEvent, useEffect, useEffectEvent, useId, useRef, useState } from 'react';
 import { saveCsv } from '../format/csv';
 import { number } from '../i18n';
 import { useLive, useLiveState } from '../session/context';
@@ -80,14 +80,15 @@ function Responses({ values, insert, edit }: Pick<Props, 'values' | 'insert'> & 
   const [problem, setProblem] = useState('');
   const page = (after?: string) =>
     live.connection.call<{ answers: Canned[]; more: boolean }>('answers', { query, after });
-  useEffect(() => {
+  const loadFirstPage = useEffectEvent(() => {
     let current = true;
     page().then(
       (next) => current && (setFound(next), setProblem('')),
       (error: unknown) => current && setProblem(errorText(error)),
     );
     return () => void (current = false);
-  }, [query]);
+  });
+  useEffect(() => loadFirstPage(), [query]);
   const on = () =>
     page(found?.answers.at(-1)?.cursor).then(
       (next) => setFound((old) => ({ answers: [...(old?.answers ?? []), ...next.answers], more: next.more })),
@@ -177,7 +178,7 @@ function Articles({ query, insert }: { query: string; insert: (answer: Canned) =
       () => current && setFound([]),
     );
     return () => void (current = false);
-  }, [query]);
+  }, [live, query]);
   if (found.length === 0) return null;
   return (
     <>

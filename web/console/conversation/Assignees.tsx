@@ -1,5 +1,5 @@
 import type { Named, Refusal, Row } from '@parley/client';
-import { type ReactNode, useEffect, useRef, useState } from 'react';
+import { type ReactNode, useEffect, useEffectEvent, useRef, useState } from 'react';
 import { mine, owns, resolved } from '../lists/groups';
 import { type Key, t } from '../lists/locales';
 import { offline } from '../session/causes';
@@ -189,9 +189,10 @@ function Everybody({
   };
   // Chosen before the states of the agents had arrived, which decide whether to ask.
   const [early, setEarly] = useState<Named | null>(null);
-  useEffect(() => {
+  const pickEarlyChoice = useEffectEvent(() => {
     if (known && early) pick(early);
-  }, [known, early]);
+  });
+  useEffect(() => pickEarlyChoice(), [known, early]);
   useEffect(() => {
     // The focus was on the first entry before the order was known, or was lost with the confirmation.
     const at = document.activeElement;

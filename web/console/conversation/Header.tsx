@@ -473,7 +473,7 @@ function useActs(row: Row, own: boolean, write: () => void) {
     sendMail: handles ? () => setSheet('sendMail') : null,
     erase: leads ? () => setSheet('erase') : null,
   };
-  // The same hooks in each render, because every action has an entry.
+  // oxlint-disable-next-line react/rules-of-hooks -- every action has an entry, so each render calls the same hooks
   for (const [id, can] of Object.entries(acts)) useCommand(id, can);
   const list = Object.entries(acts)
     .filter(([, can]) => can !== null)

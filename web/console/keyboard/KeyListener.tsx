@@ -30,7 +30,7 @@ export function useCommand(id: string, run: Run | null, first = false): void {
         id,
         (handlers.get(id) ?? []).filter((r) => r !== ref),
       );
-  }, [id, can]);
+  }, [id, can, ref]);
 }
 
 /** Reports whether the command has a handler at the moment. */

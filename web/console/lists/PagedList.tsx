@@ -1,4 +1,4 @@
-import { type ReactNode, useCallback, useEffect, useMemo, useRef, useState } from 'react';
+import { type ReactNode, useCallback, useEffect, useEffectEvent, useMemo, useRef, useState } from 'react';
 import { Virtualizer, type VirtualizerHandle } from 'virtua';
 import { useCommand } from '../keyboard/KeyListener';
 import { Skeleton } from '../ui/Placeholders';
@@ -101,7 +101,8 @@ function Rows({
     if (further && last >= rows.length - AHEAD) further();
   };
   // A page that is shorter than the window causes no scroll event, so this runs after each change too.
-  useEffect(near, [rows, further]);
+  const onRows = useEffectEvent(near);
+  useEffect(() => onRows(), [rows, further]);
   const at = rows.findIndex((r) => r.conv === current);
   const last = useRef('');
   useEffect(() => {

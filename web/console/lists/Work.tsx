@@ -1,4 +1,4 @@
-import { Suspense, useCallback, useEffect, useRef, useState } from 'react';
+import { Suspense, useCallback, useEffect, useEffectEvent, useRef, useState } from 'react';
 import { useLocation, useNavigate, useParams, useSearchParams } from 'react-router';
 import { look } from '../conversation/lastViewed';
 import { convOf, remember } from '../conversation/numbers';
@@ -64,9 +64,10 @@ export function Work() {
 
   // Loaded while the rows arrive or the agent looks at the list, so that a conversation opens immediately.
   useEffect(() => void preload('main', conversation), []);
-  useEffect(() => {
+  const rememberNumber = useEffectEvent(() => {
     if (row) remember(row.number, row.conv);
-  }, [row?.number, row?.conv]);
+  });
+  useEffect(() => rememberNumber(), [row?.number, row?.conv]);
 
   useEffect(() => {
     live.store.set({ current: conv ?? null });

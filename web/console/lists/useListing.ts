@@ -46,6 +46,6 @@ export function useListing(query: ListQuery, slow = false): [Listing, Listed] {
   const queues = useLiveState((s) => (slow ? null : s.queues));
   const now = useNow(OLD_MS);
   useEffect(() => live.watch('queues'), [live]);
-  useEffect(listing.refresh, [listing, online, queues, now]);
+  useEffect(() => listing.refresh(), [listing, online, queues, now]);
   return [listing, state];
 }

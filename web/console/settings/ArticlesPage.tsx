@@ -1,5 +1,5 @@
 import type { Refusal } from '@parley/client';
-import { createElement, useEffect, useState } from 'react';
+import { createElement, useEffect, useEffectEvent, useState } from 'react';
 import { blank } from '../../kit/blank';
 import { markup } from '../../kit/markup';
 import { number } from '../i18n';
@@ -46,7 +46,7 @@ export function ArticlesPage() {
   const [why, setWhy] = useState('');
   const read = (after?: string) =>
     live.connection.call<{ articles: Row[]; more: boolean }>('articles', { query, after });
-  useEffect(() => {
+  const loadFirstPage = useEffectEvent(() => {
     let current = true;
     if (!edited)
       read().then(
@@ -54,7 +54,8 @@ export function ArticlesPage() {
         (error: unknown) => current && setWhy(refusal(error).said),
       );
     return () => void (current = false);
-  }, [query, edited]);
+  });
+  useEffect(() => loadFirstPage(), [query, edited]);
   const on = (before: NonNullable<typeof found>) =>
     read(before.articles.at(-1)!.cursor).then(
       // Another list may have taken its place since.

@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'react';
+import { useEffect, useEffectEvent, useState } from 'react';
 import { Link, useSearchParams } from 'react-router';
 import { moment } from '../format/clock';
 import { csv, saveCsv } from '../format/csv';
@@ -56,7 +56,7 @@ export function AuditPage() {
       limit,
     }) as Promise<unknown> as Promise<Found>;
   const known = config !== null;
-  useEffect(() => {
+  const loadFirstPage = useEffectEvent(() => {
     let outdated = false;
     if (known)
       read().then(
@@ -67,7 +67,8 @@ export function AuditPage() {
     return () => {
       outdated = true;
     };
-  }, [live, query, known]);
+  });
+  useEffect(() => loadFirstPage(), [live, query, known]);
   const set = useChange();
   const save = async () => {
     const all: Entry[] = [];

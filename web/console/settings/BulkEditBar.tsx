@@ -1,4 +1,4 @@
-import { type ComponentProps, type KeyboardEvent, type ReactNode, useRef, useState } from 'react';
+import { type ComponentProps, type ReactNode, useRef, useState } from 'react';
 import { useCommand } from '../keyboard/KeyListener';
 import { toggle } from '../lists/listHooks';
 import { useLive } from '../session/context';

@@ -1,4 +1,4 @@
-import { useEffect, useRef } from 'react';
+import { useEffect, useEffectEvent, useRef } from 'react';
 import { Link, useNavigate, useParams } from 'react-router';
 import { fold } from '../format/text';
 import { Gradually } from '../ui/Gradually';
@@ -237,12 +237,13 @@ function AttributeFields({ of: key }: { of: Key }) {
   const { of } = useField(key, 'key');
   const fresh = edits.fresh.has(key);
   const before = useRef(of.name);
-  useEffect(() => {
+  const followName = useEffectEvent(() => {
     // The key follows the name until somebody enters a different key.
     if (fresh && of.name !== before.current && String(of.key ?? '') === keyFor(before.current))
       editor.set(key, 'key', keyFor(of.name));
     before.current = of.name;
-  }, [of.name]);
+  });
+  useEffect(() => followName(), [of.name]);
   const fixed = ['key', 'type', 'subject'].map((name) => field('attribute', name));
   return (
     <>

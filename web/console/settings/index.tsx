@@ -43,7 +43,8 @@ const SHARED = (
 
 /** The settings of the centre. Supervisors can open those of their queues only; the server enforces the same rule. */
 export function Settings() {
-  const role = useLiveState((s) => s.self?.role) ?? useLive().session.agent.role;
+  const { session } = useLive();
+  const role = useLiveState((s) => s.self?.role) ?? session.agent.role;
   if (role === 'agent') {
     return (
       <>

@@ -48,13 +48,7 @@ function Items({
     const timer = requestAnimationFrame(() => (items().find((i) => i.ariaChecked === 'true') ?? items()[0])?.focus());
     return () => {
       cancelAnimationFrame(timer);
-      // Restores the focus only if it would be lost with the menu, and not after a click on another element.
-      if (
-        box.current === null ||
-        box.current.contains(document.activeElement) ||
-        document.activeElement === document.body
-      )
-        before?.focus();
+      before?.focus();
     };
   }, []);
   const keys = (e: KeyboardEvent) => {

@@ -1,4 +1,4 @@
-import { type FocusEvent, type ReactNode, type TouchEvent, useEffect, useRef, useState } from 'react';
+import { type FocusEvent, type ReactNode, type TouchEvent, useEffect, useEffectEvent, useRef, useState } from 'react';
 import { t } from '../i18n';
 import { Icon, type IconName } from './Icon';
 import { useNavigationGuard } from './NavigationGuards';
@@ -58,9 +58,10 @@ export function Sheet({
   const drawn = (e: TouchEvent) => Math.max(0, e.changedTouches[0]!.clientY - from.current) || 0;
   // Back closes the sheet and stays on the page, above all on phones.
   const back = useNavigationGuard(({ historyAction }) => historyAction === 'POP');
-  useEffect(() => {
+  const onBack = useEffectEvent(() => {
     if (back) void (back.reset(), leave());
-  }, [back, close]);
+  });
+  useEffect(() => onBack(), [back, close]);
   useEffect(() => {
     const before = document.activeElement as HTMLElement | null;
     box.current?.showModal();

@@ -1,13 +1,14 @@
-import { useEffect, useRef } from 'react';
+import { useEffect, useEffectEvent, useRef } from 'react';
 import type { Bell } from '../notifications/sound';
 
 /** While it is on, sounds when a queue goes beyond its limit. late identifies these queues; undefined until they are known. */
 export function useLateSound(bell: Bell, on: boolean, late: readonly string[] | undefined): void {
   const before = useRef(late);
   const ids = late?.join();
-  useEffect(() => {
+  const soundIfNew = useEffectEvent(() => {
     const known = before.current;
     before.current = late;
     if (on && known && late?.some((id) => !known.includes(id))) bell.alarm();
-  }, [on, ids, bell]);
+  });
+  useEffect(() => soundIfNew(), [on, ids, bell]);
 }

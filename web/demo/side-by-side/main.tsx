@@ -6,6 +6,7 @@ import '../demo.css';
 import { render } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { check, logo } from '../../kit/icons';
+import { useEffectEvent } from '../../kit/useEffectEvent';
 import { Icon } from '../../widget/icon';
 import { followScheme, type Live, useDemo } from '../live';
 import { Again, nameOf, words } from '../steps';
@@ -25,16 +26,18 @@ function Both() {
   const [desk, setDesk] = useState('');
   const [side, setSide] = useState<'shop' | 'desk'>('shop');
   const agent = live.state?.people.find((p) => p.role === 'agent');
-  useEffect(() => {
+  const openConsole = useEffectEvent(() => {
     if (!agent || desk) return;
     setDesk(localStorage.getItem(SIGNED_IN) ? '../../' : agent.url);
-  }, [agent?.url]);
-  useEffect(() => {
+  });
+  useEffect(() => openConsole(), [agent?.url]);
+  const followSignOut = useEffectEvent(() => {
     // The agent was signed in at a centre that no longer exists: the console has removed that session, and the new link is used.
     const out = ({ key, newValue }: StorageEvent) => key === SIGNED_IN && !newValue && agent && setDesk(agent.url);
     addEventListener('storage', out);
     return () => removeEventListener('storage', out);
-  }, [agent?.url]);
+  });
+  useEffect(() => followSignOut(), [agent?.url]);
   return (
     <div class="both">
       <header>

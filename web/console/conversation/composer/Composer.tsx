@@ -5,6 +5,7 @@ import {
   type Ref,
   Suspense,
   useEffect,
+  useEffectEvent,
   useImperativeHandle,
   useLayoutEffect,
   useRef,
@@ -127,19 +128,22 @@ export function Composer({ row, own, ref }: Props) {
     soon.current = !own;
     if (own) to(wanted)();
   };
-  useEffect(() => {
+  const onNavigate = useEffectEvent(() => {
     if (state?.compose) write();
-  }, [state]);
-  useEffect(() => {
+  });
+  useEffect(() => onNavigate(), [state]);
+  const onOwnChange = useEffectEvent(() => {
     if (soon.current) write();
-  }, [own]);
+  });
+  useEffect(() => onOwnChange(), [own]);
   // Opening a conversation focuses the reply field, except when moving through the list by keyboard and after a page load.
-  useEffect(() => {
+  const onOpen = useEffectEvent(() => {
     if (own && navigated && !state?.stay && !touch()) write();
-  }, []);
+  });
+  useEffect(() => onOpen(), []);
   // The text would go to different readers than before, so the field loses the focus and the agent has to look first.
   const was = useRef(own);
-  useLayoutEffect(() => {
+  const onReadersChange = useEffectEvent(() => {
     if (was.current === own) return;
     was.current = own;
     if (finishes) return;
@@ -147,7 +151,8 @@ export function Composer({ row, own, ref }: Props) {
       setMode('reply');
       box.current?.blur();
     }
-  }, [own]);
+  });
+  useLayoutEffect(() => onReadersChange(), [own]);
   useImperativeHandle(ref, () => ({ attach: tray.add, write }));
   useGrow(box, draft.text);
 

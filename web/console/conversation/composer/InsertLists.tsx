@@ -4,6 +4,7 @@ import {
   type RefObject,
   Suspense,
   useEffect,
+  useEffectEvent,
   useId,
   useImperativeHandle,
   useRef,
@@ -101,9 +102,10 @@ function useActions(source: CannedList, conv: string, note: boolean, text: strin
     source.actions.set(key, next);
     draw((n) => n + 1);
   };
-  useEffect(() => {
+  const dropActionsIfEmpty = useEffectEvent(() => {
     if (text === '' && all.length > 0) set([]);
-  }, [text]);
+  });
+  useEffect(() => dropActionsIfEmpty(), [text]);
   return {
     all,
     set,
@@ -239,7 +241,8 @@ function useCanned(
     setAt(0);
     if (!next) void (setGone(-1), setList([]));
   };
-  useEffect(look, [draft.text]);
+  const onText = useEffectEvent(look);
+  useEffect(() => onText(), [draft.text]);
   useEffect(() => {
     if (!typed) return;
     let shown = true;
@@ -248,7 +251,7 @@ function useCanned(
     if (known) show(known);
     else source.find(typed.word).then(show, () => {});
     return () => void (shown = false);
-  }, [typed]);
+  }, [source, typed]);
 
   const put = (a: Canned, from: number, to: number) => {
     const field = box.current;
@@ -278,10 +281,11 @@ function useCanned(
       () => setGone(of.from),
     ); // the next Enter sends the text as typed
   };
-  useEffect(() => {
+  const handleEarlyEnter = useEffectEvent(() => {
     const of = early && word();
     if (of) hurry(of, true);
-  }, []);
+  });
+  useEffect(() => handleEarlyEnter(), []);
 
   const open = typed !== null && typed.from !== gone && list.length > 0;
   const sends = usePrefs().enterSends && !touch();

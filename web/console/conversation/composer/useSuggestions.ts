@@ -1,4 +1,4 @@
-import { type KeyboardEvent, type RefObject, useEffect, useId, useState } from 'react';
+import { type KeyboardEvent, type RefObject, useEffect, useEffectEvent, useId, useState } from 'react';
 import type { Draft } from './useDraft';
 
 interface Source<T> {
@@ -41,7 +41,8 @@ export function useSuggestions<T>(
       on && field && field.selectionStart === field.selectionEnd ? wordAt(field.value, field.selectionStart) : null;
     if (next !== word) void (setWord(next), setAt(0), setGone(null));
   };
-  useEffect(look, [draft.text, on]);
+  const onText = useEffectEvent(look);
+  useEffect(() => onText(), [draft.text, on]);
   const pick = (choice: T) => {
     const field = box.current;
     if (!field || word === null) return;

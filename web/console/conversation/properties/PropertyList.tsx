@@ -1,5 +1,5 @@
 import type { EventOf, Row } from '@parley/client';
-import { type KeyboardEvent, useEffect, useId, useRef, useState } from 'react';
+import { type KeyboardEvent, useEffect, useEffectEvent, useId, useRef, useState } from 'react';
 import { useLocation } from 'react-router';
 import { day } from '../../format/clock';
 import { number } from '../../i18n';
@@ -131,11 +131,12 @@ function Field({
   const [typed, setTyped] = useState<string | null>(null);
   const [problem, setProblem] = useState('');
   const { state, key: visit } = useLocation() as { state: { attribute?: string } | null; key: string };
-  useEffect(() => {
+  const focusIfRequested = useEffectEvent(() => {
     if (state?.attribute !== a.key || !('conv' in of)) return;
     box.current?.scrollIntoView({ block: 'center' });
     box.current?.focus();
-  }, [visit]);
+  });
+  useEffect(() => focusIfRequested(), [visit]);
   const put = (next: unknown) => {
     setProblem('');
     if (next === (value ?? null)) return setTyped(null);

@@ -4,6 +4,7 @@ import {
   Suspense,
   useCallback,
   useEffect,
+  useEffectEvent,
   useLayoutEffect,
   useMemo,
   useReducer,
@@ -76,7 +77,7 @@ export function Timeline({
         timeline(events, { self: self.id, leads: self.role !== 'agent', name: self.name, row, divider, outbox, notes }),
         drawn.current,
       )),
-    [events, self.id, self.name, row, divider, outbox, notes],
+    [events, self.id, self.name, self.role, row, divider, outbox, notes],
   );
 
   const { problem, load, shift } = useHistory(conv, events[0]?.seq ?? 0, found);
@@ -302,7 +303,7 @@ function useOpening(
   // A strip may appear above the messages before the reader does anything. It must not cover the first unread one.
   const [unread, last] = [divider >= 0, items.at(-1)?.key];
   const over = useRef(false);
-  useEffect(() => {
+  const keepUnreadVisible = useEffectEvent(() => {
     const box = scroll.current;
     if (!settled || !unread || over.current || !box) return;
     const watch = new ResizeObserver(() => place.current());
@@ -314,7 +315,8 @@ function useOpening(
     };
     for (const act of ACTS) window.addEventListener(act, end, true);
     return end;
-  }, [settled, scroll, last]);
+  });
+  useEffect(() => keepUnreadVisible(), [settled, scroll, last]);
   return settled;
 }
 

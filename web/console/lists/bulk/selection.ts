@@ -1,4 +1,4 @@
-import { useEffect, useRef } from 'react';
+import { useEffect, useEffectEvent, useRef } from 'react';
 import type { Listed, Listing } from '../listing';
 import type { ListRow } from '../listTypes';
 
@@ -31,6 +31,7 @@ export function useStillListed(
   paused: boolean,
 ) {
   const shown = useRef(new Set<string>());
+  const onLeft = useEffectEvent(pick);
   useEffect(() => {
     if (picked.size === 0) shown.current.clear();
     if (paused || picked.size === 0 || !rows) return;
@@ -43,7 +44,7 @@ export function useStillListed(
     void listing.left(missing).then((left) => {
       if (!current) return;
       for (const { conv } of missing) shown.current.delete(conv);
-      if (left.size > 0) pick(new Map([...picked].filter(([conv]) => !left.has(conv))));
+      if (left.size > 0) onLeft(new Map([...picked].filter(([conv]) => !left.has(conv))));
     });
     return () => void (current = false);
   }, [listing, rows, more, gone, picked, paused]);

@@ -1,4 +1,4 @@
-import { useEffect, useMemo, useRef, useSyncExternalStore } from 'react';
+import { useEffect, useEffectEvent, useMemo, useRef, useSyncExternalStore } from 'react';
 import { useLive, useLiveState } from '../../session/context';
 import type { Live } from '../../session/live';
 import { type Found, Search } from './search';
@@ -22,14 +22,14 @@ export function useSearch(query: string, keep: boolean): { search: Search; found
   }, [live, query]);
   const found = useSyncExternalStore(search.watch, search.state);
   const asked = useRef<Search>(undefined);
-  useEffect(() => {
+  const load = useEffectEvent(() => {
     if (!online || query === '') return;
     // After an outage, the pages that were loaded stay.
     const made = keep || asked.current === search;
     asked.current = search;
     if (!made || search.state().hits === null) void search.load();
-    // keep only matters when the list is first shown.
-  }, [online, query, search]);
+  });
+  useEffect(() => load(), [online, query, search]);
   const busy = query !== '' && found.hits === null && found.error === undefined;
   const before = useRef(NONE);
   if (!busy) before.current = query === '' ? NONE : found;
