@@ -4,7 +4,7 @@ import { type Env, fraction, type Socket, system } from './env';
 import { afterClose, DISCONNECTED, NO_ANSWER, OFFLINE, Refusal } from './errors';
 import { makeKey } from './key';
 import { Streams } from './streams';
-import type { Event, HelloBody, HelloOK, HistoryOK, Push, WireError } from './wire';
+import type { AnswerOf, BodyOf, CommandName, Event, HelloBody, HelloOK, Push, WireError } from './wire';
 
 export const PROTOCOL = 'parley.v1';
 
@@ -95,7 +95,7 @@ export class Connection extends Emitter<Heard> {
     this.#addresses = [options.url];
     this.env = options.env ?? system();
     this.streams = new Streams(
-      (conv, after) => this.request<HistoryOK>('history', { conv, after, limit: 200 }),
+      (conv, after) => this.request('history', { conv, after, limit: 200 }),
       (event) => this.emit('event', event),
       (ms, run) => this.env.after(ms, run),
     );
@@ -146,25 +146,25 @@ export class Connection extends Emitter<Heard> {
    * Sends one command over the current connection and waits for its answer. Errors: Refusal. After the codes no_connection,
    * disconnected and no_answer the outcome is unknown, and the same key may be sent again.
    */
-  request<T = Record<string, never>>(cmd: string, body: object, key?: string): Promise<T> {
+  request<C extends CommandName>(cmd: C, body: BodyOf<C>, key?: string): Promise<AnswerOf<C>> {
     if (!this.online) return Promise.reject(refused(OFFLINE, 'No connection'));
-    return this.#ask<T>(cmd, body, key);
+    return this.#ask(cmd, body, key);
   }
 
   /**
    * Sends a command until it is answered or patience (ms) has passed, across reconnects and "busy", always with the same
    * key. Errors: Refusal.
    */
-  async call<T = Record<string, never>>(
-    cmd: string,
-    body: object,
+  async call<C extends CommandName>(
+    cmd: C,
+    body: BodyOf<C>,
     patience = PATIENCE_MS,
     key = this.key(),
-  ): Promise<T> {
+  ): Promise<AnswerOf<C>> {
     const until = this.env.now() + patience;
     for (;;) {
       try {
-        return await this.request<T>(cmd, body, key);
+        return await this.request(cmd, body, key);
       } catch (error) {
         const refusal = error as Refusal;
         const wait = Math.max(refusal.retryAfter, 250);
@@ -175,7 +175,7 @@ export class Connection extends Emitter<Heard> {
   }
 
   /** Sends a volatile command. There is no answer and no second attempt, and without a connection it is dropped. */
-  tell(cmd: string, body: object): void {
+  tell<C extends CommandName>(cmd: C, body: BodyOf<C>): void {
     if (this.online) this.#write({ cmd, body });
   }
 

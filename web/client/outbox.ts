@@ -176,7 +176,7 @@ export class Outbox extends Emitter<Heard> {
       : { conv: item.conv, text, files, answer, actions, resolve_after_ms: undoMs, to: to?.id };
     let pause = 0;
     try {
-      const ok = await this.#connection.request<Answer>(fresh ? first : 'send', body, key);
+      const ok = await this.#connection.request(fresh ? first : 'send', body, key);
       this.#done(item, ok);
     } catch (error) {
       pause = this.#refused(item, error as Refusal);

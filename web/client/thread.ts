@@ -1,5 +1,5 @@
 import type { Connection } from './connection';
-import type { Event, HistoryOK } from './wire';
+import type { Event } from './wire';
 
 /** One page of history. */
 export const PAGE = 50;
@@ -103,7 +103,7 @@ export class Thread {
     this.loading = true;
     const before = this.first || undefined;
     try {
-      const page = await this.#connection.request<HistoryOK>('history', { conv: this.conv, before, limit });
+      const page = await this.#connection.request('history', { conv: this.conv, before, limit });
       this.more = page.more;
       this.add(...page.events);
       this.loaded = true;

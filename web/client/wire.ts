@@ -2,7 +2,7 @@
  * The frames of protocol v1 for browsers: short names for the types that `make gen` generates from the gateway's types.
  * gateway/protocol/PROTOCOL.md describes them. Times are unix milliseconds UTC, durations end in `_ms`.
  */
-import type { components } from './gen/api';
+import type { components, operations } from './gen/api';
 
 type Server = components['schemas'];
 
@@ -74,3 +74,32 @@ export interface HistoryOK {
   events: Event[];
   more: boolean;
 }
+
+type Json<T> = T extends { content: { 'application/json': infer Value } } ? Value : never;
+
+type RestCommands = {
+  [C in keyof operations]: {
+    body: Json<operations[C]['requestBody']>;
+    answer: operations[C]['responses'] extends { 200: infer Done } ? Json<Done> : never;
+  };
+};
+
+/** The body and the answer of each command. The OpenAPI document lacks those that only a socket accepts. */
+interface Commands extends Omit<RestCommands, 'history' | 'upload' | 'download' | 'inbox'> {
+  /** The document leaves the events open, because customers and agents get different ones. */
+  history: { body: Server['History']; answer: HistoryOK };
+  open: { body: Server['OfConv']; answer: Server['RowOK'] };
+  close: { body: Server['OfConv']; answer: Server['Empty'] };
+  watch: { body: { view: 'queues' | 'agents' }; answer: Server['Empty'] };
+  unwatch: Commands['watch'];
+}
+
+export type CommandName = keyof Commands;
+export type BodyOf<C extends CommandName> = Commands[C]['body'];
+export type AnswerOf<C extends CommandName> = Commands[C]['answer'];
+
+/** Sends a command and returns its answer. Errors: Refusal. */
+export type SendCommand<Names extends CommandName = CommandName> = <C extends Names>(
+  cmd: C,
+  body: BodyOf<C>,
+) => Promise<AnswerOf<C>>;

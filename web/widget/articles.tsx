@@ -40,7 +40,7 @@ export function Articles({ session, text, go, done, back }: Props) {
     };
     const timer = setTimeout(() => answered(NONE), WITHIN_MS);
     const language = session.host.mode.locale || navigator.language;
-    session.connection.call<SuggestOK>('suggest', { text, language }).then(answered, () => answered(NONE));
+    session.connection.call('suggest', { text, language }).then(answered, () => answered(NONE));
     return () => {
       waiting = false;
       clearTimeout(timer);

@@ -1,4 +1,4 @@
-import type { Connection, Refusal, Store } from '@parley/client';
+import type { BodyOf, Connection, Refusal, Store } from '@parley/client';
 import type { Description } from '../loader/messages';
 
 /**
@@ -51,7 +51,12 @@ export class Describer {
   }
 
   /** Sends a command, and the other body if the first is not valid. */
-  async #ask(name: string, cmd: string, body: object, other?: object): Promise<void> {
+  async #ask<C extends 'label' | 'set_attributes'>(
+    name: string,
+    cmd: C,
+    body: BodyOf<C>,
+    other?: BodyOf<C>,
+  ): Promise<void> {
     try {
       await this.#connection.call(cmd, body);
     } catch (error) {

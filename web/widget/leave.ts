@@ -11,7 +11,7 @@ export async function leaveMessage(session: Session, email: string): Promise<voi
   if (!conv) return;
   const text = session.draft(conv.conv);
   try {
-    const left = await session.connection.call<{ conv: string }>('ticket', {
+    const left = await session.connection.call('ticket', {
       conv: conv.conv,
       ...(!blank(text) && { text }),
       ...(email && { email }),

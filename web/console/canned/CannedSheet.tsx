@@ -1,4 +1,4 @@
-import type { Canned, Refusal } from '@parley/client';
+import type { BodyOf, Canned, Refusal } from '@parley/client';
 import { type FormEvent, useEffect, useEffectEvent, useId, useRef, useState } from 'react';
 import { saveCsv } from '../format/csv';
 import { number } from '../i18n';
@@ -78,8 +78,7 @@ function Responses({ values, insert, edit }: Pick<Props, 'values' | 'insert'> & 
   const [query, setQuery] = useState('');
   const [found, setFound] = useState<{ answers: readonly Canned[]; more: boolean } | null>(null);
   const [problem, setProblem] = useState('');
-  const page = (after?: string) =>
-    live.connection.call<{ answers: Canned[]; more: boolean }>('answers', { query, after });
+  const page = (after?: string) => live.connection.call('answers', { query, after });
   const loadFirstPage = useEffectEvent(() => {
     let current = true;
     page().then(
@@ -173,7 +172,7 @@ function Articles({ query, insert }: { query: string; insert: (answer: Canned) =
   const [found, setFound] = useState<readonly { article: string; title: string; text: string }[]>([]);
   useEffect(() => {
     let current = true;
-    live.connection.call<{ articles: typeof found }>('articles', { query, limit: 10 }).then(
+    live.connection.call('articles', { query, limit: 10 }).then(
       (ok) => current && setFound(ok.articles),
       () => current && setFound([]),
     );
@@ -226,7 +225,7 @@ function Editor({ edited, done, cancel }: { edited: Edited; done: () => void; ca
   const [problem, setProblem] = useState('');
   const [asks, setAsks] = useState(false);
   const [busy, setBusy] = useState(false);
-  const run = async (cmd: string, body: object) => {
+  const run = async <C extends 'put_answer' | 'delete_answer'>(cmd: C, body: BodyOf<C>) => {
     setBusy(true);
     try {
       await live.connection.call(cmd, body);
@@ -294,7 +293,7 @@ function Editor({ edited, done, cancel }: { edited: Edited; done: () => void; ca
             className="btn bad"
             disabled={busy}
             onClick={(e) =>
-              void (asks ? e.detail < 2 && run('delete_answer', { answer: edited.answer }) : setAsks(true))
+              void (asks ? e.detail < 2 && run('delete_answer', { answer: edited.answer! }) : setAsks(true))
             }
           >
             {asks ? t('deleteAsk') : t('deleteResponse')}
@@ -375,7 +374,7 @@ function Files({ open }: { open: (file: File) => void }) {
 async function everything(live: Live): Promise<Canned[]> {
   const all: Canned[] = [];
   for (let more = true; more;) {
-    const page = await live.connection.call<{ answers: Canned[]; more: boolean }>('answers', {
+    const page = await live.connection.call('answers', {
       sort: 'short',
       limit: 200,
       after: all.at(-1)?.cursor,
@@ -413,7 +412,7 @@ function Import({ file, done, changed }: { file: File; done: () => void; changed
     const told = () => t('imported', { added: number(sum.added), changed: number(sum.changed) });
     try {
       for (const part of parts(found!.lines)) {
-        const ok = await live.connection.call<typeof sum>('import_answers', part);
+        const ok = await live.connection.call('import_answers', part);
         sum.added += ok.added;
         sum.changed += ok.changed;
       }

@@ -50,7 +50,7 @@ export class CannedList {
     const known = this.known(word);
     if (known) return known;
     const query = folded(word);
-    const { answers, more } = await this.#connection.call<{ answers: Canned[]; more: boolean }>(
+    const { answers, more } = await this.#connection.call(
       'answers',
       { query, limit: query === '' ? PAGE : 20 },
       PATIENCE_MS,

@@ -15,7 +15,7 @@ export function BansPage() {
   const [more, setMore] = useState(false);
   const load = useCallback(
     async (after?: string) => {
-      const page = (await live.command('bans', { after })) as { bans: Ban[]; more: boolean };
+      const page = await live.command('bans', { after });
       setBans((old) => [...(after ? (old ?? []) : []), ...page.bans]);
       setMore(page.more);
     },

@@ -1,15 +1,9 @@
-import type { ContactRow } from '@parley/client';
+import type { AnswerOf } from '@parley/client';
 import { fold } from '../format/text';
 import type { ListRow } from '../lists/listTypes';
 import type { Live } from '../session/live';
 
-export interface FoundCustomers {
-  contacts: ContactRow[];
-  /** The position from which to search on; undefined if everything was searched. */
-  next?: string;
-  /** A part of the cluster did not answer, so customers may be missing. */
-  partial?: boolean;
-}
+export type FoundCustomers = Omit<AnswerOf<'contacts'>, 'more'>;
 
 /** Searches customers by name or e-mail address. The server searches in steps, of which some find nobody. */
 export async function findCustomers(
@@ -20,7 +14,7 @@ export async function findCustomers(
   signal?: AbortSignal,
 ): Promise<FoundCustomers> {
   for (let partial = false; ;) {
-    const found = (await live.command('contacts', { query, after, limit })) as FoundCustomers;
+    const found = await live.command('contacts', { query, after, limit });
     signal?.throwIfAborted();
     partial ||= found.partial ?? false;
     if (found.contacts.length > 0 || !found.next) return { ...found, partial };
@@ -33,7 +27,7 @@ export async function findDeleted(
   live: Pick<Live, 'command'>,
   filter: { text: string } | { contact: string },
 ): Promise<ListRow[]> {
-  return ((await live.command('list', { ...filter, deleted: true, limit: 200 })) as { rows: ListRow[] }).rows;
+  return (await live.command('list', { ...filter, deleted: true, limit: 200 })).rows;
 }
 
 /** The customers of conversations, each once, whose name or e-mail address has the words of a query. A list also finds them in messages. */

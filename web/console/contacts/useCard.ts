@@ -1,23 +1,9 @@
-import type { Row } from '@parley/client';
+import type { AnswerOf } from '@parley/client';
 import { useEffect, useState } from 'react';
 import { useLive, useLiveState } from '../session/context';
 import { errorText } from '../session/errorText';
 
-export interface CardOK {
-  contact: {
-    id: string;
-    name: string;
-    email?: string;
-    verified?: boolean;
-    site_id?: string;
-    since?: number;
-    labels?: string[];
-    attributes?: Record<string, unknown>;
-  };
-  conversations: Row[];
-  maybe_same?: Row[];
-  merged?: { contact: string; name: string; email?: string; at: number; by: { name: string }; undo_until?: number }[];
-}
+export type CardOK = AnswerOf<'card'>;
 
 export function useCard(contact: string, stamp: string) {
   const live = useLive();
@@ -30,7 +16,7 @@ export function useCard(contact: string, stamp: string) {
   useEffect(() => {
     if (!online) return;
     let gone = false;
-    live.connection.request<CardOK>('card', { contact }).then(
+    live.connection.request('card', { contact }).then(
       (ok) => gone || (setCard(ok), setAsked(contact), setProblem(''), setMissing('')),
       (e: unknown) =>
         gone ||

@@ -32,7 +32,7 @@ export function useArticles(query: string, read: (article: Article) => void): En
       run: () => read(a),
     });
     const ask = () =>
-      connection.request<{ articles: Article[] }>('articles', { query, limit: 30 }).then(
+      connection.request('articles', { query, limit: 30 }).then(
         (ok) => current && setFound({ query, entries: ok.articles.map(entry) }),
         () => {},
       );

@@ -2,7 +2,6 @@ import type { Refusal, Row } from '@parley/client';
 import { loadNamespace, t } from '../i18n';
 import { UNDO_MS } from '../keyboard/commands';
 import { mine, takes } from '../lists/groups';
-import type { ListRow } from '../lists/listTypes';
 import { canReopen, isParked, offline } from '../session/causes';
 import { refusal } from '../session/errorText';
 import type { Live } from '../session/live';
@@ -40,7 +39,7 @@ async function act(
   try {
     const ok = await live.command(cmd, { conv, ...(cmd === 'resolve' ? { after_ms: UNDO_MS } : more) });
     live.store.set({ refused: null });
-    return ok as { resolve_at?: number };
+    return ok;
   } catch (error) {
     if ((error as Refusal).code === 'attributes_required') return (void reportRequired(live, row, error), false);
     const { said, again: use } = refusal(error);
@@ -117,7 +116,7 @@ export async function pickRow(live: Live, row: Row): Promise<boolean> {
 /** Picks the ticket that has waited the longest, and opens it. */
 export async function pickTicket(live: Live): Promise<void> {
   try {
-    const { rows } = await live.connection.request<{ rows: ListRow[] }>('list', {
+    const { rows } = await live.connection.request('list', {
       kind: 'ticket',
       status: 'new',
       sort: 'unanswered',

@@ -1,4 +1,4 @@
-import type { Named, Row } from '@parley/client';
+import type { Named } from '@parley/client';
 import { t } from '../i18n';
 import type { ListRow } from '../lists/listTypes';
 import { errorText } from '../session/errorText';
@@ -51,7 +51,7 @@ async function unsent(live: Live, { inbox, queues }: Scope, after?: string) {
     rows,
     more,
     partial = false,
-  } = await live.connection.request<{ rows: UnsentRow[]; more: boolean; partial?: boolean }>('list', {
+  } = await live.connection.request('list', {
     unsent: true,
     inbox,
     column: 'started',
@@ -67,10 +67,7 @@ async function unsent(live: Live, { inbox, queues }: Scope, after?: string) {
 
 /** Loads the state. If a part of the cluster does not answer, the entries of `before` that are missing stay. */
 export async function mailState(live: Live, scope: Scope, before?: MailState | null): Promise<MailState> {
-  const [list, boxes] = await Promise.all([
-    unsent(live, scope),
-    live.connection.request<{ mailboxes: Mailbox[]; partial?: boolean }>('mailboxes', {}),
-  ]);
+  const [list, boxes] = await Promise.all([unsent(live, scope), live.connection.request('mailboxes', {})]);
   const rows = list.partial ? united(before?.unsent, list.rows, (r) => r.conv) : list.rows;
   const mailboxes = boxes.partial ? united(before?.mailboxes, boxes.mailboxes, (m) => m.inbox.id) : boxes.mailboxes;
   const within = (inbox: string, queue: string) =>
@@ -92,9 +89,7 @@ async function result(live: Live, convs: readonly string[]) {
   let looks = 0;
   for (const conv of convs) {
     for (;;) {
-      const { mail_next: next, mail_failed_at: failed } = (
-        await live.connection.request<{ row: Row }>('view', { conv })
-      ).row;
+      const { mail_next: next, mail_failed_at: failed } = (await live.connection.request('view', { conv })).row;
       if (failed !== undefined || (next !== undefined && next > live.connection.now() + DUE_MS)) return 'sendNowFailed';
       if (next === undefined) break;
       if (++looks > LOOKS) return 'sendNowUnknown';

@@ -40,7 +40,7 @@ export function useReturning(): number {
   useEffect(() => {
     if (!onBreak) return set(0);
     let gone = false;
-    void live.connection.request<{ rows: ListRow[] }>('list', { status: 'new', sort: 'activity', limit: 200 }).then(
+    void live.connection.request('list', { status: 'new', sort: 'activity', limit: 200 }).then(
       ({ rows }) => gone || set(rows.filter((r) => waitsForAgent(r, self)).length),
       () => {},
     );

@@ -209,7 +209,7 @@ function useOthers(navigate: NavigateFunction): Entry[] {
   const { connection } = useLive();
   const [others, set] = useState<Entry[]>([]);
   useEffect(() => {
-    connection.request<{ rows: ListRow[] }>('list', { limit: 200 }).then(
+    connection.request('list', { limit: 200 }).then(
       ({ rows }) => set(rows.map((r) => ({ ...talk(navigate)(r), group: t('moreConvs') }))),
       () => {},
     );

@@ -8,6 +8,7 @@ const row = (conv: string, at: number, more: Partial<ListRow>): ListRow => ({
   status: 'new',
   route: 'queued',
   contact: 'c',
+  inbox: 'i',
   queue: { id: 'q', name: 'Support' },
   name: conv,
   started_at: at,

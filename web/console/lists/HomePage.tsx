@@ -132,7 +132,7 @@ function useWaits(): All {
     if (!online) return;
     let gone = false;
     const list = (query: ListQuery) =>
-      live.connection.request<{ rows: ListRow[]; more: boolean }>('list', {
+      live.connection.request('list', {
         sort: 'unanswered',
         limit: PAGE,
         ...query,

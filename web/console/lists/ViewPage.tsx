@@ -1,3 +1,4 @@
+import type { BodyOf } from '@parley/client';
 import { type FormEvent, useEffect, useState } from 'react';
 import { Navigate, useNavigate, useParams, useSearchParams } from 'react-router';
 import { leads } from '../conversation/Assignees';
@@ -69,11 +70,11 @@ function ViewSheet({ view, close }: { view: SavedView | undefined; close: () => 
   const [problem, setProblem] = useState('');
   const [busy, setBusy] = useState(false);
   const [asks, setAsks] = useState(false);
-  const run = async (command: string, body: object) => {
+  const run = async <C extends 'put_view' | 'delete_view'>(command: C, body: BodyOf<C>) => {
     setBusy(true);
     setProblem('');
     try {
-      const { view: id } = (await live.command(command, { ...body })) as { view?: string };
+      const { view: id }: { view?: string } = await live.command(command, body);
       // The command has done its work, also if the new list does not arrive.
       await readViews(live).catch(() => {});
       close();

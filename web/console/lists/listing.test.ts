@@ -1,3 +1,4 @@
+import type { SendCommand } from '@parley/client';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { AGAIN_MS, Listing } from './listing';
 import type { ListQuery, ListRow } from './listTypes';
@@ -30,7 +31,7 @@ beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
 function open(server: Server, query: ListQuery = {}) {
-  const list = new Listing(server.ask, query, 'me', () => Date.now());
+  const list = new Listing(server.ask as SendCommand, query, 'me', () => Date.now());
   return { list, close: list.watch(() => {}) };
 }
 

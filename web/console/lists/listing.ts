@@ -1,21 +1,8 @@
-import type { Refusal, Row } from '@parley/client';
+import type { AnswerOf, Refusal, SendCommand } from '@parley/client';
 import type { Became, ListQuery, ListRow } from './listTypes';
 import { matchesQuery } from './matchesQuery';
 
-interface Page {
-  rows: ListRow[];
-  /** Undefined from older servers. */
-  counts?: Counts;
-  more: boolean;
-  total: number;
-  partial?: boolean;
-}
-
-export interface Counts {
-  mine: number;
-  unassigned: number;
-  all: number;
-}
+export type Counts = AnswerOf<'list'>['counts'];
 
 export interface Listed {
   counts?: Counts | undefined;
@@ -42,7 +29,7 @@ const AROUND = 15;
 export const AGAIN_MS = 2_000;
 
 /** Sends a command. Errors: Refusal. */
-type Ask = (cmd: 'list' | 'view', body: object) => Promise<unknown>;
+type Ask = SendCommand<'list' | 'view'>;
 
 /**
  * A list of conversations, as far as it was scrolled. The visible part is kept up to date. While it is frozen no row moves,
@@ -154,7 +141,7 @@ export class Listing {
       more,
       counts,
       partial = false,
-    } = (await this.#ask('list', { ...this.#query, limit, ...(after === undefined ? {} : { after }) })) as Page;
+    } = await this.#ask('list', { ...this.#query, limit, ...(after === undefined ? {} : { after }) });
     return { rows, total, more, counts, partial, failed: false };
   }
 
@@ -190,7 +177,7 @@ export class Listing {
   /** The current row of a conversation that is missing in the answer, and whether it has left the list. That is not assumed if its node does not answer. */
   async #become(old: ListRow): Promise<{ row: ListRow; left: boolean }> {
     try {
-      const { row } = (await this.#ask('view', { conv: old.conv })) as { row: Row };
+      const { row } = await this.#ask('view', { conv: old.conv });
       const now: Became = {
         ...row,
         active_at: row.last?.at ?? old.active_at,
@@ -214,7 +201,7 @@ export class Listing {
 export async function everyRow(ask: Ask, query: ListQuery): Promise<ListRow[]> {
   const rows = new Map<string, ListRow>();
   for (let after: string | undefined; ;) {
-    const page = (await ask('list', { ...query, limit: PAGE_MOST, ...(after === undefined ? {} : { after }) })) as Page;
+    const page = await ask('list', { ...query, limit: PAGE_MOST, ...(after === undefined ? {} : { after }) });
     if (page.partial) throw new Error('a part of the list is missing');
     for (const row of page.rows) rows.set(row.conv, row);
     if (!page.more) return [...rows.values()];

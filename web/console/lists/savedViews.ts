@@ -1,10 +1,10 @@
 import type { Live } from '../session/live';
-import type { Saved, SavedView } from '../session/store';
+import type { SavedView } from '../session/store';
 import { OF_LIST } from './buckets';
 
 /** Loads the views and the columns, which the agent may have changed on another device. */
 export async function readViews(live: Pick<Live, 'connection' | 'store'>): Promise<void> {
-  live.store.set({ saved: await live.connection.call<Saved>('views', {}) });
+  live.store.set({ saved: await live.connection.call('views', {}) });
 }
 
 /** Whether a view would look like another one in the side bar. self: the view that is changed, which may keep its name. */
@@ -24,7 +24,7 @@ export function followViews(live: Pick<Live, 'connection' | 'store'>): () => voi
   const look = async () => {
     if (document.hidden) return;
     const before = live.store.state.saved;
-    const saved = await live.connection.call<Saved>('views', {}).catch(() => before);
+    const saved = await live.connection.call('views', {}).catch(() => before);
     // What the agent has changed meanwhile is newer.
     if (live.store.state.saved === before && JSON.stringify(saved) !== JSON.stringify(before))
       live.store.set({ saved });

@@ -1,4 +1,4 @@
-import { Refusal, type Store as Kept } from '@parley/client';
+import { Refusal, type SendCommand, type Store as Kept } from '@parley/client';
 import type { Prefs } from '../session/prefs';
 import { PUSH_OWNER } from './desktop';
 
@@ -8,7 +8,7 @@ export interface Surroundings {
   kept: Kept;
   agent: string;
   prefs: Pick<Prefs, 'push' | 'desktop'>;
-  call: <T>(cmd: string, body: object) => Promise<T>;
+  call: SendCommand;
 }
 
 /**
@@ -27,7 +27,7 @@ export async function subscribe(at: Surroundings): Promise<void> {
     await at.call('unsubscribe_push', {});
     return;
   }
-  const { key } = await at.call<{ key: string }>('push_key', {});
+  const { key } = await at.call('push_key', {});
   const same = at.kept.get(PUSH_OWNER) === at.agent && base64(before?.options.applicationServerKey) === key;
   // With the old address the server might notify this browser for the agent who was signed in before.
   if (before && !same) await before.unsubscribe();

@@ -165,16 +165,14 @@ function useEarlier(contact: string | undefined, conv: string): Earlier | null {
   useEffect(() => {
     if (!contact) return;
     let gone = false;
-    live.connection
-      .request<{ conversations: { conv: string; owner?: { id: string; name: string } }[] }>('card', { contact })
-      .then(
-        ({ conversations }) => {
-          const others = conversations.filter((c) => c.conv !== conv);
-          const owner = others[0]?.owner;
-          if (!gone) set({ count: others.length, last: owner, you: owner?.id === live.session.agent.id });
-        },
-        () => {},
-      );
+    live.connection.request('card', { contact }).then(
+      ({ conversations }) => {
+        const others = conversations.filter((c) => c.conv !== conv);
+        const owner = others[0]?.owner;
+        if (!gone) set({ count: others.length, last: owner, you: owner?.id === live.session.agent.id });
+      },
+      () => {},
+    );
     return () => {
       gone = true;
     };

@@ -1,3 +1,4 @@
+import type { BodyOf } from '@parley/client';
 import { type FormEvent, type ReactNode, useState } from 'react';
 import { save } from '../../kit/save';
 import { LANGUAGES, number } from '../i18n';
@@ -20,7 +21,8 @@ export function ExportSheet({ contact, warning, close }: { contact: string; warn
     setBusy(true);
     setProblem('');
     try {
-      const body = { contact, format, notes: form.has('notes'), language: form.get('language') || undefined };
+      const language = (form.get('language') || undefined) as BodyOf<'export_contact'>['language'];
+      const body = { contact, format, notes: form.has('notes'), language };
       const answer = await post('export_contact', body, { Authorization: live.access.authorization() });
       const name = /filename=([\w.-]+)/.exec(answer.headers.get('Content-Disposition') ?? '')?.[1];
       save(name ?? `${contact}.${format}`, await answer.blob());

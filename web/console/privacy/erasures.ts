@@ -42,7 +42,7 @@ export async function readErasures(
   const erasures: Erasure[] = [];
   let after: string | undefined;
   do {
-    const page = await connection.request<{ erasures: Erasure[]; after?: string }>('erasures', { ...wanted, after });
+    const page = await connection.request('erasures', { ...wanted, after });
     erasures.push(...page.erasures);
     after = page.after;
     if (page.erasures.length > 0) pages--; // the server reads a bounded part of the register, in which a filter may find nothing

@@ -1,3 +1,4 @@
+import type { BodyOf } from '@parley/client';
 import { useEffect, useState } from 'react';
 import { Link } from 'react-router';
 import { clock, moment } from '../format/clock';
@@ -44,7 +45,7 @@ export function DrillDown({ body, title, all, zone, pages, show, whyNot }: Props
   useEffect(() => {
     if (!loading) return undefined;
     let outdated = false;
-    live.connection.request<Report>('report', { ...(JSON.parse(body) as object), after }).then(
+    live.connection.request('report', { ...(JSON.parse(body) as BodyOf<'report'>), after }).then(
       (page) => outdated || setLoaded((before) => [...before, page]),
       (error: unknown) => outdated || setWhy(whyNot(error)),
     );

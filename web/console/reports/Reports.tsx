@@ -1,4 +1,4 @@
-import { Refusal } from '@parley/client';
+import { type BodyOf, Refusal } from '@parley/client';
 import { Fragment, type ReactNode, useEffect, useState } from 'react';
 import { Link, useSearchParams } from 'react-router';
 import { clock } from '../format/clock';
@@ -57,7 +57,7 @@ export function Reports() {
     if (!online || ofAgents) return undefined;
     let outdated = false;
     const show = (next: { report?: Report; whole?: Report; why?: string }) => outdated || setAnswer({ query, ...next });
-    const ask = (of: object) => live.connection.request('report', of) as Promise<unknown> as Promise<Report>;
+    const ask = (of: Query) => live.connection.request('report', of as BodyOf<'report'>);
     const of = JSON.parse(query) as Query;
     Promise.all([ask(of), ask(wholeOf(of))]).then(
       ([report, whole]) => show({ report, whole }),

@@ -1,4 +1,4 @@
-import { Refusal } from '@parley/client';
+import { type BodyOf, Refusal } from '@parley/client';
 import { Fragment, useEffect, useState } from 'react';
 import { clock } from '../format/clock';
 import { csv, saveCsv } from '../format/csv';
@@ -35,8 +35,8 @@ export function StatesOfAgents({
     if (!online) return undefined;
     let outdated = false;
     got(undefined);
-    (live.connection.request('states', JSON.parse(query) as object) as Promise<unknown>).then(
-      (a) => outdated || (setAnswer({ query, states: a as States }), got(a as States)),
+    live.connection.request('states', JSON.parse(query) as BodyOf<'states'>).then(
+      (a) => outdated || (setAnswer({ query, states: a }), got(a)),
       (error: unknown) =>
         outdated ||
         setAnswer({

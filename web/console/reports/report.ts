@@ -1,41 +1,16 @@
+import type { AnswerOf } from '@parley/client';
 import { isDay } from '../format/day';
 import { wallTime } from '../format/snooze';
 
 /** One row of the answer to `report`. */
-export interface ReportRow {
-  from: number;
-  incomplete?: boolean;
-  key?: string;
-  name?: string;
-  count: number;
-  of?: number;
-  mean_ms?: number;
-  median_ms?: number;
-  p90_ms?: number;
-  longest_ms?: number;
-  messages?: Record<Statistic, number>;
-}
+export type ReportRow = Report['rows'][number];
 
 export type Statistic = 'median' | 'mean' | 'p90' | 'longest';
 
-export interface Report {
-  definition: { metric: string; unit: 'count' | 'duration' | 'share' | 'messages'; zone: string };
-  rows: ReportRow[];
-  partial?: boolean;
-  conversations?: Counted[];
-  next?: string;
-}
+export type Report = AnswerOf<'report'>;
 
 /** A conversation behind a figure. */
-export interface Counted {
-  conv: string;
-  number: number;
-  name: string;
-  at: number;
-  took_ms?: number;
-  messages?: number;
-  abandoned?: boolean;
-}
+export type Counted = NonNullable<Report['conversations']>[number];
 
 export const METRICS = [
   'volume',

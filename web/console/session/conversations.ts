@@ -58,7 +58,7 @@ export class Conversations {
     if (this.#asking.has(conv)) return undefined;
     this.#asking.add(conv);
     try {
-      const { row } = await this.#connection.request<{ row: Row }>('view', { conv });
+      const { row } = await this.#connection.request('view', { conv });
       this.row(row);
       return this.#row(conv);
     } finally {
@@ -68,7 +68,7 @@ export class Conversations {
 
   /** Finds a conversation by its number; undefined: there is none that this agent may read. Errors: Refusal. */
   async find(number: number): Promise<Row | undefined> {
-    const { row } = await this.#connection.request<{ row?: Row }>('find', { number });
+    const { row } = await this.#connection.request('find', { number });
     if (row) this.row(row);
     return row;
   }
@@ -194,7 +194,7 @@ export class Conversations {
   #open(conv: string): void {
     if (!this.#connection.online) return;
     this.#connection
-      .request<{ row: Row }>('open', { conv })
+      .request('open', { conv })
       .then(({ row }) => {
         this.row(row);
         // After an interruption the server sends missed events only for the agent's own work.

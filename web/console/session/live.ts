@@ -1,4 +1,7 @@
 import {
+  type AnswerOf,
+  type BodyOf,
+  type CommandName,
   Connection,
   type Env,
   type Event,
@@ -37,7 +40,6 @@ import { AssignmentTracker } from '../offers/assignmentTracker';
 import { ofEvent, ofMe } from '../offers/offerActions';
 import { type OfferAction, type OfferCard, reduceOffers } from '../offers/offerCards';
 import { Subjects } from '../offers/subjects';
-import type { Config } from '../settings/model/config';
 import { newer } from '../shell/version';
 import { clearWithCause, isMine } from './causes';
 import { namesOf, renameCentre, renameRow } from './centre';
@@ -52,7 +54,7 @@ import { Store, type Toast } from './store';
 import { volatile } from './volatile';
 
 /** Commands that may change who has the conversation. */
-const PARTS = new Set(['resolve', 'unassign', 'assign', 'transfer', 'leave', 'set_status']);
+const PARTS = new Set<CommandName>(['resolve', 'unassign', 'assign', 'transfer', 'leave', 'set_status']);
 
 /** How often the page repeats which conversation it shows. */
 const SHOWN_MS = 25_000;
@@ -88,7 +90,7 @@ export class Live {
 
   #notifier: Notifier;
   #given: AssignmentTracker;
-  #watched = new RefCounts<string>();
+  #watched = new RefCounts<BodyOf<'watch'>['view']>();
   #names = new Map<string, string>();
   #caughtUp = 0;
   #wasOnline = false;
@@ -177,8 +179,9 @@ export class Live {
   // The agent's actions; each promise settles with the server's answer.
 
   /** Errors: Refusal; line_refused and line_waits if an earlier message was refused or is still being sent. */
-  async command(cmd: string, body: { conv?: string; [field: string]: unknown }): Promise<unknown> {
-    if (body.conv && PARTS.has(cmd)) await this.#linesFirst(body.conv);
+  async command<C extends CommandName>(cmd: C, body: BodyOf<C>): Promise<AnswerOf<C>> {
+    const { conv } = body as { conv?: string };
+    if (conv && PARTS.has(cmd)) await this.#linesFirst(conv);
     return this.connection.call(cmd, body);
   }
 
@@ -210,7 +213,7 @@ export class Live {
   }
 
   async #read(): Promise<void> {
-    const names = namesOf(await this.connection.call<Config>('config', {}));
+    const names = namesOf(await this.connection.call('config', {}));
     const { centre, former, properties } = this.store.state;
     if (JSON.stringify(names) !== JSON.stringify({ centre, former, properties })) this.store.set(names);
   }
@@ -243,7 +246,7 @@ export class Live {
     if (!this.connection.online) return;
     const self = this.session.agent.id;
     const has = (conv: string) => this.store.state.rows.get(conv)?.owner?.id === self;
-    const { rows } = await this.connection.request<{ rows: Pick<Row, 'conv' | 'status'>[] }>('list', {
+    const { rows } = await this.connection.request('list', {
       owner: self,
       ended: false,
       limit: 200,

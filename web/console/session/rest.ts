@@ -1,16 +1,20 @@
-import { Refusal, type WireError } from '@parley/client';
+import { type AnswerOf, type BodyOf, type CommandName, Refusal, type WireError } from '@parley/client';
 import { ROOT } from '../root';
 
 /** Sends a command that needs no sign-in. Errors: Refusal. */
-export async function ask<T>(command: string, body: object): Promise<T> {
+export async function ask<C extends CommandName>(command: C, body: BodyOf<C>): Promise<AnswerOf<C>> {
   const answer = await post(command, body);
-  const json = (await answer.json().catch(() => null)) as T | null;
+  const json = (await answer.json().catch(() => null)) as AnswerOf<C> | null;
   if (!json) throw new Refusal({ code: `http_${answer.status}`, message: 'Not done' });
   return json;
 }
 
 /** Sends a command over REST to the gateway of this page, and returns the answer if it has succeeded. Errors: Refusal. */
-export async function post(command: string, body: object, headers: Record<string, string> = {}): Promise<Response> {
+export async function post<C extends CommandName>(
+  command: C,
+  body: BodyOf<C>,
+  headers: Record<string, string> = {},
+): Promise<Response> {
   let answer: Response;
   try {
     answer = await fetch(`${ROOT}api/v1/${command}`, {

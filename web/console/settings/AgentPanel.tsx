@@ -98,7 +98,7 @@ function Invite({ agent }: { agent: Agent }) {
     setBusy(true);
     setFault('');
     try {
-      const ok = await live.connection.call<{ link: string }>('issue_link', { agent: agent.id, valid_ms: valid });
+      const ok = await live.connection.call('issue_link', { agent: agent.id, valid_ms: valid });
       setLink(`${address()}/login#link=${ok.link}`);
     } catch (error) {
       setFault(errorText(error));

@@ -44,8 +44,7 @@ export function ArticlesPage() {
   const [found, setFound] = useState<{ query: string; articles: Row[]; more: boolean } | null>(null);
   const [edited, setEdited] = useState<Article | null>(null);
   const [why, setWhy] = useState('');
-  const read = (after?: string) =>
-    live.connection.call<{ articles: Row[]; more: boolean }>('articles', { query, after });
+  const read = (after?: string) => live.connection.call('articles', { query, after });
   const loadFirstPage = useEffectEvent(() => {
     let current = true;
     if (!edited)
@@ -171,18 +170,20 @@ function Editor({ article: opened, done }: { article: Article; done: () => void 
       await live.connection.call('put_article', {
         article: saved.article,
         expect: saved.version,
-        ...Object.fromEntries(FIELDS.map((field) => [field, merged[field] ?? ''])),
+        title: merged.title,
+        text: merged.text,
+        language: merged.language ?? '',
+        inbox: merged.inbox ?? '',
       });
       return true;
     } catch (error) {
       if ((error as Refusal).code !== 'article_changed') throw error;
-      return saveOver(
-        (await live.connection.call<{ articles: [Row] }>('articles', { article: saved.article })).articles[0],
-      );
+      return saveOver((await live.connection.call('articles', { article: saved.article })).articles[0]!);
     }
   };
   const save = () => run(() => saveOver(article));
-  const remove = () => run(() => live.connection.call('delete_article', { article: article.article }).then(() => true));
+  const remove = () =>
+    run(() => live.connection.call('delete_article', { article: article.article! }).then(() => true));
   const changed = mine.length > 0;
   useHold(changed ? s('whenSavedOrDiscarded') : '');
   const ready = !busy && !blank(title) && !blank(text);

@@ -1,3 +1,4 @@
+import type { BodyOf } from '@parley/client';
 import { useEffect, useEffectEvent, useState } from 'react';
 import { Link, useSearchParams } from 'react-router';
 import { moment } from '../format/clock';
@@ -24,7 +25,6 @@ import {
   ENTRY_KINDS,
   fieldName,
   objectOf,
-  type Page as Found,
   valueOf,
   whoDid,
 } from './model/audit';
@@ -51,10 +51,10 @@ export function AuditPage() {
   } | null>(null);
   const read = (after?: string, limit = 50) =>
     live.connection.request('audit', {
-      ...(JSON.parse(query) as object),
+      ...(JSON.parse(query) as BodyOf<'audit'>),
       after,
       limit,
-    }) as Promise<unknown> as Promise<Found>;
+    });
   const known = config !== null;
   const loadFirstPage = useEffectEvent(() => {
     let outdated = false;

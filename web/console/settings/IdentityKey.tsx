@@ -20,12 +20,6 @@ const WHY = {
   claims: 'tokenClaims',
 } as const;
 
-interface Tested {
-  accepted: boolean;
-  why?: keyof typeof WHY;
-  id?: string;
-  name?: string;
-}
 interface Said {
   bad: boolean;
   words: string;
@@ -123,7 +117,7 @@ function TestToken({ inbox }: { inbox: string }) {
   const [said, setSaid] = useState<Said | null>(null);
   const test = async () => {
     try {
-      const { accepted, why, id = '', name } = await live.connection.call<Tested>('test_identity', { inbox, token });
+      const { accepted, why, id = '', name } = await live.connection.call('test_identity', { inbox, token });
       setSaid({
         bad: !accepted,
         words: accepted ? t('tokenAccepted', { who: name ? `${name} (${id})` : id }) : t(WHY[why!] ?? 'tokenClaims'),

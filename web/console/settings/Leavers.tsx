@@ -26,7 +26,7 @@ function LeaverBar({ agent, queue }: Leaver) {
   const [held, setHeld] = useState(0);
   useEffect(() => {
     let here = true;
-    connection.request<{ total: number }>('list', { queue: queue.id, owner: agent.id, status: 'open', limit: 1 }).then(
+    connection.request('list', { queue: queue.id, owner: agent.id, status: 'open', limit: 1 }).then(
       ({ total }) => here && setHeld(total),
       () => {},
     );

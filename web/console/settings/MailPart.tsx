@@ -157,7 +157,7 @@ function Account({ inbox, part, account }: { inbox: string; part: Part; account?
   const check = () =>
     act(async () => {
       setSaid({ bad: false, words: t('mailTesting') });
-      const { findings } = await live.connection.call<{ findings: MailFinding[] }>('test_mail', {
+      const { findings } = await live.connection.call('test_mail', {
         inbox,
         language: document.documentElement.lang,
         ...(part === 'smtp' && { to: to.trim() }),
@@ -368,7 +368,7 @@ function Preview({ inbox }: { inbox: Inbox }) {
   useEffect(() => {
     let late = false;
     const soon = setTimeout(() => {
-      live.connection.call<MailPreview>('preview_mail', { inbox: id, language, text, signature }).then(
+      live.connection.call('preview_mail', { inbox: id, language, text, signature }).then(
         (p) => late || setShown(p),
         () => undefined,
       );

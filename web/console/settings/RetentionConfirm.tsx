@@ -37,12 +37,10 @@ function Period({ inbox, name, days }: Shortened) {
   const [total, setTotal] = useState<number>();
   useEffect(() => {
     const until = Math.max(1, Math.round(live.now() - days * DAY_MS));
-    live.connection
-      .request<{ total: number; partial?: boolean }>('list', { inbox, status: 'closed', until, limit: 1 })
-      .then(
-        (ok) => ok.partial || setTotal(ok.total),
-        () => {},
-      );
+    live.connection.request('list', { inbox, status: 'closed', until, limit: 1 }).then(
+      (ok) => ok.partial || setTotal(ok.total),
+      () => {},
+    );
   }, [live, inbox, days]);
   const period = (
     <b>{new Intl.NumberFormat(tag(), { style: 'unit', unit: 'day', unitDisplay: 'long' }).format(days)}</b>

@@ -3,7 +3,6 @@ import { useLocation } from 'react-router';
 import { nameOf } from '../conversation/rows';
 import { usePrefs } from '../keyboard/KeyListener';
 import { convPath } from '../lists/buckets';
-import type { ListRow } from '../lists/listTypes';
 import { t } from '../lists/locales';
 import { useLive, useLiveState } from '../session/context';
 
@@ -23,11 +22,11 @@ export function BadRatings() {
     if (!on) known.current = null;
     if (!online || !on) return;
     const look = async () => {
-      const { rows } = (await live.connection.request('list', {
+      const { rows } = await live.connection.request('list', {
         score: 'bad',
         rated_since: live.now() - CHANGES_MS,
         limit: 50,
-      })) as { rows: ListRow[] };
+      });
       const news = known.current ? rows.filter((r) => !known.current!.has(r.conv)) : [];
       known.current = new Set([...(known.current ?? []), ...rows.map((r) => r.conv)]);
       const [first] = news;

@@ -1,4 +1,4 @@
-import type { Centre, Presence as State } from '@parley/client';
+import type { BodyOf, Centre } from '@parley/client';
 import { type KeyboardEvent, type ReactNode, useEffect, useEffectEvent, useRef, useState } from 'react';
 import { useNavigate } from 'react-router';
 import { clock } from '../format/clock';
@@ -16,7 +16,7 @@ import { PopItem, PopLine, PopMenu } from '../ui/PopMenu';
 import { Slots } from '../ui/Slots';
 
 export interface Choice {
-  state: State;
+  state: BodyOf<'presence'>['state'];
   reason?: string;
   name: string;
 }

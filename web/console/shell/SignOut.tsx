@@ -15,7 +15,7 @@ export function SignOut({ leave, close }: { leave: (why: string) => void; close:
   const [queues, setQueues] = useState<Config['queues'] | null>(null);
   useEffect(
     () =>
-      void live.connection.request<Config>('config', {}).then(
+      void live.connection.request('config', {}).then(
         (c) => setQueues(c.queues),
         () => setQueues([]),
       ),

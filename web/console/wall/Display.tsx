@@ -35,7 +35,7 @@ export function Display() {
     let gone = false;
     const read = async () => {
       try {
-        const ok = await ask<DisplayOK>('display', { link: linkOf(hash) ?? '', name: team, queues: ids.split(',') });
+        const ok = await ask('display', { link: linkOf(hash) ?? '', name: team, queues: ids.split(',') });
         if (!gone) void (set({ ok, ahead: ok.at - Date.now() }), setProblem(''));
       } catch (error) {
         if (!gone) setProblem((error as { code?: string }).code === 'link_invalid' ? 'ended' : 'lost');

@@ -1,3 +1,4 @@
+import type { AnswerOf, BodyOf } from '@parley/client';
 import { useCallback, useEffect, useState } from 'react';
 import { moment } from '../format/clock';
 import { address } from '../root';
@@ -6,11 +7,7 @@ import { refusal } from '../session/errorText';
 import { Copy } from '../ui/Copy';
 import { t } from './locales';
 
-interface Link {
-  id: string;
-  name?: string;
-  since: number;
-}
+type Link = AnswerOf<'displays'>['displays'][number];
 
 /** Makes and ends links that show a team's figures on a wall display without signing in. */
 export function DisplayLinks({ name, queues }: { name: string; queues: readonly string[] }) {
@@ -18,18 +15,14 @@ export function DisplayLinks({ name, queues }: { name: string; queues: readonly 
   const [links, setLinks] = useState<readonly Link[]>([]);
   const [made, setMade] = useState('');
   const [problem, setProblem] = useState('');
-  const read = useCallback(
-    () => live.command('displays', {}).then((ok) => setLinks((ok as { displays: Link[] }).displays)),
-    [live],
-  );
+  const read = useCallback(() => live.command('displays', {}).then((ok) => setLinks(ok.displays)), [live]);
   useEffect(() => void read().catch(() => {}), [read]);
-  const send = (command: string, body: Record<string, unknown>) => {
+  const send = <C extends 'make_display' | 'end_display'>(command: C, body: BodyOf<C>) => {
     setProblem('');
     setMade('');
     void live
       .command(command, body)
-      .then((ok) => {
-        const { link } = ok as { link?: string };
+      .then(({ link }: { link?: string }) => {
         // The secret is in the fragment, which is never sent to a server.
         if (link)
           setMade(
@@ -93,7 +86,7 @@ export function DisplayLinks({ name, queues }: { name: string; queues: readonly 
         type="button"
         className="btn sm"
         disabled={queues.length === 0}
-        onClick={() => send('make_display', { name, queues })}
+        onClick={() => send('make_display', { name, queues: [...queues] })}
       >
         {t('makeDisplayLink')}
       </button>

@@ -1,7 +1,6 @@
 import { useEffect, useState } from 'react';
 import { Link } from 'react-router';
 import { convPath } from '../lists/buckets';
-import type { ListRow } from '../lists/listTypes';
 import { todayOf } from '../reports/report';
 import { useLive, useLiveState, useNow, useZone } from '../session/context';
 import type { Live } from '../session/live';
@@ -43,7 +42,7 @@ async function load(live: Live, since: number, now: number, team: Team | undefin
   const [day, lately, { rows }] = await Promise.all([
     shareOf(live, 'satisfaction', since, now, team),
     shareOf(live, 'satisfaction', now - LATELY_MS, now, team),
-    live.connection.request('list', { score: 'bad', rated_since: since, limit: 50 }) as Promise<{ rows: ListRow[] }>,
+    live.connection.request('list', { score: 'bad', rated_since: since, limit: 50 }),
   ]);
   return { all: day.all, good: day.within, bad: rows.filter((r) => !team || team.queues.has(r.queue.id)), lately };
 }

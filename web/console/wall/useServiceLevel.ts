@@ -1,5 +1,6 @@
+import type { BodyOf } from '@parley/client';
 import { useEffect, useState } from 'react';
-import { type Metric, type Report, todayOf } from '../reports/report';
+import { todayOf } from '../reports/report';
 import { useLive, useLiveState, useNow, useZone } from '../session/context';
 import type { Live } from '../session/live';
 import { type Answered, answeredOf } from './alerts';
@@ -43,13 +44,13 @@ export function useServiceLevel(team: Team | undefined): ServiceLevel | null {
 /** Counts a share of the queues of a team, or of all that the reader sees. Rejects if a part of the cluster does not answer, because the share would be wrong. */
 export async function shareOf(
   live: Live,
-  metric: Metric,
+  metric: BodyOf<'report'>['metric'],
   since: number,
   now: number,
   team: Team | undefined,
 ): Promise<Answered> {
   // What happened in this moment counts too.
-  const { rows, partial } = await live.connection.request<Report>('report', {
+  const { rows, partial } = await live.connection.request('report', {
     metric,
     by: 'queue',
     since,

@@ -1,4 +1,4 @@
-import type { Connection, Named } from '@parley/client';
+import type { BodyOf, CommandName, Connection, Named } from '@parley/client';
 import { withIds } from '../mentions';
 
 /** Adapts the connection for an Outbox of notes: the same messages, keys and attempts with the command `note`. agents can be mentioned. */
@@ -6,7 +6,7 @@ export function asNotes(connection: Connection, agents: () => readonly Named[]):
   return new Proxy(connection, {
     get(target, name) {
       if (name === 'request') {
-        return (cmd: string, body: { text?: string }, key?: string) => {
+        return (cmd: CommandName, body: BodyOf<'note'>, key?: string) => {
           const sent = body.text === undefined ? body : { ...body, text: withIds(body.text, agents()) };
           return target.request(cmd === 'send' ? 'note' : cmd, sent, key);
         };

@@ -1,4 +1,4 @@
-import type { EventOf, Row } from '@parley/client';
+import type { BodyOf, EventOf, Row } from '@parley/client';
 import { type KeyboardEvent, useEffect, useEffectEvent, useId, useRef, useState } from 'react';
 import { useLocation } from 'react-router';
 import { day } from '../../format/clock';
@@ -82,7 +82,7 @@ function Priority({ row: { conv, priority, status } }: { row: Row }) {
   const id = useId();
   const set = (next: string) =>
     live.connection
-      .call('set_priority', { conv, priority: next })
+      .call('set_priority', { conv, priority: next as BodyOf<'set_priority'>['priority'] })
       .catch((error: unknown) => live.toast(`${t('priorityNotChanged')}. ${errorText(error)}`, { bad: true }));
   return (
     <>

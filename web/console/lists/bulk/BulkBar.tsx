@@ -55,7 +55,7 @@ export function BulkBar({ rows, clear }: { rows: Row[]; clear: () => void }) {
     });
     clear();
   };
-  const plain = (cmd: string) => (row: Row) => live.command(cmd, { conv: row.conv });
+  const plain = (cmd: 'reopen') => (row: Row) => live.command(cmd, { conv: row.conv });
   const resolve = () =>
     void run(held, toldResolved, (row) => live.command('resolve', { ...asRead(row), after_ms: UNDO_MS }), {
       undo: [toldReopened, plain('reopen')],

@@ -1,4 +1,4 @@
-import { ended, type Named, type Refusal } from '@parley/client';
+import { type CommandName, ended, type Named, type Refusal } from '@parley/client';
 import { Suspense, useState } from 'react';
 import { AgentList, leads } from '../../conversation/Assignees';
 import { assignRefusal } from '../../conversation/assignRefusal';
@@ -64,7 +64,7 @@ export function ListActions({
   // The conversations for which the command is refused stay selected, so that something else can be done with them.
   const run = async (
     told: (n: number) => string,
-    cmd: string,
+    cmd: CommandName,
     more: object = {},
     of = rows,
     say: (error: unknown, row: ListRow) => string = errorText,

@@ -1,4 +1,4 @@
-import type { Hit, SearchOK } from '@parley/client';
+import type { BodyOf, Hit, SearchOK } from '@parley/client';
 
 export interface Found extends Partial<Omit<SearchOK, 'hits'>> {
   /** Null until the first answer. */
@@ -8,7 +8,7 @@ export interface Found extends Partial<Omit<SearchOK, 'hits'>> {
 }
 
 /** Sends a command. Errors: Refusal. */
-type Ask = (cmd: 'search', body: object) => Promise<SearchOK>;
+type Ask = (cmd: 'search', body: BodyOf<'search'>) => Promise<SearchOK>;
 
 /** The conversations that contain a text, as far as they were loaded. */
 export class Search {

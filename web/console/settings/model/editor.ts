@@ -1,4 +1,4 @@
-import { Refusal } from '@parley/client';
+import { type BodyOf, Refusal, type SendCommand } from '@parley/client';
 import { errorText } from '../../session/errorText';
 import { t } from '../locales';
 import {
@@ -23,7 +23,7 @@ const AGAIN = 4;
 /** The part of the connection that the settings use. */
 export interface EditorConnection {
   /** Sends one command with one key, which is repeated after a reconnect. Errors: Refusal. */
-  call<T>(cmd: string, body: object): Promise<T>;
+  call: SendCommand;
   /** Returns a new UUIDv7. */
   key(): string;
   /** The agent who changes the settings. */
@@ -83,7 +83,7 @@ export class SettingsEditor {
   /** Reads the configuration again and keeps the unsaved changes. Returns whether it succeeded. */
   async load(): Promise<boolean> {
     try {
-      const config = await this.#asker.call<Config>('config', {});
+      const config = await this.#asker.call('config', {});
       this.#take(config);
       return true;
     } catch (error) {
@@ -185,7 +185,7 @@ export class SettingsEditor {
       // Fields that the server refused are sent again, because another change may have resolved the conflict.
       const { edits } = this.#state;
       if (edits.faults(this.#config).some(({ key, name }) => !edits.edit(key, name)?.refused)) return 'faults';
-      this.#take(await this.#asker.call<Config>('config', {}));
+      this.#take(await this.#asker.call('config', {}));
       if (this.#state.clashes.length > 0) {
         this.#set({ theirs: this.#config.version });
         return 'clash';
@@ -240,9 +240,11 @@ export class SettingsEditor {
 
   /** Writes an object and returns the version of the configuration with it. */
   async #write(key: Key, value: Thing): Promise<number> {
-    const put = async (cmd: string, body: object) => (await this.#asker.call<{ version: number }>(cmd, body)).version;
-    if (!this.#asker.supervisor || kindOf(key) !== 'agent')
-      return put(`put_${kindOf(key)}`, { ...value, expect: this.#config.version });
+    const put = async (cmd: `put_${Kind | 'member'}`, body: BodyOf<typeof cmd>) =>
+      (await this.#asker.call(cmd, body)).version;
+    const kind = kindOf(key);
+    if (!this.#asker.supervisor || kind !== 'agent')
+      return put(`put_${kind}`, { ...value, expect: this.#config.version } as BodyOf<`put_${Kind}`>);
     let { version } = this.#config;
     for (const { queue, rank } of moves(thing(this.#config, key) ?? {}, value)) {
       version = await put('put_member', { queue, agent: idOf(key), ...(rank === null ? { gone: true } : { rank }) });
@@ -255,7 +257,7 @@ export class SettingsEditor {
    * the changes here.
    */
   async #behind(key: Key, again: number): Promise<Saved> {
-    this.#take(await this.#asker.call<Config>('config', {}));
+    this.#take(await this.#asker.call('config', {}));
     if (this.#state.clashes.length === 0) return this.#put(key, again);
     this.#set({ theirs: this.#config.version });
     return 'clash';
