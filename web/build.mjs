@@ -14,8 +14,9 @@ const dist = process.env.PARLEY_DIST ?? join(here, 'dist');
 const only = process.argv.slice(2);
 
 /**
- * The oldest browsers that package.json names, in the bundler's words. Styles are lowered to them. Scripts need not be: ES2022 is what they
- * have, but for static blocks in classes, which loader/budget.test.ts keeps out. The bundler would turn private fields into maps for Safari.
+ * The oldest browsers that package.json names, in the bundler's words. Styles are lowered to them. Scripts need not be:
+ * ES2022 is what they have, but for static blocks in classes, which loader/budget.test.ts keeps out. The bundler would
+ * turn private fields into maps for Safari.
  */
 const { browserslist } = JSON.parse(readFileSync(join(here, 'package.json'), 'utf8'));
 const oldest = (part) => browserslist[part].map((browser) => browser.replace(' ', ''));
@@ -125,8 +126,8 @@ const steps = {
   console: async () => {
     await page('console', {
       runtime: 'react',
-      // What every page needs is one script: the bundler would cut from it what later parts need too, and small scripts are
-      // packed worse. The texts are asked for by a smaller one, which does not wait for it.
+      // What every page needs is one script: the bundler would cut from it what later parts need too, and small scripts
+      // are packed worse. The texts are asked for by a smaller one, which does not wait for it.
       groups: [
         // The parser of calendars and the names of emoji are loaded when they are needed.
         { name: 'vendor', test: /node_modules\/(?!ical\.js\/|emojibase-data\/)/ },

@@ -4,8 +4,9 @@ import { readFileSync } from 'node:fs';
 const tinted = (char, tone) => char.replace(/(\p{Emoji_Modifier_Base})\ufe0f?/gu, `$1${tone}`);
 
 /**
- * Reduces the data of a language to one text of 100 KB, a line for each emoji: the character, a tab, and its names with bars between them. An asterisk
- * before the tab marks those that have colours of the skin. Without this the pages would carry 600 KB for each language.
+ * Reduces the data of a language to one text of 100 KB, a line for each emoji: the character, a tab, and its names with
+ * bars between them. An asterisk before the tab marks those that have colours of the skin. Without this the pages would
+ * carry 600 KB for each language.
  */
 export const emojiData = {
   name: 'emoji-data',

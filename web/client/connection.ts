@@ -12,7 +12,10 @@ export const PROTOCOL = 'parley.v1';
 const CLOSING = 2;
 /** If an answer takes longer than this, the connection counts as dead. */
 export const ANSWER_MS = 15_000;
-/** How long a connection may be silent before the client sends a ping, until hello sets another time; and how long the answer may take. */
+/**
+ * How long a connection may be silent before the client sends a ping, until hello sets another time; and how long the
+ * answer may take.
+ */
 const QUIET_MS = 15_000;
 const LIFE_MS = 10_000;
 /** The same while the page is visible, or after its network has changed. */
@@ -21,7 +24,9 @@ const LOOK_MS = 5_000;
 const DOUBT_MS = 2_000;
 /** How long `call` repeats a command with one key. */
 export const PATIENCE_MS = 20_000;
-/** If the server reports this many invalid frames in a row, the fault is in this client and reconnecting does not help. */
+/**
+ * If the server reports this many invalid frames in a row, the fault is in this client and reconnecting does not help.
+ */
 const BROKEN_LIMIT = 3;
 
 export type State =
@@ -29,9 +34,9 @@ export type State =
   | { kind: 'connecting'; since: number; why?: WireError }
   | { kind: 'online' }
   /**
-   * Not connected since `since`; the next attempt is at retryAt (this device's clock). why: the reason that the server gave,
-   * if any. Browsers do not show the reason if the handshake itself is refused. It is kept during the next attempt, so that
-   * it does not flicker.
+   * Not connected since `since`; the next attempt is at retryAt (this device's clock). why: the reason that the server
+   * gave, if any. Browsers do not show the reason if the handshake itself is refused. It is kept during the next
+   * attempt, so that it does not flicker.
    */
   | { kind: 'waiting'; since: number; retryAt: number; why?: WireError }
   /** There will be no further attempt. code `sign_in_again` requires a new token. */
@@ -143,8 +148,8 @@ export class Connection extends Emitter<Heard> {
   }
 
   /**
-   * Sends one command over the current connection and waits for its answer. Errors: Refusal. After the codes no_connection,
-   * disconnected and no_answer the outcome is unknown, and the same key may be sent again.
+   * Sends one command over the current connection and waits for its answer. Errors: Refusal. After the codes
+   * no_connection, disconnected and no_answer the outcome is unknown, and the same key may be sent again.
    */
   request<C extends CommandName>(cmd: C, body: BodyOf<C>, key?: string): Promise<AnswerOf<C>> {
     if (!this.online) return Promise.reject(refused(OFFLINE, 'No connection'));
@@ -152,8 +157,8 @@ export class Connection extends Emitter<Heard> {
   }
 
   /**
-   * Sends a command until it is answered or patience (ms) has passed, across reconnects and "busy", always with the same
-   * key. Errors: Refusal.
+   * Sends a command until it is answered or patience (ms) has passed, across reconnects and "busy", always with the
+   * same key. Errors: Refusal.
    */
   async call<C extends CommandName>(
     cmd: C,
@@ -232,7 +237,8 @@ export class Connection extends Emitter<Heard> {
     try {
       socket = this.env.open(this.#addresses[0]!, PROTOCOL);
     } catch {
-      // Some browsers throw an exception if the page's policy forbids the address, such as that of a gateway that joined later.
+      // Some browsers throw an exception if the page's policy forbids the address, such as that of a gateway that
+      // joined later.
       return this.#lost(SILENT, 'not allowed');
     }
     this.#socket = socket;
@@ -312,7 +318,10 @@ export class Connection extends Emitter<Heard> {
     this.emit('push', push);
   }
 
-  /** Stores the addresses of other gateways and keeps the configured one. A client that connected with TLS uses only addresses with TLS. */
+  /**
+   * Stores the addresses of other gateways and keeps the configured one. A client that connected with TLS uses only
+   * addresses with TLS.
+   */
   #others(gateways: string[]): void {
     const [here, { url }] = [this.#addresses[0]!, this.#options];
     const open = url.startsWith('wss:') ? gateways.filter((g) => g.startsWith('wss:')) : gateways;
@@ -328,7 +337,8 @@ export class Connection extends Emitter<Heard> {
     if (what === 'stop') return this.#halt({ code: 'not_allowed', message: reason });
     if (this.#broken >= BROKEN_LIMIT) return this.#halt({ code: 'broken_frames', message: reason });
     this.#lostAt ||= this.env.now();
-    // If a node failed, is stopping or does not answer, the next one is tried. After a mere interruption the same one is tried once more.
+    // If a node failed, is stopping or does not answer, the next one is tried. After a mere interruption the same one
+    // is tried once more.
     if (this.#tries > 0 || this.#byeMs > 0 || code === SILENT) this.#addresses.push(this.#addresses.shift()!);
     let delay = backoff(this.env, this.#tries++, this.#reached);
     if (code === 4429) delay = Math.max(delay, LONGEST_MS / 6);

@@ -10,8 +10,8 @@ export interface FileAccess {
 }
 
 /**
- * Uploads a file to a conversation. It is visible once a message contains it, and otherwise expires after an hour. progress
- * gets the uploaded share, from 0 to 1, if the platform reports it. Errors: Refusal.
+ * Uploads a file to a conversation. It is visible once a message contains it, and otherwise expires after an hour.
+ * progress gets the uploaded share, from 0 to 1, if the platform reports it. Errors: Refusal.
  */
 export async function upload(
   access: FileAccess,

@@ -1,4 +1,7 @@
-/** @parley/client: protocol v1 for browsers and Node, independent of a page. Widget and console use it; see ../DESIGN.md. */
+/**
+ * @parley/client: protocol v1 for browsers and Node, independent of a page. Widget and console use it; see
+ * ../DESIGN.md.
+ */
 export { backoff } from './backoff';
 export { ANSWER_MS, Connection, type Options, PROTOCOL, type State } from './connection';
 export { Emitter } from './emitter';

@@ -1,8 +1,9 @@
 import type { Env } from './env';
 
 /**
- * Creates a UUIDv7 (RFC 9562, section 5.7): 48 bits of unix milliseconds, then random bits. at is the server's time, because
- * the server refuses keys that differ much from its clock, and the clock of a customer's device may be off by years.
+ * Creates a UUIDv7 (RFC 9562, section 5.7): 48 bits of unix milliseconds, then random bits. at is the server's time,
+ * because the server refuses keys that differ much from its clock, and the clock of a customer's device may be off by
+ * years.
  */
 export function makeKey(env: Env, at: number): string {
   const b = new Uint8Array(16);

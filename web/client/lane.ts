@@ -10,9 +10,9 @@ export const PEEK_MS = 250;
 export const MARKS_MS = 200;
 
 /**
- * Sends what may be lost: typing, the text being written, and how far messages were received and read. Only the newest value
- * counts, and nothing is queued without a connection. Marks are sent again after a reconnect, because the server may have
- * lost them.
+ * Sends what may be lost: typing, the text being written, and how far messages were received and read. Only the newest
+ * value counts, and nothing is queued without a connection. Marks are sent again after a reconnect, because the server
+ * may have lost them.
  */
 export class Lane {
   #connection: Connection;
@@ -37,7 +37,8 @@ export class Lane {
   typed(conv: string, text: string, peek: boolean, note = false): void {
     if (text === '') return this.quiet();
     const { env } = this.#connection;
-    // The conversation has changed, or a note was started instead of an answer: the receivers are informed that typing has ended.
+    // The conversation has changed, or a note was started instead of an answer: the receivers are informed that typing
+    // has ended.
     if (this.#typing && (this.#typing.conv !== conv || this.#typing.note !== note)) this.quiet();
     if (this.#typing?.conv !== conv || env.now() - this.#typing.at >= TYPING_MS) {
       this.#typing = { conv, at: env.now(), note };

@@ -53,9 +53,9 @@ interface Heard {
 type Answer = { conv?: string; seq: number; at: number; moved?: { conv: string; number: number } };
 
 /**
- * Messages that the server has not answered yet. They are kept across reloads and repeated as long as they may be accepted,
- * with the pauses that the server requests. One message of a conversation is sent at a time: if two were sent and the first
- * one was refused as busy, their order would change.
+ * Messages that the server has not answered yet. They are kept across reloads and repeated as long as they may be
+ * accepted, with the pauses that the server requests. One message of a conversation is sent at a time: if two were sent
+ * and the first one was refused as busy, their order would change.
  */
 export class Outbox extends Emitter<Heard> {
   #connection: Connection;
@@ -101,8 +101,8 @@ export class Outbox extends Emitter<Heard> {
   }
 
   /**
-   * "Try again": with the same key, so that a message that did arrive is not repeated, or with a new one if the server will
-   * never accept the old one.
+   * "Try again": with the same key, so that a message that did arrive is not repeated, or with a new one if the server
+   * will never accept the old one.
    */
   retry(key: string): void {
     const item = this.#items.find((i) => i.key === key && i.state === 'failed');
@@ -116,7 +116,10 @@ export class Outbox extends Emitter<Heard> {
     this.#run();
   }
 
-  /** Sends a message that was refused because of its actions again without them. That is another command, so it gets a new key. */
+  /**
+   * Sends a message that was refused because of its actions again without them. That is another command, so it gets a
+   * new key.
+   */
   retryWithoutActions(key: string): void {
     const item = this.#items.find((i) => i.key === key && i.state === 'failed');
     if (!item) return;
@@ -205,7 +208,8 @@ export class Outbox extends Emitter<Heard> {
       return this.#connection.online ? Math.max(refusal.retryAfter, 500) : 0;
     }
     if (refusal.code === 'key_in_future') {
-      // The key was made before hello returned the server's time and was refused only for that, so the command was never executed.
+      // The key was made before hello returned the server's time and was refused only for that, so the command was
+      // never executed.
       this.#remove(item.key);
       this.post(item.conv, draftOf(item));
       return 0;
@@ -250,7 +254,8 @@ function load(store: Store, prefix: string): Item[] {
     try {
       const item = JSON.parse(store.get(name) ?? '') as Item;
       if (typeof item.key !== 'string' || typeof item.text !== 'string') throw new Error('not a line');
-      // It is unknown whether messages in flight arrived when the page was closed, so they are sent again with the same key.
+      // It is unknown whether messages in flight arrived when the page was closed, so they are sent again with the same
+      // key.
       items.push({ ...item, state: item.state === 'failed' ? 'failed' : 'waiting' });
     } catch {
       store.remove(name);

@@ -23,8 +23,8 @@ const LAST_AGAIN_MS = 30_000;
 export type Fill = (conv: string, after: number) => Promise<HistoryOK>;
 
 /**
- * Delivers each event of a conversation once and in order, without a gap. After a reconnect an event may arrive twice, by
- * resume and live, and events may be missing if the server dropped a full buffer.
+ * Delivers each event of a conversation once and in order, without a gap. After a reconnect an event may arrive twice,
+ * by resume and live, and events may be missing if the server dropped a full buffer.
  */
 export class Streams {
   #streams = new Map<string, Stream>();
@@ -100,13 +100,17 @@ export class Streams {
     if (s.ahead.size > 0 || s.newest > s.cursor) void this.#close(conv, s);
   }
 
-  /** Fills the gap with history. After an attempt that brought nothing it tries again: a quiet conversation has no next event. */
+  /**
+   * Fills the gap with history. After an attempt that brought nothing it tries again: a quiet conversation has no next
+   * event.
+   */
   async #close(conv: string, s: Stream): Promise<void> {
     if (s.filling) return;
     s.filling = true;
     s.cancel();
     const { events } = await this.#fill(conv, s.cursor).catch(() => ({ events: [] }));
-    // Only what is missing: history does not say which fields an event changed, and later events are still to come live.
+    // Only what is missing: history does not say which fields an event changed, and later events are still to come
+    // live.
     const end = Math.max(s.newest, ...s.ahead.keys());
     for (const event of events)
       if (event.seq > s.cursor && event.seq <= end && !s.ahead.has(event.seq)) s.ahead.set(event.seq, event);

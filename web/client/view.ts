@@ -1,8 +1,8 @@
 import type { Conv, Event, FileRef, Row } from './wire';
 
 /**
- * Applies one event to a view of its conversation. An event that the view already includes has no effect. The server sends
- * the changed fields in `set`. Events that it reads from the log have none, and the whole view follows them.
+ * Applies one event to a view of its conversation. An event that the view already includes has no effect. The server
+ * sends the changed fields in `set`. Events that it reads from the log have none, and the whole view follows them.
  */
 export function take<V extends Row | Conv>(view: V, event: Event): V {
   if (event.seq <= view.seq) return view;

@@ -6,7 +6,9 @@ import type { components, operations } from './gen/api';
 
 type Server = components['schemas'];
 
-/** What a client does about an error: correct the request, send it again with the same key, sign in again, or give up. */
+/**
+ * What a client does about an error: correct the request, send it again with the same key, sign in again, or give up.
+ */
 export type Do = 'fix' | 'retry' | 'sign_in' | 'stop';
 
 export type Named = Server['Named'];
@@ -59,8 +61,8 @@ export type Score = NonNullable<Row['score']>;
 export type Role = Server['Self']['role'];
 
 /**
- * One numbered event of a conversation, distinguished by `ev`. Unknown kinds stay in the stream. set: the changed fields of
- * the receiver's view (Row or Conv); null removes one. by: the person who caused it, only for agents.
+ * One numbered event of a conversation, distinguished by `ev`. Unknown kinds stay in the stream. set: the changed
+ * fields of the receiver's view (Row or Conv); null removes one. by: the person who caused it, only for agents.
  */
 export type Event = Server['Event'];
 

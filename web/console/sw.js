@@ -1,14 +1,17 @@
 import { unmarked } from '../kit/markup';
 
-// Only for notifications: their buttons need a worker, and while no page is open nobody else is there. It fetches nothing
-// and keeps nothing, so it can never serve an old console.
+// Only for notifications: their buttons need a worker, and while no page is open nobody else is there. It fetches
+// nothing and keeps nothing, so it can never serve an old console.
 self.addEventListener('install', () => self.skipWaiting());
 self.addEventListener('activate', (event) => event.waitUntil(self.clients.claim()));
 
 /** Path of the gateway on its host: `/`, or `/support/` behind a proxy. */
 const ROOT = new URL('..', self.location.href).pathname;
 
-/** Words of the console in its language; its pages write them into this script's address (console/notifications/desktop.ts). None: English. */
+/**
+ * Words of the console in its language; its pages write them into this script's address
+ * (console/notifications/desktop.ts). None: English.
+ */
 const WORDS = Object.fromEntries(new URL(self.location.href).searchParams);
 
 /** The open pages of the console. */
@@ -20,8 +23,9 @@ async function consoles() {
   );
 }
 
-// What the server sends (gateway/webpush/notification.go). A hidden page gives it the same tag, so that it stands there once. A page in
-// front has told it already; shown it is all the same, and taken away: Safari takes the permission from who shows nothing.
+// What the server sends (gateway/webpush/notification.go). A hidden page gives it the same tag, so that it stands there
+// once. A page in front has told it already; shown it is all the same, and taken away: Safari takes the permission from
+// who shows nothing.
 self.addEventListener('push', (event) => event.waitUntil(inTurn(() => told(event.data.json()))));
 
 // One after the other: Chromium loses a notification that is being shown while another call reads the list.
@@ -58,8 +62,8 @@ async function told({ tag, url, accept, lasts, ...said }) {
     requireInteraction: accept !== undefined,
   });
   await closeOver();
-  // Not awaited: the browser delivers the next push when this one's event has ended. If the worker is stopped before the
-  // time is over, the next push closes the notification.
+  // Not awaited: the browser delivers the next push when this one's event has ended. If the worker is stopped before
+  // the time is over, the next push closes the notification.
   if (lasts && !silent) setTimeout(() => inTurn(closeOver), lasts);
 }
 

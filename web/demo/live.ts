@@ -22,7 +22,10 @@ export interface Live {
   tick: (step: Step) => void;
 }
 
-/** The state of the demo: loaded once, and again after the server was unreachable. The changing part is loaded every two seconds. */
+/**
+ * The state of the demo: loaded once, and again after the server was unreachable. The changing part is loaded every two
+ * seconds.
+ */
 export function useDemo(): Live {
   const [state, setState] = useState<State | null>(null);
   const [walked, setWalked] = useState<Walked>({ done: [] });

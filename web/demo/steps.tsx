@@ -79,7 +79,9 @@ export function nameOf({ state }: Live): string {
   return state?.people.find((p) => p.role === 'agent')?.name.split(' ')[0] ?? 'an agent';
 }
 
-/** The flags that the start command needs to find the same centre again. A temporary folder cannot be found otherwise. */
+/**
+ * The flags that the start command needs to find the same centre again. A temporary folder cannot be found otherwise.
+ */
 function Folder({ state }: { state: State }) {
   return state.temporary ? (
     <>

@@ -9,7 +9,9 @@ export type TourName = keyof typeof TOURS;
 export type Step = (typeof TOURS)[TourName][number];
 const STEPS: readonly Step[] = Object.values(TOURS).flat();
 
-/** What this browser remembers of the tour for one data folder. A different process means that the server was restarted. */
+/**
+ * What this browser remembers of the tour for one data folder. A different process means that the server was restarted.
+ */
 export interface Walked {
   done: Step[];
   waited_ms?: number;

@@ -1,4 +1,7 @@
-/** Whether dark text is easier to read on this colour than white. Relative luminance as in WCAG 2; the contrasts are equal at 0.2. */
+/**
+ * Whether dark text is easier to read on this colour than white. Relative luminance as in WCAG 2; the contrasts are
+ * equal at 0.2.
+ */
 export function bright(color: string): boolean {
   const [r, g, b] = [1, 3, 5].map((i) => {
     const c = Number.parseInt(color.slice(i, i + 2), 16) / 255;

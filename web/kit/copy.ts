@@ -1,4 +1,7 @@
-/** Copies a text, or fails if the browser does not allow it. Pages without TLS have no clipboard API, so a selection is copied there. */
+/**
+ * Copies a text, or fails if the browser does not allow it. Pages without TLS have no clipboard API, so a selection is
+ * copied there.
+ */
 export async function copyText(text: string): Promise<void> {
   if (navigator.clipboard) return navigator.clipboard.writeText(text);
   const before = document.activeElement;

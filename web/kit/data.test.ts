@@ -1,5 +1,6 @@
 // @vitest-environment happy-dom
-// Names and messages of people are not for a browser's translator: translation.ts marks what stands in an element for data.
+// Names and messages of people are not for a browser's translator: translation.ts marks what stands in an element for
+// data.
 import { parseSync } from 'vite';
 import { expect, test } from 'vitest';
 import { allowTranslation } from './translation';

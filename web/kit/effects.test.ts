@@ -1,5 +1,5 @@
-// React calls what an effect returns when it cleans up, and replaces the page with an error if that is no function. Browsers have begun to
-// return a promise from their methods for scrolling, while the types of TypeScript say void.
+// React calls what an effect returns when it cleans up, and replaces the page with an error if that is no function.
+// Browsers have begun to return a promise from their methods for scrolling, while the types of TypeScript say void.
 import { parseSync, Visitor } from 'vite';
 import { expect, test } from 'vitest';
 

@@ -9,7 +9,9 @@ export interface Emojis {
   all: readonly Emoji[];
   /** Those that can have a colour of the skin. */
   tinted: ReadonlySet<string>;
-  /** Label of the search field, what it says if nothing is found, and the name of the button for the colour of the skin. */
+  /**
+   * Label of the search field, what it says if nothing is found, and the name of the button for the colour of the skin.
+   */
   find: string;
   none: string;
   skin: string;
@@ -21,7 +23,9 @@ const DATA = import.meta.glob<{ default: string }>('../node_modules/emojibase-da
 const dataOf = (language: Locale): (() => Promise<{ default: string }>) =>
   DATA[`../node_modules/emojibase-data/${language}/compact.json`] ?? dataOf('en');
 
-/** Loads the emoji with their names in a language. The data has no Arabic: there, names of less common ones are English. */
+/**
+ * Loads the emoji with their names in a language. The data has no Arabic: there, names of less common ones are English.
+ */
 export async function loadEmojis(language: Locale): Promise<Emojis> {
   const [{ words }, data] = await Promise.all([FILES[`./locales/emoji/${language}.ts`]!(), dataOf(language)()]);
   const tinted = new Set<string>();

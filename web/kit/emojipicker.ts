@@ -1,7 +1,9 @@
 import { type Emojis, findEmojis, tint, TONES } from './emojilist';
 import './emojipicker.css';
 
-/** Buttons that are added at a time: those on screen at first, and more when somebody scrolls. All at once take 200 ms. */
+/**
+ * Buttons that are added at a time: those on screen at first, and more when somebody scrolls. All at once take 200 ms.
+ */
 const SOME = 64;
 
 /** The chosen colour of the skin. */

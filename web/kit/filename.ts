@@ -1,4 +1,7 @@
-/** The name of a file in two parts: one that may be shortened, and the last letters with the extension, which are always shown. */
+/**
+ * The name of a file in two parts: one that may be shortened, and the last letters with the extension, which are always
+ * shown.
+ */
 export function splitFileName(name: string): [string, string] {
   const chars = [...name];
   const keep = chars.length > 16 ? 10 : 0;

@@ -11,5 +11,8 @@ export function filesOf(events: readonly Event[]): FileRef[] {
   return [...new Map(files.map((file) => [file.hash, file])).values()];
 }
 
-/** Reports whether a file that was uploaded at this time, and is in no message, can still be sent. The server keeps it for an hour. */
+/**
+ * Reports whether a file that was uploaded at this time, and is in no message, can still be sent. The server keeps it
+ * for an hour.
+ */
 export const stillThere = (at: number | undefined): boolean => at !== undefined && Date.now() - at < 50 * 60_000;

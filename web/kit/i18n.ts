@@ -17,7 +17,10 @@ export type Values = Record<string, string | number>;
 /** The reading direction of a language. */
 export const directionOf = (locale: string): 'ltr' | 'rtl' => (locale === 'ar' ? 'rtl' : 'ltr');
 
-/** Fills the {places} of a text. From right to left each value is isolated, so that a Latin name does not move a number beside it. */
+/**
+ * Fills the {places} of a text. From right to left each value is isolated, so that a Latin name does not move a number
+ * beside it.
+ */
 export function fill(text: string, locale: string, values: Values = {}): string {
   const [before, after] = directionOf(locale) === 'rtl' ? ['\u2068', '\u2069'] : ['', ''];
   return text.replace(/\{(\w+)\}/g, (whole, name: string) =>

@@ -1,6 +1,6 @@
 /**
- * Icons on a grid of 24 for a stroke of 1.75. Each constant is the content of an <svg viewBox="0 0 24 24">, so that a bundle
- * contains only the icons that it uses. They use currentColor; the dots of `logo` have the colour --logo-dot.
+ * Icons on a grid of 24 for a stroke of 1.75. Each constant is the content of an <svg viewBox="0 0 24 24">, so that a
+ * bundle contains only the icons that it uses. They use currentColor; the dots of `logo` have the colour --logo-dot.
  */
 export const arrow = '<path d="M5 12h14M13 6l6 6-6 6"/>';
 export const at =

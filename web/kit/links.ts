@@ -4,8 +4,8 @@ export interface Piece {
 }
 
 /**
- * White space, quotes and Chinese and Japanese punctuation end an address. The part before an @ has a maximum length, so
- * that long words take little time.
+ * White space, quotes and Chinese and Japanese punctuation end an address. The part before an @ has a maximum length,
+ * so that long words take little time.
  */
 const ADDRESS =
   /(?:https?:\/\/|\bwww\.)[^\s<>"“”„«»‹›\u3000-\u3002\u3008-\u3011\uff01-\uff0f\uff1a-\uff1f]+|[\w%+-][\w.%+-]{0,63}@[\p{Script=Latin}\d-]{1,63}(?:\.[\p{Script=Latin}\d-]{1,63}){1,8}/giu;

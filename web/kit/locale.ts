@@ -2,8 +2,8 @@
 export type Locale = 'en' | 'de' | 'pl' | 'fr' | 'es' | 'ar';
 
 /**
- * The first requested language that has texts, without its region ("de-AT" is German), or English. The page's language comes
- * before those of the browser.
+ * The first requested language that has texts, without its region ("de-AT" is German), or English. The page's language
+ * comes before those of the browser.
  */
 export function pick(texts: Record<Locale, unknown>, wanted: readonly (string | undefined)[]): Locale {
   return (

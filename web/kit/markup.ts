@@ -11,7 +11,8 @@ const SCHEME = /^(?:https?:\/\/|mailto:|tel:)[+\w]/i;
 const ADDRESS = /[\p{L}\d]\.\p{L}{2}|\/\/|@/u;
 /**
  * What may stand before a mark that opens and after one that closes. Digits and letters may not, nor do the signs of
- * formulas, paths and patterns: 2*3*4, snake_case_name and src/*.ts are plain text. Chinese, Japanese and Korean have no spaces there.
+ * formulas, paths and patterns: 2*3*4, snake_case_name and src/*.ts are plain text. Chinese, Japanese and Korean have
+ * no spaces there.
  */
 const BEFORE = /[\s\p{Ps}\p{Pi}\p{Pf}\p{Pd}"'*_~:¿¡\u3000-\udfff]/u;
 const AFTER = /[\s\p{Pe}\p{Pi}\p{Pf}\p{Pd}"'*_~:.,;!?…\u3000-\udfff]/u;

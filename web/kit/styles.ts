@@ -1,8 +1,8 @@
 const AGAIN_MS = 3_000;
 
 /**
- * Requests each style sheet that fails again after a pause. The bundler requests those of a part only once, also when the part is tried
- * again. Only the event shows a failure: Chromium gives the link an empty sheet.
+ * Requests each style sheet that fails again after a pause. The bundler requests those of a part only once, also when
+ * the part is tried again. Only the event shows a failure: Chromium gives the link an empty sheet.
  */
 export function retryStyles(): void {
   addEventListener(

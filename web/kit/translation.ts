@@ -2,11 +2,12 @@
 const DATA = ':is(bdi, time, [dir=auto]:not(input, textarea)):not([translate])';
 
 /**
- * Allows browsers to translate a page whose texts change, except its data, which is marked as soon as it is in the page.
+ * Allows browsers to translate a page whose texts change, except its data, which is marked as soon as it is in the
+ * page.
  *
- * A translator replaces a text node by its own element. Preact and React continue to write to the old node, and fail when
- * they remove it or insert something before it. So the node is put back beside that element, empty, and the element is
- * removed when the text changes.
+ * A translator replaces a text node by its own element. Preact and React continue to write to the old node, and fail
+ * when they remove it or insert something before it. So the node is put back beside that element, empty, and the
+ * element is removed when the text changes.
  */
 export function allowTranslation(page: Document): void {
   const translated = new WeakMap<Node, { by: Element; text: string }>();

@@ -35,9 +35,9 @@ const FOREIGN = 'setLabel deleteCustomAttribute setConversationCustomAttributes 
 );
 
 /**
- * Creates window.$parley and returns the function that sends events to the page. They are DOM events, so that an exception
- * in one listener does not affect others. Calls that the page queued before this script was loaded (`$parley = $parley ||
- * []`, then `$parley.push(['open'])`) are executed now, in order.
+ * Creates window.$parley and returns the function that sends events to the page. They are DOM events, so that an
+ * exception in one listener does not affect others. Calls that the page queued before this script was loaded (`$parley
+ * = $parley || []`, then `$parley.push(['open'])`) are executed now, in order.
  */
 export function api(verbs: Verbs, base: string): (type: string, data: object) => void {
   const page = window as unknown as { $parley?: unknown };

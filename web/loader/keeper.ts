@@ -12,12 +12,12 @@ const LOOK_MS = 1000;
 const OPENERS = '[data-parley]';
 
 /**
- * Keeps the chat across pages: open as on the previous page, and in the document after a framework has replaced it. Elements of the page
- * with the attribute `data-parley` open the chat. This is a separate module, so that the loader stays small. If the inbox does not allow the
- * site, the gateway returns an empty one.
+ * Keeps the chat across pages: open as on the previous page, and in the document after a framework has replaced it.
+ * Elements of the page with the attribute `data-parley` open the chat. This is a separate module, so that the loader
+ * stays small. If the inbox does not allow the site, the gateway returns an empty one.
  *
- * attach adds the chat to the document and returns its element; show opens it, without taking the focus if quiet. state is chat, wait or
- * message, as it was when the page was loaded; the frame reports when it changes.
+ * attach adds the chat to the document and returns its element; show opens it, without taking the focus if quiet. state
+ * is chat, wait or message, as it was when the page was loaded; the frame reports when it changes.
  */
 export default function keep(attach: () => Element, show: (open: boolean, quiet?: boolean) => void, state = ''): void {
   const chat = attach() as HTMLElement;
@@ -75,8 +75,8 @@ export default function keep(attach: () => Element, show: (open: boolean, quiet?
   let told = '';
 
   /**
-   * Tells the chat which page the visitor looks at while a conversation is open. Frameworks change the address without an event that all
-   * browsers have, and the title a moment later.
+   * Tells the chat which page the visitor looks at while a conversation is open. Frameworks change the address without
+   * an event that all browsers have, and the title a moment later.
    */
   function look(): void {
     const talk = parley().get('chat');

@@ -81,15 +81,16 @@ function load(): void {
   const view = draw(set, () => show(!open), boot);
   view.tint(set.color ?? kept.brand);
   paint();
-  // Answered without a keeper where the inbox does not allow this site: nothing is drawn. A page or a server that does not know it goes without.
+  // Answered without a keeper where the inbox does not allow this site: nothing is drawn. A page or a server that does
+  // not know it goes without.
   import(/* @vite-ignore */ `${base.href}widget-page.js?key=${key}`).then(
     (keeper) => keeper.default?.(attach, show),
     () => attach(),
   );
 
   /**
-   * Adds the chat to the page, also after a framework has replaced the document. The app is then loaded again. brand is the colour of the
-   * inbox, if the server knows one (gateway/launcher.go).
+   * Adds the chat to the page, also after a framework has replaced the document. The app is then loaded again. brand is
+   * the colour of the inbox, if the server knows one (gateway/launcher.go).
    */
   function attach(brand?: string): Element {
     ready = false;

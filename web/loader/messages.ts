@@ -1,10 +1,14 @@
 /** Windows in which the chat uses the full screen. */
 export const PHONE = '(max-width:480px),(max-height:420px)';
 
-/** By this name, the window of popout() finds the frame from which it takes the conversation over (widget/popout.ts). */
+/**
+ * By this name, the window of popout() finds the frame from which it takes the conversation over (widget/popout.ts).
+ */
 export const frameName = (key = ''): string => `parley:${key}`;
 
-/** The messages between loader and frame. They contain nothing that the page does not know, because it can read them. */
+/**
+ * The messages between loader and frame. They contain nothing that the page does not know, because it can read them.
+ */
 export type ToFrame =
   | {
       parley: 'mode';

@@ -1,4 +1,7 @@
-/** What calls of other chat widgets are called here. The loader asks for this file when a page calls something that it does not know. */
+/**
+ * What calls of other chat widgets are called here. The loader asks for this file when a page calls something that it
+ * does not know.
+ */
 const HERE: Record<string, string> = {
   // Chatwoot
   setLabel: 'addLabel',

@@ -1,6 +1,6 @@
 /**
- * The card above the closed launcher with the proactive message for visitors without an open conversation (F13). It is a
- * separate script that contains the message, so that other sites load nothing of it and the loader stays small.
+ * The card above the closed launcher with the proactive message for visitors without an open conversation (F13). It is
+ * a separate script that contains the message, so that other sites load nothing of it and the loader stays small.
  */
 import { bright } from '../kit/contrast';
 import { type Locale, pick } from '../kit/locale';
@@ -81,7 +81,10 @@ function writing(): boolean {
 
 let begun = false;
 
-/** Checks twice a second until the card was shown or is not needed, because pages can change their address without being loaded. */
+/**
+ * Checks twice a second until the card was shown or is not needed, because pages can change their address without being
+ * loaded.
+ */
 export default function greet(said: Said): void {
   const ours = new URL(import.meta.url).origin;
   if (begun || (said.origins?.length && ![...said.origins, ours].includes(location.origin))) return;

@@ -1,6 +1,6 @@
 /**
- * Styles a shadow root. A constructed sheet passes any Content-Security-Policy of the page; Safari before 16.4 has none, and gets a style
- * element, which a policy for styles must allow there.
+ * Styles a shadow root. A constructed sheet passes any Content-Security-Policy of the page; Safari before 16.4 has
+ * none, and gets a style element, which a policy for styles must allow there.
  */
 export function applyStyles(root: ShadowRoot, css: string): void {
   try {

@@ -46,7 +46,10 @@ div:not(.open) iframe{visibility:hidden;opacity:0}
 .phone iframe{inset:0!important;width:100%;height:100dvh;border-radius:0}
 `;
 
-/** Draws the launcher at the end of the page; nothing of the page moves. near: the pointer or the focus comes close, the app may be fetched. */
+/**
+ * Draws the launcher at the end of the page; nothing of the page moves. near: the pointer or the focus comes close, the
+ * app may be fetched.
+ */
 export function draw({ key, position, zIndex, launcher }: Settings, toggle: () => void, near: () => void) {
   const host = document.createElement('div');
   host.id = 'parley';

@@ -1,11 +1,14 @@
 import { type Env, makeSecret, type Store } from '@parley/client';
 
-/** How many tokens are tried before the frame is loaded again, because a page may answer each refusal with another bad one. */
+/**
+ * How many tokens are tried before the frame is loaded again, because a page may answer each refusal with another bad
+ * one.
+ */
 const MOST_REFUSED = 3;
 
 /**
- * Who this browser is to the server: an anonymous visitor with a secret, or a customer as whom the site has signed the browser in
- * with a token. Signing in makes a new secret, because somebody else may know the former one.
+ * Who this browser is to the server: an anonymous visitor with a secret, or a customer as whom the site has signed the
+ * browser in with a token. Signing in makes a new secret, because somebody else may know the former one.
  */
 export class Credentials {
   #store: Store;
@@ -78,7 +81,9 @@ export class Credentials {
   }
 }
 
-/** The site's identifier of the customer in a token; empty if it cannot be read. The server checks the token, not this. */
+/**
+ * The site's identifier of the customer in a token; empty if it cannot be read. The server checks the token, not this.
+ */
 export function subjectOf(token: string): string {
   try {
     return String(

@@ -2,8 +2,9 @@ import type { BodyOf, Connection, Refusal, Store } from '@parley/client';
 import type { Description } from '../loader/messages';
 
 /**
- * Passes attributes and labels of the page, and its address, on to the open conversation. They are kept until there is one, also over a reload. The
- * centre defines which attributes describe a conversation and which the customer; the widget does not know them, so it tries both.
+ * Passes attributes and labels of the page, and its address, on to the open conversation. They are kept until there is
+ * one, also over a reload. The centre defines which attributes describe a conversation and which the customer; the
+ * widget does not know them, so it tries both.
  */
 export class Describer {
   #connection: Connection;

@@ -126,7 +126,8 @@ export function Form({ session }: { session: Session }) {
   const calm = useCalm(ticket);
   // Faults of the other form would mark fields that the visitor has not seen yet.
   useEffect(() => () => setFaults({}), [ticket]);
-  // The two buttons stand at different ends, where the one that was pressed is removed: pressing twice must not lead back.
+  // The two buttons stand at different ends, where the one that was pressed is removed: pressing twice must not lead
+  // back.
   const other = (label: string) => (
     <button class="btn" type="button" onClick={() => session.answerByMail(!ticket)}>
       {label}

@@ -14,7 +14,10 @@ function format(options: Intl.DateTimeFormatOptions): Intl.DateTimeFormat {
   return made;
 }
 
-/** Returns the browser's regional variant of a language, such as "en-GB" for "en", so that times keep the 24-hour format. */
+/**
+ * Returns the browser's regional variant of a language, such as "en-GB" for "en", so that times keep the 24-hour
+ * format.
+ */
 function regional(locale: string): string {
   return navigator.languages.find((l) => l.toLowerCase().split('-')[0] === locale) ?? locale;
 }
@@ -71,7 +74,9 @@ export function bytes(size: number): string {
   return `${number(Math.round((size / 2 ** 20) * 10) / 10)} ${mb}`;
 }
 
-/** Checks an e-mail address for common mistakes; the server decides whether it is valid. Returns '' if there are none. */
+/**
+ * Checks an e-mail address for common mistakes; the server decides whether it is valid. Returns '' if there are none.
+ */
 export function emailFault(email: string): string {
   const at = email.lastIndexOf('@');
   if (at < 1) return t('emailAt');

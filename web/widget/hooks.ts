@@ -10,12 +10,15 @@ export function useChanges(source: Emitter<{ change: null; say: string }>): void
   useLayoutEffect(() => source.on('change', () => again(0)), [source]);
 }
 
-/** Within this time after a press, another one is taken for the second press of a double tap, also of somebody who waits for an effect. */
+/**
+ * Within this time after a press, another one is taken for the second press of a double tap, also of somebody who waits
+ * for an effect.
+ */
 const DOUBLE_TAP_MS = 1000;
 
 /**
- * Returns a style that ignores the pointer for a moment after `what` has changed. A double tap on a button would otherwise press the one
- * that has taken its place, and so undo or confirm what it began.
+ * Returns a style that ignores the pointer for a moment after `what` has changed. A double tap on a button would
+ * otherwise press the one that has taken its place, and so undo or confirm what it began.
  */
 export function useCalm(what: boolean): { pointerEvents: 'none' | 'auto' } {
   const [known, know] = useState(what);

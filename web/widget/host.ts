@@ -17,8 +17,8 @@ export interface Proactive {
 }
 
 /**
- * The page around the frame. Only its loader sends messages to the frame, by postMessage. A hosted page has no loader: the chat fills a
- * window, or a frame that a site has made itself, and is always open.
+ * The page around the frame. Only its loader sends messages to the frame, by postMessage. A hosted page has no loader:
+ * the chat fills a window, or a frame that a site has made itself, and is always open.
  */
 export class Host extends Emitter<{
   mode: Mode;

@@ -6,8 +6,9 @@ import { t } from './i18n';
 import { answerWords } from './wait';
 
 /**
- * Asks a waiting customer who wants to leave a message (F35). It says before that the place in the queue is lost, and asks only for an e-mail
- * address that is not known. No button gets the focus, because a key that is pressed at that moment was meant for the text field.
+ * Asks a waiting customer who wants to leave a message (F35). It says before that the place in the queue is lost, and
+ * asks only for an e-mail address that is not known. No button gets the focus, because a key that is pressed at that
+ * moment was meant for the text field.
  */
 export function Instead({ session, stay }: { session: Session; stay: () => void }) {
   const [lacks, setLacks] = useState(!session.identity.email && !session.signedIn);
@@ -36,7 +37,10 @@ export function Instead({ session, stay }: { session: Session; stay: () => void 
   );
 }
 
-/** Has the customer of a ticket wait for an agent again, who then answers here. It says so if nobody serves the queue any more. */
+/**
+ * Has the customer of a ticket wait for an agent again, who then answers here. It says so if nobody serves the queue
+ * any more.
+ */
 export function Chat({ session }: { session: Session }) {
   const [fault, setFault] = useState('');
   const chat = () =>

@@ -5,8 +5,8 @@ import { useEffect, useState } from 'preact/hooks';
 const AGAIN_MS = 3_000;
 
 /**
- * Returns a component whose code is loaded when it is first shown, so that the chat opens sooner. `before` is shown until
- * then; `early` loads the code ahead of that.
+ * Returns a component whose code is loaded when it is first shown, so that the chat opens sooner. `before` is shown
+ * until then; `early` loads the code ahead of that.
  */
 export function later<P extends object>(load: () => Promise<ComponentType<P>>) {
   let Part: ComponentType<P> | undefined;

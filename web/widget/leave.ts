@@ -3,8 +3,9 @@ import { blank } from '../kit/blank';
 import type { Session } from './session';
 
 /**
- * Makes the waiting conversation a message that is answered later (F35), together with what stands in the text field. If it has ended
- * meanwhile, that text begins a new one; without a text, the form opens with everything that the visitor wrote. Errors: Refusal.
+ * Makes the waiting conversation a message that is answered later (F35), together with what stands in the text field.
+ * If it has ended meanwhile, that text begins a new one; without a text, the form opens with everything that the
+ * visitor wrote. Errors: Refusal.
  */
 export async function leaveMessage(session: Session, email: string): Promise<void> {
   const { conv, thread, identity, inbox } = session;

@@ -9,7 +9,9 @@ export type Progress = 'sending' | 'offline' | 'failed' | 'kept' | 'sent' | 'del
 
 export interface Line {
   kind: 'line';
-  /** The sender's key. It does not change when the server has stored the message, so the bubble stays the same element. */
+  /**
+   * The sender's key. It does not change when the server has stored the message, so the bubble stays the same element.
+   */
   key: string;
   mine: boolean;
   from: Who | null;
@@ -151,8 +153,8 @@ export function lines({ events, echoes, items, conv, online, centre, now }: Give
 }
 
 /**
- * Returns since when an agent who has received the customer's messages has not answered them: since the first of them, or since the agent has the
- * conversation; undefined if there are none.
+ * Returns since when an agent who has received the customer's messages has not answered them: since the first of them,
+ * or since the agent has the conversation; undefined if there are none.
  */
 export function unanswered(shown: readonly (Line | Note | Question)[]): number | undefined {
   let [since, from] = [Infinity, 0];

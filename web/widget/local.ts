@@ -8,9 +8,9 @@ export interface Kept {
 }
 
 /**
- * Returns the localStorage of the frame, or another storage. If the browser blocks storage for frames of other sites, or the storage is
- * full, it returns a store in memory: the chat works, but the visitor is not recognized after a reload, and the form
- * says so.
+ * Returns the localStorage of the frame, or another storage. If the browser blocks storage for frames of other sites,
+ * or the storage is full, it returns a store in memory: the chat works, but the visitor is not recognized after a
+ * reload, and the form says so.
  */
 export function local(storage = () => localStorage): Kept {
   try {

@@ -6,7 +6,10 @@ import { t } from './i18n';
 import { Icon } from './icon';
 import type { Session } from './session';
 
-/** Requests the conversation by e-mail when it is shown (F37), and says what becomes of it. Without a known address it asks for one. */
+/**
+ * Requests the conversation by e-mail when it is shown (F37), and says what becomes of it. Without a known address it
+ * asks for one.
+ */
 export function Mailing({ session, close }: { session: Session; close: () => void }) {
   const [asked, setAsked] = useState({ after: 0, asks: false, fault: '' });
   const { email } = session.identity;

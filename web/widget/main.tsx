@@ -21,8 +21,8 @@ const AGAIN_MS = 5_000;
 retryStyles();
 
 /**
- * Starts the chat. This module must not wait for others at its top level: the preview and others use code of this one, so neither would
- * ever run.
+ * Starts the chat. This module must not wait for others at its top level: the preview and others use code of this one,
+ * so neither would ever run.
  */
 async function start(): Promise<void> {
   const shown = query.get('preview');

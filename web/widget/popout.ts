@@ -4,9 +4,9 @@ import type { Store } from '@parley/client';
 export const TAKE_OVER = 'parley: take over';
 
 /**
- * Gives all that the frame stores for an inbox to the window of popout() that asks for it. That window sends what it stores about
- * read messages, which is handled like a change by another tab of the site. Only windows of our own origin get it, and no
- * frames, because the page around a frame is told about the visitor.
+ * Gives all that the frame stores for an inbox to the window of popout() that asks for it. That window sends what it
+ * stores about read messages, which is handled like a change by another tab of the site. Only windows of our own origin
+ * get it, and no frames, because the page around a frame is told about the visitor.
  */
 export function handOver(self: Window, key: string, store: Store): void {
   self.addEventListener('message', ({ source, origin, data }: MessageEvent) => {

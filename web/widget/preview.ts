@@ -99,8 +99,8 @@ function shut(page: Document) {
 function dress(session: Session, { inbox, greeting }: Look, root: HTMLElement): void {
   if (!session.inbox) return; // hello will contain it
   session.inbox = inbox;
-  // The frame sets the brand colour and never removes it, because outside of the preview it does not change. The default
-  // colour has its own shades for light and dark.
+  // The frame sets the brand colour and never removes it, because outside of the preview it does not change. The
+  // default colour has its own shades for light and dark.
   if (!inbox.brand || inbox.brand === OWN)
     for (const name of ['--b-brand', '--b-brand-ink']) root.style.removeProperty(name);
   const begun = session.thread?.events.find((e) => e.ev === 'started');

@@ -26,7 +26,8 @@ interface Props {
 
 /** Asks the customer to rate the conversation. The answer can be changed for as long as the server accepts it. */
 export function Rating({ session, conv, write, keep, mail }: Props) {
-  // Score and comment are stored like the draft of a message, so that they are kept while the visitor looks at the messages.
+  // Score and comment are stored like the draft of a message, so that they are kept while the visitor looks at the
+  // messages.
   const draft = `rating:${conv.conv}`;
   const chosen = `score:${conv.conv}`;
   const [score, setScore] = useState((session.draft(chosen) || conv.score) as Score | undefined);

@@ -285,7 +285,10 @@ export class Session extends Emitter<{ change: null; say: string }> {
     else this.#store.remove(name);
   }
 
-  /** The files attached in this tab, as JSON. Other tabs do not get them, because they would not learn that a file was sent. */
+  /**
+   * The files attached in this tab, as JSON. Other tabs do not get them, because they would not learn that a file was
+   * sent.
+   */
   files(conv: string | null): string {
     return this.#tab.get(`files:${this.#prefix}${conv}`) ?? '[]';
   }
@@ -437,8 +440,8 @@ export class Session extends Emitter<{ change: null; say: string }> {
   }
 
   /**
-   * Handles refusals of who this is. The page is asked for a token. If it has none, a customer whose sign-in has expired is an anonymous
-   * visitor again, and others see why they cannot write.
+   * Handles refusals of who this is. The page is asked for a token. If it has none, a customer whose sign-in has
+   * expired is an anonymous visitor again, and others see why they cannot write.
    */
   #stopped({ code, details }: WireError): void {
     const { env } = this.connection;
@@ -459,13 +462,17 @@ export class Session extends Emitter<{ change: null; say: string }> {
 
   /** For shared computers: deletes the secret, messages and drafts, and reloads the frame for a new visitor. */
   logout(): void {
-    // Only a new visitor's secret is stored. Reloading here would never end on a page that calls logout at each "ready".
+    // Only a new visitor's secret is stored. Reloading here would never end on a page that calls logout at each
+    // "ready".
     if (this.convs.length === 0 && this.#store.names(this.#prefix).length < 2) return;
     this.#forget();
     this.reload();
   }
 
-  /** Follows other tabs of the same site: reloads when the visitor logs out there, and marks as read what was read there. */
+  /**
+   * Follows other tabs of the same site: reloads when the visitor logs out there, and marks as read what was read
+   * there.
+   */
   follow(self: Window): void {
     self.addEventListener('storage', ({ key, oldValue, newValue }) => {
       if (key === `${this.#prefix}secret` && oldValue !== null && newValue !== oldValue) {
@@ -582,8 +589,8 @@ export class Session extends Emitter<{ change: null; say: string }> {
     this.#lostAt = 0;
     const [only] = this.convs;
     if (this.current !== NEW && !this.convs.some((c) => c.conv === this.current)) this.current = null;
-    // A returning visitor sees the conversation that is still open, or else the list of earlier ones. Another tab may have started it while this
-    // one showed the form without a connection.
+    // A returning visitor sees the conversation that is still open, or else the list of earlier ones. Another tab may
+    // have started it while this one showed the form without a connection.
     if (this.current === null && only && (ended(only) ? first && !this.convs[1] : !before.has(only.conv))) {
       this.current = only.conv;
       if (!first)
@@ -819,8 +826,8 @@ export class Session extends Emitter<{ change: null; say: string }> {
   }
 
   /**
-   * The conversation was deleted or erased. What was being typed goes into the form. Name and address are forgotten, unless the page has
-   * set them.
+   * The conversation was deleted or erased. What was being typed goes into the form. Name and address are forgotten,
+   * unless the page has set them.
    */
   #removeConv(conv: string): void {
     this.connection.streams.forget(conv);
@@ -905,7 +912,10 @@ export class Session extends Emitter<{ change: null; say: string }> {
     this.host.say({ parley: 'event', type, data });
   }
 
-  /** Tells the page whether the chat is reachable, and whether somebody answers. Outages shorter than OUTAGE_MS are not reported. */
+  /**
+   * Tells the page whether the chat is reachable, and whether somebody answers. Outages shorter than OUTAGE_MS are not
+   * reported.
+   */
   #availability(): void {
     const { kind } = this.state;
     const tell = (available: boolean) => {

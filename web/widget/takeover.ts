@@ -6,8 +6,9 @@ import { TAKE_OVER } from './popout';
 const ANSWER_MS = 3000;
 
 /**
- * Returns the storage of the window of popout(), with what the frame has stored. It ends with the window, because logging out on the site
- * cannot empty it. The frame is told what is read here, so that the page does not report it as unread.
+ * Returns the storage of the window of popout(), with what the frame has stored. It ends with the window, because
+ * logging out on the site cannot empty it. The frame is told what is read here, so that the page does not report it as
+ * unread.
  */
 export async function takeOver(self: Window, key: string): Promise<Kept> {
   const kept = local(() => self.sessionStorage);

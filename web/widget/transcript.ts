@@ -3,7 +3,9 @@ import type { Line, Note, Question } from './lines';
 import { stamp } from './format';
 import { t } from './i18n';
 
-/** Returns a conversation as text: one paragraph for each message, with its time and author. Files are listed by name. */
+/**
+ * Returns a conversation as text: one paragraph for each message, with its time and author. Files are listed by name.
+ */
 export function transcript(title: string, shown: readonly (Line | Note | Question)[]): string {
   const out = [title];
   for (const one of shown) {

@@ -44,7 +44,10 @@ export function waitWords(place: Place | null, agent?: string): { title: string;
   return { title: t('looking') };
 }
 
-/** Returns where the answer to a message comes, which is the same before and after it is sent. mail: the inbox sends e-mail. */
+/**
+ * Returns where the answer to a message comes, which is the same before and after it is sent. mail: the inbox sends
+ * e-mail.
+ */
 export function answerWords(mail = false, email = ''): string {
   if (!mail) return t('messageKept');
   return email ? t('answerTo', { email }) : t('answerByMail');
@@ -57,7 +60,10 @@ export function ticketWords(n: number | undefined, answer: string, now: Now): { 
 
 type Now = Omit<Availability, 'topics'> | null;
 
-/** Returns what a visitor should know before the first message; empty if somebody answers at once. mail: the inbox sends e-mail. */
+/**
+ * Returns what a visitor should know before the first message; empty if somebody answers at once. mail: the inbox sends
+ * e-mail.
+ */
 export function availabilityWords(now: Now, mail: boolean): string {
   if (now?.state === 'wait') return t('nobodyFree');
   if (now?.state !== 'message') return '';

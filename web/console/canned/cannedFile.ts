@@ -29,7 +29,9 @@ export function write(all: readonly Canned[], queues: readonly Named[]): string 
   return csv([HEADER, ...all.map((a) => [a.short, a.text, a.scope, queue(a)])]);
 }
 
-/** The responses in a file; undefined: it has no row with the names of the columns. Those without a scope get `other`. */
+/**
+ * The responses in a file; undefined: it has no row with the names of the columns. Those without a scope get `other`.
+ */
 export function read(
   file: ArrayBuffer,
   queues: readonly Named[],

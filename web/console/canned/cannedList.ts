@@ -12,7 +12,10 @@ const PAGE = 200;
 
 const folded = (text: string) => fold(text.trim());
 
-/** Those that match a word: short names first that begin with it, then those that have it, then texts. The order among them stays. */
+/**
+ * Those that match a word: short names first that begin with it, then those that have it, then texts. The order among
+ * them stays.
+ */
 export function matching(all: readonly Canned[], word: string): Canned[] {
   const query = folded(word);
   const rank = ({ short, text }: Canned) => {

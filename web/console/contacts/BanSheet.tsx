@@ -14,7 +14,10 @@ const LENGTHS: readonly [Key, number][] = [
   ['banForever', 0],
 ];
 
-/** Bans the customer of a conversation. Enter in a field does not submit the form, because a ban ends the conversation at once. */
+/**
+ * Bans the customer of a conversation. Enter in a field does not submit the form, because a ban ends the conversation
+ * at once.
+ */
 export function BanSheet({ row, close }: { row: Row; close: () => void }) {
   const live = useLive();
   const [problem, setProblem] = useState('');

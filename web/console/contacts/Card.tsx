@@ -377,7 +377,10 @@ export function Mail({ address }: { address: string }) {
   );
 }
 
-/** What the customer's newest conversations have in common, and the pages on which they began unless the visited ones are shown. */
+/**
+ * What the customer's newest conversations have in common, and the pages on which they began unless the visited ones
+ * are shown.
+ */
 export function Often({ rows, visits }: { rows: readonly Row[]; visits?: boolean }) {
   const topics = most(rows.flatMap((r) => r.topic ?? []));
   const labels = most(rows.flatMap((r) => r.labels ?? []));
@@ -458,7 +461,10 @@ export function Page({ page, title }: { page: string; title?: string }) {
 /** How often supervisors read the row of a listed conversation that has not ended. */
 const PAST_MS = 3_000;
 
-/** One of the customer's conversations in two lines: its subject and its outcome. One that has not ended stays up to date. */
+/**
+ * One of the customer's conversations in two lines: its subject and its outcome. One that has not ended stays up to
+ * date.
+ */
 export function Past({ row: read, open }: { row: Row; open: (conv: string) => void }) {
   const live = useLive();
   const followed = useLiveState((s) => s.rows.get(read.conv));

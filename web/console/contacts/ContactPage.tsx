@@ -125,7 +125,10 @@ export function ContactPage() {
   );
 }
 
-/** The deleted conversations of a customer who has no card. forget drops them after an erasure, which the list learns only later. */
+/**
+ * The deleted conversations of a customer who has no card. forget drops them after an erasure, which the list learns
+ * only later.
+ */
 function useDeleted(contact: string, wanted: boolean) {
   const live = useLive();
   const [found, setFound] = useState<{ contact: string; rows: ListRow[] }>();

@@ -16,7 +16,10 @@ export { BansPage } from './BansPage';
 /** A search waits until nobody has typed for this long. */
 const PAUSE_MS = 250;
 
-/** The customers whose conversations this agent may read, the most recent first. For supervisors those of deleted conversations follow. */
+/**
+ * The customers whose conversations this agent may read, the most recent first. For supervisors those of deleted
+ * conversations follow.
+ */
 export function ContactsPage() {
   const live = useLive();
   const [query, setQuery] = useState('');
@@ -126,8 +129,8 @@ function Customer({ of: c }: { of: Pick<ListRow, 'contact' | 'name' | 'email' | 
 }
 
 /**
- * Changes the name and the e-mail address of a customer. An empty field stays as it was. Only changed fields are sent, because a colleague
- * may have changed the others in the meantime.
+ * Changes the name and the e-mail address of a customer. An empty field stays as it was. Only changed fields are sent,
+ * because a colleague may have changed the others in the meantime.
  */
 export function EditSheet({
   contact,

@@ -21,7 +21,10 @@ interface Props {
   done: () => void;
 }
 
-/** Conversations of records that are probably the same customer. The dialog begins with the only record, or with a choice. */
+/**
+ * Conversations of records that are probably the same customer. The dialog begins with the only record, or with a
+ * choice.
+ */
 interface Among {
   among?: readonly Row[];
 }

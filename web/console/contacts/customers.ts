@@ -30,7 +30,10 @@ export async function findDeleted(
   return (await live.command('list', { ...filter, deleted: true, limit: 200 })).rows;
 }
 
-/** The customers of conversations, each once, whose name or e-mail address has the words of a query. A list also finds them in messages. */
+/**
+ * The customers of conversations, each once, whose name or e-mail address has the words of a query. A list also finds
+ * them in messages.
+ */
 export function customersOf(rows: readonly ListRow[], query: string): ListRow[] {
   const words = fold(query).split(/\s+/);
   const named = rows.filter((r) => words.every((word) => fold(`${r.name} ${r.email ?? ''}`).includes(word)));

@@ -17,7 +17,10 @@ const PAUSE_MS = 200;
 
 const NONE: Entry[] = [];
 
-/** Returns entries of the palette for the articles that contain the typed words. The server does not rank them, so it is asked for more than are shown. */
+/**
+ * Returns entries of the palette for the articles that contain the typed words. The server does not rank them, so it is
+ * asked for more than are shown.
+ */
 export function useArticles(query: string, read: (article: Article) => void): Entry[] {
   const { connection } = useLive();
   const [found, setFound] = useState({ query: '', entries: NONE });

@@ -65,7 +65,10 @@ export async function assignTo(live: Live, row: Row, agent: Named, then = () => 
  */
 export const leads = (live: Live) => live.session.agent.role !== 'agent';
 
-/** Returns a conversation to its previous agent, or to its queue, unless somebody else has taken it. The row is the one from before the assignment. */
+/**
+ * Returns a conversation to its previous agent, or to its queue, unless somebody else has taken it. The row is the one
+ * from before the assignment.
+ */
 export function takeBack(live: Live, { conv, owner }: Row, from: Named): Promise<unknown> {
   const given = { conv, expect_owner: from.id };
   return owner ? live.command('assign', { ...given, agent: owner.id, forced: true }) : live.command('unassign', given);

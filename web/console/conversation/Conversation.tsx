@@ -155,7 +155,10 @@ function Refused({ conv }: { conv: string }) {
   );
 }
 
-/** Shows that the customer is typing if the text itself is not shown, and which colleagues are writing or viewing, so that nobody answers twice. */
+/**
+ * Shows that the customer is typing if the text itself is not shown, and which colleagues are writing or viewing, so
+ * that nobody answers twice.
+ */
 function Writing({ conv }: { conv: string }) {
   const customer = useLiveState((s) => s.typing.has(conv) && !s.peek.has(conv));
   const viewers = useLiveState((s) => s.viewers.get(conv)) ?? [];

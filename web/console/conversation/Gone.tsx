@@ -10,7 +10,10 @@ import { rich } from '../ui/rich';
 const swallow = (e: KeyboardEvent) =>
   e.key.length === 1 && !e.ctrlKey && !e.metaKey && !e.altKey && e.stopPropagation();
 
-/** In place of a conversation that this page has shown and that the reader may not read any more, with the reply that was not sent. */
+/**
+ * In place of a conversation that this page has shown and that the reader may not read any more, with the reply that
+ * was not sent.
+ */
 export function Gone({ conv, number }: { conv: string; number: string }) {
   const { drafts } = useLive();
   const erased = drafts.erased(conv);

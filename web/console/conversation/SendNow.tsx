@@ -8,7 +8,9 @@ const AGAIN_MS = 15_000;
 /** The same while somebody waits for the result of "Send now". */
 const SOON_MS = 1_000;
 
-/** Returns what is wrong with e-mail, null until it is loaded, and a function to call after e-mails were sent by hand. */
+/**
+ * Returns what is wrong with e-mail, null until it is loaded, and a function to call after e-mails were sent by hand.
+ */
 export function useMailState({ inbox, queues }: Scope): [MailState | null, () => void] {
   const live = useLive();
   const online = useLiveState((s) => s.net.kind === 'online');
@@ -31,7 +33,10 @@ export function useMailState({ inbox, queues }: Scope): [MailState | null, () =>
   return [state, () => setSoonUntil(live.connection.now() + AGAIN_MS)];
 }
 
-/** The button that sends the e-mails of a conversation, or of all in a scope. about names the conversation for screen readers. */
+/**
+ * The button that sends the e-mails of a conversation, or of all in a scope. about names the conversation for screen
+ * readers.
+ */
 export function SendNow({ what, about, sent }: { what: { conv: string } | Scope; about?: string; sent?: () => void }) {
   const live = useLive();
   const [busy, setBusy] = useState(false);

@@ -12,7 +12,10 @@ export function SnoozeSheet({ row, close }: { row: Row; close: () => void }) {
   return <SnoozeTimes choose={(until) => void setStatus(live, row, 'snoozed', until)} close={close} />;
 }
 
-/** Selects the end of a snooze, in the format of set_status. The mornings are those of the centre; all times are shown and entered in the browser's zone. */
+/**
+ * Selects the end of a snooze, in the format of set_status. The mornings are those of the centre; all times are shown
+ * and entered in the browser's zone.
+ */
 export function SnoozeTimes({ choose, close }: { choose: (until: string) => void; close: () => void }) {
   const live = useLive();
   const zone = useLiveState((s) => s.centre?.zone) ?? 'UTC';

@@ -25,7 +25,9 @@ interface Customer {
   email?: string;
 }
 
-/** Creates a ticket: from a conversation, to which it is linked, for a customer, or for the owner of an e-mail address. */
+/**
+ * Creates a ticket: from a conversation, to which it is linked, for a customer, or for the owner of an e-mail address.
+ */
 export function TicketSheet({ row, customer, close }: { row?: Row; customer?: Customer; close: () => void }) {
   const live = useLive();
   const centre = useLiveState((s) => s.centre);

@@ -129,7 +129,10 @@ export async function pickTicket(live: Live): Promise<void> {
   }
 }
 
-/** Mutes a conversation, or unmutes one that is muted. Muting also resolves, so that undoing it reopens what was the agent's own. */
+/**
+ * Mutes a conversation, or unmutes one that is muted. Muting also resolves, so that undoing it reopens what was the
+ * agent's own.
+ */
 export async function muteRow(live: Live, row: Row): Promise<void> {
   const done = await act(live, row, row.muted ? 'unmute' : 'mute', muteRow);
   if (!done || row.muted || !mine(row, live.session.agent.id)) return;

@@ -29,7 +29,10 @@ export interface Scope {
 
 type UnsentRow = ListRow & { inbox: string };
 
-/** What is wrong with e-mail: conversations with e-mails that are late or have failed, the oldest first, and the mailboxes. */
+/**
+ * What is wrong with e-mail: conversations with e-mails that are late or have failed, the oldest first, and the
+ * mailboxes.
+ */
 export interface MailState {
   unsent: readonly UnsentRow[];
   /** There are more than those of `unsent`. */
@@ -84,7 +87,10 @@ function united<T>(old: readonly T[] | undefined, fresh: readonly T[], key: (of:
   return [...new Map([...(old ?? []), ...fresh].map((of) => [key(of), of])).values()];
 }
 
-/** Waits for the attempts that "Send now" has begun, until one has failed. During an attempt, `mail_next` is not in the future. */
+/**
+ * Waits for the attempts that "Send now" has begun, until one has failed. During an attempt, `mail_next` is not in the
+ * future.
+ */
 async function result(live: Live, convs: readonly string[]) {
   let looks = 0;
   for (const conv of convs) {
@@ -99,7 +105,10 @@ async function result(live: Live, convs: readonly string[]) {
   return 'sendNowDone';
 }
 
-/** Has the e-mails of one conversation, or of all in a scope, sent now. A refusal does not stop the others; a toast has the first one, or the result. */
+/**
+ * Has the e-mails of one conversation, or of all in a scope, sent now. A refusal does not stop the others; a toast has
+ * the first one, or the result.
+ */
 export async function sendNow(live: Live, what: { conv: string } | Scope): Promise<void> {
   const refusals: unknown[] = [];
   const refused = (error: unknown) => void refusals.push(error);

@@ -5,7 +5,10 @@ import type { Mention } from '../session/me';
 /** A ticket and the mention in its first note are recorded at the same time, on two nodes. */
 const SAME_MS = 30_000;
 
-/** Why an agent is told of a conversation: a note mentions them, or a colleague has created a ticket for them, whose first note does. */
+/**
+ * Why an agent is told of a conversation: a note mentions them, or a colleague has created a ticket for them, whose
+ * first note does.
+ */
 export function toldOf(
   { at }: Pick<Mention, 'at'>,
   row: Row | undefined,

@@ -2,7 +2,10 @@ import { type Absence, absence, type AgentView } from '../session/me';
 
 export type Obstacle = Absence | 'not_accepting' | 'full';
 
-/** Why somebody should not be given so many live conversations and tickets more without a question; null = they have room and take them. */
+/**
+ * Why somebody should not be given so many live conversations and tickets more without a question; null = they have
+ * room and take them.
+ */
 export function obstacle(view: AgentView, more: number, tickets = 0): Obstacle | null {
   return (
     absence(view) ??

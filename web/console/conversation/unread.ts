@@ -5,8 +5,8 @@ import { byCustomer } from './rows';
 const ENOUGH = 100;
 
 /**
- * Counts the customer messages after seen. Messages that are not loaded are not counted, but a row whose last message is the
- * customer's and newer than seen counts as at least one. Conversations that have ended have none.
+ * Counts the customer messages after seen. Messages that are not loaded are not counted, but a row whose last message
+ * is the customer's and newer than seen counts as at least one. Conversations that have ended have none.
  */
 export function unread(row: Row | undefined, events: readonly Event[], seen: number): number {
   if (row && ended(row)) return 0;

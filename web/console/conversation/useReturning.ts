@@ -4,14 +4,20 @@ import { grouped } from '../lists/groups';
 import type { ListRow } from '../lists/listTypes';
 import { useLive, useLiveState, useNow, useToday } from '../session/context';
 
-/** A customer who comes back to a resolved conversation changes nothing that this page follows, so the list is read this often. */
+/**
+ * A customer who comes back to a resolved conversation changes nothing that this page follows, so the list is read this
+ * often.
+ */
 const AGAIN_MS = 30_000;
 
 /** Whether a conversation is in no queue, because it waits for this agent alone. */
 export const waitsForAgent = (row: ListRow, self: string): boolean =>
   row.returns_to?.id === self && row.route === 'idle';
 
-/** Returns the agent for the end of whose break a conversation waits: '' if its loaded events do not name them, undefined if it waits for no break. */
+/**
+ * Returns the agent for the end of whose break a conversation waits: '' if its loaded events do not name them,
+ * undefined if it waits for no break.
+ */
 export function useAwaited({ conv, status, route }: Row): string | undefined {
   const live = useLive();
   return useLiveState(() => {
@@ -25,7 +31,10 @@ export function useAwaited({ conv, status, route }: Row): string | undefined {
   });
 }
 
-/** How many customers wait for the end of this agent's break. Their conversations have no owner meanwhile, so no push tells of them. */
+/**
+ * How many customers wait for the end of this agent's break. Their conversations have no owner meanwhile, so no push
+ * tells of them.
+ */
 export function useReturning(): number {
   const live = useLive();
   const self = live.session.agent.id;

@@ -1,7 +1,10 @@
 import type { Event } from '@parley/client';
 import { withNames } from './mentions';
 
-/** The newest note that a supervisor wrote to this agent only, until the agent has written again; undefined if there is none. */
+/**
+ * The newest note that a supervisor wrote to this agent only, until the agent has written again; undefined if there is
+ * none.
+ */
 export function whisper(
   events: readonly Event[],
   self: string,

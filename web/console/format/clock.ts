@@ -25,7 +25,10 @@ function midnight(at: number): number {
   return new Date(d.getFullYear(), d.getMonth(), d.getDate()).getTime();
 }
 
-/** A time in its shortest clear form: today `14:31`, in the last six days `Tue 14:31`, this year `3 Oct`, older `3 Oct 2025`. */
+/**
+ * A time in its shortest clear form: today `14:31`, in the last six days `Tue 14:31`, this year `3 Oct`, older `3 Oct
+ * 2025`.
+ */
 export function stamp(at: number, now: number, locale = tag()): string {
   const clockTime = time(at, locale);
   const days = Math.round((midnight(now) - midnight(at)) / DAY);

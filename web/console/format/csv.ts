@@ -2,8 +2,8 @@ import { save } from '../../kit/save';
 import type { Live } from '../session/live';
 
 /**
- * The places at which a spreadsheet may begin a cell with a formula. Where its separator is the semicolon, as in most of Europe, it
- * ignores the quotes of our cells and splits them at semicolons and line breaks.
+ * The places at which a spreadsheet may begin a cell with a formula. Where its separator is the semicolon, as in most
+ * of Europe, it ignores the quotes of our cells and splits them at semicolons and line breaks.
  */
 const FORMULA = /(^|[;\t\r\n])(?=['" ]*[=+\-@])/g;
 

@@ -1,4 +1,7 @@
-/** A table as it stands in a file of a spreadsheet: rows of cells, with empty rows, so that a row's place is its number there. */
+/**
+ * A table as it stands in a file of a spreadsheet: rows of cells, with empty rows, so that a row's place is its number
+ * there.
+ */
 export function readCsv(file: ArrayBuffer): string[][] {
   let text = decoded(new Uint8Array(file));
   // Excel's own line about its separator.

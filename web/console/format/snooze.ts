@@ -1,6 +1,6 @@
 /**
- * The moments at which the clocks of a zone show 9:00 tomorrow and next Monday. They are only shown: the server computes
- * the end of the snooze (engine/centre/snooze.go).
+ * The moments at which the clocks of a zone show 9:00 tomorrow and next Monday. They are only shown: the server
+ * computes the end of the snooze (engine/centre/snooze.go).
  */
 export function mornings(now: number, zone: string): { tomorrow: number; nextWeek: number } {
   const part = Object.fromEntries(

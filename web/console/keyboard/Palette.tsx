@@ -30,7 +30,8 @@ export function Palette({ close, newTicket }: { close: () => void; newTicket: ()
   const navigate = useNavigate();
   const name = `parley.recent.${live.session.agent.id}`;
   const [typed, setTyped] = useState('');
-  // The entry that was chosen with the arrows or the pointer stays so when others arrive. Otherwise the first one is highlighted.
+  // The entry that was chosen with the arrows or the pointer stays so when others arrive. Otherwise the first one is
+  // highlighted.
   const [chosen, choose] = useState<string>();
   const [recent] = useState(() => (live.kept.get(name) ?? '').split('\n').filter(Boolean));
   // The actions depend on what was on screen when the palette was opened.

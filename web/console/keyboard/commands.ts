@@ -21,7 +21,10 @@ export interface Command {
   keyOnly?: boolean;
   /** The system defines the key, so it cannot be changed. */
   fixed?: boolean;
-  /** The command affects other people, so a single letter executes it only if no other letter follows, as it would in a text. */
+  /**
+   * The command affects other people, so a single letter executes it only if no other letter follows, as it would in a
+   * text.
+   */
   quiet?: boolean;
 }
 

@@ -24,9 +24,9 @@ const NAMES: Record<string, string> = {
 };
 
 /**
- * A key event in the notation of the registry, such as `Mod+Shift+Y`; null if it cannot be a command. Alt produces letters
- * on many layouts and AltGr on all, so neither is a modifier. Shift counts only for letters and named keys, because `?`
- * needs it on some layouts only.
+ * A key event in the notation of the registry, such as `Mod+Shift+Y`; null if it cannot be a command. Alt produces
+ * letters on many layouts and AltGr on all, so neither is a modifier. Shift counts only for letters and named keys,
+ * because `?` needs it on some layouts only.
  */
 export function stroke(e: Press, mac: boolean): string | null {
   const letter = /^\p{L}$/u.test(e.key);

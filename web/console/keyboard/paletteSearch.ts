@@ -23,8 +23,8 @@ export interface Entry {
 const MOST = 60;
 
 /**
- * The entries that match the typed text, best first within each group, with the groups in their given order. Without a text:
- * the entries used last, then all that are not quiet.
+ * The entries that match the typed text, best first within each group, with the groups in their given order. Without a
+ * text: the entries used last, then all that are not quiet.
  */
 export function search<E extends Entry>(
   entries: readonly E[],
@@ -52,7 +52,10 @@ export function search<E extends Entry>(
 
 const MOST_ARTICLES = 5;
 
-/** Adds the best articles to the entries that were found. They come last, unless an article has the words in its title and no entry has them in its name. */
+/**
+ * Adds the best articles to the entries that were found. They come last, unless an article has the words in its title
+ * and no entry has them in its name.
+ */
 export function withArticles<E extends Entry>(found: readonly E[], articles: readonly E[], typed: string): E[] {
   const words = wordsOf(typed);
   const byName = (e: E) => rank({ ...e, also: '' }, words);
@@ -64,8 +67,8 @@ export function withArticles<E extends Entry>(found: readonly E[], articles: rea
 const wordsOf = (typed: string) => fold(typed).split(/\s+/).filter(Boolean);
 
 /**
- * Lower is better; -1 = a word is missing. The start of a word is better than its middle, and the name is better than the
- * additional text.
+ * Lower is better; -1 = a word is missing. The start of a word is better than its middle, and the name is better than
+ * the additional text.
  */
 function rank(e: Entry, words: string[]): number {
   const name = fold(e.name);

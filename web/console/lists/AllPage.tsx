@@ -30,7 +30,9 @@ import { VisibilityHint } from './VisibilityHint';
 
 export { ViewPage } from './ViewPage';
 
-/** All conversations in the agent's queues, whoever they are or were assigned to. The filters are stored in the address. */
+/**
+ * All conversations in the agent's queues, whoever they are or were assigned to. The filters are stored in the address.
+ */
 export function AllPage() {
   return (
     <>

@@ -57,7 +57,10 @@ export function ColumnHeads({ columns }: { columns: readonly Column[] }) {
   );
 }
 
-/** Chooses the columns and their order: those of the address if it has some, as that of a view does, otherwise the agent's own. */
+/**
+ * Chooses the columns and their order: those of the address if it has some, as that of a view does, otherwise the
+ * agent's own.
+ */
 function Choose({ columns, close }: { columns: readonly Column[]; close: () => void }) {
   const live = useLive();
   const [search] = useSearchParams();

@@ -51,7 +51,9 @@ const PERIODS: typeof STATUSES = [
 ];
 const named = (of: typeof STATUSES) => of.map(([id, name]) => ({ id, name: t(name) }));
 
-/** These are shown when somebody asks for more, or when they are set. Where there is little room, this holds for all. */
+/**
+ * These are shown when somebody asks for more, or when they are set. Where there is little room, this holds for all.
+ */
 const FURTHER = ['period', 'style', 'attribute'];
 const ALL = ['status', 'kind', 'queue', 'owner', 'label', ...FURTHER, 'by'];
 
@@ -94,7 +96,10 @@ export function Whose({ counts }: { counts: Counts | undefined }) {
   );
 }
 
-/** The filters and the order of the list. They stand in the address, so a link shows the same list. beside: in a narrow column. */
+/**
+ * The filters and the order of the list. They stand in the address, so a link shows the same list. beside: in a narrow
+ * column.
+ */
 export function Filters({ beside, children }: { beside: boolean; children: ReactNode }) {
   const live = useLive();
   const centre = useLiveState((s) => s.centre);

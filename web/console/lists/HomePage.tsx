@@ -16,7 +16,9 @@ import type { ListQuery, ListRow } from './listTypes';
 import { t } from './locales';
 import { useStableRows } from './useStableRows';
 
-/** The lists are read when the number of tickets or the agent's own work changes, and so often for what neither shows. */
+/**
+ * The lists are read when the number of tickets or the agent's own work changes, and so often for what neither shows.
+ */
 const AGAIN_MS = 60_000;
 /** The most rows that the server gives at once. */
 const PAGE = 200;
@@ -166,9 +168,10 @@ function useWaits(): All {
 }
 
 /**
- * Tickets that the agent can answer, customers who came back to the agent, and unread mentions. What came since the agent left is first, the
- * oldest of it before the others. What needs no answer is left out from when the agent has looked at it until its next message.
- * A customer who waits for this agent alone stays, because no other list of the agent has the conversation.
+ * Tickets that the agent can answer, customers who came back to the agent, and unread mentions. What came since the
+ * agent left is first, the oldest of it before the others. What needs no answer is left out from when the agent has
+ * looked at it until its next message. A customer who waits for this agent alone stays, because no other list of the
+ * agent has the conversation.
  */
 export function waits(
   rows: readonly ListRow[],

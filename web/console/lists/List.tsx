@@ -43,7 +43,9 @@ const Waiting = lazyComponent(
 /** Above this number of rows, only those near the visible area are rendered. */
 const DRAW_ALL = 150;
 
-/** The agent's conversations, grouped by who has to act next. Rows do not move while somebody is about to select one. */
+/**
+ * The agent's conversations, grouped by who has to act next. Rows do not move while somebody is about to select one.
+ */
 export function List({ current, quiet }: { current: string | undefined; quiet: boolean }) {
   const live = useLive();
   const pane = useRef<HTMLElement>(null);

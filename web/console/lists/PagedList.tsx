@@ -12,9 +12,15 @@ const AHEAD = 15;
 
 interface Props {
   query: ListQuery;
-  /** Conversations that come first, in this order. It takes effect when the list itself changes, so that no row moves under the pointer. */
+  /**
+   * Conversations that come first, in this order. It takes effect when the list itself changes, so that no row moves
+   * under the pointer.
+   */
   first?: readonly string[];
-  /** Renders a row. gone is true for a row that has left the list and remains only while somebody is about to select one. */
+  /**
+   * Renders a row. gone is true for a row that has left the list and remains only while somebody is about to select
+   * one.
+   */
   children: (row: ListRow, index: number, gone: boolean) => ReactNode;
   /** Shown when the list contains no conversations. */
   empty: ReactNode;

@@ -21,7 +21,9 @@ export function useView(): SavedView | undefined {
   return saved?.views.find((v) => v.view === search.get('view'));
 }
 
-/** Opens a view: the list of all conversations with its filters, which can be changed there without changing the view. */
+/**
+ * Opens a view: the list of all conversations with its filters, which can be changed there without changing the view.
+ */
 export function ViewPage() {
   const live = useLive();
   const { id } = useParams();

@@ -24,8 +24,8 @@ import { t } from './locales';
 import { PagedList } from './PagedList';
 
 /**
- * The conversations waiting in one queue, in the order of the places that their customers are told, or in all, the longest unanswered first. plain is the version for the narrow
- * list beside an open conversation.
+ * The conversations waiting in one queue, in the order of the places that their customers are told, or in all, the
+ * longest unanswered first. plain is the version for the narrow list beside an open conversation.
  */
 export function Waiting({
   queue,
@@ -104,8 +104,8 @@ function Waiter({ listed, place, queue, plain, gone, current, look }: WaiterProp
   const may = useLiveState((s) => takes(s.queues, listed));
   const [busy, setBusy] = useState(false);
   const [problem, setProblem] = useState('');
-  // Consoles receive no events of waiting conversations, so the row is requested again while it is visible. Each row does
-  // this at its own time, because otherwise all consoles would send their requests at once.
+  // Consoles receive no events of waiting conversations, so the row is requested again while it is visible. Each row
+  // does this at its own time, because otherwise all consoles would send their requests at once.
   const [phase] = useState(() => Math.random() * AGAIN_MS);
   const turn = Math.floor((now + phase) / AGAIN_MS);
   useEffect(() => {

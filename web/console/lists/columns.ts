@@ -19,7 +19,9 @@ export const COLUMNS: readonly Column[] = [
   { id: 'idle', name: 'colIdle', area: 'id', width: '84px' },
 ];
 
-/** The columns of a list: those of its address, or those that the agent has chosen. The customer is always among them. */
+/**
+ * The columns of a list: those of its address, or those that the agent has chosen. The customer is always among them.
+ */
 export function columnsOf(address: string | null, chosen: readonly string[]): readonly Column[] {
   const ids = address === null ? chosen : address.split(',');
   const found = [...new Set(ids)].flatMap((id) => COLUMNS.find((c) => c.id === id) ?? []);

@@ -34,13 +34,19 @@ export function asked({ invited }: Pick<Row, 'invited'>, self: string) {
   return invited?.find((i) => i.agent.id === self);
 }
 
-/** The text of a question to this agent, with a place for the name of who asks; if the queue asks, that is who does not reply. */
+/**
+ * The text of a question to this agent, with a place for the name of who asks; if the queue asks, that is who does not
+ * reply.
+ */
 export function questionWords({ transfer, unattended }: NonNullable<Row['invited']>[number]): Key {
   if (unattended) return 'lateTakeOver';
   return transfer ? 'asksToTakeOver' : 'invitesYou';
 }
 
-/** Whether an agent may take a conversation: members of its queue may. Until the server has told of the queues, as if they were one. */
+/**
+ * Whether an agent may take a conversation: members of its queue may. Until the server has told of the queues, as if
+ * they were one.
+ */
 export function takes(queues: readonly QueueView[] | null, { queue, status }: Pick<Row, 'queue' | 'status'>): boolean {
   const found = queues?.find((q) => q.id === queue.id);
   // What has ended may be in a queue that others serve instead.
@@ -78,16 +84,17 @@ export function since(row: Row): number {
 }
 
 /**
- * The maximum difference between the clocks of two nodes, one of which reports the end of a conversation and the other its
- * release by the agent.
+ * The maximum difference between the clocks of two nodes, one of which reports the end of a conversation and the other
+ * its release by the agent.
  */
 const CLOCKS_MS = 5_000;
 
 /**
- * The agent's work in groups: customers who wait for an answer, the longest wait first; customers who have got an answer,
- * the newest first; parked conversations, the next to come back first; those of colleagues in which the agent takes part (an open invitation is an offer); conversations that the agent had when they ended today, as the server reports or this page has seen.
- * Empty groups are omitted. today: the start of the day in the server's time; the server reports more than a day, and also
- * returned conversations.
+ * The agent's work in groups: customers who wait for an answer, the longest wait first; customers who have got an
+ * answer, the newest first; parked conversations, the next to come back first; those of colleagues in which the agent
+ * takes part (an open invitation is an offer); conversations that the agent had when they ended today, as the server
+ * reports or this page has seen. Empty groups are omitted. today: the start of the day in the server's time; the server
+ * reports more than a day, and also returned conversations.
  */
 export function groups(rows: Iterable<Row>, self: string, me: Me | null, today = 0): Group[] {
   const reply: Row[] = [];

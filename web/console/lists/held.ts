@@ -23,8 +23,8 @@ export function reason(row: Pick<Row, 'status' | 'owner' | 'resolve_at'> | undef
 }
 
 /**
- * The displayed list while somebody points at it: the order of frozen with the current rows. Changes of fresh are counted
- * and marked, but not applied.
+ * The displayed list while somebody points at it: the order of frozen with the current rows. Changes of fresh are
+ * counted and marked, but not applied.
  */
 export function held(frozen: Group[] | null, fresh: Group[], rows: ReadonlyMap<string, Row>, self: string): Held {
   if (!frozen || !frozen.some((g) => g.rows.length > 0)) return { shown: fresh, changes: 0, marks: NONE };

@@ -32,8 +32,8 @@ export const AGAIN_MS = 2_000;
 type Ask = SendCommand<'list' | 'view'>;
 
 /**
- * A list of conversations, as far as it was scrolled. The visible part is kept up to date. While it is frozen no row moves,
- * and rows show what has happened to their conversations.
+ * A list of conversations, as far as it was scrolled. The visible part is kept up to date. While it is frozen no row
+ * moves, and rows show what has happened to their conversations.
  */
 export class Listing {
   readonly #ask: Ask;
@@ -174,7 +174,10 @@ export class Listing {
     this.#next = next;
   }
 
-  /** The current row of a conversation that is missing in the answer, and whether it has left the list. That is not assumed if its node does not answer. */
+  /**
+   * The current row of a conversation that is missing in the answer, and whether it has left the list. That is not
+   * assumed if its node does not answer.
+   */
   async #become(old: ListRow): Promise<{ row: ListRow; left: boolean }> {
     try {
       const { row } = await this.#ask('view', { conv: old.conv });

@@ -2,8 +2,8 @@ import { fold } from '../format/text';
 import type { Became, ListQuery } from './listTypes';
 
 /**
- * Whether a conversation still matches a query, at any position. It was in the list before, so what never changes is not compared:
- * its customer, its style, when it started, and the figures that have counted it.
+ * Whether a conversation still matches a query, at any position. It was in the list before, so what never changes is
+ * not compared: its customer, its style, when it started, and the figures that have counted it.
  */
 export function matchesQuery(query: ListQuery, row: Became, self: string): boolean {
   const { queue, owner, status, score, kind = 'live', labels = [], attributes = {}, participants = [] } = row;

@@ -7,7 +7,9 @@ export async function readViews(live: Pick<Live, 'connection' | 'store'>): Promi
   live.store.set({ saved: await live.connection.call('views', {}) });
 }
 
-/** Whether a view would look like another one in the side bar. self: the view that is changed, which may keep its name. */
+/**
+ * Whether a view would look like another one in the side bar. self: the view that is changed, which may keep its name.
+ */
 export function nameTaken(views: readonly SavedView[], name: string, self: string | undefined): boolean {
   const same = views.filter((v) => v.name.toLowerCase() === name.trim().toLowerCase());
   return same.length > 0 && !same.some((v) => v.view === self);
@@ -16,8 +18,8 @@ export function nameTaken(views: readonly SavedView[], name: string, self: strin
 const LOOK_EVERY = 60_000;
 
 /**
- * Keeps the views up to date, which supervisors may share at any time: it reads them now, when the page comes to the front, and each minute while it is there.
- * Returns what ends that.
+ * Keeps the views up to date, which supervisors may share at any time: it reads them now, when the page comes to the
+ * front, and each minute while it is there. Returns what ends that.
  */
 export function followViews(live: Pick<Live, 'connection' | 'store'>): () => void {
   readViews(live).catch(() => {}); // an older node does not know the command

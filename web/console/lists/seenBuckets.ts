@@ -8,8 +8,8 @@ export class SeenBuckets {
   }
 
   /**
-   * Whether the bucket contains a conversation that was not there when it was last opened. A bucket that was never opened is
-   * new as a whole.
+   * Whether the bucket contains a conversation that was not there when it was last opened. A bucket that was never
+   * opened is new as a whole.
    */
   fresh(bucket: string, convs: readonly string[]): boolean {
     const seen = this.#seen.get(bucket);

@@ -38,7 +38,10 @@ export function useListed(query: ListQuery): [Listing, Listed] {
   return [listing, useSyncExternalStore(listing.watch, listing.state)];
 }
 
-/** Returns a list of conversations, which is read again when the counters of a queue change, or with `slow` only every OLD_MS. */
+/**
+ * Returns a list of conversations, which is read again when the counters of a queue change, or with `slow` only every
+ * OLD_MS.
+ */
 export function useListing(query: ListQuery, slow = false): [Listing, Listed] {
   const live = useLive();
   const [listing, state] = useListed(query);

@@ -64,7 +64,10 @@ export function useStableRows(hold: (on: boolean) => void, order: string) {
   };
 }
 
-/** Returns a function that watches a list. moved gets the time when something above the list changes its height and shifts all rows. */
+/**
+ * Returns a function that watches a list. moved gets the time when something above the list changes its height and
+ * shifts all rows.
+ */
 function useShift(moved: RefObject<number>): (list: Element) => void {
   const watched = useRef<{ list: Element; sizes: ResizeObserver }>(undefined);
   useEffect(

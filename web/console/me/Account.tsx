@@ -132,8 +132,8 @@ function Everywhere({ leave }: { leave: (why: string) => void }) {
     ) : (
       t('signOutAllMeans')
     );
-  // The button that was pressed stays in place and cancels, so that the focus is not lost. On a phone the other button may
-  // appear under the second tap of a double tap, which is therefore ignored.
+  // The button that was pressed stays in place and cancels, so that the focus is not lost. On a phone the other button
+  // may appear under the second tap of a double tap, which is therefore ignored.
   return (
     <Setting name={t('allMyDevices')} means={means}>
       {asks && (

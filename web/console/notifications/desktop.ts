@@ -3,12 +3,18 @@ import type { Note, Notifications } from './notifications';
 
 export type Permission = 'granted' | 'denied' | 'default' | 'none';
 
-/** Whether this page may show notifications. none: the browser does not support them, or the page was loaded without TLS. */
+/**
+ * Whether this page may show notifications. none: the browser does not support them, or the page was loaded without
+ * TLS.
+ */
 export function permission(): Permission {
   return typeof Notification === 'undefined' ? 'none' : Notification.permission;
 }
 
-/** Name in the browser's storage: the agent whose push subscription it has. It is here because push.ts is loaded only if there is one. */
+/**
+ * Name in the browser's storage: the agent whose push subscription it has. It is here because push.ts is loaded only if
+ * there is one.
+ */
 export const PUSH_OWNER = 'parley.push';
 
 /** Desktop notifications. Their script is loaded only if they are allowed. */

@@ -45,8 +45,8 @@ export class Leader {
         return new Promise<void>((resolve) => (this.#release = resolve));
       })
       .catch(() => {
-        // Another tab took the lock: this one waits for it again. If a request never had the lock, it was refused, as Safari does while
-        // the page unloads. Another request would be refused at once, without end.
+        // Another tab took the lock: this one waits for it again. If a request never had the lock, it was refused, as
+        // Safari does while the page unloads. Another request would be refused at once, without end.
         const held = this.leads;
         this.leads = false;
         if (held && !this.#gone) this.#ask(false);

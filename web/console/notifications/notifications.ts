@@ -14,7 +14,9 @@ export interface Note {
   open: () => void;
 }
 
-/** A message of the worker to a page: a click on a notification, with the address to open if the page does not know it. */
+/**
+ * A message of the worker to a page: a click on a notification, with the address to open if the page does not know it.
+ */
 interface Press {
   tag?: string;
   action?: string;
@@ -22,15 +24,18 @@ interface Press {
 }
 
 /**
- * Desktop notifications, through the service worker if there is one, because only those have buttons and appear while no
- * page is open (push.ts). It is created only if notifications are allowed.
+ * Desktop notifications, through the service worker if there is one, because only those have buttons and appear while
+ * no page is open (push.ts). It is created only if notifications are allowed.
  */
 export class Notifications {
   #notes = new Map<string, Note>();
   #plain = new Map<string, Notification>();
   /** The worker; null if it is not supported. */
   readonly worker: Promise<ServiceWorkerRegistration | null>;
-  /** The last operation on the worker's notifications. Chromium loses a notification that is shown while another call reads the list. */
+  /**
+   * The last operation on the worker's notifications. Chromium loses a notification that is shown while another call
+   * reads the list.
+   */
   #last: Promise<void> = Promise.resolve();
 
   /** go opens an address for a notification that was shown by another page or by the worker. */
@@ -86,7 +91,8 @@ export class Notifications {
         const actions = accept ? { actions: [{ action: 'accept', title: t('accept') }], requireInteraction: true } : {};
         return worker.showNotification(title, { ...options, ...actions } as NotificationOptions);
       }
-      // Android supports only notifications of the worker and throws an exception. The card in the page is shown in any case.
+      // Android supports only notifications of the worker and throws an exception. The card in the page is shown in any
+      // case.
       const plain = new Notification(title, options);
       plain.onclick = () => (window.focus(), note.open(), plain.close());
       this.#plain.set(tag, plain);

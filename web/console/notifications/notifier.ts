@@ -69,8 +69,8 @@ export class Notifier {
   }
 
   /**
-   * Somebody assigned a conversation to this agent: one sound and one notification, as for an offer that needs no answer.
-   * Several at once cause one sound.
+   * Somebody assigned a conversation to this agent: one sound and one notification, as for an offer that needs no
+   * answer. Several at once cause one sound.
    */
   given(row: Row, title: string, now: number): void {
     const { bell, desktop, leader, inFront } = this.#at;

@@ -12,8 +12,8 @@ export interface Surroundings {
 }
 
 /**
- * Updates the browser's push subscription, and the one at the server, according to the agent's preferences. It is called
- * after each sign-in, because the server removes the subscription with the session. Errors: Refusal.
+ * Updates the browser's push subscription, and the one at the server, according to the agent's preferences. It is
+ * called after each sign-in, because the server removes the subscription with the session. Errors: Refusal.
  */
 export async function subscribe(at: Surroundings): Promise<void> {
   const worker = await at.worker;
@@ -43,7 +43,10 @@ export async function subscribe(at: Surroundings): Promise<void> {
   });
 }
 
-/** The worker must be active before a subscription. `ready` waits for a worker that controls this page, and this one controls none. */
+/**
+ * The worker must be active before a subscription. `ready` waits for a worker that controls this page, and this one
+ * controls none.
+ */
 async function active({ installing, waiting }: ServiceWorkerRegistration): Promise<void> {
   const next = installing ?? waiting;
   if (next && next.state !== 'activated') {

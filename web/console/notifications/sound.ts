@@ -1,6 +1,7 @@
 /**
- * The sounds of the console, which are generated and not loaded: two soft notes for an offer, repeated every 5 s while it is
- * open, a tick for a message, and a low note for a queue. Browsers play no sound before the first click or key on the page.
+ * The sounds of the console, which are generated and not loaded: two soft notes for an offer, repeated every 5 s while
+ * it is open, a tick for a message, and a low note for a queue. Browsers play no sound before the first click or key on
+ * the page.
  */
 export class Bell {
   #context: AudioContext | null = null;

@@ -28,7 +28,10 @@ export function Offers({ pane }: { pane: React.RefObject<HTMLElement | null> }) 
   );
 }
 
-/** The open offers, oldest first: the first one and those of colleagues in full, the others in one line each. An offer never takes the focus. */
+/**
+ * The open offers, oldest first: the first one and those of colleagues in full, the others in one line each. An offer
+ * never takes the focus.
+ */
 function Cards({ pane }: { pane: React.RefObject<HTMLElement | null> }) {
   const cards = useLiveState((s) => s.offers);
   const rows = useLiveState((s) => s.rows);
@@ -58,7 +61,8 @@ function Cards({ pane }: { pane: React.RefObject<HTMLElement | null> }) {
 const SETTLES_MS = 600;
 
 /**
- * Reports whether the first offer can be answered. An offer that replaced another one has to be shown for a moment first.
+ * Reports whether the first offer can be answered. An offer that replaced another one has to be shown for a moment
+ * first.
  */
 function useSettled(offer: string | undefined): boolean {
   const gone = useRef(-Infinity);

@@ -18,7 +18,10 @@ interface OfferContext extends TypeAheadContext {
   view(conv: string): Promise<Row | undefined>;
 }
 
-/** Accepts or declines an offer and shows the result on its card. An accepted conversation is opened, unless a text would be interrupted or lost. */
+/**
+ * Accepts or declines an offer and shows the result on its card. An accepted conversation is opened, unless a text
+ * would be interrupted or lost.
+ */
 export async function answerOffer(live: OfferContext, card: OfferCard, what: 'accept' | 'decline'): Promise<void> {
   if (live.store.state.offers.find((c) => c.offer === card.offer)?.state !== 'open') return;
   const { conv, offer } = card;

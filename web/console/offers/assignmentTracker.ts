@@ -1,15 +1,18 @@
 import type { Event, Named } from '@parley/client';
 import type { Me } from '../session/me';
 
-/** How a conversation came without an offer: assigned by hand (by: the person, if known), or because its customer wrote again. */
+/**
+ * How a conversation came without an offer: assigned by hand (by: the person, if known), or because its customer wrote
+ * again.
+ */
 export interface Assignment {
   how: 'by_hand' | 'returned';
   by?: Named;
 }
 
 /**
- * Finds out how this agent got a conversation without an offer. It arrives with `me` and its row. The event is already in
- * its loaded messages, or still to come if they were loaded.
+ * Finds out how this agent got a conversation without an offer. It arrives with `me` and its row. The event is already
+ * in its loaded messages, or still to come if they were loaded.
  */
 export class AssignmentTracker {
   #self: string;

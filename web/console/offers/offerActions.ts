@@ -3,7 +3,10 @@ import { asked } from '../lists/groups';
 import type { Me } from '../session/me';
 import type { OfferAction, OfferCard } from './offerCards';
 
-/** What an event changes in this agent's offers; undefined: nothing. misses: the last count of the server. row: the conversation after the event. */
+/**
+ * What an event changes in this agent's offers; undefined: nothing. misses: the last count of the server. row: the
+ * conversation after the event.
+ */
 export function ofEvent(
   { ev, conv, body }: Event,
   self: string,

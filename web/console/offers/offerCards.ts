@@ -41,8 +41,8 @@ export type OfferAction =
 export function reduceOffers(cards: OfferCard[], act: OfferAction): OfferCard[] {
   switch (act.type) {
     case 'appear': {
-      // The event contains the offer first, and the push me its limit a moment later. A server that has just restarted does not know its
-      // offers at once, so an offer that seemed to be gone can be open again.
+      // The event contains the offer first, and the push me its limit a moment later. A server that has just restarted
+      // does not know its offers at once, so an offer that seemed to be gone can be open again.
       if (cards.some((c) => c.offer === act.offer)) {
         const gone = (c: OfferCard) => c.end?.why === 'gone';
         return change(

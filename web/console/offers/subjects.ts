@@ -24,8 +24,8 @@ export function question(events: readonly Event[]): Question {
 }
 
 /**
- * What conversations of other agents and queues are about. Their rows contain only the last message, which is often "Thank
- * you" or the name of a file. Each is loaded once, and only if it is visible.
+ * What conversations of other agents and queues are about. Their rows contain only the last message, which is often
+ * "Thank you" or the name of a file. Each is loaded once, and only if it is visible.
  */
 export class Subjects {
   #ask: Ask;

@@ -19,7 +19,10 @@ interface Ask {
   children?: ReactNode;
 }
 
-/** Says what an erasure removes and what it does not. The box gets the focus, so that a second press of Enter erases nothing. */
+/**
+ * Says what an erasure removes and what it does not. The box gets the focus, so that a second press of Enter erases
+ * nothing.
+ */
 export function EraseAsk({ title, of, erase, close, warning, children }: Ask) {
   const [understood, setUnderstood] = useState(false);
   const [busy, setBusy] = useState(false);
@@ -97,7 +100,10 @@ export function EraseSheet({ row, close }: { row: Row; close: () => void }) {
   );
 }
 
-/** Asks before the selected conversations of a list are erased. The list shows the progress and the results; told is its text for the erased ones. */
+/**
+ * Asks before the selected conversations of a list are erased. The list shows the progress and the results; told is its
+ * text for the erased ones.
+ */
 export function EraseSome({
   n,
   run,

@@ -14,9 +14,14 @@ import { readErasures, type Receipts, type Wanted, wantedOf } from './erasures';
 import { type Key, t } from './locales';
 import './privacy.css';
 
-/** Receipts are read again after this time while one is not complete, and otherwise for new ones and for backups that were destroyed. */
+/**
+ * Receipts are read again after this time while one is not complete, and otherwise for new ones and for backups that
+ * were destroyed.
+ */
 const [RUNNING_MS, RESTING_MS] = [2_000, 30_000];
-/** The receipt of a conversation appears some moments after its erasure, so the first reads follow each other quickly. */
+/**
+ * The receipt of a conversation appears some moments after its erasure, so the first reads follow each other quickly.
+ */
 const QUICK_READS = 5;
 
 /** The first pages of the receipts. */

@@ -7,7 +7,9 @@ import { type Key, t } from './locales';
 
 interface Props {
   contact: string;
-  /** Name and e-mail address; undefined if the supervisor can read no conversation of the customer, as after an erasure. */
+  /**
+   * Name and e-mail address; undefined if the supervisor can read no conversation of the customer, as after an erasure.
+   */
   who: string | undefined;
   /** Records that are not merged have the same e-mail address. */
   others: boolean;
@@ -73,7 +75,10 @@ function ErasedEarlier({ contact }: { contact: string }) {
     .map((e) => <Receipt key={e.at} of={e} title={t('erasedEarlier')} />);
 }
 
-/** The newest receipt of a customer. The children are shown if there is none, or on request: the customer may have written again since. */
+/**
+ * The newest receipt of a customer. The children are shown if there is none, or on request: the customer may have
+ * written again since.
+ */
 function Erased({ contact, children }: { contact: string; children: ReactNode }) {
   const { receipts, problem } = useErasures({ contact }, 1);
   const [more, setMore] = useState(false);

@@ -15,7 +15,10 @@ export interface Wanted {
   until?: number;
 }
 
-/** The filters in the address of the page; null if no receipt can match them. `find` is the number of a conversation or the id of a customer. */
+/**
+ * The filters in the address of the page; null if no receipt can match them. `find` is the number of a conversation or
+ * the id of a customer.
+ */
 export function wantedOf(search: URLSearchParams, zone: string): Wanted | null {
   const [find, who, days] = [
     search.get('find')?.trim().toLowerCase() ?? '',

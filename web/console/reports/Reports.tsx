@@ -477,7 +477,10 @@ function Bars({
   );
 }
 
-/** Saves the rows as CSV. Times are those of the centre, durations are in seconds. The last column of intervals is 1 for one that is not over. */
+/**
+ * Saves the rows as CSV. Times are those of the centre, durations are in seconds. The last column of intervals is 1 for
+ * one that is not over.
+ */
 function saveReport(live: Live, { definition: { metric, unit, zone }, rows }: Report, choice: Choice): void {
   const time = (INTERVALS as readonly string[]).includes(choice.by);
   const value = (row: ReportRow, column: Column) => {

@@ -27,7 +27,10 @@ export const isMine =
   ({ rows }) =>
     rows.has(conv) && mine(rows.get(conv)!, self);
 
-/** Removes messages whose cause existed and no longer does. The answer to a command may arrive before the event that creates the cause. */
+/**
+ * Removes messages whose cause existed and no longer does. The answer to a command may arrive before the event that
+ * creates the cause.
+ */
 export function clearWithCause(store: Store): void {
   const been = new WeakSet<object>();
   store.subscribe(() => {

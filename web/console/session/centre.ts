@@ -11,7 +11,10 @@ export interface Properties {
   members: Readonly<Record<string, readonly string[]>>;
 }
 
-/** The names in a configuration: those that hello contains (service/wire/agent.go), deactivated agents, labels and attributes. */
+/**
+ * The names in a configuration: those that hello contains (service/wire/agent.go), deactivated agents, labels and
+ * attributes.
+ */
 export function namesOf({ settings, queues, agents, labels, attributes }: Config): {
   centre: Centre;
   former: Named[];

@@ -33,7 +33,10 @@ export function useZone(): string {
   return useLiveState((s) => s.centre?.zone) ?? 'UTC';
 }
 
-/** Returns the start of the current day in the reader's time zone. It is for one's own work; figures of the centre use `todayOf`. */
+/**
+ * Returns the start of the current day in the reader's time zone. It is for one's own work; figures of the centre use
+ * `todayOf`.
+ */
 export function useToday(): number {
   return new Date(useNow(60_000)).setHours(0, 0, 0, 0);
 }

@@ -5,8 +5,8 @@ import { RefCounts } from './refCounts';
 import type { Store } from './store';
 
 /**
- * The conversations that this agent has, is offered or has open: their rows, their loaded messages, how far they are read,
- * and which of them the server sends events of.
+ * The conversations that this agent has, is offered or has open: their rows, their loaded messages, how far they are
+ * read, and which of them the server sends events of.
  */
 export class Conversations {
   /** Called when the loaded messages of a conversation have changed. */
@@ -121,8 +121,8 @@ export class Conversations {
     const old = this.#row(row.conv);
     const thread = this.thread(row.conv);
     let next = row;
-    // The row may be older than the events that have arrived meanwhile. Events of the history do not say which fields they changed; the
-    // same events follow live, or a newer row does.
+    // The row may be older than the events that have arrived meanwhile. Events of the history do not say which fields
+    // they changed; the same events follow live, or a newer row does.
     for (const event of thread.events) {
       if (event.seq > next.seq && !event.set) break;
       next = take(next, event);
@@ -214,8 +214,9 @@ export class Conversations {
   }
 
   /**
-   * Follows a conversation from its row on. If it is already followed, the cursor is kept, because a row may arrive before
-   * earlier events. Its messages are loaded, so that they are available when it is opened, and to count the unread ones.
+   * Follows a conversation from its row on. If it is already followed, the cursor is kept, because a row may arrive
+   * before earlier events. Its messages are loaded, so that they are available when it is opened, and to count the
+   * unread ones.
    */
   #begin(row: Row, thread: Thread): void {
     if (this.#connection.streams.cursor(row.conv) === undefined) {

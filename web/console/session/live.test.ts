@@ -460,8 +460,9 @@ test('a conversation that was offered again and accepted at once has its deadlin
 });
 
 /**
- * The server's side of one conversation: each event changes a field that does not follow from the event. The agent's part of it ends and
- * begins again. Answers are as new as the log, which is ahead of the events that were sent; a row that is pushed in between is not.
+ * The server's side of one conversation: each event changes a field that does not follow from the event. The agent's
+ * part of it ends and begins again. Answers are as new as the log, which is ahead of the events that were sent; a row
+ * that is pushed in between is not.
  */
 test('a row that is older than the loaded history waits for the live events', async () => {
   const peer = await world.connect();

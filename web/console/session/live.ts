@@ -59,7 +59,10 @@ const PARTS = new Set<CommandName>(['resolve', 'unassign', 'assign', 'transfer',
 /** How often the page repeats which conversation it shows. */
 const SHOWN_MS = 25_000;
 
-/** How long a message is awaited. After that the customer may have written again, so the agent should look again before the next step. */
+/**
+ * How long a message is awaited. After that the customer may have written again, so the agent should look again before
+ * the next step.
+ */
 const LATE_MS = 8_000;
 
 /** How often the page looks for parked conversations that a colleague has assigned to the agent. */
@@ -186,8 +189,8 @@ export class Live {
   }
 
   /**
-   * Messages that were just written are sent first. Otherwise they could be refused after this command, and the customer
-   * would never get them.
+   * Messages that were just written are sent first. Otherwise they could be refused after this command, and the
+   * customer would never get them.
    */
   async #linesFirst(conv: string): Promise<void> {
     let timer: ReturnType<typeof setTimeout> | undefined;
@@ -202,7 +205,10 @@ export class Live {
     }
   }
 
-  /** The current names of the centre; those in hello may be hours old. They are loaded at most once a minute, because there are many. */
+  /**
+   * The current names of the centre; those in hello may be hours old. They are loaded at most once a minute, because
+   * there are many.
+   */
   refresh(): Promise<void> {
     if (performance.now() - this.#refreshed > 60_000) {
       this.#refreshed = performance.now();
@@ -239,8 +245,8 @@ export class Live {
   }
 
   /**
-   * Fetches parked conversations that a colleague has assigned to this agent. They take no capacity, so no push tells of them.
-   * The server follows each from its `view` on. Errors: Refusal.
+   * Fetches parked conversations that a colleague has assigned to this agent. They take no capacity, so no push tells
+   * of them. The server follows each from its `view` on. Errors: Refusal.
    */
   async findParked(): Promise<void> {
     if (!this.connection.online) return;
@@ -314,7 +320,9 @@ export class Live {
     acceptOfferById(this, offer);
   }
 
-  /** Turns notifications in this browser while no page is open on or off, according to the preferences. Errors: Refusal. */
+  /**
+   * Turns notifications in this browser while no page is open on or off, according to the preferences. Errors: Refusal.
+   */
   async push(): Promise<void> {
     const { subscribe } = await import('../notifications/push');
     await subscribe({
@@ -370,7 +378,8 @@ export class Live {
       // A server that was unreachable may have been upgraded.
       void this.checkVersion();
     } else if (this.prefs.value.push || this.kept.get(PUSH_OWNER)) {
-      // The server keeps the subscription until the session ends, and one of another agent ends now. Problems are shown in the settings.
+      // The server keeps the subscription until the session ends, and one of another agent ends now. Problems are shown
+      // in the settings.
       this.push().catch(() => {});
     }
     this.#wasOnline = true;
@@ -562,7 +571,10 @@ export class Live {
     }
   }
 
-  /** Tells colleagues which conversation this page shows, and again from time to time, because a page can go without a word. */
+  /**
+   * Tells colleagues which conversation this page shows, and again from time to time, because a page can go without a
+   * word.
+   */
   #show(now: number): void {
     const { current } = this.store.state;
     const conv = current && this.connection.online && globalThis.document?.visibilityState === 'visible' ? current : '';

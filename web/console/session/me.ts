@@ -31,7 +31,10 @@ export function absence({ connected, presence }: AgentView): Absence | null {
   return presence === 'offline' || presence === 'break' || presence === 'call' ? presence : null;
 }
 
-/** The number of customers who wait in one queue or in all; undefined: not known yet. A queue's own list contains only the first ones. */
+/**
+ * The number of customers who wait in one queue or in all; undefined: not known yet. A queue's own list contains only
+ * the first ones.
+ */
 export function waitingIn(queues: readonly QueueView[] | null, queue?: string): number | undefined {
   return queues?.reduce((n, q) => n + (queue === undefined || q.id === queue ? q.waiting : 0), 0);
 }

@@ -10,7 +10,10 @@ export class RefCounts<K> {
     return [...this.#panes.keys()];
   }
 
-  /** Another pane uses key; first is called for the first one. The returned function ends this use; last is called for the last one. */
+  /**
+   * Another pane uses key; first is called for the first one. The returned function ends this use; last is called for
+   * the last one.
+   */
   look(key: K, first: () => void, last: () => void): () => void {
     const n = this.#panes.get(key) ?? 0;
     this.#panes.set(key, n + 1);

@@ -9,7 +9,9 @@ export async function ask<C extends CommandName>(command: C, body: BodyOf<C>): P
   return json;
 }
 
-/** Sends a command over REST to the gateway of this page, and returns the answer if it has succeeded. Errors: Refusal. */
+/**
+ * Sends a command over REST to the gateway of this page, and returns the answer if it has succeeded. Errors: Refusal.
+ */
 export async function post<C extends CommandName>(
   command: C,
   body: BodyOf<C>,

@@ -1,6 +1,9 @@
 import { memory, type Store } from '@parley/client';
 
-/** localStorage as a Store, or the storage of this tab alone. If it is full or not allowed, nothing is stored and no error occurs. */
+/**
+ * localStorage as a Store, or the storage of this tab alone. If it is full or not allowed, nothing is stored and no
+ * error occurs.
+ */
 export function local(area: 'localStorage' | 'sessionStorage' = 'localStorage'): Store {
   let storage: Storage;
   try {

@@ -45,7 +45,10 @@ export interface Toast {
   cause?: Cause;
 }
 
-/** The state that the pages show. Parts are replaced and never changed in place, so that the results of selectors can be compared. */
+/**
+ * The state that the pages show. Parts are replaced and never changed in place, so that the results of selectors can be
+ * compared.
+ */
 export interface State {
   net: Net;
   /** Messages that arrived with the last reconnect, shown for a moment. */
@@ -139,7 +142,10 @@ export function empty(): State {
   };
 }
 
-/** Runs once with the next animation frame; or soon if there is none, because a hidden tab draws nothing but has a title. */
+/**
+ * Runs once with the next animation frame; or soon if there is none, because a hidden tab draws nothing but has a
+ * title.
+ */
 function nextFrame(run: () => void): void {
   if (typeof requestAnimationFrame === 'undefined') return queueMicrotask(run);
   let done = false;
@@ -151,12 +157,16 @@ function nextFrame(run: () => void): void {
   setTimeout(once, 80);
 }
 
-/** How often events of conversations that are not open update the page. A list that changes with each frame cannot be read. */
+/**
+ * How often events of conversations that are not open update the page. A list that changes with each frame cannot be
+ * read.
+ */
 const ASIDE_MS = 125;
 
 /**
- * The state is always up to date. Subscribers are notified once per animation frame, and eight times a second of events in
- * conversations that are not open. A hundred messages a second then cost as much as eight, and the page stays responsive.
+ * The state is always up to date. Subscribers are notified once per animation frame, and eight times a second of events
+ * in conversations that are not open. A hundred messages a second then cost as much as eight, and the page stays
+ * responsive.
  */
 export class Store {
   state: State = empty();
@@ -205,8 +215,8 @@ export class Store {
   }
 
   /**
-   * Replaces one entry of a map; undefined removes it. The map is copied once between two reads, so fifty thousand rows do
-   * not cause fifty thousand copies.
+   * Replaces one entry of a map; undefined removes it. The map is copied once between two reads, so fifty thousand rows
+   * do not cause fifty thousand copies.
    */
   put<K extends 'rows' | 'unread' | 'typing' | 'peek' | 'lines' | 'viewers' | 'visits'>(
     name: K,

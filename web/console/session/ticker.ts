@@ -1,4 +1,7 @@
-/** A clock with whole steps and one timer for all subscribers. With a timer for each row, scrolling a list was noticeably slower. */
+/**
+ * A clock with whole steps and one timer for all subscribers. With a timer for each row, scrolling a list was
+ * noticeably slower.
+ */
 export class Ticker {
   #now: () => number;
   #every: number;

@@ -8,8 +8,8 @@ const SILENCE_MS = 10_000;
 const VIEW_MS = 60_000;
 
 /**
- * Applies pushes without a number to the store: typing, peek, visited pages, viewing, the customer's connection, and marks. Returns whether
- * a colleague has opened the conversation.
+ * Applies pushes without a number to the store: typing, peek, visited pages, viewing, the customer's connection, and
+ * marks. Returns whether a colleague has opened the conversation.
  */
 export function volatile(
   store: Store,

@@ -184,7 +184,10 @@ function Drop({
   );
 }
 
-/** Adds the agents to queues and removes them. If only some were in a queue, the third press restores the original state. */
+/**
+ * Adds the agents to queues and removes them. If only some were in a queue, the third press restores the original
+ * state.
+ */
 function Queues({ agents }: { agents: readonly Agent[] }) {
   const editor = useEditor();
   const { config } = useEditorState();

@@ -7,7 +7,9 @@ import { count, t } from './locales';
 import { keyOf } from './model/config';
 import { type Emptied, emptied } from './model/members';
 
-/** Warns above the save bar that changes take the last member out of a queue, and asks which queue gets its customers. */
+/**
+ * Warns above the save bar that changes take the last member out of a queue, and asks which queue gets its customers.
+ */
 export function EmptiedQueues() {
   const { config, edits } = useEditorState();
   if (!config || edits.count === 0) return null;

@@ -12,7 +12,9 @@ function Hint({ b, children = b.f.doc }: { b: Bound; children?: ReactNode }) {
   return <p className={`hint ${b.overruled ? 't-warn' : ''}`}>{b.overruled || children}</p>;
 }
 
-/** Keeps the text as typed while the field has the focus, so that `3:00` does not become `3` while somebody is typing. */
+/**
+ * Keeps the text as typed while the field has the focus, so that `3:00` does not become `3` while somebody is typing.
+ */
 export function useTyped(b: Bound) {
   const [typed, setTyped] = useState<string | null>(null);
   return {

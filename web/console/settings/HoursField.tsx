@@ -38,7 +38,8 @@ export function HoursField({ of: key }: { of: Key }) {
     const next = { ...hours, ...part };
     b.set(next.week || next.holidays?.length ? next : {});
   };
-  // A queue that is always open has no week on the server. This browser remembers it, for whoever opens the queue only for an evening.
+  // A queue that is always open has no week on the server. This browser remembers it, for whoever opens the queue only
+  // for an evening.
   const kept = `parley.week.${key}`;
   const always = (on: boolean) => {
     if (on) local().set(kept, JSON.stringify(hours.week));

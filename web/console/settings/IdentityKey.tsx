@@ -25,7 +25,10 @@ interface Said {
   words: string;
 }
 
-/** The key with which the site signs who its visitor is: it can be set and tested, but the server never sends it. It is saved at once. */
+/**
+ * The key with which the site signs who its visitor is: it can be set and tested, but the server never sends it. It is
+ * saved at once.
+ */
 export function IdentityKey({ inbox }: { inbox: string }) {
   const live = useLive();
   const editor = useEditor();

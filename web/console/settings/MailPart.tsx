@@ -93,8 +93,8 @@ export function MailPart({ of: key, inbox, fresh }: { of: Key; inbox: Inbox; fre
 }
 
 /**
- * The account that sends or reads e-mail, with its test. Its secrets cannot be loaded, so it is not one of the edits of the page, and its own
- * button saves it.
+ * The account that sends or reads e-mail, with its test. Its secrets cannot be loaded, so it is not one of the edits of
+ * the page, and its own button saves it.
  */
 function Account({ inbox, part, account }: { inbox: string; part: Part; account?: Mail }) {
   const live = useLive();

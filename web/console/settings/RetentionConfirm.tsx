@@ -8,7 +8,10 @@ import type { Shortened } from './model/retention';
 
 const DAY_MS = 86_400_000;
 
-/** Asks before retention periods are saved that erase conversations sooner. Cancel has the focus, so that Enter erases nothing. */
+/**
+ * Asks before retention periods are saved that erase conversations sooner. Cancel has the focus, so that Enter erases
+ * nothing.
+ */
 export function RetentionConfirm({ periods, answer }: { periods: Shortened[]; answer: (save: boolean) => void }) {
   return (
     <Sheet label={t('retentionAsk')} close={() => answer(false)}>

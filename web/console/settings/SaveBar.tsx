@@ -15,8 +15,8 @@ import { fieldId, pathOf } from './paths';
 import { RetentionConfirm } from './RetentionConfirm';
 
 /**
- * Returns a function that saves all changes, and the question that it asks before changes that erase conversations; the caller renders it.
- * If a field is invalid, the first such field gets the focus.
+ * Returns a function that saves all changes, and the question that it asks before changes that erase conversations; the
+ * caller renders it. If a field is invalid, the first such field gets the focus.
  */
 export function useSave(): [save: () => Promise<boolean>, question: ReactNode] {
   const editor = useEditor();
@@ -36,8 +36,8 @@ export function useSave(): [save: () => Promise<boolean>, question: ReactNode] {
     }
     const n = edits.count;
     const done = await editor.save();
-    // The names from hello are older than this save. They are updated even after an error, because the other changes were
-    // written.
+    // The names from hello are older than this save. They are updated even after an error, because the other changes
+    // were written.
     const { config } = editor.state;
     if (config) live.store.set(namesOf(config));
     if (done === 'saved') live.toast(count('changesSaved', n));

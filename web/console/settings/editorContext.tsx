@@ -4,10 +4,14 @@ import { type EditorState, SettingsEditor } from './model/editor';
 
 const Context = createContext<SettingsEditor | null>(null);
 
-/** How often the configuration is read again while the page is visible, because the server does not push changes of it. */
+/**
+ * How often the configuration is read again while the page is visible, because the server does not push changes of it.
+ */
 const AGAIN_MS = 15_000;
 
-/** Provides one SettingsEditor to all pages of the settings, so that unsaved changes are kept when moving between them. */
+/**
+ * Provides one SettingsEditor to all pages of the settings, so that unsaved changes are kept when moving between them.
+ */
 export function EditorProvider({ children }: { children: ReactNode }) {
   const live = useLive();
   const [editor] = useState(

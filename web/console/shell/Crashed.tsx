@@ -1,7 +1,10 @@
 import { t } from '../i18n';
 import { Empty } from '../ui/Placeholders';
 
-/** In place of the whole console after an error in one of its components. The router writes the error to the browser's console. */
+/**
+ * In place of the whole console after an error in one of its components. The router writes the error to the browser's
+ * console.
+ */
 export function Crashed() {
   return (
     <main role="alert" style={{ display: 'grid', height: '100dvh' }}>

@@ -265,7 +265,10 @@ function OnCall({ me }: { me: Me }) {
   );
 }
 
-/** Explains why the agent gets no offers or why the server has changed the presence, with a button to accept offers again. */
+/**
+ * Explains why the agent gets no offers or why the server has changed the presence, with a button to accept offers
+ * again.
+ */
 export function AutomaticPresence({ work }: { work: boolean }) {
   const me = useLiveState((s) => s.me);
   const rows = useLiveState((s) => s.rows);

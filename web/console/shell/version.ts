@@ -4,8 +4,8 @@ import { ROOT } from '../root';
 const SCRIPT = /src="([^"]*\/assets\/index-[^"]+\.js)"/;
 
 /**
- * Whether the server has another version of the console than this page. It loads the page without using caches. Without an
- * answer the result is false.
+ * Whether the server has another version of the console than this page. It loads the page without using caches. Without
+ * an answer the result is false.
  */
 export async function newer(own = ownScript(), get: () => Promise<string> = fetchPage): Promise<boolean> {
   if (!own.includes('/assets/')) return false;

@@ -7,7 +7,10 @@ const State = lazyComponent('supervise', code, (m) => m.ShutState);
 const Strip = lazyComponent('supervise', code, (m) => m.ShutStrip);
 const Button = lazyComponent('supervise', code, (m) => m.ShutButton);
 
-/** What ShutButton.tsx shows of a queue, loaded only for queues that are closed or opened by hand and for those who may do so. */
+/**
+ * What ShutButton.tsx shows of a queue, loaded only for queues that are closed or opened by hand and for those who may
+ * do so.
+ */
 export function Shut({ q, as }: { q: QueueView; as: 'state' | 'strip' | 'button' | 'icon' }) {
   const acts = as === 'button' || as === 'icon';
   if (acts ? !q.manages : !q.by_hand) return null;

@@ -2,8 +2,8 @@ import { type ComponentProps, useState } from 'react';
 import { isDay } from '../format/day';
 
 /**
- * A date field whose value acts at once, as in a filter. It keeps what is being typed: a browser reports each key as a date, from the year 0002 on,
- * and starts over when the value is set meanwhile.
+ * A date field whose value acts at once, as in a filter. It keeps what is being typed: a browser reports each key as a
+ * date, from the year 0002 on, and starts over when the value is set meanwhile.
  */
 export function DayField({
   value,

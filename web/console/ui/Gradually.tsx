@@ -1,6 +1,9 @@
 import { type ReactNode, startTransition, useEffect, useState } from 'react';
 
-/** How many entries of a long list are drawn: some at once, and all others after these are painted, so that the list opens at once. */
+/**
+ * How many entries of a long list are drawn: some at once, and all others after these are painted, so that the list
+ * opens at once.
+ */
 export function useDrawn(length: number, some = 20): number {
   const [before, setBefore] = useState(0);
   useEffect(() => {

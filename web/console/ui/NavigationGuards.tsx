@@ -13,12 +13,18 @@ const ask: BlockerFunction = (change) => {
 
 const Stopped = createContext<Blocker | null>(null);
 
-/** Asks all who use useStop before the address changes. The router asks only the newest useBlocker, so this is the only one. */
+/**
+ * Asks all who use useStop before the address changes. The router asks only the newest useBlocker, so this is the only
+ * one.
+ */
 export function NavigationGuards({ children }: { children: ReactNode }) {
   return <Stopped value={useBlocker(ask)}>{children}</Stopped>;
 }
 
-/** Stops a change of the address if stops returns true. Returns what continues it or gives it up; null if nothing was stopped. */
+/**
+ * Stops a change of the address if stops returns true. Returns what continues it or gives it up; null if nothing was
+ * stopped.
+ */
 export function useNavigationGuard(stops: BlockerFunction): Extract<Blocker, { state: 'blocked' }> | null {
   const own = useRef(stops);
   own.current = stops;

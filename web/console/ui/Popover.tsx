@@ -91,7 +91,9 @@ const tabStops = (panel: HTMLElement) =>
     (control) => control.tabIndex >= 0 && !control.matches(':disabled') && control.getClientRects().length > 0,
   );
 
-/** Shows a panel and keeps it at its button until the returned function is called. It does not change sides meanwhile. */
+/**
+ * Shows a panel and keeps it at its button until the returned function is called. It does not change sides meanwhile.
+ */
 function float(panel: HTMLElement, wanted: Side, end: boolean, gap: number): () => void {
   if ('showPopover' in panel && !panel.matches(':popover-open')) panel.showPopover();
   const button = buttonOf(panel);

@@ -24,7 +24,8 @@ function useTyped() {
 /**
  * A sheet over the page. The browser's dialog element keeps the focus inside and closes on Escape. On a phone the
  * sheet appears from below and can be dragged down to close it. `bare` means that the content has its own padding.
- * If a text was typed, a click beside the sheet, Escape and Back ask before it is lost. `keeps` means that the content keeps it as a draft.
+ * If a text was typed, a click beside the sheet, Escape and Back ask before it is lost. `keeps` means that the content
+ * keeps it as a draft.
  */
 export function Sheet({
   label,

@@ -23,8 +23,8 @@ export function lazyComponent<M, P extends object>(
 }
 
 /**
- * Returns a page whose code is loaded when it is first shown. A message appears if that takes long; conversation/conversation.css
- * delays it.
+ * Returns a page whose code is loaded when it is first shown. A message appears if that takes long;
+ * conversation/conversation.css delays it.
  */
 export function lazyPage<M, P extends object>(...of: Parameters<typeof lazyComponent<M, P>>) {
   const Page = lazyComponent(...of) as ComponentType<P>;

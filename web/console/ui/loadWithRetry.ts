@@ -8,8 +8,8 @@ const FIRST_MS = 500;
 const LONGEST_MS = 8_000;
 
 /**
- * Loads a part of the page, and tries again while the server cannot be reached. If the server answers but does not have the
- * part, it is newer and has other file names: the page is reloaded, but only once if that does not help.
+ * Loads a part of the page, and tries again while the server cannot be reached. If the server answers but does not have
+ * the part, it is newer and has other file names: the page is reloaded, but only once if that does not help.
  */
 export async function loadWithRetry<T>(get: () => Promise<T>): Promise<T> {
   for (let wait = FIRST_MS; ; wait = Math.min(2 * wait, LONGEST_MS)) {

@@ -5,8 +5,8 @@ import { useSearchParams } from 'react-router';
 const TYPED_MS = 300;
 
 /**
- * Returns a function that changes parameters of the address; an empty value removes one. It starts from the browser's address, because the page is
- * drawn later, and a second change before that would undo the first.
+ * Returns a function that changes parameters of the address; an empty value removes one. It starts from the browser's
+ * address, because the page is drawn later, and a second change before that would undo the first.
  */
 export function useChange(): (change: Readonly<Record<string, string>>) => void {
   const [, setSearch] = useSearchParams();
@@ -23,7 +23,10 @@ export function useChange(): (change: Readonly<Record<string, string>>) => void 
   );
 }
 
-/** Returns the text of a search field, which is kept in the address under this name, and functions to change it and to search at once. */
+/**
+ * Returns the text of a search field, which is kept in the address under this name, and functions to change it and to
+ * search at once.
+ */
 export function useTyped(name: string): [text: string, set: (text: string) => void, now: () => void] {
   const [search] = useSearchParams();
   const change = useChange();

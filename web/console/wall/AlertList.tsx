@@ -24,13 +24,19 @@ import type { Team } from './TeamButton';
 
 const CHATS: ListQuery = { sort: 'unanswered', kind: 'live' };
 const TICKETS: ListQuery = { sort: 'unanswered', kind: 'ticket' };
-/** The oldest first, because only the first page is read: those that should have been resolved, also if nobody waits for an answer. */
+/**
+ * The oldest first, because only the first page is read: those that should have been resolved, also if nobody waits for
+ * an answer.
+ */
 const UNRESOLVED: ListQuery = { ended: false, column: 'started' };
 
 /** Old tickets that are named; a link leads to the others. */
 const TICKETS_MOST = 5;
 
-/** Problems with e-mail, which no tile shows, then conversations that need action, the longest wait first, then queues and agents. */
+/**
+ * Problems with e-mail, which no tile shows, then conversations that need action, the longest wait first, then queues
+ * and agents.
+ */
 export function AlertList({
   queues,
   agents,

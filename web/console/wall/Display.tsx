@@ -20,7 +20,10 @@ const EVERY_MS = 5_000;
 
 const share = (s: DisplayOK['today']) => percent(s.of ? s.count / s.of : undefined);
 
-/** The figures of a team on a screen without sign-in. The secret of its link is in the fragment of the address, which stays there for a reload. */
+/**
+ * The figures of a team on a screen without sign-in. The secret of its link is in the fragment of the address, which
+ * stays there for a reload.
+ */
 export function Display() {
   const { hash } = useLocation();
   const [search] = useSearchParams();

@@ -39,7 +39,10 @@ import { type ServiceLevel, useServiceLevel } from './useServiceLevel';
 /** Presences in the order of the filter. */
 const STATES: readonly Presence[] = ['accepting', 'break', 'call', 'not_accepting', 'offline'];
 
-/** The current state of the centre: figures that link to their lists, queues, conversations that need action, and agents. */
+/**
+ * The current state of the centre: figures that link to their lists, queues, conversations that need action, and
+ * agents.
+ */
 export function Wall() {
   const live = useLive();
   const [search, setSearch] = useSearchParams();

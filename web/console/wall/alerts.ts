@@ -163,7 +163,10 @@ export function ratedBad(rows: readonly ListRow[]): Unattended[] {
 /** Of entries whose beginning is not known. */
 const LAST = Number.MAX_SAFE_INTEGER;
 
-/** Queues without a free slot, and agents who missed offers or lost the connection; at the end closed queues in which somebody waits. */
+/**
+ * Queues without a free slot, and agents who missed offers or lost the connection; at the end closed queues in which
+ * somebody waits.
+ */
 export function hints(queues: readonly QueueView[], agents: readonly AgentView[]): Hint[] {
   const out: Hint[] = [];
   const quiet: Hint[] = [];
@@ -277,7 +280,10 @@ export interface Totals {
   abandoned: number;
 }
 
-/** Whether somebody has waited for an agent for longer than the queue allows. Where nobody answers at present, nobody is late. */
+/**
+ * Whether somebody has waited for an agent for longer than the queue allows. Where nobody answers at present, nobody is
+ * late.
+ */
 export const isLate =
   (now: number) =>
   (q: QueueView): boolean =>

@@ -20,7 +20,10 @@ const UNSENT_MOST = 5;
 /** The page formats the name. */
 const name = '{name}';
 
-/** Mailboxes that cannot be read or hold messages, then conversations whose e-mails are not sent. sent: called after "Send now". */
+/**
+ * Mailboxes that cannot be read or hold messages, then conversations whose e-mails are not sent. sent: called after
+ * "Send now".
+ */
 export function mailAlerts(
   state: MailState | null,
   team: Team | undefined,

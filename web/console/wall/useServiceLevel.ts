@@ -41,7 +41,10 @@ export function useServiceLevel(team: Team | undefined): ServiceLevel | null {
   return level;
 }
 
-/** Counts a share of the queues of a team, or of all that the reader sees. Rejects if a part of the cluster does not answer, because the share would be wrong. */
+/**
+ * Counts a share of the queues of a team, or of all that the reader sees. Rejects if a part of the cluster does not
+ * answer, because the share would be wrong.
+ */
 export async function shareOf(
   live: Live,
   metric: BodyOf<'report'>['metric'],

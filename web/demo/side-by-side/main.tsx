@@ -18,8 +18,8 @@ followScheme();
 const SIGNED_IN = 'parley.session';
 
 /**
- * Shop and console in one window. An agent who is already signed in in this browser stays signed in; otherwise the one-time
- * link of the first agent is used.
+ * Shop and console in one window. An agent who is already signed in in this browser stays signed in; otherwise the
+ * one-time link of the first agent is used.
  */
 function Both() {
   const live = useDemo();
@@ -32,7 +32,8 @@ function Both() {
   });
   useEffect(() => openConsole(), [agent?.url]);
   const followSignOut = useEffectEvent(() => {
-    // The agent was signed in at a centre that no longer exists: the console has removed that session, and the new link is used.
+    // The agent was signed in at a centre that no longer exists: the console has removed that session, and the new link
+    // is used.
     const out = ({ key, newValue }: StorageEvent) => key === SIGNED_IN && !newValue && agent && setDesk(agent.url);
     addEventListener('storage', out);
     return () => removeEventListener('storage', out);

@@ -1,4 +1,7 @@
-/** The widget in English, and the list of what every language has. {name} is filled in; plural forms follow Intl.PluralRules. */
+/**
+ * The widget in English, and the list of what every language has. {name} is filled in; plural forms follow
+ * Intl.PluralRules.
+ */
 export const en = {
   chat: 'Chat',
   chatWith: 'Chat with {name}',

@@ -75,12 +75,17 @@ export interface ComposerHandle {
 
 interface Props {
   row: Row;
-  /** The conversation is assigned to this agent, or the agent takes part, and can reply. Others can only write notes. */
+  /**
+   * The conversation is assigned to this agent, or the agent takes part, and can reply. Others can only write notes.
+   */
   own: boolean;
   ref: Ref<ComposerHandle>;
 }
 
-/** The fields for replies and notes. Each has its own draft and files, which are kept while another conversation is open. */
+/**
+ * The fields for replies and notes. Each has its own draft and files, which are kept while another conversation is
+ * open.
+ */
 export function Composer({ row, own, ref }: Props) {
   const live = useLive();
   const phone = usePhone();
@@ -88,7 +93,8 @@ export function Composer({ row, own, ref }: Props) {
   const tip = useTip();
   const [wanted, setMode] = useState<Mode>(() => live.drafts.mode(row.conv));
   const box = useRef<HTMLTextAreaElement>(null);
-  // A colleague may get the conversation in the middle of a sentence. What is typed on stays in the reply, which is not sent.
+  // A colleague may get the conversation in the middle of a sentence. What is typed on stays in the reply, which is not
+  // sent.
   const [owned, setOwned] = useState(own);
   const [finishes, setFinishes] = useState(false);
   if (owned !== own) {
@@ -136,7 +142,8 @@ export function Composer({ row, own, ref }: Props) {
     if (soon.current) write();
   });
   useEffect(() => onOwnChange(), [own]);
-  // Opening a conversation focuses the reply field, except when moving through the list by keyboard and after a page load.
+  // Opening a conversation focuses the reply field, except when moving through the list by keyboard and after a page
+  // load.
   const onOpen = useEffectEvent(() => {
     if (own && navigated && !state?.stay && !touch()) write();
   });
@@ -160,7 +167,8 @@ export function Composer({ row, own, ref }: Props) {
   const over = count > limits.text;
   const ready = (own || note) && (!blank(draft.text) || tray.files.length > 0) && !over && !tray.busy;
   const other = useConcurrentReply(row.conv, note ? 0 : draft.since);
-  // Supervisors can write to the agent of the conversation only. The note stays for that agent if another one gets the conversation.
+  // Supervisors can write to the agent of the conversation only. The note stays for that agent if another one gets the
+  // conversation.
   const self = live.session.agent;
   const { only } = draft;
   const agent = only ?? (self.role !== 'agent' && row.owner?.id !== self.id && !resolved(row) ? row.owner : undefined);

@@ -34,12 +34,18 @@ export class Drafts {
     return true;
   }
 
-  /** The mode in which a conversation opens. Whoever comes back to a half-written note goes on with it, and does not write to the customer. */
+  /**
+   * The mode in which a conversation opens. Whoever comes back to a half-written note goes on with it, and does not
+   * write to the customer.
+   */
   mode(conv: string): Mode {
     return this.get(conv, 'note') !== '' && this.get(conv, 'reply') === '' ? 'note' : 'reply';
   }
 
-  /** Adds text to the end of the draft that the agent goes on with: in its field if the conversation is open, otherwise in the store. */
+  /**
+   * Adds text to the end of the draft that the agent goes on with: in its field if the conversation is open, otherwise
+   * in the store.
+   */
   append(conv: string, text: string): void {
     const field = this.#fields.get(conv);
     const mode = this.mode(conv);
@@ -65,7 +71,10 @@ export class Drafts {
     return kept === '' ? undefined : (JSON.parse(kept) as Named);
   }
 
-  /** Removes the drafts of an erased conversation, and stores none from here on: its field saves its text when it is closed. */
+  /**
+   * Removes the drafts of an erased conversation, and stores none from here on: its field saves its text when it is
+   * closed.
+   */
   erase(conv: string): void {
     this.#erased.add(conv);
     for (const name of this.#store.names(`${this.#prefix}${conv}.`)) this.#store.remove(name);

@@ -6,7 +6,9 @@ let loaded: Promise<Emojis> | undefined;
 let language = locale();
 let emoji = NONE;
 
-/** All emoji with their names in the current language. They are loaded when somebody writes, because the texts are long. */
+/**
+ * All emoji with their names in the current language. They are loaded when somebody writes, because the texts are long.
+ */
 export function emojis(): Promise<Emojis> {
   if (language !== locale()) [language, loaded] = [locale(), undefined];
   loaded ??= loadEmojis(language).then(

@@ -1,7 +1,10 @@
 import type { BodyOf, CommandName, Connection, Named } from '@parley/client';
 import { withIds } from '../mentions';
 
-/** Adapts the connection for an Outbox of notes: the same messages, keys and attempts with the command `note`. agents can be mentioned. */
+/**
+ * Adapts the connection for an Outbox of notes: the same messages, keys and attempts with the command `note`. agents
+ * can be mentioned.
+ */
 export function asNotes(connection: Connection, agents: () => readonly Named[]): Connection {
   return new Proxy(connection, {
     get(target, name) {

@@ -36,8 +36,9 @@ const lost = (e: Entry): Entry => ({ ...e, state: 'failed', file: undefined, wor
 const NONE: readonly Entry[] = [];
 
 /**
- * Files for messages that are being written, by conversation. They are uploaded at once and are kept like a draft while the
- * agent looks at another conversation. After a reload the uploaded ones are attached again, and the others say that they are not.
+ * Files for messages that are being written, by conversation. They are uploaded at once and are kept like a draft while
+ * the agent looks at another conversation. After a reload the uploaded ones are attached again, and the others say that
+ * they are not.
  */
 export class Trays {
   #all = new Map<string, readonly Entry[]>();
@@ -125,7 +126,9 @@ export class Trays {
     );
   }
 
-  /** The text being written moves to another conversation. Uploaded files belong to the old one and are uploaded again. */
+  /**
+   * The text being written moves to another conversation. Uploaded files belong to the old one and are uploaded again.
+   */
   move(from: string, to: string): void {
     const list = this.of(from);
     this.drop(from);

@@ -29,11 +29,11 @@ export interface Ahead {
 }
 
 /**
- * Gives the focus to a temporary field until the reply field of a conversation takes it. What is typed meanwhile is added to
- * the draft of that conversation. It would otherwise go to the previous customer, or be read as commands.
- * A message that is finished with Enter is sent as soon as the conversation is the agent's. It stays in the draft if the agent has to see
- * the composer first: with an earlier draft or files, with the short name of a canned response, or if it is too long.
- * Returns undefined on touch screens, where the field would open the keyboard.
+ * Gives the focus to a temporary field until the reply field of a conversation takes it. What is typed meanwhile is
+ * added to the draft of that conversation. It would otherwise go to the previous customer, or be read as commands.
+ * A message that is finished with Enter is sent as soon as the conversation is the agent's. It stays in the draft if
+ * the agent has to see the composer first: with an earlier draft or files, with the short name of a canned response, or
+ * if it is too long. Returns undefined on touch screens, where the field would open the keyboard.
  */
 export function typeAhead(live: TypeAheadContext, conv: string): Ahead | undefined {
   const { drafts } = live;

@@ -32,7 +32,8 @@ const begun = (live: Live, conv: string, note: string) =>
 
 /**
  * The draft for one conversation and mode. It is stored after each pause in typing and when the conversation is left.
- * Changes from another tab are applied while this window does not have the focus, or shows a draft that was not edited in it.
+ * Changes from another tab are applied while this window does not have the focus, or shows a draft that was not edited
+ * in it.
  * own: the customer can be answered, and sees the typing.
  * wanted: the mode as soon as the customer can be answered; text that was typed ahead is added to its draft.
  */

@@ -17,8 +17,8 @@ export function useConcurrentReply(conv: string, since: number) {
 }
 
 /**
- * Returns a function that sends the message, or reports why it cannot be sent. concurrentSeq is the seq of a colleague's
- * reply, after which Send has to be pressed again; 0 if there is none.
+ * Returns a function that sends the message, or reports why it cannot be sent. concurrentSeq is the seq of a
+ * colleague's reply, after which Send has to be pressed again; 0 if there is none.
  */
 export function useSubmit(
   conv: string,

@@ -104,7 +104,10 @@ export function ManyLabels({
   return <LabelSheet present={present} toggle={(change) => (close(), run(change))} close={close} />;
 }
 
-/** Finds labels by their name or group. Enter adds or removes a label and closes the sheet; with several, Shift+Enter keeps it open. */
+/**
+ * Finds labels by their name or group. Enter adds or removes a label and closes the sheet; with several, Shift+Enter
+ * keeps it open.
+ */
 function LabelSheet({
   present,
   toggle: change,

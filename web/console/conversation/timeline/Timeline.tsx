@@ -44,9 +44,10 @@ const ACTS = ['keydown', 'pointerdown', 'wheel'];
 const NONE: never[] = [];
 
 /**
- * The messages of one conversation. It opens at the message with the seq found, at the first unread message, or else at the end, and stays
- * at the end while the reader is there. Older pages are added above without moving the text on screen, and new messages are
- * announced by a button while the reader is further up. With watch set, nothing is marked as seen.
+ * The messages of one conversation. It opens at the message with the seq found, at the first unread message, or else at
+ * the end, and stays at the end while the reader is there. Older pages are added above without moving the text on
+ * screen, and new messages are announced by a button while the reader is further up. With watch set, nothing is marked
+ * as seen.
  */
 export function Timeline({
   conv,
@@ -234,8 +235,8 @@ function newestOwn(items: readonly TimelineItem[]): number {
 }
 
 /**
- * Keys on a focused message: the up and down arrows move to its neighbours, C copies it, Delete deletes it, and Escape returns to the
- * text field.
+ * Keys on a focused message: the up and down arrows move to its neighbours, C copies it, Delete deletes it, and Escape
+ * returns to the text field.
  */
 function lineKeys(e: KeyboardEvent<HTMLElement>, find: (key: string) => TimelineItem | undefined, live: Live): void {
   const at = e.target as HTMLElement;
@@ -260,8 +261,9 @@ function lineKeys(e: KeyboardEvent<HTMLElement>, find: (key: string) => Timeline
 const isFound = (item: TimelineItem, seq: number) => item.kind === 'line' && item.seq === seq;
 
 /**
- * Decides where a conversation opens: at the message with the seq found, or at the first unread message if that would be above the
- * window, or else at the end. Nothing is marked as seen before that. An agent who has written meanwhile (wantsEnd) stays at the end.
+ * Decides where a conversation opens: at the message with the seq found, or at the first unread message if that would
+ * be above the window, or else at the end. Nothing is marked as seen before that. An agent who has written meanwhile
+ * (wantsEnd) stays at the end.
  */
 function useOpening(
   items: readonly TimelineItem[],
@@ -362,7 +364,10 @@ function useOneEnd(events: readonly Event[]): readonly Event[] {
   return now;
 }
 
-/** Loads the first page, the messages back to the one found, and older ones on request. shift is true for the render that adds rows above. */
+/**
+ * Loads the first page, the messages back to the one found, and older ones on request. shift is true for the render
+ * that adds rows above.
+ */
 function useHistory(conv: string, first: number, found: number | undefined) {
   const live = useLive();
   const [problem, setProblem] = useState('');
@@ -382,7 +387,8 @@ function useHistory(conv: string, first: number, found: number | undefined) {
   useEffect(() => {
     if (online && live.thread(conv).events.length < FEW) load();
   }, [online, load, conv, live]);
-  // The messages are removed and loaded again when the conversation begins to be followed, so this also depends on the first one.
+  // The messages are removed and loaded again when the conversation begins to be followed, so this also depends on the
+  // first one.
   useEffect(() => {
     if (online && found !== undefined && !live.thread(conv).reaches(found))
       live.reach(conv, found).catch((error: unknown) => setProblem(errorText(error)));

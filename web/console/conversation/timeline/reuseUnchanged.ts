@@ -1,8 +1,8 @@
 import type { TimelineItem } from './timelineItems';
 
 /**
- * Reuses unchanged items of the previous timeline. Components compare objects, so a new message or page then draws only its
- * own rows and not all on the screen.
+ * Reuses unchanged items of the previous timeline. Components compare objects, so a new message or page then draws only
+ * its own rows and not all on the screen.
  */
 export function reuseUnchanged(next: TimelineItem[], before: readonly TimelineItem[]): TimelineItem[] {
   if (before.length === 0) return next;

@@ -9,7 +9,10 @@ interface Props {
   close: () => void;
 }
 
-/** Asks before the selected conversations are resolved, and says how many of their customers wait for an answer. ended: how many are left out. */
+/**
+ * Asks before the selected conversations are resolved, and says how many of their customers wait for an answer. ended:
+ * how many are left out.
+ */
 export function ResolveSome({ rows, ended, run, close }: Props & { ended: number }) {
   const n = rows.filter((r) => r.status === 'new' || (r.status === 'open' && r.unanswered_since !== undefined)).length;
   return (

@@ -23,7 +23,10 @@ const EraseSome = lazyComponent(
   (m) => m.EraseSome,
 );
 
-/** Commands that take a conversation from its agent. They leave out those that an agent has taken since they were selected. */
+/**
+ * Commands that take a conversation from its agent. They leave out those that an agent has taken since they were
+ * selected.
+ */
 const TAKES = new Set(['resolve', 'delete', 'transfer', 'assign']);
 
 /** The actions for the selected conversations of a list. Each conversation has its own result. */
@@ -47,7 +50,8 @@ export function ListActions({
   const [erases, setErases] = useState(false);
   const [refused, setRefused] = useState<{ of: Outcome['not']; anyway?: () => void; way?: string } | null>(null);
   const n = picked.size;
-  // The rows are read when they are selected, not when something is done with them: it is done with these, whatever joins the list meanwhile.
+  // The rows are read when they are selected, not when something is done with them: it is done with these, whatever
+  // joins the list meanwhile.
   const pickAll = async () => {
     setProgress({ done: 0, of: total });
     try {
@@ -230,7 +234,10 @@ export function ListActions({
   );
 }
 
-/** The conversations for which something was refused, by reason. anyway repeats the command for those whose refusal can be overruled; way is its name. */
+/**
+ * The conversations for which something was refused, by reason. anyway repeats the command for those whose refusal can
+ * be overruled; way is its name.
+ */
 export function NotDone({
   of,
   anyway,

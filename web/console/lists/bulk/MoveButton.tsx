@@ -15,7 +15,10 @@ export type Source = { queue: string } | { owner: string };
 const QUEUE = 'queue ';
 const AGENT = 'agent ';
 
-/** Moves all waiting conversations of a queue, or all of an agent, to a queue or to another agent. Each has its own result. */
+/**
+ * Moves all waiting conversations of a queue, or all of an agent, to a queue or to another agent. Each has its own
+ * result.
+ */
 export function MoveButton({ from, name }: { from: Source; name: string }) {
   const [asks, setAsks] = useState(false);
   const [refused, setRefused] = useState<Outcome['not']>([]);

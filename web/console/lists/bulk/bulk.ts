@@ -3,7 +3,10 @@ import { errorText } from '../../session/errorText';
 import type { ListRow } from '../listTypes';
 import { count } from '../locales';
 
-/** Refusals of a transfer that the sender may overrule: nobody is there at the moment, or the conversation was there before. */
+/**
+ * Refusals of a transfer that the sender may overrule: nobody is there at the moment, or the conversation was there
+ * before.
+ */
 export const ANYWAY = new Set([
   'not_accepting',
   'on_break',
@@ -14,7 +17,10 @@ export const ANYWAY = new Set([
   'transfer_loop',
 ]);
 
-/** The fields of a command that takes a conversation from its agent. The server refuses it if another agent has taken the conversation since the row was read. */
+/**
+ * The fields of a command that takes a conversation from its agent. The server refuses it if another agent has taken
+ * the conversation since the row was read.
+ */
 export const asRead = (row: Pick<ListRow, 'conv' | 'status' | 'owner'>) => ({
   conv: row.conv,
   expect_owner: (!ended(row) && row.owner?.id) || 'none',
@@ -27,7 +33,10 @@ export interface Outcome {
 
 const URGENCY = ['urgent', 'high', undefined, 'low'];
 
-/** The order in which selected conversations are handled, which decides who gets the last free slots: by priority, then the oldest first. */
+/**
+ * The order in which selected conversations are handled, which decides who gets the last free slots: by priority, then
+ * the oldest first.
+ */
 export function inTurn<R extends Pick<ListRow, 'priority' | 'queued_at' | 'started_at'>>(rows: Iterable<R>): R[] {
   return [...rows].toSorted(
     (a, b) =>
@@ -36,7 +45,10 @@ export function inTurn<R extends Pick<ListRow, 'priority' | 'queued_at' | 'start
   );
 }
 
-/** Applies a command to several conversations, one after the other, and continues after errors. say: the reason of a refusal. */
+/**
+ * Applies a command to several conversations, one after the other, and continues after errors. say: the reason of a
+ * refusal.
+ */
 export async function each<R extends { number: number }>(
   rows: readonly R[],
   run: (row: R) => Promise<unknown>,

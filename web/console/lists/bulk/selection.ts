@@ -20,8 +20,8 @@ export function toggled(picked: Picked, rows: readonly ListRow[], row: ListRow, 
 const AT_ONCE = 20;
 
 /**
- * Takes conversations out of the selection when they leave the list. A row that is missing may only have moved behind the loaded ones, so its
- * conversation is read.
+ * Takes conversations out of the selection when they leave the list. A row that is missing may only have moved behind
+ * the loaded ones, so its conversation is read.
  */
 export function useStillListed(
   listing: Listing,

@@ -57,7 +57,9 @@ export function SearchPage() {
   );
 }
 
-/** The same results beside a conversation that was opened from them. quiet hides the offers, which are shown elsewhere. */
+/**
+ * The same results beside a conversation that was opened from them. quiet hides the offers, which are shown elsewhere.
+ */
 export function SearchBeside({ current, quiet }: { current: string | undefined; quiet: boolean }) {
   const pane = useRef<HTMLElement>(null);
   return (

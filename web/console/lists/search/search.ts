@@ -68,8 +68,8 @@ const FILTERING = new RegExp(`(?:^|\\s)(${FILTERS.join('|')}):("[^"]*|[^\\s"]*)$
 const MOST = 8;
 
 /**
- * Returns the values that the filter at the end of a query can have, or null if the query does not end with a filter. values has the
- * names that can follow each filter.
+ * Returns the values that the filter at the end of a query can have, or null if the query does not end with a filter.
+ * values has the names that can follow each filter.
  */
 export function valuesFor(
   query: string,

@@ -8,8 +8,8 @@ const last = new WeakMap<Live, Search>();
 const NONE: Found = { hits: null };
 
 /**
- * Searches for a text. Until the answer arrives, found is that of the text before; busy says so. With keep set, a search that was
- * made already is not made again.
+ * Searches for a text. Until the answer arrives, found is that of the text before; busy says so. With keep set, a
+ * search that was made already is not made again.
  */
 export function useSearch(query: string, keep: boolean): { search: Search; found: Found; busy: boolean } {
   const live = useLive();

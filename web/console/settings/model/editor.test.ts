@@ -151,7 +151,9 @@ test('a refusal that names a field stands there, one that names none in the bar;
   expect(editor.state.refused).toBe('Marta: You may not do this.');
 });
 
-/** A fake server with three more agents. It refuses to remove the last administrator, and only administrators may write. */
+/**
+ * A fake server with three more agents. It refuses to remove the last administrator, and only administrators may write.
+ */
 async function crowded() {
   const { s, editor } = await loaded();
   const { call } = s;

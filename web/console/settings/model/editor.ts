@@ -50,9 +50,9 @@ export interface EditorState {
 export type Saved = 'saved' | 'faults' | 'clash' | 'refused';
 
 /**
- * SettingsEditor holds the configuration that the settings pages edit. It is read from the server, changed here field by field
- * and written back object by object. It is read again just before writing, and each command includes the version that
- * was read, so that changes by others are never overwritten unnoticed.
+ * SettingsEditor holds the configuration that the settings pages edit. It is read from the server, changed here field
+ * by field and written back object by object. It is read again just before writing, and each command includes the
+ * version that was read, so that changes by others are never overwritten unnoticed.
  */
 export class SettingsEditor {
   #state: EditorState = {
@@ -93,7 +93,9 @@ export class SettingsEditor {
     }
   }
 
-  /** Uses a new configuration. An older version than the current one comes from a node that is behind and is ignored. */
+  /**
+   * Uses a new configuration. An older version than the current one comes from a node that is behind and is ignored.
+   */
   #take(config: Config): void {
     const { config: old, edits } = this.#state;
     if (old && config.version < old.version) return;

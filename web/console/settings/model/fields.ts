@@ -191,7 +191,9 @@ function members(): Behaviour {
   };
 }
 
-/** The times of a week with their days: `Mon–Fri 09:00-17:00, Sat 10:00-14:00`. Days on which it is closed are left out. */
+/**
+ * The times of a week with their days: `Mon–Fri 09:00-17:00, Sat 10:00-14:00`. Days on which it is closed are left out.
+ */
 export function weekText(week: Week): string {
   const groups: { from: number; to: number; times: string }[] = [];
   for (const [i, day] of DAYS.entries()) {

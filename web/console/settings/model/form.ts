@@ -4,7 +4,10 @@ import type { Attribute, Inbox } from './config';
 /** The fields that every inbox can ask for; all others are attributes. */
 export const BASIC = ['name', 'email'];
 
-/** Returns the keys that an inbox asks for before the chat, and those that are required: name and e-mail address unless it has a list. */
+/**
+ * Returns the keys that an inbox asks for before the chat, and those that are required: name and e-mail address unless
+ * it has a list.
+ */
 export function asked(inbox: Pick<Inbox, 'form' | 'form_required' | 'anonymous'>): {
   keys: string[];
   required: string[];
@@ -16,7 +19,10 @@ export function asked(inbox: Pick<Inbox, 'form' | 'form_required' | 'anonymous'>
 /** What every ticket needs, besides the fields that every inbox can ask for. */
 export const ALWAYS = ['email', 'text'];
 
-/** Returns the keys that an inbox asks for a message that is answered by e-mail, and those that are required. The chat shows the text last. */
+/**
+ * Returns the keys that an inbox asks for a message that is answered by e-mail, and those that are required. The chat
+ * shows the text last.
+ */
 export function askedForTicket(inbox: Pick<Inbox, 'ticket_form' | 'ticket_required'>): {
   keys: string[];
   required: string[];

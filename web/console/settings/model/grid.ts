@@ -24,8 +24,8 @@ export function writeGrid(agents: readonly Agent[], queues: readonly Queue[]): s
 }
 
 /**
- * The places in a file with one row for each agent and one column for each queue. An agent or a queue that is not in the file stays as it
- * is. Undefined: the file has no column for the sign-in names.
+ * The places in a file with one row for each agent and one column for each queue. An agent or a queue that is not in
+ * the file stays as it is. Undefined: the file has no column for the sign-in names.
  */
 export function readGrid(
   file: ArrayBuffer,

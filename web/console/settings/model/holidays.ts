@@ -17,8 +17,8 @@ export interface Calendar {
 }
 
 /**
- * Reads the whole days of an iCalendar file from today on. Each event is parsed alone, so that a broken one costs only itself. The
- * result is null if the file contains no calendar. today is a date such as 2026-12-24.
+ * Reads the whole days of an iCalendar file from today on. Each event is parsed alone, so that a broken one costs only
+ * itself. The result is null if the file contains no calendar. today is a date such as 2026-12-24.
  */
 export function readCalendar(file: ArrayBuffer, today: string): Calendar | null {
   const text = unfolded(decoded(new Uint8Array(file)));
@@ -47,7 +47,9 @@ export function readCalendar(file: ArrayBuffer, today: string): Calendar | null 
   return out;
 }
 
-/** Returns the lines of a file. Some programs of earlier years fold them without the blank that the standard asks for. */
+/**
+ * Returns the lines of a file. Some programs of earlier years fold them without the blank that the standard asks for.
+ */
 function unfolded(text: string): string {
   const lines: string[] = [];
   for (const line of text.split(/\r\n|\r|\n/)) {

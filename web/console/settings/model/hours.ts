@@ -46,8 +46,8 @@ export interface Now {
 }
 
 /**
- * Returns whether a queue is open when the clocks of its zone show a time such as 2026-12-24T09:30. This is only for the
- * preview of hours that are not saved yet: the server decides by engine/centre/hours.go.
+ * Returns whether a queue is open when the clocks of its zone show a time such as 2026-12-24T09:30. This is only for
+ * the preview of hours that are not saved yet: the server decides by engine/centre/hours.go.
  */
 export function stateAt({ week, holidays = [] }: Hours, clock: string): Now {
   const now = wall(clock);

@@ -40,7 +40,10 @@ const RULINGS: Readonly<Record<string, Ruling>> = {
   'inbox proactive_pages': withoutMessage,
 };
 
-/** Returns which inboxes of a queue that takes tickets have no account by which the answers could be sent; '' if all have one. */
+/**
+ * Returns which inboxes of a queue that takes tickets have no account by which the answers could be sent; '' if all
+ * have one.
+ */
 function mailMissing(config: Config, edits: Edits, queue: Key): string {
   const without = config.inboxes
     .map((i) => edits.of(config, keyOf('inbox', i.id)) as typeof i | undefined)

@@ -3,7 +3,9 @@ export interface Setting {
   /** Name in the protocol. */
   name: string;
   type: 'text' | 'number' | 'length' | 'flag' | 'choice' | 'list' | 'reference' | 'members' | 'topics' | 'opening';
-  /** Limits of a number, of a duration in milliseconds, of the length of a text or of the number of entries in a list. */
+  /**
+   * Limits of a number, of a duration in milliseconds, of the length of a text or of the number of entries in a list.
+   */
   min: number;
   max: number;
   /** Maximum length of an entry in a list; undefined if there is no limit. */

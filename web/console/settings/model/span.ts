@@ -53,7 +53,10 @@ export function spanText(ms: number, unit: Unit): string {
   return h === 0 ? `${min}:${two(s)}` : `${h}:${two(min)}:${two(s)}`;
 }
 
-/** Formats a duration for a sentence, in the largest unit that gives a whole number: `90 seconds`, `2 minutes`, `4 days`. */
+/**
+ * Formats a duration for a sentence, in the largest unit that gives a whole number: `90 seconds`, `2 minutes`, `4
+ * days`.
+ */
 export function spanWords(ms: number): string {
   const [name, size] = (
     [
