@@ -38,6 +38,9 @@ func (r *releasedRead) await(t *testing.T, base, admin string) {
 	deadline := time.Now().Add(30 * time.Second)
 	for tick := time.Tick(100 * time.Millisecond); ; <-tick {
 		ok, code := r.send(t, base, admin)
+		if r.Cmd == "audit" {
+			useTimesOfNotes(r.OK, ok)
+		}
 		if code == r.Code && len(differences("", r.OK, ok)) == 0 {
 			return
 		}
@@ -45,6 +48,20 @@ func (r *releasedRead) await(t *testing.T, base, admin string) {
 			holds(t, r.Cmd+": the refusal", r.Code, code)
 			holds(t, r.Cmd, r.OK, ok)
 			t.FailNow()
+		}
+	}
+}
+
+// useTimesOfNotes gives removals and display links in the audit log their recorded times, if these are less than a second later.
+// Version 0.2.0 shows the time of a note that followed the command, and this version that of the command itself.
+func useTimesOfNotes(recorded, got any) {
+	was, _ := at(recorded, "entries").([]any)
+	now, _ := at(got, "entries").([]any)
+	for i := range min(len(was), len(now)) {
+		noted, _ := at(was[i], "at").(float64)
+		done, _ := at(now[i], "at").(float64)
+		if kind := at(now[i], "kind"); (kind == "removal" || kind == "display") && done <= noted && noted-done < 1000 {
+			items(now[i])["at"] = noted
 		}
 	}
 }
