@@ -72,7 +72,7 @@ func TestAProgramWorksWithoutOwningTheConversation(t *testing.T) {
 			}
 		}
 		public := string(r.call(visitor(1), "history", protocol.History{Conv: conv}).body)
-		from := `"from":{"kind":"system","id":"","name":"Order desk","program":{"id":"` + key + `","name":"Order desk"}},"text":"On Monday."`
+		from := `"from":{"kind":"system","id":"` + key + `","name":"Order desk","program":{"id":"` + key + `","name":"Order desk"}},"text":"On Monday."`
 		if !strings.Contains(public, from) || strings.Contains(public, "secret") {
 			t.Errorf("the customer reads %s", public)
 		}

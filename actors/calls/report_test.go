@@ -50,6 +50,7 @@ type reportDay struct {
 
 var (
 	reportSupervisor = threenodes.Named("supervisor")
+	reportProgram    = threenodes.Named("program")
 	reportQueues     = []id.ID{threenodes.Queue.ID, threenodes.Named("sales")}
 )
 
@@ -158,6 +159,7 @@ func (d *reportDay) seed() {
 	n := d.Nodes[0]
 	n.Seed(2)
 	n.Must(org.Self, threenodes.Operator, &cfg.Command{Body: &cfg.Command_PutQueue{PutQueue: &centre.Queue{Id: reportQueues[1].Bytes(), Name: "sales", Pool: threenodes.Pool.Bytes()}}})
+	n.Must(org.Self, threenodes.Operator, &cfg.Command{Body: &cfg.Command_CreateApiKey{CreateApiKey: &centre.APIKey{Id: reportProgram.Bytes(), Name: "Script", Role: centre.Role_AGENT}}})
 	n.Must(org.Self, threenodes.Operator, &cfg.Command{Body: &cfg.Command_PutAgent{PutAgent: &centre.Agent{Id: reportSupervisor.Bytes(), Name: "Sofia", Login: "sofia",
 		Role: centre.Role_SUPERVISOR, Queues: []*centre.Member{{Queue: reportQueues[1].Bytes()}}}}})
 	d.Eventually("all nodes know the supervisor", time.Second, func() bool {
@@ -200,6 +202,7 @@ func (d *reportDay) play(steps int) {
 			do(event.Agent(agent), post)
 		case 3:
 			do(customer, post)
+			do(event.Program(reportProgram), post)
 		case 4:
 			do(supervisor, &conv.Command{Body: &conv.Command_Transfer{Transfer: &conv.Transfer{Queue: queue.Bytes(), Anyway: true}}})
 		case 5, 6:

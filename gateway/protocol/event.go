@@ -69,7 +69,7 @@ type Who struct {
 	Kind    string `json:"kind" enum:"customer,agent,system"`
 	ID      string `json:"id"`
 	Name    string `json:"name"`
-	Program *Named `json:"program,omitempty" doc:"the API key, if a program acts; the kind is then system, and the id is empty"`
+	Program *Named `json:"program,omitempty" doc:"the API key, if a program acts; the kind is then system"`
 }
 
 // ContactSetBody reports that the conversation belongs to another contact of the same person: the customer has signed in.

@@ -106,7 +106,7 @@ func Author(s *Scope, w event.Author) protocol.Who {
 		return protocol.Who{Kind: "agent", ID: id.Format(id.Agent, w.ID), Name: s.AgentName(w.ID)}
 	case event.Actor_PROGRAM:
 		program := protocol.Named{ID: id.Format(id.APIKey, w.ID), Name: s.Config.APIKeys[w.ID].GetName()}
-		return protocol.Who{Kind: "system", Name: program.Name, Program: &program}
+		return protocol.Who{Kind: "system", ID: program.ID, Name: program.Name, Program: &program}
 	case event.Actor_ENTITY: // a start by the contact's entity, carried out by the conversation, is the customer's own message
 		return protocol.Who{Kind: "customer", ID: id.Format(id.Contact, s.Contact), Name: s.Customer}
 	default:

@@ -6262,7 +6262,7 @@ export interface components {
             /** @enum {string} */
             kind: "customer" | "agent" | "system";
             name: string;
-            /** @description the API key, if a program acts; the kind is then system, and the id is empty */
+            /** @description the API key, if a program acts; the kind is then system */
             program?: components["schemas"]["Named"];
         };
         Work: {

@@ -432,11 +432,11 @@ function awaySince(events: readonly Event[]): number {
   return 0;
 }
 
-/** Returns the seq of the last public message from an agent; 0 if none is loaded. */
+/** Returns the seq of the last public message from an agent or a program; 0 if none is loaded. */
 function lastOwn(events: readonly Event[]): number {
   for (let i = events.length - 1; i >= 0; i--) {
     const { ev, seq, body } = events[i]!;
-    if (ev === 'message' && body.from.kind === 'agent' && !body.note) return seq;
+    if (ev === 'message' && body.from.kind !== 'customer' && !body.note) return seq;
   }
   return 0;
 }

@@ -305,6 +305,7 @@ export const words = {
   newMessages: { one: '{n} new message', other: '{n} new messages' },
   newSince: '{n} new since you looked',
   name: 'Name',
+  programNamed: '{name} (program)',
   email: 'E-mail',
   goesOnEarlier: 'Continues an earlier conversation',
   showLess: 'Show less',

@@ -25,6 +25,7 @@ export const METRICS = [
   'transfers',
   'satisfaction',
   'deflected',
+  'program_replies',
   'states',
 ] as const;
 export const PERIODS = ['today', 'yesterday', 'week', 'month', 'year', 'days'] as const;

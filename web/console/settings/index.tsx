@@ -15,6 +15,11 @@ import { QueuePage } from './QueuePage';
 import { QueuesPage } from './QueuesPage';
 import './settings.css';
 
+const ApiKeysPage = lazyPage(
+  'settings',
+  () => import('./ApiKeysPage'),
+  (m) => m.ApiKeysPage,
+);
 const ArticlesPage = lazyPage(
   'supervise',
   () => import('./ArticlesPage'),
@@ -79,6 +84,7 @@ export function Settings() {
         <Route path="inboxes/:id/:tab" element={<InboxPage />} />
         <Route path="agents" element={<AgentsPage />} />
         <Route path="agents/:id" element={<AgentsPage />} />
+        <Route path="api-keys" element={<ApiKeysPage />} />
         <Route path="audit" element={<AuditPage />} />
         <Route path="labels" element={<LabelsPage />} />
         <Route path="labels/:id" element={<PropertyPage />} />

@@ -8,6 +8,7 @@ export const PLACES = [
     group: 'centre',
     pages: [
       { path: '/settings/centre', name: 'centreAndBreaks', kinds: ['settings'] as Kind[] },
+      { path: '/settings/api-keys', name: 'apiKeys', kinds: [] as Kind[] },
       { path: '/settings/audit', name: 'auditLog', kinds: [] as Kind[] },
     ],
   },

@@ -6,7 +6,7 @@ export interface ConcurrentReply {
   at: number;
 }
 
-/** The newest public message of another agent after since (server's time, 0 = nothing is being written). */
+/** The newest public message of another agent or a program after since (server's time, 0 = nothing is being written). */
 export function concurrentReply(events: readonly Event[], self: string, since: number): ConcurrentReply | undefined {
   if (since === 0) return undefined;
   for (let i = events.length - 1; i >= 0; i--) {
@@ -14,7 +14,7 @@ export function concurrentReply(events: readonly Event[], self: string, since: n
     if (at < since) return undefined;
     if (ev !== 'message') continue;
     const { from, note } = body;
-    if (from.kind === 'agent' && from.id !== self && !note) return { seq, name: from.name, at };
+    if (from.kind !== 'customer' && from.id !== self && !note) return { seq, name: from.name, at };
   }
   return undefined;
 }

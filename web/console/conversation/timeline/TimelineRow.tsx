@@ -328,7 +328,8 @@ function Bubble({ line, conv, customer, newest }: { line: Line; conv: string; cu
           </Suspense>
         )}
       </div>
-      {colleague && (face ? <Avatar id={line.who.id} name={line.who.name} size={28} /> : <span />)}
+      {colleague &&
+        (face ? <Avatar id={line.who.id} name={(line.who.program ?? line.who).name} size={28} /> : <span />)}
       {foot && <Foot line={line} newest={newest} colleague={colleague} />}
     </div>
   );
@@ -432,7 +433,7 @@ function Note({ line, conv }: { line: Line; conv: string }) {
       data-line={line.key}
       className={`nt ${line.state === 'sending' ? 'sendin' : ''} ${line.state === 'failed' ? 'fail' : ''}`}
     >
-      <Avatar id={line.who.id} name={line.who.name} size={28} />
+      <Avatar id={line.who.id} name={(line.who.program ?? line.who).name} size={28} />
       <div>
         <div className="hd">
           <b className="cut" dir="auto">

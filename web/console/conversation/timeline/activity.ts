@@ -224,6 +224,7 @@ export function activity(event: Event, self: string, owner: Named | undefined): 
     }
     case 'reopened':
       if (body.snooze_over) return act('stSnoozed', undefined, said('snoozeOver'));
+      if (by?.program) return act('refresh', by, said('nameReopened', { name: by.name }));
       return body.by_customer ? act('refresh', CUSTOMER, said('customerWroteAgain')) : undefined;
     case 'status_set': {
       const set = did(by, self, 'youSetStatus', 'nameSetStatus', { status: t(STATUS[body.status]) });

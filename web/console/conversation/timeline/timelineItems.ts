@@ -7,6 +7,7 @@ import {
   type Row,
   type Who,
 } from '@parley/client';
+import { authorName } from '../../format/author';
 import { type Day, dayOf } from '../../format/clock';
 import { refusal } from '../../session/errorText';
 import { withNames } from '../mentions';
@@ -133,7 +134,7 @@ function itemOf(event: Event, look: Look, routing: Routing, keys: Set<string>): 
         seq,
         at,
         side,
-        who: from,
+        who: from.program ? { ...from, name: authorName(from) } : from,
         own,
         text,
         files: files ?? [],
@@ -154,7 +155,8 @@ function itemOf(event: Event, look: Look, routing: Routing, keys: Set<string>): 
     ];
   }
   if (ev === 'unassigned' && routing.moving) return [];
-  const act = routing.take(event) ?? activity(event, look.self, routing.owner);
+  const named = event.by?.program ? { ...event, by: { ...event.by, name: authorName(event.by) } } : event;
+  const act = routing.take(named) ?? activity(named, look.self, routing.owner);
   return act ? [act] : [];
 }
 

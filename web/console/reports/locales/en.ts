@@ -49,6 +49,7 @@ export const words = {
     transfers: 'Transfers',
     satisfaction: 'Satisfaction',
     deflected: 'Solved by articles',
+    program_replies: 'Replies of programs',
     states: 'Agent states',
   } as Record<string, string>,
   /** As docs/supervisors.md defines the figures. */
@@ -74,6 +75,8 @@ export const words = {
       'Good ratings as a share of all. A conversation counts once, with its last score, at the time of the first.',
     deflected:
       'Questions that a suggested article has solved, as a share of these and all conversations that began. A question counts in the queue of its inbox.',
+    program_replies:
+      'Messages that programs sent to customers with an API key. They count for no agent. By agent: the program that sent them.',
     states:
       'When agents accepted conversations, did not accept any, were on a break or on a call. The rest of the day they were offline.',
   } as Record<string, string>,

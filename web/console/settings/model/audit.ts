@@ -1,5 +1,6 @@
 import type { components } from '../../../client/gen/api';
-import { moment } from '../../format/clock';
+import { authorName } from '../../format/author';
+import { full, moment } from '../../format/clock';
 import { wallTime } from '../../format/snooze';
 import { daysAsked } from '../../reports/report';
 import { presenceWord } from '../../session/me';
@@ -50,6 +51,7 @@ export function fieldName(entry: Entry, { field: name }: Change): string {
 export function valueOf(entry: Entry, { field: name }: Change, value: unknown, words: Words): string {
   const kind = kindOf(entry);
   if (setting(kind, name)) return words(keyOf(kind!, entry.object?.id), name, value);
+  if (name === 'until' && typeof value === 'number') return full(value);
   if (name !== 'by_hand') return value === undefined ? s('none') : String(value);
   const { open, until } = (value ?? {}) as { open?: boolean; until?: number };
   // A change by hand is ended by setting its end to that moment.
@@ -59,7 +61,7 @@ export function valueOf(entry: Entry, { field: name }: Change, value: unknown, w
 }
 
 export function whoDid({ by }: Entry): string {
-  return by.name || (by.kind === 'operator' ? t('operatorName') : 'parley');
+  return authorName(by) || (by.kind === 'operator' ? t('operatorName') : 'parley');
 }
 
 const DID = {

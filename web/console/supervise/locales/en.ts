@@ -76,6 +76,7 @@ export const words = {
     attribute: 'Attribute',
     identity_key: 'Signed identity',
     mail: 'E-mail account',
+    api_key: 'API key',
     article: 'Article',
     view: 'Shared view',
     answer: 'Canned response',
