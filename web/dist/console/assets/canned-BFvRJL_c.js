@@ -1,1 +1,0 @@
-import{m as e}from"./speech-BGCRYPod.js";var{t,count:n,list:r}=e();export{t as n,n as t};

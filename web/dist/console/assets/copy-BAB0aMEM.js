@@ -1,0 +1,1 @@
+async function e(e){if(navigator.clipboard)return navigator.clipboard.writeText(e);let t=document.activeElement,n=document.createElement(`textarea`);n.value=e,(t?.parentElement??document.body).append(n),n.select();let r=document.execCommand(`copy`);if(n.remove(),t instanceof HTMLElement&&t.focus({preventScroll:!0}),!r)throw Error(`not copied`)}export{e as t};

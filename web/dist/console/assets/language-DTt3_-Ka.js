@@ -1,1 +1,0 @@
-import{c as e,o as t,p as n}from"./speech-BGCRYPod.js";var r=n(t()).catch(()=>n(`en`)).then(e);export{r as ready};

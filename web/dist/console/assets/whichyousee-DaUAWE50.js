@@ -1,1 +1,0 @@
-import{r as e}from"./rolldown-runtime-XKyaHtl9.js";import{w as t}from"./vendor-DOcHRdaf.js";import{n}from"./lists-BFvRJL_c.js";import{Xt as r,Zt as i}from"./first-DJI5reQ-.js";var a=e(t(),1);function o(){let e=r();return(0,a.useEffect)(()=>e.watch(`queues`),[e]),i(({queues:e,centre:t})=>e!==null&&t!==null&&e.length<t.queues.length)?n(`whichYouSee`):null}export{o as t};
