@@ -65,6 +65,7 @@ export const words = {
   whenSent: 'عند الإرسال',
   addAction: 'إضافة إجراء',
   withoutAction: 'بدون: {name}',
+  actionRefused: 'لم يُنفَّذ: {name}. {why}',
   doStatus: 'تغيير الحالة: {status}',
   doAssign: 'إسناد إلى {name}',
   doTransfer: 'نقل إلى {name}',

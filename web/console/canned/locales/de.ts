@@ -44,6 +44,7 @@ export const words = {
   whenSent: 'Beim Senden',
   addAction: 'Aktion hinzufügen',
   withoutAction: 'Weglassen: {name}',
+  actionRefused: 'Nicht ausgeführt: {name}. {why}',
   doStatus: 'Status setzen: {status}',
   doAssign: '{name} zuweisen',
   doTransfer: 'An {name} übergeben',

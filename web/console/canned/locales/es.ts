@@ -44,6 +44,7 @@ export const words = {
   whenSent: 'Al enviar',
   addAction: 'Añadir una acción',
   withoutAction: 'Omitir: {name}',
+  actionRefused: 'No se ha realizado: {name}. {why}',
   doStatus: 'Cambiar el estado: {status}',
   doAssign: 'Asignar a {name}',
   doTransfer: 'Transferir a {name}',

@@ -44,6 +44,7 @@ export const words = {
   whenSent: 'À l’envoi',
   addAction: 'Ajouter une action',
   withoutAction: 'Ne pas faire : {name}',
+  actionRefused: 'Non effectué : {name}. {why}',
   doStatus: 'Changer le statut : {status}',
   doAssign: 'Attribuer à {name}',
   doTransfer: 'Transférer vers {name}',

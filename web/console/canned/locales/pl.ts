@@ -54,6 +54,7 @@ export const words = {
   whenSent: 'Po wysłaniu',
   addAction: 'Dodaj działanie',
   withoutAction: 'Pomiń: {name}',
+  actionRefused: 'Nie wykonano: {name}. {why}',
   doStatus: 'Ustaw status: {status}',
   doAssign: 'Przypisz: {name}',
   doTransfer: 'Przekaż do kolejki {name}',

@@ -50,6 +50,7 @@ export const words = {
     transfers: 'Weiterleitungen',
     satisfaction: 'Zufriedenheit',
     deflected: 'Durch Artikel gelöst',
+    program_replies: 'Antworten von Programmen',
     states: 'Status der Agenten',
   },
   figureMeans: {
@@ -76,6 +77,8 @@ export const words = {
       'Gute Bewertungen als Anteil an allen. Ein Gespräch zählt einmal, mit seiner letzten Bewertung, zur Zeit der ersten.',
     deflected:
       'Fragen, die ein vorgeschlagener Artikel gelöst hat, als Anteil an diesen und allen begonnenen Gesprächen. Eine Frage zählt in der Warteschlange ihres Kanals.',
+    program_replies:
+      'Nachrichten, die Programme mit einem API-Schlüssel an Kunden gesendet haben. Sie zählen für keinen Agenten. Nach Agent: das Programm, das sie gesendet hat.',
     states:
       'Wann Agenten Gespräche angenommen haben, keine angenommen haben, in der Pause oder am Telefon waren. Den Rest des Tages waren sie offline.',
   },

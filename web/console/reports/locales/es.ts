@@ -50,6 +50,7 @@ export const words = {
     transfers: 'Transferencias',
     satisfaction: 'Satisfacción',
     deflected: 'Resueltas por artículos',
+    program_replies: 'Respuestas de programas',
     states: 'Estados de los agentes',
   },
   figureMeans: {
@@ -75,6 +76,8 @@ export const words = {
       'Valoraciones buenas como parte de todas. Una conversación cuenta una vez, con su última valoración, en el momento de la primera.',
     deflected:
       'Preguntas que resolvió un artículo sugerido, como parte de estas y de todas las conversaciones iniciadas. Una pregunta cuenta en la cola de su canal.',
+    program_replies:
+      'Mensajes que los programas enviaron a los clientes con una clave de API. No cuentan para ningún agente. Por agente: el programa que los envió.',
     states:
       'Cuándo los agentes aceptaban conversaciones, no aceptaban ninguna, estaban en pausa o al teléfono. El resto del día estaban desconectados.',
   },

@@ -50,6 +50,7 @@ export const words = {
     transfers: 'Transferts',
     satisfaction: 'Satisfaction',
     deflected: 'Résolues par des articles',
+    program_replies: 'Réponses des programmes',
     states: 'Statuts des conseillers',
   },
   figureMeans: {
@@ -75,6 +76,8 @@ export const words = {
       'Bonnes évaluations en part de toutes. Une conversation compte une fois, avec sa dernière note, au moment de la première.',
     deflected:
       'Questions résolues par un article proposé, en part de celles-ci et de toutes les conversations commencées. Une question compte dans la file d’attente de son canal.',
+    program_replies:
+      'Messages que des programmes ont envoyés aux clients avec une clé API. Ils ne comptent pour aucun conseiller. Par conseiller : le programme qui les a envoyés.',
     states:
       'Quand les conseillers acceptaient des conversations, n’en acceptaient pas, étaient en pause ou au téléphone. Le reste du jour, ils étaient hors ligne.',
   },

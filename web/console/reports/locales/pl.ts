@@ -49,6 +49,7 @@ export const words = {
     transfers: 'Przekazania',
     satisfaction: 'Zadowolenie',
     deflected: 'Rozwiązane przez artykuły',
+    program_replies: 'Odpowiedzi programów',
     states: 'Statusy konsultantów',
   },
   figureMeans: {
@@ -73,6 +74,8 @@ export const words = {
     satisfaction: 'Dobre oceny jako część wszystkich. Rozmowa liczy się raz, z ostatnią oceną, w czasie pierwszej.',
     deflected:
       'Pytania rozwiązane przez zaproponowany artykuł jako część tych pytań i wszystkich rozpoczętych rozmów. Pytanie liczy się w kolejce swojego kanału.',
+    program_replies:
+      'Wiadomości, które programy wysłały do klientów za pomocą klucza API. Nie liczą się żadnemu konsultantowi. Według konsultanta: program, który je wysłał.',
     states:
       'Kiedy konsultanci przyjmowali rozmowy, nie przyjmowali ich, byli na przerwie lub rozmawiali przez telefon. Przez resztę dnia byli offline.',
   },

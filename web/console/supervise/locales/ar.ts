@@ -74,6 +74,7 @@ export const words = {
     attribute: 'السمة',
     identity_key: 'هوية موقّعة',
     mail: 'حساب البريد',
+    api_key: 'مفتاح API',
     article: 'مقالة',
     view: 'طريقة عرض مشتركة',
     answer: 'رد جاهز',

@@ -75,6 +75,7 @@ export const words = {
     attribute: 'Attribut',
     identity_key: 'Signierte Identität',
     mail: 'E-Mail-Konto',
+    api_key: 'API-Schlüssel',
     article: 'Artikel',
     view: 'Geteilte Ansicht',
     answer: 'Textbaustein',

@@ -75,6 +75,7 @@ export const words = {
     attribute: 'Atributo',
     identity_key: 'Identidad firmada',
     mail: 'Cuenta de correo',
+    api_key: 'Clave de API',
     article: 'Artículo',
     view: 'Vista compartida',
     answer: 'Respuesta predefinida',

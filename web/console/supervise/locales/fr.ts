@@ -76,6 +76,7 @@ export const words = {
     attribute: 'Attribut',
     identity_key: 'Identité signée',
     mail: 'Compte e-mail',
+    api_key: 'Clé API',
     article: 'Article',
     view: 'Vue partagée',
     answer: 'Réponse type',

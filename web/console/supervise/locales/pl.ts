@@ -75,6 +75,7 @@ export const words = {
     attribute: 'Atrybut',
     identity_key: 'Podpisana tożsamość',
     mail: 'Konto e-mail',
+    api_key: 'Klucz API',
     article: 'Artykuł',
     view: 'Wspólny widok',
     answer: 'Gotowa odpowiedź',
