@@ -68,6 +68,8 @@ async function serverKeys(root) {
   const go = readFileSync(join(root, '../gateway/protocol/codes.go'), 'utf8');
   const names = Object.fromEntries([...go.matchAll(/^\t(\w+)\s+= "(\w+)"$/gm)].map((m) => [m[1], m[2]]));
   const codes = [...go.matchAll(/^\t\{(?:(\w+)|"(\w+)"), http\.\w+, \w+,/gm)].map((m) => m[2] ?? names[m[1]]);
+  const table = readFileSync(join(root, '../service/permission.go'), 'utf8');
+  const permissionSummaries = [...table.matchAll(/Name: "([\w.]+)", Role: \w+, Summary/g)].map((m) => m[1]);
   const [fields, phrases] = [[], []];
   const [, settings] = await read(join(root, 'console/settings/gen/settings.ts'));
   for (const [kind, list] of Object.entries(settings)) {
@@ -79,7 +81,7 @@ async function serverKeys(root) {
   }
   return {
     'console/locales': { faults: codes.filter((code) => !NOT_IN_CONSOLE.test(code)) },
-    'console/settings/locales': { fields, phrases },
+    'console/settings/locales': { fields, phrases, permissionSummaries },
   };
 }
 
