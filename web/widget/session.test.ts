@@ -473,6 +473,22 @@ test('the page hears where its visitor stands and whether the chat can be reache
   expect(session.lostOnce).toBe(true);
 });
 
+test('the page hears of a chat that ended while there was no connection', async () => {
+  const { world, session } = visitor();
+  const told: object[] = [];
+  session.host.say = (message) =>
+    void (message.parley === 'event' && message.type === 'customer_status_changed' && told.push(message.data));
+  const first = await world.connect({ inbox: INBOX, conversations: [conv()] });
+  first.say({ ev: 'message', conv: 'cnv_1', seq: 4, at: 1, body: { from: { kind: 'agent' }, text: 'Bye' }, set: {} });
+  first.drop();
+  await world.pass(2000);
+  const resolved = conv({ status: 'resolved', seq: 5 });
+  const peer = await world.connect({ inbox: INBOX, conversations: [resolved] });
+  peer.say({ ev: 'resolved', conv: 'cnv_1', seq: 5, at: 2, body: { by: 'agent' } });
+  peer.say({ ev: 'conv', conv: 'cnv_1', body: { conv: resolved } });
+  expect(told).toEqual([{ status: 'chatting' }, { status: 'ended' }]);
+});
+
 const tokenOf = (sub: string, n = 1) => `e30.${btoa(JSON.stringify({ sub, n })).replace(/=+$/, '')}.x`;
 
 test('a token of the page signs in, and the history of the visitor comes along', async () => {

@@ -702,6 +702,8 @@ export class Session extends Emitter<{ change: null; say: string }> {
       this.convs = this.convs.map((c) =>
         c.conv === conv && c.seq <= body.conv.seq ? { ...body.conv, unread: c.unread } : c,
       );
+      // The missed events before this push did not say how they changed the conversation.
+      this.#tellHost();
     } else if (ev === 'hidden') {
       this.#removeConv(conv);
     } else if (ev === 'typing') {
