@@ -17,7 +17,7 @@ import (
 // mostFollowed bounds the conversations that the tour follows at the same time. Others complete no step.
 const mostFollowed = 64
 
-// Steps are the steps of the start page's tour that people have taken, as GET /demo/tour tells them (web/demo/state.ts).
+// Steps are the steps of the start page's tour that people have taken, as GET /demo/now reports them (web/demo/state.ts).
 type Steps struct {
 	Wrote    bool  `json:"wrote"`               // somebody who is not simulated wrote as a customer
 	WaitedMS int64 `json:"waited_ms,omitempty"` // how long the first of them waited for an agent

@@ -29,7 +29,7 @@ import (
 // URL_NAME, OPS_NAME and GOSSIP_NAME. The people of a script talk to the node that was started last with --demo or again, or
 // named with `serve people NAME`; `serve waits NAME PATTERN…` waits until one and the same status of the cluster, asked of the
 // node, matches every pattern: leaders go on moving for a while after replicas have come, so a status printed once may show a
-// shard on its way.
+// shard on its way. `serve lacks NAME METHOD PATH` expects 404 at the port for clients.
 func cmdServe(ts *testscript.TestScript, _ bool, args []string) {
 	c := theCast(ts)
 	switch args[0] {
@@ -71,6 +71,15 @@ func cmdServe(ts *testscript.TestScript, _ bool, args []string) {
 			want = append(want, regexp.MustCompile("(?m)"+pattern))
 		}
 		settle(ts, ts.Getenv("OPS_"+args[1]), fmt.Sprintf("saying %q", args[2:]), func(s *rebalancer.Status) bool { return says(s, want) })
+	case "lacks":
+		req, err := http.NewRequest(args[2], ts.Getenv("URL_"+args[1])+args[3], nil)
+		ts.Check(err)
+		resp, err := http.DefaultClient.Do(req)
+		ts.Check(err)
+		_ = resp.Body.Close()
+		if resp.StatusCode != http.StatusNotFound {
+			ts.Fatalf("node %s answers %q with %s, want 404", args[1], args[2:], resp.Status)
+		}
 	case "ready":
 		resp, err := http.Get("http://" + ts.Getenv("OPS_"+args[1]) + "/readyz?verbose")
 		ts.Check(err)

@@ -53,10 +53,9 @@ func (c *serveCmd) Run(ctx context.Context, s streams) error {
 	if o.Clustered = true; c.Join != nil && *c.Join != "" {
 		o.Join = strings.Split(*c.Join, ",")
 	}
+	// Without --demo the site stays closed and answers 404, where the gateway would send the page of the console.
 	site := server.NewSite(o.Logger)
-	if c.Demo {
-		o.Middleware = site.Middleware
-	}
+	o.Middleware = site.Middleware
 	if o.Clients, o.Ops, err = listen.Both(conf.Bind, conf.Port, conf.OpsBind, conf.OpsPort, false, false); err != nil {
 		return err
 	}
