@@ -180,7 +180,7 @@ var areas = []struct {
 	{"feed consumers", feedFunctions},
 	{"engine", []string{"parley/engine"}},
 	{"hub", []string{"parley/gateway/hub", "parley/service/wire"}},
-	{"sessions", []string{"parley/gateway"}},
+	{"sessions", []string{"parley/gateway", "parley/service"}},
 	{"actors", []string{"parley/actors", "github.com/asynkron/protoactor-go"}},
 	{"scheduler", []string{"runtime.schedule", "runtime.mcall", "runtime.park_m", "runtime.findRunnable", "runtime.goexit0"}},
 }

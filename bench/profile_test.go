@@ -6,11 +6,12 @@ import (
 	"github.com/google/pprof/profile"
 )
 
-func TestWhatCountsAsMetrics(t *testing.T) {
+func TestAreaOfASample(t *testing.T) {
 	var (
 		clock   = &profile.Function{Name: "time.Now"}
 		counter = &profile.Function{Name: "github.com/prometheus/client_golang/prometheus.(*counter).Inc"}
 		metrics = &profile.Function{Name: "parley/cluster/replica.(*metrics).observe", Filename: "parley/cluster/replica/metrics.go"}
+		service = &profile.Function{Name: "parley/service.Run", Filename: "parley/service/command.go"}
 		replica = &profile.Function{Name: "parley/cluster/replica.(*Host).run", Filename: "parley/cluster/replica/host.go"}
 	)
 	tests := []struct {
@@ -20,6 +21,7 @@ func TestWhatCountsAsMetrics(t *testing.T) {
 		{[]*profile.Function{counter, replica}, "metrics"},
 		{[]*profile.Function{clock, metrics, replica}, "metrics"},
 		{[]*profile.Function{replica, metrics}, "replica"},
+		{[]*profile.Function{clock, service}, "sessions"},
 	}
 	for _, tt := range tests {
 		var s profile.Sample
