@@ -251,7 +251,8 @@ func TestAKeyFromCreationToRevocation(t *testing.T) {
 		}
 		last := events[len(events)-1]
 		stored, _ := event.Encode(&last)
-		if seed, _ := service.ParseKey("deploy 7"); bytes.Contains(stored, []byte(created.Token[36:])) || last.Key == seed {
+		seed, _ := (&service.Env{Backend: r.backend}).ParseKey(&service.Caller{ID: last.By.ID}, "deploy 7")
+		if bytes.Contains(stored, []byte(created.Token[36:])) || last.Key == seed {
 			t.Error("the log has the token, or the key from which it is derived")
 		}
 		if e := must[protocol.AuditOK](t, r.call(admin, "audit", protocol.Audit{Kind: "rights"})).Entries[0]; said(e) !=
@@ -370,6 +371,30 @@ func TestObjectsWithoutAnID(t *testing.T) {
 			if config := r.call(bot, "config", protocol.Empty{}).body; ok.ID == "" || !bytes.Contains(config, []byte(ok.ID)) {
 				t.Errorf("%s answers %+v, which the configuration lacks", cmd, ok)
 			}
+		}
+	})
+}
+
+// A customer's record knows the key of each start. Another caller, or the same one a day later, must still get a ticket.
+func TestAnIdempotencyKeyIsOfOneCallerAndOneDay(t *testing.T) {
+	bubble(t, func(t *testing.T) {
+		r := newRig(t)
+		_, shop := r.program(t, protocol.CreateAPIKey{Name: "Shop", Role: "agent"})
+		_, billing := r.program(t, protocol.CreateAPIKey{Name: "Billing", Role: "agent"})
+		ticket := func(bot, text string) string {
+			return must[protocol.StartOK](t, r.callKey(bot, "order-4711", "ticket", protocol.Ticket{Email: "cy@example.org", Subject: "Order", Text: text})).Conv
+		}
+		first := ticket(shop, "Late")
+		if ticket(billing, "Unpaid") == first {
+			t.Error("another program gets the first ticket")
+		}
+		time.Sleep(23 * time.Hour)
+		if ticket(shop, "Late") != first {
+			t.Error("a repetition gets another ticket")
+		}
+		time.Sleep(2 * time.Hour)
+		if ticket(shop, "Lost") == first {
+			t.Error("a new request on the next day gets the first ticket")
 		}
 	})
 }

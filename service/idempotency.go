@@ -15,16 +15,18 @@ const (
 	maxKeyText = 255             // characters
 )
 
-// ParseKey returns the key of a command for any text. A UUIDv7 is its own key, and the empty text gives the zero ID.
+// ParseKey returns the key of a command for any text. A UUIDv7 is its own key, and the empty text gives the zero ID. The key of any other
+// text is a keyed hash that differs between callers: two callers may choose the same text, and customers see the keys of messages.
+//
 // Errors: invalid for a text that is too long.
-func ParseKey(text string) (id.ID, *protocol.Error) {
+func (e *Env) ParseKey(who *Caller, text string) (id.ID, *protocol.Error) {
 	if utf8.RuneCountInString(text) > maxKeyText {
 		return id.ID{}, invalid("key").With("limit", maxKeyText).Say("An idempotency key has at most %d characters.", maxKeyText)
 	}
 	if key, err := protocol.ParseKey(text); err == nil {
 		return key, nil
 	}
-	return hashedKey([]byte(text)), nil
+	return hashedKey(e.Backend.Derive("idempotency key", append(who.ID.Bytes(), text...)).Bytes()), nil
 }
 
 // hashedKey returns a key that has no time: a UUID of version 8.

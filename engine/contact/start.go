@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"errors"
 	"slices"
+	"time"
 
 	"parley/engine/centre"
 	"parley/engine/channel"
@@ -50,7 +51,7 @@ func (s *State) startAfter(c *ctc.Start, after, key id.ID, env *entity.Env) (ent
 	if len(c.Conversation) > 0 {
 		return s.becomeTicket(c, f, env)
 	}
-	if i := slices.IndexFunc(s.conversations, func(l *ctc.Line) bool { return id.FromBytes(l.Key) == key }); i >= 0 {
+	if i := slices.IndexFunc(s.conversations, func(l *ctc.Line) bool { return repeats(c, key, l, env.Now) }); i >= 0 {
 		return s.ask(entity.Outcome{}, id.FromBytes(s.conversations[i].Conversation), f, inbox, c, env), nil
 	}
 	free := c.Created != nil || via.Parallel
@@ -65,6 +66,16 @@ func (s *State) startAfter(c *ctc.Start, after, key id.ID, env *entity.Env) (ent
 		return entity.Outcome{}, err
 	}
 	return s.begin(c, after, f, inbox, env), nil
+}
+
+// textKeyLife is how long a key that a client has made from a text stands for one start. The client may use the text again later.
+const textKeyLife = 24 * time.Hour
+
+// repeats reports whether a start is the one that began a conversation. A UUIDv7 and the key of a received e-mail never stand for
+// another start.
+func repeats(c *ctc.Start, key id.ID, l *ctc.Line, now time.Time) bool {
+	unique := key[6]>>4 == 7 || c.Message.GetVia() != ""
+	return id.FromBytes(l.Key) == key && (unique || now.UnixMilli()-l.At <= textKeyLife.Milliseconds())
 }
 
 // begin records the start before the conversation is created.

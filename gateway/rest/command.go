@@ -35,7 +35,7 @@ func (a *API) run(c *service.Command, w http.ResponseWriter, r *http.Request) *p
 	if err != nil {
 		return err
 	}
-	key, err := a.key(r)
+	key, err := a.key(r, &caller)
 	if err != nil {
 		return err
 	}
@@ -77,9 +77,9 @@ func (a *API) run(c *service.Command, w http.ResponseWriter, r *http.Request) *p
 
 // key returns the idempotency key of a request. A request without one gets a new key, so that it takes effect once although the
 // node may send it to the entity several times.
-func (a *API) key(r *http.Request) (id.ID, *protocol.Error) {
+func (a *API) key(r *http.Request, caller *service.Caller) (id.ID, *protocol.Error) {
 	if text := r.Header.Get("Idempotency-Key"); text != "" {
-		return service.ParseKey(text)
+		return a.Env.ParseKey(caller, text)
 	}
 	var random [10]byte
 	if _, err := io.ReadFull(a.Rand, random[:]); err != nil {
