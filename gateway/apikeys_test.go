@@ -398,3 +398,21 @@ func TestAnIdempotencyKeyIsOfOneCallerAndOneDay(t *testing.T) {
 		}
 	})
 }
+
+func TestOnlyThePermissionToReadShowsMessages(t *testing.T) {
+	bubble(t, func(t *testing.T) {
+		r := newRig(t)
+		conv, contact := id.Format(id.Conversation, r.backend.Begin(id.ID{1: 9}, "Cy", "Hello")), id.Format(id.Contact, id.ID{1: 9})
+		for reads, permissions := range map[bool][]string{false: nil, true: {"conversation.read"}} {
+			_, bot := r.program(t, protocol.CreateAPIKey{Name: "Script", Role: "agent", Permissions: append(permissions, "contact.read", "conversation.reply")})
+			if a := r.call(bot, "card", protocol.OfContact{Contact: contact}); a.status != http.StatusOK || bytes.Contains(a.body, []byte("Hello")) != reads {
+				t.Errorf("the card with %v: %s", permissions, a.body)
+			}
+			for to, allowed := range map[string]bool{"": true, "customer": true, "agent": true, "script@example.org": reads} {
+				if a := r.call(bot, "transcript", protocol.Transcript{Conv: conv, To: to}); (a.detail("permission") == nil) != allowed {
+					t.Errorf("a transcript to %q with %v: %s", to, permissions, a.body)
+				}
+			}
+		}
+	})
+}

@@ -234,7 +234,13 @@ func live(ctx context.Context, x *Exec, b *protocol.OfConv) (plan, *protocol.Err
 	return plan{target: target, body: &conv.Command{Body: &conv.Command_Live{Live: &conv.Live{Session: x.Caller.Session.Bytes()}}}}, nil
 }
 
-func transcript(_ context.Context, _ *Exec, b *protocol.Transcript) (plan, *protocol.Error) {
+// transcript needs the permission to read for an address that the caller chooses, because that address may be the caller's own.
+func transcript(_ context.Context, x *Exec, b *protocol.Transcript) (plan, *protocol.Error) {
+	if b.To != "" && b.To != "customer" && b.To != "agent" {
+		if err := x.Caller.needs(conversationRead); err != nil {
+			return plan{}, err
+		}
+	}
 	var r reader
 	target := r.conv(b.Conv)
 	c := &conv.Transcript{To: r.limitText("to", b.To, 254)}

@@ -191,7 +191,11 @@ func card(ctx context.Context, x *Exec, b *protocol.OfContact) (*protocol.CardOK
 	ok := &protocol.CardOK{Contact: protocol.Contact{
 		ID: id.Format(id.Contact, id.FromBytes(v.Id)), Name: v.Name, Email: v.Email, EmailProven: v.EmailProven, Verified: v.Verified, SiteID: v.SiteId, Since: v.Since,
 		Labels: wire.Labels(v.Labels), Attributes: wire.Values(v.Attributes),
-	}, Conversations: rows, MaybeSame: []protocol.Row{}, Merged: x.merged(ctx, v)}
+	}, Conversations: []protocol.Row{}, MaybeSame: []protocol.Row{}, Merged: x.merged(ctx, v)}
+	if !x.Caller.can(conversationRead) { // a row has the subject and the last message
+		return ok, nil
+	}
+	ok.Conversations = rows
 	for _, other := range v.MaybeSame[:min(maxCardConversations, len(v.MaybeSame))] {
 		if o, err := x.contact(ctx, id.Ref{Kind: id.Contact, ID: id.FromBytes(other)}); err == nil && !bytes.Equal(o.Id, v.Id) {
 			newest, _ := x.rows(ctx, o, 1, maxSameLooks)
