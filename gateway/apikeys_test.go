@@ -416,3 +416,24 @@ func TestOnlyThePermissionToReadShowsMessages(t *testing.T) {
 		}
 	})
 }
+
+// The members and the fallback of a queue decide who sees its conversations.
+func TestAnAdministratorsKeyChangesItsQueuesOnly(t *testing.T) {
+	bubble(t, func(t *testing.T) {
+		r := newRig(t)
+		support, ana := id.Format(id.Queue, gatewaytest.Queue), id.Format(id.Agent, gatewaytest.Ana)
+		sales := must[protocol.VersionOK](t, r.call(r.as(service.Administrator), "put_queue", protocol.PutQueue{Queue: protocol.Queue{Name: "Sales"}})).ID
+		_, bot := r.program(t, protocol.CreateAPIKey{Name: "Roster", Role: "administrator", Permissions: []string{"queue.manage"}, Queues: []string{sales}})
+		for queue, want := range map[string]string{sales: "", support: protocol.Forbidden} {
+			for cmd, body := range map[string]any{
+				"put_queue":  protocol.PutQueue{Queue: protocol.Queue{ID: queue, Name: "Shop"}},
+				"put_member": protocol.PutMember{Queue: queue, Agent: ana},
+				"shut_queue": protocol.ShutQueue{Queue: queue},
+			} {
+				if a := r.call(bot, cmd, body); a.code() != want {
+					t.Errorf("%s: %s, want %q", cmd, a.body, want)
+				}
+			}
+		}
+	})
+}

@@ -59,6 +59,9 @@ func (m *Machine) may(by event.Author, cmd *cfg.Command) bool {
 	case event.Actor_AGENT:
 		return administers(m.agents[by.ID]) || m.supervises(by.ID, cmd)
 	case event.Actor_PROGRAM:
+		if queue, ok := queueOf(cmd); ok && !m.apiKeys[by.ID].Covers(queue) { // whatever its role is
+			return false
+		}
 		return m.Config().IsAdministrator(by.ID) || m.supervises(by.ID, cmd)
 	default:
 		return false

@@ -14,22 +14,25 @@ import (
 )
 
 // supervises reports whether a supervisor may make a change: in the queues that the supervisor manages, and to create a queue.
-// A program that is limited to some queues creates none, because it could not use them.
 func (m *Machine) supervises(by id.ID, cmd *cfg.Command) bool {
-	var queue []byte
+	queue, ok := queueOf(cmd)
+	if cmd.GetPutQueue() != nil && m.queues[queue] == nil {
+		return leads(m.Config().Principal(by))
+	}
+	return ok && m.Config().Manages(by, queue)
+}
+
+// queueOf returns the queue that a command creates or changes. It returns false for a command about another object.
+func queueOf(cmd *cfg.Command) (id.ID, bool) {
 	switch c := cmd.Body.(type) {
 	case *cfg.Command_PutQueue:
-		if queue = c.PutQueue.GetId(); m.queues[id.FromBytes(queue)] == nil {
-			return leads(m.agents[by]) || m.apiKeys[by].Valid() && m.Config().Principal(by).SeesAll()
-		}
+		return id.FromBytes(c.PutQueue.GetId()), true
 	case *cfg.Command_PutMember:
-		queue = c.PutMember.GetQueue()
+		return id.FromBytes(c.PutMember.GetQueue()), true
 	case *cfg.Command_ShutQueue:
-		queue = c.ShutQueue.GetQueue()
-	default:
-		return false
+		return id.FromBytes(c.ShutQueue.GetQueue()), true
 	}
-	return m.Config().Manages(by, id.FromBytes(queue))
+	return id.ID{}, false
 }
 
 func leads(a *centre.Agent) bool { return a.Leads() && !a.GetDeactivated() }
