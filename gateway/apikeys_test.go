@@ -437,3 +437,16 @@ func TestAnAdministratorsKeyChangesItsQueuesOnly(t *testing.T) {
 		}
 	})
 }
+
+func TestATicketWithoutAnInboxGoesToAQueueOfTheKey(t *testing.T) {
+	bubble(t, func(t *testing.T) {
+		r := newRig(t)
+		admin := r.as(service.Administrator)
+		sales := must[protocol.VersionOK](t, r.call(admin, "put_queue", protocol.PutQueue{Queue: protocol.Queue{Name: "Sales"}})).ID
+		must[protocol.VersionOK](t, r.call(admin, "put_inbox", []byte(`{"name":"Sales","style":"live","queue":"`+sales+`"}`)))
+		for _, queue := range []string{sales, id.Format(id.Queue, gatewaytest.Queue)} {
+			_, bot := r.program(t, protocol.CreateAPIKey{Name: "Script", Role: "agent", Queues: []string{queue}})
+			must[protocol.StartOK](t, r.call(bot, "ticket", protocol.Ticket{Email: "cy@example.org", Subject: "Offer", Text: "Has asked"}))
+		}
+	})
+}

@@ -134,13 +134,16 @@ func ticketFor(ctx context.Context, x *Exec, b *protocol.Ticket, c *conv.CreateT
 const maxJoins = 5
 
 // inboxFor returns the inbox from which a new ticket is answered: one that sends e-mails rather than another, then one of the queue, or
-// of the agent's queues if none is given.
+// of the agent's queues if none is given. Without a queue the ticket waits in that of the inbox, so a program's key must have it.
 func inboxFor(c *centre.Config, queue, agent id.ID) (best id.ID) {
 	most := -1
 	for _, i := range slices.SortedFunc(maps.Keys(c.Inboxes), func(a, b id.ID) int { return bytes.Compare(a[:], b[:]) }) {
 		n, of := 0, id.FromBytes(c.Inboxes[i].Queue)
 		if c.Mailboxes[i].GetSmtp() != nil {
 			n = 2
+		}
+		if queue.IsZero() && c.APIKeys[agent].Covers(of) {
+			n += 3
 		}
 		if _, serves := c.Serves(agent, of); of == queue || queue.IsZero() && serves {
 			n++
