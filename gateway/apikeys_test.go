@@ -450,3 +450,19 @@ func TestATicketWithoutAnInboxGoesToAQueueOfTheKey(t *testing.T) {
 		}
 	})
 }
+
+func TestTheBoardNamesAProgramThatClosedAQueue(t *testing.T) {
+	inCentre(t, func(h *testCentre) {
+		admin := h.agent(3)
+		key := done[protocol.CreateAPIKeyOK](admin, "create_api_key", protocol.CreateAPIKey{Name: "Roster", Role: "supervisor"})
+		queue := done[protocol.ConfigOK](admin, "config", protocol.Empty{}).Queues[0].ID
+		h.pass(time.Second)
+		must[protocol.VersionOK](h.t, h.rest("shut_queue", protocol.ShutQueue{Queue: queue}, "", "Bearer "+key.Token))
+		h.pass(2 * time.Second)
+		done[protocol.Empty](admin, "watch", protocol.Watch{View: "queues"})
+		board := admin.until(func(f frame) bool { return f.Ev == "queues" }).Body
+		if !bytes.Contains(board, []byte(`"by":{"id":"`+key.ID+`","name":"Roster"}`)) {
+			h.t.Errorf("the board is %s", board)
+		}
+	})
+}

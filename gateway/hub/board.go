@@ -220,8 +220,8 @@ func (b *Board) sendQueues(c *centre.Config, all bool) {
 			row.Closed, row.OpensAt = !hours.OpenAt(now), opensAt(hours, now)
 			if o := c.Queue(q).GetOverride(); o.At(now) {
 				row.ByHand = &protocol.ByHand{Open: o.Open, Until: o.Until, Say: o.Say}
-				if by := c.Agent(id.FromBytes(o.By)); by != nil {
-					row.ByHand.By = &protocol.Named{ID: id.Format(id.Agent, id.FromBytes(o.By)), Name: by.Name}
+				if by := id.FromBytes(o.By); c.Principal(by) != nil {
+					row.ByHand.By = new(wire.Named(by, c))
 				}
 			}
 			if at := hours.NextBegin(now); !at.IsZero() {
