@@ -378,7 +378,7 @@ func failure(err *protocol.Error) error {
 	switch {
 	case err == nil:
 		return nil
-	case err.Code == protocol.Internal, err.Code == protocol.Quarantined: // an operator has to repair the entity
+	case err.Code == protocol.Internal, err.Code == protocol.Quarantined, err.Code == string(entity.CodeParked): // an operator has to repair the entity
 		return &Held{err.Error()}
 	case err.Row().Do == protocol.Retry:
 		return err

@@ -415,7 +415,7 @@ func TestErrorsOfTheClusterRefuseNothing(t *testing.T) {
 		raw := r.mail(ann, "help@shop.example", "Hello")
 		for cause, held := range map[error]bool{
 			actors.ErrBusy: false, actors.ErrNotHere: false, actors.ErrUnknown: false, actors.ErrDiskFull: false, actors.ErrStopped: false,
-			actors.ErrInternal: true, actors.ErrQuarantined: true,
+			actors.ErrInternal: true, actors.ErrQuarantined: true, entity.Refuse(entity.CodeParked, ""): true,
 		} {
 			r.Service.Backend = failing{r.node, cause}
 			err := r.Take(t.Context(), gatewaytest.Inbox, raw, "")
