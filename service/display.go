@@ -40,7 +40,7 @@ const (
 var displays = []*Command{
 	blocking(ask[protocol.Team, protocol.LinkOK](Command{Name: "make_display", Needs: displayManage, Summary: "Create a link that shows the figures of some queues without signing in, for a year."}, makeDisplay)),
 	read[protocol.Empty, protocol.DisplaysOK](Command{Name: "displays", Needs: displayManage, Summary: "List one's own links for wall displays."}, listDisplays),
-	blocking(ask[protocol.EndDisplay, protocol.Empty](Command{Name: "end_display", Needs: displayManage, Summary: "End a link for wall displays."}, endDisplay)),
+	ask[protocol.EndDisplay, protocol.Empty](Command{Name: "end_display", Needs: displayManage, Summary: "End a link for wall displays."}, endDisplay),
 }
 
 // DisplayToken returns the hash under which a link is stored. It covers the team, so nobody can change which queues the link shows.
