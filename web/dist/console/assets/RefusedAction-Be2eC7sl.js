@@ -1,1 +1,0 @@
-import{Et as e,Mt as t}from"./first-4V7t_Bjm.js";import{r as n}from"./ActionEditor-ChAVPMN_.js";import{n as r}from"./locales-BB8SPZZa.js";import{n as i}from"./vendor-Cn16u12I.js";var a=i();function o({event:{body:i}}){let{name:o}=n();return(0,a.jsx)(`bdi`,{children:r(`actionRefused`,{name:o(i),why:e(new t(i)).said})})}export{o as RefusedAction};
