@@ -466,3 +466,51 @@ func TestTheBoardNamesAProgramThatClosedAQueue(t *testing.T) {
 		}
 	})
 }
+
+func TestAnAgentStillOwesTheReplyAfterAProgram(t *testing.T) {
+	bubble(t, func(t *testing.T) {
+		r := newRig(t)
+		_, bot := r.program(t, protocol.CreateAPIKey{Name: "Greeter", Role: "agent"})
+		conv := must[protocol.StartOK](t, r.call(visitor(1), "start", protocol.Start{Text: "Hello"})).Conv
+		unanswered := func() int64 {
+			return must[protocol.RowOK](t, r.call(bot, "view", protocol.OfConv{Conv: conv})).Row.UnansweredSince
+		}
+		asked := time.Now().UnixMilli()
+		time.Sleep(time.Second)
+		must[protocol.SendOK](t, r.call(bot, "send", protocol.Send{Conv: conv, Text: "An agent will be with you soon."}))
+		if since := unanswered(); since != asked {
+			t.Errorf("unanswered since %d, want %d", since, asked)
+		}
+		must[protocol.ResolveOK](t, r.call(bot, "resolve", protocol.Resolve{Conv: conv}))
+		if public := r.call(visitor(1), "history", protocol.History{Conv: conv}).body; bytes.Count(public, []byte(`"program":`)) != 2 {
+			t.Errorf("the customer is not told that the program wrote and resolved: %s", public)
+		}
+		time.Sleep(time.Second)
+		must[protocol.SendOK](t, r.call(visitor(1), "send", protocol.Send{Conv: conv, Text: "One more thing"}))
+		if since := unanswered(); since != time.Now().UnixMilli() {
+			t.Errorf("after the resolution, unanswered since %d and not since the new message", since)
+		}
+	})
+}
+
+func TestErrorsNameTheMistakesOfScripts(t *testing.T) {
+	bubble(t, func(t *testing.T) {
+		r := newRig(t)
+		_, bot := r.program(t, protocol.CreateAPIKey{Name: "Script", Role: "administrator"})
+		conv := `{"conv":"` + must[protocol.StartOK](t, r.call(visitor(1), "start", protocol.Start{Text: "Hello"})).Conv + `",`
+		for _, test := range []struct{ method, authorization, cmd, body, says string }{
+			{"POST", bot, "send", conv + `"txt":"Hi"}`, `the field \"txt\"`},
+			{"POST", bot, "send", conv + `"text":5}`, "text has the wrong type"},
+			{"POST", bot, "label", conv + `"add":["vip"]}`, "put_label"},
+			{"POST", bot, "set_status", conv + `"status":"pending"}`, "Assign it to an agent first"},
+			{"POST", bot, "create_api_key", `{"name":"Other","role":"admin"}`, "agent | supervisor | administrator"},
+			{"POST", bot, "create_api_key", `{"name":"Other","role":"agent","until":60}`, "unix milliseconds"},
+			{"GET", bot, "list", "", "POST"},
+			{"POST", strings.TrimPrefix(bot, "Bearer "), "list", "", "Bearer"},
+		} {
+			if a := r.do(r.request(test.method, "/api/v1/"+test.cmd, test.authorization, []byte(test.body))); !strings.Contains(string(a.body), test.says) {
+				t.Errorf("%s %s: %s", test.cmd, test.body, a.body)
+			}
+		}
+	})
+}

@@ -28,7 +28,7 @@ func TestTheCallsOfTheAPIPage(t *testing.T) {
 	}
 	_, calls, _ := strings.Cut(string(page), "Without a browser")
 	calls, _, _ = strings.Cut(calls, "## What a key can do")
-	script := "set -euo pipefail\n"
+	script := "set -euo pipefail\necho 4711 >label.txt\n"
 	for line := range strings.Lines(calls) {
 		if code, ok := strings.CutPrefix(line, "    "); ok {
 			script += code
@@ -46,7 +46,8 @@ func TestTheCallsOfTheAPIPage(t *testing.T) {
 	var view strings.Builder
 	shell := exec.CommandContext(t.Context(), "bash", "-c", script)
 	shell.Env, shell.Stderr = []string{"PATH=" + os.Getenv("PATH"), "URL=" + server.URL, "LINK=" + link.Link}, &view
-	if out, err := shell.Output(); err != nil {
+	shell.Dir = t.TempDir()
+	if out, err := shell.Output(); err != nil || strings.Contains(string(out), `"code"`) {
 		t.Fatalf("%v; the test needs curl and jq\n%s%s", err, out, &view)
 	}
 	row := must[protocol.RowOK](t, answer{status: 200, body: []byte(view.String())}).Row

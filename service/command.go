@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"reflect"
 
 	"parley/actors"
@@ -65,11 +66,16 @@ func (c *Command) Admit(x *Exec, raw json.RawMessage) (any, *protocol.Error) {
 
 // Unreadable is the error of a frame or body that Decode refused.
 func Unreadable(err error) *protocol.Error {
+	var unknown protocol.UnknownFieldError
+	var mistyped *json.UnmarshalTypeError
 	switch {
 	case errors.Is(err, protocol.ErrUTF8):
 		return protocol.NewError(protocol.BadUTF8)
-	case errors.Is(err, protocol.ErrField):
-		return protocol.NewError(protocol.UnknownField)
+	case errors.As(err, &unknown):
+		field := fmt.Sprintf("%.60s", string(unknown))
+		return protocol.NewError(protocol.UnknownField).With("field", field).Say("The request has the field %q, which this server does not know.", field)
+	case errors.As(err, &mistyped) && mistyped.Field != "":
+		return protocol.NewError(protocol.BadJSON).With("field", mistyped.Field).Say("The value of %s has the wrong type.", mistyped.Field)
 	default:
 		return protocol.NewError(protocol.BadJSON)
 	}

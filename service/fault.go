@@ -68,6 +68,9 @@ func (x *Exec) refused(a *actors.Answer) *protocol.Error {
 		code = string(entity.ErrClusterVersion.Code)
 	}
 	e := protocol.NewError(code)
+	if code == "not_owner" && x.Caller.Key != nil { // a program is refused so only if it parks a conversation that waits
+		e = e.Say("No agent has this conversation. Assign it to an agent first.")
+	}
 	if d := a.Refusal.Detail; code == protocol.Invalid && d != "" && !strings.Contains(d, " ") {
 		e = e.With("field", d)
 	}

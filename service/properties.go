@@ -57,6 +57,9 @@ func label(ctx context.Context, x *Exec, b *protocol.Relabel) (plan, *protocol.E
 	r := reader{}
 	labels := x.Backend.Config().Labels
 	change := &centre.LabelChange{Add: r.labels(b.Add, labels), Remove: r.labels(b.Remove, labels)}
+	if r.err != nil && x.Caller.Role != Customer {
+		return plan{}, r.err.Say("One of the labels does not exist. An administrator creates it in the settings, or with put_label.")
+	}
 	if target.Kind == id.Contact {
 		return plan{target: target, body: &ctc.Command{Body: &ctc.Command_Label{Label: change}}}, r.err
 	}

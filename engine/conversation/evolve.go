@@ -72,6 +72,9 @@ func (c *core) apply(e *event.Event) {
 	if c.status != conv.Status_SNOOZED {
 		c.snoozedUntil = 0
 	}
+	if c.last != nil && !c.lastByCustomer && (c.ended() || c.parked()) { // the message of a program was the reply
+		c.unansweredSince = 0
+	}
 	if c.unansweredSince == 0 || len(c.awaiting) == 0 {
 		c.awaiting = nil
 	}
@@ -218,7 +221,10 @@ func (c *core) applyPosted(b *conv.Posted, e *event.Event, at int64) {
 	if e.By.IsStaff() {
 		c.last.By = e.By.ID.Bytes()
 	}
-	c.unansweredSince, c.answered = 0, true
+	c.answered = true
+	if !e.By.IsProgram() { // its message may be automatic, so an agent still owes the reply
+		c.unansweredSince = 0
+	}
 	if b.Mailed {
 		c.mail.reply = e.Pub
 	}

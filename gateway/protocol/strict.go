@@ -22,13 +22,22 @@ var (
 	ErrField = errors.New("protocol: unknown field")
 )
 
+// UnknownFieldError is ErrField with the name of the field.
+type UnknownFieldError string
+
+// Error implements error.
+func (e UnknownFieldError) Error() string { return fmt.Sprintf("%v %q", ErrField, string(e)) }
+
+// Unwrap returns ErrField.
+func (UnknownFieldError) Unwrap() error { return ErrField }
+
 // Decode decodes one JSON value into v, a pointer to a struct. It refuses several errors that encoding/json accepts: repeated
 // keys, keys in another case, unknown fields, escaped keys, invalid UTF-8, single surrogates, nesting beyond MaxDepth, and
 // data after the value.
 //
 // In fields of type json.RawMessage, unknown fields are not checked. The function that decodes them does so.
 //
-// Errors: ErrUTF8, ErrJSON, ErrField (with the name of the field).
+// Errors: ErrUTF8, ErrJSON, ErrField (as an UnknownFieldError).
 func Decode(data []byte, v any) error {
 	if !utf8.Valid(data) {
 		return ErrUTF8
@@ -240,7 +249,7 @@ func (t *shape) field(key []byte) (member, error) {
 	}
 	inner, ok := t.fields[string(key)]
 	if !ok {
-		return inner, fmt.Errorf("%w %q", ErrField, key)
+		return inner, UnknownFieldError(key)
 	}
 	return inner, nil
 }

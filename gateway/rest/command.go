@@ -7,6 +7,7 @@ import (
 	"mime"
 	"net/http"
 	"strconv"
+	"strings"
 	"time"
 
 	"parley/engine/id"
@@ -21,7 +22,20 @@ const exportWait = 2 * time.Minute
 
 // command adds the route for a command of the table.
 func (a *API) command(c *service.Command) {
-	a.operation(a.about(c), func(w http.ResponseWriter, r *http.Request) *protocol.Error { return a.run(c, w, r) })
+	a.operation(a.about(c), func(w http.ResponseWriter, r *http.Request) *protocol.Error { return explained(c, a.run(c, w, r)) })
+}
+
+// explained adds the description of a field to an error that says only that its value is not allowed.
+func explained(c *service.Command, err *protocol.Error) *protocol.Error {
+	if err == nil || err.Code != protocol.Invalid || err.Message != err.Row().Message {
+		return err
+	}
+	for _, f := range fieldsOf(c.Body) {
+		if f.Name == err.Details["field"] {
+			return err.Say("The value of %s (%s) is missing or not allowed.", f.Name, strings.TrimRight(f.Type+"; "+f.Doc, "; ."))
+		}
+	}
+	return err
 }
 
 func (a *API) run(c *service.Command, w http.ResponseWriter, r *http.Request) *protocol.Error {

@@ -78,7 +78,10 @@ func New(o Options) *API {
 		a.command(c)
 	}
 	a.addOtherRoutes()
-	a.handle("/api/", "unknown", func(http.ResponseWriter, *http.Request) *protocol.Error {
+	a.handle("/api/", "unknown", func(_ http.ResponseWriter, r *http.Request) *protocol.Error {
+		if service.Find(strings.TrimPrefix(r.URL.Path, "/api/v1/")) != nil {
+			return protocol.NewError(protocol.UnknownCommand).Say("Send this command with the method POST.")
+		}
 		return protocol.NewError(protocol.UnknownCommand)
 	})
 	a.mux.HandleFunc("GET /api/docs", a.page)
@@ -221,5 +224,5 @@ func (a *API) caller(r *http.Request) (service.Caller, *protocol.Error) {
 		}
 		return caller, err
 	}
-	return service.Caller{}, protocol.NewError(protocol.NotSignedIn)
+	return service.Caller{}, protocol.NewError(protocol.NotSignedIn).Say("The request needs the header Authorization with the word Bearer and a token.")
 }

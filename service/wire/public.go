@@ -36,7 +36,7 @@ func publicBody(s *Scope, e *event.Event) (string, protocol.PublicBody) {
 		return "unassigned", protocol.PublicNothing{}
 	case *conv.Event_Resolved:
 		r := b.Resolved
-		return "resolved", protocol.PublicResolved{By: closeReasons[r.By], Survey: r.Survey, CloseAt: r.CloseAt}
+		return "resolved", protocol.PublicResolved{By: closeReasons[r.By], Survey: r.Survey, CloseAt: r.CloseAt, Program: Author(s, e.By).Program}
 	case *conv.Event_Reopened:
 		return "reopened", protocol.PublicReopened{ByCustomer: b.Reopened.ByCustomer}
 	case *conv.Event_Closed:

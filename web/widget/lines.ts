@@ -215,7 +215,7 @@ function said({ ev, body }: Event, agent: Named | undefined): string[] {
     case 'kind_set':
       return [t(body.kind === 'live' ? 'becameChat' : 'becameMessage')];
     case 'resolved':
-      return [body.by === 'customer' ? t('youEnded') : t('markedSolved', { name })];
+      return [body.by === 'customer' ? t('youEnded') : t('markedSolved', body.program ?? { name })];
     case 'closed':
       return [t(CLOSED[body.reason] ?? 'closed')];
     case 'rated':

@@ -4646,6 +4646,8 @@ export interface components {
             by: "agent" | "customer";
             /** Format: int64 */
             close_at: number;
+            /** @description the API key, if a program resolved it */
+            program?: components["schemas"]["Named"];
             survey: boolean;
         };
         Push: {
