@@ -72,7 +72,12 @@ test('everyday: typed in a hurry, a short name is inserted before it can be sent
   await one.box.pressSequentially('/later');
   await one.box.press('Enter');
   await one.page.getByRole('button', { name: 'Leave out: Assign to Jonas' }).click();
-  await one.page.getByRole('list', { name: 'When it is sent' }).getByText('Set status: Pending').waitFor();
+  assert.ok(await one.box.evaluate((at) => at === document.activeElement), 'the text has the focus');
+  // The actions are part of the draft.
+  await one.page.reload();
+  const chips = one.page.getByRole('list', { name: 'When it is sent' });
+  await chips.getByText('Set status: Pending').waitFor();
+  assert.equal(await chips.evaluate((at) => getComputedStyle(at).display), 'flex');
   await one.box.press('Enter');
   await until(() => one.line.sent('send').length === 4, 'sent with its actions');
   assert.deepEqual(one.line.sent('send')[3].actions, [{ do: 'set_status', value: 'pending' }]);

@@ -11,6 +11,12 @@ const PRIORITIES = { urgent: 'doUrgent', high: 'doHigh', normal: 'doNormal', low
 
 const same = (a: Action) => (b: Action) => a.do === b.do && a.value === b.value;
 
+/** Adds the actions that a list does not have yet. */
+export const withActions = (list: readonly Action[], more: readonly Action[]) => [
+  ...list,
+  ...more.filter((a) => !list.some(same(a))),
+];
+
 /** The names of actions, and the objects that they can refer to. */
 export function useNames() {
   const centre = useLiveState((s) => s.centre);

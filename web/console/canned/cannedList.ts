@@ -1,4 +1,4 @@
-import type { Action, Canned, Connection } from '@parley/client';
+import type { Canned, Connection } from '@parley/client';
 import { fold } from '../format/text';
 
 /** For how long what was read is good enough to choose from. */
@@ -61,9 +61,6 @@ export class CannedList {
     this.#read.set(query, { at: this.#connection.now(), list: answers, more });
     return answers;
   }
-
-  /** Actions that wait for the message of a draft, by conversation and mode: they outlive a look elsewhere. */
-  readonly actions = new Map<string, readonly Action[]>();
 
   /** Something was changed: all is read anew. */
   forget(): void {

@@ -66,6 +66,7 @@ export const words = {
   addAction: 'إضافة إجراء',
   withoutAction: 'بدون: {name}',
   actionRefused: 'لم يُنفَّذ: {name}. {why}',
+  labelUnusable: 'الوسم مؤرشف أو لا يمكن استخدامه.',
   doStatus: 'تغيير الحالة: {status}',
   doAssign: 'إسناد إلى {name}',
   doTransfer: 'نقل إلى {name}',

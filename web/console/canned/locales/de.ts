@@ -45,6 +45,7 @@ export const words = {
   addAction: 'Aktion hinzufügen',
   withoutAction: 'Weglassen: {name}',
   actionRefused: 'Nicht ausgeführt: {name}. {why}',
+  labelUnusable: 'Das Label ist archiviert oder kann nicht verwendet werden.',
   doStatus: 'Status setzen: {status}',
   doAssign: '{name} zuweisen',
   doTransfer: 'An {name} übergeben',

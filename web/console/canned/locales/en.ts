@@ -46,6 +46,7 @@ export const words = {
   addAction: 'Add an action',
   withoutAction: 'Leave out: {name}',
   actionRefused: 'Not done: {name}. {why}',
+  labelUnusable: 'The label is archived or cannot be used.',
   doStatus: 'Set status: {status}',
   doAssign: 'Assign to {name}',
   doTransfer: 'Transfer to {name}',

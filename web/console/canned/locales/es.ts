@@ -45,6 +45,7 @@ export const words = {
   addAction: 'Añadir una acción',
   withoutAction: 'Omitir: {name}',
   actionRefused: 'No se ha realizado: {name}. {why}',
+  labelUnusable: 'La etiqueta está archivada o no se puede usar.',
   doStatus: 'Cambiar el estado: {status}',
   doAssign: 'Asignar a {name}',
   doTransfer: 'Transferir a {name}',

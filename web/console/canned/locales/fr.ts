@@ -45,6 +45,7 @@ export const words = {
   addAction: 'Ajouter une action',
   withoutAction: 'Ne pas faire : {name}',
   actionRefused: 'Non effectué : {name}. {why}',
+  labelUnusable: 'L’étiquette est archivée ou ne peut pas être utilisée.',
   doStatus: 'Changer le statut : {status}',
   doAssign: 'Attribuer à {name}',
   doTransfer: 'Transférer vers {name}',

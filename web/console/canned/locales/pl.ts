@@ -55,6 +55,7 @@ export const words = {
   addAction: 'Dodaj działanie',
   withoutAction: 'Pomiń: {name}',
   actionRefused: 'Nie wykonano: {name}. {why}',
+  labelUnusable: 'Etykieta jest zarchiwizowana lub nie można jej użyć.',
   doStatus: 'Ustaw status: {status}',
   doAssign: 'Przypisz: {name}',
   doTransfer: 'Przekaż do kolejki {name}',

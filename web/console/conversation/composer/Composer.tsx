@@ -180,7 +180,6 @@ export function Composer({ row, own, ref }: Props) {
     over,
     concurrentSeq: other?.seq ?? 0,
     to: note ? only : undefined,
-    takeActions: () => lists.current?.takeActions() ?? [],
   });
   const early = useRef(false);
   const [canned, setCanned] = useState(false);

@@ -1,4 +1,4 @@
-import type { Action, Canned, Row } from '@parley/client';
+import type { Canned, Row } from '@parley/client';
 import {
   type KeyboardEvent,
   type RefObject,
@@ -11,7 +11,7 @@ import {
   useState,
 } from 'react';
 import type { Emoji } from '../../../kit/emojilist';
-import { ActionChips } from '../../canned/ActionEditor';
+import { ActionChips, withActions } from '../../canned/ActionEditor';
 import { CannedList, filled, slashWord, unfilled } from '../../canned/cannedList';
 import { t } from '../../canned/locales';
 import { useScope } from '../../canned/useScope';
@@ -25,6 +25,7 @@ import type { Draft } from './useDraft';
 import { useEmoji } from './useEmoji';
 import { Colleagues, useMention } from './useMention';
 import { useListbox } from './useSuggestions';
+import '../../canned/canned.css';
 
 const Sheet = lazyComponent(
   'canned',
@@ -38,8 +39,6 @@ export interface Inserts {
   keys: (e: KeyboardEvent) => boolean;
   look: () => void;
   close: () => void;
-  /** Returns the actions that belong to the text, and removes them from the field. */
-  takeActions: () => readonly Action[];
 }
 
 interface Props {
@@ -62,13 +61,10 @@ export function InsertLists({ row, note, box, draft, ref, early, enter, sheet, s
   const emoji = useEmoji(box, draft);
   const mention = useMention(box, draft, note);
   const canned = useCanned(row, box, draft, enter, early);
-  const actions = useActions(canned.source, row.conv, note, draft.text);
-  canned.inserted.current = (a) => actions.add(a.actions ?? []);
   useImperativeHandle(ref, () => ({
     keys: (e) => emoji.keys(e) || mention.keys(e) || canned.keys(e),
     look: () => void (emoji.look(), mention.look(), canned.look()),
     close: () => void (emoji.close(), mention.close(), canned.close()),
-    takeActions: actions.take,
   }));
   const open = emoji.list.length > 0 ? emoji : mention.list.length > 0 ? mention : canned.open ? canned : undefined;
   useListbox(box, canned.id, canned.at, open === canned);
@@ -77,7 +73,7 @@ export function InsertLists({ row, note, box, draft, ref, early, enter, sheet, s
       {emoji.list.length > 0 && <EmojiList id={emoji.id} list={emoji.list} at={emoji.at} pick={emoji.pick} />}
       {open === mention && <Colleagues {...mention} />}
       {open === canned && <CannedOptions canned={canned} />}
-      <ActionChips actions={actions.all} set={actions.set} />
+      <ActionChips actions={draft.actions} set={(rest) => (draft.setActions(rest), box.current?.focus())} />
       {sheet && (
         <Suspense>
           <Sheet
@@ -91,31 +87,6 @@ export function InsertLists({ row, note, box, draft, ref, early, enter, sheet, s
       )}
     </>
   );
-}
-
-/** The actions that are sent with the text. They are removed if the text is deleted. */
-function useActions(source: CannedList, conv: string, note: boolean, text: string) {
-  const key = `${conv} ${note}`;
-  const [, draw] = useState(0);
-  const all = source.actions.get(key) ?? [];
-  const set = (next: readonly Action[]) => {
-    source.actions.set(key, next);
-    draw((n) => n + 1);
-  };
-  const dropActionsIfEmpty = useEffectEvent(() => {
-    if (text === '' && all.length > 0) set([]);
-  });
-  useEffect(() => dropActionsIfEmpty(), [text]);
-  return {
-    all,
-    set,
-    add: (more: readonly Action[]) =>
-      set([...all, ...more.filter((a) => !all.some((b) => a.do === b.do && a.value === b.value))]),
-    take: () => {
-      set([]);
-      return all;
-    },
-  };
 }
 
 /** The emojis that match the word after a colon. The text field handles the keys. */
@@ -211,7 +182,9 @@ function useCanned(
   /** Position of the slash at which Escape was pressed; it stays ordinary text. */
   const [gone, setGone] = useState(-1);
   const asked = useRef('');
-  const inserted = useRef((_: Canned) => {});
+  // A response may be inserted after a request, when the draft has changed.
+  const actions = useRef(draft.actions);
+  actions.current = draft.actions;
   const send = useRef(enter);
   send.current = enter;
   const agent = live.session.agent.name;
@@ -260,7 +233,7 @@ function useCanned(
     // If the agent has typed on after the word, the cursor stays where it is.
     field.setRangeText(text, from, to, field.selectionStart > to ? 'preserve' : 'end');
     draft.change(field.value, a.answer);
-    inserted.current(a);
+    draft.setActions(withActions(actions.current, a.actions ?? []));
     const left = unfilled(text);
     if (left) field.setSelectionRange(from + left.from, from + left.to);
     setTyped(null);
@@ -323,5 +296,5 @@ function useCanned(
     if (of) pick(a, of);
     else if (field) put(a, field.selectionStart, field.selectionEnd);
   };
-  return { id, list, at, open, look, keys, pick, insert, inserted, values, scope, source, close: () => setTyped(null) };
+  return { id, list, at, open, look, keys, pick, insert, values, scope, source, close: () => setTyped(null) };
 }

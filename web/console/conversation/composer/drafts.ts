@@ -1,9 +1,12 @@
-import type { Named, Store } from '@parley/client';
+import type { Action, Named, Store } from '@parley/client';
 
 export type Mode = 'reply' | 'note';
 
-/** A draft of a ticket is its form as JSON. `only` is the agent for whom alone the note is, as JSON. */
-type Kind = Mode | 'ticket' | 'only';
+/**
+ * A draft of a ticket is its form as JSON. `only` is the agent for whom alone the note is, and `actions` are those that
+ * are sent with a text, both as JSON.
+ */
+type Kind = Mode | 'ticket' | 'only' | `${Mode}.actions`;
 
 /** Drafts of one agent, per conversation and kind, in a store that survives a reload. */
 export class Drafts {
@@ -31,7 +34,19 @@ export class Drafts {
     const name = this.name(conv, kind);
     if (text.trim() !== '' && !this.#erased.has(conv)) return this.#store.set(name, text);
     this.#store.remove(name);
+    if (kind === 'reply' || kind === 'note') this.#store.remove(this.name(conv, `${kind}.actions`));
     return true;
+  }
+
+  /** The actions of canned responses that are sent with the text. */
+  actions(conv: string, mode: Mode): readonly Action[] {
+    return JSON.parse(this.get(conv, `${mode}.actions`) || '[]') as Action[];
+  }
+
+  /** Stores the actions of a stored text. They are removed together with the text. */
+  setActions(conv: string, mode: Mode, actions: readonly Action[]): void {
+    const kept = actions.length > 0 && this.get(conv, mode) !== '';
+    this.set(conv, `${mode}.actions`, kept ? JSON.stringify(actions) : '');
   }
 
   /**
@@ -88,7 +103,10 @@ export class Drafts {
   move(from: string, to: string): void {
     for (const kind of ['only', 'reply', 'note'] as const) {
       const text = this.get(from, kind);
-      if (text !== '' && this.get(to, kind) === '') this.set(to, kind, text);
+      if (text !== '' && this.get(to, kind) === '') {
+        this.set(to, kind, text);
+        if (kind !== 'only') this.setActions(to, kind, this.actions(from, kind));
+      }
       this.set(from, kind, '');
     }
   }

@@ -1,4 +1,4 @@
-import type { Named } from '@parley/client';
+import type { Action, Named } from '@parley/client';
 import { useEffect, useRef, useState } from 'react';
 import { t } from '../../i18n';
 import { useLive } from '../../session/context';
@@ -6,6 +6,7 @@ import type { Live } from '../../session/live';
 import type { Mode } from './drafts';
 
 const SAVE_MS = 400;
+const MODES = ['reply', 'note'] as const;
 
 export interface Draft {
   text: string;
@@ -16,6 +17,9 @@ export interface Draft {
   /** answer is the canned response that the text comes from. */
   change: (text: string, answer?: string) => void;
   answer: () => string | undefined;
+  /** The actions that are sent with the text. They are removed if the text is deleted. */
+  actions: readonly Action[];
+  setActions: (actions: readonly Action[]) => void;
   clear: () => void;
   quiet: () => void;
   /** The draft of the reply, whichever mode is selected; drop deletes it. */
@@ -45,38 +49,45 @@ export function useDraft(conv: string, mode: Mode, own: boolean, wanted: Mode): 
       reply: live.drafts.get(conv, 'reply'),
       note,
       only: begun(live, conv, note) ? live.drafts.only(conv) : undefined,
+      actions: { reply: live.drafts.actions(conv, 'reply'), note: live.drafts.actions(conv, 'note') },
     };
   });
   const [saved, setSaved] = useState('');
   const since = useRef(0);
   const text = texts[mode];
+  const actions = texts.actions[mode];
   const answers = useRef<{ [m in Mode]?: string }>({});
   const edited = useRef({ reply: false, note: false });
   const latest = useRef(texts);
   latest.current = texts;
   useEffect(() => {
-    if (live.drafts.get(conv, mode) === text) return;
+    const sameActions = JSON.stringify(live.drafts.actions(conv, mode)) === JSON.stringify(actions);
+    if (live.drafts.get(conv, mode) === text && sameActions) return;
     const timer = setTimeout(() => {
       const stays =
         mode === 'note' ? live.drafts.setNote(conv, text, latest.current.only) : live.drafts.set(conv, mode, text);
+      live.drafts.setActions(conv, mode, actions);
       setSaved(text.trim() === '' ? '' : stays ? t('draftSaved') : t('draftKept'));
     }, SAVE_MS);
     return () => clearTimeout(timer);
-  }, [text, conv, mode, live]);
+  }, [text, actions, conv, mode, live]);
   useEffect(() => {
     const keep = () => {
       live.drafts.set(conv, 'reply', latest.current.reply);
       const { note, only } = latest.current;
       live.drafts.setNote(conv, note, begun(live, conv, note) ? only : undefined);
+      for (const m of MODES) live.drafts.setActions(conv, m, latest.current.actions[m]);
     };
     const follows = (m: Mode) => !document.hasFocus() || (!edited.current[m] && latest.current[m] !== '');
     const other = (e: StorageEvent) => {
       if (e.key === live.drafts.name(conv, 'only') && follows('note'))
         setTexts((old) => ({ ...old, only: live.drafts.only(conv) }));
-      for (const m of ['reply', 'note'] as const) {
-        if (e.key !== live.drafts.name(conv, m) || !follows(m)) continue;
+      for (const m of MODES) {
+        const ofText = e.key === live.drafts.name(conv, m);
+        if (!(ofText || e.key === live.drafts.name(conv, `${m}.actions`)) || !follows(m)) continue;
         edited.current[m] = false;
-        setTexts((old) => ({ ...old, [m]: e.newValue ?? '' }));
+        const stored = { [m]: ofText ? (e.newValue ?? '') : live.drafts.get(conv, m) };
+        setTexts((old) => ({ ...old, ...stored, actions: { ...old.actions, [m]: live.drafts.actions(conv, m) } }));
       }
     };
     window.addEventListener('pagehide', keep);
@@ -96,14 +107,19 @@ export function useDraft(conv: string, mode: Mode, own: boolean, wanted: Mode): 
       }),
     [conv, live, wanted],
   );
+  const setActions = (next: readonly Action[]) => {
+    edited.current[mode] = true;
+    setTexts((old) => ({ ...old, actions: { ...old.actions, [mode]: next } }));
+  };
   const put = (next: string) => {
+    if (next === '') setActions([]);
     edited.current[mode] = true;
     setTexts((old) => ({ ...old, [mode]: next }));
   };
   return {
     reply: texts.reply,
     drop: () => {
-      setTexts((old) => ({ ...old, reply: '' }));
+      setTexts((old) => ({ ...old, reply: '', actions: { ...old.actions, reply: [] } }));
       live.drafts.set(conv, 'reply', '');
     },
     only: texts.only,
@@ -113,6 +129,8 @@ export function useDraft(conv: string, mode: Mode, own: boolean, wanted: Mode): 
       live.drafts.setNote(conv, texts.note, only);
     },
     text,
+    actions,
+    setActions,
     saved,
     since: text === '' ? 0 : since.current,
     quiet: () => live.lane.quiet(),

@@ -1,4 +1,4 @@
-import type { Action, Named } from '@parley/client';
+import type { Named } from '@parley/client';
 import { useEffect, useRef, useState } from 'react';
 import { blank, trimmed } from '../../../kit/blank';
 import { t } from '../../i18n';
@@ -30,7 +30,6 @@ export function useSubmit(
     over: boolean;
     concurrentSeq: number;
     to: Named | undefined;
-    takeActions: () => readonly Action[];
   },
 ) {
   const live = useLive();
@@ -58,7 +57,7 @@ export function useSubmit(
     }
     const box = mode === 'note' ? live.notes : live.outbox;
     const files = tray.files;
-    const actions = now.takeActions();
+    const { actions } = draft;
     box.post(conv, {
       text: blank(draft.text) ? '' : trimmed(draft.text),
       answer: draft.answer(),
