@@ -4,7 +4,7 @@ import { useNavigate } from 'react-router';
 import { Assignees } from '../conversation/Assignees';
 import { assignRefusal } from '../conversation/assignRefusal';
 import { typeAhead } from '../conversation/composer/typeAhead';
-import { nameOf } from '../conversation/rows';
+import { byCustomer, nameOf, writer } from '../conversation/rows';
 import { clock } from '../format/clock';
 import { oneLine } from '../format/text';
 import type { Question } from '../offers/subjects';
@@ -206,16 +206,21 @@ function Waiter({ listed, place, queue, plain, gone, current, look }: WaiterProp
   );
 }
 
-/** Returns the last message of a waiting customer. If it is only a file, the text written before it is included. */
+/**
+ * Returns the last message of a waiting conversation, after its author's name unless the customer wrote it. If the
+ * customer sent only a file, the text written before it is included.
+ */
 function useQuestion(conv: string, last: ListRow['last']): Question {
-  const { subjects } = useLive();
+  const { subjects, session } = useLive();
   const [asked, set] = useState<Question | null>(null);
-  const at = last?.file !== undefined && last.file === last.text ? last.at : 0;
+  const onlyFile = last?.file !== undefined && last.file === last.text;
+  const at = onlyFile && byCustomer(last) ? last.at : 0;
   useEffect(() => {
     if (at > 0) void subjects.asked(conv, at).then(set);
   }, [conv, at, subjects]);
-  if (at === 0) return { text: last?.text ?? '', file: last?.file };
-  return { text: asked?.text ?? '', file: last!.file };
+  if (!last) return { text: '' };
+  if (at > 0) return { text: asked?.text ?? '', file: last.file };
+  return { text: writer(last, session.agent.id) + (onlyFile ? '' : last.text), file: last.file };
 }
 
 /** Lets supervisors assign a waiting conversation without opening it. */
