@@ -139,7 +139,11 @@ test('several at once: snoozed together, and back with one click', async () => {
   await page.keyboard.press('j');
   await page.keyboard.press('x');
   await page.getByText('2 selected').waitFor();
-  await page.getByRole('button', { name: 'Other status' }).click();
+  const other = page.getByRole('button', { name: 'Other status' });
+  await other.click();
+  await other.click();
+  await page.getByRole('menu').waitFor({ state: 'detached' });
+  await other.click();
   await page.getByRole('menuitem', { name: /Snooze/ }).click();
   await page.getByRole('button', { name: 'Until the customer writes' }).click();
   await page.getByText('2 set to Snoozed').waitFor();

@@ -47,7 +47,14 @@ test('everyday: conversations that need action: the longest wait first, taken ov
     .waitFor();
   await accessible(one, 'the wall');
 
-  await row('Tomasz').getByRole('button', { name: 'Assign' }).click();
+  const assign = row('Tomasz').getByRole('button', { name: 'Assign' });
+  await assign.click();
+  await page.locator('[role^=menuitem]:focus').waitFor();
+  await page.locator('.pmenu-label').first().click();
+  await page.keyboard.press('Escape');
+  await page.getByRole('menu').waitFor({ state: 'detached' });
+  await assign.and(page.locator(':focus')).waitFor();
+  await assign.click();
   await page.getByRole('menuitem', { name: /Marta/ }).click();
   await page.getByRole('menuitem', { name: 'Assign beyond the limit' }).click();
   await page.getByText(/assigned to Marta/).waitFor();

@@ -1,5 +1,6 @@
 import {
   type ComponentProps,
+  type FocusEvent,
   type KeyboardEvent,
   type ReactElement,
   useEffect,
@@ -72,6 +73,10 @@ function Panel({ close, side = 'bottom', end = false, gap = 4, width, trapFocus,
       (stops.find((stop) => (e.target as Node).compareDocumentPosition(stop) & ahead) ?? stops[0])?.focus();
     }
   };
+  // A press on plain content focuses the panel. The control that had the focus gets it back, so that its keys still work.
+  const onFocus = ({ target, currentTarget: panel, relatedTarget: before }: FocusEvent<HTMLElement>) => {
+    if (target === panel && panel.contains(before)) (before as HTMLElement).focus({ preventScroll: true });
+  };
   return (
     <div
       {...rest}
@@ -79,6 +84,8 @@ function Panel({ close, side = 'bottom', end = false, gap = 4, width, trapFocus,
       popover="manual"
       className={`popover psheet ${className ?? ''}`}
       style={{ width }}
+      tabIndex={-1}
+      onFocus={onFocus}
       onKeyDown={onKeyDown}
     />
   );

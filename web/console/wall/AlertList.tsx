@@ -226,10 +226,11 @@ function Acts({
           <button
             type="button"
             className="btn sm"
-            disabled={busy}
+            // A disabled button would lose the focus, and the menu could not return it.
+            aria-disabled={busy}
             aria-haspopup="menu"
             aria-expanded={people !== null}
-            onClick={() => void (people ? setPeople(null) : run(setPeople)())}
+            onClick={() => void (people ? setPeople(null) : busy || run(setPeople)())}
           >
             {t('assign')}
             {what}

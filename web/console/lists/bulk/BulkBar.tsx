@@ -163,7 +163,7 @@ export function BulkBar({ rows, clear }: { rows: Row[]; clear: () => void }) {
               title={t('otherStatus')}
               aria-haspopup="menu"
               aria-expanded={menu === 'statuses'}
-              onClick={() => setMenu('statuses')}
+              onClick={() => setMenu(menu === 'statuses' ? null : 'statuses')}
             >
               <Icon name="dots" />
             </button>
