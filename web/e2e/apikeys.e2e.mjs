@@ -15,7 +15,12 @@ const shot = (page, name) => process.env.SHOTS && page.screenshot({ path: `${pro
 test('a key is created, used by a program and revoked', async () => {
   const one = await place.open('/settings/api-keys', { self: 'Lindiwe' });
   const { page } = one;
-  await page.getByRole('button', { name: 'New API key' }).click();
+  const create = page.getByRole('button', { name: 'New API key' });
+  const focusReturns = () => create.and(page.locator(':focus')).waitFor();
+  await create.click();
+  await page.getByRole('button', { name: 'Cancel' }).click();
+  await focusReturns();
+  await create.click();
   await page.getByLabel('Name of the program').fill('Order <b>desk</b>');
   await page.getByLabel('All of the role').uncheck();
   await page.getByRole('button', { name: 'Create the key' }).click();
@@ -43,10 +48,16 @@ test('a key is created, used by a program and revoked', async () => {
   assert.equal((await call('resolve', { conv })).details.permission, 'conversation.resolve');
 
   await page.getByRole('button', { name: 'Done' }).click();
+  await focusReturns();
   await page.goto(new URL(`/c/${number}?id=${conv}`, page.url()).href);
   const message = page.locator('[data-line]').filter({ hasText: 'Your parcel arrives on Monday.' });
   await message.locator('.ft').getByText('Order <b>desk</b> (program)').waitFor();
   await shot(page, 'apikey-timeline');
+
+  await page.goto(new URL('/settings/audit', page.url()).href);
+  await page.locator('.audit').getByText('conversation.read, conversation.reply').waitFor();
+  await page.getByRole('combobox', { name: /^Who/ }).selectOption('Order <b>desk</b> (program)');
+  await page.waitForURL(/who=key_/);
 
   await page.goto(new URL('/settings/api-keys', page.url()).href);
   await row.locator('dd').first().locator('time').waitFor();
@@ -55,5 +66,6 @@ test('a key is created, used by a program and revoked', async () => {
   await row.getByRole('button', { name: /^Revoke/ }).click();
   await page.getByRole('dialog').getByRole('button', { name: 'Revoke' }).click();
   await page.getByText('There are no API keys yet').waitFor();
+  await focusReturns();
   assert.equal((await call('list', {})).details.reason, 'revoked');
 });

@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'react';
+import { type Ref, useEffect, useRef, useState } from 'react';
 import type { components } from '../../client/gen/api';
 import { tag } from '../i18n';
 import { address } from '../root';
@@ -36,6 +36,13 @@ export function ApiKeysPage() {
     );
     return () => void (current = false);
   }, [live, changes, version]);
+  // The control that ends a step is removed, so the focus moves to "New API key", or to "Done" while a token is shown.
+  const next = useRef<HTMLButtonElement>(null);
+  const [steps, setSteps] = useState(0);
+  useEffect(() => {
+    if (steps > 0) next.current?.focus();
+  }, [steps]);
+  const endStep = () => setSteps((n) => n + 1);
   const reload = () => setChanges((n) => n + 1);
   const revoke = ({ id, name }: ApiKey) =>
     live.connection.call('revoke_api_key', { id }).then(
@@ -43,6 +50,7 @@ export function ApiKeysPage() {
         live.toast(t('apiKeyRevoked', { name }));
         setCreated((shown) => (shown?.id === id ? null : shown));
         reload();
+        endStep();
       },
       (refusal: unknown) => live.toast(errorText(refusal), { bad: true }),
     );
@@ -55,7 +63,7 @@ export function ApiKeysPage() {
         list &&
         !creating &&
         !created && (
-          <button type="button" className="btn sm" onClick={() => setCreating(true)}>
+          <button ref={next} type="button" className="btn sm" onClick={() => setCreating(true)}>
             <Icon name="plus" className="sm" />
             {t('newApiKey')}
           </button>
@@ -76,13 +84,13 @@ export function ApiKeysPage() {
           </button>
         </p>
       )}
-      {created && <Token created={created} close={() => setCreated(null)} />}
+      {created && <Token created={created} doneRef={next} close={() => (setCreated(null), endStep())} />}
       {!list ? (
         !error && <Skeleton rows={3} height={56} />
       ) : creating ? (
         <ApiKeyForm
           permissions={list.permissions}
-          close={(key) => (setCreating(false), setCreated(key ?? null), reload())}
+          close={(key) => (setCreating(false), key ? setCreated(key) : endStep(), reload())}
         />
       ) : list.keys.length === 0 ? (
         !created && <Empty icon="lock" title={t('noApiKeys')} />
@@ -108,7 +116,15 @@ export function ApiKeysPage() {
 }
 
 /** The token of a new key. The server cannot show it again. */
-function Token({ created, close }: { created: CreatedKey; close: () => void }) {
+function Token({
+  created,
+  doneRef,
+  close,
+}: {
+  created: CreatedKey;
+  doneRef: Ref<HTMLButtonElement>;
+  close: () => void;
+}) {
   useHold(t('whenTokenCopied'));
   return (
     <div role="group" className="apikey-token" aria-label={t('tokenOf', { name: created.name })}>
@@ -126,7 +142,7 @@ function Token({ created, close }: { created: CreatedKey; close: () => void }) {
         <Copy text={created.token} what={t('apiToken')} />
       </div>
       <p className="hint">{t('tokenShownOnce')}</p>
-      <button type="button" className="btn sm" onClick={close}>
+      <button ref={doneRef} type="button" className="btn sm" onClick={close}>
         {t('done')}
       </button>
     </div>

@@ -1,6 +1,7 @@
-import type { BodyOf } from '@parley/client';
+import type { BodyOf, Named } from '@parley/client';
 import { useEffect, useEffectEvent, useState } from 'react';
 import { Link, useSearchParams } from 'react-router';
+import { authorName } from '../format/author';
 import { moment } from '../format/clock';
 import { csv, saveCsv } from '../format/csv';
 import { number } from '../i18n';
@@ -20,6 +21,7 @@ import {
   auditActionText,
   auditQuery,
   auditTable,
+  changesOf,
   changeText,
   type Entry,
   ENTRY_KINDS,
@@ -69,6 +71,7 @@ export function AuditPage() {
     };
   });
   useEffect(() => loadFirstPage(), [live, query, known]);
+  const programs = usePrograms(found?.entries ?? []);
   const set = useChange();
   const save = async () => {
     const all: Entry[] = [];
@@ -128,6 +131,11 @@ export function AuditPage() {
                 {a.name}
               </option>
             ))}
+            {programs.map((program) => (
+              <option key={program.id} value={program.id} dir="auto">
+                {authorName({ program })}
+              </option>
+            ))}
           </select>
         </label>
         {(['first', 'last'] as const).map((day) => (
@@ -164,12 +172,25 @@ export function AuditPage() {
   );
 }
 
+/** The programs that have an API key, and those of the entries, whose keys may be revoked. */
+function usePrograms(entries: readonly Entry[]): Named[] {
+  const { connection } = useLive();
+  const [keys, setKeys] = useState<Named[]>([]);
+  useEffect(() => {
+    connection.call('api_keys', {}).then(
+      (answer) => setKeys(answer.keys),
+      () => {},
+    );
+  }, [connection]);
+  return [...new Map([...keys, ...entries.flatMap((e) => e.by.program ?? [])].map((p) => [p.id, p])).values()];
+}
+
 /** How many entries a file has at most. */
 const MOST = 10_000;
 
 function Row({ entry }: { entry: Entry }) {
   const words = useValueText();
-  const { object, changes = [] } = entry;
+  const { object } = entry;
   const kind = object?.kind === 'mail' || object?.kind === 'identity_key' ? 'inbox' : object?.kind;
   const name = <b dir="auto">{object?.name || objectOf(entry)}</b>;
   const deed = auditActionText(entry);
@@ -209,7 +230,7 @@ function Row({ entry }: { entry: Entry }) {
                 <b dir="auto">{presenceWord(entry.state.state, entry.state.reason)}</b>
               </li>
             )}
-            {changes.map((change) => (
+            {changesOf(entry).map((change) => (
               <li key={change.field}>
                 <span className="k">{fieldName(entry, change)}</span>{' '}
                 {change.secret ? (

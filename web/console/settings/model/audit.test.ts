@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest';
 import { loadNamespace } from '../../i18n';
 import { t } from '../../supervise/locales';
-import { auditActionText, type Entry, valueOf } from './audit';
+import { auditActionText, auditTable, type Entry, valueOf } from './audit';
 
 await loadNamespace('supervise');
+await loadNamespace('settings');
 
 test('a queue that was closed by hand until the time of the entry follows its hours again', () => {
   const said = (until: number) =>
@@ -18,4 +19,30 @@ test('an intervention names who had the conversation, if anybody did', () => {
   expect(auditActionText({ ...entry, owner: { id: 'a', name: 'Marta' } })).toBe(
     'Transferred conversation #7 from Marta to Sales',
   );
+});
+
+test('an API key is described with the words of its page', () => {
+  const key = {
+    at: 0,
+    kind: 'rights',
+    by: { kind: 'agent', name: 'Marta' },
+    object: { kind: 'api_key', name: 'Shop' },
+  };
+  const changes = [
+    { field: 'role', to: 'agent' },
+    { field: 'permissions', to: ['conversation.read', 'conversation.reply'] },
+    { field: 'queues', to: ['que_1'] },
+    { field: 'token', secret: true },
+  ];
+  const entries = [
+    { ...key, new: true, changes },
+    { ...key, changes: [{ field: 'revoked', to: true }] },
+  ] as Entry[];
+  const [, ...lines] = auditTable(entries, 'UTC', (_, name, id) => (name === 'queue' && id === 'que_1' ? 'Sales' : ''));
+  expect(lines.map((line) => line.slice(4))).toEqual([
+    ['Role', '', 'Agent'],
+    ['Permissions', '', 'conversation.read, conversation.reply'],
+    ['Queues', '', 'Sales'],
+    ['', '', 'revoked'],
+  ]);
 });

@@ -41,16 +41,32 @@ const kindOf = (entry: Entry) => KINDS.find((kind) => kind === entry.object?.kin
 const setting = (kind: Kind | undefined, name: string) =>
   kind !== undefined && SETTINGS[kind].some((one) => one.name === name);
 
+const ofKey = (entry: Entry) => entry.object?.kind === 'api_key';
+
+const KEY_FIELDS = { permissions: 'keyPermissions', queues: 'keyQueues', until: 'keyExpires' } as const;
+
+/** The changes to list. Every API key has a token, and `changeText` says that one was revoked. */
+export function changesOf(entry: Entry): Change[] {
+  return (entry.changes ?? []).filter((c) => !ofKey(entry) || (c.field !== 'token' && c.field !== 'revoked'));
+}
+
 /** Names of fields that are no settings are those of the protocol, such as `smtp.host`. */
 export function fieldName(entry: Entry, { field: name }: Change): string {
   const kind = kindOf(entry);
   if (setting(kind, name)) return field(kind!, name).label;
+  if (ofKey(entry) && name === 'role') return field('agent', name).label;
+  if (ofKey(entry) && name in KEY_FIELDS) return s(KEY_FIELDS[name as keyof typeof KEY_FIELDS]);
   return name === 'by_hand' ? t('openOrClose') : name;
 }
 
 export function valueOf(entry: Entry, { field: name }: Change, value: unknown, words: Words): string {
   const kind = kindOf(entry);
   if (setting(kind, name)) return words(keyOf(kind!, entry.object?.id), name, value);
+  if (ofKey(entry) && name === 'role') return field('agent', name).words(value, {} as never);
+  if (ofKey(entry) && Array.isArray(value))
+    return (value as string[])
+      .map((one) => (name === 'queues' ? words(keyOf('queue', one), 'queue', one) : one))
+      .join(', ');
   if (name === 'until' && typeof value === 'number') return full(value);
   if (name !== 'by_hand') return value === undefined ? s('none') : String(value);
   const { open, until } = (value ?? {}) as { open?: boolean; until?: number };
@@ -95,8 +111,9 @@ export function auditActionText({ kind, file = '', number = 0, owner, to, did, c
   return t(kind === 'observed' ? 'auditObserved' : 'auditTakeOver', { number: `#${number}`, name: owner.name });
 }
 
-/** Whether an object is new, or what was done to content; '' for changed settings. */
+/** Whether an object is new or revoked, or what was done to content; '' for changed settings. */
 export function changeText(entry: Entry): string {
+  if (ofKey(entry) && entry.changes?.some((c) => c.field === 'revoked')) return t('auditRevoked');
   if (entry.new || entry.did === 'made') return t('auditNew');
   return entry.kind === 'content' ? t(entry.did === 'deleted' ? 'auditGone' : 'auditChanged') : '';
 }
@@ -120,8 +137,9 @@ export function auditTable(entries: readonly Entry[], zone: string, words: Words
       const deed = auditActionText(entry);
       if (deed) return [[...start.slice(0, 2), deed, '', '', '', '']];
       if (entry.state) return [[...start, t('auditState'), '', presenceWord(entry.state.state, entry.state.reason)]];
-      if (!entry.changes?.length) return [[...start, '', '', changeText(entry)]];
-      return entry.changes.map((change) => [
+      const changes = changesOf(entry);
+      if (changes.length === 0) return [[...start, '', '', changeText(entry)]];
+      return changes.map((change) => [
         ...start,
         fieldName(entry, change),
         ...(change.secret

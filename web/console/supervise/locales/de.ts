@@ -8,6 +8,7 @@ export const words = {
   auditNew: 'neu',
   auditChanged: 'geändert',
   auditGone: 'gelöscht',
+  auditRevoked: 'widerrufen',
   articlesMean:
     'Kunden sehen Artikel, die ihre erste Frage beantworten könnten, bevor sie einen Agenten erreichen, wenn im Kanal „Zuerst Artikel vorschlagen“ eingeschaltet ist. Alle können sie auf einer öffentlichen Seite lesen.',
   newArticle: 'Neuer Artikel',

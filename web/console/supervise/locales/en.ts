@@ -9,6 +9,7 @@ export const words = {
   auditNew: 'new',
   auditChanged: 'changed',
   auditGone: 'deleted',
+  auditRevoked: 'revoked',
   articlesMean:
     'Customers see articles that may answer their first question before they reach an agent, if the inbox has “Suggest articles first”. Everybody can read them on a public page.',
   newArticle: 'New article',

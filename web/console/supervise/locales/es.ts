@@ -8,6 +8,7 @@ export const words = {
   auditNew: 'nuevo',
   auditChanged: 'modificado',
   auditGone: 'eliminado',
+  auditRevoked: 'revocada',
   articlesMean:
     'Los clientes ven artículos que pueden responder a su primera pregunta antes de llegar a un agente, si la bandeja tiene activado «Sugerir primero artículos». Cualquiera puede leerlos en una página pública.',
   newArticle: 'Nuevo artículo',

@@ -8,6 +8,7 @@ export const words = {
   auditNew: 'nouveau',
   auditChanged: 'modifié',
   auditGone: 'supprimé',
+  auditRevoked: 'révoquée',
   articlesMean:
     'Les clients voient les articles qui peuvent répondre à leur première question avant de joindre un agent, si la boîte a l’option « Proposer d’abord des articles ». Tout le monde peut les lire sur une page publique.',
   newArticle: 'Nouvel article',

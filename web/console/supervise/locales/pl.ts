@@ -8,6 +8,7 @@ export const words = {
   auditNew: 'nowe',
   auditChanged: 'zmienione',
   auditGone: 'usunięte',
+  auditRevoked: 'unieważniony',
   articlesMean:
     'Klienci widzą artykuły, które mogą odpowiedzieć na ich pierwsze pytanie, zanim trafią do konsultanta, jeśli w skrzynce włączono „Najpierw proponuj artykuły”. Każdy może je czytać na publicznej stronie.',
   newArticle: 'Nowy artykuł',
