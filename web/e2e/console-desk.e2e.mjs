@@ -20,9 +20,12 @@ test('colours forced by the system: free slots have an edge, what is chosen an o
   assert.deepEqual(await outlines(tabs), ['solid', 'none'], 'Reply and Note');
   await one.leave();
   const ines = await place.open('/wall', { self: 'Ines', forcedColors: 'active' });
-  const free = ines.page.locator('.agc .slots i:not(.u, .o)').first();
-  await free.waitFor();
-  assert.equal(await free.evaluate((slot) => getComputedStyle(slot).borderTopStyle), 'solid', 'a free slot');
+  // The slot is found and read in one step, because the wall replaces its cards while it loads.
+  const edge = await ines.page.waitForFunction(() => {
+    const free = document.querySelector('.agc .slots i:not(.u, .o)');
+    return free && getComputedStyle(free).borderTopStyle;
+  });
+  assert.equal(await edge.jsonValue(), 'solid', 'a free slot');
   assert.deepEqual(await outlines(ines.page.locator('.top .seg button')), ['solid', 'none'], 'Wall and Table');
   await ines.leave();
 });
