@@ -1,1 +1,0 @@
-import{Et as e,Mt as t}from"./first-pp84xkz1.js";import{r as n}from"./ActionEditor-CjiAyS_L.js";import{n as r}from"./locales-DR8t8xpn.js";import{n as i}from"./vendor-Cn16u12I.js";var a=i();function o({event:{body:i}}){let{name:o}=n();return(0,a.jsx)(`bdi`,{children:r(`actionRefused`,{name:o(i),why:e(new t(i)).said})})}export{o as RefusedAction};
