@@ -111,7 +111,8 @@ test('a picture and a file reach the other side and open there', async () => {
     .getByText(/KB|\d B/)
     .waitFor();
   await anna.say('This is the box');
-  await marta.page.getByRole('button', { name: 'Picture: box.png' }).click();
+  // By keyboard, because the timeline moves when the sign of typing goes, and a click can end beside the picture.
+  await marta.page.getByRole('button', { name: 'Picture: box.png' }).press('Enter');
   const large = marta.page.getByRole('dialog').getByRole('img', { name: 'box.png' });
   await until(() => large.evaluate((img) => img.naturalWidth === 240), 'the picture on the agent’s side');
   await marta.page.keyboard.press('Escape');
