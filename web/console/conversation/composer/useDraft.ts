@@ -1,5 +1,6 @@
 import type { Action, Named } from '@parley/client';
 import { useEffect, useRef, useState } from 'react';
+import { flushSync } from 'react-dom';
 import { t } from '../../i18n';
 import { useLive } from '../../session/context';
 import type { Live } from '../../session/live';
@@ -103,7 +104,8 @@ export function useDraft(conv: string, mode: Mode, own: boolean, wanted: Mode): 
     () =>
       live.drafts.onAppend(conv, (more) => {
         edited.current[wanted] = true;
-        setTexts((old) => ({ ...old, [wanted]: old[wanted] + more }));
+        // The field must have the text before the next key, whose change would replace it.
+        flushSync(() => setTexts((old) => ({ ...old, [wanted]: old[wanted] + more })));
       }),
     [conv, live, wanted],
   );
