@@ -1,1 +1,0 @@
-import{r as e}from"./rolldown-runtime-XKyaHtl9.js";import{v as t}from"./vendor-Cn16u12I.js";import{nr as n,tr as r}from"./first-DE-dc9gA.js";import{n as i}from"./locales-xCZNnohM.js";var a=e(t(),1);function o(){let e=r();return(0,a.useEffect)(()=>e.watch(`queues`),[e]),n(({queues:e,centre:t})=>e!==null&&t!==null&&e.length<t.queues.length)?i(`whichYouSee`):null}export{o as t};
