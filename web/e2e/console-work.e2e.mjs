@@ -170,6 +170,7 @@ test('the palette: the selection first, places, conversations, people; it rememb
   const one = await place.open(talk('anna'));
   const { page } = one;
   await one.row('Anna').waitFor();
+  await one.box.waitFor(); // the conversation adds its commands
   const found = () =>
     page
       .getByRole('listbox')
