@@ -119,6 +119,9 @@ func TestPagesNameWhatExists(t *testing.T) {
 		if err != nil {
 			return err
 		}
+		if d.IsDir() && slices.Contains([]string{"bin", "data", "release", "shots"}, name) { // git ignores them, so they exist in some clones only
+			return fs.SkipDir
+		}
 		paths = append(paths, name)
 		if d.IsDir() && (d.Name() == "node_modules" || d.Name() == ".git") {
 			return fs.SkipDir
