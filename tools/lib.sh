@@ -81,7 +81,7 @@ go_packages() {
 
 # go_test FLAGS... tests the packages that its input names, one to a line, and names the slowest ones.
 #
-# The race detector sometimes ends a test with "ThreadSanitizer: CHECK failed", an internal error that says nothing about
+# The race detector sometimes crashes when two timers of a synctest bubble fire at once, which says nothing about
 # the code. The packages that failed in such a run are tested once more.
 go_test() {
   local packages log status
@@ -93,7 +93,7 @@ go_test() {
   status=${PIPESTATUS[0]}
   echo "slowest packages: $(awk '$1 ~ /^(ok|FAIL)$/ && $3 ~ /^[0-9.]+s$/ { print $3 + 0, $2 }' "$log" | sort -rn |
     awk 'NR <= 12 { sub(/^parley\//, "", $2); printf "%s%s %d s", (NR > 1 ? ", " : ""), $2, $1 }')"
-  if [ "$status" -ne 0 ] && grep -q '^ThreadSanitizer: CHECK failed' "$log"; then
+  if [ "$status" -ne 0 ] && grep -qE '^ThreadSanitizer: CHECK failed|^goroutine 0 .*\[idle, synctest bubble' "$log"; then
     packages=$(awk '$1 == "FAIL" && $2 ~ /^parley/ { print $2 }' "$log")
     echo "the race detector has failed; once more: ${packages//$'\n'/ }"
     # shellcheck disable=SC2086 # one word per package
