@@ -44,7 +44,7 @@ func (d *registry) startAgent(ctx context.Context, token string) error {
 	var hello struct {
 		Self actor `json:"self"`
 	}
-	conn, err := client.Open(ctx, d.options(d.agentsAt, map[string]any{"role": "agent", "token": token}, func(f client.Frame) {
+	conn, err := client.Open(ctx, d.options(d.agentsAt(), map[string]any{"role": "agent", "token": token}, func(f client.Frame) {
 		<-ready // events must wait until the session is set
 		s.event(ctx, f)
 	}), &hello)

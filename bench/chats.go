@@ -7,7 +7,6 @@ import (
 	"errors"
 	"fmt"
 	"math/rand/v2"
-	"os"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -23,11 +22,13 @@ type Chats struct {
 	Scenario      string        // name in the report; empty = chats
 	URL           string        // address of the server; with several, of the first one, which customers use
 	Others        []string      // gateways of the other nodes of a cluster; agents use the first of them first
+	Balanced      bool          // customers and agents use all gateways in turn instead, as behind a load balancer
 	Token         string        // of an administrator
 	Relay         bool          // the server is the reference relay, which has no accounts and no invitations
 	Borrowed      bool          // the server is used afterwards, so its settings are restored
-	PID           int           // of the server, for CPU and memory; 0 = unknown
-	Ops           []string      // address of its operations port, for memory and log entries; none = unknown
+	PIDs          []int         // of all nodes, for CPU and memory; none = unknown
+	Ops           []string      // addresses of their operations ports, for memory and log entries; none = unknown
+	Replicas      int           // how many nodes apply each log entry; 0 = 1
 	Conversations int           // at the same time
 	Duration      time.Duration // of the measurement, after all agents have signed in
 	Corpus        []Dialogue
@@ -71,6 +72,8 @@ func (c Chats) staff() (agents, limit, supervisors, invited int) {
 	}
 	return agents, limit, c.Watchers * groups(perWatcher), c.Invited * groups(perWatcher)
 }
+
+func (c Chats) gateways() []string { return append([]string{c.URL}, c.Others...) }
 
 // Connections returns how many connections the scenario has at a time.
 func (c Chats) Connections() int {
@@ -139,7 +142,7 @@ func (c Chats) run(ctx context.Context, all *counters) (rep *Report, err error) 
 	}
 	agents, _, supervisors, _ := c.staff()
 	rep.Agents = agents
-	before, _ := c.usage()
+	before := readUsages(c.PIDs).sum()
 	defer registry.closeAgents()
 	if err := forAll("connecting agents", agents, c.Progress, func(i int) error { return registry.startAgent(ctx, stage.Tokens[i]) }); err != nil {
 		return nil, fmt.Errorf("connect an agent: %w", err)
@@ -164,8 +167,8 @@ func (c Chats) run(ctx context.Context, all *counters) (rep *Report, err error) 
 		}
 	}()
 	// Measure the connections alone: with messages, the memory of log and entities grows. Open conversations leave garbage that is freed meanwhile.
-	if after, err := c.usage(); err == nil && c.PID != 0 && c.Open == 0 {
-		rep.ServerRSS = float64(after.rss-before.rss) / float64(len(talks)+len(stage.Tokens))
+	if c.Open == 0 {
+		rep.ServerRSS = float64(readUsages(c.PIDs).sum().rss-before.rss) / float64(len(talks)+len(stage.Tokens))
 	}
 	first, err := readMetrics(ctx, c.Ops)
 	if err != nil {
@@ -177,7 +180,7 @@ func (c Chats) run(ctx context.Context, all *counters) (rep *Report, err error) 
 		return nil, err
 	}
 	const applied = "parley_journal_applied_total"
-	rep.LogEntries, rep.Entities = ratio(last[applied]-first[applied], float64(rep.Finished)), int(last["parley_entities"])
+	rep.LogEntries, rep.Entities = ratio(last[applied]-first[applied], float64(rep.Finished*int64(max(1, c.Replicas)))), int(last["parley_entities"])
 	if c.Audit {
 		if err := c.audit(ctx, book, all); err != nil {
 			return rep, err
@@ -185,13 +188,6 @@ func (c Chats) run(ctx context.Context, all *counters) (rep *Report, err error) 
 	}
 	rep.tell(all)
 	return rep, ctx.Err()
-}
-
-func (c Chats) usage() (usage, error) {
-	if c.PID == 0 {
-		return usage{}, nil
-	}
-	return readUsage(c.PID)
 }
 
 // probeDisk measures how long the disk of a folder takes to sync a small write.
@@ -240,8 +236,7 @@ func (c Chats) measure(ctx context.Context, rep *Report, talks []*customer, watc
 	if c.Begun != nil {
 		c.Begun()
 	}
-	server, _ := c.usage()
-	self, _ := readUsage(os.Getpid())
+	servers, self := readUsages(c.PIDs), OwnCPU()
 	begin := time.Now()
 	talking, stop := context.WithTimeout(ctx, c.Duration)
 	defer stop()
@@ -299,13 +294,8 @@ func (c Chats) measure(ctx context.Context, rep *Report, talks []*customer, watc
 		rep.Freed = t.registry.freed.ifAny()
 	}
 	rep.Routed, rep.LoadAverage = float64(rep.Finished)/rep.Seconds, loadAverage()
-	if after, err := c.usage(); err == nil && c.PID != 0 {
-		cpu := float64((after.cpu - server.cpu).Microseconds())
-		rep.ServerCPU, rep.ConversationCPU = ratio(cpu, float64(rep.Messages)), ratio(cpu, float64(rep.Finished))
-	}
-	if after, err := readUsage(os.Getpid()); err == nil {
-		rep.ClientCPU = ratio(float64((after.cpu - self.cpu).Microseconds()), float64(rep.Messages))
-	}
+	rep.addServers(c.PIDs, servers)
+	rep.ClientCPU = ratio(microseconds(OwnCPU()-self), float64(rep.Messages))
 }
 
 // kill is the end of a node.

@@ -113,7 +113,7 @@ func (c Crowd) run(ctx context.Context, all *counters) (*CrowdReport, error) {
 		})
 	}
 	if err == nil && c.Inbox != "" && c.Storm { // the storm is short, so it ends before the search index begins
-		err = awaitIdle(ctx, c.PID, c.Connections, 0, c.Progress)
+		err = awaitIdle(ctx, []int{c.PID}, c.Connections, 0, c.Progress)
 	}
 	if err != nil {
 		return nil, err

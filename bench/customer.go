@@ -51,7 +51,7 @@ type customer struct {
 func (t *customer) dial(ctx context.Context, inbox string) error {
 	t.lines, t.assigned, t.closed = make(chan delivery, 64), make(chan string, 4), make(chan bool, 4)
 	hello := map[string]any{"role": "customer", "inbox": inbox, "secret": client.NewSecret()}
-	conn, err := client.Open(ctx, t.registry.options(t.registry.customersAt, hello, t.event), nil)
+	conn, err := client.Open(ctx, t.registry.options(t.registry.customersAt(), hello, t.event), nil)
 	if err != nil {
 		return err
 	}

@@ -61,6 +61,7 @@ var charted = []struct {
 	{"Against the reference relay", "×", regexp.MustCompile(`^(\w+)_of_floor$`)},
 	{"Messages a second", "", regexp.MustCompile(`^servers\.(.+)\.rate_per_s$`)},
 	{"CPU time for each message", "µs", regexp.MustCompile(`^servers\.(.+)\.server_cpu_us_per_message$`)},
+	{"CPU of each node, of one core", "%", regexp.MustCompile(`^nodes\.(.+)\.cpu_percent$`)},
 	{"What uses the CPU", "%", regexp.MustCompile(`^cpu_shares\.(.+)\.percent$`)},
 	{"Memory for each", "bytes", regexp.MustCompile(`^per_(\w+\.\w+)_bytes$`)},
 }

@@ -29,7 +29,7 @@ func (c Chats) open(ctx context.Context, rep *Report) error {
 		return err
 	}
 	rep.PerOpen, err = memoryOfEach(ctx, c.Ops, c.Open, func() error {
-		err := Enqueue(ctx, []string{c.URL}, stage.Inbox, c.Open, c.Progress)
+		err := Enqueue(ctx, c.gateways(), stage.Inbox, c.Open, c.Progress)
 		for late := time.Now().Add(time.Minute); err == nil && time.Now().Before(late); pause(ctx, 200*time.Millisecond) {
 			var m map[string]float64
 			if m, err = readMetrics(ctx, c.Ops); m["parley_effects"]+m["parley_feed_lag_entries"] == 0 {
@@ -37,7 +37,7 @@ func (c Chats) open(ctx context.Context, rep *Report) error {
 			}
 		}
 		if err == nil {
-			err = awaitIdle(ctx, c.PID, c.Open, searchedAfter, c.Progress)
+			err = awaitIdle(ctx, c.PIDs, c.Open, searchedAfter, c.Progress)
 		}
 		return err
 	})
@@ -57,13 +57,13 @@ const (
 )
 
 // awaitIdle waits until a server is idle after it got new conversations, but at least for the given time. It returns at once if they are
-// few, or if the process is unknown.
-func awaitIdle(ctx context.Context, pid, conversations int, least time.Duration, progress func(stage string, done, of int)) error {
-	if pid == 0 || conversations < manyConversations {
+// few, or if its processes are unknown.
+func awaitIdle(ctx context.Context, pids []int, conversations int, least time.Duration, progress func(stage string, done, of int)) error {
+	if len(pids) == 0 || conversations < manyConversations {
 		return nil
 	}
 	for waited := idleFor; waited < idleWithin; waited += idleFor {
-		used := idleCPU(ctx, []int{pid}, idleFor, "waiting for the indexes", progress)
+		used := idleCPU(ctx, pids, idleFor, "waiting for the indexes", progress)
 		if ctx.Err() != nil || used < idlePercent && waited >= least {
 			return ctx.Err()
 		}

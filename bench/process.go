@@ -35,18 +35,33 @@ func readUsage(pid int) (usage, error) {
 		return usage{}, fmt.Errorf("/proc/%d/stat: %d fields", pid, len(fields))
 	}
 	var n [22]int64
-	for _, i := range []int{1, 11, 12, 13, 14, 21} {
+	for _, i := range []int{1, 13, 14, 21} {
 		if n[i], err = strconv.ParseInt(fields[i], 10, 64); err != nil {
 			return usage{}, fmt.Errorf("/proc/%d/stat: %w", pid, err)
 		}
 	}
+	cpu, err := processCPU(pid)
+	if err != nil {
+		return usage{}, err
+	}
 	return usage{
-		cpu: time.Duration(n[11]+n[12]) * time.Second / ticksPerSecond,
+		cpu: cpu,
 		rss: n[21] * int64(os.Getpagesize()),
 
 		parent: int(n[1]),
 		reaped: time.Duration(n[13]+n[14]) * time.Second / ticksPerSecond,
 	}, nil
+}
+
+// peakRSS returns the most resident memory that a process has had, in bytes; 0 where it is not known.
+func peakRSS(pid int) int64 { return kilobytes(fmt.Sprintf("/proc/%d/status", pid), "VmHWM") << 10 }
+
+// kilobytes returns a figure of a file with lines such as "VmHWM: 1024 kB"; 0 if it is missing.
+func kilobytes(file, name string) (n int64) {
+	data, _ := os.ReadFile(file)
+	_, rest, _ := strings.Cut(string(data), name+":")
+	_, _ = fmt.Sscan(rest, &n)
+	return n
 }
 
 // familyCPU returns the CPU time of some processes and their children, such as PostgreSQL has one for each connection.
@@ -62,7 +77,7 @@ func familyCPU(pids []int) (sum time.Duration) {
 	return sum
 }
 
-// OwnCPU returns the CPU time that this process has used, in steps of 10 ms; 0 where it is not known.
+// OwnCPU returns the CPU time that this process has used; 0 where it is not known.
 func OwnCPU() time.Duration {
 	u, _ := readUsage(os.Getpid())
 	return u.cpu

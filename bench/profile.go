@@ -20,8 +20,8 @@ import (
 
 // Profiles saves profiles of a server while it is measured. Its methods do nothing if it is nil.
 type Profiles struct {
-	Ops string // address of the server's operations port
-	Dir string
+	Ops []string // addresses of the operations ports of the nodes
+	Dir string   // with several nodes, each has a folder in it
 
 	saved chan error
 }
@@ -60,33 +60,39 @@ func (p *Profiles) Start(ctx context.Context, d time.Duration) {
 	}
 	seconds := max(1, int(d.Seconds()))
 	kinds := map[string]string{"cpu": "profile", "mutex": "mutex", "block": "block"}
-	p.saved = make(chan error, len(kinds)+1)
-	for name, page := range kinds {
-		go func() { p.saved <- p.save(ctx, name, fmt.Sprintf("%s?seconds=%d", page, seconds)) }()
+	p.saved = make(chan error, len(p.Ops)*len(kinds)+1)
+	for node := range p.Ops {
+		for name, page := range kinds {
+			go func() { p.saved <- p.save(ctx, node, name, fmt.Sprintf("%s?seconds=%d", page, seconds)) }()
+		}
 	}
 	go func() {
 		var err error
 		for left := time.Duration(seconds) * time.Second; left > 0 && err == nil && pause(ctx, min(left, scrapeEvery)/2); left -= scrapeEvery {
-			err = get(ctx, p.Ops+"/metrics", io.Discard)
+			_, err = readMetrics(ctx, p.Ops)
 			pause(ctx, min(left, scrapeEvery)/2)
 		}
 		p.saved <- err
 	}()
 }
 
-// Finish waits for the profiles, and adds that of the memory.
+// Finish waits for the profiles, and adds that of the memory. The result is that of all nodes together.
 func (p *Profiles) Finish(ctx context.Context) (Profile, error) {
 	if p == nil {
 		return Profile{}, nil
 	}
-	all := p.save(ctx, "heap", "heap")
+	var all error
+	var dirs []string
+	for node := range p.Ops {
+		all, dirs = errors.Join(all, p.save(ctx, node, "heap", "heap")), append(dirs, p.dirOf(node))
+	}
 	for range cap(p.saved) {
 		all = errors.Join(all, <-p.saved)
 	}
 	if all != nil {
 		return Profile{}, all
 	}
-	return readProfile(p.Dir)
+	return readProfile(dirs...)
 }
 
 // ProfileSelf saves the same profiles of this process while measure runs.
@@ -111,12 +117,20 @@ func ProfileSelf(dir string, measure func() error) (Profile, error) {
 	return readProfile(dir)
 }
 
-func readProfile(dir string) (Profile, error) {
-	data, err := os.ReadFile(filepath.Join(dir, "cpu.pprof"))
-	if err != nil {
-		return Profile{}, err
+func readProfile(dirs ...string) (Profile, error) {
+	var all []*profile.Profile
+	for _, dir := range dirs {
+		data, err := os.ReadFile(filepath.Join(dir, "cpu.pprof"))
+		if err != nil {
+			return Profile{}, err
+		}
+		one, err := profile.ParseData(data)
+		if err != nil {
+			return Profile{}, err
+		}
+		all = append(all, one)
 	}
-	cpu, err := profile.ParseData(data)
+	cpu, err := profile.Merge(all)
 	if err != nil {
 		return Profile{}, err
 	}
@@ -132,12 +146,22 @@ func readProfile(dir string) (Profile, error) {
 	return p, nil
 }
 
-func (p *Profiles) save(ctx context.Context, name, page string) error {
-	f, err := os.Create(filepath.Join(p.Dir, name+".pprof"))
+func (p *Profiles) dirOf(node int) string {
+	if len(p.Ops) == 1 {
+		return p.Dir
+	}
+	return filepath.Join(p.Dir, NodeName(node))
+}
+
+func (p *Profiles) save(ctx context.Context, node int, name, page string) error {
+	if err := os.MkdirAll(p.dirOf(node), 0o755); err != nil {
+		return err
+	}
+	f, err := os.Create(filepath.Join(p.dirOf(node), name+".pprof"))
 	if err != nil {
 		return err
 	}
-	return errors.Join(get(ctx, p.Ops+"/debug/pprof/"+page, f), f.Close())
+	return errors.Join(get(ctx, p.Ops[node]+"/debug/pprof/"+page, f), f.Close())
 }
 
 // get copies a page of the operations port.

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"parley/client"
@@ -15,12 +16,12 @@ import (
 // registry connects customers and agents by conversation, whichever of them learns of it first.
 type registry struct {
 	tally           *counters
-	freed           *latencies // from resolving a conversation to the agent's next offer
-	acks            *latencies // of messages without those that start a conversation
-	recovered       *latencies // from the kill to the next acknowledgement of each conversation
-	queries         *latencies // of supervisors
-	customersAt     []string   // gateways, in the order in which they are tried
-	agentsAt        []string
+	freed           *latencies      // from resolving a conversation to the agent's next offer
+	acks            *latencies      // of messages without those that start a conversation
+	recovered       *latencies      // from the kill to the next acknowledgement of each conversation
+	queries         *latencies      // of supervisors
+	customersAt     func() []string // gateways of the next customer, in the order in which they are tried
+	agentsAt        func() []string
 	answer, silence time.Duration
 	patience        time.Duration // with which a command is sent again
 	noted           func(client.Note)
@@ -46,12 +47,11 @@ var nobody = func() *agentSide {
 	return s
 }()
 
-// newRegistry seats customers at the first gateway and agents at the second, when there is one.
+// newRegistry seats customers at the first gateway and agents at the second, when there is one. With Chats.Balanced, only the first of each is there.
 func newRegistry(t *counters, c Chats) *registry {
 	d := &registry{tally: t, freed: newLatencies(), acks: newLatencies(), recovered: newLatencies(), queries: newLatencies(),
 		answer: c.Answer, silence: c.Silence, patience: c.Patience}
-	d.customersAt = append([]string{c.URL}, c.Others...)
-	d.agentsAt = slices.Concat(c.Others, []string{c.URL})
+	d.customersAt, d.agentsAt = rotation(c.gateways(), 0, c.Balanced), rotation(c.gateways(), 1, c.Balanced)
 	d.noted = func(n client.Note) {
 		t.count(n)
 		if c.Noted != nil {
@@ -63,6 +63,19 @@ func newRegistry(t *counters, c Chats) *registry {
 	}
 	d.mu.slots, d.mu.seats = make(map[string]*agentSide), make(map[string]*agent)
 	return d
+}
+
+// rotation returns a function that lists the gateways for a new client, beginning at the index first. If balanced, each call begins at the next one.
+func rotation(gateways []string, first int, balanced bool) func() []string {
+	var calls atomic.Int64
+	return func() []string {
+		at := first
+		if balanced {
+			at += int(calls.Add(1) - 1)
+		}
+		at %= len(gateways)
+		return slices.Concat(gateways[at:], gateways[:at])
+	}
 }
 
 // options returns the options of a session.

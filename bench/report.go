@@ -60,6 +60,11 @@ type Report struct {
 	Started         time.Time `json:"started"`
 	FirstFault      string    `json:"first_fault,omitempty"`
 
+	// With several nodes, the CPU time of the server is that of all together.
+	CPUPercent float64      `json:"server_cpu_percent,omitempty"`    // of one core
+	PeakRSS    int64        `json:"server_peak_rss_bytes,omitempty"` // of the node that had the most
+	Nodes      []NodeReport `json:"nodes,omitempty" bench:"each"`    // if there are several
+
 	Cold      int64      `json:"cold_conversations,omitempty"` // of Pairs: those that had not completed the warm-up when it ended
 	Routed    float64    `json:"conversations_per_s"`
 	Timeline  []int64    `json:"messages_each_second,omitempty"`
@@ -145,15 +150,7 @@ func (r *Report) Write(w io.Writer) {
 	fmt.Fprintf(w, "%s: %d conversations at a time, %d agents, %.1f s, load %.2f, commit %s\n",
 		r.Settings.heading(r.Scenario), r.Conversations, r.Agents, r.Seconds, r.LoadAverage, r.Commit)
 	fmt.Fprintf(w, "  messages        %d (%.0f/s), %d dialogues finished (%.0f/s)\n", r.Messages, r.Rate, r.Finished, r.Routed)
-	if r.ServerCPU > 0 && !r.byConversation() {
-		memory := ""
-		if r.ServerRSS > 0 {
-			memory = fmt.Sprintf(", %.1f KB per connection", r.ServerRSS/1024)
-		}
-		fmt.Fprintf(w, "  server          %.0f us CPU per message%s (client %.0f us)\n", r.ServerCPU, memory, r.ClientCPU)
-	} else if r.ConversationCPU > 0 {
-		fmt.Fprintf(w, "  server          %.0f us CPU per conversation\n", r.ConversationCPU)
-	}
+	r.writeServers(w)
 	if r.LogEntries > 0 {
 		fmt.Fprintf(w, "  log             %.1f entries per conversation; %d entities in memory\n", r.LogEntries, r.Entities)
 	}

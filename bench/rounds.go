@@ -6,19 +6,19 @@ import (
 )
 
 // Median combines the reports of several rounds, which must be structs. Each number is the median of the rounds, except for counts with the
-// tag bench:"sum", which are added: a fault in any round shows. Texts are those of the first round that has one, and all else is that of the
-// last round.
+// tag bench:"sum", which are added: a fault in any round shows. Lists with the tag bench:"each" are combined by position.
+// Texts are those of the first round that has one, and all else is that of the last round.
 func Median[T any](rounds []*T) *T {
 	values := make([]reflect.Value, len(rounds))
 	for i, r := range rounds {
 		values[i] = reflect.ValueOf(r)
 	}
 	var combined *T
-	combine(reflect.ValueOf(&combined).Elem(), values, false)
+	combine(reflect.ValueOf(&combined).Elem(), values, "")
 	return combined
 }
 
-func combine(into reflect.Value, rounds []reflect.Value, sum bool) {
+func combine(into reflect.Value, rounds []reflect.Value, tag string) {
 	each := func(part func(reflect.Value) reflect.Value) (all []reflect.Value) {
 		for _, r := range rounds {
 			if p := part(r); p.IsValid() {
@@ -31,13 +31,20 @@ func combine(into reflect.Value, rounds []reflect.Value, sum bool) {
 	case reflect.Pointer:
 		if present := each(reflect.Value.Elem); len(present) > 0 {
 			into.Set(reflect.New(into.Type().Elem()))
-			combine(into.Elem(), present, sum)
+			combine(into.Elem(), present, tag)
 		}
 	case reflect.Struct:
 		into.Set(rounds[len(rounds)-1])
 		for i := range into.NumField() {
 			if field := into.Type().Field(i); field.IsExported() {
-				combine(into.Field(i), each(func(r reflect.Value) reflect.Value { return r.Field(i) }), field.Tag.Get("bench") == "sum")
+				combine(into.Field(i), each(func(r reflect.Value) reflect.Value { return r.Field(i) }), field.Tag.Get("bench"))
+			}
+		}
+	case reflect.Slice:
+		if n := into.Len(); tag == "each" && n > 0 {
+			into.Set(reflect.MakeSlice(into.Type(), n, n))
+			for i := range n {
+				combine(into.Index(i), each(func(r reflect.Value) reflect.Value { return r.Index(i) }), "")
 			}
 		}
 	case reflect.Float64, reflect.Int, reflect.Int64:
@@ -46,7 +53,7 @@ func combine(into reflect.Value, rounds []reflect.Value, sum bool) {
 			numbers[i] = r.Convert(reflect.TypeFor[float64]()).Float()
 			total += numbers[i]
 		}
-		if !sum {
+		if tag != "sum" {
 			total = median(numbers)
 		}
 		into.Set(reflect.ValueOf(total).Convert(into.Type()))

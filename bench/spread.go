@@ -51,16 +51,9 @@ func idleCPU(ctx context.Context, pids []int, d time.Duration, stage string, pro
 
 // cpuOf returns the CPU time that some processes use while f runs.
 func cpuOf(pids []int, f func()) time.Duration {
-	used := func() (sum time.Duration) {
-		for _, pid := range pids {
-			u, _ := readUsage(pid)
-			sum += u.cpu
-		}
-		return sum
-	}
-	before := used()
+	before := readUsages(pids).sum().cpu
 	f()
-	return used() - before
+	return readUsages(pids).sum().cpu - before
 }
 
 // Hold connects so many customers to a gateway. They stay connected until ctx ends.

@@ -39,7 +39,7 @@ func (d *registry) startWatcher(ctx context.Context, token string, invited bool)
 	var hello struct {
 		Self actor `json:"self"`
 	}
-	if w.conn, err = client.Open(ctx, d.options(d.agentsAt, map[string]any{"role": "agent", "token": token}, w.event), &hello); err != nil {
+	if w.conn, err = client.Open(ctx, d.options(d.agentsAt(), map[string]any{"role": "agent", "token": token}, w.event), &hello); err != nil {
 		return nil, err
 	}
 	w.id = hello.Self.ID

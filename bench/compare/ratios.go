@@ -21,6 +21,7 @@ var figures = []struct {
 }{
 	{"CPU us a message", func(r *bench.Report) float64 { return r.ServerCPU }},
 	{"CPU us a conversation", func(r *bench.Report) float64 { return r.ConversationCPU }},
+	{"peak memory of a node, MB", func(r *bench.Report) float64 { return float64(r.PeakRSS) / (1 << 20) }},
 	{"log entries a conversation", func(r *bench.Report) float64 { return r.LogEntries }},
 }
 

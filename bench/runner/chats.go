@@ -5,9 +5,10 @@ import (
 	"errors"
 
 	"parley/bench"
+	"parley/cluster/placement"
 )
 
-// Chats measures conversations on a new server. With floor, the reference relay is measured before and after each round.
+// Chats measures conversations on a new server or cluster. With floor, the reference relay is measured before and after each round.
 func (r Runner) Chats(ctx context.Context, run bench.Chats, floor bool) (*bench.Report, error) {
 	return r.rounds(ctx, run, floor, r.measureNew)
 }
@@ -36,7 +37,7 @@ func (r Runner) rounds(ctx context.Context, run bench.Chats, floor bool, measure
 		relay = func() (*bench.Report, error) {
 			return onRelay(ctx, r, run.Progress, func(ctx context.Context, relay *child) (*bench.Report, error) {
 				run := run
-				run.URL, run.PID, run.Duration, run.Relay, run.Audit = relay.URL, relay.PID(), run.Duration/2, true, false
+				run.URL, run.PIDs, run.Duration, run.Relay, run.Audit = relay.URL, []int{relay.PID()}, run.Duration/2, true, false
 				report, err := run.Run(ctx)
 				if err == nil && report.Failed > 0 {
 					err = errors.New(report.FirstFault)
@@ -52,24 +53,34 @@ func (r Runner) rounds(ctx context.Context, run bench.Chats, floor bool, measure
 	}, relay)
 }
 
-// measureNew measures a new server.
-func (r Runner) measureNew(ctx context.Context, run bench.Chats) (*bench.Report, error) {
-	server, err := r.startServer(run.Connections(), "--join", "")
-	if err != nil {
-		return nil, err
-	}
-	defer server.stop()
-	run.PID, run.Ops = server.PID(), []string{server.OpsURL}
-	return r.measureOn(ctx, server, run)
+// measureNew measures a new server, or a new cluster whose gateways share the clients.
+func (r Runner) measureNew(ctx context.Context, run bench.Chats) (report *bench.Report, err error) {
+	err = r.onNodes(ctx, run.Connections(), run.Progress, func(nodes []*child) error {
+		report, err = r.measureOn(ctx, nodes, across(nodes, run))
+		return err
+	})
+	return report, err
 }
 
-func (r Runner) measureOn(ctx context.Context, server *child, run bench.Chats) (report *bench.Report, err error) {
-	err = server.During(ctx, func(ctx context.Context) error {
-		if run.Token, err = bench.Administrator(ctx, server.URL, server.AdminURL); err != nil {
+// across returns a scenario whose clients are spread over the nodes.
+func across(nodes []*child, run bench.Chats) bench.Chats {
+	run.URL, run.Balanced, run.Replicas = nodes[0].URL, true, min(len(nodes), placement.Copies)
+	for i, n := range nodes {
+		if run.PIDs, run.Ops = append(run.PIDs, n.PID()), append(run.Ops, n.OpsURL); i > 0 {
+			run.Others = append(run.Others, n.URL)
+		}
+	}
+	return run
+}
+
+// measureOn signs in at the first of the nodes, and profiles all of them.
+func (r Runner) measureOn(ctx context.Context, nodes []*child, run bench.Chats) (report *bench.Report, err error) {
+	err = whileRunning(ctx, nodes, func(ctx context.Context) error {
+		if run.Token, err = bench.Administrator(ctx, nodes[0].URL, nodes[0].AdminURL); err != nil {
 			return err
 		}
-		profiles := r.profilesOf(server)
-		run.URL, run.Begun = server.URL, func() { profiles.Start(ctx, run.Duration) }
+		profiles := r.profilesOf(nodes...)
+		run.URL, run.Begun = nodes[0].URL, func() { profiles.Start(ctx, run.Duration) }
 		if report, err = run.Run(ctx); err == nil {
 			report.Profile, err = profiles.Finish(ctx)
 		}
@@ -83,7 +94,7 @@ func (r Runner) measureFailover(ctx context.Context, run bench.Chats) (report *b
 	err = r.onCluster(ctx, 3, run.Connections(), run.Progress, func(nodes []*child) error {
 		run.Others, run.Kill = []string{nodes[1].URL}, nodes[2].Kill
 		return nodes[1].During(ctx, func(ctx context.Context) error {
-			report, err = r.measureOn(ctx, nodes[0], run)
+			report, err = r.measureOn(ctx, nodes[:1], run)
 			return err
 		})
 	})

@@ -8,18 +8,31 @@ import (
 	"slices"
 	"time"
 
+	"parley/bench"
 	"parley/cluster/placement"
 	"parley/cluster/rebalancer"
-	"parley/engine/id"
 	"parley/node/admin"
 	"parley/node/keystore"
 )
+
+// onNodes is onCluster with Runner.Nodes, which may be a single server.
+func (r Runner) onNodes(ctx context.Context, connections int, progress func(stage string, done, of int), measure func(nodes []*child) error) error {
+	if r.Nodes > 1 {
+		return r.onCluster(ctx, r.Nodes, connections, progress, measure)
+	}
+	server, err := r.startServer(connections, "--join", "")
+	if err != nil {
+		return err
+	}
+	defer server.stop()
+	return measure([]*child{server})
+}
 
 // onCluster starts so many nodes, each with room for so many connections, and calls measure when they have shared their shards.
 func (r Runner) onCluster(ctx context.Context, count, connections int, progress func(stage string, done, of int), measure func(nodes []*child) error) error {
 	var nodes []*child
 	for i := range count {
-		args := []string{"--name", fmt.Sprint("node", i+1), "--join", ""}
+		args := []string{"--name", bench.NodeName(i), "--join", ""}
 		if i > 0 {
 			args = append(args[:3], nodes[0].Gossip, "--keys", filepath.Join(nodes[0].Data, keystore.Folder))
 		}
@@ -51,17 +64,17 @@ func awaitBalance(ctx context.Context, ops string, nodes int, progress func(stag
 	defer cancel()
 	again := time.NewTicker(200 * time.Millisecond)
 	defer again.Stop()
-	copies := min(nodes, placement.Copies) * id.Shards
 	for {
 		var status rebalancer.Status
 		err := admin.Client{Addr: ops}.Call(ctx, http.MethodGet, "/cluster", nil, &status)
-		held := 0
+		// The server may be another build, so the number of shards is the one that it reports.
+		held, copies, share := 0, min(nodes, placement.Copies)*status.Shards, (11*status.Shards+10*nodes-1)/(10*nodes)
 		for _, n := range status.Nodes {
 			held += n.Held
 		}
 		progress("copying shards", held, copies)
-		if held == copies && len(status.Nodes) == nodes && len(status.Moves) == 0 && status.Led == id.Shards &&
-			!slices.ContainsFunc(status.Nodes, func(n rebalancer.NodeStatus) bool { return n.Leads > placement.Cap(nodes, 1)+1 }) {
+		if held == copies && len(status.Nodes) == nodes && len(status.Moves) == 0 && status.Led == status.Shards &&
+			!slices.ContainsFunc(status.Nodes, func(n rebalancer.NodeStatus) bool { return n.Leads > share+1 }) {
 			return nil
 		}
 		select {

@@ -12,17 +12,22 @@ import (
 // Runner measures scenarios in rounds, each on new servers.
 type Runner struct {
 	Rounds  int       // at least 1; a report has the medians
+	Nodes   int       // of the cluster in which conversations are measured; 0 = 1
 	Server  string    // program whose servers are measured; empty: the running one
 	Profile string    // folder for the profiles of the server; empty: none are taken
 	Stderr  io.Writer // for the messages of the servers
 }
 
 // profilesOf returns nil without a folder for profiles.
-func (r Runner) profilesOf(server *child) *bench.Profiles {
+func (r Runner) profilesOf(nodes ...*child) *bench.Profiles {
 	if r.Profile == "" {
 		return nil
 	}
-	return &bench.Profiles{Ops: server.OpsURL, Dir: r.Profile}
+	p := &bench.Profiles{Dir: r.Profile}
+	for _, n := range nodes {
+		p.Ops = append(p.Ops, n.OpsURL)
+	}
+	return p
 }
 
 // announce returns a function that reports the beginning of the next round.

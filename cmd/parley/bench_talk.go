@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"parley/bench"
+	"parley/bench/runner"
 )
 
 // talkFlags are the flags of the scenarios in which customers and agents talk.
@@ -30,6 +31,25 @@ func (f floorFlag) floor(otherwise bool) bool {
 		return otherwise
 	}
 	return *f.Floor
+}
+
+// nodesFlag is the flag of the scenarios that can measure a cluster.
+type nodesFlag struct {
+	Nodes int `default:"1" help:"Nodes to start on this machine. Customers and agents are spread over their gateways."`
+}
+
+// maxNodes is the largest cluster that a benchmark starts.
+const maxNodes = 20
+
+// cluster returns a runner that starts the nodes, and records their number in the settings of the scenario with that name.
+func (f nodesFlag) cluster(r runner.Runner, name string, settings *bench.Settings) (runner.Runner, error) {
+	if f.Nodes < 1 || f.Nodes > maxNodes {
+		return r, usageError{fmt.Errorf("bench %s: --nodes must be from 1 to %d", name, maxNodes)}
+	}
+	if r.Nodes = f.Nodes; f.Nodes > 1 {
+		settings.Nodes = f.Nodes
+	}
+	return r, nil
 }
 
 // The most that --quick measures.
@@ -81,6 +101,7 @@ func (c *talkFlags) run(ctx context.Context, s streams, run bench.Chats, floor b
 type benchChatsCmd struct {
 	talkFlags
 	floorFlag
+	nodesFlag
 	Lines int     `help:"Messages of each dialogue. Default: as many as it has." placeholder:"N"`
 	Rate  float64 `help:"Messages a second of all conversations together, by a schedule. Default: each is sent when the last one has arrived." placeholder:"N"`
 	Open  int     `help:"Further conversations that are open meanwhile. They wait in a queue without agents." placeholder:"N"`
@@ -101,6 +122,8 @@ func (c *benchChatsCmd) check() error {
 		return errors.New("bench chats: --open must be 0 or more")
 	case c.URL != "" && c.Open > 0:
 		return errors.New("bench chats: --open needs a server of its own, without --url")
+	case c.URL != "" && c.Nodes != 1:
+		return errors.New("bench chats: --nodes starts a cluster of its own, without --url")
 	case c.URL != "" && c.Profile != "":
 		return errors.New("bench chats: --profile needs a server of its own, without --url")
 	}
@@ -118,19 +141,24 @@ func (c *benchChatsCmd) Run(ctx context.Context, s streams) error {
 	if err != nil {
 		return err
 	}
+	r, err := c.cluster(c.runner(s), "chats", &run.Settings)
+	if err != nil {
+		return err
+	}
 	if run.Rate, run.Open = c.Rate, c.Open; c.URL == "" {
-		return c.run(ctx, s, run, c.floor(true), c.runner(s).Chats)
+		return c.run(ctx, s, run, c.floor(true), r.Chats)
 	}
 	run.URL, run.Token, run.Borrowed = strings.TrimSuffix(c.URL, "/"), c.Token, true
 	if err := (bench.Remote{URL: run.URL, Token: run.Token}).Check(ctx); err != nil {
 		return fmt.Errorf("bench chats: %w", err)
 	}
-	return c.run(ctx, s, run, c.floor(false), c.runner(s).Remote)
+	return c.run(ctx, s, run, c.floor(false), r.Remote)
 }
 
 type benchRoutingCmd struct {
 	talkFlags
 	floorFlag
+	nodesFlag
 	Agents int     `help:"Agents, each with room for one conversation. With fewer than conversations, customers wait. Default: one for each conversation." placeholder:"N"`
 	Queues int     `help:"Queues of one pool, among which agents and customers are divided. Default: one." placeholder:"N"`
 	Rate   float64 `help:"Conversations that start in a second, by a schedule. Default: each starts when the customer's last one has ended." placeholder:"N"`
@@ -151,7 +179,11 @@ func (c *benchRoutingCmd) Run(ctx context.Context, s streams) error {
 	if run.Queues = c.Queues; c.Queues < 0 || c.Queues > run.Agents {
 		return usageError{fmt.Errorf("bench routing: --queues must be from 1 to the number of agents, %d", run.Agents)}
 	}
-	return c.run(ctx, s, run, c.floor(run.Agents >= run.Conversations), c.runner(s).Chats) // nobody waits at the relay
+	r, err := c.cluster(c.runner(s), "routing", &run.Settings)
+	if err != nil {
+		return err
+	}
+	return c.run(ctx, s, run, c.floor(run.Agents >= run.Conversations), r.Chats) // nobody waits at the relay
 }
 
 type benchFanoutCmd struct {
@@ -175,7 +207,8 @@ func (c *benchFanoutCmd) Run(ctx context.Context, s streams) error {
 
 type benchMixedCmd struct {
 	talkFlags `set:"conversations=500"`
-	Speed     float64 `default:"20" help:"How many times faster than real people everybody acts. At 20, three minutes are an hour."`
+	nodesFlag
+	Speed float64 `default:"20" help:"How many times faster than real people everybody acts. At 20, three minutes are an hour."`
 }
 
 func (c *benchMixedCmd) Run(ctx context.Context, s streams) error {
@@ -190,7 +223,11 @@ func (c *benchMixedCmd) Run(ctx context.Context, s streams) error {
 		run.Duration = min(c.Duration, 4*quickDuration) // a conversation takes several seconds
 	}
 	run.Mixed, run.Rate = true, float64(run.Conversations)*c.Speed/bench.MixedPace.Seconds()
-	return c.run(ctx, s, run, false, c.runner(s).Chats)
+	r, err := c.cluster(c.runner(s), "mixed", &run.Settings)
+	if err != nil {
+		return err
+	}
+	return c.run(ctx, s, run, false, r.Chats)
 }
 
 type benchFailoverCmd struct {
