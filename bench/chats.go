@@ -51,6 +51,8 @@ type Chats struct {
 	Patience        time.Duration                 // how long a command, a message, an offer or an end may take before it counts as failed or lost; 0 = 20 s
 	Answer, Silence time.Duration                 // as client.SessionOptions
 	Begun           func()                        // called when the measurement begins; may be nil
+	Indexes         bool                          // afterwards, measure the work of the indexes; ignored without PIDs and Ops
+	Ended           func()                        // called when the measurement has ended, with that work; may be nil
 	Audit           bool                          // read every finished conversation again at the end, from each node in turn
 	Stop            <-chan struct{}               // closed: the measurement ends before its duration; may be nil
 	Opened          func(*client.Session, string) // called with each session, and whether it is a customer's or an agent's; may be nil
@@ -181,6 +183,14 @@ func (c Chats) run(ctx context.Context, all *counters) (rep *Report, err error) 
 	}
 	const applied = "parley_journal_applied_total"
 	rep.LogEntries, rep.Entities = ratio(last[applied]-first[applied], float64(rep.Finished*int64(max(1, c.Replicas)))), int(last["parley_entities"])
+	if c.Indexes && len(c.Ops) > 0 && rep.CPUPercent > 0 {
+		if err := c.addIndexWork(ctx, rep); err != nil {
+			return nil, err
+		}
+	}
+	if c.Ended != nil {
+		c.Ended()
+	}
 	if c.Audit {
 		if err := c.audit(ctx, book, all); err != nil {
 			return rep, err
@@ -252,6 +262,9 @@ func (c Chats) measure(ctx context.Context, rep *Report, talks []*customer, watc
 			}
 		})
 	}
+	if c.Agents == 0 && !c.Mixed { // few agents get all offers at once, and one after the other
+		talks[0].registry.burstUntil = begin.Add(time.Second)
+	}
 	for _, t := range talks {
 		t.startDue = begin.Add(-t.startEvery / time.Duration(len(talks)) * time.Duration(t.number))
 		work(func() error { return c.play(ctx, talking, t) })
@@ -285,7 +298,7 @@ func (c Chats) measure(ctx context.Context, rep *Report, talks []*customer, watc
 	rep.Messages, rep.Finished = t.messages.Load(), t.finished.Load()
 	rep.Rate = float64(rep.Messages) / rep.Seconds
 	rep.Ack, rep.Deliver, rep.Offer = t.ack.quantiles(), t.deliver.quantiles(), t.offer.quantiles()
-	rep.Watched, rep.AfterKill = t.watched.ifAny(), afterKill.ifAny()
+	rep.Watched, rep.AfterKill, rep.BurstOffer = t.watched.ifAny(), afterKill.ifAny(), t.registry.burst.ifAny()
 	rep.Recovered, rep.Queries = t.registry.recovered.ifAny(), t.registry.queries.ifAny()
 	acks := t.registry.acks.quantiles()
 	rep.MessageAck = acks

@@ -154,7 +154,11 @@ func (t *customer) replay(ctx, talking context.Context, d Dialogue) error {
 	if err != nil {
 		return fmt.Errorf("offer of %s: %w", started.Conv, err)
 	}
-	t.offer.add(at.Sub(sent))
+	if sent.Before(t.registry.burstUntil) {
+		t.registry.burst.add(at.Sub(sent))
+	} else {
+		t.offer.add(at.Sub(sent))
+	}
 	agent, err := await(ctx, t.assigned, t.patience)
 	if err != nil {
 		return fmt.Errorf("assignment of %s: %w", started.Conv, err)

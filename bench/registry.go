@@ -16,10 +16,12 @@ import (
 // registry connects customers and agents by conversation, whichever of them learns of it first.
 type registry struct {
 	tally           *counters
-	freed           *latencies      // from resolving a conversation to the agent's next offer
-	acks            *latencies      // of messages without those that start a conversation
-	recovered       *latencies      // from the kill to the next acknowledgement of each conversation
-	queries         *latencies      // of supervisors
+	freed           *latencies // from resolving a conversation to the agent's next offer
+	acks            *latencies // of messages without those that start a conversation
+	recovered       *latencies // from the kill to the next acknowledgement of each conversation
+	queries         *latencies // of supervisors
+	burst           *latencies // to the offers of the conversations that start before burstUntil
+	burstUntil      time.Time
 	customersAt     func() []string // gateways of the next customer, in the order in which they are tried
 	agentsAt        func() []string
 	answer, silence time.Duration
@@ -49,7 +51,7 @@ var nobody = func() *agentSide {
 
 // newRegistry seats customers at the first gateway and agents at the second, when there is one. With Chats.Balanced, only the first of each is there.
 func newRegistry(t *counters, c Chats) *registry {
-	d := &registry{tally: t, freed: newLatencies(), acks: newLatencies(), recovered: newLatencies(), queries: newLatencies(),
+	d := &registry{tally: t, freed: newLatencies(), acks: newLatencies(), recovered: newLatencies(), queries: newLatencies(), burst: newLatencies(),
 		answer: c.Answer, silence: c.Silence, patience: c.Patience}
 	d.customersAt, d.agentsAt = rotation(c.gateways(), 0, c.Balanced), rotation(c.gateways(), 1, c.Balanced)
 	d.noted = func(n client.Note) {

@@ -38,7 +38,7 @@ type Report struct {
 	Ack             Quantiles `json:"ack_ms"`
 	MessageAck      Quantiles `json:"message_ack_ms"` // without the messages that start a conversation
 	Deliver         Quantiles `json:"deliver_ms"`
-	Offer           Quantiles `json:"offer_ms"` // start sent to offer frame at the agent
+	Offer           Quantiles `json:"offer_ms"` // start sent to offer frame at the agent, without BurstOffer
 	Lost            int64     `json:"lost" bench:"sum"`
 	Duplicated      int64     `json:"duplicated" bench:"sum"`
 	OutOfOrder      int64     `json:"out_of_order" bench:"sum"`
@@ -64,6 +64,9 @@ type Report struct {
 	CPUPercent float64      `json:"server_cpu_percent,omitempty"`    // of one core
 	PeakRSS    int64        `json:"server_peak_rss_bytes,omitempty"` // of the node that had the most
 	Nodes      []NodeReport `json:"nodes,omitempty" bench:"each"`    // if there are several
+
+	IndexWork  *IndexWork `json:"index_work_after,omitempty"`      // not included in the other figures
+	BurstOffer *Quantiles `json:"first_second_offer_ms,omitempty"` // of the starts in the first second, if all customers start at once
 
 	Cold      int64      `json:"cold_conversations,omitempty"` // of Pairs: those that had not completed the warm-up when it ended
 	Routed    float64    `json:"conversations_per_s"`
@@ -151,6 +154,7 @@ func (r *Report) Write(w io.Writer) {
 		r.Settings.heading(r.Scenario), r.Conversations, r.Agents, r.Seconds, r.LoadAverage, r.Commit)
 	fmt.Fprintf(w, "  messages        %d (%.0f/s), %d dialogues finished (%.0f/s)\n", r.Messages, r.Rate, r.Finished, r.Routed)
 	r.writeServers(w)
+	r.writeIndexWork(w)
 	if r.LogEntries > 0 {
 		fmt.Fprintf(w, "  log             %.1f entries per conversation; %d entities in memory\n", r.LogEntries, r.Entities)
 	}
@@ -165,10 +169,13 @@ func (r *Report) Write(w io.Writer) {
 	r.Recovered.write(w, "kill to ack")
 	r.Queries.write(w, "query to answer")
 	r.Offer.write(w, "start to offer")
+	r.BurstOffer.write(w, "in first second")
 	r.Freed.write(w, "freed to offer")
 	r.Fdatasync.write(w, "fdatasync 256 B")
 	if r.AckOfSync > 0 {
 		fmt.Fprintf(w, "  ack             %.1f times an fdatasync at p50\n", r.AckOfSync)
+	}
+	if r.OfferOfAck > 0 {
 		fmt.Fprintf(w, "  offer           %.1f times an ack at p50, %.1f times at p99\n", r.OfferOfAck, r.OfferOfAckP99)
 	}
 	fmt.Fprintf(w, "  lost %d, duplicated %d, out of order %d, refused %d; %d conversations read again\n", r.Lost, r.Duplicated, r.OutOfOrder, r.Failed, r.Audited)

@@ -18,6 +18,17 @@ func TestMedianKeepsTheFaultsOfAllRounds(t *testing.T) {
 	}
 }
 
+func TestMedianOfEachNode(t *testing.T) {
+	round := func(first, second float64) *Report {
+		return &Report{Nodes: []NodeReport{{Name: "a", CPUPercent: first}, {Name: "b", CPUPercent: second}}}
+	}
+	rounds := []*Report{round(2, 10), round(3, 20), round(1, 30)}
+	got := Median(rounds)
+	if !slices.Equal(got.Nodes, round(2, 20).Nodes) || !slices.Equal(rounds[2].Nodes, round(1, 30).Nodes) {
+		t.Errorf("medians %+v, last round %+v", got.Nodes, rounds[2].Nodes)
+	}
+}
+
 // rates returns reports with the given rates, one at each call.
 func rates(all ...float64) func() (*Report, error) {
 	return func() (*Report, error) {

@@ -25,17 +25,52 @@ func TestRatiosAreThoseWithinThePairs(t *testing.T) {
 	}
 }
 
-func TestEachRunHasItsServer(t *testing.T) {
-	// The client prints the name of its server, which is its fourth argument, as the report.
+func TestIndexWorkIsAddedOnlyIfBothRunsHaveIt(t *testing.T) {
+	indexed := &bench.Report{ServerCPU: 90, IndexWork: &bench.IndexWork{ServerCPU: 10}}
+	tests := []struct {
+		before *bench.Report
+		want   string
+	}{
+		{&bench.Report{ServerCPU: 100, IndexWork: &bench.IndexWork{ServerCPU: 25}}, "125.0 100.0 0.800 0.800 to 0.800"},
+		{&bench.Report{ServerCPU: 50, Scenario: "relay"}, "50.0 100.0 2.000 2.000 to 2.000"},
+		{&bench.Report{ServerCPU: 100}, ""},
+	}
+	for _, tt := range tests {
+		var out strings.Builder
+		if err := write(&out, []pair{{tt.before, indexed}}); err != nil {
+			t.Fatal(err)
+		}
+		if _, got, _ := strings.Cut(strings.Join(strings.Fields(out.String()), " "), "index work after "); got != tt.want {
+			t.Errorf("got %q, want %q", got, tt.want)
+		}
+	}
+}
+
+// fakeClient prints the name of its server, which is its fourth argument, as the report. It fails if its measurement begins before both runs
+// are ready, of which the second takes longer.
+const fakeClient = `#!/bin/sh
+echo no figures >&2
+case $4 in
+	"no server") exit 1;;
+	*2*) sleep 0.3;;
+esac
+echo ready >> "$0.log"
+echo; read line
+[ "$(wc -l < "$0.log")" -ge 2 ] || exit 1
+echo; read line
+echo "$4"
+`
+
+func TestEachRunHasItsServerAndAllBeginTogether(t *testing.T) {
 	client := filepath.Join(t.TempDir(), "client")
-	if err := os.WriteFile(client, []byte("#!/bin/sh\necho \"$4\"\necho no figures >&2\n"), 0o755); err != nil {
+	if err := os.WriteFile(client, []byte(fakeClient), 0o755); err != nil {
 		t.Fatal(err)
 	}
 	reports, err := inTurns(t.Context(), client, []string{"chats"}, `{"messages":1}`, `{"messages":2}`)
 	if err != nil || reports[0].Messages != 1 || reports[1].Messages != 2 {
 		t.Errorf("got %v, %v", reports, err)
 	}
-	for _, bad := range []string{`{"messages":2,"lost":1}`, "no report"} {
+	for _, bad := range []string{`{"messages":2,"lost":1}`, "no report", "no server"} {
 		_, err := inTurns(t.Context(), client, []string{"chats"}, `{"messages":1}`, bad)
 		if want := "the run with " + bad + " has failed:\nno figures"; err == nil || err.Error() != want {
 			t.Errorf("got %v, want %s", err, want)

@@ -15,15 +15,17 @@ import (
 	"os"
 	"os/signal"
 	"slices"
+	"strings"
 	"syscall"
 
 	"parley/bench"
+	"parley/bench/runner"
 )
 
 func main() {
 	pairs := flag.Int("pairs", 5, "Compare so many times, each with new servers.")
 	flag.Usage = func() {
-		fmt.Fprintln(os.Stderr, "Usage: compare [--pairs N] OLD NEW SCENARIO [flags of parley bench SCENARIO]\n\nOLD and NEW are programs. The clients are those of NEW.")
+		fmt.Fprintln(os.Stderr, "Usage: compare [--pairs N] OLD NEW SCENARIO [flags of parley bench SCENARIO]\n\nOLD and NEW are programs, and OLD may be the word relay for the reference relay. The clients are those of NEW.")
 		flag.PrintDefaults()
 	}
 	flag.Parse()
@@ -47,6 +49,9 @@ func compare(ctx context.Context, pairs int, before, after string, scenario []st
 	if !known {
 		return fmt.Errorf("the scenario %q cannot be compared; choose chats, routing, fanout or mixed", scenario[0])
 	}
+	if !relay && before == runner.Relay {
+		return fmt.Errorf("the reference relay cannot play the scenario %s", scenario[0])
+	}
 	if relay {
 		scenario = append(slices.Clip(scenario), "--no-floor")
 	}
@@ -64,7 +69,11 @@ func compare(ctx context.Context, pairs int, before, after string, scenario []st
 		}
 		p := pair{reports[first], reports[second]}
 		all = append(all, p)
-		fmt.Fprintf(os.Stderr, "pair %d of %d: %.0f and %.0f us a message\n", i+1, pairs, p.before.ServerCPU, p.after.ServerCPU)
+		unit := figures[0]
+		if p.after.Messages == 0 {
+			unit = figures[1]
+		}
+		fmt.Fprintf(os.Stderr, "pair %d of %d: %.0f and %.0f us %s\n", i+1, pairs, unit.of(p.before), unit.of(p.after), strings.TrimPrefix(unit.name, "CPU us "))
 	}
 	return write(os.Stdout, all)
 }

@@ -5,10 +5,12 @@ package main
 import (
 	"fmt"
 	"io"
+	"math"
 	"slices"
 	"text/tabwriter"
 
 	"parley/bench"
+	"parley/bench/runner"
 )
 
 // pair has the reports of two runs that have taken turns.
@@ -21,8 +23,21 @@ var figures = []struct {
 }{
 	{"CPU us a message", func(r *bench.Report) float64 { return r.ServerCPU }},
 	{"CPU us a conversation", func(r *bench.Report) float64 { return r.ConversationCPU }},
+	{"CPU us a message, with the index work after", func(r *bench.Report) float64 { return r.ServerCPU + indexWork(r).ServerCPU }},
+	{"CPU us a conversation, with the index work after", func(r *bench.Report) float64 { return r.ConversationCPU + indexWork(r).ConversationCPU }},
 	{"peak memory of a node, MB", func(r *bench.Report) float64 { return float64(r.PeakRSS) / (1 << 20) }},
 	{"log entries a conversation", func(r *bench.Report) float64 { return r.LogEntries }},
+}
+
+// indexWork returns the work after a run. If it was not measured, its figures are not numbers, which leaves out their rows. The relay has none.
+func indexWork(r *bench.Report) bench.IndexWork {
+	switch {
+	case r.IndexWork != nil:
+		return *r.IndexWork
+	case r.Scenario == runner.Relay:
+		return bench.IndexWork{}
+	}
+	return bench.IndexWork{ServerCPU: math.NaN(), ConversationCPU: math.NaN()}
 }
 
 // write prints the medians of each figure, and the median and range of its ratios within the pairs.

@@ -10,6 +10,11 @@ import (
 
 // Chats measures conversations on a new server or cluster. With floor, the reference relay is measured before and after each round.
 func (r Runner) Chats(ctx context.Context, run bench.Chats, floor bool) (*bench.Report, error) {
+	run.Begun, run.Ended = r.Wait, r.Wait
+	if r.Server == Relay {
+		run.Scenario = Relay
+		return r.measureRelay(ctx, run)
+	}
 	return r.rounds(ctx, run, floor, r.measureNew)
 }
 
@@ -35,15 +40,9 @@ func (r Runner) rounds(ctx context.Context, run bench.Chats, floor bool, measure
 	var relay func() (*bench.Report, error)
 	if floor {
 		relay = func() (*bench.Report, error) {
-			return onRelay(ctx, r, run.Progress, func(ctx context.Context, relay *child) (*bench.Report, error) {
-				run := run
-				run.URL, run.PIDs, run.Duration, run.Relay, run.Audit = relay.URL, []int{relay.PID()}, run.Duration/2, true, false
-				report, err := run.Run(ctx)
-				if err == nil && report.Failed > 0 {
-					err = errors.New(report.FirstFault)
-				}
-				return report, err
-			})
+			run := run
+			run.Duration /= 2
+			return r.measureRelay(ctx, run)
 		}
 	}
 	next := r.announce(run.Progress)
@@ -51,6 +50,17 @@ func (r Runner) rounds(ctx context.Context, run bench.Chats, floor bool, measure
 		next()
 		return measure(ctx, run)
 	}, relay)
+}
+
+func (r Runner) measureRelay(ctx context.Context, run bench.Chats) (*bench.Report, error) {
+	return onRelay(ctx, r, run.Progress, func(ctx context.Context, relay *child) (*bench.Report, error) {
+		run.URL, run.PIDs, run.Relay, run.Audit = relay.URL, []int{relay.PID()}, true, false
+		report, err := run.Run(ctx)
+		if err == nil && report.Failed > 0 {
+			err = errors.New(report.FirstFault)
+		}
+		return report, err
+	})
 }
 
 // measureNew measures a new server, or a new cluster whose gateways share the clients.
@@ -80,7 +90,13 @@ func (r Runner) measureOn(ctx context.Context, nodes []*child, run bench.Chats) 
 			return err
 		}
 		profiles := r.profilesOf(nodes...)
-		run.URL, run.Begun = nodes[0].URL, func() { profiles.Start(ctx, run.Duration) }
+		wait := run.Begun
+		run.URL, run.Begun = nodes[0].URL, func() {
+			if wait != nil {
+				wait()
+			}
+			profiles.Start(ctx, run.Duration)
+		}
 		if report, err = run.Run(ctx); err == nil {
 			report.Profile, err = profiles.Finish(ctx)
 		}

@@ -13,10 +13,14 @@ import (
 type Runner struct {
 	Rounds  int       // at least 1; a report has the medians
 	Nodes   int       // of the cluster in which conversations are measured; 0 = 1
-	Server  string    // program whose servers are measured; empty: the running one
+	Server  string    // program whose servers are measured; empty: the running one; Relay: only the reference relay
 	Profile string    // folder for the profiles of the server; empty: none are taken
+	Wait    func()    // called before and after the measurement of conversations, for bench/compare; may be nil
 	Stderr  io.Writer // for the messages of the servers
 }
+
+// Relay is the Runner.Server that stands for the reference relay.
+const Relay = "relay"
 
 // profilesOf returns nil without a folder for profiles.
 func (r Runner) profilesOf(nodes ...*child) *bench.Profiles {

@@ -93,11 +93,19 @@ func (c *reportFlags) prepare(temporary bool) error {
 type roundFlags struct {
 	Rounds int    `default:"1" help:"Measure so many times, each with a new server, and report the medians."`
 	Server string `hidden:"" help:"Measure the server of another build, for bench/compare."`
+	Turns  bool   `hidden:"" help:"Before and after the measurement, print an empty line and wait for one, for bench/compare."`
 	reportFlags
 }
 
 func (c *roundFlags) runner(s streams) runner.Runner {
-	return runner.Runner{Rounds: c.Rounds, Server: c.Server, Profile: c.Profile, Stderr: s.Err}
+	r := runner.Runner{Rounds: c.Rounds, Server: c.Server, Profile: c.Profile, Stderr: s.Err}
+	if c.Turns {
+		r.Wait = func() {
+			fmt.Fprintln(s.Out)
+			_, _ = os.Stdin.Read(make([]byte, 1)) // the end of the input ends the wait too
+		}
+	}
+	return r
 }
 
 func (c *roundFlags) Validate() error {

@@ -18,6 +18,7 @@ type talkFlags struct {
 	Conversations int           `default:"${conversations=100}" help:"Conversations at the same time."`
 	Duration      time.Duration `default:"${duration=20s}" help:"How long to send messages."`
 	Corpus        string        `help:"Dialogues to replay, as NDJSON, optionally gzipped. Default: twelve built-in ones." placeholder:"FILE"`
+	Indexes       *bool         `negatable:"" help:"Afterwards, wait until lists, search, reports and audit have caught up, and report that CPU time too. It takes 15 s or more. Default: from a duration of 10 s on, unless --quick."`
 	roundFlags
 }
 
@@ -58,6 +59,9 @@ const (
 	quickDuration      = 5 * time.Second
 )
 
+// indexesFrom is the shortest run after which the indexes are waited for by default. A shorter one would mostly consist of the wait.
+const indexesFrom = 10 * time.Second
+
 // scenario checks the flags and returns a scenario without its server. settings has the flags of the scenario itself.
 func (c *talkFlags) scenario(name string, s streams, settings bench.Settings) (run bench.Chats, err error) {
 	if c.Conversations < 1 || c.Duration <= 0 {
@@ -73,6 +77,9 @@ func (c *talkFlags) scenario(name string, s streams, settings bench.Settings) (r
 		Settings: settings, Progress: bench.ProgressOn(s.Err), Audit: true}
 	if c.Quick {
 		run.Conversations, run.Duration = min(run.Conversations, quickConversations), min(run.Duration, quickDuration)
+	}
+	if run.Indexes = !c.Quick && c.Duration >= indexesFrom; c.Indexes != nil {
+		run.Indexes = *c.Indexes
 	}
 	if run.Corpus, err = bench.Corpus(c.Corpus); err != nil {
 		return run, err
