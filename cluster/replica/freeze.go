@@ -72,6 +72,7 @@ func (h *Host) atRest(ctx context.Context) ([]Claim, error) {
 				answers <- answer{}
 				return
 			}
+			w.sendWithheld(g)
 			term := g.led
 			g.calms = append(g.calms, func(index uint64, err error) { answers <- answer{Claim{s, term, index}, err} })
 			w.touch(g)

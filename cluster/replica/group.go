@@ -32,6 +32,8 @@ type group struct {
 	lead uint64 // the replica that leads; 0 = unknown
 	led  uint64 // the term in which this node leads; 0 = it does not lead
 
+	appends []lastAppend // one for each follower that this node has written to in the term that it leads
+
 	queued  []*proposal // proposals that are not in the log yet
 	since   time.Time   // time since which the first queued proposal is held back; zero: it is not held back
 	stepped []*proposal // proposals that were passed to raft but whose index is not known yet
@@ -178,6 +180,7 @@ func (g *group) noteTerm(w *worker) {
 func (g *group) endTerm() {
 	g.h.shards[g.shard].led.Store(0)
 	g.forget()
+	g.appends = nil
 	g.h.applier(g.shard).put(applyJob{g: g, end: &termEnd{shard: g.shard, term: g.led, lead: true,
 		unknown: append(g.flying, g.stepped...), dropped: g.queued}})
 	g.led, g.flying, g.stepped, g.queued, g.since = 0, nil, nil, nil, time.Time{}

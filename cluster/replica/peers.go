@@ -36,6 +36,9 @@ func (w *worker) send(g *group, m *pb.Message) {
 	if _, ok := kindOf[m.GetType()]; !ok || node.IsZero() {
 		return
 	}
+	if m.GetType() == pb.MsgApp && g.withholds(m, w.now) {
+		return
+	}
 	p := w.buffer(node)
 	p.buf = frame(p.buf, func(b []byte) []byte { return appendMessage(b, g.shard, m) })
 	if m.GetType() == pb.MsgApp {

@@ -50,7 +50,7 @@ func (g *group) settled() (position, bool) {
 	if st.RaftState != raft.StateLeader {
 		return at, st.RaftState == raft.StateFollower && st.Lead != raft.None
 	}
-	ok := st.LeadTransferee == raft.None && g.changed == 0 && g.changing.IsZero() && !g.members.joint() && len(g.members.learners) == 0
+	ok := st.LeadTransferee == raft.None && !g.changingMembers()
 	g.rn.WithProgress(func(_ uint64, _ raft.ProgressType, p tracker.Progress) {
 		ok = ok && p.Match == at.commit && p.State == tracker.StateReplicate
 	})
