@@ -59,13 +59,14 @@ func bodyOf(t *testing.T, k id.Kind, raw journal.Event) any {
 }
 
 // A routed conversation costs at most 10 log entries from Created to Released and one per message while both sides are
-// connected. Entries of the contact (two) and of the shard are not counted. At most four entries are in sequence between
+// connected. Entries of the contact (one) and of the shard are not counted. At most four entries are in sequence between
 // Queued and the offer frame.
 func TestEntriesPerConversation(t *testing.T) {
 	centreBubble(t, 1, func(s *testCentre) {
 		s.accepting(0)
 		synctest.Wait()
 		s.entries()
+		decided := s.metric("parley_decisions_total")
 		c := s.begin(1)
 		s.eventually("offered", time.Second, func() bool { return s.talk(c).Route == conv.Route_OFFERED })
 		time.Sleep(200 * time.Millisecond)
@@ -91,8 +92,11 @@ func TestEntriesPerConversation(t *testing.T) {
 		if routed > 10 {
 			t.Errorf("%d entries from Created to Released, at most 10", routed)
 		}
-		if count[id.Contact] > 2 {
-			t.Errorf("%d entries of the contact, at most 2", count[id.Contact])
+		if count[id.Contact] > 1 {
+			t.Errorf("%d entries of the contact, at most 1", count[id.Contact])
+		}
+		if n := s.metric("parley_decisions_total") - decided - messages; n > 14 {
+			t.Errorf("%v decisions, at most 14: one for each entry, one verdict, and a margin of two", n)
 		}
 		offered := slices.IndexFunc(names, func(n string) bool { return n == "conversation *conv.Event_Offered" })
 		series := 0

@@ -46,6 +46,7 @@ func newText(text string, args ...any) *textMessage { return &textMessage{fmt.Sp
 //	refuse, none     a refusal; a plain yes
 //	panic, spoil     a panic while deciding; an event that panics while evolving
 //	send K ID X      effect X on that entity, answered with its verdict
+//	tell K ID X      the same effect, answered at once
 //	erase ID ID      erases the text of its events, which those contacts have passed on, and then adds "erased"
 //	wake MS          a deadline in that many milliseconds, which then adds "woke"
 //	number           event with the next number people see
@@ -97,15 +98,18 @@ func (m *fakeMachine) Decide(in entity.Input, env *entity.Env) (entity.Outcome, 
 		panic("fake entity")
 	case "spoil":
 		return entity.Outcome{Events: events("spoil")}, nil
-	case "send":
+	case "send", "tell":
 		f := strings.SplitN(rest, " ", 3)
 		k, _ := strconv.Atoi(f[0])
 		target, err := id.Parse(id.Kind(k), f[1])
 		if err != nil {
 			return entity.Outcome{}, entity.ErrInvalid
 		}
-		return entity.Outcome{Events: events("sent " + f[2]), Await: env.NextEffect,
-			Effects: []entity.Send{{Target: id.Ref{Kind: id.Kind(k), ID: target}, Body: newText("%s", f[2])}}}, nil
+		out := entity.Outcome{Events: events("sent " + f[2]), Effects: []entity.Send{{Target: id.Ref{Kind: id.Kind(k), ID: target}, Body: newText("%s", f[2])}}}
+		if verb == "send" {
+			out.Await = env.NextEffect
+		}
+		return out, nil
 	case "erase":
 		order := &entity.Erase{Upto: uint64(len(m.lines)), Reason: "test"}
 		for _, f := range strings.Fields(rest) {

@@ -97,6 +97,9 @@ func (e *entityActor) guard(c *Call, env *entity.Env) (out entity.Outcome, err e
 		}
 	}()
 	out, err = e.machine.Decide(c.Input, env)
+	if i := out.Await - env.NextEffect; i < uint64(len(out.Effects)) && e.lease.host.IgnoresDone(e.ref.Kind, out.Effects[i]) {
+		panic("an outcome awaits an effect whose verdict its entity does not get")
+	}
 	e.panics = 0
 	return out, err
 }
@@ -134,7 +137,7 @@ func (e *entityActor) accept(c *Call, out entity.Outcome, now time.Time) {
 	if out.Await != 0 {
 		e.await(c, out.Await)
 	}
-	e.remember(c, f, a, out.Await, now)
+	e.remember(c, f, a, &out, now)
 	e.launch(f)
 }
 
@@ -163,6 +166,7 @@ func (e *entityActor) verdict(c *Call, out entity.Outcome, refusal *entity.Refus
 		a.Refusal = r
 	}
 	parked := v.Code == entity.CodeParked
+	settled := a.Refusal == nil && e.settleReceipts(v.Seq, a)
 	var f *flight
 	if len(out.Events) > 0 || len(out.Effects) > 0 || len(e.owed[v.Seq]) > 0 && !parked {
 		f = e.flight()
@@ -181,10 +185,13 @@ func (e *entityActor) verdict(c *Call, out entity.Outcome, refusal *entity.Refus
 	waiting := e.awaits[v.Seq]
 	e.awaits = without(e.awaits, v.Seq)
 	for _, w := range waiting {
-		if f == nil {
-			e.answer(w, a)
-		} else {
+		switch {
+		case f != nil:
 			f.items = append(f.items, item{call: w, answer: a, back: v.Seq})
+		case settled:
+			e.answerUnconfirmed(w, a) // every leader gives this answer for the receipt
+		default:
+			e.answer(w, a)
 		}
 	}
 	if f == nil {

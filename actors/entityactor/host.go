@@ -70,6 +70,12 @@ func NewHost(r prometheus.Registerer) *Host {
 	return h
 }
 
+// IgnoresDone reports whether the source of an effect, an entity of kind k, needs no verdict if the effect was executed.
+func (h *Host) IgnoresDone(k id.Kind, s entity.Send) bool {
+	t := h.Types[k]
+	return t != nil && t.IgnoresDone != nil && t.IgnoresDone(s)
+}
+
 // Faults are deliberate faults that tests must detect.
 type Faults struct {
 	AnswerBeforeGround bool // answers are sent before everything that they depend on is committed

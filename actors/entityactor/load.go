@@ -168,7 +168,7 @@ func (e *entityActor) loaded(d *loadDone) {
 	slices.SortFunc(d.keys, func(a, b journal.ClientKey) int { return a.At.Compare(b.At) })
 	e.received, e.owed = nil, nil
 	for _, k := range d.keys {
-		m := &decidedCommand{key: keyRef{k.Sender, k.Key}, hash: k.Hash, at: k.At, answer: k.Answer, awaits: decodeAwait(k.Answer)}
+		m := &decidedCommand{key: keyRef{k.Sender, k.Key}, hash: k.Hash, at: k.At, answer: k.Answer, awaits: decodeAwait(k.Answer), loaded: true}
 		e.keys.put(m.key, m)
 		if m.awaits != 0 {
 			e.awaitAnswer(m)

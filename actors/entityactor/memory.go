@@ -29,6 +29,7 @@ type decidedCommand struct {
 	answer []byte  // an encoded entity.Verdict
 	flight *flight // nil if the command is committed
 	awaits uint64  // the answer is determined by the decision on the verdict of this effect
+	loaded bool    // read from the log, which does not tell whether a command with a receipt has got its verdict
 }
 
 // keyring contains the client keys of an entity. Their number per sender is limited.
@@ -137,7 +138,7 @@ func VerdictAnswer(code entity.Code, detail string, data []byte, reply func() ev
 }
 
 // awaitMark is the first byte that the log stores for a command whose answer depends on the verdict on one of the entity's own
-// effects. It is followed by the seq of the effect. No encoded Verdict starts with this byte.
+// effects. It is followed by the seq of the effect, and by the receipt if there is one. No encoded Verdict starts with this byte.
 const awaitMark = 0
 
 func encodeAwait(effect uint64) []byte { return binary.AppendUvarint([]byte{awaitMark}, effect) }
@@ -149,8 +150,9 @@ func decodeAwait(data []byte) (effect uint64) {
 	return effect
 }
 
-// repeat answers a command that was decided before. It returns false if it was not.
+// repeat answers a command that was decided before. It returns false if it was not, or if the machine has to answer its receipt.
 func (e *entityActor) repeat(c *Call) bool {
+	c.Input.Receipt = nil // the call may have been decided on a state that was lost
 	if e.lease.host.Faults.DedupeOff {
 		return false
 	}
@@ -162,6 +164,9 @@ func (e *entityActor) repeat(c *Call) bool {
 	switch {
 	case !c.Input.Key.IsZero() && m.hash != c.BodyHash:
 		e.answer(c, actors.Answer{Err: actors.ErrKeyReused})
+	case m.loaded && m.receipt() != nil:
+		c.Input.Receipt = m.receipt()
+		return false
 	case m.awaits != 0:
 		e.await(c, m.awaits)
 		if m.flight != nil {
@@ -196,10 +201,14 @@ func (e *entityActor) refusedBefore(m *decidedCommand) bool {
 	return m.source.Seq == 0 && m.flight == nil && m.awaits == 0 && decodeAnswer(m.answer, e.kind().Reply).Refusal != nil
 }
 
-// remember stores a command in the batch that it has caused. awaits has the same meaning as in entity.Outcome: the log records
+// remember stores a command in the batch that it has caused. If the outcome awaits a verdict, the log records
 // that the answer depends on an effect, so that a command that is repeated after a crash waits for the same answer and does not
 // cause a second effect.
-func (e *entityActor) remember(c *Call, f *flight, a actors.Answer, awaits uint64, now time.Time) {
+func (e *entityActor) remember(c *Call, f *flight, a actors.Answer, out *entity.Outcome, now time.Time) {
+	if c.Input.Receipt != nil {
+		return // the key is stored already
+	}
+	awaits := out.Await
 	m := &decidedCommand{hash: c.BodyHash, at: now, awaits: awaits, answer: encodeAwait(awaits)}
 	if awaits == 0 {
 		m.answer = encodeAnswer(a)
@@ -211,6 +220,9 @@ func (e *entityActor) remember(c *Call, f *flight, a actors.Answer, awaits uint6
 		e.forgetReceived(now)
 	case !c.Input.Key.IsZero():
 		m.key = keyRef{c.Input.By.ID, c.Input.Key}
+		if awaits != 0 {
+			m.answer = append(m.answer, out.Receipt...)
+		}
 		e.keys.put(m.key, m)
 		e.expireExcessKeys(c.Input.By.ID)
 	default:

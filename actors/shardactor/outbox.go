@@ -217,6 +217,10 @@ func (o *outbox) answer(x *effect, a actors.Answer) {
 	case a.Err == nil:
 		x.answered = true
 		o.next(x)
+		if a.Refusal == nil && o.s.lease.host.IgnoresDone(x.ref.Entity.Kind, x.send) {
+			o.finish(x, now)
+			return
+		}
 		v := &entity.Answered{Seq: x.ref.Seq, Effect: x.send}
 		var reply entity.Replier = a.Reply
 		if a.Refusal != nil {
@@ -332,10 +336,14 @@ func (o *outbox) told(x *effect, c *entityactor.Call, a actors.Answer, tries int
 		})
 		return
 	}
-	if c.Input.Answered.Code == entity.CodeParked || c.Marked {
-		return
+	if c.Input.Answered.Code != entity.CodeParked && !c.Marked {
+		o.finish(x, o.s.lease.host.Now())
 	}
-	o.gathered[x.ref] = o.s.lease.host.Now()
+}
+
+// finish has a later batch of the shard mark an effect whose verdict has led to nothing.
+func (o *outbox) finish(x *effect, now time.Time) {
+	o.gathered[x.ref] = now
 	o.s.lease.MarkWithNext(x.ref)
 	o.gather(gatherFor)
 }

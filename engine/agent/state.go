@@ -93,6 +93,8 @@ func Type() entity.Type {
 		Routing: entity.ServesQueue,
 		Creates: func(event.Message) bool { return true },
 		Since:   since,
+
+		IgnoresDone: ignoresDone,
 	}
 }
 

@@ -8,6 +8,12 @@ import (
 	"parley/engine/msg/que"
 )
 
+// ignoresDone implements entity.Type.IgnoresDone. A conversation that has taken an offer confirms or releases the reservation itself.
+func ignoresDone(s entity.Send) bool {
+	c, _ := s.Body.(*conv.Command)
+	return c.GetOffer() != nil
+}
+
 // answered handles the verdict on an effect. If the effect was parked, nothing is decided: its reservation remains, and the
 // question is repeated later.
 func (m *Machine) answered(a *entity.Answered, env *entity.Env) entity.Outcome {

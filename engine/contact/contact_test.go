@@ -336,7 +336,7 @@ func TestRandomWalkAgainstThePlainModel(t *testing.T) {
 			},
 			"refused": func(rt *rapid.T) {
 				i := draw(rt)
-				k.answered(entity.Send{Target: id.Ref{Kind: id.Conversation, ID: lines[i].conv}, Body: &conv.Command{Body: &conv.Command_Start{Start: &conv.Start{}}}}, "internal", nil)
+				k.answered(entity.Send{Target: id.Ref{Kind: id.Conversation, ID: lines[i].conv}, Body: &conv.Command{Body: &conv.Command_Start{Start: &conv.Start{Message: &conv.Post{Text: "hello"}}}}}, "internal", nil)
 				lines = append(lines[:i:i], lines[i+1:]...)
 			},
 		})

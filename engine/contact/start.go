@@ -29,7 +29,20 @@ func (s *State) start(c *ctc.Start, in entity.Input, env *entity.Env) (entity.Ou
 	if err := mayStart(in, cmp.Or(after, id.FromBytes(c.Created.GetOrigin().GetConversation())), env); err != nil {
 		return entity.Outcome{}, err
 	}
-	return s.startAfter(c, after, key, env)
+	if in.Receipt != nil {
+		return askAgain(id.FromBytes(in.Receipt), env), nil
+	}
+	out, err := s.startAfter(c, after, key, env)
+	if err == nil && len(c.Conversation) == 0 && env.ClusterVersion >= 4 {
+		out.Receipt = out.Effects[out.Await-env.NextEffect].Target.ID.Bytes()
+	}
+	return out, err
+}
+
+// askAgain asks a conversation for the answer to its start. The command has no message, so it cannot create the conversation.
+func askAgain(conversation id.ID, env *entity.Env) entity.Outcome {
+	again := &conv.Command{Body: &conv.Command_Start{Start: &conv.Start{Contact: env.Self.ID.Bytes()}}}
+	return entity.Outcome{Effects: []entity.Send{toConversation(conversation, again)}, Await: env.NextEffect}
 }
 
 // startAfter is start for somebody who may do so.
@@ -184,6 +197,9 @@ const (
 func (s *State) verdict(a *entity.Answered, env *entity.Env) (entity.Outcome, error) {
 	switch body := a.Effect.Body.(type) {
 	case *conv.Command:
+		if c := body.GetStart(); c != nil && c.Message == nil && a.Code != "" { // askAgain; the verdict on the start itself changes the card
+			return entity.Outcome{}, entity.ErrUnknownEntity
+		}
 		if body.GetStart() != nil || body.GetTicket() != nil { // a conversation that refuses another command stays on the card
 			return s.started(a, env), nil
 		}

@@ -143,6 +143,19 @@ func (d *draft) awaitOwnerReturn() {
 	}}})
 }
 
+// ignoresDone implements entity.Type.IgnoresDone for the effects that every routed conversation sends.
+func ignoresDone(s entity.Send) bool {
+	switch c := s.Body.(type) {
+	case *que.Command:
+		return c.GetEnqueue() != nil || c.GetOffered() != nil || c.GetRemove() != nil
+	case *agt.Command:
+		return c.GetConfirm() != nil || c.GetRelease() != nil
+	case *ctc.Command:
+		return c.GetEnded() != nil
+	}
+	return false
+}
+
 // verdict handles the answer to an effect of this conversation.
 func (d *draft) verdict(a *entity.Answered) error {
 	switch body := a.Effect.Body.(type) {

@@ -106,7 +106,8 @@ func Type() entity.Type {
 			"action_refused": 4,
 			"original_kept":  4,
 		}),
-		Redact: redact,
+		Redact:      redact,
+		IgnoresDone: ignoresDone,
 		Creates: func(cmd event.Message) bool {
 			c, ok := cmd.(*conv.Command)
 			return ok && c.GetStart() != nil

@@ -24,6 +24,7 @@ type Input struct {
 
 	Answered *Answered // the verdict on an own effect
 	Wake     bool      // a deadline may have passed
+	Receipt  []byte    // Outcome.Receipt of the decision that has already accepted this command; nil = it is new
 }
 
 // Answered is the verdict on an effect this entity sent.
@@ -98,6 +99,10 @@ type Outcome struct {
 	// Await is the effect (Env.NextEffect + index) whose verdict the answer waits for; 0 = answer now. The answer is then
 	// the Reply of the decision on that verdict, or a refusal with the verdict's code.
 	Await uint64
+	// Receipt is stored with the client's key in place of an awaited answer, so the verdict "done" needs no entry in the log. If the
+	// command is repeated after the entity was loaded again, Decide gets the receipt and must obtain the answer without executing the
+	// command. It needs cluster version 4.
+	Receipt []byte
 }
 
 // Row is one row of an entity's state, put or (Value nil) deleted. Rest empty = the head row.
@@ -172,6 +177,10 @@ type Type struct {
 	// ago. nil: the kind has no sessions.
 	Connected    func(session id.ID) event.Message
 	Disconnected func(session id.ID, gone time.Duration) event.Message
+
+	// IgnoresDone reports whether the verdict "done" on an effect of this kind of entity decides nothing in any state. The host then
+	// finishes the effect without the entity. Refusals are always passed on. No outcome may await such an effect. nil: there is none.
+	IgnoresDone func(Send) bool
 
 	Routing Routing // what the distributors of pools learn from this kind
 

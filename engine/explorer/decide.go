@@ -95,11 +95,23 @@ func (x *Explorer) decide(q question) outcome {
 		env.Now = s.machine.Wake()
 	}
 	out, err := s.machine.Decide(in, env)
+	checkIgnored(&types[s.who], in, out, err)
 	out, err = x.spoil(s, in, out, err)
 	result := x.result(s, in, out, err, env.Now.UnixMilli())
 	result.usedR = used
 	x.decisions[q] = result
 	return result
+}
+
+// checkIgnored panics if a machine has decided something on a verdict that it declares to ignore, which its host does not deliver.
+func checkIgnored(t *entity.Type, in entity.Input, out entity.Outcome, err error) {
+	a := in.Answered
+	if a == nil || a.Code != "" || t.IgnoresDone == nil || !t.IgnoresDone(a.Effect) {
+		return
+	}
+	if err != nil || len(out.Events) > 0 || len(out.Effects) > 0 || out.Reply != nil {
+		panic(fmt.Sprintf("%s does not ignore that %v was done: %v, %v", t.Kind, a.Effect.Body, out, err))
+	}
 }
 
 func (x *Explorer) result(s *snapshot, in entity.Input, out entity.Outcome, err error, now int64) outcome {
