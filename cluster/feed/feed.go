@@ -24,6 +24,7 @@ import (
 type Log interface {
 	Feed(shard uint16) journal.Feed
 	Changes(shard uint16, behind uint64, limit int, kinds ...id.Kind) ([]journal.FeedEntry, uint64, error)
+	ReleaseChanges(shard uint16, upTo uint64)
 	View(shard uint16) (*journal.View, error)
 	Events(shard uint16, e id.Ref, fromSeq uint64, limit int) ([]journal.Event, error)
 	OnChange(func(shard uint16))
@@ -173,6 +174,18 @@ func (f *Feed) changed(shard uint16) {
 	if f.opts.Log.Feed(shard).Floor == 0 {
 		f.trimmer.shards.add(shard)
 	}
+}
+
+// release lets the log drop the changes of a shard from memory that all indexes have processed. It does not wait for an index that
+// fails.
+func (f *Feed) release(shard uint16) {
+	upTo := uint64(needsNothing)
+	for _, r := range f.indexes {
+		if at, failing := r.position(shard); !failing {
+			upTo = min(upTo, at)
+		}
+	}
+	f.opts.Log.ReleaseChanges(shard, upTo)
 }
 
 // shardSet is a set of shards for which there is work to do. add needs no lock, and wakes at most one goroutine.

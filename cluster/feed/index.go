@@ -2,7 +2,6 @@ package feed
 
 import (
 	"iter"
-	"time"
 
 	"parley/cluster/journal"
 	"parley/engine/id"
@@ -30,7 +29,7 @@ type Index interface {
 	Reset(shard uint16, at Pinned) error
 
 	// Apply updates the store from its cursor to upTo, which must be stored together with the changes. The changes are in log order.
-	// There are none if the entries up to upTo contain no events.
+	// There are none if the entries up to upTo contain no events. The events are shared with other indexes, and must not be modified.
 	Apply(shard uint16, upTo uint64, changes []Change) error
 
 	// Drop removes the shard from the store, because this node does not hold it any more.
@@ -49,16 +48,10 @@ type Pinned interface {
 	Events(e id.Ref, fromSeq uint64, limit int) ([]journal.Event, error)
 }
 
-// Patient is an Index that does not need changes within a second. It gets them less often, many at a time, which costs less.
-type Patient interface {
-	Index
-	GatherFor() time.Duration
-}
-
 type (
 	// Entity is the stored state of one entity: its rows, and the events that its head row does not include.
 	Entity = journal.Entity
-	// Change contains the changes of one entity by one log entry. The events are encoded, see event.Decode. An event whose text was
-	// erased appears again with the same seq, and contains the reason for the erasure instead of a body.
+	// Change contains the changes of one entity by one log entry. The events are encoded, see HeaderOf and event.Decode. An event whose
+	// text was erased appears again with the same seq, and contains the reason for the erasure instead of a body.
 	Change = journal.FeedEntry
 )

@@ -12,11 +12,11 @@ import (
 )
 
 const (
-	// gatherFor is how long an index waits after it was woken, so that it processes the changes of many commits in one step. A step
-	// costs about as much as five changes. Callers that cannot wait use CatchUp. A Patient index chooses its own time.
+	// gatherFor is how long an index waits after it was woken, so that it processes the changes of many commits in one step.
+	// Callers that cannot wait use CatchUp.
 	gatherFor = time.Second
 	// stepChanges is the number of changes of a shard that an index processes before other shards have their turn.
-	stepChanges = 256
+	stepChanges = 1024
 	// storeEvery is the number of log entries without events that an index skips before its cursor is stored again.
 	storeEvery = 256
 	// While the cluster's version does not support the feed, a shard that has changed is read again with a growing delay.
@@ -29,7 +29,6 @@ const (
 type indexRunner struct {
 	f      *Feed
 	index  Index
-	gather time.Duration
 	shards *shardSet
 	again  [id.Shards]time.Time // time at which a shard needs another step; zero: when it changes
 	asked  chan chan struct{}   // each channel is closed when the index has caught up
@@ -54,11 +53,7 @@ type indexed struct {
 }
 
 func newIndexRunner(f *Feed, i Index) *indexRunner {
-	r := &indexRunner{f: f, index: i, gather: gatherFor, shards: newShardSet(), asked: make(chan chan struct{})}
-	if p, ok := i.(Patient); ok {
-		r.gather = p.GatherFor()
-	}
-	return r
+	return &indexRunner{f: f, index: i, shards: newShardSet(), asked: make(chan chan struct{})}
 }
 
 func (r *indexRunner) name() string { return r.index.Name() }
@@ -76,7 +71,7 @@ func (r *indexRunner) loop(ctx context.Context) {
 		case <-ctx.Done():
 			return
 		case <-woken:
-			timer.Reset(r.gather)
+			timer.Reset(gatherFor)
 			due, woken = timer.C, nil
 			continue
 		case done := <-r.asked:
@@ -168,6 +163,7 @@ func (r *indexRunner) step(shard uint16, now time.Time) time.Time {
 	r.mu.Lock()
 	r.mu.at[shard] = at
 	r.mu.Unlock()
+	r.f.release(shard)
 	return again
 }
 
@@ -240,14 +236,14 @@ func (r *indexRunner) reset(shard uint16, at *indexed, feed journal.Feed, now ti
 }
 
 // position returns the log index up to which the index needs no changes: 0 if this is not known yet, or needsNothing.
-func (r *indexRunner) position(shard uint16) uint64 {
+func (r *indexRunner) position(shard uint16) (index uint64, failing bool) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	at := &r.mu.at[shard]
 	if at.read == 0 && (at.known || at.fails > 0) {
-		return needsNothing
+		return needsNothing, at.fails > 0
 	}
-	return at.read
+	return at.read, at.fails > 0
 }
 
 func (r *indexRunner) status() Consumer {

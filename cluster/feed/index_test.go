@@ -303,3 +303,36 @@ func TestCatchUp(t *testing.T) {
 		}
 	})
 }
+
+// The log keeps a change in memory until every index has it, so they share one copy. It does not wait for an index that fails.
+func TestIndexesShareTheChangesInMemory(t *testing.T) {
+	one, other, failing := &recorder{named: named{newWords(t), "one"}}, &recorder{named: named{newWords(t), "other"}}, newWords(t)
+	bubble(t, func(r *rig) { with(one)(r); with(other)(r); with(failing)(r) }, func(r *rig) {
+		failing.mu.Lock()
+		failing.fail = func(uint16) error { return errors.New("disk full") }
+		failing.mu.Unlock()
+		before := r.h.Feed(shard7).Applied
+		r.write(shard7, conv(1), "a")
+		r.f.CatchUp(r.t.Context(), one.Name())
+		r.settle()
+		if one.data == nil || one.data != other.data {
+			t.Error("each index has read the change by itself")
+		}
+		if changes, _, err := r.h.Changes(shard7, before, 1); err != nil || &changes[0].Events[0].Data[0] == one.data {
+			t.Errorf("the change is still in memory: %v", err)
+		}
+	})
+}
+
+// recorder keeps the address of the last event that it was given.
+type recorder struct {
+	named
+	data *byte
+}
+
+func (r *recorder) Apply(shard uint16, upTo uint64, changes []Change) error {
+	for _, c := range changes {
+		r.data = &c.Events[0].Data[0]
+	}
+	return r.named.Apply(shard, upTo, changes)
+}

@@ -87,7 +87,8 @@ func (t *trimmer) floor(shard uint16, feed journal.Feed) uint64 {
 	least := feed.Applied - min(feed.Applied, maxKept)
 	floor := feed.Applied - min(feed.Applied, keepEntries+t.f.opts.Lag(shard))
 	for _, r := range t.f.indexes {
-		floor = min(floor, r.position(shard))
+		at, _ := r.position(shard)
+		floor = min(floor, at)
 	}
 	return max(least, floor)
 }

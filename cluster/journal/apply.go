@@ -97,6 +97,7 @@ func (a *applier) commit() error {
 		g := &a.s.groups[shard]
 		st := &g.applying
 		g.mu.Lock()
+		a.s.cacheChanges(g)
 		g.mu.state, g.mu.conf = st.applied, st.conf
 		g.mu.checks.add(st.named)
 		g.mu.Unlock()

@@ -47,6 +47,7 @@ func (a *applier) feed(t *Batch, index uint64) {
 	a.value = appendRef(append(a.value[:0], format), t.Entity)
 	a.value = appendRuns(appendRuns(a.value, t.Events), t.Erased)
 	a.set()
+	a.s.groups[t.Shard].applying.staged.add(t, index)
 }
 
 // raiseFloor deletes the keys up to the new floor. The first batch with a floor starts the feed after that batch.
@@ -115,10 +116,19 @@ func (s *Store) Feed(shard uint16) Feed {
 }
 
 // Changes returns the changes of entities of the given kinds by the entries after an index, in log order, and the index up to
-// which the result is complete. If no kinds are given, it returns all changes. It stops after limit changes.
+// which the result is complete. If no kinds are given, it returns all changes. It stops after limit changes. The
+// events are shared with other callers, and must not be modified.
 //
 // Errors: ErrFeedGone, ErrNotHeld, ErrStopped, ErrCorrupt (which also ends the process).
 func (s *Store) Changes(shard uint16, behind uint64, limit int, kinds ...id.Kind) (changes []FeedEntry, upTo uint64, err error) {
+	done, err := s.read()
+	if err != nil {
+		return nil, 0, err
+	}
+	defer done()
+	if changes, upTo, ok := s.cachedChanges(shard, behind, limit, kinds); ok {
+		return changes, upTo, nil
+	}
 	v, err := s.View(shard)
 	if err != nil {
 		return nil, 0, err

@@ -24,6 +24,7 @@ type group struct {
 		state   applied
 		conf    []byte
 		checks  fileChecks
+		feed    feedCache
 	}
 	checking sync.Mutex // held by MissingFiles
 
@@ -34,8 +35,9 @@ type group struct {
 	}
 	applying struct {
 		shardState
-		round uint64          // last batch that was applied to this shard
-		metas map[id.Ref]meta // rows that apply has used
+		round  uint64          // last batch that was applied to this shard
+		metas  map[id.Ref]meta // rows that apply has used
+		staged feedStage
 	}
 
 	wakes   wakeMark

@@ -31,14 +31,15 @@ type Store struct {
 	clusterKey [32]byte
 	lineage    Lineage
 
-	groups   [id.Shards]group
-	round    uint64        // number of the last round of Write
-	batches  atomic.Uint64 // number of batches of Apply
-	metas    atomic.Int64  // number of rows in the caches of all groups
-	metrics  *metrics
-	disk     diskProbe
-	onChange atomic.Pointer[func(shard uint16)] // set by OnChange
-	rng      struct {
+	groups     [id.Shards]group
+	round      uint64        // number of the last round of Write
+	batches    atomic.Uint64 // number of batches of Apply
+	metas      atomic.Int64  // number of rows in the caches of all groups
+	metrics    *metrics
+	disk       diskProbe
+	onChange   atomic.Pointer[func(shard uint16)] // set by OnChange
+	feedCached atomic.Int64                       // bytes in the feed caches of all groups
+	rng        struct {
 		sync.Mutex
 		io.Reader
 	}

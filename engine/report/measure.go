@@ -30,6 +30,16 @@ func (p *Progress) Apply(e *event.Event) (out []*Measurement, changed bool) {
 	return m.out, true
 }
 
+// CountsMessage reports whether a message of this author would matter to a figure now. Most do not, and need not be passed to Apply.
+// A message of somebody who is not staff never matters.
+func (p *Progress) CountsMessage(by event.Author) bool {
+	return by.IsProgram() || by.IsAgent() && !(p.Responded && p.hasWritten(by.ID))
+}
+
+func (p *Progress) hasWritten(agent id.ID) bool {
+	return slices.ContainsFunc(p.Wrote, func(a []byte) bool { return id.FromBytes(a) == agent })
+}
+
 // Solved measures an event of the knowledge base, by article. It needs no state, so the recount uses it too.
 func Solved(e *event.Event) (out []Recounted) {
 	body, _ := e.Body.(*art.Event)
@@ -86,16 +96,18 @@ func (m *measuring) apply(body *conv.Event, by event.Author) bool {
 		}
 		m.assigned(b.Assigned)
 	case *conv.Event_Posted:
-		if !b.Posted.Note && by.IsProgram() {
+		if b.Posted.Note || !m.CountsMessage(by) {
+			return false
+		}
+		if by.IsProgram() {
 			m.add(Kind_PROGRAM_REPLIED, 0).Agent = by.ID.Bytes()
 			m.ProgramReplied = true
 			return true
 		}
-		if b.Posted.Note || !by.IsAgent() {
-			return false
+		if !m.hasWritten(by.ID) { // a rating counts for all agents who have written to the customer
+			m.Wrote = append(slices.Clip(m.Wrote), by.ID.Bytes())
 		}
-		first := m.writes(by.ID)
-		return m.respond(by.ID) || first
+		m.respond(by.ID)
 	case *conv.Event_Transferred:
 		m.transferred()
 	case *conv.Event_Unassigned, *conv.Event_StatusSet:
@@ -168,9 +180,9 @@ func (m *measuring) release() {
 }
 
 // respond measures the first message of an agent. It counts for the agent who has the conversation, from the assignment on.
-func (m *measuring) respond(agent id.ID) bool {
+func (m *measuring) respond(agent id.ID) {
 	if m.Responded {
-		return false
+		return
 	}
 	if m.Asked != 0 && !m.Ticket {
 		r := m.add(Kind_RESPONDED, m.at-m.Asked)
@@ -181,16 +193,6 @@ func (m *measuring) respond(agent id.ID) bool {
 		}
 	}
 	m.Responded, m.Asked = true, 0
-	return true
-}
-
-// writes remembers who has written to the customer: a rating counts for all of them. It reports whether the agent is a new one.
-func (m *measuring) writes(agent id.ID) bool {
-	if slices.ContainsFunc(m.Wrote, func(a []byte) bool { return id.FromBytes(a) == agent }) {
-		return false
-	}
-	m.Wrote = append(slices.Clip(m.Wrote), agent.Bytes())
-	return true
 }
 
 // end measures the end of the conversation. A waiting chat that a program has answered and ended is not abandoned.

@@ -6,7 +6,6 @@ import (
 	"context"
 	"fmt"
 	"log/slog"
-	"time"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
@@ -60,7 +59,7 @@ type Index struct {
 	store *store.Sharded
 }
 
-var _ feed.Patient = (*Index)(nil)
+var _ feed.Index = (*Index)(nil)
 
 // Open opens the index, or creates it. Errors: those of the file system.
 func Open(o Options) (*Index, error) {
@@ -82,9 +81,6 @@ func (x *Index) Close() error { return x.store.Close() }
 
 // Name implements feed.Index.
 func (x *Index) Name() string { return Name }
-
-// GatherFor implements feed.Patient. Queries do not wait for it, see Options.CatchUp.
-func (x *Index) GatherFor() time.Duration { return 10 * time.Second }
 
 // Kinds implements feed.Index.
 func (x *Index) Kinds() []id.Kind {

@@ -1,8 +1,7 @@
 package audit
 
 import (
-	"google.golang.org/protobuf/encoding/protowire"
-
+	"parley/cluster/feed"
 	"parley/cluster/journal"
 	"parley/engine/audit"
 	"parley/engine/event"
@@ -17,7 +16,7 @@ func removable(e id.Ref) bool { return e.Kind == id.Conversation || e.Kind == id
 // as a tombstone does, writes the same entry under the same key. So the index needs no row for each of these entities.
 func (w *writer) removals(entity id.Ref, events []journal.Event) error {
 	for _, raw := range events {
-		if !audit.IsRemoval(entity.Kind, kindOf(raw.Data)) {
+		if !audit.IsRemoval(entity.Kind, feed.HeaderOf(raw).Kind) {
 			continue
 		}
 		first, err := w.readEvent(entity, 1)
@@ -49,27 +48,4 @@ func (w *writer) readEvent(entity id.Ref, seq uint64) (*event.Event, error) {
 		return nil, err
 	}
 	return w.decode(entity, events[0]), nil
-}
-
-// envelopeKind is the number of the field event.Envelope.kind.
-const envelopeKind = 4
-
-// kindOf returns the kind of an encoded event, or 0. It allocates nothing, because it is called for every message.
-func kindOf(data []byte) uint32 {
-	for len(data) > 0 {
-		field, wireType, n := protowire.ConsumeTag(data)
-		if n < 0 {
-			return 0
-		}
-		if field == envelopeKind {
-			kind, _ := protowire.ConsumeVarint(data[n:])
-			return uint32(kind)
-		}
-		size := protowire.ConsumeFieldValue(field, wireType, data[n:])
-		if size < 0 {
-			return 0
-		}
-		data = data[n+size:]
-	}
-	return 0
 }

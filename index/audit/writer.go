@@ -3,7 +3,9 @@ package audit
 import (
 	"cmp"
 	"encoding/binary"
+	"slices"
 
+	"parley/cluster/feed"
 	"parley/cluster/journal"
 	"parley/engine/answers"
 	"parley/engine/audit"
@@ -63,8 +65,15 @@ func (w *writer) read(e id.Ref) (uint64, error) {
 // private reports whether an entity has the views and canned responses of one agent, which are not audited.
 func private(e id.Ref) bool { return e.Kind == id.Answers && e != answers.Shared }
 
+// workloadKinds are the events that each conversation causes in the log of its agent. They add nothing to the audit log.
+var workloadKinds = feed.EventKinds(&agt.Event{}, "reserved", "confirmed", "released")
+
+func onlyWorkload(events []journal.Event) bool {
+	return !slices.ContainsFunc(events, func(e journal.Event) bool { return !slices.Contains(workloadKinds, feed.HeaderOf(e).Kind) })
+}
+
 func (w *writer) apply(entity id.Ref, events []journal.Event) error {
-	if private(entity) {
+	if private(entity) || entity.Kind == id.Agent && onlyWorkload(events) {
 		return nil
 	}
 	if removable(entity) {

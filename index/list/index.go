@@ -149,7 +149,7 @@ func (x *Index) Reset(shard uint16, at feed.Pinned) error {
 		if err := s.apply(e.Ref.ID, events); err != nil {
 			return err
 		}
-		if x.changed++; x.changed >= maxUnsaved {
+		if x.changed >= maxUnsaved {
 			if err := x.save(); err != nil {
 				return err
 			}
@@ -166,7 +166,6 @@ func (x *Index) Apply(shard uint16, upTo uint64, changes []feed.Change) error {
 		if err := s.apply(c.Entity.ID, c.Events); err != nil {
 			return err
 		}
-		x.changed++
 	}
 	s.setIndex(upTo)
 	return x.saveIfDue()

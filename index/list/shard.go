@@ -126,7 +126,10 @@ func (s *shard) apply(c id.ID, events []journal.Event) error {
 		t.apply(&e)
 		s.index.erased = s.index.erased || e.Erased != ""
 	}
-	s.mu.changed[c], s.mu.dirty = true, true
+	if !s.mu.changed[c] {
+		s.index.changed++
+		s.mu.changed[c], s.mu.dirty = true, true
+	}
 	return nil
 }
 

@@ -4,6 +4,7 @@ import (
 	"encoding/binary"
 	"slices"
 
+	"parley/cluster/feed"
 	"parley/cluster/journal"
 	"parley/engine/event"
 	"parley/engine/id"
@@ -46,12 +47,24 @@ func (w *writer) find(conversation id.ID) (*report.Progress, error) {
 	return p, err
 }
 
+var postedKind = feed.EventKinds(&conv.Event{}, "posted")[0]
+
 func (w *writer) apply(conversation id.ID, events []journal.Event) error {
-	p, err := w.find(conversation)
-	if err != nil {
-		return err
-	}
 	for _, raw := range events {
+		h := feed.HeaderOf(raw)
+		if h.Kind == postedKind && !h.By.IsStaff() {
+			continue
+		}
+		if raw.Seq == 1 && !h.Erased && w.progress[conversation] == nil { // a new conversation is not in the store
+			w.progress[conversation] = &report.Progress{}
+		}
+		p, err := w.find(conversation)
+		if err != nil {
+			return err
+		}
+		if h.Kind == postedKind && !p.CountsMessage(h.By) {
+			continue
+		}
 		e, err := event.Decode(raw.Data, func() event.Message { return &conv.Event{} })
 		if err != nil {
 			w.x.opts.Logger.Warn("an event cannot be decoded, and the reports ignore it", "conversation", conversation.String(), "seq", raw.Seq, "err", err)

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"slices"
 	"strings"
 	"sync"
 	"syscall"
@@ -47,8 +48,6 @@ const Name = "search"
 const format = 5
 
 const (
-	// gatherFor is how long the feed gathers changes while nobody searches.
-	gatherFor = 10 * time.Second
 	// A conversation is written as a whole, so not at each message: when it has ended (see urgent), when it has not changed for
 	// quietFor, or when its oldest change has waited for writeWithin.
 	quietFor    = time.Minute
@@ -64,7 +63,7 @@ const (
 	// longestRest applies when a batch was held up, by a stalled disk or a paused machine, and did not work all that time.
 	longestRest = 10 * time.Second
 	// idleAfter is the time without changes after which the index does not rest.
-	idleAfter = 3 * gatherFor
+	idleAfter = 30 * time.Second
 	// behindAfter is how long changes may wait before searches report that the index is behind.
 	behindAfter = 20 * time.Second
 	// loadWait is how long a search waits for the records after a start. It is shorter than other nodes wait for the answer.
@@ -122,7 +121,7 @@ type lively struct {
 	first, last time.Time
 }
 
-var _ feed.Patient = (*Index)(nil)
+var _ feed.Index = (*Index)(nil)
 
 // wait lets conversations be written in the next round.
 func (c *changes) wait(now time.Time, ids ...id.ID) {
@@ -283,16 +282,13 @@ func (x *Index) Reset(shard uint16, at feed.Pinned) error {
 // errEmptied makes the feed ask for the cursor again.
 var errEmptied = errors.New("search: the index was emptied, and the shard is read again")
 
-// GatherFor implements feed.Patient. Searches do not wait for it, see Options.CatchUp.
-func (x *Index) GatherFor() time.Duration { return gatherFor }
-
 // Apply implements feed.Index.
 func (x *Index) Apply(shard uint16, upTo uint64, all []feed.Change) error {
 	now, known, anyErased, weights := x.opts.Now(), false, false, make([]weight, len(all))
 	for n, f := range all {
 		for _, raw := range f.Events {
-			w, erased := weigh(raw)
-			weights[n], anyErased = max(weights[n], w), anyErased || erased
+			h := feed.HeaderOf(raw)
+			weights[n], anyErased = max(weights[n], weigh(h)), anyErased || h.Erased
 		}
 	}
 	x.change(shard, func(c *changes) {
@@ -337,21 +333,20 @@ const (
 	urgent // ends the conversation, or changes what others may find of it
 )
 
-// weigh returns the weight of an event, and whether its text was erased.
-func weigh(raw journal.Event) (_ weight, erased bool) {
-	e, err := decode(raw)
-	body, _ := e.Body.(*conv.Event)
-	if err != nil || e.Erased != "" || body == nil {
-		return urgent, err == nil && e.Erased != ""
+func weigh(h feed.Header) weight {
+	switch {
+	case h.Erased || h.Kind == 0 || slices.Contains(urgentKinds, h.Kind):
+		return urgent
+	case slices.Contains(irrelevantKinds, h.Kind):
+		return irrelevant
 	}
-	switch body.Body.(type) {
-	case *conv.Event_Resolved, *conv.Event_Closed, *conv.Event_Transferred, *conv.Event_ContactSet, *conv.Event_MessageDeleted, *conv.Event_Deleted, *conv.Event_Restored:
-		return urgent, false
-	case *conv.Event_CustomerConnected, *conv.Event_CustomerDisconnected:
-		return irrelevant, false
-	}
-	return ordinary, false
+	return ordinary
 }
+
+var (
+	urgentKinds     = feed.EventKinds(&conv.Event{}, "resolved", "closed", "transferred", "contact_set", "message_deleted", "deleted", "restored")
+	irrelevantKinds = feed.EventKinds(&conv.Event{}, "customer_connected", "customer_disconnected")
+)
 
 // Drop implements feed.Index.
 func (x *Index) Drop(shard uint16) error {
