@@ -87,7 +87,7 @@ func New(o Options) (*Feed, error) {
 		o.Lag = func(uint16) uint64 { return 0 }
 	}
 	f := &Feed{opts: o}
-	f.trimmer = trimmer{f: f, shards: newShardSet()}
+	f.trimmer = trimmer{f: f, shards: newShardSet(), history: map[uint16][]uint64{}}
 	return f, nil
 }
 

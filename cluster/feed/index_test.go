@@ -228,8 +228,11 @@ func TestFeedIsTrimmed(t *testing.T) {
 		for n := range keepEntries + 2*trimAtLeast {
 			r.write(shard7, conv(1), fmt.Sprint(n))
 		}
-		time.Sleep(trimEvery)
-		r.settle()
+		time.Sleep(keepFor - time.Minute)
+		if f := r.h.Feed(shard7); f.Floor >= trimAtLeast {
+			t.Errorf("young changes are deleted: %+v", f)
+		}
+		time.Sleep(2 * time.Minute)
 		if f := r.h.Feed(shard7); f.Floor < trimAtLeast || f.Floor > f.Applied-keepEntries {
 			t.Errorf("feed: %+v", f)
 		}
@@ -240,19 +243,28 @@ func TestFeedIsTrimmed(t *testing.T) {
 			name          string
 			read, applied uint64
 			lag           uint64
+			rate          uint64 // entries a second
 			want          uint64
 		}{
-			{"up to date", 30000, 30000, 0, 20000},
-			{"an index is behind", 3000, 30000, 0, 3000},
-			{"a replica is behind", 30000, 30000, 2000, 18000},
-			{"too far behind", 3000, 90000, 0, 40000},
-			{"an index without a cursor", 0, 30000, 0, 20000},
-			{"a young log", 11, 12, 0, 0},
+			{"up to date", 30000, 30000, 0, 1, 20000},
+			{"an index is behind", 3000, 30000, 0, 1, 3000},
+			{"a replica is behind", 30000, 30000, 2000, 1, 18000},
+			{"too far behind", 3000, 90000, 0, 1, 40000},
+			{"an index without a cursor", 0, 30000, 0, 1, 20000},
+			{"a young log", 11, 12, 0, 0, 0},
+			{"up to date under load", 9_000_000, 9_000_000, 0, 2000, 7_800_000},
+			{"half an hour behind under load", 5_400_000, 9_000_000, 0, 2000, 5_400_000},
+			{"too far behind under load", 3000, 9_000_000, 0, 2000, 1_800_000},
 		}
 		r.f.Close()
 		for _, tt := range tests {
 			r.f.opts.Lag = func(uint16) uint64 { return tt.lag }
 			r.f.indexes[0].mu.at[shard7] = indexed{known: true, read: tt.read}
+			var history []uint64
+			for ago := maxKeptFor; ago >= 0; ago -= trimEvery {
+				history = append(history, tt.applied-tt.rate*uint64(ago.Seconds()))
+			}
+			r.f.trimmer.history[shard7] = history
 			if got := r.f.trimmer.floor(shard7, journal.Feed{Applied: tt.applied}); got != tt.want {
 				t.Errorf("%s: floor %d, want %d", tt.name, got, tt.want)
 			}

@@ -13,20 +13,24 @@ const (
 	// beginEvery is the interval at which the cluster's version is checked while there are shards without a feed, because a starting
 	// node may learn the version a little later than it becomes a leader.
 	beginEvery = 250 * time.Millisecond
-	// keepEntries is the number of log entries that the feed includes if all consumers on this node are up to date. After a restart an
-	// index continues from its stored cursor, which is up to five minutes behind what the search index has read, and indexes on other nodes
-	// are a little behind their replicas. An entry takes some 40 bytes.
+	// The feed includes the entries of keepFor, and at least keepEntries, even if all consumers on this node are up to date. After a
+	// restart an index continues from its stored cursor, which is up to five minutes behind what the search index has read, and indexes
+	// on other nodes are a little behind their replicas. An entry takes some 40 bytes.
+	keepFor     = 10 * time.Minute
 	keepEntries = 10000
 	// trimAtLeast is the minimum number of log entries that are deleted at once.
 	trimAtLeast = 1000
-	// maxKept is the maximum number of log entries that the feed includes. A consumer that is further behind has to start again.
-	maxKept = 50000
+	// A consumer that is behind by more than maxKeptFor and more than maxKept entries has to start again.
+	maxKeptFor = time.Hour
+	maxKept    = 50000
 )
 
 // trimmer starts the feeds of the shards that this node leads, and deletes the changes that all consumers have processed.
 type trimmer struct {
 	f      *Feed
 	shards *shardSet // shards without a feed
+
+	history map[uint16][]uint64 // the applied index of a shard at each tick of the last maxKeptFor, the oldest first
 }
 
 func (t *trimmer) loop(ctx context.Context) {
@@ -46,10 +50,28 @@ func (t *trimmer) loop(ctx context.Context) {
 			t.begin()
 		case <-tick.C:
 			for shard := range uint16(id.Shards) {
+				t.record(shard)
 				t.raiseFloor(shard)
 			}
 		}
 	}
+}
+
+// record adds to the history of a shard. Followers do so too, because they may become leaders.
+func (t *trimmer) record(shard uint16) {
+	if applied := t.f.opts.Log.Feed(shard).Applied; applied > 0 {
+		h := t.history[shard]
+		t.history[shard] = append(h[max(0, len(h)-int(maxKeptFor/trimEvery)):], applied)
+	}
+}
+
+// appliedBefore returns an index that was applied at least so long ago, or 0 if the history is shorter.
+func (t *trimmer) appliedBefore(shard uint16, ago time.Duration) uint64 {
+	h := t.history[shard]
+	if n := len(h) - 1 - int(ago/trimEvery); n >= 0 {
+		return h[n]
+	}
+	return 0
 }
 
 // begin starts the missing feeds when the cluster's version supports them.
@@ -84,8 +106,8 @@ func (t *trimmer) raiseFloor(shard uint16) {
 
 // floor returns the index up to which no consumer needs the changes.
 func (t *trimmer) floor(shard uint16, feed journal.Feed) uint64 {
-	least := feed.Applied - min(feed.Applied, maxKept)
-	floor := feed.Applied - min(feed.Applied, keepEntries+t.f.opts.Lag(shard))
+	least := min(t.appliedBefore(shard, maxKeptFor), feed.Applied-min(feed.Applied, maxKept))
+	floor := min(t.appliedBefore(shard, keepFor), feed.Applied-min(feed.Applied, keepEntries+t.f.opts.Lag(shard)))
 	for _, r := range t.f.indexes {
 		at, _ := r.position(shard)
 		floor = min(floor, at)
