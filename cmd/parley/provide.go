@@ -21,20 +21,13 @@ import (
 // Only this file uses the clock, the environment and the files of the machine. Everything below main gets them as
 // parameters, so that a test or a simulation can replace them. A lint test checks this.
 
-var clock struct {
-	steadyClock
-	read time.Time // the last reading, with its monotonic part
-}
+var (
+	processStart = time.Now()
+	clock        = steadyClock{running: func() time.Duration { return time.Since(processStart) }, machine: time.Now}
+)
 
 // wallClock is the machine's clock in UTC, which is not set back while the process lives.
-func wallClock() time.Time {
-	clock.mu.Lock()
-	defer clock.mu.Unlock()
-	now := time.Now()
-	ran := now.Sub(clock.read)
-	clock.read = now
-	return clock.at(now.Round(0).UTC(), ran)
-}
+func wallClock() time.Time { return clock.now() }
 
 // since returns a function that tells the time that has passed.
 func since(began time.Time) func() time.Duration {
