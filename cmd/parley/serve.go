@@ -37,6 +37,9 @@ func (c *serveCmd) Run(ctx context.Context, s streams) error {
 	if err != nil {
 		return err
 	}
+	if !strings.Contains(environ()["GODEBUG"], "disablethp=1") {
+		heap.UseHugePages()
+	}
 	if environ()["GOGC"] == "" {
 		heap.KeepHeadroom()
 	}

@@ -1,4 +1,4 @@
-// Package heap paces the garbage collector of a node.
+// Package heap paces the garbage collector of a node, and chooses the size of its pages.
 package heap
 
 import (
@@ -24,7 +24,12 @@ func KeepHeadroom() {
 		base += s.Value.Uint64()
 	}
 	debug.SetGCPercent(percent(base))
-	runtime.AddCleanup(new(*byte), func(struct{}) { KeepHeadroom() }, struct{}{}) // with a pointer, the object shares its block with no other
+	afterCollection(KeepHeadroom)
+}
+
+// afterCollection calls f after the next collection.
+func afterCollection(f func()) {
+	runtime.AddCleanup(new(*byte), func(struct{}) { f() }, struct{}{}) // with a pointer, the object shares its block with no other
 }
 
 // percent returns the growth in percent of base, which is the live heap with stacks and global variables.

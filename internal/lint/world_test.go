@@ -31,6 +31,7 @@ var providers = map[string]string{
 	"cmd/parley/":                 "the binary is where the world enters; nothing imports it, so nothing simulated can lean on it",
 	"gateway/protocol/settings/":  "generator that make gen runs; nothing imports it",
 	"demo/server/folder.go":       "examines the data folder of the machine before the demo's nodes start",
+	"internal/heap/huge_linux.go": "reads how the memory of the process is mapped",
 	"node/datadir/":               "examines folders of the machine before a node starts, and stores the addresses of real sockets",
 	"node/doctor/":                "examines the machine itself",
 	"node/keystore/":              "creates private keys, whose files need modes that the journal's file system does not have",

@@ -1,0 +1,48 @@
+package heap
+
+import (
+	"os"
+	"regexp"
+	"runtime"
+	"strconv"
+	"strings"
+	"testing"
+	"time"
+
+	"golang.org/x/sys/unix"
+)
+
+// advised returns the size of the mappings that are marked for huge pages.
+func advised(t *testing.T) (size int) {
+	text, err := os.ReadFile("/proc/self/smaps")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, m := range regexp.MustCompile(`(?s)\nSize: +(\d+) kB.*?\nVmFlags:([^\n]*)`).FindAllStringSubmatch(string(text), -1) {
+		if kb, _ := strconv.Atoi(m[1]); strings.Contains(m[2], " hg") {
+			size += kb << 10
+		}
+	}
+	return size
+}
+
+func TestHeapAndLaterMappingsGetHugePages(t *testing.T) {
+	if mode, _ := os.ReadFile("/sys/kernel/mm/transparent_hugepage/enabled"); !strings.Contains(string(mode), "[madvise]") {
+		t.Skip("the kernel does not give huge pages on request")
+	}
+	UseHugePages()
+	heap := advised(t)
+	if heap < prepared {
+		t.Fatalf("%d MB of the heap are marked, want %d", heap>>20, prepared>>20)
+	}
+	memtable, err := unix.Mmap(-1, 0, 64<<20, unix.PROT_READ|unix.PROT_WRITE, unix.MAP_PRIVATE|unix.MAP_ANON)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer unix.Munmap(memtable)
+	for late := time.Now().Add(time.Minute); advised(t) < heap+len(memtable); runtime.GC() { // it follows a collection, on another goroutine
+		if time.Now().After(late) {
+			t.Fatal("a mapping outside of the heap is not marked")
+		}
+	}
+}
