@@ -116,8 +116,8 @@ func (c *core) applyDeleted(b *conv.MessageRef) {
 	}
 	// The state does not have the seq of the last message, but nobody writes twice in a millisecond.
 	mine := c.lastByCustomer == (idOf(b.By) == c.contact)
-	if c.last != nil && b.Pub > 0 && b.At == c.lastAt && mine {
-		c.last = &conv.Posted{By: c.last.By, Deleted: true}
+	if c.last.exists && b.Pub > 0 && b.At == c.lastAt && mine {
+		c.last = lastMessage{by: c.last.by, deleted: true, exists: true}
 		if len(c.awaiting) == 0 && c.unansweredSince == b.At { // the only one, from a release that does not list them
 			c.unansweredSince = 0
 		}

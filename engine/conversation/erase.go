@@ -107,7 +107,7 @@ func (c *core) applyErased(at int64) {
 	c.erasedAt = at
 	c.name, c.email, c.page, c.subject, c.comment = "", "", "", "", ""
 	c.copies, c.copied = nil, nil
-	c.record, c.last, c.attributes, c.mentioned, c.invitations, c.unknown = nil, nil, nil, nil, nil, nil
+	c.record, c.last, c.attributes, c.mentioned, c.invitations, c.unknown = nil, lastMessage{}, nil, nil, nil, nil
 }
 
 // Fields of events that an erasure treats differently than other fields of their type.

@@ -76,7 +76,7 @@ func (c *core) apply(e *event.Event) {
 		c.snoozeEndedAt = 0
 	}
 	// The message of a program was the reply. A note of somebody in copy is not the last message, and the next event reopens the conversation.
-	if c.last != nil && !c.lastByCustomer && (c.ended() || c.parked()) && !body.GetPosted().GetNote() {
+	if c.last.exists && !c.lastByCustomer && (c.ended() || c.parked()) && !body.GetPosted().GetNote() {
 		c.unansweredSince = 0
 	}
 	if c.unansweredSince == 0 || len(c.awaiting) == 0 {
@@ -216,7 +216,7 @@ func (c *core) applyPosted(b *conv.Posted, e *event.Event, at int64) {
 		return // changes no clock and no list (F43)
 	}
 	c.messages++
-	c.last, c.lastAt = &conv.Posted{Text: Shorten(b.Text), Attachments: b.Attachments, Via: b.Via}, at
+	c.last, c.lastAt = lastMessage{text: Shorten(b.Text), attachments: b.Attachments, via: b.Via, exists: true}, at
 	c.lastByCustomer = c.byCustomer(e.By)
 	if c.lastByCustomer {
 		c.applyPeople(b.People)
@@ -224,7 +224,7 @@ func (c *core) applyPosted(b *conv.Posted, e *event.Event, at int64) {
 		return
 	}
 	if e.By.IsStaff() {
-		c.last.By = e.By.ID.Bytes()
+		c.last.by = e.By.ID
 	}
 	c.answered = true
 	if !e.By.IsProgram() { // its message may be automatic, so an agent still owes the reply

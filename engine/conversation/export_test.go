@@ -15,7 +15,7 @@ import (
 // Differ describes the difference of two states; "" if there is none.
 func Differ(a, b *State) string {
 	x, y := a.core, b.core
-	if !proto.Equal(x.last, y.last) {
+	if !proto.Equal(x.last.message(), y.last.message()) {
 		return fmt.Sprintf("last line: %v and %v", x.last, y.last)
 	}
 	if !proto.Equal(x.rank, y.rank) {
@@ -31,7 +31,7 @@ func Differ(a, b *State) string {
 		return fmt.Sprintf("record: %v and %v", x.record, y.record)
 	}
 	x.invitations, y.invitations, x.links, y.links, x.record, y.record = nil, nil, nil, nil, nil, nil
-	x.last, y.last, x.rank, y.rank, x.attributes, y.attributes = nil, nil, nil, nil, nil, nil
+	x.last, y.last, x.rank, y.rank, x.attributes, y.attributes = lastMessage{}, lastMessage{}, nil, nil, nil, nil
 	if !reflect.DeepEqual(x, y) {
 		return fmt.Sprintf("%+v\nand\n%+v", x, y)
 	}

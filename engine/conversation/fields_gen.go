@@ -43,7 +43,7 @@ type fields struct {
 	assignedAt      int64
 	endedAt         int64
 	unansweredSince int64
-	last            *conv.Posted
+	last            lastMessage
 	lastAt          int64
 	messages        uint64
 	notHeld         []id.ID
@@ -131,7 +131,7 @@ func (f *fields) toState() *conv.State {
 		AssignedAt:      f.assignedAt,
 		EndedAt:         f.endedAt,
 		UnansweredSince: f.unansweredSince,
-		Last:            f.last,
+		Last:            f.last.message(),
 		LastAt:          f.lastAt,
 		LastByCustomer:  f.lastByCustomer,
 		Messages:        f.messages,
@@ -208,7 +208,7 @@ func (f *fields) fromState(m *conv.State) {
 	f.assignedAt = m.AssignedAt
 	f.endedAt = m.EndedAt
 	f.unansweredSince = m.UnansweredSince
-	f.last = m.Last
+	f.last = lastOf(m.Last)
 	f.lastAt = m.LastAt
 	f.lastByCustomer = m.LastByCustomer
 	f.messages = m.Messages
@@ -239,14 +239,14 @@ func (f *fields) fromState(m *conv.State) {
 	f.erasedAt = m.ErasedAt
 }
 
-func (f *fields) toView() *conv.View {
+func (f *fields) toView(earlier *conv.View) *conv.View {
 	return &conv.View{
 		Seq:             f.seq,
 		Pub:             f.pub,
 		Number:          f.number,
-		Contact:         f.contact.Bytes(),
-		Inbox:           f.inbox.Bytes(),
-		Queue:           f.queue.Bytes(),
+		Contact:         sharedID(f.contact, earlier.GetContact()),
+		Inbox:           sharedID(f.inbox, earlier.GetInbox()),
+		Queue:           sharedID(f.queue, earlier.GetQueue()),
 		Style:           f.style,
 		Name:            f.name,
 		Email:           f.email,
@@ -256,17 +256,17 @@ func (f *fields) toView() *conv.View {
 		Links:           f.links,
 		Page:            f.page,
 		Language:        f.language,
-		Previous:        f.previous.Bytes(),
+		Previous:        sharedID(f.previous, earlier.GetPrevious()),
 		Status:          f.status,
 		Route:           f.route,
 		Activity:        f.activity,
 		CloseReason:     f.reason,
 		N:               f.n,
 		Rank:            f.rank,
-		R:               f.r.Bytes(),
-		OfferedTo:       f.offeredTo.Bytes(),
-		Agent:           f.owner.Bytes(),
-		LastAgent:       f.lastAgent.Bytes(),
+		R:               sharedID(f.r, earlier.GetR()),
+		OfferedTo:       sharedID(f.offeredTo, earlier.GetOfferedTo()),
+		Agent:           sharedID(f.owner, earlier.GetAgent()),
+		LastAgent:       sharedID(f.lastAgent, earlier.GetLastAgent()),
 		OfferUntil:      f.offerUntil,
 		ReturnUntil:     f.returnUntil,
 		Answered:        f.answered,
@@ -278,7 +278,7 @@ func (f *fields) toView() *conv.View {
 		AssignedAt:      f.assignedAt,
 		EndedAt:         f.endedAt,
 		UnansweredSince: f.unansweredSince,
-		Last:            f.last,
+		Last:            f.last.message(),
 		LastAt:          f.lastAt,
 		LastByCustomer:  f.lastByCustomer,
 		Messages:        f.messages,
@@ -342,7 +342,7 @@ func (f *fields) fromView(m *conv.View) {
 	f.assignedAt = m.AssignedAt
 	f.endedAt = m.EndedAt
 	f.unansweredSince = m.UnansweredSince
-	f.last = m.Last
+	f.last = lastOf(m.Last)
 	f.lastAt = m.LastAt
 	f.lastByCustomer = m.LastByCustomer
 	f.messages = m.Messages

@@ -57,6 +57,9 @@ func Shorten(s string) string { return clip(s, shortened) }
 
 // clip shortens text to at most n code points, without splitting a character. The result does not keep the long text alive.
 func clip(s string, n int) string {
+	if len(s) <= n {
+		return s
+	}
 	for i := range s {
 		if n == 0 {
 			return strings.Clone(s[:spelling.CharacterStart(s, i)])

@@ -44,7 +44,7 @@ func (d *draft) becomeTicket(c *conv.Ticket) error {
 		}
 		d.recordForm(c.Attributes, c.Form, by)
 		d.turn(&conv.KindSet{Subject: c.Subject, Email: c.Email, Name: c.Name}, by)
-	case said && !(d.lastByCustomer && d.last.GetText() == Shorten(c.Message.Text)):
+	case said && !(d.lastByCustomer && d.last.text == Shorten(c.Message.Text)):
 		d.actor = by
 		if err := d.customerPost(c.Message); err != nil {
 			return err
@@ -194,7 +194,7 @@ func (d *draft) turn(to *conv.KindSet, by event.Author) {
 // keepsAsTicket makes a waiting conversation a ticket instead of ending it, if the customer has written something and can be answered by
 // e-mail (T11).
 func (d *draft) keepsAsTicket() bool {
-	if d.env.ClusterVersion < 3 || d.ticket() || d.email == "" || d.last.GetText() == "" && len(d.last.GetAttachments()) == 0 {
+	if d.env.ClusterVersion < 3 || d.ticket() || d.email == "" || d.last.text == "" && len(d.last.attachments) == 0 {
 		return false
 	}
 	d.turn(&conv.KindSet{Subject: d.subject}, event.Author{}) // it may have been a ticket before

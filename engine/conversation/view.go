@@ -10,7 +10,7 @@ import (
 
 // View returns the current state without messages. The host adds the id. The gateway decides who may see which field.
 func (s *State) View() *conv.View {
-	v := s.view()
+	v := s.view(nil)
 	v.Marks = s.marksMessage()
 	return v
 }
@@ -30,14 +30,15 @@ func ApplyTo(v *conv.View, e *event.Event) *conv.View {
 	if m, _ := e.Body.(*conv.Event); m.GetCustomerDisconnected().GetGraceUntil() > 0 {
 		c.sessions = nil // the last one has ended; a view does not contain their ids
 	}
-	next := c.view()
+	next := c.view(v)
 	next.Id, next.Marks = v.Id, v.Marks
 	return next
 }
 
-// view returns the fields that conv.View shares with conv.State, and those that are derived from the state.
-func (c *core) view() *conv.View {
-	v := c.toView()
+// view returns the fields that conv.View shares with conv.State, and those that are derived from the state. It shares the identifiers
+// of an earlier view, which may be nil.
+func (c *core) view(earlier *conv.View) *conv.View {
+	v := c.toView(earlier)
 	v.CustomerConnected = len(c.sessions) > 0
 	v.EmailFailed, v.MailNext, v.MailFailedAt = c.mail.failed, c.mail.next, c.mail.failedAt
 	if c.reason == conv.CloseReason_BANNED { // no replies are sent
@@ -47,6 +48,14 @@ func (c *core) view() *conv.View {
 		v.QueuedAt = c.waitsSince()
 	}
 	return v
+}
+
+// sharedID returns the bytes of an identifier: those of an earlier view if they are the same, which saves an allocation.
+func sharedID(i id.ID, earlier []byte) []byte {
+	if id.FromBytes(earlier) == i {
+		return earlier
+	}
+	return i.Bytes()
 }
 
 // waitsSince returns since when the customer has waited for an agent. A customer who was served in between has waited since the

@@ -36,17 +36,20 @@ func JSON(v any) ([]byte, error) {
 	return Text(b.Bytes()), nil
 }
 
-// appender is a value that encodes itself as JSON, faster than encoding/json does.
-type appender interface {
-	AppendJSON(b []byte) ([]byte, error)
+// Of returns one text frame with what a function appends to an empty slice, which it must not keep.
+func Of(appendJSON func([]byte) ([]byte, error)) ([]byte, error) {
+	b := payloads.Get().(*[]byte)
+	defer payloads.Put(b)
+	var err error
+	if *b, err = appendJSON((*b)[:0]); err != nil {
+		return nil, fmt.Errorf("frame: %w", err)
+	}
+	return Text(*b), nil
 }
 
+var payloads = sync.Pool{New: func() any { return new([]byte) }}
+
 func encode(b *bytes.Buffer, v any) error {
-	if a, ok := v.(appender); ok {
-		payload, err := a.AppendJSON(b.AvailableBuffer())
-		b.Write(payload)
-		return err
-	}
 	e := json.NewEncoder(b)
 	e.SetEscapeHTML(false)
 	if err := e.Encode(v); err != nil {

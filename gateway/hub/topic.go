@@ -148,18 +148,16 @@ func (t *topic) events(events []event.Event) {
 func (t *topic) broadcast(e *event.Event, before *conv.View) {
 	var customers []byte
 	var agents, others []byte // others do not read this note
-	config := t.feed.hub.Backend.Config()
+	s := t.scope(t.mu.view)
 	for _, f := range t.mu.follows {
 		switch {
 		case f.agent && f.skipsLive(e):
 		case f.agent:
-			reader, of := f.sub.Author().ID, &agents
-			if !conversation.ReadsNote(e, t.mu.view, reader, config) {
+			of := &agents
+			if s.Reader = f.sub.Author().ID; !conversation.ReadsNote(e, t.mu.view, s.Reader, s.Config) {
 				of = &others
 			}
 			if *of == nil {
-				s := t.scope(t.mu.view)
-				s.Reader, s.Config = reader, config // the configuration that has chosen the audience
 				*of = t.encodeForAgents(s, e, before)
 			}
 			f.sub.Event(f, e.Seq, *of)
@@ -167,7 +165,8 @@ func (t *topic) broadcast(e *event.Event, before *conv.View) {
 			t.leak(e, f)
 		default:
 			if customers == nil {
-				customers = t.encodeForCustomers(t.scope(t.mu.view), e, before)
+				s.Reader = id.ID{}
+				customers = t.encodeForCustomers(s, e, before)
 			}
 			f.sub.Event(f, e.Pub, customers)
 		}
@@ -189,9 +188,11 @@ func (t *topic) leak(e *event.Event, f *Follow) {
 func (t *topic) encodeForAgents(s *wire.Scope, e *event.Event, before *conv.View) []byte {
 	v := wire.Event(s, e)
 	if before != nil {
-		v.Set = wire.RowChanges(before, t.mu.view, s.Config)
+		d := differs.Get().(*wire.Differ)
+		defer differs.Put(d)
+		v.Set = d.Row(before, t.mu.view, s.Config)
 	}
-	return t.encode(e, v)
+	return t.encode(e, v.AppendJSON)
 }
 
 // encodeForCustomers is encodeForAgents for customers. It returns nil if they may not see the event.
@@ -201,14 +202,18 @@ func (t *topic) encodeForCustomers(s *wire.Scope, e *event.Event, before *conv.V
 		return nil
 	}
 	if before != nil {
-		v.Set = wire.ConvChanges(before, t.mu.view, s.Config, t.mu.read)
+		d := differs.Get().(*wire.Differ)
+		defer differs.Put(d)
+		v.Set = d.Conv(before, t.mu.view, s.Config, t.mu.read)
 	}
-	return t.encode(e, v)
+	return t.encode(e, v.AppendJSON)
 }
 
-func (t *topic) encode(e *event.Event, v any) []byte {
+var differs = sync.Pool{New: func() any { return new(wire.Differ) }}
+
+func (t *topic) encode(e *event.Event, appendJSON func([]byte) ([]byte, error)) []byte {
 	t.feed.hub.metrics.encoded.Inc()
-	b, err := frame.JSON(v)
+	b, err := frame.Of(appendJSON)
 	if err != nil {
 		t.feed.hub.Logger.Error("event not encoded", "conv", t.feed.ref.ID, "seq", e.Seq, "err", err)
 	}

@@ -1,9 +1,13 @@
 package protocol_test
 
 import (
+	"cmp"
 	"encoding/json"
 	"reflect"
+	"strings"
 	"testing"
+
+	"pgregory.net/rapid"
 
 	"parley/gateway/protocol"
 )
@@ -60,6 +64,45 @@ func BenchmarkDiffOfAMessage(b *testing.B) {
 	for b.Loop() {
 		if len(protocol.Diff(&before, &after)) == len("{}") {
 			b.Fatal("no changes")
+		}
+	}
+}
+
+func TestDiffHasExactlyTheFieldsThatDiffer(t *testing.T) {
+	t.Run("row", rapid.MakeCheck(checkDiff[protocol.Row]))
+	t.Run("conversation", rapid.MakeCheck(checkDiff[protocol.Conv]))
+}
+
+// checkDiff changes one field, or a part of one, and compares the result of Diff with what encoding/json writes for both values.
+func checkDiff[T protocol.Row | protocol.Conv](t *rapid.T) {
+	before := filled[T](t)
+	fieldsOf := func(v *T) (all map[string]json.RawMessage) {
+		if err := json.Unmarshal([]byte(reflected(t, v)), &all); err != nil {
+			t.Fatal(err)
+		}
+		return all
+	}
+	old := fieldsOf(&before)
+	for f := range reflect.TypeFor[T]().Fields() {
+		after := before
+		value := reflect.ValueOf(&after).Elem().FieldByIndex(f.Index)
+		if value.Kind() == reflect.Pointer && !value.IsNil() && rapid.Bool().Draw(t, "a part") {
+			copied := reflect.New(f.Type.Elem())
+			copied.Elem().Set(value.Elem())
+			value.Set(copied)
+			value = copied.Elem().Field(rapid.IntRange(0, copied.Elem().NumField()-1).Draw(t, "part"))
+		}
+		value.SetZero()
+		if rapid.Bool().Draw(t, "another value") {
+			fill(t, value)
+		}
+		name, _, _ := strings.Cut(f.Tag.Get("json"), ",")
+		want := "{}"
+		if now := string(fieldsOf(&after)[name]); now != string(old[name]) && name != "seq" {
+			want = `{"` + name + `":` + cmp.Or(now, "null") + "}"
+		}
+		if got := strings.Replace(string(protocol.Diff(&before, &after)), ":[]}", ":null}", 1); got != want { // clients treat both alike
+			t.Fatalf("%s: got %s, want %s", f.Name, got, want)
 		}
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"encoding/hex"
 	"encoding/json"
 	"errors"
+	"strings"
 
 	"parley/engine/id"
 )
@@ -118,7 +119,7 @@ func ParseKey(s string) (id.ID, error) {
 	if len(s) != 32 {
 		return id.ID{}, ErrKey
 	}
-	if _, err := hex.Decode(out[:], []byte(s)); err != nil || out[6]>>4 != 7 || out[8]>>6 != 2 || hex.EncodeToString(out[:]) != s {
+	if _, err := hex.Decode(out[:], []byte(s)); err != nil || out[6]>>4 != 7 || out[8]>>6 != 2 || strings.ToLower(s) != s {
 		return id.ID{}, ErrKey
 	}
 	return out, nil
@@ -129,6 +130,7 @@ func FormatKey(k id.ID) string {
 	if k.IsZero() {
 		return ""
 	}
-	s := k.String()
-	return s[:8] + "-" + s[8:12] + "-" + s[12:16] + "-" + s[16:20] + "-" + s[20:]
+	var s [32]byte
+	hex.Encode(s[:], k[:])
+	return string(s[:8]) + "-" + string(s[8:12]) + "-" + string(s[12:16]) + "-" + string(s[16:20]) + "-" + string(s[20:])
 }

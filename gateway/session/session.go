@@ -203,7 +203,7 @@ func (s *Session) answer(re uint64, ok any, err *protocol.Error) {
 	if re == 0 && err == nil {
 		return
 	}
-	b, bad := frame.JSON(protocol.Answer{Re: re, OK: ok, Error: err})
+	b, bad := frame.Of(protocol.Answer{Re: re, OK: ok, Error: err}.AppendJSON)
 	if bad != nil {
 		s.server.Logger.Error("answer not encoded", "err", bad)
 		b, _ = frame.JSON(protocol.Answer{Re: re, Error: protocol.NewError(protocol.Internal)})

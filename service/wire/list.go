@@ -17,7 +17,7 @@ func ListRow(r *listing.Row, c *centre.Config) protocol.ListRow {
 		Conv: id.Format(id.Conversation, s.Conv), Number: v.Number, Status: Status(v.Status), Route: routes.of(v.Route), Contact: id.Format(id.Contact, id.FromBytes(customer.Contact)),
 		Inbox: id.Format(id.Inbox, id.FromBytes(v.Inbox)), Queue: s.queue(v.Queue), Name: customer.Name, Email: customer.Email, Owner: s.agentOrNone(listing.Owner(v)),
 		StartedAt: times.Started, ActiveAt: times.Active, QueuedAt: v.QueuedAt, EndedAt: v.EndedAt, UnansweredSince: times.Unanswered,
-		Last: last(v, c), Score: scores[v.Score], RatedAt: v.RatedAt, Comment: v.Comment, SnoozedUntil: v.SnoozedUntil, SnoozeEndedAt: v.SnoozeEndedAt, Priority: priorities[v.Rank.GetPriority()],
+		Last: last(new(protocol.Line), v, c), Score: scores[v.Score], RatedAt: v.RatedAt, Comment: v.Comment, SnoozedUntil: v.SnoozedUntil, SnoozeEndedAt: v.SnoozeEndedAt, Priority: priorities[v.Rank.GetPriority()],
 		Labels: Labels(v.Labels), Kind: kinds[v.Kind], Subject: v.Subject, DeletedAt: v.DeletedAt, MailNext: v.MailNext, MailFailedAt: v.MailFailedAt,
 	}
 	row.ReplyWarn, row.ReplyDue = replyDue(v, c)

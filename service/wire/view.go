@@ -1,10 +1,7 @@
 package wire
 
 import (
-	"bytes"
 	"cmp"
-	"slices"
-	"sync"
 
 	"parley/engine/centre"
 	"parley/engine/conversation"
@@ -34,21 +31,22 @@ func Row(v *conv.View, c *centre.Config, self id.ID, toSeq func(pub uint64) uint
 
 // RowOf returns the row without marks, which is the same for all agents.
 func RowOf(v *conv.View, c *centre.Config) protocol.Row {
-	r := plainRow(v, c)
+	var r protocol.Row
+	fillRow(&r, new(protocol.Line), v, c)
 	nameRow(&r, v, c)
 	return r
 }
 
-// plainRow returns the fields of the row that need no names or identifiers.
-func plainRow(v *conv.View, c *centre.Config) protocol.Row {
+// fillRow sets the fields of the row that need no names or identifiers, and clears the others. line is the memory for its last message.
+func fillRow(r *protocol.Row, line *protocol.Line, v *conv.View, c *centre.Config) {
 	customer := conversation.Customer(v)
-	r := protocol.Row{
+	*r = protocol.Row{
 		Status: Status(v.Status), Route: routes.of(v.Route), Activity: activities.of(v.Activity), CloseReason: closeReasons[v.CloseReason],
 		Kind: kinds[v.Kind], Channel: channels[v.Channel], Priority: priorities[v.Rank.GetPriority()], Score: scores[v.Score],
-		Name: customer.Name, Email: customer.Email, CustomerOnline: v.CustomerConnected, Last: last(v, c), Transfers: len(v.Transfers),
+		Name: customer.Name, Email: customer.Email, CustomerOnline: v.CustomerConnected, Last: last(line, v, c), Transfers: len(v.Transfers),
 		Peek: c.Inbox(id.FromBytes(v.Inbox)).GetPeek(),
 	}
-	copyToRow(&r, v)
+	copyToRow(r, v)
 	r.Mail = v.Kind == conv.Kind_KIND_TICKET && customer.Email != "" && c.Mailboxes[id.FromBytes(v.Inbox)].GetSmtp() != nil
 	r.ReplyWarn, r.ReplyDue = replyDue(v, c)
 	r.ResolveDue = resolveDue(v, c)
@@ -58,7 +56,6 @@ func plainRow(v *conv.View, c *centre.Config) protocol.Row {
 			r.Last.By = ScopeOf(v, c).agentOrNone(by)
 		}
 	}
-	return r
 }
 
 // lastBy returns the agent who wrote the last message.
@@ -93,14 +90,6 @@ func nameRow(r *protocol.Row, v *conv.View, c *centre.Config) {
 	}
 }
 
-// sameNames reports whether nameRow adds the same to both rows, as it does for nearly every message. It may return false although it does.
-func sameNames(a, b *conv.View) bool {
-	return a.Route == b.Route && a.Route != conv.Route_OFFERED && slices.EqualFunc(a.Labels, b.Labels, bytes.Equal) &&
-		slices.Equal(a.Attributes, b.Attributes) && slices.Equal(a.Links, b.Links) && slices.Equal(a.Invitations, b.Invitations) &&
-		bytes.Equal(a.Id, b.Id) && bytes.Equal(a.Inbox, b.Inbox) && bytes.Equal(a.Queue, b.Queue) && bytes.Equal(a.Previous, b.Previous) &&
-		bytes.Equal(listing.Owner(a), listing.Owner(b)) && bytes.Equal(conversation.Customer(a).Contact, conversation.Customer(b).Contact)
-}
-
 func linked(l *conv.Link) protocol.Linked {
 	return protocol.Linked{Conv: id.Format(id.Conversation, id.FromBytes(l.Conversation)), Number: l.Number, Kind: kinds[l.Kind], Status: Status(l.Status)}
 }
@@ -121,60 +110,33 @@ func Conv(v *conv.View, c *centre.Config, toPub func(seq uint64) uint64) protoco
 
 // ConvOf returns the conversation without the marks of agents. own is the customer's mark, or nil if there is none.
 func ConvOf(v *conv.View, c *centre.Config, own *conv.Mark) protocol.Conv {
-	out := plainConv(v, c, own)
-	out.Conv, out.Agent = id.Format(id.Conversation, id.FromBytes(v.Id)), ScopeOf(v, c).agentOrNone(listing.Owner(v))
+	var out protocol.Conv
+	fillConv(&out, new(protocol.Line), v, c, own)
+	nameConv(&out, v, c)
 	return out
 }
 
-// plainConv returns the fields of the conversation that need no names or identifiers.
-func plainConv(v *conv.View, c *centre.Config, own *conv.Mark) protocol.Conv {
-	out := protocol.Conv{
+// nameConv is nameRow for customers.
+func nameConv(out *protocol.Conv, v *conv.View, c *centre.Config) {
+	out.Conv, out.Agent = id.Format(id.Conversation, id.FromBytes(v.Id)), ScopeOf(v, c).agentOrNone(listing.Owner(v))
+}
+
+// fillConv is fillRow for customers.
+func fillConv(out *protocol.Conv, line *protocol.Line, v *conv.View, c *centre.Config, own *conv.Mark) {
+	*out = protocol.Conv{
 		Number: v.Number, Status: Status(conversation.PublicStatus(v)), Seq: v.Pub, StartedAt: v.StartedAt,
-		EndedAt: v.EndedAt, Survey: v.Survey, Score: scores[v.Score], Last: last(v, c), Kind: kinds[v.Kind], Subject: v.Subject,
+		EndedAt: v.EndedAt, Survey: v.Survey, Score: scores[v.Score], Last: last(line, v, c), Kind: kinds[v.Kind], Subject: v.Subject,
 	}
 	if own != nil {
 		out.Unread = v.Pub - min(v.Pub, own.Seen)
 	}
-	return out
-}
-
-// RowChanges returns the fields in which two views of a conversation differ for agents. Marks are not compared.
-func RowChanges(before, after *conv.View, c *centre.Config) protocol.Changes[protocol.Row] {
-	rows := rowPairs.Get().(*[2]protocol.Row)
-	defer rowPairs.Put(rows)
-	defer clear(rows[:])
-	rows[0], rows[1] = plainRow(before, c), plainRow(after, c)
-	if !sameNames(before, after) {
-		nameRow(&rows[0], before, c)
-		nameRow(&rows[1], after, c)
-	}
-	return protocol.Diff(&rows[0], &rows[1])
-}
-
-// rowPairs and convPairs save two kilobytes of garbage for each event.
-var (
-	rowPairs  = sync.Pool{New: func() any { return new([2]protocol.Row) }}
-	convPairs = sync.Pool{New: func() any { return new([2]protocol.Conv) }}
-)
-
-// ConvChanges returns the fields in which two views of a conversation differ for the customer. own is the customer's current
-// mark. The marks of agents are not compared.
-func ConvChanges(before, after *conv.View, c *centre.Config, own *conv.Mark) protocol.Changes[protocol.Conv] {
-	convs := convPairs.Get().(*[2]protocol.Conv)
-	defer convPairs.Put(convs)
-	defer clear(convs[:])
-	if bytes.Equal(before.Id, after.Id) && bytes.Equal(listing.Owner(before), listing.Owner(after)) {
-		convs[0], convs[1] = plainConv(before, c, own), plainConv(after, c, own)
-	} else {
-		convs[0], convs[1] = ConvOf(before, c, own), ConvOf(after, c, own)
-	}
-	return protocol.Diff(&convs[0], &convs[1])
 }
 
 // Status returns the name of a status.
 func Status(s conv.Status) string { return statuses.of(s) }
 
-func last(v *conv.View, c *centre.Config) *protocol.Line {
+// last writes the last message to line and returns it, or nil if there is none.
+func last(line *protocol.Line, v *conv.View, c *centre.Config) *protocol.Line {
 	if v.Last == nil {
 		return nil
 	}
@@ -182,7 +144,7 @@ func last(v *conv.View, c *centre.Config) *protocol.Line {
 	if v.LastByCustomer {
 		from = "customer"
 	}
-	line := &protocol.Line{Text: v.Last.Text, At: v.LastAt, From: from, Deleted: v.Last.Deleted}
+	*line = protocol.Line{Text: v.Last.Text, At: v.LastAt, From: from, Deleted: v.Last.Deleted}
 	if by := id.FromBytes(v.Last.By); c.APIKeys[by] != nil {
 		line.From, line.Program = "system", new(Named(by, c))
 	}

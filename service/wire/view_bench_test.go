@@ -26,9 +26,10 @@ func BenchmarkFieldsOfAMessage(b *testing.B) {
 	b.Run("view and row", func(b *testing.B) {
 		before := s.View()
 		message := &event.Event{Seq: 3, At: time.UnixMilli(2), By: event.Customer(customer), Body: &conv.Event{Body: &conv.Event_Posted{Posted: &conv.Posted{Text: "Hello"}}}}
+		var d wire.Differ
 		b.ReportAllocs()
 		for b.Loop() {
-			wire.RowChanges(before, conversation.ApplyTo(before, message), config)
+			d.Row(before, conversation.ApplyTo(before, message), config)
 		}
 	})
 	b.Run("head row", func(b *testing.B) {

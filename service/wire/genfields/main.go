@@ -1,4 +1,5 @@
-// Genfields writes the code that copies the fields of a conversation between its state, its head row, its view and the row that agents get.
+// Genfields writes the code that copies the fields of a conversation between its state, its head row, its view and the row that agents get,
+// and the code that compares two rows.
 // Fields belong together if they have the same name. Run it in the root of the repository, after the Go code of conv.proto is generated.
 //
 // The state is not the generated message itself, because each decision copies it: identifiers are arrays there, which need no allocation.
@@ -34,6 +35,7 @@ var (
 	converted = map[string]field{
 		"Seek": {name: "search", typ: "search", load: "searchOf(%s)", store: "%s.message()"},
 		"Mail": {typ: "mailLedger", load: "ledgerOf(%s)", store: "%s.message()"},
+		"Last": {typ: "lastMessage", load: "lastOf(%s)", store: "%s.message()"},
 		"Rank": {load: "rankOf(%s)"},
 	}
 	// renamed are the fields of conv.State that have another name in conv.View.
@@ -43,7 +45,7 @@ var (
 )
 
 func main() {
-	if err := errors.Join(write("engine/conversation/fields_gen.go", state()), write("service/wire/fields_gen.go", row())); err != nil {
+	if err := errors.Join(write("engine/conversation/fields_gen.go", state()), write("service/wire/fields_gen.go", row()), write("gateway/protocol/changes_gen.go", changes())); err != nil {
 		log.Fatal(err)
 	}
 }
@@ -96,21 +98,25 @@ type fields struct {
 		fmt.Fprintf(&b, "%s %s\n", f.name, f.typ)
 	}
 	b.WriteString("}\n")
-	conversions(&b, all, "State", func(f field) string { return f.stored.Name })
-	conversions(&b, all, "View", func(f field) string { return f.inView })
+	conversions(&b, all, "State", "", func(f field) string { return f.stored.Name })
+	conversions(&b, all, "View", "earlier *conv.View", func(f field) string { return f.inView })
 	return b.String()
 }
 
 // conversions writes the methods that copy the fields to and from a message. nameIn returns "" for a field that the message lacks.
-func conversions(b *bytes.Buffer, all []field, message string, nameIn func(field) string) {
+func conversions(b *bytes.Buffer, all []field, message, parameter string, nameIn func(field) string) {
 	var to, from strings.Builder
 	for _, f := range all {
 		if name := nameIn(f); name != "" {
-			fmt.Fprintf(&to, "%s: %s,\n", name, fmt.Sprintf(f.store, "f."+f.name))
+			value := fmt.Sprintf(f.store, "f."+f.name)
+			if f.typ == "id.ID" && message == "View" {
+				value = fmt.Sprintf("sharedID(f.%s, earlier.Get%s())", f.name, name)
+			}
+			fmt.Fprintf(&to, "%s: %s,\n", name, value)
 			fmt.Fprintf(&from, "f.%s = %s\n", f.name, fmt.Sprintf(f.load, "m."+name))
 		}
 	}
-	fmt.Fprintf(b, "\nfunc (f *fields) to%[1]s() *conv.%[1]s {\nreturn &conv.%[1]s{\n%[2]s}\n}\n", message, to.String())
+	fmt.Fprintf(b, "\nfunc (f *fields) to%[1]s(%[3]s) *conv.%[1]s {\nreturn &conv.%[1]s{\n%[2]s}\n}\n", message, to.String(), parameter)
 	fmt.Fprintf(b, "\nfunc (f *fields) from%[1]s(m *conv.%[1]s) {\n%[2]s}\n", message, from.String())
 }
 
