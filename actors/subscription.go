@@ -102,6 +102,11 @@ func NewEventBatch(raw []journal.Event, body func() event.Message) EventBatch {
 	return EventBatch{raw: raw, in: &decoding{body: body}}
 }
 
+// EventsOf returns the events of an applied batch.
+func EventsOf(b *journal.Batch, body func() event.Message) EventBatch {
+	return EventBatch{raw: b.Events, in: &decoding{body: body, done: b.Decoded != nil, list: b.Decoded}}
+}
+
 // DecodeEventBatch returns a batch of encoded events that were received from another node. Errors: event.ErrBroken.
 func DecodeEventBatch(data [][]byte, body func() event.Message) (EventBatch, error) {
 	raw := make([]journal.Event, len(data))

@@ -145,39 +145,51 @@ func ask[B, O any](c Command, make func(ctx context.Context, x *Exec, b *B) (pla
 			done(nil, err)
 			return
 		}
-		var answered func(actors.Answer)
-		var refused *actors.Answer // the refusal after which another body was sent
-		send := func(body event.Message) {
-			x.Backend.Ask(actors.Ask{Target: p.target, By: x.Caller.Author(), Key: cmp.Or(p.key, x.Key), Body: body, Done: answered})
-		}
-		answered = func(a actors.Answer) {
-			switch {
-			case a.Refusal != nil && p.instead != nil:
-				go func() {
-					if other := p.instead(&a); other != nil {
-						refused = &a
-						send(other)
-						return
-					}
-					x.refuse(p.target, &a, done)
-				}()
-			case a.Refusal != nil:
-				x.refuse(p.target, &a, done)
-			case refused != nil && errors.Is(a.Err, actors.ErrKeyReused): // by a node of an older release, for which bodies differ
-				done(nil, x.refused(refused))
-			case a.Err != nil:
-				e := Fault(a.Err)
-				if a.RetryAfter > 0 {
-					e = e.After(a.RetryAfter)
-				}
-				done(nil, e)
-			default:
-				p.finish(a.Reply, done)
-			}
-		}
-		send(p.body)
+		(&asking{plan: p, x: x, done: done}).send(p.body)
 	}
 	return &c
+}
+
+// asking is a plan that is being executed.
+type asking struct {
+	plan
+	x       *Exec
+	done    Done
+	refused *actors.Answer // the refusal after which another body was sent
+}
+
+func (k *asking) send(body event.Message) {
+	k.x.Backend.Ask(actors.Ask{Target: k.target, By: k.x.Caller.Author(), Key: cmp.Or(k.key, k.x.Key), Body: body, Done: k.answered})
+}
+
+func (k *asking) answered(a actors.Answer) {
+	switch {
+	case a.Refusal != nil && k.instead != nil:
+		go k.tryInstead(new(a))
+	case a.Refusal != nil:
+		k.x.refuse(k.target, new(a), k.done)
+	case k.refused != nil && errors.Is(a.Err, actors.ErrKeyReused): // by a node of an older release, for which bodies differ
+		k.done(nil, k.x.refused(k.refused))
+	case a.Err != nil:
+		e := Fault(a.Err)
+		if a.RetryAfter > 0 {
+			e = e.After(a.RetryAfter)
+		}
+		k.done(nil, e)
+	default:
+		k.finish(a.Reply, k.done)
+	}
+}
+
+// tryInstead sends another body after a refusal, or passes the refusal on. It may block.
+func (k *asking) tryInstead(refused *actors.Answer) {
+	other := k.instead(refused)
+	if other == nil {
+		k.x.refuse(k.target, refused, k.done)
+		return
+	}
+	k.refused = refused
+	k.send(other)
 }
 
 // read makes a row that reads.

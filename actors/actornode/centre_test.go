@@ -6,6 +6,8 @@ import (
 	"testing/synctest"
 	"time"
 
+	"google.golang.org/protobuf/proto"
+
 	"parley/actors"
 	"parley/actors/actornode"
 	"parley/engine/centre"
@@ -52,7 +54,23 @@ func shopBubble(t *testing.T, agents int, opts func(*actornode.Options), f func(
 		defer s.stop()
 		s.seed(agents)
 		f(s)
+		s.checkDecodedEvents()
 	})
+}
+
+// checkDecodedEvents checks that subscribers get the events of the log, and that nobody has changed one of them later.
+func (s *testCentre) checkDecodedEvents() {
+	s.proxy.mu.Lock()
+	defer s.proxy.mu.Unlock()
+	for _, b := range s.proxy.batches {
+		for i, got := range b.Decoded {
+			want, err := event.Decode(b.Events[i].Data, func() event.Message { return &conv.Event{} })
+			same := err == nil && proto.Equal(got.Body.(proto.Message), want.Body.(proto.Message))
+			if want.Body = got.Body; !same || got != want {
+				s.t.Errorf("subscribers get %+v, and the log has %+v (%v)", got, want, err)
+			}
+		}
+	}
 }
 
 func (s *testCentre) seed(agents int) {

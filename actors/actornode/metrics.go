@@ -9,20 +9,28 @@ import (
 	"parley/actors"
 	"parley/actors/entityactor"
 	"parley/engine/id"
+	"parley/internal/labelled"
 )
 
 // metrics are the metrics of one node. Ids are never used as labels.
 type metrics struct {
-	answers       *prometheus.CounterVec   // kind, result
-	answerSeconds *prometheus.HistogramVec // kind
+	answers       func(answerLabels) prometheus.Counter
+	answerSeconds func(id.Kind) prometheus.Observer
 	broken        prometheus.Counter
+}
+
+type answerLabels struct {
+	kind   id.Kind
+	result string
 }
 
 func newMetrics(r prometheus.Registerer) *metrics {
 	f := promauto.With(r)
+	answers := f.NewCounterVec(prometheus.CounterOpts{Name: "parley_answers_total", Help: "Answers to commands of clients."}, []string{"kind", "result"})
+	seconds := f.NewHistogramVec(prometheus.HistogramOpts{Name: "parley_answer_seconds", Help: "From a command to its answer.", Buckets: entityactor.DurationBuckets}, []string{"kind"})
 	return &metrics{
-		answers:       f.NewCounterVec(prometheus.CounterOpts{Name: "parley_answers_total", Help: "Answers to commands of clients."}, []string{"kind", "result"}),
-		answerSeconds: f.NewHistogramVec(prometheus.HistogramOpts{Name: "parley_answer_seconds", Help: "From a command to its answer.", Buckets: entityactor.DurationBuckets}, []string{"kind"}),
+		answers:       labelled.Cache(func(l answerLabels) prometheus.Counter { return answers.WithLabelValues(l.kind.String(), l.result) }),
+		answerSeconds: labelled.Cache(func(k id.Kind) prometheus.Observer { return seconds.WithLabelValues(k.String()) }),
 		broken:        f.NewCounter(prometheus.CounterOpts{Name: "parley_served_broken_total", Help: "Requests of other nodes that made no sense."}),
 	}
 }
@@ -35,6 +43,6 @@ func (m *metrics) answered(k id.Kind, a actors.Answer, took time.Duration) {
 	case a.Refusal != nil:
 		result = "refused"
 	}
-	m.answers.WithLabelValues(k.String(), result).Inc()
-	m.answerSeconds.WithLabelValues(k.String()).Observe(took.Seconds())
+	m.answers(answerLabels{k, result}).Inc()
+	m.answerSeconds(k).Observe(took.Seconds())
 }

@@ -78,7 +78,7 @@ func New(o Options) (*Node, error) {
 	for _, h := range o.Queries {
 		n.queries[h.Kind] = &h
 	}
-	n.settings.mu.config = &centre.Config{}
+	n.settings.config.Store(&centre.Config{})
 	n.settings.mu.watchers = map[int]func(*centre.Config){}
 	n.ready.is = make(chan struct{})
 	n.metrics = newMetrics(o.Registerer)
@@ -138,15 +138,15 @@ func (n *Node) Ask(a actors.Ask) {
 		within = defaultWait
 	}
 	n.asks.Add(1)
-	start := n.clock()
-	c := &entityactor.Call{Class: entityactor.ClientCall, Target: a.Target, Deadline: n.now().Add(within), Input: entity.Input{By: a.By, Key: a.Key, Body: a.Body}}
+	start, kind, done := n.clock(), a.Target.Kind, a.Done
+	c := &entityactor.Call{Class: entityactor.ClientCall, Target: a.Target, Deadline: start.Add(within), Input: entity.Input{By: a.By, Key: a.Key, Body: a.Body}}
 	if !a.Key.IsZero() {
 		c.BodyHash = entityactor.BodyHash(a.Body)
 	}
 	finish := func(r actors.Answer) {
 		n.asks.Add(-1)
-		n.metrics.answered(a.Target.Kind, r, n.clock().Sub(start))
-		a.Done(r)
+		n.metrics.answered(kind, r, n.clock().Sub(start))
+		done(r)
 	}
 	c.Done = finish
 	if a.Target.Kind == id.Org {

@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"parley/actors/shardactor"
@@ -12,10 +13,10 @@ import (
 
 // settings is this node's copy of the configuration, which is used by every decision. It follows the org entity.
 type settings struct {
-	taking sync.Mutex // held while a version takes effect, so that versions are applied one after the other
+	config atomic.Pointer[centre.Config] // changed only under mu
+	taking sync.Mutex                    // held while a version takes effect, so that versions are applied one after the other
 	mu     struct {
 		sync.Mutex
-		config   *centre.Config
 		loaded   bool
 		reading  bool
 		again    []func() // called after a read that has not started yet
@@ -25,12 +26,7 @@ type settings struct {
 }
 
 // Config returns the current configuration. It is never nil and must not be changed.
-func (n *Node) Config() *centre.Config {
-	s := &n.settings
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	return s.mu.config
-}
+func (n *Node) Config() *centre.Config { return n.settings.config.Load() }
 
 // OnConfig calls f with each later configuration in order, until cancel is called. f must not block.
 func (n *Node) OnConfig(f func(*centre.Config)) (cancel func()) {
@@ -110,15 +106,16 @@ func (n *Node) takeConfig(c *centre.Config) {
 	defer s.taking.Unlock()
 	s.mu.Lock()
 	first := !s.mu.loaded
-	if !first && c.Version <= s.mu.config.Version {
+	if !first && c.Version <= n.Config().Version {
 		s.mu.Unlock()
 		return
 	}
 	var x *shardactor.Change
 	if !first {
-		x = shardactor.Compare(s.mu.config, c)
+		x = shardactor.Compare(n.Config(), c)
 	}
-	s.mu.loaded, s.mu.config = true, c
+	s.mu.loaded = true
+	s.config.Store(c)
 	watchers := slices.Collect(maps.Values(s.mu.watchers))
 	s.mu.Unlock()
 	for _, f := range watchers {

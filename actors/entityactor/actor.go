@@ -88,7 +88,7 @@ func (e *entityActor) Receive(ctx actor.Context) {
 	switch m := ctx.Message().(type) {
 	case *Call:
 		e.take(m)
-	case *flightEnd:
+	case *flight:
 		e.endFlight(m)
 	case actorFunc:
 		m(e)

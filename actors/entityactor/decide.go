@@ -55,7 +55,7 @@ func (e *entityActor) decide(c *Call) {
 		e.lease.parent.AwaitNumber(c)
 		return
 	}
-	h.Metrics.decisions.WithLabelValues(e.ref.Kind.String()).Inc()
+	h.Metrics.decisions(e.ref.Kind).Inc()
 	refusal, refused := err.(*entity.Refusal)
 	switch {
 	case err != nil && !refused:

@@ -19,7 +19,11 @@ type flight struct {
 	items    []item
 	decided  []*decidedCommand // the commands that the batch records
 	proposed bool
+	result   journal.Result // set by the log, before it sends the flight to the actor
 }
+
+// IgnoreDeadLetterLogging prevents protoactor from logging the flight.
+func (*flight) IgnoreDeadLetterLogging() {}
 
 // item is a call with its answer, which is sent when everything that it depends on was committed.
 type item struct {
@@ -28,15 +32,6 @@ type item struct {
 	awaits uint64 // the answer is not known yet, and is determined by the decision on the verdict of this effect
 	back   uint64 // the call has waited for the verdict of this effect, and has to wait again if the batch is lost
 }
-
-// flightEnd is the result of a flight.
-type flightEnd struct {
-	flight *flight
-	result journal.Result
-}
-
-// IgnoreDeadLetterLogging prevents protoactor from logging the result.
-func (*flightEnd) IgnoreDeadLetterLogging() {}
 
 // launch proposes a flight. If the log has no room for it, this flight and all later ones are held back.
 func (e *entityActor) launch(f *flight) {
@@ -60,7 +55,8 @@ func (e *entityActor) propose(f *flight) {
 	own := len(f.batch.Finished)
 	l.finished.moveTo(f.batch)
 	err := l.Propose(f.batch, func(r journal.Result) {
-		l.host.System.Root.Send(pid, &flightEnd{flight: f, result: r})
+		f.result = r
+		l.host.System.Root.Send(pid, f)
 	})
 	if err == nil {
 		return
@@ -194,22 +190,15 @@ func (e *entityActor) forget(i item) {
 }
 
 // endFlight handles the result of a batch: its answers are sent, or its calls are decided again.
-func (e *entityActor) endFlight(m *flightEnd) {
-	at := -1
-	for n, f := range e.flights {
-		if f == m.flight {
-			at = n
-			break
-		}
-	}
+func (e *entityActor) endFlight(f *flight) {
+	at := slices.Index(e.flights, f)
 	if at < 0 {
 		return // the flight belongs to an earlier instance of the actor
 	}
-	f := m.flight
 	if e.flights = slices.Delete(e.flights, at, at+1); len(e.flights) == 0 {
 		e.flights = nil
 	}
-	switch m.result.Outcome {
+	switch f.result.Outcome {
 	case journal.Applied:
 		for _, i := range f.items {
 			if i.awaits == 0 {

@@ -57,7 +57,7 @@ func (l *Lease) Propose(b *journal.Batch, landed func(journal.Result)) error {
 	err := l.host.Journal.Propose(journal.Proposal{Batch: b, Done: func(r journal.Result) {
 		l.endFlight(b.Entity)
 		l.host.Flights.Add(-1)
-		l.host.Metrics.batches.WithLabelValues(outcomeName(r.Outcome)).Inc()
+		l.host.Metrics.batches(r.Outcome).Inc()
 		landed(r)
 	}})
 	if err != nil {

@@ -209,9 +209,11 @@ func (e *entityActor) remember(c *Call, f *flight, a actors.Answer, out *entity.
 		return // the key is stored already
 	}
 	awaits := out.Await
-	m := &decidedCommand{hash: c.BodyHash, at: now, awaits: awaits, answer: encodeAwait(awaits)}
+	m := &decidedCommand{hash: c.BodyHash, at: now, awaits: awaits}
 	if awaits == 0 {
 		m.answer = encodeAnswer(a)
+	} else {
+		m.answer = encodeAwait(awaits)
 	}
 	switch {
 	case c.Input.Cause.Seq != 0:

@@ -5,13 +5,15 @@ import (
 	"github.com/prometheus/client_golang/prometheus/promauto"
 
 	"parley/cluster/journal"
+	"parley/engine/id"
+	"parley/internal/labelled"
 )
 
 // metrics are the metrics of the entities of one node. Ids are never used as labels.
 type metrics struct {
-	decisions    *prometheus.CounterVec // kind
+	decisions    func(id.Kind) prometheus.Counter
 	panics       *prometheus.CounterVec // kind
-	batches      *prometheus.CounterVec // outcome
+	batches      func(journal.Outcome) prometheus.Counter
 	repeats      prometheus.Counter
 	held         prometheus.Counter
 	reloads      prometheus.Counter
@@ -35,10 +37,12 @@ func newMetrics(r prometheus.Registerer) *metrics {
 	gauge := func(name, help string) prometheus.Gauge {
 		return f.NewGauge(prometheus.GaugeOpts{Name: name, Help: help})
 	}
+	decisions := counters("parley_decisions_total", "Commands, effects, verdicts and wake-ups decided.", "kind")
+	batches := counters("parley_batches_total", "Batches proposed, by how they ended.", "outcome")
 	return &metrics{
-		decisions:    counters("parley_decisions_total", "Commands, effects, verdicts and wake-ups decided.", "kind"),
+		decisions:    labelled.Cache(func(k id.Kind) prometheus.Counter { return decisions.WithLabelValues(k.String()) }),
 		panics:       counters("parley_decision_panics_total", "Decisions that panicked.", "kind"),
-		batches:      counters("parley_batches_total", "Batches proposed, by how they ended.", "outcome"),
+		batches:      labelled.Cache(func(o journal.Outcome) prometheus.Counter { return batches.WithLabelValues(outcomeName(o)) }),
 		repeats:      counter("parley_repeats_total", "Commands and effects answered from memory."),
 		held:         counter("parley_batches_held_total", "Batches the log had no room for at once."),
 		reloads:      counter("parley_reloads_total", "States read anew after a batch was lost."),

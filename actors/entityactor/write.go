@@ -10,6 +10,7 @@ import (
 	"parley/cluster/journal"
 	"parley/engine/entity"
 	"parley/engine/event"
+	"parley/engine/id"
 )
 
 // flight returns a new batch that is based on the current state.
@@ -27,11 +28,15 @@ func (e *entityActor) write(c *Call, out entity.Outcome, b *journal.Batch, now t
 			ok = false
 		}
 	}()
-	for i := range out.Events {
-		if err := e.event(c, &out.Events[i], b, now); err != nil {
+	events := make([]event.Event, len(out.Events))
+	for i := range events {
+		if err := e.event(c, &out.Events[i], &events[i], b, now); err != nil {
 			e.discardState(c, err)
 			return false
 		}
+	}
+	if e.ref.Kind == id.Conversation { // other kinds may change messages that their state shares with an event
+		b.Decoded = events
 	}
 	for i := range out.Effects {
 		if err := e.effect(&out.Effects[i], b); err != nil {
@@ -51,8 +56,9 @@ func (e *entityActor) discardState(c *Call, err error) {
 	e.afterFlight()
 }
 
-func (e *entityActor) event(c *Call, n *entity.New, b *journal.Batch, now time.Time) error {
-	ev := event.Event{Seq: e.log.seq + 1, At: now, By: c.Input.By, Key: c.Input.Key, Cause: c.Input.Cause, Body: n.Body}
+// event sets ev to the next event of the entity, applies it, and adds it to the batch.
+func (e *entityActor) event(c *Call, n *entity.New, ev *event.Event, b *journal.Batch, now time.Time) error {
+	*ev = event.Event{Seq: e.log.seq + 1, At: now, By: c.Input.By, Key: c.Input.Key, Cause: c.Input.Cause, Body: n.Body}
 	if n.By != (event.Author{}) {
 		ev.By = n.By
 	}
@@ -63,14 +69,14 @@ func (e *entityActor) event(c *Call, n *entity.New, b *journal.Batch, now time.T
 		ev.Pub = e.log.pub + 1
 		e.log.pub = ev.Pub
 	}
-	data, err := event.EncodeSince(&ev, e.kind().Since)
+	data, err := event.EncodeSince(ev, e.kind().Since)
 	if err != nil {
 		return err
 	}
 	if ev.Version == 0 || ev.Version > 1 && ev.Version > e.lease.host.Node.ClusterVersion() {
 		return fmt.Errorf("event kind %d is of cluster version %d, and the cluster is at %d", ev.Kind, ev.Version, e.lease.host.Node.ClusterVersion())
 	}
-	e.machine.Evolve(&ev)
+	e.machine.Evolve(ev)
 	e.log.seq, e.log.at, e.log.newest = ev.Seq, now.UnixMilli(), max(e.log.newest, ev.Version)
 	e.grown += int32(len(data))
 	if x, ok := n.Body.(textEraser); ok && x.ErasesText() {

@@ -1,8 +1,9 @@
 package mailbox
 
 import (
-	"slices"
 	"sync"
+
+	"parley/internal/fifo"
 )
 
 // mostIdle is the number of goroutines that wait for the next run. With a goroutine per run, which is protoactor's default, growing its stack
@@ -18,8 +19,7 @@ const throughput = 300
 type Dispatcher struct {
 	mu struct {
 		sync.Mutex
-		queue  []func()
-		taken  int             // runs at the start of queue that have begun
+		queue  fifo.Queue[runner]
 		idle   []chan struct{} // of the goroutines that wait; the last one has worked most recently, so its stack is in the processor's cache
 		waking bool            // a goroutine was woken and has not looked at the queue yet
 		closed bool
@@ -27,18 +27,29 @@ type Dispatcher struct {
 	done sync.WaitGroup
 }
 
+// runner is a mailbox or a function.
+type runner interface{ run() }
+
+type runFunc func()
+
+func (f runFunc) run() { f() }
+
+var runners fifo.Pool[runner]
+
 // NewDispatcher returns a dispatcher without goroutines. Close stops those that wait.
 func NewDispatcher() *Dispatcher { return &Dispatcher{} }
 
 // Schedule implements actor.Dispatcher.
-func (d *Dispatcher) Schedule(run func()) {
+func (d *Dispatcher) Schedule(run func()) { d.schedule(runFunc(run)) }
+
+func (d *Dispatcher) schedule(r runner) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	if d.mu.closed {
-		go run()
+		go r.run()
 		return
 	}
-	d.mu.queue = append(d.mu.queue, run)
+	d.mu.queue.Push(&runners, r)
 	d.wakeOne()
 }
 
@@ -61,9 +72,9 @@ func (d *Dispatcher) wakeOne() {
 func (d *Dispatcher) work() {
 	wake := make(chan struct{}, 1)
 	for woken := true; ; {
-		run, waits := d.next(woken, wake)
-		if run != nil {
-			run()
+		r, waits := d.next(woken, wake)
+		if r != nil {
+			r.run()
 			woken = false
 			continue
 		}
@@ -77,26 +88,22 @@ func (d *Dispatcher) work() {
 }
 
 // next returns the next run. If there is none, it adds the goroutine to those that wait, unless there are enough of them.
-func (d *Dispatcher) next(woken bool, wake chan struct{}) (run func(), waits bool) {
+func (d *Dispatcher) next(woken bool, wake chan struct{}) (r runner, waits bool) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	if woken {
 		d.mu.waking = false
 	}
-	if len(d.mu.queue) == 0 {
+	if d.mu.queue.Len() == 0 {
 		if waits = !d.mu.closed && len(d.mu.idle) < mostIdle; waits {
 			d.mu.idle = append(d.mu.idle, wake)
 		}
 		return nil, waits
 	}
-	run = d.mu.queue[d.mu.taken]
-	if d.mu.taken++; 2*d.mu.taken >= len(d.mu.queue) {
-		d.mu.queue, d.mu.taken = slices.Delete(d.mu.queue, 0, d.mu.taken), 0
-	}
-	if len(d.mu.queue) > 0 {
+	if r = d.mu.queue.Pop(); d.mu.queue.Len() > 0 {
 		d.wakeOne()
 	}
-	return run, false
+	return r, false
 }
 
 // Throughput implements actor.Dispatcher.

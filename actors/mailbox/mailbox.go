@@ -7,6 +7,8 @@ import (
 	"sync"
 
 	"github.com/asynkron/protoactor-go/actor"
+
+	"parley/internal/fifo"
 )
 
 // Bounded is a message that a full mailbox may refuse. All other messages are always accepted.
@@ -37,12 +39,12 @@ func Undelivered(message any) {
 // mailboxes.
 //
 // A wrapper around protoactor's mailbox would use 230 bytes in four objects for an idle actor, and an additional object for each
-// message. This mailbox uses 96 bytes while it is empty.
+// message. This mailbox uses 64 bytes while it is empty.
 type Mailbox struct {
 	mu struct {
 		sync.Mutex
-		user      []any
-		system    []any
+		user      fifo.Queue[any]
+		system    fifo.Queue[any]
 		bounded   int32 // messages in user that count against the limit
 		running   bool  // a run is scheduled or in progress
 		suspended bool  // until the supervisor has decided how to handle a panic
@@ -52,6 +54,8 @@ type Mailbox struct {
 	invoker    actor.MessageInvoker
 	dispatcher *Dispatcher
 }
+
+var queues fifo.Pool[any]
 
 // New returns the mailbox of one actor. limit is passed to the Bound method of messages.
 func New(d *Dispatcher, limit int) *Mailbox {
@@ -70,7 +74,7 @@ func (m *Mailbox) Start() {}
 func (m *Mailbox) UserMessageCount() int {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	return len(m.mu.user)
+	return m.mu.user.Len()
 }
 
 // bound returns the bound of a message. It is negative for a message that does not count.
@@ -98,14 +102,14 @@ func (m *Mailbox) PostUserMessage(message any) {
 	case bound >= 0:
 		m.mu.bounded++
 	}
-	m.mu.user = append(m.mu.user, message)
+	m.mu.user.Push(&queues, message)
 	m.schedule()
 }
 
 // PostSystemMessage implements actor.Mailbox.
 func (m *Mailbox) PostSystemMessage(message any) {
 	m.mu.Lock()
-	m.mu.system = append(m.mu.system, message)
+	m.mu.system.Push(&queues, message)
 	m.schedule()
 }
 
@@ -115,7 +119,7 @@ func (m *Mailbox) schedule() {
 	m.mu.running = true
 	m.mu.Unlock()
 	if idle {
-		m.dispatcher.Schedule(m.run)
+		m.dispatcher.schedule(m)
 	}
 }
 
@@ -136,29 +140,18 @@ func (m *Mailbox) run() {
 func (m *Mailbox) next() (message any, system, ok bool) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	if len(m.mu.system) > 0 {
-		return pop(&m.mu.system), true, true
+	if m.mu.system.Len() > 0 {
+		return m.mu.system.Pop(), true, true
 	}
-	if m.mu.suspended || len(m.mu.user) == 0 {
+	if m.mu.suspended || m.mu.user.Len() == 0 {
 		m.mu.running = false
 		return nil, false, false
 	}
-	message = pop(&m.mu.user)
+	message = m.mu.user.Pop()
 	if _, bound := m.bound(message); bound >= 0 {
 		m.mu.bounded--
 	}
 	return message, false, true
-}
-
-// pop removes the first element of a list. It frees the list when the last element is removed, so that an empty mailbox uses no
-// memory for it.
-func pop(list *[]any) any {
-	first := (*list)[0]
-	(*list)[0] = nil
-	if *list = (*list)[1:]; len(*list) == 0 {
-		*list = nil
-	}
-	return first
 }
 
 // handle passes one message to the actor. A panic is reported to the actor's supervisor and to the sender of the message.
@@ -196,9 +189,9 @@ func (m *Mailbox) Stop() {
 	m.mu.Lock()
 	m.mu.stopped = true
 	left := m.mu.user
-	m.mu.user, m.mu.bounded = nil, 0
+	m.mu.user, m.mu.bounded = fifo.Queue[any]{}, 0
 	m.mu.Unlock()
-	for _, message := range left {
+	for _, message := range left.Items() {
 		Undelivered(message)
 	}
 }

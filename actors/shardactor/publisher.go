@@ -169,7 +169,7 @@ func (p *publisher) follow(b *journal.Batch) {
 	if b.Entity.Kind == id.Org {
 		p.s.lease.host.ShardNode.RefreshConfig()
 	}
-	list := actors.NewEventBatch(b.Events, p.s.lease.host.Types[b.Entity.Kind].Event)
+	list := actors.EventsOf(b, p.s.lease.host.Types[b.Entity.Kind].Event)
 	p.s.distribute(b.Entity, list)
 	t := p.topics[b.Entity]
 	if t == nil {

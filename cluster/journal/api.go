@@ -4,6 +4,7 @@ import (
 	"errors"
 	"time"
 
+	"parley/engine/event"
 	"parley/engine/id"
 )
 
@@ -84,6 +85,9 @@ type Batch struct {
 	// FeedFloor deletes the changes up to this index from the shard's feed (only in batches of the shard itself). The first batch
 	// with a floor starts the feed, whatever the value: after it, each entry with events has a key in the feed. 0: no change.
 	FeedFloor uint64
+
+	// Decoded has Events as they were before their encoding, or is nil. It is not in the log, so only the node that proposes has it.
+	Decoded []event.Event
 }
 
 // FileMark records that events of the entity have started or stopped referencing an attachment. A referenced attachment is copied

@@ -10,6 +10,7 @@ import (
 	"parley/engine/entity"
 	"parley/engine/event"
 	"parley/engine/id"
+	"parley/internal/fifo"
 )
 
 // maxQueuedEvents is the maximum number of events of one entity that wait for a worker. If there are more, all of them are
@@ -44,7 +45,7 @@ type feed struct {
 
 	mu struct {
 		sync.Mutex
-		queue     []item
+		queue     fifo.Queue[item]
 		events    int
 		scheduled bool
 		closed    bool
@@ -63,6 +64,11 @@ type item struct {
 	volatile *actors.Volatile
 	lost     error
 }
+
+var (
+	itemQueues fifo.Pool[item]
+	feedQueues fifo.Pool[*feed]
+)
 
 func (f *feed) open() {
 	f.mu.Lock()
@@ -90,7 +96,8 @@ func (f *feed) open() {
 func (f *feed) close() {
 	f.mu.Lock()
 	cancel := f.mu.cancel
-	f.mu.closed, f.mu.cancel, f.mu.queue = true, nil, nil
+	f.mu.closed, f.mu.cancel = true, nil
+	f.mu.queue.Truncate(0)
 	f.mu.Unlock()
 	if cancel != nil {
 		cancel()
@@ -110,7 +117,7 @@ func (f *feed) put(epoch int, it item) {
 		f.overflow()
 	default:
 		f.mu.events += n
-		f.mu.queue = append(f.mu.queue, it)
+		f.mu.queue.Push(&itemQueues, it)
 	}
 	if !f.mu.scheduled {
 		f.mu.scheduled = true
@@ -121,7 +128,7 @@ func (f *feed) put(epoch int, it item) {
 // overflow drops all queued events and those that did not fit. They are read from the log later.
 func (f *feed) overflow() {
 	f.mu.skip = true
-	f.mu.queue = slices.DeleteFunc(f.mu.queue, func(q item) bool { return len(q.events) > 0 })
+	f.mu.queue.Truncate(len(slices.DeleteFunc(f.mu.queue.Items(), func(q item) bool { return len(q.events) > 0 })))
 	f.mu.events = 0
 }
 
@@ -130,16 +137,17 @@ func (f *feed) run() {
 	for {
 		f.mu.Lock()
 		queue, skip := f.mu.queue, f.mu.skip
-		if f.mu.closed || len(queue) == 0 && !skip {
+		if f.mu.closed || queue.Len() == 0 && !skip {
 			f.mu.scheduled = false
 			f.mu.Unlock()
 			return
 		}
-		f.mu.queue, f.mu.events, f.mu.skip = nil, 0, false
+		f.mu.queue, f.mu.events, f.mu.skip = fifo.Queue[item]{}, 0, false
 		f.mu.Unlock()
-		for i := range queue {
-			f.deliver(&queue[i])
+		for i := range queue.Items() {
+			f.deliver(&queue.Items()[i])
 		}
+		queue.Truncate(0)
 		if skip {
 			f.to.skipped()
 		}
@@ -204,7 +212,7 @@ func (s *sink) Lost(err error)              { s.feed.put(s.epoch, item{lost: err
 type workers struct {
 	mu struct {
 		sync.Mutex
-		ready []*feed
+		ready fifo.Queue[*feed]
 		idle  *sync.Cond
 		stop  bool
 	}
@@ -222,7 +230,7 @@ func newWorkers(n int) *workers {
 
 func (w *workers) put(f *feed) {
 	w.mu.Lock()
-	w.mu.ready = append(w.mu.ready, f)
+	w.mu.ready.Push(&feedQueues, f)
 	w.mu.Unlock()
 	w.mu.idle.Signal()
 }
@@ -230,15 +238,14 @@ func (w *workers) put(f *feed) {
 func (w *workers) loop() {
 	for {
 		w.mu.Lock()
-		for len(w.mu.ready) == 0 && !w.mu.stop {
+		for w.mu.ready.Len() == 0 && !w.mu.stop {
 			w.mu.idle.Wait()
 		}
 		if w.mu.stop {
 			w.mu.Unlock()
 			return
 		}
-		f := w.mu.ready[0]
-		w.mu.ready = w.mu.ready[1:]
+		f := w.mu.ready.Pop()
 		w.mu.Unlock()
 		f.run()
 	}

@@ -4,12 +4,14 @@ import (
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
+
+	"parley/internal/labelled"
 )
 
 type metrics struct {
 	sessions *prometheus.GaugeVec
 	closes   *prometheus.CounterVec
-	commands *prometheus.CounterVec
+	commands func(commandLabels) prometheus.Counter
 	ack      prometheus.Histogram
 	resumes  *prometheus.CounterVec
 	refused  *prometheus.CounterVec
@@ -20,6 +22,8 @@ type metrics struct {
 	writers  prometheus.Gauge
 }
 
+type commandLabels struct{ command, result string }
+
 func newMetrics(r prometheus.Registerer) *metrics {
 	counter := func(name, help string) prometheus.Counter {
 		return prometheus.NewCounter(prometheus.CounterOpts{Name: "parley_session_" + name, Help: help})
@@ -27,10 +31,11 @@ func newMetrics(r prometheus.Registerer) *metrics {
 	vec := func(name, help string, labels ...string) *prometheus.CounterVec {
 		return prometheus.NewCounterVec(prometheus.CounterOpts{Name: "parley_session_" + name, Help: help}, labels)
 	}
+	commands := vec("commands_total", "Commands by name and how they ended: ok or the code of the error.", "command", "result")
 	m := &metrics{
 		sessions: prometheus.NewGaugeVec(prometheus.GaugeOpts{Name: "parley_sessions", Help: "WebSocket connections by who is on them."}, []string{"role"}),
 		closes:   vec("closes_total", "Connections closed by this side, by close code.", "code"),
-		commands: vec("commands_total", "Commands by name and how they ended: ok or the code of the error.", "command", "result"),
+		commands: labelled.Cache(func(l commandLabels) prometheus.Counter { return commands.WithLabelValues(l.command, l.result) }),
 		ack: prometheus.NewHistogram(prometheus.HistogramOpts{
 			Name: "parley_session_ack_seconds", Help: "From a command's frame to its answer.",
 			Buckets: []float64{.0005, .001, .0025, .005, .01, .025, .05, .1, .25, .5, 1, 2.5, 5},
@@ -44,12 +49,12 @@ func newMetrics(r prometheus.Registerer) *metrics {
 		writers: prometheus.NewGauge(prometheus.GaugeOpts{Name: "parley_session_writers", Help: "Goroutines that wait for busy sockets."}),
 	}
 	if r != nil {
-		r.MustRegister(m.sessions, m.closes, m.commands, m.ack, m.resumes, m.refused, m.bytes, m.letGo, m.slow, m.fills, m.writers)
+		r.MustRegister(m.sessions, m.closes, commands, m.ack, m.resumes, m.refused, m.bytes, m.letGo, m.slow, m.fills, m.writers)
 	}
 	return m
 }
 
 func (m *metrics) answered(command, result string, took time.Duration) {
-	m.commands.WithLabelValues(command, result).Inc()
+	m.commands(commandLabels{command, result}).Inc()
 	m.ack.Observe(took.Seconds())
 }

@@ -13,6 +13,7 @@ import (
 	"parley/gateway/frame"
 	"parley/gateway/hub"
 	"parley/gateway/protocol"
+	"parley/internal/fifo"
 )
 
 // Queued frames are written in chunks. A socket that accepts no data of a chunk within writeWait is considered dead.
@@ -52,7 +53,7 @@ type out struct {
 
 	mu struct {
 		sync.Mutex
-		wait    []item
+		wait    fifo.Queue[item]
 		size    int
 		behind  []*hub.Follow
 		due     bool // the session is in the list of its flusher
@@ -64,6 +65,8 @@ type out struct {
 		dropped bool      // pushes were discarded
 	}
 }
+
+var itemQueues fifo.Pool[item]
 
 // send queues a frame until the socket accepts it.
 func (o *out) send(it item) {
@@ -79,7 +82,7 @@ func (o *out) put(it item) {
 	}
 	// A single frame may be larger than the whole buffer, for example the configuration of a large centre.
 	it.counts = min(len(it.data), o.limit/4)
-	o.mu.wait = append(o.mu.wait, it)
+	o.mu.wait.Push(&itemQueues, it)
 	o.mu.size += it.counts
 	switch {
 	case o.mu.writing || o.raw == nil:
@@ -104,11 +107,12 @@ var chunkBuffers = sync.Pool{New: func() any { return new([chunk]byte) }}
 func (o *out) flush() {
 	buf := chunkBuffers.Get().(*[chunk]byte)
 	defer chunkBuffers.Put(buf)
-	for len(o.mu.wait) > 0 && o.raw != nil && !o.mu.writing && !o.mu.closed {
-		data := o.mu.wait[0].data
-		if len(o.mu.wait) > 1 && len(data) < chunk {
+	for o.mu.wait.Len() > 0 && o.raw != nil && !o.mu.writing && !o.mu.closed {
+		items := o.mu.wait.Items()
+		data := items[0].data
+		if len(items) > 1 && len(data) < chunk {
 			size := 0
-			for _, it := range o.mu.wait {
+			for _, it := range items {
 				size += copy(buf[size:], it.data)
 			}
 			data = buf[:size]
@@ -128,17 +132,14 @@ func (o *out) flush() {
 // consume removes the first n bytes from the queue. The lock must be held.
 func (o *out) consume(n int) {
 	for n > 0 {
-		it := &o.mu.wait[0]
+		it := &o.mu.wait.Items()[0]
 		if n < len(it.data) {
 			it.data, it.begun = it.data[n:], true
 			return
 		}
 		n -= len(it.data)
 		o.mu.size -= it.counts
-		*it = item{}
-		if o.mu.wait = o.mu.wait[1:]; len(o.mu.wait) == 0 {
-			o.mu.wait = nil
-		}
+		o.mu.wait.Pop()
 	}
 }
 
@@ -148,9 +149,9 @@ func (o *out) discard() {
 	if o.mu.slow.IsZero() {
 		o.mu.slow, o.mu.took = o.now(), o.written.Load()
 	}
-	keep := o.mu.wait[:0]
+	keep := o.mu.wait.Items()[:0]
 	size := 0
-	for _, it := range o.mu.wait {
+	for _, it := range o.mu.wait.Items() {
 		switch {
 		case it.begun || it.follow == nil && !it.push:
 			keep = append(keep, it)
@@ -164,8 +165,8 @@ func (o *out) discard() {
 			o.mu.dropped = true
 		}
 	}
-	clear(o.mu.wait[len(keep):])
-	o.mu.wait, o.mu.size = keep, size
+	o.mu.wait.Truncate(len(keep))
+	o.mu.size = size
 	if size > o.limit {
 		o.fail() // only answers are left: the client sends commands without reading the answers
 	}
@@ -299,7 +300,7 @@ func (o *out) releaseSocket() {
 
 // next removes a chunk from the queue. If the queue is empty, it returns a follow that has to catch up. The lock must be held.
 func (o *out) next() (net.Buffers, *hub.Follow) {
-	if len(o.mu.wait) == 0 {
+	if o.mu.wait.Len() == 0 {
 		if len(o.mu.behind) == 0 || o.mu.closing {
 			return nil, nil
 		}
@@ -308,17 +309,11 @@ func (o *out) next() (net.Buffers, *hub.Follow) {
 		return nil, f
 	}
 	var batch net.Buffers
-	size, counts, i := 0, 0, 0
-	for ; i < len(o.mu.wait) && size < chunk; i++ {
-		batch = append(batch, o.mu.wait[i].data)
-		size += len(o.mu.wait[i].data)
-		counts += o.mu.wait[i].counts
-	}
-	rest := copy(o.mu.wait, o.mu.wait[i:])
-	clear(o.mu.wait[rest:])
-	o.mu.wait, o.mu.size = o.mu.wait[:rest], o.mu.size-counts
-	if rest == 0 {
-		o.mu.wait = nil
+	for size := 0; o.mu.wait.Len() > 0 && size < chunk; {
+		it := o.mu.wait.Pop()
+		batch = append(batch, it.data)
+		size += len(it.data)
+		o.mu.size -= it.counts
 	}
 	return batch, nil
 }
@@ -391,12 +386,12 @@ const fillRetry = 200 * time.Millisecond
 func (o *out) writeQueued() error {
 	for {
 		o.mu.Lock()
-		if o.mu.closed || o.mu.closing && len(o.mu.wait) == 0 {
+		if o.mu.closed || o.mu.closing && o.mu.wait.Len() == 0 {
 			o.mu.Unlock()
 			return errClosed
 		}
 		o.checkProgress()
-		if len(o.mu.wait) == 0 {
+		if o.mu.wait.Len() == 0 {
 			o.mu.Unlock()
 			return nil
 		}
@@ -414,7 +409,8 @@ func (o *out) fail() {
 		go o.over(0)
 	}
 	o.mu.closed = true
-	o.mu.wait, o.mu.behind = nil, nil
+	o.mu.wait.Truncate(0)
+	o.mu.behind = nil
 	_ = o.conn.Close()
 }
 
@@ -470,7 +466,8 @@ func (o *out) closeNow() {
 	defer o.mu.Unlock()
 	o.flush()
 	o.mu.closed = true
-	o.mu.wait, o.mu.behind = nil, nil
+	o.mu.wait.Truncate(0)
+	o.mu.behind = nil
 	_ = o.conn.Close()
 }
 

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"io"
+	"sync"
 	"time"
 
 	"parley/engine/id"
@@ -15,16 +16,27 @@ import (
 // errTooLarge is returned for a frame that is larger than the limit.
 var errTooLarge = errors.New("session: frame too large")
 
+// smallFrame is memory for a frame from its reading until it is decoded. Most frames fit.
+type smallFrame [1024]byte
+
+var smallFrames = sync.Pool{New: func() any { return new(smallFrame) }}
+
+// release allows the memory of a frame from readAll to be used for another one.
+func release(data []byte) {
+	if cap(data) == len(smallFrame{}) {
+		smallFrames.Put((*smallFrame)(data[:cap(data)]))
+	}
+}
+
 // readAll reads one frame of at most limit bytes. The limit of the WebSocket library is not used, because the library would close
 // the connection without an explanation.
 func readAll(r io.Reader, limit int) ([]byte, error) {
-	buf := make([]byte, 0, 512)
+	buf := smallFrames.Get().(*smallFrame)[:0]
 	for {
-		if len(buf) > limit {
+		n, err := r.Read(buf[len(buf):cap(buf)])
+		if buf = buf[:len(buf)+n]; len(buf) > limit {
 			return nil, errTooLarge
 		}
-		n, err := r.Read(buf[len(buf):cap(buf)])
-		buf = buf[:len(buf)+n]
 		if err == io.EOF {
 			return buf, nil
 		}
@@ -43,7 +55,8 @@ func (s *Session) frame(data []byte) {
 		return
 	}
 	var r protocol.Request
-	if err := protocol.Decode(data, &r); err != nil {
+	err := protocol.Decode(data, &r)
+	if release(data); err != nil {
 		s.server.metrics.refused.WithLabelValues("broken").Inc()
 		s.endWithError(service.Unreadable(err))
 		return
