@@ -22,6 +22,7 @@ import (
 type Past struct {
 	Config *centre.Config // with an inbox, and members of its queue
 	Corpus []Dialogue
+	Shards uint16        // of the cluster
 	Until  time.Time     // the newest one begins before this time
 	Span   time.Duration // the oldest one began this long before Until
 	Count  int           // conversations that Next returns
@@ -55,7 +56,7 @@ func (p *Past) Next() (Conversation, error) {
 	began := p.Until.Add(-p.Span + time.Duration(float64(p.Span)*float64(p.made)/float64(p.Count+1))).UTC().Truncate(time.Millisecond)
 	t := &generator{past: p, state: conversation.New(), now: began, inbox: p.inboxes[p.dice.IntN(len(p.inboxes))]}
 	t.self = id.Ref{Kind: id.Conversation, ID: t.newID()}
-	t.number = uint64(pastNumbers+p.made)*id.Shards + uint64(id.ShardOf(id.Conversation, t.self.ID))
+	t.number = uint64(pastNumbers+p.made)*uint64(p.Shards) + uint64(id.ShardOf(id.Conversation, t.self.ID, p.Shards))
 	err := t.play(p.Corpus[p.dice.IntN(len(p.Corpus))], p.stage())
 	return Conversation{ID: t.self.ID, Number: t.number, Events: t.events}, err
 }

@@ -18,7 +18,7 @@ func TestThePastIsWhatTheRulesDecide(t *testing.T) {
 		t.Fatal(err)
 	}
 	queue, inbox, agent := id.ID{15: 1}, id.ID{15: 2}, id.ID{15: 3}
-	p := &bench.Past{Corpus: corpus, Until: time.UnixMilli(1_764_000_000_000), Span: 1000 * time.Hour, Count: 400, Config: &centre.Config{
+	p := &bench.Past{Shards: id.DefaultShards, Corpus: corpus, Until: time.UnixMilli(1_764_000_000_000), Span: 1000 * time.Hour, Count: 400, Config: &centre.Config{
 		Inboxes: map[id.ID]*centre.Inbox{inbox: {Id: inbox.Bytes(), Name: "Shop", Queue: queue.Bytes(), Style: centre.Style_LIVE_RETURN}},
 		Queues:  map[id.ID]*centre.Queue{queue: {Id: queue.Bytes()}},
 		Agents:  map[id.ID]*centre.Agent{agent: {Id: agent.Bytes(), Queues: []*centre.Member{{Queue: queue.Bytes()}}}},

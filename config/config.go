@@ -22,6 +22,7 @@ type Config struct {
 	OpsPort      int    `yaml:"ops_port" range:"0..65535" doc:"Port of metrics, health and profiles; 0 takes any free one."`
 	PushServices string `yaml:"push_services" empty:"" doc:"Push services that this node may use to notify agents while their pages are closed, as host names separated by spaces; empty: none."`
 	Proxies      string `yaml:"proxies" doc:"Reverse proxies in front of this node, as addresses or networks separated by spaces, such as 127.0.0.1 10.0.0.0/8. Limits per address then count the client in their X-Forwarded-For; empty: they count the proxy."`
+	Shards       int    `yaml:"shards" range:"0..128" doc:"Number of shards of a new cluster, at least 2; it cannot be changed later. 0: 10 for a new cluster, otherwise the number that the cluster has."`
 	Peers        Peers  `yaml:"peers"`
 	Log          Log    `yaml:"log"`
 	Limits       Limits `yaml:"limits"`

@@ -13,6 +13,7 @@ type Flags struct {
 	GossipPort *int    `help:"Port with which nodes find each other; 0 takes any free one."`
 	LinkPort   *int    `help:"Port for all other traffic between nodes; 0 takes any free one."`
 	Keys       *string `help:"Folder with this node's certificate and the cluster's keys." placeholder:"DIR"`
+	Shards     *int    `help:"Number of shards of a new cluster, 2 to 128; it cannot be changed later. Default: 10." placeholder:"N"`
 	LogLevel   *string `help:"debug, info, warn or error." placeholder:"LEVEL"`
 	LogFormat  *string `help:"auto, json or text." placeholder:"FORMAT"`
 }
@@ -30,6 +31,7 @@ func (f Flags) apply(l *Loaded) {
 	set(l, "peers.gossip_port", "--gossip-port", &l.Peers.GossipPort, f.GossipPort)
 	set(l, "peers.link_port", "--link-port", &l.Peers.LinkPort, f.LinkPort)
 	set(l, "peers.keys", "--keys", &l.Peers.Keys, f.Keys)
+	set(l, "shards", "--shards", &l.Shards, f.Shards)
 	set(l, "log.level", "--log-level", &l.Log.Level, f.LogLevel)
 	set(l, "log.format", "--log-format", &l.Log.Format, f.LogFormat)
 }

@@ -45,6 +45,9 @@ func (c Config) Validate() error {
 	if c.Data == "" {
 		add("data", "is empty")
 	}
+	if c.Shards == 1 {
+		add("shards", "1 is too few: one shard has the configuration, and conversations need another")
+	}
 	if c.Name != "" && !isName(c.Name) {
 		add("name", "%q is not a valid name: use 1 to 63 letters, digits, dots or hyphens", c.Name)
 	}

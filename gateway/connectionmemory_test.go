@@ -108,8 +108,9 @@ func (*idleBackend) Derive(_ string, value []byte) id.ID {
 	h := sha256.Sum256(value)
 	return id.FromBytes(h[:16])
 }
+func (*idleBackend) Shards() uint16 { return id.DefaultShards }
 func (*idleBackend) Query(_ context.Context, q actors.Query) []event.Message {
-	shards := make([]uint32, id.Shards-1)
+	shards := make([]uint32, id.DefaultShards-1)
 	if _, list := q.NewAnswer().(*listing.Page); list {
 		return []event.Message{&listing.Page{Shards: shards}}
 	}

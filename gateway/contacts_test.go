@@ -51,13 +51,15 @@ func TestACustomerIsFoundAndRenamed(t *testing.T) {
 // many is a backend with a list of 10,000 conversations, each of another customer, the newest first.
 type many struct{ gateway.Backend }
 
+func (many) Shards() uint16 { return id.DefaultShards }
+
 func (many) Query(_ context.Context, list actors.Query) []event.Message {
 	q := list.For(nil).(*listing.Query)
 	from := 0
 	if q.After != nil {
 		from = int(q.After.Rank) + 1
 	}
-	p := &listing.Page{Total: 10_000, Version: listing.FieldsVersion, Shards: make([]uint32, id.Shards-1)}
+	p := &listing.Page{Total: 10_000, Version: listing.FieldsVersion, Shards: make([]uint32, id.DefaultShards-1)}
 	for n := from; n < min(from+int(q.Limit), 10_000); n++ {
 		c := id.ID{14: byte(n >> 8), 15: byte(n), 0: 1}.Bytes()
 		p.Rows = append(p.Rows, &listing.Row{View: &conv.View{Id: c, Contact: c, Name: fmt.Sprintf("Customer %05d", n)}, Rank: int64(n)})

@@ -19,7 +19,7 @@ func TestAConversationIsFoundByItsNumber(t *testing.T) {
 			if code := codeOf(customer.call("find", protocol.Find{Number: started.Number})); code != protocol.Forbidden {
 				t.Errorf("a customer: %q", code)
 			}
-			for number, want := range map[uint64]string{started.Number + id.Shards: protocol.NotFound, 5 * id.Shards: protocol.NotFound, 0: protocol.Invalid} {
+			for number, want := range map[uint64]string{started.Number + id.DefaultShards: protocol.NotFound, 5 * id.DefaultShards: protocol.NotFound, 0: protocol.Invalid} {
 				if code := codeOf(agent.call("find", protocol.Find{Number: number})); code != want {
 					t.Errorf("number %d: %q", number, code)
 				}

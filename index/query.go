@@ -8,13 +8,14 @@ import (
 
 	"parley/actors"
 	"parley/engine/event"
-	"parley/engine/id"
 )
 
 // Cluster sends a query to the nodes. It is implemented by actornode.Node.
 type Cluster interface {
 	// Query returns the answers of the nodes that have answered in time. It may block.
 	Query(ctx context.Context, q actors.Query) []event.Message
+	// Shards returns the number of shards of the cluster.
+	Shards() uint16
 }
 
 // request is the message that a Query sends. It names the shards that a node is asked for.
@@ -54,7 +55,7 @@ func (t *Query[Q, A]) Ask(ctx context.Context, c Cluster, q Q) (merged A, partia
 		answers = append(answers, a.(A))
 	}
 	merged = t.merge(q, answers...)
-	return merged, len(merged.GetShards()) < id.Shards-int(t.firstShard)
+	return merged, len(merged.GetShards()) < int(c.Shards()-t.firstShard)
 }
 
 // Handler returns the handler by which a node answers the query from its index. read returns the answer for the shards of the

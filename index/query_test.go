@@ -49,11 +49,12 @@ func TestInvalidRequestsOfOtherNodesAreRefused(t *testing.T) {
 // answers is a cluster whose nodes always give the same answers.
 type answers []event.Message
 
+func (answers) Shards() uint16                                        { return id.MaxShards }
 func (a answers) Query(context.Context, actors.Query) []event.Message { return a }
 
 func TestAListLeavesOutANodeThatIgnoresAFilter(t *testing.T) {
 	older, newer := &listing.Page{Total: 5, Shards: []uint32{1}}, &listing.Page{Total: 2, Version: listing.FieldsVersion}
-	for shard := uint32(2); shard < id.Shards; shard++ {
+	for shard := uint32(2); shard < id.MaxShards; shard++ {
 		newer.Shards = append(newer.Shards, shard)
 	}
 	if p, partial := index.List.Ask(t.Context(), answers{older, newer}, &listing.Query{Limit: 1}); partial || p.Total != 7 {

@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"parley/cluster/member"
-	"parley/engine/id"
 )
 
 // How often a node that stops checks whether it still leads a shard, and after how many checks it tries again to transfer
@@ -41,7 +40,7 @@ func (n *Node) handOver(ctx context.Context) {
 }
 
 func (n *Node) leadsAny() bool {
-	for s := range uint16(id.Shards) {
+	for s := range n.replicas.Shards() {
 		if n.replicas.Term(s) != 0 {
 			return true
 		}

@@ -13,7 +13,9 @@ import (
 func (n *Node) startMail(registry prometheus.Registerer) http.Handler {
 	in, fetcher := mail.Receive(mail.Options{
 		Backend: n.actors, Service: n.gateway.Service(), Upload: int64(n.conf.Limits.Upload), TLS: n.sender.TLS, OAuth: n.sender.OAuth, Now: n.opts.Now, Logger: n.log, Registerer: registry,
-		Leads: func(inbox id.ID) bool { return !n.Paused() && n.replicas.Term(id.ShardOf(id.Mailbox, inbox)) != 0 },
+		Leads: func(inbox id.ID) bool {
+			return !n.Paused() && n.replicas.Term(id.ShardOf(id.Mailbox, inbox, n.replicas.Shards())) != 0
+		},
 	})
 	n.checks.Note("mail", fetcher.Status)
 	n.stopMail = mail.Run(fetcher)

@@ -21,7 +21,7 @@ import (
 func (n *Node) openLog(ctx context.Context, registry prometheus.Registerer, m *discovery) (*journal.Store, error) {
 	o := changed(journal.Options{
 		Dir: n.conf.Data, FS: n.opts.FS, Rand: n.opts.Rand, Now: n.opts.Now, Logger: n.log, Registerer: registry, Newest: n.opts.NewestVersion,
-		ReserveBytes: reserve(int64(n.conf.Limits.DiskReserve)), Fatal: n.fatal,
+		ReserveBytes: reserve(int64(n.conf.Limits.DiskReserve)), Shards: uint16(n.conf.Shards), Fatal: n.fatal,
 	}, n.opts.Journal)
 	if m == nil {
 		store, err := journal.OpenStore(o)
@@ -106,7 +106,10 @@ func (n *Node) joinCluster(ctx context.Context, registry prometheus.Registerer, 
 	if err != nil {
 		return nil, errors.Join(err, n.closePeers())
 	}
-	o.Key, o.Lineage = secret.Key, journal.Lineage{Count: secret.Recovered, Mark: secret.Mark}
+	if o.Shards != 0 && o.Shards != secret.Shards {
+		return nil, errors.Join(fmt.Errorf("the cluster has %d shards, not %d. A joining node gets the number from the cluster: leave out --shards and the setting shards", secret.Shards, o.Shards), n.closePeers())
+	}
+	o.Key, o.Shards, o.Lineage = secret.Key, secret.Shards, journal.Lineage{Count: secret.Recovered, Mark: secret.Mark}
 	store, err := journal.OpenStore(o)
 	if err != nil {
 		return nil, errors.Join(err, n.closePeers())
@@ -121,10 +124,11 @@ func (n *Node) joinCluster(ctx context.Context, registry prometheus.Registerer, 
 type clusterLog interface {
 	ClusterKey() [32]byte
 	Lineage() journal.Lineage
+	Shards() uint16
 }
 
 // secretOf returns the secret that joining nodes get.
 func secretOf(l clusterLog) member.Secret {
 	lineage := l.Lineage()
-	return member.Secret{Key: l.ClusterKey(), Recovered: lineage.Count, Mark: lineage.Mark}
+	return member.Secret{Key: l.ClusterKey(), Recovered: lineage.Count, Mark: lineage.Mark, Shards: l.Shards()}
 }

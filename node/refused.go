@@ -16,7 +16,7 @@ const refusedLook = time.Second
 
 // led reports whether this node knows the leader of any shard, and so takes part in a cluster.
 func (p *peers) led() bool {
-	for shard := range uint16(id.Shards) {
+	for shard := range uint16(id.MaxShards) {
 		if leader, _ := p.Calls.Leader(shard); !leader.IsZero() {
 			return true
 		}

@@ -16,6 +16,7 @@ import (
 // Log is the log of this node. It is implemented by replica.Host.
 type Log interface {
 	NodeID() id.ID
+	Shards() uint16
 	// Term returns 0 for a shard that this node does not lead.
 	Term(shard uint16) uint64
 	// ReceiptsFrom returns the erasures of a shard from a log index on. Errors: those of the journal.
@@ -32,7 +33,7 @@ type Purges struct {
 	// Ask returns what Answer returns on another node.
 	Ask func(ctx context.Context, node id.ID) ([]byte, error)
 
-	purgedBefore [id.Shards]atomic.Uint64 // all nodes have purged the erasures before this log index
+	purgedBefore [id.MaxShards]atomic.Uint64 // all nodes have purged the erasures before this log index
 }
 
 // purgeReport is what a node knows about erased text that is still in files. Its JSON is part of the protocol between nodes.
@@ -60,7 +61,7 @@ func (p *Purges) Check(ctx context.Context) (done, waiting []*era.Node, err erro
 		}
 	}
 	for i, r := range p.reports(ctx, members) {
-		if m := members[i]; len(led) == id.Shards && !unpurged[id.FromBytes(m.Id)] && r.Indexes {
+		if m := members[i]; len(led) == int(p.Log.Shards()) && !unpurged[id.FromBytes(m.Id)] && r.Indexes {
 			done = append(done, m)
 		} else {
 			waiting = append(waiting, m)
@@ -83,7 +84,7 @@ func (p *Purges) report(ctx context.Context) (r purgeReport, err error) {
 	for _, m := range p.Members() {
 		members[id.FromBytes(m.Id)] = true
 	}
-	for shard := range uint16(id.Shards) {
+	for shard := range p.Log.Shards() {
 		if p.Log.Term(shard) == 0 {
 			continue
 		}

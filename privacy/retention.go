@@ -66,7 +66,7 @@ func (x *Eraser) EraseExpired(ctx context.Context) (erased int, err error) {
 
 // ledShards returns the shards of conversations that this node leads.
 func (x *Eraser) ledShards() (shards []uint32) {
-	for shard := uint16(1); shard < id.Shards; shard++ {
+	for shard := uint16(1); shard < x.node.Shards(); shard++ {
 		if _, leads := x.node.LocalShards().Leads(shard); leads {
 			shards = append(shards, uint32(shard))
 		}

@@ -78,7 +78,7 @@ func (n *Node) sendCandidateToPools(c routing.Candidate) {
 			continue
 		}
 		told[pool] = true
-		shard := id.ShardOf(id.Pool, pool)
+		shard := id.ShardOf(id.Pool, pool, n.Shards())
 		if l := n.shards[shard].Load(); l != nil {
 			l.AgentChanged(pool, c)
 		} else if n.options.Calls != nil {

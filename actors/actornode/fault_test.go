@@ -112,7 +112,7 @@ func TestOverload(t *testing.T) {
 			return nil
 		})
 		beside := fakeRef(2)
-		for n := 3; id.ShardOf(beside.Kind, beside.ID) != id.ShardOf(id.Identity, fakeRef(1).ID); n++ {
+		for n := 3; id.ShardOf(beside.Kind, beside.ID, id.DefaultShards) != id.ShardOf(id.Identity, fakeRef(1).ID, id.DefaultShards); n++ {
 			beside = fakeRef(n)
 		}
 		r.reply(beside, "add one")
@@ -269,7 +269,7 @@ func TestDiskFull(t *testing.T) {
 	})
 }
 
-// The numbers that people see are unique over all entities and crashes, and have the form k x 128 + shard.
+// The numbers that people see are unique over all entities and crashes, and have the form k x shards + shard.
 func TestNumbers(t *testing.T) {
 	bubble(t, nil, func(r *rig) {
 		seen := map[int]bool{}
@@ -282,7 +282,7 @@ func TestNumbers(t *testing.T) {
 			r.reply(target, "number")
 			v := r.view(target)
 			fmt.Sscanf(v[strings.LastIndexByte(v, '|')+1:], "number %d", &n)
-			if seen[n] || n == 0 || n%id.Shards != int(id.ShardOf(target.Kind, target.ID)) {
+			if seen[n] || n == 0 || n%id.DefaultShards != int(id.ShardOf(target.Kind, target.ID, id.DefaultShards)) {
 				t.Fatalf("number %d", n)
 			}
 			seen[n] = true

@@ -16,7 +16,7 @@ type files struct{ node *Node }
 
 // Put implements Files.
 func (f files) Put(conv id.ID, r io.Reader, limit int64) (hash [32]byte, size int64, err error) {
-	hash, size, err = f.node.journal.PutFile(id.ShardOf(id.Conversation, conv), conv, r, limit)
+	hash, size, err = f.node.journal.PutFile(id.ShardOf(id.Conversation, conv, f.node.Shards()), conv, r, limit)
 	switch {
 	case errors.Is(err, journal.ErrDiskFull):
 		err = errors.Join(actors.ErrDiskFull, err)
@@ -28,10 +28,10 @@ func (f files) Put(conv id.ID, r io.Reader, limit int64) (hash [32]byte, size in
 
 // Open implements Files.
 func (f files) Open(conv id.ID, hash [32]byte) (io.ReadSeekCloser, int64, error) {
-	return f.node.journal.OpenFile(id.ShardOf(id.Conversation, conv), conv, hash)
+	return f.node.journal.OpenFile(id.ShardOf(id.Conversation, conv, f.node.Shards()), conv, hash)
 }
 
 // Nameable implements Files.
 func (f files) Nameable(conv id.ID, hash [32]byte) bool {
-	return f.node.journal.FileFresh(id.ShardOf(id.Conversation, conv), conv, hash)
+	return f.node.journal.FileFresh(id.ShardOf(id.Conversation, conv, f.node.Shards()), conv, hash)
 }

@@ -16,7 +16,7 @@ import (
 func TestPostsNameTheirAttachments(t *testing.T) {
 	centreBubble(t, 1, func(s *testCentre) {
 		c := s.begin(1)
-		shard := id.ShardOf(id.Conversation, c.ID)
+		shard := id.ShardOf(id.Conversation, c.ID, id.DefaultShards)
 		hash, size, err := s.node.Files().Put(c.ID, strings.NewReader("a picture"), 100)
 		if err != nil || !s.node.Files().Nameable(c.ID, hash) {
 			t.Fatalf("put: %v", err)
@@ -55,7 +55,7 @@ func TestAttachmentsAreCopiedBeforeTheyAreNamed(t *testing.T) {
 		}
 		s.must(c, event.Customer(customer), &conv.Command{Body: &conv.Command_End{End: &conv.End{}}})
 		next := s.writeOn(c, customer, hash, size)
-		shard := id.ShardOf(id.Conversation, next.ID)
+		shard := id.ShardOf(id.Conversation, next.ID, id.DefaultShards)
 		if named, err := s.host.NamedFiles(shard); err != nil || len(named) != 1 {
 			t.Fatalf("named: %v %v", named, err)
 		}

@@ -10,12 +10,12 @@ import (
 	"parley/engine/id"
 )
 
-// Find returns the entity with the given public number (k × 128 + shard). An entity can be found as soon as the command that has
+// Find returns the entity with the given public number (k × shards + shard). An entity can be found as soon as the command that has
 // created it was answered. Find blocks, so it must not be called from Done or a Sink.
 //
 // Errors: *entity.Refusal not_found, ErrNotHere, ErrBusy, and those of ctx.
 func (n *Node) Find(ctx context.Context, number uint64) (id.Ref, error) {
-	shard := uint16(number % id.Shards)
+	shard := uint16(number % uint64(n.Shards()))
 	if shard == 0 { // the org entity has no number
 		return id.Ref{}, entity.ErrUnknownEntity
 	}

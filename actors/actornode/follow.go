@@ -62,7 +62,7 @@ func (n *Node) listen(target id.Ref, sub *shardactor.Subscription) (cancel func(
 // notHereError returns the reason why this node has no shard actor for an entity: either the entity does not exist, or another
 // node leads it.
 func (n *Node) notHereError(r id.Ref) error {
-	if _, ok := n.Config().Shard(r); !ok && n.configLoaded() {
+	if _, ok := n.shardOf(r); !ok && n.configLoaded() {
 		return entity.ErrUnknownEntity
 	}
 	return actors.ErrNotHere
@@ -89,7 +89,7 @@ func (n *Node) remotePushes(r id.Ref) actors.Pushes {
 func (n *Node) Beat(live []actors.SessionPair) {
 	of := map[uint16][]actors.SessionPair{}
 	for _, p := range live {
-		if shard, ok := n.Config().Shard(p.Entity); ok {
+		if shard, ok := n.shardOf(p.Entity); ok {
 			of[shard] = append(of[shard], p)
 		}
 	}

@@ -17,14 +17,14 @@ import (
 
 // deposed ends this node's leadership of an entity's shard after the current step of the actor.
 func (r *rig) deposed(e id.Ref) {
-	r.node.Watcher().Lead(journal.Leadership{Shard: id.ShardOf(e.Kind, e.ID), Term: ^uint64(0)})
+	r.node.Watcher().Lead(journal.Leadership{Shard: id.ShardOf(e.Kind, e.ID, id.DefaultShards), Term: ^uint64(0)})
 }
 
 // Requests in the mailbox of a shard that closes are answered. Otherwise the peer that sent them would keep its call forever.
 func TestAskedOfAShardThatGoes(t *testing.T) {
 	bubble(t, nil, func(r *rig) {
 		a := fakeRef(1) // on disk: a shard handles requests until its entities have ended
-		release := r.node.Hold(id.ShardOf(a.Kind, a.ID))
+		release := r.node.Hold(id.ShardOf(a.Kind, a.ID, id.DefaultShards))
 		heard := make(chan error, 4)
 		go func() {
 			_, err := r.node.EntityStatus(context.Background(), a)
@@ -35,7 +35,7 @@ func TestAskedOfAShardThatGoes(t *testing.T) {
 			heard <- err
 		}()
 		for _, what := range []actors.RequestKind{actors.Status, actors.Retry} {
-			r.node.Serve(actors.Request{Kind: what, Shard: id.ShardOf(a.Kind, a.ID), Target: a, Body: make([]byte, 8), Within: time.Minute,
+			r.node.Serve(actors.Request{Kind: what, Shard: id.ShardOf(a.Kind, a.ID, id.DefaultShards), Target: a, Body: make([]byte, 8), Within: time.Minute,
 				Done: func(a actors.Response) { heard <- a.Err }})
 		}
 		synctest.Wait()
@@ -56,7 +56,7 @@ func TestAskedWhatAShardPanicsOver(t *testing.T) {
 		a := fakeRef(1)
 		r.reply(a, "add one")
 		heard := make(chan error, 2)
-		r.node.Panics(id.ShardOf(a.Kind, a.ID), func(err error) { heard <- err })
+		r.node.Panics(id.ShardOf(a.Kind, a.ID, id.DefaultShards), func(err error) { heard <- err })
 		synctest.Wait()
 		want(t, "heard", len(heard), 1)
 		want(t, "heard", <-heard, actors.ErrInternal)
@@ -84,7 +84,7 @@ func TestBarredOfAShardThatGoes(t *testing.T) {
 		r.proxy.slower(time.Second)
 		answer := r.send(newer, id.ID{}, "add two")
 		time.Sleep(500 * time.Millisecond)
-		release := r.node.Hold(id.ShardOf(newer.Kind, newer.ID))
+		release := r.node.Hold(id.ShardOf(newer.Kind, newer.ID, id.DefaultShards))
 		r.deposed(newer)
 		want(t, "read late", show(<-answer), actors.ErrBusy.Error())
 		want(t, "beyond", len(r.node.UnsupportedEntities()), 0)
@@ -126,7 +126,7 @@ func TestBrokenIsPassivated(t *testing.T) {
 		r.proxy.slower(time.Second)
 		answer := r.send(a, id.ID{}, "add two")
 		<-time.After(500 * time.Millisecond)
-		release := r.node.Hold(id.ShardOf(a.Kind, a.ID))
+		release := r.node.Hold(id.ShardOf(a.Kind, a.ID, id.DefaultShards))
 		r.deposed(a)
 		want(t, "read late", show(<-answer), actors.ErrQuarantined.Error())
 		want(t, "barred", len(r.node.Quarantined()), 0)

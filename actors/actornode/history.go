@@ -20,7 +20,7 @@ const (
 // Errors: ErrNotHere, ErrBusy, ErrUnknown, *entity.Refusal invalid or not_found, and those of ctx.
 func (n *Node) History(ctx context.Context, h actors.History) ([]event.Event, error) {
 	t := n.types[h.Target.Kind]
-	shard, known := n.Config().Shard(h.Target)
+	shard, known := n.shardOf(h.Target)
 	switch {
 	case t == nil:
 		return nil, entity.ErrUnknownEntity

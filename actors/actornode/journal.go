@@ -18,6 +18,7 @@ type Journal interface {
 	// Number returns the entity with the given number in the shard (a row of SubNumbers).
 	Number(shard uint16, rest []byte) (id.Ref, []byte, bool)
 
+	Shards() uint16
 	ClusterKey() [32]byte
 	// PutFile returns when a majority of the shard's replicas have the file on disk. OpenFile opens it on any node that has it.
 	// FileFresh reports whether an event may reference it. All three may wait for other nodes.

@@ -48,7 +48,7 @@ func TestKeysExpire(t *testing.T) {
 		want(t, "another command", show(<-r.send(a, key(1), "add three")), "ok: 3 three")
 		r.kill()
 		want(t, "the new one's answer", show(<-r.send(a, key(1), "add three")), "ok: 3 three")
-		left, err := r.host.Load(id.ShardOf(a.Kind, a.ID), a, func([]journal.Row) uint64 { return 0 })
+		left, err := r.host.Load(id.ShardOf(a.Kind, a.ID, id.DefaultShards), a, func([]journal.Row) uint64 { return 0 })
 		if err != nil || len(left.Keys) != 2 {
 			t.Errorf("keys %v, %v", left.Keys, err)
 		}

@@ -39,8 +39,8 @@ func (n *Node) readyInCluster(ctx context.Context) error {
 }
 
 func (n *Node) allLed() bool {
-	for s := range n.shards {
-		if l := n.shards[s].Load(); (l == nil || !l.Opened()) && !n.options.Calls.Led(uint16(s)) {
+	for s := range n.Shards() {
+		if l := n.shards[s].Load(); (l == nil || !l.Opened()) && !n.options.Calls.Led(s) {
 			return false
 		}
 	}
@@ -58,7 +58,7 @@ func (n *Node) checkReady() {
 	loaded := n.configLoaded()
 	n.ready.Lock()
 	defer n.ready.Unlock()
-	if !loaded || n.ready.open < id.Shards {
+	if !loaded || n.ready.open < int(n.Shards()) {
 		return
 	}
 	select {
@@ -104,7 +104,7 @@ func (n *Node) Drain(ctx context.Context) error {
 func (n *Node) Stop() {
 	n.draining.Store(true)
 	n.stopped.Store(true)
-	for i := range n.shards {
+	for i := range n.Shards() {
 		if l := n.shards[i].Swap(nil); l != nil {
 			l.EndAndWait()
 		}

@@ -29,7 +29,7 @@ func (n *Node) LocalShards() LocalShards { return LocalShards{n} }
 // Shard returns the shard of an entity. Errors: ErrUnknownEntity (the entity does not exist), ErrBusy (the configuration is not
 // known yet).
 func (h LocalShards) Shard(r id.Ref) (uint16, error) {
-	shard, ok := h.node.Config().Shard(r)
+	shard, ok := h.node.shardOf(r)
 	switch {
 	case ok:
 		return shard, nil

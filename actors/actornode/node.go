@@ -45,7 +45,7 @@ type Node struct {
 	dispatcher *mailbox.Dispatcher
 	loaders    *mailbox.Workers
 	metrics    *metrics
-	shards     [id.Shards]atomic.Pointer[shardactor.Shard]
+	shards     [id.MaxShards]atomic.Pointer[shardactor.Shard]
 	host       *shardactor.Host
 	settings   settings
 	asks       atomic.Int64 // unanswered commands of clients
@@ -101,11 +101,18 @@ func (n *Node) newHost() *shardactor.Host {
 // Start sets the opened journal. It must be called before the journal is started.
 func (n *Node) Start(j Journal) {
 	n.journal, n.host.ShardJournal, n.host.Journal = j, j, j
+	n.host.Shards = j.Shards()
 	if n.options.Calls != nil {
 		n.refreshConfig(nil) // the first configuration may come from another node
 	}
 	n.followConfig()
 }
+
+// Shards returns the number of shards of the cluster. It is known from Start on.
+func (n *Node) Shards() uint16 { return n.host.Shards }
+
+// shardOf returns the shard of an entity. The result is false for an unknown queue.
+func (n *Node) shardOf(r id.Ref) (uint16, bool) { return n.Config().Shard(r, n.Shards()) }
 
 // Watcher returns the functions that the journal calls for the shards of this node.
 func (n *Node) Watcher() journal.Watcher { return journal.Watcher{Lead: n.lead, Applied: n.applied} }
@@ -184,7 +191,7 @@ func (n *Node) Do(ctx context.Context, target id.Ref, body event.Message) error 
 
 // route passes a call to the shard actor of its target, on this node or on the node that leads the shard.
 func (n *Node) route(c *entityactor.Call) {
-	shard, ok := n.Config().Shard(c.Target)
+	shard, ok := n.shardOf(c.Target)
 	if !ok {
 		if n.configLoaded() {
 			n.dispatcher.Schedule(func() { c.Finish(actors.Answer{Refusal: entity.ErrUnknownEntity}) })
@@ -219,7 +226,7 @@ func (n *Node) ClusterVersion() uint32 {
 
 // leaseOf returns the shard of an entity, or nil if this node does not lead it.
 func (n *Node) leaseOf(r id.Ref) *shardactor.Shard {
-	shard, ok := n.Config().Shard(r)
+	shard, ok := n.shardOf(r)
 	if !ok {
 		return nil
 	}
@@ -240,7 +247,7 @@ func (n *Node) Derive(purpose string, value []byte) id.ID {
 // RetryEffect sends a parked effect again. It returns false if there is no such effect. It blocks. Errors: ErrNotHere (the effect
 // was not sent), and those of EntityStatus.
 func (n *Node) RetryEffect(ctx context.Context, source id.Ref, seq uint64) (bool, error) {
-	shard, known := n.Config().Shard(source)
+	shard, known := n.shardOf(source)
 	if !known {
 		return false, n.notHereError(source)
 	}

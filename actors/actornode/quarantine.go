@@ -22,7 +22,7 @@ func (n *Node) ReleaseLocal(r id.Ref) bool {
 // Release releases an entity from quarantine on the node that leads it. It blocks. Errors: ErrNotHere, ErrUnknown,
 // *entity.Refusal, and those of ctx.
 func (n *Node) Release(ctx context.Context, r id.Ref) (bool, error) {
-	shard, known := n.Config().Shard(r)
+	shard, known := n.shardOf(r)
 	if !known {
 		return false, n.notHereError(r)
 	}

@@ -40,7 +40,7 @@ func (n *Node) Query(ctx context.Context, q actors.Query) []event.Message {
 // leaders returns the shards from one on, grouped by their leader. The zero ID stands for this node. Shards without a leader are left out.
 func (n *Node) leaders(first uint16) map[id.ID][]uint32 {
 	of := map[id.ID][]uint32{}
-	for shard := first; shard < id.Shards; shard++ {
+	for shard := first; shard < n.Shards(); shard++ {
 		if n.shards[shard].Load() != nil {
 			of[id.ID{}] = append(of[id.ID{}], uint32(shard))
 		} else if n.options.Calls != nil {
@@ -58,7 +58,7 @@ func (n *Node) queryLocal(ctx context.Context, h *actors.QueryHandler, query eve
 	if !n.configLoaded() || ctx.Err() != nil {
 		return nil
 	}
-	led := slices.DeleteFunc(slices.Clone(shards), func(s uint32) bool { return s >= id.Shards || n.shards[s].Load() == nil })
+	led := slices.DeleteFunc(slices.Clone(shards), func(s uint32) bool { return s >= id.MaxShards || n.shards[s].Load() == nil })
 	answer, err := h.Answer(ctx, query, led)
 	if err != nil {
 		if ctx.Err() == nil {

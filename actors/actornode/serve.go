@@ -8,7 +8,6 @@ import (
 	"parley/actors/entityactor"
 	"parley/actors/shardactor"
 	"parley/engine/entity"
-	"parley/engine/id"
 )
 
 // Serve executes the request of another node for a shard that this node leads. It calls r.Done, unless that is nil, exactly
@@ -40,7 +39,7 @@ func (n *Node) serve(r actors.Request) error {
 	if r.Within <= 0 && r.Kind != actors.News {
 		return actors.ErrUnknown // the caller has stopped waiting
 	}
-	if int(r.Shard) >= id.Shards {
+	if r.Shard >= n.Shards() {
 		return entity.ErrUnknownEntity
 	}
 	l := n.shards[r.Shard].Load()
@@ -56,7 +55,7 @@ func (n *Node) serve(r actors.Request) error {
 	if h := n.queries[r.Kind]; h != nil {
 		return n.serveQuery(h, r)
 	}
-	if shard, known := cfg.Shard(r.Target); !known || n.types[r.Target.Kind] == nil {
+	if shard, known := cfg.Shard(r.Target, n.Shards()); !known || n.types[r.Target.Kind] == nil {
 		return entity.ErrUnknownEntity
 	} else if shard != r.Shard {
 		n.metrics.broken.Inc()

@@ -12,7 +12,7 @@ import (
 // EntityStatus returns the status of an entity from the node that leads it. It blocks. Errors: ErrNotHere, ErrUnknown,
 // *entity.Refusal not_found, and those of ctx.
 func (n *Node) EntityStatus(ctx context.Context, r id.Ref) (s actors.EntityStatus, err error) {
-	shard, known := n.Config().Shard(r)
+	shard, known := n.shardOf(r)
 	if !known || n.types[r.Kind] == nil {
 		return s, n.notHereError(r)
 	}

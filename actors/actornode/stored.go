@@ -77,7 +77,7 @@ func (s *Stored) Commit(ctx context.Context, b *journal.Batch) error {
 //
 // Errors: ErrBusy while the entity has effects that are not answered, the other sentinels of actors, and those of ctx.
 func (n *Node) Purge(ctx context.Context, r id.Ref) error {
-	shard, known := n.Config().Shard(r)
+	shard, known := n.shardOf(r)
 	if !known {
 		return n.notHereError(r)
 	}

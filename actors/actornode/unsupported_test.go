@@ -92,7 +92,7 @@ func TestUnsupportedEntityIsPassivated(t *testing.T) {
 func TestUnsupportedEntityIsNotWokenForever(t *testing.T) {
 	bubble(t, nil, func(r *rig) {
 		a, b := fakeRef(1), fakeRef(2)
-		for n := 3; id.ShardOf(b.Kind, b.ID) != id.ShardOf(a.Kind, a.ID); n++ {
+		for n := 3; id.ShardOf(b.Kind, b.ID, id.DefaultShards) != id.ShardOf(a.Kind, a.ID, id.DefaultShards); n++ {
 			b = fakeRef(n)
 		}
 		r.release(1, 1, 1)

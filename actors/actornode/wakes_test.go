@@ -44,7 +44,7 @@ func TestWakeOfABusyEntity(t *testing.T) {
 func TestWakeInQuarantine(t *testing.T) {
 	bubble(t, nil, func(r *rig) {
 		a, b := fakeRef(1), fakeRef(2)
-		for n := 3; id.ShardOf(b.Kind, b.ID) != id.ShardOf(a.Kind, a.ID); n++ {
+		for n := 3; id.ShardOf(b.Kind, b.ID, id.DefaultShards) != id.ShardOf(a.Kind, a.ID, id.DefaultShards); n++ {
 			b = fakeRef(n)
 		}
 		r.reply(a, "wake 1000")

@@ -51,8 +51,8 @@ type Calls struct {
 	used      atomic.Bool
 	flooded   rate.Sometimes // limits how often an overload is logged
 
-	queues [id.Shards]shardQueue
-	waits  [id.Shards]atomic.Int32 // number of requests in each queue
+	queues [id.MaxShards]shardQueue
+	waits  [id.MaxShards]atomic.Int32 // number of requests in each queue
 
 	mu struct {
 		sync.Mutex

@@ -19,7 +19,7 @@ import (
 
 // leadOn makes a node the leader of an entity's shard.
 func leadOn(c *threenodes.Cluster, r id.Ref, n *threenodes.Node) {
-	shard, _ := c.Nodes[0].Actors.Config().Shard(r)
+	shard, _ := c.Nodes[0].Actors.Config().Shard(r, c.Shards())
 	c.Lead(shard, n)
 }
 

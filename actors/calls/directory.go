@@ -15,7 +15,7 @@ type Leader func(shard uint16) (id.ID, uint64)
 type directory struct {
 	local  Leader
 	mu     sync.Mutex
-	claims [id.Shards]claim
+	claims [id.MaxShards]claim
 }
 
 type claim struct {
@@ -25,7 +25,7 @@ type claim struct {
 
 // claim records the leader of a shard in a term, and reports whether it is new.
 func (d *directory) claim(shard uint16, term uint64, node id.ID) bool {
-	if int(shard) >= id.Shards || node.IsZero() {
+	if int(shard) >= id.MaxShards || node.IsZero() {
 		return false
 	}
 	d.mu.Lock()

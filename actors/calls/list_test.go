@@ -47,7 +47,7 @@ func TestListOfAllNodes(t *testing.T) {
 			return index.List.Ask(context.Background(), a.Actors, &listing.Query{Limit: 10})
 		}
 		p, partial := list()
-		if partial || p.Total != id.Shards-1 || len(p.Rows) != 10 || !p.More {
+		if partial || p.Total != id.DefaultShards-1 || len(p.Rows) != 10 || !p.More {
 			t.Fatalf("%d of %d rows, more %v, partial %v", len(p.Rows), p.Total, p.More, partial)
 		}
 		for n, r := range p.Rows {
@@ -60,20 +60,20 @@ func TestListOfAllNodes(t *testing.T) {
 			asked = append(asked, s.asked...)
 		}
 		slices.Sort(asked)
-		if len(asked) != id.Shards-1 || len(slices.Compact(asked)) != id.Shards-1 {
+		if len(asked) != id.DefaultShards-1 || len(slices.Compact(asked)) != id.DefaultShards-1 {
 			t.Errorf("%d shards were asked", len(asked))
 		}
 
 		c.Lead(5, c.Nodes[2])
 		c.Net.Freeze(c.Nodes[2].ID)
 		began := time.Now()
-		if p, partial = list(); !partial || p.Total >= id.Shards-1 {
+		if p, partial = list(); !partial || p.Total >= id.DefaultShards-1 {
 			t.Errorf("a node is silent: total %d, partial %v", p.Total, partial)
 		}
 		if took := time.Since(began); took > 3*time.Second {
 			t.Errorf("a silent node was waited for %v", took)
 		}
-		c.Eventually("others lead its shards", 10*time.Second, func() bool { p, partial := list(); return !partial && p.Total == id.Shards-1 })
+		c.Eventually("others lead its shards", 10*time.Second, func() bool { p, partial := list(); return !partial && p.Total == id.DefaultShards-1 })
 		c.Net.Thaw(c.Nodes[2].ID)
 	})
 }

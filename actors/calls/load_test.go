@@ -73,7 +73,7 @@ func (s *randomLoad) fault() {
 	switch s.dice.IntN(7) {
 	case 0, 1:
 		for target := range loadTargets {
-			s.HandOver(id.ShardOf(id.Contact, fakeRef(target).ID), s.dice)
+			s.HandOver(id.ShardOf(id.Contact, fakeRef(target).ID, id.DefaultShards), s.dice)
 		}
 	case 2:
 		s.Net.Cut(n.ID, other.ID)

@@ -67,7 +67,7 @@ func TestDrain(t *testing.T) {
 		own := talking(c, []*threenodes.Node{a}, 200*time.Millisecond)
 		a.Host.TransferAll()
 		c.Eventually("nothing led any more", 5*time.Second, func() bool {
-			for s := range uint16(id.Shards) {
+			for s := range uint16(id.DefaultShards) {
 				if c.Leader(s) == a {
 					return false
 				}

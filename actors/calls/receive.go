@@ -106,7 +106,7 @@ func (c *Calls) reply(to id.ID, w *wire.Call, r actors.Response) {
 	var leader id.ID
 	var term uint64
 	if r.Err == actors.ErrNotHere {
-		leader, term = c.directory.leader(uint16(min(w.Shard, id.Shards-1)))
+		leader, term = c.directory.leader(uint16(min(w.Shard, id.MaxShards-1)))
 	}
 	msg := encodeAnswer(w, r, leader, term)
 	if len(msg) > link.MaxMessage {

@@ -95,7 +95,7 @@ func TestReportsOfAllNodesAreThoseOfTheRecount(t *testing.T) {
 		d.play(40)
 		d.start(a)
 		for _, ref := range append(d.convs[:4:4], articles.Base) {
-			c.Lead(id.ShardOf(ref.Kind, ref.ID), a)
+			c.Lead(id.ShardOf(ref.Kind, ref.ID, id.DefaultShards), a)
 		}
 		d.compare("it leads shards again")
 
@@ -111,7 +111,7 @@ func TestReportsOfAllNodesAreThoseOfTheRecount(t *testing.T) {
 		}
 		d.start(b)
 		for _, ref := range append(d.convs[2:8:8], articles.Base) {
-			c.Lead(id.ShardOf(ref.Kind, ref.ID), b)
+			c.Lead(id.ShardOf(ref.Kind, ref.ID, id.DefaultShards), b)
 		}
 		counts := d.compare("a node has lost its index")
 		for _, m := range report.Metrics {

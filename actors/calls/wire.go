@@ -76,7 +76,7 @@ func encodeCall(r *actors.Request, run, attempt uint64, within time.Duration) []
 
 func decodeCall(w *wire.Call) actors.Request {
 	return actors.Request{
-		Kind: actors.RequestKind(w.What), Shard: uint16(min(w.Shard, id.Shards)), Target: id.Ref{Kind: id.Kind(w.Kind), ID: id.FromBytes(w.Entity)}, Inner: w.Inner,
+		Kind: actors.RequestKind(w.What), Shard: uint16(min(w.Shard, id.MaxShards)), Target: id.Ref{Kind: id.Kind(w.Kind), ID: id.FromBytes(w.Entity)}, Inner: w.Inner,
 		By: event.Author{Kind: event.Actor_Kind(w.ByKind), ID: id.FromBytes(w.By)}, Key: id.FromBytes(w.Key),
 		Cause: event.Source{Ref: id.Ref{Kind: id.Kind(w.CauseKind), ID: id.FromBytes(w.Cause)}, Seq: w.CauseSeq},
 		Body:  w.Body, Within: time.Duration(min(w.WithinMs, uint64(longest.Milliseconds()))) * time.Millisecond, Config: w.Config,

@@ -51,6 +51,7 @@ type Host struct {
 	Loaders    *mailbox.Workers // read from disk
 	Metrics    *metrics
 
+	Shards    uint16 // number of shards of the cluster
 	EntityCap int    // maximum number of queued or undecided calls of one entity
 	FlightCap int    // maximum number of batches of one entity in flight
 	KeyCap    int    // number of client keys that are kept per sender and entity

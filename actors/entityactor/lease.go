@@ -46,7 +46,7 @@ type Lease struct {
 func NewLease(h *Host, p Parent, l journal.Leadership) *Lease {
 	s := &Lease{host: h, parent: p, Shard: l.Shard, Term: l.Term}
 	s.mu.flying, s.mu.waiting = map[id.Ref]int{}, map[id.Ref]func(){}
-	s.numbers.shard = l.Shard
+	s.numbers.shard, s.numbers.shards = l.Shard, h.Shards
 	return s
 }
 

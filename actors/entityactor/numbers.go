@@ -5,17 +5,16 @@ import (
 	"sync"
 
 	"parley/cluster/journal"
-	"parley/engine/id"
 	"parley/engine/msg/conv"
 )
 
 // numbersLow is the number of remaining numbers at which the next block is reserved.
 const numbersLow = 16
 
-// numbers assigns the public numbers (k × 128 + shard). The entities of a shard share it.
+// numbers assigns the public numbers (k × shards + shard). The entities of a shard share it.
 type numbers struct {
-	shard uint16
-	mu    struct {
+	shard, shards uint16
+	mu            struct {
 		sync.Mutex
 		next, end uint64 // k
 	}
@@ -30,7 +29,7 @@ func (n *numbers) take() (number uint64, low, ok bool) {
 	}
 	k := n.mu.next
 	n.mu.next++
-	return k*id.Shards + uint64(n.shard), n.mu.end-n.mu.next < numbersLow, true
+	return k*uint64(n.shards) + uint64(n.shard), n.mu.end-n.mu.next < numbersLow, true
 }
 
 // AddNumbers adds a block of numbers that was reserved in the log.

@@ -22,7 +22,7 @@ func (p *Pushes) sendHeartbeats() {
 // sendClaims sends the list of shards that this node leads, and the positions of its channels, to every reachable node.
 func (p *Pushes) sendClaims() {
 	var mine []claim
-	for s := range uint16(id.Shards) {
+	for s := range uint16(id.MaxShards) {
 		if term, leads := p.localShards.Leads(s); leads {
 			mine = append(mine, claim{s, term})
 		}

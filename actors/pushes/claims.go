@@ -21,7 +21,7 @@ type claimed struct {
 func (p *Pushes) claimed(node id.ID, list []claim) {
 	fresh := false
 	for _, c := range list {
-		if int(c.shard) >= id.Shards {
+		if int(c.shard) >= id.MaxShards {
 			continue
 		}
 		p.seen.Lock()

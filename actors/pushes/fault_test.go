@@ -85,7 +85,7 @@ func TestTheLastOneIsLost(t *testing.T) {
 		want(t, "told by the beat", len(e.said()), 1)
 		beside := 2
 		for ; beside < 1000; beside++ {
-			if r := x.Starts(beside); id.ShardOf(r.Kind, r.ID) == id.ShardOf(talk.Kind, talk.ID) {
+			if r := x.Starts(beside); id.ShardOf(r.Kind, r.ID, id.DefaultShards) == id.ShardOf(talk.Kind, talk.ID, id.DefaultShards) {
 				x.Actors.Subscribe(r, &recorder{})
 				time.Sleep(1500*time.Millisecond - time.Duration(time.Now().UnixNano())%time.Second) // between two heartbeats
 				armed.Store(true)

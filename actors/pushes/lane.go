@@ -37,8 +37,14 @@ func (p *Pushes) Volatile(conv id.ID, v actors.Volatile) {
 	}
 }
 
+// shardOf returns the shard of a conversation.
+func (p *Pushes) shardOf(conv id.ID) uint16 {
+	shard, _ := p.localShards.Shard(id.Ref{Kind: id.Conversation, ID: conv}) // only a queue can be unknown
+	return shard
+}
+
 func (p *Pushes) lane(kind byte, conv id.ID, v actors.Volatile) bool {
-	o := p.leader(id.ShardOf(id.Conversation, conv))
+	o := p.leader(p.shardOf(conv))
 	if o == nil {
 		return false
 	}
@@ -102,7 +108,7 @@ func (m *marks) flush(p *Pushes, now time.Time) {
 	m.mu.of = map[markKey]delayedMark{}
 	m.mu.Unlock()
 	for k, l := range late {
-		if _, leads := p.localShards.Leads(id.ShardOf(id.Conversation, k.conv)); leads {
+		if _, leads := p.localShards.Leads(p.shardOf(k.conv)); leads {
 			p.localShards.Mark(k.conv, l.v)
 			continue
 		}

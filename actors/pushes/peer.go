@@ -125,7 +125,7 @@ func (o *peer) forget(sub uint64, a *attachment) {
 // take handles a push from the peer. It checks the number of the push before passing it on.
 func (o *peer) take(m *message, size int) {
 	o.mu.Lock()
-	if m.head.session != o.mu.session || m.head.shard >= id.Shards {
+	if m.head.session != o.mu.session || m.head.shard >= id.MaxShards {
 		o.mu.Unlock()
 		o.p.metrics.refused.WithLabelValues("stale").Inc()
 		return

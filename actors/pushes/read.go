@@ -55,7 +55,7 @@ func (r *reader) id() id.ID     { return id.FromBytes(r.take(16)) }
 func (r *reader) ref() id.Ref   { return id.Ref{Kind: id.Kind(r.byte()), ID: r.id()} }
 func (r *reader) data() []byte  { return r.take(r.uint()) }
 func (r *reader) text() string  { return string(r.data()) }
-func (r *reader) shard() uint16 { return uint16(min(r.uint(), id.Shards)) } // a shard that is too large becomes id.Shards, which no node leads
+func (r *reader) shard() uint16 { return uint16(min(r.uint(), id.MaxShards)) } // a shard that is too large becomes id.MaxShards, which no node leads
 
 // count reads the number of elements that follow, which have at least size bytes each.
 func (r *reader) count(size int) int {

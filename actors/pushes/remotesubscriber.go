@@ -28,7 +28,7 @@ type remoteSubscriber struct {
 	order    sync.RWMutex
 	session  uint64 // guarded by order, like the next two fields
 	newest   uint64 // the last session that was not 0
-	channels [id.Shards]channel
+	channels [id.MaxShards]channel
 	sent     atomic.Uint64 // bytes sent in this session
 	acked    atomic.Uint64
 
@@ -161,7 +161,7 @@ func (g *remoteSubscriber) silent(now time.Time) bool {
 func (g *remoteSubscriber) push(kind byte, h head, droppable bool, room int, body func(w *writer)) {
 	g.order.RLock()
 	defer g.order.RUnlock()
-	if g.session != h.session || h.shard >= id.Shards {
+	if g.session != h.session || h.shard >= id.MaxShards {
 		return
 	}
 	c := &g.channels[h.shard]

@@ -90,7 +90,7 @@ func (e *recorder) check(t *testing.T) {
 
 // leadOn makes a node the leader of an entity.
 func leadOn(c *threenodes.Cluster, r id.Ref, n *threenodes.Node) {
-	shard, _ := c.Nodes[0].Actors.Config().Shard(r)
+	shard, _ := c.Nodes[0].Actors.Config().Shard(r, c.Shards())
 	c.Lead(shard, n)
 }
 

@@ -51,7 +51,7 @@ func (s *shardActor) configured(x *Change) {
 	}
 	c := s.lease.host.ShardNode.Config()
 	for p := range c.Pools {
-		if id.ShardOf(id.Pool, p) != s.lease.Shard {
+		if id.ShardOf(id.Pool, p, s.lease.host.Shards) != s.lease.Shard {
 			continue
 		}
 		if s.pools[p] == nil {
@@ -70,7 +70,7 @@ func (s *shardActor) configured(x *Change) {
 // shard starts, all agents are woken, because the configuration may have changed while the shard had no leader.
 func (s *shardActor) wakeAgents(c *centre.Config, x *Change) {
 	rouse := func(a id.ID) {
-		if id.ShardOf(id.Agent, a) == s.lease.Shard {
+		if id.ShardOf(id.Agent, a, s.lease.host.Shards) == s.lease.Shard {
 			s.wakes.wakeOutOfTurn(id.Ref{Kind: id.Agent, ID: a})
 		}
 	}

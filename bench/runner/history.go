@@ -62,7 +62,7 @@ func (r HistoryReport) Write(w io.Writer) {
 
 // measureHistory asks for the conversations. With fill it writes them first.
 func (r Runner) measureHistory(ctx context.Context, n *node.Node, run bench.History, fill bool) (report HistoryReport, err error) {
-	past := &bench.Past{Config: n.Core().Actors.Config(), Corpus: run.Corpus, Until: run.Until, Span: run.Span, Count: run.Conversations}
+	past := &bench.Past{Config: n.Core().Actors.Config(), Shards: n.Replicas().Shards(), Corpus: run.Corpus, Until: run.Until, Span: run.Span, Count: run.Conversations}
 	began := time.Now()
 	if fill {
 		if err := writePast(ctx, n, past, run.Progress); err != nil {
@@ -225,7 +225,7 @@ func writePast(ctx context.Context, n *node.Node, past *bench.Past, progress fun
 
 // entry encodes a conversation as one entry of its shard's log.
 func entry(n *node.Node, c bench.Conversation) (*journal.Batch, error) {
-	shard := id.ShardOf(id.Conversation, c.ID)
+	shard := id.ShardOf(id.Conversation, c.ID, n.Replicas().Shards())
 	b := &journal.Batch{Shard: shard, Entity: id.Ref{Kind: id.Conversation, ID: c.ID}, Epoch: n.Replicas().Term(shard),
 		Rows: []journal.Row{{Sub: journal.SubNumbers, Rest: binary.BigEndian.AppendUint64(nil, c.Number)}}}
 	for i := range c.Events {

@@ -13,6 +13,7 @@ import (
 
 	"parley/cluster/backup"
 	"parley/cluster/journal"
+	"parley/engine/id"
 )
 
 // remake changes the content of the manifest and corrects its checksum, as an attacker could.
@@ -95,7 +96,7 @@ func TestDamage(t *testing.T) {
 		{"no sum", gone("MANIFEST.sha256"), backup.ErrDamaged, "MANIFEST.sha256 is missing", backup.Damaged},
 		{"no manifest", gone("MANIFEST.json"), backup.ErrForeign, "parley backup list", ""},
 		{"a file too much", func(t *testing.T, fs vfs.FS, dir string) { put(t, fs, dir+"/shards/128", []byte("x")) }, backup.ErrDamaged, "shards/128 does not belong", backup.Whole},
-		{"a newer format", remake(func(m map[string]any) { m["format"] = 3 }), backup.ErrNewer, "format 3, but this program knows only 2", backup.Newer},
+		{"a newer format", remake(func(m map[string]any) { m["format"] = 4 }), backup.ErrNewer, "format 4, but this program knows only 3", backup.Newer},
 		{"a field nobody knows", remake(func(m map[string]any) { m["extra"] = 1 }), backup.ErrDamaged, "extra", backup.Damaged},
 		{"a path out of the folder", remake(named(keyFile, "path", "keys/../../../etc/passwd")), backup.ErrDamaged, "path", backup.Damaged},
 		{"an absolute path", remake(named(keyFile, "path", "/etc/passwd")), backup.ErrDamaged, "path", backup.Damaged},
@@ -108,7 +109,9 @@ func TestDamage(t *testing.T) {
 		{"a gone path that is there", remake(missed(attached)), backup.ErrDamaged, "gone path", backup.Damaged},
 		{"a negative size", remake(named(keyFile, "size", -1)), backup.ErrDamaged, "sum or size", backup.Damaged},
 		{"another place of a shard", remake(func(m map[string]any) { m["shards"].([]any)[7].(map[string]any)["index"] = 12 }), backup.ErrDamaged, "stands at 13, not 12", backup.Whole},
-		{"a shard too few", remake(func(m map[string]any) { m["shards"] = m["shards"].([]any)[1:] }), backup.ErrDamaged, "127 shards", backup.Damaged},
+		{"a shard too few", remake(func(m map[string]any) { m["shards"] = m["shards"].([]any)[1:] }), backup.ErrDamaged, "shard 1 in place of shard 0", backup.Damaged},
+		{"the last shard left out", remake(func(m map[string]any) { m["shards"] = m["shards"].([]any)[:9] }), backup.ErrDamaged, "shards/009 beside 9 shards", backup.Damaged},
+		{"few shards in an older format", remake(func(m map[string]any) { m["format"] = 1 }), backup.ErrDamaged, "10 shards in format 1", backup.Damaged},
 		{"an attachment left out", func(t *testing.T, fs vfs.FS, dir string) {
 			gone(attached)(t, fs, dir)
 			remake(func(m map[string]any) {
@@ -244,7 +247,7 @@ func TestRestoreRefuses(t *testing.T) {
 // backup can be restored.
 func TestMissingAttachments(t *testing.T) {
 	fs := vfs.NewMem()
-	s := origin(t)
+	s := originWith(t, id.MaxShards)
 	if err := s.RemoveFile(shard7, conv.ID, hash); err != nil {
 		t.Fatal(err)
 	}

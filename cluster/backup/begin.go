@@ -107,16 +107,16 @@ func (d *Coordinator) try(ctx context.Context, token, hold uint64, window time.D
 
 // freezeAll freezes every node, and returns the leader of each shard. Nodes that do not answer are left out; the final check
 // shows whether they lead a shard. They get half of the window, so that a silent node does not use up every attempt.
-func (d *Coordinator) freezeAll(ctx context.Context, token uint64, window time.Duration) (*[id.Shards]claimed, error) {
+func (d *Coordinator) freezeAll(ctx context.Context, token uint64, window time.Duration) ([]claimed, error) {
 	ctx, cancel := context.WithTimeout(ctx, window/2)
 	defer cancel()
 	var mu sync.Mutex
-	var claims [id.Shards]claimed
+	claims := make([]claimed, d.opts.Host.Shards())
 	take := func(node id.ID, all []replica.Claim) {
 		mu.Lock()
 		defer mu.Unlock()
 		for _, c := range all {
-			if int(c.Shard) < id.Shards && c.Term > claims[c.Shard].Term {
+			if int(c.Shard) < len(claims) && c.Term > claims[c.Shard].Term {
 				claims[c.Shard] = claimed{c, node}
 			}
 		}
@@ -150,15 +150,15 @@ func (d *Coordinator) freezeAll(ctx context.Context, token uint64, window time.D
 		}
 	}
 	if len(none) > 0 {
-		return nil, fmt.Errorf("%w: %d of %d, such as %d", ErrNoLeader, len(none), id.Shards, none[0])
+		return nil, fmt.Errorf("%w: %d of %d, such as %d", ErrNoLeader, len(none), len(claims), none[0])
 	}
-	return &claims, nil
+	return claims, nil
 }
 
 // pinAll pins the shards that are held here once they have caught up with the claims, and the others on their leaders.
-func (d *Coordinator) pinAll(ctx context.Context, token uint64, claims *[id.Shards]claimed) ([]ShardLocation, error) {
+func (d *Coordinator) pinAll(ctx context.Context, token uint64, claims []claimed) ([]ShardLocation, error) {
 	self := d.opts.Host.NodeID()
-	places := make([]ShardLocation, id.Shards)
+	places := make([]ShardLocation, len(claims))
 	var here []replica.Claim
 	for s, c := range claims {
 		places[s] = ShardLocation{Shard: c.Shard, Term: c.Term, Index: c.Index, Node: c.node}
@@ -184,7 +184,7 @@ func (d *Coordinator) pinAll(ctx context.Context, token uint64, claims *[id.Shar
 			return nil, fmt.Errorf("pin %d shards at node %s: %w", len(shards), node, err)
 		}
 		for _, c := range at {
-			if int(c.Shard) >= id.Shards || c.Index < places[c.Shard].Index {
+			if int(c.Shard) >= len(claims) || c.Index < places[c.Shard].Index {
 				return nil, fmt.Errorf("backup: shard %d is at index %d on node %s, which is not the acknowledged one", c.Shard, c.Index, node)
 			}
 			places[c.Shard].Index, places[c.Shard].Term = c.Index, c.Term
@@ -201,7 +201,7 @@ func (d *Coordinator) pinAt(ctx context.Context, node id.ID, token uint64, shard
 }
 
 // checkAll asks every leader whether it still leads.
-func (d *Coordinator) checkAll(ctx context.Context, token uint64, claims *[id.Shards]claimed) error {
+func (d *Coordinator) checkAll(ctx context.Context, token uint64, claims []claimed) error {
 	by := map[id.ID][]replica.Claim{}
 	for _, c := range claims {
 		by[c.node] = append(by[c.node], c.Claim)

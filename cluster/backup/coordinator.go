@@ -17,6 +17,7 @@ import (
 // Host is what a coordinator needs of the replicas: replica.Host.
 type Host interface {
 	NodeID() id.ID
+	Shards() uint16
 	Group(shard uint16) journal.Group
 	Freeze(ctx context.Context, token uint64, until time.Time) ([]replica.Claim, error)
 	Thaw(token uint64)

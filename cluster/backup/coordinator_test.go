@@ -183,7 +183,7 @@ func (d *testCluster) writeText(shard uint16, version uint64, text []byte) {
 func TestAnyNodeBacksUpAll(t *testing.T) {
 	withDesks(t, func(t *testing.T, d *testCluster) {
 		for v := range uint64(4) {
-			for _, s := range []uint16{second, third, all, 20} {
+			for _, s := range []uint16{second, third, all, 2} {
 				d.write(s, v)
 			}
 		}
@@ -193,7 +193,7 @@ func TestAnyNodeBacksUpAll(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			for _, s := range []uint16{second, third, all, 20} {
+			for _, s := range []uint16{second, third, all, 2} {
 				d.write(s, uint64(4+n)) // is not in it
 			}
 			for _, p := range places {
@@ -210,7 +210,7 @@ func TestAnyNodeBacksUpAll(t *testing.T) {
 				}
 			}
 			node.coordinator.End(t.Context(), token)
-			for _, s := range []uint16{second, 20} {
+			for _, s := range []uint16{second, 2} {
 				if err := node.coordinator.WriteTo(t.Context(), token, s, io.Discard); !errors.Is(err, backup.ErrUnpinned) {
 					t.Errorf("shard %d after the end: %v", s, err)
 				}
@@ -226,7 +226,7 @@ func TestNodesAway(t *testing.T) {
 		d.write(all, 0)
 		d.kill(d.nodes[2])
 		places, err := d.nodes[0].coordinator.Begin(t.Context(), 100)
-		if err != nil || len(places) != id.Shards {
+		if err != nil || len(places) != id.DefaultShards {
 			t.Errorf("%d places, %v", len(places), err)
 		}
 		d.nodes[0].coordinator.End(t.Context(), 100)
@@ -234,7 +234,7 @@ func TestNodesAway(t *testing.T) {
 		if _, err := d.nodes[0].coordinator.Begin(t.Context(), 200); !errors.Is(err, backup.ErrNoLeader) {
 			t.Errorf("with a shard that is lost: %v", err)
 		}
-		d.write(20, 0) // proposals are not blocked forever
+		d.write(2, 0) // proposals are not blocked forever
 	})
 }
 
@@ -252,18 +252,18 @@ func TestPinsEnd(t *testing.T) {
 		}
 		for range 2 { // read from time to time
 			<-time.After(6 * time.Minute)
-			for _, s := range []uint16{second, third, 20} {
+			for _, s := range []uint16{second, third, 2} {
 				if err := coordinator.WriteTo(t.Context(), 100, s, io.Discard); err != nil {
 					t.Fatal(err)
 				}
 			}
 		}
-		if err := coordinator.WriteTo(t.Context(), 200, 20, io.Discard); !errors.Is(err, backup.ErrUnpinned) {
+		if err := coordinator.WriteTo(t.Context(), 200, 2, io.Discard); !errors.Is(err, backup.ErrUnpinned) {
 			t.Errorf("after 12 minutes without a reader: %v", err)
 		}
 		ctx, cancel := context.WithCancel(t.Context())
 		slow, ended := make(chan struct{}), make(chan error, 1)
-		go func() { ended <- coordinator.WriteTo(ctx, 100, 20, writer(func() { <-slow })) }()
+		go func() { ended <- coordinator.WriteTo(ctx, 100, 2, writer(func() { <-slow })) }()
 		synctest.Wait()
 		coordinator.Close() // does not wait for a slow reader
 		close(slow)
@@ -290,7 +290,7 @@ func TestSilentNode(t *testing.T) {
 		<-time.After(5 * time.Second) // until the others lead its shards
 		began := time.Now()
 		places, err := d.nodes[0].coordinator.Begin(t.Context(), 100)
-		if err != nil || len(places) != id.Shards {
+		if err != nil || len(places) != id.DefaultShards {
 			t.Errorf("%d places, %v", len(places), err)
 		}
 		if took := time.Since(began); took > 3*time.Second {
@@ -343,19 +343,19 @@ func TestBusyElsewhere(t *testing.T) {
 // as well.
 func TestPinsLiveWhileRead(t *testing.T) {
 	withDesks(t, func(t *testing.T, d *testCluster) {
-		d.writeText(20, 0, make([]byte, 70<<10)) // written in three parts
+		d.writeText(2, 0, make([]byte, 70<<10)) // written in three parts
 		coordinator := d.nodes[0].coordinator
 		if _, err := coordinator.Begin(t.Context(), 100); err != nil {
 			t.Fatal(err)
 		}
 		began := time.Now()
-		if err := coordinator.WriteTo(t.Context(), 100, 20, writer(func() { <-time.After(5 * time.Minute) })); err != nil {
+		if err := coordinator.WriteTo(t.Context(), 100, 2, writer(func() { <-time.After(5 * time.Minute) })); err != nil {
 			t.Error(err)
 		}
 		if took := time.Since(began); took < 12*time.Minute {
 			t.Fatalf("read within %v", took)
 		}
-		for _, s := range []uint16{third, 20} {
+		for _, s := range []uint16{third, 2} {
 			if err := coordinator.WriteTo(t.Context(), 100, s, io.Discard); err != nil {
 				t.Errorf("shard %d after another was read for long: %v", s, err)
 			}

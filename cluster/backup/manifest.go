@@ -19,9 +19,10 @@ import (
 	"parley/engine/id"
 )
 
-// Format is the number of the backup format. A program reads its own and older ones. Format 2 adds missing attachments; a
-// backup without any is written as format 1, which older programs can restore.
-const Format = 2
+// Format is the number of the backup format. A program reads its own and older ones. Format 2 adds missing attachments, and
+// format 3 fewer shards than id.MaxShards. A backup is written in the oldest format that can describe it, so that older programs
+// can restore it.
+const Format = 3
 
 // Files in the folder of a backup. The manifest lists all others; its own checksum is in a file beside it.
 const (
@@ -158,8 +159,8 @@ func damaged(dir, what string) error {
 
 // check checks the contents of the manifest. A path outside of the folder, or a repeated one, is an error.
 func (m *Manifest) check() error {
-	if len(m.Shards) != id.Shards {
-		return fmt.Errorf("%d shards of %d", len(m.Shards), id.Shards)
+	if n := len(m.Shards); n < id.MinShards || n > id.MaxShards || m.Format < 3 && n != id.MaxShards {
+		return fmt.Errorf("%d shards in format %d", n, m.Format)
 	}
 	for i, s := range m.Shards {
 		if int(s.Shard) != i {
@@ -185,9 +186,12 @@ func (m *Manifest) check() error {
 		}
 		seen[p] = true
 	}
-	for s := range uint16(id.Shards) {
-		if !seen[shardPath(s)] {
+	for s := range uint16(id.MaxShards) {
+		switch listed := int(s) < len(m.Shards); {
+		case listed && !seen[shardPath(s)]:
 			return fmt.Errorf("no %s", shardPath(s))
+		case !listed && seen[shardPath(s)]:
+			return fmt.Errorf("%s beside %d shards", shardPath(s), len(m.Shards))
 		}
 	}
 	return nil

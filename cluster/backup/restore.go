@@ -111,13 +111,13 @@ func (t *Target) empty() error {
 // build writes all shards and attachments to a folder.
 func (t *Target) build(dir string, v *Verified) (node id.ID, err error) {
 	s, err := journal.OpenStore(journal.Options{
-		Dir: dir, FS: t.FS, Now: t.Now, Rand: t.Rand, Logger: t.Logger, Cluster: t.Cluster, Key: v.Key, ReserveBytes: -1,
+		Dir: dir, FS: t.FS, Now: t.Now, Rand: t.Rand, Logger: t.Logger, Cluster: t.Cluster, Key: v.Key, Shards: uint16(len(v.Shards)), ReserveBytes: -1,
 		Fatal: func(error) {}, // every call returns the error too
 	})
 	if err != nil {
 		return node, err
 	}
-	for shard := range uint16(id.Shards) {
+	for shard := range s.Shards() {
 		if err = t.shard(s, shard, v); err != nil {
 			break
 		}

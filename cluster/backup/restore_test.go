@@ -17,6 +17,31 @@ import (
 )
 
 // A backup is restored into a folder, which opens as the only node of another cluster.
+// Only a backup with id.MaxShards has a format that programs without a choice of the number can read.
+func TestARestoredClusterHasTheShardsOfItsBackup(t *testing.T) {
+	for shards, format := range map[uint16]int{19: 3, id.MaxShards: 1} {
+		fs := vfs.NewMem()
+		w, m := write(t, fs, originWith(t, shards))
+		if err := w.Finish(m); err != nil {
+			t.Fatal(err)
+		}
+		r, err := backup.Restore(fs, w.Dir(), target(fs))
+		if err != nil {
+			t.Fatal(err)
+		}
+		s, err := journal.OpenStore(journal.Options{Dir: "data", FS: fs})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if s.Shards() != shards || r.Manifest.Format != format {
+			t.Errorf("%d shards from format %d, want %d from format %d", s.Shards(), r.Manifest.Format, shards, format)
+		}
+		if err := s.Close(); err != nil {
+			t.Error(err)
+		}
+	}
+}
+
 func TestRestored(t *testing.T) {
 	fs := vfs.NewMem()
 	dir, was := whole(t, fs)
@@ -38,7 +63,7 @@ func TestRestored(t *testing.T) {
 	if s.ClusterID() == was.ClusterID() || s.NodeID() == was.NodeID() || s.ClusterID() != r.Cluster || s.NodeID() != r.Node || s.ClusterKey() != was.ClusterKey() {
 		t.Errorf("restored as node %s of cluster %s, was %s of %s", s.NodeID(), s.ClusterID(), was.NodeID(), was.ClusterID())
 	}
-	for shard := range uint16(id.Shards) {
+	for shard := range was.Shards() {
 		x, y := was.Group(shard), s.Group(shard)
 		if y.State != journal.Held || y.Replica != 1 || y.Conf != nil || y.Applied != x.Applied || y.Hash != x.Hash {
 			t.Errorf("shard %d is %+v, was %+v", shard, y, x)

@@ -37,7 +37,14 @@ var (
 // origin is a node with a conversation of three messages and an attachment.
 func origin(t *testing.T) *journal.Store {
 	t.Helper()
-	s, err := journal.OpenStore(journaltest.Options(vfs.NewMem()))
+	return originWith(t, id.DefaultShards)
+}
+
+func originWith(t *testing.T, shards uint16) *journal.Store {
+	t.Helper()
+	o := journaltest.Options(vfs.NewMem())
+	o.Shards = shards
+	s, err := journal.OpenStore(o)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -77,7 +84,7 @@ func write(t *testing.T, fs vfs.FS, s *journal.Store) (*backup.Writer, backup.Ma
 		t.Fatal(err)
 	}
 	m := backup.Manifest{Began: made, Ended: made, Cluster: s.ClusterID().String(), Node: "a", NodeID: s.NodeID().String(), Version: "test"}
-	for shard := range uint16(id.Shards) {
+	for shard := range s.Shards() {
 		c, err := w.Shard(shard, bytes.NewReader(snapshot(t, s, shard)))
 		if err != nil {
 			t.Fatal(err)

@@ -21,8 +21,8 @@ const mostFaults = 20
 // Verified is a backup that was read completely and has no faults.
 type Verified struct {
 	*Manifest
-	Key    [32]byte                     // of the cluster, for derived identifiers
-	Named  [id.Shards][]journal.FileRef // the attachments in it, by shard
+	Key    [32]byte                        // of the cluster, for derived identifiers
+	Named  [id.MaxShards][]journal.FileRef // the attachments in it, by shard
 	folder folder
 }
 
@@ -60,7 +60,7 @@ func Verify(fs vfs.FS, dir string, read func(n int64)) (*Verified, error) {
 	if err := v.findUnknownFiles(""); err != nil {
 		return nil, fmt.Errorf("backup: %s: %w", dir, err)
 	}
-	for s := range uint16(id.Shards) {
+	for s := range uint16(len(m.Shards)) {
 		v.shard(s)
 	}
 	for _, f := range m.Files {
@@ -186,7 +186,7 @@ func (v *verifier) file(f File) {
 	}
 	steps := strings.Split(f.Path, "/")
 	s, err := strconv.ParseUint(steps[1], 10, 16)
-	if err != nil || s >= id.Shards || steps[3] != f.Hash {
+	if err != nil || s >= uint64(len(v.Shards)) || steps[3] != f.Hash {
 		v.fault("%s is not what its name says", f.Path)
 		return
 	}

@@ -15,6 +15,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"parley/cluster/journal"
+	"parley/engine/id"
 )
 
 // ErrExists reports that a backup of that name exists.
@@ -135,6 +136,9 @@ func (w *Writer) Finish(m Manifest) error {
 	m.Format, m.Files, m.Gone, m.Missing = 1, w.files, w.gone, w.lacks
 	if len(m.Missing) > 0 {
 		m.Format = 2
+	}
+	if len(m.Shards) != id.MaxShards {
+		m.Format = 3
 	}
 	slices.SortFunc(m.Files, func(a, b File) int { return strings.Compare(a.Path, b.Path) })
 	slices.Sort(m.Gone)

@@ -122,7 +122,7 @@ func (f *Feed) Start() {
 	}
 	f.done.Go(func() { f.trimmer.loop(ctx) })
 	f.opts.Log.OnChange(f.changed)
-	for shard := range uint16(id.Shards) {
+	for shard := range uint16(id.MaxShards) {
 		f.changed(shard)
 	}
 }
@@ -130,7 +130,7 @@ func (f *Feed) Start() {
 // CatchUp waits until an index includes everything that this node had applied before the call, or until ctx ends. It does not
 // wait for a shard whose last step has failed or that has no feed. It returns the shards of which the index still lacks changes.
 func (f *Feed) CatchUp(ctx context.Context, index string) (behind []uint16) {
-	var changed [id.Shards]uint64
+	var changed [id.MaxShards]uint64
 	for shard := range changed {
 		changed[shard] = f.opts.Log.Feed(uint16(shard)).Changed
 	}
@@ -148,7 +148,7 @@ func (f *Feed) Restart(index string) {
 	for _, r := range f.indexes {
 		if r.name() == index {
 			r.restarted.Store(true)
-			for shard := range uint16(id.Shards) {
+			for shard := range uint16(id.MaxShards) {
 				r.shards.add(shard)
 			}
 		}
@@ -190,7 +190,7 @@ func (f *Feed) release(shard uint16) {
 
 // shardSet is a set of shards for which there is work to do. add needs no lock, and wakes at most one goroutine.
 type shardSet struct {
-	bits [id.Shards / 64]atomic.Uint64
+	bits [id.MaxShards / 64]atomic.Uint64
 	wake chan struct{}
 }
 

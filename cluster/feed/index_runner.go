@@ -30,14 +30,14 @@ type indexRunner struct {
 	f      *Feed
 	index  Index
 	shards *shardSet
-	again  [id.Shards]time.Time // time at which a shard needs another step; zero: when it changes
-	asked  chan chan struct{}   // each channel is closed when the index has caught up
+	again  [id.MaxShards]time.Time // time at which a shard needs another step; zero: when it changes
+	asked  chan chan struct{}      // each channel is closed when the index has caught up
 
 	restarted atomic.Bool // the cursors in at are those of an index that was emptied since
 
 	mu struct {
 		sync.Mutex
-		at [id.Shards]indexed
+		at [id.MaxShards]indexed
 	}
 }
 
@@ -110,7 +110,7 @@ func (r *indexRunner) catchUp(ctx context.Context) {
 }
 
 // behind returns the shards in which the index has not reached the given log index.
-func (r *indexRunner) behind(changed *[id.Shards]uint64) (behind []uint16) {
+func (r *indexRunner) behind(changed *[id.MaxShards]uint64) (behind []uint16) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	for shard, at := range changed {
@@ -127,7 +127,7 @@ func (r *indexRunner) round(ctx context.Context) (next time.Time) {
 	now := r.f.opts.Now()
 	if r.restarted.Swap(false) {
 		r.mu.Lock()
-		r.mu.at = [id.Shards]indexed{}
+		r.mu.at = [id.MaxShards]indexed{}
 		r.mu.Unlock()
 	}
 	for _, shard := range r.shards.take() {
@@ -135,7 +135,7 @@ func (r *indexRunner) round(ctx context.Context) (next time.Time) {
 			r.again[shard] = now
 		}
 	}
-	for shard := range uint16(id.Shards) {
+	for shard := range uint16(id.MaxShards) {
 		if due := r.again[shard]; ctx.Err() == nil && !due.IsZero() && !due.After(now) {
 			r.again[shard] = r.step(shard, now)
 		}
@@ -250,7 +250,7 @@ func (r *indexRunner) status() Consumer {
 	c := Consumer{Name: r.name(), Kind: "index"}
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	for shard := range uint16(id.Shards) {
+	for shard := range uint16(id.MaxShards) {
 		at := &r.mu.at[shard]
 		c.add(r.f.opts.Log.Feed(shard), at.read, at.err)
 	}

@@ -49,7 +49,7 @@ func (t *trimmer) loop(ctx context.Context) {
 		case <-again:
 			t.begin()
 		case <-tick.C:
-			for shard := range uint16(id.Shards) {
+			for shard := range uint16(id.MaxShards) {
 				t.record(shard)
 				t.raiseFloor(shard)
 			}

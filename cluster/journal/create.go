@@ -24,6 +24,7 @@ const (
 	nameFormat  = "format"
 	nameKey     = "key"
 	nameLineage = "lineage" // missing: the zero Lineage
+	nameShards  = "shards"  // only with shardsFormat
 )
 
 // create writes the first batch of a new node: its identity and, if it creates a cluster, the state of every shard as if a
@@ -36,11 +37,12 @@ func (s *Store) create() error {
 	}
 	b := s.db.NewBatch()
 	defer b.Close()
-	if err := s.identities(b); err != nil {
+	shards := s.newShards()
+	if err := s.identities(b, shards); err != nil {
 		return err
 	}
 	if s.opts.Key == [32]byte{} {
-		for shard := range uint16(id.Shards) {
+		for shard := range shards {
 			for _, kv := range []keyValue{
 				{shardKey(rangeHard, shard), hardState{term: firstTerm, commit: firstIndex - 1}.value()},
 				{shardKey(rangeTrunc, shard), entryPosition{firstIndex - 1, firstTerm}.value()},
@@ -63,10 +65,21 @@ func (s *Store) create() error {
 	return s.markReady()
 }
 
+// newShards returns the number of shards of a new folder.
+func (s *Store) newShards() uint16 {
+	switch {
+	case s.opts.Shards != 0:
+		return s.opts.Shards
+	case s.opts.Newest != 0 && s.opts.Newest < shardsFormat:
+		return id.MaxShards
+	}
+	return id.DefaultShards
+}
+
 type keyValue struct{ key, value []byte }
 
 // identities adds the identity of the node and of its cluster. Missing ids and keys are generated randomly.
-func (s *Store) identities(b *pebble.Batch) error {
+func (s *Store) identities(b *pebble.Batch, shards uint16) error {
 	secrets := make([]byte, 16+16+32)
 	if _, err := io.ReadFull(s.rng.Reader, secrets); err != nil {
 		return fmt.Errorf("journal: random bytes for a new node: %w", err)
@@ -78,7 +91,12 @@ func (s *Store) identities(b *pebble.Batch) error {
 	if !s.opts.Node.IsZero() {
 		node = s.opts.Node[:]
 	}
-	sets := []keyValue{{nodeKey(nameNode), appendPlain(nil, node)}, {nodeKey(nameCluster), appendPlain(nil, cluster)}, {nodeKey(nameFormat), words(folderFormat)}}
+	sets := []keyValue{{nodeKey(nameNode), appendPlain(nil, node)}, {nodeKey(nameCluster), appendPlain(nil, cluster)}}
+	if shards == id.MaxShards {
+		sets = append(sets, keyValue{nodeKey(nameFormat), words(folderFormat)})
+	} else {
+		sets = append(sets, keyValue{nodeKey(nameFormat), words(shardsFormat)}, keyValue{nodeKey(nameShards), words(uint64(shards))})
+	}
 	if s.opts.Key != [32]byte{} {
 		key = s.opts.Key[:]
 	} else {
@@ -102,16 +120,12 @@ func (s *Store) markReady() error {
 
 // readNode reads the identity of the node. If a folder is marked as ready but has no identity, its database was lost.
 func (s *Store) readNode() error {
-	var n uint64
-	v, err := s.getPlain("format of the database", nodeKey(nameFormat))
+	n, err := s.getNumber("format of the database", nodeKey(nameFormat))
 	if err != nil {
 		return err
 	}
-	if err := readWords("format of the database", append([]byte{format}, v...), &n); err != nil {
-		return err
-	}
-	if n > folderFormat {
-		return fmt.Errorf("%w: %s has format %d, but this program knows only %d. Run the newer parley that wrote it", ErrNewer, s.opts.Dir, n, folderFormat)
+	if n > shardsFormat {
+		return fmt.Errorf("%w: %s has format %d, but this program knows only %d. Run the newer parley that wrote it", ErrNewer, s.opts.Dir, n, shardsFormat)
 	}
 	if n < folderFormat {
 		if err := s.raiseFormat(); err != nil {
@@ -142,6 +156,25 @@ func (s *Store) readNode() error {
 	}
 	if s.opts.Key != [32]byte{} && s.opts.Key != s.clusterKey {
 		return fmt.Errorf("%w: the key in %s is not the current one of cluster %s. Give an empty folder", ErrForeign, s.opts.Dir, s.cluster)
+	}
+	return s.readShards(n)
+}
+
+// readShards reads the number of shards from a database with the given format.
+func (s *Store) readShards(dbFormat uint64) error {
+	s.shards = id.MaxShards
+	if dbFormat >= shardsFormat {
+		n, err := s.getNumber("number of shards", nodeKey(nameShards))
+		if err != nil {
+			return err
+		}
+		if n < id.MinShards || n > id.MaxShards {
+			return corrupt("the cluster of %s has %d shards", s.opts.Dir, n)
+		}
+		s.shards = uint16(n)
+	}
+	if want := s.opts.Shards; want != 0 && want != s.shards {
+		return fmt.Errorf("%w: %s belongs to a cluster with %d shards, not %d. The number cannot be changed: leave out --shards and the setting shards", ErrForeign, s.opts.Dir, s.shards, want)
 	}
 	return nil
 }
@@ -180,6 +213,14 @@ func (s *Store) raiseFormat() error {
 		return fmt.Errorf("journal: raise the format: %w", err)
 	}
 	return nil
+}
+
+func (s *Store) getNumber(what string, key []byte) (n uint64, err error) {
+	v, err := s.getPlain(what, key)
+	if err == nil {
+		err = readWords(what, append([]byte{format}, v...), &n)
+	}
+	return n, err
 }
 
 func (s *Store) getPlain(what string, key []byte) ([]byte, error) {

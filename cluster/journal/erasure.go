@@ -116,7 +116,7 @@ func (s *Store) PurgeLeftShards(ctx context.Context) error {
 	}
 	defer done()
 	var left []uint16
-	for shard := range uint16(id.Shards) {
+	for shard := range s.shards {
 		if g := s.Group(shard); g.State == Gone {
 			was, err := s.purgedAfterLeaving(shard)
 			if err != nil {

@@ -26,6 +26,10 @@ const (
 // version that introduces it.
 const folderFormat = 2
 
+// shardsFormat is the format of a database whose cluster has fewer than id.MaxShards shards. A program that supports only older
+// formats would look for entities in the wrong shards, and refuses it.
+const shardsFormat = 4
+
 // folderState records whether the first batch of the database is known to be on disk. Without it, a lost database could not be
 // distinguished from a new one.
 type folderState string

@@ -75,7 +75,7 @@ func TestFoldersThatAreRefused(t *testing.T) {
 		{"marker of a newer format", func(t *testing.T, fs vfs.FS) {
 			write(t, fs, "/parley/PARLEY", "parley data folder\nformat 3\nstate ready\n")
 		}, journal.ErrNewer, "Run the newer parley"},
-		{"database of a newer format", raw("Nformat", []byte{1, 0, 0, 0, 0, 0, 0, 0, 3}), journal.ErrNewer, "Run the newer parley"},
+		{"database of a newer format", raw("Nformat", []byte{1, 0, 0, 0, 0, 0, 0, 0, 5}), journal.ErrNewer, "Run the newer parley"},
 		{"database wiped", func(t *testing.T, fs vfs.FS) {
 			used(t, fs)
 			if err := fs.RemoveAll("/parley/db"); err != nil {

@@ -111,7 +111,7 @@ func (s *Store) openGroups() error {
 	if err != nil {
 		return openError(s.opts.Dir, err)
 	}
-	for shard := range uint16(id.Shards) {
+	for shard := range s.shards {
 		if err := s.openGroup(it, shard); err != nil {
 			return errors.Join(err, it.Close())
 		}

@@ -36,6 +36,10 @@ type Options struct {
 	Node    id.ID
 	Lineage Lineage
 
+	// Shards is the number of shards of the cluster, from id.MinShards to id.MaxShards. A folder with another number is refused.
+	// 0: the number of the folder, or id.DefaultShards for a new one.
+	Shards uint16
+
 	// Newest is the newest cluster version that the program supports. A folder that MarkVersion has marked with a newer one is
 	// refused. 0: only folders without such a mark can be opened.
 	Newest int
@@ -110,6 +114,9 @@ func (o *Options) Validate() error {
 	}
 	if o.CacheBytes < 0 {
 		errs = append(errs, fmt.Errorf("journal: CacheBytes: %d is negative", o.CacheBytes))
+	}
+	if o.Shards != 0 && (o.Shards < id.MinShards || o.Shards > id.MaxShards) {
+		errs = append(errs, fmt.Errorf("journal: Shards: %d is not between %d and %d", o.Shards, id.MinShards, id.MaxShards))
 	}
 	if o.Key != [32]byte{} && o.Cluster.IsZero() {
 		errs = append(errs, errors.New("journal: Key: to join, the cluster's id is needed too"))

@@ -145,7 +145,7 @@ func (s *Store) scanTail(set func(key, value []byte) error, shard uint16, g Grou
 // raiseEffectSeqs raises the effect number of each source to the highest one that a target on this node has seen. A target
 // repeats its old answer for a number that it knows, so a new effect with that number would be lost.
 func (s *Store) raiseEffectSeqs(set func(key, value []byte) error, seen map[id.Ref]uint64) error {
-	for shard := range uint16(id.Shards) {
+	for shard := range s.shards {
 		if s.Group(shard).State != Held {
 			continue
 		}
@@ -178,12 +178,12 @@ func (s *Store) raiseEffectSeqs(set func(key, value []byte) error, seen map[id.R
 // shardOf returns the shard that contains an entity. Queues are in the shard of their pool, so all shards are searched for
 // them. An entity that does not exist belongs to the shard of its id.
 func (s *Store) shardOf(e id.Ref) (uint16, meta, error) {
-	own := id.ShardOf(e.Kind, e.ID)
+	own := id.ShardOf(e.Kind, e.ID, s.shards)
 	m, known, err := s.meta(own, e)
 	if err != nil || known || e.Kind != id.Queue {
 		return own, m, err
 	}
-	for shard := range uint16(id.Shards) {
+	for shard := range s.shards {
 		if m, known, err := s.meta(shard, e); err != nil || known {
 			return shard, m, err
 		}

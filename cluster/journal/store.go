@@ -30,8 +30,9 @@ type Store struct {
 	node       id.ID
 	clusterKey [32]byte
 	lineage    Lineage
+	shards     uint16
 
-	groups     [id.Shards]group
+	groups     [id.MaxShards]group
 	round      uint64        // number of the last round of Write
 	batches    atomic.Uint64 // number of batches of Apply
 	metas      atomic.Int64  // number of rows in the caches of all groups
@@ -251,6 +252,9 @@ func (s *Store) ClusterKey() [32]byte { return s.clusterKey }
 
 // ClusterID returns the id of the cluster to which the folder belongs.
 func (s *Store) ClusterID() id.ID { return s.cluster }
+
+// Shards returns the number of shards of the cluster, including shard 0.
+func (s *Store) Shards() uint16 { return s.shards }
 
 // NodeID returns the id of the node, a random id that was generated when the folder was created.
 func (s *Store) NodeID() id.ID { return s.node }

@@ -24,7 +24,7 @@ func TestStoreUnderManyHands(t *testing.T) {
 	applies := make([]chan []journal.LogEntry, shards)
 	for n := range applies {
 		applies[n] = make(chan []journal.LogEntry, rounds)
-		hands.Go(func() { applyAll(t, s, uint16(10+n), applies[n]) })
+		hands.Go(func() { applyAll(t, s, uint16(1+n), applies[n]) })
 	}
 	hands.Go(func() {
 		if err := s.Install(shard7, 2, journal.HardState{Term: 5}, bytes.NewReader(filled)); err != nil {
@@ -35,9 +35,9 @@ func TestStoreUnderManyHands(t *testing.T) {
 	for round := range uint64(rounds) {
 		var ws []journal.LogWrite
 		for n := range uint16(shards) {
-			w := journal.LogWrite{Shard: 10 + n, Cut: s.CutDue(10+n, 11+round*per)}
+			w := journal.LogWrite{Shard: 1 + n, Cut: s.CutDue(1+n, 11+round*per)}
 			for k := range uint64(per) {
-				w.Entries = append(w.Entries, entryOf(t, 10+n, 11+round*per+k))
+				w.Entries = append(w.Entries, entryOf(t, 1+n, 11+round*per+k))
 			}
 			ws = append(ws, w)
 		}
@@ -54,8 +54,8 @@ func TestStoreUnderManyHands(t *testing.T) {
 	}
 	hands.Wait()
 	for n := range uint16(shards) {
-		if g := s.Group(10 + n); g.Applied != 10+rounds*per || g.Hash == 0 {
-			t.Errorf("shard %d: %+v", 10+n, g)
+		if g := s.Group(1 + n); g.Applied != 10+rounds*per || g.Hash == 0 {
+			t.Errorf("shard %d: %+v", 1+n, g)
 		}
 	}
 }

@@ -24,6 +24,7 @@ type Secret struct {
 	Key       [32]byte // key for derived ids
 	Recovered uint64   // number of times that the cluster was recovered from one node
 	Mark      uint64   // random number of the last recovery; 0: there was none
+	Shards    uint16   // number of shards
 }
 
 // Fingerprint returns a public number that is derived from the secret. It distinguishes two clusters that were created with the
@@ -31,30 +32,36 @@ type Secret struct {
 func (s Secret) Fingerprint() uint64 {
 	h := hmac.New(sha256.New, s.Key[:])
 	h.Write([]byte("parley birth"))
-	if s.Recovered != 0 {
-		h.Write(s.encode()[len(s.Key):])
-	}
+	h.Write(s.encode()[len(s.Key):])
 	return max(1, binary.BigEndian.Uint64(h.Sum(nil)))
 }
 
-// encode returns only the key for a cluster that was never recovered, which is the original format.
+// encode returns only the key for a cluster with id.MaxShards shards that was never recovered, which is the original format. A
+// node that supports only that number of shards cannot decode the secret of a cluster with another one, and so cannot join it.
 func (s Secret) encode() []byte {
 	b := s.Key[:]
-	if s.Recovered != 0 {
+	if s.Recovered != 0 || s.Shards != id.MaxShards {
 		b = binary.BigEndian.AppendUint64(binary.BigEndian.AppendUint64(b, s.Recovered), s.Mark)
+	}
+	if s.Shards != id.MaxShards {
+		b = binary.BigEndian.AppendUint16(b, s.Shards)
 	}
 	return b
 }
 
 func decodeSecret(b []byte) (s Secret, ok bool) {
+	s.Shards = id.MaxShards
 	switch n := copy(s.Key[:], b); {
 	case n < len(s.Key):
 		return s, false
 	case len(b) == n:
 		return s, true
+	case len(b) == n+18:
+		s.Shards = binary.BigEndian.Uint16(b[n+16:])
+		fallthrough
 	case len(b) == n+16:
 		s.Recovered, s.Mark = binary.BigEndian.Uint64(b[n:]), binary.BigEndian.Uint64(b[n+8:])
-		return s, true
+		return s, s.Shards >= id.MinShards && s.Shards <= id.MaxShards
 	}
 	return s, false
 }

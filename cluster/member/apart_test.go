@@ -6,6 +6,8 @@ import (
 	"sync"
 	"testing"
 	"time"
+
+	"parley/engine/id"
 )
 
 // hint records the last error that a node was informed of.
@@ -60,13 +62,23 @@ func TestRecoveredClustersStayApart(t *testing.T) {
 }
 
 func TestSecretOfOneNeverRecoveredIsItsKey(t *testing.T) {
-	key := Secret{Key: [32]byte{1, 2, 3}}
+	key := Secret{Key: [32]byte{1, 2, 3}, Shards: id.MaxShards}
 	if got, ok := decodeSecret(key.Key[:]); !ok || got != key || len(key.encode()) != 32 {
 		t.Errorf("got %+v", got)
 	}
-	more := Secret{Key: key.Key, Recovered: 1, Mark: 2}
+	more := Secret{Key: key.Key, Recovered: 1, Mark: 2, Shards: id.MaxShards}
 	if got, ok := decodeSecret(more.encode()); !ok || got != more {
 		t.Errorf("got %+v", got)
+	}
+	few := Secret{Key: key.Key, Shards: id.DefaultShards}
+	if got, ok := decodeSecret(few.encode()); !ok || got != few || few.Fingerprint() == key.Fingerprint() {
+		t.Errorf("got %+v", got)
+	}
+	if n := len(few.encode()); n == len(key.encode()) || n == len(more.encode()) {
+		t.Error("a node that supports only id.MaxShards can decode the secret of a cluster with fewer")
+	}
+	if _, ok := decodeSecret(Secret{Key: key.Key, Shards: id.MaxShards + 1}.encode()); ok {
+		t.Error("too many shards are accepted")
 	}
 	other := more
 	other.Mark++

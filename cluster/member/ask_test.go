@@ -20,7 +20,7 @@ func TestKeyIsFetched(t *testing.T) {
 	inBubble(t, func(w *world) {
 		n := memnet.Run(memnet.Options{Seed: 1, Now: time.Now})
 		defer n.Close()
-		key := Secret{Key: [32]byte{7}, Recovered: 2, Mark: 9}
+		key := Secret{Key: [32]byte{7}, Recovered: 2, Mark: 9, Shards: 19}
 		ctx, cancel := context.WithCancel(context.Background())
 		start := func(o Options) (*Cluster, *PeerRequests, *memnet.Node) {
 			asks := NewPeerRequests(slog.New(slog.DiscardHandler))

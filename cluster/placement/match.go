@@ -10,6 +10,7 @@ import (
 // little.
 type match struct {
 	most   int
+	grows  bool       // most is raised by one while a row finds no place, so that a column gets more only when all others are full
 	scores [][]uint64 // by row and column
 	ranks  [][]int    // by row: its columns, best first
 	got    [][]int    // by row: the columns it has
@@ -52,10 +53,23 @@ func (m *match) run(want int) {
 			rows = append(rows, out)
 		}
 	}
+	for !m.fill(want) {
+		m.most++
+	}
+}
+
+// fill finds the columns that rows still lack, and reports whether it has found all.
+func (m *match) fill(want int) bool {
+	all := true
 	for row := range m.ranks {
-		for len(m.got[row]) < min(want, len(m.ranks[row])) && m.make(row) {
+		for len(m.got[row]) < min(want, len(m.ranks[row])) {
+			if !m.make(row) {
+				all = false
+				break
+			}
 		}
 	}
+	return all
 }
 
 func (m *match) take(row, column int) {
@@ -76,7 +90,8 @@ func (m *match) least(column int) int {
 }
 
 // make finds one more column for a row whose columns are all full. Other rows move along a shortest chain that ends at a
-// column with a free place. When there is no such chain, the column with the fewest rows exceeds the bound.
+// column with a free place. When there is no such chain, make returns false if the bound grows. Otherwise the column with
+// the fewest rows exceeds the bound.
 func (m *match) make(row int) bool {
 	type step struct{ from, row int } // the column that a row leaves, and the row; the first step leaves none
 	by := map[int]step{}
@@ -115,6 +130,8 @@ func (m *match) make(row int) bool {
 			}
 		}
 	}
-	m.take(row, least)
-	return true
+	if !m.grows {
+		m.take(row, least)
+	}
+	return !m.grows
 }

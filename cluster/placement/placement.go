@@ -21,16 +21,16 @@ type Node struct {
 
 // Plan says which nodes should hold and lead each shard.
 type Plan struct {
-	holders [id.Shards][]id.ID // the shard's nodes, the preferred one first
-	leads   [id.Shards]id.ID
+	holders [id.MaxShards][]id.ID // the shard's nodes, the preferred one first
+	leads   [id.MaxShards]id.ID
 	able    map[id.ID]bool // nodes that may lead
 }
 
-// Make returns the plan for these nodes, in any order. Without nodes, no shard has a holder.
+// Make returns the plan for a cluster with this many shards and these nodes, in any order. Without nodes, no shard has a holder.
 //
 // Each shard has its own order of the nodes (rendezvous hashing) and takes the first min(Copies, nodes) of them. A node
 // holds no more than Cap shards: a full node keeps those that rank it highest, and the others take their next node.
-func Make(nodes []Node) Plan {
+func Make(shards uint16, nodes []Node) Plan {
 	p := Plan{able: map[id.ID]bool{}}
 	ids := make([]id.ID, 0, len(nodes))
 	for _, n := range nodes {
@@ -44,49 +44,65 @@ func Make(nodes []Node) Plan {
 	}
 	slices.SortFunc(ids, compare)
 	copies := min(Copies, len(ids))
-	place := newMatch(len(ids), Cap(len(ids), copies))
-	scores := score(ids)
-	for shard := range scores {
-		place.add(scores[shard], everybody(len(ids)))
-	}
-	place.run(copies)
-	for shard := range scores {
-		for _, n := range place.taken(shard) {
+	scores := score(shards, ids)
+	held := assign(scores, func(int) []int { return everybody(len(ids)) }, len(ids), copies)
+	for shard := range held {
+		for _, n := range held[shard] {
 			p.holders[shard] = append(p.holders[shard], ids[n])
 		}
 	}
-	p.lead(ids, scores, place)
+	p.lead(ids, scores, held)
 	return p
 }
 
-// Cap returns the most shards that one of n nodes holds when each shard has this many copies: 1.1 times the mean, rounded
-// up.
-func Cap(n, copies int) int {
-	total := id.Shards * copies
-	return min(id.Shards, (11*total+10*n-1)/(10*n))
+// assign gives each shard want of its candidates, the preferred one first. The shards are shared by this many nodes.
+//
+// With few shards, one more is a large part of a node's load. So they are spread as evenly as possible, and shard 0, which has
+// almost no load, is not counted. The plan for id.MaxShards must not change, because nodes of the previous release compute it too.
+func assign(scores [][]uint64, candidates func(shard int) []int, nodes, want int) (taken [][]int) {
+	shards, columns := len(scores), len(scores[0])
+	run := func(m *match, from, to int) {
+		for shard := from; shard < to; shard++ {
+			m.add(scores[shard], candidates(shard))
+		}
+		m.run(want)
+		for row := range to - from {
+			taken = append(taken, m.taken(row))
+		}
+	}
+	if shards == id.MaxShards {
+		run(newMatch(columns, Cap(id.MaxShards, nodes, want)), 0, shards)
+		return taken
+	}
+	run(newMatch(columns, 1), 0, 1)
+	even := newMatch(columns, (shards-1)*want/nodes)
+	even.grows = true
+	run(even, 1, shards)
+	return taken
+}
+
+// Cap returns the most shards that one of n nodes holds when each shard has this many copies. With id.MaxShards it is 1.1 times
+// the mean, rounded up. With fewer it is the mean of the shards of entities, rounded up, and shard 0.
+func Cap(shards uint16, n, copies int) int {
+	if shards == id.MaxShards {
+		return min(id.MaxShards, (11*id.MaxShards*copies+10*n-1)/(10*n))
+	}
+	return 1 + (int(shards-1)*copies+n-1)/n
 }
 
 // lead gives each shard to one of its holders, and no node more than the cap if possible.
-func (p *Plan) lead(ids []id.ID, scores [][]uint64, place *match) {
+func (p *Plan) lead(ids []id.ID, scores [][]uint64, held [][]int) {
 	able := 0
 	for _, n := range ids {
 		if p.able[n] {
 			able++
 		}
 	}
-	leads := newMatch(len(ids), Cap(max(able, 1), 1))
-	for shard := range scores {
-		var among []int
-		for _, n := range place.taken(shard) {
-			if p.able[ids[n]] {
-				among = append(among, n)
-			}
-		}
-		leads.add(scores[shard], among)
+	among := func(shard int) []int {
+		return slices.DeleteFunc(slices.Clone(held[shard]), func(n int) bool { return !p.able[ids[n]] })
 	}
-	leads.run(1)
-	for shard := range scores {
-		if taken := leads.taken(shard); len(taken) > 0 {
+	for shard, taken := range assign(scores, among, max(able, 1), 1) {
+		if len(taken) > 0 {
 			p.leads[shard] = ids[taken[0]]
 		} else {
 			p.leads[shard] = p.holders[shard][0] // none of its holders is able to lead
@@ -104,8 +120,8 @@ func (p *Plan) Leader(shard uint16) id.ID { return p.leads[shard] }
 func (p *Plan) Leads(node id.ID) bool { return p.able[node] }
 
 // score ranks the nodes for each shard; a shard prefers nodes with a higher score.
-func score(ids []id.ID) [][]uint64 {
-	all := make([][]uint64, id.Shards)
+func score(shards uint16, ids []id.ID) [][]uint64 {
+	all := make([][]uint64, shards)
 	var b [18]byte
 	for shard := range all {
 		all[shard] = make([]uint64, len(ids))

@@ -25,9 +25,14 @@ func nodes(t *rapid.T, least, most int) []placement.Node {
 	return all
 }
 
+// count draws a number of shards, most often one of the two that most clusters have.
+func count(t *rapid.T) uint16 {
+	return rapid.OneOf(rapid.Just[uint16](id.DefaultShards), rapid.Just[uint16](id.MaxShards), rapid.Uint16Range(id.MinShards, id.MaxShards)).Draw(t, "shards")
+}
+
 func load(p *placement.Plan) (holds, leads map[id.ID]int) {
 	holds, leads = map[id.ID]int{}, map[id.ID]int{}
-	for shard := range uint16(id.Shards) {
+	for shard := uint16(0); shard < id.MaxShards && p.Holders(shard) != nil; shard++ {
 		for _, n := range p.Holders(shard) {
 			holds[n]++
 		}
@@ -39,7 +44,7 @@ func load(p *placement.Plan) (holds, leads map[id.ID]int) {
 // moved counts the replicas of the second plan that are not in the first.
 func moved(from, to *placement.Plan) int {
 	n := 0
-	for shard := range uint16(id.Shards) {
+	for shard := range uint16(id.MaxShards) {
 		for _, node := range to.Holders(shard) {
 			if !slices.Contains(from.Holders(shard), node) {
 				n++
@@ -51,10 +56,10 @@ func moved(from, to *placement.Plan) int {
 
 func TestBalance(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		all := nodes(t, 1, 16)
-		p := placement.Make(all)
+		shards, all := count(t), nodes(t, 1, 32)
+		p := placement.Make(shards, all)
 		copies := min(placement.Copies, len(all))
-		for shard := range uint16(id.Shards) {
+		for shard := range shards {
 			h := slices.Clone(p.Holders(shard))
 			slices.SortFunc(h, func(a, b id.ID) int { return slices.Compare(a[:], b[:]) })
 			if len(slices.Compact(h)) != copies || !slices.Contains(h, p.Leader(shard)) {
@@ -63,10 +68,10 @@ func TestBalance(t *testing.T) {
 		}
 		holds, leads := load(&p)
 		for _, n := range all {
-			if most := placement.Cap(len(all), copies); holds[n.ID] > most {
+			if most := placement.Cap(shards, len(all), copies); holds[n.ID] > most {
 				t.Errorf("%v holds %d, at most %d", n.ID, holds[n.ID], most)
 			}
-			if most := placement.Cap(len(all), 1); leads[n.ID] > most {
+			if most := placement.Cap(shards, len(all), 1); leads[n.ID] > most {
 				t.Errorf("%v leads %d, at most %d", n.ID, leads[n.ID], most)
 			}
 		}
@@ -76,11 +81,11 @@ func TestBalance(t *testing.T) {
 // All nodes compute the same plan, in whatever order they know the members, and at any time.
 func TestSamePlanEverywhere(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		all := nodes(t, 1, 12)
+		shards, all := count(t), nodes(t, 1, 12)
 		other := append(slices.Clone(all), all[0])
 		rand.New(rand.NewPCG(rapid.Uint64().Draw(t, "order"), 1)).Shuffle(len(other), func(i, j int) { other[i], other[j] = other[j], other[i] })
-		a, b := placement.Make(all), placement.Make(other)
-		for shard := range uint16(id.Shards) {
+		a, b := placement.Make(shards, all), placement.Make(shards, other)
+		for shard := range uint16(id.MaxShards) {
 			if !slices.Equal(a.Holders(shard), b.Holders(shard)) || a.Leader(shard) != b.Leader(shard) {
 				t.Fatalf("shard %d: %v and %v", shard, a.Holders(shard), b.Holders(shard))
 			}
@@ -92,11 +97,11 @@ func TestSamePlanEverywhere(t *testing.T) {
 func TestFewMoves(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		all := nodes(t, 4, 16)
-		big, small := placement.Make(all), placement.Make(all[1:])
+		big, small := placement.Make(id.MaxShards, all), placement.Make(id.MaxShards, all[1:])
 		if copies := min(placement.Copies, len(all)-1); copies < placement.Copies {
 			return
 		}
-		share := id.Shards * placement.Copies / len(all)
+		share := id.MaxShards * placement.Copies / len(all)
 		holds, _ := load(&big)
 		if n, most := moved(&small, &big), max(share, holds[all[0].ID])*3/2; n > most {
 			t.Errorf("a join to %d nodes moves %d, at most %d", len(all)-1, n, most)
@@ -110,11 +115,11 @@ func TestFewMoves(t *testing.T) {
 // A node that is being drained keeps its replicas and leads no shard as long as another node can.
 func TestDrainedLeadsNothing(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		all := nodes(t, 2, 9)
-		before := placement.Make(all)
+		shards, all := count(t), nodes(t, 2, 9)
+		before := placement.Make(shards, all)
 		all[0].Leads = false
-		after := placement.Make(all)
-		for shard := range uint16(id.Shards) {
+		after := placement.Make(shards, all)
+		for shard := range uint16(id.MaxShards) {
 			if !slices.Equal(before.Holders(shard), after.Holders(shard)) {
 				t.Fatalf("shard %d moved from %v to %v", shard, before.Holders(shard), after.Holders(shard))
 			}
@@ -125,7 +130,7 @@ func TestDrainedLeadsNothing(t *testing.T) {
 		for i := range all {
 			all[i].Leads = false
 		}
-		last := placement.Make(all)
+		last := placement.Make(shards, all)
 		if _, leads := load(&last); leads[id.ID{}] > 0 {
 			t.Error("with all of them drained nobody leads")
 		}

@@ -36,7 +36,7 @@ func TestWhoIsInThePlanWithoutASharedShard(t *testing.T) {
 				g := observation{now: began.Add(step.at), members: map[id.ID]member.Member{
 					other: {Info: member.Info{ID: other, State: member.Serving}, Alive: step.alive, Since: began.Add(step.since)},
 				}}
-				g.shards[1].voters = tt.voters
+				g.shards = []shard{{}, {voters: tt.voters}}
 				settled, _ := placement.Count(rebalancer.places(&g), g.now, rebalancer.opts.Limits)
 				if got := len(settled) > 0 && settled[len(settled)-1].ID == other; got != step.want {
 					t.Errorf("after %v: in the plan %v, want %v", step.at, got, step.want)

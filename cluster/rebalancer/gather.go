@@ -32,7 +32,7 @@ func (s *Rebalancer) Answer(asks *member.PeerRequests) {
 // Status requests the reports of all nodes that are alive and combines them. It takes at most two seconds.
 func (s *Rebalancer) Status(ctx context.Context, asks *member.PeerRequests) Status {
 	view, reports := s.gather(ctx, asks)
-	return Combine(view, reports, s.opts.Now())
+	return Combine(s.opts.Host.Shards(), view, reports, s.opts.Now())
 }
 
 // While the leadership of a shard is transferred, neither node reports the shard for a moment. If a shard is missing, the nodes
@@ -48,7 +48,7 @@ func (s *Rebalancer) gather(ctx context.Context, asks *member.PeerRequests) (mem
 	defer cancel()
 	view, reports := s.collectReports(ctx, asks)
 	for range looks - 1 {
-		if len(leaders(reports)) == id.Shards {
+		if len(leaders(reports)) == int(s.opts.Host.Shards()) {
 			break
 		}
 		select {

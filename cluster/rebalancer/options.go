@@ -19,6 +19,7 @@ import (
 // Host moves shards. It is implemented by replica.Host.
 type Host interface {
 	NodeID() id.ID
+	Shards() uint16
 	Term(shard uint16) uint64
 	Leader(shard uint16) (id.ID, uint64)
 	Members(shard uint16) ([]replica.Member, error)

@@ -18,9 +18,9 @@ type Rebalancer struct {
 	opts    Options
 	self    id.ID
 	began   time.Time
-	ledFrom [id.Shards]time.Time // time since which this node has led each shard; zero: it does not lead the shard
-	busy    time.Time            // when the members last changed, or a shard led here was not as planned
-	plans   [2]cached            // one for shards with all of their replicas, and one for those with fewer
+	ledFrom [id.MaxShards]time.Time // time since which this node has led each shard; zero: it does not lead the shard
+	busy    time.Time               // when the members last changed, or a shard led here was not as planned
+	plans   [2]cached               // one for shards with all of their replicas, and one for those with fewer
 	records records
 
 	mu struct {
@@ -40,9 +40,9 @@ type cached struct {
 	plan  placement.Plan
 }
 
-func (c *cached) of(nodes []placement.Node) *placement.Plan {
+func (c *cached) of(shards uint16, nodes []placement.Node) *placement.Plan {
 	if !slices.Equal(c.nodes, nodes) || c.nodes == nil {
-		c.nodes, c.plan = nodes, placement.Make(nodes)
+		c.nodes, c.plan = nodes, placement.Make(shards, nodes)
 	}
 	return &c.plan
 }
@@ -53,10 +53,12 @@ func New(opts Options) (*Rebalancer, error) {
 		return nil, err
 	}
 	opts.EnsureDefaults()
-	return &Rebalancer{
+	s := &Rebalancer{
 		opts: opts, self: opts.Host.NodeID(), began: opts.Now(), busy: opts.Now(),
 		records: records{host: opts.Host, members: opts.Members, newest: opts.Newest},
-	}, nil
+	}
+	s.mu.seen.shards = make([]shard, opts.Host.Shards())
+	return s, nil
 }
 
 // Run performs five steps a second until ctx ends, more for shards whose members change, and one while the cluster is as planned.
@@ -99,7 +101,7 @@ func (s *Rebalancer) resting() bool { return s.opts.Now().Sub(s.busy) >= restAft
 type observation struct {
 	now     time.Time
 	members map[id.ID]member.Member
-	shards  [id.Shards]shard
+	shards  []shard
 }
 
 // shard is the state of a shard as known to the local replica.
@@ -111,7 +113,7 @@ type shard struct {
 
 func (s *Rebalancer) see() observation {
 	view, _ := s.opts.Members.View()
-	g := observation{now: s.opts.Now(), members: map[id.ID]member.Member{}}
+	g := observation{now: s.opts.Now(), members: map[id.ID]member.Member{}, shards: make([]shard, s.opts.Host.Shards())}
 	for _, m := range view.Members {
 		g.members[m.ID] = m
 	}
@@ -194,7 +196,8 @@ func (s *Rebalancer) moving() bool {
 // move sets the intended members of the shards that this node leads, and transfers the leadership of a limited number of shards.
 func (s *Rebalancer) move(g *observation, transfers int) {
 	settled, hurry := placement.Count(s.places(g), g.now, s.opts.Limits)
-	full, few := s.plans[0].of(settled), s.plans[1].of(hurry)
+	shards := s.opts.Host.Shards()
+	full, few := s.plans[0].of(shards, settled), s.plans[1].of(shards, hurry)
 	var moves []Move
 	for n := range g.shards {
 		sh := &g.shards[n]

@@ -25,7 +25,7 @@ import (
 	"parley/engine/id"
 )
 
-// held are the shards of the test: enough for every node to lead some, and few enough for the race detector.
+// held is the number of shards in the test: enough for every node to lead some, and few enough for the race detector.
 const held = 8
 
 // world is hosts with their rebalancers on a network in memory, in a bubble. The test determines which nodes are running.
@@ -136,18 +136,13 @@ func (n *node) start() {
 	t.Helper()
 	first := w.nodes[0]
 	o := journaltest.Options(n.fs)
-	o.Newest = n.newest
+	o.Shards, o.Newest = held, n.newest
 	if n != first {
 		o.Cluster, o.Key = first.host.ClusterID(), first.host.ClusterKey()
 	}
 	s, err := journal.OpenStore(o)
 	if err != nil {
 		t.Fatal(err)
-	}
-	for shard := uint16(held); n == first && n.id.IsZero() && shard < id.Shards; shard++ {
-		if err := s.Leave(shard); err != nil {
-			t.Fatal(err)
-		}
 	}
 	n.id = s.NodeID()
 	transport := &replica.LinkTransport{}
@@ -233,7 +228,7 @@ func (w *world) settled(on ...*node) bool {
 	for _, n := range on {
 		all = append(all, placement.Node{ID: n.id, Leads: !n.draining()})
 	}
-	plan := placement.Make(all)
+	plan := placement.Make(held, all)
 	for shard := range uint16(held) {
 		i := slices.IndexFunc(on, func(n *node) bool { return n.id == plan.Leader(shard) })
 		leader := on[i]

@@ -46,7 +46,7 @@ type ReplacedShard struct {
 // behind, because the disk of the missing node may contain the only complete replica, and a replaced node can never come back.
 //
 // Errors: ErrNoSuchNode with the names of the nodes, ErrStillAlive.
-func PlanReplacement(view member.View, reports []Report, name string) (Replacement, error) {
+func PlanReplacement(shards uint16, view member.View, reports []Report, name string) (Replacement, error) {
 	m, err := findGone(view, name)
 	if err != nil {
 		return Replacement{}, err
@@ -56,10 +56,10 @@ func PlanReplacement(view member.View, reports []Report, name string) (Replaceme
 		record: member.Record{ID: m.ID, Name: m.Name, Link: m.Link, Gossip: m.Gossip, Replaced: true, Newest: m.Newest},
 	}
 	p := planner{names: map[id.ID]string{}, there: map[id.ID]bool{}, gone: m.ID}
-	p.read(view)
+	p.read(shards, view)
 	led := leaders(reports)
 	unled, few := 0, map[string]int{}
-	for shard := range uint16(id.Shards) {
+	for shard := range shards {
 		l, known := led[shard]
 		if !known {
 			unled++
@@ -75,7 +75,7 @@ func PlanReplacement(view member.View, reports []Report, name string) (Replaceme
 		r.Shards = append(r.Shards, s)
 	}
 	if unled > 0 {
-		r.Stands = append(r.Stands, fmt.Sprintf("%d of %d shards have no leader that answers: without %s there may be no majority of their replicas. Start %s or another stopped node again. If they are lost permanently, parley cluster recover continues with the data of one node", unled, id.Shards, name, name))
+		r.Stands = append(r.Stands, fmt.Sprintf("%d of %d shards have no leader that answers: without %s there may be no majority of their replicas. Start %s or another stopped node again. If they are lost permanently, parley cluster recover continues with the data of one node", unled, shards, name, name))
 	}
 	for node, shards := range few {
 		who := "only " + node + " has"
@@ -118,7 +118,7 @@ type planner struct {
 	plan  placement.Plan
 }
 
-func (p *planner) read(view member.View) {
+func (p *planner) read(shards uint16, view member.View) {
 	var nodes []placement.Node
 	for _, m := range view.Members {
 		p.names[m.ID] = m.Name
@@ -127,7 +127,7 @@ func (p *planner) read(view member.View) {
 			nodes = append(nodes, placement.Node{ID: m.ID, Leads: m.State == member.Serving && !m.Skewed})
 		}
 	}
-	p.plan = placement.Make(nodes)
+	p.plan = placement.Make(shards, nodes)
 }
 
 // shard plans the replacement for one shard. It returns false if the node has no replica of the shard.

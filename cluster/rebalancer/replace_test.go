@@ -14,7 +14,7 @@ import (
 // everyShard returns the report of a node that leads all shards with these replicas.
 func everyShard(copies ...rebalancer.ReplicaReport) []rebalancer.Report {
 	r := rebalancer.Report{Node: nodeID(1)}
-	for shard := range uint16(id.Shards) {
+	for shard := range uint16(id.MaxShards) {
 		r.Shards = append(r.Shards, reportedLeader(shard, 7, copies...))
 	}
 	return []rebalancer.Report{r}
@@ -52,7 +52,7 @@ func TestPlanOfAReplacement(t *testing.T) {
 	}
 	for _, tt := range tests {
 		t.Run(tt.name, func(t *testing.T) {
-			r, err := rebalancer.PlanReplacement(tt.view, tt.reports, tt.node)
+			r, err := rebalancer.PlanReplacement(id.MaxShards, tt.view, tt.reports, tt.node)
 			if !errors.Is(err, tt.err) {
 				t.Fatalf("got %v, want %v", err, tt.err)
 			}
@@ -66,7 +66,7 @@ func TestPlanOfAReplacement(t *testing.T) {
 			if err != nil || len(tt.reports) == 0 {
 				return
 			}
-			if len(r.Shards) != id.Shards || r.Shards[0].Takes != tt.takes || r.Shards[0].Leader != "a" || r.Done {
+			if len(r.Shards) != id.MaxShards || r.Shards[0].Takes != tt.takes || r.Shards[0].Leader != "a" || r.Done {
 				t.Errorf("%d shards, the first %+v", len(r.Shards), r.Shards[0])
 			}
 			var text strings.Builder

@@ -28,7 +28,7 @@ type replacedRequest struct {
 // Errors: ErrNoSuchNode, ErrStillAlive, ErrLastCopy (the Replacement lists the obstacles), ErrNotReplaced.
 func (s *Rebalancer) Replace(ctx context.Context, asks *member.PeerRequests, name string, dry bool) (Replacement, error) {
 	view, reports := s.gather(ctx, asks)
-	r, err := PlanReplacement(view, reports, name)
+	r, err := PlanReplacement(s.opts.Host.Shards(), view, reports, name)
 	if err != nil || dry {
 		return r, err
 	}

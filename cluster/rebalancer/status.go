@@ -74,14 +74,14 @@ type ReplicaCount struct {
 }
 
 // Combine combines the reports of the nodes. If two nodes claim to lead a shard, the claim with the higher term is used.
-func Combine(view member.View, reports []Report, now time.Time) Status {
-	b := statusBuilder{names: map[id.ID]string{}, at: map[id.ID]int{}, detours: map[pair][]id.ID{}}
+func Combine(shards uint16, view member.View, reports []Report, now time.Time) Status {
+	b := statusBuilder{s: Status{Shards: int(shards)}, names: map[id.ID]string{}, at: map[id.ID]int{}, detours: map[pair][]id.ID{}}
 	b.nodes(view, reports, now)
 	for _, r := range reports {
 		b.addDetours(r)
 	}
 	led := leaders(reports)
-	for shard := range uint16(id.Shards) {
+	for shard := range shards {
 		if l, known := led[shard]; known {
 			b.shard(l)
 		}
@@ -126,7 +126,7 @@ type statusBuilder struct {
 }
 
 func (b *statusBuilder) nodes(view member.View, reports []Report, now time.Time) {
-	b.s.Shards, b.keeping, b.weak = id.Shards, map[int]int{}, map[string]int{}
+	b.keeping, b.weak = map[int]int{}, map[string]int{}
 	for _, m := range view.Members {
 		n := NodeStatus{
 			ID: m.ID, Node: m.ID.String(), Name: m.Name, State: m.State.String(), Seconds: int(now.Sub(m.Since) / time.Second),

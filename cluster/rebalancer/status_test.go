@@ -43,7 +43,7 @@ func TestStatus(t *testing.T) {
 	b.Unsupported = []rebalancer.UnsupportedEntity{{Shard: 2, Entity: "cnv_7", What: "event 9 of kind 99"}, {Shard: 1, Entity: "cnv_8", What: "led by another by now"}}
 	view := three()
 	view.Members[0].Newest, view.Members[1].Newest, view.Members[3].Newest = 2, 1, 2
-	s := rebalancer.Combine(view, []rebalancer.Report{a, b}, statusNow)
+	s := rebalancer.Combine(id.MaxShards, view, []rebalancer.Report{a, b}, statusNow)
 	var text strings.Builder
 	if err := s.Text(&text); err != nil {
 		t.Fatal(err)
@@ -77,14 +77,14 @@ func TestStatusOfAHealthyCluster(t *testing.T) {
 		v.Members = append(v.Members, member.Member{Info: member.Info{ID: nodeID(n), Name: string('a' - 1 + rune(n)), State: member.Serving}, Alive: true, Since: statusNow})
 	}
 	one := rebalancer.Report{Node: nodeID(1)}
-	for shard := range uint16(id.Shards) {
+	for shard := range uint16(id.MaxShards) {
 		one.Shards = append(one.Shards, reportedLeader(shard, 6, rebalancer.ReplicaReport{Node: nodeID(1), Active: true}, rebalancer.ReplicaReport{Node: nodeID(2), Active: true}, rebalancer.ReplicaReport{Node: nodeID(3), Active: true}))
 	}
-	s := rebalancer.Combine(v, []rebalancer.Report{one, {Node: nodeID(2)}, {Node: nodeID(3)}}, statusNow)
-	if !s.Safe || len(s.Stands) > 0 || s.Nodes[0].Leads != id.Shards || s.Nodes[2].Held != id.Shards {
+	s := rebalancer.Combine(id.MaxShards, v, []rebalancer.Report{one, {Node: nodeID(2)}, {Node: nodeID(3)}}, statusNow)
+	if !s.Safe || len(s.Stands) > 0 || s.Nodes[0].Leads != id.MaxShards || s.Nodes[2].Held != id.MaxShards {
 		t.Errorf("got %+v", s)
 	}
-	alone := rebalancer.Combine(member.View{Members: v.Members[:1]}, []rebalancer.Report{{Node: nodeID(1), Shards: []rebalancer.LedShard{reportedLeader(0, 6, rebalancer.ReplicaReport{Node: nodeID(1), Active: true})}}}, statusNow)
+	alone := rebalancer.Combine(id.MaxShards, member.View{Members: v.Members[:1]}, []rebalancer.Report{{Node: nodeID(1), Shards: []rebalancer.LedShard{reportedLeader(0, 6, rebalancer.ReplicaReport{Node: nodeID(1), Active: true})}}}, statusNow)
 	if alone.Safe || !strings.Contains(strings.Join(alone.Stands, "; "), "the cluster has 1 nodes") {
 		t.Errorf("alone: %q", alone.Stands)
 	}
@@ -98,12 +98,12 @@ func TestStatusOfTwoNodesOutOfSight(t *testing.T) {
 		v.Members = append(v.Members, member.Member{Info: member.Info{ID: nodeID(n + 1), Name: string('a' + rune(n)), State: member.Serving}, Alive: true, Since: statusNow})
 		reports[n].Node = nodeID(n + 1)
 	}
-	for shard := range uint16(id.Shards) { // all led by c, which reaches both
+	for shard := range uint16(id.MaxShards) { // all led by c, which reaches both
 		reports[2].Shards = append(reports[2].Shards, reportedLeader(shard, 6, rebalancer.ReplicaReport{Node: nodeID(1), Active: true}, rebalancer.ReplicaReport{Node: nodeID(2), Active: true}, rebalancer.ReplicaReport{Node: nodeID(3), Active: true}))
 	}
 	reports[0].Detours = []rebalancer.Detour{{Node: nodeID(2), By: nodeID(3)}}
 	reports[1].Detours = []rebalancer.Detour{{Node: nodeID(1), By: nodeID(3)}}
-	s := rebalancer.Combine(v, reports, statusNow)
+	s := rebalancer.Combine(id.MaxShards, v, reports, statusNow)
 	got, err := json.Marshal(map[string]any{"detours": s.Detours, "stands": s.Stands, "safe": s.Safe})
 	if want := `{"detours":[{"nodes":["a","b"],"by":["c"]}],"safe":false,"stands":["128 shards would stop without c"]}`; err != nil || string(got) != want {
 		t.Errorf("got\n%s\nwant\n%s", got, want)
@@ -119,7 +119,7 @@ func TestStatusOfConsumers(t *testing.T) {
 		{Node: nodeID(2), Consumers: []feed.Consumer{{Name: "search", Kind: "index", Behind: 3}, {Name: "list", Kind: "index"}}},
 		{Node: nodeID(1), Consumers: []feed.Consumer{{Name: "list", Kind: "index", Behind: 120, Error: "no room"}}},
 	}
-	s := rebalancer.Combine(three(), reports, statusNow)
+	s := rebalancer.Combine(id.MaxShards, three(), reports, statusNow)
 	got, err := json.Marshal(s.Consumers)
 	const want = `[{"name":"list","kind":"index","behind":120,"error":"no room","node":"a"},{"name":"list","kind":"index","behind":0,"node":"b"},` +
 		`{"name":"search","kind":"index","behind":3,"node":"b"}]`

@@ -26,15 +26,15 @@ import (
 var (
 	aloneConv   = neighbour(id.Conversation, 0)
 	aloneSource = neighbour(id.Conversation, 1)
-	aloneShard  = id.ShardOf(aloneConv.Kind, aloneConv.ID)
+	aloneShard  = id.ShardOf(aloneConv.Kind, aloneConv.ID, id.DefaultShards)
 )
 
 // neighbour returns the n-th entity of a kind that is in the shard of the first entity.
 func neighbour(k id.Kind, n int) id.Ref {
-	first := id.ShardOf(k, id.ID{15: 1})
+	first := id.ShardOf(k, id.ID{15: 1}, id.DefaultShards)
 	for i := 1; ; i++ {
 		e := id.Ref{Kind: k, ID: id.ID{15: byte(i), 14: byte(i >> 8)}}
-		if id.ShardOf(k, e.ID) == first {
+		if id.ShardOf(k, e.ID, id.DefaultShards) == first {
 			if n--; n < 0 {
 				return e
 			}
@@ -97,7 +97,7 @@ func running(t *testing.T, s *journal.Store) *Host {
 		mu.Lock()
 		defer mu.Unlock()
 		if l.Open && !open[l.Shard] {
-			if open[l.Shard] = true; len(open) == id.Shards {
+			if open[l.Shard] = true; len(open) == id.DefaultShards {
 				close(all)
 			}
 		}
@@ -129,7 +129,7 @@ func TestAloneGoesOnWithAllOfItsLog(t *testing.T) {
 	if got := was[aloneShard]; fmt.Sprint(got) != fmt.Sprint(want) {
 		t.Errorf("survey %+v, want %+v", got, want)
 	}
-	if len(was) != id.Shards || s.Group(aloneShard).Replica != 1 || s.Lineage() != (journal.Lineage{}) {
+	if len(was) != id.DefaultShards || s.Group(aloneShard).Replica != 1 || s.Lineage() != (journal.Lineage{}) {
 		t.Error("a survey has changed something")
 	}
 	if err := MakeOnlyMember(s, 99); err != nil {
@@ -282,7 +282,7 @@ func TestAloneMayBeCutAnywhere(t *testing.T) {
 			t.Fatal(err)
 		}
 		anew := 0
-		for shard := range uint16(id.Shards) {
+		for shard := range uint16(id.DefaultShards) {
 			if again.Group(shard).Replica > 1 {
 				anew++
 			}
@@ -291,10 +291,10 @@ func TestAloneMayBeCutAnywhere(t *testing.T) {
 		switch changed := err == nil && entries[0].Type == journal.Normal; {
 		case anew == 0 && again.Lineage().Count == 0 && !changed && !done:
 			before++
-		case anew == id.Shards && again.Lineage().Count == 1 && changed:
+		case anew == id.DefaultShards && again.Lineage().Count == 1 && changed:
 			after++
 		default:
-			t.Fatalf("cut before operation %d: %d of %d shards anew, %+v, %v", n, anew, id.Shards, again.Lineage(), err)
+			t.Fatalf("cut before operation %d: %d of %d shards anew, %+v, %v", n, anew, id.DefaultShards, again.Lineage(), err)
 		}
 		if err := again.Close(); err != nil {
 			t.Fatal(err)

@@ -31,8 +31,8 @@ type termEnd struct {
 type applier struct {
 	h *Host
 	jobQueue[applyJob]
-	entries []journal.Committed // reused between rounds
-	open    [id.Shards]uint64   // the term for which Watcher.Lead was called; 0 = none
+	entries []journal.Committed  // reused between rounds
+	open    [id.MaxShards]uint64 // the term for which Watcher.Lead was called; 0 = none
 }
 
 // loop calls step until the applier is stopped and its queue is empty.

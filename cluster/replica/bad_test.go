@@ -90,7 +90,7 @@ func TestFailedSyncEndsTheHost(t *testing.T) {
 			if err := h.Start(); err != nil {
 				t.Fatal(err)
 			}
-			for open.Load() < id.Shards {
+			for open.Load() < id.DefaultShards {
 				commitOr(h)
 			}
 			fail.Store(true)

@@ -70,7 +70,7 @@ func (f *countFile) Write(b []byte) (int, error) {
 type benchCluster struct {
 	hosts []*Host
 	bytes atomic.Int64
-	open  [id.Shards]atomic.Pointer[Host]
+	open  [id.DefaultShards]atomic.Pointer[Host]
 }
 
 // startCluster starts nodes in this process on real files, each with a replica of the first shards.
@@ -84,7 +84,7 @@ func startCluster(b *testing.B, nodes, shards int, faults Faults) *benchCluster 
 			o.Cluster, o.Key = c.hosts[0].ClusterID(), c.hosts[0].ClusterKey()
 		}
 		s := must(journal.OpenStore(o))
-		for shard := range uint16(id.Shards) {
+		for shard := range uint16(id.DefaultShards) {
 			if n == 0 && int(shard) >= shards {
 				check(s.Leave(shard))
 			}
@@ -188,9 +188,9 @@ func (c *benchCluster) run(b *testing.B, writers, entities, shards int) []time.D
 // BenchmarkOne measures one replica with 1,024 writers on 512 entities. BenchmarkFloor is its lower limit: the same bytes in
 // the same logs, with shared syncs and nothing else.
 func BenchmarkOne(b *testing.B) {
-	c := startCluster(b, 1, id.Shards, Faults{})
+	c := startCluster(b, 1, id.DefaultShards, Faults{})
 	before := cpu()
-	c.run(b, 1024, 512, id.Shards)
+	c.run(b, 1024, 512, id.DefaultShards)
 	reportCPU(b, before)
 }
 
@@ -215,7 +215,7 @@ func BenchmarkFloor(b *testing.B) {
 	puts := make(chan put, 4096)
 	var writer sync.WaitGroup
 	writer.Go(func() {
-		var last [id.Shards]uint64
+		var last [id.DefaultShards]uint64
 		for i := range last {
 			last[i] = s.Group(uint16(i)).Last
 		}
@@ -241,7 +241,7 @@ func BenchmarkFloor(b *testing.B) {
 	b.ResetTimer()
 	for w := range 1024 {
 		all.Go(func() {
-			p := put{uint16(w % id.Shards), make(chan struct{}, 1)}
+			p := put{uint16(w % id.DefaultShards), make(chan struct{}, 1)}
 			for next.Add(1) <= int64(b.N) {
 				puts <- p
 				<-p.done
@@ -284,7 +284,7 @@ func BenchmarkAlone(b *testing.B) {
 
 // BenchmarkIdle measures the share of one core that 128 idle groups on three replicas use per node.
 func BenchmarkIdle(b *testing.B) {
-	startCluster(b, 3, id.Shards, Faults{})
+	startCluster(b, 3, id.DefaultShards, Faults{})
 	const wait = 5 * time.Second
 	before, began := cpu(), time.Now()
 	<-time.After(wait)

@@ -14,7 +14,7 @@ type budget struct {
 		sync.Mutex
 		bytes  int
 		count  int
-		shards [id.Shards]struct{ batches, bytes int }
+		shards [id.MaxShards]struct{ batches, bytes int }
 	}
 }
 

@@ -78,7 +78,7 @@ func (m *member) start() {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for shard := range uint16(id.Shards) {
+	for shard := range uint16(id.DefaultShards) {
 		if m == first && m.id.IsZero() && !slices.Contains(liveShards, shard) {
 			if err := s.Leave(shard); err != nil {
 				t.Fatal(err)

@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"parley/cluster/journal"
-	"parley/engine/id"
 )
 
 // ErrUnlike is the error of a host whose rows differ from those of the other replicas of a shard.
@@ -144,7 +143,7 @@ func (g *group) stopDiverged(index uint64) {
 // replaceable reports whether every shard that this node holds has a majority of its voters on other nodes. If not, it returns
 // one that has not.
 func (h *Host) replaceable() (shard uint16, ok bool) {
-	for s := range uint16(id.Shards) {
+	for s := range h.Shards() {
 		g := h.Store.Group(s)
 		if g.State != journal.Held {
 			continue

@@ -301,7 +301,7 @@ func (r *eraser) purgeLeftShards(ctx context.Context) {
 	}
 	now := h.opts.Now()
 	buffers := map[id.ID][]byte{}
-	for shard := range uint16(id.Shards) {
+	for shard := range h.Shards() {
 		g := h.Store.Group(shard)
 		if g.State != journal.Gone {
 			delete(r.left, shard)

@@ -85,7 +85,7 @@ func (h *Host) Transfer(shard uint16, to id.ID) error {
 
 // TransferAll transfers the leadership of all shards that this node leads, where possible. It is called before the node stops.
 func (h *Host) TransferAll() {
-	for s := range uint16(id.Shards) {
+	for s := range h.Shards() {
 		// Shards that this node does not lead need no transfer.
 		_ = h.Transfer(s, id.ID{})
 	}

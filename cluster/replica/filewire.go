@@ -47,7 +47,7 @@ func readFileHeader(b []byte) (fileHeader, error) {
 	f := fileHeader{op: fileOp(b[1]), shard: binary.BigEndian.Uint16(b[2:]), want: binary.BigEndian.Uint64(b[52:])}
 	f.ref.Conv = id.FromBytes(b[4:20])
 	copy(f.ref.Hash[:], b[20:52])
-	if f.op < filePut || f.op > fileLack || int(f.shard) >= id.Shards {
+	if f.op < filePut || f.op > fileLack || int(f.shard) >= id.MaxShards {
 		return fileHeader{}, fmt.Errorf("%w: header of an attachment", errWire)
 	}
 	return f, nil

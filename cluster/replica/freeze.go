@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"parley/cluster/journal"
-	"parley/engine/id"
 )
 
 // ErrFrozen is returned if another freeze is active, or if this one has ended.
@@ -65,8 +64,8 @@ func (h *Host) atRest(ctx context.Context) ([]Claim, error) {
 		Claim
 		err error
 	}
-	answers := make(chan answer, id.Shards)
-	for s := range uint16(id.Shards) {
+	answers := make(chan answer, h.Shards())
+	for s := range h.Shards() {
 		h.worker(s).mailbox.put(event{kind: request, shard: s, do: func(w *worker, g *group) {
 			if g == nil || g.leaving || g.led == 0 {
 				answers <- answer{}
@@ -79,7 +78,7 @@ func (h *Host) atRest(ctx context.Context) ([]Claim, error) {
 		}})
 	}
 	var claims []Claim
-	for range id.Shards {
+	for range h.Shards() {
 		select {
 		case a := <-answers:
 			if a.err != nil {
@@ -107,7 +106,7 @@ func (h *Host) Thaw(token uint64) {
 	if old == nil || old.token != token || !h.frozen.CompareAndSwap(old, nil) {
 		return
 	}
-	for s := range uint16(id.Shards) {
+	for s := range h.Shards() {
 		h.worker(s).mailbox.put(event{kind: request, shard: s, do: func(w *worker, g *group) {
 			if g != nil && len(g.queued) > 0 {
 				w.touch(g)

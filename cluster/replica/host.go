@@ -18,7 +18,7 @@ type Host struct {
 	opts    Options
 	metrics *metrics
 
-	shards      [id.Shards]shardState
+	shards      [id.MaxShards]shardState
 	workers     []*worker
 	appliers    []*applier
 	clock       clock
@@ -94,7 +94,7 @@ func (h *Host) applier(shard uint16) *applier { return h.appliers[int(shard)%len
 // boot creates the groups of all shards in the store.
 func (h *Host) boot() error {
 	now := h.opts.Now()
-	for s := range uint16(id.Shards) {
+	for s := range h.Shards() {
 		g := h.Store.Group(s)
 		if g.State != journal.Held && g.State != journal.Waiting {
 			continue
@@ -158,7 +158,7 @@ func (h *Host) fatal(err error) {
 
 // Term returns the term in which this node leads the shard, or 0 if it does not lead it.
 func (h *Host) Term(shard uint16) uint64 {
-	if int(shard) >= id.Shards {
+	if int(shard) >= id.MaxShards {
 		return 0
 	}
 	return h.shards[shard].led.Load()
@@ -167,7 +167,7 @@ func (h *Host) Term(shard uint16) uint64 {
 // Leader returns the node that leads a shard as far as the local replica knows, and the term. The ID is zero if the replica knows
 // no leader, or if there is no local replica. The result is a hint for routing; only Propose and ReadIndex are certain.
 func (h *Host) Leader(shard uint16) (id.ID, uint64) {
-	if int(shard) < id.Shards {
+	if int(shard) < id.MaxShards {
 		if l := h.shards[shard].leader.Load(); l != nil {
 			return l.node, l.term
 		}

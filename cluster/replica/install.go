@@ -26,7 +26,7 @@ var errSnapshot = errors.New("replica: no replica here waits for that snapshot")
 // interrupted stream changes nothing. ReceiveStream returns when the data is on disk.
 func (h *Host) ReceiveStream(from id.ID, header []byte, r io.Reader) error {
 	es, err := unframe(header)
-	if err != nil || len(es) != 1 || es[0].msg.GetType() != pb.MsgSnap || int(es[0].shard) >= id.Shards {
+	if err != nil || len(es) != 1 || es[0].msg.GetType() != pb.MsgSnap || int(es[0].shard) >= id.MaxShards {
 		return errors.Join(errWire, err)
 	}
 	m, shard := es[0].msg, es[0].shard

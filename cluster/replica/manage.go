@@ -25,7 +25,7 @@ const (
 // step. It adds a learner for each new node, and when all of them have caught up, one joint change makes them voters and removes
 // the unwanted replicas. nil: no change.
 func (h *Host) Want(shard uint16, nodes []id.ID) {
-	if int(shard) >= id.Shards {
+	if shard >= h.Shards() {
 		return
 	}
 	if nodes == nil {

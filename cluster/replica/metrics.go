@@ -8,7 +8,6 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 
 	"parley/cluster/journal"
-	"parley/engine/id"
 )
 
 type metrics struct {
@@ -66,6 +65,7 @@ func newMetrics(h *Host) *metrics {
 	m.sentGood, m.sentBad = m.snapshots.WithLabelValues("sent"), m.snapshots.WithLabelValues("failed")
 	m.received, m.installed = m.snapshots.WithLabelValues("received"), m.snapshots.WithLabelValues("installed")
 	m.all = []prometheus.Collector{m.rounds, m.age, m.terms, m.ends, m.busy, m.unsent, m.unheard, m.snapshots, m.files, m.missing, m.scrubs, m.unlike, m.purges,
+		gauge("parley_cluster_shards", "Shards of the cluster.", func() float64 { return float64(h.Shards()) }),
 		gauge("parley_replica_leaders", "Shards this node leads.", func() float64 { return float64(h.Stats().Led) }),
 		gauge("parley_replica_open", "Shards this node leads that are open.", func() float64 { return float64(h.Stats().Open) }),
 		gauge("parley_replica_in_flight_bytes", "Bytes proposed here that have not ended.", func() float64 { return float64(h.Stats().InFlight) }),
@@ -153,7 +153,7 @@ func (h *Host) Stats() Stats {
 // lag returns the largest number of entries in a shard's log that are not applied yet.
 func (h *Host) lag() uint64 {
 	var most uint64
-	for s := range uint16(id.Shards) {
+	for s := range h.Shards() {
 		g := h.Store.Group(s)
 		most = max(most, g.Last-min(g.Last, g.Applied))
 	}

@@ -72,7 +72,7 @@ func openBench(dir string) (*Host, chan struct{}) {
 	open := make(chan struct{})
 	var led atomic.Int64
 	h := must(New(Options{Store: s, Now: time.Now, Watcher: journal.Watcher{Lead: func(l journal.Leadership) {
-		if l.Open && led.Add(1) == id.Shards {
+		if l.Open && led.Add(1) == id.DefaultShards {
 			close(open)
 		}
 	}}}))

@@ -88,7 +88,7 @@ func (h *Host) Receive(from id.ID, buffer []byte) error {
 	for _, e := range es {
 		if e.shard == pulseShard && e.kind == kindHere {
 			err = cmp.Or(err, h.receivePulse(from, e.msg.GetContext()))
-		} else if int(e.shard) < id.Shards && !h.worker(e.shard).mailbox.receive(e.event(from, len(buffer)/len(es))) {
+		} else if e.shard < h.Shards() && !h.worker(e.shard).mailbox.receive(e.event(from, len(buffer)/len(es))) {
 			h.metrics.unheard.Inc()
 		}
 	}

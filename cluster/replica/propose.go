@@ -32,7 +32,7 @@ func (h *Host) Propose(p journal.Proposal) error {
 	if h.stopped() {
 		return journal.ErrStopped
 	}
-	if int(b.Shard) >= id.Shards || h.shards[b.Shard].led.Load() == 0 {
+	if int(b.Shard) >= id.MaxShards || h.shards[b.Shard].led.Load() == 0 {
 		return journal.ErrNotLeader
 	}
 	if b.Entity.Kind != id.Shard && h.Store.DiskFull() {
@@ -62,7 +62,7 @@ func (h *Host) ReadIndex(shard uint16, term uint64, done func(error)) {
 		done(nil)
 		return
 	}
-	if int(shard) >= id.Shards || term == 0 || h.shards[shard].led.Load() != term {
+	if int(shard) >= id.MaxShards || term == 0 || h.shards[shard].led.Load() != term {
 		done(journal.ErrNotLeader)
 		return
 	}

@@ -33,10 +33,10 @@ func appendPulse(b, entries []byte) []byte {
 
 // readPulse decodes the entries of a pulse.
 func readPulse(b []byte) ([]pulseEntry, error) {
-	entries := make([]pulseEntry, 0, min(len(b)/3, id.Shards))
+	entries := make([]pulseEntry, 0, min(len(b)/3, id.MaxShards))
 	for r := (reader{b: b}); len(r.b) > 0; {
 		shard, at := r.uint(), position{r.uint(), r.uint()}
-		if r.fail || shard >= id.Shards || len(entries) == id.Shards {
+		if r.fail || shard >= id.MaxShards || len(entries) == id.MaxShards {
 			return nil, errWire
 		}
 		entries = append(entries, pulseEntry{uint16(shard), at})

@@ -66,7 +66,7 @@ func start(t *testing.T, how open, fs vfs.FS, change func(*journal.Options, *jou
 	w.Lead = func(journal.Leadership) {
 		mu.Lock()
 		defer mu.Unlock()
-		if count++; count == id.Shards {
+		if count++; count == id.DefaultShards {
 			close(led)
 		}
 	}

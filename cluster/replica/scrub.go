@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"parley/cluster/journal"
-	"parley/engine/id"
 )
 
 // maxPinned is the maximum number of pinned states that wait to be read, because each of them keeps files. If there are more,
@@ -33,7 +32,7 @@ func (s *scrubber) init(h *Host) {
 
 // lookEvery is how often the scrubber checks which comparisons are due.
 func (s *scrubber) lookEvery() time.Duration {
-	return min(max(s.h.opts.ScrubEvery/(4*id.Shards), 10*time.Millisecond), time.Minute)
+	return min(max(s.h.opts.ScrubEvery/(4*time.Duration(s.h.Shards())), 10*time.Millisecond), time.Minute)
 }
 
 func (s *scrubber) loop(ctx context.Context) {
@@ -59,7 +58,7 @@ func (s *scrubber) loop(ctx context.Context) {
 // propose starts one comparison if one is due.
 func (s *scrubber) propose() {
 	now := s.h.opts.Now()
-	for shard := range uint16(id.Shards) {
+	for shard := range s.h.Shards() {
 		term := s.h.shards[shard].open.Load()
 		if term == 0 {
 			delete(s.due, shard)
@@ -88,7 +87,7 @@ func (s *scrubber) next(shard uint16) time.Time {
 	every := s.h.opts.ScrubEvery
 	last, err := s.h.Store.ScrubbedAt(shard)
 	if err != nil || last.IsZero() {
-		return s.started.Add(every * time.Duration(shard+1) / id.Shards)
+		return s.started.Add(every * time.Duration(shard+1) / time.Duration(s.h.Shards()))
 	}
 	return last.Add(every)
 }

@@ -303,7 +303,7 @@ func (n *node) silence() {
 // on how far a goroutine of its own has come.
 func (n *node) settle() {
 	n.disk.hold()
-	for s := range uint16(id.Shards) {
+	for s := range n.store.Shards() {
 		if g := n.store.Group(s); g.State == journal.Held || g.State == journal.Waiting {
 			check(n.store.Write([]journal.LogWrite{{Shard: s, Hard: &g.Hard}}, true))
 			return

@@ -55,7 +55,7 @@ func makeTemplate(t *testing.T) {
 				first = append(first, n.id)
 			}
 		}
-		for s := range uint16(id.Shards) {
+		for s := range uint16(id.MaxShards) {
 			if s >= firstShard && s < firstShard+simShards {
 				w.plan.wants[s] = first
 			} else {

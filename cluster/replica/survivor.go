@@ -37,8 +37,8 @@ type ShardSurvey struct {
 
 // Survey describes the contents of a store whose host is stopped. It does not change the store.
 func Survey(s *journal.Store) ([]ShardSurvey, error) {
-	all := make([]ShardSurvey, 0, id.Shards)
-	for shard := range uint16(id.Shards) {
+	all := make([]ShardSurvey, 0, s.Shards())
+	for shard := range s.Shards() {
 		v, err := surveyShard(s, shard)
 		if err != nil {
 			return nil, fmt.Errorf("shard %d: %w", shard, err)
@@ -83,7 +83,7 @@ func MakeOnlyMember(s *journal.Store, mark uint64, rows ...journal.Row) error {
 	was := s.Lineage()
 	a := journal.Recovery{Lineage: journal.Lineage{Count: was.Count + 1, Mark: mark}, Rows: rows}
 	var missing []string
-	for shard := range uint16(id.Shards) {
+	for shard := range s.Shards() {
 		g := s.Group(shard)
 		if g.State != journal.Held {
 			missing = append(missing, fmt.Sprint(shard))

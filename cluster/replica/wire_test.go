@@ -146,8 +146,8 @@ func TestBadPulseIsRefused(t *testing.T) {
 	good := appendPulseEntry(nil, pulseEntry{7, position{2, 300}})
 	for name, b := range map[string][]byte{
 		"cut short":        good[:len(good)-1],
-		"no such shard":    appendPulseEntry(nil, pulseEntry{shard: id.Shards}),
-		"too many entries": bytes.Repeat(good, id.Shards+1),
+		"no such shard":    appendPulseEntry(nil, pulseEntry{shard: id.MaxShards}),
+		"too many entries": bytes.Repeat(good, id.MaxShards+1),
 	} {
 		if _, err := readPulse(b); !errors.Is(err, errWire) {
 			t.Errorf("%s: %v", name, err)

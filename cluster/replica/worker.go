@@ -15,8 +15,8 @@ type worker struct {
 	h       *Host
 	mailbox mailbox
 	now     time.Time
-	groups  [id.Shards]*group // groups of this worker that exist on this node
-	joining [id.Shards]bool
+	groups  [id.MaxShards]*group // groups of this worker that exist on this node
+	joining [id.MaxShards]bool
 	dirty   []*group
 	timers  []timer
 	out     []*peerBuffer

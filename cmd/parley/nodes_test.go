@@ -20,7 +20,6 @@ import (
 	"github.com/rogpeppe/go-internal/testscript"
 
 	"parley/cluster/rebalancer"
-	"parley/engine/id"
 )
 
 // cmdServe is `serve start NAME ARGS…`, `serve again NAME ARGS…` (where the others knew it), `serve stop|kill NAME`, `serve
@@ -131,7 +130,7 @@ func settles(ts *testscript.TestScript, copies int, ops string) {
 	settle(ts, ops, "settled", func(s *rebalancer.Status) bool {
 		full := 0
 		for _, n := range s.Nodes {
-			if n.State == "serving" && n.Held == id.Shards {
+			if n.State == "serving" && n.Held == s.Shards {
 				full++
 			}
 		}

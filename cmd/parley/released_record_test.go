@@ -145,7 +145,7 @@ func undone(t *testing.T, dir string) (n int) {
 	do(t, os.CopyFS(dir2, os.DirFS(dir)))
 	store, err := journal.OpenStore(journal.Options{Dir: dir2, Now: wallClock, Newest: entity.Version})
 	do(t, err)
-	for shard := range uint16(id.Shards) {
+	for shard := range store.Shards() {
 		effects, err := store.Effects(shard)
 		do(t, err)
 		n += len(effects)

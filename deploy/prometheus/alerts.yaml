@@ -10,11 +10,11 @@ groups:
           summary: "{{ $labels.instance }} does not answer"
           description: With three nodes the others serve all customers. Start it again before another one fails. See "Lose a node" in docs/cluster.md.
       - alert: ParleyShardsWithoutLeader
-        expr: sum(parley_replica_leaders) < 128
+        expr: sum(parley_replica_leaders) < (max(parley_cluster_shards) or vector(128)) # nodes of the previous release have no such metric
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $value }} of 128 shards have a leader"
+          summary: "Only {{ $value }} shards have a leader"
           description: Conversations of the other shards accept no messages. `parley cluster status` names the reason.
       - alert: ParleyDiskFull
         expr: parley_journal_disk_free_bytes < 512 * 1024 * 1024

@@ -7,8 +7,9 @@ tests:
     input_series:
       - {series: 'up{job="parley", instance="a"}', values: "1 1 0x9"}
       - {series: 'up{job="parley", instance="b"}', values: "1x11"}
-      - {series: 'parley_replica_leaders{instance="a"}', values: "64 64 _x9"}
-      - {series: 'parley_replica_leaders{instance="b"}', values: "64x11"}
+      - {series: 'parley_replica_leaders{instance="a"}', values: "5 5 _x9"}
+      - {series: 'parley_replica_leaders{instance="b"}', values: "5x11"}
+      - {series: 'parley_cluster_shards{instance="b"}', values: "10x11"}
     alert_rule_test:
       - {eval_time: 1m, alertname: ParleyNodeDown}
       - {eval_time: 1m, alertname: ParleyShardsWithoutLeader}
@@ -24,7 +25,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical}
             exp_annotations:
-              summary: 64 of 128 shards have a leader
+              summary: Only 5 shards have a leader
               description: Conversations of the other shards accept no messages. `parley cluster status` names the reason.
   - name: a disk that fills up is told before it is full
     interval: 10m

@@ -36,15 +36,9 @@ func StateSet(e *event.Event, agent id.ID, s *State) *Entry {
 	return entry
 }
 
-// CloneFor returns the query for other shards, with the agents who are there.
+// CloneFor returns the query for other shards.
 func (x *StatesQuery) CloneFor(shards []uint32) *StatesQuery {
-	q := &StatesQuery{Shards: shards, Since: x.Since, Until: x.Until}
-	for _, a := range x.Agents {
-		if slices.Contains(shards, uint32(id.ShardOf(id.Agent, id.FromBytes(a)))) {
-			q.Agents = append(q.Agents, a)
-		}
-	}
-	return q
+	return &StatesQuery{Shards: shards, Agents: x.Agents, Since: x.Since, Until: x.Until}
 }
 
 // Within returns the states from a time on: the first one begins at that time. There are none for an agent who was offline all the time.

@@ -117,13 +117,13 @@ func (c *Config) PoolOf(queue id.ID) id.ID {
 	return id.ID{}
 }
 
-// Shard returns the shard of an entity. A queue is in the shard of its pool. The result is false for an unknown queue.
-func (c *Config) Shard(r id.Ref) (uint16, bool) {
+// Shard returns the shard of an entity in a cluster with this many shards. A queue is in the shard of its pool. The result is false for an unknown queue.
+func (c *Config) Shard(r id.Ref, shards uint16) (uint16, bool) {
 	if r.Kind != id.Queue {
-		return id.ShardOf(r.Kind, r.ID), true
+		return id.ShardOf(r.Kind, r.ID, shards), true
 	}
 	p := c.PoolOf(r.ID)
-	return id.ShardOf(id.Pool, p), !p.IsZero()
+	return id.ShardOf(id.Pool, p, shards), !p.IsZero()
 }
 
 // QueueLimit returns how many units of the queue one agent may hold at once, or NoLimit if the queue has no limit.

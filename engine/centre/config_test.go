@@ -63,10 +63,10 @@ func TestQueues(t *testing.T) {
 	if !c.IsAdministrator(num(2)) || c.IsAdministrator(num(1)) || c.IsAdministrator(num(3)) || c.IsAdministrator(num(9)) {
 		t.Error("administrators")
 	}
-	if s, ok := c.Shard(id.Ref{Kind: id.Queue, ID: q1}); !ok || s != id.ShardOf(id.Pool, num(20)) {
+	if s, ok := c.Shard(id.Ref{Kind: id.Queue, ID: q1}, id.MaxShards); !ok || s != id.ShardOf(id.Pool, num(20), id.MaxShards) {
 		t.Error("a queue lies in its pool's shard")
 	}
-	if _, ok := c.Shard(id.Ref{Kind: id.Queue, ID: num(99)}); ok {
+	if _, ok := c.Shard(id.Ref{Kind: id.Queue, ID: num(99)}, id.MaxShards); ok {
 		t.Error("nobody knows this queue")
 	}
 }

@@ -49,7 +49,7 @@ type Env struct {
 	Now            time.Time // UTC, milliseconds; before the entity's last event only when that was written by a clock that was ahead
 	NewID          func() id.ID
 	Derive         func(purpose string, value []byte) id.ID // the cluster's HMAC: the same value gives the same id on every node
-	Number         func() uint64                            // next number people see (k x 128 + shard); conversations only
+	Number         func() uint64                            // next number people see (k x shards + shard); conversations only
 	Config         *centre.Config
 	Zone           func(name string) *time.Location // a time zone, UTC for an unknown name; nil = every name is unknown
 	ClusterVersion uint32

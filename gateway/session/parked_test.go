@@ -30,7 +30,7 @@ func (b *listBackend) Query(context.Context, actors.Query) []event.Message {
 		return nil
 	}
 	rows := []*listing.Row{{View: &conv.View{Id: b.conversation}}}
-	return []event.Message{&listing.Page{Rows: rows, Shards: make([]uint32, id.Shards-1)}}
+	return []event.Message{&listing.Page{Rows: rows, Shards: make([]uint32, id.DefaultShards-1)}}
 }
 
 // An agent who connects while a part of the cluster does not answer gets the parked conversations later.

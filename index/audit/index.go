@@ -15,13 +15,15 @@ import (
 	"parley/index/store"
 )
 
-// Options configures an Index. Dir and Events have no default.
+// Options configures an Index. Dir, Shards and Events have no default.
 type Options struct {
 	Dir    string       // a folder of its own, created when missing
 	FS     vfs.FS       // nil: the machine's own
 	Log    string       // names the log that the index is derived from: an index of another log is rebuilt
 	Logger *slog.Logger // nil: discarded
 
+	// Shards returns the number of shards of the cluster.
+	Shards func() uint16
 	// Events reads events from the log of this node.
 	Events func(shard uint16, e id.Ref, fromSeq uint64, limit int) ([]journal.Event, error)
 	// CatchUp waits until the index has what this node has applied, or until ctx ends, and returns the shards that still lack something:

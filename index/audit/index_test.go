@@ -60,9 +60,9 @@ func (l *agentLog) Events(e id.Ref, from uint64, _ int) (out []journal.Event, er
 // Whatever agents do, their states are those of the recount, also after crashes and when the shard is read again.
 func TestStatesAreThoseOfTheRecount(t *testing.T) {
 	agents := []id.ID{{0: 2, 15: 1}}
-	shard := id.ShardOf(id.Agent, agents[0])
+	shard := id.ShardOf(id.Agent, agents[0], id.MaxShards)
 	for n := byte(2); n > 0; n++ {
-		if other := (id.ID{0: 2, 15: n}); id.ShardOf(id.Agent, other) == shard {
+		if other := (id.ID{0: 2, 15: n}); id.ShardOf(id.Agent, other, id.MaxShards) == shard {
 			agents = append(agents, other)
 		}
 	}
@@ -70,7 +70,7 @@ func TestStatesAreThoseOfTheRecount(t *testing.T) {
 		l, fs, version := &agentLog{now: 1_764_000_000_000, events: map[id.ID][]event.Event{}}, vfs.NewCrashableMem(), uint32(feed.Version)
 		begin := l.now
 		open := func() *auditindex.Index {
-			x, err := auditindex.Open(auditindex.Options{Dir: "audit", FS: fs, Log: "test", ClusterVersion: func() uint32 { return version }})
+			x, err := auditindex.Open(auditindex.Options{Dir: "audit", FS: fs, Log: "test", Shards: func() uint16 { return id.MaxShards }, ClusterVersion: func() uint32 { return version }})
 			if err != nil {
 				t.Fatal(err)
 			}

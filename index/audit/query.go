@@ -51,7 +51,7 @@ func (x *Index) States(ctx context.Context, q *audit.StatesQuery) (*audit.States
 	err := x.store.Query(ctx, func(held *store.Query) error {
 		found := 0
 		for _, agent := range q.Agents {
-			shard := id.ShardOf(id.Agent, id.FromBytes(agent))
+			shard := id.ShardOf(id.Agent, id.FromBytes(agent), x.opts.Shards())
 			if !slices.Contains(q.Shards, uint32(shard)) {
 				continue
 			}

@@ -64,7 +64,7 @@ type Index struct {
 	agents sets
 	labels sets
 	queues sets
-	shards [id.Shards]shard
+	shards [id.MaxShards]shard
 
 	open struct {
 		sync.RWMutex // held while a query reads

@@ -29,7 +29,7 @@ func BenchmarkMillion(b *testing.B) {
 	}
 	defer x.Close()
 	for n := range int64(1_000_000) {
-		s, agent, customer := &x.shards[1+dice.IntN(id.Shards-1)], id.ID{0: 2, 15: byte(dice.IntN(200))}, dice.IntN(100_000)
+		s, agent, customer := &x.shards[1+dice.IntN(id.MaxShards-1)], id.ID{0: 2, 15: byte(dice.IntN(200))}, dice.IntN(100_000)
 		e := entry{status: conv.Status_CLOSED, times: listing.Times{Started: n * 30_000, Active: n*30_000 + dice.Int64N(600_000)}, lasted: dice.Uint32N(600),
 			queue: x.ids.number(id.ID{0: 1, 15: byte(dice.IntN(20))}), owner: x.ids.number(agent), agents: x.agents.number([]id.ID{agent})}
 		binary.BigEndian.PutUint64(e.id[:], uint64(n))

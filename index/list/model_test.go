@@ -19,7 +19,7 @@ import (
 // model is the log of some conversations, and the slow way to list them: each query replays all events of all conversations.
 type model struct {
 	log     map[id.ID][]journal.Event
-	changes [id.Shards][]feed.Change
+	changes [id.MaxShards][]feed.Change
 }
 
 // firstIndex is the index of a log without events.
@@ -45,7 +45,7 @@ func (m *model) append(c id.ID, e event.Event) feed.Change {
 }
 
 func ref(c id.ID) id.Ref     { return id.Ref{Kind: id.Conversation, ID: c} }
-func shardOf(c id.ID) uint16 { return id.ShardOf(id.Conversation, c) }
+func shardOf(c id.ID) uint16 { return id.ShardOf(id.Conversation, c, id.MaxShards) }
 
 // read replays a conversation.
 func (m *model) read(c id.ID) (v *conv.View, agents []id.ID) {

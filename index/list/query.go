@@ -28,7 +28,7 @@ func (x *Index) Query(ctx context.Context, q *listing.Query) (*listing.Page, err
 		return &listing.Page{}, nil
 	}
 	for _, n := range q.Shards {
-		if n < id.Shards {
+		if n < id.MaxShards {
 			x.shards[n].refresh() // gives numbers to what the filter may name
 		}
 	}
@@ -37,7 +37,7 @@ func (x *Index) Query(ctx context.Context, q *listing.Query) (*listing.Page, err
 		if err := ctx.Err(); err != nil {
 			return nil, err
 		}
-		if n < id.Shards && x.shards[n].scan(&f, top) && !slices.Contains(behind, uint16(n)) {
+		if n < id.MaxShards && x.shards[n].scan(&f, top) && !slices.Contains(behind, uint16(n)) {
 			p.Shards = append(p.Shards, n)
 		}
 	}

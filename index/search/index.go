@@ -89,7 +89,7 @@ type Index struct {
 	}
 	changes struct {
 		sync.Mutex
-		shards   [id.Shards]changes
+		shards   [id.MaxShards]changes
 		last     time.Time // when the feed last reported a change
 		caughtUp time.Time // when a search last asked the feed for its changes
 		broken   error     // the index is emptied and built again
@@ -452,7 +452,7 @@ func (x *Index) replace(s *store) (old *store) {
 	x.changes.Lock()
 	defer x.changes.Unlock()
 	old, x.open.store = x.open.store, s
-	if x.changes.shards = [id.Shards]changes{}; s != nil {
+	if x.changes.shards = [id.MaxShards]changes{}; s != nil {
 		x.changes.broken = nil
 	}
 	return old
@@ -464,7 +464,7 @@ func (x *Index) round() error {
 		return nil
 	}
 	w := &writer{x: x, batch: index.NewBatch(), known: vocabulary{}, began: x.opts.Now()}
-	for shard := range uint16(id.Shards) {
+	for shard := range uint16(id.MaxShards) {
 		if err := w.shard(shard); err != nil {
 			return err
 		}

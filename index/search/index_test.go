@@ -53,7 +53,7 @@ func (l *log) write(c id.ID, body *conv.Event) feed.Change {
 	}
 	raw := journal.Event{Seq: e.Seq, Data: data}
 	l.events[c] = append(l.events[c], raw)
-	shard := id.ShardOf(id.Conversation, c)
+	shard := id.ShardOf(id.Conversation, c, id.MaxShards)
 	l.index[shard]++
 	if l.texts[c] == nil {
 		l.texts[c] = map[uint64]string{}
@@ -88,7 +88,7 @@ func (p pinned) Index() uint64 { return p.index[p.shard] }
 func (p pinned) Entities(id.Kind) iter.Seq2[feed.Entity, error] {
 	return func(yield func(feed.Entity, error) bool) {
 		for c := range p.events {
-			if id.ShardOf(id.Conversation, c) == p.shard && !yield(feed.Entity{Ref: id.Ref{Kind: id.Conversation, ID: c}}, nil) {
+			if id.ShardOf(id.Conversation, c, id.MaxShards) == p.shard && !yield(feed.Entity{Ref: id.Ref{Kind: id.Conversation, ID: c}}, nil) {
 				return
 			}
 		}
@@ -100,7 +100,7 @@ func (p pinned) Events(e id.Ref, from uint64, limit int) ([]journal.Event, error
 }
 
 var everyShard = func() (all []uint32) {
-	for n := range uint32(id.Shards) {
+	for n := range uint32(id.MaxShards) {
 		all = append(all, n)
 	}
 	return all
@@ -122,7 +122,7 @@ func open(t interface{ Fatal(...any) }, l *log, dir string) *search.Index {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for shard := range uint16(id.Shards) {
+	for shard := range uint16(id.MaxShards) {
 		if at, err := x.Cursor(shard); err != nil {
 			t.Fatal(err)
 		} else if at < l.index[shard] {
@@ -149,7 +149,7 @@ func TestEveryWordIsFoundWhereItStands(t *testing.T) {
 			}()
 			change := func(c id.ID, body *conv.Event) {
 				made := l.write(c, body)
-				if err := x.Apply(id.ShardOf(id.Conversation, c), made.Index, []feed.Change{made}); err != nil {
+				if err := x.Apply(id.ShardOf(id.Conversation, c, id.MaxShards), made.Index, []feed.Change{made}); err != nil {
 					t.Fatal(err)
 				}
 			}
@@ -224,8 +224,8 @@ func TestTheCursorStaysBeforeWhatWaits(t *testing.T) {
 		x := open(t, l, "")
 		defer x.Close()
 		talks := number('c', 1)
-		shard, ends := id.ShardOf(id.Conversation, talks), number('c', 2)
-		for n := byte(3); id.ShardOf(id.Conversation, ends) != shard; n++ {
+		shard, ends := id.ShardOf(id.Conversation, talks, id.MaxShards), number('c', 2)
+		for n := byte(3); id.ShardOf(id.Conversation, ends, id.MaxShards) != shard; n++ {
 			ends = id.ID{0: 'c', 14: n, 15: 2}
 			if n == 255 {
 				t.Fatal("no second conversation in the shard")
@@ -305,7 +305,7 @@ func TestAnErasedMessageIsNotFound(t *testing.T) {
 			t.Fatal(err)
 		}
 		l.events[c][1].Data, posted.Index, posted.Events = data, posted.Index+1, []journal.Event{{Seq: 2, Data: data}}
-		if err := x.Apply(id.ShardOf(id.Conversation, c), posted.Index, []feed.Change{posted}); err != nil {
+		if err := x.Apply(id.ShardOf(id.Conversation, c, id.MaxShards), posted.Index, []feed.Change{posted}); err != nil {
 			t.Fatal(err)
 		}
 		check("erased", 0)
@@ -467,7 +467,7 @@ func TestADamagedIndexIsBuiltAgain(t *testing.T) {
 	c := number('c', 1)
 	l.write(c, &conv.Event{Body: &conv.Event_Started{Started: &conv.Started{Queue: number('q', 1).Bytes()}}})
 	l.write(c, &conv.Event{Body: &conv.Event_Posted{Posted: &conv.Posted{Text: "Hello"}}})
-	shard := id.ShardOf(id.Conversation, c)
+	shard := id.ShardOf(id.Conversation, c, id.MaxShards)
 	finds := func(x *search.Index) bool {
 		f, err := x.Search(t.Context(), &listing.Search{Viewer: number('a', 1).Bytes(), Limit: 10, Shards: everyShard, Clauses: []*listing.Clause{{Text: "hello"}}})
 		return err == nil && len(f.Hits) == 1

@@ -29,7 +29,7 @@ func restarted(t *testing.T, fill func(*index.Batch)) *Index {
 
 func TestRecordsAreReadAfterTheStart(t *testing.T) {
 	x := restarted(t, func(b *index.Batch) { b.SetInternal(erasedKey, []byte{1}) })
-	for shard := range uint16(id.Shards) {
+	for shard := range uint16(id.MaxShards) {
 		if _, err := x.Cursor(shard); err != nil {
 			t.Fatal(err)
 		}

@@ -67,7 +67,7 @@ func BenchmarkMillion(b *testing.B) {
 		b.Run(c.name, func(b *testing.B) {
 			began := cpu()
 			for b.Loop() {
-				top := &page{search: &listing.Search{Viewer: supervisor.Bytes()}, most: 51, shards: [id.Shards]bool{1: true}}
+				top := &page{search: &listing.Search{Viewer: supervisor.Bytes()}, most: 51, shards: [id.MaxShards]bool{1: true}}
 				if err := x.scan(b.Context(), planOf(&listing.Search{Clauses: []*listing.Clause{c.clause}}, nil), &overlay{}, config, top); err != nil || top.total == 0 {
 					b.Fatalf("%d hits: %v", top.total, err)
 				}

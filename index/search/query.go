@@ -127,7 +127,7 @@ func (x *Index) progress(shards []uint32, found *listing.Found) {
 	defer x.changes.Unlock()
 	oldest, missing := time.Time{}, 0
 	for _, n := range shards {
-		if n >= id.Shards || !x.changes.shards[n].known {
+		if n >= id.MaxShards || !x.changes.shards[n].known {
 			continue
 		}
 		found.Shards = append(found.Shards, n)
@@ -311,7 +311,7 @@ func (m *matcher) readable(tookPart lookup, sees func(scope string) bool) *roari
 // page collects the first hits behind a position, and one more that shows whether there are others.
 type page struct {
 	search  *listing.Search
-	shards  [id.Shards]bool
+	shards  [id.MaxShards]bool
 	most    int
 	records []record
 	total   int

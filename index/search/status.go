@@ -34,7 +34,7 @@ func (x *Index) Status() (s Status) {
 		s.Bytes, _ = x.open.store.Index.(*scorch.Scorch).StatsMap()["CurOnDiskBytes"].(uint64)
 	}
 	x.open.RUnlock()
-	found, all := listing.Found{}, make([]uint32, id.Shards)
+	found, all := listing.Found{}, make([]uint32, id.MaxShards)
 	for n := range all {
 		all[n] = uint32(n)
 	}

@@ -17,7 +17,7 @@ import (
 type Sharded struct {
 	*Store
 	catchUp func(context.Context) []uint16
-	known   [id.Shards]atomic.Bool // false until the shard is read
+	known   [id.MaxShards]atomic.Bool // false until the shard is read
 
 	open struct {
 		sync.RWMutex // held while a query reads
@@ -132,7 +132,7 @@ func (q *Query) Range(from, before []byte) iter.Seq2[Entry, error] {
 func (q *Query) Prefix(prefix []byte) iter.Seq2[Entry, error] { return q.Range(prefix, after(prefix)) }
 
 // Has reports whether the index has a shard at all.
-func (q *Query) Has(shard uint32) bool { return shard < id.Shards && q.store.known[shard].Load() }
+func (q *Query) Has(shard uint32) bool { return shard < id.MaxShards && q.store.known[shard].Load() }
 
 // Complete reports whether the index has everything of a shard. It is asked after reading, because the shard may have been dropped meanwhile.
 func (q *Query) Complete(shard uint32) bool {

@@ -175,7 +175,7 @@ func (b *backups) shard(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	shard, err := strconv.ParseUint(r.PathValue("shard"), 10, 16)
-	if err != nil || shard >= id.Shards {
+	if err != nil || shard >= uint64(b.server.opts.Replicas.Shards()) {
 		http.Error(w, "no such shard", http.StatusNotFound)
 		return
 	}
@@ -216,7 +216,7 @@ func (b *backups) file(w http.ResponseWriter, r *http.Request) {
 	conv, cerr := hex.DecodeString(r.PathValue("conv"))
 	hash, herr := hex.DecodeString(r.PathValue("hash"))
 	var ref journal.FileRef
-	if errors.Join(serr, cerr, herr) != nil || shard >= id.Shards || len(conv) != len(ref.Conv) || len(hash) != len(ref.Hash) {
+	if errors.Join(serr, cerr, herr) != nil || shard >= uint64(b.server.opts.Replicas.Shards()) || len(conv) != len(ref.Conv) || len(hash) != len(ref.Hash) {
 		http.Error(w, "no such attachment", http.StatusNotFound)
 		return
 	}

@@ -93,7 +93,7 @@ func (d *backupDownload) begin(ctx context.Context, gossip []byte) (string, back
 		return "", at, err
 	}
 	err := d.callWithin(ctx, time.Minute, http.MethodPost, "/backup/"+q.Backup, backupProof{Proof: backup.Proof(gossip, q.Backup)}, &at)
-	if err == nil && len(at.Shards) != id.Shards {
+	if err == nil && (len(at.Shards) < id.MinShards || len(at.Shards) > id.MaxShards) {
 		err = fmt.Errorf("the node at %s reports %d shards: check that it has the same version of parley", d.Addr, len(at.Shards))
 	}
 	return q.Backup, at, err
@@ -101,7 +101,7 @@ func (d *backupDownload) begin(ctx context.Context, gossip []byte) (string, back
 
 // fill fetches all files of the backup.
 func (d *backupDownload) fill(ctx context.Context, w *backup.Writer, name, keysDir string, m *backup.Manifest) error {
-	var named [id.Shards][]journal.FileRef
+	var named [id.MaxShards][]journal.FileRef
 	files := 0
 	for i, s := range m.Shards {
 		path := fmt.Sprintf("/backup/%s/shards/%d", name, s.Shard)

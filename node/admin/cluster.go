@@ -99,10 +99,10 @@ func (s *Server) leads(ctx context.Context) LedEntities {
 	l := LedEntities{Node: s.opts.Cluster.Keys.Identity.Name(), Shards: []uint16{}, Entities: []NamedEntity{}}
 	c := s.opts.Core.Actors.Config()
 	here := func(r id.Ref) bool {
-		shard, ok := c.Shard(r)
+		shard, ok := c.Shard(r, s.opts.Replicas.Shards())
 		return ok && s.opts.Replicas.Term(shard) != 0
 	}
-	for shard := range uint16(id.Shards) {
+	for shard := range s.opts.Replicas.Shards() {
 		if s.opts.Replicas.Term(shard) != 0 {
 			l.Shards = append(l.Shards, shard)
 		}

@@ -80,7 +80,7 @@ func (c *Core) openIndexes(o *Indexes, a *actornode.Options) (err error) {
 
 	auditLog, err := audit.Open(audit.Options{
 		Dir: dir(audit.Name), FS: o.FS, Log: o.Log, Logger: a.Logger, ClusterVersion: a.ClusterVersion, CatchUp: catchUp(audit.Name),
-		Events: events,
+		Events: events, Shards: func() uint16 { return c.host.Shards() },
 	})
 	if err != nil {
 		return err

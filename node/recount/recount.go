@@ -131,7 +131,7 @@ func recountAll(store *journal.Store) (all []report.Recounted, partial bool, err
 
 // eachEntity calls f with all events of each entity of a kind.
 func eachEntity(store *journal.Store, kind id.Kind, body func() event.Message, f func(id.ID, []event.Event)) (partial bool, err error) {
-	for shard := uint16(1); shard < id.Shards; shard++ {
+	for shard := uint16(1); shard < store.Shards(); shard++ {
 		v, err := store.View(shard)
 		if errors.Is(err, journal.ErrNotHeld) {
 			partial = true

@@ -31,6 +31,8 @@ type Backend interface {
 	Find(ctx context.Context, number uint64) (id.Ref, error)
 	// Query asks the indexes of all nodes; it may block. It is called through the queries of the package index, such as index.List.
 	Query(ctx context.Context, q actors.Query) []event.Message
+	// Shards returns the number of shards of the cluster.
+	Shards() uint16
 	// Beat passes the list of all sessions of this gateway. It is called every 5 s.
 	Beat(live []actors.SessionPair)
 	// Config returns the present configuration. It is never nil and must not be changed.

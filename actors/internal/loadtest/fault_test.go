@@ -26,7 +26,7 @@ func (s *loadRound) fault() {
 	d := time.Duration(300+s.dice.IntN(4000)) * time.Millisecond
 	switch what {
 	case "hand-over":
-		for shard := range uint16(id.Shards) {
+		for shard := range uint16(id.DefaultShards) {
 			if s.dice.IntN(3) == 0 {
 				s.HandOver(shard, s.dice)
 			}
@@ -99,12 +99,12 @@ func (s *loadRound) move(nodes []*threenodes.Node) {
 		ids = append(ids, n.ID)
 	}
 	for _, n := range s.Nodes {
-		for shard := range uint16(id.Shards) {
+		for shard := range uint16(id.DefaultShards) {
 			n.Host.Want(shard, ids)
 		}
 	}
 	s.Eventually("every shard moved", 3*time.Minute, func() bool {
-		for shard := range uint16(id.Shards) {
+		for shard := range uint16(id.DefaultShards) {
 			if !s.holds(shard, ids) {
 				return false
 			}

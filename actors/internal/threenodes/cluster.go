@@ -23,9 +23,10 @@ import (
 
 // Options configures the nodes. The zero value stands for three nodes on a fast network.
 type Options struct {
-	Nodes int          // number of nodes; 0: the constant Nodes
-	Seed  uint64       // seed for the network's delays and the nodes' ids
-	Shape memnet.Shape // of every connection; zero: 0.2 to 0.5 ms
+	Nodes  int          // number of nodes; 0: the constant Nodes
+	Shards uint16       // number of shards; 0: id.DefaultShards
+	Seed   uint64       // seed for the network's delays and the nodes' ids
+	Shape  memnet.Shape // of every connection; zero: 0.2 to 0.5 ms
 	// Placed gives each shard the three voters of cluster/placement, and each node a rebalancer, which moves leaders and replicas.
 	Placed bool
 	// Pushes may wrap the links that a node's pushes use; nil: they use the network directly.
@@ -55,7 +56,10 @@ func Run(t *testing.T, o Options, play func(t *Cluster)) {
 	if o.Nodes == 0 {
 		o.Nodes = Nodes
 	}
-	fs := disks(t, layout{o.Nodes, o.Placed})
+	if o.Shards == 0 {
+		o.Shards = id.DefaultShards
+	}
+	fs := disks(t, layout{o.Nodes, o.Shards, o.Placed})
 	synctest.Test(t, func(t *testing.T) {
 		if o.Shape == (memnet.Shape{}) {
 			o.Shape = memnet.Shape{Delay: 200 * time.Microsecond, Jitter: 300 * time.Microsecond}
@@ -78,11 +82,14 @@ func Run(t *testing.T, o Options, play func(t *Cluster)) {
 	})
 }
 
+// Shards returns the number of shards.
+func (c *Cluster) Shards() uint16 { return c.opts.Shards }
+
 // Settle waits until each running node is ready.
 func (c *Cluster) Settle() {
 	c.T.Helper()
 	c.Eventually("every shard is led", 30*time.Second, func() bool {
-		for s := range uint16(id.Shards) {
+		for s := range c.Shards() {
 			if c.Leader(s) == nil {
 				return false
 			}
@@ -128,7 +135,7 @@ func (c *Cluster) Leader(shard uint16) *Node {
 // LeaderOf returns the leader of an entity's shard. The first node's configuration determines the shard of a queue.
 func (c *Cluster) LeaderOf(r id.Ref) *Node {
 	for _, n := range c.Nodes {
-		if shard, ok := n.Actors.Config().Shard(r); ok {
+		if shard, ok := n.Actors.Config().Shard(r, c.Shards()); ok {
 			return c.Leader(shard)
 		}
 	}

@@ -23,11 +23,12 @@ const Nodes = 3
 // layout says where the replicas of a new cluster are: on all nodes, or as placed.
 type layout struct {
 	nodes  int
+	shards uint16
 	placed bool
 }
 
 // settled contains, by layout, the disks of a cluster whose shards have all their voters and in which nothing else has
-// happened. Creating them takes 127 snapshots for each node except the first, so each test starts with copies.
+// happened. Creating them takes a snapshot of each shard for each node except the first, so each test starts with copies.
 var settled struct {
 	sync.Mutex
 	fs map[layout][]*vfs.MemFS
@@ -64,7 +65,7 @@ func settle(t *testing.T, l layout) {
 	for i := range nodes {
 		fs[i] = vfs.NewCrashableMem()
 		o := journaltest.Options(fs[i])
-		o.Now, o.Rand = time.Now, randtest.New(uint64(i)+1)
+		o.Shards, o.Now, o.Rand = l.shards, time.Now, randtest.New(uint64(i)+1)
 		if i > 0 {
 			o.Cluster, o.Key = nodes[0].host.ClusterID(), nodes[0].host.ClusterKey()
 		}
@@ -92,10 +93,10 @@ func settle(t *testing.T, l layout) {
 	}
 	holders := func(uint16) []id.ID { return ids }
 	if l.placed {
-		holders = planOf(ids).Holders
+		holders = planOf(l.shards, ids).Holders
 	}
 	for _, n := range nodes {
-		for s := range uint16(id.Shards) {
+		for s := range n.host.Shards() {
 			n.host.Want(s, holders(s))
 		}
 	}
@@ -119,7 +120,7 @@ func settle(t *testing.T, l layout) {
 // voting reports whether each shard has its voters according to each of them, and no replica elsewhere.
 func voting(nodes []founder, holders func(shard uint16) []id.ID) bool {
 	for _, n := range nodes {
-		for s := range uint16(id.Shards) {
+		for s := range n.host.Shards() {
 			got, err := n.host.Members(s)
 			if !slices.Contains(holders(s), n.host.NodeID()) {
 				if err == nil {

@@ -80,8 +80,8 @@ func TestGrowth(t *testing.T) {
 }
 
 func measure(t *testing.T, nodes int) (got costs) {
-	questions := make(chan int, id.Shards)
-	o := threenodes.Options{Nodes: nodes, Seed: 1, Placed: true, Shape: memnet.Shape{Delay: 400 * time.Microsecond},
+	questions := make(chan int, id.MaxShards)
+	o := threenodes.Options{Nodes: nodes, Shards: id.MaxShards, Seed: 1, Placed: true, Shape: memnet.Shape{Delay: 400 * time.Microsecond},
 		Before: func(_ *threenodes.Node, o *actornode.Options) {
 			o.Queries = []actors.QueryHandler{index.List.Handler(countingIndex(questions).Query)}
 		}}
@@ -117,7 +117,7 @@ func (k *costs) measureIdle(c *threenodes.Cluster) {
 	k.idle = traffic(c, rest.Seconds()*float64(len(c.Nodes)), func() { time.Sleep(rest) })
 	for _, n := range c.Nodes {
 		held := 0
-		for s := range uint16(id.Shards) {
+		for s := range c.Shards() {
 			if _, err := n.Host.Members(s); err == nil {
 				held++
 			}
@@ -170,7 +170,7 @@ func (k *costs) measureChange(c *threenodes.Cluster) {
 // measureRestart drains, stops and starts each node in turn, as for an upgrade.
 func (k *costs) measureRestart(c *threenodes.Cluster) {
 	terms := func() (sum int) {
-		for s := range uint16(id.Shards) {
+		for s := range c.Shards() {
 			sum += int(c.Leader(s).Host.Term(s))
 		}
 		return sum
@@ -180,7 +180,7 @@ func (k *costs) measureRestart(c *threenodes.Cluster) {
 		began := time.Now()
 		n.Drain()
 		c.Eventually("a drained node leads nothing", time.Minute, func() bool {
-			for s := range uint16(id.Shards) {
+			for s := range c.Shards() {
 				if n.Host.Term(s) != 0 {
 					return false
 				}

@@ -92,12 +92,12 @@ func (n *Node) startRebalancer() {
 }
 
 // planOf returns the plan for nodes that all can lead.
-func planOf(nodes []id.ID) *placement.Plan {
+func planOf(shards uint16, nodes []id.ID) *placement.Plan {
 	var all []placement.Node
 	for _, n := range nodes {
 		all = append(all, placement.Node{ID: n, Leads: true})
 	}
-	return new(placement.Make(all))
+	return new(placement.Make(shards, all))
 }
 
 // Balance waits until the rebalancers have given each shard the leader of the plan. It needs Options.Placed, and all nodes must run.
@@ -107,9 +107,9 @@ func (c *Cluster) Balance() {
 	for _, n := range c.Nodes {
 		ids = append(ids, n.ID)
 	}
-	plan := planOf(ids)
+	plan := planOf(c.Shards(), ids)
 	c.Eventually("every shard has the leader of the plan", 2*time.Minute, func() bool {
-		for s := range uint16(id.Shards) {
+		for s := range c.Shards() {
 			if c.Nodes[slices.Index(ids, plan.Leader(s))].opened(s) == 0 {
 				return false
 			}

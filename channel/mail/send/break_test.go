@@ -125,7 +125,7 @@ func TestAChangeOfTheLeaderLosesNoEMail(t *testing.T) {
 	a, conf := p.serve(t, time.Now().Add(time.Hour))
 	s, _ := newSender(t, a, conf)
 	s.Now = time.Now
-	var terms [id.Shards]atomic.Pointer[journal.Leadership]
+	var terms [id.MaxShards]atomic.Pointer[journal.Leadership]
 	n := gatewaytest.Start(t, gatewaytest.Options{Handlers: []actors.Handler{s.Handler()}, Watch: func(w journal.Watcher) journal.Watcher {
 		lead := w.Lead
 		w.Lead = func(l journal.Leadership) {
@@ -137,7 +137,7 @@ func TestAChangeOfTheLeaderLosesNoEMail(t *testing.T) {
 	s.Backend = n
 	n.Do(event.Author{Kind: event.Actor_OPERATOR}, id.Ref{Kind: id.Org}, &cfg.Command{Body: &cfg.Command_PutMailbox{PutMailbox: &centre.Mailbox{Id: gatewaytest.Inbox.Bytes(), Smtp: a}}})
 	c := n.Begin(id.ID{1: 9}, "Anna", "Where is my tent?")
-	shard := id.ShardOf(id.Conversation, c)
+	shard := id.ShardOf(id.Conversation, c, id.DefaultShards)
 	var changed atomic.Bool
 	p.fail = func(step, _ string) error {
 		if step == "data" && !changed.Swap(true) {

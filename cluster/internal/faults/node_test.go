@@ -92,7 +92,7 @@ func (n *node) start(c nodeConfig) error {
 	if err != nil {
 		return err
 	}
-	for shard := range uint16(id.Shards) {
+	for shard := range store.Shards() {
 		if !slices.Contains(shards, shard) && store.Group(shard).State == journal.Held {
 			if err := store.Leave(shard); err != nil {
 				return err

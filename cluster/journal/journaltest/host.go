@@ -22,7 +22,7 @@ type Host struct {
 	mu      struct {
 		sync.Mutex
 		items           []*item // proposed but not processed yet
-		led             [id.Shards]led
+		led             [id.MaxShards]led
 		started, closed bool
 	}
 }
@@ -76,7 +76,7 @@ func NewHost(o journal.Options, w journal.Watcher) (*Host, error) {
 }
 
 func (h *Host) replay() error {
-	for shard := range uint16(id.Shards) {
+	for shard := range h.Shards() {
 		for g := h.Group(shard); g.Applied < g.Last; g = h.Group(shard) {
 			entries, err := h.Entries(shard, g.Applied+1, g.Last+1, 4<<20)
 			if err != nil {
@@ -96,7 +96,7 @@ func (h *Host) replay() error {
 
 // Start opens all shards in a new term and calls Watcher.Lead for each.
 func (h *Host) Start() error {
-	writes, first := make([]journal.LogWrite, id.Shards), make([]*item, id.Shards)
+	writes, first := make([]journal.LogWrite, h.Shards()), make([]*item, h.Shards())
 	h.mu.Lock()
 	for shard := range writes {
 		g := h.Group(uint16(shard))
@@ -151,7 +151,7 @@ func (h *Host) Close() error {
 
 // Term returns the term in which this node leads the shard, or 0 before Start.
 func (h *Host) Term(shard uint16) uint64 {
-	if int(shard) >= id.Shards {
+	if int(shard) >= id.MaxShards {
 		return 0
 	}
 	h.mu.Lock()
@@ -162,7 +162,7 @@ func (h *Host) Term(shard uint16) uint64 {
 // Propose implements the same method as replica.Host.
 func (h *Host) Propose(p journal.Proposal) error {
 	b := p.Batch
-	if int(b.Shard) >= id.Shards {
+	if int(b.Shard) >= id.MaxShards {
 		return journal.ErrNotLeader
 	}
 	if b.Entity.Kind != id.Shard && h.DiskFull() {
@@ -193,7 +193,7 @@ func (h *Host) Propose(p journal.Proposal) error {
 // ReadIndex implements the same method as replica.Host. It calls done before it returns.
 func (h *Host) ReadIndex(shard uint16, term uint64, done func(error)) {
 	h.mu.Lock()
-	closed, open := h.mu.closed, int(shard) < id.Shards && h.mu.led[shard].open && h.mu.led[shard].term == term
+	closed, open := h.mu.closed, int(shard) < id.MaxShards && h.mu.led[shard].open && h.mu.led[shard].term == term
 	h.mu.Unlock()
 	switch {
 	case closed:

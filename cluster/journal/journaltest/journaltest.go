@@ -27,10 +27,10 @@ func OpenOn(t testing.TB, fs vfs.FS, change func(*journal.Options)) *Host {
 	if change != nil {
 		change(&o)
 	}
-	led, count := make(chan struct{}), 0
-	h, err := NewHost(o, journal.Watcher{Lead: func(journal.Leadership) {
-		if count++; count == id.Shards {
-			close(led)
+	led := make(chan struct{}, id.MaxShards)
+	h, err := NewHost(o, journal.Watcher{Lead: func(l journal.Leadership) {
+		if l.Open {
+			led <- struct{}{}
 		}
 	}})
 	if err != nil {
@@ -40,7 +40,9 @@ func OpenOn(t testing.TB, fs vfs.FS, change func(*journal.Options)) *Host {
 	if err := h.Start(); err != nil {
 		t.Fatalf("start journal: %v", err)
 	}
-	<-led
+	for range h.Shards() {
+		<-led
+	}
 	return h
 }
 

@@ -100,7 +100,7 @@ func shardOf(l bench.Message) uint16 {
 	if err != nil {
 		panic(err)
 	}
-	return id.ShardOf(id.Conversation, c)
+	return id.ShardOf(id.Conversation, c, id.DefaultShards)
 }
 
 func (g *gaps) String() string {

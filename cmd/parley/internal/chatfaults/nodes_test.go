@@ -17,7 +17,6 @@ import (
 
 	"parley/bench"
 	"parley/cluster/rebalancer"
-	"parley/engine/id"
 )
 
 // nodes is a cluster.
@@ -108,7 +107,7 @@ func (c *nodes) settle() {
 		last, err = c.status(c.all[0])
 		full := 0
 		for _, n := range last.Nodes {
-			if n.State == "serving" && n.Held == id.Shards {
+			if n.State == "serving" && n.Held == last.Shards {
 				full++
 			}
 		}

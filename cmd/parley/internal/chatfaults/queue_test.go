@@ -31,7 +31,7 @@ func TestChatsQueue(t *testing.T) {
 	fill(c, stage.Inbox, *waitingFlag)
 	pool, err := id.Parse(id.Pool, stage.Pool)
 	must(t, err)
-	shard := id.ShardOf(id.Pool, pool)
+	shard := id.ShardOf(id.Pool, pool, id.DefaultShards)
 	clerks, held := make([]*acceptingAgent, clerkCount), make([]offer, clerkCount)
 	each(t, clerkCount, func(i int) error {
 		a, err := seat(t, c, stage.Tokens[i])
