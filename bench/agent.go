@@ -2,12 +2,13 @@ package bench
 
 import (
 	"context"
-	"encoding/json"
+	"strconv"
 	"sync"
 	"sync/atomic"
 	"time"
 
 	"parley/client"
+	"parley/internal/jsonscan"
 )
 
 // agent is one simulated agent. It accepts every offer and passes each event to the customer of its conversation.
@@ -26,10 +27,26 @@ type agent struct {
 
 // row is the part of a Row that the benchmark needs.
 type row struct {
-	Conv      string `json:"conv"`
-	Seq       uint64 `json:"seq"`
-	Offer     string `json:"offer"`
-	OfferedTo *actor `json:"offered_to"`
+	Conv, Offer string
+	Seq         uint64
+	OfferedTo   string
+}
+
+func decodeRow(data []byte) (r row) {
+	jsonscan.Members(data, func(name, value []byte) bool {
+		switch string(name) {
+		case "conv":
+			r.Conv, _ = jsonscan.String(value)
+		case "offer":
+			r.Offer, _ = jsonscan.String(value)
+		case "seq":
+			r.Seq, _ = strconv.ParseUint(string(value), 10, 64)
+		case "offered_to":
+			r.OfferedTo = textOf(value, "id")
+		}
+		return true
+	})
+	return r
 }
 
 type actor struct {
@@ -64,48 +81,34 @@ func (d *registry) startAgent(ctx context.Context, token string) error {
 func (s *agent) event(ctx context.Context, f client.Frame) {
 	now := time.Now()
 	if f.Ev == "row" {
-		var body struct {
-			Row row `json:"row"`
-		}
-		if json.Unmarshal(f.Body, &body) == nil {
-			s.row(ctx, body.Row, now)
-		}
+		s.row(ctx, decodeRow(jsonscan.Member(f.Body, "row")), now)
 		return
 	}
-	if f.Seq == 0 || f.Conv == "" || !s.fresh(f) {
+	if f.Seq == 0 || f.Conv == "" || !s.fresh(f, now) {
 		return
 	}
 	switch f.Ev {
 	case "offered":
-		var body struct {
-			Offer string `json:"offer"`
-			Agent actor  `json:"agent"`
-		}
-		if json.Unmarshal(f.Body, &body) == nil && body.Agent.ID == s.id {
-			s.accept(ctx, f.Conv, body.Offer, now)
+		if textOf(jsonscan.Member(f.Body, "agent"), "id") == s.id {
+			s.accept(ctx, f.Conv, textOf(f.Body, "offer"), now)
 		}
 	case "unassigned":
 		s.registry.tally.note(&s.registry.tally.taken, "%s was taken from agent %s: %s", f.Conv, s.id, f.Body)
 	case "message":
-		var body struct {
-			Key string `json:"key"`
-		}
-		if json.Unmarshal(f.Body, &body) == nil {
-			t := s.registry.slot(f.Conv)
-			select {
-			case t.lines <- delivery{body.Key, f.Seq, s.id, time.Now()}:
-			case <-t.over:
-			}
+		t := s.registry.slot(f.Conv)
+		select {
+		case t.lines <- delivery{textOf(f.Body, "key"), f.Seq, s.id, now}:
+		case <-t.over:
 		}
 	}
 }
 
 // fresh reports whether an event of one of the agent's conversations is new.
-func (s *agent) fresh(f client.Frame) bool {
+func (s *agent) fresh(f client.Frame, now time.Time) bool {
 	s.mu.Lock()
 	t := s.mu.tracks[f.Conv]
 	if t != nil {
-		t.keepFrame(f)
+		t.keepFrame(f, now)
 	}
 	fresh := t != nil && t.record(f.Seq)
 	switch f.Ev {
@@ -135,7 +138,7 @@ func (s *agent) row(ctx context.Context, r row, now time.Time) {
 	}
 	s.mu.Unlock()
 	s.conn.Follow(r.Conv, r.Seq)
-	if r.Offer != "" && r.OfferedTo != nil && r.OfferedTo.ID == s.id {
+	if r.Offer != "" && r.OfferedTo == s.id {
 		s.accept(ctx, r.Conv, r.Offer, now)
 	}
 }

@@ -2,7 +2,6 @@ package bench
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"math/rand/v2"
@@ -12,6 +11,8 @@ import (
 	"time"
 
 	"parley/client"
+	"parley/gateway/protocol"
+	"parley/internal/jsonscan"
 )
 
 // customer is one simulated customer, who has one conversation after the other.
@@ -61,34 +62,22 @@ func (t *customer) dial(ctx context.Context, inbox string) error {
 }
 
 func (t *customer) event(f client.Frame) {
-	if f.Seq == 0 || !t.fresh(f) {
+	now := time.Now()
+	if f.Seq == 0 || !t.fresh(f, now) {
 		return
 	}
 	switch f.Ev {
 	case "message":
-		var body struct {
-			Key string `json:"key"`
-		}
-		if json.Unmarshal(f.Body, &body) == nil {
-			t.lines <- delivery{key: body.Key, seq: f.Seq, at: time.Now()}
-		}
+		t.lines <- delivery{key: textOf(f.Body, "key"), seq: f.Seq, at: now}
 	case "assigned":
-		var body struct {
-			Agent actor `json:"agent"`
-		}
-		if json.Unmarshal(f.Body, &body) == nil {
-			t.assigned <- body.Agent.ID
-		}
+		t.assigned <- textOf(jsonscan.Member(f.Body, "agent"), "id")
 	case "closed":
-		var body struct {
-			Survey bool `json:"survey"`
-		}
-		t.closed <- json.Unmarshal(f.Body, &body) == nil && body.Survey
+		t.closed <- string(jsonscan.Member(f.Body, "survey")) == "true"
 	}
 }
 
 // fresh reports whether an event of the present conversation is new.
-func (t *customer) fresh(f client.Frame) bool {
+func (t *customer) fresh(f client.Frame, now time.Time) bool {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	if f.Seq == 1 && f.Ev == "started" {
@@ -97,7 +86,7 @@ func (t *customer) fresh(f client.Frame) bool {
 	if t.mu.track == nil || t.mu.track.conv != f.Conv {
 		return false
 	}
-	t.mu.track.keepFrame(f)
+	t.mu.track.keepFrame(f, now)
 	return t.mu.track.record(f.Seq)
 }
 
@@ -111,6 +100,11 @@ func (t *customer) heard() string {
 var errPatience = errors.New("nothing came in time")
 
 func await[T any](ctx context.Context, from <-chan T, patience time.Duration) (T, error) {
+	select {
+	case v := <-from: // it is often there already, which saves the timer
+		return v, nil
+	default:
+	}
 	timer := time.NewTimer(patience)
 	defer timer.Stop()
 	var none T
@@ -289,7 +283,7 @@ func (t *customer) say(ctx context.Context, s *agent, slot *agentSide, conv stri
 	if t.late {
 		line.Sent = t.due
 	}
-	via, err := t.registry.do(ctx, from, "send", line.Key, map[string]any{"conv": conv, "text": turn.Text}, &ok)
+	via, err := t.registry.do(ctx, from, "send", line.Key, &protocol.Send{Conv: conv, Text: turn.Text}, &ok)
 	if err != nil {
 		return err
 	}

@@ -1,6 +1,10 @@
 package bench
 
-import "time"
+import (
+	"time"
+
+	"parley/internal/jsonscan"
+)
 
 // Message is one message of a dialogue, with its times.
 type Message struct {
@@ -20,6 +24,12 @@ type delivery struct {
 	seq uint64    // the reader's number
 	by  string    // the agent who read it; empty: the customer
 	at  time.Time // when customer or agent got it
+}
+
+// textOf returns the string that an object has under a name; empty if there is none.
+func textOf(object []byte, name string) string {
+	s, _ := jsonscan.String(jsonscan.Member(object, name))
+	return s
 }
 
 // sendAnswer is the answer to a message, with the sender's number.

@@ -9,6 +9,7 @@ import (
 	"unicode"
 
 	"parley/client"
+	"parley/gateway/protocol"
 )
 
 // The contact centre of Chats.Mixed. These are assumptions, not measurements of a real centre.
@@ -45,12 +46,12 @@ func (t *customer) compose(ctx context.Context, from *client.Session, conv strin
 	if t.mix.oneOf(reconnectEvery) {
 		t.conn.Move(otherSpelling(t.conn.Gateway()))
 	}
-	return t.registry.command(ctx, from, "typing", map[string]any{"conv": conv, "on": true})
+	return t.registry.command(ctx, from, "typing", &protocol.Typing{Conv: conv, On: true})
 }
 
 // follow is what follows a message, which its reader got as seq.
 func (t *customer) follow(ctx context.Context, reader *client.Session, s *agent, slot *agentSide, conv string, seq uint64) error {
-	if err := t.registry.command(ctx, reader, "marks", map[string]any{"conv": conv, "delivered": seq, "seen": seq}); err != nil {
+	if err := t.registry.command(ctx, reader, "marks", &protocol.Marks{Conv: conv, Delivered: seq, Seen: seq}); err != nil {
 		return err
 	}
 	if reader == s.conn || !t.mix.oneOf(noteEvery) {

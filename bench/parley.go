@@ -2,11 +2,11 @@ package bench
 
 import (
 	"context"
-	"encoding/json"
 	"fmt"
 	"sync"
 
 	"parley/client"
+	"parley/internal/jsonscan"
 )
 
 // parley is the Protocol of the engine and of the reference relays.
@@ -45,18 +45,14 @@ func Parley(ctx context.Context, url, token string, conversations int) (Protocol
 }
 
 func (p *parley) event(at Side, f client.Frame) {
-	var body struct {
-		Text  string `json:"text"`
-		Offer string `json:"offer"`
-		Agent actor  `json:"agent"`
-		Row   row    `json:"row"`
-	}
-	if f.Ev != "message" && f.Ev != "offered" && f.Ev != "row" || json.Unmarshal(f.Body, &body) != nil {
-		return
-	}
-	o := offer{f.Conv, body.Offer, body.Agent.ID}
-	if to := body.Row.OfferedTo; to != nil {
-		o = offer{body.Row.Conv, body.Row.Offer, to.ID}
+	var o offer
+	switch f.Ev {
+	case "offered":
+		o = offer{f.Conv, textOf(f.Body, "offer"), textOf(jsonscan.Member(f.Body, "agent"), "id")}
+	case "row":
+		if r := decodeRow(jsonscan.Member(f.Body, "row")); r.OfferedTo != "" {
+			o = offer{r.Conv, r.Offer, r.OfferedTo}
+		}
 	}
 	if o.id != "" {
 		select {
@@ -64,7 +60,7 @@ func (p *parley) event(at Side, f client.Frame) {
 		default:
 		}
 	} else if got, open := p.readers.Load(f.Conv); open && f.Ev == "message" {
-		got.(func(Side, string))(at, body.Text)
+		got.(func(Side, string))(at, textOf(f.Body, "text"))
 	}
 }
 

@@ -2,6 +2,7 @@ package bench
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -10,24 +11,33 @@ import (
 
 // sequence checks the numbers that one reader sees of one conversation: each once, without a gap.
 type sequence struct {
-	who   string
-	conv  string
-	last  uint64
-	all   *counters
-	left  bool     // the reader no longer has the conversation, and sees no further numbers
-	gap   uint64   // numbers up to here may be missing, because the reader did not have the conversation
-	heard []string // the last frames, described
+	who    string
+	conv   string
+	last   uint64
+	all    *counters
+	left   bool    // the reader no longer has the conversation, and sees no further numbers
+	gap    uint64  // numbers up to here may be missing, because the reader did not have the conversation
+	heard  []heard // the last frames, as a ring
+	oldest int     // index in heard
+}
+
+// heard is a frame with the time of its arrival.
+type heard struct {
+	ev          string
+	seq         uint64
+	at, arrived int64 // unix ms
 }
 
 // maxHeard is how many frames are kept.
 const maxHeard = 24
 
 // keepFrame keeps a frame for the description of a fault.
-func (t *sequence) keepFrame(f client.Frame) {
-	if len(t.heard) == maxHeard {
-		t.heard = append(t.heard[:0], t.heard[1:]...)
+func (t *sequence) keepFrame(f client.Frame, now time.Time) {
+	if h := (heard{f.Ev, f.Seq, f.At, now.UnixMilli()}); len(t.heard) < maxHeard {
+		t.heard = append(t.heard, h)
+	} else {
+		t.heard[t.oldest], t.oldest = h, (t.oldest+1)%maxHeard
 	}
-	t.heard = append(t.heard, fmt.Sprintf("%d %s of %s at %s", f.Seq, f.Ev, time.UnixMilli(f.At).Format("05.000"), time.Now().Format("05.000")))
 }
 
 // String describes the last frames.
@@ -35,7 +45,11 @@ func (t *sequence) String() string {
 	if t == nil {
 		return "nobody"
 	}
-	return t.who + " heard " + strings.Join(t.heard, ", ")
+	var all []string
+	for _, h := range slices.Concat(t.heard[t.oldest:], t.heard[:t.oldest]) {
+		all = append(all, fmt.Sprintf("%d %s of %s at %s", h.seq, h.ev, time.UnixMilli(h.at).Format("05.000"), time.UnixMilli(h.arrived).Format("05.000")))
+	}
+	return t.who + " heard " + strings.Join(all, ", ")
 }
 
 // record records the next number and reports whether it is new.

@@ -96,12 +96,7 @@ func (w *watcher) event(f client.Frame) {
 	if c == nil || f.Seq == 0 || !c.track.record(f.Seq) || f.Ev != "message" {
 		return
 	}
-	var body struct {
-		Key string `json:"key"`
-	}
-	if json.Unmarshal(f.Body, &body) == nil {
-		c.lines <- delivery{key: body.Key, seq: f.Seq}
-	}
+	c.lines <- delivery{key: textOf(f.Body, "key"), seq: f.Seq}
 }
 
 // row passes on the invitation in a row.

@@ -42,9 +42,9 @@ func (s *Session) DoVia(ctx context.Context, cmd, key string, body, ok any) (gat
 			return gateway, fmt.Errorf("%s: %w", cmd, err)
 		}
 		gateway = conn.base
-		due, cancel := context.WithTimeout(ctx, s.o.Answer)
-		err = conn.DoKey(due, cmd, key, body, ok)
-		cancel()
+		late := time.NewTimer(s.o.Answer)
+		err = conn.do(ctx, late.C, cmd, key, body, ok)
+		late.Stop()
 		var refusal *Error
 		switch {
 		case err == nil:

@@ -39,6 +39,14 @@ type Frame struct {
 	Set   json.RawMessage `json:"set"`
 }
 
+// request is a protocol.Request whose body is not encoded yet.
+type request struct {
+	Body any    `json:"body"`
+	Cmd  string `json:"cmd"`
+	ID   uint64 `json:"id,omitempty"`
+	Key  string `json:"key,omitempty"`
+}
+
 // Error is the server's refusal.
 type Error struct {
 	Code         string          `json:"code"`
@@ -95,7 +103,7 @@ func Dial(ctx context.Context, base string, hello any, ok any, events func(Frame
 	var greeting struct {
 		Now int64 `json:"now"`
 	}
-	raw, err := c.roundTrip(ctx, "hello", "", hello)
+	raw, err := c.roundTrip(ctx, nil, "hello", "", hello)
 	if err == nil {
 		err = json.Unmarshal(raw, &greeting)
 	}
@@ -137,7 +145,12 @@ func (c *Conn) Do(ctx context.Context, cmd string, body, ok any) error {
 
 // DoKey is Do under a given key, which may be repeated; an empty key sends none.
 func (c *Conn) DoKey(ctx context.Context, cmd, key string, body, ok any) error {
-	raw, err := c.roundTrip(ctx, cmd, key, body)
+	return c.do(ctx, nil, cmd, key, body, ok)
+}
+
+// do is DoKey that returns context.DeadlineExceeded when late delivers a time. A timer is cheaper than a context with a deadline.
+func (c *Conn) do(ctx context.Context, late <-chan time.Time, cmd, key string, body, ok any) error {
+	raw, err := c.roundTrip(ctx, late, cmd, key, body)
 	if err == nil && ok != nil {
 		err = json.Unmarshal(raw, ok)
 	}
@@ -149,7 +162,7 @@ func (c *Conn) DoKey(ctx context.Context, cmd, key string, body, ok any) error {
 
 // Tell sends a volatile command, which is not answered.
 func (c *Conn) Tell(cmd string, body any) error {
-	return c.send(map[string]any{"cmd": cmd, "body": body})
+	return c.send(request{Cmd: cmd, Body: body})
 }
 
 // ask requests a sign of life; any data counts as one.
@@ -171,7 +184,7 @@ func (c *Conn) Err() error {
 // Close ends the connection at once.
 func (c *Conn) Close() error { return c.ws.Close() }
 
-func (c *Conn) roundTrip(ctx context.Context, cmd, key string, body any) (json.RawMessage, error) {
+func (c *Conn) roundTrip(ctx context.Context, late <-chan time.Time, cmd, key string, body any) (json.RawMessage, error) {
 	id := c.next.Add(1)
 	answer := make(chan Frame, 1)
 	c.mu.Lock()
@@ -182,11 +195,7 @@ func (c *Conn) roundTrip(ctx context.Context, cmd, key string, body any) (json.R
 		delete(c.mu.waiting, id)
 		c.mu.Unlock()
 	}()
-	frame := map[string]any{"id": id, "cmd": cmd, "body": body}
-	if key != "" {
-		frame["key"] = key
-	}
-	if err := c.send(frame); err != nil {
+	if err := c.send(request{ID: id, Cmd: cmd, Key: key, Body: body}); err != nil {
 		return nil, err
 	}
 	var f Frame
@@ -200,6 +209,8 @@ func (c *Conn) roundTrip(ctx context.Context, cmd, key string, body any) (json.R
 		}
 	case <-ctx.Done():
 		return nil, ctx.Err()
+	case <-late:
+		return nil, context.DeadlineExceeded
 	}
 	if f.Error != nil {
 		return nil, f.Error
@@ -224,14 +235,18 @@ func (c *Conn) send(frame any) error {
 func (c *Conn) read() {
 	defer close(c.done)
 	for {
-		_, data, err := c.ws.ReadMessage()
+		var data []byte
+		_, message, err := c.ws.NextReader()
+		if err == nil {
+			data, err = readAll(message)
+		}
 		if err != nil {
 			c.err = err
 			return
 		}
 		c.heard.Store(time.Now().UnixMilli())
-		var f Frame
-		if err := json.Unmarshal(data, &f); err != nil {
+		f, err := decodeFrame(data)
+		if err != nil {
 			c.err = fmt.Errorf("frame from the server: %w", err)
 			return
 		}

@@ -11,6 +11,7 @@ import (
 
 	"parley/bench"
 	"parley/bench/runner"
+	"parley/internal/heap"
 )
 
 // talkFlags are the flags of the scenarios in which customers and agents talk.
@@ -97,6 +98,9 @@ func (c *talkFlags) run(ctx context.Context, s streams, run bench.Chats, floor b
 	}
 	if err := c.prepare(run.URL == "" || floor); err != nil {
 		return err
+	}
+	if environ()["GOGC"] == "" {
+		heap.KeepHeadroom() // the clients have little live memory, and would collect it many times a second
 	}
 	report, err := measure(ctx, run, floor)
 	if err != nil {
