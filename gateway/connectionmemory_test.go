@@ -116,6 +116,7 @@ func (*idleBackend) Query(_ context.Context, q actors.Query) []event.Message {
 	}
 	return []event.Message{&report.Answer{Shards: shards}}
 }
+func (*idleBackend) TakeFirstEvents(id.ID) []event.Event                            { return nil }
 func (*idleBackend) History(context.Context, actors.History) ([]event.Event, error) { return nil, nil }
 
 // View creates the view. A contact and its conversation have the same id.

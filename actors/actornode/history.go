@@ -8,6 +8,7 @@ import (
 	"parley/cluster/journal"
 	"parley/engine/entity"
 	"parley/engine/event"
+	"parley/engine/id"
 )
 
 const (
@@ -50,6 +51,17 @@ func (n *Node) History(ctx context.Context, h actors.History) ([]event.Event, er
 		}
 	}
 	return n.remoteHistory(ctx, h, t, shard)
+}
+
+// TakeFirstEvents returns the events with which a conversation has just begun in a shard that this node leads, or nil if they are not
+// in memory any more. Only one caller gets them. It does not block.
+func (n *Node) TakeFirstEvents(conv id.ID) []event.Event {
+	l := n.leaseOf(id.Ref{Kind: id.Conversation, ID: conv})
+	if l == nil {
+		return nil
+	}
+	events, _ := actors.DecodeEvents(l.TakeFirstEvents(conv), n.types[id.Conversation].Event) // History reports broken events
+	return events
 }
 
 // remoteHistory reads from the node that leads the entity. Each response contains as many events as fit.

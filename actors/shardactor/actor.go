@@ -219,6 +219,7 @@ func (s *shardActor) follow(e journal.Entry) {
 	s.wakes.follow(b)
 	s.presence.follow(b)
 	s.lease.host.Subscribers.follow(s.lease, b)
+	s.lease.first.follow(b)
 	s.publisher.follow(b)
 }
 
@@ -240,6 +241,7 @@ func (s *shardActor) proposeOwn(b *journal.Batch, done func(s *shardActor, ok bo
 
 // finish answers all calls that are waiting in the shard actor.
 func (s *shardActor) finish(err error) {
+	s.lease.first.clear() // a restarted actor may have missed an erasure
 	s.publisher.close()
 	s.outbox.close()
 	for _, c := range s.held {

@@ -95,6 +95,7 @@ func (s *shardActor) spawn(r id.Ref) child {
 func (s *shardActor) sweepIdle() {
 	s.sweeping = false
 	defer s.sweepLater()
+	s.lease.first.clear()
 	limit := s.lease.host.Now().Add(-s.lease.host.Idle).UnixMilli()
 	for r, k := range s.children {
 		if _, closing := s.closing[r]; !closing && k.used < limit {

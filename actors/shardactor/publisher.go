@@ -83,9 +83,11 @@ func (p *publisher) subscribe(r id.Ref, sub *Subscription) {
 func (p *publisher) open(t *topic, sub *Subscription) {
 	sub.opening, sub.kept, sub.many = true, nil, 0
 	l := p.s.lease
-	p.s.take(entityactor.ViewCall(entityactor.InternalCall, t.ref, l.host.Now().Add(viewWait), func(view event.Message, seq uint64, a actors.Answer) {
+	c := entityactor.ViewCall(entityactor.InternalCall, t.ref, l.host.Now().Add(viewWait), func(view event.Message, seq uint64, a actors.Answer) {
 		l.tell(func(s *shardActor) { s.publisher.opened(t, sub, view, seq, a) })
-	}))
+	})
+	c.Read.News = t.ref.Kind == id.Conversation && l.first.has(t.ref.ID) // as if the subscription had begun with that batch
+	p.s.take(c)
 }
 
 func (p *publisher) opened(t *topic, sub *Subscription, view event.Message, seq uint64, a actors.Answer) {

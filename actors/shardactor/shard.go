@@ -22,6 +22,8 @@ type Shard struct {
 	host *Host
 	pid  atomic.Pointer[actor.PID] // set by Lead and by the actor itself, whichever is first
 
+	first firstBatches
+
 	begun  atomic.Bool // the actor may read the log, and reads it again after a restart
 	opened atomic.Bool // the log has been read once
 

@@ -1,6 +1,7 @@
 package conversation
 
 import (
+	"bytes"
 	"slices"
 
 	"parley/engine/centre"
@@ -99,6 +100,14 @@ func SeenBy(v *conv.View, config *centre.Config, agent id.ID) bool {
 	}
 	c := placeOf(v)
 	return c.seen(config, agent)
+}
+
+// SameReaders reports whether two views of a conversation are equal in all that SeenBy depends on.
+func SameReaders(a, b *conv.View) bool {
+	return a.DeletedAt == b.DeletedAt && a.ErasedAt == b.ErasedAt && Ended(a) == Ended(b) && a.Topic == b.Topic &&
+		bytes.Equal(a.Queue, b.Queue) && bytes.Equal(a.Inbox, b.Inbox) &&
+		bytes.Equal(a.LastAgent, b.LastAgent) && bytes.Equal(a.Agent, b.Agent) && bytes.Equal(a.OfferedTo, b.OfferedTo) &&
+		slices.Equal(a.Invitations, b.Invitations) && slices.EqualFunc(a.Mentioned, b.Mentioned, bytes.Equal)
 }
 
 // unserved reports whether no queue that could serve the conversation has members.

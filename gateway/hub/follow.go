@@ -20,8 +20,9 @@ type Subscriber interface {
 	Push(f *Follow, frame []byte)
 	// Behind reports that the follow has to catch up: the session calls Fill from a goroutine that may block.
 	Behind(f *Follow)
-	// Changed reports that an offer, the owner or the queue of the conversation changed (agents only), or that it was deleted or
-	// restored, or has got its first message. A held follow also gets it with the first view.
+	// Changed reports a change of an offer, of the owner, of who may read the conversation or of whether it is parked (agents only), or
+	// that it was deleted or restored, or has got its first message. It is also called with each view that opens the subscription, for
+	// customers only if the follow is held or the conversation is deleted.
 	Changed(f *Follow)
 	// Gone reports that nothing more will be sent about the conversation.
 	Gone(f *Follow)
@@ -49,13 +50,15 @@ type Cursor struct {
 	fill bool   // Fill is running; only Fill may make the follow live
 	// Held: nothing is sent until the session releases the follow. Missed: pushes were dropped while it was held.
 	Held, Missed bool
+	// Opening: the subscription has no view. The follow becomes live or Behind is called when it has one.
+	Opening bool
 	// Stale: the client does not know the state as of Last, because later events were read from the log or skipped. It receives the
 	// complete object when the follow becomes live.
 	Stale bool
 	work  ownWork
 }
 
-// Own returns the cursor for an agent's own work. The follow is held until the agent has the conversation; then StartAt sets its
+// Own returns the cursor for an agent's own work. The follow is held until the agent has the conversation; then StartOwnWork sets its
 // position.
 func Own() Cursor { return Cursor{Held: true, work: ownWork{on: true}} }
 

@@ -142,12 +142,15 @@ func (p *person) view(m event.Message) {
 }
 
 func (p *person) events(events []event.Event) {
+	changed := false
 	p.mu.Lock()
 	for i := range events {
 		switch m := events[i].Body.(type) {
 		case *agt.Event:
+			changed = true
 			p.mu.agent = applyAgentEvent(p.mu.agent, &events[i], m)
 		case *ctc.Event:
+			changed = changed || m.GetStarting() != nil || m.GetTakenOver() != nil || m.GetJoined() != nil
 			if s := m.GetStarting(); s != nil {
 				p.start(id.FromBytes(s.Conversation))
 			}
@@ -158,7 +161,9 @@ func (p *person) events(events []event.Event) {
 		}
 	}
 	p.mu.Unlock()
-	p.notify()
+	if changed {
+		p.notify()
+	}
 }
 
 // maxStarted is the maximum number of started conversations that are remembered for a contact.

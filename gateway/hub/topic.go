@@ -60,17 +60,20 @@ func (t *topic) add(f *Follow) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	t.mu.follows = append(t.mu.follows, f)
-	if t.mu.view != nil {
-		t.settle(f)
-		t.showPositionTo(f)
-		t.showVisits(f)
-		t.watch()
+	if t.mu.view == nil {
+		f.Opening = true // the session does not have the follow yet
+		return
 	}
+	t.settle(f)
+	t.showPositionTo(f)
+	t.showVisits(f)
+	t.watch()
 }
 
 // settle makes a follow live, or informs its session that it has to catch up. The lock must be held.
 func (t *topic) settle(f *Follow) {
 	f.sub.Lock()
+	f.Opening = t.mu.view == nil
 	f.Live = !f.fill && !f.Stale && t.mu.view != nil && f.Last >= t.end(f.agent)
 	live := f.Live
 	if live && !f.Held {
@@ -118,9 +121,13 @@ func (t *topic) opened(m event.Message) {
 		f.sub.Lock()
 		f.Stale = f.Stale || missed
 		held := f.Held
+		fresh := !f.agent && !held && f.Opening && !f.Stale && !f.fill && f.Last == 0
 		f.sub.Unlock()
+		if fresh {
+			t.sendFirstEvents(f)
+		}
 		t.settle(f)
-		if f.agent || held {
+		if f.agent || held || v.DeletedAt != 0 {
 			f.sub.Changed(f)
 		}
 	}
@@ -226,12 +233,15 @@ func (t *topic) changed(before *conv.View) {
 	v := t.mu.view
 	t.mu.waiting.update(v)
 	t.watch()
-	if owner(before) != owner(v) || offerOf(before) != offerOf(v) || !bytes.Equal(before.Queue, v.Queue) || !slices.Equal(before.Invitations, v.Invitations) {
+	moved := owner(before) != owner(v) || offerOf(before) != offerOf(v) || !bytes.Equal(before.Queue, v.Queue) || !slices.Equal(before.Invitations, v.Invitations)
+	if moved || !conversation.SameReaders(before, v) || conversation.Parked(before) != conversation.Parked(v) {
 		for _, f := range t.mu.follows {
 			if f.agent {
 				f.sub.Changed(f)
 			}
 		}
+	}
+	if moved {
 		t.showVisits(nil)
 	}
 	if before.DeletedAt != v.DeletedAt || before.ErasedAt != v.ErasedAt || before.Messages == 0 && v.Messages > 0 {

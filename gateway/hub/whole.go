@@ -19,7 +19,7 @@ type positions struct{ delivered, seen, mySeen uint64 }
 // positions translates the marks of the view into the numbers of the follow's audience. It reads the log and may block.
 func (f *Follow) positions(ctx context.Context) positions {
 	v, h := f.topic.current(), f.topic.feed.hub
-	if v == nil {
+	if len(v.GetMarks().GetOf()) == 0 {
 		return positions{}
 	}
 	n := backend.Numbers{Backend: h.Backend, View: v}

@@ -11,6 +11,7 @@ import (
 	"parley/engine/id"
 	"parley/engine/listing"
 	"parley/engine/msg/conv"
+	"parley/gateway/protocol"
 )
 
 // ownWork limits a follow to an agent's own work: the agent receives a conversation from the offer until another agent gets it,
@@ -158,15 +159,20 @@ func holderAfter(e *event.Event) (agent id.ID, known bool) {
 	return id.ID{}, false
 }
 
-// StartAt starts a held follow after an event at which the agent had the conversation.
-func (f *Follow) StartAt(last uint64) {
-	t := f.topic
+// StartOwnWork starts a held follow after the last event that was sent, and returns the row as of that event. It returns false and does
+// nothing unless the agent has the conversation at this point. It may block.
+func (f *Follow) StartOwnWork(ctx context.Context) (protocol.Row, bool) {
+	p, t := f.positions(ctx), f.topic
 	t.mu.Lock()
 	defer t.mu.Unlock()
+	v, invited := t.mu.view, t.invited(f)
+	if v == nil || !t.isOwnWork(f) || v.DeletedAt != 0 || v.EndedAt != 0 && invited == nil {
+		return protocol.Row{}, false
+	}
 	f.sub.Lock()
-	defer f.sub.Unlock()
-	f.Last, f.work = last, ownWork{on: true, invited: t.invited(f)}
-	f.Live = t.mu.view != nil && last >= t.end(f.agent)
+	f.Last, f.Live, f.work = v.Seq, true, ownWork{on: true, invited: invited}
+	f.sub.Unlock()
+	return t.row(f, p), true
 }
 
 // FollowEverything removes the limit to the agent's own work. It returns false if events were already skipped; then a new follow

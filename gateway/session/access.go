@@ -27,15 +27,20 @@ func (s *Session) readable(ctx context.Context, who *service.Caller, all []*conv
 	return out, nil
 }
 
-// dropHidden ends the follows of conversations that the person may not read any more: the conversation was deleted, or moved to another
+// dropHidden ends those of the marked follows that the person may not read any more: the conversation was deleted, or moved to another
 // queue, or the agent has left the queue or does not serve the customer any more. It is called whenever one of these may have changed.
-func (s *Session) dropHidden() {
+func (s *Session) dropHidden(marked []id.ID) {
 	config, who := s.server.Env.Backend.Config(), s.caller.Load()
 	var doubtful []*followed
 	s.state.Lock()
-	for _, p := range s.state.follows {
+	for _, c := range marked {
+		p := s.state.follows[c]
+		if p == nil {
+			continue
+		}
 		if v := p.follow.View(); v != nil && !p.silent && (v.DeletedAt != 0 || who.Role != service.Customer && !conversation.SeenBy(v, config, who.ID)) {
 			doubtful = append(doubtful, p)
+			s.mark(c) // the answer depends on other conversations, whose changes do not mark this one
 		}
 	}
 	s.state.Unlock()

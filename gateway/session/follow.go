@@ -40,6 +40,7 @@ func (s *Session) keep(c id.ID, from hub.Cursor, opened, cursor bool) *hub.Follo
 	if s.state.ended {
 		return nil
 	}
+	s.mark(c)
 	p := s.state.follows[c]
 	if p != nil && (!opened || !p.silent && p.follow.FollowEverything()) {
 		if opened {

@@ -203,7 +203,7 @@ func (o *out) free(f *hub.Follow) (missed bool) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	missed, f.Held, f.Missed = f.Missed, false, false
-	if !f.Live {
+	if !f.Live && !f.Opening {
 		o.fallBehind(f)
 	}
 	return missed

@@ -85,20 +85,21 @@ func (s *Session) findParkedInAnswer(ok any) {
 	}
 }
 
-// parked returns the conversations that are assigned to the agent and parked: those that are followed, and those of mayBeParked whose
+// parked returns the conversations that are assigned to the agent and parked: those of the marked follows, and those of mayBeParked whose
 // views have not arrived yet.
-func (s *Session) parked() (out []id.ID) {
+func (s *Session) parked(marked []id.ID) (out []id.ID) {
 	s.state.Lock()
 	defer s.state.Unlock()
 	for c := range s.state.self.parked {
 		if p := s.state.follows[c]; p != nil && p.follow.View() != nil { // the view shows whether it is parked
 			delete(s.state.self.parked, c)
+			marked = append(slices.Clip(marked), c)
 		} else {
 			out = append(out, c)
 		}
 	}
-	for c, p := range s.state.follows {
-		if conversation.Parked(p.follow.View()) && p.follow.IsOwnWork() {
+	for _, c := range marked {
+		if p := s.state.follows[c]; p != nil && conversation.Parked(p.follow.View()) && p.follow.IsOwnWork() {
 			out = append(out, c)
 		}
 	}

@@ -234,11 +234,11 @@ func (s *Session) after(c *service.Command, key id.ID, done service.Done) servic
 		tell := func() { done(ok, err) }
 		switch a := ok.(type) {
 		case *protocol.StartOK:
-			go s.followStartedConversation(a.Conv, !key.Time().Before(s.id.Time()), tell)
+			s.followStartedConversation(a.Conv, !key.Time().Before(s.id.Time()), tell)
 			return
 		case *protocol.SendOK:
 			if a.Moved != nil {
-				go s.followStartedConversation(a.Moved.Conv, false, tell)
+				s.followStartedConversation(a.Moved.Conv, false, tell)
 				return
 			}
 		}
@@ -248,7 +248,7 @@ func (s *Session) after(c *service.Command, key id.ID, done service.Done) servic
 }
 
 // followStartedConversation follows a conversation that this session has started, and sends the answer to the client. A start
-// contains the session's identifier; a message to a closed conversation does not.
+// contains the session's identifier; a message to a closed conversation does not. It does not block.
 func (s *Session) followStartedConversation(name string, knows bool, tell func()) {
 	defer s.endStart()
 	c, err := id.Parse(id.Conversation, name)
@@ -278,5 +278,7 @@ func (s *Session) followStartedConversation(name string, knows bool, tell func()
 		s.markNotified(ref)
 	}
 	s.introduce(c, 0, false, tell)
-	s.connect(ref)
+	if !knows {
+		go s.connect(ref) // no command is sent while the backend delivers an answer
+	}
 }

@@ -5,9 +5,9 @@ import (
 	"crypto/subtle"
 	"encoding/json"
 	"slices"
-	"sync"
 	"time"
 
+	"parley/engine/centre"
 	"parley/engine/id"
 	"parley/engine/msg/agt"
 	"parley/engine/msg/ctc"
@@ -18,10 +18,12 @@ import (
 )
 
 // meEvery is the shortest time between two pushes of the agent's state (me). leaveAfter is how long a conversation is still
-// followed after it has stopped being the agent's own work, so that its last events arrive.
+// followed after it has stopped being the agent's own work, so that its last events arrive. leaveEvery is the shortest time between
+// two refreshes that only end such follows.
 const (
 	meEvery    = 250 * time.Millisecond
 	leaveAfter = 10 * time.Second
+	leaveEvery = time.Second
 )
 
 // personState is what a session knows about its own agent or contact. It is guarded by the lock of followState, except for
@@ -35,32 +37,16 @@ type personState struct {
 	mentions      []*agt.Mention // already checked for parked conversations; used only by the refresh
 	pendingStarts int            // unanswered commands of a customer that may start a conversation
 	waiting       bool           // a refresh was postponed until these commands are answered
+
+	config         *centre.Config // with which all follows of an agent were checked
+	leaving        []leaving      // oldest first
+	leaveScheduled bool           // a refresh is scheduled for the first of them
 }
 
-// refresher ensures that at most one goroutine refreshes a session, and that no change is missed. Its lock is the innermost of
-// all: the hub calls Changed while it holds the lock of a conversation, and a session that holds the lock of its followState may
-// be waiting for that lock.
-type refresher struct {
-	sync.Mutex
-	dirty   bool
-	running bool
-}
-
-// request requests a refresh and reports whether the caller must start it.
-func (l *refresher) request() bool {
-	l.Lock()
-	defer l.Unlock()
-	start := !l.running
-	l.dirty, l.running = true, true
-	return start
-}
-
-// next reports whether anything has changed since the last call. If not, the refresh has ended.
-func (l *refresher) next() bool {
-	l.Lock()
-	defer l.Unlock()
-	l.running, l.dirty = l.dirty, false
-	return l.running
+// leaving is the time at which the follow of ended work is closed, unless the work has begun again.
+type leaving struct {
+	conversation id.ID
+	at           time.Time
 }
 
 // listen subscribes to the session's own agent, for the agent's work, or to its own contact, for the conversations that the
@@ -78,35 +64,6 @@ func (s *Session) listen(ref id.Ref, card *ctc.View) {
 	s.state.listener = s.server.Hub.Listen(ref, s.wake)
 	s.state.Unlock()
 	s.wake()
-}
-
-// wake starts a refresh, or makes the running one repeat. It does not block: it takes no lock except that of the refresher.
-func (s *Session) wake() {
-	if s.state.self.refresh.request() {
-		go s.refreshSelf()
-	}
-}
-
-// refreshSelf updates what the session follows according to the state of its agent or contact. It repeats this until there are no
-// further changes.
-func (s *Session) refreshSelf() {
-	for s.state.self.refresh.next() {
-		s.state.Lock()
-		listener, over := s.state.listener, s.state.ended
-		s.state.Unlock()
-		if listener == nil || over {
-			continue // listen calls wake
-		}
-		if listener.Joined() {
-			s.bye("signed_out", protocol.CloseSignIn, 0)
-		} else if s.caller.Load().Role == service.Customer {
-			s.followStartedElsewhere(listener.Started())
-			s.showPublic()
-			s.dropHidden()
-		} else if v := listener.Agent(); v != nil {
-			s.followWork(v)
-		}
-	}
 }
 
 // followStartedElsewhere follows conversations that were started in another window or by an agent. It waits
@@ -137,15 +94,17 @@ func (s *Session) followSilently(c id.ID) {
 	defer s.state.Unlock()
 	if !s.state.ended && s.state.follows[c] == nil {
 		s.state.follows[c] = &followed{follow: s.server.Hub.Follow(c, false, hub.Cursor{Held: true}, s), silent: true}
+		s.mark(c)
 	}
 }
 
-// showPublic sends the silently followed conversations that the customer may read by now, from their first event.
-func (s *Session) showPublic() {
+// showPublic sends those of the marked conversations that are followed silently and that the customer may read by now, from their first event.
+func (s *Session) showPublic(marked []id.ID) {
 	var shown []*hub.Follow
 	s.state.Lock()
-	for _, p := range s.state.follows {
-		if !p.silent {
+	for _, c := range marked {
+		p := s.state.follows[c]
+		if p == nil || !p.silent {
 			continue
 		}
 		if v := p.follow.View(); v.GetMessages() > 0 && v.DeletedAt == 0 {
@@ -188,25 +147,27 @@ func (s *Session) followWork(v *agt.View) {
 		s.byeWith(b, protocol.CloseSignIn)
 		return
 	}
-	mine := make(map[id.ID]bool, len(v.Reservations))
-	var fresh []*followed
-	for _, r := range v.Reservations {
-		c := id.FromBytes(r.Conversation)
-		if p := s.followReserved(c); !mine[c] && p != nil && p.silent && p.follow.IsOwnWork() { // otherwise the hub calls Changed later
-			fresh = append(fresh, p)
-		}
-		mine[c] = true
-	}
+	now := s.now()
+	s.markAllIfReconfigured()
+	s.markLeaving(now)
 	s.findParkedInMentions(v.Mentions)
-	for _, c := range s.parked() {
-		if p := s.followReserved(c); !mine[c] && p != nil && p.silent && p.follow.IsOwnWork() {
+	marked := s.state.self.refresh.takeMarked()
+	mine := s.parked(marked)
+	for _, r := range v.Reservations {
+		mine = append(mine, id.FromBytes(r.Conversation))
+	}
+	mine = distinct(mine)
+	s.mark(mine...) // the next refresh notices if the work has ended
+	var fresh []*followed
+	for _, c := range mine {
+		if p := s.followReserved(c); p != nil && p.silent && p.follow.IsOwnWork() { // otherwise the hub calls Changed later
 			fresh = append(fresh, p)
 		}
-		mine[c] = true
 	}
 	inParallel(len(fresh), func(i int) { s.showWork(fresh[i]) })
-	s.dropEndedWork(mine)
-	s.dropHidden()
+	marked = distinct(append(marked, mine...))
+	s.dropEndedWork(marked, mine, now)
+	s.dropHidden(marked)
 	s.me(v)
 }
 
@@ -235,20 +196,10 @@ func (s *Session) signedIn(v *agt.View) bool {
 func (s *Session) showWork(p *followed) {
 	ctx, cancel := s.ctx()
 	defer cancel()
-	x := s.exec(id.ID{})
-	row, err := x.Row(ctx, p.follow.Conv)
-	self := id.Format(id.Agent, x.Caller.ID)
-	is := func(n *protocol.Named) bool { return n != nil && n.ID == self }
-	invited := slices.ContainsFunc(row.Participants, func(n protocol.Named) bool { return is(&n) }) ||
-		slices.ContainsFunc(row.Invited, func(i protocol.Invitation) bool { return is(&i.Agent) })
-	switch {
-	case err != nil && err.Row().Do == protocol.Retry:
-		time.AfterFunc(meEvery, s.wake)
-		return
-	case err != nil, !(row.EndedAt == 0 && is(row.Owner)) && !is(row.OfferedTo) && !invited:
+	row, ok := p.follow.StartOwnWork(ctx)
+	if !ok {
 		return
 	}
-	p.follow.StartAt(row.Seq)
 	s.push(protocol.Push{Ev: "row", Conv: row.Conv, Body: protocol.RowOK{Row: row}})
 	s.state.Lock()
 	p.silent = false
@@ -275,14 +226,14 @@ func (s *Session) followReserved(c id.ID) *followed {
 	return n
 }
 
-// dropEndedWork ends the follows of conversations that stopped being the agent's own work at least leaveAfter ago.
-func (s *Session) dropEndedWork(mine map[id.ID]bool) {
-	now := s.now()
+// dropEndedWork ends those of the marked follows whose conversations stopped being the agent's own work at least leaveAfter ago.
+func (s *Session) dropEndedWork(marked, mine []id.ID, now time.Time) {
 	var gone []id.ID
 	s.state.Lock()
-	for c, p := range s.state.follows {
-		switch {
-		case mine[c]:
+	for _, c := range marked {
+		switch p := s.state.follows[c]; {
+		case p == nil:
+		case slices.Contains(mine, c):
 			p.leave = time.Time{}
 			if p.cursor { // it was the agent's own work: its follow ends with the work
 				p.opened, p.cursor = false, false
@@ -292,15 +243,42 @@ func (s *Session) dropEndedWork(mine map[id.ID]bool) {
 		case p.opened:
 		case p.leave.IsZero():
 			p.leave = now.Add(leaveAfter)
-			time.AfterFunc(leaveAfter, s.wake)
+			s.state.self.leaving = append(s.state.self.leaving, leaving{c, p.leave})
 		case !now.Before(p.leave):
 			gone = append(gone, c)
 		}
 	}
+	s.scheduleLeave(now)
 	s.state.Unlock()
 	for _, c := range gone {
 		s.unfollow(c)
 	}
+}
+
+// markLeaving marks the follows of ended work whose time has come.
+func (s *Session) markLeaving(now time.Time) {
+	s.state.Lock()
+	defer s.state.Unlock()
+	d := &s.state.self
+	for len(d.leaving) > 0 && !now.Before(d.leaving[0].at) {
+		s.mark(d.leaving[0].conversation)
+		d.leaving = d.leaving[1:]
+	}
+}
+
+// scheduleLeave schedules a refresh for the next follow of ended work, unless there is one. The lock must be held.
+func (s *Session) scheduleLeave(now time.Time) {
+	d := &s.state.self
+	if len(d.leaving) == 0 || d.leaveScheduled {
+		return
+	}
+	d.leaveScheduled = true
+	time.AfterFunc(max(leaveEvery, d.leaving[0].at.Sub(now)), func() {
+		s.state.Lock()
+		d.leaveScheduled = false
+		s.state.Unlock()
+		s.wake()
+	})
 }
 
 // me pushes the agent's state if it has changed, at most four times a second.

@@ -37,6 +37,7 @@ type Server struct {
 	upgrader    websocket.Upgrader
 	lanes       *lanes
 	flushers    *flushers
+	refreshers  refreshers
 	wheel       *wheel
 	metrics     *metrics
 	seed        maphash.Seed
@@ -82,6 +83,7 @@ func New(o Options) *Server {
 	s.flushers = newFlushers(runtime.GOMAXPROCS(0))
 	s.hellos = make(chan struct{}, o.Hellos)
 	s.ctx, s.cancel = context.WithCancel(context.Background())
+	s.refreshers = newRefreshers(s.ctx.Done())
 	s.mu.sessions = map[*Session]struct{}{}
 	s.mu.rand = rand.New(rand.NewPCG(uint64(s.randomWord()), uint64(s.randomWord())))
 	s.upgrader = websocket.Upgrader{

@@ -235,7 +235,10 @@ func (s *Session) Behind(f *hub.Follow) {
 }
 
 // Changed implements hub.Subscriber.
-func (s *Session) Changed(*hub.Follow) { s.wake() }
+func (s *Session) Changed(f *hub.Follow) {
+	s.mark(f.Conv)
+	s.wake()
+}
 
 // Gone implements hub.Subscriber.
 func (s *Session) Gone(f *hub.Follow) { go s.unfollow(f.Conv) }

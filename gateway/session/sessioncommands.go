@@ -82,6 +82,7 @@ func (s *Session) closed(c id.ID) {
 	if p := s.state.follows[c]; p != nil && p.opened {
 		p.opened, p.cursor = false, false
 		p.follow.LimitToOwnWork()
+		s.mark(c)
 	}
 	s.state.Unlock()
 	s.wake()

@@ -17,6 +17,12 @@ const readsAtOnce = 8
 
 // inParallel calls do for each index below count, at most readsAtOnce at the same time, and returns when all calls have returned.
 func inParallel(count int, do func(i int)) {
+	if count <= 1 {
+		for i := range count {
+			do(i)
+		}
+		return
+	}
 	var all sync.WaitGroup
 	room := make(chan struct{}, readsAtOnce)
 	for i := range count {

@@ -27,6 +27,9 @@ type Backend interface {
 	Subscribe(ref id.Ref, sink actors.Sink) (cancel func())
 	// History reads committed events; it may block. Errors: as View.
 	History(ctx context.Context, h actors.History) ([]event.Event, error)
+	// TakeFirstEvents returns the events of a conversation's first batch if it was just written on this node, and otherwise nil. Only one
+	// caller gets them. It does not block.
+	TakeFirstEvents(conv id.ID) []event.Event
 	// Find returns the conversation of the number that people see; it may block. Errors: as View.
 	Find(ctx context.Context, number uint64) (id.Ref, error)
 	// Query asks the indexes of all nodes; it may block. It is called through the queries of the package index, such as index.List.
