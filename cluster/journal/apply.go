@@ -10,36 +10,37 @@ import (
 	"parley/engine/id"
 )
 
-// applier collects the changes of several entries in one Pebble batch. The entries may belong to several shards.
+// applier applies the entries of one shard. It is used by one goroutine at a time, which holds the lock of the shard's pending changes.
 type applier struct {
-	s       *Store
-	b       *pebble.Batch
-	round   uint64
-	touched []uint16
-	key     []byte
-	value   []byte
+	s      *Store
+	g      *group
+	shard  uint16
+	metas  map[id.Ref]meta // rows that were used recently, including those of all entities with pending changes
+	staged feedStage
+	progress
+
+	// Buffers that are reused for each entry.
+	key, value []byte
+	decoded    Batch
+	sums       sumBuffer
 }
 
-// shardState is the state of a shard while a batch is built. It becomes visible to readers when the batch is committed.
-type shardState struct {
-	applied
+// progress is the result of the entries that one call of run has applied. publish makes it visible.
+type progress struct {
+	state   applied
 	conf    []byte
 	named   []FileRef // attachments that events have started to reference
-	moved   bool      // an entry was applied
 	erased  bool      // text was erased
 	changed bool      // the feed has changed, and its readers have to be informed
-	wake    int64     // earliest wake-up that was set, ms
-	stamp   int64     // earliest time of a client key or received effect, ms
-}
-
-func (s *Store) newApplier() *applier {
-	return &applier{s: s, b: s.db.NewBatch(), round: s.batches.Add(1)}
+	urgent  bool      // the pending changes have to be written after this entry
+	soonest int64     // earliest wake-up that was set, ms
+	oldest  int64     // earliest time of a client key or received effect, ms
 }
 
 // Apply applies committed entries to the state in the given order. The applied index, the hash and the members of each shard
-// change in the same atomic step. Apply does not sync: after a crash, missing entries are applied again from the log. An entry
-// that was already applied is skipped, and its outcome is 0. Several goroutines may call Apply for different shards, but not
-// while Install, Join or Leave runs for a shard.
+// change in the same atomic step. Readers see the changes at once, but they are written later (pending.go): after a crash, missing
+// entries are applied again from the log. An entry that was already applied is skipped, and its outcome is 0. Several goroutines
+// may call Apply for different shards, but not while Install, Join or Leave runs for a shard.
 //
 // Errors: ErrNotHeld, ErrStopped. Any other error ends the store through Options.Fatal.
 func (s *Store) Apply(items []Committed) ([]Outcome, error) {
@@ -57,95 +58,95 @@ func (s *Store) Apply(items []Committed) ([]Outcome, error) {
 			return nil, err
 		}
 	}
-	a := s.newApplier()
-	defer a.b.Close()
 	outcomes := make([]Outcome, len(items))
-	for n := range items {
-		out, err := a.entry(&items[n])
-		if err != nil {
-			s.fatal(err)
-			return nil, err
+	for first, end := 0, 0; first < len(items); first = end {
+		for end < len(items) && items[end].Shard == items[first].Shard {
+			end++
 		}
-		outcomes[n] = out
-	}
-	if err := a.commit(); err != nil {
-		s.fatal(err)
-		return nil, err
+		a := &s.groups[items[first].Shard].applying
+		if err := a.run(items[first:end], outcomes[first:end]); err != nil {
+			return nil, s.failed(err)
+		}
+		a.publish()
 	}
 	if s.dead.Load() != nil {
 		return nil, ErrStopped
 	}
+	s.flushLater()
 	s.metrics.ended(items, outcomes)
 	return outcomes, nil
 }
 
-// commit writes the collected changes and the applied index of each shard in one step, so that a crash cannot separate them.
-func (a *applier) commit() error {
-	for _, shard := range a.touched {
-		st := &a.s.groups[shard].applying
-		if !st.moved {
-			continue
-		}
-		a.key = append(a.key[:0], rangeState, byte(shard>>8), byte(shard), byte(subApplied))
-		a.value = append(a.value[:0], st.value()...)
-		a.set()
+// run applies entries of the shard and stores their outcomes.
+func (a *applier) run(items []Committed, outcomes []Outcome) (err error) {
+	p := &a.g.pending
+	p.Lock()
+	defer p.Unlock()
+	if p.empty() {
+		a.trim()
 	}
-	if err := a.s.db.Apply(a.b, pebble.NoSync); err != nil {
-		return fmt.Errorf("journal: apply: %w", err)
-	}
-	for _, shard := range a.touched {
-		g := &a.s.groups[shard]
-		st := &g.applying
-		g.mu.Lock()
-		a.s.cacheChanges(g)
-		g.mu.state, g.mu.conf = st.applied, st.conf
-		g.mu.checks.add(st.named)
-		g.mu.Unlock()
-		if len(st.named) > 0 {
-			g.named.Store(st.index)
+	a.progress = progress{state: p.state, soonest: farFuture, oldest: farFuture}
+	for n := range items {
+		if outcomes[n], err = a.entry(&items[n]); err != nil {
+			return a.s.stop(err) // the entry may be applied in part, and nobody may read or write that
 		}
-		if st.erased {
-			g.erased.Store(st.index)
+		if p.state = a.state; a.urgent || p.full() {
+			if err := a.s.flush(a.shard); err != nil {
+				return err
+			}
+			a.urgent = false
+			a.trim()
 		}
-		if st.changed {
-			g.changed.Store(st.index)
-			a.s.changed(shard)
-		}
-		if st.wake != farFuture {
-			g.wakes.lower(st.wake)
-		}
-		if st.stamp != farFuture {
-			g.expiry.lower(st.stamp)
-		}
-		a.s.trim(g)
 	}
 	return nil
 }
 
-// state returns the working state of a shard. A new batch starts from the state after the previous one.
-func (a *applier) state(shard uint16) *shardState {
-	g := &a.s.groups[shard]
-	if g.applying.round != a.round {
-		g.mu.Lock()
-		g.applying.shardState = shardState{applied: g.mu.state, conf: g.mu.conf, wake: farFuture, stamp: farFuture}
-		g.mu.Unlock()
-		g.applying.round = a.round
-		a.touched = append(a.touched, shard)
+func (a *applier) publish() {
+	g, index := a.g, a.state.index
+	g.mu.Lock()
+	a.s.cacheChanges(g)
+	g.mu.state = a.state
+	if a.conf != nil {
+		g.mu.conf = a.conf
 	}
-	return &g.applying.shardState
+	g.mu.checks.add(a.named)
+	g.mu.Unlock()
+	if len(a.named) > 0 {
+		g.named.Store(index)
+	}
+	if a.erased {
+		g.erased.Store(index)
+	}
+	if a.changed {
+		g.changed.Store(index)
+		a.s.changed(a.shard)
+	}
+	if a.soonest != farFuture {
+		g.wakes.lower(a.soonest)
+	}
+	if a.oldest != farFuture {
+		g.expiry.lower(a.oldest)
+	}
+}
+
+// members returns the group's members after the entries that were applied so far.
+func (a *applier) members() []byte {
+	if a.conf != nil {
+		return a.conf
+	}
+	return a.s.Group(a.shard).Conf
 }
 
 // entry applies an entry, or refuses it if its epoch or version does not match. All replicas come to the same result.
 func (a *applier) entry(i *Committed) (Outcome, error) {
-	st := a.state(i.Shard)
-	if i.Entry.Index <= st.index {
+	if i.Entry.Index <= a.state.index {
 		return 0, nil
 	}
-	if i.Entry.Index != st.index+1 {
-		return 0, corrupt("shard %d: entry %d follows %d", i.Shard, i.Entry.Index, st.index)
+	if i.Entry.Index != a.state.index+1 {
+		return 0, corrupt("shard %d: entry %d follows %d", i.Shard, i.Entry.Index, a.state.index)
 	}
 	out := Applied
-	t, err := i.batch()
+	t, err := i.batch(&a.decoded)
 	if err != nil {
 		return 0, err
 	}
@@ -155,27 +156,26 @@ func (a *applier) entry(i *Committed) (Outcome, error) {
 		}
 	}
 	if i.Conf != nil {
-		st.conf = i.Conf
-		a.key = append(a.key[:0], rangeState, byte(i.Shard>>8), byte(i.Shard), byte(subConf))
+		a.conf, a.urgent = i.Conf, true
+		a.key = appendSub(a.key[:0], a.shard, subConf)
 		a.value = appendPlain(a.value[:0], i.Conf)
 		a.set()
 	}
-	st.changed = st.changed || i.Entry.Term != st.term
-	st.applied = applied{index: i.Entry.Index, term: i.Entry.Term, hash: chain(st.hash, entrySum(i.Shard, i.Entry), out), feed: st.feed}
-	st.moved = true
+	a.changed = a.changed || i.Entry.Term != a.state.term
+	a.state.index, a.state.term = i.Entry.Index, i.Entry.Term
+	a.state.hash = chain(a.state.hash, a.sums.entry(a.shard, i.Entry), out)
 	return out, nil
 }
 
-// batch returns the batch in the entry, or nil if it contains none.
-func (i *Committed) batch() (*Batch, error) {
+// batch returns the batch in the entry, or nil if it contains none. If the batch has to be decoded, it is decoded into t.
+func (i *Committed) batch(t *Batch) (*Batch, error) {
 	if i.Entry.Type != Normal || len(i.Entry.Payload) == 0 {
 		return nil, nil
 	}
 	if i.Batch != nil {
 		return i.Batch, nil
 	}
-	t, err := decodeBatch(i.Shard, i.Entry.Payload)
-	if err != nil {
+	if err := t.decode(i.Shard, i.Entry.Payload); err != nil {
 		return nil, corrupt("log entry %d of shard %d: %v", i.Entry.Index, i.Shard, err)
 	}
 	return t, nil
@@ -212,33 +212,28 @@ func (a *applier) batch(at LogEntry, t *Batch) (Outcome, error) {
 	a.files(t)
 	a.feed(t, at.Index)
 	if len(t.Erased) > 0 {
-		a.receipt(t, at.Index, a.state(t.Shard).conf)
+		a.receipt(t, at.Index, a.members())
 	}
 	a.rows(t)
 	m.effectSeq = a.effects(t, m.effectSeq)
 	a.answers(t)
 	m.wake = a.wake(t, m.wake)
 	if was.version = m.version; !known || m != was { // the version need not be stored, because it is the seq of the last event
-		a.key = appendRef(append(a.key[:0], rangeState, byte(t.Shard>>8), byte(t.Shard), byte(subMeta)), t.Entity)
+		a.key = appendRef(appendSub(a.key[:0], a.shard, subMeta), t.Entity)
 		a.value = m.append(a.value[:0])
 		a.set()
 	}
-	a.s.remember(t.Shard, t.Entity, m)
+	a.remember(t.Entity, m)
 	return Applied, nil
 }
 
-// set adds the key and the value to the Pebble batch, which copies both. An error can only be a programming error.
-func (a *applier) set() {
-	if err := a.b.Set(a.key, a.value, nil); err != nil {
-		panic(fmt.Sprintf("journal: set in a batch: %v", err))
-	}
-}
+// set records the key and the value in the buffers as a pending change.
+func (a *applier) set() { a.g.pending.add(opSet, a.key, a.value) }
 
-func (a *applier) del(key []byte) {
-	if err := a.b.Delete(key, nil); err != nil {
-		panic(fmt.Sprintf("journal: delete in a batch: %v", err))
-	}
-}
+// insert is set for a key that does not exist.
+func (a *applier) insert() { a.g.pending.add(opInsert, a.key, a.value) }
+
+func (a *applier) del() { a.g.pending.add(opDelete, a.key, nil) }
 
 // events writes events. A row for the public number is needed only where the difference between seq and public number changes, so
 // a conversation without notes has only one such row.
@@ -247,7 +242,7 @@ func (a *applier) events(t *Batch, m *meta) {
 		if bend := a.s.opts.Faults.Bend; bend != nil {
 			e.Data = bend(t.Shard, e.Seq, e.Data)
 		}
-		a.key = a.seqKey(t.Shard, subEvents, t.Entity, e.Seq)
+		a.key = appendSeqKey(a.key[:0], t.Shard, subEvents, t.Entity, e.Seq)
 		a.value = appendEvent(a.value[:0], e)
 		a.set()
 		m.version = max(m.version, e.Seq)
@@ -256,7 +251,7 @@ func (a *applier) events(t *Batch, m *meta) {
 			continue
 		}
 		m.gap = gap
-		a.key = a.seqKey(t.Shard, subPubs, t.Entity, e.Pub)
+		a.key = appendSeqKey(a.key[:0], t.Shard, subPubs, t.Entity, e.Pub)
 		a.value = binary.BigEndian.AppendUint64(append(a.value[:0], format), e.Seq)
 		a.set()
 	}
@@ -268,36 +263,31 @@ func (a *applier) erase(t *Batch, version uint64) {
 		if e.Seq == 0 || e.Seq > version {
 			continue // there is no such event
 		}
-		a.key = a.seqKey(t.Shard, subEvents, t.Entity, e.Seq)
+		a.key = appendSeqKey(a.key[:0], t.Shard, subEvents, t.Entity, e.Seq)
 		a.value = appendEvent(a.value[:0], e)
 		a.set()
 	}
 }
 
+// files writes the references to attachments. They do not stay pending, because SweepFiles may run before lost entries are applied again.
 func (a *applier) files(t *Batch) {
 	for _, f := range t.Files {
-		a.key = fileKey(a.key[:0], t.Shard, FileRef{t.Entity.ID, f.Hash})
+		a.key, a.urgent = fileKey(a.key[:0], t.Shard, FileRef{t.Entity.ID, f.Hash}), true
 		if f.Gone {
-			a.del(a.key)
+			a.del()
 			continue
 		}
 		a.value = append(a.value[:0], format)
 		a.set()
-		st := a.state(t.Shard)
-		st.named = append(st.named, FileRef{t.Entity.ID, f.Hash})
+		a.named = append(a.named, FileRef{t.Entity.ID, f.Hash})
 	}
-}
-
-func (a *applier) seqKey(s uint16, sub Sub, e id.Ref, seq uint64) []byte {
-	k := appendRef(append(a.key[:0], rangeState, byte(s>>8), byte(s), byte(sub)), e)
-	return binary.BigEndian.AppendUint64(k, seq)
 }
 
 func (a *applier) rows(t *Batch) {
 	for _, r := range t.Rows {
-		a.key = rowKey(t.Shard, t.Entity, r.Sub, r.Rest)
+		a.key = appendRowKey(a.key[:0], t.Shard, t.Entity, r.Sub, r.Rest)
 		if r.Delete {
-			a.del(a.key)
+			a.del()
 			continue
 		}
 		a.value = append(a.value[:0], format)
@@ -311,70 +301,73 @@ func (a *applier) rows(t *Batch) {
 
 func (a *applier) effects(t *Batch, seq uint64) uint64 {
 	for _, e := range t.Effects {
-		a.key = a.seqKey(t.Shard, subEffects, t.Entity, e.Seq)
+		a.key = appendSeqKey(a.key[:0], t.Shard, subEffects, t.Entity, e.Seq)
 		a.value = appendPlain(a.value[:0], e.Data)
-		a.set()
-		seq = max(seq, e.Seq)
+		if e.Seq <= seq {
+			a.set()
+			continue
+		}
+		a.insert()
+		seq = e.Seq
 	}
 	for _, f := range t.Finished {
-		a.del(seqKey(t.Shard, subEffects, f.Entity, f.Seq))
+		a.key = appendSeqKey(a.key[:0], t.Shard, subEffects, f.Entity, f.Seq)
+		a.del()
 	}
 	return seq
 }
 
 func (a *applier) answers(t *Batch) {
 	for _, k := range t.Keys {
-		a.key = clientKey(t.Shard, t.Entity, k.Sender, k.Key)
+		a.key = appendKeysKey(a.key[:0], t.Shard, t.Entity, k.Sender, k.Key)
 		a.value = appendClientKey(a.value[:0], k)
 		a.set()
-		a.stamp(t.Shard, millis(k.At))
+		a.oldest = min(a.oldest, millis(k.At))
 	}
 	for _, r := range t.Received {
-		a.key = receivedKey(t.Shard, t.Entity, r.Source, r.Seq)
+		a.key = appendReceivedKey(a.key[:0], t.Shard, t.Entity, r.Source, r.Seq)
 		a.value = appendReceived(a.value[:0], r)
 		a.set()
-		a.stamp(t.Shard, millis(r.At))
+		a.oldest = min(a.oldest, millis(r.At))
 	}
 	for _, x := range t.Expire {
 		if x.Received {
-			a.del(receivedKey(t.Shard, x.Entity, x.Source, x.Seq))
-			continue
+			a.key = appendReceivedKey(a.key[:0], t.Shard, x.Entity, x.Source, x.Seq)
+		} else {
+			a.key = appendKeysKey(a.key[:0], t.Shard, x.Entity, x.Sender, x.Key)
 		}
-		a.del(clientKey(t.Shard, x.Entity, x.Sender, x.Key))
+		a.del()
 	}
 }
 
-func (a *applier) stamp(shard uint16, at int64) {
-	st := a.state(shard)
-	st.stamp = min(st.stamp, at)
-}
-
+// wake moves the row of the entity's wake-up. An entity has no such row besides the one that its meta names.
 func (a *applier) wake(t *Batch, old int64) int64 {
 	due := millis(t.Wake.Due)
 	if !t.Wake.Set || due == old {
 		return old
 	}
 	if old != 0 {
-		a.del(wakeKey(t.Shard, old, t.Entity))
+		a.key = appendWakeKey(a.key[:0], t.Shard, old, t.Entity)
+		a.del()
 	}
 	if due == 0 {
 		return 0
 	}
-	a.key = wakeKey(t.Shard, due, t.Entity)
+	a.key = appendWakeKey(a.key[:0], t.Shard, due, t.Entity)
 	a.value = append(a.value[:0], format)
-	a.set()
-	st := a.state(t.Shard)
-	st.wake = min(st.wake, due)
+	a.insert()
+	a.soonest = min(a.soonest, due)
 	return due
 }
 
-// meta returns the data about an entity that apply needs, or false and the zero value if the entity does not exist.
+// meta returns the data about an entity that apply needs, or false and the zero value if the entity does not exist. An entity
+// that is not cached has no pending change of its row or its events.
 func (s *Store) meta(shard uint16, e id.Ref) (meta, bool, error) {
 	g := &s.groups[shard]
 	if m, ok := g.applying.metas[e]; ok || g.isNew(e) {
 		return m, ok, nil
 	}
-	v, closer, err := s.db.Get(entityKey(shard, subMeta, e))
+	v, closer, err := s.db.withoutPending().Get(entityKey(shard, subMeta, e))
 	if errors.Is(err, pebble.ErrNotFound) {
 		return meta{}, false, nil
 	}
@@ -386,7 +379,7 @@ func (s *Store) meta(shard uint16, e id.Ref) (meta, bool, error) {
 		return meta{}, false, err
 	}
 	prefix := entityKey(shard, subEvents, e)
-	it, err := s.db.NewIter(&pebble.IterOptions{LowerBound: prefix, UpperBound: after(prefix)})
+	it, err := s.db.withoutPending().NewIter(&pebble.IterOptions{LowerBound: prefix, UpperBound: after(prefix)})
 	if err != nil {
 		return meta{}, false, fmt.Errorf("journal: version of %s: %w", e, err)
 	}
@@ -406,26 +399,29 @@ func lastSeq(it *pebble.Iterator, prefix []byte) uint64 {
 }
 
 // Limits for the cached rows of apply, about 100 bytes each. When the shards together have more than maxMetas rows, each shard
-// with more than maxShardMetas rows drops some of them after each batch. Dropped rows are read again when they are needed.
+// with more than maxShardMetas rows drops some of them whenever it has no pending changes. Dropped rows are read again when needed.
 const (
 	maxMetas      = 1 << 16
 	maxShardMetas = 512
 )
 
-func (s *Store) remember(shard uint16, e id.Ref, m meta) {
-	g := &s.groups[shard]
-	if _, known := g.applying.metas[e]; !known {
-		s.metas.Add(1)
+func (a *applier) remember(e id.Ref, m meta) {
+	n := len(a.metas)
+	if a.metas[e] = m; len(a.metas) > n {
+		a.s.metas.Add(1)
 	}
-	g.applying.metas[e] = m
 }
 
-func (s *Store) trim(g *group) {
-	for e := range g.applying.metas {
-		if len(g.applying.metas) <= maxShardMetas || s.metas.Load() <= maxMetas {
+// trim drops cached rows. It may be called only while nothing is pending.
+func (a *applier) trim() {
+	tooMany := func() bool { return len(a.metas) > maxShardMetas && a.s.metas.Load() > maxMetas }
+	if !tooMany() {
+		return
+	}
+	for e := range a.metas {
+		delete(a.metas, e)
+		if a.s.metas.Add(-1); !tooMany() {
 			return
 		}
-		delete(g.applying.metas, e)
-		s.metas.Add(-1)
 	}
 }

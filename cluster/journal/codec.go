@@ -168,8 +168,13 @@ func (d *decoder) part() []byte {
 	return d.take(int(n))
 }
 
-// bytes returns a copy of a byte string, or nil if it is empty. The copy remains valid when the database reuses its buffer.
-func (d *decoder) bytes() []byte { return append([]byte(nil), d.part()...) }
+// bytes is like part, but returns nil for an empty string.
+func (d *decoder) bytes() []byte {
+	if b := d.part(); len(b) > 0 {
+		return b
+	}
+	return nil
+}
 
 // count reads the number of elements that follow. Each element has at least one byte, so a number that is larger than the
 // remaining data is an error and allocates nothing.
@@ -202,12 +207,13 @@ func (d *decoder) hash() uint64 {
 	return 0
 }
 
-// makeSlice returns a slice of n elements, or nil if n is 0, so that a decoded batch equals the encoded one.
-func makeSlice[T any](n int) []T {
-	if n == 0 {
-		return nil
+// resize returns a slice of n elements in the memory of old, if that is large enough. Nil stays nil if n is 0, so that a batch that is
+// decoded into a new one equals the encoded one.
+func resize[T any](old []T, n int) []T {
+	if n > cap(old) {
+		return make([]T, n)
 	}
-	return make([]T, n)
+	return old[:n]
 }
 
 // Limits of a batch.
@@ -250,12 +256,13 @@ func sizeHint(b *Batch) int {
 	return n + 32*len(b.Finished) + 56*len(b.Expire)
 }
 
-// decodeBatch decodes the output of EncodeBatch. The batch shares no memory with the payload.
-func decodeBatch(shard uint16, b []byte) (*Batch, error) {
+// decode replaces the batch by the output of EncodeBatch. It reuses the batch's slices, and the byte strings share memory with the payload.
+func (t *Batch) decode(shard uint16, b []byte) error {
 	d := decoder{b: b}
-	t := &Batch{Shard: shard, Entity: d.ref(), Epoch: d.uint(), Version: d.uint()}
-	t.Events = d.events()
-	t.Rows = makeSlice[Row](d.count())
+	t.Shard, t.Entity, t.Epoch, t.Version = shard, d.ref(), d.uint(), d.uint()
+	t.Erased, t.Files, t.FeedFloor = nil, nil, 0
+	t.Events = d.events(t.Events)
+	t.Rows = resize(t.Rows, d.count())
 	for i := range t.Rows {
 		t.Rows[i] = Row{Sub: Sub(d.byte()), Delete: d.byte() == 1, Rest: d.bytes(), Value: d.bytes()}
 	}
@@ -263,7 +270,7 @@ func decodeBatch(shard uint16, b []byte) (*Batch, error) {
 	d.answers(t)
 	t.Wake = Wake{Set: d.byte() == 1, Due: d.time()}
 	if len(d.b) > 0 {
-		t.Erased = d.events()
+		t.Erased = d.events(nil)
 		t.Files = d.files()
 		more := len(d.b) > 0
 		if more {
@@ -272,13 +279,13 @@ func decodeBatch(shard uint16, b []byte) (*Batch, error) {
 		d.fail = d.fail || more && t.FeedFloor == 0 || !more && len(t.Erased)+len(t.Files) == 0
 	}
 	if d.fail || len(d.b) != 0 {
-		return nil, errShort
+		return errShort
 	}
-	return t, nil
+	return nil
 }
 
-func (d *decoder) events() []Event {
-	list := makeSlice[Event](d.count())
+func (d *decoder) events(old []Event) []Event {
+	list := resize(old, d.count())
 	for i := range list {
 		list[i] = Event{Seq: d.uint(), Pub: d.uint(), Data: d.bytes()}
 	}
@@ -286,7 +293,7 @@ func (d *decoder) events() []Event {
 }
 
 func (d *decoder) files() []FileMark {
-	list := makeSlice[FileMark](d.count())
+	list := resize[FileMark](nil, d.count())
 	for i := range list {
 		copy(list[i].Hash[:], d.take(32))
 		list[i].Gone = d.byte() == 1
@@ -295,26 +302,26 @@ func (d *decoder) files() []FileMark {
 }
 
 func (d *decoder) effects(t *Batch) {
-	t.Effects = makeSlice[Effect](d.count())
+	t.Effects = resize(t.Effects, d.count())
 	for i := range t.Effects {
 		t.Effects[i] = Effect{Seq: d.uint(), Data: d.bytes()}
 	}
-	t.Finished = makeSlice[EffectRef](d.count())
+	t.Finished = resize(t.Finished, d.count())
 	for i := range t.Finished {
 		t.Finished[i] = EffectRef{Entity: d.ref(), Seq: d.uint()}
 	}
 }
 
 func (d *decoder) answers(t *Batch) {
-	t.Keys = makeSlice[ClientKey](d.count())
+	t.Keys = resize(t.Keys, d.count())
 	for i := range t.Keys {
 		t.Keys[i] = ClientKey{Sender: d.id(), Key: d.id(), Hash: d.hash(), Answer: d.bytes(), At: d.time()}
 	}
-	t.Received = makeSlice[Received](d.count())
+	t.Received = resize(t.Received, d.count())
 	for i := range t.Received {
 		t.Received[i] = Received{Source: d.ref(), Seq: d.uint(), Answer: d.bytes(), At: d.time()}
 	}
-	t.Expire = makeSlice[ExpiredKey](d.count())
+	t.Expire = resize(t.Expire, d.count())
 	for i := range t.Expire {
 		x := ExpiredKey{Entity: d.ref(), Received: d.byte() == 1}
 		if x.Received {

@@ -5,6 +5,7 @@ import (
 	"encoding/hex"
 	"errors"
 	"reflect"
+	"slices"
 	"testing"
 	"time"
 
@@ -31,7 +32,7 @@ func drawTime(t *rapid.T) time.Time {
 }
 
 func drawList[T any](t *rapid.T, one func() T) []T {
-	out := makeSlice[T](rapid.IntRange(0, 3).Draw(t, "n"))
+	out := resize[T](nil, rapid.IntRange(0, 3).Draw(t, "n"))
 	for i := range out {
 		out[i] = one()
 	}
@@ -72,6 +73,10 @@ func TestBatchSurvivesItsEncoding(t *testing.T) {
 		got, err := decodeBatch(9, b)
 		if err != nil || !reflect.DeepEqual(got, want) {
 			t.Fatalf("%v\ngot  %+v\nwant %+v", err, got, want)
+		}
+		used := drawBatch(t)
+		if err := used.decode(9, b); err != nil || !slices.Equal(appendBatch(nil, used), b) {
+			t.Fatalf("decoded into another batch: %v\ngot  %+v\nwant %+v", err, used, want)
 		}
 		older := *want // a batch without the fields of later versions is complete, too
 		older.FeedFloor = 0
@@ -157,4 +162,9 @@ func entryValue(shard uint16, e LogEntry) []byte {
 	v := make([]byte, entryHead+len(e.Payload))
 	putEntry(v, e, entrySum(shard, e))
 	return v
+}
+
+func decodeBatch(shard uint16, b []byte) (*Batch, error) {
+	t := new(Batch)
+	return t, t.decode(shard, b)
 }

@@ -223,8 +223,9 @@ func (s *Store) getNumber(what string, key []byte) (n uint64, err error) {
 	return n, err
 }
 
+// getPlain reads a plain value while the store is being opened.
 func (s *Store) getPlain(what string, key []byte) ([]byte, error) {
-	v, closer, err := s.db.Get(key)
+	v, closer, err := s.db.withoutPending().Get(key)
 	if errors.Is(err, pebble.ErrNotFound) {
 		return nil, corrupt("%s is missing in %s", what, s.opts.Dir)
 	}

@@ -44,7 +44,7 @@ func (a *applier) receipt(t *Batch, index uint64, conf []byte) {
 	a.key = rowKey(t.Shard, id.Ref{Kind: id.Shard}, SubRows, erasureRest(index))
 	a.value = append(a.value[:0], e.b...)
 	a.set()
-	a.state(t.Shard).erased = true
+	a.erased, a.urgent = true, true
 }
 
 // ErasedUpTo returns the index of the last applied entry that may have erased text. The result may be too high, but never too
@@ -66,12 +66,12 @@ func (s *Store) Erasures(shard uint16) ([]Erasure, error) { return s.ErasuresFro
 
 // ErasuresFrom returns the erasures of the shard from a log index on, oldest first.
 func (s *Store) ErasuresFrom(shard uint16, index uint64) ([]Erasure, error) {
-	c, err := s.scan(shard)
+	prefix := rowKey(shard, id.Ref{Kind: id.Shard}, SubRows, erasedRow)
+	c, err := s.scan(shard, prefix)
 	if err != nil {
 		return nil, err
 	}
 	var out []Erasure
-	prefix := rowKey(shard, id.Ref{Kind: id.Shard}, SubRows, erasedRow)
 	return out, c.close(c.each(prefix, rowKey(shard, id.Ref{Kind: id.Shard}, SubRows, erasureRest(index)), func(rest, v []byte) (bool, error) {
 		switch {
 		case len(rest) == 8:

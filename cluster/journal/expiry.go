@@ -45,7 +45,7 @@ func (s *Store) Expired(shard uint16, before time.Time, limit int) ([]ExpiredKey
 		return nil, nil
 	}
 	w := expiryWalk{before: before.UnixMilli(), limit: limit, oldest: farFuture}
-	c, err := s.scan(shard)
+	c, err := s.scan(shard, subKey(shard, subKeys), subKey(shard, subReceived))
 	if err != nil {
 		return nil, err
 	}

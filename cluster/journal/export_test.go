@@ -15,6 +15,23 @@ func PebbleFormatSince(version int) func() {
 	return func() { pebbleFormats = was }
 }
 
+// Flush writes the pending changes of all shards.
+func Flush(s *Store) error { return s.flushAll() }
+
+// Sync makes everything durable that was passed to Pebble. It does not write pending changes.
+func Sync(s *Store) error { return s.db.LogData(nil, pebble.Sync) }
+
+// Keys returns the number of keys that Write and Apply have passed to Pebble.
+func Keys(s *Store) uint64 { return s.keys.Load() }
+
+// PendingBytes returns the memory that the pending changes of a shard hold.
+func PendingBytes(s *Store, shard uint16) int {
+	p := &s.groups[shard].pending
+	p.Lock()
+	defer p.Unlock()
+	return cap(p.data) + 24*cap(p.ops)
+}
+
 // PebbleFormat returns the present format of the database's files.
 func PebbleFormat(s *Store) pebble.FormatMajorVersion { return s.db.FormatMajorVersion() }
 

@@ -33,35 +33,35 @@ func feedKey(shard uint16, index uint64) []byte {
 
 // feed writes the key of the feed for an entry, and the floor if the batch raises it.
 func (a *applier) feed(t *Batch, index uint64) {
-	st := a.state(t.Shard)
 	if t.FeedFloor > 0 {
-		a.raiseFloor(st, t, index)
+		a.raiseFloor(t, index)
 	}
 	if len(t.Events)+len(t.Erased) == 0 {
 		return
 	}
-	if st.changed = true; st.feed == 0 {
+	if a.changed = true; a.state.feed == 0 {
 		return
 	}
-	a.key = binary.BigEndian.AppendUint64(append(a.key[:0], rangeState, byte(t.Shard>>8), byte(t.Shard), byte(subFeed)), index)
+	a.key = binary.BigEndian.AppendUint64(appendSub(a.key[:0], a.shard, subFeed), index)
 	a.value = appendRef(append(a.value[:0], format), t.Entity)
 	a.value = appendRuns(appendRuns(a.value, t.Events), t.Erased)
 	a.set()
-	a.s.groups[t.Shard].applying.staged.add(t, index)
+	a.staged.add(t, index)
 }
 
 // raiseFloor deletes the keys up to the new floor. The first batch with a floor starts the feed after that batch.
-func (a *applier) raiseFloor(st *shardState, t *Batch, index uint64) {
+func (a *applier) raiseFloor(t *Batch, index uint64) {
 	floor := min(t.FeedFloor, index)
-	if st.feed == 0 {
+	switch {
+	case a.state.feed == 0:
 		floor = index
-	} else if floor <= st.feed {
+	case floor <= a.state.feed:
 		return
-	} else if err := a.b.DeleteRange(feedKey(t.Shard, 0), feedKey(t.Shard, floor+1), nil); err != nil {
-		panic(fmt.Sprintf("journal: delete in a batch: %v", err))
+	default:
+		a.g.pending.deleteFeed(a.shard, floor)
 	}
-	st.feed, st.changed = floor, true
-	a.key = append(a.key[:0], rangeState, byte(t.Shard>>8), byte(t.Shard), byte(subFeed))
+	a.state.feed, a.changed, a.urgent = floor, true, true
+	a.key = appendSub(a.key[:0], a.shard, subFeed)
 	a.value = append(a.value[:0], words(floor)...)
 	a.set()
 }
@@ -79,9 +79,9 @@ func appendRuns(b []byte, events []Event) []byte {
 	return b
 }
 
-// readFloor returns the floor of a shard's feed, or 0 if the feed has not started.
+// readFloor returns the floor of a shard's feed, or 0 if the feed has not started. It is called when the state was opened or replaced.
 func (s *Store) readFloor(shard uint16) (floor uint64, err error) {
-	v, closer, err := s.db.Get(subKey(shard, subFeed))
+	v, closer, err := s.db.withoutPending().Get(subKey(shard, subFeed))
 	if errors.Is(err, pebble.ErrNotFound) {
 		return 0, nil
 	}
@@ -259,7 +259,7 @@ func (v *View) Entities(kind id.Kind, head func(rows []Row) uint64) iter.Seq2[En
 	}
 }
 
-// OnChange sets a function that is called after each commit that adds a change to a shard's feed, opens a new term, or replaces
+// OnChange sets a function that is called after each Apply that adds a change to a shard's feed, opens a new term, or replaces
 // or removes this node's replica. f must not block.
 func (s *Store) OnChange(f func(shard uint16)) { s.onChange.Store(&f) }
 

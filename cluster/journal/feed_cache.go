@@ -49,12 +49,12 @@ func (s *feedStage) add(t *Batch, index uint64) {
 
 // cacheChanges adds the staged changes to the cache. The caller holds g.mu, and has not published the new state yet.
 func (s *Store) cacheChanges(g *group) {
-	c, st, stage := &g.mu.feed, &g.applying.shardState, &g.applying.staged
+	c, st, stage := &g.mu.feed, &g.applying.progress, &g.applying.staged
 	if c.upTo != g.mu.state.index { // the state was opened or replaced
 		s.uncache(c, c.upTo)
 		c.after = g.mu.state.index
 	}
-	c.changes, c.upTo = append(c.changes, stage.changes...), st.index
+	c.changes, c.upTo = append(c.changes, stage.changes...), st.state.index
 	size := s.feedCached.Add(cachedBytes(stage.changes))
 	clear(stage.changes)
 	stage.changes = stage.changes[:0]

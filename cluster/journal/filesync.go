@@ -9,7 +9,6 @@ import (
 	"strings"
 
 	"github.com/cockroachdb/errors/oserror"
-	"github.com/cockroachdb/pebble/v2"
 
 	"parley/engine/id"
 )
@@ -139,19 +138,8 @@ func (s *Store) HasFile(shard uint16, f FileRef) (bool, error) {
 
 // FileNamed reports whether the shard's state references an attachment.
 func (s *Store) FileNamed(shard uint16, f FileRef) (bool, error) {
-	done, err := s.read()
-	if err != nil {
-		return false, err
-	}
-	defer done()
-	_, closer, err := s.db.Get(fileKey(nil, shard, f))
-	if errors.Is(err, pebble.ErrNotFound) {
-		return false, nil
-	}
-	if err != nil {
-		return false, s.check(fmt.Errorf("journal: attachment: %w", err))
-	}
-	return true, closer.Close()
+	v, err := s.getState(shard, fileKey(nil, shard, f))
+	return v != nil, err
 }
 
 // NamedUpTo returns the index of the last applied entry that may have referenced an attachment. If missing attachments were
@@ -161,7 +149,7 @@ func (s *Store) NamedUpTo(shard uint16) uint64 { return s.groups[shard].named.Lo
 // fileKey returns the key of a FileMark. A file is known by the id of its entity alone, so the key has the same kind for all.
 func fileKey(key []byte, shard uint16, f FileRef) []byte {
 	e := id.Ref{Kind: id.Conversation, ID: f.Conv}
-	return append(appendRef(append(key, rangeState, byte(shard>>8), byte(shard), byte(subFiles)), e), f.Hash[:]...)
+	return append(appendRef(appendSub(key, shard, subFiles), e), f.Hash[:]...)
 }
 
 // Files returns the attachments that this node has, including uploads that no event references.

@@ -2,6 +2,7 @@ package journal
 
 import (
 	"bufio"
+	"bytes"
 	"crypto/sha256"
 	"encoding/binary"
 	"errors"
@@ -161,7 +162,7 @@ func (f *frameReader) head(in *Incoming) error {
 	if b := d.take(2); b == nil || binary.BigEndian.Uint16(b) != in.Shard {
 		return fmt.Errorf("%w: of another shard than %d", ErrBadSnapshot, in.Shard)
 	}
-	in.Index, in.Term, in.Hash, in.Conf = d.hash(), d.hash(), d.hash(), d.bytes()
+	in.Index, in.Term, in.Hash, in.Conf = d.hash(), d.hash(), d.hash(), bytes.Clone(d.bytes())
 	if d.fail || len(d.b) != 0 {
 		return fmt.Errorf("%w: its head", ErrBadSnapshot)
 	}

@@ -15,7 +15,7 @@ import (
 )
 
 // group is the in-memory state of one shard. The writer and the goroutine that applies entries each have their own part. Readers
-// use mu, which contains what was committed to Pebble.
+// use mu, which contains what was written and applied, and pending.
 type group struct {
 	mu struct {
 		sync.Mutex
@@ -30,15 +30,12 @@ type group struct {
 
 	writing struct {
 		logState
-		size  logSize
-		round uint64 // last round that has written to this shard
+		stored hardState // in Pebble; its commit index may be older than that of logState
+		size   logSize
+		round  uint64 // last round that has written to this shard
 	}
-	applying struct {
-		shardState
-		round  uint64          // last batch that was applied to this shard
-		metas  map[id.Ref]meta // rows that apply has used
-		staged feedStage
-	}
+	applying applier
+	pending  pending
 
 	wakes   wakeMark
 	expiry  expiryMark
@@ -107,7 +104,7 @@ func (s *Store) Group(shard uint16) Group {
 
 // openGroups reads the state of the log and of the rows of all shards with one iterator.
 func (s *Store) openGroups() error {
-	it, err := s.db.NewIter(nil)
+	it, err := s.db.withoutPending().NewIter(nil)
 	if err != nil {
 		return openError(s.opts.Dir, err)
 	}
@@ -121,7 +118,7 @@ func (s *Store) openGroups() error {
 
 func (s *Store) openGroup(it *pebble.Iterator, shard uint16) error {
 	g := &s.groups[shard]
-	g.applying.metas = map[id.Ref]meta{}
+	g.applying = applier{s: s, g: g, shard: shard, metas: map[id.Ref]meta{}}
 	r, err := s.readReplica(it, shard)
 	if err != nil {
 		return err
@@ -186,13 +183,15 @@ func (s *Store) openLog(it *pebble.Iterator, shard uint16) error {
 	if l.last < state.index || state.index < l.cut.index {
 		return corrupt("the log of shard %d holds %d to %d, its state is at %d", shard, l.cut.index+1, l.last, state.index)
 	}
-	// The commit index on disk may be older than the state, because it is not synced, and the state is written after it.
+	// The commit index on disk may be older than the state, because most changes of it are not written.
+	g.writing.stored = l.hard
 	if !s.opts.Faults.NoCommitClamp {
 		l.hard.commit = max(l.hard.commit, state.index)
 	}
 	if l.hard.commit > l.last {
 		return corrupt("the log of shard %d ends at %d and is known to be committed up to %d", shard, l.last, l.hard.commit)
 	}
+	g.pending.reset(state)
 	g.writing.logState = *l
 	g.writing.size.reset(l.cut.index, l.last)
 	g.mu.checks.all = true

@@ -20,7 +20,7 @@ func (c *scan) events(e id.Ref, seq uint64, limit int) (out []Event, err error) 
 
 // Events returns at most limit events of the entity, starting with fromSeq; limit 0 = all.
 func (s *Store) Events(shard uint16, e id.Ref, fromSeq uint64, limit int) ([]Event, error) {
-	c, err := s.scan(shard)
+	c, err := s.scan(shard, entityKey(shard, subEvents, e))
 	if err != nil {
 		return nil, err
 	}
@@ -30,7 +30,7 @@ func (s *Store) Events(shard uint16, e id.Ref, fromSeq uint64, limit int) ([]Eve
 
 // EventsBefore returns the last limit events before beforeSeq, oldest first. If beforeSeq is 0, it returns the newest events.
 func (s *Store) EventsBefore(shard uint16, e id.Ref, beforeSeq uint64, limit int) ([]Event, error) {
-	c, err := s.scan(shard)
+	c, err := s.scan(shard, entityKey(shard, subEvents, e))
 	if err != nil {
 		return nil, err
 	}
@@ -54,7 +54,7 @@ func endBefore(shard uint16, sub Sub, e id.Ref, n uint64) []byte {
 
 // EventsByPub returns at most limit public events of the entity, starting with the public number fromPub; limit 0 = all.
 func (s *Store) EventsByPub(shard uint16, e id.Ref, fromPub uint64, limit int) ([]Event, error) {
-	c, err := s.scan(shard)
+	c, err := s.scan(shard, entityKey(shard, subEvents, e), entityKey(shard, subPubs, e))
 	if err != nil {
 		return nil, err
 	}
@@ -75,7 +75,7 @@ func (s *Store) EventsByPub(shard uint16, e id.Ref, fromPub uint64, limit int) (
 // EventsBeforeByPub returns the last limit public events before the public number beforePub, oldest first. If beforePub is 0, it
 // returns the newest ones.
 func (s *Store) EventsBeforeByPub(shard uint16, e id.Ref, beforePub uint64, limit int) ([]Event, error) {
-	c, err := s.scan(shard)
+	c, err := s.scan(shard, entityKey(shard, subEvents, e), entityKey(shard, subPubs, e))
 	if err != nil {
 		return nil, err
 	}
@@ -106,8 +106,7 @@ func (c *scan) seqOfPub(e id.Ref, pub uint64) (uint64, error) {
 		return 1, nil
 	}
 	prefix := entityKey(c.shard, subPubs, e)
-	c.it.SetBounds(prefix, after(prefix))
-	if !c.it.SeekLT(after(seqKey(c.shard, subPubs, e, pub))) {
+	if !c.within(prefix, prefix, after(prefix)).SeekLT(after(seqKey(c.shard, subPubs, e, pub))) {
 		return 0, c.it.Error()
 	}
 	known, first, err := c.pubRow(e, len(prefix))

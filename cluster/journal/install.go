@@ -38,6 +38,9 @@ func (s *Store) Put(in *Incoming, replicaID uint64, hard HardState) error {
 		return err
 	}
 	defer done()
+	if err := s.flushShard(in.Shard); err != nil { // otherwise a reader could write the changes into the new state
+		return err
+	}
 	if err := s.put(in, hard); err != nil {
 		err = fmt.Errorf("journal: install snapshot of shard %d at %d: %w", in.Shard, in.Index, err)
 		if !errors.Is(err, ErrStopped) {

@@ -50,8 +50,10 @@ func logKey(shard uint16, index uint64) []byte {
 
 func nodeKey(name string) []byte { return append([]byte{rangeNode}, name...) }
 
-func subKey(shard uint16, sub Sub) []byte {
-	return append(make([]byte, 0, 64), rangeState, byte(shard>>8), byte(shard), byte(sub))
+func subKey(shard uint16, sub Sub) []byte { return appendSub(make([]byte, 0, 64), shard, sub) }
+
+func appendSub(b []byte, shard uint16, sub Sub) []byte {
+	return append(b, rangeState, byte(shard>>8), byte(shard), byte(sub))
 }
 
 func appendRef(b []byte, e id.Ref) []byte {
@@ -68,30 +70,36 @@ func entityKey(shard uint16, sub Sub, e id.Ref) []byte {
 }
 
 func seqKey(shard uint16, sub Sub, e id.Ref, seq uint64) []byte {
-	return binary.BigEndian.AppendUint64(entityKey(shard, sub, e), seq)
+	return appendSeqKey(make([]byte, 0, entityLen+8), shard, sub, e, seq)
 }
 
-// rowKey returns the key of a row. Rows of numbers are searched without knowing the entity, so the entity is in their value.
+func appendSeqKey(b []byte, shard uint16, sub Sub, e id.Ref, seq uint64) []byte {
+	return binary.BigEndian.AppendUint64(appendRef(appendSub(b, shard, sub), e), seq)
+}
+
 func rowKey(shard uint16, e id.Ref, sub Sub, rest []byte) []byte {
-	if sub == SubNumbers {
-		return append(subKey(shard, sub), rest...)
+	return appendRowKey(make([]byte, 0, entityLen+len(rest)), shard, e, sub, rest)
+}
+
+// appendRowKey appends the key of a row. Rows of numbers are searched without knowing the entity, so the entity is in their value.
+func appendRowKey(b []byte, shard uint16, e id.Ref, sub Sub, rest []byte) []byte {
+	if b = appendSub(b, shard, sub); sub != SubNumbers {
+		b = appendRef(b, e)
 	}
-	return append(entityKey(shard, sub, e), rest...)
+	return append(b, rest...)
 }
 
-func wakeKey(shard uint16, dueMillis int64, e id.Ref) []byte {
-	b := binary.BigEndian.AppendUint64(subKey(shard, subWakes), uint64(dueMillis))
-	return appendRef(b, e)
+func appendWakeKey(b []byte, shard uint16, dueMillis int64, e id.Ref) []byte {
+	return appendRef(binary.BigEndian.AppendUint64(appendSub(b, shard, subWakes), uint64(dueMillis)), e)
 }
 
-func clientKey(shard uint16, e id.Ref, sender, key id.ID) []byte {
-	b := append(entityKey(shard, subKeys, e), sender[:]...)
-	return append(b, key[:]...)
+// appendKeysKey appends the key of a ClientKey.
+func appendKeysKey(b []byte, shard uint16, e id.Ref, sender, key id.ID) []byte {
+	return append(append(appendRef(appendSub(b, shard, subKeys), e), sender[:]...), key[:]...)
 }
 
-func receivedKey(shard uint16, e, source id.Ref, seq uint64) []byte {
-	b := appendRef(entityKey(shard, subReceived, e), source)
-	return binary.BigEndian.AppendUint64(b, seq)
+func appendReceivedKey(b []byte, shard uint16, e, source id.Ref, seq uint64) []byte {
+	return binary.BigEndian.AppendUint64(appendRef(appendRef(appendSub(b, shard, subReceived), e), source), seq)
 }
 
 // after returns the first key after all keys with the prefix.

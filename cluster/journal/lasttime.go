@@ -22,7 +22,7 @@ func (s *Store) LastTime(shard uint16) (time.Time, error) {
 		return time.Time{}, err
 	}
 	for _, e := range slices.Backward(entries) {
-		b, err := (&Committed{Shard: shard, Entry: e}).batch()
+		b, err := (&Committed{Shard: shard, Entry: e}).batch(new(Batch))
 		if err != nil {
 			return time.Time{}, err
 		}

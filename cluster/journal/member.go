@@ -42,6 +42,9 @@ func (s *Store) Leave(shard uint16) error {
 	if err != nil {
 		return nil
 	}
+	if err := s.flushShard(shard); err != nil { // otherwise a reader could write the changes after the deletion
+		return err
+	}
 	g.mu.Lock()
 	r := replica{state: Gone, id: g.mu.replica.id}
 	g.mu.Unlock()
@@ -92,7 +95,8 @@ func (s *Store) setReplica(shard uint16, r replica, l logState, state applied, c
 	g.mu.replica, g.mu.log, g.mu.state, g.mu.conf = r, l, state, conf
 	g.mu.checks = fileChecks{all: true}
 	g.mu.Unlock()
-	g.writing.logState = l
+	g.pending.reset(state)
+	g.writing.logState, g.writing.stored = l, l.hard
 	g.writing.size.reset(l.cut.index, l.last)
 	s.metas.Add(-int64(len(g.applying.metas)))
 	g.applying.metas = map[id.Ref]meta{}

@@ -39,10 +39,11 @@ func (s *Store) created(shard uint16, e id.Ref) error {
 	return nil
 }
 
-// readNewest returns the highest id of a conversation in a shard, or zero if it has none.
+// readNewest returns the highest id of a conversation in a shard, or zero if it has none. It is called before the first
+// conversation is created, so no pending change adds one.
 func (s *Store) readNewest(shard uint16) (newest id.ID, err error) {
 	prefix := append(subKey(shard, subMeta), byte(id.Conversation))
-	it, err := s.db.NewIter(&pebble.IterOptions{LowerBound: prefix, UpperBound: after(prefix)})
+	it, err := s.db.withoutPending().NewIter(&pebble.IterOptions{LowerBound: prefix, UpperBound: after(prefix)})
 	if err != nil {
 		return newest, err
 	}

@@ -50,7 +50,7 @@ type Options struct {
 	MemTableBytes int // size of Pebble's memtable; 0: 64 MB
 	CacheBytes    int // size of Pebble's block cache; 0: 64 MB
 
-	NoCompactions bool // no automatic compactions, and ingestion in the foreground, for simulations that have to be reproducible
+	NoCompactions bool // no automatic compactions, no timed writes of the state, and ingestion in the foreground, for simulations that have to be reproducible
 
 	// Fatal ends the process. After a failed fsync, a wrong checksum or a broken database, no request may be answered. Fatal should
 	// not return. If it does, all later calls of the store return ErrStopped. nil: panics.

@@ -42,6 +42,9 @@ type RecoveredGroup struct {
 // Errors: ErrNotHeld (this node does not have the shard; nothing has changed), ErrReplicaUsed, ErrStopped, ErrCorrupt. Any
 // other error ends the store.
 func (s *Store) Recover(a Recovery) error {
+	if err := s.flushAll(); err != nil {
+		return err
+	}
 	b := s.db.NewBatch()
 	defer b.Close()
 	if err := s.writeRecovery(b, a); err != nil {
@@ -68,9 +71,6 @@ func (s *Store) Recover(a Recovery) error {
 }
 
 func (s *Store) writeRecovery(b *pebble.Batch, a Recovery) error {
-	if s.dead.Load() != nil {
-		return ErrStopped
-	}
 	set := func(key, value []byte) error { return b.Set(key, value, nil) }
 	if err := set(nodeKey(nameLineage), words(a.Lineage.Count, a.Lineage.Mark)); err != nil {
 		return err
@@ -127,7 +127,7 @@ func (s *Store) scanTail(set func(key, value []byte) error, shard uint16, g Grou
 					return err
 				}
 			}
-			t, err := (&Committed{Shard: shard, Entry: e}).batch()
+			t, err := (&Committed{Shard: shard, Entry: e}).batch(new(Batch))
 			if err != nil {
 				return err
 			}

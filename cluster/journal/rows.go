@@ -4,8 +4,6 @@ import (
 	"encoding/binary"
 	"errors"
 
-	"github.com/cockroachdb/pebble/v2"
-
 	"parley/engine/id"
 )
 
@@ -35,11 +33,11 @@ func (s *Store) Sessions(shard uint16) ([]SessionRow, error) {
 // ScanRows calls fn for each row (SubRows) of every entity of a kind, in key order, until fn returns false. fn may keep the
 // slices of the row.
 func (s *Store) ScanRows(shard uint16, kind id.Kind, fn func(e id.Ref, r Row) bool) error {
-	c, err := s.scan(shard)
+	prefix := append(subKey(shard, SubRows), byte(kind))
+	c, err := s.scan(shard, prefix)
 	if err != nil {
 		return err
 	}
-	prefix := append(subKey(shard, SubRows), byte(kind))
 	return c.close(c.each(prefix, prefix, func(rest, v []byte) (bool, error) {
 		e := id.Ref{Kind: kind, ID: id.FromBytes(rest[:16])}
 		value, err := readPlain("a row of "+e.String(), v)
@@ -52,11 +50,11 @@ func (s *Store) ScanRows(shard uint16, kind id.Kind, fn func(e id.Ref, r Row) bo
 
 // scanSub reads all rows of one sub-range. Their keys must start with the entity, and their values must be plain.
 func (s *Store) scanSub(shard uint16, sub Sub, fn func(e id.Ref, rest, value []byte) bool) error {
-	c, err := s.scan(shard)
+	prefix := subKey(shard, sub)
+	c, err := s.scan(shard, prefix)
 	if err != nil {
 		return err
 	}
-	prefix := subKey(shard, sub)
 	return c.close(c.each(prefix, prefix, func(rest, v []byte) (bool, error) {
 		e := refOf(rest)
 		value, err := readPlain("a row of "+e.String(), v)
@@ -80,19 +78,13 @@ func (s *Store) Effects(shard uint16) ([]StoredEffect, error) {
 // Number returns the entity that has a number of the shard (a row of SubNumbers) and the value of that row, or false if no entity
 // has the number.
 func (s *Store) Number(shard uint16, rest []byte) (id.Ref, []byte, bool) {
-	done, err := s.read()
-	if err != nil {
+	v, err := s.getState(shard, append(subKey(shard, SubNumbers), rest...))
+	if err != nil && !errors.Is(err, ErrStopped) && !errors.Is(err, ErrNotHeld) {
+		s.opts.Logger.Error("number not read", "shard", shard, "err", err)
+	}
+	if v == nil {
 		return id.Ref{}, nil, false
 	}
-	defer done()
-	v, closer, err := s.db.Get(append(subKey(shard, SubNumbers), rest...))
-	if err != nil {
-		if !errors.Is(err, pebble.ErrNotFound) {
-			s.opts.Logger.Error("number not read", "shard", shard, "err", s.check(err))
-		}
-		return id.Ref{}, nil, false
-	}
-	defer closer.Close()
 	if len(v) < 1+refLen || v[0] != format {
 		s.opts.Logger.Error("number not read", "shard", shard, "err", s.check(corrupt("a number of shard %d", shard)))
 		return id.Ref{}, nil, false

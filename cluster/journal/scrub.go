@@ -6,8 +6,6 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/cockroachdb/pebble/v2"
-
 	"parley/engine/id"
 )
 
@@ -27,7 +25,7 @@ func (i *Committed) Scrubs() bool {
 	if i.Entry.Type != Normal || len(i.Entry.Payload) == 0 || id.Kind(i.Entry.Payload[0]) != id.Shard {
 		return false
 	}
-	b, err := i.batch()
+	b, err := i.batch(new(Batch))
 	if err != nil {
 		return false // Apply reports the error
 	}
@@ -42,19 +40,10 @@ func (i *Committed) Scrubs() bool {
 
 // ScrubbedAt returns the time of the last comparison of the shard's replicas, or zero if there was none.
 func (s *Store) ScrubbedAt(shard uint16) (time.Time, error) {
-	done, err := s.read()
-	if err != nil {
+	v, err := s.getState(shard, rowKey(shard, id.Ref{Kind: id.Shard}, SubRows, scrubRow))
+	if v == nil {
 		return time.Time{}, err
 	}
-	defer done()
-	v, closer, err := s.db.Get(rowKey(shard, id.Ref{Kind: id.Shard}, SubRows, scrubRow))
-	if errors.Is(err, pebble.ErrNotFound) {
-		return time.Time{}, nil
-	}
-	if err != nil {
-		return time.Time{}, s.check(fmt.Errorf("journal: last scrub of shard %d: %w", shard, err))
-	}
-	defer closer.Close()
 	var at uint64
 	err = readWords(fmt.Sprintf("last scrub of shard %d", shard), v, &at)
 	return timeOf(int64(at)), s.check(err)

@@ -38,11 +38,11 @@ func (s *Store) Snapshot(shard uint16) (*Snapshot, error) {
 	if st != Held {
 		return nil, fmt.Errorf("shard %d: %w", shard, ErrNotHeld)
 	}
-	it, done, err := s.shardIter(shard)
+	c, err := s.scan(shard)
 	if err != nil {
 		return nil, err
 	}
-	p := &Snapshot{Shard: shard, s: s, it: it, done: done}
+	p := &Snapshot{Shard: shard, s: s, it: c.it, done: c.done}
 	if err := p.read(); err != nil {
 		return nil, s.check(errors.Join(err, p.Close()))
 	}

@@ -24,7 +24,7 @@ type Store struct {
 	fs     vfs.FS
 	lock   io.Closer
 	marked int // format in the marker of the folder
-	db     *pebble.DB
+	db     database
 
 	cluster    id.ID
 	node       id.ID
@@ -34,7 +34,9 @@ type Store struct {
 
 	groups     [id.MaxShards]group
 	round      uint64        // number of the last round of Write
-	batches    atomic.Uint64 // number of batches of Apply
+	sums       sumBuffer     // used by Write
+	keys       atomic.Uint64 // number of keys that Write and Apply have passed to Pebble
+	flushing   atomic.Bool   // a call of flushDue is scheduled
 	metas      atomic.Int64  // number of rows in the caches of all groups
 	metrics    *metrics
 	disk       diskProbe
@@ -87,7 +89,7 @@ func (s *Store) openDB(state folderState) error {
 	if err != nil {
 		return openError(s.opts.Dir, err)
 	}
-	s.db = db
+	s.db = database{db}
 	if state != folderReady {
 		if err := s.create(); err != nil {
 			return err
@@ -165,9 +167,20 @@ func (s *Store) pebbleOptions() *pebble.Options {
 }
 
 // fatal ends the store. All later calls return ErrStopped.
-func (s *Store) fatal(err error) {
+func (s *Store) fatal(err error) { s.opts.Fatal(s.stop(err)) }
+
+// stop makes all later calls return ErrStopped, and returns err. It is for callers that hold a lock, and call fatal after releasing it.
+func (s *Store) stop(err error) error {
 	s.dead.CompareAndSwap(nil, &err)
-	s.opts.Fatal(err)
+	return err
+}
+
+// failed returns the error of a write. Any error but ErrStopped ends the store.
+func (s *Store) failed(err error) error {
+	if err != nil && !errors.Is(err, ErrStopped) {
+		s.fatal(err)
+	}
+	return err
 }
 
 // check returns the error of a reader. An error that indicates damage ends the process.
@@ -194,9 +207,12 @@ func (s *Store) Close() error {
 
 func (s *Store) release() error {
 	var errs []error
+	if s.db.DB != nil && s.dead.Load() == nil {
+		errs = append(errs, s.flushAll())
+	}
 	dead := s.dead.Load()
 	switch {
-	case s.db == nil:
+	case s.db.DB == nil:
 	case dead == nil:
 		// In the last block of a write-ahead log, damage cannot be distinguished from an interrupted write; in a table it can.
 		errs = append(errs, s.db.Flush(), s.db.Close())

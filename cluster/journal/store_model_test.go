@@ -23,6 +23,7 @@ type logModel struct {
 	entries []journal.LogEntry // entries[0].Index is cut+1
 	applied uint64
 	conf    string
+	confAt  uint64 // index of the last applied change of members
 	hash    uint64 // returned by the store when applied; the model cannot compute it, but it must come back
 }
 
@@ -136,7 +137,7 @@ func (m *storeModel) apply(t *rapid.T) {
 		if e.Type == journal.Change {
 			c.Conf = e.Payload
 			if e.Index > g.applied {
-				g.conf = string(e.Payload)
+				g.conf, g.confAt = string(e.Payload), e.Index
 			}
 		}
 		items = append(items, c)
@@ -215,8 +216,10 @@ func (m *storeModel) compare(t *rapid.T) {
 	}
 }
 
-// reopen opens the data after a power loss and determines which of the possible states it has.
+// reopen opens the data after a restart or a power loss, and determines which of the possible logs it has. Then it applies the entries again
+// whose changes were lost.
 func (m *storeModel) reopen(t *rapid.T, fs *vfs.MemFS) {
+	closed := fs == m.fs
 	if err := m.s.Close(); err != nil {
 		t.Fatal(err)
 	}
@@ -226,12 +229,18 @@ func (m *storeModel) reopen(t *rapid.T, fs *vfs.MemFS) {
 		state := m.history[n]
 		var diff string
 		for i := range state {
-			state[i].hard.Commit = max(state[i].hard.Commit, state[i].applied)
-			diff += reads(m.s, modelShards[i], &state[i], state[i].hard.Commit)
+			least := max(state[i].cut, m.history[m.synced][i].confAt)
+			if closed {
+				least = state[i].applied
+			}
+			diff += readsAfterCrash(m.s, modelShards[i], state[i], least)
 		}
 		if diff == "" {
 			m.groups = [2]logModel{state[0].clone(), state[1].clone()}
 			m.history, m.synced = nil, 0
+			for i := range m.groups {
+				m.replay(t, modelShards[i], &m.groups[i])
+			}
 			m.remember(true)
 			return
 		}
@@ -240,8 +249,39 @@ func (m *storeModel) reopen(t *rapid.T, fs *vfs.MemFS) {
 	t.Fatalf("the store came back in no state it was in since the last sync:\n%q", diffs)
 }
 
+// readsAfterCrash is reads for a store whose state may be as old as the index least, and whose commit index may be a little older.
+func readsAfterCrash(s *journal.Store, shard uint16, g logModel, least uint64) string {
+	got := s.Group(shard)
+	if got.Applied < least || got.Applied > g.applied {
+		return fmt.Sprintf("applied %d, want %d to %d", got.Applied, least, g.applied)
+	}
+	if c := got.Hard.Commit; c < got.Applied || c+256 <= g.hard.Commit || c > max(g.hard.Commit, g.applied) {
+		return fmt.Sprintf("commit %d with %d applied, was %d", c, got.Applied, g.hard.Commit)
+	}
+	g.applied, g.hash, g.conf = got.Applied, got.Hash, string(got.Conf) // compared after replay
+	return reads(s, shard, &g, got.Hard.Commit)
+}
+
+func (m *storeModel) replay(t *rapid.T, shard uint16, g *logModel) {
+	got := m.s.Group(shard)
+	g.hard.Commit = got.Hard.Commit
+	for _, e := range g.entries[got.Applied-g.cut : g.applied-g.cut] {
+		c := journal.Committed{Shard: shard, Entry: e}
+		if e.Type == journal.Change {
+			c.Conf = e.Payload
+		}
+		if _, err := m.s.Apply([]journal.Committed{c}); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if err := journal.Sync(m.s); err != nil {
+		t.Fatal(err)
+	}
+}
+
 // TestStoreAgainstModel writes, overwrites, truncates and applies two groups at random, with power losses that keep a share of
-// the unsynced data. After each, both groups are in a common state that is not older than the last sync.
+// the unsynced data. After each, the logs of both groups are in a common state that is not older than the last sync, and they contain the
+// entries that lead from the stored state to the one before the power loss.
 func TestStoreAgainstModel(t *testing.T) { rapid.Check(t, storeRun(t)) }
 
 // TestSimStore does the same from as many seeds as -sim.rounds says.

@@ -93,14 +93,17 @@ func (s *Store) CutDue(shard uint16, upTo uint64) uint64 {
 	return g.writing.size.due(min(upTo, g.applied()))
 }
 
-// cutLog deletes the entries up to w.Cut. In the write-ahead log, the state is written after the entries from which it results
-// and before this deletion, so no crash can keep the deletion and lose the state.
+// cutLog deletes the entries up to w.Cut. The state that results from them is written to the write-ahead log before this deletion, so no
+// crash can keep the deletion and lose the state.
 func (s *Store) cutLog(b *pebble.Batch, g *group, l *logState, w *LogWrite) error {
 	cut := w.Cut
 	if s.opts.Faults.CutTooEarly {
 		cut = l.last
 	} else if applied := g.applied(); cut > applied {
 		return fmt.Errorf("journal: shard %d: cut at %d, applied is %d", w.Shard, cut, applied)
+	}
+	if err := s.flushIf(w.Shard, func(p *pending) bool { return p.stored < cut }); err != nil {
+		return err
 	}
 	term, ok := l.termOf(cut)
 	if !ok {

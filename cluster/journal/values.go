@@ -18,8 +18,12 @@ const entryHead = 1 + 8 + 1 + 4 // format, term, type, crc32c
 
 // entrySum returns the checksum of an entry. It includes the shard and the index, so an entry that is stored under a wrong key is
 // detected.
-func entrySum(shard uint16, e LogEntry) uint32 {
-	var b [2 + 8 + 8 + 1 + 4]byte
+func entrySum(shard uint16, e LogEntry) uint32 { return new(sumBuffer).entry(shard, e) }
+
+// sumBuffer holds the input of entrySum. Arguments of hash/crc32 escape to the heap, so the writer and the appliers each keep one.
+type sumBuffer [2 + 8 + 8 + 1 + 4]byte
+
+func (b *sumBuffer) entry(shard uint16, e LogEntry) uint32 {
 	binary.BigEndian.PutUint16(b[0:], shard)
 	binary.BigEndian.PutUint64(b[2:], e.Index)
 	binary.BigEndian.PutUint64(b[10:], e.Term)
@@ -123,17 +127,17 @@ func readMeta(e id.Ref, b []byte) (meta, error) {
 
 // appendEvent appends the format, a crc32c over seq, pub and data, then pub and data.
 func appendEvent(b []byte, e Event) []byte {
-	b = append(b, format)
-	b = binary.BigEndian.AppendUint32(b, eventSum(e))
+	n := len(b)
+	b = appendEventNumbers(b, e) // overwritten below
+	sum := crc32.Update(crc32.Checksum(b[n:], castagnoli), castagnoli, e.Data)
+	b = binary.BigEndian.AppendUint32(append(b[:n], format), sum)
 	b = binary.AppendUvarint(b, e.Pub)
 	return append(b, e.Data...)
 }
 
-func eventSum(e Event) uint32 {
-	var h [16]byte
-	binary.BigEndian.PutUint64(h[:], e.Seq)
-	binary.BigEndian.PutUint64(h[8:], e.Pub)
-	return crc32.Update(crc32.Checksum(h[:], castagnoli), castagnoli, e.Data)
+// appendEventNumbers appends the 16 bytes with which the input of an event's checksum begins.
+func appendEventNumbers(b []byte, e Event) []byte {
+	return binary.BigEndian.AppendUint64(binary.BigEndian.AppendUint64(b, e.Seq), e.Pub)
 }
 
 func readEvent(e id.Ref, seq uint64, b []byte) (Event, error) {
@@ -142,9 +146,12 @@ func readEvent(e id.Ref, seq uint64, b []byte) (Event, error) {
 	}
 	d := decoder{b: b[5:]}
 	v := Event{Seq: seq, Pub: d.uint()}
-	v.Data = append([]byte(nil), d.b...)
-	if d.fail || eventSum(v) != binary.BigEndian.Uint32(b[1:]) {
+	summed := append(appendEventNumbers(make([]byte, 0, 16+len(d.b)), v), d.b...)
+	if d.fail || crc32.Checksum(summed, castagnoli) != binary.BigEndian.Uint32(b[1:]) {
 		return Event{}, corrupt("event %d of %s", seq, e)
+	}
+	if len(d.b) > 0 {
+		v.Data = summed[16:]
 	}
 	return v, nil
 }

@@ -106,11 +106,11 @@ func (s *Store) NextWake(shard uint16) (time.Time, bool) {
 }
 
 func (s *Store) walkWakes(shard uint16, from int64, fn func(DueWake) bool) error {
-	c, err := s.scan(shard)
+	prefix := subKey(shard, subWakes)
+	c, err := s.scan(shard, prefix)
 	if err != nil {
 		return err
 	}
-	prefix := subKey(shard, subWakes)
 	first := binary.BigEndian.AppendUint64(subKey(shard, subWakes), uint64(from))
 	return c.close(c.each(prefix, first, func(rest, _ []byte) (bool, error) {
 		return fn(DueWake{Entity: refOf(rest[8:]), Due: timeOf(int64(binary.BigEndian.Uint64(rest)))}), nil

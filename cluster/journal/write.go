@@ -3,13 +3,15 @@ package journal
 import (
 	"encoding/binary"
 	"fmt"
+	"slices"
 
 	"github.com/cockroachdb/pebble/v2"
 )
 
 // Write writes one round of changes for any number of shards in one Pebble commit. The parts of a shard are written in the given
 // order. If sync is set, the round is on disk when Write returns. Otherwise it survives a crash only if a later synced round
-// does. Only one goroutine, the writer, may call Write, and not for a shard while Install, Join or Leave runs for it.
+// does. A crash may lose a new commit index in either case. Only one goroutine, the writer, may call Write, and not for a shard while
+// Install, Join or Leave runs for it.
 //
 // Errors: ErrNotHeld, ErrStopped. Any other error ends the store through Options.Fatal, and nothing of this round may be
 // acknowledged.
@@ -34,8 +36,7 @@ func (s *Store) Write(ws []LogWrite, sync bool) error {
 	s.round++
 	for i := range ws {
 		if err := s.writeShard(b, &ws[i]); err != nil {
-			s.fatal(err)
-			return err
+			return s.failed(err)
 		}
 	}
 	if s.opts.Faults.BeforeCommit != nil {
@@ -49,6 +50,7 @@ func (s *Store) Write(ws []LogWrite, sync bool) error {
 		s.fatal(fmt.Errorf("journal: write: %w", err))
 		return err
 	}
+	s.keys.Add(uint64(b.Count()))
 	// Pebble reports a failed sync to its logger and then returns as if there had been no error.
 	if s.dead.Load() != nil {
 		return ErrStopped
@@ -92,9 +94,12 @@ func (s *Store) writeShard(b *pebble.Batch, w *LogWrite) error {
 	}
 	if w.Hard != nil {
 		l.hard = hardState{w.Hard.Term, w.Hard.Vote, w.Hard.Commit}
+	}
+	if hardStateDue(g.writing.stored, l.hard, w.Entries) {
 		if err := b.Set(shardKey(rangeHard, w.Shard), l.hard.value(), nil); err != nil {
 			return fmt.Errorf("journal: hard state of shard %d: %w", w.Shard, err)
 		}
+		g.writing.stored = l.hard
 	}
 	if w.Cut > l.cut.index {
 		if err := s.cutLog(b, g, l, w); err != nil {
@@ -103,6 +108,21 @@ func (s *Store) writeShard(b *pebble.Batch, w *LogWrite) error {
 	}
 	l.bytes = g.writing.size.bytes
 	return nil
+}
+
+// maxCommitLag is the distance at which a new commit index is written although nothing requires it.
+const maxCommitLag = 256
+
+// hardStateDue reports whether the hard state has to be written. Raft learns a lost commit index again from the leader, with one exception:
+// a replica whose log contains a change of members must know that the previous change is committed, or it might use the members before it.
+func hardStateDue(stored, now hardState, entries []LogEntry) bool {
+	switch {
+	case now == stored:
+		return false
+	case now.term != stored.term, now.vote != stored.vote, now.commit < stored.commit, now.commit >= stored.commit+maxCommitLag:
+		return true
+	}
+	return slices.ContainsFunc(entries, func(e LogEntry) bool { return e.Type == Change })
 }
 
 // appendEntries appends entries. If the first one is not after the end of the log, they replace the end of the log.
@@ -127,7 +147,7 @@ func (s *Store) appendEntries(b *pebble.Batch, g *group, l *logState, w *LogWrit
 		op := b.SetDeferred(3+8, entryHead+len(e.Payload))
 		op.Key[0], op.Key[1], op.Key[2] = rangeLog, byte(w.Shard>>8), byte(w.Shard)
 		binary.BigEndian.PutUint64(op.Key[3:], e.Index)
-		putEntry(op.Value, e, entrySum(w.Shard, e))
+		putEntry(op.Value, e, s.sums.entry(w.Shard, e))
 		if err := op.Finish(); err != nil {
 			return fmt.Errorf("journal: shard %d: entry %d: %w", w.Shard, e.Index, err)
 		}

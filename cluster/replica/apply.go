@@ -78,7 +78,7 @@ func (a *applier) step(jobs []applyJob) bool {
 	return true
 }
 
-// apply applies entries in one commit. If replicas have to be compared, it uses several commits, because their states must be
+// apply applies entries in one call. If replicas have to be compared, it uses several calls, because their states must be
 // compared at exactly that entry.
 func (a *applier) apply(jobs []applyJob) (outcomes []journal.Outcome, err error) {
 	a.entries = a.entries[:0]
