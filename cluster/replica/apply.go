@@ -26,39 +26,34 @@ type termEnd struct {
 	dropped []*proposal
 }
 
-// applier applies committed entries for the groups of its worker and reports the results. It has its own goroutine, so that
+// applier applies committed entries for the groups of its worker and reports the results. It is a stage of its own, so that
 // groups continue to send heartbeats while Pebble stalls.
 type applier struct {
 	h *Host
-	jobQueue[applyJob]
+	jobList[applyJob]
 	entries []journal.Committed  // reused between rounds
 	open    [id.MaxShards]uint64 // the term for which Watcher.Lead was called; 0 = none
 }
 
-// loop calls step until the applier is stopped and its queue is empty.
-func (a *applier) loop() {
-	defer a.h.done.Done()
-	for range a.wake {
-		jobs, stopped := a.take()
-		if !a.step(jobs) || stopped {
-			return
-		}
-		a.recycle(jobs)
-	}
+// run applies the jobs that wait.
+func (a *applier) run() {
+	jobs := a.take()
+	a.step(jobs)
+	a.recycle(jobs)
 }
 
-// step applies one round without a sync, and then reports the results in log order. It returns false if the host has failed.
-func (a *applier) step(jobs []applyJob) bool {
-	if len(jobs) == 0 {
-		return true
+// step applies one round without a sync, and then reports the results in log order.
+func (a *applier) step(jobs []applyJob) {
+	if len(jobs) == 0 || a.h.failed() {
+		return
 	}
 	outcomes, err := a.apply(jobs)
 	if err != nil {
 		a.h.fatal(err)
-		return false
+		return
 	}
 	if a.h.failed() {
-		return false
+		return
 	}
 	for i := range jobs {
 		j := &jobs[i]
@@ -72,10 +67,9 @@ func (a *applier) step(jobs []applyJob) bool {
 			continue
 		}
 		last := j.entries[len(j.entries)-1].Entry.Index
-		a.h.worker(j.g.shard).mailbox.put(event{kind: applied, shard: j.g.shard, group: j.g, msgs: j.responses, index: last})
+		a.h.worker(j.g.shard).mailbox.putResult(event{kind: applied, shard: j.g.shard, group: j.g, msgs: j.responses, index: last})
 	}
 	clear(a.entries)
-	return true
 }
 
 // apply applies entries in one call. If replicas have to be compared, it uses several calls, because their states must be

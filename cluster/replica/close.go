@@ -43,14 +43,17 @@ func (h *Host) halt() {
 	for _, w := range h.workers {
 		left = append(left, w.mailbox.stop())
 	}
+	for range h.stages() {
+		h.runnable <- nil
+	}
 	h.steppers.Wait()
-	h.writer.stop()
 	h.maintenance.stop()
 	h.transfers.stop()
 	h.fetcher.stop()
 	h.eraser.stop()
+	h.writer.run()
 	for _, a := range h.appliers {
-		a.stop()
+		a.run()
 	}
 	h.done.Wait()
 	h.scrubber.drop()

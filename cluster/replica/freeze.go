@@ -136,13 +136,14 @@ func (h *Host) StillLed(ctx context.Context, token uint64, claims []Claim) error
 func (h *Host) Reached(ctx context.Context, claims []Claim) error {
 	answers := make(chan error, len(claims))
 	for _, c := range claims {
-		h.worker(c.Shard).mailbox.put(event{kind: request, shard: c.Shard, do: func(_ *worker, g *group) {
+		h.worker(c.Shard).mailbox.put(event{kind: request, shard: c.Shard, do: func(w *worker, g *group) {
 			if g == nil || g.leaving {
 				answers <- fmt.Errorf("shard %d: %w", c.Shard, journal.ErrNotHeld)
 				return
 			}
 			g.pending = append(g.pending, pendingRead{c.Index, []func(error){func(err error) { answers <- err }}})
 			g.releaseReads()
+			w.awaitApplier(g)
 		}})
 	}
 	return gather(ctx, answers, len(claims))

@@ -12,7 +12,7 @@ import (
 	"parley/engine/id"
 )
 
-// group is the Raft group of one shard on this node. It is used only by its worker's goroutine, except cutLimit and cutTo.
+// group is the Raft group of one shard on this node. It is used only by its worker, except cutLimit, cutTo and awaited.
 type group struct {
 	h       *Host
 	shard   uint16
@@ -47,6 +47,7 @@ type group struct {
 
 	writes  int               // number of jobs in the writer
 	applies int               // number of jobs in the applier
+	awaited bool              // results of the applier start a round; written under the lock of the mailbox
 	offered *journal.Incoming // a received snapshot that raft has not accepted yet
 	install *install
 	behind  []logJob // jobs that wait until the snapshot is installed

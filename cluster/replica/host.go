@@ -21,6 +21,7 @@ type Host struct {
 	shards      [id.MaxShards]shardState
 	workers     []*worker
 	appliers    []*applier
+	runnable    chan *stage
 	clock       clock
 	writer      writer
 	maintenance maintenance
@@ -33,12 +34,12 @@ type Host struct {
 
 	started  atomic.Bool
 	closing  atomic.Bool // no new proposals are accepted
-	stopping atomic.Bool // the workers are ending
+	stopping atomic.Bool // no more steps begin
 	dead     atomic.Pointer[error]
 	frozen   atomic.Pointer[freeze] // nil if proposals are not held back
 
 	cancel   context.CancelFunc
-	steppers sync.WaitGroup // workers and the goroutine that sends their ticks
+	steppers sync.WaitGroup // the goroutines that run the stages, and the one that sends ticks
 	done     sync.WaitGroup // all other goroutines
 }
 
@@ -69,7 +70,7 @@ func New(opts Options) (*Host, error) {
 	h := &Host{Store: opts.Store, opts: opts, cancel: func() {}}
 	h.budget = budget{shardBatches: opts.ShardBatches, shardBytes: opts.ShardBytes, nodeBytes: opts.NodeBytes}
 	h.clock = clock{h, make(chan struct{}, 1)}
-	h.writer = writer{h: h, jobQueue: newJobQueue[logJob]()}
+	h.writer = writer{h: h}
 	h.maintenance = maintenance{h: h, jobQueue: newJobQueue[func()]()}
 	h.snapshots.init(h)
 	h.fetcher = attachmentFetcher{h: h, jobQueue: newJobQueue[*group](), missing: map[uint16]int{}, lost: map[uint16]int{}}
@@ -77,11 +78,9 @@ func New(opts Options) (*Host, error) {
 	h.scrubber.init(h)
 	h.eraser = eraser{h: h, jobQueue: newJobQueue[erasure]()}
 	for range opts.Workers {
-		w := &worker{h: h}
-		w.mailbox.init()
-		a := &applier{h: h, jobQueue: newJobQueue[applyJob]()}
-		h.workers, h.appliers = append(h.workers, w), append(h.appliers, a)
+		h.workers, h.appliers = append(h.workers, &worker{h: h}), append(h.appliers, &applier{h: h})
 	}
+	h.connectStages()
 	h.metrics = newMetrics(h)
 	return h, nil
 }
@@ -121,14 +120,12 @@ func (h *Host) Start() error {
 	}
 	ctx, cancel := context.WithCancel(context.Background())
 	h.cancel = cancel
-	h.steppers.Add(1 + len(h.workers))
-	h.done.Add(5 + maxSnapshots + len(h.appliers))
+	h.steppers.Add(1 + h.stages())
+	h.done.Add(4 + maxSnapshots)
 	go h.clock.loop(ctx)
-	for i := range h.workers {
-		go h.workers[i].loop()
-		go h.appliers[i].loop()
+	for range h.stages() {
+		go h.runStages()
 	}
-	go h.writer.loop()
 	go h.maintenance.loop()
 	go h.fetcher.loop()
 	go h.scrubber.loop(ctx)
@@ -150,9 +147,6 @@ func (h *Host) fatal(err error) {
 	}
 	h.dead.CompareAndSwap(nil, &err)
 	h.stopping.Store(true)
-	for _, w := range h.workers {
-		w.mailbox.signal()
-	}
 	h.opts.Fatal(fmt.Errorf("replica: %w", err))
 }
 
@@ -175,7 +169,7 @@ func (h *Host) Leader(shard uint16) (id.ID, uint64) {
 	return id.ID{}, 0
 }
 
-// drop ends proposals that never reached the log. They end after the current jobs of the applier.
+// drop ends proposals that never reached the log. They end after the current jobs of the applier. Only the worker calls it.
 func (h *Host) drop(shard uint16, props []*proposal) {
 	if len(props) > 0 {
 		h.applier(shard).put(applyJob{end: &termEnd{shard: shard, dropped: props}})

@@ -1,55 +1,43 @@
 package replica
 
-import "sync"
+import (
+	"sync"
+	"sync/atomic"
+)
 
-// jobQueue is a queue of jobs for one goroutine. The goroutine waits for wake, takes all jobs, and checks whether the queue was
-// stopped. The simulation does the same without waiting. The number of jobs is limited by the senders.
-type jobQueue[T any] struct {
-	wake  chan struct{}
-	spare []T // empty; used only by the goroutine
+// jobList collects jobs for one consumer, which takes all of them at once. The number of jobs is limited by the senders.
+type jobList[T any] struct {
+	spare []T // empty; used only by the consumer
 	mu    struct {
 		sync.Mutex
-		jobs    []T
-		stopped bool
+		jobs []T
 	}
 }
 
-func newJobQueue[T any]() jobQueue[T] { return jobQueue[T]{wake: make(chan struct{}, 1)} }
-
-func (l *jobQueue[T]) put(jobs ...T) {
+func (l *jobList[T]) put(jobs ...T) {
 	if len(jobs) == 0 {
 		return
 	}
 	l.mu.Lock()
+	defer l.mu.Unlock()
 	l.mu.jobs = append(l.mu.jobs, jobs...)
-	l.mu.Unlock()
-	l.signal()
 }
 
-// stop makes the goroutine end after the current jobs.
-func (l *jobQueue[T]) stop() {
-	l.mu.Lock()
-	l.mu.stopped = true
-	l.mu.Unlock()
-	l.signal()
-}
-
-func (l *jobQueue[T]) signal() {
-	select {
-	case l.wake <- struct{}{}:
-	default:
-	}
-}
-
-func (l *jobQueue[T]) take() (jobs []T, stopped bool) {
+func (l *jobList[T]) take() (jobs []T) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	jobs, l.mu.jobs, l.spare = l.mu.jobs, l.spare, nil
-	return jobs, l.mu.stopped
+	return jobs
 }
 
 // recycle keeps the memory of finished jobs for a later round.
-func (l *jobQueue[T]) recycle(jobs []T) { l.spare = emptied(jobs) }
+func (l *jobList[T]) recycle(jobs []T) { l.spare = emptied(jobs) }
+
+func (l *jobList[T]) waiting() int {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return len(l.mu.jobs)
+}
 
 // mostRecycled is the capacity up to which the slices of a round are used again.
 const mostRecycled = 4096
@@ -63,8 +51,35 @@ func emptied[T any](s []T) []T {
 	return s[:0]
 }
 
-func (l *jobQueue[T]) waiting() int {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	return len(l.mu.jobs)
+// jobQueue is a jobList for one goroutine. The goroutine waits for wake, takes all jobs, and checks whether the queue was stopped.
+// The simulation does the same without waiting.
+type jobQueue[T any] struct {
+	jobList[T]
+	wake    chan struct{}
+	stopped atomic.Bool
+}
+
+func newJobQueue[T any]() jobQueue[T] { return jobQueue[T]{wake: make(chan struct{}, 1)} }
+
+func (q *jobQueue[T]) put(job T) {
+	q.jobList.put(job)
+	q.signal()
+}
+
+// stop makes the goroutine end after the current jobs.
+func (q *jobQueue[T]) stop() {
+	q.stopped.Store(true)
+	q.signal()
+}
+
+func (q *jobQueue[T]) signal() {
+	select {
+	case q.wake <- struct{}{}:
+	default:
+	}
+}
+
+func (q *jobQueue[T]) take() (jobs []T, stopped bool) {
+	stopped = q.stopped.Load() // first, so that no job from before stop is missed
+	return q.jobList.take(), stopped
 }

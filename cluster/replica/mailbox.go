@@ -50,10 +50,6 @@ type inbox struct {
 	pulse  bool
 }
 
-func (i *inbox) empty() bool {
-	return len(i.events) == 0 && len(i.props) == 0 && len(i.reads) == 0 && i.ticks == 0 && !i.pulse
-}
-
 // Limits for the messages that other nodes send to one worker. If the messages of one node exceed maxPeerBytes, further ones are
 // dropped, and the groups repeat them. Each round handles at most turnBytes from each node, so that one node does not delay the
 // others. Even if all messages are as small as possible, this takes only a few milliseconds.
@@ -78,6 +74,10 @@ func (s *peerMessages) take(round []event) []event {
 		s.bytes -= s.events[n].bytes
 	}
 	round = append(round, s.events[:n]...)
+	if n == len(s.events) {
+		s.events = emptied(s.events)
+		return round
+	}
 	clear(s.events[:n]) // the remaining slice shares this memory
 	s.events = s.events[n:]
 	return round
@@ -86,32 +86,53 @@ func (s *peerMessages) take(round []event) []event {
 // mailbox collects the input of a worker. The number of proposals in it is limited by the budget, and the number of results by
 // the number of jobs. The mailbox itself limits the messages of other nodes.
 type mailbox struct {
-	wake  chan struct{}
-	spare inbox // empty; used only by the worker
-	mu    struct {
+	signal func() // requests a round
+	spare  inbox  // empty; used only by the worker
+	mu     struct {
 		sync.Mutex
 		inbox
 		speakers []*peerMessages
+		due      bool // some input needs a round; the rest waits for the next one
 		stopped  bool
 	}
 }
 
-func (b *mailbox) init() { b.wake = make(chan struct{}, 1) }
-
-func (b *mailbox) signal() {
-	select {
-	case b.wake <- struct{}{}:
-	default:
+// add calls change under the lock and requests a round. It returns false after stop was called.
+func (b *mailbox) add(change func(*inbox)) bool {
+	b.mu.Lock()
+	if b.mu.stopped {
+		b.mu.Unlock()
+		return false
 	}
+	change(&b.mu.inbox)
+	b.mu.due = true
+	b.mu.Unlock()
+	b.signal()
+	return true
 }
 
-func (b *mailbox) put(events ...event) {
+func (b *mailbox) put(e event) { b.add(func(in *inbox) { in.events = append(in.events, e) }) }
+
+// putResult adds a result of the writer or the applier. Their stages start the round, if one is needed.
+func (b *mailbox) putResult(e event) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if !b.mu.stopped {
-		b.mu.events = append(b.mu.events, events...)
+		b.mu.events = append(b.mu.events, e)
+		b.mu.due = b.mu.due || e.kind == written || e.group.awaited
 	}
-	b.signal()
+}
+
+// await sets whether the applier's results for a group need a round, including those that are here already.
+func (b *mailbox) await(g *group, awaited bool) {
+	b.mu.Lock()
+	g.awaited = awaited
+	due := awaited && len(b.mu.events) > 0
+	b.mu.due = b.mu.due || due
+	b.mu.Unlock()
+	if due {
+		b.signal()
+	}
 }
 
 // receive adds a message from another node. It returns false if too many messages of that node are pending.
@@ -134,6 +155,7 @@ func (b *mailbox) receive(e event) bool {
 	s.events = append(s.events, e)
 	s.bytes += e.bytes
 	if e.kind != pulsed {
+		b.mu.due = true
 		b.signal()
 	}
 	return true
@@ -141,54 +163,30 @@ func (b *mailbox) receive(e event) bool {
 
 // propose adds a proposal. It returns false after stop was called.
 func (b *mailbox) propose(p *proposal) bool {
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	if b.mu.stopped {
-		return false
-	}
-	b.mu.props = append(b.mu.props, p)
-	b.signal()
-	return true
+	return b.add(func(in *inbox) { in.props = append(in.props, p) })
 }
 
 func (b *mailbox) ask(r read) bool {
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	if b.mu.stopped {
-		return false
-	}
-	b.mu.reads = append(b.mu.reads, r)
-	b.signal()
-	return true
+	return b.add(func(in *inbox) { in.reads = append(in.reads, r) })
 }
 
 // tick counts a tick. A worker that was delayed performs at most two ticks at once: with more, every group would start an
 // election after the process was suspended.
-func (b *mailbox) tick() {
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	b.mu.ticks = min(b.mu.ticks+1, 2)
-	b.signal()
-}
+func (b *mailbox) tick() { b.add(func(in *inbox) { in.ticks = min(in.ticks+1, 2) }) }
 
 // pulse asks the worker for the entries of the next pulse.
-func (b *mailbox) pulse() {
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	b.mu.pulse = true
-	b.signal()
-}
+func (b *mailbox) pulse() { b.add(func(in *inbox) { in.pulse = true }) }
 
 func (b *mailbox) take() inbox {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	in := b.mu.inbox
-	b.mu.inbox, b.spare = b.spare, inbox{}
+	b.mu.inbox, b.spare, b.mu.due = b.spare, inbox{}, false
 	for _, s := range b.mu.speakers {
 		in.events = s.take(in.events)
+		b.mu.due = b.mu.due || len(s.events) > 0
 	}
-	b.mu.speakers = slices.DeleteFunc(b.mu.speakers, func(s *peerMessages) bool { return len(s.events) == 0 })
-	if len(b.mu.speakers) > 0 {
+	if b.mu.due {
 		b.signal()
 	}
 	return in
@@ -199,10 +197,11 @@ func (b *mailbox) recycle(in inbox) {
 	b.spare = inbox{events: emptied(in.events), props: emptied(in.props), reads: emptied(in.reads)}
 }
 
+// waiting reports whether some input needs a round.
 func (b *mailbox) waiting() bool {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	return !b.mu.empty() || len(b.mu.speakers) > 0
+	return b.mu.due
 }
 
 // stop makes the mailbox accept no further input, and returns the remaining input.
@@ -212,6 +211,5 @@ func (b *mailbox) stop() inbox {
 	b.mu.stopped = true
 	in := b.mu.inbox
 	b.mu.inbox, b.mu.speakers = inbox{}, nil
-	b.signal()
 	return in
 }

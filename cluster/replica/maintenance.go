@@ -86,6 +86,7 @@ func (w *worker) leave(g *group) {
 	}
 	w.h.shards[g.shard].leader.Store(nil)
 	g.leaving = true
+	w.awaitApplier(g)
 	w.drained(g)
 }
 

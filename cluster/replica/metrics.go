@@ -92,7 +92,7 @@ func (m *metrics) unregister() {
 }
 
 // wrote records a synced round. The duration of the sync itself is measured by the store.
-func (m *metrics) wrote(began, ended time.Time, jobs []logJob) {
+func (m *metrics) wrote(began time.Time, jobs []logJob) {
 	m.rounds.Observe(float64(len(jobs)))
 	m.age.Observe(max(0, began.Sub(jobs[0].at)).Seconds())
 }

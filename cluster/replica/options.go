@@ -29,7 +29,7 @@ const (
 // holdFor is how long proposals wait during a transfer of the leadership.
 const holdFor = 500 * time.Millisecond
 
-// maxWorkers is the maximum number of goroutines that run groups. More would only wait for the single writer.
+// maxWorkers is the maximum number of workers. More would only wait for the single writer.
 const maxWorkers = 8
 
 // Options configures a Host. Store and Now have no default.
@@ -40,7 +40,7 @@ type Options struct {
 	Logger     *slog.Logger          // nil: messages are discarded
 	Registerer prometheus.Registerer // nil: metrics are not published
 	Watcher    journal.Watcher       // each function may be nil
-	Workers    int                   // goroutines that run groups; 0: one per CPU, at most 8
+	Workers    int                   // workers, among which the groups are divided; 0: one for two CPUs, at most 8
 
 	// Limits for the proposals that are not applied yet. If they are exceeded, Propose returns ErrBusy.
 	ShardBatches int // batches of one shard; 0: 4,096
@@ -94,7 +94,7 @@ func (o *Options) EnsureDefaults() {
 		o.Watcher.Applied = func(uint16, journal.Entry) {}
 	}
 	if o.Workers == 0 {
-		o.Workers = min(runtime.GOMAXPROCS(0), maxWorkers)
+		o.Workers = min((runtime.GOMAXPROCS(0)+1)/2, maxWorkers)
 	}
 	if o.ShardBatches == 0 {
 		o.ShardBatches = 4096

@@ -31,6 +31,7 @@ func (w *worker) ready(g *group) {
 		}
 	}
 	g.releaseRestWaiters()
+	w.awaitApplier(g)
 	w.wakeIfChanged(g)
 	if g.removedFromGroup() {
 		w.leave(g)

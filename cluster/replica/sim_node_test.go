@@ -112,7 +112,7 @@ func (n *node) steps() {
 		add(w.mailbox.waiting, 0, 200*time.Microsecond, func() { w.step(n.w.now) })
 	}
 	for _, a := range h.appliers {
-		add(func() bool { return a.waiting() > 0 }, 0, time.Millisecond, func() { jobs, _ := a.take(); a.step(jobs) })
+		add(func() bool { return a.waiting() > 0 }, 0, time.Millisecond, a.run)
 	}
 	add(func() bool { return h.writer.waiting() > 0 }, 100*time.Microsecond, 3*time.Millisecond, n.write)
 	add(func() bool { return h.maintenance.waiting() > 0 }, 0, 30*time.Millisecond, func() {
@@ -136,7 +136,7 @@ func (n *node) steps() {
 // write is the writer's step, with the faults that belong to it: a slow disk, a power loss before the sync is through,
 // and one right after a vote is given.
 func (n *node) write() {
-	jobs, _ := n.host.writer.take()
+	jobs := n.host.writer.take()
 	voted := false
 	for _, j := range jobs {
 		voted = voted || j.vote && j.write.Hard != nil && j.write.Hard.Vote != 0

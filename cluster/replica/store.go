@@ -10,7 +10,7 @@ import (
 	"parley/cluster/journal"
 )
 
-// groupLog implements raft.Storage for one shard of the store. It is used only by the worker's goroutine.
+// groupLog implements raft.Storage for one shard of the store. It is used only by the worker.
 type groupLog struct {
 	h     *Host
 	shard uint16

@@ -84,8 +84,8 @@ func TestUnknownKindAmongOthers(t *testing.T) {
 // Messages of a node that sends far too many are dropped. Those of other nodes are handled meanwhile without a long wait.
 func TestFloodOfMessages(t *testing.T) {
 	flood, other := id.ID{1}, id.ID{2}
-	var b mailbox
-	b.init()
+	signalled := false
+	b := mailbox{signal: func() { signalled = true }}
 	said := uint64(0)
 	for b.receive(event{from: flood, index: said, bytes: 1 << 10}) {
 		if said++; said > maxPeerBytes>>10 {
@@ -100,7 +100,10 @@ func TestFloodOfMessages(t *testing.T) {
 	}
 	next := uint64(0)
 	for round := 0; b.waiting(); round++ {
-		<-b.wake // a worker handles the messages of each in turn
+		if !signalled {
+			t.Fatalf("round %d is not requested", round)
+		}
+		signalled = false
 		in, bytes, heard := b.take(), 0, false
 		for _, e := range in.events {
 			if e.from == other {

@@ -9,8 +9,8 @@ import (
 	"parley/engine/id"
 )
 
-// worker runs the groups that are assigned to it. The worker and its groups are used only by its goroutine, except resting
-// and lists.
+// worker runs the groups that are assigned to it. The worker and its groups are used only by its steps, except resting and
+// lists.
 type worker struct {
 	h       *Host
 	mailbox mailbox
@@ -34,17 +34,6 @@ type worker struct {
 type timer struct {
 	at time.Time
 	do func()
-}
-
-// loop calls step until the mailbox is stopped.
-func (w *worker) loop() {
-	defer w.h.steppers.Done()
-	for range w.mailbox.wake {
-		if w.h.stopping.Load() {
-			return
-		}
-		w.step(w.h.opts.Now())
-	}
 }
 
 // step performs one round: it handles the new input, runs all groups that are affected by it, and passes on what they want to be
@@ -133,6 +122,15 @@ func (w *worker) answered(g *group, e *event) {
 		}
 	}
 	w.drained(g)
+}
+
+// awaitApplier makes the results of the applier start a round while something in the group waits for them. Other results are
+// handled with the next round, which a tick starts at the latest.
+func (w *worker) awaitApplier(g *group) {
+	awaited := len(g.pending) > 0 || len(g.calms) > 0 || g.changed != 0 || g.install != nil || g.leaving
+	if awaited != g.awaited {
+		w.mailbox.await(g, awaited)
+	}
 }
 
 func (w *worker) queue(p *proposal) {

@@ -21,39 +21,31 @@ type logJob struct {
 // progress.
 type writer struct {
 	h *Host
-	jobQueue[logJob]
+	jobList[logJob]
 	writes []journal.LogWrite // reused between rounds
 }
 
-// loop calls step until the writer is stopped and its queue is empty.
-func (w *writer) loop() {
-	defer w.h.done.Done()
-	for range w.wake {
-		jobs, stopped := w.take()
-		if !w.step(jobs) || stopped {
-			return
-		}
-		w.recycle(jobs)
-	}
+// run writes the jobs that wait.
+func (w *writer) run() {
+	jobs := w.take()
+	w.step(jobs)
+	w.recycle(jobs)
 }
 
-// step writes one round as one synced commit for all groups. Then the messages that depend on it are sent. It returns false if
-// the host has failed.
-func (w *writer) step(jobs []logJob) bool {
+// step writes one round as one synced commit for all groups. Then the messages that depend on it are sent.
+func (w *writer) step(jobs []logJob) {
 	if !w.h.opts.Faults.SyncEach {
-		return w.round(jobs)
+		w.round(jobs)
+		return
 	}
 	for i := range jobs {
-		if !w.round(jobs[i : i+1]) {
-			return false
-		}
+		w.round(jobs[i : i+1])
 	}
-	return true
 }
 
-func (w *writer) round(jobs []logJob) bool {
-	if len(jobs) == 0 {
-		return true
+func (w *writer) round(jobs []logJob) {
+	if len(jobs) == 0 || w.h.failed() {
+		return
 	}
 	sync := false
 	w.writes = w.writes[:0]
@@ -65,19 +57,18 @@ func (w *writer) round(jobs []logJob) bool {
 	began := w.h.opts.Now()
 	if err := w.h.Store.Write(w.writes, sync); err != nil {
 		w.h.fatal(err)
-		return false
+		return
 	}
 	if w.h.failed() {
-		return false
+		return
 	}
 	if sync {
-		w.h.metrics.wrote(began, w.h.opts.Now(), jobs)
+		w.h.metrics.wrote(began, jobs)
 	}
 	for i := range jobs {
 		g := jobs[i].g
-		w.h.worker(g.shard).mailbox.put(event{kind: written, shard: g.shard, group: g, msgs: jobs[i].responses})
+		w.h.worker(g.shard).mailbox.putResult(event{kind: written, shard: g.shard, group: g, msgs: jobs[i].responses})
 	}
-	return true
 }
 
 func (w *writer) needsSync(j *logJob) bool {
