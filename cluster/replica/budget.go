@@ -43,8 +43,8 @@ func (b *budget) release(props ...*proposal) {
 		}
 		s := &b.mu.shards[p.batch.Shard]
 		s.batches--
-		s.bytes -= len(p.payload)
-		b.mu.bytes -= len(p.payload)
+		s.bytes -= len(p.entry.Data)
+		b.mu.bytes -= len(p.entry.Data)
 		b.mu.count--
 	}
 }

@@ -143,12 +143,12 @@ func (g *group) submit(now time.Time) {
 func (g *group) offer() bool {
 	m := &pb.Message{Type: pb.MsgProp.Enum(), From: &g.replica, Entries: make([]*pb.Entry, len(g.queued))}
 	for i, p := range g.queued {
-		m.Entries[i] = &pb.Entry{Data: p.payload}
+		m.Entries[i] = &p.entry
 	}
 	if err := g.rn.Step(m); err != nil {
 		return false
 	}
-	g.stepped, g.queued = g.queued, nil
+	g.stepped, g.queued = g.queued, g.stepped
 	return true
 }
 

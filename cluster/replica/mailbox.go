@@ -24,11 +24,12 @@ const (
 type event struct {
 	kind  eventKind
 	shard uint16
-	group *group // group of a written or applied event; if it was replaced in the meantime, the event is dropped
-	from  id.ID  // the node that has sent the message
-	bytes int    // size of the message
-	own   byte   // kind of a message of this package; 0: a raft message
-	msgs  []*pb.Message
+	group *group        // group of a written or applied event; if it was replaced in the meantime, the event is dropped
+	from  id.ID         // the node that has sent the message
+	bytes int           // size of the message
+	own   byte          // kind of a message of this package; 0: a raft message
+	msg   *pb.Message   // the message of another node
+	msgs  []*pb.Message // the messages that have waited for a result
 	pulse *pulse
 	index uint64
 	do    func(*worker, *group) // of a request; the group is nil if this node does not hold the shard

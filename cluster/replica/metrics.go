@@ -28,7 +28,7 @@ type metrics struct {
 	unlike    prometheus.Gauge
 	purges    *prometheus.CounterVec
 
-	sentGood, sentBad, received, installed prometheus.Counter
+	applied, sentGood, sentBad, received, installed prometheus.Counter
 }
 
 func newMetrics(h *Host) *metrics {
@@ -62,6 +62,7 @@ func newMetrics(h *Host) *metrics {
 		Name: "parley_replica_unlike_shards", Help: "Shards led here whose replicas differ, at the last comparison, without a majority that agrees."})
 	m.purges = prometheus.NewCounterVec(prometheus.CounterOpts{
 		Name: "parley_replica_purges_total", Help: "Rewritings of a shard's files after an erasure."}, []string{"result"})
+	m.applied = m.ends.WithLabelValues("applied")
 	m.sentGood, m.sentBad = m.snapshots.WithLabelValues("sent"), m.snapshots.WithLabelValues("failed")
 	m.received, m.installed = m.snapshots.WithLabelValues("received"), m.snapshots.WithLabelValues("installed")
 	m.all = []prometheus.Collector{m.rounds, m.age, m.terms, m.ends, m.busy, m.unsent, m.unheard, m.snapshots, m.files, m.missing, m.scrubs, m.unlike, m.purges,
@@ -109,7 +110,7 @@ func (m *metrics) moved(what string, err error) {
 func (m *metrics) ended(o journal.Outcome) {
 	switch o {
 	case journal.Applied:
-		m.ends.WithLabelValues("applied").Inc()
+		m.applied.Inc()
 	case journal.Refused:
 		m.ends.WithLabelValues("refused").Inc()
 	case journal.Dropped:

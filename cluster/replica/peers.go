@@ -18,6 +18,9 @@ type peerBuffer struct {
 	appends []appended
 }
 
+// mostKeptBytes is the capacity up to which the memory of a peerBuffer is used again. The transport gets a copy.
+const mostKeptBytes = 128 << 10
+
 // appended identifies a message with entries in a buffer. If the buffer is lost on this node, raft is informed.
 type appended struct {
 	g       *group
@@ -70,7 +73,7 @@ func (w *worker) flushPeer(p *peerBuffer) {
 	if len(p.buf) == 0 {
 		return
 	}
-	if !w.h.opts.Transport.Send(p.node, p.buf) {
+	if !w.h.opts.Transport.Send(p.node, slices.Clone(p.buf)) {
 		w.h.metrics.unsent.Inc()
 		for _, a := range p.appends {
 			if w.groups[a.g.shard] == a.g && !a.g.leaving {
@@ -78,7 +81,10 @@ func (w *worker) flushPeer(p *peerBuffer) {
 			}
 		}
 	}
-	p.buf, p.appends = nil, p.appends[:0]
+	p.buf, p.appends = p.buf[:0], p.appends[:0]
+	if cap(p.buf) > mostKeptBytes {
+		p.buf = nil
+	}
 }
 
 // Receive handles a buffer from another node and takes ownership of its memory. The transport has authenticated the sender. If
@@ -96,7 +102,7 @@ func (h *Host) Receive(from id.ID, buffer []byte) error {
 }
 
 func (e envelope) event(from id.ID, bytes int) event {
-	ev := event{kind: fromPeer, shard: e.shard, from: from, bytes: bytes, msgs: []*pb.Message{e.msg}}
+	ev := event{kind: fromPeer, shard: e.shard, from: from, bytes: bytes, msg: e.msg}
 	if e.kind >= kindGone {
 		ev.own = e.kind
 	}
@@ -124,7 +130,7 @@ func (w *worker) reportAs(g *group, replica uint64, kind byte, index uint64, con
 
 // receive handles one message from another node.
 func (w *worker) receive(g *group, e *event) {
-	m := e.msgs[0]
+	m := e.msg
 	switch {
 	case g == nil:
 		w.receiveUnheld(e, m)
@@ -166,7 +172,7 @@ func (w *worker) receive(g *group, e *event) {
 
 // receiveReport handles a report from a member.
 func (g *group) receiveReport(w *worker, e *event) {
-	m := e.msgs[0]
+	m := e.msg
 	if node := g.members.nodes[m.GetFrom()]; node != e.from {
 		return
 	}

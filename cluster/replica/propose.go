@@ -1,17 +1,19 @@
 package replica
 
 import (
+	pb "go.etcd.io/raft/v3/raftpb"
+
 	"parley/cluster/journal"
 	"parley/engine/id"
 )
 
 // proposal is a proposed batch.
 type proposal struct {
-	batch   *journal.Batch
-	done    func(journal.Result)
-	payload []byte
-	term    uint64 // its position in the log, if it has one
-	index   uint64
+	batch *journal.Batch
+	done  func(journal.Result)
+	entry pb.Entry // Data is the encoded batch; raft makes a copy
+	term  uint64   // its position in the log, if it has one
+	index uint64
 }
 
 func (p *proposal) end(out journal.Outcome) {
@@ -42,8 +44,8 @@ func (h *Host) Propose(p journal.Proposal) error {
 	if err != nil {
 		return err
 	}
-	prop := &proposal{batch: b, done: p.Done, payload: payload}
-	if !h.budget.acquire(b.Shard, len(prop.payload)) {
+	prop := &proposal{batch: b, done: p.Done, entry: pb.Entry{Data: payload}}
+	if !h.budget.acquire(b.Shard, len(payload)) {
 		h.metrics.busy.Inc()
 		return journal.ErrBusy
 	}

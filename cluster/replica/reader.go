@@ -57,15 +57,15 @@ func (r *reader) count(min int) int {
 func (r *reader) entries() []*pb.Entry {
 	n := r.count(3)
 	first := r.uint()
-	out := make([]*pb.Entry, 0, n)
+	out, memory := make([]*pb.Entry, n), make([]raftEntry, n)
 	for i := range n {
-		t, index := pb.EntryType(r.byte()), first+uint64(i)
+		t := pb.EntryType(r.byte())
 		if t != pb.EntryNormal && t != pb.EntryConfChangeV2 {
 			r.fail = true
 			return nil
 		}
 		term := r.uint()
-		out = append(out, &pb.Entry{Type: t.Enum(), Index: &index, Term: &term, Data: r.bytes()})
+		out[i] = memory[i].set(t, first+uint64(i), term, r.bytes())
 	}
 	return out
 }

@@ -26,7 +26,7 @@ func (w *worker) ready(g *group) {
 			}
 		}
 		g.confirmed(rd.ReadStates)
-		if rd.SoftState != nil || rd.HardState != nil {
+		if rd.SoftState != nil || rd.HardState != nil && rd.GetTerm() != g.term {
 			g.noteTerm(w)
 		}
 	}
@@ -49,7 +49,7 @@ func (g *group) setIndexes(entries []*pb.Entry) {
 		p.index, p.term = tail[i].GetIndex(), tail[i].GetTerm()
 	}
 	g.flying = append(g.flying, g.stepped...)
-	g.stepped = nil
+	g.stepped = emptied(g.stepped)
 }
 
 // append passes entries, the hard state and the messages that depend on them to the writer. A new commit index alone is not
@@ -57,8 +57,9 @@ func (g *group) setIndexes(entries []*pb.Entry) {
 // depends on it (it was received in a heartbeat), because raft reports it only once.
 func (w *worker) append(g *group, m *pb.Message) {
 	j := logJob{g: g, responses: m.GetResponses(), at: w.now, write: journal.LogWrite{Shard: g.shard}}
-	for _, e := range m.GetEntries() {
-		j.write.Entries = append(j.write.Entries, toLog(e))
+	j.write.Entries = make([]journal.LogEntry, len(m.GetEntries()))
+	for i, e := range m.GetEntries() {
+		j.write.Entries[i] = toLog(e)
 	}
 	if m.GetTerm() != 0 {
 		j.write.Hard = &journal.HardState{Term: m.GetTerm(), Vote: m.GetVote(), Commit: m.GetCommit()}

@@ -117,3 +117,15 @@ func TestReadIsAnsweredWhenItsEntryIsApplied(t *testing.T) {
 		}
 	}
 }
+
+// Most of these allocations are raft's, for each round of a group.
+func TestAllocationsOfProposal(t *testing.T) {
+	h := newSteppedHost(t)
+	got := testing.AllocsPerRun(200, func() {
+		h.propose(nil)
+		h.runAll()
+	})
+	if got > 85 {
+		t.Errorf("%v allocations for a proposal in a round of its own", got)
+	}
+}

@@ -44,9 +44,13 @@ func (l groupLog) Entries(lo, hi, maxSize uint64) ([]*pb.Entry, error) {
 	if err != nil {
 		return nil, logError(err)
 	}
-	out := make([]*pb.Entry, len(es))
-	for i := range es {
-		out[i] = toRaft(&es[i])
+	out, memory := make([]*pb.Entry, len(es)), make([]raftEntry, len(es))
+	for i, e := range es {
+		t := pb.EntryNormal
+		if e.Type == journal.Change {
+			t = pb.EntryConfChangeV2
+		}
+		out[i] = memory[i].set(t, e.Index, e.Term, e.Payload)
 	}
 	return out, nil
 }
@@ -88,12 +92,17 @@ func logError(err error) error {
 	return fmt.Errorf("replica: read the log: %w", err)
 }
 
-func toRaft(e *journal.LogEntry) *pb.Entry {
-	t := pb.EntryNormal
-	if e.Type == journal.Change {
-		t = pb.EntryConfChangeV2
-	}
-	return &pb.Entry{Type: t.Enum(), Index: &e.Index, Term: &e.Term, Data: e.Payload}
+// raftEntry is an entry together with the values that its fields point to, so that a list of entries needs no allocation for each.
+type raftEntry struct {
+	entry       pb.Entry
+	kind        pb.EntryType
+	index, term uint64
+}
+
+func (e *raftEntry) set(kind pb.EntryType, index, term uint64, data []byte) *pb.Entry {
+	e.kind, e.index, e.term = kind, index, term
+	e.entry.Type, e.entry.Index, e.entry.Term, e.entry.Data = &e.kind, &e.index, &e.term, data
+	return &e.entry
 }
 
 func toLog(e *pb.Entry) journal.LogEntry {

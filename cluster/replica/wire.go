@@ -169,20 +169,25 @@ func readMessage(b []byte) (envelope, error) {
 	if len(b) < 4 {
 		return envelope{}, errWire
 	}
-	e := envelope{shard: binary.BigEndian.Uint16(b), kind: b[2], msg: &pb.Message{}}
+	// The fields of raft's messages are pointers. They point into the same allocation.
+	decoded := new(struct {
+		msg     pb.Message
+		kind    pb.MessageType
+		numbers [7]uint64
+	})
+	e := envelope{shard: binary.BigEndian.Uint16(b), kind: b[2], msg: &decoded.msg}
 	switch {
 	case e.kind >= kindGone && e.kind <= lastKind:
 	case int(e.kind) >= len(kinds), e.kind == 0:
 		return envelope{}, fmt.Errorf("%w: kind %d", errWire, e.kind)
 	default:
-		e.msg.Type = kinds[e.kind].Enum()
+		decoded.kind, e.msg.Type = kinds[e.kind], &decoded.kind
 	}
 	flags := b[3]
 	r := reader{b: b[4:]}
 	m := e.msg
-	for _, p := range [...]**uint64{&m.To, &m.From, &m.Term, &m.LogTerm, &m.Index, &m.Commit, &m.RejectHint} {
-		v := r.uint()
-		*p = &v
+	for i, p := range [...]**uint64{&m.To, &m.From, &m.Term, &m.LogTerm, &m.Index, &m.Commit, &m.RejectHint} {
+		decoded.numbers[i], *p = r.uint(), &decoded.numbers[i]
 	}
 	if flags&hasReject != 0 {
 		m.Reject = new(true)

@@ -234,3 +234,14 @@ func TestTurnsDifferAndFollowOn(t *testing.T) {
 		t.Error("who has no vote has a turn")
 	}
 }
+
+func TestAllocationsOfDecoding(t *testing.T) {
+	m := &pb.Message{Type: pb.MsgApp.Enum()}
+	for i := range uint64(10) {
+		m.Entries = append(m.Entries, &pb.Entry{Index: u(i), Data: []byte("batch")})
+	}
+	buf := frame(nil, func(b []byte) []byte { return appendMessage(b, 3, m) })
+	if got := testing.AllocsPerRun(100, func() { must(unframe(buf)) }); got > 6 {
+		t.Errorf("%v allocations for an append with 10 entries", got)
+	}
+}

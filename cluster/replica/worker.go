@@ -12,19 +12,20 @@ import (
 // worker runs the groups that are assigned to it. The worker and its groups are used only by its steps, except resting and
 // lists.
 type worker struct {
-	h       *Host
-	mailbox mailbox
-	now     time.Time
-	groups  [id.MaxShards]*group // groups of this worker that exist on this node
-	joining [id.MaxShards]bool
-	dirty   []*group
-	timers  []timer
-	out     []*peerBuffer
-	jobs    []logJob
-	context uint64 // number of the last question to a quorum
-	beats   uint64
-	pulses  uint64
-	pulsed  time.Time // time of the last pulse
+	h        *Host
+	mailbox  mailbox
+	now      time.Time
+	groups   [id.MaxShards]*group // groups of this worker that exist on this node
+	joining  [id.MaxShards]bool
+	dirty    []*group
+	wasDirty []*group // of the last round; its memory is used again
+	timers   []timer
+	out      []*peerBuffer
+	jobs     []logJob
+	context  uint64 // number of the last question to a quorum
+	beats    uint64
+	pulses   uint64
+	pulsed   time.Time // time of the last pulse
 
 	resting atomic.Bool                // all groups are quiet, so the worker needs no ticks
 	lists   atomic.Pointer[pulseLists] // entries for the next pulse of the host
@@ -57,7 +58,7 @@ func (w *worker) step(now time.Time) {
 	w.takeReads(in.reads)
 	// A group may be marked again because a buffer cannot be sent. This is handled in the next round.
 	dirty := w.dirty
-	w.dirty = nil
+	w.dirty, w.wasDirty = emptied(w.wasDirty), dirty
 	for _, g := range dirty {
 		g.dirty = false
 		if w.groups[g.shard] == g && !g.leaving {
