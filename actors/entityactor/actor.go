@@ -103,7 +103,7 @@ func (e *entityActor) Receive(ctx actor.Context) {
 	case *actor.Stopped:
 		e.box.Stop()
 		e.end(actors.ErrNotHere)
-		e.machine, e.received, e.keys = nil, nil, keyring{}
+		e.machine, e.received, e.keys = nil, nil, nil
 	}
 }
 

@@ -50,13 +50,13 @@ func (e *entityActor) launch(f *flight) {
 }
 
 func (e *entityActor) propose(f *flight) {
-	l, pid := e.lease, e.ctx.Self()
+	l, box := e.lease, e.box
 	f.proposed = true
 	own := len(f.batch.Finished)
 	l.finished.moveTo(f.batch)
 	err := l.Propose(f.batch, func(r journal.Result) {
 		f.result = r
-		l.host.System.Root.Send(pid, f)
+		box.PostUserMessage(f)
 	})
 	if err == nil {
 		return

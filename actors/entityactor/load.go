@@ -164,12 +164,12 @@ func (e *entityActor) loaded(d *loadDone) {
 	}
 	e.phase = open
 	e.machine, e.log, e.wake, e.headSeq, e.grown = d.machine, d.log, d.wake, d.headSeq, d.grown
-	e.keys = keyring{}
+	e.keys = nil
 	slices.SortFunc(d.keys, func(a, b journal.ClientKey) int { return a.At.Compare(b.At) })
 	e.received, e.owed = nil, nil
 	for _, k := range d.keys {
 		m := &decidedCommand{key: keyRef{k.Sender, k.Key}, hash: k.Hash, at: k.At, answer: k.Answer, awaits: decodeAwait(k.Answer), loaded: true}
-		e.keys.put(m.key, m)
+		e.keys.put(m)
 		if m.awaits != 0 {
 			e.awaitAnswer(m)
 		}

@@ -32,36 +32,6 @@ type decidedCommand struct {
 	loaded bool    // read from the log, which does not tell whether a command with a receipt has got its verdict
 }
 
-// keyring contains the client keys of an entity. Their number per sender is limited.
-type keyring struct {
-	of      map[keyRef]*decidedCommand
-	senders map[id.ID][]id.ID // keys in the order in which they arrived
-}
-
-type keyRef struct{ sender, key id.ID }
-
-func (k *keyring) put(r keyRef, m *decidedCommand) {
-	if k.of == nil {
-		k.of, k.senders = map[keyRef]*decidedCommand{}, map[id.ID][]id.ID{}
-	}
-	if k.of[r] == nil {
-		k.senders[r.sender] = append(k.senders[r.sender], r.key)
-	}
-	k.of[r] = m
-}
-
-// takeExcess removes and returns the oldest key of a sender who has more than limit. It returns false if there are not too many.
-func (k *keyring) takeExcess(sender id.ID, limit int) (id.ID, bool) {
-	keys := k.senders[sender]
-	if len(keys) <= limit {
-		return id.ID{}, false
-	}
-	oldest := keys[0]
-	k.senders[sender] = keys[1:]
-	delete(k.of, keyRef{sender, oldest})
-	return oldest, true
-}
-
 // repeats is a command that may differ in some parts when it is repeated, for example in its session. Repeats returns the encoded
 // parts that must be equal.
 type repeats interface{ Repeats() ([]byte, error) }
@@ -186,7 +156,7 @@ func (e *entityActor) recall(c *Call) *decidedCommand {
 	case c.Input.Cause.Seq != 0:
 		m = e.received[c.Input.Cause]
 	case !c.Input.Key.IsZero():
-		m = e.keys.of[keyRef{c.Input.By.ID, c.Input.Key}]
+		m = e.keys.get(keyRef{c.Input.By.ID, c.Input.Key})
 	}
 	if m != nil && (e.lease.host.Now().Sub(m.at) > RememberFor || e.refusedBefore(m)) {
 		return nil
@@ -225,7 +195,7 @@ func (e *entityActor) remember(c *Call, f *flight, a actors.Answer, out *entity.
 		if awaits != 0 {
 			m.answer = append(m.answer, out.Receipt...)
 		}
-		e.keys.put(m.key, m)
+		e.keys.put(m)
 		e.expireExcessKeys(c.Input.By.ID)
 	default:
 		return

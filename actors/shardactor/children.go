@@ -17,7 +17,8 @@ import (
 // child is an entity in memory.
 type child struct {
 	pid  *actor.PID
-	used int64 // time of the last call, Unix milliseconds
+	box  *mailbox.Mailbox // calls are posted directly, which saves two reads of cold memory
+	used int64            // time of the last call, Unix milliseconds
 }
 
 // entitySpawner starts the actors of entities. All entities of a shard share one set of properties, which saves 300 bytes per
@@ -73,7 +74,7 @@ func (s *shardActor) forward(c *entityactor.Call) {
 		s.closing[c.Target] = append(held, c)
 		return
 	}
-	s.ctx.Send(k.pid, c)
+	k.box.PostUserMessage(c)
 }
 
 func (s *shardActor) spawn(r id.Ref) child {
@@ -82,8 +83,8 @@ func (s *shardActor) spawn(r id.Ref) child {
 	if err != nil {
 		panic(fmt.Sprintf("actors: %s is spawned twice: %v", r, err))
 	}
+	k := child{pid: pid, box: s.spawner.box}
 	s.spawner.box = nil
-	k := child{pid: pid}
 	s.children[r] = k
 	s.lease.host.count(r.Kind, 1)
 	s.sweepLater()
@@ -122,7 +123,7 @@ func (s *shardActor) awake(r id.Ref) {
 		return
 	}
 	for _, c := range held {
-		s.ctx.Send(k.pid, c)
+		k.box.PostUserMessage(c)
 	}
 }
 
