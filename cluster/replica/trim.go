@@ -5,14 +5,26 @@ import (
 
 	"go.etcd.io/raft/v3"
 	"go.etcd.io/raft/v3/tracker"
+
+	"parley/engine/id"
 )
 
 // Limits for the part of a log that is kept for followers that are behind. Beyond these limits, sending a snapshot takes less
-// effort.
+// effort. The sizes are those for a cluster with id.MaxShards. With fewer shards, each has more entries and a larger snapshot, so
+// they are multiplied by logScale.
 const (
-	maxLogBytes = 64 << 20
-	maxSilence  = 60 * time.Second
+	maxLogBytes   = 64 << 20
+	maxSilence    = 60 * time.Second
+	silentEntries = 2000 // kept for a follower that is silent for longer
 )
+
+// logScale returns how many times larger a shard is than in a cluster with id.MaxShards.
+func (h *Host) logScale() int {
+	if h.opts.keepEntries != 0 {
+		return 1
+	}
+	return (id.MaxShards - 1) / int(h.Shards()-1)
+}
 
 // cutDue returns the index up to which the writer may currently truncate the log of a group, or 0 if it should not be truncated.
 func (h *Host) cutDue(g *group) uint64 {
@@ -38,13 +50,23 @@ func (h *Host) cutDue(g *group) uint64 {
 }
 
 // limitCut determines up to which index the log may be truncated: up to the applied index and, on the leader, up to the index of
-// each follower that has answered recently. A follower that is silent, or because of which more than 64 MB of the log would be
-// kept, receives a snapshot later.
+// each follower that has answered recently, or of the snapshot that it receives. Otherwise the follower of a large and busy shard
+// would need the next snapshot when it has installed one. A follower that is silent for long, that would delay an erasure, or
+// because of which too much of the log would be kept, receives a snapshot later.
 func (g *group) limitCut(now time.Time) {
 	limit := g.applied
-	if g.led != 0 && g.h.Store.Group(g.shard).LogBytes < maxLogBytes {
+	if scale := g.h.logScale(); g.led != 0 && g.h.Store.Group(g.shard).LogBytes/scale < maxLogBytes {
 		g.rn.WithProgress(func(replica uint64, _ raft.ProgressType, p tracker.Progress) {
-			if replica != g.replica && now.Sub(g.heard[replica]) < maxSilence && p.State != tracker.StateSnapshot {
+			switch {
+			case replica == g.replica:
+			case now.Sub(g.heard[replica]) >= maxSilence:
+				if scale > 1 { // otherwise the store keeps as many
+					kept := min(g.applied, uint64(silentEntries*scale))
+					limit = min(limit, max(p.Match, g.applied-kept, g.cutTo.Load()))
+				}
+			case p.State == tracker.StateSnapshot:
+				limit = min(limit, max(p.PendingSnapshot, g.cutTo.Load()))
+			default:
 				limit = min(limit, p.Match)
 			}
 		})
