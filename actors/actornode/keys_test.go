@@ -55,6 +55,28 @@ func TestKeysExpire(t *testing.T) {
 	})
 }
 
+// A shard deletes 500 keys with one entry. With few shards it must not rest for seconds between them.
+func TestKeysExpireAsFastWithFewShards(t *testing.T) {
+	bubble(t, nil, func(r *rig) {
+		const keys = 2000
+		for n := range keys {
+			if a := r.send(fakeRef(1), key(n), "add x"); n%200 == 199 {
+				<-a
+			}
+		}
+		time.Sleep(24*time.Hour - time.Second)
+		gone := 0
+		for range 62 {
+			time.Sleep(time.Second)
+			if gone = len(r.proxy.expired()); gone > 0 {
+				break
+			}
+		}
+		time.Sleep(time.Second)
+		want(t, "deleted", gone+len(r.proxy.expired()), keys)
+	})
+}
+
 // An entity remembers 4,096 keys of one sender. The oldest one is then removed from memory at once and from the log soon. Keys
 // of other senders are not affected.
 func TestOldestKeyGoes(t *testing.T) {

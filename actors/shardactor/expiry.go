@@ -5,6 +5,7 @@ import (
 
 	"parley/actors/entityactor"
 	"parley/cluster/journal"
+	"parley/engine/id"
 )
 
 const (
@@ -15,18 +16,27 @@ const (
 
 // expireKeys deletes client keys and received effects that are older than a day. They are deleted by a batch in the log and not
 // according to each node's own clock, so that the replicas remain equal.
+//
+// While a search is unfinished, the pauses shrink with the number of shards, so that every cluster can delete keys at the same rate.
 func (s *shardActor) expireKeys() {
 	l := s.lease
 	before := l.host.Now().Add(-entityactor.RememberFor)
 	l.host.Loaders.Do(func() {
 		old, err := l.host.ShardJournal.Expired(l.Shard, before, maxExpired)
+		unfinished := l.host.ShardJournal.ExpiryUnfinished(l.Shard)
+		pause := func(d time.Duration) time.Duration {
+			if unfinished {
+				return d * time.Duration(l.host.Shards) / id.MaxShards
+			}
+			return d
+		}
 		l.tell(func(s *shardActor) {
 			if err != nil || len(old) == 0 {
-				s.after(keySweep, (*shardActor).expireKeys)
+				s.after(pause(keySweep), (*shardActor).expireKeys)
 				return
 			}
 			s.proposeOwn(&journal.Batch{Expire: old}, func(s *shardActor, _ bool) {
-				s.after(expireAfter, (*shardActor).expireKeys)
+				s.after(pause(expireAfter), (*shardActor).expireKeys)
 			})
 		})
 	})

@@ -39,6 +39,7 @@ type Journal interface {
 	Sessions(shard uint16) ([]journal.SessionRow, error)
 	Effects(shard uint16) ([]journal.StoredEffect, error)
 	Expired(shard uint16, before time.Time, limit int) ([]journal.ExpiredKey, error)
+	ExpiryUnfinished(shard uint16) bool
 }
 
 // Host contains the data that the actors of all shards of a node share. Its fields do not change after an actor has started.

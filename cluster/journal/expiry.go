@@ -56,6 +56,14 @@ func (s *Store) Expired(shard uint16, before time.Time, limit int) ([]ExpiredKey
 	return w.out, nil
 }
 
+// ExpiryUnfinished reports whether the last call of Expired has stopped before the end of the shard's rows.
+func (s *Store) ExpiryUnfinished(shard uint16) bool {
+	x := &s.groups[shard].expiry
+	x.mu.Lock()
+	defer x.mu.Unlock()
+	return x.mu.next != nil
+}
+
 func (x *expiryMark) addFound(w *expiryWalk) {
 	x.mu.Lock()
 	defer x.mu.Unlock()
