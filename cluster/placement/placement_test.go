@@ -1,6 +1,8 @@
 package placement_test
 
 import (
+	"crypto/sha256"
+	"fmt"
 	"math/rand/v2"
 	"slices"
 	"testing"
@@ -76,6 +78,45 @@ func TestBalance(t *testing.T) {
 			}
 		}
 	})
+}
+
+// With few shards, the nodes' shares of the shards of entities differ by at most one. So each of nine nodes leads exactly one of
+// the default number.
+func TestFewShardsAreSpreadEvenly(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		shards, all := rapid.SampledFrom([]uint16{id.DefaultShards, 19}).Draw(t, "shards"), nodes(t, 1, 32)
+		p := placement.Make(shards, all)
+		holds, leads := load(&p)
+		for _, n := range p.Holders(0) {
+			holds[n]--
+		}
+		leads[p.Leader(0)]--
+		even := func(what string, got map[id.ID]int, total int) {
+			for _, n := range all {
+				if got[n.ID] < total/len(all) || got[n.ID] > (total+len(all)-1)/len(all) {
+					t.Errorf("one of %d nodes %s %d of %d", len(all), what, got[n.ID], total)
+				}
+			}
+		}
+		even("holds", holds, int(shards-1)*min(placement.Copies, len(all)))
+		even("leads", leads, int(shards-1))
+	})
+}
+
+// Nodes of the previous release compute this plan too. With another one, leaders would move shards back and forth.
+func TestThePlanForTheMostShardsIsFrozen(t *testing.T) {
+	sum := sha256.New()
+	var all []placement.Node
+	for n := range byte(12) {
+		all = append(all, placement.Node{ID: node(n + 1), Leads: n != 3})
+		p := placement.Make(id.MaxShards, all)
+		for shard := range uint16(id.MaxShards) {
+			fmt.Fprintln(sum, p.Holders(shard), p.Leader(shard))
+		}
+	}
+	if got := fmt.Sprintf("%x", sum.Sum(nil)[:8]); got != "9b0cefa7e8115328" {
+		t.Errorf("the plans have the checksum %s", got)
+	}
 }
 
 // All nodes compute the same plan, in whatever order they know the members, and at any time.
