@@ -1,6 +1,6 @@
 //go:build !race
 
-// Too slow for the race detector: these tests run 128 Raft groups on three hosts.
+// Too slow for the race detector: these tests run all Raft groups on three hosts.
 
 package backup_test
 

@@ -282,7 +282,7 @@ func BenchmarkAlone(b *testing.B) {
 	b.ReportMetric(float64(took[len(took)/2])/float64(probe[len(probe)/2]), "x-probe")
 }
 
-// BenchmarkIdle measures the share of one core that 128 idle groups on three replicas use per node.
+// BenchmarkIdle measures the share of one core that the idle groups on three replicas use per node.
 func BenchmarkIdle(b *testing.B) {
 	startCluster(b, 3, id.DefaultShards, Faults{})
 	const wait = 5 * time.Second
