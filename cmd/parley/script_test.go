@@ -30,7 +30,7 @@ func TestMain(m *testing.M) {
 		"parley":            parley,
 		"parley-next":       func() { next(); parley() },
 		"parley-previous":   func() { newestVersion = 2; parley() },
-		"parley-hour-ahead": func() { clock.mu.ahead = time.Hour; parley() }, // of the machine's clock
+		"parley-hour-ahead": func() { clock.last.Store(&clockReading{at: time.Now().UTC().Add(time.Hour), ahead: time.Hour}); parley() }, // of the machine's clock
 	})
 }
 
