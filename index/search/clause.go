@@ -174,10 +174,7 @@ func (c *clause) occurrences(tokens analysis.TokenStream) (all []span) {
 // matches reports whether the conversation matches a query.
 func (d *dialogue) matches(p *plan, known vocabulary) bool {
 	fields := d.fields(known)
-	has := func(l lookup) bool {
-		f := fields[l.field]
-		return f != nil && (f.known[l.term] || l.begins && slices.ContainsFunc(f.tokens, func(t *analysis.Token) bool { return l.accepts(string(t.Term)) }))
-	}
+	has := func(l lookup) bool { return slices.ContainsFunc(fields[l.field], l.accepts) }
 	return p.matches(has, func(c *clause) bool {
 		texts := append(d.names(), d.details()...)
 		for _, m := range d.messages {

@@ -3,6 +3,7 @@ package search
 import (
 	"encoding/binary"
 	"errors"
+	"slices"
 	"strconv"
 
 	"github.com/blevesearch/bleve/v2/analysis"
@@ -90,72 +91,88 @@ func decodeRecord(of id.ID, b []byte) (record, error) {
 	}, nil
 }
 
-// terms collects the distinct words of a field.
-type terms struct {
-	known  map[string]bool
-	tokens analysis.TokenStream
-}
+// terms are the terms of a field. A term may occur several times.
+type terms []string
 
-func (t *terms) add(term string) { t.addAll(analysis.TokenStream{{Term: []byte(term)}}) }
+func (t *terms) add(all ...string) { *t = append(*t, all...) }
 
-func (t *terms) addAll(tokens analysis.TokenStream) {
-	if t.known == nil {
-		t.known = map[string]bool{}
-	}
+func (t *terms) addTokens(tokens analysis.TokenStream) {
+	*t = slices.Grow(*t, len(tokens))
 	for _, token := range tokens {
-		if !t.known[string(token.Term)] { // this conversion does not allocate
-			t.known[string(token.Term)] = true
-			t.tokens = append(t.tokens, token)
-		}
+		*t = append(*t, string(token.Term))
 	}
 }
 
-// Analyze implements analysis.Analyzer for a field whose words are known.
-func (t *terms) Analyze([]byte) analysis.TokenStream { return t.tokens }
+// distinct returns the terms in order, each once.
+func (t terms) distinct() terms { return slices.Compact(slices.Sorted(slices.Values(t))) }
 
-func field(name string, t *terms) document.Field {
-	return document.NewTextFieldCustom(name, nil, nil, index.IndexField|index.SkipFreqNorm, t)
+// termField is a field whose terms are known. segmentPlugin reads them directly.
+type termField struct {
+	*document.TextField
+	terms terms
+}
+
+// Analyze implements index.Field.
+func (f *termField) Analyze() {}
+
+// AnalyzedTokenFrequencies implements index.Field.
+func (f *termField) AnalyzedTokenFrequencies() index.TokenFrequencies {
+	all := index.TokenFrequencies{}
+	for _, term := range f.terms {
+		all[term] = &index.TokenFreq{}
+	}
+	return all
+}
+
+func field(name string, t terms) document.Field {
+	return &termField{document.NewTextFieldCustom(name, nil, nil, index.IndexField|index.SkipFreqNorm, nil), t}
 }
 
 // fields collects the terms by which a conversation is found.
 type fields struct {
 	language                            string
 	known                               vocabulary
+	mark                                *mark
 	words, names, traits, scopes, stems terms
 }
 
-func newFields(language string, known vocabulary) *fields {
-	return &fields{language: language, known: known}
+// newFields returns the terms of some messages.
+func newFields(language string, known vocabulary, messages []message) *fields {
+	size := 0
+	for _, m := range messages {
+		size += len(m.words)
+	}
+	room := min(size/6, 256) // an estimate, which spares most lists their growth
+	f := &fields{language: language, known: known, mark: new(mark), words: make(terms, 0, room), stems: make(terms, 0, room/2)}
+	for _, m := range messages {
+		f.addText(m.words)
+		for _, name := range m.files {
+			f.words.addTokens(append(wordsOf(name), wholesOf(name)...))
+		}
+	}
+	return f
 }
 
 // fields returns the terms of the conversation by the names of their fields.
-func (d *dialogue) fields(known vocabulary) map[string]*terms {
-	f := newFields(language(d.view.Language), known)
-	f.addMessages(d.messages)
+func (d *dialogue) fields(known vocabulary) map[string]terms {
+	f := newFields(language(d.view.Language), known, d.messages)
 	f.addDetails(d)
 	return f.byName()
 }
 
 func (f *fields) addText(s string) {
-	f.known.analyse(f.language, s, &f.words, &f.stems)
-	f.words.addAll(wholesOf(s))
-}
-
-func (f *fields) addMessages(all []message) {
-	for _, m := range all {
-		f.addText(m.words)
-		for _, name := range m.files {
-			f.words.addAll(append(wordsOf(name), wholesOf(name)...))
-		}
-	}
+	f.addPieces(s)
+	f.words.addTokens(wholesOf(s))
 }
 
 // addDetails adds everything of a conversation but its messages.
 func (f *fields) addDetails(d *dialogue) {
 	for _, n := range d.names() {
-		f.names.addAll(append(wordsOf(n), wholesOf(n)...))
+		if n != "" {
+			f.names.addTokens(append(wordsOf(n), wholesOf(n)...))
+		}
 	}
-	f.words.addAll(f.names.tokens)
+	f.words.add(f.names...)
 	for _, text := range d.details() {
 		f.addText(text)
 	}
@@ -180,10 +197,10 @@ func (f *fields) addDetails(d *dialogue) {
 	f.scopes.add(scope(d.view))
 }
 
-func (f *fields) byName() map[string]*terms {
-	all := map[string]*terms{fieldWords: &f.words, fieldNames: &f.names, fieldTraits: &f.traits, fieldScopes: &f.scopes}
+func (f *fields) byName() map[string]terms {
+	all := map[string]terms{fieldWords: f.words, fieldNames: f.names, fieldTraits: f.traits, fieldScopes: f.scopes}
 	if f.language != "" {
-		all[f.language] = &f.stems
+		all[f.language] = f.stems
 	}
 	return all
 }
@@ -196,7 +213,7 @@ func (d *dialogue) document(shard uint16, known vocabulary) *document.Document {
 	r := record{started: d.view.StartedAt, active: d.active(), seq: uint32(d.view.Seq), shard: shard}
 	doc := document.NewDocument(string(d.view.Id))
 	for name, t := range d.fields(known) {
-		if len(t.tokens) > 0 {
+		if len(t) > 0 {
 			doc.AddField(field(name, t))
 		}
 	}

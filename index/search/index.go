@@ -60,6 +60,8 @@ const (
 	batchSize = 1024
 	// restFactor bounds the index to a part of one processor: unless the node is idle, after each batch it rests this many times as long as the batch took.
 	restFactor = 2
+	// hurryAfter ends a rest when so many conversations have changed since the batch began, so the writer is at least twice as fast as the node.
+	hurryAfter = batchSize / 2
 	// longestRest applies when a batch was held up, by a stalled disk or a paused machine, and did not work all that time.
 	longestRest = 10 * time.Second
 	// idleAfter is the time without changes after which the index does not rest.
@@ -78,8 +80,10 @@ type Index struct {
 	cancel context.CancelFunc
 	done   sync.WaitGroup
 	loaded chan struct{} // closed when load has ended
+	hurry  chan struct{} // has an element after changes.arrived has reached hurryAfter
 
-	cleanAt, restUntil time.Time // the files are cleaned at the latest, and not before; only the loop uses them
+	cleanAt, restUntil time.Time  // the files are cleaned at the latest, and not before; only the loop uses them
+	known              vocabulary // the writer's; it is emptied when the files are cleaned, so that it keeps no erased words
 
 	drafting sync.Mutex // held by the search that brings the drafts up to date
 
@@ -91,6 +95,7 @@ type Index struct {
 		sync.Mutex
 		shards   [id.MaxShards]changes
 		last     time.Time // when the feed last reported a change
+		arrived  int       // conversations that have begun to need writing since the writer began its batch
 		caughtUp time.Time // when a search last asked the feed for its changes
 		broken   error     // the index is emptied and built again
 		erased   bool      // an erasure is written, and the files are not cleaned since
@@ -167,7 +172,7 @@ func open(o Options) (*Index, error) {
 	if o.Plain == nil {
 		o.Plain = func(s string) string { return s }
 	}
-	x := &Index{opts: o, loaded: make(chan struct{})}
+	x := &Index{opts: o, loaded: make(chan struct{}), hurry: make(chan struct{}, 1), known: vocabulary{}}
 	x.ctx, x.cancel = context.WithCancel(context.Background())
 	x.cleanAt = o.Now().Add(cleanEvery)
 	var err error
@@ -301,13 +306,14 @@ func (x *Index) Apply(shard uint16, upTo uint64, all []feed.Change) error {
 			if _, waits := c.waiting[i]; waits || weights[n] == irrelevant {
 				continue
 			}
-			if weights[n] == urgent {
-				c.wait(now, i)
-				continue
-			}
 			l, changed := c.lively[i]
 			if !changed {
 				l.index, l.first = f.Index, now
+				x.arrive()
+			}
+			if weights[n] == urgent {
+				c.wait(now, i)
+				continue
 			}
 			if l.last = now; c.lively == nil {
 				c.lively = map[id.ID]lively{}
@@ -322,6 +328,13 @@ func (x *Index) Apply(shard uint16, upTo uint64, all []feed.Change) error {
 		return errEmptied
 	}
 	return nil
+}
+
+// arrive counts a conversation that has begun to need writing. The caller holds x.changes.
+func (x *Index) arrive() {
+	if x.changes.arrived++; x.changes.arrived == hurryAfter {
+		x.hurry <- struct{}{} // writer.begin has emptied it
+	}
 }
 
 // weight says how soon a conversation is written after an event.
@@ -463,7 +476,8 @@ func (x *Index) round() error {
 	if x.open.store == nil { // a broken index could not be replaced yet; only this goroutine and Close, which waits for it, change the store
 		return nil
 	}
-	w := &writer{x: x, batch: index.NewBatch(), known: vocabulary{}, began: x.opts.Now()}
+	w := &writer{x: x, batch: index.NewBatch()}
+	w.begin()
 	for shard := range uint16(id.MaxShards) {
 		if err := w.shard(shard); err != nil {
 			return err

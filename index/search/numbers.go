@@ -42,7 +42,7 @@ type groups struct {
 }
 
 func groupsOf(text string) groups {
-	gs, end := groups{text: text}, 0
+	gs, end := groups{text: text, all: make([]group, 0, min(len(text)/4+1, 64))}, 0
 	for at, r := range text {
 		digit := unicode.IsDigit(r)
 		if !digit && (r >= utf8.RuneSelf || !unicode.IsLetter(r)) {

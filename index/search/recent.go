@@ -18,8 +18,9 @@ const (
 	catchUpWait  = 300 * time.Millisecond
 	// draftWithin is the time after its start until which a search reads conversations that are not written. The next search continues.
 	draftWithin = 800 * time.Millisecond
-	// maxBacklog is the number of conversations of a shard that may wait for the writer and are still searched. A rebuild has more.
-	maxBacklog = 256
+	// maxBacklog is the number of conversations that may wait for the writer and are still searched. A rebuild has more. Each of
+	// the shards that a search asks for has an equal part.
+	maxBacklog = 32768
 )
 
 // draft is what searches have read of a conversation whose changes are not written. It ends when they are.
@@ -41,11 +42,11 @@ type recent struct {
 }
 
 // termList writes terms as one text, which takes a fraction of the memory of a set.
-func termList(fields map[string]*terms) string {
+func termList(fields map[string]terms) string {
 	var b strings.Builder
 	for field, t := range fields {
-		for _, token := range t.tokens {
-			b.WriteString("\n" + field + " " + string(token.Term) + "\r")
+		for _, term := range t.distinct() {
+			b.WriteString("\n" + field + " " + term + "\r")
 		}
 	}
 	return b.String()
@@ -121,7 +122,7 @@ func (x *Index) unwritten(shards []uint32) (all []pending) {
 			for i, l := range c.lively {
 				add(i, l.first)
 			}
-			if len(c.waiting)+len(c.taken) <= maxBacklog {
+			if len(c.waiting)+len(c.taken) <= maxBacklog/len(shards) {
 				for i := range c.waiting {
 					add(i, c.since)
 				}
@@ -216,8 +217,7 @@ func (x *Index) advance(p pending, config *centre.Config, known vocabulary) erro
 	if len(events) > 0 {
 		p.next = events[len(events)-1].Seq + 1
 	}
-	messages, details := newFields(speaks, known), newFields(speaks, known)
-	messages.addMessages(d.messages)
+	messages, details := newFields(speaks, known, d.messages), newFields(speaks, known, nil)
 	details.addDetails(d)
 	d.messages = nil
 	// The record has no seq, so a hit is always checked against the log: a message may have been deleted since its terms were added.

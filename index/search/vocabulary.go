@@ -1,44 +1,57 @@
 package search
 
-import (
-	"strings"
-
-	"github.com/blevesearch/bleve/v2/analysis"
-)
+import "strings"
 
 const (
-	maxVocabulary = 50_000 // pieces at which a vocabulary is emptied
+	maxVocabulary = 30_000 // pieces at which a vocabulary is emptied
 	longestPiece  = 24     // bytes; longer pieces seldom recur, and in texts without spaces they are whole messages
 )
 
 // vocabulary remembers the analysis of the pieces of texts, which are what stands between spaces. Most of them recur, and analysing
 // them takes more than half of the time of a document. No word and no pair of characters spans a space, so the terms are those of the
 // whole text. Their positions are not. Numbers may span spaces, see numbersOf.
-type vocabulary map[piece]analysed
+type vocabulary map[string]*analysed
 
-type piece struct{ language, text string }
+// analysed has the terms of a piece in the language in which it was last met.
+type analysed struct {
+	language     string
+	words, stems terms
+	addedTo      *mark // of the fields that the terms were last added to
+}
 
-type analysed struct{ words, stems analysis.TokenStream }
+// mark identifies a fields by its address. The vocabulary can keep it without keeping all terms of a conversation in memory.
+type mark byte
 
-// analyse adds the words and the stems of a text.
-func (v vocabulary) analyse(language, text string, words, stems *terms) {
-	for s := range strings.FieldsFuncSeq(text, func(r rune) bool { return r == ' ' || r == '\n' }) {
-		known, ok := v[piece{language, s}]
-		if !ok {
-			known = analysed{wordsOf(s), stemsOf(language, s)}
-			v.remember(language, s, known)
+// addPieces adds the words and the stems of a text.
+func (f *fields) addPieces(text string) {
+	for text != "" {
+		end := 0
+		for end < len(text) && text[end] != ' ' && text[end] != '\n' {
+			end++
 		}
-		words.addAll(known.words)
-		stems.addAll(known.stems)
+		if end > 0 {
+			if a := f.known.lookUp(f.language, text[:end]); a.addedTo != f.mark {
+				a.addedTo = f.mark
+				f.words.add(a.words...)
+				f.stems.add(a.stems...)
+			}
+		}
+		text = text[min(end+1, len(text)):]
 	}
 }
 
-func (v vocabulary) remember(language, text string, a analysed) {
-	if len(text) > longestPiece {
-		return
+func (v vocabulary) lookUp(language, piece string) *analysed {
+	if a := v[piece]; a != nil && a.language == language {
+		return a
 	}
-	if len(v) == maxVocabulary {
-		clear(v)
+	a := &analysed{language: language}
+	a.words.addTokens(wordsOf(piece))
+	a.stems.addTokens(stemsOf(language, piece))
+	if len(piece) <= longestPiece {
+		if len(v) == maxVocabulary {
+			clear(v)
+		}
+		v[strings.Clone(piece)] = a
 	}
-	v[piece{language, strings.Clone(text)}] = a
+	return a
 }

@@ -1,7 +1,7 @@
 package search
 
 import (
-	"maps"
+	"slices"
 	"strings"
 	"testing"
 
@@ -17,20 +17,21 @@ func TestVocabularyFindsTheTermsOfTheWholeText(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		text := strings.Join(rapid.SliceOfN(rapid.SampledFrom(parts), 0, 12).Draw(t, "parts"), "")
 		language := rapid.SampledFrom([]string{"", "en", "fr", "de", "ru", "ar"}).Draw(t, "language")
-		var words, stems, wantWords, wantStems terms
-		known.analyse(language, text, &words, &stems)
-		wantWords.addAll(wordsOf(text))
-		wantStems.addAll(stemsOf(language, text))
-		if !maps.Equal(words.known, wantWords.known) || !maps.Equal(stems.known, wantStems.known) {
-			t.Errorf("%q: words %v and stems %v, want %v and %v", text, words.known, stems.known, wantWords.known, wantStems.known)
+		f := newFields(language, known, nil)
+		f.addPieces(text)
+		var wantWords, wantStems terms
+		wantWords.addTokens(wordsOf(text))
+		wantStems.addTokens(stemsOf(language, text))
+		if !slices.Equal(f.words.distinct(), wantWords.distinct()) || !slices.Equal(f.stems.distinct(), wantStems.distinct()) {
+			t.Errorf("%q: words %v and stems %v, want %v and %v", text, f.words, f.stems, wantWords, wantStems)
 		}
 	})
 }
 
 func TestVocabularyKeepsNoWholeMessages(t *testing.T) {
 	known := vocabulary{}
-	var words, stems terms
-	if known.analyse("", "注文した商品がまだ届いていません", &words, &stems); len(known) != 0 || len(words.tokens) == 0 {
-		t.Errorf("%d pieces are kept of %d words", len(known), len(words.tokens))
+	f := newFields("", known, nil)
+	if f.addPieces("注文した商品がまだ届いていません"); len(known) != 0 || len(f.words) == 0 {
+		t.Errorf("%d pieces are kept of %d words", len(known), len(f.words))
 	}
 }

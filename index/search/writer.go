@@ -15,7 +15,6 @@ import (
 type writer struct {
 	x       *Index
 	batch   *index.Batch
-	known   vocabulary // ends with the round, so that it keeps no erased words
 	began   time.Time
 	written []written // in the batch
 }
@@ -70,7 +69,7 @@ func (w *writer) shard(shard uint16) error {
 		}
 		count++
 		if d, err := read(c, events, w.x.opts.Config()); err == nil {
-			w.batch.Update(d.document(shard, w.known))
+			w.batch.Update(d.document(shard, w.x.known))
 		} else {
 			w.x.opts.Logger.Error("a conversation cannot be searched for", "conversation", id.Format(id.Conversation, c), "err", err)
 			w.batch.Update(unfindable(c, shard))
@@ -140,11 +139,23 @@ func (w *writer) flush() error {
 	}
 	w.written = nil
 	w.rest()
-	w.began = w.x.opts.Now()
+	w.begin()
 	return nil
 }
 
-// rest leaves the processor to the conversations, if any has changed lately.
+// begin starts to measure a batch: its time, and the conversations that arrive meanwhile.
+func (w *writer) begin() {
+	w.began = w.x.opts.Now()
+	w.x.changes.Lock()
+	defer w.x.changes.Unlock()
+	w.x.changes.arrived = 0
+	select {
+	case <-w.x.hurry:
+	default:
+	}
+}
+
+// rest leaves the processor to the conversations, if any has changed lately, but not for so long that the writer would fall behind.
 func (w *writer) rest() {
 	w.x.changes.Lock()
 	last := w.x.changes.last
@@ -157,6 +168,7 @@ func (w *writer) rest() {
 	defer rest.Stop()
 	select {
 	case <-rest.C:
+	case <-w.x.hurry:
 	case <-w.x.ctx.Done():
 	}
 }

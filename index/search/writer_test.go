@@ -1,0 +1,112 @@
+package search
+
+import (
+	"sync/atomic"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	index "github.com/blevesearch/bleve_index_api"
+
+	"parley/cluster/feed"
+	"parley/cluster/journal"
+	"parley/engine/centre"
+	"parley/engine/event"
+	"parley/engine/id"
+	"parley/engine/msg/conv"
+)
+
+func encoded(t *testing.T, bodies ...*conv.Event) (all []journal.Event) {
+	t.Helper()
+	for n, body := range bodies {
+		e := event.Event{Seq: uint64(n + 1), At: time.Unix(1, 0), By: event.Customer(id.ID{1}), Body: body}
+		data, err := event.Encode(&e)
+		if err != nil {
+			t.Fatal(err)
+		}
+		all = append(all, journal.Event{Seq: e.Seq, Data: data})
+	}
+	return all
+}
+
+// Each conversation takes the writer a millisecond. It rests two thirds of its time only while that is enough to keep up.
+func TestTheWriterKeepsUpAndOtherwiseRests(t *testing.T) {
+	const seconds = 30
+	tests := []struct {
+		name          string
+		backlog, rate int // conversations at the start, and those that end each second
+		least, most   int64
+	}{
+		{"a rebuild at a moderate load", 20_000, 20, 8000, 10_000},
+		{"a full load", 0, 800, 800 * (seconds - 8), 800 * seconds},
+	}
+	for _, tt := range tests {
+		t.Run(tt.name, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				var written atomic.Int64
+				x, err := Open(Options{Now: time.Now, Config: func() *centre.Config { return nil },
+					Events: func(uint16, id.Ref, uint64, int) ([]journal.Event, error) {
+						time.Sleep(time.Millisecond)
+						written.Add(1)
+						return nil, nil
+					}})
+				if err != nil {
+					t.Fatal(err)
+				}
+				defer x.Close()
+				if _, err := x.Cursor(1); err != nil {
+					t.Fatal(err)
+				}
+				at, resolved := uint64(0), encoded(t, &conv.Event{Body: &conv.Event_Resolved{Resolved: &conv.Resolved{}}})
+				end := func(count int) {
+					changes := make([]feed.Change, count)
+					for n := range changes {
+						at++
+						changes[n] = feed.Change{Index: at, Entity: id.Ref{Kind: id.Conversation, ID: id.ID{14: byte(at >> 8), 15: byte(at)}}, Events: resolved}
+					}
+					if err := x.Apply(1, at, changes); err != nil {
+						t.Fatal(err)
+					}
+				}
+				end(tt.backlog)
+				for range seconds {
+					end(tt.rate)
+					time.Sleep(time.Second)
+				}
+				if got := written.Load(); got < tt.least || got > tt.most {
+					t.Errorf("%d conversations are written, want %d to %d", got, tt.least, tt.most)
+				}
+			})
+		})
+	}
+}
+
+func TestAllocationsOfAConversation(t *testing.T) {
+	const messages, conversations = 16, 200
+	bodies := []*conv.Event{{Body: &conv.Event_Started{Started: &conv.Started{Name: "Anna Berg"}}}}
+	for range messages {
+		bodies = append(bodies, &conv.Event{Body: &conv.Event_Posted{Posted: &conv.Posted{Text: "Where is my order? It should have come on Friday."}}})
+	}
+	events, known := encoded(t, bodies...), vocabulary{}
+	x := unstarted(t, "")
+	change := []feed.Change{{Index: 1, Entity: id.Ref{Kind: id.Conversation}, Events: events[1:]}}
+	if n := testing.AllocsPerRun(10, func() { _ = x.Apply(1, 1, change) }); n > 2 {
+		t.Errorf("%v allocations to note %d messages: they are decoded", n, messages)
+	}
+	n := testing.AllocsPerRun(1, func() {
+		var docs []index.Document
+		for c := range byte(conversations) {
+			d, err := read(id.ID{1, c}, events, nil)
+			if err != nil {
+				t.Fatal(err)
+			}
+			docs = append(docs, d.document(1, known))
+		}
+		if _, _, err := (segmentPlugin{}).New(docs); err != nil {
+			t.Fatal(err)
+		}
+	})
+	if n /= conversations; n > 260 {
+		t.Errorf("%v allocations to write a conversation", n)
+	}
+}
