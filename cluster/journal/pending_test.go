@@ -377,3 +377,18 @@ func TestVersionsOfManyEntities(t *testing.T) {
 		}
 	}
 }
+
+// A synced round makes the earlier rounds durable, even if it has nothing to write itself.
+func TestASyncedRoundWithoutKeysSyncs(t *testing.T) {
+	fs := vfs.NewCrashableMem()
+	s := openStore(t, fs, nil)
+	if err := errors.Join(
+		s.Write([]journal.LogWrite{{Shard: shard7, Entries: []journal.LogEntry{entry(t, 11, 5, 0)}}}, false),
+		s.Write([]journal.LogWrite{{Shard: shard7, Hard: &journal.HardState{Term: 5, Commit: 11}}}, true),
+	); err != nil {
+		t.Fatal(err)
+	}
+	if g := openStore(t, fs.CrashClone(vfs.CrashCloneCfg{}), nil).Group(shard7); g.Last != 11 {
+		t.Errorf("the log ends at %d, want 11", g.Last)
+	}
+}
