@@ -27,10 +27,13 @@ func TestMain(m *testing.M) {
 		os.Exit(exitCode(run(ctx, os.Args[1:], os.Stdout, os.Stderr), os.Stderr))
 	}
 	testscript.Main(m, map[string]func(){
-		"parley":            parley,
-		"parley-next":       func() { next(); parley() },
-		"parley-previous":   func() { newestVersion = 2; parley() },
-		"parley-hour-ahead": func() { clock.last.Store(&clockReading{at: time.Now().UTC().Add(time.Hour), ahead: time.Hour}); parley() }, // of the machine's clock
+		"parley":          parley,
+		"parley-next":     func() { next(); parley() },
+		"parley-previous": func() { newestVersion = 2; parley() },
+		"parley-hour-ahead": func() { // of the machine's clock
+			clock.last.Store(&clockReading{at: time.Now().UTC().Add(time.Hour), ahead: time.Hour})
+			parley()
+		},
 	})
 }
 
