@@ -64,7 +64,7 @@ func (s *testCentre) checkDecodedEvents() {
 	defer s.proxy.mu.Unlock()
 	for _, b := range s.proxy.batches {
 		for i, got := range b.Decoded {
-			want, err := event.Decode(b.Events[i].Data, func() event.Message { return &conv.Event{} })
+			want, err := event.Decode(b.Events[i].Data, func() event.Message { return got.Body.(proto.Message).ProtoReflect().New().Interface().(event.Message) })
 			same := err == nil && proto.Equal(got.Body.(proto.Message), want.Body.(proto.Message))
 			if want.Body = got.Body; !same || got != want {
 				s.t.Errorf("subscribers get %+v, and the log has %+v (%v)", got, want, err)

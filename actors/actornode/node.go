@@ -295,7 +295,7 @@ func (n actorEnv) RefreshConfig() { n.refreshConfig(nil) }
 // ConfigLoaded implements shardactor.Node.
 func (n actorEnv) ConfigLoaded() bool { return n.configLoaded() }
 
-// AgentChanged implements shardactor.Node.
+// AgentChanged implements entityactor.Node.
 func (n actorEnv) AgentChanged(c routing.Candidate) { n.sendCandidateToPools(c) }
 
 // ShardOpened implements shardactor.Node.

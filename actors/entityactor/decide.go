@@ -130,7 +130,7 @@ func (e *entityActor) accept(c *Call, out entity.Outcome, now time.Time) {
 		return
 	}
 	f := e.flight()
-	if !e.write(c, out, f.batch, now) {
+	if !e.write(c, out, f, now) {
 		return
 	}
 	f.items = append(f.items, item{call: c, answer: a, awaits: out.Await})
@@ -170,7 +170,7 @@ func (e *entityActor) verdict(c *Call, out entity.Outcome, refusal *entity.Refus
 	var f *flight
 	if len(out.Events) > 0 || len(out.Effects) > 0 || len(e.owed[v.Seq]) > 0 && !parked {
 		f = e.flight()
-		if !e.write(c, out, f.batch, now) {
+		if !e.write(c, out, f, now) {
 			return
 		}
 		if !parked {

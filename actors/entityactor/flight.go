@@ -8,6 +8,7 @@ import (
 	"parley/actors"
 	"parley/cluster/journal"
 	"parley/engine/entity"
+	"parley/engine/routing"
 )
 
 // heldFor is the delay after which a batch is proposed again if the log had no room for it.
@@ -20,6 +21,8 @@ type flight struct {
 	decided  []*decidedCommand // the commands that the batch records
 	proposed bool
 	result   journal.Result // set by the log, before it sends the flight to the actor
+
+	candidate *routing.Candidate // the state of an agent after the batch, for the distributors; nil = none
 }
 
 // IgnoreDeadLetterLogging prevents protoactor from logging the flight.
@@ -200,6 +203,9 @@ func (e *entityActor) endFlight(f *flight) {
 	}
 	switch f.result.Outcome {
 	case journal.Applied:
+		if f.candidate != nil {
+			e.lease.host.Node.AgentChanged(*f.candidate)
+		}
 		for _, i := range f.items {
 			if i.awaits == 0 {
 				i.call.Finish(i.answer)

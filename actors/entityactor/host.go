@@ -13,6 +13,7 @@ import (
 	"parley/engine/centre"
 	"parley/engine/entity"
 	"parley/engine/id"
+	"parley/engine/routing"
 )
 
 // Node is the part of the node that the actors of entities use. No method blocks.
@@ -23,6 +24,8 @@ type Node interface {
 	ClusterVersion() uint32
 	// RecheckDeadlines wakes every entity with a deadline, because events were written while a clock was ahead.
 	RecheckDeadlines()
+	// AgentChanged passes an agent's state to the distributor of each pool that the agent serves.
+	AgentChanged(c routing.Candidate)
 }
 
 // Journal is the part of the log that the actors of entities use.

@@ -18,9 +18,9 @@ func (e *entityActor) flight() *flight {
 	return &flight{batch: &journal.Batch{Shard: e.lease.Shard, Entity: e.ref, Epoch: e.lease.Term, Version: e.log.seq}}
 }
 
-// write applies an outcome to the state and adds everything that results from it to the batch. After a panic the state is
+// write applies an outcome to the state and adds everything that results from it to the flight. After a panic the state is
 // incomplete: it is read again, and the call is refused.
-func (e *entityActor) write(c *Call, out entity.Outcome, b *journal.Batch, now time.Time) (ok bool) {
+func (e *entityActor) write(c *Call, out entity.Outcome, f *flight, now time.Time) (ok bool) {
 	defer func() {
 		if r := recover(); r != nil {
 			e.discardState(c, fmt.Errorf("panic: %v\n%s", r, debug.Stack()))
@@ -28,14 +28,15 @@ func (e *entityActor) write(c *Call, out entity.Outcome, b *journal.Batch, now t
 			ok = false
 		}
 	}()
-	events := make([]event.Event, len(out.Events))
+	b, events := f.batch, make([]event.Event, len(out.Events))
 	for i := range events {
 		if err := e.event(c, &out.Events[i], &events[i], b, now); err != nil {
 			e.discardState(c, err)
 			return false
 		}
 	}
-	if e.ref.Kind == id.Conversation { // other kinds may change messages that their state shares with an event
+	switch e.ref.Kind {
+	case id.Conversation, id.Agent, id.Queue, id.Contact: // other kinds may change messages that their state shares with an event
 		b.Decoded = events
 	}
 	for i := range out.Effects {
@@ -45,6 +46,9 @@ func (e *entityActor) write(c *Call, out entity.Outcome, b *journal.Batch, now t
 		}
 	}
 	e.rows(b)
+	if a, ok := e.machine.(candidateSource); ok && e.kind().Routing == entity.ServesQueue && len(events) > 0 {
+		f.candidate = new(a.Candidate(e.ref.ID, e.lease.host.Node.Config()))
+	}
 	return true
 }
 

@@ -71,8 +71,6 @@ type shardActor struct {
 	presence  presence
 	pools     map[id.ID]*distributor
 
-	telling map[id.ID]bool // agents whose state is being read for their pools; true = it has to be read again
-
 	nextK      uint64 // first number that is not reserved
 	reserving  bool
 	starved    []*entityactor.Call // calls that wait for a number
@@ -83,7 +81,7 @@ type shardActor struct {
 }
 
 func newShardActor(l *Shard, box *mailbox.Mailbox) *shardActor {
-	s := &shardActor{lease: l, box: box, children: map[id.Ref]child{}, closing: map[id.Ref][]*entityactor.Call{}, pools: map[id.ID]*distributor{}, telling: map[id.ID]bool{}}
+	s := &shardActor{lease: l, box: box, children: map[id.Ref]child{}, closing: map[id.Ref][]*entityactor.Call{}, pools: map[id.ID]*distributor{}}
 	s.openSpawner()
 	s.deadlines.init(s)
 	s.outbox.init(s)

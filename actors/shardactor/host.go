@@ -9,7 +9,6 @@ import (
 	"parley/actors/mailbox"
 	"parley/cluster/journal"
 	"parley/engine/id"
-	"parley/engine/routing"
 )
 
 // Node is the part of the node that the actors of shards use. No method blocks.
@@ -21,8 +20,6 @@ type Node interface {
 	RefreshConfig()
 	// ConfigLoaded reports whether the node has a configuration. Until then, only the shard of the configuration itself starts.
 	ConfigLoaded() bool
-	// AgentChanged passes an agent's state to the distributor of each pool that the agent serves.
-	AgentChanged(c routing.Candidate)
 	// ShardOpened reports that a shard is ready to accept calls.
 	ShardOpened()
 }

@@ -161,50 +161,16 @@ func (d *distributor) candidate(c routing.Candidate) {
 	d.run()
 }
 
-// distribute informs the distributors of the events of an entity. The queues of a pool are in the same shard as its distributor.
-// The state of an agent is sent to the pools that the agent serves.
+// distribute passes the events of a queue to the distributor of its pool, which is in the same shard.
 func (s *shardActor) distribute(r id.Ref, events actors.EventBatch) {
-	switch s.lease.host.Types[r.Kind].Routing {
-	case entity.HoldsQueue:
-		d := s.pools[s.lease.host.ShardNode.Config().PoolOf(r.ID)]
-		if d == nil {
-			return
-		}
-		if list, err := events.Decoded(); err == nil {
-			d.follow(r.ID, list)
-		}
-	case entity.ServesQueue:
-		s.candidate(r.ID)
-	}
-}
-
-// candidate reads the committed state of an agent and sends it to the agent's pools. If the agent changes in the meantime, this
-// is repeated.
-func (s *shardActor) candidate(a id.ID) {
-	if asking, known := s.telling[a]; known {
-		if !asking {
-			s.telling[a] = true
-		}
+	if s.lease.host.Types[r.Kind].Routing != entity.HoldsQueue {
 		return
 	}
-	s.telling[a] = false
-	l := s.lease
-	read := &entityactor.Read{Kind: actors.Candidate, News: true}
-	s.take(&entityactor.Call{Class: entityactor.InternalCall, Target: id.Ref{Kind: id.Agent, ID: a}, Deadline: l.host.Now().Add(rosterWait),
-		Read: read,
-		Done: func(ans actors.Answer) {
-			l.tell(func(s *shardActor) {
-				more := s.telling[a]
-				delete(s.telling, a)
-				switch {
-				case ans.Err == nil && ans.Refusal == nil && !read.Candidate.Agent.IsZero():
-					l.host.ShardNode.AgentChanged(read.Candidate)
-				case ans.Err == actors.ErrBusy || ans.Err == actors.ErrUnknown:
-					more = true
-				}
-				if more {
-					s.candidate(a)
-				}
-			})
-		}})
+	d := s.pools[s.lease.host.ShardNode.Config().PoolOf(r.ID)]
+	if d == nil {
+		return
+	}
+	if list, err := events.Decoded(); err == nil {
+		d.follow(r.ID, list)
+	}
 }

@@ -1,7 +1,6 @@
 package agent
 
 import (
-	"bytes"
 	"cmp"
 	"slices"
 
@@ -40,12 +39,15 @@ func (m *Machine) View(self id.ID, c *centre.Config) *agt.View {
 // worked returns the conversations that the agent had, each of them once, with the newest last.
 func (m *Machine) worked() []*agt.Done {
 	var out []*agt.Done
-	for i := uint64(0); i < maxDone && i < m.head.Done; i++ {
-		d := m.done[byte((m.head.Done-1-i)%maxDone)]
-		if d == nil || slices.ContainsFunc(out, func(o *agt.Done) bool { return bytes.Equal(o.Conversation, d.Conversation) }) {
-			continue
+	if m.head.Done > 0 {
+		out = make([]*agt.Done, 0, len(m.done))
+	}
+	seen := make([]id.ID, 0, maxDone)
+	for i := range min(maxDone, m.head.Done) {
+		d := m.done[byte((m.head.Done-1-i)%maxDone)] // rows are replaced, never changed
+		if c := id.FromBytes(d.GetConversation()); d != nil && !slices.Contains(seen, c) {
+			out, seen = append(out, d), append(seen, c)
 		}
-		out = append(out, &agt.Done{Conversation: d.Conversation, At: d.At})
 	}
 	slices.Reverse(out)
 	return out

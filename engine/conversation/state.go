@@ -3,7 +3,6 @@ package conversation
 import (
 	"time"
 
-	"google.golang.org/protobuf/proto"
 	"google.golang.org/protobuf/reflect/protoreflect"
 
 	"parley/engine/centre"
@@ -60,7 +59,7 @@ func rankOf(m *conv.Rank) *conv.Rank {
 
 // reranked returns a changed copy of the rank.
 func (c *core) reranked(change func(*conv.Rank)) *conv.Rank {
-	r := proto.CloneOf(c.rank)
+	r := event.Clone(c.rank)
 	change(r)
 	return r
 }

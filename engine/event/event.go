@@ -143,3 +143,20 @@ func Decode(data []byte, body func() Message) (Event, error) {
 	e.Body = m
 	return e, nil
 }
+
+// Clone returns a deep copy of a message that is not nil. Encoding and decoding it is several times faster than proto.Clone, which uses
+// reflection. vtprotobuf encodes all valid messages, so an error is a fault in the program.
+func Clone[T any, M interface {
+	*T
+	Message
+}](m M) M {
+	c := M(new(T))
+	data, err := m.MarshalVT()
+	if err == nil {
+		err = c.UnmarshalVT(data)
+	}
+	if err != nil {
+		panic(fmt.Sprintf("event: %T is not copied: %v", m, err))
+	}
+	return c
+}

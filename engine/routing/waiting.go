@@ -6,8 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"google.golang.org/protobuf/proto"
-
+	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/conv"
 	"parley/engine/msg/que"
@@ -34,7 +33,7 @@ func NewWaiting(queue id.ID, e *que.Entry) Waiting {
 
 // WithOffer returns the conversation with an offer to an agent. It still waits, but it is not offered to anybody else.
 func (w Waiting) WithOffer(o *que.OfferOut) Waiting {
-	w.Entry = proto.CloneOf(w.Entry)
+	w.Entry = event.Clone(w.Entry)
 	w.R, w.Agent = o.R, o.Agent
 	return w
 }

@@ -4,8 +4,6 @@ import (
 	"bytes"
 	"slices"
 
-	"google.golang.org/protobuf/proto"
-
 	"parley/engine/agent"
 	"parley/engine/event"
 	"parley/engine/msg/agt"
@@ -18,7 +16,7 @@ func applyAgentEvent(v *agt.View, e *event.Event, m *agt.Event) *agt.View {
 		return v
 	}
 	n := shallowCopy(v)
-	n.Reservations, n.Tokens = slices.Clone(v.Reservations), slices.Clone(v.Tokens)
+	n.Reservations = slices.Clone(v.Reservations)
 	n.Version = e.Seq
 	at := func(r []byte) int {
 		return slices.IndexFunc(n.Reservations, func(x *agt.Reservation) bool { return bytes.Equal(x.R, r) })
@@ -32,7 +30,7 @@ func applyAgentEvent(v *agt.View, e *event.Event, m *agt.Event) *agt.View {
 		*held(n, r.Ticket) += r.Weight
 	case *agt.Event_Confirmed:
 		if i := at(b.Confirmed.R); i >= 0 {
-			n.Reservations[i] = proto.CloneOf(n.Reservations[i])
+			n.Reservations[i] = event.Clone(n.Reservations[i])
 			n.Reservations[i].Confirmed, n.Reservations[i].Since = true, e.At.UnixMilli()
 		}
 	case *agt.Event_Released:
@@ -64,12 +62,12 @@ func applyAgentEvent(v *agt.View, e *event.Event, m *agt.Event) *agt.View {
 
 // shallowCopy returns a copy of a view that shares its lists. A deep copy of the ended conversations would cost more than the rest of an event.
 func shallowCopy(v *agt.View) *agt.View {
-	n := &agt.View{}
-	to := n.ProtoReflect()
-	for field, value := range v.ProtoReflect().Range {
-		to.Set(field, value)
+	return &agt.View{
+		Id: v.Id, Presence: v.Presence, Reason: v.Reason, PresenceSince: v.PresenceSince, Connected: v.Connected, Automatic: v.Automatic,
+		Workload: v.Workload, Limit: v.Limit, Tickets: v.Tickets, TicketLimit: v.TicketLimit, Reservations: v.Reservations, Done: v.Done,
+		IdleSince: v.IdleSince, Version: v.Version, Misses: v.Misses, Password: v.Password, Tokens: v.Tokens,
+		PushSubscriptions: v.PushSubscriptions, Mentions: v.Mentions, Unreported: v.Unreported, By: v.By, Say: v.Say,
 	}
-	return n
 }
 
 // held returns the number of tickets or of live conversations that the agent holds.
@@ -81,5 +79,5 @@ func held(v *agt.View, ticket bool) *int32 {
 }
 
 func without(tokens []*agt.Token, hash []byte) []*agt.Token {
-	return slices.DeleteFunc(tokens, func(t *agt.Token) bool { return bytes.Equal(t.TokenHash, hash) })
+	return slices.DeleteFunc(slices.Clone(tokens), func(t *agt.Token) bool { return bytes.Equal(t.TokenHash, hash) })
 }

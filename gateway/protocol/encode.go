@@ -8,8 +8,9 @@ import (
 	"unicode/utf8"
 )
 
-// The frames of a message are encoded without reflection: its event for both audiences, and the answer to its sender. The bytes are those of
-// encoding/json without HTML escapes. TestAppendJSON compares the two, and fails if a field is missing here.
+// The frames of a message are encoded without reflection: its event for both audiences, and the answer to its sender. So is an agent's
+// state, which is sent several times for each conversation. The bytes are those of encoding/json without HTML escapes.
+// TestAppendJSON compares the two, and fails if a field is missing here.
 
 // AppendJSON appends the event as JSON. An error means that its body cannot be encoded.
 func (e Event) AppendJSON(b []byte) ([]byte, error) {
@@ -46,6 +47,64 @@ func (a Answer) AppendJSON(b []byte) ([]byte, error) {
 	}
 	w.raw("}")
 	return w.b, w.err
+}
+
+// AppendPush appends the push me with this state as JSON. An error means that a mention cannot be encoded.
+func (m *Me) AppendPush(b []byte) ([]byte, error) {
+	w := writer{b: b}
+	w.text(`{"ev":"me","body":{"presence":`, m.Presence)
+	w.optional(`,"reason":`, m.Reason)
+	w.int(`,"since":`, m.Since)
+	w.flag(`,"automatic":`, m.Automatic)
+	w.b = strconv.AppendBool(append(w.b, `,"connected":`...), m.Connected)
+	w.int(`,"workload":`, int64(m.Workload))
+	w.int(`,"limit":`, int64(m.Limit))
+	if m.Tickets != 0 {
+		w.int(`,"tickets":`, int64(m.Tickets))
+	}
+	if m.TicketLimit != 0 {
+		w.int(`,"ticket_limit":`, int64(m.TicketLimit))
+	}
+	w.int(`,"misses":`, int64(m.Misses))
+	list(&w, `,"offers":`, m.Offers, func(o *Offer) {
+		w.text(`{"conv":`, o.Conv)
+		w.text(`,"offer":`, o.Offer)
+		w.int(`,"until":`, o.Until)
+		w.int(`,"miss_limit":`, int64(o.MissLimit))
+		w.raw("}")
+	})
+	list(&w, `,"work":`, m.Work, func(c *Work) {
+		w.text(`{"conv":`, c.Conv)
+		w.text(`,"offer":`, c.Offer)
+		w.int(`,"since":`, c.Since)
+		w.raw("}")
+	})
+	list(&w, `,"done":`, m.Done, func(c *Done) {
+		w.text(`{"conv":`, c.Conv)
+		w.int(`,"at":`, c.At)
+		w.raw("}")
+	})
+	list(&w, `,"mentions":`, m.Mentions, func(c *Mention) { w.value("", c) })
+	w.flag(`,"unreported":`, m.Unreported)
+	w.named(`,"by":`, m.By)
+	w.optional(`,"say":`, m.Say)
+	w.optional(`,"name":`, m.Name)
+	w.flag(`,"paused":`, m.Paused)
+	w.raw("}}")
+	return w.b, w.err
+}
+
+// list appends an array, whose elements are appended by element. It is empty for nil.
+func list[T any](w *writer, before string, all []T, element func(*T)) {
+	w.raw(before)
+	w.raw("[")
+	for i := range all {
+		if i > 0 {
+			w.raw(",")
+		}
+		element(&all[i])
+	}
+	w.raw("]")
 }
 
 // writer appends JSON. The first argument of its methods is the text before the value, such as `,"name":`.

@@ -88,6 +88,10 @@ func TestAppendJSON(t *testing.T) {
 			frames = append(frames, answer)
 		}
 		frames = append(frames, protocol.Answer{Error: protocol.NewError(protocol.Invalid).With("field", "key")})
+		me := filled[protocol.Me](t)
+		if got, err := me.AppendPush(nil); err != nil || string(got) != reflected(t, protocol.Push{Ev: "me", Body: me}) {
+			t.Errorf("got  %s, %v\nwant %s", got, err, reflected(t, me))
+		}
 		for _, f := range frames {
 			got, err := f.AppendJSON([]byte("before"))
 			if want := "before" + reflected(t, f); err != nil || string(got) != want {

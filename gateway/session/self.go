@@ -3,7 +3,6 @@ package session
 import (
 	"bytes"
 	"crypto/subtle"
-	"encoding/json"
 	"slices"
 	"time"
 
@@ -11,6 +10,7 @@ import (
 	"parley/engine/id"
 	"parley/engine/msg/agt"
 	"parley/engine/msg/ctc"
+	"parley/gateway/frame"
 	"parley/gateway/hub"
 	"parley/gateway/protocol"
 	"parley/service"
@@ -30,7 +30,7 @@ const (
 // refresh, which has its own lock.
 type personState struct {
 	refresh       refresher
-	told          []byte // the body of the last push of me
+	told          []byte // the last push of me
 	toldAt        time.Time
 	postponed     bool           // a refresh is scheduled to push a state that came too early
 	parked        map[id.ID]bool // may be parked with the agent, but their views have not arrived yet
@@ -292,7 +292,7 @@ func (s *Session) me(v *agt.View) {
 			me.Offers = append(me.Offers, o)
 		}
 	}
-	b, err := json.Marshal(me)
+	b, err := frame.Of(me.AppendPush)
 	if err != nil {
 		s.server.Logger.Error("me not encoded", "err", err)
 		return
@@ -305,7 +305,7 @@ func (s *Session) me(v *agt.View) {
 	}
 	s.state.Unlock()
 	if !same {
-		s.push(protocol.Push{Ev: "me", Body: json.RawMessage(b)})
+		s.send(item{data: b})
 	}
 }
 

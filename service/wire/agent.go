@@ -17,7 +17,7 @@ func Me(v *agt.View, c *centre.Config) protocol.Me {
 	m := protocol.Me{
 		Presence: presences[v.Presence], Reason: v.Reason, Since: v.PresenceSince, Automatic: v.Automatic, Connected: v.Connected,
 		Workload: int(v.Workload), Limit: int(v.Limit), Tickets: int(v.Tickets), TicketLimit: int(v.TicketLimit), Misses: int(v.Misses), Unreported: v.Unreported,
-		Offers: []protocol.Offer{}, Work: []protocol.Work{}, Done: []protocol.Done{}, Mentions: []protocol.Mention{},
+		Offers: []protocol.Offer{}, Work: []protocol.Work{}, Done: make([]protocol.Done, 0, len(v.Done)), Mentions: []protocol.Mention{},
 	}
 	m.By, m.Say = SetBy(v, c)
 	m.Paused, m.Name = c.Paused(), c.Agent(id.FromBytes(v.Id)).GetName()

@@ -1,6 +1,6 @@
 package ctc
 
-import "google.golang.org/protobuf/proto"
+import "parley/engine/event"
 
 // Repeats is what a repeat of this command's key must say again, encoded: all of it but where it came from and what it
 // may begin beside. A client whose connection was cut repeats a start over another session, and maybe from another address; the
@@ -9,7 +9,7 @@ func (x *Command) Repeats() ([]byte, error) {
 	if x.GetStart() == nil {
 		return x.MarshalVT()
 	}
-	same := proto.CloneOf(x)
+	same := event.Clone(x)
 	s := same.GetStart()
 	s.Session, s.Beside, s.Device, s.Network = nil, nil, nil, nil
 	if len(s.Previous) > 0 { // the gateway asks again in this way if the conversation that was to become a ticket has ended
