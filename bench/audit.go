@@ -36,7 +36,7 @@ func (b *ledger) add(conv string, keys []string) {
 func (c Chats) audit(ctx context.Context, b *ledger, all *counters) error {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	gateways := c.gateways()
+	gateways := c.Gateways()
 	return forAll("reading conversations again", len(b.mu.all), c.Progress, func(i int) error {
 		e := b.mu.all[i]
 		got, err := c.keysOf(ctx, gateways[i%len(gateways)], e.conv)

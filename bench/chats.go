@@ -31,6 +31,7 @@ type Chats struct {
 	Replicas      int           // how many nodes apply each log entry; 0 = 1
 	Conversations int           // at the same time
 	Duration      time.Duration // of the measurement, after all agents have signed in
+	WarmUp        time.Duration // with Mixed: before the measurement, while the first customers arrive; 0 = none
 	Corpus        []Dialogue
 	Dir           string // folder on the disk to probe
 	Commit        string
@@ -75,7 +76,8 @@ func (c Chats) staff() (agents, limit, supervisors, invited int) {
 	return agents, limit, c.Watchers * groups(perWatcher), c.Invited * groups(perWatcher)
 }
 
-func (c Chats) gateways() []string { return append([]string{c.URL}, c.Others...) }
+// Gateways returns the addresses of all nodes.
+func (c Chats) Gateways() []string { return append([]string{c.URL}, c.Others...) }
 
 // Connections returns how many connections the scenario has at a time.
 func (c Chats) Connections() int {
@@ -176,6 +178,7 @@ func (c Chats) run(ctx context.Context, all *counters) (rep *Report, err error) 
 	if err != nil {
 		return nil, err
 	}
+	began := time.Now()
 	c.measure(ctx, rep, talks, watchers, all)
 	last, err := readMetrics(ctx, c.Ops)
 	if err != nil {
@@ -183,6 +186,7 @@ func (c Chats) run(ctx context.Context, all *counters) (rep *Report, err error) 
 	}
 	const applied = "parley_journal_applied_total"
 	rep.LogEntries, rep.Entities = ratio(last[applied]-first[applied], float64(rep.Finished*int64(max(1, c.Replicas)))), int(last["parley_entities"])
+	rep.SlowSyncPercent = 100 * ratio(slowSyncSeconds(last)-slowSyncSeconds(first), time.Since(began).Seconds()*float64(len(c.Ops)))
 	if c.Indexes && len(c.Ops) > 0 && rep.CPUPercent > 0 {
 		if err := c.addIndexWork(ctx, rep); err != nil {
 			return nil, err
@@ -228,7 +232,7 @@ func (c Chats) connect(ctx context.Context, registry *registry, inboxes []string
 		talks[i].watchers = slices.Concat(supervisors[i/perWatcher*c.Watchers:][:c.Watchers], invited[i/perWatcher*c.Invited:][:c.Invited])
 		talks[i].every, talks[i].startEvery = c.interval(c.Rate), c.interval(c.StartRate)
 		if c.Mixed {
-			talks[i].mix = &mix{inbox: inbox, chance: rand.New(rand.NewPCG(uint64(i), 2))}
+			talks[i].mix = &mix{inbox: inbox, within: cmp.Or(c.WarmUp, 2*mixedGap*talks[i].every), chance: rand.New(rand.NewPCG(uint64(i), 2))}
 		}
 		if c.Audit {
 			talks[i].audit = b.add
@@ -241,19 +245,8 @@ func (c Chats) connect(ctx context.Context, registry *registry, inboxes []string
 	return talks, nil
 }
 
-// measure runs all customers until the time is over and every message under way has ended.
-func (c Chats) measure(ctx context.Context, rep *Report, talks []*customer, watchers []*watcher, all *counters) {
-	if c.Begun != nil {
-		c.Begun()
-	}
-	servers, self := readUsages(c.PIDs), OwnCPU()
-	begin := time.Now()
-	talking, stop := context.WithTimeout(ctx, c.Duration)
-	defer stop()
-	afterKill := newLatencies()
-	if c.Kill != nil {
-		defer c.killLater(talks, afterKill)()
-	}
+// talk starts the customers and supervisors. It returns a channel that is closed when all have ended.
+func (c Chats) talk(ctx, talking context.Context, talks []*customer, watchers []*watcher, all *counters) <-chan struct{} {
 	var wg sync.WaitGroup
 	work := func(f func() error) {
 		wg.Go(func() {
@@ -262,6 +255,7 @@ func (c Chats) measure(ctx context.Context, rep *Report, talks []*customer, watc
 			}
 		})
 	}
+	begin := time.Now()
 	if c.Agents == 0 && !c.Mixed { // few agents get all offers at once, and one after the other
 		talks[0].registry.burstUntil = begin.Add(time.Second)
 	}
@@ -274,11 +268,37 @@ func (c Chats) measure(ctx context.Context, rep *Report, talks []*customer, watc
 			work(func() error { return w.supervise(ctx, talking, c.interval(c.Rate), c.Corpus) })
 		}
 	}
+	finished := make(chan struct{})
+	go func() { wg.Wait(); close(finished) }()
+	return finished
+}
+
+// measure runs all customers until the time is over and every message under way has ended.
+func (c Chats) measure(ctx context.Context, rep *Report, talks []*customer, watchers []*watcher, all *counters) {
+	talking, stop := context.WithCancel(ctx)
+	defer stop()
+	var finished <-chan struct{}
+	if c.WarmUp > 0 {
+		finished = c.talk(ctx, talking, talks, watchers, all)
+		rest(ctx, c.WarmUp, "warming up", c.Progress)
+		talks[0].discardFigures()
+	}
+	if c.Begun != nil {
+		c.Begun()
+	}
+	servers, self, everything := readUsages(c.PIDs), OwnCPU(), machineCPU()
+	begin := time.Now()
+	defer time.AfterFunc(c.Duration, stop).Stop()
+	afterKill := newLatencies()
+	if c.Kill != nil {
+		defer c.killLater(talks, afterKill)()
+	}
+	if c.WarmUp == 0 {
+		finished = c.talk(ctx, talking, talks, watchers, all)
+	}
 	c.Progress("talking", 0, int(c.Duration.Seconds()))
 	ticks := time.NewTicker(time.Second)
 	defer ticks.Stop()
-	finished := make(chan struct{})
-	go func() { wg.Wait(); close(finished) }()
 	t, counted := talks[0], int64(0)
 	for running, stopped := true, c.Stop; running; {
 		select {
@@ -308,7 +328,9 @@ func (c Chats) measure(ctx context.Context, rep *Report, talks []*customer, watc
 	}
 	rep.Routed, rep.LoadAverage = float64(rep.Finished)/rep.Seconds, loadAverage()
 	rep.addServers(c.PIDs, servers)
-	rep.ClientCPU = ratio(microseconds(OwnCPU()-self), float64(rep.Messages))
+	own := microseconds(OwnCPU() - self)
+	rep.ClientCPU, rep.ClientCPUPercent = ratio(own, float64(rep.Messages)), ratio(own, rep.Seconds*1e4)
+	rep.MachineCPUPercent = ratio(microseconds(machineCPU()-everything), rep.Seconds*1e4)
 }
 
 // kill is the end of a node.

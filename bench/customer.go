@@ -61,6 +61,15 @@ func (t *customer) dial(ctx context.Context, inbox string) error {
 	return nil
 }
 
+// discardFigures ends a warm-up. All customers share these figures.
+func (t *customer) discardFigures() {
+	for _, l := range []*latencies{t.ack, t.deliver, t.offer, t.registry.acks, t.registry.queries} {
+		l.reset()
+	}
+	t.messages.Store(0)
+	t.finished.Store(0)
+}
+
 func (t *customer) event(f client.Frame) {
 	now := time.Now()
 	if f.Seq == 0 || !t.fresh(f, now) {

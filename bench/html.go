@@ -49,21 +49,26 @@ type bar struct {
 
 // chart is a group of figures with one linear scale.
 type chart struct {
-	Title string
-	Bars  []bar
+	Title   string
+	Limited bool
+	Bars    []bar
 }
 
 // charted are the figures that are shown as charts. The group in a name labels the bar.
 var charted = []struct {
 	title, unit string
 	names       *regexp.Regexp
+	limit       float64 // marked in the middle of the scale; 0 = the scale ends at the largest figure
 }{
-	{"Against the reference relay", "×", regexp.MustCompile(`^(\w+)_of_floor$`)},
-	{"Messages a second", "", regexp.MustCompile(`^servers\.(.+)\.rate_per_s$`)},
-	{"CPU time for each message", "µs", regexp.MustCompile(`^servers\.(.+)\.server_cpu_us_per_message$`)},
-	{"CPU of each node, of one core", "%", regexp.MustCompile(`^nodes\.(.+)\.cpu_percent$`)},
-	{"What uses the CPU", "%", regexp.MustCompile(`^cpu_shares\.(.+)\.percent$`)},
-	{"Memory for each", "bytes", regexp.MustCompile(`^per_(\w+\.\w+)_bytes$`)},
+	{fmt.Sprintf("p99 of an acknowledgement; the line is at %d ms", ackLimit), "ms", regexp.MustCompile(`^steps\.([^.]+)\.ack_p99_ms$`), ackLimit},
+	{fmt.Sprintf("p99 of an offer; the line is at %d ms", offerLimit), "ms", regexp.MustCompile(`^steps\.([^.]+)\.offer_p99_ms$`), offerLimit},
+	{"CPU of the server, of one core", "%", regexp.MustCompile(`^steps\.([^.]+)\.server_cpu_percent$`), 0},
+	{"Against the reference relay", "×", regexp.MustCompile(`^(\w+)_of_floor$`), 0},
+	{"Messages a second", "", regexp.MustCompile(`^servers\.(.+)\.rate_per_s$`), 0},
+	{"CPU time for each message", "µs", regexp.MustCompile(`^servers\.(.+)\.server_cpu_us_per_message$`), 0},
+	{"CPU of each node, of one core", "%", regexp.MustCompile(`^nodes\.(.+)\.cpu_percent$`), 0},
+	{"What uses the CPU", "%", regexp.MustCompile(`^cpu_shares\.(.+)\.percent$`), 0},
+	{"Memory for each", "bytes", regexp.MustCompile(`^per_(\w+\.\w+)_bytes$`), 0},
 }
 
 type series struct {
@@ -112,6 +117,8 @@ func (p *page) add(name string, value any) {
 			object, _ := item.(map[string]any)
 			if own, named := cmp.Or(object["name"], object["of"]).(string); named {
 				p.add(below(own), item)
+			} else if name == "steps" {
+				p.add(below(fmt.Sprintf("%.0f conversations", object["conversations"])), item)
 			} else {
 				p.add(below(strconv.Itoa(i)), item)
 			}
@@ -139,10 +146,10 @@ func (p *page) addCharts() {
 			}
 		}
 		for i := range bars {
-			bars[i].Percent *= 100 / most
+			bars[i].Percent = min(100, 100*bars[i].Percent/cmp.Or(2*c.limit, most))
 		}
 		if len(bars) > 0 {
-			p.Charts = append(p.Charts, chart{c.title, bars})
+			p.Charts = append(p.Charts, chart{c.title, c.limit > 0, bars})
 		}
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"math/rand/v2"
+	"slices"
 	"strings"
 	"time"
 	"unicode"
@@ -15,6 +16,7 @@ import (
 // The contact centre of Chats.Mixed. These are assumptions, not measurements of a real centre.
 const (
 	MixedPace          = 20 * time.Second // between two messages of a conversation, before the time is compressed
+	mixedGap           = 2                // paces from one customer to the next, on average
 	mixedPerAgent      = 4                // conversations of an agent
 	mixedPerSupervisor = 50               // conversations for each supervisor
 
@@ -27,6 +29,7 @@ const (
 // mix is what the people of one conversation do beside writing messages.
 type mix struct {
 	inbox  string
+	within time.Duration // the next customer arrives within this time
 	chance *rand.Rand
 }
 
@@ -34,9 +37,10 @@ func (m *mix) oneOf(n int) bool { return m != nil && m.chance.IntN(n) == 0 }
 
 // arrive waits for the next customer, who has a new connection and is unknown to the centre. It returns false if the time is over.
 func (t *customer) arrive(ctx, talking context.Context) (bool, error) {
-	if !pause(talking, time.Duration(t.mix.chance.Int64N(int64(4*t.every)+1))) {
+	if !pause(talking, time.Duration(t.mix.chance.Int64N(int64(t.mix.within)+1))) {
 		return false, nil
 	}
+	t.mix.within = 2 * mixedGap * t.every
 	t.conn.Close()
 	return true, t.dial(ctx, t.mix.inbox)
 }
@@ -44,7 +48,7 @@ func (t *customer) arrive(ctx, talking context.Context) (bool, error) {
 // compose is what precedes a message.
 func (t *customer) compose(ctx context.Context, from *client.Session, conv string) error {
 	if t.mix.oneOf(reconnectEvery) {
-		t.conn.Move(otherSpelling(t.conn.Gateway()))
+		t.conn.Move(t.registry.elsewhere(t.conn.Gateway()))
 	}
 	return t.registry.command(ctx, from, "typing", &protocol.Typing{Conv: conv, On: true})
 }
@@ -65,6 +69,14 @@ func (t *customer) follow(ctx context.Context, reader *client.Session, s *agent,
 	t.said = append(t.said, key)
 	_, err := t.received(ctx, slot.lines, delivery{key: key, seq: ok.Seq}, "own note")
 	return err
+}
+
+// elsewhere returns where a customer reconnects: at the next gateway, or at the only one.
+func (d *registry) elsewhere(url string) string {
+	if len(d.gateways) == 1 {
+		return otherSpelling(url)
+	}
+	return d.gateways[(slices.Index(d.gateways, url)+1)%len(d.gateways)]
 }
 
 // otherSpelling returns another address of the same server on loopback, because a session can only move to another address.

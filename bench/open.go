@@ -29,7 +29,7 @@ func (c Chats) open(ctx context.Context, rep *Report) error {
 		return err
 	}
 	rep.PerOpen, err = memoryOfEach(ctx, c.Ops, c.Open, func() error {
-		err := Enqueue(ctx, c.gateways(), stage.Inbox, c.Open, c.Progress)
+		err := Enqueue(ctx, c.Gateways(), stage.Inbox, c.Open, c.Progress)
 		for late := time.Now().Add(time.Minute); err == nil && time.Now().Before(late); pause(ctx, 200*time.Millisecond) {
 			var m map[string]float64
 			if m, err = readMetrics(ctx, c.Ops); m["parley_effects"]+m["parley_feed_lag_entries"] == 0 {

@@ -5,6 +5,8 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"maps"
+	"slices"
 	"strconv"
 	"strings"
 )
@@ -53,7 +55,8 @@ func readMemory(ctx context.Context, ops []string) (Memory, error) {
 	return Memory{m["go_memstats_heap_alloc_bytes"], m["go_memstats_stack_inuse_bytes"], m["go_goroutines"]}, err
 }
 
-// readMetrics returns the metrics of some servers by name, added up over servers and labels.
+// readMetrics returns the metrics of some servers by name, added up over servers and labels. The name of a bucket is followed by a space
+// and its upper bound.
 func readMetrics(ctx context.Context, ops []string) (map[string]float64, error) {
 	sums := map[string]float64{}
 	for _, at := range ops {
@@ -64,9 +67,36 @@ func readMetrics(ctx context.Context, ops []string) (map[string]float64, error) 
 		for line := range strings.Lines(text.String()) {
 			if end := strings.IndexAny(line, "{ "); end > 0 && line[0] != '#' {
 				value, _ := strconv.ParseFloat(strings.TrimSpace(line[strings.LastIndexByte(line, ' '):]), 64)
-				sums[line[:end]] += value
+				name := line[:end]
+				if _, bound, ok := strings.Cut(line, `le="`); ok {
+					bound, _, _ = strings.Cut(bound, `"`)
+					name += " " + bound
+				}
+				sums[name] += value
 			}
 		}
 	}
 	return sums, nil
+}
+
+// syncBucket begins the names of the buckets that count the syncs of the log by their seconds.
+const syncBucket = "parley_journal_fsync_seconds_bucket "
+
+// slowSyncSeconds returns the least time that the syncs of more than 50 ms have taken together.
+func slowSyncSeconds(metrics map[string]float64) (sum float64) {
+	upTo := map[float64]float64{}
+	for name, count := range metrics {
+		if text, ok := strings.CutPrefix(name, syncBucket); ok {
+			bound, _ := strconv.ParseFloat(text, 64)
+			upTo[bound] = count
+		}
+	}
+	lower := 0.0
+	for _, upper := range slices.Sorted(maps.Keys(upTo)) {
+		if lower >= 0.05 {
+			sum += lower * (upTo[upper] - upTo[lower])
+		}
+		lower = upper
+	}
+	return sum
 }

@@ -83,6 +83,14 @@ func OwnCPU() time.Duration {
 	return u.cpu
 }
 
+// machineCPU returns the CPU time of all programs, with what the host of a virtual machine has withheld; 0 where it is not known.
+func machineCPU() time.Duration {
+	data, _ := os.ReadFile("/proc/stat")
+	var user, nice, system, idle, iowait, irq, softirq, steal time.Duration
+	_, _ = fmt.Sscanf(string(data), "cpu %d %d %d %d %d %d %d %d", &user, &nice, &system, &idle, &iowait, &irq, &softirq, &steal)
+	return (user + nice + system + irq + softirq + steal) * (time.Second / ticksPerSecond)
+}
+
 func loadAverage() float64 {
 	data, err := os.ReadFile("/proc/loadavg")
 	if err != nil {
@@ -95,6 +103,15 @@ func loadAverage() float64 {
 
 // spareHandles is what a node needs beside its connections, mostly for the files of its databases.
 const spareHandles = 500
+
+// MaxConnections returns how many connections a process may open, but at most a million.
+func MaxConnections() int {
+	const most = 1_000_000
+	if limit, err := probe.OpenFiles(); err == nil && limit < most+spareHandles {
+		return int(limit) - spareHandles
+	}
+	return most
+}
 
 // EnoughHandles returns an error if a process may not open so many connections.
 func EnoughHandles(connections int) error {

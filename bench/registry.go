@@ -22,6 +22,7 @@ type registry struct {
 	queries         *latencies // of supervisors
 	burst           *latencies // to the offers of the conversations that start before burstUntil
 	burstUntil      time.Time
+	gateways        []string
 	customersAt     func() []string // gateways of the next customer, in the order in which they are tried
 	agentsAt        func() []string
 	answer, silence time.Duration
@@ -51,9 +52,9 @@ var nobody = func() *agentSide {
 
 // newRegistry seats customers at the first gateway and agents at the second, when there is one. With Chats.Balanced, only the first of each is there.
 func newRegistry(t *counters, c Chats) *registry {
-	d := &registry{tally: t, freed: newLatencies(), acks: newLatencies(), recovered: newLatencies(), queries: newLatencies(), burst: newLatencies(),
+	d := &registry{tally: t, gateways: c.Gateways(), freed: newLatencies(), acks: newLatencies(), recovered: newLatencies(), queries: newLatencies(), burst: newLatencies(),
 		answer: c.Answer, silence: c.Silence, patience: c.Patience}
-	d.customersAt, d.agentsAt = rotation(c.gateways(), 0, c.Balanced), rotation(c.gateways(), 1, c.Balanced)
+	d.customersAt, d.agentsAt = rotation(c.Gateways(), 0, c.Balanced), rotation(c.Gateways(), 1, c.Balanced)
 	d.noted = func(n client.Note) {
 		t.count(n)
 		if c.Noted != nil {

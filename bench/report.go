@@ -65,6 +65,10 @@ type Report struct {
 	PeakRSS    int64        `json:"server_peak_rss_bytes,omitempty"` // of the node that had the most
 	Nodes      []NodeReport `json:"nodes,omitempty" bench:"each"`    // if there are several
 
+	ClientCPUPercent  float64 `json:"client_cpu_percent,omitempty"`  // of one core
+	MachineCPUPercent float64 `json:"machine_cpu_percent,omitempty"` // the same for all programs on the benchmark's machine
+	SlowSyncPercent   float64 `json:"slow_sync_percent,omitempty"`   // of a node's time, in syncs of the log that took over 50 ms; a lower bound
+
 	IndexWork  *IndexWork `json:"index_work_after,omitempty"`      // not included in the other figures
 	BurstOffer *Quantiles `json:"first_second_offer_ms,omitempty"` // of the starts in the first second, if all customers start at once
 
@@ -224,6 +228,12 @@ func (c *latencies) add(d time.Duration) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	_ = c.mu.h.RecordValue(max(1, d.Microseconds())) // more than 100 s counts as lost elsewhere
+}
+
+func (c *latencies) reset() {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.mu.h.Reset()
 }
 
 func (c *latencies) quantiles() Quantiles {

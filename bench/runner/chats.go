@@ -89,19 +89,26 @@ func (r Runner) measureOn(ctx context.Context, nodes []*child, run bench.Chats) 
 		if run.Token, err = bench.Administrator(ctx, nodes[0].URL, nodes[0].AdminURL); err != nil {
 			return err
 		}
-		profiles := r.profilesOf(nodes...)
-		wait := run.Begun
-		run.URL, run.Begun = nodes[0].URL, func() {
-			if wait != nil {
-				wait()
-			}
-			profiles.Start(ctx, run.Duration)
-		}
-		if report, err = run.Run(ctx); err == nil {
-			report.Profile, err = profiles.Finish(ctx)
-		}
+		run.URL = nodes[0].URL
+		report, err = r.profiled(ctx, nodes, run)
 		return err
 	})
+	return report, err
+}
+
+// profiled runs a scenario, and profiles the nodes during its measurement.
+func (r Runner) profiled(ctx context.Context, nodes []*child, run bench.Chats) (*bench.Report, error) {
+	profiles, wait := r.profilesOf(nodes...), run.Begun
+	run.Begun = func() {
+		if wait != nil {
+			wait()
+		}
+		profiles.Start(ctx, run.Duration)
+	}
+	report, err := run.Run(ctx)
+	if err == nil {
+		report.Profile, err = profiles.Finish(ctx)
+	}
 	return report, err
 }
 

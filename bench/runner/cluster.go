@@ -68,13 +68,13 @@ func awaitBalance(ctx context.Context, ops string, nodes int, progress func(stag
 		var status rebalancer.Status
 		err := admin.Client{Addr: ops}.Call(ctx, http.MethodGet, "/cluster", nil, &status)
 		// The server may be another build, so the number of shards is the one that it reports.
-		held, copies, share := 0, min(nodes, placement.Copies)*status.Shards, (11*status.Shards+10*nodes-1)/(10*nodes)
+		held, copies, share := 0, min(nodes, placement.Copies)*status.Shards, placement.Cap(uint16(status.Shards), nodes, 1)
 		for _, n := range status.Nodes {
 			held += n.Held
 		}
 		progress("copying shards", held, copies)
 		if held == copies && len(status.Nodes) == nodes && len(status.Moves) == 0 && status.Led == status.Shards &&
-			!slices.ContainsFunc(status.Nodes, func(n rebalancer.NodeStatus) bool { return n.Leads > share+1 }) {
+			!slices.ContainsFunc(status.Nodes, func(n rebalancer.NodeStatus) bool { return n.Leads > share+status.Shards/100 }) {
 			return nil
 		}
 		select {

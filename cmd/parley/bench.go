@@ -26,6 +26,7 @@ type benchCmd struct {
 	Fanout   benchFanoutCmd   `cmd:"" help:"Measure conversations that supervisors and invited agents follow."`
 	Failover benchFailoverCmd `cmd:"" help:"Measure conversations on three nodes, one of which is killed."`
 	Mixed    benchMixedCmd    `cmd:"" set:"duration=3m" help:"Measure an hour of a contact centre in minutes."`
+	Capacity benchCapacityCmd `cmd:"" help:"Find how many simultaneous conversations at a real pace a cluster carries."`
 	Idle     benchIdleCmd     `cmd:"" help:"Measure memory and CPU time for customers who are connected and write nothing."`
 	Storm    benchStormCmd    `cmd:"" help:"Measure customers who all reconnect and resume at once."`
 	History  benchHistoryCmd  `cmd:"" help:"Measure queries of the list of all conversations after many conversations."`

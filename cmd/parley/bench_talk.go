@@ -99,14 +99,19 @@ func (c *talkFlags) run(ctx context.Context, s streams, run bench.Chats, floor b
 	if err := c.prepare(run.URL == "" || floor); err != nil {
 		return err
 	}
-	if environ()["GOGC"] == "" {
-		heap.KeepHeadroom() // the clients have little live memory, and would collect it many times a second
-	}
+	keepHeadroom()
 	report, err := measure(ctx, run, floor)
 	if err != nil {
 		return err
 	}
 	return c.tell(s, report)
+}
+
+// keepHeadroom paces the collector for the clients. They have little live memory, and would collect it many times a second.
+func keepHeadroom() {
+	if environ()["GOGC"] == "" {
+		heap.KeepHeadroom()
+	}
 }
 
 type benchChatsCmd struct {
@@ -121,29 +126,41 @@ type benchChatsCmd struct {
 }
 
 func (c *benchChatsCmd) check() error {
-	at, err := url.Parse(c.URL)
 	switch {
-	case c.URL != "" && (err != nil || at.Host == "" || at.Scheme != "http" && at.Scheme != "https"):
-		return errors.New("bench chats: --url must be an address such as http://127.0.0.1:8080")
-	case c.URL != "" && c.Token == "":
-		return errors.New("bench chats: --url also needs --token, the session token of an administrator of that server")
 	case c.Lines < 0 || c.Lines == 1:
-		return errors.New("bench chats: --lines must be 2 or more")
+		return errors.New("--lines must be 2 or more")
 	case c.Open < 0:
-		return errors.New("bench chats: --open must be 0 or more")
-	case c.URL != "" && c.Open > 0:
-		return errors.New("bench chats: --open needs a server of its own, without --url")
-	case c.URL != "" && c.Nodes != 1:
-		return errors.New("bench chats: --nodes starts a cluster of its own, without --url")
-	case c.URL != "" && c.Profile != "":
-		return errors.New("bench chats: --profile needs a server of its own, without --url")
+		return errors.New("--open must be 0 or more")
+	case c.URL == "":
+		return nil
+	case c.Open > 0:
+		return errors.New("--open needs a server of its own, without --url")
+	}
+	return checkRemote([]string{c.URL}, c.Token, c.Nodes, c.Profile)
+}
+
+// checkRemote checks the values of --url, if there are any, and the flags that depend on it.
+func checkRemote(urls []string, token string, nodes int, profile string) error {
+	for _, address := range urls {
+		if at, err := url.Parse(address); err != nil || at.Host == "" || at.Scheme != "http" && at.Scheme != "https" {
+			return errors.New("--url must be an address such as http://127.0.0.1:8080")
+		}
+	}
+	switch {
+	case len(urls) == 0:
+	case token == "":
+		return errors.New("--url also needs --token, the session token of an administrator of that server")
+	case nodes != 1:
+		return errors.New("--nodes starts a cluster of its own, without --url")
+	case profile != "":
+		return errors.New("--profile needs a server of its own, without --url")
 	}
 	return nil
 }
 
 func (c *benchChatsCmd) Run(ctx context.Context, s streams) error {
 	if err := c.check(); err != nil {
-		return usageError{err}
+		return usageError{fmt.Errorf("bench chats: %w", err)}
 	}
 	if c.Quick {
 		c.Open = min(c.Open, quickConnections)

@@ -1,0 +1,90 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"strings"
+	"time"
+
+	"parley/bench"
+	"parley/bench/runner"
+)
+
+type benchCapacityCmd struct {
+	Conversations int           `default:"2000" help:"Simultaneous conversations at a real pace in the first step."`
+	Duration      time.Duration `default:"20s" help:"How long each step is measured, after its warm-up."`
+	Steps         int           `default:"10" help:"The most steps. The search ends earlier when it knows the limit within a tenth."`
+	Speed         float64       `default:"20" help:"How many times faster than real people everybody acts. Each connection then stands for so many."`
+	Corpus        string        `help:"Dialogues to replay, as NDJSON, optionally gzipped. Default: twelve built-in ones." placeholder:"FILE"`
+	nodesFlag
+	URL   []string `help:"Gateways of a cluster to measure, separated by commas. Not one in production: the queues, inboxes, agents and conversations of the run stay there. Default: start one with temporary data folders." placeholder:"URL"`
+	Token string   `help:"Session token of an administrator of that cluster." env:"PARLEY_TOKEN"`
+	reportFlags
+}
+
+// The most that --quick measures.
+const (
+	quickSteps = 4
+	quickStep  = 4 * time.Second
+)
+
+func (c *benchCapacityCmd) check() error {
+	switch {
+	case c.Conversations < 1 || c.Conversations > 100_000_000:
+		return errors.New("--conversations must be from 1 to 100000000")
+	case c.Duration <= 0 || c.Steps < 1:
+		return errors.New("--duration and --steps must be greater than 0")
+	case !(c.Speed >= 1 && c.Speed <= 1000):
+		return errors.New("--speed must be from 1 to 1000")
+	}
+	return checkRemote(c.URL, c.Token, c.Nodes, c.Profile)
+}
+
+func (c *benchCapacityCmd) Run(ctx context.Context, s streams) error {
+	if err := c.check(); err != nil {
+		return usageError{fmt.Errorf("bench capacity: %w", err)}
+	}
+	if c.Quick {
+		c.Steps, c.Duration = min(c.Steps, quickSteps), min(c.Duration, quickStep)
+	}
+	corpus, err := bench.Corpus(c.Corpus)
+	if err != nil {
+		return err
+	}
+	search := bench.Capacity{Speed: c.Speed, Steps: c.Steps, Chats: bench.Chats{
+		Conversations: c.Conversations, Duration: c.Duration, Corpus: corpus, Dir: os.TempDir(), Commit: benchCommit(), Audit: true,
+		Settings: bench.Settings{Speed: c.Speed, Corpus: c.Corpus, Profile: c.Profile}, Progress: bench.ProgressOn(s.Err),
+	}}
+	r, err := c.cluster(runner.Runner{Profile: c.Profile, Stderr: s.Err}, "capacity", &search.Settings)
+	if err != nil {
+		return err
+	}
+	if err := bench.EnoughHandles(search.FirstConnections()); err != nil {
+		return err
+	}
+	if err := c.prepare(len(c.URL) == 0); err != nil {
+		return err
+	}
+	measure := r.Capacity
+	if len(c.URL) > 0 {
+		for i := range c.URL {
+			c.URL[i] = strings.TrimSuffix(c.URL[i], "/")
+			if err := (bench.Remote{URL: c.URL[i], Token: c.Token}).Check(ctx); err != nil {
+				return fmt.Errorf("bench capacity: %w", err)
+			}
+		}
+		search.URL, search.Others, search.Token, search.Balanced, search.Borrowed = c.URL[0], c.URL[1:], c.Token, true, true
+		search.Settings.URL, measure = strings.Join(c.URL, ","), runner.RemoteCapacity
+	}
+	keepHeadroom()
+	report, err := measure(ctx, search)
+	if err != nil {
+		return err
+	}
+	if err := c.tell(s, report); err != nil || report.Conversations > 0 {
+		return err
+	}
+	return errors.New("bench capacity: no step has passed; the report says what has limited them")
+}
