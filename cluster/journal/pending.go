@@ -123,6 +123,7 @@ func (s *Store) flush(shard uint16) error {
 	if err != nil {
 		return s.stop(fmt.Errorf("journal: write the state of shard %d: %w", shard, err))
 	}
+	s.unsynced.Store(true)
 	s.keys.Add(uint64(b.Count()))
 	p.stored, p.ops, p.data, p.floor = p.state.index, p.ops[:0], p.data[:0], 0
 	if cap(p.data) > 2*maxPendingBytes {

@@ -34,7 +34,7 @@ type Store struct {
 
 	groups     [id.MaxShards]group
 	round      uint64        // number of the last round of Write
-	unsynced   bool          // the last round of Write was not synced
+	unsynced   atomic.Bool   // a round or a state was written after the last synced round
 	sums       sumBuffer     // used by Write
 	keys       atomic.Uint64 // number of keys that Write and Apply have passed to Pebble
 	flushing   atomic.Bool   // a call of flushDue is scheduled

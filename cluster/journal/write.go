@@ -46,12 +46,11 @@ func (s *Store) Write(ws []LogWrite, sync bool) error {
 	if sync && !s.opts.Faults.AckBeforeSync {
 		how = pebble.Sync
 	}
-	if sync && s.unsynced && b.Empty() { // Pebble does not sync for an empty batch
+	if earlier := s.unsynced.Swap(!sync); earlier && sync && b.Empty() { // Pebble does not sync for an empty batch
 		if err := b.LogData(nil, nil); err != nil {
 			return s.failed(fmt.Errorf("journal: write: %w", err))
 		}
 	}
-	s.unsynced = !sync
 	if err := s.db.Apply(b, how); err != nil {
 		s.fatal(fmt.Errorf("journal: write: %w", err))
 		return err
