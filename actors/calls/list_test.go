@@ -44,10 +44,10 @@ func TestListOfAllNodes(t *testing.T) {
 	threenodes.Run(t, threenodes.Options{Seed: 11, Before: put}, func(c *threenodes.Cluster) {
 		a := c.Nodes[0]
 		list := func() (*listing.Page, bool) {
-			return index.List.Ask(context.Background(), a.Actors, &listing.Query{Limit: 10})
+			return index.List.Ask(context.Background(), a.Actors, &listing.Query{Limit: 5})
 		}
 		p, partial := list()
-		if partial || p.Total != id.DefaultShards-1 || len(p.Rows) != 10 || !p.More {
+		if partial || p.Total != id.DefaultShards-1 || len(p.Rows) != 5 || !p.More {
 			t.Fatalf("%d of %d rows, more %v, partial %v", len(p.Rows), p.Total, p.More, partial)
 		}
 		for n, r := range p.Rows {

@@ -50,7 +50,7 @@ func NewLease(h *Host, p Parent, l journal.Leadership) *Lease {
 	return s
 }
 
-// Propose proposes a batch. landed is called on the apply goroutine, unless Propose returns an error.
+// Propose proposes a batch. landed is called by the applier of the shard, unless Propose returns an error.
 func (l *Lease) Propose(b *journal.Batch, landed func(journal.Result)) error {
 	l.beginFlight(b.Entity)
 	l.host.Flights.Add(1)

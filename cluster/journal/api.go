@@ -132,7 +132,7 @@ type Result struct {
 	Index   uint64
 }
 
-// Proposal passes a batch to the shard's group. Done is called in log order from the apply goroutine, so it must not block. The
+// Proposal passes a batch to the shard's group. Done is called in log order by the applier of the shard, so it must not block. The
 // batch must not be changed after Propose.
 type Proposal struct {
 	Batch *Batch
@@ -153,7 +153,7 @@ type Leadership struct {
 	Open  bool
 }
 
-// Watcher is informed about the shards that this node leads. Both functions are called in log order from the apply goroutine, so
+// Watcher is informed about the shards that this node leads. Both functions are called in log order by the applier of the shard, so
 // they must not block.
 type Watcher struct {
 	Lead    func(Leadership)
