@@ -284,6 +284,9 @@ func (a *applier) files(t *Batch) {
 }
 
 func (a *applier) rows(t *Batch) {
+	if t.Shard == 0 && t.Entity.Kind == id.Shard && len(t.Rows) > 0 {
+		a.urgent = true // the records of the nodes are read from a folder before its log is applied again
+	}
 	for _, r := range t.Rows {
 		a.key = appendRowKey(a.key[:0], t.Shard, t.Entity, r.Sub, r.Rest)
 		if r.Delete {

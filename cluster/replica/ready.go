@@ -60,6 +60,10 @@ func (w *worker) append(g *group, m *pb.Message) {
 	j.write.Entries = make([]journal.LogEntry, len(m.GetEntries()))
 	for i, e := range m.GetEntries() {
 		j.write.Entries[i] = toLog(e)
+		if j.write.Entries[i].Type == journal.Change { // the previous change must be stored as committed, also if a heartbeat has said so
+			st := g.rn.BasicStatus()
+			j.write.Hard = &journal.HardState{Term: st.GetTerm(), Vote: st.GetVote(), Commit: st.GetCommit()}
+		}
 	}
 	if m.GetTerm() != 0 {
 		j.write.Hard = &journal.HardState{Term: m.GetTerm(), Vote: m.GetVote(), Commit: m.GetCommit()}

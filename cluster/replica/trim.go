@@ -18,12 +18,12 @@ const (
 	silentEntries = 2000 // kept for a follower that is silent for longer
 )
 
-// logScale returns how many times larger a shard is than in a cluster with id.MaxShards.
+// logScale returns how many times larger a shard is than in a cluster with id.MaxShards, at most 16.
 func (h *Host) logScale() int {
 	if h.opts.keepEntries != 0 {
 		return 1
 	}
-	return (id.MaxShards - 1) / int(h.Shards()-1)
+	return min(16, (id.MaxShards-1)/int(h.Shards()-1))
 }
 
 // cutDue returns the index up to which the writer may currently truncate the log of a group, or 0 if it should not be truncated.
