@@ -259,11 +259,17 @@ func TestSearchAfterARebuild(t *testing.T) {
 		must[protocol.StartOK](t, r.call(visitor(1), "start", protocol.Start{Text: "Hello there"}))
 		time.Sleep(indexed)
 		r.backend.Texts.Rebuild()
-		time.Sleep(6 * time.Second)
-		if ok := must[protocol.SearchOK](t, r.call(r.as(service.Agent), "search", protocol.Search{Query: "hello"})); !ok.Partial && ok.Missing == 0 {
-			t.Errorf("emptied, and the answer is %+v", ok)
+		if !r.backend.Texts.Status().Building {
+			t.Error("the index is not being built")
 		}
-		time.Sleep(indexed)
+		for end := time.Now().Add(indexed); time.Now().Before(end); time.Sleep(250 * time.Millisecond) {
+			if ok := must[protocol.SearchOK](t, r.call(r.as(service.Agent), "search", protocol.Search{Query: "hello"})); len(ok.Hits) == 0 && !ok.Partial && ok.Missing == 0 {
+				t.Errorf("emptied, and the answer is %+v", ok)
+			}
+		}
+		if r.backend.Texts.Status().Building {
+			t.Error("the index is still being built")
+		}
 		if convs, _ := r.found(t, r.as(service.Agent), "hello"); len(convs) != 1 || r.backend.Texts.Status().Conversations != 1 {
 			t.Errorf("built again, it finds %v", convs)
 		}

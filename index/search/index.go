@@ -436,6 +436,7 @@ func (x *Index) renew() error {
 		return nil
 	}
 	x.opts.Logger.Info("the search index is built again", "reason", reason)
+	x.known = vocabulary{} // it may have erased words
 	if old := x.replace(nil); old != nil {
 		if err := guarded(old.close); err != nil {
 			x.opts.Logger.Warn("a broken search index cannot be closed", "err", err)
