@@ -55,8 +55,8 @@ test('in the middle of an upload: the chat says that the file is not attached, a
   });
   await anna.attach({ name: 'large.bin', mimeType: 'application/octet-stream', buffer: Buffer.alloc(200_000, 1) });
   await until(() => begun, 'the upload');
-  await anna.page.unroute('**/api/v1/files');
   await anna.page.reload();
+  await anna.page.unroute('**/api/v1/files'); // any earlier, it would let the upload go on
   await anna.line('Got it').waitFor();
   await anna.frame.getByText('No longer attached').waitFor();
   await anna.attach({ name: 'again.txt', mimeType: 'text/plain', buffer: Buffer.from('again') });
