@@ -20,7 +20,7 @@ type entry struct {
 	agents       uint32              // number of the set of all who took part
 	present      uint32              // likewise, of those who take part now or are invited
 	labels       uint32              // number of the set
-	text         uint32              // where the shard's texts have it, of closed conversations
+	text         uint32              // offset in the texts of its bucket, if it is closed
 	lasted       uint32              // from the start to the end in seconds
 	deleted      uint32              // unix time in seconds, 0 = not deleted
 	seq          uint32              // of the last event

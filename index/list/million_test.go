@@ -29,13 +29,14 @@ func BenchmarkMillion(b *testing.B) {
 	}
 	defer x.Close()
 	for n := range int64(1_000_000) {
-		s, agent, customer := &x.shards[1+dice.IntN(id.MaxShards-1)], id.ID{0: 2, 15: byte(dice.IntN(200))}, dice.IntN(100_000)
+		s, agent, customer := &x.shards[1+dice.IntN(id.DefaultShards-1)], id.ID{0: 2, 15: byte(dice.IntN(200))}, dice.IntN(100_000)
 		e := entry{status: conv.Status_CLOSED, times: listing.Times{Started: n * 30_000, Active: n*30_000 + dice.Int64N(600_000)}, lasted: dice.Uint32N(600),
 			queue: x.ids.number(id.ID{0: 1, 15: byte(dice.IntN(20))}), owner: x.ids.number(agent), agents: x.agents.number([]id.ID{agent})}
 		binary.BigEndian.PutUint64(e.id[:], uint64(n))
-		e.text = s.mu.texts.add(textOf(&conv.View{Number: uint64(n), Name: fmt.Sprint("Customer ", customer), Email: fmt.Sprint(customer, "@example.org"),
+		e.id[15] = byte(n)
+		s.mu.closed.add(e, textOf(&conv.View{Number: uint64(n), Name: fmt.Sprint("Customer ", customer), Email: fmt.Sprint(customer, "@example.org"),
 			Last: &conv.Posted{Text: "You are welcome. Is there anything else that I can do for you today?"}}))
-		s.mu.known, s.mu.closed = true, append(s.mu.closed, e)
+		s.mu.known = true
 	}
 	cpu := func() time.Duration {
 		var u syscall.Rusage

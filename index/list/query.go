@@ -263,10 +263,12 @@ func (s *shard) scan(f *filter, top *page) bool {
 	if f.ended != nil && !*f.ended { // each console asks this regularly, so it must not get slower with the history
 		return true
 	}
-	for n := len(s.mu.closed) - 1; n >= 0; n-- { // from the newest, which most often stay
-		e := &s.mu.closed[n]
-		if text := s.mu.texts.at(e.text); f.figure.selects(e, nil) && f.selects(e, text) {
-			top.add(s.number, e, text)
+	for _, b := range &s.mu.closed {
+		for n := len(b.entries) - 1; n >= 0; n-- { // from the newest, which most often stay
+			e := &b.entries[n]
+			if text := b.texts.at(e.text); f.figure.selects(e, nil) && f.selects(e, text) {
+				top.add(s.number, e, text)
+			}
 		}
 	}
 	return true

@@ -44,8 +44,7 @@ type shard struct {
 		dirty   bool   // the store is behind
 		tracked map[id.ID]*tracked
 		changed map[id.ID]bool // of those tracked, since the store was written
-		closed  []entry        // closed and written: the newest of a start at the end
-		texts   texts          // of those
+		closed  closedSet
 	}
 }
 
@@ -64,8 +63,8 @@ func (s *shard) load() (uint64, error) {
 }
 
 func (s *shard) clear() {
-	s.mu.known, s.mu.at, s.mu.dirty, s.mu.closed = false, 0, false, nil
-	s.mu.tracked, s.mu.changed, s.mu.texts = map[id.ID]*tracked{}, map[id.ID]bool{}, texts{}
+	s.mu.known, s.mu.at, s.mu.dirty, s.mu.closed = false, 0, false, closedSet{}
+	s.mu.tracked, s.mu.changed = map[id.ID]*tracked{}, map[id.ID]bool{}
 }
 
 func (s *shard) read() (uint64, error) {
@@ -92,8 +91,7 @@ func (s *shard) read() (uint64, error) {
 		if err != nil {
 			return 0, err
 		}
-		c.text = s.mu.texts.add(text)
-		s.mu.closed = append(s.mu.closed, c)
+		s.mu.closed.add(c, text)
 	}
 	return binary.BigEndian.Uint64(cursor), nil
 }
@@ -160,11 +158,7 @@ func (s *shard) find(c id.ID, begins bool) (*tracked, error) {
 		return nil, err
 	}
 	t.written = true
-	if n := slices.IndexFunc(s.mu.closed, func(e entry) bool { return e.id == c }); n >= 0 {
-		text := s.mu.closed[n].text
-		s.mu.closed = slices.Delete(s.mu.closed, n, n+1)
-		s.mu.texts.remove(text, s.mu.closed)
-	}
+	s.mu.closed.remove(c)
 	s.mu.tracked[c] = t
 	return t, nil
 }
@@ -181,12 +175,14 @@ func (s *shard) seqs() map[id.ID]uint64 {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.mu.known = s.mu.at > 0
-	all := make(map[id.ID]uint64, len(s.mu.tracked)+len(s.mu.closed))
+	all := make(map[id.ID]uint64, len(s.mu.tracked))
 	for c, t := range s.mu.tracked {
 		all[c] = t.seq
 	}
-	for n := range s.mu.closed {
-		all[s.mu.closed[n].id] = uint64(s.mu.closed[n].seq)
+	for _, b := range &s.mu.closed {
+		for _, e := range b.entries {
+			all[e.id] = uint64(e.seq)
+		}
 	}
 	return all
 }
@@ -223,9 +219,7 @@ func (s *shard) written() {
 	defer s.mu.Unlock()
 	for c := range s.mu.changed {
 		if t := s.mu.tracked[c]; t.ended(s.index, c) {
-			e := t.entry
-			e.text = s.mu.texts.add(t.text)
-			s.mu.closed = append(s.mu.closed, e)
+			s.mu.closed.add(t.entry, t.text)
 			delete(s.mu.tracked, c)
 		}
 	}
