@@ -47,7 +47,7 @@ func (x *Index) clean() error {
 	if !due || began.Before(x.restUntil) {
 		return nil
 	}
-	x.known = vocabulary{}
+	x.vocabulary = vocabulary{}
 	if x.opts.Dir != "" {
 		if err := x.open.store.clean(x.ctx, x.refresh); err != nil {
 			if x.ctx.Err() == nil { // failed knows whether the index is damaged

@@ -234,3 +234,24 @@ func TestAnIndexThatCannotBeReplaced(t *testing.T) {
 		t.Error(err)
 	}
 }
+
+// The writer's vocabulary has the words of the conversations that it has written, also of those that were erased since.
+func TestErasedWordsLeaveTheVocabulary(t *testing.T) {
+	for name, rebuild := range map[string]bool{"the files are cleaned": false, "the index is rebuilt instead": true} {
+		t.Run(name, func(t *testing.T) {
+			x := unstarted(t, t.TempDir())
+			if said(1, "Zanzibar").document(1, x.vocabulary); len(x.vocabulary) == 0 {
+				t.Fatal("the word is not remembered")
+			}
+			erase(t, x)
+			step := x.round
+			if rebuild {
+				x.Rebuild()
+				step = x.renew
+			}
+			if err := step(); err != nil || x.Erasing() || len(x.vocabulary) > 0 {
+				t.Errorf("erasing is %v, and the vocabulary is %v: %v", x.Erasing(), x.vocabulary, err)
+			}
+		})
+	}
+}

@@ -115,7 +115,7 @@ type termField struct {
 // Analyze implements index.Field.
 func (f *termField) Analyze() {}
 
-// AnalyzedTokenFrequencies implements index.Field.
+// AnalyzedTokenFrequencies implements index.Field. Only zap's own writer calls it, with which a test compares segmentPlugin.
 func (f *termField) AnalyzedTokenFrequencies() index.TokenFrequencies {
 	all := index.TokenFrequencies{}
 	for _, term := range f.terms {
@@ -136,14 +136,14 @@ type fields struct {
 	words, names, traits, scopes, stems terms
 }
 
-// newFields returns the terms of some messages.
+// newFields returns fields that contain the terms of the messages.
 func newFields(language string, known vocabulary, messages []message) *fields {
 	size := 0
 	for _, m := range messages {
 		size += len(m.words)
 	}
-	room := min(size/6, 256) // an estimate, which spares most lists their growth
-	f := &fields{language: language, known: known, mark: new(mark), words: make(terms, 0, room), stems: make(terms, 0, room/2)}
+	capacity := min(size/6, 256) // an estimate, so that most lists need not grow
+	f := &fields{language: language, known: known, mark: new(mark), words: make(terms, 0, capacity), stems: make(terms, 0, capacity/2)}
 	for _, m := range messages {
 		f.addText(m.words)
 		for _, name := range m.files {

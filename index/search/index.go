@@ -82,8 +82,9 @@ type Index struct {
 	loaded chan struct{} // closed when load has ended
 	hurry  chan struct{} // has an element after changes.arrived has reached hurryAfter
 
-	cleanAt, restUntil time.Time  // the files are cleaned at the latest, and not before; only the loop uses them
-	known              vocabulary // the writer's; it is emptied when the files are cleaned, so that it keeps no erased words
+	// Only the loop uses these three.
+	cleanAt, restUntil time.Time  // the files are cleaned at the latest, and not before
+	vocabulary         vocabulary // is emptied when the files are cleaned or replaced, so that it keeps no erased words
 
 	drafting sync.Mutex // held by the search that brings the drafts up to date
 
@@ -172,7 +173,7 @@ func open(o Options) (*Index, error) {
 	if o.Plain == nil {
 		o.Plain = func(s string) string { return s }
 	}
-	x := &Index{opts: o, loaded: make(chan struct{}), hurry: make(chan struct{}, 1), known: vocabulary{}}
+	x := &Index{opts: o, loaded: make(chan struct{}), hurry: make(chan struct{}, 1), vocabulary: vocabulary{}}
 	x.ctx, x.cancel = context.WithCancel(context.Background())
 	x.cleanAt = o.Now().Add(cleanEvery)
 	var err error
@@ -436,7 +437,7 @@ func (x *Index) renew() error {
 		return nil
 	}
 	x.opts.Logger.Info("the search index is built again", "reason", reason)
-	x.known = vocabulary{} // it may have erased words
+	x.vocabulary = vocabulary{}
 	if old := x.replace(nil); old != nil {
 		if err := guarded(old.close); err != nil {
 			x.opts.Logger.Warn("a broken search index cannot be closed", "err", err)

@@ -18,8 +18,8 @@ import (
 	"github.com/golang/snappy"
 )
 
-// segmentPlugin is zap, the file format of bleve, with a faster way to make a segment of documents. zap's own one counts frequencies
-// and positions, which this index does not store, and needs a map for each field of each document. zap reads and merges the result.
+// segmentPlugin is zap, the file format of bleve, with a faster way to make a segment of documents. zap's own writer counts
+// frequencies and positions, which this index does not store, in a map for each field of each document. zap reads and merges the result.
 // The format is described in the file zap.md of that module.
 type segmentPlugin struct{ *zap.ZapPlugin }
 
@@ -31,7 +31,7 @@ const (
 	chunkDocuments = 1024
 )
 
-// New implements scorch.SegmentPlugin.
+// New implements scorch.SegmentPlugin. It indexes only the id and fields of the type termField.
 func (segmentPlugin) New(docs []index.Document) (segmentapi.Segment, uint64, error) {
 	byField := invert(docs)
 	names := slices.DeleteFunc(slices.Sorted(maps.Keys(byField)), func(name string) bool { return name == fieldID })
@@ -73,8 +73,8 @@ func invert(docs []index.Document) map[string]postings {
 				p = postings{}
 				byField[f.Name()] = p
 			}
-			if known, ok := f.(*termField); ok {
-				for _, term := range known.terms {
+			if field, ok := f.(*termField); ok {
+				for _, term := range field.terms {
 					p.add(term, uint32(n))
 				}
 			} else if f.Name() == fieldID {
@@ -136,7 +136,7 @@ func (w *segmentWriter) stored(docs []index.Document, names []string) uint64 {
 	return table
 }
 
-// frequencies writes a zero for each document. A merge reads one for each document of a term, and all terms share them.
+// frequencies writes one list of zeros that all terms share, because a merge reads a frequency for each document of a term.
 func (w *segmentWriter) frequencies(docs int) {
 	w.frequenciesAt = w.offset()
 	w.uvarints(uint64((docs-1)/chunkDocuments + 1))
@@ -157,7 +157,7 @@ func (w *segmentWriter) section(p postings) (_ uint64, err error) {
 		return 0, err
 	}
 	for _, term := range slices.Sorted(maps.Keys(p)) {
-		at, err := w.documents(*p[term])
+		at, err := w.postingsList(*p[term])
 		if err := errors.Join(err, w.builder.Insert([]byte(term), at)); err != nil {
 			return 0, err
 		}
@@ -175,8 +175,8 @@ func (w *segmentWriter) section(p postings) (_ uint64, err error) {
 	return at, nil
 }
 
-// documents writes the documents of a term. A single one is encoded in the result instead.
-func (w *segmentWriter) documents(docs []uint32) (uint64, error) {
+// postingsList writes the documents of a term and returns its value in the dictionary. A single document is encoded in that value.
+func (w *segmentWriter) postingsList(docs []uint32) (uint64, error) {
 	if len(docs) == 1 {
 		return zap.FSTValEncode1Hit(uint64(docs[0]), zap.NormBits1Hit), nil
 	}

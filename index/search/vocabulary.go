@@ -16,10 +16,10 @@ type vocabulary map[string]*analysed
 type analysed struct {
 	language     string
 	words, stems terms
-	addedTo      *mark // of the fields that the terms were last added to
+	addedTo      *mark // the document that last got these terms, and need not get them again
 }
 
-// mark identifies a fields by its address. The vocabulary can keep it without keeping all terms of a conversation in memory.
+// mark identifies a document by its address. A pointer to its fields would keep all of their terms in memory.
 type mark byte
 
 // addPieces adds the words and the stems of a text.

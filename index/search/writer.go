@@ -69,7 +69,7 @@ func (w *writer) shard(shard uint16) error {
 		}
 		count++
 		if d, err := read(c, events, w.x.opts.Config()); err == nil {
-			w.batch.Update(d.document(shard, w.x.known))
+			w.batch.Update(d.document(shard, w.x.vocabulary))
 		} else {
 			w.x.opts.Logger.Error("a conversation cannot be searched for", "conversation", id.Format(id.Conversation, c), "err", err)
 			w.batch.Update(unfindable(c, shard))
