@@ -23,10 +23,10 @@ func readAll(r io.Reader) ([]byte, error) {
 	return bytes.Clone(b.Bytes()), err
 }
 
-// decodeFrame decodes like json.Unmarshal, to which it leaves refusals and all unusual frames. The raw fields are parts of data.
+// decodeFrame is a faster json.Unmarshal, and falls back to it for refusals and unusual frames. Raw fields may share memory with data.
 func decodeFrame(data []byte) (Frame, error) {
 	var f Frame
-	if jsonscan.Members(data, f.set) {
+	if jsonscan.Members(data, f.decodeMember) {
 		return f, nil
 	}
 	var unusual Frame
@@ -34,8 +34,8 @@ func decodeFrame(data []byte) (Frame, error) {
 	return unusual, err
 }
 
-// set reports whether it could decode a member of the frame.
-func (f *Frame) set(name, value []byte) (ok bool) {
+// decodeMember reports whether it could decode a member of the frame.
+func (f *Frame) decodeMember(name, value []byte) (ok bool) {
 	var err error
 	switch string(name) {
 	case "re":
