@@ -28,6 +28,7 @@ type cluster struct {
 
 	cluster id.ID
 	key     [32]byte
+	shards  []uint16                                                // that exist; tune may change them before the first node starts
 	tune    func(m *member, j *journal.Options, o *replica.Options) // called before a node starts; nil: no change
 }
 
@@ -49,7 +50,7 @@ var liveShards = []uint16{1, 2, 3, 4}
 
 func newCluster(t *testing.T, nodes int, tune func(*member, *journal.Options, *replica.Options)) *cluster {
 	c := &cluster{t: t, net: memnet.Run(memnet.Options{Seed: 1, Now: time.Now, Shape: memnet.Shape{Delay: 200 * time.Microsecond, Jitter: 300 * time.Microsecond}})}
-	c.tune = tune
+	c.shards, c.tune = liveShards, tune
 	t.Cleanup(c.net.Close)
 	for n := range nodes {
 		m := &member{c: c, n: n, fs: vfs.NewMem()}
@@ -79,7 +80,7 @@ func (m *member) start() {
 		t.Fatal(err)
 	}
 	for shard := range uint16(id.DefaultShards) {
-		if m == first && m.id.IsZero() && !slices.Contains(liveShards, shard) {
+		if m == first && m.id.IsZero() && !slices.Contains(c.shards, shard) {
 			if err := s.Leave(shard); err != nil {
 				t.Fatal(err)
 			}
@@ -175,14 +176,14 @@ func (c *cluster) want(on ...*member) {
 	c.t.Helper()
 	nodes := ids(on)
 	for _, m := range c.nodes {
-		for _, s := range liveShards {
+		for _, s := range c.shards {
 			if m.links != nil {
 				m.host.Want(s, nodes)
 			}
 		}
 	}
 	c.until("the wanted members", 20*time.Second, func() bool {
-		for _, s := range liveShards {
+		for _, s := range c.shards {
 			for _, m := range on {
 				got, err := m.host.Members(s)
 				if err != nil || len(got) != len(on) || slices.ContainsFunc(got, func(r replica.Member) bool { return r.Learner || !slices.Contains(nodes, r.Node) }) {

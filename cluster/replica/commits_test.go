@@ -6,7 +6,10 @@ import (
 	"testing"
 	"time"
 
+	"github.com/cockroachdb/pebble/v2/vfs"
+
 	"parley/cluster/journal"
+	"parley/cluster/journal/journaltest"
 	"parley/cluster/replica"
 	"parley/engine/id"
 )
@@ -111,5 +114,74 @@ func TestChangeOfMembersSendsCommitIndex(t *testing.T) {
 			members, err := stays.host.Members(1)
 			return err == nil && len(members) == 2
 		})
+	})
+}
+
+// liveCrashable runs a test on three nodes with only this shard, whose disks know what is synced.
+func liveCrashable(t *testing.T, shard uint16, test func(*testing.T, *cluster)) {
+	t.Helper()
+	liveTuned(t, 3, func(m *member, j *journal.Options, _ *replica.Options) {
+		m.c.shards, m.fs = []uint16{shard}, vfs.NewCrashableMem()
+		j.FS = m.fs
+	}, test)
+}
+
+// afterPowerLoss opens what a power loss would now leave of the node's disk.
+func (m *member) afterPowerLoss(faults journal.Faults) *journal.Store {
+	m.c.t.Helper()
+	o := journaltest.Options(m.fs.CrashClone(vfs.CrashCloneCfg{}))
+	o.Faults = faults
+	s, err := journal.OpenStore(o)
+	if err != nil {
+		m.c.t.Fatal(err)
+	}
+	m.c.t.Cleanup(func() { _ = s.Close() })
+	return s
+}
+
+// A log with a change of members is stored with the commit index of the previous change. Otherwise a replica whose state is behind
+// could start with the members of two changes ago, whose majority need not overlap with the current one.
+func TestChangeOfMembersStoresCommitIndex(t *testing.T) {
+	liveCrashable(t, 1, func(t *testing.T, c *cluster) {
+		leader := c.nodes[0]
+		c.want(c.nodes[:2]...)
+		c.pass(200 * time.Millisecond)
+		previous := leader.host.Group(1).Last
+		c.nodes[1].stop() // so that the next change is not committed
+		leader.host.Want(1, ids(c.nodes))
+		c.until("in the log", 10*time.Millisecond, func() bool { return leader.host.Group(1).Last > previous })
+		if g := leader.afterPowerLoss(journal.Faults{NoCommitClamp: true}).Group(1); g.Last != previous+1 || g.Hard.Commit != previous {
+			t.Errorf("the log ends at %d and is committed up to %d, want %d and %d", g.Last, g.Hard.Commit, previous+1, previous)
+		}
+	})
+}
+
+// Each node reads the records of the nodes from its own replica of shard 0, and at a start before the log is applied again. So followers
+// apply them without waiting for a heartbeat, and the next sync stores them.
+func TestRecordsOfNodesAreAppliedAndStoredAtOnce(t *testing.T) {
+	liveCrashable(t, 0, func(t *testing.T, c *cluster) {
+		c.want(c.nodes...)
+		c.pass(200 * time.Millisecond)
+		records := id.Ref{Kind: id.Shard}
+		has := func(s *journal.Store, value byte) bool {
+			l, err := s.Load(0, records, none)
+			return err == nil && len(l.Rows) == 1 && l.Rows[0].Value[0] == value
+		}
+		for v := range byte(4) {
+			c.propose(0, func(b *journal.Batch) {
+				*b = journal.Batch{Entity: records, Rows: []journal.Row{{Sub: journal.SubRows, Rest: []byte("node"), Value: []byte{v}}}}
+			})
+			index := c.leader(0).host.Group(0).Applied
+			for _, m := range c.nodes { // reading the row would write it
+				c.until("applied", 3*time.Millisecond, func() bool { return m.host.Group(0).Applied == index })
+			}
+			c.write(0, uint64(v))
+			c.pass(3 * time.Millisecond)
+			for _, m := range c.nodes {
+				if !has(m.afterPowerLoss(journal.Faults{}), v) {
+					t.Fatalf("node %d has lost record %d", m.n, v)
+				}
+			}
+		}
 	})
 }

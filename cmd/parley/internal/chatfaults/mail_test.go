@@ -23,7 +23,7 @@ import (
 	"parley/gateway/protocol"
 )
 
-// mailBoxes are the inboxes of the centre. Their shards have different leaders, so that each node reads a mailbox.
+// mailBoxes are the inboxes of the centre. They are in four shards, more than one node leads, so several nodes read mailboxes.
 var mailBoxes = []string{"help", "orders", "returns", "service"}
 
 // mailsEach is how many e-mails one customer causes: a question, its answer, another question in reply, and the answer to that.
