@@ -29,7 +29,7 @@ func main() {
 		flag.PrintDefaults()
 	}
 	flag.Parse()
-	if flag.NArg() < 3 || *pairs < 1 {
+	if flag.NArg() < 3 || *pairs < 1 || slices.Contains(flag.Args(), "--help") {
 		flag.Usage()
 		os.Exit(2)
 	}
@@ -51,6 +51,9 @@ func compare(ctx context.Context, pairs int, before, after string, scenario []st
 	}
 	if !relay && before == runner.Relay {
 		return fmt.Errorf("the reference relay cannot play the scenario %s", scenario[0])
+	}
+	if after == runner.Relay {
+		return errors.New("only OLD may be the reference relay, because the clients are those of NEW")
 	}
 	if relay {
 		scenario = append(slices.Clip(scenario), "--no-floor")

@@ -113,6 +113,9 @@ func (c *roundFlags) Validate() error {
 	if c.Rounds < 1 {
 		return errors.New("--rounds must be greater than 0")
 	}
+	if c.Turns && c.Rounds > 1 { // bench/compare lets one measurement proceed, and the next would wait for ever
+		return errors.New("--rounds cannot be compared; use --pairs before the names of the programs")
+	}
 	if c.Quick {
 		c.Rounds = 1
 	}
