@@ -71,8 +71,9 @@ func (r *CapacityReport) conclude(m model, search limitSearch) {
 
 // Write prints the report for people.
 func (r *CapacityReport) Write(w io.Writer) {
-	fmt.Fprintf(w, "%s: %d steps, load %.2f, commit %s\n", r.Settings.heading(r.Scenario), len(r.Steps), r.LoadAverage, r.Commit)
+	fmt.Fprintf(w, "%s: load %.2f, commit %s\n", r.Settings.heading(r.Scenario), r.LoadAverage, r.Commit)
 	r.writeSteps(w)
+	fmt.Fprintln(w)
 	if r.Conversations == 0 {
 		fmt.Fprintln(w, "  capacity        no step has passed")
 	} else {
@@ -81,13 +82,13 @@ func (r *CapacityReport) Write(w io.Writer) {
 			atLeast = "at least "
 		}
 		fmt.Fprintf(w, "  capacity        %s%d simultaneous conversations at a real pace\n", atLeast, r.Conversations)
-		fmt.Fprintf(w, "  that is         %d agents who hold up to %d each, %d conversations of %.0f s an hour, %.0f messages/s\n",
-			r.Agents, mixedPerAgent, r.PerHour, r.Talk, r.Rate)
+		fmt.Fprintf(w, "  agents          %d, who hold up to %d each, and %.1f on average\n", r.Agents, mixedPerAgent, ratio(float64(r.Conversations), float64(r.Agents)))
+		fmt.Fprintf(w, "  traffic         %d conversations an hour, of %.0f s each; %.0f messages/s\n", r.PerHour, r.Talk, r.Rate)
 	}
 	r.writeLimit(w)
 	if speed := r.Settings.Speed; speed > 1 {
-		fmt.Fprintf(w, "  not included    people acted %v times as fast as real ones, so a real centre has %[1]v times as many connections,\n", speed)
-		fmt.Fprintln(w, "                  open conversations, agents and supervisors. Their memory and upkeep are not measured")
+		fmt.Fprintf(w, "  not included    people acted %v times as fast as real ones, so a real centre has %[1]v times as many\n", speed)
+		fmt.Fprintln(w, "                  connections, open conversations, agents and supervisors. Their memory and upkeep are left out")
 	}
 	fmt.Fprintf(w, "  lost %d, duplicated %d, out of order %d; %d conversations read again\n", r.Lost, r.Duplicated, r.OutOfOrder, r.Audited)
 	r.Profile.Write(w)

@@ -35,7 +35,7 @@ func (r Remote) Check(ctx context.Context) error {
 	case !errors.As(err, &refusal):
 		return fmt.Errorf("what answers at %s is not parley (%.100s). Give the address that browsers use, not that of the metrics", r.URL, strings.TrimSpace(err.Error()))
 	case refusal.Code == protocol.NotSignedIn:
-		return fmt.Errorf("the server at %s does not accept the token: it is wrong or has expired. Give the session token of an administrator with --token", r.URL)
+		return fmt.Errorf("the server at %s does not accept the token: it is wrong or has expired. Give the API key or session token of an administrator with --token", r.URL)
 	case refusal.Code == protocol.Forbidden:
 		return errors.New("the token is not an administrator's. The benchmark needs one, because it creates its own queue and agents")
 	}

@@ -173,7 +173,7 @@ func (r *Report) Write(w io.Writer) {
 	r.Recovered.write(w, "kill to ack")
 	r.Queries.write(w, "query to answer")
 	r.Offer.write(w, "start to offer")
-	r.BurstOffer.write(w, "in first second")
+	r.BurstOffer.write(w, "offer, first s")
 	r.Freed.write(w, "freed to offer")
 	r.Fdatasync.write(w, "fdatasync 256 B")
 	if r.AckOfSync > 0 {

@@ -20,7 +20,7 @@ type benchCapacityCmd struct {
 	Corpus        string        `help:"Dialogues to replay, as NDJSON, optionally gzipped. Default: twelve built-in ones." placeholder:"FILE"`
 	nodesFlag
 	URL   []string `help:"Gateways of a cluster to measure, separated by commas. Not one in production: the queues, inboxes, agents and conversations of the run stay there. Default: start one with temporary data folders." placeholder:"URL"`
-	Token string   `help:"Session token of an administrator of that cluster." env:"PARLEY_TOKEN"`
+	Token string   `help:"API key or session token of an administrator of that cluster." env:"PARLEY_TOKEN"`
 	reportFlags
 }
 

@@ -122,7 +122,7 @@ type benchChatsCmd struct {
 	Rate  float64 `help:"Messages a second of all conversations together, by a schedule. Default: each is sent when the last one has arrived." placeholder:"N"`
 	Open  int     `help:"Further conversations that are open meanwhile. They wait in a queue without agents." placeholder:"N"`
 	URL   string  `help:"Server to measure, not one in production: the queue, inbox, agents and conversations of the run stay there. Default: start one with a temporary data folder." placeholder:"URL"`
-	Token string  `help:"Session token of an administrator of that server." env:"PARLEY_TOKEN"`
+	Token string  `help:"API key or session token of an administrator of that server." env:"PARLEY_TOKEN"`
 }
 
 func (c *benchChatsCmd) check() error {
@@ -143,13 +143,13 @@ func (c *benchChatsCmd) check() error {
 func checkRemote(urls []string, token string, nodes int, profile string) error {
 	for _, address := range urls {
 		if at, err := url.Parse(address); err != nil || at.Host == "" || at.Scheme != "http" && at.Scheme != "https" {
-			return errors.New("--url must be an address such as http://127.0.0.1:8080")
+			return fmt.Errorf("--url must be an address such as http://127.0.0.1:8080, not %q", address)
 		}
 	}
 	switch {
 	case len(urls) == 0:
 	case token == "":
-		return errors.New("--url also needs --token, the session token of an administrator of that server")
+		return errors.New("--url also needs --token, the API key or session token of an administrator of that server")
 	case nodes != 1:
 		return errors.New("--nodes starts a cluster of its own, without --url")
 	case profile != "":
