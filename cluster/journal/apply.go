@@ -12,10 +12,13 @@ import (
 
 // applier applies the entries of one shard. It is used by one goroutine at a time, which holds the lock of the shard's pending changes.
 type applier struct {
-	s      *Store
-	g      *group
-	shard  uint16
-	metas  map[id.Ref]meta // rows that were used recently, including those of all entities with pending changes
+	s     *Store
+	g     *group
+	shard uint16
+	metas map[id.Ref]meta // rows that were used recently, including those of all entities with pending changes
+
+	cachedAbove id.ID // metas has all conversations with a higher id, unless group.newest is nil
+
 	staged feedStage
 	progress
 
@@ -202,7 +205,7 @@ func (a *applier) batch(at LogEntry, t *Batch) (Outcome, error) {
 		return Refused, nil
 	}
 	if !known {
-		if err := a.s.created(t.Shard, t.Entity); err != nil {
+		if err := a.created(t.Entity); err != nil {
 			return 0, err
 		}
 	}
@@ -228,12 +231,12 @@ func (a *applier) batch(at LogEntry, t *Batch) (Outcome, error) {
 }
 
 // set records the key and the value in the buffers as a pending change.
-func (a *applier) set() { a.g.pending.add(opSet, a.key, a.value) }
+func (a *applier) set() { a.g.pending.add(change{}, a.key, a.value) }
 
 // insert is set for a key that does not exist.
-func (a *applier) insert() { a.g.pending.add(opInsert, a.key, a.value) }
+func (a *applier) insert() { a.g.pending.add(change{inserts: true}, a.key, a.value) }
 
-func (a *applier) del() { a.g.pending.add(opDelete, a.key, nil) }
+func (a *applier) del() { a.g.pending.add(change{deletes: true}, a.key, nil) }
 
 // events writes events. A row for the public number is needed only where the difference between seq and public number changes, so
 // a conversation without notes has only one such row.
@@ -367,7 +370,7 @@ func (a *applier) wake(t *Batch, old int64) int64 {
 // that is not cached has no pending change of its row or its events.
 func (s *Store) meta(shard uint16, e id.Ref) (meta, bool, error) {
 	g := &s.groups[shard]
-	if m, ok := g.applying.metas[e]; ok || g.isNew(e) {
+	if m, ok := g.applying.metas[e]; ok || g.applying.wouldBeCached(e) {
 		return m, ok, nil
 	}
 	v, closer, err := s.db.withoutPending().Get(entityKey(shard, subMeta, e))
@@ -422,6 +425,9 @@ func (a *applier) trim() {
 		return
 	}
 	for e := range a.metas {
+		if a.wouldBeCached(e) {
+			a.cachedAbove = e.ID
+		}
 		delete(a.metas, e)
 		if a.s.metas.Add(-1); !tooMany() {
 			return

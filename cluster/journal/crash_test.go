@@ -139,6 +139,9 @@ const crashConvs = 6
 func powerLoss(t *testing.T, rng *rand.Rand, fs *vfs.MemFS, acked map[id.Ref]uint64, faults journal.Faults) (*vfs.MemFS, map[id.Ref]uint64, int) {
 	t.Helper()
 	h := journaltest.OpenOn(t, fs, func(o *journal.Options) {
+		if rng.IntN(2) == 0 {
+			o.FS = journal.WithDirectWAL(fs)
+		}
 		o.Faults = faults
 		o.MemTableBytes = 64 << 10 // flushes and compactions happen within a run
 		// Syncing to memory takes no time, so this widens the window between decision and commit.

@@ -29,8 +29,11 @@ func PendingBytes(s *Store, shard uint16) int {
 	p := &s.groups[shard].pending
 	p.Lock()
 	defer p.Unlock()
-	return cap(p.data) + 24*cap(p.ops)
+	return cap(p.data) + 24*cap(p.ops) + 4*cap(p.slots) + 8*cap(p.merged)
 }
+
+// FillCache makes the store drop the rows that Apply has cached, as if other shards had reached the limit.
+func FillCache(s *Store) { s.metas.Add(maxMetas) }
 
 // PebbleFormat returns the present format of the database's files.
 func PebbleFormat(s *Store) pebble.FormatMajorVersion { return s.db.FormatMajorVersion() }

@@ -20,17 +20,24 @@ func (g *group) isNew(e id.Ref) bool {
 	return e.Kind == id.Conversation && newest != nil && bytes.Compare(e.ID[:], newest[:]) > 0
 }
 
-// created records an entity before its first batch is committed. Only the goroutine that applies the shard calls it.
-func (s *Store) created(shard uint16, e id.Ref) error {
-	g := &s.groups[shard]
+// wouldBeCached reports whether the applier has the entity's row in memory if it exists. Under load, conversations do not reach the log
+// in the order of their ids, so isNew alone would leave many reads.
+func (a *applier) wouldBeCached(e id.Ref) bool {
+	return e.Kind == id.Conversation && a.g.newest.Load() != nil && bytes.Compare(e.ID[:], a.cachedAbove[:]) > 0
+}
+
+// created records an entity before its first batch is committed.
+func (a *applier) created(e id.Ref) error {
+	g := a.g
 	if e.Kind != id.Conversation {
 		return nil
 	}
 	if g.newest.Load() == nil {
-		stored, err := s.readNewest(shard)
+		stored, err := a.s.readNewest(a.shard)
 		if err != nil {
-			return fmt.Errorf("journal: newest conversation of shard %d: %w", shard, err)
+			return fmt.Errorf("journal: newest conversation of shard %d: %w", a.shard, err)
 		}
+		a.cachedAbove = stored
 		g.newest.Store(&stored)
 	}
 	if g.isNew(e) {

@@ -2,9 +2,10 @@ package journal
 
 import (
 	"bytes"
-	"cmp"
 	"encoding/binary"
 	"fmt"
+	"hash/maphash"
+	"math/bits"
 	"slices"
 	"sync"
 	"time"
@@ -29,6 +30,10 @@ type pending struct {
 	ops    []op    // in the order in which they were applied
 	data   []byte  // the key and the value of each op
 	floor  uint64  // keys of the feed up to this index are to be deleted; 0: none
+
+	// Buffers of merge.
+	slots  []uint32
+	merged []uint64
 }
 
 // op is a change of one key.
@@ -36,18 +41,15 @@ type op struct {
 	order            uint64 // see orderOf
 	at               uint32 // offset in pending.data
 	keyLen, valueLen uint32
-	kind             opKind
+	change
 }
 
-type opKind uint8
+type change struct {
+	inserts bool // the key did not exist before, so a later deletion cancels the change
+	deletes bool
+}
 
-const (
-	opSet    opKind = iota
-	opInsert        // sets a key that is known not to exist, so a later deletion cancels it
-	opDelete
-)
-
-// orderOf returns the first eight bytes of a key after its shard, padded with zeros. They decide most comparisons.
+// orderOf returns the first eight bytes of a key after its shard, padded with zeros. They tell most keys apart.
 func orderOf(key []byte) uint64 {
 	var b [8]byte
 	copy(b[:], key[shardPrefix:])
@@ -55,8 +57,8 @@ func orderOf(key []byte) uint64 {
 }
 
 // add records a change. It copies the key and the value.
-func (p *pending) add(kind opKind, key, value []byte) {
-	p.ops = append(p.ops, op{orderOf(key), uint32(len(p.data)), uint32(len(key)), uint32(len(value)), kind})
+func (p *pending) add(c change, key, value []byte) {
+	p.ops = append(p.ops, op{orderOf(key), uint32(len(p.data)), uint32(len(key)), uint32(len(value)), c})
 	p.data = append(append(p.data, key...), value...)
 }
 
@@ -127,37 +129,60 @@ func (s *Store) flush(shard uint16) error {
 	s.keys.Add(uint64(b.Count()))
 	p.stored, p.ops, p.data, p.floor = p.state.index, p.ops[:0], p.data[:0], 0
 	if cap(p.data) > 2*maxPendingBytes {
-		p.ops, p.data = nil, nil
+		p.ops, p.data, p.slots, p.merged = nil, nil, nil, nil
 	}
 	return nil
 }
 
-// fill adds the last change of each key to the batch. The keys are sorted, because the memtable inserts a key faster if it is near the
-// previous one.
+// fill adds the last change of each key to the batch.
 func (p *pending) fill(b *pebble.Batch, shard uint16) error {
-	slices.SortFunc(p.ops, func(x, y op) int {
-		if x.order != y.order {
-			return cmp.Compare(x.order, y.order)
-		}
-		return cmp.Or(bytes.Compare(p.key(x), p.key(y)), cmp.Compare(x.at, y.at))
-	})
 	err := b.Set(subKey(shard, subApplied), p.state.value(), nil)
 	if err == nil && p.floor > 0 {
 		err = b.DeleteRange(feedKey(shard, 0), feedKey(shard, p.floor+1), nil)
 	}
-	for rest := p.ops; err == nil && len(rest) > 0; {
-		first, key, n := rest[0], p.key(rest[0]), 1
-		for n < len(rest) && rest[n].order == first.order && bytes.Equal(p.key(rest[n]), key) {
-			n++
+	for _, m := range p.merge() {
+		switch o := p.ops[m&opMask]; {
+		case err != nil:
+		case !o.deletes:
+			err = b.Set(p.key(o), p.value(o), nil)
+		case !o.inserts:
+			err = b.Delete(p.key(o), nil)
 		}
-		if last := rest[n-1]; last.kind != opDelete {
-			err = b.Set(key, p.value(last), nil)
-		} else if first.kind != opInsert {
-			err = b.Delete(key, nil)
-		}
-		rest = rest[n:]
 	}
 	return err
+}
+
+// opMask selects the position of an op in a result of merge. An op has a key of four bytes or more, and takes as many in its batch, so
+// there are far fewer ops.
+const opMask = 1<<20 - 1
+
+var keySeed = maphash.MakeSeed()
+
+// merge combines all changes of a key in its first op, and returns these ops.
+//
+// The memtable inserts a key faster if it is near the previous one, so they are grouped by sub-range and entity. The events of an entity
+// and the keys of the feed are already in order. Sorting the keys completely would cost more than it saves.
+func (p *pending) merge() []uint64 {
+	size := 1 << bits.Len(uint(2*len(p.ops)))
+	p.slots, p.merged = resize(p.slots, size), p.merged[:0] // slots is a hash table of the first ops' positions, plus 1
+	clear(p.slots)
+	for n, o := range p.ops {
+		key := p.key(o)
+		i := int(maphash.Bytes(keySeed, key) & uint64(size-1))
+		for p.slots[i] != 0 && !bytes.Equal(p.key(p.ops[p.slots[i]-1]), key) {
+			i = (i + 1) & (size - 1)
+		}
+		if p.slots[i] != 0 {
+			first := &p.ops[p.slots[i]-1]
+			first.at, first.valueLen, first.deletes = o.at, o.valueLen, o.deletes
+			continue
+		}
+		p.slots[i] = uint32(n + 1)
+		subAndKind, entity := o.order>>48, o.order&(1<<28-1) // in most ids, the low bits of the time of their creation
+		p.merged = append(p.merged, subAndKind<<48|entity<<20|uint64(n))
+	}
+	slices.Sort(p.merged)
+	return p.merged
 }
 
 // flushIf writes the pending changes of a shard if needed returns true for them. Errors: ErrStopped. Any other error has ended the store.

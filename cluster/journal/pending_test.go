@@ -237,7 +237,7 @@ func TestPendingChangesAreBounded(t *testing.T) {
 			fs := vfs.NewCrashableMem()
 			s := openStore(t, fs, nil)
 			put(t, s, entries...)
-			if n := journal.PendingBytes(s, shard7); n > 400<<10 {
+			if n := journal.PendingBytes(s, shard7); n > 450<<10 {
 				t.Errorf("the pending changes hold %d bytes", n)
 			}
 			if err := journal.Sync(s); err != nil {

@@ -67,7 +67,7 @@ func (s *Store) getPending(shard uint16, key []byte) (v []byte, found bool, err 
 		return nil, false, ErrStopped
 	}
 	o, found := p.last(key)
-	if found && o.kind != opDelete {
+	if found && !o.deletes {
 		v = bytes.Clone(p.value(o))
 	}
 	return v, found, nil

@@ -223,7 +223,12 @@ func (m *storeModel) reopen(t *rapid.T, fs *vfs.MemFS) {
 	if err := m.s.Close(); err != nil {
 		t.Fatal(err)
 	}
-	m.fs, m.s = fs, openStore(m.t, fs, nil)
+	m.fs = fs
+	if rapid.Bool().Draw(t, "direct") {
+		m.s = openStore(m.t, journal.WithDirectWAL(fs), nil)
+	} else {
+		m.s = openStore(m.t, fs, nil)
+	}
 	var diffs []string
 	for n := len(m.history) - 1; n >= m.synced; n-- {
 		state := m.history[n]

@@ -1,0 +1,7 @@
+//go:build !linux
+
+package journal
+
+import "errors"
+
+func openDirect(string) (directFile, error) { return nil, errors.ErrUnsupported }
