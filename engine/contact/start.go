@@ -69,8 +69,8 @@ func (s *State) startAfter(c *ctc.Start, after, key id.ID, env *entity.Env) (ent
 	}
 	free := c.Created != nil || via.Parallel
 	open := slices.IndexFunc(s.conversations, func(l *ctc.Line) bool {
-		beside := slices.ContainsFunc(c.Beside, func(b []byte) bool { return bytes.Equal(b, l.Conversation) })
-		return !l.Ended && !beside && !free && bytes.Equal(l.Inbox, c.Inbox) && id.FromBytes(l.Conversation) != after
+		return !l.Ended && !free && bytes.Equal(l.Inbox, c.Inbox) && id.FromBytes(l.Conversation) != after &&
+			!slices.ContainsFunc(c.Beside, func(b []byte) bool { return bytes.Equal(b, l.Conversation) })
 	})
 	if open >= 0 {
 		return entity.Outcome{}, ErrOpen.With(&ctc.Reply{Conversation: s.conversations[open].Conversation})

@@ -159,7 +159,7 @@ func (s *State) rename(name, email string) {
 }
 
 func (s *State) find(conversation id.ID) *ctc.Line {
-	for _, l := range s.conversations {
+	for _, l := range slices.Backward(s.conversations) { // most commands are about the newest
 		if id.FromBytes(l.Conversation) == conversation {
 			return l
 		}
