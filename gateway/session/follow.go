@@ -194,11 +194,16 @@ func (s *Session) leave() {
 	}
 }
 
-// pairs appends the entities that must know that this session is connected.
+// pairs appends the entities that must know that this session is connected. It forgets closed conversations, which have no sessions and
+// never open again.
 func (s *Session) pairs(into []actors.SessionPair) []actors.SessionPair {
 	s.state.Lock()
 	defer s.state.Unlock()
 	for ref := range s.state.notified {
+		if p := s.state.follows[ref.ID]; p != nil && p.follow.View().GetStatus() == conv.Status_CLOSED {
+			delete(s.state.notified, ref)
+			continue
+		}
 		into = append(into, actors.SessionPair{Entity: ref, Session: s.id})
 	}
 	return into

@@ -9,6 +9,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"parley/actors"
 	"parley/engine/centre"
 	"parley/engine/event"
 	"parley/engine/id"
@@ -182,6 +183,40 @@ func TestFollowsOfEndedAndParkedWork(t *testing.T) {
 		for n, c := range all {
 			if got := followed(c); got != (n == 0) {
 				t.Errorf("conversation %d is followed: %v", n, got)
+			}
+		}
+	})
+}
+
+// beatsBackend keeps the last list of sessions.
+type beatsBackend struct {
+	backend.Backend
+	live atomic.Pointer[[]actors.SessionPair]
+}
+
+func (b *beatsBackend) Beat(live []actors.SessionPair) {
+	b.live.Store(&live)
+	b.Backend.Beat(live)
+}
+
+// A closed conversation has no sessions. If the gateway went on listing one, the shard would keep it as unknown.
+func TestClosedConversationsAreNotListed(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		b := &beatsBackend{}
+		r := newRig(t, func(o *session.Options, _ *hub.Options) { b.Backend, o.Env.Backend = o.Env.Backend, b })
+		defer r.close()
+		ana, _ := r.agent(gatewaytest.Ana)
+		first, _ := r.customer(1)
+		ok, resolved := first.start("Hello")
+		r.assign(resolved, gatewaytest.Ana)
+		must[protocol.Empty](ana, "resolve", protocol.OfConv{Conv: ok.Conv})
+		second, _ := r.customer(2)
+		ok, closed := second.start("Hello")
+		must[protocol.Empty](second, "end", protocol.OfConv{Conv: ok.Conv})
+		time.Sleep(6 * time.Second)
+		for c, want := range map[id.ID]bool{resolved: true, closed: false} {
+			if got := slices.ContainsFunc(*b.live.Load(), func(p actors.SessionPair) bool { return p.Entity.ID == c }); got != want {
+				t.Errorf("the session of a conversation that is %v is listed: %v", r.backend.Conversation(c).Status, got)
 			}
 		}
 	})
