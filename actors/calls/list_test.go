@@ -66,6 +66,7 @@ func TestListOfAllNodes(t *testing.T) {
 
 		c.Lead(5, c.Nodes[2])
 		c.Net.Freeze(c.Nodes[2].ID)
+		c.Net.Freeze(c.Nodes[1].ID) // otherwise the two others may elect new leaders while the list waits
 		began := time.Now()
 		if p, partial = list(); !partial || p.Total >= id.DefaultShards-1 {
 			t.Errorf("a node is silent: total %d, partial %v", p.Total, partial)
@@ -73,6 +74,7 @@ func TestListOfAllNodes(t *testing.T) {
 		if took := time.Since(began); took > 3*time.Second {
 			t.Errorf("a silent node was waited for %v", took)
 		}
+		c.Net.Thaw(c.Nodes[1].ID)
 		c.Eventually("others lead its shards", 10*time.Second, func() bool { p, partial := list(); return !partial && p.Total == id.DefaultShards-1 })
 		c.Net.Thaw(c.Nodes[2].ID)
 	})
