@@ -68,7 +68,7 @@ func readMetrics(ctx context.Context, ops []string) (map[string]float64, error) 
 			if end := strings.IndexAny(line, "{ "); end > 0 && line[0] != '#' {
 				value, _ := strconv.ParseFloat(strings.TrimSpace(line[strings.LastIndexByte(line, ' '):]), 64)
 				name := line[:end]
-				if _, bound, ok := strings.Cut(line, `le="`); ok {
+				if _, bound, ok := strings.Cut(line, `le="`); ok && strings.HasSuffix(name, "_bucket") {
 					bound, _, _ = strings.Cut(bound, `"`)
 					name += " " + bound
 				}
