@@ -1,6 +1,7 @@
 package actornode
 
 import (
+	"parley/actors/entityactor"
 	"parley/engine/centre"
 	"parley/engine/id"
 )
@@ -15,6 +16,9 @@ func (n *Node) Hold(shard uint16) (release func()) {
 	<-held
 	return func() { close(end) }
 }
+
+// Route passes a call to its entity, as the actors of the node do.
+func (n *Node) Route(c *entityactor.Call) { n.route(c) }
 
 // Panics asks the actor of a shard that this node leads for something and panics in the answer. failed is called afterwards.
 func (n *Node) Panics(shard uint16, failed func(error)) {

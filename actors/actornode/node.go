@@ -201,7 +201,8 @@ func (n *Node) route(c *entityactor.Call) {
 		return
 	}
 	l := n.shards[shard].Load()
-	if l == nil || n.options.Calls != nil && n.options.Calls.Waits(shard) {
+	local := c.Read != nil && !c.Read.Transferable() // such a read would fail in Calls, so it does not wait behind other requests
+	if l == nil || !local && n.options.Calls != nil && n.options.Calls.Waits(shard) {
 		n.forwardToLeader(c, shard)
 		return
 	}
