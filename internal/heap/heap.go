@@ -9,12 +9,12 @@ import (
 
 // headroom is the least growth of the heap between two collections. By default the heap may only double, so a busy node with a small
 // heap would collect several times a second.
-const headroom = 96 << 20
+const headroom = 100 << 20
 
 // defaultMinimum is the heap size below which the runtime does not collect at 100 percent. It scales with the percentage.
 const defaultMinimum = 4 << 20
 
-// KeepHeadroom lets the heap grow by at least 96 MB between collections, for the rest of the process. It sets the collector's percentage
+// KeepHeadroom lets the heap grow by at least 100 MB between collections, for the rest of the process. It sets the collector's percentage
 // for the present size of the heap, and runs again after each collection. GOMEMLIMIT still applies. It must be called only once.
 func KeepHeadroom() {
 	sizes := []metrics.Sample{{Name: "/gc/heap/live:bytes"}, {Name: "/gc/scan/stack:bytes"}, {Name: "/gc/scan/globals:bytes"}}
