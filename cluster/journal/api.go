@@ -169,7 +169,7 @@ var (
 	ErrTooLarge  = errors.New("journal: batch over 256 KB, 256 events or 256 effects")
 	ErrNewer     = errors.New("journal: data folder of a newer format")
 	ErrLocked    = errors.New("journal: data folder in use by another process")
-	ErrForeign   = errors.New("journal: not a parley data folder")
+	ErrForeign   = errors.New("journal: wrong data folder")
 	ErrCorrupt   = errors.New("journal: checksum does not match")
 )
 

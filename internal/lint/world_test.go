@@ -24,20 +24,21 @@ var world = map[string][]string{
 // providers are the files that may use them, each with its reason. A name that ends in / is a folder. Simulations contain only
 // nodes, so bench and client, which connect to a node from outside, are listed too.
 var providers = map[string]string{
-	"actors/shardactor/agenda.go": "tells by a clock that nobody sets whether the other one was set back",
-	"bench/":                      "measures a real server from outside",
-	"client/":                     "talks to a real server from outside",
-	"cluster/journal/options.go":  "defaults of clock and randomness, for whoever hands in none",
-	"cmd/parley/":                 "the binary is where the world enters; nothing imports it, so nothing simulated can lean on it",
-	"gateway/protocol/settings/":  "generator that make gen runs; nothing imports it",
-	"demo/server/folder.go":       "examines the data folder of the machine before the demo's nodes start",
-	"internal/heap/huge_linux.go": "reads how the memory of the process is mapped",
-	"node/datadir/":               "examines folders of the machine before a node starts, and stores the addresses of real sockets",
-	"node/doctor/":                "examines the machine itself",
-	"node/keystore/":              "creates private keys, whose files need modes that the journal's file system does not have",
-	"ops/probe/":                  "measures the machine itself",
-	"service/wire/genfields/":     "generator that make gen runs; nothing imports it",
-	"tools/":                      "programs that build a release",
+	"actors/shardactor/agenda.go":  "tells by a clock that nobody sets whether the other one was set back",
+	"bench/":                       "measures a real server from outside",
+	"client/":                      "talks to a real server from outside",
+	"cluster/journal/wal_linux.go": "vfs.FS cannot open a file for direct writes; used only with the machine's file system",
+	"cluster/journal/options.go":   "defaults of clock and randomness, for whoever hands in none",
+	"cmd/parley/":                  "the binary is where the world enters; nothing imports it, so nothing simulated can lean on it",
+	"gateway/protocol/settings/":   "generator that make gen runs; nothing imports it",
+	"demo/server/folder.go":        "examines the data folder of the machine before the demo's nodes start",
+	"internal/heap/huge_linux.go":  "reads how the memory of the process is mapped",
+	"node/datadir/":                "examines folders of the machine before a node starts, and stores the addresses of real sockets",
+	"node/doctor/":                 "examines the machine itself",
+	"node/keystore/":               "creates private keys, whose files need modes that the journal's file system does not have",
+	"ops/probe/":                   "measures the machine itself",
+	"service/wire/genfields/":      "generator that make gen runs; nothing imports it",
+	"tools/":                       "programs that build a release",
 }
 
 // touches lists every use of these functions in the file.
