@@ -119,11 +119,12 @@ func (m *Mailbox) schedule() {
 	m.mu.running = true
 	m.mu.Unlock()
 	if idle {
-		m.dispatcher.schedule(m)
+		m.dispatcher.Go(m)
 	}
 }
 
-func (m *Mailbox) run() {
+// Run implements dispatch.Runner. It handles messages until there are none.
+func (m *Mailbox) Run() {
 	for n := 1; ; n++ {
 		message, system, ok := m.next()
 		if !ok {

@@ -78,7 +78,7 @@ func distinct(ids []id.ID) []id.ID {
 // wake starts a refresh, or makes the running one repeat. It does not block: it takes no lock except that of the refresher.
 func (s *Session) wake() {
 	if s.state.self.refresh.request() {
-		s.server.refreshers.start(s)
+		s.server.refreshes.Go(refreshRun{s})
 	}
 }
 
@@ -105,45 +105,7 @@ func (s *Session) refreshSelf() {
 	}
 }
 
-// keptRefreshers is the number of goroutines that wait for the next refresh.
-const keptRefreshers = 8
+// refreshRun is a session as a dispatch.Runner.
+type refreshRun struct{ *Session }
 
-// refreshers run the refreshes of a server's sessions. A refresh may block, so each has its own goroutine. A few of these are kept,
-// because growing the stack of a new one costs more than most refreshes.
-type refreshers struct {
-	next chan *Session // not buffered
-	kept chan struct{} // one element for each goroutine that waits
-	stop <-chan struct{}
-}
-
-func newRefreshers(stop <-chan struct{}) refreshers {
-	return refreshers{next: make(chan *Session), kept: make(chan struct{}, keptRefreshers), stop: stop}
-}
-
-// start refreshes a session on a goroutine that waits, or on a new one.
-func (r *refreshers) start(s *Session) {
-	select {
-	case r.next <- s:
-	default:
-		go func() {
-			for s := s; s != nil; s = r.wait() {
-				s.refreshSelf()
-			}
-		}()
-	}
-}
-
-// wait returns the next session to refresh, or nil if the goroutine is not needed.
-func (r *refreshers) wait() (s *Session) {
-	select {
-	case r.kept <- struct{}{}:
-	default:
-		return nil
-	}
-	select {
-	case s = <-r.next:
-	case <-r.stop:
-	}
-	<-r.kept
-	return s
-}
+func (r refreshRun) Run() { r.refreshSelf() }

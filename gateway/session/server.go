@@ -22,6 +22,7 @@ import (
 	"parley/engine/centre"
 	"parley/engine/id"
 	"parley/gateway/protocol"
+	"parley/internal/dispatch"
 	"parley/service"
 	"parley/service/wire"
 )
@@ -37,7 +38,7 @@ type Server struct {
 	upgrader    websocket.Upgrader
 	lanes       *lanes
 	flushers    *flushers
-	refreshers  refreshers
+	refreshes   dispatch.Pool
 	wheel       *wheel
 	metrics     *metrics
 	seed        maphash.Seed
@@ -83,7 +84,6 @@ func New(o Options) *Server {
 	s.flushers = newFlushers(runtime.GOMAXPROCS(0))
 	s.hellos = make(chan struct{}, o.Hellos)
 	s.ctx, s.cancel = context.WithCancel(context.Background())
-	s.refreshers = newRefreshers(s.ctx.Done())
 	s.mu.sessions = map[*Session]struct{}{}
 	s.mu.rand = rand.New(rand.NewPCG(uint64(s.randomWord()), uint64(s.randomWord())))
 	s.upgrader = websocket.Upgrader{
@@ -415,6 +415,7 @@ func (s *Server) Close(ctx context.Context) {
 	s.heartbeat.Wait()
 	s.wheel.close()
 	s.lanes.close()
+	s.refreshes.Close()
 	s.flushers.close()
 }
 

@@ -1,4 +1,6 @@
-package mailbox
+// Package dispatch runs short pieces of work on goroutines that it keeps, because growing the stack of a new goroutine often costs more
+// than the work.
+package dispatch
 
 import (
 	"sync"
@@ -6,20 +8,16 @@ import (
 	"parley/internal/fifo"
 )
 
-// mostIdle is the number of goroutines that wait for the next run. With a goroutine per run, which is protoactor's default, growing its stack
-// takes up to 29 % of the CPU time of a message.
+// mostIdle is the number of goroutines that wait for the next run.
 const mostIdle = 32
 
-// throughput is the number of messages after which a mailbox yields the processor.
-const throughput = 300
-
-// Dispatcher runs mailboxes on goroutines that it keeps. A goroutine that has finished a run takes the next one from a queue, so the
-// hundreds of conversations that a sync has released need no switch of goroutines each. Yet a run never waits for the end of another one:
-// while the queue is not empty, one further goroutine is always being woken.
-type Dispatcher struct {
+// Pool has the goroutines. One that has finished a run takes the next from a queue, so the hundreds of conversations that a sync has
+// released need no switch of goroutines each. Yet a run never waits for the end of another one: while the queue is not empty, one further
+// goroutine is always being woken. The zero value is ready to use.
+type Pool struct {
 	mu struct {
 		sync.Mutex
-		queue  fifo.Queue[runner]
+		queue  fifo.Queue[Runner]
 		idle   []chan struct{} // of the goroutines that wait; the last one has worked most recently, so its stack is in the processor's cache
 		waking bool            // a goroutine was woken and has not looked at the queue yet
 		closed bool
@@ -27,54 +25,51 @@ type Dispatcher struct {
 	done sync.WaitGroup
 }
 
-// runner is a mailbox or a function.
-type runner interface{ run() }
+// Runner is a piece of work. It may block.
+type Runner interface{ Run() }
 
-type runFunc func()
+// Func is a function as a Runner.
+type Func func()
 
-func (f runFunc) run() { f() }
+// Run calls the function.
+func (f Func) Run() { f() }
 
-var runners fifo.Pool[runner]
+var runners fifo.Pool[Runner]
 
-// NewDispatcher returns a dispatcher without goroutines. Close stops those that wait.
-func NewDispatcher() *Dispatcher { return &Dispatcher{} }
-
-// Schedule implements actor.Dispatcher.
-func (d *Dispatcher) Schedule(run func()) { d.schedule(runFunc(run)) }
-
-func (d *Dispatcher) schedule(r runner) {
-	d.mu.Lock()
-	defer d.mu.Unlock()
-	if d.mu.closed {
-		go r.run()
+// Go starts a run on another goroutine.
+func (p *Pool) Go(r Runner) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if p.mu.closed {
+		go r.Run()
 		return
 	}
-	d.mu.queue.Push(&runners, r)
-	d.wakeOne()
+	p.mu.queue.Push(&runners, r)
+	p.wakeOne()
 }
 
 // wakeOne wakes or starts a goroutine, unless one is waking already. The lock must be held.
-func (d *Dispatcher) wakeOne() {
-	if d.mu.waking {
+func (p *Pool) wakeOne() {
+	if p.mu.waking {
 		return
 	}
-	d.mu.waking = true
-	last := len(d.mu.idle) - 1
+	p.mu.waking = true
+	last := len(p.mu.idle) - 1
 	if last < 0 {
-		d.done.Go(d.work)
+		p.done.Go(p.work)
 		return
 	}
-	d.mu.idle[last] <- struct{}{}
-	d.mu.idle = d.mu.idle[:last]
+	p.mu.idle[last] <- struct{}{}
+	p.mu.idle = p.mu.idle[:last]
 }
 
 // work executes runs, as long as it is among the goroutines that are kept.
-func (d *Dispatcher) work() {
+func (p *Pool) work() {
 	wake := make(chan struct{}, 1)
 	for woken := true; ; {
-		r, waits := d.next(woken, wake)
+		r, waits := p.next(woken, wake)
 		if r != nil {
-			r.run()
+			r.Run()
 			woken = false
 			continue
 		}
@@ -88,35 +83,32 @@ func (d *Dispatcher) work() {
 }
 
 // next returns the next run. If there is none, it adds the goroutine to those that wait, unless there are enough of them.
-func (d *Dispatcher) next(woken bool, wake chan struct{}) (r runner, waits bool) {
-	d.mu.Lock()
-	defer d.mu.Unlock()
+func (p *Pool) next(woken bool, wake chan struct{}) (r Runner, waits bool) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
 	if woken {
-		d.mu.waking = false
+		p.mu.waking = false
 	}
-	if d.mu.queue.Len() == 0 {
-		if waits = !d.mu.closed && len(d.mu.idle) < mostIdle; waits {
-			d.mu.idle = append(d.mu.idle, wake)
+	if p.mu.queue.Len() == 0 {
+		if waits = !p.mu.closed && len(p.mu.idle) < mostIdle; waits {
+			p.mu.idle = append(p.mu.idle, wake)
 		}
 		return nil, waits
 	}
-	if r = d.mu.queue.Pop(); d.mu.queue.Len() > 0 {
-		d.wakeOne()
+	if r = p.mu.queue.Pop(); p.mu.queue.Len() > 0 {
+		p.wakeOne()
 	}
 	return r, false
 }
 
-// Throughput implements actor.Dispatcher.
-func (d *Dispatcher) Throughput() int { return throughput }
-
 // Close stops the goroutines and waits for them. They finish the queue first. Later runs get their own goroutines.
-func (d *Dispatcher) Close() {
-	d.mu.Lock()
-	d.mu.closed = true
-	for _, wake := range d.mu.idle {
+func (p *Pool) Close() {
+	p.mu.Lock()
+	p.mu.closed = true
+	for _, wake := range p.mu.idle {
 		close(wake)
 	}
-	d.mu.idle = nil
-	d.mu.Unlock()
-	d.done.Wait()
+	p.mu.idle = nil
+	p.mu.Unlock()
+	p.done.Wait()
 }

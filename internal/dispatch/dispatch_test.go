@@ -1,4 +1,4 @@
-package mailbox
+package dispatch
 
 import (
 	"sync/atomic"
@@ -9,16 +9,16 @@ import (
 // TestNoRunWaitsForAnother schedules more runs that block than there are idle goroutines, twice, so that the second round meets those that were kept.
 func TestNoRunWaitsForAnother(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		d := NewDispatcher()
-		defer d.Close()
+		var p Pool
+		defer p.Close()
 		for range 2 {
 			var begun atomic.Int32
 			release := make(chan struct{})
 			for range 3 * mostIdle {
-				d.Schedule(func() {
+				p.Go(Func(func() {
 					begun.Add(1)
 					<-release
-				})
+				}))
 			}
 			synctest.Wait()
 			if got := begun.Load(); got != 3*mostIdle {
@@ -30,18 +30,18 @@ func TestNoRunWaitsForAnother(t *testing.T) {
 	})
 }
 
-// TestEveryRunIsExecutedOnce closes the dispatcher while runs schedule further ones.
+// TestEveryRunIsExecutedOnce closes the pool while runs schedule further ones.
 func TestEveryRunIsExecutedOnce(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		d := NewDispatcher()
+		var p Pool
 		var counts [4000]atomic.Int32
 		for i := 0; i < len(counts); i += 2 {
-			d.Schedule(func() {
+			p.Go(Func(func() {
 				counts[i].Add(1)
-				d.Schedule(func() { counts[i+1].Add(1) })
-			})
+				p.Go(Func(func() { counts[i+1].Add(1) }))
+			}))
 		}
-		d.Close()
+		p.Close()
 		synctest.Wait()
 		for i := range counts {
 			if got := counts[i].Load(); got != 1 {
