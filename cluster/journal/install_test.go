@@ -226,6 +226,21 @@ func TestDamagedSnapshotsAreRefused(t *testing.T) {
 	}
 }
 
+// The other tests use memory, for which the store does not wrap the file system as it does for a disk.
+func TestInstallOnDisk(t *testing.T) {
+	a, sent := origin(t, nil)
+	b := openStore(t, vfs.Default, func(o *journal.Options) { o.Dir, o.Cluster, o.Key = t.TempDir(), a.ClusterID(), a.ClusterKey() })
+	if err := b.Join(shard7, 2); err != nil {
+		t.Fatal(err)
+	}
+	if err := b.Install(shard7, 2, journal.HardState{Term: 6}, bytes.NewReader(sent)); err != nil {
+		t.Fatal(err)
+	}
+	if !bytes.Equal(stream(t, b), sent) {
+		t.Error("the installed range is not what was sent")
+	}
+}
+
 // The content of a pinned snapshot does not change when its shard changes or is even replaced.
 func TestSnapshotIsPinned(t *testing.T) {
 	a, fresh := origin(t, nil)

@@ -63,7 +63,7 @@ func OpenStore(opts Options) (*Store, error) {
 		return nil, err
 	}
 	opts.EnsureDefaults()
-	s := &Store{opts: opts, fs: freshfs.FS{FS: withDirectWAL(opts.FS)}}
+	s := &Store{opts: opts, fs: freshfs.FS{FS: withDirectWAL(opts.FS, opts.Logger)}}
 	s.rng.Reader = opts.Rand
 	m, lock, err := claimFolder(s.fs, opts.Dir, max(folderFormat, opts.Newest))
 	if err != nil {

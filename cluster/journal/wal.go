@@ -3,6 +3,8 @@ package journal
 import (
 	"errors"
 	"io"
+	"log/slog"
+	"sync"
 	"syscall"
 	"unsafe"
 
@@ -11,7 +13,8 @@ import (
 
 // Appending to a file and calling fdatasync copies the data to the page cache, writes it back, and commits the file's new size and blocks.
 // After a direct write to blocks that were written before, fdatasync only has to flush the disk's cache. So the write-ahead log is written
-// that way where the file system supports it. Pebble reads zeros after the last record as the end of the log.
+// that way where the file system supports it. Pebble reads zeros after the last record as the end of the newest log; older logs end with
+// its trailer.
 
 const (
 	directAlign  = 4 << 10   // of the address, the offset and the length of a direct write
@@ -28,41 +31,46 @@ type directFile interface {
 	io.Closer
 }
 
-// walFS creates Pebble's write-ahead logs as walFiles.
+// walFS creates Pebble's write-ahead logs as walFiles. It is used as a pointer, because Pebble compares file systems.
 type walFS struct {
 	vfs.FS
 	openDirect func(name string) (directFile, error) // opens an existing file
+	onRefusal  func()                                // called when a log gets ordinary writes
 }
 
 // withDirectWAL returns a file system that uses direct writes if fs is the one of the machine.
-func withDirectWAL(fs vfs.FS) vfs.FS {
+func withDirectWAL(fs vfs.FS, log *slog.Logger) vfs.FS {
 	if fs != vfs.Default {
 		return fs
 	}
-	return walFS{fs, openDirect}
+	return &walFS{fs, openDirect, sync.OnceFunc(func() {
+		log.Info("the data folder does not support direct writes, so each sync takes more CPU time")
+	})}
 }
 
 // Unwrap returns the underlying file system, for Pebble.
-func (fs walFS) Unwrap() vfs.FS { return fs.FS }
+func (fs *walFS) Unwrap() vfs.FS { return fs.FS }
 
-func (fs walFS) Create(name string, c vfs.DiskWriteCategory) (vfs.File, error) {
+func (fs *walFS) Create(name string, c vfs.DiskWriteCategory) (vfs.File, error) {
 	f, err := fs.FS.Create(name, c)
 	if err != nil || c != walCategory {
 		return f, err
 	}
 	direct, err := fs.openDirect(name)
 	if err != nil {
-		return f, nil // the file system has no direct writes
+		fs.onRefusal()
+		return f, nil
 	}
-	buf := make([]byte, directBuffer+zeroAhead+directAlign)
+	buf := make([]byte, directBuffer+directAlign)
 	skip := -uintptr(unsafe.Pointer(&buf[0])) % directAlign
-	return &walFile{File: f, direct: direct, buf: buf[skip:]}, nil
+	return &walFile{File: f, fs: fs, direct: direct, buf: buf[skip:]}, nil
 }
 
 // walFile collects what is appended to a write-ahead log, and writes it in whole blocks when it is synced. The last block is written again
 // by the next sync, as the page cache would do. It must be used by one goroutine at a time.
 type walFile struct {
 	vfs.File
+	fs      *walFS
 	direct  directFile
 	refused bool // a direct write was refused, and File is used instead
 
@@ -112,6 +120,7 @@ func (f *walFile) writeBlocks(blocks []byte) (err error) {
 		f.refused = errors.Is(err, syscall.EINVAL)
 	}
 	if f.refused {
+		f.fs.onRefusal()
 		_, err = f.File.WriteAt(blocks, f.start)
 	}
 	return err

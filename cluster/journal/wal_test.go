@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"log/slog"
 	"maps"
 	"slices"
 	"syscall"
@@ -29,10 +30,10 @@ func (f memDirect) WriteAt(p []byte, off int64) (int, error) {
 }
 
 func directOn(fs vfs.FS, align int) vfs.FS {
-	return walFS{fs, func(name string) (directFile, error) {
+	return &walFS{fs, func(name string) (directFile, error) {
 		f, err := fs.OpenReadWrite(name, walCategory)
 		return memDirect{f, align}, err
-	}}
+	}, func() {}}
 }
 
 // WithDirectWAL simulates the direct writes of the write-ahead log on another file system.
@@ -49,7 +50,7 @@ func TestWALFileHasWhatWasSynced(t *testing.T) {
 		case "refused":
 			fs = directOn(mem, 16*directAlign)
 		case "disk":
-			fs, durable, name = withDirectWAL(vfs.Default), func() vfs.FS { return vfs.Default }, dir+"/wal"
+			fs, durable, name = withDirectWAL(vfs.Default, slog.New(slog.DiscardHandler)), func() vfs.FS { return vfs.Default }, dir+"/wal"
 		}
 		f, err := fs.Create(name, walCategory)
 		if err != nil || syncDir(mem, "/") != nil {
