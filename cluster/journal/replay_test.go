@@ -164,10 +164,20 @@ func TestDecayInAClosedFolderIsFound(t *testing.T) {
 
 // After kill -9 all data is in the write-ahead log. Each chunk there contains the offset that was synced before it, so damage
 // below that offset is detected. Pebble wakes the writer of a round before it stores the new offset, and the next chunk may
-// still contain the older one. Damage in the last two rounds can therefore look like an interrupted write.
-func TestDecayAfterKillIsFoundUpToTheLastTwoRounds(t *testing.T) {
+// still contain the older one. Damage in the last two rounds can therefore look like an interrupted write. After the first
+// block that offset is too low, and it takes two more rounds to prove a sync.
+func TestDecayAfterKillIsFoundUpToTheLastRounds(t *testing.T) {
+	t.Run("first block", func(t *testing.T) { decayAfterKill(t, 0, 2) })
+	t.Run("later block", func(t *testing.T) { decayAfterKill(t, 40<<10, 4) })
+}
+
+// decayAfterKill flips bits in the rounds that follow an event of the given size. Only the last rounds may be lost without an error.
+func decayAfterKill(t *testing.T, before int, last shortError) {
 	fs := vfs.NewCrashableMem()
 	h := journaltest.OpenOn(t, fs, nil)
+	first := event(h, conv(2), 0)
+	first.Events[0].Data = append(first.Events[0].Data, make([]byte, before)...)
+	journaltest.Commit(t, h, first)
 	const count = 20
 	for v := range uint64(count) {
 		journaltest.Commit(t, h, event(h, conv(1), v))
@@ -179,7 +189,7 @@ func TestDecayAfterKillIsFoundUpToTheLastTwoRounds(t *testing.T) {
 	if raceEnabled {
 		step = 599
 	}
-	for at := int64(0); at < fileSize(t, clone, name); at += step {
+	for at := int64(before); at < fileSize(t, clone, name); at += step {
 		damaged := vfs.NewMem()
 		if _, err := vfs.Clone(clone, damaged, journaltest.Dir, journaltest.Dir); err != nil {
 			t.Fatal(err)
@@ -190,7 +200,7 @@ func TestDecayAfterKillIsFoundUpToTheLastTwoRounds(t *testing.T) {
 		switch {
 		case errors.Is(err, journal.ErrCorrupt):
 			found++
-		case errors.As(err, &short) && short >= count-2:
+		case errors.As(err, &short) && short >= count-last:
 		case err != nil:
 			t.Errorf("byte %d: %v", at, err)
 		}

@@ -22,9 +22,8 @@ const (
 )
 
 // checkTail refuses a database if a synced chunk of its newest write-ahead log is damaged. Pebble searches only later blocks for
-// evidence that the chunk was synced. In the last block it mistakes such damage for a write that was interrupted by a power
-// failure, and drops everything after it, including acknowledged data. A later chunk of the same block can also prove that the
-// damaged one was synced.
+// evidence that the chunk was synced, and often misses it there. It then mistakes the damage for a write that was interrupted by a
+// power failure, and drops everything after it, including acknowledged data.
 func checkTail(fs vfs.FS, dir string) error {
 	names, err := fs.List(dir)
 	if err != nil {
@@ -55,8 +54,10 @@ func checkTail(fs vfs.FS, dir string) error {
 	return nil
 }
 
-// badChunk returns the offset of the first damaged chunk, and whether a later chunk in its block proves that it was synced.
+// badChunk returns the offset of the first damaged chunk, and whether later chunks prove that it was synced. Behind the damage it
+// searches for a valid chunk at every byte, because lengths are not reliable there.
 func badChunk(r io.Reader, num uint32) (at uint64, proof bool, err error) {
+	var later *laterChunks // nil until a damaged chunk is found
 	block := make([]byte, walBlock)
 	for start := uint64(0); ; start += walBlock {
 		n, err := io.ReadFull(r, block)
@@ -66,26 +67,33 @@ func badChunk(r io.Reader, num uint32) (at uint64, proof bool, err error) {
 		if err != nil && err != io.ErrUnexpectedEOF {
 			return 0, false, err
 		}
-		b := block[:n]
-		pos := 0
-		for pos+walHead <= len(b) {
-			size, _ := chunk(b[pos:], num)
-			if size == 0 {
-				return start + uint64(pos), synced(b[pos:], num, start+uint64(pos)), nil
+		for pos := 0; pos+walHead <= n; {
+			size, upTo := chunk(block[pos:n], num)
+			if size == 0 && later == nil {
+				later = &laterChunks{damaged: start + uint64(pos)}
 			}
-			pos += size
+			if size > 0 && later != nil && later.prove(upTo) {
+				return later.damaged, true, nil
+			}
+			pos += max(size, 1)
 		}
 	}
 }
 
-// synced searches for a valid chunk at every byte after the damaged one, because lengths are not reliable there.
-func synced(b []byte, num uint32, bad uint64) bool {
-	for pos := 1; pos+walHead <= len(b); pos++ {
-		if size, upTo := chunk(b[pos:], num); size > 0 && upTo > bad {
-			return true
-		}
+// laterChunks collects the synced offsets of the chunks behind a damaged one.
+type laterChunks struct {
+	damaged uint64
+	offsets []uint64 // ascending
+}
+
+// prove adds the offset of the next chunk, and reports whether the damaged chunk is now known to have been synced. Pebble leaves the
+// rest of each full block out of this offset, so it can be far too low. But it only rises with a sync, and the second sync that
+// ended after a later chunk was written has also begun after it.
+func (l *laterChunks) prove(syncedUpTo uint64) bool {
+	if len(l.offsets) == 0 || syncedUpTo > l.offsets[len(l.offsets)-1] {
+		l.offsets = append(l.offsets, syncedUpTo)
 	}
-	return false
+	return syncedUpTo > l.damaged || len(l.offsets) > 2
 }
 
 // chunk returns the size of the chunk at the start of b, or 0 if there is none, and the offset up to which the log was synced
