@@ -15,7 +15,7 @@ import (
 )
 
 // A learner has caught up when its log is at most caughtUp entries behind the committed index. A change of members that is not
-// applied after changeLost is proposed again.
+// applied after changeLost is given up, and proposed again if it is still wanted.
 const (
 	caughtUp   = 200
 	changeLost = 10 * time.Second
@@ -55,7 +55,10 @@ func (g *group) continueMove(w *worker) {
 func (g *group) stepMove(w *worker) {
 	g.report()
 	want := g.h.shards[g.shard].want.Load()
-	if g.led == 0 || g.changed != 0 || !g.changing.IsZero() && w.now.Sub(g.changing) < changeLost {
+	if w.now.Sub(g.changing) >= changeLost {
+		g.changing = time.Time{}
+	}
+	if g.led == 0 || g.changed != 0 || !g.changing.IsZero() {
 		return
 	}
 	if g.members.joint() {

@@ -137,6 +137,32 @@ func TestCutOffLeaderOfQuietGroup(t *testing.T) {
 	})
 }
 
+// A change of members that was lost with its leader's term, and is not wanted any more, does not keep the group awake.
+func TestGroupIsQuietAfterLostChange(t *testing.T) {
+	liveQuiet(t, func(t *testing.T, c *cluster, tr *traffic) {
+		old := c.leader(1)
+		others := slices.DeleteFunc(slices.Clone(c.nodes), func(m *member) bool { return m == old })
+		for _, m := range others {
+			c.net.CutBoth(old.id, m.id)
+		}
+		old.host.Want(1, ids([]*member{old, others[0]}))
+		c.until("led by another", 5*time.Second, func() bool { l := c.leader(1); return l != nil && old.opened(1) == 0 })
+		old.host.Want(1, nil)
+		for _, m := range others {
+			c.net.HealBoth(old.id, m.id)
+		}
+		c.write(1, 1)
+		c.until("led again", 5*time.Second, func() bool {
+			if l := c.leader(1); l != nil && l != old {
+				_ = l.host.Transfer(1, old.id) // fails until the old leader has caught up
+			}
+			return old.opened(1) != 0
+		})
+		c.pass(10 * time.Second)
+		tr.untilQuiet(c)
+	})
+}
+
 // A follower that restarts finds the leader of a quiet group and gets what it has missed, without an election.
 func TestFollowerOfQuietGroupRestarts(t *testing.T) {
 	liveQuiet(t, func(t *testing.T, c *cluster, tr *traffic) {
