@@ -8,13 +8,14 @@ import (
 	"parley/actors"
 	"parley/actors/entityactor"
 	"parley/engine/entity"
+	"parley/internal/dispatch"
 )
 
 // forwardToLeader sends a call to the node that leads its shard. A call that cannot be sent was certainly not executed.
 func (n *Node) forwardToLeader(c *entityactor.Call, shard uint16) {
 	r, err := n.request(c, shard)
 	if err != nil || n.options.Calls == nil {
-		n.dispatcher.Schedule(func() { c.Fail(actors.ErrNotHere) })
+		n.dispatcher.Go(dispatch.Func(func() { c.Fail(actors.ErrNotHere) }))
 		return
 	}
 	r.Done = func(a actors.Response) { c.Finish(n.answered(c, a)) }

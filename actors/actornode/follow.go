@@ -9,6 +9,7 @@ import (
 	"parley/engine/entity"
 	"parley/engine/event"
 	"parley/engine/id"
+	"parley/internal/dispatch"
 )
 
 // View returns the committed view of an entity (conv.View, agt.View, que.Digest, ctc.View). It blocks, so it must not be
@@ -49,7 +50,7 @@ func (n *Node) Subscribe(target id.Ref, sink actors.Sink) (cancel func()) {
 func (n *Node) listen(target id.Ref, sub *shardactor.Subscription) (cancel func()) {
 	l := n.leaseOf(target)
 	if l == nil {
-		n.dispatcher.Schedule(func() { sub.Lost(n.notHereError(target)) })
+		n.dispatcher.Go(dispatch.Func(func() { sub.Lost(n.notHereError(target)) }))
 		return sub.Stop
 	}
 	l.Subscribe(target, sub)

@@ -22,6 +22,7 @@ import (
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/routing"
+	"parley/internal/dispatch"
 )
 
 // copiers is the number of attachments that a node copies between conversations at the same time.
@@ -42,7 +43,7 @@ type Node struct {
 	log        *slog.Logger
 	now        func() time.Time // UTC in milliseconds, for decisions and deadlines
 	clock      func() time.Time // with a higher resolution, to measure durations for metrics
-	dispatcher *mailbox.Dispatcher
+	dispatcher *dispatch.Pool
 	loaders    *mailbox.Workers
 	metrics    *metrics
 	shards     [id.MaxShards]atomic.Pointer[shardactor.Shard]
@@ -82,7 +83,7 @@ func New(o Options) (*Node, error) {
 	n.settings.mu.watchers = map[int]func(*centre.Config){}
 	n.ready.is = make(chan struct{})
 	n.metrics = newMetrics(o.Registerer)
-	n.dispatcher, n.loaders = mailbox.NewDispatcher(), mailbox.NewWorkers(o.Loaders)
+	n.dispatcher, n.loaders = new(dispatch.Pool), mailbox.NewWorkers(o.Loaders)
 	n.host = n.newHost()
 	return n, nil
 }
@@ -168,7 +169,7 @@ func (n *Node) Ask(a actors.Ask) {
 		}
 	}
 	if n.draining.Load() {
-		n.dispatcher.Schedule(func() { c.Fail(actors.ErrStopped) })
+		n.dispatcher.Go(dispatch.Func(func() { c.Fail(actors.ErrStopped) }))
 		return
 	}
 	n.route(c)
@@ -194,9 +195,9 @@ func (n *Node) route(c *entityactor.Call) {
 	shard, ok := n.shardOf(c.Target)
 	if !ok {
 		if n.configLoaded() {
-			n.dispatcher.Schedule(func() { c.Finish(actors.Answer{Refusal: entity.ErrUnknownEntity}) })
+			n.dispatcher.Go(dispatch.Func(func() { c.Finish(actors.Answer{Refusal: entity.ErrUnknownEntity}) }))
 		} else {
-			n.dispatcher.Schedule(func() { c.Fail(actors.ErrBusy) })
+			n.dispatcher.Go(dispatch.Func(func() { c.Fail(actors.ErrBusy) }))
 		}
 		return
 	}

@@ -14,6 +14,7 @@ import (
 	"parley/engine/entity"
 	"parley/engine/id"
 	"parley/engine/routing"
+	"parley/internal/dispatch"
 )
 
 // Node is the part of the node that the actors of entities use. No method blocks.
@@ -50,7 +51,7 @@ type Host struct {
 	Clock      func() time.Time // with a higher resolution, to measure durations for metrics
 	IDs        *IDs
 	System     *actor.ActorSystem
-	Dispatcher *mailbox.Dispatcher
+	Dispatcher *dispatch.Pool
 	Loaders    *mailbox.Workers // read from disk
 	Metrics    *metrics
 

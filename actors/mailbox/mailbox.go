@@ -1,5 +1,5 @@
-// Package mailbox runs actors of protoactor. It contains their mailboxes, the goroutines that handle messages, goroutines for
-// work that blocks, and an actor system without the parts of protoactor that are not needed.
+// Package mailbox runs actors of protoactor. It contains their mailboxes, goroutines for work that blocks, and an
+// actor system without the parts of protoactor that are not needed.
 package mailbox
 
 import (
@@ -8,8 +8,12 @@ import (
 
 	"github.com/asynkron/protoactor-go/actor"
 
+	"parley/internal/dispatch"
 	"parley/internal/fifo"
 )
+
+// throughput is the number of messages after which a mailbox yields the processor.
+const throughput = 300
 
 // Bounded is a message that a full mailbox may refuse. All other messages are always accepted.
 type Bounded interface {
@@ -52,17 +56,18 @@ type Mailbox struct {
 	}
 	limit      int32
 	invoker    actor.MessageInvoker
-	dispatcher *Dispatcher
+	dispatcher *dispatch.Pool
 }
 
 var queues fifo.Pool[any]
 
 // New returns the mailbox of one actor. limit is passed to the Bound method of messages.
-func New(d *Dispatcher, limit int) *Mailbox {
+func New(d *dispatch.Pool, limit int) *Mailbox {
 	return &Mailbox{dispatcher: d, limit: int32(limit)}
 }
 
-// RegisterHandlers implements actor.Mailbox.
+// RegisterHandlers implements actor.Mailbox. It ignores protoactor's dispatcher, which starts a goroutine for each run: growing its stack
+// takes up to 29 % of the CPU time of a message.
 func (m *Mailbox) RegisterHandlers(invoker actor.MessageInvoker, _ actor.Dispatcher) {
 	m.invoker = invoker
 }
@@ -131,7 +136,7 @@ func (m *Mailbox) Run() {
 			return
 		}
 		m.handle(message, system)
-		if n%m.dispatcher.Throughput() == 0 {
+		if n%throughput == 0 {
 			runtime.Gosched()
 		}
 	}

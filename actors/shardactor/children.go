@@ -36,7 +36,6 @@ func (s *shardActor) openSpawner() {
 		e, b.box = entityactor.New(l.Lease, b.ref)
 		return e
 	},
-		actor.WithDispatcher(l.host.Dispatcher),
 		actor.WithMailbox(func() actor.Mailbox { return b.box }))
 }
 

@@ -39,7 +39,6 @@ func Lead(h *Host, led journal.Leadership) *Shard {
 	l.Lease = entityactor.NewLease(h.Host, l, led)
 	box := mailbox.New(h.Dispatcher, h.ShardCap)
 	props := actor.PropsFromProducer(func() actor.Actor { return newShardActor(l, box) },
-		actor.WithDispatcher(h.Dispatcher),
 		actor.WithMailbox(func() actor.Mailbox { return box }),
 		actor.WithGuardian(restarting),
 		actor.WithSupervisor(ending{h}))
