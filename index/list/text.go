@@ -129,7 +129,7 @@ func (t *texts) at(n uint32) []byte {
 func (t *texts) remove(n uint32, others []entry) {
 	text := t.at(n)
 	clear(text)
-	if t.unused += len(text); t.unused < len(t.all)/2+1<<16 {
+	if t.unused += len(text); t.unused < len(t.all)/2+1<<10 {
 		return
 	}
 	var kept texts
