@@ -88,13 +88,14 @@ const typing = (page, keys) =>
     return out;
   }, keys);
 
-/** Layout shift from now on; read by shifts(). */
+/** Layout shift from now on. Toasts are left out: they move when one of them expires, which depends on how long the test has taken. */
 const watchShifts = (page) =>
   page.evaluate(() => {
     window.shifted = 0;
     window.shifts = [];
+    const onlyToasts = (e) => e.sources.length > 0 && e.sources.every(({ node }) => node?.classList?.contains('toast'));
     new PerformanceObserver((list) => {
-      for (const e of list.getEntries().filter((each) => !each.hadRecentInput)) {
+      for (const e of list.getEntries().filter((each) => !each.hadRecentInput && !onlyToasts(each))) {
         window.shifted += e.value;
         window.shifts.push(
           ...e.sources.map(({ node }) => `${node?.nodeName} ${node?.className} ${node?.textContent.slice(0, 40)}`),

@@ -79,6 +79,6 @@ test('the customer’s page undoes it', async () => {
   await shoot('merge-search');
   await page.keyboard.press('Escape');
   await page.getByRole('link', { name: 'Customers' }).click();
-  await page.getByText('Anna V.').waitFor();
-  await page.getByText(ANNA.name).waitFor();
+  await all.getByText('Anna V.').waitFor();
+  await all.getByText(ANNA.name).waitFor();
 });
