@@ -152,8 +152,7 @@ func (p *pending) fill(b *pebble.Batch, shard uint16) error {
 	return err
 }
 
-// opMask selects the position of an op in a result of merge. An op has a key of four bytes or more, and takes as many in its batch, so
-// there are far fewer ops.
+// opMask selects the position of an op in a result of merge. The limits of pending changes and of a batch allow fewer than 100,000 ops.
 const opMask = 1<<20 - 1
 
 var keySeed = maphash.MakeSeed()
