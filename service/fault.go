@@ -74,6 +74,9 @@ func (x *Exec) refused(a *actors.Answer) *protocol.Error {
 	if d := a.Refusal.Detail; code == protocol.Invalid && d != "" && !strings.Contains(d, " ") {
 		e = e.With("field", d)
 	}
+	if d := a.Refusal.Detail; a.Refusal.Code == entity.ErrUnknownSkill.Code {
+		e = e.Say("No agent has the skill %s. Give it to an agent first.", d).With("skill", d)
+	}
 	switch r := reply(a).(type) {
 	case *conv.Reply:
 		if r.Action != nil {

@@ -124,6 +124,7 @@ func (d *distributor) run() {
 		d.s.at(next, func(*shardActor) {
 			if !d.closed {
 				d.planned = time.Time{}
+				d.lookAtStaffing(staffingAfter) // a requirement may have ended
 				d.run()
 			}
 		})

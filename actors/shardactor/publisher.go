@@ -94,7 +94,7 @@ func (p *publisher) opened(t *topic, sub *Subscription, view event.Message, seq 
 	if kind := p.s.lease.host.Types[t.ref.Kind]; a.Refusal == entity.ErrUnknownEntity && kind != nil && kind.Awaited {
 		view, a = kind.EmptyView(), actors.Answer{}
 	}
-	p.s.addFree(t.ref, view)
+	p.s.addStaffing(t.ref, view)
 	switch {
 	case !t.subs[sub]:
 		return
@@ -235,7 +235,7 @@ func (p *publisher) sendView(t *topic) {
 				return
 			}
 			t.tries = 0
-			s.addFree(t.ref, view)
+			s.addStaffing(t.ref, view)
 			for sub := range t.subs {
 				if !sub.opening && !sub.gone.Load() {
 					sub.to.View(view)

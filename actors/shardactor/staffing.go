@@ -22,6 +22,7 @@ const (
 type staffing struct {
 	told    bool
 	staffed bool
+	skills  bool      // conversations that require skills were waiting at the last check
 	free    bool      // an agent can take another conversation
 	empty   time.Time // time since which no agent serves the queue; zero = an agent does
 }
@@ -54,6 +55,7 @@ func (d *distributor) updateStaffing() {
 			l.staff.free = free
 			d.s.publisher.publishNow(id.Ref{Kind: id.Queue, ID: q})
 		}
+		d.publishLacks(q)
 		staffed, after := d.index.Staffed(q), unstaffedAfter
 		if c.Queue(q).GetPullOnly() {
 			after = pickersAfter
@@ -77,11 +79,21 @@ func (d *distributor) updateStaffing() {
 	}
 }
 
-// addFree adds to the digest of a queue whether an agent can take another conversation.
-func (s *shardActor) addFree(r id.Ref, view event.Message) {
+// publishLacks schedules a digest while conversations that require skills wait, and once after that, because what they lack changes with
+// the agents and with time, and not only with the queue's events.
+func (d *distributor) publishLacks(q id.ID) {
+	staff, skills := &d.queues[q].staff, d.index.RequiresSkills(q)
+	if t := d.s.publisher.topics[id.Ref{Kind: id.Queue, ID: q}]; t != nil && (skills || staff.skills) {
+		d.s.publisher.scheduleView(t)
+	}
+	staff.skills = skills
+}
+
+// addStaffing adds to the digest of a queue whether an agent can take another conversation, and for which skills there is no agent.
+func (s *shardActor) addStaffing(r id.Ref, view event.Message) {
 	digest, ok := view.(*que.Digest)
 	if d := s.pools[s.lease.host.ShardNode.Config().PoolOf(r.ID)]; ok && d != nil && d.queues[r.ID] != nil {
-		digest.Free = d.queues[r.ID].staff.free
+		digest.Free, digest.Lacks = d.queues[r.ID].staff.free, d.index.Lacks(r.ID)
 	}
 }
 

@@ -61,6 +61,7 @@ func (m *Machine) Candidate(self id.ID, c *centre.Config) routing.Candidate {
 	cand := routing.Candidate{
 		Agent: self, Connected: m.present(), Accepting: m.head.Presence == agt.Presence_ACCEPTING,
 		Room: min(left.units, left.slots), TicketRoom: min(left.tickets, left.slots), IdleSince: m.head.IdleSince, Version: m.head.Version,
+		Skills: centre.LevelsOf(c.Agent(self).GetSkills()),
 	}
 	if m.offered(false) {
 		cand.Room = min(cand.Room, 0)
@@ -74,7 +75,14 @@ func (m *Machine) Candidate(self id.ID, c *centre.Config) routing.Candidate {
 		if !ok {
 			continue
 		}
-		cand.Queues = append(cand.Queues, routing.Membership{Queue: queue, Rank: rank, Room: c.QueueLimit(queue) - left.held[queue]})
+		in := routing.Membership{Queue: queue, Rank: rank, Room: c.QueueLimit(queue) - left.held[queue]}
+		switch c.Queue(queue).GetStrategy() {
+		case centre.LeastLoaded:
+			in.Load, in.TicketLoad = m.workload(false), m.workload(true)
+		case centre.MostRoom:
+			in.Load, in.TicketLoad = -left.in(queue, false), -left.in(queue, true)
+		}
+		cand.Queues = append(cand.Queues, in)
 	}
 	return cand
 }

@@ -21,6 +21,8 @@ var Agents = Object{Kind: "agent", ID: id.Agent, Type: "AgentConfig", Doc: "Agen
 	}, Label: "Role", Doc: "What the person may do; each role includes the one before.", TakesEffect: atOnce},
 	{Name: "queues", Type: Members, Max: MaxQueues,
 		Label: "Queues", Doc: "The queues that the agent serves, each with a rank from 1 to 100: agents with a lower rank are asked first.", TakesEffect: atOnce},
+	{Name: "skills", Type: Skills, Since: 4, Max: maxSkills, None: "none",
+		Label: "Skills", Doc: "What the agent can do, such as a language or a product, each with a level from 1 to 5. A conversation that requires skills is only offered to agents who have them.", TakesEffect: atOnce},
 	{Name: "limit", Type: Number, Max: maxHeld, Unset: -1, None: "the centre’s",
 		Label: "Limit", Doc: "How many conversations the agent holds at once, within the centre’s limit; 0 = none, -1 = as many as the centre allows.", TakesEffect: atOnce},
 	{Name: "ticket_limit", Type: Number, Since: 3, Min: 1, Max: maxTickets, None: "the centre’s",

@@ -1210,6 +1210,7 @@ type Topic struct {
 	Queue         []byte                 `protobuf:"bytes,2,opt,name=queue,proto3" json:"queue,omitempty"`
 	Style         Style                  `protobuf:"varint,3,opt,name=style,proto3,enum=parley.centre.Style" json:"style,omitempty"` // STYLE_UNSET = that of the inbox
 	Priority      int32                  `protobuf:"varint,4,opt,name=priority,proto3" json:"priority,omitempty"`                    // 1 urgent, 2 high, 4 low; 0 = normal
+	Skills        []*Requirement         `protobuf:"bytes,5,rep,name=skills,proto3" json:"skills,omitempty"`                         // since cluster version 4
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1272,6 +1273,135 @@ func (x *Topic) GetPriority() int32 {
 	return 0
 }
 
+func (x *Topic) GetSkills() []*Requirement {
+	if x != nil {
+		return x.Skills
+	}
+	return nil
+}
+
+// Skill is something that an agent can do, such as speaking a language (F58).
+type Skill struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Name          string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
+	Level         int32                  `protobuf:"varint,2,opt,name=level,proto3" json:"level,omitempty"` // 1 to 5, the highest
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Skill) Reset() {
+	*x = Skill{}
+	mi := &file_engine_centre_centre_proto_msgTypes[9]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Skill) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Skill) ProtoMessage() {}
+
+func (x *Skill) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_centre_centre_proto_msgTypes[9]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Skill.ProtoReflect.Descriptor instead.
+func (*Skill) Descriptor() ([]byte, []int) {
+	return file_engine_centre_centre_proto_rawDescGZIP(), []int{9}
+}
+
+func (x *Skill) GetName() string {
+	if x != nil {
+		return x.Name
+	}
+	return ""
+}
+
+func (x *Skill) GetLevel() int32 {
+	if x != nil {
+		return x.Level
+	}
+	return 0
+}
+
+// Requirement is a skill that an agent must have to be offered a conversation.
+type Requirement struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Name          string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
+	Level         int32                  `protobuf:"varint,2,opt,name=level,proto3" json:"level,omitempty"`              // at least; 0 = any
+	ForMs         int64                  `protobuf:"varint,3,opt,name=for_ms,json=forMs,proto3" json:"for_ms,omitempty"` // it is dropped after this time; 0 = never
+	Until         int64                  `protobuf:"varint,4,opt,name=until,proto3" json:"until,omitempty"`              // only of a conversation: when for_ms is over, unix ms
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Requirement) Reset() {
+	*x = Requirement{}
+	mi := &file_engine_centre_centre_proto_msgTypes[10]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Requirement) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Requirement) ProtoMessage() {}
+
+func (x *Requirement) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_centre_centre_proto_msgTypes[10]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Requirement.ProtoReflect.Descriptor instead.
+func (*Requirement) Descriptor() ([]byte, []int) {
+	return file_engine_centre_centre_proto_rawDescGZIP(), []int{10}
+}
+
+func (x *Requirement) GetName() string {
+	if x != nil {
+		return x.Name
+	}
+	return ""
+}
+
+func (x *Requirement) GetLevel() int32 {
+	if x != nil {
+		return x.Level
+	}
+	return 0
+}
+
+func (x *Requirement) GetForMs() int64 {
+	if x != nil {
+		return x.ForMs
+	}
+	return 0
+}
+
+func (x *Requirement) GetUntil() int64 {
+	if x != nil {
+		return x.Until
+	}
+	return 0
+}
+
 type Queue struct {
 	state              protoimpl.MessageState `protogen:"open.v1"`
 	Id                 []byte                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
@@ -1297,6 +1427,8 @@ type Queue struct {
 	FirstReplyMs       int64                  `protobuf:"varint,160,opt,name=first_reply_ms,json=firstReplyMs,proto3" json:"first_reply_ms,omitempty"`
 	NextReplyMs        int64                  `protobuf:"varint,161,opt,name=next_reply_ms,json=nextReplyMs,proto3" json:"next_reply_ms,omitempty"`
 	ResolveMs          int64                  `protobuf:"varint,180,opt,name=resolve_ms,json=resolveMs,proto3" json:"resolve_ms,omitempty"`
+	Strategy           string                 `protobuf:"bytes,18,opt,name=strategy,proto3" json:"strategy,omitempty"`
+	LanguageSkillMs    int64                  `protobuf:"varint,19,opt,name=language_skill_ms,json=languageSkillMs,proto3" json:"language_skill_ms,omitempty"`
 	Override           *Override              `protobuf:"bytes,320,opt,name=override,proto3" json:"override,omitempty"` // no setting: changed by ShutQueue only
 	unknownFields      protoimpl.UnknownFields
 	sizeCache          protoimpl.SizeCache
@@ -1304,7 +1436,7 @@ type Queue struct {
 
 func (x *Queue) Reset() {
 	*x = Queue{}
-	mi := &file_engine_centre_centre_proto_msgTypes[9]
+	mi := &file_engine_centre_centre_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1316,7 +1448,7 @@ func (x *Queue) String() string {
 func (*Queue) ProtoMessage() {}
 
 func (x *Queue) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_centre_centre_proto_msgTypes[9]
+	mi := &file_engine_centre_centre_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1329,7 +1461,7 @@ func (x *Queue) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Queue.ProtoReflect.Descriptor instead.
 func (*Queue) Descriptor() ([]byte, []int) {
-	return file_engine_centre_centre_proto_rawDescGZIP(), []int{9}
+	return file_engine_centre_centre_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *Queue) GetId() []byte {
@@ -1493,6 +1625,20 @@ func (x *Queue) GetResolveMs() int64 {
 	return 0
 }
 
+func (x *Queue) GetStrategy() string {
+	if x != nil {
+		return x.Strategy
+	}
+	return ""
+}
+
+func (x *Queue) GetLanguageSkillMs() int64 {
+	if x != nil {
+		return x.LanguageSkillMs
+	}
+	return 0
+}
+
 func (x *Queue) GetOverride() *Override {
 	if x != nil {
 		return x.Override
@@ -1515,7 +1661,7 @@ type Override struct {
 
 func (x *Override) Reset() {
 	*x = Override{}
-	mi := &file_engine_centre_centre_proto_msgTypes[10]
+	mi := &file_engine_centre_centre_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1527,7 +1673,7 @@ func (x *Override) String() string {
 func (*Override) ProtoMessage() {}
 
 func (x *Override) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_centre_centre_proto_msgTypes[10]
+	mi := &file_engine_centre_centre_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1540,7 +1686,7 @@ func (x *Override) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Override.ProtoReflect.Descriptor instead.
 func (*Override) Descriptor() ([]byte, []int) {
-	return file_engine_centre_centre_proto_rawDescGZIP(), []int{10}
+	return file_engine_centre_centre_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *Override) GetOpen() bool {
@@ -1590,7 +1736,7 @@ type BusinessHours struct {
 
 func (x *BusinessHours) Reset() {
 	*x = BusinessHours{}
-	mi := &file_engine_centre_centre_proto_msgTypes[11]
+	mi := &file_engine_centre_centre_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1602,7 +1748,7 @@ func (x *BusinessHours) String() string {
 func (*BusinessHours) ProtoMessage() {}
 
 func (x *BusinessHours) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_centre_centre_proto_msgTypes[11]
+	mi := &file_engine_centre_centre_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1615,7 +1761,7 @@ func (x *BusinessHours) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BusinessHours.ProtoReflect.Descriptor instead.
 func (*BusinessHours) Descriptor() ([]byte, []int) {
-	return file_engine_centre_centre_proto_rawDescGZIP(), []int{11}
+	return file_engine_centre_centre_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *BusinessHours) GetZone() string {
@@ -1648,7 +1794,7 @@ type Week struct {
 
 func (x *Week) Reset() {
 	*x = Week{}
-	mi := &file_engine_centre_centre_proto_msgTypes[12]
+	mi := &file_engine_centre_centre_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1660,7 +1806,7 @@ func (x *Week) String() string {
 func (*Week) ProtoMessage() {}
 
 func (x *Week) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_centre_centre_proto_msgTypes[12]
+	mi := &file_engine_centre_centre_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1673,7 +1819,7 @@ func (x *Week) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Week.ProtoReflect.Descriptor instead.
 func (*Week) Descriptor() ([]byte, []int) {
-	return file_engine_centre_centre_proto_rawDescGZIP(), []int{12}
+	return file_engine_centre_centre_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *Week) GetOpen() []*Span {
@@ -1695,7 +1841,7 @@ type Span struct {
 
 func (x *Span) Reset() {
 	*x = Span{}
-	mi := &file_engine_centre_centre_proto_msgTypes[13]
+	mi := &file_engine_centre_centre_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1707,7 +1853,7 @@ func (x *Span) String() string {
 func (*Span) ProtoMessage() {}
 
 func (x *Span) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_centre_centre_proto_msgTypes[13]
+	mi := &file_engine_centre_centre_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1720,7 +1866,7 @@ func (x *Span) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Span.ProtoReflect.Descriptor instead.
 func (*Span) Descriptor() ([]byte, []int) {
-	return file_engine_centre_centre_proto_rawDescGZIP(), []int{13}
+	return file_engine_centre_centre_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *Span) GetDay() int32 {
@@ -1756,7 +1902,7 @@ type Holiday struct {
 
 func (x *Holiday) Reset() {
 	*x = Holiday{}
-	mi := &file_engine_centre_centre_proto_msgTypes[14]
+	mi := &file_engine_centre_centre_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1768,7 +1914,7 @@ func (x *Holiday) String() string {
 func (*Holiday) ProtoMessage() {}
 
 func (x *Holiday) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_centre_centre_proto_msgTypes[14]
+	mi := &file_engine_centre_centre_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1781,7 +1927,7 @@ func (x *Holiday) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Holiday.ProtoReflect.Descriptor instead.
 func (*Holiday) Descriptor() ([]byte, []int) {
-	return file_engine_centre_centre_proto_rawDescGZIP(), []int{14}
+	return file_engine_centre_centre_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *Holiday) GetDate() string {
@@ -1819,7 +1965,7 @@ type Label struct {
 
 func (x *Label) Reset() {
 	*x = Label{}
-	mi := &file_engine_centre_centre_proto_msgTypes[15]
+	mi := &file_engine_centre_centre_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1831,7 +1977,7 @@ func (x *Label) String() string {
 func (*Label) ProtoMessage() {}
 
 func (x *Label) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_centre_centre_proto_msgTypes[15]
+	mi := &file_engine_centre_centre_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1844,7 +1990,7 @@ func (x *Label) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Label.ProtoReflect.Descriptor instead.
 func (*Label) Descriptor() ([]byte, []int) {
-	return file_engine_centre_centre_proto_rawDescGZIP(), []int{15}
+	return file_engine_centre_centre_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *Label) GetId() []byte {
@@ -1905,7 +2051,7 @@ type Attribute struct {
 
 func (x *Attribute) Reset() {
 	*x = Attribute{}
-	mi := &file_engine_centre_centre_proto_msgTypes[16]
+	mi := &file_engine_centre_centre_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1917,7 +2063,7 @@ func (x *Attribute) String() string {
 func (*Attribute) ProtoMessage() {}
 
 func (x *Attribute) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_centre_centre_proto_msgTypes[16]
+	mi := &file_engine_centre_centre_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1930,7 +2076,7 @@ func (x *Attribute) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Attribute.ProtoReflect.Descriptor instead.
 func (*Attribute) Descriptor() ([]byte, []int) {
-	return file_engine_centre_centre_proto_rawDescGZIP(), []int{16}
+	return file_engine_centre_centre_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *Attribute) GetId() []byte {
@@ -2006,7 +2152,7 @@ type Value struct {
 
 func (x *Value) Reset() {
 	*x = Value{}
-	mi := &file_engine_centre_centre_proto_msgTypes[17]
+	mi := &file_engine_centre_centre_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2018,7 +2164,7 @@ func (x *Value) String() string {
 func (*Value) ProtoMessage() {}
 
 func (x *Value) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_centre_centre_proto_msgTypes[17]
+	mi := &file_engine_centre_centre_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2031,7 +2177,7 @@ func (x *Value) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Value.ProtoReflect.Descriptor instead.
 func (*Value) Descriptor() ([]byte, []int) {
-	return file_engine_centre_centre_proto_rawDescGZIP(), []int{17}
+	return file_engine_centre_centre_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *Value) GetKey() string {
@@ -2115,7 +2261,7 @@ type LabelChange struct {
 
 func (x *LabelChange) Reset() {
 	*x = LabelChange{}
-	mi := &file_engine_centre_centre_proto_msgTypes[18]
+	mi := &file_engine_centre_centre_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2127,7 +2273,7 @@ func (x *LabelChange) String() string {
 func (*LabelChange) ProtoMessage() {}
 
 func (x *LabelChange) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_centre_centre_proto_msgTypes[18]
+	mi := &file_engine_centre_centre_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2140,7 +2286,7 @@ func (x *LabelChange) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LabelChange.ProtoReflect.Descriptor instead.
 func (*LabelChange) Descriptor() ([]byte, []int) {
-	return file_engine_centre_centre_proto_rawDescGZIP(), []int{18}
+	return file_engine_centre_centre_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *LabelChange) GetAdd() [][]byte {
@@ -2168,7 +2314,7 @@ type ValueChange struct {
 
 func (x *ValueChange) Reset() {
 	*x = ValueChange{}
-	mi := &file_engine_centre_centre_proto_msgTypes[19]
+	mi := &file_engine_centre_centre_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2180,7 +2326,7 @@ func (x *ValueChange) String() string {
 func (*ValueChange) ProtoMessage() {}
 
 func (x *ValueChange) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_centre_centre_proto_msgTypes[19]
+	mi := &file_engine_centre_centre_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2193,7 +2339,7 @@ func (x *ValueChange) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ValueChange.ProtoReflect.Descriptor instead.
 func (*ValueChange) Descriptor() ([]byte, []int) {
-	return file_engine_centre_centre_proto_rawDescGZIP(), []int{19}
+	return file_engine_centre_centre_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *ValueChange) GetValues() []*Value {
@@ -2220,7 +2366,7 @@ type Pool struct {
 
 func (x *Pool) Reset() {
 	*x = Pool{}
-	mi := &file_engine_centre_centre_proto_msgTypes[20]
+	mi := &file_engine_centre_centre_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2232,7 +2378,7 @@ func (x *Pool) String() string {
 func (*Pool) ProtoMessage() {}
 
 func (x *Pool) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_centre_centre_proto_msgTypes[20]
+	mi := &file_engine_centre_centre_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2245,7 +2391,7 @@ func (x *Pool) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Pool.ProtoReflect.Descriptor instead.
 func (*Pool) Descriptor() ([]byte, []int) {
-	return file_engine_centre_centre_proto_rawDescGZIP(), []int{20}
+	return file_engine_centre_centre_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *Pool) GetId() []byte {
@@ -2274,13 +2420,14 @@ type Agent struct {
 	Access        string                 `protobuf:"bytes,8,opt,name=access,proto3" json:"access,omitempty"`
 	Email         string                 `protobuf:"bytes,120,opt,name=email,proto3" json:"email,omitempty"`
 	TicketLimit   int32                  `protobuf:"varint,170,opt,name=ticket_limit,json=ticketLimit,proto3" json:"ticket_limit,omitempty"`
+	Skills        []*Skill               `protobuf:"bytes,9,rep,name=skills,proto3" json:"skills,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Agent) Reset() {
 	*x = Agent{}
-	mi := &file_engine_centre_centre_proto_msgTypes[21]
+	mi := &file_engine_centre_centre_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2292,7 +2439,7 @@ func (x *Agent) String() string {
 func (*Agent) ProtoMessage() {}
 
 func (x *Agent) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_centre_centre_proto_msgTypes[21]
+	mi := &file_engine_centre_centre_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2305,7 +2452,7 @@ func (x *Agent) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Agent.ProtoReflect.Descriptor instead.
 func (*Agent) Descriptor() ([]byte, []int) {
-	return file_engine_centre_centre_proto_rawDescGZIP(), []int{21}
+	return file_engine_centre_centre_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *Agent) GetId() []byte {
@@ -2378,6 +2525,13 @@ func (x *Agent) GetTicketLimit() int32 {
 	return 0
 }
 
+func (x *Agent) GetSkills() []*Skill {
+	if x != nil {
+		return x.Skills
+	}
+	return nil
+}
+
 // APIKey lets a program use the API without the account of a person.
 type APIKey struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -2397,7 +2551,7 @@ type APIKey struct {
 
 func (x *APIKey) Reset() {
 	*x = APIKey{}
-	mi := &file_engine_centre_centre_proto_msgTypes[22]
+	mi := &file_engine_centre_centre_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2409,7 +2563,7 @@ func (x *APIKey) String() string {
 func (*APIKey) ProtoMessage() {}
 
 func (x *APIKey) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_centre_centre_proto_msgTypes[22]
+	mi := &file_engine_centre_centre_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2422,7 +2576,7 @@ func (x *APIKey) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use APIKey.ProtoReflect.Descriptor instead.
 func (*APIKey) Descriptor() ([]byte, []int) {
-	return file_engine_centre_centre_proto_rawDescGZIP(), []int{22}
+	return file_engine_centre_centre_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *APIKey) GetId() []byte {
@@ -2506,7 +2660,7 @@ type Member struct {
 
 func (x *Member) Reset() {
 	*x = Member{}
-	mi := &file_engine_centre_centre_proto_msgTypes[23]
+	mi := &file_engine_centre_centre_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2518,7 +2672,7 @@ func (x *Member) String() string {
 func (*Member) ProtoMessage() {}
 
 func (x *Member) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_centre_centre_proto_msgTypes[23]
+	mi := &file_engine_centre_centre_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2531,7 +2685,7 @@ func (x *Member) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Member.ProtoReflect.Descriptor instead.
 func (*Member) Descriptor() ([]byte, []int) {
-	return file_engine_centre_centre_proto_rawDescGZIP(), []int{23}
+	return file_engine_centre_centre_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *Member) GetQueue() []byte {
@@ -2566,7 +2720,7 @@ type Settings struct {
 
 func (x *Settings) Reset() {
 	*x = Settings{}
-	mi := &file_engine_centre_centre_proto_msgTypes[24]
+	mi := &file_engine_centre_centre_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2578,7 +2732,7 @@ func (x *Settings) String() string {
 func (*Settings) ProtoMessage() {}
 
 func (x *Settings) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_centre_centre_proto_msgTypes[24]
+	mi := &file_engine_centre_centre_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2591,7 +2745,7 @@ func (x *Settings) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Settings.ProtoReflect.Descriptor instead.
 func (*Settings) Descriptor() ([]byte, []int) {
-	return file_engine_centre_centre_proto_rawDescGZIP(), []int{24}
+	return file_engine_centre_centre_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *Settings) GetName() string {
@@ -2677,7 +2831,7 @@ type Pause struct {
 
 func (x *Pause) Reset() {
 	*x = Pause{}
-	mi := &file_engine_centre_centre_proto_msgTypes[25]
+	mi := &file_engine_centre_centre_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2689,7 +2843,7 @@ func (x *Pause) String() string {
 func (*Pause) ProtoMessage() {}
 
 func (x *Pause) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_centre_centre_proto_msgTypes[25]
+	mi := &file_engine_centre_centre_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2702,7 +2856,7 @@ func (x *Pause) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Pause.ProtoReflect.Descriptor instead.
 func (*Pause) Descriptor() ([]byte, []int) {
-	return file_engine_centre_centre_proto_rawDescGZIP(), []int{25}
+	return file_engine_centre_centre_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *Pause) GetSince() int64 {
@@ -2839,12 +2993,21 @@ const file_engine_centre_centre_proto_rawDesc = "" +
 	"\bMailPush\x12\x16\n" +
 	"\x06secret\x18\x01 \x01(\tR\x06secret\x12\x1d\n" +
 	"\n" +
-	"checked_by\x18\x02 \x01(\tR\tcheckedBy\"y\n" +
+	"checked_by\x18\x02 \x01(\tR\tcheckedBy\"\xad\x01\n" +
 	"\x05Topic\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x14\n" +
 	"\x05queue\x18\x02 \x01(\fR\x05queue\x12*\n" +
 	"\x05style\x18\x03 \x01(\x0e2\x14.parley.centre.StyleR\x05style\x12\x1a\n" +
-	"\bpriority\x18\x04 \x01(\x05R\bpriority\"\x86\x06\n" +
+	"\bpriority\x18\x04 \x01(\x05R\bpriority\x122\n" +
+	"\x06skills\x18\x05 \x03(\v2\x1a.parley.centre.RequirementR\x06skills\"1\n" +
+	"\x05Skill\x12\x12\n" +
+	"\x04name\x18\x01 \x01(\tR\x04name\x12\x14\n" +
+	"\x05level\x18\x02 \x01(\x05R\x05level\"d\n" +
+	"\vRequirement\x12\x12\n" +
+	"\x04name\x18\x01 \x01(\tR\x04name\x12\x14\n" +
+	"\x05level\x18\x02 \x01(\x05R\x05level\x12\x15\n" +
+	"\x06for_ms\x18\x03 \x01(\x03R\x05forMs\x12\x14\n" +
+	"\x05until\x18\x04 \x01(\x03R\x05until\"\xce\x06\n" +
 	"\x05Queue\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x12\n" +
@@ -2873,7 +3036,9 @@ const file_engine_centre_centre_proto_rawDesc = "" +
 	"\x0efirst_reply_ms\x18\xa0\x01 \x01(\x03R\ffirstReplyMs\x12#\n" +
 	"\rnext_reply_ms\x18\xa1\x01 \x01(\x03R\vnextReplyMs\x12\x1e\n" +
 	"\n" +
-	"resolve_ms\x18\xb4\x01 \x01(\x03R\tresolveMs\x124\n" +
+	"resolve_ms\x18\xb4\x01 \x01(\x03R\tresolveMs\x12\x1a\n" +
+	"\bstrategy\x18\x12 \x01(\tR\bstrategy\x12*\n" +
+	"\x11language_skill_ms\x18\x13 \x01(\x03R\x0flanguageSkillMs\x124\n" +
 	"\boverride\x18\xc0\x02 \x01(\v2\x17.parley.centre.OverrideR\boverride\"m\n" +
 	"\bOverride\x12\x12\n" +
 	"\x04open\x18\x01 \x01(\bR\x04open\x12\x14\n" +
@@ -2926,7 +3091,7 @@ const file_engine_centre_centre_proto_rawDesc = "" +
 	"\x04form\x18\xe4\x05 \x03(\v2\x14.parley.centre.ValueR\x04form\"*\n" +
 	"\x04Pool\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\x12\x12\n" +
-	"\x04name\x18\x02 \x01(\tR\x04name\"\xa3\x02\n" +
+	"\x04name\x18\x02 \x01(\tR\x04name\"\xd1\x02\n" +
 	"\x05Agent\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x14\n" +
@@ -2937,7 +3102,8 @@ const file_engine_centre_centre_proto_rawDesc = "" +
 	"\vdeactivated\x18\a \x01(\bR\vdeactivated\x12\x16\n" +
 	"\x06access\x18\b \x01(\tR\x06access\x12\x14\n" +
 	"\x05email\x18x \x01(\tR\x05email\x12\"\n" +
-	"\fticket_limit\x18\xaa\x01 \x01(\x05R\vticketLimit\"\xa1\x02\n" +
+	"\fticket_limit\x18\xaa\x01 \x01(\x05R\vticketLimit\x12,\n" +
+	"\x06skills\x18\t \x03(\v2\x14.parley.centre.SkillR\x06skills\"\xa1\x02\n" +
 	"\x06APIKey\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12'\n" +
@@ -3013,7 +3179,7 @@ func file_engine_centre_centre_proto_rawDescGZIP() []byte {
 }
 
 var file_engine_centre_centre_proto_enumTypes = make([]protoimpl.EnumInfo, 4)
-var file_engine_centre_centre_proto_msgTypes = make([]protoimpl.MessageInfo, 26)
+var file_engine_centre_centre_proto_msgTypes = make([]protoimpl.MessageInfo, 28)
 var file_engine_centre_centre_proto_goTypes = []any{
 	(Style)(0),            // 0: parley.centre.Style
 	(Role)(0),             // 1: parley.centre.Role
@@ -3028,23 +3194,25 @@ var file_engine_centre_centre_proto_goTypes = []any{
 	(*Imap)(nil),          // 10: parley.centre.Imap
 	(*MailPush)(nil),      // 11: parley.centre.MailPush
 	(*Topic)(nil),         // 12: parley.centre.Topic
-	(*Queue)(nil),         // 13: parley.centre.Queue
-	(*Override)(nil),      // 14: parley.centre.Override
-	(*BusinessHours)(nil), // 15: parley.centre.BusinessHours
-	(*Week)(nil),          // 16: parley.centre.Week
-	(*Span)(nil),          // 17: parley.centre.Span
-	(*Holiday)(nil),       // 18: parley.centre.Holiday
-	(*Label)(nil),         // 19: parley.centre.Label
-	(*Attribute)(nil),     // 20: parley.centre.Attribute
-	(*Value)(nil),         // 21: parley.centre.Value
-	(*LabelChange)(nil),   // 22: parley.centre.LabelChange
-	(*ValueChange)(nil),   // 23: parley.centre.ValueChange
-	(*Pool)(nil),          // 24: parley.centre.Pool
-	(*Agent)(nil),         // 25: parley.centre.Agent
-	(*APIKey)(nil),        // 26: parley.centre.APIKey
-	(*Member)(nil),        // 27: parley.centre.Member
-	(*Settings)(nil),      // 28: parley.centre.Settings
-	(*Pause)(nil),         // 29: parley.centre.Pause
+	(*Skill)(nil),         // 13: parley.centre.Skill
+	(*Requirement)(nil),   // 14: parley.centre.Requirement
+	(*Queue)(nil),         // 15: parley.centre.Queue
+	(*Override)(nil),      // 16: parley.centre.Override
+	(*BusinessHours)(nil), // 17: parley.centre.BusinessHours
+	(*Week)(nil),          // 18: parley.centre.Week
+	(*Span)(nil),          // 19: parley.centre.Span
+	(*Holiday)(nil),       // 20: parley.centre.Holiday
+	(*Label)(nil),         // 21: parley.centre.Label
+	(*Attribute)(nil),     // 22: parley.centre.Attribute
+	(*Value)(nil),         // 23: parley.centre.Value
+	(*LabelChange)(nil),   // 24: parley.centre.LabelChange
+	(*ValueChange)(nil),   // 25: parley.centre.ValueChange
+	(*Pool)(nil),          // 26: parley.centre.Pool
+	(*Agent)(nil),         // 27: parley.centre.Agent
+	(*APIKey)(nil),        // 28: parley.centre.APIKey
+	(*Member)(nil),        // 29: parley.centre.Member
+	(*Settings)(nil),      // 30: parley.centre.Settings
+	(*Pause)(nil),         // 31: parley.centre.Pause
 }
 var file_engine_centre_centre_proto_depIdxs = []int32{
 	0,  // 0: parley.centre.Inbox.style:type_name -> parley.centre.Style
@@ -3056,25 +3224,27 @@ var file_engine_centre_centre_proto_depIdxs = []int32{
 	7,  // 6: parley.centre.Smtp.server:type_name -> parley.centre.MailServer
 	7,  // 7: parley.centre.Imap.server:type_name -> parley.centre.MailServer
 	0,  // 8: parley.centre.Topic.style:type_name -> parley.centre.Style
-	15, // 9: parley.centre.Queue.hours:type_name -> parley.centre.BusinessHours
-	14, // 10: parley.centre.Queue.override:type_name -> parley.centre.Override
-	16, // 11: parley.centre.BusinessHours.week:type_name -> parley.centre.Week
-	18, // 12: parley.centre.BusinessHours.holidays:type_name -> parley.centre.Holiday
-	17, // 13: parley.centre.Week.open:type_name -> parley.centre.Span
-	17, // 14: parley.centre.Holiday.open:type_name -> parley.centre.Span
-	2,  // 15: parley.centre.Attribute.type:type_name -> parley.centre.AttributeType
-	3,  // 16: parley.centre.Attribute.subject:type_name -> parley.centre.Subject
-	21, // 17: parley.centre.ValueChange.values:type_name -> parley.centre.Value
-	21, // 18: parley.centre.ValueChange.form:type_name -> parley.centre.Value
-	1,  // 19: parley.centre.Agent.role:type_name -> parley.centre.Role
-	27, // 20: parley.centre.Agent.queues:type_name -> parley.centre.Member
-	1,  // 21: parley.centre.APIKey.role:type_name -> parley.centre.Role
-	29, // 22: parley.centre.Settings.pause:type_name -> parley.centre.Pause
-	23, // [23:23] is the sub-list for method output_type
-	23, // [23:23] is the sub-list for method input_type
-	23, // [23:23] is the sub-list for extension type_name
-	23, // [23:23] is the sub-list for extension extendee
-	0,  // [0:23] is the sub-list for field type_name
+	14, // 9: parley.centre.Topic.skills:type_name -> parley.centre.Requirement
+	17, // 10: parley.centre.Queue.hours:type_name -> parley.centre.BusinessHours
+	16, // 11: parley.centre.Queue.override:type_name -> parley.centre.Override
+	18, // 12: parley.centre.BusinessHours.week:type_name -> parley.centre.Week
+	20, // 13: parley.centre.BusinessHours.holidays:type_name -> parley.centre.Holiday
+	19, // 14: parley.centre.Week.open:type_name -> parley.centre.Span
+	19, // 15: parley.centre.Holiday.open:type_name -> parley.centre.Span
+	2,  // 16: parley.centre.Attribute.type:type_name -> parley.centre.AttributeType
+	3,  // 17: parley.centre.Attribute.subject:type_name -> parley.centre.Subject
+	23, // 18: parley.centre.ValueChange.values:type_name -> parley.centre.Value
+	23, // 19: parley.centre.ValueChange.form:type_name -> parley.centre.Value
+	1,  // 20: parley.centre.Agent.role:type_name -> parley.centre.Role
+	29, // 21: parley.centre.Agent.queues:type_name -> parley.centre.Member
+	13, // 22: parley.centre.Agent.skills:type_name -> parley.centre.Skill
+	1,  // 23: parley.centre.APIKey.role:type_name -> parley.centre.Role
+	31, // 24: parley.centre.Settings.pause:type_name -> parley.centre.Pause
+	25, // [25:25] is the sub-list for method output_type
+	25, // [25:25] is the sub-list for method input_type
+	25, // [25:25] is the sub-list for extension type_name
+	25, // [25:25] is the sub-list for extension extendee
+	0,  // [0:25] is the sub-list for field type_name
 }
 
 func init() { file_engine_centre_centre_proto_init() }
@@ -3082,7 +3252,7 @@ func file_engine_centre_centre_proto_init() {
 	if File_engine_centre_centre_proto != nil {
 		return
 	}
-	file_engine_centre_centre_proto_msgTypes[17].OneofWrappers = []any{
+	file_engine_centre_centre_proto_msgTypes[19].OneofWrappers = []any{
 		(*Value_Text)(nil),
 		(*Value_Number)(nil),
 		(*Value_Checked)(nil),
@@ -3093,7 +3263,7 @@ func file_engine_centre_centre_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_engine_centre_centre_proto_rawDesc), len(file_engine_centre_centre_proto_rawDesc)),
 			NumEnums:      4,
-			NumMessages:   26,
+			NumMessages:   28,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -27,9 +27,10 @@ type Config struct {
 
 	logins map[string]*Agent // by login and by its spelling.Login; nil = not indexed
 	served map[id.ID]bool    // queues that have members
+	levels map[id.ID]Levels  // result of highestLevels
 }
 
-// Index prepares the copy for lookups by login name and for Served. It must be called before a version is shared.
+// Index prepares the copy for lookups by login name, and for Served and HighestLevels. It must be called before a version is shared.
 func (c *Config) Index() *Config {
 	c.logins = make(map[string]*Agent, len(c.Agents))
 	for _, a := range c.Agents {
@@ -43,7 +44,7 @@ func (c *Config) Index() *Config {
 			c.logins[key] = a
 		}
 	}
-	c.served = c.servedQueues()
+	c.served, c.levels = c.servedQueues(), c.highestLevels()
 	return c
 }
 

@@ -141,7 +141,7 @@ func (c *Config) Entries(inbox id.ID) (queues []id.ID) {
 func ValidTopics(topics []*Topic) bool {
 	for n, t := range topics {
 		name := strings.TrimSpace(t.Name)
-		if name == "" || name != t.Name || utf8.RuneCountInString(name) > maxTopicName || t.Priority < 0 || t.Priority > 4 || t.Priority == 3 || t.Style < 0 || t.Style > Style_MESSAGING {
+		if name == "" || name != t.Name || utf8.RuneCountInString(name) > maxTopicName || t.Priority < 0 || t.Priority > 4 || t.Priority == 3 || t.Style < 0 || t.Style > Style_MESSAGING || !ValidRequirements(t.Skills) {
 			return false
 		}
 		for _, other := range topics[:n] {

@@ -27,6 +27,13 @@ var Queues = Object{Kind: "queue", ID: id.Queue, Type: "Queue", Doc: "Queue is w
 		Section: "limits", Label: "Priority", Unit: "1 is first", Doc: "Which queue comes first for agents who serve several: the one with the lowest number.", TakesEffect: nextWait},
 	{Name: "greeting", Type: Text, Max: maxGreeting, None: "the inbox’s",
 		Section: "basics", Label: "Greeting", Doc: "Sent once, as soon as the conversation begins, in place of the inbox’s greeting.", TakesEffect: nextConversation},
+	{Name: "strategy", Type: Choice, Since: 4, Words: []Word{
+		{LongestIdle, "Longest idle", "The agent who has gone longest without beginning or ending a conversation"},
+		{LeastLoaded, "Fewest conversations", "The agent who holds the fewest conversations"},
+		{MostRoom, "Most free slots", "The agent who can take the most further conversations"},
+	}, None: LongestIdle, Section: "assignment", Label: "Offer first to", Doc: "Which agent is asked when several of the same rank can take a conversation.", TakesEffect: nextOffer},
+	{Name: "language_skill_ms", Type: Length, Since: 4, Min: second, Max: maxRequiredFor, None: "not required",
+		Section: "assignment", Label: "Require the customer’s language for", Unit: "s", Doc: "How long a new conversation is only offered to agents with a skill that is named like the code of the customer’s language, such as de. It does not apply if no member has that skill.", TakesEffect: nextConversation},
 	{Name: "offer_ms", Type: Length, Min: 5 * second, Max: 5 * minute, Default: defaultOffer,
 		Section: "assignment", Label: "An offer lasts", Unit: "s", Doc: "How long an agent has to accept a conversation.", TakesEffect: nextOffer},
 	{Name: "misses", Type: Number, Min: 1, Max: 100, Default: defaultMisses,
@@ -69,6 +76,13 @@ var Queues = Object{Kind: "queue", ID: id.Queue, Type: "Queue", Doc: "Queue is w
 		{Ticket, "Leave a ticket", "The customer leaves a ticket, which is answered by e-mail"},
 	}, None: Wait, Section: "hours", Label: "When nobody is available", Doc: "What customers can do while the queue is closed or full, or no agent serves it.", TakesEffect: atOnce},
 }}
+
+// The values of the setting strategy.
+const (
+	LongestIdle = "longest_idle"
+	LeastLoaded = "least_loaded"
+	MostRoom    = "most_room"
+)
 
 // What customers can do while nobody is available: the values of the setting nobody.
 const (

@@ -38,6 +38,7 @@ const (
 	Reference Type = "reference" // bytes: identifier of another object
 	Members   Type = "members"   // repeated Member: queues with the agent's rank in each
 	Topics    Type = "topics"    // repeated Topic
+	Skills    Type = "skills"    // repeated Skill
 	Opening   Type = "opening"   // BusinessHours
 )
 
@@ -118,7 +119,7 @@ func (s *Setting) Values() string {
 		return span(s.Min) + " to " + span(s.Max)
 	case Text:
 		return "up to " + strconv.FormatInt(s.Max, 10) + " characters"
-	case List, Topics:
+	case List, Topics, Skills:
 		return "up to " + strconv.FormatInt(s.Max, 10)
 	case Choice:
 		words := make([]string, len(s.Words))

@@ -139,6 +139,8 @@ func (d *draft) agent(cmd *conv.Command) error {
 		return d.deleteMessage(c.DeleteMessage)
 	case *conv.Command_SetPriority:
 		return d.setPriority(who, c.SetPriority)
+	case *conv.Command_SetSkills:
+		return d.setSkills(who, c.SetSkills)
 	case *conv.Command_Mute:
 		return d.mute(who, c.Mute)
 	case *conv.Command_Transcript:

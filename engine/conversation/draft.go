@@ -137,6 +137,7 @@ func (d *draft) enqueue(w enqueueOptions) {
 	moves := w.queue != d.queue
 	if moves {
 		d.leaveQueue(d.queuedN, que.LeftWhy_TRANSFERRED)
+		d.dropSkillsMissingIn(w.queue)
 	}
 	q := d.env.Config.Queue(w.queue)
 	rank := d.reranked(func(r *conv.Rank) {

@@ -114,7 +114,7 @@ func (c *core) applyErased(at int64) {
 var (
 	keptTexts = []protoreflect.FullName{
 		"parley.conv.Started.topic", "parley.conv.Started.language", "parley.conv.Posted.via", "parley.conv.SeekEnded.code", "parley.conv.Mail.why",
-		"parley.conv.ActionRefused.code", "parley.act.Action.status", "parley.act.Action.priority",
+		"parley.conv.ActionRefused.code", "parley.act.Action.status", "parley.act.Action.priority", "parley.centre.Requirement.name",
 	}
 	droppedFields = []protoreflect.FullName{
 		"parley.centre.Value", "parley.conv.Attachment", "parley.conv.MessageRef.files", "parley.conv.Original.hash",

@@ -138,6 +138,8 @@ func (c *core) applyStatus(body *conv.Event, by id.ID, at int64) {
 		c.owner, c.r, c.lost, c.snoozedUntil = id.ID{}, id.ID{}, false, b.StatusSet.Until
 	case *conv.Event_PrioritySet:
 		c.rank = c.reranked(func(r *conv.Rank) { r.Priority = b.PrioritySet.Priority })
+	case *conv.Event_SkillsSet:
+		c.rank = c.reranked(func(r *conv.Rank) { r.Skills = b.SkillsSet.Required })
 	case *conv.Event_Muted:
 		c.muted, c.closeAt = !b.Muted.Off, b.Muted.CloseAt
 		if c.muted {

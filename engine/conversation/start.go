@@ -62,6 +62,7 @@ func (d *draft) start(c *conv.Start) error {
 	d.emitAs(d.fromCustomer(c.Message), by, key)
 	d.noteForward(c.Message)
 	d.recordForm(c.Attributes, c.Form, by)
+	d.requireAtStart(inbox)
 	if assignee := idOf(c.Created.GetAssignee()); !assignee.IsZero() {
 		d.leaveWith(assignee, by)
 	} else {

@@ -104,6 +104,7 @@ func Type() entity.Type {
 			"deleted":    3, "restored": 3, "erased": 3,
 			"action_refused": 4,
 			"original_kept":  4,
+			"skills_set":     4,
 		}),
 		Redact:      redact,
 		IgnoresDone: ignoresDone,

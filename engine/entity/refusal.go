@@ -45,7 +45,11 @@ var (
 	ErrForbidden      = Refuse("forbidden", "not allowed for this participant")
 	ErrInvalid        = Refuse("invalid", "a field is missing or out of range")
 	ErrClusterVersion = Refuse("cluster_version", "the cluster's version is older than this command")
+	ErrUnknownSkill   = Refuse("unknown_skill", "no agent has this skill")
 )
 
 // Invalid returns ErrInvalid with the field that is wrong.
 func Invalid(field string) *Refusal { return Refuse(ErrInvalid.Code, field) }
+
+// UnknownSkill returns ErrUnknownSkill with the name of the skill.
+func UnknownSkill(name string) *Refusal { return Refuse(ErrUnknownSkill.Code, name) }

@@ -212,6 +212,10 @@ func (c *change) writable(version uint32) error {
 			return entity.ErrClusterVersion
 		}
 	}
+	inbox, _ := c.object.(*centre.Inbox)
+	if version < 4 && slices.ContainsFunc(inbox.GetTopics(), func(t *centre.Topic) bool { return len(t.Skills) > 0 }) {
+		return entity.ErrClusterVersion
+	}
 	return nil
 }
 

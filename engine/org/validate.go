@@ -95,9 +95,16 @@ func (m *Machine) validInbox(i *centre.Inbox) error {
 	if !centre.ValidTopics(i.Topics) {
 		return entity.Invalid("topics")
 	}
+	var required []*centre.Requirement // a skill stays valid when its last agent has lost it
+	for _, t := range old.GetTopics() {
+		required = append(required, t.Skills...)
+	}
 	for _, t := range i.Topics {
 		if m.queues[id.FromBytes(t.Queue)] == nil {
 			return ErrUnknownReference
+		}
+		if name := m.Config().UnknownSkill(t.Skills, required); name != "" {
+			return entity.UnknownSkill(name)
 		}
 	}
 	return nil
@@ -137,7 +144,7 @@ func allowed(s *centre.Setting, v protoreflect.Value) bool {
 		return listed(s, v.List())
 	case centre.Opening:
 		return v.Message().Interface().(*centre.BusinessHours).Valid()
-	case centre.Members, centre.Topics:
+	case centre.Members, centre.Topics, centre.Skills:
 		return int64(v.List().Len()) <= s.Max
 	default:
 		return true
@@ -223,6 +230,9 @@ func (m *Machine) validAgent(a *centre.Agent) error {
 	old := m.agents[i]
 	if other, taken := m.logins[spelling.Login(a.Login)]; taken && other != i && (old == nil || old.Login != a.Login) {
 		return ErrLoginTaken
+	}
+	if !centre.ValidSkills(a.Skills) {
+		return entity.Invalid("skills")
 	}
 	seen := map[id.ID]bool{}
 	for _, q := range a.Queues {

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"time"
 
+	"parley/engine/centre"
 	"parley/engine/id"
 )
 
@@ -19,6 +20,7 @@ type Candidate struct {
 	Room       int // free capacity for live conversations; zero while an offer is open; may be negative
 	TicketRoom int // likewise for tickets
 	Queues     []Membership
+	Skills     centre.Levels
 	IdleSince  int64  // Unix milliseconds: when the agent last took or ended work, or became accepting
 	Version    uint64 // seq of the agent's state from which the candidate was read
 }
@@ -28,6 +30,10 @@ type Membership struct {
 	Queue id.ID
 	Rank  int // 1 = first
 	Room  int // what is left of the queue's limit per agent, which counts no tickets; NoLimit if there is no limit
+
+	// Load orders agents of the same rank for live conversations, the lowest first, and TicketLoad for tickets. By the queue's strategy it
+	// is zero, the agent's workload, or the free capacity as a negative number.
+	Load, TicketLoad int
 }
 
 // NoLimit is the Room of a queue that has no limit per agent.
@@ -42,8 +48,9 @@ type Pair struct {
 
 // Match selects the next conversation and its agent. It is used both when a conversation has arrived and when an agent has become
 // free. It selects the first conversation in order of rank that any agent can take. Of these agents it selects the preferred one,
-// then the one with the best rank in the queue, then the one who has been idle longest, then the one with the lowest id. An agent
-// can take a conversation if the agent is connected, accepting and a member of the queue, has capacity, and is not excluded. An agent
+// then the one with the best rank in the queue, then by the queue's strategy, then the one who has been idle longest, then the one
+// with the lowest id. An agent can take a conversation if the agent is connected, accepting and a member of the queue, has capacity and
+// the skills that it requires at present, and is not excluded. An agent
 // gets no ticket while a live conversation waits for them, even if they have no capacity for it. Match returns false if there is no pair.
 //
 // Conversations of queues from which agents pick manually must not be in waiting.
@@ -73,13 +80,13 @@ func choose(w *Waiting, waiting []Waiting, candidates []Candidate, now time.Time
 	for i := range candidates {
 		c := &candidates[i]
 		p, member := c.membership(w.Queue)
-		if !member || !c.Connected || !c.Accepting || c.roomIn(p, w.ticket()) <= 0 || w.excludes(c.Agent, now) {
+		if !member || !c.Connected || !c.Accepting || c.roomIn(p, w.ticket()) <= 0 || !c.mayGet(w, now) {
 			continue
 		}
 		if w.ticket() && slices.ContainsFunc(waiting, func(o Waiting) bool { return c.awaited(&o, now) }) {
 			continue
 		}
-		s := agentRank{tier: p.Rank, idle: c.IdleSince, agent: c.Agent}
+		s := c.rankIn(p, w.ticket())
 		if c.Agent == prefer {
 			return s, true
 		}
@@ -101,7 +108,22 @@ func (c *Candidate) roomIn(p Membership, ticket bool) int {
 // awaited reports whether w is a live conversation that waits for the agent.
 func (c *Candidate) awaited(w *Waiting, now time.Time) bool {
 	_, member := c.membership(w.Queue)
-	return member && !w.Aside() && !w.Offered() && !w.Rank.GetPullOnly() && !w.excludes(c.Agent, now)
+	return member && !w.Aside() && !w.Offered() && !w.Rank.GetPullOnly() && c.mayGet(w, now)
+}
+
+// mayGet reports whether the agent has the skills for a conversation and is not excluded.
+func (c *Candidate) mayGet(w *Waiting, now time.Time) bool {
+	return !w.excludes(c.Agent, now) && !slices.ContainsFunc(w.Rank.GetSkills(), func(r *centre.Requirement) bool {
+		return r.Applies(now.UnixMilli()) && !c.Skills.Meets(r)
+	})
+}
+
+func (c *Candidate) rankIn(p Membership, ticket bool) agentRank {
+	s := agentRank{tier: p.Rank, load: p.Load, idle: c.IdleSince, agent: c.Agent}
+	if ticket {
+		s.load = p.TicketLoad
+	}
+	return s
 }
 
 func (c *Candidate) membership(queue id.ID) (Membership, bool) {
@@ -116,12 +138,16 @@ func (c *Candidate) membership(queue id.ID) (Membership, bool) {
 // agentRank orders the members of one queue.
 type agentRank struct {
 	tier  int
+	load  int
 	idle  int64
 	agent id.ID
 }
 
 func (s agentRank) compare(o agentRank) int {
 	if c := cmp.Compare(s.tier, o.tier); c != 0 {
+		return c
+	}
+	if c := cmp.Compare(s.load, o.load); c != 0 {
 		return c
 	}
 	if c := cmp.Compare(s.idle, o.idle); c != 0 {

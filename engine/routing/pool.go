@@ -1,6 +1,7 @@
 package routing
 
 import (
+	"iter"
 	"time"
 
 	"parley/engine/id"
@@ -20,76 +21,91 @@ type Pool struct {
 	waiting   map[id.ID]*waitingConversation
 	agents    map[id.ID]*member
 	queues    map[id.ID]*queueState
-	matchable map[id.ID]*queueState // queues with a conversation to offer and an agent who is free for one kind
-	changes   timers                // times at which a hold or an exclusion ends
+	matchable map[*line]struct{} // every line with a conversation to offer and a free agent who has its skills; Next removes the others
+	changes   timers             // times at which a hold, an exclusion or a requirement ends
+	now       time.Time          // of the last call of Next
 }
 
-// waitingConversation is a conversation of the index. It is in the list of its queue while it may be offered.
+// waitingConversation is a conversation of the index. It is in a line of its queue while it may be offered.
 type waitingConversation struct {
 	Waiting
-	heldUntil time.Time // Next has returned it and does not return it again before this time; zero = not held
-	heldFor   id.ID     // the agent for whom it is held
-	queued    bool
+	heldUntil   time.Time // Next has returned it and does not return it again before this time; zero = not held
+	heldFor     id.ID     // the agent for whom it is held
+	skillsUntil time.Time // a requirement may be dropped at this time; zero = never
+	line        *line     // nil while it may not be offered
 }
 
 // queueState is the state of one queue: the conversations to offer, and its members.
 type queueState struct {
-	queue   id.ID
-	waiting *order.List[*waitingConversation]
-	chats   members // by capacity for live conversations
-	tickets members // the same agents by capacity for tickets
-	offered int     // number of conversations that are held or offered; they also wait, but are not in the list
+	chats, tickets kind
+	skilled        map[string][]*line // lines that require skills, by the first of these
+	queued         int                // number of conversations in the lines
+	offered        int                // number of conversations that are held or offered; they also wait, but are in no line
 
 	pullOnly bool // agents pick the conversations manually
 }
 
-// members are the agents of a queue, those with capacity apart from the others.
-type members struct {
-	free *order.List[agentRank]
-	busy *order.List[agentRank]
+// kind is the part of a queue for live conversations or for tickets. Both have all members, those with capacity apart from the others.
+type kind struct {
+	plain *line // conversations that require no skill
+	free  *order.List[agentRank]
+	busy  *order.List[agentRank]
 }
 
-func newMembers() members {
-	return members{free: order.New(agentRank.compare), busy: order.New(agentRank.compare)}
-}
-
-func (l *queueState) members(ticket bool) members {
-	if ticket {
-		return l.tickets
+// all iterates over the members, the free ones first.
+func (k *kind) all() iter.Seq[agentRank] {
+	return func(yield func(agentRank) bool) {
+		for _, list := range [...]*order.List[agentRank]{k.free, k.busy} {
+			for s := range list.All() {
+				if !yield(s) {
+					return
+				}
+			}
+		}
 	}
-	return l.chats
+}
+
+func (l *queueState) kind(ticket bool) *kind {
+	if ticket {
+		return &l.tickets
+	}
+	return &l.chats
 }
 
 // NewPool returns an empty index.
 func NewPool() *Pool {
-	return &Pool{waiting: map[id.ID]*waitingConversation{}, agents: map[id.ID]*member{}, queues: map[id.ID]*queueState{}, matchable: map[id.ID]*queueState{}}
+	return &Pool{waiting: map[id.ID]*waitingConversation{}, agents: map[id.ID]*member{}, queues: map[id.ID]*queueState{}, matchable: map[*line]struct{}{}}
 }
 
 func (p *Pool) queue(queue id.ID) *queueState {
 	l := p.queues[queue]
 	if l == nil {
-		l = &queueState{queue: queue,
-			waiting: order.New(func(a, b *waitingConversation) int { return a.Compare(&b.Waiting) }),
-			chats:   newMembers(), tickets: newMembers()}
+		l = &queueState{skilled: map[string][]*line{}}
+		for _, ticket := range []bool{false, true} {
+			*l.kind(ticket) = kind{plain: newLine(l, lineKey{ticket: ticket}, nil), free: order.New(agentRank.compare), busy: order.New(agentRank.compare)}
+		}
 		p.queues[queue] = l
 	}
 	return l
 }
 
-// updateMatchable updates the set of matchable queues after a queue has changed.
-func (p *Pool) updateMatchable(l *queueState) {
-	if !l.pullOnly && l.waiting.Len() > 0 && l.chats.free.Len()+l.tickets.free.Len() > 0 {
-		p.matchable[l.queue] = l
-		return
+// markMatchable makes Next look at a line, after a change that may have given it a pair.
+func (p *Pool) markMatchable(n *line) {
+	if n.waiting.Len() > 0 && n.queue.kind(n.ticket).free.Len() > 0 {
+		p.matchable[n] = struct{}{}
 	}
-	delete(p.matchable, l.queue)
 }
 
 // SetPullOnly sets whether agents pick the queue's conversations manually. If so, Next does not return them.
 func (p *Pool) SetPullOnly(queue id.ID, only bool) {
 	l := p.queue(queue)
+	if l.pullOnly == only {
+		return
+	}
 	l.pullOnly = only
-	p.updateMatchable(l)
+	for n := range l.allLines() {
+		p.markMatchable(n)
+	}
 }
 
 // PutWaiting adds or updates a conversation that is new in the queue, was requeued, or has an offer. An attempt that is older
@@ -110,6 +126,7 @@ func (p *Pool) PutWaiting(w Waiting) {
 	for _, e := range w.Exclude {
 		p.changes.add(time.UnixMilli(e.Until).UTC(), w.Conversation)
 	}
+	p.armSkillTimer(it)
 	p.insert(it)
 }
 
@@ -121,26 +138,30 @@ func (p *Pool) RemoveWaiting(conversation id.ID, n uint64) {
 	}
 }
 
-// insert adds a conversation to the list of its queue unless it is offered, held or only picked by hand.
+// insert adds a conversation to a line of its queue unless it is offered, held or only picked by hand.
 func (p *Pool) insert(it *waitingConversation) {
 	l := p.queue(it.Queue)
-	it.queued = !it.Offered() && it.heldUntil.IsZero() && !it.Rank.GetPullOnly()
-	if it.queued {
-		l.waiting.Insert(it)
-	} else {
+	if it.Offered() || !it.heldUntil.IsZero() || it.Rank.GetPullOnly() {
 		l.offered++
+		return
 	}
-	p.updateMatchable(l)
+	l.queued++
+	it.line = l.lineFor(it.ticket(), it.needsAt(p.now))
+	it.line.waiting.Insert(it)
+	p.markMatchable(it.line)
 }
 
 func (p *Pool) remove(it *waitingConversation) {
-	l := p.queue(it.Queue)
-	if it.queued {
-		l.waiting.Delete(it)
-	} else {
+	l, n := p.queue(it.Queue), it.line
+	if n == nil {
 		l.offered--
+		return
 	}
-	p.updateMatchable(l)
+	l.queued--
+	it.line = nil
+	if n.waiting.Delete(it); n.waiting.Len() == 0 && len(n.needs) > 0 {
+		l.dropLine(n)
+	}
 }
 
 // Next returns the pair that Match selects, and holds it: the conversation is not returned again before AnswerWithin has passed,
@@ -150,8 +171,10 @@ func (p *Pool) Next(now time.Time) (Pair, bool) {
 	p.expire(now)
 	var best *waitingConversation
 	var who agentRank
-	for _, l := range p.matchable {
-		if it, s, ok := p.first(l, best, now); ok {
+	for n := range p.matchable {
+		if !p.hasFree(n) {
+			delete(p.matchable, n)
+		} else if it, s, ok := p.first(n, best, now); ok {
 			best, who = it, s
 		}
 	}
@@ -167,16 +190,34 @@ func (p *Pool) Next(now time.Time) (Pair, bool) {
 	return pair, true
 }
 
-// first returns the first conversation of a queue that an agent can take. It returns false if there is none before best.
-func (p *Pool) first(l *queueState, best *waitingConversation, now time.Time) (*waitingConversation, agentRank, bool) {
-	for it := range l.waiting.All() {
+// hasFree reports whether a line has a conversation to offer, and a free agent has its skills.
+func (p *Pool) hasFree(n *line) bool {
+	if n.queue.pullOnly || n.waiting.Len() == 0 {
+		return false
+	}
+	for s := range n.queue.kind(n.ticket).free.All() {
+		if p.skilled(s.agent, n) {
+			return true
+		}
+	}
+	return false
+}
+
+// skilled reports whether an agent has the skills of a line.
+func (p *Pool) skilled(agent id.ID, n *line) bool {
+	return len(n.needs) == 0 || meets(p.agents[agent].Skills, n.needs)
+}
+
+// first returns the first conversation of a line that an agent can take. It returns false if there is none before best.
+func (p *Pool) first(n *line, best *waitingConversation, now time.Time) (*waitingConversation, agentRank, bool) {
+	for it := range n.waiting.All() {
 		if best != nil && best.Compare(&it.Waiting) < 0 {
-			return nil, agentRank{}, false
+			break
 		}
 		var found *agentRank
-		prefer, ticket, eligible := id.FromBytes(it.Prefer), it.ticket(), false
-		for s := range l.members(ticket).free.All() {
-			if ticket && p.awaited(s.agent, now) {
+		prefer, eligible := id.FromBytes(it.Prefer), false
+		for s := range n.queue.kind(n.ticket).free.All() {
+			if !p.skilled(s.agent, n) || n.ticket && p.awaited(s.agent, now) {
 				continue
 			}
 			eligible = true
@@ -193,8 +234,8 @@ func (p *Pool) first(l *queueState, best *waitingConversation, now time.Time) (*
 		if found != nil {
 			return it, *found, true
 		}
-		if ticket && !eligible || !ticket && !it.excludesAnybody(now) {
-			break // no agent can take one of the conversations behind it, and tickets wait for live conversations
+		if !eligible {
+			break // no agent can take one of the conversations behind it
 		}
 	}
 	return nil, agentRank{}, false
@@ -202,17 +243,17 @@ func (p *Pool) first(l *queueState, best *waitingConversation, now time.Time) (*
 
 // awaited reports whether a live conversation waits for the agent.
 func (p *Pool) awaited(agent id.ID, now time.Time) bool {
-	for _, q := range p.agents[agent].Queues {
+	m := p.agents[agent]
+	for _, q := range m.Queues {
 		l := p.queues[q.Queue]
 		if l.pullOnly {
 			continue
 		}
-		for it := range l.waiting.All() {
-			if it.ticket() {
-				break
-			}
-			if !it.Unattended() && !it.excludes(agent, now) {
-				return true
+		for n := range l.linesOf(m.Skills, false) {
+			for it := range n.waiting.All() {
+				if !it.Unattended() && !it.excludes(agent, now) {
+					return true
+				}
 			}
 		}
 	}
@@ -220,15 +261,25 @@ func (p *Pool) awaited(agent id.ID, now time.Time) bool {
 }
 
 // expire ends holds whose time has passed. The conversation may be offered again. An agent who did not answer is not asked again
-// until a new state of the agent is received.
+// until a new state of the agent is received. A conversation that has dropped a requirement changes its line.
 func (p *Pool) expire(now time.Time) {
+	p.now = now
 	for {
 		conversation, ok := p.changes.due(now)
 		if !ok {
 			return
 		}
-		if it := p.waiting[conversation]; it != nil && !it.heldUntil.IsZero() && !now.Before(it.heldUntil) {
+		it := p.waiting[conversation]
+		if it == nil {
+			continue
+		}
+		if !it.heldUntil.IsZero() && !now.Before(it.heldUntil) {
 			p.expireHold(it)
+		}
+		if !it.skillsUntil.IsZero() && !now.Before(it.skillsUntil) {
+			p.remove(it)
+			p.armSkillTimer(it)
+			p.insert(it)
 		}
 	}
 }
@@ -244,7 +295,7 @@ func (p *Pool) expireHold(it *waitingConversation) {
 	p.release(it)
 }
 
-// release returns a held conversation to the list of its queue.
+// release returns a held conversation to its line.
 func (p *Pool) release(it *waitingConversation) {
 	p.remove(it)
 	it.heldUntil, it.heldFor = time.Time{}, id.ID{}
@@ -252,7 +303,7 @@ func (p *Pool) release(it *waitingConversation) {
 }
 
 // NextChange returns the time at which Next, after it has found nothing, may find a pair without any change of queues or agents,
-// because a hold or an exclusion ends. Zero means never.
+// because a hold, an exclusion or a requirement ends. Zero means never.
 func (p *Pool) NextChange() time.Time { return p.changes.first() }
 
 // Staffed reports whether an agent serves the queue: one who accepts conversations, even without free capacity. In a queue from
@@ -279,7 +330,7 @@ func (p *Pool) Waiting(queue id.ID) int {
 	if l == nil {
 		return 0
 	}
-	return l.waiting.Len() + l.offered
+	return l.queued + l.offered
 }
 
 // Free reports whether an agent has capacity for another live conversation. An agent who has an open offer of this queue counts: otherwise
@@ -289,12 +340,13 @@ func (p *Pool) Free(queue id.ID) bool {
 	return l != nil && (l.offered > 0 || l.chats.free.Len() > 0)
 }
 
-// Starved reports whether conversations wait in a queue and no agent is known to have capacity for the first of them.
+// Starved reports whether conversations wait in a queue and no agent is known to have capacity for the first of them, or the skills
+// for one of them. Next must have returned all pairs.
 func (p *Pool) Starved(queue id.ID) bool {
 	if p.Waiting(queue) == 0 {
 		return false
 	}
 	l := p.queues[queue]
-	first, waits := l.waiting.First()
-	return l.members(waits && first.ticket()).free.Len() == 0
+	onlyTickets := l.queued > 0 && l.chats.plain.waiting.Len() == 0
+	return len(l.skilled) > 0 || l.kind(onlyTickets).free.Len() == 0
 }

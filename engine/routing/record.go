@@ -12,11 +12,11 @@ const recorded = 20
 // record describes why the conversation and the agent were paired (docs/rules.md 3.2, rule 8).
 func (p *Pool) record(it *waitingConversation, who agentRank, now time.Time) *Record {
 	l := p.queue(it.Queue)
-	all := l.members(it.ticket())
+	all := l.kind(it.ticket())
 	r := &Record{
 		At:       now.UnixMilli(),
 		WaitedMs: max(0, now.UnixMilli()-it.Rank.GetSinceMs()),
-		Waiting:  uint32(l.waiting.Len() + l.offered),
+		Waiting:  uint32(l.queued + l.offered),
 		Members:  uint32(all.free.Len() + all.busy.Len()),
 		Winner:   who.agent.Bytes(),
 		Version:  p.agents[who.agent].Version,
@@ -24,7 +24,7 @@ func (p *Pool) record(it *waitingConversation, who agentRank, now time.Time) *Re
 	}
 	r.Candidates = uint32(all.free.Len())
 	for s := range all.free.All() {
-		if s == who || it.excludes(s.agent, now) || it.ticket() && p.awaited(s.agent, now) {
+		if s == who || !p.skilled(s.agent, it.line) || it.excludes(s.agent, now) || it.ticket() && p.awaited(s.agent, now) {
 			continue
 		}
 		r.Rule = rule(who, s)
@@ -39,9 +39,17 @@ func (p *Pool) record(it *waitingConversation, who agentRank, now time.Time) *Re
 		if m == nil || now.UnixMilli() >= e.Until {
 			continue
 		}
-		if q, ok := m.membership(it.Queue); ok && reason(m, q, it.ticket()) == Reason_REASON_UNSET {
+		if q, ok := m.membership(it.Queue); ok && reason(m, q, it.ticket()) == Reason_REASON_UNSET && p.skilled(agent, it.line) {
 			r.Candidates--
 			r.exclude(agent, Reason_PASSED_OVER)
+		}
+	}
+	if len(it.line.needs) > 0 {
+		for s := range all.free.All() {
+			if !p.skilled(s.agent, it.line) {
+				r.Candidates--
+				r.exclude(s.agent, Reason_LACKS_SKILL)
+			}
 		}
 	}
 	for s := range all.busy.All() {
@@ -66,6 +74,10 @@ func rule(winner, next agentRank) Rule {
 	switch {
 	case winner.tier != next.tier:
 		return Rule_RANK
+	case winner.load != next.load && winner.load < 0:
+		return Rule_MOST_ROOM
+	case winner.load != next.load:
+		return Rule_LEAST_LOADED
 	case winner.idle != next.idle:
 		return Rule_LONGEST_IDLE
 	default:

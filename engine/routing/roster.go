@@ -122,31 +122,25 @@ func (p *Pool) updateQueues(m *member) {
 func (p *Pool) addToQueues(m *member) {
 	for _, q := range m.Queues {
 		l := p.queue(q.Queue)
-		s := m.rankIn(q)
 		for _, ticket := range []bool{false, true} {
-			if all := l.members(ticket); m.takes(q, ticket) {
-				all.free.Insert(s)
-			} else {
-				all.busy.Insert(s)
+			if !m.takes(q, ticket) {
+				l.kind(ticket).busy.Insert(m.rankIn(q, ticket))
+				continue
+			}
+			l.kind(ticket).free.Insert(m.rankIn(q, ticket))
+			for n := range l.linesOf(m.Skills, ticket) {
+				p.markMatchable(n)
 			}
 		}
-		p.updateMatchable(l)
 	}
 }
 
 func (p *Pool) removeFromQueues(m *member) {
 	for _, q := range m.Queues {
-		l := p.queue(q.Queue)
-		s := m.rankIn(q)
-		for _, all := range []members{l.chats, l.tickets} {
-			if !all.free.Delete(s) {
+		for _, ticket := range []bool{false, true} {
+			if all, s := p.queue(q.Queue).kind(ticket), m.rankIn(q, ticket); !all.free.Delete(s) {
 				all.busy.Delete(s)
 			}
 		}
-		p.updateMatchable(l)
 	}
-}
-
-func (m *member) rankIn(q Membership) agentRank {
-	return agentRank{tier: q.Rank, idle: m.IdleSince, agent: m.Agent}
 }

@@ -32,6 +32,7 @@ const (
 	Reason_NO_QUEUE_ROOM Reason = 4 // of the queue's limit per agent
 	Reason_PASSED_OVER   Reason = 5 // let an offer of this conversation go a moment ago
 	Reason_UNANSWERED    Reason = 6 // refused or left unanswered a moment ago; asked again when its state is known anew
+	Reason_LACKS_SKILL   Reason = 7
 )
 
 // Enum value maps for Reason.
@@ -44,6 +45,7 @@ var (
 		4: "NO_QUEUE_ROOM",
 		5: "PASSED_OVER",
 		6: "UNANSWERED",
+		7: "LACKS_SKILL",
 	}
 	Reason_value = map[string]int32{
 		"REASON_UNSET":  0,
@@ -53,6 +55,7 @@ var (
 		"NO_QUEUE_ROOM": 4,
 		"PASSED_OVER":   5,
 		"UNANSWERED":    6,
+		"LACKS_SKILL":   7,
 	}
 )
 
@@ -93,6 +96,8 @@ const (
 	Rule_LONGEST_IDLE Rule = 3
 	Rule_BY_ID        Rule = 4 // all else equal
 	Rule_PREFERRED    Rule = 5 // the owner the customer came back to
+	Rule_LEAST_LOADED Rule = 6
+	Rule_MOST_ROOM    Rule = 7
 )
 
 // Enum value maps for Rule.
@@ -104,6 +109,8 @@ var (
 		3: "LONGEST_IDLE",
 		4: "BY_ID",
 		5: "PREFERRED",
+		6: "LEAST_LOADED",
+		7: "MOST_ROOM",
 	}
 	Rule_value = map[string]int32{
 		"RULE_UNSET":   0,
@@ -112,6 +119,8 @@ var (
 		"LONGEST_IDLE": 3,
 		"BY_ID":        4,
 		"PREFERRED":    5,
+		"LEAST_LOADED": 6,
+		"MOST_ROOM":    7,
 	}
 )
 
@@ -322,7 +331,7 @@ const file_engine_routing_routing_proto_rawDesc = "" +
 	"\bexcluded\x18\t \x03(\v2\x18.parley.routing.ExcludedR\bexcluded\"P\n" +
 	"\bExcluded\x12\x14\n" +
 	"\x05agent\x18\x01 \x01(\fR\x05agent\x12.\n" +
-	"\x06reason\x18\x02 \x01(\x0e2\x16.parley.routing.ReasonR\x06reason*\x81\x01\n" +
+	"\x06reason\x18\x02 \x01(\x0e2\x16.parley.routing.ReasonR\x06reason*\x92\x01\n" +
 	"\x06Reason\x12\x10\n" +
 	"\fREASON_UNSET\x10\x00\x12\x11\n" +
 	"\rNOT_CONNECTED\x10\x01\x12\x11\n" +
@@ -331,7 +340,8 @@ const file_engine_routing_routing_proto_rawDesc = "" +
 	"\rNO_QUEUE_ROOM\x10\x04\x12\x0f\n" +
 	"\vPASSED_OVER\x10\x05\x12\x0e\n" +
 	"\n" +
-	"UNANSWERED\x10\x06*Z\n" +
+	"UNANSWERED\x10\x06\x12\x0f\n" +
+	"\vLACKS_SKILL\x10\a*{\n" +
 	"\x04Rule\x12\x0e\n" +
 	"\n" +
 	"RULE_UNSET\x10\x00\x12\f\n" +
@@ -339,7 +349,9 @@ const file_engine_routing_routing_proto_rawDesc = "" +
 	"\x04RANK\x10\x02\x12\x10\n" +
 	"\fLONGEST_IDLE\x10\x03\x12\t\n" +
 	"\x05BY_ID\x10\x04\x12\r\n" +
-	"\tPREFERRED\x10\x05B\x17Z\x15parley/engine/routingb\x06proto3"
+	"\tPREFERRED\x10\x05\x12\x10\n" +
+	"\fLEAST_LOADED\x10\x06\x12\r\n" +
+	"\tMOST_ROOM\x10\aB\x17Z\x15parley/engine/routingb\x06proto3"
 
 var (
 	file_engine_routing_routing_proto_rawDescOnce sync.Once

@@ -63,11 +63,6 @@ func (w *Waiting) excludes(agent id.ID, now time.Time) bool {
 	return false
 }
 
-// excludesAnybody reports whether an agent is excluded at the given time.
-func (w *Waiting) excludesAnybody(now time.Time) bool {
-	return w.Unattended() || slices.ContainsFunc(w.Exclude, func(e *que.Exclusion) bool { return now.UnixMilli() < e.Until })
-}
-
 // Compare returns a negative number if w is served before o. It compares the ranks, then the ids, so that no two conversations
 // are equal.
 func (w *Waiting) Compare(o *Waiting) int {

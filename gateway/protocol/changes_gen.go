@@ -164,6 +164,9 @@ func (w *writer) diffRow(a, b *Row) {
 	if len(a.Attributes)+len(b.Attributes) > 0 && !reflect.DeepEqual(a.Attributes, b.Attributes) && !w.null(`,"attributes":`, b.Attributes == nil) {
 		w.value(`,"attributes":`, b.Attributes)
 	}
+	if len(a.Skills)+len(b.Skills) > 0 && !reflect.DeepEqual(a.Skills, b.Skills) && !w.null(`,"skills":`, b.Skills == nil) {
+		w.value(`,"skills":`, b.Skills)
+	}
 	if len(a.Participants)+len(b.Participants) > 0 && !reflect.DeepEqual(a.Participants, b.Participants) && !w.null(`,"participants":`, b.Participants == nil) {
 		w.value(`,"participants":`, b.Participants)
 	}

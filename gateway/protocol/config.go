@@ -12,6 +12,8 @@ type Topic struct {
 	Queue    string `json:"queue" doc:"in which conversations about it wait"`
 	Style    string `json:"style,omitempty" enum:"live,live_return,messaging" doc:"left out: that of the inbox"`
 	Priority string `json:"priority,omitempty" enum:"urgent,high,normal,low" doc:"left out: normal"`
+
+	Skills []Requirement `json:"skills,omitempty" doc:"that conversations about it require, at most 10"`
 }
 
 // Hours are the business hours of a queue. Times are those of its time zone. Without a week it is open on every day.

@@ -33,6 +33,7 @@ var Events = []Kind{
 	{"attributes_set", AttributesSetBody{}, "Custom attributes were set or removed."},
 	{"status_set", StatusSetBody{}, "The conversation is parked."},
 	{"priority_set", PrioritySetBody{}, "The priority has changed."},
+	{"skills_set", SkillsSetBody{}, "The required skills have changed."},
 	{"action_refused", ActionRefusedBody{}, "An action of a message had no effect."},
 	{"message_deleted", PublicDeleted{}, "The message with this `seq`, in the receiver's numbers, was deleted. Customers do not get it for notes."},
 	{"muted", MutedBody{}, "The customer's messages do not reopen the conversation."},

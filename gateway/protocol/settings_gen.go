@@ -28,6 +28,8 @@ type Queue struct {
 	Pool               string    `json:"pool" doc:"Queues of one pool share agents. A queue stays in its pool."`
 	Priority           int32     `json:"priority,omitempty" doc:"Which queue comes first for agents who serve several: the one with the lowest number. 1 to 100. Default: 50."`
 	Greeting           string    `json:"greeting,omitempty" doc:"Sent once, as soon as the conversation begins, in place of the inbox’s greeting. Up to 10000 characters. Default: the inbox’s."`
+	Strategy           *string   `json:"strategy,omitempty" doc:"Which agent is asked when several of the same rank can take a conversation. Default: longest_idle. A change without this field leaves it as it is." enum:"longest_idle,least_loaded,most_room"`
+	LanguageSkillMS    *int64    `json:"language_skill_ms,omitempty" doc:"How long a new conversation is only offered to agents with a skill that is named like the code of the customer’s language, such as de. It does not apply if no member has that skill. 1 s to 7 d. Default: not required. A change without this field leaves it as it is."`
 	OfferMS            int64     `json:"offer_ms,omitempty" doc:"How long an agent has to accept a conversation. 5 s to 5 min. Default: 30 s."`
 	Misses             int32     `json:"misses,omitempty" doc:"How many offers in a row an agent may miss before a break begins for them. 1 to 100. Default: 2."`
 	MaxWaitMS          int64     `json:"max_wait_ms,omitempty" doc:"After this time in the queue the conversation ends, and the customer is told so. It begins again after a time in which nobody was available. 1 s to 7 d. Default: no limit."`
@@ -114,6 +116,7 @@ type AgentConfig struct {
 	Email       *string  `json:"email,omitempty" doc:"Where transcripts for the agent are sent. Up to 254 characters. Default: none. A change without this field leaves it as it is."`
 	Role        string   `json:"role" doc:"What the person may do; each role includes the one before." enum:"agent,supervisor,administrator"`
 	Queues      []Member `json:"queues,omitempty" doc:"The queues that the agent serves, each with a rank from 1 to 100: agents with a lower rank are asked first."`
+	Skills      *[]Skill `json:"skills,omitempty" doc:"What the agent can do, such as a language or a product, each with a level from 1 to 5. A conversation that requires skills is only offered to agents who have them. Up to 50. Default: none. A change without this field leaves it as it is."`
 	Limit       *int32   `json:"limit,omitempty" doc:"How many conversations the agent holds at once, within the centre’s limit; 0 = none, -1 = as many as the centre allows. 0 to 1000. Default: the centre’s."`
 	TicketLimit *int32   `json:"ticket_limit,omitempty" doc:"How many open tickets the agent holds beside these conversations, within the centre’s limit. With a limit of 0 for conversations there are no tickets either. 1 to 100. Default: the centre’s. A change without this field leaves it as it is."`
 	Access      *string  `json:"access,omitempty" doc:"Which conversations a supervisor or an administrator sees. Agents see those of their own queues, whatever is set here. Default: all_queues. A change without this field leaves it as it is." enum:"all_queues,own_queues"`

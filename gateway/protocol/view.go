@@ -92,6 +92,8 @@ type Row struct {
 	Labels     []string `json:"labels,omitempty"`
 	Attributes Values   `json:"attributes,omitempty"`
 
+	Skills []Requirement `json:"skills,omitempty" doc:"that it requires; one whose until has passed does not apply"`
+
 	Participants []Named      `json:"participants,omitempty" doc:"agents who take part beside the owner"`
 	Invited      []Invitation `json:"invited,omitempty" doc:"agents who have not answered yet"`
 	Transfers    int          `json:"transfers,omitempty" doc:"how often it was transferred since the customer last came, at most 16"`
@@ -345,6 +347,7 @@ type QueueRow struct {
 	ByHand          *ByHand   `json:"by_hand,omitempty" doc:"opened or closed with shut_queue, whatever its business hours are"`
 	BeginsAt        int64     `json:"begins_at,omitempty" doc:"when its business hours begin next, whatever is set by hand; left out if it is always open"`
 	Manages         bool      `json:"manages,omitempty" doc:"the agent may use shut_queue"`
+	Lacks           []Lack    `json:"lacks,omitempty" doc:"up to 10 sets of skills, the one with the most conversations first"`
 }
 
 // ByHand is a time in which a queue is open or closed by hand.

@@ -81,6 +81,9 @@ func QueueRow(queue id.ID, d *que.Digest, c *centre.Config, agent func(id.ID) *a
 			Conv: id.Format(id.Conversation, id.FromBytes(e.Conversation)), Since: e.Rank.GetSinceMs(), OfferedTo: id.Format(id.Agent, id.FromBytes(e.Agent)),
 		})
 	}
+	for _, l := range d.GetLacks() {
+		r.Lacks = append(r.Lacks, protocol.Lack{Skills: Requirements(l.Skills), Waiting: int(l.Waiting)})
+	}
 	for a := range c.Agents {
 		v := agent(a)
 		if _, member := c.Serves(a, queue); !member || v == nil || v.Presence != agt.Presence_ACCEPTING || !v.Connected {

@@ -60,7 +60,7 @@ func body(s *Scope, e *event.Event) (string, any) {
 		}
 		return "unassigned", protocol.UnassignedBody{Why: why}
 	case *conv.Event_Queued, *conv.Event_Offered, *conv.Event_OfferEnded, *conv.Event_Seeking, *conv.Event_SeekEnded:
-		return routing(s, m)
+		return routingEvent(s, m)
 	case *conv.Event_CustomerConnected:
 		return "customer_connected", protocol.Empty{}
 	case *conv.Event_CustomerDisconnected:
@@ -89,6 +89,8 @@ func body(s *Scope, e *event.Event) (string, any) {
 		return "status_set", protocol.StatusSetBody{Status: Status(b.StatusSet.Status), Until: b.StatusSet.Until}
 	case *conv.Event_MessageDeleted:
 		return "message_deleted", protocol.PublicDeleted{Seq: b.MessageDeleted.Seq}
+	case *conv.Event_SkillsSet:
+		return "skills_set", protocol.SkillsSetBody{Skills: Requirements(b.SkillsSet.Required)}
 	case *conv.Event_PrioritySet:
 		return "priority_set", protocol.PrioritySetBody{Priority: priorities[b.PrioritySet.Priority]}
 	case *conv.Event_ActionRefused:
@@ -158,8 +160,8 @@ func mentions(s *Scope, p *conv.Posted) []protocol.Named {
 	return all
 }
 
-// routing returns the events about queue, offers and assignment.
-func routing(s *Scope, m *conv.Event) (string, any) {
+// routingEvent returns the events about queue, offers and assignment.
+func routingEvent(s *Scope, m *conv.Event) (string, any) {
 	switch b := m.Body.(type) {
 	case *conv.Event_Queued:
 		q := b.Queued

@@ -10,7 +10,7 @@ import (
 )
 
 func topicOut(t *centre.Topic) protocol.Topic {
-	out := protocol.Topic{Name: t.Name, Queue: id.Format(id.Queue, id.FromBytes(t.Queue)), Priority: priorities[t.Priority]}
+	out := protocol.Topic{Name: t.Name, Queue: id.Format(id.Queue, id.FromBytes(t.Queue)), Priority: priorities[t.Priority], Skills: Requirements(t.Skills)}
 	if t.Style != centre.Style_STYLE_UNSET {
 		out.Style = protocol.Word(t.Style.String())
 	}
@@ -21,7 +21,8 @@ func readTopic(t protocol.Topic) (*centre.Topic, bool) {
 	queue, err := id.Parse(id.Queue, t.Queue)
 	priority, known := PriorityOf(cmp.Or(t.Priority, "normal"))
 	style, ok := StyleOf(t.Style)
-	return &centre.Topic{Name: t.Name, Queue: queue.Bytes(), Style: style, Priority: priority}, err == nil && !queue.IsZero() && known && ok
+	return &centre.Topic{Name: t.Name, Queue: queue.Bytes(), Style: style, Priority: priority, Skills: ReadRequirements(t.Skills)},
+		err == nil && !queue.IsZero() && known && ok
 }
 
 var styles = map[string]centre.Style{"": 0, "live": centre.Style_LIVE, "live_return": centre.Style_LIVE_RETURN, "messaging": centre.Style_MESSAGING}

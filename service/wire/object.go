@@ -79,6 +79,11 @@ func valueOut(s *centre.Setting, message protoreflect.Message, to reflect.Value)
 		for i := range v.List().Len() {
 			to.Set(reflect.Append(to, reflect.ValueOf(topicOut(v.List().Get(i).Message().Interface().(*centre.Topic)))))
 		}
+	case centre.Skills:
+		for i := range v.List().Len() {
+			skill := v.List().Get(i).Message().Interface().(*centre.Skill)
+			to.Set(reflect.Append(to, reflect.ValueOf(protocol.Skill{Name: skill.Name, Level: skill.Level})))
+		}
 	case centre.Opening:
 		to.Set(reflect.ValueOf(hoursOut(v.Message().Interface().(*centre.BusinessHours))))
 	default:
@@ -165,6 +170,10 @@ func valueIn(s *centre.Setting, from reflect.Value, message protoreflect.Message
 				return false
 			}
 			message.Mutable(d).List().Append(protoreflect.ValueOfMessage(topic.ProtoReflect()))
+		}
+	case centre.Skills:
+		for _, skill := range from.Interface().([]protocol.Skill) {
+			message.Mutable(d).List().Append(protoreflect.ValueOfMessage((&centre.Skill{Name: skill.Name, Level: skill.Level}).ProtoReflect()))
 		}
 	case centre.Opening:
 		hours, ok := readHours(from.Interface().(protocol.Hours))

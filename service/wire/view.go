@@ -72,7 +72,7 @@ func nameRow(r *protocol.Row, v *conv.View, c *centre.Config) {
 	r.Conv, r.Contact = id.Format(id.Conversation, s.Conv), id.Format(id.Contact, id.FromBytes(conversation.Customer(v).Contact))
 	r.Inbox, r.Queue, r.Owner = id.Format(id.Inbox, id.FromBytes(v.Inbox)), s.queue(v.Queue), s.agentOrNone(listing.Owner(v))
 	r.Previous = id.Format(id.Conversation, id.FromBytes(v.Previous))
-	r.Labels, r.Attributes = Labels(v.Labels), Values(v.Attributes)
+	r.Labels, r.Attributes, r.Skills = Labels(v.Labels), Values(v.Attributes), Requirements(v.Rank.GetSkills())
 	for _, l := range v.Links {
 		r.Linked = append(r.Linked, linked(l))
 	}

@@ -835,6 +835,7 @@ type Candidate struct {
 	IdleSince     int64                  `protobuf:"varint,6,opt,name=idle_since,json=idleSince,proto3" json:"idle_since,omitempty"` // unix milliseconds
 	Version       uint64                 `protobuf:"varint,7,opt,name=version,proto3" json:"version,omitempty"`                      // seq of the agent's state
 	TicketRoom    int64                  `protobuf:"varint,170,opt,name=ticket_room,json=ticketRoom,proto3" json:"ticket_room,omitempty"`
+	Skills        map[string]int32       `protobuf:"bytes,8,rep,name=skills,proto3" json:"skills,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"varint,2,opt,name=value"` // levels by centre.SkillKey
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -925,12 +926,21 @@ func (x *Candidate) GetTicketRoom() int64 {
 	return 0
 }
 
+func (x *Candidate) GetSkills() map[string]int32 {
+	if x != nil {
+		return x.Skills
+	}
+	return nil
+}
+
 // Place is an agent's place in one queue.
 type Place struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Queue         []byte                 `protobuf:"bytes,1,opt,name=queue,proto3" json:"queue,omitempty"`
 	Rank          int64                  `protobuf:"varint,2,opt,name=rank,proto3" json:"rank,omitempty"`
 	Room          int64                  `protobuf:"varint,3,opt,name=room,proto3" json:"room,omitempty"`
+	Load          int64                  `protobuf:"zigzag64,4,opt,name=load,proto3" json:"load,omitempty"`
+	TicketLoad    int64                  `protobuf:"zigzag64,5,opt,name=ticket_load,json=ticketLoad,proto3" json:"ticket_load,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -982,6 +992,20 @@ func (x *Place) GetRank() int64 {
 func (x *Place) GetRoom() int64 {
 	if x != nil {
 		return x.Room
+	}
+	return 0
+}
+
+func (x *Place) GetLoad() int64 {
+	if x != nil {
+		return x.Load
+	}
+	return 0
+}
+
+func (x *Place) GetTicketLoad() int64 {
+	if x != nil {
+		return x.TicketLoad
 	}
 	return 0
 }
@@ -1062,7 +1086,7 @@ const file_actors_calls_wire_wire_proto_rawDesc = "" +
 	"identities\x124\n" +
 	"\tmailboxes\x18\n" +
 	" \x03(\v2\x16.parley.centre.MailboxR\tmailboxes\x120\n" +
-	"\bapi_keys\x18\v \x03(\v2\x15.parley.centre.APIKeyR\aapiKeys\"\xf9\x01\n" +
+	"\bapi_keys\x18\v \x03(\v2\x15.parley.centre.APIKeyR\aapiKeys\"\xf1\x02\n" +
 	"\tCandidate\x12\x14\n" +
 	"\x05agent\x18\x01 \x01(\fR\x05agent\x12\x1c\n" +
 	"\tconnected\x18\x02 \x01(\bR\tconnected\x12\x1c\n" +
@@ -1073,11 +1097,18 @@ const file_actors_calls_wire_wire_proto_rawDesc = "" +
 	"idle_since\x18\x06 \x01(\x03R\tidleSince\x12\x18\n" +
 	"\aversion\x18\a \x01(\x04R\aversion\x12 \n" +
 	"\vticket_room\x18\xaa\x01 \x01(\x03R\n" +
-	"ticketRoom\"E\n" +
+	"ticketRoom\x12;\n" +
+	"\x06skills\x18\b \x03(\v2#.parley.calls.Candidate.SkillsEntryR\x06skills\x1a9\n" +
+	"\vSkillsEntry\x12\x10\n" +
+	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
+	"\x05value\x18\x02 \x01(\x05R\x05value:\x028\x01\"z\n" +
 	"\x05Place\x12\x14\n" +
 	"\x05queue\x18\x01 \x01(\fR\x05queue\x12\x12\n" +
 	"\x04rank\x18\x02 \x01(\x03R\x04rank\x12\x12\n" +
-	"\x04room\x18\x03 \x01(\x03R\x04roomB\x1aZ\x18parley/actors/calls/wireb\x06proto3"
+	"\x04room\x18\x03 \x01(\x03R\x04room\x12\x12\n" +
+	"\x04load\x18\x04 \x01(\x12R\x04load\x12\x1f\n" +
+	"\vticket_load\x18\x05 \x01(\x12R\n" +
+	"ticketLoadB\x1aZ\x18parley/actors/calls/wireb\x06proto3"
 
 var (
 	file_actors_calls_wire_wire_proto_rawDescOnce sync.Once
@@ -1091,7 +1122,7 @@ func file_actors_calls_wire_wire_proto_rawDescGZIP() []byte {
 	return file_actors_calls_wire_wire_proto_rawDescData
 }
 
-var file_actors_calls_wire_wire_proto_msgTypes = make([]protoimpl.MessageInfo, 12)
+var file_actors_calls_wire_wire_proto_msgTypes = make([]protoimpl.MessageInfo, 13)
 var file_actors_calls_wire_wire_proto_goTypes = []any{
 	(*Call)(nil),               // 0: parley.calls.Call
 	(*Answer)(nil),             // 1: parley.calls.Answer
@@ -1105,34 +1136,36 @@ var file_actors_calls_wire_wire_proto_goTypes = []any{
 	(*Configuration)(nil),      // 9: parley.calls.Configuration
 	(*Candidate)(nil),          // 10: parley.calls.Candidate
 	(*Place)(nil),              // 11: parley.calls.Place
-	(*centre.Settings)(nil),    // 12: parley.centre.Settings
-	(*centre.Inbox)(nil),       // 13: parley.centre.Inbox
-	(*centre.Queue)(nil),       // 14: parley.centre.Queue
-	(*centre.Pool)(nil),        // 15: parley.centre.Pool
-	(*centre.Agent)(nil),       // 16: parley.centre.Agent
-	(*centre.Label)(nil),       // 17: parley.centre.Label
-	(*centre.Attribute)(nil),   // 18: parley.centre.Attribute
-	(*centre.IdentityKey)(nil), // 19: parley.centre.IdentityKey
-	(*centre.Mailbox)(nil),     // 20: parley.centre.Mailbox
-	(*centre.APIKey)(nil),      // 21: parley.centre.APIKey
+	nil,                        // 12: parley.calls.Candidate.SkillsEntry
+	(*centre.Settings)(nil),    // 13: parley.centre.Settings
+	(*centre.Inbox)(nil),       // 14: parley.centre.Inbox
+	(*centre.Queue)(nil),       // 15: parley.centre.Queue
+	(*centre.Pool)(nil),        // 16: parley.centre.Pool
+	(*centre.Agent)(nil),       // 17: parley.centre.Agent
+	(*centre.Label)(nil),       // 18: parley.centre.Label
+	(*centre.Attribute)(nil),   // 19: parley.centre.Attribute
+	(*centre.IdentityKey)(nil), // 20: parley.centre.IdentityKey
+	(*centre.Mailbox)(nil),     // 21: parley.centre.Mailbox
+	(*centre.APIKey)(nil),      // 22: parley.centre.APIKey
 }
 var file_actors_calls_wire_wire_proto_depIdxs = []int32{
-	12, // 0: parley.calls.Configuration.settings:type_name -> parley.centre.Settings
-	13, // 1: parley.calls.Configuration.inboxes:type_name -> parley.centre.Inbox
-	14, // 2: parley.calls.Configuration.queues:type_name -> parley.centre.Queue
-	15, // 3: parley.calls.Configuration.pools:type_name -> parley.centre.Pool
-	16, // 4: parley.calls.Configuration.agents:type_name -> parley.centre.Agent
-	17, // 5: parley.calls.Configuration.labels:type_name -> parley.centre.Label
-	18, // 6: parley.calls.Configuration.attributes:type_name -> parley.centre.Attribute
-	19, // 7: parley.calls.Configuration.identities:type_name -> parley.centre.IdentityKey
-	20, // 8: parley.calls.Configuration.mailboxes:type_name -> parley.centre.Mailbox
-	21, // 9: parley.calls.Configuration.api_keys:type_name -> parley.centre.APIKey
+	13, // 0: parley.calls.Configuration.settings:type_name -> parley.centre.Settings
+	14, // 1: parley.calls.Configuration.inboxes:type_name -> parley.centre.Inbox
+	15, // 2: parley.calls.Configuration.queues:type_name -> parley.centre.Queue
+	16, // 3: parley.calls.Configuration.pools:type_name -> parley.centre.Pool
+	17, // 4: parley.calls.Configuration.agents:type_name -> parley.centre.Agent
+	18, // 5: parley.calls.Configuration.labels:type_name -> parley.centre.Label
+	19, // 6: parley.calls.Configuration.attributes:type_name -> parley.centre.Attribute
+	20, // 7: parley.calls.Configuration.identities:type_name -> parley.centre.IdentityKey
+	21, // 8: parley.calls.Configuration.mailboxes:type_name -> parley.centre.Mailbox
+	22, // 9: parley.calls.Configuration.api_keys:type_name -> parley.centre.APIKey
 	11, // 10: parley.calls.Candidate.places:type_name -> parley.calls.Place
-	11, // [11:11] is the sub-list for method output_type
-	11, // [11:11] is the sub-list for method input_type
-	11, // [11:11] is the sub-list for extension type_name
-	11, // [11:11] is the sub-list for extension extendee
-	0,  // [0:11] is the sub-list for field type_name
+	12, // 11: parley.calls.Candidate.skills:type_name -> parley.calls.Candidate.SkillsEntry
+	12, // [12:12] is the sub-list for method output_type
+	12, // [12:12] is the sub-list for method input_type
+	12, // [12:12] is the sub-list for extension type_name
+	12, // [12:12] is the sub-list for extension extendee
+	0,  // [0:12] is the sub-list for field type_name
 }
 
 func init() { file_actors_calls_wire_wire_proto_init() }
@@ -1146,7 +1179,7 @@ func file_actors_calls_wire_wire_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_actors_calls_wire_wire_proto_rawDesc), len(file_actors_calls_wire_wire_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   12,
+			NumMessages:   13,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -808,6 +808,7 @@ type Rank struct {
 	Owner         []byte                 `protobuf:"bytes,180,opt,name=owner,proto3" json:"owner,omitempty"`                                     // an agent who has it and does not reply: it is offered to others (T20)
 	Participants  [][]byte               `protobuf:"bytes,410,rep,name=participants,proto3" json:"participants,omitempty"`                       // agents beside the owner, who are not asked either
 	AheadMs       int64                  `protobuf:"varint,11,opt,name=ahead_ms,json=aheadMs,proto3" json:"ahead_ms,omitempty"`                  // how long the customer read suggested articles before since_ms; counts for the order only (F11)
+	Skills        []*centre.Requirement  `protobuf:"bytes,12,rep,name=skills,proto3" json:"skills,omitempty"`                                    // also those that were dropped after their time. Since cluster version 4
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -919,6 +920,13 @@ func (x *Rank) GetAheadMs() int64 {
 	return 0
 }
 
+func (x *Rank) GetSkills() []*centre.Requirement {
+	if x != nil {
+		return x.Skills
+	}
+	return nil
+}
+
 type Command struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// Types that are valid to be assigned to Body:
@@ -947,6 +955,7 @@ type Command struct {
 	//	*Command_SetStatus
 	//	*Command_SetPriority
 	//	*Command_PostWithActions
+	//	*Command_SetSkills
 	//	*Command_Mute
 	//	*Command_Invite
 	//	*Command_Leave
@@ -1223,6 +1232,15 @@ func (x *Command) GetPostWithActions() *PostWithActions {
 	return nil
 }
 
+func (x *Command) GetSetSkills() *Skills {
+	if x != nil {
+		if x, ok := x.Body.(*Command_SetSkills); ok {
+			return x.SetSkills
+		}
+	}
+	return nil
+}
+
 func (x *Command) GetMute() *Mute {
 	if x != nil {
 		if x, ok := x.Body.(*Command_Mute); ok {
@@ -1483,6 +1501,10 @@ type Command_PostWithActions struct {
 	PostWithActions *PostWithActions `protobuf:"bytes,21,opt,name=post_with_actions,json=postWithActions,proto3,oneof"` // agent (F42)
 }
 
+type Command_SetSkills struct {
+	SetSkills *Skills `protobuf:"bytes,22,opt,name=set_skills,json=setSkills,proto3,oneof"` // agent (F58)
+}
+
 type Command_Mute struct {
 	Mute *Mute `protobuf:"bytes,70,opt,name=mute,proto3,oneof"` // agent (T24, T31)
 }
@@ -1598,6 +1620,8 @@ func (*Command_SetStatus) isCommand_Body() {}
 func (*Command_SetPriority) isCommand_Body() {}
 
 func (*Command_PostWithActions) isCommand_Body() {}
+
+func (*Command_SetSkills) isCommand_Body() {}
 
 func (*Command_Mute) isCommand_Body() {}
 
@@ -3734,6 +3758,51 @@ func (x *SetPriority) GetPriority() int32 {
 	return 0
 }
 
+// Skills is both the command that replaces the required skills and its event.
+type Skills struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Required      []*centre.Requirement  `protobuf:"bytes,1,rep,name=required,proto3" json:"required,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Skills) Reset() {
+	*x = Skills{}
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[38]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Skills) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Skills) ProtoMessage() {}
+
+func (x *Skills) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[38]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Skills.ProtoReflect.Descriptor instead.
+func (*Skills) Descriptor() ([]byte, []int) {
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{38}
+}
+
+func (x *Skills) GetRequired() []*centre.Requirement {
+	if x != nil {
+		return x.Required
+	}
+	return nil
+}
+
 type Mute struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Off           bool                   `protobuf:"varint,1,opt,name=off,proto3" json:"off,omitempty"` // unmute
@@ -3743,7 +3812,7 @@ type Mute struct {
 
 func (x *Mute) Reset() {
 	*x = Mute{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[38]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3755,7 +3824,7 @@ func (x *Mute) String() string {
 func (*Mute) ProtoMessage() {}
 
 func (x *Mute) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[38]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3768,7 +3837,7 @@ func (x *Mute) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mute.ProtoReflect.Descriptor instead.
 func (*Mute) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{38}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *Mute) GetOff() bool {
@@ -3787,7 +3856,7 @@ type Transcript struct {
 
 func (x *Transcript) Reset() {
 	*x = Transcript{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[39]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3799,7 +3868,7 @@ func (x *Transcript) String() string {
 func (*Transcript) ProtoMessage() {}
 
 func (x *Transcript) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[39]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3812,7 +3881,7 @@ func (x *Transcript) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Transcript.ProtoReflect.Descriptor instead.
 func (*Transcript) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{39}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *Transcript) GetTo() string {
@@ -3830,7 +3899,7 @@ type SendMail struct {
 
 func (x *SendMail) Reset() {
 	*x = SendMail{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[40]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3842,7 +3911,7 @@ func (x *SendMail) String() string {
 func (*SendMail) ProtoMessage() {}
 
 func (x *SendMail) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[40]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3855,7 +3924,7 @@ func (x *SendMail) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SendMail.ProtoReflect.Descriptor instead.
 func (*SendMail) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{40}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{41}
 }
 
 type MailFailed struct {
@@ -3869,7 +3938,7 @@ type MailFailed struct {
 
 func (x *MailFailed) Reset() {
 	*x = MailFailed{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[41]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3881,7 +3950,7 @@ func (x *MailFailed) String() string {
 func (*MailFailed) ProtoMessage() {}
 
 func (x *MailFailed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[41]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3894,7 +3963,7 @@ func (x *MailFailed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailFailed.ProtoReflect.Descriptor instead.
 func (*MailFailed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{41}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{42}
 }
 
 func (x *MailFailed) GetTo() string {
@@ -3939,7 +4008,7 @@ type Mail struct {
 
 func (x *Mail) Reset() {
 	*x = Mail{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[42]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3951,7 +4020,7 @@ func (x *Mail) String() string {
 func (*Mail) ProtoMessage() {}
 
 func (x *Mail) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[42]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3964,7 +4033,7 @@ func (x *Mail) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mail.ProtoReflect.Descriptor instead.
 func (*Mail) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{42}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{43}
 }
 
 func (x *Mail) GetKind() MailKind {
@@ -4064,7 +4133,7 @@ type Banned struct {
 
 func (x *Banned) Reset() {
 	*x = Banned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[43]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4076,7 +4145,7 @@ func (x *Banned) String() string {
 func (*Banned) ProtoMessage() {}
 
 func (x *Banned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[43]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4089,7 +4158,7 @@ func (x *Banned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Banned.ProtoReflect.Descriptor instead.
 func (*Banned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{43}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{44}
 }
 
 func (x *Banned) GetAgent() []byte {
@@ -4130,7 +4199,7 @@ type Rate struct {
 
 func (x *Rate) Reset() {
 	*x = Rate{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[44]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4142,7 +4211,7 @@ func (x *Rate) String() string {
 func (*Rate) ProtoMessage() {}
 
 func (x *Rate) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[44]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4155,7 +4224,7 @@ func (x *Rate) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Rate.ProtoReflect.Descriptor instead.
 func (*Rate) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{44}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *Rate) GetScore() int32 {
@@ -4181,7 +4250,7 @@ type Connected struct {
 
 func (x *Connected) Reset() {
 	*x = Connected{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[45]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4193,7 +4262,7 @@ func (x *Connected) String() string {
 func (*Connected) ProtoMessage() {}
 
 func (x *Connected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[45]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4206,7 +4275,7 @@ func (x *Connected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Connected.ProtoReflect.Descriptor instead.
 func (*Connected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{45}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{46}
 }
 
 func (x *Connected) GetSession() []byte {
@@ -4226,7 +4295,7 @@ type Disconnected struct {
 
 func (x *Disconnected) Reset() {
 	*x = Disconnected{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[46]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4238,7 +4307,7 @@ func (x *Disconnected) String() string {
 func (*Disconnected) ProtoMessage() {}
 
 func (x *Disconnected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[46]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4251,7 +4320,7 @@ func (x *Disconnected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Disconnected.ProtoReflect.Descriptor instead.
 func (*Disconnected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{46}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{47}
 }
 
 func (x *Disconnected) GetSession() []byte {
@@ -4289,7 +4358,7 @@ type Reply struct {
 
 func (x *Reply) Reset() {
 	*x = Reply{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[47]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4301,7 +4370,7 @@ func (x *Reply) String() string {
 func (*Reply) ProtoMessage() {}
 
 func (x *Reply) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[47]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4314,7 +4383,7 @@ func (x *Reply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reply.ProtoReflect.Descriptor instead.
 func (*Reply) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{47}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{48}
 }
 
 func (x *Reply) GetSeq() uint64 {
@@ -4431,6 +4500,7 @@ type Event struct {
 	//	*Event_StatusSet
 	//	*Event_PrioritySet
 	//	*Event_ActionRefused
+	//	*Event_SkillsSet
 	//	*Event_Muted
 	//	*Event_Invited
 	//	*Event_InvitationEnded
@@ -4456,7 +4526,7 @@ type Event struct {
 
 func (x *Event) Reset() {
 	*x = Event{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[48]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[49]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4468,7 +4538,7 @@ func (x *Event) String() string {
 func (*Event) ProtoMessage() {}
 
 func (x *Event) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[48]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[49]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4481,7 +4551,7 @@ func (x *Event) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Event.ProtoReflect.Descriptor instead.
 func (*Event) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{48}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{49}
 }
 
 func (x *Event) GetBody() isEvent_Body {
@@ -4720,6 +4790,15 @@ func (x *Event) GetActionRefused() *ActionRefused {
 	if x != nil {
 		if x, ok := x.Body.(*Event_ActionRefused); ok {
 			return x.ActionRefused
+		}
+	}
+	return nil
+}
+
+func (x *Event) GetSkillsSet() *Skills {
+	if x != nil {
+		if x, ok := x.Body.(*Event_SkillsSet); ok {
+			return x.SkillsSet
 		}
 	}
 	return nil
@@ -4995,6 +5074,10 @@ type Event_ActionRefused struct {
 	ActionRefused *ActionRefused `protobuf:"bytes,24,opt,name=action_refused,json=actionRefused,proto3,oneof"`
 }
 
+type Event_SkillsSet struct {
+	SkillsSet *Skills `protobuf:"bytes,25,opt,name=skills_set,json=skillsSet,proto3,oneof"`
+}
+
 type Event_Muted struct {
 	Muted *Muted `protobuf:"bytes,70,opt,name=muted,proto3,oneof"`
 }
@@ -5119,6 +5202,8 @@ func (*Event_PrioritySet) isEvent_Body() {}
 
 func (*Event_ActionRefused) isEvent_Body() {}
 
+func (*Event_SkillsSet) isEvent_Body() {}
+
 func (*Event_Muted) isEvent_Body() {}
 
 func (*Event_Invited) isEvent_Body() {}
@@ -5187,7 +5272,7 @@ type Started struct {
 
 func (x *Started) Reset() {
 	*x = Started{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[49]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[50]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5199,7 +5284,7 @@ func (x *Started) String() string {
 func (*Started) ProtoMessage() {}
 
 func (x *Started) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[49]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[50]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5212,7 +5297,7 @@ func (x *Started) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Started.ProtoReflect.Descriptor instead.
 func (*Started) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{49}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{50}
 }
 
 func (x *Started) GetContact() []byte {
@@ -5398,7 +5483,7 @@ type KindSet struct {
 
 func (x *KindSet) Reset() {
 	*x = KindSet{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[50]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[51]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5410,7 +5495,7 @@ func (x *KindSet) String() string {
 func (*KindSet) ProtoMessage() {}
 
 func (x *KindSet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[50]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[51]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5423,7 +5508,7 @@ func (x *KindSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KindSet.ProtoReflect.Descriptor instead.
 func (*KindSet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{50}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{51}
 }
 
 func (x *KindSet) GetKind() Kind {
@@ -5472,7 +5557,7 @@ type Unattended struct {
 
 func (x *Unattended) Reset() {
 	*x = Unattended{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[51]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[52]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5484,7 +5569,7 @@ func (x *Unattended) String() string {
 func (*Unattended) ProtoMessage() {}
 
 func (x *Unattended) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[51]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[52]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5497,7 +5582,7 @@ func (x *Unattended) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unattended.ProtoReflect.Descriptor instead.
 func (*Unattended) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{51}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{52}
 }
 
 func (x *Unattended) GetN() uint64 {
@@ -5537,7 +5622,7 @@ type Posted struct {
 
 func (x *Posted) Reset() {
 	*x = Posted{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[52]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[53]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5549,7 +5634,7 @@ func (x *Posted) String() string {
 func (*Posted) ProtoMessage() {}
 
 func (x *Posted) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[52]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[53]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5562,7 +5647,7 @@ func (x *Posted) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Posted.ProtoReflect.Descriptor instead.
 func (*Posted) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{52}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{53}
 }
 
 func (x *Posted) GetText() string {
@@ -5685,7 +5770,7 @@ type Queued struct {
 
 func (x *Queued) Reset() {
 	*x = Queued{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[53]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[54]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5697,7 +5782,7 @@ func (x *Queued) String() string {
 func (*Queued) ProtoMessage() {}
 
 func (x *Queued) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[53]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[54]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5710,7 +5795,7 @@ func (x *Queued) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Queued.ProtoReflect.Descriptor instead.
 func (*Queued) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{53}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{54}
 }
 
 func (x *Queued) GetN() uint64 {
@@ -5774,7 +5859,7 @@ type Offered struct {
 
 func (x *Offered) Reset() {
 	*x = Offered{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[54]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[55]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5786,7 +5871,7 @@ func (x *Offered) String() string {
 func (*Offered) ProtoMessage() {}
 
 func (x *Offered) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[54]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[55]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5799,7 +5884,7 @@ func (x *Offered) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Offered.ProtoReflect.Descriptor instead.
 func (*Offered) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{54}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{55}
 }
 
 func (x *Offered) GetR() []byte {
@@ -5841,7 +5926,7 @@ type OfferEnded struct {
 
 func (x *OfferEnded) Reset() {
 	*x = OfferEnded{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[55]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[56]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5853,7 +5938,7 @@ func (x *OfferEnded) String() string {
 func (*OfferEnded) ProtoMessage() {}
 
 func (x *OfferEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[55]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[56]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5866,7 +5951,7 @@ func (x *OfferEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OfferEnded.ProtoReflect.Descriptor instead.
 func (*OfferEnded) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{55}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{56}
 }
 
 func (x *OfferEnded) GetR() []byte {
@@ -5905,7 +5990,7 @@ type Assigned struct {
 
 func (x *Assigned) Reset() {
 	*x = Assigned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[56]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[57]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5917,7 +6002,7 @@ func (x *Assigned) String() string {
 func (*Assigned) ProtoMessage() {}
 
 func (x *Assigned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[56]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[57]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5930,7 +6015,7 @@ func (x *Assigned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Assigned.ProtoReflect.Descriptor instead.
 func (*Assigned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{56}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{57}
 }
 
 func (x *Assigned) GetR() []byte {
@@ -5998,7 +6083,7 @@ type Seeking struct {
 
 func (x *Seeking) Reset() {
 	*x = Seeking{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[57]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[58]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6010,7 +6095,7 @@ func (x *Seeking) String() string {
 func (*Seeking) ProtoMessage() {}
 
 func (x *Seeking) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[57]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[58]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6023,7 +6108,7 @@ func (x *Seeking) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Seeking.ProtoReflect.Descriptor instead.
 func (*Seeking) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{57}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{58}
 }
 
 func (x *Seeking) GetR() []byte {
@@ -6092,7 +6177,7 @@ type SeekEnded struct {
 
 func (x *SeekEnded) Reset() {
 	*x = SeekEnded{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[58]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[59]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6104,7 +6189,7 @@ func (x *SeekEnded) String() string {
 func (*SeekEnded) ProtoMessage() {}
 
 func (x *SeekEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[58]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[59]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6117,7 +6202,7 @@ func (x *SeekEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SeekEnded.ProtoReflect.Descriptor instead.
 func (*SeekEnded) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{58}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{59}
 }
 
 func (x *SeekEnded) GetR() []byte {
@@ -6147,7 +6232,7 @@ type Resolved struct {
 
 func (x *Resolved) Reset() {
 	*x = Resolved{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[59]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[60]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6159,7 +6244,7 @@ func (x *Resolved) String() string {
 func (*Resolved) ProtoMessage() {}
 
 func (x *Resolved) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[59]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[60]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6172,7 +6257,7 @@ func (x *Resolved) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Resolved.ProtoReflect.Descriptor instead.
 func (*Resolved) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{59}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{60}
 }
 
 func (x *Resolved) GetBy() CloseReason {
@@ -6222,7 +6307,7 @@ type Reopened struct {
 
 func (x *Reopened) Reset() {
 	*x = Reopened{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[60]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[61]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6234,7 +6319,7 @@ func (x *Reopened) String() string {
 func (*Reopened) ProtoMessage() {}
 
 func (x *Reopened) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[60]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[61]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6247,7 +6332,7 @@ func (x *Reopened) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reopened.ProtoReflect.Descriptor instead.
 func (*Reopened) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{60}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{61}
 }
 
 func (x *Reopened) GetByCustomer() bool {
@@ -6289,7 +6374,7 @@ type Closed struct {
 
 func (x *Closed) Reset() {
 	*x = Closed{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[61]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[62]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6301,7 +6386,7 @@ func (x *Closed) String() string {
 func (*Closed) ProtoMessage() {}
 
 func (x *Closed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[61]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[62]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6314,7 +6399,7 @@ func (x *Closed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Closed.ProtoReflect.Descriptor instead.
 func (*Closed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{61}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{62}
 }
 
 func (x *Closed) GetReason() CloseReason {
@@ -6349,7 +6434,7 @@ type Unassigned struct {
 
 func (x *Unassigned) Reset() {
 	*x = Unassigned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[62]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[63]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6361,7 +6446,7 @@ func (x *Unassigned) String() string {
 func (*Unassigned) ProtoMessage() {}
 
 func (x *Unassigned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[62]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[63]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6374,7 +6459,7 @@ func (x *Unassigned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unassigned.ProtoReflect.Descriptor instead.
 func (*Unassigned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{62}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{63}
 }
 
 func (x *Unassigned) GetAgent() []byte {
@@ -6407,7 +6492,7 @@ type CustomerConnected struct {
 
 func (x *CustomerConnected) Reset() {
 	*x = CustomerConnected{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[63]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[64]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6419,7 +6504,7 @@ func (x *CustomerConnected) String() string {
 func (*CustomerConnected) ProtoMessage() {}
 
 func (x *CustomerConnected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[63]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[64]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6432,7 +6517,7 @@ func (x *CustomerConnected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CustomerConnected.ProtoReflect.Descriptor instead.
 func (*CustomerConnected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{63}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{64}
 }
 
 func (x *CustomerConnected) GetSession() []byte {
@@ -6452,7 +6537,7 @@ type CustomerDisconnected struct {
 
 func (x *CustomerDisconnected) Reset() {
 	*x = CustomerDisconnected{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[64]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[65]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6464,7 +6549,7 @@ func (x *CustomerDisconnected) String() string {
 func (*CustomerDisconnected) ProtoMessage() {}
 
 func (x *CustomerDisconnected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[64]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[65]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6477,7 +6562,7 @@ func (x *CustomerDisconnected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CustomerDisconnected.ProtoReflect.Descriptor instead.
 func (*CustomerDisconnected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{64}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{65}
 }
 
 func (x *CustomerDisconnected) GetSession() []byte {
@@ -6502,7 +6587,7 @@ type CustomerLeft struct {
 
 func (x *CustomerLeft) Reset() {
 	*x = CustomerLeft{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[65]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[66]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6514,7 +6599,7 @@ func (x *CustomerLeft) String() string {
 func (*CustomerLeft) ProtoMessage() {}
 
 func (x *CustomerLeft) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[65]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[66]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6527,7 +6612,7 @@ func (x *CustomerLeft) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CustomerLeft.ProtoReflect.Descriptor instead.
 func (*CustomerLeft) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{65}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{66}
 }
 
 type Rated struct {
@@ -6540,7 +6625,7 @@ type Rated struct {
 
 func (x *Rated) Reset() {
 	*x = Rated{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[66]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[67]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6552,7 +6637,7 @@ func (x *Rated) String() string {
 func (*Rated) ProtoMessage() {}
 
 func (x *Rated) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[66]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[67]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6565,7 +6650,7 @@ func (x *Rated) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Rated.ProtoReflect.Descriptor instead.
 func (*Rated) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{66}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{67}
 }
 
 func (x *Rated) GetScore() int32 {
@@ -6591,7 +6676,7 @@ type NotHeld struct {
 
 func (x *NotHeld) Reset() {
 	*x = NotHeld{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[67]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[68]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6603,7 +6688,7 @@ func (x *NotHeld) String() string {
 func (*NotHeld) ProtoMessage() {}
 
 func (x *NotHeld) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[67]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[68]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6616,7 +6701,7 @@ func (x *NotHeld) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NotHeld.ProtoReflect.Descriptor instead.
 func (*NotHeld) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{67}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{68}
 }
 
 func (x *NotHeld) GetR() []byte {
@@ -6635,7 +6720,7 @@ type ReturnWaits struct {
 
 func (x *ReturnWaits) Reset() {
 	*x = ReturnWaits{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[68]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[69]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6647,7 +6732,7 @@ func (x *ReturnWaits) String() string {
 func (*ReturnWaits) ProtoMessage() {}
 
 func (x *ReturnWaits) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[68]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[69]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6660,7 +6745,7 @@ func (x *ReturnWaits) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReturnWaits.ProtoReflect.Descriptor instead.
 func (*ReturnWaits) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{68}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{69}
 }
 
 func (x *ReturnWaits) GetUntil() int64 {
@@ -6679,7 +6764,7 @@ type ResolveScheduled struct {
 
 func (x *ResolveScheduled) Reset() {
 	*x = ResolveScheduled{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[69]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[70]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6691,7 +6776,7 @@ func (x *ResolveScheduled) String() string {
 func (*ResolveScheduled) ProtoMessage() {}
 
 func (x *ResolveScheduled) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[69]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[70]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6704,7 +6789,7 @@ func (x *ResolveScheduled) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResolveScheduled.ProtoReflect.Descriptor instead.
 func (*ResolveScheduled) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{69}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{70}
 }
 
 func (x *ResolveScheduled) GetAt() int64 {
@@ -6722,7 +6807,7 @@ type ResolveCancelled struct {
 
 func (x *ResolveCancelled) Reset() {
 	*x = ResolveCancelled{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[70]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[71]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6734,7 +6819,7 @@ func (x *ResolveCancelled) String() string {
 func (*ResolveCancelled) ProtoMessage() {}
 
 func (x *ResolveCancelled) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[70]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[71]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6747,7 +6832,7 @@ func (x *ResolveCancelled) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResolveCancelled.ProtoReflect.Descriptor instead.
 func (*ResolveCancelled) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{70}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{71}
 }
 
 type StatusSet struct {
@@ -6761,7 +6846,7 @@ type StatusSet struct {
 
 func (x *StatusSet) Reset() {
 	*x = StatusSet{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[71]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[72]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6773,7 +6858,7 @@ func (x *StatusSet) String() string {
 func (*StatusSet) ProtoMessage() {}
 
 func (x *StatusSet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[71]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[72]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6786,7 +6871,7 @@ func (x *StatusSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StatusSet.ProtoReflect.Descriptor instead.
 func (*StatusSet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{71}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{72}
 }
 
 func (x *StatusSet) GetStatus() Status {
@@ -6819,7 +6904,7 @@ type PrioritySet struct {
 
 func (x *PrioritySet) Reset() {
 	*x = PrioritySet{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[72]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[73]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6831,7 +6916,7 @@ func (x *PrioritySet) String() string {
 func (*PrioritySet) ProtoMessage() {}
 
 func (x *PrioritySet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[72]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[73]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6844,7 +6929,7 @@ func (x *PrioritySet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PrioritySet.ProtoReflect.Descriptor instead.
 func (*PrioritySet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{72}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{73}
 }
 
 func (x *PrioritySet) GetPriority() int32 {
@@ -6865,7 +6950,7 @@ type ActionRefused struct {
 
 func (x *ActionRefused) Reset() {
 	*x = ActionRefused{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[73]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6877,7 +6962,7 @@ func (x *ActionRefused) String() string {
 func (*ActionRefused) ProtoMessage() {}
 
 func (x *ActionRefused) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[73]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6890,7 +6975,7 @@ func (x *ActionRefused) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ActionRefused.ProtoReflect.Descriptor instead.
 func (*ActionRefused) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{73}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{74}
 }
 
 func (x *ActionRefused) GetAction() *act.Action {
@@ -6918,7 +7003,7 @@ type Muted struct {
 
 func (x *Muted) Reset() {
 	*x = Muted{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[74]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6930,7 +7015,7 @@ func (x *Muted) String() string {
 func (*Muted) ProtoMessage() {}
 
 func (x *Muted) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[74]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6943,7 +7028,7 @@ func (x *Muted) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Muted.ProtoReflect.Descriptor instead.
 func (*Muted) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{74}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{75}
 }
 
 func (x *Muted) GetOff() bool {
@@ -6975,7 +7060,7 @@ type MessageRef struct {
 
 func (x *MessageRef) Reset() {
 	*x = MessageRef{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[75]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6987,7 +7072,7 @@ func (x *MessageRef) String() string {
 func (*MessageRef) ProtoMessage() {}
 
 func (x *MessageRef) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[75]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7000,7 +7085,7 @@ func (x *MessageRef) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MessageRef.ProtoReflect.Descriptor instead.
 func (*MessageRef) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{75}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{76}
 }
 
 func (x *MessageRef) GetSeq() uint64 {
@@ -7048,7 +7133,7 @@ type OwnerLost struct {
 
 func (x *OwnerLost) Reset() {
 	*x = OwnerLost{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[76]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[77]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7060,7 +7145,7 @@ func (x *OwnerLost) String() string {
 func (*OwnerLost) ProtoMessage() {}
 
 func (x *OwnerLost) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[76]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[77]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7073,7 +7158,7 @@ func (x *OwnerLost) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OwnerLost.ProtoReflect.Descriptor instead.
 func (*OwnerLost) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{76}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{77}
 }
 
 func (x *OwnerLost) GetAgent() []byte {
@@ -7108,7 +7193,7 @@ type Invitation struct {
 
 func (x *Invitation) Reset() {
 	*x = Invitation{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[77]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7120,7 +7205,7 @@ func (x *Invitation) String() string {
 func (*Invitation) ProtoMessage() {}
 
 func (x *Invitation) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[77]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7133,7 +7218,7 @@ func (x *Invitation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Invitation.ProtoReflect.Descriptor instead.
 func (*Invitation) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{77}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{78}
 }
 
 func (x *Invitation) GetR() []byte {
@@ -7212,7 +7297,7 @@ type InvitationEnded struct {
 
 func (x *InvitationEnded) Reset() {
 	*x = InvitationEnded{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[78]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[79]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7224,7 +7309,7 @@ func (x *InvitationEnded) String() string {
 func (*InvitationEnded) ProtoMessage() {}
 
 func (x *InvitationEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[78]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[79]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7237,7 +7322,7 @@ func (x *InvitationEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InvitationEnded.ProtoReflect.Descriptor instead.
 func (*InvitationEnded) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{78}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{79}
 }
 
 func (x *InvitationEnded) GetR() []byte {
@@ -7285,7 +7370,7 @@ type MailPlanned struct {
 
 func (x *MailPlanned) Reset() {
 	*x = MailPlanned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[79]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[80]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7297,7 +7382,7 @@ func (x *MailPlanned) String() string {
 func (*MailPlanned) ProtoMessage() {}
 
 func (x *MailPlanned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[79]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[80]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7310,7 +7395,7 @@ func (x *MailPlanned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailPlanned.ProtoReflect.Descriptor instead.
 func (*MailPlanned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{79}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{80}
 }
 
 func (x *MailPlanned) GetAt() int64 {
@@ -7330,7 +7415,7 @@ type Joined struct {
 
 func (x *Joined) Reset() {
 	*x = Joined{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[80]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7342,7 +7427,7 @@ func (x *Joined) String() string {
 func (*Joined) ProtoMessage() {}
 
 func (x *Joined) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[80]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7355,7 +7440,7 @@ func (x *Joined) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Joined.ProtoReflect.Descriptor instead.
 func (*Joined) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{80}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{81}
 }
 
 func (x *Joined) GetR() []byte {
@@ -7383,7 +7468,7 @@ type Left struct {
 
 func (x *Left) Reset() {
 	*x = Left{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[81]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[82]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7395,7 +7480,7 @@ func (x *Left) String() string {
 func (*Left) ProtoMessage() {}
 
 func (x *Left) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[81]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[82]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7408,7 +7493,7 @@ func (x *Left) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Left.ProtoReflect.Descriptor instead.
 func (*Left) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{81}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{82}
 }
 
 func (x *Left) GetR() []byte {
@@ -7441,7 +7526,7 @@ type Transferred struct {
 
 func (x *Transferred) Reset() {
 	*x = Transferred{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[82]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[83]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7453,7 +7538,7 @@ func (x *Transferred) String() string {
 func (*Transferred) ProtoMessage() {}
 
 func (x *Transferred) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[82]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[83]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7466,7 +7551,7 @@ func (x *Transferred) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Transferred.ProtoReflect.Descriptor instead.
 func (*Transferred) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{82}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{83}
 }
 
 func (x *Transferred) GetQueue() []byte {
@@ -7485,7 +7570,7 @@ type Marks struct {
 
 func (x *Marks) Reset() {
 	*x = Marks{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[83]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[84]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7497,7 +7582,7 @@ func (x *Marks) String() string {
 func (*Marks) ProtoMessage() {}
 
 func (x *Marks) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[83]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[84]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7510,7 +7595,7 @@ func (x *Marks) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Marks.ProtoReflect.Descriptor instead.
 func (*Marks) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{83}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{84}
 }
 
 func (x *Marks) GetOf() map[string]*Mark {
@@ -7530,7 +7615,7 @@ type Mark struct {
 
 func (x *Mark) Reset() {
 	*x = Mark{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[84]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[85]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7542,7 +7627,7 @@ func (x *Mark) String() string {
 func (*Mark) ProtoMessage() {}
 
 func (x *Mark) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[84]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[85]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7555,7 +7640,7 @@ func (x *Mark) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mark.ProtoReflect.Descriptor instead.
 func (*Mark) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{84}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{85}
 }
 
 func (x *Mark) GetDelivered() uint64 {
@@ -7648,7 +7733,7 @@ type View struct {
 
 func (x *View) Reset() {
 	*x = View{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[85]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[86]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7660,7 +7745,7 @@ func (x *View) String() string {
 func (*View) ProtoMessage() {}
 
 func (x *View) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[85]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[86]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7673,7 +7758,7 @@ func (x *View) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use View.ProtoReflect.Descriptor instead.
 func (*View) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{85}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{86}
 }
 
 func (x *View) GetId() []byte {
@@ -8229,7 +8314,7 @@ type State struct {
 
 func (x *State) Reset() {
 	*x = State{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[86]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[87]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8241,7 +8326,7 @@ func (x *State) String() string {
 func (*State) ProtoMessage() {}
 
 func (x *State) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[86]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[87]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8254,7 +8339,7 @@ func (x *State) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use State.ProtoReflect.Descriptor instead.
 func (*State) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{86}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{87}
 }
 
 func (x *State) GetSeq() uint64 {
@@ -8789,7 +8874,7 @@ type MailLedger struct {
 
 func (x *MailLedger) Reset() {
 	*x = MailLedger{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[87]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[88]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8801,7 +8886,7 @@ func (x *MailLedger) String() string {
 func (*MailLedger) ProtoMessage() {}
 
 func (x *MailLedger) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[87]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[88]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8814,7 +8899,7 @@ func (x *MailLedger) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailLedger.ProtoReflect.Descriptor instead.
 func (*MailLedger) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{87}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{88}
 }
 
 func (x *MailLedger) GetDue() int64 {
@@ -8912,7 +8997,7 @@ type MailRange struct {
 
 func (x *MailRange) Reset() {
 	*x = MailRange{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[88]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[89]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8924,7 +9009,7 @@ func (x *MailRange) String() string {
 func (*MailRange) ProtoMessage() {}
 
 func (x *MailRange) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[88]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[89]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8937,7 +9022,7 @@ func (x *MailRange) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailRange.ProtoReflect.Descriptor instead.
 func (*MailRange) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{88}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{89}
 }
 
 func (x *MailRange) GetAfter() uint64 {
@@ -8970,7 +9055,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\bOriginal\x12\x12\n" +
 	"\x04hash\x18\x01 \x01(\fR\x04hash\x12\x12\n" +
 	"\x04size\x18\x02 \x01(\x03R\x04size\x12\x1a\n" +
-	"\bmessages\x18\x03 \x03(\x04R\bmessages\"\xae\x02\n" +
+	"\bmessages\x18\x03 \x03(\x04R\bmessages\"\xe2\x02\n" +
 	"\x04Rank\x12%\n" +
 	"\x0equeue_priority\x18\x01 \x01(\x05R\rqueuePriority\x12\x1a\n" +
 	"\bpriority\x18\x02 \x01(\x05R\bpriority\x12\x19\n" +
@@ -8983,7 +9068,8 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x06ticket\x18n \x01(\bR\x06ticket\x12\x15\n" +
 	"\x05owner\x18\xb4\x01 \x01(\fR\x05owner\x12#\n" +
 	"\fparticipants\x18\x9a\x03 \x03(\fR\fparticipants\x12\x19\n" +
-	"\bahead_ms\x18\v \x01(\x03R\aaheadMs\"\xa7\x11\n" +
+	"\bahead_ms\x18\v \x01(\x03R\aaheadMs\x122\n" +
+	"\x06skills\x18\f \x03(\v2\x1a.parley.centre.RequirementR\x06skills\"\xdd\x11\n" +
 	"\aCommand\x12*\n" +
 	"\x05start\x18\x01 \x01(\v2\x12.parley.conv.StartH\x00R\x05start\x12'\n" +
 	"\x04post\x18\x02 \x01(\v2\x11.parley.conv.PostH\x00R\x04post\x12*\n" +
@@ -9012,7 +9098,9 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\n" +
 	"set_status\x18\x13 \x01(\v2\x16.parley.conv.SetStatusH\x00R\tsetStatus\x12=\n" +
 	"\fset_priority\x18\x14 \x01(\v2\x18.parley.conv.SetPriorityH\x00R\vsetPriority\x12J\n" +
-	"\x11post_with_actions\x18\x15 \x01(\v2\x1c.parley.conv.PostWithActionsH\x00R\x0fpostWithActions\x12'\n" +
+	"\x11post_with_actions\x18\x15 \x01(\v2\x1c.parley.conv.PostWithActionsH\x00R\x0fpostWithActions\x124\n" +
+	"\n" +
+	"set_skills\x18\x16 \x01(\v2\x13.parley.conv.SkillsH\x00R\tsetSkills\x12'\n" +
 	"\x04mute\x18F \x01(\v2\x11.parley.conv.MuteH\x00R\x04mute\x12-\n" +
 	"\x06invite\x18P \x01(\v2\x13.parley.conv.InviteH\x00R\x06invite\x12*\n" +
 	"\x05leave\x18Q \x01(\v2\x12.parley.conv.LeaveH\x00R\x05leave\x12:\n" +
@@ -9186,7 +9274,9 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x06status\x18\x01 \x01(\x0e2\x13.parley.conv.StatusR\x06status\x12\x14\n" +
 	"\x05until\x18\x02 \x01(\tR\x05until\")\n" +
 	"\vSetPriority\x12\x1a\n" +
-	"\bpriority\x18\x01 \x01(\x05R\bpriority\"\x18\n" +
+	"\bpriority\x18\x01 \x01(\x05R\bpriority\"@\n" +
+	"\x06Skills\x126\n" +
+	"\brequired\x18\x01 \x03(\v2\x1a.parley.centre.RequirementR\brequired\"\x18\n" +
 	"\x04Mute\x12\x10\n" +
 	"\x03off\x18\x01 \x01(\bR\x03off\"\x1c\n" +
 	"\n" +
@@ -9243,7 +9333,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"attributes\x12\x1d\n" +
 	"\n" +
 	"resolve_at\x18\v \x01(\x03R\tresolveAt\x12*\n" +
-	"\x06action\x18\f \x01(\v2\x12.parley.act.ActionR\x06action\"\xe7\x13\n" +
+	"\x06action\x18\f \x01(\v2\x12.parley.act.ActionR\x06action\"\x9d\x14\n" +
 	"\x05Event\x120\n" +
 	"\astarted\x18\x01 \x01(\v2\x14.parley.conv.StartedH\x00R\astarted\x12-\n" +
 	"\x06posted\x18\x02 \x01(\v2\x13.parley.conv.PostedH\x00R\x06posted\x12-\n" +
@@ -9277,7 +9367,9 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\n" +
 	"status_set\x18\x16 \x01(\v2\x16.parley.conv.StatusSetH\x00R\tstatusSet\x12=\n" +
 	"\fpriority_set\x18\x17 \x01(\v2\x18.parley.conv.PrioritySetH\x00R\vprioritySet\x12C\n" +
-	"\x0eaction_refused\x18\x18 \x01(\v2\x1a.parley.conv.ActionRefusedH\x00R\ractionRefused\x12*\n" +
+	"\x0eaction_refused\x18\x18 \x01(\v2\x1a.parley.conv.ActionRefusedH\x00R\ractionRefused\x124\n" +
+	"\n" +
+	"skills_set\x18\x19 \x01(\v2\x13.parley.conv.SkillsH\x00R\tskillsSet\x12*\n" +
 	"\x05muted\x18F \x01(\v2\x12.parley.conv.MutedH\x00R\x05muted\x123\n" +
 	"\ainvited\x18P \x01(\v2\x17.parley.conv.InvitationH\x00R\ainvited\x12I\n" +
 	"\x10invitation_ended\x18Q \x01(\v2\x1c.parley.conv.InvitationEndedH\x00R\x0finvitationEnded\x12-\n" +
@@ -9773,7 +9865,7 @@ func file_engine_msg_conv_conv_proto_rawDescGZIP() []byte {
 }
 
 var file_engine_msg_conv_conv_proto_enumTypes = make([]protoimpl.EnumInfo, 11)
-var file_engine_msg_conv_conv_proto_msgTypes = make([]protoimpl.MessageInfo, 90)
+var file_engine_msg_conv_conv_proto_msgTypes = make([]protoimpl.MessageInfo, 91)
 var file_engine_msg_conv_conv_proto_goTypes = []any{
 	(Status)(0),                  // 0: parley.conv.Status
 	(Route)(0),                   // 1: parley.conv.Route
@@ -9824,231 +9916,237 @@ var file_engine_msg_conv_conv_proto_goTypes = []any{
 	(*Leave)(nil),                // 46: parley.conv.Leave
 	(*SetStatus)(nil),            // 47: parley.conv.SetStatus
 	(*SetPriority)(nil),          // 48: parley.conv.SetPriority
-	(*Mute)(nil),                 // 49: parley.conv.Mute
-	(*Transcript)(nil),           // 50: parley.conv.Transcript
-	(*SendMail)(nil),             // 51: parley.conv.SendMail
-	(*MailFailed)(nil),           // 52: parley.conv.MailFailed
-	(*Mail)(nil),                 // 53: parley.conv.Mail
-	(*Banned)(nil),               // 54: parley.conv.Banned
-	(*Rate)(nil),                 // 55: parley.conv.Rate
-	(*Connected)(nil),            // 56: parley.conv.Connected
-	(*Disconnected)(nil),         // 57: parley.conv.Disconnected
-	(*Reply)(nil),                // 58: parley.conv.Reply
-	(*Event)(nil),                // 59: parley.conv.Event
-	(*Started)(nil),              // 60: parley.conv.Started
-	(*KindSet)(nil),              // 61: parley.conv.KindSet
-	(*Unattended)(nil),           // 62: parley.conv.Unattended
-	(*Posted)(nil),               // 63: parley.conv.Posted
-	(*Queued)(nil),               // 64: parley.conv.Queued
-	(*Offered)(nil),              // 65: parley.conv.Offered
-	(*OfferEnded)(nil),           // 66: parley.conv.OfferEnded
-	(*Assigned)(nil),             // 67: parley.conv.Assigned
-	(*Seeking)(nil),              // 68: parley.conv.Seeking
-	(*SeekEnded)(nil),            // 69: parley.conv.SeekEnded
-	(*Resolved)(nil),             // 70: parley.conv.Resolved
-	(*Reopened)(nil),             // 71: parley.conv.Reopened
-	(*Closed)(nil),               // 72: parley.conv.Closed
-	(*Unassigned)(nil),           // 73: parley.conv.Unassigned
-	(*CustomerConnected)(nil),    // 74: parley.conv.CustomerConnected
-	(*CustomerDisconnected)(nil), // 75: parley.conv.CustomerDisconnected
-	(*CustomerLeft)(nil),         // 76: parley.conv.CustomerLeft
-	(*Rated)(nil),                // 77: parley.conv.Rated
-	(*NotHeld)(nil),              // 78: parley.conv.NotHeld
-	(*ReturnWaits)(nil),          // 79: parley.conv.ReturnWaits
-	(*ResolveScheduled)(nil),     // 80: parley.conv.ResolveScheduled
-	(*ResolveCancelled)(nil),     // 81: parley.conv.ResolveCancelled
-	(*StatusSet)(nil),            // 82: parley.conv.StatusSet
-	(*PrioritySet)(nil),          // 83: parley.conv.PrioritySet
-	(*ActionRefused)(nil),        // 84: parley.conv.ActionRefused
-	(*Muted)(nil),                // 85: parley.conv.Muted
-	(*MessageRef)(nil),           // 86: parley.conv.MessageRef
-	(*OwnerLost)(nil),            // 87: parley.conv.OwnerLost
-	(*Invitation)(nil),           // 88: parley.conv.Invitation
-	(*InvitationEnded)(nil),      // 89: parley.conv.InvitationEnded
-	(*MailPlanned)(nil),          // 90: parley.conv.MailPlanned
-	(*Joined)(nil),               // 91: parley.conv.Joined
-	(*Left)(nil),                 // 92: parley.conv.Left
-	(*Transferred)(nil),          // 93: parley.conv.Transferred
-	(*Marks)(nil),                // 94: parley.conv.Marks
-	(*Mark)(nil),                 // 95: parley.conv.Mark
-	(*View)(nil),                 // 96: parley.conv.View
-	(*State)(nil),                // 97: parley.conv.State
-	(*MailLedger)(nil),           // 98: parley.conv.MailLedger
-	(*MailRange)(nil),            // 99: parley.conv.MailRange
-	nil,                          // 100: parley.conv.Marks.OfEntry
-	(*centre.LabelChange)(nil),   // 101: parley.centre.LabelChange
-	(*centre.ValueChange)(nil),   // 102: parley.centre.ValueChange
-	(centre.Style)(0),            // 103: parley.centre.Style
-	(*centre.Value)(nil),         // 104: parley.centre.Value
-	(*act.Action)(nil),           // 105: parley.act.Action
+	(*Skills)(nil),               // 49: parley.conv.Skills
+	(*Mute)(nil),                 // 50: parley.conv.Mute
+	(*Transcript)(nil),           // 51: parley.conv.Transcript
+	(*SendMail)(nil),             // 52: parley.conv.SendMail
+	(*MailFailed)(nil),           // 53: parley.conv.MailFailed
+	(*Mail)(nil),                 // 54: parley.conv.Mail
+	(*Banned)(nil),               // 55: parley.conv.Banned
+	(*Rate)(nil),                 // 56: parley.conv.Rate
+	(*Connected)(nil),            // 57: parley.conv.Connected
+	(*Disconnected)(nil),         // 58: parley.conv.Disconnected
+	(*Reply)(nil),                // 59: parley.conv.Reply
+	(*Event)(nil),                // 60: parley.conv.Event
+	(*Started)(nil),              // 61: parley.conv.Started
+	(*KindSet)(nil),              // 62: parley.conv.KindSet
+	(*Unattended)(nil),           // 63: parley.conv.Unattended
+	(*Posted)(nil),               // 64: parley.conv.Posted
+	(*Queued)(nil),               // 65: parley.conv.Queued
+	(*Offered)(nil),              // 66: parley.conv.Offered
+	(*OfferEnded)(nil),           // 67: parley.conv.OfferEnded
+	(*Assigned)(nil),             // 68: parley.conv.Assigned
+	(*Seeking)(nil),              // 69: parley.conv.Seeking
+	(*SeekEnded)(nil),            // 70: parley.conv.SeekEnded
+	(*Resolved)(nil),             // 71: parley.conv.Resolved
+	(*Reopened)(nil),             // 72: parley.conv.Reopened
+	(*Closed)(nil),               // 73: parley.conv.Closed
+	(*Unassigned)(nil),           // 74: parley.conv.Unassigned
+	(*CustomerConnected)(nil),    // 75: parley.conv.CustomerConnected
+	(*CustomerDisconnected)(nil), // 76: parley.conv.CustomerDisconnected
+	(*CustomerLeft)(nil),         // 77: parley.conv.CustomerLeft
+	(*Rated)(nil),                // 78: parley.conv.Rated
+	(*NotHeld)(nil),              // 79: parley.conv.NotHeld
+	(*ReturnWaits)(nil),          // 80: parley.conv.ReturnWaits
+	(*ResolveScheduled)(nil),     // 81: parley.conv.ResolveScheduled
+	(*ResolveCancelled)(nil),     // 82: parley.conv.ResolveCancelled
+	(*StatusSet)(nil),            // 83: parley.conv.StatusSet
+	(*PrioritySet)(nil),          // 84: parley.conv.PrioritySet
+	(*ActionRefused)(nil),        // 85: parley.conv.ActionRefused
+	(*Muted)(nil),                // 86: parley.conv.Muted
+	(*MessageRef)(nil),           // 87: parley.conv.MessageRef
+	(*OwnerLost)(nil),            // 88: parley.conv.OwnerLost
+	(*Invitation)(nil),           // 89: parley.conv.Invitation
+	(*InvitationEnded)(nil),      // 90: parley.conv.InvitationEnded
+	(*MailPlanned)(nil),          // 91: parley.conv.MailPlanned
+	(*Joined)(nil),               // 92: parley.conv.Joined
+	(*Left)(nil),                 // 93: parley.conv.Left
+	(*Transferred)(nil),          // 94: parley.conv.Transferred
+	(*Marks)(nil),                // 95: parley.conv.Marks
+	(*Mark)(nil),                 // 96: parley.conv.Mark
+	(*View)(nil),                 // 97: parley.conv.View
+	(*State)(nil),                // 98: parley.conv.State
+	(*MailLedger)(nil),           // 99: parley.conv.MailLedger
+	(*MailRange)(nil),            // 100: parley.conv.MailRange
+	nil,                          // 101: parley.conv.Marks.OfEntry
+	(*centre.Requirement)(nil),   // 102: parley.centre.Requirement
+	(*centre.LabelChange)(nil),   // 103: parley.centre.LabelChange
+	(*centre.ValueChange)(nil),   // 104: parley.centre.ValueChange
+	(centre.Style)(0),            // 105: parley.centre.Style
+	(*centre.Value)(nil),         // 106: parley.centre.Value
+	(*act.Action)(nil),           // 107: parley.act.Action
 }
 var file_engine_msg_conv_conv_proto_depIdxs = []int32{
-	16,  // 0: parley.conv.Command.start:type_name -> parley.conv.Start
-	24,  // 1: parley.conv.Command.post:type_name -> parley.conv.Post
-	28,  // 2: parley.conv.Command.offer:type_name -> parley.conv.Offer
-	29,  // 3: parley.conv.Command.accept:type_name -> parley.conv.Accept
-	30,  // 4: parley.conv.Command.decline:type_name -> parley.conv.Decline
-	31,  // 5: parley.conv.Command.holds:type_name -> parley.conv.Holds
-	32,  // 6: parley.conv.Command.withdraw:type_name -> parley.conv.Withdraw
-	33,  // 7: parley.conv.Command.agent_gone:type_name -> parley.conv.AgentGone
-	36,  // 8: parley.conv.Command.resolve:type_name -> parley.conv.Resolve
-	37,  // 9: parley.conv.Command.reopen:type_name -> parley.conv.Reopen
-	38,  // 10: parley.conv.Command.end:type_name -> parley.conv.End
-	42,  // 11: parley.conv.Command.assign:type_name -> parley.conv.Assign
-	43,  // 12: parley.conv.Command.unassign:type_name -> parley.conv.Unassign
-	55,  // 13: parley.conv.Command.rate:type_name -> parley.conv.Rate
-	56,  // 14: parley.conv.Command.connected:type_name -> parley.conv.Connected
-	57,  // 15: parley.conv.Command.disconnected:type_name -> parley.conv.Disconnected
-	34,  // 16: parley.conv.Command.owner_back:type_name -> parley.conv.OwnerBack
-	35,  // 17: parley.conv.Command.reroute:type_name -> parley.conv.Reroute
-	101, // 18: parley.conv.Command.label:type_name -> parley.centre.LabelChange
-	102, // 19: parley.conv.Command.set_attributes:type_name -> parley.centre.ValueChange
-	44,  // 20: parley.conv.Command.transfer:type_name -> parley.conv.Transfer
-	47,  // 21: parley.conv.Command.set_status:type_name -> parley.conv.SetStatus
-	48,  // 22: parley.conv.Command.set_priority:type_name -> parley.conv.SetPriority
-	27,  // 23: parley.conv.Command.post_with_actions:type_name -> parley.conv.PostWithActions
-	49,  // 24: parley.conv.Command.mute:type_name -> parley.conv.Mute
-	45,  // 25: parley.conv.Command.invite:type_name -> parley.conv.Invite
-	46,  // 26: parley.conv.Command.leave:type_name -> parley.conv.Leave
-	22,  // 27: parley.conv.Command.set_contact:type_name -> parley.conv.SetContact
-	86,  // 28: parley.conv.Command.delete_message:type_name -> parley.conv.MessageRef
-	54,  // 29: parley.conv.Command.banned:type_name -> parley.conv.Banned
-	20,  // 30: parley.conv.Command.ticket:type_name -> parley.conv.Ticket
-	50,  // 31: parley.conv.Command.transcript:type_name -> parley.conv.Transcript
-	52,  // 32: parley.conv.Command.mail_failed:type_name -> parley.conv.MailFailed
-	51,  // 33: parley.conv.Command.send_mail:type_name -> parley.conv.SendMail
-	12,  // 34: parley.conv.Command.keep_original:type_name -> parley.conv.Original
-	19,  // 35: parley.conv.Command.link:type_name -> parley.conv.Link
-	17,  // 36: parley.conv.Command.create_ticket:type_name -> parley.conv.CreateTicket
-	39,  // 37: parley.conv.Command.delete:type_name -> parley.conv.Delete
-	40,  // 38: parley.conv.Command.restore:type_name -> parley.conv.Restore
-	21,  // 39: parley.conv.Command.live:type_name -> parley.conv.Live
-	41,  // 40: parley.conv.Command.erase:type_name -> parley.conv.Erase
-	15,  // 41: parley.conv.Command.expect_owner:type_name -> parley.conv.ExpectOwner
-	103, // 42: parley.conv.Start.style:type_name -> parley.centre.Style
-	24,  // 43: parley.conv.Start.message:type_name -> parley.conv.Post
-	104, // 44: parley.conv.Start.attributes:type_name -> parley.centre.Value
-	4,   // 45: parley.conv.Start.kind:type_name -> parley.conv.Kind
-	18,  // 46: parley.conv.Start.created:type_name -> parley.conv.Creation
-	104, // 47: parley.conv.Start.form:type_name -> parley.centre.Value
-	19,  // 48: parley.conv.Creation.origin:type_name -> parley.conv.Link
-	4,   // 49: parley.conv.Link.kind:type_name -> parley.conv.Kind
-	0,   // 50: parley.conv.Link.status:type_name -> parley.conv.Status
-	24,  // 51: parley.conv.Ticket.message:type_name -> parley.conv.Post
-	104, // 52: parley.conv.Ticket.attributes:type_name -> parley.centre.Value
-	104, // 53: parley.conv.Ticket.form:type_name -> parley.centre.Value
-	23,  // 54: parley.conv.SetContact.record:type_name -> parley.conv.Record
-	11,  // 55: parley.conv.Post.attachments:type_name -> parley.conv.Attachment
-	25,  // 56: parley.conv.Post.people:type_name -> parley.conv.MailPeople
-	26,  // 57: parley.conv.Post.forward:type_name -> parley.conv.Forward
-	24,  // 58: parley.conv.PostWithActions.post:type_name -> parley.conv.Post
-	105, // 59: parley.conv.PostWithActions.actions:type_name -> parley.act.Action
-	84,  // 60: parley.conv.PostWithActions.refused:type_name -> parley.conv.ActionRefused
-	8,   // 61: parley.conv.Erase.why:type_name -> parley.conv.EraseWhy
-	0,   // 62: parley.conv.SetStatus.status:type_name -> parley.conv.Status
-	9,   // 63: parley.conv.Mail.kind:type_name -> parley.conv.MailKind
-	10,  // 64: parley.conv.Mail.state:type_name -> parley.conv.MailState
-	105, // 65: parley.conv.Reply.action:type_name -> parley.act.Action
-	60,  // 66: parley.conv.Event.started:type_name -> parley.conv.Started
-	63,  // 67: parley.conv.Event.posted:type_name -> parley.conv.Posted
-	64,  // 68: parley.conv.Event.queued:type_name -> parley.conv.Queued
-	65,  // 69: parley.conv.Event.offered:type_name -> parley.conv.Offered
-	66,  // 70: parley.conv.Event.offer_ended:type_name -> parley.conv.OfferEnded
-	67,  // 71: parley.conv.Event.assigned:type_name -> parley.conv.Assigned
-	68,  // 72: parley.conv.Event.seeking:type_name -> parley.conv.Seeking
-	69,  // 73: parley.conv.Event.seek_ended:type_name -> parley.conv.SeekEnded
-	70,  // 74: parley.conv.Event.resolved:type_name -> parley.conv.Resolved
-	71,  // 75: parley.conv.Event.reopened:type_name -> parley.conv.Reopened
-	72,  // 76: parley.conv.Event.closed:type_name -> parley.conv.Closed
-	73,  // 77: parley.conv.Event.unassigned:type_name -> parley.conv.Unassigned
-	74,  // 78: parley.conv.Event.customer_connected:type_name -> parley.conv.CustomerConnected
-	75,  // 79: parley.conv.Event.customer_disconnected:type_name -> parley.conv.CustomerDisconnected
-	76,  // 80: parley.conv.Event.customer_left:type_name -> parley.conv.CustomerLeft
-	77,  // 81: parley.conv.Event.rated:type_name -> parley.conv.Rated
-	78,  // 82: parley.conv.Event.not_held:type_name -> parley.conv.NotHeld
-	79,  // 83: parley.conv.Event.return_waits:type_name -> parley.conv.ReturnWaits
-	87,  // 84: parley.conv.Event.owner_lost:type_name -> parley.conv.OwnerLost
-	80,  // 85: parley.conv.Event.resolve_scheduled:type_name -> parley.conv.ResolveScheduled
-	81,  // 86: parley.conv.Event.resolve_cancelled:type_name -> parley.conv.ResolveCancelled
-	101, // 87: parley.conv.Event.labelled:type_name -> parley.centre.LabelChange
-	102, // 88: parley.conv.Event.attributes_set:type_name -> parley.centre.ValueChange
-	82,  // 89: parley.conv.Event.status_set:type_name -> parley.conv.StatusSet
-	83,  // 90: parley.conv.Event.priority_set:type_name -> parley.conv.PrioritySet
-	84,  // 91: parley.conv.Event.action_refused:type_name -> parley.conv.ActionRefused
-	85,  // 92: parley.conv.Event.muted:type_name -> parley.conv.Muted
-	88,  // 93: parley.conv.Event.invited:type_name -> parley.conv.Invitation
-	89,  // 94: parley.conv.Event.invitation_ended:type_name -> parley.conv.InvitationEnded
-	91,  // 95: parley.conv.Event.joined:type_name -> parley.conv.Joined
-	92,  // 96: parley.conv.Event.left:type_name -> parley.conv.Left
-	93,  // 97: parley.conv.Event.transferred:type_name -> parley.conv.Transferred
-	22,  // 98: parley.conv.Event.contact_set:type_name -> parley.conv.SetContact
-	86,  // 99: parley.conv.Event.message_deleted:type_name -> parley.conv.MessageRef
-	54,  // 100: parley.conv.Event.banned:type_name -> parley.conv.Banned
-	61,  // 101: parley.conv.Event.kind_set:type_name -> parley.conv.KindSet
-	90,  // 102: parley.conv.Event.mail_planned:type_name -> parley.conv.MailPlanned
-	53,  // 103: parley.conv.Event.mail:type_name -> parley.conv.Mail
-	12,  // 104: parley.conv.Event.original_kept:type_name -> parley.conv.Original
-	19,  // 105: parley.conv.Event.linked:type_name -> parley.conv.Link
-	62,  // 106: parley.conv.Event.unattended:type_name -> parley.conv.Unattended
-	39,  // 107: parley.conv.Event.deleted:type_name -> parley.conv.Delete
-	40,  // 108: parley.conv.Event.restored:type_name -> parley.conv.Restore
-	41,  // 109: parley.conv.Event.erased:type_name -> parley.conv.Erase
-	103, // 110: parley.conv.Started.style:type_name -> parley.centre.Style
-	4,   // 111: parley.conv.Started.kind:type_name -> parley.conv.Kind
-	19,  // 112: parley.conv.Started.origin:type_name -> parley.conv.Link
-	5,   // 113: parley.conv.Started.channel:type_name -> parley.conv.Channel
-	4,   // 114: parley.conv.KindSet.kind:type_name -> parley.conv.Kind
-	103, // 115: parley.conv.KindSet.style:type_name -> parley.centre.Style
-	11,  // 116: parley.conv.Posted.attachments:type_name -> parley.conv.Attachment
-	25,  // 117: parley.conv.Posted.people:type_name -> parley.conv.MailPeople
-	13,  // 118: parley.conv.Queued.rank:type_name -> parley.conv.Rank
-	6,   // 119: parley.conv.OfferEnded.why:type_name -> parley.conv.OfferEnd
-	7,   // 120: parley.conv.Assigned.how:type_name -> parley.conv.How
-	7,   // 121: parley.conv.Seeking.how:type_name -> parley.conv.How
-	3,   // 122: parley.conv.Resolved.by:type_name -> parley.conv.CloseReason
-	3,   // 123: parley.conv.Closed.reason:type_name -> parley.conv.CloseReason
-	6,   // 124: parley.conv.Unassigned.why:type_name -> parley.conv.OfferEnd
-	0,   // 125: parley.conv.StatusSet.status:type_name -> parley.conv.Status
-	105, // 126: parley.conv.ActionRefused.action:type_name -> parley.act.Action
-	6,   // 127: parley.conv.InvitationEnded.why:type_name -> parley.conv.OfferEnd
-	6,   // 128: parley.conv.Left.why:type_name -> parley.conv.OfferEnd
-	100, // 129: parley.conv.Marks.of:type_name -> parley.conv.Marks.OfEntry
-	103, // 130: parley.conv.View.style:type_name -> parley.centre.Style
-	0,   // 131: parley.conv.View.status:type_name -> parley.conv.Status
-	1,   // 132: parley.conv.View.route:type_name -> parley.conv.Route
-	2,   // 133: parley.conv.View.activity:type_name -> parley.conv.Activity
-	3,   // 134: parley.conv.View.close_reason:type_name -> parley.conv.CloseReason
-	63,  // 135: parley.conv.View.last:type_name -> parley.conv.Posted
-	4,   // 136: parley.conv.View.kind:type_name -> parley.conv.Kind
-	19,  // 137: parley.conv.View.links:type_name -> parley.conv.Link
-	13,  // 138: parley.conv.View.rank:type_name -> parley.conv.Rank
-	94,  // 139: parley.conv.View.marks:type_name -> parley.conv.Marks
-	104, // 140: parley.conv.View.attributes:type_name -> parley.centre.Value
-	5,   // 141: parley.conv.View.channel:type_name -> parley.conv.Channel
-	88,  // 142: parley.conv.View.invitations:type_name -> parley.conv.Invitation
-	23,  // 143: parley.conv.View.record:type_name -> parley.conv.Record
-	103, // 144: parley.conv.State.style:type_name -> parley.centre.Style
-	4,   // 145: parley.conv.State.kind:type_name -> parley.conv.Kind
-	19,  // 146: parley.conv.State.links:type_name -> parley.conv.Link
-	0,   // 147: parley.conv.State.status:type_name -> parley.conv.Status
-	1,   // 148: parley.conv.State.route:type_name -> parley.conv.Route
-	2,   // 149: parley.conv.State.activity:type_name -> parley.conv.Activity
-	3,   // 150: parley.conv.State.reason:type_name -> parley.conv.CloseReason
-	13,  // 151: parley.conv.State.rank:type_name -> parley.conv.Rank
-	68,  // 152: parley.conv.State.seek:type_name -> parley.conv.Seeking
-	63,  // 153: parley.conv.State.last:type_name -> parley.conv.Posted
-	104, // 154: parley.conv.State.attributes:type_name -> parley.centre.Value
-	5,   // 155: parley.conv.State.channel:type_name -> parley.conv.Channel
-	88,  // 156: parley.conv.State.invitations:type_name -> parley.conv.Invitation
-	23,  // 157: parley.conv.State.record:type_name -> parley.conv.Record
-	98,  // 158: parley.conv.State.mail:type_name -> parley.conv.MailLedger
-	99,  // 159: parley.conv.MailLedger.unsent:type_name -> parley.conv.MailRange
-	95,  // 160: parley.conv.Marks.OfEntry.value:type_name -> parley.conv.Mark
-	161, // [161:161] is the sub-list for method output_type
-	161, // [161:161] is the sub-list for method input_type
-	161, // [161:161] is the sub-list for extension type_name
-	161, // [161:161] is the sub-list for extension extendee
-	0,   // [0:161] is the sub-list for field type_name
+	102, // 0: parley.conv.Rank.skills:type_name -> parley.centre.Requirement
+	16,  // 1: parley.conv.Command.start:type_name -> parley.conv.Start
+	24,  // 2: parley.conv.Command.post:type_name -> parley.conv.Post
+	28,  // 3: parley.conv.Command.offer:type_name -> parley.conv.Offer
+	29,  // 4: parley.conv.Command.accept:type_name -> parley.conv.Accept
+	30,  // 5: parley.conv.Command.decline:type_name -> parley.conv.Decline
+	31,  // 6: parley.conv.Command.holds:type_name -> parley.conv.Holds
+	32,  // 7: parley.conv.Command.withdraw:type_name -> parley.conv.Withdraw
+	33,  // 8: parley.conv.Command.agent_gone:type_name -> parley.conv.AgentGone
+	36,  // 9: parley.conv.Command.resolve:type_name -> parley.conv.Resolve
+	37,  // 10: parley.conv.Command.reopen:type_name -> parley.conv.Reopen
+	38,  // 11: parley.conv.Command.end:type_name -> parley.conv.End
+	42,  // 12: parley.conv.Command.assign:type_name -> parley.conv.Assign
+	43,  // 13: parley.conv.Command.unassign:type_name -> parley.conv.Unassign
+	56,  // 14: parley.conv.Command.rate:type_name -> parley.conv.Rate
+	57,  // 15: parley.conv.Command.connected:type_name -> parley.conv.Connected
+	58,  // 16: parley.conv.Command.disconnected:type_name -> parley.conv.Disconnected
+	34,  // 17: parley.conv.Command.owner_back:type_name -> parley.conv.OwnerBack
+	35,  // 18: parley.conv.Command.reroute:type_name -> parley.conv.Reroute
+	103, // 19: parley.conv.Command.label:type_name -> parley.centre.LabelChange
+	104, // 20: parley.conv.Command.set_attributes:type_name -> parley.centre.ValueChange
+	44,  // 21: parley.conv.Command.transfer:type_name -> parley.conv.Transfer
+	47,  // 22: parley.conv.Command.set_status:type_name -> parley.conv.SetStatus
+	48,  // 23: parley.conv.Command.set_priority:type_name -> parley.conv.SetPriority
+	27,  // 24: parley.conv.Command.post_with_actions:type_name -> parley.conv.PostWithActions
+	49,  // 25: parley.conv.Command.set_skills:type_name -> parley.conv.Skills
+	50,  // 26: parley.conv.Command.mute:type_name -> parley.conv.Mute
+	45,  // 27: parley.conv.Command.invite:type_name -> parley.conv.Invite
+	46,  // 28: parley.conv.Command.leave:type_name -> parley.conv.Leave
+	22,  // 29: parley.conv.Command.set_contact:type_name -> parley.conv.SetContact
+	87,  // 30: parley.conv.Command.delete_message:type_name -> parley.conv.MessageRef
+	55,  // 31: parley.conv.Command.banned:type_name -> parley.conv.Banned
+	20,  // 32: parley.conv.Command.ticket:type_name -> parley.conv.Ticket
+	51,  // 33: parley.conv.Command.transcript:type_name -> parley.conv.Transcript
+	53,  // 34: parley.conv.Command.mail_failed:type_name -> parley.conv.MailFailed
+	52,  // 35: parley.conv.Command.send_mail:type_name -> parley.conv.SendMail
+	12,  // 36: parley.conv.Command.keep_original:type_name -> parley.conv.Original
+	19,  // 37: parley.conv.Command.link:type_name -> parley.conv.Link
+	17,  // 38: parley.conv.Command.create_ticket:type_name -> parley.conv.CreateTicket
+	39,  // 39: parley.conv.Command.delete:type_name -> parley.conv.Delete
+	40,  // 40: parley.conv.Command.restore:type_name -> parley.conv.Restore
+	21,  // 41: parley.conv.Command.live:type_name -> parley.conv.Live
+	41,  // 42: parley.conv.Command.erase:type_name -> parley.conv.Erase
+	15,  // 43: parley.conv.Command.expect_owner:type_name -> parley.conv.ExpectOwner
+	105, // 44: parley.conv.Start.style:type_name -> parley.centre.Style
+	24,  // 45: parley.conv.Start.message:type_name -> parley.conv.Post
+	106, // 46: parley.conv.Start.attributes:type_name -> parley.centre.Value
+	4,   // 47: parley.conv.Start.kind:type_name -> parley.conv.Kind
+	18,  // 48: parley.conv.Start.created:type_name -> parley.conv.Creation
+	106, // 49: parley.conv.Start.form:type_name -> parley.centre.Value
+	19,  // 50: parley.conv.Creation.origin:type_name -> parley.conv.Link
+	4,   // 51: parley.conv.Link.kind:type_name -> parley.conv.Kind
+	0,   // 52: parley.conv.Link.status:type_name -> parley.conv.Status
+	24,  // 53: parley.conv.Ticket.message:type_name -> parley.conv.Post
+	106, // 54: parley.conv.Ticket.attributes:type_name -> parley.centre.Value
+	106, // 55: parley.conv.Ticket.form:type_name -> parley.centre.Value
+	23,  // 56: parley.conv.SetContact.record:type_name -> parley.conv.Record
+	11,  // 57: parley.conv.Post.attachments:type_name -> parley.conv.Attachment
+	25,  // 58: parley.conv.Post.people:type_name -> parley.conv.MailPeople
+	26,  // 59: parley.conv.Post.forward:type_name -> parley.conv.Forward
+	24,  // 60: parley.conv.PostWithActions.post:type_name -> parley.conv.Post
+	107, // 61: parley.conv.PostWithActions.actions:type_name -> parley.act.Action
+	85,  // 62: parley.conv.PostWithActions.refused:type_name -> parley.conv.ActionRefused
+	8,   // 63: parley.conv.Erase.why:type_name -> parley.conv.EraseWhy
+	0,   // 64: parley.conv.SetStatus.status:type_name -> parley.conv.Status
+	102, // 65: parley.conv.Skills.required:type_name -> parley.centre.Requirement
+	9,   // 66: parley.conv.Mail.kind:type_name -> parley.conv.MailKind
+	10,  // 67: parley.conv.Mail.state:type_name -> parley.conv.MailState
+	107, // 68: parley.conv.Reply.action:type_name -> parley.act.Action
+	61,  // 69: parley.conv.Event.started:type_name -> parley.conv.Started
+	64,  // 70: parley.conv.Event.posted:type_name -> parley.conv.Posted
+	65,  // 71: parley.conv.Event.queued:type_name -> parley.conv.Queued
+	66,  // 72: parley.conv.Event.offered:type_name -> parley.conv.Offered
+	67,  // 73: parley.conv.Event.offer_ended:type_name -> parley.conv.OfferEnded
+	68,  // 74: parley.conv.Event.assigned:type_name -> parley.conv.Assigned
+	69,  // 75: parley.conv.Event.seeking:type_name -> parley.conv.Seeking
+	70,  // 76: parley.conv.Event.seek_ended:type_name -> parley.conv.SeekEnded
+	71,  // 77: parley.conv.Event.resolved:type_name -> parley.conv.Resolved
+	72,  // 78: parley.conv.Event.reopened:type_name -> parley.conv.Reopened
+	73,  // 79: parley.conv.Event.closed:type_name -> parley.conv.Closed
+	74,  // 80: parley.conv.Event.unassigned:type_name -> parley.conv.Unassigned
+	75,  // 81: parley.conv.Event.customer_connected:type_name -> parley.conv.CustomerConnected
+	76,  // 82: parley.conv.Event.customer_disconnected:type_name -> parley.conv.CustomerDisconnected
+	77,  // 83: parley.conv.Event.customer_left:type_name -> parley.conv.CustomerLeft
+	78,  // 84: parley.conv.Event.rated:type_name -> parley.conv.Rated
+	79,  // 85: parley.conv.Event.not_held:type_name -> parley.conv.NotHeld
+	80,  // 86: parley.conv.Event.return_waits:type_name -> parley.conv.ReturnWaits
+	88,  // 87: parley.conv.Event.owner_lost:type_name -> parley.conv.OwnerLost
+	81,  // 88: parley.conv.Event.resolve_scheduled:type_name -> parley.conv.ResolveScheduled
+	82,  // 89: parley.conv.Event.resolve_cancelled:type_name -> parley.conv.ResolveCancelled
+	103, // 90: parley.conv.Event.labelled:type_name -> parley.centre.LabelChange
+	104, // 91: parley.conv.Event.attributes_set:type_name -> parley.centre.ValueChange
+	83,  // 92: parley.conv.Event.status_set:type_name -> parley.conv.StatusSet
+	84,  // 93: parley.conv.Event.priority_set:type_name -> parley.conv.PrioritySet
+	85,  // 94: parley.conv.Event.action_refused:type_name -> parley.conv.ActionRefused
+	49,  // 95: parley.conv.Event.skills_set:type_name -> parley.conv.Skills
+	86,  // 96: parley.conv.Event.muted:type_name -> parley.conv.Muted
+	89,  // 97: parley.conv.Event.invited:type_name -> parley.conv.Invitation
+	90,  // 98: parley.conv.Event.invitation_ended:type_name -> parley.conv.InvitationEnded
+	92,  // 99: parley.conv.Event.joined:type_name -> parley.conv.Joined
+	93,  // 100: parley.conv.Event.left:type_name -> parley.conv.Left
+	94,  // 101: parley.conv.Event.transferred:type_name -> parley.conv.Transferred
+	22,  // 102: parley.conv.Event.contact_set:type_name -> parley.conv.SetContact
+	87,  // 103: parley.conv.Event.message_deleted:type_name -> parley.conv.MessageRef
+	55,  // 104: parley.conv.Event.banned:type_name -> parley.conv.Banned
+	62,  // 105: parley.conv.Event.kind_set:type_name -> parley.conv.KindSet
+	91,  // 106: parley.conv.Event.mail_planned:type_name -> parley.conv.MailPlanned
+	54,  // 107: parley.conv.Event.mail:type_name -> parley.conv.Mail
+	12,  // 108: parley.conv.Event.original_kept:type_name -> parley.conv.Original
+	19,  // 109: parley.conv.Event.linked:type_name -> parley.conv.Link
+	63,  // 110: parley.conv.Event.unattended:type_name -> parley.conv.Unattended
+	39,  // 111: parley.conv.Event.deleted:type_name -> parley.conv.Delete
+	40,  // 112: parley.conv.Event.restored:type_name -> parley.conv.Restore
+	41,  // 113: parley.conv.Event.erased:type_name -> parley.conv.Erase
+	105, // 114: parley.conv.Started.style:type_name -> parley.centre.Style
+	4,   // 115: parley.conv.Started.kind:type_name -> parley.conv.Kind
+	19,  // 116: parley.conv.Started.origin:type_name -> parley.conv.Link
+	5,   // 117: parley.conv.Started.channel:type_name -> parley.conv.Channel
+	4,   // 118: parley.conv.KindSet.kind:type_name -> parley.conv.Kind
+	105, // 119: parley.conv.KindSet.style:type_name -> parley.centre.Style
+	11,  // 120: parley.conv.Posted.attachments:type_name -> parley.conv.Attachment
+	25,  // 121: parley.conv.Posted.people:type_name -> parley.conv.MailPeople
+	13,  // 122: parley.conv.Queued.rank:type_name -> parley.conv.Rank
+	6,   // 123: parley.conv.OfferEnded.why:type_name -> parley.conv.OfferEnd
+	7,   // 124: parley.conv.Assigned.how:type_name -> parley.conv.How
+	7,   // 125: parley.conv.Seeking.how:type_name -> parley.conv.How
+	3,   // 126: parley.conv.Resolved.by:type_name -> parley.conv.CloseReason
+	3,   // 127: parley.conv.Closed.reason:type_name -> parley.conv.CloseReason
+	6,   // 128: parley.conv.Unassigned.why:type_name -> parley.conv.OfferEnd
+	0,   // 129: parley.conv.StatusSet.status:type_name -> parley.conv.Status
+	107, // 130: parley.conv.ActionRefused.action:type_name -> parley.act.Action
+	6,   // 131: parley.conv.InvitationEnded.why:type_name -> parley.conv.OfferEnd
+	6,   // 132: parley.conv.Left.why:type_name -> parley.conv.OfferEnd
+	101, // 133: parley.conv.Marks.of:type_name -> parley.conv.Marks.OfEntry
+	105, // 134: parley.conv.View.style:type_name -> parley.centre.Style
+	0,   // 135: parley.conv.View.status:type_name -> parley.conv.Status
+	1,   // 136: parley.conv.View.route:type_name -> parley.conv.Route
+	2,   // 137: parley.conv.View.activity:type_name -> parley.conv.Activity
+	3,   // 138: parley.conv.View.close_reason:type_name -> parley.conv.CloseReason
+	64,  // 139: parley.conv.View.last:type_name -> parley.conv.Posted
+	4,   // 140: parley.conv.View.kind:type_name -> parley.conv.Kind
+	19,  // 141: parley.conv.View.links:type_name -> parley.conv.Link
+	13,  // 142: parley.conv.View.rank:type_name -> parley.conv.Rank
+	95,  // 143: parley.conv.View.marks:type_name -> parley.conv.Marks
+	106, // 144: parley.conv.View.attributes:type_name -> parley.centre.Value
+	5,   // 145: parley.conv.View.channel:type_name -> parley.conv.Channel
+	89,  // 146: parley.conv.View.invitations:type_name -> parley.conv.Invitation
+	23,  // 147: parley.conv.View.record:type_name -> parley.conv.Record
+	105, // 148: parley.conv.State.style:type_name -> parley.centre.Style
+	4,   // 149: parley.conv.State.kind:type_name -> parley.conv.Kind
+	19,  // 150: parley.conv.State.links:type_name -> parley.conv.Link
+	0,   // 151: parley.conv.State.status:type_name -> parley.conv.Status
+	1,   // 152: parley.conv.State.route:type_name -> parley.conv.Route
+	2,   // 153: parley.conv.State.activity:type_name -> parley.conv.Activity
+	3,   // 154: parley.conv.State.reason:type_name -> parley.conv.CloseReason
+	13,  // 155: parley.conv.State.rank:type_name -> parley.conv.Rank
+	69,  // 156: parley.conv.State.seek:type_name -> parley.conv.Seeking
+	64,  // 157: parley.conv.State.last:type_name -> parley.conv.Posted
+	106, // 158: parley.conv.State.attributes:type_name -> parley.centre.Value
+	5,   // 159: parley.conv.State.channel:type_name -> parley.conv.Channel
+	89,  // 160: parley.conv.State.invitations:type_name -> parley.conv.Invitation
+	23,  // 161: parley.conv.State.record:type_name -> parley.conv.Record
+	99,  // 162: parley.conv.State.mail:type_name -> parley.conv.MailLedger
+	100, // 163: parley.conv.MailLedger.unsent:type_name -> parley.conv.MailRange
+	96,  // 164: parley.conv.Marks.OfEntry.value:type_name -> parley.conv.Mark
+	165, // [165:165] is the sub-list for method output_type
+	165, // [165:165] is the sub-list for method input_type
+	165, // [165:165] is the sub-list for extension type_name
+	165, // [165:165] is the sub-list for extension extendee
+	0,   // [0:165] is the sub-list for field type_name
 }
 
 func init() { file_engine_msg_conv_conv_proto_init() }
@@ -10081,6 +10179,7 @@ func file_engine_msg_conv_conv_proto_init() {
 		(*Command_SetStatus)(nil),
 		(*Command_SetPriority)(nil),
 		(*Command_PostWithActions)(nil),
+		(*Command_SetSkills)(nil),
 		(*Command_Mute)(nil),
 		(*Command_Invite)(nil),
 		(*Command_Leave)(nil),
@@ -10099,7 +10198,7 @@ func file_engine_msg_conv_conv_proto_init() {
 		(*Command_Live)(nil),
 		(*Command_Erase)(nil),
 	}
-	file_engine_msg_conv_conv_proto_msgTypes[48].OneofWrappers = []any{
+	file_engine_msg_conv_conv_proto_msgTypes[49].OneofWrappers = []any{
 		(*Event_Started)(nil),
 		(*Event_Posted)(nil),
 		(*Event_Queued)(nil),
@@ -10126,6 +10225,7 @@ func file_engine_msg_conv_conv_proto_init() {
 		(*Event_StatusSet)(nil),
 		(*Event_PrioritySet)(nil),
 		(*Event_ActionRefused)(nil),
+		(*Event_SkillsSet)(nil),
 		(*Event_Muted)(nil),
 		(*Event_Invited)(nil),
 		(*Event_InvitationEnded)(nil),
@@ -10151,7 +10251,7 @@ func file_engine_msg_conv_conv_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_engine_msg_conv_conv_proto_rawDesc), len(file_engine_msg_conv_conv_proto_rawDesc)),
 			NumEnums:      11,
-			NumMessages:   90,
+			NumMessages:   91,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

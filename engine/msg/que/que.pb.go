@@ -9,6 +9,7 @@ package que
 import (
 	protoreflect "google.golang.org/protobuf/reflect/protoreflect"
 	protoimpl "google.golang.org/protobuf/runtime/protoimpl"
+	centre "parley/engine/centre"
 	conv "parley/engine/msg/conv"
 	reflect "reflect"
 	sync "sync"
@@ -1153,9 +1154,10 @@ type Digest struct {
 	Late            int32                  `protobuf:"varint,11,opt,name=late,proto3" json:"late,omitempty"`                                               // conversations whose first wait is over and was late
 	// An agent can take another conversation. The distributor adds this for subscribers: in the log it would be one more entry for each
 	// conversation.
-	Free          bool  `protobuf:"varint,100,opt,name=free,proto3" json:"free,omitempty"`
-	Tickets       int32 `protobuf:"varint,110,opt,name=tickets,proto3" json:"tickets,omitempty"`                               // that wait; no other field counts them
-	OldestTicket  int64 `protobuf:"varint,111,opt,name=oldest_ticket,json=oldestTicket,proto3" json:"oldest_ticket,omitempty"` // since when the oldest of them waits; 0 = none
+	Free          bool    `protobuf:"varint,100,opt,name=free,proto3" json:"free,omitempty"`
+	Lacks         []*Lack `protobuf:"bytes,101,rep,name=lacks,proto3" json:"lacks,omitempty"`                                    // added by the distributor as well, at most 10
+	Tickets       int32   `protobuf:"varint,110,opt,name=tickets,proto3" json:"tickets,omitempty"`                               // that wait; no other field counts them
+	OldestTicket  int64   `protobuf:"varint,111,opt,name=oldest_ticket,json=oldestTicket,proto3" json:"oldest_ticket,omitempty"` // since when the oldest of them waits; 0 = none
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1274,6 +1276,13 @@ func (x *Digest) GetFree() bool {
 	return false
 }
 
+func (x *Digest) GetLacks() []*Lack {
+	if x != nil {
+		return x.Lacks
+	}
+	return nil
+}
+
 func (x *Digest) GetTickets() int32 {
 	if x != nil {
 		return x.Tickets
@@ -1284,6 +1293,59 @@ func (x *Digest) GetTickets() int32 {
 func (x *Digest) GetOldestTicket() int64 {
 	if x != nil {
 		return x.OldestTicket
+	}
+	return 0
+}
+
+// Lack counts the waiting conversations that require a set of skills which no accepting member has.
+type Lack struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Skills        []*centre.Requirement  `protobuf:"bytes,1,rep,name=skills,proto3" json:"skills,omitempty"`
+	Waiting       int32                  `protobuf:"varint,2,opt,name=waiting,proto3" json:"waiting,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Lack) Reset() {
+	*x = Lack{}
+	mi := &file_engine_msg_que_que_proto_msgTypes[15]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Lack) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Lack) ProtoMessage() {}
+
+func (x *Lack) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_que_que_proto_msgTypes[15]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Lack.ProtoReflect.Descriptor instead.
+func (*Lack) Descriptor() ([]byte, []int) {
+	return file_engine_msg_que_que_proto_rawDescGZIP(), []int{15}
+}
+
+func (x *Lack) GetSkills() []*centre.Requirement {
+	if x != nil {
+		return x.Skills
+	}
+	return nil
+}
+
+func (x *Lack) GetWaiting() int32 {
+	if x != nil {
+		return x.Waiting
 	}
 	return 0
 }
@@ -1299,7 +1361,7 @@ type Mark struct {
 
 func (x *Mark) Reset() {
 	*x = Mark{}
-	mi := &file_engine_msg_que_que_proto_msgTypes[15]
+	mi := &file_engine_msg_que_que_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1311,7 +1373,7 @@ func (x *Mark) String() string {
 func (*Mark) ProtoMessage() {}
 
 func (x *Mark) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_que_que_proto_msgTypes[15]
+	mi := &file_engine_msg_que_que_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1324,7 +1386,7 @@ func (x *Mark) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mark.ProtoReflect.Descriptor instead.
 func (*Mark) Descriptor() ([]byte, []int) {
-	return file_engine_msg_que_que_proto_rawDescGZIP(), []int{15}
+	return file_engine_msg_que_que_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *Mark) GetPosition() int32 {
@@ -1369,7 +1431,7 @@ type Head struct {
 
 func (x *Head) Reset() {
 	*x = Head{}
-	mi := &file_engine_msg_que_que_proto_msgTypes[16]
+	mi := &file_engine_msg_que_que_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1381,7 +1443,7 @@ func (x *Head) String() string {
 func (*Head) ProtoMessage() {}
 
 func (x *Head) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_que_que_proto_msgTypes[16]
+	mi := &file_engine_msg_que_que_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1394,7 +1456,7 @@ func (x *Head) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Head.ProtoReflect.Descriptor instead.
 func (*Head) Descriptor() ([]byte, []int) {
-	return file_engine_msg_que_que_proto_rawDescGZIP(), []int{16}
+	return file_engine_msg_que_que_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *Head) GetVersion() uint64 {
@@ -1472,7 +1534,7 @@ var File_engine_msg_que_que_proto protoreflect.FileDescriptor
 const file_engine_msg_que_que_proto_rawDesc = "" +
 	"\n" +
 	"\x18engine/msg/que/que.proto\x12\n" +
-	"parley.que\x1a\x1aengine/msg/conv/conv.proto\"\x86\x02\n" +
+	"parley.que\x1a\x1aengine/centre/centre.proto\x1a\x1aengine/msg/conv/conv.proto\"\x86\x02\n" +
 	"\aCommand\x12/\n" +
 	"\aenqueue\x18\x01 \x01(\v2\x13.parley.que.EnqueueH\x00R\aenqueue\x12,\n" +
 	"\x06remove\x18\x02 \x01(\v2\x12.parley.que.RemoveH\x00R\x06remove\x12/\n" +
@@ -1545,7 +1607,7 @@ const file_engine_msg_que_que_proto_rawDesc = "" +
 	"\aexclude\x18\x04 \x03(\v2\x15.parley.que.ExclusionR\aexclude\x12\f\n" +
 	"\x01r\x18\x05 \x01(\fR\x01r\x12\x14\n" +
 	"\x05agent\x18\x06 \x01(\fR\x05agent\x12\x16\n" +
-	"\x06prefer\x18\a \x01(\fR\x06prefer\"\xb6\x03\n" +
+	"\x06prefer\x18\a \x01(\fR\x06prefer\"\xde\x03\n" +
 	"\x06Digest\x12\x14\n" +
 	"\x05queue\x18\x01 \x01(\fR\x05queue\x12\x18\n" +
 	"\awaiting\x18\x02 \x01(\x05R\awaiting\x12!\n" +
@@ -1559,9 +1621,13 @@ const file_engine_msg_que_que_proto_rawDesc = "" +
 	"\tunstaffed\x18\n" +
 	" \x01(\bR\tunstaffed\x12\x12\n" +
 	"\x04late\x18\v \x01(\x05R\x04late\x12\x12\n" +
-	"\x04free\x18d \x01(\bR\x04free\x12\x18\n" +
+	"\x04free\x18d \x01(\bR\x04free\x12&\n" +
+	"\x05lacks\x18e \x03(\v2\x10.parley.que.LackR\x05lacks\x12\x18\n" +
 	"\atickets\x18n \x01(\x05R\atickets\x12#\n" +
-	"\roldest_ticket\x18o \x01(\x03R\foldestTicket\"m\n" +
+	"\roldest_ticket\x18o \x01(\x03R\foldestTicket\"T\n" +
+	"\x04Lack\x122\n" +
+	"\x06skills\x18\x01 \x03(\v2\x1a.parley.centre.RequirementR\x06skills\x12\x18\n" +
+	"\awaiting\x18\x02 \x01(\x05R\awaiting\"m\n" +
 	"\x04Mark\x12\x1a\n" +
 	"\bposition\x18\x01 \x01(\x05R\bposition\x12%\n" +
 	"\x04rank\x18\x02 \x01(\v2\x11.parley.conv.RankR\x04rank\x12\"\n" +
@@ -1603,27 +1669,29 @@ func file_engine_msg_que_que_proto_rawDescGZIP() []byte {
 }
 
 var file_engine_msg_que_que_proto_enumTypes = make([]protoimpl.EnumInfo, 1)
-var file_engine_msg_que_que_proto_msgTypes = make([]protoimpl.MessageInfo, 17)
+var file_engine_msg_que_que_proto_msgTypes = make([]protoimpl.MessageInfo, 18)
 var file_engine_msg_que_que_proto_goTypes = []any{
-	(LeftWhy)(0),            // 0: parley.que.LeftWhy
-	(*Command)(nil),         // 1: parley.que.Command
-	(*Enqueue)(nil),         // 2: parley.que.Enqueue
-	(*Remove)(nil),          // 3: parley.que.Remove
-	(*Offered)(nil),         // 4: parley.que.Offered
-	(*Staffing)(nil),        // 5: parley.que.Staffing
-	(*Abandon)(nil),         // 6: parley.que.Abandon
-	(*Reply)(nil),           // 7: parley.que.Reply
-	(*Event)(nil),           // 8: parley.que.Event
-	(*Waiting)(nil),         // 9: parley.que.Waiting
-	(*Exclusion)(nil),       // 10: parley.que.Exclusion
-	(*OfferOut)(nil),        // 11: parley.que.OfferOut
-	(*Left)(nil),            // 12: parley.que.Left
-	(*StaffingChanged)(nil), // 13: parley.que.StaffingChanged
-	(*Entry)(nil),           // 14: parley.que.Entry
-	(*Digest)(nil),          // 15: parley.que.Digest
-	(*Mark)(nil),            // 16: parley.que.Mark
-	(*Head)(nil),            // 17: parley.que.Head
-	(*conv.Rank)(nil),       // 18: parley.conv.Rank
+	(LeftWhy)(0),               // 0: parley.que.LeftWhy
+	(*Command)(nil),            // 1: parley.que.Command
+	(*Enqueue)(nil),            // 2: parley.que.Enqueue
+	(*Remove)(nil),             // 3: parley.que.Remove
+	(*Offered)(nil),            // 4: parley.que.Offered
+	(*Staffing)(nil),           // 5: parley.que.Staffing
+	(*Abandon)(nil),            // 6: parley.que.Abandon
+	(*Reply)(nil),              // 7: parley.que.Reply
+	(*Event)(nil),              // 8: parley.que.Event
+	(*Waiting)(nil),            // 9: parley.que.Waiting
+	(*Exclusion)(nil),          // 10: parley.que.Exclusion
+	(*OfferOut)(nil),           // 11: parley.que.OfferOut
+	(*Left)(nil),               // 12: parley.que.Left
+	(*StaffingChanged)(nil),    // 13: parley.que.StaffingChanged
+	(*Entry)(nil),              // 14: parley.que.Entry
+	(*Digest)(nil),             // 15: parley.que.Digest
+	(*Lack)(nil),               // 16: parley.que.Lack
+	(*Mark)(nil),               // 17: parley.que.Mark
+	(*Head)(nil),               // 18: parley.que.Head
+	(*conv.Rank)(nil),          // 19: parley.conv.Rank
+	(*centre.Requirement)(nil), // 20: parley.centre.Requirement
 }
 var file_engine_msg_que_que_proto_depIdxs = []int32{
 	2,  // 0: parley.que.Command.enqueue:type_name -> parley.que.Enqueue
@@ -1631,25 +1699,27 @@ var file_engine_msg_que_que_proto_depIdxs = []int32{
 	4,  // 2: parley.que.Command.offered:type_name -> parley.que.Offered
 	5,  // 3: parley.que.Command.staffing:type_name -> parley.que.Staffing
 	6,  // 4: parley.que.Command.abandon:type_name -> parley.que.Abandon
-	18, // 5: parley.que.Enqueue.rank:type_name -> parley.conv.Rank
+	19, // 5: parley.que.Enqueue.rank:type_name -> parley.conv.Rank
 	0,  // 6: parley.que.Remove.why:type_name -> parley.que.LeftWhy
 	9,  // 7: parley.que.Event.waiting:type_name -> parley.que.Waiting
 	11, // 8: parley.que.Event.offer_out:type_name -> parley.que.OfferOut
 	12, // 9: parley.que.Event.left:type_name -> parley.que.Left
 	13, // 10: parley.que.Event.staffing_changed:type_name -> parley.que.StaffingChanged
-	18, // 11: parley.que.Waiting.rank:type_name -> parley.conv.Rank
+	19, // 11: parley.que.Waiting.rank:type_name -> parley.conv.Rank
 	10, // 12: parley.que.Waiting.exclude:type_name -> parley.que.Exclusion
 	0,  // 13: parley.que.Left.why:type_name -> parley.que.LeftWhy
-	18, // 14: parley.que.Entry.rank:type_name -> parley.conv.Rank
+	19, // 14: parley.que.Entry.rank:type_name -> parley.conv.Rank
 	10, // 15: parley.que.Entry.exclude:type_name -> parley.que.Exclusion
 	14, // 16: parley.que.Digest.first:type_name -> parley.que.Entry
-	16, // 17: parley.que.Digest.marks:type_name -> parley.que.Mark
-	18, // 18: parley.que.Mark.rank:type_name -> parley.conv.Rank
-	19, // [19:19] is the sub-list for method output_type
-	19, // [19:19] is the sub-list for method input_type
-	19, // [19:19] is the sub-list for extension type_name
-	19, // [19:19] is the sub-list for extension extendee
-	0,  // [0:19] is the sub-list for field type_name
+	17, // 17: parley.que.Digest.marks:type_name -> parley.que.Mark
+	16, // 18: parley.que.Digest.lacks:type_name -> parley.que.Lack
+	20, // 19: parley.que.Lack.skills:type_name -> parley.centre.Requirement
+	19, // 20: parley.que.Mark.rank:type_name -> parley.conv.Rank
+	21, // [21:21] is the sub-list for method output_type
+	21, // [21:21] is the sub-list for method input_type
+	21, // [21:21] is the sub-list for extension type_name
+	21, // [21:21] is the sub-list for extension extendee
+	0,  // [0:21] is the sub-list for field type_name
 }
 
 func init() { file_engine_msg_que_que_proto_init() }
@@ -1676,7 +1746,7 @@ func file_engine_msg_que_que_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_engine_msg_que_que_proto_rawDesc), len(file_engine_msg_que_que_proto_rawDesc)),
 			NumEnums:      1,
-			NumMessages:   17,
+			NumMessages:   18,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -1846,6 +1846,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/set_skills": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Set the skills that an agent needs to be offered a conversation.
+         * @description Who: agent (conversation.label).
+         */
+        post: operations["set_skills"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/set_status": {
         parameters: {
             query?: never;
@@ -2286,6 +2306,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/why": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Explain to whom a conversation was offered, why not to others, and why it still waits.
+         * @description Who: supervisor (report.read).
+         */
+        post: operations["why"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
 }
 export type webhooks = Record<string, never>;
 export interface components {
@@ -2383,6 +2423,8 @@ export interface components {
              * @enum {string}
              */
             role: "agent" | "supervisor" | "administrator";
+            /** @description What the agent can do, such as a language or a product, each with a level from 1 to 5. A conversation that requires skills is only offered to agents who have them. Up to 50. Default: none. A change without this field leaves it as it is. */
+            skills?: components["schemas"]["Skill"][];
             /**
              * Format: int32
              * @description How many open tickets the agent holds beside these conversations, within the centre’s limit. With a limit of 0 for conversations there are no tickets either. 1 to 100. Default: the centre’s. A change without this field leaves it as it is.
@@ -3078,6 +3120,30 @@ export interface components {
             /** @description a string, a number or a boolean */
             value: unknown;
         };
+        Decision: {
+            agent: components["schemas"]["Named"];
+            /** Format: int64 */
+            at: number;
+            /**
+             * Format: int64
+             * @description members who could take it
+             */
+            candidates: number;
+            /**
+             * @description what put the agent before the next one; unknown if the record cannot be read
+             * @enum {string}
+             */
+            criterion: "only_one" | "preferred" | "rank" | "least_loaded" | "most_room" | "longest_idle" | "by_id" | "unknown";
+            /**
+             * Format: int64
+             * @description of the queue
+             */
+            members: number;
+            /** @enum {string} */
+            outcome: "open" | "accepted" | "declined" | "lapsed" | "withdrawn";
+            /** @description up to 20 members who could not */
+            passed: components["schemas"]["Passed"][];
+        };
         Decline: {
             conv: string;
             offer: string;
@@ -3601,6 +3667,21 @@ export interface components {
             conv: string;
             /** @enum {string} */
             ev: "priority_set";
+            /** Format: int64 */
+            seq: number;
+            /** @description live events only: the fields of the row that changed */
+            set?: {
+                [key: string]: unknown;
+            };
+        } | {
+            /** Format: int64 */
+            at: number;
+            body: components["schemas"]["SkillsSetBody"];
+            /** @description who did it; absent when the system did, and on messages, which have from */
+            by?: components["schemas"]["Who"];
+            conv: string;
+            /** @enum {string} */
+            ev: "skills_set";
             /** Format: int64 */
             seq: number;
             /** @description live events only: the fields of the row that changed */
@@ -4400,6 +4481,11 @@ export interface components {
             added?: string[];
             removed?: string[];
         };
+        Lack: {
+            skills: components["schemas"]["Requirement"][];
+            /** Format: int64 */
+            waiting: number;
+        };
         Leave: {
             /** @description another agent, whose invitation or open transfer is taken back or whose part ends; left out: oneself */
             agent?: string;
@@ -5018,6 +5104,14 @@ export interface components {
              */
             limit?: number;
         };
+        Passed: {
+            agent: components["schemas"]["Named"];
+            /**
+             * @description no_room: at the limit, or another offer is open; passed_over: has declined or missed its last offer; unanswered: the agent's node did not answer in time
+             * @enum {string}
+             */
+            reason: "not_connected" | "not_accepting" | "no_room" | "no_queue_room" | "lacks_skill" | "passed_over" | "unanswered";
+        };
         PauseOK: {
             /**
              * Format: int64
@@ -5238,6 +5332,8 @@ export interface components {
              * @enum {string}
              */
             role: "agent" | "supervisor" | "administrator";
+            /** @description What the agent can do, such as a language or a product, each with a level from 1 to 5. A conversation that requires skills is only offered to agents who have them. Up to 50. Default: none. A change without this field leaves it as it is. */
+            skills?: components["schemas"]["Skill"][];
             /**
              * Format: int32
              * @description How many open tickets the agent holds beside these conversations, within the centre’s limit. With a limit of 0 for conversations there are no tickets either. 1 to 100. Default: the centre’s. A change without this field leaves it as it is.
@@ -5583,6 +5679,11 @@ export interface components {
             /** @description que_… */
             id?: string;
             /**
+             * Format: int64
+             * @description How long a new conversation is only offered to agents with a skill that is named like the code of the customer’s language, such as de. It does not apply if no member has that skill. 1 s to 7 d. Default: not required. A change without this field leaves it as it is.
+             */
+            language_skill_ms?: number;
+            /**
              * Format: int32
              * @description How many conversations of this queue an agent holds at once, within the agent’s own limit. 1 to 1000. Default: no limit.
              */
@@ -5642,6 +5743,11 @@ export interface components {
              * @description How long a conversation may take from its beginning until it is resolved, in business hours. After this time the wall shows it. If the customer comes back later, the time begins again. 1 min to 28 d, or -1 = off. Default: no limit. A change without this field leaves it as it is.
              */
             resolve_ms?: number;
+            /**
+             * @description Which agent is asked when several of the same rank can take a conversation. Default: longest_idle. A change without this field leaves it as it is.
+             * @enum {string}
+             */
+            strategy?: "longest_idle" | "least_loaded" | "most_room";
         };
         PutSettings: {
             /**
@@ -5723,6 +5829,11 @@ export interface components {
             /** @description que_… */
             id: string;
             /**
+             * Format: int64
+             * @description How long a new conversation is only offered to agents with a skill that is named like the code of the customer’s language, such as de. It does not apply if no member has that skill. 1 s to 7 d. Default: not required. A change without this field leaves it as it is.
+             */
+            language_skill_ms?: number;
+            /**
              * Format: int32
              * @description How many conversations of this queue an agent holds at once, within the agent’s own limit. 1 to 1000. Default: no limit.
              */
@@ -5782,6 +5893,11 @@ export interface components {
              * @description How long a conversation may take from its beginning until it is resolved, in business hours. After this time the wall shows it. If the customer comes back later, the time begins again. 1 min to 28 d, or -1 = off. Default: no limit. A change without this field leaves it as it is.
              */
             resolve_ms?: number;
+            /**
+             * @description Which agent is asked when several of the same rank can take a conversation. Default: longest_idle. A change without this field leaves it as it is.
+             * @enum {string}
+             */
+            strategy?: "longest_idle" | "least_loaded" | "most_room";
         };
         QueuePush: {
             /** @description a supervisor has closed the queue; the conversation still waits */
@@ -5838,6 +5954,8 @@ export interface components {
              */
             free: number;
             id: string;
+            /** @description up to 10 sets of skills, the one with the most conversations first */
+            lacks?: components["schemas"]["Lack"][];
             /**
              * Format: int64
              * @description conversations that waited for their first agent for reply_ms or longer, since the queue was created, also those that still wait
@@ -6052,6 +6170,24 @@ export interface components {
              */
             p90_ms?: number;
         };
+        Requirement: {
+            /**
+             * Format: int64
+             * @description it is dropped after this time, 1 s to 7 d; left out: never
+             */
+            for_ms?: number;
+            /**
+             * Format: int32
+             * @description at least this level, 1 to 5; left out: any
+             */
+            level?: number;
+            name: string;
+            /**
+             * Format: int64
+             * @description of a conversation: when for_ms is over. Commands ignore it
+             */
+            until?: number;
+        };
         Resolve: {
             /**
              * Format: int64
@@ -6197,6 +6333,8 @@ export interface components {
             seen: number;
             /** Format: int64 */
             seq: number;
+            /** @description that it requires; one whose until has passed does not apply */
+            skills?: components["schemas"]["Requirement"][];
             /**
              * Format: int64
              * @description when its snooze ended; left out once an agent has replied, parked or resolved it
@@ -6430,6 +6568,11 @@ export interface components {
             /** @enum {string} */
             priority: "urgent" | "high" | "normal" | "low";
         };
+        SetSkills: {
+            conv: string;
+            /** @description at most 10; an empty list removes all */
+            skills: components["schemas"]["Requirement"][];
+        };
         SetStatus: {
             conv: string;
             /** @enum {string} */
@@ -6499,6 +6642,18 @@ export interface components {
             all?: boolean;
             /** @description with agent: what the agent is told, up to 500 characters */
             say?: string;
+        };
+        Skill: {
+            /**
+             * Format: int32
+             * @description 1 to 5, the highest
+             */
+            level: number;
+            /** @description at most 50 characters */
+            name: string;
+        };
+        SkillsSetBody: {
+            skills?: components["schemas"]["Requirement"][];
         };
         Start: {
             /** @description values of the other fields of the inbox's form, by key */
@@ -6692,6 +6847,8 @@ export interface components {
             priority?: "urgent" | "high" | "normal" | "low";
             /** @description in which conversations about it wait */
             queue: string;
+            /** @description that conversations about it require, at most 10 */
+            skills?: components["schemas"]["Requirement"][];
             /**
              * @description left out: that of the inbox
              * @enum {string}
@@ -6830,6 +6987,21 @@ export interface components {
             name: string;
             /** @description the API key, if a program acts; the kind is then system */
             program?: components["schemas"]["Named"];
+        };
+        WhyOK: {
+            /** @description the last 10 offers of its queues, oldest first */
+            decisions: components["schemas"]["Decision"][];
+            /** @description while it waits: the skills for which no member accepts conversations */
+            lacks?: components["schemas"]["Requirement"][];
+            /** @description while it waits: up to 20 members who have its skills and cannot take it now */
+            passed?: components["schemas"]["Passed"][];
+            /** @description the explanation in English */
+            text: string;
+            /**
+             * @description why it waits without an offer
+             * @enum {string}
+             */
+            waits?: "pull_only" | "no_members" | "lacks_skills" | "nobody_accepts" | "no_room" | "its_turn";
         };
         Work: {
             conv: string;
@@ -10100,6 +10272,42 @@ export interface operations {
             };
         };
     };
+    set_skills: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SetSkills"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Empty"];
+                };
+            };
+            /** @description An error with a code of the one table. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     set_status: {
         parameters: {
             query?: never;
@@ -10849,6 +11057,39 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
+                };
+            };
+            /** @description An error with a code of the one table. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    why: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["OfConv"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["WhyOK"];
                 };
             };
             /** @description An error with a code of the one table. */

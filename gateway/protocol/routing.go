@@ -1,0 +1,58 @@
+package protocol
+
+// Skill is something that an agent can do, such as speaking a language. Names are compared without regard to case.
+type Skill struct {
+	Name  string `json:"name" doc:"at most 50 characters"`
+	Level int32  `json:"level" doc:"1 to 5, the highest"`
+}
+
+// Requirement is a skill that an agent must have to be offered a conversation.
+type Requirement struct {
+	Name  string `json:"name"`
+	Level int32  `json:"level,omitempty" doc:"at least this level, 1 to 5; left out: any"`
+	ForMS int64  `json:"for_ms,omitempty" doc:"it is dropped after this time, 1 s to 7 d; left out: never"`
+	Until int64  `json:"until,omitempty" doc:"of a conversation: when for_ms is over. Commands ignore it"`
+}
+
+// SetSkills replaces the skills that a conversation requires.
+type SetSkills struct {
+	Conv   string        `json:"conv"`
+	Skills []Requirement `json:"skills" doc:"at most 10; an empty list removes all"`
+}
+
+// SkillsSetBody has the skills that a conversation requires from now on.
+type SkillsSetBody struct {
+	Skills []Requirement `json:"skills,omitempty"`
+}
+
+// Lack counts the waiting conversations that require a set of skills which no accepting member of the queue has.
+type Lack struct {
+	Skills  []Requirement `json:"skills"`
+	Waiting int           `json:"waiting"`
+}
+
+// WhyOK explains the routing of a conversation.
+type WhyOK struct {
+	Text      string        `json:"text" doc:"the explanation in English"`
+	Decisions []Decision    `json:"decisions" doc:"the last 10 offers of its queues, oldest first"`
+	Waits     string        `json:"waits,omitempty" enum:"pull_only,no_members,lacks_skills,nobody_accepts,no_room,its_turn" doc:"why it waits without an offer"`
+	Passed    []Passed      `json:"passed,omitempty" doc:"while it waits: up to 20 members who have its skills and cannot take it now"`
+	Lacks     []Requirement `json:"lacks,omitempty" doc:"while it waits: the skills for which no member accepts conversations"`
+}
+
+// Decision is an offer that the distributor has made.
+type Decision struct {
+	At         int64    `json:"at"`
+	Agent      Named    `json:"agent"`
+	Criterion  string   `json:"criterion" enum:"only_one,preferred,rank,least_loaded,most_room,longest_idle,by_id,unknown" doc:"what put the agent before the next one; unknown if the record cannot be read"`
+	Members    int      `json:"members" doc:"of the queue"`
+	Candidates int      `json:"candidates" doc:"members who could take it"`
+	Passed     []Passed `json:"passed" doc:"up to 20 members who could not"`
+	Outcome    string   `json:"outcome" enum:"open,accepted,declined,lapsed,withdrawn"`
+}
+
+// Passed is a member of the queue who could not take a conversation.
+type Passed struct {
+	Agent  Named  `json:"agent"`
+	Reason string `json:"reason" enum:"not_connected,not_accepting,no_room,no_queue_room,lacks_skill,passed_over,unanswered" doc:"no_room: at the limit, or another offer is open; passed_over: has declined or missed its last offer; unanswered: the agent's node did not answer in time"`
+}

@@ -1,0 +1,215 @@
+package service
+
+import (
+	"bytes"
+	"context"
+	"slices"
+	"time"
+
+	"parley/actors"
+	"parley/engine/centre"
+	"parley/engine/event"
+	"parley/engine/id"
+	"parley/engine/msg/agt"
+	"parley/engine/msg/conv"
+	"parley/engine/routing"
+	"parley/gateway/protocol"
+	"parley/service/wire"
+)
+
+// Bounds of the work for one explanation.
+const (
+	whyDecisions = 10
+	whyEvents    = 5000 // of the conversation, and of an agent around the time of an offer
+	whyPage      = 250
+	whyMembers   = 20          // whose state is read
+	whySkew      = time.Minute // by which the agent's event may be older than the conversation's
+)
+
+// why explains to whom a conversation was offered, and why it still waits.
+func why(ctx context.Context, x *Exec, b *protocol.OfConv) (*protocol.WhyOK, *protocol.Error) {
+	var r reader
+	target := r.conv(b.Conv)
+	if r.err != nil {
+		return nil, r.err
+	}
+	v, bad := x.view(ctx, target.ID)
+	if bad != nil {
+		return nil, bad
+	}
+	offers, err := x.lastOffers(ctx, target, v.Seq)
+	if err != nil {
+		return nil, Fault(err)
+	}
+	config := x.Backend.Config()
+	ok := &protocol.WhyOK{Decisions: []protocol.Decision{}}
+	for _, o := range offers {
+		record, err := x.recordOf(ctx, o)
+		if err != nil {
+			return nil, Fault(err)
+		}
+		ok.Decisions = append(ok.Decisions, wire.Decision(o.at, o.agent, o.outcome, record, config))
+	}
+	if v.Route == conv.Route_QUEUED {
+		if err := x.explainWait(ctx, v, ok); err != nil {
+			return nil, Fault(err)
+		}
+	}
+	ok.Text = wire.WhyText(ok, v, config)
+	return ok, nil
+}
+
+// offer is an offer of the distributor in the log of a conversation.
+type offer struct {
+	at       int64
+	agent, r id.ID
+	outcome  string
+}
+
+var outcomes = map[conv.OfferEnd]string{conv.OfferEnd_DECLINED: "declined", conv.OfferEnd_LAPSED: "lapsed"}
+
+// lastOffers returns the newest offers among the events up to seq, oldest first.
+func (x *Exec) lastOffers(ctx context.Context, target id.Ref, seq uint64) (offers []offer, _ error) {
+	ends := map[id.ID]string{}
+	end := func(r []byte, outcome string) {
+		if ends[id.FromBytes(r)] = outcome; outcome == "" {
+			ends[id.FromBytes(r)] = "withdrawn"
+		}
+	}
+	add := func(e *event.Event, agent, r []byte) {
+		o := offer{e.At.UnixMilli(), id.FromBytes(agent), id.FromBytes(r), ends[id.FromBytes(r)]}
+		if o.outcome == "" {
+			o.outcome = "open"
+		}
+		offers = append(offers, o)
+	}
+	for before := seq + 1; before > 1 && seq+1-before < whyEvents && len(offers) < whyDecisions; before -= min(before, whyPage) {
+		events, err := x.Backend.History(ctx, actors.History{Target: target, Before: before, Limit: whyPage})
+		if err != nil {
+			return nil, err
+		}
+		for i := range slices.Backward(events) {
+			body, _ := events[i].Body.(*conv.Event)
+			switch b := body.GetBody().(type) {
+			case *conv.Event_Assigned:
+				end(b.Assigned.R, "accepted")
+			case *conv.Event_OfferEnded:
+				end(b.OfferEnded.R, outcomes[b.OfferEnded.Why])
+			case *conv.Event_InvitationEnded:
+				end(b.InvitationEnded.R, outcomes[b.InvitationEnded.Why])
+			case *conv.Event_Offered:
+				add(&events[i], b.Offered.Agent, b.Offered.R)
+			case *conv.Event_Invited:
+				if b.Invited.Unattended {
+					add(&events[i], b.Invited.Agent, b.Invited.R)
+				}
+			}
+		}
+	}
+	offers = offers[:min(len(offers), whyDecisions)]
+	slices.Reverse(offers)
+	return offers, nil
+}
+
+// recordOf returns the distributor's record of an offer, or nil if it is not found. The record is in the agent's log, which is searched by time,
+// so that routing does not have to store its position.
+func (x *Exec) recordOf(ctx context.Context, o offer) (*routing.Record, error) {
+	target := id.Ref{Kind: id.Agent, ID: o.agent}
+	newest, err := x.Backend.History(ctx, actors.History{Target: target, Before: 1 << 62, Limit: 1})
+	if err != nil || len(newest) == 0 {
+		return nil, err
+	}
+	low, high := uint64(0), newest[0].Seq // the events up to low are too old
+	for high-low > whyPage/2 {
+		middle := (low + high) / 2
+		events, err := x.Backend.History(ctx, actors.History{Target: target, After: middle - 1, Limit: 1})
+		if err != nil || len(events) == 0 {
+			return nil, err
+		}
+		if events[0].At.Add(whySkew).UnixMilli() < o.at {
+			low = middle
+		} else {
+			high = middle
+		}
+	}
+	for after := low; after < min(newest[0].Seq, low+whyEvents); after += whyPage {
+		events, err := x.Backend.History(ctx, actors.History{Target: target, After: after, Limit: whyPage})
+		if err != nil {
+			return nil, err
+		}
+		for _, e := range events {
+			if body, _ := e.Body.(*agt.Event); bytes.Equal(body.GetReserved().GetR(), o.r[:]) {
+				record := &routing.Record{}
+				return record, record.UnmarshalVT(body.GetReserved().Record)
+			}
+		}
+	}
+	return nil, nil
+}
+
+// explainWait sets why a conversation has no offer. It reads the state of some members who have the required skills.
+func (x *Exec) explainWait(ctx context.Context, v *conv.View, ok *protocol.WhyOK) error {
+	config, queue, now := x.Backend.Config(), id.FromBytes(v.Queue), x.Now().UnixMilli()
+	required := slices.DeleteFunc(slices.Clone(v.Rank.GetSkills()), func(r *centre.Requirement) bool { return !r.Applies(now) })
+	skilled := slices.DeleteFunc(config.Members(queue), func(a id.ID) bool {
+		levels := centre.LevelsOf(config.Agent(a).Skills)
+		return slices.ContainsFunc(required, func(r *centre.Requirement) bool { return !levels.Meets(r) })
+	})
+	switch {
+	case v.Rank.GetPullOnly() || config.Queue(queue).GetPullOnly():
+		ok.Waits = "pull_only"
+		return nil
+	case !config.Served(queue):
+		ok.Waits = "no_members"
+		return nil
+	case len(skilled) == 0:
+		if missing := slices.DeleteFunc(slices.Clone(required), config.HighestLevels(queue).Meets); len(missing) > 0 {
+			required = missing // otherwise nobody has all of them
+		}
+		ok.Waits, ok.Lacks = "lacks_skills", wire.Requirements(required)
+		return nil
+	}
+	read, accepting := skilled[:min(len(skilled), whyMembers)], false
+	for _, a := range read {
+		view, err := x.Backend.View(ctx, id.Ref{Kind: id.Agent, ID: a})
+		if err != nil {
+			return err
+		}
+		state, _ := view.(*agt.View)
+		accepting = accepting || state.GetPresence() == agt.Presence_ACCEPTING
+		if reason := obstacle(state, v, config); reason != routing.Reason_REASON_UNSET {
+			ok.Passed = append(ok.Passed, wire.Passed(a, reason, config))
+		}
+	}
+	switch {
+	case len(ok.Passed) < len(skilled): // also if not all were read
+		ok.Waits = "its_turn"
+	case accepting:
+		ok.Waits = "no_room"
+	default:
+		ok.Waits, ok.Lacks = "nobody_accepts", wire.Requirements(required)
+	}
+	return nil
+}
+
+// obstacle returns why an agent cannot be offered a conversation now, or REASON_UNSET.
+func obstacle(a *agt.View, v *conv.View, c *centre.Config) routing.Reason {
+	ticket, held, offered := v.Rank.GetTicket(), 0, false
+	for _, r := range a.GetReservations() {
+		if !r.Ticket && bytes.Equal(r.Queue, v.Queue) {
+			held += int(r.Weight)
+		}
+		offered = offered || !r.Confirmed && r.Ask == agt.Ask_ASK_UNSET && (ticket || !r.Ticket)
+	}
+	switch {
+	case !a.GetConnected():
+		return routing.Reason_NOT_CONNECTED
+	case a.Presence != agt.Presence_ACCEPTING:
+		return routing.Reason_NOT_ACCEPTING
+	case offered, ticket && a.Tickets >= a.TicketLimit, !ticket && a.Workload >= a.Limit:
+		return routing.Reason_NO_ROOM
+	case !ticket && held >= c.QueueLimit(id.FromBytes(v.Queue)):
+		return routing.Reason_NO_QUEUE_ROOM
+	}
+	return routing.Reason_REASON_UNSET
+}

@@ -1,0 +1,86 @@
+package wire
+
+import (
+	"fmt"
+	"strings"
+
+	"parley/engine/centre"
+	"parley/engine/id"
+	"parley/engine/listing"
+	"parley/engine/msg/conv"
+	"parley/engine/routing"
+	"parley/gateway/protocol"
+)
+
+// Decision returns an offer with the distributor's record of it, which may be nil.
+func Decision(at int64, agent id.ID, outcome string, r *routing.Record, c *centre.Config) protocol.Decision {
+	d := protocol.Decision{
+		At: at, Agent: Named(agent, c), Criterion: "unknown", Members: int(r.GetMembers()), Candidates: int(r.GetCandidates()),
+		Passed: []protocol.Passed{}, Outcome: outcome,
+	}
+	if word := protocol.Word(r.GetRule().String()); criteria[word] != "" {
+		d.Criterion = word
+	}
+	for _, e := range r.GetExcluded() {
+		d.Passed = append(d.Passed, Passed(id.FromBytes(e.Agent), e.Reason, c))
+	}
+	return d
+}
+
+// Passed returns a member who could not take a conversation.
+func Passed(agent id.ID, why routing.Reason, c *centre.Config) protocol.Passed {
+	return protocol.Passed{Agent: Named(agent, c), Reason: protocol.Word(why.String())}
+}
+
+var (
+	criteria = map[string]string{
+		"only_one": "the only member who could take it", "preferred": "who had it before", "rank": "who had the best rank",
+		"least_loaded": "who had the fewest conversations", "most_room": "who had the most free slots",
+		"longest_idle": "who had been idle longest", "by_id": "who was equal to the next agent",
+	}
+	outcomeTexts = map[string]string{
+		"open": "is open", "accepted": "was accepted", "declined": "was declined", "lapsed": "lapsed", "withdrawn": "was withdrawn",
+	}
+	waitTexts = map[string]string{
+		"pull_only":      "It waits until an agent picks it, because it is offered to nobody.",
+		"no_members":     "It waits because its queue has no members.",
+		"lacks_skills":   "It waits because no member of its queue has the required skills.",
+		"nobody_accepts": "It waits because no member who could take it accepts conversations.",
+		"no_room":        "It waits because no member who could take it has a free slot.",
+		"its_turn":       "It waits for its turn, or until an agent who has declined or missed it is asked again.",
+	}
+)
+
+// WhyText returns the explanation of a conversation's routing in English.
+func WhyText(why *protocol.WhyOK, v *conv.View, c *centre.Config) string {
+	var text []string
+	for _, d := range why.Decisions {
+		offer := "It was offered to " + d.Agent.Name
+		if criterion := criteria[d.Criterion]; criterion != "" {
+			offer += ", " + criterion
+		}
+		if d.Candidates > 1 {
+			offer += fmt.Sprintf(" (%d members could take it)", d.Candidates)
+		}
+		text = append(text, offer+". The offer "+outcomeTexts[d.Outcome]+".")
+	}
+	if len(text) == 0 {
+		text = append(text, "It has not been offered to anybody.")
+	}
+	if owner := id.FromBytes(listing.Owner(v)); v.Route == conv.Route_ASSIGNED {
+		text = append(text, Named(owner, c).Name+" has it.")
+	}
+	if why.Waits != "" {
+		text = append(text, waitTexts[why.Waits])
+	}
+	var lacks []string
+	for _, r := range why.Lacks {
+		if lacks = append(lacks, r.Name); r.Level > 1 {
+			lacks[len(lacks)-1] += fmt.Sprintf(" at level %d", r.Level)
+		}
+	}
+	if len(lacks) > 0 {
+		text = append(text, "It lacks an agent with "+strings.Join(lacks, " and ")+".")
+	}
+	return strings.Join(text, " ")
+}
