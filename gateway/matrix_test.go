@@ -16,7 +16,7 @@ import (
 // allowed is a second, independent list of who may use each command: c customer, a agent, s supervisor, d administrator.
 var allowed = map[string]string{
 	"start": "c", "ticket": "casd", "live": "c", "send": "casd", "end": "c", "give_email": "c", "rate": "c", "note": "asd", "accept": "asd", "decline": "asd", "resolve": "asd", "reopen": "asd",
-	"unassign": "asd", "transfer": "asd", "invite": "asd", "leave": "asd", "set_status": "asd", "set_priority": "asd", "mute": "asd", "unmute": "asd", "pick": "asd", "assign": "asd", "presence": "asd", "sign_out": "asd", "history": "casd", "view": "asd", "find": "asd", "card": "asd", "list": "asd", "report": "sd", "states": "sd", "search": "asd",
+	"unassign": "asd", "transfer": "asd", "invite": "asd", "leave": "asd", "set_status": "asd", "set_priority": "asd", "set_skills": "asd", "why": "sd", "mute": "asd", "unmute": "asd", "pick": "asd", "assign": "asd", "presence": "asd", "sign_out": "asd", "history": "casd", "view": "asd", "find": "asd", "card": "asd", "list": "asd", "report": "sd", "states": "sd", "search": "asd",
 	"delete": "sd", "restore": "sd", "erase": "sd", "erasures": "sd",
 	"open": "asd", "close": "asd", "watch": "asd", "unwatch": "asd", "marks": "casd", "typing": "casd", "peek": "c", "viewing": "asd", "visit": "c", "delete_message": "casd", "read_mention": "asd", "exported": "asd", "ping": "casd",
 	"put_settings": "d", "put_pool": "d", "put_queue": "sd", "put_member": "sd", "shut_queue": "sd", "make_display": "sd", "displays": "sd", "end_display": "sd", "put_inbox": "d", "put_agent": "d", "config": "asd", "audit": "d", "issue_link": "d", "set_password": "asd",
@@ -80,6 +80,8 @@ func bodyOf(cmd, conv, contact string) any {
 		return protocol.OfIDs{IDs: []string{id.Format(id.Sender, id.ID{1: 1})}}
 	case "bans", "set_aside_mails", "accepted_senders":
 		return protocol.Page{}
+	case "set_skills":
+		return protocol.SetSkills{Conv: conv, Skills: []protocol.Requirement{}}
 	case "set_priority":
 		return protocol.SetPriority{Conv: conv, Priority: "high"}
 	case "delete_message":

@@ -144,7 +144,8 @@ func newWalk(h *testCentre, seed uint64) *walk {
 		queues, w.queues = append(queues, &centre.Member{Queue: q.Bytes(), Rank: 1}), append(w.queues, id.Format(id.Queue, q))
 	}
 	people := []id.ID{{0xfe, 0xed, 0xfa, 0xce, 15: 1}} // only looks, declines and writes notes
-	h.node.Put(&centre.Agent{Id: people[0].Bytes(), Name: private + "agent", Login: private + "login", Role: centre.Role_AGENT, Limit: -1, Queues: queues})
+	h.node.Put(&centre.Agent{Id: people[0].Bytes(), Name: private + "agent", Login: private + "login", Role: centre.Role_AGENT, Limit: -1, Queues: queues,
+		Skills: []*centre.Skill{{Name: private + "skill", Level: 1}}})
 	for _, p := range demo.People {
 		people = append(people, p.ID)
 	}
@@ -489,6 +490,9 @@ var walkSteps = map[string]func(w *walk, c, a *walker){
 	},
 	"priority": func(_ *walk, c, a *walker) {
 		a.ask("set_priority", protocol.SetPriority{Conv: c.conv, Priority: "high"})
+	},
+	"skills": func(_ *walk, c, a *walker) {
+		a.ask("set_skills", protocol.SetSkills{Conv: c.conv, Skills: []protocol.Requirement{{Name: private + "skill", ForMS: 1000}}})
 	},
 	"unassign": func(w *walk, c, a *walker) { w.serving(c, a).ask("unassign", protocol.OfConv{Conv: c.conv}) },
 	"mute": func(w *walk, c, a *walker) {

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"parley/engine/agent"
+	"parley/engine/centre"
 	"parley/engine/event"
 	"parley/engine/msg/agt"
 	"parley/engine/msg/conv"
@@ -43,6 +44,18 @@ func TestCandidate(t *testing.T) {
 	s.Config.Agents[ana].Deactivated = true
 	if c := candidate(s); len(c.Queues) != 0 {
 		t.Fatalf("%+v: deactivated serves nothing", c)
+	}
+}
+
+func TestLoadFollowsTheStrategy(t *testing.T) {
+	s := ready(t)
+	must(t, s, event.System, res(reserve(1, 100, sales)))
+	must(t, s, talk, confirm(1))
+	for strategy, want := range map[string]int{"": 0, centre.LongestIdle: 0, centre.LeastLoaded: 1, centre.MostRoom: -2} {
+		s.Config.Queues[care].Strategy = strategy
+		if q := candidate(s).Queues[1]; q.Load != want {
+			t.Errorf("%q: %+v, want the load %d", strategy, q, want)
+		}
 	}
 }
 

@@ -59,6 +59,8 @@ func typeOf(f protoreflect.FieldDescriptor) centre.Type {
 		return centre.List
 	case f.IsList() && f.Message().Name() == "Topic":
 		return centre.Topics
+	case f.IsList() && f.Message().Name() == "Skill":
+		return centre.Skills
 	case f.IsList():
 		return centre.Members
 	case k == protoreflect.MessageKind:

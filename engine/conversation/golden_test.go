@@ -79,6 +79,7 @@ func everyKind(t fataler) *talk {
 	k.do(fromAgent, offer(r, sue, 9))
 	mails(k)
 	k.do(event.Agent(sue), setPriority(1))
+	skilled(k).do(event.Agent(sue), setSkills(&centre.Requirement{Name: "German", Level: 3, ForMs: 60_000}))
 	k.do(event.Agent(sue), setStatus(conv.Status_SNOOZED, "tomorrow"))
 	k.do(event.Agent(sue), undoable)
 	k.do(event.Agent(sue), reopen)

@@ -8,6 +8,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"parley/engine/centre"
 	"parley/engine/id"
 	"parley/engine/msg/conv"
 	"parley/engine/msg/que"
@@ -144,6 +145,13 @@ func TestPoolIsMatch(t *testing.T) {
 					w.Exclude = []*que.Exclusion{{Agent: stage.ID(as.Draw(t, "excluded")).Bytes(),
 						Until: at.Add(time.Duration(rapid.IntRange(0, 3).Draw(t, "s")) * time.Second).UnixMilli()}}
 				}
+				for range rapid.IntRange(0, 2).Draw(t, "skills") {
+					r := &centre.Requirement{Name: rapid.SampledFrom([]string{"a", "A", "b"}).Draw(t, "skill"), Level: rapid.Int32Range(0, 2).Draw(t, "level")}
+					if s := rapid.IntRange(-1, 3).Draw(t, "for"); s >= 0 {
+						r.Until = at.Add(time.Duration(s) * time.Second).UnixMilli()
+					}
+					w.Rank.Skills = append(w.Rank.Skills, r)
+				}
 				if rapid.Bool().Draw(t, "prefers") {
 					w.Prefer = stage.ID(as.Draw(t, "preferred")).Bytes()
 				}
@@ -166,9 +174,11 @@ func TestPoolIsMatch(t *testing.T) {
 				c.Connected = rapid.IntRange(0, 3).Draw(t, "connected") > 0
 				c.Room, c.TicketRoom = rapid.IntRange(-1, 3).Draw(t, "room"), rapid.IntRange(-1, 2).Draw(t, "ticket room")
 				c.IdleSince, c.Version = rapid.Int64Range(1, 3).Draw(t, "idle"), rapid.Uint64Range(1, 9).Draw(t, "version")
+				c.Skills = rapid.MapOf(rapid.SampledFrom([]string{"a", "b"}), rapid.Int32Range(1, 2)).Draw(t, "skills")
 				for _, q := range queues {
 					if rapid.Bool().Draw(t, "member") {
-						c.Queues = append(c.Queues, routing.Membership{Queue: q, Rank: rapid.IntRange(1, 2).Draw(t, "tier"), Room: rapid.IntRange(0, 2).Draw(t, "own")})
+						c.Queues = append(c.Queues, routing.Membership{Queue: q, Rank: rapid.IntRange(1, 2).Draw(t, "tier"), Room: rapid.IntRange(0, 2).Draw(t, "own"),
+							Load: rapid.IntRange(0, 1).Draw(t, "load"), TicketLoad: rapid.IntRange(0, 1).Draw(t, "ticket load")})
 					}
 				}
 				p.PutCandidate(c)

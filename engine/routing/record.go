@@ -39,15 +39,21 @@ func (p *Pool) record(it *waitingConversation, who agentRank, now time.Time) *Re
 		if m == nil || now.UnixMilli() >= e.Until {
 			continue
 		}
-		if q, ok := m.membership(it.Queue); ok && reason(m, q, it.ticket()) == Reason_REASON_UNSET && p.skilled(agent, it.line) {
-			r.Candidates--
-			r.exclude(agent, Reason_PASSED_OVER)
+		q, ok := m.membership(it.Queue)
+		if !ok {
+			continue
 		}
+		if m.takes(q, it.ticket()) && p.skilled(agent, it.line) {
+			r.Candidates--
+		}
+		r.exclude(agent, Reason_PASSED_OVER) // also if the agent's state still has the offer that has just ended
 	}
 	if len(it.line.needs) > 0 {
 		for s := range all.free.All() {
-			if !p.skilled(s.agent, it.line) {
-				r.Candidates--
+			if p.skilled(s.agent, it.line) {
+				continue
+			}
+			if r.Candidates--; !it.passedOver(s.agent, now) {
 				r.exclude(s.agent, Reason_LACKS_SKILL)
 			}
 		}
@@ -55,6 +61,9 @@ func (p *Pool) record(it *waitingConversation, who agentRank, now time.Time) *Re
 	for s := range all.busy.All() {
 		if len(r.Excluded) >= recorded {
 			break
+		}
+		if it.passedOver(s.agent, now) {
+			continue
 		}
 		m := p.agents[s.agent]
 		q, _ := m.membership(it.Queue)

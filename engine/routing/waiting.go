@@ -55,6 +55,11 @@ func (w *Waiting) excludes(agent id.ID, now time.Time) bool {
 	if w.Unattended() && (id.FromBytes(w.Rank.Owner) == agent || slices.ContainsFunc(w.Rank.Participants, func(a []byte) bool { return id.FromBytes(a) == agent })) {
 		return true
 	}
+	return w.passedOver(agent, now)
+}
+
+// passedOver reports whether the agent has recently declined or missed an offer of the conversation.
+func (w *Waiting) passedOver(agent id.ID, now time.Time) bool {
 	for _, e := range w.Exclude {
 		if now.UnixMilli() < e.Until && id.FromBytes(e.Agent) == agent {
 			return true
