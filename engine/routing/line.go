@@ -1,7 +1,6 @@
 package routing
 
 import (
-	"fmt"
 	"iter"
 	"slices"
 
@@ -27,12 +26,20 @@ func newLine(l *queueState, key lineKey, needs []need) *line {
 	return &line{lineKey: key, queue: l, needs: needs, waiting: order.New(func(a, b *waitingConversation) int { return a.Compare(&b.Waiting) })}
 }
 
+// skillsAreFree reports whether each skill of the line is that of a free member, at any level. It saves most searches among the members.
+func (n *line) skillsAreFree() bool {
+	return !slices.ContainsFunc(n.needs, func(s need) bool { return n.queue.kind(n.ticket).freeWith[s.key] == 0 })
+}
+
 // lineFor returns the line for conversations with these needs, and creates it if there is none.
 func (l *queueState) lineFor(ticket bool, needs []need) *line {
 	if len(needs) == 0 {
 		return l.kind(ticket).plain
 	}
-	key := lineKey{ticket, fmt.Sprintf("%#v", needs)}
+	key := lineKey{ticket: ticket}
+	for _, n := range needs {
+		key.skills += n.key + "\n" + string('0'+n.level)
+	}
 	lines := l.skilled[needs[0].key]
 	if i := slices.IndexFunc(lines, func(n *line) bool { return n.lineKey == key }); i >= 0 {
 		return lines[i]

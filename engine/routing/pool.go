@@ -50,6 +50,8 @@ type kind struct {
 	plain *line // conversations that require no skill
 	free  *order.List[agentRank]
 	busy  *order.List[agentRank]
+
+	freeWith map[string]int // number of free members by skill
 }
 
 // all iterates over the members, the free ones first.
@@ -82,7 +84,8 @@ func (p *Pool) queue(queue id.ID) *queueState {
 	if l == nil {
 		l = &queueState{skilled: map[string][]*line{}}
 		for _, ticket := range []bool{false, true} {
-			*l.kind(ticket) = kind{plain: newLine(l, lineKey{ticket: ticket}, nil), free: order.New(agentRank.compare), busy: order.New(agentRank.compare)}
+			*l.kind(ticket) = kind{plain: newLine(l, lineKey{ticket: ticket}, nil), free: order.New(agentRank.compare), busy: order.New(agentRank.compare),
+				freeWith: map[string]int{}}
 		}
 		p.queues[queue] = l
 	}
@@ -91,7 +94,7 @@ func (p *Pool) queue(queue id.ID) *queueState {
 
 // markMatchable makes Next look at a line, after a change that may have given it a pair.
 func (p *Pool) markMatchable(n *line) {
-	if n.waiting.Len() > 0 && n.queue.kind(n.ticket).free.Len() > 0 {
+	if n.waiting.Len() > 0 && n.queue.kind(n.ticket).free.Len() > 0 && n.skillsAreFree() {
 		p.matchable[n] = struct{}{}
 	}
 }
@@ -192,7 +195,7 @@ func (p *Pool) Next(now time.Time) (Pair, bool) {
 
 // hasFree reports whether a line has a conversation to offer, and a free agent has its skills.
 func (p *Pool) hasFree(n *line) bool {
-	if n.queue.pullOnly || n.waiting.Len() == 0 {
+	if n.queue.pullOnly || n.waiting.Len() == 0 || !n.skillsAreFree() {
 		return false
 	}
 	for s := range n.queue.kind(n.ticket).free.All() {

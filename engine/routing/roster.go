@@ -128,6 +128,7 @@ func (p *Pool) addToQueues(m *member) {
 				continue
 			}
 			l.kind(ticket).free.Insert(m.rankIn(q, ticket))
+			l.kind(ticket).countSkills(m, 1)
 			for n := range l.linesOf(m.Skills, ticket) {
 				p.markMatchable(n)
 			}
@@ -138,9 +139,19 @@ func (p *Pool) addToQueues(m *member) {
 func (p *Pool) removeFromQueues(m *member) {
 	for _, q := range m.Queues {
 		for _, ticket := range []bool{false, true} {
-			if all, s := p.queue(q.Queue).kind(ticket), m.rankIn(q, ticket); !all.free.Delete(s) {
+			if all, s := p.queue(q.Queue).kind(ticket), m.rankIn(q, ticket); all.free.Delete(s) {
+				all.countSkills(m, -1)
+			} else {
 				all.busy.Delete(s)
 			}
+		}
+	}
+}
+
+func (k *kind) countSkills(m *member, change int) {
+	for key := range m.Skills {
+		if k.freeWith[key] += change; k.freeWith[key] == 0 {
+			delete(k.freeWith, key)
 		}
 	}
 }
