@@ -28,9 +28,9 @@ type distributor struct {
 	index   *routing.Pool
 	queues  map[id.ID]*queueState
 	agents  map[id.ID]*agentState // members of the pool
-	waiting map[id.ID]*waitingConversation
-	planned time.Time // time of the next run; zero = none is scheduled
-	heard   time.Time // time of the last message from an agent
+	waiting map[id.ID]time.Time   // by conversation: the time since which it can be assigned
+	planned time.Time             // time of the next run; zero = none is scheduled
+	heard   time.Time             // time of the last message from an agent
 	silent  time.Duration
 	asking  bool // a request for the state of the members is scheduled
 	looking bool // a check of the staffing of the queues is scheduled
@@ -52,15 +52,9 @@ type agentState struct {
 	told    bool
 }
 
-// waitingConversation is a conversation that waits in a queue.
-type waitingConversation struct {
-	routing.Waiting
-	since time.Time // time since which it can be assigned
-}
-
 func newDistributor(s *shardActor, pool id.ID) *distributor {
 	return &distributor{s: s, pool: pool, index: routing.NewPool(), queues: map[id.ID]*queueState{}, agents: map[id.ID]*agentState{},
-		waiting: map[id.ID]*waitingConversation{}, silent: rosterAgain}
+		waiting: map[id.ID]time.Time{}, silent: rosterAgain}
 }
 
 func (d *distributor) now() time.Time { return d.s.lease.host.Now() }
@@ -80,33 +74,18 @@ func (d *distributor) follow(q id.ID, list []event.Event) {
 		if !ok || list[i].Seq <= l.seq {
 			continue
 		}
-		switch b := body.Body.(type) {
-		case *que.Event_Waiting:
-			d.put(routing.Enqueued(q, b.Waiting))
-		case *que.Event_OfferOut:
-			if w := d.waiting[id.FromBytes(b.OfferOut.Conversation)]; w != nil && w.N == b.OfferOut.N {
-				d.put(w.WithOffer(b.OfferOut))
-			}
-		case *que.Event_Left:
-			d.remove(id.FromBytes(b.Left.Conversation), b.Left.N)
+		if conversation, waits := d.index.Apply(q, body); waits {
+			d.waiting[conversation] = d.s.lease.host.Clock()
+		} else {
+			delete(d.waiting, conversation)
 		}
 	}
 	d.run()
 }
 
 func (d *distributor) put(w routing.Waiting) {
-	if old := d.waiting[w.Conversation]; old != nil && old.N > w.N {
-		return
-	}
-	d.waiting[w.Conversation] = &waitingConversation{Waiting: w, since: d.s.lease.host.Clock()}
+	d.waiting[w.Conversation] = d.s.lease.host.Clock()
 	d.index.PutWaiting(w)
-}
-
-func (d *distributor) remove(conversation id.ID, n uint64) {
-	if old := d.waiting[conversation]; old != nil && old.N <= n {
-		delete(d.waiting, conversation)
-	}
-	d.index.RemoveWaiting(conversation, n)
 }
 
 // run assigns all conversations for which there is an agent, and schedules the next run.
@@ -138,18 +117,10 @@ func (d *distributor) run() {
 func (d *distributor) reserve(p routing.Pair) {
 	l := d.s.lease
 	h := l.host
-	record, err := p.Record.MarshalVT()
-	if err != nil {
-		d.s.log().Error("a routing record cannot be encoded", "err", err)
-	}
-	r := h.IDs.Random()
-	body := &agt.Command{Body: &agt.Command_Reserve{Reserve: &agt.Reserve{
-		R: r.Bytes(), Conversation: p.Waiting.Conversation.Bytes(), N: p.Waiting.N, Queue: p.Waiting.Queue.Bytes(),
-		Weight: 1, LeaseMs: h.ShardNode.Config().Queue(p.Waiting.Queue).OfferLease().Milliseconds(), Record: record,
-		Ticket: p.Waiting.Rank.GetTicket()}}}
+	body := p.Reserve(h.IDs.Random(), h.ShardNode.Config())
 	eligible := d.agents[p.Agent].since
-	if w := d.waiting[p.Waiting.Conversation]; w != nil && w.since.After(eligible) {
-		eligible = w.since
+	if since := d.waiting[p.Waiting.Conversation]; since.After(eligible) {
+		eligible = since
 	}
 	d.s.askEntity(id.Ref{Kind: id.Agent, ID: p.Agent}, body, reserveWait, func(a actors.Answer) {
 		l.tell(func(*shardActor) {

@@ -37,8 +37,12 @@ func TestNewsDuringRead(t *testing.T) {
 	if waiting := d.index.Waiting(queue); waiting != 2 {
 		t.Errorf("%d wait, want the two that did not leave", waiting)
 	}
-	if d.waiting[left] != nil || d.waiting[came] == nil || d.waiting[offered] == nil || !d.waiting[offered].Offered() {
+	if !d.waiting[left].IsZero() || d.waiting[came].IsZero() || d.waiting[offered].IsZero() {
 		t.Errorf("waiting: %v", d.waiting)
+	}
+	d.index.PutCandidate(routing.Candidate{Agent: id.ID{7}, Connected: true, Accepting: true, Room: 1, Queues: []routing.Membership{{Queue: queue, Room: 1}}})
+	if p, _ := d.index.Next(time.Now()); p.Waiting.Conversation != came {
+		t.Errorf("%v is offered next, want the one without an offer", p.Waiting.Conversation)
 	}
 }
 
