@@ -48,15 +48,21 @@ func (m *Machine) All(self id.ID) iter.Seq[routing.Waiting] {
 	}
 }
 
+// Totals returns the part of the digest that is known without reading the waiting conversations.
+func (m *Machine) Totals(self id.ID) *que.Digest {
+	live := m.live()
+	return &que.Digest{
+		Queue: self.Bytes(), Waiting: int32(live), Tickets: int32(m.waitingInOrder.Len() - live), PerAssignmentMs: m.perAssignment(),
+		Assigned: m.head.Assigned, Ended: m.head.Ended, UnservedSince: m.unservedSince(),
+		Unstaffed: m.head.UnstaffedSince > 0, Late: m.head.Late, AssignmentGapMs: m.assignmentGap(),
+	}
+}
+
 // Digest returns a summary for subscribers. Tickets are only counted, and conversations that
 // another agent has are left out, so that they change no figure of those that wait. It shares rank messages with the state, which are never changed.
 func (m *Machine) Digest(self id.ID) *que.Digest {
-	live := m.live()
-	d := &que.Digest{
-		Queue: self.Bytes(), Waiting: int32(live), Tickets: int32(m.waitingInOrder.Len() - live), PerAssignmentMs: m.perAssignment(),
-		Assigned: m.head.Assigned, Ended: m.head.Ended, UnservedSince: m.unservedSince(),
-		Unstaffed: m.head.UnstaffedSince > 0, Late: m.head.Late,
-	}
+	d := m.Totals(self)
+	live := int(d.Waiting)
 	step, i := max(1, live/digestMarks), 0
 	for w := range m.waitingInOrder.All() {
 		i++

@@ -1154,12 +1154,13 @@ type Digest struct {
 	Late            int32                  `protobuf:"varint,11,opt,name=late,proto3" json:"late,omitempty"`                                               // conversations whose first wait is over and was late
 	// An agent can take another conversation. The distributor adds this for subscribers: in the log it would be one more entry for each
 	// conversation.
-	Free          bool    `protobuf:"varint,100,opt,name=free,proto3" json:"free,omitempty"`
-	Lacks         []*Lack `protobuf:"bytes,101,rep,name=lacks,proto3" json:"lacks,omitempty"`                                    // added by the distributor as well, at most 10
-	Tickets       int32   `protobuf:"varint,110,opt,name=tickets,proto3" json:"tickets,omitempty"`                               // that wait; no other field counts them
-	OldestTicket  int64   `protobuf:"varint,111,opt,name=oldest_ticket,json=oldestTicket,proto3" json:"oldest_ticket,omitempty"` // since when the oldest of them waits; 0 = none
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	Free            bool    `protobuf:"varint,100,opt,name=free,proto3" json:"free,omitempty"`
+	Lacks           []*Lack `protobuf:"bytes,101,rep,name=lacks,proto3" json:"lacks,omitempty"`                                               // added by the distributor as well, at most 10
+	Tickets         int32   `protobuf:"varint,110,opt,name=tickets,proto3" json:"tickets,omitempty"`                                          // that wait; no other field counts them
+	OldestTicket    int64   `protobuf:"varint,111,opt,name=oldest_ticket,json=oldestTicket,proto3" json:"oldest_ticket,omitempty"`            // since when the oldest of them waits; 0 = none
+	AssignmentGapMs int64   `protobuf:"varint,112,opt,name=assignment_gap_ms,json=assignmentGapMs,proto3" json:"assignment_gap_ms,omitempty"` // mean time between the last 20 assignments, without the longest; 0 = unknown
+	unknownFields   protoimpl.UnknownFields
+	sizeCache       protoimpl.SizeCache
 }
 
 func (x *Digest) Reset() {
@@ -1293,6 +1294,13 @@ func (x *Digest) GetTickets() int32 {
 func (x *Digest) GetOldestTicket() int64 {
 	if x != nil {
 		return x.OldestTicket
+	}
+	return 0
+}
+
+func (x *Digest) GetAssignmentGapMs() int64 {
+	if x != nil {
+		return x.AssignmentGapMs
 	}
 	return 0
 }
@@ -1607,7 +1615,7 @@ const file_engine_msg_que_que_proto_rawDesc = "" +
 	"\aexclude\x18\x04 \x03(\v2\x15.parley.que.ExclusionR\aexclude\x12\f\n" +
 	"\x01r\x18\x05 \x01(\fR\x01r\x12\x14\n" +
 	"\x05agent\x18\x06 \x01(\fR\x05agent\x12\x16\n" +
-	"\x06prefer\x18\a \x01(\fR\x06prefer\"\xde\x03\n" +
+	"\x06prefer\x18\a \x01(\fR\x06prefer\"\x8a\x04\n" +
 	"\x06Digest\x12\x14\n" +
 	"\x05queue\x18\x01 \x01(\fR\x05queue\x12\x18\n" +
 	"\awaiting\x18\x02 \x01(\x05R\awaiting\x12!\n" +
@@ -1624,7 +1632,8 @@ const file_engine_msg_que_que_proto_rawDesc = "" +
 	"\x04free\x18d \x01(\bR\x04free\x12&\n" +
 	"\x05lacks\x18e \x03(\v2\x10.parley.que.LackR\x05lacks\x12\x18\n" +
 	"\atickets\x18n \x01(\x05R\atickets\x12#\n" +
-	"\roldest_ticket\x18o \x01(\x03R\foldestTicket\"T\n" +
+	"\roldest_ticket\x18o \x01(\x03R\foldestTicket\x12*\n" +
+	"\x11assignment_gap_ms\x18p \x01(\x03R\x0fassignmentGapMs\"T\n" +
 	"\x04Lack\x122\n" +
 	"\x06skills\x18\x01 \x03(\v2\x1a.parley.centre.RequirementR\x06skills\x12\x18\n" +
 	"\awaiting\x18\x02 \x01(\x05R\awaiting\"m\n" +

@@ -1119,6 +1119,13 @@ func (m *Digest) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
 	}
+	if m.AssignmentGapMs != 0 {
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.AssignmentGapMs))
+		i--
+		dAtA[i] = 0x7
+		i--
+		dAtA[i] = 0x80
+	}
 	if m.OldestTicket != 0 {
 		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.OldestTicket))
 		i--
@@ -2000,6 +2007,9 @@ func (m *Digest) SizeVT() (n int) {
 	}
 	if m.OldestTicket != 0 {
 		n += 2 + protohelpers.SizeOfVarint(uint64(m.OldestTicket))
+	}
+	if m.AssignmentGapMs != 0 {
+		n += 2 + protohelpers.SizeOfVarint(uint64(m.AssignmentGapMs))
 	}
 	n += len(m.unknownFields)
 	return n
@@ -4837,6 +4847,25 @@ func (m *Digest) UnmarshalVT(dAtA []byte) error {
 				b := dAtA[iNdEx]
 				iNdEx++
 				m.OldestTicket |= int64(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+		case 112:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field AssignmentGapMs", wireType)
+			}
+			m.AssignmentGapMs = 0
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				m.AssignmentGapMs |= int64(b&0x7F) << shift
 				if b < 0x80 {
 					break
 				}
