@@ -1,0 +1,72 @@
+// Package simulation runs the state machines of conversations, queues and agents and the distributor's index in virtual time.
+package simulation
+
+import (
+	"encoding/binary"
+	"iter"
+	"time"
+
+	"parley/engine/centre"
+	"parley/engine/id"
+	"parley/engine/msg/agt"
+)
+
+// Scenario is the input of a simulation. Its times count from the beginning of the simulation, and are cut to milliseconds.
+type Scenario struct {
+	Config   *centre.Config    // the members of its queues accept conversations from the beginning
+	Inbox    id.ID             // in which all conversations begin
+	Arrivals iter.Seq[Arrival] // in order of time
+	Presence []PresenceChange
+
+	Warmup    time.Duration // conversations that arrive before this time are simulated but not measured
+	Until     time.Duration // end of the arrivals and of the measurement; zero = the end of the last conversation
+	Threshold time.Duration // longest wait that meets the service level
+
+	// Progress is called with the virtual time every few hundred steps. An error ends the simulation. It may be nil.
+	Progress func(now time.Duration) error
+}
+
+// Arrival is one customer.
+type Arrival struct {
+	At       time.Duration
+	Queue    id.ID
+	Handle   time.Duration // from the assignment until the agent resolves the conversation
+	Patience time.Duration // wait after which the customer leaves; zero = never
+}
+
+// PresenceChange is the time at which an agent sets a presence, for example to begin or end a break.
+type PresenceChange struct {
+	At       time.Duration
+	Agent    id.ID
+	Presence agt.Presence
+}
+
+// Uniform returns a scenario without arrivals in which all agents serve all queues, and hold up to concurrency conversations each.
+// There is no target for the first reply, and the other settings have their defaults. ID(1) is the first agent, and also the first queue.
+func Uniform(queues, agents, concurrency int) Scenario {
+	inbox := ID(1)
+	c := &centre.Config{
+		Settings: &centre.Settings{Limit: int32(concurrency)},
+		Inboxes:  map[id.ID]*centre.Inbox{inbox: {Id: inbox.Bytes(), Style: centre.Style_LIVE}},
+		Queues:   map[id.ID]*centre.Queue{},
+		Agents:   map[id.ID]*centre.Agent{},
+	}
+	var memberships []*centre.Member
+	for i := range queues {
+		q := ID(i + 1)
+		c.Queues[q] = &centre.Queue{Id: q.Bytes(), FirstReplyMs: centre.Off}
+		memberships = append(memberships, &centre.Member{Queue: q.Bytes()})
+	}
+	for i := range agents {
+		a := ID(i + 1)
+		c.Agents[a] = &centre.Agent{Id: a.Bytes(), Role: centre.Role_AGENT, Limit: -1, Queues: memberships}
+	}
+	return Scenario{Config: c.Index(), Inbox: inbox}
+}
+
+// ID returns the id with the given number. Ids are in the order of their numbers.
+func ID(n int) id.ID {
+	var i id.ID
+	binary.BigEndian.PutUint64(i[8:], uint64(n))
+	return i
+}
