@@ -22,8 +22,9 @@ const (
 	whyDecisions = 10
 	whyEvents    = 5000 // of the conversation, and of an agent around the time of an offer
 	whyPage      = 250
-	whyMembers   = 20          // whose state is read
-	whySkew      = time.Minute // by which the agent's event may be older than the conversation's
+	whyMembers   = 200 // whose state is read
+	whyPassed    = 20
+	whySkew      = time.Minute // by which the times of the agent's event and the conversation's may differ
 )
 
 // why explains to whom a conversation was offered, and why it still waits.
@@ -44,10 +45,7 @@ func why(ctx context.Context, x *Exec, b *protocol.OfConv) (*protocol.WhyOK, *pr
 	config := x.Backend.Config()
 	ok := &protocol.WhyOK{Decisions: []protocol.Decision{}}
 	for _, o := range offers {
-		record, err := x.recordOf(ctx, o)
-		if err != nil {
-			return nil, Fault(err)
-		}
+		record, _ := x.recordOf(ctx, o) // without it the criterion is unknown
 		ok.Decisions = append(ok.Decisions, wire.Decision(o.at, o.agent, o.outcome, record, config))
 	}
 	if v.Route == conv.Route_QUEUED {
@@ -142,6 +140,9 @@ func (x *Exec) recordOf(ctx context.Context, o offer) (*routing.Record, error) {
 				record := &routing.Record{}
 				return record, record.UnmarshalVT(body.GetReserved().Record)
 			}
+			if e.At.Add(-whySkew).UnixMilli() > o.at {
+				return nil, nil
+			}
 		}
 	}
 	return nil, nil
@@ -169,7 +170,7 @@ func (x *Exec) explainWait(ctx context.Context, v *conv.View, ok *protocol.WhyOK
 		ok.Waits, ok.Lacks = "lacks_skills", wire.Requirements(required)
 		return nil
 	}
-	read, accepting := skilled[:min(len(skilled), whyMembers)], false
+	read, accepting, free := skilled[:min(len(skilled), whyMembers)], false, false
 	for _, a := range read {
 		view, err := x.Backend.View(ctx, id.Ref{Kind: id.Agent, ID: a})
 		if err != nil {
@@ -177,13 +178,15 @@ func (x *Exec) explainWait(ctx context.Context, v *conv.View, ok *protocol.WhyOK
 		}
 		state, _ := view.(*agt.View)
 		accepting = accepting || state.GetPresence() == agt.Presence_ACCEPTING
-		if reason := obstacle(state, v, config); reason != routing.Reason_REASON_UNSET {
+		reason := obstacle(state, v, config)
+		if free = free || reason == routing.Reason_REASON_UNSET; reason != routing.Reason_REASON_UNSET && len(ok.Passed) < whyPassed {
 			ok.Passed = append(ok.Passed, wire.Passed(a, reason, config))
 		}
 	}
 	switch {
-	case len(ok.Passed) < len(skilled): // also if not all were read
+	case free:
 		ok.Waits = "its_turn"
+	case len(read) < len(skilled): // the reason is unknown
 	case accepting:
 		ok.Waits = "no_room"
 	default:

@@ -50,6 +50,7 @@ type agentState struct {
 	since   time.Time // time since which the state has not changed
 	version uint64
 	told    bool
+	stale   bool // the state was read with an older configuration, and will be read again
 }
 
 func newDistributor(s *shardActor, pool id.ID) *distributor {

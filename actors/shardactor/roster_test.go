@@ -7,6 +7,7 @@ import (
 	"parley/actors/entityactor"
 	"parley/actors/mailbox"
 	"parley/cluster/journal"
+	"parley/engine/centre"
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/conv"
@@ -43,6 +44,29 @@ func TestNewsDuringRead(t *testing.T) {
 	d.index.PutCandidate(routing.Candidate{Agent: id.ID{7}, Connected: true, Accepting: true, Room: 1, Queues: []routing.Membership{{Queue: queue, Room: 1}}})
 	if p, _ := d.index.Next(time.Now()); p.Waiting.Conversation != came {
 		t.Errorf("%v is offered next, want the one without an offer", p.Waiting.Conversation)
+	}
+}
+
+// configuredNode is a node with a configuration and nothing else.
+type configuredNode struct {
+	Node
+	config *centre.Config
+}
+
+func (n configuredNode) Config() *centre.Config { return n.config }
+
+func TestStateOfAnOlderConfigurationIsReadAgain(t *testing.T) {
+	for version, want := range map[uint64]bool{0: false, 4: true, 5: false, 6: false} {
+		shard, agent := newTestShard(), id.ID{7}
+		shard.host.ShardNode = configuredNode{config: &centre.Config{Version: 5}}
+		s := newShardActor(shard, mailbox.New(nil, 16))
+		d := newDistributor(s, id.ID{5})
+		d.agents[agent] = &agentState{}
+		d.candidate(routing.Candidate{Agent: agent, Config: version})
+		s.agenda.end()
+		if d.agents[agent].stale != want {
+			t.Errorf("version %d: read again: %v, want %v", version, !want, want)
+		}
 	}
 }
 

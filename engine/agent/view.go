@@ -61,7 +61,7 @@ func (m *Machine) Candidate(self id.ID, c *centre.Config) routing.Candidate {
 	cand := routing.Candidate{
 		Agent: self, Connected: m.present(), Accepting: m.head.Presence == agt.Presence_ACCEPTING,
 		Room: min(left.units, left.slots), TicketRoom: min(left.tickets, left.slots), IdleSince: m.head.IdleSince, Version: m.head.Version,
-		Skills: centre.LevelsOf(c.Agent(self).GetSkills()),
+		Skills: centre.LevelsOf(c.Agent(self).GetSkills()), Config: c.Version,
 	}
 	if m.offered(false) {
 		cand.Room = min(cand.Room, 0)

@@ -56,6 +56,7 @@ func (d *draft) assignTo(a *conv.Assigned, queue id.ID) {
 	if queue != d.queue {
 		d.leaveQueue(queued, que.LeftWhy_MOVED)
 		queued = 0
+		d.dropSkillsMissingIn(queue)
 		if d.status == conv.Status_NEW {
 			d.belongTo(queue)
 		}

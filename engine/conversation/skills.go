@@ -62,26 +62,37 @@ func (d *draft) require(all []*centre.Requirement, by event.Author) bool {
 
 // requireAtStart requires the skills of the topic, and the customer's language if the queue asks for it and a member has that skill.
 func (d *draft) requireAtStart(inbox *centre.Inbox) {
-	all := d.env.Config.Topic(inbox, d.topic).GetSkills()
-	if ms := d.env.Config.Queue(d.queue).GetLanguageSkillMs(); ms > 0 {
+	topic := d.env.Config.Topic(inbox, d.topic)
+	all := topic.GetSkills()
+	if ms := d.env.Config.Queue(d.queue).GetLanguageSkillMs(); ms > 0 && len(all) < centre.MaxRequirements {
 		code, _, _ := strings.Cut(d.language, "-")
 		if r := (&centre.Requirement{Name: strings.ToLower(code), ForMs: ms}); d.env.Config.HighestLevels(d.queue).Meets(r) {
 			all = append(slices.Clip(all), r)
 		}
 	}
 	d.require(all, event.System)
+	if topic != nil && idOf(topic.Queue) != d.queue { // an agent has chosen the queue of a ticket
+		d.dropSkillsMissingIn(d.queue)
+	}
 }
 
-// dropSkillsMissingIn drops the requirements that no member of another queue meets. Otherwise a transfer would leave the customer waiting
-// for ever.
+// dropSkillsMissingIn keeps only the requirements that one member of another queue meets, the member who meets most. Otherwise a transfer
+// could leave the customer waiting for ever.
 func (d *draft) dropSkillsMissingIn(queue id.ID) {
-	if len(d.rank.Skills) == 0 {
+	required := slices.DeleteFunc(slices.Clone(d.rank.Skills), func(r *centre.Requirement) bool { return !r.Applies(d.now()) })
+	if len(required) == 0 {
 		return
 	}
-	levels := d.env.Config.HighestLevels(queue)
-	missing := func(r *centre.Requirement) bool { return r.Applies(d.now()) && !levels.Meets(r) }
-	if slices.ContainsFunc(d.rank.Skills, missing) {
-		kept := slices.DeleteFunc(slices.Clone(d.rank.Skills), missing)
-		d.emitAs(&conv.Event{Body: &conv.Event_SkillsSet{SkillsSet: &conv.Skills{Required: kept}}}, event.System, id.ID{})
+	var kept []*centre.Requirement
+	for _, a := range d.env.Config.Members(queue) {
+		levels := centre.LevelsOf(d.env.Config.Agent(a).Skills)
+		met := slices.DeleteFunc(slices.Clone(required), func(r *centre.Requirement) bool { return !levels.Meets(r) })
+		if len(met) == len(required) {
+			return
+		}
+		if len(met) > len(kept) {
+			kept = met
+		}
 	}
+	d.emitAs(&conv.Event{Body: &conv.Event_SkillsSet{SkillsSet: &conv.Skills{Required: kept}}}, event.System, id.ID{})
 }

@@ -111,3 +111,44 @@ func TestTransferDropsSkillsThatTheQueueLacks(t *testing.T) {
 		}
 	}
 }
+
+func TestEveryWayIntoAnotherQueueDropsSkills(t *testing.T) {
+	both := []*centre.Requirement{{Name: "German"}, {Name: "en"}}
+	t.Run("two members have one each", func(t *testing.T) {
+		k := skilled(twoQueues(begun(t, centre.Style_LIVE)))
+		k.cfg.Agents[stranger].Skills = []*centre.Skill{{Name: "German", Level: 1}}
+		k.cfg.Agents[bo].Queues, k.cfg.Agents[bo].Skills = k.cfg.Agents[stranger].Queues, []*centre.Skill{{Name: "en", Level: 1}}
+		k.do(event.Agent(ana), setSkills(both...))
+		k.do(event.Agent(sue), transfer(sales, ""))
+		if got := k.s.View().Rank.Skills; len(got) != 1 {
+			t.Errorf("requires %v", got)
+		}
+	})
+	t.Run("transfer to an agent", func(t *testing.T) {
+		k := skilled(twoQueues(opened(t, centre.Style_LIVE)))
+		k.do(event.Agent(ana), setSkills(both...))
+		k.do(event.Agent(ana), transferTo(stranger, ""))
+		k.do(event.Agent(stranger), accept(k.granted()))
+		if got := k.s.View().Rank.Skills; len(got) > 0 {
+			t.Errorf("requires %v", got)
+		}
+	})
+	t.Run("start outside of the topic's queue", func(t *testing.T) {
+		k := skilled(twoQueues(newTalk(t)))
+		k.cfg.Inboxes[inbox].Topics = []*centre.Topic{{Name: "Orders", Queue: support.Bytes(), Skills: both}}
+		begin := start(centre.Style_LIVE)
+		begin.GetStart().Topic, begin.GetStart().Queue = "Orders", sales.Bytes()
+		k.do(event.Entity(id.Ref{Kind: id.Contact, ID: contact}), begin)
+		if got := required(k); got != "" {
+			t.Errorf("requires %q", got)
+		}
+	})
+}
+
+func TestSkillsReachTheOfferOfAnUnansweredConversation(t *testing.T) {
+	k, _ := unanswered(t)
+	skilled(k).do(event.Agent(sue), setSkills(&centre.Requirement{Name: "en"}))
+	if got := required(k); got != "en 0 until 0;" {
+		t.Errorf("requires %q", got)
+	}
+}

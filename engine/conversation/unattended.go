@@ -132,7 +132,7 @@ func (d *draft) settleUnattended(before *core) {
 	case offer == nil && last != nil && d.unattendedN != 0:
 		d.offerOthers(idOf(last.Agent), d.invitationEnd(idOf(last.R)))
 	case offer == nil && d.unattendedN != 0 && d.unattendedN == before.unattendedN &&
-		(d.customerGone() != before.customerGone() || !slices.EqualFunc(d.beside(), before.beside(), bytes.Equal)):
+		(d.customerGone() != before.customerGone() || !slices.EqualFunc(d.beside(), before.beside(), bytes.Equal) || !slices.Equal(d.rank.Skills, before.rank.Skills)):
 		d.offerOthers(id.ID{}, conv.OfferEnd_OFFER_END_UNSET) // who takes part is not asked, and who has left waits behind the others
 	}
 	if before.unattendedN != 0 && d.unattendedN == 0 {

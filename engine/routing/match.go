@@ -23,6 +23,7 @@ type Candidate struct {
 	Skills     centre.Levels
 	IdleSince  int64  // Unix milliseconds: when the agent last took or ended work, or became accepting
 	Version    uint64 // seq of the agent's state from which the candidate was read
+	Config     uint64 // version of the configuration with which it was read; 0 = unknown
 }
 
 // Membership is an agent's membership in one queue.

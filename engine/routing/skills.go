@@ -67,12 +67,13 @@ const maxLacks = 10
 // capacity. The one with the most conversations is first.
 func (p *Pool) Lacks(queue id.ID) []*que.Lack {
 	l := p.queues[queue]
-	if l == nil || l.pullOnly {
+	if l == nil || l.pullOnly || len(l.skilled) == 0 {
 		return nil
 	}
+	accepting, highest := p.acceptingSkills(l)
 	counts, lines := map[string]int{}, []*line{} // live conversations and tickets are counted together
 	for n := range l.allLines() {
-		if len(n.needs) == 0 || p.serves(n) {
+		if len(n.needs) == 0 || meets(highest, n.needs) && slices.ContainsFunc(accepting, func(s centre.Levels) bool { return meets(s, n.needs) }) {
 			continue
 		}
 		if counts[n.skills] == 0 {
@@ -90,14 +91,18 @@ func (p *Pool) Lacks(queue id.ID) []*que.Lack {
 	return lacks
 }
 
-// serves reports whether an accepting member has the skills of a line.
-func (p *Pool) serves(n *line) bool {
-	for s := range n.queue.chats.all() {
-		if m := p.agents[s.agent]; m.Accepting && meets(m.Skills, n.needs) {
-			return true
+// acceptingSkills returns the skills of each accepting member, and the highest levels among them.
+func (p *Pool) acceptingSkills(l *queueState) (all []centre.Levels, highest centre.Levels) {
+	highest = centre.Levels{}
+	for s := range l.chats.all() {
+		if m := p.agents[s.agent]; m.Accepting {
+			all = append(all, m.Skills)
+			for key, level := range m.Skills {
+				highest[key] = max(highest[key], level)
+			}
 		}
 	}
-	return false
+	return all, highest
 }
 
 // namedNeeds returns the needs with the names that the line's first conversation uses for them.

@@ -918,6 +918,11 @@ func (m *Candidate) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i--
 		dAtA[i] = 0xd0
 	}
+	if m.Config != 0 {
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.Config))
+		i--
+		dAtA[i] = 0x48
+	}
 	if len(m.Skills) > 0 {
 		for k := range m.Skills {
 			v := m.Skills[k]
@@ -1462,6 +1467,9 @@ func (m *Candidate) SizeVT() (n int) {
 			mapEntrySize := 1 + len(k) + protohelpers.SizeOfVarint(uint64(len(k))) + 1 + protohelpers.SizeOfVarint(uint64(v))
 			n += mapEntrySize + 1 + protohelpers.SizeOfVarint(uint64(mapEntrySize))
 		}
+	}
+	if m.Config != 0 {
+		n += 1 + protohelpers.SizeOfVarint(uint64(m.Config))
 	}
 	if m.TicketRoom != 0 {
 		n += 2 + protohelpers.SizeOfVarint(uint64(m.TicketRoom))
@@ -3862,6 +3870,25 @@ func (m *Candidate) UnmarshalVT(dAtA []byte) error {
 			}
 			m.Skills[mapkey] = mapvalue
 			iNdEx = postIndex
+		case 9:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field Config", wireType)
+			}
+			m.Config = 0
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				m.Config |= uint64(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
 		case 170:
 			if wireType != 0 {
 				return fmt.Errorf("proto: wrong wireType = %d for field TicketRoom", wireType)
