@@ -69,6 +69,7 @@ export const CODES: Record<string, Do> = {
   unknown_field: 'fix',
   unknown_reason: 'fix',
   unknown_reference: 'fix',
+  unknown_skill: 'fix',
   unsent_files: 'fix',
   wrong_password: 'fix',
 };
