@@ -17,7 +17,18 @@ export const LANGUAGES: Record<Locale, string> = {
  * lists and for what opens beside the first page: customer card, palette, waiting customers.
  */
 export type Namespace =
-  'main' | 'canned' | 'lists' | 'me' | 'wall' | 'reports' | 'settings' | 'supervise' | 'privacy' | 'mail' | 'files';
+  | 'main'
+  | 'canned'
+  | 'lists'
+  | 'me'
+  | 'wall'
+  | 'reports'
+  | 'settings'
+  | 'supervise'
+  | 'privacy'
+  | 'mail'
+  | 'files'
+  | 'skills';
 
 type Texts = Record<string, string | Plural | Record<string, string>>;
 

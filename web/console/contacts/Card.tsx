@@ -1,5 +1,5 @@
 import { ended, type Row } from '@parley/client';
-import { memo, type ReactNode, useEffect, useMemo, useState } from 'react';
+import { memo, type ReactNode, Suspense, useEffect, useMemo, useState } from 'react';
 import { Link, useNavigate } from 'react-router';
 import { people } from '../conversation/people';
 import { Chips } from '../conversation/properties/Labels';
@@ -14,6 +14,7 @@ import { usePrefs } from '../keyboard/KeyListener';
 import { t } from '../lists/locales';
 import { languageName } from '../offers/Offers';
 import { useLive, useLiveState } from '../session/context';
+import { Why } from '../skills/lazySkills';
 import { Avatar } from '../ui/Avatar';
 import { Copy } from '../ui/Copy';
 import { Icon } from '../ui/Icon';
@@ -56,6 +57,8 @@ export const Card = memo(function Card({
   const visits = useLiveState((s) => s.visits.get(row.conv));
   const titles = new Set(visits?.map((v) => v.title));
   const alike = titles.size < (visits?.length ?? 0); // then the addresses tell the pages apart
+  const leads = useLive().session.agent.role !== 'agent';
+  const [explained, setExplained] = useState(''); // the conversation whose routing is shown
   const parts: Part[] = [
     {
       id: 'visits',
@@ -87,6 +90,17 @@ export const Card = memo(function Card({
           values={row.attributes}
           queue={row.queue.id}
         />
+      ),
+    },
+    {
+      id: 'why',
+      name: t('whyHere'),
+      there: leads && !deleted,
+      onDemand: { open: explained === row.conv, set: (on) => setExplained(on ? row.conv : '') },
+      body: (
+        <Suspense>
+          <Why key={row.conv} row={row} />
+        </Suspense>
       ),
     },
     { id: 'rating', name: t('rating'), there: Boolean(row.score), body: <Rating row={row} /> },
@@ -251,6 +265,8 @@ interface Part {
   there: boolean;
   count?: number;
   more?: ReactNode;
+  /** The state of a section that is expensive to load, and therefore does not stay open for other conversations. */
+  onDemand?: { open: boolean; set: (open: boolean) => void };
   body: ReactNode;
 }
 
@@ -272,12 +288,17 @@ function Parts({ all }: { all: readonly Part[] }) {
     order.splice(order.indexOf(shown[i - 1]!.id), 0, id);
     prefs.set({ card: { ...card, order } });
   };
-  return shown.map(({ id, name, count, more, body }, i) => {
-    const open = !card.folded.includes(id);
+  return shown.map(({ id, name, count, more, onDemand, body }, i) => {
+    const open = onDemand?.open ?? !card.folded.includes(id);
     return (
       <section key={id}>
         <h2>
-          <button type="button" className="fold" aria-expanded={open} onClick={() => fold(id)}>
+          <button
+            type="button"
+            className="fold"
+            aria-expanded={open}
+            onClick={() => (onDemand ? onDemand.set(!open) : fold(id))}
+          >
             <Icon name={open ? 'cdown' : 'cright'} className="sm" />
             {name}
             {count ? <span className="count">{count}</span> : null}

@@ -99,6 +99,7 @@ export const words = {
     attribute_key_taken: 'سمة أخرى لها هذا المفتاح',
     attribute_fixed: 'لا يتغير مفتاح السمة ولا نوعها ولا موضوعها. أنشئ سمة جديدة',
     pool_fixed: 'تبقى القائمة في مجموعتها. أنشئ قائمة جديدة',
+    unknown_skill: 'لا يملك أي موظف المهارة «{skill}». امنحها لموظف أولًا',
     unknown_reference: 'المجموعة أو القائمة غير موجودة',
     config_changed: 'غيّر شخص ما الإعدادات في هذه الأثناء. أعد تحميلها',
     last_administrator: 'لن يبقى بعد ذلك من يستطيع تغيير الإعدادات',
@@ -133,6 +134,7 @@ export const words = {
 
   today: 'اليوم',
   yesterday: 'أمس',
+  skillFor: '{skill} لمدة {time}',
   dayAndDate: '{day}، {date}',
 
   dropToAttach: 'أفلت هنا للإرفاق',

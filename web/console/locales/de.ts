@@ -101,6 +101,7 @@ export const words = {
     attribute_key_taken: 'Ein anderes Attribut hat diesen Schlüssel',
     attribute_fixed: 'Schlüssel, Typ und Gegenstand eines Attributs ändern sich nicht. Legen Sie ein neues an',
     pool_fixed: 'Eine Warteschlange bleibt in ihrem Pool. Legen Sie eine neue an',
+    unknown_skill: 'Kein Agent hat die Fähigkeit „{skill}“. Geben Sie sie zuerst einem Agenten',
     unknown_reference: 'Der Pool oder die Warteschlange existiert nicht',
     config_changed: 'Jemand hat die Einstellungen inzwischen geändert. Laden Sie sie neu',
     last_administrator: 'Danach könnte niemand mehr Einstellungen ändern',
@@ -136,6 +137,7 @@ export const words = {
 
   today: 'Heute',
   yesterday: 'Gestern',
+  skillFor: '{skill} für {time}',
   dayAndDate: '{day}, {date}',
 
   dropToAttach: 'Zum Anhängen hier ablegen',

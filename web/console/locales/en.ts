@@ -71,6 +71,7 @@ export const words = {
 
   today: 'Today',
   yesterday: 'Yesterday',
+  skillFor: '{skill} for {time}',
   dayAndDate: '{day}, {date}',
 
   dropToAttach: 'Drop to attach',

@@ -99,6 +99,7 @@ export const words = {
     attribute_key_taken: 'Otro atributo ya tiene esta clave',
     attribute_fixed: 'La clave, el tipo y el objeto de un atributo no cambian. Crea uno nuevo',
     pool_fixed: 'Una cola permanece en su grupo. Crea una nueva',
+    unknown_skill: 'Ningún agente tiene la habilidad «{skill}». Asígnala primero a un agente',
     unknown_reference: 'El grupo o la cola no existe',
     config_changed: 'Alguien ha cambiado los ajustes mientras tanto. Cárgalos de nuevo',
     last_administrator: 'Después nadie podría cambiar los ajustes',
@@ -134,6 +135,7 @@ export const words = {
 
   today: 'Hoy',
   yesterday: 'Ayer',
+  skillFor: '{skill} durante {time}',
   dayAndDate: '{day}, {date}',
 
   dropToAttach: 'Suelta aquí para adjuntar',

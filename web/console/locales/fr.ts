@@ -100,6 +100,7 @@ export const words = {
     attribute_key_taken: 'Un autre attribut a déjà cette clé',
     attribute_fixed: 'La clé, le type et l’objet d’un attribut ne changent pas. Créez-en un nouveau',
     pool_fixed: 'Une file reste dans son groupe. Créez-en une nouvelle',
+    unknown_skill: 'Aucun conseiller n’a la compétence « {skill} ». Attribuez-la d’abord à un conseiller',
     unknown_reference: 'Ce groupe ou cette file n’existe pas',
     config_changed: 'Quelqu’un a modifié les paramètres entre-temps. Rechargez-les',
     last_administrator: 'Plus personne ne pourrait modifier les paramètres',
@@ -135,6 +136,7 @@ export const words = {
 
   today: 'Aujourd’hui',
   yesterday: 'Hier',
+  skillFor: '{skill} pendant {time}',
   dayAndDate: '{day} {date}',
 
   dropToAttach: 'Déposez ici pour joindre',

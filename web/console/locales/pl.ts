@@ -99,6 +99,7 @@ export const words = {
     attribute_key_taken: 'Inny atrybut ma już ten klucz',
     attribute_fixed: 'Klucz, typ i przedmiot atrybutu się nie zmieniają. Utwórz nowy',
     pool_fixed: 'Kolejka pozostaje w swojej puli. Utwórz nową',
+    unknown_skill: 'Żaden konsultant nie ma umiejętności „{skill}”. Najpierw nadaj ją konsultantowi',
     unknown_reference: 'Ta pula lub kolejka nie istnieje',
     config_changed: 'Ktoś w międzyczasie zmienił ustawienia. Wczytaj je ponownie',
     last_administrator: 'Potem nikt nie mógłby już zmieniać ustawień',
@@ -134,6 +135,7 @@ export const words = {
 
   today: 'Dzisiaj',
   yesterday: 'Wczoraj',
+  skillFor: '{skill} przez {time}',
   dayAndDate: '{day}, {date}',
 
   dropToAttach: 'Upuść tutaj, aby dołączyć',

@@ -1,5 +1,6 @@
 import type { Centre, Named, Row } from '@parley/client';
 import type { Attribute, Config, Label } from '../settings/model/config';
+import { skillNames } from '../skills/skills';
 
 /** What describes conversations and customers (F28, F86). */
 export interface Properties {
@@ -11,6 +12,8 @@ export interface Properties {
   members: Readonly<Record<string, readonly string[]>>;
   /** Ids of the agents who see the conversations of every queue. */
   seeAll: readonly string[];
+  /** Names of the skills that agents have. */
+  skills: readonly string[];
 }
 
 /**
@@ -39,7 +42,7 @@ export function namesOf({ settings, queues, agents, labels, attributes }: Config
   return {
     centre,
     former: agents.filter((a) => a.deactivated).map(({ id, name }) => ({ id, name })),
-    properties: { labels, attributes, required, members, seeAll },
+    properties: { labels, attributes, required, members, seeAll, skills: skillNames(agents) },
   };
 }
 

@@ -27,6 +27,12 @@ test('a refusal about an agent has a subject', () => {
   ]);
 });
 
+test('a translated refusal names the skill that it is about', async () => {
+  await loadLocale('de');
+  const error = new Refusal({ code: 'unknown_skill', message: '', details: { skill: 'Zelte' } });
+  expect(errorText(error)).toBe('Kein Agent hat die Fähigkeit „Zelte“. Geben Sie sie zuerst einem Agenten');
+});
+
 test('the client’s own codes are not the server’s', () => {
   expect([
     errorText(refused('no_connection', 'No connection')),

@@ -1,9 +1,15 @@
 import { Refusal } from '@parley/client';
-import { list, t } from '../i18n';
+import { fill, type Values } from '../../kit/i18n';
+import { list, locale, t } from '../i18n';
 
-/** The reason of a refusal, without advice. A code without a translation gets the server's English text. */
-function said({ code, message }: Refusal): string {
-  return list('faults')[code] ?? (message.trim() !== '' ? sentence(message) : t('notDone'));
+/**
+ * The reason of a refusal, without advice. The {places} of a translation are filled with the refusal's details. A code
+ * without a translation gets the server's English text.
+ */
+function said({ code, message, details }: Refusal): string {
+  const own = list('faults')[code];
+  if (own !== undefined) return fill(own, locale(), details as Values);
+  return message.trim() !== '' ? sentence(message) : t('notDone');
 }
 
 /** Whether another attempt can help. */

@@ -18,6 +18,7 @@ import { type Agent, keyOf } from './model/config';
 import { takes } from './model/fields';
 import { rankOf } from './model/members';
 import { centreLimit } from './model/overruled';
+import { SkillsField } from './SkillFields';
 import { useField } from './useField';
 
 /** The panel of one agent, beside the table: sign-in link, password and account. */
@@ -54,6 +55,9 @@ export function AgentPanel({ agent }: { agent: Agent }) {
         <TextField of={key} name="limit" hint={t('limitEmptyMeans', { limit: centreLimit(config?.settings) })} />
         <TextField of={key} name="ticket_limit" />
         {agent.role !== 'agent' && <Fields of={key} section="access" />}
+      </section>
+      <section className="card">
+        <SkillsField of={key} />
       </section>
       <Changes keys={[key]} none={fresh ? t('newAgentHint') : t('rowUnchanged')} />
       {!fresh && (

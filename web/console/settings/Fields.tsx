@@ -206,7 +206,8 @@ function Control({ of: key, f }: { of: Key; f: Field }) {
     case 'reference':
       return <QueueField of={key} name={f.name} />;
     default:
-      return <TextField of={key} name={f.name} />;
+      // This label and its explanation are too long for half of the form.
+      return <TextField of={key} name={f.name} wide={f.name === 'language_skill_ms'} />;
   }
 }
 

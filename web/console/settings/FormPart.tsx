@@ -1,5 +1,6 @@
 import { useRef } from 'react';
 import { Link } from 'react-router';
+import { skillNames } from '../skills/skills';
 import { Icon } from '../ui/Icon';
 import { useEditorState } from './editorContext';
 import { AreaField, Section, SwitchField, TextField } from './Fields';
@@ -7,6 +8,7 @@ import { t } from './locales';
 import type { Attribute, Key, Topic } from './model/config';
 import { optionsOf } from './model/fields';
 import { ALWAYS, asked, askedForTicket, builtIn, LABELLED } from './model/form';
+import { TopicSkills } from './SkillFields';
 import { FaultLine, useField } from './useField';
 
 /** What customers see before the chat: the fields, the topics and the consent. */
@@ -236,6 +238,7 @@ function Topics({ of: key }: { of: Key }) {
             <span className="ends">
               <Order name={one.name} list={topics} at={i} put={b.set} />
             </span>
+            <TopicSkills topic={one} set={(skills) => change(i, { skills })} />
           </li>
         ))}
       </ul>
@@ -244,7 +247,9 @@ function Topics({ of: key }: { of: Key }) {
         {t('addTopic')}
       </button>
       <FaultLine b={b} />
-      <p className="hint">{b.f.doc}</p>
+      <p className="hint">
+        {b.f.doc} {topics.length > 0 && skillNames(config?.agents ?? []).length === 0 && t('topicSkillsNeedAgents')}
+      </p>
     </fieldset>
   );
 }

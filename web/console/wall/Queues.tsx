@@ -3,11 +3,13 @@ import { waitRange } from '../../kit/waitrange';
 import { clock } from '../format/clock';
 import { lateness } from '../lists/ListRow';
 import { type QueueView, unattendable } from '../session/me';
+import { levelsText } from '../skills/skills';
 import { Shut } from '../supervise/lazyShut';
 import { ClosedMark } from '../ui/ClosedMark';
 import { Icon, type IconName } from '../ui/Icon';
+import { rich } from '../ui/rich';
 import { oldTicket } from './alerts';
-import { type Key, t } from './locales';
+import { count, type Key, t } from './locales';
 import { useAcceptingLink } from './TeamButton';
 
 export type Tone = '' | 'warn' | 'bad';
@@ -99,6 +101,11 @@ function QueueRow({ q, now, tickets }: { q: QueueView; now: number; tickets: boo
             <Shut q={q} as="state" />
           </div>
         )}
+        {q.lacks?.map(({ skills, waiting }, i) => (
+          <div key={i} className="meta t-warn lacks">
+            {rich(count('waitForSkills', waiting), { skills: <bdi>{levelsText(skills)}</bdi> })}
+          </div>
+        ))}
       </td>
       <td className="r" data-of={t('statusWaiting')}>
         <Link to={to}>

@@ -7,6 +7,8 @@ import { type Key, t } from '../../lists/locales';
 import { useLive, useNow } from '../../session/context';
 import { errorText } from '../../session/errorText';
 import type { Attribute } from '../../settings/model/config';
+import { RequiredSkills } from '../../skills/RequiredSkills';
+import { requirementsText } from '../../skills/skills';
 import { Gradually } from '../../ui/Gradually';
 import { Icon } from '../../ui/Icon';
 import { rich } from '../../ui/rich';
@@ -61,6 +63,7 @@ export function PropertyList({ of, row, labels = [], values = {}, queue = '', ch
             <Icon name="plus" className="sm" />
           </button>
         </dd>
+        {row && <RequiredSkills row={row} />}
         <Gradually
           list={shown}
           each={(a) => (
@@ -258,8 +261,8 @@ export function said(value: unknown, type: string | undefined, now: number): str
       : String(value);
 }
 
-/** A change of priority, labels or attributes in the timeline, made by a person or by the website. */
-export function Changed({ event }: { event: EventOf<'labelled' | 'attributes_set' | 'priority_set'> }) {
+/** A change of priority, skills, labels or attributes in the timeline, made by a person or by the website. */
+export function Changed({ event }: { event: EventOf<'labelled' | 'attributes_set' | 'priority_set' | 'skills_set'> }) {
   const self = useLive().session.agent.id;
   const { attributes } = useProperties();
   const now = useNow(60_000);
@@ -276,6 +279,12 @@ export function Changed({ event }: { event: EventOf<'labelled' | 'attributes_set
   if (event.ev === 'priority_set') {
     const value = bold(t(PRIORITIES[event.body.priority ?? 'normal']));
     return sentence('youSetPriority', 'nameSetPriority', 'priorityWasSet', { value });
+  }
+  if (event.ev === 'skills_set') {
+    const { skills } = event.body;
+    return skills
+      ? sentence('youSetSkills', 'nameSetSkills', 'skillsWereSet', { skills: bold(requirementsText(skills)) })
+      : sentence('youClearedSkills', 'nameClearedSkills', 'skillsWereCleared', {});
   }
   if (event.ev === 'labelled') {
     const { added, removed } = event.body;

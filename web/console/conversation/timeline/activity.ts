@@ -13,7 +13,7 @@ export interface ActivityItem {
   parts: Part[];
   tone?: 'bad';
   /** The view describes it with the names of labels, attributes and actions, instead of parts. */
-  event?: EventOf<'labelled' | 'attributes_set' | 'priority_set' | 'action_refused'>;
+  event?: EventOf<'labelled' | 'attributes_set' | 'priority_set' | 'skills_set' | 'action_refused'>;
 }
 
 /** A part of an activity line; `b` is a name. */
@@ -259,6 +259,8 @@ export function activity(event: Event, self: string, owner: Named | undefined): 
     case 'attributes_set':
     case 'priority_set':
       return { ...act('tag', !by || by.kind === 'customer' ? CUSTOMER : by, []), event };
+    case 'skills_set':
+      return { ...act('tag', by, []), event };
     case 'action_refused':
       return { ...act('warn', undefined, []), tone: 'bad', event };
     case 'message_deleted':

@@ -214,6 +214,11 @@ export const words = {
   normalTopic: 'Normal priority',
   lowTopic: 'Low priority',
   addTopic: 'Add a topic',
+  skillUnnamed: 'A skill has no name',
+  skillsOfTopic: 'Skills that {name} requires',
+  topicSkillsNeedAgents: 'A topic can require skills once an agent has one.',
+  noMemberHasSkills:
+    'No member of {queue} has {skills}. These conversations are offered to nobody while that is required.',
   topicUnnamed: 'A topic has no name',
   queueMeans: 'Where its conversations wait',
   pickQueue: 'Choose a queue',
@@ -454,9 +459,8 @@ export const words = {
   agentsInQueues: 'Agents in queues',
   members: 'Members',
   membersMean: {
-    one: '{n} agent. Rank 1 is asked first; among equal ranks, whoever has been idle longest. Alt ↑ ↓ changes the rank.',
-    other:
-      '{n} agents. Rank 1 is asked first; among equal ranks, whoever has been idle longest. Alt ↑ ↓ changes the rank.',
+    one: '{n} agent. Rank 1 is asked first. Alt ↑ ↓ changes the rank.',
+    other: '{n} agents. Rank 1 is asked first. Alt ↑ ↓ changes the rank.',
   },
   effectOfChanges: 'Effect of your changes',
   backTo: 'Back to {page}',

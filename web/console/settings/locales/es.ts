@@ -30,6 +30,17 @@ export const words = {
     'queue.priority.doc': 'Qué cola va primero para los agentes que atienden varias: la del número más bajo.',
     'queue.greeting': 'Saludo',
     'queue.greeting.doc': 'Se envía una vez, al empezar la conversación, en lugar del saludo del canal.',
+    'queue.strategy': 'Ofrecer primero según',
+    'queue.strategy.doc': 'A qué agente se pregunta cuando varios del mismo rango pueden atender una conversación.',
+    'queue.strategy.longest_idle': 'Más tiempo libre',
+    'queue.strategy.longest_idle.doc': 'El agente que lleva más tiempo sin empezar ni terminar una conversación',
+    'queue.strategy.least_loaded': 'Menos conversaciones',
+    'queue.strategy.least_loaded.doc': 'El agente que tiene menos conversaciones',
+    'queue.strategy.most_room': 'Más puestos libres',
+    'queue.strategy.most_room.doc': 'El agente que puede atender más conversaciones adicionales',
+    'queue.language_skill_ms': 'Requerir el idioma del cliente durante',
+    'queue.language_skill_ms.doc':
+      'Cuánto tiempo se ofrece una conversación nueva solo a agentes con una habilidad llamada como el código del idioma del cliente, por ejemplo de. No se aplica si ningún miembro tiene esa habilidad.',
     'queue.offer_ms': 'Duración de la solicitud',
     'queue.offer_ms.doc': 'Cuánto tiempo tiene un agente para aceptar una conversación.',
     'queue.misses': 'Pausa tras solicitudes perdidas',
@@ -254,6 +265,9 @@ export const words = {
     'agent.limit': 'Límite',
     'agent.limit.doc':
       'Cuántas conversaciones tiene el agente a la vez, dentro del límite del centro; 0 = ninguna, -1 = tantas como permita el centro.',
+    'agent.skills': 'Habilidades',
+    'agent.skills.doc':
+      'Lo que domina el agente, como un idioma o un producto, con un nivel de 1 a 5. Una conversación que requiere habilidades solo se ofrece a los agentes que las tienen.',
     'agent.ticket_limit': 'Límite de tickets',
     'agent.ticket_limit.doc':
       'Cuántos tickets abiertos tiene el agente además de estas conversaciones, dentro del límite del centro. Quien no recibe conversaciones tampoco recibe tickets.',
@@ -348,6 +362,7 @@ export const words = {
     'per agent': 'por agente',
     '1 is first': '1 va primero',
     'in a row': 'seguidas',
+    'not required': 'no se requiere',
     'at once': 'al momento',
     'with the next lost connection': 'con la próxima conexión perdida',
     'with the next break': 'con la próxima pausa',
@@ -373,7 +388,8 @@ export const words = {
     'conversation.create': 'Crear tickets.',
     'conversation.reply': 'Escribir a los clientes y enviar transcripciones.',
     'conversation.note': 'Escribir notas internas.',
-    'conversation.label': 'Establecer las etiquetas, los atributos y la prioridad de las conversaciones.',
+    'conversation.label':
+      'Establecer las etiquetas, los atributos, la prioridad y las habilidades requeridas de las conversaciones.',
     'conversation.assign': 'Asignar y transferir conversaciones, e invitar a agentes.',
     'conversation.resolve': 'Resolver, reabrir, aparcar y silenciar conversaciones.',
     'conversation.delete': 'Eliminar y restaurar conversaciones.',
@@ -390,7 +406,7 @@ export const words = {
       'Modificar las respuestas predefinidas propias; con un rol superior, también las compartidas.',
     'article.read': 'Buscar en la base de conocimiento.',
     'article.edit': 'Crear, modificar y eliminar artículos.',
-    'report.read': 'Consultar los informes y los estados de los agentes.',
+    'report.read': 'Consultar los informes, los estados de los agentes y los motivos del reparto de una conversación.',
     'queue.manage': 'Modificar las colas y sus miembros, y ver el estado de sus buzones.',
     'agent.supervise': 'Establecer el estado de los agentes, notificar sus llamadas y cerrar sus sesiones.',
     'agent.manage':
@@ -611,6 +627,11 @@ export const words = {
   normalTopic: 'Prioridad normal',
   lowTopic: 'Prioridad baja',
   addTopic: 'Añadir un tema',
+  skillUnnamed: 'Una habilidad no tiene nombre',
+  skillsOfTopic: 'Habilidades que requiere {name}',
+  topicSkillsNeedAgents: 'Un tema puede requerir habilidades en cuanto un agente tenga alguna.',
+  noMemberHasSkills:
+    'Ningún miembro de {queue} tiene {skills}. Mientras se requiera, estas conversaciones no se ofrecen a nadie.',
   topicUnnamed: 'Un tema no tiene nombre',
   queueMeans: 'Dónde esperan sus conversaciones',
   pickQueue: 'Elige una cola',
@@ -855,8 +876,8 @@ export const words = {
   agentsInQueues: 'Agentes por cola',
   members: 'Miembros',
   membersMean: {
-    one: '{n} agente. Primero el rango 1; a igual rango, quien lleva más tiempo libre. Alt ↑ ↓ cambia el rango.',
-    other: '{n} agentes. Primero el rango 1; a igual rango, quien lleva más tiempo libre. Alt ↑ ↓ cambia el rango.',
+    one: '{n} agente. Primero el rango 1. Alt ↑ ↓ cambia el rango.',
+    other: '{n} agentes. Primero el rango 1. Alt ↑ ↓ cambia el rango.',
   },
   effectOfChanges: 'Efecto de tus cambios',
   backTo: 'Volver a {page}',

@@ -34,6 +34,19 @@ export const words = {
       'La file qui passe en premier chez les conseillers qui en ont plusieurs : celle au plus petit nombre.',
     'queue.greeting': 'Message d’accueil',
     'queue.greeting.doc': 'Envoyé une fois, dès le début de la conversation, à la place de celui du canal.',
+    'queue.strategy': 'Proposer d’abord selon',
+    'queue.strategy.doc':
+      'Quel conseiller est sollicité quand plusieurs de même rang peuvent prendre une conversation.',
+    'queue.strategy.longest_idle': 'Libre depuis le plus longtemps',
+    'queue.strategy.longest_idle.doc':
+      'Le conseiller qui n’a ni commencé ni terminé de conversation depuis le plus longtemps',
+    'queue.strategy.least_loaded': 'Le moins de conversations',
+    'queue.strategy.least_loaded.doc': 'Le conseiller qui a le moins de conversations',
+    'queue.strategy.most_room': 'Le plus de places libres',
+    'queue.strategy.most_room.doc': 'Le conseiller qui peut prendre le plus de conversations supplémentaires',
+    'queue.language_skill_ms': 'Exiger la langue du client pendant',
+    'queue.language_skill_ms.doc':
+      'Combien de temps une nouvelle conversation n’est proposée qu’aux conseillers ayant une compétence nommée comme le code de la langue du client, par exemple de. Sans effet si aucun membre n’a cette compétence.',
     'queue.offer_ms': 'Durée d’une demande',
     'queue.offer_ms.doc': 'De combien de temps dispose un conseiller pour accepter une conversation.',
     'queue.misses': 'Pause après des demandes manquées',
@@ -262,6 +275,9 @@ export const words = {
     'agent.limit': 'Limite',
     'agent.limit.doc':
       'Combien de conversations le conseiller a en même temps, dans la limite du centre ; 0 = aucune, -1 = autant que le centre le permet.',
+    'agent.skills': 'Compétences',
+    'agent.skills.doc':
+      'Ce que le conseiller maîtrise, par exemple une langue ou un produit, avec un niveau de 1 à 5. Une conversation qui exige des compétences n’est proposée qu’aux conseillers qui les ont.',
     'agent.ticket_limit': 'Limite de tickets',
     'agent.ticket_limit.doc':
       'Combien de tickets ouverts le conseiller a en plus de ces conversations, dans la limite du centre. Qui ne reçoit pas de conversations ne reçoit pas de tickets non plus.',
@@ -357,6 +373,7 @@ export const words = {
     'per agent': 'par conseiller',
     '1 is first': '1 passe en premier',
     'in a row': 'de suite',
+    'not required': 'non requise',
     'at once': 'immédiatement',
     'with the next lost connection': 'à la prochaine connexion perdue',
     'with the next break': 'à la prochaine pause',
@@ -382,7 +399,8 @@ export const words = {
     'conversation.create': 'Créer des tickets.',
     'conversation.reply': 'Écrire aux clients et envoyer des transcriptions.',
     'conversation.note': 'Écrire des notes internes.',
-    'conversation.label': 'Définir les étiquettes, les attributs et la priorité des conversations.',
+    'conversation.label':
+      'Définir les étiquettes, les attributs, la priorité et les compétences requises des conversations.',
     'conversation.assign': 'Attribuer et transférer des conversations, et inviter des conseillers.',
     'conversation.resolve': 'Résoudre, rouvrir, mettre de côté et mettre en sourdine des conversations.',
     'conversation.delete': 'Supprimer et restaurer des conversations.',
@@ -399,7 +417,8 @@ export const words = {
       'Modifier ses propres réponses types ; avec un rôle supérieur, celles qui sont partagées aussi.',
     'article.read': 'Rechercher dans la base de connaissances.',
     'article.edit': 'Créer, modifier et supprimer des articles.',
-    'report.read': 'Consulter les rapports et les statuts des conseillers.',
+    'report.read':
+      'Consulter les rapports, les statuts des conseillers et les raisons de l’attribution d’une conversation.',
     'queue.manage': 'Modifier les files d’attente et leurs membres, et voir l’état de leurs boîtes e-mail.',
     'agent.supervise': 'Définir le statut des conseillers, signaler leurs appels et les déconnecter.',
     'agent.manage':
@@ -625,6 +644,11 @@ export const words = {
   normalTopic: 'Priorité normale',
   lowTopic: 'Priorité basse',
   addTopic: 'Ajouter un sujet',
+  skillUnnamed: 'Une compétence n’a pas de nom',
+  skillsOfTopic: 'Compétences requises pour {name}',
+  topicSkillsNeedAgents: 'Un sujet peut exiger des compétences dès qu’un conseiller en a une.',
+  noMemberHasSkills:
+    'Aucun membre de {queue} n’a {skills}. Tant que c’est requis, ces conversations ne sont proposées à personne.',
   topicUnnamed: 'Un sujet n’a pas de nom',
   queueMeans: 'Où attendent ses conversations',
   pickQueue: 'Choisir une file',
@@ -870,9 +894,8 @@ export const words = {
   agentsInQueues: 'Conseillers par file d’attente',
   members: 'Membres',
   membersMean: {
-    one: '{n} conseiller. Le rang 1 est sollicité d’abord ; à rang égal, la personne libre depuis le plus longtemps. Alt ↑ ↓ change le rang.',
-    other:
-      '{n} conseillers. Le rang 1 est sollicité d’abord ; à rang égal, la personne libre depuis le plus longtemps. Alt ↑ ↓ change le rang.',
+    one: '{n} conseiller. Le rang 1 est sollicité d’abord. Alt ↑ ↓ change le rang.',
+    other: '{n} conseillers. Le rang 1 est sollicité d’abord. Alt ↑ ↓ change le rang.',
   },
   effectOfChanges: 'Effet de vos modifications',
   backTo: 'Retour à {page}',

@@ -282,6 +282,7 @@ export class SettingsEditor {
     if (code === 'login_taken') return 'login';
     if (code === 'queue_name_taken' || code === 'label_name_taken') return 'name';
     if (code === 'attribute_key_taken') return 'key';
+    if (code === 'unknown_skill') return 'topics';
     if (code === 'last_administrator') return this.#state.edits.edit(key, 'deactivated') ? 'deactivated' : 'role';
     return String(details.field ?? '');
   }

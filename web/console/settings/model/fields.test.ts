@@ -10,6 +10,7 @@ test('an empty field is the zero, and shows the default that the zero means', ()
   );
   expect(shown).toEqual([
     ['priority', 0, '', '50'],
+    ['language_skill_ms', 0, '', 'not required'],
     ['offer_ms', 0, '', '30'],
     ['misses', 0, '', '2'],
     ['max_wait_ms', 0, '', 'no limit'],

@@ -1,9 +1,10 @@
 import { shorten } from '../../../kit/shorten';
 import { length } from '../../format/text';
 import { locale, number, tag } from '../../i18n';
+import { requirementsText, type Skill, skillKey } from '../../skills/skills';
 import { SETTINGS } from '../gen/settings';
 import { count, type Key as TextKey, list, t } from '../locales';
-import { type Kind, KINDS, type Style, type Thing } from './config';
+import { type Kind, KINDS, type Style, type Thing, type Topic } from './config';
 import { inkOn, isColour, LEAST, ratioText } from './contrast';
 import { DAYS, type Hours, knownZone, validSpan, type Week } from './hours';
 import type { Setting } from './setting';
@@ -258,7 +259,30 @@ function topics(s: Setting): Behaviour {
       const twice = all.find((name, i) => all.findIndex((n) => n.toLowerCase() === name.toLowerCase()) !== i);
       return twice === undefined ? '' : t('standsTwice', { text: twice });
     },
-    words: (v) => names(v).join(', ') || t('none'),
+    words: (v) =>
+      ((v as Topic[] | undefined) ?? [])
+        .map((topic) => topic.name.trim() + (topic.skills?.length ? ` (${requirementsText(topic.skills)})` : ''))
+        .join(', ') || t('none'),
+  };
+}
+
+/** The skills of an agent. */
+function skills(s: Setting): Behaviour {
+  const of = (v: unknown) => (v as Skill[] | undefined) ?? [];
+  return {
+    read: (typed) => typed,
+    write: (v) => JSON.stringify(v),
+    fault: (v) => {
+      const keys = of(v).map(({ name }) => skillKey(name));
+      if (keys.length > s.max) return t('mostEntries', { most: s.max, n: keys.length });
+      if (keys.includes('')) return t('skillUnnamed');
+      const twice = of(v).find((_, i) => keys.indexOf(keys[i]!) !== i);
+      return twice ? t('standsTwice', { text: twice.name }) : '';
+    },
+    words: (v) =>
+      of(v)
+        .map(({ name, level }) => `${name} ${level}`)
+        .join(', ') || t('none'),
   };
 }
 
@@ -316,6 +340,8 @@ function behaviour(s: Setting, check?: (text: string) => string): Behaviour {
       return members();
     case 'topics':
       return topics(s);
+    case 'skills':
+      return skills(s);
     case 'opening':
       return opening(s);
   }

@@ -29,6 +29,8 @@ const RULINGS: Readonly<Record<string, Ruling>> = {
   'queue limit': centres,
   'queue priority': byHand,
   'queue offer_ms': byHand,
+  'queue strategy': byHand,
+  'queue language_skill_ms': byHand,
   'queue misses': byHand,
   'queue exclude_ms': byHand,
   'inbox greeting': (of, other) => {

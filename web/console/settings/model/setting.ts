@@ -2,7 +2,18 @@
 export interface Setting {
   /** Name in the protocol. */
   name: string;
-  type: 'text' | 'number' | 'length' | 'flag' | 'choice' | 'list' | 'reference' | 'members' | 'topics' | 'opening';
+  type:
+    | 'text'
+    | 'number'
+    | 'length'
+    | 'flag'
+    | 'choice'
+    | 'list'
+    | 'reference'
+    | 'members'
+    | 'topics'
+    | 'skills'
+    | 'opening';
   /**
    * Limits of a number, of a duration in milliseconds, of the length of a text or of the number of entries in a list.
    */

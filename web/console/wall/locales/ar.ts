@@ -87,6 +87,7 @@ export const words = {
   aboutMinute: 'نحو دقيقة',
   fromToMinutes: 'من {from} إلى {to} د',
   waitingIn: 'في الانتظار في {queue}',
+  waitForSkills: { other: 'بانتظار {skills}: {n}' },
   acceptingIn: 'متاحون في {queue}',
   waitingTickets: 'التذاكر',
   ticketsIn: 'تذاكر في {queue}',

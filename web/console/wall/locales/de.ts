@@ -87,6 +87,7 @@ export const words = {
   aboutMinute: 'etwa 1 min',
   fromToMinutes: '{from} bis {to} min',
   waitingIn: 'wartend in {queue}',
+  waitForSkills: { one: '{n} wartet auf {skills}', other: '{n} warten auf {skills}' },
   acceptingIn: 'verfügbar in {queue}',
   waitingTickets: 'Tickets',
   ticketsIn: 'Tickets in {queue}',

@@ -87,6 +87,7 @@ export const words = {
   aboutMinute: 'about 1 min',
   fromToMinutes: '{from} to {to} min',
   waitingIn: 'waiting in {queue}',
+  waitForSkills: { one: '{n} waits for {skills}', other: '{n} wait for {skills}' },
   acceptingIn: 'accepting in {queue}',
   waitingTickets: 'Tickets',
   ticketsIn: 'tickets in {queue}',

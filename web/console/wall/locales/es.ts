@@ -87,6 +87,7 @@ export const words = {
   aboutMinute: 'aprox. 1 min',
   fromToMinutes: 'de {from} a {to} min',
   waitingIn: 'en espera en {queue}',
+  waitForSkills: { one: '{n} espera {skills}', other: '{n} esperan {skills}' },
   acceptingIn: 'disponibles en {queue}',
   waitingTickets: 'Tickets',
   ticketsIn: 'tickets en {queue}',

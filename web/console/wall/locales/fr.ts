@@ -87,6 +87,7 @@ export const words = {
   aboutMinute: 'environ 1 min',
   fromToMinutes: '{from} à {to} min',
   waitingIn: 'en attente dans {queue}',
+  waitForSkills: { one: '{n} attend {skills}', other: '{n} attendent {skills}' },
   acceptingIn: 'disponibles dans {queue}',
   waitingTickets: 'Tickets',
   ticketsIn: 'tickets dans {queue}',

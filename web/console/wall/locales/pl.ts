@@ -87,6 +87,7 @@ export const words = {
   aboutMinute: 'około 1 min',
   fromToMinutes: '{from}–{to} min',
   waitingIn: 'czeka w {queue}',
+  waitForSkills: { other: 'Czekający na {skills}: {n}' },
   acceptingIn: 'przyjmuje w {queue}',
   waitingTickets: 'Zgłoszenia',
   ticketsIn: 'zgłoszenia w: {queue}',

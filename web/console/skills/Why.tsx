@@ -1,0 +1,101 @@
+import type { Row } from '@parley/client';
+import type { components } from '../../client/gen/api';
+import { Icon, type IconName } from '../ui/Icon';
+import { Skeleton } from '../ui/Placeholders';
+import { rich } from '../ui/rich';
+import { When } from '../ui/When';
+import { list, t } from './locales';
+import { levelsText } from './skills';
+import { useWhy } from './useWhy';
+import './skills.css';
+
+type Decision = components['schemas']['Decision'];
+type Passed = components['schemas']['Passed'];
+
+/** Explains to whom a conversation was offered, why not to the others, and why it still waits. */
+export function Why({ row }: { row: Row }) {
+  const { why, problem, again } = useWhy(row);
+  if (problem)
+    return (
+      <div className="why-here">
+        <p className="t-bad" role="alert">
+          {problem}
+        </p>
+        <button type="button" className="btn sm" onClick={again}>
+          {t('tryAgain')}
+        </button>
+      </div>
+    );
+  if (!why) return <Skeleton rows={1} height={40} />;
+  return (
+    <div className="why-here">
+      {why.waits && (
+        <div className="why-waits">
+          <p>
+            {list('whyWaits')[why.waits]}{' '}
+            {why.lacks && rich(t('whyLacks'), { skills: <bdi>{levelsText(why.lacks)}</bdi> })}
+          </p>
+          <PassedOver members={why.passed ?? []} />
+        </div>
+      )}
+      {row.route === 'assigned' && row.owner && <p>{rich(t('whyOwner'), { name: <bdi>{row.owner.name}</bdi> })}</p>}
+      {why.decisions.length === 0 ? (
+        <p className="meta">{t('whyNoOffers')}</p>
+      ) : (
+        <ol>
+          {why.decisions.map((d) => (
+            <Offer key={`${d.at} ${d.agent.id}`} decision={d} />
+          ))}
+        </ol>
+      )}
+    </div>
+  );
+}
+
+const ICONS: Record<Decision['outcome'], IconName> = {
+  open: 'arrow',
+  accepted: 'check',
+  declined: 'x',
+  lapsed: 'clock',
+  withdrawn: 'x',
+};
+
+function Offer({ decision: d }: { decision: Decision }) {
+  const unnamed = d.members - d.candidates - d.passed.length;
+  return (
+    <li className="why-offer">
+      <Icon name={ICONS[d.outcome]} className={d.outcome === 'accepted' ? 'sm t-ok' : 'sm'} />
+      <div>
+        <b>{rich(t('whyOfferedTo'), { name: <bdi>{d.agent.name}</bdi> })}</b>
+        <p className="meta">
+          <When at={d.at} /> · {list('whyOutcomes')[d.outcome]}
+        </p>
+        <p>{list('whyCriteria')[d.criterion]}</p>
+        {d.candidates > 1 && <p className="meta">{t('whyCandidates', { n: d.candidates, all: d.members })}</p>}
+        <PassedOver members={d.passed} />
+        {unnamed > 0 && <p className="meta">{t('whyUnnamed', { n: unnamed })}</p>}
+      </div>
+    </li>
+  );
+}
+
+/** The members who could not take the conversation, by reason. */
+function PassedOver({ members }: { members: readonly Passed[] }) {
+  if (members.length === 0) return null;
+  return (
+    <dl>
+      {[...new Set(members.map((m) => m.reason))].map((reason) => (
+        <div key={reason}>
+          <dt>{list('whyReasons')[reason] ?? reason}</dt>
+          {members
+            .filter((m) => m.reason === reason)
+            .map(({ agent }) => (
+              <dd key={agent.id}>
+                <bdi>{agent.name}</bdi>
+              </dd>
+            ))}
+        </div>
+      ))}
+    </dl>
+  );
+}

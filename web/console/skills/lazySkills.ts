@@ -1,0 +1,16 @@
+import { lazyComponent } from '../ui/lazyComponent';
+
+const lists = () => import('./SkillLists');
+
+export const SkillList = lazyComponent('skills', lists, (m) => m.SkillList);
+export const RequirementList = lazyComponent('skills', lists, (m) => m.RequirementList);
+export const SkillsSheet = lazyComponent(
+  'skills',
+  () => import('./SkillsSheet'),
+  (m) => m.SkillsSheet,
+);
+export const Why = lazyComponent(
+  'skills',
+  () => import('./Why'),
+  (m) => m.Why,
+);
