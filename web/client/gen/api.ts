@@ -6998,7 +6998,7 @@ export interface components {
             /** @description the explanation in English */
             text: string;
             /**
-             * @description why it waits without an offer
+             * @description why it waits without an offer; left out if more than 200 members have its skills and the first 200 cannot take it
              * @enum {string}
              */
             waits?: "pull_only" | "no_members" | "lacks_skills" | "nobody_accepts" | "no_room" | "its_turn";
