@@ -61,7 +61,9 @@ func TestSkillsDecideWhoIsOffered(t *testing.T) {
 		done[protocol.VersionOK](admin, "put_inbox", protocol.PutInbox{InboxConfig: inbox})
 		done[protocol.Empty](jonas, "presence", protocol.SetPresence{State: "accepting"})
 		done[protocol.Empty](boss, "watch", protocol.Watch{View: "queues"})
-		why := func(conv string) protocol.WhyOK { return done[protocol.WhyOK](boss, "why", protocol.OfConv{Conv: conv}) }
+		why := func(conv string) protocol.WhyOK {
+			return done[protocol.WhyOK](boss, "why", protocol.OfConv{Conv: conv})
+		}
 
 		began := time.Now()
 		german := done[protocol.StartOK](h.customer(), "start", protocol.Start{Text: "Hallo", Topic: "Deutsch"}).Conv
