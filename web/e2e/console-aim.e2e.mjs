@@ -99,9 +99,19 @@ test('everyday: on a slow connection, all that is typed after Accept belongs to 
     };
   });
   line.delay = 1_500;
-  await accept.click();
-  await box.click();
-  await page.keyboard.type('Hello\n/refund\n');
+  // The reply field of Jürgen gets the focus before the page has changed, as it does after a click on a slow machine.
+  const focused = await accept.evaluate((button) => {
+    button.click();
+    document.querySelector('.comp textarea').focus();
+    return document.activeElement.ariaLabel;
+  });
+  assert.doesNotMatch(focused, /Jürgen/);
+  await page.keyboard.type('Hello\n');
+  await page
+    .getByRole('textbox', { name: /^Reply to Tomasz/ })
+    .and(page.locator(':focus'))
+    .waitFor();
+  await page.keyboard.type('/refund\n');
   const refused = page.getByRole('alert').getByText('Replace or delete {{order}}');
   await refused.waitFor();
   line.delay = 0;

@@ -91,6 +91,15 @@ test('a click into the reply field of the previous customer does not take the ty
   expect([post.mock.calls, previous.value]).toEqual([[['cnv_2', { text: 'Hello' }]], '']);
 });
 
+test('nor does it while the accepted conversation is opened, but not shown yet', () => {
+  previous.className = 'comp';
+  begin().opens();
+  previous.focus();
+  type('Hello');
+  enter();
+  expect([post.mock.calls, previous.value]).toEqual([[['cnv_2', { text: 'Hello' }]], '']);
+});
+
 test('a half-written note goes on, and nothing of it reaches the reply', () => {
   drafts.set('cnv_2', 'note', 'Seems ');
   begin().opens();

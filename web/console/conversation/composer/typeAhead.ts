@@ -51,7 +51,8 @@ export function typeAhead(live: TypeAheadContext, conv: string): Ahead | undefin
   let own = false;
   /** The server has not answered yet. */
   let pending = true;
-  const previous = live.store.state.current;
+  /** The composer of the previous conversation, which is shown until the new one has been rendered. */
+  const previous = live.store.state.current === conv ? null : document.querySelector('.comp');
   /** Messages that wait until the conversation is the agent's. */
   const finished: string[] = [];
   /** Enter has become a line break, so the rest belongs to the same draft. */
@@ -74,9 +75,9 @@ export function typeAhead(live: TypeAheadContext, conv: string): Ahead | undefin
     send();
   };
   // A click into the reply field that is still shown is meant for the new conversation too.
+  const stale = (target: EventTarget | null) => (pending || own) && previous?.contains(target as Node | null);
   const redirect = (e: FocusEvent) => {
-    const stale = previous !== conv && live.store.state.current === previous;
-    if (pending && stale && (e.target as Element).closest('.comp')) field.focus({ preventScroll: true });
+    if (stale(e.target)) field.focus({ preventScroll: true });
   };
   const end = () => {
     if (ended) return;
@@ -108,7 +109,7 @@ export function typeAhead(live: TypeAheadContext, conv: string): Ahead | undefin
     wait();
   };
   document.addEventListener('focusin', redirect);
-  field.addEventListener('blur', () => pending || end());
+  field.addEventListener('blur', (e) => pending || stale(e.relatedTarget) || end());
   field.addEventListener('keydown', (e) => {
     // Commands would apply to the conversation that is still shown.
     e.stopPropagation();
