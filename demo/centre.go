@@ -61,7 +61,21 @@ func (p Person) login() string {
 const centreName = "Nordlicht Outdoor"
 
 // Seed creates the centre with the commands that an administrator uses. Repeating it changes only what it has created.
-func Seed(ctx context.Context, to Asker) error {
+func Seed(ctx context.Context, to Asker) error { return seed(ctx, to, false) }
+
+// SeedForHistory is Seed for a centre with a history, which also has the Colleagues and a third queue.
+func SeedForHistory(ctx context.Context, to Asker) error { return seed(ctx, to, true) }
+
+func seed(ctx context.Context, to Asker, history bool) error {
+	for _, c := range seedCommands(history) {
+		if err := ask(ctx, to, Org, c); err != nil {
+			return fmt.Errorf("seed the centre: %w", err)
+		}
+	}
+	return nil
+}
+
+func seedCommands(history bool) []*cfg.Command {
 	commands := []*cfg.Command{
 		{Body: &cfg.Command_PutSettings{PutSettings: &centre.Settings{Name: centreName, Limit: 4, BreakReasons: []string{"Lunch", "Short break", "Training"}}}},
 		{Body: &cfg.Command_PutPool{PutPool: &centre.Pool{Id: pool.Bytes(), Name: "Everybody"}}},
@@ -70,17 +84,23 @@ func Seed(ctx context.Context, to Asker) error {
 		{Body: &cfg.Command_PutInbox{PutInbox: &centre.Inbox{Id: ShopInbox.Bytes(), Name: "Nordlicht Outdoor", Style: centre.Style_LIVE_RETURN, Queue: support.Bytes(), Rating: true, Peek: true, Brand: "#0b6c80"}}},
 		{Body: &cfg.Command_PutInbox{PutInbox: &centre.Inbox{Id: OpenInbox.Bytes(), Name: "Nordlicht advice", Style: centre.Style_LIVE_RETURN, Queue: sales.Bytes(), Anonymous: true, Rating: true, Brand: "#0b6c80"}}},
 	}
+	queues := []id.ID{support, sales}
+	if history {
+		commands, queues = append(commands, historyCommands()...), append(queues, returns)
+	}
 	for _, p := range People {
-		a := &centre.Agent{Id: p.ID.Bytes(), Name: p.Name, Login: p.login(), Role: p.Role, Limit: -1}
-		a.Queues = []*centre.Member{{Queue: support.Bytes(), Rank: 1}, {Queue: sales.Bytes(), Rank: 1}}
-		commands = append(commands, &cfg.Command{Body: &cfg.Command_PutAgent{PutAgent: a}})
+		commands = append(commands, p.put(-1, queues))
 	}
-	for _, c := range commands {
-		if err := ask(ctx, to, Org, c); err != nil {
-			return fmt.Errorf("seed the centre: %w", err)
-		}
+	return commands
+}
+
+// put returns the command that creates the person. A limit of -1 is that of the centre.
+func (p Person) put(limit int32, queues []id.ID) *cfg.Command {
+	a := &centre.Agent{Id: p.ID.Bytes(), Name: p.Name, Login: p.login(), Role: p.Role, Limit: limit}
+	for _, q := range queues {
+		a.Queues = append(a.Queues, &centre.Member{Queue: q.Bytes(), Rank: 1})
 	}
-	return nil
+	return &cfg.Command{Body: &cfg.Command_PutAgent{PutAgent: a}}
 }
 
 // Seeded reports whether the whole centre was created: the last person is the last command of Seed. A node that was killed
@@ -93,10 +113,10 @@ func Began(first *event.Event) bool {
 	return first.By == operator && body.GetSettingsPut().GetName() == centreName
 }
 
-// Foreign reports whether a centre has an agent whom Seed does not create.
+// Foreign reports whether a centre has an agent whom no demo creates.
 func Foreign(c *centre.Config) bool {
 	for agent := range c.Agents {
-		if !slices.ContainsFunc(People, func(p Person) bool { return p.ID == agent }) {
+		if !slices.ContainsFunc(slices.Concat(People, Colleagues), func(p Person) bool { return p.ID == agent }) {
 			return true
 		}
 	}

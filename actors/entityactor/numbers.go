@@ -5,6 +5,7 @@ import (
 	"sync"
 
 	"parley/cluster/journal"
+	"parley/engine/entity"
 	"parley/engine/msg/conv"
 )
 
@@ -46,11 +47,11 @@ func (l *Lease) AddNumbers(first, end uint64) {
 func NumberKey(number uint64) []byte { return binary.BigEndian.AppendUint64(nil, number) }
 
 // numbered adds the row that maps the entity's number to the entity. It is written with the entity's first batch.
-func (e *entityActor) numbered(b *journal.Batch) {
+func numbered(machine entity.Machine, b *journal.Batch) {
 	if b.Version > 0 || len(b.Events) == 0 {
 		return
 	}
-	if m, ok := e.machine.(interface{ View() *conv.View }); ok {
+	if m, ok := machine.(interface{ View() *conv.View }); ok {
 		b.Rows = append(b.Rows, journal.Row{Sub: journal.SubNumbers, Rest: NumberKey(m.View().Number)})
 	}
 }

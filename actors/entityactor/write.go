@@ -107,14 +107,7 @@ func (e *entityActor) effect(s *entity.Send, b *journal.Batch) error {
 
 // rows adds the rows that the events have changed, a head row if one is due, and the wake-up.
 func (e *entityActor) rows(b *journal.Batch) {
-	for _, r := range e.machine.Dirty() {
-		row := journal.Row{Sub: journal.SubRows, Rest: r.Rest, Value: r.Value, Delete: r.Value == nil}
-		if r.Session {
-			row.Sub = journal.SubSessions
-		}
-		b.Rows = append(b.Rows, row)
-	}
-	e.numbered(b)
+	changedRows(e.machine, b)
 	e.loose = false
 	every := max(1, e.kind().HeadEvery)
 	if len(b.Events) > 0 && (e.log.seq-e.headSeq >= uint64(every) || e.grown >= headBytes) {
@@ -125,6 +118,18 @@ func (e *entityActor) rows(b *journal.Batch) {
 		b.Wake = journal.Wake{Set: true, Due: due}
 		e.wake = millis(due)
 	}
+}
+
+// changedRows adds the rows that the events of a batch have changed, without the head row.
+func changedRows(m entity.Machine, b *journal.Batch) {
+	for _, r := range m.Dirty() {
+		row := journal.Row{Sub: journal.SubRows, Rest: r.Rest, Value: r.Value, Delete: r.Value == nil}
+		if r.Session {
+			row.Sub = journal.SubSessions
+		}
+		b.Rows = append(b.Rows, row)
+	}
+	numbered(m, b)
 }
 
 // millis returns a deadline in Unix milliseconds, 0 = none. Idle entities store it in this form.

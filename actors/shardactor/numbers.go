@@ -13,6 +13,11 @@ const numberBlock = 64
 // numberRow is the row of the shard's entity that contains the first k that is not reserved.
 var numberRow = []byte("number")
 
+// ReservedNumbers returns the row of a shard's entity that reserves every k below end. A shard reads it when it opens.
+func ReservedNumbers(end uint64) journal.Row {
+	return journal.Row{Sub: journal.SubRows, Rest: numberRow, Value: binary.AppendUvarint(nil, end)}
+}
+
 // loadNumbers returns the first free k from the rows of the shard's entity. The first number has k = 1.
 func loadNumbers(rows []journal.Row) uint64 {
 	for _, r := range rows {
@@ -32,7 +37,7 @@ func (s *shardActor) reserveNumbers() {
 	}
 	s.reserving = true
 	first, end := s.nextK, s.nextK+numberBlock
-	s.proposeOwn(&journal.Batch{Rows: []journal.Row{{Sub: journal.SubRows, Rest: numberRow, Value: binary.AppendUvarint(nil, end)}}}, func(s *shardActor, ok bool) {
+	s.proposeOwn(&journal.Batch{Rows: []journal.Row{ReservedNumbers(end)}}, func(s *shardActor, ok bool) {
 		s.reserving = false
 		if !ok {
 			s.after(retryOwn, (*shardActor).reserveNumbers)

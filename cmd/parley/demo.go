@@ -23,6 +23,7 @@ type demoCmd struct {
 	OpsPort   *int   `help:"Port of metrics and health; 0 takes any free one. Default: 9090, or the next free one."`
 	Nodes     int    `default:"1" help:"1, or 3 for a cluster of three processes and a page on which to kill one of them." enum:"1,3"`
 	Customers int    `default:"0" help:"Number of simulated customers who chat repeatedly. It can be changed on the start page."`
+	History   bool   `default:"true" negatable:"" help:"Begin a new centre on one node with two weeks of simulated conversations."`
 	LogLevel  string `default:"warn" enum:"debug,info,warn,error" help:"debug, info, warn or error."`
 	JSON      bool   `name:"json" help:"Print the addresses as one JSON object."`
 }
@@ -40,7 +41,8 @@ func (c *demoCmd) Run(ctx context.Context, s streams) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, remove()) }()
-	if err := server.CheckFolder(conf.Data, wallClock); err != nil {
+	empty, err := server.CheckFolder(conf.Data, wallClock)
+	if err != nil {
 		return err
 	}
 	o, err := nodeOptions(conf, s.Err)
@@ -52,16 +54,22 @@ func (c *demoCmd) Run(ctx context.Context, s streams) (err error) {
 	if o.Clients, o.Ops, err = listen.Both(conf.Bind, conf.Port, conf.OpsBind, conf.OpsPort, c.Port == nil, c.OpsPort == nil); err != nil {
 		return err
 	}
+	history := c.History && empty
+	if history {
+		if err := server.WriteHistory(ctx, o); err != nil {
+			return errors.Join(err, o.Clients.Close(), o.Ops.Close())
+		}
+	}
 	n, err := node.Start(ctx, o)
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, n.Stop()) }()
-	at, err := site.Open(ctx, n, server.SiteOptions{Customers: c.Customers, Temporary: c.Data == "", Elapsed: since(began)})
+	at, err := site.Open(ctx, n, server.SiteOptions{Customers: c.Customers, History: history, Temporary: c.Data == "", Elapsed: since(began)})
 	if err != nil {
 		return err
 	}
-	if err := c.tell(s.Out, at, conf); err != nil {
+	if err := c.tell(s.Out, at, conf, history); err != nil {
 		return err
 	}
 	return site.Run(ctx)
@@ -95,7 +103,7 @@ func printPeople(w io.Writer, at demoOutput) {
 	fmt.Fprintf(w, "  %-20s  %s\n", "Administrator", at.AdminURL)
 }
 
-func (c *demoCmd) tell(w io.Writer, at demoOutput, conf config.Config) error {
+func (c *demoCmd) tell(w io.Writer, at demoOutput, conf config.Config, history bool) error {
 	if c.JSON {
 		return writeJSON(w, at)
 	}
@@ -107,6 +115,9 @@ func (c *demoCmd) tell(w io.Writer, at demoOutput, conf config.Config) error {
 		fmt.Fprintf(w, "  Data                  %s (removed at the end; keep it with --data DIR)\n", at.Data)
 	} else {
 		fmt.Fprintf(w, "  Data                  %s\n", at.Data)
+	}
+	if history {
+		fmt.Fprintf(w, "\nThe centre has two weeks of simulated conversations. Reports and search have all of them in a few seconds.")
 	}
 	fmt.Fprintf(w, "\nEach sign-in link works once, within 30 minutes. Stop the demo with Ctrl+C.\n")
 	if c.Port == nil && !samePort(at.ShopURL, conf.Port) {

@@ -82,7 +82,7 @@ func cmdDemo(ts *testscript.TestScript, _ bool, args []string) {
 		if c.base != "" {
 			port = c.base[strings.LastIndexByte(c.base, ':')+1:] // the address for browsers
 		}
-		p := exec.Command("parley", "demo", "--json", "--data", args[1], "--port", port, "--ops-port", "0")
+		p := exec.Command("parley", "demo", "--no-history", "--json", "--data", args[1], "--port", port, "--ops-port", "0")
 		p.Path = lookPath(ts)
 		p.Env = append(os.Environ(), "PATH="+ts.Getenv("PATH"))
 		p.Stderr = os.Stderr

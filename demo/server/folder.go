@@ -23,20 +23,21 @@ import (
 // sign-in links.
 var ErrNotDemo = errors.New("it was not created by parley demo, and the demo would change its settings and add an administrator. Give a new folder with --data, or run this centre with parley serve")
 
-// CheckFolder refuses a data folder unless it is new or that of an earlier demo with one node. It does not change the data.
+// CheckFolder refuses a data folder unless it is new or that of an earlier demo with one node. It does not change the data. empty reports that
+// nothing is configured yet.
 //
 // Errors: ErrNotDemo, and those of journal.OpenStore.
-func CheckFolder(dir string, now func() time.Time) error {
+func CheckFolder(dir string, now func() time.Time) (empty bool, err error) {
 	for _, name := range []string{journal.KeysName, journal.NodesName} { // only parley serve and parley restore write these
 		if _, err := os.Stat(filepath.Join(dir, name)); err == nil {
-			return notDemo(dir)
+			return false, notDemo(dir)
 		}
 	}
 	o, err := originOf(dir, now)
 	if err == nil && o != originNew && o != originDemo {
-		return notDemo(dir)
+		return false, notDemo(dir)
 	}
-	return err
+	return o == originNew, err
 }
 
 // CheckClusterFolder is CheckFolder for the folder of a demo with three nodes, which has a folder for each.

@@ -30,6 +30,7 @@ func NewSite(log *slog.Logger) *Site { return &Site{log: log} }
 // SiteOptions configures Site.Open.
 type SiteOptions struct {
 	Customers int                  // simulated customers who chat repeatedly
+	History   bool                 // WriteHistory has written to the data folder
 	Temporary bool                 // the data folder is deleted at the end
 	Elapsed   func() time.Duration // since the demo began to start
 }
@@ -42,7 +43,11 @@ func (s *Site) Open(ctx context.Context, n *node.Node, o SiteOptions) (Links, er
 		if demo.Foreign(actors.Config()) { // parley serve --demo has no check of the folder, because it may join a cluster
 			return Links{}, notDemo(n.Addresses().Data)
 		}
-		if err := demo.Seed(ctx, actors); err != nil {
+		seed := demo.Seed
+		if o.History {
+			seed = demo.SeedForHistory
+		}
+		if err := seed(ctx, actors); err != nil {
 			return Links{}, err
 		}
 	}

@@ -76,6 +76,7 @@ type State struct {
 	Metrics   string       `json:"metrics"`
 	Data      string       `json:"data"`
 	ReadyMS   int64        `json:"ready_ms"`
+	History   bool         `json:"history,omitempty"`   // the centre began with simulated conversations
 	Temporary bool         `json:"temporary,omitempty"` // the folder is deleted at the end
 	Progress
 }
@@ -101,6 +102,7 @@ func (p *startPage) state(ctx context.Context) (State, error) {
 	s := State{
 		Inbox: id.Format(id.Inbox, demo.ShopInbox), Centre: c.Settings.GetName(), Queues: len(c.Queues), Address: p.node.Addresses().URL,
 		Metrics: p.node.Addresses().OpsURL + "/metrics", Data: p.node.Addresses().Data, Temporary: p.temporary, ReadyMS: p.ready.Milliseconds(), Progress: p.now(),
+		History: demo.HasHistory(c),
 	}
 	for _, person := range activePeople(p.node) {
 		url, err := p.node.SignInLink(ctx, person.ID)

@@ -109,7 +109,7 @@ func (s *simulation) decide(h *host, in entity.Input) (reply event.Message, err 
 	}
 	for _, effect := range out.Effects {
 		h.effects++
-		if to := s.hosts[effect.Target]; to != nil {
+		if to := s.host(effect.Target); to != nil {
 			in := entity.Input{By: event.Entity(h.ref), Cause: event.Source{Ref: h.ref, Seq: h.effects}, Body: effect.Body}
 			s.pending = append(s.pending, delivery{to: to, in: in, from: h, effect: effect})
 		}

@@ -43,6 +43,8 @@ type simulation struct {
 	pending []delivery
 	timers  timers
 	stats   stats
+
+	create func(id.Ref) *host // of a Script: adds the entity that an input is for
 }
 
 // Run simulates a scenario until its last conversation has ended. The same scenario always has the same result.

@@ -10,6 +10,12 @@ export function Facts({ state }: { state: State }) {
         <Fact name="Address" value={state.address} />
         <Fact name="Metrics" value={state.metrics} />
         <Fact name="Data" value={state.data} />
+        {state.history && (
+          <>
+            <dt>History</dt>
+            <dd>Two weeks of conversations are simulated. The supervisor finds them in Reports and Search.</dd>
+          </>
+        )}
         <dt>Stop</dt>
         <dd>
           Ctrl C in its terminal. {state.temporary ? 'The data goes with it; --data DIR keeps it.' : 'The data stays.'}

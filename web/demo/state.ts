@@ -39,6 +39,8 @@ export interface State extends Now {
   metrics: string;
   /** Folder with the data. */
   data: string;
+  /** The centre began with two weeks of simulated conversations. */
+  history?: boolean;
   /** The folder is deleted at the end. */
   temporary?: boolean;
   /** Time from the start until the server was ready. */
