@@ -30,6 +30,8 @@ type delivery struct {
 	to *host
 	in entity.Input
 
+	mayFail bool // a refusal is ignored
+
 	from   *host       // the entity that waits for the verdict; nil if the input is not an effect
 	effect entity.Send // as that entity has sent it
 }
@@ -46,7 +48,12 @@ func (s *simulation) send(to *host, by event.Author, command event.Message) {
 	s.pending = append(s.pending, delivery{to: to, in: entity.Input{By: by, Body: command}})
 }
 
-// deliverAll delivers the pending inputs and all that follow from them, in order. Only effects may be refused.
+// try is send for a command that the settings may refuse.
+func (s *simulation) try(to *host, by event.Author, command event.Message) {
+	s.pending = append(s.pending, delivery{to: to, in: entity.Input{By: by, Body: command}, mayFail: true})
+}
+
+// deliverAll delivers the pending inputs and all that follow from them, in order. Only effects and the commands of try may be refused.
 func (s *simulation) deliverAll() error {
 	for i := 0; i < len(s.pending); i++ {
 		d := s.pending[i]
@@ -54,7 +61,7 @@ func (s *simulation) deliverAll() error {
 		if d.from != nil {
 			err = s.answer(d, reply, err)
 		}
-		if err != nil {
+		if err != nil && !d.mayFail {
 			return fmt.Errorf("%s refused %v: %w", d.to.ref.Kind, d.in.Body, err)
 		}
 	}
@@ -117,12 +124,12 @@ func (s *simulation) decide(h *host, in entity.Input) (reply event.Message, err 
 	if at := h.machine.Wake(); at.IsZero() {
 		s.timers.stop(&h.wake)
 	} else {
-		s.timers.set(&h.wake, sinceEpoch(at))
+		s.timers.set(&h.wake, s.sinceBegin(at))
 	}
 	return out.Reply, nil
 }
 
-// epoch is the wall-clock time at which a simulation begins, in Unix milliseconds: Monday, 5 January 2026, 00:00 UTC.
-const epoch = 1_767_571_200_000
+// defaultBegin is Monday, 5 January 2026, 00:00 UTC.
+var defaultBegin = time.UnixMilli(1_767_571_200_000)
 
-func sinceEpoch(t time.Time) int64 { return t.UnixMilli() - epoch }
+func (s *simulation) sinceBegin(t time.Time) int64 { return t.UnixMilli() - s.Begin.UnixMilli() }

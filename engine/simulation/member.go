@@ -11,27 +11,62 @@ import (
 // member is a simulated agent.
 type member struct {
 	*host
-	changed   bool // the agent is in simulation.changed
-	accepting bool // as the pool knows it
+	presence  agt.Presence // that the scenario has set
+	session   id.ID        // zero = the agent is not connected
+	changed   bool         // the agent is in simulation.changed
+	accepting bool         // as the pool knows it
 
 	// The conversations' events determine the workload, so that it checks the agent's own count.
 	workload, limit int
 }
 
-func (s *simulation) signIn(a id.ID) {
+// queueHost is a simulated queue.
+type queueHost struct {
+	*host
+	unstaffed bool // as the queue knows it
+}
+
+func (s *simulation) newQueue(q id.ID) *queueHost {
+	return &queueHost{host: s.newHost(&queueType, q, queueType.New(), func(e event.Message) { s.pool.Apply(q, e.(*que.Event)) })}
+}
+
+func (s *simulation) addMember(a id.ID) {
 	m := &member{limit: s.Config.Limit(a)}
-	m.host = s.newHost(&agentType, a, agent.New(), func(event.Message) {
+	m.host = s.newHost(&agentType, a, agent.New(), func(e event.Message) {
 		if !m.changed {
 			m.changed, s.changed = true, append(s.changed, m)
 		}
+		// The scenario has the breaks, including those after missed offers. It would not end a further one.
+		if e.(*agt.Event).GetPresenceSet().GetReason() == agent.ReasonMissedOffers {
+			s.setPresence(m, m.presence)
+		}
 	})
-	s.agents[a] = m
-	s.send(m.host, event.Agent(a), agentType.Connected(s.newID()))
-	s.setPresence(m, agt.Presence_ACCEPTING)
+	if s.agents[a] = m; !s.Offline {
+		s.setPresence(m, agt.Presence_ACCEPTING)
+	}
 }
 
 func (s *simulation) setPresence(m *member, p agt.Presence) {
-	s.send(m.host, event.Agent(m.ref.ID), &agt.Command{Body: &agt.Command_SetPresence{SetPresence: &agt.SetPresence{Presence: p}}})
+	by := event.Agent(m.ref.ID)
+	switch m.presence = p; {
+	case p == agt.Presence_OFFLINE && m.session.IsZero():
+		return
+	case p == agt.Presence_OFFLINE:
+		p = agt.Presence_NOT_ACCEPTING
+	case m.session.IsZero():
+		m.session = s.newID()
+		s.send(m.host, by, agentType.Connected(m.session))
+	}
+	s.send(m.host, by, &agt.Command{Body: &agt.Command_SetPresence{SetPresence: &agt.SetPresence{Presence: p}}})
+	s.disconnectIfDone(m)
+}
+
+// disconnectIfDone ends the session of an agent who is to go offline and has no conversation left.
+func (s *simulation) disconnectIfDone(m *member) {
+	if m.presence == agt.Presence_OFFLINE && m.workload == 0 && !m.session.IsZero() {
+		s.send(m.host, event.Agent(m.ref.ID), agentType.Disconnected(m.session, s.Config.AgentGrace()))
+		m.session = id.ID{}
+	}
 }
 
 // updatePool passes the changed states of agents to the pool. After a change of presence, the queues learn whether they are staffed.
@@ -45,11 +80,17 @@ func (s *simulation) updatePool() {
 		m.changed = false
 	}
 	s.changed = s.changed[:0]
-	if !presence {
-		return
+	if presence {
+		s.updateStaffing()
 	}
+}
+
+func (s *simulation) updateStaffing() {
 	for _, q := range s.queues {
-		s.send(q, event.System, &que.Command{Body: &que.Command_Staffing{Staffing: &que.Staffing{Staffed: s.pool.Staffed(q.ref.ID)}}})
+		if staffed := s.pool.Staffed(q.ref.ID); staffed == q.unstaffed {
+			q.unstaffed = !staffed
+			s.send(q.host, event.System, &que.Command{Body: &que.Command_Staffing{Staffing: &que.Staffing{Staffed: staffed}}})
+		}
 	}
 }
 

@@ -7,22 +7,29 @@ import (
 	"time"
 
 	"parley/engine/centre"
+	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/agt"
+	"parley/engine/msg/conv"
 )
 
 // Scenario is the input of a simulation. Its times count from the beginning of the simulation, and are cut to milliseconds.
 type Scenario struct {
-	Config   *centre.Config    // the members of its queues accept conversations from the beginning
-	Inbox    id.ID             // in which all conversations begin
+	Config   *centre.Config
+	Inbox    id.ID             // in which conversations begin
 	Arrivals iter.Seq[Arrival] // in order of time
 	Presence []PresenceChange
+	Offline  bool // agents are offline until their first change of presence; otherwise they accept conversations from the beginning
+
+	Begin time.Time                        // the wall-clock time at the beginning; zero = a Monday, 00:00 UTC
+	Zone  func(name string) *time.Location // as in entity.Env
 
 	Warmup    time.Duration // conversations that arrive before this time are simulated but not measured
 	Until     time.Duration // end of the arrivals and of the measurement; zero = the end of the last conversation
+	Cut       bool          // the simulation ends at Until, even if conversations are open
 	Threshold time.Duration // longest wait that meets the service level
 
-	// Progress is called with the virtual time every few hundred steps. An error ends the simulation. It may be nil.
+	// Progress is called with the virtual time every few dozen steps. An error ends the simulation. It may be nil.
 	Progress func(now time.Duration) error
 }
 
@@ -30,11 +37,34 @@ type Scenario struct {
 type Arrival struct {
 	At       time.Duration
 	Queue    id.ID
-	Handle   time.Duration // from the assignment until the agent resolves the conversation
+	Handle   time.Duration // from the assignment, or the last of Steps, until the agent resolves the conversation
 	Patience time.Duration // wait after which the customer leaves; zero = never
+
+	Start       *conv.Start   // replaces Queue and the scenario's inbox, and gets its contact from the simulation; may be nil
+	Answers     []Answer      // to the first offers of the conversation
+	AcceptAfter time.Duration // for further offers, which are always accepted in time
+	Steps       []Step        // what happens after the assignment
+
+	// Observe is called with each event of the conversation, which it must not keep. It is not called at all for a customer who can only
+	// leave a ticket. It may be nil.
+	Observe func(*event.Event)
 }
 
-// PresenceChange is the time at which an agent sets a presence, for example to begin or end a break.
+// Answer is how an agent answers an offer. The offer lapses if the answer comes too late.
+type Answer struct {
+	After   time.Duration
+	Decline bool
+}
+
+// Step is a command of the customer, or of the agent who has the conversation. It has no effect if it is refused.
+type Step struct {
+	After      time.Duration // since the step before; time in which the conversation waits for an agent does not count
+	ByCustomer bool
+	Command    *conv.Command
+}
+
+// PresenceChange is the time at which an agent sets a presence, for example to begin or end a break. An agent who goes
+// offline finishes the open conversations first.
 type PresenceChange struct {
 	At       time.Duration
 	Agent    id.ID

@@ -6,7 +6,6 @@ import (
 	"parley/engine/entity"
 	"parley/engine/event"
 	"parley/engine/id"
-	"parley/engine/msg/que"
 	"parley/engine/routing"
 )
 
@@ -20,7 +19,7 @@ type Script struct {
 // NewScript returns a simulation that begins at env.Now, with all agents offline. env has the configuration and the functions that decisions
 // use. Effects for entities whose kind is not in types are dropped. observe is called after each event of an entity that is not a queue.
 func NewScript(env entity.Env, types []entity.Type, observe func(id.Ref, event.Event)) *Script {
-	s := &simulation{Scenario: Scenario{Config: env.Config}, now: sinceEpoch(env.Now), env: env,
+	s := &simulation{Scenario: Scenario{Config: env.Config, Begin: env.Now}, env: env,
 		hosts: map[id.Ref]*host{}, agents: map[id.ID]*member{}, pool: routing.NewPool(), timers: newTimers()}
 	c := &Script{s: s, types: map[id.Kind]*entity.Type{}, observe: observe}
 	for i := range types {
@@ -28,7 +27,7 @@ func NewScript(env entity.Env, types []entity.Type, observe func(id.Ref, event.E
 	}
 	s.create = c.create
 	for _, q := range sortedIDs(s.Config.Queues) {
-		s.queues = append(s.queues, s.newHost(&queueType, q, queueType.New(), func(e event.Message) { s.pool.Apply(q, e.(*que.Event)) }))
+		s.queues = append(s.queues, s.newQueue(q))
 	}
 	return c
 }
@@ -55,7 +54,7 @@ func (c *Script) create(ref id.Ref) *host {
 func (c *Script) Now() time.Time { return c.s.env.Now }
 
 // At calls step at a virtual time.
-func (c *Script) At(t time.Time, step func()) { c.s.timers.set(&timer{fire: step}, sinceEpoch(t)) }
+func (c *Script) At(t time.Time, step func()) { c.s.timers.set(&timer{fire: step}, c.s.sinceBegin(t)) }
 
 // Send delivers a command when the present step has returned. The entity must be of a simulated kind.
 func (c *Script) Send(to id.Ref, by event.Author, command event.Message) {
@@ -63,7 +62,7 @@ func (c *Script) Send(to id.Ref, by event.Author, command event.Message) {
 }
 
 // Run runs all steps and deadlines up to and including a time. An error means that a command was refused.
-func (c *Script) Run(until time.Time) error { return c.s.advance(sinceEpoch(until)) }
+func (c *Script) Run(until time.Time) error { return c.s.advance(c.s.sinceBegin(until)) }
 
 // host returns the host of an entity, or nil if it is not simulated.
 func (s *simulation) host(ref id.Ref) *host {

@@ -15,7 +15,6 @@ import (
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/agt"
-	"parley/engine/msg/que"
 	"parley/engine/queue"
 	"parley/engine/routing"
 )
@@ -25,7 +24,7 @@ var agentType, conversationType, queueType = agent.Type(), conversation.Type(), 
 // ErrUnsorted is returned if an arrival is earlier than the one before it.
 var ErrUnsorted = errors.New("simulation: the arrivals are not in order of time")
 
-const progressEvery = 256 // steps
+const progressEvery = 32 // steps
 
 // simulation is the state of one run. All its times are milliseconds since the beginning.
 type simulation struct {
@@ -36,7 +35,7 @@ type simulation struct {
 	env     entity.Env
 	event   event.Event      // the one that is being applied; it is reused to save allocations
 	hosts   map[id.Ref]*host // without closed conversations
-	queues  []*host
+	queues  []*queueHost
 	agents  map[id.ID]*member
 	changed []*member // agents whose state is newer than that in the pool
 	pool    *routing.Pool
@@ -52,7 +51,10 @@ type simulation struct {
 // Errors: ErrUnsorted, the error of Scenario.Progress, and the refusal of a command, for example of an arrival in an unknown queue.
 func Run(sc Scenario) (Result, error) {
 	s := &simulation{Scenario: sc, hosts: map[id.Ref]*host{}, agents: map[id.ID]*member{}, pool: routing.NewPool(), timers: newTimers(), stats: newStats(sc)}
-	s.env = entity.Env{Config: sc.Config, ClusterVersion: entity.Version, NewID: s.newID, Number: func() uint64 { return uint64(s.ids) }}
+	if s.Begin.IsZero() {
+		s.Begin = defaultBegin
+	}
+	s.env = entity.Env{Config: sc.Config, Zone: sc.Zone, ClusterVersion: entity.Version, NewID: s.newID, Number: func() uint64 { return uint64(s.ids) }}
 	if err := s.begin(); err != nil {
 		return Result{}, err
 	}
@@ -71,7 +73,11 @@ func Run(sc Scenario) (Result, error) {
 			return Result{}, err
 		}
 	}
-	if err := s.advance(math.MaxInt64); err != nil {
+	end := int64(math.MaxInt64)
+	if sc.Cut {
+		end = sc.Until.Milliseconds()
+	}
+	if err := s.advance(end); err != nil {
 		return Result{}, err
 	}
 	return s.stats.result(), nil
@@ -86,11 +92,11 @@ func (s *simulation) newID() id.ID {
 func (s *simulation) begin() error {
 	for _, q := range sortedIDs(s.Config.Queues) {
 		s.pool.SetPullOnly(q, s.Config.Queue(q).PullOnly)
-		s.queues = append(s.queues, s.newHost(&queueType, q, queue.New(), func(e event.Message) { s.pool.Apply(q, e.(*que.Event)) }))
+		s.queues = append(s.queues, s.newQueue(q))
 	}
 	for _, a := range sortedIDs(s.Config.Agents) {
 		if c := s.Config.Agent(a); !c.Deactivated && len(c.Queues) > 0 {
-			s.signIn(a)
+			s.addMember(a)
 		}
 	}
 	for _, p := range s.Presence {
@@ -100,7 +106,10 @@ func (s *simulation) begin() error {
 		}
 		s.timers.set(&timer{fire: func() { s.setPresence(m, p.Presence) }}, p.At.Milliseconds())
 	}
-	return s.step(0, func() {})
+	if err := s.step(0, func() {}); err != nil {
+		return err
+	}
+	return s.step(0, s.updateStaffing)
 }
 
 func sortedIDs[V any](m map[id.ID]V) []id.ID {
@@ -111,8 +120,8 @@ func sortedIDs[V any](m map[id.ID]V) []id.ID {
 func (s *simulation) advance(until int64) error {
 	for {
 		t, ok := s.timers.First()
-		if change := s.pool.NextChange(); !change.IsZero() && (!ok || sinceEpoch(change) < t.at) {
-			t, ok = &timer{at: sinceEpoch(change), fire: func() {}}, true
+		if change := s.pool.NextChange(); !change.IsZero() && (!ok || s.sinceBegin(change) < t.at) {
+			t, ok = &timer{at: s.sinceBegin(change), fire: func() {}}, true
 		}
 		if !ok || t.at > until {
 			return nil
@@ -126,7 +135,7 @@ func (s *simulation) advance(until int64) error {
 
 // step sets the clock and runs an action with all that follows from it. Messages take no time.
 func (s *simulation) step(at int64, action func()) error {
-	s.now, s.env.Now = at, time.UnixMilli(epoch+at).UTC()
+	s.now, s.env.Now = at, time.UnixMilli(s.Begin.UnixMilli()+at).UTC()
 	if s.steps++; s.steps%progressEvery == 0 && s.Progress != nil {
 		if err := s.Progress(time.Duration(at) * time.Millisecond); err != nil {
 			return err
