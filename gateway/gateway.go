@@ -106,7 +106,7 @@ func New(o Options) *Gateway {
 	g.auth = auth.New(auth.Options{Backend: o.Backend, Now: o.Now, Rand: o.Rand, TokenLife: l.TokenLife, Passwords: l.Passwords, Registerer: o.Registerer})
 	store := &files.Store{Backend: o.Backend, Now: o.Now, Bytes: l.FileBytes, Most: l.Files, Upgrading: o.Upgrading}
 	env := &service.Env{Backend: o.Backend, Now: o.Now, TextLimit: l.Text, Files: store.Named, Sent: store.Sent, Carry: store.Carry, Link: g.auth.Link, Password: g.auth.Password, Confirm: g.auth.Confirm,
-		Exporter: export.Exporter{Backend: o.Backend}, Uses: &service.Uses{Backend: o.Backend}, Mail: o.Mail, PausedMail: o.PausedMail, Bans: func() *bans.State { return g.hub.Bans() }}
+		Exporter: export.Exporter{Backend: o.Backend}, Uses: &service.Uses{Backend: o.Backend}, Logger: o.Logger, Mail: o.Mail, PausedMail: o.PausedMail, Bans: func() *bans.State { return g.hub.Bans() }}
 	env.Starts.Rate, env.Starts.Burst = float64(l.StartsHour)/3600, max(1, l.StartsHour/2)
 	env.InboxStarts.Rate, env.InboxStarts.Burst = 1, 1 // only inboxes with a limit of their own are counted
 	g.service = env

@@ -2,6 +2,7 @@ package service
 
 import (
 	"context"
+	"log/slog"
 	"time"
 
 	"parley/engine/bans"
@@ -51,7 +52,11 @@ type Env struct {
 	// Push is needed for notifications while no page is open; nil: there are none.
 	Push *Push
 
-	keyUses keyUses
+	// Logger gets the failures of simulations; nil: they are not logged.
+	Logger *slog.Logger
+
+	keyUses   keyUses
+	simulator simulator
 }
 
 // Mail is what commands need of the part that sends e-mail.

@@ -127,14 +127,12 @@ func (s *State) learn(out *entity.Outcome, f *filled, newName, newEmail string, 
 // ask sends the start to the conversation and waits for its verdict.
 func (s *State) ask(out entity.Outcome, conversation id.ID, f *filled, inbox *centre.Inbox, c *ctc.Start, env *entity.Env) entity.Outcome {
 	start := &conv.Start{
-		Contact: env.Self.ID.Bytes(), Inbox: c.Inbox, Queue: inbox.Queue, Style: inbox.Style,
+		Contact: env.Self.ID.Bytes(), Inbox: c.Inbox,
 		Name: cmp.Or(f.name, s.name), Email: cmp.Or(f.email, s.email), Page: c.Page, Previous: cmp.Or(id.FromBytes(c.After), id.FromBytes(c.Previous)).Bytes(),
 		Message: c.Message, Key: c.Key, Session: c.Session, Language: c.Language, Proactive: c.Proactive, Attributes: f.ofConv, Form: f.labelled,
 		Verified: s.verified && env.ClusterVersion >= 3, Kind: c.Kind, Subject: c.Subject, Arrived: s.arrived(c, inbox),
 	}
-	if t := env.Config.Topic(inbox, c.Topic); t != nil {
-		start.Topic, start.Queue, start.Style, start.Priority = t.Name, t.Queue, cmp.Or(t.Style, inbox.Style), t.Priority
-	}
+	Route(start, inbox, c.Topic, env.Config)
 	if c.Created != nil {
 		start.Queue, start.Created = c.Created.Queue, c.Created
 	}
@@ -144,6 +142,14 @@ func (s *State) ask(out entity.Outcome, conversation id.ID, f *filled, inbox *ce
 	out.Await = env.NextEffect + uint64(len(out.Effects))
 	out.Effects = append(out.Effects, toConversation(conversation, &conv.Command{Body: &conv.Command_Start{Start: start}}))
 	return out
+}
+
+// Route sets the queue, style and priority of a start: those of the chosen topic, or of the inbox if it has no such topic.
+func Route(start *conv.Start, inbox *centre.Inbox, topic string, c *centre.Config) {
+	start.Topic, start.Queue, start.Style, start.Priority = "", inbox.Queue, inbox.Style, 0
+	if t := c.Topic(inbox, topic); t != nil {
+		start.Topic, start.Queue, start.Style, start.Priority = t.Name, t.Queue, cmp.Or(t.Style, inbox.Style), t.Priority
+	}
 }
 
 // arrived returns the time of the question that articles were suggested for (F11), or 0. It counts for one conversation only.

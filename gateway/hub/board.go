@@ -215,6 +215,7 @@ func (b *Board) sendQueues(c *centre.Config, all bool) {
 			row := wire.QueueRow(q, d, c, b.agent)
 			row.PerAssignmentMS = pace(d, now)
 			row.WaitMS = estimate(row.Waiting+1, row.PerAssignmentMS)
+			row.WaitFromMS, row.WaitToMS = waitRange(d, row.Waiting+1)
 			row.Late = late(d, now.Add(-c.Queue(q).ReplyLimit()))
 			hours := c.Hours(q, zone.OrUTC)
 			row.Closed, row.OpensAt = !hours.OpenAt(now), opensAt(hours, now)

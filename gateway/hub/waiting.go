@@ -10,6 +10,7 @@ import (
 	"parley/engine/id"
 	"parley/engine/msg/conv"
 	"parley/engine/msg/que"
+	"parley/engine/queue"
 	"parley/engine/routing"
 	"parley/gateway/protocol"
 )
@@ -93,6 +94,7 @@ func (t *topic) showPosition(d *que.Digest, now time.Time) {
 		pos = p.shown.Position
 	}
 	show := protocol.QueuePush{Position: pos, WaitMS: estimate(pos, pace(d, now))}
+	show.WaitFromMS, show.WaitToMS = waitRange(d, pos)
 	if d.Unstaffed {
 		show = protocol.QueuePush{Unstaffed: true}
 	}
@@ -106,7 +108,7 @@ func (t *topic) showPosition(d *que.Digest, now time.Time) {
 		return
 	}
 	moved := p.shown // with the new place and nothing else
-	moved.Position, moved.WaitMS = show.Position, show.WaitMS
+	moved.Position, moved.WaitMS, moved.WaitFromMS, moved.WaitToMS = show.Position, show.WaitMS, show.WaitFromMS, show.WaitToMS
 	soon := pos <= firstPlaces || show != moved
 	if pos == 0 || show == p.shown || !soon && now.Sub(p.shownAt) < behindEvery {
 		return
@@ -159,8 +161,8 @@ func (t *topic) showPositionTo(one *Follow) {
 	if one.agent || show == (protocol.QueuePush{}) {
 		return
 	}
-	if since := t.feed.hub.Now().Sub(t.mu.waiting.shownAt); since.Milliseconds() > show.WaitMS {
-		show.WaitMS = 0 // the estimate has passed
+	if since := t.feed.hub.Now().Sub(t.mu.waiting.shownAt); since.Milliseconds() > max(show.WaitMS, show.WaitToMS) {
+		show.WaitMS, show.WaitFromMS, show.WaitToMS = 0, 0, 0 // the estimate has passed
 	}
 	t.pushTo(one, t.positionPush(show))
 }
@@ -212,14 +214,21 @@ const (
 )
 
 // pace returns the time per assignment in milliseconds, 0 = unknown. The estimated waits that customers and supervisors see are derived
-// from it.
+// from it. The time per assignment while somebody waits is too short when a queue begins to form, so it is used only until the gap
+// between assignments is known.
 func pace(d *que.Digest, now time.Time) int64 {
-	per, since := d.GetPerAssignmentMs(), d.GetUnservedSince()
+	per, since := cmp.Or(d.GetAssignmentGapMs(), d.GetPerAssignmentMs()), d.GetUnservedSince()
 	if per == 0 || since == 0 {
 		return per
 	}
 	unserved := time.Duration(now.UnixMilli()-since) * time.Millisecond
 	return max(per, ((paceOf-1)*per+unserved.Truncate(paceStep).Milliseconds())/paceOf)
+}
+
+// waitRange returns queue.WaitRange in milliseconds, rounded outwards to seconds.
+func waitRange(d *que.Digest, pos int) (from, to int64) {
+	low, high := queue.WaitRange(d, pos)
+	return low.Truncate(time.Second).Milliseconds(), (high + time.Second - 1).Truncate(time.Second).Milliseconds()
 }
 
 // estimate returns position × time per assignment in milliseconds, rounded up to a step; 0 = unknown.

@@ -35,6 +35,7 @@ func TestATimeWithoutAssignmentsCountsAsOneOfThem(t *testing.T) {
 		"nothing known":          {&que.Digest{UnservedSince: 1}, 0},
 		"one was just accepted":  {&que.Digest{PerAssignmentMs: 8000, UnservedSince: 95_000}, 8000},
 		"nobody for a minute":    {&que.Digest{PerAssignmentMs: 8000, UnservedSince: 40_000}, 10_600},
+		"a queue begins to form": {&que.Digest{PerAssignmentMs: 300, AssignmentGapMs: 20_000}, 20_000},
 		"an older release":       {&que.Digest{PerAssignmentMs: 8000, OldestSince: 1000}, 8000},
 		"another clock is ahead": {&que.Digest{PerAssignmentMs: 8000, UnservedSince: 101_000}, 8000},
 	} {

@@ -85,6 +85,10 @@ const (
 
 	Banned     = "banned"
 	OwnAddress = "own_address"
+
+	NoHistory         = "no_history"
+	PeriodTooLarge    = "period_too_large"
+	SimulationRunning = "simulation_running"
 )
 
 // Codes is the table of errors. It also has the codes of the engine; a test compares it with the engine's refusals.
@@ -190,6 +194,11 @@ var Codes = []Code{
 	{"too_many_articles", http.StatusConflict, Fix, "There is no room for more articles. Delete some that help nobody."},
 	{"too_many_answers", http.StatusConflict, Fix, "There is no room for more canned responses. Delete some that nobody uses."},
 	{"too_many_views", http.StatusConflict, Fix, "There is no room for more views. Delete some that nobody uses."},
+
+	// Simulations.
+	{NoHistory, http.StatusUnprocessableEntity, Fix, "No agent had a chat in this time, so there is nothing to simulate."},
+	{PeriodTooLarge, http.StatusUnprocessableEntity, Fix, "Too much happened in this time to simulate it. Choose a shorter time."},
+	{SimulationRunning, http.StatusServiceUnavailable, Retry, "This server is running another simulation. Try again in a moment."},
 
 	// Configuration.
 	{"too_many_api_keys", http.StatusConflict, Stop, "The centre has 200 API keys. Revoke one of them first."},

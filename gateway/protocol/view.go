@@ -196,7 +196,9 @@ var Pushes = []Kind{
 // or if it waits for its agent.
 type QueuePush struct {
 	Position    int    `json:"position"`
-	WaitMS      int64  `json:"wait_ms,omitempty"`
+	WaitMS      int64  `json:"wait_ms,omitempty" doc:"estimated wait, rounded up; left out if it is unknown"`
+	WaitFromMS  int64  `json:"wait_from_ms,omitempty" doc:"about four in five waits are between this and wait_to_ms"`
+	WaitToMS    int64  `json:"wait_to_ms,omitempty" doc:"left out while the queue has had too few assignments for a range"`
 	Unstaffed   bool   `json:"unstaffed,omitempty" doc:"the customer waits, but no agent serves the queue at the moment"`
 	Closed      bool   `json:"closed,omitempty" doc:"a supervisor has closed the queue; the conversation still waits"`
 	OpensAt     int64  `json:"opens_at,omitempty" doc:"of such a queue; left out if that is not known"`
@@ -335,6 +337,8 @@ type QueueRow struct {
 	Free            int       `json:"free" doc:"members who accept and have room"`
 	PerAssignmentMS int64     `json:"per_assignment_ms,omitempty"`
 	WaitMS          int64     `json:"wait_ms,omitempty" doc:"estimated wait of the next customer, as the chat would say it; left out if it is unknown"`
+	WaitFromMS      int64     `json:"wait_from_ms,omitempty"`
+	WaitToMS        int64     `json:"wait_to_ms,omitempty" doc:"the range of that wait, as in the push queue"`
 	Assigned        int       `json:"assigned" doc:"conversations that got their first agent, since the queue was created"`
 	Ended           int       `json:"ended" doc:"conversations that ended before an agent had them, since the queue was created"`
 	Late            int       `json:"late" doc:"conversations that waited for their first agent for reply_ms or longer, since the queue was created, also those that still wait"`

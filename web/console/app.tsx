@@ -95,6 +95,11 @@ const Reports = lazyPage(
   () => import('./reports/Reports'),
   (m) => m.Reports,
 );
+const Staffing = lazyPage(
+  'planning',
+  () => import('./planning/Staffing'),
+  (m) => m.Staffing,
+);
 const Settings = lazyPage(
   'settings',
   () => import('./settings'),
@@ -248,6 +253,10 @@ function Signed({ session, leave }: { session: Session; leave: (why: string) => 
           <Route
             path="/reports"
             element={session.agent.role === 'agent' ? <Navigate to="/work" replace /> : <Reports />}
+          />
+          <Route
+            path="/reports/staffing"
+            element={session.agent.role === 'agent' ? <Navigate to="/work" replace /> : <Staffing />}
           />
           <Route
             path="/settings/*"

@@ -28,6 +28,7 @@ export type Namespace =
   | 'privacy'
   | 'mail'
   | 'files'
+  | 'planning'
   | 'skills';
 
 type Texts = Record<string, string | Plural | Record<string, string>>;

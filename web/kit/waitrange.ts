@@ -1,8 +1,16 @@
 /**
- * Returns an estimated wait of more than a minute as a range, because a single number would suggest more precision than
- * there is.
+ * Returns an estimated wait as a range of whole minutes. A single number would suggest more precision than there is,
+ * so it is widened while the server has no range. Less than a minute is [0, 0].
  */
-export function waitRange(minutes: number): [from: number, to: number] {
-  const from = Math.max(1, Math.floor(minutes));
-  return [from, Math.max(from + 1, Math.ceil(minutes * 1.25))];
+export function waitRange({ wait_ms = 0, wait_from_ms = 0, wait_to_ms }: Estimate): [from: number, to: number] {
+  const from = wait_to_ms ? Math.round(wait_from_ms / 60_000) : Math.max(1, Math.floor(wait_ms / 60_000));
+  if (wait_to_ms ? wait_to_ms < 60_000 : wait_ms < 45_000) return [0, 0];
+  return [from, Math.max(from + 1, wait_to_ms ? Math.round(wait_to_ms / 60_000) : Math.ceil(wait_ms / 48_000))];
+}
+
+/** The fields of the server's estimate. */
+export interface Estimate {
+  wait_ms?: number;
+  wait_from_ms?: number;
+  wait_to_ms?: number;
 }

@@ -1,16 +1,14 @@
-import { waitRange } from '../kit/waitrange';
+import { type Estimate, waitRange } from '../kit/waitrange';
 import { count, i18n, number, t } from './i18n';
 
 const HOUR_MIN = 60;
 
 /** Returns an estimated wait in words; empty if there is no estimate. */
-export function estimate(ms: number | undefined): string {
-  if (ms === undefined || ms <= 0) return '';
-  const minutes = ms / 60_000;
-  if (minutes < 0.75) return t('waitLess');
-  if (minutes > HOUR_MIN) return t('waitHour');
-  const [from, to] = waitRange(minutes);
-  return count('waitRange', to, { from: number(from) });
+export function estimate(wait: Estimate | undefined): string {
+  if (!wait?.wait_ms) return '';
+  const [from, to] = waitRange(wait);
+  if (from >= HOUR_MIN) return t('waitHour');
+  return to ? count(from ? 'waitRange' : 'waitUpTo', to, { from: number(from) }) : t('waitLess');
 }
 
 /** Returns a file size with familiar units. Intl uses "byte" and "kB", and French uses octets. */

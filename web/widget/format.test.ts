@@ -18,7 +18,16 @@ test.each([
   [150_000, 'About 2 to 4 minutes.'],
   [600_000, 'About 10 to 13 minutes.'],
   [2 * 3_600_000, 'More than an hour.'],
-])('wait of %s ms', (ms, want) => expect(estimate(ms)).toBe(want));
+])('wait of %s ms', (ms, want) => expect(estimate({ wait_ms: ms })).toBe(want));
+
+test.each([
+  [2000, 50_000, 'Less than a minute.'],
+  [21_000, 212_000, 'Up to about 4 minutes.'],
+  [262_000, 935_000, 'About 4 to 16 minutes.'],
+  [3_700_000, 8_000_000, 'More than an hour.'],
+])('wait from %s to %s ms', (from, to, want) =>
+  expect(estimate({ wait_ms: 120_000, wait_from_ms: from, wait_to_ms: to })).toBe(want),
+);
 
 test.each([
   ['anna@posteo.example', ''],

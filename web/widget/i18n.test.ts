@@ -29,7 +29,7 @@ test('a language is spoken whole: words, numbers, plurals, direction', async () 
   expect(t('closed')).toBe('Dieser Chat ist geschlossen');
   expect(bytes(1_572_864)).toBe('1,5 MB');
   expect(inLine(12)).toBe('Sie sind an 12. Stelle');
-  expect(estimate(150_000)).toBe('Etwa 2 bis 4 Minuten.');
+  expect(estimate({ wait_ms: 150_000 })).toBe('Etwa 2 bis 4 Minuten.');
   await loadLocale('ar');
   expect(direction()).toBe('rtl');
   expect(count('newMessages', 2)).toBe('رسالتان جديدتان');

@@ -127,7 +127,7 @@ test('an estimate that did not come true is not told any longer', async () => {
   const again = await world.connect({ inbox: INBOX, conversations: [conv({ status: 'new', position: 1 })] });
   expect(session.place).toMatchObject({ shown: 1, late: true });
   again.say({ ev: 'queue', conv: 'cnv_1', body: { position: 1, wait_ms: 120_000 } });
-  expect(session.place).toMatchObject({ waitMs: 120_000, late: false });
+  expect(session.place).toMatchObject({ wait: { wait_ms: 120_000 }, late: false });
 });
 
 test('an event before the first page of history leaves no gap behind it', async () => {

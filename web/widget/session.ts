@@ -29,6 +29,7 @@ import {
   type Who,
   type WireError,
 } from '@parley/client';
+import type { Estimate } from '../kit/waitrange';
 import { trimmed } from '../kit/blank';
 import { originOf } from '../kit/gateway';
 import type { CustomerStatus, User } from '../loader/messages';
@@ -698,7 +699,7 @@ export class Session extends Emitter<{ change: null; say: string }> {
         const { title, more } = this.wait;
         if (title !== before.title || (say && more !== before.more))
           this.emit('say', say ? `${title}. ${more}` : title);
-      } else if (body.position > 0) this.#queue(conv, body.position, body.wait_ms);
+      } else if (body.position > 0) this.#queue(conv, body.position, body);
       else this.#places.delete(conv);
     } else if (ev === 'conv') {
       this.convs = this.convs.map((c) =>
@@ -729,7 +730,8 @@ export class Session extends Emitter<{ change: null; say: string }> {
     this.#change();
   }
 
-  #queue(conv: string, position: number, waitMs?: number): void {
+  #queue(conv: string, position: number, wait: Estimate = {}): void {
+    const { wait_ms: waitMs } = wait;
     const old = this.#places.get(conv);
     const shown = old?.shown ? Math.min(old.shown, position) : position;
     // Without a new estimate the previous one stays, including whether it has passed: the server sends none after an
@@ -737,12 +739,12 @@ export class Session extends Emitter<{ change: null; say: string }> {
     const place: Place = {
       shown,
       overtaken: position > shown,
-      waitMs: waitMs ?? old?.waitMs,
+      wait: waitMs ? wait : old?.wait,
       late: waitMs === undefined && old?.late,
     };
     this.#places.set(conv, place);
-    if (place.waitMs && !place.late) {
-      this.connection.env.after(Math.max(MINUTE_MS, place.waitMs), () => {
+    if (place.wait && !place.late) {
+      this.connection.env.after(Math.max(MINUTE_MS, place.wait.wait_to_ms ?? place.wait.wait_ms!), () => {
         if (this.#places.get(conv) !== place) return;
         this.#places.set(conv, { ...place, late: true });
         this.#change();

@@ -1,4 +1,5 @@
 import type { Availability, Event } from '@parley/client';
+import type { Estimate } from '../kit/waitrange';
 import { when } from './format';
 import { t } from './i18n';
 
@@ -8,7 +9,7 @@ export interface Place {
   /** True if a returning customer was placed ahead, which is why the displayed position does not change. */
   overtaken: boolean;
   /** Estimated wait; undefined if there is no estimate. */
-  waitMs?: number;
+  wait?: Estimate;
   /** The estimated wait has passed. */
   late?: boolean;
   /** No agent is serving the queue at the moment, so there is no position. */

@@ -33,7 +33,7 @@ export function Waiting({
     );
   }
   const done = Math.max(0, CELLS - position);
-  const range = place?.late ? t('late') : estimate(place?.waitMs);
+  const range = place?.late ? t('late') : estimate(place?.wait);
   return (
     <section class="queue" aria-label={t('yourPlace')}>
       <div class="pos">

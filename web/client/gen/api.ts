@@ -1946,6 +1946,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/staffing": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Return the expected chats of a queue for each half hour of next week, and the agents that a service level needs.
+         * @description Who: supervisor (report.read).
+         */
+        post: operations["staffing"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/start": {
         parameters: {
             query?: never;
@@ -2300,6 +2320,26 @@ export interface paths {
          * @description Who: customer.
          */
         post: operations["visit"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/what_if": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Replay the chats of a past time with changes of the configuration that are not saved, and compare the result with what happened.
+         * @description Who: supervisor (report.read).
+         */
+        post: operations["what_if"];
         delete?: never;
         options?: never;
         head?: never;
@@ -2813,6 +2853,32 @@ export interface components {
             queues: components["schemas"]["Named"][];
             /** @description IANA time zone of the centre */
             zone?: string;
+        };
+        Comparison: {
+            /** @description what happened */
+            actual: components["schemas"]["ReplayFigures"];
+            /** @description the replay with the changes */
+            changed: components["schemas"]["ReplayFigures"];
+            /**
+             * Format: int64
+             * @description that began in the time
+             */
+            chats: number;
+            /**
+             * @description how well unchanged reproduces actual
+             * @enum {string}
+             */
+            fit: "good" | "fair" | "poor";
+            name?: string;
+            queue?: string;
+            /** @description the replay with the present configuration */
+            unchanged: components["schemas"]["ReplayFigures"];
+        };
+        ConfigChange: {
+            /** @description as for that command */
+            body: unknown;
+            /** @description such as put_queue, put_member or put_agent; it needs its usual permission */
+            cmd: string;
         };
         ConfigOK: {
             agents: components["schemas"]["AgentConfig"][];
@@ -5918,8 +5984,21 @@ export interface components {
             say?: string;
             /** @description the customer waits, but no agent serves the queue at the moment */
             unstaffed?: boolean;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description about four in five waits are between this and wait_to_ms
+             */
+            wait_from_ms?: number;
+            /**
+             * Format: int64
+             * @description estimated wait, rounded up; left out if it is unknown
+             */
             wait_ms?: number;
+            /**
+             * Format: int64
+             * @description left out while the queue has had too few assignments for a range
+             */
+            wait_to_ms?: number;
         };
         QueueRow: {
             /**
@@ -5990,11 +6069,18 @@ export interface components {
              * @description tickets that wait; the other figures are those of live conversations
              */
             tickets?: number;
+            /** Format: int64 */
+            wait_from_ms?: number;
             /**
              * Format: int64
              * @description estimated wait of the next customer, as the chat would say it; left out if it is unknown
              */
             wait_ms?: number;
+            /**
+             * Format: int64
+             * @description the range of that wait, as in the push queue
+             */
+            wait_to_ms?: number;
             /** Format: int64 */
             waiting: number;
         };
@@ -6032,6 +6118,44 @@ export interface components {
         ReopenedBody: {
             by_customer: boolean;
             snooze_over?: boolean;
+        };
+        ReplayFigures: {
+            /** Format: int64 */
+            abandoned: number;
+            /**
+             * Format: double
+             * @description abandoned / (abandoned + answered)
+             */
+            abandonment: number;
+            /** Format: int64 */
+            answered: number;
+            /**
+             * Format: int64
+             * @description of the answered chats
+             */
+            mean_wait_ms: number;
+            /**
+             * Format: double
+             * @description time in which the members had a chat / (that + idle time while accepting)
+             */
+            occupancy: number;
+            /** Format: int64 */
+            p90_wait_ms: number;
+            /**
+             * Format: double
+             * @description as in reports, with reply_ms of each queue; a chat that still waits beyond it has missed it
+             */
+            service_level: number;
+            /**
+             * Format: int64
+             * @description customers who left a ticket instead of waiting
+             */
+            tickets: number;
+            /**
+             * Format: int64
+             * @description chats that still waited for their first agent
+             */
+            waiting: number;
         };
         ReplyTest: {
             arrived?: boolean;
@@ -6655,6 +6779,58 @@ export interface components {
         SkillsSetBody: {
             skills?: components["schemas"]["Requirement"][];
         };
+        Staffing: {
+            queue: string;
+            /**
+             * Format: double
+             * @description share of the chats that get an agent within the limit, 0.5 to 0.99; left out: 0.8
+             */
+            service_level?: number;
+            /**
+             * Format: int64
+             * @description that limit, up to 7 days; left out: reply_ms of the queue
+             */
+            within_ms?: number;
+        };
+        StaffingInterval: {
+            /**
+             * Format: int64
+             * @description who accept chats of this queue only, without breaks
+             */
+            agents: number;
+            /**
+             * Format: double
+             * @description expected chats
+             */
+            arrivals: number;
+            /** Format: int64 */
+            from: number;
+        };
+        StaffingOK: {
+            /**
+             * Format: int64
+             * @description chats that an agent holds at once: the median of the members' limits
+             */
+            concurrency: number;
+            /**
+             * Format: int64
+             * @description mean time that agents spend on a chat
+             */
+            handle_ms: number;
+            /**
+             * Format: int64
+             * @description on how many past days the forecast is based, 1 to 28
+             */
+            history_days: number;
+            /** @description one for each half hour */
+            intervals: components["schemas"]["StaffingInterval"][];
+            /** Format: double */
+            service_level: number;
+            /** Format: int64 */
+            within_ms: number;
+            /** @description time zone of the centre */
+            zone: string;
+        };
         Start: {
             /** @description values of the other fields of the inbox's form, by key */
             answers?: {
@@ -6979,6 +7155,30 @@ export interface components {
             thu?: string[];
             tue?: string[];
             wed?: string[];
+        };
+        WhatIf: {
+            /** @description up to 500, applied in order to a copy of the present configuration; nothing is saved */
+            changes?: components["schemas"]["ConfigChange"][];
+            /** Format: int64 */
+            since: number;
+            /**
+             * Format: int64
+             * @description before that time, at most 31 days later; a time in the future means now
+             */
+            until: number;
+        };
+        WhatIfOK: {
+            /** @description some agents also serve queues that one does not see, whose chats are not replayed */
+            hidden_queues?: boolean;
+            /** @description by name; those with chats. A chat counts for the queue in which it really waited first */
+            queues: components["schemas"]["Comparison"][];
+            /** @description of all queues that one sees */
+            total: components["schemas"]["Comparison"];
+            /**
+             * Format: int64
+             * @description end of the replayed time
+             */
+            until: number;
         };
         Who: {
             id: string;
@@ -10449,6 +10649,39 @@ export interface operations {
             };
         };
     };
+    staffing: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Staffing"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["StaffingOK"];
+                };
+            };
+            /** @description An error with a code of the one table. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     start: {
         parameters: {
             query?: never;
@@ -11057,6 +11290,39 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
+                };
+            };
+            /** @description An error with a code of the one table. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    what_if: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["WhatIf"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["WhatIfOK"];
                 };
             };
             /** @description An error with a code of the one table. */

@@ -522,6 +522,7 @@ export const words = {
   othersWait: { one: '{n} conversation waits for the customer.', other: '{n} conversations wait for the customer.' },
   convsNotLoaded: { one: '{n} conversation could not be loaded', other: '{n} conversations could not be loaded' },
   wall: 'Wall',
+  staffing: 'Staffing',
   reports: 'Reports',
   queue: 'Queue',
   allConversations: 'All conversations',

@@ -73,6 +73,9 @@ export function Reports() {
     <>
       <div className="top">
         <h1 className="grow">{t('reports')}</h1>
+        <Link className="btn sm ghost" to="/reports/staffing">
+          {t('staffing')}
+        </Link>
         <button
           type="button"
           className="btn sm"

@@ -16,6 +16,7 @@ export async function post<C extends CommandName>(
   command: C,
   body: BodyOf<C>,
   headers: Record<string, string> = {},
+  signal?: AbortSignal,
 ): Promise<Response> {
   let answer: Response;
   try {
@@ -23,6 +24,7 @@ export async function post<C extends CommandName>(
       method: 'POST',
       headers: { 'Content-Type': 'application/json', ...headers },
       body: JSON.stringify(body),
+      signal,
     });
   } catch {
     throw new Refusal({ code: 'no_connection', message: 'No connection' });
@@ -34,5 +36,6 @@ export async function post<C extends CommandName>(
     code: json?.code ?? `http_${answer.status}`,
     message: json?.detail ?? json?.message ?? json?.title ?? 'Not done',
     retry_after_ms: json?.retry_after_ms,
+    details: json?.details,
   });
 }

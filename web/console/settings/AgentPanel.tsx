@@ -18,6 +18,7 @@ import { type Agent, keyOf } from './model/config';
 import { takes } from './model/fields';
 import { rankOf } from './model/members';
 import { centreLimit } from './model/overruled';
+import { ReplayChanges } from './ReplayChanges';
 import { SkillsField } from './SkillFields';
 import { useField } from './useField';
 
@@ -60,6 +61,7 @@ export function AgentPanel({ agent }: { agent: Agent }) {
         <SkillsField of={key} />
       </section>
       <Changes keys={[key]} none={fresh ? t('newAgentHint') : t('rowUnchanged')} />
+      {!fresh && <ReplayChanges />}
       {!fresh && (
         <>
           <Invite agent={agent} />

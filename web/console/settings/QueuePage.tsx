@@ -10,6 +10,7 @@ import { t } from './locales';
 import { Members } from './Members';
 import { keyOf, type Queue } from './model/config';
 import { Gone, Page } from './Page';
+import { ReplayChanges } from './ReplayChanges';
 
 const JUMPS = [
   ['basics', 'basics'],
@@ -63,6 +64,7 @@ export function QueuePage() {
       effect={
         <>
           <Changes keys={[key, ...members]} none={t('nothingChanged')} />
+          <ReplayChanges queue={id} />
           {!fresh && <Waiting id={id} />}
           <UsedBy id={id} />
         </>

@@ -189,8 +189,6 @@ function Counted({ q, figure, n = 0 }: { q: QueueView; figure: keyof typeof COUN
 function estimate(q: QueueView): string {
   if (q.waiting === 0 && q.free > 0) return t('atOnce');
   if (!q.wait_ms || q.accepting === 0) return t('noneNow');
-  const minutes = q.wait_ms / 60_000;
-  if (minutes < 0.75) return t('aboutMinute');
-  const [from, to] = waitRange(minutes);
-  return t('fromToMinutes', { from, to });
+  const [from, to] = waitRange(q);
+  return to ? t('fromToMinutes', { from, to }) : t('aboutMinute');
 }

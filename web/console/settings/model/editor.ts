@@ -46,6 +46,12 @@ export interface EditorState {
   theirs: number;
 }
 
+/** A command that writes one change. */
+interface Command {
+  cmd: `put_${Kind | 'member'}`;
+  body: Thing;
+}
+
 /** Result of a save. */
 export type Saved = 'saved' | 'faults' | 'clash' | 'refused';
 
@@ -242,16 +248,29 @@ export class SettingsEditor {
 
   /** Writes an object and returns the version of the configuration with it. */
   async #write(key: Key, value: Thing): Promise<number> {
-    const put = async (cmd: `put_${Kind | 'member'}`, body: BodyOf<typeof cmd>) =>
-      (await this.#asker.call(cmd, body)).version;
-    const kind = kindOf(key);
-    if (!this.#asker.supervisor || kind !== 'agent')
-      return put(`put_${kind}`, { ...value, expect: this.#config.version } as BodyOf<`put_${Kind}`>);
     let { version } = this.#config;
-    for (const { queue, rank } of moves(thing(this.#config, key) ?? {}, value)) {
-      version = await put('put_member', { queue, agent: idOf(key), ...(rank === null ? { gone: true } : { rank }) });
+    for (const { cmd, body } of this.#commands(key, value)) {
+      const sent = cmd === 'put_member' ? body : { ...body, expect: version };
+      ({ version } = await this.#asker.call(cmd, sent as BodyOf<typeof cmd>));
     }
     return version;
+  }
+
+  /** Returns the commands that a save would send now, in their order. */
+  commands(): Command[] {
+    return this.#inOrder().flatMap((key) => {
+      const value = this.of<Thing>(key);
+      return value ? this.#commands(key, value) : [];
+    });
+  }
+
+  #commands(key: Key, value: Thing): Command[] {
+    const kind = kindOf(key);
+    if (!this.#asker.supervisor || kind !== 'agent') return [{ cmd: `put_${kind}`, body: value }];
+    return moves(thing(this.#config, key) ?? {}, value).map(({ queue, rank }) => ({
+      cmd: 'put_member',
+      body: { queue, agent: idOf(key), ...(rank === null ? { gone: true } : { rank }) },
+    }));
   }
 
   /**

@@ -1,0 +1,175 @@
+// Package planning answers two questions with engine/simulation: what a change of the settings would have done in a past period, and how
+// many agents a queue will need.
+package planning
+
+import (
+	"time"
+
+	"parley/engine/event"
+	"parley/engine/id"
+	"parley/engine/msg/conv"
+	"parley/engine/simulation"
+)
+
+// The commands of steps. Of a message after the first one only the time is kept.
+var (
+	post    = &conv.Command{Body: &conv.Command_Post{Post: &conv.Post{Text: "…"}}}
+	park    = &conv.Command{Body: &conv.Command_SetStatus{SetStatus: &conv.SetStatus{Status: conv.Status_PENDING}}}
+	resolve = &conv.Command{Body: &conv.Command_Resolve{Resolve: &conv.Resolve{}}}
+)
+
+// never is the time of the answer to an offer that lapsed. No offer lasts so long.
+const never = time.Hour
+
+// Chat is what the customer and the agents did in a past conversation, apart from what the settings decided.
+type Chat struct {
+	at      time.Time
+	queue   id.ID       // the first one in which it waited
+	start   *conv.Start // without what the inbox and the topic determine
+	answers []simulation.Answer
+	steps   []simulation.Step
+	open    bool          // an agent had it when the log was read
+	rest    time.Duration // of an open chat: the time since its last step
+	gaveUp  bool          // the customer has ended the first wait
+	actual  outcome
+}
+
+// Record reads a chat from its events, for a period that ends at until. It returns nil for a ticket, and for a conversation that did not
+// wait in a queue that the viewer sees. The texts of a chat that the viewer may not read any more are left out.
+func Record(events []event.Event, sees func(queue id.ID) bool, until, now time.Time) *Chat {
+	r := recorder{Chat: &Chat{}, paused: true}
+	readable := true
+	for i := range events {
+		e := &events[i]
+		body, _ := e.Body.(*conv.Event)
+		if body == nil { // a deleted message
+			continue
+		}
+		if r.start == nil && (body.GetStarted() == nil || body.GetStarted().Kind == conv.Kind_KIND_TICKET) {
+			return nil
+		}
+		if e.At.Before(until) {
+			r.actual.observe(e)
+		}
+		if q := body.GetQueued(); q != nil {
+			if r.queue.IsZero() {
+				r.queue = id.FromBytes(q.Queue)
+			}
+			readable = readable && sees(id.FromBytes(q.Queue))
+		}
+		readable = readable && body.GetDeleted() == nil
+		r.record(e, body)
+	}
+	if r.queue.IsZero() || !sees(r.queue) {
+		return nil
+	}
+	if r.open = r.open && !r.paused; r.open {
+		r.rest = r.elapsed + now.Sub(r.last)
+	}
+	if !readable {
+		r.start = &conv.Start{Inbox: r.start.Inbox, Topic: r.start.Topic, Language: r.start.Language, Message: post.GetPost()}
+	}
+	return r.Chat
+}
+
+// Size returns about how many bytes of memory the chat takes.
+func (c *Chat) Size() int {
+	return 1000 + c.start.SizeVT() + 32*(len(c.steps)+len(c.answers)+len(c.actual.holds))
+}
+
+// served reports whether the chat has shown how much work it is.
+func (c *Chat) served() bool { return len(c.steps) > 0 || c.open }
+
+// recorder makes a Chat of events.
+type recorder struct {
+	*Chat
+	assigned  bool // an agent has had it
+	paused    bool // it waits for an agent
+	last      time.Time
+	elapsed   time.Duration // from the last step until last, without pauses
+	offeredAt time.Time     // zero = no offer is open
+}
+
+func (r *recorder) record(e *event.Event, body *conv.Event) {
+	if !r.paused {
+		r.elapsed += max(0, e.At.Sub(r.last))
+	}
+	r.last = e.At
+	switch b := body.Body.(type) {
+	case *conv.Event_Started:
+		s := b.Started
+		r.at, r.start = e.At, &conv.Start{Inbox: s.Inbox, Topic: s.Topic, Name: s.Name, Email: s.Email, Page: s.Page, Language: s.Language, Verified: s.Verified, Message: post.GetPost()}
+	case *conv.Event_AttributesSet:
+		if r.queue.IsZero() && e.By.IsCustomer() { // the answers of the form
+			r.start.Attributes = b.AttributesSet.Values
+		}
+	case *conv.Event_Posted:
+		switch {
+		case e.Seq == 2 && b.Posted.Text != "":
+			r.start.Message = &conv.Post{Text: b.Posted.Text, Via: b.Posted.Via}
+		case !b.Posted.Note && (e.By.IsCustomer() || e.By.IsAgent()):
+			r.step(post, e.By.IsCustomer())
+		}
+	case *conv.Event_Offered:
+		r.offeredAt = e.At
+	case *conv.Event_Invited:
+		if b.Invited.Unattended {
+			r.offeredAt = e.At
+		}
+	case *conv.Event_InvitationEnded:
+		r.offerEnded(b.InvitationEnded.Why, e.At)
+	case *conv.Event_OfferEnded:
+		r.offerEnded(b.OfferEnded.Why, e.At)
+	case *conv.Event_Assigned:
+		if len(b.Assigned.R) == 0 {
+			break
+		}
+		if !r.offeredAt.IsZero() {
+			r.answers = append(r.answers, simulation.Answer{After: e.At.Sub(r.offeredAt)})
+		}
+		r.assigned, r.open, r.paused, r.offeredAt = true, true, false, time.Time{}
+	case *conv.Event_Transferred:
+		if e.By.IsStaff() && !r.paused {
+			r.step(&conv.Command{Body: &conv.Command_Transfer{Transfer: &conv.Transfer{Queue: b.Transferred.Queue, Anyway: true}}}, false)
+		}
+	case *conv.Event_StatusSet:
+		r.step(park, false)
+		r.open = false
+	case *conv.Event_Reopened:
+		if !b.Reopened.ByCustomer { // a message reopens it too
+			r.step(post, true)
+		}
+	case *conv.Event_KindSet:
+		r.gaveUp = r.gaveUp || !r.assigned
+	case *conv.Event_Resolved, *conv.Event_Closed:
+		if r.open {
+			r.step(resolve, false)
+		}
+		r.open = false
+		r.gaveUp = r.gaveUp || !r.assigned && body.GetClosed().GetReason() != conv.CloseReason_MAX_WAIT
+	}
+	r.paused = r.paused || simulation.Pauses(body)
+}
+
+// step adds a step, unless the chat still waits for its first agent or has become a ticket before.
+func (r *recorder) step(command *conv.Command, byCustomer bool) {
+	if r.assigned && !r.gaveUp {
+		r.steps = append(r.steps, simulation.Step{After: r.elapsed, ByCustomer: byCustomer, Command: command})
+		r.elapsed = 0
+	}
+}
+
+func (r *recorder) offerEnded(why conv.OfferEnd, at time.Time) {
+	if r.offeredAt.IsZero() { // the invitation of a colleague
+		return
+	}
+	switch after := at.Sub(r.offeredAt); why {
+	case conv.OfferEnd_DECLINED:
+		r.answers = append(r.answers, simulation.Answer{After: after, Decline: true})
+	case conv.OfferEnd_LAPSED:
+		r.answers = append(r.answers, simulation.Answer{After: never})
+	default: // it was withdrawn before the agent answered
+		r.answers = append(r.answers, simulation.Answer{After: after + time.Second})
+	}
+	r.offeredAt = time.Time{}
+}

@@ -1,0 +1,172 @@
+package planning
+
+import (
+	"cmp"
+	"math"
+	"slices"
+	"time"
+
+	"parley/engine/audit"
+	"parley/engine/centre"
+	"parley/engine/id"
+	"parley/engine/msg/agt"
+)
+
+// Summary has the figures of a period. A chat belongs to the queue in which it really waited first, so that all summaries of a period
+// compare the same customers.
+type Summary struct {
+	Total  *Figures
+	Queues map[id.ID]*Figures
+}
+
+// Figures describe the chats that began in a period, as they were at its end.
+type Figures struct {
+	Answered, Abandoned, Tickets, Waiting int
+
+	InTime  int // answered within the queue's limit
+	Overdue int // still waiting, and beyond that limit
+
+	waits         []time.Duration // of the answered chats, sorted
+	busy, working int64           // milliseconds in which the members had a chat; those and the idle ones in which they accepted chats
+}
+
+// Chats returns how many chats began.
+func (f *Figures) Chats() int { return f.Answered + f.Abandoned + f.Tickets + f.Waiting }
+
+// ServiceLevel returns the chats that were answered in time as a share of those for which that is decided; 0 if there is none.
+func (f *Figures) ServiceLevel() float64 { return share(f.InTime, f.Answered+f.Abandoned+f.Overdue) }
+
+// Abandonment returns the abandoned chats as a share of these and the answered ones.
+func (f *Figures) Abandonment() float64 { return share(f.Abandoned, f.Answered+f.Abandoned) }
+
+// Occupancy returns the share of the members' working time in which they had a chat of any queue.
+func (f *Figures) Occupancy() float64 { return share(f.busy, f.working) }
+
+// MeanWait returns the mean wait of the answered chats.
+func (f *Figures) MeanWait() time.Duration {
+	var ms int64
+	for _, w := range f.waits {
+		ms += w.Milliseconds()
+	}
+	return time.Duration(ms/int64(max(1, len(f.waits)))) * time.Millisecond
+}
+
+// P90Wait returns the wait that nine in ten answered chats did not exceed.
+func (f *Figures) P90Wait() time.Duration {
+	if len(f.waits) == 0 {
+		return 0
+	}
+	return f.waits[(len(f.waits)*9+9)/10-1]
+}
+
+func share[T int | int64](part, whole T) float64 { return float64(part) / float64(max(1, whole)) }
+
+// Fit is how well a replay with unchanged settings reproduces what happened.
+type Fit int
+
+// The values.
+const (
+	Good Fit = iota
+	Fair
+	Poor
+)
+
+// FitOf returns Good if service level, abandonment and occupancy differ by at most 5 points, and the mean wait by at most 10 seconds or a
+// fifth. It returns Fair up to three times as much.
+func FitOf(actual, replayed *Figures) Fit {
+	worst := max(
+		math.Abs(actual.ServiceLevel()-replayed.ServiceLevel())/0.05,
+		math.Abs(actual.Abandonment()-replayed.Abandonment())/0.05,
+		math.Abs(actual.Occupancy()-replayed.Occupancy())/0.05,
+		(actual.MeanWait()-replayed.MeanWait()).Abs().Seconds()/max(10, actual.MeanWait().Seconds()/5))
+	switch {
+	case worst <= 1:
+		return Good
+	case worst <= 3:
+		return Fair
+	}
+	return Poor
+}
+
+// summarize counts the outcomes of the period's chats.
+func (p *Period) summarize(c *centre.Config, of func(chat int) *outcome) Summary {
+	s := Summary{Total: &Figures{}, Queues: map[id.ID]*Figures{}}
+	held := map[id.ID][]span{}
+	for i, chat := range p.Chats {
+		o := of(i)
+		for _, h := range o.holdsUntil(p.Until) {
+			held[h.agent] = append(held[h.agent], h.span)
+		}
+		if chat.at.Before(p.Since) {
+			continue
+		}
+		if s.Queues[chat.queue] == nil {
+			s.Queues[chat.queue] = &Figures{}
+		}
+		end, wait, limit := o.end, o.waited(chat.at, p.Until), c.Queue(chat.queue).ReplyLimit()
+		if end == abandoned && chat.actual.end == ticket && wait >= chat.actual.wait { // simulated customers leave without a ticket
+			end = ticket
+		}
+		s.Total.count(end, wait, limit)
+		s.Queues[chat.queue].count(end, wait, limit)
+	}
+	period := span{p.Since.UnixMilli(), p.Until.UnixMilli()}
+	for agent, states := range p.States {
+		a := c.Agent(agent)
+		if len(a.GetQueues()) == 0 || a.Deactivated && len(held[agent]) == 0 {
+			continue
+		}
+		busy, working := period.covered(held[agent]), period.covered(append(accepting(states, period.to), held[agent]...))
+		s.Total.busy, s.Total.working = s.Total.busy+busy, s.Total.working+working
+		for _, m := range a.Queues {
+			if f := s.Queues[id.FromBytes(m.Queue)]; f != nil {
+				f.busy, f.working = f.busy+busy, f.working+working
+			}
+		}
+	}
+	slices.Sort(s.Total.waits)
+	for _, f := range s.Queues {
+		slices.Sort(f.waits)
+	}
+	return s
+}
+
+func (f *Figures) count(end waitEnd, wait, limit time.Duration) {
+	switch end {
+	case answered:
+		f.Answered, f.waits = f.Answered+1, append(f.waits, wait)
+		if wait < limit {
+			f.InTime++
+		}
+	case abandoned:
+		f.Abandoned++
+	case waiting:
+		if f.Waiting++; wait >= limit {
+			f.Overdue++
+		}
+	default:
+		f.Tickets++
+	}
+}
+
+// accepting returns the times in which an agent accepted conversations.
+func accepting(states []*audit.State, until int64) (spans []span) {
+	for _, s := range slices.Backward(states) {
+		if s.Presence == agt.Presence_ACCEPTING {
+			spans = append(spans, span{s.At, until})
+		}
+		until = s.At
+	}
+	return spans
+}
+
+// covered returns how much of s is in at least one of the spans. It sorts them.
+func (s span) covered(spans []span) (ms int64) {
+	slices.SortFunc(spans, func(a, b span) int { return cmp.Compare(a.from, b.from) })
+	for _, one := range spans {
+		if from, to := max(one.from, s.from), min(one.to, s.to); to > from {
+			ms, s.from = ms+to-from, to
+		}
+	}
+	return ms
+}

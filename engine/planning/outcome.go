@@ -1,0 +1,84 @@
+package planning
+
+import (
+	"time"
+
+	"parley/engine/event"
+	"parley/engine/id"
+	"parley/engine/report"
+)
+
+// waitEnd is how the wait for the first agent has ended.
+type waitEnd uint8
+
+const (
+	notStarted waitEnd = iota // the customer could only leave a ticket
+	waiting
+	answered
+	abandoned
+	ticket
+)
+
+// outcome is what became of a chat. Real and simulated events are measured in the same way, which is that of the reports.
+type outcome struct {
+	progress report.Progress
+	end      waitEnd
+	wait     time.Duration // unset while it waits
+	holds    []hold        // those that have ended
+}
+
+// hold is a time in which an agent had a chat.
+type hold struct {
+	agent id.ID
+	span
+}
+
+// span is a time, in Unix milliseconds.
+type span struct{ from, to int64 }
+
+func (o *outcome) observe(e *event.Event) {
+	if o.end == notStarted {
+		o.end = waiting
+	}
+	if o.progress.Ticket {
+		return
+	}
+	measured, _ := o.progress.Apply(e)
+	for _, m := range measured {
+		switch m.Kind {
+		case report.Kind_ANSWERED:
+			o.endWait(answered, m.Value)
+		case report.Kind_ABANDONED:
+			o.endWait(abandoned, m.Value)
+		case report.Kind_HELD:
+			o.holds = append(o.holds, hold{id.FromBytes(m.Agent), span{m.At - m.Value, m.At}})
+		}
+	}
+	if o.progress.Ticket {
+		o.endWait(ticket, e.At.UnixMilli()-o.progress.Began)
+	} else if o.progress.Ended { // a program has answered it, unless the wait has ended above
+		o.endWait(answered, e.At.UnixMilli()-o.progress.Began)
+	}
+}
+
+func (o *outcome) endWait(end waitEnd, ms int64) {
+	if o.end == waiting {
+		o.end, o.wait = end, time.Duration(ms)*time.Millisecond
+	}
+}
+
+// holdsUntil returns the holds, with the open one up to a time.
+func (o *outcome) holdsUntil(until time.Time) []hold {
+	if o.progress.Held == 0 {
+		return o.holds
+	}
+	return append(o.holds, hold{id.FromBytes(o.progress.Agent), span{o.progress.Held, until.UnixMilli()}})
+}
+
+// waited returns how long a chat that began at a time has waited by the end of the period.
+func (o *outcome) waited(began, until time.Time) time.Duration {
+	if o.end == waiting {
+		return until.Sub(began)
+	}
+	return o.wait
+}

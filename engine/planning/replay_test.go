@@ -1,0 +1,177 @@
+package planning_test
+
+import (
+	"math"
+	"math/rand/v2"
+	"slices"
+	"testing"
+	"time"
+
+	"parley/engine/audit"
+	"parley/engine/centre"
+	"parley/engine/event"
+	"parley/engine/id"
+	"parley/engine/msg/agt"
+	"parley/engine/msg/conv"
+	"parley/engine/planning"
+	"parley/engine/simulation"
+)
+
+var (
+	since          = time.Date(2026, 3, 2, 8, 0, 0, 0, time.UTC)
+	sales, support = simulation.ID(1), simulation.ID(2)
+
+	post     = &conv.Command{Body: &conv.Command_Post{Post: &conv.Post{Text: "Hello"}}}
+	park     = &conv.Command{Body: &conv.Command_SetStatus{SetStatus: &conv.SetStatus{Status: conv.Status_ON_HOLD}}}
+	transfer = &conv.Command{Body: &conv.Command_Transfer{Transfer: &conv.Transfer{Queue: support.Bytes()}}}
+)
+
+const agents = 5
+
+// settings returns a centre whose inbox leads to sales, and its topic "Repair" to support.
+func settings(change func(*centre.Config)) *centre.Config {
+	c := simulation.Uniform(2, agents, 1).Config
+	inbox := c.Inboxes[simulation.ID(1)]
+	inbox.Queue, inbox.Topics = sales.Bytes(), []*centre.Topic{{Name: "Repair", Queue: support.Bytes()}}
+	for _, q := range c.Queues {
+		q.ReplyMs = 60_000
+	}
+	if change != nil {
+		change(c)
+	}
+	return c.Index()
+}
+
+// history simulates a centre in which agents decline, miss offers, park, transfer and take breaks, and customers leave. It returns the
+// period that is recorded from the events. The customers are the same for all settings.
+func history(t *testing.T, c *centre.Config, hours int, sees func(id.ID) bool) *planning.Period {
+	t.Helper()
+	random := rand.New(rand.NewPCG(7, 0))
+	exp := func(mean time.Duration) time.Duration { return time.Duration(random.ExpFloat64() * float64(mean)) }
+	p := &planning.Period{Since: since, Until: since.Add(time.Duration(hours) * time.Hour), States: map[id.ID][]*audit.State{}}
+	sc := simulation.Scenario{Config: c, Begin: since, Until: p.Until.Sub(since), Cut: true, Offline: true}
+	for hour := range hours {
+		for n := range agents {
+			for i, presence := range []agt.Presence{agt.Presence_ACCEPTING, []agt.Presence{agt.Presence_BREAK, agt.Presence_OFFLINE}[hour%2]} {
+				at, agent := time.Duration(hour*60+n*10+i*50)*time.Minute+time.Duration(n)*time.Second, simulation.ID(n+1)
+				sc.Presence = append(sc.Presence, simulation.PresenceChange{At: at, Agent: agent, Presence: presence})
+				p.States[agent] = append(p.States[agent], &audit.State{At: since.Add(at).UnixMilli(), Presence: presence})
+			}
+		}
+	}
+	var arrivals []simulation.Arrival
+	logs := map[int][]event.Event{}
+	for at := exp(90 * time.Second); at < sc.Until; at += exp(90 * time.Second) {
+		n := len(arrivals)
+		a := simulation.Arrival{At: at, Handle: exp(time.Minute), Patience: exp(5 * time.Minute), AcceptAfter: exp(5 * time.Second),
+			Start:   &conv.Start{Inbox: simulation.ID(1).Bytes(), Queue: sales.Bytes(), Message: post.GetPost()},
+			Steps:   []simulation.Step{{After: exp(20 * time.Second), Command: post}, {After: exp(time.Minute), ByCustomer: true, Command: post}},
+			Observe: func(e *event.Event) { logs[n] = append(logs[n], *e) }}
+		switch n % 10 {
+		case 0:
+			a.Answers = []simulation.Answer{{After: 3 * time.Second, Decline: true}, {After: time.Hour}}
+		case 1:
+			a.Steps = append(a.Steps, simulation.Step{Command: park}, simulation.Step{After: exp(5 * time.Minute), ByCustomer: true, Command: post})
+		case 2:
+			a.Steps = append(a.Steps, simulation.Step{After: time.Second, Command: transfer})
+		case 3, 4, 5:
+			a.Start.Topic, a.Start.Queue = "Repair", support.Bytes()
+		}
+		a.Steps = append(a.Steps, simulation.Step{After: exp(2 * time.Minute), Command: post})
+		arrivals = append(arrivals, a)
+	}
+	sc.Arrivals = slices.Values(arrivals)
+	if _, err := simulation.Run(sc); err != nil {
+		t.Fatal(err)
+	}
+	for n := range arrivals {
+		if chat := planning.Record(logs[n], sees, p.Until, p.Until); chat != nil {
+			p.Chats = append(p.Chats, chat)
+		}
+	}
+	if !p.Prepare(random) {
+		t.Fatal("no chats")
+	}
+	return p
+}
+
+func all(id.ID) bool { return true }
+
+func replay(t *testing.T, p *planning.Period, c *centre.Config) planning.Summary {
+	t.Helper()
+	s, err := p.Replay(c, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return s
+}
+
+func describe(f *planning.Figures) []any {
+	return []any{f.Answered, f.Abandoned, f.Tickets, f.Waiting, f.MeanWait(), f.P90Wait(), f.ServiceLevel(), f.Occupancy()}
+}
+
+func TestUnchangedSettingsReproduceThePeriod(t *testing.T) {
+	p := history(t, settings(nil), 12, all)
+	actual, replayed := p.Actual(settings(nil)), replay(t, p, settings(nil))
+	if actual.Total.Abandoned < 20 || actual.Total.Occupancy() < 0.5 {
+		t.Fatalf("the centre is not busy: %v", describe(actual.Total))
+	}
+	for q, want := range actual.Queues {
+		if got := replayed.Queues[q]; !slices.Equal(describe(got), describe(want)) || planning.FitOf(want, got) != planning.Good {
+			t.Errorf("got %v, want %v", describe(got), describe(want))
+		}
+	}
+}
+
+// The replay does not know the patience of those who were answered, nor the work of those who left. It still predicts what the same
+// customers get under other settings.
+func TestReplayPredictsTheEffectOfAChange(t *testing.T) {
+	const hours = 40
+	p := history(t, settings(nil), hours, all)
+	for name, change := range map[string]func(*centre.Config){
+		"two at once":      func(c *centre.Config) { c.Settings.Limit = 2 },
+		"two agents fewer": func(c *centre.Config) { c.Agents[simulation.ID(1)].Limit, c.Agents[simulation.ID(3)].Limit = 0, 0 },
+	} {
+		c := settings(change)
+		got, want := replay(t, p, c).Total, history(t, c, hours, all).Actual(c).Total
+		before := p.Actual(settings(nil)).Total
+		t.Logf("%s: %v, really %v, before %v", name, describe(got), describe(want), describe(before))
+		if planning.FitOf(want, got) != planning.Good || planning.FitOf(want, before) == planning.Good {
+			t.Errorf("%s: the prediction is wrong, or the change has no effect", name)
+		}
+	}
+}
+
+func TestReplayFollowsTheSettingsOfInboxAndQueue(t *testing.T) {
+	p := history(t, settings(nil), 4, all)
+	repairs := p.Actual(settings(nil)).Queues[support].Chats()
+
+	f := replay(t, p, settings(func(c *centre.Config) {
+		c.Inboxes[simulation.ID(1)].Topics[0].Skills = []*centre.Requirement{{Name: "Welding"}}
+	})).Queues[support]
+	if f.Chats() != repairs || f.Answered != 0 || f.ServiceLevel() != 0 || f.Abandoned == 0 {
+		t.Errorf("a skill that nobody has: %v", describe(f))
+	}
+
+	f = replay(t, p, settings(func(c *centre.Config) {
+		c.Queues[support].Nobody = centre.Ticket
+		c.Queues[support].Hours = &centre.BusinessHours{Week: &centre.Week{Open: []*centre.Span{{Day: 1, From: 600, To: 1440}}}}
+	})).Queues[support]
+	if f.Chats() != repairs || math.Abs(float64(f.Tickets)/float64(repairs)-0.5) > 0.2 {
+		t.Errorf("closed for half of the time: %v", describe(f))
+	}
+
+	f = replay(t, p, settings(func(c *centre.Config) {
+		c.Queues[support].PullOnly, c.Queues[support].RequiredAttributes, c.Settings.BreakReasons = true, []string{"order"}, []string{"Lunch"}
+	})).Total
+	if want := p.Actual(settings(nil)).Total; !slices.Equal(describe(f), describe(want)) {
+		t.Errorf("settings for manual work: %v, want %v", describe(f), describe(want))
+	}
+}
+
+func TestChatsOfOtherQueuesAreNotRecorded(t *testing.T) {
+	s := history(t, settings(nil), 2, func(q id.ID) bool { return q == sales }).Actual(settings(nil))
+	if len(s.Queues) != 1 || s.Total.Chats() != s.Queues[sales].Chats() {
+		t.Errorf("%d queues, %d chats", len(s.Queues), s.Total.Chats())
+	}
+}

@@ -1,0 +1,177 @@
+package gateway_test
+
+import (
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"parley/demo"
+	"parley/engine/id"
+	"parley/gateway/protocol"
+)
+
+func change(cmd string, body any) protocol.ConfigChange {
+	raw, _ := json.Marshal(body)
+	return protocol.ConfigChange{Cmd: cmd, Body: raw}
+}
+
+func (h *testCentre) queueNamed(name string) protocol.Queue {
+	all := done[protocol.ConfigOK](h.agent(3), "config", protocol.Empty{}).Queues
+	return all[slices.IndexFunc(all, func(q protocol.Queue) bool { return q.Name == name })]
+}
+
+// rushInSales lets customers arrive a second apart, and Marta serve them one after the other. She needs 5 seconds to accept a chat, and
+// 55 to resolve it. It returns the customers, of whom the last ones still wait.
+func (h *testCentre) rushInSales(served, waiting int) (customers []*wsClient) {
+	h.changeQueue("Sales", func(q *protocol.Queue) { q.Limit, q.ReplyMS = 1, new(int64(100_000)) })
+	var convs []string
+	for range served + waiting {
+		customer, conv := h.talk()
+		customers, convs = append(customers, customer), append(convs, conv)
+		h.pass(time.Second)
+	}
+	marta := h.agent(0)
+	done[protocol.Empty](marta, "presence", protocol.SetPresence{State: "accepting"})
+	for _, conv := range convs[:served] {
+		offer := marta.offered(conv)
+		h.pass(5 * time.Second)
+		done[protocol.SeqOK](marta, "accept", protocol.OfOffer{Conv: conv, Offer: offer})
+		done[protocol.SeqOK](marta, "send", protocol.Send{Conv: conv, Text: "Hello"})
+		h.pass(55 * time.Second)
+		done[protocol.ResolveOK](marta, "resolve", protocol.Resolve{Conv: conv})
+	}
+	return customers
+}
+
+func TestWhatIfReplaysThePastWithAChangeThatIsNotSaved(t *testing.T) {
+	inCentreWith(t, true, func(h *testCentre) {
+		since := time.Now().UnixMilli()
+		h.rushInSales(4, 0)
+		boss, sales := h.agent(2), h.queueNamed("Sales")
+		version := h.node.Config().Version
+		sales.Limit = 4
+		ask := protocol.WhatIf{Since: since, Until: since + 3600_000, Changes: []protocol.ConfigChange{change("put_queue", sales)}}
+		got := done[protocol.WhatIfOK](boss, "what_if", ask)
+		if len(got.Queues) != 1 || got.Queues[0].Name != "Sales" || got.Total.Chats != 4 || got.Total.Fit != "good" || got.HiddenQueues {
+			t.Fatalf("%+v", got)
+		}
+		c := got.Queues[0]
+		if apart := c.Actual.MeanWaitMS - c.Unchanged.MeanWaitMS; c.Actual.ServiceLevel != 0.5 || c.Unchanged.ServiceLevel != 0.5 || max(apart, -apart) > 1000 {
+			t.Errorf("%+v is replayed as %+v", c.Actual, c.Unchanged)
+		}
+		if c.Changed.ServiceLevel != 1 || c.Changed.P90WaitMS > 25_000 || c.Changed.Occupancy > c.Actual.Occupancy/2 {
+			t.Errorf("with four at once: %+v", c.Changed)
+		}
+		if h.node.Config().Version != version {
+			t.Error("the change was saved")
+		}
+
+		ask.Changes = append(ask.Changes, change("put_member", protocol.PutMember{Queue: sales.ID, Agent: id.Format(id.Agent, demo.People[0].ID), Gone: true}))
+		if f := done[protocol.WhatIfOK](boss, "what_if", ask).Total.Changed; f.Answered != 0 || f.Waiting != 4 || f.ServiceLevel != 0 {
+			t.Errorf("without the only agent at work: %+v", f)
+		}
+	})
+}
+
+func TestSimulationsRefuseWhatMakesNoSense(t *testing.T) {
+	inCentreWith(t, true, func(h *testCentre) {
+		boss, sales, now := h.agent(2), h.queueNamed("Sales"), time.Now().UnixMilli()
+		with := func(changes ...protocol.ConfigChange) protocol.WhatIf {
+			return protocol.WhatIf{Since: now - 1000, Until: now, Changes: changes}
+		}
+		wrong := sales
+		wrong.Priority = 1000
+		for _, test := range []struct {
+			body       any
+			code, says string
+		}{
+			{with(), protocol.NoHistory, ""},
+			{protocol.WhatIf{Since: now + 3600_000, Until: now + 7200_000}, protocol.NoHistory, ""},
+			{protocol.WhatIf{Since: now, Until: now}, protocol.Invalid, "end after it begins"},
+			{protocol.WhatIf{Since: -1, Until: now}, protocol.Invalid, "since"},
+			{protocol.WhatIf{Until: now}, protocol.PeriodTooLarge, "31 days"},
+			{with(make([]protocol.ConfigChange, 501)...), protocol.Invalid, "at most 500"},
+			{with(change("put_queue", sales), change("put_queue", wrong)), protocol.Invalid, "change:1 field:priority"},
+			{with(change("put_queue", map[string]int{"colour": 1})), protocol.UnknownField, "colour"},
+			{with(change("put_agent", protocol.AgentConfig{Name: "Bo"})), protocol.Forbidden, "agent.manage"},
+			{with(change("destroy", nil)), protocol.Invalid, "not a command that changes"},
+			{with(change("start", nil)), protocol.Invalid, "not a command that changes"},
+			{with(change("put_article", protocol.Article{Title: "Returns", Text: "Send it back."})), protocol.Invalid, "not a command that changes"},
+			{protocol.Staffing{Queue: sales.ID}, protocol.NoHistory, "28 days"},
+			{protocol.Staffing{Queue: "Sales"}, protocol.Invalid, "queue"},
+			{protocol.Staffing{Queue: sales.ID, ServiceLevel: new(80.0)}, protocol.Invalid, "0.5 to 0.99"},
+			{protocol.Staffing{Queue: sales.ID, WithinMS: -1}, protocol.Invalid, "within_ms"},
+		} {
+			cmd := "what_if"
+			if _, ok := test.body.(protocol.Staffing); ok {
+				cmd = "staffing"
+			}
+			if f := boss.call(cmd, test.body); codeOf(f) != test.code || !strings.Contains(fmt.Sprint(f.Error.Message, f.Error.Details), test.says) {
+				t.Errorf("want %s with %q, got %+v", test.code, test.says, f.Error)
+			}
+		}
+	})
+}
+
+func TestSimulationsUseOnlyTheQueuesThatOneSees(t *testing.T) {
+	inCentreWith(t, true, func(h *testCentre) {
+		since := time.Now().UnixMilli()
+		h.rushInSales(1, 0)
+		admin, sales, support := h.agent(3), h.queueNamed("Sales"), h.queueNamed("Support")
+		agents := done[protocol.ConfigOK](admin, "config", protocol.Empty{}).Agents
+		saved := agents[slices.IndexFunc(agents, func(a protocol.AgentConfig) bool { return a.Name == demo.People[3].Name })]
+		limited := saved
+		limited.Access, limited.Queues = new("own_queues"), []protocol.Member{{Queue: support.ID}}
+		done[protocol.VersionOK](admin, "put_agent", protocol.PutAgent{AgentConfig: limited})
+		if f := admin.call("what_if", protocol.WhatIf{Since: since, Until: since + 3600_000, Changes: []protocol.ConfigChange{change("put_agent", saved)}}); codeOf(f) != protocol.NoHistory {
+			t.Errorf("what_if: %+v", f)
+		}
+		if f := admin.call("staffing", protocol.Staffing{Queue: sales.ID}); codeOf(f) != protocol.NotFound {
+			t.Errorf("staffing: %+v", f)
+		}
+	})
+}
+
+func TestF91StaffingForecastsNextWeek(t *testing.T) {
+	inCentreWith(t, true, func(h *testCentre) {
+		began := time.Now().UTC().Truncate(30 * time.Minute)
+		h.rushInSales(4, 0)
+		got := done[protocol.StaffingOK](h.agent(2), "staffing", protocol.Staffing{Queue: h.queueNamed("Sales").ID, ServiceLevel: new(0.95), WithinMS: 1000})
+		if got.Concurrency != 1 || got.HandleMS/1000 != 55 || got.HistoryDays != 1 || len(got.Intervals) != 7*48 {
+			t.Fatalf("%+v", got)
+		}
+		if first := time.UnixMilli(got.Intervals[0].From).UTC(); first.Weekday() != time.Monday || !first.After(began) || first.Sub(began) > 7*24*time.Hour {
+			t.Errorf("the week begins at %v", first)
+		}
+		for _, got := range got.Intervals {
+			want := protocol.StaffingInterval{From: got.From}
+			if time.UnixMilli(got.From).Sub(began)%(24*time.Hour) == 0 {
+				want.Arrivals, want.Agents = 4, 2 // one agent would be busy for 12 % of the time
+			}
+			if got != want {
+				t.Errorf("got %+v, want %+v", got, want)
+			}
+		}
+	})
+}
+
+// Marta takes a customer every minute, so the second in line can expect two minutes.
+func TestCustomersGetARangeOfTheirWait(t *testing.T) {
+	inCentre(t, func(h *testCentre) {
+		customers := h.rushInSales(5, 2)
+		h.pass(3 * time.Second)
+		var last protocol.QueuePush
+		for _, f := range customers[6].frames() {
+			if f.Ev == "queue" {
+				last = protocol.QueuePush{}
+				h.ok(json.Unmarshal(f.Body, &last))
+			}
+		}
+		if last.Position != 2 || last.WaitFromMS/1000 != 21 || last.WaitToMS/10_000 != 21 || last.WaitMS < 120_000 || last.WaitMS > 150_000 {
+			t.Errorf("%+v", last)
+		}
+	})
+}

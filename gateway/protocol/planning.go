@@ -1,0 +1,73 @@
+package protocol
+
+import "encoding/json"
+
+// WhatIf asks what changes of the configuration would have done in a past time. docs/simulation.md describes the replay.
+type WhatIf struct {
+	Since   int64          `json:"since"`
+	Until   int64          `json:"until" doc:"before that time, at most 31 days later; a time in the future means now"`
+	Changes []ConfigChange `json:"changes,omitempty" doc:"up to 500, applied in order to a copy of the present configuration; nothing is saved"`
+}
+
+// ConfigChange is a command that changes the configuration.
+type ConfigChange struct {
+	Cmd  string          `json:"cmd" doc:"such as put_queue, put_member or put_agent; it needs its usual permission"`
+	Body json.RawMessage `json:"body" doc:"as for that command"`
+}
+
+// WhatIfOK compares what happened with its replays.
+type WhatIfOK struct {
+	Until        int64        `json:"until" doc:"end of the replayed time"`
+	Total        Comparison   `json:"total" doc:"of all queues that one sees"`
+	Queues       []Comparison `json:"queues" doc:"by name; those with chats. A chat counts for the queue in which it really waited first"`
+	HiddenQueues bool         `json:"hidden_queues,omitempty" doc:"some agents also serve queues that one does not see, whose chats are not replayed"`
+}
+
+// Comparison has the figures of the same chats in three cases.
+type Comparison struct {
+	Queue     string        `json:"queue,omitempty"`
+	Name      string        `json:"name,omitempty"`
+	Chats     int           `json:"chats" doc:"that began in the time"`
+	Actual    ReplayFigures `json:"actual" doc:"what happened"`
+	Unchanged ReplayFigures `json:"unchanged" doc:"the replay with the present configuration"`
+	Changed   ReplayFigures `json:"changed" doc:"the replay with the changes"`
+	Fit       string        `json:"fit" enum:"good,fair,poor" doc:"how well unchanged reproduces actual"`
+}
+
+// ReplayFigures describe chats at the end of the replayed time. Shares are 0 to 1, and 0 if nothing was counted.
+type ReplayFigures struct {
+	Answered     int     `json:"answered"`
+	Abandoned    int     `json:"abandoned"`
+	Tickets      int     `json:"tickets" doc:"customers who left a ticket instead of waiting"`
+	Waiting      int     `json:"waiting" doc:"chats that still waited for their first agent"`
+	MeanWaitMS   int64   `json:"mean_wait_ms" doc:"of the answered chats"`
+	P90WaitMS    int64   `json:"p90_wait_ms"`
+	ServiceLevel float64 `json:"service_level" doc:"as in reports, with reply_ms of each queue; a chat that still waits beyond it has missed it"`
+	Abandonment  float64 `json:"abandonment" doc:"abandoned / (abandoned + answered)"`
+	Occupancy    float64 `json:"occupancy" doc:"time in which the members had a chat / (that + idle time while accepting)"`
+}
+
+// Staffing asks how many agents a queue needs next week.
+type Staffing struct {
+	Queue        string   `json:"queue"`
+	ServiceLevel *float64 `json:"service_level,omitempty" doc:"share of the chats that get an agent within the limit, 0.5 to 0.99; left out: 0.8"`
+	WithinMS     int64    `json:"within_ms,omitempty" doc:"that limit, up to 7 days; left out: reply_ms of the queue"`
+}
+
+// StaffingOK has the forecast for the week from next Monday on, and what it assumes.
+type StaffingOK struct {
+	Zone         string             `json:"zone" doc:"time zone of the centre"`
+	ServiceLevel float64            `json:"service_level"`
+	WithinMS     int64              `json:"within_ms"`
+	HistoryDays  int                `json:"history_days" doc:"on how many past days the forecast is based, 1 to 28"`
+	HandleMS     int64              `json:"handle_ms" doc:"mean time that agents spend on a chat"`
+	Concurrency  int                `json:"concurrency" doc:"chats that an agent holds at once: the median of the members' limits"`
+	Intervals    []StaffingInterval `json:"intervals" doc:"one for each half hour"`
+}
+
+// StaffingInterval is half an hour of a forecast.
+type StaffingInterval struct {
+	From     int64   `json:"from"`
+	Arrivals float64 `json:"arrivals" doc:"expected chats"`
+	Agents   int     `json:"agents" doc:"who accept chats of this queue only, without breaks"`
+}

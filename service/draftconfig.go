@@ -1,0 +1,84 @@
+package service
+
+import (
+	"context"
+	"errors"
+	"strconv"
+	"strings"
+
+	"parley/actors"
+	"parley/engine/centre"
+	"parley/engine/entity"
+	"parley/engine/event"
+	"parley/engine/org"
+	"parley/gateway/protocol"
+	"parley/internal/zone"
+	"parley/service/backend"
+)
+
+// draftConfig is a backend with a private copy of the org entity. Commands of the table run on it as they do on the real one, with the
+// same checks, but nothing is saved.
+type draftConfig struct {
+	backend.Backend
+	org     *org.Machine
+	env     entity.Env
+	foreign bool // a command was for another entity, and was not executed
+}
+
+// draftConfig copies the org entity. It reads the entity's log, so that it needs no list of the kinds of objects.
+func (x *Exec) draftConfig(ctx context.Context, pace *pacer) (*draftConfig, error) {
+	d := &draftConfig{Backend: x.Backend, org: org.New(),
+		env: entity.Env{Self: org.Self, Now: x.Now().UTC(), Derive: x.Backend.Derive, Zone: zone.OrUTC, ClusterVersion: x.Backend.ClusterVersion()}}
+	err := backend.EachEventOf(ctx, x.Backend, org.Self, func(e *event.Event) bool {
+		d.org.Evolve(e)
+		d.env.Seq = e.Seq
+		return pace.pause(0) == nil
+	})
+	return d, errors.Join(err, ctx.Err())
+}
+
+// Config implements backend.Backend.
+func (d *draftConfig) Config() *centre.Config { return d.org.Config() }
+
+// Ask implements backend.Backend. It answers before it returns.
+func (d *draftConfig) Ask(a actors.Ask) {
+	if d.foreign = a.Target != org.Self; d.foreign {
+		a.Done(actors.Answer{Err: actors.ErrNotHere})
+		return
+	}
+	d.env.Config = d.Config()
+	out, err := d.org.Decide(entity.Input{By: a.By, Key: a.Key, Body: a.Body}, &d.env)
+	if refusal, ok := errors.AsType[*entity.Refusal](err); ok {
+		a.Done(actors.Answer{Refusal: refusal})
+		return
+	}
+	for _, e := range out.Events {
+		d.env.Seq++
+		d.org.Evolve(&event.Event{Seq: d.env.Seq, At: d.env.Now, By: a.By, Body: e.Body})
+	}
+	a.Done(actors.Answer{Reply: out.Reply, Err: err})
+}
+
+// apply runs the change with the given index as the caller. A refusal is that of the command, with the index as its detail "change".
+func (d *draftConfig) apply(ctx context.Context, x *Exec, index int, change protocol.ConfigChange) *protocol.Error {
+	notAllowed := invalid("changes").With("change", index).Say("%.40q is not a command that changes the configuration.", change.Cmd)
+	// Other commands may have effects beside the one on their entity, such as connect_mail.
+	c := Find(change.Cmd)
+	if c == nil || c.Kind != Write || c.Needs == nil || c.Needs.Role < Supervisor || !strings.HasPrefix(c.Name, "put_") && !strings.HasPrefix(c.Name, "delete_") {
+		return notAllowed
+	}
+	draft := &Exec{Env: &Env{Backend: d, Now: x.Now, TextLimit: x.TextLimit}, Caller: x.Caller, Key: hashedKey([]byte(strconv.Itoa(index)))}
+	body, refusal := c.Admit(draft, change.Body)
+	if refusal == nil {
+		done := make(chan *protocol.Error, 1)
+		c.Run(ctx, draft, body, func(_ any, err *protocol.Error) { done <- err })
+		refusal = <-done
+	}
+	switch {
+	case d.foreign:
+		return notAllowed
+	case refusal != nil:
+		return refusal.With("change", index)
+	}
+	return nil
+}

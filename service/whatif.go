@@ -1,0 +1,202 @@
+package service
+
+import (
+	"cmp"
+	"context"
+	"math/rand/v2"
+	"slices"
+	"time"
+
+	"parley/actors"
+	"parley/engine/audit"
+	"parley/engine/centre"
+	"parley/engine/id"
+	"parley/engine/planning"
+	"parley/engine/report"
+	"parley/gateway/protocol"
+	"parley/index"
+	"parley/internal/zone"
+)
+
+// Bounds of the work and the memory of one replay.
+const (
+	maxChanges         = 500
+	maxReplayed        = 50_000 // conversations; the list of their ids fits into one answer of a node
+	maxReplayedEvents  = 1000   // of one conversation; it ends there
+	maxReplayedBytes   = 128 << 20
+	maxReplayedStates  = 300_000
+	agentsInStateQuery = 200
+)
+
+var fits = map[planning.Fit]string{planning.Good: "good", planning.Fair: "fair", planning.Poor: "poor"}
+
+// whatIf replays the chats of the queues that the caller sees.
+func whatIf(ctx context.Context, x *Exec, b *protocol.WhatIf) (*protocol.WhatIfOK, *protocol.Error) {
+	until := min(b.Until, x.Now().UnixMilli())
+	switch {
+	case b.Since < 0:
+		return nil, invalid("since").Say("The value of since is not allowed.")
+	case b.Until <= b.Since:
+		return nil, invalid("until").Say("The time of a replay has to end after it begins.")
+	case until <= b.Since:
+		return nil, protocol.NewError(protocol.NoHistory)
+	case until-b.Since > maxStateMS:
+		return nil, protocol.NewError(protocol.PeriodTooLarge).Say("A replay covers at most 31 days.")
+	case len(b.Changes) > maxChanges:
+		return nil, invalid("changes").With("most", maxChanges).Say("A replay takes at most %d changes.", maxChanges)
+	}
+	r := &replay{Exec: x, Period: planning.Period{Since: time.UnixMilli(b.Since), Until: time.UnixMilli(until), Zone: zone.OrUTC}}
+	var ok *protocol.WhatIfOK
+	bad := x.simulate(ctx, func(ctx context.Context, pace *pacer) (err error) {
+		r.pace = pace
+		ok, err = r.run(ctx, b.Changes)
+		return err
+	})
+	return ok, bad
+}
+
+// replay is the execution of what_if.
+type replay struct {
+	*Exec
+	planning.Period
+	pace             *pacer
+	present, changed *centre.Config
+	states           int // that were read
+}
+
+func (r *replay) run(ctx context.Context, changes []protocol.ConfigChange) (*protocol.WhatIfOK, error) {
+	if err := r.applyChanges(ctx, changes); err != nil {
+		return nil, err
+	}
+	if err := r.readChats(ctx); err != nil {
+		return nil, err
+	}
+	if !r.Prepare(rand.New(rand.NewPCG(1, 0))) { // the same question gets the same answer
+		return nil, protocol.NewError(protocol.NoHistory)
+	}
+	agents, hidden := r.agents()
+	r.States = map[id.ID][]*audit.State{}
+	for some := range slices.Chunk(agents, agentsInStateQuery) {
+		if err := r.readStates(ctx, some); err != nil {
+			return nil, err
+		}
+	}
+	unchanged, err := r.Replay(r.present, r.pace.pause)
+	changed := unchanged
+	if err == nil && r.changed != r.present {
+		changed, err = r.Replay(r.changed, r.pace.pause)
+	}
+	if err != nil {
+		return nil, err
+	}
+	actual := r.Actual(r.present)
+	ok := &protocol.WhatIfOK{Until: r.Until.UnixMilli(), Total: comparison(actual.Total, unchanged.Total, changed.Total), HiddenQueues: hidden}
+	for q := range actual.Queues {
+		c := comparison(actual.Queues[q], unchanged.Queues[q], changed.Queues[q])
+		c.Queue, c.Name = id.Format(id.Queue, q), r.present.Queue(q).GetName()
+		ok.Queues = append(ok.Queues, c)
+	}
+	slices.SortFunc(ok.Queues, func(a, b protocol.Comparison) int { return cmp.Compare(a.Name, b.Name) })
+	return ok, nil
+}
+
+func (r *replay) applyChanges(ctx context.Context, changes []protocol.ConfigChange) error {
+	draft, err := r.draftConfig(ctx, r.pace)
+	if err != nil {
+		return err
+	}
+	r.present = draft.Config()
+	for i, c := range changes {
+		if refusal := draft.apply(ctx, r.Exec, i, c); refusal != nil {
+			return refusal
+		}
+		if err := r.pace.pause(0); err != nil {
+			return err
+		}
+	}
+	r.changed = draft.Config()
+	return nil
+}
+
+// sees decides by the saved configuration, so that a change cannot give access to a queue.
+func (r *replay) sees(queue id.ID) bool {
+	return r.present.Queue(queue) == nil || r.present.Sees(r.Caller.ID, queue)
+}
+
+// readChats finds the conversations of the period in the reports, and reads their logs.
+func (r *replay) readChats(ctx context.Context) error {
+	found, partial := index.Report.Ask(ctx, r.Backend, &report.Query{Metric: "volume", Viewer: r.Caller.ID.Bytes(), Conversations: maxReplayed + 1,
+		Bounds: []int64{r.Since.Add(-planning.Warmup).UnixMilli(), r.Until.UnixMilli()}})
+	switch {
+	case len(found.Conversations) > maxReplayed:
+		return protocol.NewError(protocol.PeriodTooLarge).With("most", maxReplayed).
+			Say("More than %d conversations began in this time. Choose a shorter time.", maxReplayed)
+	case partial:
+		return errPartial()
+	}
+	size := 0
+	for _, c := range slices.Backward(found.Conversations) {
+		events, err := r.Backend.History(ctx, actors.History{Target: id.Ref{Kind: id.Conversation, ID: id.FromBytes(c.Conversation)}, Limit: maxReplayedEvents})
+		if err = cmp.Or(err, r.pace.pause(0)); err != nil {
+			return err
+		}
+		end := r.Now()
+		if len(events) == maxReplayedEvents {
+			end = events[len(events)-1].At
+		}
+		if chat := planning.Record(events, r.sees, r.Until, end); chat != nil {
+			r.Chats, size = append(r.Chats, chat), size+chat.Size()
+		}
+		if size > maxReplayedBytes {
+			return protocol.NewError(protocol.PeriodTooLarge)
+		}
+	}
+	return nil
+}
+
+// agents returns who serves a queue that the caller sees, with or without the changes. hidden is set if one of them also serves another queue.
+func (r *replay) agents() (agents [][]byte, hidden bool) {
+	seen := func(m *centre.Member) bool { return r.sees(id.FromBytes(m.Queue)) }
+	for i, a := range r.present.Agents {
+		if slices.ContainsFunc(a.Queues, seen) || slices.ContainsFunc(r.changed.Agent(i).GetQueues(), seen) {
+			agents = append(agents, a.Id)
+			hidden = hidden || slices.ContainsFunc(a.Queues, func(m *centre.Member) bool { return !seen(m) })
+		}
+	}
+	return agents, hidden
+}
+
+// readStates reads the states of agents. If they are too many for one answer, it asks for each half.
+func (r *replay) readStates(ctx context.Context, agents [][]byte) error {
+	since := r.Since.Add(-planning.Warmup).UnixMilli()
+	found, partial := index.States.Ask(ctx, r.Backend, &audit.StatesQuery{Agents: agents, Since: since, Until: r.Until.UnixMilli()})
+	n := 0
+	for _, a := range found.Agents {
+		states := a.Within(since)
+		r.States[id.FromBytes(a.Agent)], n = states, n+len(states)
+	}
+	switch {
+	case partial && n <= audit.MaxStates:
+		return errPartial()
+	case partial && len(agents) == 1, r.states+n > maxReplayedStates:
+		return protocol.NewError(protocol.PeriodTooLarge)
+	case partial:
+		if err := r.readStates(ctx, agents[:len(agents)/2]); err != nil {
+			return err
+		}
+		return r.readStates(ctx, agents[len(agents)/2:])
+	}
+	r.states += n
+	return r.pace.pause(0)
+}
+
+func comparison(actual, unchanged, changed *planning.Figures) protocol.Comparison {
+	return protocol.Comparison{Chats: actual.Chats(), Actual: replayFigures(actual), Unchanged: replayFigures(unchanged), Changed: replayFigures(changed),
+		Fit: fits[planning.FitOf(actual, unchanged)]}
+}
+
+func replayFigures(f *planning.Figures) protocol.ReplayFigures {
+	return protocol.ReplayFigures{Answered: f.Answered, Abandoned: f.Abandoned, Tickets: f.Tickets, Waiting: f.Waiting,
+		MeanWaitMS: f.MeanWait().Milliseconds(), P90WaitMS: f.P90Wait().Milliseconds(),
+		ServiceLevel: f.ServiceLevel(), Abandonment: f.Abandonment(), Occupancy: f.Occupancy()}
+}

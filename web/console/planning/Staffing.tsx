@@ -1,0 +1,187 @@
+import { type AnswerOf, type BodyOf, Refusal } from '@parley/client';
+import { type ReactNode, useEffect, useState } from 'react';
+import { Link, useSearchParams } from 'react-router';
+import { csv, saveCsv } from '../files/csv';
+import { clock } from '../format/clock';
+import { wallTime } from '../format/snooze';
+import { number } from '../i18n';
+import { LIMITS } from '../reports/report';
+import { useLive, useLiveState } from '../session/context';
+import { errorText } from '../session/errorText';
+import type { Live } from '../session/live';
+import { Strips } from '../shell/Strips';
+import { Icon } from '../ui/Icon';
+import { Empty, Skeleton } from '../ui/Placeholders';
+import { useChange } from '../ui/useTyped';
+import { t } from './locales';
+import { simulate } from './simulate';
+import { StaffingDays } from './StaffingDays';
+import './planning.css';
+
+type Forecast = AnswerOf<'staffing'>;
+type Target = Omit<BodyOf<'staffing'>, 'queue'>;
+interface Queue {
+  id: string;
+  name: string;
+}
+
+const LEVELS = [70, 80, 85, 90, 95] as const;
+
+const percent = (share: number) => number(share, { style: 'percent' });
+const seconds = (s: number) => {
+  const minutes = s % 60 === 0;
+  return number(minutes ? s / 60 : s, { style: 'unit', unit: minutes ? 'minute' : 'second' });
+};
+const noHistory = (error: unknown) => error instanceof Refusal && error.code === 'no_history';
+const whyNot = (error: unknown) => (noHistory(error) ? t('staffingNoHistory') : errorText(error));
+
+/** The expected chats of a queue and the agents that they need, for each half hour of next week (F91). */
+export function Staffing() {
+  const live = useLive();
+  const [search] = useSearchParams();
+  const set = useChange();
+  useEffect(() => live.watch('queues'), [live]);
+  const queues = useLiveState((s) => s.queues);
+  const queue = queues?.find((q) => q.id === search.get('queue')) ?? queues?.[0];
+  const level = LEVELS.find((n) => String(n) === search.get('level')) ?? 80;
+  const within = LIMITS.find((s) => String(s) === search.get('within')) ?? 0;
+  const target = { service_level: level / 100, within_ms: within * 1000 };
+  const question = queue && JSON.stringify({ queue: queue.id, ...target });
+  const [answer, setAnswer] = useState<{ question: string; forecast?: Forecast; why?: string }>();
+  const online = useLiveState((s) => s.net.kind === 'online');
+  useEffect(() => {
+    if (!question || !online) return undefined;
+    const request = new AbortController();
+    simulate(live, 'staffing', JSON.parse(question) as BodyOf<'staffing'>, request.signal).then(
+      (forecast) => setAnswer({ question, forecast }),
+      (error: unknown) => request.signal.aborted || setAnswer({ question, why: whyNot(error) }),
+    );
+    return () => request.abort();
+  }, [live, online, question]);
+  const { forecast, why } = (answer?.question === question && answer) || {};
+  const select = (label: string, name: string, value: string | number, options: ReactNode) => (
+    <label>
+      <span>{label}</span>
+      <select className="in" value={value} onChange={(e) => set({ [name]: e.target.value })}>
+        {options}
+      </select>
+    </label>
+  );
+  const option = (value: string | number, text: string) => (
+    <option key={value} value={value} dir="auto">
+      {text}
+    </option>
+  );
+  return (
+    <>
+      <div className="top">
+        <Link className="ib" to="/reports" aria-label={t('reports')} title={t('reports')}>
+          <Icon name="cleft" />
+        </Link>
+        <h1 className="grow">{t('staffing')}</h1>
+        <button type="button" className="btn sm" disabled={!forecast} onClick={() => save(live, [[queue!, forecast!]])}>
+          <Icon name="down" className="sm" />
+          {t('staffingSave')}
+        </button>
+      </div>
+      <Strips />
+      <div className="staffing" role="region" aria-label={t('staffing')} tabIndex={0}>
+        <div className="card staffing-choice">
+          {select(
+            t('queue'),
+            'queue',
+            queue?.id ?? '',
+            queues?.map((q) => option(q.id, q.name)),
+          )}
+          {select(
+            t('staffingTarget'),
+            'level',
+            level,
+            LEVELS.map((n) => option(n, percent(n / 100))),
+          )}
+          {select(t('staffingWithin'), 'within', within || '', [
+            option('', t('staffingOwnLimit')),
+            ...LIMITS.map((s) => option(s, seconds(s))),
+          ])}
+          {queues && queues.length > 1 && <SaveAll queues={queues} target={target} />}
+        </div>
+        {forecast ? (
+          <section className="card staffing-week">
+            <h2>{t('staffingNextWeek')}</h2>
+            <p>
+              {t('staffingMeans', {
+                share: percent(forecast.service_level),
+                within: seconds(forecast.within_ms / 1000),
+              })}
+            </p>
+            <p className="meta">
+              {t('staffingBasis', {
+                days: number(forecast.history_days),
+                handle: clock(forecast.handle_ms),
+                concurrency: number(forecast.concurrency),
+                zone: forecast.zone,
+              })}
+            </p>
+            <StaffingDays forecast={forecast} />
+          </section>
+        ) : why || queues?.length === 0 ? (
+          <Empty icon="chart" title={why ?? t('staffingNoHistory')} />
+        ) : (
+          <>
+            <p className="meta" role="status">
+              {t('simulating')}
+            </p>
+            <Skeleton rows={4} height={60} />
+          </>
+        )}
+      </div>
+    </>
+  );
+}
+
+/** Asks for one queue after the other, and saves those that have a forecast. */
+function SaveAll({ queues, target }: { queues: readonly Queue[]; target: Target }) {
+  const live = useLive();
+  const [running, setRunning] = useState<AbortController>();
+  const [status, setStatus] = useState('');
+  useEffect(() => () => running?.abort(), [running]);
+  const run = async () => {
+    const request = new AbortController();
+    setRunning(request);
+    const all: [Queue, Forecast][] = [];
+    let failure = '';
+    for (const queue of queues) {
+      setStatus(`${t('simulating')} ${queue.name}`);
+      try {
+        all.push([queue, await simulate(live, 'staffing', { queue: queue.id, ...target }, request.signal)]);
+      } catch (error) {
+        if (request.signal.aborted) return setStatus('');
+        if (noHistory(error)) continue;
+        failure = errorText(error);
+        break;
+      }
+    }
+    if (!failure && all.length > 0) save(live, all);
+    setStatus(failure || (all.length > 0 ? '' : t('staffingNoHistory')));
+    setRunning(undefined);
+  };
+  return (
+    <div className="row">
+      <button type="button" className="btn" onClick={() => (running ? setRunning(undefined) : void run())}>
+        {running ? t('stopReplay') : t('staffingSaveAll')}
+      </button>
+      <span className="meta" role="status">
+        {status}
+      </span>
+    </div>
+  );
+}
+
+/** Saves forecasts as CSV. Times are those of the centre. */
+function save(live: Live, all: readonly (readonly [Queue, Forecast])[]): void {
+  const rows = all.flatMap(([{ name }, { intervals, zone }]) =>
+    intervals.map(({ from, arrivals, agents }) => [name, wallTime(from, zone).replace('T', ' '), arrivals, agents]),
+  );
+  const heading = [t('queue'), t('staffingTime'), t('staffingChats'), t('staffingAgents')];
+  saveCsv(live, `staffing ${String(rows[0]![1]).slice(0, 10)}.csv`, csv([heading, ...rows]));
+}

@@ -1,0 +1,157 @@
+import type { AnswerOf, BodyOf } from '@parley/client';
+import { useEffect, useId, useState } from 'react';
+import { clock } from '../format/clock';
+import { number } from '../i18n';
+import { useLive } from '../session/context';
+import { errorText } from '../session/errorText';
+import { Icon } from '../ui/Icon';
+import { UNKNOWN } from '../ui/Placeholders';
+import { list, t } from './locales';
+import { simulate } from './simulate';
+import './planning.css';
+
+type Result = AnswerOf<'what_if'>;
+type Figures = Result['total']['actual'];
+
+const HOURS = { hour: 1, day: 24, week: 7 * 24, month: 30 * 24 };
+type Period = keyof typeof HOURS;
+
+const CASES = ['actual', 'unchanged', 'changed'] as const;
+
+const percent = (share: number) => number(share, { style: 'percent' });
+
+/** The rows of the table. A count is left out if it is zero in all cases. */
+const FIGURES: Record<string, (f: Figures) => string | number> = {
+  mean_wait_ms: (f) => (f.answered ? clock(f.mean_wait_ms) : UNKNOWN),
+  p90_wait_ms: (f) => (f.answered ? clock(f.p90_wait_ms) : UNKNOWN),
+  service_level: (f) => percent(f.service_level),
+  abandonment: (f) => percent(f.abandonment),
+  occupancy: (f) => percent(f.occupancy),
+  tickets: (f) => f.tickets,
+  waiting: (f) => f.waiting,
+};
+
+interface Props {
+  /** The commands that saving would send. */
+  changes: NonNullable<BodyOf<'what_if'>['changes']>;
+  /** The queue whose customers are shown first; without it, all. */
+  queue?: string;
+  /** A field has a value that cannot be saved. */
+  invalid?: boolean;
+}
+
+/** Replays a past period with unsaved changes, and shows the figures beside what happened. */
+export function WhatIf({ changes, queue, invalid = false }: Props) {
+  const live = useLive();
+  const title = useId();
+  const [period, setPeriod] = useState<Period>('week');
+  const [running, setRunning] = useState<AbortController>();
+  const [answer, setAnswer] = useState<{ question: string; result?: Result; why?: string }>();
+  useEffect(() => () => running?.abort(), [running]);
+  const question = JSON.stringify([period, changes]);
+  const run = async () => {
+    const request = new AbortController();
+    const until = Math.ceil(live.now());
+    setRunning(request);
+    setAnswer(undefined);
+    const body = { since: until - HOURS[period] * 3_600_000, until, changes };
+    const got = await simulate(live, 'what_if', body, request.signal).then(
+      (result) => ({ result }),
+      (error: unknown) => ({ why: errorText(error) }),
+    );
+    if (request.signal.aborted) return;
+    setAnswer({ question, ...got });
+    setRunning(undefined);
+  };
+  const outdated = answer !== undefined && answer.question !== question;
+  return (
+    <section className="card what-if" aria-labelledby={title}>
+      <h2 id={title}>{t('whatIf')}</h2>
+      <p className="hint">{t('whatIfMeans')}</p>
+      <div className="row">
+        <select
+          className="in"
+          aria-label={t('replayPeriod')}
+          value={period}
+          onChange={(e) => setPeriod(e.target.value as Period)}
+        >
+          {Object.keys(HOURS).map((name) => (
+            <option key={name} value={name}>
+              {list('replayPeriods')[name]}
+            </option>
+          ))}
+        </select>
+        <button
+          type="button"
+          className="btn sm"
+          disabled={invalid && !running}
+          onClick={() => (running ? setRunning(undefined) : void run())}
+        >
+          {running ? t('stopReplay') : t('startReplay')}
+        </button>
+      </div>
+      <p className="hint" role="status">
+        {running ? t('simulating') : invalid ? t('replayNeedsValid') : outdated && answer.result && t('replayOutdated')}
+      </p>
+      {answer?.why && !outdated && (
+        <p className="fault" role="alert">
+          {answer.why}
+        </p>
+      )}
+      {answer?.result && <Comparison result={answer.result} queue={queue} />}
+    </section>
+  );
+}
+
+function Comparison({ result, queue = '' }: { result: Result; queue: string | undefined }) {
+  const [chosen, choose] = useState(queue);
+  const shown = result.queues.find((q) => q.queue === chosen) ?? result.total;
+  return (
+    <>
+      <select
+        className="in"
+        aria-label={t('replayedCustomers')}
+        value={shown.queue ?? ''}
+        onChange={(e) => choose(e.target.value)}
+      >
+        <option value="">{t('replayedAll')}</option>
+        {result.queues.map((q) => (
+          <option key={q.queue} value={q.queue} dir="auto">
+            {q.name}
+          </option>
+        ))}
+      </select>
+      <table>
+        <caption>{t('replayedChats', { n: number(shown.chats) })}</caption>
+        <thead>
+          <tr>
+            <td />
+            {CASES.map((name) => (
+              <th key={name} scope="col">
+                {list('replayCases')[name]}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {Object.entries(FIGURES).map(([figure, of]) => {
+            const values = CASES.map((name) => of(shown[name]));
+            if (values.every((value) => value === 0)) return null;
+            return (
+              <tr key={figure} className={values[1] === values[2] ? undefined : 'differs'}>
+                <th scope="row">{list('replayFigures')[figure]}</th>
+                {values.map((value, i) => (
+                  <td key={CASES[i]}>{typeof value === 'number' ? number(value) : value}</td>
+                ))}
+              </tr>
+            );
+          })}
+        </tbody>
+      </table>
+      <p className="hint" role="status">
+        <Icon name={shown.fit === 'good' ? 'check' : 'warn'} className="sm" /> {list('replayFits')[shown.fit]}
+      </p>
+      {result.hidden_queues && <p className="hint">{t('replayHidden')}</p>}
+    </>
+  );
+}

@@ -1,0 +1,57 @@
+export const words = {
+  whatIf: 'Was wäre, wenn',
+  whatIfMeans: 'Spielt vergangene Chats mit allen ungespeicherten Änderungen nach. Es wird nichts gespeichert.',
+  replayPeriod: 'Nachgespielter Zeitraum',
+  replayPeriods: {
+    hour: 'Letzte Stunde',
+    day: 'Letzte 24 Stunden',
+    week: 'Letzte 7 Tage',
+    month: 'Letzte 30 Tage',
+  },
+  startReplay: 'Nachspielen',
+  stopReplay: 'Anhalten',
+  simulating: 'Die Simulation läuft …',
+  replayNeedsValid: 'Korrigieren Sie zuerst die markierten Felder.',
+  replayOutdated:
+    'Die Änderungen oder der Zeitraum sind jetzt andere. Spielen Sie erneut nach, um die Wirkung zu sehen.',
+  replayedCustomers: 'Kunden von',
+  replayedAll: 'Alle Warteschlangen',
+  replayedChats: 'Chats: {n}',
+  replayCases: {
+    actual: 'Tatsächlich',
+    unchanged: 'Ohne Änderungen',
+    changed: 'Mit Änderungen',
+  },
+  replayFigures: {
+    mean_wait_ms: 'Mittlere Wartezeit',
+    p90_wait_ms: '90 % warteten höchstens',
+    service_level: 'Servicelevel',
+    abandonment: 'Abgebrochen',
+    occupancy: 'Auslastung',
+    tickets: 'Ticket hinterlassen',
+    waiting: 'Warten am Ende noch',
+  },
+  replayFits: {
+    good: 'Ohne Änderungen kommt die Simulation dem tatsächlichen Verlauf nahe.',
+    fair: 'Ohne Änderungen weicht die Simulation etwas vom tatsächlichen Verlauf ab. Vergleichen Sie die beiden Simulationen miteinander.',
+    poor: 'Ohne Änderungen weicht die Simulation stark vom tatsächlichen Verlauf ab; verlassen Sie sich nicht darauf. Vielleicht galten damals andere Einstellungen, oder Chats wurden von Hand zugewiesen.',
+  },
+  replayHidden:
+    'Einige Agenten bedienen auch Warteschlangen, die Sie nicht sehen. Deren Chats werden nicht nachgespielt.',
+  staffingTarget: 'Servicelevel',
+  staffingWithin: 'Angenommen innerhalb von',
+  staffingOwnLimit: 'Frist der Warteschlange',
+  staffingSave: 'Als CSV speichern',
+  staffingSaveAll: 'Alle Warteschlangen als CSV speichern',
+  staffingNextWeek: 'Benötigte Agenten nächste Woche',
+  staffingMeans:
+    'Mit diesen Agenten werden {share} der Chats innerhalb von {within} angenommen. Sie bedienen nur diese Warteschlange und nehmen sofort an. Planen Sie Pausen und Abwesenheiten zusätzlich ein.',
+  staffingBasis:
+    'Ausgewertete Tage: {days}. Mittlere Bearbeitungszeit: {handle}. Gleichzeitige Chats je Agent: {concurrency}. Zeitzone: {zone}.',
+  staffingNoHistory:
+    'In den letzten vier Wochen hat kein Agent einen Chat dieser Warteschlange beendet, deshalb gibt es keine Prognose.',
+  staffingTime: 'Halbe Stunde',
+  staffingChats: 'Erwartete Chats',
+  staffingAgents: 'Benötigte Agenten',
+  staffingDay: 'Erwartete Chats: {chats}. Höchste Zahl an Agenten: {agents}. Agentenstunden: {hours}.',
+};
