@@ -133,8 +133,10 @@ func (r *recorder) record(e *event.Event, body *conv.Event) {
 			r.step(&conv.Command{Body: &conv.Command_Transfer{Transfer: &conv.Transfer{Queue: b.Transferred.Queue, Anyway: true}}}, false)
 		}
 	case *conv.Event_StatusSet:
-		r.step(park, false)
-		r.open = false
+		if e.By.IsStaff() { // otherwise the settings have parked it
+			r.step(park, false)
+			r.open = false
+		}
 	case *conv.Event_Reopened:
 		if !b.Reopened.ByCustomer { // a message reopens it too
 			r.step(post, true)

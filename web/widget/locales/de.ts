@@ -62,7 +62,6 @@ export const de = {
   placeN: 'Sie sind an {n}. Stelle',
   waitLess: 'Weniger als eine Minute.',
   waitRange: { one: 'Etwa {from} bis {n} Minute.', other: 'Etwa {from} bis {n} Minuten.' },
-  waitUpTo: { one: 'Bis zu etwa {n} Minute.', other: 'Bis zu etwa {n} Minuten.' },
   waitHour: 'Mehr als eine Stunde.',
   late: 'Es dauert gerade länger als sonst.',
   overtaken: 'Jemand, der schon hier war, kommt zuerst; Sie verlieren Ihren Platz nicht.',

@@ -66,7 +66,6 @@ export const en = {
   placeN: 'You are number {n} in line',
   waitLess: 'Less than a minute.',
   waitRange: { one: 'About {from} to {n} minute.', other: 'About {from} to {n} minutes.' },
-  waitUpTo: { one: 'Up to about {n} minute.', other: 'Up to about {n} minutes.' },
   waitHour: 'More than an hour.',
   late: 'It is taking longer than usual.',
   overtaken: 'Somebody who was here before goes first; you do not lose your turn.',

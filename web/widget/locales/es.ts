@@ -62,7 +62,6 @@ export const es = {
   placeN: 'Está en el puesto {n}',
   waitLess: 'Menos de un minuto.',
   waitRange: { one: 'Aproximadamente de {from} a {n} minuto.', other: 'Aproximadamente de {from} a {n} minutos.' },
-  waitUpTo: { one: 'Hasta {n} minuto, aproximadamente.', other: 'Hasta unos {n} minutos.' },
   waitHour: 'Más de una hora.',
   late: 'Está tardando más de lo habitual.',
   overtaken: 'Pasa antes alguien que ya estuvo aquí; usted no pierde su turno.',

@@ -62,7 +62,6 @@ export const fr = {
   placeN: 'Vous êtes en position {n}',
   waitLess: 'Moins d’une minute.',
   waitRange: { one: 'Environ {from} à {n} minute.', other: 'Environ {from} à {n} minutes.' },
-  waitUpTo: { one: 'Jusqu’à {n} minute environ.', other: 'Jusqu’à {n} minutes environ.' },
   waitHour: 'Plus d’une heure.',
   late: 'C’est plus long que d’habitude.',
   overtaken: 'Une personne déjà venue passe d’abord ; vous ne perdez pas votre tour.',

@@ -67,12 +67,6 @@ export const pl = {
     many: 'Około {from} do {n} minut.',
     other: 'Około {from} do {n} minuty.',
   },
-  waitUpTo: {
-    one: 'Do około {n} minuty.',
-    few: 'Do około {n} minut.',
-    many: 'Do około {n} minut.',
-    other: 'Do około {n} minuty.',
-  },
   waitHour: 'Ponad godzina.',
   late: 'Trwa to dłużej niż zwykle.',
   overtaken: 'Najpierw wraca osoba, która już tu była; nie tracisz swojej kolejki.',
