@@ -29,6 +29,7 @@ var allowed = map[string]string{
 	"create_api_key": "d", "api_keys": "d", "revoke_api_key": "d",
 	"original_mail": "asd", "set_aside_mails": "sd", "set_aside_original": "sd", "accept_mail": "sd", "erase_set_aside_mails": "sd", "accepted_senders": "sd", "remove_accepted_senders": "sd",
 	"pause_status": "d", "resume_outbound": "d",
+	"end_wrap_up": "asd", "offers": "sd",
 	"ban": "asd", "unban": "sd", "bans": "sd",
 	"push_key": "asd", "subscribe_push": "asd", "unsubscribe_push": "asd",
 }
@@ -113,6 +114,8 @@ func bodyOf(cmd, conv, contact string) any {
 		return protocol.WhatIf{} // the rig has no indexes, so both are refused as invalid
 	case "staffing":
 		return protocol.Staffing{}
+	case "offers":
+		return protocol.Offers{Agent: ana, Until: 1}
 	case "card":
 		return protocol.OfContact{Contact: contact}
 	case "watch", "unwatch":

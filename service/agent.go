@@ -49,6 +49,7 @@ var agents = []*Command{
 	ask[protocol.Leave, protocol.Empty](Command{Name: "leave", Needs: accountUse, Summary: "Stop taking part in a conversation, or take back an invitation or an open transfer."}, leave),
 	ask[protocol.OfConv, protocol.Empty](Command{Name: "pick", Needs: accountUse, Summary: "Take a waiting conversation from its queue."}, pick),
 	ask[protocol.Assign, protocol.Empty](Command{Name: "assign", Needs: conversationAssign, Summary: "Assign a conversation to an agent."}, assign),
+	ask[protocol.OfConv, protocol.Empty](Command{Name: "end_wrap_up", Needs: accountUse, Summary: "End one's wrap-up after a chat, which frees its slot."}, endWrapUp),
 	ask[protocol.OfConv, protocol.Empty](Command{Name: "read_mention", Needs: accountUse, Summary: "Mark the mention of oneself in a conversation as read."}, readMention),
 	ask[protocol.Exported, protocol.Empty](Command{Name: "exported", Needs: accountUse, Summary: "Note in the audit log that one has saved data as a file."}, exported),
 	ask[protocol.SetPresence, protocol.Empty](Command{Name: "presence", Needs: accountUse, Or: agentSupervise, Summary: "Set one's own presence. Supervisors also set that of their agents."}, presence),
@@ -243,6 +244,12 @@ func presence(_ context.Context, x *Exec, b *protocol.SetPresence) (plan, *proto
 	}
 	c := &agt.SetPresence{Presence: p, Reason: r.limitText("reason", b.Reason, 200), Call: r.limitText("call", b.Call, 100), Ended: b.Ended, Say: r.limitText("say", b.Say, agent.MaxSay)}
 	return plan{target: target, body: &agt.Command{Body: &agt.Command_SetPresence{SetPresence: c}}}, r.err
+}
+
+func endWrapUp(_ context.Context, x *Exec, b *protocol.OfConv) (plan, *protocol.Error) {
+	var r reader
+	c := &agt.EndWrapUp{Conversation: r.conv(b.Conv).ID.Bytes()}
+	return plan{target: x.Caller.Own(), body: &agt.Command{Body: &agt.Command_EndWrapUp{EndWrapUp: c}}}, r.err
 }
 
 func readMention(_ context.Context, x *Exec, b *protocol.OfConv) (plan, *protocol.Error) {

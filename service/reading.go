@@ -31,6 +31,7 @@ var readers = []*Command{
 	read[protocol.OfContact, protocol.CardOK](Command{Name: "card", Needs: contactRead, Summary: "Return a customer's contact details and conversations."}, card),
 	indexed(read[protocol.Report, protocol.ReportOK](Command{Name: "report", Needs: reportRead, Summary: "Count a figure over time, or by queue, agent, topic, label or style."}, reportOn)),
 	indexed(read[protocol.States, protocol.StatesOK](Command{Name: "states", Needs: reportRead, Summary: "Return when agents accepted conversations, were on a break, on a call or offline."}, states)),
+	indexed(read[protocol.Offers, protocol.OffersOK](Command{Name: "offers", Needs: reportRead, Summary: "Return the offers that an agent got in a period with their outcomes, and why the agent was passed over for others."}, offersOfAgent)),
 	read[protocol.Empty, protocol.MailboxesOK](Command{Name: "mailboxes", Needs: queueManage, Summary: "Return which e-mail accounts cannot send or be read, and their messages that are held or were left out."}, mailboxes),
 }
 

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"parley/actors"
+	"parley/engine/agent"
 	"parley/engine/centre"
 	"parley/engine/event"
 	"parley/engine/id"
@@ -46,7 +47,12 @@ func why(ctx context.Context, x *Exec, b *protocol.OfConv) (*protocol.WhyOK, *pr
 	ok := &protocol.WhyOK{Decisions: []protocol.Decision{}}
 	for _, o := range offers {
 		record, _ := x.recordOf(ctx, o) // without it the criterion is unknown
-		ok.Decisions = append(ok.Decisions, wire.Decision(o.at, o.agent, o.outcome, record, config))
+		d := wire.Decision(o.at, o.agent, o.outcome, record, config)
+		d.Automatic = o.automatic
+		ok.Decisions = append(ok.Decisions, d)
+	}
+	if ok.Inactive, err = x.parkedAsInactive(ctx, target, v); err != nil {
+		return nil, Fault(err)
 	}
 	if v.Route == conv.Route_QUEUED {
 		if err := x.explainWait(ctx, v, ok); err != nil {
@@ -59,23 +65,24 @@ func why(ctx context.Context, x *Exec, b *protocol.OfConv) (*protocol.WhyOK, *pr
 
 // offer is an offer of the distributor in the log of a conversation.
 type offer struct {
-	at       int64
-	agent, r id.ID
-	outcome  string
+	at        int64
+	agent, r  id.ID
+	outcome   string
+	automatic bool
 }
 
 var outcomes = map[conv.OfferEnd]string{conv.OfferEnd_DECLINED: "declined", conv.OfferEnd_LAPSED: "lapsed"}
 
 // lastOffers returns the newest offers among the events up to seq, oldest first.
 func (x *Exec) lastOffers(ctx context.Context, target id.Ref, seq uint64) (offers []offer, _ error) {
-	ends := map[id.ID]string{}
+	ends, automatic := map[id.ID]string{}, map[id.ID]bool{}
 	end := func(r []byte, outcome string) {
 		if ends[id.FromBytes(r)] = outcome; outcome == "" {
 			ends[id.FromBytes(r)] = "withdrawn"
 		}
 	}
 	add := func(e *event.Event, agent, r []byte) {
-		o := offer{e.At.UnixMilli(), id.FromBytes(agent), id.FromBytes(r), ends[id.FromBytes(r)]}
+		o := offer{e.At.UnixMilli(), id.FromBytes(agent), id.FromBytes(r), ends[id.FromBytes(r)], automatic[id.FromBytes(r)]}
 		if o.outcome == "" {
 			o.outcome = "open"
 		}
@@ -91,6 +98,7 @@ func (x *Exec) lastOffers(ctx context.Context, target id.Ref, seq uint64) (offer
 			switch b := body.GetBody().(type) {
 			case *conv.Event_Assigned:
 				end(b.Assigned.R, "accepted")
+				automatic[id.FromBytes(b.Assigned.R)] = b.Assigned.Automatic
 			case *conv.Event_OfferEnded:
 				end(b.OfferEnded.R, outcomes[b.OfferEnded.Why])
 			case *conv.Event_InvitationEnded:
@@ -112,40 +120,31 @@ func (x *Exec) lastOffers(ctx context.Context, target id.Ref, seq uint64) (offer
 // recordOf returns the distributor's record of an offer, or nil if it is not found. The record is in the agent's log, which is searched by time,
 // so that routing does not have to store its position.
 func (x *Exec) recordOf(ctx context.Context, o offer) (*routing.Record, error) {
-	target := id.Ref{Kind: id.Agent, ID: o.agent}
-	newest, err := x.Backend.History(ctx, actors.History{Target: target, Before: 1 << 62, Limit: 1})
-	if err != nil || len(newest) == 0 {
-		return nil, err
-	}
-	low, high := uint64(0), newest[0].Seq // the events up to low are too old
-	for high-low > whyPage/2 {
-		middle := (low + high) / 2
-		events, err := x.Backend.History(ctx, actors.History{Target: target, After: middle - 1, Limit: 1})
-		if err != nil || len(events) == 0 {
+	read := 0
+	for e, err := range x.agentEvents(ctx, o.agent, o.at-whySkew.Milliseconds()) {
+		if read++; err != nil || read > whyEvents || e.At.Add(-whySkew).UnixMilli() > o.at {
 			return nil, err
 		}
-		if events[0].At.Add(whySkew).UnixMilli() < o.at {
-			low = middle
-		} else {
-			high = middle
-		}
-	}
-	for after := low; after < min(newest[0].Seq, low+whyEvents); after += whyPage {
-		events, err := x.Backend.History(ctx, actors.History{Target: target, After: after, Limit: whyPage})
-		if err != nil {
-			return nil, err
-		}
-		for _, e := range events {
-			if body, _ := e.Body.(*agt.Event); bytes.Equal(body.GetReserved().GetR(), o.r[:]) {
-				record := &routing.Record{}
-				return record, record.UnmarshalVT(body.GetReserved().Record)
-			}
-			if e.At.Add(-whySkew).UnixMilli() > o.at {
-				return nil, nil
-			}
+		if body, _ := e.Body.(*agt.Event); bytes.Equal(body.GetReserved().GetR(), o.r[:]) {
+			record := &routing.Record{}
+			return record, record.UnmarshalVT(body.GetReserved().Record)
 		}
 	}
 	return nil, nil
+}
+
+// parkedAsInactive reports whether a conversation is pending because its customer was silent (T23).
+func (x *Exec) parkedAsInactive(ctx context.Context, target id.Ref, v *conv.View) (bool, error) {
+	if v.Status != conv.Status_PENDING {
+		return false, nil
+	}
+	events, err := x.Backend.History(ctx, actors.History{Target: target, Before: v.Seq + 1, Limit: whyPage})
+	for _, e := range slices.Backward(events) {
+		if body, _ := e.Body.(*conv.Event); body.GetStatusSet() != nil {
+			return body.GetStatusSet().Inactive, nil
+		}
+	}
+	return false, err
 }
 
 // explainWait sets why a conversation has no offer. It reads the state of some members who have the required skills.
@@ -178,7 +177,8 @@ func (x *Exec) explainWait(ctx context.Context, v *conv.View, ok *protocol.WhyOK
 		}
 		state, _ := view.(*agt.View)
 		accepting = accepting || state.GetPresence() == agt.Presence_ACCEPTING
-		reason := obstacle(state, v, config)
+		candidate := agent.CandidateOf(a, state, config)
+		reason := candidate.Obstacle(queue, v.Rank.GetTicket())
 		if free = free || reason == routing.Reason_REASON_UNSET; reason != routing.Reason_REASON_UNSET && len(ok.Passed) < whyPassed {
 			ok.Passed = append(ok.Passed, wire.Passed(a, reason, config))
 		}
@@ -193,26 +193,4 @@ func (x *Exec) explainWait(ctx context.Context, v *conv.View, ok *protocol.WhyOK
 		ok.Waits, ok.Lacks = "nobody_accepts", wire.Requirements(required)
 	}
 	return nil
-}
-
-// obstacle returns why an agent cannot be offered a conversation now, or REASON_UNSET.
-func obstacle(a *agt.View, v *conv.View, c *centre.Config) routing.Reason {
-	ticket, held, offered := v.Rank.GetTicket(), 0, false
-	for _, r := range a.GetReservations() {
-		if !r.Ticket && bytes.Equal(r.Queue, v.Queue) {
-			held += int(r.Weight)
-		}
-		offered = offered || !r.Confirmed && r.Ask == agt.Ask_ASK_UNSET && (ticket || !r.Ticket)
-	}
-	switch {
-	case !a.GetConnected():
-		return routing.Reason_NOT_CONNECTED
-	case a.Presence != agt.Presence_ACCEPTING:
-		return routing.Reason_NOT_ACCEPTING
-	case offered, ticket && a.Tickets >= a.TicketLimit, !ticket && a.Workload >= a.Limit:
-		return routing.Reason_NO_ROOM
-	case !ticket && held >= c.QueueLimit(id.FromBytes(v.Queue)):
-		return routing.Reason_NO_QUEUE_ROOM
-	}
-	return routing.Reason_REASON_UNSET
 }

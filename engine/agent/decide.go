@@ -36,6 +36,8 @@ func (m *Machine) Decide(in entity.Input, env *entity.Env) (entity.Outcome, erro
 		return m.confirm(c.Confirm)
 	case *agt.Command_Release:
 		return m.release(c.Release, env)
+	case *agt.Command_EndWrapUp:
+		return m.endWrapUp(c.EndWrapUp, env), nil
 	case *agt.Command_SetPresence:
 		return m.setPresence(c.SetPresence, in.By, env)
 	case *agt.Command_Connected:
@@ -107,6 +109,8 @@ type outcome struct {
 	env *entity.Env
 	set *agt.PresenceSet // the last one of the decision
 	entity.Outcome
+
+	wrappedUp []*agt.WrapUp // that end in the decision
 }
 
 func (m *Machine) begin(env *entity.Env) *outcome { return &outcome{m: m, env: env} }
@@ -148,6 +152,7 @@ func (m *Machine) wake(env *entity.Env) entity.Outcome {
 	o := m.begin(env)
 	now := env.Now.UnixMilli()
 	a := env.Config.Agent(env.Self.ID)
+	m.wrapUpsDue(o)
 	switch {
 	case a.GetDeactivated(): // the agent must be in the configuration, so that an empty copy of it signs nobody out
 		m.deactivate(o)

@@ -1,6 +1,8 @@
 package agent
 
 import (
+	"slices"
+
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/agt"
@@ -29,6 +31,8 @@ func (m *Machine) apply(body *agt.Event, at int64) {
 		m.head.Misses = 0
 	case *agt.Event_Released:
 		m.released(ev.Released, at)
+	case *agt.Event_WrapUpEnded:
+		m.wrapUpEnded(ev.WrapUpEnded, at)
 	case *agt.Event_Asked:
 		r := id.FromBytes(ev.Asked.R)
 		if row := m.reservations[r]; row != nil {
@@ -113,6 +117,9 @@ func (m *Machine) released(ev *agt.Released, at int64) {
 	}
 	delete(m.reservations, r)
 	m.touch(rowReservation, r[:])
+	if ev.WrapUp != nil {
+		m.head.WrapUps = append(slices.Clip(m.head.WrapUps), ev.WrapUp)
+	}
 	if ev.Why == agt.ReleaseWhy_LAPSED {
 		m.head.Misses++
 	}

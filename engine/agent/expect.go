@@ -55,7 +55,7 @@ func (m *Machine) notifyExpecting(o *outcome, most int, ended id.ID) {
 	if len(m.expected) == 0 {
 		return
 	}
-	now, room := o.env.Now.UnixMilli(), m.room(o.env.Config, o.env.Self.ID, ended)
+	now, room := o.env.Now.UnixMilli(), m.room(o.env.Config, o.env.Self.ID, ended, o.wrappedUp...)
 	for _, e := range m.expectedInOrder() {
 		queue := id.FromBytes(e.Queue)
 		if most == 0 {

@@ -1,6 +1,7 @@
 package agent
 
 import (
+	"slices"
 	"time"
 
 	"parley/engine/centre"
@@ -54,6 +55,9 @@ func (m *Machine) reserve(c *agt.Reserve, by event.Author, env *entity.Env) (ent
 	if by.Kind != event.Actor_ENTITY && !c.Ticket {
 		m.replaceTickets(o)
 	}
+	if w := m.wrapUpOf(c.Conversation); w != nil {
+		o.endWrapUp(w)
+	}
 	lease := c.LeaseMs
 	if lease == 0 {
 		lease = env.Config.Queue(queue).OfferLease().Milliseconds()
@@ -98,7 +102,7 @@ func (m *Machine) obstacle(c *agt.Reserve, by event.Author, queue id.ID, env *en
 		return ErrNotAccepting
 	case !member && !c.Forced:
 		return ErrNotMember
-	case len(m.reservations) >= maxReservations, distributor && !c.Forced && m.offered(c.Ticket):
+	case len(m.reservations)+len(m.head.WrapUps) >= maxReservations, distributor && !c.Forced && m.offered(c.Ticket):
 		return ErrFull
 	case !c.Forced && (!c.Returning || c.WithinLimits) && !m.fits(c, queue, id.ID{}, env) && m.yieldingOffer(c, queue, env) == nil:
 		return ErrFull
@@ -106,9 +110,10 @@ func (m *Machine) obstacle(c *agt.Reserve, by event.Author, queue id.ID, env *en
 	return nil
 }
 
-// fits reports whether the agent has capacity for a reservation, not counting another one that ends (zero: none).
+// fits reports whether the agent has capacity for a reservation, not counting another one that ends (zero: none). A conversation that
+// is reopened gets the capacity of its own wrap-up.
 func (m *Machine) fits(c *agt.Reserve, queue, ended id.ID, env *entity.Env) bool {
-	return m.room(env.Config, env.Self.ID, ended).in(queue, c.Ticket) >= max(1, int(c.Weight))
+	return m.room(env.Config, env.Self.ID, ended, m.wrapUpOf(c.Conversation)).in(queue, c.Ticket) >= max(1, int(c.Weight))
 }
 
 // yieldingOffer returns an offer of the distributor that is withdrawn in favour of a customer who returns to this agent (T15), or
@@ -162,12 +167,17 @@ func (m *Machine) starting(offer *agt.Reservation) bool {
 	return false
 }
 
-// workload returns the number of units of work that are assigned or offered to the agent, of tickets or of live conversations.
+// workload returns the number of units of work that are assigned or offered to the agent or in wrap-up, of tickets or of live conversations.
 func (m *Machine) workload(tickets bool) int {
 	n := 0
 	for _, r := range m.reservations {
 		if r.Ticket == tickets {
 			n += int(r.Weight)
+		}
+	}
+	if !tickets {
+		for _, w := range m.head.WrapUps {
+			n += int(w.Weight)
 		}
 	}
 	return n
@@ -183,12 +193,18 @@ type freeCapacity struct {
 	held    map[id.ID]int // units by queue, without tickets
 }
 
-// room returns the remaining capacity. It counts all reservations except ended, which ends in the same decision (zero: none).
-func (m *Machine) room(c *centre.Config, self, ended id.ID) *freeCapacity {
+// room returns the remaining capacity. It counts all reservations and wrap-ups except ended (zero: none) and wrappedUp, which end in the same
+// decision.
+func (m *Machine) room(c *centre.Config, self, ended id.ID, wrappedUp ...*agt.WrapUp) *freeCapacity {
 	left := &freeCapacity{config: c, units: c.Limit(self), tickets: c.TicketLimit(self), slots: maxReservations, held: map[id.ID]int{}}
 	for r, row := range m.reservations {
 		if r != ended {
 			left.take(id.FromBytes(row.Queue), int(row.Weight), row.Ticket)
+		}
+	}
+	for _, w := range m.head.WrapUps {
+		if !slices.Contains(wrappedUp, w) {
+			left.take(id.FromBytes(w.Queue), int(w.Weight), false)
 		}
 	}
 	return left
@@ -258,7 +274,11 @@ func (m *Machine) free(o *outcome, row *agt.Reservation, why agt.ReleaseWhy) {
 	if why == agt.ReleaseWhy_LAPSED && (!m.present() || m.starting(row)) {
 		why = agt.ReleaseWhy_GONE
 	}
-	o.event(&agt.Event{Body: &agt.Event_Released{Released: &agt.Released{R: row.R, Why: why}}})
+	wrapUp := m.wrapUpAfter(row, why, o.env)
+	o.event(&agt.Event{Body: &agt.Event_Released{Released: &agt.Released{R: row.R, Why: why, WrapUp: wrapUp}}})
+	if wrapUp != nil {
+		return
+	}
 	if why != agt.ReleaseWhy_LAPSED || m.head.Presence != agt.Presence_ACCEPTING ||
 		int(m.head.Misses)+1 < o.env.Config.Queue(id.FromBytes(row.Queue)).MissesAllowed() {
 		m.notifyNextExpecting(o, id.FromBytes(row.R))

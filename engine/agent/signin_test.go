@@ -341,5 +341,12 @@ func TestGolden(t *testing.T) {
 	must(t, s, event.System, mention(2, 5))
 	must(t, s, event.Agent(ana), readMention(2))
 	must(t, s, event.Agent(ana), &agt.Command{Body: &agt.Command_NoteDeed{NoteDeed: &agt.AuditAction{Body: &agt.AuditAction_Exported{Exported: "volume.csv"}}}})
+	s.Config.Queues[care].WrapUpMs = 60_000
+	must(t, s, event.Agent(ana), connect(4))
+	must(t, s, event.Agent(ana), presence(agt.Presence_ACCEPTING, ""))
+	must(t, s, talk, release(2, agt.ReleaseWhy_GONE))
+	finish(t, s, 3, 102)
+	finish(t, s, 4, 103)
+	must(t, s, event.Agent(ana), endWrapUp(102))
 	s.Golden(t, "agent")
 }

@@ -98,7 +98,7 @@ func Type() entity.Type {
 	}
 }
 
-// Wake returns the earliest of these times: the end of the grace period, the end of a call or its wrap-up, and the time at which to
+// Wake returns the earliest of these times: the end of the grace period, the end of a call or of a wrap-up, and the time at which to
 // ask a conversation about a reservation that was not confirmed.
 func (m *Machine) Wake() time.Time {
 	first := m.head.GraceUntil
@@ -108,6 +108,11 @@ func (m *Machine) Wake() time.Time {
 	for _, r := range m.reservations {
 		if !r.Confirmed && (first == 0 || r.Until < first) {
 			first = r.Until
+		}
+	}
+	for _, w := range m.head.WrapUps {
+		if first == 0 || w.Until < first {
+			first = w.Until
 		}
 	}
 	if first == 0 {

@@ -18,6 +18,7 @@ func (m *Machine) View(self id.ID, c *centre.Config) *agt.View {
 		Tickets: int32(m.workload(true)), TicketLimit: int32(c.TicketLimit(self)),
 		IdleSince: m.head.IdleSince, Version: m.head.Version, Misses: m.head.Misses, Password: m.password.GetEncoded(),
 		Done: m.worked(), Mentions: m.mentionsNewestFirst(), Unreported: m.head.Unreported, By: m.head.By, Say: m.head.Say,
+		WrapUps: m.head.WrapUps,
 	}
 	for _, r := range sortedKeys(m.reservations) {
 		row := m.reservations[r]
@@ -65,6 +66,8 @@ func (m *Machine) Candidate(self id.ID, c *centre.Config) routing.Candidate {
 	}
 	if m.offered(false) {
 		cand.Room = min(cand.Room, 0)
+	} else {
+		cand.WrappingUp = len(m.head.WrapUps) > 0
 	}
 	if m.offered(true) {
 		cand.TicketRoom = min(cand.TicketRoom, 0)
@@ -84,6 +87,20 @@ func (m *Machine) Candidate(self id.ID, c *centre.Config) routing.Candidate {
 		}
 		cand.Queues = append(cand.Queues, in)
 	}
+	return cand
+}
+
+// CandidateOf returns the result of Candidate for an agent with this view.
+func CandidateOf(self id.ID, v *agt.View, c *centre.Config) routing.Candidate {
+	m := &Machine{
+		head:         &agt.Head{Version: v.GetVersion(), Presence: v.GetPresence(), IdleSince: v.GetIdleSince(), WrapUps: v.GetWrapUps()},
+		reservations: map[id.ID]*agt.Reservation{},
+	}
+	for _, r := range v.GetReservations() {
+		m.reservations[id.FromBytes(r.R)] = r
+	}
+	cand := m.Candidate(self, c)
+	cand.Connected = v.GetConnected()
 	return cand
 }
 

@@ -1429,6 +1429,10 @@ type Queue struct {
 	ResolveMs          int64                  `protobuf:"varint,180,opt,name=resolve_ms,json=resolveMs,proto3" json:"resolve_ms,omitempty"`
 	Strategy           string                 `protobuf:"bytes,18,opt,name=strategy,proto3" json:"strategy,omitempty"`
 	LanguageSkillMs    int64                  `protobuf:"varint,19,opt,name=language_skill_ms,json=languageSkillMs,proto3" json:"language_skill_ms,omitempty"`
+	AutoAccept         bool                   `protobuf:"varint,820,opt,name=auto_accept,json=autoAccept,proto3" json:"auto_accept,omitempty"`
+	WrapUpMs           int64                  `protobuf:"varint,821,opt,name=wrap_up_ms,json=wrapUpMs,proto3" json:"wrap_up_ms,omitempty"`
+	InactiveMs         int64                  `protobuf:"varint,822,opt,name=inactive_ms,json=inactiveMs,proto3" json:"inactive_ms,omitempty"`
+	Reminder           string                 `protobuf:"bytes,823,opt,name=reminder,proto3" json:"reminder,omitempty"`
 	Override           *Override              `protobuf:"bytes,320,opt,name=override,proto3" json:"override,omitempty"` // no setting: changed by ShutQueue only
 	unknownFields      protoimpl.UnknownFields
 	sizeCache          protoimpl.SizeCache
@@ -1637,6 +1641,34 @@ func (x *Queue) GetLanguageSkillMs() int64 {
 		return x.LanguageSkillMs
 	}
 	return 0
+}
+
+func (x *Queue) GetAutoAccept() bool {
+	if x != nil {
+		return x.AutoAccept
+	}
+	return false
+}
+
+func (x *Queue) GetWrapUpMs() int64 {
+	if x != nil {
+		return x.WrapUpMs
+	}
+	return 0
+}
+
+func (x *Queue) GetInactiveMs() int64 {
+	if x != nil {
+		return x.InactiveMs
+	}
+	return 0
+}
+
+func (x *Queue) GetReminder() string {
+	if x != nil {
+		return x.Reminder
+	}
+	return ""
 }
 
 func (x *Queue) GetOverride() *Override {
@@ -3007,7 +3039,7 @@ const file_engine_centre_centre_proto_rawDesc = "" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x14\n" +
 	"\x05level\x18\x02 \x01(\x05R\x05level\x12\x15\n" +
 	"\x06for_ms\x18\x03 \x01(\x03R\x05forMs\x12\x14\n" +
-	"\x05until\x18\x04 \x01(\x03R\x05until\"\xce\x06\n" +
+	"\x05until\x18\x04 \x01(\x03R\x05until\"\xce\a\n" +
 	"\x05Queue\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x12\n" +
@@ -3038,7 +3070,14 @@ const file_engine_centre_centre_proto_rawDesc = "" +
 	"\n" +
 	"resolve_ms\x18\xb4\x01 \x01(\x03R\tresolveMs\x12\x1a\n" +
 	"\bstrategy\x18\x12 \x01(\tR\bstrategy\x12*\n" +
-	"\x11language_skill_ms\x18\x13 \x01(\x03R\x0flanguageSkillMs\x124\n" +
+	"\x11language_skill_ms\x18\x13 \x01(\x03R\x0flanguageSkillMs\x12 \n" +
+	"\vauto_accept\x18\xb4\x06 \x01(\bR\n" +
+	"autoAccept\x12\x1d\n" +
+	"\n" +
+	"wrap_up_ms\x18\xb5\x06 \x01(\x03R\bwrapUpMs\x12 \n" +
+	"\vinactive_ms\x18\xb6\x06 \x01(\x03R\n" +
+	"inactiveMs\x12\x1b\n" +
+	"\breminder\x18\xb7\x06 \x01(\tR\breminder\x124\n" +
 	"\boverride\x18\xc0\x02 \x01(\v2\x17.parley.centre.OverrideR\boverride\"m\n" +
 	"\bOverride\x12\x12\n" +
 	"\x04open\x18\x01 \x01(\bR\x04open\x12\x14\n" +

@@ -1190,6 +1190,41 @@ func (m *Queue) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
 	}
+	if len(m.Reminder) > 0 {
+		i -= len(m.Reminder)
+		copy(dAtA[i:], m.Reminder)
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(len(m.Reminder)))
+		i--
+		dAtA[i] = 0x33
+		i--
+		dAtA[i] = 0xba
+	}
+	if m.InactiveMs != 0 {
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.InactiveMs))
+		i--
+		dAtA[i] = 0x33
+		i--
+		dAtA[i] = 0xb0
+	}
+	if m.WrapUpMs != 0 {
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.WrapUpMs))
+		i--
+		dAtA[i] = 0x33
+		i--
+		dAtA[i] = 0xa8
+	}
+	if m.AutoAccept {
+		i--
+		if m.AutoAccept {
+			dAtA[i] = 1
+		} else {
+			dAtA[i] = 0
+		}
+		i--
+		dAtA[i] = 0x33
+		i--
+		dAtA[i] = 0xa0
+	}
 	if m.Override != nil {
 		size, err := m.Override.MarshalToSizedBufferVT(dAtA[:i])
 		if err != nil {
@@ -3103,6 +3138,19 @@ func (m *Queue) SizeVT() (n int) {
 	}
 	if m.Override != nil {
 		l = m.Override.SizeVT()
+		n += 2 + l + protohelpers.SizeOfVarint(uint64(l))
+	}
+	if m.AutoAccept {
+		n += 3
+	}
+	if m.WrapUpMs != 0 {
+		n += 2 + protohelpers.SizeOfVarint(uint64(m.WrapUpMs))
+	}
+	if m.InactiveMs != 0 {
+		n += 2 + protohelpers.SizeOfVarint(uint64(m.InactiveMs))
+	}
+	l = len(m.Reminder)
+	if l > 0 {
 		n += 2 + l + protohelpers.SizeOfVarint(uint64(l))
 	}
 	n += len(m.unknownFields)
@@ -7494,6 +7542,96 @@ func (m *Queue) UnmarshalVT(dAtA []byte) error {
 			if err := m.Override.UnmarshalVT(dAtA[iNdEx:postIndex]); err != nil {
 				return err
 			}
+			iNdEx = postIndex
+		case 820:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field AutoAccept", wireType)
+			}
+			var v int
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				v |= int(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			m.AutoAccept = bool(v != 0)
+		case 821:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field WrapUpMs", wireType)
+			}
+			m.WrapUpMs = 0
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				m.WrapUpMs |= int64(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+		case 822:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field InactiveMs", wireType)
+			}
+			m.InactiveMs = 0
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				m.InactiveMs |= int64(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+		case 823:
+			if wireType != 2 {
+				return fmt.Errorf("proto: wrong wireType = %d for field Reminder", wireType)
+			}
+			var stringLen uint64
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				stringLen |= uint64(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			intStringLen := int(stringLen)
+			if intStringLen < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			postIndex := iNdEx + intStringLen
+			if postIndex < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			if postIndex > l {
+				return io.ErrUnexpectedEOF
+			}
+			m.Reminder = string(dAtA[iNdEx:postIndex])
 			iNdEx = postIndex
 		default:
 			iNdEx = preIndex

@@ -36,6 +36,10 @@ var Queues = Object{Kind: "queue", ID: id.Queue, Type: "Queue", Doc: "Queue is w
 		Section: "assignment", Label: "Require the customer’s language for", Unit: "s", Doc: "How long a new conversation is only offered to agents with a skill that is named like the code of the customer’s language, such as de. It does not apply if no member has that skill.", TakesEffect: nextConversation},
 	{Name: "offer_ms", Type: Length, Min: 5 * second, Max: 5 * minute, Default: defaultOffer,
 		Section: "assignment", Label: "An offer lasts", Unit: "s", Doc: "How long an agent has to accept a conversation.", TakesEffect: nextOffer},
+	{Name: "auto_accept", Type: Flag, Since: 4,
+		Section: "assignment", Label: "Accept automatically", Doc: "The chosen agent gets the conversation without being asked, and the console plays a sound. A conversation whose agent has not replied in time is still offered to others.", TakesEffect: nextOffer},
+	{Name: "wrap_up_ms", Type: Length, Since: 4, Min: second, Max: hour, None: "none",
+		Section: "assignment", Label: "Wrap-up after a chat", Unit: "s", Doc: "How long the agent’s slot stays in use after a chat has ended, for notes and labels. The agent can end this time earlier.", TakesEffect: "with the next chat that ends"},
 	{Name: "misses", Type: Number, Min: 1, Max: 100, Default: defaultMisses,
 		Section: "assignment", Label: "Break after missed offers", Unit: "in a row", Doc: "How many offers in a row an agent may miss before a break begins for them.", TakesEffect: "with the next miss"},
 	{Name: "max_wait_ms", Type: Length, Min: second, Max: 7 * day, None: "no limit",
@@ -54,6 +58,10 @@ var Queues = Object{Kind: "queue", ID: id.Queue, Type: "Queue", Doc: "Queue is w
 		Section: "assignment", Label: "Do not offer again for", Unit: "s", Doc: "How long an agent who declined a conversation is not offered it again; after a missed offer at most 10 seconds.", TakesEffect: "with the next offer that is declined or missed"},
 	{Name: "break_return_ms", Type: Length, Min: second, Max: day, Default: defaultBreakReturn,
 		Section: "gone", Label: "Wait for the previous agent", Unit: "s", Doc: "How long a customer who returns waits for their agent to end a break before other agents are asked.", TakesEffect: "with the next return"},
+	{Name: "inactive_ms", Type: Length, Since: 4, Min: 10 * second, Max: day, None: "never",
+		Section: "silent", Label: "Free the slot after", Unit: "min", Doc: "If the customer does not answer the agent’s last message in this time, the chat becomes pending and uses no slot. It returns to the agent when the customer writes.", TakesEffect: nextReply},
+	{Name: "reminder", Type: Text, Since: 4, Max: maxGreeting, None: "none",
+		Section: "silent", Label: "Reminder", Doc: "Sent automatically after half of the time that frees the slot. Without that time, no reminder is sent.", TakesEffect: nextReply},
 	{Name: "agent_lost", Type: Choice, Words: []Word{
 		{"requeue", "Back to the queue", "At once if the customer waits for an answer, otherwise with their next message"},
 		{"on_next_message", "With their next message", "Stays with the agent until the customer writes"},
@@ -128,6 +136,12 @@ func (q *Queue) ExcludeFor() time.Duration { return or(q.GetExcludeMs(), default
 
 // BreakReturn returns how long a returning conversation waits for an owner who is on a break (T15).
 func (q *Queue) BreakReturn() time.Duration { return or(q.GetBreakReturnMs(), defaultBreakReturn) }
+
+// WrapUp returns how long an agent's capacity stays in use after a live conversation has ended; 0 = there is no wrap-up.
+func (q *Queue) WrapUp() time.Duration { return or(q.GetWrapUpMs(), 0) }
+
+// InactiveAfter returns how long a customer may be silent before the conversation is parked (T23); 0 = there is no limit.
+func (q *Queue) InactiveAfter() time.Duration { return or(q.GetInactiveMs(), 0) }
 
 // Rank returns the queue's priority (1 = first).
 func (q *Queue) Rank() int32 {

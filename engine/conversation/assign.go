@@ -53,7 +53,7 @@ func (d *draft) assign(who *centre.Agent, c *conv.Assign) error {
 		how = conv.How_PICKED
 	}
 	if d.route == conv.Route_OFFERED && d.offeredTo == target && d.now() < d.offerUntil {
-		d.take(how, by) // the agent has an open offer, so the capacity is reserved
+		d.take(&conv.Assigned{How: how, By: by.Bytes()}) // the agent has an open offer, so the capacity is reserved
 		d.answer()
 		d.noteAssigned(by, target, id.ID{})
 		return nil
@@ -127,7 +127,7 @@ func (d *draft) reopen(who *centre.Agent) error {
 		return err
 	}
 	if d.offeredToMe(d.r) && d.now() < d.offerUntil {
-		d.take(conv.How_REOPENED, me)
+		d.take(&conv.Assigned{How: conv.How_REOPENED, By: me.Bytes()})
 		d.answer()
 		return nil
 	}

@@ -55,6 +55,8 @@ func (c *core) apply(e *event.Event) {
 		c.applyDeleted(b.MessageDeleted)
 	case *conv.Event_MailPlanned:
 		c.mail.due = b.MailPlanned.At
+	case *conv.Event_SilenceTimed:
+		c.silentUntil = b.SilenceTimed.Until
 	case *conv.Event_Mail:
 		c.applyMail(b.Mail, at)
 	case *conv.Event_Banned:
@@ -68,6 +70,9 @@ func (c *core) apply(e *event.Event) {
 		c.applyStatus(body, e.By.ID, at)
 		c.applySession(body)
 		c.applyInvitation(body)
+	}
+	if c.status != conv.Status_OPEN || c.unansweredSince != 0 || body.GetAssigned() != nil { // an agent has to write next
+		c.silentUntil, c.reminded = 0, false
 	}
 	if c.status != conv.Status_SNOOZED {
 		c.snoozedUntil = 0
@@ -218,11 +223,17 @@ func (c *core) applyPosted(b *conv.Posted, e *event.Event, at int64) {
 		return // changes no clock and no list (F43)
 	}
 	c.messages++
-	c.last, c.lastAt = lastMessage{text: Shorten(b.Text), attachments: b.Attachments, via: b.Via, exists: true}, at
+	c.last, c.lastAt = lastMessage{text: Shorten(b.Text), attachments: b.Attachments, via: b.Via, automatic: b.Automatic, exists: true}, at
 	c.lastByCustomer = c.byCustomer(e.By)
 	if c.lastByCustomer {
 		c.applyPeople(b.People)
 		c.applyIncoming(b, at)
+		return
+	}
+	if b.SilentUntil != 0 {
+		c.silentUntil, c.reminded = b.SilentUntil, b.Automatic
+	}
+	if b.Automatic {
 		return
 	}
 	if e.By.IsStaff() {

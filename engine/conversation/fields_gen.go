@@ -66,6 +66,7 @@ type fields struct {
 	reopenedAt      int64
 	replyUntil      int64
 	unattendedN     uint64
+	silentUntil     int64
 	deletedAt       int64
 	erasedAt        int64
 	style           centre.Style
@@ -83,6 +84,7 @@ type fields struct {
 	lastByCustomer  bool
 	muted           bool
 	verified        bool
+	reminded        bool
 }
 
 func (f *fields) toState() *conv.State {
@@ -158,6 +160,8 @@ func (f *fields) toState() *conv.State {
 		ReopenedAt:      f.reopenedAt,
 		ReplyUntil:      f.replyUntil,
 		UnattendedN:     f.unattendedN,
+		SilentUntil:     f.silentUntil,
+		Reminded:        f.reminded,
 		DeletedAt:       f.deletedAt,
 		ErasedAt:        f.erasedAt,
 	}
@@ -235,6 +239,8 @@ func (f *fields) fromState(m *conv.State) {
 	f.reopenedAt = m.ReopenedAt
 	f.replyUntil = m.ReplyUntil
 	f.unattendedN = m.UnattendedN
+	f.silentUntil = m.SilentUntil
+	f.reminded = m.Reminded
 	f.deletedAt = m.DeletedAt
 	f.erasedAt = m.ErasedAt
 }

@@ -63,6 +63,7 @@ func everyKind(t fataler) *talk {
 	k.do(event.Agent(sue), reopen)
 	r, _ := k.reserve()
 	k.do(fromAgent, offer(r, sue, 4))
+	silences(k)
 	k.do(event.Agent(sue), resolve)
 	k.do(customer, &conv.Command{Body: &conv.Command_Post{Post: &conv.Post{Text: "One more", Via: "email", Quoted: "> Bye", Doubt: "forged"}}})
 	r, _ = k.reserve()
@@ -97,6 +98,16 @@ func everyKind(t fataler) *talk {
 	k.do(event.Agent(sue), restore)
 	k.do(event.Agent(sue), erase)
 	return k
+}
+
+// silences leads to the events about a silent customer.
+func silences(k *talk) {
+	q := k.cfg.Queues[support]
+	q.InactiveMs, q.Reminder = 20_000, "Are you there?"
+	k.do(event.Agent(sue), say("Does it work?"))
+	k.advance(10 * time.Second)
+	q.InactiveMs = 0
+	k.advance(10 * time.Second)
 }
 
 // mails leads to the events about e-mails.

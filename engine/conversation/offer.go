@@ -32,7 +32,7 @@ var releaseWhy = map[conv.OfferEnd]agt.ReleaseWhy{
 
 // offer handles an agent's reservation for this conversation. It is accepted as an open offer when the conversation waits in
 // this attempt and has not refused the reservation before. A reservation that the conversation itself asked for becomes the
-// assignment at once.
+// assignment at once, and so does an offer in a queue that accepts automatically.
 //
 // Errors: ErrVoid. Its reply says void if the attempt no longer waits, so that the queue can be informed.
 func (d *draft) offer(c *conv.Offer) error {
@@ -54,6 +54,10 @@ func (d *draft) offer(c *conv.Offer) error {
 		return ErrVoid.With(&conv.Reply{Void: !d.waits(c.N)})
 	}
 	d.emit(&conv.Event{Body: &conv.Event_Offered{Offered: &conv.Offered{R: c.R, Agent: c.Agent, N: c.N, Until: d.leaseEnd(c)}}})
+	if d.env.Config.Queue(d.queue).GetAutoAccept() && d.env.ClusterVersion >= 4 {
+		d.take(&conv.Assigned{How: conv.How_ACCEPTED, Automatic: true})
+		return nil
+	}
 	d.offered(c)
 	return nil
 }
@@ -94,16 +98,17 @@ func (d *draft) accept(r id.ID) error {
 	case !d.offeredToMe(r) || d.now() >= d.offerUntil:
 		return d.late()
 	}
-	d.take(conv.How_ACCEPTED, id.ID{})
+	d.take(&conv.Assigned{How: conv.How_ACCEPTED})
 	d.answer()
 	return nil
 }
 
-// take turns the open offer into the assignment.
-func (d *draft) take(how conv.How, by id.ID) {
+// take turns the open offer into the assignment. It adds the reservation and the agent to the event.
+func (d *draft) take(a *conv.Assigned) {
 	r, agent, queued := d.r, d.offeredTo, d.queuedN
 	d.endSeek("taken")
-	d.emitAssigned(&conv.Assigned{R: r.Bytes(), Agent: agent.Bytes(), How: how, By: by.Bytes()})
+	a.R, a.Agent = r.Bytes(), agent.Bytes()
+	d.emitAssigned(a)
 	d.confirm(agent, r)
 	d.leaveQueue(queued, que.LeftWhy_ASSIGNED)
 }

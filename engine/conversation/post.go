@@ -101,6 +101,9 @@ func (d *draft) agentPost(who *centre.Agent, p *conv.Post) error {
 		e.GetPosted().Answer = idOf(p.Answer).Bytes()
 		e.GetPosted().Mailed = !p.Note && d.expectsMail()
 	}
+	if !p.Note && !program {
+		e.GetPosted().SilentUntil = d.silentBy()
+	}
 	d.emit(e)
 	d.answer()
 	return nil

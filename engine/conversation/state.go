@@ -103,6 +103,7 @@ func Type() entity.Type {
 			"unattended": 3,
 			"deleted":    3, "restored": 3, "erased": 3,
 			"action_refused": 4,
+			"silence_timed":  4,
 			"original_kept":  4,
 			"skills_set":     4,
 		}),
@@ -126,7 +127,7 @@ func (s *State) Wake() time.Time {
 
 func (c *core) deadline() int64 {
 	var first int64
-	for _, d := range [...]int64{c.offerUntil, c.search.until, c.returnUntil, c.waitDeadline(), c.graceUntil, c.closeAt, c.resolveAt, c.snoozedUntil, c.invitationUntil(), c.mail.due, c.replyDeadline(), c.eraseDeadline()} {
+	for _, d := range [...]int64{c.offerUntil, c.search.until, c.returnUntil, c.waitDeadline(), c.graceUntil, c.closeAt, c.resolveAt, c.snoozedUntil, c.invitationUntil(), c.mail.due, c.replyDeadline(), c.silenceDeadline(), c.eraseDeadline()} {
 		if d != 0 && (first == 0 || d < first) {
 			first = d
 		}

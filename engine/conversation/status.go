@@ -59,13 +59,19 @@ func (d *draft) setStatus(who *centre.Agent, c *conv.SetStatus) error {
 	if c.Status == d.status && until == d.snoozedUntil && d.resolveAt == 0 {
 		return nil
 	}
-	owner, r := d.owner, d.r
-	d.emit(&conv.Event{Body: &conv.Event_StatusSet{StatusSet: &conv.StatusSet{Status: c.Status, Until: until, R: r.Bytes()}}})
+	d.park(&conv.StatusSet{Status: c.Status, Until: until})
 	d.answer()
+	return nil
+}
+
+// park sets a status that uses no capacity, and releases the owner's reservation.
+func (d *draft) park(set *conv.StatusSet) {
+	owner, r := d.owner, d.r
+	set.R = r.Bytes()
+	d.emit(&conv.Event{Body: &conv.Event_StatusSet{StatusSet: set}})
 	if !owner.IsZero() {
 		d.release(owner, r, agt.ReleaseWhy_PARKED)
 	}
-	return nil
 }
 
 // snoozeOver reopens a snoozed conversation whose time has come (T16). One that was resolved meanwhile, and could still be

@@ -10,7 +10,7 @@ import (
 )
 
 // deadlines is the number of deadlines that a state can have. One wake-up handles each of them at most twice.
-const deadlines = 12 + maxInvitations
+const deadlines = 13 + maxInvitations
 
 // wake handles all deadlines that have passed, the earliest first. Each step clears its deadline or ends the conversation;
 // the bound only limits the effect of a mistake in a rule.
@@ -50,6 +50,9 @@ func (d *draft) renewDeadlines() {
 			d.emit(&conv.Event{Body: &conv.Event_Unattended{Unattended: &conv.Unattended{Until: until}}})
 		}
 	}
+	if d.env.TooFar(d.silentUntil, q.InactiveAfter()) {
+		d.retimeSilence()
+	}
 	if until := d.invitationUntil(); d.env.TooFar(until, inviteFor) {
 		d.invitationOver(until)
 	}
@@ -81,6 +84,8 @@ func (d *draft) expire(due int64) {
 		d.mailReplies()
 	case d.replyDeadline():
 		d.replyOver()
+	case d.silenceDeadline():
+		d.silenceOver()
 	case d.eraseDeadline():
 		d.erase(conv.EraseWhy_DELETED_BEFORE)
 		d.register(conv.EraseWhy_DELETED_BEFORE, nil)

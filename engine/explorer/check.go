@@ -25,7 +25,7 @@ func holder(s *conv.State) (agent id.ID, r id.ID, ok bool) {
 }
 
 // always checks what holds in every state: the agent of a conversation has its reservation, and holds no more conversations of one kind
-// than the limit allows (except returning ones, T14).
+// and wrap-ups than the limit allows (except returning ones, T14).
 func (x *Explorer) always(w *globalState) error {
 	type heldKind struct {
 		agent id.ID
@@ -41,13 +41,17 @@ func (x *Explorer) always(w *globalState) error {
 		held := heldKind{agent, s.Kind}
 		load[held]++
 		a := who(id.Ref{Kind: id.Agent, ID: agent})
+		wrapUps := 0
+		if s.Kind == conv.Kind_KIND_LIVE {
+			wrapUps = len(x.snapshots[w.states[a]].agent.WrapUps)
+		}
 		reserved := slices.ContainsFunc(x.snapshots[w.states[a]].agent.Reservations, func(v *agt.Reservation) bool {
 			return id.FromBytes(v.R) == r && id.FromBytes(v.Conversation) == refs[c].ID
 		})
 		if !reserved {
 			return fmt.Errorf("%s is with %s by %s, which the agent has not reserved", names[c], names[a], r)
 		}
-		if load[held] > 1 && !x.returns {
+		if load[held]+wrapUps > 1 && !x.returns {
 			return fmt.Errorf("%s is oversold", names[a])
 		}
 	}
@@ -243,7 +247,7 @@ func (x *Explorer) carry(w *globalState) (*globalState, bool) {
 }
 
 // askOpen fires the deadline of an entity with an open question: a search of a conversation, its wait for an owner on a
-// break, or a reservation that was not confirmed.
+// break, a reservation that was not confirmed, or a wrap-up.
 func (x *Explorer) askOpen(w *globalState) *globalState {
 	for e := range queue0 {
 		s := x.snapshots[w.states[e]]

@@ -72,6 +72,13 @@ func New(fault Fault) *Explorer {
 	return x
 }
 
+// ChangeQueues changes the settings of both queues. It must be called before Explore.
+func (x *Explorer) ChangeQueues(change func(*centre.Queue)) {
+	for _, q := range x.config.Queues {
+		change(q)
+	}
+}
+
 // Violation is a rule that does not hold, with the steps that lead there.
 type Violation struct {
 	Rule  error

@@ -7,6 +7,7 @@ import (
 	"math/rand/v2"
 	"testing"
 
+	"parley/engine/centre"
 	"parley/engine/explorer"
 	"parley/internal/testlevel"
 )
@@ -20,7 +21,8 @@ var (
 var scenarios = []struct {
 	name   string
 	budget explorer.Budget
-	ticket bool // instead of the second live conversation
+	ticket bool                // instead of the second live conversation
+	queues func(*centre.Queue) // changes the settings; may be nil
 }{
 	{name: "letters doubled and late", budget: explorer.Budget{Reserve: 3, Double: 1, Late: 1, Lapse: 1, Ask: 1, Close: 1}},
 	{name: "given up and retried", budget: explorer.Budget{Reserve: 3, Park: 2, Decline: 1, Ask: 1, Close: 1}},
@@ -29,6 +31,14 @@ var scenarios = []struct {
 	{name: "restart", budget: explorer.Budget{Reserve: 3, Restart: 2, Double: 1, Decline: 1, Ask: 1, Close: 1}},
 	{name: "customers come back", budget: explorer.Budget{Reserve: 3, Late: 1, Park: 1, Lapse: 1, Ask: 1, Close: 1, Post: 2, SignOut: 1, Break: 1}},
 	{name: "a ticket beside a live conversation", ticket: true, budget: explorer.Budget{Reserve: 4, Late: 1, Park: 1, Decline: 1, Lapse: 1, Ask: 1, Close: 1, Post: 1, SignOut: 1}},
+	{name: "accepted automatically", queues: func(q *centre.Queue) { q.AutoAccept = true },
+		budget: explorer.Budget{Reserve: 4, Double: 1, Late: 1, Park: 1, Restart: 1, Ask: 1, Close: 1, Assign: 1, Unassign: 1, Break: 1}},
+	{name: "wrap-up", queues: func(q *centre.Queue) { q.WrapUpMs = 60_000 },
+		budget: explorer.Budget{Reserve: 3, Late: 1, Park: 1, Ask: 2, Close: 2, Assign: 1}},
+	{name: "silent customers, auto-accept and wrap-up", queues: func(q *centre.Queue) {
+		q.AutoAccept, q.WrapUpMs, q.InactiveMs, q.Reminder = true, 60_000, 60_000, "Hello?"
+	},
+		budget: explorer.Budget{Reserve: 3, Late: 1, Park: 1, Lapse: 2, Ask: 1, Close: 2, Post: 3, SignOut: 1}},
 	{name: "everything", budget: explorer.Budget{Reserve: 4, Double: 1, Late: 2, Park: 1, Restart: 1, Decline: 1, Lapse: 2, Ask: 2, Close: 2, Assign: 1, Unassign: 1, Break: 1, SignOut: 1, Post: 1}},
 }
 
@@ -42,6 +52,9 @@ func TestExplorer(t *testing.T) {
 		t.Run(s.name, func(t *testing.T) {
 			x := explorer.New(explorer.None)
 			x.Ticket = s.ticket
+			if s.queues != nil {
+				x.ChangeQueues(s.queues)
+			}
 			n, err := x.Explore(s.budget, share, dice(*seed+uint64(i)))
 			if err != nil {
 				t.Fatalf("after %d states: %v", n, err)

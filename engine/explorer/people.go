@@ -68,6 +68,9 @@ func (k *walk) people() {
 			func(b *Budget) *uint8 { return &b.SignOut })
 		k.command(names[a]+" loses the connection", a, self, &agt.Command{Body: &agt.Command_Disconnected{Disconnected: &agt.Disconnected{Session: num(50).Bytes()}}},
 			func(b *Budget) *uint8 { return &b.SignOut })
+		for _, w := range k.x.snapshots[k.w.states[a]].agent.WrapUps {
+			k.command(names[a]+" ends a wrap-up", a, self, &agt.Command{Body: &agt.Command_EndWrapUp{EndWrapUp: &agt.EndWrapUp{Conversation: w.Conversation}}}, nil)
+		}
 		k.command(names[a]+" connects", a, self, connect(), nil)
 	}
 }

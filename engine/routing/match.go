@@ -17,8 +17,9 @@ type Candidate struct {
 	Agent      id.ID
 	Connected  bool
 	Accepting  bool
-	Room       int // free capacity for live conversations; zero while an offer is open; may be negative
-	TicketRoom int // likewise for tickets
+	Room       int  // free capacity for live conversations; zero while an offer is open; may be negative
+	TicketRoom int  // likewise for tickets
+	WrappingUp bool // capacity is in wrap-up, and no offer is open; only explanations use it
 	Queues     []Membership
 	Skills     centre.Levels
 	IdleSince  int64  // Unix milliseconds: when the agent last took or ended work, or became accepting

@@ -97,16 +97,33 @@ func rule(winner, next agentRank) Rule {
 // reason returns why the agent is not free for live conversations or tickets of the queue, or REASON_UNSET if the agent is free.
 func reason(m *member, q Membership, ticket bool) Reason {
 	switch {
-	case !m.Connected:
-		return Reason_NOT_CONNECTED
-	case !m.Accepting:
-		return Reason_NOT_ACCEPTING
+	case !m.Connected, !m.Accepting:
 	case m.suspended:
 		return Reason_UNANSWERED
-	case len(m.holds) > 0, ticket && m.TicketRoom <= 0, !ticket && m.Room <= 0: // held: a conversation is being offered
+	case len(m.holds) > 0: // a conversation is being offered
 		return Reason_NO_ROOM
-	case m.roomIn(q, ticket) <= 0:
-		return Reason_NO_QUEUE_ROOM
 	}
-	return Reason_REASON_UNSET
+	return m.obstacle(q, ticket)
+}
+
+// Obstacle returns why the agent's state allows no offer of a live conversation or a ticket from one of the agent's queues, or REASON_UNSET.
+func (c *Candidate) Obstacle(queue id.ID, ticket bool) Reason {
+	q, _ := c.membership(queue)
+	return c.obstacle(q, ticket)
+}
+
+func (c *Candidate) obstacle(q Membership, ticket bool) Reason {
+	switch {
+	case !c.Connected:
+		return Reason_NOT_CONNECTED
+	case !c.Accepting:
+		return Reason_NOT_ACCEPTING
+	case c.roomIn(q, ticket) > 0:
+		return Reason_REASON_UNSET
+	case c.WrappingUp && !ticket:
+		return Reason_WRAP_UP
+	case ticket || c.Room <= 0:
+		return Reason_NO_ROOM
+	}
+	return Reason_NO_QUEUE_ROOM
 }

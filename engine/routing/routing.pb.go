@@ -33,19 +33,21 @@ const (
 	Reason_PASSED_OVER   Reason = 5 // let an offer of this conversation go a moment ago
 	Reason_UNANSWERED    Reason = 6 // refused or left unanswered a moment ago; asked again when its state is known anew
 	Reason_LACKS_SKILL   Reason = 7
+	Reason_WRAP_UP       Reason = 820 // as NO_ROOM or NO_QUEUE_ROOM, until a wrap-up ends
 )
 
 // Enum value maps for Reason.
 var (
 	Reason_name = map[int32]string{
-		0: "REASON_UNSET",
-		1: "NOT_CONNECTED",
-		2: "NOT_ACCEPTING",
-		3: "NO_ROOM",
-		4: "NO_QUEUE_ROOM",
-		5: "PASSED_OVER",
-		6: "UNANSWERED",
-		7: "LACKS_SKILL",
+		0:   "REASON_UNSET",
+		1:   "NOT_CONNECTED",
+		2:   "NOT_ACCEPTING",
+		3:   "NO_ROOM",
+		4:   "NO_QUEUE_ROOM",
+		5:   "PASSED_OVER",
+		6:   "UNANSWERED",
+		7:   "LACKS_SKILL",
+		820: "WRAP_UP",
 	}
 	Reason_value = map[string]int32{
 		"REASON_UNSET":  0,
@@ -56,6 +58,7 @@ var (
 		"PASSED_OVER":   5,
 		"UNANSWERED":    6,
 		"LACKS_SKILL":   7,
+		"WRAP_UP":       820,
 	}
 )
 
@@ -331,7 +334,7 @@ const file_engine_routing_routing_proto_rawDesc = "" +
 	"\bexcluded\x18\t \x03(\v2\x18.parley.routing.ExcludedR\bexcluded\"P\n" +
 	"\bExcluded\x12\x14\n" +
 	"\x05agent\x18\x01 \x01(\fR\x05agent\x12.\n" +
-	"\x06reason\x18\x02 \x01(\x0e2\x16.parley.routing.ReasonR\x06reason*\x92\x01\n" +
+	"\x06reason\x18\x02 \x01(\x0e2\x16.parley.routing.ReasonR\x06reason*\xa0\x01\n" +
 	"\x06Reason\x12\x10\n" +
 	"\fREASON_UNSET\x10\x00\x12\x11\n" +
 	"\rNOT_CONNECTED\x10\x01\x12\x11\n" +
@@ -341,7 +344,8 @@ const file_engine_routing_routing_proto_rawDesc = "" +
 	"\vPASSED_OVER\x10\x05\x12\x0e\n" +
 	"\n" +
 	"UNANSWERED\x10\x06\x12\x0f\n" +
-	"\vLACKS_SKILL\x10\a*{\n" +
+	"\vLACKS_SKILL\x10\a\x12\f\n" +
+	"\aWRAP_UP\x10\xb4\x06*{\n" +
 	"\x04Rule\x12\x0e\n" +
 	"\n" +
 	"RULE_UNSET\x10\x00\x12\f\n" +

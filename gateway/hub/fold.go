@@ -38,6 +38,14 @@ func applyAgentEvent(v *agt.View, e *event.Event, m *agt.Event) *agt.View {
 			*held(n, n.Reservations[i].Ticket) -= n.Reservations[i].Weight
 			n.Reservations = slices.Delete(n.Reservations, i, i+1)
 		}
+		if w := b.Released.WrapUp; w != nil {
+			n.WrapUps, n.Workload = append(slices.Clip(n.WrapUps), w), n.Workload+w.Weight
+		}
+	case *agt.Event_WrapUpEnded:
+		if i := slices.IndexFunc(n.WrapUps, func(w *agt.WrapUp) bool { return bytes.Equal(w.Conversation, b.WrapUpEnded.Conversation) }); i >= 0 {
+			n.Workload -= n.WrapUps[i].Weight
+			n.WrapUps = slices.Delete(slices.Clone(n.WrapUps), i, i+1)
+		}
 	case *agt.Event_PresenceSet:
 		p := b.PresenceSet
 		if !agent.Continues(n.Presence, n.Reason, p) {
@@ -66,7 +74,7 @@ func shallowCopy(v *agt.View) *agt.View {
 		Id: v.Id, Presence: v.Presence, Reason: v.Reason, PresenceSince: v.PresenceSince, Connected: v.Connected, Automatic: v.Automatic,
 		Workload: v.Workload, Limit: v.Limit, Tickets: v.Tickets, TicketLimit: v.TicketLimit, Reservations: v.Reservations, Done: v.Done,
 		IdleSince: v.IdleSince, Version: v.Version, Misses: v.Misses, Password: v.Password, Tokens: v.Tokens,
-		PushSubscriptions: v.PushSubscriptions, Mentions: v.Mentions, Unreported: v.Unreported, By: v.By, Say: v.Say,
+		PushSubscriptions: v.PushSubscriptions, Mentions: v.Mentions, Unreported: v.Unreported, By: v.By, Say: v.Say, WrapUps: v.WrapUps,
 	}
 }
 

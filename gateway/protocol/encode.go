@@ -79,6 +79,13 @@ func (m *Me) AppendPush(b []byte) ([]byte, error) {
 		w.int(`,"since":`, c.Since)
 		w.raw("}")
 	})
+	if len(m.WrapUps) > 0 {
+		list(&w, `,"wrap_ups":`, m.WrapUps, func(c *WrapUp) {
+			w.text(`{"conv":`, c.Conv)
+			w.int(`,"until":`, c.Until)
+			w.raw("}")
+		})
+	}
 	list(&w, `,"done":`, m.Done, func(c *Done) {
 		w.text(`{"conv":`, c.Conv)
 		w.int(`,"at":`, c.At)

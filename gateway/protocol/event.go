@@ -126,7 +126,8 @@ type OriginalKeptBody struct {
 // AssignedBody has the new owner of the conversation.
 type AssignedBody struct {
 	PublicAssigned
-	By *Named `json:"by,omitempty" doc:"who did it by hand"`
+	By        *Named `json:"by,omitempty" doc:"who did it by hand"`
+	Automatic bool   `json:"automatic,omitempty" doc:"the queue has accepted the offer for the agent (auto_accept)"`
 }
 
 // UnassignedBody reports that the conversation no longer has an owner.
@@ -176,8 +177,9 @@ type ReopenedBody struct {
 
 // StatusSetBody reports that the conversation is parked: it is still assigned, and uses no slot.
 type StatusSetBody struct {
-	Status string `json:"status" enum:"pending,on_hold,snoozed"`
-	Until  int64  `json:"until,omitempty" doc:"of snoozed; left out: until the customer writes"`
+	Status   string `json:"status" enum:"pending,on_hold,snoozed"`
+	Until    int64  `json:"until,omitempty" doc:"of snoozed; left out: until the customer writes"`
+	Inactive bool   `json:"inactive,omitempty" doc:"the customer was silent for inactive_ms of the queue"`
 }
 
 // PrioritySetBody has the new priority.

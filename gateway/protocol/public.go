@@ -48,7 +48,7 @@ type PublicStarted struct {
 
 // PublicMessage is a message.
 type PublicMessage struct {
-	From  Who    `json:"from"`
+	From  Who    `json:"from" doc:"of an automatic message: the kind system, with the name of the centre"`
 	Text  string `json:"text"`
 	Files []File `json:"files,omitempty"`
 	Key   string `json:"key,omitempty" doc:"the sender's key"`

@@ -38,6 +38,7 @@ type WhyOK struct {
 	Waits     string        `json:"waits,omitempty" enum:"pull_only,no_members,lacks_skills,nobody_accepts,no_room,its_turn" doc:"why it waits without an offer; left out if more than 200 members have its skills and the first 200 cannot take it"`
 	Passed    []Passed      `json:"passed,omitempty" doc:"while it waits: up to 20 members who have its skills and cannot take it now"`
 	Lacks     []Requirement `json:"lacks,omitempty" doc:"while it waits: the skills for which no member accepts conversations"`
+	Inactive  bool          `json:"inactive,omitempty" doc:"it is pending and uses no slot because its customer was silent"`
 }
 
 // Decision is an offer that the distributor has made.
@@ -49,10 +50,11 @@ type Decision struct {
 	Candidates int      `json:"candidates" doc:"members who could take it"`
 	Passed     []Passed `json:"passed" doc:"up to 20 members who could not"`
 	Outcome    string   `json:"outcome" enum:"open,accepted,declined,lapsed,withdrawn"`
+	Automatic  bool     `json:"automatic,omitempty" doc:"the queue has accepted the offer for the agent"`
 }
 
 // Passed is a member of the queue who could not take a conversation.
 type Passed struct {
 	Agent  Named  `json:"agent"`
-	Reason string `json:"reason" enum:"not_connected,not_accepting,no_room,no_queue_room,lacks_skill,passed_over,unanswered" doc:"no_room: at the limit, or another offer is open; passed_over: has declined or missed its last offer; unanswered: the agent's node did not answer in time"`
+	Reason string `json:"reason" enum:"not_connected,not_accepting,no_room,no_queue_room,wrap_up,lacks_skill,passed_over,unanswered" doc:"no_room: at the limit, or another offer is open; wrap_up: at a limit, and a slot is in wrap-up; passed_over: has declined or missed its last offer; unanswered: the agent's node did not answer in time"`
 }

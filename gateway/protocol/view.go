@@ -281,6 +281,7 @@ type Me struct {
 	Misses      int       `json:"misses"`
 	Offers      []Offer   `json:"offers"`
 	Work        []Work    `json:"work"`
+	WrapUps     []WrapUp  `json:"wrap_ups,omitempty" doc:"oldest first; the workload includes them"`
 	Done        []Done    `json:"done" doc:"newest first"`
 	Mentions    []Mention `json:"mentions" doc:"newest first"`
 	Unreported  bool      `json:"unreported,omitempty" doc:"the last phone call ended after 4 h, because nobody reported its end; until the next change of the presence"`
@@ -313,6 +314,12 @@ type Work struct {
 	Conv  string `json:"conv"`
 	Offer string `json:"offer"`
 	Since int64  `json:"since"`
+}
+
+// WrapUp is the time after a chat in which its slot stays in use. The command end_wrap_up ends it earlier.
+type WrapUp struct {
+	Conv  string `json:"conv"`
+	Until int64  `json:"until"`
 }
 
 // Done is a conversation that the agent has finished.
@@ -386,6 +393,7 @@ type AgentRow struct {
 	Connected   bool   `json:"connected"`
 	Workload    int    `json:"workload" doc:"slots in use, also by offers"`
 	Offered     int    `json:"offered,omitempty" doc:"of the workload, offers that are not answered yet"`
+	WrapUps     int    `json:"wrap_ups,omitempty" doc:"of the workload, slots in wrap-up"`
 	Limit       int    `json:"limit"`
 	Tickets     int    `json:"tickets,omitempty" doc:"open tickets in hand and offered, which count apart"`
 	TicketLimit int    `json:"ticket_limit,omitempty"`

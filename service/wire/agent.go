@@ -28,6 +28,9 @@ func Me(v *agt.View, c *centre.Config) protocol.Me {
 			})
 		}
 	}
+	for _, w := range v.WrapUps {
+		m.WrapUps = append(m.WrapUps, protocol.WrapUp{Conv: id.Format(id.Conversation, id.FromBytes(w.Conversation)), Until: w.Until})
+	}
 	for _, d := range slices.Backward(v.Done) {
 		m.Done = append(m.Done, protocol.Done{Conv: id.Format(id.Conversation, id.FromBytes(d.Conversation)), At: d.At})
 	}
@@ -64,7 +67,7 @@ func AgentRow(agent id.ID, v *agt.View, c *centre.Config) protocol.AgentRow {
 	return protocol.AgentRow{
 		ID: id.Format(id.Agent, agent), Name: c.Agent(agent).GetName(), Presence: presences[v.Presence], Reason: v.Reason,
 		Since: v.PresenceSince, Connected: v.Connected, Workload: int(v.Workload), Offered: offered, Limit: int(v.Limit), Unreported: v.Unreported,
-		Tickets: int(v.Tickets), TicketLimit: int(v.TicketLimit),
+		Tickets: int(v.Tickets), TicketLimit: int(v.TicketLimit), WrapUps: len(v.WrapUps),
 	}
 }
 

@@ -51,7 +51,7 @@ func body(s *Scope, e *event.Event) (string, any) {
 	case *conv.Event_Assigned:
 		a := b.Assigned
 		return "assigned", protocol.AssignedBody{
-			PublicAssigned: protocol.PublicAssigned{Agent: s.agent(a.Agent), How: how(a.How)}, By: s.agentOrNone(a.By),
+			PublicAssigned: protocol.PublicAssigned{Agent: s.agent(a.Agent), How: how(a.How)}, By: s.agentOrNone(a.By), Automatic: a.Automatic,
 		}
 	case *conv.Event_Unassigned:
 		why := offerEnd(b.Unassigned.Why)
@@ -86,7 +86,7 @@ func body(s *Scope, e *event.Event) (string, any) {
 	case *conv.Event_Reopened:
 		return "reopened", protocol.ReopenedBody{PublicReopened: protocol.PublicReopened{ByCustomer: b.Reopened.ByCustomer}, SnoozeOver: b.Reopened.SnoozeOver}
 	case *conv.Event_StatusSet:
-		return "status_set", protocol.StatusSetBody{Status: Status(b.StatusSet.Status), Until: b.StatusSet.Until}
+		return "status_set", protocol.StatusSetBody{Status: Status(b.StatusSet.Status), Until: b.StatusSet.Until, Inactive: b.StatusSet.Inactive}
 	case *conv.Event_MessageDeleted:
 		return "message_deleted", protocol.PublicDeleted{Seq: b.MessageDeleted.Seq}
 	case *conv.Event_SkillsSet:

@@ -88,6 +88,9 @@ func started(s *Scope, b *conv.Started) protocol.PublicStarted {
 
 func message(s *Scope, e *event.Event, b *conv.Posted) protocol.PublicMessage {
 	m := protocol.PublicMessage{From: Author(s, e.By), Key: protocol.FormatKey(e.Key), Deleted: slices.Contains(s.View.GetDeleted(), e.Seq)}
+	if b.Automatic {
+		m.From.Name = s.Config.Settings.GetName()
+	}
 	if !m.Deleted {
 		m.Files = files(b.Attachments)
 	}

@@ -62,13 +62,20 @@ func WhyText(why *protocol.WhyOK, v *conv.View, c *centre.Config) string {
 		if d.Candidates > 1 {
 			offer += fmt.Sprintf(" (%d members could take it)", d.Candidates)
 		}
-		text = append(text, offer+". The offer "+outcomeTexts[d.Outcome]+".")
+		outcome := outcomeTexts[d.Outcome]
+		if d.Automatic {
+			outcome += " automatically"
+		}
+		text = append(text, offer+". The offer "+outcome+".")
 	}
 	if len(text) == 0 {
 		text = append(text, "It has not been offered to anybody.")
 	}
 	if owner := id.FromBytes(listing.Owner(v)); v.Route == conv.Route_ASSIGNED {
 		text = append(text, Named(owner, c).Name+" has it.")
+	}
+	if why.Inactive {
+		text = append(text, "It is pending and uses no slot because its customer was silent.")
 	}
 	if why.Waits != "" {
 		text = append(text, waitTexts[why.Waits])

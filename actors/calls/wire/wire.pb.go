@@ -837,6 +837,7 @@ type Candidate struct {
 	TicketRoom    int64                  `protobuf:"varint,170,opt,name=ticket_room,json=ticketRoom,proto3" json:"ticket_room,omitempty"`
 	Skills        map[string]int32       `protobuf:"bytes,8,rep,name=skills,proto3" json:"skills,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"varint,2,opt,name=value"` // levels by centre.SkillKey
 	Config        uint64                 `protobuf:"varint,9,opt,name=config,proto3" json:"config,omitempty"`                                                                           // version of the configuration; 0 from a node of an earlier release
+	WrappingUp    bool                   `protobuf:"varint,820,opt,name=wrapping_up,json=wrappingUp,proto3" json:"wrapping_up,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -939,6 +940,13 @@ func (x *Candidate) GetConfig() uint64 {
 		return x.Config
 	}
 	return 0
+}
+
+func (x *Candidate) GetWrappingUp() bool {
+	if x != nil {
+		return x.WrappingUp
+	}
+	return false
 }
 
 // Place is an agent's place in one queue.
@@ -1094,7 +1102,7 @@ const file_actors_calls_wire_wire_proto_rawDesc = "" +
 	"identities\x124\n" +
 	"\tmailboxes\x18\n" +
 	" \x03(\v2\x16.parley.centre.MailboxR\tmailboxes\x120\n" +
-	"\bapi_keys\x18\v \x03(\v2\x15.parley.centre.APIKeyR\aapiKeys\"\x89\x03\n" +
+	"\bapi_keys\x18\v \x03(\v2\x15.parley.centre.APIKeyR\aapiKeys\"\xab\x03\n" +
 	"\tCandidate\x12\x14\n" +
 	"\x05agent\x18\x01 \x01(\fR\x05agent\x12\x1c\n" +
 	"\tconnected\x18\x02 \x01(\bR\tconnected\x12\x1c\n" +
@@ -1107,7 +1115,9 @@ const file_actors_calls_wire_wire_proto_rawDesc = "" +
 	"\vticket_room\x18\xaa\x01 \x01(\x03R\n" +
 	"ticketRoom\x12;\n" +
 	"\x06skills\x18\b \x03(\v2#.parley.calls.Candidate.SkillsEntryR\x06skills\x12\x16\n" +
-	"\x06config\x18\t \x01(\x04R\x06config\x1a9\n" +
+	"\x06config\x18\t \x01(\x04R\x06config\x12 \n" +
+	"\vwrapping_up\x18\xb4\x06 \x01(\bR\n" +
+	"wrappingUp\x1a9\n" +
 	"\vSkillsEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\x05R\x05value:\x028\x01\"z\n" +

@@ -911,6 +911,18 @@ func (m *Candidate) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
 	}
+	if m.WrappingUp {
+		i--
+		if m.WrappingUp {
+			dAtA[i] = 1
+		} else {
+			dAtA[i] = 0
+		}
+		i--
+		dAtA[i] = 0x33
+		i--
+		dAtA[i] = 0xa0
+	}
 	if m.TicketRoom != 0 {
 		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.TicketRoom))
 		i--
@@ -1473,6 +1485,9 @@ func (m *Candidate) SizeVT() (n int) {
 	}
 	if m.TicketRoom != 0 {
 		n += 2 + protohelpers.SizeOfVarint(uint64(m.TicketRoom))
+	}
+	if m.WrappingUp {
+		n += 3
 	}
 	n += len(m.unknownFields)
 	return n
@@ -3908,6 +3923,26 @@ func (m *Candidate) UnmarshalVT(dAtA []byte) error {
 					break
 				}
 			}
+		case 820:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field WrappingUp", wireType)
+			}
+			var v int
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				v |= int(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			m.WrappingUp = bool(v != 0)
 		default:
 			iNdEx = preIndex
 			skippy, err := protohelpers.Skip(dAtA[iNdEx:])

@@ -46,7 +46,7 @@ func Messages(events []event.Event, v *conv.View, c *centre.Config) []Message {
 			continue
 		}
 		m := Message{Pub: e.Pub, At: e.At, Author: v.Name, Customer: true, Text: p.Text, Files: p.Attachments}
-		if e.By.IsStaff() {
+		if e.By.IsStaff() || p.Automatic {
 			m.Author, m.Customer = cmp.Or(c.Principal(e.By.ID).GetName(), inbox), false
 			m.Cc = p.People.GetCc()
 		} else if p.People.GetInCopy() {

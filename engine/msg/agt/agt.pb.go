@@ -221,6 +221,7 @@ type Command struct {
 	//	*Command_Mention
 	//	*Command_ReadMention
 	//	*Command_NoteDeed
+	//	*Command_EndWrapUp
 	Body          isCommand_Body `protobuf_oneof:"body"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -434,6 +435,15 @@ func (x *Command) GetNoteDeed() *AuditAction {
 	return nil
 }
 
+func (x *Command) GetEndWrapUp() *EndWrapUp {
+	if x != nil {
+		if x, ok := x.Body.(*Command_EndWrapUp); ok {
+			return x.EndWrapUp
+		}
+	}
+	return nil
+}
+
 type isCommand_Body interface {
 	isCommand_Body()
 }
@@ -514,6 +524,10 @@ type Command_NoteDeed struct {
 	NoteDeed *AuditAction `protobuf:"bytes,370,opt,name=note_deed,json=noteDeed,proto3,oneof"` // from the gateway, or from a conversation
 }
 
+type Command_EndWrapUp struct {
+	EndWrapUp *EndWrapUp `protobuf:"bytes,820,opt,name=end_wrap_up,json=endWrapUp,proto3,oneof"` // the agent
+}
+
 func (*Command_Reserve) isCommand_Body() {}
 
 func (*Command_Confirm) isCommand_Body() {}
@@ -551,6 +565,8 @@ func (*Command_Mention) isCommand_Body() {}
 func (*Command_ReadMention) isCommand_Body() {}
 
 func (*Command_NoteDeed) isCommand_Body() {}
+
+func (*Command_EndWrapUp) isCommand_Body() {}
 
 type Reserve struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -1588,6 +1604,51 @@ func (x *ReadMention) GetConversation() []byte {
 	return nil
 }
 
+// EndWrapUp is both the command and its event.
+type EndWrapUp struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Conversation  []byte                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *EndWrapUp) Reset() {
+	*x = EndWrapUp{}
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[18]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *EndWrapUp) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*EndWrapUp) ProtoMessage() {}
+
+func (x *EndWrapUp) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[18]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use EndWrapUp.ProtoReflect.Descriptor instead.
+func (*EndWrapUp) Descriptor() ([]byte, []int) {
+	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{18}
+}
+
+func (x *EndWrapUp) GetConversation() []byte {
+	if x != nil {
+		return x.Conversation
+	}
+	return nil
+}
+
 type Reply struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Version       uint64                 `protobuf:"varint,1,opt,name=version,proto3" json:"version,omitempty"` // seq of the agent's state the answer rests on
@@ -1600,7 +1661,7 @@ type Reply struct {
 
 func (x *Reply) Reset() {
 	*x = Reply{}
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[18]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1612,7 +1673,7 @@ func (x *Reply) String() string {
 func (*Reply) ProtoMessage() {}
 
 func (x *Reply) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[18]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1625,7 +1686,7 @@ func (x *Reply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reply.ProtoReflect.Descriptor instead.
 func (*Reply) Descriptor() ([]byte, []int) {
-	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{18}
+	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *Reply) GetVersion() uint64 {
@@ -1681,6 +1742,7 @@ type Event struct {
 	//	*Event_Mentioned
 	//	*Event_MentionRead
 	//	*Event_DeedNoted
+	//	*Event_WrapUpEnded
 	Body          isEvent_Body `protobuf_oneof:"body"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -1688,7 +1750,7 @@ type Event struct {
 
 func (x *Event) Reset() {
 	*x = Event{}
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[19]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1700,7 +1762,7 @@ func (x *Event) String() string {
 func (*Event) ProtoMessage() {}
 
 func (x *Event) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[19]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1713,7 +1775,7 @@ func (x *Event) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Event.ProtoReflect.Descriptor instead.
 func (*Event) Descriptor() ([]byte, []int) {
-	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{19}
+	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *Event) GetBody() isEvent_Body {
@@ -1912,6 +1974,15 @@ func (x *Event) GetDeedNoted() *AuditAction {
 	return nil
 }
 
+func (x *Event) GetWrapUpEnded() *EndWrapUp {
+	if x != nil {
+		if x, ok := x.Body.(*Event_WrapUpEnded); ok {
+			return x.WrapUpEnded
+		}
+	}
+	return nil
+}
+
 type isEvent_Body interface {
 	isEvent_Body()
 }
@@ -2000,6 +2071,10 @@ type Event_DeedNoted struct {
 	DeedNoted *AuditAction `protobuf:"bytes,370,opt,name=deed_noted,json=deedNoted,proto3,oneof"` // since cluster version 3; changes nothing of the agent
 }
 
+type Event_WrapUpEnded struct {
+	WrapUpEnded *EndWrapUp `protobuf:"bytes,820,opt,name=wrap_up_ended,json=wrapUpEnded,proto3,oneof"` // since cluster version 4
+}
+
 func (*Event_Reserved) isEvent_Body() {}
 
 func (*Event_Confirmed) isEvent_Body() {}
@@ -2042,6 +2117,8 @@ func (*Event_MentionRead) isEvent_Body() {}
 
 func (*Event_DeedNoted) isEvent_Body() {}
 
+func (*Event_WrapUpEnded) isEvent_Body() {}
+
 type Reserved struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	R             []byte                 `protobuf:"bytes,1,opt,name=r,proto3" json:"r,omitempty"`
@@ -2062,7 +2139,7 @@ type Reserved struct {
 
 func (x *Reserved) Reset() {
 	*x = Reserved{}
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[20]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2074,7 +2151,7 @@ func (x *Reserved) String() string {
 func (*Reserved) ProtoMessage() {}
 
 func (x *Reserved) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[20]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2087,7 +2164,7 @@ func (x *Reserved) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reserved.ProtoReflect.Descriptor instead.
 func (*Reserved) Descriptor() ([]byte, []int) {
-	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{20}
+	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *Reserved) GetR() []byte {
@@ -2183,7 +2260,7 @@ type Confirmed struct {
 
 func (x *Confirmed) Reset() {
 	*x = Confirmed{}
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[21]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2195,7 +2272,7 @@ func (x *Confirmed) String() string {
 func (*Confirmed) ProtoMessage() {}
 
 func (x *Confirmed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[21]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2208,7 +2285,7 @@ func (x *Confirmed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Confirmed.ProtoReflect.Descriptor instead.
 func (*Confirmed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{21}
+	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *Confirmed) GetR() []byte {
@@ -2222,13 +2299,14 @@ type Released struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	R             []byte                 `protobuf:"bytes,1,opt,name=r,proto3" json:"r,omitempty"`
 	Why           ReleaseWhy             `protobuf:"varint,2,opt,name=why,proto3,enum=parley.agt.ReleaseWhy" json:"why,omitempty"`
+	WrapUp        *WrapUp                `protobuf:"bytes,820,opt,name=wrap_up,json=wrapUp,proto3" json:"wrap_up,omitempty"` // begins, so the capacity stays in use. Since cluster version 4
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Released) Reset() {
 	*x = Released{}
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[22]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2240,7 +2318,7 @@ func (x *Released) String() string {
 func (*Released) ProtoMessage() {}
 
 func (x *Released) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[22]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2253,7 +2331,7 @@ func (x *Released) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Released.ProtoReflect.Descriptor instead.
 func (*Released) Descriptor() ([]byte, []int) {
-	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{22}
+	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *Released) GetR() []byte {
@@ -2268,6 +2346,13 @@ func (x *Released) GetWhy() ReleaseWhy {
 		return x.Why
 	}
 	return ReleaseWhy_RELEASE_UNSET
+}
+
+func (x *Released) GetWrapUp() *WrapUp {
+	if x != nil {
+		return x.WrapUp
+	}
+	return nil
 }
 
 type PresenceSet struct {
@@ -2285,7 +2370,7 @@ type PresenceSet struct {
 
 func (x *PresenceSet) Reset() {
 	*x = PresenceSet{}
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[23]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2297,7 +2382,7 @@ func (x *PresenceSet) String() string {
 func (*PresenceSet) ProtoMessage() {}
 
 func (x *PresenceSet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[23]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2310,7 +2395,7 @@ func (x *PresenceSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PresenceSet.ProtoReflect.Descriptor instead.
 func (*PresenceSet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{23}
+	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *PresenceSet) GetPresence() Presence {
@@ -2372,7 +2457,7 @@ type SessionConnected struct {
 
 func (x *SessionConnected) Reset() {
 	*x = SessionConnected{}
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[24]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2384,7 +2469,7 @@ func (x *SessionConnected) String() string {
 func (*SessionConnected) ProtoMessage() {}
 
 func (x *SessionConnected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[24]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2397,7 +2482,7 @@ func (x *SessionConnected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SessionConnected.ProtoReflect.Descriptor instead.
 func (*SessionConnected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{24}
+	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *SessionConnected) GetSession() []byte {
@@ -2424,7 +2509,7 @@ type SessionDisconnected struct {
 
 func (x *SessionDisconnected) Reset() {
 	*x = SessionDisconnected{}
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[25]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2436,7 +2521,7 @@ func (x *SessionDisconnected) String() string {
 func (*SessionDisconnected) ProtoMessage() {}
 
 func (x *SessionDisconnected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[25]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2449,7 +2534,7 @@ func (x *SessionDisconnected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SessionDisconnected.ProtoReflect.Descriptor instead.
 func (*SessionDisconnected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{25}
+	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *SessionDisconnected) GetSession() []byte {
@@ -2477,7 +2562,7 @@ type WentOffline struct {
 
 func (x *WentOffline) Reset() {
 	*x = WentOffline{}
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[26]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2489,7 +2574,7 @@ func (x *WentOffline) String() string {
 func (*WentOffline) ProtoMessage() {}
 
 func (x *WentOffline) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[26]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2502,7 +2587,7 @@ func (x *WentOffline) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WentOffline.ProtoReflect.Descriptor instead.
 func (*WentOffline) Descriptor() ([]byte, []int) {
-	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{26}
+	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *WentOffline) GetSignedOut() bool {
@@ -2536,7 +2621,7 @@ type LinkIssued struct {
 
 func (x *LinkIssued) Reset() {
 	*x = LinkIssued{}
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[27]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2548,7 +2633,7 @@ func (x *LinkIssued) String() string {
 func (*LinkIssued) ProtoMessage() {}
 
 func (x *LinkIssued) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[27]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2561,7 +2646,7 @@ func (x *LinkIssued) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LinkIssued.ProtoReflect.Descriptor instead.
 func (*LinkIssued) Descriptor() ([]byte, []int) {
-	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{27}
+	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *LinkIssued) GetHash() []byte {
@@ -2587,7 +2672,7 @@ type LinkRedeemed struct {
 
 func (x *LinkRedeemed) Reset() {
 	*x = LinkRedeemed{}
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[28]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2599,7 +2684,7 @@ func (x *LinkRedeemed) String() string {
 func (*LinkRedeemed) ProtoMessage() {}
 
 func (x *LinkRedeemed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[28]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2612,7 +2697,7 @@ func (x *LinkRedeemed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LinkRedeemed.ProtoReflect.Descriptor instead.
 func (*LinkRedeemed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{28}
+	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *LinkRedeemed) GetHash() []byte {
@@ -2636,7 +2721,7 @@ type TokenOpened struct {
 
 func (x *TokenOpened) Reset() {
 	*x = TokenOpened{}
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[29]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2648,7 +2733,7 @@ func (x *TokenOpened) String() string {
 func (*TokenOpened) ProtoMessage() {}
 
 func (x *TokenOpened) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[29]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2661,7 +2746,7 @@ func (x *TokenOpened) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TokenOpened.ProtoReflect.Descriptor instead.
 func (*TokenOpened) Descriptor() ([]byte, []int) {
-	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{29}
+	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *TokenOpened) GetTokenHash() []byte {
@@ -2708,7 +2793,7 @@ type TokenClosed struct {
 
 func (x *TokenClosed) Reset() {
 	*x = TokenClosed{}
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[30]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2720,7 +2805,7 @@ func (x *TokenClosed) String() string {
 func (*TokenClosed) ProtoMessage() {}
 
 func (x *TokenClosed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[30]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2733,7 +2818,7 @@ func (x *TokenClosed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TokenClosed.ProtoReflect.Descriptor instead.
 func (*TokenClosed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{30}
+	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *TokenClosed) GetTokenHash() []byte {
@@ -2752,7 +2837,7 @@ type PasswordSet struct {
 
 func (x *PasswordSet) Reset() {
 	*x = PasswordSet{}
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[31]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2764,7 +2849,7 @@ func (x *PasswordSet) String() string {
 func (*PasswordSet) ProtoMessage() {}
 
 func (x *PasswordSet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[31]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2777,7 +2862,7 @@ func (x *PasswordSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PasswordSet.ProtoReflect.Descriptor instead.
 func (*PasswordSet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{31}
+	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *PasswordSet) GetEncoded() string {
@@ -2797,7 +2882,7 @@ type ReleasedUnknown struct {
 
 func (x *ReleasedUnknown) Reset() {
 	*x = ReleasedUnknown{}
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[32]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2809,7 +2894,7 @@ func (x *ReleasedUnknown) String() string {
 func (*ReleasedUnknown) ProtoMessage() {}
 
 func (x *ReleasedUnknown) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[32]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2822,7 +2907,7 @@ func (x *ReleasedUnknown) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReleasedUnknown.ProtoReflect.Descriptor instead.
 func (*ReleasedUnknown) Descriptor() ([]byte, []int) {
-	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{32}
+	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *ReleasedUnknown) GetR() []byte {
@@ -2849,7 +2934,7 @@ type Asked struct {
 
 func (x *Asked) Reset() {
 	*x = Asked{}
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[33]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2861,7 +2946,7 @@ func (x *Asked) String() string {
 func (*Asked) ProtoMessage() {}
 
 func (x *Asked) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[33]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2874,7 +2959,7 @@ func (x *Asked) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Asked.ProtoReflect.Descriptor instead.
 func (*Asked) Descriptor() ([]byte, []int) {
-	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{33}
+	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *Asked) GetR() []byte {
@@ -2905,7 +2990,7 @@ type Expected struct {
 
 func (x *Expected) Reset() {
 	*x = Expected{}
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[34]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2917,7 +3002,7 @@ func (x *Expected) String() string {
 func (*Expected) ProtoMessage() {}
 
 func (x *Expected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[34]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2930,7 +3015,7 @@ func (x *Expected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Expected.ProtoReflect.Descriptor instead.
 func (*Expected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{34}
+	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{35}
 }
 
 func (x *Expected) GetConversation() []byte {
@@ -2969,7 +3054,7 @@ type CameBack struct {
 
 func (x *CameBack) Reset() {
 	*x = CameBack{}
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[35]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2981,7 +3066,7 @@ func (x *CameBack) String() string {
 func (*CameBack) ProtoMessage() {}
 
 func (x *CameBack) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[35]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2994,7 +3079,7 @@ func (x *CameBack) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CameBack.ProtoReflect.Descriptor instead.
 func (*CameBack) Descriptor() ([]byte, []int) {
-	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{35}
+	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{36}
 }
 
 type PushSubscribed struct {
@@ -3006,7 +3091,7 @@ type PushSubscribed struct {
 
 func (x *PushSubscribed) Reset() {
 	*x = PushSubscribed{}
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[36]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3018,7 +3103,7 @@ func (x *PushSubscribed) String() string {
 func (*PushSubscribed) ProtoMessage() {}
 
 func (x *PushSubscribed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[36]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3031,7 +3116,7 @@ func (x *PushSubscribed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PushSubscribed.ProtoReflect.Descriptor instead.
 func (*PushSubscribed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{36}
+	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *PushSubscribed) GetSubscription() *PushSubscription {
@@ -3050,7 +3135,7 @@ type PushUnsubscribed struct {
 
 func (x *PushUnsubscribed) Reset() {
 	*x = PushUnsubscribed{}
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[37]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3062,7 +3147,7 @@ func (x *PushUnsubscribed) String() string {
 func (*PushUnsubscribed) ProtoMessage() {}
 
 func (x *PushUnsubscribed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[37]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3075,7 +3160,7 @@ func (x *PushUnsubscribed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PushUnsubscribed.ProtoReflect.Descriptor instead.
 func (*PushUnsubscribed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{37}
+	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *PushUnsubscribed) GetTokenHash() []byte {
@@ -3112,7 +3197,7 @@ type AuditAction struct {
 
 func (x *AuditAction) Reset() {
 	*x = AuditAction{}
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[38]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3124,7 +3209,7 @@ func (x *AuditAction) String() string {
 func (*AuditAction) ProtoMessage() {}
 
 func (x *AuditAction) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[38]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3137,7 +3222,7 @@ func (x *AuditAction) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AuditAction.ProtoReflect.Descriptor instead.
 func (*AuditAction) Descriptor() ([]byte, []int) {
-	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{38}
+	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *AuditAction) GetBody() isAuditAction_Body {
@@ -3392,7 +3477,7 @@ type PushSubscription struct {
 
 func (x *PushSubscription) Reset() {
 	*x = PushSubscription{}
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[39]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3404,7 +3489,7 @@ func (x *PushSubscription) String() string {
 func (*PushSubscription) ProtoMessage() {}
 
 func (x *PushSubscription) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[39]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3417,7 +3502,7 @@ func (x *PushSubscription) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PushSubscription.ProtoReflect.Descriptor instead.
 func (*PushSubscription) Descriptor() ([]byte, []int) {
-	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{39}
+	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *PushSubscription) GetTokenHash() []byte {
@@ -3491,7 +3576,7 @@ type Reservation struct {
 
 func (x *Reservation) Reset() {
 	*x = Reservation{}
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[40]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3503,7 +3588,7 @@ func (x *Reservation) String() string {
 func (*Reservation) ProtoMessage() {}
 
 func (x *Reservation) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[40]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3516,7 +3601,7 @@ func (x *Reservation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reservation.ProtoReflect.Descriptor instead.
 func (*Reservation) Descriptor() ([]byte, []int) {
-	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{40}
+	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{41}
 }
 
 func (x *Reservation) GetR() []byte {
@@ -3610,6 +3695,75 @@ func (x *Reservation) GetTicket() bool {
 	return false
 }
 
+// WrapUp is the time after a live conversation in which its capacity stays in use.
+type WrapUp struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Conversation  []byte                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`
+	Queue         []byte                 `protobuf:"bytes,2,opt,name=queue,proto3" json:"queue,omitempty"`
+	Weight        int32                  `protobuf:"varint,3,opt,name=weight,proto3" json:"weight,omitempty"`
+	Until         int64                  `protobuf:"varint,4,opt,name=until,proto3" json:"until,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *WrapUp) Reset() {
+	*x = WrapUp{}
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[42]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *WrapUp) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*WrapUp) ProtoMessage() {}
+
+func (x *WrapUp) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[42]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use WrapUp.ProtoReflect.Descriptor instead.
+func (*WrapUp) Descriptor() ([]byte, []int) {
+	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{42}
+}
+
+func (x *WrapUp) GetConversation() []byte {
+	if x != nil {
+		return x.Conversation
+	}
+	return nil
+}
+
+func (x *WrapUp) GetQueue() []byte {
+	if x != nil {
+		return x.Queue
+	}
+	return nil
+}
+
+func (x *WrapUp) GetWeight() int32 {
+	if x != nil {
+		return x.Weight
+	}
+	return 0
+}
+
+func (x *WrapUp) GetUntil() int64 {
+	if x != nil {
+		return x.Until
+	}
+	return 0
+}
+
 // Mention is the last note of a conversation that mentions the agent: a row named by the conversation.
 type Mention struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -3625,7 +3779,7 @@ type Mention struct {
 
 func (x *Mention) Reset() {
 	*x = Mention{}
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[41]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3637,7 +3791,7 @@ func (x *Mention) String() string {
 func (*Mention) ProtoMessage() {}
 
 func (x *Mention) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[41]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3650,7 +3804,7 @@ func (x *Mention) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mention.ProtoReflect.Descriptor instead.
 func (*Mention) Descriptor() ([]byte, []int) {
-	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{41}
+	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{43}
 }
 
 func (x *Mention) GetConversation() []byte {
@@ -3709,7 +3863,7 @@ type Call struct {
 
 func (x *Call) Reset() {
 	*x = Call{}
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[42]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3721,7 +3875,7 @@ func (x *Call) String() string {
 func (*Call) ProtoMessage() {}
 
 func (x *Call) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[42]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3734,7 +3888,7 @@ func (x *Call) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Call.ProtoReflect.Descriptor instead.
 func (*Call) Descriptor() ([]byte, []int) {
-	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{42}
+	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{44}
 }
 
 func (x *Call) GetIds() []string {
@@ -3783,7 +3937,7 @@ type Done struct {
 
 func (x *Done) Reset() {
 	*x = Done{}
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[43]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3795,7 +3949,7 @@ func (x *Done) String() string {
 func (*Done) ProtoMessage() {}
 
 func (x *Done) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[43]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3808,7 +3962,7 @@ func (x *Done) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Done.ProtoReflect.Descriptor instead.
 func (*Done) Descriptor() ([]byte, []int) {
-	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{43}
+	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *Done) GetConversation() []byte {
@@ -3834,7 +3988,7 @@ type View struct {
 	PresenceSince     int64                  `protobuf:"varint,4,opt,name=presence_since,json=presenceSince,proto3" json:"presence_since,omitempty"`
 	Connected         bool                   `protobuf:"varint,5,opt,name=connected,proto3" json:"connected,omitempty"`
 	Automatic         bool                   `protobuf:"varint,6,opt,name=automatic,proto3" json:"automatic,omitempty"`
-	Workload          int32                  `protobuf:"varint,7,opt,name=workload,proto3" json:"workload,omitempty"` // units in use and offered, without tickets
+	Workload          int32                  `protobuf:"varint,7,opt,name=workload,proto3" json:"workload,omitempty"` // units in use, offered and in wrap-up, without tickets
 	Limit             int32                  `protobuf:"varint,8,opt,name=limit,proto3" json:"limit,omitempty"`
 	Reservations      []*Reservation         `protobuf:"bytes,9,rep,name=reservations,proto3" json:"reservations,omitempty"`
 	Done              []*Done                `protobuf:"bytes,10,rep,name=done,proto3" json:"done,omitempty"`
@@ -3850,13 +4004,14 @@ type View struct {
 	TicketLimit       int32                  `protobuf:"varint,171,opt,name=ticket_limit,json=ticketLimit,proto3" json:"ticket_limit,omitempty"`
 	By                []byte                 `protobuf:"bytes,390,opt,name=by,proto3" json:"by,omitempty"` // the supervisor who set the presence
 	Say               string                 `protobuf:"bytes,391,opt,name=say,proto3" json:"say,omitempty"`
+	WrapUps           []*WrapUp              `protobuf:"bytes,820,rep,name=wrap_ups,json=wrapUps,proto3" json:"wrap_ups,omitempty"` // oldest first
 	unknownFields     protoimpl.UnknownFields
 	sizeCache         protoimpl.SizeCache
 }
 
 func (x *View) Reset() {
 	*x = View{}
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[44]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3868,7 +4023,7 @@ func (x *View) String() string {
 func (*View) ProtoMessage() {}
 
 func (x *View) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[44]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3881,7 +4036,7 @@ func (x *View) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use View.ProtoReflect.Descriptor instead.
 func (*View) Descriptor() ([]byte, []int) {
-	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{44}
+	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{46}
 }
 
 func (x *View) GetId() []byte {
@@ -4038,6 +4193,13 @@ func (x *View) GetSay() string {
 	return ""
 }
 
+func (x *View) GetWrapUps() []*WrapUp {
+	if x != nil {
+		return x.WrapUps
+	}
+	return nil
+}
+
 type Token struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	TokenHash     []byte                 `protobuf:"bytes,1,opt,name=token_hash,json=tokenHash,proto3" json:"token_hash,omitempty"`
@@ -4050,7 +4212,7 @@ type Token struct {
 
 func (x *Token) Reset() {
 	*x = Token{}
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[45]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4062,7 +4224,7 @@ func (x *Token) String() string {
 func (*Token) ProtoMessage() {}
 
 func (x *Token) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[45]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4075,7 +4237,7 @@ func (x *Token) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Token.ProtoReflect.Descriptor instead.
 func (*Token) Descriptor() ([]byte, []int) {
-	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{45}
+	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{47}
 }
 
 func (x *Token) GetTokenHash() []byte {
@@ -4124,13 +4286,14 @@ type Head struct {
 	Unreported    bool                   `protobuf:"varint,162,opt,name=unreported,proto3" json:"unreported,omitempty"`                  // as in PresenceSet
 	By            []byte                 `protobuf:"bytes,390,opt,name=by,proto3" json:"by,omitempty"`                                   // likewise
 	Say           string                 `protobuf:"bytes,391,opt,name=say,proto3" json:"say,omitempty"`
+	WrapUps       []*WrapUp              `protobuf:"bytes,820,rep,name=wrap_ups,json=wrapUps,proto3" json:"wrap_ups,omitempty"` // oldest first; one for a conversation at most
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Head) Reset() {
 	*x = Head{}
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[46]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4142,7 +4305,7 @@ func (x *Head) String() string {
 func (*Head) ProtoMessage() {}
 
 func (x *Head) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[46]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4155,7 +4318,7 @@ func (x *Head) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Head.ProtoReflect.Descriptor instead.
 func (*Head) Descriptor() ([]byte, []int) {
-	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{46}
+	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{48}
 }
 
 func (x *Head) GetVersion() uint64 {
@@ -4263,6 +4426,13 @@ func (x *Head) GetSay() string {
 	return ""
 }
 
+func (x *Head) GetWrapUps() []*WrapUp {
+	if x != nil {
+		return x.WrapUps
+	}
+	return nil
+}
+
 // Session is a live session: a row named by it.
 type Session struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -4274,7 +4444,7 @@ type Session struct {
 
 func (x *Session) Reset() {
 	*x = Session{}
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[47]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[49]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4286,7 +4456,7 @@ func (x *Session) String() string {
 func (*Session) ProtoMessage() {}
 
 func (x *Session) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[47]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[49]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4299,7 +4469,7 @@ func (x *Session) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Session.ProtoReflect.Descriptor instead.
 func (*Session) Descriptor() ([]byte, []int) {
-	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{47}
+	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{49}
 }
 
 func (x *Session) GetSince() int64 {
@@ -4327,7 +4497,7 @@ type Link struct {
 
 func (x *Link) Reset() {
 	*x = Link{}
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[48]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[50]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4339,7 +4509,7 @@ func (x *Link) String() string {
 func (*Link) ProtoMessage() {}
 
 func (x *Link) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[48]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[50]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4352,7 +4522,7 @@ func (x *Link) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Link.ProtoReflect.Descriptor instead.
 func (*Link) Descriptor() ([]byte, []int) {
-	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{48}
+	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{50}
 }
 
 func (x *Link) GetHash() []byte {
@@ -4379,7 +4549,7 @@ type AuditAction_FailedSignIns struct {
 
 func (x *AuditAction_FailedSignIns) Reset() {
 	*x = AuditAction_FailedSignIns{}
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[49]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[51]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4391,7 +4561,7 @@ func (x *AuditAction_FailedSignIns) String() string {
 func (*AuditAction_FailedSignIns) ProtoMessage() {}
 
 func (x *AuditAction_FailedSignIns) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[49]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[51]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4404,7 +4574,7 @@ func (x *AuditAction_FailedSignIns) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AuditAction_FailedSignIns.ProtoReflect.Descriptor instead.
 func (*AuditAction_FailedSignIns) Descriptor() ([]byte, []int) {
-	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{38, 0}
+	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{39, 0}
 }
 
 func (x *AuditAction_FailedSignIns) GetAttempts() uint32 {
@@ -4433,7 +4603,7 @@ type AuditAction_Conversation struct {
 
 func (x *AuditAction_Conversation) Reset() {
 	*x = AuditAction_Conversation{}
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[50]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[52]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4445,7 +4615,7 @@ func (x *AuditAction_Conversation) String() string {
 func (*AuditAction_Conversation) ProtoMessage() {}
 
 func (x *AuditAction_Conversation) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[50]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[52]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4458,7 +4628,7 @@ func (x *AuditAction_Conversation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AuditAction_Conversation.ProtoReflect.Descriptor instead.
 func (*AuditAction_Conversation) Descriptor() ([]byte, []int) {
-	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{38, 1}
+	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{39, 1}
 }
 
 func (x *AuditAction_Conversation) GetId() []byte {
@@ -4494,7 +4664,7 @@ var File_engine_msg_agt_agt_proto protoreflect.FileDescriptor
 const file_engine_msg_agt_agt_proto_rawDesc = "" +
 	"\n" +
 	"\x18engine/msg/agt/agt.proto\x12\n" +
-	"parley.agt\"\xce\b\n" +
+	"parley.agt\"\x88\t\n" +
 	"\aCommand\x12/\n" +
 	"\areserve\x18\x01 \x01(\v2\x13.parley.agt.ReserveH\x00R\areserve\x12/\n" +
 	"\aconfirm\x18\x02 \x01(\v2\x13.parley.agt.ConfirmH\x00R\aconfirm\x12/\n" +
@@ -4520,7 +4690,8 @@ const file_engine_msg_agt_agt_proto_rawDesc = "" +
 	"renewToken\x12/\n" +
 	"\amention\x18Z \x01(\v2\x13.parley.agt.MentionH\x00R\amention\x12<\n" +
 	"\fread_mention\x18[ \x01(\v2\x17.parley.agt.ReadMentionH\x00R\vreadMention\x127\n" +
-	"\tnote_deed\x18\xf2\x02 \x01(\v2\x17.parley.agt.AuditActionH\x00R\bnoteDeedB\x06\n" +
+	"\tnote_deed\x18\xf2\x02 \x01(\v2\x17.parley.agt.AuditActionH\x00R\bnoteDeed\x128\n" +
+	"\vend_wrap_up\x18\xb4\x06 \x01(\v2\x15.parley.agt.EndWrapUpH\x00R\tendWrapUpB\x06\n" +
 	"\x04body\"\xe5\x02\n" +
 	"\aReserve\x12\f\n" +
 	"\x01r\x18\x01 \x01(\fR\x01r\x12\"\n" +
@@ -4602,12 +4773,14 @@ const file_engine_msg_agt_agt_proto_rawDesc = "" +
 	"token_hash\x18\x01 \x01(\fR\ttokenHash\x12\x1a\n" +
 	"\bendpoint\x18\x02 \x01(\tR\bendpoint\"1\n" +
 	"\vReadMention\x12\"\n" +
+	"\fconversation\x18\x01 \x01(\fR\fconversation\"/\n" +
+	"\tEndWrapUp\x12\"\n" +
 	"\fconversation\x18\x01 \x01(\fR\fconversation\"\x85\x01\n" +
 	"\x05Reply\x12\x18\n" +
 	"\aversion\x18\x01 \x01(\x04R\aversion\x12\x18\n" +
 	"\agranted\x18\x02 \x01(\bR\agranted\x120\n" +
 	"\bpresence\x18\x03 \x01(\x0e2\x14.parley.agt.PresenceR\bpresence\x12\x16\n" +
-	"\x06reason\x18\x04 \x01(\tR\x06reason\"\xa3\n" +
+	"\x06reason\x18\x04 \x01(\tR\x06reason\"\xe1\n" +
 	"\n" +
 	"\x05Event\x122\n" +
 	"\breserved\x18\x01 \x01(\v2\x14.parley.agt.ReservedH\x00R\breserved\x125\n" +
@@ -4633,7 +4806,8 @@ const file_engine_msg_agt_agt_proto_rawDesc = "" +
 	"\tmentioned\x18Z \x01(\v2\x13.parley.agt.MentionH\x00R\tmentioned\x12<\n" +
 	"\fmention_read\x18[ \x01(\v2\x17.parley.agt.ReadMentionH\x00R\vmentionRead\x129\n" +
 	"\n" +
-	"deed_noted\x18\xf2\x02 \x01(\v2\x17.parley.agt.AuditActionH\x00R\tdeedNotedB\x06\n" +
+	"deed_noted\x18\xf2\x02 \x01(\v2\x17.parley.agt.AuditActionH\x00R\tdeedNoted\x12<\n" +
+	"\rwrap_up_ended\x18\xb4\x06 \x01(\v2\x15.parley.agt.EndWrapUpH\x00R\vwrapUpEndedB\x06\n" +
 	"\x04body\"\xae\x02\n" +
 	"\bReserved\x12\f\n" +
 	"\x01r\x18\x01 \x01(\fR\x01r\x12\"\n" +
@@ -4650,10 +4824,11 @@ const file_engine_msg_agt_agt_proto_rawDesc = "" +
 	"\x03ask\x18\v \x01(\x0e2\x0f.parley.agt.AskR\x03ask\x12\x17\n" +
 	"\x06ticket\x18\xaa\x01 \x01(\bR\x06ticket\"\x19\n" +
 	"\tConfirmed\x12\f\n" +
-	"\x01r\x18\x01 \x01(\fR\x01r\"B\n" +
+	"\x01r\x18\x01 \x01(\fR\x01r\"p\n" +
 	"\bReleased\x12\f\n" +
 	"\x01r\x18\x01 \x01(\fR\x01r\x12(\n" +
-	"\x03why\x18\x02 \x01(\x0e2\x16.parley.agt.ReleaseWhyR\x03why\"\xe1\x01\n" +
+	"\x03why\x18\x02 \x01(\x0e2\x16.parley.agt.ReleaseWhyR\x03why\x12,\n" +
+	"\awrap_up\x18\xb4\x06 \x01(\v2\x12.parley.agt.WrapUpR\x06wrapUp\"\xe1\x01\n" +
 	"\vPresenceSet\x120\n" +
 	"\bpresence\x18\x01 \x01(\x0e2\x14.parley.agt.PresenceR\bpresence\x12\x16\n" +
 	"\x06reason\x18\x02 \x01(\tR\x06reason\x12\x1c\n" +
@@ -4762,7 +4937,12 @@ const file_engine_msg_agt_agt_proto_rawDesc = "" +
 	" \x01(\x03R\aleaseMs\x12\x17\n" +
 	"\aby_name\x18\v \x01(\bR\x06byName\x12!\n" +
 	"\x03ask\x18\f \x01(\x0e2\x0f.parley.agt.AskR\x03ask\x12\x17\n" +
-	"\x06ticket\x18\xaa\x01 \x01(\bR\x06ticket\"\x8b\x01\n" +
+	"\x06ticket\x18\xaa\x01 \x01(\bR\x06ticket\"p\n" +
+	"\x06WrapUp\x12\"\n" +
+	"\fconversation\x18\x01 \x01(\fR\fconversation\x12\x14\n" +
+	"\x05queue\x18\x02 \x01(\fR\x05queue\x12\x16\n" +
+	"\x06weight\x18\x03 \x01(\x05R\x06weight\x12\x14\n" +
+	"\x05until\x18\x04 \x01(\x03R\x05until\"\x8b\x01\n" +
 	"\aMention\x12\"\n" +
 	"\fconversation\x18\x01 \x01(\fR\fconversation\x12\x16\n" +
 	"\x06number\x18\x02 \x01(\x04R\x06number\x12\x10\n" +
@@ -4778,7 +4958,7 @@ const file_engine_msg_agt_agt_proto_rawDesc = "" +
 	"\x05until\x18\x05 \x01(\x03R\x05until\":\n" +
 	"\x04Done\x12\"\n" +
 	"\fconversation\x18\x01 \x01(\fR\fconversation\x12\x0e\n" +
-	"\x02at\x18\x02 \x01(\x03R\x02at\"\xf2\x05\n" +
+	"\x02at\x18\x02 \x01(\x03R\x02at\"\xa2\x06\n" +
 	"\x04View\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\x120\n" +
 	"\bpresence\x18\x02 \x01(\x0e2\x14.parley.agt.PresenceR\bpresence\x12\x16\n" +
@@ -4805,13 +4985,14 @@ const file_engine_msg_agt_agt_proto_rawDesc = "" +
 	"\atickets\x18\xaa\x01 \x01(\x05R\atickets\x12\"\n" +
 	"\fticket_limit\x18\xab\x01 \x01(\x05R\vticketLimit\x12\x0f\n" +
 	"\x02by\x18\x86\x03 \x01(\fR\x02by\x12\x11\n" +
-	"\x03say\x18\x87\x03 \x01(\tR\x03say\"f\n" +
+	"\x03say\x18\x87\x03 \x01(\tR\x03say\x12.\n" +
+	"\bwrap_ups\x18\xb4\x06 \x03(\v2\x12.parley.agt.WrapUpR\awrapUps\"f\n" +
 	"\x05Token\x12\x1d\n" +
 	"\n" +
 	"token_hash\x18\x01 \x01(\fR\ttokenHash\x12\x14\n" +
 	"\x05until\x18\x02 \x01(\x03R\x05until\x12\x14\n" +
 	"\x05since\x18\x03 \x01(\x03R\x05since\x12\x12\n" +
-	"\x04name\x18\x04 \x01(\tR\x04name\"\xac\x03\n" +
+	"\x04name\x18\x04 \x01(\tR\x04name\"\xdc\x03\n" +
 	"\x04Head\x12\x18\n" +
 	"\aversion\x18\x01 \x01(\x04R\aversion\x120\n" +
 	"\bpresence\x18\x02 \x01(\x0e2\x14.parley.agt.PresenceR\bpresence\x12\x16\n" +
@@ -4833,7 +5014,8 @@ const file_engine_msg_agt_agt_proto_rawDesc = "" +
 	"unreported\x18\xa2\x01 \x01(\bR\n" +
 	"unreported\x12\x0f\n" +
 	"\x02by\x18\x86\x03 \x01(\fR\x02by\x12\x11\n" +
-	"\x03say\x18\x87\x03 \x01(\tR\x03say\">\n" +
+	"\x03say\x18\x87\x03 \x01(\tR\x03say\x12.\n" +
+	"\bwrap_ups\x18\xb4\x06 \x03(\v2\x12.parley.agt.WrapUpR\awrapUps\">\n" +
 	"\aSession\x12\x14\n" +
 	"\x05since\x18\x01 \x01(\x03R\x05since\x12\x1d\n" +
 	"\n" +
@@ -4880,7 +5062,7 @@ func file_engine_msg_agt_agt_proto_rawDescGZIP() []byte {
 }
 
 var file_engine_msg_agt_agt_proto_enumTypes = make([]protoimpl.EnumInfo, 3)
-var file_engine_msg_agt_agt_proto_msgTypes = make([]protoimpl.MessageInfo, 51)
+var file_engine_msg_agt_agt_proto_msgTypes = make([]protoimpl.MessageInfo, 53)
 var file_engine_msg_agt_agt_proto_goTypes = []any{
 	(Presence)(0),                     // 0: parley.agt.Presence
 	(Ask)(0),                          // 1: parley.agt.Ask
@@ -4903,39 +5085,41 @@ var file_engine_msg_agt_agt_proto_goTypes = []any{
 	(*SubscribePush)(nil),             // 18: parley.agt.SubscribePush
 	(*UnsubscribePush)(nil),           // 19: parley.agt.UnsubscribePush
 	(*ReadMention)(nil),               // 20: parley.agt.ReadMention
-	(*Reply)(nil),                     // 21: parley.agt.Reply
-	(*Event)(nil),                     // 22: parley.agt.Event
-	(*Reserved)(nil),                  // 23: parley.agt.Reserved
-	(*Confirmed)(nil),                 // 24: parley.agt.Confirmed
-	(*Released)(nil),                  // 25: parley.agt.Released
-	(*PresenceSet)(nil),               // 26: parley.agt.PresenceSet
-	(*SessionConnected)(nil),          // 27: parley.agt.SessionConnected
-	(*SessionDisconnected)(nil),       // 28: parley.agt.SessionDisconnected
-	(*WentOffline)(nil),               // 29: parley.agt.WentOffline
-	(*LinkIssued)(nil),                // 30: parley.agt.LinkIssued
-	(*LinkRedeemed)(nil),              // 31: parley.agt.LinkRedeemed
-	(*TokenOpened)(nil),               // 32: parley.agt.TokenOpened
-	(*TokenClosed)(nil),               // 33: parley.agt.TokenClosed
-	(*PasswordSet)(nil),               // 34: parley.agt.PasswordSet
-	(*ReleasedUnknown)(nil),           // 35: parley.agt.ReleasedUnknown
-	(*Asked)(nil),                     // 36: parley.agt.Asked
-	(*Expected)(nil),                  // 37: parley.agt.Expected
-	(*CameBack)(nil),                  // 38: parley.agt.CameBack
-	(*PushSubscribed)(nil),            // 39: parley.agt.PushSubscribed
-	(*PushUnsubscribed)(nil),          // 40: parley.agt.PushUnsubscribed
-	(*AuditAction)(nil),               // 41: parley.agt.AuditAction
-	(*PushSubscription)(nil),          // 42: parley.agt.PushSubscription
-	(*Reservation)(nil),               // 43: parley.agt.Reservation
-	(*Mention)(nil),                   // 44: parley.agt.Mention
-	(*Call)(nil),                      // 45: parley.agt.Call
-	(*Done)(nil),                      // 46: parley.agt.Done
-	(*View)(nil),                      // 47: parley.agt.View
-	(*Token)(nil),                     // 48: parley.agt.Token
-	(*Head)(nil),                      // 49: parley.agt.Head
-	(*Session)(nil),                   // 50: parley.agt.Session
-	(*Link)(nil),                      // 51: parley.agt.Link
-	(*AuditAction_FailedSignIns)(nil), // 52: parley.agt.AuditAction.FailedSignIns
-	(*AuditAction_Conversation)(nil),  // 53: parley.agt.AuditAction.Conversation
+	(*EndWrapUp)(nil),                 // 21: parley.agt.EndWrapUp
+	(*Reply)(nil),                     // 22: parley.agt.Reply
+	(*Event)(nil),                     // 23: parley.agt.Event
+	(*Reserved)(nil),                  // 24: parley.agt.Reserved
+	(*Confirmed)(nil),                 // 25: parley.agt.Confirmed
+	(*Released)(nil),                  // 26: parley.agt.Released
+	(*PresenceSet)(nil),               // 27: parley.agt.PresenceSet
+	(*SessionConnected)(nil),          // 28: parley.agt.SessionConnected
+	(*SessionDisconnected)(nil),       // 29: parley.agt.SessionDisconnected
+	(*WentOffline)(nil),               // 30: parley.agt.WentOffline
+	(*LinkIssued)(nil),                // 31: parley.agt.LinkIssued
+	(*LinkRedeemed)(nil),              // 32: parley.agt.LinkRedeemed
+	(*TokenOpened)(nil),               // 33: parley.agt.TokenOpened
+	(*TokenClosed)(nil),               // 34: parley.agt.TokenClosed
+	(*PasswordSet)(nil),               // 35: parley.agt.PasswordSet
+	(*ReleasedUnknown)(nil),           // 36: parley.agt.ReleasedUnknown
+	(*Asked)(nil),                     // 37: parley.agt.Asked
+	(*Expected)(nil),                  // 38: parley.agt.Expected
+	(*CameBack)(nil),                  // 39: parley.agt.CameBack
+	(*PushSubscribed)(nil),            // 40: parley.agt.PushSubscribed
+	(*PushUnsubscribed)(nil),          // 41: parley.agt.PushUnsubscribed
+	(*AuditAction)(nil),               // 42: parley.agt.AuditAction
+	(*PushSubscription)(nil),          // 43: parley.agt.PushSubscription
+	(*Reservation)(nil),               // 44: parley.agt.Reservation
+	(*WrapUp)(nil),                    // 45: parley.agt.WrapUp
+	(*Mention)(nil),                   // 46: parley.agt.Mention
+	(*Call)(nil),                      // 47: parley.agt.Call
+	(*Done)(nil),                      // 48: parley.agt.Done
+	(*View)(nil),                      // 49: parley.agt.View
+	(*Token)(nil),                     // 50: parley.agt.Token
+	(*Head)(nil),                      // 51: parley.agt.Head
+	(*Session)(nil),                   // 52: parley.agt.Session
+	(*Link)(nil),                      // 53: parley.agt.Link
+	(*AuditAction_FailedSignIns)(nil), // 54: parley.agt.AuditAction.FailedSignIns
+	(*AuditAction_Conversation)(nil),  // 55: parley.agt.AuditAction.Conversation
 }
 var file_engine_msg_agt_agt_proto_depIdxs = []int32{
 	4,  // 0: parley.agt.Command.reserve:type_name -> parley.agt.Reserve
@@ -4954,65 +5138,70 @@ var file_engine_msg_agt_agt_proto_depIdxs = []int32{
 	18, // 13: parley.agt.Command.subscribe_push:type_name -> parley.agt.SubscribePush
 	19, // 14: parley.agt.Command.unsubscribe_push:type_name -> parley.agt.UnsubscribePush
 	15, // 15: parley.agt.Command.renew_token:type_name -> parley.agt.RenewToken
-	44, // 16: parley.agt.Command.mention:type_name -> parley.agt.Mention
+	46, // 16: parley.agt.Command.mention:type_name -> parley.agt.Mention
 	20, // 17: parley.agt.Command.read_mention:type_name -> parley.agt.ReadMention
-	41, // 18: parley.agt.Command.note_deed:type_name -> parley.agt.AuditAction
-	1,  // 19: parley.agt.Reserve.ask:type_name -> parley.agt.Ask
-	2,  // 20: parley.agt.Release.why:type_name -> parley.agt.ReleaseWhy
-	0,  // 21: parley.agt.SetPresence.presence:type_name -> parley.agt.Presence
-	42, // 22: parley.agt.SubscribePush.subscription:type_name -> parley.agt.PushSubscription
-	0,  // 23: parley.agt.Reply.presence:type_name -> parley.agt.Presence
-	23, // 24: parley.agt.Event.reserved:type_name -> parley.agt.Reserved
-	24, // 25: parley.agt.Event.confirmed:type_name -> parley.agt.Confirmed
-	25, // 26: parley.agt.Event.released:type_name -> parley.agt.Released
-	26, // 27: parley.agt.Event.presence_set:type_name -> parley.agt.PresenceSet
-	27, // 28: parley.agt.Event.session_connected:type_name -> parley.agt.SessionConnected
-	28, // 29: parley.agt.Event.session_disconnected:type_name -> parley.agt.SessionDisconnected
-	29, // 30: parley.agt.Event.went_offline:type_name -> parley.agt.WentOffline
-	30, // 31: parley.agt.Event.link_issued:type_name -> parley.agt.LinkIssued
-	31, // 32: parley.agt.Event.link_redeemed:type_name -> parley.agt.LinkRedeemed
-	32, // 33: parley.agt.Event.token_opened:type_name -> parley.agt.TokenOpened
-	33, // 34: parley.agt.Event.token_closed:type_name -> parley.agt.TokenClosed
-	34, // 35: parley.agt.Event.password_set:type_name -> parley.agt.PasswordSet
-	35, // 36: parley.agt.Event.released_unknown:type_name -> parley.agt.ReleasedUnknown
-	36, // 37: parley.agt.Event.asked:type_name -> parley.agt.Asked
-	37, // 38: parley.agt.Event.expected:type_name -> parley.agt.Expected
-	38, // 39: parley.agt.Event.came_back:type_name -> parley.agt.CameBack
-	39, // 40: parley.agt.Event.push_subscribed:type_name -> parley.agt.PushSubscribed
-	40, // 41: parley.agt.Event.push_unsubscribed:type_name -> parley.agt.PushUnsubscribed
-	44, // 42: parley.agt.Event.mentioned:type_name -> parley.agt.Mention
-	20, // 43: parley.agt.Event.mention_read:type_name -> parley.agt.ReadMention
-	41, // 44: parley.agt.Event.deed_noted:type_name -> parley.agt.AuditAction
-	1,  // 45: parley.agt.Reserved.ask:type_name -> parley.agt.Ask
-	2,  // 46: parley.agt.Released.why:type_name -> parley.agt.ReleaseWhy
-	0,  // 47: parley.agt.PresenceSet.presence:type_name -> parley.agt.Presence
-	45, // 48: parley.agt.PresenceSet.call:type_name -> parley.agt.Call
-	42, // 49: parley.agt.PushSubscribed.subscription:type_name -> parley.agt.PushSubscription
-	53, // 50: parley.agt.AuditAction.observed:type_name -> parley.agt.AuditAction.Conversation
-	53, // 51: parley.agt.AuditAction.taken_over:type_name -> parley.agt.AuditAction.Conversation
-	53, // 52: parley.agt.AuditAction.deleted:type_name -> parley.agt.AuditAction.Conversation
-	53, // 53: parley.agt.AuditAction.restored:type_name -> parley.agt.AuditAction.Conversation
-	53, // 54: parley.agt.AuditAction.erased:type_name -> parley.agt.AuditAction.Conversation
-	53, // 55: parley.agt.AuditAction.resolved:type_name -> parley.agt.AuditAction.Conversation
-	53, // 56: parley.agt.AuditAction.transferred:type_name -> parley.agt.AuditAction.Conversation
-	53, // 57: parley.agt.AuditAction.assigned:type_name -> parley.agt.AuditAction.Conversation
-	52, // 58: parley.agt.AuditAction.sign_in_failed:type_name -> parley.agt.AuditAction.FailedSignIns
-	53, // 59: parley.agt.AuditAction.message_deleted:type_name -> parley.agt.AuditAction.Conversation
-	1,  // 60: parley.agt.Reservation.ask:type_name -> parley.agt.Ask
-	0,  // 61: parley.agt.Call.before:type_name -> parley.agt.Presence
-	0,  // 62: parley.agt.View.presence:type_name -> parley.agt.Presence
-	43, // 63: parley.agt.View.reservations:type_name -> parley.agt.Reservation
-	46, // 64: parley.agt.View.done:type_name -> parley.agt.Done
-	48, // 65: parley.agt.View.tokens:type_name -> parley.agt.Token
-	42, // 66: parley.agt.View.push_subscriptions:type_name -> parley.agt.PushSubscription
-	44, // 67: parley.agt.View.mentions:type_name -> parley.agt.Mention
-	0,  // 68: parley.agt.Head.presence:type_name -> parley.agt.Presence
-	45, // 69: parley.agt.Head.call:type_name -> parley.agt.Call
-	70, // [70:70] is the sub-list for method output_type
-	70, // [70:70] is the sub-list for method input_type
-	70, // [70:70] is the sub-list for extension type_name
-	70, // [70:70] is the sub-list for extension extendee
-	0,  // [0:70] is the sub-list for field type_name
+	42, // 18: parley.agt.Command.note_deed:type_name -> parley.agt.AuditAction
+	21, // 19: parley.agt.Command.end_wrap_up:type_name -> parley.agt.EndWrapUp
+	1,  // 20: parley.agt.Reserve.ask:type_name -> parley.agt.Ask
+	2,  // 21: parley.agt.Release.why:type_name -> parley.agt.ReleaseWhy
+	0,  // 22: parley.agt.SetPresence.presence:type_name -> parley.agt.Presence
+	43, // 23: parley.agt.SubscribePush.subscription:type_name -> parley.agt.PushSubscription
+	0,  // 24: parley.agt.Reply.presence:type_name -> parley.agt.Presence
+	24, // 25: parley.agt.Event.reserved:type_name -> parley.agt.Reserved
+	25, // 26: parley.agt.Event.confirmed:type_name -> parley.agt.Confirmed
+	26, // 27: parley.agt.Event.released:type_name -> parley.agt.Released
+	27, // 28: parley.agt.Event.presence_set:type_name -> parley.agt.PresenceSet
+	28, // 29: parley.agt.Event.session_connected:type_name -> parley.agt.SessionConnected
+	29, // 30: parley.agt.Event.session_disconnected:type_name -> parley.agt.SessionDisconnected
+	30, // 31: parley.agt.Event.went_offline:type_name -> parley.agt.WentOffline
+	31, // 32: parley.agt.Event.link_issued:type_name -> parley.agt.LinkIssued
+	32, // 33: parley.agt.Event.link_redeemed:type_name -> parley.agt.LinkRedeemed
+	33, // 34: parley.agt.Event.token_opened:type_name -> parley.agt.TokenOpened
+	34, // 35: parley.agt.Event.token_closed:type_name -> parley.agt.TokenClosed
+	35, // 36: parley.agt.Event.password_set:type_name -> parley.agt.PasswordSet
+	36, // 37: parley.agt.Event.released_unknown:type_name -> parley.agt.ReleasedUnknown
+	37, // 38: parley.agt.Event.asked:type_name -> parley.agt.Asked
+	38, // 39: parley.agt.Event.expected:type_name -> parley.agt.Expected
+	39, // 40: parley.agt.Event.came_back:type_name -> parley.agt.CameBack
+	40, // 41: parley.agt.Event.push_subscribed:type_name -> parley.agt.PushSubscribed
+	41, // 42: parley.agt.Event.push_unsubscribed:type_name -> parley.agt.PushUnsubscribed
+	46, // 43: parley.agt.Event.mentioned:type_name -> parley.agt.Mention
+	20, // 44: parley.agt.Event.mention_read:type_name -> parley.agt.ReadMention
+	42, // 45: parley.agt.Event.deed_noted:type_name -> parley.agt.AuditAction
+	21, // 46: parley.agt.Event.wrap_up_ended:type_name -> parley.agt.EndWrapUp
+	1,  // 47: parley.agt.Reserved.ask:type_name -> parley.agt.Ask
+	2,  // 48: parley.agt.Released.why:type_name -> parley.agt.ReleaseWhy
+	45, // 49: parley.agt.Released.wrap_up:type_name -> parley.agt.WrapUp
+	0,  // 50: parley.agt.PresenceSet.presence:type_name -> parley.agt.Presence
+	47, // 51: parley.agt.PresenceSet.call:type_name -> parley.agt.Call
+	43, // 52: parley.agt.PushSubscribed.subscription:type_name -> parley.agt.PushSubscription
+	55, // 53: parley.agt.AuditAction.observed:type_name -> parley.agt.AuditAction.Conversation
+	55, // 54: parley.agt.AuditAction.taken_over:type_name -> parley.agt.AuditAction.Conversation
+	55, // 55: parley.agt.AuditAction.deleted:type_name -> parley.agt.AuditAction.Conversation
+	55, // 56: parley.agt.AuditAction.restored:type_name -> parley.agt.AuditAction.Conversation
+	55, // 57: parley.agt.AuditAction.erased:type_name -> parley.agt.AuditAction.Conversation
+	55, // 58: parley.agt.AuditAction.resolved:type_name -> parley.agt.AuditAction.Conversation
+	55, // 59: parley.agt.AuditAction.transferred:type_name -> parley.agt.AuditAction.Conversation
+	55, // 60: parley.agt.AuditAction.assigned:type_name -> parley.agt.AuditAction.Conversation
+	54, // 61: parley.agt.AuditAction.sign_in_failed:type_name -> parley.agt.AuditAction.FailedSignIns
+	55, // 62: parley.agt.AuditAction.message_deleted:type_name -> parley.agt.AuditAction.Conversation
+	1,  // 63: parley.agt.Reservation.ask:type_name -> parley.agt.Ask
+	0,  // 64: parley.agt.Call.before:type_name -> parley.agt.Presence
+	0,  // 65: parley.agt.View.presence:type_name -> parley.agt.Presence
+	44, // 66: parley.agt.View.reservations:type_name -> parley.agt.Reservation
+	48, // 67: parley.agt.View.done:type_name -> parley.agt.Done
+	50, // 68: parley.agt.View.tokens:type_name -> parley.agt.Token
+	43, // 69: parley.agt.View.push_subscriptions:type_name -> parley.agt.PushSubscription
+	46, // 70: parley.agt.View.mentions:type_name -> parley.agt.Mention
+	45, // 71: parley.agt.View.wrap_ups:type_name -> parley.agt.WrapUp
+	0,  // 72: parley.agt.Head.presence:type_name -> parley.agt.Presence
+	47, // 73: parley.agt.Head.call:type_name -> parley.agt.Call
+	45, // 74: parley.agt.Head.wrap_ups:type_name -> parley.agt.WrapUp
+	75, // [75:75] is the sub-list for method output_type
+	75, // [75:75] is the sub-list for method input_type
+	75, // [75:75] is the sub-list for extension type_name
+	75, // [75:75] is the sub-list for extension extendee
+	0,  // [0:75] is the sub-list for field type_name
 }
 
 func init() { file_engine_msg_agt_agt_proto_init() }
@@ -5040,8 +5229,9 @@ func file_engine_msg_agt_agt_proto_init() {
 		(*Command_Mention)(nil),
 		(*Command_ReadMention)(nil),
 		(*Command_NoteDeed)(nil),
+		(*Command_EndWrapUp)(nil),
 	}
-	file_engine_msg_agt_agt_proto_msgTypes[19].OneofWrappers = []any{
+	file_engine_msg_agt_agt_proto_msgTypes[20].OneofWrappers = []any{
 		(*Event_Reserved)(nil),
 		(*Event_Confirmed)(nil),
 		(*Event_Released)(nil),
@@ -5063,8 +5253,9 @@ func file_engine_msg_agt_agt_proto_init() {
 		(*Event_Mentioned)(nil),
 		(*Event_MentionRead)(nil),
 		(*Event_DeedNoted)(nil),
+		(*Event_WrapUpEnded)(nil),
 	}
-	file_engine_msg_agt_agt_proto_msgTypes[38].OneofWrappers = []any{
+	file_engine_msg_agt_agt_proto_msgTypes[39].OneofWrappers = []any{
 		(*AuditAction_Exported)(nil),
 		(*AuditAction_Observed)(nil),
 		(*AuditAction_TakenOver)(nil),
@@ -5087,7 +5278,7 @@ func file_engine_msg_agt_agt_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_engine_msg_agt_agt_proto_rawDesc), len(file_engine_msg_agt_agt_proto_rawDesc)),
 			NumEnums:      3,
-			NumMessages:   51,
+			NumMessages:   53,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

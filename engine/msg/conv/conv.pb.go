@@ -4516,6 +4516,7 @@ type Event struct {
 	//	*Event_OriginalKept
 	//	*Event_Linked
 	//	*Event_Unattended
+	//	*Event_SilenceTimed
 	//	*Event_Deleted
 	//	*Event_Restored
 	//	*Event_Erased
@@ -4939,6 +4940,15 @@ func (x *Event) GetUnattended() *Unattended {
 	return nil
 }
 
+func (x *Event) GetSilenceTimed() *SilenceTimed {
+	if x != nil {
+		if x, ok := x.Body.(*Event_SilenceTimed); ok {
+			return x.SilenceTimed
+		}
+	}
+	return nil
+}
+
 func (x *Event) GetDeleted() *Delete {
 	if x != nil {
 		if x, ok := x.Body.(*Event_Deleted); ok {
@@ -5138,6 +5148,10 @@ type Event_Unattended struct {
 	Unattended *Unattended `protobuf:"bytes,180,opt,name=unattended,proto3,oneof"` // the time for the agent's reply is over (T20)
 }
 
+type Event_SilenceTimed struct {
+	SilenceTimed *SilenceTimed `protobuf:"bytes,820,opt,name=silence_timed,json=silenceTimed,proto3,oneof"` // T23
+}
+
 type Event_Deleted struct {
 	Deleted *Delete `protobuf:"bytes,280,opt,name=deleted,proto3,oneof"` // nobody sees it but supervisors among the deleted ones
 }
@@ -5233,6 +5247,8 @@ func (*Event_OriginalKept) isEvent_Body() {}
 func (*Event_Linked) isEvent_Body() {}
 
 func (*Event_Unattended) isEvent_Body() {}
+
+func (*Event_SilenceTimed) isEvent_Body() {}
 
 func (*Event_Deleted) isEvent_Body() {}
 
@@ -5599,6 +5615,51 @@ func (x *Unattended) GetUntil() int64 {
 	return 0
 }
 
+// SilenceTimed corrects the time that the last message has set in silent_until.
+type SilenceTimed struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Until         int64                  `protobuf:"varint,1,opt,name=until,proto3" json:"until,omitempty"` // 0 = never
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *SilenceTimed) Reset() {
+	*x = SilenceTimed{}
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[53]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *SilenceTimed) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*SilenceTimed) ProtoMessage() {}
+
+func (x *SilenceTimed) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[53]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use SilenceTimed.ProtoReflect.Descriptor instead.
+func (*SilenceTimed) Descriptor() ([]byte, []int) {
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{53}
+}
+
+func (x *SilenceTimed) GetUntil() int64 {
+	if x != nil {
+		return x.Until
+	}
+	return 0
+}
+
 type Posted struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Text          string                 `protobuf:"bytes,1,opt,name=text,proto3" json:"text,omitempty"`
@@ -5610,19 +5671,21 @@ type Posted struct {
 	Quoted        string                 `protobuf:"bytes,131,opt,name=quoted,proto3" json:"quoted,omitempty"`
 	Doubt         string                 `protobuf:"bytes,132,opt,name=doubt,proto3" json:"doubt,omitempty"`
 	MailId        string                 `protobuf:"bytes,520,opt,name=mail_id,json=mailId,proto3" json:"mail_id,omitempty"`
-	Deleted       bool                   `protobuf:"varint,90,opt,name=deleted,proto3" json:"deleted,omitempty"`                          // last line of a state or view only
-	Mailed        bool                   `protobuf:"varint,120,opt,name=mailed,proto3" json:"mailed,omitempty"`                           // sent by e-mail if a customer who has left does not read it
-	ReplyUntil    int64                  `protobuf:"varint,180,opt,name=reply_until,json=replyUntil,proto3" json:"reply_until,omitempty"` // of a customer: when the time for the agent's reply is over (T20); 0 = unchanged
-	Awaits        bool                   `protobuf:"varint,181,opt,name=awaits,proto3" json:"awaits,omitempty"`                           // of a customer: listed until somebody replies
-	To            []byte                 `protobuf:"bytes,390,opt,name=to,proto3" json:"to,omitempty"`                                    // as in Post, since cluster version 3
-	People        *MailPeople            `protobuf:"bytes,720,opt,name=people,proto3" json:"people,omitempty"`                            // since cluster version 4
+	Deleted       bool                   `protobuf:"varint,90,opt,name=deleted,proto3" json:"deleted,omitempty"`                             // last line of a state or view only
+	Mailed        bool                   `protobuf:"varint,120,opt,name=mailed,proto3" json:"mailed,omitempty"`                              // sent by e-mail if a customer who has left does not read it
+	ReplyUntil    int64                  `protobuf:"varint,180,opt,name=reply_until,json=replyUntil,proto3" json:"reply_until,omitempty"`    // of a customer: when the time for the agent's reply is over (T20); 0 = unchanged
+	Awaits        bool                   `protobuf:"varint,181,opt,name=awaits,proto3" json:"awaits,omitempty"`                              // of a customer: listed until somebody replies
+	To            []byte                 `protobuf:"bytes,390,opt,name=to,proto3" json:"to,omitempty"`                                       // as in Post, since cluster version 3
+	People        *MailPeople            `protobuf:"bytes,720,opt,name=people,proto3" json:"people,omitempty"`                               // since cluster version 4
+	Automatic     bool                   `protobuf:"varint,820,opt,name=automatic,proto3" json:"automatic,omitempty"`                        // no person and no program has written it, and it is no reply. Since cluster version 4
+	SilentUntil   int64                  `protobuf:"varint,821,opt,name=silent_until,json=silentUntil,proto3" json:"silent_until,omitempty"` // when the customer is reminded or the conversation is parked (T23); 0 = unchanged. Since cluster version 4
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Posted) Reset() {
 	*x = Posted{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[53]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[54]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5634,7 +5697,7 @@ func (x *Posted) String() string {
 func (*Posted) ProtoMessage() {}
 
 func (x *Posted) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[53]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[54]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5647,7 +5710,7 @@ func (x *Posted) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Posted.ProtoReflect.Descriptor instead.
 func (*Posted) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{53}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{54}
 }
 
 func (x *Posted) GetText() string {
@@ -5755,6 +5818,20 @@ func (x *Posted) GetPeople() *MailPeople {
 	return nil
 }
 
+func (x *Posted) GetAutomatic() bool {
+	if x != nil {
+		return x.Automatic
+	}
+	return false
+}
+
+func (x *Posted) GetSilentUntil() int64 {
+	if x != nil {
+		return x.SilentUntil
+	}
+	return 0
+}
+
 type Queued struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	N             uint64                 `protobuf:"varint,1,opt,name=n,proto3" json:"n,omitempty"`
@@ -5770,7 +5847,7 @@ type Queued struct {
 
 func (x *Queued) Reset() {
 	*x = Queued{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[54]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[55]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5782,7 +5859,7 @@ func (x *Queued) String() string {
 func (*Queued) ProtoMessage() {}
 
 func (x *Queued) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[54]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[55]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5795,7 +5872,7 @@ func (x *Queued) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Queued.ProtoReflect.Descriptor instead.
 func (*Queued) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{54}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{55}
 }
 
 func (x *Queued) GetN() uint64 {
@@ -5859,7 +5936,7 @@ type Offered struct {
 
 func (x *Offered) Reset() {
 	*x = Offered{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[55]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[56]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5871,7 +5948,7 @@ func (x *Offered) String() string {
 func (*Offered) ProtoMessage() {}
 
 func (x *Offered) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[55]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[56]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5884,7 +5961,7 @@ func (x *Offered) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Offered.ProtoReflect.Descriptor instead.
 func (*Offered) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{55}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{56}
 }
 
 func (x *Offered) GetR() []byte {
@@ -5926,7 +6003,7 @@ type OfferEnded struct {
 
 func (x *OfferEnded) Reset() {
 	*x = OfferEnded{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[56]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[57]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5938,7 +6015,7 @@ func (x *OfferEnded) String() string {
 func (*OfferEnded) ProtoMessage() {}
 
 func (x *OfferEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[56]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[57]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5951,7 +6028,7 @@ func (x *OfferEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OfferEnded.ProtoReflect.Descriptor instead.
 func (*OfferEnded) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{56}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{57}
 }
 
 func (x *OfferEnded) GetR() []byte {
@@ -5983,6 +6060,7 @@ type Assigned struct {
 	By            []byte                 `protobuf:"bytes,4,opt,name=by,proto3" json:"by,omitempty"`                                      // who did it by hand
 	Queue         []byte                 `protobuf:"bytes,5,opt,name=queue,proto3" json:"queue,omitempty"`                                // to which the conversation belongs from then on; empty = as before
 	ReplyUntil    int64                  `protobuf:"varint,180,opt,name=reply_until,json=replyUntil,proto3" json:"reply_until,omitempty"` // when the time for the agent's reply is over (T20); 0 = nobody has to reply
+	Automatic     bool                   `protobuf:"varint,820,opt,name=automatic,proto3" json:"automatic,omitempty"`                     // of ACCEPTED: the queue has accepted for the agent. Since cluster version 4
 	Late          bool                   `protobuf:"varint,620,opt,name=late,proto3" json:"late,omitempty"`                               // the wait for its first agent ends, and took as long as the queue allows for a reply, or longer
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -5990,7 +6068,7 @@ type Assigned struct {
 
 func (x *Assigned) Reset() {
 	*x = Assigned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[57]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[58]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6002,7 +6080,7 @@ func (x *Assigned) String() string {
 func (*Assigned) ProtoMessage() {}
 
 func (x *Assigned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[57]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[58]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6015,7 +6093,7 @@ func (x *Assigned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Assigned.ProtoReflect.Descriptor instead.
 func (*Assigned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{57}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{58}
 }
 
 func (x *Assigned) GetR() []byte {
@@ -6060,6 +6138,13 @@ func (x *Assigned) GetReplyUntil() int64 {
 	return 0
 }
 
+func (x *Assigned) GetAutomatic() bool {
+	if x != nil {
+		return x.Automatic
+	}
+	return false
+}
+
 func (x *Assigned) GetLate() bool {
 	if x != nil {
 		return x.Late
@@ -6083,7 +6168,7 @@ type Seeking struct {
 
 func (x *Seeking) Reset() {
 	*x = Seeking{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[58]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[59]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6095,7 +6180,7 @@ func (x *Seeking) String() string {
 func (*Seeking) ProtoMessage() {}
 
 func (x *Seeking) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[58]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[59]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6108,7 +6193,7 @@ func (x *Seeking) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Seeking.ProtoReflect.Descriptor instead.
 func (*Seeking) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{58}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{59}
 }
 
 func (x *Seeking) GetR() []byte {
@@ -6177,7 +6262,7 @@ type SeekEnded struct {
 
 func (x *SeekEnded) Reset() {
 	*x = SeekEnded{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[59]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[60]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6189,7 +6274,7 @@ func (x *SeekEnded) String() string {
 func (*SeekEnded) ProtoMessage() {}
 
 func (x *SeekEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[59]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[60]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6202,7 +6287,7 @@ func (x *SeekEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SeekEnded.ProtoReflect.Descriptor instead.
 func (*SeekEnded) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{59}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{60}
 }
 
 func (x *SeekEnded) GetR() []byte {
@@ -6232,7 +6317,7 @@ type Resolved struct {
 
 func (x *Resolved) Reset() {
 	*x = Resolved{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[60]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[61]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6244,7 +6329,7 @@ func (x *Resolved) String() string {
 func (*Resolved) ProtoMessage() {}
 
 func (x *Resolved) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[60]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[61]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6257,7 +6342,7 @@ func (x *Resolved) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Resolved.ProtoReflect.Descriptor instead.
 func (*Resolved) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{60}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{61}
 }
 
 func (x *Resolved) GetBy() CloseReason {
@@ -6307,7 +6392,7 @@ type Reopened struct {
 
 func (x *Reopened) Reset() {
 	*x = Reopened{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[61]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[62]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6319,7 +6404,7 @@ func (x *Reopened) String() string {
 func (*Reopened) ProtoMessage() {}
 
 func (x *Reopened) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[61]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[62]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6332,7 +6417,7 @@ func (x *Reopened) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reopened.ProtoReflect.Descriptor instead.
 func (*Reopened) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{61}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{62}
 }
 
 func (x *Reopened) GetByCustomer() bool {
@@ -6374,7 +6459,7 @@ type Closed struct {
 
 func (x *Closed) Reset() {
 	*x = Closed{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[62]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[63]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6386,7 +6471,7 @@ func (x *Closed) String() string {
 func (*Closed) ProtoMessage() {}
 
 func (x *Closed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[62]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[63]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6399,7 +6484,7 @@ func (x *Closed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Closed.ProtoReflect.Descriptor instead.
 func (*Closed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{62}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{63}
 }
 
 func (x *Closed) GetReason() CloseReason {
@@ -6434,7 +6519,7 @@ type Unassigned struct {
 
 func (x *Unassigned) Reset() {
 	*x = Unassigned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[63]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[64]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6446,7 +6531,7 @@ func (x *Unassigned) String() string {
 func (*Unassigned) ProtoMessage() {}
 
 func (x *Unassigned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[63]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[64]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6459,7 +6544,7 @@ func (x *Unassigned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unassigned.ProtoReflect.Descriptor instead.
 func (*Unassigned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{63}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{64}
 }
 
 func (x *Unassigned) GetAgent() []byte {
@@ -6492,7 +6577,7 @@ type CustomerConnected struct {
 
 func (x *CustomerConnected) Reset() {
 	*x = CustomerConnected{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[64]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[65]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6504,7 +6589,7 @@ func (x *CustomerConnected) String() string {
 func (*CustomerConnected) ProtoMessage() {}
 
 func (x *CustomerConnected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[64]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[65]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6517,7 +6602,7 @@ func (x *CustomerConnected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CustomerConnected.ProtoReflect.Descriptor instead.
 func (*CustomerConnected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{64}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{65}
 }
 
 func (x *CustomerConnected) GetSession() []byte {
@@ -6537,7 +6622,7 @@ type CustomerDisconnected struct {
 
 func (x *CustomerDisconnected) Reset() {
 	*x = CustomerDisconnected{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[65]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[66]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6549,7 +6634,7 @@ func (x *CustomerDisconnected) String() string {
 func (*CustomerDisconnected) ProtoMessage() {}
 
 func (x *CustomerDisconnected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[65]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[66]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6562,7 +6647,7 @@ func (x *CustomerDisconnected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CustomerDisconnected.ProtoReflect.Descriptor instead.
 func (*CustomerDisconnected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{65}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{66}
 }
 
 func (x *CustomerDisconnected) GetSession() []byte {
@@ -6587,7 +6672,7 @@ type CustomerLeft struct {
 
 func (x *CustomerLeft) Reset() {
 	*x = CustomerLeft{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[66]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[67]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6599,7 +6684,7 @@ func (x *CustomerLeft) String() string {
 func (*CustomerLeft) ProtoMessage() {}
 
 func (x *CustomerLeft) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[66]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[67]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6612,7 +6697,7 @@ func (x *CustomerLeft) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CustomerLeft.ProtoReflect.Descriptor instead.
 func (*CustomerLeft) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{66}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{67}
 }
 
 type Rated struct {
@@ -6625,7 +6710,7 @@ type Rated struct {
 
 func (x *Rated) Reset() {
 	*x = Rated{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[67]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[68]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6637,7 +6722,7 @@ func (x *Rated) String() string {
 func (*Rated) ProtoMessage() {}
 
 func (x *Rated) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[67]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[68]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6650,7 +6735,7 @@ func (x *Rated) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Rated.ProtoReflect.Descriptor instead.
 func (*Rated) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{67}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{68}
 }
 
 func (x *Rated) GetScore() int32 {
@@ -6676,7 +6761,7 @@ type NotHeld struct {
 
 func (x *NotHeld) Reset() {
 	*x = NotHeld{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[68]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[69]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6688,7 +6773,7 @@ func (x *NotHeld) String() string {
 func (*NotHeld) ProtoMessage() {}
 
 func (x *NotHeld) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[68]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[69]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6701,7 +6786,7 @@ func (x *NotHeld) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NotHeld.ProtoReflect.Descriptor instead.
 func (*NotHeld) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{68}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{69}
 }
 
 func (x *NotHeld) GetR() []byte {
@@ -6720,7 +6805,7 @@ type ReturnWaits struct {
 
 func (x *ReturnWaits) Reset() {
 	*x = ReturnWaits{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[69]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[70]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6732,7 +6817,7 @@ func (x *ReturnWaits) String() string {
 func (*ReturnWaits) ProtoMessage() {}
 
 func (x *ReturnWaits) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[69]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[70]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6745,7 +6830,7 @@ func (x *ReturnWaits) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReturnWaits.ProtoReflect.Descriptor instead.
 func (*ReturnWaits) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{69}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{70}
 }
 
 func (x *ReturnWaits) GetUntil() int64 {
@@ -6764,7 +6849,7 @@ type ResolveScheduled struct {
 
 func (x *ResolveScheduled) Reset() {
 	*x = ResolveScheduled{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[70]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[71]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6776,7 +6861,7 @@ func (x *ResolveScheduled) String() string {
 func (*ResolveScheduled) ProtoMessage() {}
 
 func (x *ResolveScheduled) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[70]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[71]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6789,7 +6874,7 @@ func (x *ResolveScheduled) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResolveScheduled.ProtoReflect.Descriptor instead.
 func (*ResolveScheduled) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{70}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{71}
 }
 
 func (x *ResolveScheduled) GetAt() int64 {
@@ -6807,7 +6892,7 @@ type ResolveCancelled struct {
 
 func (x *ResolveCancelled) Reset() {
 	*x = ResolveCancelled{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[71]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[72]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6819,7 +6904,7 @@ func (x *ResolveCancelled) String() string {
 func (*ResolveCancelled) ProtoMessage() {}
 
 func (x *ResolveCancelled) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[71]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[72]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6832,7 +6917,7 @@ func (x *ResolveCancelled) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResolveCancelled.ProtoReflect.Descriptor instead.
 func (*ResolveCancelled) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{71}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{72}
 }
 
 type StatusSet struct {
@@ -6840,13 +6925,14 @@ type StatusSet struct {
 	Status        Status                 `protobuf:"varint,1,opt,name=status,proto3,enum=parley.conv.Status" json:"status,omitempty"` // PENDING, ON_HOLD or SNOOZED
 	Until         int64                  `protobuf:"varint,2,opt,name=until,proto3" json:"until,omitempty"`                           // of SNOOZED; 0 = until the customer writes
 	R             []byte                 `protobuf:"bytes,3,opt,name=r,proto3" json:"r,omitempty"`                                    // reservation that ended with it
+	Inactive      bool                   `protobuf:"varint,820,opt,name=inactive,proto3" json:"inactive,omitempty"`                   // the customer was silent (T23). Since cluster version 4
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *StatusSet) Reset() {
 	*x = StatusSet{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[72]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[73]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6858,7 +6944,7 @@ func (x *StatusSet) String() string {
 func (*StatusSet) ProtoMessage() {}
 
 func (x *StatusSet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[72]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[73]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6871,7 +6957,7 @@ func (x *StatusSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StatusSet.ProtoReflect.Descriptor instead.
 func (*StatusSet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{72}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{73}
 }
 
 func (x *StatusSet) GetStatus() Status {
@@ -6895,6 +6981,13 @@ func (x *StatusSet) GetR() []byte {
 	return nil
 }
 
+func (x *StatusSet) GetInactive() bool {
+	if x != nil {
+		return x.Inactive
+	}
+	return false
+}
+
 type PrioritySet struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Priority      int32                  `protobuf:"varint,1,opt,name=priority,proto3" json:"priority,omitempty"` // as in Rank
@@ -6904,7 +6997,7 @@ type PrioritySet struct {
 
 func (x *PrioritySet) Reset() {
 	*x = PrioritySet{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[73]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6916,7 +7009,7 @@ func (x *PrioritySet) String() string {
 func (*PrioritySet) ProtoMessage() {}
 
 func (x *PrioritySet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[73]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6929,7 +7022,7 @@ func (x *PrioritySet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PrioritySet.ProtoReflect.Descriptor instead.
 func (*PrioritySet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{73}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{74}
 }
 
 func (x *PrioritySet) GetPriority() int32 {
@@ -6950,7 +7043,7 @@ type ActionRefused struct {
 
 func (x *ActionRefused) Reset() {
 	*x = ActionRefused{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[74]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6962,7 +7055,7 @@ func (x *ActionRefused) String() string {
 func (*ActionRefused) ProtoMessage() {}
 
 func (x *ActionRefused) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[74]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6975,7 +7068,7 @@ func (x *ActionRefused) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ActionRefused.ProtoReflect.Descriptor instead.
 func (*ActionRefused) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{74}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{75}
 }
 
 func (x *ActionRefused) GetAction() *act.Action {
@@ -7003,7 +7096,7 @@ type Muted struct {
 
 func (x *Muted) Reset() {
 	*x = Muted{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[75]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7015,7 +7108,7 @@ func (x *Muted) String() string {
 func (*Muted) ProtoMessage() {}
 
 func (x *Muted) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[75]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7028,7 +7121,7 @@ func (x *Muted) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Muted.ProtoReflect.Descriptor instead.
 func (*Muted) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{75}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{76}
 }
 
 func (x *Muted) GetOff() bool {
@@ -7060,7 +7153,7 @@ type MessageRef struct {
 
 func (x *MessageRef) Reset() {
 	*x = MessageRef{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[76]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[77]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7072,7 +7165,7 @@ func (x *MessageRef) String() string {
 func (*MessageRef) ProtoMessage() {}
 
 func (x *MessageRef) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[76]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[77]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7085,7 +7178,7 @@ func (x *MessageRef) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MessageRef.ProtoReflect.Descriptor instead.
 func (*MessageRef) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{76}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{77}
 }
 
 func (x *MessageRef) GetSeq() uint64 {
@@ -7133,7 +7226,7 @@ type OwnerLost struct {
 
 func (x *OwnerLost) Reset() {
 	*x = OwnerLost{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[77]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7145,7 +7238,7 @@ func (x *OwnerLost) String() string {
 func (*OwnerLost) ProtoMessage() {}
 
 func (x *OwnerLost) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[77]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7158,7 +7251,7 @@ func (x *OwnerLost) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OwnerLost.ProtoReflect.Descriptor instead.
 func (*OwnerLost) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{77}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{78}
 }
 
 func (x *OwnerLost) GetAgent() []byte {
@@ -7193,7 +7286,7 @@ type Invitation struct {
 
 func (x *Invitation) Reset() {
 	*x = Invitation{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[78]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[79]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7205,7 +7298,7 @@ func (x *Invitation) String() string {
 func (*Invitation) ProtoMessage() {}
 
 func (x *Invitation) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[78]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[79]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7218,7 +7311,7 @@ func (x *Invitation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Invitation.ProtoReflect.Descriptor instead.
 func (*Invitation) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{78}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{79}
 }
 
 func (x *Invitation) GetR() []byte {
@@ -7297,7 +7390,7 @@ type InvitationEnded struct {
 
 func (x *InvitationEnded) Reset() {
 	*x = InvitationEnded{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[79]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[80]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7309,7 +7402,7 @@ func (x *InvitationEnded) String() string {
 func (*InvitationEnded) ProtoMessage() {}
 
 func (x *InvitationEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[79]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[80]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7322,7 +7415,7 @@ func (x *InvitationEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InvitationEnded.ProtoReflect.Descriptor instead.
 func (*InvitationEnded) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{79}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{80}
 }
 
 func (x *InvitationEnded) GetR() []byte {
@@ -7370,7 +7463,7 @@ type MailPlanned struct {
 
 func (x *MailPlanned) Reset() {
 	*x = MailPlanned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[80]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7382,7 +7475,7 @@ func (x *MailPlanned) String() string {
 func (*MailPlanned) ProtoMessage() {}
 
 func (x *MailPlanned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[80]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7395,7 +7488,7 @@ func (x *MailPlanned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailPlanned.ProtoReflect.Descriptor instead.
 func (*MailPlanned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{80}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{81}
 }
 
 func (x *MailPlanned) GetAt() int64 {
@@ -7415,7 +7508,7 @@ type Joined struct {
 
 func (x *Joined) Reset() {
 	*x = Joined{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[81]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[82]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7427,7 +7520,7 @@ func (x *Joined) String() string {
 func (*Joined) ProtoMessage() {}
 
 func (x *Joined) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[81]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[82]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7440,7 +7533,7 @@ func (x *Joined) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Joined.ProtoReflect.Descriptor instead.
 func (*Joined) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{81}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{82}
 }
 
 func (x *Joined) GetR() []byte {
@@ -7468,7 +7561,7 @@ type Left struct {
 
 func (x *Left) Reset() {
 	*x = Left{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[82]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[83]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7480,7 +7573,7 @@ func (x *Left) String() string {
 func (*Left) ProtoMessage() {}
 
 func (x *Left) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[82]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[83]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7493,7 +7586,7 @@ func (x *Left) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Left.ProtoReflect.Descriptor instead.
 func (*Left) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{82}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{83}
 }
 
 func (x *Left) GetR() []byte {
@@ -7526,7 +7619,7 @@ type Transferred struct {
 
 func (x *Transferred) Reset() {
 	*x = Transferred{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[83]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[84]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7538,7 +7631,7 @@ func (x *Transferred) String() string {
 func (*Transferred) ProtoMessage() {}
 
 func (x *Transferred) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[83]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[84]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7551,7 +7644,7 @@ func (x *Transferred) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Transferred.ProtoReflect.Descriptor instead.
 func (*Transferred) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{83}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{84}
 }
 
 func (x *Transferred) GetQueue() []byte {
@@ -7570,7 +7663,7 @@ type Marks struct {
 
 func (x *Marks) Reset() {
 	*x = Marks{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[84]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[85]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7582,7 +7675,7 @@ func (x *Marks) String() string {
 func (*Marks) ProtoMessage() {}
 
 func (x *Marks) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[84]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[85]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7595,7 +7688,7 @@ func (x *Marks) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Marks.ProtoReflect.Descriptor instead.
 func (*Marks) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{84}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{85}
 }
 
 func (x *Marks) GetOf() map[string]*Mark {
@@ -7615,7 +7708,7 @@ type Mark struct {
 
 func (x *Mark) Reset() {
 	*x = Mark{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[85]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[86]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7627,7 +7720,7 @@ func (x *Mark) String() string {
 func (*Mark) ProtoMessage() {}
 
 func (x *Mark) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[85]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[86]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7640,7 +7733,7 @@ func (x *Mark) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mark.ProtoReflect.Descriptor instead.
 func (*Mark) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{85}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{86}
 }
 
 func (x *Mark) GetDelivered() uint64 {
@@ -7733,7 +7826,7 @@ type View struct {
 
 func (x *View) Reset() {
 	*x = View{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[86]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[87]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7745,7 +7838,7 @@ func (x *View) String() string {
 func (*View) ProtoMessage() {}
 
 func (x *View) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[86]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[87]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7758,7 +7851,7 @@ func (x *View) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use View.ProtoReflect.Descriptor instead.
 func (*View) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{86}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{87}
 }
 
 func (x *View) GetId() []byte {
@@ -8306,6 +8399,8 @@ type State struct {
 	ReopenedAt      int64                  `protobuf:"varint,181,opt,name=reopened_at,json=reopenedAt,proto3" json:"reopened_at,omitempty"`    // after it was resolved
 	ReplyUntil      int64                  `protobuf:"varint,183,opt,name=reply_until,json=replyUntil,proto3" json:"reply_until,omitempty"`    // when the time for the owner's reply is over (T20)
 	UnattendedN     uint64                 `protobuf:"varint,184,opt,name=unattended_n,json=unattendedN,proto3" json:"unattended_n,omitempty"` // attempt in which the queue offers it to others; 0 = it does not
+	SilentUntil     int64                  `protobuf:"varint,820,opt,name=silent_until,json=silentUntil,proto3" json:"silent_until,omitempty"` // as in Posted
+	Reminded        bool                   `protobuf:"varint,821,opt,name=reminded,proto3" json:"reminded,omitempty"`                          // the customer was reminded since the last message of an agent
 	DeletedAt       int64                  `protobuf:"varint,280,opt,name=deleted_at,json=deletedAt,proto3" json:"deleted_at,omitempty"`       // 0 = not deleted
 	ErasedAt        int64                  `protobuf:"varint,380,opt,name=erased_at,json=erasedAt,proto3" json:"erased_at,omitempty"`          // 0 = not erased
 	unknownFields   protoimpl.UnknownFields
@@ -8314,7 +8409,7 @@ type State struct {
 
 func (x *State) Reset() {
 	*x = State{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[87]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[88]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8326,7 +8421,7 @@ func (x *State) String() string {
 func (*State) ProtoMessage() {}
 
 func (x *State) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[87]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[88]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8339,7 +8434,7 @@ func (x *State) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use State.ProtoReflect.Descriptor instead.
 func (*State) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{87}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{88}
 }
 
 func (x *State) GetSeq() uint64 {
@@ -8839,6 +8934,20 @@ func (x *State) GetUnattendedN() uint64 {
 	return 0
 }
 
+func (x *State) GetSilentUntil() int64 {
+	if x != nil {
+		return x.SilentUntil
+	}
+	return 0
+}
+
+func (x *State) GetReminded() bool {
+	if x != nil {
+		return x.Reminded
+	}
+	return false
+}
+
 func (x *State) GetDeletedAt() int64 {
 	if x != nil {
 		return x.DeletedAt
@@ -8874,7 +8983,7 @@ type MailLedger struct {
 
 func (x *MailLedger) Reset() {
 	*x = MailLedger{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[88]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[89]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8886,7 +8995,7 @@ func (x *MailLedger) String() string {
 func (*MailLedger) ProtoMessage() {}
 
 func (x *MailLedger) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[88]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[89]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8899,7 +9008,7 @@ func (x *MailLedger) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailLedger.ProtoReflect.Descriptor instead.
 func (*MailLedger) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{88}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{89}
 }
 
 func (x *MailLedger) GetDue() int64 {
@@ -8997,7 +9106,7 @@ type MailRange struct {
 
 func (x *MailRange) Reset() {
 	*x = MailRange{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[89]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[90]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9009,7 +9118,7 @@ func (x *MailRange) String() string {
 func (*MailRange) ProtoMessage() {}
 
 func (x *MailRange) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[89]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[90]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9022,7 +9131,7 @@ func (x *MailRange) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailRange.ProtoReflect.Descriptor instead.
 func (*MailRange) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{89}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{90}
 }
 
 func (x *MailRange) GetAfter() uint64 {
@@ -9333,7 +9442,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"attributes\x12\x1d\n" +
 	"\n" +
 	"resolve_at\x18\v \x01(\x03R\tresolveAt\x12*\n" +
-	"\x06action\x18\f \x01(\v2\x12.parley.act.ActionR\x06action\"\x9d\x14\n" +
+	"\x06action\x18\f \x01(\v2\x12.parley.act.ActionR\x06action\"\xe0\x14\n" +
 	"\x05Event\x120\n" +
 	"\astarted\x18\x01 \x01(\v2\x14.parley.conv.StartedH\x00R\astarted\x12-\n" +
 	"\x06posted\x18\x02 \x01(\v2\x13.parley.conv.PostedH\x00R\x06posted\x12-\n" +
@@ -9387,7 +9496,8 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x06linked\x18o \x01(\v2\x11.parley.conv.LinkH\x00R\x06linked\x12:\n" +
 	"\n" +
 	"unattended\x18\xb4\x01 \x01(\v2\x17.parley.conv.UnattendedH\x00R\n" +
-	"unattended\x120\n" +
+	"unattended\x12A\n" +
+	"\rsilence_timed\x18\xb4\x06 \x01(\v2\x19.parley.conv.SilenceTimedH\x00R\fsilenceTimed\x120\n" +
 	"\adeleted\x18\x98\x02 \x01(\v2\x13.parley.conv.DeleteH\x00R\adeleted\x123\n" +
 	"\brestored\x18\x99\x02 \x01(\v2\x14.parley.conv.RestoreH\x00R\brestored\x12-\n" +
 	"\x06erased\x18\xfc\x02 \x01(\v2\x12.parley.conv.EraseH\x00R\x06erasedB\x06\n" +
@@ -9427,7 +9537,9 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\n" +
 	"Unattended\x12\f\n" +
 	"\x01n\x18\x01 \x01(\x04R\x01n\x12\x14\n" +
-	"\x05until\x18\x02 \x01(\x03R\x05until\"\xa0\x03\n" +
+	"\x05until\x18\x02 \x01(\x03R\x05until\"$\n" +
+	"\fSilenceTimed\x12\x14\n" +
+	"\x05until\x18\x01 \x01(\x03R\x05until\"\xe3\x03\n" +
 	"\x06Posted\x12\x12\n" +
 	"\x04text\x18\x01 \x01(\tR\x04text\x129\n" +
 	"\vattachments\x18\x02 \x03(\v2\x17.parley.conv.AttachmentR\vattachments\x12\x12\n" +
@@ -9444,7 +9556,9 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"replyUntil\x12\x17\n" +
 	"\x06awaits\x18\xb5\x01 \x01(\bR\x06awaits\x12\x0f\n" +
 	"\x02to\x18\x86\x03 \x01(\fR\x02to\x120\n" +
-	"\x06people\x18\xd0\x05 \x01(\v2\x17.parley.conv.MailPeopleR\x06people\"\xd0\x01\n" +
+	"\x06people\x18\xd0\x05 \x01(\v2\x17.parley.conv.MailPeopleR\x06people\x12\x1d\n" +
+	"\tautomatic\x18\xb4\x06 \x01(\bR\tautomatic\x12\"\n" +
+	"\fsilent_until\x18\xb5\x06 \x01(\x03R\vsilentUntil\"\xd0\x01\n" +
 	"\x06Queued\x12\f\n" +
 	"\x01n\x18\x01 \x01(\x04R\x01n\x12\x14\n" +
 	"\x05queue\x18\x02 \x01(\fR\x05queue\x12%\n" +
@@ -9463,7 +9577,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"OfferEnded\x12\f\n" +
 	"\x01r\x18\x01 \x01(\fR\x01r\x12\x14\n" +
 	"\x05agent\x18\x02 \x01(\fR\x05agent\x12'\n" +
-	"\x03why\x18\x03 \x01(\x0e2\x15.parley.conv.OfferEndR\x03why\"\xaf\x01\n" +
+	"\x03why\x18\x03 \x01(\x0e2\x15.parley.conv.OfferEndR\x03why\"\xce\x01\n" +
 	"\bAssigned\x12\f\n" +
 	"\x01r\x18\x01 \x01(\fR\x01r\x12\x14\n" +
 	"\x05agent\x18\x02 \x01(\fR\x05agent\x12\"\n" +
@@ -9471,7 +9585,8 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x02by\x18\x04 \x01(\fR\x02by\x12\x14\n" +
 	"\x05queue\x18\x05 \x01(\fR\x05queue\x12 \n" +
 	"\vreply_until\x18\xb4\x01 \x01(\x03R\n" +
-	"replyUntil\x12\x13\n" +
+	"replyUntil\x12\x1d\n" +
+	"\tautomatic\x18\xb4\x06 \x01(\bR\tautomatic\x12\x13\n" +
 	"\x04late\x18\xec\x04 \x01(\bR\x04late\"\xb5\x01\n" +
 	"\aSeeking\x12\f\n" +
 	"\x01r\x18\x01 \x01(\fR\x01r\x12\x14\n" +
@@ -9523,11 +9638,12 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x05until\x18\x01 \x01(\x03R\x05until\"\"\n" +
 	"\x10ResolveScheduled\x12\x0e\n" +
 	"\x02at\x18\x01 \x01(\x03R\x02at\"\x12\n" +
-	"\x10ResolveCancelled\"\\\n" +
+	"\x10ResolveCancelled\"y\n" +
 	"\tStatusSet\x12+\n" +
 	"\x06status\x18\x01 \x01(\x0e2\x13.parley.conv.StatusR\x06status\x12\x14\n" +
 	"\x05until\x18\x02 \x01(\x03R\x05until\x12\f\n" +
-	"\x01r\x18\x03 \x01(\fR\x01r\")\n" +
+	"\x01r\x18\x03 \x01(\fR\x01r\x12\x1b\n" +
+	"\binactive\x18\xb4\x06 \x01(\bR\binactive\")\n" +
 	"\vPrioritySet\x12\x1a\n" +
 	"\bpriority\x18\x01 \x01(\x05R\bpriority\"O\n" +
 	"\rActionRefused\x12*\n" +
@@ -9662,7 +9778,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"reopenedAt\x12\x1e\n" +
 	"\n" +
 	"deleted_at\x18\x98\x02 \x01(\x03R\tdeletedAt\x12\x1c\n" +
-	"\terased_at\x18\xfc\x02 \x01(\x03R\berasedAt\"\xef\x11\n" +
+	"\terased_at\x18\xfc\x02 \x01(\x03R\berasedAt\"\xb0\x12\n" +
 	"\x05State\x12\x10\n" +
 	"\x03seq\x18\x01 \x01(\x04R\x03seq\x12\x10\n" +
 	"\x03pub\x18\x02 \x01(\x04R\x03pub\x12\x16\n" +
@@ -9747,7 +9863,9 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"reopenedAt\x12 \n" +
 	"\vreply_until\x18\xb7\x01 \x01(\x03R\n" +
 	"replyUntil\x12\"\n" +
-	"\funattended_n\x18\xb8\x01 \x01(\x04R\vunattendedN\x12\x1e\n" +
+	"\funattended_n\x18\xb8\x01 \x01(\x04R\vunattendedN\x12\"\n" +
+	"\fsilent_until\x18\xb4\x06 \x01(\x03R\vsilentUntil\x12\x1b\n" +
+	"\breminded\x18\xb5\x06 \x01(\bR\breminded\x12\x1e\n" +
 	"\n" +
 	"deleted_at\x18\x98\x02 \x01(\x03R\tdeletedAt\x12\x1c\n" +
 	"\terased_at\x18\xfc\x02 \x01(\x03R\berasedAt\"\xd8\x02\n" +
@@ -9865,7 +9983,7 @@ func file_engine_msg_conv_conv_proto_rawDescGZIP() []byte {
 }
 
 var file_engine_msg_conv_conv_proto_enumTypes = make([]protoimpl.EnumInfo, 11)
-var file_engine_msg_conv_conv_proto_msgTypes = make([]protoimpl.MessageInfo, 91)
+var file_engine_msg_conv_conv_proto_msgTypes = make([]protoimpl.MessageInfo, 92)
 var file_engine_msg_conv_conv_proto_goTypes = []any{
 	(Status)(0),                  // 0: parley.conv.Status
 	(Route)(0),                   // 1: parley.conv.Route
@@ -9931,53 +10049,54 @@ var file_engine_msg_conv_conv_proto_goTypes = []any{
 	(*Started)(nil),              // 61: parley.conv.Started
 	(*KindSet)(nil),              // 62: parley.conv.KindSet
 	(*Unattended)(nil),           // 63: parley.conv.Unattended
-	(*Posted)(nil),               // 64: parley.conv.Posted
-	(*Queued)(nil),               // 65: parley.conv.Queued
-	(*Offered)(nil),              // 66: parley.conv.Offered
-	(*OfferEnded)(nil),           // 67: parley.conv.OfferEnded
-	(*Assigned)(nil),             // 68: parley.conv.Assigned
-	(*Seeking)(nil),              // 69: parley.conv.Seeking
-	(*SeekEnded)(nil),            // 70: parley.conv.SeekEnded
-	(*Resolved)(nil),             // 71: parley.conv.Resolved
-	(*Reopened)(nil),             // 72: parley.conv.Reopened
-	(*Closed)(nil),               // 73: parley.conv.Closed
-	(*Unassigned)(nil),           // 74: parley.conv.Unassigned
-	(*CustomerConnected)(nil),    // 75: parley.conv.CustomerConnected
-	(*CustomerDisconnected)(nil), // 76: parley.conv.CustomerDisconnected
-	(*CustomerLeft)(nil),         // 77: parley.conv.CustomerLeft
-	(*Rated)(nil),                // 78: parley.conv.Rated
-	(*NotHeld)(nil),              // 79: parley.conv.NotHeld
-	(*ReturnWaits)(nil),          // 80: parley.conv.ReturnWaits
-	(*ResolveScheduled)(nil),     // 81: parley.conv.ResolveScheduled
-	(*ResolveCancelled)(nil),     // 82: parley.conv.ResolveCancelled
-	(*StatusSet)(nil),            // 83: parley.conv.StatusSet
-	(*PrioritySet)(nil),          // 84: parley.conv.PrioritySet
-	(*ActionRefused)(nil),        // 85: parley.conv.ActionRefused
-	(*Muted)(nil),                // 86: parley.conv.Muted
-	(*MessageRef)(nil),           // 87: parley.conv.MessageRef
-	(*OwnerLost)(nil),            // 88: parley.conv.OwnerLost
-	(*Invitation)(nil),           // 89: parley.conv.Invitation
-	(*InvitationEnded)(nil),      // 90: parley.conv.InvitationEnded
-	(*MailPlanned)(nil),          // 91: parley.conv.MailPlanned
-	(*Joined)(nil),               // 92: parley.conv.Joined
-	(*Left)(nil),                 // 93: parley.conv.Left
-	(*Transferred)(nil),          // 94: parley.conv.Transferred
-	(*Marks)(nil),                // 95: parley.conv.Marks
-	(*Mark)(nil),                 // 96: parley.conv.Mark
-	(*View)(nil),                 // 97: parley.conv.View
-	(*State)(nil),                // 98: parley.conv.State
-	(*MailLedger)(nil),           // 99: parley.conv.MailLedger
-	(*MailRange)(nil),            // 100: parley.conv.MailRange
-	nil,                          // 101: parley.conv.Marks.OfEntry
-	(*centre.Requirement)(nil),   // 102: parley.centre.Requirement
-	(*centre.LabelChange)(nil),   // 103: parley.centre.LabelChange
-	(*centre.ValueChange)(nil),   // 104: parley.centre.ValueChange
-	(centre.Style)(0),            // 105: parley.centre.Style
-	(*centre.Value)(nil),         // 106: parley.centre.Value
-	(*act.Action)(nil),           // 107: parley.act.Action
+	(*SilenceTimed)(nil),         // 64: parley.conv.SilenceTimed
+	(*Posted)(nil),               // 65: parley.conv.Posted
+	(*Queued)(nil),               // 66: parley.conv.Queued
+	(*Offered)(nil),              // 67: parley.conv.Offered
+	(*OfferEnded)(nil),           // 68: parley.conv.OfferEnded
+	(*Assigned)(nil),             // 69: parley.conv.Assigned
+	(*Seeking)(nil),              // 70: parley.conv.Seeking
+	(*SeekEnded)(nil),            // 71: parley.conv.SeekEnded
+	(*Resolved)(nil),             // 72: parley.conv.Resolved
+	(*Reopened)(nil),             // 73: parley.conv.Reopened
+	(*Closed)(nil),               // 74: parley.conv.Closed
+	(*Unassigned)(nil),           // 75: parley.conv.Unassigned
+	(*CustomerConnected)(nil),    // 76: parley.conv.CustomerConnected
+	(*CustomerDisconnected)(nil), // 77: parley.conv.CustomerDisconnected
+	(*CustomerLeft)(nil),         // 78: parley.conv.CustomerLeft
+	(*Rated)(nil),                // 79: parley.conv.Rated
+	(*NotHeld)(nil),              // 80: parley.conv.NotHeld
+	(*ReturnWaits)(nil),          // 81: parley.conv.ReturnWaits
+	(*ResolveScheduled)(nil),     // 82: parley.conv.ResolveScheduled
+	(*ResolveCancelled)(nil),     // 83: parley.conv.ResolveCancelled
+	(*StatusSet)(nil),            // 84: parley.conv.StatusSet
+	(*PrioritySet)(nil),          // 85: parley.conv.PrioritySet
+	(*ActionRefused)(nil),        // 86: parley.conv.ActionRefused
+	(*Muted)(nil),                // 87: parley.conv.Muted
+	(*MessageRef)(nil),           // 88: parley.conv.MessageRef
+	(*OwnerLost)(nil),            // 89: parley.conv.OwnerLost
+	(*Invitation)(nil),           // 90: parley.conv.Invitation
+	(*InvitationEnded)(nil),      // 91: parley.conv.InvitationEnded
+	(*MailPlanned)(nil),          // 92: parley.conv.MailPlanned
+	(*Joined)(nil),               // 93: parley.conv.Joined
+	(*Left)(nil),                 // 94: parley.conv.Left
+	(*Transferred)(nil),          // 95: parley.conv.Transferred
+	(*Marks)(nil),                // 96: parley.conv.Marks
+	(*Mark)(nil),                 // 97: parley.conv.Mark
+	(*View)(nil),                 // 98: parley.conv.View
+	(*State)(nil),                // 99: parley.conv.State
+	(*MailLedger)(nil),           // 100: parley.conv.MailLedger
+	(*MailRange)(nil),            // 101: parley.conv.MailRange
+	nil,                          // 102: parley.conv.Marks.OfEntry
+	(*centre.Requirement)(nil),   // 103: parley.centre.Requirement
+	(*centre.LabelChange)(nil),   // 104: parley.centre.LabelChange
+	(*centre.ValueChange)(nil),   // 105: parley.centre.ValueChange
+	(centre.Style)(0),            // 106: parley.centre.Style
+	(*centre.Value)(nil),         // 107: parley.centre.Value
+	(*act.Action)(nil),           // 108: parley.act.Action
 }
 var file_engine_msg_conv_conv_proto_depIdxs = []int32{
-	102, // 0: parley.conv.Rank.skills:type_name -> parley.centre.Requirement
+	103, // 0: parley.conv.Rank.skills:type_name -> parley.centre.Requirement
 	16,  // 1: parley.conv.Command.start:type_name -> parley.conv.Start
 	24,  // 2: parley.conv.Command.post:type_name -> parley.conv.Post
 	28,  // 3: parley.conv.Command.offer:type_name -> parley.conv.Offer
@@ -9996,8 +10115,8 @@ var file_engine_msg_conv_conv_proto_depIdxs = []int32{
 	58,  // 16: parley.conv.Command.disconnected:type_name -> parley.conv.Disconnected
 	34,  // 17: parley.conv.Command.owner_back:type_name -> parley.conv.OwnerBack
 	35,  // 18: parley.conv.Command.reroute:type_name -> parley.conv.Reroute
-	103, // 19: parley.conv.Command.label:type_name -> parley.centre.LabelChange
-	104, // 20: parley.conv.Command.set_attributes:type_name -> parley.centre.ValueChange
+	104, // 19: parley.conv.Command.label:type_name -> parley.centre.LabelChange
+	105, // 20: parley.conv.Command.set_attributes:type_name -> parley.centre.ValueChange
 	44,  // 21: parley.conv.Command.transfer:type_name -> parley.conv.Transfer
 	47,  // 22: parley.conv.Command.set_status:type_name -> parley.conv.SetStatus
 	48,  // 23: parley.conv.Command.set_priority:type_name -> parley.conv.SetPriority
@@ -10007,7 +10126,7 @@ var file_engine_msg_conv_conv_proto_depIdxs = []int32{
 	45,  // 27: parley.conv.Command.invite:type_name -> parley.conv.Invite
 	46,  // 28: parley.conv.Command.leave:type_name -> parley.conv.Leave
 	22,  // 29: parley.conv.Command.set_contact:type_name -> parley.conv.SetContact
-	87,  // 30: parley.conv.Command.delete_message:type_name -> parley.conv.MessageRef
+	88,  // 30: parley.conv.Command.delete_message:type_name -> parley.conv.MessageRef
 	55,  // 31: parley.conv.Command.banned:type_name -> parley.conv.Banned
 	20,  // 32: parley.conv.Command.ticket:type_name -> parley.conv.Ticket
 	51,  // 33: parley.conv.Command.transcript:type_name -> parley.conv.Transcript
@@ -10021,132 +10140,133 @@ var file_engine_msg_conv_conv_proto_depIdxs = []int32{
 	21,  // 41: parley.conv.Command.live:type_name -> parley.conv.Live
 	41,  // 42: parley.conv.Command.erase:type_name -> parley.conv.Erase
 	15,  // 43: parley.conv.Command.expect_owner:type_name -> parley.conv.ExpectOwner
-	105, // 44: parley.conv.Start.style:type_name -> parley.centre.Style
+	106, // 44: parley.conv.Start.style:type_name -> parley.centre.Style
 	24,  // 45: parley.conv.Start.message:type_name -> parley.conv.Post
-	106, // 46: parley.conv.Start.attributes:type_name -> parley.centre.Value
+	107, // 46: parley.conv.Start.attributes:type_name -> parley.centre.Value
 	4,   // 47: parley.conv.Start.kind:type_name -> parley.conv.Kind
 	18,  // 48: parley.conv.Start.created:type_name -> parley.conv.Creation
-	106, // 49: parley.conv.Start.form:type_name -> parley.centre.Value
+	107, // 49: parley.conv.Start.form:type_name -> parley.centre.Value
 	19,  // 50: parley.conv.Creation.origin:type_name -> parley.conv.Link
 	4,   // 51: parley.conv.Link.kind:type_name -> parley.conv.Kind
 	0,   // 52: parley.conv.Link.status:type_name -> parley.conv.Status
 	24,  // 53: parley.conv.Ticket.message:type_name -> parley.conv.Post
-	106, // 54: parley.conv.Ticket.attributes:type_name -> parley.centre.Value
-	106, // 55: parley.conv.Ticket.form:type_name -> parley.centre.Value
+	107, // 54: parley.conv.Ticket.attributes:type_name -> parley.centre.Value
+	107, // 55: parley.conv.Ticket.form:type_name -> parley.centre.Value
 	23,  // 56: parley.conv.SetContact.record:type_name -> parley.conv.Record
 	11,  // 57: parley.conv.Post.attachments:type_name -> parley.conv.Attachment
 	25,  // 58: parley.conv.Post.people:type_name -> parley.conv.MailPeople
 	26,  // 59: parley.conv.Post.forward:type_name -> parley.conv.Forward
 	24,  // 60: parley.conv.PostWithActions.post:type_name -> parley.conv.Post
-	107, // 61: parley.conv.PostWithActions.actions:type_name -> parley.act.Action
-	85,  // 62: parley.conv.PostWithActions.refused:type_name -> parley.conv.ActionRefused
+	108, // 61: parley.conv.PostWithActions.actions:type_name -> parley.act.Action
+	86,  // 62: parley.conv.PostWithActions.refused:type_name -> parley.conv.ActionRefused
 	8,   // 63: parley.conv.Erase.why:type_name -> parley.conv.EraseWhy
 	0,   // 64: parley.conv.SetStatus.status:type_name -> parley.conv.Status
-	102, // 65: parley.conv.Skills.required:type_name -> parley.centre.Requirement
+	103, // 65: parley.conv.Skills.required:type_name -> parley.centre.Requirement
 	9,   // 66: parley.conv.Mail.kind:type_name -> parley.conv.MailKind
 	10,  // 67: parley.conv.Mail.state:type_name -> parley.conv.MailState
-	107, // 68: parley.conv.Reply.action:type_name -> parley.act.Action
+	108, // 68: parley.conv.Reply.action:type_name -> parley.act.Action
 	61,  // 69: parley.conv.Event.started:type_name -> parley.conv.Started
-	64,  // 70: parley.conv.Event.posted:type_name -> parley.conv.Posted
-	65,  // 71: parley.conv.Event.queued:type_name -> parley.conv.Queued
-	66,  // 72: parley.conv.Event.offered:type_name -> parley.conv.Offered
-	67,  // 73: parley.conv.Event.offer_ended:type_name -> parley.conv.OfferEnded
-	68,  // 74: parley.conv.Event.assigned:type_name -> parley.conv.Assigned
-	69,  // 75: parley.conv.Event.seeking:type_name -> parley.conv.Seeking
-	70,  // 76: parley.conv.Event.seek_ended:type_name -> parley.conv.SeekEnded
-	71,  // 77: parley.conv.Event.resolved:type_name -> parley.conv.Resolved
-	72,  // 78: parley.conv.Event.reopened:type_name -> parley.conv.Reopened
-	73,  // 79: parley.conv.Event.closed:type_name -> parley.conv.Closed
-	74,  // 80: parley.conv.Event.unassigned:type_name -> parley.conv.Unassigned
-	75,  // 81: parley.conv.Event.customer_connected:type_name -> parley.conv.CustomerConnected
-	76,  // 82: parley.conv.Event.customer_disconnected:type_name -> parley.conv.CustomerDisconnected
-	77,  // 83: parley.conv.Event.customer_left:type_name -> parley.conv.CustomerLeft
-	78,  // 84: parley.conv.Event.rated:type_name -> parley.conv.Rated
-	79,  // 85: parley.conv.Event.not_held:type_name -> parley.conv.NotHeld
-	80,  // 86: parley.conv.Event.return_waits:type_name -> parley.conv.ReturnWaits
-	88,  // 87: parley.conv.Event.owner_lost:type_name -> parley.conv.OwnerLost
-	81,  // 88: parley.conv.Event.resolve_scheduled:type_name -> parley.conv.ResolveScheduled
-	82,  // 89: parley.conv.Event.resolve_cancelled:type_name -> parley.conv.ResolveCancelled
-	103, // 90: parley.conv.Event.labelled:type_name -> parley.centre.LabelChange
-	104, // 91: parley.conv.Event.attributes_set:type_name -> parley.centre.ValueChange
-	83,  // 92: parley.conv.Event.status_set:type_name -> parley.conv.StatusSet
-	84,  // 93: parley.conv.Event.priority_set:type_name -> parley.conv.PrioritySet
-	85,  // 94: parley.conv.Event.action_refused:type_name -> parley.conv.ActionRefused
+	65,  // 70: parley.conv.Event.posted:type_name -> parley.conv.Posted
+	66,  // 71: parley.conv.Event.queued:type_name -> parley.conv.Queued
+	67,  // 72: parley.conv.Event.offered:type_name -> parley.conv.Offered
+	68,  // 73: parley.conv.Event.offer_ended:type_name -> parley.conv.OfferEnded
+	69,  // 74: parley.conv.Event.assigned:type_name -> parley.conv.Assigned
+	70,  // 75: parley.conv.Event.seeking:type_name -> parley.conv.Seeking
+	71,  // 76: parley.conv.Event.seek_ended:type_name -> parley.conv.SeekEnded
+	72,  // 77: parley.conv.Event.resolved:type_name -> parley.conv.Resolved
+	73,  // 78: parley.conv.Event.reopened:type_name -> parley.conv.Reopened
+	74,  // 79: parley.conv.Event.closed:type_name -> parley.conv.Closed
+	75,  // 80: parley.conv.Event.unassigned:type_name -> parley.conv.Unassigned
+	76,  // 81: parley.conv.Event.customer_connected:type_name -> parley.conv.CustomerConnected
+	77,  // 82: parley.conv.Event.customer_disconnected:type_name -> parley.conv.CustomerDisconnected
+	78,  // 83: parley.conv.Event.customer_left:type_name -> parley.conv.CustomerLeft
+	79,  // 84: parley.conv.Event.rated:type_name -> parley.conv.Rated
+	80,  // 85: parley.conv.Event.not_held:type_name -> parley.conv.NotHeld
+	81,  // 86: parley.conv.Event.return_waits:type_name -> parley.conv.ReturnWaits
+	89,  // 87: parley.conv.Event.owner_lost:type_name -> parley.conv.OwnerLost
+	82,  // 88: parley.conv.Event.resolve_scheduled:type_name -> parley.conv.ResolveScheduled
+	83,  // 89: parley.conv.Event.resolve_cancelled:type_name -> parley.conv.ResolveCancelled
+	104, // 90: parley.conv.Event.labelled:type_name -> parley.centre.LabelChange
+	105, // 91: parley.conv.Event.attributes_set:type_name -> parley.centre.ValueChange
+	84,  // 92: parley.conv.Event.status_set:type_name -> parley.conv.StatusSet
+	85,  // 93: parley.conv.Event.priority_set:type_name -> parley.conv.PrioritySet
+	86,  // 94: parley.conv.Event.action_refused:type_name -> parley.conv.ActionRefused
 	49,  // 95: parley.conv.Event.skills_set:type_name -> parley.conv.Skills
-	86,  // 96: parley.conv.Event.muted:type_name -> parley.conv.Muted
-	89,  // 97: parley.conv.Event.invited:type_name -> parley.conv.Invitation
-	90,  // 98: parley.conv.Event.invitation_ended:type_name -> parley.conv.InvitationEnded
-	92,  // 99: parley.conv.Event.joined:type_name -> parley.conv.Joined
-	93,  // 100: parley.conv.Event.left:type_name -> parley.conv.Left
-	94,  // 101: parley.conv.Event.transferred:type_name -> parley.conv.Transferred
+	87,  // 96: parley.conv.Event.muted:type_name -> parley.conv.Muted
+	90,  // 97: parley.conv.Event.invited:type_name -> parley.conv.Invitation
+	91,  // 98: parley.conv.Event.invitation_ended:type_name -> parley.conv.InvitationEnded
+	93,  // 99: parley.conv.Event.joined:type_name -> parley.conv.Joined
+	94,  // 100: parley.conv.Event.left:type_name -> parley.conv.Left
+	95,  // 101: parley.conv.Event.transferred:type_name -> parley.conv.Transferred
 	22,  // 102: parley.conv.Event.contact_set:type_name -> parley.conv.SetContact
-	87,  // 103: parley.conv.Event.message_deleted:type_name -> parley.conv.MessageRef
+	88,  // 103: parley.conv.Event.message_deleted:type_name -> parley.conv.MessageRef
 	55,  // 104: parley.conv.Event.banned:type_name -> parley.conv.Banned
 	62,  // 105: parley.conv.Event.kind_set:type_name -> parley.conv.KindSet
-	91,  // 106: parley.conv.Event.mail_planned:type_name -> parley.conv.MailPlanned
+	92,  // 106: parley.conv.Event.mail_planned:type_name -> parley.conv.MailPlanned
 	54,  // 107: parley.conv.Event.mail:type_name -> parley.conv.Mail
 	12,  // 108: parley.conv.Event.original_kept:type_name -> parley.conv.Original
 	19,  // 109: parley.conv.Event.linked:type_name -> parley.conv.Link
 	63,  // 110: parley.conv.Event.unattended:type_name -> parley.conv.Unattended
-	39,  // 111: parley.conv.Event.deleted:type_name -> parley.conv.Delete
-	40,  // 112: parley.conv.Event.restored:type_name -> parley.conv.Restore
-	41,  // 113: parley.conv.Event.erased:type_name -> parley.conv.Erase
-	105, // 114: parley.conv.Started.style:type_name -> parley.centre.Style
-	4,   // 115: parley.conv.Started.kind:type_name -> parley.conv.Kind
-	19,  // 116: parley.conv.Started.origin:type_name -> parley.conv.Link
-	5,   // 117: parley.conv.Started.channel:type_name -> parley.conv.Channel
-	4,   // 118: parley.conv.KindSet.kind:type_name -> parley.conv.Kind
-	105, // 119: parley.conv.KindSet.style:type_name -> parley.centre.Style
-	11,  // 120: parley.conv.Posted.attachments:type_name -> parley.conv.Attachment
-	25,  // 121: parley.conv.Posted.people:type_name -> parley.conv.MailPeople
-	13,  // 122: parley.conv.Queued.rank:type_name -> parley.conv.Rank
-	6,   // 123: parley.conv.OfferEnded.why:type_name -> parley.conv.OfferEnd
-	7,   // 124: parley.conv.Assigned.how:type_name -> parley.conv.How
-	7,   // 125: parley.conv.Seeking.how:type_name -> parley.conv.How
-	3,   // 126: parley.conv.Resolved.by:type_name -> parley.conv.CloseReason
-	3,   // 127: parley.conv.Closed.reason:type_name -> parley.conv.CloseReason
-	6,   // 128: parley.conv.Unassigned.why:type_name -> parley.conv.OfferEnd
-	0,   // 129: parley.conv.StatusSet.status:type_name -> parley.conv.Status
-	107, // 130: parley.conv.ActionRefused.action:type_name -> parley.act.Action
-	6,   // 131: parley.conv.InvitationEnded.why:type_name -> parley.conv.OfferEnd
-	6,   // 132: parley.conv.Left.why:type_name -> parley.conv.OfferEnd
-	101, // 133: parley.conv.Marks.of:type_name -> parley.conv.Marks.OfEntry
-	105, // 134: parley.conv.View.style:type_name -> parley.centre.Style
-	0,   // 135: parley.conv.View.status:type_name -> parley.conv.Status
-	1,   // 136: parley.conv.View.route:type_name -> parley.conv.Route
-	2,   // 137: parley.conv.View.activity:type_name -> parley.conv.Activity
-	3,   // 138: parley.conv.View.close_reason:type_name -> parley.conv.CloseReason
-	64,  // 139: parley.conv.View.last:type_name -> parley.conv.Posted
-	4,   // 140: parley.conv.View.kind:type_name -> parley.conv.Kind
-	19,  // 141: parley.conv.View.links:type_name -> parley.conv.Link
-	13,  // 142: parley.conv.View.rank:type_name -> parley.conv.Rank
-	95,  // 143: parley.conv.View.marks:type_name -> parley.conv.Marks
-	106, // 144: parley.conv.View.attributes:type_name -> parley.centre.Value
-	5,   // 145: parley.conv.View.channel:type_name -> parley.conv.Channel
-	89,  // 146: parley.conv.View.invitations:type_name -> parley.conv.Invitation
-	23,  // 147: parley.conv.View.record:type_name -> parley.conv.Record
-	105, // 148: parley.conv.State.style:type_name -> parley.centre.Style
-	4,   // 149: parley.conv.State.kind:type_name -> parley.conv.Kind
-	19,  // 150: parley.conv.State.links:type_name -> parley.conv.Link
-	0,   // 151: parley.conv.State.status:type_name -> parley.conv.Status
-	1,   // 152: parley.conv.State.route:type_name -> parley.conv.Route
-	2,   // 153: parley.conv.State.activity:type_name -> parley.conv.Activity
-	3,   // 154: parley.conv.State.reason:type_name -> parley.conv.CloseReason
-	13,  // 155: parley.conv.State.rank:type_name -> parley.conv.Rank
-	69,  // 156: parley.conv.State.seek:type_name -> parley.conv.Seeking
-	64,  // 157: parley.conv.State.last:type_name -> parley.conv.Posted
-	106, // 158: parley.conv.State.attributes:type_name -> parley.centre.Value
-	5,   // 159: parley.conv.State.channel:type_name -> parley.conv.Channel
-	89,  // 160: parley.conv.State.invitations:type_name -> parley.conv.Invitation
-	23,  // 161: parley.conv.State.record:type_name -> parley.conv.Record
-	99,  // 162: parley.conv.State.mail:type_name -> parley.conv.MailLedger
-	100, // 163: parley.conv.MailLedger.unsent:type_name -> parley.conv.MailRange
-	96,  // 164: parley.conv.Marks.OfEntry.value:type_name -> parley.conv.Mark
-	165, // [165:165] is the sub-list for method output_type
-	165, // [165:165] is the sub-list for method input_type
-	165, // [165:165] is the sub-list for extension type_name
-	165, // [165:165] is the sub-list for extension extendee
-	0,   // [0:165] is the sub-list for field type_name
+	64,  // 111: parley.conv.Event.silence_timed:type_name -> parley.conv.SilenceTimed
+	39,  // 112: parley.conv.Event.deleted:type_name -> parley.conv.Delete
+	40,  // 113: parley.conv.Event.restored:type_name -> parley.conv.Restore
+	41,  // 114: parley.conv.Event.erased:type_name -> parley.conv.Erase
+	106, // 115: parley.conv.Started.style:type_name -> parley.centre.Style
+	4,   // 116: parley.conv.Started.kind:type_name -> parley.conv.Kind
+	19,  // 117: parley.conv.Started.origin:type_name -> parley.conv.Link
+	5,   // 118: parley.conv.Started.channel:type_name -> parley.conv.Channel
+	4,   // 119: parley.conv.KindSet.kind:type_name -> parley.conv.Kind
+	106, // 120: parley.conv.KindSet.style:type_name -> parley.centre.Style
+	11,  // 121: parley.conv.Posted.attachments:type_name -> parley.conv.Attachment
+	25,  // 122: parley.conv.Posted.people:type_name -> parley.conv.MailPeople
+	13,  // 123: parley.conv.Queued.rank:type_name -> parley.conv.Rank
+	6,   // 124: parley.conv.OfferEnded.why:type_name -> parley.conv.OfferEnd
+	7,   // 125: parley.conv.Assigned.how:type_name -> parley.conv.How
+	7,   // 126: parley.conv.Seeking.how:type_name -> parley.conv.How
+	3,   // 127: parley.conv.Resolved.by:type_name -> parley.conv.CloseReason
+	3,   // 128: parley.conv.Closed.reason:type_name -> parley.conv.CloseReason
+	6,   // 129: parley.conv.Unassigned.why:type_name -> parley.conv.OfferEnd
+	0,   // 130: parley.conv.StatusSet.status:type_name -> parley.conv.Status
+	108, // 131: parley.conv.ActionRefused.action:type_name -> parley.act.Action
+	6,   // 132: parley.conv.InvitationEnded.why:type_name -> parley.conv.OfferEnd
+	6,   // 133: parley.conv.Left.why:type_name -> parley.conv.OfferEnd
+	102, // 134: parley.conv.Marks.of:type_name -> parley.conv.Marks.OfEntry
+	106, // 135: parley.conv.View.style:type_name -> parley.centre.Style
+	0,   // 136: parley.conv.View.status:type_name -> parley.conv.Status
+	1,   // 137: parley.conv.View.route:type_name -> parley.conv.Route
+	2,   // 138: parley.conv.View.activity:type_name -> parley.conv.Activity
+	3,   // 139: parley.conv.View.close_reason:type_name -> parley.conv.CloseReason
+	65,  // 140: parley.conv.View.last:type_name -> parley.conv.Posted
+	4,   // 141: parley.conv.View.kind:type_name -> parley.conv.Kind
+	19,  // 142: parley.conv.View.links:type_name -> parley.conv.Link
+	13,  // 143: parley.conv.View.rank:type_name -> parley.conv.Rank
+	96,  // 144: parley.conv.View.marks:type_name -> parley.conv.Marks
+	107, // 145: parley.conv.View.attributes:type_name -> parley.centre.Value
+	5,   // 146: parley.conv.View.channel:type_name -> parley.conv.Channel
+	90,  // 147: parley.conv.View.invitations:type_name -> parley.conv.Invitation
+	23,  // 148: parley.conv.View.record:type_name -> parley.conv.Record
+	106, // 149: parley.conv.State.style:type_name -> parley.centre.Style
+	4,   // 150: parley.conv.State.kind:type_name -> parley.conv.Kind
+	19,  // 151: parley.conv.State.links:type_name -> parley.conv.Link
+	0,   // 152: parley.conv.State.status:type_name -> parley.conv.Status
+	1,   // 153: parley.conv.State.route:type_name -> parley.conv.Route
+	2,   // 154: parley.conv.State.activity:type_name -> parley.conv.Activity
+	3,   // 155: parley.conv.State.reason:type_name -> parley.conv.CloseReason
+	13,  // 156: parley.conv.State.rank:type_name -> parley.conv.Rank
+	70,  // 157: parley.conv.State.seek:type_name -> parley.conv.Seeking
+	65,  // 158: parley.conv.State.last:type_name -> parley.conv.Posted
+	107, // 159: parley.conv.State.attributes:type_name -> parley.centre.Value
+	5,   // 160: parley.conv.State.channel:type_name -> parley.conv.Channel
+	90,  // 161: parley.conv.State.invitations:type_name -> parley.conv.Invitation
+	23,  // 162: parley.conv.State.record:type_name -> parley.conv.Record
+	100, // 163: parley.conv.State.mail:type_name -> parley.conv.MailLedger
+	101, // 164: parley.conv.MailLedger.unsent:type_name -> parley.conv.MailRange
+	97,  // 165: parley.conv.Marks.OfEntry.value:type_name -> parley.conv.Mark
+	166, // [166:166] is the sub-list for method output_type
+	166, // [166:166] is the sub-list for method input_type
+	166, // [166:166] is the sub-list for extension type_name
+	166, // [166:166] is the sub-list for extension extendee
+	0,   // [0:166] is the sub-list for field type_name
 }
 
 func init() { file_engine_msg_conv_conv_proto_init() }
@@ -10241,6 +10361,7 @@ func file_engine_msg_conv_conv_proto_init() {
 		(*Event_OriginalKept)(nil),
 		(*Event_Linked)(nil),
 		(*Event_Unattended)(nil),
+		(*Event_SilenceTimed)(nil),
 		(*Event_Deleted)(nil),
 		(*Event_Restored)(nil),
 		(*Event_Erased)(nil),
@@ -10251,7 +10372,7 @@ func file_engine_msg_conv_conv_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_engine_msg_conv_conv_proto_rawDesc), len(file_engine_msg_conv_conv_proto_rawDesc)),
 			NumEnums:      11,
-			NumMessages:   91,
+			NumMessages:   92,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

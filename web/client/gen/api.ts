@@ -541,6 +541,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/end_wrap_up": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * End one's wrap-up after a chat, which frees its slot.
+         * @description Who: agent (account.use).
+         */
+        post: operations["end_wrap_up"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/erase": {
         parameters: {
             query?: never;
@@ -1023,6 +1043,26 @@ export interface paths {
          * @description Who: agent (conversation.note).
          */
         post: operations["note"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/offers": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Return the offers that an agent got in a period with their outcomes, and why the agent was passed over for others.
+         * @description Who: supervisor (report.read).
+         */
+        post: operations["offers"];
         delete?: never;
         options?: never;
         head?: never;
@@ -2501,6 +2541,11 @@ export interface components {
              * @description slots in use, also by offers
              */
             workload: number;
+            /**
+             * Format: int64
+             * @description of the workload, slots in wrap-up
+             */
+            wrap_ups?: number;
         };
         AgentState: {
             /** Format: int64 */
@@ -2561,6 +2606,8 @@ export interface components {
         };
         AssignedBody: {
             agent: components["schemas"]["Named"];
+            /** @description the queue has accepted the offer for the agent (auto_accept) */
+            automatic?: boolean;
             /** @description who did it by hand */
             by?: components["schemas"]["Named"];
             /** @enum {string} */
@@ -3190,6 +3237,8 @@ export interface components {
             agent: components["schemas"]["Named"];
             /** Format: int64 */
             at: number;
+            /** @description the queue has accepted the offer for the agent */
+            automatic?: boolean;
             /**
              * Format: int64
              * @description members who could take it
@@ -4039,6 +4088,15 @@ export interface components {
             set?: {
                 [key: string]: unknown;
             };
+        };
+        Exclusion: {
+            /** Format: int64 */
+            count: number;
+            /**
+             * @description as in why
+             * @enum {string}
+             */
+            reason: "not_connected" | "not_accepting" | "no_room" | "no_queue_room" | "wrap_up" | "lacks_skill" | "passed_over" | "unanswered";
         };
         ExportContact: {
             contact: string;
@@ -4974,6 +5032,8 @@ export interface components {
             work: components["schemas"]["Work"][];
             /** Format: int64 */
             workload: number;
+            /** @description oldest first; the workload includes them */
+            wrap_ups?: components["schemas"]["WrapUp"][];
         };
         Member: {
             queue: string;
@@ -5031,6 +5091,7 @@ export interface components {
              */
             doubt?: "other_sender" | "forged";
             files?: components["schemas"]["File"][];
+            /** @description of an automatic message: the kind system, with the name of the centre */
             from: components["schemas"]["Who"];
             /** @description the sender's key */
             key?: string;
@@ -5121,6 +5182,42 @@ export interface components {
             /** Format: int64 */
             until: number;
         };
+        Offers: {
+            /** @description an agent whom one supervises */
+            agent: string;
+            /** Format: int64 */
+            since: number;
+            /**
+             * Format: int64
+             * @description before that time, at most 31 days later
+             */
+            until: number;
+        };
+        OffersOK: {
+            /**
+             * Format: int64
+             * @description also automatically
+             */
+            accepted: number;
+            /** Format: int64 */
+            declined: number;
+            /** @description the most frequent first */
+            exclusions: components["schemas"]["Exclusion"][];
+            /**
+             * Format: int64
+             * @description those that count as missed
+             */
+            lapsed: number;
+            /** @description the last 200, newest first */
+            offers: components["schemas"]["PastOffer"][];
+            /** @description there may have been more exclusions: the agent's queues have too many members or offers to check all */
+            partial?: boolean;
+            /**
+             * Format: int64
+             * @description those that ended in another way
+             */
+            withdrawn: number;
+        };
         OnlinePush: {
             on: boolean;
         };
@@ -5173,10 +5270,23 @@ export interface components {
         Passed: {
             agent: components["schemas"]["Named"];
             /**
-             * @description no_room: at the limit, or another offer is open; passed_over: has declined or missed its last offer; unanswered: the agent's node did not answer in time
+             * @description no_room: at the limit, or another offer is open; wrap_up: at a limit, and a slot is in wrap-up; passed_over: has declined or missed its last offer; unanswered: the agent's node did not answer in time
              * @enum {string}
              */
-            reason: "not_connected" | "not_accepting" | "no_room" | "no_queue_room" | "lacks_skill" | "passed_over" | "unanswered";
+            reason: "not_connected" | "not_accepting" | "no_room" | "no_queue_room" | "wrap_up" | "lacks_skill" | "passed_over" | "unanswered";
+        };
+        PastOffer: {
+            /** Format: int64 */
+            at: number;
+            conv: string;
+            /**
+             * Format: int64
+             * @description from the offer to its outcome; 0 while it is open
+             */
+            open_ms: number;
+            /** @enum {string} */
+            outcome: "open" | "accepted" | "declined" | "lapsed" | "withdrawn";
+            queue: components["schemas"]["Named"];
         };
         PauseOK: {
             /**
@@ -5716,6 +5826,8 @@ export interface components {
              * @enum {string}
              */
             agent_lost?: "requeue" | "on_next_message" | "keep";
+            /** @description The chosen agent gets the conversation without being asked, and the console plays a sound. A conversation whose agent has not replied in time is still offered to others. A change without this field leaves it as it is. */
+            auto_accept?: boolean;
             /**
              * Format: int64
              * @description How long a customer who returns waits for their agent to end a break before other agents are asked. 1 s to 1 d. Default: 2 min.
@@ -5744,6 +5856,11 @@ export interface components {
             hours?: components["schemas"]["Hours"];
             /** @description que_… */
             id?: string;
+            /**
+             * Format: int64
+             * @description If the customer does not answer the agent’s last message in this time, the chat becomes pending and uses no slot. It returns to the agent when the customer writes. 10 s to 1 d. Default: never. A change without this field leaves it as it is.
+             */
+            inactive_ms?: number;
             /**
              * Format: int64
              * @description How long a new conversation is only offered to agents with a skill that is named like the code of the customer’s language, such as de. It does not apply if no member has that skill. 1 s to 7 d. Default: not required. A change without this field leaves it as it is.
@@ -5797,6 +5914,8 @@ export interface components {
             pull_beyond_limit?: boolean;
             /** @description Conversations of this queue are offered to nobody: they wait until an agent picks them from the list. A change without this field leaves it as it is. */
             pull_only?: boolean;
+            /** @description Sent automatically after half of the time that frees the slot. Without that time, no reminder is sent. Up to 10000 characters. Default: none. A change without this field leaves it as it is. */
+            reminder?: string;
             /**
              * Format: int64
              * @description How long a customer may wait for an agent or for an answer. After this time the conversation counts as late, and the wall shows it to supervisors. 10 s to 7 d. Default: 3 min. A change without this field leaves it as it is.
@@ -5814,6 +5933,11 @@ export interface components {
              * @enum {string}
              */
             strategy?: "longest_idle" | "least_loaded" | "most_room";
+            /**
+             * Format: int64
+             * @description How long the agent’s slot stays in use after a chat has ended, for notes and labels. The agent can end this time earlier. 1 s to 1 h. Default: none. A change without this field leaves it as it is.
+             */
+            wrap_up_ms?: number;
         };
         PutSettings: {
             /**
@@ -5871,6 +5995,8 @@ export interface components {
              * @enum {string}
              */
             agent_lost?: "requeue" | "on_next_message" | "keep";
+            /** @description The chosen agent gets the conversation without being asked, and the console plays a sound. A conversation whose agent has not replied in time is still offered to others. A change without this field leaves it as it is. */
+            auto_accept?: boolean;
             /**
              * Format: int64
              * @description How long a customer who returns waits for their agent to end a break before other agents are asked. 1 s to 1 d. Default: 2 min.
@@ -5894,6 +6020,11 @@ export interface components {
             hours?: components["schemas"]["Hours"];
             /** @description que_… */
             id: string;
+            /**
+             * Format: int64
+             * @description If the customer does not answer the agent’s last message in this time, the chat becomes pending and uses no slot. It returns to the agent when the customer writes. 10 s to 1 d. Default: never. A change without this field leaves it as it is.
+             */
+            inactive_ms?: number;
             /**
              * Format: int64
              * @description How long a new conversation is only offered to agents with a skill that is named like the code of the customer’s language, such as de. It does not apply if no member has that skill. 1 s to 7 d. Default: not required. A change without this field leaves it as it is.
@@ -5947,6 +6078,8 @@ export interface components {
             pull_beyond_limit?: boolean;
             /** @description Conversations of this queue are offered to nobody: they wait until an agent picks them from the list. A change without this field leaves it as it is. */
             pull_only?: boolean;
+            /** @description Sent automatically after half of the time that frees the slot. Without that time, no reminder is sent. Up to 10000 characters. Default: none. A change without this field leaves it as it is. */
+            reminder?: string;
             /**
              * Format: int64
              * @description How long a customer may wait for an agent or for an answer. After this time the conversation counts as late, and the wall shows it to supervisors. 10 s to 7 d. Default: 3 min. A change without this field leaves it as it is.
@@ -5964,6 +6097,11 @@ export interface components {
              * @enum {string}
              */
             strategy?: "longest_idle" | "least_loaded" | "most_room";
+            /**
+             * Format: int64
+             * @description How long the agent’s slot stays in use after a chat has ended, for notes and labels. The agent can end this time earlier. 1 s to 1 h. Default: none. A change without this field leaves it as it is.
+             */
+            wrap_up_ms?: number;
         };
         QueuePush: {
             /** @description a supervisor has closed the queue; the conversation still waits */
@@ -6913,6 +7051,8 @@ export interface components {
             zone: string;
         };
         StatusSetBody: {
+            /** @description the customer was silent for inactive_ms of the queue */
+            inactive?: boolean;
             /** @enum {string} */
             status: "pending" | "on_hold" | "snoozed";
             /**
@@ -7191,6 +7331,8 @@ export interface components {
         WhyOK: {
             /** @description the last 10 offers of its queues, oldest first */
             decisions: components["schemas"]["Decision"][];
+            /** @description it is pending and uses no slot because its customer was silent */
+            inactive?: boolean;
             /** @description while it waits: the skills for which no member accepts conversations */
             lacks?: components["schemas"]["Requirement"][];
             /** @description while it waits: up to 20 members who have its skills and cannot take it now */
@@ -7208,6 +7350,11 @@ export interface components {
             offer: string;
             /** Format: int64 */
             since: number;
+        };
+        WrapUp: {
+            conv: string;
+            /** Format: int64 */
+            until: number;
         };
     };
     responses: never;
@@ -8154,6 +8301,42 @@ export interface operations {
             };
         };
     };
+    end_wrap_up: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["OfConv"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Empty"];
+                };
+            };
+            /** @description An error with a code of the one table. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     erase: {
         parameters: {
             query?: never;
@@ -9014,6 +9197,39 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["SendOK"];
+                };
+            };
+            /** @description An error with a code of the one table. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    offers: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Offers"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OffersOK"];
                 };
             };
             /** @description An error with a code of the one table. */

@@ -14,6 +14,7 @@ import { Icon } from '../ui/Icon';
 import { keepHeight } from './keepHeight';
 import { type OfferCard as Card, ring } from './offerCards';
 import { question } from './subjects';
+import { WrapUps } from './WrapUps';
 
 /** The offers above a list. They do not shift its rows while the pointer moves in it. */
 export function Offers({ pane }: { pane: React.RefObject<HTMLElement | null> }) {
@@ -30,7 +31,7 @@ export function Offers({ pane }: { pane: React.RefObject<HTMLElement | null> }) 
 
 /**
  * The open offers, oldest first: the first one and those of colleagues in full, the others in one line each. An offer
- * never takes the focus.
+ * never takes the focus. Wrap-ups follow them.
  */
 function Cards({ pane }: { pane: React.RefObject<HTMLElement | null> }) {
   const cards = useLiveState((s) => s.offers);
@@ -53,6 +54,7 @@ function Cards({ pane }: { pane: React.RefObject<HTMLElement | null> }) {
           <Short key={card.offer} card={card} settled={settled} answer={answer} />
         ),
       )}
+      <WrapUps />
     </>
   );
 }

@@ -1,12 +1,12 @@
-import type { Event, Named } from '@parley/client';
+import type { Event, EventOf, Named } from '@parley/client';
 import type { Me } from '../session/me';
 
 /**
  * How a conversation came without an offer: assigned by hand (by: the person, if known), because its customer wrote
- * again, or at the end of a snooze.
+ * again, at the end of a snooze, or from a queue that accepts automatically.
  */
 export interface Assignment {
-  how: 'by_hand' | 'returned';
+  how: 'by_hand' | 'returned' | 'automatic';
   by?: Named;
 }
 
@@ -45,10 +45,11 @@ export class AssignmentTracker {
     if (!this.#fresh.has(conv) && !this.#parked.has(conv)) return undefined;
     // If the agent had it before, it may be back before the event with the reason.
     const last = lines.findLast((e) => /assigned|resolved|reopened/.test(e.ev));
-    const { agent, how, by } = (last?.body ?? {}) as { agent?: Named; how?: string; by?: Named };
+    const { agent, how, by, automatic } = (last?.body ?? {}) as Partial<EventOf<'assigned'>['body']>;
     if (agent?.id !== this.#self) return undefined;
     this.#fresh.delete(conv);
     if (this.#parked.delete(conv) && by?.id === this.#self) return undefined;
+    if (automatic) return { how: 'automatic' };
     return how === 'by_hand' || how === 'returned' ? { how, by } : undefined;
   }
 }

@@ -1,5 +1,5 @@
 import { type BodyOf, Refusal } from '@parley/client';
-import { Fragment, useEffect, useState } from 'react';
+import { Fragment, Suspense, useEffect, useState } from 'react';
 import { clock } from '../format/clock';
 import { csv, saveCsv } from '../files/csv';
 import { wallTime } from '../format/snooze';
@@ -7,12 +7,18 @@ import { tag } from '../i18n';
 import { useLive, useLiveState } from '../session/context';
 import type { Live } from '../session/live';
 import { presenceWord, reasonWord } from '../session/me';
+import { OffersSheet } from '../skills/lazySkills';
 import { Empty, Skeleton, UNKNOWN } from '../ui/Placeholders';
 import { list, t } from './locales';
 import { begins, type Choice, queryOf } from './report';
 import { type AgentStates, daysOf, lasted, type Span, spansOf, type State, type States } from './states';
 
 const SHOWN = ['accepting', 'not_accepting', 'break', 'call'] as const satisfies State[];
+
+const dayName = (day: string) =>
+  new Intl.DateTimeFormat(tag(), { weekday: 'short', day: 'numeric', month: 'short', timeZone: 'UTC' }).format(
+    Date.parse(day),
+  );
 
 /** What agents did on each day, as bars over the day and as times. got is told what can be saved. */
 export function StatesOfAgents({
@@ -31,6 +37,7 @@ export function StatesOfAgents({
   const { metric: _, ...body } = queryOf(choice, zone);
   const query = JSON.stringify(body);
   const [answer, setAnswer] = useState<{ query: string; states?: States; why?: string } | null>(null);
+  const [offers, setOffers] = useState<{ agent: AgentStates; since: number; until: number; period: string }>();
   useEffect(() => {
     if (!online) return undefined;
     let outdated = false;
@@ -91,19 +98,13 @@ export function StatesOfAgents({
                     {presenceWord(state)}
                   </th>
                 ))}
+                <td />
               </tr>
             </thead>
             {days.map(({ day, from, until, agents }) => (
               <tbody key={day}>
                 <tr>
-                  <th scope="rowgroup">
-                    {new Intl.DateTimeFormat(tag(), {
-                      weekday: 'short',
-                      day: 'numeric',
-                      month: 'short',
-                      timeZone: 'UTC',
-                    }).format(Date.parse(day))}
-                  </th>
+                  <th scope="rowgroup">{dayName(day)}</th>
                   <td aria-hidden="true">
                     <span className="rep-hours">
                       {[0, 1, 2, 3].map((n) => (
@@ -111,16 +112,25 @@ export function StatesOfAgents({
                       ))}
                     </span>
                   </td>
-                  <td colSpan={SHOWN.length} />
+                  <td colSpan={SHOWN.length + 1} />
                 </tr>
                 {agents.map(({ a, spans }) => (
-                  <Row key={a.id} agent={a} spans={spans} from={from} until={until} zone={zone} />
+                  <Row
+                    key={a.id}
+                    agent={a}
+                    spans={spans}
+                    from={from}
+                    until={until}
+                    zone={zone}
+                    offers={() => setOffers({ agent: a, since: from, until, period: dayName(day) })}
+                  />
                 ))}
               </tbody>
             ))}
           </table>
         </section>
       )}
+      <Suspense>{offers && <OffersSheet {...offers} zone={zone} close={() => setOffers(undefined)} />}</Suspense>
     </>
   );
 }
@@ -131,12 +141,14 @@ function Row({
   from,
   until,
   zone,
+  offers,
 }: {
   agent: AgentStates;
   spans: readonly Span[];
   from: number;
   until: number;
   zone: string;
+  offers: () => void;
 }) {
   const at = (time: number) => (1000 * (time - from)) / (until - from);
   const time = (ms: number) => wallTime(ms, zone).slice(11);
@@ -178,6 +190,11 @@ function Row({
           </td>
         );
       })}
+      <td className="r">
+        <button type="button" className="btn sm" aria-label={`${t('offersOfDay')}: ${agent.name}`} onClick={offers}>
+          {t('offersOfDay')}
+        </button>
+      </td>
     </tr>
   );
 }

@@ -321,6 +321,23 @@ test('one that was open is given by its event, also behind the picture of onesel
   expect(live.store.state.toast?.words).toMatch(/^You were assigned .* #1$/);
 });
 
+test('one that a queue has accepted for the agent is heard and said, and not opened', async () => {
+  const peer = await world.connect();
+  const heard: string[] = [];
+  live.bell.chime = () => void heard.push('chime');
+  live.go = (to) => void heard.push(to);
+  peer.say({ ev: 'me', body: offered });
+  peer.say({ ev: 'row', body: { row: row(1) } });
+  peer.say({ ev: 'me', body: { ...offered, work: [{ conv: 'cnv_1', since: 0 }] } });
+  await settle();
+  await answer('history', {
+    events: [event(1, 'assigned', { agent: me, how: 'accepted', automatic: true })],
+    more: false,
+  });
+  expect(live.store.state.toast?.words).toMatch(/^New conversation for you: .* #1$/);
+  expect(heard).toEqual(['chime']);
+});
+
 test('a customer who comes back with a new line is heard, though the line was nobody’s when it came', async () => {
   const peer = await world.connect();
   let ticks = 0;

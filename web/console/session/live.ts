@@ -479,7 +479,7 @@ export class Live {
     }
   }
 
-  /** The conversation came without an offer: somebody assigned it, its customer wrote again, or its snooze ended. */
+  /** The conversation came without an offer: somebody or its queue assigned it, its customer wrote again, or its snooze ended. */
   #gave(conv: string): void {
     const row = this.store.state.rows.get(conv);
     const came = row && this.#given.how(conv, this.thread(conv).events);
@@ -491,7 +491,7 @@ export class Live {
       ? t('snoozeEndedFor', { conv: conversationLabel(row) })
       : came.by
         ? t('gaveYou', { name: firstName(came.by.name), conv: conversationLabel(row) })
-        : t('wereGiven', { conv: conversationLabel(row) });
+        : t(came.how === 'automatic' ? 'newForYou' : 'wereGiven', { conv: conversationLabel(row) });
     this.#notifier.given(row, said, this.now());
     this.toast(said, {
       action: { name: t('open'), run: () => this.#open(row) },

@@ -18,6 +18,7 @@ const JUMPS = [
   ['hours', 'businessHours'],
   ['limits', 'limits'],
   ['gone', 'lostAgents'],
+  ['silent', 'silentCustomers'],
   ['members', 'members'],
 ] as const;
 
@@ -87,6 +88,9 @@ export function QueuePage() {
           </Section>
           <Section id="gone" title={t('lostAgents')} means={t('lostAgentsMean')}>
             <Fields of={key} section="gone" />
+          </Section>
+          <Section id="silent" title={t('silentCustomers')} means={t('silentCustomersMean')}>
+            <Fields of={key} section="silent" />
           </Section>
           <Members queue={id} />
         </>

@@ -208,7 +208,9 @@ function Header({ since, word }: { since: number; word: string }) {
 /** The workload already includes open offers, except tickets, so they are subtracted to show them separately. */
 function MySlots({ me }: { me: Me }) {
   const offered = useLiveState((s) => (me.offers ?? []).filter((o) => s.rows.get(o.conv)?.kind !== 'ticket').length);
-  return <Slots used={Math.max(0, me.workload - offered)} offered={offered} limit={me.limit} />;
+  return (
+    <Slots used={Math.max(0, me.workload - offered)} offered={offered} limit={me.limit} wrapUps={me.wrap_ups?.length} />
+  );
 }
 
 /** A button that sets the presence, to accepting if nothing else is given; also shown in an empty list. */

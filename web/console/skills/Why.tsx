@@ -39,6 +39,7 @@ export function Why({ row }: { row: Row }) {
         </div>
       )}
       {row.route === 'assigned' && row.owner && <p>{rich(t('whyOwner'), { name: <bdi>{row.owner.name}</bdi> })}</p>}
+      {why.inactive && <p>{t('whyInactive')}</p>}
       {why.decisions.length === 0 ? (
         <p className="meta">{t('whyNoOffers')}</p>
       ) : (
@@ -68,7 +69,7 @@ function Offer({ decision: d }: { decision: Decision }) {
       <div>
         <b>{rich(t('whyOfferedTo'), { name: <bdi>{d.agent.name}</bdi> })}</b>
         <p className="meta">
-          <When at={d.at} /> · {list('whyOutcomes')[d.outcome]}
+          <When at={d.at} /> · {d.automatic ? t('whyAutomatic') : list('whyOutcomes')[d.outcome]}
         </p>
         <p>{list('whyCriteria')[d.criterion]}</p>
         {d.candidates > 1 && <p className="meta">{t('whyCandidates', { n: d.candidates, all: d.members })}</p>}

@@ -14,3 +14,8 @@ export const Why = lazyComponent(
   () => import('./Why'),
   (m) => m.Why,
 );
+export const OffersSheet = lazyComponent(
+  'skills',
+  () => import('./OffersSheet'),
+  (m) => m.OffersSheet,
+);

@@ -19,7 +19,16 @@ export function useWhy(row: Row): { why?: AnswerOf<'why'>; problem: string; agai
     const q = row.route === 'queued' && s.queues?.find((one) => one.id === row.queue.id);
     return q ? JSON.stringify([q.accepting, q.free, q.lacks]) : '';
   });
-  const routing = JSON.stringify([row.route, row.queue.id, row.offer, row.owner?.id, row.invited, skills, members]);
+  const routing = JSON.stringify([
+    row.status,
+    row.route,
+    row.queue.id,
+    row.offer,
+    row.owner?.id,
+    row.invited,
+    skills,
+    members,
+  ]);
   const [state, setState] = useState<{ why?: AnswerOf<'why'>; problem: string; at: number }>({ problem: '', at: 0 });
   const [attempt, setAttempt] = useState(0);
   const asked = useRef(-Infinity);

@@ -428,7 +428,7 @@ function Agent({ a }: { a: AgentView }) {
           </span>
         ) : null}
       </span>
-      <Slots used={inHand(a)} offered={a.offered ?? 0} limit={a.limit} />
+      <Slots used={inHand(a)} offered={a.offered ?? 0} limit={a.limit} wrapUps={a.wrap_ups} />
       {a.presence !== 'offline' && <SetState of={a} small />}
     </li>
   );

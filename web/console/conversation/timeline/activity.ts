@@ -133,9 +133,9 @@ export class Routing {
     if (w && at - w.at >= 1_000) sentences.push([t('waited', { time: clock(at - w.at) })]);
     if (w) sentences.push(...this.#misses(w));
     const giver = by ?? body.by;
-    sentences.push(
-      body.how === 'by_hand' && giver?.id !== agent.id ? this.#gave(giver, agent) : this.#came(agent, body.how, from),
-    );
+    if (body.automatic) sentences.push(did(agent, this.#self, 'autoAcceptedYou', 'autoAcceptedName'));
+    else if (body.how === 'by_hand' && giver?.id !== agent.id) sentences.push(this.#gave(giver, agent));
+    else sentences.push(this.#came(agent, body.how, from));
     return { kind: 'act', key: `e${seq}`, at, icon: 'arrow', hand: giver ?? agent, parts: together(sentences) };
   }
 
@@ -227,6 +227,7 @@ export function activity(event: Event, self: string, owner: Named | undefined): 
       if (by?.program) return act('refresh', by, said('nameReopened', { name: by.name }));
       return body.by_customer ? act('refresh', CUSTOMER, said('customerWroteAgain')) : undefined;
     case 'status_set': {
+      if (body.inactive) return act('clock', undefined, said('customerSilent'));
       const set = did(by, self, 'youSetStatus', 'nameSetStatus', { status: t(STATUS[body.status]) });
       return act('clock', by, body.until ? together([set, said('comesBack', { time: moment(body.until) })]) : set);
     }

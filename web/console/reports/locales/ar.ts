@@ -31,6 +31,7 @@ export const words = {
   zoneOfReport: 'الأوقات بتوقيت {zone}.',
   totalFromQueue: 'يشمل الإجمالي الوقت السابق للإسناد، ولا تشمله صفوف الموظفين.',
   statesTooLong: 'تُعرض حالات الموظفين لمدة 31 يومًا على الأكثر. اختر مدة أقصر.',
+  offersOfDay: 'الطلبات',
   nobodySignedIn: 'لم يكن أي موظف مسجلاً الدخول.',
   stateColumns: { from: 'من', until: 'إلى', state: 'الحالة', reason: 'السبب', seconds: 'المدة (ث)' } as Record<
     string,

@@ -32,6 +32,7 @@ export const words = {
   zoneOfReport: 'Zeiten gelten für {zone}.',
   totalFromQueue: 'Der Gesamtwert enthält die Zeit vor der Zuweisung, die Zeilen der einzelnen Personen nicht.',
   statesTooLong: 'Der Status der Agenten wird für höchstens 31 Tage angezeigt. Einen kürzeren Zeitraum wählen.',
+  offersOfDay: 'Anfragen',
   nobodySignedIn: 'Kein Agent war angemeldet.',
   stateColumns: { from: 'Von', until: 'Bis', state: 'Status', reason: 'Grund', seconds: 'Dauer (s)' } as Record<
     string,

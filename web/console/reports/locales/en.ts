@@ -31,6 +31,7 @@ export const words = {
   zoneOfReport: 'Times are those of {zone}.',
   totalFromQueue: 'The total includes the time before the assignment. The rows of the agents do not.',
   statesTooLong: 'Agent states are shown for at most 31 days. Choose a shorter time.',
+  offersOfDay: 'Offers',
   nobodySignedIn: 'No agent was signed in.',
   stateColumns: { from: 'From', until: 'Until', state: 'State', reason: 'Reason', seconds: 'Duration (s)' } as Record<
     string,

@@ -32,6 +32,7 @@ export const words = {
   zoneOfReport: 'Horas de {zone}.',
   totalFromQueue: 'El total incluye el tiempo anterior a la asignación. Las filas de los agentes no.',
   statesTooLong: 'Los estados de los agentes se muestran para 31 días como máximo. Elige un período más corto.',
+  offersOfDay: 'Solicitudes',
   nobodySignedIn: 'Ningún agente había iniciado sesión.',
   stateColumns: { from: 'Desde', until: 'Hasta', state: 'Estado', reason: 'Motivo', seconds: 'Duración (s)' } as Record<
     string,

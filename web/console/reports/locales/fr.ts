@@ -32,6 +32,7 @@ export const words = {
   zoneOfReport: 'Heures de {zone}.',
   totalFromQueue: 'Le total comprend le temps avant l’attribution, contrairement aux lignes des agents.',
   statesTooLong: 'Les statuts des conseillers sont affichés pour 31 jours au plus. Choisissez une période plus courte.',
+  offersOfDay: 'Demandes',
   nobodySignedIn: 'Aucun conseiller n’était connecté.',
   stateColumns: { from: 'De', until: 'À', state: 'Statut', reason: 'Motif', seconds: 'Durée (s)' } as Record<
     string,

@@ -31,6 +31,7 @@ export const words = {
   zoneOfReport: 'Godziny w strefie {zone}.',
   totalFromQueue: 'Wartość łączna obejmuje czas przed przypisaniem. Wiersze poszczególnych osób go nie obejmują.',
   statesTooLong: 'Statusy konsultantów są pokazywane za najwyżej 31 dni. Wybierz krótszy okres.',
+  offersOfDay: 'Zapytania',
   nobodySignedIn: 'Nikt nie był zalogowany.',
   stateColumns: { from: 'Od', until: 'Do', state: 'Status', reason: 'Powód', seconds: 'Czas trwania (s)' } as Record<
     string,

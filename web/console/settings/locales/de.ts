@@ -44,6 +44,18 @@ export const words = {
       'Wie lange für ein neues Gespräch nur Agenten mit einer Fähigkeit angefragt werden, die wie der Code der Sprache des Kunden heißt, etwa de. Das gilt nicht, wenn kein Mitglied diese Fähigkeit hat.',
     'queue.offer_ms': 'Dauer einer Anfrage',
     'queue.offer_ms.doc': 'Wie lange ein Agent Zeit hat, ein Gespräch anzunehmen.',
+    'queue.auto_accept': 'Automatisch annehmen',
+    'queue.auto_accept.doc':
+      'Der gewählte Agent erhält das Gespräch ohne Anfrage, und die Konsole spielt einen Ton. Für ein Gespräch, dessen Agent nicht rechtzeitig geantwortet hat, werden andere weiterhin angefragt.',
+    'queue.wrap_up_ms': 'Nachbearbeitung nach einem Chat',
+    'queue.wrap_up_ms.doc':
+      'Wie lange der Platz des Agenten nach dem Ende eines Chats belegt bleibt, für Notizen und Labels. Der Agent kann diese Zeit früher beenden.',
+    'queue.inactive_ms': 'Platz freigeben nach',
+    'queue.inactive_ms.doc':
+      'Antwortet der Kunde in dieser Zeit nicht auf die letzte Nachricht des Agenten, wartet der Chat auf Antwort und belegt keinen Platz. Er kehrt zum Agenten zurück, wenn der Kunde schreibt.',
+    'queue.reminder': 'Erinnerung',
+    'queue.reminder.doc':
+      'Wird nach der Hälfte der Zeit, die den Platz freigibt, automatisch gesendet. Ohne diese Zeit wird keine Erinnerung gesendet.',
     'queue.misses': 'Pause nach verpassten Anfragen',
     'queue.misses.doc': 'Wie viele Anfragen nacheinander ein Agent verpassen kann, bevor für ihn eine Pause beginnt.',
     'queue.max_wait_ms': 'Längste Wartezeit',
@@ -375,6 +387,8 @@ export const words = {
     'the page where the conversation began': 'die Seite, auf der das Gespräch begann',
     'with the next miss': 'mit der nächsten verpassten Anfrage',
     'with the next offer that is declined or missed': 'mit der nächsten abgelehnten oder verpassten Anfrage',
+    'with the next chat that ends': 'mit dem nächsten Chat, der endet',
+    'with the agent’s next message': 'mit der nächsten Nachricht des Agenten',
     'with the next return': 'mit der nächsten Rückkehr',
     'with the next lost agent': 'mit dem nächsten getrennten Agenten',
     'at once; offers that are out stay': 'sofort; laufende Anfragen bleiben',
@@ -825,6 +839,7 @@ export const words = {
     'Ihre eigenen Worte für die eingebauten Felder. Eine Antwort behält die Beschriftung, unter der sie gegeben wurde.',
   noFields:
     'Es wird nichts abgefragt. Ohne Themen und Einwilligung öffnet sich der Chat im Nachrichtenfeld und zeigt die Begrüßung als Nachricht.',
+  needsSetting: 'Ohne „{label}“ wirkungslos.',
   needsMessage: 'Ohne Nachricht ohne Wirkung.',
   sitesNeedLine: 'Ihre Website braucht dafür eine weitere Zeile: siehe {install}.',
   inboxesAndWidget: 'Kanäle und Widget',
@@ -955,6 +970,8 @@ export const words = {
   exceptionDate: 'Datum',
   closedAllDay: 'Ganztägig geschlossen',
   handingOut: 'Anfragen',
+  silentCustomers: 'Schweigende Kunden',
+  silentCustomersMean: 'Der Kunde antwortet dem Agenten im Chat nicht',
   lostAgents: 'Getrennte Agenten',
   aQueue: 'Warteschlange',
   newQueue: 'Neue Warteschlange',

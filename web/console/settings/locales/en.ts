@@ -399,6 +399,7 @@ export const words = {
   fieldLabelsMean: 'Your own words for the built-in fields. An answer keeps the label under which it was given.',
   noFields:
     'Nothing is asked. Without topics and consent, the chat opens in the message field and shows the greeting as a message.',
+  needsSetting: 'No effect without “{label}”.',
   needsMessage: 'No effect without a message.',
   sitesNeedLine: 'Your site needs one more line for it: see {install}.',
   inboxesAndWidget: 'Inboxes and widget',
@@ -528,6 +529,8 @@ export const words = {
   exceptionDate: 'Date',
   closedAllDay: 'Closed all day',
   handingOut: 'Offers',
+  silentCustomers: 'Silent customers',
+  silentCustomersMean: 'The customer does not answer the agent in a chat',
   lostAgents: 'Lost agents',
   aQueue: 'queue',
   newQueue: 'New queue',

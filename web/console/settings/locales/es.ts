@@ -43,6 +43,18 @@ export const words = {
       'Cuánto tiempo se ofrece una conversación nueva solo a agentes con una habilidad llamada como el código del idioma del cliente, por ejemplo de. No se aplica si ningún miembro tiene esa habilidad.',
     'queue.offer_ms': 'Duración de la solicitud',
     'queue.offer_ms.doc': 'Cuánto tiempo tiene un agente para aceptar una conversación.',
+    'queue.auto_accept': 'Aceptar automáticamente',
+    'queue.auto_accept.doc':
+      'El agente elegido recibe la conversación sin que se le pregunte, y la consola emite un sonido. Una conversación cuyo agente no ha respondido a tiempo se sigue ofreciendo a otros.',
+    'queue.wrap_up_ms': 'Trabajo posterior a un chat',
+    'queue.wrap_up_ms.doc':
+      'Cuánto tiempo sigue ocupado el puesto del agente tras el final de un chat, para notas y etiquetas. El agente puede terminar antes.',
+    'queue.inactive_ms': 'Liberar el puesto tras',
+    'queue.inactive_ms.doc':
+      'Si el cliente no responde en este tiempo al último mensaje del agente, el chat queda pendiente y no ocupa ningún puesto. Vuelve al agente cuando el cliente escribe.',
+    'queue.reminder': 'Recordatorio',
+    'queue.reminder.doc':
+      'Se envía automáticamente a la mitad del tiempo que libera el puesto. Sin ese tiempo no se envía ningún recordatorio.',
     'queue.misses': 'Pausa tras solicitudes perdidas',
     'queue.misses.doc': 'Cuántas solicitudes seguidas puede perder un agente antes de pasar a pausa.',
     'queue.max_wait_ms': 'Espera máxima',
@@ -374,6 +386,8 @@ export const words = {
     'the page where the conversation began': 'la página donde empezó la conversación',
     'with the next miss': 'con la próxima solicitud perdida',
     'with the next offer that is declined or missed': 'con la próxima solicitud rechazada o perdida',
+    'with the next chat that ends': 'con el próximo chat que termine',
+    'with the agent’s next message': 'con el próximo mensaje del agente',
     'with the next return': 'con el próximo cliente que vuelva',
     'with the next lost agent': 'con el próximo agente que se desconecte',
     'at once; offers that are out stay': 'al momento; las solicitudes en curso se mantienen',
@@ -816,6 +830,7 @@ export const words = {
     'Tus propias palabras para los campos integrados. Una respuesta conserva el nombre con el que se dio.',
   noFields:
     'No se pregunta nada. Sin temas ni consentimiento, el chat se abre en el campo de mensaje y muestra el saludo como un mensaje.',
+  needsSetting: 'Sin efecto sin «{label}».',
   needsMessage: 'Sin efecto mientras no haya mensaje.',
   sitesNeedLine: 'Tu sitio necesita una línea más: consulta {install}.',
   inboxesAndWidget: 'Canales y widget',
@@ -945,6 +960,8 @@ export const words = {
   exceptionDate: 'Fecha',
   closedAllDay: 'Cerrada todo el día',
   handingOut: 'Solicitudes',
+  silentCustomers: 'Clientes que no responden',
+  silentCustomersMean: 'El cliente no responde al agente en un chat',
   lostAgents: 'Agentes desconectados',
   aQueue: 'cola',
   newQueue: 'Cola nueva',

@@ -49,6 +49,18 @@ export const words = {
       'Combien de temps une nouvelle conversation n’est proposée qu’aux conseillers ayant une compétence nommée comme le code de la langue du client, par exemple de. Sans effet si aucun membre n’a cette compétence.',
     'queue.offer_ms': 'Durée d’une demande',
     'queue.offer_ms.doc': 'De combien de temps dispose un conseiller pour accepter une conversation.',
+    'queue.auto_accept': 'Accepter automatiquement',
+    'queue.auto_accept.doc':
+      'Le conseiller choisi reçoit la conversation sans demande, et la console émet un son. Une conversation dont le conseiller n’a pas répondu à temps reste proposée aux autres.',
+    'queue.wrap_up_ms': 'Post-traitement après un chat',
+    'queue.wrap_up_ms.doc':
+      'Combien de temps la place du conseiller reste occupée après la fin d’un chat, pour les notes et les étiquettes. Le conseiller peut y mettre fin plus tôt.',
+    'queue.inactive_ms': 'Libérer la place après',
+    'queue.inactive_ms.doc':
+      'Si le client ne répond pas dans ce délai au dernier message du conseiller, le chat passe en attente et n’occupe aucune place. Il revient au conseiller quand le client écrit.',
+    'queue.reminder': 'Relance',
+    'queue.reminder.doc':
+      'Envoyée automatiquement à la moitié du délai qui libère la place. Sans ce délai, aucune relance n’est envoyée.',
     'queue.misses': 'Pause après des demandes manquées',
     'queue.misses.doc': 'Combien de demandes de suite un conseiller peut manquer avant d’être mis en pause.',
     'queue.max_wait_ms': 'Attente maximale',
@@ -385,6 +397,8 @@ export const words = {
     'the page where the conversation began': 'la page où la conversation a commencé',
     'with the next miss': 'à la prochaine demande manquée',
     'with the next offer that is declined or missed': 'à la prochaine demande refusée ou manquée',
+    'with the next chat that ends': 'au prochain chat qui se termine',
+    'with the agent’s next message': 'au prochain message du conseiller',
     'with the next return': 'au prochain retour d’un client',
     'with the next lost agent': 'au prochain conseiller déconnecté',
     'at once; offers that are out stay': 'immédiatement ; les demandes en cours restent',
@@ -834,6 +848,7 @@ export const words = {
     'Vos propres mots pour les champs intégrés. Une réponse garde le libellé sous lequel elle a été donnée.',
   noFields:
     'Rien n’est demandé. Sans sujets ni consentement, le chat s’ouvre sur le champ de saisie et affiche le message d’accueil comme un message.',
+  needsSetting: 'Sans effet sans « {label} ».',
   needsMessage: 'Sans effet tant qu’il n’y a pas de message.',
   sitesNeedLine: 'Votre site a besoin d’une ligne de plus : voir {install}.',
   inboxesAndWidget: 'Canaux et widget',
@@ -963,6 +978,8 @@ export const words = {
   exceptionDate: 'Date',
   closedAllDay: 'Fermée toute la journée',
   handingOut: 'Demandes',
+  silentCustomers: 'Clients silencieux',
+  silentCustomersMean: 'Le client ne répond pas au conseiller dans un chat',
   lostAgents: 'Conseillers déconnectés',
   aQueue: 'file',
   newQueue: 'Nouvelle file',

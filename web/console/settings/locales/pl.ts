@@ -44,6 +44,18 @@ export const words = {
       'Jak długo nowa rozmowa jest proponowana tylko konsultantom z umiejętnością nazwaną jak kod języka klienta, na przykład de. Nie dotyczy, jeśli nikt w kolejce nie ma tej umiejętności.',
     'queue.offer_ms': 'Czas na odpowiedź',
     'queue.offer_ms.doc': 'Ile czasu ma konsultant na przyjęcie rozmowy.',
+    'queue.auto_accept': 'Przyjmuj automatycznie',
+    'queue.auto_accept.doc':
+      'Wybrany konsultant dostaje rozmowę bez pytania, a konsola odtwarza dźwięk. Rozmowa, w której konsultant nie odpowiedział na czas, jest nadal proponowana innym.',
+    'queue.wrap_up_ms': 'Praca po czacie',
+    'queue.wrap_up_ms.doc':
+      'Jak długo miejsce konsultanta pozostaje zajęte po zakończeniu czatu, na notatki i etykiety. Konsultant może skończyć wcześniej.',
+    'queue.inactive_ms': 'Zwolnij miejsce po',
+    'queue.inactive_ms.doc':
+      'Jeśli klient nie odpowie w tym czasie na ostatnią wiadomość konsultanta, czat oczekuje i nie zajmuje miejsca. Wraca do konsultanta, gdy klient napisze.',
+    'queue.reminder': 'Przypomnienie',
+    'queue.reminder.doc':
+      'Wysyłane automatycznie po połowie czasu, po którym zwalnia się miejsce. Bez tego czasu przypomnienie nie jest wysyłane.',
     'queue.misses': 'Przerwa po nieodebranych zapytaniach',
     'queue.misses.doc': 'Ile zapytań z rzędu konsultant może nie odebrać, zanim zacznie się jego przerwa.',
     'queue.max_wait_ms': 'Najdłuższe oczekiwanie',
@@ -367,6 +379,8 @@ export const words = {
     'the page where the conversation began': 'strona, na której zaczęła się rozmowa',
     'with the next miss': 'przy następnym nieodebranym zapytaniu',
     'with the next offer that is declined or missed': 'przy następnym odrzuconym lub nieodebranym zapytaniu',
+    'with the next chat that ends': 'przy następnym zakończonym czacie',
+    'with the agent’s next message': 'przy następnej wiadomości konsultanta',
     'with the next return': 'przy następnym powrocie klienta',
     'with the next lost agent': 'przy następnym rozłączonym konsultancie',
     'at once; offers that are out stay': 'od razu; wysłane zapytania pozostają',
@@ -802,6 +816,7 @@ export const words = {
   fieldLabelsMean: 'Własne nazwy wbudowanych pól. Odpowiedź zachowuje nazwę, pod którą jej udzielono.',
   noFields:
     'Formularz o nic nie pyta. Bez tematów i zgody czat otwiera się w polu wiadomości i pokazuje powitanie jako wiadomość.',
+  needsSetting: 'Nie działa bez ustawienia „{label}”.',
   needsMessage: 'Bez skutku, dopóki nie ma wiadomości.',
   sitesNeedLine: 'Twoja witryna potrzebuje do tego jeszcze jednego wiersza: zobacz {install}.',
   inboxesAndWidget: 'Kanały i widżet',
@@ -927,6 +942,8 @@ export const words = {
   exceptionDate: 'Data',
   closedAllDay: 'Zamknięta cały dzień',
   handingOut: 'Zapytania',
+  silentCustomers: 'Milczący klienci',
+  silentCustomersMean: 'Klient nie odpowiada konsultantowi na czacie',
   lostAgents: 'Rozłączeni konsultanci',
   aQueue: 'kolejka',
   newQueue: 'Nowa kolejka',

@@ -33,6 +33,9 @@ const RULINGS: Readonly<Record<string, Ruling>> = {
   'queue language_skill_ms': byHand,
   'queue misses': byHand,
   'queue exclude_ms': byHand,
+  'queue auto_accept': byHand,
+  'queue reminder': (of) =>
+    of.reminder && !of.inactive_ms ? t('needsSetting', { label: field('queue', 'inactive_ms').label }) : '',
   'inbox greeting': (of, other) => {
     const queue = other(keyOf('queue', String(of.queue)));
     return queue?.greeting ? t('greetingOverruled', { queue: String(queue.name) }) : '';
