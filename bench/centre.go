@@ -20,6 +20,7 @@ type Fixture struct {
 	Tokens             []string // one per agent
 
 	queues, inboxes []string
+	skills          skillPlan
 	limit           int          // of each agent
 	restore         func() error // sets the centre's limit back; nil if it was not raised
 }
@@ -100,8 +101,7 @@ func newFixture(ctx context.Context, base, admin string, limit, queues int, rati
 	for i := range queues {
 		queue, inbox, name := newID("que"), newID("inb"), fmt.Sprint(name, " ", i+1)
 		put("put_queue", map[string]any{"id": queue, "name": name, "pool": s.Pool})
-		// A simulated customer starts one conversation after the other, far more than the default allows a browser on another machine.
-		fields := map[string]any{"id": inbox, "name": name, "queue": queue, "style": "live", "anonymous": true, "rating": rating, "visitor_starts": 10_000}
+		fields := inboxFields(inbox, name, queue, rating)
 		put("put_inbox", fields)
 		if refusal, ok := errors.AsType[*client.Error](err); ok && refusal.Code == "cluster_version" {
 			err = nil
@@ -114,11 +114,21 @@ func newFixture(ctx context.Context, base, admin string, limit, queues int, rati
 	return s, err
 }
 
+func inboxFields(inbox, name, queue string, rating bool) map[string]any {
+	// A simulated customer starts one conversation after the other, far more than the default allows a browser on another machine.
+	return map[string]any{"id": inbox, "name": name, "queue": queue, "style": "live", "anonymous": true, "rating": rating, "visitor_starts": 10_000}
+}
+
 // enrol creates a member of one of the fixture's queues, of each in turn, and returns a session token.
 func (f Fixture) enrol(ctx context.Context, base, admin, role string, number int) (string, error) {
 	agent := newID("agt")
 	body := map[string]any{"id": agent, "name": fmt.Sprintf("Seat %d", number), "login": agent, "role": role, "limit": f.limit,
 		"queues": []map[string]any{{"queue": f.queues[(number-1)%len(f.queues)]}}}
+	var skills []map[string]any
+	for _, name := range f.skills.ofAgent(number - 1) {
+		skills = append(skills, map[string]any{"name": name, "level": 3})
+		body["skills"] = skills
+	}
 	if err := client.REST(ctx, base, admin, "put_agent", body, nil); err != nil {
 		return "", err
 	}

@@ -42,6 +42,7 @@ type Chats struct {
 	StartRate float64 // the same for conversations
 	Agents    int     // each with room for one conversation; 0 = as few as can hold all conversations
 	Queues    int     // among which agents and customers are divided; 0 = 1
+	Skills    int     // among which agents and customers are divided; 0 = none
 	Open      int     // further conversations, which wait in a queue of their own
 	Watchers  int     // supervisors who follow each conversation
 	Invited   int     // agents who are invited to each conversation
@@ -95,7 +96,8 @@ func (c Chats) prepare(ctx context.Context) (stage Fixture, err error) {
 		}
 	}
 	stage.Tokens = make([]string, agents+supervisors+invited)
-	return stage, forAll("creating agents", len(stage.Tokens), c.Progress, func(i int) (err error) {
+	stage.skills = skillPlan{c.Skills, agents}
+	err = forAll("creating agents", len(stage.Tokens), c.Progress, func(i int) (err error) {
 		role := "agent"
 		if i >= agents && i < agents+supervisors {
 			role = "supervisor"
@@ -107,6 +109,10 @@ func (c Chats) prepare(ctx context.Context) (stage Fixture, err error) {
 		}
 		return err
 	})
+	if err == nil && c.Skills > 0 && !c.Relay {
+		err = stage.requireSkills(ctx, c.URL, c.Token, c.Conversations)
+	}
+	return stage, err
 }
 
 // Run runs the scenario. A report with faults is no error; an error means that nothing could be measured.
@@ -231,6 +237,9 @@ func (c Chats) connect(ctx context.Context, registry *registry, inboxes []string
 		talks[i].watched, talks[i].seen = watched, make(chan delivery, c.Watchers+c.Invited)
 		talks[i].watchers = slices.Concat(supervisors[i/perWatcher*c.Watchers:][:c.Watchers], invited[i/perWatcher*c.Invited:][:c.Invited])
 		talks[i].every, talks[i].startEvery = c.interval(c.Rate), c.interval(c.StartRate)
+		if c.Skills > 0 && !c.Relay {
+			talks[i].topic = skillTopic
+		}
 		if c.Mixed {
 			talks[i].mix = &mix{inbox: inbox, within: cmp.Or(c.WarmUp, 2*mixedGap*talks[i].every), chance: rand.New(rand.NewPCG(uint64(i), 2))}
 		}

@@ -18,6 +18,7 @@ import (
 // customer is one simulated customer, who has one conversation after the other.
 type customer struct {
 	number   int
+	topic    string // empty = none
 	registry *registry
 	conn     *client.Session
 
@@ -236,9 +237,13 @@ const stillOpen = 200 * time.Millisecond
 
 // begin starts a conversation, and returns the key and the time of the successful attempt.
 func (t *customer) begin(ctx context.Context, text string, into *startAnswer) (string, time.Time, error) {
+	body := map[string]any{"text": text}
+	if t.topic != "" {
+		body["topic"] = t.topic
+	}
 	for late := time.Now().Add(t.patience); ; {
 		key, sent := t.conn.Key(), time.Now()
-		_, err := t.registry.do(ctx, t.conn, "start", key, map[string]any{"text": text}, into)
+		_, err := t.registry.do(ctx, t.conn, "start", key, body, into)
 		var refusal *client.Error
 		if !errors.As(err, &refusal) || refusal.Code != "conversation_open" || sent.After(late) || !pause(ctx, stillOpen) {
 			return key, sent, err

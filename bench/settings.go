@@ -16,6 +16,7 @@ type Settings struct {
 	Invited  int     `json:"invited,omitempty"`
 	Open     int     `json:"open,omitempty"`
 	Queues   int     `json:"queues,omitempty"`
+	Skills   int     `json:"skills,omitempty"`
 	Nodes    int     `json:"nodes,omitempty"`
 	URL      string  `json:"url,omitempty"`
 	Profile  string  `json:"profile,omitempty"`
@@ -29,7 +30,7 @@ func (s Settings) heading(scenario string) string {
 		value any
 	}{
 		{"rate", s.Rate}, {"speed", s.Speed}, {"lines", s.Lines}, {"corpus", s.Corpus}, {"watchers", s.Watchers}, {"invited", s.Invited},
-		{"open", s.Open}, {"queues", s.Queues}, {"nodes", s.Nodes}, {"url", s.URL}, {"profile", s.Profile},
+		{"open", s.Open}, {"queues", s.Queues}, {"skills", s.Skills}, {"nodes", s.Nodes}, {"url", s.URL}, {"profile", s.Profile},
 	} {
 		if value := fmt.Sprint(flag.value); value != "" && value != "0" {
 			words = append(words, "--"+flag.name, value)

@@ -122,6 +122,8 @@ func (d *settingsClient) value(t *rapid.T, s *centre.Setting) any {
 		return []any{map[string]any{"name": "Invoices", "queue": d.config.Queues[0].ID, "style": "messaging", "priority": "high"}, map[string]any{"name": "Other", "queue": d.config.Queues[0].ID}}
 	case centre.Skills:
 		return []any{map[string]any{"name": "German", "level": float64(rapid.IntRange(1, centre.MaxLevel).Draw(t, s.Name))}}
+	case centre.Overflow:
+		return []any{map[string]any{"queue": d.config.Queues[0].ID, "after_ms": 30_000.0, "when": "full"}, map[string]any{"queue": d.config.Queues[1].ID}}
 	case centre.Opening:
 		return map[string]any{"zone": "Europe/Berlin", "week": map[string]any{"mon": []any{"09:00-12:30", "13:00-17:00"}, "sat": []any{"22:00-06:00"}, "sun": []any{"00:00-24:00"}},
 			"holidays": []any{map[string]any{"date": "2026-12-24", "hours": []any{"09:00-12:00"}}, map[string]any{"date": "2026-12-25", "name": "Christmas"}}}
@@ -230,6 +232,12 @@ func (d *settingsClient) beyond(s *centre.Setting) (out []any) {
 	case centre.Skills:
 		out = append(out, []protocol.Skill{{Name: "a"}}, []protocol.Skill{{Name: "a", Level: 6}}, []protocol.Skill{{Name: " a", Level: 1}},
 			[]protocol.Skill{{Name: "a", Level: 1}, {Name: "A", Level: 2}}, []protocol.Skill{{Name: strings.Repeat("é", 51), Level: 1}})
+	case centre.Overflow:
+		queue := d.config.Queues[0].ID
+		for _, step := range []protocol.OverflowStep{{}, {Queue: "cnv_1"}, {Queue: queue, When: "busy"}, {Queue: queue, AfterMS: -1}, {Queue: queue, AfterMS: 999}, {Queue: queue, AfterMS: 1 << 62}} {
+			out = append(out, []protocol.OverflowStep{step})
+		}
+		out = append(out, slices.Repeat([]protocol.OverflowStep{{Queue: queue}}, int(s.Max)+1))
 	case centre.Opening:
 		week := func(span string) any { return map[string]any{"week": map[string]any{"mon": []string{span}}} }
 		day := func(dates ...string) any {

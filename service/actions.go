@@ -13,7 +13,7 @@ import (
 // withActions returns the command for a message with actions. The conversation runs them. It may block if one of them is a transfer.
 //
 // Errors: invalid and forbidden, with the action that is the reason.
-func (x *Exec) withActions(ctx context.Context, p *conv.Post, b *protocol.Send) (*conv.PostWithActions, *protocol.Error) {
+func (x *Exec) withActions(ctx context.Context, target id.ID, p *conv.Post, b *protocol.Send) (*conv.PostWithActions, *protocol.Error) {
 	switch {
 	case len(b.Actions) > conversation.MaxActions:
 		return nil, invalid("actions")
@@ -34,7 +34,7 @@ func (x *Exec) withActions(ctx context.Context, p *conv.Post, b *protocol.Send) 
 		if a.Do != act.Do_TRANSFER {
 			continue
 		}
-		if err := x.takesLive(ctx, id.FromBytes(a.Id)); err != nil {
+		if err := x.takesTransfer(ctx, target, id.FromBytes(a.Id)); err != nil {
 			c.Refused = append(c.Refused, &conv.ActionRefused{Action: a, Code: err.Code})
 		}
 	}

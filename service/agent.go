@@ -10,10 +10,7 @@ import (
 	"parley/engine/id"
 	"parley/engine/msg/agt"
 	"parley/engine/msg/conv"
-	"parley/engine/msg/que"
-	"parley/engine/queue"
 	"parley/gateway/protocol"
-	"parley/internal/zone"
 	"parley/service/wire"
 )
 
@@ -180,29 +177,11 @@ func transfer(ctx context.Context, x *Exec, b *protocol.Transfer) (plan, *protoc
 		return plan{}, r.err
 	}
 	if !b.Anyway && len(c.Queue) > 0 {
-		if err := x.takesLive(ctx, id.FromBytes(c.Queue)); err != nil {
+		if err := x.takesTransfer(ctx, target.ID, id.FromBytes(c.Queue)); err != nil {
 			return plan{}, err
 		}
 	}
 	return plan{target: target, body: &conv.Command{Body: &conv.Command_Transfer{Transfer: c}, ExpectOwner: expected}}, nil
-}
-
-// takesLive returns an error if a queue is closed or full, or no agent serves it at the moment.
-func (x *Exec) takesLive(ctx context.Context, to id.ID) *protocol.Error {
-	config := x.Backend.Config()
-	if serving := config.Serving(to); !serving.IsZero() {
-		to = serving
-	}
-	v, err := x.Backend.View(ctx, id.Ref{Kind: id.Queue, ID: to})
-	switch d, _ := v.(*que.Digest); {
-	case !config.Hours(to, zone.OrUTC).OpenAt(x.Now()):
-		return protocol.NewError(protocol.QueueClosed)
-	case err == nil && d.GetUnstaffed():
-		return protocol.NewError(protocol.Unstaffed)
-	case err == nil && queue.Full(config.Queue(to), d):
-		return protocol.NewError(protocol.QueueFull)
-	}
-	return nil
 }
 
 func invite(_ context.Context, _ *Exec, b *protocol.Invite) (plan, *protocol.Error) {

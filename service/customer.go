@@ -19,7 +19,7 @@ import (
 
 // customers are the commands of customers. Agents may use send too.
 var customers = []*Command{
-	ask[protocol.Start, protocol.StartOK](Command{Name: "start", Customers: true, Summary: "Start a conversation with its first message."}, start),
+	withLastAgent(ask[protocol.Start, protocol.StartOK](Command{Name: "start", Customers: true, Summary: "Start a conversation with its first message."}, start)),
 	withoutConv(ask[protocol.Ticket, protocol.StartOK](Command{Name: "ticket", Customers: true, Needs: conversationCreate,
 		Summary: "Send a message that is answered by e-mail, or turn a waiting conversation into one. If that has ended, a new one begins. Agents create a ticket from a conversation, or for a customer who has telephoned, for example."}, ticket)),
 	withFiles(ask[protocol.Send, protocol.SendOK](Command{Name: "send", Customers: true, Needs: conversationReply,
@@ -35,7 +35,7 @@ var customers = []*Command{
 	ask[protocol.Rate, protocol.Empty](Command{Name: "rate", Customers: true, Summary: "Rate a conversation after its end."}, rate),
 }
 
-func start(_ context.Context, x *Exec, b *protocol.Start) (plan, *protocol.Error) {
+func start(ctx context.Context, x *Exec, b *protocol.Start) (plan, *protocol.Error) {
 	var r reader
 	s := &ctc.Start{
 		Inbox: x.Caller.Inbox.Bytes(), Name: r.limitText("name", b.Name, 200), Email: r.limitText("email", b.Email, 254), Page: r.page(b.Page),
@@ -53,6 +53,7 @@ func start(_ context.Context, x *Exec, b *protocol.Start) (plan, *protocol.Error
 	if err := x.mayStart(); err != nil {
 		return plan{}, err
 	}
+	s.LastAgent = x.lastAgent(ctx)
 	begin := func(resolved [][]byte) event.Message {
 		s := s
 		if len(resolved) > 0 { // the message that was sent must not be changed
@@ -153,7 +154,7 @@ func post(ctx context.Context, x *Exec, b *protocol.Send, note bool) (plan, *pro
 	}
 	var acting *conv.PostWithActions
 	if r.err == nil && len(b.Actions) > 0 {
-		acting, r.err = x.withActions(ctx, p, b)
+		acting, r.err = x.withActions(ctx, target.ID, p, b)
 	}
 	if r.err == nil && len(b.Files) > 0 {
 		var v *conv.View

@@ -77,6 +77,9 @@ func (x *Exec) refused(a *actors.Answer) *protocol.Error {
 	if d := a.Refusal.Detail; a.Refusal.Code == entity.ErrUnknownSkill.Code {
 		e = e.Say("No agent has the skill %s. Give it to an agent first.", d).With("skill", d)
 	}
+	if d := a.Refusal.Detail; code == "overflow_cycle" {
+		e = e.Say("The overflow would lead in a circle: %s. Remove one of these steps.", d).With("path", d)
+	}
 	switch r := reply(a).(type) {
 	case *conv.Reply:
 		if r.Action != nil {

@@ -39,12 +39,12 @@ func why(ctx context.Context, x *Exec, b *protocol.OfConv) (*protocol.WhyOK, *pr
 	if bad != nil {
 		return nil, bad
 	}
-	offers, err := x.lastOffers(ctx, target, v.Seq)
+	offers, overflows, err := x.lastOffers(ctx, target, v.Seq)
 	if err != nil {
 		return nil, Fault(err)
 	}
 	config := x.Backend.Config()
-	ok := &protocol.WhyOK{Decisions: []protocol.Decision{}}
+	ok := &protocol.WhyOK{Decisions: []protocol.Decision{}, Overflows: overflows}
 	for _, o := range offers {
 		record, _ := x.recordOf(ctx, o) // without it the criterion is unknown
 		d := wire.Decision(o.at, o.agent, o.outcome, record, config)
@@ -58,6 +58,7 @@ func why(ctx context.Context, x *Exec, b *protocol.OfConv) (*protocol.WhyOK, *pr
 		if err := x.explainWait(ctx, v, ok); err != nil {
 			return nil, Fault(err)
 		}
+		ok.Raised, ok.Blocked = v.Rank.GetWait().GetRaised(), x.overflowBlocked(ctx, v)
 	}
 	ok.Text = wire.WhyText(ok, v, config)
 	return ok, nil
@@ -73,8 +74,8 @@ type offer struct {
 
 var outcomes = map[conv.OfferEnd]string{conv.OfferEnd_DECLINED: "declined", conv.OfferEnd_LAPSED: "lapsed"}
 
-// lastOffers returns the newest offers among the events up to seq, oldest first.
-func (x *Exec) lastOffers(ctx context.Context, target id.Ref, seq uint64) (offers []offer, _ error) {
+// lastOffers returns the newest offers and overflows among the events up to seq, oldest first.
+func (x *Exec) lastOffers(ctx context.Context, target id.Ref, seq uint64) (offers []offer, overflows []protocol.Overflowed, _ error) {
 	ends, automatic := map[id.ID]string{}, map[id.ID]bool{}
 	end := func(r []byte, outcome string) {
 		if ends[id.FromBytes(r)] = outcome; outcome == "" {
@@ -91,7 +92,7 @@ func (x *Exec) lastOffers(ctx context.Context, target id.Ref, seq uint64) (offer
 	for before := seq + 1; before > 1 && seq+1-before < whyEvents && len(offers) < whyDecisions; before -= min(before, whyPage) {
 		events, err := x.Backend.History(ctx, actors.History{Target: target, Before: before, Limit: whyPage})
 		if err != nil {
-			return nil, err
+			return nil, nil, err
 		}
 		for i := range slices.Backward(events) {
 			body, _ := events[i].Body.(*conv.Event)
@@ -105,6 +106,10 @@ func (x *Exec) lastOffers(ctx context.Context, target id.Ref, seq uint64) (offer
 				end(b.InvitationEnded.R, outcomes[b.InvitationEnded.Why])
 			case *conv.Event_Offered:
 				add(&events[i], b.Offered.Agent, b.Offered.R)
+			case *conv.Event_Queued:
+				if b.Queued.Overflow != nil && len(overflows) < whyDecisions {
+					overflows = slices.Insert(overflows, 0, wire.Overflowed(events[i].At.UnixMilli(), b.Queued, x.Backend.Config()))
+				}
 			case *conv.Event_Invited:
 				if b.Invited.Unattended {
 					add(&events[i], b.Invited.Agent, b.Invited.R)
@@ -114,7 +119,7 @@ func (x *Exec) lastOffers(ctx context.Context, target id.Ref, seq uint64) (offer
 	}
 	offers = offers[:min(len(offers), whyDecisions)]
 	slices.Reverse(offers)
-	return offers, nil
+	return offers, overflows, nil
 }
 
 // recordOf returns the distributor's record of an offer, or nil if it is not found. The record is in the agent's log, which is searched by time,
@@ -170,6 +175,10 @@ func (x *Exec) explainWait(ctx context.Context, v *conv.View, ok *protocol.WhyOK
 		return nil
 	}
 	read, accepting, free := skilled[:min(len(skilled), whyMembers)], false, false
+	awaited := awaitedAgents{view: v, config: config, now: now}
+	if last := slices.Index(skilled, id.FromBytes(v.Rank.GetWait().GetLastAgent())); last >= len(read) {
+		read[0] = skilled[last]
+	}
 	for _, a := range read {
 		view, err := x.Backend.View(ctx, id.Ref{Kind: id.Agent, ID: a})
 		if err != nil {
@@ -179,11 +188,13 @@ func (x *Exec) explainWait(ctx context.Context, v *conv.View, ok *protocol.WhyOK
 		accepting = accepting || state.GetPresence() == agt.Presence_ACCEPTING
 		candidate := agent.CandidateOf(a, state, config)
 		reason := candidate.Obstacle(queue, v.Rank.GetTicket())
+		awaited.add(&candidate, reason)
 		if free = free || reason == routing.Reason_REASON_UNSET; reason != routing.Reason_REASON_UNSET && len(ok.Passed) < whyPassed {
 			ok.Passed = append(ok.Passed, wire.Passed(a, reason, config))
 		}
 	}
 	switch {
+	case awaited.explain(ok):
 	case free:
 		ok.Waits = "its_turn"
 	case len(read) < len(skilled): // the reason is unknown

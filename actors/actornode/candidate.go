@@ -47,6 +47,7 @@ var errBroken = errors.New("actors: bytes from another node that this program ca
 func encodeCandidate(c routing.Candidate) []byte {
 	w := wire.Candidate{Agent: c.Agent.Bytes(), Connected: c.Connected, Accepting: c.Accepting, Room: int64(c.Room), TicketRoom: int64(c.TicketRoom), IdleSince: c.IdleSince, Version: c.Version, Skills: c.Skills, Config: c.Config}
 	w.WrappingUp = c.WrappingUp
+	w.RoomAfterOffer = int64(c.RoomAfterOffer)
 	for _, p := range c.Queues {
 		w.Places = append(w.Places, &wire.Place{Queue: p.Queue.Bytes(), Rank: int64(p.Rank), Room: int64(p.Room), Load: int64(p.Load), TicketLoad: int64(p.TicketLoad)})
 	}
@@ -61,6 +62,7 @@ func readCandidate(data []byte) (routing.Candidate, error) {
 	}
 	c := routing.Candidate{Agent: id.FromBytes(w.Agent), Connected: w.Connected, Accepting: w.Accepting, Room: int(w.Room), TicketRoom: int(w.TicketRoom), IdleSince: w.IdleSince, Version: w.Version, Skills: w.Skills, Config: w.Config}
 	c.WrappingUp = w.WrappingUp
+	c.RoomAfterOffer = int(w.RoomAfterOffer)
 	for _, p := range w.Places {
 		c.Queues = append(c.Queues, routing.Membership{Queue: id.FromBytes(p.Queue), Rank: int(p.Rank), Room: int(p.Room), Load: int(p.Load), TicketLoad: int(p.TicketLoad)})
 	}

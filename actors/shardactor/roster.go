@@ -97,9 +97,9 @@ func (d *distributor) filled(q id.ID, at uint64, list []routing.Waiting) {
 	d.follow(q, kept)
 }
 
-// reroute wakes a queue that has waiting conversations but no members, so that it moves them to another queue.
+// reroute wakes a queue that has waiting conversations but no members, or that may have been closed, so that it moves them to another queue.
 func (d *distributor) reroute(c *centre.Config, q id.ID) {
-	if d.index.Waiting(q) > 0 && !c.Served(q) {
+	if d.index.Waiting(q) > 0 && (!c.Served(q) || c.Queue(q).OverflowsWhen(centre.Closed|centre.Unstaffed)) {
 		d.s.wakes.wakeOutOfTurn(id.Ref{Kind: id.Queue, ID: q})
 	}
 }

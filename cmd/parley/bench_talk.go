@@ -40,6 +40,20 @@ type nodesFlag struct {
 	Nodes int `default:"1" help:"Nodes to start on this machine. Customers and agents are spread over their gateways."`
 }
 
+// skillsFlag is the flag of the scenarios whose conversations can require skills.
+type skillsFlag struct {
+	Skills int `help:"Skills that are divided among the agents. Each conversation requires one. Default: none." placeholder:"N"`
+}
+
+// require adds the skills to a scenario whose agents are known.
+func (f skillsFlag) require(run *bench.Chats) error {
+	run.Skills, run.Settings.Skills = f.Skills, f.Skills
+	if err := run.CheckSkills(); err != nil {
+		return usageError{fmt.Errorf("bench %s: %w", run.Scenario, err)}
+	}
+	return nil
+}
+
 // maxNodes is the largest cluster that a benchmark starts.
 const maxNodes = 20
 
@@ -118,6 +132,7 @@ type benchChatsCmd struct {
 	talkFlags
 	floorFlag
 	nodesFlag
+	skillsFlag
 	Lines int     `help:"Messages of each dialogue. Default: as many as it has." placeholder:"N"`
 	Rate  float64 `help:"Messages a second of all conversations together, by a schedule. Default: each is sent when the last one has arrived." placeholder:"N"`
 	Open  int     `help:"Further conversations that are open meanwhile. They wait in a queue without agents." placeholder:"N"`
@@ -169,6 +184,9 @@ func (c *benchChatsCmd) Run(ctx context.Context, s streams) error {
 	if err != nil {
 		return err
 	}
+	if err := c.require(&run); err != nil {
+		return err
+	}
 	r, err := c.cluster(c.runner(s), "chats", &run.Settings)
 	if err != nil {
 		return err
@@ -187,6 +205,7 @@ type benchRoutingCmd struct {
 	talkFlags
 	floorFlag
 	nodesFlag
+	skillsFlag
 	Agents int     `help:"Agents, each with room for one conversation. With fewer than conversations, customers wait. Default: one for each conversation." placeholder:"N"`
 	Queues int     `help:"Queues of one pool, among which agents and customers are divided. Default: one." placeholder:"N"`
 	Rate   float64 `help:"Conversations that start in a second, by a schedule. Default: each starts when the customer's last one has ended." placeholder:"N"`
@@ -206,6 +225,9 @@ func (c *benchRoutingCmd) Run(ctx context.Context, s streams) error {
 	}
 	if run.Queues = c.Queues; c.Queues < 0 || c.Queues > run.Agents {
 		return usageError{fmt.Errorf("bench routing: --queues must be from 1 to the number of agents, %d", run.Agents)}
+	}
+	if err := c.require(&run); err != nil {
+		return err
 	}
 	r, err := c.cluster(c.runner(s), "routing", &run.Settings)
 	if err != nil {

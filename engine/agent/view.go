@@ -65,7 +65,7 @@ func (m *Machine) Candidate(self id.ID, c *centre.Config) routing.Candidate {
 		Skills: centre.LevelsOf(c.Agent(self).GetSkills()), Config: c.Version,
 	}
 	if m.offered(false) {
-		cand.Room = min(cand.Room, 0)
+		cand.Room, cand.RoomAfterOffer = min(cand.Room, 0), cand.Room
 	} else {
 		cand.WrappingUp = len(m.head.WrapUps) > 0
 	}

@@ -1434,6 +1434,10 @@ type Queue struct {
 	InactiveMs         int64                  `protobuf:"varint,822,opt,name=inactive_ms,json=inactiveMs,proto3" json:"inactive_ms,omitempty"`
 	Reminder           string                 `protobuf:"bytes,823,opt,name=reminder,proto3" json:"reminder,omitempty"`
 	Override           *Override              `protobuf:"bytes,320,opt,name=override,proto3" json:"override,omitempty"` // no setting: changed by ShutQueue only
+	Overflow           []*OverflowStep        `protobuf:"bytes,800,rep,name=overflow,proto3" json:"overflow,omitempty"`
+	LastAgentMs        int64                  `protobuf:"varint,801,opt,name=last_agent_ms,json=lastAgentMs,proto3" json:"last_agent_ms,omitempty"`
+	RankWaitMs         int64                  `protobuf:"varint,802,opt,name=rank_wait_ms,json=rankWaitMs,proto3" json:"rank_wait_ms,omitempty"`
+	RaiseAfterMs       int64                  `protobuf:"varint,803,opt,name=raise_after_ms,json=raiseAfterMs,proto3" json:"raise_after_ms,omitempty"`
 	unknownFields      protoimpl.UnknownFields
 	sizeCache          protoimpl.SizeCache
 }
@@ -1678,6 +1682,95 @@ func (x *Queue) GetOverride() *Override {
 	return nil
 }
 
+func (x *Queue) GetOverflow() []*OverflowStep {
+	if x != nil {
+		return x.Overflow
+	}
+	return nil
+}
+
+func (x *Queue) GetLastAgentMs() int64 {
+	if x != nil {
+		return x.LastAgentMs
+	}
+	return 0
+}
+
+func (x *Queue) GetRankWaitMs() int64 {
+	if x != nil {
+		return x.RankWaitMs
+	}
+	return 0
+}
+
+func (x *Queue) GetRaiseAfterMs() int64 {
+	if x != nil {
+		return x.RaiseAfterMs
+	}
+	return 0
+}
+
+// OverflowStep moves a waiting conversation to another queue (F66). Without a time and a condition it applies in all three conditions.
+type OverflowStep struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Queue         []byte                 `protobuf:"bytes,1,opt,name=queue,proto3" json:"queue,omitempty"`
+	AfterMs       int64                  `protobuf:"varint,2,opt,name=after_ms,json=afterMs,proto3" json:"after_ms,omitempty"` // of waiting in this queue; 0 = at once
+	When          string                 `protobuf:"bytes,3,opt,name=when,proto3" json:"when,omitempty"`                       // full, closed or unstaffed
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *OverflowStep) Reset() {
+	*x = OverflowStep{}
+	mi := &file_engine_centre_centre_proto_msgTypes[12]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *OverflowStep) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*OverflowStep) ProtoMessage() {}
+
+func (x *OverflowStep) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_centre_centre_proto_msgTypes[12]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use OverflowStep.ProtoReflect.Descriptor instead.
+func (*OverflowStep) Descriptor() ([]byte, []int) {
+	return file_engine_centre_centre_proto_rawDescGZIP(), []int{12}
+}
+
+func (x *OverflowStep) GetQueue() []byte {
+	if x != nil {
+		return x.Queue
+	}
+	return nil
+}
+
+func (x *OverflowStep) GetAfterMs() int64 {
+	if x != nil {
+		return x.AfterMs
+	}
+	return 0
+}
+
+func (x *OverflowStep) GetWhen() string {
+	if x != nil {
+		return x.When
+	}
+	return ""
+}
+
 // Override is a time in which a queue is open or closed by hand, whatever its business hours are. It stays when it is over, because
 // waiting times of the past are calculated with it.
 type Override struct {
@@ -1693,7 +1786,7 @@ type Override struct {
 
 func (x *Override) Reset() {
 	*x = Override{}
-	mi := &file_engine_centre_centre_proto_msgTypes[12]
+	mi := &file_engine_centre_centre_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1705,7 +1798,7 @@ func (x *Override) String() string {
 func (*Override) ProtoMessage() {}
 
 func (x *Override) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_centre_centre_proto_msgTypes[12]
+	mi := &file_engine_centre_centre_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1718,7 +1811,7 @@ func (x *Override) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Override.ProtoReflect.Descriptor instead.
 func (*Override) Descriptor() ([]byte, []int) {
-	return file_engine_centre_centre_proto_rawDescGZIP(), []int{12}
+	return file_engine_centre_centre_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *Override) GetOpen() bool {
@@ -1768,7 +1861,7 @@ type BusinessHours struct {
 
 func (x *BusinessHours) Reset() {
 	*x = BusinessHours{}
-	mi := &file_engine_centre_centre_proto_msgTypes[13]
+	mi := &file_engine_centre_centre_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1780,7 +1873,7 @@ func (x *BusinessHours) String() string {
 func (*BusinessHours) ProtoMessage() {}
 
 func (x *BusinessHours) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_centre_centre_proto_msgTypes[13]
+	mi := &file_engine_centre_centre_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1793,7 +1886,7 @@ func (x *BusinessHours) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BusinessHours.ProtoReflect.Descriptor instead.
 func (*BusinessHours) Descriptor() ([]byte, []int) {
-	return file_engine_centre_centre_proto_rawDescGZIP(), []int{13}
+	return file_engine_centre_centre_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *BusinessHours) GetZone() string {
@@ -1826,7 +1919,7 @@ type Week struct {
 
 func (x *Week) Reset() {
 	*x = Week{}
-	mi := &file_engine_centre_centre_proto_msgTypes[14]
+	mi := &file_engine_centre_centre_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1838,7 +1931,7 @@ func (x *Week) String() string {
 func (*Week) ProtoMessage() {}
 
 func (x *Week) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_centre_centre_proto_msgTypes[14]
+	mi := &file_engine_centre_centre_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1851,7 +1944,7 @@ func (x *Week) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Week.ProtoReflect.Descriptor instead.
 func (*Week) Descriptor() ([]byte, []int) {
-	return file_engine_centre_centre_proto_rawDescGZIP(), []int{14}
+	return file_engine_centre_centre_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *Week) GetOpen() []*Span {
@@ -1873,7 +1966,7 @@ type Span struct {
 
 func (x *Span) Reset() {
 	*x = Span{}
-	mi := &file_engine_centre_centre_proto_msgTypes[15]
+	mi := &file_engine_centre_centre_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1885,7 +1978,7 @@ func (x *Span) String() string {
 func (*Span) ProtoMessage() {}
 
 func (x *Span) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_centre_centre_proto_msgTypes[15]
+	mi := &file_engine_centre_centre_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1898,7 +1991,7 @@ func (x *Span) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Span.ProtoReflect.Descriptor instead.
 func (*Span) Descriptor() ([]byte, []int) {
-	return file_engine_centre_centre_proto_rawDescGZIP(), []int{15}
+	return file_engine_centre_centre_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *Span) GetDay() int32 {
@@ -1934,7 +2027,7 @@ type Holiday struct {
 
 func (x *Holiday) Reset() {
 	*x = Holiday{}
-	mi := &file_engine_centre_centre_proto_msgTypes[16]
+	mi := &file_engine_centre_centre_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1946,7 +2039,7 @@ func (x *Holiday) String() string {
 func (*Holiday) ProtoMessage() {}
 
 func (x *Holiday) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_centre_centre_proto_msgTypes[16]
+	mi := &file_engine_centre_centre_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1959,7 +2052,7 @@ func (x *Holiday) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Holiday.ProtoReflect.Descriptor instead.
 func (*Holiday) Descriptor() ([]byte, []int) {
-	return file_engine_centre_centre_proto_rawDescGZIP(), []int{16}
+	return file_engine_centre_centre_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *Holiday) GetDate() string {
@@ -1997,7 +2090,7 @@ type Label struct {
 
 func (x *Label) Reset() {
 	*x = Label{}
-	mi := &file_engine_centre_centre_proto_msgTypes[17]
+	mi := &file_engine_centre_centre_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2009,7 +2102,7 @@ func (x *Label) String() string {
 func (*Label) ProtoMessage() {}
 
 func (x *Label) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_centre_centre_proto_msgTypes[17]
+	mi := &file_engine_centre_centre_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2022,7 +2115,7 @@ func (x *Label) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Label.ProtoReflect.Descriptor instead.
 func (*Label) Descriptor() ([]byte, []int) {
-	return file_engine_centre_centre_proto_rawDescGZIP(), []int{17}
+	return file_engine_centre_centre_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *Label) GetId() []byte {
@@ -2083,7 +2176,7 @@ type Attribute struct {
 
 func (x *Attribute) Reset() {
 	*x = Attribute{}
-	mi := &file_engine_centre_centre_proto_msgTypes[18]
+	mi := &file_engine_centre_centre_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2095,7 +2188,7 @@ func (x *Attribute) String() string {
 func (*Attribute) ProtoMessage() {}
 
 func (x *Attribute) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_centre_centre_proto_msgTypes[18]
+	mi := &file_engine_centre_centre_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2108,7 +2201,7 @@ func (x *Attribute) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Attribute.ProtoReflect.Descriptor instead.
 func (*Attribute) Descriptor() ([]byte, []int) {
-	return file_engine_centre_centre_proto_rawDescGZIP(), []int{18}
+	return file_engine_centre_centre_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *Attribute) GetId() []byte {
@@ -2184,7 +2277,7 @@ type Value struct {
 
 func (x *Value) Reset() {
 	*x = Value{}
-	mi := &file_engine_centre_centre_proto_msgTypes[19]
+	mi := &file_engine_centre_centre_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2196,7 +2289,7 @@ func (x *Value) String() string {
 func (*Value) ProtoMessage() {}
 
 func (x *Value) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_centre_centre_proto_msgTypes[19]
+	mi := &file_engine_centre_centre_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2209,7 +2302,7 @@ func (x *Value) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Value.ProtoReflect.Descriptor instead.
 func (*Value) Descriptor() ([]byte, []int) {
-	return file_engine_centre_centre_proto_rawDescGZIP(), []int{19}
+	return file_engine_centre_centre_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *Value) GetKey() string {
@@ -2293,7 +2386,7 @@ type LabelChange struct {
 
 func (x *LabelChange) Reset() {
 	*x = LabelChange{}
-	mi := &file_engine_centre_centre_proto_msgTypes[20]
+	mi := &file_engine_centre_centre_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2305,7 +2398,7 @@ func (x *LabelChange) String() string {
 func (*LabelChange) ProtoMessage() {}
 
 func (x *LabelChange) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_centre_centre_proto_msgTypes[20]
+	mi := &file_engine_centre_centre_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2318,7 +2411,7 @@ func (x *LabelChange) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LabelChange.ProtoReflect.Descriptor instead.
 func (*LabelChange) Descriptor() ([]byte, []int) {
-	return file_engine_centre_centre_proto_rawDescGZIP(), []int{20}
+	return file_engine_centre_centre_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *LabelChange) GetAdd() [][]byte {
@@ -2346,7 +2439,7 @@ type ValueChange struct {
 
 func (x *ValueChange) Reset() {
 	*x = ValueChange{}
-	mi := &file_engine_centre_centre_proto_msgTypes[21]
+	mi := &file_engine_centre_centre_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2358,7 +2451,7 @@ func (x *ValueChange) String() string {
 func (*ValueChange) ProtoMessage() {}
 
 func (x *ValueChange) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_centre_centre_proto_msgTypes[21]
+	mi := &file_engine_centre_centre_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2371,7 +2464,7 @@ func (x *ValueChange) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ValueChange.ProtoReflect.Descriptor instead.
 func (*ValueChange) Descriptor() ([]byte, []int) {
-	return file_engine_centre_centre_proto_rawDescGZIP(), []int{21}
+	return file_engine_centre_centre_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *ValueChange) GetValues() []*Value {
@@ -2398,7 +2491,7 @@ type Pool struct {
 
 func (x *Pool) Reset() {
 	*x = Pool{}
-	mi := &file_engine_centre_centre_proto_msgTypes[22]
+	mi := &file_engine_centre_centre_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2410,7 +2503,7 @@ func (x *Pool) String() string {
 func (*Pool) ProtoMessage() {}
 
 func (x *Pool) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_centre_centre_proto_msgTypes[22]
+	mi := &file_engine_centre_centre_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2423,7 +2516,7 @@ func (x *Pool) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Pool.ProtoReflect.Descriptor instead.
 func (*Pool) Descriptor() ([]byte, []int) {
-	return file_engine_centre_centre_proto_rawDescGZIP(), []int{22}
+	return file_engine_centre_centre_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *Pool) GetId() []byte {
@@ -2459,7 +2552,7 @@ type Agent struct {
 
 func (x *Agent) Reset() {
 	*x = Agent{}
-	mi := &file_engine_centre_centre_proto_msgTypes[23]
+	mi := &file_engine_centre_centre_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2471,7 +2564,7 @@ func (x *Agent) String() string {
 func (*Agent) ProtoMessage() {}
 
 func (x *Agent) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_centre_centre_proto_msgTypes[23]
+	mi := &file_engine_centre_centre_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2484,7 +2577,7 @@ func (x *Agent) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Agent.ProtoReflect.Descriptor instead.
 func (*Agent) Descriptor() ([]byte, []int) {
-	return file_engine_centre_centre_proto_rawDescGZIP(), []int{23}
+	return file_engine_centre_centre_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *Agent) GetId() []byte {
@@ -2583,7 +2676,7 @@ type APIKey struct {
 
 func (x *APIKey) Reset() {
 	*x = APIKey{}
-	mi := &file_engine_centre_centre_proto_msgTypes[24]
+	mi := &file_engine_centre_centre_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2595,7 +2688,7 @@ func (x *APIKey) String() string {
 func (*APIKey) ProtoMessage() {}
 
 func (x *APIKey) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_centre_centre_proto_msgTypes[24]
+	mi := &file_engine_centre_centre_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2608,7 +2701,7 @@ func (x *APIKey) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use APIKey.ProtoReflect.Descriptor instead.
 func (*APIKey) Descriptor() ([]byte, []int) {
-	return file_engine_centre_centre_proto_rawDescGZIP(), []int{24}
+	return file_engine_centre_centre_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *APIKey) GetId() []byte {
@@ -2692,7 +2785,7 @@ type Member struct {
 
 func (x *Member) Reset() {
 	*x = Member{}
-	mi := &file_engine_centre_centre_proto_msgTypes[25]
+	mi := &file_engine_centre_centre_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2704,7 +2797,7 @@ func (x *Member) String() string {
 func (*Member) ProtoMessage() {}
 
 func (x *Member) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_centre_centre_proto_msgTypes[25]
+	mi := &file_engine_centre_centre_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2717,7 +2810,7 @@ func (x *Member) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Member.ProtoReflect.Descriptor instead.
 func (*Member) Descriptor() ([]byte, []int) {
-	return file_engine_centre_centre_proto_rawDescGZIP(), []int{25}
+	return file_engine_centre_centre_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *Member) GetQueue() []byte {
@@ -2752,7 +2845,7 @@ type Settings struct {
 
 func (x *Settings) Reset() {
 	*x = Settings{}
-	mi := &file_engine_centre_centre_proto_msgTypes[26]
+	mi := &file_engine_centre_centre_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2764,7 +2857,7 @@ func (x *Settings) String() string {
 func (*Settings) ProtoMessage() {}
 
 func (x *Settings) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_centre_centre_proto_msgTypes[26]
+	mi := &file_engine_centre_centre_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2777,7 +2870,7 @@ func (x *Settings) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Settings.ProtoReflect.Descriptor instead.
 func (*Settings) Descriptor() ([]byte, []int) {
-	return file_engine_centre_centre_proto_rawDescGZIP(), []int{26}
+	return file_engine_centre_centre_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *Settings) GetName() string {
@@ -2863,7 +2956,7 @@ type Pause struct {
 
 func (x *Pause) Reset() {
 	*x = Pause{}
-	mi := &file_engine_centre_centre_proto_msgTypes[27]
+	mi := &file_engine_centre_centre_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2875,7 +2968,7 @@ func (x *Pause) String() string {
 func (*Pause) ProtoMessage() {}
 
 func (x *Pause) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_centre_centre_proto_msgTypes[27]
+	mi := &file_engine_centre_centre_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2888,7 +2981,7 @@ func (x *Pause) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Pause.ProtoReflect.Descriptor instead.
 func (*Pause) Descriptor() ([]byte, []int) {
-	return file_engine_centre_centre_proto_rawDescGZIP(), []int{27}
+	return file_engine_centre_centre_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *Pause) GetSince() int64 {
@@ -3039,7 +3132,7 @@ const file_engine_centre_centre_proto_rawDesc = "" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x14\n" +
 	"\x05level\x18\x02 \x01(\x05R\x05level\x12\x15\n" +
 	"\x06for_ms\x18\x03 \x01(\x03R\x05forMs\x12\x14\n" +
-	"\x05until\x18\x04 \x01(\x03R\x05until\"\xce\a\n" +
+	"\x05until\x18\x04 \x01(\x03R\x05until\"\xf7\b\n" +
 	"\x05Queue\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x12\n" +
@@ -3078,7 +3171,16 @@ const file_engine_centre_centre_proto_rawDesc = "" +
 	"\vinactive_ms\x18\xb6\x06 \x01(\x03R\n" +
 	"inactiveMs\x12\x1b\n" +
 	"\breminder\x18\xb7\x06 \x01(\tR\breminder\x124\n" +
-	"\boverride\x18\xc0\x02 \x01(\v2\x17.parley.centre.OverrideR\boverride\"m\n" +
+	"\boverride\x18\xc0\x02 \x01(\v2\x17.parley.centre.OverrideR\boverride\x128\n" +
+	"\boverflow\x18\xa0\x06 \x03(\v2\x1b.parley.centre.OverflowStepR\boverflow\x12#\n" +
+	"\rlast_agent_ms\x18\xa1\x06 \x01(\x03R\vlastAgentMs\x12!\n" +
+	"\frank_wait_ms\x18\xa2\x06 \x01(\x03R\n" +
+	"rankWaitMs\x12%\n" +
+	"\x0eraise_after_ms\x18\xa3\x06 \x01(\x03R\fraiseAfterMs\"S\n" +
+	"\fOverflowStep\x12\x14\n" +
+	"\x05queue\x18\x01 \x01(\fR\x05queue\x12\x19\n" +
+	"\bafter_ms\x18\x02 \x01(\x03R\aafterMs\x12\x12\n" +
+	"\x04when\x18\x03 \x01(\tR\x04when\"m\n" +
 	"\bOverride\x12\x12\n" +
 	"\x04open\x18\x01 \x01(\bR\x04open\x12\x14\n" +
 	"\x05since\x18\x02 \x01(\x03R\x05since\x12\x14\n" +
@@ -3218,7 +3320,7 @@ func file_engine_centre_centre_proto_rawDescGZIP() []byte {
 }
 
 var file_engine_centre_centre_proto_enumTypes = make([]protoimpl.EnumInfo, 4)
-var file_engine_centre_centre_proto_msgTypes = make([]protoimpl.MessageInfo, 28)
+var file_engine_centre_centre_proto_msgTypes = make([]protoimpl.MessageInfo, 29)
 var file_engine_centre_centre_proto_goTypes = []any{
 	(Style)(0),            // 0: parley.centre.Style
 	(Role)(0),             // 1: parley.centre.Role
@@ -3236,22 +3338,23 @@ var file_engine_centre_centre_proto_goTypes = []any{
 	(*Skill)(nil),         // 13: parley.centre.Skill
 	(*Requirement)(nil),   // 14: parley.centre.Requirement
 	(*Queue)(nil),         // 15: parley.centre.Queue
-	(*Override)(nil),      // 16: parley.centre.Override
-	(*BusinessHours)(nil), // 17: parley.centre.BusinessHours
-	(*Week)(nil),          // 18: parley.centre.Week
-	(*Span)(nil),          // 19: parley.centre.Span
-	(*Holiday)(nil),       // 20: parley.centre.Holiday
-	(*Label)(nil),         // 21: parley.centre.Label
-	(*Attribute)(nil),     // 22: parley.centre.Attribute
-	(*Value)(nil),         // 23: parley.centre.Value
-	(*LabelChange)(nil),   // 24: parley.centre.LabelChange
-	(*ValueChange)(nil),   // 25: parley.centre.ValueChange
-	(*Pool)(nil),          // 26: parley.centre.Pool
-	(*Agent)(nil),         // 27: parley.centre.Agent
-	(*APIKey)(nil),        // 28: parley.centre.APIKey
-	(*Member)(nil),        // 29: parley.centre.Member
-	(*Settings)(nil),      // 30: parley.centre.Settings
-	(*Pause)(nil),         // 31: parley.centre.Pause
+	(*OverflowStep)(nil),  // 16: parley.centre.OverflowStep
+	(*Override)(nil),      // 17: parley.centre.Override
+	(*BusinessHours)(nil), // 18: parley.centre.BusinessHours
+	(*Week)(nil),          // 19: parley.centre.Week
+	(*Span)(nil),          // 20: parley.centre.Span
+	(*Holiday)(nil),       // 21: parley.centre.Holiday
+	(*Label)(nil),         // 22: parley.centre.Label
+	(*Attribute)(nil),     // 23: parley.centre.Attribute
+	(*Value)(nil),         // 24: parley.centre.Value
+	(*LabelChange)(nil),   // 25: parley.centre.LabelChange
+	(*ValueChange)(nil),   // 26: parley.centre.ValueChange
+	(*Pool)(nil),          // 27: parley.centre.Pool
+	(*Agent)(nil),         // 28: parley.centre.Agent
+	(*APIKey)(nil),        // 29: parley.centre.APIKey
+	(*Member)(nil),        // 30: parley.centre.Member
+	(*Settings)(nil),      // 31: parley.centre.Settings
+	(*Pause)(nil),         // 32: parley.centre.Pause
 }
 var file_engine_centre_centre_proto_depIdxs = []int32{
 	0,  // 0: parley.centre.Inbox.style:type_name -> parley.centre.Style
@@ -3264,26 +3367,27 @@ var file_engine_centre_centre_proto_depIdxs = []int32{
 	7,  // 7: parley.centre.Imap.server:type_name -> parley.centre.MailServer
 	0,  // 8: parley.centre.Topic.style:type_name -> parley.centre.Style
 	14, // 9: parley.centre.Topic.skills:type_name -> parley.centre.Requirement
-	17, // 10: parley.centre.Queue.hours:type_name -> parley.centre.BusinessHours
-	16, // 11: parley.centre.Queue.override:type_name -> parley.centre.Override
-	18, // 12: parley.centre.BusinessHours.week:type_name -> parley.centre.Week
-	20, // 13: parley.centre.BusinessHours.holidays:type_name -> parley.centre.Holiday
-	19, // 14: parley.centre.Week.open:type_name -> parley.centre.Span
-	19, // 15: parley.centre.Holiday.open:type_name -> parley.centre.Span
-	2,  // 16: parley.centre.Attribute.type:type_name -> parley.centre.AttributeType
-	3,  // 17: parley.centre.Attribute.subject:type_name -> parley.centre.Subject
-	23, // 18: parley.centre.ValueChange.values:type_name -> parley.centre.Value
-	23, // 19: parley.centre.ValueChange.form:type_name -> parley.centre.Value
-	1,  // 20: parley.centre.Agent.role:type_name -> parley.centre.Role
-	29, // 21: parley.centre.Agent.queues:type_name -> parley.centre.Member
-	13, // 22: parley.centre.Agent.skills:type_name -> parley.centre.Skill
-	1,  // 23: parley.centre.APIKey.role:type_name -> parley.centre.Role
-	31, // 24: parley.centre.Settings.pause:type_name -> parley.centre.Pause
-	25, // [25:25] is the sub-list for method output_type
-	25, // [25:25] is the sub-list for method input_type
-	25, // [25:25] is the sub-list for extension type_name
-	25, // [25:25] is the sub-list for extension extendee
-	0,  // [0:25] is the sub-list for field type_name
+	18, // 10: parley.centre.Queue.hours:type_name -> parley.centre.BusinessHours
+	17, // 11: parley.centre.Queue.override:type_name -> parley.centre.Override
+	16, // 12: parley.centre.Queue.overflow:type_name -> parley.centre.OverflowStep
+	19, // 13: parley.centre.BusinessHours.week:type_name -> parley.centre.Week
+	21, // 14: parley.centre.BusinessHours.holidays:type_name -> parley.centre.Holiday
+	20, // 15: parley.centre.Week.open:type_name -> parley.centre.Span
+	20, // 16: parley.centre.Holiday.open:type_name -> parley.centre.Span
+	2,  // 17: parley.centre.Attribute.type:type_name -> parley.centre.AttributeType
+	3,  // 18: parley.centre.Attribute.subject:type_name -> parley.centre.Subject
+	24, // 19: parley.centre.ValueChange.values:type_name -> parley.centre.Value
+	24, // 20: parley.centre.ValueChange.form:type_name -> parley.centre.Value
+	1,  // 21: parley.centre.Agent.role:type_name -> parley.centre.Role
+	30, // 22: parley.centre.Agent.queues:type_name -> parley.centre.Member
+	13, // 23: parley.centre.Agent.skills:type_name -> parley.centre.Skill
+	1,  // 24: parley.centre.APIKey.role:type_name -> parley.centre.Role
+	32, // 25: parley.centre.Settings.pause:type_name -> parley.centre.Pause
+	26, // [26:26] is the sub-list for method output_type
+	26, // [26:26] is the sub-list for method input_type
+	26, // [26:26] is the sub-list for extension type_name
+	26, // [26:26] is the sub-list for extension extendee
+	0,  // [0:26] is the sub-list for field type_name
 }
 
 func init() { file_engine_centre_centre_proto_init() }
@@ -3291,7 +3395,7 @@ func file_engine_centre_centre_proto_init() {
 	if File_engine_centre_centre_proto != nil {
 		return
 	}
-	file_engine_centre_centre_proto_msgTypes[19].OneofWrappers = []any{
+	file_engine_centre_centre_proto_msgTypes[20].OneofWrappers = []any{
 		(*Value_Text)(nil),
 		(*Value_Number)(nil),
 		(*Value_Checked)(nil),
@@ -3302,7 +3406,7 @@ func file_engine_centre_centre_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_engine_centre_centre_proto_rawDesc), len(file_engine_centre_centre_proto_rawDesc)),
 			NumEnums:      4,
-			NumMessages:   28,
+			NumMessages:   29,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -3,6 +3,7 @@ package centre
 
 import (
 	"bytes"
+	"cmp"
 	"maps"
 	"slices"
 	"strings"
@@ -28,6 +29,8 @@ type Config struct {
 	logins map[string]*Agent // by login and by its spelling.Login; nil = not indexed
 	served map[id.ID]bool    // queues that have members
 	levels map[id.ID]Levels  // result of highestLevels
+
+	lastAgentFirst bool // a queue has the setting last_agent_ms
 }
 
 // Index prepares the copy for lookups by login name, and for Served and HighestLevels. It must be called before a version is shared.
@@ -44,9 +47,15 @@ func (c *Config) Index() *Config {
 			c.logins[key] = a
 		}
 	}
+	for _, q := range c.Queues {
+		c.lastAgentFirst = c.lastAgentFirst || q.LastAgentMs > 0
+	}
 	c.served, c.levels = c.servedQueues(), c.highestLevels()
 	return c
 }
+
+// AsksLastAgent reports whether a queue offers new conversations to the customer's last agent first (F64). The copy must be indexed.
+func (c *Config) AsksLastAgent() bool { return c.lastAgentFirst }
 
 func (c *Config) servedQueues() map[id.ID]bool {
 	served := map[id.ID]bool{}
@@ -72,14 +81,14 @@ func (c *Config) Served(queue id.ID) bool {
 // fallbacks is the maximum number of queues without members that are followed in a chain of fallbacks.
 const fallbacks = 8
 
-// Serving returns the queue that serves the conversations of a queue: the queue itself if it has members, otherwise its fallback,
-// and so on. It returns zero if none of them has members.
+// Serving returns the queue that serves the conversations of a queue: the queue itself if it has members, otherwise the queue
+// of its overflow or its fallback, and so on. It returns zero if none of them has members.
 func (c *Config) Serving(queue id.ID) id.ID {
 	for range fallbacks {
 		if c.Served(queue) && c.Queues[queue] != nil {
 			return queue
 		}
-		queue = id.FromBytes(c.Queues[queue].GetFallback())
+		queue = cmp.Or(c.OverflowWithoutMembers(queue), id.FromBytes(c.Queues[queue].GetFallback()))
 	}
 	return id.ID{}
 }

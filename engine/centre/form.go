@@ -115,19 +115,23 @@ func (c *Config) Entry(inbox id.ID, topic string) id.ID {
 	return id.FromBytes(i.GetQueue())
 }
 
-// Entries returns the queues in which conversations of an inbox can begin to wait. One without members is replaced by the queue that
-// serves its conversations.
+// Entries returns the queues in which conversations of an inbox can begin to wait, and those of their overflow. One without members
+// is replaced by the queue that serves its conversations.
 func (c *Config) Entries(inbox id.ID) (queues []id.ID) {
 	i := c.Inbox(inbox)
 	if i == nil {
 		return nil
 	}
-	add := func(q id.ID) {
+	var add func(id.ID)
+	add = func(q id.ID) {
 		if serving := c.Serving(q); !serving.IsZero() {
 			q = serving
 		}
 		if c.Queues[q] != nil && !slices.Contains(queues, q) {
 			queues = append(queues, q)
+			for _, s := range c.Queues[q].Overflow {
+				add(id.FromBytes(s.Queue))
+			}
 		}
 	}
 	add(id.FromBytes(i.Queue))

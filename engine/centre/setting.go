@@ -39,6 +39,7 @@ const (
 	Members   Type = "members"   // repeated Member: queues with the agent's rank in each
 	Topics    Type = "topics"    // repeated Topic
 	Skills    Type = "skills"    // repeated Skill
+	Overflow  Type = "overflow"  // repeated OverflowStep
 	Opening   Type = "opening"   // BusinessHours
 )
 
@@ -119,7 +120,7 @@ func (s *Setting) Values() string {
 		return span(s.Min) + " to " + span(s.Max)
 	case Text:
 		return "up to " + strconv.FormatInt(s.Max, 10) + " characters"
-	case List, Topics, Skills:
+	case List, Topics, Skills, Overflow:
 		return "up to " + strconv.FormatInt(s.Max, 10)
 	case Choice:
 		words := make([]string, len(s.Words))

@@ -61,6 +61,8 @@ func typeOf(f protoreflect.FieldDescriptor) centre.Type {
 		return centre.Topics
 	case f.IsList() && f.Message().Name() == "Skill":
 		return centre.Skills
+	case f.IsList() && f.Message().Name() == "OverflowStep":
+		return centre.Overflow
 	case f.IsList():
 		return centre.Members
 	case k == protoreflect.MessageKind:

@@ -130,7 +130,7 @@ func (s *State) ask(out entity.Outcome, conversation id.ID, f *filled, inbox *ce
 		Contact: env.Self.ID.Bytes(), Inbox: c.Inbox,
 		Name: cmp.Or(f.name, s.name), Email: cmp.Or(f.email, s.email), Page: c.Page, Previous: cmp.Or(id.FromBytes(c.After), id.FromBytes(c.Previous)).Bytes(),
 		Message: c.Message, Key: c.Key, Session: c.Session, Language: c.Language, Proactive: c.Proactive, Attributes: f.ofConv, Form: f.labelled,
-		Verified: s.verified && env.ClusterVersion >= 3, Kind: c.Kind, Subject: c.Subject, Arrived: s.arrived(c, inbox),
+		Verified: s.verified && env.ClusterVersion >= 3, Kind: c.Kind, Subject: c.Subject, Arrived: s.arrived(c, inbox), LastAgent: c.LastAgent,
 	}
 	Route(start, inbox, c.Topic, env.Config)
 	if c.Created != nil {

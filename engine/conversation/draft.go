@@ -127,12 +127,17 @@ type enqueueOptions struct {
 	renewed bool  // the longest wait begins anew, and lasts renewedWait at least
 	queue   id.ID // zero = the queue that serves the conversation
 	prefer  id.ID // is asked before all others; zero = at the head of the queue an agent who takes part or the last agent, otherwise nobody
+
+	lastAgent id.ID          // of the customer's previous conversation (F64)
+	overflow  *conv.Overflow // why it moves to queue
+	stays     bool           // no queue of its overflow has taken it, so it asks again later
 }
 
 // enqueue begins the next attempt and tells the queue. The conversation keeps its age.
 func (d *draft) enqueue(w enqueueOptions) {
 	if w.queue.IsZero() {
 		w.queue = d.home()
+		w.overflow = d.overflowHome(w.queue)
 	}
 	moves := w.queue != d.queue
 	if moves {
@@ -151,7 +156,9 @@ func (d *draft) enqueue(w enqueueOptions) {
 			r.SinceMs = d.now()
 		}
 	})
-	queued := &conv.Queued{N: d.n + 1, Queue: w.queue.Bytes(), Rank: rank}
+	wait, check := d.planWait(w, rank.SinceMs)
+	rank.Wait = wait
+	queued := &conv.Queued{N: d.n + 1, Queue: w.queue.Bytes(), Rank: rank, Overflow: w.overflow}
 	goesOn := w.again && !w.renewed && !moves // each queue has its own longest wait
 	if goesOn {
 		queued.WaitUntil = d.waitUntil
@@ -181,7 +188,7 @@ func (d *draft) enqueue(w enqueueOptions) {
 	d.emit(&conv.Event{Body: &conv.Event_Queued{Queued: queued}})
 	d.send(id.Queue, d.queue, &que.Command{Body: &que.Command_Enqueue{Enqueue: &que.Enqueue{
 		Conversation: d.env.Self.ID.Bytes(), N: queued.N, Rank: rank,
-		Exclude: queued.Exclude, ExcludeMs: excluded.Milliseconds(), Prefer: prefer.Bytes(),
+		Exclude: queued.Exclude, ExcludeMs: excluded.Milliseconds(), Prefer: prefer.Bytes(), Check: check,
 	}}})
 	if w.head {
 		d.awaitOwnerReturn()

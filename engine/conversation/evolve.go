@@ -299,7 +299,7 @@ func (c *core) applyAssigned(b *conv.Assigned, at int64) {
 	c.queuedN, c.waitUntil, c.returnUntil = 0, 0, 0
 	c.returnWaited, c.lost = false, false
 	c.replyUntil, c.unattendedN = b.ReplyUntil, 0
-	c.rank = c.reranked(func(r *conv.Rank) { r.Head = false })
+	c.rank = c.reranked(func(r *conv.Rank) { r.Head, r.Wait = false, nil })
 }
 
 func (c *core) applyClosed(b *conv.Closed, at int64) {
@@ -319,7 +319,7 @@ func (c *core) stop() {
 	c.owner, c.r, c.search = id.ID{}, id.ID{}, search{}
 	c.queuedN, c.waitUntil, c.returnUntil, c.invitations = 0, 0, 0, nil
 	c.lost, c.returnWaited = false, false
-	c.rank = c.reranked(func(r *conv.Rank) { r.Head = false })
+	c.rank = c.reranked(func(r *conv.Rank) { r.Head, r.Wait = false, nil })
 }
 
 // staysOpen cancels a resolution that has not taken effect.

@@ -113,12 +113,12 @@ func SameReaders(a, b *conv.View) bool {
 // unserved reports whether no queue that could serve the conversation has members.
 func (d *draft) unserved() bool { return !d.env.Config.Served(d.home()) }
 
-// reroute moves a waiting conversation out of a queue that has no members. An open offer ends first, by itself.
+// reroute moves a waiting conversation out of a queue that has no members, or lets it check its overflow. An open offer ends first, by itself.
 func (d *draft) reroute() {
 	switch {
 	case d.unattendedN != 0 && !d.env.Config.Served(d.queue):
 		d.emit(&conv.Event{Body: &conv.Event_Unattended{Unattended: &conv.Unattended{}}})
-	case d.route == conv.Route_QUEUED && d.home() != d.queue:
+	case d.route == conv.Route_QUEUED && (d.home() != d.queue || d.env.Config.Served(d.queue) && d.mayOverflow(centre.Closed|centre.Unstaffed)):
 		d.enqueue(enqueueOptions{again: true})
 	}
 }

@@ -1,8 +1,10 @@
 package conversation
 
 import (
+	"cmp"
 	"time"
 
+	"parley/engine/centre"
 	"parley/engine/entity"
 	"parley/engine/id"
 	"parley/engine/msg/act"
@@ -148,7 +150,7 @@ func (d *draft) awaitOwnerReturn() {
 func ignoresDone(s entity.Send) bool {
 	switch c := s.Body.(type) {
 	case *que.Command:
-		return c.GetEnqueue() != nil || c.GetOffered() != nil || c.GetRemove() != nil
+		return c.GetEnqueue() != nil && c.GetEnqueue().Check == nil || c.GetOffered() != nil || c.GetRemove() != nil
 	case *agt.Command:
 		return c.GetConfirm() != nil || c.GetRelease() != nil
 	case *ctc.Command:
@@ -172,6 +174,8 @@ func (d *draft) verdict(a *entity.Answered) error {
 	case *que.Command:
 		if c := body.GetAbandon(); c != nil {
 			d.abandonVerdict(a, c)
+		} else if c := cmp.Or(body.GetCheck(), body.GetEnqueue().GetCheck()); c != nil {
+			d.overflowVerdict(a, c)
 		}
 	case *conv.Mail:
 		if d.erasedAt == 0 { // it contains the address
@@ -250,10 +254,10 @@ func (d *draft) seekFailed(code string, presence agt.Presence) {
 }
 
 // returnWait returns until when a conversation that was reopened waits for its last agent alone, or 0 if others are asked now: once for
-// the end of a break, and while the queue is closed for its opening time (T15).
+// the end of a break, and while the queue is closed for its opening time, unless it has an overflow for that (T15).
 func (d *draft) returnWait(presence agt.Presence) int64 {
 	switch closed := d.closedFor(); {
-	case closed > 0:
+	case closed > 0 && !d.mayOverflow(centre.Closed):
 		return d.after(closed)
 	case presence == agt.Presence_BREAK && !d.returnWaited:
 		return d.after(d.env.Config.Queue(d.queue).BreakReturn())

@@ -67,7 +67,7 @@ func (d *draft) start(c *conv.Start) error {
 		d.leaveWith(assignee, by)
 	} else {
 		d.keepArrival(c.Arrived)
-		d.enqueue(enqueueOptions{})
+		d.enqueue(enqueueOptions{lastAgent: idOf(c.LastAgent)})
 	}
 	d.out.Reply = d.startReply()
 	return nil

@@ -127,7 +127,7 @@ func (s *State) Wake() time.Time {
 
 func (c *core) deadline() int64 {
 	var first int64
-	for _, d := range [...]int64{c.offerUntil, c.search.until, c.returnUntil, c.waitDeadline(), c.graceUntil, c.closeAt, c.resolveAt, c.snoozedUntil, c.invitationUntil(), c.mail.due, c.replyDeadline(), c.silenceDeadline(), c.eraseDeadline()} {
+	for _, d := range [...]int64{c.offerUntil, c.search.until, c.returnUntil, c.waitDeadline(), c.reviewDeadline(), c.graceUntil, c.closeAt, c.resolveAt, c.snoozedUntil, c.invitationUntil(), c.mail.due, c.replyDeadline(), c.silenceDeadline(), c.eraseDeadline()} {
 		if d != 0 && (first == 0 || d < first) {
 			first = d
 		}
@@ -136,9 +136,9 @@ func (c *core) deadline() int64 {
 }
 
 // waitDeadline is the end of the longest wait while the conversation is in the queue without an open offer. An agent who has an
-// offer is not interrupted: if the time is over, the wait ends with the offer.
+// offer is not interrupted: if the time is over, the wait ends with the offer. Nor is an overflow that is being decided.
 func (c *core) waitDeadline() int64 {
-	if c.route != conv.Route_QUEUED {
+	if c.route != conv.Route_QUEUED || c.rank.GetWait().GetOverflowing() {
 		return 0
 	}
 	return c.waitUntil

@@ -10,7 +10,7 @@ import (
 )
 
 // deadlines is the number of deadlines that a state can have. One wake-up handles each of them at most twice.
-const deadlines = 13 + maxInvitations
+const deadlines = 14 + maxInvitations
 
 // wake handles all deadlines that have passed, the earliest first. Each step clears its deadline or ends the conversation;
 // the bound only limits the effect of a mistake in a rule.
@@ -91,6 +91,8 @@ func (d *draft) expire(due int64) {
 		d.register(conv.EraseWhy_DELETED_BEFORE, nil)
 	case d.returnUntil:
 		d.seekReturn() // to the last agent, or to the head of the queue, because a conversation waits for a break only once
+	case d.reviewDeadline():
+		d.enqueue(enqueueOptions{again: true})
 	default:
 		d.waitOver()
 	}

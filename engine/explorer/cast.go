@@ -100,7 +100,7 @@ func opening(ticket bool) []stepInput {
 			kind = conv.Kind_KIND_TICKET
 		}
 		in = append(in, stepInput{to: c, by: event.Entity(id.Ref{Kind: id.Contact, ID: customers[c]}), body: &conv.Command{
-			Body: &conv.Command_Start{Start: &conv.Start{Contact: customers[c].Bytes(), Inbox: site[c].Bytes(), Queue: refs[q].ID.Bytes(), Kind: kind,
+			Body: &conv.Command_Start{Start: &conv.Start{Contact: customers[c].Bytes(), Inbox: site[c].Bytes(), Queue: refs[q].ID.Bytes(), Kind: kind, Topic: topic,
 				Message: &conv.Post{Text: "hello"}}}}})
 	}
 	for _, a := range []int{agent0, agent1} {

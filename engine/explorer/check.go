@@ -88,11 +88,16 @@ func (x *Explorer) atRest(w *globalState) error {
 			}
 		}
 	}
-	for c, q := range queueOf {
-		s := x.snapshots[w.states[c]].conv
+	for c := range 2 {
+		s, q := x.snapshots[w.states[c]].conv, x.queueOfConversation(w, c)
+		_, elsewhere := x.snapshots[w.states[queue0+queue1-q]].queue[refs[c].ID]
 		e, waits := x.snapshots[w.states[q]].queue[refs[c].ID]
 		should := s.Route == conv.Route_QUEUED || s.Route == conv.Route_OFFERED
 		switch {
+		case elsewhere:
+			return fmt.Errorf("%s is still in the queue that it has left", names[c])
+		case s.Route == conv.Route_QUEUED && s.Rank.GetWait().GetOverflowing():
+			return fmt.Errorf("%s is offered to nobody, and asks no queue", names[c])
 		case waits != should:
 			return fmt.Errorf("%s: route %s, in the queue: %v", names[c], s.Route, waits)
 		case waits && e.N != s.QueuedN:
@@ -135,7 +140,7 @@ func (x *Explorer) settle(w *globalState) error {
 			return x.served(w)
 		}
 		c := who(id.Ref{Kind: id.Conversation, ID: pair.Waiting.Conversation})
-		w = x.ask(w, c, who(id.Ref{Kind: id.Agent, ID: pair.Agent}), pair.Waiting.N)
+		w = x.ask(w, c, who(id.Ref{Kind: id.Agent, ID: pair.Agent}), x.queueOfConversation(w, c), pair.Waiting.N)
 		l := w.soft[0]
 		w.soft = nil
 		w, _ = x.receive(w, l)

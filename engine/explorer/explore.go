@@ -38,11 +38,13 @@ type Explorer struct {
 	parkedVerdict   uint32
 	returns         bool // customers may return to their last agent
 
-	seen  map[[16]byte]struct{}
-	nodes []node
-	Quiet int // number of quiet states that were checked
+	seen       map[[16]byte]struct{}
+	nodes      []node
+	Quiet      int // number of quiet states that were checked
+	Overflowed int // those of them in which the first conversation is in the second queue
 
-	Ticket bool // the second conversation is a ticket
+	Ticket   bool // the second conversation is a ticket
+	Overflow bool // the first conversation overflows into the second queue, and requires skills that it drops
 }
 
 // node is how a state was reached.
@@ -145,6 +147,9 @@ func (x *Explorer) check(w *globalState, n int) error {
 	}
 	if x.quiet(w) {
 		x.Quiet++
+		if x.queueOfConversation(w, conv0) != queue0 {
+			x.Overflowed++
+		}
 		if err := x.atRest(w); err != nil {
 			return err
 		}
@@ -170,6 +175,9 @@ func (x *Explorer) stepsTo(n uint32) []string {
 // open returns the first state of a walk.
 func (x *Explorer) open(b Budget) *globalState {
 	w := &globalState{left: b, nextR: 1}
+	if x.Overflow {
+		addOverflow(x.config)
+	}
 	for e := range w.states {
 		w.states[e] = x.intern(&snapshot{who: e, head: types[e].New().Head(), rows: map[string]row{}})
 	}

@@ -19,10 +19,11 @@ var (
 
 // scenarios allow few kinds of faults each, so that each is explored deeply. One allows all.
 var scenarios = []struct {
-	name   string
-	budget explorer.Budget
-	ticket bool                // instead of the second live conversation
-	queues func(*centre.Queue) // changes the settings; may be nil
+	name     string
+	budget   explorer.Budget
+	ticket   bool                // instead of the second live conversation
+	queues   func(*centre.Queue) // changes the settings; may be nil
+	overflow bool
 }{
 	{name: "letters doubled and late", budget: explorer.Budget{Reserve: 3, Double: 1, Late: 1, Lapse: 1, Ask: 1, Close: 1}},
 	{name: "given up and retried", budget: explorer.Budget{Reserve: 3, Park: 2, Decline: 1, Ask: 1, Close: 1}},
@@ -39,6 +40,7 @@ var scenarios = []struct {
 		q.AutoAccept, q.WrapUpMs, q.InactiveMs, q.Reminder = true, 60_000, 60_000, "Hello?"
 	},
 		budget: explorer.Budget{Reserve: 3, Late: 1, Park: 1, Lapse: 2, Ask: 1, Close: 2, Post: 3, SignOut: 1}},
+	{name: "overflow and dropped skills", overflow: true, budget: explorer.Budget{Reserve: 3, Double: 1, Late: 1, Park: 1, Decline: 1, Lapse: 3, Ask: 1, Assign: 1, Close: 1}},
 	{name: "everything", budget: explorer.Budget{Reserve: 4, Double: 1, Late: 2, Park: 1, Restart: 1, Decline: 1, Lapse: 2, Ask: 2, Close: 2, Assign: 1, Unassign: 1, Break: 1, SignOut: 1, Post: 1}},
 }
 
@@ -51,7 +53,7 @@ func TestExplorer(t *testing.T) {
 	for i, s := range scenarios {
 		t.Run(s.name, func(t *testing.T) {
 			x := explorer.New(explorer.None)
-			x.Ticket = s.ticket
+			x.Ticket, x.Overflow = s.ticket, s.overflow
 			if s.queues != nil {
 				x.ChangeQueues(s.queues)
 			}
@@ -61,6 +63,9 @@ func TestExplorer(t *testing.T) {
 			}
 			if n < share {
 				t.Fatalf("only %d states", n)
+			}
+			if s.overflow && x.Overflowed == 0 {
+				t.Fatal("no conversation has overflowed")
 			}
 			t.Logf("%d states, %d quiet", n, x.Quiet)
 		})

@@ -46,7 +46,7 @@ func (x *Explorer) letterNumber(from, to int, subject id.ID, body event.Message)
 func ignored(body event.Message) bool {
 	switch m := body.(type) {
 	case *que.Command:
-		return m.GetAbandon() == nil
+		return m.GetAbandon() == nil && m.GetCheck() == nil && m.GetEnqueue().GetCheck() == nil
 	case *agt.Command:
 		return m.GetRelease() != nil || m.GetExpect() != nil
 	case *conv.Command:

@@ -168,25 +168,27 @@ func (k *walk) distribute() {
 	if k.w.left.Reserve == 0 {
 		return
 	}
-	for c, q := range queueOf {
-		e, waits := k.x.snapshots[k.w.states[q]].queue[refs[c].ID]
-		if !waits || len(e.R) > 0 {
-			continue
-		}
-		for _, a := range []int{agent0, agent1} {
-			n := k.x.ask(k.w, c, a, e.N)
-			n.left.Reserve--
-			k.add("ask "+names[a]+" for "+names[c], n)
+	for c := range 2 {
+		for _, q := range queueOf {
+			e, waits := k.x.snapshots[k.w.states[q]].queue[refs[c].ID]
+			if !waits || len(e.R) > 0 {
+				continue
+			}
+			for _, a := range []int{agent0, agent1} {
+				n := k.x.ask(k.w, c, a, q, e.N)
+				n.left.Reserve--
+				k.add("ask "+names[a]+" for "+names[c], n)
+			}
 		}
 	}
 }
 
 // ask sends a Reserve with a new r.
-func (x *Explorer) ask(w *globalState, c, a int, attempt uint64) *globalState {
+func (x *Explorer) ask(w *globalState, c, a, q int, attempt uint64) *globalState {
 	ticket := x.snapshots[w.states[c]].conv.Rank.GetTicket()
 	n := w.clone()
 	n.soft = append(n.soft, x.letterNumber(-1, a, id.ID{}, &agt.Command{Body: &agt.Command_Reserve{Reserve: &agt.Reserve{
-		R: reservation(n.nextR).Bytes(), Conversation: refs[c].ID.Bytes(), N: attempt, Queue: refs[queueOf[c]].ID.Bytes(), LeaseMs: 30_000, Ticket: ticket,
+		R: reservation(n.nextR).Bytes(), Conversation: refs[c].ID.Bytes(), N: attempt, Queue: refs[q].ID.Bytes(), LeaseMs: 30_000, Ticket: ticket,
 	}}}))
 	n.nextR++
 	return n

@@ -11,6 +11,7 @@ var (
 	ErrAttributeKeyTaken = entity.Refuse("attribute_key_taken", "another attribute has this key")
 	ErrAttributeFixed    = entity.Refuse("attribute_fixed", "the key, the type and the subject of an attribute never change")
 	ErrUnknownReference  = entity.Refuse("unknown_reference", "the pool, queue, agent or attribute named does not exist")
+	ErrOverflowCycle     = entity.Refuse("overflow_cycle", "the overflow of a queue leads back to it")
 	ErrChanged           = entity.Refuse("config_changed", "the configuration has changed since the version the sender has read")
 	ErrIDTaken           = entity.Refuse("key_reused", "an object was created with this key before")
 	ErrTooManyAPIKeys    = entity.Refuse("too_many_api_keys", "the centre has as many API keys as it may have")

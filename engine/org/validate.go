@@ -81,6 +81,19 @@ func (m *Machine) validQueue(q *centre.Queue) error {
 			return ErrUnknownReference
 		}
 	}
+	return m.validOverflow(q)
+}
+
+func (m *Machine) validOverflow(q *centre.Queue) error {
+	if !centre.ValidOverflow(q.Overflow) {
+		return entity.Invalid("overflow")
+	}
+	if cycle := centre.OverflowCycle(q, m.queues); cycle != nil {
+		return entity.Refuse(ErrOverflowCycle.Code, strings.Join(cycle, " → "))
+	}
+	if slices.ContainsFunc(q.Overflow, func(s *centre.OverflowStep) bool { return m.queues[id.FromBytes(s.Queue)] == nil }) {
+		return ErrUnknownReference
+	}
 	return nil
 }
 
@@ -144,7 +157,7 @@ func allowed(s *centre.Setting, v protoreflect.Value) bool {
 		return listed(s, v.List())
 	case centre.Opening:
 		return v.Message().Interface().(*centre.BusinessHours).Valid()
-	case centre.Members, centre.Topics, centre.Skills:
+	case centre.Members, centre.Topics, centre.Skills, centre.Overflow:
 		return int64(v.List().Len()) <= s.Max
 	default:
 		return true

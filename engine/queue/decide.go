@@ -14,7 +14,7 @@ func (m *Machine) Decide(in entity.Input, env *entity.Env) (entity.Outcome, erro
 	case in.Answered != nil:
 		return entity.Outcome{}, nil
 	case in.Wake:
-		return entity.Outcome{Effects: m.reroute(env, 0, rerouteBatch)}, nil
+		return entity.Outcome{Effects: m.reroute(env, m.unstaffed(), 0, rerouteBatch)}, nil
 	}
 	cmd, ok := in.Body.(*que.Command)
 	if !ok {
@@ -32,6 +32,8 @@ func (m *Machine) Decide(in entity.Input, env *entity.Env) (entity.Outcome, erro
 		return m.offered(c.Offered)
 	case *que.Command_Staffing:
 		return m.staffing(c.Staffing, env)
+	case *que.Command_Check:
+		return entity.Outcome{Reply: &que.Reply{Condition: m.condition(m.live(), env)}}, nil
 	case *que.Command_Abandon:
 		return entity.Outcome{Reply: &que.Reply{Keep: m.keeps(c.Abandon.SinceMs, env)}}, nil
 	default:
@@ -48,7 +50,8 @@ func (m *Machine) enqueue(c *que.Enqueue, env *entity.Env) (entity.Outcome, erro
 	}
 	old := m.waiting[conversation]
 	if c.N <= m.left[conversation] || old != nil && c.N <= old.N {
-		return entity.Outcome{Reply: &que.Reply{Position: int32(m.Position(conversation))}}, nil
+		position := m.Position(conversation)
+		return entity.Outcome{Reply: m.enqueued(c, position, position-1, env)}, nil
 	}
 	if env.Config.Queue(env.Self.ID) == nil {
 		return entity.Outcome{}, ErrGone
@@ -61,6 +64,10 @@ func (m *Machine) enqueue(c *que.Enqueue, env *entity.Env) (entity.Outcome, erro
 			position--
 		}
 	}
+	ahead := position - 1
+	if old == nil {
+		ahead = m.live() // a full queue takes no new conversation, whatever its rank is
+	}
 	var effects []entity.Send
 	if !env.Config.Served(env.Self.ID) {
 		effects = []entity.Send{reroute(conversation)} // the sender may have used an older configuration
@@ -70,8 +77,17 @@ func (m *Machine) enqueue(c *que.Enqueue, env *entity.Env) (entity.Outcome, erro
 		Events: []entity.New{{Body: &que.Event{Body: &que.Event_Waiting{Waiting: &que.Waiting{
 			Conversation: c.Conversation, N: c.N, Rank: c.Rank, Exclude: m.exclude(old, c, env), Prefer: prefer(old, c),
 			First: m.live() == 0 && !w.Aside()}}}}},
-		Reply: &que.Reply{Position: int32(position)},
+		Reply: m.enqueued(c, position, ahead, env),
 	}, nil
+}
+
+// enqueued returns the reply to an Enqueue. ahead is the number of conversations that decides whether the queue is full.
+func (m *Machine) enqueued(c *que.Enqueue, position, ahead int, env *entity.Env) *que.Reply {
+	reply := &que.Reply{Position: int32(position)}
+	if c.Check != nil {
+		reply.Condition = m.condition(ahead, env)
+	}
+	return reply
 }
 
 // prefer returns the agent who is asked before all others. The preference is kept for all attempts of one wait.
@@ -126,7 +142,7 @@ func (m *Machine) remove(c *que.Remove, env *entity.Env) (entity.Outcome, error)
 	}
 	return entity.Outcome{
 		Events:  []entity.New{{Body: &que.Event{Body: &que.Event_Left{Left: left}}}},
-		Effects: m.reroute(env, rerouteBatch, 1),
+		Effects: m.reroute(env, m.unstaffed(), rerouteBatch, 1),
 	}, nil
 }
 

@@ -5,6 +5,7 @@ import (
 
 	"google.golang.org/protobuf/reflect/protoreflect"
 
+	"parley/engine/centre"
 	"parley/engine/entity"
 	"parley/engine/msg/que"
 )
@@ -22,7 +23,19 @@ func (m *Machine) staffing(c *que.Staffing, env *entity.Env) (entity.Outcome, er
 	case c.Staffed == (m.head.UnstaffedSince == 0):
 		return entity.Outcome{}, nil
 	}
-	return entity.Outcome{Events: []entity.New{{Body: &que.Event{Body: &que.Event_StaffingChanged{StaffingChanged: &que.StaffingChanged{Staffed: c.Staffed}}}}}}, nil
+	out := entity.Outcome{Events: []entity.New{{Body: &que.Event{Body: &que.Event_StaffingChanged{StaffingChanged: &que.StaffingChanged{Staffed: c.Staffed}}}}}}
+	if !c.Staffed && env.Config.Queue(env.Self.ID).OverflowsWhen(centre.Unstaffed) {
+		out.Effects = m.reroute(env, true, 0, rerouteBatch)
+	}
+	return out, nil
+}
+
+func (m *Machine) unstaffed() bool { return m.head.UnstaffedSince > 0 }
+
+// condition returns the centre.Condition of the queue for a conversation that has so many others ahead of it.
+func (m *Machine) condition(ahead int, env *entity.Env) uint32 {
+	digest := &que.Digest{Waiting: int32(ahead), Unstaffed: m.unstaffed()}
+	return uint32(Condition(env.Config.Queue(env.Self.ID), env.Hours(env.Self.ID), digest, env.Now))
 }
 
 // keeps reports whether a conversation that has waited since then (Unix milliseconds) stays, because there was a time without agents, or

@@ -86,6 +86,10 @@ func (m *measuring) apply(body *conv.Event, by event.Author) bool {
 			return false // the wait ends in the queue in which it was; Assigned follows and names the new one
 		}
 		m.Queue = b.Queued.Queue
+		if o := b.Queued.Overflow; o != nil {
+			m.add(Kind_OVERFLOWED_OUT, 0).Queue = o.From
+			m.add(Kind_OVERFLOWED_IN, 0)
+		}
 		if m.Queued == 0 && !m.Answered {
 			m.Queued = m.at
 		}

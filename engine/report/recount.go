@@ -37,6 +37,9 @@ func Recount(events []event.Event) (out []*Measurement, labels []id.ID) {
 			if from := h.waitsSince(i); from >= 0 && chat {
 				add(Kind_ANSWERED, h.between(from, i)).Agent = b.GetAssigned().Agent
 			}
+		case b.GetQueued().GetOverflow() != nil:
+			add(Kind_OVERFLOWED_OUT, 0).Queue = b.GetQueued().Overflow.From
+			add(Kind_OVERFLOWED_IN, 0)
 		case b.GetTransferred() != nil:
 			if m := add(Kind_TRANSFERRED, 0); h.heldSince(i) < 0 {
 				m.Agent = nil

@@ -38,6 +38,8 @@ const (
 	Kind_TRANSFERRED     Kind = 9
 	Kind_SOLVED          Kind = 10 // by an article, so there is no conversation; value: how many questions
 	Kind_PROGRAM_REPLIED Kind = 11 // agent: the API key of the program
+	Kind_OVERFLOWED_OUT  Kind = 80 // queue: the one that it has left
+	Kind_OVERFLOWED_IN   Kind = 81
 )
 
 // Enum value maps for Kind.
@@ -55,6 +57,8 @@ var (
 		9:  "TRANSFERRED",
 		10: "SOLVED",
 		11: "PROGRAM_REPLIED",
+		80: "OVERFLOWED_OUT",
+		81: "OVERFLOWED_IN",
 	}
 	Kind_value = map[string]int32{
 		"KIND_UNSET":      0,
@@ -69,6 +73,8 @@ var (
 		"TRANSFERRED":     9,
 		"SOLVED":          10,
 		"PROGRAM_REPLIED": 11,
+		"OVERFLOWED_OUT":  80,
+		"OVERFLOWED_IN":   81,
 	}
 )
 
@@ -992,7 +998,7 @@ const file_engine_report_report_proto_rawDesc = "" +
 	"\fconversation\x18\x01 \x01(\fR\fconversation\x12\x0e\n" +
 	"\x02at\x18\x02 \x01(\x03R\x02at\x12\x14\n" +
 	"\x05value\x18\x03 \x01(\x03R\x05value\x12\x1c\n" +
-	"\tabandoned\x18\x04 \x01(\bR\tabandoned*\xaf\x01\n" +
+	"\tabandoned\x18\x04 \x01(\bR\tabandoned*\xd6\x01\n" +
 	"\x04Kind\x12\x0e\n" +
 	"\n" +
 	"KIND_UNSET\x10\x00\x12\v\n" +
@@ -1008,7 +1014,9 @@ const file_engine_report_report_proto_rawDesc = "" +
 	"\n" +
 	"\x06SOLVED\x10\n" +
 	"\x12\x13\n" +
-	"\x0fPROGRAM_REPLIED\x10\v*R\n" +
+	"\x0fPROGRAM_REPLIED\x10\v\x12\x12\n" +
+	"\x0eOVERFLOWED_OUT\x10P\x12\x11\n" +
+	"\rOVERFLOWED_IN\x10Q*R\n" +
 	"\x02By\x12\v\n" +
 	"\aNOTHING\x10\x00\x12\t\n" +
 	"\x05QUEUE\x10\x01\x12\t\n" +

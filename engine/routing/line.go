@@ -4,7 +4,6 @@ import (
 	"iter"
 	"slices"
 
-	"parley/engine/centre"
 	"parley/engine/order"
 )
 
@@ -15,6 +14,10 @@ type line struct {
 	queue   *queueState
 	needs   []need
 	waiting *order.List[*waitingConversation]
+
+	matchable bool      // it is in Pool.matchable
+	keeps     []*member // agents who get no ticket because of this line
+	awaits    *member   // the agent of a better rank for whom a conversation has waited last
 }
 
 type lineKey struct {
@@ -26,9 +29,11 @@ func newLine(l *queueState, key lineKey, needs []need) *line {
 	return &line{lineKey: key, queue: l, needs: needs, waiting: order.New(func(a, b *waitingConversation) int { return a.Compare(&b.Waiting) })}
 }
 
-// skillsAreFree reports whether each skill of the line is that of a free member, at any level. It saves most searches among the members.
+func (n *line) kind() *kind { return n.queue.kind(n.ticket) }
+
+// skillsAreFree reports whether each skill of the line is that of a free member. It saves most searches among the members.
 func (n *line) skillsAreFree() bool {
-	return !slices.ContainsFunc(n.needs, func(s need) bool { return n.queue.kind(n.ticket).freeWith[s.key] == 0 })
+	return !slices.ContainsFunc(n.needs, func(s need) bool { return n.kind().freeWith(s) == 0 })
 }
 
 // lineFor returns the line for conversations with these needs, and creates it if there is none.
@@ -40,32 +45,33 @@ func (l *queueState) lineFor(ticket bool, needs []need) *line {
 	for _, n := range needs {
 		key.skills += n.key + "\n" + string('0'+n.level)
 	}
-	lines := l.skilled[needs[0].key]
+	skilled := l.kind(ticket).skilled
+	lines := skilled[needs[0].skill]
 	if i := slices.IndexFunc(lines, func(n *line) bool { return n.lineKey == key }); i >= 0 {
 		return lines[i]
 	}
 	n := newLine(l, key, needs)
-	l.skilled[needs[0].key] = append(lines, n)
+	skilled[needs[0].skill] = append(lines, n)
 	return n
 }
 
 // dropLine removes an empty line with skills.
-func (l *queueState) dropLine(n *line) {
-	key := n.needs[0].key
-	if l.skilled[key] = slices.DeleteFunc(l.skilled[key], func(o *line) bool { return o == n }); len(l.skilled[key]) == 0 {
-		delete(l.skilled, key)
+func (k *kind) dropLine(n *line) {
+	skill := n.needs[0].skill
+	if k.skilled[skill] = slices.DeleteFunc(k.skilled[skill], func(o *line) bool { return o == n }); len(k.skilled[skill]) == 0 {
+		delete(k.skilled, skill)
 	}
 }
 
-// linesOf iterates over the lines of one kind for which an agent has the skills.
-func (l *queueState) linesOf(skills centre.Levels, ticket bool) iter.Seq[*line] {
+// linesOf iterates over the lines for which an agent has the skills.
+func (k *kind) linesOf(m *member) iter.Seq[*line] {
 	return func(yield func(*line) bool) {
-		if !yield(l.kind(ticket).plain) || len(l.skilled) == 0 {
+		if !yield(k.plain) || len(k.skilled) == 0 {
 			return
 		}
-		for key := range skills {
-			for _, n := range l.skilled[key] {
-				if n.ticket == ticket && meets(skills, n.needs) && !yield(n) {
+		for _, s := range m.skills {
+			for _, n := range k.skilled[s.skill] {
+				if m.meets(n.needs) && !yield(n) {
 					return
 				}
 			}
@@ -76,15 +82,19 @@ func (l *queueState) linesOf(skills centre.Levels, ticket bool) iter.Seq[*line] 
 // allLines iterates over the lines in no particular order.
 func (l *queueState) allLines() iter.Seq[*line] {
 	return func(yield func(*line) bool) {
-		if !yield(l.chats.plain) || !yield(l.tickets.plain) {
-			return
-		}
-		for _, lines := range l.skilled {
-			for _, n := range lines {
-				if !yield(n) {
-					return
+		for _, k := range [...]*kind{&l.chats, &l.tickets} {
+			if !yield(k.plain) {
+				return
+			}
+			for _, lines := range k.skilled {
+				for _, n := range lines {
+					if !yield(n) {
+						return
+					}
 				}
 			}
 		}
 	}
 }
+
+func (l *queueState) requiresSkills() bool { return len(l.chats.skilled)+len(l.tickets.skilled) > 0 }

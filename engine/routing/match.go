@@ -5,6 +5,7 @@ package routing
 import (
 	"bytes"
 	"cmp"
+	"math"
 	"slices"
 	"time"
 
@@ -25,6 +26,8 @@ type Candidate struct {
 	IdleSince  int64  // Unix milliseconds: when the agent last took or ended work, or became accepting
 	Version    uint64 // seq of the agent's state from which the candidate was read
 	Config     uint64 // version of the configuration with which it was read; 0 = unknown
+
+	RoomAfterOffer int // free capacity for live conversations beside the open offer of one; zero if there is no such offer
 }
 
 // Membership is an agent's membership in one queue.
@@ -55,6 +58,9 @@ type Pair struct {
 // the skills that it requires at present, and is not excluded. An agent
 // gets no ticket while a live conversation waits for them, even if they have no capacity for it. Match returns false if there is no pair.
 //
+// For the times that its rank names, a live conversation waits although agents can take it: for the customer's last agent if that agent only
+// lacks capacity, and for an agent of a better rank who only has to answer another offer.
+//
 // Conversations of queues from which agents pick manually must not be in waiting.
 //
 // Match defines the rule. Pool returns the same pairs without checking every conversation and agent.
@@ -63,7 +69,7 @@ func Match(waiting []Waiting, candidates []Candidate, now time.Time) (conversati
 	var bestAgent agentRank
 	for i := range waiting {
 		w := &waiting[i]
-		if w.Offered() || w.Rank.GetPullOnly() || bestWaiting != nil && bestWaiting.Compare(w) < 0 {
+		if w.Offered() || w.withheld() || bestWaiting != nil && bestWaiting.Compare(w) < 0 {
 			continue
 		}
 		s, found := choose(w, waiting, candidates, now)
@@ -78,25 +84,30 @@ func Match(waiting []Waiting, candidates []Candidate, now time.Time) (conversati
 }
 
 func choose(w *Waiting, waiting []Waiting, candidates []Candidate, now time.Time) (best agentRank, ok bool) {
-	prefer := id.FromBytes(w.Prefer)
+	preferred, tierSoon := false, math.MaxInt
 	for i := range candidates {
 		c := &candidates[i]
 		p, member := c.membership(w.Queue)
-		if !member || !c.Connected || !c.Accepting || c.roomIn(p, w.ticket()) <= 0 || !c.mayGet(w, now) {
+		if !member || !c.Connected || !c.Accepting || !c.mayGet(w, now) {
 			continue
 		}
-		if w.ticket() && slices.ContainsFunc(waiting, func(o Waiting) bool { return c.awaited(&o, now) }) {
+		s, free := c.rankIn(p, w.ticket()), c.roomIn(p, w.ticket()) > 0
+		if c.Agent == w.lastAgent(now) {
+			return s, free
+		}
+		if min(c.RoomAfterOffer, p.Room) > 0 {
+			tierSoon = min(tierSoon, p.Rank)
+		}
+		if !free || w.ticket() && slices.ContainsFunc(waiting, func(o Waiting) bool { return c.awaited(&o, now) }) {
 			continue
 		}
-		s := c.rankIn(p, w.ticket())
-		if c.Agent == prefer {
-			return s, true
-		}
-		if !ok || s.compare(best) < 0 {
+		if c.Agent == id.FromBytes(w.Prefer) {
+			best, ok, preferred = s, true, true
+		} else if !preferred && (!ok || s.compare(best) < 0) {
 			best, ok = s, true
 		}
 	}
-	return best, ok
+	return best, ok && (preferred || !w.waitsForRank(now) || best.tier <= tierSoon)
 }
 
 // roomIn returns the number of further live conversations or tickets of a queue that the agent may hold.
@@ -110,7 +121,7 @@ func (c *Candidate) roomIn(p Membership, ticket bool) int {
 // awaited reports whether w is a live conversation that waits for the agent.
 func (c *Candidate) awaited(w *Waiting, now time.Time) bool {
 	_, member := c.membership(w.Queue)
-	return member && !w.Aside() && !w.Offered() && !w.Rank.GetPullOnly() && c.mayGet(w, now)
+	return member && !w.Aside() && !w.Offered() && !w.withheld() && c.mayGet(w, now)
 }
 
 // mayGet reports whether the agent has the skills for a conversation and is not excluded.

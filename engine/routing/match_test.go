@@ -40,6 +40,17 @@ func TestMatch(t *testing.T) {
 		return w
 	}
 	preferring := func(w routing.Waiting, agent uint64) routing.Waiting { w.Prefer = stage.ID(agent).Bytes(); return w }
+	timed := func(w routing.Waiting, wait *conv.Wait) routing.Waiting {
+		return rank(w, func(r *conv.Rank) { r.Wait = wait })
+	}
+	soon := now.UnixMilli() + 1
+	last := func(agent uint64, until int64) []routing.Waiting {
+		return []routing.Waiting{timed(waits(101, sales, 1), &conv.Wait{LastAgent: stage.ID(agent).Bytes(), LastAgentUntil: until}), waits(102, sales, 2)}
+	}
+	ranks := func(afterOffer int) []routing.Candidate {
+		return []routing.Candidate{
+			with(free(1, sales), func(c *routing.Candidate) { c.Room, c.RoomAfterOffer = 0, afterOffer }), with(free(2, sales), func(c *routing.Candidate) { c.Queues[0].Rank = 2 })}
+	}
 	tests := []struct {
 		name       string
 		waiting    []routing.Waiting
@@ -88,6 +99,15 @@ func TestMatch(t *testing.T) {
 			with(free(1, sales), func(c *routing.Candidate) { c.IdleSince = 1 }), with(free(2, sales), func(c *routing.Candidate) { c.Queues[0].Rank = 2 })}, 101, 2},
 		{"an owner who is not there keeps nobody waiting", []routing.Waiting{preferring(waits(101, sales, 1), 9)}, []routing.Candidate{free(1, sales)}, 101, 1},
 		{"an owner who let it go is passed over", []routing.Waiting{passing(preferring(waits(101, sales, 1), 2), 2, time.Second)}, []routing.Candidate{free(1, sales), free(2, sales)}, 101, 1},
+		{"the last agent before a better rank", last(2, soon), []routing.Candidate{free(1, sales), ranks(0)[1]}, 101, 2},
+		{"a busy last agent is waited for, and others pass", last(1, soon), ranks(0), 102, 2},
+		{"only for some time", last(1, now.UnixMilli()), ranks(0), 101, 2},
+		{"an absent last agent is not waited for", last(1, soon), []routing.Candidate{with(free(1, sales), func(c *routing.Candidate) { c.Accepting = false }), free(2, sales)}, 101, 2},
+		{"a better rank with an open offer is waited for", []routing.Waiting{timed(waits(101, sales, 1), &conv.Wait{RankUntil: soon})}, ranks(1), 0, 0},
+		{"not if the offer takes the last slot", []routing.Waiting{timed(waits(101, sales, 1), &conv.Wait{RankUntil: soon})}, ranks(0), 101, 2},
+		{"not after the time", []routing.Waiting{timed(waits(101, sales, 1), &conv.Wait{RankUntil: now.UnixMilli()})}, ranks(1), 101, 2},
+		{"a raised one before newer ones of any priority", []routing.Waiting{timed(waits(101, sales, 1), &conv.Wait{Raised: true}), rank(waits(102, care, 2), func(r *conv.Rank) { r.QueuePriority, r.Priority = 1, 1 })}, []routing.Candidate{free(1, sales, care)}, 101, 1},
+		{"not one that may overflow", []routing.Waiting{timed(waits(101, sales, 1), &conv.Wait{Overflowing: true}), waits(102, sales, 2)}, []routing.Candidate{free(1, sales)}, 102, 1},
 		{"then the id", []routing.Waiting{waits(101, sales, 1)}, []routing.Candidate{free(2, sales), free(1, sales)}, 101, 1},
 	}
 	for _, tt := range tests {

@@ -2,6 +2,7 @@ package routing_test
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"testing"
 	"time"
@@ -32,6 +33,7 @@ type openOffer struct {
 }
 
 type grantedHold struct {
+	of      routing.Waiting
 	granted bool
 	version uint64
 }
@@ -61,21 +63,39 @@ func (s *model) next(now time.Time) (c, agent id.ID, ok bool) {
 	}
 	var cs []routing.Candidate
 	for _, c := range s.candidates {
-		_, wary := s.wary[c.Agent]
-		for k := range s.holds {
-			wary = wary || k[0] == c.Agent // one offer at a time
-		}
-		if wary {
+		if _, wary := s.wary[c.Agent]; wary {
 			continue
+		}
+		for k, h := range s.holds {
+			if k[0] == c.Agent {
+				c = withOffer(c, h.of)
+			}
 		}
 		cs = append(cs, c)
 	}
 	c, agent, ok = routing.Match(ws, cs, now)
 	if ok {
 		s.out[c] = openOffer{agent: agent, until: now.Add(routing.AnswerWithin)}
-		s.holds[[2]id.ID{agent, c}] = &grantedHold{}
+		s.holds[[2]id.ID{agent, c}] = &grantedHold{of: ws[slices.IndexFunc(ws, func(w routing.Waiting) bool { return w.Conversation == c })]}
 	}
 	return c, agent, ok
+}
+
+// withOffer returns the state that an agent will have with an offer of a conversation. There is only one offer at a time.
+func withOffer(c routing.Candidate, w routing.Waiting) routing.Candidate {
+	if c.Room > 0 {
+		c.RoomAfterOffer, c.Queues = c.Room, slices.Clone(c.Queues)
+		if !w.Rank.Ticket {
+			c.RoomAfterOffer--
+		}
+		for i := range c.Queues {
+			if c.Queues[i].Queue == w.Queue && !w.Rank.Ticket {
+				c.Queues[i].Room--
+			}
+		}
+	}
+	c.Room, c.TicketRoom = 0, 0
+	return c
 }
 
 func (s *model) putWaiting(w routing.Waiting) {
@@ -155,6 +175,12 @@ func TestPoolIsMatch(t *testing.T) {
 				if rapid.Bool().Draw(t, "prefers") {
 					w.Prefer = stage.ID(as.Draw(t, "preferred")).Bytes()
 				}
+				if rapid.Bool().Draw(t, "timed") {
+					within := func(name string) int64 { return at.UnixMilli() + 1000*rapid.Int64Range(0, 3).Draw(t, name) }
+					w.Rank.Wait = &conv.Wait{Raised: rapid.Bool().Draw(t, "raised"), Overflowing: rapid.IntRange(0, 5).Draw(t, "overflowing") == 5,
+						LastAgent: stage.ID(as.Draw(t, "last")).Bytes(), LastAgentUntil: within("last for"), RankUntil: within("rank for")}
+					w = routing.NewWaiting(w.Queue, w.Entry)
+				}
 				p.PutWaiting(w)
 				s.putWaiting(w)
 			},
@@ -173,6 +199,9 @@ func TestPoolIsMatch(t *testing.T) {
 				c := free(as.Draw(t, "agent"))
 				c.Connected = rapid.IntRange(0, 3).Draw(t, "connected") > 0
 				c.Room, c.TicketRoom = rapid.IntRange(-1, 3).Draw(t, "room"), rapid.IntRange(-1, 2).Draw(t, "ticket room")
+				if c.Room == 0 {
+					c.RoomAfterOffer = rapid.IntRange(0, 1).Draw(t, "room after the offer")
+				}
 				c.IdleSince, c.Version = rapid.Int64Range(1, 3).Draw(t, "idle"), rapid.Uint64Range(1, 9).Draw(t, "version")
 				c.Skills = rapid.MapOf(rapid.SampledFrom([]string{"a", "b"}), rapid.Int32Range(1, 2)).Draw(t, "skills")
 				for _, q := range queues {
@@ -183,6 +212,13 @@ func TestPoolIsMatch(t *testing.T) {
 				}
 				p.PutCandidate(c)
 				s.putCandidate(c)
+			},
+			"leaves the pool": func(t *rapid.T) {
+				a := stage.ID(as.Draw(t, "agent"))
+				p.RemoveCandidate(a)
+				s.candidates = slices.DeleteFunc(s.candidates, func(c routing.Candidate) bool { return c.Agent == a })
+				maps.DeleteFunc(s.holds, func(k [2]id.ID, _ *grantedHold) bool { return k[0] == a })
+				delete(s.wary, a)
 			},
 			"granted": func(t *rapid.T) {
 				c, a, v := stage.ID(cs.Draw(t, "c")), stage.ID(as.Draw(t, "agent")), rapid.Uint64Range(1, 9).Draw(t, "version")

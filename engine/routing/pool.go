@@ -4,6 +4,7 @@ import (
 	"iter"
 	"time"
 
+	"parley/engine/centre"
 	"parley/engine/id"
 	"parley/engine/order"
 )
@@ -21,9 +22,10 @@ type Pool struct {
 	waiting   map[id.ID]*waitingConversation
 	agents    map[id.ID]*member
 	queues    map[id.ID]*queueState
-	matchable map[*line]struct{} // every line with a conversation to offer and a free agent who has its skills; Next removes the others
-	changes   timers             // times at which a hold, an exclusion or a requirement ends
-	now       time.Time          // of the last call of Next
+	skills    map[string]int32 // numbers by centre.SkillKey
+	matchable []*line          // lines that may have a pair; Next removes those without one, and each change that may give them one adds them again
+	changes   timers           // times at which a hold, an exclusion, a requirement or a wait for an agent ends
+	now       time.Time        // of the last call of Next
 }
 
 // waitingConversation is a conversation of the index. It is in a line of its queue while it may be offered.
@@ -38,26 +40,41 @@ type waitingConversation struct {
 // queueState is the state of one queue: the conversations to offer, and its members.
 type queueState struct {
 	chats, tickets kind
-	skilled        map[string][]*line // lines that require skills, by the first of these
-	queued         int                // number of conversations in the lines
-	offered        int                // number of conversations that are held or offered; they also wait, but are in no line
+	queued         int // number of conversations in the lines
+	offered        int // number of conversations that are held or offered; they also wait, but are in no line
 
 	pullOnly bool // agents pick the conversations manually
 }
 
 // kind is the part of a queue for live conversations or for tickets. Both have all members, those with capacity apart from the others.
 type kind struct {
-	plain *line // conversations that require no skill
-	free  *order.List[agentRank]
-	busy  *order.List[agentRank]
+	plain   *line             // conversations that require no skill
+	skilled map[int32][]*line // lines that require skills, by the first of these
+	free    *order.List[ranked]
+	busy    *order.List[ranked]
 
-	freeWith map[string]int // number of free members by skill
+	freeBySkill [][centre.MaxLevel]int32 // for each skill and level, the number of free members with at least that level
+}
+
+// ranked is a member in the order of one queue and kind.
+type ranked struct {
+	agentRank
+	*member
+}
+
+func compareRanked(a, b ranked) int { return a.compare(b.agentRank) }
+
+func (k *kind) list(free bool) *order.List[ranked] {
+	if free {
+		return k.free
+	}
+	return k.busy
 }
 
 // all iterates over the members, the free ones first.
-func (k *kind) all() iter.Seq[agentRank] {
-	return func(yield func(agentRank) bool) {
-		for _, list := range [...]*order.List[agentRank]{k.free, k.busy} {
+func (k *kind) all() iter.Seq[ranked] {
+	return func(yield func(ranked) bool) {
+		for _, list := range [...]*order.List[ranked]{k.free, k.busy} {
 			for s := range list.All() {
 				if !yield(s) {
 					return
@@ -76,27 +93,20 @@ func (l *queueState) kind(ticket bool) *kind {
 
 // NewPool returns an empty index.
 func NewPool() *Pool {
-	return &Pool{waiting: map[id.ID]*waitingConversation{}, agents: map[id.ID]*member{}, queues: map[id.ID]*queueState{}, matchable: map[*line]struct{}{}}
+	return &Pool{waiting: map[id.ID]*waitingConversation{}, agents: map[id.ID]*member{}, queues: map[id.ID]*queueState{}, skills: map[string]int32{}}
 }
 
 func (p *Pool) queue(queue id.ID) *queueState {
 	l := p.queues[queue]
 	if l == nil {
-		l = &queueState{skilled: map[string][]*line{}}
+		l = &queueState{}
 		for _, ticket := range []bool{false, true} {
-			*l.kind(ticket) = kind{plain: newLine(l, lineKey{ticket: ticket}, nil), free: order.New(agentRank.compare), busy: order.New(agentRank.compare),
-				freeWith: map[string]int{}}
+			*l.kind(ticket) = kind{plain: newLine(l, lineKey{ticket: ticket}, nil), skilled: map[int32][]*line{},
+				free: order.New(compareRanked), busy: order.New(compareRanked)}
 		}
 		p.queues[queue] = l
 	}
 	return l
-}
-
-// markMatchable makes Next look at a line, after a change that may have given it a pair.
-func (p *Pool) markMatchable(n *line) {
-	if n.waiting.Len() > 0 && n.queue.kind(n.ticket).free.Len() > 0 && n.skillsAreFree() {
-		p.matchable[n] = struct{}{}
-	}
 }
 
 // SetPullOnly sets whether agents pick the queue's conversations manually. If so, Next does not return them.
@@ -108,6 +118,7 @@ func (p *Pool) SetPullOnly(queue id.ID, only bool) {
 	l.pullOnly = only
 	for n := range l.allLines() {
 		p.markMatchable(n)
+		p.checkKept(n)
 	}
 }
 
@@ -129,6 +140,11 @@ func (p *Pool) PutWaiting(w Waiting) {
 	for _, e := range w.Exclude {
 		p.changes.add(time.UnixMilli(e.Until).UTC(), w.Conversation)
 	}
+	for _, until := range [...]int64{w.Rank.GetWait().GetLastAgentUntil(), w.Rank.GetWait().GetRankUntil()} {
+		if until != 0 {
+			p.changes.add(time.UnixMilli(until).UTC(), w.Conversation)
+		}
+	}
 	p.armSkillTimer(it)
 	p.insert(it)
 }
@@ -144,12 +160,12 @@ func (p *Pool) RemoveWaiting(conversation id.ID, n uint64) {
 // insert adds a conversation to a line of its queue unless it is offered, held or only picked by hand.
 func (p *Pool) insert(it *waitingConversation) {
 	l := p.queue(it.Queue)
-	if it.Offered() || !it.heldUntil.IsZero() || it.Rank.GetPullOnly() {
+	if it.Offered() || !it.heldUntil.IsZero() || it.withheld() {
 		l.offered++
 		return
 	}
 	l.queued++
-	it.line = l.lineFor(it.ticket(), it.needsAt(p.now))
+	it.line = l.lineFor(it.ticket(), p.needsOf(&it.Waiting))
 	it.line.waiting.Insert(it)
 	p.markMatchable(it.line)
 }
@@ -163,104 +179,9 @@ func (p *Pool) remove(it *waitingConversation) {
 	l.queued--
 	it.line = nil
 	if n.waiting.Delete(it); n.waiting.Len() == 0 && len(n.needs) > 0 {
-		l.dropLine(n)
+		n.kind().dropLine(n)
 	}
-}
-
-// Next returns the pair that Match selects, and holds it: the conversation is not returned again before AnswerWithin has passed,
-// and it counts as used capacity of the agent until a newer state of the agent is known. Next returns false if there is no pair
-// at the given time.
-func (p *Pool) Next(now time.Time) (Pair, bool) {
-	p.expire(now)
-	var best *waitingConversation
-	var who agentRank
-	for n := range p.matchable {
-		if !p.hasFree(n) {
-			delete(p.matchable, n)
-		} else if it, s, ok := p.first(n, best, now); ok {
-			best, who = it, s
-		}
-	}
-	if best == nil {
-		return Pair{}, false
-	}
-	pair := Pair{Waiting: best.Waiting, Agent: who.agent, Record: p.record(best, who, now)}
-	p.remove(best)
-	best.heldUntil, best.heldFor = now.Add(AnswerWithin), who.agent
-	p.changes.add(best.heldUntil, best.Conversation)
-	p.insert(best)
-	p.hold(p.agents[who.agent], best)
-	return pair, true
-}
-
-// hasFree reports whether a line has a conversation to offer, and a free agent has its skills.
-func (p *Pool) hasFree(n *line) bool {
-	if n.queue.pullOnly || n.waiting.Len() == 0 || !n.skillsAreFree() {
-		return false
-	}
-	for s := range n.queue.kind(n.ticket).free.All() {
-		if p.skilled(s.agent, n) {
-			return true
-		}
-	}
-	return false
-}
-
-// skilled reports whether an agent has the skills of a line.
-func (p *Pool) skilled(agent id.ID, n *line) bool {
-	return len(n.needs) == 0 || meets(p.agents[agent].Skills, n.needs)
-}
-
-// first returns the first conversation of a line that an agent can take. It returns false if there is none before best.
-func (p *Pool) first(n *line, best *waitingConversation, now time.Time) (*waitingConversation, agentRank, bool) {
-	for it := range n.waiting.All() {
-		if best != nil && best.Compare(&it.Waiting) < 0 {
-			break
-		}
-		var found *agentRank
-		prefer, eligible := id.FromBytes(it.Prefer), false
-		for s := range n.queue.kind(n.ticket).free.All() {
-			if !p.skilled(s.agent, n) || n.ticket && p.awaited(s.agent, now) {
-				continue
-			}
-			eligible = true
-			if it.excludes(s.agent, now) {
-				continue
-			}
-			if s.agent == prefer || prefer.IsZero() {
-				return it, s, true
-			}
-			if found == nil {
-				found = &s
-			}
-		}
-		if found != nil {
-			return it, *found, true
-		}
-		if !eligible {
-			break // no agent can take one of the conversations behind it
-		}
-	}
-	return nil, agentRank{}, false
-}
-
-// awaited reports whether a live conversation waits for the agent.
-func (p *Pool) awaited(agent id.ID, now time.Time) bool {
-	m := p.agents[agent]
-	for _, q := range m.Queues {
-		l := p.queues[q.Queue]
-		if l.pullOnly {
-			continue
-		}
-		for n := range l.linesOf(m.Skills, false) {
-			for it := range n.waiting.All() {
-				if !it.Unattended() && !it.excludes(agent, now) {
-					return true
-				}
-			}
-		}
-	}
-	return false
+	p.checkKept(n)
 }
 
 // expire ends holds whose time has passed. The conversation may be offered again. An agent who did not answer is not asked again
@@ -284,6 +205,9 @@ func (p *Pool) expire(now time.Time) {
 			p.armSkillTimer(it)
 			p.insert(it)
 		}
+		if it.line != nil { // an exclusion or a wait for an agent may have ended
+			p.markMatchable(it.line)
+		}
 	}
 }
 
@@ -306,7 +230,7 @@ func (p *Pool) release(it *waitingConversation) {
 }
 
 // NextChange returns the time at which Next, after it has found nothing, may find a pair without any change of queues or agents,
-// because a hold, an exclusion or a requirement ends. Zero means never.
+// because a hold, an exclusion, a requirement or a wait for an agent ends. Zero means never.
 func (p *Pool) NextChange() time.Time { return p.changes.first() }
 
 // Staffed reports whether an agent serves the queue: one who accepts conversations, even without free capacity. In a queue from
@@ -320,7 +244,7 @@ func (p *Pool) Staffed(queue id.ID) bool {
 		return true
 	}
 	for s := range l.chats.busy.All() {
-		if m := p.agents[s.agent]; m.Accepting || l.pullOnly && m.Connected {
+		if s.Accepting || l.pullOnly && s.Connected {
 			return true
 		}
 	}
@@ -351,5 +275,5 @@ func (p *Pool) Starved(queue id.ID) bool {
 	}
 	l := p.queues[queue]
 	onlyTickets := l.queued > 0 && l.chats.plain.waiting.Len() == 0
-	return len(l.skilled) > 0 || l.kind(onlyTickets).free.Len() == 0
+	return l.requiresSkills() || l.kind(onlyTickets).free.Len() == 0
 }

@@ -1,41 +1,25 @@
 package routing
 
-import (
-	"time"
-
-	"parley/engine/id"
-)
+import "parley/engine/id"
 
 // recorded is the maximum number of excluded agents in a record.
 const recorded = 20
 
 // record describes why the conversation and the agent were paired (docs/rules.md 3.2, rule 8).
-func (p *Pool) record(it *waitingConversation, who agentRank, now time.Time) *Record {
-	l := p.queue(it.Queue)
-	all := l.kind(it.ticket())
+func (p *Pool) record(it *waitingConversation, who ranked) *Record {
+	n, all, now := it.line, it.line.kind(), p.now
 	r := &Record{
-		At:       now.UnixMilli(),
-		WaitedMs: max(0, now.UnixMilli()-it.Rank.GetSinceMs()),
-		Waiting:  uint32(l.queued + l.offered),
-		Members:  uint32(all.free.Len() + all.busy.Len()),
-		Winner:   who.agent.Bytes(),
-		Version:  p.agents[who.agent].Version,
-		Rule:     Rule_ONLY_ONE,
-	}
-	r.Candidates = uint32(all.free.Len())
-	for s := range all.free.All() {
-		if s == who || !p.skilled(s.agent, it.line) || it.excludes(s.agent, now) || it.ticket() && p.awaited(s.agent, now) {
-			continue
-		}
-		r.Rule = rule(who, s)
-		if who.agent == id.FromBytes(it.Prefer) {
-			r.Rule = Rule_PREFERRED
-		}
-		break
+		At:         now.UnixMilli(),
+		WaitedMs:   max(0, now.UnixMilli()-it.Rank.GetSinceMs()),
+		Waiting:    uint32(n.queue.queued + n.queue.offered),
+		Members:    uint32(all.free.Len() + all.busy.Len()),
+		Candidates: uint32(n.freeMembers()),
+		Winner:     who.agent.Bytes(),
+		Version:    who.Version,
+		Raised:     it.Rank.GetWait().GetRaised(),
 	}
 	for _, e := range it.Exclude {
-		agent := id.FromBytes(e.Agent)
-		m := p.agents[agent]
+		m := p.agents[id.FromBytes(e.Agent)]
 		if m == nil || now.UnixMilli() >= e.Until {
 			continue
 		}
@@ -43,33 +27,65 @@ func (p *Pool) record(it *waitingConversation, who agentRank, now time.Time) *Re
 		if !ok {
 			continue
 		}
-		if m.takes(q, it.ticket()) && p.skilled(agent, it.line) {
+		if m.takes(q, it.ticket()) && m.meets(n.needs) {
 			r.Candidates--
 		}
-		r.exclude(agent, Reason_PASSED_OVER) // also if the agent's state still has the offer that has just ended
+		r.exclude(m.Agent, Reason_PASSED_OVER) // also if the agent's state still has the offer that has just ended
 	}
-	if len(it.line.needs) > 0 {
-		for s := range all.free.All() {
-			if p.skilled(s.agent, it.line) {
-				continue
-			}
-			if r.Candidates--; !it.passedOver(s.agent, now) {
-				r.exclude(s.agent, Reason_LACKS_SKILL)
-			}
+	r.Rule = p.decidingRule(it, who, r.Candidates)
+	for s := range all.free.All() {
+		if len(n.needs) == 0 || len(r.Excluded) >= recorded {
+			break
+		}
+		if !s.meets(n.needs) && !it.passedOver(s.agent, now) {
+			r.exclude(s.agent, Reason_LACKS_SKILL)
 		}
 	}
 	for s := range all.busy.All() {
 		if len(r.Excluded) >= recorded {
 			break
 		}
-		if it.passedOver(s.agent, now) {
-			continue
+		if !it.passedOver(s.agent, now) {
+			q, _ := s.membership(it.Queue)
+			r.exclude(s.agent, reason(s.member, q, it.ticket()))
 		}
-		m := p.agents[s.agent]
-		q, _ := m.membership(it.Queue)
-		r.exclude(s.agent, reason(m, q, it.ticket()))
 	}
 	return r
+}
+
+// freeMembers returns the number of free members who have the skills of the line. Only for several skills it has to check each member.
+func (n *line) freeMembers() (count int) {
+	switch len(n.needs) {
+	case 0:
+		return n.kind().free.Len()
+	case 1:
+		return n.kind().freeWith(n.needs[0])
+	}
+	for s := range n.kind().free.All() {
+		if s.meets(n.needs) {
+			count++
+		}
+	}
+	return count
+}
+
+// decidingRule returns what has put the winner before the next agent who could take the conversation.
+func (p *Pool) decidingRule(it *waitingConversation, who ranked, candidates uint32) Rule {
+	if who.agent == it.lastAgent(p.now) {
+		return Rule_LAST_AGENT
+	}
+	for s := range it.line.kind().free.All() {
+		switch {
+		case candidates <= 1:
+			return Rule_ONLY_ONE
+		case s == who || !s.meets(it.line.needs) || it.excludes(s.agent, p.now) || it.ticket() && p.kept(s.member):
+		case who.agent == id.FromBytes(it.Prefer):
+			return Rule_PREFERRED
+		default:
+			return rule(who.agentRank, s.agentRank)
+		}
+	}
+	return Rule_ONLY_ONE
 }
 
 func (r *Record) exclude(agent id.ID, why Reason) {

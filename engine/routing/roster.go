@@ -1,6 +1,7 @@
 package routing
 
 import (
+	"slices"
 	"time"
 
 	"parley/engine/id"
@@ -12,9 +13,27 @@ type member struct {
 	holds         map[id.ID]*hold // by conversation: returned by Next, but not included in Candidate yet
 	suspended     bool            // refused or did not answer; not asked until a new state is known
 	resumeVersion uint64          // minimum version of that state
+
+	skills    []need
+	places    []place // one for each of Queues
+	awaitedIn []*line // lines with a conversation that waits for this agent although others are free
+	keptBy    *line   // has a live conversation that waits for this agent; nil = none is known
+}
+
+// place is where an agent is in the lists of one queue.
+type place struct {
+	queue          *queueState
+	chats, tickets listing
+}
+
+// listing is an agent's entry among the free or the busy members of one kind. It is zero if there is none.
+type listing struct {
+	ranked
+	free bool
 }
 
 type hold struct {
+	queue   id.ID // of a live conversation; zero for a ticket
 	granted bool
 	version uint64 // version of the agent's first state that includes it; set when the reservation is granted
 }
@@ -22,6 +41,31 @@ type hold struct {
 // takes reports whether the agent can take a live conversation or a ticket of the queue.
 func (m *member) takes(q Membership, ticket bool) bool {
 	return m.Connected && m.Accepting && !m.suspended && len(m.holds) == 0 && m.roomIn(q, ticket) > 0
+}
+
+// roomAfterOffer returns the agent's capacity for live conversations of a queue beside an offer that is open or about to be made. It is
+// zero or less if there is no such offer.
+func (m *member) roomAfterOffer(q Membership) int {
+	if len(m.holds) == 0 || m.Room <= 0 {
+		return min(m.RoomAfterOffer, q.Room)
+	}
+	room := m.Room
+	for _, h := range m.holds {
+		if !h.queue.IsZero() {
+			room--
+		}
+		if h.queue == q.Queue {
+			q.Room--
+		}
+	}
+	return min(room, q.Room)
+}
+
+// isAwaitedIn makes the next change of the agent mark a line as matchable.
+func (m *member) isAwaitedIn(n *line) {
+	if !slices.Contains(m.awaitedIn, n) {
+		m.awaitedIn = append(m.awaitedIn, n)
+	}
 }
 
 // PutCandidate updates an agent's state. A version that is older than the known one is ignored. If the same version is received
@@ -34,7 +78,9 @@ func (p *Pool) PutCandidate(c Candidate) {
 	} else if c.Version < m.Version {
 		return
 	}
-	p.removeFromQueues(m)
+	if !m.hasPlacesOf(&c) {
+		p.replacePlaces(m, &c)
+	}
 	m.Candidate = c
 	if m.suspended && c.Version >= m.resumeVersion {
 		m.suspended, m.resumeVersion = false, 0
@@ -44,13 +90,13 @@ func (p *Pool) PutCandidate(c Candidate) {
 			delete(m.holds, conversation)
 		}
 	}
-	p.addToQueues(m)
+	p.updateQueues(m)
 }
 
 // RemoveCandidate removes an agent who has left the pool.
 func (p *Pool) RemoveCandidate(agent id.ID) {
 	if m := p.agents[agent]; m != nil {
-		p.removeFromQueues(m)
+		p.PutCandidate(Candidate{Agent: agent, Version: m.Version})
 		delete(p.agents, agent)
 	}
 }
@@ -109,49 +155,67 @@ func (p *Pool) Unanswered(conversation, agent id.ID) {
 
 // hold prevents the agent from being offered another conversation before the agent's state includes this one.
 func (p *Pool) hold(m *member, it *waitingConversation) {
-	m.holds[it.Conversation] = &hold{}
+	h := &hold{}
+	if !it.ticket() {
+		h.queue = it.Queue
+	}
+	m.holds[it.Conversation] = h
 	p.updateQueues(m)
 }
 
+// hasPlacesOf reports whether a new state of the agent has the same queues and skills.
+func (m *member) hasPlacesOf(c *Candidate) bool {
+	return len(m.places) == len(c.Queues) && slices.EqualFunc(m.Queues, c.Queues, func(a, b Membership) bool { return a.Queue == b.Queue }) &&
+		len(m.skills) == len(c.Skills) && !slices.ContainsFunc(m.skills, func(s need) bool { return c.Skills[s.key] != s.level })
+}
+
+// replacePlaces removes the agent from all lists, and takes the queues and skills of a new state. updateQueues must follow.
+func (p *Pool) replacePlaces(m *member, c *Candidate) {
+	for i := range m.places {
+		place := &m.places[i]
+		p.relist(&place.queue.chats, &place.chats, listing{})
+		p.relist(&place.queue.tickets, &place.tickets, listing{})
+	}
+	m.places, m.skills, m.keptBy = make([]place, len(c.Queues)), make([]need, 0, len(c.Skills)), nil
+	for i, q := range c.Queues {
+		m.places[i].queue = p.queue(q.Queue)
+	}
+	for key, level := range c.Skills {
+		m.skills = append(m.skills, p.need(key, level))
+	}
+}
+
+// updateQueues puts the agent into the lists of free members where the agent has capacity, and into the other lists elsewhere.
 func (p *Pool) updateQueues(m *member) {
-	p.removeFromQueues(m)
-	p.addToQueues(m)
-}
-
-// addToQueues adds the agent to the lists of its queues, and to the lists of free members where the agent has capacity.
-func (p *Pool) addToQueues(m *member) {
-	for _, q := range m.Queues {
-		l := p.queue(q.Queue)
-		for _, ticket := range []bool{false, true} {
-			if !m.takes(q, ticket) {
-				l.kind(ticket).busy.Insert(m.rankIn(q, ticket))
-				continue
-			}
-			l.kind(ticket).free.Insert(m.rankIn(q, ticket))
-			l.kind(ticket).countSkills(m, 1)
-			for n := range l.linesOf(m.Skills, ticket) {
-				p.markMatchable(n)
-			}
-		}
+	for i, q := range m.Queues {
+		place := &m.places[i]
+		p.relist(&place.queue.chats, &place.chats, listing{ranked{m.rankIn(q, false), m}, m.takes(q, false)})
+		p.relist(&place.queue.tickets, &place.tickets, listing{ranked{m.rankIn(q, true), m}, m.takes(q, true)})
 	}
-}
-
-func (p *Pool) removeFromQueues(m *member) {
-	for _, q := range m.Queues {
-		for _, ticket := range []bool{false, true} {
-			if all, s := p.queue(q.Queue).kind(ticket), m.rankIn(q, ticket); all.free.Delete(s) {
-				all.countSkills(m, -1)
-			} else {
-				all.busy.Delete(s)
-			}
-		}
+	for _, n := range m.awaitedIn {
+		p.markMatchable(n)
 	}
+	m.awaitedIn = nil
 }
 
-func (k *kind) countSkills(m *member, change int) {
-	for key := range m.Skills {
-		if k.freeWith[key] += change; k.freeWith[key] == 0 {
-			delete(k.freeWith, key)
-		}
+// relist replaces an agent's entry in the lists of one kind.
+func (p *Pool) relist(k *kind, present *listing, next listing) {
+	old := *present
+	if old == next {
+		return
+	}
+	*present = next
+	if old.member != nil {
+		k.list(old.free).Delete(old.ranked)
+	}
+	if old.free {
+		k.countSkills(old.member, -1)
+	}
+	if next.member != nil {
+		k.list(next.free).Insert(next.ranked)
+	}
+	if next.free {
+		k.countSkills(next.member, 1)
+		p.markLinesOf(next.member, k)
 	}
 }

@@ -101,19 +101,21 @@ const (
 	Rule_PREFERRED    Rule = 5 // the owner the customer came back to
 	Rule_LEAST_LOADED Rule = 6
 	Rule_MOST_ROOM    Rule = 7
+	Rule_LAST_AGENT   Rule = 800 // had the customer's previous conversation
 )
 
 // Enum value maps for Rule.
 var (
 	Rule_name = map[int32]string{
-		0: "RULE_UNSET",
-		1: "ONLY_ONE",
-		2: "RANK",
-		3: "LONGEST_IDLE",
-		4: "BY_ID",
-		5: "PREFERRED",
-		6: "LEAST_LOADED",
-		7: "MOST_ROOM",
+		0:   "RULE_UNSET",
+		1:   "ONLY_ONE",
+		2:   "RANK",
+		3:   "LONGEST_IDLE",
+		4:   "BY_ID",
+		5:   "PREFERRED",
+		6:   "LEAST_LOADED",
+		7:   "MOST_ROOM",
+		800: "LAST_AGENT",
 	}
 	Rule_value = map[string]int32{
 		"RULE_UNSET":   0,
@@ -124,6 +126,7 @@ var (
 		"PREFERRED":    5,
 		"LEAST_LOADED": 6,
 		"MOST_ROOM":    7,
+		"LAST_AGENT":   800,
 	}
 )
 
@@ -166,6 +169,7 @@ type Record struct {
 	Version       uint64                 `protobuf:"varint,7,opt,name=version,proto3" json:"version,omitempty"` // of the winner's state as the distributor knew it
 	Rule          Rule                   `protobuf:"varint,8,opt,name=rule,proto3,enum=parley.routing.Rule" json:"rule,omitempty"`
 	Excluded      []*Excluded            `protobuf:"bytes,9,rep,name=excluded,proto3" json:"excluded,omitempty"` // at most 20
+	Raised        bool                   `protobuf:"varint,800,opt,name=raised,proto3" json:"raised,omitempty"`  // the conversation had waited so long that it had the highest priority
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -263,6 +267,13 @@ func (x *Record) GetExcluded() []*Excluded {
 	return nil
 }
 
+func (x *Record) GetRaised() bool {
+	if x != nil {
+		return x.Raised
+	}
+	return false
+}
+
 type Excluded struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Agent         []byte                 `protobuf:"bytes,1,opt,name=agent,proto3" json:"agent,omitempty"`
@@ -319,7 +330,7 @@ var File_engine_routing_routing_proto protoreflect.FileDescriptor
 
 const file_engine_routing_routing_proto_rawDesc = "" +
 	"\n" +
-	"\x1cengine/routing/routing.proto\x12\x0eparley.routing\"\x9b\x02\n" +
+	"\x1cengine/routing/routing.proto\x12\x0eparley.routing\"\xb4\x02\n" +
 	"\x06Record\x12\x0e\n" +
 	"\x02at\x18\x01 \x01(\x03R\x02at\x12\x1b\n" +
 	"\twaited_ms\x18\x02 \x01(\x03R\bwaitedMs\x12\x18\n" +
@@ -331,7 +342,8 @@ const file_engine_routing_routing_proto_rawDesc = "" +
 	"\x06winner\x18\x06 \x01(\fR\x06winner\x12\x18\n" +
 	"\aversion\x18\a \x01(\x04R\aversion\x12(\n" +
 	"\x04rule\x18\b \x01(\x0e2\x14.parley.routing.RuleR\x04rule\x124\n" +
-	"\bexcluded\x18\t \x03(\v2\x18.parley.routing.ExcludedR\bexcluded\"P\n" +
+	"\bexcluded\x18\t \x03(\v2\x18.parley.routing.ExcludedR\bexcluded\x12\x17\n" +
+	"\x06raised\x18\xa0\x06 \x01(\bR\x06raised\"P\n" +
 	"\bExcluded\x12\x14\n" +
 	"\x05agent\x18\x01 \x01(\fR\x05agent\x12.\n" +
 	"\x06reason\x18\x02 \x01(\x0e2\x16.parley.routing.ReasonR\x06reason*\xa0\x01\n" +
@@ -345,7 +357,7 @@ const file_engine_routing_routing_proto_rawDesc = "" +
 	"\n" +
 	"UNANSWERED\x10\x06\x12\x0f\n" +
 	"\vLACKS_SKILL\x10\a\x12\f\n" +
-	"\aWRAP_UP\x10\xb4\x06*{\n" +
+	"\aWRAP_UP\x10\xb4\x06*\x8c\x01\n" +
 	"\x04Rule\x12\x0e\n" +
 	"\n" +
 	"RULE_UNSET\x10\x00\x12\f\n" +
@@ -355,7 +367,9 @@ const file_engine_routing_routing_proto_rawDesc = "" +
 	"\x05BY_ID\x10\x04\x12\r\n" +
 	"\tPREFERRED\x10\x05\x12\x10\n" +
 	"\fLEAST_LOADED\x10\x06\x12\r\n" +
-	"\tMOST_ROOM\x10\aB\x17Z\x15parley/engine/routingb\x06proto3"
+	"\tMOST_ROOM\x10\a\x12\x0f\n" +
+	"\n" +
+	"LAST_AGENT\x10\xa0\x06B\x17Z\x15parley/engine/routingb\x06proto3"
 
 var (
 	file_engine_routing_routing_proto_rawDescOnce sync.Once

@@ -10,30 +10,62 @@ import (
 	"parley/engine/msg/que"
 )
 
-// need is a skill that a conversation requires at present.
+// need is a skill with a level: one that a conversation requires at present, or one that an agent has.
 type need struct {
 	key   string // centre.SkillKey
+	skill int32  // number of the key in the pool, which is much faster to compare
 	level int32
 }
 
-// needsAt returns the skills that the conversation requires at a time, sorted, each with its highest level.
-func (w *Waiting) needsAt(now time.Time) (needs []need) {
+// need returns a skill with its number. Numbers are never removed: only administrators make up names of skills.
+func (p *Pool) need(key string, level int32) need {
+	skill, ok := p.skills[key]
+	if !ok {
+		skill = int32(len(p.skills))
+		p.skills[key] = skill
+	}
+	return need{key: key, skill: skill, level: min(level, centre.MaxLevel)}
+}
+
+// needsOf returns the skills that a conversation requires at present, sorted, each with its highest level.
+func (p *Pool) needsOf(w *Waiting) (needs []need) {
 	for _, r := range w.Rank.GetSkills() {
-		if r.Applies(now.UnixMilli()) {
-			needs = append(needs, need{centre.SkillKey(r.Name), r.LowestLevel()})
+		if r.Applies(p.now.UnixMilli()) {
+			needs = append(needs, p.need(centre.SkillKey(r.Name), r.LowestLevel()))
 		}
 	}
 	slices.SortFunc(needs, func(a, b need) int { return cmp.Or(cmp.Compare(a.key, b.key), cmp.Compare(b.level, a.level)) })
 	return slices.CompactFunc(needs, func(a, b need) bool { return a.key == b.key })
 }
 
-func meets(skills centre.Levels, needs []need) bool {
+// meets reports whether the agent has all of the skills.
+func (m *member) meets(needs []need) bool {
 	for _, n := range needs {
-		if skills[n.key] < n.level {
+		if !slices.ContainsFunc(m.skills, func(s need) bool { return s.skill == n.skill && s.level >= n.level }) {
 			return false
 		}
 	}
 	return true
+}
+
+// freeWith returns the number of free members who have a skill.
+func (k *kind) freeWith(n need) int {
+	if int(n.skill) >= len(k.freeBySkill) {
+		return 0
+	}
+	return int(k.freeBySkill[n.skill][n.level-1])
+}
+
+// countSkills adds the skills of a member who has become free, or with -1 subtracts them.
+func (k *kind) countSkills(m *member, change int32) {
+	for _, s := range m.skills {
+		for int(s.skill) >= len(k.freeBySkill) {
+			k.freeBySkill = append(k.freeBySkill, [centre.MaxLevel]int32{})
+		}
+		for level := range s.level {
+			k.freeBySkill[s.skill][level] += change
+		}
+	}
 }
 
 // skillTimerMost bounds the timer for the end of a requirement, because a timer stays in memory after its conversation has left.
@@ -44,7 +76,7 @@ func (p *Pool) armSkillTimer(it *waitingConversation) {
 	it.skillsUntil = time.Time{}
 	next := p.now.Add(skillTimerMost)
 	for _, r := range it.Rank.GetSkills() {
-		if r.Until > p.now.UnixMilli() {
+		if r.Until != 0 && r.Until > p.now.UnixMilli() {
 			next = time.UnixMilli(min(r.Until, next.UnixMilli())).UTC()
 			it.skillsUntil = next
 		}
@@ -57,7 +89,7 @@ func (p *Pool) armSkillTimer(it *waitingConversation) {
 // RequiresSkills reports whether conversations that require skills wait in a queue.
 func (p *Pool) RequiresSkills(queue id.ID) bool {
 	l := p.queues[queue]
-	return l != nil && len(l.skilled) > 0
+	return l != nil && l.requiresSkills()
 }
 
 // maxLacks is the number of sets of skills that Lacks returns at most.
@@ -67,13 +99,13 @@ const maxLacks = 10
 // capacity. The one with the most conversations is first.
 func (p *Pool) Lacks(queue id.ID) []*que.Lack {
 	l := p.queues[queue]
-	if l == nil || l.pullOnly || len(l.skilled) == 0 {
+	if l == nil || l.pullOnly || !l.requiresSkills() {
 		return nil
 	}
-	accepting, highest := p.acceptingSkills(l)
+	accepting := l.acceptingBySkill()
 	counts, lines := map[string]int{}, []*line{} // live conversations and tickets are counted together
 	for n := range l.allLines() {
-		if len(n.needs) == 0 || meets(highest, n.needs) && slices.ContainsFunc(accepting, func(s centre.Levels) bool { return meets(s, n.needs) }) {
+		if len(n.needs) == 0 || slices.ContainsFunc(accepting[n.needs[0].skill], func(m *member) bool { return m.meets(n.needs) }) {
 			continue
 		}
 		if counts[n.skills] == 0 {
@@ -91,18 +123,18 @@ func (p *Pool) Lacks(queue id.ID) []*que.Lack {
 	return lacks
 }
 
-// acceptingSkills returns the skills of each accepting member, and the highest levels among them.
-func (p *Pool) acceptingSkills(l *queueState) (all []centre.Levels, highest centre.Levels) {
-	highest = centre.Levels{}
+// acceptingBySkill returns the accepting members who have each skill.
+func (l *queueState) acceptingBySkill() map[int32][]*member {
+	accepting := map[int32][]*member{}
 	for s := range l.chats.all() {
-		if m := p.agents[s.agent]; m.Accepting {
-			all = append(all, m.Skills)
-			for key, level := range m.Skills {
-				highest[key] = max(highest[key], level)
-			}
+		if !s.Accepting {
+			continue
+		}
+		for _, has := range s.skills {
+			accepting[has.skill] = append(accepting[has.skill], s.member)
 		}
 	}
-	return all, highest
+	return accepting
 }
 
 // namedNeeds returns the needs with the names that the line's first conversation uses for them.

@@ -2,7 +2,9 @@ package routing_test
 
 import (
 	"fmt"
+	"maps"
 	"math/rand/v2"
+	"slices"
 	"testing"
 	"time"
 
@@ -91,44 +93,129 @@ func TestRecordNamesAMissedOfferAndNotItsSlot(t *testing.T) {
 }
 
 // BenchmarkNextWithSkills has 10,000 agents with 3 of 100 queues and 5 of 200 skills each, and 100,000 waiting conversations. The first half
-// requires a skill that nobody has. One agent in ten is free, but can take none of the others either.
+// requires a skill that only busy agents have. An operation is everything that the distributor does for one pair: the change that allows it,
+// the choice with its record, the updates that follow, and a search that finds nothing.
 func BenchmarkNextWithSkills(b *testing.B) {
-	dice, p := rand.New(rand.NewPCG(1, 1)), routing.NewPool()
-	queue := func(n int) id.ID { return stage.ID(uint64(20_000 + n%100)) }
-	for i := range 100_000 {
-		skill := "0"
-		if i >= 50_000 {
-			skill = fmt.Sprint(1 + dice.IntN(198))
+	// One agent in ten is free, with skills that no conversation of the second half requires either.
+	b.Run("an agent becomes free", func(b *testing.B) { benchmarkBacklog(b, false) })
+	// The same, and every fifth of the second half is a ticket for which the busy agents have capacity. They are kept for live conversations.
+	b.Run("beside tickets", func(b *testing.B) { benchmarkBacklog(b, true) })
+	// Nine agents in ten are free, and all waiting conversations require the skill that only the others have. A new one requires two skills.
+	b.Run("a conversation arrives", func(b *testing.B) {
+		c := newLargeCentre()
+		for i := range 100_000 {
+			c.wait(i, c.dice.IntN(100), false, "0")
 		}
-		p.PutWaiting(requiring(waits(uint64(100_000+i), queue(dice.IntN(100)), int64(i)), &centre.Requirement{Name: skill, Level: 1 + dice.Int32N(3)}))
+		var idle []routing.Candidate
+		for a := range 10_000 {
+			if agent := c.agent(a, a%10 > 0, 1, 200); agent.Room > 0 {
+				idle = append(idle, agent)
+			}
+		}
+		c.pool.Next(now)
+		for i := 0; b.Loop(); i++ {
+			at := c.dice.IntN(len(idle))
+			c.wait(100_000, int(idle[at].IdleSince), false, c.skills[idle[at].Agent][:2]...)
+			pair := c.assign(b, uint64(2*i+2), false)
+			again := c.agents[pair.Agent]
+			again.Version, again.IdleSince = uint64(2*i+3), int64(10_000+i)
+			c.pool.PutCandidate(again)
+		}
+		c.report(b)
+	})
+}
+
+func benchmarkBacklog(b *testing.B, tickets bool) {
+	c := newLargeCentre()
+	for i := range 100_000 {
+		if i < 50_000 {
+			c.wait(i, c.dice.IntN(100), false, "0")
+		} else {
+			c.wait(i, c.dice.IntN(100), tickets && i%5 == 0, fmt.Sprint(1+c.dice.IntN(189)))
+		}
 	}
 	var busy []routing.Candidate
 	for a := range 10_000 {
-		c := free(uint64(1+a), queue(a), queue(a+1), queue(a+2))
-		if c.Skills = (centre.Levels{"199": 5}); a%10 > 0 {
-			for c.Room = 0; len(c.Skills) < 5; {
-				c.Skills[fmt.Sprint(1+dice.IntN(198))] = 3 + dice.Int32N(3)
-			}
-			busy = append(busy, c)
+		if a%10 == 0 {
+			c.agent(a, true, 190, 200)
+		} else if agent := c.agent(a, false, 1, 190); agent.Skills["0"] == 0 {
+			busy = append(busy, agent)
 		}
-		p.PutCandidate(c)
 	}
-	p.Next(now)
+	for _, ok := c.pool.Next(now); ok; _, ok = c.pool.Next(now) {
+	}
 	for i := 0; b.Loop(); i++ {
-		c := busy[i%len(busy)]
-		c.Room, c.Version = 1, uint64(2*i+2)
-		p.PutCandidate(c)
-		pair, ok := p.Next(now)
-		if !ok {
-			b.Fatal("no pair")
-		}
-		c.Room, c.Version = 0, c.Version+1
-		p.Granted(pair.Waiting.Conversation, pair.Agent, c.Version, now)
-		p.RemoveWaiting(pair.Waiting.Conversation, 1)
-		p.PutCandidate(c)
-		p.PutWaiting(pair.Waiting)
-		if _, ok := p.Next(now); ok {
-			b.Fatal("a second pair")
+		agent := busy[i%len(busy)]
+		agent.Room, agent.Version = 1, uint64(2*i+2)
+		c.pool.PutCandidate(agent)
+		c.assign(b, agent.Version+1, true)
+	}
+	c.report(b)
+}
+
+// largeCentre is the pool of BenchmarkNextWithSkills.
+type largeCentre struct {
+	dice   *rand.Rand
+	pool   *routing.Pool
+	agents map[id.ID]routing.Candidate
+	skills map[id.ID][]string
+
+	choosing time.Duration // spent in calls of Next that have returned a pair
+}
+
+func (c *largeCentre) report(b *testing.B) {
+	b.ReportMetric(float64(c.choosing)/float64(b.N), "choice-ns/op")
+}
+
+func newLargeCentre() *largeCentre {
+	return &largeCentre{rand.New(rand.NewPCG(1, 1)), routing.NewPool(), map[id.ID]routing.Candidate{}, map[id.ID][]string{}, 0}
+}
+
+func queueNumber(n int) id.ID { return stage.ID(uint64(20_000 + n%100)) }
+
+func (c *largeCentre) wait(n, queue int, ticket bool, skills ...string) {
+	w := waits(uint64(100_000+n), queueNumber(queue), int64(n))
+	w.Rank.Ticket = ticket
+	for _, s := range skills {
+		w.Rank.Skills = append(w.Rank.Skills, &centre.Requirement{Name: s, Level: 1 + c.dice.Int32N(3)})
+	}
+	c.pool.PutWaiting(routing.NewWaiting(w.Queue, w.Entry))
+}
+
+// agent adds an agent with 5 skills whose numbers are at least low and less than high. One busy agent in seven has the skill 0 among them.
+func (c *largeCentre) agent(n int, isFree bool, low, high int) routing.Candidate {
+	a := free(uint64(1+n), queueNumber(n), queueNumber(n+1), queueNumber(n+2))
+	if a.Skills, a.IdleSince = (centre.Levels{}), int64(n); !isFree {
+		if a.Room = 0; n%7 == 0 {
+			a.Skills["0"] = 5
 		}
 	}
+	for len(a.Skills) < 5 {
+		a.Skills[fmt.Sprint(low+c.dice.IntN(high-low))] = 3 + c.dice.Int32N(3)
+	}
+	c.agents[a.Agent], c.skills[a.Agent] = a, slices.Sorted(maps.Keys(a.Skills))
+	c.pool.PutCandidate(a)
+	return a
+}
+
+// assign takes the only pair, and makes its agent busy in a version. With again, an equal conversation takes the place of the one that has left.
+func (c *largeCentre) assign(b *testing.B, version uint64, again bool) routing.Pair {
+	began := time.Now()
+	pair, ok := c.pool.Next(now)
+	if !ok {
+		b.Fatal("no pair")
+	}
+	c.choosing += time.Since(began)
+	if _, ok := c.pool.Next(now); ok {
+		b.Fatal("a second pair")
+	}
+	agent := c.agents[pair.Agent]
+	agent.Room, agent.Version = 0, version
+	c.pool.Granted(pair.Waiting.Conversation, pair.Agent, version, now)
+	c.pool.RemoveWaiting(pair.Waiting.Conversation, 1)
+	if again {
+		c.pool.PutWaiting(pair.Waiting)
+	}
+	c.pool.PutCandidate(agent)
+	return pair
 }

@@ -43,6 +43,22 @@ func (w *Waiting) Offered() bool { return len(w.R) > 0 }
 
 func (w *Waiting) ticket() bool { return w.Rank.GetTicket() }
 
+// withheld reports whether the conversation is offered to nobody: agents pick it by hand, or its overflow is being decided.
+func (w *Waiting) withheld() bool { return w.Rank.GetPullOnly() || w.Rank.GetWait().GetOverflowing() }
+
+// lastAgent returns the agent for whom the conversation is kept at a time (F64), or zero if there is none.
+func (w *Waiting) lastAgent(now time.Time) id.ID {
+	if wait := w.Rank.GetWait(); now.UnixMilli() < wait.GetLastAgentUntil() && !w.ticket() {
+		return id.FromBytes(wait.LastAgent)
+	}
+	return id.ID{}
+}
+
+// waitsForRank reports whether the conversation still waits for agents of a better rank who have an open offer.
+func (w *Waiting) waitsForRank(now time.Time) bool {
+	return now.UnixMilli() < w.Rank.GetWait().GetRankUntil() && !w.ticket()
+}
+
 // Unattended reports whether an agent has the conversation and does not reply, so that it is offered to others (T20).
 func (w *Waiting) Unattended() bool { return len(w.Rank.GetOwner()) > 0 }
 
@@ -105,6 +121,9 @@ func sortKeyOf(r *conv.Rank) sortKey {
 	}
 	if k.priority <= 0 {
 		k.priority = normalPriority
+	}
+	if r.GetWait().GetRaised() {
+		k.queuePriority, k.priority = 1, 1
 	}
 	return k
 }

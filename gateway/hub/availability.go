@@ -131,11 +131,14 @@ func (a *availability) of(c *centre.Config, inbox id.ID, now time.Time) protocol
 var availabilities = [...]string{queue.Message: "message", queue.Wait: "wait", queue.Chat: "chat"}
 
 func (a *availability) ofQueue(c *centre.Config, q id.ID, now time.Time) (protocol.Availability, queue.Availability) {
-	if serving := c.Serving(q); !serving.IsZero() {
-		q = serving
-	}
+	q, later := queue.Destination(c, q, func(q id.ID) centre.Condition {
+		return queue.Condition(c.Queue(q), c.Hours(q, zone.OrUTC), a.hub.queueStates.digestOf(q), now)
+	})
 	hours := c.Hours(q, zone.OrUTC)
 	state := queue.Available(c.Queue(q), hours, a.hub.queueStates.digestOf(q), now)
+	if later {
+		state = min(state, queue.Wait)
+	}
 	out := protocol.Availability{State: availabilities[state], Ticket: state == queue.Message && c.Queue(q).GetNobody() == centre.Ticket}
 	out.OpensAt = opensAt(hours, now)
 	return out, state

@@ -210,6 +210,7 @@ var Codes = []Code{
 	{"pool_fixed", http.StatusConflict, Fix, "A queue cannot change its pool. Create a new queue."},
 	{"unknown_reference", http.StatusUnprocessableEntity, Fix, "A pool, queue or attribute that this refers to does not exist."},
 	{"unknown_skill", http.StatusUnprocessableEntity, Fix, "No agent has this skill. Give it to an agent first."},
+	{"overflow_cycle", http.StatusUnprocessableEntity, Fix, "The overflow of this queue leads back to it. Remove a step."},
 	{"config_changed", http.StatusConflict, Fix, "Somebody else has changed the settings. Load them again."},
 	{"last_administrator", http.StatusConflict, Fix, "This is the last administrator. Make somebody else an administrator first."},
 

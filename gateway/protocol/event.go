@@ -140,6 +140,8 @@ type QueuedBody struct {
 	N     uint64 `json:"n" doc:"attempt"`
 	Queue Named  `json:"queue"`
 	Head  bool   `json:"head,omitempty"`
+
+	Overflow *Overflow `json:"overflow,omitempty" doc:"it comes from another queue by the overflow of that queue"`
 }
 
 // OfferedBody reports an offer to an agent.

@@ -35,22 +35,29 @@ type Lack struct {
 type WhyOK struct {
 	Text      string        `json:"text" doc:"the explanation in English"`
 	Decisions []Decision    `json:"decisions" doc:"the last 10 offers of its queues, oldest first"`
-	Waits     string        `json:"waits,omitempty" enum:"pull_only,no_members,lacks_skills,nobody_accepts,no_room,its_turn" doc:"why it waits without an offer; left out if more than 200 members have its skills and the first 200 cannot take it"`
+	Waits     string        `json:"waits,omitempty" enum:"pull_only,no_members,lacks_skills,nobody_accepts,no_room,last_agent,better_rank,its_turn" doc:"why it waits without an offer; left out if more than 200 members have its skills and the first 200 cannot take it"`
 	Passed    []Passed      `json:"passed,omitempty" doc:"while it waits: up to 20 members who have its skills and cannot take it now"`
 	Lacks     []Requirement `json:"lacks,omitempty" doc:"while it waits: the skills for which no member accepts conversations"`
 	Inactive  bool          `json:"inactive,omitempty" doc:"it is pending and uses no slot because its customer was silent"`
+
+	Overflows []Overflowed `json:"overflows,omitempty" doc:"its last 10 moves by an overflow, oldest first"`
+	WaitsFor  *Named       `json:"waits_for,omitempty" doc:"of last_agent and better_rank: the agent"`
+	Until     int64        `json:"until,omitempty" doc:"of last_agent and better_rank: when others are asked at the latest"`
+	Raised    bool         `json:"raised,omitempty" doc:"while it waits: it has the highest priority, because it has waited for raise_after_ms"`
+	Blocked   bool         `json:"overflow_blocked,omitempty" doc:"while it waits: a step of the overflow applies, but its queue is closed, full or unstaffed"`
 }
 
 // Decision is an offer that the distributor has made.
 type Decision struct {
 	At         int64    `json:"at"`
 	Agent      Named    `json:"agent"`
-	Criterion  string   `json:"criterion" enum:"only_one,preferred,rank,least_loaded,most_room,longest_idle,by_id,unknown" doc:"what put the agent before the next one; unknown if the record cannot be read"`
+	Criterion  string   `json:"criterion" enum:"only_one,preferred,last_agent,rank,least_loaded,most_room,longest_idle,by_id,unknown" doc:"what put the agent before the next one; unknown if the record cannot be read"`
 	Members    int      `json:"members" doc:"of the queue"`
 	Candidates int      `json:"candidates" doc:"members who could take it"`
 	Passed     []Passed `json:"passed" doc:"up to 20 members who could not"`
 	Outcome    string   `json:"outcome" enum:"open,accepted,declined,lapsed,withdrawn"`
 	Automatic  bool     `json:"automatic,omitempty" doc:"the queue has accepted the offer for the agent"`
+	Raised     bool     `json:"raised,omitempty" doc:"the conversation had the highest priority, because it had waited for raise_after_ms"`
 }
 
 // Passed is a member of the queue who could not take a conversation.

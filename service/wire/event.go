@@ -165,7 +165,7 @@ func routingEvent(s *Scope, m *conv.Event) (string, any) {
 	switch b := m.Body.(type) {
 	case *conv.Event_Queued:
 		q := b.Queued
-		return "queued", protocol.QueuedBody{N: q.N, Queue: s.queue(q.Queue), Head: q.Rank.GetHead()}
+		return "queued", protocol.QueuedBody{N: q.N, Queue: s.queue(q.Queue), Head: q.Rank.GetHead(), Overflow: s.overflow(q.Overflow)}
 	case *conv.Event_Offered:
 		o := b.Offered
 		return "offered", protocol.OfferedBody{Offer: protocol.FormatOffer(id.FromBytes(o.R)), Agent: s.agent(o.Agent), Until: o.Until}

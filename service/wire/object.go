@@ -84,6 +84,10 @@ func valueOut(s *centre.Setting, message protoreflect.Message, to reflect.Value)
 			skill := v.List().Get(i).Message().Interface().(*centre.Skill)
 			to.Set(reflect.Append(to, reflect.ValueOf(protocol.Skill{Name: skill.Name, Level: skill.Level})))
 		}
+	case centre.Overflow:
+		for i := range v.List().Len() {
+			to.Set(reflect.Append(to, reflect.ValueOf(overflowStepOut(v.List().Get(i).Message().Interface().(*centre.OverflowStep)))))
+		}
 	case centre.Opening:
 		to.Set(reflect.ValueOf(hoursOut(v.Message().Interface().(*centre.BusinessHours))))
 	default:
@@ -174,6 +178,14 @@ func valueIn(s *centre.Setting, from reflect.Value, message protoreflect.Message
 	case centre.Skills:
 		for _, skill := range from.Interface().([]protocol.Skill) {
 			message.Mutable(d).List().Append(protoreflect.ValueOfMessage((&centre.Skill{Name: skill.Name, Level: skill.Level}).ProtoReflect()))
+		}
+	case centre.Overflow:
+		for _, s := range from.Interface().([]protocol.OverflowStep) {
+			step, ok := readOverflowStep(s)
+			if !ok {
+				return false
+			}
+			message.Mutable(d).List().Append(protoreflect.ValueOfMessage(step.ProtoReflect()))
 		}
 	case centre.Opening:
 		hours, ok := readHours(from.Interface().(protocol.Hours))

@@ -40,6 +40,7 @@ export const CODES: Record<string, Do> = {
   no_history: 'fix',
   not_signed_in: 'sign_in',
   only_socket: 'fix',
+  overflow_cycle: 'fix',
   own_address: 'fix',
   parked: 'retry',
   password_needed: 'fix',

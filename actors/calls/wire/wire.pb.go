@@ -826,20 +826,21 @@ func (x *Configuration) GetApiKeys() []*centre.APIKey {
 
 // Candidate is what a distributor knows of an agent.
 type Candidate struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Agent         []byte                 `protobuf:"bytes,1,opt,name=agent,proto3" json:"agent,omitempty"`
-	Connected     bool                   `protobuf:"varint,2,opt,name=connected,proto3" json:"connected,omitempty"`
-	Accepting     bool                   `protobuf:"varint,3,opt,name=accepting,proto3" json:"accepting,omitempty"`
-	Room          int64                  `protobuf:"varint,4,opt,name=room,proto3" json:"room,omitempty"`
-	Places        []*Place               `protobuf:"bytes,5,rep,name=places,proto3" json:"places,omitempty"`
-	IdleSince     int64                  `protobuf:"varint,6,opt,name=idle_since,json=idleSince,proto3" json:"idle_since,omitempty"` // unix milliseconds
-	Version       uint64                 `protobuf:"varint,7,opt,name=version,proto3" json:"version,omitempty"`                      // seq of the agent's state
-	TicketRoom    int64                  `protobuf:"varint,170,opt,name=ticket_room,json=ticketRoom,proto3" json:"ticket_room,omitempty"`
-	Skills        map[string]int32       `protobuf:"bytes,8,rep,name=skills,proto3" json:"skills,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"varint,2,opt,name=value"` // levels by centre.SkillKey
-	Config        uint64                 `protobuf:"varint,9,opt,name=config,proto3" json:"config,omitempty"`                                                                           // version of the configuration; 0 from a node of an earlier release
-	WrappingUp    bool                   `protobuf:"varint,820,opt,name=wrapping_up,json=wrappingUp,proto3" json:"wrapping_up,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	state          protoimpl.MessageState `protogen:"open.v1"`
+	Agent          []byte                 `protobuf:"bytes,1,opt,name=agent,proto3" json:"agent,omitempty"`
+	Connected      bool                   `protobuf:"varint,2,opt,name=connected,proto3" json:"connected,omitempty"`
+	Accepting      bool                   `protobuf:"varint,3,opt,name=accepting,proto3" json:"accepting,omitempty"`
+	Room           int64                  `protobuf:"varint,4,opt,name=room,proto3" json:"room,omitempty"`
+	Places         []*Place               `protobuf:"bytes,5,rep,name=places,proto3" json:"places,omitempty"`
+	IdleSince      int64                  `protobuf:"varint,6,opt,name=idle_since,json=idleSince,proto3" json:"idle_since,omitempty"` // unix milliseconds
+	Version        uint64                 `protobuf:"varint,7,opt,name=version,proto3" json:"version,omitempty"`                      // seq of the agent's state
+	TicketRoom     int64                  `protobuf:"varint,170,opt,name=ticket_room,json=ticketRoom,proto3" json:"ticket_room,omitempty"`
+	Skills         map[string]int32       `protobuf:"bytes,8,rep,name=skills,proto3" json:"skills,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"varint,2,opt,name=value"` // levels by centre.SkillKey
+	Config         uint64                 `protobuf:"varint,9,opt,name=config,proto3" json:"config,omitempty"`                                                                           // version of the configuration; 0 from a node of an earlier release
+	WrappingUp     bool                   `protobuf:"varint,820,opt,name=wrapping_up,json=wrappingUp,proto3" json:"wrapping_up,omitempty"`
+	RoomAfterOffer int64                  `protobuf:"varint,800,opt,name=room_after_offer,json=roomAfterOffer,proto3" json:"room_after_offer,omitempty"`
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
 }
 
 func (x *Candidate) Reset() {
@@ -947,6 +948,13 @@ func (x *Candidate) GetWrappingUp() bool {
 		return x.WrappingUp
 	}
 	return false
+}
+
+func (x *Candidate) GetRoomAfterOffer() int64 {
+	if x != nil {
+		return x.RoomAfterOffer
+	}
+	return 0
 }
 
 // Place is an agent's place in one queue.
@@ -1102,7 +1110,7 @@ const file_actors_calls_wire_wire_proto_rawDesc = "" +
 	"identities\x124\n" +
 	"\tmailboxes\x18\n" +
 	" \x03(\v2\x16.parley.centre.MailboxR\tmailboxes\x120\n" +
-	"\bapi_keys\x18\v \x03(\v2\x15.parley.centre.APIKeyR\aapiKeys\"\xab\x03\n" +
+	"\bapi_keys\x18\v \x03(\v2\x15.parley.centre.APIKeyR\aapiKeys\"\xd6\x03\n" +
 	"\tCandidate\x12\x14\n" +
 	"\x05agent\x18\x01 \x01(\fR\x05agent\x12\x1c\n" +
 	"\tconnected\x18\x02 \x01(\bR\tconnected\x12\x1c\n" +
@@ -1117,7 +1125,8 @@ const file_actors_calls_wire_wire_proto_rawDesc = "" +
 	"\x06skills\x18\b \x03(\v2#.parley.calls.Candidate.SkillsEntryR\x06skills\x12\x16\n" +
 	"\x06config\x18\t \x01(\x04R\x06config\x12 \n" +
 	"\vwrapping_up\x18\xb4\x06 \x01(\bR\n" +
-	"wrappingUp\x1a9\n" +
+	"wrappingUp\x12)\n" +
+	"\x10room_after_offer\x18\xa0\x06 \x01(\x03R\x0eroomAfterOffer\x1a9\n" +
 	"\vSkillsEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\x05R\x05value:\x028\x01\"z\n" +

@@ -923,6 +923,13 @@ func (m *Candidate) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i--
 		dAtA[i] = 0xa0
 	}
+	if m.RoomAfterOffer != 0 {
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.RoomAfterOffer))
+		i--
+		dAtA[i] = 0x32
+		i--
+		dAtA[i] = 0x80
+	}
 	if m.TicketRoom != 0 {
 		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.TicketRoom))
 		i--
@@ -1485,6 +1492,9 @@ func (m *Candidate) SizeVT() (n int) {
 	}
 	if m.TicketRoom != 0 {
 		n += 2 + protohelpers.SizeOfVarint(uint64(m.TicketRoom))
+	}
+	if m.RoomAfterOffer != 0 {
+		n += 2 + protohelpers.SizeOfVarint(uint64(m.RoomAfterOffer))
 	}
 	if m.WrappingUp {
 		n += 3
@@ -3919,6 +3929,25 @@ func (m *Candidate) UnmarshalVT(dAtA []byte) error {
 				b := dAtA[iNdEx]
 				iNdEx++
 				m.TicketRoom |= int64(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+		case 800:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field RoomAfterOffer", wireType)
+			}
+			m.RoomAfterOffer = 0
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				m.RoomAfterOffer |= int64(b&0x7F) << shift
 				if b < 0x80 {
 					break
 				}

@@ -809,6 +809,7 @@ type Rank struct {
 	Participants  [][]byte               `protobuf:"bytes,410,rep,name=participants,proto3" json:"participants,omitempty"`                       // agents beside the owner, who are not asked either
 	AheadMs       int64                  `protobuf:"varint,11,opt,name=ahead_ms,json=aheadMs,proto3" json:"ahead_ms,omitempty"`                  // how long the customer read suggested articles before since_ms; counts for the order only (F11)
 	Skills        []*centre.Requirement  `protobuf:"bytes,12,rep,name=skills,proto3" json:"skills,omitempty"`                                    // also those that were dropped after their time. Since cluster version 4
+	Wait          *Wait                  `protobuf:"bytes,800,opt,name=wait,proto3" json:"wait,omitempty"`                                       // absent unless the conversation waits in a queue with one of these settings. Since cluster version 4
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -927,6 +928,106 @@ func (x *Rank) GetSkills() []*centre.Requirement {
 	return nil
 }
 
+func (x *Rank) GetWait() *Wait {
+	if x != nil {
+		return x.Wait
+	}
+	return nil
+}
+
+// Wait is what changes with time while a conversation waits in one queue. Times are unix milliseconds, 0 = none.
+type Wait struct {
+	state          protoimpl.MessageState `protogen:"open.v1"`
+	EnteredAt      int64                  `protobuf:"varint,1,opt,name=entered_at,json=enteredAt,proto3" json:"entered_at,omitempty"`
+	ReviewAt       int64                  `protobuf:"varint,2,opt,name=review_at,json=reviewAt,proto3" json:"review_at,omitempty"`                     // the conversation begins its next attempt then, because it may overflow or its priority rises
+	Overflowing    bool                   `protobuf:"varint,3,opt,name=overflowing,proto3" json:"overflowing,omitempty"`                               // it asks the queues of its overflow, and is offered to nobody until they have answered
+	Raised         bool                   `protobuf:"varint,4,opt,name=raised,proto3" json:"raised,omitempty"`                                         // it has waited so long that it has the highest priority
+	LastAgent      []byte                 `protobuf:"bytes,5,opt,name=last_agent,json=lastAgent,proto3" json:"last_agent,omitempty"`                   // of the customer's previous conversation (F64)
+	LastAgentUntil int64                  `protobuf:"varint,6,opt,name=last_agent_until,json=lastAgentUntil,proto3" json:"last_agent_until,omitempty"` // until then nobody else is asked while that agent accepts conversations
+	RankUntil      int64                  `protobuf:"varint,7,opt,name=rank_until,json=rankUntil,proto3" json:"rank_until,omitempty"`                  // until then it waits for a better-ranked agent who has capacity beside an open offer
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
+}
+
+func (x *Wait) Reset() {
+	*x = Wait{}
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[3]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Wait) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Wait) ProtoMessage() {}
+
+func (x *Wait) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[3]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Wait.ProtoReflect.Descriptor instead.
+func (*Wait) Descriptor() ([]byte, []int) {
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{3}
+}
+
+func (x *Wait) GetEnteredAt() int64 {
+	if x != nil {
+		return x.EnteredAt
+	}
+	return 0
+}
+
+func (x *Wait) GetReviewAt() int64 {
+	if x != nil {
+		return x.ReviewAt
+	}
+	return 0
+}
+
+func (x *Wait) GetOverflowing() bool {
+	if x != nil {
+		return x.Overflowing
+	}
+	return false
+}
+
+func (x *Wait) GetRaised() bool {
+	if x != nil {
+		return x.Raised
+	}
+	return false
+}
+
+func (x *Wait) GetLastAgent() []byte {
+	if x != nil {
+		return x.LastAgent
+	}
+	return nil
+}
+
+func (x *Wait) GetLastAgentUntil() int64 {
+	if x != nil {
+		return x.LastAgentUntil
+	}
+	return 0
+}
+
+func (x *Wait) GetRankUntil() int64 {
+	if x != nil {
+		return x.RankUntil
+	}
+	return 0
+}
+
 type Command struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// Types that are valid to be assigned to Body:
@@ -981,7 +1082,7 @@ type Command struct {
 
 func (x *Command) Reset() {
 	*x = Command{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[3]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[4]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -993,7 +1094,7 @@ func (x *Command) String() string {
 func (*Command) ProtoMessage() {}
 
 func (x *Command) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[3]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[4]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1006,7 +1107,7 @@ func (x *Command) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Command.ProtoReflect.Descriptor instead.
 func (*Command) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{3}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{4}
 }
 
 func (x *Command) GetBody() isCommand_Body {
@@ -1474,7 +1575,7 @@ type Command_OwnerBack struct {
 }
 
 type Command_Reroute struct {
-	Reroute *Reroute `protobuf:"bytes,18,opt,name=reroute,proto3,oneof"` // from queue: it has no members, so wait in the queue that serves you now
+	Reroute *Reroute `protobuf:"bytes,18,opt,name=reroute,proto3,oneof"` // from queue: it has no members, or a condition of its overflow has begun
 }
 
 type Command_Label struct {
@@ -1667,7 +1768,7 @@ type ExpectOwner struct {
 
 func (x *ExpectOwner) Reset() {
 	*x = ExpectOwner{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[4]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1679,7 +1780,7 @@ func (x *ExpectOwner) String() string {
 func (*ExpectOwner) ProtoMessage() {}
 
 func (x *ExpectOwner) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[4]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1692,7 +1793,7 @@ func (x *ExpectOwner) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExpectOwner.ProtoReflect.Descriptor instead.
 func (*ExpectOwner) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{4}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *ExpectOwner) GetAgent() []byte {
@@ -1723,17 +1824,18 @@ type Start struct {
 	Consent       string                 `protobuf:"bytes,32,opt,name=consent,proto3" json:"consent,omitempty"`       // the text to which the customer has agreed (F12)
 	Attributes    []*centre.Value        `protobuf:"bytes,33,rep,name=attributes,proto3" json:"attributes,omitempty"` // from the form; the contact has checked them
 	Kind          Kind                   `protobuf:"varint,113,opt,name=kind,proto3,enum=parley.conv.Kind" json:"kind,omitempty"`
-	Subject       string                 `protobuf:"bytes,114,opt,name=subject,proto3" json:"subject,omitempty"` // of a ticket
-	Created       *Creation              `protobuf:"bytes,115,opt,name=created,proto3" json:"created,omitempty"` // of a ticket: an agent creates it from another conversation
-	Arrived       int64                  `protobuf:"varint,34,opt,name=arrived,proto3" json:"arrived,omitempty"` // when the customer first asked, and got articles (F11), unix ms; 0 = now
-	Form          []*centre.Value        `protobuf:"bytes,740,rep,name=form,proto3" json:"form,omitempty"`       // as in ValueChange
+	Subject       string                 `protobuf:"bytes,114,opt,name=subject,proto3" json:"subject,omitempty"`                      // of a ticket
+	Created       *Creation              `protobuf:"bytes,115,opt,name=created,proto3" json:"created,omitempty"`                      // of a ticket: an agent creates it from another conversation
+	Arrived       int64                  `protobuf:"varint,34,opt,name=arrived,proto3" json:"arrived,omitempty"`                      // when the customer first asked, and got articles (F11), unix ms; 0 = now
+	LastAgent     []byte                 `protobuf:"bytes,800,opt,name=last_agent,json=lastAgent,proto3" json:"last_agent,omitempty"` // of the customer's previous conversation (F64)
+	Form          []*centre.Value        `protobuf:"bytes,740,rep,name=form,proto3" json:"form,omitempty"`                            // as in ValueChange
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Start) Reset() {
 	*x = Start{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[5]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1745,7 +1847,7 @@ func (x *Start) String() string {
 func (*Start) ProtoMessage() {}
 
 func (x *Start) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[5]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1758,7 +1860,7 @@ func (x *Start) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Start.ProtoReflect.Descriptor instead.
 func (*Start) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{5}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *Start) GetContact() []byte {
@@ -1915,6 +2017,13 @@ func (x *Start) GetArrived() int64 {
 	return 0
 }
 
+func (x *Start) GetLastAgent() []byte {
+	if x != nil {
+		return x.LastAgent
+	}
+	return nil
+}
+
 func (x *Start) GetForm() []*centre.Value {
 	if x != nil {
 		return x.Form
@@ -1936,7 +2045,7 @@ type CreateTicket struct {
 
 func (x *CreateTicket) Reset() {
 	*x = CreateTicket{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[6]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1948,7 +2057,7 @@ func (x *CreateTicket) String() string {
 func (*CreateTicket) ProtoMessage() {}
 
 func (x *CreateTicket) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[6]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1961,7 +2070,7 @@ func (x *CreateTicket) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CreateTicket.ProtoReflect.Descriptor instead.
 func (*CreateTicket) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{6}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *CreateTicket) GetSubject() string {
@@ -2012,7 +2121,7 @@ type Creation struct {
 
 func (x *Creation) Reset() {
 	*x = Creation{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[7]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2024,7 +2133,7 @@ func (x *Creation) String() string {
 func (*Creation) ProtoMessage() {}
 
 func (x *Creation) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[7]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2037,7 +2146,7 @@ func (x *Creation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Creation.ProtoReflect.Descriptor instead.
 func (*Creation) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{7}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *Creation) GetAgent() []byte {
@@ -2081,7 +2190,7 @@ type Link struct {
 
 func (x *Link) Reset() {
 	*x = Link{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[8]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2093,7 +2202,7 @@ func (x *Link) String() string {
 func (*Link) ProtoMessage() {}
 
 func (x *Link) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[8]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2106,7 +2215,7 @@ func (x *Link) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Link.ProtoReflect.Descriptor instead.
 func (*Link) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{8}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *Link) GetConversation() []byte {
@@ -2153,7 +2262,7 @@ type Ticket struct {
 
 func (x *Ticket) Reset() {
 	*x = Ticket{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[9]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2165,7 +2274,7 @@ func (x *Ticket) String() string {
 func (*Ticket) ProtoMessage() {}
 
 func (x *Ticket) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[9]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2178,7 +2287,7 @@ func (x *Ticket) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Ticket.ProtoReflect.Descriptor instead.
 func (*Ticket) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{9}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *Ticket) GetSubject() string {
@@ -2240,7 +2349,7 @@ type Live struct {
 
 func (x *Live) Reset() {
 	*x = Live{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[10]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2252,7 +2361,7 @@ func (x *Live) String() string {
 func (*Live) ProtoMessage() {}
 
 func (x *Live) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[10]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2265,7 +2374,7 @@ func (x *Live) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Live.ProtoReflect.Descriptor instead.
 func (*Live) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{10}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *Live) GetSession() []byte {
@@ -2288,7 +2397,7 @@ type SetContact struct {
 
 func (x *SetContact) Reset() {
 	*x = SetContact{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[11]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2300,7 +2409,7 @@ func (x *SetContact) String() string {
 func (*SetContact) ProtoMessage() {}
 
 func (x *SetContact) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[11]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2313,7 +2422,7 @@ func (x *SetContact) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetContact.ProtoReflect.Descriptor instead.
 func (*SetContact) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{11}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *SetContact) GetContact() []byte {
@@ -2363,7 +2472,7 @@ type Record struct {
 
 func (x *Record) Reset() {
 	*x = Record{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[12]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2375,7 +2484,7 @@ func (x *Record) String() string {
 func (*Record) ProtoMessage() {}
 
 func (x *Record) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[12]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2388,7 +2497,7 @@ func (x *Record) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Record.ProtoReflect.Descriptor instead.
 func (*Record) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{12}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *Record) GetContact() []byte {
@@ -2432,7 +2541,7 @@ type Post struct {
 
 func (x *Post) Reset() {
 	*x = Post{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[13]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2444,7 +2553,7 @@ func (x *Post) String() string {
 func (*Post) ProtoMessage() {}
 
 func (x *Post) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[13]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2457,7 +2566,7 @@ func (x *Post) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Post.ProtoReflect.Descriptor instead.
 func (*Post) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{13}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *Post) GetText() string {
@@ -2560,7 +2669,7 @@ type MailPeople struct {
 
 func (x *MailPeople) Reset() {
 	*x = MailPeople{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[14]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2572,7 +2681,7 @@ func (x *MailPeople) String() string {
 func (*MailPeople) ProtoMessage() {}
 
 func (x *MailPeople) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[14]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2585,7 +2694,7 @@ func (x *MailPeople) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailPeople.ProtoReflect.Descriptor instead.
 func (*MailPeople) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{14}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *MailPeople) GetFrom() string {
@@ -2648,7 +2757,7 @@ type Forward struct {
 
 func (x *Forward) Reset() {
 	*x = Forward{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[15]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2660,7 +2769,7 @@ func (x *Forward) String() string {
 func (*Forward) ProtoMessage() {}
 
 func (x *Forward) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[15]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2673,7 +2782,7 @@ func (x *Forward) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Forward.ProtoReflect.Descriptor instead.
 func (*Forward) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{15}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *Forward) GetAgent() []byte {
@@ -2704,7 +2813,7 @@ type PostWithActions struct {
 
 func (x *PostWithActions) Reset() {
 	*x = PostWithActions{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[16]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2716,7 +2825,7 @@ func (x *PostWithActions) String() string {
 func (*PostWithActions) ProtoMessage() {}
 
 func (x *PostWithActions) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[16]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2729,7 +2838,7 @@ func (x *PostWithActions) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PostWithActions.ProtoReflect.Descriptor instead.
 func (*PostWithActions) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{16}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *PostWithActions) GetPost() *Post {
@@ -2772,7 +2881,7 @@ type Offer struct {
 
 func (x *Offer) Reset() {
 	*x = Offer{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[17]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2784,7 +2893,7 @@ func (x *Offer) String() string {
 func (*Offer) ProtoMessage() {}
 
 func (x *Offer) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[17]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2797,7 +2906,7 @@ func (x *Offer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Offer.ProtoReflect.Descriptor instead.
 func (*Offer) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{17}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *Offer) GetR() []byte {
@@ -2837,7 +2946,7 @@ type Accept struct {
 
 func (x *Accept) Reset() {
 	*x = Accept{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[18]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2849,7 +2958,7 @@ func (x *Accept) String() string {
 func (*Accept) ProtoMessage() {}
 
 func (x *Accept) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[18]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2862,7 +2971,7 @@ func (x *Accept) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Accept.ProtoReflect.Descriptor instead.
 func (*Accept) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{18}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *Accept) GetR() []byte {
@@ -2882,7 +2991,7 @@ type Decline struct {
 
 func (x *Decline) Reset() {
 	*x = Decline{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[19]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2894,7 +3003,7 @@ func (x *Decline) String() string {
 func (*Decline) ProtoMessage() {}
 
 func (x *Decline) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[19]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2907,7 +3016,7 @@ func (x *Decline) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Decline.ProtoReflect.Descriptor instead.
 func (*Decline) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{19}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *Decline) GetR() []byte {
@@ -2934,7 +3043,7 @@ type Holds struct {
 
 func (x *Holds) Reset() {
 	*x = Holds{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[20]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2946,7 +3055,7 @@ func (x *Holds) String() string {
 func (*Holds) ProtoMessage() {}
 
 func (x *Holds) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[20]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2959,7 +3068,7 @@ func (x *Holds) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Holds.ProtoReflect.Descriptor instead.
 func (*Holds) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{20}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *Holds) GetR() []byte {
@@ -2986,7 +3095,7 @@ type Withdraw struct {
 
 func (x *Withdraw) Reset() {
 	*x = Withdraw{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[21]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2998,7 +3107,7 @@ func (x *Withdraw) String() string {
 func (*Withdraw) ProtoMessage() {}
 
 func (x *Withdraw) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[21]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3011,7 +3120,7 @@ func (x *Withdraw) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Withdraw.ProtoReflect.Descriptor instead.
 func (*Withdraw) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{21}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *Withdraw) GetR() []byte {
@@ -3040,7 +3149,7 @@ type AgentGone struct {
 
 func (x *AgentGone) Reset() {
 	*x = AgentGone{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[22]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3052,7 +3161,7 @@ func (x *AgentGone) String() string {
 func (*AgentGone) ProtoMessage() {}
 
 func (x *AgentGone) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[22]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3065,7 +3174,7 @@ func (x *AgentGone) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentGone.ProtoReflect.Descriptor instead.
 func (*AgentGone) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{22}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *AgentGone) GetAgent() []byte {
@@ -3105,7 +3214,7 @@ type OwnerBack struct {
 
 func (x *OwnerBack) Reset() {
 	*x = OwnerBack{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[23]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3117,7 +3226,7 @@ func (x *OwnerBack) String() string {
 func (*OwnerBack) ProtoMessage() {}
 
 func (x *OwnerBack) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[23]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3130,7 +3239,7 @@ func (x *OwnerBack) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OwnerBack.ProtoReflect.Descriptor instead.
 func (*OwnerBack) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{23}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *OwnerBack) GetAgent() []byte {
@@ -3148,7 +3257,7 @@ type Reroute struct {
 
 func (x *Reroute) Reset() {
 	*x = Reroute{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[24]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3160,7 +3269,7 @@ func (x *Reroute) String() string {
 func (*Reroute) ProtoMessage() {}
 
 func (x *Reroute) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[24]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3173,7 +3282,7 @@ func (x *Reroute) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reroute.ProtoReflect.Descriptor instead.
 func (*Reroute) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{24}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{25}
 }
 
 type Resolve struct {
@@ -3185,7 +3294,7 @@ type Resolve struct {
 
 func (x *Resolve) Reset() {
 	*x = Resolve{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[25]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3197,7 +3306,7 @@ func (x *Resolve) String() string {
 func (*Resolve) ProtoMessage() {}
 
 func (x *Resolve) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[25]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3210,7 +3319,7 @@ func (x *Resolve) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Resolve.ProtoReflect.Descriptor instead.
 func (*Resolve) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{25}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *Resolve) GetAfterMs() int64 {
@@ -3228,7 +3337,7 @@ type Reopen struct {
 
 func (x *Reopen) Reset() {
 	*x = Reopen{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[26]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3240,7 +3349,7 @@ func (x *Reopen) String() string {
 func (*Reopen) ProtoMessage() {}
 
 func (x *Reopen) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[26]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3253,7 +3362,7 @@ func (x *Reopen) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reopen.ProtoReflect.Descriptor instead.
 func (*Reopen) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{26}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{27}
 }
 
 type End struct {
@@ -3264,7 +3373,7 @@ type End struct {
 
 func (x *End) Reset() {
 	*x = End{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[27]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3276,7 +3385,7 @@ func (x *End) String() string {
 func (*End) ProtoMessage() {}
 
 func (x *End) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[27]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3289,7 +3398,7 @@ func (x *End) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use End.ProtoReflect.Descriptor instead.
 func (*End) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{27}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{28}
 }
 
 // Delete and Restore are both the commands and their events.
@@ -3301,7 +3410,7 @@ type Delete struct {
 
 func (x *Delete) Reset() {
 	*x = Delete{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[28]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3313,7 +3422,7 @@ func (x *Delete) String() string {
 func (*Delete) ProtoMessage() {}
 
 func (x *Delete) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[28]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3326,7 +3435,7 @@ func (x *Delete) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Delete.ProtoReflect.Descriptor instead.
 func (*Delete) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{28}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{29}
 }
 
 type Restore struct {
@@ -3337,7 +3446,7 @@ type Restore struct {
 
 func (x *Restore) Reset() {
 	*x = Restore{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[29]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3349,7 +3458,7 @@ func (x *Restore) String() string {
 func (*Restore) ProtoMessage() {}
 
 func (x *Restore) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[29]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3362,7 +3471,7 @@ func (x *Restore) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Restore.ProtoReflect.Descriptor instead.
 func (*Restore) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{29}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{30}
 }
 
 // Erase is both the command and its event.
@@ -3375,7 +3484,7 @@ type Erase struct {
 
 func (x *Erase) Reset() {
 	*x = Erase{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[30]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3387,7 +3496,7 @@ func (x *Erase) String() string {
 func (*Erase) ProtoMessage() {}
 
 func (x *Erase) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[30]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3400,7 +3509,7 @@ func (x *Erase) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Erase.ProtoReflect.Descriptor instead.
 func (*Erase) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{30}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *Erase) GetWhy() EraseWhy {
@@ -3420,7 +3529,7 @@ type Assign struct {
 
 func (x *Assign) Reset() {
 	*x = Assign{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[31]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3432,7 +3541,7 @@ func (x *Assign) String() string {
 func (*Assign) ProtoMessage() {}
 
 func (x *Assign) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[31]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3445,7 +3554,7 @@ func (x *Assign) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Assign.ProtoReflect.Descriptor instead.
 func (*Assign) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{31}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *Assign) GetAgent() []byte {
@@ -3470,7 +3579,7 @@ type Unassign struct {
 
 func (x *Unassign) Reset() {
 	*x = Unassign{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[32]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3482,7 +3591,7 @@ func (x *Unassign) String() string {
 func (*Unassign) ProtoMessage() {}
 
 func (x *Unassign) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[32]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3495,7 +3604,7 @@ func (x *Unassign) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unassign.ProtoReflect.Descriptor instead.
 func (*Unassign) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{32}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{33}
 }
 
 type Transfer struct {
@@ -3510,7 +3619,7 @@ type Transfer struct {
 
 func (x *Transfer) Reset() {
 	*x = Transfer{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[33]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3522,7 +3631,7 @@ func (x *Transfer) String() string {
 func (*Transfer) ProtoMessage() {}
 
 func (x *Transfer) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[33]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3535,7 +3644,7 @@ func (x *Transfer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Transfer.ProtoReflect.Descriptor instead.
 func (*Transfer) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{33}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *Transfer) GetQueue() []byte {
@@ -3576,7 +3685,7 @@ type Invite struct {
 
 func (x *Invite) Reset() {
 	*x = Invite{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[34]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3588,7 +3697,7 @@ func (x *Invite) String() string {
 func (*Invite) ProtoMessage() {}
 
 func (x *Invite) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[34]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3601,7 +3710,7 @@ func (x *Invite) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Invite.ProtoReflect.Descriptor instead.
 func (*Invite) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{34}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{35}
 }
 
 func (x *Invite) GetAgent() []byte {
@@ -3627,7 +3736,7 @@ type Leave struct {
 
 func (x *Leave) Reset() {
 	*x = Leave{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[35]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3639,7 +3748,7 @@ func (x *Leave) String() string {
 func (*Leave) ProtoMessage() {}
 
 func (x *Leave) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[35]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3652,7 +3761,7 @@ func (x *Leave) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Leave.ProtoReflect.Descriptor instead.
 func (*Leave) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{35}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *Leave) GetAgent() []byte {
@@ -3672,7 +3781,7 @@ type SetStatus struct {
 
 func (x *SetStatus) Reset() {
 	*x = SetStatus{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[36]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3684,7 +3793,7 @@ func (x *SetStatus) String() string {
 func (*SetStatus) ProtoMessage() {}
 
 func (x *SetStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[36]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3697,7 +3806,7 @@ func (x *SetStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetStatus.ProtoReflect.Descriptor instead.
 func (*SetStatus) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{36}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *SetStatus) GetStatus() Status {
@@ -3723,7 +3832,7 @@ type SetPriority struct {
 
 func (x *SetPriority) Reset() {
 	*x = SetPriority{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[37]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3735,7 +3844,7 @@ func (x *SetPriority) String() string {
 func (*SetPriority) ProtoMessage() {}
 
 func (x *SetPriority) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[37]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3748,7 +3857,7 @@ func (x *SetPriority) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetPriority.ProtoReflect.Descriptor instead.
 func (*SetPriority) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{37}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *SetPriority) GetPriority() int32 {
@@ -3768,7 +3877,7 @@ type Skills struct {
 
 func (x *Skills) Reset() {
 	*x = Skills{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[38]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3780,7 +3889,7 @@ func (x *Skills) String() string {
 func (*Skills) ProtoMessage() {}
 
 func (x *Skills) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[38]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3793,7 +3902,7 @@ func (x *Skills) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Skills.ProtoReflect.Descriptor instead.
 func (*Skills) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{38}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *Skills) GetRequired() []*centre.Requirement {
@@ -3812,7 +3921,7 @@ type Mute struct {
 
 func (x *Mute) Reset() {
 	*x = Mute{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[39]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3824,7 +3933,7 @@ func (x *Mute) String() string {
 func (*Mute) ProtoMessage() {}
 
 func (x *Mute) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[39]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3837,7 +3946,7 @@ func (x *Mute) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mute.ProtoReflect.Descriptor instead.
 func (*Mute) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{39}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *Mute) GetOff() bool {
@@ -3856,7 +3965,7 @@ type Transcript struct {
 
 func (x *Transcript) Reset() {
 	*x = Transcript{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[40]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3868,7 +3977,7 @@ func (x *Transcript) String() string {
 func (*Transcript) ProtoMessage() {}
 
 func (x *Transcript) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[40]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3881,7 +3990,7 @@ func (x *Transcript) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Transcript.ProtoReflect.Descriptor instead.
 func (*Transcript) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{40}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{41}
 }
 
 func (x *Transcript) GetTo() string {
@@ -3899,7 +4008,7 @@ type SendMail struct {
 
 func (x *SendMail) Reset() {
 	*x = SendMail{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[41]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3911,7 +4020,7 @@ func (x *SendMail) String() string {
 func (*SendMail) ProtoMessage() {}
 
 func (x *SendMail) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[41]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3924,7 +4033,7 @@ func (x *SendMail) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SendMail.ProtoReflect.Descriptor instead.
 func (*SendMail) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{41}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{42}
 }
 
 type MailFailed struct {
@@ -3938,7 +4047,7 @@ type MailFailed struct {
 
 func (x *MailFailed) Reset() {
 	*x = MailFailed{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[42]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3950,7 +4059,7 @@ func (x *MailFailed) String() string {
 func (*MailFailed) ProtoMessage() {}
 
 func (x *MailFailed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[42]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3963,7 +4072,7 @@ func (x *MailFailed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailFailed.ProtoReflect.Descriptor instead.
 func (*MailFailed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{42}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{43}
 }
 
 func (x *MailFailed) GetTo() string {
@@ -4008,7 +4117,7 @@ type Mail struct {
 
 func (x *Mail) Reset() {
 	*x = Mail{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[43]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4020,7 +4129,7 @@ func (x *Mail) String() string {
 func (*Mail) ProtoMessage() {}
 
 func (x *Mail) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[43]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4033,7 +4142,7 @@ func (x *Mail) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mail.ProtoReflect.Descriptor instead.
 func (*Mail) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{43}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{44}
 }
 
 func (x *Mail) GetKind() MailKind {
@@ -4133,7 +4242,7 @@ type Banned struct {
 
 func (x *Banned) Reset() {
 	*x = Banned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[44]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4145,7 +4254,7 @@ func (x *Banned) String() string {
 func (*Banned) ProtoMessage() {}
 
 func (x *Banned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[44]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4158,7 +4267,7 @@ func (x *Banned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Banned.ProtoReflect.Descriptor instead.
 func (*Banned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{44}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *Banned) GetAgent() []byte {
@@ -4199,7 +4308,7 @@ type Rate struct {
 
 func (x *Rate) Reset() {
 	*x = Rate{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[45]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4211,7 +4320,7 @@ func (x *Rate) String() string {
 func (*Rate) ProtoMessage() {}
 
 func (x *Rate) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[45]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4224,7 +4333,7 @@ func (x *Rate) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Rate.ProtoReflect.Descriptor instead.
 func (*Rate) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{45}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{46}
 }
 
 func (x *Rate) GetScore() int32 {
@@ -4250,7 +4359,7 @@ type Connected struct {
 
 func (x *Connected) Reset() {
 	*x = Connected{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[46]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4262,7 +4371,7 @@ func (x *Connected) String() string {
 func (*Connected) ProtoMessage() {}
 
 func (x *Connected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[46]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4275,7 +4384,7 @@ func (x *Connected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Connected.ProtoReflect.Descriptor instead.
 func (*Connected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{46}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{47}
 }
 
 func (x *Connected) GetSession() []byte {
@@ -4295,7 +4404,7 @@ type Disconnected struct {
 
 func (x *Disconnected) Reset() {
 	*x = Disconnected{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[47]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4307,7 +4416,7 @@ func (x *Disconnected) String() string {
 func (*Disconnected) ProtoMessage() {}
 
 func (x *Disconnected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[47]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4320,7 +4429,7 @@ func (x *Disconnected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Disconnected.ProtoReflect.Descriptor instead.
 func (*Disconnected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{47}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{48}
 }
 
 func (x *Disconnected) GetSession() []byte {
@@ -4358,7 +4467,7 @@ type Reply struct {
 
 func (x *Reply) Reset() {
 	*x = Reply{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[48]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[49]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4370,7 +4479,7 @@ func (x *Reply) String() string {
 func (*Reply) ProtoMessage() {}
 
 func (x *Reply) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[48]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[49]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4383,7 +4492,7 @@ func (x *Reply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reply.ProtoReflect.Descriptor instead.
 func (*Reply) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{48}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{49}
 }
 
 func (x *Reply) GetSeq() uint64 {
@@ -4527,7 +4636,7 @@ type Event struct {
 
 func (x *Event) Reset() {
 	*x = Event{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[49]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[50]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4539,7 +4648,7 @@ func (x *Event) String() string {
 func (*Event) ProtoMessage() {}
 
 func (x *Event) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[49]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[50]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4552,7 +4661,7 @@ func (x *Event) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Event.ProtoReflect.Descriptor instead.
 func (*Event) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{49}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{50}
 }
 
 func (x *Event) GetBody() isEvent_Body {
@@ -5288,7 +5397,7 @@ type Started struct {
 
 func (x *Started) Reset() {
 	*x = Started{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[50]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[51]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5300,7 +5409,7 @@ func (x *Started) String() string {
 func (*Started) ProtoMessage() {}
 
 func (x *Started) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[50]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[51]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5313,7 +5422,7 @@ func (x *Started) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Started.ProtoReflect.Descriptor instead.
 func (*Started) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{50}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{51}
 }
 
 func (x *Started) GetContact() []byte {
@@ -5499,7 +5608,7 @@ type KindSet struct {
 
 func (x *KindSet) Reset() {
 	*x = KindSet{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[51]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[52]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5511,7 +5620,7 @@ func (x *KindSet) String() string {
 func (*KindSet) ProtoMessage() {}
 
 func (x *KindSet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[51]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[52]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5524,7 +5633,7 @@ func (x *KindSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KindSet.ProtoReflect.Descriptor instead.
 func (*KindSet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{51}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{52}
 }
 
 func (x *KindSet) GetKind() Kind {
@@ -5573,7 +5682,7 @@ type Unattended struct {
 
 func (x *Unattended) Reset() {
 	*x = Unattended{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[52]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[53]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5585,7 +5694,7 @@ func (x *Unattended) String() string {
 func (*Unattended) ProtoMessage() {}
 
 func (x *Unattended) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[52]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[53]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5598,7 +5707,7 @@ func (x *Unattended) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unattended.ProtoReflect.Descriptor instead.
 func (*Unattended) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{52}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{53}
 }
 
 func (x *Unattended) GetN() uint64 {
@@ -5625,7 +5734,7 @@ type SilenceTimed struct {
 
 func (x *SilenceTimed) Reset() {
 	*x = SilenceTimed{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[53]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[54]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5637,7 +5746,7 @@ func (x *SilenceTimed) String() string {
 func (*SilenceTimed) ProtoMessage() {}
 
 func (x *SilenceTimed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[53]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[54]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5650,7 +5759,7 @@ func (x *SilenceTimed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SilenceTimed.ProtoReflect.Descriptor instead.
 func (*SilenceTimed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{53}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{54}
 }
 
 func (x *SilenceTimed) GetUntil() int64 {
@@ -5685,7 +5794,7 @@ type Posted struct {
 
 func (x *Posted) Reset() {
 	*x = Posted{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[54]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[55]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5697,7 +5806,7 @@ func (x *Posted) String() string {
 func (*Posted) ProtoMessage() {}
 
 func (x *Posted) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[54]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[55]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5710,7 +5819,7 @@ func (x *Posted) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Posted.ProtoReflect.Descriptor instead.
 func (*Posted) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{54}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{55}
 }
 
 func (x *Posted) GetText() string {
@@ -5841,13 +5950,14 @@ type Queued struct {
 	ExcludeUntil  int64                  `protobuf:"varint,5,opt,name=exclude_until,json=excludeUntil,proto3" json:"exclude_until,omitempty"`
 	WaitUntil     int64                  `protobuf:"varint,6,opt,name=wait_until,json=waitUntil,proto3" json:"wait_until,omitempty"` // when the longest wait is over; 0 = no limit
 	Assigning     bool                   `protobuf:"varint,620,opt,name=assigning,proto3" json:"assigning,omitempty"`                // it does not wait there: Assigned follows
+	Overflow      *Overflow              `protobuf:"bytes,800,opt,name=overflow,proto3" json:"overflow,omitempty"`                   // it comes from another queue by that queue's overflow. Since cluster version 4
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Queued) Reset() {
 	*x = Queued{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[55]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[56]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5859,7 +5969,7 @@ func (x *Queued) String() string {
 func (*Queued) ProtoMessage() {}
 
 func (x *Queued) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[55]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[56]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5872,7 +5982,7 @@ func (x *Queued) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Queued.ProtoReflect.Descriptor instead.
 func (*Queued) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{55}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{56}
 }
 
 func (x *Queued) GetN() uint64 {
@@ -5924,6 +6034,65 @@ func (x *Queued) GetAssigning() bool {
 	return false
 }
 
+func (x *Queued) GetOverflow() *Overflow {
+	if x != nil {
+		return x.Overflow
+	}
+	return nil
+}
+
+type Overflow struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	From          []byte                 `protobuf:"bytes,1,opt,name=from,proto3" json:"from,omitempty"`
+	When          string                 `protobuf:"bytes,2,opt,name=when,proto3" json:"when,omitempty"` // as in centre.OverflowStep; empty = it has waited for the time of the step
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Overflow) Reset() {
+	*x = Overflow{}
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[57]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Overflow) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Overflow) ProtoMessage() {}
+
+func (x *Overflow) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[57]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Overflow.ProtoReflect.Descriptor instead.
+func (*Overflow) Descriptor() ([]byte, []int) {
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{57}
+}
+
+func (x *Overflow) GetFrom() []byte {
+	if x != nil {
+		return x.From
+	}
+	return nil
+}
+
+func (x *Overflow) GetWhen() string {
+	if x != nil {
+		return x.When
+	}
+	return ""
+}
+
 type Offered struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	R             []byte                 `protobuf:"bytes,1,opt,name=r,proto3" json:"r,omitempty"`
@@ -5936,7 +6105,7 @@ type Offered struct {
 
 func (x *Offered) Reset() {
 	*x = Offered{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[56]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[58]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5948,7 +6117,7 @@ func (x *Offered) String() string {
 func (*Offered) ProtoMessage() {}
 
 func (x *Offered) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[56]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[58]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5961,7 +6130,7 @@ func (x *Offered) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Offered.ProtoReflect.Descriptor instead.
 func (*Offered) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{56}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{58}
 }
 
 func (x *Offered) GetR() []byte {
@@ -6003,7 +6172,7 @@ type OfferEnded struct {
 
 func (x *OfferEnded) Reset() {
 	*x = OfferEnded{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[57]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[59]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6015,7 +6184,7 @@ func (x *OfferEnded) String() string {
 func (*OfferEnded) ProtoMessage() {}
 
 func (x *OfferEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[57]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[59]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6028,7 +6197,7 @@ func (x *OfferEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OfferEnded.ProtoReflect.Descriptor instead.
 func (*OfferEnded) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{57}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{59}
 }
 
 func (x *OfferEnded) GetR() []byte {
@@ -6068,7 +6237,7 @@ type Assigned struct {
 
 func (x *Assigned) Reset() {
 	*x = Assigned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[58]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[60]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6080,7 +6249,7 @@ func (x *Assigned) String() string {
 func (*Assigned) ProtoMessage() {}
 
 func (x *Assigned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[58]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[60]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6093,7 +6262,7 @@ func (x *Assigned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Assigned.ProtoReflect.Descriptor instead.
 func (*Assigned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{58}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{60}
 }
 
 func (x *Assigned) GetR() []byte {
@@ -6168,7 +6337,7 @@ type Seeking struct {
 
 func (x *Seeking) Reset() {
 	*x = Seeking{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[59]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[61]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6180,7 +6349,7 @@ func (x *Seeking) String() string {
 func (*Seeking) ProtoMessage() {}
 
 func (x *Seeking) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[59]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[61]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6193,7 +6362,7 @@ func (x *Seeking) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Seeking.ProtoReflect.Descriptor instead.
 func (*Seeking) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{59}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{61}
 }
 
 func (x *Seeking) GetR() []byte {
@@ -6262,7 +6431,7 @@ type SeekEnded struct {
 
 func (x *SeekEnded) Reset() {
 	*x = SeekEnded{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[60]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[62]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6274,7 +6443,7 @@ func (x *SeekEnded) String() string {
 func (*SeekEnded) ProtoMessage() {}
 
 func (x *SeekEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[60]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[62]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6287,7 +6456,7 @@ func (x *SeekEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SeekEnded.ProtoReflect.Descriptor instead.
 func (*SeekEnded) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{60}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{62}
 }
 
 func (x *SeekEnded) GetR() []byte {
@@ -6317,7 +6486,7 @@ type Resolved struct {
 
 func (x *Resolved) Reset() {
 	*x = Resolved{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[61]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[63]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6329,7 +6498,7 @@ func (x *Resolved) String() string {
 func (*Resolved) ProtoMessage() {}
 
 func (x *Resolved) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[61]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[63]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6342,7 +6511,7 @@ func (x *Resolved) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Resolved.ProtoReflect.Descriptor instead.
 func (*Resolved) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{61}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{63}
 }
 
 func (x *Resolved) GetBy() CloseReason {
@@ -6392,7 +6561,7 @@ type Reopened struct {
 
 func (x *Reopened) Reset() {
 	*x = Reopened{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[62]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[64]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6404,7 +6573,7 @@ func (x *Reopened) String() string {
 func (*Reopened) ProtoMessage() {}
 
 func (x *Reopened) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[62]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[64]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6417,7 +6586,7 @@ func (x *Reopened) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reopened.ProtoReflect.Descriptor instead.
 func (*Reopened) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{62}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{64}
 }
 
 func (x *Reopened) GetByCustomer() bool {
@@ -6459,7 +6628,7 @@ type Closed struct {
 
 func (x *Closed) Reset() {
 	*x = Closed{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[63]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[65]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6471,7 +6640,7 @@ func (x *Closed) String() string {
 func (*Closed) ProtoMessage() {}
 
 func (x *Closed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[63]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[65]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6484,7 +6653,7 @@ func (x *Closed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Closed.ProtoReflect.Descriptor instead.
 func (*Closed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{63}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{65}
 }
 
 func (x *Closed) GetReason() CloseReason {
@@ -6519,7 +6688,7 @@ type Unassigned struct {
 
 func (x *Unassigned) Reset() {
 	*x = Unassigned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[64]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[66]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6531,7 +6700,7 @@ func (x *Unassigned) String() string {
 func (*Unassigned) ProtoMessage() {}
 
 func (x *Unassigned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[64]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[66]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6544,7 +6713,7 @@ func (x *Unassigned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unassigned.ProtoReflect.Descriptor instead.
 func (*Unassigned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{64}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{66}
 }
 
 func (x *Unassigned) GetAgent() []byte {
@@ -6577,7 +6746,7 @@ type CustomerConnected struct {
 
 func (x *CustomerConnected) Reset() {
 	*x = CustomerConnected{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[65]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[67]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6589,7 +6758,7 @@ func (x *CustomerConnected) String() string {
 func (*CustomerConnected) ProtoMessage() {}
 
 func (x *CustomerConnected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[65]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[67]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6602,7 +6771,7 @@ func (x *CustomerConnected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CustomerConnected.ProtoReflect.Descriptor instead.
 func (*CustomerConnected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{65}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{67}
 }
 
 func (x *CustomerConnected) GetSession() []byte {
@@ -6622,7 +6791,7 @@ type CustomerDisconnected struct {
 
 func (x *CustomerDisconnected) Reset() {
 	*x = CustomerDisconnected{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[66]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[68]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6634,7 +6803,7 @@ func (x *CustomerDisconnected) String() string {
 func (*CustomerDisconnected) ProtoMessage() {}
 
 func (x *CustomerDisconnected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[66]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[68]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6647,7 +6816,7 @@ func (x *CustomerDisconnected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CustomerDisconnected.ProtoReflect.Descriptor instead.
 func (*CustomerDisconnected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{66}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{68}
 }
 
 func (x *CustomerDisconnected) GetSession() []byte {
@@ -6672,7 +6841,7 @@ type CustomerLeft struct {
 
 func (x *CustomerLeft) Reset() {
 	*x = CustomerLeft{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[67]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[69]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6684,7 +6853,7 @@ func (x *CustomerLeft) String() string {
 func (*CustomerLeft) ProtoMessage() {}
 
 func (x *CustomerLeft) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[67]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[69]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6697,7 +6866,7 @@ func (x *CustomerLeft) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CustomerLeft.ProtoReflect.Descriptor instead.
 func (*CustomerLeft) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{67}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{69}
 }
 
 type Rated struct {
@@ -6710,7 +6879,7 @@ type Rated struct {
 
 func (x *Rated) Reset() {
 	*x = Rated{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[68]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[70]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6722,7 +6891,7 @@ func (x *Rated) String() string {
 func (*Rated) ProtoMessage() {}
 
 func (x *Rated) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[68]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[70]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6735,7 +6904,7 @@ func (x *Rated) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Rated.ProtoReflect.Descriptor instead.
 func (*Rated) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{68}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{70}
 }
 
 func (x *Rated) GetScore() int32 {
@@ -6761,7 +6930,7 @@ type NotHeld struct {
 
 func (x *NotHeld) Reset() {
 	*x = NotHeld{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[69]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[71]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6773,7 +6942,7 @@ func (x *NotHeld) String() string {
 func (*NotHeld) ProtoMessage() {}
 
 func (x *NotHeld) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[69]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[71]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6786,7 +6955,7 @@ func (x *NotHeld) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NotHeld.ProtoReflect.Descriptor instead.
 func (*NotHeld) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{69}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{71}
 }
 
 func (x *NotHeld) GetR() []byte {
@@ -6805,7 +6974,7 @@ type ReturnWaits struct {
 
 func (x *ReturnWaits) Reset() {
 	*x = ReturnWaits{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[70]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[72]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6817,7 +6986,7 @@ func (x *ReturnWaits) String() string {
 func (*ReturnWaits) ProtoMessage() {}
 
 func (x *ReturnWaits) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[70]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[72]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6830,7 +6999,7 @@ func (x *ReturnWaits) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReturnWaits.ProtoReflect.Descriptor instead.
 func (*ReturnWaits) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{70}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{72}
 }
 
 func (x *ReturnWaits) GetUntil() int64 {
@@ -6849,7 +7018,7 @@ type ResolveScheduled struct {
 
 func (x *ResolveScheduled) Reset() {
 	*x = ResolveScheduled{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[71]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[73]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6861,7 +7030,7 @@ func (x *ResolveScheduled) String() string {
 func (*ResolveScheduled) ProtoMessage() {}
 
 func (x *ResolveScheduled) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[71]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[73]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6874,7 +7043,7 @@ func (x *ResolveScheduled) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResolveScheduled.ProtoReflect.Descriptor instead.
 func (*ResolveScheduled) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{71}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{73}
 }
 
 func (x *ResolveScheduled) GetAt() int64 {
@@ -6892,7 +7061,7 @@ type ResolveCancelled struct {
 
 func (x *ResolveCancelled) Reset() {
 	*x = ResolveCancelled{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[72]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6904,7 +7073,7 @@ func (x *ResolveCancelled) String() string {
 func (*ResolveCancelled) ProtoMessage() {}
 
 func (x *ResolveCancelled) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[72]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6917,7 +7086,7 @@ func (x *ResolveCancelled) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResolveCancelled.ProtoReflect.Descriptor instead.
 func (*ResolveCancelled) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{72}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{74}
 }
 
 type StatusSet struct {
@@ -6932,7 +7101,7 @@ type StatusSet struct {
 
 func (x *StatusSet) Reset() {
 	*x = StatusSet{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[73]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6944,7 +7113,7 @@ func (x *StatusSet) String() string {
 func (*StatusSet) ProtoMessage() {}
 
 func (x *StatusSet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[73]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6957,7 +7126,7 @@ func (x *StatusSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StatusSet.ProtoReflect.Descriptor instead.
 func (*StatusSet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{73}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{75}
 }
 
 func (x *StatusSet) GetStatus() Status {
@@ -6997,7 +7166,7 @@ type PrioritySet struct {
 
 func (x *PrioritySet) Reset() {
 	*x = PrioritySet{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[74]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7009,7 +7178,7 @@ func (x *PrioritySet) String() string {
 func (*PrioritySet) ProtoMessage() {}
 
 func (x *PrioritySet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[74]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7022,7 +7191,7 @@ func (x *PrioritySet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PrioritySet.ProtoReflect.Descriptor instead.
 func (*PrioritySet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{74}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{76}
 }
 
 func (x *PrioritySet) GetPriority() int32 {
@@ -7043,7 +7212,7 @@ type ActionRefused struct {
 
 func (x *ActionRefused) Reset() {
 	*x = ActionRefused{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[75]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[77]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7055,7 +7224,7 @@ func (x *ActionRefused) String() string {
 func (*ActionRefused) ProtoMessage() {}
 
 func (x *ActionRefused) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[75]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[77]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7068,7 +7237,7 @@ func (x *ActionRefused) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ActionRefused.ProtoReflect.Descriptor instead.
 func (*ActionRefused) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{75}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{77}
 }
 
 func (x *ActionRefused) GetAction() *act.Action {
@@ -7096,7 +7265,7 @@ type Muted struct {
 
 func (x *Muted) Reset() {
 	*x = Muted{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[76]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7108,7 +7277,7 @@ func (x *Muted) String() string {
 func (*Muted) ProtoMessage() {}
 
 func (x *Muted) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[76]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7121,7 +7290,7 @@ func (x *Muted) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Muted.ProtoReflect.Descriptor instead.
 func (*Muted) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{76}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{78}
 }
 
 func (x *Muted) GetOff() bool {
@@ -7153,7 +7322,7 @@ type MessageRef struct {
 
 func (x *MessageRef) Reset() {
 	*x = MessageRef{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[77]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[79]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7165,7 +7334,7 @@ func (x *MessageRef) String() string {
 func (*MessageRef) ProtoMessage() {}
 
 func (x *MessageRef) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[77]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[79]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7178,7 +7347,7 @@ func (x *MessageRef) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MessageRef.ProtoReflect.Descriptor instead.
 func (*MessageRef) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{77}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{79}
 }
 
 func (x *MessageRef) GetSeq() uint64 {
@@ -7226,7 +7395,7 @@ type OwnerLost struct {
 
 func (x *OwnerLost) Reset() {
 	*x = OwnerLost{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[78]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[80]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7238,7 +7407,7 @@ func (x *OwnerLost) String() string {
 func (*OwnerLost) ProtoMessage() {}
 
 func (x *OwnerLost) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[78]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[80]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7251,7 +7420,7 @@ func (x *OwnerLost) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OwnerLost.ProtoReflect.Descriptor instead.
 func (*OwnerLost) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{78}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{80}
 }
 
 func (x *OwnerLost) GetAgent() []byte {
@@ -7286,7 +7455,7 @@ type Invitation struct {
 
 func (x *Invitation) Reset() {
 	*x = Invitation{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[79]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7298,7 +7467,7 @@ func (x *Invitation) String() string {
 func (*Invitation) ProtoMessage() {}
 
 func (x *Invitation) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[79]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7311,7 +7480,7 @@ func (x *Invitation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Invitation.ProtoReflect.Descriptor instead.
 func (*Invitation) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{79}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{81}
 }
 
 func (x *Invitation) GetR() []byte {
@@ -7390,7 +7559,7 @@ type InvitationEnded struct {
 
 func (x *InvitationEnded) Reset() {
 	*x = InvitationEnded{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[80]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[82]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7402,7 +7571,7 @@ func (x *InvitationEnded) String() string {
 func (*InvitationEnded) ProtoMessage() {}
 
 func (x *InvitationEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[80]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[82]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7415,7 +7584,7 @@ func (x *InvitationEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InvitationEnded.ProtoReflect.Descriptor instead.
 func (*InvitationEnded) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{80}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{82}
 }
 
 func (x *InvitationEnded) GetR() []byte {
@@ -7463,7 +7632,7 @@ type MailPlanned struct {
 
 func (x *MailPlanned) Reset() {
 	*x = MailPlanned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[81]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[83]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7475,7 +7644,7 @@ func (x *MailPlanned) String() string {
 func (*MailPlanned) ProtoMessage() {}
 
 func (x *MailPlanned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[81]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[83]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7488,7 +7657,7 @@ func (x *MailPlanned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailPlanned.ProtoReflect.Descriptor instead.
 func (*MailPlanned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{81}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{83}
 }
 
 func (x *MailPlanned) GetAt() int64 {
@@ -7508,7 +7677,7 @@ type Joined struct {
 
 func (x *Joined) Reset() {
 	*x = Joined{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[82]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[84]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7520,7 +7689,7 @@ func (x *Joined) String() string {
 func (*Joined) ProtoMessage() {}
 
 func (x *Joined) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[82]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[84]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7533,7 +7702,7 @@ func (x *Joined) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Joined.ProtoReflect.Descriptor instead.
 func (*Joined) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{82}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{84}
 }
 
 func (x *Joined) GetR() []byte {
@@ -7561,7 +7730,7 @@ type Left struct {
 
 func (x *Left) Reset() {
 	*x = Left{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[83]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[85]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7573,7 +7742,7 @@ func (x *Left) String() string {
 func (*Left) ProtoMessage() {}
 
 func (x *Left) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[83]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[85]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7586,7 +7755,7 @@ func (x *Left) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Left.ProtoReflect.Descriptor instead.
 func (*Left) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{83}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{85}
 }
 
 func (x *Left) GetR() []byte {
@@ -7619,7 +7788,7 @@ type Transferred struct {
 
 func (x *Transferred) Reset() {
 	*x = Transferred{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[84]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[86]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7631,7 +7800,7 @@ func (x *Transferred) String() string {
 func (*Transferred) ProtoMessage() {}
 
 func (x *Transferred) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[84]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[86]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7644,7 +7813,7 @@ func (x *Transferred) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Transferred.ProtoReflect.Descriptor instead.
 func (*Transferred) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{84}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{86}
 }
 
 func (x *Transferred) GetQueue() []byte {
@@ -7663,7 +7832,7 @@ type Marks struct {
 
 func (x *Marks) Reset() {
 	*x = Marks{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[85]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[87]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7675,7 +7844,7 @@ func (x *Marks) String() string {
 func (*Marks) ProtoMessage() {}
 
 func (x *Marks) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[85]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[87]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7688,7 +7857,7 @@ func (x *Marks) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Marks.ProtoReflect.Descriptor instead.
 func (*Marks) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{85}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{87}
 }
 
 func (x *Marks) GetOf() map[string]*Mark {
@@ -7708,7 +7877,7 @@ type Mark struct {
 
 func (x *Mark) Reset() {
 	*x = Mark{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[86]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[88]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7720,7 +7889,7 @@ func (x *Mark) String() string {
 func (*Mark) ProtoMessage() {}
 
 func (x *Mark) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[86]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[88]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7733,7 +7902,7 @@ func (x *Mark) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mark.ProtoReflect.Descriptor instead.
 func (*Mark) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{86}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{88}
 }
 
 func (x *Mark) GetDelivered() uint64 {
@@ -7826,7 +7995,7 @@ type View struct {
 
 func (x *View) Reset() {
 	*x = View{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[87]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[89]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7838,7 +8007,7 @@ func (x *View) String() string {
 func (*View) ProtoMessage() {}
 
 func (x *View) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[87]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[89]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7851,7 +8020,7 @@ func (x *View) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use View.ProtoReflect.Descriptor instead.
 func (*View) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{87}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{89}
 }
 
 func (x *View) GetId() []byte {
@@ -8409,7 +8578,7 @@ type State struct {
 
 func (x *State) Reset() {
 	*x = State{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[88]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[90]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8421,7 +8590,7 @@ func (x *State) String() string {
 func (*State) ProtoMessage() {}
 
 func (x *State) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[88]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[90]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8434,7 +8603,7 @@ func (x *State) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use State.ProtoReflect.Descriptor instead.
 func (*State) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{88}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{90}
 }
 
 func (x *State) GetSeq() uint64 {
@@ -8983,7 +9152,7 @@ type MailLedger struct {
 
 func (x *MailLedger) Reset() {
 	*x = MailLedger{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[89]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[91]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8995,7 +9164,7 @@ func (x *MailLedger) String() string {
 func (*MailLedger) ProtoMessage() {}
 
 func (x *MailLedger) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[89]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[91]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9008,7 +9177,7 @@ func (x *MailLedger) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailLedger.ProtoReflect.Descriptor instead.
 func (*MailLedger) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{89}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{91}
 }
 
 func (x *MailLedger) GetDue() int64 {
@@ -9106,7 +9275,7 @@ type MailRange struct {
 
 func (x *MailRange) Reset() {
 	*x = MailRange{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[90]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[92]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9118,7 +9287,7 @@ func (x *MailRange) String() string {
 func (*MailRange) ProtoMessage() {}
 
 func (x *MailRange) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[90]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[92]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9131,7 +9300,7 @@ func (x *MailRange) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailRange.ProtoReflect.Descriptor instead.
 func (*MailRange) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{90}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{92}
 }
 
 func (x *MailRange) GetAfter() uint64 {
@@ -9164,7 +9333,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\bOriginal\x12\x12\n" +
 	"\x04hash\x18\x01 \x01(\fR\x04hash\x12\x12\n" +
 	"\x04size\x18\x02 \x01(\x03R\x04size\x12\x1a\n" +
-	"\bmessages\x18\x03 \x03(\x04R\bmessages\"\xe2\x02\n" +
+	"\bmessages\x18\x03 \x03(\x04R\bmessages\"\x8a\x03\n" +
 	"\x04Rank\x12%\n" +
 	"\x0equeue_priority\x18\x01 \x01(\x05R\rqueuePriority\x12\x1a\n" +
 	"\bpriority\x18\x02 \x01(\x05R\bpriority\x12\x19\n" +
@@ -9178,7 +9347,19 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x05owner\x18\xb4\x01 \x01(\fR\x05owner\x12#\n" +
 	"\fparticipants\x18\x9a\x03 \x03(\fR\fparticipants\x12\x19\n" +
 	"\bahead_ms\x18\v \x01(\x03R\aaheadMs\x122\n" +
-	"\x06skills\x18\f \x03(\v2\x1a.parley.centre.RequirementR\x06skills\"\xdd\x11\n" +
+	"\x06skills\x18\f \x03(\v2\x1a.parley.centre.RequirementR\x06skills\x12&\n" +
+	"\x04wait\x18\xa0\x06 \x01(\v2\x11.parley.conv.WaitR\x04wait\"\xe4\x01\n" +
+	"\x04Wait\x12\x1d\n" +
+	"\n" +
+	"entered_at\x18\x01 \x01(\x03R\tenteredAt\x12\x1b\n" +
+	"\treview_at\x18\x02 \x01(\x03R\breviewAt\x12 \n" +
+	"\voverflowing\x18\x03 \x01(\bR\voverflowing\x12\x16\n" +
+	"\x06raised\x18\x04 \x01(\bR\x06raised\x12\x1d\n" +
+	"\n" +
+	"last_agent\x18\x05 \x01(\fR\tlastAgent\x12(\n" +
+	"\x10last_agent_until\x18\x06 \x01(\x03R\x0elastAgentUntil\x12\x1d\n" +
+	"\n" +
+	"rank_until\x18\a \x01(\x03R\trankUntil\"\xdd\x11\n" +
 	"\aCommand\x12*\n" +
 	"\x05start\x18\x01 \x01(\v2\x12.parley.conv.StartH\x00R\x05start\x12'\n" +
 	"\x04post\x18\x02 \x01(\v2\x11.parley.conv.PostH\x00R\x04post\x12*\n" +
@@ -9234,7 +9415,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\fexpect_owner\x18\xd8\x04 \x01(\v2\x18.parley.conv.ExpectOwnerR\vexpectOwnerB\x06\n" +
 	"\x04body\"#\n" +
 	"\vExpectOwner\x12\x14\n" +
-	"\x05agent\x18\x01 \x01(\fR\x05agent\"\xbb\x05\n" +
+	"\x05agent\x18\x01 \x01(\fR\x05agent\"\xdb\x05\n" +
 	"\x05Start\x12\x18\n" +
 	"\acontact\x18\x01 \x01(\fR\acontact\x12\x14\n" +
 	"\x05inbox\x18\x02 \x01(\fR\x05inbox\x12\x14\n" +
@@ -9260,7 +9441,9 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x04kind\x18q \x01(\x0e2\x11.parley.conv.KindR\x04kind\x12\x18\n" +
 	"\asubject\x18r \x01(\tR\asubject\x12/\n" +
 	"\acreated\x18s \x01(\v2\x15.parley.conv.CreationR\acreated\x12\x18\n" +
-	"\aarrived\x18\" \x01(\x03R\aarrived\x12)\n" +
+	"\aarrived\x18\" \x01(\x03R\aarrived\x12\x1e\n" +
+	"\n" +
+	"last_agent\x18\xa0\x06 \x01(\fR\tlastAgent\x12)\n" +
 	"\x04form\x18\xe4\x05 \x03(\v2\x14.parley.centre.ValueR\x04form\"\x84\x01\n" +
 	"\fCreateTicket\x12\x18\n" +
 	"\asubject\x18\x01 \x01(\tR\asubject\x12\x14\n" +
@@ -9558,7 +9741,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x02to\x18\x86\x03 \x01(\fR\x02to\x120\n" +
 	"\x06people\x18\xd0\x05 \x01(\v2\x17.parley.conv.MailPeopleR\x06people\x12\x1d\n" +
 	"\tautomatic\x18\xb4\x06 \x01(\bR\tautomatic\x12\"\n" +
-	"\fsilent_until\x18\xb5\x06 \x01(\x03R\vsilentUntil\"\xd0\x01\n" +
+	"\fsilent_until\x18\xb5\x06 \x01(\x03R\vsilentUntil\"\x84\x02\n" +
 	"\x06Queued\x12\f\n" +
 	"\x01n\x18\x01 \x01(\x04R\x01n\x12\x14\n" +
 	"\x05queue\x18\x02 \x01(\fR\x05queue\x12%\n" +
@@ -9567,7 +9750,11 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\rexclude_until\x18\x05 \x01(\x03R\fexcludeUntil\x12\x1d\n" +
 	"\n" +
 	"wait_until\x18\x06 \x01(\x03R\twaitUntil\x12\x1d\n" +
-	"\tassigning\x18\xec\x04 \x01(\bR\tassigning\"Q\n" +
+	"\tassigning\x18\xec\x04 \x01(\bR\tassigning\x122\n" +
+	"\boverflow\x18\xa0\x06 \x01(\v2\x15.parley.conv.OverflowR\boverflow\"2\n" +
+	"\bOverflow\x12\x12\n" +
+	"\x04from\x18\x01 \x01(\fR\x04from\x12\x12\n" +
+	"\x04when\x18\x02 \x01(\tR\x04when\"Q\n" +
 	"\aOffered\x12\f\n" +
 	"\x01r\x18\x01 \x01(\fR\x01r\x12\x14\n" +
 	"\x05agent\x18\x02 \x01(\fR\x05agent\x12\f\n" +
@@ -9983,7 +10170,7 @@ func file_engine_msg_conv_conv_proto_rawDescGZIP() []byte {
 }
 
 var file_engine_msg_conv_conv_proto_enumTypes = make([]protoimpl.EnumInfo, 11)
-var file_engine_msg_conv_conv_proto_msgTypes = make([]protoimpl.MessageInfo, 92)
+var file_engine_msg_conv_conv_proto_msgTypes = make([]protoimpl.MessageInfo, 94)
 var file_engine_msg_conv_conv_proto_goTypes = []any{
 	(Status)(0),                  // 0: parley.conv.Status
 	(Route)(0),                   // 1: parley.conv.Route
@@ -9999,274 +10186,278 @@ var file_engine_msg_conv_conv_proto_goTypes = []any{
 	(*Attachment)(nil),           // 11: parley.conv.Attachment
 	(*Original)(nil),             // 12: parley.conv.Original
 	(*Rank)(nil),                 // 13: parley.conv.Rank
-	(*Command)(nil),              // 14: parley.conv.Command
-	(*ExpectOwner)(nil),          // 15: parley.conv.ExpectOwner
-	(*Start)(nil),                // 16: parley.conv.Start
-	(*CreateTicket)(nil),         // 17: parley.conv.CreateTicket
-	(*Creation)(nil),             // 18: parley.conv.Creation
-	(*Link)(nil),                 // 19: parley.conv.Link
-	(*Ticket)(nil),               // 20: parley.conv.Ticket
-	(*Live)(nil),                 // 21: parley.conv.Live
-	(*SetContact)(nil),           // 22: parley.conv.SetContact
-	(*Record)(nil),               // 23: parley.conv.Record
-	(*Post)(nil),                 // 24: parley.conv.Post
-	(*MailPeople)(nil),           // 25: parley.conv.MailPeople
-	(*Forward)(nil),              // 26: parley.conv.Forward
-	(*PostWithActions)(nil),      // 27: parley.conv.PostWithActions
-	(*Offer)(nil),                // 28: parley.conv.Offer
-	(*Accept)(nil),               // 29: parley.conv.Accept
-	(*Decline)(nil),              // 30: parley.conv.Decline
-	(*Holds)(nil),                // 31: parley.conv.Holds
-	(*Withdraw)(nil),             // 32: parley.conv.Withdraw
-	(*AgentGone)(nil),            // 33: parley.conv.AgentGone
-	(*OwnerBack)(nil),            // 34: parley.conv.OwnerBack
-	(*Reroute)(nil),              // 35: parley.conv.Reroute
-	(*Resolve)(nil),              // 36: parley.conv.Resolve
-	(*Reopen)(nil),               // 37: parley.conv.Reopen
-	(*End)(nil),                  // 38: parley.conv.End
-	(*Delete)(nil),               // 39: parley.conv.Delete
-	(*Restore)(nil),              // 40: parley.conv.Restore
-	(*Erase)(nil),                // 41: parley.conv.Erase
-	(*Assign)(nil),               // 42: parley.conv.Assign
-	(*Unassign)(nil),             // 43: parley.conv.Unassign
-	(*Transfer)(nil),             // 44: parley.conv.Transfer
-	(*Invite)(nil),               // 45: parley.conv.Invite
-	(*Leave)(nil),                // 46: parley.conv.Leave
-	(*SetStatus)(nil),            // 47: parley.conv.SetStatus
-	(*SetPriority)(nil),          // 48: parley.conv.SetPriority
-	(*Skills)(nil),               // 49: parley.conv.Skills
-	(*Mute)(nil),                 // 50: parley.conv.Mute
-	(*Transcript)(nil),           // 51: parley.conv.Transcript
-	(*SendMail)(nil),             // 52: parley.conv.SendMail
-	(*MailFailed)(nil),           // 53: parley.conv.MailFailed
-	(*Mail)(nil),                 // 54: parley.conv.Mail
-	(*Banned)(nil),               // 55: parley.conv.Banned
-	(*Rate)(nil),                 // 56: parley.conv.Rate
-	(*Connected)(nil),            // 57: parley.conv.Connected
-	(*Disconnected)(nil),         // 58: parley.conv.Disconnected
-	(*Reply)(nil),                // 59: parley.conv.Reply
-	(*Event)(nil),                // 60: parley.conv.Event
-	(*Started)(nil),              // 61: parley.conv.Started
-	(*KindSet)(nil),              // 62: parley.conv.KindSet
-	(*Unattended)(nil),           // 63: parley.conv.Unattended
-	(*SilenceTimed)(nil),         // 64: parley.conv.SilenceTimed
-	(*Posted)(nil),               // 65: parley.conv.Posted
-	(*Queued)(nil),               // 66: parley.conv.Queued
-	(*Offered)(nil),              // 67: parley.conv.Offered
-	(*OfferEnded)(nil),           // 68: parley.conv.OfferEnded
-	(*Assigned)(nil),             // 69: parley.conv.Assigned
-	(*Seeking)(nil),              // 70: parley.conv.Seeking
-	(*SeekEnded)(nil),            // 71: parley.conv.SeekEnded
-	(*Resolved)(nil),             // 72: parley.conv.Resolved
-	(*Reopened)(nil),             // 73: parley.conv.Reopened
-	(*Closed)(nil),               // 74: parley.conv.Closed
-	(*Unassigned)(nil),           // 75: parley.conv.Unassigned
-	(*CustomerConnected)(nil),    // 76: parley.conv.CustomerConnected
-	(*CustomerDisconnected)(nil), // 77: parley.conv.CustomerDisconnected
-	(*CustomerLeft)(nil),         // 78: parley.conv.CustomerLeft
-	(*Rated)(nil),                // 79: parley.conv.Rated
-	(*NotHeld)(nil),              // 80: parley.conv.NotHeld
-	(*ReturnWaits)(nil),          // 81: parley.conv.ReturnWaits
-	(*ResolveScheduled)(nil),     // 82: parley.conv.ResolveScheduled
-	(*ResolveCancelled)(nil),     // 83: parley.conv.ResolveCancelled
-	(*StatusSet)(nil),            // 84: parley.conv.StatusSet
-	(*PrioritySet)(nil),          // 85: parley.conv.PrioritySet
-	(*ActionRefused)(nil),        // 86: parley.conv.ActionRefused
-	(*Muted)(nil),                // 87: parley.conv.Muted
-	(*MessageRef)(nil),           // 88: parley.conv.MessageRef
-	(*OwnerLost)(nil),            // 89: parley.conv.OwnerLost
-	(*Invitation)(nil),           // 90: parley.conv.Invitation
-	(*InvitationEnded)(nil),      // 91: parley.conv.InvitationEnded
-	(*MailPlanned)(nil),          // 92: parley.conv.MailPlanned
-	(*Joined)(nil),               // 93: parley.conv.Joined
-	(*Left)(nil),                 // 94: parley.conv.Left
-	(*Transferred)(nil),          // 95: parley.conv.Transferred
-	(*Marks)(nil),                // 96: parley.conv.Marks
-	(*Mark)(nil),                 // 97: parley.conv.Mark
-	(*View)(nil),                 // 98: parley.conv.View
-	(*State)(nil),                // 99: parley.conv.State
-	(*MailLedger)(nil),           // 100: parley.conv.MailLedger
-	(*MailRange)(nil),            // 101: parley.conv.MailRange
-	nil,                          // 102: parley.conv.Marks.OfEntry
-	(*centre.Requirement)(nil),   // 103: parley.centre.Requirement
-	(*centre.LabelChange)(nil),   // 104: parley.centre.LabelChange
-	(*centre.ValueChange)(nil),   // 105: parley.centre.ValueChange
-	(centre.Style)(0),            // 106: parley.centre.Style
-	(*centre.Value)(nil),         // 107: parley.centre.Value
-	(*act.Action)(nil),           // 108: parley.act.Action
+	(*Wait)(nil),                 // 14: parley.conv.Wait
+	(*Command)(nil),              // 15: parley.conv.Command
+	(*ExpectOwner)(nil),          // 16: parley.conv.ExpectOwner
+	(*Start)(nil),                // 17: parley.conv.Start
+	(*CreateTicket)(nil),         // 18: parley.conv.CreateTicket
+	(*Creation)(nil),             // 19: parley.conv.Creation
+	(*Link)(nil),                 // 20: parley.conv.Link
+	(*Ticket)(nil),               // 21: parley.conv.Ticket
+	(*Live)(nil),                 // 22: parley.conv.Live
+	(*SetContact)(nil),           // 23: parley.conv.SetContact
+	(*Record)(nil),               // 24: parley.conv.Record
+	(*Post)(nil),                 // 25: parley.conv.Post
+	(*MailPeople)(nil),           // 26: parley.conv.MailPeople
+	(*Forward)(nil),              // 27: parley.conv.Forward
+	(*PostWithActions)(nil),      // 28: parley.conv.PostWithActions
+	(*Offer)(nil),                // 29: parley.conv.Offer
+	(*Accept)(nil),               // 30: parley.conv.Accept
+	(*Decline)(nil),              // 31: parley.conv.Decline
+	(*Holds)(nil),                // 32: parley.conv.Holds
+	(*Withdraw)(nil),             // 33: parley.conv.Withdraw
+	(*AgentGone)(nil),            // 34: parley.conv.AgentGone
+	(*OwnerBack)(nil),            // 35: parley.conv.OwnerBack
+	(*Reroute)(nil),              // 36: parley.conv.Reroute
+	(*Resolve)(nil),              // 37: parley.conv.Resolve
+	(*Reopen)(nil),               // 38: parley.conv.Reopen
+	(*End)(nil),                  // 39: parley.conv.End
+	(*Delete)(nil),               // 40: parley.conv.Delete
+	(*Restore)(nil),              // 41: parley.conv.Restore
+	(*Erase)(nil),                // 42: parley.conv.Erase
+	(*Assign)(nil),               // 43: parley.conv.Assign
+	(*Unassign)(nil),             // 44: parley.conv.Unassign
+	(*Transfer)(nil),             // 45: parley.conv.Transfer
+	(*Invite)(nil),               // 46: parley.conv.Invite
+	(*Leave)(nil),                // 47: parley.conv.Leave
+	(*SetStatus)(nil),            // 48: parley.conv.SetStatus
+	(*SetPriority)(nil),          // 49: parley.conv.SetPriority
+	(*Skills)(nil),               // 50: parley.conv.Skills
+	(*Mute)(nil),                 // 51: parley.conv.Mute
+	(*Transcript)(nil),           // 52: parley.conv.Transcript
+	(*SendMail)(nil),             // 53: parley.conv.SendMail
+	(*MailFailed)(nil),           // 54: parley.conv.MailFailed
+	(*Mail)(nil),                 // 55: parley.conv.Mail
+	(*Banned)(nil),               // 56: parley.conv.Banned
+	(*Rate)(nil),                 // 57: parley.conv.Rate
+	(*Connected)(nil),            // 58: parley.conv.Connected
+	(*Disconnected)(nil),         // 59: parley.conv.Disconnected
+	(*Reply)(nil),                // 60: parley.conv.Reply
+	(*Event)(nil),                // 61: parley.conv.Event
+	(*Started)(nil),              // 62: parley.conv.Started
+	(*KindSet)(nil),              // 63: parley.conv.KindSet
+	(*Unattended)(nil),           // 64: parley.conv.Unattended
+	(*SilenceTimed)(nil),         // 65: parley.conv.SilenceTimed
+	(*Posted)(nil),               // 66: parley.conv.Posted
+	(*Queued)(nil),               // 67: parley.conv.Queued
+	(*Overflow)(nil),             // 68: parley.conv.Overflow
+	(*Offered)(nil),              // 69: parley.conv.Offered
+	(*OfferEnded)(nil),           // 70: parley.conv.OfferEnded
+	(*Assigned)(nil),             // 71: parley.conv.Assigned
+	(*Seeking)(nil),              // 72: parley.conv.Seeking
+	(*SeekEnded)(nil),            // 73: parley.conv.SeekEnded
+	(*Resolved)(nil),             // 74: parley.conv.Resolved
+	(*Reopened)(nil),             // 75: parley.conv.Reopened
+	(*Closed)(nil),               // 76: parley.conv.Closed
+	(*Unassigned)(nil),           // 77: parley.conv.Unassigned
+	(*CustomerConnected)(nil),    // 78: parley.conv.CustomerConnected
+	(*CustomerDisconnected)(nil), // 79: parley.conv.CustomerDisconnected
+	(*CustomerLeft)(nil),         // 80: parley.conv.CustomerLeft
+	(*Rated)(nil),                // 81: parley.conv.Rated
+	(*NotHeld)(nil),              // 82: parley.conv.NotHeld
+	(*ReturnWaits)(nil),          // 83: parley.conv.ReturnWaits
+	(*ResolveScheduled)(nil),     // 84: parley.conv.ResolveScheduled
+	(*ResolveCancelled)(nil),     // 85: parley.conv.ResolveCancelled
+	(*StatusSet)(nil),            // 86: parley.conv.StatusSet
+	(*PrioritySet)(nil),          // 87: parley.conv.PrioritySet
+	(*ActionRefused)(nil),        // 88: parley.conv.ActionRefused
+	(*Muted)(nil),                // 89: parley.conv.Muted
+	(*MessageRef)(nil),           // 90: parley.conv.MessageRef
+	(*OwnerLost)(nil),            // 91: parley.conv.OwnerLost
+	(*Invitation)(nil),           // 92: parley.conv.Invitation
+	(*InvitationEnded)(nil),      // 93: parley.conv.InvitationEnded
+	(*MailPlanned)(nil),          // 94: parley.conv.MailPlanned
+	(*Joined)(nil),               // 95: parley.conv.Joined
+	(*Left)(nil),                 // 96: parley.conv.Left
+	(*Transferred)(nil),          // 97: parley.conv.Transferred
+	(*Marks)(nil),                // 98: parley.conv.Marks
+	(*Mark)(nil),                 // 99: parley.conv.Mark
+	(*View)(nil),                 // 100: parley.conv.View
+	(*State)(nil),                // 101: parley.conv.State
+	(*MailLedger)(nil),           // 102: parley.conv.MailLedger
+	(*MailRange)(nil),            // 103: parley.conv.MailRange
+	nil,                          // 104: parley.conv.Marks.OfEntry
+	(*centre.Requirement)(nil),   // 105: parley.centre.Requirement
+	(*centre.LabelChange)(nil),   // 106: parley.centre.LabelChange
+	(*centre.ValueChange)(nil),   // 107: parley.centre.ValueChange
+	(centre.Style)(0),            // 108: parley.centre.Style
+	(*centre.Value)(nil),         // 109: parley.centre.Value
+	(*act.Action)(nil),           // 110: parley.act.Action
 }
 var file_engine_msg_conv_conv_proto_depIdxs = []int32{
-	103, // 0: parley.conv.Rank.skills:type_name -> parley.centre.Requirement
-	16,  // 1: parley.conv.Command.start:type_name -> parley.conv.Start
-	24,  // 2: parley.conv.Command.post:type_name -> parley.conv.Post
-	28,  // 3: parley.conv.Command.offer:type_name -> parley.conv.Offer
-	29,  // 4: parley.conv.Command.accept:type_name -> parley.conv.Accept
-	30,  // 5: parley.conv.Command.decline:type_name -> parley.conv.Decline
-	31,  // 6: parley.conv.Command.holds:type_name -> parley.conv.Holds
-	32,  // 7: parley.conv.Command.withdraw:type_name -> parley.conv.Withdraw
-	33,  // 8: parley.conv.Command.agent_gone:type_name -> parley.conv.AgentGone
-	36,  // 9: parley.conv.Command.resolve:type_name -> parley.conv.Resolve
-	37,  // 10: parley.conv.Command.reopen:type_name -> parley.conv.Reopen
-	38,  // 11: parley.conv.Command.end:type_name -> parley.conv.End
-	42,  // 12: parley.conv.Command.assign:type_name -> parley.conv.Assign
-	43,  // 13: parley.conv.Command.unassign:type_name -> parley.conv.Unassign
-	56,  // 14: parley.conv.Command.rate:type_name -> parley.conv.Rate
-	57,  // 15: parley.conv.Command.connected:type_name -> parley.conv.Connected
-	58,  // 16: parley.conv.Command.disconnected:type_name -> parley.conv.Disconnected
-	34,  // 17: parley.conv.Command.owner_back:type_name -> parley.conv.OwnerBack
-	35,  // 18: parley.conv.Command.reroute:type_name -> parley.conv.Reroute
-	104, // 19: parley.conv.Command.label:type_name -> parley.centre.LabelChange
-	105, // 20: parley.conv.Command.set_attributes:type_name -> parley.centre.ValueChange
-	44,  // 21: parley.conv.Command.transfer:type_name -> parley.conv.Transfer
-	47,  // 22: parley.conv.Command.set_status:type_name -> parley.conv.SetStatus
-	48,  // 23: parley.conv.Command.set_priority:type_name -> parley.conv.SetPriority
-	27,  // 24: parley.conv.Command.post_with_actions:type_name -> parley.conv.PostWithActions
-	49,  // 25: parley.conv.Command.set_skills:type_name -> parley.conv.Skills
-	50,  // 26: parley.conv.Command.mute:type_name -> parley.conv.Mute
-	45,  // 27: parley.conv.Command.invite:type_name -> parley.conv.Invite
-	46,  // 28: parley.conv.Command.leave:type_name -> parley.conv.Leave
-	22,  // 29: parley.conv.Command.set_contact:type_name -> parley.conv.SetContact
-	88,  // 30: parley.conv.Command.delete_message:type_name -> parley.conv.MessageRef
-	55,  // 31: parley.conv.Command.banned:type_name -> parley.conv.Banned
-	20,  // 32: parley.conv.Command.ticket:type_name -> parley.conv.Ticket
-	51,  // 33: parley.conv.Command.transcript:type_name -> parley.conv.Transcript
-	53,  // 34: parley.conv.Command.mail_failed:type_name -> parley.conv.MailFailed
-	52,  // 35: parley.conv.Command.send_mail:type_name -> parley.conv.SendMail
-	12,  // 36: parley.conv.Command.keep_original:type_name -> parley.conv.Original
-	19,  // 37: parley.conv.Command.link:type_name -> parley.conv.Link
-	17,  // 38: parley.conv.Command.create_ticket:type_name -> parley.conv.CreateTicket
-	39,  // 39: parley.conv.Command.delete:type_name -> parley.conv.Delete
-	40,  // 40: parley.conv.Command.restore:type_name -> parley.conv.Restore
-	21,  // 41: parley.conv.Command.live:type_name -> parley.conv.Live
-	41,  // 42: parley.conv.Command.erase:type_name -> parley.conv.Erase
-	15,  // 43: parley.conv.Command.expect_owner:type_name -> parley.conv.ExpectOwner
-	106, // 44: parley.conv.Start.style:type_name -> parley.centre.Style
-	24,  // 45: parley.conv.Start.message:type_name -> parley.conv.Post
-	107, // 46: parley.conv.Start.attributes:type_name -> parley.centre.Value
-	4,   // 47: parley.conv.Start.kind:type_name -> parley.conv.Kind
-	18,  // 48: parley.conv.Start.created:type_name -> parley.conv.Creation
-	107, // 49: parley.conv.Start.form:type_name -> parley.centre.Value
-	19,  // 50: parley.conv.Creation.origin:type_name -> parley.conv.Link
-	4,   // 51: parley.conv.Link.kind:type_name -> parley.conv.Kind
-	0,   // 52: parley.conv.Link.status:type_name -> parley.conv.Status
-	24,  // 53: parley.conv.Ticket.message:type_name -> parley.conv.Post
-	107, // 54: parley.conv.Ticket.attributes:type_name -> parley.centre.Value
-	107, // 55: parley.conv.Ticket.form:type_name -> parley.centre.Value
-	23,  // 56: parley.conv.SetContact.record:type_name -> parley.conv.Record
-	11,  // 57: parley.conv.Post.attachments:type_name -> parley.conv.Attachment
-	25,  // 58: parley.conv.Post.people:type_name -> parley.conv.MailPeople
-	26,  // 59: parley.conv.Post.forward:type_name -> parley.conv.Forward
-	24,  // 60: parley.conv.PostWithActions.post:type_name -> parley.conv.Post
-	108, // 61: parley.conv.PostWithActions.actions:type_name -> parley.act.Action
-	86,  // 62: parley.conv.PostWithActions.refused:type_name -> parley.conv.ActionRefused
-	8,   // 63: parley.conv.Erase.why:type_name -> parley.conv.EraseWhy
-	0,   // 64: parley.conv.SetStatus.status:type_name -> parley.conv.Status
-	103, // 65: parley.conv.Skills.required:type_name -> parley.centre.Requirement
-	9,   // 66: parley.conv.Mail.kind:type_name -> parley.conv.MailKind
-	10,  // 67: parley.conv.Mail.state:type_name -> parley.conv.MailState
-	108, // 68: parley.conv.Reply.action:type_name -> parley.act.Action
-	61,  // 69: parley.conv.Event.started:type_name -> parley.conv.Started
-	65,  // 70: parley.conv.Event.posted:type_name -> parley.conv.Posted
-	66,  // 71: parley.conv.Event.queued:type_name -> parley.conv.Queued
-	67,  // 72: parley.conv.Event.offered:type_name -> parley.conv.Offered
-	68,  // 73: parley.conv.Event.offer_ended:type_name -> parley.conv.OfferEnded
-	69,  // 74: parley.conv.Event.assigned:type_name -> parley.conv.Assigned
-	70,  // 75: parley.conv.Event.seeking:type_name -> parley.conv.Seeking
-	71,  // 76: parley.conv.Event.seek_ended:type_name -> parley.conv.SeekEnded
-	72,  // 77: parley.conv.Event.resolved:type_name -> parley.conv.Resolved
-	73,  // 78: parley.conv.Event.reopened:type_name -> parley.conv.Reopened
-	74,  // 79: parley.conv.Event.closed:type_name -> parley.conv.Closed
-	75,  // 80: parley.conv.Event.unassigned:type_name -> parley.conv.Unassigned
-	76,  // 81: parley.conv.Event.customer_connected:type_name -> parley.conv.CustomerConnected
-	77,  // 82: parley.conv.Event.customer_disconnected:type_name -> parley.conv.CustomerDisconnected
-	78,  // 83: parley.conv.Event.customer_left:type_name -> parley.conv.CustomerLeft
-	79,  // 84: parley.conv.Event.rated:type_name -> parley.conv.Rated
-	80,  // 85: parley.conv.Event.not_held:type_name -> parley.conv.NotHeld
-	81,  // 86: parley.conv.Event.return_waits:type_name -> parley.conv.ReturnWaits
-	89,  // 87: parley.conv.Event.owner_lost:type_name -> parley.conv.OwnerLost
-	82,  // 88: parley.conv.Event.resolve_scheduled:type_name -> parley.conv.ResolveScheduled
-	83,  // 89: parley.conv.Event.resolve_cancelled:type_name -> parley.conv.ResolveCancelled
-	104, // 90: parley.conv.Event.labelled:type_name -> parley.centre.LabelChange
-	105, // 91: parley.conv.Event.attributes_set:type_name -> parley.centre.ValueChange
-	84,  // 92: parley.conv.Event.status_set:type_name -> parley.conv.StatusSet
-	85,  // 93: parley.conv.Event.priority_set:type_name -> parley.conv.PrioritySet
-	86,  // 94: parley.conv.Event.action_refused:type_name -> parley.conv.ActionRefused
-	49,  // 95: parley.conv.Event.skills_set:type_name -> parley.conv.Skills
-	87,  // 96: parley.conv.Event.muted:type_name -> parley.conv.Muted
-	90,  // 97: parley.conv.Event.invited:type_name -> parley.conv.Invitation
-	91,  // 98: parley.conv.Event.invitation_ended:type_name -> parley.conv.InvitationEnded
-	93,  // 99: parley.conv.Event.joined:type_name -> parley.conv.Joined
-	94,  // 100: parley.conv.Event.left:type_name -> parley.conv.Left
-	95,  // 101: parley.conv.Event.transferred:type_name -> parley.conv.Transferred
-	22,  // 102: parley.conv.Event.contact_set:type_name -> parley.conv.SetContact
-	88,  // 103: parley.conv.Event.message_deleted:type_name -> parley.conv.MessageRef
-	55,  // 104: parley.conv.Event.banned:type_name -> parley.conv.Banned
-	62,  // 105: parley.conv.Event.kind_set:type_name -> parley.conv.KindSet
-	92,  // 106: parley.conv.Event.mail_planned:type_name -> parley.conv.MailPlanned
-	54,  // 107: parley.conv.Event.mail:type_name -> parley.conv.Mail
-	12,  // 108: parley.conv.Event.original_kept:type_name -> parley.conv.Original
-	19,  // 109: parley.conv.Event.linked:type_name -> parley.conv.Link
-	63,  // 110: parley.conv.Event.unattended:type_name -> parley.conv.Unattended
-	64,  // 111: parley.conv.Event.silence_timed:type_name -> parley.conv.SilenceTimed
-	39,  // 112: parley.conv.Event.deleted:type_name -> parley.conv.Delete
-	40,  // 113: parley.conv.Event.restored:type_name -> parley.conv.Restore
-	41,  // 114: parley.conv.Event.erased:type_name -> parley.conv.Erase
-	106, // 115: parley.conv.Started.style:type_name -> parley.centre.Style
-	4,   // 116: parley.conv.Started.kind:type_name -> parley.conv.Kind
-	19,  // 117: parley.conv.Started.origin:type_name -> parley.conv.Link
-	5,   // 118: parley.conv.Started.channel:type_name -> parley.conv.Channel
-	4,   // 119: parley.conv.KindSet.kind:type_name -> parley.conv.Kind
-	106, // 120: parley.conv.KindSet.style:type_name -> parley.centre.Style
-	11,  // 121: parley.conv.Posted.attachments:type_name -> parley.conv.Attachment
-	25,  // 122: parley.conv.Posted.people:type_name -> parley.conv.MailPeople
-	13,  // 123: parley.conv.Queued.rank:type_name -> parley.conv.Rank
-	6,   // 124: parley.conv.OfferEnded.why:type_name -> parley.conv.OfferEnd
-	7,   // 125: parley.conv.Assigned.how:type_name -> parley.conv.How
-	7,   // 126: parley.conv.Seeking.how:type_name -> parley.conv.How
-	3,   // 127: parley.conv.Resolved.by:type_name -> parley.conv.CloseReason
-	3,   // 128: parley.conv.Closed.reason:type_name -> parley.conv.CloseReason
-	6,   // 129: parley.conv.Unassigned.why:type_name -> parley.conv.OfferEnd
-	0,   // 130: parley.conv.StatusSet.status:type_name -> parley.conv.Status
-	108, // 131: parley.conv.ActionRefused.action:type_name -> parley.act.Action
-	6,   // 132: parley.conv.InvitationEnded.why:type_name -> parley.conv.OfferEnd
-	6,   // 133: parley.conv.Left.why:type_name -> parley.conv.OfferEnd
-	102, // 134: parley.conv.Marks.of:type_name -> parley.conv.Marks.OfEntry
-	106, // 135: parley.conv.View.style:type_name -> parley.centre.Style
-	0,   // 136: parley.conv.View.status:type_name -> parley.conv.Status
-	1,   // 137: parley.conv.View.route:type_name -> parley.conv.Route
-	2,   // 138: parley.conv.View.activity:type_name -> parley.conv.Activity
-	3,   // 139: parley.conv.View.close_reason:type_name -> parley.conv.CloseReason
-	65,  // 140: parley.conv.View.last:type_name -> parley.conv.Posted
-	4,   // 141: parley.conv.View.kind:type_name -> parley.conv.Kind
-	19,  // 142: parley.conv.View.links:type_name -> parley.conv.Link
-	13,  // 143: parley.conv.View.rank:type_name -> parley.conv.Rank
-	96,  // 144: parley.conv.View.marks:type_name -> parley.conv.Marks
-	107, // 145: parley.conv.View.attributes:type_name -> parley.centre.Value
-	5,   // 146: parley.conv.View.channel:type_name -> parley.conv.Channel
-	90,  // 147: parley.conv.View.invitations:type_name -> parley.conv.Invitation
-	23,  // 148: parley.conv.View.record:type_name -> parley.conv.Record
-	106, // 149: parley.conv.State.style:type_name -> parley.centre.Style
-	4,   // 150: parley.conv.State.kind:type_name -> parley.conv.Kind
-	19,  // 151: parley.conv.State.links:type_name -> parley.conv.Link
-	0,   // 152: parley.conv.State.status:type_name -> parley.conv.Status
-	1,   // 153: parley.conv.State.route:type_name -> parley.conv.Route
-	2,   // 154: parley.conv.State.activity:type_name -> parley.conv.Activity
-	3,   // 155: parley.conv.State.reason:type_name -> parley.conv.CloseReason
-	13,  // 156: parley.conv.State.rank:type_name -> parley.conv.Rank
-	70,  // 157: parley.conv.State.seek:type_name -> parley.conv.Seeking
-	65,  // 158: parley.conv.State.last:type_name -> parley.conv.Posted
-	107, // 159: parley.conv.State.attributes:type_name -> parley.centre.Value
-	5,   // 160: parley.conv.State.channel:type_name -> parley.conv.Channel
-	90,  // 161: parley.conv.State.invitations:type_name -> parley.conv.Invitation
-	23,  // 162: parley.conv.State.record:type_name -> parley.conv.Record
-	100, // 163: parley.conv.State.mail:type_name -> parley.conv.MailLedger
-	101, // 164: parley.conv.MailLedger.unsent:type_name -> parley.conv.MailRange
-	97,  // 165: parley.conv.Marks.OfEntry.value:type_name -> parley.conv.Mark
-	166, // [166:166] is the sub-list for method output_type
-	166, // [166:166] is the sub-list for method input_type
-	166, // [166:166] is the sub-list for extension type_name
-	166, // [166:166] is the sub-list for extension extendee
-	0,   // [0:166] is the sub-list for field type_name
+	105, // 0: parley.conv.Rank.skills:type_name -> parley.centre.Requirement
+	14,  // 1: parley.conv.Rank.wait:type_name -> parley.conv.Wait
+	17,  // 2: parley.conv.Command.start:type_name -> parley.conv.Start
+	25,  // 3: parley.conv.Command.post:type_name -> parley.conv.Post
+	29,  // 4: parley.conv.Command.offer:type_name -> parley.conv.Offer
+	30,  // 5: parley.conv.Command.accept:type_name -> parley.conv.Accept
+	31,  // 6: parley.conv.Command.decline:type_name -> parley.conv.Decline
+	32,  // 7: parley.conv.Command.holds:type_name -> parley.conv.Holds
+	33,  // 8: parley.conv.Command.withdraw:type_name -> parley.conv.Withdraw
+	34,  // 9: parley.conv.Command.agent_gone:type_name -> parley.conv.AgentGone
+	37,  // 10: parley.conv.Command.resolve:type_name -> parley.conv.Resolve
+	38,  // 11: parley.conv.Command.reopen:type_name -> parley.conv.Reopen
+	39,  // 12: parley.conv.Command.end:type_name -> parley.conv.End
+	43,  // 13: parley.conv.Command.assign:type_name -> parley.conv.Assign
+	44,  // 14: parley.conv.Command.unassign:type_name -> parley.conv.Unassign
+	57,  // 15: parley.conv.Command.rate:type_name -> parley.conv.Rate
+	58,  // 16: parley.conv.Command.connected:type_name -> parley.conv.Connected
+	59,  // 17: parley.conv.Command.disconnected:type_name -> parley.conv.Disconnected
+	35,  // 18: parley.conv.Command.owner_back:type_name -> parley.conv.OwnerBack
+	36,  // 19: parley.conv.Command.reroute:type_name -> parley.conv.Reroute
+	106, // 20: parley.conv.Command.label:type_name -> parley.centre.LabelChange
+	107, // 21: parley.conv.Command.set_attributes:type_name -> parley.centre.ValueChange
+	45,  // 22: parley.conv.Command.transfer:type_name -> parley.conv.Transfer
+	48,  // 23: parley.conv.Command.set_status:type_name -> parley.conv.SetStatus
+	49,  // 24: parley.conv.Command.set_priority:type_name -> parley.conv.SetPriority
+	28,  // 25: parley.conv.Command.post_with_actions:type_name -> parley.conv.PostWithActions
+	50,  // 26: parley.conv.Command.set_skills:type_name -> parley.conv.Skills
+	51,  // 27: parley.conv.Command.mute:type_name -> parley.conv.Mute
+	46,  // 28: parley.conv.Command.invite:type_name -> parley.conv.Invite
+	47,  // 29: parley.conv.Command.leave:type_name -> parley.conv.Leave
+	23,  // 30: parley.conv.Command.set_contact:type_name -> parley.conv.SetContact
+	90,  // 31: parley.conv.Command.delete_message:type_name -> parley.conv.MessageRef
+	56,  // 32: parley.conv.Command.banned:type_name -> parley.conv.Banned
+	21,  // 33: parley.conv.Command.ticket:type_name -> parley.conv.Ticket
+	52,  // 34: parley.conv.Command.transcript:type_name -> parley.conv.Transcript
+	54,  // 35: parley.conv.Command.mail_failed:type_name -> parley.conv.MailFailed
+	53,  // 36: parley.conv.Command.send_mail:type_name -> parley.conv.SendMail
+	12,  // 37: parley.conv.Command.keep_original:type_name -> parley.conv.Original
+	20,  // 38: parley.conv.Command.link:type_name -> parley.conv.Link
+	18,  // 39: parley.conv.Command.create_ticket:type_name -> parley.conv.CreateTicket
+	40,  // 40: parley.conv.Command.delete:type_name -> parley.conv.Delete
+	41,  // 41: parley.conv.Command.restore:type_name -> parley.conv.Restore
+	22,  // 42: parley.conv.Command.live:type_name -> parley.conv.Live
+	42,  // 43: parley.conv.Command.erase:type_name -> parley.conv.Erase
+	16,  // 44: parley.conv.Command.expect_owner:type_name -> parley.conv.ExpectOwner
+	108, // 45: parley.conv.Start.style:type_name -> parley.centre.Style
+	25,  // 46: parley.conv.Start.message:type_name -> parley.conv.Post
+	109, // 47: parley.conv.Start.attributes:type_name -> parley.centre.Value
+	4,   // 48: parley.conv.Start.kind:type_name -> parley.conv.Kind
+	19,  // 49: parley.conv.Start.created:type_name -> parley.conv.Creation
+	109, // 50: parley.conv.Start.form:type_name -> parley.centre.Value
+	20,  // 51: parley.conv.Creation.origin:type_name -> parley.conv.Link
+	4,   // 52: parley.conv.Link.kind:type_name -> parley.conv.Kind
+	0,   // 53: parley.conv.Link.status:type_name -> parley.conv.Status
+	25,  // 54: parley.conv.Ticket.message:type_name -> parley.conv.Post
+	109, // 55: parley.conv.Ticket.attributes:type_name -> parley.centre.Value
+	109, // 56: parley.conv.Ticket.form:type_name -> parley.centre.Value
+	24,  // 57: parley.conv.SetContact.record:type_name -> parley.conv.Record
+	11,  // 58: parley.conv.Post.attachments:type_name -> parley.conv.Attachment
+	26,  // 59: parley.conv.Post.people:type_name -> parley.conv.MailPeople
+	27,  // 60: parley.conv.Post.forward:type_name -> parley.conv.Forward
+	25,  // 61: parley.conv.PostWithActions.post:type_name -> parley.conv.Post
+	110, // 62: parley.conv.PostWithActions.actions:type_name -> parley.act.Action
+	88,  // 63: parley.conv.PostWithActions.refused:type_name -> parley.conv.ActionRefused
+	8,   // 64: parley.conv.Erase.why:type_name -> parley.conv.EraseWhy
+	0,   // 65: parley.conv.SetStatus.status:type_name -> parley.conv.Status
+	105, // 66: parley.conv.Skills.required:type_name -> parley.centre.Requirement
+	9,   // 67: parley.conv.Mail.kind:type_name -> parley.conv.MailKind
+	10,  // 68: parley.conv.Mail.state:type_name -> parley.conv.MailState
+	110, // 69: parley.conv.Reply.action:type_name -> parley.act.Action
+	62,  // 70: parley.conv.Event.started:type_name -> parley.conv.Started
+	66,  // 71: parley.conv.Event.posted:type_name -> parley.conv.Posted
+	67,  // 72: parley.conv.Event.queued:type_name -> parley.conv.Queued
+	69,  // 73: parley.conv.Event.offered:type_name -> parley.conv.Offered
+	70,  // 74: parley.conv.Event.offer_ended:type_name -> parley.conv.OfferEnded
+	71,  // 75: parley.conv.Event.assigned:type_name -> parley.conv.Assigned
+	72,  // 76: parley.conv.Event.seeking:type_name -> parley.conv.Seeking
+	73,  // 77: parley.conv.Event.seek_ended:type_name -> parley.conv.SeekEnded
+	74,  // 78: parley.conv.Event.resolved:type_name -> parley.conv.Resolved
+	75,  // 79: parley.conv.Event.reopened:type_name -> parley.conv.Reopened
+	76,  // 80: parley.conv.Event.closed:type_name -> parley.conv.Closed
+	77,  // 81: parley.conv.Event.unassigned:type_name -> parley.conv.Unassigned
+	78,  // 82: parley.conv.Event.customer_connected:type_name -> parley.conv.CustomerConnected
+	79,  // 83: parley.conv.Event.customer_disconnected:type_name -> parley.conv.CustomerDisconnected
+	80,  // 84: parley.conv.Event.customer_left:type_name -> parley.conv.CustomerLeft
+	81,  // 85: parley.conv.Event.rated:type_name -> parley.conv.Rated
+	82,  // 86: parley.conv.Event.not_held:type_name -> parley.conv.NotHeld
+	83,  // 87: parley.conv.Event.return_waits:type_name -> parley.conv.ReturnWaits
+	91,  // 88: parley.conv.Event.owner_lost:type_name -> parley.conv.OwnerLost
+	84,  // 89: parley.conv.Event.resolve_scheduled:type_name -> parley.conv.ResolveScheduled
+	85,  // 90: parley.conv.Event.resolve_cancelled:type_name -> parley.conv.ResolveCancelled
+	106, // 91: parley.conv.Event.labelled:type_name -> parley.centre.LabelChange
+	107, // 92: parley.conv.Event.attributes_set:type_name -> parley.centre.ValueChange
+	86,  // 93: parley.conv.Event.status_set:type_name -> parley.conv.StatusSet
+	87,  // 94: parley.conv.Event.priority_set:type_name -> parley.conv.PrioritySet
+	88,  // 95: parley.conv.Event.action_refused:type_name -> parley.conv.ActionRefused
+	50,  // 96: parley.conv.Event.skills_set:type_name -> parley.conv.Skills
+	89,  // 97: parley.conv.Event.muted:type_name -> parley.conv.Muted
+	92,  // 98: parley.conv.Event.invited:type_name -> parley.conv.Invitation
+	93,  // 99: parley.conv.Event.invitation_ended:type_name -> parley.conv.InvitationEnded
+	95,  // 100: parley.conv.Event.joined:type_name -> parley.conv.Joined
+	96,  // 101: parley.conv.Event.left:type_name -> parley.conv.Left
+	97,  // 102: parley.conv.Event.transferred:type_name -> parley.conv.Transferred
+	23,  // 103: parley.conv.Event.contact_set:type_name -> parley.conv.SetContact
+	90,  // 104: parley.conv.Event.message_deleted:type_name -> parley.conv.MessageRef
+	56,  // 105: parley.conv.Event.banned:type_name -> parley.conv.Banned
+	63,  // 106: parley.conv.Event.kind_set:type_name -> parley.conv.KindSet
+	94,  // 107: parley.conv.Event.mail_planned:type_name -> parley.conv.MailPlanned
+	55,  // 108: parley.conv.Event.mail:type_name -> parley.conv.Mail
+	12,  // 109: parley.conv.Event.original_kept:type_name -> parley.conv.Original
+	20,  // 110: parley.conv.Event.linked:type_name -> parley.conv.Link
+	64,  // 111: parley.conv.Event.unattended:type_name -> parley.conv.Unattended
+	65,  // 112: parley.conv.Event.silence_timed:type_name -> parley.conv.SilenceTimed
+	40,  // 113: parley.conv.Event.deleted:type_name -> parley.conv.Delete
+	41,  // 114: parley.conv.Event.restored:type_name -> parley.conv.Restore
+	42,  // 115: parley.conv.Event.erased:type_name -> parley.conv.Erase
+	108, // 116: parley.conv.Started.style:type_name -> parley.centre.Style
+	4,   // 117: parley.conv.Started.kind:type_name -> parley.conv.Kind
+	20,  // 118: parley.conv.Started.origin:type_name -> parley.conv.Link
+	5,   // 119: parley.conv.Started.channel:type_name -> parley.conv.Channel
+	4,   // 120: parley.conv.KindSet.kind:type_name -> parley.conv.Kind
+	108, // 121: parley.conv.KindSet.style:type_name -> parley.centre.Style
+	11,  // 122: parley.conv.Posted.attachments:type_name -> parley.conv.Attachment
+	26,  // 123: parley.conv.Posted.people:type_name -> parley.conv.MailPeople
+	13,  // 124: parley.conv.Queued.rank:type_name -> parley.conv.Rank
+	68,  // 125: parley.conv.Queued.overflow:type_name -> parley.conv.Overflow
+	6,   // 126: parley.conv.OfferEnded.why:type_name -> parley.conv.OfferEnd
+	7,   // 127: parley.conv.Assigned.how:type_name -> parley.conv.How
+	7,   // 128: parley.conv.Seeking.how:type_name -> parley.conv.How
+	3,   // 129: parley.conv.Resolved.by:type_name -> parley.conv.CloseReason
+	3,   // 130: parley.conv.Closed.reason:type_name -> parley.conv.CloseReason
+	6,   // 131: parley.conv.Unassigned.why:type_name -> parley.conv.OfferEnd
+	0,   // 132: parley.conv.StatusSet.status:type_name -> parley.conv.Status
+	110, // 133: parley.conv.ActionRefused.action:type_name -> parley.act.Action
+	6,   // 134: parley.conv.InvitationEnded.why:type_name -> parley.conv.OfferEnd
+	6,   // 135: parley.conv.Left.why:type_name -> parley.conv.OfferEnd
+	104, // 136: parley.conv.Marks.of:type_name -> parley.conv.Marks.OfEntry
+	108, // 137: parley.conv.View.style:type_name -> parley.centre.Style
+	0,   // 138: parley.conv.View.status:type_name -> parley.conv.Status
+	1,   // 139: parley.conv.View.route:type_name -> parley.conv.Route
+	2,   // 140: parley.conv.View.activity:type_name -> parley.conv.Activity
+	3,   // 141: parley.conv.View.close_reason:type_name -> parley.conv.CloseReason
+	66,  // 142: parley.conv.View.last:type_name -> parley.conv.Posted
+	4,   // 143: parley.conv.View.kind:type_name -> parley.conv.Kind
+	20,  // 144: parley.conv.View.links:type_name -> parley.conv.Link
+	13,  // 145: parley.conv.View.rank:type_name -> parley.conv.Rank
+	98,  // 146: parley.conv.View.marks:type_name -> parley.conv.Marks
+	109, // 147: parley.conv.View.attributes:type_name -> parley.centre.Value
+	5,   // 148: parley.conv.View.channel:type_name -> parley.conv.Channel
+	92,  // 149: parley.conv.View.invitations:type_name -> parley.conv.Invitation
+	24,  // 150: parley.conv.View.record:type_name -> parley.conv.Record
+	108, // 151: parley.conv.State.style:type_name -> parley.centre.Style
+	4,   // 152: parley.conv.State.kind:type_name -> parley.conv.Kind
+	20,  // 153: parley.conv.State.links:type_name -> parley.conv.Link
+	0,   // 154: parley.conv.State.status:type_name -> parley.conv.Status
+	1,   // 155: parley.conv.State.route:type_name -> parley.conv.Route
+	2,   // 156: parley.conv.State.activity:type_name -> parley.conv.Activity
+	3,   // 157: parley.conv.State.reason:type_name -> parley.conv.CloseReason
+	13,  // 158: parley.conv.State.rank:type_name -> parley.conv.Rank
+	72,  // 159: parley.conv.State.seek:type_name -> parley.conv.Seeking
+	66,  // 160: parley.conv.State.last:type_name -> parley.conv.Posted
+	109, // 161: parley.conv.State.attributes:type_name -> parley.centre.Value
+	5,   // 162: parley.conv.State.channel:type_name -> parley.conv.Channel
+	92,  // 163: parley.conv.State.invitations:type_name -> parley.conv.Invitation
+	24,  // 164: parley.conv.State.record:type_name -> parley.conv.Record
+	102, // 165: parley.conv.State.mail:type_name -> parley.conv.MailLedger
+	103, // 166: parley.conv.MailLedger.unsent:type_name -> parley.conv.MailRange
+	99,  // 167: parley.conv.Marks.OfEntry.value:type_name -> parley.conv.Mark
+	168, // [168:168] is the sub-list for method output_type
+	168, // [168:168] is the sub-list for method input_type
+	168, // [168:168] is the sub-list for extension type_name
+	168, // [168:168] is the sub-list for extension extendee
+	0,   // [0:168] is the sub-list for field type_name
 }
 
 func init() { file_engine_msg_conv_conv_proto_init() }
@@ -10274,7 +10465,7 @@ func file_engine_msg_conv_conv_proto_init() {
 	if File_engine_msg_conv_conv_proto != nil {
 		return
 	}
-	file_engine_msg_conv_conv_proto_msgTypes[3].OneofWrappers = []any{
+	file_engine_msg_conv_conv_proto_msgTypes[4].OneofWrappers = []any{
 		(*Command_Start)(nil),
 		(*Command_Post)(nil),
 		(*Command_Offer)(nil),
@@ -10318,7 +10509,7 @@ func file_engine_msg_conv_conv_proto_init() {
 		(*Command_Live)(nil),
 		(*Command_Erase)(nil),
 	}
-	file_engine_msg_conv_conv_proto_msgTypes[49].OneofWrappers = []any{
+	file_engine_msg_conv_conv_proto_msgTypes[50].OneofWrappers = []any{
 		(*Event_Started)(nil),
 		(*Event_Posted)(nil),
 		(*Event_Queued)(nil),
@@ -10372,7 +10563,7 @@ func file_engine_msg_conv_conv_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_engine_msg_conv_conv_proto_rawDesc), len(file_engine_msg_conv_conv_proto_rawDesc)),
 			NumEnums:      11,
-			NumMessages:   92,
+			NumMessages:   94,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

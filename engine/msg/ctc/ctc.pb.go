@@ -826,9 +826,10 @@ type Start struct {
 	Beside        [][]byte               `protobuf:"bytes,11,rep,name=beside,proto3" json:"beside,omitempty"`       // resolved conversations, which keep no new one from beginning (F17); the gateway has looked
 	Topic         string                 `protobuf:"bytes,30,opt,name=topic,proto3" json:"topic,omitempty"`
 	Consent       bool                   `protobuf:"varint,31,opt,name=consent,proto3" json:"consent,omitempty"`
-	Answers       []*centre.Value        `protobuf:"bytes,32,rep,name=answers,proto3" json:"answers,omitempty"`  // to the attributes of the form
-	Arrived       int64                  `protobuf:"varint,34,opt,name=arrived,proto3" json:"arrived,omitempty"` // as in conv.Start; the gateway has checked it
-	Created       *conv.Creation         `protobuf:"bytes,110,opt,name=created,proto3" json:"created,omitempty"` // set by the conversation from which an agent creates a ticket
+	Answers       []*centre.Value        `protobuf:"bytes,32,rep,name=answers,proto3" json:"answers,omitempty"`                       // to the attributes of the form
+	Arrived       int64                  `protobuf:"varint,34,opt,name=arrived,proto3" json:"arrived,omitempty"`                      // as in conv.Start; the gateway has checked it
+	LastAgent     []byte                 `protobuf:"bytes,800,opt,name=last_agent,json=lastAgent,proto3" json:"last_agent,omitempty"` // as in conv.Start
+	Created       *conv.Creation         `protobuf:"bytes,110,opt,name=created,proto3" json:"created,omitempty"`                      // set by the conversation from which an agent creates a ticket
 	Kind          conv.Kind              `protobuf:"varint,113,opt,name=kind,proto3,enum=parley.conv.Kind" json:"kind,omitempty"`
 	Subject       string                 `protobuf:"bytes,114,opt,name=subject,proto3" json:"subject,omitempty"`           // of a ticket
 	Conversation  []byte                 `protobuf:"bytes,115,opt,name=conversation,proto3" json:"conversation,omitempty"` // a waiting one, which becomes the ticket; empty = a new one begins
@@ -984,6 +985,13 @@ func (x *Start) GetArrived() int64 {
 		return x.Arrived
 	}
 	return 0
+}
+
+func (x *Start) GetLastAgent() []byte {
+	if x != nil {
+		return x.LastAgent
+	}
+	return nil
 }
 
 func (x *Start) GetCreated() *conv.Creation {
@@ -2857,7 +2865,7 @@ const file_engine_msg_ctc_ctc_proto_rawDesc = "" +
 	"\x05Taken\x12*\n" +
 	"\x05value\x18\x01 \x01(\v2\x14.parley.centre.ValueR\x05value\x12,\n" +
 	"\x06before\x18\x02 \x01(\v2\x14.parley.centre.ValueR\x06before\x12\x16\n" +
-	"\x06proven\x18\x03 \x01(\bR\x06proven\"\xfa\x04\n" +
+	"\x06proven\x18\x03 \x01(\bR\x06proven\"\x9a\x05\n" +
 	"\x05Start\x12\x14\n" +
 	"\x05inbox\x18\x01 \x01(\fR\x05inbox\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x14\n" +
@@ -2876,7 +2884,9 @@ const file_engine_msg_ctc_ctc_proto_rawDesc = "" +
 	"\x05topic\x18\x1e \x01(\tR\x05topic\x12\x18\n" +
 	"\aconsent\x18\x1f \x01(\bR\aconsent\x12.\n" +
 	"\aanswers\x18  \x03(\v2\x14.parley.centre.ValueR\aanswers\x12\x18\n" +
-	"\aarrived\x18\" \x01(\x03R\aarrived\x12/\n" +
+	"\aarrived\x18\" \x01(\x03R\aarrived\x12\x1e\n" +
+	"\n" +
+	"last_agent\x18\xa0\x06 \x01(\fR\tlastAgent\x12/\n" +
 	"\acreated\x18n \x01(\v2\x15.parley.conv.CreationR\acreated\x12%\n" +
 	"\x04kind\x18q \x01(\x0e2\x11.parley.conv.KindR\x04kind\x12\x18\n" +
 	"\asubject\x18r \x01(\tR\asubject\x12\"\n" +

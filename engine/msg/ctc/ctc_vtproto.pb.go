@@ -1032,6 +1032,15 @@ func (m *Start) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
 	}
+	if len(m.LastAgent) > 0 {
+		i -= len(m.LastAgent)
+		copy(dAtA[i:], m.LastAgent)
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(len(m.LastAgent)))
+		i--
+		dAtA[i] = 0x32
+		i--
+		dAtA[i] = 0x82
+	}
 	if len(m.Previous) > 0 {
 		i -= len(m.Previous)
 		copy(dAtA[i:], m.Previous)
@@ -3754,6 +3763,10 @@ func (m *Start) SizeVT() (n int) {
 		n += 2 + l + protohelpers.SizeOfVarint(uint64(l))
 	}
 	l = len(m.Previous)
+	if l > 0 {
+		n += 2 + l + protohelpers.SizeOfVarint(uint64(l))
+	}
+	l = len(m.LastAgent)
 	if l > 0 {
 		n += 2 + l + protohelpers.SizeOfVarint(uint64(l))
 	}
@@ -7274,6 +7287,40 @@ func (m *Start) UnmarshalVT(dAtA []byte) error {
 			m.Previous = append(m.Previous[:0], dAtA[iNdEx:postIndex]...)
 			if m.Previous == nil {
 				m.Previous = []byte{}
+			}
+			iNdEx = postIndex
+		case 800:
+			if wireType != 2 {
+				return fmt.Errorf("proto: wrong wireType = %d for field LastAgent", wireType)
+			}
+			var byteLen int
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				byteLen |= int(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			if byteLen < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			postIndex := iNdEx + byteLen
+			if postIndex < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			if postIndex > l {
+				return io.ErrUnexpectedEOF
+			}
+			m.LastAgent = append(m.LastAgent[:0], dAtA[iNdEx:postIndex]...)
+			if m.LastAgent == nil {
+				m.LastAgent = []byte{}
 			}
 			iNdEx = postIndex
 		default:

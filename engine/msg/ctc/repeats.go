@@ -4,14 +4,14 @@ import "parley/engine/event"
 
 // Repeats is what a repeat of this command's key must say again, encoded: all of it but where it came from and what it
 // may begin beside. A client whose connection was cut repeats a start over another session, and maybe from another address; the
-// gateway determines again each time which are resolved.
+// gateway determines again each time which are resolved, and who the last agent was.
 func (x *Command) Repeats() ([]byte, error) {
 	if x.GetStart() == nil {
 		return x.MarshalVT()
 	}
 	same := event.Clone(x)
 	s := same.GetStart()
-	s.Session, s.Beside, s.Device, s.Network = nil, nil, nil, nil
+	s.Session, s.Beside, s.Device, s.Network, s.LastAgent = nil, nil, nil, nil, nil
 	if len(s.Previous) > 0 { // the gateway asks again in this way if the conversation that was to become a ticket has ended
 		s.Conversation, s.Previous = s.Previous, nil
 	}

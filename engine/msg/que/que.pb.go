@@ -91,6 +91,7 @@ type Command struct {
 	//	*Command_Offered
 	//	*Command_Staffing
 	//	*Command_Abandon
+	//	*Command_Check
 	Body          isCommand_Body `protobuf_oneof:"body"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -178,6 +179,15 @@ func (x *Command) GetAbandon() *Abandon {
 	return nil
 }
 
+func (x *Command) GetCheck() *Check {
+	if x != nil {
+		if x, ok := x.Body.(*Command_Check); ok {
+			return x.Check
+		}
+	}
+	return nil
+}
+
 type isCommand_Body interface {
 	isCommand_Body()
 }
@@ -202,6 +212,10 @@ type Command_Abandon struct {
 	Abandon *Abandon `protobuf:"bytes,5,opt,name=abandon,proto3,oneof"` // from conversation: its customer is gone
 }
 
+type Command_Check struct {
+	Check *Check `protobuf:"bytes,800,opt,name=check,proto3,oneof"` // from a conversation that may overflow into this queue
+}
+
 func (*Command_Enqueue) isCommand_Body() {}
 
 func (*Command_Remove) isCommand_Body() {}
@@ -212,6 +226,8 @@ func (*Command_Staffing) isCommand_Body() {}
 
 func (*Command_Abandon) isCommand_Body() {}
 
+func (*Command_Check) isCommand_Body() {}
+
 // Enqueue, Waiting and Entry number their fields differently. What all of them need is a field of conv.Rank.
 type Enqueue struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -221,6 +237,7 @@ type Enqueue struct {
 	Exclude       []byte                 `protobuf:"bytes,4,opt,name=exclude,proto3" json:"exclude,omitempty"`                       // agent passed over
 	ExcludeMs     int64                  `protobuf:"varint,5,opt,name=exclude_ms,json=excludeMs,proto3" json:"exclude_ms,omitempty"` // for how long from now
 	Prefer        []byte                 `protobuf:"bytes,6,opt,name=prefer,proto3" json:"prefer,omitempty"`                         // agent asked before all others while they can take it: the owner a customer came back to (T15)
+	Check         *Check                 `protobuf:"bytes,800,opt,name=check,proto3" json:"check,omitempty"`                         // the conversation may overflow, and reads the reply
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -297,6 +314,126 @@ func (x *Enqueue) GetPrefer() []byte {
 	return nil
 }
 
+func (x *Enqueue) GetCheck() *Check {
+	if x != nil {
+		return x.Check
+	}
+	return nil
+}
+
+// Check asks whether a queue is full or unstaffed. The queue ignores the fields: the conversation gets them back with the reply.
+type Check struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	N             uint64                 `protobuf:"varint,1,opt,name=n,proto3" json:"n,omitempty"`                               // the attempt that waits for the reply
+	WaitedMs      int64                  `protobuf:"varint,2,opt,name=waited_ms,json=waitedMs,proto3" json:"waited_ms,omitempty"` // in its present queue
+	Checked       []*Checked             `protobuf:"bytes,3,rep,name=checked,proto3" json:"checked,omitempty"`                    // the replies so far
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Check) Reset() {
+	*x = Check{}
+	mi := &file_engine_msg_que_que_proto_msgTypes[2]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Check) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Check) ProtoMessage() {}
+
+func (x *Check) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_que_que_proto_msgTypes[2]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Check.ProtoReflect.Descriptor instead.
+func (*Check) Descriptor() ([]byte, []int) {
+	return file_engine_msg_que_que_proto_rawDescGZIP(), []int{2}
+}
+
+func (x *Check) GetN() uint64 {
+	if x != nil {
+		return x.N
+	}
+	return 0
+}
+
+func (x *Check) GetWaitedMs() int64 {
+	if x != nil {
+		return x.WaitedMs
+	}
+	return 0
+}
+
+func (x *Check) GetChecked() []*Checked {
+	if x != nil {
+		return x.Checked
+	}
+	return nil
+}
+
+type Checked struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Queue         []byte                 `protobuf:"bytes,1,opt,name=queue,proto3" json:"queue,omitempty"`
+	Condition     uint32                 `protobuf:"varint,2,opt,name=condition,proto3" json:"condition,omitempty"` // centre.Condition
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Checked) Reset() {
+	*x = Checked{}
+	mi := &file_engine_msg_que_que_proto_msgTypes[3]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Checked) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Checked) ProtoMessage() {}
+
+func (x *Checked) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_que_que_proto_msgTypes[3]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Checked.ProtoReflect.Descriptor instead.
+func (*Checked) Descriptor() ([]byte, []int) {
+	return file_engine_msg_que_que_proto_rawDescGZIP(), []int{3}
+}
+
+func (x *Checked) GetQueue() []byte {
+	if x != nil {
+		return x.Queue
+	}
+	return nil
+}
+
+func (x *Checked) GetCondition() uint32 {
+	if x != nil {
+		return x.Condition
+	}
+	return 0
+}
+
 type Remove struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Conversation  []byte                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`
@@ -310,7 +447,7 @@ type Remove struct {
 
 func (x *Remove) Reset() {
 	*x = Remove{}
-	mi := &file_engine_msg_que_que_proto_msgTypes[2]
+	mi := &file_engine_msg_que_que_proto_msgTypes[4]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -322,7 +459,7 @@ func (x *Remove) String() string {
 func (*Remove) ProtoMessage() {}
 
 func (x *Remove) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_que_que_proto_msgTypes[2]
+	mi := &file_engine_msg_que_que_proto_msgTypes[4]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -335,7 +472,7 @@ func (x *Remove) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Remove.ProtoReflect.Descriptor instead.
 func (*Remove) Descriptor() ([]byte, []int) {
-	return file_engine_msg_que_que_proto_rawDescGZIP(), []int{2}
+	return file_engine_msg_que_que_proto_rawDescGZIP(), []int{4}
 }
 
 func (x *Remove) GetConversation() []byte {
@@ -385,7 +522,7 @@ type Offered struct {
 
 func (x *Offered) Reset() {
 	*x = Offered{}
-	mi := &file_engine_msg_que_que_proto_msgTypes[3]
+	mi := &file_engine_msg_que_que_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -397,7 +534,7 @@ func (x *Offered) String() string {
 func (*Offered) ProtoMessage() {}
 
 func (x *Offered) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_que_que_proto_msgTypes[3]
+	mi := &file_engine_msg_que_que_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -410,7 +547,7 @@ func (x *Offered) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Offered.ProtoReflect.Descriptor instead.
 func (*Offered) Descriptor() ([]byte, []int) {
-	return file_engine_msg_que_que_proto_rawDescGZIP(), []int{3}
+	return file_engine_msg_que_que_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *Offered) GetConversation() []byte {
@@ -451,7 +588,7 @@ type Staffing struct {
 
 func (x *Staffing) Reset() {
 	*x = Staffing{}
-	mi := &file_engine_msg_que_que_proto_msgTypes[4]
+	mi := &file_engine_msg_que_que_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -463,7 +600,7 @@ func (x *Staffing) String() string {
 func (*Staffing) ProtoMessage() {}
 
 func (x *Staffing) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_que_que_proto_msgTypes[4]
+	mi := &file_engine_msg_que_que_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -476,7 +613,7 @@ func (x *Staffing) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Staffing.ProtoReflect.Descriptor instead.
 func (*Staffing) Descriptor() ([]byte, []int) {
-	return file_engine_msg_que_que_proto_rawDescGZIP(), []int{4}
+	return file_engine_msg_que_que_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *Staffing) GetStaffed() bool {
@@ -498,7 +635,7 @@ type Abandon struct {
 
 func (x *Abandon) Reset() {
 	*x = Abandon{}
-	mi := &file_engine_msg_que_que_proto_msgTypes[5]
+	mi := &file_engine_msg_que_que_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -510,7 +647,7 @@ func (x *Abandon) String() string {
 func (*Abandon) ProtoMessage() {}
 
 func (x *Abandon) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_que_que_proto_msgTypes[5]
+	mi := &file_engine_msg_que_que_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -523,7 +660,7 @@ func (x *Abandon) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Abandon.ProtoReflect.Descriptor instead.
 func (*Abandon) Descriptor() ([]byte, []int) {
-	return file_engine_msg_que_que_proto_rawDescGZIP(), []int{5}
+	return file_engine_msg_que_que_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *Abandon) GetSinceMs() int64 {
@@ -549,15 +686,16 @@ func (x *Abandon) GetN() uint64 {
 
 type Reply struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	Position      int32                  `protobuf:"varint,1,opt,name=position,proto3" json:"position,omitempty"` // 1 = next, 0 = not waiting
-	Keep          bool                   `protobuf:"varint,2,opt,name=keep,proto3" json:"keep,omitempty"`         // of Abandon: during the wait there was a time without agents, so the conversation stays
+	Position      int32                  `protobuf:"varint,1,opt,name=position,proto3" json:"position,omitempty"`     // 1 = next, 0 = not waiting
+	Keep          bool                   `protobuf:"varint,2,opt,name=keep,proto3" json:"keep,omitempty"`             // of Abandon: during the wait there was a time without agents, so the conversation stays
+	Condition     uint32                 `protobuf:"varint,800,opt,name=condition,proto3" json:"condition,omitempty"` // of Check, also in an Enqueue: centre.Condition
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Reply) Reset() {
 	*x = Reply{}
-	mi := &file_engine_msg_que_que_proto_msgTypes[6]
+	mi := &file_engine_msg_que_que_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -569,7 +707,7 @@ func (x *Reply) String() string {
 func (*Reply) ProtoMessage() {}
 
 func (x *Reply) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_que_que_proto_msgTypes[6]
+	mi := &file_engine_msg_que_que_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -582,7 +720,7 @@ func (x *Reply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reply.ProtoReflect.Descriptor instead.
 func (*Reply) Descriptor() ([]byte, []int) {
-	return file_engine_msg_que_que_proto_rawDescGZIP(), []int{6}
+	return file_engine_msg_que_que_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *Reply) GetPosition() int32 {
@@ -597,6 +735,13 @@ func (x *Reply) GetKeep() bool {
 		return x.Keep
 	}
 	return false
+}
+
+func (x *Reply) GetCondition() uint32 {
+	if x != nil {
+		return x.Condition
+	}
+	return 0
 }
 
 type Event struct {
@@ -614,7 +759,7 @@ type Event struct {
 
 func (x *Event) Reset() {
 	*x = Event{}
-	mi := &file_engine_msg_que_que_proto_msgTypes[7]
+	mi := &file_engine_msg_que_que_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -626,7 +771,7 @@ func (x *Event) String() string {
 func (*Event) ProtoMessage() {}
 
 func (x *Event) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_que_que_proto_msgTypes[7]
+	mi := &file_engine_msg_que_que_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -639,7 +784,7 @@ func (x *Event) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Event.ProtoReflect.Descriptor instead.
 func (*Event) Descriptor() ([]byte, []int) {
-	return file_engine_msg_que_que_proto_rawDescGZIP(), []int{7}
+	return file_engine_msg_que_que_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *Event) GetBody() isEvent_Body {
@@ -727,7 +872,7 @@ type Waiting struct {
 
 func (x *Waiting) Reset() {
 	*x = Waiting{}
-	mi := &file_engine_msg_que_que_proto_msgTypes[8]
+	mi := &file_engine_msg_que_que_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -739,7 +884,7 @@ func (x *Waiting) String() string {
 func (*Waiting) ProtoMessage() {}
 
 func (x *Waiting) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_que_que_proto_msgTypes[8]
+	mi := &file_engine_msg_que_que_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -752,7 +897,7 @@ func (x *Waiting) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Waiting.ProtoReflect.Descriptor instead.
 func (*Waiting) Descriptor() ([]byte, []int) {
-	return file_engine_msg_que_que_proto_rawDescGZIP(), []int{8}
+	return file_engine_msg_que_que_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *Waiting) GetConversation() []byte {
@@ -807,7 +952,7 @@ type Exclusion struct {
 
 func (x *Exclusion) Reset() {
 	*x = Exclusion{}
-	mi := &file_engine_msg_que_que_proto_msgTypes[9]
+	mi := &file_engine_msg_que_que_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -819,7 +964,7 @@ func (x *Exclusion) String() string {
 func (*Exclusion) ProtoMessage() {}
 
 func (x *Exclusion) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_que_que_proto_msgTypes[9]
+	mi := &file_engine_msg_que_que_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -832,7 +977,7 @@ func (x *Exclusion) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Exclusion.ProtoReflect.Descriptor instead.
 func (*Exclusion) Descriptor() ([]byte, []int) {
-	return file_engine_msg_que_que_proto_rawDescGZIP(), []int{9}
+	return file_engine_msg_que_que_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *Exclusion) GetAgent() []byte {
@@ -861,7 +1006,7 @@ type OfferOut struct {
 
 func (x *OfferOut) Reset() {
 	*x = OfferOut{}
-	mi := &file_engine_msg_que_que_proto_msgTypes[10]
+	mi := &file_engine_msg_que_que_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -873,7 +1018,7 @@ func (x *OfferOut) String() string {
 func (*OfferOut) ProtoMessage() {}
 
 func (x *OfferOut) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_que_que_proto_msgTypes[10]
+	mi := &file_engine_msg_que_que_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -886,7 +1031,7 @@ func (x *OfferOut) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OfferOut.ProtoReflect.Descriptor instead.
 func (*OfferOut) Descriptor() ([]byte, []int) {
-	return file_engine_msg_que_que_proto_rawDescGZIP(), []int{10}
+	return file_engine_msg_que_que_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *OfferOut) GetConversation() []byte {
@@ -931,7 +1076,7 @@ type Left struct {
 
 func (x *Left) Reset() {
 	*x = Left{}
-	mi := &file_engine_msg_que_que_proto_msgTypes[11]
+	mi := &file_engine_msg_que_que_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -943,7 +1088,7 @@ func (x *Left) String() string {
 func (*Left) ProtoMessage() {}
 
 func (x *Left) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_que_que_proto_msgTypes[11]
+	mi := &file_engine_msg_que_que_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -956,7 +1101,7 @@ func (x *Left) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Left.ProtoReflect.Descriptor instead.
 func (*Left) Descriptor() ([]byte, []int) {
-	return file_engine_msg_que_que_proto_rawDescGZIP(), []int{11}
+	return file_engine_msg_que_que_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *Left) GetConversation() []byte {
@@ -1010,7 +1155,7 @@ type StaffingChanged struct {
 
 func (x *StaffingChanged) Reset() {
 	*x = StaffingChanged{}
-	mi := &file_engine_msg_que_que_proto_msgTypes[12]
+	mi := &file_engine_msg_que_que_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1022,7 +1167,7 @@ func (x *StaffingChanged) String() string {
 func (*StaffingChanged) ProtoMessage() {}
 
 func (x *StaffingChanged) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_que_que_proto_msgTypes[12]
+	mi := &file_engine_msg_que_que_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1035,7 +1180,7 @@ func (x *StaffingChanged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StaffingChanged.ProtoReflect.Descriptor instead.
 func (*StaffingChanged) Descriptor() ([]byte, []int) {
-	return file_engine_msg_que_que_proto_rawDescGZIP(), []int{12}
+	return file_engine_msg_que_que_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *StaffingChanged) GetStaffed() bool {
@@ -1061,7 +1206,7 @@ type Entry struct {
 
 func (x *Entry) Reset() {
 	*x = Entry{}
-	mi := &file_engine_msg_que_que_proto_msgTypes[13]
+	mi := &file_engine_msg_que_que_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1073,7 +1218,7 @@ func (x *Entry) String() string {
 func (*Entry) ProtoMessage() {}
 
 func (x *Entry) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_que_que_proto_msgTypes[13]
+	mi := &file_engine_msg_que_que_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1086,7 +1231,7 @@ func (x *Entry) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Entry.ProtoReflect.Descriptor instead.
 func (*Entry) Descriptor() ([]byte, []int) {
-	return file_engine_msg_que_que_proto_rawDescGZIP(), []int{13}
+	return file_engine_msg_que_que_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *Entry) GetConversation() []byte {
@@ -1165,7 +1310,7 @@ type Digest struct {
 
 func (x *Digest) Reset() {
 	*x = Digest{}
-	mi := &file_engine_msg_que_que_proto_msgTypes[14]
+	mi := &file_engine_msg_que_que_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1177,7 +1322,7 @@ func (x *Digest) String() string {
 func (*Digest) ProtoMessage() {}
 
 func (x *Digest) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_que_que_proto_msgTypes[14]
+	mi := &file_engine_msg_que_que_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1190,7 +1335,7 @@ func (x *Digest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Digest.ProtoReflect.Descriptor instead.
 func (*Digest) Descriptor() ([]byte, []int) {
-	return file_engine_msg_que_que_proto_rawDescGZIP(), []int{14}
+	return file_engine_msg_que_que_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *Digest) GetQueue() []byte {
@@ -1316,7 +1461,7 @@ type Lack struct {
 
 func (x *Lack) Reset() {
 	*x = Lack{}
-	mi := &file_engine_msg_que_que_proto_msgTypes[15]
+	mi := &file_engine_msg_que_que_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1328,7 +1473,7 @@ func (x *Lack) String() string {
 func (*Lack) ProtoMessage() {}
 
 func (x *Lack) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_que_que_proto_msgTypes[15]
+	mi := &file_engine_msg_que_que_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1341,7 +1486,7 @@ func (x *Lack) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Lack.ProtoReflect.Descriptor instead.
 func (*Lack) Descriptor() ([]byte, []int) {
-	return file_engine_msg_que_que_proto_rawDescGZIP(), []int{15}
+	return file_engine_msg_que_que_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *Lack) GetSkills() []*centre.Requirement {
@@ -1369,7 +1514,7 @@ type Mark struct {
 
 func (x *Mark) Reset() {
 	*x = Mark{}
-	mi := &file_engine_msg_que_que_proto_msgTypes[16]
+	mi := &file_engine_msg_que_que_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1381,7 +1526,7 @@ func (x *Mark) String() string {
 func (*Mark) ProtoMessage() {}
 
 func (x *Mark) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_que_que_proto_msgTypes[16]
+	mi := &file_engine_msg_que_que_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1394,7 +1539,7 @@ func (x *Mark) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mark.ProtoReflect.Descriptor instead.
 func (*Mark) Descriptor() ([]byte, []int) {
-	return file_engine_msg_que_que_proto_rawDescGZIP(), []int{16}
+	return file_engine_msg_que_que_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *Mark) GetPosition() int32 {
@@ -1439,7 +1584,7 @@ type Head struct {
 
 func (x *Head) Reset() {
 	*x = Head{}
-	mi := &file_engine_msg_que_que_proto_msgTypes[17]
+	mi := &file_engine_msg_que_que_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1451,7 +1596,7 @@ func (x *Head) String() string {
 func (*Head) ProtoMessage() {}
 
 func (x *Head) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_que_que_proto_msgTypes[17]
+	mi := &file_engine_msg_que_que_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1464,7 +1609,7 @@ func (x *Head) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Head.ProtoReflect.Descriptor instead.
 func (*Head) Descriptor() ([]byte, []int) {
-	return file_engine_msg_que_que_proto_rawDescGZIP(), []int{17}
+	return file_engine_msg_que_que_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *Head) GetVersion() uint64 {
@@ -1542,14 +1687,15 @@ var File_engine_msg_que_que_proto protoreflect.FileDescriptor
 const file_engine_msg_que_que_proto_rawDesc = "" +
 	"\n" +
 	"\x18engine/msg/que/que.proto\x12\n" +
-	"parley.que\x1a\x1aengine/centre/centre.proto\x1a\x1aengine/msg/conv/conv.proto\"\x86\x02\n" +
+	"parley.que\x1a\x1aengine/centre/centre.proto\x1a\x1aengine/msg/conv/conv.proto\"\xb2\x02\n" +
 	"\aCommand\x12/\n" +
 	"\aenqueue\x18\x01 \x01(\v2\x13.parley.que.EnqueueH\x00R\aenqueue\x12,\n" +
 	"\x06remove\x18\x02 \x01(\v2\x12.parley.que.RemoveH\x00R\x06remove\x12/\n" +
 	"\aoffered\x18\x03 \x01(\v2\x13.parley.que.OfferedH\x00R\aoffered\x122\n" +
 	"\bstaffing\x18\x04 \x01(\v2\x14.parley.que.StaffingH\x00R\bstaffing\x12/\n" +
-	"\aabandon\x18\x05 \x01(\v2\x13.parley.que.AbandonH\x00R\aabandonB\x06\n" +
-	"\x04body\"\xb3\x01\n" +
+	"\aabandon\x18\x05 \x01(\v2\x13.parley.que.AbandonH\x00R\aabandon\x12*\n" +
+	"\x05check\x18\xa0\x06 \x01(\v2\x11.parley.que.CheckH\x00R\x05checkB\x06\n" +
+	"\x04body\"\xdd\x01\n" +
 	"\aEnqueue\x12\"\n" +
 	"\fconversation\x18\x01 \x01(\fR\fconversation\x12\f\n" +
 	"\x01n\x18\x02 \x01(\x04R\x01n\x12%\n" +
@@ -1557,7 +1703,15 @@ const file_engine_msg_que_que_proto_rawDesc = "" +
 	"\aexclude\x18\x04 \x01(\fR\aexclude\x12\x1d\n" +
 	"\n" +
 	"exclude_ms\x18\x05 \x01(\x03R\texcludeMs\x12\x16\n" +
-	"\x06prefer\x18\x06 \x01(\fR\x06prefer\"\x8b\x01\n" +
+	"\x06prefer\x18\x06 \x01(\fR\x06prefer\x12(\n" +
+	"\x05check\x18\xa0\x06 \x01(\v2\x11.parley.que.CheckR\x05check\"a\n" +
+	"\x05Check\x12\f\n" +
+	"\x01n\x18\x01 \x01(\x04R\x01n\x12\x1b\n" +
+	"\twaited_ms\x18\x02 \x01(\x03R\bwaitedMs\x12-\n" +
+	"\achecked\x18\x03 \x03(\v2\x13.parley.que.CheckedR\achecked\"=\n" +
+	"\aChecked\x12\x14\n" +
+	"\x05queue\x18\x01 \x01(\fR\x05queue\x12\x1c\n" +
+	"\tcondition\x18\x02 \x01(\rR\tcondition\"\x8b\x01\n" +
 	"\x06Remove\x12\"\n" +
 	"\fconversation\x18\x01 \x01(\fR\fconversation\x12\f\n" +
 	"\x01n\x18\x02 \x01(\x04R\x01n\x12%\n" +
@@ -1574,10 +1728,11 @@ const file_engine_msg_que_que_proto_rawDesc = "" +
 	"\aAbandon\x12\x19\n" +
 	"\bsince_ms\x18\x01 \x01(\x03R\asinceMs\x12\x19\n" +
 	"\bmax_wait\x18\x02 \x01(\bR\amaxWait\x12\f\n" +
-	"\x01n\x18\x03 \x01(\x04R\x01n\"7\n" +
+	"\x01n\x18\x03 \x01(\x04R\x01n\"V\n" +
 	"\x05Reply\x12\x1a\n" +
 	"\bposition\x18\x01 \x01(\x05R\bposition\x12\x12\n" +
-	"\x04keep\x18\x02 \x01(\bR\x04keep\"\xe7\x01\n" +
+	"\x04keep\x18\x02 \x01(\bR\x04keep\x12\x1d\n" +
+	"\tcondition\x18\xa0\x06 \x01(\rR\tcondition\"\xe7\x01\n" +
 	"\x05Event\x12/\n" +
 	"\awaiting\x18\x01 \x01(\v2\x13.parley.que.WaitingH\x00R\awaiting\x123\n" +
 	"\toffer_out\x18\x02 \x01(\v2\x14.parley.que.OfferOutH\x00R\bofferOut\x12&\n" +
@@ -1678,57 +1833,62 @@ func file_engine_msg_que_que_proto_rawDescGZIP() []byte {
 }
 
 var file_engine_msg_que_que_proto_enumTypes = make([]protoimpl.EnumInfo, 1)
-var file_engine_msg_que_que_proto_msgTypes = make([]protoimpl.MessageInfo, 18)
+var file_engine_msg_que_que_proto_msgTypes = make([]protoimpl.MessageInfo, 20)
 var file_engine_msg_que_que_proto_goTypes = []any{
 	(LeftWhy)(0),               // 0: parley.que.LeftWhy
 	(*Command)(nil),            // 1: parley.que.Command
 	(*Enqueue)(nil),            // 2: parley.que.Enqueue
-	(*Remove)(nil),             // 3: parley.que.Remove
-	(*Offered)(nil),            // 4: parley.que.Offered
-	(*Staffing)(nil),           // 5: parley.que.Staffing
-	(*Abandon)(nil),            // 6: parley.que.Abandon
-	(*Reply)(nil),              // 7: parley.que.Reply
-	(*Event)(nil),              // 8: parley.que.Event
-	(*Waiting)(nil),            // 9: parley.que.Waiting
-	(*Exclusion)(nil),          // 10: parley.que.Exclusion
-	(*OfferOut)(nil),           // 11: parley.que.OfferOut
-	(*Left)(nil),               // 12: parley.que.Left
-	(*StaffingChanged)(nil),    // 13: parley.que.StaffingChanged
-	(*Entry)(nil),              // 14: parley.que.Entry
-	(*Digest)(nil),             // 15: parley.que.Digest
-	(*Lack)(nil),               // 16: parley.que.Lack
-	(*Mark)(nil),               // 17: parley.que.Mark
-	(*Head)(nil),               // 18: parley.que.Head
-	(*conv.Rank)(nil),          // 19: parley.conv.Rank
-	(*centre.Requirement)(nil), // 20: parley.centre.Requirement
+	(*Check)(nil),              // 3: parley.que.Check
+	(*Checked)(nil),            // 4: parley.que.Checked
+	(*Remove)(nil),             // 5: parley.que.Remove
+	(*Offered)(nil),            // 6: parley.que.Offered
+	(*Staffing)(nil),           // 7: parley.que.Staffing
+	(*Abandon)(nil),            // 8: parley.que.Abandon
+	(*Reply)(nil),              // 9: parley.que.Reply
+	(*Event)(nil),              // 10: parley.que.Event
+	(*Waiting)(nil),            // 11: parley.que.Waiting
+	(*Exclusion)(nil),          // 12: parley.que.Exclusion
+	(*OfferOut)(nil),           // 13: parley.que.OfferOut
+	(*Left)(nil),               // 14: parley.que.Left
+	(*StaffingChanged)(nil),    // 15: parley.que.StaffingChanged
+	(*Entry)(nil),              // 16: parley.que.Entry
+	(*Digest)(nil),             // 17: parley.que.Digest
+	(*Lack)(nil),               // 18: parley.que.Lack
+	(*Mark)(nil),               // 19: parley.que.Mark
+	(*Head)(nil),               // 20: parley.que.Head
+	(*conv.Rank)(nil),          // 21: parley.conv.Rank
+	(*centre.Requirement)(nil), // 22: parley.centre.Requirement
 }
 var file_engine_msg_que_que_proto_depIdxs = []int32{
 	2,  // 0: parley.que.Command.enqueue:type_name -> parley.que.Enqueue
-	3,  // 1: parley.que.Command.remove:type_name -> parley.que.Remove
-	4,  // 2: parley.que.Command.offered:type_name -> parley.que.Offered
-	5,  // 3: parley.que.Command.staffing:type_name -> parley.que.Staffing
-	6,  // 4: parley.que.Command.abandon:type_name -> parley.que.Abandon
-	19, // 5: parley.que.Enqueue.rank:type_name -> parley.conv.Rank
-	0,  // 6: parley.que.Remove.why:type_name -> parley.que.LeftWhy
-	9,  // 7: parley.que.Event.waiting:type_name -> parley.que.Waiting
-	11, // 8: parley.que.Event.offer_out:type_name -> parley.que.OfferOut
-	12, // 9: parley.que.Event.left:type_name -> parley.que.Left
-	13, // 10: parley.que.Event.staffing_changed:type_name -> parley.que.StaffingChanged
-	19, // 11: parley.que.Waiting.rank:type_name -> parley.conv.Rank
-	10, // 12: parley.que.Waiting.exclude:type_name -> parley.que.Exclusion
-	0,  // 13: parley.que.Left.why:type_name -> parley.que.LeftWhy
-	19, // 14: parley.que.Entry.rank:type_name -> parley.conv.Rank
-	10, // 15: parley.que.Entry.exclude:type_name -> parley.que.Exclusion
-	14, // 16: parley.que.Digest.first:type_name -> parley.que.Entry
-	17, // 17: parley.que.Digest.marks:type_name -> parley.que.Mark
-	16, // 18: parley.que.Digest.lacks:type_name -> parley.que.Lack
-	20, // 19: parley.que.Lack.skills:type_name -> parley.centre.Requirement
-	19, // 20: parley.que.Mark.rank:type_name -> parley.conv.Rank
-	21, // [21:21] is the sub-list for method output_type
-	21, // [21:21] is the sub-list for method input_type
-	21, // [21:21] is the sub-list for extension type_name
-	21, // [21:21] is the sub-list for extension extendee
-	0,  // [0:21] is the sub-list for field type_name
+	5,  // 1: parley.que.Command.remove:type_name -> parley.que.Remove
+	6,  // 2: parley.que.Command.offered:type_name -> parley.que.Offered
+	7,  // 3: parley.que.Command.staffing:type_name -> parley.que.Staffing
+	8,  // 4: parley.que.Command.abandon:type_name -> parley.que.Abandon
+	3,  // 5: parley.que.Command.check:type_name -> parley.que.Check
+	21, // 6: parley.que.Enqueue.rank:type_name -> parley.conv.Rank
+	3,  // 7: parley.que.Enqueue.check:type_name -> parley.que.Check
+	4,  // 8: parley.que.Check.checked:type_name -> parley.que.Checked
+	0,  // 9: parley.que.Remove.why:type_name -> parley.que.LeftWhy
+	11, // 10: parley.que.Event.waiting:type_name -> parley.que.Waiting
+	13, // 11: parley.que.Event.offer_out:type_name -> parley.que.OfferOut
+	14, // 12: parley.que.Event.left:type_name -> parley.que.Left
+	15, // 13: parley.que.Event.staffing_changed:type_name -> parley.que.StaffingChanged
+	21, // 14: parley.que.Waiting.rank:type_name -> parley.conv.Rank
+	12, // 15: parley.que.Waiting.exclude:type_name -> parley.que.Exclusion
+	0,  // 16: parley.que.Left.why:type_name -> parley.que.LeftWhy
+	21, // 17: parley.que.Entry.rank:type_name -> parley.conv.Rank
+	12, // 18: parley.que.Entry.exclude:type_name -> parley.que.Exclusion
+	16, // 19: parley.que.Digest.first:type_name -> parley.que.Entry
+	19, // 20: parley.que.Digest.marks:type_name -> parley.que.Mark
+	18, // 21: parley.que.Digest.lacks:type_name -> parley.que.Lack
+	22, // 22: parley.que.Lack.skills:type_name -> parley.centre.Requirement
+	21, // 23: parley.que.Mark.rank:type_name -> parley.conv.Rank
+	24, // [24:24] is the sub-list for method output_type
+	24, // [24:24] is the sub-list for method input_type
+	24, // [24:24] is the sub-list for extension type_name
+	24, // [24:24] is the sub-list for extension extendee
+	0,  // [0:24] is the sub-list for field type_name
 }
 
 func init() { file_engine_msg_que_que_proto_init() }
@@ -1742,8 +1902,9 @@ func file_engine_msg_que_que_proto_init() {
 		(*Command_Offered)(nil),
 		(*Command_Staffing)(nil),
 		(*Command_Abandon)(nil),
+		(*Command_Check)(nil),
 	}
-	file_engine_msg_que_que_proto_msgTypes[7].OneofWrappers = []any{
+	file_engine_msg_que_que_proto_msgTypes[9].OneofWrappers = []any{
 		(*Event_Waiting)(nil),
 		(*Event_OfferOut)(nil),
 		(*Event_Left)(nil),
@@ -1755,7 +1916,7 @@ func file_engine_msg_que_que_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_engine_msg_que_que_proto_rawDesc), len(file_engine_msg_que_que_proto_rawDesc)),
 			NumEnums:      1,
-			NumMessages:   18,
+			NumMessages:   20,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -78,7 +78,7 @@ func goType(s *centre.Setting) string {
 	t := map[centre.Type]string{
 		centre.Text: "string", centre.Number: "int32", centre.Length: "int64", centre.Flag: "bool", centre.Choice: "string",
 		centre.List: "[]string", centre.Reference: "string", centre.Members: "[]Member", centre.Topics: "[]Topic", centre.Opening: "Hours",
-		centre.Skills: "[]Skill",
+		centre.Skills: "[]Skill", centre.Overflow: "[]OverflowStep",
 	}[s.Type]
 	if s.Optional() || s.Unset != 0 {
 		return "*" + t

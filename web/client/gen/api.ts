@@ -3248,7 +3248,7 @@ export interface components {
              * @description what put the agent before the next one; unknown if the record cannot be read
              * @enum {string}
              */
-            criterion: "only_one" | "preferred" | "rank" | "least_loaded" | "most_room" | "longest_idle" | "by_id" | "unknown";
+            criterion: "only_one" | "preferred" | "last_agent" | "rank" | "least_loaded" | "most_room" | "longest_idle" | "by_id" | "unknown";
             /**
              * Format: int64
              * @description of the queue
@@ -3258,6 +3258,8 @@ export interface components {
             outcome: "open" | "accepted" | "declined" | "lapsed" | "withdrawn";
             /** @description up to 20 members who could not */
             passed: components["schemas"]["Passed"][];
+            /** @description the conversation had the highest priority, because it had waited for raise_after_ms */
+            raised?: boolean;
         };
         Decline: {
             conv: string;
@@ -5258,6 +5260,39 @@ export interface components {
              */
             seq: number;
         };
+        Overflow: {
+            from: components["schemas"]["Named"];
+            /**
+             * @description the condition of that queue; left out: it had waited there for the time of the step
+             * @enum {string}
+             */
+            when?: "full" | "closed" | "unstaffed";
+        };
+        OverflowStep: {
+            /**
+             * Format: int64
+             * @description how long it has waited in this queue, 1 s to 7 d; a shorter max_wait_ms counts instead
+             */
+            after_ms?: number;
+            /** @description to which it moves; it may be in another pool */
+            queue: string;
+            /**
+             * @description full: max_waiting others wait; unstaffed: no member accepts conversations
+             * @enum {string}
+             */
+            when?: "full" | "closed" | "unstaffed";
+        };
+        Overflowed: {
+            /** Format: int64 */
+            at: number;
+            from: components["schemas"]["Named"];
+            to: components["schemas"]["Named"];
+            /**
+             * @description the condition of that queue; left out: it had waited there for the time of the step
+             * @enum {string}
+             */
+            when?: "full" | "closed" | "unstaffed";
+        };
         Page: {
             /** @description the last one that is known */
             after?: string;
@@ -5867,6 +5902,11 @@ export interface components {
              */
             language_skill_ms?: number;
             /**
+             * Format: int64
+             * @description How long a new chat is only offered to the agent who had the customer’s previous conversation. Others are asked at once if that agent does not accept conversations or declines. 20 seconds are usual. 1 s to 1 h. Default: off. A change without this field leaves it as it is.
+             */
+            last_agent_ms?: number;
+            /**
              * Format: int32
              * @description How many conversations of this queue an agent holds at once, within the agent’s own limit. 1 to 1000. Default: no limit.
              */
@@ -5903,6 +5943,8 @@ export interface components {
              * @description How long an agent has to accept a conversation. 5 s to 5 min. Default: 30 s.
              */
             offer_ms?: number;
+            /** @description Moves waiting chats to another queue, where they keep their age. The first step that applies is taken. A step is skipped while its queue is closed or full, or no agent serves it. Up to 5. Default: none. A change without this field leaves it as it is. */
+            overflow?: components["schemas"]["OverflowStep"][];
             /** @description Queues of one pool share agents. A queue stays in its pool. */
             pool?: string;
             /**
@@ -5914,6 +5956,16 @@ export interface components {
             pull_beyond_limit?: boolean;
             /** @description Conversations of this queue are offered to nobody: they wait until an agent picks them from the list. A change without this field leaves it as it is. */
             pull_only?: boolean;
+            /**
+             * Format: int64
+             * @description After waiting so long, a conversation counts as urgent in a queue of priority 1, so that newer ones no longer pass it. 1 s to 7 d. Default: never. A change without this field leaves it as it is.
+             */
+            raise_after_ms?: number;
+            /**
+             * Format: int64
+             * @description How long a chat waits for an agent of a better rank who has a free slot but has not answered another offer yet. Without it, the next rank is asked at once. 1 s to 1 h. Default: off. A change without this field leaves it as it is.
+             */
+            rank_wait_ms?: number;
             /** @description Sent automatically after half of the time that frees the slot. Without that time, no reminder is sent. Up to 10000 characters. Default: none. A change without this field leaves it as it is. */
             reminder?: string;
             /**
@@ -6031,6 +6083,11 @@ export interface components {
              */
             language_skill_ms?: number;
             /**
+             * Format: int64
+             * @description How long a new chat is only offered to the agent who had the customer’s previous conversation. Others are asked at once if that agent does not accept conversations or declines. 20 seconds are usual. 1 s to 1 h. Default: off. A change without this field leaves it as it is.
+             */
+            last_agent_ms?: number;
+            /**
              * Format: int32
              * @description How many conversations of this queue an agent holds at once, within the agent’s own limit. 1 to 1000. Default: no limit.
              */
@@ -6067,6 +6124,8 @@ export interface components {
              * @description How long an agent has to accept a conversation. 5 s to 5 min. Default: 30 s.
              */
             offer_ms?: number;
+            /** @description Moves waiting chats to another queue, where they keep their age. The first step that applies is taken. A step is skipped while its queue is closed or full, or no agent serves it. Up to 5. Default: none. A change without this field leaves it as it is. */
+            overflow?: components["schemas"]["OverflowStep"][];
             /** @description Queues of one pool share agents. A queue stays in its pool. */
             pool: string;
             /**
@@ -6078,6 +6137,16 @@ export interface components {
             pull_beyond_limit?: boolean;
             /** @description Conversations of this queue are offered to nobody: they wait until an agent picks them from the list. A change without this field leaves it as it is. */
             pull_only?: boolean;
+            /**
+             * Format: int64
+             * @description After waiting so long, a conversation counts as urgent in a queue of priority 1, so that newer ones no longer pass it. 1 s to 7 d. Default: never. A change without this field leaves it as it is.
+             */
+            raise_after_ms?: number;
+            /**
+             * Format: int64
+             * @description How long a chat waits for an agent of a better rank who has a free slot but has not answered another offer yet. Without it, the next rank is asked at once. 1 s to 1 h. Default: off. A change without this field leaves it as it is.
+             */
+            rank_wait_ms?: number;
             /** @description Sent automatically after half of the time that frees the slot. Without that time, no reminder is sent. Up to 10000 characters. Default: none. A change without this field leaves it as it is. */
             reminder?: string;
             /**
@@ -6229,6 +6298,8 @@ export interface components {
              * @description attempt
              */
             n: number;
+            /** @description it comes from another queue by the overflow of that queue */
+            overflow?: components["schemas"]["Overflow"];
             queue: components["schemas"]["Named"];
         };
         QueuesPush: {
@@ -6326,7 +6397,7 @@ export interface components {
             /** @description with by: only this group; empty: what belongs to none */
             key?: string;
             /** @enum {string} */
-            metric: "volume" | "waiting" | "service_level" | "abandoned" | "first_response" | "handling" | "resolution" | "messages" | "reopened" | "transfers" | "satisfaction" | "deflected" | "program_replies";
+            metric: "volume" | "waiting" | "service_level" | "abandoned" | "first_response" | "handling" | "resolution" | "messages" | "reopened" | "transfers" | "overflow_out" | "overflow_in" | "satisfaction" | "deflected" | "program_replies";
             /** @description of service_level and satisfaction: name the conversations that are in of and not in count instead */
             missed?: boolean;
             /** @description left out: all queues whose conversations one sees */
@@ -7335,15 +7406,28 @@ export interface components {
             inactive?: boolean;
             /** @description while it waits: the skills for which no member accepts conversations */
             lacks?: components["schemas"]["Requirement"][];
+            /** @description while it waits: a step of the overflow applies, but its queue is closed, full or unstaffed */
+            overflow_blocked?: boolean;
+            /** @description its last 10 moves by an overflow, oldest first */
+            overflows?: components["schemas"]["Overflowed"][];
             /** @description while it waits: up to 20 members who have its skills and cannot take it now */
             passed?: components["schemas"]["Passed"][];
+            /** @description while it waits: it has the highest priority, because it has waited for raise_after_ms */
+            raised?: boolean;
             /** @description the explanation in English */
             text: string;
+            /**
+             * Format: int64
+             * @description of last_agent and better_rank: when others are asked at the latest
+             */
+            until?: number;
             /**
              * @description why it waits without an offer; left out if more than 200 members have its skills and the first 200 cannot take it
              * @enum {string}
              */
-            waits?: "pull_only" | "no_members" | "lacks_skills" | "nobody_accepts" | "no_room" | "its_turn";
+            waits?: "pull_only" | "no_members" | "lacks_skills" | "nobody_accepts" | "no_room" | "last_agent" | "better_rank" | "its_turn";
+            /** @description of last_agent and better_rank: the agent */
+            waits_for?: components["schemas"]["Named"];
         };
         Work: {
             conv: string;

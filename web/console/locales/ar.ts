@@ -99,6 +99,7 @@ export const words = {
     attribute_key_taken: 'سمة أخرى لها هذا المفتاح',
     attribute_fixed: 'لا يتغير مفتاح السمة ولا نوعها ولا موضوعها. أنشئ سمة جديدة',
     pool_fixed: 'تبقى القائمة في مجموعتها. أنشئ قائمة جديدة',
+    overflow_cycle: 'سيدور الفائض في حلقة: {path}. أزل إحدى هذه الخطوات',
     unknown_skill: 'لا يملك أي موظف المهارة «{skill}». امنحها لموظف أولًا',
     unknown_reference: 'المجموعة أو القائمة غير موجودة',
     config_changed: 'غيّر شخص ما الإعدادات في هذه الأثناء. أعد تحميلها',
@@ -260,6 +261,10 @@ export const words = {
 
   somebody: 'شخص ما',
   theQueue: 'قائمة الانتظار',
+  overflowedLate: 'فاضت من {from} إلى {queue} بعد انتظار طويل.',
+  overflowedFull: 'فاضت من {from} إلى {queue} (القائمة ممتلئة).',
+  overflowedClosed: 'فاضت من {from} إلى {queue} (القائمة مغلقة).',
+  overflowedUnstaffed: 'فاضت من {from} إلى {queue} (القائمة بلا موظفين).',
   movedTo: 'نُقلت إلى {queue}.',
   nameMoved: 'نقلها {name} إلى {queue}.',
   youMoved: 'نقلتها إلى {queue}.',

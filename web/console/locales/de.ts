@@ -101,6 +101,7 @@ export const words = {
     attribute_key_taken: 'Ein anderes Attribut hat diesen Schlüssel',
     attribute_fixed: 'Schlüssel, Typ und Gegenstand eines Attributs ändern sich nicht. Legen Sie ein neues an',
     pool_fixed: 'Eine Warteschlange bleibt in ihrem Pool. Legen Sie eine neue an',
+    overflow_cycle: 'Der Überlauf würde im Kreis führen: {path}. Entfernen Sie einen dieser Schritte',
     unknown_skill: 'Kein Agent hat die Fähigkeit „{skill}“. Geben Sie sie zuerst einem Agenten',
     unknown_reference: 'Der Pool oder die Warteschlange existiert nicht',
     config_changed: 'Jemand hat die Einstellungen inzwischen geändert. Laden Sie sie neu',
@@ -266,6 +267,10 @@ export const words = {
 
   somebody: 'Jemand',
   theQueue: 'der Warteschlange',
+  overflowedLate: 'Von {from} nach {queue} übergelaufen (zu lange gewartet).',
+  overflowedFull: 'Von {from} nach {queue} übergelaufen (Warteschlange voll).',
+  overflowedClosed: 'Von {from} nach {queue} übergelaufen (Warteschlange geschlossen).',
+  overflowedUnstaffed: 'Von {from} nach {queue} übergelaufen (Warteschlange unbesetzt).',
   movedTo: 'Verschoben nach {queue}.',
   nameMoved: '{name} hat es nach {queue} verschoben.',
   youMoved: 'Sie haben es nach {queue} verschoben.',

@@ -194,6 +194,10 @@ export const words = {
 
   somebody: 'Somebody',
   theQueue: 'the queue',
+  overflowedLate: 'Overflowed from {from} to {queue} after waiting too long.',
+  overflowedFull: 'Overflowed from {from} to {queue} (queue full).',
+  overflowedClosed: 'Overflowed from {from} to {queue} (queue closed).',
+  overflowedUnstaffed: 'Overflowed from {from} to {queue} (queue unstaffed).',
   movedTo: 'Moved to {queue}.',
   nameMoved: '{name} moved it to {queue}.',
   youMoved: 'You moved it to {queue}.',

@@ -99,6 +99,7 @@ export const words = {
     attribute_key_taken: 'Otro atributo ya tiene esta clave',
     attribute_fixed: 'La clave, el tipo y el objeto de un atributo no cambian. Crea uno nuevo',
     pool_fixed: 'Una cola permanece en su grupo. Crea una nueva',
+    overflow_cycle: 'El desbordamiento formaría un círculo: {path}. Quita uno de estos pasos',
     unknown_skill: 'Ningún agente tiene la habilidad «{skill}». Asígnala primero a un agente',
     unknown_reference: 'El grupo o la cola no existe',
     config_changed: 'Alguien ha cambiado los ajustes mientras tanto. Cárgalos de nuevo',
@@ -261,6 +262,10 @@ export const words = {
 
   somebody: 'Alguien',
   theQueue: 'la cola',
+  overflowedLate: 'Desbordada de {from} a {queue} tras esperar demasiado.',
+  overflowedFull: 'Desbordada de {from} a {queue} (cola llena).',
+  overflowedClosed: 'Desbordada de {from} a {queue} (cola cerrada).',
+  overflowedUnstaffed: 'Desbordada de {from} a {queue} (cola sin agentes).',
   movedTo: 'Movida a {queue}.',
   nameMoved: '{name} la ha movido a {queue}.',
   youMoved: 'La has movido a {queue}.',

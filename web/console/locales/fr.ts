@@ -100,6 +100,7 @@ export const words = {
     attribute_key_taken: 'Un autre attribut a déjà cette clé',
     attribute_fixed: 'La clé, le type et l’objet d’un attribut ne changent pas. Créez-en un nouveau',
     pool_fixed: 'Une file reste dans son groupe. Créez-en une nouvelle',
+    overflow_cycle: 'Le débordement tournerait en rond : {path}. Supprimez l’une de ces étapes',
     unknown_skill: 'Aucun conseiller n’a la compétence « {skill} ». Attribuez-la d’abord à un conseiller',
     unknown_reference: 'Ce groupe ou cette file n’existe pas',
     config_changed: 'Quelqu’un a modifié les paramètres entre-temps. Rechargez-les',
@@ -265,6 +266,10 @@ export const words = {
 
   somebody: 'Quelqu’un',
   theQueue: 'la file',
+  overflowedLate: 'Débordement de {from} vers {queue} après une trop longue attente.',
+  overflowedFull: 'Débordement de {from} vers {queue} (file pleine).',
+  overflowedClosed: 'Débordement de {from} vers {queue} (file fermée).',
+  overflowedUnstaffed: 'Débordement de {from} vers {queue} (file sans conseiller).',
   movedTo: 'Déplacée vers {queue}.',
   nameMoved: '{name} l’a déplacée vers {queue}.',
   youMoved: 'Vous l’avez déplacée vers {queue}.',

@@ -99,6 +99,7 @@ export const words = {
     attribute_key_taken: 'Inny atrybut ma już ten klucz',
     attribute_fixed: 'Klucz, typ i przedmiot atrybutu się nie zmieniają. Utwórz nowy',
     pool_fixed: 'Kolejka pozostaje w swojej puli. Utwórz nową',
+    overflow_cycle: 'Przelew prowadziłby w kółko: {path}. Usuń jeden z tych kroków',
     unknown_skill: 'Żaden konsultant nie ma umiejętności „{skill}”. Najpierw nadaj ją konsultantowi',
     unknown_reference: 'Ta pula lub kolejka nie istnieje',
     config_changed: 'Ktoś w międzyczasie zmienił ustawienia. Wczytaj je ponownie',
@@ -263,6 +264,10 @@ export const words = {
 
   somebody: 'Ktoś',
   theQueue: 'kolejce',
+  overflowedLate: 'Przelano z {from} do {queue} po zbyt długim oczekiwaniu.',
+  overflowedFull: 'Przelano z {from} do {queue} (kolejka pełna).',
+  overflowedClosed: 'Przelano z {from} do {queue} (kolejka zamknięta).',
+  overflowedUnstaffed: 'Przelano z {from} do {queue} (kolejka bez obsady).',
   movedTo: 'Przeniesiono do {queue}.',
   nameMoved: '{name}: przeniesienie do {queue}.',
   youMoved: 'Przeniesiono przez Ciebie do {queue}.',

@@ -23,6 +23,8 @@ export const METRICS = [
   'messages',
   'reopened',
   'transfers',
+  'overflow_out',
+  'overflow_in',
   'satisfaction',
   'deflected',
   'program_replies',
@@ -143,7 +145,7 @@ export function shownOf(metric: Metric): Shown[] {
   return [
     ...INTERVALS,
     ...GROUPS.filter((by) =>
-      metric === 'deflected' ? by === 'hours' || by === 'queue' : metric !== 'volume' || by !== 'agent',
+      metric === 'deflected' ? by === 'hours' || by === 'queue' : !/^(volume|overflow_)/.test(metric) || by !== 'agent',
     ),
   ];
 }

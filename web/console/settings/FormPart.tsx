@@ -43,7 +43,7 @@ export function FormPart({ of: key }: { of: Key }) {
 }
 
 /** The order of a list changes with buttons, which also work by keyboard and on phones. */
-function Order<T>({
+export function Order<T>({
   name,
   list,
   at,

@@ -9,6 +9,7 @@ import { Fields, Section } from './Fields';
 import { t } from './locales';
 import { Members } from './Members';
 import { keyOf, type Queue } from './model/config';
+import { OverflowField } from './OverflowField';
 import { Gone, Page } from './Page';
 import { ReplayChanges } from './ReplayChanges';
 
@@ -17,6 +18,7 @@ const JUMPS = [
   ['assignment', 'handingOut'],
   ['hours', 'businessHours'],
   ['limits', 'limits'],
+  ['overflow', 'overflow'],
   ['gone', 'lostAgents'],
   ['silent', 'silentCustomers'],
   ['members', 'members'],
@@ -85,6 +87,9 @@ export function QueuePage() {
           </Section>
           <Section id="limits" title={t('limits')} means={t('queueLimitsMean')}>
             <Fields of={key} section="limits" />
+          </Section>
+          <Section id="overflow" title={t('overflow')} means={t('overflowMeans')}>
+            <OverflowField of={key} />
           </Section>
           <Section id="gone" title={t('lostAgents')} means={t('lostAgentsMean')}>
             <Fields of={key} section="gone" />

@@ -4,6 +4,7 @@ import { t } from './locales';
 import { type Key, kindOf, type Member, type Thing, thing } from './model/config';
 import { field } from './model/fields';
 import { fieldNames } from './model/form';
+import { stepsText } from './model/overflow';
 
 /** Returns a function that formats the value of a field, with names in place of identifiers. */
 export function useValueText(): (key: Key, name: string, value: unknown) => string {
@@ -14,6 +15,7 @@ export function useValueText(): (key: Key, name: string, value: unknown) => stri
       const queue = (id: string) =>
         (edits.of(config, `queue ${id}`) as { name?: string } | undefined)?.name ?? t('none');
       if (name === 'queue' || name === 'fallback') return queue(String(value));
+      if (name === 'overflow') return stepsText(value, queue);
       if (name === 'proactive_agent') return config.agents.find((a) => a.id === value)?.name ?? t('theCentreWord');
       if (name === 'queues')
         return (

@@ -1,5 +1,7 @@
 import type { Row } from '@parley/client';
 import type { components } from '../../client/gen/api';
+import { overflowText } from '../conversation/overflow';
+import { t as common } from '../i18n';
 import { Icon, type IconName } from '../ui/Icon';
 import { Skeleton } from '../ui/Placeholders';
 import { rich } from '../ui/rich';
@@ -32,12 +34,22 @@ export function Why({ row }: { row: Row }) {
       {why.waits && (
         <div className="why-waits">
           <p>
-            {list('whyWaits')[why.waits]}{' '}
+            {rich(list('whyWaits')[why.waits] ?? '', { name: <bdi>{why.waits_for?.name}</bdi> })}{' '}
             {why.lacks && rich(t('whyLacks'), { skills: <bdi>{levelsText(why.lacks)}</bdi> })}
           </p>
+          {why.raised && <p>{t('whyRaised')}</p>}
+          {why.overflow_blocked && <p>{t('whyOverflowBlocked')}</p>}
           <PassedOver members={why.passed ?? []} />
         </div>
       )}
+      {why.overflows?.map((o) => (
+        <p key={`${o.at} ${o.to.id}`}>
+          {rich(common(overflowText(o)), { from: <bdi>{o.from.name}</bdi>, queue: <bdi>{o.to.name}</bdi> })}{' '}
+          <span className="meta">
+            <When at={o.at} />
+          </span>
+        </p>
+      ))}
       {row.route === 'assigned' && row.owner && <p>{rich(t('whyOwner'), { name: <bdi>{row.owner.name}</bdi> })}</p>}
       {why.inactive && <p>{t('whyInactive')}</p>}
       {why.decisions.length === 0 ? (
@@ -72,6 +84,7 @@ function Offer({ decision: d }: { decision: Decision }) {
           <When at={d.at} /> · {d.automatic ? t('whyAutomatic') : list('whyOutcomes')[d.outcome]}
         </p>
         <p>{list('whyCriteria')[d.criterion]}</p>
+        {d.raised && <p>{t('whyRaised')}</p>}
         {d.candidates > 1 && <p className="meta">{t('whyCandidates', { n: d.candidates, all: d.members })}</p>}
         <PassedOver members={d.passed} />
         {unnamed > 0 && <p className="meta">{t('whyUnnamed', { n: unnamed })}</p>}

@@ -1,6 +1,7 @@
 import type { Event, EventOf, Named } from '@parley/client';
 import { clock, moment } from '../../format/clock';
 import { type Key, t } from '../../i18n';
+import { overflowText } from '../overflow';
 import { rated as ratedText } from '../rows';
 
 export interface ActivityItem {
@@ -89,6 +90,10 @@ export class Routing {
       this.moving = false;
       this.#wait ??= { key: `w${seq}`, at, queue, head: body.head === true, ended: [] };
       this.#wait.queue = queue;
+      if (body.overflow) {
+        const parts = said(overflowText(body.overflow), { from: body.overflow.from.name, queue });
+        return { kind: 'act', key: `e${seq}`, at, icon: 'swap', parts };
+      }
       if (moved)
         return {
           kind: 'act',

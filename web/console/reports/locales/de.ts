@@ -49,6 +49,8 @@ export const words = {
     messages: 'Länge in Nachrichten',
     reopened: 'Wieder geöffnet',
     transfers: 'Weiterleitungen',
+    overflow_out: 'Überlauf hinaus',
+    overflow_in: 'Überlauf herein',
     satisfaction: 'Zufriedenheit',
     deflected: 'Durch Artikel gelöst',
     program_replies: 'Antworten von Programmen',
@@ -74,6 +76,8 @@ export const words = {
       'Gespräche, die nach ihrem Ende wieder geöffnet wurden, verglichen mit denen, die in derselben Zeit endeten.',
     transfers:
       'Wie oft Gespräche an eine andere Warteschlange oder direkt an einen anderen Agenten gingen. Nach Agent: wer das Gespräch vorher hatte.',
+    overflow_out: 'Gespräche, die eine Warteschlange durch ihren Überlauf verlassen haben.',
+    overflow_in: 'Gespräche, die durch den Überlauf einer anderen in eine Warteschlange kamen.',
     satisfaction:
       'Gute Bewertungen als Anteil an allen. Ein Gespräch zählt einmal, mit seiner letzten Bewertung, zur Zeit der ersten.',
     deflected:

@@ -48,6 +48,8 @@ export const words = {
     messages: 'Length in messages',
     reopened: 'Reopened',
     transfers: 'Transfers',
+    overflow_out: 'Overflow out',
+    overflow_in: 'Overflow in',
     satisfaction: 'Satisfaction',
     deflected: 'Solved by articles',
     program_replies: 'Replies of programs',
@@ -72,6 +74,8 @@ export const words = {
     reopened: 'Conversations that were reopened after their end, compared with those that ended in the same time.',
     transfers:
       'How often conversations were passed on to another queue or directly to another agent. By agent: who had the conversation before.',
+    overflow_out: 'Conversations that left a queue by its overflow.',
+    overflow_in: 'Conversations that came into a queue by the overflow of another one.',
     satisfaction:
       'Good ratings as a share of all. A conversation counts once, with its last score, at the time of the first.',
     deflected:

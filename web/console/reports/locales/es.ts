@@ -49,6 +49,8 @@ export const words = {
     messages: 'Longitud en mensajes',
     reopened: 'Reabiertas',
     transfers: 'Transferencias',
+    overflow_out: 'Desbordamiento saliente',
+    overflow_in: 'Desbordamiento entrante',
     satisfaction: 'Satisfacción',
     deflected: 'Resueltas por artículos',
     program_replies: 'Respuestas de programas',
@@ -73,6 +75,8 @@ export const words = {
     reopened: 'Conversaciones reabiertas después de su fin, comparadas con las que terminaron en el mismo tiempo.',
     transfers:
       'Cuántas veces pasaron conversaciones a otra cola o directamente a otro agente. Por agente: quién tenía antes la conversación.',
+    overflow_out: 'Conversaciones que salieron de una cola por su desbordamiento.',
+    overflow_in: 'Conversaciones que llegaron a una cola por el desbordamiento de otra.',
     satisfaction:
       'Valoraciones buenas como parte de todas. Una conversación cuenta una vez, con su última valoración, en el momento de la primera.',
     deflected:

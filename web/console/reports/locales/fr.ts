@@ -49,6 +49,8 @@ export const words = {
     messages: 'Longueur en messages',
     reopened: 'Rouvertes',
     transfers: 'Transferts',
+    overflow_out: 'Débordement sortant',
+    overflow_in: 'Débordement entrant',
     satisfaction: 'Satisfaction',
     deflected: 'Résolues par des articles',
     program_replies: 'Réponses des programmes',
@@ -73,6 +75,8 @@ export const words = {
     reopened: 'Conversations rouvertes après leur fin, comparées à celles qui se sont terminées pendant le même temps.',
     transfers:
       'Nombre de fois où des conversations sont passées à une autre file ou directement à un autre conseiller. Par conseiller : celui qui avait la conversation avant.',
+    overflow_out: 'Conversations qui ont quitté une file par son débordement.',
+    overflow_in: 'Conversations arrivées dans une file par le débordement d’une autre.',
     satisfaction:
       'Bonnes évaluations en part de toutes. Une conversation compte une fois, avec sa dernière note, au moment de la première.',
     deflected:

@@ -48,6 +48,8 @@ export const words = {
     messages: 'Długość w wiadomościach',
     reopened: 'Otwarte ponownie',
     transfers: 'Przekazania',
+    overflow_out: 'Przelew wychodzący',
+    overflow_in: 'Przelew przychodzący',
     satisfaction: 'Zadowolenie',
     deflected: 'Rozwiązane przez artykuły',
     program_replies: 'Odpowiedzi programów',
@@ -72,6 +74,8 @@ export const words = {
     reopened: 'Rozmowy otwarte ponownie po zakończeniu w porównaniu z tymi, które skończyły się w tym samym czasie.',
     transfers:
       'Ile razy rozmowy przekazano do innej kolejki albo wprost innemu konsultantowi. Według konsultanta: kto miał rozmowę wcześniej.',
+    overflow_out: 'Rozmowy, które opuściły kolejkę przez jej przelew.',
+    overflow_in: 'Rozmowy, które trafiły do kolejki przez przelew z innej.',
     satisfaction: 'Dobre oceny jako część wszystkich. Rozmowa liczy się raz, z ostatnią oceną, w czasie pierwszej.',
     deflected:
       'Pytania rozwiązane przez zaproponowany artykuł jako część tych pytań i wszystkich rozpoczętych rozmów. Pytanie liczy się w kolejce swojego kanału.',

@@ -83,11 +83,12 @@ export function newId(kind: Exclude<Kind, 'settings'>, key: string): string {
 
 /**
  * Reports whether two values of a field are the same to the server. Absent, 0, false, '' and an empty list are equal,
- * and the order of an agent's queues does not matter. That of an inbox's topics does. Hours
+ * and the order of an agent's queues does not matter. That of an inbox's topics and of an overflow does. Hours
  * without a week and dates are those of a queue that is always open.
  */
-export function same(a: unknown, b: unknown): boolean {
-  const text = (value: unknown) => JSON.stringify(plain(value)).replace(/^\{\}$/, 'null');
+export function same(a: unknown, b: unknown, field = ''): boolean {
+  const ordered = (value: unknown) => (field === 'overflow' && Array.isArray(value) ? { ...value.map(plain) } : value);
+  const text = (value: unknown) => JSON.stringify(plain(ordered(value))).replace(/^\{\}$/, 'null');
   return text(a) === text(b);
 }
 

@@ -81,7 +81,7 @@ export class Edits {
   set(config: Config, key: Key, name: string, now: unknown): Edits {
     const base = this.#base(config, key, name);
     const was = this.#was(config, key, name);
-    if (same(now, base)) return this.#without(key, name);
+    if (same(now, base, name)) return this.#without(key, name);
     return this.#with(key, name, { was, now, ...wrong(field(kindOf(key), name), now) });
   }
 
@@ -143,7 +143,7 @@ export class Edits {
       const base = thing(config, key);
       if (!base) continue;
       for (const [name, e] of Object.entries(fields))
-        if (e.raw === undefined && same(e.now, base[name])) next = next.#without(key, name);
+        if (e.raw === undefined && same(e.now, base[name], name)) next = next.#without(key, name);
     }
     return next;
   }
@@ -155,7 +155,7 @@ export class Edits {
       const base = thing(config, key);
       if (!base) continue;
       for (const [name, e] of Object.entries(fields)) {
-        if (!same(e.was, base[name]) && !same(e.now, base[name]))
+        if (!same(e.was, base[name], name) && !same(e.now, base[name], name))
           found.push({ key, name, was: e.was, mine: e.now, theirs: base[name] });
       }
     }

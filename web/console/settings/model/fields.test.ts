@@ -11,10 +11,13 @@ test('an empty field is the zero, and shows the default that the zero means', ()
   expect(shown).toEqual([
     ['priority', 0, '', '50'],
     ['language_skill_ms', 0, '', 'not required'],
+    ['last_agent_ms', 0, '', 'off'],
+    ['rank_wait_ms', 0, '', 'off'],
     ['offer_ms', 0, '', '30'],
     ['wrap_up_ms', 0, '', 'none'],
     ['misses', 0, '', '2'],
     ['max_wait_ms', 0, '', 'no limit'],
+    ['raise_after_ms', 0, '', 'never'],
     ['reply_ms', 0, '', '3'],
     ['first_reply_ms', 0, '', '3'],
     ['next_reply_ms', 0, '', '5'],

@@ -7,6 +7,7 @@ import { count, type Key as TextKey, list, t } from '../locales';
 import { type Kind, KINDS, type Style, type Thing, type Topic } from './config';
 import { inkOn, isColour, LEAST, ratioText } from './contrast';
 import { DAYS, type Hours, knownZone, validSpan, type Week } from './hours';
+import { stepsText } from './overflow';
 import type { Setting } from './setting';
 import { parseSpan, spanText, spanWords, type Unit } from './span';
 
@@ -342,6 +343,13 @@ function behaviour(s: Setting, check?: (text: string) => string): Behaviour {
       return topics(s);
     case 'skills':
       return skills(s);
+    case 'overflow': // its control makes only valid steps, and `useValueText` provides the names
+      return {
+        read: (typed) => typed,
+        write: (v) => JSON.stringify(v),
+        fault: () => '',
+        words: (v) => stepsText(v, String),
+      };
     case 'opening':
       return opening(s);
   }

@@ -3,6 +3,7 @@ import { t } from '../locales';
 import { type Config, type Key, keyOf, kindOf, type Thing } from './config';
 import type { Edits } from './edits';
 import { field } from './fields';
+import { stepsOf } from './overflow';
 
 /** Returns how many conversations the centre allows an agent to have at once. */
 export function centreLimit(settings: Thing | undefined): number {
@@ -30,6 +31,12 @@ const RULINGS: Readonly<Record<string, Ruling>> = {
   'queue priority': byHand,
   'queue offer_ms': byHand,
   'queue strategy': byHand,
+  'queue last_agent_ms': byHand,
+  'queue rank_wait_ms': byHand,
+  'queue overflow': (of) =>
+    !of.max_waiting && stepsOf(of.overflow).some((s) => s.when === 'full')
+      ? t('overflowNeverFull', { label: field('queue', 'max_waiting').label })
+      : '',
   'queue language_skill_ms': byHand,
   'queue misses': byHand,
   'queue exclude_ms': byHand,

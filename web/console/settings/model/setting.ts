@@ -13,6 +13,7 @@ export interface Setting {
     | 'members'
     | 'topics'
     | 'skills'
+    | 'overflow'
     | 'opening';
   /**
    * Limits of a number, of a duration in milliseconds, of the length of a text or of the number of entries in a list.

@@ -22,6 +22,8 @@ export const words = {
   passedOverFor: 'Bei Anfragen an andere übergangen',
   neverPassedOver: 'Keine solche Anfrage ist verzeichnet.',
   passedOverPartial: 'Die Zahlen können höher sein, weil die Warteschlangen zu groß sind, um jede Anfrage zu prüfen.',
+  whyRaised: 'Seine Priorität wurde nach langem Warten erhöht.',
+  whyOverflowBlocked: 'Es läuft nicht über, weil die anderen Warteschlangen geschlossen, voll oder unbesetzt sind.',
   whyOwner: '{name} hat dieses Gespräch.',
   whyNoOffers: 'Keine Warteschlange hat dafür jemanden angefragt.',
   whyOfferedTo: 'Anfrage an {name}',
@@ -34,6 +36,8 @@ export const words = {
     lacks_skills: 'Es wartet, weil kein Mitglied seiner Warteschlange die erforderlichen Fähigkeiten hat.',
     nobody_accepts: 'Es wartet, weil niemand verfügbar ist, der infrage kommt.',
     no_room: 'Es wartet, weil niemand, der infrage kommt, einen freien Platz hat.',
+    last_agent: 'Es wartet auf {name}, weil das vorige Gespräch des Kunden dort war.',
+    better_rank: 'Es wartet auf {name} mit besserem Rang und einer noch offenen Anfrage.',
     its_turn:
       'Es wartet, bis es an der Reihe ist oder ein Agent erneut gefragt wird, der es abgelehnt oder verpasst hat.',
   },
@@ -46,6 +50,7 @@ export const words = {
   },
   whyCriteria: {
     only_one: 'Niemand sonst kam infrage',
+    last_agent: 'Hatte das vorige Gespräch des Kunden',
     preferred: 'Hatte das Gespräch zuvor',
     rank: 'Hatte den besten Rang',
     least_loaded: 'Hatte die wenigsten Gespräche',

@@ -23,6 +23,8 @@ export const words = {
   passedOverFor: 'Passed over for offers to others',
   neverPassedOver: 'No such offer is recorded.',
   passedOverPartial: 'The numbers may be higher, because the queues are too large to check every offer.',
+  whyRaised: 'Its priority was raised after a long wait.',
+  whyOverflowBlocked: 'It does not overflow, because the other queues are closed, full or unstaffed.',
   whyOwner: '{name} has this conversation.',
   whyNoOffers: 'No queue has offered it to anybody.',
   whyOfferedTo: 'Offered to {name}',
@@ -35,6 +37,8 @@ export const words = {
     lacks_skills: 'It waits because no member of its queue has the required skills.',
     nobody_accepts: 'It waits because nobody who could take it is accepting.',
     no_room: 'It waits because nobody who could take it has a free slot.',
+    last_agent: 'It waits for {name}, who had the customer’s previous conversation.',
+    better_rank: 'It waits for {name}, who has a better rank and has not answered another offer yet.',
     its_turn: 'It waits for its turn, or until an agent who has declined or missed it is asked again.',
   },
   whyOutcomes: {
@@ -46,6 +50,7 @@ export const words = {
   },
   whyCriteria: {
     only_one: 'The only one who could take it',
+    last_agent: 'Had the customer’s previous conversation',
     preferred: 'Had the conversation before',
     rank: 'Had the best rank',
     least_loaded: 'Had the fewest conversations',

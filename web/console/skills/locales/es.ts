@@ -23,6 +23,8 @@ export const words = {
   neverPassedOver: 'No consta ninguna solicitud así.',
   passedOverPartial:
     'Las cifras pueden ser mayores, porque las colas son demasiado grandes para revisar cada solicitud.',
+  whyRaised: 'Su prioridad se subió tras una larga espera.',
+  whyOverflowBlocked: 'No se desborda porque las otras colas están cerradas, llenas o sin agentes.',
   whyOwner: '{name} tiene esta conversación.',
   whyNoOffers: 'Ninguna cola la ha ofrecido a nadie.',
   whyOfferedTo: 'Ofrecida a {name}',
@@ -35,6 +37,8 @@ export const words = {
     lacks_skills: 'Espera porque ningún miembro de su cola tiene las habilidades requeridas.',
     nobody_accepts: 'Espera porque no está disponible nadie que pueda atenderla.',
     no_room: 'Espera porque nadie que pueda atenderla tiene un puesto libre.',
+    last_agent: 'Espera a {name}, que tuvo la conversación anterior del cliente.',
+    better_rank: 'Espera a {name}, que tiene mejor rango y aún no ha respondido a otra oferta.',
     its_turn: 'Espera su turno, o a que se vuelva a preguntar a un agente que la rechazó o la perdió.',
   },
   whyOutcomes: {
@@ -46,6 +50,7 @@ export const words = {
   },
   whyCriteria: {
     only_one: 'Nadie más podía atenderla',
+    last_agent: 'Tuvo la conversación anterior del cliente',
     preferred: 'Ya había tenido la conversación',
     rank: 'Tenía el mejor rango',
     least_loaded: 'Tenía menos conversaciones',

@@ -23,6 +23,8 @@ export const words = {
   neverPassedOver: 'Aucune demande de ce type n’est enregistrée.',
   passedOverPartial:
     'Les nombres peuvent être plus élevés, car les files sont trop grandes pour vérifier chaque demande.',
+  whyRaised: 'Sa priorité a été relevée après une longue attente.',
+  whyOverflowBlocked: 'Elle ne déborde pas, car les autres files sont fermées, pleines ou sans conseiller.',
   whyOwner: '{name} a cette conversation.',
   whyNoOffers: 'Aucune file ne l’a proposée à quelqu’un.',
   whyOfferedTo: 'Proposée à {name}',
@@ -35,6 +37,8 @@ export const words = {
     lacks_skills: 'Elle attend, car aucun membre de sa file n’a les compétences requises.',
     nobody_accepts: 'Elle attend, car aucun conseiller pouvant la prendre n’est disponible.',
     no_room: 'Elle attend, car aucun conseiller pouvant la prendre n’a de place libre.',
+    last_agent: 'Elle attend {name}, qui a eu la conversation précédente du client.',
+    better_rank: 'Elle attend {name}, qui a un meilleur rang et n’a pas encore répondu à une autre proposition.',
     its_turn: 'Elle attend son tour, ou qu’un conseiller qui l’a refusée ou manquée soit de nouveau sollicité.',
   },
   whyOutcomes: {
@@ -46,6 +50,7 @@ export const words = {
   },
   whyCriteria: {
     only_one: 'Personne d’autre ne pouvait la prendre',
+    last_agent: 'A eu la conversation précédente du client',
     preferred: 'Avait déjà eu la conversation',
     rank: 'Avait le meilleur rang',
     least_loaded: 'Avait le moins de conversations',

@@ -22,6 +22,8 @@ export const words = {
   passedOverFor: 'Pominięcia przy zapytaniach do innych',
   neverPassedOver: 'Nie zapisano takiego zapytania.',
   passedOverPartial: 'Liczby mogą być wyższe, bo kolejki są zbyt duże, aby sprawdzić każde zapytanie.',
+  whyRaised: 'Jej priorytet podniesiono po długim oczekiwaniu.',
+  whyOverflowBlocked: 'Nie jest przelewana, bo inne kolejki są zamknięte, pełne lub bez obsady.',
   whyOwner: 'Tę rozmowę prowadzi {name}.',
   whyNoOffers: 'Żadna kolejka nikomu jej nie zaproponowała.',
   whyOfferedTo: 'Zapytanie do: {name}',
@@ -34,6 +36,8 @@ export const words = {
     lacks_skills: 'Czeka, bo nikt w jej kolejce nie ma wymaganych umiejętności.',
     nobody_accepts: 'Czeka, bo nikt, kto mógłby ją przyjąć, nie przyjmuje rozmów.',
     no_room: 'Czeka, bo nikt, kto mógłby ją przyjąć, nie ma wolnego miejsca.',
+    last_agent: 'Czeka na osobę, która prowadziła poprzednią rozmowę klienta: {name}.',
+    better_rank: 'Czeka na osobę o lepszej randze, która ma jeszcze otwartą propozycję: {name}.',
     its_turn: 'Czeka na swoją kolej albo na ponowne zapytanie do osoby, która ją odrzuciła lub jej nie odebrała.',
   },
   whyOutcomes: {
@@ -45,6 +49,7 @@ export const words = {
   },
   whyCriteria: {
     only_one: 'Nikt inny nie mógł jej przyjąć',
+    last_agent: 'Konsultant poprzedniej rozmowy klienta',
     preferred: 'Poprzedni konsultant tej rozmowy',
     rank: 'Najlepsza ranga',
     least_loaded: 'Najmniej rozmów',

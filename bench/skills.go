@@ -1,0 +1,69 @@
+package bench
+
+import (
+	"context"
+	"fmt"
+
+	"parley/client"
+)
+
+// Limits of Chats.Skills.
+const (
+	maxSkills      = 1000
+	skillsPerAgent = 50 // as in the centre
+)
+
+// skillTopic is the only topic of the inboxes whose conversations require a skill.
+const skillTopic = "Skilled"
+
+// skillPlan deals skills out to agents, and has each customer require a skill of one agent. Agents have the same skills or none in common,
+// so no customer waits who would not wait without skills.
+type skillPlan struct{ skills, agents int }
+
+// CheckSkills returns an error if the agents of the scenario cannot have its skills.
+func (c Chats) CheckSkills() error {
+	agents, _, _, _ := c.staff()
+	if most := min(maxSkills, agents*skillsPerAgent); c.Skills < 0 || c.Skills > most {
+		return fmt.Errorf("--skills must be from 0 to %d: at most %d, and %d for each agent", most, maxSkills, skillsPerAgent)
+	}
+	return nil
+}
+
+// ofAgent returns the names of the skills of an agent. Agents and customers are numbered from 0.
+func (p skillPlan) ofAgent(agent int) (names []string) {
+	groups := min(p.skills, p.agents)
+	for s := agent % max(1, groups); s < p.skills; s += groups {
+		names = append(names, fmt.Sprint("Skill ", s+1))
+	}
+	return names
+}
+
+// ofCustomer returns the skill that a customer requires, and an agent who has it.
+func (p skillPlan) ofCustomer(customer int) (skill string, agent int) {
+	agent = customer % p.agents
+	names := p.ofAgent(agent)
+	return names[customer/p.agents%len(names)], agent
+}
+
+// requireSkills replaces the inboxes of the fixture by one entry for each customer. Only a topic requires skills from the start, so there is
+// an inbox with one topic for each queue and skill in use. The agents must exist.
+func (f *Fixture) requireSkills(ctx context.Context, base, admin string, customers int) error {
+	inboxes := map[[2]string]string{}
+	f.inboxes = nil
+	for i := range customers {
+		skill, agent := f.skills.ofCustomer(i)
+		queue := f.queues[agent%len(f.queues)]
+		inbox := inboxes[[2]string{queue, skill}]
+		if inbox == "" {
+			inbox = newID("inb")
+			inboxes[[2]string{queue, skill}] = inbox
+			fields := inboxFields(inbox, "Bench "+skill, queue, false)
+			fields["topics"] = []map[string]any{{"name": skillTopic, "queue": queue, "skills": []map[string]any{{"name": skill}}}}
+			if err := client.REST(ctx, base, admin, "put_inbox", fields, nil); err != nil {
+				return err
+			}
+		}
+		f.inboxes = append(f.inboxes, inbox)
+	}
+	return nil
+}
