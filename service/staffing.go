@@ -38,7 +38,8 @@ func staffing(ctx context.Context, x *Exec, b *protocol.Staffing) (*protocol.Sta
 	case config.Queue(queue) == nil || !config.Sees(x.Caller.ID, queue):
 		return nil, protocol.NewError(protocol.NotFound)
 	}
-	f := &forecast{Exec: x, queue: queue, hours: config.Hours(queue, zone.OrUTC).Regular(), now: x.Now().In(zone.OrUTC(config.Settings.GetZone()))}
+	f := &forecast{Exec: x, queue: queue, hours: config.Hours(queue, zone.OrUTC).Regular(),
+		wrapUp: time.Duration(config.Queue(queue).WrapUpMs) * time.Millisecond, now: x.Now().In(zone.OrUTC(config.Settings.GetZone()))}
 	ok := &protocol.StaffingOK{Zone: f.now.Location().String(), ServiceLevel: target, Concurrency: concurrency(config, queue),
 		WithinMS: cmp.Or(b.WithinMS, config.Queue(queue).ReplyLimit().Milliseconds())}
 	if bad := x.simulate(ctx, func(ctx context.Context, pace *pacer) error { return f.run(ctx, pace, ok) }); bad != nil {
@@ -65,9 +66,10 @@ func concurrency(c *centre.Config, queue id.ID) int {
 // forecast is the execution of staffing.
 type forecast struct {
 	*Exec
-	queue id.ID
-	hours centre.Hours
-	now   time.Time // in the centre's time zone
+	queue  id.ID
+	hours  centre.Hours
+	wrapUp time.Duration
+	now    time.Time // in the centre's time zone
 }
 
 func (f *forecast) run(ctx context.Context, pace *pacer, ok *protocol.StaffingOK) error {
@@ -83,7 +85,7 @@ func (f *forecast) run(ctx context.Context, pace *pacer, ok *protocol.StaffingOK
 	ok.HandleMS, ok.HistoryDays = handle.Milliseconds(), min(forecastDays, int(f.now.Sub(past[0].From).Hours()/24)+1)
 	// A holiday says nothing about its weekday.
 	expected := planning.NewForecast(slices.DeleteFunc(past, func(c planning.Count) bool { return c.Chats == 0 && f.closed(c.From) }))
-	search := &planning.Staffing{Concurrency: ok.Concurrency, Handle: handle, Within: time.Duration(ok.WithinMS) * time.Millisecond, Target: ok.ServiceLevel,
+	search := &planning.Staffing{Concurrency: ok.Concurrency, Handle: handle, WrapUp: f.wrapUp, Within: time.Duration(ok.WithinMS) * time.Millisecond, Target: ok.ServiceLevel,
 		Random: rand.New(rand.NewPCG(1, 0)), Progress: pace.pause}
 	monday := 7 - int(f.now.Weekday()+6)%7
 	for from, end := f.day(monday), f.day(monday+7); from.Before(end); from = from.Add(planning.Interval) {

@@ -24,6 +24,7 @@ const never = time.Hour
 // Chat is what the customer and the agents did in a past conversation, apart from what the settings decided.
 type Chat struct {
 	at      time.Time
+	contact id.ID
 	queue   id.ID       // the first one in which it waited
 	start   *conv.Start // without what the inbox and the topic determine
 	answers []simulation.Answer
@@ -98,6 +99,7 @@ func (r *recorder) record(e *event.Event, body *conv.Event) {
 	switch b := body.Body.(type) {
 	case *conv.Event_Started:
 		s := b.Started
+		r.contact = id.FromBytes(s.Contact)
 		r.at, r.start = e.At, &conv.Start{Inbox: s.Inbox, Topic: s.Topic, Name: s.Name, Email: s.Email, Page: s.Page, Language: s.Language, Verified: s.Verified, Message: post.GetPost()}
 	case *conv.Event_AttributesSet:
 		if r.queue.IsZero() && e.By.IsCustomer() { // the answers of the form

@@ -97,10 +97,14 @@ func (p *Period) Replay(c *centre.Config, progress func(time.Duration) error) (S
 	_, err := simulation.Run(simulation.Scenario{
 		Config: c, Presence: p.presence(c), Offline: true, Begin: p.begin(), Zone: p.Zone, Until: p.Until.Sub(p.begin()), Cut: true, Progress: progress,
 		Arrivals: func(yield func(simulation.Arrival) bool) {
+			previous := map[id.ID]*outcome{} // by contact
 			for i, a := range p.arrivals {
 				a.Start, a.Observe = proto.CloneOf(p.Chats[i].start), outcomes[i].observe
 				contact.Route(a.Start, c.Inbox(id.FromBytes(a.Start.Inbox)), a.Start.Topic, c)
-				if !yield(a) {
+				if o := previous[p.Chats[i].contact]; o != nil {
+					a.Start.LastAgent = o.progress.Agent
+				}
+				if previous[p.Chats[i].contact] = &outcomes[i]; !yield(a) {
 					return
 				}
 			}

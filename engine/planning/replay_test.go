@@ -169,6 +169,29 @@ func TestReplayFollowsTheSettingsOfInboxAndQueue(t *testing.T) {
 	}
 }
 
+func TestReplayShowsTheEffectOfRoutingSettings(t *testing.T) {
+	p := history(t, settings(nil), 12, all)
+	with := func(change func(*centre.Queue)) *planning.Figures {
+		return replay(t, p, settings(func(c *centre.Config) { change(c.Queues[sales]) })).Queues[sales]
+	}
+	before := with(func(*centre.Queue) {})
+	if f := with(func(q *centre.Queue) { q.AutoAccept = true }); f.MeanWait() > before.MeanWait()-3*time.Second {
+		t.Errorf("auto-accept: %v, before %v", describe(f), describe(before))
+	}
+	if f := with(func(q *centre.Queue) { q.WrapUpMs = 120_000 }); f.ServiceLevel() > before.ServiceLevel()-0.1 {
+		t.Errorf("wrap-up: %v, before %v", describe(f), describe(before))
+	}
+	if f := with(func(q *centre.Queue) { q.InactiveMs = 30_000 }); f.Occupancy() >= before.Occupancy() {
+		t.Errorf("silent customers: %v, before %v", describe(f), describe(before))
+	}
+	if f := with(func(q *centre.Queue) {
+		q.Nobody, q.Hours = centre.Ticket, &centre.BusinessHours{Week: &centre.Week{}}
+		q.Overflow = []*centre.OverflowStep{{Queue: support.Bytes(), When: "closed"}}
+	}); f.Tickets > 0 || planning.FitOf(before, f) != planning.Good {
+		t.Errorf("overflow to the same agents: %v, before %v", describe(f), describe(before))
+	}
+}
+
 func TestChatsOfOtherQueuesAreNotRecorded(t *testing.T) {
 	s := history(t, settings(nil), 2, func(q id.ID) bool { return q == sales }).Actual(settings(nil))
 	if len(s.Queues) != 1 || s.Total.Chats() != s.Queues[sales].Chats() {

@@ -23,6 +23,7 @@ const (
 type Staffing struct {
 	Concurrency int           // chats that an agent holds at once
 	Handle      time.Duration // mean
+	WrapUp      time.Duration // after each chat
 	Within      time.Duration
 	Target      float64 // share of the chats that get an agent within that time
 	Random      Random
@@ -60,7 +61,10 @@ func (s *Staffing) Agents(perHour float64) (int, error) {
 }
 
 // fullRate returns the chats per hour of an agent who is never idle.
-func (s *Staffing) fullRate() float64 { return float64(s.Concurrency) / s.Handle.Hours() }
+func (s *Staffing) fullRate() float64 { return float64(s.Concurrency) / s.work().Hours() }
+
+// work returns the mean time for which a chat takes a slot.
+func (s *Staffing) work() time.Duration { return s.Handle + s.WrapUp }
 
 // highestRate returns the chats per hour at which a team just meets the target.
 func (s *Staffing) highestRate(agents int) (float64, error) {
@@ -88,7 +92,7 @@ func (s *Staffing) highestRate(agents int) (float64, error) {
 	if s.rates == nil {
 		s.rates = map[int]float64{}
 	}
-	s.rates[agents] = (low + (high-low)*(atLow-s.Target)/(atLow-atHigh)) / s.Handle.Hours()
+	s.rates[agents] = (low + (high-low)*(atLow-s.Target)/(atLow-atHigh)) / s.work().Hours()
 	return s.rates[agents], nil
 }
 
@@ -109,13 +113,14 @@ func (s *Staffing) exponentials(n int) []float64 {
 // serviceLevel simulates a team at a load. All loads get the same customers, so the result falls steadily with the load.
 func (s *Staffing) serviceLevel(agents int, load float64) (float64, error) {
 	sc := simulation.Uniform(1, agents, s.Concurrency)
+	sc.Config.Queue(simulation.ID(1)).WrapUpMs = s.WrapUp.Milliseconds()
 	arrivals := make([]simulation.Arrival, len(s.gaps))
 	var at time.Duration
 	for i := range arrivals {
-		at += time.Duration(s.gaps[i] * float64(s.Handle) / load)
+		at += time.Duration(s.gaps[i] * float64(s.work()) / load)
 		arrivals[i] = simulation.Arrival{At: at, Queue: simulation.ID(1), Handle: time.Duration(s.handles[i] * float64(s.Handle))}
 	}
-	sc.Arrivals, sc.Warmup, sc.Threshold, sc.Progress = slices.Values(arrivals), 4*s.Handle, s.Within, s.Progress
+	sc.Arrivals, sc.Warmup, sc.Threshold, sc.Progress = slices.Values(arrivals), 4*s.work(), s.Within, s.Progress
 	r, err := simulation.Run(sc)
 	return r.ServiceLevel, err
 }

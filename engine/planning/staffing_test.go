@@ -49,6 +49,15 @@ func TestStaffingAgreesWithErlangC(t *testing.T) {
 	}
 }
 
+// One agent would be busy for 10 % of the time without wrap-up, and for 30 % with it.
+func TestStaffingCountsWrapUp(t *testing.T) {
+	testlevel.Slow(t)
+	s := &planning.Staffing{Concurrency: 1, Handle: time.Minute, WrapUp: 2 * time.Minute, Target: 0.8, Random: rand.New(rand.NewPCG(1, 0))}
+	if got, err := s.Agents(6); got != 2 || err != nil {
+		t.Errorf("%d agents, %v", got, err)
+	}
+}
+
 func TestForecast(t *testing.T) {
 	at := func(day, hour, minute int) time.Time { return time.Date(2026, 1, day, hour, minute, 0, 0, time.UTC) } // the 5th is a Monday
 	f := planning.NewForecast([]planning.Count{{at(5, 9, 30), 4}, {at(6, 9, 30), 11}, {at(6, 10, 0), 0}, {at(12, 9, 30), 3}})

@@ -51,6 +51,9 @@ func (s *simulation) arrive(a Arrival) {
 }
 
 func (s *simulation) takesOnlyTickets(q id.ID) bool {
+	q, _ = queue.Destination(s.Config, q, func(q id.ID) centre.Condition {
+		return queue.Condition(s.Config.Queue(q), s.env.Hours(q), s.queue(q).Totals(q), s.env.Now)
+	})
 	settings := s.Config.Queue(q)
 	return settings.GetNobody() == centre.Ticket && queue.Available(settings, s.env.Hours(q), s.queue(q).Totals(q), s.env.Now) == queue.Message
 }

@@ -54,7 +54,7 @@ func Run(sc Scenario) (Result, error) {
 	if s.Begin.IsZero() {
 		s.Begin = defaultBegin
 	}
-	s.env = entity.Env{Config: withoutSilence(sc.Config), Zone: sc.Zone, ClusterVersion: entity.Version, NewID: s.newID, Number: func() uint64 { return uint64(s.ids) }}
+	s.env = entity.Env{Config: sc.Config, Zone: sc.Zone, ClusterVersion: entity.Version, NewID: s.newID, Number: func() uint64 { return uint64(s.ids) }}
 	if err := s.begin(); err != nil {
 		return Result{}, err
 	}
