@@ -168,9 +168,9 @@ func (s *shift) work(a *simulatedAgent) {
 			ref := id.Ref{Kind: id.Conversation, ID: id.FromBytes(r.Conversation)}
 			switch {
 			case !r.Confirmed && fails(20):
-				a.insist(ref, &conv.Command{Body: &conv.Command_Decline{Decline: &conv.Decline{R: r.R}}})
-			case !r.Confirmed:
-				a.insist(ref, &conv.Command{Body: &conv.Command_Accept{Accept: &conv.Accept{R: r.R}}})
+				a.ask(ref, a.key(), &conv.Command{Body: &conv.Command_Decline{Decline: &conv.Decline{R: r.R}}})
+			case !r.Confirmed: // the offer may not have reached the conversation yet, so a repeated command can get another answer
+				a.ask(ref, a.key(), &conv.Command{Body: &conv.Command_Accept{Accept: &conv.Accept{R: r.R}}})
 			case !s.paused.Load() && a.insist(ref, &conv.Command{Body: &conv.Command_Resolve{Resolve: &conv.Resolve{}}}).Refusal == nil:
 				s.resolved(ref)
 			}
@@ -209,12 +209,16 @@ func (s *shift) await(want func(waiting, held, free int) bool) {
 		open := slices.Clone(s.started.open)
 		s.started.Unlock()
 		waiting, held, owned, leaks := 0, 0, map[id.ID]int32{}, []*agt.View{}
+		var example *conv.View
 		for _, ref := range open {
-			if v, _ := reader.view(ref).(*conv.View); v.GetStatus() == conv.Status_OPEN {
+			switch v, _ := reader.view(ref).(*conv.View); v.GetStatus() {
+			case conv.Status_OPEN:
 				owned[id.FromBytes(v.Agent)]++
 				held++
-			} else {
-				waiting++
+			case conv.Status_RESOLVED: // before its customer got the answer to the start
+				s.resolved(ref)
+			default:
+				waiting, example = waiting+1, v
 			}
 		}
 		for i := range shiftAgents {
@@ -227,7 +231,7 @@ func (s *shift) await(want func(waiting, held, free int) bool) {
 		if len(leaks) == 0 && want(waiting, held, free) {
 			return
 		}
-		state = fmt.Sprintf("%d wait, %d slots are free, and these agents count differently: %v", waiting, free, leaks)
+		state = fmt.Sprintf("%d slots are free, these agents count differently: %v, and %d wait, such as %v", free, leaks, waiting, example)
 	}
 	s.T.Fatalf("after %v: %s", restWithin, state)
 }
