@@ -59,6 +59,10 @@ func TestACentreGoesOnFromItsHistory(t *testing.T) {
 	if len(report.Rows) != 3 || report.Rows[0].Count < 200 || report.Partial {
 		t.Errorf("conversations by queue: %+v", report)
 	}
+	must(client.REST(ctx, url, ines, "report", protocol.Report{Metric: "occupancy", By: "agent", Since: week, Until: now}, &report))
+	if len(report.Rows) != 8 || report.Rows[0].Count == 0 || report.Rows[0].Count >= *report.Rows[0].Of || report.Partial {
+		t.Errorf("occupancy by agent: %+v", report)
+	}
 	var states protocol.StatesOK
 	must(client.REST(ctx, url, ines, "states", protocol.States{Since: week, Until: now}, &states))
 	if len(states.Agents) != 8 {

@@ -1433,7 +1433,12 @@ type Queue struct {
 	WrapUpMs           int64                  `protobuf:"varint,821,opt,name=wrap_up_ms,json=wrapUpMs,proto3" json:"wrap_up_ms,omitempty"`
 	InactiveMs         int64                  `protobuf:"varint,822,opt,name=inactive_ms,json=inactiveMs,proto3" json:"inactive_ms,omitempty"`
 	Reminder           string                 `protobuf:"bytes,823,opt,name=reminder,proto3" json:"reminder,omitempty"`
-	Override           *Override              `protobuf:"bytes,320,opt,name=override,proto3" json:"override,omitempty"` // no setting: changed by ShutQueue only
+	AlertWaiting       int32                  `protobuf:"varint,840,opt,name=alert_waiting,json=alertWaiting,proto3" json:"alert_waiting,omitempty"`
+	AlertWaitMs        int64                  `protobuf:"varint,841,opt,name=alert_wait_ms,json=alertWaitMs,proto3" json:"alert_wait_ms,omitempty"`
+	AlertAccepting     int32                  `protobuf:"varint,842,opt,name=alert_accepting,json=alertAccepting,proto3" json:"alert_accepting,omitempty"`
+	AlertServiceLevel  int32                  `protobuf:"varint,843,opt,name=alert_service_level,json=alertServiceLevel,proto3" json:"alert_service_level,omitempty"` // percent
+	AlertAbandoned     int32                  `protobuf:"varint,844,opt,name=alert_abandoned,json=alertAbandoned,proto3" json:"alert_abandoned,omitempty"`            // percent
+	Override           *Override              `protobuf:"bytes,320,opt,name=override,proto3" json:"override,omitempty"`                                               // no setting: changed by ShutQueue only
 	Overflow           []*OverflowStep        `protobuf:"bytes,800,rep,name=overflow,proto3" json:"overflow,omitempty"`
 	LastAgentMs        int64                  `protobuf:"varint,801,opt,name=last_agent_ms,json=lastAgentMs,proto3" json:"last_agent_ms,omitempty"`
 	RankWaitMs         int64                  `protobuf:"varint,802,opt,name=rank_wait_ms,json=rankWaitMs,proto3" json:"rank_wait_ms,omitempty"`
@@ -1673,6 +1678,41 @@ func (x *Queue) GetReminder() string {
 		return x.Reminder
 	}
 	return ""
+}
+
+func (x *Queue) GetAlertWaiting() int32 {
+	if x != nil {
+		return x.AlertWaiting
+	}
+	return 0
+}
+
+func (x *Queue) GetAlertWaitMs() int64 {
+	if x != nil {
+		return x.AlertWaitMs
+	}
+	return 0
+}
+
+func (x *Queue) GetAlertAccepting() int32 {
+	if x != nil {
+		return x.AlertAccepting
+	}
+	return 0
+}
+
+func (x *Queue) GetAlertServiceLevel() int32 {
+	if x != nil {
+		return x.AlertServiceLevel
+	}
+	return 0
+}
+
+func (x *Queue) GetAlertAbandoned() int32 {
+	if x != nil {
+		return x.AlertAbandoned
+	}
+	return 0
 }
 
 func (x *Queue) GetOverride() *Override {
@@ -3132,7 +3172,8 @@ const file_engine_centre_centre_proto_rawDesc = "" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x14\n" +
 	"\x05level\x18\x02 \x01(\x05R\x05level\x12\x15\n" +
 	"\x06for_ms\x18\x03 \x01(\x03R\x05forMs\x12\x14\n" +
-	"\x05until\x18\x04 \x01(\x03R\x05until\"\xf7\b\n" +
+	"\x05until\x18\x04 \x01(\x03R\x05until\"\xc7\n" +
+	"\n" +
 	"\x05Queue\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x12\n" +
@@ -3170,7 +3211,12 @@ const file_engine_centre_centre_proto_rawDesc = "" +
 	"wrap_up_ms\x18\xb5\x06 \x01(\x03R\bwrapUpMs\x12 \n" +
 	"\vinactive_ms\x18\xb6\x06 \x01(\x03R\n" +
 	"inactiveMs\x12\x1b\n" +
-	"\breminder\x18\xb7\x06 \x01(\tR\breminder\x124\n" +
+	"\breminder\x18\xb7\x06 \x01(\tR\breminder\x12$\n" +
+	"\ralert_waiting\x18\xc8\x06 \x01(\x05R\falertWaiting\x12#\n" +
+	"\ralert_wait_ms\x18\xc9\x06 \x01(\x03R\valertWaitMs\x12(\n" +
+	"\x0falert_accepting\x18\xca\x06 \x01(\x05R\x0ealertAccepting\x12/\n" +
+	"\x13alert_service_level\x18\xcb\x06 \x01(\x05R\x11alertServiceLevel\x12(\n" +
+	"\x0falert_abandoned\x18\xcc\x06 \x01(\x05R\x0ealertAbandoned\x124\n" +
 	"\boverride\x18\xc0\x02 \x01(\v2\x17.parley.centre.OverrideR\boverride\x128\n" +
 	"\boverflow\x18\xa0\x06 \x03(\v2\x1b.parley.centre.OverflowStepR\boverflow\x12#\n" +
 	"\rlast_agent_ms\x18\xa1\x06 \x01(\x03R\vlastAgentMs\x12!\n" +

@@ -1190,6 +1190,41 @@ func (m *Queue) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
 	}
+	if m.AlertAbandoned != 0 {
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.AlertAbandoned))
+		i--
+		dAtA[i] = 0x34
+		i--
+		dAtA[i] = 0xe0
+	}
+	if m.AlertServiceLevel != 0 {
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.AlertServiceLevel))
+		i--
+		dAtA[i] = 0x34
+		i--
+		dAtA[i] = 0xd8
+	}
+	if m.AlertAccepting != 0 {
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.AlertAccepting))
+		i--
+		dAtA[i] = 0x34
+		i--
+		dAtA[i] = 0xd0
+	}
+	if m.AlertWaitMs != 0 {
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.AlertWaitMs))
+		i--
+		dAtA[i] = 0x34
+		i--
+		dAtA[i] = 0xc8
+	}
+	if m.AlertWaiting != 0 {
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.AlertWaiting))
+		i--
+		dAtA[i] = 0x34
+		i--
+		dAtA[i] = 0xc0
+	}
 	if len(m.Reminder) > 0 {
 		i -= len(m.Reminder)
 		copy(dAtA[i:], m.Reminder)
@@ -3254,6 +3289,21 @@ func (m *Queue) SizeVT() (n int) {
 	l = len(m.Reminder)
 	if l > 0 {
 		n += 2 + l + protohelpers.SizeOfVarint(uint64(l))
+	}
+	if m.AlertWaiting != 0 {
+		n += 2 + protohelpers.SizeOfVarint(uint64(m.AlertWaiting))
+	}
+	if m.AlertWaitMs != 0 {
+		n += 2 + protohelpers.SizeOfVarint(uint64(m.AlertWaitMs))
+	}
+	if m.AlertAccepting != 0 {
+		n += 2 + protohelpers.SizeOfVarint(uint64(m.AlertAccepting))
+	}
+	if m.AlertServiceLevel != 0 {
+		n += 2 + protohelpers.SizeOfVarint(uint64(m.AlertServiceLevel))
+	}
+	if m.AlertAbandoned != 0 {
+		n += 2 + protohelpers.SizeOfVarint(uint64(m.AlertAbandoned))
 	}
 	n += len(m.unknownFields)
 	return n
@@ -7847,6 +7897,101 @@ func (m *Queue) UnmarshalVT(dAtA []byte) error {
 			}
 			m.Reminder = string(dAtA[iNdEx:postIndex])
 			iNdEx = postIndex
+		case 840:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field AlertWaiting", wireType)
+			}
+			m.AlertWaiting = 0
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				m.AlertWaiting |= int32(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+		case 841:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field AlertWaitMs", wireType)
+			}
+			m.AlertWaitMs = 0
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				m.AlertWaitMs |= int64(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+		case 842:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field AlertAccepting", wireType)
+			}
+			m.AlertAccepting = 0
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				m.AlertAccepting |= int32(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+		case 843:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field AlertServiceLevel", wireType)
+			}
+			m.AlertServiceLevel = 0
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				m.AlertServiceLevel |= int32(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+		case 844:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field AlertAbandoned", wireType)
+			}
+			m.AlertAbandoned = 0
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				m.AlertAbandoned |= int32(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
 		default:
 			iNdEx = preIndex
 			skippy, err := protohelpers.Skip(dAtA[iNdEx:])

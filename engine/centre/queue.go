@@ -18,6 +18,9 @@ const (
 	defaultNextReply   = 5 * minute
 )
 
+// noAlert is the default of the thresholds on the figures of the wall (F84).
+const noAlert = "no alert"
+
 // Queues lists the settings of a queue.
 var Queues = Object{Kind: "queue", ID: id.Queue, Type: "Queue", Doc: "Queue is where conversations wait.", Settings: []Setting{
 	{Name: "name", Type: Text, Must: true, Min: 1, Max: maxName, Section: "basics", Label: "Name", Doc: "Name of the queue, as agents and customers read it. No two queues have the same.", TakesEffect: atOnce},
@@ -91,6 +94,16 @@ var Queues = Object{Kind: "queue", ID: id.Queue, Type: "Queue", Doc: "Queue is w
 		{Wait, "Wait in the chat", "The message is kept in the chat, and waits for an agent"},
 		{Ticket, "Leave a ticket", "The customer leaves a ticket, which is answered by e-mail"},
 	}, None: Wait, Section: "hours", Label: "When nobody is available", Doc: "What customers can do while the queue is closed or full, or no agent serves it.", TakesEffect: atOnce},
+	{Name: "alert_waiting", Type: Number, Since: 4, Min: 1, Max: 100_000, None: noAlert,
+		Section: "alerts", Label: "Waiting chats reach", Doc: "Supervisors are alerted when this many chats wait, or more.", TakesEffect: atOnce},
+	{Name: "alert_wait_ms", Type: Length, Since: 4, Min: second, Max: day, None: noAlert,
+		Section: "alerts", Label: "Waiting time reaches", Unit: "min", Doc: "Supervisors are alerted when a chat has waited this long for an agent.", TakesEffect: atOnce},
+	{Name: "alert_accepting", Type: Number, Since: 4, Min: 1, Max: 100_000, None: noAlert,
+		Section: "alerts", Label: "Accepting agents below", Doc: "Supervisors are alerted when fewer members accept conversations while the queue is open.", TakesEffect: atOnce},
+	{Name: "alert_service_level", Type: Number, Since: 4, Min: 1, Max: 100, None: noAlert,
+		Section: "alerts", Label: "Service level below", Unit: "%", Doc: "Supervisors are alerted when today’s service level is lower, from the fifth chat on.", TakesEffect: atOnce},
+	{Name: "alert_abandoned", Type: Number, Since: 4, Min: 1, Max: 100, None: noAlert,
+		Section: "alerts", Label: "Abandoned chats reach", Unit: "%", Doc: "Supervisors are alerted when this share of today’s chats was abandoned, from the fifth chat on.", TakesEffect: atOnce},
 }}
 
 // The values of the setting strategy.

@@ -27,7 +27,7 @@ const (
 	Messages             // mean, median and 90th percentile of a number of messages
 )
 
-// Metrics are all figures, in the order of the documentation.
+// Metrics are all figures that are counted from measurements, in the order of the documentation.
 var Metrics = []*Metric{
 	{Name: "volume", Unit: Count, counts: Kind_STARTED, NoAgent: true,
 		Means: "conversations that began, chats and tickets"},
@@ -66,11 +66,17 @@ func Find(name string) *Metric {
 	if i := slices.IndexFunc(Metrics, func(m *Metric) bool { return m.Name == name }); i >= 0 {
 		return Metrics[i]
 	}
+	if name == Occupancy.Name {
+		return Occupancy
+	}
 	return nil
 }
 
 // Groups reports whether the figure can be grouped so. A question that an article has solved has a time and a queue only.
 func (m *Metric) Groups(by By) bool {
+	if m == Occupancy {
+		return by == By_NOTHING || by == By_QUEUE || by == By_AGENT || by == By_HOUR
+	}
 	if m.counts == Kind_SOLVED {
 		return by == By_NOTHING || by == By_QUEUE || by == By_HOUR
 	}

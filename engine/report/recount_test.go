@@ -344,7 +344,7 @@ func TestDefinitionsAreDocumented(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, m := range report.Metrics {
+	for _, m := range append([]*report.Metric{report.Occupancy}, report.Metrics...) {
 		if row := fmt.Sprintf("| %s | %s |", strings.ReplaceAll(m.Name, "_", " "), m.Means); !strings.Contains(string(page), row) {
 			t.Errorf("docs/supervisors.md has no row %s", row)
 		}

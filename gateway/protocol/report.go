@@ -2,8 +2,8 @@ package protocol
 
 // Report asks for one figure. docs/supervisors.md defines the figures.
 type Report struct {
-	Metric   string `json:"metric" enum:"volume,waiting,service_level,abandoned,first_response,handling,resolution,messages,reopened,transfers,overflow_out,overflow_in,satisfaction,deflected,program_replies"`
-	By       string `json:"by,omitempty" enum:"queue,agent,topic,label,style,hour" doc:"one row for each; hour is that of the day. volume has no agent, and deflected only queue and hour"`
+	Metric   string `json:"metric" enum:"volume,waiting,service_level,abandoned,first_response,handling,resolution,messages,reopened,transfers,overflow_out,overflow_in,satisfaction,deflected,program_replies,occupancy"`
+	By       string `json:"by,omitempty" enum:"queue,agent,topic,label,style,hour" doc:"one row for each; hour is that of the day. volume has no agent, deflected only queue and hour, and occupancy only these and agent"`
 	Since    int64  `json:"since" doc:"what happened at that time or later"`
 	Until    int64  `json:"until" doc:"what happened before that time"`
 	Interval string `json:"interval,omitempty" enum:"15m,hour,day,week,month" doc:"one row for each, by the clocks of the centre's time zone; left out: the whole time"`
@@ -56,7 +56,7 @@ type ReportRow struct {
 	Incomplete bool    `json:"incomplete,omitempty" doc:"the interval is not over"`
 	Key        string  `json:"key,omitempty" doc:"id of the queue, agent or label, the topic, the style or ticket, or the hour; left out: none"`
 	Name       string  `json:"name,omitempty" doc:"of the queue, agent or label"`
-	Count      uint64  `json:"count"`
+	Count      uint64  `json:"count" doc:"of occupancy: milliseconds, as of is"`
 	Of         *uint64 `json:"of,omitempty" doc:"of a share: what the count is compared with"`
 	MeanMS     int64   `json:"mean_ms,omitempty" doc:"of a duration"`
 	MedianMS   int64   `json:"median_ms,omitempty" doc:"within 3 percent"`

@@ -56,6 +56,11 @@ type Queue struct {
 	MaxWaiting         *int32          `json:"max_waiting,omitempty" doc:"While so many conversations wait, new customers get what is set for times when nobody is available. 1 to 100000. Default: no limit. A change without this field leaves it as it is."`
 	Overflow           *[]OverflowStep `json:"overflow,omitempty" doc:"Moves waiting chats to another queue, where they keep their age. The first step that applies is taken. A step is skipped while its queue is closed or full, or no agent serves it. Up to 5. Default: none. A change without this field leaves it as it is."`
 	Nobody             *string         `json:"nobody,omitempty" doc:"What customers can do while the queue is closed or full, or no agent serves it. Default: wait. A change without this field leaves it as it is." enum:"wait,ticket"`
+	AlertWaiting       *int32          `json:"alert_waiting,omitempty" doc:"Supervisors are alerted when this many chats wait, or more. 1 to 100000. Default: no alert. A change without this field leaves it as it is."`
+	AlertWaitMS        *int64          `json:"alert_wait_ms,omitempty" doc:"Supervisors are alerted when a chat has waited this long for an agent. 1 s to 1 d. Default: no alert. A change without this field leaves it as it is."`
+	AlertAccepting     *int32          `json:"alert_accepting,omitempty" doc:"Supervisors are alerted when fewer members accept conversations while the queue is open. 1 to 100000. Default: no alert. A change without this field leaves it as it is."`
+	AlertServiceLevel  *int32          `json:"alert_service_level,omitempty" doc:"Supervisors are alerted when today’s service level is lower, from the fifth chat on. 1 to 100. Default: no alert. A change without this field leaves it as it is."`
+	AlertAbandoned     *int32          `json:"alert_abandoned,omitempty" doc:"Supervisors are alerted when this share of today’s chats was abandoned, from the fifth chat on. 1 to 100. Default: no alert. A change without this field leaves it as it is."`
 }
 
 // InboxConfig is an entry point as an administrator sees it.

@@ -359,6 +359,17 @@ type QueueRow struct {
 	BeginsAt        int64     `json:"begins_at,omitempty" doc:"when its business hours begin next, whatever is set by hand; left out if it is always open"`
 	Manages         bool      `json:"manages,omitempty" doc:"the agent may use shut_queue"`
 	Lacks           []Lack    `json:"lacks,omitempty" doc:"up to 10 sets of skills, the one with the most conversations first"`
+
+	Thresholds *Thresholds `json:"thresholds,omitempty" doc:"the queue's settings alert_*; left out if none is set"`
+}
+
+// Thresholds are the values of a queue's figures at which supervisors are alerted.
+type Thresholds struct {
+	Waiting      int32 `json:"waiting,omitempty"`
+	WaitMS       int64 `json:"wait_ms,omitempty"`
+	Accepting    int32 `json:"accepting,omitempty"`
+	ServiceLevel int32 `json:"service_level,omitempty"`
+	Abandoned    int32 `json:"abandoned,omitempty"`
 }
 
 // ByHand is a time in which a queue is open or closed by hand.

@@ -6,10 +6,12 @@ import (
 	"encoding/binary"
 	"fmt"
 	"log/slog"
+	"time"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"parley/cluster/feed"
+	"parley/cluster/journal"
 	"parley/engine/centre"
 	"parley/engine/id"
 	"parley/engine/report"
@@ -23,6 +25,11 @@ type Options struct {
 	Log    string                // names the log that the index is derived from: an index of another log is rebuilt
 	Config func() *centre.Config // decides which queues an agent sees
 	Logger *slog.Logger          // nil: discarded
+
+	// Events reads events from the log of this node, and Shards returns the number of shards of the cluster. Only occupancy needs these and Now.
+	Events func(shard uint16, e id.Ref, fromSeq uint64, limit int) ([]journal.Event, error)
+	Shards func() uint16
+	Now    func() time.Time
 
 	// CatchUp waits until the index has what this node has applied, or until ctx ends, and returns the shards that still lack something:
 	// Feed.CatchUp. nil: queries read the index as it is.

@@ -17,6 +17,9 @@ func (x *Index) Report(ctx context.Context, q *report.Query) (*report.Answer, er
 	if len(q.Bounds) < 2 || q.By == report.By_HOUR && len(q.Hours) != len(q.Bounds)-1 {
 		return a, nil
 	}
+	if q.Metric == report.Occupancy.Name {
+		return x.occupancy(ctx, q)
+	}
 	err := x.store.Query(ctx, func(held *store.Query) error { return x.report(q, held, a) })
 	if err != nil {
 		return nil, err

@@ -47,6 +47,7 @@ func (c *Core) openIndexes(o *Indexes, a *actornode.Options) (err error) {
 	events := func(shard uint16, e id.Ref, fromSeq uint64, limit int) ([]journal.Event, error) {
 		return c.host.Events(shard, e, fromSeq, limit)
 	}
+	shards := func() uint16 { return c.host.Shards() }
 	add := func(i storedIndex, queries ...actors.QueryHandler) {
 		c.indexes, a.Queries = append(c.indexes, i), append(a.Queries, queries...)
 	}
@@ -60,6 +61,7 @@ func (c *Core) openIndexes(o *Indexes, a *actornode.Options) (err error) {
 
 	reports, err := report.Open(report.Options{
 		Dir: dir(report.Name), FS: o.FS, Log: o.Log, Logger: a.Logger, Config: config, ClusterVersion: a.ClusterVersion, CatchUp: catchUp(report.Name),
+		Events: events, Shards: shards, Now: a.Now,
 	})
 	if err != nil {
 		return err
@@ -80,7 +82,7 @@ func (c *Core) openIndexes(o *Indexes, a *actornode.Options) (err error) {
 
 	auditLog, err := audit.Open(audit.Options{
 		Dir: dir(audit.Name), FS: o.FS, Log: o.Log, Logger: a.Logger, ClusterVersion: a.ClusterVersion, CatchUp: catchUp(audit.Name),
-		Events: events, Shards: func() uint16 { return c.host.Shards() },
+		Events: events, Shards: shards,
 	})
 	if err != nil {
 		return err

@@ -77,7 +77,7 @@ func QueueRow(queue id.ID, d *que.Digest, c *centre.Config, agent func(id.ID) *a
 		ID: id.Format(id.Queue, queue), Name: c.Queue(queue).GetName(), Waiting: int(d.GetWaiting()), OldestSince: d.GetOldestSince(),
 		ReplyMS:  c.Queue(queue).ReplyLimit().Milliseconds(),
 		Assigned: int(d.GetAssigned()), Ended: int(d.GetEnded()), First: []protocol.Waiting{},
-		Tickets: int(d.GetTickets()), OldestTicket: d.GetOldestTicket(),
+		Tickets: int(d.GetTickets()), OldestTicket: d.GetOldestTicket(), Thresholds: thresholds(c.Queue(queue)),
 	}
 	for _, e := range d.GetFirst() {
 		r.First = append(r.First, protocol.Waiting{
@@ -98,6 +98,17 @@ func QueueRow(queue id.ID, d *que.Digest, c *centre.Config, agent func(id.ID) *a
 		}
 	}
 	return r
+}
+
+// thresholds returns nil for a queue that has none.
+func thresholds(q *centre.Queue) *protocol.Thresholds {
+	t := protocol.Thresholds{
+		Waiting: q.GetAlertWaiting(), WaitMS: q.GetAlertWaitMs(), Accepting: q.GetAlertAccepting(), ServiceLevel: q.GetAlertServiceLevel(), Abandoned: q.GetAlertAbandoned(),
+	}
+	if t == (protocol.Thresholds{}) {
+		return nil
+	}
+	return new(t)
 }
 
 // Queues returns the queues, sorted by name.

@@ -15,6 +15,7 @@ after(() => place.close());
 test('everyday: figures with their definition, by time and by queue, and as a file', async () => {
   const one = await place.open('/reports', { self: 'Ines' });
   const { page } = one;
+  await page.getByRole('link', { name: /^Conversations 9/ }).click();
   const table = page.getByRole('region', { name: 'Conversations' }).getByRole('table');
   await table.getByRole('row', { name: /not over yet/ }).waitFor();
   await page.getByText('Conversations that began, chats and tickets.').waitFor();
@@ -22,7 +23,7 @@ test('everyday: figures with their definition, by time and by queue, and as a fi
 
   // The conversations began within some hours, so soon after midnight they are those of two days.
   const tomasz = table.getByRole('link', { name: /^#\d+ Tomasz/ });
-  for (const number of await table.getByRole('button').all()) {
+  for (const number of await table.getByRole('button', { name: /^\d/ }).all()) {
     if ((await tomasz.count()) > 0) break;
     await number.click();
     await table

@@ -286,32 +286,60 @@ test('everyday: a wall display shows the figures of a team without signing in, u
   await one.leave();
 });
 
-test('the figures abandoned, answered and late open as many conversations as they say', async () => {
+test('the figures of a queue are those of today, and open as many conversations as they say', async () => {
   const one = await place.open('/wall', {
     self: 'Ines',
-    before: ({ centre, customers, tomasz }) =>
-      centre
-        .put('queue', 'Sales', { reply_ms: 10_000 })
-        .then(() => centre.pass(10_000))
-        .then(() => customers.tomasz.call('end', { conv: tomasz }))
-        .then(() => centre.pass(1_000)),
+    before: async (scene) => {
+      await atNoon(scene);
+      await scene.customers.tomasz.call('end', { conv: scene.tomasz });
+    },
   });
   const { page } = one;
-  await page.locator('.kpi', { hasText: 'Abandoned' }).click();
-  await page.getByRole('button', { name: 'Ended without an agent' }).waitFor();
-  const list = page.getByRole('region', { name: 'All conversations' });
-  await list.getByRole('link', { name: /Tomasz/ }).waitFor();
-  assert.equal(await list.getByRole('link').count(), 1);
-  for (const figure of ['answered', 'late', 'abandoned']) {
-    await page.goBack();
+  await page.locator('.kpi', { hasText: /^Abandoned1 of \d/ }).waitFor();
+  for (const figure of ['answered', 'abandoned']) {
     const link = page.getByRole('link', { name: new RegExp(`^[1-9]\\d* ${figure} in `) }).first();
     await link.waitFor();
-    if (process.env.SHOTS) await page.screenshot({ path: `${process.env.SHOTS}/wall-figures.png` });
     const n = parseInt(await link.textContent());
     await link.click();
-    await until(async () => (await list.getByRole('link').count()) === n, `${n} ${figure}`);
-    if (process.env.SHOTS) await page.screenshot({ path: `${process.env.SHOTS}/wall-${figure}.png` });
+    await until(async () => (await page.locator('.rep-behind li').count()) === n, `${n} ${figure}`);
+    await page.goBack();
   }
+  await one.leave();
+});
+
+test('the figures of yesterday are not on the wall', async () => {
+  const one = await place.open('/wall', {
+    self: 'Ines',
+    before: async ({ centre, customers, tomasz }) => {
+      await customers.tomasz.call('end', { conv: tomasz });
+      for (const agent of Object.values(centre.agents)) await agent.disconnect();
+      await centre.pass(49 * 3_600_000);
+      await centre.signIn();
+    },
+  });
+  await one.page.locator('.kpi', { hasText: /^Abandoned0 of 0/ }).waitFor();
+  await one.page.getByRole('link', { name: '0 answered in Support' }).waitFor();
+  await one.leave();
+});
+
+test('a supervisor sets a threshold, and is alerted on the wall and on other pages', async () => {
+  const one = await place.open('/wall', { self: 'Ines' });
+  const { page, centre } = one;
+  await page.getByRole('button', { name: 'Thresholds' }).click();
+  await page.getByRole('menuitem', { name: 'Sales' }).click();
+  await page.getByLabel('Waiting chats reach').fill('3');
+  if (process.env.SHOTS) await page.screenshot({ path: `${process.env.SHOTS}/thresholds.png` });
+  await page.getByRole('button', { name: /^Save/ }).click();
+  const words = 'Sales: 3 waiting. The threshold is 3.';
+  await page.getByText(words).first().waitFor();
+  await page.getByRole('button', { name: 'Wall', exact: true }).click();
+  const alert = page.getByRole('region', { name: 'Needs attention' }).getByText(words);
+  await alert.waitFor();
+  await page.locator('.kpi.is-bad', { hasText: /^Waiting.*alert: Sales/ }).waitFor();
+  await accessible(one, 'the wall with an alert');
+  if (process.env.SHOTS) await page.screenshot({ path: `${process.env.SHOTS}/wall-alert.png` });
+  await centre.put('queue', 'Sales', { alert_waiting: 4 });
+  await alert.waitFor({ state: 'detached' });
   await one.leave();
 });
 

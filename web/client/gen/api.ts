@@ -5861,6 +5861,31 @@ export interface components {
              * @enum {string}
              */
             agent_lost?: "requeue" | "on_next_message" | "keep";
+            /**
+             * Format: int32
+             * @description Supervisors are alerted when this share of today’s chats was abandoned, from the fifth chat on. 1 to 100. Default: no alert. A change without this field leaves it as it is.
+             */
+            alert_abandoned?: number;
+            /**
+             * Format: int32
+             * @description Supervisors are alerted when fewer members accept conversations while the queue is open. 1 to 100000. Default: no alert. A change without this field leaves it as it is.
+             */
+            alert_accepting?: number;
+            /**
+             * Format: int32
+             * @description Supervisors are alerted when today’s service level is lower, from the fifth chat on. 1 to 100. Default: no alert. A change without this field leaves it as it is.
+             */
+            alert_service_level?: number;
+            /**
+             * Format: int64
+             * @description Supervisors are alerted when a chat has waited this long for an agent. 1 s to 1 d. Default: no alert. A change without this field leaves it as it is.
+             */
+            alert_wait_ms?: number;
+            /**
+             * Format: int32
+             * @description Supervisors are alerted when this many chats wait, or more. 1 to 100000. Default: no alert. A change without this field leaves it as it is.
+             */
+            alert_waiting?: number;
             /** @description The chosen agent gets the conversation without being asked, and the console plays a sound. A conversation whose agent has not replied in time is still offered to others. A change without this field leaves it as it is. */
             auto_accept?: boolean;
             /**
@@ -6047,6 +6072,31 @@ export interface components {
              * @enum {string}
              */
             agent_lost?: "requeue" | "on_next_message" | "keep";
+            /**
+             * Format: int32
+             * @description Supervisors are alerted when this share of today’s chats was abandoned, from the fifth chat on. 1 to 100. Default: no alert. A change without this field leaves it as it is.
+             */
+            alert_abandoned?: number;
+            /**
+             * Format: int32
+             * @description Supervisors are alerted when fewer members accept conversations while the queue is open. 1 to 100000. Default: no alert. A change without this field leaves it as it is.
+             */
+            alert_accepting?: number;
+            /**
+             * Format: int32
+             * @description Supervisors are alerted when today’s service level is lower, from the fifth chat on. 1 to 100. Default: no alert. A change without this field leaves it as it is.
+             */
+            alert_service_level?: number;
+            /**
+             * Format: int64
+             * @description Supervisors are alerted when a chat has waited this long for an agent. 1 s to 1 d. Default: no alert. A change without this field leaves it as it is.
+             */
+            alert_wait_ms?: number;
+            /**
+             * Format: int32
+             * @description Supervisors are alerted when this many chats wait, or more. 1 to 100000. Default: no alert. A change without this field leaves it as it is.
+             */
+            alert_waiting?: number;
             /** @description The chosen agent gets the conversation without being asked, and the console plays a sound. A conversation whose agent has not replied in time is still offered to others. A change without this field leaves it as it is. */
             auto_accept?: boolean;
             /**
@@ -6271,6 +6321,8 @@ export interface components {
              * @description after this wait for an agent or an answer a conversation is late
              */
             reply_ms: number;
+            /** @description the queue's settings alert_*; left out if none is set */
+            thresholds?: components["schemas"]["Thresholds"];
             /**
              * Format: int64
              * @description tickets that wait; the other figures are those of live conversations
@@ -6380,7 +6432,7 @@ export interface components {
             /** @description of durations and service_level: only the time within the present business hours of the queue counts */
             business_hours?: boolean;
             /**
-             * @description one row for each; hour is that of the day. volume has no agent, and deflected only queue and hour
+             * @description one row for each; hour is that of the day. volume has no agent, deflected only queue and hour, and occupancy only these and agent
              * @enum {string}
              */
             by?: "queue" | "agent" | "topic" | "label" | "style" | "hour";
@@ -6397,7 +6449,7 @@ export interface components {
             /** @description with by: only this group; empty: what belongs to none */
             key?: string;
             /** @enum {string} */
-            metric: "volume" | "waiting" | "service_level" | "abandoned" | "first_response" | "handling" | "resolution" | "messages" | "reopened" | "transfers" | "overflow_out" | "overflow_in" | "satisfaction" | "deflected" | "program_replies";
+            metric: "volume" | "waiting" | "service_level" | "abandoned" | "first_response" | "handling" | "resolution" | "messages" | "reopened" | "transfers" | "overflow_out" | "overflow_in" | "satisfaction" | "deflected" | "program_replies" | "occupancy";
             /** @description of service_level and satisfaction: name the conversations that are in of and not in count instead */
             missed?: boolean;
             /** @description left out: all queues whose conversations one sees */
@@ -6468,7 +6520,10 @@ export interface components {
             rows: components["schemas"]["ReportRow"][];
         };
         ReportRow: {
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description of occupancy: milliseconds, as of is
+             */
             count: number;
             /** Format: int64 */
             from: number;
@@ -7189,6 +7244,18 @@ export interface components {
         };
         TestMailOK: {
             findings: components["schemas"]["MailFinding"][];
+        };
+        Thresholds: {
+            /** Format: int32 */
+            abandoned?: number;
+            /** Format: int32 */
+            accepting?: number;
+            /** Format: int32 */
+            service_level?: number;
+            /** Format: int64 */
+            wait_ms?: number;
+            /** Format: int32 */
+            waiting?: number;
         };
         Ticket: {
             /** @description agents: to whom it is assigned; left out: it waits in the queue */

@@ -4,6 +4,7 @@ import { Chips } from '../conversation/properties/lazyProperties';
 import { nameOf, writer } from '../conversation/rows';
 import { RatingMark, StatusMark } from '../conversation/StatusMark';
 import { NewTicket } from '../conversation/TicketSheet';
+import { Export } from '../files/lazyExport';
 import { clock } from '../format/clock';
 import { oneLine } from '../format/text';
 import { t as main } from '../i18n';
@@ -34,10 +35,12 @@ export { ViewPage } from './ViewPage';
  * All conversations in the agent's queues, whoever they are or were assigned to. The filters are stored in the address.
  */
 export function AllPage() {
+  const query = useQuery(useSearchParams()[0]);
   return (
     <>
       <div className="top">
         <Name />
+        <Export of={{ list: query }} />
         <NewTicket />
       </div>
       <All />

@@ -1,5 +1,6 @@
 import { useEffect } from 'react';
 import { Link, useParams, useSearchParams } from 'react-router';
+import { Export } from '../files/lazyExport';
 import { clock, moment, time } from '../format/clock';
 import { useLive, useLiveState, useNow } from '../session/context';
 import { type QueueView, unattendable, waitingIn } from '../session/me';
@@ -123,6 +124,11 @@ export function QueuePage() {
       {every || queue ? (
         <div className="grow" style={{ overflow: 'auto' }} role="region" aria-label={t('statusWaiting')} tabIndex={0}>
           <Waiting queue={queue?.id} />
+          {(waitingIn(queues, queue?.id) ?? 0) > 0 && (
+            <p className="lnote">
+              <Export of={{ list: { status: 'new', kind: 'live', queue: queue?.id } }} />
+            </p>
+          )}
         </div>
       ) : queues === null ? (
         <Skeleton rows={5} height={60} />

@@ -8,7 +8,7 @@ const MORE_STATUSES: Readonly<Record<string, (at: Moment) => ListQuery>> = {
   /** Everything that has not ended, or has. */
   active: () => ({ ended: false }),
   ended: () => ({ ended: true }),
-  /** What the figures of the wall count. */
+  /** What the counters of a queue count. */
   answered: () => ({ figure: 'answered' }),
   late: () => ({ figure: 'late' }),
   abandoned: () => ({ figure: 'abandoned' }),

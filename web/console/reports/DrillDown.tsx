@@ -1,6 +1,7 @@
 import type { BodyOf } from '@parley/client';
 import { useEffect, useState } from 'react';
 import { Link } from 'react-router';
+import { Export } from '../files/lazyExport';
 import { clock, moment } from '../format/clock';
 import { number } from '../i18n';
 import { convPath } from '../lists/buckets';
@@ -90,9 +91,9 @@ export function DrillDown({ body, title, all, zone, pages, show, whyNot }: Props
           {why}
         </p>
       )}
-      {(why || after !== undefined || (loaded.length > 0 && found.length < all)) && (
+      {(why || loaded.length > 0) && (
         <div className="row">
-          {loaded.length > 0 && (
+          {loaded.length > 0 && (after !== undefined || found.length < all) && (
             <span className="meta num" role="status">
               {t('ofMost', { n: number(found.length), most: number(Math.max(all, found.length)) })}
             </span>
@@ -102,6 +103,7 @@ export function DrillDown({ body, title, all, zone, pages, show, whyNot }: Props
               {t(why ? 'tryAgain' : 'moreBehind')}
             </button>
           )}
+          {found.length > 0 && <Export of={{ report: JSON.parse(body) as BodyOf<'report'>, total: all }} />}
         </div>
       )}
     </div>

@@ -15,6 +15,7 @@ import { Empty, Skeleton, UNKNOWN } from '../ui/Placeholders';
 import { useChange } from '../ui/useTyped';
 import { DrillDown } from './DrillDown';
 import { list, t } from './locales';
+import { Overview } from './Overview';
 import {
   ALL_ABANDONED,
   behind,
@@ -40,9 +41,10 @@ import {
 } from './report';
 import type { States } from './states';
 import { saveStates, StatesOfAgents } from './StatesOfAgents';
+import { share, valueText } from './values';
 import './reports.css';
 
-/** One figure over time or by group, as a chart and as a table. What is chosen stands in the address. */
+/** The overview, or one figure over time or by group, as a chart and as a table. What is chosen stands in the address. */
 export function Reports() {
   const live = useLive();
   const zone = useZone();
@@ -53,8 +55,9 @@ export function Reports() {
   const [states, setStates] = useState<States>();
   const online = useLiveState((s) => s.net.kind === 'online');
   const ofAgents = choice.metric === 'states';
+  const overview = choice.metric === 'overview';
   useEffect(() => {
-    if (!online || ofAgents) return undefined;
+    if (!online || ofAgents || overview) return undefined;
     let outdated = false;
     const show = (next: { report?: Report; whole?: Report; why?: string }) => outdated || setAnswer({ query, ...next });
     const ask = (of: Query) => live.connection.request('report', of as BodyOf<'report'>);
@@ -66,30 +69,39 @@ export function Reports() {
     return () => {
       outdated = true;
     };
-  }, [live, online, query, ofAgents]);
+  }, [live, online, query, ofAgents, overview]);
   const set = useChange();
   const report = answer?.query === query ? answer.report : undefined;
   return (
     <>
       <div className="top">
         <h1 className="grow">{t('reports')}</h1>
+        {!overview && (
+          <Link className="btn sm ghost rep-home" to={`/reports?${overviewOf(search)}`}>
+            {list('figureNames')['overview']}
+          </Link>
+        )}
         <Link className="btn sm ghost" to="/reports/staffing">
           {t('staffing')}
         </Link>
-        <button
-          type="button"
-          className="btn sm"
-          disabled={!(ofAgents ? states?.agents : report?.rows)?.length}
-          onClick={() => (ofAgents ? saveStates(live, states!, choice, zone) : saveReport(live, report!, choice))}
-        >
-          <Icon name="down" className="sm" />
-          {t('saveReport')}
-        </button>
+        {!overview && (
+          <button
+            type="button"
+            className="btn sm"
+            disabled={!(ofAgents ? states?.agents : report?.rows)?.length}
+            onClick={() => (ofAgents ? saveStates(live, states!, choice, zone) : saveReport(live, report!, choice))}
+          >
+            <Icon name="down" className="sm" />
+            {t('saveReport')}
+          </button>
+        )}
       </div>
       <Strips />
       <div className="rep" role="region" aria-label={t('reports')} tabIndex={0}>
-        <Choose choice={choice} set={(change) => set({ ...change, ...CLOSED })} />
-        {ofAgents ? (
+        <Choose choice={choice} set={(change) => set({ figure: choice.metric, ...change, ...CLOSED })} />
+        {overview ? (
+          <Overview choice={choice} zone={zone} whyNot={whyNot} />
+        ) : ofAgents ? (
           <StatesOfAgents choice={choice} zone={zone} got={setStates} whyNot={whyNot} />
         ) : answer?.query !== query ? (
           <Skeleton rows={4} height={60} />
@@ -108,6 +120,10 @@ export function Reports() {
     </>
   );
 }
+
+/** The parameters of an address that the overview has too. */
+const overviewOf = (search: URLSearchParams) =>
+  new URLSearchParams([...search].filter(([name]) => ['period', 'first', 'last', 'queue'].includes(name)));
 
 function whyNot(error: unknown): string {
   const { rows, most, field } = error instanceof Refusal ? error.details : {};
@@ -169,6 +185,7 @@ function Choose({ choice, set }: { choice: Choice; set: ReturnType<typeof useCha
           </label>
         ))}
       {choice.metric !== 'states' &&
+        choice.metric !== 'overview' &&
         select(t('groupedBy'), 'by', choice.by, names(shownOf(choice.metric), list('groupNames')))}
       {choice.metric === 'service_level' &&
         select(
@@ -231,14 +248,7 @@ function Choose({ choice, set }: { choice: Choice; set: ReturnType<typeof useCha
   );
 }
 
-const share = (n: number | undefined) =>
-  n === undefined ? UNKNOWN : number(n, { style: 'percent', maximumFractionDigits: 1 });
-
-function shownValue(row: ReportRow, unit: Report['definition']['unit']): string {
-  const value = heightOf(row, unit);
-  if (unit === 'share') return share(value);
-  return value === undefined ? UNKNOWN : unit === 'duration' ? clock(value) : number(value);
-}
+const shownValue = (row: ReportRow, unit: Report['definition']['unit']) => valueText(heightOf(row, unit), unit);
 
 /** The name of a row: its interval by the clocks of the centre, or its group. */
 function nameOf(row: ReportRow, { by }: Choice, zone: string): string {
@@ -277,6 +287,10 @@ const TARGETS: Partial<Record<Choice['metric'], { count: string; missed: string 
 };
 const WITH_MISSED = ['share', 'count', 'missed', 'of'] as const;
 
+/** The columns of occupancy, which counts milliseconds and no conversations. */
+const TIMES: Partial<Record<string, string>> = { count: 'busyHours', of: 'workHours' };
+const hours = (ms = 0) => Math.round(ms / 36_000) / 100;
+
 const missedOf = (row: ReportRow) => (row.of ?? 0) - row.count;
 
 function cell(row: ReportRow, column: Column | 'missed'): string {
@@ -303,11 +317,14 @@ function Figure({
   const set = useChange();
   const { unit, zone } = definition;
   const target = TARGETS[choice.metric];
+  const times = choice.metric === 'occupancy';
   const columns = target ? WITH_MISSED : COLUMNS[unit];
   const heading = (c: Column | 'missed') =>
-    list('columnNames')[target && (c === 'count' || c === 'missed') ? target[c] : c]!;
+    list('columnNames')[target && (c === 'count' || c === 'missed') ? target[c] : (times && TIMES[c]) || c]!;
   const missed = opened.missed && target !== undefined;
   const figure = (row: ReportRow, id: string, c: Column | 'missed') => {
+    if (times && (c === 'count' || c === 'of'))
+      return number(hours(row[c]), { minimumFractionDigits: 1, maximumFractionDigits: 1 });
     const opens = c === 'missed' ? missedOf(row) > 0 : c === 'count' && row.count > 0 && choice.metric !== 'deflected';
     if (!opens) return cell(row, c);
     const open = opened.row === id && missed === (c === 'missed');
@@ -486,8 +503,9 @@ function Bars({
  */
 function saveReport(live: Live, { definition: { metric, unit, zone }, rows }: Report, choice: Choice): void {
   const time = (INTERVALS as readonly string[]).includes(choice.by);
+  const times = metric === 'occupancy';
   const value = (row: ReportRow, column: Column) => {
-    if (column === 'count' || column === 'of') return row[column] ?? 0;
+    if (column === 'count' || column === 'of') return times ? hours(row[column]) : (row[column] ?? 0);
     if (column === 'share') {
       const rounded = heightOf(row, unit)?.toFixed(4);
       return rounded ? Number(rounded) : '';
@@ -498,7 +516,9 @@ function saveReport(live: Live, { definition: { metric, unit, zone }, rows }: Re
   const table = [
     [
       list('groupNames')[choice.by]!,
-      ...COLUMNS[unit].map((c) => list('columnNames')[c]! + (unit === 'duration' && c !== 'count' ? ' (s)' : '')),
+      ...COLUMNS[unit].map(
+        (c) => list('columnNames')[(times && TIMES[c]) || c]! + (unit === 'duration' && c !== 'count' ? ' (s)' : ''),
+      ),
       ...(time ? [t('notOver')] : []),
     ],
     ...rows.map((row) => [

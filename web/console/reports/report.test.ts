@@ -38,7 +38,8 @@ test('periods are those of the centre’s clocks', () => {
     last: '2026-12-21',
     by: 'hour',
   });
-  expect(choice('')).toMatchObject({ metric: 'volume', first: '2026-12-14', last: '2026-12-20', by: 'day' });
+  expect(choice('')).toMatchObject({ metric: 'overview', first: '2026-12-14', last: '2026-12-20', by: 'day' });
+  expect(choice('by=queue').metric).toBe('volume');
   expect(choice('period=year')).toMatchObject({ first: '2026-01-01', last: '2026-12-20', by: 'month' });
   expect(choice('period=days&first=2026-01-02&last=2026-13-45')).toMatchObject({
     first: '2026-01-02',

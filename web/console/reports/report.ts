@@ -13,6 +13,7 @@ export type Report = AnswerOf<'report'>;
 export type Counted = NonNullable<Report['conversations']>[number];
 
 export const METRICS = [
+  'overview',
   'volume',
   'waiting',
   'service_level',
@@ -28,6 +29,7 @@ export const METRICS = [
   'satisfaction',
   'deflected',
   'program_replies',
+  'occupancy',
   'states',
 ] as const;
 export const PERIODS = ['today', 'yesterday', 'week', 'month', 'year', 'days'] as const;
@@ -140,18 +142,25 @@ export function daysAsked(search: URLSearchParams, zone: string): { since?: numb
   };
 }
 
-/** What a figure can be shown by. A conversation begins without an agent, and a question that an article has solved has only a queue. */
+const WITHOUT_AGENT = GROUPS.filter((by) => by !== 'agent');
+
+/** A conversation begins without an agent, a question that an article has solved has only a queue, and occupancy is a figure of agents. */
+const FEWER_GROUPS: Partial<Record<Metric, Shown[]>> = {
+  overview: [],
+  volume: WITHOUT_AGENT,
+  overflow_out: WITHOUT_AGENT,
+  overflow_in: WITHOUT_AGENT,
+  deflected: ['hours', 'queue'],
+  occupancy: ['hours', 'queue', 'agent'],
+};
+
+/** What a figure can be shown by. */
 export function shownOf(metric: Metric): Shown[] {
-  return [
-    ...INTERVALS,
-    ...GROUPS.filter((by) =>
-      metric === 'deflected' ? by === 'hours' || by === 'queue' : !/^(volume|overflow_)/.test(metric) || by !== 'agent',
-    ),
-  ];
+  return [...INTERVALS, ...(FEWER_GROUPS[metric] ?? GROUPS)];
 }
 
 export function choiceOf(search: URLSearchParams, now: number, zone: string): Choice {
-  const metric = one(METRICS, search.get('figure'), 'volume');
+  const metric = one(METRICS, search.get('figure'), search.has('by') ? 'volume' : 'overview');
   const days = periodOf(search, now, zone);
   const { period } = days;
   const usual = period === 'today' || period === 'yesterday' ? 'hour' : period === 'year' ? 'month' : 'day';

@@ -1,5 +1,5 @@
 import { useEffect } from 'react';
-import { Link, useNavigate, useParams } from 'react-router';
+import { Link, useLocation, useNavigate, useParams } from 'react-router';
 import { useLive, useLiveState } from '../session/context';
 import { Icon } from '../ui/Icon';
 import { Since } from '../ui/When';
@@ -21,6 +21,7 @@ const JUMPS = [
   ['overflow', 'overflow'],
   ['gone', 'lostAgents'],
   ['silent', 'silentCustomers'],
+  ['alerts', 'queueAlerts'],
   ['members', 'members'],
 ] as const;
 
@@ -32,6 +33,11 @@ export function QueuePage() {
   const navigate = useNavigate();
   const key = keyOf('queue', id);
   const queue = config && (edits.of(config, key) as unknown as Queue | undefined);
+  const section = useLocation().hash.slice(1);
+  const shown = Boolean(queue);
+  useEffect(() => {
+    if (shown) document.getElementById(section)?.scrollIntoView();
+  }, [section, shown]);
   if (config && !queue) return <Gone what={t('aQueue')} to="/settings/queues" icon="stNew" />;
   const fresh = edits.fresh.has(key);
   const members = [...edits.objects.keys()].filter((k) => k.startsWith('agent ') && edits.edit(k, 'queues'));
@@ -96,6 +102,9 @@ export function QueuePage() {
           </Section>
           <Section id="silent" title={t('silentCustomers')} means={t('silentCustomersMean')}>
             <Fields of={key} section="silent" />
+          </Section>
+          <Section id="alerts" title={t('queueAlerts')} means={t('queueAlertsMean')}>
+            <Fields of={key} section="alerts" />
           </Section>
           <Members queue={id} />
         </>

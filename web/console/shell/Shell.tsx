@@ -39,6 +39,11 @@ const BadRatings = lazyComponent(
   () => import('./BadRatings'),
   (m) => m.BadRatings,
 );
+const ThresholdAlerts = lazyComponent(
+  'wall',
+  () => import('../wall/ThresholdAlerts'),
+  (m) => m.ThresholdAlerts,
+);
 const DeclineSheet = lazyComponent(
   'lists',
   () => import('../offers/DeclineSheet'),
@@ -72,6 +77,7 @@ export function Shell({ leave }: { leave: (why: string) => void }) {
     document.documentElement.dataset.density = prefs.density;
   }, [prefs.density]);
   const online = useLiveState((s) => s.net.kind === 'online');
+  const watches = useLiveState((s) => live.session.agent.role !== 'agent' && s.queues?.some((q) => q.thresholds));
   const declining = useLiveState((s) => s.declining);
   useEffect(() => (online ? followViews(live) : undefined), [live, online]);
   const paused = useLiveState((s) => s.me?.paused);
@@ -100,6 +106,11 @@ export function Shell({ leave }: { leave: (why: string) => void }) {
       {live.session.agent.role !== 'agent' && (
         <Suspense>
           <BadRatings />
+        </Suspense>
+      )}
+      {watches && (
+        <Suspense>
+          <ThresholdAlerts />
         </Suspense>
       )}
       <Title />

@@ -34,18 +34,21 @@ const UNRESOLVED: ListQuery = { ended: false, column: 'started' };
 const TICKETS_MOST = 5;
 
 /**
- * Problems with e-mail, which no tile shows, then conversations that need action, the longest wait first, then queues
- * and agents.
+ * Figures beyond their thresholds, problems with e-mail, which no tile shows, then conversations that need action, the
+ * longest wait first, then queues and agents.
  */
 export function AlertList({
   queues,
   agents,
   team,
+  beyond,
   now,
 }: {
   queues: readonly QueueView[];
   agents: readonly AgentView[];
   team: Team | undefined;
+  /** Figures that are beyond their thresholds. */
+  beyond: readonly Hint[];
   now: number;
 }) {
   const [chats, { rows, failed }] = useListing(CHATS);
@@ -56,6 +59,8 @@ export function AlertList({
   const [held, hold] = useState(false);
   const shown = useRef<Unattended[]>([]);
   const hinted = useRef<Hint[]>([]);
+  const breached = useRef(beyond);
+  if (!held) breached.current = beyond;
   const [mailNow, sent] = useMailState({ queues: team?.queues });
   const mailShown = useRef(mailNow);
   if (!held) mailShown.current = mailNow;
@@ -73,10 +78,21 @@ export function AlertList({
   const rest = new Set(old.slice(TICKETS_MOST));
   const late = shown.current.filter((of) => !rest.has(of));
   const others = hinted.current;
+  const figures = breached.current;
   const mail = mailAlerts(mailShown.current, team, administrator, sent);
-  const hands = useStableRows(hold, [...mail, ...late, ...others].map((of) => of.key).join());
-  const n = late.length + mail.length + others.length;
-  const urgent = late.length + mail.length + others.filter((of) => of.tone !== '').length;
+  const hands = useStableRows(hold, [...figures, ...mail, ...late, ...others].map((of) => of.key).join());
+  const n = figures.length + late.length + mail.length + others.length;
+  const urgent = figures.length + late.length + mail.length + others.filter((of) => of.tone !== '').length;
+  const hint = (of: Hint) => (
+    <Line key={of.key} need={of} now={now}>
+      <Link className="btn sm" to={of.to}>
+        {of.act}
+        <span className="vh">: {of.about}</span>
+      </Link>
+      {of.agent && <SetState of={of.agent} />}
+      {of.move && <MoveAll from={of.move} name={of.about} />}
+    </Line>
+  );
   return (
     <section className="card feed" aria-labelledby="wf">
       <div className="hd2">
@@ -99,6 +115,7 @@ export function AlertList({
         )
       ) : (
         <ol {...hands}>
+          {figures.map(hint)}
           {mail.map((of) => (
             <Line key={of.key} need={of} now={now} to={of.to}>
               {of.act}
@@ -122,16 +139,7 @@ export function AlertList({
               </span>
             </li>
           )}
-          {others.map((of) => (
-            <Line key={of.key} need={of} now={now}>
-              <Link className="btn sm" to={of.to}>
-                {of.act}
-                <span className="vh">: {of.about}</span>
-              </Link>
-              {of.agent && <SetState of={of.agent} />}
-              {of.move && <MoveAll from={of.move} name={of.about} />}
-            </Line>
-          ))}
+          {others.map(hint)}
         </ol>
       )}
     </section>

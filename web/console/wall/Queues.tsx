@@ -1,30 +1,74 @@
-import { Link } from 'react-router';
+import { type ReactNode, useState } from 'react';
+import { Link, useNavigate } from 'react-router';
 import { waitRange } from '../../kit/waitrange';
 import { clock } from '../format/clock';
+import { number } from '../i18n';
 import { lateness } from '../lists/ListRow';
 import { type QueueView, unattendable } from '../session/me';
 import { levelsText } from '../skills/skills';
 import { Shut } from '../supervise/lazyShut';
 import { ClosedMark } from '../ui/ClosedMark';
 import { Icon, type IconName } from '../ui/Icon';
+import { UNKNOWN } from '../ui/Placeholders';
+import { PopItem, PopMenu } from '../ui/PopMenu';
 import { rich } from '../ui/rich';
-import { oldTicket } from './alerts';
+import { oldTicket, serviceLevel, type Today } from './alerts';
 import { count, type Key, t } from './locales';
 import { useAcceptingLink } from './TeamButton';
+import { type Breach, countedToday, type Watched } from './thresholds';
 
 export type Tone = '' | 'warn' | 'bad';
 /** Icon and text for a threshold, so that its meaning does not depend on colour. */
 export const MARK: Record<Tone, IconName> = { '': 'check', warn: 'warn', bad: 'oct' };
 export const WORD: Record<Tone, Key> = { '': 'allWithin', warn: 'atRisk', bad: 'pastLimit' };
 
-export function Queues({ queues, now }: { queues: readonly QueueView[]; now: number }) {
+interface Props {
+  queues: readonly QueueView[];
+  /** By queue; undefined while it is not known. */
+  today: ReadonlyMap<string, Today> | undefined;
+  beyond: readonly Breach[];
+  now: number;
+}
+
+export function Queues(props: Props) {
   return (
     <section className="card wallq" aria-labelledby="wq">
       <div className="hd2">
-        <h2 id="wq">{t('queues')}</h2>
+        <h2 id="wq" className="grow">
+          {t('queues')}
+        </h2>
+        <ThresholdMenu queues={props.queues.filter((q) => q.manages)} />
       </div>
-      <QueueTable queues={queues} now={now} />
+      <QueueTable {...props} />
     </section>
+  );
+}
+
+/** Leads to the thresholds of a queue, which are among its settings. */
+function ThresholdMenu({ queues }: { queues: readonly QueueView[] }) {
+  const navigate = useNavigate();
+  const [open, setOpen] = useState(false);
+  if (queues.length === 0) return null;
+  const button = (
+    <button
+      type="button"
+      className="btn sm ghost"
+      aria-haspopup="menu"
+      aria-expanded={open}
+      onClick={() => setOpen(!open)}
+    >
+      <Icon name="bell" className="sm" />
+      {t('setThresholds')}
+    </button>
+  );
+  return (
+    <PopMenu open={open} setOpen={setOpen} label={t('setThresholds')} end target={button}>
+      {queues.map((q) => (
+        <PopItem key={q.id} onClick={() => void navigate(`/settings/queues/${q.id}#alerts`)}>
+          <bdi>{q.name}</bdi>
+        </PopItem>
+      ))}
+    </PopMenu>
   );
 }
 
@@ -32,7 +76,7 @@ export function Queues({ queues, now }: { queues: readonly QueueView[]; now: num
  * The queues as a table. On a phone each row becomes a block with labelled figures, so that nothing scrolls
  * horizontally.
  */
-function QueueTable({ queues, now }: { queues: readonly QueueView[]; now: number }) {
+function QueueTable({ queues, today, beyond, now }: Props) {
   const tickets = queues.some((q) => q.tickets);
   return (
     <table className="tbl blocks">
@@ -45,20 +89,25 @@ function QueueTable({ queues, now }: { queues: readonly QueueView[]; now: number
           <th className="r">{t('estimate')}</th>
           <th className="r">{t('accepting')}</th>
           <th className="r">{t('freeAgents')}</th>
+          <th className="r">{t('serviceLevelToday')}</th>
           <th className="r" title={t('answeredMeans')}>
-            {t('answered')}
-          </th>
-          <th className="r" title={t('lateMeans')}>
-            {t('late')}
+            {t('answeredToday')}
           </th>
           <th className="r" title={t('abandonedMeans')}>
-            {t('abandoned')}
+            {t('abandonedToday')}
           </th>
         </tr>
       </thead>
       <tbody>
         {queues.map((q) => (
-          <QueueRow key={q.id} q={q} now={now} tickets={tickets} />
+          <QueueRow
+            key={q.id}
+            q={q}
+            today={today && (today.get(q.id) ?? NO_CHATS)}
+            beyond={beyond.filter((b) => b.queue === q.id).map((b) => b.figure)}
+            now={now}
+            tickets={tickets}
+          />
         ))}
         {queues.length === 0 && (
           <tr className="shut">
@@ -70,14 +119,28 @@ function QueueTable({ queues, now }: { queues: readonly QueueView[]; now: number
   );
 }
 
-function QueueRow({ q, now, tickets }: { q: QueueView; now: number; tickets: boolean }) {
+const NO_CHATS: Today = { within: 0, abandoned: 0, all: 0 };
+
+interface RowProps {
+  q: QueueView;
+  today: Today | undefined;
+  beyond: readonly Watched[];
+  now: number;
+  tickets: boolean;
+}
+
+function QueueRow({ q, today, beyond, now, tickets }: RowProps) {
   const acceptingLink = useAcceptingLink();
   const wait = q.oldest_since ? now - q.oldest_since : 0;
   const rests = unattendable(q);
   const tone = q.oldest_since && !rests ? lateness(wait, q.reply_ms) : '';
   const old = !rests && oldTicket(q.oldest_ticket, now);
-  const mark: Tone = tone || (old ? 'warn' : '');
+  const mark: Tone = beyond.length > 0 ? 'bad' : tone || (old ? 'warn' : '');
   const hot = tone === 'bad' ? 'hot' : tone === 'warn' ? 'mid' : '';
+  const shown = (figure: Watched, value: ReactNode, otherwise = '') => {
+    const look = beyond.includes(figure) ? 'hot' : otherwise;
+    return look ? <b className={look}>{value}</b> : value;
+  };
   const to = `/queues/${q.id}?n=${q.waiting}&at=${Math.floor(now / 1000) * 1000}`;
   return (
     <tr>
@@ -91,7 +154,11 @@ function QueueRow({ q, now, tickets }: { q: QueueView; now: number; tickets: boo
             <span className="cut" dir="auto">
               {q.name}
             </span>
-            {mark && <span className={`chip ${mark}`}>{t(tone ? WORD[tone] : 'oldTickets')}</span>}
+            {mark && (
+              <span className={`chip ${mark}`}>
+                {t(beyond.length > 0 && tone !== 'bad' ? 'beyondThreshold' : tone ? WORD[tone] : 'oldTickets')}
+              </span>
+            )}
             <ClosedMark q={q} />
           </Link>
           <Shut q={q} as="icon" />
@@ -109,7 +176,7 @@ function QueueRow({ q, now, tickets }: { q: QueueView; now: number; tickets: boo
       </td>
       <td className="r" data-of={t('statusWaiting')}>
         <Link to={to}>
-          {hot ? <b className={hot}>{q.waiting}</b> : q.waiting}
+          {shown('waiting', q.waiting, hot)}
           <span className="vh"> {t('waitingIn', { queue: q.name })}</span>
         </Link>
       </td>
@@ -132,7 +199,7 @@ function QueueRow({ q, now, tickets }: { q: QueueView; now: number; tickets: boo
       <td className="r" data-of={t('oldest')}>
         {q.oldest_since ? (
           <Link to={to}>
-            {hot ? <b className={hot}>{clock(wait)}</b> : clock(wait)}
+            {shown('wait_ms', clock(wait), hot)}
             <span className="vh">
               {' '}
               {t('waitLongest')}, <bdi>{q.name}</bdi>
@@ -147,7 +214,7 @@ function QueueRow({ q, now, tickets }: { q: QueueView; now: number; tickets: boo
       </td>
       <td className="r" data-of={t('accepting')}>
         <Link to={acceptingLink}>
-          {q.accepting}
+          {shown('accepting', q.accepting)}
           <span className="vh"> {t('acceptingIn', { queue: q.name })}</span>
         </Link>
       </td>
@@ -160,28 +227,34 @@ function QueueRow({ q, now, tickets }: { q: QueueView; now: number; tickets: boo
           </span>
         </Link>
       </td>
-      <td className="r" data-of={t('answered')}>
-        <Counted q={q} figure="answered" n={q.assigned} />
+      <td className="r" data-of={t('serviceLevelToday')}>
+        {today?.all ? (
+          <Link to={countedToday('service_level', q.id, true)}>
+            {shown('service_level', number(serviceLevel(today)!, { style: 'percent' }))}
+            <span className="vh">
+              {' '}
+              {t('serviceLevel')}, <bdi>{q.name}</bdi>
+            </span>
+          </Link>
+        ) : today ? (
+          t('noneNow')
+        ) : (
+          UNKNOWN
+        )}
       </td>
-      <td className="r" data-of={t('late')}>
-        <Counted q={q} figure="late" n={q.late} />
+      <td className="r" data-of={t('answeredToday')}>
+        <Link to={countedToday('waiting', q.id)}>
+          {today ? today.all - today.abandoned : UNKNOWN}
+          <span className="vh"> {t('answeredIn', { queue: q.name })}</span>
+        </Link>
       </td>
-      <td className="r" data-of={t('abandoned')}>
-        <Counted q={q} figure="abandoned" n={q.ended} />
+      <td className="r" data-of={t('abandonedToday')}>
+        <Link to={countedToday('abandoned', q.id)}>
+          {shown('abandoned', today?.abandoned ?? UNKNOWN)}
+          <span className="vh"> {t('abandonedIn', { queue: q.name })}</span>
+        </Link>
       </td>
     </tr>
-  );
-}
-
-const COUNTED_IN = { answered: 'answeredIn', late: 'lateIn', abandoned: 'abandonedIn' } as const;
-
-/** A figure that opens the conversations that the queue has counted, wherever they are now. */
-function Counted({ q, figure, n = 0 }: { q: QueueView; figure: keyof typeof COUNTED_IN; n: number | undefined }) {
-  return (
-    <Link to={`/all?status=${figure}&queue=${q.id}`}>
-      {n}
-      <span className="vh"> {t(COUNTED_IN[figure], { queue: q.name })}</span>
-    </Link>
   );
 }
 

@@ -4,9 +4,11 @@ import { csv, saveCsv } from '../files/csv';
 import { number } from '../i18n';
 import type { Live } from '../session/live';
 import { type AgentView, presenceWord, type QueueView } from '../session/me';
+import { UNKNOWN } from '../ui/Placeholders';
 import { inHand, type Ratings, satisfaction, serviceLevel, type Totals } from './alerts';
 import { count, t } from './locales';
 import { Queues } from './Queues';
+import type { Breach } from './thresholds';
 import type { ServiceLevel } from './useServiceLevel';
 
 /** Returns an agent's presence, how long it has lasted, and whether the connection is lost. */
@@ -27,8 +29,18 @@ export function lastHour(ratings: Pick<Ratings, 'all' | 'lately'> | null): strin
 }
 
 /** Saves the current figures of queues and agents as a CSV file; waits are in whole seconds. */
-export function saveTables(live: Live, queues: readonly QueueView[], agents: AgentView[], now: number): void {
+export function saveTables(
+  live: Live,
+  queues: readonly QueueView[],
+  agents: AgentView[],
+  service: ServiceLevel | null,
+  now: number,
+): void {
   const seconds = (since: number | undefined) => (since ? Math.max(0, Math.round((now - since) / 1000)) : '');
+  const today = (queue: string) => {
+    const { within = 0, abandoned = 0, all = 0 } = service?.queues.get(queue) ?? {};
+    return service ? [all ? Number((within / all).toFixed(4)) : '', all - abandoned, abandoned] : ['', '', ''];
+  };
   const rows = [
     [
       t('queue'),
@@ -36,8 +48,9 @@ export function saveTables(live: Live, queues: readonly QueueView[], agents: Age
       t('oldestSeconds'),
       t('accepting'),
       t('freeAgents'),
-      t('answered'),
-      t('abandoned'),
+      t('serviceLevelToday'),
+      t('answeredToday'),
+      t('abandonedToday'),
       t('waitingTickets'),
       t('oldestTicketSeconds'),
     ],
@@ -47,8 +60,7 @@ export function saveTables(live: Live, queues: readonly QueueView[], agents: Age
       seconds(q.oldest_since),
       q.accepting,
       q.free,
-      q.assigned ?? 0,
-      q.ended ?? 0,
+      ...today(q.id),
       q.tickets ?? 0,
       seconds(q.oldest_ticket),
     ]),
@@ -66,6 +78,7 @@ export function Tables({
   sums,
   ratings,
   service,
+  beyond,
   now,
 }: {
   queues: readonly QueueView[];
@@ -73,6 +86,7 @@ export function Tables({
   sums: Totals;
   ratings: Ratings | null;
   service: ServiceLevel | null;
+  beyond: readonly Breach[];
   now: number;
 }) {
   const figures: [string, string][] = [
@@ -94,7 +108,7 @@ export function Tables({
     [t('accepting'), `${sums.accepting} ${t('ofHere', { here: sums.here })}`],
     [t('freeSlots'), t('nOf', { n: sums.free, all: sums.limit })],
     [t('inHand'), String(sums.inHand)],
-    [t('abandonedSince'), t('nOf', { n: sums.abandoned, all: sums.abandoned + sums.answered })],
+    [t('abandonedToday'), service ? t('nOf', { n: service.today.abandoned, all: service.today.all }) : UNKNOWN],
     [
       t('satisfaction'),
       [
@@ -122,7 +136,7 @@ export function Tables({
           </tbody>
         </table>
       </section>
-      <Queues queues={queues} now={now} />
+      <Queues queues={queues} today={service?.queues} beyond={beyond} now={now} />
       <section className="card" aria-labelledby="ta">
         <div className="hd2">
           <h2 id="ta">{t('agents')}</h2>

@@ -13,7 +13,7 @@ import { Strips } from '../shell/Strips';
 import { SetState } from '../supervise/lazyState';
 import { Avatar } from '../ui/Avatar';
 import { Icon } from '../ui/Icon';
-import { Skeleton } from '../ui/Placeholders';
+import { Skeleton, UNKNOWN } from '../ui/Placeholders';
 import { Slots } from '../ui/Slots';
 import { AlertList } from './AlertList';
 import {
@@ -32,6 +32,7 @@ import { MARK, Queues, type Tone, WORD } from './Queues';
 import { BadRatings, useRatings } from './Ratings';
 import { lastHour, percent, saveTables, stateOf, Tables } from './Tables';
 import { type Team, TeamButton, useAcceptingLink, useTeam } from './TeamButton';
+import { type Breach, breaches, type Watched } from './thresholds';
 import { useFullScreen } from './useFullScreen';
 import { useLateSound } from './useLateSound';
 import { type ServiceLevel, useServiceLevel } from './useServiceLevel';
@@ -75,11 +76,15 @@ export function Wall() {
   const sums = totals(queues, list, now);
   const ratings = useRatings(team);
   const service = useServiceLevel(team);
+  const beyond = breaches(queues, service?.queues, now);
   const sound = search.has('sound');
   useLateSound(
     live.bell,
     sound,
-    told?.filter(isLate(now)).map((q) => q.id),
+    told
+      ?.filter(isLate(now))
+      .map((q) => q.id)
+      .concat(beyond.map((b) => b.key)),
   );
   return (
     <>
@@ -109,7 +114,7 @@ export function Wall() {
           <Icon name="bell" />
         </button>
         {table && (
-          <button type="button" className="btn sm fullb" onClick={() => saveTables(live, queues, list, now)}>
+          <button type="button" className="btn sm fullb" onClick={() => saveTables(live, queues, list, service, now)}>
             <Icon name="down" className="sm" />
             {t('saveCsv')}
           </button>
@@ -133,13 +138,29 @@ export function Wall() {
         {!known ? (
           <Skeleton rows={6} height={60} />
         ) : table ? (
-          <Tables queues={queues} agents={list} sums={sums} ratings={ratings} service={service} now={now} />
+          <Tables
+            queues={queues}
+            agents={list}
+            sums={sums}
+            ratings={ratings}
+            service={service}
+            beyond={beyond}
+            now={now}
+          />
         ) : (
           <>
-            <Figures sums={sums} ratings={ratings} service={service} agents={list} team={team} now={now} />
-            <Queues queues={queues} now={now} />
+            <Figures
+              sums={sums}
+              ratings={ratings}
+              service={service}
+              beyond={beyond}
+              agents={list}
+              team={team}
+              now={now}
+            />
+            <Queues queues={queues} today={service?.queues} beyond={beyond} now={now} />
             <div className="feeds">
-              <AlertList queues={queues} agents={list} team={team} now={now} />
+              <AlertList queues={queues} agents={list} team={team} beyond={beyond} now={now} />
               <BadRatings ratings={ratings} now={now} />
             </div>
             <Agents agents={list} only={state} show={(p) => set('state', p ?? null)} />
@@ -168,6 +189,7 @@ function Figures({
   sums,
   ratings,
   service,
+  beyond,
   agents,
   team,
   now,
@@ -175,25 +197,13 @@ function Figures({
   sums: Totals;
   ratings: Ratings | null;
   service: ServiceLevel | null;
+  beyond: readonly Breach[];
   agents: AgentView[];
   team: Team | undefined;
   now: number;
 }) {
   const acceptingLink = useAcceptingLink();
-  const {
-    waiting,
-    attendable,
-    late,
-    oldest,
-    tickets,
-    oldestTicket,
-    accepting,
-    here,
-    free,
-    limit,
-    answered,
-    abandoned,
-  } = sums;
+  const { waiting, attendable, late, oldest, tickets, oldestTicket, accepting, here, free, limit } = sums;
   const wait = oldest ? now - oldest.oldest_since! : 0;
   const others = (
     [
@@ -213,11 +223,17 @@ function Figures({
   const [only, ...more] = team?.queues ?? [];
   const ofTeam = (all: string, one = `${all}&queue=${only}`) => (!team ? all : more.length === 0 ? one : undefined);
   const reportOfToday = (figure: Metric) => ofTeam(`/reports?figure=${figure}&period=today&by=queue`);
+  const alert = (figure: Watched) =>
+    beyond
+      .filter((b) => b.figure === figure)
+      .map((b) => b.about)
+      .join(', ');
   const waitingList = ofTeam(`/queues/all?${then}`, `/queues/${only}?${then}`);
   return (
     <ul className={`card kpis ${tickets > 0 ? 'nine' : ''}`}>
       <Figure
         to={waitingList}
+        alert={alert('waiting')}
         name={t('statusWaiting')}
         value={String(waiting)}
         tone={late > 0 ? 'bad' : ''}
@@ -230,6 +246,7 @@ function Figures({
             : ofTeam('/queues/all', `/queues/${only}`)
         }
         name={t('waitLongest')}
+        alert={alert('wait_ms')}
         value={oldest ? clock(wait) : t('noneNow')}
         tone={oldest ? lateness(wait, oldest.reply_ms) : ''}
         words={oldest?.name ?? none}
@@ -246,6 +263,7 @@ function Figures({
       <Figure
         to={reportOfToday('service_level')}
         name={t('serviceLevel')}
+        alert={alert('service_level')}
         value={percent(serviceLevel(service?.today))}
         tone=""
         words={
@@ -256,6 +274,7 @@ function Figures({
       <Figure
         to={acceptingLink}
         name={t('accepting')}
+        alert={alert('accepting')}
         value={String(accepting)}
         of={t('ofHere', { here })}
         tone={attendable > 0 && accepting === 0 ? 'bad' : ''}
@@ -277,12 +296,13 @@ function Figures({
         words={t('openNow')}
       />
       <Figure
-        to={ofTeam('/all?status=abandoned')}
+        to={reportOfToday('abandoned')}
         name={t('abandoned')}
-        value={String(abandoned)}
-        of={t('ofN', { n: abandoned + answered })}
+        alert={alert('abandoned')}
+        value={service ? String(service.today.abandoned) : UNKNOWN}
+        of={service ? t('ofN', { n: service.today.all }) : undefined}
         tone=""
-        words={t('sinceBeginning')}
+        words={t('chatsOfToday')}
       />
       <Figure
         to={reportOfToday('satisfaction')}
@@ -308,10 +328,12 @@ interface FigureProps {
   more?: string;
   /** Why the figure looks better than things are. */
   caveat?: string;
+  /** The names of the queues in which the figure is beyond its threshold. */
+  alert?: string;
 }
 
-function Figure({ to, name, value, of, tone, words, more, caveat }: FigureProps) {
-  const className = `kpi ${tone ? `is-${tone}` : ''}`;
+function Figure({ to, name, value, of, tone, words, more, caveat, alert }: FigureProps) {
+  const className = `kpi ${alert ? 'is-bad' : tone ? `is-${tone}` : ''}`;
   const shown = (
     <>
       <span className="k">{name}</span>
@@ -328,6 +350,13 @@ function Figure({ to, name, value, of, tone, words, more, caveat }: FigureProps)
         )}
         <span className="cut">{words}</span>
       </span>
+      {alert && (
+        <span className="w t-bad" title={alert}>
+          <Icon name="bell" />
+          <span className="vh">{t('beyondThreshold')}: </span>
+          <bdi className="cut">{alert}</bdi>
+        </span>
+      )}
       {more && <span className="w q">{more}</span>}
       {caveat && <span className="w t-warn">{caveat}</span>}
     </>

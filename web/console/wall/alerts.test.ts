@@ -199,8 +199,6 @@ describe('totals', () => {
       free: 3,
       limit: 8,
       inHand: 9,
-      answered: 5,
-      abandoned: 2,
     });
     expect(t.oldest?.id).toBe('a');
   });

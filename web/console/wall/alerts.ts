@@ -137,6 +137,11 @@ export interface Answered {
   all: number;
 }
 
+/** The chats of today. */
+export interface Today extends Answered {
+  abandoned: number;
+}
+
 /** Adds up the queues of a report on the service level. */
 export function answeredOf(rows: readonly { count: number; of?: number }[]): Answered {
   return { within: rows.reduce((n, r) => n + r.count, 0), all: rows.reduce((n, r) => n + (r.of ?? 0), 0) };
@@ -275,9 +280,6 @@ export interface Totals {
   free: number;
   limit: number;
   inHand: number;
-  /** Conversations since the queues were created: those that got an agent, and those that ended before. */
-  answered: number;
-  abandoned: number;
 }
 
 /**
@@ -309,7 +311,5 @@ export function totals(queues: readonly QueueView[], agents: readonly AgentView[
     free: room - used,
     limit: room,
     inHand: agents.reduce((n, a) => n + inHand(a), 0),
-    answered: queues.reduce((n, q) => n + (q.assigned ?? 0), 0),
-    abandoned: queues.reduce((n, q) => n + (q.ended ?? 0), 0),
   };
 }

@@ -1,4 +1,28 @@
 export const words = {
+  exportList: 'Liste exportieren',
+  exportStop: 'Export abbrechen',
+  exportPartial:
+    'Nichts wurde gespeichert, weil ein Teil des Clusters nicht antwortet. Versuchen Sie es gleich noch einmal.',
+  exportTooLong:
+    'Höchstens {most} Gespräche lassen sich auf einmal exportieren. Wählen Sie eine kürzere Zeit oder eine Warteschlange.',
+  exportColumns: {
+    number: 'Nummer',
+    customer: 'Kunde',
+    kind: 'Art',
+    chat: 'Chat',
+    status: 'Status',
+    agent: 'Agent',
+    labels: 'Labels',
+    start: 'Beginn',
+    end: 'Ende',
+    seconds: 'Dauer (s)',
+    comment: 'Kommentar',
+    subject: 'Betreff',
+    last: 'Letzte Nachricht',
+    time: 'Zeit',
+    text: 'Text',
+    messages: 'Nachrichten',
+  },
   encoding: 'Zeichenkodierung',
   encodingAssumed: 'Die Datei nennt ihre Kodierung nicht. Wenn unten Buchstaben falsch sind, wählen Sie eine andere.',
   encodingNames: {

@@ -1,5 +1,27 @@
 /** The preview that every import shows before it saves. */
 export const words = {
+  exportList: 'Export list',
+  exportStop: 'Stop export',
+  exportPartial: 'Nothing was saved, because a part of the cluster does not answer. Try again in a moment.',
+  exportTooLong: 'At most {most} conversations can be exported at once. Choose a shorter time or one queue.',
+  exportColumns: {
+    number: 'Number',
+    customer: 'Customer',
+    kind: 'Kind',
+    chat: 'Chat',
+    status: 'Status',
+    agent: 'Agent',
+    labels: 'Labels',
+    start: 'Start',
+    end: 'End',
+    seconds: 'Duration (s)',
+    comment: 'Comment',
+    subject: 'Subject',
+    last: 'Last message',
+    time: 'Time',
+    text: 'Text',
+    messages: 'Messages',
+  } as Record<string, string>,
   encoding: 'Character encoding',
   encodingAssumed: 'The file does not state its encoding. If letters below are wrong, choose another one.',
   encodingNames: {

@@ -1,4 +1,27 @@
 export const words = {
+  exportList: 'Exportar lista',
+  exportStop: 'Detener la exportación',
+  exportPartial: 'No se guardó nada porque una parte del clúster no responde. Inténtalo de nuevo en un momento.',
+  exportTooLong:
+    'Se pueden exportar como máximo {most} conversaciones a la vez. Elige un periodo más corto o una cola.',
+  exportColumns: {
+    number: 'Número',
+    customer: 'Cliente',
+    kind: 'Tipo',
+    chat: 'Chat',
+    status: 'Estado',
+    agent: 'Agente',
+    labels: 'Etiquetas',
+    start: 'Inicio',
+    end: 'Fin',
+    seconds: 'Duración (s)',
+    comment: 'Comentario',
+    subject: 'Asunto',
+    last: 'Último mensaje',
+    time: 'Hora',
+    text: 'Texto',
+    messages: 'Mensajes',
+  },
   encoding: 'Codificación de caracteres',
   encodingAssumed: 'El archivo no indica su codificación. Si abajo hay letras incorrectas, elige otra.',
   encodingNames: {

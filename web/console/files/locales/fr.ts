@@ -1,4 +1,27 @@
 export const words = {
+  exportList: 'Exporter la liste',
+  exportStop: 'Arrêter l’export',
+  exportPartial: 'Rien n’a été enregistré, car une partie du cluster ne répond pas. Réessayez dans un instant.',
+  exportTooLong:
+    'Au plus {most} conversations peuvent être exportées à la fois. Choisissez une période plus courte ou une file.',
+  exportColumns: {
+    number: 'Numéro',
+    customer: 'Client',
+    kind: 'Type',
+    chat: 'Chat',
+    status: 'Statut',
+    agent: 'Conseiller',
+    labels: 'Étiquettes',
+    start: 'Début',
+    end: 'Fin',
+    seconds: 'Durée (s)',
+    comment: 'Commentaire',
+    subject: 'Objet',
+    last: 'Dernier message',
+    time: 'Heure',
+    text: 'Texte',
+    messages: 'Messages',
+  },
   encoding: 'Encodage des caractères',
   encodingAssumed:
     'Le fichier n’indique pas son encodage. Si des lettres sont incorrectes ci-dessous, choisissez-en un autre.',

@@ -3,6 +3,7 @@ import { Fragment, type KeyboardEvent, useRef } from 'react';
 import { Link, useNavigate, useSearchParams } from 'react-router';
 import { useProperties } from '../../conversation/properties/Labels';
 import { StatusMark } from '../../conversation/StatusMark';
+import { Export } from '../../files/lazyExport';
 import { stamp } from '../../format/clock';
 import { t as main } from '../../i18n';
 import { useCommand } from '../../keyboard/KeyListener';
@@ -47,10 +48,12 @@ const WRONG: Partial<Record<string, Key>> = {
 
 /** Finds conversations by their text. The query is kept in the address. */
 export function SearchPage() {
+  const query = (useSearchParams()[0].get('q') ?? '').trim();
   return (
     <>
       <div className="top">
         <h1 className="grow cut">{main('searchTexts')}</h1>
+        {query !== '' && <Export of={{ search: query }} />}
       </div>
       <Results />
     </>

@@ -31,6 +31,18 @@ export const words = {
   partialReport: 'Ein Teil des Clusters hat nicht geantwortet. Die Zahlen können zu niedrig sein.',
   zoneOfReport: 'Zeiten gelten für {zone}.',
   totalFromQueue: 'Der Gesamtwert enthält die Zeit vor der Zuweisung, die Zeilen der einzelnen Personen nicht.',
+  comparedWith: 'Verglichen mit {days}.',
+  comparedUntilNow: 'Verglichen mit {days}, bis zur selben Uhrzeit.',
+  durationsAreMedians: 'Dauern sind Mediane.',
+  changeInPoints: '{n} Punkte',
+  changeIsBetter: 'besser',
+  changeIsWorse: 'schlechter',
+  valueBefore: 'vorher: {value}',
+  hoursOfWeek: 'Stunden der Woche',
+  heatShows: 'Die Karte zeigt',
+  heatOfCounts: 'Jede Zelle ist die mittlere Anzahl in dieser Stunde, {days}.',
+  heatOfShares: 'Jede Zelle ist der Anteil in Prozent in dieser Stunde, {days}.',
+  tooManyGroups: 'Diese Tabelle hätte mehr als 1.000 Zeilen. Wählen Sie eine Warteschlange.',
   statesTooLong: 'Der Status der Agenten wird für höchstens 31 Tage angezeigt. Einen kürzeren Zeitraum wählen.',
   offersOfDay: 'Anfragen',
   nobodySignedIn: 'Kein Agent war angemeldet.',
@@ -39,6 +51,8 @@ export const words = {
     string
   >,
   figureNames: {
+    overview: 'Übersicht',
+    occupancy: 'Auslastung',
     volume: 'Gespräche',
     waiting: 'Wartezeit',
     service_level: 'Servicelevel',
@@ -82,6 +96,8 @@ export const words = {
       'Gute Bewertungen als Anteil an allen. Ein Gespräch zählt einmal, mit seiner letzten Bewertung, zur Zeit der ersten.',
     deflected:
       'Fragen, die ein vorgeschlagener Artikel gelöst hat, als Anteil an diesen und allen begonnenen Gesprächen. Eine Frage zählt in der Warteschlange ihres Kanals.',
+    occupancy:
+      'Zeit, in der Agenten mindestens einen Chat hatten, als Anteil an dieser Zeit und der Zeit, in der sie verfügbar waren und keinen hatten. Tickets zählen nicht. Nach Warteschlange: die ganze Arbeit ihrer jetzigen Mitglieder.',
     program_replies:
       'Nachrichten, die Programme mit einem API-Schlüssel an Kunden gesendet haben. Sie zählen für keinen Agenten. Nach Agent: das Programm, das sie gesendet hat.',
     states:
@@ -117,6 +133,8 @@ export const words = {
   columnNames: {
     count: 'Anzahl',
     of: 'Von',
+    busyHours: 'Mit Chats (h)',
+    workHours: 'Mit Chats oder verfügbar (h)',
     inTime: 'Rechtzeitig',
     notInTime: 'Zu spät oder abgebrochen',
     good: 'Gut',

@@ -30,6 +30,18 @@ export const words = {
   partialReport: 'A part of the cluster did not answer, so the figures may be too low.',
   zoneOfReport: 'Times are those of {zone}.',
   totalFromQueue: 'The total includes the time before the assignment. The rows of the agents do not.',
+  comparedWith: 'Compared with {days}.',
+  comparedUntilNow: 'Compared with {days}, up to the same time of day.',
+  durationsAreMedians: 'Durations are medians.',
+  changeInPoints: '{n} points',
+  changeIsBetter: 'better',
+  changeIsWorse: 'worse',
+  valueBefore: 'before: {value}',
+  hoursOfWeek: 'Hours of the week',
+  heatShows: 'The map shows',
+  heatOfCounts: 'Each cell is the mean number in that hour, {days}.',
+  heatOfShares: 'Each cell is the percentage in that hour, {days}.',
+  tooManyGroups: 'This table would have more than 1,000 rows. Choose a queue.',
   statesTooLong: 'Agent states are shown for at most 31 days. Choose a shorter time.',
   offersOfDay: 'Offers',
   nobodySignedIn: 'No agent was signed in.',
@@ -38,6 +50,8 @@ export const words = {
     string
   >,
   figureNames: {
+    overview: 'Overview',
+    occupancy: 'Occupancy',
     volume: 'Conversations',
     waiting: 'Waiting time',
     service_level: 'Service level',
@@ -80,6 +94,8 @@ export const words = {
       'Good ratings as a share of all. A conversation counts once, with its last score, at the time of the first.',
     deflected:
       'Questions that a suggested article has solved, as a share of these and all conversations that began. A question counts in the queue of its inbox.',
+    occupancy:
+      'Time in which agents had at least one chat, as a share of that time and the time in which they were accepting and had none. Tickets do not count. By queue: all work of its present members.',
     program_replies:
       'Messages that programs sent to customers with an API key. They count for no agent. By agent: the program that sent them.',
     states:
@@ -115,6 +131,8 @@ export const words = {
   columnNames: {
     count: 'Number',
     of: 'Of',
+    busyHours: 'With chats (h)',
+    workHours: 'With chats or accepting (h)',
     inTime: 'Within the limit',
     notInTime: 'Late or abandoned',
     good: 'Good',

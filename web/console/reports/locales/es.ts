@@ -31,6 +31,18 @@ export const words = {
   partialReport: 'Una parte del clúster no respondió. Las cifras pueden ser demasiado bajas.',
   zoneOfReport: 'Horas de {zone}.',
   totalFromQueue: 'El total incluye el tiempo anterior a la asignación. Las filas de los agentes no.',
+  comparedWith: 'Comparado con {days}.',
+  comparedUntilNow: 'Comparado con {days}, hasta la misma hora.',
+  durationsAreMedians: 'Las duraciones son medianas.',
+  changeInPoints: '{n} puntos',
+  changeIsBetter: 'mejor',
+  changeIsWorse: 'peor',
+  valueBefore: 'antes: {value}',
+  hoursOfWeek: 'Horas de la semana',
+  heatShows: 'El mapa muestra',
+  heatOfCounts: 'Cada celda es el número medio en esa hora, {days}.',
+  heatOfShares: 'Cada celda es el porcentaje en esa hora, {days}.',
+  tooManyGroups: 'Esta tabla tendría más de 1000 filas. Elige una cola.',
   statesTooLong: 'Los estados de los agentes se muestran para 31 días como máximo. Elige un período más corto.',
   offersOfDay: 'Solicitudes',
   nobodySignedIn: 'Ningún agente había iniciado sesión.',
@@ -39,6 +51,8 @@ export const words = {
     string
   >,
   figureNames: {
+    overview: 'Resumen',
+    occupancy: 'Ocupación',
     volume: 'Conversaciones',
     waiting: 'Tiempo de espera',
     service_level: 'Nivel de servicio',
@@ -81,6 +95,8 @@ export const words = {
       'Valoraciones buenas como parte de todas. Una conversación cuenta una vez, con su última valoración, en el momento de la primera.',
     deflected:
       'Preguntas que resolvió un artículo sugerido, como parte de estas y de todas las conversaciones iniciadas. Una pregunta cuenta en la cola de su canal.',
+    occupancy:
+      'Tiempo en que los agentes tenían al menos un chat, como parte de ese tiempo y del tiempo en que aceptaban y no tenían ninguno. Los tickets no cuentan. Por cola: todo el trabajo de sus miembros actuales.',
     program_replies:
       'Mensajes que los programas enviaron a los clientes con una clave de API. No cuentan para ningún agente. Por agente: el programa que los envió.',
     states:
@@ -116,6 +132,8 @@ export const words = {
   columnNames: {
     count: 'Número',
     of: 'De',
+    busyHours: 'Con chats (h)',
+    workHours: 'Con chats o aceptando (h)',
     inTime: 'A tiempo',
     notInTime: 'Tarde o abandonadas',
     good: 'Buenas',

@@ -31,6 +31,18 @@ export const words = {
   partialReport: 'Une partie du cluster n’a pas répondu. Les chiffres peuvent être trop bas.',
   zoneOfReport: 'Heures de {zone}.',
   totalFromQueue: 'Le total comprend le temps avant l’attribution, contrairement aux lignes des agents.',
+  comparedWith: 'Comparaison avec {days}.',
+  comparedUntilNow: 'Comparaison avec {days}, jusqu’à la même heure.',
+  durationsAreMedians: 'Les durées sont des médianes.',
+  changeInPoints: '{n} points',
+  changeIsBetter: 'mieux',
+  changeIsWorse: 'moins bien',
+  valueBefore: 'avant : {value}',
+  hoursOfWeek: 'Heures de la semaine',
+  heatShows: 'La carte montre',
+  heatOfCounts: 'Chaque case est le nombre moyen à cette heure, {days}.',
+  heatOfShares: 'Chaque case est le pourcentage à cette heure, {days}.',
+  tooManyGroups: 'Ce tableau aurait plus de 1 000 lignes. Choisissez une file.',
   statesTooLong: 'Les statuts des conseillers sont affichés pour 31 jours au plus. Choisissez une période plus courte.',
   offersOfDay: 'Demandes',
   nobodySignedIn: 'Aucun conseiller n’était connecté.',
@@ -39,6 +51,8 @@ export const words = {
     string
   >,
   figureNames: {
+    overview: 'Vue d’ensemble',
+    occupancy: 'Taux d’occupation',
     volume: 'Conversations',
     waiting: 'Temps d’attente',
     service_level: 'Niveau de service',
@@ -81,6 +95,8 @@ export const words = {
       'Bonnes évaluations en part de toutes. Une conversation compte une fois, avec sa dernière note, au moment de la première.',
     deflected:
       'Questions résolues par un article proposé, en part de celles-ci et de toutes les conversations commencées. Une question compte dans la file d’attente de son canal.',
+    occupancy:
+      'Temps où les conseillers avaient au moins un chat, en part de ce temps et du temps où ils étaient disponibles sans en avoir. Les tickets ne comptent pas. Par file : tout le travail de ses membres actuels.',
     program_replies:
       'Messages que des programmes ont envoyés aux clients avec une clé API. Ils ne comptent pour aucun conseiller. Par conseiller : le programme qui les a envoyés.',
     states:
@@ -116,6 +132,8 @@ export const words = {
   columnNames: {
     count: 'Nombre',
     of: 'Sur',
+    busyHours: 'Avec des chats (h)',
+    workHours: 'Avec des chats ou disponible (h)',
     inTime: 'Dans le délai',
     notInTime: 'En retard ou abandonnées',
     good: 'Bonnes',

@@ -30,6 +30,18 @@ export const words = {
   partialReport: 'Część klastra nie odpowiedziała. Liczby mogą być zaniżone.',
   zoneOfReport: 'Godziny w strefie {zone}.',
   totalFromQueue: 'Wartość łączna obejmuje czas przed przypisaniem. Wiersze poszczególnych osób go nie obejmują.',
+  comparedWith: 'W porównaniu z: {days}.',
+  comparedUntilNow: 'W porównaniu z: {days}, do tej samej godziny.',
+  durationsAreMedians: 'Czasy są medianami.',
+  changeInPoints: '{n} pkt',
+  changeIsBetter: 'lepiej',
+  changeIsWorse: 'gorzej',
+  valueBefore: 'wcześniej: {value}',
+  hoursOfWeek: 'Godziny tygodnia',
+  heatShows: 'Mapa pokazuje',
+  heatOfCounts: 'Każda komórka to średnia liczba w tej godzinie, {days}.',
+  heatOfShares: 'Każda komórka to odsetek w tej godzinie, {days}.',
+  tooManyGroups: 'Ta tabela miałaby ponad 1000 wierszy. Wybierz kolejkę.',
   statesTooLong: 'Statusy konsultantów są pokazywane za najwyżej 31 dni. Wybierz krótszy okres.',
   offersOfDay: 'Zapytania',
   nobodySignedIn: 'Nikt nie był zalogowany.',
@@ -38,6 +50,8 @@ export const words = {
     string
   >,
   figureNames: {
+    overview: 'Przegląd',
+    occupancy: 'Zajętość',
     volume: 'Rozmowy',
     waiting: 'Czas oczekiwania',
     service_level: 'Poziom obsługi',
@@ -79,6 +93,8 @@ export const words = {
     satisfaction: 'Dobre oceny jako część wszystkich. Rozmowa liczy się raz, z ostatnią oceną, w czasie pierwszej.',
     deflected:
       'Pytania rozwiązane przez zaproponowany artykuł jako część tych pytań i wszystkich rozpoczętych rozmów. Pytanie liczy się w kolejce swojego kanału.',
+    occupancy:
+      'Czas, w którym konsultanci mieli co najmniej jeden czat, jako część tego czasu i czasu, w którym przyjmowali rozmowy i nie mieli żadnego. Zgłoszenia się nie liczą. Według kolejki: cała praca jej obecnych członków.',
     program_replies:
       'Wiadomości, które programy wysłały do klientów za pomocą klucza API. Nie liczą się żadnemu konsultantowi. Według konsultanta: program, który je wysłał.',
     states:
@@ -114,6 +130,8 @@ export const words = {
   columnNames: {
     count: 'Liczba',
     of: 'Z',
+    busyHours: 'Z czatami (h)',
+    workHours: 'Z czatami lub w gotowości (h)',
     inTime: 'Na czas',
     notInTime: 'Za późno lub porzucone',
     good: 'Dobre',

@@ -54,6 +54,19 @@ export const words = {
     'queue.overflow': 'Überlauf',
     'queue.overflow.doc':
       'Verschiebt wartende Chats in eine andere Warteschlange, wo sie ihr Alter behalten. Es gilt der erste passende Schritt. Ein Schritt wird übersprungen, solange seine Warteschlange geschlossen, voll oder unbesetzt ist.',
+    'queue.alert_waiting': 'Wartende Chats ab',
+    'queue.alert_waiting.doc': 'Supervisoren werden alarmiert, wenn so viele Chats warten oder mehr.',
+    'queue.alert_wait_ms': 'Längste Wartezeit ab',
+    'queue.alert_wait_ms.doc': 'Supervisoren werden alarmiert, wenn ein Chat so lange auf einen Agenten gewartet hat.',
+    'queue.alert_accepting': 'Verfügbare Agenten unter',
+    'queue.alert_accepting.doc':
+      'Supervisoren werden alarmiert, wenn weniger Mitglieder Gespräche annehmen, während die Warteschlange geöffnet ist.',
+    'queue.alert_service_level': 'Servicelevel unter',
+    'queue.alert_service_level.doc':
+      'Supervisoren werden alarmiert, wenn der heutige Servicelevel niedriger ist, ab dem fünften Chat.',
+    'queue.alert_abandoned': 'Abgebrochene Chats ab',
+    'queue.alert_abandoned.doc':
+      'Supervisoren werden alarmiert, wenn dieser Anteil der heutigen Chats abgebrochen wurde, ab dem fünften Chat.',
     'queue.offer_ms': 'Dauer einer Anfrage',
     'queue.offer_ms.doc': 'Wie lange ein Agent Zeit hat, ein Gespräch anzunehmen.',
     'queue.auto_accept': 'Automatisch annehmen',
@@ -389,6 +402,8 @@ export const words = {
     'in a row': 'in Folge',
     off: 'aus',
     never: 'nie',
+    'no alert': 'kein Alarm',
+    '%': '%',
     'not required': 'nicht erforderlich',
     'at once': 'sofort',
     'with the next lost connection': 'mit der nächsten verlorenen Verbindung',
@@ -1001,6 +1016,8 @@ export const words = {
   overflowIfClosed: 'wenn geschlossen',
   overflowIfUnstaffed: 'wenn unbesetzt',
   overflowNeverFull: 'Diese Warteschlange ist nie voll, weil „{label}“ nicht gesetzt ist.',
+  queueAlerts: 'Alarme',
+  queueAlertsMean: 'Schwellenwerte für die Zahlen des Wallboards',
   lostAgents: 'Getrennte Agenten',
   aQueue: 'Warteschlange',
   newQueue: 'Neue Warteschlange',

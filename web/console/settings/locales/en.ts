@@ -546,6 +546,8 @@ export const words = {
   overflowIfClosed: 'if closed',
   overflowIfUnstaffed: 'if unstaffed',
   overflowNeverFull: 'This queue is never full, because “{label}” is not set.',
+  queueAlerts: 'Alerts',
+  queueAlertsMean: 'Thresholds on the figures of the wall',
   lostAgents: 'Lost agents',
   aQueue: 'queue',
   newQueue: 'New queue',

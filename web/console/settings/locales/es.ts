@@ -53,6 +53,19 @@ export const words = {
     'queue.overflow': 'Desbordamiento',
     'queue.overflow.doc':
       'Mueve los chats en espera a otra cola, donde conservan su antigüedad. Se usa el primer paso que corresponda. Un paso se omite mientras su cola esté cerrada, llena o sin agentes.',
+    'queue.alert_waiting': 'Chats en espera a partir de',
+    'queue.alert_waiting.doc': 'Se avisa a los supervisores cuando esperan tantos chats o más.',
+    'queue.alert_wait_ms': 'Espera más larga a partir de',
+    'queue.alert_wait_ms.doc': 'Se avisa a los supervisores cuando un chat lleva este tiempo esperando a un agente.',
+    'queue.alert_accepting': 'Agentes disponibles por debajo de',
+    'queue.alert_accepting.doc':
+      'Se avisa a los supervisores cuando menos miembros aceptan conversaciones mientras la cola está abierta.',
+    'queue.alert_service_level': 'Nivel de servicio por debajo de',
+    'queue.alert_service_level.doc':
+      'Se avisa a los supervisores cuando el nivel de servicio de hoy es menor, a partir del quinto chat.',
+    'queue.alert_abandoned': 'Chats abandonados a partir de',
+    'queue.alert_abandoned.doc':
+      'Se avisa a los supervisores cuando se abandona esta parte de los chats de hoy, a partir del quinto chat.',
     'queue.offer_ms': 'Duración de la solicitud',
     'queue.offer_ms.doc': 'Cuánto tiempo tiene un agente para aceptar una conversación.',
     'queue.auto_accept': 'Aceptar automáticamente',
@@ -388,6 +401,8 @@ export const words = {
     'in a row': 'seguidas',
     off: 'desactivado',
     never: 'nunca',
+    'no alert': 'sin alerta',
+    '%': '%',
     'not required': 'no se requiere',
     'at once': 'al momento',
     'with the next lost connection': 'con la próxima conexión perdida',
@@ -991,6 +1006,8 @@ export const words = {
   overflowIfClosed: 'si está cerrada',
   overflowIfUnstaffed: 'si está sin agentes',
   overflowNeverFull: 'Esta cola nunca está llena, porque «{label}» no está definido.',
+  queueAlerts: 'Alertas',
+  queueAlertsMean: 'Umbrales para las cifras del panel en vivo',
   lostAgents: 'Agentes desconectados',
   aQueue: 'cola',
   newQueue: 'Cola nueva',

@@ -59,6 +59,19 @@ export const words = {
     'queue.overflow': 'Débordement',
     'queue.overflow.doc':
       'Déplace les chats en attente vers une autre file, où ils gardent leur ancienneté. La première étape applicable est suivie. Une étape est ignorée tant que sa file est fermée, pleine ou sans conseiller.',
+    'queue.alert_waiting': 'Chats en attente à partir de',
+    'queue.alert_waiting.doc': 'Les superviseurs sont alertés quand au moins autant de chats attendent.',
+    'queue.alert_wait_ms': 'Attente la plus longue à partir de',
+    'queue.alert_wait_ms.doc': 'Les superviseurs sont alertés quand un chat attend un conseiller depuis ce temps.',
+    'queue.alert_accepting': 'Conseillers disponibles en dessous de',
+    'queue.alert_accepting.doc':
+      'Les superviseurs sont alertés quand moins de membres acceptent des conversations alors que la file est ouverte.',
+    'queue.alert_service_level': 'Niveau de service en dessous de',
+    'queue.alert_service_level.doc':
+      'Les superviseurs sont alertés quand le niveau de service du jour est plus bas, à partir du cinquième chat.',
+    'queue.alert_abandoned': 'Chats abandonnés à partir de',
+    'queue.alert_abandoned.doc':
+      'Les superviseurs sont alertés quand cette part des chats du jour a été abandonnée, à partir du cinquième chat.',
     'queue.offer_ms': 'Durée d’une demande',
     'queue.offer_ms.doc': 'De combien de temps dispose un conseiller pour accepter une conversation.',
     'queue.auto_accept': 'Accepter automatiquement',
@@ -399,6 +412,8 @@ export const words = {
     'in a row': 'de suite',
     off: 'désactivé',
     never: 'jamais',
+    'no alert': 'pas d’alerte',
+    '%': '%',
     'not required': 'non requise',
     'at once': 'immédiatement',
     'with the next lost connection': 'à la prochaine connexion perdue',
@@ -1009,6 +1024,8 @@ export const words = {
   overflowIfClosed: 'si fermée',
   overflowIfUnstaffed: 'si sans conseiller',
   overflowNeverFull: 'Cette file n’est jamais pleine, car « {label} » n’est pas défini.',
+  queueAlerts: 'Alertes',
+  queueAlertsMean: 'Seuils pour les chiffres du tableau de supervision',
   lostAgents: 'Conseillers déconnectés',
   aQueue: 'file',
   newQueue: 'Nouvelle file',

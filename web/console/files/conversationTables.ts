@@ -1,0 +1,89 @@
+import type { BodyOf } from '@parley/client';
+import { rated } from '../conversation/rows';
+import { statusWord } from '../conversation/StatusMark';
+import { wallTime } from '../format/snooze';
+import type { ListQuery, ListRow } from '../lists/listTypes';
+import type { Live } from '../session/live';
+import type { Cells, Page } from './exportPages';
+import { list, t } from './locales';
+
+/** A list of conversations: by filters, the results of a search, or those behind the figure of a report. */
+export type Source = { list: ListQuery } | { search: string } | { report: BodyOf<'report'>; total: number };
+
+export interface Table {
+  head: string[];
+  load: (after: string | undefined) => Promise<Page>;
+}
+
+/** Returns the columns of a list and reads its pages. Times are those of the zone, and durations are in seconds. */
+export function tableOf(source: Source, { connection, store }: Live, zone: string): Table {
+  const names = list('exportColumns');
+  const time = (at: number | undefined) => (at ? wallTime(at, zone).replace('T', ' ') : '');
+  if ('search' in source)
+    return {
+      head: [names['number']!, names['customer']!, t('queue'), names['status']!, names['time']!, names['text']!],
+      async load(after) {
+        const { hits, total, next, partial } = await connection.call('search', {
+          query: source.search,
+          after,
+          limit: 100,
+        });
+        const rows = hits.map((h) => ({
+          key: h.conv,
+          cells: [h.number, h.name, h.queue.name, statusWord({ ...h, route: 'queued' }), time(h.at), h.snippet],
+        }));
+        return { rows, total, next, partial };
+      },
+    };
+  if ('report' in source)
+    return {
+      head: ['number', 'customer', 'time', source.report.metric === 'messages' ? 'messages' : 'seconds'].map(
+        (c) => names[c]!,
+      ),
+      async load(after) {
+        const { conversations = [], next, partial } = await connection.call('report', { ...source.report, after });
+        const rows = conversations.map((c) => ({
+          key: `${c.conv} ${c.at}`,
+          cells: [c.number, c.name, time(c.at), c.messages ?? (c.took_ms ? Math.floor(c.took_ms / 1000) : '')],
+        }));
+        return { rows, total: source.total, next, partial };
+      },
+    };
+  const labels = new Map(store.state.properties?.labels.map((l) => [l.id, l.name]));
+  const columns: [string, (row: ListRow) => Cells[number]][] = [
+    [names['number']!, (r) => r.number],
+    [names['customer']!, (r) => r.name],
+    [t('email'), (r) => r.email ?? ''],
+    [names['kind']!, (r) => (r.kind === 'ticket' ? t('ticket') : names['chat']!)],
+    [names['status']!, statusWord],
+    [t('queue'), (r) => r.queue.name],
+    [names['agent']!, (r) => r.owner?.name ?? ''],
+    [names['labels']!, (r) => r.labels?.flatMap((id) => labels.get(id) ?? []).join(', ') ?? ''],
+    [names['start']!, (r) => time(r.started_at)],
+    [names['end']!, (r) => time(r.ended_at)],
+    [names['seconds']!, (r) => (r.ended_at ? Math.floor((r.ended_at - r.started_at) / 1000) : '')],
+    [t('rating'), (r) => (r.score ? rated(r.score) : '')],
+    [names['comment']!, (r) => r.comment ?? ''],
+    [names['subject']!, (r) => r.subject ?? ''],
+    [names['last']!, (r) => (r.last?.deleted ? '' : (r.last?.text ?? ''))],
+  ];
+  // In any other order a conversation that changes meanwhile could move to a page that was read before.
+  const { column: _, descending: __, ...filters } = source.list;
+  return {
+    head: columns.map(([name]) => name),
+    async load(after) {
+      const { rows, total, more, partial } = await connection.call('list', {
+        ...filters,
+        sort: 'started',
+        limit: 200,
+        after,
+      });
+      return {
+        rows: rows.map((row) => ({ key: row.conv, cells: columns.map(([, cell]) => cell(row)) })),
+        total,
+        next: more ? rows.at(-1)?.cursor : undefined,
+        partial,
+      };
+    },
+  };
+}

@@ -1,0 +1,297 @@
+import { Refusal } from '@parley/client';
+import { type ReactNode, useState } from 'react';
+import { Link, useSearchParams } from 'react-router';
+import { csv, saveCsv } from '../files/csv';
+import { number, tag } from '../i18n';
+import { useLive } from '../session/context';
+import { Icon } from '../ui/Icon';
+import { Skeleton } from '../ui/Placeholders';
+import { useChange } from '../ui/useTyped';
+import { list, t } from './locales';
+import {
+  changeOf,
+  COLUMNS,
+  daysBefore,
+  groupsOf,
+  HEAT,
+  heatDays,
+  heatOf,
+  MAIN,
+  type MainFigure,
+  previousOf,
+} from './overviewFigures';
+import { type Choice, heightOf, type Metric, momentsOf, type Report } from './report';
+import { type Loaded, useReports } from './useReports';
+import { valueText } from './values';
+import './overview.css';
+
+interface Props {
+  choice: Choice;
+  zone: string;
+  whyNot: (error: unknown) => string;
+}
+
+/** The main figures against the previous period, a heat map of the hours, and tables of queues and agents. */
+export function Overview(props: Props) {
+  const { first, last, queue } = props.choice;
+  return (
+    <>
+      <MainFigures key={first + last + queue} {...props} />
+      <HeatMap {...props} />
+      <Groups by="queue" {...props} />
+      <Groups by="agent" {...props} />
+    </>
+  );
+}
+
+const ofQueue = ({ queue }: Choice) => (queue ? { queue } : {});
+
+/** The address of one figure in the same period. */
+function addressOf({ period, first, last, queue }: Choice, figure: Metric, more: Record<string, string> = {}): string {
+  const days = period === 'days' && { first, last };
+  return `/reports?${new URLSearchParams({ figure, period, ...days, ...(queue && { queue }), ...more })}`;
+}
+
+const daysText = ({ first, last }: Pick<Choice, 'first' | 'last'>) =>
+  new Intl.DateTimeFormat(tag(), { dateStyle: 'medium', timeZone: 'UTC' }).formatRange(
+    Date.parse(first),
+    Math.max(Date.parse(first), Date.parse(last)),
+  );
+
+/** A card that loads by itself, so that a slow or refused report does not hold up the others. */
+function Part({
+  title,
+  beside,
+  loaded: { reports, error },
+  whyNot,
+  children,
+}: {
+  title: string;
+  beside?: ReactNode;
+  loaded: Loaded;
+  whyNot: Props['whyNot'];
+  children: (reports: Report[]) => ReactNode;
+}) {
+  return (
+    <section className="card ov" aria-label={title}>
+      <div className="hd2">
+        <h2 className="grow">{title}</h2>
+        {beside}
+      </div>
+      {reports?.some((r) => r.partial) && <p className="ov-note t-warn">{t('partialReport')}</p>}
+      {reports ? (
+        children(reports)
+      ) : error === undefined ? (
+        <Skeleton rows={2} height={60} />
+      ) : (
+        <p className="ov-note t-warn">{whyNot(error)}</p>
+      )}
+    </section>
+  );
+}
+
+function MainFigures({ choice, zone, whyNot }: Props) {
+  const live = useLive();
+  const [now] = useState(() => live.now());
+  const period = momentsOf(choice, zone);
+  const loaded = useReports(
+    [period, previousOf(choice, now, zone)].flatMap((time) =>
+      MAIN.map(({ metric }) => ({ metric, ...time, ...ofQueue(choice) })),
+    ),
+  );
+  return (
+    <Part title={daysText(choice)} loaded={loaded} whyNot={whyNot}>
+      {(reports) => {
+        const value = (i: number, { unit }: MainFigure) => reports[i]!.rows[0] && heightOf(reports[i]!.rows[0], unit);
+        return (
+          <>
+            <ul className="ov-main">
+              {MAIN.map((f, i) => (
+                <li key={f.metric}>
+                  <Link className="kpi" to={addressOf(choice, f.metric)} title={list('figureMeans')[f.metric]}>
+                    <span className="k">{list('figureNames')[f.metric]}</span>
+                    <span className="v">{valueText(value(i, f), f.unit)}</span>
+                    <Change of={f} now={value(i, f)} before={value(i + MAIN.length, f)} />
+                  </Link>
+                </li>
+              ))}
+            </ul>
+            <p className="ov-note meta">
+              {t(now < period.until ? 'comparedUntilNow' : 'comparedWith', { days: daysText(daysBefore(choice)) })}{' '}
+              {t('durationsAreMedians')} {t('zoneOfReport', { zone })}
+            </p>
+          </>
+        );
+      }}
+    </Part>
+  );
+}
+
+function Change({ of, now, before }: { of: MainFigure; now: number | undefined; before: number | undefined }) {
+  const change = changeOf(now, before, of.unit);
+  const good = Math.sign(change ?? 0) * of.better;
+  return (
+    <span className="w q">
+      {change !== undefined && (
+        <b className={good > 0 ? 't-ok' : good < 0 ? 't-bad' : ''}>
+          <bdi>
+            {of.unit === 'share'
+              ? t('changeInPoints', { n: number(change, { signDisplay: 'exceptZero' }) })
+              : number(change, { style: 'percent', signDisplay: 'exceptZero' })}
+          </bdi>
+          {good !== 0 && <span className="vh"> {t(good > 0 ? 'changeIsBetter' : 'changeIsWorse')}</span>}
+        </b>
+      )}
+      <span>{t('valueBefore', { value: valueText(before, of.unit) })}</span>
+    </span>
+  );
+}
+
+const HOURS = Array.from({ length: 24 }, (_, hour) => hour);
+const SHADES = 5;
+
+function HeatMap({ choice, zone, whyNot }: Props) {
+  const [search] = useSearchParams();
+  const set = useChange();
+  const { metric, unit } = HEAT.find((f) => f.metric === search.get('heat')) ?? HEAT[0]!;
+  const days = heatDays(choice);
+  const loaded = useReports([{ metric, interval: 'hour', ...momentsOf(days, zone), ...ofQueue(choice) }]);
+  const weekday = new Intl.DateTimeFormat(tag(), { weekday: 'short', timeZone: 'UTC' });
+  const figures = (
+    <select className="in" aria-label={t('heatShows')} value={metric} onChange={(e) => set({ heat: e.target.value })}>
+      {HEAT.map((f) => (
+        <option key={f.metric} value={f.metric}>
+          {list('figureNames')[f.metric]}
+        </option>
+      ))}
+    </select>
+  );
+  return (
+    <Part title={t('hoursOfWeek')} beside={figures} loaded={loaded} whyNot={whyNot}>
+      {([report]) => {
+        const cells = heatOf(report!.rows, unit, zone);
+        const highest = Math.max(...cells.flat().map((value) => value ?? 0));
+        if (highest === 0) return <p className="ov-note meta">{t('nothingCounted')}</p>;
+        return (
+          <>
+            <div className="ov-scroll" role="group" aria-label={t('hoursOfWeek')} tabIndex={0}>
+              <table className="ov-heat num">
+                <thead>
+                  <tr>
+                    <td />
+                    {HOURS.map((hour) => (
+                      <th key={hour} scope="col">
+                        {hour}
+                      </th>
+                    ))}
+                  </tr>
+                </thead>
+                <tbody>
+                  {cells.map(
+                    (day, n) =>
+                      day.some((value) => value !== undefined) && (
+                        <tr key={n}>
+                          {/* 1 January 2024 was a Monday. */}
+                          <th scope="row">{weekday.format(Date.UTC(2024, 0, 1 + n))}</th>
+                          {day.map((value, hour) => (
+                            <td key={hour} data-shade={Math.ceil((SHADES * (value ?? 0)) / highest)}>
+                              {value !== undefined &&
+                                number(unit === 'share' ? 100 * value : value, {
+                                  maximumFractionDigits: unit === 'count' && value < 1 ? 1 : 0,
+                                })}
+                            </td>
+                          ))}
+                        </tr>
+                      ),
+                  )}
+                </tbody>
+              </table>
+            </div>
+            <p className="ov-note meta">
+              {t(unit === 'count' ? 'heatOfCounts' : 'heatOfShares', { days: daysText(days) })}
+            </p>
+          </>
+        );
+      }}
+    </Part>
+  );
+}
+
+/** The rows that a table shows until somebody asks for all. */
+const FIRST_ROWS = 15;
+
+function Groups({ by, choice, zone, whyNot }: Props & { by: keyof typeof COLUMNS }) {
+  const live = useLive();
+  const [all, showAll] = useState(false);
+  const columns: readonly MainFigure[] = COLUMNS[by];
+  const loaded = useReports(
+    columns.map(({ metric }) => ({ metric, by, ...momentsOf(choice, zone), ...ofQueue(choice) })),
+  );
+  const groups = loaded.reports
+    ? groupsOf(
+        columns,
+        loaded.reports.map((r) => r.rows),
+      )
+    : [];
+  const heading = (c: MainFigure) => list('figureNames')[c.unit === 'count' ? 'volume' : c.metric]!;
+  const save = () => {
+    const head = columns.map((c) => heading(c) + (c.unit === 'duration' ? ' (s)' : ''));
+    const cell = (value: number | undefined, i: number) =>
+      value === undefined ? '' : columns[i]!.unit === 'duration' ? Math.floor(value / 1000) : Number(value.toFixed(4));
+    const rows = groups.map((g) => [g.name, ...g.values.map(cell)]);
+    saveCsv(live, `${by}s ${choice.first} ${choice.last}.csv`, csv([[list('groupNames')[by]!, ...head], ...rows]));
+  };
+  const button = (
+    <button type="button" className="btn sm" disabled={groups.length === 0} onClick={save}>
+      <Icon name="down" className="sm" />
+      {t('saveReport')}
+    </button>
+  );
+  const why = (error: unknown) =>
+    error instanceof Refusal && 'rows' in error.details ? t('tooManyGroups') : whyNot(error);
+  return (
+    <Part title={t(by === 'queue' ? 'queues' : 'agents')} beside={button} loaded={loaded} whyNot={why}>
+      {() =>
+        groups.length === 0 ? (
+          <p className="ov-note meta">{t('nothingCounted')}</p>
+        ) : (
+          <div className="rep-table">
+            <table className="tbl blocks">
+              <thead>
+                <tr>
+                  <th>{list('groupNames')[by]}</th>
+                  {columns.map((c, i) => (
+                    <th key={i} className="r">
+                      {heading(c)}
+                    </th>
+                  ))}
+                </tr>
+              </thead>
+              <tbody>
+                {groups.slice(0, all ? undefined : FIRST_ROWS).map((g) => (
+                  <tr key={g.key}>
+                    <td>
+                      <bdi>{g.name}</bdi>
+                    </td>
+                    {columns.map((c, i) => (
+                      <td key={i} className="r num" data-of={heading(c)}>
+                        <Link to={addressOf(choice, c.metric, { [by]: g.key })}>{valueText(g.values[i], c.unit)}</Link>
+                      </td>
+                    ))}
+                  </tr>
+                ))}
+              </tbody>
+            </table>
+            {!all && groups.length > FIRST_ROWS && (
+              <p className="ov-note">
+                <button type="button" className="btn sm" onClick={() => showAll(true)}>
+                  {t('moreBehind')}
+                </button>
+              </p>
+            )}
+          </div>
+        )
+      }
+    </Part>
+  );
+}

@@ -1,0 +1,37 @@
+import { useEffect, useRef } from 'react';
+import { useLocation } from 'react-router';
+import { useLive, useLiveState, useNow } from '../session/context';
+import { t } from './locales';
+import { breaches, watchesToday } from './thresholds';
+import { useToday } from './useServiceLevel';
+
+/** A figure alerts again only after it was within its threshold for this long. */
+const QUIET_MS = 5 * 60_000;
+/** A figure alerts when it stays beyond its threshold for this long. The first figures after a connection may be incomplete. */
+const LASTS_MS = 3_000;
+
+/** Tells a supervisor when a figure goes beyond its threshold. The wall lists these itself. */
+export function ThresholdAlerts() {
+  const live = useLive();
+  const queues = useLiveState((s) => s.queues) ?? [];
+  const online = useLiveState((s) => s.net.kind === 'online');
+  const wall = useLocation().pathname === '/wall';
+  const today = useToday(queues.some(watchesToday));
+  const now = useNow(1_000);
+  const lastSeen = useRef(new Map<string, number>());
+  const since = useRef(new Map<string, number>());
+  useEffect(() => {
+    const beyond = online ? breaches(queues, today, now) : [];
+    since.current = new Map(beyond.map((b) => [b.key, since.current.get(b.key) ?? now]));
+    const all = beyond.filter((b) => now - since.current.get(b.key)! >= LASTS_MS);
+    const news = all.filter((b) => now - (lastSeen.current.get(b.key) ?? 0) > QUIET_MS);
+    for (const b of all) lastSeen.current.set(b.key, now);
+    if (news.length === 0) return;
+    const said = news.slice(0, 3).map((b) => b.words.replace('{name}', () => b.about));
+    const open = () => live.go('/wall');
+    if (!wall) live.toast(said.join(' '), { bad: true, action: { name: t('wall'), run: open } });
+    if (!document.hasFocus())
+      void live.desktop.show({ tag: 'threshold', title: t('needsYou'), body: said.join(' '), open });
+  });
+  return null;
+}

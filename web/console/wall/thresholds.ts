@@ -1,0 +1,75 @@
+import { clock } from '../format/clock';
+import { number } from '../i18n';
+import type { Metric } from '../reports/report';
+import { type QueueView, unattendable } from '../session/me';
+import { type Hint, serviceLevel, type Today } from './alerts';
+import { t } from './locales';
+
+export type Watched = keyof NonNullable<QueueView['thresholds']>;
+
+/** A figure of a queue that is beyond its threshold (docs/rules.md, F84). */
+export interface Breach extends Hint {
+  queue: string;
+  figure: Watched;
+}
+
+/** With fewer chats, each of them changes a share too much. */
+const LEAST_CHATS = 5;
+
+/** The page formats the name. */
+const name = '{name}';
+
+const percent = (share: number) => number(share, { style: 'percent', maximumFractionDigits: 1 });
+
+/** Whether a threshold needs today's figures, which are loaded separately. */
+export const watchesToday = ({ thresholds }: QueueView): boolean =>
+  Boolean(thresholds?.service_level ?? thresholds?.abandoned);
+
+/** The figures that are beyond their thresholds. Nobody is expected to answer in a closed queue without agents. */
+export function breaches(
+  queues: readonly QueueView[],
+  today: ReadonlyMap<string, Today> | undefined,
+  now: number,
+): Breach[] {
+  const out: Breach[] = [];
+  for (const q of queues) {
+    if (!q.thresholds || unattendable(q)) continue;
+    const { waiting, wait_ms: longest, accepting, service_level: level, abandoned } = q.thresholds;
+    const add = (figure: Watched, words: string, to = `/queues/${q.id}`, act = t('showQueue')) =>
+      out.push({
+        key: `${figure}-${q.id}`,
+        queue: q.id,
+        figure,
+        tone: 'bad',
+        icon: 'bell',
+        about: q.name,
+        words,
+        to,
+        act,
+      });
+    const wait = now - (q.oldest_since ?? now);
+    if (waiting && q.waiting >= waiting) add('waiting', t('alertWaiting', { name, value: q.waiting, limit: waiting }));
+    if (longest && wait >= longest) add('wait_ms', t('alertWait', { name, value: clock(wait), limit: clock(longest) }));
+    if (accepting && !q.closed && q.accepting < accepting)
+      add('accepting', t('alertAccepting', { name, value: q.accepting, limit: accepting }));
+    const day = today?.get(q.id);
+    if (!day || day.all < LEAST_CHATS) continue;
+    if (level && day.within * 100 < level * day.all) {
+      const words = t('alertLevel', { name, value: percent(serviceLevel(day)!), limit: percent(level / 100) });
+      add('service_level', words, countedToday('service_level', q.id, true), t('showChats'));
+    }
+    if (abandoned && day.abandoned * 100 >= abandoned * day.all) {
+      const words = t('alertAbandoned', {
+        name,
+        value: percent(day.abandoned / day.all),
+        limit: percent(abandoned / 100),
+      });
+      add('abandoned', words, countedToday('abandoned', q.id), t('showChats'));
+    }
+  }
+  return out;
+}
+
+/** The address of today's report of a queue, with the list of the chats that it counts, or of those that missed its target. */
+export const countedToday = (figure: Metric, queue: string, missed = false): string =>
+  `/reports?figure=${figure}&period=today&by=queue&queue=${queue}&open=of.${queue}${missed ? '&missed=1' : ''}`;
