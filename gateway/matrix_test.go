@@ -26,6 +26,7 @@ var allowed = map[string]string{
 	"articles": "asd", "put_article": "sd", "delete_article": "sd", "suggest": "casd", "solved": "c",
 	"label": "casd", "set_attributes": "casd", "put_label": "d", "put_attribute": "d", "put_identity_key": "d", "put_mail": "d", "test_mail": "d", "authorize_mail": "d", "connect_mail": "d", "preview_mail": "d", "transcript": "casd", "send_mail": "asd", "mailboxes": "sd", "test_identity": "d",
 	"contacts": "asd", "edit_contact": "asd", "merge_contacts": "asd", "separate_contacts": "asd", "export_contact": "sd",
+	"put_rule": "d", "delete_rule": "d", "try_rule": "d", "rules": "sd", "put_policy": "d", "delete_policy": "d", "policies": "sd",
 	"create_api_key": "d", "api_keys": "d", "revoke_api_key": "d",
 	"original_mail": "asd", "set_aside_mails": "sd", "set_aside_original": "sd", "accept_mail": "sd", "erase_set_aside_mails": "sd", "accepted_senders": "sd", "remove_accepted_senders": "sd",
 	"pause_status": "d", "resume_outbound": "d",
@@ -82,6 +83,14 @@ func bodyOf(cmd, conv, contact string) any {
 		return protocol.OfIDs{IDs: []string{id.Format(id.Sender, id.ID{1: 1})}}
 	case "bans", "set_aside_mails", "accepted_senders":
 		return protocol.Page{}
+	case "put_rule", "try_rule":
+		return protocol.Rule{Name: "Note", On: "rated", Actions: []protocol.Action{{Do: "note", Value: "Rated"}}}
+	case "put_policy":
+		return protocol.Policy{Name: "Gold", ResolveMS: 60_000, Off: true}
+	case "delete_rule":
+		return protocol.OfRule{ID: id.Format(id.Rule, id.ID{1: 1})}
+	case "delete_policy":
+		return protocol.OfRule{ID: id.Format(id.Policy, id.ID{1: 1})}
 	case "set_skills":
 		return protocol.SetSkills{Conv: conv, Skills: []protocol.Requirement{}}
 	case "set_priority":

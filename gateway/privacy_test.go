@@ -163,6 +163,12 @@ func newWalk(h *testCentre, seed uint64) *walk {
 		admin.ask("put_label", protocol.PutLabel{Label: label})
 		admin.ask("put_attribute", protocol.PutAttribute{Attribute: attribute})
 	}
+	admin.ask("put_rule", protocol.Rule{Name: private + "rule", On: "label", Actions: []protocol.Action{{Do: "reply", Value: "Noted"}, {Do: "note", Value: private + "note"}, {Do: "notify", Value: "supervisors"}}})
+	admin.ask("put_rule", protocol.Rule{Name: private + "delay", On: "attribute", AfterMS: 1000, Actions: []protocol.Action{{Do: "assign", Value: id.Format(id.Agent, people[1])}},
+		All: []protocol.Condition{{Field: "attribute.zq7private_1", Op: "present"}}})
+	admin.ask("put_rule", protocol.Rule{Name: private + "refused", On: "rated", Actions: []protocol.Action{{Do: "set_status", Value: "closed"}}})
+	admin.ask("put_rule", protocol.Rule{Name: private + "late", On: "rated", Actions: []protocol.Action{{Do: "reply", Value: private + "after the end"}}})
+	admin.ask("put_policy", protocol.Policy{Name: private + "policy", FirstReplyMS: 10_000})
 	for range 30 {
 		w.customers = append(w.customers, w.newCustomer())
 	}

@@ -3,6 +3,7 @@ package service
 import (
 	"context"
 
+	"parley/engine/centre"
 	"parley/engine/conversation"
 	"parley/engine/id"
 	"parley/engine/msg/act"
@@ -74,6 +75,21 @@ func (r *reader) actions(all []protocol.Action) (out []*act.Action) {
 		out = append(out, r.action(a))
 	}
 	return out
+}
+
+// ruleActionWords are the actions that only rules have.
+var ruleActionWords = map[string]act.Do{"require_skill": act.Do_REQUIRE_SKILL, "set_style": act.Do_SET_STYLE, "set_attribute": act.Do_SET_ATTRIBUTE,
+	"reply": act.Do_REPLY, "note": act.Do_NOTE, "notify": act.Do_NOTIFY}
+
+func (r *reader) ruleAction(a protocol.Action) *act.Action {
+	switch do, ofRule := ruleActionWords[a.Do]; {
+	case !ofRule:
+		return r.action(a)
+	case do == act.Do_NOTIFY && a.Value != centre.NotifyAssignee && a.Value != centre.NotifySupervisors:
+		return &act.Action{Do: do, Id: r.idBytes(id.Agent, "actions", a.Value)}
+	default:
+		return &act.Action{Do: do, Text: a.Value}
+	}
 }
 
 func (r *reader) action(a protocol.Action) *act.Action {

@@ -75,7 +75,7 @@ func (x *Exec) refused(a *actors.Answer) *protocol.Error {
 		e = e.With("field", d)
 	}
 	if d := a.Refusal.Detail; a.Refusal.Code == entity.ErrUnknownSkill.Code {
-		e = e.Say("No agent has the skill %s. Give it to an agent first.", d).With("skill", d)
+		e = unknownSkill(d)
 	}
 	if d := a.Refusal.Detail; code == "overflow_cycle" {
 		e = e.Say("The overflow would lead in a circle: %s. Remove one of these steps.", d).With("path", d)
@@ -110,6 +110,10 @@ func (x *Exec) refused(a *actors.Answer) *protocol.Error {
 		}
 	}
 	return e
+}
+
+func unknownSkill(name string) *protocol.Error {
+	return protocol.NewError(string(entity.ErrUnknownSkill.Code)).Say("No agent has the skill %s. Give it to an agent first.", name).With("skill", name)
 }
 
 // reply returns the details of a refusal. Depending on the backend they are in the answer or in the refusal.

@@ -16,6 +16,7 @@ import (
 
 var sorts = map[string]listing.Sort{
 	"": listing.Sort_NEWEST_ACTIVITY, "activity": listing.Sort_NEWEST_ACTIVITY, "started": listing.Sort_NEWEST_START, "unanswered": listing.Sort_OLDEST_UNANSWERED,
+	"due": listing.Sort_FIRST_DUE,
 }
 
 var columns = map[string]listing.Column{
@@ -159,12 +160,14 @@ func (r *listReader) filter(k id.Kind, field, s string) []byte {
 	return r.idBytes(k, field, s)
 }
 
-// principal reads a filter that names an agent or the API key of a program.
+// principal reads a filter that names an agent, the API key of a program, or a rule.
 func (r *listReader) principal(field, s string) []byte { return r.filter(principalKind(s), field, s) }
 
 func principalKind(s string) id.Kind {
-	if strings.HasPrefix(s, id.APIKey.Prefix()) {
-		return id.APIKey
+	for _, kind := range [...]id.Kind{id.APIKey, id.Rule} {
+		if strings.HasPrefix(s, kind.Prefix()) {
+			return kind
+		}
 	}
 	return id.Agent
 }

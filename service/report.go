@@ -13,6 +13,7 @@ import (
 	"parley/gateway/protocol"
 	"parley/index"
 	"parley/internal/zone"
+	"parley/service/wire"
 )
 
 // Groups are the values of by.
@@ -186,7 +187,7 @@ func groupName(by report.By, key string, c *centre.Config) string {
 		return c.Queue(i).GetName()
 	case report.By_AGENT:
 		i, _ := id.Parse(principalKind(key), key)
-		return c.Principal(i).GetName()
+		return wire.Named(i, c).Name
 	case report.By_LABEL:
 		i, _ := id.Parse(id.Label, key)
 		return c.Labels[i].GetName()

@@ -21,6 +21,7 @@ import (
 // Bounds of the work for one explanation.
 const (
 	whyDecisions = 10
+	whyRules     = 50
 	whyEvents    = 5000 // of the conversation, and of an agent around the time of an offer
 	whyPage      = 250
 	whyMembers   = 200 // whose state is read
@@ -39,12 +40,12 @@ func why(ctx context.Context, x *Exec, b *protocol.OfConv) (*protocol.WhyOK, *pr
 	if bad != nil {
 		return nil, bad
 	}
-	offers, overflows, err := x.lastOffers(ctx, target, v.Seq)
+	ok := &protocol.WhyOK{Decisions: []protocol.Decision{}}
+	offers, err := x.lastOffers(ctx, target, v.Seq, ok)
 	if err != nil {
 		return nil, Fault(err)
 	}
 	config := x.Backend.Config()
-	ok := &protocol.WhyOK{Decisions: []protocol.Decision{}, Overflows: overflows}
 	for _, o := range offers {
 		record, _ := x.recordOf(ctx, o) // without it the criterion is unknown
 		d := wire.Decision(o.at, o.agent, o.outcome, record, config)
@@ -74,8 +75,8 @@ type offer struct {
 
 var outcomes = map[conv.OfferEnd]string{conv.OfferEnd_DECLINED: "declined", conv.OfferEnd_LAPSED: "lapsed"}
 
-// lastOffers returns the newest offers and overflows among the events up to seq, oldest first.
-func (x *Exec) lastOffers(ctx context.Context, target id.Ref, seq uint64) (offers []offer, overflows []protocol.Overflowed, _ error) {
+// lastOffers returns the newest offers among the events up to seq, oldest first. It adds the overflows and the rules of that time to ok.
+func (x *Exec) lastOffers(ctx context.Context, target id.Ref, seq uint64, ok *protocol.WhyOK) (offers []offer, _ error) {
 	ends, automatic := map[id.ID]string{}, map[id.ID]bool{}
 	end := func(r []byte, outcome string) {
 		if ends[id.FromBytes(r)] = outcome; outcome == "" {
@@ -92,7 +93,7 @@ func (x *Exec) lastOffers(ctx context.Context, target id.Ref, seq uint64) (offer
 	for before := seq + 1; before > 1 && seq+1-before < whyEvents && len(offers) < whyDecisions; before -= min(before, whyPage) {
 		events, err := x.Backend.History(ctx, actors.History{Target: target, Before: before, Limit: whyPage})
 		if err != nil {
-			return nil, nil, err
+			return nil, err
 		}
 		for i := range slices.Backward(events) {
 			body, _ := events[i].Body.(*conv.Event)
@@ -104,11 +105,15 @@ func (x *Exec) lastOffers(ctx context.Context, target id.Ref, seq uint64) (offer
 				end(b.OfferEnded.R, outcomes[b.OfferEnded.Why])
 			case *conv.Event_InvitationEnded:
 				end(b.InvitationEnded.R, outcomes[b.InvitationEnded.Why])
+			case *conv.Event_RuleActed:
+				if len(ok.Rules) < whyRules {
+					ok.Rules = slices.Insert(ok.Rules, 0, protocol.RuleRun{At: events[i].At.UnixMilli(), Rule: wire.Named(events[i].By.ID, x.Backend.Config())})
+				}
 			case *conv.Event_Offered:
 				add(&events[i], b.Offered.Agent, b.Offered.R)
 			case *conv.Event_Queued:
-				if b.Queued.Overflow != nil && len(overflows) < whyDecisions {
-					overflows = slices.Insert(overflows, 0, wire.Overflowed(events[i].At.UnixMilli(), b.Queued, x.Backend.Config()))
+				if b.Queued.Overflow != nil && len(ok.Overflows) < whyDecisions {
+					ok.Overflows = slices.Insert(ok.Overflows, 0, wire.Overflowed(events[i].At.UnixMilli(), b.Queued, x.Backend.Config()))
 				}
 			case *conv.Event_Invited:
 				if b.Invited.Unattended {
@@ -119,7 +124,7 @@ func (x *Exec) lastOffers(ctx context.Context, target id.Ref, seq uint64) (offer
 	}
 	offers = offers[:min(len(offers), whyDecisions)]
 	slices.Reverse(offers)
-	return offers, overflows, nil
+	return offers, nil
 }
 
 // recordOf returns the distributor's record of an offer, or nil if it is not found. The record is in the agent's log, which is searched by time,

@@ -109,6 +109,8 @@ func evolved(c *centre.Config, e *event.Event) *centre.Config {
 		now.Agents = with(c.Agents, ev.AgentPut.Id, ev.AgentPut)
 	case *cfg.Event_ApiKeyPut:
 		now.APIKeys = with(c.APIKeys, ev.ApiKeyPut.Id, ev.ApiKeyPut)
+	case *cfg.Event_RulePut:
+		now.Rules = with(c.Rules, ev.RulePut.Id, ev.RulePut)
 	default:
 		return nil
 	}

@@ -94,7 +94,8 @@ func encodeConfig(c *centre.Config) []byte {
 	w := wire.Configuration{Version: c.Version, Settings: c.Settings, Inboxes: slices.Collect(maps.Values(c.Inboxes)), Queues: slices.Collect(maps.Values(c.Queues)),
 		Pools: slices.Collect(maps.Values(c.Pools)), Agents: slices.Collect(maps.Values(c.Agents)),
 		Labels: slices.Collect(maps.Values(c.Labels)), Attributes: slices.Collect(maps.Values(c.Attributes)),
-		Identities: slices.Collect(maps.Values(c.Identities)), Mailboxes: slices.Collect(maps.Values(c.Mailboxes)), ApiKeys: slices.Collect(maps.Values(c.APIKeys))}
+		Identities: slices.Collect(maps.Values(c.Identities)), Mailboxes: slices.Collect(maps.Values(c.Mailboxes)), ApiKeys: slices.Collect(maps.Values(c.APIKeys)),
+		Rules: slices.Collect(maps.Values(c.Rules))}
 	data, _ := w.MarshalVT() // encoding cannot fail
 	return data
 }
@@ -109,11 +110,12 @@ func decodeConfig(data []byte, present *centre.Config) (*centre.Config, error) {
 	c := &centre.Config{Version: w.Version, Settings: w.Settings, Inboxes: byID(w.Inboxes, present.Inboxes), Queues: byID(w.Queues, present.Queues),
 		Pools: byID(w.Pools, present.Pools), Agents: byID(w.Agents, present.Agents),
 		Labels: byID(w.Labels, present.Labels), Attributes: byID(w.Attributes, present.Attributes),
-		Identities: byID(w.Identities, present.Identities), Mailboxes: byID(w.Mailboxes, present.Mailboxes), APIKeys: byID(w.ApiKeys, present.APIKeys)}
+		Identities: byID(w.Identities, present.Identities), Mailboxes: byID(w.Mailboxes, present.Mailboxes), APIKeys: byID(w.ApiKeys, present.APIKeys),
+		Rules: byID(w.Rules, present.Rules)}
 	if w.Settings != nil && present.Settings != nil && same(w.Settings, present.Settings) {
 		c.Settings = present.Settings
 	}
-	return c.Index(), nil
+	return c.IndexAfter(present), nil
 }
 
 // object is an object of the configuration.

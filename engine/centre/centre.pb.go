@@ -1438,7 +1438,8 @@ type Queue struct {
 	AlertAccepting     int32                  `protobuf:"varint,842,opt,name=alert_accepting,json=alertAccepting,proto3" json:"alert_accepting,omitempty"`
 	AlertServiceLevel  int32                  `protobuf:"varint,843,opt,name=alert_service_level,json=alertServiceLevel,proto3" json:"alert_service_level,omitempty"` // percent
 	AlertAbandoned     int32                  `protobuf:"varint,844,opt,name=alert_abandoned,json=alertAbandoned,proto3" json:"alert_abandoned,omitempty"`            // percent
-	Override           *Override              `protobuf:"bytes,320,opt,name=override,proto3" json:"override,omitempty"`                                               // no setting: changed by ShutQueue only
+	Order              string                 `protobuf:"bytes,880,opt,name=order,proto3" json:"order,omitempty"`
+	Override           *Override              `protobuf:"bytes,320,opt,name=override,proto3" json:"override,omitempty"` // no setting: changed by ShutQueue only
 	Overflow           []*OverflowStep        `protobuf:"bytes,800,rep,name=overflow,proto3" json:"overflow,omitempty"`
 	LastAgentMs        int64                  `protobuf:"varint,801,opt,name=last_agent_ms,json=lastAgentMs,proto3" json:"last_agent_ms,omitempty"`
 	RankWaitMs         int64                  `protobuf:"varint,802,opt,name=rank_wait_ms,json=rankWaitMs,proto3" json:"rank_wait_ms,omitempty"`
@@ -1713,6 +1714,13 @@ func (x *Queue) GetAlertAbandoned() int32 {
 		return x.AlertAbandoned
 	}
 	return 0
+}
+
+func (x *Queue) GetOrder() string {
+	if x != nil {
+		return x.Order
+	}
+	return ""
 }
 
 func (x *Queue) GetOverride() *Override {
@@ -3172,7 +3180,7 @@ const file_engine_centre_centre_proto_rawDesc = "" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x14\n" +
 	"\x05level\x18\x02 \x01(\x05R\x05level\x12\x15\n" +
 	"\x06for_ms\x18\x03 \x01(\x03R\x05forMs\x12\x14\n" +
-	"\x05until\x18\x04 \x01(\x03R\x05until\"\xc7\n" +
+	"\x05until\x18\x04 \x01(\x03R\x05until\"\xde\n" +
 	"\n" +
 	"\x05Queue\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\x12\x12\n" +
@@ -3216,7 +3224,8 @@ const file_engine_centre_centre_proto_rawDesc = "" +
 	"\ralert_wait_ms\x18\xc9\x06 \x01(\x03R\valertWaitMs\x12(\n" +
 	"\x0falert_accepting\x18\xca\x06 \x01(\x05R\x0ealertAccepting\x12/\n" +
 	"\x13alert_service_level\x18\xcb\x06 \x01(\x05R\x11alertServiceLevel\x12(\n" +
-	"\x0falert_abandoned\x18\xcc\x06 \x01(\x05R\x0ealertAbandoned\x124\n" +
+	"\x0falert_abandoned\x18\xcc\x06 \x01(\x05R\x0ealertAbandoned\x12\x15\n" +
+	"\x05order\x18\xf0\x06 \x01(\tR\x05order\x124\n" +
 	"\boverride\x18\xc0\x02 \x01(\v2\x17.parley.centre.OverrideR\boverride\x128\n" +
 	"\boverflow\x18\xa0\x06 \x03(\v2\x1b.parley.centre.OverflowStepR\boverflow\x12#\n" +
 	"\rlast_agent_ms\x18\xa1\x06 \x01(\x03R\vlastAgentMs\x12!\n" +

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"parley/engine/id"
+	"parley/engine/rules"
 	"parley/engine/spelling"
 )
 
@@ -25,16 +26,26 @@ type Config struct {
 	Identities map[id.ID]*IdentityKey // by inbox; secret
 	Mailboxes  map[id.ID]*Mailbox     // by inbox; with secrets
 	APIKeys    map[id.ID]*APIKey      // also the revoked ones
+	Rules      map[id.ID]*rules.Rule  // and policies; also the deleted ones
 
 	logins map[string]*Agent // by login and by its spelling.Login; nil = not indexed
 	served map[id.ID]bool    // queues that have members
 	levels map[id.ID]Levels  // result of highestLevels
+	active *rules.Set
 
 	lastAgentFirst bool // a queue has the setting last_agent_ms
 }
 
-// Index prepares the copy for lookups by login name, and for Served and HighestLevels. It must be called before a version is shared.
-func (c *Config) Index() *Config {
+// Index prepares the copy for lookups by login name, and for Served, HighestLevels and ActiveRules. It must be called before a version is
+// shared.
+func (c *Config) Index() *Config { return c.IndexAfter(c) }
+
+// IndexAfter is Index with the compiled rules of an earlier version, which may be nil.
+func (c *Config) IndexAfter(earlier *Config) *Config {
+	if earlier != nil {
+		c.active = earlier.active
+	}
+	c.active = rules.NewSet(c.Rules, c.active)
 	c.logins = make(map[string]*Agent, len(c.Agents))
 	for _, a := range c.Agents {
 		if a.Login != "" {

@@ -43,10 +43,13 @@ func (c *Config) Staff(by event.Author) *Agent {
 	return nil
 }
 
-// Author returns the agent or the program that an id belongs to. Events and commands name both by their id alone.
+// Author returns the agent, the program or the rule that an id belongs to. Events and commands name them by their id alone.
 func (c *Config) Author(i id.ID) event.Author {
-	if c.APIKeys[i] != nil {
+	switch {
+	case c.APIKeys[i] != nil:
 		return event.Program(i)
+	case c.Rules[i] != nil:
+		return event.Rule(i)
 	}
 	return event.Agent(i)
 }

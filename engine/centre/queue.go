@@ -35,6 +35,10 @@ var Queues = Object{Kind: "queue", ID: id.Queue, Type: "Queue", Doc: "Queue is w
 		{LeastLoaded, "Fewest conversations", "The agent who holds the fewest conversations"},
 		{MostRoom, "Most free slots", "The agent who can take the most further conversations"},
 	}, None: LongestIdle, Section: "assignment", Label: "Offer first to", Doc: "Which agent is asked when several of the same rank can take a conversation.", TakesEffect: nextOffer},
+	{Name: "order", Type: Choice, Since: 4, Words: []Word{
+		{"age", "Longest wait", "The conversation that has waited longest"},
+		{ByDue, "Least time left", "The conversation whose reply is due first by its service level policy"},
+	}, None: "age", Section: "assignment", Label: "Serve first", Doc: "Which of the waiting conversations with the same priority is offered first. One without a policy is due after “Reply within”.", TakesEffect: nextWait},
 	{Name: "language_skill_ms", Type: Length, Since: 4, Min: second, Max: maxRequiredFor, None: "not required",
 		Section: "assignment", Label: "Require the customer’s language for", Unit: "s", Doc: "How long a new conversation is only offered to agents with a skill that is named like the code of the customer’s language, such as de. It does not apply if no member has that skill.", TakesEffect: nextConversation},
 	{Name: "last_agent_ms", Type: Length, Since: 4, Min: second, Max: hour, None: "off",
@@ -112,6 +116,9 @@ const (
 	LeastLoaded = "least_loaded"
 	MostRoom    = "most_room"
 )
+
+// ByDue is the value of the setting order for the least time left.
+const ByDue = "due"
 
 // What customers can do while nobody is available: the values of the setting nobody.
 const (

@@ -23,6 +23,14 @@ const identityOfEmail = "identity:email"
 // Errors: the sentinels of this package, what conversation.CheckPost returns, entity.ErrForbidden, entity.ErrInvalid,
 // entity.ErrUnknownEntity, entity.ErrUnknownCommand.
 func (s *State) Decide(in entity.Input, env *entity.Env) (entity.Outcome, error) {
+	out, err := s.decide(in, env)
+	if err == nil {
+		s.copyAttributes(&out, env)
+	}
+	return out, err
+}
+
+func (s *State) decide(in entity.Input, env *entity.Env) (entity.Outcome, error) {
 	if in.Wake {
 		return entity.Outcome{}, nil
 	}

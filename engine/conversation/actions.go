@@ -14,7 +14,7 @@ import (
 )
 
 // MaxActions is how many actions a message can have.
-const MaxActions = 10
+const MaxActions = centre.MaxActions
 
 // postWithActions handles a message or a note and its actions in one decision (F42). An action that is malformed, or that the sender may
 // not run, refuses all of it. Any other refusal of an action is recorded, and the others run.
@@ -65,7 +65,7 @@ func handsOver(a *act.Action) bool {
 	return a.GetDo() == act.Do_ASSIGN || a.GetDo() == act.Do_TRANSFER
 }
 
-// inOrder returns actions in the order in which they run: labels and priority, then the status, then those that hand the conversation
+// inOrder returns actions in the order in which they run: labels, priority and messages, then the status, then those that hand the conversation
 // over, each group as given. The later groups can take the conversation from the sender, and an assignment takes effect only when the agent
 // has answered.
 func inOrder(actions []*act.Action) []*act.Action {
@@ -88,10 +88,10 @@ var actionPriorities = map[string]int32{"urgent": 1, "high": 2, "normal": 0, "lo
 // has changed nothing, or nil. The answer to the input stays as it is and waits for no verdict, so endSeek records an assignment that the
 // agent refuses later. undoMs is for how long a resolution can be undone.
 func (d *draft) runAction(who *centre.Agent, a *act.Action, undoMs int64) (refusal *entity.Refusal) {
-	reply, await := d.out.Reply, d.out.Await
+	reply, await, acting := d.out.Reply, d.out.Await, d.acting
 	d.acting = true
 	err := d.decideAction(who, a, undoMs)
-	d.acting, d.out.Reply, d.out.Await = false, reply, await
+	d.acting, d.out.Reply, d.out.Await = acting, reply, await
 	if err != nil && !errors.As(err, &refusal) {
 		return entity.ErrInvalid
 	}
@@ -108,6 +108,10 @@ func (d *draft) decideAction(who *centre.Agent, a *act.Action, undoMs int64) err
 		return d.setPriority(who, &conv.SetPriority{Priority: actionPriorities[a.Priority]})
 	case act.Do_SET_STATUS:
 		status := conv.Status(conv.Status_value[strings.ToUpper(a.Status)])
+		if d.in.By.IsRule() && status >= conv.Status_RESOLVED {
+			d.endByRule(status)
+			return nil
+		}
 		if status == conv.Status_RESOLVED {
 			return d.resolve(who, &conv.Resolve{AfterMs: undoMs})
 		}
@@ -115,9 +119,12 @@ func (d *draft) decideAction(who *centre.Agent, a *act.Action, undoMs int64) err
 	case act.Do_ASSIGN:
 		return d.assign(who, &conv.Assign{Agent: a.Id})
 	case act.Do_TRANSFER:
+		if d.starting != nil && !d.ended() {
+			return d.startIn(idOf(a.Id))
+		}
 		return d.transfer(who, &conv.Transfer{Queue: a.Id})
 	}
-	return entity.ErrInvalid
+	return d.decideRuleAction(a)
 }
 
 // refusedByService returns the refusal of a transfer whose queue takes no conversations at the moment, or nil.

@@ -33,7 +33,7 @@ func (d *draft) auditActionOf(had, to id.ID) *agt.AuditAction_Conversation {
 }
 
 func (d *draft) noteAuditAction(by, had id.ID, noted *agt.AuditAction) {
-	if !by.IsZero() && by != had && d.env.ClusterVersion >= 3 {
+	if !by.IsZero() && by != had && d.env.ClusterVersion >= 3 && d.env.Config.Rules[by] == nil {
 		d.send(id.Agent, by, &agt.Command{Body: &agt.Command_NoteDeed{NoteDeed: noted}})
 	}
 }

@@ -16,6 +16,7 @@ func (s *State) Decide(in entity.Input, env *entity.Env) (entity.Outcome, error)
 	if err != nil {
 		return entity.Outcome{}, err
 	}
+	d.automate()
 	d.settleUnattended(&s.core)
 	d.releaseInvited(s.invitations)
 	d.planMail()
@@ -176,6 +177,9 @@ func (d *draft) effect(cmd *conv.Command) error {
 		return d.link(c.Link)
 	case *conv.Command_Ticket:
 		return d.becomeTicket(c.Ticket)
+	case *conv.Command_CustomerAttributes:
+		d.copyCustomerAttributes(c.CustomerAttributes.Values)
+		return nil
 	case *conv.Command_Reroute:
 		d.reroute()
 		return nil

@@ -115,7 +115,7 @@ func (c *core) applyDeleted(b *conv.MessageRef) {
 		}
 	}
 	// The state does not have the seq of the last message, but nobody writes twice in a millisecond.
-	mine := c.lastByCustomer == (idOf(b.By) == c.contact)
+	mine := c.lastByCustomer == (idOf(b.By) == c.contact) && (c.last.by.IsZero() || c.last.by == idOf(b.By))
 	if c.last.exists && b.Pub > 0 && b.At == c.lastAt && mine {
 		c.last = lastMessage{by: c.last.by, automatic: c.last.automatic, deleted: true, exists: true}
 		if len(c.awaiting) == 0 && c.unansweredSince == b.At { // the only one, from a release that does not list them

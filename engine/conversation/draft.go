@@ -27,10 +27,15 @@ type draft struct {
 	out     entity.Outcome
 	readTo  uint64       // public number up to which the customer has read
 	actor   event.Author // of the events; zero = the sender of the input
+
+	sender   event.Author  // of the input; in.By is the rule while one acts
+	starting *conv.Started // the first event, while rules can still change it
+	examined int           // how many events the rules have seen
+	seenAs   conv.Status   // the status that they saw last
 }
 
 func (s *State) draft(in entity.Input, env *entity.Env) draft {
-	d := draft{core: s.core, had: s.assignedAt != 0, readTo: s.marks["c"].seen, in: in, env: env}
+	d := draft{core: s.core, had: s.assignedAt != 0, readTo: s.marks["c"].seen, in: in, env: env, sender: in.By, seenAs: cmp.Or(s.status, conv.Status_NEW)}
 	if d.queuedN != 0 && !d.had && !d.ticket() && env.ClusterVersion >= 3 {
 		d.overdue = d.now()-d.rank.GetSinceMs() >= env.Config.Queue(d.queue).ReplyLimit().Milliseconds()
 	}
@@ -43,10 +48,11 @@ func (d *draft) now() int64 { return d.env.Now.UnixMilli() }
 func (d *draft) after(length time.Duration) int64 { return d.now() + length.Milliseconds() }
 
 // emit adds an event of the draft's actor.
-func (d *draft) emit(body *conv.Event) { d.emitAs(body, d.actor, id.ID{}) }
+func (d *draft) emit(body *conv.Event) { d.emitAs(body, event.Author{}, id.ID{}) }
 
-// emitAs adds an event with another actor. The agents whom a note mentions are told.
+// emitAs adds an event with another actor; zero = that of the draft. The agents whom a note mentions are told.
 func (d *draft) emitAs(body *conv.Event, by event.Author, key id.ID) {
+	by = cmp.Or(by, d.actor)
 	n := entity.New{Body: body, Pub: public(body), By: by, Key: key}
 	d.out.Events = append(d.out.Events, n)
 	e := event.Event{Seq: d.seq + 1, At: d.env.Now, By: by, Body: body}
@@ -152,6 +158,7 @@ func (d *draft) enqueue(w enqueueOptions) {
 		r.Away = d.customerGone() && d.env.ClusterVersion >= 3
 		r.PullOnly = d.env.Config.Inbox(d.inbox).GetPullOnly() && d.env.ClusterVersion >= 3
 		r.Ticket = d.ticket()
+		r.AheadMs = d.aheadIn(q)
 		if d.env.TooFar(r.SinceMs, 0) {
 			r.SinceMs = d.now()
 		}

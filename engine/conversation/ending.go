@@ -94,7 +94,11 @@ func (d *draft) finish(by conv.CloseReason, who event.Author) {
 		d.release(owner, r, agt.ReleaseWhy_ENDED)
 	}
 	d.leaveQueue(queued, que.LeftWhy_ENDED)
-	if after <= 0 && !d.muted {
+	if after > 0 || d.muted {
+		return
+	}
+	d.runRules() // those that wait for the status resolved
+	if d.status == conv.Status_RESOLVED {
 		d.shut(by, survey)
 	}
 }

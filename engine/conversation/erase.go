@@ -97,7 +97,8 @@ func (c *core) eraseDeadline() int64 {
 // bringsText reports whether a command of another entity can bring a name, an address or a text. An erased conversation ignores it.
 func bringsText(c *conv.Command) bool {
 	switch c.Body.(type) {
-	case *conv.Command_SetContact, *conv.Command_Link, *conv.Command_MailFailed, *conv.Command_Banned, *conv.Command_Ticket, *conv.Command_KeepOriginal:
+	case *conv.Command_SetContact, *conv.Command_Link, *conv.Command_MailFailed, *conv.Command_Banned, *conv.Command_Ticket, *conv.Command_KeepOriginal,
+		*conv.Command_CustomerAttributes:
 		return true
 	}
 	return false
@@ -106,7 +107,7 @@ func bringsText(c *conv.Command) bool {
 func (c *core) applyErased(at int64) {
 	c.erasedAt = at
 	c.name, c.email, c.page, c.subject, c.comment = "", "", "", "", ""
-	c.copies, c.copied = nil, nil
+	c.copies, c.copied, c.ruleState = nil, nil, nil
 	c.record, c.last, c.attributes, c.mentioned, c.invitations, c.unknown = nil, lastMessage{}, nil, nil, nil, nil
 }
 

@@ -31,6 +31,7 @@ var (
 	ErrInvited        = entity.Refuse("already_invited", "the agent takes part already, or has been asked")
 	ErrNotInvited     = entity.Refuse("not_invited", "the agent does not take part and has not been asked")
 	ErrTooManyInvited = entity.Refuse("too_many_invited", "at most 5 agents take part beside the owner or are asked")
+	ErrTooManyReplies = entity.Refuse("too_many_replies", "rules have replied too often since an agent last wrote")
 	ErrLoop           = entity.Refuse("transfer_loop", "the conversation was transferred to this agent or queue before")
 
 	ErrUnknownAgent = entity.Refuse("unknown_agent", "no such agent, or deactivated")

@@ -38,6 +38,9 @@ func (c *core) apply(e *event.Event) {
 		return // erased
 	}
 	at := e.At.UnixMilli()
+	if c.ruleState != nil {
+		c.noteCause(body, e.By)
+	}
 	switch b := body.GetBody().(type) {
 	case *conv.Event_Started:
 		c.applyStarted(b.Started, at)
@@ -65,6 +68,10 @@ func (c *core) apply(e *event.Event) {
 		}
 	case *conv.Event_AttributesSet:
 		c.attributes = b.AttributesSet.Apply(c.attributes)
+	case *conv.Event_RuleScheduled, *conv.Event_RuleActed, *conv.Event_CustomerAttributesSet:
+		c.applyRule(body)
+	case *conv.Event_TargetsSet:
+		c.targets = b.TargetsSet.Targets
 	default:
 		c.applyRouting(body, at)
 		c.applyStatus(body, e.By.ID, at)
@@ -223,6 +230,13 @@ func (c *core) applyPosted(b *conv.Posted, e *event.Event, at int64) {
 		return // changes no clock and no list (F43)
 	}
 	c.messages++
+	if b.Mailed {
+		c.mail.reply = e.Pub
+	}
+	if e.By.IsRule() { // an automatic reply answers nothing, so lists go on showing the message before it
+		c.changeRuleState(func(s *conv.RuleState) { s.Replies++ })
+		return
+	}
 	c.last, c.lastAt = lastMessage{text: Shorten(b.Text), attachments: b.Attachments, via: b.Via, automatic: b.Automatic, exists: true}, at
 	c.lastByCustomer = c.byCustomer(e.By)
 	if c.lastByCustomer {
@@ -242,9 +256,6 @@ func (c *core) applyPosted(b *conv.Posted, e *event.Event, at int64) {
 	c.answered = true
 	if !e.By.IsProgram() { // its message may be automatic, so an agent still owes the reply
 		c.unansweredSince, c.snoozeEndedAt = 0, 0
-	}
-	if b.Mailed {
-		c.mail.reply = e.Pub
 	}
 	if e.By.ID == c.owner {
 		c.lost = false
@@ -306,6 +317,9 @@ func (c *core) applyClosed(b *conv.Closed, at int64) {
 	c.stop()
 	c.status, c.reason, c.survey = conv.Status_CLOSED, b.Reason, b.Survey
 	c.closeAt, c.graceUntil, c.sessions, c.muted = 0, 0, nil, false
+	if len(c.ruleState.GetTimers()) > 0 {
+		c.changeRuleState(func(s *conv.RuleState) { s.Timers = nil })
+	}
 	if c.endedAt == 0 {
 		c.endedAt = at
 	}

@@ -30,6 +30,13 @@ func Differ(a, b *State) string {
 	if !proto.Equal(x.record, y.record) {
 		return fmt.Sprintf("record: %v and %v", x.record, y.record)
 	}
+	if !proto.Equal(x.targets, y.targets) || !proto.Equal(x.ruleState, y.ruleState) {
+		return fmt.Sprintf("targets: %v and %v, rules: %v and %v", x.targets, y.targets, x.ruleState, y.ruleState)
+	}
+	if len(x.labels)+len(y.labels) == 0 { // empty or nil
+		x.labels, y.labels = nil, nil
+	}
+	x.targets, y.targets, x.ruleState, y.ruleState = nil, nil, nil, nil
 	x.invitations, y.invitations, x.links, y.links, x.record, y.record = nil, nil, nil, nil, nil, nil
 	x.last, y.last, x.rank, y.rank, x.attributes, y.attributes = lastMessage{}, lastMessage{}, nil, nil, nil, nil
 	if !reflect.DeepEqual(x, y) {
@@ -90,6 +97,10 @@ func slowest(c *core) int64 {
 	if c.resolveAt == 0 {
 		all = append(all, c.replyUntil)
 	}
+	for _, t := range c.ruleState.GetTimers() {
+		all = append(all, t.At)
+	}
+	all = append(all, c.targetDeadline())
 	for _, i := range c.invitations {
 		all = append(all, i.Until)
 	}

@@ -69,6 +69,8 @@ type fields struct {
 	silentUntil     int64
 	deletedAt       int64
 	erasedAt        int64
+	targets         *conv.Targets
+	ruleState       *conv.RuleState
 	style           centre.Style
 	kind            conv.Kind
 	status          conv.Status
@@ -164,6 +166,8 @@ func (f *fields) toState() *conv.State {
 		Reminded:        f.reminded,
 		DeletedAt:       f.deletedAt,
 		ErasedAt:        f.erasedAt,
+		Targets:         f.targets,
+		RuleState:       f.ruleState,
 	}
 }
 
@@ -243,6 +247,8 @@ func (f *fields) fromState(m *conv.State) {
 	f.reminded = m.Reminded
 	f.deletedAt = m.DeletedAt
 	f.erasedAt = m.ErasedAt
+	f.targets = m.Targets
+	f.ruleState = m.RuleState
 }
 
 func (f *fields) toView(earlier *conv.View) *conv.View {
@@ -307,6 +313,7 @@ func (f *fields) toView(earlier *conv.View) *conv.View {
 		ReopenedAt:      f.reopenedAt,
 		DeletedAt:       f.deletedAt,
 		ErasedAt:        f.erasedAt,
+		Targets:         f.targets,
 	}
 }
 
@@ -371,4 +378,5 @@ func (f *fields) fromView(m *conv.View) {
 	f.reopenedAt = m.ReopenedAt
 	f.deletedAt = m.DeletedAt
 	f.erasedAt = m.ErasedAt
+	f.targets = m.Targets
 }

@@ -13,6 +13,7 @@ import (
 	"parley/engine/id"
 	"parley/engine/msg/agt"
 	"parley/engine/msg/conv"
+	"parley/engine/rules"
 	"parley/engine/stage"
 )
 
@@ -79,6 +80,9 @@ func everyKind(t fataler) *talk {
 	r, _ = k.reserve()
 	k.do(fromAgent, offer(r, sue, 9))
 	mails(k)
+	k.rules(later(time.Second, on(rules.Trigger_ATTRIBUTE, when("attribute.since present"), reply("Welcome back"))), policy(when(), time.Hour, time.Hour, time.Minute))
+	k.do(event.Entity(id.Ref{Kind: id.Contact, ID: contact}), customerAttributes(textOf("since", "2020-01-01")))
+	k.advance(time.Second)
 	k.do(event.Agent(sue), setPriority(1))
 	skilled(k).do(event.Agent(sue), setSkills(&centre.Requirement{Name: "German", Level: 3, ForMs: 60_000}))
 	k.do(event.Agent(sue), setStatus(conv.Status_SNOOZED, "tomorrow"))

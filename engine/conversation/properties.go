@@ -12,7 +12,7 @@ func (d *draft) mayDescribe() error {
 	if d.env.ClusterVersion < 3 {
 		return entity.ErrClusterVersion
 	}
-	if d.in.By.IsCustomer() {
+	if d.in.By.IsCustomer() || d.in.By.IsRule() {
 		return nil
 	}
 	who, err := d.agentInput()

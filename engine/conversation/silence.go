@@ -46,7 +46,7 @@ func (d *draft) retimeSilence() {
 
 // silenceOver reminds the customer or parks the conversation.
 func (d *draft) silenceOver() {
-	switch reminder := d.env.Config.Queue(d.queue).GetReminder(); {
+	switch reminder := d.render(d.env.Config.Queue(d.queue).GetReminder()); {
 	case d.silenceStep() == 0:
 		d.retimeSilence()
 	case reminder != "" && !d.reminded:

@@ -60,10 +60,13 @@ func (d *draft) require(all []*centre.Requirement, by event.Author) bool {
 	return true
 }
 
-// requireAtStart requires the skills of the topic, and the customer's language if the queue asks for it and a member has that skill.
+// requireAtStart adds to those of rules the skills of the topic, and the customer's language if the queue asks for it and a member has that skill.
 func (d *draft) requireAtStart(inbox *centre.Inbox) {
 	topic := d.env.Config.Topic(inbox, d.topic)
 	all := topic.GetSkills()
+	if byRules := d.rank.Skills; len(byRules) > 0 {
+		all = slices.Concat(byRules, all)[:min(len(byRules)+len(all), centre.MaxRequirements)]
+	}
 	if ms := d.env.Config.Queue(d.queue).GetLanguageSkillMs(); ms > 0 && len(all) < centre.MaxRequirements {
 		code, _, _ := strings.Cut(d.language, "-")
 		if r := (&centre.Requirement{Name: strings.ToLower(code), ForMs: ms}); d.env.Config.HighestLevels(d.queue).Meets(r) {
@@ -71,7 +74,7 @@ func (d *draft) requireAtStart(inbox *centre.Inbox) {
 		}
 	}
 	d.require(all, event.System)
-	if topic != nil && idOf(topic.Queue) != d.queue { // an agent has chosen the queue of a ticket
+	if topic != nil && idOf(topic.Queue) != d.queue { // a rule has chosen the queue, or an agent that of a ticket
 		d.dropSkillsMissingIn(d.queue)
 	}
 }

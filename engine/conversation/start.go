@@ -29,21 +29,20 @@ func (d *draft) start(c *conv.Start) error {
 	if err != nil {
 		return err
 	}
-	q := d.env.Config.Queue(idOf(c.Queue))
 	style := c.Style
 	if style == centre.Style_STYLE_UNSET {
 		style = inbox.GetStyle()
 	}
-	greeting, session := cmp.Or(q.GetGreeting(), inbox.GetGreeting()), c.Session
+	session := c.Session
 	if c.Kind == conv.Kind_KIND_TICKET {
 		if d.env.ClusterVersion < 3 {
 			return entity.ErrClusterVersion
 		}
-		style, greeting, session = centre.Style_MESSAGING, "", nil
+		style, session = centre.Style_MESSAGING, nil
 	}
 	started := &conv.Started{
 		Contact: c.Contact, Inbox: c.Inbox, Queue: c.Queue, Style: style, Name: c.Name, Email: c.Email, Page: c.Page,
-		Previous: c.Previous, Number: d.env.Number(), Greeting: greeting, Session: session, Key: c.Key, Language: c.Language,
+		Previous: c.Previous, Number: d.env.Number(), Session: session, Key: c.Key, Language: c.Language,
 		Verified: c.Verified, Topic: c.Topic, Priority: c.Priority, Consent: c.Consent,
 		Kind: c.Kind, Subject: c.Subject,
 	}
@@ -62,12 +61,23 @@ func (d *draft) start(c *conv.Start) error {
 	d.emitAs(d.fromCustomer(c.Message), by, key)
 	d.noteForward(c.Message)
 	d.recordForm(c.Attributes, c.Form, by)
+	d.copyCustomerAttributes(c.CustomerAttributes)
+	d.starting = started
+	d.automate()
+	d.starting = nil
+	if !d.ticket() {
+		started.Greeting = d.render(cmp.Or(d.env.Config.Queue(d.queue).GetGreeting(), inbox.GetGreeting()))
+	}
 	d.requireAtStart(inbox)
-	if assignee := idOf(c.Created.GetAssignee()); !assignee.IsZero() {
+	switch assignee := idOf(c.Created.GetAssignee()); {
+	case d.ended():
+	case !assignee.IsZero():
+		d.endSeek("taken")
 		d.leaveWith(assignee, by)
-	} else {
+	default:
 		d.keepArrival(c.Arrived)
-		d.enqueue(enqueueOptions{lastAgent: idOf(c.LastAgent)})
+		// Nobody is asked before the agent whom a rule has chosen.
+		d.enqueue(enqueueOptions{prefer: d.search.agent, lastAgent: idOf(c.LastAgent)})
 	}
 	d.out.Reply = d.startReply()
 	return nil

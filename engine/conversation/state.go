@@ -106,6 +106,8 @@ func Type() entity.Type {
 			"silence_timed":  4,
 			"original_kept":  4,
 			"skills_set":     4,
+
+			"rule_scheduled": 4, "rule_acted": 4, "customer_attributes_set": 4, "targets_set": 4,
 		}),
 		Redact:      redact,
 		IgnoresDone: ignoresDone,
@@ -127,7 +129,7 @@ func (s *State) Wake() time.Time {
 
 func (c *core) deadline() int64 {
 	var first int64
-	for _, d := range [...]int64{c.offerUntil, c.search.until, c.returnUntil, c.waitDeadline(), c.reviewDeadline(), c.graceUntil, c.closeAt, c.resolveAt, c.snoozedUntil, c.invitationUntil(), c.mail.due, c.replyDeadline(), c.silenceDeadline(), c.eraseDeadline()} {
+	for _, d := range [...]int64{c.offerUntil, c.search.until, c.returnUntil, c.waitDeadline(), c.reviewDeadline(), c.graceUntil, c.closeAt, c.resolveAt, c.snoozedUntil, c.invitationUntil(), c.mail.due, c.replyDeadline(), c.silenceDeadline(), c.eraseDeadline(), c.ruleDeadline(), c.targetDeadline()} {
 		if d != 0 && (first == 0 || d < first) {
 			first = d
 		}

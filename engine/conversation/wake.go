@@ -10,7 +10,7 @@ import (
 )
 
 // deadlines is the number of deadlines that a state can have. One wake-up handles each of them at most twice.
-const deadlines = 14 + maxInvitations
+const deadlines = 16 + maxInvitations
 
 // wake handles all deadlines that have passed, the earliest first. Each step clears its deadline or ends the conversation;
 // the bound only limits the effect of a mistake in a rule.
@@ -53,6 +53,7 @@ func (d *draft) renewDeadlines() {
 	if d.env.TooFar(d.silentUntil, q.InactiveAfter()) {
 		d.retimeSilence()
 	}
+	d.renewRuleTimers()
 	if until := d.invitationUntil(); d.env.TooFar(until, inviteFor) {
 		d.invitationOver(until)
 	}
@@ -89,6 +90,10 @@ func (d *draft) expire(due int64) {
 	case d.eraseDeadline():
 		d.erase(conv.EraseWhy_DELETED_BEFORE)
 		d.register(conv.EraseWhy_DELETED_BEFORE, nil)
+	case d.ruleDeadline():
+		d.runDelayedRules()
+	case d.targetDeadline():
+		d.automate()
 	case d.returnUntil:
 		d.seekReturn() // to the last agent, or to the head of the queue, because a conversation waits for a break only once
 	case d.reviewDeadline():

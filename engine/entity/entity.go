@@ -57,21 +57,19 @@ type Env struct {
 	NextEffect     uint64 // seq the first effect of this outcome will get
 }
 
-// LocalTime is the present time in the centre's time zone.
-func (e *Env) LocalTime() time.Time {
+// Location returns a time zone, or UTC for an unknown name.
+func (e *Env) Location(name string) *time.Location {
 	if e.Zone == nil {
-		return e.Now.UTC()
+		return time.UTC
 	}
-	return e.Now.In(e.Zone(e.Config.Settings.GetZone()))
+	return e.Zone(name)
 }
 
+// LocalTime is the present time in the centre's time zone.
+func (e *Env) LocalTime() time.Time { return e.Now.In(e.Location(e.Config.Settings.GetZone())) }
+
 // Hours returns the business hours of a queue.
-func (e *Env) Hours(queue id.ID) centre.Hours {
-	if e.Zone == nil {
-		return e.Config.Hours(queue, func(string) *time.Location { return time.UTC })
-	}
-	return e.Config.Hours(queue, e.Zone)
-}
+func (e *Env) Hours(queue id.ID) centre.Hours { return e.Config.Hours(queue, e.Location) }
 
 // clockSlack is how much later than its longest length a deadline may be before it counts as set by a wrong clock.
 const clockSlack = time.Minute

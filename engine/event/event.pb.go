@@ -32,6 +32,7 @@ const (
 	Actor_ENTITY   Actor_Kind = 5 // another entity's effect
 	Actor_OPERATOR Actor_Kind = 6 // who runs the cluster
 	Actor_PROGRAM  Actor_Kind = 7 // id is an API key
+	Actor_RULE     Actor_Kind = 8 // id is a rule. Since cluster version 4
 )
 
 // Enum value maps for Actor_Kind.
@@ -45,6 +46,7 @@ var (
 		5: "ENTITY",
 		6: "OPERATOR",
 		7: "PROGRAM",
+		8: "RULE",
 	}
 	Actor_Kind_value = map[string]int32{
 		"NOBODY":   0,
@@ -55,6 +57,7 @@ var (
 		"ENTITY":   5,
 		"OPERATOR": 6,
 		"PROGRAM":  7,
+		"RULE":     8,
 	}
 )
 
@@ -332,10 +335,10 @@ const file_engine_event_event_proto_rawDesc = "" +
 	"\x05cause\x18\b \x01(\v2\x13.parley.event.CauseR\x05cause\x12\x12\n" +
 	"\x04body\x18\t \x01(\fR\x04body\x12\x16\n" +
 	"\x06erased\x18\n" +
-	" \x01(\tR\x06erased\"\xae\x01\n" +
+	" \x01(\tR\x06erased\"\xb8\x01\n" +
 	"\x05Actor\x12,\n" +
 	"\x04kind\x18\x01 \x01(\x0e2\x18.parley.event.Actor.KindR\x04kind\x12\x0e\n" +
-	"\x02id\x18\x02 \x01(\fR\x02id\"g\n" +
+	"\x02id\x18\x02 \x01(\fR\x02id\"q\n" +
 	"\x04Kind\x12\n" +
 	"\n" +
 	"\x06NOBODY\x10\x00\x12\n" +
@@ -347,7 +350,8 @@ const file_engine_event_event_proto_rawDesc = "" +
 	"\n" +
 	"\x06ENTITY\x10\x05\x12\f\n" +
 	"\bOPERATOR\x10\x06\x12\v\n" +
-	"\aPROGRAM\x10\a\"=\n" +
+	"\aPROGRAM\x10\a\x12\b\n" +
+	"\x04RULE\x10\b\"=\n" +
 	"\x05Cause\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\rR\x04kind\x12\x0e\n" +
 	"\x02id\x18\x02 \x01(\fR\x02id\x12\x10\n" +

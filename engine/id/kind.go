@@ -7,7 +7,7 @@ type Kind uint8
 // gathered marks, number blocks, erase receipts. Pool is no entity: its name places the queues of a pool. Mail is none either:
 // it is the target of effects that send an e-mail, with the id of the inbox. Erasure is that of effects that erase the text of their
 // own source, and Receipt that of the effect by which the register of erasures has them completed. Views are in answers.
-// An APIKey is part of the configuration, and a Sender part of the set-aside e-mail.
+// An APIKey, a Rule and a Policy are parts of the configuration, and a Sender part of the set-aside e-mail.
 const (
 	Conversation Kind = 1
 	Agent        Kind = 2
@@ -31,6 +31,8 @@ const (
 	Erasures     Kind = 30
 	Receipt      Kind = 31
 	APIKey       Kind = 32
+	Rule         Kind = 33
+	Policy       Kind = 34
 	SetAside     Kind = 40
 	Sender       Kind = 41
 )
@@ -58,6 +60,8 @@ var kinds = map[Kind]struct{ name, prefix string }{
 	Erasures:     {"erasures", "erl"},
 	Receipt:      {"receipt", "rcp"},
 	APIKey:       {"api_key", "key"},
+	Rule:         {"rule", "rul"},
+	Policy:       {"policy", "sla"},
 	SetAside:     {"set_aside", "asd"},
 	Sender:       {"sender", "snd"},
 }

@@ -11,6 +11,7 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
+	"parley/engine/centre"
 	"parley/engine/conversation"
 	"parley/engine/msg/conv"
 )
@@ -26,13 +27,15 @@ func (x *Query) CloneFor(shards []uint32) *Query {
 }
 
 // FieldsVersion counts the releases that added fields to Query. Older nodes ignore those that they do not know.
-const FieldsVersion = 2
+const FieldsVersion = 3
 
 // Understood reports whether a page of another node follows all fields of the query.
 func (x *Query) Understood(p *Page) bool {
 	newer := x.Column != 0 || x.Mine || x.Unassigned || x.Ended != nil || x.Deleted || len(x.Labels) > 0 || len(x.Attributes) > 0 || x.Style != 0 || x.Text != "" ||
 		len(x.Inbox) > 0 || x.Unsent || x.All || x.EndedBefore != 0
 	switch {
+	case x.Sort == Sort_FIRST_DUE:
+		return p.Version >= 3
 	case x.Figure != 0:
 		return p.Version >= 2
 	case newer:
@@ -101,14 +104,22 @@ func Abandoned(v *conv.View) bool {
 	return conversation.Ended(v) && v.GetAssignedAt() == 0 && v.GetKind() == conv.Kind_KIND_LIVE
 }
 
-// Rank returns the position of a conversation in a sort: lower ranks come first.
-func (t Times) Rank(s Sort) int64 {
+// Due returns the earliest target of a conversation in unix seconds; 0 = none.
+func Due(v *conv.View, c *centre.Config, zone func(string) *time.Location) uint32 {
+	reply, resolution := conversation.Clocks(v, c, zone)
+	return uint32(min(cmp.Or(reply.Due, resolution.Due), cmp.Or(resolution.Due, reply.Due)) / 1000)
+}
+
+// Rank returns the position of a conversation in a sort: lower ranks come first. due is the result of Due.
+func (t Times) Rank(s Sort, due uint32) int64 {
 	switch {
 	case s == Sort_NEWEST_START:
 		return -t.Started
 	case s == Sort_NEWEST_ACTIVITY:
 		return -t.Active
-	case t.Unanswered != 0:
+	case s == Sort_FIRST_DUE && due != 0:
+		return int64(due)
+	case s == Sort_OLDEST_UNANSWERED && t.Unanswered != 0:
 		return t.Unanswered
 	}
 	return math.MaxInt64 - t.Active

@@ -30,6 +30,7 @@ const (
 	Sort_NEWEST_ACTIVITY   Sort = 0
 	Sort_NEWEST_START      Sort = 1
 	Sort_OLDEST_UNANSWERED Sort = 2 // whose customers wait for an answer; behind them all others, newest activity first
+	Sort_FIRST_DUE         Sort = 3 // by the earliest target; behind them all others, newest activity first
 )
 
 // Enum value maps for Sort.
@@ -38,11 +39,13 @@ var (
 		0: "NEWEST_ACTIVITY",
 		1: "NEWEST_START",
 		2: "OLDEST_UNANSWERED",
+		3: "FIRST_DUE",
 	}
 	Sort_value = map[string]int32{
 		"NEWEST_ACTIVITY":   0,
 		"NEWEST_START":      1,
 		"OLDEST_UNANSWERED": 2,
+		"FIRST_DUE":         3,
 	}
 )
 
@@ -788,11 +791,12 @@ const file_engine_listing_listing_proto_rawDesc = "" +
 	"\n" +
 	"unassigned\x18\x9a\x02 \x01(\x04R\n" +
 	"unassigned\x12\x11\n" +
-	"\x03all\x18\x9b\x02 \x01(\x04R\x03all*D\n" +
+	"\x03all\x18\x9b\x02 \x01(\x04R\x03all*S\n" +
 	"\x04Sort\x12\x13\n" +
 	"\x0fNEWEST_ACTIVITY\x10\x00\x12\x10\n" +
 	"\fNEWEST_START\x10\x01\x12\x15\n" +
-	"\x11OLDEST_UNANSWERED\x10\x02*`\n" +
+	"\x11OLDEST_UNANSWERED\x10\x02\x12\r\n" +
+	"\tFIRST_DUE\x10\x03*`\n" +
 	"\x06Column\x12\x10\n" +
 	"\fCOLUMN_UNSET\x10\x00\x12\b\n" +
 	"\x04NAME\x10\x01\x12\t\n" +

@@ -35,6 +35,7 @@ import (
 	"parley/engine/msg/que"
 	"parley/engine/report"
 	"parley/engine/routing"
+	"parley/engine/rules"
 )
 
 var update = flag.Bool("update", false, "add fields that are new to the frozen ones; what stands there is never changed")
@@ -50,7 +51,7 @@ var stored = []protoreflect.FileDescriptor{
 	ctc.File_engine_msg_ctc_ctc_proto, idn.File_engine_msg_idn_idn_proto, act.File_engine_msg_act_act_proto, ans.File_engine_msg_ans_ans_proto, art.File_engine_msg_art_art_proto, ban.File_engine_msg_ban_ban_proto, mbx.File_engine_msg_mbx_mbx_proto, que.File_engine_msg_que_que_proto,
 	routing.File_engine_routing_routing_proto, // an agent's reservations and events keep records as bytes
 	wire.File_actors_calls_wire_wire_proto, listing.File_engine_listing_listing_proto, listing.File_engine_listing_search_proto, report.File_engine_report_report_proto,
-	audit.File_engine_audit_audit_proto, era.File_engine_msg_era_era_proto, asd.File_engine_msg_asd_asd_proto,
+	audit.File_engine_audit_audit_proto, era.File_engine_msg_era_era_proto, asd.File_engine_msg_asd_asd_proto, rules.File_engine_rules_rules_proto,
 }
 
 // Each file of the engine is listed as stored, because messages that are stored as plain bytes appear in no other message. A

@@ -12,6 +12,7 @@ import (
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/cfg"
+	"parley/engine/rules"
 )
 
 // Decide handles one change. The reply contains the version of the configuration with the change. A change without effect writes
@@ -111,6 +112,9 @@ func (m *Machine) changeOf(by event.Author, cmd *cfg.Command, env *entity.Env) (
 	case *cfg.Command_CreateApiKey:
 		k, err := m.createdKey(c.CreateApiKey, by, env)
 		return change{rowAPIKey, k.GetId(), &centre.APIKeys, k}, err
+	case *cfg.Command_PutRule:
+		r, err := m.placedRule(c.PutRule, cmd.Create)
+		return change{rowRule, r.GetId(), &centre.Rules, r}, err
 	case *cfg.Command_RevokeApiKey:
 		k, err := m.revokedKey(id.FromBytes(c.RevokeApiKey), env)
 		return change{rowAPIKey, k.GetId(), &centre.APIKeys, k}, err
@@ -163,6 +167,8 @@ func (c *change) event() *cfg.Event {
 		return &cfg.Event{Body: &cfg.Event_MailboxPut{MailboxPut: o}}
 	case *centre.APIKey:
 		return &cfg.Event{Body: &cfg.Event_ApiKeyPut{ApiKeyPut: o}}
+	case *rules.Rule:
+		return &cfg.Event{Body: &cfg.Event_RulePut{RulePut: o}}
 	default:
 		return &cfg.Event{Body: &cfg.Event_AgentPut{AgentPut: o.(*centre.Agent)}}
 	}

@@ -14,6 +14,7 @@ var (
 	ErrOverflowCycle     = entity.Refuse("overflow_cycle", "the overflow of a queue leads back to it")
 	ErrChanged           = entity.Refuse("config_changed", "the configuration has changed since the version the sender has read")
 	ErrIDTaken           = entity.Refuse("key_reused", "an object was created with this key before")
+	ErrTooManyRules      = entity.Refuse("too_many_rules", "the centre has as many rules as it may have")
 	ErrTooManyAPIKeys    = entity.Refuse("too_many_api_keys", "the centre has as many API keys as it may have")
 	ErrLastAdministrator = entity.Refuse("last_administrator", "the centre would be left without an administrator")
 )

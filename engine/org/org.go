@@ -16,6 +16,7 @@ import (
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/cfg"
+	"parley/engine/rules"
 	"parley/engine/spelling"
 )
 
@@ -36,9 +37,11 @@ type Machine struct {
 	identities map[id.ID]*centre.IdentityKey // by inbox
 	mailboxes  map[id.ID]*centre.Mailbox     // by inbox
 	apiKeys    map[id.ID]*centre.APIKey
+	rules      map[id.ID]*rules.Rule
 	logins     map[string]id.ID // keys are results of spelling.Login
 	dirty      map[string]struct{}
 	config     *centre.Config // the current version; nil if it has to be built
+	built      *centre.Config // the last one that was built
 }
 
 // Row keys consist of one byte for the kind, followed by the id of the object.
@@ -53,6 +56,7 @@ const (
 	rowIdentity  = 'k'
 	rowMailbox   = 'm'
 	rowAPIKey    = 'y'
+	rowRule      = 'r'
 )
 
 // New returns an empty configuration.
@@ -68,6 +72,7 @@ func New() *Machine {
 		identities: map[id.ID]*centre.IdentityKey{},
 		mailboxes:  map[id.ID]*centre.Mailbox{},
 		apiKeys:    map[id.ID]*centre.APIKey{},
+		rules:      map[id.ID]*rules.Rule{},
 		logins:     map[string]id.ID{},
 		dirty:      map[string]struct{}{},
 	}
@@ -84,7 +89,7 @@ func Type() entity.Type {
 		HeadEvery:  1,
 		Configured: func(*centre.Config, id.ID) bool { return true },
 		Creates:    func(event.Message) bool { return true },
-		Since:      entity.SinceOf(&cfg.Event{}, map[protoreflect.Name]uint32{"label_put": 3, "attribute_put": 3, "identity_key_put": 3, "mailbox_put": 3, "api_key_put": 4}),
+		Since:      entity.SinceOf(&cfg.Event{}, map[protoreflect.Name]uint32{"label_put": 3, "attribute_put": 3, "identity_key_put": 3, "mailbox_put": 3, "api_key_put": 4, "rule_put": 4}),
 	}
 }
 
@@ -95,8 +100,9 @@ func (m *Machine) Config() *centre.Config {
 			Version: m.head.Version, Settings: m.settings,
 			Inboxes: maps.Clone(m.inboxes), Queues: maps.Clone(m.queues), Pools: maps.Clone(m.pools), Agents: maps.Clone(m.agents),
 			Labels: maps.Clone(m.labels), Attributes: maps.Clone(m.attributes), Identities: maps.Clone(m.identities), Mailboxes: maps.Clone(m.mailboxes),
-			APIKeys: maps.Clone(m.apiKeys),
-		}).Index()
+			APIKeys: maps.Clone(m.apiKeys), Rules: maps.Clone(m.rules),
+		}).IndexAfter(m.built)
+		m.built = m.config
 	}
 	return m.config
 }
@@ -133,6 +139,8 @@ func (m *Machine) Evolve(e *event.Event) {
 		m.mailboxes[m.touch(rowMailbox, ev.MailboxPut.Id)] = ev.MailboxPut
 	case *cfg.Event_ApiKeyPut:
 		m.apiKeys[m.touch(rowAPIKey, ev.ApiKeyPut.Id)] = ev.ApiKeyPut
+	case *cfg.Event_RulePut:
+		m.rules[m.touch(rowRule, ev.RulePut.Id)] = ev.RulePut
 	}
 }
 
@@ -179,6 +187,8 @@ func (m *Machine) object(kind byte, i id.ID) object {
 		return m.mailboxes[i]
 	case rowAPIKey:
 		return m.apiKeys[i]
+	case rowRule:
+		return m.rules[i]
 	default:
 		return m.agents[i]
 	}
@@ -226,6 +236,9 @@ func (m *Machine) LoadRow(rest, value []byte, _ bool) error {
 	case rowAPIKey:
 		m.apiKeys[i] = &centre.APIKey{}
 		row = m.apiKeys[i]
+	case rowRule:
+		m.rules[i] = &rules.Rule{}
+		row = m.rules[i]
 	case rowAgent:
 		a := &centre.Agent{}
 		if err := a.UnmarshalVT(value); err != nil {

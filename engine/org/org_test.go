@@ -119,6 +119,9 @@ func TestConfigHoldsWhatWasPut(t *testing.T) {
 	if _, err := s.Command(event.Agent(boss), &cfg.Command{Body: &cfg.Command_RevokeApiKey{RevokeApiKey: key.Bytes()}}); err != nil || m.Config().Sees(key, sales) {
 		t.Fatalf("a revoked key sees its queue: %v", err)
 	}
+	if _, err := s.Command(event.Agent(boss), putRule(aRule(9))); err != nil || m.Config().ActiveRules().Rule(stage.ID(9)) == nil {
+		t.Fatalf("a new rule is not on: %v", err)
+	}
 	if err := s.Check(); err != nil {
 		t.Fatal(err)
 	}

@@ -112,6 +112,11 @@ func (m *measuring) apply(body *conv.Event, by event.Author) bool {
 			m.Wrote = append(slices.Clip(m.Wrote), by.ID.Bytes())
 		}
 		m.respond(by.ID)
+	case *conv.Event_RuleActed:
+		m.add(Kind_RULE_ACTED, 0).Agent = b.RuleActed.Rule
+	case *conv.Event_TargetsSet:
+		measureTargets(b.TargetsSet, m.add)
+		return len(m.out) > 0
 	case *conv.Event_Transferred:
 		m.transferred()
 	case *conv.Event_Unassigned, *conv.Event_StatusSet:
@@ -140,6 +145,22 @@ func (m *measuring) apply(body *conv.Event, by event.Author) bool {
 		return false
 	}
 	return true
+}
+
+var targetKinds = map[conv.Target]Kind{
+	conv.Target_FIRST_REPLY: Kind_FIRST_REPLY_TARGET, conv.Target_NEXT_REPLY: Kind_NEXT_REPLY_TARGET, conv.Target_RESOLUTION: Kind_RESOLUTION_TARGET,
+}
+
+// measureTargets adds the targets that were met or missed. It needs no state, so the recount uses it too.
+func measureTargets(b *conv.TargetsSet, add func(Kind, int64) *Measurement) {
+	for _, clock := range b.Results {
+		switch clock.Result {
+		case conv.Result_MET:
+			add(targetKinds[clock.Target], 1)
+		case conv.Result_MISSED:
+			add(targetKinds[clock.Target], 0)
+		}
+	}
 }
 
 // ask begins the wait for the first message of an agent, which is not counted while a bot answers.

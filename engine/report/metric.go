@@ -59,6 +59,14 @@ var Metrics = []*Metric{
 		Means: "questions that a suggested article has solved, as a share of these and all conversations that began. A question counts in the queue of its inbox"},
 	{Name: "program_replies", Unit: Count, counts: Kind_PROGRAM_REPLIED,
 		Means: "messages that programs sent to customers with an API key. They count for no agent. By agent: the program that sent them"},
+	{Name: "first_reply_target", Unit: Share, counts: Kind_FIRST_REPLY_TARGET, good: 1, of: []Kind{Kind_FIRST_REPLY_TARGET},
+		Means: "first replies within their target, as a share of these and the targets that were missed. It is measured while the centre has a service level policy"},
+	{Name: "next_reply_target", Unit: Share, counts: Kind_NEXT_REPLY_TARGET, good: 1, of: []Kind{Kind_NEXT_REPLY_TARGET},
+		Means: "further replies within their target, as a share of these and the targets that were missed. It is measured while the centre has a service level policy"},
+	{Name: "resolution_target", Unit: Share, counts: Kind_RESOLUTION_TARGET, good: 1, of: []Kind{Kind_RESOLUTION_TARGET},
+		Means: "resolutions within their target, as a share of these and the targets that were missed. It is measured while the centre has a service level policy"},
+	{Name: "rule_runs", Unit: Count, counts: Kind_RULE_ACTED,
+		Means: "how often rules have acted. By agent: the rule"},
 }
 
 // Find returns a figure by its name, or nil if there is none.

@@ -44,6 +44,10 @@ func Recount(events []event.Event) (out []*Measurement, labels []id.ID) {
 			if m := add(Kind_TRANSFERRED, 0); h.heldSince(i) < 0 {
 				m.Agent = nil
 			}
+		case b.GetRuleActed() != nil:
+			add(Kind_RULE_ACTED, 0).Agent = b.GetRuleActed().Rule
+		case b.GetTargetsSet() != nil:
+			measureTargets(b.GetTargetsSet(), add)
 		case h.programReplies(i):
 			add(Kind_PROGRAM_REPLIED, 0).Agent = h[i].By.ID.Bytes()
 		case h.replies(i):

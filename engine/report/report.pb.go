@@ -26,20 +26,24 @@ const (
 type Kind int32
 
 const (
-	Kind_KIND_UNSET      Kind = 0
-	Kind_STARTED         Kind = 1
-	Kind_ANSWERED        Kind = 2 // value: how long the customer waited for the first agent
-	Kind_ABANDONED       Kind = 3 // value: the same, until the end
-	Kind_RESPONDED       Kind = 4 // value: how long the customer waited for the first message of an agent
-	Kind_HELD            Kind = 5 // value: how long an agent had the conversation
-	Kind_ENDED           Kind = 6 // value: since the start or the last reopening
-	Kind_REOPENED        Kind = 7
-	Kind_RATED           Kind = 8 // value: the score
-	Kind_TRANSFERRED     Kind = 9
-	Kind_SOLVED          Kind = 10 // by an article, so there is no conversation; value: how many questions
-	Kind_PROGRAM_REPLIED Kind = 11 // agent: the API key of the program
-	Kind_OVERFLOWED_OUT  Kind = 80 // queue: the one that it has left
-	Kind_OVERFLOWED_IN   Kind = 81
+	Kind_KIND_UNSET         Kind = 0
+	Kind_STARTED            Kind = 1
+	Kind_ANSWERED           Kind = 2 // value: how long the customer waited for the first agent
+	Kind_ABANDONED          Kind = 3 // value: the same, until the end
+	Kind_RESPONDED          Kind = 4 // value: how long the customer waited for the first message of an agent
+	Kind_HELD               Kind = 5 // value: how long an agent had the conversation
+	Kind_ENDED              Kind = 6 // value: since the start or the last reopening
+	Kind_REOPENED           Kind = 7
+	Kind_RATED              Kind = 8 // value: the score
+	Kind_TRANSFERRED        Kind = 9
+	Kind_SOLVED             Kind = 10 // by an article, so there is no conversation; value: how many questions
+	Kind_PROGRAM_REPLIED    Kind = 11 // agent: the API key of the program
+	Kind_OVERFLOWED_OUT     Kind = 80 // queue: the one that it has left
+	Kind_OVERFLOWED_IN      Kind = 81
+	Kind_RULE_ACTED         Kind = 20 // agent: the rule
+	Kind_FIRST_REPLY_TARGET Kind = 21 // value: 1 if it was met, otherwise 0
+	Kind_NEXT_REPLY_TARGET  Kind = 22
+	Kind_RESOLUTION_TARGET  Kind = 23
 )
 
 // Enum value maps for Kind.
@@ -59,22 +63,30 @@ var (
 		11: "PROGRAM_REPLIED",
 		80: "OVERFLOWED_OUT",
 		81: "OVERFLOWED_IN",
+		20: "RULE_ACTED",
+		21: "FIRST_REPLY_TARGET",
+		22: "NEXT_REPLY_TARGET",
+		23: "RESOLUTION_TARGET",
 	}
 	Kind_value = map[string]int32{
-		"KIND_UNSET":      0,
-		"STARTED":         1,
-		"ANSWERED":        2,
-		"ABANDONED":       3,
-		"RESPONDED":       4,
-		"HELD":            5,
-		"ENDED":           6,
-		"REOPENED":        7,
-		"RATED":           8,
-		"TRANSFERRED":     9,
-		"SOLVED":          10,
-		"PROGRAM_REPLIED": 11,
-		"OVERFLOWED_OUT":  80,
-		"OVERFLOWED_IN":   81,
+		"KIND_UNSET":         0,
+		"STARTED":            1,
+		"ANSWERED":           2,
+		"ABANDONED":          3,
+		"RESPONDED":          4,
+		"HELD":               5,
+		"ENDED":              6,
+		"REOPENED":           7,
+		"RATED":              8,
+		"TRANSFERRED":        9,
+		"SOLVED":             10,
+		"PROGRAM_REPLIED":    11,
+		"OVERFLOWED_OUT":     80,
+		"OVERFLOWED_IN":      81,
+		"RULE_ACTED":         20,
+		"FIRST_REPLY_TARGET": 21,
+		"NEXT_REPLY_TARGET":  22,
+		"RESOLUTION_TARGET":  23,
 	}
 )
 
@@ -998,7 +1010,7 @@ const file_engine_report_report_proto_rawDesc = "" +
 	"\fconversation\x18\x01 \x01(\fR\fconversation\x12\x0e\n" +
 	"\x02at\x18\x02 \x01(\x03R\x02at\x12\x14\n" +
 	"\x05value\x18\x03 \x01(\x03R\x05value\x12\x1c\n" +
-	"\tabandoned\x18\x04 \x01(\bR\tabandoned*\xd6\x01\n" +
+	"\tabandoned\x18\x04 \x01(\bR\tabandoned*\xac\x02\n" +
 	"\x04Kind\x12\x0e\n" +
 	"\n" +
 	"KIND_UNSET\x10\x00\x12\v\n" +
@@ -1016,7 +1028,12 @@ const file_engine_report_report_proto_rawDesc = "" +
 	"\x12\x13\n" +
 	"\x0fPROGRAM_REPLIED\x10\v\x12\x12\n" +
 	"\x0eOVERFLOWED_OUT\x10P\x12\x11\n" +
-	"\rOVERFLOWED_IN\x10Q*R\n" +
+	"\rOVERFLOWED_IN\x10Q\x12\x0e\n" +
+	"\n" +
+	"RULE_ACTED\x10\x14\x12\x16\n" +
+	"\x12FIRST_REPLY_TARGET\x10\x15\x12\x15\n" +
+	"\x11NEXT_REPLY_TARGET\x10\x16\x12\x15\n" +
+	"\x11RESOLUTION_TARGET\x10\x17*R\n" +
 	"\x02By\x12\v\n" +
 	"\aNOTHING\x10\x00\x12\t\n" +
 	"\x05QUEUE\x10\x01\x12\t\n" +

@@ -122,8 +122,11 @@ func (x *Measurement) agents() [][]byte {
 }
 
 func agentKey(k Kind, agent []byte) string {
-	if k == Kind_PROGRAM_REPLIED {
+	switch k {
+	case Kind_PROGRAM_REPLIED:
 		return id.Format(id.APIKey, id.FromBytes(agent))
+	case Kind_RULE_ACTED:
+		return id.Format(id.Rule, id.FromBytes(agent))
 	}
 	return id.Format(id.Agent, id.FromBytes(agent))
 }

@@ -110,6 +110,9 @@ func (w *writer) diffRow(a, b *Row) {
 	if a.ResolveDue != b.ResolveDue && !w.null(`,"resolve_due":`, b.ResolveDue == 0) {
 		w.int(`,"resolve_due":`, b.ResolveDue)
 	}
+	if a.Policy != b.Policy && !w.null(`,"policy":`, b.Policy == "") {
+		w.text(`,"policy":`, b.Policy)
+	}
 	if !sameLine(a.Last, b.Last) && !w.null(`,"last":`, b.Last == nil) {
 		w.line(`,"last":`, b.Last)
 	}

@@ -189,6 +189,7 @@ func (w *writer) who(before string, who *Who) {
 	w.text(`,"id":`, who.ID)
 	w.text(`,"name":`, who.Name)
 	w.named(`,"program":`, who.Program)
+	w.named(`,"rule":`, who.Rule)
 	w.raw("}")
 }
 

@@ -34,7 +34,11 @@ var Events = []Kind{
 	{"status_set", StatusSetBody{}, "The conversation is parked."},
 	{"priority_set", PrioritySetBody{}, "The priority has changed."},
 	{"skills_set", SkillsSetBody{}, "The required skills have changed."},
-	{"action_refused", ActionRefusedBody{}, "An action of a message had no effect."},
+	{"action_refused", ActionRefusedBody{}, "An action of a message or a rule had no effect."},
+	{"rule_acted", RuleBody{}, "A rule acts. The events of its actions follow."},
+	{"rule_scheduled", RuleBody{}, "A rule with a delay will act if its conditions still hold, or will not act any more."},
+	{"customer_attributes_set", Empty{}, "An attribute of the customer that a rule or a policy tests has changed."},
+	{"targets_set", TargetsBody{}, "The service level policy or the time for a target has changed, or a target is near, met or missed."},
 	{"message_deleted", PublicDeleted{}, "The message with this `seq`, in the receiver's numbers, was deleted. Customers do not get it for notes."},
 	{"muted", MutedBody{}, "The customer's messages do not reopen the conversation."},
 	{"deleted", Empty{}, "The conversation was deleted. Only supervisors see it now."},
@@ -72,6 +76,7 @@ type Who struct {
 	ID      string `json:"id"`
 	Name    string `json:"name"`
 	Program *Named `json:"program,omitempty" doc:"the API key, if a program acts; the kind is then system"`
+	Rule    *Named `json:"rule,omitempty" doc:"for agents: the rule, if one acts; the kind is then system"`
 }
 
 // ContactSetBody reports that the conversation belongs to another contact of the same person: the customer has signed in.

@@ -27,7 +27,7 @@ type List struct {
 
 	Column     string `json:"column,omitempty" enum:"name,email,served,started,duration,idle" doc:"sort by this column, instead of sort: lowest value first, among equal ones the least idle; served: by queue, then agent"`
 	Descending bool   `json:"descending,omitempty" doc:"the opposite order of a column"`
-	Sort       string `json:"sort,omitempty" enum:"activity,started,unanswered" doc:"newest activity first, which is the default; newest start first; longest unanswered customer first"`
+	Sort       string `json:"sort,omitempty" enum:"activity,started,unanswered,due" doc:"newest activity first, which is the default; newest start first; longest unanswered customer first; least time left for a reply or the resolution first"`
 	After      string `json:"after,omitempty" doc:"cursor of the last row of the previous page"`
 	Limit      *int   `json:"limit,omitempty" doc:"1 to 200; default 50"`
 }
@@ -73,6 +73,7 @@ type ListRow struct {
 	ReplyWarn       int64    `json:"reply_warn,omitempty" doc:"when half the time for the reply is over, in business hours"`
 	ReplyDue        int64    `json:"reply_due,omitempty" doc:"by when the customer should have a reply"`
 	ResolveDue      int64    `json:"resolve_due,omitempty" doc:"by when it should be resolved, in business hours"`
+	Policy          string   `json:"policy,omitempty" doc:"name of the service level policy that sets these times"`
 	Last            *Line    `json:"last,omitempty"`
 	Score           string   `json:"score,omitempty" enum:"bad,fine,good"`
 	RatedAt         int64    `json:"rated_at,omitempty" doc:"first rating; a later change keeps it"`

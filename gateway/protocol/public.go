@@ -72,7 +72,7 @@ type PublicResolved struct {
 	By      string `json:"by" enum:"agent,customer"`
 	Survey  bool   `json:"survey"`
 	CloseAt int64  `json:"close_at"`
-	Program *Named `json:"program,omitempty" doc:"the API key, if a program resolved it"`
+	Program *Named `json:"program,omitempty" doc:"the API key, if a program resolved it; the name of the centre without an id, if a rule did"`
 }
 
 // PublicReopened reports that the conversation continues.

@@ -35,6 +35,7 @@ type Lack struct {
 type WhyOK struct {
 	Text      string        `json:"text" doc:"the explanation in English"`
 	Decisions []Decision    `json:"decisions" doc:"the last 10 offers of its queues, oldest first"`
+	Rules     []RuleRun     `json:"rules,omitempty" doc:"the last 50 rules that have acted, oldest first"`
 	Waits     string        `json:"waits,omitempty" enum:"pull_only,no_members,lacks_skills,nobody_accepts,no_room,last_agent,better_rank,its_turn" doc:"why it waits without an offer; left out if more than 200 members have its skills and the first 200 cannot take it"`
 	Passed    []Passed      `json:"passed,omitempty" doc:"while it waits: up to 20 members who have its skills and cannot take it now"`
 	Lacks     []Requirement `json:"lacks,omitempty" doc:"while it waits: the skills for which no member accepts conversations"`

@@ -71,6 +71,7 @@ type Row struct {
 	ReplyWarn       int64  `json:"reply_warn,omitempty" doc:"when half the time for the reply is over, in business hours"`
 	ReplyDue        int64  `json:"reply_due,omitempty" doc:"by when the customer should have a reply"`
 	ResolveDue      int64  `json:"resolve_due,omitempty" doc:"by when it should be resolved, in business hours"`
+	Policy          string `json:"policy,omitempty" doc:"name of the service level policy that sets these times"`
 	Last            *Line  `json:"last,omitempty"`
 	CustomerOnline  bool   `json:"customer_online"`
 	Score           string `json:"score,omitempty" enum:"bad,fine,good"`

@@ -8,6 +8,7 @@ import (
 	"parley/engine/id"
 	"parley/engine/listing"
 	"parley/engine/msg/conv"
+	"parley/internal/zone"
 )
 
 // entry contains the fields by which a conversation is filtered and sorted. There is one for every conversation, so it has no
@@ -26,6 +27,7 @@ type entry struct {
 	seq          uint32              // of the last event
 	rated        uint32              // unix time of the rating in seconds, 0 = none
 	unsent       uint32              // see listing.UnsentUntil
+	due          uint32              // see listing.Due
 	counted      [figureCount]uint32 // for each figure, the number of the set of queues that have counted it
 	status       conv.Status
 	abandoned    bool
@@ -116,6 +118,9 @@ func (t *tracked) refresh(x *Index, self id.ID) *entry {
 			inbox: x.ids.number(id.FromBytes(v.Inbox)), abandoned: listing.Abandoned(v), ticket: v.Kind == conv.Kind_KIND_TICKET,
 			rated: uint32(v.RatedAt / 1000), score: uint8(v.Score), style: uint8(v.Style), deleted: deletedAt(v), unsent: listing.UnsentUntil(v),
 			present: x.agents.number(present(v)), labels: x.labels.number(id.ListFromBytes(v.Labels)), lasted: uint32(max(0, v.EndedAt-v.StartedAt) / 1000),
+		}
+		if x.opts.Config != nil {
+			t.entry.due = listing.Due(v, x.opts.Config(), zone.OrUTC)
 		}
 		for n, queues := range t.wait.counted {
 			t.entry.counted[n] = x.queues.number(queues)

@@ -299,7 +299,7 @@ func (t *page) add(shard uint16, e *entry, text []byte) {
 	p, most := &t.place, int(t.query.Limit)+1
 	p.Conversation = e.id[:]
 	if t.query.Column == listing.Column_COLUMN_UNSET {
-		p.Rank = e.times.Rank(t.query.Sort)
+		p.Rank = e.times.Rank(t.query.Sort, e.due)
 	} else {
 		p.Key, p.Rank = t.columnOf(e, text), -e.times.Active
 	}

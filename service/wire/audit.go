@@ -172,6 +172,8 @@ func configChange(before, after *cfg.Event, c *centre.Config) (*protocol.AuditOb
 		return object(&centre.IdentityKeys, b.IdentityKeyPut.Id, c.Inbox(id.FromBytes(b.IdentityKeyPut.Id)).GetName()), nil
 	case *cfg.Event_ApiKeyPut:
 		return object(&centre.APIKeys, b.ApiKeyPut.Id, c.APIKeys[id.FromBytes(b.ApiKeyPut.Id)].GetName()), changedAPIKey(b.ApiKeyPut, c)
+	case *cfg.Event_RulePut:
+		return changedRule(before.GetRulePut(), b.RulePut, c)
 	case *cfg.Event_MailboxPut:
 		return object(&centre.Mailboxes, b.MailboxPut.Id, c.Inbox(id.FromBytes(b.MailboxPut.Id)).GetName()), changedMailbox(before.GetMailboxPut(), b.MailboxPut)
 	}

@@ -96,6 +96,14 @@ func body(s *Scope, e *event.Event) (string, any) {
 	case *conv.Event_ActionRefused:
 		r := b.ActionRefused
 		return "action_refused", protocol.ActionRefusedBody{Action: Action(r.Action), Code: r.Code, Message: protocol.NewError(r.Code).Message}
+	case *conv.Event_RuleActed:
+		return "rule_acted", protocol.RuleBody{Rule: ruleNamed(id.FromBytes(b.RuleActed.Rule), s.Config)}
+	case *conv.Event_RuleScheduled:
+		return "rule_scheduled", protocol.RuleBody{Rule: ruleNamed(id.FromBytes(b.RuleScheduled.Rule), s.Config), Until: b.RuleScheduled.At}
+	case *conv.Event_CustomerAttributesSet:
+		return "customer_attributes_set", protocol.Empty{}
+	case *conv.Event_TargetsSet:
+		return "targets_set", targetsBody(s, b.TargetsSet)
 	case *conv.Event_Muted:
 		return "muted", protocol.MutedBody{Off: b.Muted.Off}
 	case *conv.Event_Deleted:

@@ -7,6 +7,7 @@ import (
 	"parley/engine/listing"
 	"parley/engine/msg/conv"
 	"parley/gateway/protocol"
+	"parley/internal/zone"
 )
 
 // ListRow returns the row of a conversation in a list.
@@ -20,8 +21,8 @@ func ListRow(r *listing.Row, c *centre.Config) protocol.ListRow {
 		Last: last(new(protocol.Line), v, c), Score: scores[v.Score], RatedAt: v.RatedAt, Comment: v.Comment, SnoozedUntil: v.SnoozedUntil, SnoozeEndedAt: v.SnoozeEndedAt, Priority: priorities[v.Rank.GetPriority()],
 		Labels: Labels(v.Labels), Kind: kinds[v.Kind], Subject: v.Subject, DeletedAt: v.DeletedAt, MailNext: v.MailNext, MailFailedAt: v.MailFailedAt,
 	}
-	row.ReplyWarn, row.ReplyDue = replyDue(v, c)
-	row.ResolveDue = resolveDue(v, c)
+	reply, resolution := conversation.Clocks(v, c, zone.OrUTC)
+	row.ReplyWarn, row.ReplyDue, row.ResolveDue, row.Policy = reply.Near, reply.Due, resolution.Due, policyName(v, c)
 	if v.Route == conv.Route_OFFERED {
 		row.OfferedTo = s.agentOrNone(v.OfferedTo)
 	}

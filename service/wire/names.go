@@ -23,11 +23,14 @@ type Scope struct {
 // AgentName returns the name of an agent, or an empty string if the configuration does not contain the agent.
 func (s *Scope) AgentName(agent id.ID) string { return s.Config.Agent(agent).GetName() }
 
-// Named returns id and name of an agent, or of the API key of a program.
+// Named returns id and name of an agent, of the API key of a program, or of a rule.
 func Named(who id.ID, c *centre.Config) protocol.Named {
 	a := c.Agent(who)
 	if a == nil && c.APIKeys[who] != nil {
 		return protocol.Named{ID: id.Format(id.APIKey, who), Name: c.APIKeys[who].Name}
+	}
+	if a == nil && c.Rules[who] != nil {
+		return protocol.Named{ID: RuleID(c.Rules[who]), Name: c.Rules[who].Name}
 	}
 	return protocol.Named{ID: id.Format(id.Agent, who), Name: a.GetName()}
 }

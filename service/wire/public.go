@@ -29,14 +29,22 @@ func publicBody(s *Scope, e *event.Event) (string, protocol.PublicBody) {
 		if b.Posted.Note { // a note never has a public number; this is an additional safeguard
 			return "other", protocol.PublicNothing{}
 		}
-		return "message", message(s, e, b.Posted)
+		m := message(s, e, b.Posted)
+		if e.By.IsRule() { // the name of a rule is internal
+			m.From = protocol.Who{Kind: "system", Name: s.Config.Settings.GetName()}
+		}
+		return "message", m
 	case *conv.Event_Assigned:
 		return "assigned", protocol.PublicAssigned{Agent: s.agent(b.Assigned.Agent), How: publicHow(b.Assigned.How)}
 	case *conv.Event_Unassigned:
 		return "unassigned", protocol.PublicNothing{}
 	case *conv.Event_Resolved:
 		r := b.Resolved
-		return "resolved", protocol.PublicResolved{By: closeReasons[r.By], Survey: r.Survey, CloseAt: r.CloseAt, Program: Author(s, e.By).Program}
+		body := protocol.PublicResolved{By: closeReasons[r.By], Survey: r.Survey, CloseAt: r.CloseAt, Program: Author(s, e.By).Program}
+		if e.By.IsRule() {
+			body.Program = &protocol.Named{Name: s.Config.Settings.GetName()}
+		}
+		return "resolved", body
 	case *conv.Event_Reopened:
 		return "reopened", protocol.PublicReopened{ByCustomer: b.Reopened.ByCustomer}
 	case *conv.Event_Closed:
@@ -91,6 +99,9 @@ func message(s *Scope, e *event.Event, b *conv.Posted) protocol.PublicMessage {
 	if b.Automatic {
 		m.From.Name = s.Config.Settings.GetName()
 	}
+	if e.By.IsRule() {
+		m.Key = "" // it is that of the command which has triggered the rule
+	}
 	if !m.Deleted {
 		m.Files = files(b.Attachments)
 	}
@@ -100,7 +111,7 @@ func message(s *Scope, e *event.Event, b *conv.Posted) protocol.PublicMessage {
 	return m
 }
 
-// Author returns the person or the program that caused an event.
+// Author returns the person, the program or the rule that caused an event.
 func Author(s *Scope, w event.Author) protocol.Who {
 	switch w.Kind {
 	case event.Actor_CUSTOMER:
@@ -110,6 +121,9 @@ func Author(s *Scope, w event.Author) protocol.Who {
 	case event.Actor_PROGRAM:
 		program := protocol.Named{ID: id.Format(id.APIKey, w.ID), Name: s.Config.APIKeys[w.ID].GetName()}
 		return protocol.Who{Kind: "system", ID: program.ID, Name: program.Name, Program: &program}
+	case event.Actor_RULE:
+		rule := ruleNamed(w.ID, s.Config)
+		return protocol.Who{Kind: "system", ID: rule.ID, Name: rule.Name, Rule: &rule}
 	case event.Actor_ENTITY: // a start by the contact's entity, carried out by the conversation, is the customer's own message
 		return protocol.Who{Kind: "customer", ID: id.Format(id.Contact, s.Contact), Name: s.Customer}
 	default:

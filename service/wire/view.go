@@ -8,7 +8,9 @@ import (
 	"parley/engine/id"
 	"parley/engine/listing"
 	"parley/engine/msg/conv"
+	"parley/engine/template"
 	"parley/gateway/protocol"
+	"parley/internal/zone"
 )
 
 // ScopeOf returns the scope for the events of a conversation.
@@ -48,8 +50,8 @@ func fillRow(r *protocol.Row, line *protocol.Line, v *conv.View, c *centre.Confi
 	}
 	copyToRow(r, v)
 	r.Mail = v.Kind == conv.Kind_KIND_TICKET && customer.Email != "" && c.Mailboxes[id.FromBytes(v.Inbox)].GetSmtp() != nil
-	r.ReplyWarn, r.ReplyDue = replyDue(v, c)
-	r.ResolveDue = resolveDue(v, c)
+	reply, resolution := conversation.Clocks(v, c, zone.OrUTC)
+	r.ReplyWarn, r.ReplyDue, r.ResolveDue, r.Policy = reply.Near, reply.Due, resolution.Due, policyName(v, c)
 	if r.Last != nil {
 		r.Last.Via = v.Last.Via
 		if by := lastBy(v); len(by) > 0 && r.Last.Program == nil {
@@ -165,7 +167,8 @@ func Inbox(b *centre.Inbox, c *centre.Config) *protocol.Inbox {
 		Logo: b.Logo, Notice: b.Notice, Mail: c.Mailboxes[id.FromBytes(b.Id)].GetSmtp() != nil, NoForm: b.NoForm, Labels: b.FieldLabels(),
 	}
 	if b.NoForm {
-		out.Greeting = cmp.Or(c.Queue(id.FromBytes(b.Queue)).GetGreeting(), b.Greeting)
+		q := c.Queue(id.FromBytes(b.Queue))
+		out.Greeting = template.Render(cmp.Or(q.GetGreeting(), b.Greeting), template.Values{Queue: q.GetName()})
 	}
 	for _, l := range b.Links {
 		text, address := centre.Link(l)

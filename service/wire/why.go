@@ -2,6 +2,7 @@ package wire
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"parley/engine/centre"
@@ -108,6 +109,15 @@ func WhyText(why *protocol.WhyOK, v *conv.View, c *centre.Config) string {
 	}
 	if len(lacks) > 0 {
 		text = append(text, "It lacks an agent with "+strings.Join(lacks, " and ")+".")
+	}
+	var acted []string
+	for _, r := range why.Rules {
+		if name := "“" + r.Rule.Name + "”"; !slices.Contains(acted, name) {
+			acted = append(acted, name)
+		}
+	}
+	if len(acted) > 0 {
+		text = append(text, "These rules have acted: "+strings.Join(acted, ", ")+".")
 	}
 	return strings.Join(text, " ")
 }

@@ -21,38 +21,56 @@ const (
 	_ = protoimpl.EnforceVersion(protoimpl.MaxVersion - 20)
 )
 
-// Do is what an action does. Each is a command of the protocol, with that command's permission.
+// Do is what an action does. Each action of a canned response is a command of the protocol, with that command's permission.
 type Do int32
 
 const (
-	Do_DO_UNSET     Do = 0
-	Do_ADD_LABEL    Do = 1
-	Do_REMOVE_LABEL Do = 2
-	Do_ASSIGN       Do = 3
-	Do_SET_STATUS   Do = 4
-	Do_TRANSFER     Do = 5
-	Do_SET_PRIORITY Do = 6
+	Do_DO_UNSET      Do = 0
+	Do_ADD_LABEL     Do = 1
+	Do_REMOVE_LABEL  Do = 2
+	Do_ASSIGN        Do = 3
+	Do_SET_STATUS    Do = 4
+	Do_TRANSFER      Do = 5
+	Do_SET_PRIORITY  Do = 6
+	Do_REQUIRE_SKILL Do = 7 // this one and those below are only in rules
+	Do_SET_STYLE     Do = 8
+	Do_SET_ATTRIBUTE Do = 9
+	Do_REPLY         Do = 10
+	Do_NOTE          Do = 11
+	Do_NOTIFY        Do = 12
 )
 
 // Enum value maps for Do.
 var (
 	Do_name = map[int32]string{
-		0: "DO_UNSET",
-		1: "ADD_LABEL",
-		2: "REMOVE_LABEL",
-		3: "ASSIGN",
-		4: "SET_STATUS",
-		5: "TRANSFER",
-		6: "SET_PRIORITY",
+		0:  "DO_UNSET",
+		1:  "ADD_LABEL",
+		2:  "REMOVE_LABEL",
+		3:  "ASSIGN",
+		4:  "SET_STATUS",
+		5:  "TRANSFER",
+		6:  "SET_PRIORITY",
+		7:  "REQUIRE_SKILL",
+		8:  "SET_STYLE",
+		9:  "SET_ATTRIBUTE",
+		10: "REPLY",
+		11: "NOTE",
+		12: "NOTIFY",
 	}
 	Do_value = map[string]int32{
-		"DO_UNSET":     0,
-		"ADD_LABEL":    1,
-		"REMOVE_LABEL": 2,
-		"ASSIGN":       3,
-		"SET_STATUS":   4,
-		"TRANSFER":     5,
-		"SET_PRIORITY": 6,
+		"DO_UNSET":      0,
+		"ADD_LABEL":     1,
+		"REMOVE_LABEL":  2,
+		"ASSIGN":        3,
+		"SET_STATUS":    4,
+		"TRANSFER":      5,
+		"SET_PRIORITY":  6,
+		"REQUIRE_SKILL": 7,
+		"SET_STYLE":     8,
+		"SET_ATTRIBUTE": 9,
+		"REPLY":         10,
+		"NOTE":          11,
+		"NOTIFY":        12,
 	}
 )
 
@@ -83,13 +101,14 @@ func (Do) EnumDescriptor() ([]byte, []int) {
 	return file_engine_msg_act_act_proto_rawDescGZIP(), []int{0}
 }
 
-// Action is done to a conversation when a canned response is sent.
+// Action is done to a conversation when a canned response is sent, or when a rule acts.
 type Action struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Do            Do                     `protobuf:"varint,1,opt,name=do,proto3,enum=parley.act.Do" json:"do,omitempty"`
 	Id            []byte                 `protobuf:"bytes,2,opt,name=id,proto3" json:"id,omitempty"`             // the label, the agent, or the queue
 	Status        string                 `protobuf:"bytes,3,opt,name=status,proto3" json:"status,omitempty"`     // as clients write it
 	Priority      string                 `protobuf:"bytes,4,opt,name=priority,proto3" json:"priority,omitempty"` // as clients write it
+	Text          string                 `protobuf:"bytes,5,opt,name=text,proto3" json:"text,omitempty"`         // the value of the actions of rules as clients write it, unless it is an agent
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -152,17 +171,25 @@ func (x *Action) GetPriority() string {
 	return ""
 }
 
+func (x *Action) GetText() string {
+	if x != nil {
+		return x.Text
+	}
+	return ""
+}
+
 var File_engine_msg_act_act_proto protoreflect.FileDescriptor
 
 const file_engine_msg_act_act_proto_rawDesc = "" +
 	"\n" +
 	"\x18engine/msg/act/act.proto\x12\n" +
-	"parley.act\"l\n" +
+	"parley.act\"\x80\x01\n" +
 	"\x06Action\x12\x1e\n" +
 	"\x02do\x18\x01 \x01(\x0e2\x0e.parley.act.DoR\x02do\x12\x0e\n" +
 	"\x02id\x18\x02 \x01(\fR\x02id\x12\x16\n" +
 	"\x06status\x18\x03 \x01(\tR\x06status\x12\x1a\n" +
-	"\bpriority\x18\x04 \x01(\tR\bpriority*o\n" +
+	"\bpriority\x18\x04 \x01(\tR\bpriority\x12\x12\n" +
+	"\x04text\x18\x05 \x01(\tR\x04text*\xc5\x01\n" +
 	"\x02Do\x12\f\n" +
 	"\bDO_UNSET\x10\x00\x12\r\n" +
 	"\tADD_LABEL\x10\x01\x12\x10\n" +
@@ -172,7 +199,15 @@ const file_engine_msg_act_act_proto_rawDesc = "" +
 	"\n" +
 	"SET_STATUS\x10\x04\x12\f\n" +
 	"\bTRANSFER\x10\x05\x12\x10\n" +
-	"\fSET_PRIORITY\x10\x06B\x17Z\x15parley/engine/msg/actb\x06proto3"
+	"\fSET_PRIORITY\x10\x06\x12\x11\n" +
+	"\rREQUIRE_SKILL\x10\a\x12\r\n" +
+	"\tSET_STYLE\x10\b\x12\x11\n" +
+	"\rSET_ATTRIBUTE\x10\t\x12\t\n" +
+	"\x05REPLY\x10\n" +
+	"\x12\b\n" +
+	"\x04NOTE\x10\v\x12\n" +
+	"\n" +
+	"\x06NOTIFY\x10\fB\x17Z\x15parley/engine/msg/actb\x06proto3"
 
 var (
 	file_engine_msg_act_act_proto_rawDescOnce sync.Once

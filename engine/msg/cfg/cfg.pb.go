@@ -10,6 +10,7 @@ import (
 	protoreflect "google.golang.org/protobuf/reflect/protoreflect"
 	protoimpl "google.golang.org/protobuf/runtime/protoimpl"
 	centre "parley/engine/centre"
+	rules "parley/engine/rules"
 	reflect "reflect"
 	sync "sync"
 	unsafe "unsafe"
@@ -41,6 +42,7 @@ type Command struct {
 	//	*Command_RevokeApiKey
 	//	*Command_Pause
 	//	*Command_Resume
+	//	*Command_PutRule
 	Body   isCommand_Body `protobuf_oneof:"body"`
 	Expect uint64         `protobuf:"varint,6,opt,name=expect,proto3" json:"expect,omitempty"` // version the sender has read; 0 = put over whatever stands
 	// Names of the optional fields (centre.Setting.Optional) that the sender has set. One that is neither named here nor holds a
@@ -223,6 +225,15 @@ func (x *Command) GetResume() *Resume {
 	return nil
 }
 
+func (x *Command) GetPutRule() *rules.Rule {
+	if x != nil {
+		if x, ok := x.Body.(*Command_PutRule); ok {
+			return x.PutRule
+		}
+	}
+	return nil
+}
+
 func (x *Command) GetExpect() uint64 {
 	if x != nil {
 		return x.Expect
@@ -308,6 +319,10 @@ type Command_Resume struct {
 	Resume *Resume `protobuf:"bytes,551,opt,name=resume,proto3,oneof"`
 }
 
+type Command_PutRule struct {
+	PutRule *rules.Rule `protobuf:"bytes,880,opt,name=put_rule,json=putRule,proto3,oneof"` // also a policy, and one that is to be deleted
+}
+
 func (*Command_PutSettings) isCommand_Body() {}
 
 func (*Command_PutPool) isCommand_Body() {}
@@ -337,6 +352,8 @@ func (*Command_RevokeApiKey) isCommand_Body() {}
 func (*Command_Pause) isCommand_Body() {}
 
 func (*Command_Resume) isCommand_Body() {}
+
+func (*Command_PutRule) isCommand_Body() {}
 
 // PutMember changes an agent's place in one queue, and nothing else of the agent.
 type PutMember struct {
@@ -607,6 +624,7 @@ type Event struct {
 	//	*Event_IdentityKeyPut
 	//	*Event_MailboxPut
 	//	*Event_ApiKeyPut
+	//	*Event_RulePut
 	Body          isEvent_Body `protobuf_oneof:"body"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -739,6 +757,15 @@ func (x *Event) GetApiKeyPut() *centre.APIKey {
 	return nil
 }
 
+func (x *Event) GetRulePut() *rules.Rule {
+	if x != nil {
+		if x, ok := x.Body.(*Event_RulePut); ok {
+			return x.RulePut
+		}
+	}
+	return nil
+}
+
 type isEvent_Body interface {
 	isEvent_Body()
 }
@@ -783,6 +810,10 @@ type Event_ApiKeyPut struct {
 	ApiKeyPut *centre.APIKey `protobuf:"bytes,400,opt,name=api_key_put,json=apiKeyPut,proto3,oneof"`
 }
 
+type Event_RulePut struct {
+	RulePut *rules.Rule `protobuf:"bytes,880,opt,name=rule_put,json=rulePut,proto3,oneof"`
+}
+
 func (*Event_SettingsPut) isEvent_Body() {}
 
 func (*Event_PoolPut) isEvent_Body() {}
@@ -802,6 +833,8 @@ func (*Event_IdentityKeyPut) isEvent_Body() {}
 func (*Event_MailboxPut) isEvent_Body() {}
 
 func (*Event_ApiKeyPut) isEvent_Body() {}
+
+func (*Event_RulePut) isEvent_Body() {}
 
 // Head is org without its objects, which are rows.
 type Head struct {
@@ -853,7 +886,7 @@ var File_engine_msg_cfg_cfg_proto protoreflect.FileDescriptor
 const file_engine_msg_cfg_cfg_proto_rawDesc = "" +
 	"\n" +
 	"\x18engine/msg/cfg/cfg.proto\x12\n" +
-	"parley.cfg\x1a\x1aengine/centre/centre.proto\"\x96\a\n" +
+	"parley.cfg\x1a\x1aengine/centre/centre.proto\x1a\x18engine/rules/rules.proto\"\xc8\a\n" +
 	"\aCommand\x12<\n" +
 	"\fput_settings\x18\x01 \x01(\v2\x17.parley.centre.SettingsH\x00R\vputSettings\x120\n" +
 	"\bput_pool\x18\x02 \x01(\v2\x13.parley.centre.PoolH\x00R\aputPool\x123\n" +
@@ -872,7 +905,8 @@ const file_engine_msg_cfg_cfg_proto_rawDesc = "" +
 	"\x0ecreate_api_key\x18\x90\x03 \x01(\v2\x15.parley.centre.APIKeyH\x00R\fcreateApiKey\x12'\n" +
 	"\x0erevoke_api_key\x18\x91\x03 \x01(\fH\x00R\frevokeApiKey\x12*\n" +
 	"\x05pause\x18\xa6\x04 \x01(\v2\x11.parley.cfg.PauseH\x00R\x05pause\x12-\n" +
-	"\x06resume\x18\xa7\x04 \x01(\v2\x12.parley.cfg.ResumeH\x00R\x06resume\x12\x16\n" +
+	"\x06resume\x18\xa7\x04 \x01(\v2\x12.parley.cfg.ResumeH\x00R\x06resume\x120\n" +
+	"\bput_rule\x18\xf0\x06 \x01(\v2\x12.parley.rules.RuleH\x00R\aputRule\x12\x16\n" +
 	"\x06expect\x18\x06 \x01(\x04R\x06expect\x12\x14\n" +
 	"\x05given\x18\a \x03(\tR\x05given\x12\x17\n" +
 	"\x06create\x18\x92\x03 \x01(\bR\x06createB\x06\n" +
@@ -890,7 +924,7 @@ const file_engine_msg_cfg_cfg_proto_rawDesc = "" +
 	"\x06Resume\x12\x1a\n" +
 	"\bwithhold\x18\x01 \x01(\bR\bwithhold\"!\n" +
 	"\x05Reply\x12\x18\n" +
-	"\aversion\x18\x01 \x01(\x04R\aversion\"\xd1\x04\n" +
+	"\aversion\x18\x01 \x01(\x04R\aversion\"\x83\x05\n" +
 	"\x05Event\x12<\n" +
 	"\fsettings_put\x18\x01 \x01(\v2\x17.parley.centre.SettingsH\x00R\vsettingsPut\x120\n" +
 	"\bpool_put\x18\x02 \x01(\v2\x13.parley.centre.PoolH\x00R\apoolPut\x123\n" +
@@ -902,7 +936,8 @@ const file_engine_msg_cfg_cfg_proto_rawDesc = "" +
 	"\x10identity_key_put\x18\x14 \x01(\v2\x1a.parley.centre.IdentityKeyH\x00R\x0eidentityKeyPut\x129\n" +
 	"\vmailbox_put\x18x \x01(\v2\x16.parley.centre.MailboxH\x00R\n" +
 	"mailboxPut\x128\n" +
-	"\vapi_key_put\x18\x90\x03 \x01(\v2\x15.parley.centre.APIKeyH\x00R\tapiKeyPutB\x06\n" +
+	"\vapi_key_put\x18\x90\x03 \x01(\v2\x15.parley.centre.APIKeyH\x00R\tapiKeyPut\x120\n" +
+	"\brule_put\x18\xf0\x06 \x01(\v2\x12.parley.rules.RuleH\x00R\arulePutB\x06\n" +
 	"\x04body\" \n" +
 	"\x04Head\x12\x18\n" +
 	"\aversion\x18\x01 \x01(\x04R\aversionB\x17Z\x15parley/engine/msg/cfgb\x06proto3"
@@ -939,7 +974,8 @@ var file_engine_msg_cfg_cfg_proto_goTypes = []any{
 	(*centre.IdentityKey)(nil), // 15: parley.centre.IdentityKey
 	(*centre.Mailbox)(nil),     // 16: parley.centre.Mailbox
 	(*centre.APIKey)(nil),      // 17: parley.centre.APIKey
-	(*centre.Override)(nil),    // 18: parley.centre.Override
+	(*rules.Rule)(nil),         // 18: parley.rules.Rule
+	(*centre.Override)(nil),    // 19: parley.centre.Override
 }
 var file_engine_msg_cfg_cfg_proto_depIdxs = []int32{
 	8,  // 0: parley.cfg.Command.put_settings:type_name -> parley.centre.Settings
@@ -956,22 +992,24 @@ var file_engine_msg_cfg_cfg_proto_depIdxs = []int32{
 	17, // 11: parley.cfg.Command.create_api_key:type_name -> parley.centre.APIKey
 	3,  // 12: parley.cfg.Command.pause:type_name -> parley.cfg.Pause
 	4,  // 13: parley.cfg.Command.resume:type_name -> parley.cfg.Resume
-	18, // 14: parley.cfg.ShutQueue.override:type_name -> parley.centre.Override
-	8,  // 15: parley.cfg.Event.settings_put:type_name -> parley.centre.Settings
-	9,  // 16: parley.cfg.Event.pool_put:type_name -> parley.centre.Pool
-	10, // 17: parley.cfg.Event.queue_put:type_name -> parley.centre.Queue
-	11, // 18: parley.cfg.Event.inbox_put:type_name -> parley.centre.Inbox
-	12, // 19: parley.cfg.Event.agent_put:type_name -> parley.centre.Agent
-	13, // 20: parley.cfg.Event.label_put:type_name -> parley.centre.Label
-	14, // 21: parley.cfg.Event.attribute_put:type_name -> parley.centre.Attribute
-	15, // 22: parley.cfg.Event.identity_key_put:type_name -> parley.centre.IdentityKey
-	16, // 23: parley.cfg.Event.mailbox_put:type_name -> parley.centre.Mailbox
-	17, // 24: parley.cfg.Event.api_key_put:type_name -> parley.centre.APIKey
-	25, // [25:25] is the sub-list for method output_type
-	25, // [25:25] is the sub-list for method input_type
-	25, // [25:25] is the sub-list for extension type_name
-	25, // [25:25] is the sub-list for extension extendee
-	0,  // [0:25] is the sub-list for field type_name
+	18, // 14: parley.cfg.Command.put_rule:type_name -> parley.rules.Rule
+	19, // 15: parley.cfg.ShutQueue.override:type_name -> parley.centre.Override
+	8,  // 16: parley.cfg.Event.settings_put:type_name -> parley.centre.Settings
+	9,  // 17: parley.cfg.Event.pool_put:type_name -> parley.centre.Pool
+	10, // 18: parley.cfg.Event.queue_put:type_name -> parley.centre.Queue
+	11, // 19: parley.cfg.Event.inbox_put:type_name -> parley.centre.Inbox
+	12, // 20: parley.cfg.Event.agent_put:type_name -> parley.centre.Agent
+	13, // 21: parley.cfg.Event.label_put:type_name -> parley.centre.Label
+	14, // 22: parley.cfg.Event.attribute_put:type_name -> parley.centre.Attribute
+	15, // 23: parley.cfg.Event.identity_key_put:type_name -> parley.centre.IdentityKey
+	16, // 24: parley.cfg.Event.mailbox_put:type_name -> parley.centre.Mailbox
+	17, // 25: parley.cfg.Event.api_key_put:type_name -> parley.centre.APIKey
+	18, // 26: parley.cfg.Event.rule_put:type_name -> parley.rules.Rule
+	27, // [27:27] is the sub-list for method output_type
+	27, // [27:27] is the sub-list for method input_type
+	27, // [27:27] is the sub-list for extension type_name
+	27, // [27:27] is the sub-list for extension extendee
+	0,  // [0:27] is the sub-list for field type_name
 }
 
 func init() { file_engine_msg_cfg_cfg_proto_init() }
@@ -995,6 +1033,7 @@ func file_engine_msg_cfg_cfg_proto_init() {
 		(*Command_RevokeApiKey)(nil),
 		(*Command_Pause)(nil),
 		(*Command_Resume)(nil),
+		(*Command_PutRule)(nil),
 	}
 	file_engine_msg_cfg_cfg_proto_msgTypes[6].OneofWrappers = []any{
 		(*Event_SettingsPut)(nil),
@@ -1007,6 +1046,7 @@ func file_engine_msg_cfg_cfg_proto_init() {
 		(*Event_IdentityKeyPut)(nil),
 		(*Event_MailboxPut)(nil),
 		(*Event_ApiKeyPut)(nil),
+		(*Event_RulePut)(nil),
 	}
 	type x struct{}
 	out := protoimpl.TypeBuilder{

@@ -648,6 +648,112 @@ func (MailState) EnumDescriptor() ([]byte, []int) {
 	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{10}
 }
 
+// Target is what a service level promises within a time.
+type Target int32
+
+const (
+	Target_TARGET_UNSET Target = 0
+	Target_FIRST_REPLY  Target = 1
+	Target_NEXT_REPLY   Target = 2
+	Target_RESOLUTION   Target = 3
+)
+
+// Enum value maps for Target.
+var (
+	Target_name = map[int32]string{
+		0: "TARGET_UNSET",
+		1: "FIRST_REPLY",
+		2: "NEXT_REPLY",
+		3: "RESOLUTION",
+	}
+	Target_value = map[string]int32{
+		"TARGET_UNSET": 0,
+		"FIRST_REPLY":  1,
+		"NEXT_REPLY":   2,
+		"RESOLUTION":   3,
+	}
+)
+
+func (x Target) Enum() *Target {
+	p := new(Target)
+	*p = x
+	return p
+}
+
+func (x Target) String() string {
+	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
+}
+
+func (Target) Descriptor() protoreflect.EnumDescriptor {
+	return file_engine_msg_conv_conv_proto_enumTypes[11].Descriptor()
+}
+
+func (Target) Type() protoreflect.EnumType {
+	return &file_engine_msg_conv_conv_proto_enumTypes[11]
+}
+
+func (x Target) Number() protoreflect.EnumNumber {
+	return protoreflect.EnumNumber(x)
+}
+
+// Deprecated: Use Target.Descriptor instead.
+func (Target) EnumDescriptor() ([]byte, []int) {
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{11}
+}
+
+// Result is what has become of a target.
+type Result int32
+
+const (
+	Result_RUNNING Result = 0
+	Result_NEAR    Result = 1 // half the time is over
+	Result_MET     Result = 2
+	Result_MISSED  Result = 3
+)
+
+// Enum value maps for Result.
+var (
+	Result_name = map[int32]string{
+		0: "RUNNING",
+		1: "NEAR",
+		2: "MET",
+		3: "MISSED",
+	}
+	Result_value = map[string]int32{
+		"RUNNING": 0,
+		"NEAR":    1,
+		"MET":     2,
+		"MISSED":  3,
+	}
+)
+
+func (x Result) Enum() *Result {
+	p := new(Result)
+	*p = x
+	return p
+}
+
+func (x Result) String() string {
+	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
+}
+
+func (Result) Descriptor() protoreflect.EnumDescriptor {
+	return file_engine_msg_conv_conv_proto_enumTypes[12].Descriptor()
+}
+
+func (Result) Type() protoreflect.EnumType {
+	return &file_engine_msg_conv_conv_proto_enumTypes[12]
+}
+
+func (x Result) Number() protoreflect.EnumNumber {
+	return protoreflect.EnumNumber(x)
+}
+
+// Deprecated: Use Result.Descriptor instead.
+func (Result) EnumDescriptor() ([]byte, []int) {
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{12}
+}
+
 type Attachment struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Hash          []byte                 `protobuf:"bytes,1,opt,name=hash,proto3" json:"hash,omitempty"`    // SHA-256 of the content
@@ -1074,6 +1180,7 @@ type Command struct {
 	//	*Command_Restore
 	//	*Command_Live
 	//	*Command_Erase
+	//	*Command_CustomerAttributes
 	Body          isCommand_Body `protobuf_oneof:"body"`
 	ExpectOwner   *ExpectOwner   `protobuf:"bytes,600,opt,name=expect_owner,json=expectOwner,proto3" json:"expect_owner,omitempty"` // of an agent's command; absent = no condition
 	unknownFields protoimpl.UnknownFields
@@ -1495,6 +1602,15 @@ func (x *Command) GetErase() *Erase {
 	return nil
 }
 
+func (x *Command) GetCustomerAttributes() *CustomerAttributes {
+	if x != nil {
+		if x, ok := x.Body.(*Command_CustomerAttributes); ok {
+			return x.CustomerAttributes
+		}
+	}
+	return nil
+}
+
 func (x *Command) GetExpectOwner() *ExpectOwner {
 	if x != nil {
 		return x.ExpectOwner
@@ -1674,6 +1790,10 @@ type Command_Erase struct {
 	Erase *Erase `protobuf:"bytes,380,opt,name=erase,proto3,oneof"` // supervisor, contact or the cluster
 }
 
+type Command_CustomerAttributes struct {
+	CustomerAttributes *CustomerAttributes `protobuf:"bytes,880,opt,name=customer_attributes,json=customerAttributes,proto3,oneof"` // from contact
+}
+
 func (*Command_Start) isCommand_Body() {}
 
 func (*Command_Post) isCommand_Body() {}
@@ -1758,6 +1878,8 @@ func (*Command_Live) isCommand_Body() {}
 
 func (*Command_Erase) isCommand_Body() {}
 
+func (*Command_CustomerAttributes) isCommand_Body() {}
+
 // ExpectOwner refuses a command if another agent than this one has the conversation.
 type ExpectOwner struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -1804,33 +1926,34 @@ func (x *ExpectOwner) GetAgent() []byte {
 }
 
 type Start struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Contact       []byte                 `protobuf:"bytes,1,opt,name=contact,proto3" json:"contact,omitempty"`
-	Inbox         []byte                 `protobuf:"bytes,2,opt,name=inbox,proto3" json:"inbox,omitempty"`
-	Queue         []byte                 `protobuf:"bytes,3,opt,name=queue,proto3" json:"queue,omitempty"`
-	Style         centre.Style           `protobuf:"varint,4,opt,name=style,proto3,enum=parley.centre.Style" json:"style,omitempty"`
-	Name          string                 `protobuf:"bytes,5,opt,name=name,proto3" json:"name,omitempty"` // what the customer gave; empty = anonymous
-	Email         string                 `protobuf:"bytes,6,opt,name=email,proto3" json:"email,omitempty"`
-	Page          string                 `protobuf:"bytes,7,opt,name=page,proto3" json:"page,omitempty"`         // address of the page, at most 2,000 code points
-	Previous      []byte                 `protobuf:"bytes,8,opt,name=previous,proto3" json:"previous,omitempty"` // conversation this one follows (T18)
-	Message       *Post                  `protobuf:"bytes,9,opt,name=message,proto3" json:"message,omitempty"`   // the first message; its key is the start's
-	Key           []byte                 `protobuf:"bytes,10,opt,name=key,proto3" json:"key,omitempty"`          // the client's key of the first message
-	Session       []byte                 `protobuf:"bytes,11,opt,name=session,proto3" json:"session,omitempty"`  // live session of the customer, if any
-	Language      string                 `protobuf:"bytes,12,opt,name=language,proto3" json:"language,omitempty"`
-	Proactive     string                 `protobuf:"bytes,13,opt,name=proactive,proto3" json:"proactive,omitempty"`   // the proactive message that the customer answers, as it was shown
-	Verified      bool                   `protobuf:"varint,20,opt,name=verified,proto3" json:"verified,omitempty"`    // the site has signed who the customer is
-	Topic         string                 `protobuf:"bytes,30,opt,name=topic,proto3" json:"topic,omitempty"`           // a topic of the inbox
-	Priority      int32                  `protobuf:"varint,31,opt,name=priority,proto3" json:"priority,omitempty"`    // as in Rank
-	Consent       string                 `protobuf:"bytes,32,opt,name=consent,proto3" json:"consent,omitempty"`       // the text to which the customer has agreed (F12)
-	Attributes    []*centre.Value        `protobuf:"bytes,33,rep,name=attributes,proto3" json:"attributes,omitempty"` // from the form; the contact has checked them
-	Kind          Kind                   `protobuf:"varint,113,opt,name=kind,proto3,enum=parley.conv.Kind" json:"kind,omitempty"`
-	Subject       string                 `protobuf:"bytes,114,opt,name=subject,proto3" json:"subject,omitempty"`                      // of a ticket
-	Created       *Creation              `protobuf:"bytes,115,opt,name=created,proto3" json:"created,omitempty"`                      // of a ticket: an agent creates it from another conversation
-	Arrived       int64                  `protobuf:"varint,34,opt,name=arrived,proto3" json:"arrived,omitempty"`                      // when the customer first asked, and got articles (F11), unix ms; 0 = now
-	LastAgent     []byte                 `protobuf:"bytes,800,opt,name=last_agent,json=lastAgent,proto3" json:"last_agent,omitempty"` // of the customer's previous conversation (F64)
-	Form          []*centre.Value        `protobuf:"bytes,740,rep,name=form,proto3" json:"form,omitempty"`                            // as in ValueChange
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	state              protoimpl.MessageState `protogen:"open.v1"`
+	Contact            []byte                 `protobuf:"bytes,1,opt,name=contact,proto3" json:"contact,omitempty"`
+	Inbox              []byte                 `protobuf:"bytes,2,opt,name=inbox,proto3" json:"inbox,omitempty"`
+	Queue              []byte                 `protobuf:"bytes,3,opt,name=queue,proto3" json:"queue,omitempty"`
+	Style              centre.Style           `protobuf:"varint,4,opt,name=style,proto3,enum=parley.centre.Style" json:"style,omitempty"`
+	Name               string                 `protobuf:"bytes,5,opt,name=name,proto3" json:"name,omitempty"` // what the customer gave; empty = anonymous
+	Email              string                 `protobuf:"bytes,6,opt,name=email,proto3" json:"email,omitempty"`
+	Page               string                 `protobuf:"bytes,7,opt,name=page,proto3" json:"page,omitempty"`         // address of the page, at most 2,000 code points
+	Previous           []byte                 `protobuf:"bytes,8,opt,name=previous,proto3" json:"previous,omitempty"` // conversation this one follows (T18)
+	Message            *Post                  `protobuf:"bytes,9,opt,name=message,proto3" json:"message,omitempty"`   // the first message; its key is the start's
+	Key                []byte                 `protobuf:"bytes,10,opt,name=key,proto3" json:"key,omitempty"`          // the client's key of the first message
+	Session            []byte                 `protobuf:"bytes,11,opt,name=session,proto3" json:"session,omitempty"`  // live session of the customer, if any
+	Language           string                 `protobuf:"bytes,12,opt,name=language,proto3" json:"language,omitempty"`
+	Proactive          string                 `protobuf:"bytes,13,opt,name=proactive,proto3" json:"proactive,omitempty"`   // the proactive message that the customer answers, as it was shown
+	Verified           bool                   `protobuf:"varint,20,opt,name=verified,proto3" json:"verified,omitempty"`    // the site has signed who the customer is
+	Topic              string                 `protobuf:"bytes,30,opt,name=topic,proto3" json:"topic,omitempty"`           // a topic of the inbox
+	Priority           int32                  `protobuf:"varint,31,opt,name=priority,proto3" json:"priority,omitempty"`    // as in Rank
+	Consent            string                 `protobuf:"bytes,32,opt,name=consent,proto3" json:"consent,omitempty"`       // the text to which the customer has agreed (F12)
+	Attributes         []*centre.Value        `protobuf:"bytes,33,rep,name=attributes,proto3" json:"attributes,omitempty"` // from the form; the contact has checked them
+	Kind               Kind                   `protobuf:"varint,113,opt,name=kind,proto3,enum=parley.conv.Kind" json:"kind,omitempty"`
+	Subject            string                 `protobuf:"bytes,114,opt,name=subject,proto3" json:"subject,omitempty"`                                                 // of a ticket
+	Created            *Creation              `protobuf:"bytes,115,opt,name=created,proto3" json:"created,omitempty"`                                                 // of a ticket: an agent creates it from another conversation
+	Arrived            int64                  `protobuf:"varint,34,opt,name=arrived,proto3" json:"arrived,omitempty"`                                                 // when the customer first asked, and got articles (F11), unix ms; 0 = now
+	LastAgent          []byte                 `protobuf:"bytes,800,opt,name=last_agent,json=lastAgent,proto3" json:"last_agent,omitempty"`                            // of the customer's previous conversation (F64)
+	Form               []*centre.Value        `protobuf:"bytes,740,rep,name=form,proto3" json:"form,omitempty"`                                                       // as in ValueChange
+	CustomerAttributes []*centre.Value        `protobuf:"bytes,880,rep,name=customer_attributes,json=customerAttributes,proto3" json:"customer_attributes,omitempty"` // as in CustomerAttributes
+	unknownFields      protoimpl.UnknownFields
+	sizeCache          protoimpl.SizeCache
 }
 
 func (x *Start) Reset() {
@@ -2031,6 +2154,58 @@ func (x *Start) GetForm() []*centre.Value {
 	return nil
 }
 
+func (x *Start) GetCustomerAttributes() []*centre.Value {
+	if x != nil {
+		return x.CustomerAttributes
+	}
+	return nil
+}
+
+// CustomerAttributes has all attributes of the customer that rules or policies test, sorted by key. It is both the command and its event.
+type CustomerAttributes struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Values        []*centre.Value        `protobuf:"bytes,1,rep,name=values,proto3" json:"values,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *CustomerAttributes) Reset() {
+	*x = CustomerAttributes{}
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[7]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *CustomerAttributes) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*CustomerAttributes) ProtoMessage() {}
+
+func (x *CustomerAttributes) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[7]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use CustomerAttributes.ProtoReflect.Descriptor instead.
+func (*CustomerAttributes) Descriptor() ([]byte, []int) {
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{7}
+}
+
+func (x *CustomerAttributes) GetValues() []*centre.Value {
+	if x != nil {
+		return x.Values
+	}
+	return nil
+}
+
 // CreateTicket begins a ticket that is linked to the conversation.
 type CreateTicket struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -2045,7 +2220,7 @@ type CreateTicket struct {
 
 func (x *CreateTicket) Reset() {
 	*x = CreateTicket{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[7]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2057,7 +2232,7 @@ func (x *CreateTicket) String() string {
 func (*CreateTicket) ProtoMessage() {}
 
 func (x *CreateTicket) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[7]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2070,7 +2245,7 @@ func (x *CreateTicket) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CreateTicket.ProtoReflect.Descriptor instead.
 func (*CreateTicket) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{7}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *CreateTicket) GetSubject() string {
@@ -2121,7 +2296,7 @@ type Creation struct {
 
 func (x *Creation) Reset() {
 	*x = Creation{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[8]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2133,7 +2308,7 @@ func (x *Creation) String() string {
 func (*Creation) ProtoMessage() {}
 
 func (x *Creation) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[8]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2146,7 +2321,7 @@ func (x *Creation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Creation.ProtoReflect.Descriptor instead.
 func (*Creation) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{8}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *Creation) GetAgent() []byte {
@@ -2190,7 +2365,7 @@ type Link struct {
 
 func (x *Link) Reset() {
 	*x = Link{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[9]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2202,7 +2377,7 @@ func (x *Link) String() string {
 func (*Link) ProtoMessage() {}
 
 func (x *Link) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[9]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2215,7 +2390,7 @@ func (x *Link) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Link.ProtoReflect.Descriptor instead.
 func (*Link) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{9}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *Link) GetConversation() []byte {
@@ -2262,7 +2437,7 @@ type Ticket struct {
 
 func (x *Ticket) Reset() {
 	*x = Ticket{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[10]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2274,7 +2449,7 @@ func (x *Ticket) String() string {
 func (*Ticket) ProtoMessage() {}
 
 func (x *Ticket) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[10]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2287,7 +2462,7 @@ func (x *Ticket) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Ticket.ProtoReflect.Descriptor instead.
 func (*Ticket) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{10}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *Ticket) GetSubject() string {
@@ -2349,7 +2524,7 @@ type Live struct {
 
 func (x *Live) Reset() {
 	*x = Live{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[11]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2361,7 +2536,7 @@ func (x *Live) String() string {
 func (*Live) ProtoMessage() {}
 
 func (x *Live) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[11]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2374,7 +2549,7 @@ func (x *Live) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Live.ProtoReflect.Descriptor instead.
 func (*Live) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{11}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *Live) GetSession() []byte {
@@ -2397,7 +2572,7 @@ type SetContact struct {
 
 func (x *SetContact) Reset() {
 	*x = SetContact{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[12]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2409,7 +2584,7 @@ func (x *SetContact) String() string {
 func (*SetContact) ProtoMessage() {}
 
 func (x *SetContact) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[12]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2422,7 +2597,7 @@ func (x *SetContact) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetContact.ProtoReflect.Descriptor instead.
 func (*SetContact) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{12}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *SetContact) GetContact() []byte {
@@ -2472,7 +2647,7 @@ type Record struct {
 
 func (x *Record) Reset() {
 	*x = Record{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[13]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2484,7 +2659,7 @@ func (x *Record) String() string {
 func (*Record) ProtoMessage() {}
 
 func (x *Record) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[13]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2497,7 +2672,7 @@ func (x *Record) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Record.ProtoReflect.Descriptor instead.
 func (*Record) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{13}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *Record) GetContact() []byte {
@@ -2541,7 +2716,7 @@ type Post struct {
 
 func (x *Post) Reset() {
 	*x = Post{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[14]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2553,7 +2728,7 @@ func (x *Post) String() string {
 func (*Post) ProtoMessage() {}
 
 func (x *Post) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[14]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2566,7 +2741,7 @@ func (x *Post) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Post.ProtoReflect.Descriptor instead.
 func (*Post) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{14}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *Post) GetText() string {
@@ -2669,7 +2844,7 @@ type MailPeople struct {
 
 func (x *MailPeople) Reset() {
 	*x = MailPeople{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[15]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2681,7 +2856,7 @@ func (x *MailPeople) String() string {
 func (*MailPeople) ProtoMessage() {}
 
 func (x *MailPeople) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[15]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2694,7 +2869,7 @@ func (x *MailPeople) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailPeople.ProtoReflect.Descriptor instead.
 func (*MailPeople) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{15}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *MailPeople) GetFrom() string {
@@ -2757,7 +2932,7 @@ type Forward struct {
 
 func (x *Forward) Reset() {
 	*x = Forward{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[16]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2769,7 +2944,7 @@ func (x *Forward) String() string {
 func (*Forward) ProtoMessage() {}
 
 func (x *Forward) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[16]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2782,7 +2957,7 @@ func (x *Forward) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Forward.ProtoReflect.Descriptor instead.
 func (*Forward) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{16}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *Forward) GetAgent() []byte {
@@ -2813,7 +2988,7 @@ type PostWithActions struct {
 
 func (x *PostWithActions) Reset() {
 	*x = PostWithActions{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[17]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2825,7 +3000,7 @@ func (x *PostWithActions) String() string {
 func (*PostWithActions) ProtoMessage() {}
 
 func (x *PostWithActions) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[17]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2838,7 +3013,7 @@ func (x *PostWithActions) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PostWithActions.ProtoReflect.Descriptor instead.
 func (*PostWithActions) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{17}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *PostWithActions) GetPost() *Post {
@@ -2881,7 +3056,7 @@ type Offer struct {
 
 func (x *Offer) Reset() {
 	*x = Offer{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[18]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2893,7 +3068,7 @@ func (x *Offer) String() string {
 func (*Offer) ProtoMessage() {}
 
 func (x *Offer) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[18]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2906,7 +3081,7 @@ func (x *Offer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Offer.ProtoReflect.Descriptor instead.
 func (*Offer) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{18}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *Offer) GetR() []byte {
@@ -2946,7 +3121,7 @@ type Accept struct {
 
 func (x *Accept) Reset() {
 	*x = Accept{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[19]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2958,7 +3133,7 @@ func (x *Accept) String() string {
 func (*Accept) ProtoMessage() {}
 
 func (x *Accept) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[19]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2971,7 +3146,7 @@ func (x *Accept) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Accept.ProtoReflect.Descriptor instead.
 func (*Accept) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{19}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *Accept) GetR() []byte {
@@ -2991,7 +3166,7 @@ type Decline struct {
 
 func (x *Decline) Reset() {
 	*x = Decline{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[20]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3003,7 +3178,7 @@ func (x *Decline) String() string {
 func (*Decline) ProtoMessage() {}
 
 func (x *Decline) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[20]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3016,7 +3191,7 @@ func (x *Decline) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Decline.ProtoReflect.Descriptor instead.
 func (*Decline) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{20}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *Decline) GetR() []byte {
@@ -3043,7 +3218,7 @@ type Holds struct {
 
 func (x *Holds) Reset() {
 	*x = Holds{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[21]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3055,7 +3230,7 @@ func (x *Holds) String() string {
 func (*Holds) ProtoMessage() {}
 
 func (x *Holds) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[21]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3068,7 +3243,7 @@ func (x *Holds) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Holds.ProtoReflect.Descriptor instead.
 func (*Holds) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{21}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *Holds) GetR() []byte {
@@ -3095,7 +3270,7 @@ type Withdraw struct {
 
 func (x *Withdraw) Reset() {
 	*x = Withdraw{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[22]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3107,7 +3282,7 @@ func (x *Withdraw) String() string {
 func (*Withdraw) ProtoMessage() {}
 
 func (x *Withdraw) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[22]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3120,7 +3295,7 @@ func (x *Withdraw) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Withdraw.ProtoReflect.Descriptor instead.
 func (*Withdraw) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{22}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *Withdraw) GetR() []byte {
@@ -3149,7 +3324,7 @@ type AgentGone struct {
 
 func (x *AgentGone) Reset() {
 	*x = AgentGone{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[23]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3161,7 +3336,7 @@ func (x *AgentGone) String() string {
 func (*AgentGone) ProtoMessage() {}
 
 func (x *AgentGone) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[23]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3174,7 +3349,7 @@ func (x *AgentGone) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentGone.ProtoReflect.Descriptor instead.
 func (*AgentGone) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{23}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *AgentGone) GetAgent() []byte {
@@ -3214,7 +3389,7 @@ type OwnerBack struct {
 
 func (x *OwnerBack) Reset() {
 	*x = OwnerBack{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[24]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3226,7 +3401,7 @@ func (x *OwnerBack) String() string {
 func (*OwnerBack) ProtoMessage() {}
 
 func (x *OwnerBack) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[24]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3239,7 +3414,7 @@ func (x *OwnerBack) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OwnerBack.ProtoReflect.Descriptor instead.
 func (*OwnerBack) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{24}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *OwnerBack) GetAgent() []byte {
@@ -3257,7 +3432,7 @@ type Reroute struct {
 
 func (x *Reroute) Reset() {
 	*x = Reroute{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[25]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3269,7 +3444,7 @@ func (x *Reroute) String() string {
 func (*Reroute) ProtoMessage() {}
 
 func (x *Reroute) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[25]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3282,7 +3457,7 @@ func (x *Reroute) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reroute.ProtoReflect.Descriptor instead.
 func (*Reroute) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{25}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{26}
 }
 
 type Resolve struct {
@@ -3294,7 +3469,7 @@ type Resolve struct {
 
 func (x *Resolve) Reset() {
 	*x = Resolve{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[26]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3306,7 +3481,7 @@ func (x *Resolve) String() string {
 func (*Resolve) ProtoMessage() {}
 
 func (x *Resolve) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[26]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3319,7 +3494,7 @@ func (x *Resolve) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Resolve.ProtoReflect.Descriptor instead.
 func (*Resolve) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{26}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *Resolve) GetAfterMs() int64 {
@@ -3337,7 +3512,7 @@ type Reopen struct {
 
 func (x *Reopen) Reset() {
 	*x = Reopen{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[27]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3349,7 +3524,7 @@ func (x *Reopen) String() string {
 func (*Reopen) ProtoMessage() {}
 
 func (x *Reopen) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[27]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3362,7 +3537,7 @@ func (x *Reopen) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reopen.ProtoReflect.Descriptor instead.
 func (*Reopen) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{27}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{28}
 }
 
 type End struct {
@@ -3373,7 +3548,7 @@ type End struct {
 
 func (x *End) Reset() {
 	*x = End{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[28]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3385,7 +3560,7 @@ func (x *End) String() string {
 func (*End) ProtoMessage() {}
 
 func (x *End) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[28]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3398,7 +3573,7 @@ func (x *End) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use End.ProtoReflect.Descriptor instead.
 func (*End) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{28}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{29}
 }
 
 // Delete and Restore are both the commands and their events.
@@ -3410,7 +3585,7 @@ type Delete struct {
 
 func (x *Delete) Reset() {
 	*x = Delete{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[29]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3422,7 +3597,7 @@ func (x *Delete) String() string {
 func (*Delete) ProtoMessage() {}
 
 func (x *Delete) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[29]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3435,7 +3610,7 @@ func (x *Delete) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Delete.ProtoReflect.Descriptor instead.
 func (*Delete) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{29}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{30}
 }
 
 type Restore struct {
@@ -3446,7 +3621,7 @@ type Restore struct {
 
 func (x *Restore) Reset() {
 	*x = Restore{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[30]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3458,7 +3633,7 @@ func (x *Restore) String() string {
 func (*Restore) ProtoMessage() {}
 
 func (x *Restore) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[30]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3471,7 +3646,7 @@ func (x *Restore) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Restore.ProtoReflect.Descriptor instead.
 func (*Restore) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{30}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{31}
 }
 
 // Erase is both the command and its event.
@@ -3484,7 +3659,7 @@ type Erase struct {
 
 func (x *Erase) Reset() {
 	*x = Erase{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[31]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3496,7 +3671,7 @@ func (x *Erase) String() string {
 func (*Erase) ProtoMessage() {}
 
 func (x *Erase) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[31]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3509,7 +3684,7 @@ func (x *Erase) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Erase.ProtoReflect.Descriptor instead.
 func (*Erase) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{31}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *Erase) GetWhy() EraseWhy {
@@ -3529,7 +3704,7 @@ type Assign struct {
 
 func (x *Assign) Reset() {
 	*x = Assign{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[32]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3541,7 +3716,7 @@ func (x *Assign) String() string {
 func (*Assign) ProtoMessage() {}
 
 func (x *Assign) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[32]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3554,7 +3729,7 @@ func (x *Assign) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Assign.ProtoReflect.Descriptor instead.
 func (*Assign) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{32}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *Assign) GetAgent() []byte {
@@ -3579,7 +3754,7 @@ type Unassign struct {
 
 func (x *Unassign) Reset() {
 	*x = Unassign{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[33]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3591,7 +3766,7 @@ func (x *Unassign) String() string {
 func (*Unassign) ProtoMessage() {}
 
 func (x *Unassign) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[33]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3604,7 +3779,7 @@ func (x *Unassign) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unassign.ProtoReflect.Descriptor instead.
 func (*Unassign) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{33}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{34}
 }
 
 type Transfer struct {
@@ -3619,7 +3794,7 @@ type Transfer struct {
 
 func (x *Transfer) Reset() {
 	*x = Transfer{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[34]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3631,7 +3806,7 @@ func (x *Transfer) String() string {
 func (*Transfer) ProtoMessage() {}
 
 func (x *Transfer) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[34]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3644,7 +3819,7 @@ func (x *Transfer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Transfer.ProtoReflect.Descriptor instead.
 func (*Transfer) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{34}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{35}
 }
 
 func (x *Transfer) GetQueue() []byte {
@@ -3685,7 +3860,7 @@ type Invite struct {
 
 func (x *Invite) Reset() {
 	*x = Invite{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[35]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3697,7 +3872,7 @@ func (x *Invite) String() string {
 func (*Invite) ProtoMessage() {}
 
 func (x *Invite) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[35]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3710,7 +3885,7 @@ func (x *Invite) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Invite.ProtoReflect.Descriptor instead.
 func (*Invite) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{35}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *Invite) GetAgent() []byte {
@@ -3736,7 +3911,7 @@ type Leave struct {
 
 func (x *Leave) Reset() {
 	*x = Leave{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[36]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3748,7 +3923,7 @@ func (x *Leave) String() string {
 func (*Leave) ProtoMessage() {}
 
 func (x *Leave) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[36]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3761,7 +3936,7 @@ func (x *Leave) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Leave.ProtoReflect.Descriptor instead.
 func (*Leave) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{36}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *Leave) GetAgent() []byte {
@@ -3781,7 +3956,7 @@ type SetStatus struct {
 
 func (x *SetStatus) Reset() {
 	*x = SetStatus{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[37]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3793,7 +3968,7 @@ func (x *SetStatus) String() string {
 func (*SetStatus) ProtoMessage() {}
 
 func (x *SetStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[37]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3806,7 +3981,7 @@ func (x *SetStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetStatus.ProtoReflect.Descriptor instead.
 func (*SetStatus) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{37}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *SetStatus) GetStatus() Status {
@@ -3832,7 +4007,7 @@ type SetPriority struct {
 
 func (x *SetPriority) Reset() {
 	*x = SetPriority{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[38]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3844,7 +4019,7 @@ func (x *SetPriority) String() string {
 func (*SetPriority) ProtoMessage() {}
 
 func (x *SetPriority) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[38]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3857,7 +4032,7 @@ func (x *SetPriority) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetPriority.ProtoReflect.Descriptor instead.
 func (*SetPriority) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{38}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *SetPriority) GetPriority() int32 {
@@ -3877,7 +4052,7 @@ type Skills struct {
 
 func (x *Skills) Reset() {
 	*x = Skills{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[39]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3889,7 +4064,7 @@ func (x *Skills) String() string {
 func (*Skills) ProtoMessage() {}
 
 func (x *Skills) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[39]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3902,7 +4077,7 @@ func (x *Skills) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Skills.ProtoReflect.Descriptor instead.
 func (*Skills) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{39}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *Skills) GetRequired() []*centre.Requirement {
@@ -3921,7 +4096,7 @@ type Mute struct {
 
 func (x *Mute) Reset() {
 	*x = Mute{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[40]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3933,7 +4108,7 @@ func (x *Mute) String() string {
 func (*Mute) ProtoMessage() {}
 
 func (x *Mute) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[40]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3946,7 +4121,7 @@ func (x *Mute) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mute.ProtoReflect.Descriptor instead.
 func (*Mute) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{40}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{41}
 }
 
 func (x *Mute) GetOff() bool {
@@ -3965,7 +4140,7 @@ type Transcript struct {
 
 func (x *Transcript) Reset() {
 	*x = Transcript{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[41]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3977,7 +4152,7 @@ func (x *Transcript) String() string {
 func (*Transcript) ProtoMessage() {}
 
 func (x *Transcript) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[41]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3990,7 +4165,7 @@ func (x *Transcript) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Transcript.ProtoReflect.Descriptor instead.
 func (*Transcript) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{41}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{42}
 }
 
 func (x *Transcript) GetTo() string {
@@ -4008,7 +4183,7 @@ type SendMail struct {
 
 func (x *SendMail) Reset() {
 	*x = SendMail{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[42]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4020,7 +4195,7 @@ func (x *SendMail) String() string {
 func (*SendMail) ProtoMessage() {}
 
 func (x *SendMail) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[42]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4033,7 +4208,7 @@ func (x *SendMail) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SendMail.ProtoReflect.Descriptor instead.
 func (*SendMail) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{42}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{43}
 }
 
 type MailFailed struct {
@@ -4047,7 +4222,7 @@ type MailFailed struct {
 
 func (x *MailFailed) Reset() {
 	*x = MailFailed{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[43]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4059,7 +4234,7 @@ func (x *MailFailed) String() string {
 func (*MailFailed) ProtoMessage() {}
 
 func (x *MailFailed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[43]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4072,7 +4247,7 @@ func (x *MailFailed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailFailed.ProtoReflect.Descriptor instead.
 func (*MailFailed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{43}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{44}
 }
 
 func (x *MailFailed) GetTo() string {
@@ -4117,7 +4292,7 @@ type Mail struct {
 
 func (x *Mail) Reset() {
 	*x = Mail{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[44]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4129,7 +4304,7 @@ func (x *Mail) String() string {
 func (*Mail) ProtoMessage() {}
 
 func (x *Mail) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[44]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4142,7 +4317,7 @@ func (x *Mail) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mail.ProtoReflect.Descriptor instead.
 func (*Mail) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{44}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *Mail) GetKind() MailKind {
@@ -4242,7 +4417,7 @@ type Banned struct {
 
 func (x *Banned) Reset() {
 	*x = Banned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[45]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4254,7 +4429,7 @@ func (x *Banned) String() string {
 func (*Banned) ProtoMessage() {}
 
 func (x *Banned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[45]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4267,7 +4442,7 @@ func (x *Banned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Banned.ProtoReflect.Descriptor instead.
 func (*Banned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{45}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{46}
 }
 
 func (x *Banned) GetAgent() []byte {
@@ -4308,7 +4483,7 @@ type Rate struct {
 
 func (x *Rate) Reset() {
 	*x = Rate{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[46]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4320,7 +4495,7 @@ func (x *Rate) String() string {
 func (*Rate) ProtoMessage() {}
 
 func (x *Rate) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[46]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4333,7 +4508,7 @@ func (x *Rate) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Rate.ProtoReflect.Descriptor instead.
 func (*Rate) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{46}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{47}
 }
 
 func (x *Rate) GetScore() int32 {
@@ -4359,7 +4534,7 @@ type Connected struct {
 
 func (x *Connected) Reset() {
 	*x = Connected{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[47]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4371,7 +4546,7 @@ func (x *Connected) String() string {
 func (*Connected) ProtoMessage() {}
 
 func (x *Connected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[47]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4384,7 +4559,7 @@ func (x *Connected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Connected.ProtoReflect.Descriptor instead.
 func (*Connected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{47}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{48}
 }
 
 func (x *Connected) GetSession() []byte {
@@ -4404,7 +4579,7 @@ type Disconnected struct {
 
 func (x *Disconnected) Reset() {
 	*x = Disconnected{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[48]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[49]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4416,7 +4591,7 @@ func (x *Disconnected) String() string {
 func (*Disconnected) ProtoMessage() {}
 
 func (x *Disconnected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[48]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[49]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4429,7 +4604,7 @@ func (x *Disconnected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Disconnected.ProtoReflect.Descriptor instead.
 func (*Disconnected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{48}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{49}
 }
 
 func (x *Disconnected) GetSession() []byte {
@@ -4467,7 +4642,7 @@ type Reply struct {
 
 func (x *Reply) Reset() {
 	*x = Reply{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[49]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[50]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4479,7 +4654,7 @@ func (x *Reply) String() string {
 func (*Reply) ProtoMessage() {}
 
 func (x *Reply) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[49]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[50]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4492,7 +4667,7 @@ func (x *Reply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reply.ProtoReflect.Descriptor instead.
 func (*Reply) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{49}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{50}
 }
 
 func (x *Reply) GetSeq() uint64 {
@@ -4629,6 +4804,10 @@ type Event struct {
 	//	*Event_Deleted
 	//	*Event_Restored
 	//	*Event_Erased
+	//	*Event_CustomerAttributesSet
+	//	*Event_RuleScheduled
+	//	*Event_RuleActed
+	//	*Event_TargetsSet
 	Body          isEvent_Body `protobuf_oneof:"body"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -4636,7 +4815,7 @@ type Event struct {
 
 func (x *Event) Reset() {
 	*x = Event{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[50]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[51]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4648,7 +4827,7 @@ func (x *Event) String() string {
 func (*Event) ProtoMessage() {}
 
 func (x *Event) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[50]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[51]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4661,7 +4840,7 @@ func (x *Event) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Event.ProtoReflect.Descriptor instead.
 func (*Event) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{50}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{51}
 }
 
 func (x *Event) GetBody() isEvent_Body {
@@ -5085,6 +5264,42 @@ func (x *Event) GetErased() *Erase {
 	return nil
 }
 
+func (x *Event) GetCustomerAttributesSet() *CustomerAttributes {
+	if x != nil {
+		if x, ok := x.Body.(*Event_CustomerAttributesSet); ok {
+			return x.CustomerAttributesSet
+		}
+	}
+	return nil
+}
+
+func (x *Event) GetRuleScheduled() *RuleTimer {
+	if x != nil {
+		if x, ok := x.Body.(*Event_RuleScheduled); ok {
+			return x.RuleScheduled
+		}
+	}
+	return nil
+}
+
+func (x *Event) GetRuleActed() *RuleActed {
+	if x != nil {
+		if x, ok := x.Body.(*Event_RuleActed); ok {
+			return x.RuleActed
+		}
+	}
+	return nil
+}
+
+func (x *Event) GetTargetsSet() *TargetsSet {
+	if x != nil {
+		if x, ok := x.Body.(*Event_TargetsSet); ok {
+			return x.TargetsSet
+		}
+	}
+	return nil
+}
+
 type isEvent_Body interface {
 	isEvent_Body()
 }
@@ -5273,6 +5488,22 @@ type Event_Erased struct {
 	Erased *Erase `protobuf:"bytes,380,opt,name=erased,proto3,oneof"` // the text of all earlier events is erased
 }
 
+type Event_CustomerAttributesSet struct {
+	CustomerAttributesSet *CustomerAttributes `protobuf:"bytes,880,opt,name=customer_attributes_set,json=customerAttributesSet,proto3,oneof"`
+}
+
+type Event_RuleScheduled struct {
+	RuleScheduled *RuleTimer `protobuf:"bytes,881,opt,name=rule_scheduled,json=ruleScheduled,proto3,oneof"`
+}
+
+type Event_RuleActed struct {
+	RuleActed *RuleActed `protobuf:"bytes,882,opt,name=rule_acted,json=ruleActed,proto3,oneof"` // the events of its actions follow
+}
+
+type Event_TargetsSet struct {
+	TargetsSet *TargetsSet `protobuf:"bytes,883,opt,name=targets_set,json=targetsSet,proto3,oneof"`
+}
+
 func (*Event_Started) isEvent_Body() {}
 
 func (*Event_Posted) isEvent_Body() {}
@@ -5365,6 +5596,386 @@ func (*Event_Restored) isEvent_Body() {}
 
 func (*Event_Erased) isEvent_Body() {}
 
+func (*Event_CustomerAttributesSet) isEvent_Body() {}
+
+func (*Event_RuleScheduled) isEvent_Body() {}
+
+func (*Event_RuleActed) isEvent_Body() {}
+
+func (*Event_TargetsSet) isEvent_Body() {}
+
+// RuleTimer is when a rule with a delay acts. As an event it replaces the earlier timer of that rule.
+type RuleTimer struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Rule          []byte                 `protobuf:"bytes,1,opt,name=rule,proto3" json:"rule,omitempty"`
+	At            int64                  `protobuf:"varint,2,opt,name=at,proto3" json:"at,omitempty"`                                     // 0 = not any more
+	AnyByCause    bool                   `protobuf:"varint,3,opt,name=any_by_cause,json=anyByCause,proto3" json:"any_by_cause,omitempty"` // see rules.Compiled.AnyByCause
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RuleTimer) Reset() {
+	*x = RuleTimer{}
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[52]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RuleTimer) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RuleTimer) ProtoMessage() {}
+
+func (x *RuleTimer) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[52]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RuleTimer.ProtoReflect.Descriptor instead.
+func (*RuleTimer) Descriptor() ([]byte, []int) {
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{52}
+}
+
+func (x *RuleTimer) GetRule() []byte {
+	if x != nil {
+		return x.Rule
+	}
+	return nil
+}
+
+func (x *RuleTimer) GetAt() int64 {
+	if x != nil {
+		return x.At
+	}
+	return 0
+}
+
+func (x *RuleTimer) GetAnyByCause() bool {
+	if x != nil {
+		return x.AnyByCause
+	}
+	return false
+}
+
+type RuleActed struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Rule          []byte                 `protobuf:"bytes,1,opt,name=rule,proto3" json:"rule,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RuleActed) Reset() {
+	*x = RuleActed{}
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[53]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RuleActed) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RuleActed) ProtoMessage() {}
+
+func (x *RuleActed) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[53]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RuleActed.ProtoReflect.Descriptor instead.
+func (*RuleActed) Descriptor() ([]byte, []int) {
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{53}
+}
+
+func (x *RuleActed) GetRule() []byte {
+	if x != nil {
+		return x.Rule
+	}
+	return nil
+}
+
+// RuleState is what rules keep in a conversation.
+type RuleState struct {
+	state              protoimpl.MessageState `protogen:"open.v1"`
+	Timers             []*RuleTimer           `protobuf:"bytes,1,rep,name=timers,proto3" json:"timers,omitempty"`
+	Acted              [][]byte               `protobuf:"bytes,2,rep,name=acted,proto3" json:"acted,omitempty"` // the rules that have acted since the last cause
+	CustomerAttributes []*centre.Value        `protobuf:"bytes,3,rep,name=customer_attributes,json=customerAttributes,proto3" json:"customer_attributes,omitempty"`
+	Replies            uint32                 `protobuf:"varint,4,opt,name=replies,proto3" json:"replies,omitempty"` // of rules, since an agent last wrote
+	unknownFields      protoimpl.UnknownFields
+	sizeCache          protoimpl.SizeCache
+}
+
+func (x *RuleState) Reset() {
+	*x = RuleState{}
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[54]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RuleState) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RuleState) ProtoMessage() {}
+
+func (x *RuleState) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[54]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RuleState.ProtoReflect.Descriptor instead.
+func (*RuleState) Descriptor() ([]byte, []int) {
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{54}
+}
+
+func (x *RuleState) GetTimers() []*RuleTimer {
+	if x != nil {
+		return x.Timers
+	}
+	return nil
+}
+
+func (x *RuleState) GetActed() [][]byte {
+	if x != nil {
+		return x.Acted
+	}
+	return nil
+}
+
+func (x *RuleState) GetCustomerAttributes() []*centre.Value {
+	if x != nil {
+		return x.CustomerAttributes
+	}
+	return nil
+}
+
+func (x *RuleState) GetReplies() uint32 {
+	if x != nil {
+		return x.Replies
+	}
+	return 0
+}
+
+// Clock is the time for one target.
+type Clock struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Target        Target                 `protobuf:"varint,1,opt,name=target,proto3,enum=parley.conv.Target" json:"target,omitempty"`
+	Since         int64                  `protobuf:"varint,2,opt,name=since,proto3" json:"since,omitempty"`                 // the message or the start for which it runs
+	NearAt        int64                  `protobuf:"varint,3,opt,name=near_at,json=nearAt,proto3" json:"near_at,omitempty"` // 0 while it is paused
+	Due           int64                  `protobuf:"varint,4,opt,name=due,proto3" json:"due,omitempty"`
+	Result        Result                 `protobuf:"varint,5,opt,name=result,proto3,enum=parley.conv.Result" json:"result,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Clock) Reset() {
+	*x = Clock{}
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[55]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Clock) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Clock) ProtoMessage() {}
+
+func (x *Clock) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[55]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Clock.ProtoReflect.Descriptor instead.
+func (*Clock) Descriptor() ([]byte, []int) {
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{55}
+}
+
+func (x *Clock) GetTarget() Target {
+	if x != nil {
+		return x.Target
+	}
+	return Target_TARGET_UNSET
+}
+
+func (x *Clock) GetSince() int64 {
+	if x != nil {
+		return x.Since
+	}
+	return 0
+}
+
+func (x *Clock) GetNearAt() int64 {
+	if x != nil {
+		return x.NearAt
+	}
+	return 0
+}
+
+func (x *Clock) GetDue() int64 {
+	if x != nil {
+		return x.Due
+	}
+	return 0
+}
+
+func (x *Clock) GetResult() Result {
+	if x != nil {
+		return x.Result
+	}
+	return Result_RUNNING
+}
+
+// Targets are the service level targets of a conversation. They are only recorded while the centre has a policy, or a rule about targets.
+type Targets struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Policy        []byte                 `protobuf:"bytes,1,opt,name=policy,proto3" json:"policy,omitempty"` // empty = those of the queue
+	Reply         *Clock                 `protobuf:"bytes,2,opt,name=reply,proto3" json:"reply,omitempty"`
+	Resolution    *Clock                 `protobuf:"bytes,3,opt,name=resolution,proto3" json:"resolution,omitempty"`
+	Pauses        []int64                `protobuf:"varint,4,rep,packed,name=pauses,proto3" json:"pauses,omitempty"` // the begin and end of each time in the status pending; a present one has no end
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Targets) Reset() {
+	*x = Targets{}
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[56]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Targets) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Targets) ProtoMessage() {}
+
+func (x *Targets) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[56]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Targets.ProtoReflect.Descriptor instead.
+func (*Targets) Descriptor() ([]byte, []int) {
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{56}
+}
+
+func (x *Targets) GetPolicy() []byte {
+	if x != nil {
+		return x.Policy
+	}
+	return nil
+}
+
+func (x *Targets) GetReply() *Clock {
+	if x != nil {
+		return x.Reply
+	}
+	return nil
+}
+
+func (x *Targets) GetResolution() *Clock {
+	if x != nil {
+		return x.Resolution
+	}
+	return nil
+}
+
+func (x *Targets) GetPauses() []int64 {
+	if x != nil {
+		return x.Pauses
+	}
+	return nil
+}
+
+type TargetsSet struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Targets       *Targets               `protobuf:"bytes,1,opt,name=targets,proto3" json:"targets,omitempty"` // none = they are not recorded any more
+	Results       []*Clock               `protobuf:"bytes,2,rep,name=results,proto3" json:"results,omitempty"` // the clocks whose result has changed
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *TargetsSet) Reset() {
+	*x = TargetsSet{}
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[57]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *TargetsSet) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*TargetsSet) ProtoMessage() {}
+
+func (x *TargetsSet) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[57]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use TargetsSet.ProtoReflect.Descriptor instead.
+func (*TargetsSet) Descriptor() ([]byte, []int) {
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{57}
+}
+
+func (x *TargetsSet) GetTargets() *Targets {
+	if x != nil {
+		return x.Targets
+	}
+	return nil
+}
+
+func (x *TargetsSet) GetResults() []*Clock {
+	if x != nil {
+		return x.Results
+	}
+	return nil
+}
+
 type Started struct {
 	state          protoimpl.MessageState `protogen:"open.v1"`
 	Contact        []byte                 `protobuf:"bytes,1,opt,name=contact,proto3" json:"contact,omitempty"`
@@ -5397,7 +6008,7 @@ type Started struct {
 
 func (x *Started) Reset() {
 	*x = Started{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[51]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[58]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5409,7 +6020,7 @@ func (x *Started) String() string {
 func (*Started) ProtoMessage() {}
 
 func (x *Started) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[51]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[58]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5422,7 +6033,7 @@ func (x *Started) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Started.ProtoReflect.Descriptor instead.
 func (*Started) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{51}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{58}
 }
 
 func (x *Started) GetContact() []byte {
@@ -5608,7 +6219,7 @@ type KindSet struct {
 
 func (x *KindSet) Reset() {
 	*x = KindSet{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[52]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[59]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5620,7 +6231,7 @@ func (x *KindSet) String() string {
 func (*KindSet) ProtoMessage() {}
 
 func (x *KindSet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[52]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[59]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5633,7 +6244,7 @@ func (x *KindSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KindSet.ProtoReflect.Descriptor instead.
 func (*KindSet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{52}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{59}
 }
 
 func (x *KindSet) GetKind() Kind {
@@ -5682,7 +6293,7 @@ type Unattended struct {
 
 func (x *Unattended) Reset() {
 	*x = Unattended{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[53]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[60]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5694,7 +6305,7 @@ func (x *Unattended) String() string {
 func (*Unattended) ProtoMessage() {}
 
 func (x *Unattended) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[53]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[60]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5707,7 +6318,7 @@ func (x *Unattended) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unattended.ProtoReflect.Descriptor instead.
 func (*Unattended) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{53}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{60}
 }
 
 func (x *Unattended) GetN() uint64 {
@@ -5734,7 +6345,7 @@ type SilenceTimed struct {
 
 func (x *SilenceTimed) Reset() {
 	*x = SilenceTimed{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[54]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[61]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5746,7 +6357,7 @@ func (x *SilenceTimed) String() string {
 func (*SilenceTimed) ProtoMessage() {}
 
 func (x *SilenceTimed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[54]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[61]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5759,7 +6370,7 @@ func (x *SilenceTimed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SilenceTimed.ProtoReflect.Descriptor instead.
 func (*SilenceTimed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{54}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{61}
 }
 
 func (x *SilenceTimed) GetUntil() int64 {
@@ -5794,7 +6405,7 @@ type Posted struct {
 
 func (x *Posted) Reset() {
 	*x = Posted{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[55]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[62]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5806,7 +6417,7 @@ func (x *Posted) String() string {
 func (*Posted) ProtoMessage() {}
 
 func (x *Posted) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[55]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[62]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5819,7 +6430,7 @@ func (x *Posted) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Posted.ProtoReflect.Descriptor instead.
 func (*Posted) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{55}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{62}
 }
 
 func (x *Posted) GetText() string {
@@ -5957,7 +6568,7 @@ type Queued struct {
 
 func (x *Queued) Reset() {
 	*x = Queued{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[56]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[63]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5969,7 +6580,7 @@ func (x *Queued) String() string {
 func (*Queued) ProtoMessage() {}
 
 func (x *Queued) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[56]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[63]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5982,7 +6593,7 @@ func (x *Queued) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Queued.ProtoReflect.Descriptor instead.
 func (*Queued) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{56}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{63}
 }
 
 func (x *Queued) GetN() uint64 {
@@ -6051,7 +6662,7 @@ type Overflow struct {
 
 func (x *Overflow) Reset() {
 	*x = Overflow{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[57]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[64]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6063,7 +6674,7 @@ func (x *Overflow) String() string {
 func (*Overflow) ProtoMessage() {}
 
 func (x *Overflow) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[57]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[64]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6076,7 +6687,7 @@ func (x *Overflow) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Overflow.ProtoReflect.Descriptor instead.
 func (*Overflow) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{57}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{64}
 }
 
 func (x *Overflow) GetFrom() []byte {
@@ -6105,7 +6716,7 @@ type Offered struct {
 
 func (x *Offered) Reset() {
 	*x = Offered{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[58]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[65]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6117,7 +6728,7 @@ func (x *Offered) String() string {
 func (*Offered) ProtoMessage() {}
 
 func (x *Offered) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[58]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[65]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6130,7 +6741,7 @@ func (x *Offered) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Offered.ProtoReflect.Descriptor instead.
 func (*Offered) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{58}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{65}
 }
 
 func (x *Offered) GetR() []byte {
@@ -6172,7 +6783,7 @@ type OfferEnded struct {
 
 func (x *OfferEnded) Reset() {
 	*x = OfferEnded{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[59]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[66]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6184,7 +6795,7 @@ func (x *OfferEnded) String() string {
 func (*OfferEnded) ProtoMessage() {}
 
 func (x *OfferEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[59]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[66]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6197,7 +6808,7 @@ func (x *OfferEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OfferEnded.ProtoReflect.Descriptor instead.
 func (*OfferEnded) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{59}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{66}
 }
 
 func (x *OfferEnded) GetR() []byte {
@@ -6237,7 +6848,7 @@ type Assigned struct {
 
 func (x *Assigned) Reset() {
 	*x = Assigned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[60]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[67]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6249,7 +6860,7 @@ func (x *Assigned) String() string {
 func (*Assigned) ProtoMessage() {}
 
 func (x *Assigned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[60]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[67]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6262,7 +6873,7 @@ func (x *Assigned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Assigned.ProtoReflect.Descriptor instead.
 func (*Assigned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{60}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{67}
 }
 
 func (x *Assigned) GetR() []byte {
@@ -6337,7 +6948,7 @@ type Seeking struct {
 
 func (x *Seeking) Reset() {
 	*x = Seeking{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[61]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[68]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6349,7 +6960,7 @@ func (x *Seeking) String() string {
 func (*Seeking) ProtoMessage() {}
 
 func (x *Seeking) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[61]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[68]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6362,7 +6973,7 @@ func (x *Seeking) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Seeking.ProtoReflect.Descriptor instead.
 func (*Seeking) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{61}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{68}
 }
 
 func (x *Seeking) GetR() []byte {
@@ -6431,7 +7042,7 @@ type SeekEnded struct {
 
 func (x *SeekEnded) Reset() {
 	*x = SeekEnded{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[62]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[69]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6443,7 +7054,7 @@ func (x *SeekEnded) String() string {
 func (*SeekEnded) ProtoMessage() {}
 
 func (x *SeekEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[62]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[69]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6456,7 +7067,7 @@ func (x *SeekEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SeekEnded.ProtoReflect.Descriptor instead.
 func (*SeekEnded) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{62}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{69}
 }
 
 func (x *SeekEnded) GetR() []byte {
@@ -6486,7 +7097,7 @@ type Resolved struct {
 
 func (x *Resolved) Reset() {
 	*x = Resolved{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[63]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[70]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6498,7 +7109,7 @@ func (x *Resolved) String() string {
 func (*Resolved) ProtoMessage() {}
 
 func (x *Resolved) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[63]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[70]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6511,7 +7122,7 @@ func (x *Resolved) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Resolved.ProtoReflect.Descriptor instead.
 func (*Resolved) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{63}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{70}
 }
 
 func (x *Resolved) GetBy() CloseReason {
@@ -6561,7 +7172,7 @@ type Reopened struct {
 
 func (x *Reopened) Reset() {
 	*x = Reopened{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[64]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[71]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6573,7 +7184,7 @@ func (x *Reopened) String() string {
 func (*Reopened) ProtoMessage() {}
 
 func (x *Reopened) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[64]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[71]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6586,7 +7197,7 @@ func (x *Reopened) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reopened.ProtoReflect.Descriptor instead.
 func (*Reopened) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{64}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{71}
 }
 
 func (x *Reopened) GetByCustomer() bool {
@@ -6628,7 +7239,7 @@ type Closed struct {
 
 func (x *Closed) Reset() {
 	*x = Closed{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[65]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[72]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6640,7 +7251,7 @@ func (x *Closed) String() string {
 func (*Closed) ProtoMessage() {}
 
 func (x *Closed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[65]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[72]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6653,7 +7264,7 @@ func (x *Closed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Closed.ProtoReflect.Descriptor instead.
 func (*Closed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{65}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{72}
 }
 
 func (x *Closed) GetReason() CloseReason {
@@ -6688,7 +7299,7 @@ type Unassigned struct {
 
 func (x *Unassigned) Reset() {
 	*x = Unassigned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[66]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[73]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6700,7 +7311,7 @@ func (x *Unassigned) String() string {
 func (*Unassigned) ProtoMessage() {}
 
 func (x *Unassigned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[66]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[73]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6713,7 +7324,7 @@ func (x *Unassigned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unassigned.ProtoReflect.Descriptor instead.
 func (*Unassigned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{66}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{73}
 }
 
 func (x *Unassigned) GetAgent() []byte {
@@ -6746,7 +7357,7 @@ type CustomerConnected struct {
 
 func (x *CustomerConnected) Reset() {
 	*x = CustomerConnected{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[67]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6758,7 +7369,7 @@ func (x *CustomerConnected) String() string {
 func (*CustomerConnected) ProtoMessage() {}
 
 func (x *CustomerConnected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[67]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6771,7 +7382,7 @@ func (x *CustomerConnected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CustomerConnected.ProtoReflect.Descriptor instead.
 func (*CustomerConnected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{67}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{74}
 }
 
 func (x *CustomerConnected) GetSession() []byte {
@@ -6791,7 +7402,7 @@ type CustomerDisconnected struct {
 
 func (x *CustomerDisconnected) Reset() {
 	*x = CustomerDisconnected{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[68]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6803,7 +7414,7 @@ func (x *CustomerDisconnected) String() string {
 func (*CustomerDisconnected) ProtoMessage() {}
 
 func (x *CustomerDisconnected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[68]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6816,7 +7427,7 @@ func (x *CustomerDisconnected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CustomerDisconnected.ProtoReflect.Descriptor instead.
 func (*CustomerDisconnected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{68}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{75}
 }
 
 func (x *CustomerDisconnected) GetSession() []byte {
@@ -6841,7 +7452,7 @@ type CustomerLeft struct {
 
 func (x *CustomerLeft) Reset() {
 	*x = CustomerLeft{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[69]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6853,7 +7464,7 @@ func (x *CustomerLeft) String() string {
 func (*CustomerLeft) ProtoMessage() {}
 
 func (x *CustomerLeft) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[69]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6866,7 +7477,7 @@ func (x *CustomerLeft) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CustomerLeft.ProtoReflect.Descriptor instead.
 func (*CustomerLeft) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{69}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{76}
 }
 
 type Rated struct {
@@ -6879,7 +7490,7 @@ type Rated struct {
 
 func (x *Rated) Reset() {
 	*x = Rated{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[70]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[77]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6891,7 +7502,7 @@ func (x *Rated) String() string {
 func (*Rated) ProtoMessage() {}
 
 func (x *Rated) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[70]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[77]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6904,7 +7515,7 @@ func (x *Rated) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Rated.ProtoReflect.Descriptor instead.
 func (*Rated) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{70}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{77}
 }
 
 func (x *Rated) GetScore() int32 {
@@ -6930,7 +7541,7 @@ type NotHeld struct {
 
 func (x *NotHeld) Reset() {
 	*x = NotHeld{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[71]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6942,7 +7553,7 @@ func (x *NotHeld) String() string {
 func (*NotHeld) ProtoMessage() {}
 
 func (x *NotHeld) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[71]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6955,7 +7566,7 @@ func (x *NotHeld) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NotHeld.ProtoReflect.Descriptor instead.
 func (*NotHeld) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{71}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{78}
 }
 
 func (x *NotHeld) GetR() []byte {
@@ -6974,7 +7585,7 @@ type ReturnWaits struct {
 
 func (x *ReturnWaits) Reset() {
 	*x = ReturnWaits{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[72]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[79]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6986,7 +7597,7 @@ func (x *ReturnWaits) String() string {
 func (*ReturnWaits) ProtoMessage() {}
 
 func (x *ReturnWaits) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[72]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[79]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6999,7 +7610,7 @@ func (x *ReturnWaits) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReturnWaits.ProtoReflect.Descriptor instead.
 func (*ReturnWaits) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{72}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{79}
 }
 
 func (x *ReturnWaits) GetUntil() int64 {
@@ -7018,7 +7629,7 @@ type ResolveScheduled struct {
 
 func (x *ResolveScheduled) Reset() {
 	*x = ResolveScheduled{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[73]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[80]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7030,7 +7641,7 @@ func (x *ResolveScheduled) String() string {
 func (*ResolveScheduled) ProtoMessage() {}
 
 func (x *ResolveScheduled) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[73]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[80]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7043,7 +7654,7 @@ func (x *ResolveScheduled) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResolveScheduled.ProtoReflect.Descriptor instead.
 func (*ResolveScheduled) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{73}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{80}
 }
 
 func (x *ResolveScheduled) GetAt() int64 {
@@ -7061,7 +7672,7 @@ type ResolveCancelled struct {
 
 func (x *ResolveCancelled) Reset() {
 	*x = ResolveCancelled{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[74]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7073,7 +7684,7 @@ func (x *ResolveCancelled) String() string {
 func (*ResolveCancelled) ProtoMessage() {}
 
 func (x *ResolveCancelled) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[74]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7086,7 +7697,7 @@ func (x *ResolveCancelled) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResolveCancelled.ProtoReflect.Descriptor instead.
 func (*ResolveCancelled) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{74}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{81}
 }
 
 type StatusSet struct {
@@ -7101,7 +7712,7 @@ type StatusSet struct {
 
 func (x *StatusSet) Reset() {
 	*x = StatusSet{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[75]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[82]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7113,7 +7724,7 @@ func (x *StatusSet) String() string {
 func (*StatusSet) ProtoMessage() {}
 
 func (x *StatusSet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[75]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[82]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7126,7 +7737,7 @@ func (x *StatusSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StatusSet.ProtoReflect.Descriptor instead.
 func (*StatusSet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{75}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{82}
 }
 
 func (x *StatusSet) GetStatus() Status {
@@ -7166,7 +7777,7 @@ type PrioritySet struct {
 
 func (x *PrioritySet) Reset() {
 	*x = PrioritySet{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[76]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[83]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7178,7 +7789,7 @@ func (x *PrioritySet) String() string {
 func (*PrioritySet) ProtoMessage() {}
 
 func (x *PrioritySet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[76]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[83]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7191,7 +7802,7 @@ func (x *PrioritySet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PrioritySet.ProtoReflect.Descriptor instead.
 func (*PrioritySet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{76}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{83}
 }
 
 func (x *PrioritySet) GetPriority() int32 {
@@ -7212,7 +7823,7 @@ type ActionRefused struct {
 
 func (x *ActionRefused) Reset() {
 	*x = ActionRefused{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[77]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[84]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7224,7 +7835,7 @@ func (x *ActionRefused) String() string {
 func (*ActionRefused) ProtoMessage() {}
 
 func (x *ActionRefused) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[77]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[84]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7237,7 +7848,7 @@ func (x *ActionRefused) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ActionRefused.ProtoReflect.Descriptor instead.
 func (*ActionRefused) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{77}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{84}
 }
 
 func (x *ActionRefused) GetAction() *act.Action {
@@ -7265,7 +7876,7 @@ type Muted struct {
 
 func (x *Muted) Reset() {
 	*x = Muted{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[78]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[85]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7277,7 +7888,7 @@ func (x *Muted) String() string {
 func (*Muted) ProtoMessage() {}
 
 func (x *Muted) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[78]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[85]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7290,7 +7901,7 @@ func (x *Muted) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Muted.ProtoReflect.Descriptor instead.
 func (*Muted) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{78}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{85}
 }
 
 func (x *Muted) GetOff() bool {
@@ -7322,7 +7933,7 @@ type MessageRef struct {
 
 func (x *MessageRef) Reset() {
 	*x = MessageRef{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[79]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[86]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7334,7 +7945,7 @@ func (x *MessageRef) String() string {
 func (*MessageRef) ProtoMessage() {}
 
 func (x *MessageRef) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[79]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[86]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7347,7 +7958,7 @@ func (x *MessageRef) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MessageRef.ProtoReflect.Descriptor instead.
 func (*MessageRef) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{79}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{86}
 }
 
 func (x *MessageRef) GetSeq() uint64 {
@@ -7395,7 +8006,7 @@ type OwnerLost struct {
 
 func (x *OwnerLost) Reset() {
 	*x = OwnerLost{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[80]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[87]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7407,7 +8018,7 @@ func (x *OwnerLost) String() string {
 func (*OwnerLost) ProtoMessage() {}
 
 func (x *OwnerLost) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[80]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[87]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7420,7 +8031,7 @@ func (x *OwnerLost) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OwnerLost.ProtoReflect.Descriptor instead.
 func (*OwnerLost) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{80}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{87}
 }
 
 func (x *OwnerLost) GetAgent() []byte {
@@ -7455,7 +8066,7 @@ type Invitation struct {
 
 func (x *Invitation) Reset() {
 	*x = Invitation{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[81]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[88]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7467,7 +8078,7 @@ func (x *Invitation) String() string {
 func (*Invitation) ProtoMessage() {}
 
 func (x *Invitation) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[81]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[88]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7480,7 +8091,7 @@ func (x *Invitation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Invitation.ProtoReflect.Descriptor instead.
 func (*Invitation) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{81}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{88}
 }
 
 func (x *Invitation) GetR() []byte {
@@ -7559,7 +8170,7 @@ type InvitationEnded struct {
 
 func (x *InvitationEnded) Reset() {
 	*x = InvitationEnded{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[82]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[89]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7571,7 +8182,7 @@ func (x *InvitationEnded) String() string {
 func (*InvitationEnded) ProtoMessage() {}
 
 func (x *InvitationEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[82]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[89]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7584,7 +8195,7 @@ func (x *InvitationEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InvitationEnded.ProtoReflect.Descriptor instead.
 func (*InvitationEnded) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{82}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{89}
 }
 
 func (x *InvitationEnded) GetR() []byte {
@@ -7632,7 +8243,7 @@ type MailPlanned struct {
 
 func (x *MailPlanned) Reset() {
 	*x = MailPlanned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[83]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[90]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7644,7 +8255,7 @@ func (x *MailPlanned) String() string {
 func (*MailPlanned) ProtoMessage() {}
 
 func (x *MailPlanned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[83]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[90]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7657,7 +8268,7 @@ func (x *MailPlanned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailPlanned.ProtoReflect.Descriptor instead.
 func (*MailPlanned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{83}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{90}
 }
 
 func (x *MailPlanned) GetAt() int64 {
@@ -7677,7 +8288,7 @@ type Joined struct {
 
 func (x *Joined) Reset() {
 	*x = Joined{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[84]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[91]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7689,7 +8300,7 @@ func (x *Joined) String() string {
 func (*Joined) ProtoMessage() {}
 
 func (x *Joined) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[84]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[91]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7702,7 +8313,7 @@ func (x *Joined) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Joined.ProtoReflect.Descriptor instead.
 func (*Joined) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{84}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{91}
 }
 
 func (x *Joined) GetR() []byte {
@@ -7730,7 +8341,7 @@ type Left struct {
 
 func (x *Left) Reset() {
 	*x = Left{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[85]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[92]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7742,7 +8353,7 @@ func (x *Left) String() string {
 func (*Left) ProtoMessage() {}
 
 func (x *Left) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[85]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[92]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7755,7 +8366,7 @@ func (x *Left) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Left.ProtoReflect.Descriptor instead.
 func (*Left) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{85}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{92}
 }
 
 func (x *Left) GetR() []byte {
@@ -7788,7 +8399,7 @@ type Transferred struct {
 
 func (x *Transferred) Reset() {
 	*x = Transferred{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[86]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[93]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7800,7 +8411,7 @@ func (x *Transferred) String() string {
 func (*Transferred) ProtoMessage() {}
 
 func (x *Transferred) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[86]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[93]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7813,7 +8424,7 @@ func (x *Transferred) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Transferred.ProtoReflect.Descriptor instead.
 func (*Transferred) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{86}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{93}
 }
 
 func (x *Transferred) GetQueue() []byte {
@@ -7832,7 +8443,7 @@ type Marks struct {
 
 func (x *Marks) Reset() {
 	*x = Marks{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[87]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[94]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7844,7 +8455,7 @@ func (x *Marks) String() string {
 func (*Marks) ProtoMessage() {}
 
 func (x *Marks) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[87]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[94]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7857,7 +8468,7 @@ func (x *Marks) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Marks.ProtoReflect.Descriptor instead.
 func (*Marks) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{87}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{94}
 }
 
 func (x *Marks) GetOf() map[string]*Mark {
@@ -7877,7 +8488,7 @@ type Mark struct {
 
 func (x *Mark) Reset() {
 	*x = Mark{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[88]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[95]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7889,7 +8500,7 @@ func (x *Mark) String() string {
 func (*Mark) ProtoMessage() {}
 
 func (x *Mark) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[88]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[95]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7902,7 +8513,7 @@ func (x *Mark) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mark.ProtoReflect.Descriptor instead.
 func (*Mark) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{88}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{95}
 }
 
 func (x *Mark) GetDelivered() uint64 {
@@ -7989,13 +8600,14 @@ type View struct {
 	ReopenedAt        int64                  `protobuf:"varint,181,opt,name=reopened_at,json=reopenedAt,proto3" json:"reopened_at,omitempty"` // when it was last reopened after it was resolved; 0 = never
 	DeletedAt         int64                  `protobuf:"varint,280,opt,name=deleted_at,json=deletedAt,proto3" json:"deleted_at,omitempty"`    // 0 = not deleted
 	ErasedAt          int64                  `protobuf:"varint,380,opt,name=erased_at,json=erasedAt,proto3" json:"erased_at,omitempty"`       // 0 = not erased
+	Targets           *Targets               `protobuf:"bytes,880,opt,name=targets,proto3" json:"targets,omitempty"`
 	unknownFields     protoimpl.UnknownFields
 	sizeCache         protoimpl.SizeCache
 }
 
 func (x *View) Reset() {
 	*x = View{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[89]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[96]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8007,7 +8619,7 @@ func (x *View) String() string {
 func (*View) ProtoMessage() {}
 
 func (x *View) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[89]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[96]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8020,7 +8632,7 @@ func (x *View) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use View.ProtoReflect.Descriptor instead.
 func (*View) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{89}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{96}
 }
 
 func (x *View) GetId() []byte {
@@ -8492,6 +9104,13 @@ func (x *View) GetErasedAt() int64 {
 	return 0
 }
 
+func (x *View) GetTargets() *Targets {
+	if x != nil {
+		return x.Targets
+	}
+	return nil
+}
+
 // State is the head row: all of a conversation that is in no other row (sessions and marks are). It declares the fields of the state:
 // service/wire/genfields generates their Go struct, and copies each to the field of View that has the same name. Bytes are identifiers, and
 // times are unix milliseconds, 0 = none.
@@ -8572,13 +9191,15 @@ type State struct {
 	Reminded        bool                   `protobuf:"varint,821,opt,name=reminded,proto3" json:"reminded,omitempty"`                          // the customer was reminded since the last message of an agent
 	DeletedAt       int64                  `protobuf:"varint,280,opt,name=deleted_at,json=deletedAt,proto3" json:"deleted_at,omitempty"`       // 0 = not deleted
 	ErasedAt        int64                  `protobuf:"varint,380,opt,name=erased_at,json=erasedAt,proto3" json:"erased_at,omitempty"`          // 0 = not erased
+	Targets         *Targets               `protobuf:"bytes,880,opt,name=targets,proto3" json:"targets,omitempty"`
+	RuleState       *RuleState             `protobuf:"bytes,881,opt,name=rule_state,json=ruleState,proto3" json:"rule_state,omitempty"`
 	unknownFields   protoimpl.UnknownFields
 	sizeCache       protoimpl.SizeCache
 }
 
 func (x *State) Reset() {
 	*x = State{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[90]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[97]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8590,7 +9211,7 @@ func (x *State) String() string {
 func (*State) ProtoMessage() {}
 
 func (x *State) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[90]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[97]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8603,7 +9224,7 @@ func (x *State) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use State.ProtoReflect.Descriptor instead.
 func (*State) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{90}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{97}
 }
 
 func (x *State) GetSeq() uint64 {
@@ -9131,6 +9752,20 @@ func (x *State) GetErasedAt() int64 {
 	return 0
 }
 
+func (x *State) GetTargets() *Targets {
+	if x != nil {
+		return x.Targets
+	}
+	return nil
+}
+
+func (x *State) GetRuleState() *RuleState {
+	if x != nil {
+		return x.RuleState
+	}
+	return nil
+}
+
 // MailLedger is what a conversation knows of its e-mails.
 type MailLedger struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -9152,7 +9787,7 @@ type MailLedger struct {
 
 func (x *MailLedger) Reset() {
 	*x = MailLedger{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[91]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[98]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9164,7 +9799,7 @@ func (x *MailLedger) String() string {
 func (*MailLedger) ProtoMessage() {}
 
 func (x *MailLedger) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[91]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[98]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9177,7 +9812,7 @@ func (x *MailLedger) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailLedger.ProtoReflect.Descriptor instead.
 func (*MailLedger) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{91}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{98}
 }
 
 func (x *MailLedger) GetDue() int64 {
@@ -9275,7 +9910,7 @@ type MailRange struct {
 
 func (x *MailRange) Reset() {
 	*x = MailRange{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[92]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[99]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9287,7 +9922,7 @@ func (x *MailRange) String() string {
 func (*MailRange) ProtoMessage() {}
 
 func (x *MailRange) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[92]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[99]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9300,7 +9935,7 @@ func (x *MailRange) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailRange.ProtoReflect.Descriptor instead.
 func (*MailRange) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{92}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{99}
 }
 
 func (x *MailRange) GetAfter() uint64 {
@@ -9359,7 +9994,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"last_agent\x18\x05 \x01(\fR\tlastAgent\x12(\n" +
 	"\x10last_agent_until\x18\x06 \x01(\x03R\x0elastAgentUntil\x12\x1d\n" +
 	"\n" +
-	"rank_until\x18\a \x01(\x03R\trankUntil\"\xdd\x11\n" +
+	"rank_until\x18\a \x01(\x03R\trankUntil\"\xb2\x12\n" +
 	"\aCommand\x12*\n" +
 	"\x05start\x18\x01 \x01(\v2\x12.parley.conv.StartH\x00R\x05start\x12'\n" +
 	"\x04post\x18\x02 \x01(\v2\x11.parley.conv.PostH\x00R\x04post\x12*\n" +
@@ -9411,11 +10046,12 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x06delete\x18\x98\x02 \x01(\v2\x13.parley.conv.DeleteH\x00R\x06delete\x121\n" +
 	"\arestore\x18\x99\x02 \x01(\v2\x14.parley.conv.RestoreH\x00R\arestore\x12(\n" +
 	"\x04live\x18\x9a\x03 \x01(\v2\x11.parley.conv.LiveH\x00R\x04live\x12+\n" +
-	"\x05erase\x18\xfc\x02 \x01(\v2\x12.parley.conv.EraseH\x00R\x05erase\x12<\n" +
+	"\x05erase\x18\xfc\x02 \x01(\v2\x12.parley.conv.EraseH\x00R\x05erase\x12S\n" +
+	"\x13customer_attributes\x18\xf0\x06 \x01(\v2\x1f.parley.conv.CustomerAttributesH\x00R\x12customerAttributes\x12<\n" +
 	"\fexpect_owner\x18\xd8\x04 \x01(\v2\x18.parley.conv.ExpectOwnerR\vexpectOwnerB\x06\n" +
 	"\x04body\"#\n" +
 	"\vExpectOwner\x12\x14\n" +
-	"\x05agent\x18\x01 \x01(\fR\x05agent\"\xdb\x05\n" +
+	"\x05agent\x18\x01 \x01(\fR\x05agent\"\xa3\x06\n" +
 	"\x05Start\x12\x18\n" +
 	"\acontact\x18\x01 \x01(\fR\acontact\x12\x14\n" +
 	"\x05inbox\x18\x02 \x01(\fR\x05inbox\x12\x14\n" +
@@ -9444,7 +10080,10 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\aarrived\x18\" \x01(\x03R\aarrived\x12\x1e\n" +
 	"\n" +
 	"last_agent\x18\xa0\x06 \x01(\fR\tlastAgent\x12)\n" +
-	"\x04form\x18\xe4\x05 \x03(\v2\x14.parley.centre.ValueR\x04form\"\x84\x01\n" +
+	"\x04form\x18\xe4\x05 \x03(\v2\x14.parley.centre.ValueR\x04form\x12F\n" +
+	"\x13customer_attributes\x18\xf0\x06 \x03(\v2\x14.parley.centre.ValueR\x12customerAttributes\"B\n" +
+	"\x12CustomerAttributes\x12,\n" +
+	"\x06values\x18\x01 \x03(\v2\x14.parley.centre.ValueR\x06values\"\x84\x01\n" +
 	"\fCreateTicket\x12\x18\n" +
 	"\asubject\x18\x01 \x01(\tR\asubject\x12\x14\n" +
 	"\x05email\x18\x02 \x01(\tR\x05email\x12\x12\n" +
@@ -9625,7 +10264,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"attributes\x12\x1d\n" +
 	"\n" +
 	"resolve_at\x18\v \x01(\x03R\tresolveAt\x12*\n" +
-	"\x06action\x18\f \x01(\v2\x12.parley.act.ActionR\x06action\"\xe0\x14\n" +
+	"\x06action\x18\f \x01(\v2\x12.parley.act.ActionR\x06action\"\xf5\x16\n" +
 	"\x05Event\x120\n" +
 	"\astarted\x18\x01 \x01(\v2\x14.parley.conv.StartedH\x00R\astarted\x12-\n" +
 	"\x06posted\x18\x02 \x01(\v2\x13.parley.conv.PostedH\x00R\x06posted\x12-\n" +
@@ -9683,8 +10322,43 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\rsilence_timed\x18\xb4\x06 \x01(\v2\x19.parley.conv.SilenceTimedH\x00R\fsilenceTimed\x120\n" +
 	"\adeleted\x18\x98\x02 \x01(\v2\x13.parley.conv.DeleteH\x00R\adeleted\x123\n" +
 	"\brestored\x18\x99\x02 \x01(\v2\x14.parley.conv.RestoreH\x00R\brestored\x12-\n" +
-	"\x06erased\x18\xfc\x02 \x01(\v2\x12.parley.conv.EraseH\x00R\x06erasedB\x06\n" +
-	"\x04body\"\xb9\x05\n" +
+	"\x06erased\x18\xfc\x02 \x01(\v2\x12.parley.conv.EraseH\x00R\x06erased\x12Z\n" +
+	"\x17customer_attributes_set\x18\xf0\x06 \x01(\v2\x1f.parley.conv.CustomerAttributesH\x00R\x15customerAttributesSet\x12@\n" +
+	"\x0erule_scheduled\x18\xf1\x06 \x01(\v2\x16.parley.conv.RuleTimerH\x00R\rruleScheduled\x128\n" +
+	"\n" +
+	"rule_acted\x18\xf2\x06 \x01(\v2\x16.parley.conv.RuleActedH\x00R\truleActed\x12;\n" +
+	"\vtargets_set\x18\xf3\x06 \x01(\v2\x17.parley.conv.TargetsSetH\x00R\n" +
+	"targetsSetB\x06\n" +
+	"\x04body\"Q\n" +
+	"\tRuleTimer\x12\x12\n" +
+	"\x04rule\x18\x01 \x01(\fR\x04rule\x12\x0e\n" +
+	"\x02at\x18\x02 \x01(\x03R\x02at\x12 \n" +
+	"\fany_by_cause\x18\x03 \x01(\bR\n" +
+	"anyByCause\"\x1f\n" +
+	"\tRuleActed\x12\x12\n" +
+	"\x04rule\x18\x01 \x01(\fR\x04rule\"\xb2\x01\n" +
+	"\tRuleState\x12.\n" +
+	"\x06timers\x18\x01 \x03(\v2\x16.parley.conv.RuleTimerR\x06timers\x12\x14\n" +
+	"\x05acted\x18\x02 \x03(\fR\x05acted\x12E\n" +
+	"\x13customer_attributes\x18\x03 \x03(\v2\x14.parley.centre.ValueR\x12customerAttributes\x12\x18\n" +
+	"\areplies\x18\x04 \x01(\rR\areplies\"\xa2\x01\n" +
+	"\x05Clock\x12+\n" +
+	"\x06target\x18\x01 \x01(\x0e2\x13.parley.conv.TargetR\x06target\x12\x14\n" +
+	"\x05since\x18\x02 \x01(\x03R\x05since\x12\x17\n" +
+	"\anear_at\x18\x03 \x01(\x03R\x06nearAt\x12\x10\n" +
+	"\x03due\x18\x04 \x01(\x03R\x03due\x12+\n" +
+	"\x06result\x18\x05 \x01(\x0e2\x13.parley.conv.ResultR\x06result\"\x97\x01\n" +
+	"\aTargets\x12\x16\n" +
+	"\x06policy\x18\x01 \x01(\fR\x06policy\x12(\n" +
+	"\x05reply\x18\x02 \x01(\v2\x12.parley.conv.ClockR\x05reply\x122\n" +
+	"\n" +
+	"resolution\x18\x03 \x01(\v2\x12.parley.conv.ClockR\n" +
+	"resolution\x12\x16\n" +
+	"\x06pauses\x18\x04 \x03(\x03R\x06pauses\"j\n" +
+	"\n" +
+	"TargetsSet\x12.\n" +
+	"\atargets\x18\x01 \x01(\v2\x14.parley.conv.TargetsR\atargets\x12,\n" +
+	"\aresults\x18\x02 \x03(\v2\x12.parley.conv.ClockR\aresults\"\xb9\x05\n" +
 	"\aStarted\x12\x18\n" +
 	"\acontact\x18\x01 \x01(\fR\acontact\x12\x14\n" +
 	"\x05inbox\x18\x02 \x01(\fR\x05inbox\x12\x14\n" +
@@ -9886,7 +10560,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x05value\x18\x02 \x01(\v2\x11.parley.conv.MarkR\x05value:\x028\x01\"8\n" +
 	"\x04Mark\x12\x1c\n" +
 	"\tdelivered\x18\x01 \x01(\x04R\tdelivered\x12\x12\n" +
-	"\x04seen\x18\x02 \x01(\x04R\x04seen\"\xd3\x10\n" +
+	"\x04seen\x18\x02 \x01(\x04R\x04seen\"\x84\x11\n" +
 	"\x04View\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\x12\x16\n" +
 	"\x06number\x18\x02 \x01(\x04R\x06number\x12\x18\n" +
@@ -9965,7 +10639,8 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"reopenedAt\x12\x1e\n" +
 	"\n" +
 	"deleted_at\x18\x98\x02 \x01(\x03R\tdeletedAt\x12\x1c\n" +
-	"\terased_at\x18\xfc\x02 \x01(\x03R\berasedAt\"\xb0\x12\n" +
+	"\terased_at\x18\xfc\x02 \x01(\x03R\berasedAt\x12/\n" +
+	"\atargets\x18\xf0\x06 \x01(\v2\x14.parley.conv.TargetsR\atargets\"\x99\x13\n" +
 	"\x05State\x12\x10\n" +
 	"\x03seq\x18\x01 \x01(\x04R\x03seq\x12\x10\n" +
 	"\x03pub\x18\x02 \x01(\x04R\x03pub\x12\x16\n" +
@@ -10055,7 +10730,10 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\breminded\x18\xb5\x06 \x01(\bR\breminded\x12\x1e\n" +
 	"\n" +
 	"deleted_at\x18\x98\x02 \x01(\x03R\tdeletedAt\x12\x1c\n" +
-	"\terased_at\x18\xfc\x02 \x01(\x03R\berasedAt\"\xd8\x02\n" +
+	"\terased_at\x18\xfc\x02 \x01(\x03R\berasedAt\x12/\n" +
+	"\atargets\x18\xf0\x06 \x01(\v2\x14.parley.conv.TargetsR\atargets\x126\n" +
+	"\n" +
+	"rule_state\x18\xf1\x06 \x01(\v2\x16.parley.conv.RuleStateR\truleState\"\xd8\x02\n" +
 	"\n" +
 	"MailLedger\x12\x10\n" +
 	"\x03due\x18\x01 \x01(\x03R\x03due\x12\x18\n" +
@@ -10155,7 +10833,20 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\tMAIL_SENT\x10\x01\x12\x0f\n" +
 	"\vMAIL_FAILED\x10\x02\x12\x11\n" +
 	"\rMAIL_NEEDLESS\x10\x03\x12\x11\n" +
-	"\fMAIL_DELAYED\x10\xc8\x01B\x18Z\x16parley/engine/msg/convb\x06proto3"
+	"\fMAIL_DELAYED\x10\xc8\x01*K\n" +
+	"\x06Target\x12\x10\n" +
+	"\fTARGET_UNSET\x10\x00\x12\x0f\n" +
+	"\vFIRST_REPLY\x10\x01\x12\x0e\n" +
+	"\n" +
+	"NEXT_REPLY\x10\x02\x12\x0e\n" +
+	"\n" +
+	"RESOLUTION\x10\x03*4\n" +
+	"\x06Result\x12\v\n" +
+	"\aRUNNING\x10\x00\x12\b\n" +
+	"\x04NEAR\x10\x01\x12\a\n" +
+	"\x03MET\x10\x02\x12\n" +
+	"\n" +
+	"\x06MISSED\x10\x03B\x18Z\x16parley/engine/msg/convb\x06proto3"
 
 var (
 	file_engine_msg_conv_conv_proto_rawDescOnce sync.Once
@@ -10169,8 +10860,8 @@ func file_engine_msg_conv_conv_proto_rawDescGZIP() []byte {
 	return file_engine_msg_conv_conv_proto_rawDescData
 }
 
-var file_engine_msg_conv_conv_proto_enumTypes = make([]protoimpl.EnumInfo, 11)
-var file_engine_msg_conv_conv_proto_msgTypes = make([]protoimpl.MessageInfo, 94)
+var file_engine_msg_conv_conv_proto_enumTypes = make([]protoimpl.EnumInfo, 13)
+var file_engine_msg_conv_conv_proto_msgTypes = make([]protoimpl.MessageInfo, 101)
 var file_engine_msg_conv_conv_proto_goTypes = []any{
 	(Status)(0),                  // 0: parley.conv.Status
 	(Route)(0),                   // 1: parley.conv.Route
@@ -10183,281 +10874,308 @@ var file_engine_msg_conv_conv_proto_goTypes = []any{
 	(EraseWhy)(0),                // 8: parley.conv.EraseWhy
 	(MailKind)(0),                // 9: parley.conv.MailKind
 	(MailState)(0),               // 10: parley.conv.MailState
-	(*Attachment)(nil),           // 11: parley.conv.Attachment
-	(*Original)(nil),             // 12: parley.conv.Original
-	(*Rank)(nil),                 // 13: parley.conv.Rank
-	(*Wait)(nil),                 // 14: parley.conv.Wait
-	(*Command)(nil),              // 15: parley.conv.Command
-	(*ExpectOwner)(nil),          // 16: parley.conv.ExpectOwner
-	(*Start)(nil),                // 17: parley.conv.Start
-	(*CreateTicket)(nil),         // 18: parley.conv.CreateTicket
-	(*Creation)(nil),             // 19: parley.conv.Creation
-	(*Link)(nil),                 // 20: parley.conv.Link
-	(*Ticket)(nil),               // 21: parley.conv.Ticket
-	(*Live)(nil),                 // 22: parley.conv.Live
-	(*SetContact)(nil),           // 23: parley.conv.SetContact
-	(*Record)(nil),               // 24: parley.conv.Record
-	(*Post)(nil),                 // 25: parley.conv.Post
-	(*MailPeople)(nil),           // 26: parley.conv.MailPeople
-	(*Forward)(nil),              // 27: parley.conv.Forward
-	(*PostWithActions)(nil),      // 28: parley.conv.PostWithActions
-	(*Offer)(nil),                // 29: parley.conv.Offer
-	(*Accept)(nil),               // 30: parley.conv.Accept
-	(*Decline)(nil),              // 31: parley.conv.Decline
-	(*Holds)(nil),                // 32: parley.conv.Holds
-	(*Withdraw)(nil),             // 33: parley.conv.Withdraw
-	(*AgentGone)(nil),            // 34: parley.conv.AgentGone
-	(*OwnerBack)(nil),            // 35: parley.conv.OwnerBack
-	(*Reroute)(nil),              // 36: parley.conv.Reroute
-	(*Resolve)(nil),              // 37: parley.conv.Resolve
-	(*Reopen)(nil),               // 38: parley.conv.Reopen
-	(*End)(nil),                  // 39: parley.conv.End
-	(*Delete)(nil),               // 40: parley.conv.Delete
-	(*Restore)(nil),              // 41: parley.conv.Restore
-	(*Erase)(nil),                // 42: parley.conv.Erase
-	(*Assign)(nil),               // 43: parley.conv.Assign
-	(*Unassign)(nil),             // 44: parley.conv.Unassign
-	(*Transfer)(nil),             // 45: parley.conv.Transfer
-	(*Invite)(nil),               // 46: parley.conv.Invite
-	(*Leave)(nil),                // 47: parley.conv.Leave
-	(*SetStatus)(nil),            // 48: parley.conv.SetStatus
-	(*SetPriority)(nil),          // 49: parley.conv.SetPriority
-	(*Skills)(nil),               // 50: parley.conv.Skills
-	(*Mute)(nil),                 // 51: parley.conv.Mute
-	(*Transcript)(nil),           // 52: parley.conv.Transcript
-	(*SendMail)(nil),             // 53: parley.conv.SendMail
-	(*MailFailed)(nil),           // 54: parley.conv.MailFailed
-	(*Mail)(nil),                 // 55: parley.conv.Mail
-	(*Banned)(nil),               // 56: parley.conv.Banned
-	(*Rate)(nil),                 // 57: parley.conv.Rate
-	(*Connected)(nil),            // 58: parley.conv.Connected
-	(*Disconnected)(nil),         // 59: parley.conv.Disconnected
-	(*Reply)(nil),                // 60: parley.conv.Reply
-	(*Event)(nil),                // 61: parley.conv.Event
-	(*Started)(nil),              // 62: parley.conv.Started
-	(*KindSet)(nil),              // 63: parley.conv.KindSet
-	(*Unattended)(nil),           // 64: parley.conv.Unattended
-	(*SilenceTimed)(nil),         // 65: parley.conv.SilenceTimed
-	(*Posted)(nil),               // 66: parley.conv.Posted
-	(*Queued)(nil),               // 67: parley.conv.Queued
-	(*Overflow)(nil),             // 68: parley.conv.Overflow
-	(*Offered)(nil),              // 69: parley.conv.Offered
-	(*OfferEnded)(nil),           // 70: parley.conv.OfferEnded
-	(*Assigned)(nil),             // 71: parley.conv.Assigned
-	(*Seeking)(nil),              // 72: parley.conv.Seeking
-	(*SeekEnded)(nil),            // 73: parley.conv.SeekEnded
-	(*Resolved)(nil),             // 74: parley.conv.Resolved
-	(*Reopened)(nil),             // 75: parley.conv.Reopened
-	(*Closed)(nil),               // 76: parley.conv.Closed
-	(*Unassigned)(nil),           // 77: parley.conv.Unassigned
-	(*CustomerConnected)(nil),    // 78: parley.conv.CustomerConnected
-	(*CustomerDisconnected)(nil), // 79: parley.conv.CustomerDisconnected
-	(*CustomerLeft)(nil),         // 80: parley.conv.CustomerLeft
-	(*Rated)(nil),                // 81: parley.conv.Rated
-	(*NotHeld)(nil),              // 82: parley.conv.NotHeld
-	(*ReturnWaits)(nil),          // 83: parley.conv.ReturnWaits
-	(*ResolveScheduled)(nil),     // 84: parley.conv.ResolveScheduled
-	(*ResolveCancelled)(nil),     // 85: parley.conv.ResolveCancelled
-	(*StatusSet)(nil),            // 86: parley.conv.StatusSet
-	(*PrioritySet)(nil),          // 87: parley.conv.PrioritySet
-	(*ActionRefused)(nil),        // 88: parley.conv.ActionRefused
-	(*Muted)(nil),                // 89: parley.conv.Muted
-	(*MessageRef)(nil),           // 90: parley.conv.MessageRef
-	(*OwnerLost)(nil),            // 91: parley.conv.OwnerLost
-	(*Invitation)(nil),           // 92: parley.conv.Invitation
-	(*InvitationEnded)(nil),      // 93: parley.conv.InvitationEnded
-	(*MailPlanned)(nil),          // 94: parley.conv.MailPlanned
-	(*Joined)(nil),               // 95: parley.conv.Joined
-	(*Left)(nil),                 // 96: parley.conv.Left
-	(*Transferred)(nil),          // 97: parley.conv.Transferred
-	(*Marks)(nil),                // 98: parley.conv.Marks
-	(*Mark)(nil),                 // 99: parley.conv.Mark
-	(*View)(nil),                 // 100: parley.conv.View
-	(*State)(nil),                // 101: parley.conv.State
-	(*MailLedger)(nil),           // 102: parley.conv.MailLedger
-	(*MailRange)(nil),            // 103: parley.conv.MailRange
-	nil,                          // 104: parley.conv.Marks.OfEntry
-	(*centre.Requirement)(nil),   // 105: parley.centre.Requirement
-	(*centre.LabelChange)(nil),   // 106: parley.centre.LabelChange
-	(*centre.ValueChange)(nil),   // 107: parley.centre.ValueChange
-	(centre.Style)(0),            // 108: parley.centre.Style
-	(*centre.Value)(nil),         // 109: parley.centre.Value
-	(*act.Action)(nil),           // 110: parley.act.Action
+	(Target)(0),                  // 11: parley.conv.Target
+	(Result)(0),                  // 12: parley.conv.Result
+	(*Attachment)(nil),           // 13: parley.conv.Attachment
+	(*Original)(nil),             // 14: parley.conv.Original
+	(*Rank)(nil),                 // 15: parley.conv.Rank
+	(*Wait)(nil),                 // 16: parley.conv.Wait
+	(*Command)(nil),              // 17: parley.conv.Command
+	(*ExpectOwner)(nil),          // 18: parley.conv.ExpectOwner
+	(*Start)(nil),                // 19: parley.conv.Start
+	(*CustomerAttributes)(nil),   // 20: parley.conv.CustomerAttributes
+	(*CreateTicket)(nil),         // 21: parley.conv.CreateTicket
+	(*Creation)(nil),             // 22: parley.conv.Creation
+	(*Link)(nil),                 // 23: parley.conv.Link
+	(*Ticket)(nil),               // 24: parley.conv.Ticket
+	(*Live)(nil),                 // 25: parley.conv.Live
+	(*SetContact)(nil),           // 26: parley.conv.SetContact
+	(*Record)(nil),               // 27: parley.conv.Record
+	(*Post)(nil),                 // 28: parley.conv.Post
+	(*MailPeople)(nil),           // 29: parley.conv.MailPeople
+	(*Forward)(nil),              // 30: parley.conv.Forward
+	(*PostWithActions)(nil),      // 31: parley.conv.PostWithActions
+	(*Offer)(nil),                // 32: parley.conv.Offer
+	(*Accept)(nil),               // 33: parley.conv.Accept
+	(*Decline)(nil),              // 34: parley.conv.Decline
+	(*Holds)(nil),                // 35: parley.conv.Holds
+	(*Withdraw)(nil),             // 36: parley.conv.Withdraw
+	(*AgentGone)(nil),            // 37: parley.conv.AgentGone
+	(*OwnerBack)(nil),            // 38: parley.conv.OwnerBack
+	(*Reroute)(nil),              // 39: parley.conv.Reroute
+	(*Resolve)(nil),              // 40: parley.conv.Resolve
+	(*Reopen)(nil),               // 41: parley.conv.Reopen
+	(*End)(nil),                  // 42: parley.conv.End
+	(*Delete)(nil),               // 43: parley.conv.Delete
+	(*Restore)(nil),              // 44: parley.conv.Restore
+	(*Erase)(nil),                // 45: parley.conv.Erase
+	(*Assign)(nil),               // 46: parley.conv.Assign
+	(*Unassign)(nil),             // 47: parley.conv.Unassign
+	(*Transfer)(nil),             // 48: parley.conv.Transfer
+	(*Invite)(nil),               // 49: parley.conv.Invite
+	(*Leave)(nil),                // 50: parley.conv.Leave
+	(*SetStatus)(nil),            // 51: parley.conv.SetStatus
+	(*SetPriority)(nil),          // 52: parley.conv.SetPriority
+	(*Skills)(nil),               // 53: parley.conv.Skills
+	(*Mute)(nil),                 // 54: parley.conv.Mute
+	(*Transcript)(nil),           // 55: parley.conv.Transcript
+	(*SendMail)(nil),             // 56: parley.conv.SendMail
+	(*MailFailed)(nil),           // 57: parley.conv.MailFailed
+	(*Mail)(nil),                 // 58: parley.conv.Mail
+	(*Banned)(nil),               // 59: parley.conv.Banned
+	(*Rate)(nil),                 // 60: parley.conv.Rate
+	(*Connected)(nil),            // 61: parley.conv.Connected
+	(*Disconnected)(nil),         // 62: parley.conv.Disconnected
+	(*Reply)(nil),                // 63: parley.conv.Reply
+	(*Event)(nil),                // 64: parley.conv.Event
+	(*RuleTimer)(nil),            // 65: parley.conv.RuleTimer
+	(*RuleActed)(nil),            // 66: parley.conv.RuleActed
+	(*RuleState)(nil),            // 67: parley.conv.RuleState
+	(*Clock)(nil),                // 68: parley.conv.Clock
+	(*Targets)(nil),              // 69: parley.conv.Targets
+	(*TargetsSet)(nil),           // 70: parley.conv.TargetsSet
+	(*Started)(nil),              // 71: parley.conv.Started
+	(*KindSet)(nil),              // 72: parley.conv.KindSet
+	(*Unattended)(nil),           // 73: parley.conv.Unattended
+	(*SilenceTimed)(nil),         // 74: parley.conv.SilenceTimed
+	(*Posted)(nil),               // 75: parley.conv.Posted
+	(*Queued)(nil),               // 76: parley.conv.Queued
+	(*Overflow)(nil),             // 77: parley.conv.Overflow
+	(*Offered)(nil),              // 78: parley.conv.Offered
+	(*OfferEnded)(nil),           // 79: parley.conv.OfferEnded
+	(*Assigned)(nil),             // 80: parley.conv.Assigned
+	(*Seeking)(nil),              // 81: parley.conv.Seeking
+	(*SeekEnded)(nil),            // 82: parley.conv.SeekEnded
+	(*Resolved)(nil),             // 83: parley.conv.Resolved
+	(*Reopened)(nil),             // 84: parley.conv.Reopened
+	(*Closed)(nil),               // 85: parley.conv.Closed
+	(*Unassigned)(nil),           // 86: parley.conv.Unassigned
+	(*CustomerConnected)(nil),    // 87: parley.conv.CustomerConnected
+	(*CustomerDisconnected)(nil), // 88: parley.conv.CustomerDisconnected
+	(*CustomerLeft)(nil),         // 89: parley.conv.CustomerLeft
+	(*Rated)(nil),                // 90: parley.conv.Rated
+	(*NotHeld)(nil),              // 91: parley.conv.NotHeld
+	(*ReturnWaits)(nil),          // 92: parley.conv.ReturnWaits
+	(*ResolveScheduled)(nil),     // 93: parley.conv.ResolveScheduled
+	(*ResolveCancelled)(nil),     // 94: parley.conv.ResolveCancelled
+	(*StatusSet)(nil),            // 95: parley.conv.StatusSet
+	(*PrioritySet)(nil),          // 96: parley.conv.PrioritySet
+	(*ActionRefused)(nil),        // 97: parley.conv.ActionRefused
+	(*Muted)(nil),                // 98: parley.conv.Muted
+	(*MessageRef)(nil),           // 99: parley.conv.MessageRef
+	(*OwnerLost)(nil),            // 100: parley.conv.OwnerLost
+	(*Invitation)(nil),           // 101: parley.conv.Invitation
+	(*InvitationEnded)(nil),      // 102: parley.conv.InvitationEnded
+	(*MailPlanned)(nil),          // 103: parley.conv.MailPlanned
+	(*Joined)(nil),               // 104: parley.conv.Joined
+	(*Left)(nil),                 // 105: parley.conv.Left
+	(*Transferred)(nil),          // 106: parley.conv.Transferred
+	(*Marks)(nil),                // 107: parley.conv.Marks
+	(*Mark)(nil),                 // 108: parley.conv.Mark
+	(*View)(nil),                 // 109: parley.conv.View
+	(*State)(nil),                // 110: parley.conv.State
+	(*MailLedger)(nil),           // 111: parley.conv.MailLedger
+	(*MailRange)(nil),            // 112: parley.conv.MailRange
+	nil,                          // 113: parley.conv.Marks.OfEntry
+	(*centre.Requirement)(nil),   // 114: parley.centre.Requirement
+	(*centre.LabelChange)(nil),   // 115: parley.centre.LabelChange
+	(*centre.ValueChange)(nil),   // 116: parley.centre.ValueChange
+	(centre.Style)(0),            // 117: parley.centre.Style
+	(*centre.Value)(nil),         // 118: parley.centre.Value
+	(*act.Action)(nil),           // 119: parley.act.Action
 }
 var file_engine_msg_conv_conv_proto_depIdxs = []int32{
-	105, // 0: parley.conv.Rank.skills:type_name -> parley.centre.Requirement
-	14,  // 1: parley.conv.Rank.wait:type_name -> parley.conv.Wait
-	17,  // 2: parley.conv.Command.start:type_name -> parley.conv.Start
-	25,  // 3: parley.conv.Command.post:type_name -> parley.conv.Post
-	29,  // 4: parley.conv.Command.offer:type_name -> parley.conv.Offer
-	30,  // 5: parley.conv.Command.accept:type_name -> parley.conv.Accept
-	31,  // 6: parley.conv.Command.decline:type_name -> parley.conv.Decline
-	32,  // 7: parley.conv.Command.holds:type_name -> parley.conv.Holds
-	33,  // 8: parley.conv.Command.withdraw:type_name -> parley.conv.Withdraw
-	34,  // 9: parley.conv.Command.agent_gone:type_name -> parley.conv.AgentGone
-	37,  // 10: parley.conv.Command.resolve:type_name -> parley.conv.Resolve
-	38,  // 11: parley.conv.Command.reopen:type_name -> parley.conv.Reopen
-	39,  // 12: parley.conv.Command.end:type_name -> parley.conv.End
-	43,  // 13: parley.conv.Command.assign:type_name -> parley.conv.Assign
-	44,  // 14: parley.conv.Command.unassign:type_name -> parley.conv.Unassign
-	57,  // 15: parley.conv.Command.rate:type_name -> parley.conv.Rate
-	58,  // 16: parley.conv.Command.connected:type_name -> parley.conv.Connected
-	59,  // 17: parley.conv.Command.disconnected:type_name -> parley.conv.Disconnected
-	35,  // 18: parley.conv.Command.owner_back:type_name -> parley.conv.OwnerBack
-	36,  // 19: parley.conv.Command.reroute:type_name -> parley.conv.Reroute
-	106, // 20: parley.conv.Command.label:type_name -> parley.centre.LabelChange
-	107, // 21: parley.conv.Command.set_attributes:type_name -> parley.centre.ValueChange
-	45,  // 22: parley.conv.Command.transfer:type_name -> parley.conv.Transfer
-	48,  // 23: parley.conv.Command.set_status:type_name -> parley.conv.SetStatus
-	49,  // 24: parley.conv.Command.set_priority:type_name -> parley.conv.SetPriority
-	28,  // 25: parley.conv.Command.post_with_actions:type_name -> parley.conv.PostWithActions
-	50,  // 26: parley.conv.Command.set_skills:type_name -> parley.conv.Skills
-	51,  // 27: parley.conv.Command.mute:type_name -> parley.conv.Mute
-	46,  // 28: parley.conv.Command.invite:type_name -> parley.conv.Invite
-	47,  // 29: parley.conv.Command.leave:type_name -> parley.conv.Leave
-	23,  // 30: parley.conv.Command.set_contact:type_name -> parley.conv.SetContact
-	90,  // 31: parley.conv.Command.delete_message:type_name -> parley.conv.MessageRef
-	56,  // 32: parley.conv.Command.banned:type_name -> parley.conv.Banned
-	21,  // 33: parley.conv.Command.ticket:type_name -> parley.conv.Ticket
-	52,  // 34: parley.conv.Command.transcript:type_name -> parley.conv.Transcript
-	54,  // 35: parley.conv.Command.mail_failed:type_name -> parley.conv.MailFailed
-	53,  // 36: parley.conv.Command.send_mail:type_name -> parley.conv.SendMail
-	12,  // 37: parley.conv.Command.keep_original:type_name -> parley.conv.Original
-	20,  // 38: parley.conv.Command.link:type_name -> parley.conv.Link
-	18,  // 39: parley.conv.Command.create_ticket:type_name -> parley.conv.CreateTicket
-	40,  // 40: parley.conv.Command.delete:type_name -> parley.conv.Delete
-	41,  // 41: parley.conv.Command.restore:type_name -> parley.conv.Restore
-	22,  // 42: parley.conv.Command.live:type_name -> parley.conv.Live
-	42,  // 43: parley.conv.Command.erase:type_name -> parley.conv.Erase
-	16,  // 44: parley.conv.Command.expect_owner:type_name -> parley.conv.ExpectOwner
-	108, // 45: parley.conv.Start.style:type_name -> parley.centre.Style
-	25,  // 46: parley.conv.Start.message:type_name -> parley.conv.Post
-	109, // 47: parley.conv.Start.attributes:type_name -> parley.centre.Value
-	4,   // 48: parley.conv.Start.kind:type_name -> parley.conv.Kind
-	19,  // 49: parley.conv.Start.created:type_name -> parley.conv.Creation
-	109, // 50: parley.conv.Start.form:type_name -> parley.centre.Value
-	20,  // 51: parley.conv.Creation.origin:type_name -> parley.conv.Link
-	4,   // 52: parley.conv.Link.kind:type_name -> parley.conv.Kind
-	0,   // 53: parley.conv.Link.status:type_name -> parley.conv.Status
-	25,  // 54: parley.conv.Ticket.message:type_name -> parley.conv.Post
-	109, // 55: parley.conv.Ticket.attributes:type_name -> parley.centre.Value
-	109, // 56: parley.conv.Ticket.form:type_name -> parley.centre.Value
-	24,  // 57: parley.conv.SetContact.record:type_name -> parley.conv.Record
-	11,  // 58: parley.conv.Post.attachments:type_name -> parley.conv.Attachment
-	26,  // 59: parley.conv.Post.people:type_name -> parley.conv.MailPeople
-	27,  // 60: parley.conv.Post.forward:type_name -> parley.conv.Forward
-	25,  // 61: parley.conv.PostWithActions.post:type_name -> parley.conv.Post
-	110, // 62: parley.conv.PostWithActions.actions:type_name -> parley.act.Action
-	88,  // 63: parley.conv.PostWithActions.refused:type_name -> parley.conv.ActionRefused
-	8,   // 64: parley.conv.Erase.why:type_name -> parley.conv.EraseWhy
-	0,   // 65: parley.conv.SetStatus.status:type_name -> parley.conv.Status
-	105, // 66: parley.conv.Skills.required:type_name -> parley.centre.Requirement
-	9,   // 67: parley.conv.Mail.kind:type_name -> parley.conv.MailKind
-	10,  // 68: parley.conv.Mail.state:type_name -> parley.conv.MailState
-	110, // 69: parley.conv.Reply.action:type_name -> parley.act.Action
-	62,  // 70: parley.conv.Event.started:type_name -> parley.conv.Started
-	66,  // 71: parley.conv.Event.posted:type_name -> parley.conv.Posted
-	67,  // 72: parley.conv.Event.queued:type_name -> parley.conv.Queued
-	69,  // 73: parley.conv.Event.offered:type_name -> parley.conv.Offered
-	70,  // 74: parley.conv.Event.offer_ended:type_name -> parley.conv.OfferEnded
-	71,  // 75: parley.conv.Event.assigned:type_name -> parley.conv.Assigned
-	72,  // 76: parley.conv.Event.seeking:type_name -> parley.conv.Seeking
-	73,  // 77: parley.conv.Event.seek_ended:type_name -> parley.conv.SeekEnded
-	74,  // 78: parley.conv.Event.resolved:type_name -> parley.conv.Resolved
-	75,  // 79: parley.conv.Event.reopened:type_name -> parley.conv.Reopened
-	76,  // 80: parley.conv.Event.closed:type_name -> parley.conv.Closed
-	77,  // 81: parley.conv.Event.unassigned:type_name -> parley.conv.Unassigned
-	78,  // 82: parley.conv.Event.customer_connected:type_name -> parley.conv.CustomerConnected
-	79,  // 83: parley.conv.Event.customer_disconnected:type_name -> parley.conv.CustomerDisconnected
-	80,  // 84: parley.conv.Event.customer_left:type_name -> parley.conv.CustomerLeft
-	81,  // 85: parley.conv.Event.rated:type_name -> parley.conv.Rated
-	82,  // 86: parley.conv.Event.not_held:type_name -> parley.conv.NotHeld
-	83,  // 87: parley.conv.Event.return_waits:type_name -> parley.conv.ReturnWaits
-	91,  // 88: parley.conv.Event.owner_lost:type_name -> parley.conv.OwnerLost
-	84,  // 89: parley.conv.Event.resolve_scheduled:type_name -> parley.conv.ResolveScheduled
-	85,  // 90: parley.conv.Event.resolve_cancelled:type_name -> parley.conv.ResolveCancelled
-	106, // 91: parley.conv.Event.labelled:type_name -> parley.centre.LabelChange
-	107, // 92: parley.conv.Event.attributes_set:type_name -> parley.centre.ValueChange
-	86,  // 93: parley.conv.Event.status_set:type_name -> parley.conv.StatusSet
-	87,  // 94: parley.conv.Event.priority_set:type_name -> parley.conv.PrioritySet
-	88,  // 95: parley.conv.Event.action_refused:type_name -> parley.conv.ActionRefused
-	50,  // 96: parley.conv.Event.skills_set:type_name -> parley.conv.Skills
-	89,  // 97: parley.conv.Event.muted:type_name -> parley.conv.Muted
-	92,  // 98: parley.conv.Event.invited:type_name -> parley.conv.Invitation
-	93,  // 99: parley.conv.Event.invitation_ended:type_name -> parley.conv.InvitationEnded
-	95,  // 100: parley.conv.Event.joined:type_name -> parley.conv.Joined
-	96,  // 101: parley.conv.Event.left:type_name -> parley.conv.Left
-	97,  // 102: parley.conv.Event.transferred:type_name -> parley.conv.Transferred
-	23,  // 103: parley.conv.Event.contact_set:type_name -> parley.conv.SetContact
-	90,  // 104: parley.conv.Event.message_deleted:type_name -> parley.conv.MessageRef
-	56,  // 105: parley.conv.Event.banned:type_name -> parley.conv.Banned
-	63,  // 106: parley.conv.Event.kind_set:type_name -> parley.conv.KindSet
-	94,  // 107: parley.conv.Event.mail_planned:type_name -> parley.conv.MailPlanned
-	55,  // 108: parley.conv.Event.mail:type_name -> parley.conv.Mail
-	12,  // 109: parley.conv.Event.original_kept:type_name -> parley.conv.Original
-	20,  // 110: parley.conv.Event.linked:type_name -> parley.conv.Link
-	64,  // 111: parley.conv.Event.unattended:type_name -> parley.conv.Unattended
-	65,  // 112: parley.conv.Event.silence_timed:type_name -> parley.conv.SilenceTimed
-	40,  // 113: parley.conv.Event.deleted:type_name -> parley.conv.Delete
-	41,  // 114: parley.conv.Event.restored:type_name -> parley.conv.Restore
-	42,  // 115: parley.conv.Event.erased:type_name -> parley.conv.Erase
-	108, // 116: parley.conv.Started.style:type_name -> parley.centre.Style
-	4,   // 117: parley.conv.Started.kind:type_name -> parley.conv.Kind
-	20,  // 118: parley.conv.Started.origin:type_name -> parley.conv.Link
-	5,   // 119: parley.conv.Started.channel:type_name -> parley.conv.Channel
-	4,   // 120: parley.conv.KindSet.kind:type_name -> parley.conv.Kind
-	108, // 121: parley.conv.KindSet.style:type_name -> parley.centre.Style
-	11,  // 122: parley.conv.Posted.attachments:type_name -> parley.conv.Attachment
-	26,  // 123: parley.conv.Posted.people:type_name -> parley.conv.MailPeople
-	13,  // 124: parley.conv.Queued.rank:type_name -> parley.conv.Rank
-	68,  // 125: parley.conv.Queued.overflow:type_name -> parley.conv.Overflow
-	6,   // 126: parley.conv.OfferEnded.why:type_name -> parley.conv.OfferEnd
-	7,   // 127: parley.conv.Assigned.how:type_name -> parley.conv.How
-	7,   // 128: parley.conv.Seeking.how:type_name -> parley.conv.How
-	3,   // 129: parley.conv.Resolved.by:type_name -> parley.conv.CloseReason
-	3,   // 130: parley.conv.Closed.reason:type_name -> parley.conv.CloseReason
-	6,   // 131: parley.conv.Unassigned.why:type_name -> parley.conv.OfferEnd
-	0,   // 132: parley.conv.StatusSet.status:type_name -> parley.conv.Status
-	110, // 133: parley.conv.ActionRefused.action:type_name -> parley.act.Action
-	6,   // 134: parley.conv.InvitationEnded.why:type_name -> parley.conv.OfferEnd
-	6,   // 135: parley.conv.Left.why:type_name -> parley.conv.OfferEnd
-	104, // 136: parley.conv.Marks.of:type_name -> parley.conv.Marks.OfEntry
-	108, // 137: parley.conv.View.style:type_name -> parley.centre.Style
-	0,   // 138: parley.conv.View.status:type_name -> parley.conv.Status
-	1,   // 139: parley.conv.View.route:type_name -> parley.conv.Route
-	2,   // 140: parley.conv.View.activity:type_name -> parley.conv.Activity
-	3,   // 141: parley.conv.View.close_reason:type_name -> parley.conv.CloseReason
-	66,  // 142: parley.conv.View.last:type_name -> parley.conv.Posted
-	4,   // 143: parley.conv.View.kind:type_name -> parley.conv.Kind
-	20,  // 144: parley.conv.View.links:type_name -> parley.conv.Link
-	13,  // 145: parley.conv.View.rank:type_name -> parley.conv.Rank
-	98,  // 146: parley.conv.View.marks:type_name -> parley.conv.Marks
-	109, // 147: parley.conv.View.attributes:type_name -> parley.centre.Value
-	5,   // 148: parley.conv.View.channel:type_name -> parley.conv.Channel
-	92,  // 149: parley.conv.View.invitations:type_name -> parley.conv.Invitation
-	24,  // 150: parley.conv.View.record:type_name -> parley.conv.Record
-	108, // 151: parley.conv.State.style:type_name -> parley.centre.Style
-	4,   // 152: parley.conv.State.kind:type_name -> parley.conv.Kind
-	20,  // 153: parley.conv.State.links:type_name -> parley.conv.Link
-	0,   // 154: parley.conv.State.status:type_name -> parley.conv.Status
-	1,   // 155: parley.conv.State.route:type_name -> parley.conv.Route
-	2,   // 156: parley.conv.State.activity:type_name -> parley.conv.Activity
-	3,   // 157: parley.conv.State.reason:type_name -> parley.conv.CloseReason
-	13,  // 158: parley.conv.State.rank:type_name -> parley.conv.Rank
-	72,  // 159: parley.conv.State.seek:type_name -> parley.conv.Seeking
-	66,  // 160: parley.conv.State.last:type_name -> parley.conv.Posted
-	109, // 161: parley.conv.State.attributes:type_name -> parley.centre.Value
-	5,   // 162: parley.conv.State.channel:type_name -> parley.conv.Channel
-	92,  // 163: parley.conv.State.invitations:type_name -> parley.conv.Invitation
-	24,  // 164: parley.conv.State.record:type_name -> parley.conv.Record
-	102, // 165: parley.conv.State.mail:type_name -> parley.conv.MailLedger
-	103, // 166: parley.conv.MailLedger.unsent:type_name -> parley.conv.MailRange
-	99,  // 167: parley.conv.Marks.OfEntry.value:type_name -> parley.conv.Mark
-	168, // [168:168] is the sub-list for method output_type
-	168, // [168:168] is the sub-list for method input_type
-	168, // [168:168] is the sub-list for extension type_name
-	168, // [168:168] is the sub-list for extension extendee
-	0,   // [0:168] is the sub-list for field type_name
+	114, // 0: parley.conv.Rank.skills:type_name -> parley.centre.Requirement
+	16,  // 1: parley.conv.Rank.wait:type_name -> parley.conv.Wait
+	19,  // 2: parley.conv.Command.start:type_name -> parley.conv.Start
+	28,  // 3: parley.conv.Command.post:type_name -> parley.conv.Post
+	32,  // 4: parley.conv.Command.offer:type_name -> parley.conv.Offer
+	33,  // 5: parley.conv.Command.accept:type_name -> parley.conv.Accept
+	34,  // 6: parley.conv.Command.decline:type_name -> parley.conv.Decline
+	35,  // 7: parley.conv.Command.holds:type_name -> parley.conv.Holds
+	36,  // 8: parley.conv.Command.withdraw:type_name -> parley.conv.Withdraw
+	37,  // 9: parley.conv.Command.agent_gone:type_name -> parley.conv.AgentGone
+	40,  // 10: parley.conv.Command.resolve:type_name -> parley.conv.Resolve
+	41,  // 11: parley.conv.Command.reopen:type_name -> parley.conv.Reopen
+	42,  // 12: parley.conv.Command.end:type_name -> parley.conv.End
+	46,  // 13: parley.conv.Command.assign:type_name -> parley.conv.Assign
+	47,  // 14: parley.conv.Command.unassign:type_name -> parley.conv.Unassign
+	60,  // 15: parley.conv.Command.rate:type_name -> parley.conv.Rate
+	61,  // 16: parley.conv.Command.connected:type_name -> parley.conv.Connected
+	62,  // 17: parley.conv.Command.disconnected:type_name -> parley.conv.Disconnected
+	38,  // 18: parley.conv.Command.owner_back:type_name -> parley.conv.OwnerBack
+	39,  // 19: parley.conv.Command.reroute:type_name -> parley.conv.Reroute
+	115, // 20: parley.conv.Command.label:type_name -> parley.centre.LabelChange
+	116, // 21: parley.conv.Command.set_attributes:type_name -> parley.centre.ValueChange
+	48,  // 22: parley.conv.Command.transfer:type_name -> parley.conv.Transfer
+	51,  // 23: parley.conv.Command.set_status:type_name -> parley.conv.SetStatus
+	52,  // 24: parley.conv.Command.set_priority:type_name -> parley.conv.SetPriority
+	31,  // 25: parley.conv.Command.post_with_actions:type_name -> parley.conv.PostWithActions
+	53,  // 26: parley.conv.Command.set_skills:type_name -> parley.conv.Skills
+	54,  // 27: parley.conv.Command.mute:type_name -> parley.conv.Mute
+	49,  // 28: parley.conv.Command.invite:type_name -> parley.conv.Invite
+	50,  // 29: parley.conv.Command.leave:type_name -> parley.conv.Leave
+	26,  // 30: parley.conv.Command.set_contact:type_name -> parley.conv.SetContact
+	99,  // 31: parley.conv.Command.delete_message:type_name -> parley.conv.MessageRef
+	59,  // 32: parley.conv.Command.banned:type_name -> parley.conv.Banned
+	24,  // 33: parley.conv.Command.ticket:type_name -> parley.conv.Ticket
+	55,  // 34: parley.conv.Command.transcript:type_name -> parley.conv.Transcript
+	57,  // 35: parley.conv.Command.mail_failed:type_name -> parley.conv.MailFailed
+	56,  // 36: parley.conv.Command.send_mail:type_name -> parley.conv.SendMail
+	14,  // 37: parley.conv.Command.keep_original:type_name -> parley.conv.Original
+	23,  // 38: parley.conv.Command.link:type_name -> parley.conv.Link
+	21,  // 39: parley.conv.Command.create_ticket:type_name -> parley.conv.CreateTicket
+	43,  // 40: parley.conv.Command.delete:type_name -> parley.conv.Delete
+	44,  // 41: parley.conv.Command.restore:type_name -> parley.conv.Restore
+	25,  // 42: parley.conv.Command.live:type_name -> parley.conv.Live
+	45,  // 43: parley.conv.Command.erase:type_name -> parley.conv.Erase
+	20,  // 44: parley.conv.Command.customer_attributes:type_name -> parley.conv.CustomerAttributes
+	18,  // 45: parley.conv.Command.expect_owner:type_name -> parley.conv.ExpectOwner
+	117, // 46: parley.conv.Start.style:type_name -> parley.centre.Style
+	28,  // 47: parley.conv.Start.message:type_name -> parley.conv.Post
+	118, // 48: parley.conv.Start.attributes:type_name -> parley.centre.Value
+	4,   // 49: parley.conv.Start.kind:type_name -> parley.conv.Kind
+	22,  // 50: parley.conv.Start.created:type_name -> parley.conv.Creation
+	118, // 51: parley.conv.Start.form:type_name -> parley.centre.Value
+	118, // 52: parley.conv.Start.customer_attributes:type_name -> parley.centre.Value
+	118, // 53: parley.conv.CustomerAttributes.values:type_name -> parley.centre.Value
+	23,  // 54: parley.conv.Creation.origin:type_name -> parley.conv.Link
+	4,   // 55: parley.conv.Link.kind:type_name -> parley.conv.Kind
+	0,   // 56: parley.conv.Link.status:type_name -> parley.conv.Status
+	28,  // 57: parley.conv.Ticket.message:type_name -> parley.conv.Post
+	118, // 58: parley.conv.Ticket.attributes:type_name -> parley.centre.Value
+	118, // 59: parley.conv.Ticket.form:type_name -> parley.centre.Value
+	27,  // 60: parley.conv.SetContact.record:type_name -> parley.conv.Record
+	13,  // 61: parley.conv.Post.attachments:type_name -> parley.conv.Attachment
+	29,  // 62: parley.conv.Post.people:type_name -> parley.conv.MailPeople
+	30,  // 63: parley.conv.Post.forward:type_name -> parley.conv.Forward
+	28,  // 64: parley.conv.PostWithActions.post:type_name -> parley.conv.Post
+	119, // 65: parley.conv.PostWithActions.actions:type_name -> parley.act.Action
+	97,  // 66: parley.conv.PostWithActions.refused:type_name -> parley.conv.ActionRefused
+	8,   // 67: parley.conv.Erase.why:type_name -> parley.conv.EraseWhy
+	0,   // 68: parley.conv.SetStatus.status:type_name -> parley.conv.Status
+	114, // 69: parley.conv.Skills.required:type_name -> parley.centre.Requirement
+	9,   // 70: parley.conv.Mail.kind:type_name -> parley.conv.MailKind
+	10,  // 71: parley.conv.Mail.state:type_name -> parley.conv.MailState
+	119, // 72: parley.conv.Reply.action:type_name -> parley.act.Action
+	71,  // 73: parley.conv.Event.started:type_name -> parley.conv.Started
+	75,  // 74: parley.conv.Event.posted:type_name -> parley.conv.Posted
+	76,  // 75: parley.conv.Event.queued:type_name -> parley.conv.Queued
+	78,  // 76: parley.conv.Event.offered:type_name -> parley.conv.Offered
+	79,  // 77: parley.conv.Event.offer_ended:type_name -> parley.conv.OfferEnded
+	80,  // 78: parley.conv.Event.assigned:type_name -> parley.conv.Assigned
+	81,  // 79: parley.conv.Event.seeking:type_name -> parley.conv.Seeking
+	82,  // 80: parley.conv.Event.seek_ended:type_name -> parley.conv.SeekEnded
+	83,  // 81: parley.conv.Event.resolved:type_name -> parley.conv.Resolved
+	84,  // 82: parley.conv.Event.reopened:type_name -> parley.conv.Reopened
+	85,  // 83: parley.conv.Event.closed:type_name -> parley.conv.Closed
+	86,  // 84: parley.conv.Event.unassigned:type_name -> parley.conv.Unassigned
+	87,  // 85: parley.conv.Event.customer_connected:type_name -> parley.conv.CustomerConnected
+	88,  // 86: parley.conv.Event.customer_disconnected:type_name -> parley.conv.CustomerDisconnected
+	89,  // 87: parley.conv.Event.customer_left:type_name -> parley.conv.CustomerLeft
+	90,  // 88: parley.conv.Event.rated:type_name -> parley.conv.Rated
+	91,  // 89: parley.conv.Event.not_held:type_name -> parley.conv.NotHeld
+	92,  // 90: parley.conv.Event.return_waits:type_name -> parley.conv.ReturnWaits
+	100, // 91: parley.conv.Event.owner_lost:type_name -> parley.conv.OwnerLost
+	93,  // 92: parley.conv.Event.resolve_scheduled:type_name -> parley.conv.ResolveScheduled
+	94,  // 93: parley.conv.Event.resolve_cancelled:type_name -> parley.conv.ResolveCancelled
+	115, // 94: parley.conv.Event.labelled:type_name -> parley.centre.LabelChange
+	116, // 95: parley.conv.Event.attributes_set:type_name -> parley.centre.ValueChange
+	95,  // 96: parley.conv.Event.status_set:type_name -> parley.conv.StatusSet
+	96,  // 97: parley.conv.Event.priority_set:type_name -> parley.conv.PrioritySet
+	97,  // 98: parley.conv.Event.action_refused:type_name -> parley.conv.ActionRefused
+	53,  // 99: parley.conv.Event.skills_set:type_name -> parley.conv.Skills
+	98,  // 100: parley.conv.Event.muted:type_name -> parley.conv.Muted
+	101, // 101: parley.conv.Event.invited:type_name -> parley.conv.Invitation
+	102, // 102: parley.conv.Event.invitation_ended:type_name -> parley.conv.InvitationEnded
+	104, // 103: parley.conv.Event.joined:type_name -> parley.conv.Joined
+	105, // 104: parley.conv.Event.left:type_name -> parley.conv.Left
+	106, // 105: parley.conv.Event.transferred:type_name -> parley.conv.Transferred
+	26,  // 106: parley.conv.Event.contact_set:type_name -> parley.conv.SetContact
+	99,  // 107: parley.conv.Event.message_deleted:type_name -> parley.conv.MessageRef
+	59,  // 108: parley.conv.Event.banned:type_name -> parley.conv.Banned
+	72,  // 109: parley.conv.Event.kind_set:type_name -> parley.conv.KindSet
+	103, // 110: parley.conv.Event.mail_planned:type_name -> parley.conv.MailPlanned
+	58,  // 111: parley.conv.Event.mail:type_name -> parley.conv.Mail
+	14,  // 112: parley.conv.Event.original_kept:type_name -> parley.conv.Original
+	23,  // 113: parley.conv.Event.linked:type_name -> parley.conv.Link
+	73,  // 114: parley.conv.Event.unattended:type_name -> parley.conv.Unattended
+	74,  // 115: parley.conv.Event.silence_timed:type_name -> parley.conv.SilenceTimed
+	43,  // 116: parley.conv.Event.deleted:type_name -> parley.conv.Delete
+	44,  // 117: parley.conv.Event.restored:type_name -> parley.conv.Restore
+	45,  // 118: parley.conv.Event.erased:type_name -> parley.conv.Erase
+	20,  // 119: parley.conv.Event.customer_attributes_set:type_name -> parley.conv.CustomerAttributes
+	65,  // 120: parley.conv.Event.rule_scheduled:type_name -> parley.conv.RuleTimer
+	66,  // 121: parley.conv.Event.rule_acted:type_name -> parley.conv.RuleActed
+	70,  // 122: parley.conv.Event.targets_set:type_name -> parley.conv.TargetsSet
+	65,  // 123: parley.conv.RuleState.timers:type_name -> parley.conv.RuleTimer
+	118, // 124: parley.conv.RuleState.customer_attributes:type_name -> parley.centre.Value
+	11,  // 125: parley.conv.Clock.target:type_name -> parley.conv.Target
+	12,  // 126: parley.conv.Clock.result:type_name -> parley.conv.Result
+	68,  // 127: parley.conv.Targets.reply:type_name -> parley.conv.Clock
+	68,  // 128: parley.conv.Targets.resolution:type_name -> parley.conv.Clock
+	69,  // 129: parley.conv.TargetsSet.targets:type_name -> parley.conv.Targets
+	68,  // 130: parley.conv.TargetsSet.results:type_name -> parley.conv.Clock
+	117, // 131: parley.conv.Started.style:type_name -> parley.centre.Style
+	4,   // 132: parley.conv.Started.kind:type_name -> parley.conv.Kind
+	23,  // 133: parley.conv.Started.origin:type_name -> parley.conv.Link
+	5,   // 134: parley.conv.Started.channel:type_name -> parley.conv.Channel
+	4,   // 135: parley.conv.KindSet.kind:type_name -> parley.conv.Kind
+	117, // 136: parley.conv.KindSet.style:type_name -> parley.centre.Style
+	13,  // 137: parley.conv.Posted.attachments:type_name -> parley.conv.Attachment
+	29,  // 138: parley.conv.Posted.people:type_name -> parley.conv.MailPeople
+	15,  // 139: parley.conv.Queued.rank:type_name -> parley.conv.Rank
+	77,  // 140: parley.conv.Queued.overflow:type_name -> parley.conv.Overflow
+	6,   // 141: parley.conv.OfferEnded.why:type_name -> parley.conv.OfferEnd
+	7,   // 142: parley.conv.Assigned.how:type_name -> parley.conv.How
+	7,   // 143: parley.conv.Seeking.how:type_name -> parley.conv.How
+	3,   // 144: parley.conv.Resolved.by:type_name -> parley.conv.CloseReason
+	3,   // 145: parley.conv.Closed.reason:type_name -> parley.conv.CloseReason
+	6,   // 146: parley.conv.Unassigned.why:type_name -> parley.conv.OfferEnd
+	0,   // 147: parley.conv.StatusSet.status:type_name -> parley.conv.Status
+	119, // 148: parley.conv.ActionRefused.action:type_name -> parley.act.Action
+	6,   // 149: parley.conv.InvitationEnded.why:type_name -> parley.conv.OfferEnd
+	6,   // 150: parley.conv.Left.why:type_name -> parley.conv.OfferEnd
+	113, // 151: parley.conv.Marks.of:type_name -> parley.conv.Marks.OfEntry
+	117, // 152: parley.conv.View.style:type_name -> parley.centre.Style
+	0,   // 153: parley.conv.View.status:type_name -> parley.conv.Status
+	1,   // 154: parley.conv.View.route:type_name -> parley.conv.Route
+	2,   // 155: parley.conv.View.activity:type_name -> parley.conv.Activity
+	3,   // 156: parley.conv.View.close_reason:type_name -> parley.conv.CloseReason
+	75,  // 157: parley.conv.View.last:type_name -> parley.conv.Posted
+	4,   // 158: parley.conv.View.kind:type_name -> parley.conv.Kind
+	23,  // 159: parley.conv.View.links:type_name -> parley.conv.Link
+	15,  // 160: parley.conv.View.rank:type_name -> parley.conv.Rank
+	107, // 161: parley.conv.View.marks:type_name -> parley.conv.Marks
+	118, // 162: parley.conv.View.attributes:type_name -> parley.centre.Value
+	5,   // 163: parley.conv.View.channel:type_name -> parley.conv.Channel
+	101, // 164: parley.conv.View.invitations:type_name -> parley.conv.Invitation
+	27,  // 165: parley.conv.View.record:type_name -> parley.conv.Record
+	69,  // 166: parley.conv.View.targets:type_name -> parley.conv.Targets
+	117, // 167: parley.conv.State.style:type_name -> parley.centre.Style
+	4,   // 168: parley.conv.State.kind:type_name -> parley.conv.Kind
+	23,  // 169: parley.conv.State.links:type_name -> parley.conv.Link
+	0,   // 170: parley.conv.State.status:type_name -> parley.conv.Status
+	1,   // 171: parley.conv.State.route:type_name -> parley.conv.Route
+	2,   // 172: parley.conv.State.activity:type_name -> parley.conv.Activity
+	3,   // 173: parley.conv.State.reason:type_name -> parley.conv.CloseReason
+	15,  // 174: parley.conv.State.rank:type_name -> parley.conv.Rank
+	81,  // 175: parley.conv.State.seek:type_name -> parley.conv.Seeking
+	75,  // 176: parley.conv.State.last:type_name -> parley.conv.Posted
+	118, // 177: parley.conv.State.attributes:type_name -> parley.centre.Value
+	5,   // 178: parley.conv.State.channel:type_name -> parley.conv.Channel
+	101, // 179: parley.conv.State.invitations:type_name -> parley.conv.Invitation
+	27,  // 180: parley.conv.State.record:type_name -> parley.conv.Record
+	111, // 181: parley.conv.State.mail:type_name -> parley.conv.MailLedger
+	69,  // 182: parley.conv.State.targets:type_name -> parley.conv.Targets
+	67,  // 183: parley.conv.State.rule_state:type_name -> parley.conv.RuleState
+	112, // 184: parley.conv.MailLedger.unsent:type_name -> parley.conv.MailRange
+	108, // 185: parley.conv.Marks.OfEntry.value:type_name -> parley.conv.Mark
+	186, // [186:186] is the sub-list for method output_type
+	186, // [186:186] is the sub-list for method input_type
+	186, // [186:186] is the sub-list for extension type_name
+	186, // [186:186] is the sub-list for extension extendee
+	0,   // [0:186] is the sub-list for field type_name
 }
 
 func init() { file_engine_msg_conv_conv_proto_init() }
@@ -10508,8 +11226,9 @@ func file_engine_msg_conv_conv_proto_init() {
 		(*Command_Restore)(nil),
 		(*Command_Live)(nil),
 		(*Command_Erase)(nil),
+		(*Command_CustomerAttributes)(nil),
 	}
-	file_engine_msg_conv_conv_proto_msgTypes[50].OneofWrappers = []any{
+	file_engine_msg_conv_conv_proto_msgTypes[51].OneofWrappers = []any{
 		(*Event_Started)(nil),
 		(*Event_Posted)(nil),
 		(*Event_Queued)(nil),
@@ -10556,14 +11275,18 @@ func file_engine_msg_conv_conv_proto_init() {
 		(*Event_Deleted)(nil),
 		(*Event_Restored)(nil),
 		(*Event_Erased)(nil),
+		(*Event_CustomerAttributesSet)(nil),
+		(*Event_RuleScheduled)(nil),
+		(*Event_RuleActed)(nil),
+		(*Event_TargetsSet)(nil),
 	}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_engine_msg_conv_conv_proto_rawDesc), len(file_engine_msg_conv_conv_proto_rawDesc)),
-			NumEnums:      11,
-			NumMessages:   94,
+			NumEnums:      13,
+			NumMessages:   101,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -424,6 +424,46 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/delete_policy": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Delete a service level policy.
+         * @description Who: administrator (config.edit).
+         */
+        post: operations["delete_policy"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/delete_rule": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Delete a rule. Timelines keep its name.
+         * @description Who: administrator (config.edit).
+         */
+        post: operations["delete_rule"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/delete_view": {
         parameters: {
             query?: never;
@@ -1169,6 +1209,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/policies": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * List the service level policies in their order.
+         * @description Who: supervisor (report.read).
+         */
+        post: operations["policies"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/presence": {
         parameters: {
             query?: never;
@@ -1409,6 +1469,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/put_policy": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Create or replace a service level policy.
+         * @description Who: administrator (config.edit).
+         */
+        post: operations["put_policy"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/put_pool": {
         parameters: {
             query?: never;
@@ -1443,6 +1523,26 @@ export interface paths {
          * @description Who: supervisor (queue.manage).
          */
         post: operations["put_queue"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/put_rule": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Create or replace a rule.
+         * @description Who: administrator (config.edit).
+         */
+        post: operations["put_rule"];
         delete?: never;
         options?: never;
         head?: never;
@@ -1680,6 +1780,26 @@ export interface paths {
          * @description Who: administrator (api_key.manage).
          */
         post: operations["revoke_api_key"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/rules": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * List the rules in their order, with how often each has acted.
+         * @description Who: supervisor (report.read).
+         */
+        post: operations["rules"];
         delete?: never;
         options?: never;
         head?: never;
@@ -2186,6 +2306,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/try_rule": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Find the conversations among the last 1,000 in which a rule would have acted. Nothing is saved or changed.
+         * @description Who: administrator (config.edit).
+         */
+        post: operations["try_rule"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/typing": {
         parameters: {
             query?: never;
@@ -2460,19 +2600,25 @@ export interface components {
             senders: components["schemas"]["AcceptedSender"][];
         };
         Action: {
-            /** @enum {string} */
-            do: "add_label" | "remove_label" | "assign" | "set_status" | "transfer" | "set_priority";
-            /** @description the label, the agent, the status (pending, on_hold, snoozed or resolved), the queue, or the priority (urgent, high, normal or low) */
+            /**
+             * @description those after set_priority only in rules
+             * @enum {string}
+             */
+            do: "add_label" | "remove_label" | "assign" | "set_status" | "transfer" | "set_priority" | "require_skill" | "set_style" | "set_attribute" | "reply" | "note" | "notify";
+            /** @description the label, the agent, the status (pending, on_hold, snoozed or resolved), the queue, or the priority (urgent, high, normal or low). In rules also the status closed; the name of the skill; the style; KEY=VALUE of the attribute; the text; the agent to notify, or assignee or supervisors */
             value: string;
         };
         ActionRefusedBody: {
             /** @description the error that the command would have returned, or as in seek_ended */
             code: string;
-            /** @enum {string} */
-            do: "add_label" | "remove_label" | "assign" | "set_status" | "transfer" | "set_priority";
+            /**
+             * @description those after set_priority only in rules
+             * @enum {string}
+             */
+            do: "add_label" | "remove_label" | "assign" | "set_status" | "transfer" | "set_priority" | "require_skill" | "set_style" | "set_attribute" | "reply" | "note" | "notify";
             /** @description the reason, for people */
             message: string;
-            /** @description the label, the agent, the status (pending, on_hold, snoozed or resolved), the queue, or the priority (urgent, high, normal or low) */
+            /** @description the label, the agent, the status (pending, on_hold, snoozed or resolved), the queue, or the priority (urgent, high, normal or low). In rules also the status closed; the name of the skill; the style; KEY=VALUE of the attribute; the text; the agent to notify, or assignee or supervisors */
             value: string;
         };
         AgentConfig: {
@@ -2746,7 +2892,7 @@ export interface components {
             /** @description of the inbox for identity_key and mail; left out for settings */
             id?: string;
             /** @enum {string} */
-            kind: "settings" | "pool" | "queue" | "inbox" | "agent" | "label" | "attribute" | "identity_key" | "mail" | "api_key" | "article" | "view" | "answer";
+            kind: "settings" | "pool" | "queue" | "inbox" | "agent" | "label" | "attribute" | "identity_key" | "mail" | "api_key" | "rule" | "policy" | "article" | "view" | "answer";
             name?: string;
         };
         AuditWho: {
@@ -2920,6 +3066,14 @@ export interface components {
             queue?: string;
             /** @description the replay with the present configuration */
             unchanged: components["schemas"]["ReplayFigures"];
+        };
+        Condition: {
+            /** @description text, subject, inbox, channel, queue, topic, status, priority, style, label, language, page, email, verified, agent, score, last_from, open_hours, target, or attribute.KEY for an attribute of the conversation or the customer */
+            field: string;
+            /** @enum {string} */
+            op: "is" | "is_not" | "contains" | "matches" | "less" | "more" | "present";
+            /** @description at most 500 characters; of present: false for the opposite */
+            value?: string;
         };
         ConfigChange: {
             /** @description as for that command */
@@ -3814,6 +3968,66 @@ export interface components {
             conv: string;
             /** @enum {string} */
             ev: "action_refused";
+            /** Format: int64 */
+            seq: number;
+            /** @description live events only: the fields of the row that changed */
+            set?: {
+                [key: string]: unknown;
+            };
+        } | {
+            /** Format: int64 */
+            at: number;
+            body: components["schemas"]["RuleBody"];
+            /** @description who did it; absent when the system did, and on messages, which have from */
+            by?: components["schemas"]["Who"];
+            conv: string;
+            /** @enum {string} */
+            ev: "rule_acted";
+            /** Format: int64 */
+            seq: number;
+            /** @description live events only: the fields of the row that changed */
+            set?: {
+                [key: string]: unknown;
+            };
+        } | {
+            /** Format: int64 */
+            at: number;
+            body: components["schemas"]["RuleBody"];
+            /** @description who did it; absent when the system did, and on messages, which have from */
+            by?: components["schemas"]["Who"];
+            conv: string;
+            /** @enum {string} */
+            ev: "rule_scheduled";
+            /** Format: int64 */
+            seq: number;
+            /** @description live events only: the fields of the row that changed */
+            set?: {
+                [key: string]: unknown;
+            };
+        } | {
+            /** Format: int64 */
+            at: number;
+            body: components["schemas"]["Empty"];
+            /** @description who did it; absent when the system did, and on messages, which have from */
+            by?: components["schemas"]["Who"];
+            conv: string;
+            /** @enum {string} */
+            ev: "customer_attributes_set";
+            /** Format: int64 */
+            seq: number;
+            /** @description live events only: the fields of the row that changed */
+            set?: {
+                [key: string]: unknown;
+            };
+        } | {
+            /** Format: int64 */
+            at: number;
+            body: components["schemas"]["TargetsBody"];
+            /** @description who did it; absent when the system did, and on messages, which have from */
+            by?: components["schemas"]["Who"];
+            conv: string;
+            /** @enum {string} */
+            ev: "targets_set";
             /** Format: int64 */
             seq: number;
             /** @description live events only: the fields of the row that changed */
@@ -4754,10 +4968,10 @@ export interface components {
              */
             since?: number;
             /**
-             * @description newest activity first, which is the default; newest start first; longest unanswered customer first
+             * @description newest activity first, which is the default; newest start first; longest unanswered customer first; least time left for a reply or the resolution first
              * @enum {string}
              */
-            sort?: "activity" | "started" | "unanswered";
+            sort?: "activity" | "started" | "unanswered" | "due";
             /** @enum {string} */
             status?: "bot" | "new" | "open" | "pending" | "on_hold" | "snoozed" | "resolved" | "closed";
             /** @enum {string} */
@@ -4824,6 +5038,8 @@ export interface components {
             offered_to?: components["schemas"]["Named"];
             /** @description who has it, or had it when it ended */
             owner?: components["schemas"]["Named"];
+            /** @description name of the service level policy that sets these times */
+            policy?: string;
             /**
              * @description normal when left out
              * @enum {string}
@@ -4876,6 +5092,70 @@ export interface components {
             subject?: string;
             /** Format: int64 */
             unanswered_since?: number;
+        };
+        ListedPolicy: {
+            /** @description as in a rule, without text, status, last_from and open_hours */
+            all?: components["schemas"]["Condition"][];
+            any?: components["schemas"]["Condition"][];
+            /** @description all time counts, and not only the business hours of the queue */
+            calendar_hours?: boolean;
+            /**
+             * Format: int64
+             * @description from the customer's first message, 10 s to 28 d; left out: that of the queue
+             */
+            first_reply_ms?: number;
+            /** @description sla_…; left out: a new policy */
+            id?: string;
+            /** @description at most 100 characters */
+            name: string;
+            /**
+             * Format: int64
+             * @description from the oldest message without a reply
+             */
+            next_reply_ms?: number;
+            off?: boolean;
+            /**
+             * Format: int32
+             * @description as in a rule
+             */
+            order?: number;
+            problems?: components["schemas"]["RuleProblem"][];
+            /**
+             * Format: int64
+             * @description from the start or the last reopening, without the time in the status pending
+             */
+            resolve_ms?: number;
+        };
+        ListedRule: {
+            /**
+             * Format: int64
+             * @description how often in the last 30 days, in the queues that the caller sees
+             */
+            acted: number;
+            /** @description 1 to 10 */
+            actions: components["schemas"]["Action"][];
+            /**
+             * Format: int64
+             * @description it acts so much later if its conditions still hold, 1 s to 28 d; at most 100 rules have a delay
+             */
+            after_ms?: number;
+            /** @description each must hold; at most 20 */
+            all?: components["schemas"]["Condition"][];
+            /** @description one must hold; at most 50 */
+            any?: components["schemas"]["Condition"][];
+            /** @description rul_…; left out: a new rule */
+            id?: string;
+            /** @description at most 100 characters; agents see it in the timeline */
+            name: string;
+            off?: boolean;
+            /** @enum {string} */
+            on: "started" | "customer_message" | "agent_message" | "assigned" | "status" | "label" | "attribute" | "rated" | "target_near" | "target_missed";
+            /**
+             * Format: int32
+             * @description lower ones run first; left out: a new rule is the last, and another keeps its place
+             */
+            order?: number;
+            problems?: components["schemas"]["RuleProblem"][];
         };
         Login: {
             login: string;
@@ -5158,6 +5438,9 @@ export interface components {
             conv: string;
             offer: string;
         };
+        OfRule: {
+            id?: string;
+        };
         OfView: {
             view: string;
         };
@@ -5359,6 +5642,16 @@ export interface components {
             /** @enum {string} */
             role: "agent" | "supervisor" | "administrator";
         };
+        PoliciesOK: {
+            /** @description what conditions can test, without the attributes */
+            fields: components["schemas"]["RuleField"][];
+            policies: components["schemas"]["ListedPolicy"][];
+            /**
+             * Format: int64
+             * @description of the configuration
+             */
+            version: number;
+        };
         Pool: {
             /** @description pol_… */
             id: string;
@@ -5426,7 +5719,7 @@ export interface components {
             by: "agent" | "customer";
             /** Format: int64 */
             close_at: number;
-            /** @description the API key, if a program resolved it */
+            /** @description the API key, if a program resolved it; the name of the centre without an id, if a rule did */
             program?: components["schemas"]["Named"];
             survey: boolean;
         };
@@ -5844,6 +6137,43 @@ export interface components {
              */
             rank?: number;
         };
+        PutPolicy: {
+            /** @description as in a rule, without text, status, last_from and open_hours */
+            all?: components["schemas"]["Condition"][];
+            any?: components["schemas"]["Condition"][];
+            /** @description all time counts, and not only the business hours of the queue */
+            calendar_hours?: boolean;
+            /**
+             * Format: int64
+             * @description refuse if the configuration has another version
+             */
+            expect?: number;
+            /**
+             * Format: int64
+             * @description from the customer's first message, 10 s to 28 d; left out: that of the queue
+             */
+            first_reply_ms?: number;
+            /** @description sla_…; left out: a new policy */
+            id?: string;
+            /** @description at most 100 characters */
+            name: string;
+            /**
+             * Format: int64
+             * @description from the oldest message without a reply
+             */
+            next_reply_ms?: number;
+            off?: boolean;
+            /**
+             * Format: int32
+             * @description as in a rule
+             */
+            order?: number;
+            /**
+             * Format: int64
+             * @description from the start or the last reopening, without the time in the status pending
+             */
+            resolve_ms?: number;
+        };
         PutPool: {
             /**
              * Format: int64
@@ -5968,6 +6298,11 @@ export interface components {
              * @description How long an agent has to accept a conversation. 5 s to 5 min. Default: 30 s.
              */
             offer_ms?: number;
+            /**
+             * @description Which of the waiting conversations with the same priority is offered first. One without a policy is due after “Reply within”. Default: age. A change without this field leaves it as it is.
+             * @enum {string}
+             */
+            order?: "age" | "due";
             /** @description Moves waiting chats to another queue, where they keep their age. The first step that applies is taken. A step is skipped while its queue is closed or full, or no agent serves it. Up to 5. Default: none. A change without this field leaves it as it is. */
             overflow?: components["schemas"]["OverflowStep"][];
             /** @description Queues of one pool share agents. A queue stays in its pool. */
@@ -6015,6 +6350,43 @@ export interface components {
              * @description How long the agent’s slot stays in use after a chat has ended, for notes and labels. The agent can end this time earlier. 1 s to 1 h. Default: none. A change without this field leaves it as it is.
              */
             wrap_up_ms?: number;
+        };
+        PutRule: {
+            /** @description 1 to 10 */
+            actions: components["schemas"]["Action"][];
+            /**
+             * Format: int64
+             * @description it acts so much later if its conditions still hold, 1 s to 28 d; at most 100 rules have a delay
+             */
+            after_ms?: number;
+            /** @description each must hold; at most 20 */
+            all?: components["schemas"]["Condition"][];
+            /** @description one must hold; at most 50 */
+            any?: components["schemas"]["Condition"][];
+            /**
+             * Format: int64
+             * @description refuse if the configuration has another version
+             */
+            expect?: number;
+            /** @description rul_…; left out: a new rule */
+            id?: string;
+            /** @description at most 100 characters; agents see it in the timeline */
+            name: string;
+            off?: boolean;
+            /** @enum {string} */
+            on: "started" | "customer_message" | "agent_message" | "assigned" | "status" | "label" | "attribute" | "rated" | "target_near" | "target_missed";
+            /**
+             * Format: int32
+             * @description lower ones run first; left out: a new rule is the last, and another keeps its place
+             */
+            order?: number;
+        };
+        PutRuleOK: {
+            /** @description of the pool, queue, inbox, agent, label or attribute */
+            id?: string;
+            /** Format: int64 */
+            version: number;
+            warnings?: components["schemas"]["RuleProblem"][];
         };
         PutSettings: {
             /**
@@ -6174,6 +6546,11 @@ export interface components {
              * @description How long an agent has to accept a conversation. 5 s to 5 min. Default: 30 s.
              */
             offer_ms?: number;
+            /**
+             * @description Which of the waiting conversations with the same priority is offered first. One without a policy is due after “Reply within”. Default: age. A change without this field leaves it as it is.
+             * @enum {string}
+             */
+            order?: "age" | "due";
             /** @description Moves waiting chats to another queue, where they keep their age. The first step that applies is taken. A step is skipped while its queue is closed or full, or no agent serves it. Up to 5. Default: none. A change without this field leaves it as it is. */
             overflow?: components["schemas"]["OverflowStep"][];
             /** @description Queues of one pool share agents. A queue stays in its pool. */
@@ -6449,7 +6826,7 @@ export interface components {
             /** @description with by: only this group; empty: what belongs to none */
             key?: string;
             /** @enum {string} */
-            metric: "volume" | "waiting" | "service_level" | "abandoned" | "first_response" | "handling" | "resolution" | "messages" | "reopened" | "transfers" | "overflow_out" | "overflow_in" | "satisfaction" | "deflected" | "program_replies" | "occupancy";
+            metric: "volume" | "waiting" | "service_level" | "abandoned" | "first_response" | "handling" | "resolution" | "messages" | "reopened" | "transfers" | "overflow_out" | "overflow_in" | "satisfaction" | "deflected" | "program_replies" | "first_reply_target" | "next_reply_target" | "resolution_target" | "rule_runs" | "occupancy";
             /** @description of service_level and satisfaction: name the conversations that are in of and not in count instead */
             missed?: boolean;
             /** @description left out: all queues whose conversations one sees */
@@ -6681,6 +7058,8 @@ export interface components {
             participants?: components["schemas"]["Named"][];
             /** @description whether the inbox allows agents to see text while it is typed */
             peek: boolean;
+            /** @description name of the service level policy that sets these times */
+            policy?: string;
             previous?: string;
             /**
              * @description normal when left out
@@ -6753,6 +7132,82 @@ export interface components {
         };
         RowOK: {
             row: components["schemas"]["Row"];
+        };
+        Rule: {
+            /** @description 1 to 10 */
+            actions: components["schemas"]["Action"][];
+            /**
+             * Format: int64
+             * @description it acts so much later if its conditions still hold, 1 s to 28 d; at most 100 rules have a delay
+             */
+            after_ms?: number;
+            /** @description each must hold; at most 20 */
+            all?: components["schemas"]["Condition"][];
+            /** @description one must hold; at most 50 */
+            any?: components["schemas"]["Condition"][];
+            /** @description rul_…; left out: a new rule */
+            id?: string;
+            /** @description at most 100 characters; agents see it in the timeline */
+            name: string;
+            off?: boolean;
+            /** @enum {string} */
+            on: "started" | "customer_message" | "agent_message" | "assigned" | "status" | "label" | "attribute" | "rated" | "target_near" | "target_missed";
+            /**
+             * Format: int32
+             * @description lower ones run first; left out: a new rule is the last, and another keeps its place
+             */
+            order?: number;
+        };
+        RuleBody: {
+            rule: components["schemas"]["Named"];
+            /**
+             * Format: int64
+             * @description of rule_scheduled: when; left out: not any more
+             */
+            until?: number;
+        };
+        RuleExample: {
+            /**
+             * Format: int64
+             * @description when it would have acted first
+             */
+            at: number;
+            conv: string;
+            /** @description of the customer */
+            name: string;
+            /** Format: int64 */
+            number: number;
+        };
+        RuleField: {
+            field: string;
+            ops: string[];
+            /** @description all that it can have; left out: a text or an id */
+            values?: string[];
+        };
+        RuleProblem: {
+            /** @enum {string} */
+            code: "archived" | "deactivated" | "no_members" | "unknown_skill" | "skill_not_in_queue" | "undoes";
+            /** @description in English */
+            message: string;
+            /** @description of the label, attribute, agent, queue, skill or other rule */
+            name: string;
+        };
+        RuleRun: {
+            /** Format: int64 */
+            at: number;
+            rule: components["schemas"]["Named"];
+        };
+        RulesOK: {
+            /** @description what conditions can test, without the attributes */
+            fields: components["schemas"]["RuleField"][];
+            /** @description part of the cluster did not answer, so acted may be too low */
+            partial?: boolean;
+            rules: components["schemas"]["ListedRule"][];
+            /**
+             * Format: int64
+             * @description of the configuration
+             */
+            version: number;
         };
         SMTP: {
             /** @description private key in PEM. Cannot be read; left out: as it is, if the selector is the same */
@@ -7218,6 +7673,17 @@ export interface components {
             text: string;
             title: string;
         };
+        TargetResult: {
+            /** @enum {string} */
+            result: "near" | "met" | "missed";
+            /** @enum {string} */
+            target: "first_reply" | "next_reply" | "resolution";
+        };
+        TargetsBody: {
+            /** @description left out: those of the queue apply */
+            policy?: components["schemas"]["Named"];
+            results?: components["schemas"]["TargetResult"][];
+        };
         Team: {
             name: string;
             queues: string[];
@@ -7336,6 +7802,20 @@ export interface components {
         };
         TransferredBody: {
             queue: components["schemas"]["Named"];
+        };
+        TryRuleOK: {
+            /** @description the newest 20 of those */
+            examples: components["schemas"]["RuleExample"][];
+            /** Format: int64 */
+            matched: number;
+            /** @description some conversations could not be read in time */
+            partial?: boolean;
+            /**
+             * Format: int64
+             * @description conversations, at most 1,000
+             */
+            tried: number;
+            warnings?: components["schemas"]["RuleProblem"][];
         };
         Typing: {
             conv: string;
@@ -7465,6 +7945,8 @@ export interface components {
             name: string;
             /** @description the API key, if a program acts; the kind is then system */
             program?: components["schemas"]["Named"];
+            /** @description for agents: the rule, if one acts; the kind is then system */
+            rule?: components["schemas"]["Named"];
         };
         WhyOK: {
             /** @description the last 10 offers of its queues, oldest first */
@@ -7481,6 +7963,8 @@ export interface components {
             passed?: components["schemas"]["Passed"][];
             /** @description while it waits: it has the highest priority, because it has waited for raise_after_ms */
             raised?: boolean;
+            /** @description the last 50 rules that have acted, oldest first */
+            rules?: components["schemas"]["RuleRun"][];
             /** @description the explanation in English */
             text: string;
             /**
@@ -8229,6 +8713,78 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
+                };
+            };
+            /** @description An error with a code of the one table. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    delete_policy: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["OfRule"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["VersionOK"];
+                };
+            };
+            /** @description An error with a code of the one table. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    delete_rule: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["OfRule"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["VersionOK"];
                 };
             };
             /** @description An error with a code of the one table. */
@@ -9563,6 +10119,39 @@ export interface operations {
             };
         };
     };
+    policies: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Empty"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PoliciesOK"];
+                };
+            };
+            /** @description An error with a code of the one table. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     presence: {
         parameters: {
             query?: never;
@@ -9989,6 +10578,42 @@ export interface operations {
             };
         };
     };
+    put_policy: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PutPolicy"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PutRuleOK"];
+                };
+            };
+            /** @description An error with a code of the one table. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     put_pool: {
         parameters: {
             query?: never;
@@ -10048,6 +10673,42 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["VersionOK"];
+                };
+            };
+            /** @description An error with a code of the one table. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    put_rule: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PutRule"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PutRuleOK"];
                 };
             };
             /** @description An error with a code of the one table. */
@@ -10474,6 +11135,39 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
+                };
+            };
+            /** @description An error with a code of the one table. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    rules: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Empty"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RulesOK"];
                 };
             };
             /** @description An error with a code of the one table. */
@@ -11348,6 +12042,39 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
+                };
+            };
+            /** @description An error with a code of the one table. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    try_rule: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Rule"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["TryRuleOK"];
                 };
             };
             /** @description An error with a code of the one table. */

@@ -111,6 +111,8 @@ export const words = {
     too_many_articles: 'Nie ma miejsca na więcej artykułów. Usuń te, które nikomu nie pomagają',
     too_many_answers: 'Nie ma miejsca na więcej gotowych odpowiedzi. Usuń te, których nikt nie używa',
     too_many_views: 'Nie ma miejsca na więcej widoków. Usuń te, których nikt nie używa',
+    too_many_rules: 'Centrum może mieć 1000 reguł i zasad, w tym 100 z opóźnieniem. Najpierw usuń jedną z nich',
+    too_many_replies: 'Reguły odpowiadały zbyt często od ostatniej wiadomości konsultanta',
     too_many_api_keys: 'Centrum ma już 200 kluczy API. Najpierw unieważnij jeden z nich',
     not_signed_in: 'Sesja wygasła. Zaloguj się ponownie',
     wrong_password: 'Nieprawidłowy login lub hasło',

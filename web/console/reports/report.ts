@@ -30,6 +30,10 @@ export const METRICS = [
   'deflected',
   'program_replies',
   'occupancy',
+  'first_reply_target',
+  'next_reply_target',
+  'resolution_target',
+  'rule_runs',
   'states',
 ] as const;
 export const PERIODS = ['today', 'yesterday', 'week', 'month', 'year', 'days'] as const;

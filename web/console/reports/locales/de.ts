@@ -67,6 +67,10 @@ export const words = {
     overflow_in: 'Überlauf herein',
     satisfaction: 'Zufriedenheit',
     deflected: 'Durch Artikel gelöst',
+    first_reply_target: 'Ziel für erste Antwort',
+    next_reply_target: 'Ziel für weitere Antworten',
+    resolution_target: 'Ziel für Lösung',
+    rule_runs: 'Ausführungen von Regeln',
     program_replies: 'Antworten von Programmen',
     states: 'Status der Agenten',
   },
@@ -98,6 +102,13 @@ export const words = {
       'Fragen, die ein vorgeschlagener Artikel gelöst hat, als Anteil an diesen und allen begonnenen Gesprächen. Eine Frage zählt in der Warteschlange ihres Kanals.',
     occupancy:
       'Zeit, in der Agenten mindestens einen Chat hatten, als Anteil an dieser Zeit und der Zeit, in der sie verfügbar waren und keinen hatten. Tickets zählen nicht. Nach Warteschlange: die ganze Arbeit ihrer jetzigen Mitglieder.',
+    first_reply_target:
+      'Erste Antworten innerhalb ihres Ziels, als Anteil an diesen und den verfehlten Zielen. Das wird gemessen, solange es eine Service-Level-Richtlinie gibt.',
+    next_reply_target:
+      'Weitere Antworten innerhalb ihres Ziels, als Anteil an diesen und den verfehlten Zielen. Das wird gemessen, solange es eine Service-Level-Richtlinie gibt.',
+    resolution_target:
+      'Lösungen innerhalb ihres Ziels, als Anteil an diesen und den verfehlten Zielen. Das wird gemessen, solange es eine Service-Level-Richtlinie gibt.',
+    rule_runs: 'Wie oft Regeln ausgeführt wurden. Nach Agent: die Regel.',
     program_replies:
       'Nachrichten, die Programme mit einem API-Schlüssel an Kunden gesendet haben. Sie zählen für keinen Agenten. Nach Agent: das Programm, das sie gesendet hat.',
     states:

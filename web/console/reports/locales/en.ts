@@ -66,6 +66,10 @@ export const words = {
     overflow_in: 'Overflow in',
     satisfaction: 'Satisfaction',
     deflected: 'Solved by articles',
+    first_reply_target: 'First reply target',
+    next_reply_target: 'Next reply target',
+    resolution_target: 'Resolution target',
+    rule_runs: 'Runs of rules',
     program_replies: 'Replies of programs',
     states: 'Agent states',
   } as Record<string, string>,
@@ -96,6 +100,13 @@ export const words = {
       'Questions that a suggested article has solved, as a share of these and all conversations that began. A question counts in the queue of its inbox.',
     occupancy:
       'Time in which agents had at least one chat, as a share of that time and the time in which they were accepting and had none. Tickets do not count. By queue: all work of its present members.',
+    first_reply_target:
+      'First replies within their target, as a share of these and the targets that were missed. It is measured while the centre has a service level policy.',
+    next_reply_target:
+      'Further replies within their target, as a share of these and the targets that were missed. It is measured while the centre has a service level policy.',
+    resolution_target:
+      'Resolutions within their target, as a share of these and the targets that were missed. It is measured while the centre has a service level policy.',
+    rule_runs: 'How often rules have acted. By agent: the rule.',
     program_replies:
       'Messages that programs sent to customers with an API key. They count for no agent. By agent: the program that sent them.',
     states:

@@ -67,6 +67,10 @@ export const words = {
     overflow_in: 'Desbordamiento entrante',
     satisfaction: 'Satisfacción',
     deflected: 'Resueltas por artículos',
+    first_reply_target: 'Objetivo de primera respuesta',
+    next_reply_target: 'Objetivo de respuestas siguientes',
+    resolution_target: 'Objetivo de resolución',
+    rule_runs: 'Ejecuciones de reglas',
     program_replies: 'Respuestas de programas',
     states: 'Estados de los agentes',
   },
@@ -97,6 +101,13 @@ export const words = {
       'Preguntas que resolvió un artículo sugerido, como parte de estas y de todas las conversaciones iniciadas. Una pregunta cuenta en la cola de su canal.',
     occupancy:
       'Tiempo en que los agentes tenían al menos un chat, como parte de ese tiempo y del tiempo en que aceptaban y no tenían ninguno. Los tickets no cuentan. Por cola: todo el trabajo de sus miembros actuales.',
+    first_reply_target:
+      'Primeras respuestas dentro de su objetivo, como proporción de estas y de los objetivos incumplidos. Se mide mientras el centro tenga una política de nivel de servicio.',
+    next_reply_target:
+      'Respuestas siguientes dentro de su objetivo, como proporción de estas y de los objetivos incumplidos. Se mide mientras el centro tenga una política de nivel de servicio.',
+    resolution_target:
+      'Resoluciones dentro de su objetivo, como proporción de estas y de los objetivos incumplidos. Se mide mientras el centro tenga una política de nivel de servicio.',
+    rule_runs: 'Cuántas veces han actuado las reglas. Por agente: la regla.',
     program_replies:
       'Mensajes que los programas enviaron a los clientes con una clave de API. No cuentan para ningún agente. Por agente: el programa que los envió.',
     states:

@@ -67,6 +67,10 @@ export const words = {
     overflow_in: 'Débordement entrant',
     satisfaction: 'Satisfaction',
     deflected: 'Résolues par des articles',
+    first_reply_target: 'Objectif de première réponse',
+    next_reply_target: 'Objectif des réponses suivantes',
+    resolution_target: 'Objectif de résolution',
+    rule_runs: 'Exécutions de règles',
     program_replies: 'Réponses des programmes',
     states: 'Statuts des conseillers',
   },
@@ -97,6 +101,13 @@ export const words = {
       'Questions résolues par un article proposé, en part de celles-ci et de toutes les conversations commencées. Une question compte dans la file d’attente de son canal.',
     occupancy:
       'Temps où les conseillers avaient au moins un chat, en part de ce temps et du temps où ils étaient disponibles sans en avoir. Les tickets ne comptent pas. Par file : tout le travail de ses membres actuels.',
+    first_reply_target:
+      'Premières réponses dans leur délai, en proportion de celles-ci et des objectifs manqués. La mesure a lieu tant que le centre a une politique de niveau de service.',
+    next_reply_target:
+      'Réponses suivantes dans leur délai, en proportion de celles-ci et des objectifs manqués. La mesure a lieu tant que le centre a une politique de niveau de service.',
+    resolution_target:
+      'Résolutions dans leur délai, en proportion de celles-ci et des objectifs manqués. La mesure a lieu tant que le centre a une politique de niveau de service.',
+    rule_runs: 'Combien de fois des règles ont agi. Par agent : la règle.',
     program_replies:
       'Messages que des programmes ont envoyés aux clients avec une clé API. Ils ne comptent pour aucun conseiller. Par conseiller : le programme qui les a envoyés.',
     states:

@@ -66,6 +66,10 @@ export const words = {
     overflow_in: 'Przelew przychodzący',
     satisfaction: 'Zadowolenie',
     deflected: 'Rozwiązane przez artykuły',
+    first_reply_target: 'Cel pierwszej odpowiedzi',
+    next_reply_target: 'Cel kolejnych odpowiedzi',
+    resolution_target: 'Cel rozwiązania',
+    rule_runs: 'Uruchomienia reguł',
     program_replies: 'Odpowiedzi programów',
     states: 'Statusy konsultantów',
   },
@@ -95,6 +99,13 @@ export const words = {
       'Pytania rozwiązane przez zaproponowany artykuł jako część tych pytań i wszystkich rozpoczętych rozmów. Pytanie liczy się w kolejce swojego kanału.',
     occupancy:
       'Czas, w którym konsultanci mieli co najmniej jeden czat, jako część tego czasu i czasu, w którym przyjmowali rozmowy i nie mieli żadnego. Zgłoszenia się nie liczą. Według kolejki: cała praca jej obecnych członków.',
+    first_reply_target:
+      'Pierwsze odpowiedzi w terminie, jako udział w sumie ich oraz niedotrzymanych celów. Pomiar trwa, dopóki centrum ma zasadę poziomu obsługi.',
+    next_reply_target:
+      'Kolejne odpowiedzi w terminie, jako udział w sumie ich oraz niedotrzymanych celów. Pomiar trwa, dopóki centrum ma zasadę poziomu obsługi.',
+    resolution_target:
+      'Rozwiązania w terminie, jako udział w sumie ich oraz niedotrzymanych celów. Pomiar trwa, dopóki centrum ma zasadę poziomu obsługi.',
+    rule_runs: 'Ile razy zadziałały reguły. Według konsultanta: reguła.',
     program_replies:
       'Wiadomości, które programy wysłały do klientów za pomocą klucza API. Nie liczą się żadnemu konsultantowi. Według konsultanta: program, który je wysłał.',
     states:

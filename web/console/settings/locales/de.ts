@@ -39,6 +39,13 @@ export const words = {
     'queue.strategy.least_loaded.doc': 'Der Agent, der die wenigsten Gespräche hat',
     'queue.strategy.most_room': 'Meiste freie Plätze',
     'queue.strategy.most_room.doc': 'Der Agent, der die meisten weiteren Gespräche annehmen kann',
+    'queue.order': 'Zuerst bedienen',
+    'queue.order.doc':
+      'Welches der wartenden Gespräche mit gleicher Priorität zuerst angeboten wird. Eines ohne Richtlinie ist nach „Antwort innerhalb von“ fällig.',
+    'queue.order.age': 'Längste Wartezeit',
+    'queue.order.age.doc': 'Das Gespräch, das am längsten wartet',
+    'queue.order.due': 'Kürzeste Restzeit',
+    'queue.order.due.doc': 'Das Gespräch, dessen Antwort nach seiner Service-Level-Richtlinie zuerst fällig ist',
     'queue.language_skill_ms': 'Sprache des Kunden verlangen für',
     'queue.language_skill_ms.doc':
       'Wie lange für ein neues Gespräch nur Agenten mit einer Fähigkeit angefragt werden, die wie der Code der Sprache des Kunden heißt, etwa de. Das gilt nicht, wenn kein Mitglied diese Fähigkeit hat.',

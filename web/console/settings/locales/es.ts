@@ -38,6 +38,13 @@ export const words = {
     'queue.strategy.least_loaded.doc': 'El agente que tiene menos conversaciones',
     'queue.strategy.most_room': 'Más puestos libres',
     'queue.strategy.most_room.doc': 'El agente que puede atender más conversaciones adicionales',
+    'queue.order': 'Atender primero',
+    'queue.order.doc':
+      'Cuál de las conversaciones en espera con la misma prioridad se ofrece primero. Una sin política vence tras el plazo de respuesta de la cola.',
+    'queue.order.age': 'Espera más larga',
+    'queue.order.age.doc': 'La conversación que lleva más tiempo esperando',
+    'queue.order.due': 'Menos tiempo restante',
+    'queue.order.due.doc': 'La conversación cuya respuesta vence antes según su política de nivel de servicio',
     'queue.language_skill_ms': 'Requerir el idioma del cliente durante',
     'queue.language_skill_ms.doc':
       'Cuánto tiempo se ofrece una conversación nueva solo a agentes con una habilidad llamada como el código del idioma del cliente, por ejemplo de. No se aplica si ningún miembro tiene esa habilidad.',

@@ -44,6 +44,13 @@ export const words = {
     'queue.strategy.least_loaded.doc': 'Le conseiller qui a le moins de conversations',
     'queue.strategy.most_room': 'Le plus de places libres',
     'queue.strategy.most_room.doc': 'Le conseiller qui peut prendre le plus de conversations supplémentaires',
+    'queue.order': 'Servir en premier',
+    'queue.order.doc':
+      'Quelle conversation en attente est proposée en premier, à priorité égale. Sans politique, elle arrive à échéance après le délai de réponse de la file.',
+    'queue.order.age': 'Attente la plus longue',
+    'queue.order.age.doc': 'La conversation qui attend depuis le plus longtemps',
+    'queue.order.due': 'Temps restant le plus court',
+    'queue.order.due.doc': 'La conversation dont la réponse est due en premier selon sa politique de niveau de service',
     'queue.language_skill_ms': 'Exiger la langue du client pendant',
     'queue.language_skill_ms.doc':
       'Combien de temps une nouvelle conversation n’est proposée qu’aux conseillers ayant une compétence nommée comme le code de la langue du client, par exemple de. Sans effet si aucun membre n’a cette compétence.',

@@ -39,6 +39,13 @@ export const words = {
     'queue.strategy.least_loaded.doc': 'Konsultant, który prowadzi najmniej rozmów',
     'queue.strategy.most_room': 'Najwięcej wolnych miejsc',
     'queue.strategy.most_room.doc': 'Konsultant, który może przyjąć najwięcej kolejnych rozmów',
+    'queue.order': 'Obsługuj najpierw',
+    'queue.order.doc':
+      'Która z oczekujących rozmów o tym samym priorytecie jest proponowana najpierw. Rozmowa bez zasady ma termin równy czasowi odpowiedzi kolejki.',
+    'queue.order.age': 'Najdłuższe oczekiwanie',
+    'queue.order.age.doc': 'Rozmowa, która czeka najdłużej',
+    'queue.order.due': 'Najmniej pozostałego czasu',
+    'queue.order.due.doc': 'Rozmowa, w której termin odpowiedzi według zasady poziomu obsługi mija najwcześniej',
     'queue.language_skill_ms': 'Wymagaj języka klienta przez',
     'queue.language_skill_ms.doc':
       'Jak długo nowa rozmowa jest proponowana tylko konsultantom z umiejętnością nazwaną jak kod języka klienta, na przykład de. Nie dotyczy, jeśli nikt w kolejce nie ma tej umiejętności.',

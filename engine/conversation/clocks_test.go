@@ -1,13 +1,16 @@
-package wire
+package conversation_test
 
 import (
 	"testing"
 	"time"
 
 	"parley/engine/centre"
+	"parley/engine/conversation"
 	"parley/engine/id"
 	"parley/engine/msg/conv"
 )
+
+func inUTC(string) *time.Location { return time.UTC }
 
 func TestT20ReplyIsDueInBusinessHours(t *testing.T) {
 	const minute = int64(60_000)
@@ -40,7 +43,8 @@ func TestT20ReplyIsDueInBusinessHours(t *testing.T) {
 	} {
 		v := &conv.View{Queue: queue.Bytes(), Status: open.Status, UnansweredSince: open.UnansweredSince, AssignedAt: open.AssignedAt}
 		tt.change(v)
-		warn, due := replyDue(v, &centre.Config{Queues: map[id.ID]*centre.Queue{queue: tt.queue}})
+		reply, _ := conversation.Clocks(v, &centre.Config{Queues: map[id.ID]*centre.Queue{queue: tt.queue}}, inUTC)
+		warn, due := reply.Near, reply.Due
 		if warn != tt.warn || due != tt.due {
 			t.Errorf("%s: warned at %v, due at %v", tt.name, time.UnixMilli(warn).UTC(), time.UnixMilli(due).UTC())
 		}
@@ -65,8 +69,8 @@ func TestF61ResolutionIsDueInBusinessHours(t *testing.T) {
 		{"off", centre.Off, &conv.View{Status: conv.Status_OPEN, StartedAt: monday}, 0},
 	} {
 		tt.view.Queue = queue.Bytes()
-		if due := resolveDue(tt.view, &centre.Config{Queues: map[id.ID]*centre.Queue{queue: {Hours: office, ResolveMs: tt.target}}}); due != tt.due {
-			t.Errorf("%s: due at %v", tt.name, time.UnixMilli(due).UTC())
+		if _, c := conversation.Clocks(tt.view, &centre.Config{Queues: map[id.ID]*centre.Queue{queue: {Hours: office, ResolveMs: tt.target}}}, inUTC); c.Due != tt.due {
+			t.Errorf("%s: due at %v", tt.name, time.UnixMilli(c.Due).UTC())
 		}
 	}
 }

@@ -1,0 +1,144 @@
+package conversation
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"parley/engine/centre"
+	"parley/engine/event"
+	"parley/engine/id"
+	"parley/engine/msg/conv"
+	"parley/engine/rules"
+	"parley/engine/template"
+)
+
+// cause is an event as rules see it.
+type cause struct {
+	on     rules.Trigger
+	text   *string // of a message; nil = the last message, as far as the state has it
+	target conv.Target
+}
+
+// causesOf returns the triggers of an event. A change of the status is noticed by comparing states. Messages of rules and programs trigger
+// nothing, so that no rule answers an automatic reply.
+func (c *core) causesOf(body *conv.Event, by event.Author, add func(cause)) {
+	switch b := body.GetBody().(type) {
+	case *conv.Event_Posted:
+		if !b.Posted.Note && c.byCustomer(by) {
+			add(cause{on: rules.Trigger_CUSTOMER_MESSAGE, text: &b.Posted.Text})
+		} else if !b.Posted.Note && by.IsAgent() {
+			add(cause{on: rules.Trigger_AGENT_MESSAGE, text: &b.Posted.Text})
+		}
+	case *conv.Event_Assigned:
+		if b.Assigned.How != conv.How_RETURNED { // otherwise the agent is the same as before
+			add(cause{on: rules.Trigger_ASSIGNED})
+		}
+	case *conv.Event_Labelled:
+		add(cause{on: rules.Trigger_LABEL})
+	case *conv.Event_AttributesSet, *conv.Event_CustomerAttributesSet:
+		add(cause{on: rules.Trigger_ATTRIBUTE})
+	case *conv.Event_Rated:
+		add(cause{on: rules.Trigger_RATED, text: &b.Rated.Comment})
+	case *conv.Event_TargetsSet:
+		for _, clock := range b.TargetsSet.Results {
+			if clock.Result == conv.Result_NEAR {
+				add(cause{on: rules.Trigger_TARGET_NEAR, target: clock.Target})
+			} else if clock.Result == conv.Result_MISSED {
+				add(cause{on: rules.Trigger_TARGET_MISSED, target: clock.Target})
+			}
+		}
+	}
+}
+
+// The values of fields by the numbers of their enums.
+var (
+	statusWords   = wordsOf(conv.Status_name)
+	styleWords    = wordsOf(centre.Style_name)
+	targetWords   = wordsOf(conv.Target_name)
+	priorityWords = [maxPriority + 1]string{"normal", "urgent", "high", "normal", "low"}
+	scoreWords    = [...]string{"", "bad", "fine", "good"}
+)
+
+func wordsOf(names map[int32]string) []string {
+	words := make([]string, len(names))
+	for n, name := range names {
+		words[n] = strings.ToLower(name)
+	}
+	words[0] = ""
+	return words
+}
+
+// word returns the value of a field, or "" for a number of a later release.
+func word[N ~int32](words []string, n N) string {
+	if n < 0 || int(n) >= len(words) {
+		return ""
+	}
+	return words[n]
+}
+
+func idText(i id.ID) string {
+	if i.IsZero() {
+		return ""
+	}
+	return string(i[:])
+}
+
+// facts returns what conditions test. keys are the attributes that they name.
+func (d *draft) facts(why cause, keys []string) rules.Facts {
+	f := rules.Facts{Labels: d.labels, Values: [...]string{
+		rules.Text: d.last.text, rules.Target: word(targetWords, why.target),
+		rules.Subject: d.subject, rules.Topic: d.topic, rules.Language: d.language, rules.Page: d.page, rules.Email: d.email,
+		rules.Inbox: idText(d.inbox), rules.Queue: idText(d.queue), rules.Agent: idText(d.agentOfRules()),
+		rules.Status: word(statusWords, d.status), rules.Style: word(styleWords, d.style),
+		rules.Priority: word(priorityWords[:], d.rank.Priority), rules.Score: word(scoreWords[:], d.score),
+		rules.Channel: "web", rules.LastFrom: "agent", rules.Verified: strconv.FormatBool(d.verified),
+		rules.OpenHours: strconv.FormatBool(d.env.Hours(d.queue).OpenAt(d.env.Now)),
+	}}
+	if why.text != nil {
+		f.Values[rules.Text] = *why.text
+	}
+	if d.channel == conv.Channel_EMAIL {
+		f.Values[rules.Channel] = "email"
+	}
+	if d.lastByCustomer {
+		f.Values[rules.LastFrom] = "customer"
+	}
+	for _, key := range keys {
+		if v := cmp.Or(centre.ValueOf(d.attributes, key), centre.ValueOf(d.ruleState.GetCustomerAttributes(), key)); v != nil {
+			if f.Attributes == nil {
+				f.Attributes = map[string]string{}
+			}
+			f.Attributes[key] = v.AsText()
+		}
+	}
+	return f
+}
+
+// agentOfRules returns who has the conversation, or had it when it was parked or ended.
+func (c *core) agentOfRules() id.ID {
+	if c.ended() || c.parked() {
+		return c.lastAgent
+	}
+	return c.owner
+}
+
+// render returns an automatic text in the customer's language, with its variables filled in.
+func (d *draft) render(text string) string {
+	if template.Plain(text) {
+		return text
+	}
+	return clip(template.Render(text, template.Values{
+		Language: d.language, Customer: d.name, Email: d.email, Number: strconv.FormatUint(d.number, 10),
+		Agent: d.env.Config.Agent(d.agentOfRules()).GetName(), Queue: d.env.Config.Queue(d.queue).GetName(),
+	}), MaxText)
+}
+
+// copyCustomerAttributes records the attributes of the customer that rules test, if they have changed.
+func (d *draft) copyCustomerAttributes(values []*centre.Value) {
+	same := slices.EqualFunc(values, d.ruleState.GetCustomerAttributes(), func(a, b *centre.Value) bool { return a.Key == b.Key && a.AsText() == b.AsText() })
+	if !same && d.status != conv.Status_CLOSED && d.env.ClusterVersion >= 4 {
+		d.emit(&conv.Event{Body: &conv.Event_CustomerAttributesSet{CustomerAttributesSet: &conv.CustomerAttributes{Values: values}}})
+	}
+}

@@ -1,0 +1,71 @@
+package conversation
+
+import (
+	"time"
+
+	"parley/engine/centre"
+	"parley/engine/entity"
+	"parley/engine/event"
+	"parley/engine/id"
+	"parley/engine/msg/conv"
+	"parley/engine/rules"
+)
+
+// Try returns when a rule would first have acted on a conversation with these events, or the zero time. customer has the present attributes of
+// the customer. env has a configuration in which the rule is on, and the present time. Other rules are not run again.
+func Try(rule id.ID, events []event.Event, customer []*centre.Value, env entity.Env) time.Time {
+	end, r, keys := env.Now, env.Config.ActiveRules().Rule(rule), env.Config.ActiveRules().Keys()
+	d := New().draft(entity.Input{}, &env)
+	var timer *conv.RuleTimer
+	var acted time.Time
+	facts := func(why cause, at time.Time) rules.Facts {
+		env.Now, d.ruleState = at, &conv.RuleState{CustomerAttributes: customer}
+		return d.facts(why, keys)
+	}
+	expire := func(until time.Time) {
+		if at := time.UnixMilli(timer.GetAt()); timer != nil && !at.After(until) && acted.IsZero() {
+			if f := facts(cause{}, at); d.status != conv.Status_CLOSED && r.StillMatches(&f, timer.AnyByCause) {
+				acted = at
+			}
+			timer = nil
+		}
+	}
+	var causes []cause
+	for i := range events {
+		e := &events[i]
+		if expire(e.At); !acted.IsZero() {
+			return acted
+		}
+		d.apply(e)
+		body, _ := e.Body.(*conv.Event)
+		if p := body.GetPosted(); e.Seq == 2 && p != nil {
+			causes = append(causes, cause{on: rules.Trigger_STARTED, text: &p.Text})
+		}
+		d.causesOf(body, e.By, func(why cause) { causes = append(causes, why) })
+		// Rules run at the end of a decision, and before a resolved conversation is closed.
+		if i+1 < len(events) && events[i+1].At.Equal(e.At) && body.GetResolved() == nil && !beginsDecision(&events[i+1]) {
+			continue
+		}
+		if d.seenAs != d.status {
+			d.seenAs, causes = d.status, append(causes, cause{on: rules.Trigger_STATUS})
+		}
+		for _, why := range causes {
+			switch f := facts(why, e.At); {
+			case why.on != r.On || !r.Matches(&f):
+			case r.AfterMs == 0:
+				return e.At
+			default:
+				timer = &conv.RuleTimer{At: e.At.UnixMilli() + r.AfterMs, AnyByCause: r.AnyByCause(&f)}
+			}
+		}
+		causes = causes[:0]
+	}
+	expire(end)
+	return acted
+}
+
+// beginsDecision reports whether an event cannot be part of the decision before it, or follows the point at which rules have run.
+func beginsDecision(e *event.Event) bool {
+	body, _ := e.Body.(*conv.Event)
+	return body.GetRuleActed() != nil || body.GetOffered() != nil || body.GetPosted() != nil && e.Seq > 2
+}

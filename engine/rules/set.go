@@ -1,0 +1,182 @@
+package rules
+
+import (
+	"bytes"
+	"cmp"
+	"slices"
+
+	"parley/engine/id"
+)
+
+// Compiled is a rule that is ready to be tested.
+type Compiled struct {
+	*Rule
+	ID       id.ID
+	all, any []condition
+}
+
+// Compile prepares a rule. It returns nil if a condition cannot be tested, which may be so for one that a later release has written.
+func Compile(r *Rule) *Compiled {
+	c := &Compiled{Rule: r, ID: id.FromBytes(r.Id)}
+	for i, stored := range slices.Concat(r.All, r.Any) {
+		one, err := stored.compile()
+		switch {
+		case err != nil:
+			return nil
+		case i < len(r.All):
+			c.all = append(c.all, one)
+		default:
+			c.any = append(c.any, one)
+		}
+	}
+	return c
+}
+
+// Stored returns the rule as it is stored, or nil for nil.
+func (r *Compiled) Stored() *Rule {
+	if r == nil {
+		return nil
+	}
+	return r.Rule
+}
+
+// Matches reports whether the conditions hold.
+func (r *Compiled) Matches(f *Facts) bool {
+	for i := range r.all {
+		if !r.all[i].holds(f) {
+			return false
+		}
+	}
+	for i := range r.any {
+		if r.any[i].holds(f) {
+			return true
+		}
+	}
+	return len(r.any) == 0
+}
+
+// AnyByCause reports whether one of the conditions in Any holds because of the triggering event. A rule with a delay has to remember this.
+func (r *Compiled) AnyByCause(f *Facts) bool {
+	return slices.ContainsFunc(r.any, func(c condition) bool { return c.field.ofCause() && c.holds(f) })
+}
+
+// StillMatches reports whether the conditions hold after the delay. Those about the triggering event are not tested again.
+func (r *Compiled) StillMatches(f *Facts, anyByCause bool) bool {
+	return !slices.ContainsFunc(r.all, func(c condition) bool { return !c.field.ofCause() && !c.holds(f) }) &&
+		(len(r.any) == 0 || anyByCause || slices.ContainsFunc(r.any, func(c condition) bool { return !c.field.ofCause() && c.holds(f) }))
+}
+
+// Compare orders rules as they run.
+func Compare(a, b *Rule) int { return cmp.Or(cmp.Compare(a.Order, b.Order), bytes.Compare(a.Id, b.Id)) }
+
+// Set has the rules and policies that are on. It is not changed. nil is the empty set.
+type Set struct {
+	byID      map[id.ID]*Compiled
+	byTrigger [Trigger_POLICY + 1]triggered
+	keys      []string // of the attributes that conditions test, sorted
+}
+
+// triggered has the rules of one trigger in their order.
+type triggered struct {
+	rules  []*Compiled
+	guards []ruleGuard // in the same order
+	fields guarded
+}
+
+type ruleGuard struct {
+	guard
+	rule uint16
+}
+
+// NewSet compiles rules. It takes those that have not changed from an earlier set, which may be nil.
+func NewSet(all map[id.ID]*Rule, earlier *Set) *Set {
+	var on []*Compiled
+	for i, r := range all {
+		if r.Off || r.Deleted || r.On <= 0 || r.On > Trigger_POLICY {
+			continue
+		}
+		c := earlier.Rule(i)
+		if c == nil || c.Rule != r {
+			c = Compile(r)
+		}
+		if c != nil {
+			on = append(on, c)
+		}
+	}
+	switch {
+	case len(on) == 0:
+		return nil
+	case len(on) == earlier.len() && !slices.ContainsFunc(on, func(c *Compiled) bool { return earlier.Rule(c.ID) != c }):
+		return earlier
+	}
+	slices.SortFunc(on, func(a, b *Compiled) int { return Compare(a.Rule, b.Rule) })
+	s := &Set{byID: make(map[id.ID]*Compiled, len(on))}
+	for _, c := range on {
+		s.add(c)
+	}
+	slices.Sort(s.keys)
+	s.keys = slices.Compact(s.keys)
+	return s
+}
+
+func (s *Set) len() int {
+	if s == nil {
+		return 0
+	}
+	return len(s.byID)
+}
+
+func (s *Set) add(c *Compiled) {
+	t := &s.byTrigger[c.On]
+	for _, g := range c.guards(&t.fields) {
+		t.guards = append(t.guards, ruleGuard{g, uint16(len(t.rules))})
+	}
+	s.byID[c.ID], t.rules = c, append(t.rules, c)
+	for _, one := range slices.Concat(c.all, c.any) {
+		if one.field == Attribute {
+			s.keys = append(s.keys, one.key)
+		}
+	}
+}
+
+// Rule returns a rule that is on, or nil.
+func (s *Set) Rule(i id.ID) *Compiled {
+	if s == nil {
+		return nil
+	}
+	return s.byID[i]
+}
+
+// Has reports whether a rule has the trigger.
+func (s *Set) Has(on Trigger) bool { return s != nil && len(s.byTrigger[on].rules) > 0 }
+
+// Keys returns the keys of the attributes that conditions test, sorted.
+func (s *Set) Keys() []string {
+	if s == nil {
+		return nil
+	}
+	return s.keys
+}
+
+// Next returns the first rule of a trigger that matches, from a position on, and the position behind it. It returns nil if there is none.
+// The first position is 0. The caller passes new facts after a rule has acted.
+func (s *Set) Next(on Trigger, facts *Facts, from int) (*Compiled, int) {
+	if !s.Has(on) {
+		return nil, 0
+	}
+	t := &s.byTrigger[on]
+	var f filter
+	f.fill(facts, t.fields)
+	for _, g := range t.guards {
+		if !f.passes(g.guard) || int(g.rule) < from {
+			continue
+		}
+		if from = int(g.rule) + 1; t.rules[g.rule].Matches(facts) {
+			return t.rules[g.rule], from
+		}
+	}
+	return nil, 0
+}
+
+// IsPolicy reports whether the rule is a service level policy.
+func (r *Rule) IsPolicy() bool { return r.GetOn() == Trigger_POLICY }

@@ -1,0 +1,91 @@
+// Package template renders automatic texts: it chooses the version in the customer's language and fills in variables.
+package template
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// Values are the values of the variables.
+type Values struct {
+	Language                              string // of the customer, such as de-AT
+	Customer, Email, Agent, Queue, Number string
+}
+
+var (
+	variable = regexp.MustCompile(`\{\{\s*([\w.]+)\s*(?:\|([^{}]*))?\}\}`) // as in canned responses
+	heading  = regexp.MustCompile(`(?m)^[ \t]*\[([a-z]{2,3}(?:-[A-Za-z0-9]{2,8})*)\][ \t]*\r?$`)
+)
+
+func (v *Values) of(name string) (value string, known bool) {
+	switch strings.ToLower(name) {
+	case "customer.name":
+		return v.Customer, true
+	case "customer.first_name":
+		first, _, _ := strings.Cut(v.Customer, " ")
+		return first, true
+	case "customer.email":
+		return v.Email, true
+	case "agent.name":
+		return v.Agent, true
+	case "queue.name":
+		return v.Queue, true
+	case "conversation.number":
+		return v.Number, true
+	}
+	return "", false
+}
+
+// Plain reports whether a text has neither variables nor versions, so that Render returns it unchanged.
+func Plain(text string) bool { return !strings.ContainsAny(text, "{[") }
+
+// Render returns the version of a text for the customer. A variable without a value becomes its fallback, or nothing. An unknown one stays.
+func Render(text string, v Values) string {
+	if Plain(text) {
+		return text
+	}
+	return variable.ReplaceAllStringFunc(version(text, v.Language), func(all string) string {
+		m := variable.FindStringSubmatch(all)
+		if value, known := v.of(m[1]); known {
+			return cmp.Or(value, strings.TrimSpace(m[2]))
+		}
+		return all
+	})
+}
+
+// version returns the part of a text that follows the line [de-AT], or else [de]. Without either it returns the part before the first such line,
+// or the first version if that part is empty.
+func version(text, language string) string {
+	headings := heading.FindAllStringSubmatchIndex(text, -1)
+	if headings == nil {
+		return text
+	}
+	general, _, _ := strings.Cut(language, "-")
+	find := func(tag string) int {
+		return slices.IndexFunc(headings, func(h []int) bool { return strings.EqualFold(text[h[2]:h[3]], tag) })
+	}
+	i := find(language)
+	if i < 0 {
+		i = find(general)
+	}
+	if first := strings.TrimSpace(text[:headings[0][0]]); i < 0 && first != "" {
+		return first
+	}
+	i, end := max(i, 0), len(text)
+	if i+1 < len(headings) {
+		end = headings[i+1][0]
+	}
+	return strings.TrimSpace(text[headings[i][1]:end])
+}
+
+// Unknown returns the first variable of a text that does not exist, or "".
+func Unknown(text string) string {
+	for _, m := range variable.FindAllStringSubmatch(text, -1) {
+		if _, known := new(Values).of(m[1]); !known {
+			return m[1]
+		}
+	}
+	return ""
+}

@@ -1,0 +1,122 @@
+package gateway_test
+
+import (
+	"encoding/json"
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"parley/engine/id"
+	"parley/gateway/protocol"
+)
+
+type conditions = []protocol.Condition
+type actions = []protocol.Action
+
+// A rule is tried on the past, saved, acts on a customer's attribute, and is counted and explained.
+func TestARuleFromItsTrialToItsDeletion(t *testing.T) {
+	inCentreWith(t, true, func(h *testCentre) {
+		admin := h.agent(3)
+		done[protocol.VersionOK](admin, "put_attribute", protocol.Attribute{Key: "tier", Name: "Tier", Type: "text", Subject: "contact"})
+		h.pass(time.Second)
+		gold := func(conv string) {
+			contact := done[protocol.RowOK](admin, "view", protocol.OfConv{Conv: conv}).Row.Contact
+			done[json.RawMessage](admin, "set_attributes", map[string]any{"contact": contact, "values": map[string]any{"tier": "Gold"}})
+			h.pass(time.Second)
+		}
+		asks := func(isGold bool) (*wsClient, string) {
+			customer, conv := h.talk()
+			if isGold {
+				gold(conv)
+			}
+			done[json.RawMessage](customer, "send", protocol.Send{Conv: conv, Text: "I want a Refund"})
+			return customer, conv
+		}
+		_, earlier := asks(true)
+		asks(false)
+		h.pass(6 * time.Second)
+		rule := protocol.Rule{Name: "Gold refunds", On: "customer_message", AfterMS: 5000,
+			All:     conditions{{Field: "text", Op: "contains", Value: "refund"}, {Field: "attribute.tier", Op: "is", Value: "gold"}},
+			Actions: actions{{Do: "set_priority", Value: "urgent"}, {Do: "reply", Value: "We are on it, {{customer.email|dear customer}}"}}}
+		if got := done[protocol.TryRuleOK](admin, "try_rule", rule); got.Tried != 2 || got.Matched != 1 || got.Examples[0].Conv != earlier {
+			t.Errorf("the trial: %+v", got)
+		}
+		rule.ID = done[protocol.PutRuleOK](admin, "put_rule", rule).ID
+		h.pass(time.Second)
+
+		customer, conv := asks(true)
+		h.pass(5 * time.Second)
+		var reply protocol.PublicMessage
+		if h.ok(json.Unmarshal(customer.event("message").Body, &reply)); reply.Text != "We are on it, dear customer" || reply.From.Kind != "system" || reply.From.ID != "" || reply.Key != "" {
+			t.Errorf("the customer got %+v", reply)
+		}
+		done[json.RawMessage](customer, "send", protocol.Send{Conv: conv, Text: "refund, please"})
+		h.pass(20 * time.Second)
+
+		listed := done[protocol.RulesOK](admin, "rules", protocol.Empty{}).Rules
+		if len(listed) != 1 || listed[0].Acted != 2 || listed[0].Order != 500 || fmt.Sprint(listed[0].Actions) != fmt.Sprint(rule.Actions) {
+			t.Errorf("listed %+v", listed)
+		}
+		done[protocol.VersionOK](admin, "delete_rule", protocol.OfRule{ID: rule.ID})
+		h.pass(time.Second)
+		if w := done[protocol.WhyOK](admin, "why", protocol.OfConv{Conv: conv}); len(w.Rules) != 2 || !strings.Contains(w.Text, "“Gold refunds”") {
+			t.Errorf("why: %+v", w)
+		}
+		audit := string(done[json.RawMessage](admin, "audit", protocol.Audit{}))
+		if !strings.Contains(audit, `"kind":"rule","id":"`+rule.ID) || !strings.Contains(audit, `"field":"deleted"`) || !strings.Contains(audit, `"do":"set_priority"`) {
+			t.Errorf("the audit log: %s", audit)
+		}
+	})
+}
+
+func TestInvalidRulesAreExplained(t *testing.T) {
+	inCentre(t, func(h *testCentre) {
+		admin, note := h.agent(3), actions{{Do: "note", Value: "Seen"}}
+		for want, r := range map[string]protocol.Rule{
+			`invalid on: There is no trigger "policy"`:                 {On: "policy", Actions: note},
+			`invalid all: Condition 1: there is no field "colour"`:     {All: conditions{{Field: "colour", Op: "is", Value: "red"}}, Actions: note},
+			"invalid any: Alternative 1: there is no attribute":        {Any: conditions{{Field: "attribute.none", Op: "present"}}, Actions: note},
+			"invalid all: Condition 1: there is no queue":              {All: conditions{{Field: "queue", Op: "is", Value: id.Format(id.Queue, id.ID{1: 9})}}, Actions: note},
+			"invalid all: Condition 1: a value has at most 500":        {All: conditions{{Field: "text", Op: "matches", Value: strings.Repeat("a", 10_000)}}, Actions: note},
+			"invalid actions: A rule has 1 to 10 actions":              {},
+			`invalid actions: Action 1: there is no action "shout"`:    {Actions: actions{{Do: "shout"}}},
+			"invalid actions: Action 1: the style is fixed":            {On: "rated", Actions: actions{{Do: "set_style", Value: "live"}}},
+			`invalid actions: Action 1: there is no variable "custom"`: {Actions: actions{{Do: "reply", Value: "Hi {{custom}}"}}},
+			"invalid after_ms: A delay is between 1 second and 28":     {AfterMS: 29 * 86_400_000, Actions: note},
+			"unknown_skill actions: No agent has the skill Klingon":    {Actions: actions{{Do: "require_skill", Value: "Klingon"}}},
+		} {
+			if r.Name = "Wrong"; r.On == "" {
+				r.On = "started"
+			}
+			if e := admin.call("put_rule", r).Error; e == nil || !strings.HasPrefix(fmt.Sprintf("%s %v: %s", e.Code, e.Details["field"], e.Message), want) {
+				t.Errorf("%+v, want %s", e, want)
+			}
+		}
+	})
+}
+
+func TestF75PoliciesOrderListsAndAreReported(t *testing.T) {
+	inCentreWith(t, true, func(h *testCentre) {
+		admin, jonas, began := h.agent(3), h.agent(1), time.Now()
+		done[protocol.PutRuleOK](admin, "put_policy", protocol.Policy{Name: "Urgent", All: conditions{{Field: "priority", Op: "is", Value: "urgent"}}, FirstReplyMS: 10_000})
+		done[protocol.PutRuleOK](admin, "put_policy", protocol.Policy{Name: "Others", FirstReplyMS: 600_000})
+		h.pass(time.Second)
+		_, first := h.talk()
+		_, urgent := h.talk()
+		h.pass(time.Second)
+		h.talk()
+		done[json.RawMessage](admin, "set_priority", protocol.SetPriority{Conv: urgent, Priority: "urgent"})
+		if rows := done[protocol.ListOK](admin, "list", protocol.List{Sort: "due"}).Rows; rows[0].Conv != urgent || rows[0].Policy != "Urgent" || rows[1].Conv != first {
+			t.Errorf("by the time left: %+v", rows)
+		}
+		h.pass(10 * time.Second)
+		done[json.RawMessage](jonas, "pick", protocol.OfConv{Conv: first})
+		done[json.RawMessage](jonas, "send", protocol.Send{Conv: first, Text: "Hello"})
+		h.pass(time.Second)
+		got := done[protocol.ReportOK](admin, "report", protocol.Report{Metric: "first_reply_target", Since: began.UnixMilli(), Until: time.Now().UnixMilli(), Missed: true, Conversations: 5})
+		if row := got.Rows[0]; row.Count != 1 || *row.Of != 2 || len(got.Conversations) != 1 || got.Conversations[0].Conv != urgent {
+			t.Errorf("the report: %+v", got)
+		}
+	})
+}

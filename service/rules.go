@@ -1,0 +1,153 @@
+package service
+
+import (
+	"context"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"parley/engine/centre"
+	"parley/engine/event"
+	"parley/engine/id"
+	"parley/engine/msg/act"
+	"parley/engine/msg/cfg"
+	"parley/engine/org"
+	"parley/engine/report"
+	"parley/engine/rules"
+	"parley/engine/spelling"
+	"parley/gateway/protocol"
+	"parley/index"
+	"parley/service/wire"
+)
+
+// automation is the commands about rules and service level policies.
+var automation = []*Command{
+	ask[protocol.PutRule, protocol.PutRuleOK](Command{Name: "put_rule", Needs: configEdit, Summary: "Create or replace a rule."}, putRule),
+	ask[protocol.OfRule, protocol.VersionOK](Command{Name: "delete_rule", Needs: configEdit, Summary: "Delete a rule. Timelines keep its name."}, deleteRule(id.Rule)),
+	indexed(read[protocol.Empty, protocol.RulesOK](Command{Name: "rules", Needs: reportRead, Summary: "List the rules in their order, with how often each has acted."}, listRules)),
+	indexed(read[protocol.Rule, protocol.TryRuleOK](Command{Name: "try_rule", Needs: configEdit,
+		Summary: "Find the conversations among the last 1,000 in which a rule would have acted. Nothing is saved or changed."}, tryRule)),
+	ask[protocol.PutPolicy, protocol.PutRuleOK](Command{Name: "put_policy", Needs: configEdit, Summary: "Create or replace a service level policy."}, putPolicy),
+	ask[protocol.OfRule, protocol.VersionOK](Command{Name: "delete_policy", Needs: configEdit, Summary: "Delete a service level policy."}, deleteRule(id.Policy)),
+	read[protocol.Empty, protocol.PoliciesOK](Command{Name: "policies", Needs: reportRead, Summary: "List the service level policies in their order."}, listPolicies),
+}
+
+// actedWithin is the period for which the list of rules counts how often each has acted.
+const actedWithin = 30 * 24 * time.Hour
+
+func putRule(_ context.Context, x *Exec, b *protocol.PutRule) (plan, *protocol.Error) {
+	r, err := readRule(&b.Rule)
+	if err != nil {
+		return plan{}, err
+	}
+	return x.storeRule(r, b.ID, b.Expect)
+}
+
+func putPolicy(_ context.Context, x *Exec, b *protocol.PutPolicy) (plan, *protocol.Error) {
+	return x.storeRule(&rules.Rule{
+		Name: spelling.Clean(b.Name), On: rules.Trigger_POLICY, All: readConditions(b.All), Any: readConditions(b.Any), Order: b.Order, Off: b.Off,
+		FirstReplyMs: b.FirstReplyMS, NextReplyMs: b.NextReplyMS, ResolveMs: b.ResolveMS, CalendarHours: b.CalendarHours,
+	}, b.ID, b.Expect)
+}
+
+// readRule returns a rule without its id.
+func readRule(b *protocol.Rule) (*rules.Rule, *protocol.Error) {
+	r := &rules.Rule{Name: spelling.Clean(b.Name), AfterMs: b.AfterMS, All: readConditions(b.All), Any: readConditions(b.Any), Order: b.Order, Off: b.Off}
+	if r.On = rules.Trigger(rules.Trigger_value[strings.ToUpper(b.On)]); r.On == 0 || r.IsPolicy() {
+		return nil, invalid("on").Say("There is no trigger %.60q.", b.On)
+	}
+	for i, a := range b.Actions {
+		var read reader
+		if r.Actions = append(r.Actions, read.ruleAction(a)); read.err != nil {
+			return nil, read.err.With("index", i).Say("Action %d: there is no action %.60q with the value %.60q.", i+1, a.Do, a.Value)
+		}
+	}
+	return r, nil
+}
+
+func readConditions(all []protocol.Condition) (out []*rules.Condition) {
+	for _, c := range all {
+		out = append(out, &rules.Condition{Field: c.Field, Op: c.Op, Value: c.Value})
+	}
+	return out
+}
+
+func (x *Exec) storeRule(r *rules.Rule, named string, expect uint64) (plan, *protocol.Error) {
+	var read reader
+	if r.Id = x.derive("new rule").Bytes(); named != "" {
+		r.Id = read.idBytes(wire.RuleKind(r), "id", named)
+	}
+	if read.err != nil {
+		return plan{}, read.err
+	}
+	warnings, err := checkRule(r, x.Backend.Config())
+	return plan{target: org.Self, body: &cfg.Command{Body: &cfg.Command_PutRule{PutRule: r}, Expect: expect, Create: named == ""}, ok: func(reply event.Message) any {
+		ok := &protocol.PutRuleOK{VersionOK: *versionOK(reply).(*protocol.VersionOK), Warnings: warnings}
+		ok.ID = wire.RuleID(r)
+		return ok
+	}}, err
+}
+
+// checkRule refuses a rule with an explanation, or returns why it may not work as intended. A skill stays valid in a rule when its last agent
+// has lost it.
+func checkRule(r *rules.Rule, c *centre.Config) ([]protocol.RuleProblem, *protocol.Error) {
+	if wrong := c.CheckRule(r); wrong != nil {
+		text := wrong.Err.Error()
+		if wrong.Index < 0 {
+			return nil, invalid(wrong.Field).Say("%s.", strings.ToUpper(text[:1])+text[1:])
+		}
+		what := map[string]string{"all": "Condition", "any": "Alternative", "actions": "Action"}[wrong.Field]
+		return nil, invalid(wrong.Field).With("index", wrong.Index).Say("%s %d: %s.", what, wrong.Index+1, text)
+	}
+	before := c.Rules[id.FromBytes(r.Id)].GetActions()
+	for i, a := range r.Actions {
+		if a.Do == act.Do_REQUIRE_SKILL && c.UnknownSkill([]*centre.Requirement{{Name: a.Text}}, nil) != "" &&
+			!slices.ContainsFunc(before, func(b *act.Action) bool { return b.Do == a.Do && b.Text == a.Text }) {
+			return nil, unknownSkill(a.Text).With("field", "actions").With("index", i)
+		}
+	}
+	return wire.RuleProblems(append(c.RuleProblems(r), c.Undoing(r)...)), nil
+}
+
+func deleteRule(kind id.Kind) func(context.Context, *Exec, *protocol.OfRule) (plan, *protocol.Error) {
+	return func(_ context.Context, _ *Exec, b *protocol.OfRule) (plan, *protocol.Error) {
+		var read reader
+		r := &rules.Rule{Id: read.idBytes(kind, "id", b.ID), Deleted: true}
+		if kind == id.Policy {
+			r.On = rules.Trigger_POLICY
+		}
+		return plan{target: org.Self, body: &cfg.Command{Body: &cfg.Command_PutRule{PutRule: r}}, ok: versionOK}, read.err
+	}
+}
+
+// ordered returns the rules or the policies that are not deleted.
+func ordered(c *centre.Config, policies bool) []*rules.Rule {
+	return slices.DeleteFunc(slices.SortedFunc(maps.Values(c.Rules), rules.Compare), func(r *rules.Rule) bool { return r.Deleted || r.IsPolicy() != policies })
+}
+
+func listRules(ctx context.Context, x *Exec, _ *protocol.Empty) (*protocol.RulesOK, *protocol.Error) {
+	c, now := x.Backend.Config(), x.Now()
+	ok := &protocol.RulesOK{Version: c.Version, Rules: []protocol.ListedRule{}, Fields: wire.RuleFields(false)}
+	runs, partial := index.Report.Ask(ctx, x.Backend, &report.Query{
+		Metric: "rule_runs", By: report.By_AGENT, Viewer: x.Caller.ID.Bytes(), Bounds: []int64{now.Add(-actedWithin).UnixMilli(), now.Add(time.Hour).UnixMilli()},
+	})
+	acted := map[string]uint64{}
+	for _, row := range runs.Rows {
+		acted[row.Key] = row.Count
+	}
+	for _, r := range ordered(c, false) {
+		ok.Rules = append(ok.Rules, protocol.ListedRule{Rule: wire.Rule(r), Acted: acted[wire.RuleID(r)], Problems: wire.RuleProblems(c.RuleProblems(r))})
+	}
+	ok.Partial = partial
+	return ok, nil
+}
+
+func listPolicies(_ context.Context, x *Exec, _ *protocol.Empty) (*protocol.PoliciesOK, *protocol.Error) {
+	c := x.Backend.Config()
+	ok := &protocol.PoliciesOK{Version: c.Version, Policies: []protocol.ListedPolicy{}, Fields: wire.RuleFields(true)}
+	for _, r := range ordered(c, true) {
+		ok.Policies = append(ok.Policies, protocol.ListedPolicy{Policy: wire.Policy(r), Problems: wire.RuleProblems(c.RuleProblems(r))})
+	}
+	return ok, nil
+}
