@@ -29,6 +29,7 @@ export type Namespace =
   | 'mail'
   | 'files'
   | 'planning'
+  | 'rules'
   | 'skills';
 
 type Texts = Record<string, string | Plural | Record<string, string>>;

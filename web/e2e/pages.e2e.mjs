@@ -44,6 +44,8 @@ async function examples(one) {
     '/settings/inboxes/:id': [`/settings/inboxes/${ids.shop}`],
     '/settings/inboxes/:id/:tab': [], // the test follows the links of an inbox
     '/settings/agents/:id': [`/settings/agents/${centre.agents.Marta.id}`],
+    '/settings/rules/:id': ['/settings/rules/new?template=out_of_hours'],
+    '/settings/service-levels/:id': ['/settings/service-levels/new'],
     '/settings/labels/:id': [`/settings/labels/${label.id}`, `/settings/labels/${attribute.id}`],
   };
 }

@@ -9,6 +9,16 @@ const STATUSES = ['pending', 'on_hold', 'snoozed', 'resolved'] as const;
 
 const PRIORITIES = { urgent: 'doUrgent', high: 'doHigh', normal: 'doNormal', low: 'doLow' } as const;
 
+/** The actions that only rules have. The timeline names them when they are refused. */
+const OF_RULES = {
+  require_skill: 'doSkill',
+  set_style: 'doStyle',
+  set_attribute: 'doAttribute',
+  reply: 'doReply',
+  note: 'doNote',
+  notify: 'doNotify',
+} as const;
+
 const same = (a: Action) => (b: Action) => a.do === b.do && a.value === b.value;
 
 /** Adds the actions that a list does not have yet. */
@@ -24,6 +34,7 @@ export function useNames() {
   const queues = centre?.queues ?? [];
   const { labels } = useProperties();
   const name = ({ do: what, value }: Action): string => {
+    if (what in OF_RULES) return t(OF_RULES[what as keyof typeof OF_RULES], { name: value.split('=')[0]! });
     if (what === 'set_status')
       return t('doStatus', { status: statusWord({ status: value as Row['status'], route: 'idle' }) });
     if (what === 'assign') return t('doAssign', { name: agents.find((a) => a.id === value)?.name ?? '' });

@@ -8,7 +8,7 @@ import { nameOf, rated } from '../conversation/rows';
 import { SendNow } from '../conversation/SendNow';
 import { StatusMark } from '../conversation/StatusMark';
 import { Timeline } from '../conversation/timeline/Timeline';
-import { time } from '../format/clock';
+import { moment, time } from '../format/clock';
 import { oneLine } from '../format/text';
 import { usePrefs } from '../keyboard/KeyListener';
 import { t } from '../lists/locales';
@@ -197,6 +197,14 @@ export const Card = memo(function Card({
             <>
               <dt>{t('topicChosen')}</dt>
               <dd dir="auto">{row.topic}</dd>
+            </>
+          )}
+          {row.policy && (
+            <>
+              <dt>{t('policyOfConv')}</dt>
+              <dd dir="auto">{row.policy}</dd>
+              {row.reply_due && <dd className="under">{t('replyDueAt', { time: moment(row.reply_due) })}</dd>}
+              {row.resolve_due && <dd className="under">{t('resolveDueAt', { time: moment(row.resolve_due) })}</dd>}
             </>
           )}
           {row.language && (

@@ -282,6 +282,11 @@ function Due({ row, bare = false }: { row: Row; bare?: boolean }) {
     <span className={`chip num ${tone}`} title={t('dueMeans', { time: clock(due - row.unanswered_since!) })}>
       {icon}
       {words}
+      {row.policy && (
+        <bdi className="cut" style={{ maxWidth: 120 }} title={row.policy}>
+          · {row.policy}
+        </bdi>
+      )}
     </span>
   );
 }

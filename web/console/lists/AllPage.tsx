@@ -145,6 +145,7 @@ function All({ current }: { current?: string }) {
                 to={allPath(search, row)}
                 current={row.conv === current}
                 columns={wide ? columns : undefined}
+                due={query.sort === 'due'}
               />
             </div>
           )}
@@ -161,17 +162,33 @@ function Lasted({ row, idle = false }: { row: ListRow; idle?: boolean }) {
   return <span className="sub num du">{clock((row.ended_at ?? now) - row.started_at)}</span>;
 }
 
+/** The time until the next target of a conversation is due, or how late it is. */
+function TimeLeft({ row }: { row: ListRow }) {
+  const left = Math.min(row.reply_due ?? Infinity, row.resolve_due ?? Infinity) - useNow(1_000);
+  if (left === Infinity) return null;
+  return (
+    <>
+      <bdi className={`chip num ${left > 0 ? '' : 'bad'}`}>
+        {left > 0 ? main('dueIn', { time: clock(left) }) : main('lateBy', { time: clock(-left) })}
+      </bdi>{' '}
+    </>
+  );
+}
+
 /** columns: those that are shown if there is room; undefined beside a conversation. */
 function Line({
   row,
   to,
   current,
   columns,
+  due,
 }: {
   row: ListRow;
   to: string;
   current: boolean;
   columns: readonly Column[] | undefined;
+  /** The list is sorted by the time left. */
+  due: boolean;
 }) {
   const { session } = useLive();
   const has = (id: string) => columns?.some((c) => c.id === id);
@@ -192,6 +209,7 @@ function Line({
         )}
       </span>
       <span className="sub cut" dir="auto">
+        {due && <TimeLeft row={row} />}
         {by && <bdi>{by}</bdi>}
         {row.last?.file && (
           <>

@@ -158,10 +158,13 @@ export function Filters({ beside, children }: { beside: boolean; children: React
         <Choice
           field="by"
           all={t('newestFirst')}
-          of={COLUMNS.flatMap(({ id, name }) => [
-            { id, name: `${t(name)} ↑` },
-            { id: `-${id}`, name: `${t(name)} ↓` },
-          ])}
+          of={[
+            { id: 'due', name: t('timeLeftFirst') },
+            ...COLUMNS.flatMap(({ id, name }) => [
+              { id, name: `${t(name)} ↑` },
+              { id: `-${id}`, name: `${t(name)} ↓` },
+            ]),
+          ]}
         />
       )}
       {children}

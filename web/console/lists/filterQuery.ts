@@ -42,6 +42,7 @@ export function queryOf(search: URLSearchParams, attributes: readonly Attribute[
   const of = search.get('of');
   if (of === 'mine' || of === 'unassigned') query[of] = true;
   const by = search.get('by');
-  if (by) Object.assign(query, { column: by.replace('-', ''), descending: by.startsWith('-') });
+  if (by === 'due') query.sort = by;
+  else if (by) Object.assign(query, { column: by.replace('-', ''), descending: by.startsWith('-') });
   return query;
 }

@@ -1,11 +1,13 @@
 import type { BodyOf, Named } from '@parley/client';
-import { useEffect, useEffectEvent, useState } from 'react';
+import { useEffect, useEffectEvent, useMemo, useState } from 'react';
 import { Link, useSearchParams } from 'react-router';
 import { authorName } from '../format/author';
 import { moment } from '../format/clock';
 import { csv, saveCsv } from '../files/csv';
 import { number } from '../i18n';
 import { convPath } from '../lists/buckets';
+import { ruleValueText } from '../rules/auditText';
+import { Vocabulary } from '../rules/vocabulary';
 import { useLive } from '../session/context';
 import { refusal } from '../session/errorText';
 import { presenceWord } from '../session/me';
@@ -23,16 +25,19 @@ import {
   auditTable,
   changesOf,
   changeText,
+  deletesRule,
   type Entry,
   ENTRY_KINDS,
   fieldName,
   objectOf,
+  RULE,
   valueOf,
   whoDid,
+  type Words,
 } from './model/audit';
 import { keyOf, type Kind, KINDS } from './model/config';
 import { Page } from './Page';
-import { pathOf } from './paths';
+import { pathOf, RULE_PAGES } from './paths';
 import { useValueText } from './useValueText';
 import './audit.css';
 
@@ -40,7 +45,7 @@ import './audit.css';
 export function AuditPage() {
   const live = useLive();
   const { config } = useEditorState();
-  const words = useValueText();
+  const words = useWords();
   const zone = config?.settings.zone || 'UTC';
   const [search] = useSearchParams();
   const query = JSON.stringify(auditQuery(search, zone));
@@ -159,7 +164,7 @@ export function AuditPage() {
       ) : (
         <ol className="audit">
           {now.entries.map((entry) => (
-            <Row key={entry.cursor} entry={entry} />
+            <Row key={entry.cursor} entry={entry} words={words} />
           ))}
         </ol>
       )}
@@ -170,6 +175,14 @@ export function AuditPage() {
       )}
     </Page>
   );
+}
+
+/** Returns the function that formats the values of settings, rules and policies. */
+function useWords(): Words {
+  const { config } = useEditorState();
+  const ofSettings = useValueText();
+  const vocabulary = useMemo(() => config && new Vocabulary(config, []), [config]);
+  return (key, name, value) => (key === RULE ? ruleValueText(name, value, vocabulary!) : ofSettings(key, name, value));
 }
 
 /** The programs that have an API key, and those of the entries, whose keys may be revoked. */
@@ -188,11 +201,13 @@ function usePrograms(entries: readonly Entry[]): Named[] {
 /** How many entries a file has at most. */
 const MOST = 10_000;
 
-function Row({ entry }: { entry: Entry }) {
-  const words = useValueText();
+function Row({ entry, words }: { entry: Entry; words: Words }) {
   const { object } = entry;
   const kind = object?.kind === 'mail' || object?.kind === 'identity_key' ? 'inbox' : object?.kind;
   const name = <b dir="auto">{object?.name || objectOf(entry)}</b>;
+  const page = KINDS.some((k) => k === kind)
+    ? pathOf(keyOf(kind as Kind, object?.id))
+    : (kind === 'rule' || kind === 'policy') && !deletesRule(entry) && `${RULE_PAGES[kind]}/${object?.id}`;
   const actionText = auditActionText(entry);
   const chip = changeText(entry);
   const to = entry.contact
@@ -214,7 +229,7 @@ function Row({ entry }: { entry: Entry }) {
         <div>
           <p>
             {object?.name && <span className="meta">{objectOf(entry)} </span>}
-            {KINDS.some((k) => k === kind) ? <Link to={pathOf(keyOf(kind as Kind, object?.id))}>{name}</Link> : name}
+            {page ? <Link to={page}>{name}</Link> : name}
             {chip && (
               <>
                 {' '}

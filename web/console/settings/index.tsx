@@ -1,4 +1,5 @@
 import { Navigate, Route, Routes } from 'react-router';
+import { loadNamespace } from '../i18n';
 import { useLive, useLiveState } from '../session/context';
 import { lazyPage } from '../ui/lazyComponent';
 import { Empty } from '../ui/Placeholders';
@@ -28,7 +29,7 @@ const ArticlesPage = lazyPage(
 );
 const AuditPage = lazyPage(
   'supervise',
-  () => import('./AuditPage'),
+  () => loadNamespace('rules', import('./AuditPage')),
   (m) => m.AuditPage,
 );
 const GridPage = lazyPage(
@@ -36,6 +37,10 @@ const GridPage = lazyPage(
   () => import('./GridPage'),
   (m) => m.GridPage,
 );
+// Rules use texts of the lists, too.
+const rules = () => loadNamespace('lists', import('../rules'));
+const RulesPage = lazyPage('rules', rules, (m) => m.RulesPage);
+const PoliciesPage = lazyPage('rules', rules, (m) => m.PoliciesPage);
 
 /** What supervisors can open, too. */
 const SHARED = (
@@ -44,6 +49,10 @@ const SHARED = (
     <Route path="queues" element={<QueuesPage />} />
     <Route path="queues/:id" element={<QueuePage />} />
     <Route path="members" element={<GridPage />} />
+    <Route path="rules" element={<RulesPage />} />
+    <Route path="rules/:id" element={<RulesPage />} />
+    <Route path="service-levels" element={<PoliciesPage />} />
+    <Route path="service-levels/:id" element={<PoliciesPage />} />
   </>
 );
 

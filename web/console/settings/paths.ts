@@ -2,6 +2,9 @@ import { SETTINGS } from './gen/settings';
 import type { Key as Text } from './locales';
 import { idOf, type Key, type Kind, kindOf } from './model/config';
 
+/** The addresses of the lists of rules and of service level policies. */
+export const RULE_PAGES = { rule: '/settings/rules', policy: '/settings/service-levels' } as const;
+
 /** The pages of the settings, as listed in the navigation. */
 export const PLACES = [
   {
@@ -26,12 +29,20 @@ export const PLACES = [
       { path: '/settings/members', name: 'agentsInQueues', kinds: [] as Kind[] },
       { path: '/settings/agents', name: 'agents', kinds: ['agent'] as Kind[] },
       { path: '/settings/labels', name: 'labelsAndAttributes', kinds: ['label', 'attribute'] as Kind[] },
+      { path: RULE_PAGES.rule, name: 'rulesPage', kinds: [] as Kind[] },
+      { path: RULE_PAGES.policy, name: 'serviceLevelsPage', kinds: [] as Kind[] },
     ],
   },
 ] as const;
 
 /** The pages that supervisors can open. */
-export const OF_SUPERVISORS: readonly string[] = ['/settings/articles', '/settings/queues', '/settings/members'];
+export const OF_SUPERVISORS: readonly string[] = [
+  '/settings/articles',
+  '/settings/queues',
+  '/settings/members',
+  RULE_PAGES.rule,
+  RULE_PAGES.policy,
+];
 
 export type Tab = 'look' | 'proactive' | 'form' | 'work' | 'privacy' | 'mail' | 'install';
 

@@ -1,4 +1,5 @@
 import type { Row } from '@parley/client';
+import { Link } from 'react-router';
 import type { components } from '../../client/gen/api';
 import { overflowText } from '../conversation/overflow';
 import { t as common } from '../i18n';
@@ -60,6 +61,19 @@ export function Why({ row }: { row: Row }) {
             <Offer key={`${d.at} ${d.agent.id}`} decision={d} />
           ))}
         </ol>
+      )}
+      {why.rules && (
+        <dl className="why-rules">
+          <dt>{t('whyRules')}</dt>
+          {why.rules.map(({ at, rule }, i) => (
+            <dd key={i}>
+              <Link to={`/settings/rules/${rule.id}`}>
+                <bdi>{rule.name}</bdi>
+              </Link>{' '}
+              <When at={at} className="meta" />
+            </dd>
+          ))}
+        </dl>
       )}
     </div>
   );

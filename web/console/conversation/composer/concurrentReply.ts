@@ -14,7 +14,7 @@ export function concurrentReply(events: readonly Event[], self: string, since: n
     if (at < since) return undefined;
     if (ev !== 'message') continue;
     const { from, note } = body;
-    if (from.kind !== 'customer' && from.id !== self && !note) return { seq, name: from.name, at };
+    if (from.kind !== 'customer' && from.id !== self && !from.rule && !note) return { seq, name: from.name, at };
   }
   return undefined;
 }

@@ -335,10 +335,19 @@ function Bubble({ line, conv, customer, newest }: { line: Line; conv: string; cu
           </Suspense>
         )}
       </div>
-      {colleague &&
-        (face ? <Avatar id={line.who.id} name={(line.who.program ?? line.who).name} size={28} /> : <span />)}
+      {colleague && (face ? <Author who={line.who} /> : <span />)}
       {foot && <Foot line={line} newest={newest} colleague={colleague} />}
     </div>
+  );
+}
+
+/** The picture of an agent, a program or a rule. */
+function Author({ who }: { who: Line['who'] }) {
+  if (!who.rule) return <Avatar id={who.id} name={(who.program ?? who).name} size={28} />;
+  return (
+    <span className="av a28 bot" aria-hidden="true">
+      <Icon name="bot" />
+    </span>
   );
 }
 
@@ -346,6 +355,12 @@ function Foot({ line, newest, colleague }: { line: Line; newest: boolean; collea
   if (line.state === 'failed') return <Failed line={line} />;
   return (
     <div className="ft">
+      {line.who.rule && (
+        <>
+          <span>{t('automaticReply')}</span>
+          <span aria-hidden="true">·</span>
+        </>
+      )}
       {colleague && (
         <>
           <bdi>{line.who.name}</bdi>
@@ -443,7 +458,7 @@ function Note({ line, conv }: { line: Line; conv: string }) {
       data-line={line.key}
       className={`nt ${line.state === 'sending' ? 'sendin' : ''} ${line.state === 'failed' ? 'fail' : ''}`}
     >
-      <Avatar id={inCopy?.from ?? line.who.id} name={sender ?? (line.who.program ?? line.who).name} size={28} />
+      {sender ? <Avatar id={inCopy?.from ?? line.who.id} name={sender} size={28} /> : <Author who={line.who} />}
       <div>
         <div className="hd">
           <b className="cut" dir="auto">

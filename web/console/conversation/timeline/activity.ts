@@ -181,6 +181,12 @@ const CLOSED: Record<string, Key> = {
   max_wait: 'closedMaxWait',
 };
 
+const MISSED = {
+  first_reply: 'firstReplyMissed',
+  next_reply: 'nextReplyMissed',
+  resolution: 'resolutionMissed',
+} as const;
+
 /** The customer's actions in a timeline. */
 export const CUSTOMER: Named = { id: 'customer', name: '' };
 
@@ -255,7 +261,7 @@ export function activity(event: Event, self: string, owner: Named | undefined): 
       return act(
         'stClosed',
         by,
-        body.reason === 'agent' && by
+        by && (body.reason === 'agent' || by.rule)
           ? did(by, self, 'youClosed', 'nameClosed')
           : said(CLOSED[body.reason] ?? 'closedPlain'),
       );
@@ -267,6 +273,14 @@ export function activity(event: Event, self: string, owner: Named | undefined): 
       return { ...act('tag', !by || by.kind === 'customer' ? CUSTOMER : by, []), event };
     case 'skills_set':
       return { ...act('tag', by, []), event };
+    case 'rule_acted':
+      return act('bot', by ?? body.rule, said('ruleHasActed', { name: body.rule.name }));
+    case 'targets_set': {
+      const missed = (body.results ?? [])
+        .filter(({ result }) => result === 'missed')
+        .map(({ target }) => said(MISSED[target]));
+      return missed.length > 0 ? { ...act('oct', undefined, together(missed)), tone: 'bad' } : undefined;
+    }
     case 'action_refused':
       return { ...act('warn', undefined, []), tone: 'bad', event };
     case 'message_deleted':

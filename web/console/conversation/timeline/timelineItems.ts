@@ -154,7 +154,7 @@ function itemOf(event: Event, look: Look, routing: Routing, keys: Set<string>): 
         seq,
         at,
         side,
-        who: from.program ? { ...from, name: authorName(from) } : from,
+        who: from.kind === 'system' ? { ...from, name: authorName(from) } : from,
         own,
         text,
         files: files ?? [],
@@ -176,7 +176,7 @@ function itemOf(event: Event, look: Look, routing: Routing, keys: Set<string>): 
     ];
   }
   if (ev === 'unassigned' && routing.moving) return [];
-  const named = event.by?.program ? { ...event, by: { ...event.by, name: authorName(event.by) } } : event;
+  const named = event.by?.kind === 'system' ? { ...event, by: { ...event.by, name: authorName(event.by) } } : event;
   const act = routing.take(named) ?? activity(named, look.self, routing.owner);
   return act ? [act] : [];
 }

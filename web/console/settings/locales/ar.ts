@@ -554,6 +554,8 @@ export const words = {
   standsOutDark: 'واضح على الداكن، {ratio}',
   hardOnLight: 'صعب الرؤية على الفاتح، {ratio}',
   hardOnDark: 'صعب الرؤية على الداكن، {ratio}',
+  rulesPage: 'القواعد',
+  serviceLevelsPage: 'مستويات الخدمة',
   articles: 'المقالات',
   auditLog: 'سجل التدقيق',
   centreAndBreaks: 'المركز والاستراحات',

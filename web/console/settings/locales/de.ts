@@ -582,6 +582,8 @@ export const words = {
   standsOutDark: 'Hebt sich auf Dunkel ab, {ratio}',
   hardOnLight: 'Schlecht zu sehen auf Hell, {ratio}',
   hardOnDark: 'Schlecht zu sehen auf Dunkel, {ratio}',
+  rulesPage: 'Regeln',
+  serviceLevelsPage: 'Servicelevel',
   articles: 'Artikel',
   auditLog: 'Änderungsprotokoll',
   centreAndBreaks: 'Center und Pausen',

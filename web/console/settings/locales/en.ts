@@ -121,6 +121,8 @@ export const words = {
   standsOutDark: 'Stands out on dark, {ratio}',
   hardOnLight: 'Hard to see on light, {ratio}',
   hardOnDark: 'Hard to see on dark, {ratio}',
+  rulesPage: 'Rules',
+  serviceLevelsPage: 'Service levels',
   articles: 'Articles',
   auditLog: 'Audit log',
   centreAndBreaks: 'Centre and breaks',

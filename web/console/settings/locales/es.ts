@@ -583,6 +583,8 @@ export const words = {
   standsOutDark: 'Destaca sobre oscuro, {ratio}',
   hardOnLight: 'Se ve mal sobre claro, {ratio}',
   hardOnDark: 'Se ve mal sobre oscuro, {ratio}',
+  rulesPage: 'Reglas',
+  serviceLevelsPage: 'Niveles de servicio',
   articles: 'Artículos',
   auditLog: 'Registro de auditoría',
   centreAndBreaks: 'Centro y pausas',

@@ -597,6 +597,8 @@ export const words = {
   standsOutDark: 'Ressort sur fond sombre, {ratio}',
   hardOnLight: 'Peu visible sur fond clair, {ratio}',
   hardOnDark: 'Peu visible sur fond sombre, {ratio}',
+  rulesPage: 'Règles',
+  serviceLevelsPage: 'Niveaux de service',
   articles: 'Articles',
   auditLog: 'Journal d’audit',
   centreAndBreaks: 'Centre et pauses',

@@ -574,6 +574,8 @@ export const words = {
   standsOutDark: 'Wyróżnia się na ciemnym, {ratio}',
   hardOnLight: 'Słabo widoczny na jasnym, {ratio}',
   hardOnDark: 'Słabo widoczny na ciemnym, {ratio}',
+  rulesPage: 'Reguły',
+  serviceLevelsPage: 'Poziomy obsługi',
   articles: 'Artykuły',
   auditLog: 'Dziennik zmian',
   centreAndBreaks: 'Centrum i przerwy',

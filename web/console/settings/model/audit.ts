@@ -3,6 +3,7 @@ import { authorName } from '../../format/author';
 import { full, moment } from '../../format/clock';
 import { wallTime } from '../../format/snooze';
 import { daysAsked } from '../../reports/report';
+import { ruleFieldName } from '../../rules/auditText';
 import { presenceWord } from '../../session/me';
 import { list, t } from '../../supervise/locales';
 import { SETTINGS } from '../gen/settings';
@@ -36,6 +37,9 @@ export function auditQuery(search: URLSearchParams, zone: string): Record<string
   return { ...daysAsked(search, zone), ...(kind && { kind }), ...(who && { who }) };
 }
 
+/** Stands for any rule or policy in `Words`. */
+export const RULE: Key = 'rule';
+
 /** Formats the value of a field of the settings, see `useValueText`. */
 export type Words = (key: Key, name: string, value: unknown) => string;
 
@@ -45,10 +49,16 @@ const setting = (kind: Kind | undefined, name: string) =>
 
 const ofKey = (entry: Entry) => entry.object?.kind === 'api_key';
 
+const ofRule = ({ object }: Entry) => object?.kind === 'rule' || object?.kind === 'policy';
+
+/** Reports whether the entry is about the deletion of a rule or a policy. */
+export const deletesRule = (entry: Entry): boolean => ofRule(entry) && entry.changes?.[0]?.field === 'deleted';
+
 const KEY_FIELDS = { permissions: 'keyPermissions', queues: 'keyQueues', until: 'keyExpires' } as const;
 
 /** The changes to list. Every API key has a token, and `changeText` says that one was revoked. */
 export function changesOf(entry: Entry): Change[] {
+  if (deletesRule(entry)) return [];
   return (entry.changes ?? []).filter((c) => !ofKey(entry) || (c.field !== 'token' && c.field !== 'revoked'));
 }
 
@@ -56,6 +66,7 @@ export function changesOf(entry: Entry): Change[] {
 export function fieldName(entry: Entry, { field: name }: Change): string {
   const kind = kindOf(entry);
   if (setting(kind, name)) return field(kind!, name).label;
+  if (ofRule(entry)) return ruleFieldName(name);
   if (ofKey(entry) && name === 'role') return field('agent', name).label;
   if (ofKey(entry) && name in KEY_FIELDS) return s(KEY_FIELDS[name as keyof typeof KEY_FIELDS]);
   if (name === 'outbound') return t('auditOutbound');
@@ -65,6 +76,7 @@ export function fieldName(entry: Entry, { field: name }: Change): string {
 export function valueOf(entry: Entry, { field: name }: Change, value: unknown, words: Words): string {
   const kind = kindOf(entry);
   if (setting(kind, name)) return words(keyOf(kind!, entry.object?.id), name, value);
+  if (ofRule(entry)) return words(RULE, name, value);
   if (ofKey(entry) && name === 'role') return field('agent', name).words(value, {} as never);
   if (ofKey(entry) && Array.isArray(value))
     return (value as string[])
@@ -149,6 +161,7 @@ export function auditActionText(entry: Entry): string {
 /** Whether an object is new or revoked, or what was done to content; '' for changed settings. */
 export function changeText(entry: Entry): string {
   if (ofKey(entry) && entry.changes?.some((c) => c.field === 'revoked')) return t('auditRevoked');
+  if (deletesRule(entry)) return t('auditGone');
   if (entry.new || entry.did === 'made') return t('auditNew');
   return entry.kind === 'content' ? t(entry.did === 'deleted' ? 'auditGone' : 'auditChanged') : '';
 }

@@ -23,6 +23,7 @@ export const words = {
   passedOverPartial: 'قد تكون الأعداد أكبر، لأن القوائم أكبر من أن يُفحص فيها كل طلب.',
   whyRaised: 'رُفعت أولويتها بعد انتظار طويل.',
   whyOverflowBlocked: 'لا تفيض لأن القوائم الأخرى مغلقة أو ممتلئة أو بلا موظفين.',
+  whyRules: 'القواعد التي نُفّذت',
   whyOwner: 'هذه المحادثة لدى {name}.',
   whyNoOffers: 'لم تعرضها أي قائمة انتظار على أحد.',
   whyOfferedTo: 'عُرضت على {name}',

@@ -24,6 +24,7 @@ export const words = {
   passedOverPartial: 'Die Zahlen können höher sein, weil die Warteschlangen zu groß sind, um jede Anfrage zu prüfen.',
   whyRaised: 'Seine Priorität wurde nach langem Warten erhöht.',
   whyOverflowBlocked: 'Es läuft nicht über, weil die anderen Warteschlangen geschlossen, voll oder unbesetzt sind.',
+  whyRules: 'Ausgeführte Regeln',
   whyOwner: '{name} hat dieses Gespräch.',
   whyNoOffers: 'Keine Warteschlange hat dafür jemanden angefragt.',
   whyOfferedTo: 'Anfrage an {name}',

@@ -25,6 +25,7 @@ export const words = {
   passedOverPartial: 'The numbers may be higher, because the queues are too large to check every offer.',
   whyRaised: 'Its priority was raised after a long wait.',
   whyOverflowBlocked: 'It does not overflow, because the other queues are closed, full or unstaffed.',
+  whyRules: 'Rules that acted',
   whyOwner: '{name} has this conversation.',
   whyNoOffers: 'No queue has offered it to anybody.',
   whyOfferedTo: 'Offered to {name}',

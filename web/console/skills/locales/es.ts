@@ -25,6 +25,7 @@ export const words = {
     'Las cifras pueden ser mayores, porque las colas son demasiado grandes para revisar cada solicitud.',
   whyRaised: 'Su prioridad se subió tras una larga espera.',
   whyOverflowBlocked: 'No se desborda porque las otras colas están cerradas, llenas o sin agentes.',
+  whyRules: 'Reglas que actuaron',
   whyOwner: '{name} tiene esta conversación.',
   whyNoOffers: 'Ninguna cola la ha ofrecido a nadie.',
   whyOfferedTo: 'Ofrecida a {name}',

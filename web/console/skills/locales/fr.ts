@@ -25,6 +25,7 @@ export const words = {
     'Les nombres peuvent être plus élevés, car les files sont trop grandes pour vérifier chaque demande.',
   whyRaised: 'Sa priorité a été relevée après une longue attente.',
   whyOverflowBlocked: 'Elle ne déborde pas, car les autres files sont fermées, pleines ou sans conseiller.',
+  whyRules: 'Règles qui ont agi',
   whyOwner: '{name} a cette conversation.',
   whyNoOffers: 'Aucune file ne l’a proposée à quelqu’un.',
   whyOfferedTo: 'Proposée à {name}',

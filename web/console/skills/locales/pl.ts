@@ -24,6 +24,7 @@ export const words = {
   passedOverPartial: 'Liczby mogą być wyższe, bo kolejki są zbyt duże, aby sprawdzić każde zapytanie.',
   whyRaised: 'Jej priorytet podniesiono po długim oczekiwaniu.',
   whyOverflowBlocked: 'Nie jest przelewana, bo inne kolejki są zamknięte, pełne lub bez obsady.',
+  whyRules: 'Reguły, które zadziałały',
   whyOwner: 'Tę rozmowę prowadzi {name}.',
   whyNoOffers: 'Żadna kolejka nikomu jej nie zaproponowała.',
   whyOfferedTo: 'Zapytanie do: {name}',

@@ -113,6 +113,8 @@ export const words = {
     attribute: 'السمة',
     identity_key: 'هوية موقّعة',
     mail: 'حساب البريد',
+    rule: 'قاعدة',
+    policy: 'سياسة مستوى الخدمة',
     api_key: 'مفتاح API',
     article: 'مقالة',
     view: 'طريقة عرض مشتركة',

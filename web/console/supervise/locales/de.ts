@@ -116,6 +116,8 @@ export const words = {
     attribute: 'Attribut',
     identity_key: 'Signierte Identität',
     mail: 'E-Mail-Konto',
+    rule: 'Regel',
+    policy: 'Servicelevel-Richtlinie',
     api_key: 'API-Schlüssel',
     article: 'Artikel',
     view: 'Geteilte Ansicht',

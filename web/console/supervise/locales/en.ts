@@ -116,6 +116,8 @@ export const words = {
     attribute: 'Attribute',
     identity_key: 'Signed identity',
     mail: 'E-mail account',
+    rule: 'Rule',
+    policy: 'Service level policy',
     api_key: 'API key',
     article: 'Article',
     view: 'Shared view',

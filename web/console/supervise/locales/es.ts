@@ -116,6 +116,8 @@ export const words = {
     attribute: 'Atributo',
     identity_key: 'Identidad firmada',
     mail: 'Cuenta de correo',
+    rule: 'Regla',
+    policy: 'Política de nivel de servicio',
     api_key: 'Clave de API',
     article: 'Artículo',
     view: 'Vista compartida',

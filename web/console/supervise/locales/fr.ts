@@ -117,6 +117,8 @@ export const words = {
     attribute: 'Attribut',
     identity_key: 'Identité signée',
     mail: 'Compte e-mail',
+    rule: 'Règle',
+    policy: 'Politique de niveau de service',
     api_key: 'Clé API',
     article: 'Article',
     view: 'Vue partagée',

@@ -115,6 +115,8 @@ export const words = {
     attribute: 'Atrybut',
     identity_key: 'Podpisana tożsamość',
     mail: 'Konto e-mail',
+    rule: 'Reguła',
+    policy: 'Zasada poziomu obsługi',
     api_key: 'Klucz API',
     article: 'Artykuł',
     view: 'Wspólny widok',

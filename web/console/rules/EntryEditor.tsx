@@ -1,0 +1,134 @@
+import { type ReactNode, useRef, useState } from 'react';
+import { Link, useNavigate } from 'react-router';
+import type { Part } from '../conversation/timeline/activity';
+import { CommandKeys, useCommand } from '../keyboard/KeyListener';
+import { t as lists } from '../lists/locales';
+import { useLive } from '../session/context';
+import { Unsaved } from '../settings/ConfirmLeave';
+import { t as settings } from '../settings/locales';
+import { Page } from '../settings/Page';
+import { useHold } from '../shell/Upgrade';
+import { Confirm } from '../ui/Confirm';
+import { Clause, WithFault } from './controls';
+import { t } from './locales';
+import { Problems } from './Problems';
+import { type Entry, faultOf, MAX } from './rule';
+import { SentenceText } from './SentenceText';
+import type { Draft } from './useDraft';
+import type { Loaded } from './useOrderedList';
+
+/** The fields whose faults are shown at their controls. */
+const AT_CONTROL = /^(name|on|all|any|actions|\w+_ms)$/;
+
+/** The page that edits a rule or a policy: its sentence, its name, the given parts of the form, and the buttons. */
+export function EntryEditor<T extends Entry>({
+  loaded: { list, rows, readOnly },
+  draft,
+  parent,
+  untitled,
+  sentence,
+  deleteMeans,
+  effect,
+  children,
+}: {
+  loaded: Loaded<T>;
+  draft: Draft<T>;
+  /** The name and the address of the list. */
+  parent: readonly [string, string];
+  untitled: string;
+  sentence: readonly Part[];
+  deleteMeans: string;
+  effect?: ReactNode;
+  children: ReactNode;
+}) {
+  const live = useLive();
+  const navigate = useNavigate();
+  const [deleting, setDeleting] = useState(false);
+  const { id, name, off } = draft.value;
+  const saved = rows.find((row) => row.entry.id === id);
+  const finished = useRef(false);
+  const finish = (shown?: string) => {
+    finished.current = true;
+    void navigate(parent[1], { state: { shown } });
+  };
+  const submit = async () => {
+    if (!readOnly && !draft.busy && (await draft.save())) finish(id ?? list.state().snapshot?.rows.at(-1)?.entry.id);
+  };
+  const remove = () =>
+    list.remove(id!).then(
+      () => (live.toast(t('entryDeleted', { name })), finish()),
+      (error: unknown) => draft.report([faultOf(error)]),
+    );
+  useCommand('save', () => void submit(), true);
+  useHold(draft.changed ? settings('whenSavedOrDiscarded') : '');
+  const general = draft.faults.find((fault) => !AT_CONTROL.test(fault.field));
+  return (
+    <Page crumbs={[[settings('settings'), '/settings'], parent]} title={saved?.entry.name ?? untitled} effect={effect}>
+      <div className="rule-lead">
+        <p>
+          <SentenceText parts={sentence} />
+        </p>
+        <Problems of={saved?.problems ?? []} />
+        {readOnly && <p className="hint">{t('onlyAdminsChange')}</p>}
+      </div>
+      <Clause title={t('name')} readOnly={readOnly}>
+        <WithFault faults={draft.faults} field="name">
+          {(invalid) => (
+            <input
+              {...invalid}
+              className="in"
+              aria-label={t('name')}
+              autoFocus={!id}
+              dir="auto"
+              autoComplete="off"
+              maxLength={MAX.name}
+              value={name}
+              onChange={(e) => draft.change({ name: e.target.value } as Partial<T>)}
+            />
+          )}
+        </WithFault>
+        <label className="tick">
+          <input
+            type="checkbox"
+            role="switch"
+            className="sw"
+            checked={!off}
+            onChange={(e) => draft.change({ off: !e.target.checked } as Partial<T>)}
+          />
+          {t('entryActive')}
+        </label>
+      </Clause>
+      {children}
+      {!readOnly && (
+        <div className="rule-buttons">
+          <p className="t-bad" role="alert" dir="auto">
+            {general?.text}
+          </p>
+          <button type="button" className="btn pri" aria-disabled={draft.busy} onClick={() => void submit()}>
+            {settings(draft.busy ? 'saving' : 'save')} <CommandKeys id="save" />
+          </button>
+          <Link className="btn" to={parent[1]} state={{ shown: id }} onClick={() => (finished.current = true)}>
+            {lists('cancel')}
+          </Link>
+          <span className="grow" />
+          {saved && (
+            <button type="button" className="btn bad" onClick={() => setDeleting(true)}>
+              {t('deleteEntry')}
+            </button>
+          )}
+        </div>
+      )}
+      {deleting && (
+        <Confirm
+          title={t('deleteEntryAsk', { name: saved?.entry.name ?? name })}
+          action={t('deleteEntry')}
+          run={() => void remove()}
+          close={() => setDeleting(false)}
+        >
+          <p className="hint">{deleteMeans}</p>
+        </Confirm>
+      )}
+      <Unsaved changes={draft.changed ? 1 : 0} save={draft.save} stops={() => !finished.current} />
+    </Page>
+  );
+}

@@ -1,0 +1,175 @@
+import { memo, useEffect, useMemo, useRef, useState } from 'react';
+import { Link, useLocation } from 'react-router';
+import type { Part } from '../conversation/timeline/activity';
+import { t as lists } from '../lists/locales';
+import { useLive } from '../session/context';
+import { errorText } from '../session/errorText';
+import { Gradually } from '../ui/Gradually';
+import { Icon } from '../ui/Icon';
+import { Empty } from '../ui/Placeholders';
+import { useTyped } from '../ui/useTyped';
+import { count, t } from './locales';
+import type { Listed, OrderedList } from './orderedList';
+import { Problems, problemText } from './Problems';
+import type { Entry } from './rule';
+import { plainText } from './sentence';
+import { SentenceText } from './SentenceText';
+import type { Loaded } from './useOrderedList';
+import type { Vocabulary } from './vocabulary';
+
+/** Rules or policies in their order. `path` is the address of the list, below which each has its editor. */
+export function EntryList<T extends Entry>({
+  loaded: { list, rows, words, readOnly, partial },
+  path,
+  sentence,
+}: {
+  loaded: Loaded<T>;
+  path: string;
+  sentence: (entry: T, words: Vocabulary) => Part[];
+}) {
+  const [typed, setTyped] = useTyped('q');
+  /** The entry from whose editor the reader has come back. */
+  const shown = (useLocation().state as { shown?: string } | null)?.shown;
+  const lines = useMemo(
+    () =>
+      rows.map((row, index) => {
+        const parts = sentence(row.entry, words);
+        const text = [row.entry.name, plainText(parts), ...row.problems.map(problemText)].join(' ').toLowerCase();
+        return { row, index, parts, text };
+      }),
+    [rows, words, sentence],
+  );
+  const query = typed.trim().toLowerCase();
+  const found = lines.filter(({ text }) => text.includes(query));
+  return (
+    <>
+      <input
+        className="in"
+        type="search"
+        aria-label={t('findEntry')}
+        placeholder={t('findEntry')}
+        value={typed}
+        onChange={(e) => setTyped(e.target.value)}
+      />
+      {partial && <p className="hint">{t('actedPartial')}</p>}
+      {found.length === 0 && <Empty icon="search" title={t('noEntryFound')} />}
+      <ol className="rule-list">
+        <Gradually
+          list={found}
+          each={({ row, index, parts }) => (
+            <Line
+              key={row.entry.id}
+              {...{ list, row, index, parts, path, readOnly }}
+              last={index === rows.length - 1}
+              shown={row.entry.id === shown}
+            />
+          )}
+        />
+      </ol>
+    </>
+  );
+}
+
+const Line = memo(function Line({
+  list,
+  row: { entry, problems, acted },
+  index,
+  parts,
+  path,
+  readOnly,
+  last,
+  shown,
+}: {
+  list: Pick<OrderedList<Entry>, 'move' | 'setOff'>;
+  row: Listed<Entry>;
+  index: number;
+  parts: readonly Part[];
+  path: string;
+  readOnly: boolean;
+  last: boolean;
+  shown: boolean;
+}) {
+  const live = useLive();
+  const link = useRef<HTMLAnchorElement>(null);
+  useEffect(() => void (shown && link.current!.focus()), [shown]);
+  const { name, off } = entry;
+  const failed = (error: unknown) => live.toast(errorText(error), { bad: true });
+  const mover = (by: -1 | 1, label: string, impossible: boolean) => (
+    // A disabled button would lose the focus when its row arrives at the end.
+    <button
+      type="button"
+      className="ib"
+      aria-label={label}
+      title={label}
+      aria-disabled={impossible}
+      onClick={() => void (impossible || list.move(entry.id!, (at) => at + by).catch(failed))}
+    >
+      <Icon name="up" className={by < 0 ? '' : 'flip'} />
+    </button>
+  );
+  return (
+    <li>
+      {readOnly ? (
+        <span className="meta num">{index + 1}</span>
+      ) : (
+        <Position
+          label={t('entryPosition', { name })}
+          index={index}
+          move={(to) => list.move(entry.id!, () => to).catch(failed)}
+        />
+      )}
+      <div>
+        <Link ref={link} to={`${path}/${entry.id}`}>
+          <bdi>{name}</bdi>
+        </Link>{' '}
+        {off && <span className="chip">{t('entryOff')}</span>}
+        <p className="rule-sentence">
+          <SentenceText parts={parts} />
+        </p>
+        <Problems of={problems} />
+      </div>
+      <div className="row">
+        {acted !== undefined && (
+          <span className="meta num">{acted > 0 ? count('ruleActed', acted) : t('ruleNotActed')}</span>
+        )}
+        {!readOnly && (
+          <>
+            <input
+              type="checkbox"
+              role="switch"
+              className="sw"
+              aria-label={t('entryActiveNamed', { name })}
+              checked={!off}
+              onChange={() => void list.setOff(entry.id!, !off).catch(failed)}
+            />
+            {mover(-1, lists('moveNameUp', { name }), index === 0)}
+            {mover(1, t('moveNameDown', { name }), last)}
+          </>
+        )}
+      </div>
+    </li>
+  );
+});
+
+/** The number of an entry. Typing another one moves the entry there. */
+function Position({ label, index, move }: { label: string; index: number; move: (to: number) => Promise<unknown> }) {
+  const [typed, setTyped] = useState<string>();
+  const done = () => {
+    setTyped(undefined);
+    if (typed) void move(Number(typed) - 1);
+  };
+  return (
+    <input
+      className="in num"
+      inputMode="numeric"
+      aria-label={label}
+      title={label}
+      maxLength={4}
+      value={typed ?? index + 1}
+      onFocus={(e) => e.target.select()}
+      onChange={(e) => setTyped(e.target.value.replace(/\D/g, ''))}
+      onKeyDown={(e) => e.key === 'Enter' && done()}
+      onBlur={done}
+    />
+  );
+}

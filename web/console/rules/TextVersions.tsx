@@ -1,0 +1,107 @@
+import { useRef } from 'react';
+import { flushSync } from 'react-dom';
+import { languageName } from '../offers/Offers';
+import { Icon } from '../ui/Icon';
+import type { Invalid } from './controls';
+import { t } from './locales';
+import { joinVersions, splitVersions, type Version } from './versions';
+import { LANGUAGES } from './vocabulary';
+
+const VARIABLES = [
+  'customer.name',
+  'customer.first_name',
+  'customer.email',
+  'agent.name',
+  'queue.name',
+  'conversation.number',
+];
+
+/** Edits an automatic text, with one field for each of its languages. */
+export function TextVersions({
+  value,
+  set,
+  invalid,
+}: {
+  value: string;
+  set: (value: string) => void;
+  invalid: Invalid;
+}) {
+  const box = useRef<HTMLDivElement>(null);
+  const versions = splitVersions(value);
+  const unused = LANGUAGES.filter((language) => !versions.some((v) => v.language === language));
+  const fields = () => [...box.current!.querySelectorAll('textarea')];
+  const change = (next: Version[]) => {
+    flushSync(() => set(joinVersions(next)));
+    fields().at(-1)!.focus();
+  };
+  /** The index of the field that had the focus last, into which variables are inserted. */
+  const current = useRef(0);
+  const insert = (variable: string) => {
+    const index = Math.min(current.current, versions.length - 1);
+    const field = fields()[index]!;
+    field.setRangeText(variable, field.selectionStart, field.selectionEnd, 'end');
+    set(joinVersions(versions.with(index, { ...versions[index]!, text: field.value })));
+    field.focus();
+  };
+  return (
+    <div className="rule-texts" ref={box}>
+      {versions.map(({ language, text }, i) => {
+        const name = language ? languageName(language) : t(versions.length > 1 ? 'otherLanguages' : 'ruleText');
+        return (
+          <div key={i}>
+            {versions.length > 1 && (
+              <div className="row">
+                <b className="meta">{name}</b>
+                {language && (
+                  <button
+                    type="button"
+                    className="ib sm"
+                    aria-label={t('removeVersion', { name })}
+                    title={t('removeVersion', { name })}
+                    onClick={() => change(versions.toSpliced(i, 1))}
+                  >
+                    <Icon name="x" className="sm" />
+                  </button>
+                )}
+              </div>
+            )}
+            <textarea
+              {...invalid}
+              className="in area"
+              aria-label={name}
+              dir="auto"
+              rows={3}
+              value={text}
+              onFocus={() => (current.current = i)}
+              onChange={(e) => set(joinVersions(versions.with(i, { language, text: e.target.value })))}
+            />
+          </div>
+        );
+      })}
+      <div className="row">
+        <select className="in" aria-label={t('insertVariable')} value="" onChange={(e) => insert(e.target.value)}>
+          <option value="">{t('insertVariable')}</option>
+          {VARIABLES.map((name) => (
+            <option key={name}>{`{{${name}}}`}</option>
+          ))}
+        </select>
+        {unused.length > 0 && (
+          <select
+            className="in"
+            aria-label={t('addVersion')}
+            value=""
+            onChange={(e) => change([...versions, { language: e.target.value, text: '' }])}
+          >
+            <option value="">{t('addVersion')}</option>
+            {unused.map((language) => (
+              <option key={language} value={language}>
+                {languageName(language)}
+              </option>
+            ))}
+          </select>
+        )}
+      </div>
+      <p className="hint">{t('fallbackMeans')}</p>
+    </div>
+  );
+}

@@ -1,0 +1,67 @@
+import { useRef, useState } from 'react';
+import { flushSync } from 'react-dom';
+import { useLive } from '../session/context';
+import { same } from '../settings/model/config';
+import { t } from './locales';
+import { EditConflict } from './orderedList';
+import { problemText } from './Problems';
+import { type Entry, type Fault, faultOf, nameFaults } from './rule';
+import type { Loaded } from './useOrderedList';
+
+/** A rule or a policy that is being edited. */
+export interface Draft<T> {
+  value: T;
+  change(part: Partial<T>): void;
+  changed: boolean;
+  busy: boolean;
+  faults: readonly Fault[];
+  /** Shows faults, and moves the focus to the first of them. */
+  report(faults: Fault[]): void;
+  /** Returns whether it was saved. */
+  save(): Promise<boolean>;
+}
+
+/** Edits an entry, which is new if it has no id. `check` finds the faults that are reported without asking the server. */
+export function useDraft<T extends Entry>(initial: T, { list }: Loaded<T>, check: (value: T) => Fault[]): Draft<T> {
+  const live = useLive();
+  const [start] = useState(initial);
+  const [value, setValue] = useState(start);
+  const [faults, setFaults] = useState<readonly Fault[]>([]);
+  const [busy, setBusy] = useState(false);
+  /** The saved entry that the next save replaces. */
+  const replaces = useRef(start.id ? start : undefined);
+  const report = (found: Fault[]) => {
+    flushSync(() => setFaults(found));
+    document.querySelector<HTMLElement>('.set .form [aria-invalid=true]')?.focus();
+  };
+  const save = async () => {
+    const found = [...nameFaults(value), ...check(value)];
+    report(found);
+    if (found.length > 0) return false;
+    setBusy(true);
+    try {
+      const warnings = await list.save(value, replaces.current);
+      live.toast([t('entrySaved', { name: value.name }), ...warnings.map(problemText)].join(' '));
+      return true;
+    } catch (error) {
+      setBusy(false);
+      if (error instanceof EditConflict) {
+        replaces.current = error.saved as T | undefined;
+        report([{ field: '', text: t(error.saved ? 'entryChangedMeanwhile' : 'entryDeletedMeanwhile') }]);
+      } else report([faultOf(error)]);
+      return false;
+    }
+  };
+  return {
+    value,
+    change: (part) => {
+      setValue((before) => ({ ...before, ...part }));
+      setFaults((before) => before.filter(({ field }) => field !== '' && !(field in part)));
+    },
+    changed: !same(value, start),
+    busy,
+    faults,
+    report,
+    save,
+  };
+}

@@ -1,0 +1,23 @@
+/** A text in one language; '' is the language of the default. */
+export interface Version {
+  language: string;
+  text: string;
+}
+
+/** The same as in engine/template. */
+const HEADING = /^[ \t]*\[([a-z]{2,3}(?:-[A-Za-z\d]{2,8})*)\][ \t]*\r?$/;
+
+/** Splits a text at the lines such as `[de]`. The default comes first, also if it is empty. */
+export function splitVersions(text: string): Version[] {
+  const versions = [{ language: '', lines: [] as string[] }];
+  for (const line of text.split('\n')) {
+    const language = HEADING.exec(line)?.[1];
+    if (language) versions.push({ language, lines: [] });
+    else versions.at(-1)!.lines.push(line);
+  }
+  return versions.map(({ language, lines }) => ({ language, text: lines.join('\n') }));
+}
+
+export function joinVersions(versions: readonly Version[]): string {
+  return versions.map(({ language, text }) => (language ? `[${language}]\n${text}` : text)).join('\n');
+}
