@@ -1,5 +1,6 @@
-import { useState } from 'react';
+import { Suspense, useState } from 'react';
 import { Link, useSearchParams } from 'react-router';
+import { WhatIf } from '../planning/lazyWhatIf';
 import { t as settings } from '../settings/locales';
 import { RULE_PAGES } from '../settings/paths';
 import { Icon } from '../ui/Icon';
@@ -88,7 +89,19 @@ function RuleEditor({ loaded, saved }: { loaded: Loaded<Rule>; saved: Rule | und
       untitled={t('newRule')}
       sentence={ruleSentence(rule, words)}
       deleteMeans={t('deleteRuleMeans')}
-      effect={!readOnly && <Trial draft={draft} />}
+      effect={
+        !readOnly && (
+          <>
+            <Trial draft={draft} />
+            <Suspense>
+              <WhatIf
+                changes={[{ cmd: 'put_rule', body: { ...rule, name: t('newRule') } }]}
+                invalid={ruleFaults(rule).length > 0}
+              />
+            </Suspense>
+          </>
+        )
+      }
     >
       <Clause title={t('ruleWhen')} readOnly={readOnly}>
         <WithFault faults={faults} field="on">
