@@ -19,7 +19,7 @@ import (
 // maxPauses is how many times in the status pending a conversation keeps apart.
 const maxPauses = 32
 
-// Clock is the time for a target, in Unix milliseconds. The zero value is no target.
+// Clock is the time for a target, in Unix milliseconds. Target is unset if there is none.
 type Clock struct {
 	Target conv.Target
 	Since  int64
@@ -44,7 +44,7 @@ func Clocks(v *conv.View, c *centre.Config, zone func(string) *time.Location) (r
 			from = since
 		}
 		if length == 0 {
-			return Clock{}
+			return Clock{Since: since}
 		}
 		if from == 0 {
 			return Clock{Target: target, Since: since}
@@ -150,6 +150,12 @@ func (d *draft) pauses() []int64 {
 // advance returns a clock with its result, or was if nothing has changed. fulfilled is whether a clock that stops now was served. It adds
 // new results to the change. A missed target stays missed, also if another policy gives more time.
 func (d *draft) advance(was *conv.Clock, c Clock, fulfilled bool, change *conv.TargetsSet) *conv.Clock {
+	if c.Target == conv.Target_TARGET_UNSET {
+		// A clock keeps its result without a target. Otherwise a rule that changes the policy back and forth would miss it again and again.
+		if c.Target = was.GetTarget(); was.GetResult() == conv.Result_RUNNING || was.Since != c.Since {
+			c = Clock{}
+		}
+	}
 	if was != nil && was.Since != c.Since {
 		if late := was.Due != 0 && d.now() > was.Due; was.Result != conv.Result_MISSED && (late || fulfilled) {
 			over := &conv.Clock{Target: was.Target, Since: was.Since, Due: was.Due, Result: conv.Result_MET}

@@ -130,6 +130,16 @@ func TestAPendingConversationDoesNotEscalateWhenItReopens(t *testing.T) {
 	k.dueIn(k.s.View().Targets.Resolution, 59*time.Minute)
 }
 
+func TestATargetIsMissedOnceIfItsPolicyComesAndGoes(t *testing.T) {
+	k := promised(t, policy(when(hasLabel(vip)), time.Minute, 0, 0))
+	k.advance(time.Hour)
+	for _, want := range []string{"FIRST_REPLY MISSED", ""} {
+		k.do(event.Agent(ana), relabel([]id.ID{vip}, nil))
+		k.results(want)
+		k.do(event.Agent(ana), relabel(nil, []id.ID{vip}))
+	}
+}
+
 func TestAQueueServesByTheTimeLeft(t *testing.T) {
 	k := newTalk(t).rules(policy(when(hasLabel(vip)), time.Minute, 0, 0), policy(nil, time.Hour, 0, 0))
 	k.cfg.Queues[support].Order = centre.ByDue

@@ -8,7 +8,7 @@ var shelf = []struct {
 }{
 	{"Start", []string{"index", "tour"}},
 	{"Your site", []string{"install", "page-api", "api"}},
-	{"Your people", []string{"agents", "supervisors", "administration", "simulation", "privacy"}},
+	{"Your people", []string{"agents", "supervisors", "administration", "automation", "simulation", "privacy"}},
 	{"Running it", []string{"operations", "cluster", "configuration", "troubleshooting"}},
 	{"Reference", []string{"rules", "architecture", "benchmarks"}},
 }
