@@ -1,1 +1,0 @@
-import{h as e}from"./i18n-D1l5CbK_.js";function t({name:t=``,program:n}){return n?e(`programNamed`,{name:n.name}):t}export{t};

@@ -1,1 +1,0 @@
-import{_ as e}from"./i18n-D1l5CbK_.js";var{t,count:n,list:r}=e();export{t as n,n as t};

@@ -1,1 +1,0 @@
-import{_ as e}from"./i18n-D1l5CbK_.js";var{t,count:n,list:r}=e();export{r as n,t as r,n as t};
