@@ -85,6 +85,8 @@ func bodyOf(cmd, conv, contact string) any {
 		return protocol.Page{}
 	case "put_rule", "try_rule":
 		return protocol.Rule{Name: "Note", On: "rated", Actions: []protocol.Action{{Do: "note", Value: "Rated"}}}
+	case "rules", "policies":
+		return protocol.Empty{}
 	case "put_policy":
 		return protocol.Policy{Name: "Gold", ResolveMS: 60_000, Off: true}
 	case "delete_rule":

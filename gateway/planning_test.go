@@ -69,6 +69,12 @@ func TestWhatIfReplaysThePastWithAChangeThatIsNotSaved(t *testing.T) {
 			t.Error("the change was saved")
 		}
 
+		closing := protocol.Rule{Name: "Close", On: "started", Actions: []protocol.Action{{Do: "set_status", Value: "closed"}}}
+		withRule := protocol.WhatIf{Since: ask.Since, Until: ask.Until, Changes: []protocol.ConfigChange{change("put_rule", closing)}}
+		if c := done[protocol.WhatIfOK](h.agent(3), "what_if", withRule).Total; c.Unchanged.Occupancy == 0 || c.Changed.Occupancy != 0 || len(h.node.Config().Rules) > 0 {
+			t.Errorf("with a rule that closes everything: %+v", c)
+		}
+
 		ask.Changes = append(ask.Changes, change("put_member", protocol.PutMember{Queue: sales.ID, Agent: id.Format(id.Agent, demo.People[0].ID), Gone: true}))
 		if f := done[protocol.WhatIfOK](boss, "what_if", ask).Total.Changed; f.Answered != 0 || f.Waiting != 4 || f.ServiceLevel != 0 {
 			t.Errorf("without the only agent at work: %+v", f)

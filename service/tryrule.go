@@ -32,9 +32,6 @@ const (
 
 // tryRule replays the newest conversations that the caller sees, and tests the rule's conditions at each of its triggers.
 func tryRule(ctx context.Context, x *Exec, b *protocol.Rule) (*protocol.TryRuleOK, *protocol.Error) {
-	if err := x.Caller.needs(conversationRead); err != nil {
-		return nil, err
-	}
 	b.Name = cmp.Or(b.Name, "Trial") // the editor can try a rule before it has a name
 	r, bad := readRule(b)
 	if bad != nil {
@@ -79,7 +76,7 @@ func tryRule(ctx context.Context, x *Exec, b *protocol.Rule) (*protocol.TryRuleO
 		if ok.Tried++; acted[i].IsZero() {
 			continue
 		}
-		if ok.Matched++; ok.Matched <= triedExamples {
+		if ok.Matched++; ok.Matched <= triedExamples && x.Caller.can(conversationRead) {
 			ok.Examples = append(ok.Examples, protocol.RuleExample{
 				Conv: id.Format(id.Conversation, id.FromBytes(v.Id)), Number: v.Number, Name: conversation.Customer(v).Name, At: acted[i].UnixMilli(),
 			})

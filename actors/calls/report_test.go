@@ -4,6 +4,7 @@ import (
 	"context"
 	"math/rand/v2"
 	"slices"
+	"strings"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -20,12 +21,14 @@ import (
 	"parley/engine/centre"
 	"parley/engine/event"
 	"parley/engine/id"
+	"parley/engine/msg/act"
 	"parley/engine/msg/art"
 	"parley/engine/msg/cfg"
 	"parley/engine/msg/conv"
 	"parley/engine/msg/ctc"
 	"parley/engine/org"
 	"parley/engine/report"
+	"parley/engine/rules"
 	"parley/index"
 	reportindex "parley/index/report"
 	"parley/internal/zone"
@@ -115,7 +118,7 @@ func TestReportsOfAllNodesAreThoseOfTheRecount(t *testing.T) {
 		}
 		counts := d.compare("a node has lost its index")
 		for _, m := range report.Metrics {
-			if counts[m.Name] == 0 {
+			if counts[m.Name] == 0 && !strings.HasPrefix(m.Name, "overflow_") { // engine/report compares those with the recount
 				c.T.Errorf("the steps lead to nothing for %s", m.Name)
 			}
 		}
@@ -158,6 +161,13 @@ func (d *reportDay) start(n *threenodes.Node) {
 func (d *reportDay) seed() {
 	n := d.Nodes[0]
 	n.Seed(2)
+	for _, r := range []*rules.Rule{
+		{Name: "Promise", On: rules.Trigger_POLICY, FirstReplyMs: 60_000, NextReplyMs: 60_000, ResolveMs: 60_000},
+		{Name: "Note", On: rules.Trigger_RATED, Actions: []*act.Action{{Do: act.Do_NOTE, Text: "Rated"}}},
+	} {
+		r.Id = threenodes.Named(r.Name).Bytes()
+		n.Must(org.Self, threenodes.Operator, &cfg.Command{Body: &cfg.Command_PutRule{PutRule: r}})
+	}
 	n.Must(org.Self, threenodes.Operator, &cfg.Command{Body: &cfg.Command_PutQueue{PutQueue: &centre.Queue{Id: reportQueues[1].Bytes(), Name: "sales", Pool: threenodes.Pool.Bytes()}}})
 	n.Must(org.Self, threenodes.Operator, &cfg.Command{Body: &cfg.Command_CreateApiKey{CreateApiKey: &centre.APIKey{Id: reportProgram.Bytes(), Name: "Script", Role: centre.Role_AGENT}}})
 	n.Must(org.Self, threenodes.Operator, &cfg.Command{Body: &cfg.Command_PutAgent{PutAgent: &centre.Agent{Id: reportSupervisor.Bytes(), Name: "Sofia", Login: "sofia",

@@ -66,7 +66,7 @@ func (e *entityActor) event(c *Call, n *entity.New, ev *event.Event, b *journal.
 	if n.By != (event.Author{}) {
 		ev.By = n.By
 	}
-	if !n.Key.IsZero() {
+	if !n.Key.IsZero() || n.By.IsRule() { // what a rule does is no part of the command that has triggered it
 		ev.Key = n.Key
 	}
 	if n.Pub {

@@ -99,6 +99,9 @@ func (d *draft) runAction(who *centre.Agent, a *act.Action, undoMs int64) (refus
 }
 
 func (d *draft) decideAction(who *centre.Agent, a *act.Action, undoMs int64) error {
+	if d.in.By.IsRule() && d.resolveAt != 0 && (handsOver(a) || a.Do == act.Do_SET_STATUS && a.Status != "resolved" && a.Status != "closed") {
+		return ErrEnded // it would cancel the agent's resolution
+	}
 	switch a.Do {
 	case act.Do_ADD_LABEL:
 		return d.label(&centre.LabelChange{Add: [][]byte{a.Id}})

@@ -58,6 +58,9 @@ func (d *draft) assign(who *centre.Agent, c *conv.Assign) error {
 		d.noteAssigned(by, target, id.ID{})
 		return nil
 	}
+	if d.in.By.IsRule() {
+		d.endSeek("transferred") // of the last agent, to whom the customer would return
+	}
 	return d.ask(target, by, how, d.mayForce(who, c.Forced) || !d.serves(target))
 }
 

@@ -92,7 +92,7 @@ func slowest(c *core) int64 {
 		all = append(all, c.silentUntil)
 	}
 	if c.route == 1 {
-		all = append(all, c.waitUntil)
+		all = append(all, c.waitUntil, c.rank.Wait.GetReviewAt())
 	}
 	if c.resolveAt == 0 {
 		all = append(all, c.replyUntil)

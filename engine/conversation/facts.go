@@ -129,8 +129,9 @@ func (d *draft) render(text string) string {
 	if template.Plain(text) {
 		return text
 	}
+	plain := func(s string) string { return strings.ReplaceAll(s, mentionMark, "@ "+mentionMark[1:]) } // a mention gives access
 	return clip(template.Render(text, template.Values{
-		Language: d.language, Customer: d.name, Email: d.email, Number: strconv.FormatUint(d.number, 10),
+		Language: d.language, Customer: plain(d.name), Email: plain(d.email), Number: strconv.FormatUint(d.number, 10),
 		Agent: d.env.Config.Agent(d.agentOfRules()).GetName(), Queue: d.env.Config.Queue(d.queue).GetName(),
 	}), MaxText)
 }

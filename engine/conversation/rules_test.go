@@ -323,3 +323,37 @@ func BenchmarkMessageWithRules(b *testing.B) {
 		})
 	}
 }
+
+func TestARuleDoesNotCancelAResolutionThatCanBeUndone(t *testing.T) {
+	k := opened(t, centre.Style_LIVE_RETURN).rules(on(rules.Trigger_AGENT_MESSAGE, nil, withStatus("pending")))
+	cmd := acting(say("Bye"), withStatus("resolved"))
+	cmd.GetPostWithActions().ResolveAfterMs = 10_000
+	k.do(event.Agent(ana), cmd)
+	k.advance(10 * time.Second)
+	k.is(t, conv.Status_RESOLVED, conv.Route_IDLE, id.ID{})
+}
+
+func TestACustomerWhomOnlyARuleHasAnsweredDoesNotGoAhead(t *testing.T) {
+	k := newTalk(t).rules(on(rules.Trigger_STARTED, nil, reply("We are closed"), withStatus("resolved")))
+	k.do(fromContact, start(centre.Style_MESSAGING))
+	if k.do(customer, say("Hello?")); k.s.View().Route != conv.Route_QUEUED || k.s.View().Rank.Head {
+		t.Errorf("%v", k.s.View())
+	}
+}
+
+func TestARuleAssignsAReturningCustomer(t *testing.T) {
+	k := resolved(t, centre.Style_LIVE_RETURN).rules(on(rules.Trigger_CUSTOMER_MESSAGE, nil, assignTo(bo)))
+	k.do(customer, say("Again"))
+	k.do(fromAgent, offer(conversation.Sought(k.s), bo, k.s.View().N))
+	k.is(t, conv.Status_OPEN, conv.Route_ASSIGNED, bo)
+}
+
+func TestACustomersNameMentionsNobody(t *testing.T) {
+	k := newTalk(t).rules(on(rules.Trigger_STARTED, nil, doing(act.Do_NOTE, "From {{customer.name}}")))
+	begin := start(centre.Style_LIVE)
+	begin.GetStart().Name = mentioning(stranger)
+	k.do(fromContact, begin)
+	if k.acted("1"); k.s.View().Mentioned != nil {
+		t.Errorf("%v", k.s.View())
+	}
+}

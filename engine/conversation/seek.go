@@ -82,7 +82,7 @@ func (d *draft) seekReturn() {
 		return
 	}
 	if !d.mayReturn() {
-		d.enqueue(enqueueOptions{head: true})
+		d.enqueue(enqueueOptions{head: d.wasServed()})
 		return
 	}
 	d.seekAgent(d.lastAgent, id.ID{}, conv.How_RETURNED, false)
@@ -121,11 +121,15 @@ func (d *draft) comeBack(why *conv.Reopened) {
 	d.emit(&conv.Event{Body: &conv.Event_Reopened{Reopened: why}})
 	d.returns = true
 	if home != d.queue {
-		d.enqueue(enqueueOptions{head: true, queue: home})
+		d.enqueue(enqueueOptions{head: d.wasServed(), queue: home})
 		return
 	}
 	d.seekReturn()
 }
+
+// wasServed reports whether an agent has had the conversation. Otherwise a return is no reason to go ahead of others, for example after a rule
+// has resolved it at night.
+func (d *draft) wasServed() bool { return d.had || !d.lastAgent.IsZero() }
 
 // mayReturn reports whether the last agent exists and could get the conversation again.
 func (d *draft) mayReturn() bool {

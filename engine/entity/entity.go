@@ -86,7 +86,7 @@ type New struct {
 	Body event.Message
 	Pub  bool         // customers may see it: it gets the next public number
 	By   event.Author // its actor when that is not the sender of the input: the contact sends the customer's first message; zero = the sender
-	Key  id.ID        // the client's key of that action; zero = the input's
+	Key  id.ID        // the client's key of that action; zero = the input's, unless a rule acts
 }
 
 // Outcome is the result of a decision. An outcome without events, effects and reply means only that the command was accepted.

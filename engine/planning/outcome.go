@@ -56,7 +56,7 @@ func (o *outcome) observe(e *event.Event) {
 	}
 	if o.progress.Ticket {
 		o.endWait(ticket, e.At.UnixMilli()-o.progress.Began)
-	} else if o.progress.Ended { // a program has answered it, unless the wait has ended above
+	} else if o.progress.Ended { // a program or a rule has ended it, unless the wait has ended above
 		o.endWait(answered, e.At.UnixMilli()-o.progress.Began)
 	}
 }

@@ -70,7 +70,7 @@ type RuleField struct {
 type TryRuleOK struct {
 	Tried    int           `json:"tried" doc:"conversations, at most 1,000"`
 	Matched  int           `json:"matched"`
-	Examples []RuleExample `json:"examples" doc:"the newest 20 of those"`
+	Examples []RuleExample `json:"examples" doc:"the newest 20 of those; empty without the permission conversation.read"`
 	Warnings []RuleProblem `json:"warnings,omitempty"`
 	Partial  bool          `json:"partial,omitempty" doc:"some conversations could not be read in time"`
 }

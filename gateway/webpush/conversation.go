@@ -156,7 +156,7 @@ func (c *heldConversation) posted(e *event.Event) {
 	case e.By.IsCustomer():
 		c.mu.unread = append(c.mu.unread, message{seq: e.Seq, at: e.At})
 		c.mu.unread = c.mu.unread[max(0, len(c.mu.unread)-maxUnread):]
-	default:
+	case e.By.IsAgent():
 		c.read(e.Seq)
 	}
 }

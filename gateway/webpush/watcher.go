@@ -1,6 +1,7 @@
 package webpush
 
 import (
+	"cmp"
 	"context"
 	"sync"
 	"time"
@@ -134,7 +135,8 @@ func (w *watcher) notifyMentions(view *agt.View, now time.Time) time.Duration {
 			continue
 		}
 		w.mentioned[c] = m.Seq
-		w.notify(view, ofMention(m, w.n.Backend.Config().Principal(id.FromBytes(m.By)).GetName(), now))
+		config, by := w.n.Backend.Config(), id.FromBytes(m.By)
+		w.notify(view, ofMention(m, cmp.Or(config.Principal(by).GetName(), config.Rules[by].GetName()), now))
 	}
 	return next
 }

@@ -126,7 +126,7 @@ func (m *model) list(q *listing.Query) []*listing.Row {
 		if q.Mine && !mine || q.Unassigned && (ended || owner != nil) {
 			continue
 		}
-		row := &listing.Row{View: v, Owner: owner, Rank: listing.TimesOf(v).Rank(q.Sort)}
+		row := &listing.Row{View: v, Owner: owner, Rank: listing.TimesOf(v).Rank(q.Sort, 0)}
 		if q.Column != 0 {
 			row.Rank = -listing.TimesOf(v).Active
 		}

@@ -99,9 +99,6 @@ func message(s *Scope, e *event.Event, b *conv.Posted) protocol.PublicMessage {
 	if b.Automatic {
 		m.From.Name = s.Config.Settings.GetName()
 	}
-	if e.By.IsRule() {
-		m.Key = "" // it is that of the command which has triggered the rule
-	}
 	if !m.Deleted {
 		m.Files = files(b.Attachments)
 	}

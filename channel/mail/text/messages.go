@@ -17,6 +17,7 @@ type Message struct {
 	At       time.Time
 	Author   string // empty = the customer, who gave no name
 	Customer bool
+	ByRule   bool
 	Cc       []string // of an agent's message: who gets a copy
 	InCopy   string   // address of somebody in copy who has written it in place of the customer
 	Text     string
@@ -45,7 +46,7 @@ func Messages(events []event.Event, v *conv.View, c *centre.Config) []Message {
 		if p == nil || p.Note || slices.Contains(v.Deleted, e.Seq) {
 			continue
 		}
-		m := Message{Pub: e.Pub, At: e.At, Author: v.Name, Customer: true, Text: p.Text, Files: p.Attachments}
+		m := Message{Pub: e.Pub, At: e.At, Author: v.Name, Customer: true, ByRule: e.By.IsRule(), Text: p.Text, Files: p.Attachments}
 		if e.By.IsStaff() || p.Automatic {
 			m.Author, m.Customer = cmp.Or(c.Principal(e.By.ID).GetName(), inbox), false
 			m.Cc = p.People.GetCc()

@@ -7804,7 +7804,7 @@ export interface components {
             queue: components["schemas"]["Named"];
         };
         TryRuleOK: {
-            /** @description the newest 20 of those */
+            /** @description the newest 20 of those; empty without the permission conversation.read */
             examples: components["schemas"]["RuleExample"][];
             /** Format: int64 */
             matched: number;

@@ -17,9 +17,10 @@ import { transcript } from './transcript';
 export async function saveConversation(live: Live, row: Row): Promise<void> {
   try {
     const events = await new Thread(live.connection, row.conv).whole();
-    const title = `${live.store.state.centre?.name ?? 'parley'} ${row.number}`;
+    const centre = live.store.state.centre?.name ?? 'parley';
+    const title = `${centre} ${row.number}`;
     noteExport(live, `${title}.txt`);
-    save(`${title}.txt`, new Blob([transcript(title, row, events)], { type: 'text/plain;charset=utf-8' }));
+    save(`${title}.txt`, new Blob([transcript(title, row, events, centre)], { type: 'text/plain;charset=utf-8' }));
   } catch (error) {
     live.toast(t('notLoadedWhy', { why: errorText(error) }), { bad: true });
   }

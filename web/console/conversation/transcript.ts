@@ -6,13 +6,19 @@ import { nameOf } from './rows';
 
 /**
  * Returns what customer and agents wrote to each other as text: one paragraph for each message, with its time and
- * author. Notes and deleted messages are left out, and files are listed by name.
+ * author. Notes and deleted messages are left out, and files are listed by name. Replies of rules have the name of
+ * the centre, as for the customer.
  */
-export function transcript(title: string, customer: Pick<Row, 'name' | 'email'>, events: readonly Event[]): string {
+export function transcript(
+  title: string,
+  customer: Pick<Row, 'name' | 'email'>,
+  events: readonly Event[],
+  centre = '',
+): string {
   const said = messages(events)
     .filter((e) => !e.body.note)
     .map(({ at, body: { from, text, files = [] } }) => {
-      const who = from.kind === 'customer' ? nameOf(customer) : from.name;
+      const who = from.kind === 'customer' ? nameOf(customer) : from.rule ? centre : from.name;
       return `${full(at)}\n${who}: ${[unmarked(text), ...files.map((f) => `[${f.name}]`)].filter(Boolean).join(' ')}`;
     });
   return `${[title, ...said].join('\n\n')}\n`;
