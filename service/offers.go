@@ -86,7 +86,7 @@ func (x *Exec) pastOffers(ctx context.Context, agent id.ID, period *protocol.Off
 		body, _ := e.Body.(*agt.Event)
 		switch b := body.GetBody().(type) {
 		case *agt.Event_Reserved:
-			if r := b.Reserved; !r.ByName && at < period.Until {
+			if r := b.Reserved; !r.ByName && at < period.Until && config.Sees(x.Caller.ID, id.FromBytes(r.Queue)) {
 				open[id.FromBytes(r.R)] = len(offers)
 				queue := id.FromBytes(r.Queue)
 				offers = append(offers, protocol.PastOffer{
@@ -112,7 +112,7 @@ func (x *Exec) exclusions(ctx context.Context, agent id.ID, period *protocol.Off
 	config, counts, read := x.Backend.Config(), map[routing.Reason]int{}, 0
 	queues, colleagues := map[id.ID]bool{}, []id.ID{}
 	for _, m := range config.Agent(agent).GetQueues() {
-		queues[id.FromBytes(m.Queue)] = true
+		queues[id.FromBytes(m.Queue)] = config.Sees(x.Caller.ID, id.FromBytes(m.Queue))
 	}
 	for other, a := range config.Agents {
 		if other != agent && slices.ContainsFunc(a.Queues, func(m *centre.Member) bool { return queues[id.FromBytes(m.Queue)] }) {
@@ -133,6 +133,9 @@ func (x *Exec) exclusions(ctx context.Context, agent id.ID, period *protocol.Off
 				break
 			}
 			body, _ := e.Body.(*agt.Event)
+			if !config.Sees(x.Caller.ID, id.FromBytes(body.GetReserved().GetQueue())) {
+				continue
+			}
 			var record routing.Record
 			if err := record.UnmarshalVT(body.GetReserved().GetRecord()); err != nil {
 				return nil, false, err

@@ -110,25 +110,34 @@ func ValidOverflow(steps []*OverflowStep) bool {
 	})
 }
 
-// OverflowCycle returns the names of the queues on a way from q back to q, or nil if there is none. q replaces its version in queues.
+// OverflowCycle returns the names of the queues on a way from q back to q, or nil if there is none. The way has at least one step of an
+// overflow, and may have fallbacks. q replaces its version in queues.
 func OverflowCycle(q *Queue, queues map[id.ID]*Queue) []string {
-	seen := map[id.ID]bool{}
-	var back func(*Queue) []string
-	back = func(from *Queue) []string {
+	type place struct {
+		queue      id.ID
+		overflowed bool
+	}
+	seen := map[place]bool{}
+	var back func(from *Queue, overflowed bool) []string
+	back = func(from *Queue, overflowed bool) []string {
+		var next []place
 		for _, s := range from.GetOverflow() {
-			to := id.FromBytes(s.Queue)
-			if to == id.FromBytes(q.Id) {
+			next = append(next, place{id.FromBytes(s.Queue), true})
+		}
+		for _, to := range append(next, place{id.FromBytes(from.GetFallback()), overflowed}) {
+			own := to.queue == id.FromBytes(q.Id)
+			if own && to.overflowed {
 				return []string{from.Name, q.Name}
 			}
-			if seen[to] {
+			if own || seen[to] {
 				continue
 			}
 			seen[to] = true
-			if rest := back(queues[to]); rest != nil {
+			if rest := back(queues[to.queue], to.overflowed); rest != nil {
 				return slices.Insert(rest, 0, from.Name)
 			}
 		}
 		return nil
 	}
-	return back(q)
+	return back(q, false)
 }

@@ -45,7 +45,7 @@ func (d *draft) planOverflow(wait *conv.Wait, w enqueueOptions) *que.Check {
 	}
 	// Agents of a closed queue may still accept conversations, and their offers would be faster than the replies.
 	if wait.Overflowing = q.Overflows(waited, known); wait.Overflowing {
-		d.review(wait, again)
+		d.review(wait, d.after(overflowAgainLeast))
 	}
 	return &que.Check{N: d.n + 1, WaitedMs: waited.Milliseconds()}
 }

@@ -21,6 +21,9 @@ func (d *draft) planWait(w enqueueOptions, since int64) (wait *conv.Wait, check 
 		wait.EnteredAt, last = old.EnteredAt, idOf(old.LastAgent)
 	}
 	if q.RaiseAfterMs > 0 {
+		if d.had { // its age includes the time with an agent
+			since = wait.EnteredAt
+		}
 		wait.Raised = d.now() >= since+q.RaiseAfterMs
 		d.review(wait, since+q.RaiseAfterMs)
 	}

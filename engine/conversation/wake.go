@@ -96,8 +96,8 @@ func (d *draft) expire(due int64) {
 		d.automate()
 	case d.returnUntil:
 		d.seekReturn() // to the last agent, or to the head of the queue, because a conversation waits for a break only once
-	case d.reviewDeadline():
-		d.enqueue(enqueueOptions{again: true})
+	case d.reviewDeadline(): // if a queue of its overflow has not replied, its own agents can have it meanwhile
+		d.enqueue(enqueueOptions{again: true, stays: d.rank.Wait.Overflowing})
 	default:
 		d.waitOver()
 	}
