@@ -43,6 +43,7 @@ type Chats struct {
 	Agents    int     // each with room for one conversation; 0 = as few as can hold all conversations
 	Queues    int     // among which agents and customers are divided; 0 = 1
 	Skills    int     // among which agents and customers are divided; 0 = none
+	Rules     int     // on the messages of customers and agents, of which none matches
 	Open      int     // further conversations, which wait in a queue of their own
 	Watchers  int     // supervisors who follow each conversation
 	Invited   int     // agents who are invited to each conversation
@@ -111,6 +112,9 @@ func (c Chats) prepare(ctx context.Context) (stage Fixture, err error) {
 	})
 	if err == nil && c.Skills > 0 && !c.Relay {
 		err = stage.requireSkills(ctx, c.URL, c.Token, c.Conversations)
+	}
+	if err == nil && c.Rules > 0 && !c.Relay {
+		err = c.createRules(ctx)
 	}
 	return stage, err
 }

@@ -17,6 +17,7 @@ type Settings struct {
 	Open     int     `json:"open,omitempty"`
 	Queues   int     `json:"queues,omitempty"`
 	Skills   int     `json:"skills,omitempty"`
+	Rules    int     `json:"rules,omitempty"`
 	Nodes    int     `json:"nodes,omitempty"`
 	URL      string  `json:"url,omitempty"`
 	Profile  string  `json:"profile,omitempty"`
@@ -30,7 +31,7 @@ func (s Settings) heading(scenario string) string {
 		value any
 	}{
 		{"rate", s.Rate}, {"speed", s.Speed}, {"lines", s.Lines}, {"corpus", s.Corpus}, {"watchers", s.Watchers}, {"invited", s.Invited},
-		{"open", s.Open}, {"queues", s.Queues}, {"skills", s.Skills}, {"nodes", s.Nodes}, {"url", s.URL}, {"profile", s.Profile},
+		{"open", s.Open}, {"queues", s.Queues}, {"skills", s.Skills}, {"rules", s.Rules}, {"nodes", s.Nodes}, {"url", s.URL}, {"profile", s.Profile},
 	} {
 		if value := fmt.Sprint(flag.value); value != "" && value != "0" {
 			words = append(words, "--"+flag.name, value)

@@ -40,14 +40,19 @@ type nodesFlag struct {
 	Nodes int `default:"1" help:"Nodes to start on this machine. Customers and agents are spread over their gateways."`
 }
 
-// skillsFlag is the flag of the scenarios whose conversations can require skills.
-type skillsFlag struct {
+// routingFlags are the flags of the scenarios that can have skills and rules.
+type routingFlags struct {
 	Skills int `help:"Skills that are divided among the agents. Each conversation requires one. Default: none." placeholder:"N"`
+	Rules  int `help:"Rules on messages, of which none matches. Default: none." placeholder:"N"`
 }
 
-// require adds the skills to a scenario whose agents are known.
-func (f skillsFlag) require(run *bench.Chats) error {
+// require adds the skills and rules to a scenario whose agents are known.
+func (f routingFlags) require(run *bench.Chats) error {
 	run.Skills, run.Settings.Skills = f.Skills, f.Skills
+	run.Rules, run.Settings.Rules = f.Rules, f.Rules
+	if f.Rules < 0 || f.Rules > bench.MaxRules {
+		return usageError{fmt.Errorf("bench %s: --rules must be from 0 to %d", run.Scenario, bench.MaxRules)}
+	}
 	if err := run.CheckSkills(); err != nil {
 		return usageError{fmt.Errorf("bench %s: %w", run.Scenario, err)}
 	}
@@ -132,7 +137,7 @@ type benchChatsCmd struct {
 	talkFlags
 	floorFlag
 	nodesFlag
-	skillsFlag
+	routingFlags
 	Lines int     `help:"Messages of each dialogue. Default: as many as it has." placeholder:"N"`
 	Rate  float64 `help:"Messages a second of all conversations together, by a schedule. Default: each is sent when the last one has arrived." placeholder:"N"`
 	Open  int     `help:"Further conversations that are open meanwhile. They wait in a queue without agents." placeholder:"N"`
@@ -205,7 +210,7 @@ type benchRoutingCmd struct {
 	talkFlags
 	floorFlag
 	nodesFlag
-	skillsFlag
+	routingFlags
 	Agents int     `help:"Agents, each with room for one conversation. With fewer than conversations, customers wait. Default: one for each conversation." placeholder:"N"`
 	Queues int     `help:"Queues of one pool, among which agents and customers are divided. Default: one." placeholder:"N"`
 	Rate   float64 `help:"Conversations that start in a second, by a schedule. Default: each starts when the customer's last one has ended." placeholder:"N"`
