@@ -11,7 +11,8 @@ let place;
 before(async () => {
   place = await desk();
 });
-after(() => place.close());
+// The centre has no history, so the server refuses the forecast of the staffing page, and Chromium logs that.
+after(() => place.close(/already in CLOSING or CLOSED state|status of 422/));
 
 /** The paths of all routes. Relative ones are those of the settings. */
 function routes() {

@@ -44,6 +44,8 @@ for (const [set, locale] of [
   test(`${set}nothing is cut in ${locale}`, async () => {
     const one = await place.open('/settings', { self: 'Lindiwe', locale });
     const { page } = one;
+    const shown = page.locator('.set .form section, .set .form table, .set .begin, .set.only').first();
+    await shown.waitFor(); // /settings redirects, and going there again in the same frame would undo that
     for (const width of [1360, 1280, 360]) {
       await page.setViewportSize({ width, height: 800 });
       for (const path of PAGES(one)) {
@@ -51,7 +53,7 @@ for (const [set, locale] of [
           (to) => (history.pushState({}, '', to), dispatchEvent(new PopStateEvent('popstate', { state: {} }))),
           `/settings${path}`,
         );
-        await page.locator('.set .form section, .set .form table, .set .begin, .set.only').first().waitFor();
+        await shown.waitFor();
         assert.deepEqual(await page.evaluate(faults), [], `${path} at ${width} px`);
       }
     }
