@@ -91,7 +91,7 @@ test('faults stand at their fields, the bar counts them and jumps, also to anoth
   const one = await admin('/settings/queues');
   const { page } = one;
   await page.locator('.tbl').getByRole('link', { name: 'Sales' }).click();
-  await one.field('Priority').fill('120');
+  await one.field(/^Priority/).fill('120');
   await one.field('Longest wait').fill('soon');
   await page.getByText('From 1 to 100').waitFor();
   await page.getByText('A duration such as').waitFor();
@@ -105,7 +105,7 @@ test('faults stand at their fields, the bar counts them and jumps, also to anoth
   );
   await one.save();
   assert.equal((await queue('Sales')).priority, 40, 'nothing was sent');
-  await one.field('Priority').fill('30');
+  await one.field(/^Priority/).fill('30');
   await one.field('Longest wait').fill('3:00');
   await one.save();
   await page.getByText('Another agent has this login name').waitFor();
