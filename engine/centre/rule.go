@@ -65,9 +65,9 @@ func (v *Value) AsText() string {
 	return v.GetText()
 }
 
-// Assignment parses KEY=VALUE for an attribute of conversations. An empty VALUE removes the attribute. It returns nil if there is no such
+// ParseValue parses KEY=VALUE for an attribute of conversations. An empty VALUE removes the attribute. It returns nil if there is no such
 // attribute, or if it cannot have the value.
-func (c *Config) Assignment(text string) *Value {
+func (c *Config) ParseValue(text string) *Value {
 	key, value, found := strings.Cut(text, "=")
 	a, v := c.Attribute(key), &Value{Key: key}
 	switch n, err := strconv.ParseFloat(value, 64); {
@@ -205,7 +205,7 @@ func (c *Config) checkAction(r *rules.Rule, a *act.Action) error {
 			problem = "the style is fixed when the conversation starts, so only a rule on started without a delay can set it"
 		}
 	case act.Do_SET_ATTRIBUTE:
-		if c.Assignment(a.Text) == nil {
+		if c.ParseValue(a.Text) == nil {
 			problem = "the value is KEY=VALUE, with an attribute of conversations and a value that it can have"
 		}
 	case act.Do_REPLY, act.Do_NOTE:

@@ -46,7 +46,7 @@ func (c *Config) RuleProblems(r *rules.Rule) (all []RuleProblem) {
 	for _, a := range r.Actions {
 		switch named(id.FromBytes(a.Id)); a.Do {
 		case act.Do_SET_ATTRIBUTE:
-			attribute(c.Assignment(a.Text).GetKey())
+			attribute(c.ParseValue(a.Text).GetKey())
 		case act.Do_REQUIRE_SKILL:
 			required := &Requirement{Name: a.Text}
 			known := c.HighestLevels(id.ID{}).Meets(required)

@@ -65,6 +65,13 @@ func handsOver(a *act.Action) bool {
 	return a.GetDo() == act.Do_ASSIGN || a.GetDo() == act.Do_TRANSFER
 }
 
+// parks reports whether an action sets the status pending, on hold or snoozed.
+func parks(a *act.Action) bool { return a.GetDo() == act.Do_SET_STATUS && isParked(statusOf(a)) }
+
+func statusOf(a *act.Action) conv.Status {
+	return conv.Status(conv.Status_value[strings.ToUpper(a.Status)])
+}
+
 // inOrder returns actions in the order in which they run: labels, priority and messages, then the status, then those that hand the conversation
 // over, each group as given. The later groups can take the conversation from the sender, and an assignment takes effect only when the agent
 // has answered.
@@ -99,7 +106,7 @@ func (d *draft) runAction(who *centre.Agent, a *act.Action, undoMs int64) (refus
 }
 
 func (d *draft) decideAction(who *centre.Agent, a *act.Action, undoMs int64) error {
-	if d.in.By.IsRule() && d.resolveAt != 0 && (handsOver(a) || a.Do == act.Do_SET_STATUS && a.Status != "resolved" && a.Status != "closed") {
+	if d.in.By.IsRule() && d.resolveAt != 0 && (handsOver(a) || parks(a)) {
 		return ErrEnded // it would cancel the agent's resolution
 	}
 	switch a.Do {
@@ -110,7 +117,7 @@ func (d *draft) decideAction(who *centre.Agent, a *act.Action, undoMs int64) err
 	case act.Do_SET_PRIORITY:
 		return d.setPriority(who, &conv.SetPriority{Priority: actionPriorities[a.Priority]})
 	case act.Do_SET_STATUS:
-		status := conv.Status(conv.Status_value[strings.ToUpper(a.Status)])
+		status := statusOf(a)
 		if d.in.By.IsRule() && status >= conv.Status_RESOLVED {
 			d.endByRule(status)
 			return nil

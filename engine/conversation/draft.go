@@ -28,14 +28,14 @@ type draft struct {
 	readTo  uint64       // public number up to which the customer has read
 	actor   event.Author // of the events; zero = the sender of the input
 
-	sender   event.Author  // of the input; in.By is the rule while one acts
-	starting *conv.Started // the first event, while rules can still change it
-	examined int           // how many events the rules have seen
-	seenAs   conv.Status   // the status that they saw last
+	sender         event.Author  // of the input; in.By is the rule while one acts
+	starting       *conv.Started // the first event, while rules can still change it
+	examined       int           // how many events the rules have seen
+	examinedStatus conv.Status   // the status that they saw last
 }
 
 func (s *State) draft(in entity.Input, env *entity.Env) draft {
-	d := draft{core: s.core, had: s.assignedAt != 0, readTo: s.marks["c"].seen, in: in, env: env, sender: in.By, seenAs: cmp.Or(s.status, conv.Status_NEW)}
+	d := draft{core: s.core, had: s.assignedAt != 0, readTo: s.marks["c"].seen, in: in, env: env, sender: in.By, examinedStatus: cmp.Or(s.status, conv.Status_NEW)}
 	if d.queuedN != 0 && !d.had && !d.ticket() && env.ClusterVersion >= 3 {
 		d.overdue = d.now()-d.rank.GetSinceMs() >= env.Config.Queue(d.queue).ReplyLimit().Milliseconds()
 	}

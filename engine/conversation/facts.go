@@ -21,7 +21,7 @@ type cause struct {
 	target conv.Target
 }
 
-// causesOf returns the triggers of an event. A change of the status is noticed by comparing states. Messages of rules and programs trigger
+// causesOf passes the triggers of an event to add. A change of the status is noticed by comparing states. Messages of rules and programs trigger
 // nothing, so that no rule answers an automatic reply.
 func (c *core) causesOf(body *conv.Event, by event.Author, add func(cause)) {
 	switch b := body.GetBody().(type) {
@@ -90,7 +90,7 @@ func (d *draft) facts(why cause, keys []string) rules.Facts {
 	f := rules.Facts{Labels: d.labels, Values: [...]string{
 		rules.Text: d.last.text, rules.Target: word(targetWords, why.target),
 		rules.Subject: d.subject, rules.Topic: d.topic, rules.Language: d.language, rules.Page: d.page, rules.Email: d.email,
-		rules.Inbox: idText(d.inbox), rules.Queue: idText(d.queue), rules.Agent: idText(d.agentOfRules()),
+		rules.Inbox: idText(d.inbox), rules.Queue: idText(d.queue), rules.Agent: idText(d.presentOrLastAgent()),
 		rules.Status: word(statusWords, d.status), rules.Style: word(styleWords, d.style),
 		rules.Priority: word(priorityWords[:], d.rank.Priority), rules.Score: word(scoreWords[:], d.score),
 		rules.Channel: "web", rules.LastFrom: "agent", rules.Verified: strconv.FormatBool(d.verified),
@@ -116,8 +116,8 @@ func (d *draft) facts(why cause, keys []string) rules.Facts {
 	return f
 }
 
-// agentOfRules returns who has the conversation, or had it when it was parked or ended.
-func (c *core) agentOfRules() id.ID {
+// presentOrLastAgent returns who has the conversation, or had it when it was parked or ended.
+func (c *core) presentOrLastAgent() id.ID {
 	if c.ended() || c.parked() {
 		return c.lastAgent
 	}
@@ -132,7 +132,7 @@ func (d *draft) render(text string) string {
 	plain := func(s string) string { return strings.ReplaceAll(s, mentionMark, "@ "+mentionMark[1:]) } // a mention gives access
 	return clip(template.Render(text, template.Values{
 		Language: d.language, Customer: plain(d.name), Email: plain(d.email), Number: strconv.FormatUint(d.number, 10),
-		Agent: d.env.Config.Agent(d.agentOfRules()).GetName(), Queue: d.env.Config.Queue(d.queue).GetName(),
+		Agent: d.env.Config.Agent(d.presentOrLastAgent()).GetName(), Queue: d.env.Config.Queue(d.queue).GetName(),
 	}), MaxText)
 }
 

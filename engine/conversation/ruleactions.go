@@ -33,7 +33,7 @@ func (d *draft) decideRuleAction(a *act.Action) error {
 		}
 		return nil
 	case act.Do_SET_ATTRIBUTE:
-		if v := d.env.Config.Assignment(a.Text); v != nil {
+		if v := d.env.Config.ParseValue(a.Text); v != nil {
 			return d.setAttributes(&centre.ValueChange{Values: []*centre.Value{v}})
 		}
 	case act.Do_REPLY:
@@ -97,7 +97,7 @@ func (d *draft) notify(a *act.Action) error {
 	agents := []id.ID{idOf(a.Id)}
 	switch a.Text {
 	case centre.NotifyAssignee:
-		agents = []id.ID{d.agentOfRules()}
+		agents = []id.ID{d.presentOrLastAgent()}
 	case centre.NotifySupervisors:
 		agents = d.supervisors()
 	}

@@ -39,8 +39,8 @@ func (d *draft) runRules() {
 			} else {
 				d.causesOf(body, cmp.Or(e.By, d.sender), react)
 			}
-		case d.seenAs != d.status:
-			d.seenAs = d.status
+		case d.examinedStatus != d.status:
+			d.examinedStatus = d.status
 			react(cause{on: rules.Trigger_STATUS})
 		default:
 			return

@@ -46,8 +46,8 @@ func Try(rule id.ID, events []event.Event, customer []*centre.Value, env entity.
 		if i+1 < len(events) && events[i+1].At.Equal(e.At) && body.GetResolved() == nil && !beginsDecision(&events[i+1]) {
 			continue
 		}
-		if d.seenAs != d.status {
-			d.seenAs, causes = d.status, append(causes, cause{on: rules.Trigger_STATUS})
+		if d.examinedStatus != d.status {
+			d.examinedStatus, causes = d.status, append(causes, cause{on: rules.Trigger_STATUS})
 		}
 		for _, why := range causes {
 			switch f := facts(why, e.At); {
