@@ -56,7 +56,7 @@ type ReportRow struct {
 	Incomplete bool    `json:"incomplete,omitempty" doc:"the interval is not over"`
 	Key        string  `json:"key,omitempty" doc:"id of the queue, agent or label, the topic, the style or ticket, or the hour; left out: none"`
 	Name       string  `json:"name,omitempty" doc:"of the queue, agent or label"`
-	Count      uint64  `json:"count" doc:"of occupancy: milliseconds, as of is"`
+	Count      uint64  `json:"count" doc:"for occupancy, this field and the next are milliseconds"`
 	Of         *uint64 `json:"of,omitempty" doc:"of a share: what the count is compared with"`
 	MeanMS     int64   `json:"mean_ms,omitempty" doc:"of a duration"`
 	MedianMS   int64   `json:"median_ms,omitempty" doc:"within 3 percent"`

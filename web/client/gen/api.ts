@@ -6899,7 +6899,7 @@ export interface components {
         ReportRow: {
             /**
              * Format: int64
-             * @description of occupancy: milliseconds, as of is
+             * @description for occupancy, this field and the next are milliseconds
              */
             count: number;
             /** Format: int64 */
