@@ -3,6 +3,7 @@ package actornode_test
 import (
 	"sync"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"parley/actors"
@@ -127,6 +128,7 @@ func TestViewOfAQuarantinedEntity(t *testing.T) {
 		defer r.node.Subscribe(a, g)()
 		time.Sleep(time.Second)
 		r.reply(a, "add two")
+		synctest.Wait()         // otherwise both events may share a view
 		r.reply(a, "add three") // its view is put off by 250 ms
 		for range 3 {
 			r.reply(a, "panic")

@@ -17,6 +17,7 @@ type model struct {
 	asked    id.ID // the agent with the offer
 	r        id.ID // of offer or assignment
 	last     id.ID // the last agent, to whom a customer returns
+	served   bool  // an agent has had it
 	attempt  uint64
 	highest  uint64
 	seek     id.ID // requested reservation
@@ -78,6 +79,7 @@ func (m *model) give(agent, r id.ID) {
 	m.dismiss(func(c colleague) bool { return c.transfer || c.agent == agent })
 	m.drop()
 	m.at, m.owner, m.last, m.r, m.waited, m.head, m.resolver = "open", agent, agent, r, false, false, id.ID{}
+	m.served = true
 }
 
 func (m *model) finish(closed bool) {
@@ -259,8 +261,10 @@ func (m *model) comesBack() {
 func (m *model) look() {
 	switch {
 	case !m.seek.IsZero():
-	case m.last.IsZero():
+	case m.last.IsZero() && m.served:
 		m.toTheHead()
+	case m.last.IsZero():
+		m.backToQueue()
 	default:
 		m.highest++
 		m.seek, m.seeker = pending, m.last
