@@ -2,6 +2,7 @@ package gateway_test
 
 import (
 	"net/http"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -134,6 +135,26 @@ func TestUnseenLinesReachAClosedPage(t *testing.T) {
 		told("somebody who loads a page again is away for a moment")
 		h.pass(10 * time.Second)
 		told("no page is open", "anybody there?")
+	})
+}
+
+func TestTheReplyOfARuleLeavesAMessageUnread(t *testing.T) {
+	inCentre(t, func(h *testCentre) {
+		done[protocol.PutRuleOK](h.agent(3), "put_rule", protocol.Rule{Name: "Refunds", On: "customer_message",
+			All:     conditions{{Field: "text", Op: "contains", Value: "refund"}},
+			Actions: actions{{Do: "reply", Value: "One moment"}, {Do: "notify", Value: "assignee"}}})
+		phone, desk := h.pocket(0, "marta"), h.agent(0)
+		done[protocol.Empty](desk, "presence", protocol.SetPresence{State: "accepting"})
+		customer, conv := h.talk()
+		done[protocol.SeqOK](desk, "accept", protocol.OfOffer{Conv: conv, Offer: desk.offered(conv)})
+		phone.heard() // the offer
+		done[protocol.SendOK](customer, "send", protocol.Send{Conv: conv, Text: "A refund, please"})
+		h.pass(2 * time.Minute)
+		told := phone.heard()
+		if !slices.ContainsFunc(told, func(n pushed) bool { return n.Body == "A refund, please" }) ||
+			!slices.ContainsFunc(told, func(n pushed) bool { return n.Title == "Refunds mentioned you" }) {
+			t.Errorf("told %+v", told)
+		}
 	})
 }
 

@@ -85,7 +85,7 @@ func TestASilentCustomerIsRemindedAndFreesTheSlot(t *testing.T) {
 		if h.ok(json.Unmarshal(f.Body, &m)); m.Text != "Are you still there?" || m.From.Kind != "system" || m.From.Name == "" {
 			t.Errorf("the reminder: %s", f.Body)
 		}
-		if last := jonas.row(conv).Last; last.From != "system" || last.By != nil {
+		if last := jonas.row(conv).Last; last.Text != "Does it work now?" || last.By == nil {
 			t.Errorf("the last message: %+v", last)
 		}
 		h.pass(10 * time.Second)
@@ -138,6 +138,19 @@ func TestOffersOfAnAgent(t *testing.T) {
 			if f := boss.call("offers", bad); codeOf(f) != want {
 				t.Errorf("%+v: %+v, want %s", bad, f, want)
 			}
+		}
+
+		admin := h.agent(3)
+		for _, a := range done[protocol.ConfigOK](admin, "config", protocol.Empty{}).Agents {
+			if a.Name == demo.People[2].Name {
+				a.Access = new("own_queues")
+				a.Queues = slices.DeleteFunc(a.Queues, func(m protocol.Member) bool { return m.Queue == got.Offers[0].Queue.ID })
+				done[protocol.VersionOK](admin, "put_agent", protocol.PutAgent{AgentConfig: a})
+			}
+		}
+		h.pass(time.Second)
+		if got := done[protocol.OffersOK](h.agent(2), "offers", ask); len(got.Offers) != 0 {
+			t.Errorf("a supervisor of the agent's other queue gets %+v", got)
 		}
 	})
 }

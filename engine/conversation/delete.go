@@ -117,7 +117,7 @@ func (c *core) applyDeleted(b *conv.MessageRef) {
 	// The state does not have the seq of the last message, but nobody writes twice in a millisecond.
 	mine := c.lastByCustomer == (idOf(b.By) == c.contact) && (c.last.by.IsZero() || c.last.by == idOf(b.By))
 	if c.last.exists && b.Pub > 0 && b.At == c.lastAt && mine {
-		c.last = lastMessage{by: c.last.by, automatic: c.last.automatic, deleted: true, exists: true}
+		c.last = lastMessage{by: c.last.by, deleted: true, exists: true}
 		if len(c.awaiting) == 0 && c.unansweredSince == b.At { // the only one, from a release that does not list them
 			c.unansweredSince = 0
 		}
@@ -132,7 +132,7 @@ func RefOf(e *event.Event, customer []byte) *conv.MessageRef {
 		return nil
 	}
 	by := e.By.ID.Bytes()
-	if !e.By.IsStaff() && !m.GetPosted().Automatic {
+	if !e.By.IsStaff() && !e.By.IsAutomatic() {
 		by = customer // the contact's effect delivers the first message
 	}
 	return &conv.MessageRef{Seq: e.Seq, Pub: e.Pub, At: e.At.UnixMilli(), By: by}

@@ -233,21 +233,20 @@ func (c *core) applyPosted(b *conv.Posted, e *event.Event, at int64) {
 	if b.Mailed {
 		c.mail.reply = e.Pub
 	}
-	if e.By.IsRule() { // an automatic reply answers nothing, so lists go on showing the message before it
+	if b.SilentUntil != 0 {
+		c.silentUntil, c.reminded = b.SilentUntil, e.By.IsAutomatic()
+	}
+	if e.By.IsRule() {
 		c.changeRuleState(func(s *conv.RuleState) { s.Replies++ })
+	}
+	if e.By.IsAutomatic() { // it answers nothing, so lists go on showing the message before it
 		return
 	}
-	c.last, c.lastAt = lastMessage{text: Shorten(b.Text), attachments: b.Attachments, via: b.Via, automatic: b.Automatic, exists: true}, at
+	c.last, c.lastAt = lastMessage{text: Shorten(b.Text), attachments: b.Attachments, via: b.Via, exists: true}, at
 	c.lastByCustomer = c.byCustomer(e.By)
 	if c.lastByCustomer {
 		c.applyPeople(b.People)
 		c.applyIncoming(b, at)
-		return
-	}
-	if b.SilentUntil != 0 {
-		c.silentUntil, c.reminded = b.SilentUntil, b.Automatic
-	}
-	if b.Automatic {
 		return
 	}
 	if e.By.IsStaff() {

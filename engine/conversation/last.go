@@ -12,7 +12,6 @@ type lastMessage struct {
 	attachments []*conv.Attachment
 	by          id.ID // an agent or a program
 	deleted     bool
-	automatic   bool
 	exists      bool
 }
 
@@ -20,12 +19,12 @@ func lastOf(m *conv.Posted) lastMessage {
 	if m == nil {
 		return lastMessage{}
 	}
-	return lastMessage{text: m.Text, via: m.Via, attachments: m.Attachments, by: idOf(m.By), deleted: m.Deleted, automatic: m.Automatic, exists: true}
+	return lastMessage{text: m.Text, via: m.Via, attachments: m.Attachments, by: idOf(m.By), deleted: m.Deleted, exists: true}
 }
 
 func (l *lastMessage) message() *conv.Posted {
 	if !l.exists {
 		return nil
 	}
-	return &conv.Posted{Text: l.text, Via: l.via, Attachments: l.attachments, By: l.by.Bytes(), Deleted: l.deleted, Automatic: l.automatic}
+	return &conv.Posted{Text: l.text, Via: l.via, Attachments: l.attachments, By: l.by.Bytes(), Deleted: l.deleted}
 }

@@ -50,7 +50,7 @@ func (d *draft) silenceOver() {
 	case d.silenceStep() == 0:
 		d.retimeSilence()
 	case reminder != "" && !d.reminded:
-		p := &conv.Posted{Text: reminder, Automatic: true, SilentUntil: d.silentBy()}
+		p := &conv.Posted{Text: reminder, SilentUntil: d.silentBy()}
 		d.emitAs(&conv.Event{Body: &conv.Event_Posted{Posted: p}}, event.System, id.ID{})
 	default:
 		d.park(&conv.StatusSet{Status: conv.Status_PENDING, Inactive: true})

@@ -27,7 +27,7 @@ func TestT23ASilentCustomerIsRemindedAndParked(t *testing.T) {
 	k.advance(time.Second)
 	k.expect(t, []string{"Posted"}, nil)
 	e := k.log[len(k.log)-1]
-	if p := e.Body.(*conv.Event).GetPosted(); p.Text != "Are you there?" || !p.Automatic || e.Pub == 0 || e.By != event.System {
+	if p := e.Body.(*conv.Event).GetPosted(); p.Text != "Are you there?" || e.Pub == 0 || e.By != event.System {
 		t.Errorf("reminder %+v", e)
 	}
 	if _, err := k.try(customer, deletion(k, e.Seq)); !errors.Is(err, entity.ErrForbidden) {

@@ -75,6 +75,9 @@ func (a Author) IsProgram() bool { return a.Kind == Actor_PROGRAM }
 // IsRule reports whether a rule acts.
 func (a Author) IsRule() bool { return a.Kind == Actor_RULE }
 
+// IsAutomatic reports whether a rule or a timer acts. Their messages answer nothing.
+func (a Author) IsAutomatic() bool { return a.IsRule() || a.Kind == Actor_SYSTEM }
+
 // IsStaff reports whether the author acts for the centre: an agent, a program or a rule.
 func (a Author) IsStaff() bool { return a.IsAgent() || a.IsProgram() || a.IsRule() }
 

@@ -30,7 +30,7 @@ func publicBody(s *Scope, e *event.Event) (string, protocol.PublicBody) {
 			return "other", protocol.PublicNothing{}
 		}
 		m := message(s, e, b.Posted)
-		if e.By.IsRule() { // the name of a rule is internal
+		if e.By.IsAutomatic() { // the name of a rule is internal
 			m.From = protocol.Who{Kind: "system", Name: s.Config.Settings.GetName()}
 		}
 		return "message", m
@@ -96,7 +96,7 @@ func started(s *Scope, b *conv.Started) protocol.PublicStarted {
 
 func message(s *Scope, e *event.Event, b *conv.Posted) protocol.PublicMessage {
 	m := protocol.PublicMessage{From: Author(s, e.By), Key: protocol.FormatKey(e.Key), Deleted: slices.Contains(s.View.GetDeleted(), e.Seq)}
-	if b.Automatic {
+	if e.By == event.System {
 		m.From.Name = s.Config.Settings.GetName()
 	}
 	if !m.Deleted {

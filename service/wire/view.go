@@ -62,7 +62,7 @@ func fillRow(r *protocol.Row, line *protocol.Line, v *conv.View, c *centre.Confi
 
 // lastBy returns the agent who wrote the last message.
 func lastBy(v *conv.View) []byte {
-	if v.Last == nil || v.LastByCustomer || v.Last.Automatic {
+	if v.Last == nil || v.LastByCustomer {
 		return nil
 	}
 	return cmp.Or(id.FromBytes(v.Last.By), id.FromBytes(v.LastAgent)).Bytes()
@@ -145,8 +145,6 @@ func last(line *protocol.Line, v *conv.View, c *centre.Config) *protocol.Line {
 	from := "agent"
 	if v.LastByCustomer {
 		from = "customer"
-	} else if v.Last.Automatic {
-		from = "system"
 	}
 	*line = protocol.Line{Text: v.Last.Text, At: v.LastAt, From: from, Deleted: v.Last.Deleted}
 	if by := id.FromBytes(v.Last.By); c.APIKeys[by] != nil {

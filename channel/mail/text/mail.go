@@ -259,7 +259,7 @@ func (m *Mail) Bytes() ([]byte, error) {
 		h.SetMsgIDList("References", before)
 		h.SetMsgIDList("In-Reply-To", before[len(before)-1:])
 	}
-	if m.Kind != Reply || !slices.ContainsFunc(m.Messages, func(x Message) bool { return !x.ByRule }) { // so that no absent person or other rule answers
+	if m.Kind != Reply || !slices.ContainsFunc(m.Messages, func(x Message) bool { return !x.Automatic }) { // so that no absent person or other rule answers
 		h.Set("Auto-Submitted", "auto-generated")
 		h.Set("X-Auto-Response-Suppress", "All")
 	}

@@ -35,6 +35,20 @@ func TestOnlyWhatTheCustomerSees(t *testing.T) {
 	}
 }
 
+func TestOnlyAReplyWithoutAPersonIsAutoSubmitted(t *testing.T) {
+	agent, rule := event.Agent(id.ID{1}), event.Rule(id.ID{2})
+	for _, tt := range []struct {
+		second event.Author
+		want   bool
+	}{{agent, false}, {rule, true}, {event.System, true}} {
+		all := text.Messages([]event.Event{posted(1, 1, rule, "We have your message", false), posted(2, 2, tt.second, "Hello", false)}, &conv.View{}, &centre.Config{})
+		data, err := (&text.Mail{Kind: text.Reply, Messages: all, From: "help@shop.example", To: "anna@example.org", ID: "a@b"}).Bytes()
+		if got := strings.Contains(string(data), "Auto-Submitted: auto-generated"); err != nil || got != tt.want || all[1].Customer {
+			t.Errorf("by %v: automatic %v, by the customer %v, %v", tt.second.Kind, got, all[1].Customer, err)
+		}
+	}
+}
+
 // What people enter can neither add headers nor links, nor close an element.
 func TestValuesAreNeitherHeadersNorLinks(t *testing.T) {
 	evil := "x\r\nBcc: victim@example.org\r\n\r\n<script>[a](https://evil.example)"

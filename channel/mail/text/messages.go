@@ -13,15 +13,15 @@ import (
 
 // Message is a message as an e-mail shows it.
 type Message struct {
-	Pub      uint64
-	At       time.Time
-	Author   string // empty = the customer, who gave no name
-	Customer bool
-	ByRule   bool
-	Cc       []string // of an agent's message: who gets a copy
-	InCopy   string   // address of somebody in copy who has written it in place of the customer
-	Text     string
-	Files    []*conv.Attachment
+	Pub       uint64
+	At        time.Time
+	Author    string // empty = the customer, who gave no name
+	Customer  bool
+	Automatic bool
+	Cc        []string // of an agent's message: who gets a copy
+	InCopy    string   // address of somebody in copy who has written it in place of the customer
+	Text      string
+	Files     []*conv.Attachment
 }
 
 // Messages returns what the customer of a conversation can see of events: no notes, no deleted messages, and nothing that was only typed.
@@ -46,8 +46,8 @@ func Messages(events []event.Event, v *conv.View, c *centre.Config) []Message {
 		if p == nil || p.Note || slices.Contains(v.Deleted, e.Seq) {
 			continue
 		}
-		m := Message{Pub: e.Pub, At: e.At, Author: v.Name, Customer: true, ByRule: e.By.IsRule(), Text: p.Text, Files: p.Attachments}
-		if e.By.IsStaff() || p.Automatic {
+		m := Message{Pub: e.Pub, At: e.At, Author: v.Name, Customer: true, Automatic: e.By.IsAutomatic(), Text: p.Text, Files: p.Attachments}
+		if e.By.IsStaff() || m.Automatic {
 			m.Author, m.Customer = cmp.Or(c.Principal(e.By.ID).GetName(), inbox), false
 			m.Cc = p.People.GetCc()
 		} else if p.People.GetInCopy() {

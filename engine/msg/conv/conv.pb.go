@@ -6397,7 +6397,6 @@ type Posted struct {
 	Awaits        bool                   `protobuf:"varint,181,opt,name=awaits,proto3" json:"awaits,omitempty"`                              // of a customer: listed until somebody replies
 	To            []byte                 `protobuf:"bytes,390,opt,name=to,proto3" json:"to,omitempty"`                                       // as in Post, since cluster version 3
 	People        *MailPeople            `protobuf:"bytes,720,opt,name=people,proto3" json:"people,omitempty"`                               // since cluster version 4
-	Automatic     bool                   `protobuf:"varint,820,opt,name=automatic,proto3" json:"automatic,omitempty"`                        // no person and no program has written it, and it is no reply. Since cluster version 4
 	SilentUntil   int64                  `protobuf:"varint,821,opt,name=silent_until,json=silentUntil,proto3" json:"silent_until,omitempty"` // when the customer is reminded or the conversation is parked (T23); 0 = unchanged. Since cluster version 4
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -6536,13 +6535,6 @@ func (x *Posted) GetPeople() *MailPeople {
 		return x.People
 	}
 	return nil
-}
-
-func (x *Posted) GetAutomatic() bool {
-	if x != nil {
-		return x.Automatic
-	}
-	return false
 }
 
 func (x *Posted) GetSilentUntil() int64 {
@@ -10396,7 +10388,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x01n\x18\x01 \x01(\x04R\x01n\x12\x14\n" +
 	"\x05until\x18\x02 \x01(\x03R\x05until\"$\n" +
 	"\fSilenceTimed\x12\x14\n" +
-	"\x05until\x18\x01 \x01(\x03R\x05until\"\xe3\x03\n" +
+	"\x05until\x18\x01 \x01(\x03R\x05until\"\xc4\x03\n" +
 	"\x06Posted\x12\x12\n" +
 	"\x04text\x18\x01 \x01(\tR\x04text\x129\n" +
 	"\vattachments\x18\x02 \x03(\v2\x17.parley.conv.AttachmentR\vattachments\x12\x12\n" +
@@ -10413,8 +10405,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"replyUntil\x12\x17\n" +
 	"\x06awaits\x18\xb5\x01 \x01(\bR\x06awaits\x12\x0f\n" +
 	"\x02to\x18\x86\x03 \x01(\fR\x02to\x120\n" +
-	"\x06people\x18\xd0\x05 \x01(\v2\x17.parley.conv.MailPeopleR\x06people\x12\x1d\n" +
-	"\tautomatic\x18\xb4\x06 \x01(\bR\tautomatic\x12\"\n" +
+	"\x06people\x18\xd0\x05 \x01(\v2\x17.parley.conv.MailPeopleR\x06people\x12\"\n" +
 	"\fsilent_until\x18\xb5\x06 \x01(\x03R\vsilentUntil\"\x84\x02\n" +
 	"\x06Queued\x12\f\n" +
 	"\x01n\x18\x01 \x01(\x04R\x01n\x12\x14\n" +

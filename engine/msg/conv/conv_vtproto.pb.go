@@ -6501,18 +6501,6 @@ func (m *Posted) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i--
 		dAtA[i] = 0xa8
 	}
-	if m.Automatic {
-		i--
-		if m.Automatic {
-			dAtA[i] = 1
-		} else {
-			dAtA[i] = 0
-		}
-		i--
-		dAtA[i] = 0x33
-		i--
-		dAtA[i] = 0xa0
-	}
 	if m.People != nil {
 		size, err := m.People.MarshalToSizedBufferVT(dAtA[:i])
 		if err != nil {
@@ -13032,9 +13020,6 @@ func (m *Posted) SizeVT() (n int) {
 	if m.People != nil {
 		l = m.People.SizeVT()
 		n += 2 + l + protohelpers.SizeOfVarint(uint64(l))
-	}
-	if m.Automatic {
-		n += 3
 	}
 	if m.SilentUntil != 0 {
 		n += 2 + protohelpers.SizeOfVarint(uint64(m.SilentUntil))
@@ -28579,26 +28564,6 @@ func (m *Posted) UnmarshalVT(dAtA []byte) error {
 				return err
 			}
 			iNdEx = postIndex
-		case 820:
-			if wireType != 0 {
-				return fmt.Errorf("proto: wrong wireType = %d for field Automatic", wireType)
-			}
-			var v int
-			for shift := uint(0); ; shift += 7 {
-				if shift >= 64 {
-					return protohelpers.ErrIntOverflow
-				}
-				if iNdEx >= l {
-					return io.ErrUnexpectedEOF
-				}
-				b := dAtA[iNdEx]
-				iNdEx++
-				v |= int(b&0x7F) << shift
-				if b < 0x80 {
-					break
-				}
-			}
-			m.Automatic = bool(v != 0)
 		case 821:
 			if wireType != 0 {
 				return fmt.Errorf("proto: wrong wireType = %d for field SilentUntil", wireType)
