@@ -126,6 +126,22 @@ func TestOverflowWhenFull(t *testing.T) {
 	})
 }
 
+func TestOverflowWhenFullComesBeforeTheLongestWait(t *testing.T) {
+	withBackup(t, func(h *overflowCentre) {
+		h.presence("accepting", h.jonas)
+		h.changeQueue("Sales", func(q *protocol.Queue) {
+			q.MaxWaitMS, q.Overflow = 60_000, &[]protocol.OverflowStep{{Queue: h.backup, When: "full", AfterMS: 600_000}}
+		})
+		_, overtaken := h.talk()
+		h.pass(10 * time.Second)
+		_, urgent := h.talk()
+		done[json.RawMessage](h.admin, "set_priority", protocol.SetPriority{Conv: urgent, Priority: "urgent"})
+		h.changeQueue("Sales", func(q *protocol.Queue) { q.MaxWaiting = new(int32(1)) })
+		h.expect(45*time.Second, overtaken, "Sales")
+		h.expect(6*time.Second, overtaken, "Backup")
+	})
+}
+
 // Those who wait move when the queue closes, and new ones are not offered to its agents. The way leads through a queue that is closed too.
 func TestOverflowWhenClosed(t *testing.T) {
 	withBackup(t, func(h *overflowCentre) {

@@ -120,3 +120,24 @@ func TestF75PoliciesOrderListsAndAreReported(t *testing.T) {
 		}
 	})
 }
+
+func TestTheOrderByTimeLeftFollowsAChangedTarget(t *testing.T) {
+	inCentreWith(t, true, func(h *testCentre) {
+		admin := h.agent(3)
+		policy := protocol.Policy{Name: "Urgent", All: conditions{{Field: "priority", Op: "is", Value: "urgent"}}, FirstReplyMS: 60_000}
+		policy.ID = done[protocol.PutRuleOK](admin, "put_policy", policy).ID
+		done[protocol.PutRuleOK](admin, "put_policy", protocol.Policy{Name: "Others", FirstReplyMS: 600_000})
+		h.pass(time.Second)
+		_, other := h.talk()
+		_, urgent := h.talk()
+		done[json.RawMessage](admin, "set_priority", protocol.SetPriority{Conv: urgent, Priority: "urgent"})
+		for _, want := range []string{urgent, other} {
+			if rows := done[protocol.ListOK](admin, "list", protocol.List{Sort: "due"}).Rows; rows[0].Conv != want {
+				t.Errorf("with %d ms: %+v", policy.FirstReplyMS, rows)
+			}
+			policy.FirstReplyMS = 900_000
+			done[protocol.PutRuleOK](admin, "put_policy", policy)
+			h.pass(time.Second)
+		}
+	})
+}

@@ -129,7 +129,7 @@ func (d *draft) decideAction(who *centre.Agent, a *act.Action, undoMs int64) err
 	case act.Do_ASSIGN:
 		return d.assign(who, &conv.Assign{Agent: a.Id})
 	case act.Do_TRANSFER:
-		if d.starting != nil && !d.ended() {
+		if d.starting != nil && d.status != conv.Status_CLOSED {
 			return d.startIn(idOf(a.Id))
 		}
 		return d.transfer(who, &conv.Transfer{Queue: a.Id})

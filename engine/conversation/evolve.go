@@ -208,7 +208,7 @@ func (c *core) applyStarted(b *conv.Started, at int64) {
 	c.contact, c.inbox, c.queue = id.FromBytes(b.Contact), id.FromBytes(b.Inbox), id.FromBytes(b.Queue)
 	c.previous, c.key = id.FromBytes(b.Previous), id.FromBytes(b.Key)
 	c.style, c.name, c.email, c.page, c.language = b.Style, b.Name, b.Email, b.Page, b.Language
-	c.number, c.startedAt, c.verified = b.Number, at, b.Verified
+	c.number, c.startedAt, c.verified, c.queueByRule = b.Number, at, b.Verified, b.QueueByRule
 	c.status, c.route, c.activity = conv.Status_NEW, conv.Route_IDLE, conv.Activity_ACTIVE
 	c.topic, c.kind, c.subject, c.channel = b.Topic, b.Kind, b.Subject, b.Channel
 	if b.Origin != nil {

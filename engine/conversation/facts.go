@@ -111,6 +111,9 @@ func (d *draft) facts(why cause, keys []string) rules.Facts {
 				f.Attributes = map[string]string{}
 			}
 			f.Attributes[key] = v.AsText()
+			if _, ok := v.Value.(*centre.Value_Number); ok {
+				f.Numbers = append(f.Numbers, key)
+			}
 		}
 	}
 	return f

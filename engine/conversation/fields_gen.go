@@ -86,6 +86,7 @@ type fields struct {
 	lastByCustomer  bool
 	muted           bool
 	verified        bool
+	queueByRule     bool
 	reminded        bool
 }
 
@@ -160,6 +161,7 @@ func (f *fields) toState() *conv.State {
 		Copied:          f.copied,
 		Awaiting:        f.awaiting,
 		ReopenedAt:      f.reopenedAt,
+		QueueByRule:     f.queueByRule,
 		ReplyUntil:      f.replyUntil,
 		UnattendedN:     f.unattendedN,
 		SilentUntil:     f.silentUntil,
@@ -241,6 +243,7 @@ func (f *fields) fromState(m *conv.State) {
 	f.copied = m.Copied
 	f.awaiting = m.Awaiting
 	f.reopenedAt = m.ReopenedAt
+	f.queueByRule = m.QueueByRule
 	f.replyUntil = m.ReplyUntil
 	f.unattendedN = m.UnattendedN
 	f.silentUntil = m.SilentUntil
@@ -311,6 +314,7 @@ func (f *fields) toView(earlier *conv.View) *conv.View {
 		Copied:          f.copied,
 		Awaiting:        f.awaiting,
 		ReopenedAt:      f.reopenedAt,
+		QueueByRule:     f.queueByRule,
 		DeletedAt:       f.deletedAt,
 		ErasedAt:        f.erasedAt,
 		Targets:         f.targets,
@@ -376,6 +380,7 @@ func (f *fields) fromView(m *conv.View) {
 	f.copied = m.Copied
 	f.awaiting = m.Awaiting
 	f.reopenedAt = m.ReopenedAt
+	f.queueByRule = m.QueueByRule
 	f.deletedAt = m.DeletedAt
 	f.erasedAt = m.ErasedAt
 	f.targets = m.Targets

@@ -10,13 +10,13 @@ import (
 )
 
 // home returns the queue that serves the conversation. This is its own queue, or for a conversation that has ended the queue
-// of its topic or inbox, to which it would return, unless its last agent still serves its own one (after a transfer). When that queue has no members, it is its fallback, and then the other of the two.
-// When none has members, the conversation stays in its queue.
+// of its topic or inbox, to which it would return, unless its last agent still serves its own one (after a transfer) or a rule has
+// chosen its queue. When that queue has no members, it is its fallback, and then the other of the two. When none has members, the conversation stays in its queue.
 func (d *draft) home() id.ID { return d.homeIn(d.env.Config) }
 
 func (c *core) homeIn(config *centre.Config) id.ID {
 	own, entry := c.queue, config.Entry(c.inbox, c.topic)
-	if _, stays := config.Serves(c.lastAgent, own); c.ended() && !stays {
+	if _, stays := config.Serves(c.lastAgent, own); c.ended() && !stays && !c.queueByRule {
 		own, entry = entry, own
 	}
 	for _, q := range [...]id.ID{own, entry} {
@@ -73,7 +73,7 @@ func LedBy(v *conv.View, config *centre.Config, agent id.ID) bool {
 
 // placeOf returns the part of a view that decides who sees the conversation.
 func placeOf(v *conv.View) core {
-	return core{fields: fields{queue: idOf(v.Queue), inbox: idOf(v.Inbox), topic: v.Topic, status: v.Status, lastAgent: idOf(v.LastAgent)}}
+	return core{fields: fields{queue: idOf(v.Queue), inbox: idOf(v.Inbox), topic: v.Topic, status: v.Status, lastAgent: idOf(v.LastAgent), queueByRule: v.QueueByRule}}
 }
 
 // seen reports whether an agent sees the conversations of the queue or of the home.

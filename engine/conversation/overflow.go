@@ -43,8 +43,8 @@ func (d *draft) planOverflow(wait *conv.Wait, w enqueueOptions) *que.Check {
 		d.review(wait, wait.EnteredAt+q.MaxWaitMs) // the last chance
 		return nil
 	}
-	// Agents of a closed queue may still accept conversations, and their offers would be faster than the replies.
-	if wait.Overflowing = q.Overflows(waited, known); wait.Overflowing {
+	// Agents of a closed queue may still accept conversations, and their offers would be faster than the replies. The longest wait would be too.
+	if wait.Overflowing = q.Overflows(waited, known) || q.MaxWait() > 0 && waited >= q.MaxWait(); wait.Overflowing {
 		d.review(wait, d.after(overflowAgainLeast))
 	}
 	return &que.Check{N: d.n + 1, WaitedMs: waited.Milliseconds()}

@@ -52,6 +52,7 @@ func (d *draft) startIn(queue id.ID) error {
 		return entity.Invalid("queue")
 	}
 	d.queue, d.starting.Queue = queue, queue.Bytes()
+	d.queueByRule, d.starting.QueueByRule = true, true
 	return nil
 }
 

@@ -98,6 +98,15 @@ func TestF83ARuleChoosesBeforeRouting(t *testing.T) {
 	}
 }
 
+func TestACustomerReturnsToTheQueueThatARuleChose(t *testing.T) {
+	k := twoQueues(newTalk(t)).rules(on(rules.Trigger_STARTED, nil, moveTo(sales), withStatus("resolved")))
+	k.do(fromContact, start(centre.Style_MESSAGING))
+	k.do(customer, say("Are you open now?"))
+	if v := k.s.View(); v.Route != conv.Route_QUEUED || id.FromBytes(v.Queue) != sales {
+		t.Errorf("%v", v)
+	}
+}
+
 func TestARuleClosesSpamBeforeItWaits(t *testing.T) {
 	k := newTalk(t).rules(on(rules.Trigger_STARTED, when("email contains @example.org"), withStatus("closed"), reply("No")))
 	k.do(fromContact, start(centre.Style_MESSAGING))

@@ -148,8 +148,13 @@ func (c *condition) equals(f *Facts) bool {
 	case Language: // de stands for de-AT too
 		rest, ok := strings.CutPrefix(c.folded(f), c.value)
 		return ok && (rest == "" || rest[0] == '-')
-	case Attribute: // a checkbox that was never set is not checked
-		return c.compare(f) == 0 || c.value == "false" && c.text(f) == ""
+	case Attribute:
+		if slices.Contains(f.Numbers, c.key) {
+			return c.compare(f) == 0
+		}
+		if c.value == "false" && c.text(f) == "" { // a checkbox that was never set is not checked
+			return true
+		}
 	}
 	return c.folded(f) == c.value
 }

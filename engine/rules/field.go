@@ -97,6 +97,7 @@ type Facts struct {
 	Values     [Attribute]string // "" = none; an id as its 16 bytes; Label is unused
 	Labels     []id.ID
 	Attributes map[string]string // by key; a number in decimal digits, a checkbox as true or false
+	Numbers    []string          // keys of the attributes that are numbers
 
 	folded [Attribute]string // results of fold
 }

@@ -29,9 +29,10 @@ func TestConditions(t *testing.T) {
 		"queue is " + id.Format(id.Queue, sales): true, "agent present": false,
 		"attribute.total more 9": true, "attribute.total is 10.50": true, "attribute.none less 9": false,
 		"attribute.since less 2026-01-02": true, "attribute.tier is GOLD": true, "attribute.none is false": true,
-		"attribute.order is 90071992547409930": false,
+		"attribute.order is 90071992547409930": false, "attribute.zip is 1234": false, "attribute.zip is 01234": true,
 	} {
-		facts := rules.Facts{Labels: []id.ID{vip}, Attributes: map[string]string{"total": "10.5", "since": "2025-12-31", "tier": "Gold", "order": "90071992547409931"}}
+		facts := rules.Facts{Labels: []id.ID{vip}, Attributes: map[string]string{"total": "10.5", "since": "2025-12-31", "tier": "Gold", "order": "90071992547409931", "zip": "01234"}}
+		facts.Numbers = []string{"total"}
 		facts.Values[rules.Text], facts.Values[rules.Language] = "Meine Rückerstattung #4711", "de-AT"
 		facts.Values[rules.Priority], facts.Values[rules.Queue] = "high", string(sales[:])
 		if got := rules.Compile(&rules.Rule{All: []*rules.Condition{condition(text)}}).Matches(&facts); got != want {

@@ -29,7 +29,7 @@ func (x *Index) Query(ctx context.Context, q *listing.Query) (*listing.Page, err
 	}
 	for _, n := range q.Shards {
 		if n < id.MaxShards {
-			x.shards[n].refresh() // gives numbers to what the filter may name
+			x.shards[n].refresh(q.Sort) // gives numbers to what the filter may name
 		}
 	}
 	p, f, top := &listing.Page{Version: listing.FieldsVersion}, x.filter(q), x.newPage(q)
@@ -239,11 +239,17 @@ func (f *filter) tookPart(n uint32) bool {
 	return slices.Contains(f.index.agents.members(n), f.viewer)
 }
 
-// refresh updates the entries of the shard.
-func (s *shard) refresh() {
+// refresh updates the entries of the shard. The time left depends on the configuration, which changes without an event of the conversation.
+func (s *shard) refresh(sort listing.Sort) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	retime := false
+	if config := s.index.opts.Config; sort == listing.Sort_FIRST_DUE && config != nil {
+		version := config().Version
+		retime, s.mu.dueVersion = version != s.mu.dueVersion, version
+	}
 	for c, t := range s.mu.tracked {
+		t.stale = t.stale || retime && t.entry.status < conv.Status_RESOLVED
 		t.refresh(s.index, c)
 	}
 }

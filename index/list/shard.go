@@ -45,6 +45,8 @@ type shard struct {
 		tracked map[id.ID]*tracked
 		changed map[id.ID]bool // of those tracked, since the store was written
 		closed  closedSet
+
+		dueVersion uint64 // of the configuration at the last query by the time left
 	}
 }
 

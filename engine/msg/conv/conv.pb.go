@@ -5993,6 +5993,7 @@ type Started struct {
 	Language       string                 `protobuf:"bytes,13,opt,name=language,proto3" json:"language,omitempty"`
 	Proactive      string                 `protobuf:"bytes,14,opt,name=proactive,proto3" json:"proactive,omitempty"` // the inbox's proactive message, when the customer answers it (F13)
 	ProactiveAgent []byte                 `protobuf:"bytes,15,opt,name=proactive_agent,json=proactiveAgent,proto3" json:"proactive_agent,omitempty"`
+	QueueByRule    bool                   `protobuf:"varint,890,opt,name=queue_by_rule,json=queueByRule,proto3" json:"queue_by_rule,omitempty"` // a rule has chosen the queue
 	Verified       bool                   `protobuf:"varint,20,opt,name=verified,proto3" json:"verified,omitempty"`
 	Topic          string                 `protobuf:"bytes,30,opt,name=topic,proto3" json:"topic,omitempty"`
 	Priority       int32                  `protobuf:"varint,31,opt,name=priority,proto3" json:"priority,omitempty"`
@@ -6139,6 +6140,13 @@ func (x *Started) GetProactiveAgent() []byte {
 		return x.ProactiveAgent
 	}
 	return nil
+}
+
+func (x *Started) GetQueueByRule() bool {
+	if x != nil {
+		return x.QueueByRule
+	}
+	return false
 }
 
 func (x *Started) GetVerified() bool {
@@ -8587,11 +8595,12 @@ type View struct {
 	MailFailedAt      int64                  `protobuf:"varint,520,opt,name=mail_failed_at,json=mailFailedAt,proto3" json:"mail_failed_at,omitempty"` // when an e-mail with replies has failed for good; 0 = none, or they were sent again
 	Copies            []string               `protobuf:"bytes,720,rep,name=copies,proto3" json:"copies,omitempty"`                                    // as in State
 	Copied            []string               `protobuf:"bytes,721,rep,name=copied,proto3" json:"copied,omitempty"`
-	Answered          bool                   `protobuf:"varint,160,opt,name=answered,proto3" json:"answered,omitempty"`                       // a human agent has written publicly
-	Awaiting          []int64                `protobuf:"varint,180,rep,packed,name=awaiting,proto3" json:"awaiting,omitempty"`                // times of the customer's messages without a reply, oldest first, at most 50
-	ReopenedAt        int64                  `protobuf:"varint,181,opt,name=reopened_at,json=reopenedAt,proto3" json:"reopened_at,omitempty"` // when it was last reopened after it was resolved; 0 = never
-	DeletedAt         int64                  `protobuf:"varint,280,opt,name=deleted_at,json=deletedAt,proto3" json:"deleted_at,omitempty"`    // 0 = not deleted
-	ErasedAt          int64                  `protobuf:"varint,380,opt,name=erased_at,json=erasedAt,proto3" json:"erased_at,omitempty"`       // 0 = not erased
+	Answered          bool                   `protobuf:"varint,160,opt,name=answered,proto3" json:"answered,omitempty"`                            // a human agent has written publicly
+	Awaiting          []int64                `protobuf:"varint,180,rep,packed,name=awaiting,proto3" json:"awaiting,omitempty"`                     // times of the customer's messages without a reply, oldest first, at most 50
+	ReopenedAt        int64                  `protobuf:"varint,181,opt,name=reopened_at,json=reopenedAt,proto3" json:"reopened_at,omitempty"`      // when it was last reopened after it was resolved; 0 = never
+	QueueByRule       bool                   `protobuf:"varint,890,opt,name=queue_by_rule,json=queueByRule,proto3" json:"queue_by_rule,omitempty"` // a rule has chosen its first queue
+	DeletedAt         int64                  `protobuf:"varint,280,opt,name=deleted_at,json=deletedAt,proto3" json:"deleted_at,omitempty"`         // 0 = not deleted
+	ErasedAt          int64                  `protobuf:"varint,380,opt,name=erased_at,json=erasedAt,proto3" json:"erased_at,omitempty"`            // 0 = not erased
 	Targets           *Targets               `protobuf:"bytes,880,opt,name=targets,proto3" json:"targets,omitempty"`
 	unknownFields     protoimpl.UnknownFields
 	sizeCache         protoimpl.SizeCache
@@ -9082,6 +9091,13 @@ func (x *View) GetReopenedAt() int64 {
 	return 0
 }
 
+func (x *View) GetQueueByRule() bool {
+	if x != nil {
+		return x.QueueByRule
+	}
+	return false
+}
+
 func (x *View) GetDeletedAt() int64 {
 	if x != nil {
 		return x.DeletedAt
@@ -9173,10 +9189,11 @@ type State struct {
 	Mentioned       [][]byte               `protobuf:"bytes,91,rep,name=mentioned,proto3" json:"mentioned,omitempty"`     // agents who were mentioned in notes, newest last
 	Record          *Record                `protobuf:"bytes,140,opt,name=record,proto3" json:"record,omitempty"`          // what agents see instead of the contact; none = the contact itself
 	Mail            *MailLedger            `protobuf:"bytes,120,opt,name=mail,proto3" json:"mail,omitempty"`
-	Copies          []string               `protobuf:"bytes,720,rep,name=copies,proto3" json:"copies,omitempty"`                               // who gets a reply to all beside the customer: the people of the last e-mail
-	Copied          []string               `protobuf:"bytes,721,rep,name=copied,proto3" json:"copied,omitempty"`                               // everybody who has been among them, newest last; their replies join the conversation
-	Awaiting        []int64                `protobuf:"varint,180,rep,packed,name=awaiting,proto3" json:"awaiting,omitempty"`                   // as in View
-	ReopenedAt      int64                  `protobuf:"varint,181,opt,name=reopened_at,json=reopenedAt,proto3" json:"reopened_at,omitempty"`    // after it was resolved
+	Copies          []string               `protobuf:"bytes,720,rep,name=copies,proto3" json:"copies,omitempty"`                            // who gets a reply to all beside the customer: the people of the last e-mail
+	Copied          []string               `protobuf:"bytes,721,rep,name=copied,proto3" json:"copied,omitempty"`                            // everybody who has been among them, newest last; their replies join the conversation
+	Awaiting        []int64                `protobuf:"varint,180,rep,packed,name=awaiting,proto3" json:"awaiting,omitempty"`                // as in View
+	ReopenedAt      int64                  `protobuf:"varint,181,opt,name=reopened_at,json=reopenedAt,proto3" json:"reopened_at,omitempty"` // after it was resolved
+	QueueByRule     bool                   `protobuf:"varint,890,opt,name=queue_by_rule,json=queueByRule,proto3" json:"queue_by_rule,omitempty"`
 	ReplyUntil      int64                  `protobuf:"varint,183,opt,name=reply_until,json=replyUntil,proto3" json:"reply_until,omitempty"`    // when the time for the owner's reply is over (T20)
 	UnattendedN     uint64                 `protobuf:"varint,184,opt,name=unattended_n,json=unattendedN,proto3" json:"unattended_n,omitempty"` // attempt in which the queue offers it to others; 0 = it does not
 	SilentUntil     int64                  `protobuf:"varint,820,opt,name=silent_until,json=silentUntil,proto3" json:"silent_until,omitempty"` // as in Posted
@@ -9700,6 +9717,13 @@ func (x *State) GetReopenedAt() int64 {
 		return x.ReopenedAt
 	}
 	return 0
+}
+
+func (x *State) GetQueueByRule() bool {
+	if x != nil {
+		return x.QueueByRule
+	}
+	return false
 }
 
 func (x *State) GetReplyUntil() int64 {
@@ -10350,7 +10374,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\n" +
 	"TargetsSet\x12.\n" +
 	"\atargets\x18\x01 \x01(\v2\x14.parley.conv.TargetsR\atargets\x12,\n" +
-	"\aresults\x18\x02 \x03(\v2\x12.parley.conv.ClockR\aresults\"\xb9\x05\n" +
+	"\aresults\x18\x02 \x03(\v2\x12.parley.conv.ClockR\aresults\"\xde\x05\n" +
 	"\aStarted\x12\x18\n" +
 	"\acontact\x18\x01 \x01(\fR\acontact\x12\x14\n" +
 	"\x05inbox\x18\x02 \x01(\fR\x05inbox\x12\x14\n" +
@@ -10367,7 +10391,8 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x03key\x18\f \x01(\fR\x03key\x12\x1a\n" +
 	"\blanguage\x18\r \x01(\tR\blanguage\x12\x1c\n" +
 	"\tproactive\x18\x0e \x01(\tR\tproactive\x12'\n" +
-	"\x0fproactive_agent\x18\x0f \x01(\fR\x0eproactiveAgent\x12\x1a\n" +
+	"\x0fproactive_agent\x18\x0f \x01(\fR\x0eproactiveAgent\x12#\n" +
+	"\rqueue_by_rule\x18\xfa\x06 \x01(\bR\vqueueByRule\x12\x1a\n" +
 	"\bverified\x18\x14 \x01(\bR\bverified\x12\x14\n" +
 	"\x05topic\x18\x1e \x01(\tR\x05topic\x12\x1a\n" +
 	"\bpriority\x18\x1f \x01(\x05R\bpriority\x12\x18\n" +
@@ -10551,7 +10576,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x05value\x18\x02 \x01(\v2\x11.parley.conv.MarkR\x05value:\x028\x01\"8\n" +
 	"\x04Mark\x12\x1c\n" +
 	"\tdelivered\x18\x01 \x01(\x04R\tdelivered\x12\x12\n" +
-	"\x04seen\x18\x02 \x01(\x04R\x04seen\"\x84\x11\n" +
+	"\x04seen\x18\x02 \x01(\x04R\x04seen\"\xa9\x11\n" +
 	"\x04View\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\x12\x16\n" +
 	"\x06number\x18\x02 \x01(\x04R\x06number\x12\x18\n" +
@@ -10627,11 +10652,12 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\banswered\x18\xa0\x01 \x01(\bR\banswered\x12\x1b\n" +
 	"\bawaiting\x18\xb4\x01 \x03(\x03R\bawaiting\x12 \n" +
 	"\vreopened_at\x18\xb5\x01 \x01(\x03R\n" +
-	"reopenedAt\x12\x1e\n" +
+	"reopenedAt\x12#\n" +
+	"\rqueue_by_rule\x18\xfa\x06 \x01(\bR\vqueueByRule\x12\x1e\n" +
 	"\n" +
 	"deleted_at\x18\x98\x02 \x01(\x03R\tdeletedAt\x12\x1c\n" +
 	"\terased_at\x18\xfc\x02 \x01(\x03R\berasedAt\x12/\n" +
-	"\atargets\x18\xf0\x06 \x01(\v2\x14.parley.conv.TargetsR\atargets\"\x99\x13\n" +
+	"\atargets\x18\xf0\x06 \x01(\v2\x14.parley.conv.TargetsR\atargets\"\xbe\x13\n" +
 	"\x05State\x12\x10\n" +
 	"\x03seq\x18\x01 \x01(\x04R\x03seq\x12\x10\n" +
 	"\x03pub\x18\x02 \x01(\x04R\x03pub\x12\x16\n" +
@@ -10713,7 +10739,8 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x06copied\x18\xd1\x05 \x03(\tR\x06copied\x12\x1b\n" +
 	"\bawaiting\x18\xb4\x01 \x03(\x03R\bawaiting\x12 \n" +
 	"\vreopened_at\x18\xb5\x01 \x01(\x03R\n" +
-	"reopenedAt\x12 \n" +
+	"reopenedAt\x12#\n" +
+	"\rqueue_by_rule\x18\xfa\x06 \x01(\bR\vqueueByRule\x12 \n" +
 	"\vreply_until\x18\xb7\x01 \x01(\x03R\n" +
 	"replyUntil\x12\"\n" +
 	"\funattended_n\x18\xb8\x01 \x01(\x04R\vunattendedN\x12\"\n" +

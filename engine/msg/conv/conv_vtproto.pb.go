@@ -6129,6 +6129,18 @@ func (m *Started) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
 	}
+	if m.QueueByRule {
+		i--
+		if m.QueueByRule {
+			dAtA[i] = 1
+		} else {
+			dAtA[i] = 0
+		}
+		i--
+		dAtA[i] = 0x37
+		i--
+		dAtA[i] = 0xd0
+	}
 	if m.Origin != nil {
 		size, err := m.Origin.MarshalToSizedBufferVT(dAtA[:i])
 		if err != nil {
@@ -8504,6 +8516,18 @@ func (m *View) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
 	}
+	if m.QueueByRule {
+		i--
+		if m.QueueByRule {
+			dAtA[i] = 1
+		} else {
+			dAtA[i] = 0
+		}
+		i--
+		dAtA[i] = 0x37
+		i--
+		dAtA[i] = 0xd0
+	}
 	if m.Targets != nil {
 		size, err := m.Targets.MarshalToSizedBufferVT(dAtA[:i])
 		if err != nil {
@@ -9158,6 +9182,18 @@ func (m *State) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 	if m.unknownFields != nil {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
+	}
+	if m.QueueByRule {
+		i--
+		if m.QueueByRule {
+			dAtA[i] = 1
+		} else {
+			dAtA[i] = 0
+		}
+		i--
+		dAtA[i] = 0x37
+		i--
+		dAtA[i] = 0xd0
 	}
 	if m.RuleState != nil {
 		size, err := m.RuleState.MarshalToSizedBufferVT(dAtA[:i])
@@ -12897,6 +12933,9 @@ func (m *Started) SizeVT() (n int) {
 		l = m.Origin.SizeVT()
 		n += 2 + l + protohelpers.SizeOfVarint(uint64(l))
 	}
+	if m.QueueByRule {
+		n += 3
+	}
 	n += len(m.unknownFields)
 	return n
 }
@@ -13985,6 +14024,9 @@ func (m *View) SizeVT() (n int) {
 		l = m.Targets.SizeVT()
 		n += 2 + l + protohelpers.SizeOfVarint(uint64(l))
 	}
+	if m.QueueByRule {
+		n += 3
+	}
 	n += len(m.unknownFields)
 	return n
 }
@@ -14290,6 +14332,9 @@ func (m *State) SizeVT() (n int) {
 	if m.RuleState != nil {
 		l = m.RuleState.SizeVT()
 		n += 2 + l + protohelpers.SizeOfVarint(uint64(l))
+	}
+	if m.QueueByRule {
+		n += 3
 	}
 	n += len(m.unknownFields)
 	return n
@@ -27738,6 +27783,26 @@ func (m *Started) UnmarshalVT(dAtA []byte) error {
 				return err
 			}
 			iNdEx = postIndex
+		case 890:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field QueueByRule", wireType)
+			}
+			var v int
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				v |= int(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			m.QueueByRule = bool(v != 0)
 		default:
 			iNdEx = preIndex
 			skippy, err := protohelpers.Skip(dAtA[iNdEx:])
@@ -34839,6 +34904,26 @@ func (m *View) UnmarshalVT(dAtA []byte) error {
 				return err
 			}
 			iNdEx = postIndex
+		case 890:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field QueueByRule", wireType)
+			}
+			var v int
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				v |= int(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			m.QueueByRule = bool(v != 0)
 		default:
 			iNdEx = preIndex
 			skippy, err := protohelpers.Skip(dAtA[iNdEx:])
@@ -36966,6 +37051,26 @@ func (m *State) UnmarshalVT(dAtA []byte) error {
 				return err
 			}
 			iNdEx = postIndex
+		case 890:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field QueueByRule", wireType)
+			}
+			var v int
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				v |= int(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			m.QueueByRule = bool(v != 0)
 		default:
 			iNdEx = preIndex
 			skippy, err := protohelpers.Skip(dAtA[iNdEx:])
