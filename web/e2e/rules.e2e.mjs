@@ -269,6 +269,28 @@ test('a policy sets the targets of urgent conversations, and the list sorts by t
   await one.leave();
 });
 
+test('what is typed while a new rule is being saved stays in the editor', async () => {
+  let release;
+  const typed = new Promise((resolve) => (release = resolve));
+  const one = await place.open('/settings/rules', { self: 'Lindiwe', calm: true, hold: { put_rule: () => typed } });
+  const { page, centre } = one;
+  await fromTemplate(page, 'Live chat: close when resolved');
+  const name = page.getByRole('textbox', { name: 'Name' });
+  await name.fill('Close');
+  await page.keyboard.press('Control+s');
+  await page.keyboard.type(' at once');
+  release();
+  await page.getByRole('button', { name: 'Delete' }).waitFor();
+  assert.equal(await name.inputValue(), 'Close at once');
+  await save(page);
+  const { rules } = await centre.agents.Lindiwe.call('rules');
+  assert.deepEqual(
+    rules.map((r) => r.name),
+    ['Close at once'],
+  );
+  await one.leave();
+});
+
 test('a supervisor reads the rules and cannot change them', async () => {
   const rule = { name: 'Hurry', on: 'started', actions: [{ do: 'set_priority', value: 'high' }] };
   const one = await place.open('/settings/rules', {

@@ -1,4 +1,4 @@
-import { type ReactNode, useId, useRef, useState } from 'react';
+import { type ReactNode, useId, useMemo, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { parseSpan } from '../settings/model/span';
 import { Icon } from '../ui/Icon';
@@ -70,17 +70,31 @@ interface ControlProps extends Invalid {
 }
 
 /** Selects one of the options. A value that is not among them, or hidden, is kept until another one is chosen. */
-export function Select({ label, value, set, options, ...invalid }: ControlProps & { options: Iterable<Option> }) {
-  const shown = [...options].filter((o) => !o.hidden || o.id === value);
-  if (!shown.some((o) => o.id === value))
-    shown.unshift({ id: value, name: value || t(shown.length > 0 ? 'chooseValue' : 'noValues') });
+export function Select({
+  label,
+  value,
+  set,
+  options,
+  ...invalid
+}: ControlProps & { options: readonly Option[] | ReadonlyMap<string, Option> }) {
+  // There may be 5,000 agents, and each key that is typed in the form renders this control.
+  const elements = useMemo(() => {
+    const shown = [...options.values()].filter((o) => !o.hidden || o.id === value);
+    if (!shown.some((o) => o.id === value))
+      shown.unshift({ id: value, name: value || t(shown.length > 0 ? 'chooseValue' : 'noValues') });
+    return (
+      <>
+        {shown.map((o) => (
+          <option key={o.id} value={o.id} dir="auto">
+            {o.name}
+          </option>
+        ))}
+      </>
+    );
+  }, [options, value]);
   return (
     <select {...invalid} className="in" aria-label={label} value={value} onChange={(e) => set(e.target.value)}>
-      {shown.map((o) => (
-        <option key={o.id} value={o.id} dir="auto">
-          {o.name}
-        </option>
-      ))}
+      {elements}
     </select>
   );
 }
@@ -88,7 +102,7 @@ export function Select({ label, value, set, options, ...invalid }: ControlProps 
 /** The value of a condition or an action. */
 export function ValueInput({ input, ...props }: Omit<ControlProps, 'label'> & { input: Input }) {
   const id = useId();
-  if (input.options) return <Select {...props} label={t('ruleValue')} options={input.options.values()} />;
+  if (input.options) return <Select {...props} label={t('ruleValue')} options={input.options} />;
   const { value, set, ...invalid } = props;
   return (
     <>

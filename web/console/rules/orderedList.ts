@@ -18,10 +18,17 @@ export interface Snapshot<T> {
   partial?: boolean;
 }
 
+/** The server's answer to saving an entry. */
+interface Saved {
+  version: number;
+  id?: string;
+  warnings?: Problem[];
+}
+
 /** The commands for rules or for policies. Errors: Refusal. */
 export interface Commands<T> {
   load(): Promise<Snapshot<T>>;
-  put(entry: T, expect: number): Promise<{ version: number; warnings?: Problem[] }>;
+  put(entry: T, expect: number): Promise<Saved>;
   remove(id: string): Promise<unknown>;
 }
 
@@ -109,10 +116,10 @@ export class OrderedList<T extends Entry> {
   readonly load = (): Promise<void> => this.#inTurn(() => this.#load());
 
   /**
-   * Saves an entry and returns the warnings. `opened` is the entry as it was when editing began; undefined for a new
+   * Saves an entry and returns its id and warnings. `opened` is the entry as it was when editing began; undefined for a new
    * one. Errors: Refusal, EditConflict.
    */
-  save(entry: T, opened: T | undefined): Promise<Problem[]> {
+  save(entry: T, opened: T | undefined): Promise<Saved> {
     return this.#change((entries) => {
       const saved = entries.find((e) => e.id === opened?.id);
       const content = (e: T | undefined) => e && { ...e, order: undefined };
@@ -154,15 +161,14 @@ export class OrderedList<T extends Entry> {
   }
 
   /** Saves the entries that `plan` returns. A put replaces a whole entry, so it is planned again if the list is outdated. */
-  #change(plan: (entries: readonly T[]) => T[]): Promise<Problem[]> {
+  #change(plan: (entries: readonly T[]) => T[]): Promise<Saved> {
     return this.#inTurn(async () => {
       for (let attempt = 1; ; attempt++) {
-        let { version } = this.#state.snapshot!;
-        let warnings: Problem[] = [];
+        let saved: Saved = { version: this.#state.snapshot!.version };
         try {
           for (const entry of plan(this.#state.snapshot!.rows.map((row) => row.entry)))
-            ({ version, warnings = [] } = await this.#commands.put(entry, version));
-          return warnings;
+            saved = await this.#commands.put(entry, saved.version);
+          return saved;
         } catch (error) {
           if (attempt === ATTEMPTS || !(error instanceof Refusal) || error.code !== 'config_changed') throw error;
         } finally {

@@ -89,7 +89,7 @@ export function ruleFaults(rule: Rule): Fault[] {
   ];
 }
 
-/** Returns the same for a policy. */
+/** Returns the faults of a policy, except for its name, that the page can describe in the reader's language. */
 export function policyFaults(policy: Policy): Fault[] {
   const none = TARGETS.every((field) => policy[field] === undefined || policy[field] === 0);
   return [

@@ -17,19 +17,20 @@ export interface Draft<T> {
   faults: readonly Fault[];
   /** Shows faults, and moves the focus to the first of them. */
   report(faults: Fault[]): void;
-  /** Returns whether it was saved. */
+  /** Returns whether everything is saved. What is typed while it is being saved remains as an unsaved change. */
   save(): Promise<boolean>;
 }
 
 /** Edits an entry, which is new if it has no id. `check` finds the faults that are reported without asking the server. */
 export function useDraft<T extends Entry>(initial: T, { list }: Loaded<T>, check: (value: T) => Fault[]): Draft<T> {
   const live = useLive();
-  const [start] = useState(initial);
+  const [start, setStart] = useState(initial);
   const [value, setValue] = useState(start);
   const [faults, setFaults] = useState<readonly Fault[]>([]);
   const [busy, setBusy] = useState(false);
   /** The saved entry that the next save replaces. */
   const replaces = useRef(start.id ? start : undefined);
+  const changedDuringSave = useRef(false);
   const report = (found: Fault[]) => {
     flushSync(() => setFaults(found));
     document.querySelector<HTMLElement>('.set .form [aria-invalid=true]')?.focus();
@@ -39,10 +40,17 @@ export function useDraft<T extends Entry>(initial: T, { list }: Loaded<T>, check
     report(found);
     if (found.length > 0) return false;
     setBusy(true);
+    changedDuringSave.current = false;
     try {
-      const warnings = await list.save(value, replaces.current);
+      const { id, warnings = [] } = await list.save(value, replaces.current);
       live.toast([t('entrySaved', { name: value.name }), ...warnings.map(problemText)].join(' '));
-      return true;
+      if (!changedDuringSave.current) return true;
+      const sent = { ...value, id };
+      replaces.current = list.state().snapshot!.rows.find((row) => row.entry.id === id)?.entry ?? sent;
+      setStart(sent);
+      setValue((typed) => ({ ...typed, id }));
+      setBusy(false);
+      return false;
     } catch (error) {
       setBusy(false);
       if (error instanceof EditConflict) {
@@ -55,6 +63,7 @@ export function useDraft<T extends Entry>(initial: T, { list }: Loaded<T>, check
   return {
     value,
     change: (part) => {
+      changedDuringSave.current = true;
       setValue((before) => ({ ...before, ...part }));
       setFaults((before) => before.filter(({ field }) => field !== '' && !(field in part)));
     },

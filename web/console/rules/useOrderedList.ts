@@ -19,7 +19,10 @@ export function useOrderedList<T extends Entry>(
   commands: (call: SendCommand) => Commands<T>,
 ): { loaded?: Loaded<T>; error?: unknown; again: () => void } {
   const live = useLive();
-  const { config } = useEditorState();
+  const { config: latest } = useEditorState();
+  // The settings read the configuration every 15 s. Only another version is a reason to render all entries again.
+  const [config, setConfig] = useState(latest);
+  if (latest?.version !== config?.version) setConfig(latest);
   const readOnly = (useLiveState((s) => s.self?.role) ?? live.session.agent.role) !== 'administrator';
   const [list] = useState(() => new OrderedList(commands((cmd, body) => live.connection.call(cmd, body))));
   const { snapshot, error } = useSyncExternalStore(list.subscribe, list.state);
