@@ -1,5 +1,5 @@
 import { useCallback, useEffect, useRef, useState } from 'react';
-import { useSearchParams } from 'react-router';
+import { useLocation, useSearchParams } from 'react-router';
 
 /** The time after the last key until a text is searched for. */
 const TYPED_MS = 300;
@@ -44,9 +44,12 @@ export function useTyped(name: string): [text: string, set: (text: string) => vo
     known.current = text.trim();
     change({ [name]: known.current });
   }, [name, text, change]);
+  const { pathname } = useLocation();
   useEffect(() => {
-    const timer = setTimeout(now, TYPED_MS);
+    // After a click on a link, this field exists until the next page is drawn. It must not change that page's address.
+    const typedAt = location.pathname;
+    const timer = setTimeout(() => location.pathname === typedAt && now(), TYPED_MS);
     return () => clearTimeout(timer);
-  }, [now]);
+  }, [now, pathname]);
   return [text, setText, now];
 }
