@@ -106,19 +106,20 @@ func (h Hours) Between(from, to time.Time) (sum time.Duration) {
 	return sum
 }
 
-// After returns when the queue will have been open for d since a time: Between of the two is d. It is zero if that takes longer than a
-// quarter of a year.
+// After returns when the queue will have been open for d since a time: Between of the two is d. It is zero if that takes longer than two
+// years, or if the queue is closed for a quarter of a year.
 func (h Hours) After(from time.Time, d time.Duration) time.Time {
 	if h.always() {
 		return from.Add(d)
 	}
-	for last := from.AddDate(0, 3, 0); from.Before(last); {
+	const maxClosed = 92 * 24 * time.Hour
+	for end, lastOpen := from.Add(maxAhead), from; from.Before(end) && from.Sub(lastOpen) < maxClosed; {
 		open, until := h.at(from)
 		if open {
 			if d <= until.Sub(from) {
 				return from.Add(d).UTC()
 			}
-			d -= until.Sub(from)
+			d, lastOpen = d-until.Sub(from), until
 		}
 		from = until
 	}
