@@ -24,8 +24,7 @@ func (v *Values) of(name string) (value string, known bool) {
 	case "customer.name":
 		return v.Customer, true
 	case "customer.first_name":
-		first, _, _ := strings.Cut(v.Customer, " ")
-		return first, true
+		return firstName(v.Customer), true
 	case "customer.email":
 		return v.Email, true
 	case "agent.name":
@@ -36,6 +35,16 @@ func (v *Values) of(name string) (value string, known bool) {
 		return v.Number, true
 	}
 	return "", false
+}
+
+// firstName skips titles, and a family name before a comma, as the console does: both "Dr. Anna Berg" and "Berg, Anna" are Anna.
+func firstName(name string) string {
+	for word := range strings.FieldsSeq(name) {
+		if !strings.HasSuffix(word, ".") && !strings.HasSuffix(word, ",") {
+			return word
+		}
+	}
+	return name
 }
 
 // Plain reports whether a text has neither variables nor versions, so that Render returns it unchanged.

@@ -29,7 +29,7 @@ export function rated(score: string): string {
   return t(score === 'bad' ? 'ratedBad' : score === 'fine' ? 'ratedFine' : 'ratedGood');
 }
 
-/** Dr. Jonas Berger is called Jonas. */
+/** Dr. Jonas Berger is called Jonas, and so is "Berger, Jonas". */
 export function firstName(name: string): string {
-  return name.split(' ').find((word) => !word.endsWith('.')) ?? name;
+  return name.split(' ').find((word) => !/[.,]$/.test(word)) ?? name;
 }
