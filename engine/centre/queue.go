@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"parley/engine/id"
+	"parley/engine/template"
 )
 
 // Defaults of a queue's settings.
@@ -73,7 +74,7 @@ var Queues = Object{Kind: "queue", ID: id.Queue, Type: "Queue", Doc: "Queue is w
 		Section: "gone", Label: "Wait for the previous agent", Unit: "s", Doc: "How long a customer who returns waits for their agent to end a break before other agents are asked.", TakesEffect: "with the next return"},
 	{Name: "inactive_ms", Type: Length, Since: 4, Min: 10 * second, Max: day, None: "never",
 		Section: "silent", Label: "Free the slot after", Unit: "min", Doc: "If the customer does not answer the agent’s last message in this time, the chat becomes pending and uses no slot. It returns to the agent when the customer writes.", TakesEffect: nextReply},
-	{Name: "reminder", Type: Text, Since: 4, Max: maxGreeting, None: "none",
+	{Name: "reminder", Type: Text, Since: 4, Max: maxGreeting, None: "none", Valid: func(s string) bool { return template.Unknown(s) == "" },
 		Section: "silent", Label: "Reminder", Doc: "Sent automatically after half of the time that frees the slot. Without that time, no reminder is sent.", TakesEffect: nextReply},
 	{Name: "agent_lost", Type: Choice, Words: []Word{
 		{"requeue", "Back to the queue", "At once if the customer waits for an answer, otherwise with their next message"},
