@@ -57,7 +57,10 @@ func Clocks(v *conv.View, c *centre.Config, zone func(string) *time.Location) (r
 	}
 	if v.UnansweredSince != 0 {
 		target, ofPolicy, from, ofQueue := conv.Target_NEXT_REPLY, policy.GetNextReplyMs(), v.UnansweredSince, q.ReplyTarget(!v.Answered)
-		if !v.Answered {
+		since := max(v.UnansweredSince, v.ReopenedAt)
+		// The message of a program sets Answered, but the first reply that a policy has promised is still owed.
+		recorded := v.Targets.GetReply()
+		if !v.Answered || policy.GetFirstReplyMs() != 0 && recorded.GetTarget() == conv.Target_FIRST_REPLY && recorded.Since == since {
 			target, ofPolicy, from = conv.Target_FIRST_REPLY, policy.GetFirstReplyMs(), max(from, v.AssignedAt)
 		}
 		if v.Kind == conv.Kind_KIND_TICKET {
@@ -66,7 +69,7 @@ func Clocks(v *conv.View, c *centre.Config, zone func(string) *time.Location) (r
 		if v.Status != conv.Status_OPEN {
 			from = 0
 		}
-		reply = clock(target, max(v.UnansweredSince, v.ReopenedAt), from, ofPolicy, ofQueue)
+		reply = clock(target, since, from, ofPolicy, ofQueue)
 	}
 	began := max(v.StartedAt, v.ReopenedAt)
 	return reply, clock(conv.Target_RESOLUTION, began, began, policy.GetResolveMs(), q.ResolveTarget())
@@ -99,7 +102,7 @@ func (d *draft) settleTargets() bool {
 		if was == nil && d.ended() {
 			return false
 		}
-		now := &conv.Targets{Policy: d.policy(set), Pauses: d.pauses()}
+		now := &conv.Targets{Policy: d.policy(set), Pauses: d.pauses(), Reply: was.GetReply()}
 		reply, resolution := Clocks(&conv.View{
 			Queue: d.queue[:], Status: d.status, Kind: d.kind, Answered: d.answered, Targets: now,
 			StartedAt: d.startedAt, ReopenedAt: d.reopenedAt, AssignedAt: d.assignedAt, UnansweredSince: d.unansweredSince,
