@@ -32,10 +32,13 @@ type draft struct {
 	starting       *conv.Started // the first event, while rules can still change it
 	examined       int           // how many events the rules have seen
 	examinedStatus conv.Status   // the status that they saw last
+
+	examinedAttributes []*centre.Value // the customer's attributes that they saw last
 }
 
 func (s *State) draft(in entity.Input, env *entity.Env) draft {
 	d := draft{core: s.core, had: s.assignedAt != 0, readTo: s.marks["c"].seen, in: in, env: env, sender: in.By, examinedStatus: cmp.Or(s.status, conv.Status_NEW)}
+	d.examinedAttributes = s.ruleState.GetCustomerAttributes()
 	if d.queuedN != 0 && !d.had && !d.ticket() && env.ClusterVersion >= 3 {
 		d.overdue = d.now()-d.rank.GetSinceMs() >= env.Config.Queue(d.queue).ReplyLimit().Milliseconds()
 	}

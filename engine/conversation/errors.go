@@ -32,6 +32,7 @@ var (
 	ErrNotInvited     = entity.Refuse("not_invited", "the agent does not take part and has not been asked")
 	ErrTooManyInvited = entity.Refuse("too_many_invited", "at most 5 agents take part beside the owner or are asked")
 	ErrTooManyReplies = entity.Refuse("too_many_replies", "rules have replied too often since an agent last wrote")
+	ErrNoReplyAddress = entity.Refuse("no_reply_address", "rules do not reply to an address such as no-reply@")
 	ErrLoop           = entity.Refuse("transfer_loop", "the conversation was transferred to this agent or queue before")
 
 	ErrUnknownAgent = entity.Refuse("unknown_agent", "no such agent, or deactivated")

@@ -19,14 +19,16 @@ type cause struct {
 	on     rules.Trigger
 	text   *string // of a message; nil = the last message, as far as the state has it
 	target conv.Target
+
+	changed []string // the keys of attributes, or the ids of labels as conditions have them
 }
 
 // causesOf passes the triggers of an event to add. A change of the status is noticed by comparing states. Messages of rules and programs trigger
 // nothing, so that no rule answers an automatic reply.
-func (c *core) causesOf(body *conv.Event, by event.Author, add func(cause)) {
+func (d *draft) causesOf(body *conv.Event, by event.Author, add func(cause)) {
 	switch b := body.GetBody().(type) {
 	case *conv.Event_Posted:
-		if !b.Posted.Note && c.byCustomer(by) {
+		if !b.Posted.Note && d.byCustomer(by) {
 			add(cause{on: rules.Trigger_CUSTOMER_MESSAGE, text: &b.Posted.Text})
 		} else if !b.Posted.Note && by.IsAgent() {
 			add(cause{on: rules.Trigger_AGENT_MESSAGE, text: &b.Posted.Text})
@@ -36,9 +38,17 @@ func (c *core) causesOf(body *conv.Event, by event.Author, add func(cause)) {
 			add(cause{on: rules.Trigger_ASSIGNED})
 		}
 	case *conv.Event_Labelled:
-		add(cause{on: rules.Trigger_LABEL})
-	case *conv.Event_AttributesSet, *conv.Event_CustomerAttributesSet:
-		add(cause{on: rules.Trigger_ATTRIBUTE})
+		why := cause{on: rules.Trigger_LABEL}
+		for _, label := range slices.Concat(b.Labelled.Add, b.Labelled.Remove) {
+			why.changed = append(why.changed, string(label))
+		}
+		add(why)
+	case *conv.Event_AttributesSet:
+		add(cause{on: rules.Trigger_ATTRIBUTE, changed: differingKeys(nil, b.AttributesSet.Values)})
+	case *conv.Event_CustomerAttributesSet:
+		before := d.examinedAttributes
+		d.examinedAttributes = b.CustomerAttributesSet.Values
+		add(cause{on: rules.Trigger_ATTRIBUTE, changed: differingKeys(before, d.examinedAttributes)})
 	case *conv.Event_Rated:
 		add(cause{on: rules.Trigger_RATED, text: &b.Rated.Comment})
 	case *conv.Event_TargetsSet:
@@ -50,6 +60,16 @@ func (c *core) causesOf(body *conv.Event, by event.Author, add func(cause)) {
 			}
 		}
 	}
+}
+
+// differingKeys returns the keys that only one of two lists has, or that have different values in them. A key may be repeated.
+func differingKeys(a, b []*centre.Value) (keys []string) {
+	for _, v := range slices.Concat(a, b) {
+		if x, y := centre.ValueOf(a, v.Key), centre.ValueOf(b, v.Key); x == nil || y == nil || x.AsText() != y.AsText() {
+			keys = append(keys, v.Key)
+		}
+	}
+	return keys
 }
 
 // The values of fields by the numbers of their enums.

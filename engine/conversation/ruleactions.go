@@ -10,6 +10,7 @@ import (
 	"parley/engine/id"
 	"parley/engine/msg/act"
 	"parley/engine/msg/conv"
+	"parley/engine/spelling"
 )
 
 // How many replies rules send until an agent writes. The limit ends an exchange with the automatic replies of a mailbox or a program.
@@ -70,13 +71,16 @@ func (d *draft) requireSkill(name string) error {
 	return d.setSkills(nil, &conv.Skills{Required: required})
 }
 
-// replyByRule writes to the customer. Errors: ErrEnded, ErrTooManyReplies, entity.ErrForbidden for an internal ticket, those of CheckPost.
+// replyByRule writes to the customer. Errors: ErrEnded, ErrNoReplyAddress, ErrTooManyReplies, entity.ErrForbidden for an internal ticket,
+// those of CheckPost.
 func (d *draft) replyByRule(text string) error {
 	switch replies := d.ruleState.GetReplies(); {
 	case d.status == conv.Status_CLOSED:
 		return ErrEnded
 	case d.ticket() && d.messages == 0:
 		return entity.ErrForbidden
+	case d.ticket() && spelling.NoReply(d.email): // its answer may begin another ticket, in which the count begins again
+		return ErrNoReplyAddress
 	case replies >= maxAutomaticReplies, d.ticket() && replies >= maxAutomaticMails:
 		return ErrTooManyReplies
 	}

@@ -59,7 +59,7 @@ func (d *draft) react(set *rules.Set, why cause) {
 		switch r, from = set.Next(why.on, &facts, from); {
 		case r == nil:
 			return
-		case d.hasActed(r.ID):
+		case d.hasActed(r.ID), !r.Concerns(why.changed):
 		case r.AfterMs == 0:
 			d.act(r)
 		case d.status != conv.Status_CLOSED:

@@ -162,8 +162,8 @@ func TestRulesThatUndoEachOtherActOnce(t *testing.T) {
 		on(rules.Trigger_LABEL, when(hasLabel(vip)), removeLabel(vip)), on(rules.Trigger_LABEL, when("label present false"), addLabel(vip)))
 	k.do(event.Agent(ana), relabel([]id.ID{vip}, nil))
 	k.acted("1 2")
-	k.do(event.Agent(ana), relabel([]id.ID{refund}, nil)) // a new cause
-	k.acted("1")
+	k.do(event.Agent(ana), relabel(nil, []id.ID{vip})) // a new cause
+	k.acted("2 1")
 
 	k.rules(later(time.Second, on(rules.Trigger_STATUS, when("status is pending"), withStatus("on_hold"))),
 		later(time.Second, on(rules.Trigger_STATUS, when("status is on_hold"), withStatus("pending"))))

@@ -51,7 +51,7 @@ func Try(rule id.ID, events []event.Event, customer []*centre.Value, env entity.
 		}
 		for _, why := range causes {
 			switch f := facts(why, e.At); {
-			case why.on != r.On || !r.Matches(&f):
+			case why.on != r.On || !r.Concerns(why.changed) || !r.Matches(&f):
 			case r.AfterMs == 0:
 				return e.At
 			default:

@@ -55,6 +55,28 @@ func (r *Compiled) Matches(f *Facts) bool {
 	return len(r.any) == 0
 }
 
+// Concerns reports whether a change of these labels or attributes triggers the rule. A rule that names labels or attributes in its conditions
+// ignores changes of the others, or it would act again for each of them. It is true for rules with other triggers.
+func (r *Compiled) Concerns(changed []string) bool {
+	if r.On != Trigger_LABEL && r.On != Trigger_ATTRIBUTE {
+		return true
+	}
+	named := false
+	for _, c := range slices.Concat(r.all, r.any) {
+		switch {
+		case r.On == Trigger_LABEL && c.field == Label:
+			if named = true; c.op == "present" || slices.Contains(changed, c.value) {
+				return true
+			}
+		case r.On == Trigger_ATTRIBUTE && c.field == Attribute:
+			if named = true; slices.Contains(changed, c.key) {
+				return true
+			}
+		}
+	}
+	return !named
+}
+
 // AnyByCause reports whether one of the conditions in Any holds because of the triggering event. A rule with a delay has to remember this.
 func (r *Compiled) AnyByCause(f *Facts) bool {
 	return slices.ContainsFunc(r.any, func(c condition) bool { return c.field.ofCause() && c.holds(f) })

@@ -17,9 +17,6 @@ import (
 	"parley/engine/spelling"
 )
 
-// noReply is how addresses begin from which programs send, and to which nobody should answer.
-var noReply = regexp.MustCompile(`^(no[-_.]?reply|do[-_.]?not[-_.]?reply|(mailer|mailer-daemon|wordpress|www-data|website|forms?|notifications?)[@+])`)
-
 // publicProvider matches domains at which anybody gets an address. They are not the own domain of an inbox that is hosted there.
 var publicProvider = regexp.MustCompile(`^((gmail|googlemail|outlook|hotmail|live|msn|yahoo|aol|icloud|gmx|yandex|proton|protonmail|zoho|mail)(\.com?)?\.[a-z]{2,3}|me\.com|web\.de|t-online\.de|orange\.fr|free\.fr|libero\.it|(wp|o2|onet|interia)\.pl|qq\.com|163\.com)$`)
 
@@ -55,7 +52,7 @@ func (i *Intake) author(inbox id.ID, m *receive.Mail) (from receive.Address, dir
 	}
 	c := i.Service.Backend.Config()
 	own := func(a receive.Address) bool { return c.OwnsAddress(spelling.Email(a.Address)) }
-	if from = m.From; (own(from) || isList(m.List, from.Address) || noReply.MatchString(from.Address)) && !own(m.ReplyTo) {
+	if from = m.From; (own(from) || isList(m.List, from.Address) || spelling.NoReply(from.Address)) && !own(m.ReplyTo) {
 		from = cmp.Or(m.ReplyTo, from)
 	}
 	if own(from) {
@@ -204,7 +201,7 @@ func (t *taken) others(p *conv.MailPeople) []string {
 		recipients = slices.Insert(recipients, 0, p.ReplyTo)
 	}
 	return slices.DeleteFunc(recipients, func(a string) bool {
-		return ours(a) || noReply.MatchString(a) || t.isFormSender(t.inbox, a) || slices.Contains(t.mail.DeliveredTo, a)
+		return ours(a) || spelling.NoReply(a) || t.isFormSender(t.inbox, a) || slices.Contains(t.mail.DeliveredTo, a)
 	})
 }
 

@@ -117,7 +117,7 @@ var (
 	status      = regexp.MustCompile(`\b[45]\.\d{1,3}\.\d{1,3}\b`)
 
 	// automaticSubject is how only programs begin a subject. People may write awaySubject too, so it counts only together with a header.
-	automaticSubject = regexp.MustCompile(`(?i)^(auto(matic)?[ -]?(reply|response)|out of office autoreply|automatische antwort|réponse automatique|respuesta automática|resposta automática|risposta automatica|automatisch antwoord|odpowiedź automatyczna|automatyczna odpowiedź|autosvar|automatiskt? svar|автоматический ответ|автоответ|رد تلقائي|自动回复|自動応答)\s*[:：]`)
+	automaticSubject = regexp.MustCompile(`(?i)^(auto(matic|mated)?[ -]?(reply|response)|out of office autoreply|automatische antwort|réponse automatique|respuesta automática|resposta automática|risposta automatica|automatisch antwoord|odpowiedź automatyczna|automatyczna odpowiedź|autosvar|automatiskt? svar|автоматический ответ|автоответ|رد تلقائي|自动回复|自動応答)\s*[:：]`)
 	awaySubject      = regexp.MustCompile(`(?i)out of (the )?office|auto(matic)?[ -]?(reply|response)|\bon (vacation|holiday|leave)\b|abwesen|nicht im (büro|haus)|\babsen(t|te|ce)\b|fuera de la oficina|fuori (sede|ufficio)|afwezig|nieobecn|poza biurem`)
 )
 

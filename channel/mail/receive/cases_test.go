@@ -183,6 +183,7 @@ func TestEachVerdictHasAReason(t *testing.T) {
 		{parseCase(t, "away-notice-of-icloud"), receive.AutoReply, "Its headers"},
 		{parseCase(t, "form-marked-bulk"), receive.Bulk, "Precedence: bulk"},
 		{parse(t, head+"Subject: Automatic reply: Chair\n\nI am away."), receive.AutoReply, "Its subject"},
+		{parse(t, head+"Subject: Automated Response: Re: Chair\n\nNobody reads this mailbox."), receive.AutoReply, "Its subject"},
 		{parse(t, head+"Subject: Out of office: please deliver on Monday\n\nHello"), receive.Person, ""},
 		{parse(t, head+"Subject: Re: Chair\nIn-Reply-To: <1@a>\nAuto-Submitted: auto-generated\n\nAnn has commented."), receive.Program, "by a program"},
 		{parse(t, head+"List-Id: <a.example>\n\nHello"), receive.Bulk, "mailing list"},

@@ -113,6 +113,7 @@ export const words = {
     too_many_views: 'No caben más vistas. Elimina algunas que nadie use',
     too_many_rules: 'Un centro puede tener 1000 reglas y políticas, 100 de ellas con demora. Elimina primero una',
     too_many_replies: 'Las reglas han respondido demasiadas veces desde el último mensaje de un agente',
+    no_reply_address: 'Las reglas no responden a direcciones como no-reply@',
     too_many_api_keys: 'El centro ya tiene 200 claves de API. Revoca primero una de ellas',
     not_signed_in: 'Tu sesión está cerrada. Vuelve a iniciarla',
     wrong_password: 'Nombre de usuario o contraseña incorrectos',
