@@ -154,3 +154,31 @@ func TestOffersOfAnAgent(t *testing.T) {
 		}
 	})
 }
+
+// Asterisk #1006 offered calls during the wrap-up to an agent of several queues.
+func TestWrapUpHoldsTheSlotInAllQueues(t *testing.T) {
+	withBackup(t, func(h *overflowCentre) {
+		h.member(1, h.sales, map[string]any{})
+		for _, a := range done[protocol.ConfigOK](h.admin, "config", protocol.Empty{}).Agents {
+			if a.Name == demo.People[1].Name {
+				a.Limit = new(int32(1))
+				done[protocol.VersionOK](h.admin, "put_agent", protocol.PutAgent{AgentConfig: a})
+			}
+		}
+		h.changeQueue("Sales", func(q *protocol.Queue) { q.WrapUpMS = new(int64(30_000)) })
+		h.presence("accepting", h.jonas)
+		_, first := h.talk()
+		done[protocol.SeqOK](h.jonas, "accept", protocol.OfOffer{Conv: first, Offer: h.jonas.offered(first)})
+		_, second := h.talk()
+		done[protocol.Empty](h.admin, "transfer", protocol.Transfer{Conv: second, Queue: h.backup})
+		done[protocol.ResolveOK](h.jonas, "resolve", protocol.Resolve{Conv: first})
+		h.presence("not_accepting", h.jonas)
+		h.presence("accepting", h.jonas)
+		if why := h.expect(23*time.Second, second, "Backup"); len(why.Decisions) > 0 {
+			t.Errorf("during the wrap-up: %+v", why)
+		}
+		if why := h.expect(2*time.Second, second, "Backup"); len(why.Decisions) != 1 {
+			t.Errorf("after the wrap-up: %+v", why)
+		}
+	})
+}
