@@ -112,9 +112,7 @@ func TestErasure(t *testing.T) {
 		hash := c.writeText(1)
 		c.until("on all", time.Second, func() bool { return c.holders(1, hash) == 3 })
 		for _, m := range c.nodes {
-			if len(singing(t, m.fs, journaltest.Dir)) < 2 {
-				t.Fatal("the canaries are not on disk: this test proves nothing")
-			}
+			c.until("the canaries are in the file and in the log", time.Second, func() bool { return len(singing(t, m.fs, journaltest.Dir)) >= 2 })
 		}
 		away := c.nodes[(c.leader(1).n+1)%3]
 		away.stop()
