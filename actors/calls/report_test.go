@@ -67,13 +67,13 @@ func TestReportsOfAllNodesAreThoseOfTheRecount(t *testing.T) {
 			ahead = time.Until(d.begin)
 		}
 		r := &d.nodes[n.Index]
+		o.Now = func() time.Time { return time.Now().Add(ahead + time.Duration(r.skew.Load())) }
 		var err error
-		if r.index, err = reportindex.Open(reportindex.Options{Dir: "reports", FS: n.FS, Config: func() *centre.Config { return n.Actors.Config() },
+		if r.index, err = reportindex.Open(reportindex.Options{Dir: "reports", FS: n.FS, Now: o.Now, Config: func() *centre.Config { return n.Actors.Config() },
 			CatchUp: func(ctx context.Context) []uint16 { return r.feed.CatchUp(ctx, reportindex.Name) }}); err != nil {
 			n.T.Fatal(err)
 		}
 		o.Queries = []actors.QueryHandler{index.Report.Handler(r.index.Report)}
-		o.Now = func() time.Time { return time.Now().Add(ahead + time.Duration(r.skew.Load())) }
 	}
 	threenodes.Run(t, threenodes.Options{Seed: 16, Before: before}, func(c *threenodes.Cluster) {
 		d.Cluster = c
@@ -117,6 +117,7 @@ func TestReportsOfAllNodesAreThoseOfTheRecount(t *testing.T) {
 			c.Lead(id.ShardOf(ref.Kind, ref.ID, id.DefaultShards), b)
 		}
 		counts := d.compare("a node has lost its index")
+		d.compareOccupancy(time.Now().Add(ahead))
 		for _, m := range report.Metrics {
 			if counts[m.Name] == 0 && !strings.HasPrefix(m.Name, "overflow_") { // engine/report compares those with the recount
 				c.T.Errorf("the steps lead to nothing for %s", m.Name)
@@ -275,4 +276,23 @@ func (d *reportDay) compare(when string) map[string]uint64 {
 		}
 	}
 	return counts
+}
+
+// compareOccupancy checks the time of the agents until now.
+func (d *reportDay) compareOccupancy(now time.Time) {
+	n, timelines := d.Nodes[0], map[id.ID]*report.Timeline{}
+	time.Sleep(time.Second) // for decisions that are not committed yet
+	for agent := range 2 {
+		log, err := n.Actors.History(d.T.Context(), actors.History{Target: threenodes.AgentRef(agent), Limit: 1000})
+		if err != nil {
+			d.T.Fatal(err)
+		}
+		timelines[threenodes.AgentRef(agent).ID] = report.RecountTimeline(log)
+	}
+	q := &report.Query{Metric: report.Occupancy.Name, By: report.By_AGENT, Bounds: []int64{0, now.UnixMilli()}, Viewer: reportSupervisor.Bytes()}
+	got, partial := index.Report.Ask(d.T.Context(), n.Actors, q)
+	want := report.CountTimelines(q, report.Scope{Config: n.Actors.Config()}, timelines, now.UnixMilli())
+	if want.Shards = got.Shards; partial || !proto.Equal(got, want) || len(got.Rows) != 2 || got.Rows[0].Count == 0 {
+		d.T.Errorf("occupancy: %v, partial: %v\nthe recount says %v", got.Rows, partial, want.Rows)
+	}
 }

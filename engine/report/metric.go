@@ -96,7 +96,7 @@ func (m *Metric) HasTarget() bool { return m.within || m.good > 0 }
 
 // Kinds returns the measurements that the figure needs.
 func (m *Metric) Kinds() []Kind {
-	if slices.Contains(m.of, m.counts) {
+	if m == Occupancy || slices.Contains(m.of, m.counts) {
 		return m.of
 	}
 	return append([]Kind{m.counts}, m.of...)

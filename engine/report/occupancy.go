@@ -1,103 +1,146 @@
 package report
 
 import (
+	"bytes"
 	"fmt"
 	"slices"
-	"sort"
 
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/agt"
 )
 
-// Occupancy is the figure that is counted from the logs of agents, and not from measurements. Its rows count milliseconds.
+// Occupancy is the figure that is counted from the timelines of agents, and not from measurements. Its rows count milliseconds.
 var Occupancy = &Metric{Name: "occupancy", Unit: Share,
 	Means: "time in which agents had at least one chat, as a share of that time and the time in which they were accepting and had none. Tickets do not count. By queue: all work of its present members"}
 
-// Workload adds the time of one agent to a table of Occupancy.
-type Workload struct {
-	table    *Table
-	keys     []string // the groups for which the agent counts
-	since    int64    // of the present state
-	presence agt.Presence
-	offered  map[id.ID]bool // reservations of chats that are not confirmed yet
-	held     map[id.ID]bool // confirmed ones, and conversations in wrap-up
-}
-
-// Workload returns nil if the agent does not belong to the report.
-func (t *Table) Workload(agent id.ID) *Workload {
-	q, config := t.query, t.scope.Config
-	_, member := config.Serves(agent, id.FromBytes(q.Queue))
-	if len(q.Queue) > 0 && !(member && t.seen(id.FromBytes(q.Queue))) || len(q.Agent) > 0 && id.FromBytes(q.Agent) != agent {
-		return nil
-	}
-	w := &Workload{table: t, offered: map[id.ID]bool{}, held: map[id.ID]bool{}}
-	switch q.By {
-	case By_AGENT:
-		w.keys = []string{id.Format(id.Agent, agent)}
-	case By_QUEUE:
-		for _, m := range config.Agent(agent).GetQueues() {
-			if t.seen(id.FromBytes(m.Queue)) && (len(q.Queue) == 0 || slices.Equal(q.Queue, m.Queue)) {
-				w.keys = append(w.keys, id.Format(id.Queue, id.FromBytes(m.Queue)))
-			}
-		}
-	default:
-		w.keys = []string{""}
-	}
-	return w
-}
-
-// Apply counts the time up to the agent's next event. The agent is offline before the first one.
-func (w *Workload) Apply(e *event.Event) {
-	w.Until(e.At.UnixMilli())
+// Apply follows the next event of an agent, and adds a change of the activity to the timeline.
+func (x *Workload) Apply(e *event.Event) {
+	before := x.activity()
 	body, _ := e.Body.(*agt.Event)
 	switch b := body.GetBody().(type) {
 	case *agt.Event_PresenceSet:
-		w.presence = b.PresenceSet.Presence
+		x.Presence = b.PresenceSet.Presence
 	case *agt.Event_WentOffline:
-		w.presence = agt.Presence_OFFLINE
+		x.Presence = agt.Presence_OFFLINE
 	case *agt.Event_Reserved:
 		if !b.Reserved.Ticket && b.Reserved.Ask != agt.Ask_TAKE_PART {
-			w.offered[id.FromBytes(b.Reserved.R)] = true
+			x.Offered = append(x.Offered, b.Reserved.R)
 		}
 	case *agt.Event_Confirmed:
-		if r := id.FromBytes(b.Confirmed.R); w.offered[r] {
-			w.held[r] = true
+		if remove(&x.Offered, b.Confirmed.R) {
+			x.Held = append(x.Held, b.Confirmed.R)
 		}
 	case *agt.Event_Released:
-		delete(w.offered, id.FromBytes(b.Released.R))
-		delete(w.held, id.FromBytes(b.Released.R))
+		remove(&x.Offered, b.Released.R)
+		remove(&x.Held, b.Released.R)
 		if wrapUp := b.Released.WrapUp; wrapUp != nil {
-			w.held[id.FromBytes(wrapUp.Conversation)] = true
+			x.Held = append(x.Held, wrapUp.Conversation)
 		}
 	case *agt.Event_WrapUpEnded:
-		delete(w.held, id.FromBytes(b.WrapUpEnded.Conversation))
+		remove(&x.Held, b.WrapUpEnded.Conversation)
+	}
+	if x.Seq = e.Seq; x.activity() != before {
+		x.Timeline = x.Timeline.with(e.At.UnixMilli(), x.activity())
 	}
 }
 
-// Until counts the present state up to a time.
-func (w *Workload) Until(at int64) {
-	from, q := w.since, w.table.query
-	w.since = max(from, at)
-	busy := len(w.held) > 0 && w.presence != agt.Presence_OFFLINE
-	if !busy && w.presence != agt.Presence_ACCEPTING {
-		return
+// remove reports whether the list had the id.
+func remove(list *[][]byte, i []byte) bool {
+	n := len(*list)
+	*list = slices.DeleteFunc(*list, func(other []byte) bool { return bytes.Equal(other, i) })
+	return len(*list) < n
+}
+
+func (x *Workload) activity() Activity {
+	switch {
+	case len(x.Held) > 0 && x.Presence != agt.Presence_OFFLINE:
+		return Activity_BUSY
+	case x.Presence == agt.Presence_ACCEPTING:
+		return Activity_IDLE
 	}
-	first := max(sort.Search(len(q.Bounds), func(i int) bool { return q.Bounds[i] > from })-1, 0)
-	for n := first; n < len(q.Bounds)-1 && q.Bounds[n] < at; n++ {
-		lasted := min(at, q.Bounds[n+1]) - max(from, q.Bounds[n])
-		for _, key := range w.keys {
-			start := q.Bounds[n]
-			if q.By == By_HOUR {
-				start, key = q.Bounds[0], fmt.Sprintf("%02d", q.Hours[n])
+	return Activity_AWAY
+}
+
+// with adds a change to a timeline, which may be nil. A change that is not later than the last one replaces its activity, so no time
+// counts twice after a clock was set back.
+func (x *Timeline) with(at int64, a Activity) *Timeline {
+	if x == nil {
+		x = &Timeline{}
+	}
+	if last := len(x.Times) - 1; last >= 0 && at <= x.Times[last] {
+		x.Activities[last] = a
+	} else {
+		x.Times, x.Activities = append(x.Times, at), append(x.Activities, a)
+	}
+	return x
+}
+
+// AddAgent counts the time of an agent up to now in a table of Occupancy. It calls read only if the agent belongs to the report. The
+// timeline may leave out changes that do not matter for the intervals of the query. Errors: those of read.
+func (t *Table) AddAgent(agent id.ID, now int64, read func() (*Timeline, error)) error {
+	keys := t.groupsOf(agent)
+	if len(keys) == 0 {
+		return nil
+	}
+	line, err := read()
+	if err != nil {
+		return err
+	}
+	bounds, times := t.query.Bounds, line.GetTimes()
+	var busy, working int64 // in the interval n
+	for i, n := 0, 0; i < len(times) && n < len(bounds)-1; {
+		end := now
+		if i+1 < len(times) {
+			end = min(times[i+1], now)
+		}
+		if lasted := min(end, bounds[n+1]) - max(times[i], bounds[n]); lasted > 0 && line.Activities[i] != Activity_AWAY {
+			if working += lasted; line.Activities[i] == Activity_BUSY {
+				busy += lasted
 			}
-			if lasted <= 0 || q.Key != nil && *q.Key != key {
-				continue
-			}
-			r := w.table.row(start, key)
-			if r.Of += uint64(lasted); busy {
-				r.Count += uint64(lasted)
-			}
+		}
+		if end < bounds[n+1] && i+1 < len(times) {
+			i++
+			continue
+		}
+		if working > 0 {
+			t.addTime(n, keys, busy, working)
+		}
+		n, busy, working = n+1, 0, 0
+	}
+	return nil
+}
+
+// groupsOf returns the keys of the rows for which the time of an agent counts.
+func (t *Table) groupsOf(agent id.ID) (keys []string) {
+	q, config := t.query, t.scope.Config
+	_, member := config.Serves(agent, id.FromBytes(q.Queue))
+	switch {
+	case len(q.Queue) > 0 && !(member && t.seen(id.FromBytes(q.Queue))), len(q.Agent) > 0 && id.FromBytes(q.Agent) != agent:
+		return nil
+	case q.By == By_AGENT:
+		return []string{id.Format(id.Agent, agent)}
+	case q.By != By_QUEUE:
+		return []string{""}
+	}
+	for _, m := range config.Agent(agent).GetQueues() {
+		if t.seen(id.FromBytes(m.Queue)) && (len(q.Queue) == 0 || slices.Equal(q.Queue, m.Queue)) {
+			keys = append(keys, id.Format(id.Queue, id.FromBytes(m.Queue)))
+		}
+	}
+	return keys
+}
+
+// addTime adds milliseconds to the rows of an interval.
+func (t *Table) addTime(interval int, keys []string, busy, working int64) {
+	q, from := t.query, t.query.Bounds[interval]
+	if q.By == By_HOUR {
+		from, keys = q.Bounds[0], []string{fmt.Sprintf("%02d", q.Hours[interval])}
+	}
+	for _, key := range keys {
+		if q.Key == nil || *q.Key == key {
+			r := t.row(from, key)
+			r.Count, r.Of = r.Count+uint64(busy), r.Of+uint64(working)
 		}
 	}
 }

@@ -4,8 +4,11 @@ import (
 	"bytes"
 	"slices"
 
+	"parley/engine/agent"
+	"parley/engine/centre"
 	"parley/engine/event"
 	"parley/engine/id"
+	"parley/engine/msg/agt"
 	"parley/engine/msg/conv"
 )
 
@@ -109,6 +112,36 @@ func CountRecounted(q *Query, s Scope, all []Recounted) *Answer {
 		for _, m := range one.Measured {
 			table.Add(one.Conversation, m)
 		}
+	}
+	return table.Answer()
+}
+
+// RecountTimeline returns the timeline of an agent with these events. It asks the agent's own state machine after each of them, and so
+// checks Workload.
+func RecountTimeline(events []event.Event) (line *Timeline) {
+	m, config, last := agent.New(), &centre.Config{}, Activity_AWAY
+	isChat := func(r *agt.Reservation) bool { return r.Confirmed && !r.Ticket && r.Ask != agt.Ask_TAKE_PART }
+	for i := range events {
+		m.Evolve(&events[i])
+		v, now := m.View(id.ID{}, config), Activity_AWAY
+		if v.Presence == agt.Presence_ACCEPTING {
+			now = Activity_IDLE
+		}
+		if v.Presence != agt.Presence_OFFLINE && (len(v.WrapUps) > 0 || slices.ContainsFunc(v.Reservations, isChat)) {
+			now = Activity_BUSY
+		}
+		if now != last {
+			line, last = line.with(events[i].At.UnixMilli(), now), now
+		}
+	}
+	return line
+}
+
+// CountTimelines answers a query for Occupancy with the timelines of all agents.
+func CountTimelines(q *Query, s Scope, all map[id.ID]*Timeline, now int64) *Answer {
+	table := NewTable(q, s)
+	for agent, line := range all {
+		_ = table.AddAgent(agent, now, func() (*Timeline, error) { return line, nil }) // reading has no error
 	}
 	return table.Answer()
 }

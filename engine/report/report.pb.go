@@ -10,6 +10,7 @@ import (
 	protoreflect "google.golang.org/protobuf/reflect/protoreflect"
 	protoimpl "google.golang.org/protobuf/runtime/protoimpl"
 	centre "parley/engine/centre"
+	agt "parley/engine/msg/agt"
 	reflect "reflect"
 	sync "sync"
 	unsafe "unsafe"
@@ -117,6 +118,56 @@ func (Kind) EnumDescriptor() ([]byte, []int) {
 	return file_engine_report_report_proto_rawDescGZIP(), []int{0}
 }
 
+// Activity is what occupancy distinguishes of an agent's time.
+type Activity int32
+
+const (
+	Activity_AWAY Activity = 0
+	Activity_IDLE Activity = 1 // accepting, and without a chat
+	Activity_BUSY Activity = 2 // with a chat or its wrap-up, unless offline
+)
+
+// Enum value maps for Activity.
+var (
+	Activity_name = map[int32]string{
+		0: "AWAY",
+		1: "IDLE",
+		2: "BUSY",
+	}
+	Activity_value = map[string]int32{
+		"AWAY": 0,
+		"IDLE": 1,
+		"BUSY": 2,
+	}
+)
+
+func (x Activity) Enum() *Activity {
+	p := new(Activity)
+	*p = x
+	return p
+}
+
+func (x Activity) String() string {
+	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
+}
+
+func (Activity) Descriptor() protoreflect.EnumDescriptor {
+	return file_engine_report_report_proto_enumTypes[1].Descriptor()
+}
+
+func (Activity) Type() protoreflect.EnumType {
+	return &file_engine_report_report_proto_enumTypes[1]
+}
+
+func (x Activity) Number() protoreflect.EnumNumber {
+	return protoreflect.EnumNumber(x)
+}
+
+// Deprecated: Use Activity.Descriptor instead.
+func (Activity) EnumDescriptor() ([]byte, []int) {
+	return file_engine_report_report_proto_rawDescGZIP(), []int{1}
+}
+
 // By is what the rows of a report are grouped by.
 type By int32
 
@@ -163,11 +214,11 @@ func (x By) String() string {
 }
 
 func (By) Descriptor() protoreflect.EnumDescriptor {
-	return file_engine_report_report_proto_enumTypes[1].Descriptor()
+	return file_engine_report_report_proto_enumTypes[2].Descriptor()
 }
 
 func (By) Type() protoreflect.EnumType {
-	return &file_engine_report_report_proto_enumTypes[1]
+	return &file_engine_report_report_proto_enumTypes[2]
 }
 
 func (x By) Number() protoreflect.EnumNumber {
@@ -176,7 +227,7 @@ func (x By) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use By.Descriptor instead.
 func (By) EnumDescriptor() ([]byte, []int) {
-	return file_engine_report_report_proto_rawDescGZIP(), []int{1}
+	return file_engine_report_report_proto_rawDescGZIP(), []int{2}
 }
 
 // Measurement is what one event of a conversation adds to the figures.
@@ -501,6 +552,136 @@ func (x *Progress) GetProgramReplied() bool {
 	return false
 }
 
+// Timeline has the changes of an agent's activity. The agent is away before the first one.
+type Timeline struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Times         []int64                `protobuf:"varint,1,rep,packed,name=times,proto3" json:"times,omitempty"`                                       // unix ms, ascending
+	Activities    []Activity             `protobuf:"varint,2,rep,packed,name=activities,proto3,enum=parley.report.Activity" json:"activities,omitempty"` // from the time with the same index on
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Timeline) Reset() {
+	*x = Timeline{}
+	mi := &file_engine_report_report_proto_msgTypes[2]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Timeline) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Timeline) ProtoMessage() {}
+
+func (x *Timeline) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_report_report_proto_msgTypes[2]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Timeline.ProtoReflect.Descriptor instead.
+func (*Timeline) Descriptor() ([]byte, []int) {
+	return file_engine_report_report_proto_rawDescGZIP(), []int{2}
+}
+
+func (x *Timeline) GetTimes() []int64 {
+	if x != nil {
+		return x.Times
+	}
+	return nil
+}
+
+func (x *Timeline) GetActivities() []Activity {
+	if x != nil {
+		return x.Activities
+	}
+	return nil
+}
+
+// Workload is what is known of an agent to follow the next event.
+type Workload struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Seq           uint64                 `protobuf:"varint,1,opt,name=seq,proto3" json:"seq,omitempty"` // of the last event that was applied
+	Presence      agt.Presence           `protobuf:"varint,2,opt,name=presence,proto3,enum=parley.agt.Presence" json:"presence,omitempty"`
+	Offered       [][]byte               `protobuf:"bytes,3,rep,name=offered,proto3" json:"offered,omitempty"` // reservations of chats that are not confirmed yet
+	Held          [][]byte               `protobuf:"bytes,4,rep,name=held,proto3" json:"held,omitempty"`       // confirmed ones, and conversations in wrap-up
+	Timeline      *Timeline              `protobuf:"bytes,5,opt,name=timeline,proto3" json:"timeline,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Workload) Reset() {
+	*x = Workload{}
+	mi := &file_engine_report_report_proto_msgTypes[3]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Workload) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Workload) ProtoMessage() {}
+
+func (x *Workload) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_report_report_proto_msgTypes[3]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Workload.ProtoReflect.Descriptor instead.
+func (*Workload) Descriptor() ([]byte, []int) {
+	return file_engine_report_report_proto_rawDescGZIP(), []int{3}
+}
+
+func (x *Workload) GetSeq() uint64 {
+	if x != nil {
+		return x.Seq
+	}
+	return 0
+}
+
+func (x *Workload) GetPresence() agt.Presence {
+	if x != nil {
+		return x.Presence
+	}
+	return agt.Presence(0)
+}
+
+func (x *Workload) GetOffered() [][]byte {
+	if x != nil {
+		return x.Offered
+	}
+	return nil
+}
+
+func (x *Workload) GetHeld() [][]byte {
+	if x != nil {
+		return x.Held
+	}
+	return nil
+}
+
+func (x *Workload) GetTimeline() *Timeline {
+	if x != nil {
+		return x.Timeline
+	}
+	return nil
+}
+
 // Query asks for one figure.
 type Query struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -525,7 +706,7 @@ type Query struct {
 
 func (x *Query) Reset() {
 	*x = Query{}
-	mi := &file_engine_report_report_proto_msgTypes[2]
+	mi := &file_engine_report_report_proto_msgTypes[4]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -537,7 +718,7 @@ func (x *Query) String() string {
 func (*Query) ProtoMessage() {}
 
 func (x *Query) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_report_report_proto_msgTypes[2]
+	mi := &file_engine_report_report_proto_msgTypes[4]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -550,7 +731,7 @@ func (x *Query) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Query.ProtoReflect.Descriptor instead.
 func (*Query) Descriptor() ([]byte, []int) {
-	return file_engine_report_report_proto_rawDescGZIP(), []int{2}
+	return file_engine_report_report_proto_rawDescGZIP(), []int{4}
 }
 
 func (x *Query) GetMetric() string {
@@ -674,7 +855,7 @@ type Row struct {
 
 func (x *Row) Reset() {
 	*x = Row{}
-	mi := &file_engine_report_report_proto_msgTypes[3]
+	mi := &file_engine_report_report_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -686,7 +867,7 @@ func (x *Row) String() string {
 func (*Row) ProtoMessage() {}
 
 func (x *Row) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_report_report_proto_msgTypes[3]
+	mi := &file_engine_report_report_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -699,7 +880,7 @@ func (x *Row) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Row.ProtoReflect.Descriptor instead.
 func (*Row) Descriptor() ([]byte, []int) {
-	return file_engine_report_report_proto_rawDescGZIP(), []int{3}
+	return file_engine_report_report_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *Row) GetFrom() int64 {
@@ -761,7 +942,7 @@ type Bucket struct {
 
 func (x *Bucket) Reset() {
 	*x = Bucket{}
-	mi := &file_engine_report_report_proto_msgTypes[4]
+	mi := &file_engine_report_report_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -773,7 +954,7 @@ func (x *Bucket) String() string {
 func (*Bucket) ProtoMessage() {}
 
 func (x *Bucket) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_report_report_proto_msgTypes[4]
+	mi := &file_engine_report_report_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -786,7 +967,7 @@ func (x *Bucket) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Bucket.ProtoReflect.Descriptor instead.
 func (*Bucket) Descriptor() ([]byte, []int) {
-	return file_engine_report_report_proto_rawDescGZIP(), []int{4}
+	return file_engine_report_report_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *Bucket) GetN() uint32 {
@@ -815,7 +996,7 @@ type Answer struct {
 
 func (x *Answer) Reset() {
 	*x = Answer{}
-	mi := &file_engine_report_report_proto_msgTypes[5]
+	mi := &file_engine_report_report_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -827,7 +1008,7 @@ func (x *Answer) String() string {
 func (*Answer) ProtoMessage() {}
 
 func (x *Answer) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_report_report_proto_msgTypes[5]
+	mi := &file_engine_report_report_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -840,7 +1021,7 @@ func (x *Answer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Answer.ProtoReflect.Descriptor instead.
 func (*Answer) Descriptor() ([]byte, []int) {
-	return file_engine_report_report_proto_rawDescGZIP(), []int{5}
+	return file_engine_report_report_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *Answer) GetRows() []*Row {
@@ -877,7 +1058,7 @@ type Counted struct {
 
 func (x *Counted) Reset() {
 	*x = Counted{}
-	mi := &file_engine_report_report_proto_msgTypes[6]
+	mi := &file_engine_report_report_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -889,7 +1070,7 @@ func (x *Counted) String() string {
 func (*Counted) ProtoMessage() {}
 
 func (x *Counted) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_report_report_proto_msgTypes[6]
+	mi := &file_engine_report_report_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -902,7 +1083,7 @@ func (x *Counted) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Counted.ProtoReflect.Descriptor instead.
 func (*Counted) Descriptor() ([]byte, []int) {
-	return file_engine_report_report_proto_rawDescGZIP(), []int{6}
+	return file_engine_report_report_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *Counted) GetConversation() []byte {
@@ -937,7 +1118,7 @@ var File_engine_report_report_proto protoreflect.FileDescriptor
 
 const file_engine_report_report_proto_rawDesc = "" +
 	"\n" +
-	"\x1aengine/report/report.proto\x12\rparley.report\x1a\x1aengine/centre/centre.proto\"\xb9\x02\n" +
+	"\x1aengine/report/report.proto\x12\rparley.report\x1a\x1aengine/centre/centre.proto\x1a\x18engine/msg/agt/agt.proto\"\xb9\x02\n" +
 	"\vMeasurement\x12'\n" +
 	"\x04kind\x18\x01 \x01(\x0e2\x13.parley.report.KindR\x04kind\x12\x0e\n" +
 	"\x02at\x18\x02 \x01(\x03R\x02at\x12\x10\n" +
@@ -972,7 +1153,18 @@ const file_engine_report_report_proto_rawDesc = "" +
 	"\x06labels\x18\x10 \x03(\fR\x06labels\x12\x1c\n" +
 	"\tuncounted\x18\x11 \x01(\x04R\tuncounted\x12\x15\n" +
 	"\x05wrote\x18\x86\x03 \x03(\fR\x05wrote\x12(\n" +
-	"\x0fprogram_replied\x18\x90\x03 \x01(\bR\x0eprogramReplied\"\xac\x03\n" +
+	"\x0fprogram_replied\x18\x90\x03 \x01(\bR\x0eprogramReplied\"Y\n" +
+	"\bTimeline\x12\x14\n" +
+	"\x05times\x18\x01 \x03(\x03R\x05times\x127\n" +
+	"\n" +
+	"activities\x18\x02 \x03(\x0e2\x17.parley.report.ActivityR\n" +
+	"activities\"\xb1\x01\n" +
+	"\bWorkload\x12\x10\n" +
+	"\x03seq\x18\x01 \x01(\x04R\x03seq\x120\n" +
+	"\bpresence\x18\x02 \x01(\x0e2\x14.parley.agt.PresenceR\bpresence\x12\x18\n" +
+	"\aoffered\x18\x03 \x03(\fR\aoffered\x12\x12\n" +
+	"\x04held\x18\x04 \x03(\fR\x04held\x123\n" +
+	"\btimeline\x18\x05 \x01(\v2\x17.parley.report.TimelineR\btimeline\"\xac\x03\n" +
 	"\x05Query\x12\x16\n" +
 	"\x06metric\x18\x01 \x01(\tR\x06metric\x12!\n" +
 	"\x02by\x18\x02 \x01(\x0e2\x11.parley.report.ByR\x02by\x12\x16\n" +
@@ -1033,7 +1225,11 @@ const file_engine_report_report_proto_rawDesc = "" +
 	"RULE_ACTED\x10\x14\x12\x16\n" +
 	"\x12FIRST_REPLY_TARGET\x10\x15\x12\x15\n" +
 	"\x11NEXT_REPLY_TARGET\x10\x16\x12\x15\n" +
-	"\x11RESOLUTION_TARGET\x10\x17*R\n" +
+	"\x11RESOLUTION_TARGET\x10\x17*(\n" +
+	"\bActivity\x12\b\n" +
+	"\x04AWAY\x10\x00\x12\b\n" +
+	"\x04IDLE\x10\x01\x12\b\n" +
+	"\x04BUSY\x10\x02*R\n" +
 	"\x02By\x12\v\n" +
 	"\aNOTHING\x10\x00\x12\t\n" +
 	"\x05QUEUE\x10\x01\x12\t\n" +
@@ -1055,34 +1251,41 @@ func file_engine_report_report_proto_rawDescGZIP() []byte {
 	return file_engine_report_report_proto_rawDescData
 }
 
-var file_engine_report_report_proto_enumTypes = make([]protoimpl.EnumInfo, 2)
-var file_engine_report_report_proto_msgTypes = make([]protoimpl.MessageInfo, 7)
+var file_engine_report_report_proto_enumTypes = make([]protoimpl.EnumInfo, 3)
+var file_engine_report_report_proto_msgTypes = make([]protoimpl.MessageInfo, 9)
 var file_engine_report_report_proto_goTypes = []any{
 	(Kind)(0),           // 0: parley.report.Kind
-	(By)(0),             // 1: parley.report.By
-	(*Measurement)(nil), // 2: parley.report.Measurement
-	(*Progress)(nil),    // 3: parley.report.Progress
-	(*Query)(nil),       // 4: parley.report.Query
-	(*Row)(nil),         // 5: parley.report.Row
-	(*Bucket)(nil),      // 6: parley.report.Bucket
-	(*Answer)(nil),      // 7: parley.report.Answer
-	(*Counted)(nil),     // 8: parley.report.Counted
-	(centre.Style)(0),   // 9: parley.centre.Style
+	(Activity)(0),       // 1: parley.report.Activity
+	(By)(0),             // 2: parley.report.By
+	(*Measurement)(nil), // 3: parley.report.Measurement
+	(*Progress)(nil),    // 4: parley.report.Progress
+	(*Timeline)(nil),    // 5: parley.report.Timeline
+	(*Workload)(nil),    // 6: parley.report.Workload
+	(*Query)(nil),       // 7: parley.report.Query
+	(*Row)(nil),         // 8: parley.report.Row
+	(*Bucket)(nil),      // 9: parley.report.Bucket
+	(*Answer)(nil),      // 10: parley.report.Answer
+	(*Counted)(nil),     // 11: parley.report.Counted
+	(centre.Style)(0),   // 12: parley.centre.Style
+	(agt.Presence)(0),   // 13: parley.agt.Presence
 }
 var file_engine_report_report_proto_depIdxs = []int32{
-	0, // 0: parley.report.Measurement.kind:type_name -> parley.report.Kind
-	9, // 1: parley.report.Measurement.style:type_name -> parley.centre.Style
-	9, // 2: parley.report.Progress.style:type_name -> parley.centre.Style
-	1, // 3: parley.report.Query.by:type_name -> parley.report.By
-	8, // 4: parley.report.Query.after:type_name -> parley.report.Counted
-	6, // 5: parley.report.Row.histogram:type_name -> parley.report.Bucket
-	5, // 6: parley.report.Answer.rows:type_name -> parley.report.Row
-	8, // 7: parley.report.Answer.conversations:type_name -> parley.report.Counted
-	8, // [8:8] is the sub-list for method output_type
-	8, // [8:8] is the sub-list for method input_type
-	8, // [8:8] is the sub-list for extension type_name
-	8, // [8:8] is the sub-list for extension extendee
-	0, // [0:8] is the sub-list for field type_name
+	0,  // 0: parley.report.Measurement.kind:type_name -> parley.report.Kind
+	12, // 1: parley.report.Measurement.style:type_name -> parley.centre.Style
+	12, // 2: parley.report.Progress.style:type_name -> parley.centre.Style
+	1,  // 3: parley.report.Timeline.activities:type_name -> parley.report.Activity
+	13, // 4: parley.report.Workload.presence:type_name -> parley.agt.Presence
+	5,  // 5: parley.report.Workload.timeline:type_name -> parley.report.Timeline
+	2,  // 6: parley.report.Query.by:type_name -> parley.report.By
+	11, // 7: parley.report.Query.after:type_name -> parley.report.Counted
+	9,  // 8: parley.report.Row.histogram:type_name -> parley.report.Bucket
+	8,  // 9: parley.report.Answer.rows:type_name -> parley.report.Row
+	11, // 10: parley.report.Answer.conversations:type_name -> parley.report.Counted
+	11, // [11:11] is the sub-list for method output_type
+	11, // [11:11] is the sub-list for method input_type
+	11, // [11:11] is the sub-list for extension type_name
+	11, // [11:11] is the sub-list for extension extendee
+	0,  // [0:11] is the sub-list for field type_name
 }
 
 func init() { file_engine_report_report_proto_init() }
@@ -1090,14 +1293,14 @@ func file_engine_report_report_proto_init() {
 	if File_engine_report_report_proto != nil {
 		return
 	}
-	file_engine_report_report_proto_msgTypes[2].OneofWrappers = []any{}
+	file_engine_report_report_proto_msgTypes[4].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_engine_report_report_proto_rawDesc), len(file_engine_report_report_proto_rawDesc)),
-			NumEnums:      2,
-			NumMessages:   7,
+			NumEnums:      3,
+			NumMessages:   9,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

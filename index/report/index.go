@@ -1,4 +1,4 @@
-// Package report is the index behind the reports: what each event of a conversation adds to the figures, by time.
+// Package report is the index behind the reports: what each event of a conversation or an agent adds to the figures, by time.
 package report
 
 import (
@@ -11,7 +11,6 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"parley/cluster/feed"
-	"parley/cluster/journal"
 	"parley/engine/centre"
 	"parley/engine/id"
 	"parley/engine/report"
@@ -26,11 +25,8 @@ type Options struct {
 	Config func() *centre.Config // decides which queues an agent sees
 	Logger *slog.Logger          // nil: discarded
 
-	// Events reads events from the log of this node, and Shards returns the number of shards of the cluster. Only occupancy needs these and Now.
-	Events func(shard uint16, e id.Ref, fromSeq uint64, limit int) ([]journal.Event, error)
-	Shards func() uint16
-	Now    func() time.Time
-
+	// Now returns the time up to which the present activity of an agent counts. Only occupancy needs it.
+	Now func() time.Time
 	// CatchUp waits until the index has what this node has applied, or until ctx ends, and returns the shards that still lack something:
 	// Feed.CatchUp. nil: queries read the index as it is.
 	CatchUp func(ctx context.Context) (behind []uint16)
@@ -43,7 +39,7 @@ type Options struct {
 const Name = "reports"
 
 // format numbers the keys and values of the store, and the rules by which events are measured. An index of another format is rebuilt.
-const format = 4
+const format = 5
 
 // resetBatch is the number of conversations that are written together when a shard is read again.
 const resetBatch = 1000
@@ -53,6 +49,8 @@ const (
 	keyProgress    = 2 // conversation
 	keyMeasurement = 3 // kind, time, conversation or article, seq
 	keyLabels      = 4 // conversation: its present labels, if it has any
+	keyWorkload    = 5 // agent: report.Workload, with the newest part of the timeline
+	keyTimeline    = 6 // agent, time: the block of the timeline that ends then
 )
 
 // timeKey returns the key before which all measurements of a kind are older than at.
@@ -91,12 +89,12 @@ func (x *Index) Close() error { return x.store.Close() }
 func (x *Index) Name() string { return Name }
 
 // Kinds implements feed.Index.
-func (x *Index) Kinds() []id.Kind { return []id.Kind{id.Conversation, id.Articles} }
+func (x *Index) Kinds() []id.Kind { return []id.Kind{id.Conversation, id.Articles, id.Agent} }
 
 // Cursor implements feed.Index.
 func (x *Index) Cursor(shard uint16) (uint64, error) { return x.store.Cursor(shard) }
 
-// Reset implements feed.Index. While there is no feed, only what is new is read of each conversation.
+// Reset implements feed.Index. While there is no feed, only what is new is read of each conversation and agent.
 func (x *Index) Reset(shard uint16, at feed.Pinned) error {
 	if x.opts.ClusterVersion() >= feed.Version {
 		if err := x.Drop(shard); err != nil {
@@ -139,6 +137,9 @@ func (x *Index) Reset(shard uint16, at feed.Pinned) error {
 		}
 		w.solved(events)
 	}
+	if err := x.resetAgents(shard, at); err != nil {
+		return err
+	}
 	return w.commit(at.Index())
 }
 
@@ -146,9 +147,16 @@ func (x *Index) Reset(shard uint16, at feed.Pinned) error {
 func (x *Index) Apply(shard uint16, upTo uint64, changes []feed.Change) error {
 	w := x.writer(shard)
 	for _, c := range changes {
-		if c.Entity.Kind == id.Articles {
+		var err error
+		switch c.Entity.Kind {
+		case id.Articles:
 			w.solved(c.Events)
-		} else if err := w.apply(c.Entity.ID, c.Events); err != nil {
+		case id.Agent:
+			err = w.worked(c.Entity.ID, c.Events)
+		default:
+			err = w.apply(c.Entity.ID, c.Events)
+		}
+		if err != nil {
 			return err
 		}
 	}
@@ -156,4 +164,4 @@ func (x *Index) Apply(shard uint16, upTo uint64, changes []feed.Change) error {
 }
 
 // Drop implements feed.Index.
-func (x *Index) Drop(shard uint16) error { return x.store.Drop(shard, keyLabels) }
+func (x *Index) Drop(shard uint16) error { return x.store.Drop(shard, keyTimeline) }

@@ -1,9 +1,8 @@
 package report
 
 import (
-	"context"
+	"encoding/binary"
 	"slices"
-	"time"
 
 	"parley/cluster/feed"
 	"parley/cluster/journal"
@@ -11,117 +10,135 @@ import (
 	"parley/engine/id"
 	"parley/engine/msg/agt"
 	"parley/engine/report"
+	"parley/index/store"
 )
 
-// lookBack is how long before the beginning of a report the log of an agent is read, to find the chats that the agent had then.
-const lookBack = 24 * time.Hour
+// blockChanges is the number of changes in one block of an agent's timeline. A report reads a row for each block, and each change rewrites
+// up to that many.
+const blockChanges = 32
 
-// logPage is the number of events that are read at once.
-const logPage = 512
+// workloadKinds are the events of agents that matter to occupancy.
+var workloadKinds = feed.EventKinds(&agt.Event{}, "presence_set", "went_offline", "reserved", "confirmed", "released", "wrap_up_ended")
 
-var presenceKinds = feed.EventKinds(&agt.Event{}, "presence_set", "went_offline")
+// blockKey returns the key of the block whose last activity ends at a time.
+func blockKey(shard uint16, agent id.ID, end int64) []byte {
+	return binary.BigEndian.AppendUint64(store.Key(keyTimeline, shard, agent[:]...), uint64(max(end, 0)))
+}
 
-// occupancy counts report.Occupancy from the logs of the agents whom the viewer supervises.
-func (x *Index) occupancy(ctx context.Context, q *report.Query) (*report.Answer, error) {
-	config, viewer := x.opts.Config(), id.FromBytes(q.Viewer)
-	table := report.NewTable(q, report.Scope{Config: config, Sees: func(queue id.ID) bool { return config.Sees(viewer, queue) }})
-	until := min(q.Bounds[len(q.Bounds)-1], x.opts.Now().UnixMilli())
-	for agent := range config.Agents {
-		log := agentLog{x.opts.Events, id.ShardOf(id.Agent, agent, x.opts.Shards()), id.Ref{Kind: id.Agent, ID: agent}}
-		if !slices.Contains(q.Shards, uint32(log.shard)) || !config.Supervises(viewer, agent) || table.Len() > report.MaxRows {
+// workload returns what is known of an agent, which is nothing for a new one. The next commit writes it.
+func (w *writer) workload(agent id.ID) (*report.Workload, error) {
+	if known := w.workloads[agent]; known != nil {
+		return known, nil
+	}
+	stored := &report.Workload{}
+	data, err := w.x.store.Get(store.Key(keyWorkload, w.shard, agent[:]...))
+	if err == nil {
+		err = stored.UnmarshalVT(data)
+	}
+	w.workloads[agent] = stored
+	return stored, err
+}
+
+// worked follows events of an agent.
+func (w *writer) worked(agent id.ID, events []journal.Event) error {
+	for _, raw := range events {
+		if !slices.Contains(workloadKinds, feed.HeaderOf(raw).Kind) {
 			continue
 		}
-		if w := table.Workload(agent); w != nil {
-			if err := log.replay(ctx, w, q.Bounds[0]-lookBack.Milliseconds(), until); err != nil {
-				return nil, err
-			}
-		}
-	}
-	rows := table.Rows()
-	return &report.Answer{Rows: rows[:min(len(rows), report.MaxRows+1)], Shards: q.Shards}, nil
-}
-
-// agentLog reads the events of one agent.
-type agentLog struct {
-	events func(shard uint16, e id.Ref, fromSeq uint64, limit int) ([]journal.Event, error)
-	shard  uint16
-	ref    id.Ref
-}
-
-func decodeAgent(raw journal.Event) (event.Event, error) {
-	return event.Decode(raw.Data, func() event.Message { return &agt.Event{} })
-}
-
-// replay passes the events to w, from the last change of presence before since up to until.
-func (l agentLog) replay(ctx context.Context, w *report.Workload, since, until int64) error {
-	seq, err := l.lastBefore(since)
-	if err == nil {
-		seq, err = l.presenceAt(ctx, seq)
-	}
-	for more := true; more && err == nil; seq, err = seq+logPage, ctx.Err() {
-		page, err := l.events(l.shard, l.ref, seq, logPage)
+		load, err := w.workload(agent)
 		if err != nil {
 			return err
 		}
-		more = len(page) == logPage
-		for _, raw := range page {
-			e, err := decodeAgent(raw)
-			if err != nil {
-				return err
-			}
-			if e.At.UnixMilli() >= until {
-				more = false
-				break
-			}
-			w.Apply(&e)
+		e, err := event.Decode(raw.Data, func() event.Message { return &agt.Event{} })
+		if err != nil {
+			w.x.opts.Logger.Warn("an event cannot be decoded, and the reports ignore it", "agent", agent.String(), "seq", raw.Seq, "err", err)
+		} else if e.Seq > load.Seq {
+			load.Apply(&e)
 		}
 	}
-	w.Until(until)
-	return err
+	return nil
 }
 
-// lastBefore returns the seq of an event before a time, at most a small part of a page before the last such event; 0 if it finds none. The
-// length of the log is not known, so the steps grow until one is too long.
-func (l agentLog) lastBefore(at int64) (seq uint64, err error) {
-	for step, growing := uint64(logPage), true; step >= logPage/8; {
-		found, err := l.events(l.shard, l.ref, seq+step, 1)
+// resetAgents reads the events of agents that the index lacks. It writes each agent at once, because years of work take much memory.
+func (x *Index) resetAgents(shard uint16, at feed.Pinned) error {
+	for e, err := range at.Entities(id.Agent) {
 		if err != nil {
-			return 0, err
+			return err
 		}
-		before := false
-		if len(found) > 0 {
-			e, err := decodeAgent(found[0])
-			if err != nil {
-				return 0, err
-			}
-			before = e.At.UnixMilli() < at
+		w := x.writer(shard)
+		load, err := w.workload(e.Ref.ID)
+		if err != nil {
+			return err
 		}
-		if before {
-			seq += step
+		if load.Seq >= e.Version {
+			continue
 		}
-		if growing = growing && before; growing {
-			step *= 2
-		} else {
-			step /= 2
+		events, err := at.Events(e.Ref, load.Seq+1, 0)
+		if err != nil {
+			return err
+		}
+		if err := w.worked(e.Ref.ID, events); err != nil {
+			return err
+		}
+		load.Seq = e.Version
+		if err := w.commit(0); err != nil {
+			return err
 		}
 	}
-	return seq, nil
+	return nil
 }
 
-// presenceAt returns the seq of the last change of presence up to seq, or 1.
-func (l agentLog) presenceAt(ctx context.Context, seq uint64) (uint64, error) {
-	for seq > 0 && ctx.Err() == nil {
-		n := min(seq, logPage/4)
-		seq -= n
-		page, err := l.events(l.shard, l.ref, seq+1, int(n))
-		if err != nil {
-			return 0, err
+// putWorkloads writes the workloads, and moves full blocks out of their timelines. The last change stays, because its end is not known.
+func (w *writer) putWorkloads(b *store.Batch) {
+	for agent, load := range w.workloads {
+		for line := load.Timeline; len(line.GetTimes()) > blockChanges; {
+			block, _ := (&report.Timeline{Times: line.Times[:blockChanges], Activities: line.Activities[:blockChanges]}).MarshalVT() // has no error
+			line.Times, line.Activities = line.Times[blockChanges:], line.Activities[blockChanges:]
+			b.Set(blockKey(w.shard, agent, line.Times[0]), block)
 		}
-		for _, raw := range slices.Backward(page) {
-			if slices.Contains(presenceKinds, feed.HeaderOf(raw).Kind) {
-				return raw.Seq, nil
-			}
+		value, _ := load.MarshalVT()
+		b.Set(store.Key(keyWorkload, w.shard, agent[:]...), value)
+	}
+}
+
+// countAgents counts the time of a shard's agents whom the viewer supervises.
+func (x *Index) countAgents(held *store.Query, shard uint16, q *report.Query, table *report.Table) error {
+	config, viewer, now := x.opts.Config(), id.FromBytes(q.Viewer), x.opts.Now().UnixMilli()
+	for e, err := range held.Prefix(store.Key(keyWorkload, shard)) {
+		if err != nil || table.Len() > report.MaxRows {
+			return err
+		}
+		agent := id.FromBytes(e.Key[len(e.Key)-16:])
+		if !config.Supervises(viewer, agent) {
+			continue
+		}
+		if err := table.AddAgent(agent, now, func() (*report.Timeline, error) { return timelineOf(held, shard, agent, e.Value, q.Bounds) }); err != nil {
+			return err
 		}
 	}
-	return 1, ctx.Err()
+	return nil
+}
+
+// timelineOf returns the part of an agent's timeline that covers the bounds. Blocks that were written after the workload was read are
+// left out, because the workload still has their changes.
+func timelineOf(held *store.Query, shard uint16, agent id.ID, workload []byte, bounds []int64) (*report.Timeline, error) {
+	var load report.Workload
+	if err := load.UnmarshalVT(workload); err != nil {
+		return nil, err
+	}
+	recent := load.Timeline
+	if len(recent.GetTimes()) == 0 || recent.Times[0] <= bounds[0] {
+		return recent, nil
+	}
+	line := &report.Timeline{}
+	for e, err := range held.Range(blockKey(shard, agent, bounds[0]+1), blockKey(shard, agent, recent.Times[0]+1)) {
+		if err == nil {
+			err = line.UnmarshalVT(e.Value) // appends
+		}
+		if err != nil || line.Times[len(line.Times)-1] >= bounds[len(bounds)-1] {
+			return line, err
+		}
+	}
+	line.Times, line.Activities = append(line.Times, recent.Times...), append(line.Activities, recent.Activities...)
+	return line, nil
 }

@@ -1,12 +1,15 @@
 package report_test
 
 import (
+	"iter"
 	"testing"
 	"time"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
+	"google.golang.org/protobuf/proto"
 	"pgregory.net/rapid"
 
+	"parley/cluster/feed"
 	"parley/cluster/journal"
 	"parley/engine/centre"
 	"parley/engine/event"
@@ -16,31 +19,74 @@ import (
 	"parley/index/report"
 )
 
-// Occupancy is the same as a count minute by minute, wherever a report begins in a long log.
-func TestOccupancy(t *testing.T) {
-	ines, marta, start := id.ID{1}, id.ID{2}, time.Date(2026, 3, 2, 0, 0, 0, 0, time.UTC)
-	config := &centre.Config{Agents: map[id.ID]*centre.Agent{ines: {Role: centre.Role_SUPERVISOR}, marta: {Role: centre.Role_AGENT}}}
-	var log []journal.Event
-	var busy, working []bool // in each minute
-	add := func(body *agt.Event) {
-		e := event.Event{Seq: uint64(len(log) + 1), At: start.Add(time.Duration(len(busy)) * time.Minute), Body: body}
-		data, _ := event.Encode(&e)
-		log = append(log, journal.Event{Seq: e.Seq, Data: data})
+var firstDay = time.Date(2026, 3, 2, 0, 0, 0, 0, time.UTC)
+
+// agentLog is a shard with one agent. It implements feed.Pinned.
+type agentLog struct {
+	agent  id.Ref
+	events []journal.Event
+}
+
+func (l *agentLog) write(at time.Time, body *agt.Event) event.Event {
+	e := event.Event{Seq: l.Index() + 1, At: at, Body: body}
+	data, _ := event.Encode(&e)
+	l.events = append(l.events, journal.Event{Seq: e.Seq, Data: data})
+	return e
+}
+
+func (l *agentLog) Index() uint64 { return uint64(len(l.events)) }
+
+func (l *agentLog) Entities(kind id.Kind) iter.Seq2[feed.Entity, error] {
+	return func(yield func(feed.Entity, error) bool) {
+		if kind == id.Agent {
+			yield(feed.Entity{Ref: l.agent, Version: l.Index()}, nil)
+		}
 	}
+}
+
+func (l *agentLog) Events(_ id.Ref, from uint64, _ int) ([]journal.Event, error) {
+	return l.events[from-1:], nil
+}
+
+// openOccupancy returns an index, and the cluster version that it reads.
+func openOccupancy(t testing.TB, fs vfs.FS, c *centre.Config, now func() time.Time) (*report.Index, *uint32) {
+	t.Helper()
+	version := uint32(feed.Version)
+	x, err := report.Open(report.Options{Dir: t.TempDir(), FS: fs, Config: func() *centre.Config { return c }, Now: now, ClusterVersion: func() uint32 { return version }})
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { _ = x.Close() })
+	return x, &version
+}
+
+func presenceSet(p agt.Presence) *agt.Event {
+	return &agt.Event{Body: &agt.Event_PresenceSet{PresenceSet: &agt.PresenceSet{Presence: p}}}
+}
+
+// Occupancy is the same as a count minute by minute and as the recount, wherever a report begins in a long log.
+func TestOccupancy(t *testing.T) {
+	marta := agents[0]
+	l := &agentLog{agent: id.Ref{Kind: id.Agent, ID: marta}}
+	var events []event.Event
+	var busy, working []bool // in each minute
+	at := func(minute int) time.Time { return firstDay.Add(time.Duration(minute) * time.Minute) }
+	add := func(body *agt.Event) { events = append(events, l.write(at(len(busy)), body)) }
+	x, version := openOccupancy(t, vfs.NewMem(), config, func() time.Time { return at(len(busy)) })
 	presence, chats := agt.Presence_OFFLINE, map[int]bool{} // by the minute of their end
-	wrapUp := false
+	wrapUp, applied := false, 0
 	reservation := func(minute int) []byte { return id.ID{1, byte(minute), byte(minute >> 8)}.Bytes() }
 	for minute := range 10 * 24 * 60 {
 		if wrapUp {
 			add(&agt.Event{Body: &agt.Event_WrapUpEnded{WrapUpEnded: &agt.EndWrapUp{Conversation: marta.Bytes()}}})
 			wrapUp = false
 		}
-		if minute%997 == 0 { // so rarely that there are pages without a change
+		if minute%997 == 0 {
 			presence = []agt.Presence{agt.Presence_ACCEPTING, agt.Presence_BREAK, agt.Presence_ACCEPTING, agt.Presence_OFFLINE}[minute/997%4]
 			if presence == agt.Presence_OFFLINE {
 				add(&agt.Event{Body: &agt.Event_WentOffline{WentOffline: &agt.WentOffline{}}})
 			} else {
-				add(&agt.Event{Body: &agt.Event_PresenceSet{PresenceSet: &agt.PresenceSet{Presence: presence}}})
+				add(presenceSet(presence))
 			}
 		}
 		if end := minute + 9; minute%13 < 3 { // a ticket, an offer that lapses, or a chat; every 39 minutes two chats at once
@@ -63,29 +109,40 @@ func TestOccupancy(t *testing.T) {
 		}
 		has := (len(chats) > 0 || wrapUp) && presence != agt.Presence_OFFLINE
 		busy, working = append(busy, has), append(working, has || presence == agt.Presence_ACCEPTING)
+		var err error
+		switch day := minute / (24 * 60); {
+		case minute%7 > 0:
+			continue
+		case day < 2: // the cluster has no feed yet
+			*version = feed.Version - 1
+			err = x.Reset(1, l)
+		case day == 6 && minute%700 == 0:
+			*version = feed.Version
+			err = x.Reset(1, l)
+		default:
+			err = x.Apply(1, l.Index(), []feed.Change{{Entity: l.agent, Events: l.events[applied:]}})
+		}
+		if applied = len(l.events); err != nil {
+			t.Fatal(err)
+		}
 	}
-	at := func(minute int) time.Time { return start.Add(time.Duration(minute) * time.Minute) }
-	x, err := report.Open(report.Options{Dir: "reports", FS: vfs.NewMem(), Config: func() *centre.Config { return config },
-		Now: func() time.Time { return at(len(busy)) }, Shards: func() uint16 { return 2 },
-		Events: func(_ uint16, e id.Ref, from uint64, limit int) ([]journal.Event, error) {
-			if e.ID != marta {
-				return nil, nil
-			}
-			rest := log[min(int(from)-1, len(log)):]
-			return rest[:min(limit, len(rest))], nil
-		}})
-	if err != nil {
+	if err := x.Apply(1, l.Index(), []feed.Change{{Entity: l.agent, Events: l.events[applied:]}}); err != nil {
 		t.Fatal(err)
 	}
-	defer x.Close()
+	recounted := map[id.ID]*figures.Timeline{marta: figures.RecountTimeline(events)}
 	rapid.Check(t, func(t *rapid.T) {
 		since := rapid.IntRange(0, len(busy)).Draw(t, "since")
 		middle, until := since+rapid.IntRange(1, 600).Draw(t, "first"), since+rapid.IntRange(601, 2000).Draw(t, "both")
 		bounds := []int{since, middle, until}
-		got, err := x.Report(t.Context(), &figures.Query{Metric: "occupancy", Viewer: ines.Bytes(), Shards: []uint32{1},
-			Bounds: []int64{at(since).UnixMilli(), at(middle).UnixMilli(), at(until).UnixMilli()}})
+		q := &figures.Query{Metric: "occupancy", Viewer: supervisor.Bytes(), Shards: []uint32{1},
+			Bounds: []int64{at(since).UnixMilli(), at(middle).UnixMilli(), at(until).UnixMilli()}}
+		got, err := x.Report(t.Context(), q)
 		if err != nil {
 			t.Fatal(err)
+		}
+		want := figures.CountTimelines(q, figures.Scope{Config: config}, recounted, at(len(busy)).UnixMilli())
+		if want.Shards = q.Shards; !proto.Equal(got, want) {
+			t.Fatalf("got %v, and the recount says %v", got, want)
 		}
 		for n := range 2 {
 			var count, of uint64
@@ -108,4 +165,52 @@ func TestOccupancy(t *testing.T) {
 			}
 		}
 	})
+}
+
+func TestNoTimeCountsTwiceAfterAClockWasSetBack(t *testing.T) {
+	l := &agentLog{agent: id.Ref{Kind: id.Agent, ID: agents[0]}}
+	for n, minute := range []time.Duration{0, 30, 20, 40} {
+		l.write(firstDay.Add(minute*time.Minute), presenceSet([]agt.Presence{agt.Presence_ACCEPTING, agt.Presence_BREAK}[n%2]))
+	}
+	now := firstDay.Add(time.Hour)
+	x, _ := openOccupancy(t, vfs.NewMem(), config, func() time.Time { return now })
+	if err := x.Reset(1, l); err != nil {
+		t.Fatal(err)
+	}
+	got, err := x.Report(t.Context(), &figures.Query{Metric: "occupancy", Viewer: supervisor.Bytes(), Shards: []uint32{1}, Bounds: []int64{0, now.UnixMilli()}})
+	if err != nil || len(got.Rows) != 1 || got.Rows[0].Of != 40*60_000 {
+		t.Errorf("got %v, %v; want 40 minutes", got, err)
+	}
+}
+
+// BenchmarkOccupancy asks one node for 30 days of 5,000 agents, who each have 40 chats a day and are idle between them.
+func BenchmarkOccupancy(b *testing.B) {
+	const agents, days, chats = 5000, 30, 40
+	l := &agentLog{}
+	for day := range days {
+		at, r := firstDay.AddDate(0, 0, day), id.ID{1}.Bytes()
+		l.write(at, presenceSet(agt.Presence_ACCEPTING))
+		for range chats {
+			l.write(at.Add(time.Minute), &agt.Event{Body: &agt.Event_Reserved{Reserved: &agt.Reserved{R: r}}})
+			l.write(at.Add(time.Minute), &agt.Event{Body: &agt.Event_Confirmed{Confirmed: &agt.Confirmed{R: r}}})
+			at = at.Add(12 * time.Minute)
+			l.write(at, &agt.Event{Body: &agt.Event_Released{Released: &agt.Released{R: r}}})
+		}
+		l.write(at, presenceSet(agt.Presence_BREAK))
+	}
+	now := firstDay.AddDate(0, 0, days)
+	x, _ := openOccupancy(b, vfs.Default, config, func() time.Time { return now })
+	for n := range agents {
+		agent := id.Ref{Kind: id.Agent, ID: id.ID{1, byte(n >> 8), byte(n)}}
+		if err := x.Apply(1, uint64(n+1), []feed.Change{{Entity: agent, Events: l.events}}); err != nil {
+			b.Fatal(err)
+		}
+	}
+	q := &figures.Query{Metric: "occupancy", Viewer: supervisor.Bytes(), Shards: []uint32{1}}
+	q.Bounds, _ = figures.Bounds(firstDay, now, "hour", time.UTC)
+	for b.Loop() {
+		if got, err := x.Report(b.Context(), q); err != nil || len(got.Rows) != days*8 || got.Rows[0].Count != agents*55*60_000 {
+			b.Fatal(got, err)
+		}
+	}
 }

@@ -17,9 +17,6 @@ func (x *Index) Report(ctx context.Context, q *report.Query) (*report.Answer, er
 	if len(q.Bounds) < 2 || q.By == report.By_HOUR && len(q.Hours) != len(q.Bounds)-1 {
 		return a, nil
 	}
-	if q.Metric == report.Occupancy.Name {
-		return x.occupancy(ctx, q)
-	}
 	err := x.store.Query(ctx, func(held *store.Query) error { return x.report(q, held, a) })
 	if err != nil {
 		return nil, err
@@ -39,6 +36,11 @@ func (x *Index) report(q *report.Query, held *store.Query, a *report.Answer) err
 		if q.By == report.By_LABEL {
 			var err error
 			if labels, err = labelsOf(held, uint16(n)); err != nil {
+				return err
+			}
+		}
+		if q.Metric == report.Occupancy.Name {
+			if err := x.countAgents(held, uint16(n), q, table); err != nil {
 				return err
 			}
 		}

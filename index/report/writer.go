@@ -22,6 +22,8 @@ type writer struct {
 	changed  map[id.ID]bool
 	labelled map[id.ID]bool // before
 	measured []measurement
+
+	workloads map[id.ID]*report.Workload // by agent
 }
 
 type measurement struct {
@@ -30,7 +32,8 @@ type measurement struct {
 }
 
 func (x *Index) writer(shard uint16) *writer {
-	return &writer{x: x, shard: shard, progress: map[id.ID]*report.Progress{}, changed: map[id.ID]bool{}, labelled: map[id.ID]bool{}}
+	return &writer{x: x, shard: shard, progress: map[id.ID]*report.Progress{}, changed: map[id.ID]bool{}, labelled: map[id.ID]bool{},
+		workloads: map[id.ID]*report.Workload{}}
 }
 
 // find returns what is known of a conversation, which is nothing for a new one.
@@ -112,5 +115,6 @@ func (w *writer) commit(upTo uint64) error {
 			b.Delete(store.Key(keyLabels, w.shard, c[:]...))
 		}
 	}
+	w.putWorkloads(b)
 	return w.x.store.CommitUpTo(b, w.shard, upTo)
 }

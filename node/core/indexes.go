@@ -61,7 +61,7 @@ func (c *Core) openIndexes(o *Indexes, a *actornode.Options) (err error) {
 
 	reports, err := report.Open(report.Options{
 		Dir: dir(report.Name), FS: o.FS, Log: o.Log, Logger: a.Logger, Config: config, ClusterVersion: a.ClusterVersion, CatchUp: catchUp(report.Name),
-		Events: events, Shards: shards, Now: a.Now,
+		Now: a.Now,
 	})
 	if err != nil {
 		return err

@@ -5,6 +5,7 @@ package recount
 import (
 	"errors"
 	"fmt"
+	"slices"
 	"sync"
 	"time"
 
@@ -50,15 +51,21 @@ func Figures(store *journal.Store, q Query, now time.Time) (figures []*protocol.
 	var log []report.Recounted
 	var partial bool
 	read := sync.OnceFunc(func() { log, partial, err = recountAll(store) }) // takes long, so the options are checked before
-	for _, m := range report.Metrics {
+	for _, m := range append(slices.Clip(report.Metrics), report.Occupancy) {
 		if q.Metric != "" && q.Metric != m.Name || q.Metric == "" && !m.Groups(service.Groups[q.By]) {
 			continue
 		}
 		asked := &protocol.Report{Metric: m.Name, By: q.By, Since: since.UnixMilli(), Until: until.UnixMilli(), Interval: q.Interval,
 			WithinMS: q.Within.Milliseconds(), ShortMS: q.Short.Milliseconds(), BusinessHours: q.BusinessHours}
 		figure, refused := service.Count(asked, centre, now, func(checked *report.Query) (*report.Answer, bool) {
+			scope := report.Scope{Config: centre, Zone: zone.OrUTC}
+			if m == report.Occupancy {
+				var timelines map[id.ID]*report.Timeline
+				timelines, partial, err = recountTimelines(store)
+				return report.CountTimelines(checked, scope, timelines, now.UnixMilli()), partial
+			}
 			read()
-			return report.CountRecounted(checked, report.Scope{Config: centre, Zone: zone.OrUTC}, log), partial
+			return report.CountRecounted(checked, scope, log), partial
 		})
 		if err != nil {
 			return nil, err
@@ -125,6 +132,15 @@ func recountAll(store *journal.Store) (all []report.Recounted, partial bool, err
 		for n := range events {
 			all = append(all, report.Solved(&events[n])...)
 		}
+	})
+	return all, partial, err
+}
+
+// recountTimelines reads all events of all agents.
+func recountTimelines(store *journal.Store) (all map[id.ID]*report.Timeline, partial bool, err error) {
+	all = map[id.ID]*report.Timeline{}
+	partial, err = eachEntity(store, id.Agent, func() event.Message { return &agt.Event{} }, func(agent id.ID, events []event.Event) {
+		all[agent] = report.RecountTimeline(events)
 	})
 	return all, partial, err
 }
