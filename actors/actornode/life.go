@@ -112,6 +112,7 @@ func (n *Node) Stop() {
 	n.host.Copiers.Close()
 	n.host.Handlers.Close()
 	n.loaders.Close()
+	n.queriers.Close()
 	n.dispatcher.Close()
 	n.host.System.Shutdown()
 }

@@ -45,6 +45,7 @@ type Node struct {
 	clock      func() time.Time // with a higher resolution, to measure durations for metrics
 	dispatcher *dispatch.Pool
 	loaders    *mailbox.Workers
+	queriers   *mailbox.Workers // answer the queries of other nodes, which may take seconds, so that entities do not wait for loaders
 	metrics    *metrics
 	shards     [id.MaxShards]atomic.Pointer[shardactor.Shard]
 	host       *shardactor.Host
@@ -83,7 +84,7 @@ func New(o Options) (*Node, error) {
 	n.settings.mu.watchers = map[int]func(*centre.Config){}
 	n.ready.is = make(chan struct{})
 	n.metrics = newMetrics(o.Registerer)
-	n.dispatcher, n.loaders = new(dispatch.Pool), mailbox.NewWorkers(o.Loaders)
+	n.dispatcher, n.loaders, n.queriers = new(dispatch.Pool), mailbox.NewWorkers(o.Loaders), mailbox.NewWorkers(o.Loaders)
 	n.host = n.newHost()
 	return n, nil
 }

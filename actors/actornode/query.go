@@ -98,7 +98,7 @@ func (n *Node) serveQuery(h *actors.QueryHandler, r actors.Request) error {
 		return entity.ErrInvalid
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), r.Within)
-	n.loaders.Do(func() {
+	n.queriers.Do(func() {
 		defer cancel()
 		answer := n.queryLocal(ctx, h, query, shards)
 		if answer == nil {

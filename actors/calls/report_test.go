@@ -5,6 +5,7 @@ import (
 	"math/rand/v2"
 	"slices"
 	"strings"
+	"sync"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -122,6 +123,32 @@ func TestReportsOfAllNodesAreThoseOfTheRecount(t *testing.T) {
 			if counts[m.Name] == 0 && !strings.HasPrefix(m.Name, "overflow_") { // engine/report compares those with the recount
 				c.T.Errorf("the steps lead to nothing for %s", m.Name)
 			}
+		}
+	})
+}
+
+// A report of a long time takes seconds, and a page or a replay may ask for several at once.
+func TestSlowReportsDoNotDelayConversations(t *testing.T) {
+	slow := func(ctx context.Context, q *report.Query) (*report.Answer, error) {
+		time.Sleep(3 * time.Second)
+		return &report.Answer{Shards: q.Shards}, nil
+	}
+	before := func(_ *threenodes.Node, o *actornode.Options) {
+		o.Queries = []actors.QueryHandler{index.Report.Handler(slow)}
+	}
+	threenodes.Run(t, threenodes.Options{Before: before}, func(c *threenodes.Cluster) {
+		c.Nodes[0].Seed(1)
+		var reports sync.WaitGroup
+		defer reports.Wait()
+		for n := range 12 {
+			reports.Go(func() {
+				index.Report.Ask(c.T.Context(), c.Nodes[n%len(c.Nodes)].Actors, &report.Query{Metric: "volume"})
+			})
+		}
+		time.Sleep(100 * time.Millisecond)
+		began := time.Now()
+		if c.Nodes[0].Starts(0); time.Since(began) > time.Second {
+			c.T.Errorf("the start of a conversation took %v", time.Since(began))
 		}
 	})
 }
