@@ -82,6 +82,23 @@ func TestWhatIfReplaysThePastWithAChangeThatIsNotSaved(t *testing.T) {
 	})
 }
 
+// No rule has tested the attribute before, so the conversations have no copy of it.
+func TestWhatIfKnowsTheAttributesOfCustomers(t *testing.T) {
+	inCentreWith(t, true, func(h *testCentre) {
+		since, admin := time.Now().UnixMilli(), h.agent(3)
+		done[protocol.VersionOK](admin, "put_attribute", protocol.PutAttribute{
+			Attribute: protocol.Attribute{ID: id.Format(id.Attribute, id.ID{1: 1}), Key: "tier", Name: "Tier", Type: "text", Subject: "contact", Website: true}})
+		customers := h.rushInSales(1, 2)
+		done[protocol.Empty](customers[2], "set_attributes", map[string]any{"values": map[string]any{"tier": "gold"}})
+		closing := protocol.Rule{Name: "Close", On: "started", All: []protocol.Condition{{Field: "attribute.tier", Op: "is", Value: "gold"}},
+			Actions: []protocol.Action{{Do: "set_status", Value: "closed"}}}
+		c := done[protocol.WhatIfOK](admin, "what_if", protocol.WhatIf{Since: since, Until: since + 3600_000, Changes: []protocol.ConfigChange{change("put_rule", closing)}}).Total
+		if c.Unchanged.Waiting != 2 || c.Changed.Waiting != 1 {
+			t.Errorf("with a rule that closes the chat of one waiting customer: %+v", c)
+		}
+	})
+}
+
 func TestSimulationsRefuseWhatMakesNoSense(t *testing.T) {
 	inCentreWith(t, true, func(h *testCentre) {
 		boss, sales, now := h.agent(2), h.queueNamed("Sales"), time.Now().UnixMilli()

@@ -10,12 +10,15 @@ import (
 	"parley/actors"
 	"parley/engine/audit"
 	"parley/engine/centre"
+	"parley/engine/contact"
+	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/planning"
 	"parley/engine/report"
 	"parley/gateway/protocol"
 	"parley/index"
 	"parley/internal/zone"
+	"parley/service/backend"
 )
 
 // Bounds of the work and the memory of one replay.
@@ -134,7 +137,7 @@ func (r *replay) readChats(ctx context.Context) error {
 	case partial:
 		return errPartial()
 	}
-	size := 0
+	size, withCustomers := 0, r.present.TestsCustomers() || r.changed.TestsCustomers()
 	for _, c := range slices.Backward(found.Conversations) {
 		events, err := r.Backend.History(ctx, actors.History{Target: id.Ref{Kind: id.Conversation, ID: id.FromBytes(c.Conversation)}, Limit: maxReplayedEvents})
 		if err = cmp.Or(err, r.pace.pause(0)); err != nil {
@@ -144,14 +147,34 @@ func (r *replay) readChats(ctx context.Context) error {
 		if len(events) == maxReplayedEvents {
 			end = events[len(events)-1].At
 		}
-		if chat := planning.Record(events, r.sees, r.Until, end); chat != nil {
-			r.Chats, size = append(r.Chats, chat), size+chat.Size()
+		chat := planning.Record(events, r.sees, r.Until, end)
+		if chat == nil {
+			continue
 		}
-		if size > maxReplayedBytes {
+		if withCustomers {
+			if err := r.readCustomer(ctx, chat); err != nil {
+				return err
+			}
+		}
+		if r.Chats, size = append(r.Chats, chat), size+chat.Size(); size > maxReplayedBytes {
 			return protocol.NewError(protocol.PeriodTooLarge)
 		}
 	}
 	return nil
+}
+
+// readCustomer gives a chat the attributes of its customer. It reads the contact's log, because asking for the view would keep an actor in
+// memory for each customer of the period.
+func (r *replay) readCustomer(ctx context.Context, chat *planning.Chat) error {
+	record := contact.New()
+	err := backend.EachEventOf(ctx, r.Backend, id.Ref{Kind: id.Contact, ID: chat.Contact()}, func(e *event.Event) bool {
+		record.Evolve(e)
+		return r.pace.pause(0) == nil
+	})
+	values := record.View().Attributes
+	chat.AddCustomer(r.present.Tested(values))
+	chat.AddCustomer(r.changed.Tested(values))
+	return cmp.Or(err, ctx.Err())
 }
 
 // agents returns who serves a queue that the caller sees, with or without the changes. hidden is set if one of them also serves another queue.

@@ -5,6 +5,7 @@ package planning
 import (
 	"time"
 
+	"parley/engine/centre"
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/conv"
@@ -33,6 +34,9 @@ type Chat struct {
 	rest    time.Duration // of an open chat: the time since its last step
 	gaveUp  bool          // the customer has ended the first wait
 	actual  outcome
+
+	hidden   bool            // the viewer may not read it any more
+	customer []*centre.Value // the attributes of the customer
 }
 
 // Record reads a chat from its events, for a period that ends at until. It returns nil for a ticket, and for a conversation that did not
@@ -67,15 +71,26 @@ func Record(events []event.Event, sees func(queue id.ID) bool, until, now time.T
 	if r.open = r.open && !r.paused; r.open {
 		r.rest = r.elapsed + now.Sub(r.last)
 	}
-	if !readable {
+	if r.hidden = !readable; r.hidden {
+		r.customer = nil
 		r.start = &conv.Start{Inbox: r.start.Inbox, Topic: r.start.Topic, Language: r.start.Language, Message: post.GetPost()}
 	}
 	return r.Chat
 }
 
+// Contact returns the contact who began the chat.
+func (c *Chat) Contact() id.ID { return c.contact }
+
+// AddCustomer adds the present attributes of the customer. Those that the chat had a copy of at its start keep the value of that time.
+func (c *Chat) AddCustomer(present []*centre.Value) {
+	if !c.hidden {
+		c.customer = (&centre.ValueChange{Values: c.customer}).Apply(present)
+	}
+}
+
 // Size returns about how many bytes of memory the chat takes.
 func (c *Chat) Size() int {
-	return 1000 + c.start.SizeVT() + 32*(len(c.steps)+len(c.answers)+len(c.actual.holds))
+	return 1000 + c.start.SizeVT() + (&centre.ValueChange{Values: c.customer}).SizeVT() + 32*(len(c.steps)+len(c.answers)+2*len(c.actual.holds))
 }
 
 // served reports whether the chat has shown how much work it is.
@@ -104,6 +119,10 @@ func (r *recorder) record(e *event.Event, body *conv.Event) {
 	case *conv.Event_AttributesSet:
 		if r.queue.IsZero() && e.By.IsCustomer() { // the answers of the form
 			r.start.Attributes = b.AttributesSet.Values
+		}
+	case *conv.Event_CustomerAttributesSet:
+		if r.queue.IsZero() {
+			r.customer = b.CustomerAttributesSet.Values
 		}
 	case *conv.Event_Posted:
 		switch {

@@ -39,7 +39,7 @@ func (f *Figures) ServiceLevel() float64 { return share(f.InTime, f.Answered+f.A
 // Abandonment returns the abandoned chats as a share of these and the answered ones.
 func (f *Figures) Abandonment() float64 { return share(f.Abandoned, f.Answered+f.Abandoned) }
 
-// Occupancy returns the share of the members' working time in which they had a chat of any queue.
+// Occupancy returns the share of the members' working time in which they had a chat of any queue, or its wrap-up.
 func (f *Figures) Occupancy() float64 { return share(f.busy, f.working) }
 
 // MeanWait returns the mean wait of the answered chats.
@@ -95,6 +95,7 @@ func (p *Period) summarize(c *centre.Config, of func(chat int) *outcome) Summary
 	for i, chat := range p.Chats {
 		o := of(i)
 		for _, h := range o.holdsUntil(p.Until) {
+			h.to += c.Queue(h.endedIn).WrapUp().Milliseconds()
 			held[h.agent] = append(held[h.agent], h.span)
 		}
 		if chat.at.Before(p.Since) {

@@ -31,6 +31,7 @@ type outcome struct {
 type hold struct {
 	agent id.ID
 	span
+	endedIn id.ID // the queue whose wrap-up follows; zero if the chat went on without the agent
 }
 
 // span is a time, in Unix milliseconds.
@@ -51,7 +52,11 @@ func (o *outcome) observe(e *event.Event) {
 		case report.Kind_ABANDONED:
 			o.endWait(abandoned, m.Value)
 		case report.Kind_HELD:
-			o.holds = append(o.holds, hold{id.FromBytes(m.Agent), span{m.At - m.Value, m.At}})
+			h := hold{agent: id.FromBytes(m.Agent), span: span{m.At - m.Value, m.At}}
+			if o.progress.Ended {
+				h.endedIn = id.FromBytes(m.Queue)
+			}
+			o.holds = append(o.holds, h)
 		}
 	}
 	if o.progress.Ticket {
@@ -72,7 +77,7 @@ func (o *outcome) holdsUntil(until time.Time) []hold {
 	if o.progress.Held == 0 {
 		return o.holds
 	}
-	return append(o.holds, hold{id.FromBytes(o.progress.Agent), span{o.progress.Held, until.UnixMilli()}})
+	return append(o.holds, hold{agent: id.FromBytes(o.progress.Agent), span: span{o.progress.Held, until.UnixMilli()}})
 }
 
 // waited returns how long a chat that began at a time has waited by the end of the period.

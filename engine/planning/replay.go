@@ -85,7 +85,7 @@ func medianAcceptance(chats []*Chat) time.Duration {
 	return times[len(times)/2]
 }
 
-// Actual returns the figures of what happened. The configuration provides the members and the limit of each queue.
+// Actual returns the figures of what happened. The configuration provides the members, the limit and the wrap-up time of each queue.
 func (p *Period) Actual(c *centre.Config) Summary {
 	return p.summarize(c, func(i int) *outcome { return &p.Chats[i].actual })
 }
@@ -100,6 +100,7 @@ func (p *Period) Replay(c *centre.Config, progress func(time.Duration) error) (S
 			previous := map[id.ID]*outcome{} // by contact
 			for i, a := range p.arrivals {
 				a.Start, a.Observe = proto.CloneOf(p.Chats[i].start), outcomes[i].observe
+				a.Start.CustomerAttributes = c.Tested(p.Chats[i].customer)
 				contact.Route(a.Start, c.Inbox(id.FromBytes(a.Start.Inbox)), a.Start.Topic, c)
 				if o := previous[p.Chats[i].contact]; o != nil {
 					a.Start.LastAgent = o.progress.Agent

@@ -11,9 +11,11 @@ import (
 	"parley/engine/centre"
 	"parley/engine/event"
 	"parley/engine/id"
+	"parley/engine/msg/act"
 	"parley/engine/msg/agt"
 	"parley/engine/msg/conv"
 	"parley/engine/planning"
+	"parley/engine/rules"
 	"parley/engine/simulation"
 )
 
@@ -44,7 +46,7 @@ func settings(change func(*centre.Config)) *centre.Config {
 
 // history simulates a centre in which agents decline, miss offers, park, transfer and take breaks, and customers leave. It returns the
 // period that is recorded from the events. The customers are the same for all settings.
-func history(t *testing.T, c *centre.Config, hours int, sees func(id.ID) bool) *planning.Period {
+func history(t testing.TB, c *centre.Config, hours int, sees func(id.ID) bool) *planning.Period {
 	t.Helper()
 	random := rand.New(rand.NewPCG(7, 0))
 	exp := func(mean time.Duration) time.Duration { return time.Duration(random.ExpFloat64() * float64(mean)) }
@@ -76,6 +78,8 @@ func history(t *testing.T, c *centre.Config, hours int, sees func(id.ID) bool) *
 			a.Steps = append(a.Steps, simulation.Step{After: time.Second, Command: transfer})
 		case 3, 4, 5:
 			a.Start.Topic, a.Start.Queue = "Repair", support.Bytes()
+		case 6:
+			a.Start.CustomerAttributes = tier("gold")
 		}
 		a.Steps = append(a.Steps, simulation.Step{After: exp(2 * time.Minute), Command: post})
 		arrivals = append(arrivals, a)
@@ -95,9 +99,13 @@ func history(t *testing.T, c *centre.Config, hours int, sees func(id.ID) bool) *
 	return p
 }
 
+func tier(name string) []*centre.Value {
+	return []*centre.Value{{Key: "tier", Value: &centre.Value_Text{Text: name}}}
+}
+
 func all(id.ID) bool { return true }
 
-func replay(t *testing.T, p *planning.Period, c *centre.Config) planning.Summary {
+func replay(t testing.TB, p *planning.Period, c *centre.Config) planning.Summary {
 	t.Helper()
 	s, err := p.Replay(c, nil)
 	if err != nil {
@@ -178,7 +186,7 @@ func TestReplayShowsTheEffectOfRoutingSettings(t *testing.T) {
 	if f := with(func(q *centre.Queue) { q.AutoAccept = true }); f.MeanWait() > before.MeanWait()-3*time.Second {
 		t.Errorf("auto-accept: %v, before %v", describe(f), describe(before))
 	}
-	if f := with(func(q *centre.Queue) { q.WrapUpMs = 120_000 }); f.ServiceLevel() > before.ServiceLevel()-0.1 {
+	if f := with(func(q *centre.Queue) { q.WrapUpMs = 120_000 }); f.ServiceLevel() > before.ServiceLevel()-0.1 || f.Occupancy() < before.Occupancy()+0.1 {
 		t.Errorf("wrap-up: %v, before %v", describe(f), describe(before))
 	}
 	if f := with(func(q *centre.Queue) { q.InactiveMs = 30_000 }); f.Occupancy() >= before.Occupancy() {
@@ -197,4 +205,35 @@ func TestChatsOfOtherQueuesAreNotRecorded(t *testing.T) {
 	if len(s.Queues) != 1 || s.Total.Chats() != s.Queues[sales].Chats() {
 		t.Errorf("%d queues, %d chats", len(s.Queues), s.Total.Chats())
 	}
+}
+
+// Every tenth chat has recorded the tier gold. All customers have the tier silver by now.
+func TestRulesSeeTheAttributesOfCustomers(t *testing.T) {
+	p := history(t, settings(nil), 4, all)
+	for _, chat := range p.Chats {
+		chat.AddCustomer(tier("silver"))
+	}
+	gold := (len(p.Chats) + 3) / 10
+	for value, want := range map[string]int{"gold": gold, "silver": len(p.Chats) - gold, "bronze": 0} {
+		f := replay(t, p, settings(func(c *centre.Config) {
+			c.Rules = map[id.ID]*rules.Rule{sales: {Id: sales.Bytes(), On: rules.Trigger_STARTED,
+				All:     []*rules.Condition{{Field: "attribute.tier", Op: "is_not", Value: value}},
+				Actions: []*act.Action{{Do: act.Do_REQUIRE_SKILL, Text: "Welding"}}}}
+			welder := c.Agents[simulation.ID(1)]
+			c.Settings.Limit, welder.Limit, welder.Skills = 20, 0, []*centre.Skill{{Name: "Welding", Level: 1}}
+		})).Total
+		if f.Answered > want || f.Answered < want*3/4 { // some leave during an offer
+			t.Errorf("only %s customers can be served: %d of %d were", value, f.Answered, want)
+		}
+	}
+}
+
+// BenchmarkReplay replays as many conversations as what_if accepts, without its pauses. A what_if with changes takes two replays.
+func BenchmarkReplay(b *testing.B) {
+	c := settings(nil)
+	p := history(b, c, 50_000/40, all)
+	for b.Loop() {
+		replay(b, p, c)
+	}
+	b.ReportMetric(float64(len(p.Chats)*b.N)/b.Elapsed().Seconds(), "chats/s")
 }

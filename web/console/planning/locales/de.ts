@@ -1,6 +1,7 @@
 export const words = {
   whatIf: 'Was wäre, wenn',
-  whatIfMeans: 'Spielt vergangene Chats mit allen ungespeicherten Änderungen nach. Es wird nichts gespeichert.',
+  whatIfMeans:
+    'Spielt vergangene Chats mit allen ungespeicherten Änderungen nach. Tickets werden nicht nachgespielt. Es wird nichts gespeichert.',
   replayPeriod: 'Nachgespielter Zeitraum',
   replayPeriods: {
     hour: 'Letzte Stunde',

@@ -1,6 +1,6 @@
 export const words = {
   whatIf: 'What if',
-  whatIfMeans: 'Replays past chats with all your unsaved changes. Nothing is saved.',
+  whatIfMeans: 'Replays past chats with all your unsaved changes. Tickets are not replayed. Nothing is saved.',
   replayPeriod: 'Time to replay',
   replayPeriods: {
     hour: 'Last hour',

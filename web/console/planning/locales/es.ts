@@ -1,6 +1,7 @@
 export const words = {
   whatIf: 'Qué pasaría si',
-  whatIfMeans: 'Reproduce chats pasados con todos tus cambios sin guardar. No se guarda nada.',
+  whatIfMeans:
+    'Reproduce chats pasados con todos tus cambios sin guardar. Los tickets no se reproducen. No se guarda nada.',
   replayPeriod: 'Periodo que se reproduce',
   replayPeriods: {
     hour: 'Última hora',

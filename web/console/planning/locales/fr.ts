@@ -1,6 +1,7 @@
 export const words = {
   whatIf: 'Et si…',
-  whatIfMeans: 'Rejoue des chats passés avec toutes vos modifications non enregistrées. Rien n’est enregistré.',
+  whatIfMeans:
+    'Rejoue des chats passés avec toutes vos modifications non enregistrées. Les tickets ne sont pas rejoués. Rien n’est enregistré.',
   replayPeriod: 'Période à rejouer',
   replayPeriods: {
     hour: 'Dernière heure',

@@ -1,6 +1,7 @@
 export const words = {
   whatIf: 'Co by było, gdyby',
-  whatIfMeans: 'Odtwarza dawne czaty ze wszystkimi niezapisanymi zmianami. Nic nie jest zapisywane.',
+  whatIfMeans:
+    'Odtwarza dawne czaty ze wszystkimi niezapisanymi zmianami. Zgłoszenia nie są odtwarzane. Nic nie jest zapisywane.',
   replayPeriod: 'Okres do odtworzenia',
   replayPeriods: {
     hour: 'Ostatnia godzina',
