@@ -61,17 +61,18 @@ type card struct {
 	effects uint64
 	last    []entity.Send
 	wrote   []*ctc.Event
+	config  *centre.Config
 	seldom  bool // check only after every 50th event, because the test has many
 }
 
 func newCard(t fataler) *card {
-	return &card{t: t, s: contact.New(), now: began, rows: map[string]entity.Row{}}
+	return &card{t: t, s: contact.New(), now: began, config: centreConfig(), rows: map[string]entity.Row{}}
 }
 
 func (k *card) step(in entity.Input) (entity.Outcome, error) {
 	k.t.Helper()
 	k.now = k.now.Add(time.Millisecond)
-	env := &entity.Env{Self: self, Now: k.now, Config: centreConfig(), ClusterVersion: entity.Version, Seq: uint64(len(k.log)), NextEffect: k.effects + 1,
+	env := &entity.Env{Self: self, Now: k.now, Config: k.config, ClusterVersion: entity.Version, Seq: uint64(len(k.log)), NextEffect: k.effects + 1,
 		NewID: func() (i id.ID) {
 			k.ids++
 			copy(i[:], "conv")
