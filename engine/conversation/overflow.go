@@ -14,11 +14,13 @@ import (
 // This file contains overflow (F66). Only a queue knows whether it is full or unstaffed. So an attempt in which a step may apply asks its own
 // queue with the Enqueue, and then the queues of the steps, one after the other, until centre.Config.Overflow has all that it needs.
 
-// Bounds of the time after which a conversation asks again if no queue of its overflow has taken it. Between them it is half the time
-// that it has waited.
+// A conversation that no queue of its overflow has taken asks again after half the time that it has waited, between overflowAgainLeast and
+// overflowAgainUsual. Each attempt is written to the log, and many conversations may wait over a weekend. So after an hour it asks again
+// after a twelfth of its wait, up to overflowAgainMost.
 const (
 	overflowAgainLeast = 5 * time.Second
-	overflowAgainMost  = 5 * time.Minute
+	overflowAgainUsual = 5 * time.Minute
+	overflowAgainMost  = time.Hour
 )
 
 // planOverflow adds to a wait the times at which a step may begin to apply, and returns the question to the queue if one may apply now.
@@ -37,9 +39,8 @@ func (d *draft) planOverflow(wait *conv.Wait, w enqueueOptions) *que.Check {
 	if !q.Overflows(waited, known|centre.Full|centre.Unstaffed) {
 		return nil
 	}
-	again := d.after(min(max(waited/2, overflowAgainLeast), overflowAgainMost))
 	if w.stays || w.renewed {
-		d.review(wait, again)
+		d.planOverflowAgain(wait, q)
 		d.review(wait, wait.EnteredAt+q.MaxWaitMs) // the last chance
 		return nil
 	}
@@ -48,6 +49,21 @@ func (d *draft) planOverflow(wait *conv.Wait, w enqueueOptions) *que.Check {
 		d.review(wait, d.after(overflowAgainLeast))
 	}
 	return &que.Check{N: d.n + 1, WaitedMs: waited.Milliseconds()}
+}
+
+// planOverflowAgain adds the time of the next attempt to a wait. There is one when the queue of a step opens, and they are frequent in the
+// hour after that, in which its agents arrive.
+func (d *draft) planOverflowAgain(wait *conv.Wait, q *centre.Queue) {
+	waited, now := d.waited(wait), d.env.Now
+	d.review(wait, d.after(min(max(waited/2, overflowAgainLeast), max(waited/12, overflowAgainUsual), overflowAgainMost)))
+	for _, s := range q.Overflow {
+		switch hours := d.env.Hours(d.env.Config.Serving(idOf(s.Queue))); {
+		case !hours.OpenAt(now):
+			d.review(wait, hours.NextOpen(now).UnixMilli())
+		case hours.Between(now.Add(-overflowAgainMost), now) < overflowAgainMost:
+			d.review(wait, d.after(overflowAgainUsual))
+		}
+	}
 }
 
 // overflowVerdict handles a queue's reply to a check: the conversation moves, asks the next queue, or stays. A reply is ignored if the
