@@ -21,6 +21,7 @@ import (
 	"parley/client"
 	"parley/demo"
 	"parley/engine/id"
+	"parley/gateway/protocol"
 	"parley/internal/testlevel"
 )
 
@@ -106,8 +107,10 @@ func folderGoesOn(t *testing.T, r releasedProgram) {
 	unpack(t, r.file(releasedFolder), dir)
 	database := filepath.Join(dir, "db")
 	format := oneOf(t, database, "marker.format-version.*")
+	started := time.Now().Truncate(time.Second)
 	n := startProgram(t, "parley", dir)
 	c.compare(t, n.at.URL)
+	occupancy := c.occupancy(t, n.at.URL, started)
 	c.goOn(t, n.at.URL)
 	if r.clusterVersion >= 3 {
 		c.useVersion3(t, n.at.URL, "ida")
@@ -123,6 +126,24 @@ func folderGoesOn(t *testing.T, r releasedProgram) {
 	n.stop(t)
 	if now := oneOf(t, database, "marker.format-version.*"); now != format {
 		t.Errorf("the database has %s, had %s: the released program cannot open it again", filepath.Base(now), filepath.Base(format))
+	}
+	var recounted struct{ Figures []protocol.ReportOK }
+	do(t, json.Unmarshal(runProgram(t, "parley", "recount", "--data", dir, "--json", "--metric", "occupancy", "--by", "agent", "--until", started.Format(time.RFC3339)), &recounted))
+	if want := recounted.Figures[0].Rows; len(want) == 0 || !reflect.DeepEqual(occupancy, want) {
+		t.Errorf("occupancy is %+v, and the recount says %+v", occupancy, want)
+	}
+}
+
+// occupancy returns the report by agent up to a time, as soon as the index has read the old log.
+func (c *releasedCentre) occupancy(t *testing.T, base string, until time.Time) []protocol.ReportRow {
+	t.Helper()
+	admin, deadline := c.token(t, base, "lindiwe"), time.Now().Add(30*time.Second)
+	for tick := time.Tick(100 * time.Millisecond); ; <-tick {
+		var ok protocol.ReportOK
+		do(t, client.REST(t.Context(), base, admin, "report", protocol.Report{Metric: "occupancy", By: "agent", Until: until.UnixMilli()}, &ok))
+		if !ok.Partial || time.Now().After(deadline) {
+			return ok.Rows
+		}
 	}
 }
 
