@@ -266,6 +266,12 @@ test('a policy sets the targets of urgent conversations, and the list sorts by t
   await centre.pass(100_000);
   await centre.agents.Ines.call('note', { conv: convs.Bo, text: 'Who answers?' });
   await page.locator('.act', { hasText: 'The target for the first reply was missed.' }).waitFor();
+  await until(async () => {
+    await page.goto(`${one.url}/reports?figure=first_reply_target&by=queue&open=of.${ids.support}&missed=1`);
+    await page.locator('.rep-figure').waitFor();
+    return page.getByRole('heading', { name: 'Missed' }).isVisible();
+  }, 'the missed target in the report');
+  await page.locator('.rep-behind').getByRole('link', { name: /Bo$/ }).waitFor();
   await one.leave();
 });
 

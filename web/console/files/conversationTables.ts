@@ -35,20 +35,40 @@ export function tableOf(source: Source, { connection, store }: Live, zone: strin
         return { rows, total, next, partial };
       },
     };
-  if ('report' in source)
+  if ('report' in source) {
+    const { metric, missed } = source.report;
+    // A chat that missed the service level has a wait, and was either answered or abandoned.
+    const waits = metric === 'service_level' && missed;
     return {
-      head: ['number', 'customer', 'time', source.report.metric === 'messages' ? 'messages' : 'seconds'].map(
-        (c) => names[c]!,
-      ),
+      head: [
+        'number',
+        'customer',
+        'time',
+        metric === 'messages' ? 'messages' : 'seconds',
+        ...(waits ? ['abandoned'] : []),
+      ].map((c) => names[c]!),
       async load(after) {
-        const { conversations = [], next, partial } = await connection.call('report', { ...source.report, after });
+        const {
+          conversations = [],
+          definition,
+          next,
+          partial,
+        } = await connection.call('report', { ...source.report, after });
+        const timed = waits || definition.unit === 'duration';
         const rows = conversations.map((c) => ({
           key: `${c.conv} ${c.at}`,
-          cells: [c.number, c.name, time(c.at), c.messages ?? (c.took_ms ? Math.floor(c.took_ms / 1000) : '')],
+          cells: [
+            c.number,
+            c.name,
+            time(c.at),
+            timed ? Math.floor((c.took_ms ?? 0) / 1000) : (c.messages ?? ''),
+            ...(waits ? [c.abandoned ? 1 : 0] : []),
+          ],
         }));
         return { rows, total: source.total, next, partial };
       },
     };
+  }
   const labels = new Map(store.state.properties?.labels.map((l) => [l.id, l.name]));
   const columns: [string, (row: ListRow) => Cells[number]][] = [
     [names['number']!, (r) => r.number],

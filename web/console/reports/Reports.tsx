@@ -284,6 +284,9 @@ const LEAST_SCALE = { count: 0, messages: 0, share: 1, duration: 1_000 } as cons
 const TARGETS: Partial<Record<Choice['metric'], { count: string; missed: string }>> = {
   service_level: { count: 'inTime', missed: 'notInTime' },
   satisfaction: { count: 'good', missed: 'notGood' },
+  first_reply_target: { count: 'targetMet', missed: 'targetMissed' },
+  next_reply_target: { count: 'targetMet', missed: 'targetMissed' },
+  resolution_target: { count: 'targetMet', missed: 'targetMissed' },
 };
 const WITH_MISSED = ['share', 'count', 'missed', 'of'] as const;
 

@@ -14,6 +14,7 @@ export const words = {
     start: 'البداية',
     end: 'النهاية',
     seconds: 'المدة (ث)',
+    abandoned: 'متروكة',
     comment: 'التعليق',
     subject: 'الموضوع',
     last: 'آخر رسالة',

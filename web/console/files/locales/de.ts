@@ -16,6 +16,7 @@ export const words = {
     start: 'Beginn',
     end: 'Ende',
     seconds: 'Dauer (s)',
+    abandoned: 'Abgebrochen',
     comment: 'Kommentar',
     subject: 'Betreff',
     last: 'Letzte Nachricht',

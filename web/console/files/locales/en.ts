@@ -15,6 +15,7 @@ export const words = {
     start: 'Start',
     end: 'End',
     seconds: 'Duration (s)',
+    abandoned: 'Abandoned',
     comment: 'Comment',
     subject: 'Subject',
     last: 'Last message',

@@ -15,6 +15,7 @@ export const words = {
     start: 'Inicio',
     end: 'Fin',
     seconds: 'Duración (s)',
+    abandoned: 'Abandonada',
     comment: 'Comentario',
     subject: 'Asunto',
     last: 'Último mensaje',

@@ -15,6 +15,7 @@ export const words = {
     start: 'Début',
     end: 'Fin',
     seconds: 'Durée (s)',
+    abandoned: 'Abandonnée',
     comment: 'Commentaire',
     subject: 'Objet',
     last: 'Dernier message',

@@ -14,6 +14,7 @@ export const words = {
     start: 'Początek',
     end: 'Koniec',
     seconds: 'Czas (s)',
+    abandoned: 'Porzucona',
     comment: 'Komentarz',
     subject: 'Temat',
     last: 'Ostatnia wiadomość',

@@ -145,6 +145,8 @@ export const words = {
     notInTime: 'متأخرة أو متروكة',
     good: 'جيدة',
     notGood: 'غير جيدة',
+    targetMet: 'تحقق',
+    targetMissed: 'لم يتحقق',
     share: 'النسبة',
     mean: 'المتوسط',
     median: 'الوسيط',

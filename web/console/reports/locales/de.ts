@@ -150,6 +150,8 @@ export const words = {
     notInTime: 'Zu spät oder abgebrochen',
     good: 'Gut',
     notGood: 'Nicht gut',
+    targetMet: 'Eingehalten',
+    targetMissed: 'Verfehlt',
     share: 'Anteil',
     mean: 'Mittelwert',
     median: 'Median',

@@ -148,6 +148,8 @@ export const words = {
     notInTime: 'Late or abandoned',
     good: 'Good',
     notGood: 'Not good',
+    targetMet: 'Met',
+    targetMissed: 'Missed',
     share: 'Share',
     mean: 'Mean',
     median: 'Median',

@@ -149,6 +149,8 @@ export const words = {
     notInTime: 'Tarde o abandonadas',
     good: 'Buenas',
     notGood: 'No buenas',
+    targetMet: 'Cumplido',
+    targetMissed: 'Incumplido',
     share: 'Parte',
     mean: 'Media',
     median: 'Mediana',

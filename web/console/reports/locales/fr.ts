@@ -149,6 +149,8 @@ export const words = {
     notInTime: 'En retard ou abandonnées',
     good: 'Bonnes',
     notGood: 'Autres',
+    targetMet: 'Respecté',
+    targetMissed: 'Manqué',
     share: 'Part',
     mean: 'Moyenne',
     median: 'Médiane',

@@ -147,6 +147,8 @@ export const words = {
     notInTime: 'Za późno lub porzucone',
     good: 'Dobre',
     notGood: 'Pozostałe',
+    targetMet: 'Dotrzymane',
+    targetMissed: 'Niedotrzymane',
     share: 'Udział',
     mean: 'Średnia',
     median: 'Mediana',
