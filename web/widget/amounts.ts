@@ -8,7 +8,7 @@ export function estimate(wait: Estimate | undefined): string {
   if (!wait?.wait_ms) return '';
   const [from, to] = waitRange(wait);
   if (from >= HOUR_MIN) return t('waitHour');
-  return to ? count('waitRange', to, { from: number(from) }) : t('waitLess');
+  return to ? count(from ? 'waitRange' : 'waitUpTo', to, { from: number(from) }) : t('waitLess');
 }
 
 /** Returns a file size with familiar units. Intl uses "byte" and "kB", and French uses octets. */

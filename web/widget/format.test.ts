@@ -22,7 +22,9 @@ test.each([
 
 test.each([
   [2000, 50_000, 'Less than a minute.'],
-  [21_000, 212_000, 'About 1 to 4 minutes.'],
+  [2000, 61_000, 'Up to 2 minutes.'],
+  [21_000, 212_000, 'Up to 4 minutes.'],
+  [60_000, 212_000, 'About 1 to 4 minutes.'],
   [262_000, 935_000, 'About 4 to 16 minutes.'],
   [3_700_000, 8_000_000, 'More than an hour.'],
 ])('wait from %s to %s ms', (from, to, want) =>
