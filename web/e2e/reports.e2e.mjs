@@ -142,6 +142,37 @@ test('the service level opens the chats that met it, and those that missed it', 
   await one.leave();
 });
 
+test('the overview shows the figures that it has, tries again, and compares equal times after a reconnect', async () => {
+  const one = await place.open('/reports?period=today', {
+    self: 'Ines',
+    before: (_, line) =>
+      line.refuse.set('report', ({ metric, by }) => {
+        if (by === 'agent') return { code: 'invalid', message: 'Too many', details: { rows: 1001, most: 1000 } };
+        return metric === 'first_response' && { code: 'internal', message: 'Something went wrong' };
+      }),
+  });
+  const { page, line } = one;
+  const figure = (name) => page.locator('.ov-main .kpi', { hasText: name }).locator('.v');
+  await figure('Conversations').getByText(/\d/).waitFor();
+  assert.doesNotMatch(await figure('First response').textContent(), /\d/);
+  await page.getByRole('region', { name: 'Agents' }).getByText('Choose a queue.').waitFor();
+  assert.equal(line.sent('report').filter((r) => r.by === 'agent').length, 2);
+  if (process.env.SHOTS) await page.screenshot({ path: `${process.env.SHOTS}/overview-failed.png` });
+  line.refuse.clear();
+  await page.getByRole('button', { name: 'Try again' }).click();
+  await figure('First response').getByText(/\d/).waitFor();
+
+  const yesterday = () =>
+    line
+      .sent('report')
+      .filter((r) => r.metric === 'first_response' && !r.by)
+      .at(-1);
+  const compared = yesterday();
+  line.cut();
+  await until(() => yesterday().since === compared.since && yesterday().until > compared.until, 'a longer yesterday');
+  await one.leave();
+});
+
 test('what agents did, as bars over the day, with times and as a file', async () => {
   const one = await place.open('/reports?figure=states&period=today', { self: 'Ines' });
   const { page } = one;

@@ -21,7 +21,7 @@ import {
   previousOf,
 } from './overviewFigures';
 import { type Choice, heightOf, type Metric, momentsOf, type Report } from './report';
-import { type Loaded, useReports } from './useReports';
+import { isInvalid, type Loaded, useReports } from './useReports';
 import { valueText } from './values';
 import './overview.css';
 
@@ -33,10 +33,9 @@ interface Props {
 
 /** The main figures against the previous period, a heat map of the hours, and tables of queues and agents. */
 export function Overview(props: Props) {
-  const { first, last, queue } = props.choice;
   return (
     <>
-      <MainFigures key={first + last + queue} {...props} />
+      <MainFigures {...props} />
       <HeatMap {...props} />
       <Groups by="queue" {...props} />
       <Groups by="agent" {...props} />
@@ -58,11 +57,14 @@ const daysText = ({ first, last }: Pick<Choice, 'first' | 'last'>) =>
     Math.max(Date.parse(first), Date.parse(last)),
   );
 
-/** A card that loads by itself, so that a slow or refused report does not hold up the others. */
+/**
+ * A card that loads by itself, so that a slow or refused report does not hold up the others. If some of its
+ * reports fail, it shows the rest.
+ */
 function Part({
   title,
   beside,
-  loaded: { reports, error },
+  loaded: { answer, again },
   whyNot,
   children,
 }: {
@@ -70,7 +72,7 @@ function Part({
   beside?: ReactNode;
   loaded: Loaded;
   whyNot: Props['whyNot'];
-  children: (reports: Report[]) => ReactNode;
+  children: (reports: (Report | undefined)[], at: number) => ReactNode;
 }) {
   return (
     <section className="card ov" aria-label={title}>
@@ -78,31 +80,33 @@ function Part({
         <h2 className="grow">{title}</h2>
         {beside}
       </div>
-      {reports?.some((r) => r.partial) && <p className="ov-note t-warn">{t('partialReport')}</p>}
-      {reports ? (
-        children(reports)
-      ) : error === undefined ? (
-        <Skeleton rows={2} height={60} />
-      ) : (
-        <p className="ov-note t-warn">{whyNot(error)}</p>
+      {answer?.reports.some((r) => r?.partial) && <p className="ov-note t-warn">{t('partialReport')}</p>}
+      {answer?.error !== undefined && (
+        <p className="ov-note row t-warn" role="alert">
+          {whyNot(answer.error)}
+          {!isInvalid(answer.error) && (
+            <button type="button" className="btn sm" onClick={again}>
+              {t('tryAgain')}
+            </button>
+          )}
+        </p>
       )}
+      {answer ? answer.reports.some(Boolean) && children(answer.reports, answer.at) : <Skeleton rows={2} height={60} />}
     </section>
   );
 }
 
 function MainFigures({ choice, zone, whyNot }: Props) {
-  const live = useLive();
-  const [now] = useState(() => live.now());
   const period = momentsOf(choice, zone);
-  const loaded = useReports(
+  const loaded = useReports((now) =>
     [period, previousOf(choice, now, zone)].flatMap((time) =>
       MAIN.map(({ metric }) => ({ metric, ...time, ...ofQueue(choice) })),
     ),
   );
   return (
     <Part title={daysText(choice)} loaded={loaded} whyNot={whyNot}>
-      {(reports) => {
-        const value = (i: number, { unit }: MainFigure) => reports[i]!.rows[0] && heightOf(reports[i]!.rows[0], unit);
+      {(reports, now) => {
+        const value = (i: number, { unit }: MainFigure) => reports[i]?.rows[0] && heightOf(reports[i]!.rows[0], unit);
         return (
           <>
             <ul className="ov-main">
@@ -155,7 +159,7 @@ function HeatMap({ choice, zone, whyNot }: Props) {
   const set = useChange();
   const { metric, unit } = HEAT.find((f) => f.metric === search.get('heat')) ?? HEAT[0]!;
   const days = heatDays(choice);
-  const loaded = useReports([{ metric, interval: 'hour', ...momentsOf(days, zone), ...ofQueue(choice) }]);
+  const loaded = useReports(() => [{ metric, interval: 'hour', ...momentsOf(days, zone), ...ofQueue(choice) }]);
   const weekday = new Intl.DateTimeFormat(tag(), { weekday: 'short', timeZone: 'UTC' });
   const figures = (
     <select className="in" aria-label={t('heatShows')} value={metric} onChange={(e) => set({ heat: e.target.value })}>
@@ -224,13 +228,15 @@ function Groups({ by, choice, zone, whyNot }: Props & { by: keyof typeof COLUMNS
   const live = useLive();
   const [all, showAll] = useState(false);
   const columns: readonly MainFigure[] = COLUMNS[by];
-  const loaded = useReports(
+  const loaded = useReports(() =>
     columns.map(({ metric }) => ({ metric, by, ...momentsOf(choice, zone), ...ofQueue(choice) })),
   );
-  const groups = loaded.reports
+  // A table without one of its columns would have wrong counts and a wrong order.
+  const complete = loaded.answer?.reports.every(Boolean);
+  const groups = complete
     ? groupsOf(
         columns,
-        loaded.reports.map((r) => r.rows),
+        loaded.answer!.reports.map((r) => r!.rows),
       )
     : [];
   const heading = (c: MainFigure) => list('figureNames')[c.unit === 'count' ? 'volume' : c.metric]!;
@@ -253,7 +259,7 @@ function Groups({ by, choice, zone, whyNot }: Props & { by: keyof typeof COLUMNS
     <Part title={t(by === 'queue' ? 'queues' : 'agents')} beside={button} loaded={loaded} whyNot={why}>
       {() =>
         groups.length === 0 ? (
-          <p className="ov-note meta">{t('nothingCounted')}</p>
+          complete && <p className="ov-note meta">{t('nothingCounted')}</p>
         ) : (
           <div className="rep-table">
             <table className="tbl blocks">

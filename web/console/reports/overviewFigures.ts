@@ -43,7 +43,7 @@ export function daysBefore({ first, last }: Days): Days {
   return { first: plus(first, (Date.parse(first) - Date.parse(last)) / DAY - 1), last: plus(first, -1) };
 }
 
-/** The time with which a period is compared. If the period is not over, it ends as much earlier. */
+/** Returns the time with which a period is compared. It is only as long as the part of the period that has passed. */
 export function previousOf(days: Days, now: number, zone: string): { since: number; until: number } {
   const [period, before] = [momentsOf(days, zone), momentsOf(daysBefore(days), zone)];
   if (now >= period.until) return before;
