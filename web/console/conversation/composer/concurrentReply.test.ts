@@ -22,3 +22,12 @@ test.each([
   ['none since then', 35, undefined],
   ['nothing is being written', 0, undefined],
 ])('%s', (_, since, want) => expect(concurrentReply(events, 'me', since)?.seq).toBe(want));
+
+test.each([
+  ['a reminder', {}, undefined],
+  ['a rule', { rule: { id: 'r', name: 'Welcome' } }, undefined],
+  ['a program', { program: { id: 'k', name: 'Shop' } }, 1],
+])('the message of %s', (_, who, want) => {
+  const message = line(1, 10, '', { from: { kind: 'system', name: 'Nordlicht', ...who } });
+  expect(concurrentReply([message], 'me', 5)?.seq).toBe(want);
+});

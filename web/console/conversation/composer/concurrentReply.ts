@@ -1,4 +1,5 @@
 import type { Event } from '@parley/client';
+import { isAutomatic } from '../../format/author';
 
 export interface ConcurrentReply {
   seq: number;
@@ -14,7 +15,8 @@ export function concurrentReply(events: readonly Event[], self: string, since: n
     if (at < since) return undefined;
     if (ev !== 'message') continue;
     const { from, note } = body;
-    if (from.kind !== 'customer' && from.id !== self && !from.rule && !note) return { seq, name: from.name, at };
+    if (from.kind !== 'customer' && from.id !== self && !isAutomatic(from) && !note)
+      return { seq, name: from.name, at };
   }
   return undefined;
 }

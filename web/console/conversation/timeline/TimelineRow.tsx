@@ -13,6 +13,7 @@ import { useSearchParams } from 'react-router';
 import { copyText } from '../../../kit/copy';
 import { onlyEmoji } from '../../../kit/emoji';
 import { markup } from '../../../kit/markup';
+import { isAutomatic } from '../../format/author';
 import { day, time } from '../../format/clock';
 import { count, t } from '../../i18n';
 import { useLive, useLiveState, useNow } from '../../session/context';
@@ -341,9 +342,9 @@ function Bubble({ line, conv, customer, newest }: { line: Line; conv: string; cu
   );
 }
 
-/** The picture of an agent, a program or a rule. */
+/** The picture of an agent, a program or the sender of an automatic message. */
 function Author({ who }: { who: Line['who'] }) {
-  if (!who.rule) return <Avatar id={who.id} name={(who.program ?? who).name} size={28} />;
+  if (!isAutomatic(who)) return <Avatar id={who.id} name={(who.program ?? who).name} size={28} />;
   return (
     <span className="av a28 bot" aria-hidden="true">
       <Icon name="bot" />
@@ -355,7 +356,7 @@ function Foot({ line, newest, colleague }: { line: Line; newest: boolean; collea
   if (line.state === 'failed') return <Failed line={line} />;
   return (
     <div className="ft">
-      {line.who.rule && (
+      {isAutomatic(line.who) && (
         <>
           <span>{t('automaticReply')}</span>
           <span aria-hidden="true">·</span>
