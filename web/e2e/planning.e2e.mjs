@@ -10,7 +10,7 @@ let place;
 before(async () => {
   place = await centre({ history: true });
 });
-after(() => place.close());
+after(() => place.close(/status of 500/));
 
 /** Checks a page in light, dark and at the width of a phone. */
 async function look(one, name, part) {
@@ -53,7 +53,15 @@ test('what if a queue had another limit, and how many agents it needs next week'
   assert.equal((await admin.call('config')).version, version);
 
   await page.getByRole('link', { name: 'Reports' }).click();
+  await page.route(
+    '**/api/v1/staffing',
+    (route) => route.fulfill({ status: 500, json: { code: 'internal', title: 'Not done' } }),
+    { times: 1 },
+  );
   await page.getByRole('link', { name: 'Staffing' }).click();
+  await look(ines, 'staffing-failed', page.getByRole('button', { name: 'Try again' }));
+  await page.getByRole('button', { name: 'Try again' }).click();
+  await page.locator('.staffing-week').waitFor();
   await page.getByRole('combobox', { name: /^Queue/ }).selectOption('Support');
   await page.getByLabel('Service level').selectOption('95');
   await page.getByLabel('Answered within').selectOption('20');

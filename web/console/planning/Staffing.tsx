@@ -33,7 +33,6 @@ const seconds = (s: number) => {
   return number(minutes ? s / 60 : s, { style: 'unit', unit: minutes ? 'minute' : 'second' });
 };
 const noHistory = (error: unknown) => error instanceof Refusal && error.code === 'no_history';
-const whyNot = (error: unknown) => (noHistory(error) ? t('staffingNoHistory') : errorText(error));
 
 /** The expected chats of a queue and the agents that they need, for each half hour of next week (F91). */
 export function Staffing() {
@@ -46,19 +45,21 @@ export function Staffing() {
   const level = LEVELS.find((n) => String(n) === search.get('level')) ?? 80;
   const within = LIMITS.find((s) => String(s) === search.get('within')) ?? 0;
   const target = { service_level: level / 100, within_ms: within * 1000 };
+  const [attempt, setAttempt] = useState(0);
   const question = queue && JSON.stringify({ queue: queue.id, ...target });
-  const [answer, setAnswer] = useState<{ question: string; forecast?: Forecast; why?: string }>();
+  const [answer, setAnswer] = useState<{ question: string; forecast?: Forecast; error?: unknown }>();
   const online = useLiveState((s) => s.net.kind === 'online');
   useEffect(() => {
     if (!question || !online) return undefined;
     const request = new AbortController();
     simulate(live, 'staffing', JSON.parse(question) as BodyOf<'staffing'>, request.signal).then(
       (forecast) => setAnswer({ question, forecast }),
-      (error: unknown) => request.signal.aborted || setAnswer({ question, why: whyNot(error) }),
+      (error: unknown) => request.signal.aborted || setAnswer({ question, error }),
     );
     return () => request.abort();
-  }, [live, online, question]);
-  const { forecast, why } = (answer?.question === question && answer) || {};
+  }, [live, online, question, attempt]);
+  const again = () => (setAnswer(undefined), setAttempt(attempt + 1));
+  const { forecast, error: failure } = (answer?.question === question && answer) || {};
   const select = (label: string, name: string, value: string | number, options: ReactNode) => (
     <label>
       <span>{label}</span>
@@ -124,8 +125,14 @@ export function Staffing() {
             </p>
             <StaffingDays forecast={forecast} />
           </section>
-        ) : why || queues?.length === 0 ? (
-          <Empty icon="chart" title={why ?? t('staffingNoHistory')} />
+        ) : noHistory(failure) || queues?.length === 0 ? (
+          <Empty icon="chart" title={t('staffingNoHistory')} />
+        ) : failure ? (
+          <Empty icon="warn" title={errorText(failure)}>
+            <button type="button" className="btn" onClick={again}>
+              {t('tryAgain')}
+            </button>
+          </Empty>
         ) : (
           <>
             <p className="meta" role="status">
@@ -155,7 +162,7 @@ function SaveAll({ queues, target }: { queues: readonly Queue[]; target: Target 
       try {
         all.push([queue, await simulate(live, 'staffing', { queue: queue.id, ...target }, request.signal)]);
       } catch (error) {
-        if (request.signal.aborted) return setStatus('');
+        if (request.signal.aborted) return;
         if (noHistory(error)) continue;
         failure = errorText(error);
         break;
@@ -167,7 +174,11 @@ function SaveAll({ queues, target }: { queues: readonly Queue[]; target: Target 
   };
   return (
     <div className="row">
-      <button type="button" className="btn" onClick={() => (running ? setRunning(undefined) : void run())}>
+      <button
+        type="button"
+        className="btn"
+        onClick={() => (running ? (setRunning(undefined), setStatus('')) : void run())}
+      >
         {running ? t('stopReplay') : t('staffingSaveAll')}
       </button>
       <span className="meta" role="status">
