@@ -338,8 +338,13 @@ test('a supervisor sets a threshold, and is alerted on the wall and on other pag
   await page.locator('.kpi.is-bad', { hasText: /^Waiting.*alert: Sales/ }).waitFor();
   await accessible(one, 'the wall with an alert');
   if (process.env.SHOTS) await page.screenshot({ path: `${process.env.SHOTS}/wall-alert.png` });
-  await centre.put('queue', 'Sales', { alert_waiting: 4 });
+  await centre.put('queue', 'Sales', { alert_waiting: 4, alert_service_level: 1 });
   await alert.waitFor({ state: 'detached' });
+  const loads = one.line
+    .sent('report')
+    .filter((r) => r.metric === 'abandoned')
+    .map((r) => r.until);
+  assert.deepEqual(loads, [...new Set(loads)], 'the wall and the alerts share the figures of today');
   await one.leave();
 });
 

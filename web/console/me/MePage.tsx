@@ -250,9 +250,14 @@ function Alerts() {
         </tbody>
       </table>
       {live.session.agent.role !== 'agent' && (
-        <Setting name={t('badRatingsAtOnce')} means={t('badRatingsMean')}>
-          <Switch label={t('badRatingsAtOnce')} on={p.badRatings} set={(badRatings) => prefs.set({ badRatings })} />
-        </Setting>
+        <>
+          <Setting name={t('badRatingsAtOnce')} means={t('badRatingsMean')}>
+            <Switch label={t('badRatingsAtOnce')} on={p.badRatings} set={(badRatings) => prefs.set({ badRatings })} />
+          </Setting>
+          <Setting name={t('notifyThresholds')} means={t('notifyThresholdsMeans')}>
+            <Switch label={t('notifyThresholds')} on={p.thresholds} set={(thresholds) => prefs.set({ thresholds })} />
+          </Setting>
+        </>
       )}
     </section>
   );

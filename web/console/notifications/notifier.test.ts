@@ -123,3 +123,16 @@ test('what somebody gave is heard once as an offer, and shown unless the page is
   notifier.given(row, 'Ines gave you #1', 9_000);
   expect([bell.sounds.length, shown.length]).toEqual([1, 2]);
 });
+
+test('a threshold is notified by the leading tab while it is in the background, unless that is switched off', () => {
+  const notify = (body: string) => notifier.thresholds({ title: 'Needs attention', body, open: () => {} });
+  notify('in the background');
+  prefs = { ...DEFAULTS, thresholds: false };
+  notify('switched off');
+  prefs = DEFAULTS;
+  leader.leads = false;
+  notify('another tab leads');
+  leader.leads = at.inFront = true;
+  notify('in front');
+  expect(shown.map((note) => note.body)).toEqual(['in the background']);
+});

@@ -8,6 +8,7 @@ import type { Me, QueueView } from '../session/me';
 import type { Kind, Prefs } from '../session/prefs';
 import type { Desktop } from './desktop';
 import type { Leader } from './leader';
+import type { Note } from './notifications';
 import type { Bell } from './sound';
 
 /** What the notifier needs from its page. */
@@ -123,6 +124,12 @@ export class Notifier {
         open: () => this.#at.open(undefined),
       });
     }
+  }
+
+  /** Figures have gone beyond their thresholds. */
+  thresholds(note: Omit<Note, 'tag'>): void {
+    const { desktop, leader, inFront, prefs } = this.#at;
+    if (leader.leads && !inFront() && prefs().thresholds) void desktop.show({ tag: 'threshold', ...note });
   }
 
   #heard(kind: Kind): boolean {

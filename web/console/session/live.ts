@@ -93,7 +93,7 @@ export class Live {
   /** Opens an address of the console; set by the page. */
   go: (to: string, state?: object) => void = () => {};
 
-  #notifier: Notifier;
+  readonly notifier: Notifier;
   #given: AssignmentTracker;
   #watched = new RefCounts<BodyOf<'watch'>['view']>();
   #names = new Map<string, string>();
@@ -112,7 +112,7 @@ export class Live {
     this.prefs = new PrefStore(kept, session.agent.id);
     this.keymap = new Keymap(() => this.prefs.value);
     this.leader = new Leader((globalThis.navigator as { locks?: Locks } | undefined)?.locks, session.agent.id, kept);
-    this.#notifier = new Notifier({
+    this.notifier = new Notifier({
       bell: this.bell,
       desktop: this.desktop,
       leader: this.leader,
@@ -278,7 +278,7 @@ export class Live {
 
   /** The agent has read up to seq. */
   saw(conv: string, seq: number): void {
-    this.#notifier.seen(conv);
+    this.notifier.seen(conv);
     this.conversations.saw(conv, seq);
     this.#readMentions();
   }
@@ -304,7 +304,7 @@ export class Live {
   /** While an offer is being answered and the answer can still arrive in time. */
   #ring(): void {
     const { offers, rows, silenced } = this.store.state;
-    this.#notifier.offers(offers, rows, this.now());
+    this.notifier.offers(offers, rows, this.now());
     const quiet =
       this.prefs.value.sound.offer &&
       this.prefs.value.volume > 0 &&
@@ -475,7 +475,7 @@ export class Live {
       this.store.put('typing', conv, undefined);
       const row = this.store.state.rows.get(conv);
       if (row && (mine(row, this.session.agent.id) || takesPart(row, this.session.agent.id)))
-        this.#notifier.message(row, note ? t('note') : lineText(text, files), this.now());
+        this.notifier.message(row, note ? t('note') : lineText(text, files), this.now());
     }
   }
 
@@ -486,13 +486,13 @@ export class Live {
     if (!came) return;
     const returned = came.how === 'returned';
     if (returned && !this.thread(conv).events.findLast((e) => e.ev === 'reopened')?.body.snooze_over)
-      return this.#notifier.message(row, row.last?.text ?? '', this.now());
+      return this.notifier.message(row, row.last?.text ?? '', this.now());
     const said = returned
       ? t('snoozeEndedFor', { conv: conversationLabel(row) })
       : came.by
         ? t('gaveYou', { name: firstName(came.by.name), conv: conversationLabel(row) })
         : t(came.how === 'automatic' ? 'newForYou' : 'wereGiven', { conv: conversationLabel(row) });
-    this.#notifier.given(row, said, this.now());
+    this.notifier.given(row, said, this.now());
     this.toast(said, {
       action: { name: t('open'), run: () => this.#open(row) },
       cause: isMine(conv, this.session.agent.id),
@@ -541,7 +541,7 @@ export class Live {
 
   #queues(queues: QueueView[]): void {
     this.#named(queues);
-    this.#notifier.queues(queues);
+    this.notifier.queues(queues);
     this.store.set({ queues, figuresAt: this.now() });
   }
 
@@ -549,7 +549,7 @@ export class Live {
     const before = this.store.state.me;
     this.store.set({ me });
     if (me.name) this.#named([{ id: this.session.agent.id, name: me.name }]);
-    this.#notifier.me(me);
+    this.notifier.me(me);
     for (const m of me.mentions ?? [])
       if (m.unread && before && !before.mentions?.some((old) => old.conv === m.conv && old.seq >= m.seq))
         void this.#mentioned(m);
@@ -576,7 +576,7 @@ export class Live {
     const row = this.store.state.rows.get(conv) ?? (await this.view(conv).catch(() => undefined));
     if (!row || this.seen(conv) >= seq) return;
     const said = t(toldOf(mention, row, this.session.agent.id), { name: by.name });
-    this.#notifier.given(row, said, this.now());
+    this.notifier.given(row, said, this.now());
     this.toast(`${said}: ${conversationLabel(row)}`, { action: { name: t('open'), run: () => this.#open(row) } });
   }
 

@@ -27,6 +27,8 @@ export interface Prefs {
   desktop: Readonly<Record<Kind, boolean>>;
   /** Tell supervisors of each bad rating, on every page. */
   badRatings: boolean;
+  /** Show supervisors a desktop notification when a figure goes beyond its threshold. */
+  thresholds: boolean;
   /** Notify also while no page of parley is open. */
   push: boolean;
   /** The side bar shows only icons. */
@@ -46,6 +48,7 @@ export const DEFAULTS: Prefs = {
   inFront: { offer: true, message: false, queue: false },
   desktop: { offer: true, message: true, queue: false },
   badRatings: true,
+  thresholds: true,
   push: false,
   folded: false,
   card: { order: [], folded: [] },
@@ -116,6 +119,7 @@ function read(text: string | null): Prefs {
     inFront: kinds('inFront'),
     desktop: kinds('desktop'),
     badRatings: bool(raw.badRatings, true),
+    thresholds: bool(raw.thresholds, true),
     push: bool(raw.push, false),
     folded: bool(raw.folded, false),
     card: { order: words(raw.card, 'order'), folded: words(raw.card, 'folded') },

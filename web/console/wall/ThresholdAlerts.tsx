@@ -2,8 +2,8 @@ import { useEffect, useRef } from 'react';
 import { useLocation } from 'react-router';
 import { useLive, useLiveState, useNow } from '../session/context';
 import { t } from './locales';
-import { breaches, watchesToday } from './thresholds';
-import { useToday } from './useServiceLevel';
+import { breaches, breachesText, watchesToday } from './thresholds';
+import { useTodaysFigures } from './useServiceLevel';
 
 /** A figure alerts again only after it was within its threshold for this long. */
 const QUIET_MS = 5 * 60_000;
@@ -16,7 +16,8 @@ export function ThresholdAlerts() {
   const queues = useLiveState((s) => s.queues) ?? [];
   const online = useLiveState((s) => s.net.kind === 'online');
   const wall = useLocation().pathname === '/wall';
-  const today = useToday(queues.some(watchesToday));
+  // The leading tab shows the desktop notifications, so it needs the figures also while it is hidden.
+  const today = useTodaysFigures(queues.some(watchesToday), live.leader.leads);
   const now = useNow(1_000);
   const lastSeen = useRef(new Map<string, number>());
   const since = useRef(new Map<string, number>());
@@ -27,11 +28,10 @@ export function ThresholdAlerts() {
     const news = all.filter((b) => now - (lastSeen.current.get(b.key) ?? 0) > QUIET_MS);
     for (const b of all) lastSeen.current.set(b.key, now);
     if (news.length === 0) return;
-    const said = news.slice(0, 3).map((b) => b.words.replace('{name}', () => b.about));
+    const said = breachesText(news);
     const open = () => live.go('/wall');
-    if (!wall) live.toast(said.join(' '), { bad: true, action: { name: t('wall'), run: open } });
-    if (!document.hasFocus())
-      void live.desktop.show({ tag: 'threshold', title: t('needsYou'), body: said.join(' '), open });
+    if (!wall) live.toast(said, { bad: true, action: { name: t('wall'), run: open } });
+    live.notifier.thresholds({ title: t('needsYou'), body: said, open });
   });
   return null;
 }

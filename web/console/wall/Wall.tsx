@@ -75,9 +75,9 @@ export function Wall() {
   const tip = useTip();
   const sums = totals(queues, list, now);
   const ratings = useRatings(team);
-  const service = useServiceLevel(team);
-  const beyond = breaches(queues, service?.queues, now);
   const sound = search.has('sound');
+  const service = useServiceLevel(team, sound);
+  const beyond = breaches(queues, service?.queues, now);
   useLateSound(
     live.bell,
     sound,

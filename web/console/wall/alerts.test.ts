@@ -1,7 +1,17 @@
 import { describe, expect, test } from 'vitest';
 import type { ListRow } from '../lists/listTypes';
 import type { AgentView, QueueView } from '../session/me';
-import { answeredOf, byNeed, hints, ratedBad, satisfaction, serviceLevel, totals, unattended } from './alerts';
+import {
+  answeredOf,
+  byNeed,
+  hints,
+  ratedBad,
+  satisfaction,
+  serviceLevel,
+  totals,
+  unattended,
+  todayByQueue,
+} from './alerts';
 
 const NOW = 1_000_000;
 const LIMIT = 180_000;
@@ -222,4 +232,13 @@ test('satisfaction is the share of good ratings, and unknown without any', () =>
     satisfaction({ all: 0, good: 0 }),
     satisfaction(null),
   ]).toEqual([0.75, 0, undefined, undefined]);
+});
+
+test('the figures of today fit together if a chat has ended between the two reports', () => {
+  const level = [{ key: 'q', count: 5, of: 5 }];
+  for (const abandoned of [
+    { count: 0, of: 4 },
+    { count: 1, of: 6 },
+  ])
+    expect(todayByQueue(level, [{ key: 'q', ...abandoned }]).get('q')).toEqual({ within: 5, abandoned: 0, all: 5 });
 });

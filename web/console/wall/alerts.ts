@@ -147,6 +147,22 @@ export function answeredOf(rows: readonly { count: number; of?: number }[]): Ans
   return { within: rows.reduce((n, r) => n + r.count, 0), all: rows.reduce((n, r) => n + (r.of ?? 0), 0) };
 }
 
+type QueueRow = { key?: string; count: number; of?: number };
+
+/**
+ * Joins the reports on the service level and on abandoned chats. A chat may have ended between the two answers, so the
+ * total is that of the service level.
+ */
+export function todayByQueue(level: readonly QueueRow[], abandoned: readonly QueueRow[]): Map<string, Today> {
+  const left = new Map(abandoned.map((r) => [r.key, r.count]));
+  return new Map(
+    level.map(({ key, count: within, of: all = 0 }) => [
+      key!,
+      { within, all, abandoned: Math.min(left.get(key) ?? 0, all - within) },
+    ]),
+  );
+}
+
 /** The service level, 0 to 1; undefined if there was no chat. */
 export const serviceLevel = (a: Answered | undefined): number | undefined => (a?.all ? a.within / a.all : undefined);
 

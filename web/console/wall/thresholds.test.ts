@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
+import { loadNamespace } from '../i18n';
 import type { QueueView } from '../session/me';
 import type { Today } from './alerts';
-import { breaches } from './thresholds';
+import { type Breach, breaches, breachesText } from './thresholds';
 
 const thresholds = { waiting: 3, wait_ms: 60_000, accepting: 2, service_level: 80, abandoned: 10 };
 const calm = { id: 'q', name: 'Sales', waiting: 2, oldest_since: 40_001, accepting: 2, thresholds };
@@ -20,4 +21,10 @@ test('there is no alert without a threshold, for the first chats of a day, or wh
   expect(beyond({}, { within: 0, abandoned: 4, all: 4 })).toEqual([]);
   expect(beyond({ closed: true, accepting: 0, waiting: 9 })).toEqual([]);
   expect(beyond({ closed: true, accepting: 1 })).toEqual([]);
+});
+
+test('a message names three breaches and counts the others', async () => {
+  await loadNamespace('wall');
+  const text = (names: string) => breachesText(names.split('').map((about) => ({ about, words: '{name}.' }) as Breach));
+  expect([text('ABC'), text('ABCDE')]).toEqual(['A. B. C.', 'A. B. C. Further alerts: 2.']);
 });

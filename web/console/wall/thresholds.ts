@@ -16,7 +16,7 @@ export interface Breach extends Hint {
 /** With fewer chats, each of them changes a share too much. */
 const LEAST_CHATS = 5;
 
-/** The page formats the name. */
+/** The placeholder for the queue's name stays in the text, so that the wall can show the name in its own direction. */
 const name = '{name}';
 
 const percent = (share: number) => number(share, { style: 'percent', maximumFractionDigits: 1 });
@@ -68,6 +68,16 @@ export function breaches(
     }
   }
   return out;
+}
+
+/** The number of breaches that a message names. */
+const MOST_NAMED = 3;
+
+/** Returns the text of a message about breaches. It names the first ones and counts the others. */
+export function breachesText(all: readonly Breach[]): string {
+  const named = all.slice(0, MOST_NAMED).map((b) => b.words.replace(name, () => b.about));
+  const others = all.length - named.length;
+  return [...named, ...(others > 0 ? [t('moreAlerts', { n: number(others) })] : [])].join(' ');
 }
 
 /** The address of today's report of a queue, with the list of the chats that it counts, or of those that missed its target. */

@@ -1,13 +1,16 @@
 import type { BodyOf } from '@parley/client';
-import { useEffect, useState } from 'react';
+import { useEffect, useState, useSyncExternalStore } from 'react';
 import { type ReportRow, todayOf } from '../reports/report';
 import { useLive, useLiveState, useNow, useZone } from '../session/context';
 import type { Live } from '../session/live';
-import { type Answered, answeredOf, type Today } from './alerts';
+import { pollInterval } from '../session/pollInterval';
+import { type Answered, answeredOf, type Today, todayByQueue } from './alerts';
 import type { Team } from './TeamButton';
 
-/** How often today's figures are loaded. The counters of a queue do not begin at midnight. */
+/** How often today's figures are loaded, except in a large centre. The counters of a queue do not begin at midnight. */
 const AGAIN_MS = 15_000;
+/** This would be the rate if every agent were a supervisor. */
+const LOADS_PER_SECOND = 100;
 const LATELY_MS = 30 * 60_000;
 
 export interface ServiceLevel {
@@ -19,10 +22,13 @@ export interface ServiceLevel {
   lately: Answered;
 }
 
-/** Returns today's figures of a team, or of all queues that the reader sees; null while they are not known. */
-export function useServiceLevel(team: Team | undefined): ServiceLevel | null {
-  const queues = useToday(true);
-  const lately = useLoaded(loadLately, true);
+/**
+ * Returns today's figures of a team, or of all queues that the reader sees; null while they are not known. A hidden tab
+ * loads them only with `whileHidden`.
+ */
+export function useServiceLevel(team: Team | undefined, whileHidden: boolean): ServiceLevel | null {
+  const queues = useTodaysFigures(true, whileHidden);
+  const lately = useLoaded(loadLately, true, whileHidden);
   if (!queues || !lately) return null;
   const today = { within: 0, abandoned: 0, all: 0 };
   for (const [queue, one] of queues)
@@ -31,54 +37,67 @@ export function useServiceLevel(team: Team | undefined): ServiceLevel | null {
 }
 
 /** Returns today's figures by queue; undefined while they are not known or not wanted. */
-export const useToday = (wanted: boolean) => useLoaded(loadToday, wanted);
+export const useTodaysFigures = (wanted: boolean, whileHidden: boolean) =>
+  useLoaded(loadTodayOnce, wanted, whileHidden);
 
-function useLoaded<T>(load: (live: Live, now: number, zone: string) => Promise<T>, wanted: boolean): T | undefined {
+function onVisibilityChange(changed: () => void): () => void {
+  document.addEventListener('visibilitychange', changed);
+  return () => document.removeEventListener('visibilitychange', changed);
+}
+
+/** Loads figures for the time up to `until`, when they will be loaded again. */
+type Load<T> = (live: Live, now: number, until: number, zone: string) => Promise<T>;
+
+function useLoaded<T>(load: Load<T>, wanted: boolean, whileHidden: boolean): T | undefined {
   const live = useLive();
   const online = useLiveState((s) => s.net.kind === 'online');
+  const hidden = useSyncExternalStore(onVisibilityChange, () => document.hidden);
+  const active = online && wanted && (whileHidden || !hidden);
   const zone = useZone();
-  const now = useNow(AGAIN_MS);
+  const every = useLiveState((s) => pollInterval(s, AGAIN_MS, LOADS_PER_SECOND));
+  const now = useNow(every);
   const [loaded, set] = useState<T>();
   useEffect(() => {
     let outdated = false;
-    if (online && wanted)
-      void load(live, now, zone).then(
+    if (active)
+      void load(live, now, now + every, zone).then(
         (got) => outdated || set(got),
         () => outdated || set(undefined),
       );
     return () => {
       outdated = true;
     };
-  }, [load, live, online, wanted, zone, now]);
+  }, [load, live, active, zone, now, every]);
   return wanted ? loaded : undefined;
 }
 
-const loadLately = (live: Live, now: number) => byQueue(live, 'service_level', now - LATELY_MS, now);
+const loadLately: Load<ReportRow[]> = (live, now, until) => byQueue(live, 'service_level', now - LATELY_MS, until);
 
-async function loadToday(live: Live, now: number, zone: string): Promise<ReadonlyMap<string, Today>> {
+const lastLoad = new WeakMap<Live, { key: string; figures: Promise<ReadonlyMap<string, Today>> }>();
+
+/** The wall and the alerts ask for the same times, and share one request. */
+const loadTodayOnce: Load<ReadonlyMap<string, Today>> = (live, now, until, zone) => {
   const since = todayOf(now, zone);
-  const [level, left] = await Promise.all([
-    byQueue(live, 'service_level', since, now),
-    byQueue(live, 'abandoned', since, now),
-  ]);
-  const within = new Map(level.map((r) => [r.key, r.count]));
-  return new Map(left.map((r) => [r.key!, { within: within.get(r.key) ?? 0, abandoned: r.count, all: r.of ?? 0 }]));
-}
+  const key = `${since} ${until}`;
+  const last = lastLoad.get(live);
+  if (last?.key === key) return last.figures;
+  const figures = Promise.all([
+    byQueue(live, 'service_level', since, until),
+    byQueue(live, 'abandoned', since, until),
+  ]).then(([level, abandoned]) => todayByQueue(level, abandoned));
+  lastLoad.set(live, { key, figures });
+  figures.catch(() => lastLoad.delete(live));
+  return figures;
+};
 
 /** Rejects if a part of the cluster does not answer, because the figures would be wrong. */
 async function byQueue(
   live: Live,
   metric: BodyOf<'report'>['metric'],
   since: number,
-  now: number,
+  until: number,
 ): Promise<ReportRow[]> {
-  // What happened in this moment counts too.
-  const { rows, partial } = await live.connection.request('report', {
-    metric,
-    by: 'queue',
-    since,
-    until: now + AGAIN_MS,
-  });
+  const { rows, partial } = await live.connection.request('report', { metric, by: 'queue', since, until });
   if (partial) throw new Error('the report is partial');
   return rows;
 }
@@ -93,5 +112,6 @@ export async function shareOf(
   now: number,
   team: Team | undefined,
 ): Promise<Answered> {
-  return answeredOf((await byQueue(live, metric, since, now)).filter(ofTeam(team)));
+  // What happened in this moment counts too.
+  return answeredOf((await byQueue(live, metric, since, now + AGAIN_MS)).filter(ofTeam(team)));
 }

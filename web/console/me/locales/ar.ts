@@ -20,6 +20,8 @@ export const words = {
   queueSound: 'نغمة منخفضة',
   badRatingsAtOnce: 'التقييمات السيئة',
   badRatingsMean: 'رسالة في كل صفحة فور ترك عميل تقييمًا سيئًا',
+  notifyThresholds: 'حدود التنبيه',
+  notifyThresholdsMeans: 'إشعار على سطح المكتب عندما يتجاوز أحد مؤشرات الطابور حد التنبيه',
   soundAndNotes: 'الصوت والإشعارات',
   volume: 'مستوى الصوت',
   soundBlocked: 'لا يشغّل هذا المتصفح الأصوات إلا بعد أول نقرة أو ضغطة مفتاح في الصفحة',

@@ -20,6 +20,8 @@ export const words = {
   queueSound: 'Ein tiefer Ton',
   badRatingsAtOnce: 'Schlechte Bewertungen',
   badRatingsMean: 'Eine Meldung auf jeder Seite, sobald ein Kunde eine abgibt',
+  notifyThresholds: 'Schwellenwerte',
+  notifyThresholdsMeans: 'Eine Desktop-Mitteilung, wenn eine Kennzahl einer Warteschlange ihren Schwellenwert verletzt',
   soundAndNotes: 'Ton und Mitteilungen',
   volume: 'Lautstärke',
   soundBlocked: 'Dieser Browser spielt Töne erst nach dem ersten Klick oder Tastendruck auf einer Seite',

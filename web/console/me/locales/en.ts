@@ -20,6 +20,8 @@ export const words = {
   queueSound: 'One low tone',
   badRatingsAtOnce: 'Bad ratings',
   badRatingsMean: 'A message on every page as soon as a customer leaves one',
+  notifyThresholds: 'Thresholds',
+  notifyThresholdsMeans: 'A desktop notification when a figure of a queue goes beyond its threshold',
   soundAndNotes: 'Sound and notifications',
   volume: 'Volume',
   soundBlocked: 'This browser plays sounds only after the first click or key on a page',

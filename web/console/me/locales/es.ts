@@ -20,6 +20,8 @@ export const words = {
   queueSound: 'Un tono grave',
   badRatingsAtOnce: 'Malas valoraciones',
   badRatingsMean: 'Un mensaje en cada página en cuanto un cliente deja una',
+  notifyThresholds: 'Umbrales',
+  notifyThresholdsMeans: 'Una notificación de escritorio cuando una cifra de una cola rebasa su umbral',
   soundAndNotes: 'Sonido y notificaciones',
   volume: 'Volumen',
   soundBlocked: 'Este navegador solo reproduce sonidos tras el primer clic o tecla en la página',

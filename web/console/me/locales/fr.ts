@@ -20,6 +20,8 @@ export const words = {
   queueSound: 'Un son grave',
   badRatingsAtOnce: 'Mauvaises évaluations',
   badRatingsMean: 'Un message sur chaque page dès qu’un client en laisse une',
+  notifyThresholds: 'Seuils',
+  notifyThresholdsMeans: 'Une notification de bureau quand un indicateur d’une file franchit son seuil',
   soundAndNotes: 'Son et notifications',
   volume: 'Volume',
   soundBlocked: 'Ce navigateur n’émet des sons qu’après un premier clic ou une première touche sur la page',

@@ -20,6 +20,8 @@ export const words = {
   queueSound: 'Jeden niski dźwięk',
   badRatingsAtOnce: 'Złe oceny',
   badRatingsMean: 'Komunikat na każdej stronie, gdy tylko klient taką wystawi',
+  notifyThresholds: 'Progi',
+  notifyThresholdsMeans: 'Powiadomienie na pulpicie, gdy wskaźnik kolejki przekroczy swój próg',
   soundAndNotes: 'Dźwięk i powiadomienia',
   volume: 'Głośność',
   soundBlocked: 'Ta przeglądarka odtwarza dźwięki dopiero po pierwszym kliknięciu lub naciśnięciu klawisza na stronie',

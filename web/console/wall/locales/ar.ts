@@ -82,6 +82,7 @@ export const words = {
   abandonedToday: 'متروكة اليوم',
   answeredMeans: 'دردشات وصلت اليوم إلى أول موظف',
   abandonedMeans: 'دردشات انتهت اليوم قبل أن يستلمها موظف',
+  moreAlerts: 'تنبيهات أخرى: {n}.',
   setThresholds: 'حدود التنبيه',
   beyondThreshold: 'تنبيه',
   showChats: 'عرض الدردشات',

@@ -82,6 +82,7 @@ export const words = {
   abandonedToday: 'Heute abgebrochen',
   answeredMeans: 'Chats, die heute ihren ersten Agenten bekamen',
   abandonedMeans: 'Chats, die heute endeten, bevor ein Agent sie hatte',
+  moreAlerts: 'Weitere Warnungen: {n}.',
   setThresholds: 'Schwellenwerte',
   beyondThreshold: 'Alarm',
   showChats: 'Chats zeigen',

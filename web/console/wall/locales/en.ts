@@ -82,6 +82,7 @@ export const words = {
   abandonedToday: 'Abandoned today',
   answeredMeans: 'Chats that got their first agent today',
   abandonedMeans: 'Chats that ended today before an agent had them',
+  moreAlerts: 'Further alerts: {n}.',
   setThresholds: 'Thresholds',
   beyondThreshold: 'alert',
   showChats: 'Show chats',

@@ -82,6 +82,7 @@ export const words = {
   abandonedToday: 'Abandonadas hoy',
   answeredMeans: 'Chats que hoy recibieron su primer agente',
   abandonedMeans: 'Chats que hoy terminaron antes de tener un agente',
+  moreAlerts: 'Otras alertas: {n}.',
   setThresholds: 'Umbrales',
   beyondThreshold: 'alerta',
   showChats: 'Mostrar chats',

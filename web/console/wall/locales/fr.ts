@@ -82,6 +82,7 @@ export const words = {
   abandonedToday: 'Abandonnées aujourd’hui',
   answeredMeans: 'Chats qui ont eu leur premier conseiller aujourd’hui',
   abandonedMeans: 'Chats terminés aujourd’hui avant d’avoir un conseiller',
+  moreAlerts: 'Autres alertes : {n}.',
   setThresholds: 'Seuils',
   beyondThreshold: 'alerte',
   showChats: 'Afficher les chats',

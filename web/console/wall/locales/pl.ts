@@ -82,6 +82,7 @@ export const words = {
   abandonedToday: 'Porzucone dziś',
   answeredMeans: 'Czaty, które dziś trafiły do pierwszego konsultanta',
   abandonedMeans: 'Czaty, które dziś zakończyły się, zanim trafiły do konsultanta',
+  moreAlerts: 'Pozostałe alerty: {n}.',
   setThresholds: 'Progi',
   beyondThreshold: 'alarm',
   showChats: 'Pokaż czaty',
