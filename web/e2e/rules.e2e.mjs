@@ -152,6 +152,8 @@ test('everyday: a keyword rule is tried, saved, and named in the timeline', asyn
   await page.locator('.act', { hasText: /Label by keyword \(rule\) added.*Deadline/ }).waitFor();
   await page.getByRole('button', { name: 'Why here?', exact: true }).click();
   await page.locator('.why-here').getByRole('link', { name: 'Label by keyword' }).waitFor();
+  await says('anna', 'Friday is my last day');
+  await page.locator('.why-here').getByRole('link', { name: 'Label by keyword' }).nth(1).waitFor();
   await accessible(one, 'the timeline');
   await one.leave();
 });

@@ -7,14 +7,20 @@ import { applying } from './skills';
 /** The least time between two requests, because the server searches the logs of several agents for each. */
 const PAUSE_MS = 2_000;
 
+/** The time after which the explanation of a waiting conversation is loaded again. A rise in priority is not pushed. */
+const WAITING_MS = 10_000;
+
 /**
- * Loads the explanation of a conversation's routing, and again when the routing changes. While the conversation waits,
+ * Loads the explanation of a conversation's routing, and again when the routing changes or a rule acts.
+ * While the conversation waits,
  * the figures of its queue stand for the states of the members, which are not pushed with the conversation.
  */
 export function useWhy(row: Row): { why?: AnswerOf<'why'>; problem: string; again: () => void } {
   const live = useLive();
   const { conv } = row;
-  const skills = applying(row.skills, useNow());
+  const now = useNow();
+  const skills = applying(row.skills, now);
+  const lastRule = useLiveState(() => live.thread(conv).events.findLast((e) => e.ev === 'rule_acted')?.seq);
   const members = useLiveState((s) => {
     const q = row.route === 'queued' && s.queues?.find((one) => one.id === row.queue.id);
     return q ? JSON.stringify([q.accepting, q.free, q.lacks]) : '';
@@ -28,6 +34,9 @@ export function useWhy(row: Row): { why?: AnswerOf<'why'>; problem: string; agai
     row.invited,
     skills,
     members,
+    row.priority,
+    lastRule,
+    row.route === 'queued' && Math.floor(now / WAITING_MS),
   ]);
   const [state, setState] = useState<{ why?: AnswerOf<'why'>; problem: string; at: number }>({ problem: '', at: 0 });
   const [attempt, setAttempt] = useState(0);
