@@ -142,6 +142,46 @@ test('an administrator gives skills, lets a topic require one, and chooses the s
   await one.leave();
 });
 
+test('the table of agents and an offer show skills, and the last agent with a required skill is warned about', async () => {
+  const one = await place.open('/settings/agents', { self: 'Lindiwe', calm: true, before: asksInGerman });
+  const { page, centre, ids } = one;
+  const look = async (name, part) => {
+    for (const [colorScheme, width] of [
+      ['dark', 360],
+      ['light', 1440],
+    ]) {
+      await page.emulateMedia({ colorScheme });
+      await page.setViewportSize({ width, height: 900 });
+      await part.waitFor();
+      await narrow(one, name);
+      if (!process.env.SHOTS) continue;
+      await part.scrollIntoViewIfNeeded();
+      await page.screenshot({ path: `${process.env.SHOTS}/${name}-${colorScheme}.png` });
+    }
+  };
+  const german = page.getByRole('link', { name: 'German 4' });
+  await look('agents', german);
+  await german.click();
+  const warning = page.getByText('No member of Support has German 3+.');
+  await page.getByLabel('Level of German').selectOption('2');
+  await look('last-skill', warning);
+  await page.getByLabel('Level of German').selectOption('3');
+  await warning.waitFor({ state: 'detached' });
+  await page.getByRole('button', { name: 'Discard' }).click();
+
+  const { name } = centre.agents.Lindiwe;
+  await centre.put('agent', name, {
+    skills: [{ name: 'German', level: 5 }],
+    queues: [{ queue: ids.support }],
+    limit: 3,
+  });
+  await centre.agents.Lindiwe.connect();
+  await centre.agents.Lindiwe.call('presence', { state: 'accepting' });
+  await page.goto(`${one.url}/work`);
+  await look('offer', page.locator('.offer').getByText('German 3+'));
+  await one.leave();
+});
+
 test('an agent changes the skills that a conversation requires, and one with a time is dropped', async () => {
   const one = await place.open(conversation, { self: 'Jonas', calm: true, before: asksInGerman });
   const { page, centre, conv } = one;

@@ -13,7 +13,7 @@ import { useTyped } from './Fields';
 import { t } from './locales';
 import { RankBox } from './Members';
 import { type Agent, idOf, keyOf } from './model/config';
-import { optionsOf } from './model/fields';
+import { field, optionsOf } from './model/fields';
 import { agentsWith, FIRST, rankOf, withRank } from './model/members';
 import { centreLimit } from './model/overruled';
 import { Gone, Page } from './Page';
@@ -46,6 +46,7 @@ export function AgentsPage() {
   const alone = open !== undefined && !beside;
   const shown = alone ? [open] : list;
   const picks = usePicks(all, shown);
+  const skills = !open && all.some((a) => a.skills?.length);
   if (config && id && !open) return <Gone what={t('anAgent')} to="/settings/agents" icon="user" />;
   const add = () => {
     // If there is only one queue, new agents are added to it.
@@ -118,12 +119,13 @@ export function AgentsPage() {
                 <th scope="col">{t('signInName')}</th>
                 <th scope="col">{t('role')}</th>
                 <th scope="col">{t('queuesRank')}</th>
+                {skills && <th scope="col">{field('agent', 'skills').label}</th>}
                 {!open && <th scope="col">{t('limitShort')}</th>}
               </tr>
             </thead>
             <tbody>
               {shown.map((a) => (
-                <AgentRow key={a.id} agent={a} on={a.id === id} limit={!open} picks={picks} />
+                <AgentRow key={a.id} agent={a} on={a.id === id} skills={skills} limit={!open} picks={picks} />
               ))}
             </tbody>
           </table>
@@ -133,8 +135,20 @@ export function AgentsPage() {
   );
 }
 
-/** One agent in the table. limit: whether the column for the limit is shown; the panel takes its space. */
-function AgentRow({ agent, on, limit, picks }: { agent: Agent; on: boolean; limit: boolean; picks: Picks }) {
+/** One agent in the table. skills and limit say whether these columns are shown; the panel takes their space. */
+function AgentRow({
+  agent,
+  on,
+  skills,
+  limit,
+  picks,
+}: {
+  agent: Agent;
+  on: boolean;
+  skills: boolean;
+  limit: boolean;
+  picks: Picks;
+}) {
   const key = keyOf('agent', agent.id);
   const { config, edits } = useEditorState();
   const off = config?.agents.find((a) => a.id === agent.id)?.deactivated;
@@ -175,6 +189,11 @@ function AgentRow({ agent, on, limit, picks }: { agent: Agent; on: boolean; limi
       <td data-h={t('queuesRank')}>
         <QueuesCell of={key} agent={agent} who={who} />
       </td>
+      {skills && (
+        <td data-h={field('agent', 'skills').label}>
+          <SkillsCell agent={agent} />
+        </td>
+      )}
       {limit && (
         <td data-h={t('limitShort')}>
           <Cell of={key} name="limit" label={t('limitOf', { name: who })} narrow />
@@ -206,6 +225,18 @@ function Cell({ of: key, name, label, narrow = false }: { of: string; name: stri
       <FaultLine b={b} />
       {b.overruled && <p className="hint t-warn">{b.overruled}</p>}
     </span>
+  );
+}
+
+/** The skills of an agent with their levels. The link opens the panel, in which they are edited. */
+function SkillsCell({ agent }: { agent: Agent }) {
+  const text = (agent.skills ?? []).map((s) => `${s.name} ${s.level}`).join(', ');
+  return (
+    text && (
+      <Link className="agent-skills cut" to={`/settings/agents/${agent.id}`} title={text} dir="auto">
+        {text}
+      </Link>
+    )
   );
 }
 

@@ -1,6 +1,5 @@
 import { useRef } from 'react';
 import { Link } from 'react-router';
-import { skillNames } from '../skills/skills';
 import { Icon } from '../ui/Icon';
 import { useEditorState } from './editorContext';
 import { AreaField, Section, SwitchField, TextField } from './Fields';
@@ -8,7 +7,7 @@ import { t } from './locales';
 import type { Attribute, Key, Topic } from './model/config';
 import { optionsOf } from './model/fields';
 import { ALWAYS, asked, askedForTicket, builtIn, LABELLED } from './model/form';
-import { TopicSkills } from './SkillFields';
+import { TopicSkills, useSkillHolders } from './SkillFields';
 import { FaultLine, useField } from './useField';
 
 /** What customers see before the chat: the fields, the topics and the consent. */
@@ -169,6 +168,7 @@ function Topics({ of: key }: { of: Key }) {
   const { config } = useEditorState();
   const b = useField(key, 'topics');
   const list = useRef<HTMLUListElement>(null);
+  const holders = useSkillHolders();
   const topics = (b.value as Topic[] | undefined) ?? [];
   const queues = config?.queues ?? [];
   const change = (at: number, part: Partial<Topic>) =>
@@ -238,7 +238,7 @@ function Topics({ of: key }: { of: Key }) {
             <span className="ends">
               <Order name={one.name} list={topics} at={i} put={b.set} />
             </span>
-            <TopicSkills topic={one} set={(skills) => change(i, { skills })} />
+            <TopicSkills topic={one} holders={holders} set={(skills) => change(i, { skills })} />
           </li>
         ))}
       </ul>
@@ -248,7 +248,7 @@ function Topics({ of: key }: { of: Key }) {
       </button>
       <FaultLine b={b} />
       <p className="hint">
-        {b.f.doc} {topics.length > 0 && skillNames(config?.agents ?? []).length === 0 && t('topicSkillsNeedAgents')}
+        {b.f.doc} {topics.length > 0 && holders.savedNames.length === 0 && t('topicSkillsNeedAgents')}
       </p>
     </fieldset>
   );

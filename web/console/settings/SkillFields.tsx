@@ -1,28 +1,72 @@
-import { Suspense } from 'react';
+import { Suspense, useMemo } from 'react';
 import { RequirementList, SkillList } from '../skills/lazySkills';
 import { levelsText, type Requirement, type Skill, skillNames, unmet } from '../skills/skills';
 import { rich } from '../ui/rich';
 import { useEditorState } from './editorContext';
 import { t } from './locales';
-import { type Agent, type Key, keyOf, kindOf, type Topic } from './model/config';
+import { type Agent, idOf, type Key, kindOf, type Queue, type Topic } from './model/config';
 import { rankOf } from './model/members';
 import { FaultLine, useField } from './useField';
 
-/** Returns all agents, also new ones, with the unsaved changes applied. */
-function useAgents(): Agent[] {
+/** The agents who have skills, with the unsaved changes applied, and the names of the saved skills. */
+interface SkillHolders {
+  agents: readonly Agent[];
+  savedNames: readonly string[];
+}
+
+/** Returns the same object until an agent changes, so that typing in another field does not search all agents. */
+export function useSkillHolders(): SkillHolders {
   const { config, edits } = useEditorState();
-  if (!config) return [];
-  const changed = new Set(edits.keys.filter((key) => kindOf(key) === 'agent'));
-  return [
-    ...config.agents.filter((a) => !changed.has(keyOf('agent', a.id))),
-    ...[...changed].map((key) => edits.of(config, key) as unknown as Agent),
-  ];
+  const saved = config?.agents;
+  const edited = JSON.stringify(
+    edits.keys.flatMap((key) => (config && kindOf(key) === 'agent' && edits.of(config, key)) || []),
+  );
+  return useMemo(() => {
+    const changed = JSON.parse(edited) as Agent[];
+    const ids = new Set(changed.map((a) => a.id));
+    const all = [...(saved ?? []).filter((a) => !ids.has(a.id)), ...changed];
+    return { agents: all.filter((a) => a.skills?.length), savedNames: skillNames(saved ?? []) };
+  }, [saved, edited]);
+}
+
+/** Returns the required skills that no member of a queue has. */
+const lacking = (required: readonly Requirement[] | undefined, queue: string, agents: readonly Agent[]) =>
+  required?.length
+    ? unmet(
+        required,
+        agents.filter((a) => rankOf(a, queue) !== undefined),
+      )
+    : [];
+
+const lackText = (queue: Queue, missing: readonly Requirement[]) =>
+  rich(t('noMemberHasSkills'), { queue: <bdi>{queue.name}</bdi>, skills: <bdi>{levelsText(missing)}</bdi> });
+
+/** Warns about the topics that an agent could take as saved, and that nobody can take after the changes. */
+function LostSkills({ of: key, agents }: { of: Key; agents: readonly Agent[] }) {
+  const { config, edits } = useEditorState();
+  const saved = edits.objects.has(key) && config?.agents.find((a) => a.id === idOf(key));
+  if (!config || !saved) return null;
+  const edited = edits.of(config, key) as unknown as Agent;
+  const warnings = config.inboxes
+    .flatMap((inbox) => inbox.topics ?? [])
+    .flatMap(({ skills, queue: id }) => {
+      const takes = (agent: Agent) => lacking(skills, id, [agent]).length === 0;
+      const missing = takes(saved) && !takes(edited) ? lacking(skills, id, agents) : [];
+      const queue = config.queues.find((q) => q.id === id);
+      return queue && missing.length > 0 ? [[`${id} ${levelsText(missing)}`, lackText(queue, missing)] as const] : [];
+    });
+  return [...new Map(warnings)].map(([name, text]) => (
+    <p key={name} className="hint t-warn">
+      {text}
+    </p>
+  ));
 }
 
 /** The skills of an agent. */
 export function SkillsField({ of: key }: { of: Key }) {
   const b = useField(key, 'skills');
-  const names = skillNames(useAgents());
+  const { agents } = useSkillHolders();
+  const names = useMemo(() => skillNames(agents), [agents]);
   return (
     <fieldset id={b.id} tabIndex={-1}>
       <legend className="lbl">
@@ -33,6 +77,9 @@ export function SkillsField({ of: key }: { of: Key }) {
         <SkillList value={(b.value as Skill[] | undefined) ?? []} names={names} set={b.set} />
       </Suspense>
       <FaultLine b={b} />
+      <div role="status">
+        <LostSkills of={key} agents={agents} />
+      </div>
       <p className="hint">{b.f.doc}</p>
     </fieldset>
   );
@@ -42,29 +89,26 @@ export function SkillsField({ of: key }: { of: Key }) {
  * The skills that a topic requires. Only saved skills can be chosen: inboxes are saved before agents, so the server
  * would refuse the others.
  */
-export function TopicSkills({ topic, set }: { topic: Topic; set: (skills: Requirement[] | undefined) => void }) {
+export function TopicSkills({
+  topic,
+  holders: { agents, savedNames: names },
+  set,
+}: {
+  topic: Topic;
+  holders: SkillHolders;
+  set: (skills: Requirement[] | undefined) => void;
+}) {
   const { config } = useEditorState();
-  const agents = useAgents();
-  const names = skillNames(config?.agents ?? []);
   const required = topic.skills ?? [];
+  const missing = useMemo(() => lacking(topic.skills, topic.queue, agents), [topic.skills, topic.queue, agents]);
   if (names.length + required.length === 0) return null;
-  const missing = unmet(
-    required,
-    agents.filter((a) => rankOf(a, topic.queue) !== undefined),
-  );
   const queue = config?.queues.find((q) => q.id === topic.queue);
   return (
     <div className="topic-skills" role="group" aria-label={t('skillsOfTopic', { name: topic.name })}>
       <Suspense>
         <RequirementList value={required} names={names} set={(next) => set(next.length > 0 ? next : undefined)} />
       </Suspense>
-      <div role="status">
-        {queue && missing.length > 0 && (
-          <p className="hint">
-            {rich(t('noMemberHasSkills'), { queue: <bdi>{queue.name}</bdi>, skills: <bdi>{levelsText(missing)}</bdi> })}
-          </p>
-        )}
-      </div>
+      <div role="status">{queue && missing.length > 0 && <p className="hint">{lackText(queue, missing)}</p>}</div>
     </div>
   );
 }
