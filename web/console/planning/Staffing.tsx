@@ -4,6 +4,7 @@ import { Link, useSearchParams } from 'react-router';
 import { csv, saveCsv } from '../files/csv';
 import { clock } from '../format/clock';
 import { wallTime } from '../format/snooze';
+import { durationText, percent } from '../format/units';
 import { number } from '../i18n';
 import { LIMITS } from '../reports/report';
 import { useLive, useLiveState } from '../session/context';
@@ -27,11 +28,6 @@ interface Queue {
 
 const LEVELS = [70, 80, 85, 90, 95] as const;
 
-const percent = (share: number) => number(share, { style: 'percent' });
-const seconds = (s: number) => {
-  const minutes = s % 60 === 0;
-  return number(minutes ? s / 60 : s, { style: 'unit', unit: minutes ? 'minute' : 'second' });
-};
 const noHistory = (error: unknown) => error instanceof Refusal && error.code === 'no_history';
 
 /** The expected chats of a queue and the agents that they need, for each half hour of next week (F91). */
@@ -102,7 +98,7 @@ export function Staffing() {
           )}
           {select(t('staffingWithin'), 'within', within || '', [
             option('', t('staffingOwnLimit')),
-            ...LIMITS.map((s) => option(s, seconds(s))),
+            ...LIMITS.map((s) => option(s, durationText(s * 1000))),
           ])}
           {queues && queues.length > 1 && <SaveAll queues={queues} target={target} />}
         </div>
@@ -112,7 +108,7 @@ export function Staffing() {
             <p>
               {t('staffingMeans', {
                 share: percent(forecast.service_level),
-                within: seconds(forecast.within_ms / 1000),
+                within: durationText(forecast.within_ms),
               })}
             </p>
             <p className="meta">

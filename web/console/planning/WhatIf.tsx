@@ -1,6 +1,7 @@
 import type { AnswerOf, BodyOf } from '@parley/client';
 import { useEffect, useId, useState } from 'react';
 import { clock } from '../format/clock';
+import { percent } from '../format/units';
 import { number } from '../i18n';
 import { useLive } from '../session/context';
 import { errorText } from '../session/errorText';
@@ -17,8 +18,6 @@ const HOURS = { hour: 1, day: 24, week: 7 * 24, month: 30 * 24 };
 type Period = keyof typeof HOURS;
 
 const CASES = ['actual', 'unchanged', 'changed'] as const;
-
-const percent = (share: number) => number(share, { style: 'percent' });
 
 /** The rows of the table. A count is left out if it is zero in all cases. */
 const FIGURES: Record<string, (f: Figures) => string | number> = {

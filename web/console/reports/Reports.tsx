@@ -4,6 +4,7 @@ import { Link, useSearchParams } from 'react-router';
 import { clock } from '../format/clock';
 import { csv, saveCsv } from '../files/csv';
 import { wallTime } from '../format/snooze';
+import { durationText } from '../format/units';
 import { number, tag } from '../i18n';
 import { useLive, useLiveState, useNow, useZone } from '../session/context';
 import { refusal } from '../session/errorText';
@@ -41,7 +42,7 @@ import {
 } from './report';
 import type { States } from './states';
 import { saveStates, StatesOfAgents } from './StatesOfAgents';
-import { share, valueText } from './values';
+import { valueText } from './values';
 import './reports.css';
 
 /** The overview, or one figure over time or by group, as a chart and as a table. What is chosen stands in the address. */
@@ -131,8 +132,6 @@ function whyNot(error: unknown): string {
   return field === 'until' ? t('endsBefore') : refusal(error).said;
 }
 
-const seconds = (s: number) => number(s < 60 ? s : s / 60, { style: 'unit', unit: s < 60 ? 'second' : 'minute' });
-
 function Choose({ choice, set }: { choice: Choice; set: ReturnType<typeof useChange> }) {
   const centre = useLiveState((s) => s.centre);
   const former = useLiveState((s) => s.former);
@@ -196,7 +195,7 @@ function Choose({ choice, set }: { choice: Choice; set: ReturnType<typeof useCha
             <option value="">{t('limitOfQueue')}</option>
             {LIMITS.map((s) => (
               <option key={s} value={s}>
-                {seconds(s)}
+                {durationText(s * 1000)}
               </option>
             ))}
           </>,
@@ -210,7 +209,7 @@ function Choose({ choice, set }: { choice: Choice; set: ReturnType<typeof useCha
             <option value="">{t('allAbandonedCount')}</option>
             {shorts.map((s) => (
               <option key={s} value={s}>
-                {s === ALL_ABANDONED ? t('noAbandonedCount') : t('abandonedFrom', { time: seconds(s) })}
+                {s === ALL_ABANDONED ? t('noAbandonedCount') : t('abandonedFrom', { time: durationText(s * 1000) })}
               </option>
             ))}
           </>,
@@ -300,7 +299,7 @@ function cell(row: ReportRow, column: Column | 'missed'): string {
   if (column === 'missed') return number(missedOf(row));
   if (column === 'count') return number(row.count);
   if (column === 'of') return number(row.of ?? 0);
-  if (column === 'share') return share(heightOf(row, 'share'));
+  if (column === 'share') return shownValue(row, 'share');
   if (row.messages) return number(row.messages[column], { maximumFractionDigits: 1 });
   return row.count ? clock(row[`${column}_ms`] ?? 0) : UNKNOWN;
 }
@@ -471,9 +470,7 @@ function Bars({
 }) {
   return (
     <div className="rep-chart" aria-hidden="true">
-      <span className="meta num">
-        {unit === 'share' ? share(highest) : unit === 'duration' ? clock(highest) : number(highest)}
-      </span>
+      <span className="meta num">{valueText(highest, unit)}</span>
       <svg className="rep-bars" viewBox={`0 0 ${rows.length} 100`} preserveAspectRatio="none">
         {rows.map((row, i) => {
           const height = (100 * (heightOf(row, unit) ?? 0)) / (highest || 1);

@@ -2,7 +2,7 @@ import type { Refusal } from '@parley/client';
 import { createElement, useEffect, useEffectEvent, useState } from 'react';
 import { blank } from '../../kit/blank';
 import { markup } from '../../kit/markup';
-import { number } from '../i18n';
+import { LANGUAGES, number } from '../i18n';
 import { useCommand } from '../keyboard/KeyListener';
 import { languageName } from '../offers/Offers';
 import { address } from '../root';
@@ -129,9 +129,6 @@ export function ArticlesPage() {
   );
 }
 
-/** The languages of the chat. */
-const LANGUAGES = ['en', 'de', 'es', 'pl', 'fr', 'ar'];
-
 const differ = (a: Article, b: Article, field: (typeof FIELDS)[number]) => (a[field] ?? '') !== (b[field] ?? '');
 
 function Editor({ article: opened, done }: { article: Article; done: () => void }) {
@@ -230,7 +227,7 @@ function Editor({ article: opened, done }: { article: Article; done: () => void 
           <span className="lbl">{t('articleLanguage')}</span>
           <select className="in" value={language} onChange={(e) => put({ language: e.target.value })}>
             <option value="">{t('anyLanguage')}</option>
-            {[...new Set([...LANGUAGES, ...(language ? [language] : [])])].map((l) => (
+            {[...new Set([...Object.keys(LANGUAGES), ...(language ? [language] : [])])].map((l) => (
               <option key={l} value={l}>
                 {languageName(l)}
               </option>

@@ -1,4 +1,5 @@
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
+import { LANGUAGES } from '../i18n';
 import { useLive } from '../session/context';
 import { errorText } from '../session/errorText';
 import { Unsaved } from './ConfirmLeave';
@@ -15,8 +16,6 @@ interface Said {
   words: string;
 }
 type Part = 'smtp' | 'imap';
-
-const LANGUAGES = { en: 'English', de: 'Deutsch', pl: 'Polski', fr: 'Français', es: 'Español', ar: 'العربية' };
 
 const SECURITY = { tls: 'TLS', starttls: 'STARTTLS' };
 /** The usual ports, which the server uses if none is set. */

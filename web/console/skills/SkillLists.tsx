@@ -1,8 +1,9 @@
 import { type ReactNode, useId, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
+import { durationText } from '../format/units';
 import { Icon } from '../ui/Icon';
 import { t } from './locales';
-import { durationText, LEVELS, MAX_NAME, MAX_REQUIREMENTS, type Requirement, type Skill, skillKey } from './skills';
+import { LEVELS, MAX_NAME, MAX_REQUIREMENTS, type Requirement, type Skill, skillKey } from './skills';
 import './skills.css';
 
 interface ListProps<T> {
@@ -16,7 +17,7 @@ interface ListProps<T> {
 export function SkillList({ value, names, set }: ListProps<Skill>) {
   const others = names.filter((name) => !value.some((s) => skillKey(s.name) === skillKey(name)));
   return (
-    <Rows value={value} set={set} add={t('addSkill')} fresh={{ name: '', level: 3 }}>
+    <SkillRows value={value} set={set} add={t('addSkill')} fresh={{ name: '', level: 3 }}>
       {(skill, put) => (
         <>
           <NameInput name={skill.name} names={others} set={(name) => put({ ...skill, name })} />
@@ -34,7 +35,7 @@ export function SkillList({ value, names, set }: ListProps<Skill>) {
           </select>
         </>
       )}
-    </Rows>
+    </SkillRows>
   );
 }
 
@@ -47,7 +48,7 @@ export function RequirementList({ value, names, set, typed = false }: ListProps<
   const name = typed ? '' : (unused ?? names[0]);
   const fresh = name === undefined || value.length >= MAX_REQUIREMENTS ? undefined : { name };
   return (
-    <Rows<Requirement> value={value} set={set} add={t('requireSkill')} fresh={fresh}>
+    <SkillRows<Requirement> value={value} set={set} add={t('requireSkill')} fresh={fresh}>
       {(r, put) => {
         // The fields keep the server's order, because the settings compare values as text.
         const change = (part: Partial<Requirement>) => put({ name: r.name, level: r.level, for_ms: r.for_ms, ...part });
@@ -98,12 +99,12 @@ export function RequirementList({ value, names, set, typed = false }: ListProps<
           </>
         );
       }}
-    </Rows>
+    </SkillRows>
   );
 }
 
 /** A row of controls for each entry, and a button that adds `fresh`. The focus follows what is added or removed. */
-function Rows<T extends { name: string }>({
+function SkillRows<T extends { name: string }>({
   value,
   set,
   add,

@@ -1,5 +1,6 @@
 import type { components } from '../../client/gen/api';
-import { number, t, tag } from '../i18n';
+import { durationText } from '../format/units';
+import { t, tag } from '../i18n';
 
 export type Skill = components['schemas']['Skill'];
 export type Requirement = components['schemas']['Requirement'];
@@ -43,13 +44,6 @@ export const levelText = ({ name, level = 1 }: Requirement): string => (level > 
 /** Formats skills that are required together: `German 3+ and Tents`. */
 export const levelsText = (required: readonly Requirement[]): string =>
   new Intl.ListFormat(tag()).format(required.map(levelText));
-
-/** Formats how long a skill is required, in the largest unit up to hours that gives a whole number. */
-export function durationText(ms: number): string {
-  const [unit, size] =
-    ms % 3_600_000 === 0 ? ['hour', 3_600_000] : ms % 60_000 === 0 ? ['minute', 60_000] : ['second', 1_000];
-  return number(ms / size, { style: 'unit', unit });
-}
 
 /** Formats requirements with their times: `German 3+ for 2 min, Tents`. */
 export const requirementsText = (required: readonly Requirement[]): string =>

@@ -12,13 +12,13 @@ import { Icon } from '../ui/Icon';
 import { Empty, Skeleton } from '../ui/Placeholders';
 import { count, t } from './locales';
 import { MARK, type Tone, WORD } from './Queues';
-import { lastHour, percent } from './Tables';
+import { lastHour, percentOrNone } from './Tables';
 import { useLateSound } from './useLateSound';
 
 /** How often the figures are read. */
 const EVERY_MS = 5_000;
 
-const share = (s: DisplayOK['today']) => percent(s.of ? s.count / s.of : undefined);
+const share = (s: DisplayOK['today']) => percentOrNone(s.of ? s.count / s.of : undefined);
 
 /**
  * The figures of a team on a screen without sign-in. The secret of its link is in the fragment of the address, which

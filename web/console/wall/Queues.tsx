@@ -2,6 +2,7 @@ import { type ReactNode, useState } from 'react';
 import { Link, useNavigate } from 'react-router';
 import { waitRange } from '../../kit/waitrange';
 import { clock } from '../format/clock';
+import { percent } from '../format/units';
 import { number } from '../i18n';
 import { lateness } from '../lists/ListRow';
 import { type QueueView, unattendable } from '../session/me';
@@ -230,7 +231,7 @@ function QueueRow({ q, today, beyond, now, tickets }: RowProps) {
       <td className="r" data-of={t('serviceLevelToday')}>
         {today?.all ? (
           <Link to={countedToday('service_level', q.id, true)}>
-            {shown('service_level', number(serviceLevel(today)!, { style: 'percent' }))}
+            {shown('service_level', percent(serviceLevel(today)!))}
             <span className="vh">
               {' '}
               {t('serviceLevel')}, <bdi>{q.name}</bdi>

@@ -1,6 +1,7 @@
 import { Link } from 'react-router';
 import { clock } from '../format/clock';
 import { csv, saveCsv } from '../files/csv';
+import { percent } from '../format/units';
 import { number } from '../i18n';
 import type { Live } from '../session/live';
 import { type AgentView, presenceWord, type QueueView } from '../session/me';
@@ -17,15 +18,18 @@ export function stateOf(a: AgentView, now: number): string {
   return !a.connected && a.presence !== 'offline' ? t('connectionLostState', { state }) : state;
 }
 
-/** Returns a share as a percentage. */
-export function percent(share: number | undefined): string {
-  return share === undefined ? t('noneNow') : number(share, { style: 'percent' });
+/** Returns a share as a percentage, or the text for a figure that has no value. */
+export function percentOrNone(share: number | undefined): string {
+  return share === undefined ? t('noneNow') : percent(share);
 }
 
 /** The satisfaction of the last hour with the number of ratings; '' if there is none of today either. */
 export function lastHour(ratings: Pick<Ratings, 'all' | 'lately'> | null): string {
   if (!ratings?.lately.all) return ratings?.all ? t('noRatingsLastHour') : '';
-  return t('ratedLastHour', { share: percent(ratings.lately.within / ratings.lately.all), n: ratings.lately.all });
+  return t('ratedLastHour', {
+    share: percentOrNone(ratings.lately.within / ratings.lately.all),
+    n: ratings.lately.all,
+  });
 }
 
 /** Saves the current figures of queues and agents as a CSV file; waits are in whole seconds. */
@@ -102,7 +106,10 @@ export function Tables({
     [
       t('serviceLevel'),
       service?.today.all
-        ? t('serviceOf', { share: percent(serviceLevel(service.today)), lately: percent(serviceLevel(service.lately)) })
+        ? t('serviceOf', {
+            share: percentOrNone(serviceLevel(service.today)),
+            lately: percentOrNone(serviceLevel(service.lately)),
+          })
         : t('noChatsYet'),
     ],
     [t('accepting'), `${sums.accepting} ${t('ofHere', { here: sums.here })}`],
@@ -112,7 +119,9 @@ export function Tables({
     [
       t('satisfaction'),
       [
-        ratings?.all ? `${percent(satisfaction(ratings))}, ${count('ratingsToday', ratings.all)}` : t('noRatings'),
+        ratings?.all
+          ? `${percentOrNone(satisfaction(ratings))}, ${count('ratingsToday', ratings.all)}`
+          : t('noRatings'),
         lastHour(ratings),
       ]
         .filter(Boolean)

@@ -30,7 +30,7 @@ import {
 import { count, t } from './locales';
 import { MARK, Queues, type Tone, WORD } from './Queues';
 import { BadRatings, useRatings } from './Ratings';
-import { lastHour, percent, saveTables, stateOf, Tables } from './Tables';
+import { lastHour, percentOrNone, saveTables, stateOf, Tables } from './Tables';
 import { type Team, TeamButton, useAcceptingLink, useTeam } from './TeamButton';
 import { type Breach, breaches, type Watched } from './thresholds';
 import { useFullScreen } from './useFullScreen';
@@ -264,10 +264,12 @@ function Figures({
         to={reportOfToday('service_level')}
         name={t('serviceLevel')}
         alert={alert('service_level')}
-        value={percent(serviceLevel(service?.today))}
+        value={percentOrNone(serviceLevel(service?.today))}
         tone=""
         words={
-          service?.today.all ? t('lastHalfHour', { share: percent(serviceLevel(service.lately)) }) : t('noChatsYet')
+          service?.today.all
+            ? t('lastHalfHour', { share: percentOrNone(serviceLevel(service.lately)) })
+            : t('noChatsYet')
         }
         caveat={late > 0 && service?.today.all ? t('lateNotCounted') : undefined}
       />
@@ -307,7 +309,7 @@ function Figures({
       <Figure
         to={reportOfToday('satisfaction')}
         name={t('satisfaction')}
-        value={percent(satisfaction(ratings))}
+        value={percentOrNone(satisfaction(ratings))}
         tone=""
         words={ratings?.all ? count('ratingsToday', ratings.all) : t('noRatings')}
         more={lastHour(ratings)}

@@ -1,4 +1,5 @@
 import { clock } from '../format/clock';
+import { percent } from '../format/units';
 import { number } from '../i18n';
 import type { Metric } from '../reports/report';
 import { type QueueView, unattendable } from '../session/me';
@@ -18,8 +19,6 @@ const LEAST_CHATS = 5;
 
 /** The placeholder for the queue's name stays in the text, so that the wall can show the name in its own direction. */
 const name = '{name}';
-
-const percent = (share: number) => number(share, { style: 'percent', maximumFractionDigits: 1 });
 
 /** Whether a threshold needs today's figures, which are loaded separately. */
 export const watchesToday = ({ thresholds }: QueueView): boolean =>
@@ -55,14 +54,14 @@ export function breaches(
     const day = today?.get(q.id);
     if (!day || day.all < LEAST_CHATS) continue;
     if (level && day.within * 100 < level * day.all) {
-      const words = t('alertLevel', { name, value: percent(serviceLevel(day)!), limit: percent(level / 100) });
+      const words = t('alertLevel', { name, value: percent(serviceLevel(day)!, 1), limit: percent(level / 100, 1) });
       add('service_level', words, countedToday('service_level', q.id, true), t('showChats'));
     }
     if (abandoned && day.abandoned * 100 >= abandoned * day.all) {
       const words = t('alertAbandoned', {
         name,
-        value: percent(day.abandoned / day.all),
-        limit: percent(abandoned / 100),
+        value: percent(day.abandoned / day.all, 1),
+        limit: percent(abandoned / 100, 1),
       });
       add('abandoned', words, countedToday('abandoned', q.id), t('showChats'));
     }

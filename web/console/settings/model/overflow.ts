@@ -1,5 +1,5 @@
 import type { components } from '../../../client/gen/api';
-import { durationText } from '../../skills/skills';
+import { durationText } from '../../format/units';
 import { t } from '../locales';
 
 export type OverflowStep = components['schemas']['OverflowStep'];
