@@ -9,7 +9,7 @@ import { count, t, tag } from '../i18n';
 import { CommandKeys, useCommand, useTip } from '../keyboard/KeyListener';
 import { asked, questionWords } from '../lists/groups';
 import { useLive, useLiveState, useNow } from '../session/context';
-import { applying, levelsText } from '../skills/skills';
+import { activeRequirements, skillsText } from '../skills/skills';
 import { FileName } from '../ui/FileName';
 import { Icon } from '../ui/Icon';
 import { keepHeight } from './keepHeight';
@@ -211,7 +211,7 @@ function Whole({ card, settled, answer, keys }: OfferProps & { keys: boolean }) 
   const self = useLive().session.agent.id;
   const invitation = row && asked(row, self);
   const since = invitation ? row.unanswered_since : (row?.queued_at ?? row?.started_at); // since when the customer waits
-  const skills = applying(row?.skills, now);
+  const skills = activeRequirements(row?.skills, now);
   const tip = useTip();
   // When the time is up, the server decides; an answer from here would be too late.
   const busy = !settled || card.state !== 'open' || now >= card.until;
@@ -289,9 +289,9 @@ function Whole({ card, settled, answer, keys }: OfferProps & { keys: boolean }) 
         )}
         {invitation?.unattended && <Replies conv={card.conv} owner={invitation.by} />}
         {skills.length > 0 && (
-          <span title={levelsText(skills)}>
+          <span title={skillsText(skills)}>
             <Icon name="tag" className="sm" />
-            <bdi className="cut">{levelsText(skills)}</bdi>
+            <bdi className="cut">{skillsText(skills)}</bdi>
           </span>
         )}
         {row?.language && (

@@ -22,7 +22,7 @@ import {
 } from './overviewFigures';
 import { type Choice, heightOf, type Metric, momentsOf, type Report } from './report';
 import { isInvalid, type Loaded, useReports } from './useReports';
-import { valueText } from './values';
+import { valueText } from './valueText';
 import './overview.css';
 
 interface Props {

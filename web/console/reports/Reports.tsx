@@ -42,7 +42,7 @@ import {
 } from './report';
 import type { States } from './states';
 import { saveStates, StatesOfAgents } from './StatesOfAgents';
-import { valueText } from './values';
+import { valueText } from './valueText';
 import './reports.css';
 
 /** The overview, or one figure over time or by group, as a chart and as a table. What is chosen stands in the address. */

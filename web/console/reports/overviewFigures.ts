@@ -1,6 +1,6 @@
 import { wallTime } from '../format/snooze';
 import { type Choice, heightOf, type Metric, momentsOf, plus, type ReportRow } from './report';
-import type { Unit } from './values';
+import type { Unit } from './valueText';
 
 export interface MainFigure {
   metric: Metric;

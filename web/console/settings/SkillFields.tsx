@@ -1,6 +1,6 @@
 import { Suspense, useMemo } from 'react';
 import { RequirementList, SkillList } from '../skills/lazySkills';
-import { levelsText, type Requirement, type Skill, skillNames, unmet } from '../skills/skills';
+import { skillsText, type Requirement, type Skill, skillNames, unmet } from '../skills/skills';
 import { rich } from '../ui/rich';
 import { useEditorState } from './editorContext';
 import { t } from './locales';
@@ -39,7 +39,7 @@ const lacking = (required: readonly Requirement[] | undefined, queue: string, ag
     : [];
 
 const lackText = (queue: Queue, missing: readonly Requirement[]) =>
-  rich(t('noMemberHasSkills'), { queue: <bdi>{queue.name}</bdi>, skills: <bdi>{levelsText(missing)}</bdi> });
+  rich(t('noMemberHasSkills'), { queue: <bdi>{queue.name}</bdi>, skills: <bdi>{skillsText(missing)}</bdi> });
 
 /** Warns about the topics that an agent could take as saved, and that nobody can take after the changes. */
 function LostSkills({ of: key, agents }: { of: Key; agents: readonly Agent[] }) {
@@ -53,7 +53,7 @@ function LostSkills({ of: key, agents }: { of: Key; agents: readonly Agent[] }) 
       const takes = (agent: Agent) => lacking(skills, id, [agent]).length === 0;
       const missing = takes(saved) && !takes(edited) ? lacking(skills, id, agents) : [];
       const queue = config.queues.find((q) => q.id === id);
-      return queue && missing.length > 0 ? [[`${id} ${levelsText(missing)}`, lackText(queue, missing)] as const] : [];
+      return queue && missing.length > 0 ? [[`${id} ${skillsText(missing)}`, lackText(queue, missing)] as const] : [];
     });
   return [...new Map(warnings)].map(([name, text]) => (
     <p key={name} className="hint t-warn">

@@ -77,7 +77,7 @@ export function Shell({ leave }: { leave: (why: string) => void }) {
     document.documentElement.dataset.density = prefs.density;
   }, [prefs.density]);
   const online = useLiveState((s) => s.net.kind === 'online');
-  const watches = useLiveState((s) => live.session.agent.role !== 'agent' && s.queues?.some((q) => q.thresholds));
+  const hasThresholds = useLiveState((s) => live.session.agent.role !== 'agent' && s.queues?.some((q) => q.thresholds));
   const declining = useLiveState((s) => s.declining);
   useEffect(() => (online ? followViews(live) : undefined), [live, online]);
   const paused = useLiveState((s) => s.me?.paused);
@@ -108,7 +108,7 @@ export function Shell({ leave }: { leave: (why: string) => void }) {
           <BadRatings />
         </Suspense>
       )}
-      {watches && (
+      {hasThresholds && (
         <Suspense>
           <ThresholdAlerts />
         </Suspense>

@@ -6,7 +6,7 @@ import { t } from '../lists/locales';
 import { useNow } from '../session/context';
 import { Icon } from '../ui/Icon';
 import { SkillsSheet } from './lazySkills';
-import { applying, levelText } from './skills';
+import { activeRequirements, skillText } from './skills';
 
 /** The skills that a conversation requires, as an entry of its properties. Those that will be dropped show the time left. */
 export function RequiredSkills({ row }: { row: Row }) {
@@ -16,9 +16,9 @@ export function RequiredSkills({ row }: { row: Row }) {
     <>
       <dt className="skills">{t('convSkills')}</dt>
       <dd className="lbs">
-        {applying(row.skills, now).map((r, i) => (
-          <span key={i} className="chip line skill" title={levelText(r)}>
-            <bdi className="cut">{levelText(r)}</bdi>
+        {activeRequirements(row.skills, now).map((r, i) => (
+          <span key={i} className="chip line skill" title={skillText(r)}>
+            <bdi className="cut">{skillText(r)}</bdi>
             {r.until && <span className="num">· {t('skillTimeLeft', { time: clock(r.until - now) })}</span>}
           </span>
         ))}

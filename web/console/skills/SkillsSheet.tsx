@@ -5,19 +5,19 @@ import { errorText } from '../session/errorText';
 import { Sheet, SheetTitle } from '../ui/Sheet';
 import { t } from './locales';
 import { RequirementList } from './SkillLists';
-import { applying } from './skills';
+import { activeRequirements } from './skills';
 
 /** Changes the skills that a conversation requires. */
 export function SkillsSheet({ row, close }: { row: Row; close: () => void }) {
   const live = useLive();
   useEffect(() => void live.refresh(5_000).catch(() => {}), [live]);
   const names = useLiveState((s) => s.properties?.skills) ?? [];
-  const [required, setRequired] = useState(() => applying(row.skills, live.now()));
+  const [required, setRequired] = useState(() => activeRequirements(row.skills, live.now()));
   const [problem, setProblem] = useState('');
   const [busy, setBusy] = useState(false);
   const save = async () => {
     // A requirement that has ended while the sheet was open would begin again.
-    const skills = applying(required, live.now()).filter((r) => r.name !== '');
+    const skills = activeRequirements(required, live.now()).filter((r) => r.name !== '');
     setBusy(true);
     try {
       await live.connection.call('set_skills', { conv: row.conv, skills });

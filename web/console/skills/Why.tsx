@@ -8,7 +8,7 @@ import { Skeleton } from '../ui/Placeholders';
 import { rich } from '../ui/rich';
 import { When } from '../ui/When';
 import { list, t } from './locales';
-import { levelsText } from './skills';
+import { skillsText } from './skills';
 import { useWhy } from './useWhy';
 import './skills.css';
 
@@ -36,7 +36,7 @@ export function Why({ row }: { row: Row }) {
         <div className="why-waits">
           <p>
             {rich(list('whyWaits')[why.waits] ?? '', { name: <bdi>{why.waits_for?.name}</bdi> })}{' '}
-            {why.lacks && rich(t('whyLacks'), { skills: <bdi>{levelsText(why.lacks)}</bdi> })}
+            {why.lacks && rich(t('whyLacks'), { skills: <bdi>{skillsText(why.lacks)}</bdi> })}
           </p>
           {why.raised && <p>{t('whyRaised')}</p>}
           {why.overflow_blocked && <p>{t('whyOverflowBlocked')}</p>}

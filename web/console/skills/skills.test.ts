@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { applying, levelsText, skillNames, unmet } from './skills';
+import { activeRequirements, skillsText, skillNames, unmet } from './skills';
 
 const agents = [
   { skills: [{ name: 'German', level: 2 }] },
@@ -20,10 +20,13 @@ test.each([
   ['only a deactivated agent has it', [{ name: 'Polish' }], 'Polish'],
   ['nobody has both', [{ name: 'German' }, { name: 'Tents' }], 'German and Tents'],
 ])('unmet requirements: %s', (_, required, want) => {
-  expect(levelsText(unmet(required, agents))).toBe(want);
+  expect(skillsText(unmet(required, agents))).toBe(want);
 });
 
 test('a requirement no longer applies from its end on', () => {
   const required = [{ name: 'German', for_ms: 1_000, until: 5_000 }, { name: 'Tents' }];
-  expect([applying(required, 4_999).length, applying(required, 5_000)]).toEqual([2, [{ name: 'Tents' }]]);
+  expect([activeRequirements(required, 4_999).length, activeRequirements(required, 5_000)]).toEqual([
+    2,
+    [{ name: 'Tents' }],
+  ]);
 });

@@ -35,18 +35,18 @@ export function unmet(required: readonly Requirement[], agents: readonly Holder[
 }
 
 /** Returns the requirements of a conversation that have not been dropped yet. */
-export const applying = (required: readonly Requirement[] | undefined, now: number): Requirement[] =>
+export const activeRequirements = (required: readonly Requirement[] | undefined, now: number): Requirement[] =>
   (required ?? []).filter((r) => !r.until || now < r.until);
 
 /** Formats a skill with its lowest level: `German 3+`, or `German` if any level will do. */
-export const levelText = ({ name, level = 1 }: Requirement): string => (level > 1 ? `${name} ${level}+` : name);
+export const skillText = ({ name, level = 1 }: Requirement): string => (level > 1 ? `${name} ${level}+` : name);
 
 /** Formats skills that are required together: `German 3+ and Tents`. */
-export const levelsText = (required: readonly Requirement[]): string =>
-  new Intl.ListFormat(tag()).format(required.map(levelText));
+export const skillsText = (required: readonly Requirement[]): string =>
+  new Intl.ListFormat(tag()).format(required.map(skillText));
 
 /** Formats requirements with their times: `German 3+ for 2 min, Tents`. */
 export const requirementsText = (required: readonly Requirement[]): string =>
   required
-    .map((r) => (r.for_ms ? t('skillFor', { skill: levelText(r), time: durationText(r.for_ms) }) : levelText(r)))
+    .map((r) => (r.for_ms ? t('skillFor', { skill: skillText(r), time: durationText(r.for_ms) }) : skillText(r)))
     .join(', ');

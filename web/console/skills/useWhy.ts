@@ -2,7 +2,7 @@ import type { AnswerOf, Row } from '@parley/client';
 import { useEffect, useRef, useState } from 'react';
 import { useLive, useLiveState, useNow } from '../session/context';
 import { errorText } from '../session/errorText';
-import { applying } from './skills';
+import { activeRequirements } from './skills';
 
 /** The least time between two requests, because the server searches the logs of several agents for each. */
 const PAUSE_MS = 2_000;
@@ -19,7 +19,7 @@ export function useWhy(row: Row): { why?: AnswerOf<'why'>; problem: string; agai
   const live = useLive();
   const { conv } = row;
   const now = useNow();
-  const skills = applying(row.skills, now);
+  const skills = activeRequirements(row.skills, now);
   const lastRule = useLiveState(() => live.thread(conv).events.findLast((e) => e.ev === 'rule_acted')?.seq);
   const members = useLiveState((s) => {
     const q = row.route === 'queued' && s.queues?.find((one) => one.id === row.queue.id);

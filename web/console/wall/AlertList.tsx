@@ -41,14 +41,14 @@ export function AlertList({
   queues,
   agents,
   team,
-  beyond,
+  breaches,
   now,
 }: {
   queues: readonly QueueView[];
   agents: readonly AgentView[];
   team: Team | undefined;
   /** Figures that are beyond their thresholds. */
-  beyond: readonly Hint[];
+  breaches: readonly Hint[];
   now: number;
 }) {
   const [chats, { rows, failed }] = useListing(CHATS);
@@ -59,8 +59,8 @@ export function AlertList({
   const [held, hold] = useState(false);
   const shown = useRef<Unattended[]>([]);
   const hinted = useRef<Hint[]>([]);
-  const breached = useRef(beyond);
-  if (!held) breached.current = beyond;
+  const breached = useRef(breaches);
+  if (!held) breached.current = breaches;
   const [mailNow, sent] = useMailState({ queues: team?.queues });
   const mailShown = useRef(mailNow);
   if (!held) mailShown.current = mailNow;

@@ -3,10 +3,9 @@ import { Link, useNavigate } from 'react-router';
 import { waitRange } from '../../kit/waitrange';
 import { clock } from '../format/clock';
 import { percent } from '../format/units';
-import { number } from '../i18n';
 import { lateness } from '../lists/ListRow';
 import { type QueueView, unattendable } from '../session/me';
-import { levelsText } from '../skills/skills';
+import { skillsText } from '../skills/skills';
 import { Shut } from '../supervise/lazyShut';
 import { ClosedMark } from '../ui/ClosedMark';
 import { Icon, type IconName } from '../ui/Icon';
@@ -16,7 +15,7 @@ import { rich } from '../ui/rich';
 import { oldTicket, serviceLevel, type Today } from './alerts';
 import { count, type Key, t } from './locales';
 import { useAcceptingLink } from './TeamButton';
-import { type Breach, countedToday, type Watched } from './thresholds';
+import { type Breach, countedToday, type ThresholdFigure } from './thresholds';
 
 export type Tone = '' | 'warn' | 'bad';
 /** Icon and text for a threshold, so that its meaning does not depend on colour. */
@@ -27,7 +26,7 @@ interface Props {
   queues: readonly QueueView[];
   /** By queue; undefined while it is not known. */
   today: ReadonlyMap<string, Today> | undefined;
-  beyond: readonly Breach[];
+  breaches: readonly Breach[];
   now: number;
 }
 
@@ -77,7 +76,7 @@ function ThresholdMenu({ queues }: { queues: readonly QueueView[] }) {
  * The queues as a table. On a phone each row becomes a block with labelled figures, so that nothing scrolls
  * horizontally.
  */
-function QueueTable({ queues, today, beyond, now }: Props) {
+function QueueTable({ queues, today, breaches, now }: Props) {
   const tickets = queues.some((q) => q.tickets);
   return (
     <table className="tbl blocks">
@@ -105,7 +104,7 @@ function QueueTable({ queues, today, beyond, now }: Props) {
             key={q.id}
             q={q}
             today={today && (today.get(q.id) ?? NO_CHATS)}
-            beyond={beyond.filter((b) => b.queue === q.id).map((b) => b.figure)}
+            breaches={breaches.filter((b) => b.queue === q.id).map((b) => b.figure)}
             now={now}
             tickets={tickets}
           />
@@ -125,21 +124,21 @@ const NO_CHATS: Today = { within: 0, abandoned: 0, all: 0 };
 interface RowProps {
   q: QueueView;
   today: Today | undefined;
-  beyond: readonly Watched[];
+  breaches: readonly ThresholdFigure[];
   now: number;
   tickets: boolean;
 }
 
-function QueueRow({ q, today, beyond, now, tickets }: RowProps) {
+function QueueRow({ q, today, breaches, now, tickets }: RowProps) {
   const acceptingLink = useAcceptingLink();
   const wait = q.oldest_since ? now - q.oldest_since : 0;
   const rests = unattendable(q);
   const tone = q.oldest_since && !rests ? lateness(wait, q.reply_ms) : '';
   const old = !rests && oldTicket(q.oldest_ticket, now);
-  const mark: Tone = beyond.length > 0 ? 'bad' : tone || (old ? 'warn' : '');
+  const mark: Tone = breaches.length > 0 ? 'bad' : tone || (old ? 'warn' : '');
   const hot = tone === 'bad' ? 'hot' : tone === 'warn' ? 'mid' : '';
-  const shown = (figure: Watched, value: ReactNode, otherwise = '') => {
-    const look = beyond.includes(figure) ? 'hot' : otherwise;
+  const shown = (figure: ThresholdFigure, value: ReactNode, otherwise = '') => {
+    const look = breaches.includes(figure) ? 'hot' : otherwise;
     return look ? <b className={look}>{value}</b> : value;
   };
   const to = `/queues/${q.id}?n=${q.waiting}&at=${Math.floor(now / 1000) * 1000}`;
@@ -157,7 +156,7 @@ function QueueRow({ q, today, beyond, now, tickets }: RowProps) {
             </span>
             {mark && (
               <span className={`chip ${mark}`}>
-                {t(beyond.length > 0 && tone !== 'bad' ? 'beyondThreshold' : tone ? WORD[tone] : 'oldTickets')}
+                {t(breaches.length > 0 && tone !== 'bad' ? 'beyondThreshold' : tone ? WORD[tone] : 'oldTickets')}
               </span>
             )}
             <ClosedMark q={q} />
@@ -171,7 +170,7 @@ function QueueRow({ q, today, beyond, now, tickets }: RowProps) {
         )}
         {q.lacks?.map(({ skills, waiting }, i) => (
           <div key={i} className="meta t-warn lacks">
-            {rich(count('waitForSkills', waiting), { skills: <bdi>{levelsText(skills)}</bdi> })}
+            {rich(count('waitForSkills', waiting), { skills: <bdi>{skillsText(skills)}</bdi> })}
           </div>
         ))}
       </td>

@@ -2,7 +2,6 @@ import { Link } from 'react-router';
 import { clock } from '../format/clock';
 import { csv, saveCsv } from '../files/csv';
 import { percent } from '../format/units';
-import { number } from '../i18n';
 import type { Live } from '../session/live';
 import { type AgentView, presenceWord, type QueueView } from '../session/me';
 import { UNKNOWN } from '../ui/Placeholders';
@@ -82,7 +81,7 @@ export function Tables({
   sums,
   ratings,
   service,
-  beyond,
+  breaches,
   now,
 }: {
   queues: readonly QueueView[];
@@ -90,7 +89,7 @@ export function Tables({
   sums: Totals;
   ratings: Ratings | null;
   service: ServiceLevel | null;
-  beyond: readonly Breach[];
+  breaches: readonly Breach[];
   now: number;
 }) {
   const figures: [string, string][] = [
@@ -145,7 +144,7 @@ export function Tables({
           </tbody>
         </table>
       </section>
-      <Queues queues={queues} today={service?.queues} beyond={beyond} now={now} />
+      <Queues queues={queues} today={service?.queues} breaches={breaches} now={now} />
       <section className="card" aria-labelledby="ta">
         <div className="hd2">
           <h2 id="ta">{t('agents')}</h2>

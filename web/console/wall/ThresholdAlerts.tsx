@@ -2,7 +2,7 @@ import { useEffect, useRef } from 'react';
 import { useLocation } from 'react-router';
 import { useLive, useLiveState, useNow } from '../session/context';
 import { t } from './locales';
-import { breaches, breachesText, watchesToday } from './thresholds';
+import { findBreaches, breachesText, needsTodaysFigures } from './thresholds';
 import { useTodaysFigures } from './useServiceLevel';
 
 /** A figure alerts again only after it was within its threshold for this long. */
@@ -17,14 +17,14 @@ export function ThresholdAlerts() {
   const online = useLiveState((s) => s.net.kind === 'online');
   const wall = useLocation().pathname === '/wall';
   // The leading tab shows the desktop notifications, so it needs the figures also while it is hidden.
-  const today = useTodaysFigures(queues.some(watchesToday), live.leader.leads);
+  const today = useTodaysFigures(queues.some(needsTodaysFigures), live.leader.leads);
   const now = useNow(1_000);
   const lastSeen = useRef(new Map<string, number>());
   const since = useRef(new Map<string, number>());
   useEffect(() => {
-    const beyond = online ? breaches(queues, today, now) : [];
-    since.current = new Map(beyond.map((b) => [b.key, since.current.get(b.key) ?? now]));
-    const all = beyond.filter((b) => now - since.current.get(b.key)! >= LASTS_MS);
+    const breaches = online ? findBreaches(queues, today, now) : [];
+    since.current = new Map(breaches.map((b) => [b.key, since.current.get(b.key) ?? now]));
+    const all = breaches.filter((b) => now - since.current.get(b.key)! >= LASTS_MS);
     const news = all.filter((b) => now - (lastSeen.current.get(b.key) ?? 0) > QUIET_MS);
     for (const b of all) lastSeen.current.set(b.key, now);
     if (news.length === 0) return;

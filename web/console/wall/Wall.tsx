@@ -32,7 +32,7 @@ import { MARK, Queues, type Tone, WORD } from './Queues';
 import { BadRatings, useRatings } from './Ratings';
 import { lastHour, percentOrNone, saveTables, stateOf, Tables } from './Tables';
 import { type Team, TeamButton, useAcceptingLink, useTeam } from './TeamButton';
-import { type Breach, breaches, type Watched } from './thresholds';
+import { type Breach, findBreaches, type ThresholdFigure } from './thresholds';
 import { useFullScreen } from './useFullScreen';
 import { useLateSound } from './useLateSound';
 import { type ServiceLevel, useServiceLevel } from './useServiceLevel';
@@ -77,14 +77,14 @@ export function Wall() {
   const ratings = useRatings(team);
   const sound = search.has('sound');
   const service = useServiceLevel(team, sound);
-  const beyond = breaches(queues, service?.queues, now);
+  const breaches = findBreaches(queues, service?.queues, now);
   useLateSound(
     live.bell,
     sound,
     told
       ?.filter(isLate(now))
       .map((q) => q.id)
-      .concat(beyond.map((b) => b.key)),
+      .concat(breaches.map((b) => b.key)),
   );
   return (
     <>
@@ -144,7 +144,7 @@ export function Wall() {
             sums={sums}
             ratings={ratings}
             service={service}
-            beyond={beyond}
+            breaches={breaches}
             now={now}
           />
         ) : (
@@ -153,14 +153,14 @@ export function Wall() {
               sums={sums}
               ratings={ratings}
               service={service}
-              beyond={beyond}
+              breaches={breaches}
               agents={list}
               team={team}
               now={now}
             />
-            <Queues queues={queues} today={service?.queues} beyond={beyond} now={now} />
+            <Queues queues={queues} today={service?.queues} breaches={breaches} now={now} />
             <div className="feeds">
-              <AlertList queues={queues} agents={list} team={team} beyond={beyond} now={now} />
+              <AlertList queues={queues} agents={list} team={team} breaches={breaches} now={now} />
               <BadRatings ratings={ratings} now={now} />
             </div>
             <Agents agents={list} only={state} show={(p) => set('state', p ?? null)} />
@@ -189,7 +189,7 @@ function Figures({
   sums,
   ratings,
   service,
-  beyond,
+  breaches,
   agents,
   team,
   now,
@@ -197,7 +197,7 @@ function Figures({
   sums: Totals;
   ratings: Ratings | null;
   service: ServiceLevel | null;
-  beyond: readonly Breach[];
+  breaches: readonly Breach[];
   agents: AgentView[];
   team: Team | undefined;
   now: number;
@@ -223,8 +223,8 @@ function Figures({
   const [only, ...more] = team?.queues ?? [];
   const ofTeam = (all: string, one = `${all}&queue=${only}`) => (!team ? all : more.length === 0 ? one : undefined);
   const reportOfToday = (figure: Metric) => ofTeam(`/reports?figure=${figure}&period=today&by=queue`);
-  const alert = (figure: Watched) =>
-    beyond
+  const alert = (figure: ThresholdFigure) =>
+    breaches
       .filter((b) => b.figure === figure)
       .map((b) => b.about)
       .join(', ');

@@ -6,12 +6,12 @@ import { type QueueView, unattendable } from '../session/me';
 import { type Hint, serviceLevel, type Today } from './alerts';
 import { t } from './locales';
 
-export type Watched = keyof NonNullable<QueueView['thresholds']>;
+export type ThresholdFigure = keyof NonNullable<QueueView['thresholds']>;
 
 /** A figure of a queue that is beyond its threshold (docs/rules.md, F84). */
 export interface Breach extends Hint {
   queue: string;
-  figure: Watched;
+  figure: ThresholdFigure;
 }
 
 /** With fewer chats, each of them changes a share too much. */
@@ -21,11 +21,11 @@ const LEAST_CHATS = 5;
 const name = '{name}';
 
 /** Whether a threshold needs today's figures, which are loaded separately. */
-export const watchesToday = ({ thresholds }: QueueView): boolean =>
+export const needsTodaysFigures = ({ thresholds }: QueueView): boolean =>
   Boolean(thresholds?.service_level ?? thresholds?.abandoned);
 
 /** The figures that are beyond their thresholds. Nobody is expected to answer in a closed queue without agents. */
-export function breaches(
+export function findBreaches(
   queues: readonly QueueView[],
   today: ReadonlyMap<string, Today> | undefined,
   now: number,
@@ -34,7 +34,7 @@ export function breaches(
   for (const q of queues) {
     if (!q.thresholds || unattendable(q)) continue;
     const { waiting, wait_ms: longest, accepting, service_level: level, abandoned } = q.thresholds;
-    const add = (figure: Watched, words: string, to = `/queues/${q.id}`, act = t('showQueue')) =>
+    const add = (figure: ThresholdFigure, words: string, to = `/queues/${q.id}`, act = t('showQueue')) =>
       out.push({
         key: `${figure}-${q.id}`,
         queue: q.id,
