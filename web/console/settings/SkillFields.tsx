@@ -56,7 +56,7 @@ function LostSkills({ of: key, agents }: { of: Key; agents: readonly Agent[] }) 
       return queue && missing.length > 0 ? [[`${id} ${skillsText(missing)}`, lackText(queue, missing)] as const] : [];
     });
   return [...new Map(warnings)].map(([name, text]) => (
-    <p key={name} className="hint t-warn">
+    <p key={name} className="t-warn">
       {text}
     </p>
   ));
