@@ -8,7 +8,10 @@ export function estimate(wait: Estimate | undefined): string {
   if (!wait?.wait_ms) return '';
   const [from, to] = waitRange(wait);
   if (from >= HOUR_MIN) return t('waitHour');
-  return to ? count(from ? 'waitRange' : 'waitUpTo', to, { from: number(from) }) : t('waitLess');
+  if (from) return count('waitRange', to, { from: number(from) });
+  // Intl has the plural forms of the unit, for which the first load has no room.
+  const time = to.toLocaleString(i18n.locale, { style: 'unit', unit: 'minute', unitDisplay: 'long' });
+  return to ? t('waitUpTo', { time }) : t('waitLess');
 }
 
 /** Returns a file size with familiar units. Intl uses "byte" and "kB", and French uses octets. */

@@ -5,7 +5,8 @@ const DAY = 86_400_000;
 /** The Intl formats, cached because creating one takes longer than using it a hundred times. */
 const formats = new Map<string, Intl.DateTimeFormat>();
 
-function format(options: Intl.DateTimeFormatOptions): Intl.DateTimeFormat {
+/** Returns the format with these options in the visitor's language. */
+export function format(options: Intl.DateTimeFormatOptions): Intl.DateTimeFormat {
   const name = i18n.locale + JSON.stringify(options);
   let made = formats.get(name);
   if (!made) formats.set(name, (made = new Intl.DateTimeFormat(regional(i18n.locale), options)));
@@ -20,25 +21,17 @@ function regional(locale: string): string {
   return navigator.languages.find((l) => l.toLowerCase().split('-')[0] === locale) ?? locale;
 }
 
-const time = () => format({ hour: '2-digit', minute: '2-digit' });
-const date = () => format({ day: 'numeric', month: 'short' });
-
 /** Returns the time if it is today, or else the day and the time. at and now are in Unix milliseconds. */
 export function when(at: number, now: number): string {
-  const days = Math.abs(Math.round((midnight(now) - midnight(at)) / DAY));
-  if (days === 0) return time().format(at);
-  return `${days < 7 ? format({ weekday: 'short' }).format(at) : date().format(at)} ${time().format(at)}`;
+  const days = Math.abs(daysBetween(at, now));
+  const time = format({ hour: '2-digit', minute: '2-digit' }).format(at);
+  if (days === 0) return time;
+  return `${format(days < 7 ? { weekday: 'short' } : { day: 'numeric', month: 'short' }).format(at)} ${time}`;
 }
 
-/** Returns "Today", "Yesterday" or the date, for dividers. */
-export function day(at: number, now: number): string {
-  const days = Math.round((midnight(now) - midnight(at)) / DAY);
-  return days <= 0 ? t('today') : days === 1 ? t('yesterday') : date().format(at);
-}
-
-/** Returns a day and time in the future. */
-export function until(at: number): string {
-  return format({ dateStyle: 'medium', timeStyle: 'short' }).format(at);
+/** Returns the number of midnights from one time to another. */
+export function daysBetween(from: number, to: number): number {
+  return Math.round((midnight(to) - midnight(from)) / DAY);
 }
 
 export function stamp(at: number): string {

@@ -1,5 +1,5 @@
 import type { Conv, Event, FileRef, Item, Named, Sent, Who } from '@parley/client';
-import { day } from './format';
+import { daysBetween, format } from './format';
 import { t, errorText } from './i18n';
 
 /** Messages of one sender within this time are grouped. */
@@ -264,3 +264,9 @@ const CLOSED: Record<string, 'youEnded' | 'maxWait' | 'abandoned'> = {
   max_wait: 'maxWait',
   abandoned: 'abandoned',
 };
+
+/** Returns "Today", "Yesterday" or the date, for dividers. */
+function day(at: number, now: number): string {
+  const days = daysBetween(at, now);
+  return days <= 0 ? t('today') : days === 1 ? t('yesterday') : format({ day: 'numeric', month: 'short' }).format(at);
+}

@@ -1,7 +1,7 @@
 import './refused.css';
 import type { WireError } from '@parley/client';
 import { ban, clock, refresh } from '../kit/icons';
-import { until } from './format';
+import { format } from './format';
 import { Icon } from './icon';
 import type { Session } from './session';
 import { t } from './i18n';
@@ -23,7 +23,11 @@ export function Refused({ error, session }: { error: WireError; session: Session
         <Icon of={kind === 'old' ? refresh : kind === 'busy' ? clock : ban} />
       </span>
       <h2>{t(`${kind}Title`)}</h2>
-      <p>{typeof end === 'number' ? t('bannedUntil', { time: until(end) }) : t(`${kind}Text`)}</p>
+      <p>
+        {typeof end === 'number'
+          ? t('bannedUntil', { time: format({ dateStyle: 'medium', timeStyle: 'short' }).format(end) })
+          : t(`${kind}Text`)}
+      </p>
       <button
         class="btn"
         type="button"

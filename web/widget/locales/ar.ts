@@ -61,14 +61,7 @@ export const ar = {
   ],
   placeN: 'رقمك في الطابور {n}',
   waitLess: 'أقل من دقيقة.',
-  waitUpTo: {
-    zero: 'حتى {n} دقيقة.',
-    one: 'حتى دقيقة واحدة.',
-    two: 'حتى دقيقتين.',
-    few: 'حتى {n} دقائق.',
-    many: 'حتى {n} دقيقة.',
-    other: 'حتى {n} دقيقة.',
-  },
+  waitUpTo: '{time} على الأكثر.',
   waitRange: {
     zero: 'من {from} إلى {n} دقيقة تقريبًا.',
     one: 'من {from} إلى {n} دقيقة تقريبًا.',

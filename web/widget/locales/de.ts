@@ -61,7 +61,7 @@ export const de = {
   ],
   placeN: 'Sie sind an {n}. Stelle',
   waitLess: 'Weniger als eine Minute.',
-  waitUpTo: { one: 'Bis zu {n} Minute.', other: 'Bis zu {n} Minuten.' },
+  waitUpTo: 'Bis zu {time}.',
   waitRange: { one: 'Etwa {from} bis {n} Minute.', other: 'Etwa {from} bis {n} Minuten.' },
   waitHour: 'Mehr als eine Stunde.',
   late: 'Es dauert gerade länger als sonst.',

@@ -65,7 +65,7 @@ export const en = {
   ],
   placeN: 'You are number {n} in line',
   waitLess: 'Less than a minute.',
-  waitUpTo: { one: 'Up to {n} minute.', other: 'Up to {n} minutes.' },
+  waitUpTo: 'Up to {time}.',
   waitRange: { one: 'About {from} to {n} minute.', other: 'About {from} to {n} minutes.' },
   waitHour: 'More than an hour.',
   late: 'It is taking longer than usual.',

@@ -61,7 +61,7 @@ export const es = {
   ],
   placeN: 'Está en el puesto {n}',
   waitLess: 'Menos de un minuto.',
-  waitUpTo: { one: 'Hasta {n} minuto.', other: 'Hasta {n} minutos.' },
+  waitUpTo: 'Hasta {time}.',
   waitRange: { one: 'Aproximadamente de {from} a {n} minuto.', other: 'Aproximadamente de {from} a {n} minutos.' },
   waitHour: 'Más de una hora.',
   late: 'Está tardando más de lo habitual.',

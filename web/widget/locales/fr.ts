@@ -61,7 +61,7 @@ export const fr = {
   ],
   placeN: 'Vous êtes en position {n}',
   waitLess: 'Moins d’une minute.',
-  waitUpTo: { one: 'Jusqu’à {n} minute.', other: 'Jusqu’à {n} minutes.' },
+  waitUpTo: 'Jusqu’à {time}.',
   waitRange: { one: 'Environ {from} à {n} minute.', other: 'Environ {from} à {n} minutes.' },
   waitHour: 'Plus d’une heure.',
   late: 'C’est plus long que d’habitude.',

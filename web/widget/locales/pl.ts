@@ -61,7 +61,7 @@ export const pl = {
   ],
   placeN: 'Twoje miejsce w kolejce: {n}',
   waitLess: 'Mniej niż minuta.',
-  waitUpTo: { one: 'Do {n} minuty.', few: 'Do {n} minut.', many: 'Do {n} minut.', other: 'Do {n} minuty.' },
+  waitUpTo: 'Maksymalnie {time}.',
   waitRange: {
     one: 'Około {from} do {n} minuty.',
     few: 'Około {from} do {n} minut.',
