@@ -27,6 +27,9 @@ const (
 	Purge   RequestKind = 38 // every node removes from its files what was deleted in the shard of the target
 	Release RequestKind = 10 // releases the target from quarantine; answered with 1 byte: 1 = it was in quarantine
 
+	// Explain asks the distributor why a conversation waits in the target, a queue. Body: que.Entry; answered with a routing.Explanation.
+	// Since cluster version 4.
+	Explain RequestKind = 950
 )
 
 // PeerRequests sends requests to the nodes that lead their shards. It is implemented by calls.Calls.
@@ -68,7 +71,7 @@ func (r *Request) Repeatable() bool {
 // Reads reports whether the request changes nothing.
 func (r *Request) Reads() bool {
 	switch r.Kind {
-	case View, Configuration, Candidate, Log, Number, Status:
+	case View, Configuration, Candidate, Log, Number, Status, Explain:
 		return true
 	}
 	return r.Query

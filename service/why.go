@@ -7,12 +7,12 @@ import (
 	"time"
 
 	"parley/actors"
-	"parley/engine/agent"
 	"parley/engine/centre"
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/agt"
 	"parley/engine/msg/conv"
+	"parley/engine/msg/que"
 	"parley/engine/routing"
 	"parley/gateway/protocol"
 	"parley/service/wire"
@@ -24,8 +24,6 @@ const (
 	whyRules     = 50
 	whyEvents    = 5000 // of the conversation, and of an agent around the time of an offer
 	whyPage      = 250
-	whyMembers   = 200 // whose state is read
-	whyPassed    = 20
 	whySkew      = time.Minute // by which the times of the agent's event and the conversation's may differ
 )
 
@@ -56,9 +54,7 @@ func why(ctx context.Context, x *Exec, b *protocol.OfConv) (*protocol.WhyOK, *pr
 		return nil, Fault(err)
 	}
 	if v.Route == conv.Route_QUEUED {
-		if err := x.explainWait(ctx, v, ok); err != nil {
-			return nil, Fault(err)
-		}
+		x.explainWait(ctx, v, ok)
 		ok.Raised, ok.Blocked = v.Rank.GetWait().GetRaised(), x.overflowBlocked(ctx, v)
 	}
 	ok.Text = wire.WhyText(ok, v, config)
@@ -157,56 +153,33 @@ func (x *Exec) parkedAsInactive(ctx context.Context, target id.Ref, v *conv.View
 	return false, err
 }
 
-// explainWait sets why a conversation has no offer. It reads the state of some members who have the required skills.
-func (x *Exec) explainWait(ctx context.Context, v *conv.View, ok *protocol.WhyOK) error {
+// explainWait sets why a conversation has no offer. It sets nothing if the distributor has to be asked and does not answer.
+func (x *Exec) explainWait(ctx context.Context, v *conv.View, ok *protocol.WhyOK) {
 	config, queue, now := x.Backend.Config(), id.FromBytes(v.Queue), x.Now().UnixMilli()
 	required := slices.DeleteFunc(slices.Clone(v.Rank.GetSkills()), func(r *centre.Requirement) bool { return !r.Applies(now) })
-	skilled := slices.DeleteFunc(config.Members(queue), func(a id.ID) bool {
-		levels := centre.LevelsOf(config.Agent(a).Skills)
-		return slices.ContainsFunc(required, func(r *centre.Requirement) bool { return !levels.Meets(r) })
-	})
-	switch {
+	switch unmet := config.Unmet(queue, required); {
 	case v.Rank.GetPullOnly() || config.Queue(queue).GetPullOnly():
 		ok.Waits = "pull_only"
-		return nil
+		return
 	case !config.Served(queue):
 		ok.Waits = "no_members"
-		return nil
-	case len(skilled) == 0:
-		if missing := slices.DeleteFunc(slices.Clone(required), config.HighestLevels(queue).Meets); len(missing) > 0 {
-			required = missing // otherwise nobody has all of them
-		}
-		ok.Waits, ok.Lacks = "lacks_skills", wire.Requirements(required)
-		return nil
+		return
+	case len(unmet) > 0:
+		ok.Waits, ok.Lacks = "lacks_skills", wire.Requirements(unmet)
+		return
 	}
-	read, accepting, free := skilled[:min(len(skilled), whyMembers)], false, false
-	awaited := awaitedAgents{view: v, config: config, now: now}
-	if last := slices.Index(skilled, id.FromBytes(v.Rank.GetWait().GetLastAgent())); last >= len(read) {
-		read[0] = skilled[last]
+	e, err := x.Backend.Explain(ctx, routing.NewWaiting(queue, &que.Entry{Conversation: v.Id, Rank: v.Rank}))
+	if err != nil {
+		return
 	}
-	for _, a := range read {
-		view, err := x.Backend.View(ctx, id.Ref{Kind: id.Agent, ID: a})
-		if err != nil {
-			return err
-		}
-		state, _ := view.(*agt.View)
-		accepting = accepting || state.GetPresence() == agt.Presence_ACCEPTING
-		candidate := agent.CandidateOf(a, state, config)
-		reason := candidate.Obstacle(queue, v.Rank.GetTicket())
-		awaited.add(&candidate, reason)
-		if free = free || reason == routing.Reason_REASON_UNSET; reason != routing.Reason_REASON_UNSET && len(ok.Passed) < whyPassed {
-			ok.Passed = append(ok.Passed, wire.Passed(a, reason, config))
-		}
+	ok.Waits, ok.Until = protocol.Word(e.Cause.String()), e.Until
+	for _, member := range e.Excluded {
+		ok.Passed = append(ok.Passed, wire.Passed(id.FromBytes(member.Agent), member.Reason, config))
 	}
-	switch {
-	case awaited.explain(ok):
-	case free:
-		ok.Waits = "its_turn"
-	case len(read) < len(skilled): // the reason is unknown
-	case accepting:
-		ok.Waits = "no_room"
-	default:
-		ok.Waits, ok.Lacks = "nobody_accepts", wire.Requirements(required)
+	if len(e.Awaited) > 0 {
+		ok.WaitsFor = new(wire.Named(id.FromBytes(e.Awaited), config))
 	}
-	return nil
+	if e.Cause == routing.Explanation_NOBODY_ACCEPTS {
+		ok.Lacks = wire.Requirements(required)
+	}
 }

@@ -45,7 +45,7 @@ func (n *Node) emptyView(k id.Kind) event.Message {
 var errBroken = errors.New("actors: bytes from another node that this program cannot read")
 
 func encodeCandidate(c routing.Candidate) []byte {
-	w := wire.Candidate{Agent: c.Agent.Bytes(), Connected: c.Connected, Accepting: c.Accepting, Room: int64(c.Room), TicketRoom: int64(c.TicketRoom), IdleSince: c.IdleSince, Version: c.Version, Skills: c.Skills, Config: c.Config}
+	w := wire.Candidate{Agent: c.Agent.Bytes(), Connected: c.Connected, Accepting: c.Accepting, Room: int64(c.Room), TicketRoom: int64(c.TicketRoom), IdleSince: c.IdleSince, Version: c.Version, Config: c.Config}
 	w.WrappingUp = c.WrappingUp
 	w.RoomAfterOffer = int64(c.RoomAfterOffer)
 	for _, p := range c.Queues {
@@ -60,7 +60,7 @@ func readCandidate(data []byte) (routing.Candidate, error) {
 	if err := w.UnmarshalVT(data); err != nil {
 		return routing.Candidate{}, errBroken
 	}
-	c := routing.Candidate{Agent: id.FromBytes(w.Agent), Connected: w.Connected, Accepting: w.Accepting, Room: int(w.Room), TicketRoom: int(w.TicketRoom), IdleSince: w.IdleSince, Version: w.Version, Skills: w.Skills, Config: w.Config}
+	c := routing.Candidate{Agent: id.FromBytes(w.Agent), Connected: w.Connected, Accepting: w.Accepting, Room: int(w.Room), TicketRoom: int(w.TicketRoom), IdleSince: w.IdleSince, Version: w.Version, Config: w.Config}
 	c.WrappingUp = w.WrappingUp
 	c.RoomAfterOffer = int(w.RoomAfterOffer)
 	for _, p := range w.Places {

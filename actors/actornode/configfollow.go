@@ -114,7 +114,7 @@ func evolved(c *centre.Config, e *event.Event) *centre.Config {
 	default:
 		return nil
 	}
-	return now.Index()
+	return now.IndexAfter(c)
 }
 
 func with[T any](all map[id.ID]T, key []byte, object T) map[id.ID]T {

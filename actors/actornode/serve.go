@@ -73,6 +73,8 @@ func (n *Node) serve(r actors.Request) error {
 	case actors.Status:
 		n.serveEntityStatus(l, r)
 		return nil
+	case actors.Explain:
+		return n.serveExplain(l, r)
 	case actors.Release:
 		n.serveRelease(r)
 		return nil

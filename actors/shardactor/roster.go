@@ -156,8 +156,10 @@ func (d *distributor) candidate(c routing.Candidate) {
 		k.told, k.version, k.since = true, c.Version, d.s.lease.host.Clock()
 		d.heard, d.silent = d.now(), rosterAgain
 	}
-	// The agent's node may get a change of skills or limits later than this one, and sends no state when it does.
-	if c.Config != 0 && c.Config < d.s.lease.host.ShardNode.Config().Version && !k.stale {
+	config := d.s.lease.host.ShardNode.Config()
+	c.Skills = config.SkillsOf(c.Agent) // other nodes do not send them
+	// The agent's node may get a change of queues or limits later than this one, and sends no state when it does.
+	if c.Config != 0 && c.Config < config.Version && !k.stale {
 		k.stale = true
 		d.s.after(rosterAgain, func(*shardActor) {
 			if k.stale = false; !d.closed {

@@ -123,6 +123,18 @@ func (l *Shard) AgentChanged(pool id.ID, c routing.Candidate) {
 	})
 }
 
+// Explain asks the distributor why a conversation waits. Errors: ErrNotHere, ErrInternal.
+func (l *Shard) Explain(w routing.Waiting, done func(*routing.Explanation, error)) {
+	l.ask(func(s *shardActor) {
+		d := s.pools[l.host.ShardNode.Config().PoolOf(w.Queue)]
+		if d == nil {
+			done(nil, actors.ErrNotHere)
+			return
+		}
+		done(d.index.Explain(w, d.now()), nil)
+	}, func(err error) { done(nil, err) })
+}
+
 // Configured applies a change of the configuration. If x is nil, anything may have changed.
 func (l *Shard) Configured(x *Change) { l.tell(func(s *shardActor) { s.configured(x) }) }
 

@@ -62,7 +62,7 @@ func (m *Machine) Candidate(self id.ID, c *centre.Config) routing.Candidate {
 	cand := routing.Candidate{
 		Agent: self, Connected: m.present(), Accepting: m.head.Presence == agt.Presence_ACCEPTING,
 		Room: min(left.units, left.slots), TicketRoom: min(left.tickets, left.slots), IdleSince: m.head.IdleSince, Version: m.head.Version,
-		Skills: centre.LevelsOf(c.Agent(self).GetSkills()), Config: c.Version,
+		Skills: c.SkillsOf(self), Config: c.Version,
 	}
 	if m.offered(false) {
 		cand.Room, cand.RoomAfterOffer = min(cand.Room, 0), cand.Room
@@ -87,20 +87,6 @@ func (m *Machine) Candidate(self id.ID, c *centre.Config) routing.Candidate {
 		}
 		cand.Queues = append(cand.Queues, in)
 	}
-	return cand
-}
-
-// CandidateOf returns the result of Candidate for an agent with this view.
-func CandidateOf(self id.ID, v *agt.View, c *centre.Config) routing.Candidate {
-	m := &Machine{
-		head:         &agt.Head{Version: v.GetVersion(), Presence: v.GetPresence(), IdleSince: v.GetIdleSince(), WrapUps: v.GetWrapUps()},
-		reservations: map[id.ID]*agt.Reservation{},
-	}
-	for _, r := range v.GetReservations() {
-		m.reservations[id.FromBytes(r.R)] = r
-	}
-	cand := m.Candidate(self, c)
-	cand.Connected = v.GetConnected()
 	return cand
 }
 

@@ -2,7 +2,6 @@ package agent_test
 
 import (
 	"errors"
-	"reflect"
 	"testing"
 	"time"
 
@@ -37,9 +36,6 @@ func wantObstacle(t *testing.T, s *stage.Stage, want routing.Reason) {
 	c := s.Machine.(*agent.Machine).Candidate(ana, s.Config)
 	if got := c.Obstacle(care, false); got != want {
 		t.Errorf("obstacle %s, want %s", got, want)
-	}
-	if ofView := agent.CandidateOf(ana, view(s), s.Config); !reflect.DeepEqual(ofView, c) {
-		t.Errorf("the view has the candidate %+v, the state %+v", ofView, c)
 	}
 	if err := s.Check(); err != nil {
 		t.Error(err)

@@ -2,10 +2,8 @@
 package centre
 
 import (
-	"bytes"
 	"cmp"
 	"maps"
-	"slices"
 	"strings"
 
 	"parley/engine/id"
@@ -29,23 +27,22 @@ type Config struct {
 	Rules      map[id.ID]*rules.Rule  // and policies; also the deleted ones
 
 	logins map[string]*Agent // by login and by its spelling.Login; nil = not indexed
-	served map[id.ID]bool    // queues that have members
-	levels map[id.ID]Levels  // result of highestLevels
+	staff  staff
 	active *rules.Set
 
 	lastAgentFirst bool // a queue has the setting last_agent_ms
 }
 
-// Index prepares the copy for lookups by login name, and for Served, HighestLevels and ActiveRules. It must be called before a version is
-// shared.
-func (c *Config) Index() *Config { return c.IndexAfter(c) }
+// Index prepares the copy for lookups by login name, by queue and by skill, and for ActiveRules. It must be called before a version is shared.
+func (c *Config) Index() *Config { return c.IndexAfter(&Config{active: c.active}) }
 
-// IndexAfter is Index with the compiled rules of an earlier version, which may be nil.
+// IndexAfter is Index with what an earlier version, which may be nil, has prepared for the rules and agents that have not changed.
 func (c *Config) IndexAfter(earlier *Config) *Config {
-	if earlier != nil {
-		c.active = earlier.active
+	if earlier == nil {
+		earlier = &Config{}
 	}
-	c.active = rules.NewSet(c.Rules, c.active)
+	c.active = rules.NewSet(c.Rules, earlier.active)
+	c.staff = earlier.indexedStaff().updated(earlier.Agents, c.Agents)
 	c.logins = make(map[string]*Agent, len(c.Agents))
 	for _, a := range c.Agents {
 		if a.Login != "" {
@@ -58,36 +55,15 @@ func (c *Config) IndexAfter(earlier *Config) *Config {
 			c.logins[key] = a
 		}
 	}
+	c.lastAgentFirst = false
 	for _, q := range c.Queues {
 		c.lastAgentFirst = c.lastAgentFirst || q.LastAgentMs > 0
 	}
-	c.served, c.levels = c.servedQueues(), c.highestLevels()
 	return c
 }
 
 // AsksLastAgent reports whether a queue offers new conversations to the customer's last agent first (F64). The copy must be indexed.
 func (c *Config) AsksLastAgent() bool { return c.lastAgentFirst }
-
-func (c *Config) servedQueues() map[id.ID]bool {
-	served := map[id.ID]bool{}
-	for _, a := range c.Agents {
-		if a.Deactivated {
-			continue
-		}
-		for _, m := range a.Queues {
-			served[id.FromBytes(m.Queue)] = true
-		}
-	}
-	return served
-}
-
-// Served reports whether the queue has members.
-func (c *Config) Served(queue id.ID) bool {
-	if c.logins == nil {
-		return c.servedQueues()[queue]
-	}
-	return c.served[queue]
-}
 
 // fallbacks is the maximum number of queues without members that are followed in a chain of fallbacks.
 const fallbacks = 8
@@ -106,7 +82,8 @@ func (c *Config) Serving(queue id.ID) id.ID {
 
 // SameRoutes reports whether both versions route conversations to the same queues.
 func (c *Config) SameRoutes(o *Config) bool {
-	return maps.Equal(c.Inboxes, o.Inboxes) && maps.Equal(c.Queues, o.Queues) && maps.Equal(c.served, o.served)
+	return maps.Equal(c.Inboxes, o.Inboxes) && maps.Equal(c.Queues, o.Queues) &&
+		maps.EqualFunc(c.staff.queues, o.staff.queues, func(team, team) bool { return true })
 }
 
 // Inbox returns the inbox with the given id, or nil if there is none.
@@ -162,18 +139,6 @@ const NoLimit = 1 << 30
 func (c *Config) IsAdministrator(who id.ID) bool {
 	a := c.Principal(who)
 	return a != nil && !a.Deactivated && a.Role == Role_ADMINISTRATOR
-}
-
-// Members returns the agents who serve the queue, sorted by id.
-func (c *Config) Members(queue id.ID) []id.ID {
-	var out []id.ID
-	for a := range c.Agents {
-		if _, ok := c.Serves(a, queue); ok {
-			out = append(out, a)
-		}
-	}
-	slices.SortFunc(out, func(a, b id.ID) int { return bytes.Compare(a[:], b[:]) })
-	return out
 }
 
 // Serves reports whether the agent is a member of the queue, and returns the agent's rank in it (1 = first).

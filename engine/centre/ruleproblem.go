@@ -49,9 +49,9 @@ func (c *Config) RuleProblems(r *rules.Rule) (all []RuleProblem) {
 			attribute(c.ParseValue(a.Text).GetKey())
 		case act.Do_REQUIRE_SKILL:
 			required := &Requirement{Name: a.Text}
-			known := c.HighestLevels(id.ID{}).Meets(required)
+			known := c.indexedStaff().all.has(required)
 			add(SkillUnknown, a.Text, !known)
-			add(SkillNotInQueue, a.Text, known && slices.ContainsFunc(c.queuesOf(r), func(q id.ID) bool { return !c.HighestLevels(q).Meets(required) }))
+			add(SkillNotInQueue, a.Text, known && slices.ContainsFunc(c.queuesOf(r), func(q id.ID) bool { return !q.IsZero() && !c.MemberMeets(q, required) }))
 		}
 	}
 	return all

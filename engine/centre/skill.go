@@ -67,43 +67,65 @@ func validSkillName(name string) bool {
 		!strings.ContainsFunc(name, unicode.IsControl)
 }
 
-// highestLevels returns the highest levels among the members of each queue, and under the zero id among all agents.
-func (c *Config) highestLevels() map[id.ID]Levels {
-	highest := map[id.ID]Levels{}
-	raise := func(queue id.ID, levels Levels) {
-		if highest[queue] == nil {
-			highest[queue] = Levels{}
-		}
-		for key, level := range levels {
-			highest[queue][key] = max(highest[queue][key], level)
-		}
+// SkillsOf returns the levels of an agent's skills. The result is shared and must not be changed.
+func (c *Config) SkillsOf(agent id.ID) Levels {
+	switch {
+	case c.logins == nil:
+		return LevelsOf(c.Agents[agent].GetSkills())
+	case len(c.staff.all.holders) == 0:
+		return nil
 	}
-	for _, a := range c.Agents {
-		if a.Deactivated || len(a.Skills) == 0 {
-			continue
-		}
-		levels := LevelsOf(a.Skills)
-		raise(id.ID{}, levels)
-		for _, m := range a.Queues {
-			raise(id.FromBytes(m.Queue), levels)
-		}
-	}
-	return highest
+	return c.staff.all.members[agent]
 }
 
-// HighestLevels returns the highest level of each skill among the members of a queue. The result must not be changed.
-func (c *Config) HighestLevels(queue id.ID) Levels {
-	if c.logins == nil {
-		return c.highestLevels()[queue]
+// MemberMeets reports whether a member of the queue meets the requirement.
+func (c *Config) MemberMeets(queue id.ID, r *Requirement) bool {
+	return c.indexedStaff().queues[queue].has(r)
+}
+
+// MostMet returns the requirements that one member of the queue meets: the member who meets most, and of several the one with the lowest id.
+func (c *Config) MostMet(queue id.ID, required []*Requirement) []*Requirement {
+	t := c.indexedStaff().queues[queue]
+	required = slices.DeleteFunc(slices.Clone(required), func(r *Requirement) bool { return !t.has(r) })
+	if len(required) <= 1 {
+		return required
 	}
-	return c.levels[queue]
+	keys := make([]string, len(required))
+	for i, r := range required {
+		keys[i] = SkillKey(r.Name)
+	}
+	best, most := id.ID{}, 0
+	for agent, levels := range t.members {
+		met := 0
+		for i, r := range required {
+			if levels[keys[i]] >= r.LowestLevel() {
+				met++
+			}
+		}
+		if met == len(required) {
+			return required
+		}
+		if met > most || met == most && compareIDs(agent, best) < 0 {
+			best, most = agent, met
+		}
+	}
+	return slices.DeleteFunc(required, func(r *Requirement) bool { return !t.members[best].Meets(r) })
+}
+
+// Unmet returns the requirements that no member of the queue meets. If each is met by a member but no member meets all, it returns all.
+func (c *Config) Unmet(queue id.ID, required []*Requirement) []*Requirement {
+	unmet := slices.DeleteFunc(slices.Clone(required), c.indexedStaff().queues[queue].has)
+	if len(unmet) == 0 && len(c.MostMet(queue, required)) < len(required) {
+		return required
+	}
+	return unmet
 }
 
 // UnknownSkill returns the name of the first required skill that no agent has and that was not required before, or "" if there is none.
 func (c *Config) UnknownSkill(required, before []*Requirement) string {
 	for _, r := range required {
 		key := SkillKey(r.Name)
-		if c.HighestLevels(id.ID{})[key] == 0 && !slices.ContainsFunc(before, func(b *Requirement) bool { return SkillKey(b.Name) == key }) {
+		if c.indexedStaff().all.holders[key][0] == 0 && !slices.ContainsFunc(before, func(b *Requirement) bool { return SkillKey(b.Name) == key }) {
 			return r.Name
 		}
 	}

@@ -120,21 +120,21 @@ func (d *draft) notify(a *act.Action) error {
 
 // supervisors returns the supervisors who are members of the queue, or if there are none, those who see it.
 func (d *draft) supervisors() []id.ID {
-	var members, others []id.ID
-	for i, a := range d.env.Config.Agents {
-		switch {
-		case !a.Leads():
-		case d.serves(i):
-			members = append(members, i)
-		case d.seen(d.env.Config, i):
-			others = append(others, i)
+	config := d.env.Config
+	all := slices.Concat(config.SupervisorsIn(d.queue), config.SupervisorsIn(d.home()))
+	if len(all) > 0 {
+		slices.SortFunc(all, compareIDs)
+		all = slices.Compact(all)
+		return all[:min(len(all), maxNotified)]
+	}
+	for _, a := range config.Supervisors() {
+		if d.seen(config, a) {
+			if all = append(all, a); len(all) == maxNotified {
+				break
+			}
 		}
 	}
-	if members == nil {
-		members = others
-	}
-	slices.SortFunc(members, compareIDs)
-	return members[:min(len(members), maxNotified)]
+	return all
 }
 
 // endByRule resolves or closes the conversation. The attributes that the queue requires of agents are not required of rules.

@@ -69,7 +69,7 @@ func (d *draft) requireAtStart(inbox *centre.Inbox) {
 	}
 	if ms := d.env.Config.Queue(d.queue).GetLanguageSkillMs(); ms > 0 && len(all) < centre.MaxRequirements {
 		code, _, _ := strings.Cut(d.language, "-")
-		if r := (&centre.Requirement{Name: strings.ToLower(code), ForMs: ms}); d.env.Config.HighestLevels(d.queue).Meets(r) {
+		if r := (&centre.Requirement{Name: strings.ToLower(code), ForMs: ms}); d.env.Config.MemberMeets(d.queue, r) {
 			all = append(slices.Clip(all), r)
 		}
 	}
@@ -86,16 +86,7 @@ func (d *draft) dropSkillsMissingIn(queue id.ID) {
 	if len(required) == 0 {
 		return
 	}
-	var kept []*centre.Requirement
-	for _, a := range d.env.Config.Members(queue) {
-		levels := centre.LevelsOf(d.env.Config.Agent(a).Skills)
-		met := slices.DeleteFunc(slices.Clone(required), func(r *centre.Requirement) bool { return !levels.Meets(r) })
-		if len(met) == len(required) {
-			return
-		}
-		if len(met) > len(kept) {
-			kept = met
-		}
+	if kept := d.env.Config.MostMet(queue, required); len(kept) < len(required) {
+		d.emitAs(&conv.Event{Body: &conv.Event_SkillsSet{SkillsSet: &conv.Skills{Required: kept}}}, event.System, id.ID{})
 	}
-	d.emitAs(&conv.Event{Body: &conv.Event_SkillsSet{SkillsSet: &conv.Skills{Required: kept}}}, event.System, id.ID{})
 }

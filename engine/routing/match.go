@@ -22,10 +22,10 @@ type Candidate struct {
 	TicketRoom int  // likewise for tickets
 	WrappingUp bool // capacity is in wrap-up, and no offer is open; only explanations use it
 	Queues     []Membership
-	Skills     centre.Levels
-	IdleSince  int64  // Unix milliseconds: when the agent last took or ended work, or became accepting
-	Version    uint64 // seq of the agent's state from which the candidate was read
-	Config     uint64 // version of the configuration with which it was read; 0 = unknown
+	Skills     centre.Levels // shared; must not be changed
+	IdleSince  int64         // Unix milliseconds: when the agent last took or ended work, or became accepting
+	Version    uint64        // seq of the agent's state from which the candidate was read
+	Config     uint64        // version of the configuration with which it was read; 0 = unknown
 
 	RoomAfterOffer int // free capacity for live conversations beside the open offer of one; zero if there is no such offer
 }

@@ -55,9 +55,12 @@ func (p *Pool) first(n *line, best *waitingConversation) (*waitingConversation, 
 		if best != nil && best.Compare(&it.Waiting) < 0 {
 			return it, ranked{}
 		}
-		s, eligible := p.choose(it)
+		s, awaited, eligible := p.choose(it)
 		if s.member != nil {
 			return it, s
+		}
+		if awaited != nil {
+			awaited.isAwaitedIn(n)
 		}
 		if !eligible {
 			break
@@ -66,17 +69,16 @@ func (p *Pool) first(n *line, best *waitingConversation) (*waitingConversation, 
 	return nil, ranked{}
 }
 
-// choose returns the agent who gets a conversation, or one without a member if there is none. eligible is false if no agent can take
-// any conversation of its line.
-func (p *Pool) choose(it *waitingConversation) (best ranked, eligible bool) {
+// choose returns the agent who gets a conversation, or one without a member if there is none. awaited is the agent for whom it waits
+// although others may be free. eligible is false if no agent can take any conversation of its line.
+func (p *Pool) choose(it *waitingConversation) (best ranked, awaited *member, eligible bool) {
 	n, prefer := it.line, id.FromBytes(it.Prefer)
 	if m := p.agents[it.lastAgent(p.now)]; m != nil {
 		if q, member := m.membership(it.Queue); member && p.accepts(m, it) {
 			if m.takes(q, false) {
-				return ranked{m.rankIn(q, false), m}, true
+				return ranked{m.rankIn(q, false), m}, nil, true
 			}
-			m.isAwaitedIn(n)
-			return ranked{}, true
+			return ranked{}, m, true
 		}
 	}
 	for s := range n.kind().free.All() {
@@ -87,7 +89,7 @@ func (p *Pool) choose(it *waitingConversation) (best ranked, eligible bool) {
 			continue
 		}
 		if s.agent == prefer {
-			return s, true
+			return s, nil, true
 		}
 		if best.member == nil {
 			best = s
@@ -96,10 +98,12 @@ func (p *Pool) choose(it *waitingConversation) (best ranked, eligible bool) {
 			break
 		}
 	}
-	if best.member != nil && it.waitsForRank(p.now) && p.awaitsRank(it, best.tier) {
-		return ranked{}, true
+	if best.member != nil && it.waitsForRank(p.now) {
+		if m := p.betterRank(it, best.tier); m != nil {
+			return ranked{}, m, true
+		}
 	}
-	return best, eligible
+	return best, nil, eligible
 }
 
 // accepts reports whether a member of a conversation's queue could take it with free capacity.
@@ -107,28 +111,24 @@ func (p *Pool) accepts(m *member, it *waitingConversation) bool {
 	return m.Connected && m.Accepting && !m.suspended && m.meets(it.line.needs) && !it.excludes(m.Agent, p.now)
 }
 
-// awaitsRank reports whether an agent of a better rank than tier can take a live conversation after answering another offer.
-func (p *Pool) awaitsRank(it *waitingConversation, tier int) bool {
+// betterRank returns an agent of a better rank than tier who can take a live conversation after answering another offer, or nil.
+func (p *Pool) betterRank(it *waitingConversation, tier int) *member {
 	n := it.line
 	soon := func(m *member) bool {
 		q, member := m.membership(it.Queue)
-		if !member || q.Rank >= tier || m.roomAfterOffer(q) <= 0 || !p.accepts(m, it) {
-			return false
-		}
-		n.awaits = m
-		m.isAwaitedIn(n)
-		return true
+		return member && q.Rank < tier && m.roomAfterOffer(q) > 0 && p.accepts(m, it)
 	}
 	if n.awaits != nil && soon(n.awaits) { // mostly all conversations of a line wait for the same agent
-		return true
+		return n.awaits
 	}
 	for s := range n.kind().busy.All() {
 		if s.tier >= tier {
 			break
 		}
 		if soon(s.member) {
-			return true
+			n.awaits = s.member
+			return s.member
 		}
 	}
-	return false
+	return nil
 }

@@ -43,7 +43,8 @@ type queueState struct {
 	queued         int // number of conversations in the lines
 	offered        int // number of conversations that are held or offered; they also wait, but are in no line
 
-	pullOnly bool // agents pick the conversations manually
+	holders  map[int32][]*member // the members who have each skill
+	pullOnly bool                // agents pick the conversations manually
 }
 
 // kind is the part of a queue for live conversations or for tickets. Both have all members, those with capacity apart from the others.
@@ -99,7 +100,7 @@ func NewPool() *Pool {
 func (p *Pool) queue(queue id.ID) *queueState {
 	l := p.queues[queue]
 	if l == nil {
-		l = &queueState{}
+		l = &queueState{holders: map[int32][]*member{}}
 		for _, ticket := range []bool{false, true} {
 			*l.kind(ticket) = kind{plain: newLine(l, lineKey{ticket: ticket}, nil), skilled: map[int32][]*line{},
 				free: order.New(compareRanked), busy: order.New(compareRanked)}

@@ -175,13 +175,20 @@ func (p *Pool) replacePlaces(m *member, c *Candidate) {
 		place := &m.places[i]
 		p.relist(&place.queue.chats, &place.chats, listing{})
 		p.relist(&place.queue.tickets, &place.tickets, listing{})
+		for _, s := range m.skills {
+			place.queue.holders[s.skill] = slices.DeleteFunc(place.queue.holders[s.skill], func(o *member) bool { return o == m })
+		}
 	}
 	m.places, m.skills, m.keptBy = make([]place, len(c.Queues)), make([]need, 0, len(c.Skills)), nil
-	for i, q := range c.Queues {
-		m.places[i].queue = p.queue(q.Queue)
-	}
 	for key, level := range c.Skills {
 		m.skills = append(m.skills, p.need(key, level))
+	}
+	for i, q := range c.Queues {
+		l := p.queue(q.Queue)
+		m.places[i].queue = l
+		for _, s := range m.skills {
+			l.holders[s.skill] = append(l.holders[s.skill], m)
+		}
 	}
 }
 

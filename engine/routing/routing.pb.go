@@ -157,6 +157,61 @@ func (Rule) EnumDescriptor() ([]byte, []int) {
 	return file_engine_routing_routing_proto_rawDescGZIP(), []int{1}
 }
 
+type Explanation_Cause int32
+
+const (
+	Explanation_NOBODY_ACCEPTS Explanation_Cause = 0
+	Explanation_NO_ROOM        Explanation_Cause = 1
+	Explanation_ITS_TURN       Explanation_Cause = 2 // a member is free
+	Explanation_LAST_AGENT     Explanation_Cause = 3
+	Explanation_BETTER_RANK    Explanation_Cause = 4
+)
+
+// Enum value maps for Explanation_Cause.
+var (
+	Explanation_Cause_name = map[int32]string{
+		0: "NOBODY_ACCEPTS",
+		1: "NO_ROOM",
+		2: "ITS_TURN",
+		3: "LAST_AGENT",
+		4: "BETTER_RANK",
+	}
+	Explanation_Cause_value = map[string]int32{
+		"NOBODY_ACCEPTS": 0,
+		"NO_ROOM":        1,
+		"ITS_TURN":       2,
+		"LAST_AGENT":     3,
+		"BETTER_RANK":    4,
+	}
+)
+
+func (x Explanation_Cause) Enum() *Explanation_Cause {
+	p := new(Explanation_Cause)
+	*p = x
+	return p
+}
+
+func (x Explanation_Cause) String() string {
+	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
+}
+
+func (Explanation_Cause) Descriptor() protoreflect.EnumDescriptor {
+	return file_engine_routing_routing_proto_enumTypes[2].Descriptor()
+}
+
+func (Explanation_Cause) Type() protoreflect.EnumType {
+	return &file_engine_routing_routing_proto_enumTypes[2]
+}
+
+func (x Explanation_Cause) Number() protoreflect.EnumNumber {
+	return protoreflect.EnumNumber(x)
+}
+
+// Deprecated: Use Explanation_Cause.Descriptor instead.
+func (Explanation_Cause) EnumDescriptor() ([]byte, []int) {
+	return file_engine_routing_routing_proto_rawDescGZIP(), []int{2, 0}
+}
+
 // Record is one decision of the distributor, kept with the reservation it led to.
 type Record struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -326,6 +381,75 @@ func (x *Excluded) GetReason() Reason {
 	return Reason_REASON_UNSET
 }
 
+// Explanation is why a conversation has no offer, by what the distributor knows of the members who have its skills.
+type Explanation struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Cause         Explanation_Cause      `protobuf:"varint,1,opt,name=cause,proto3,enum=parley.routing.Explanation_Cause" json:"cause,omitempty"`
+	Awaited       []byte                 `protobuf:"bytes,2,opt,name=awaited,proto3" json:"awaited,omitempty"`   // of LAST_AGENT and BETTER_RANK: the agent
+	Until         int64                  `protobuf:"varint,3,opt,name=until,proto3" json:"until,omitempty"`      // and when others are asked at the latest, unix milliseconds
+	Excluded      []*Excluded            `protobuf:"bytes,4,rep,name=excluded,proto3" json:"excluded,omitempty"` // at most 20 members who cannot take it now
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Explanation) Reset() {
+	*x = Explanation{}
+	mi := &file_engine_routing_routing_proto_msgTypes[2]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Explanation) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Explanation) ProtoMessage() {}
+
+func (x *Explanation) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_routing_routing_proto_msgTypes[2]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Explanation.ProtoReflect.Descriptor instead.
+func (*Explanation) Descriptor() ([]byte, []int) {
+	return file_engine_routing_routing_proto_rawDescGZIP(), []int{2}
+}
+
+func (x *Explanation) GetCause() Explanation_Cause {
+	if x != nil {
+		return x.Cause
+	}
+	return Explanation_NOBODY_ACCEPTS
+}
+
+func (x *Explanation) GetAwaited() []byte {
+	if x != nil {
+		return x.Awaited
+	}
+	return nil
+}
+
+func (x *Explanation) GetUntil() int64 {
+	if x != nil {
+		return x.Until
+	}
+	return 0
+}
+
+func (x *Explanation) GetExcluded() []*Excluded {
+	if x != nil {
+		return x.Excluded
+	}
+	return nil
+}
+
 var File_engine_routing_routing_proto protoreflect.FileDescriptor
 
 const file_engine_routing_routing_proto_rawDesc = "" +
@@ -346,7 +470,19 @@ const file_engine_routing_routing_proto_rawDesc = "" +
 	"\x06raised\x18\xa0\x06 \x01(\bR\x06raised\"P\n" +
 	"\bExcluded\x12\x14\n" +
 	"\x05agent\x18\x01 \x01(\fR\x05agent\x12.\n" +
-	"\x06reason\x18\x02 \x01(\x0e2\x16.parley.routing.ReasonR\x06reason*\xa0\x01\n" +
+	"\x06reason\x18\x02 \x01(\x0e2\x16.parley.routing.ReasonR\x06reason\"\x85\x02\n" +
+	"\vExplanation\x127\n" +
+	"\x05cause\x18\x01 \x01(\x0e2!.parley.routing.Explanation.CauseR\x05cause\x12\x18\n" +
+	"\aawaited\x18\x02 \x01(\fR\aawaited\x12\x14\n" +
+	"\x05until\x18\x03 \x01(\x03R\x05until\x124\n" +
+	"\bexcluded\x18\x04 \x03(\v2\x18.parley.routing.ExcludedR\bexcluded\"W\n" +
+	"\x05Cause\x12\x12\n" +
+	"\x0eNOBODY_ACCEPTS\x10\x00\x12\v\n" +
+	"\aNO_ROOM\x10\x01\x12\f\n" +
+	"\bITS_TURN\x10\x02\x12\x0e\n" +
+	"\n" +
+	"LAST_AGENT\x10\x03\x12\x0f\n" +
+	"\vBETTER_RANK\x10\x04*\xa0\x01\n" +
 	"\x06Reason\x12\x10\n" +
 	"\fREASON_UNSET\x10\x00\x12\x11\n" +
 	"\rNOT_CONNECTED\x10\x01\x12\x11\n" +
@@ -383,23 +519,27 @@ func file_engine_routing_routing_proto_rawDescGZIP() []byte {
 	return file_engine_routing_routing_proto_rawDescData
 }
 
-var file_engine_routing_routing_proto_enumTypes = make([]protoimpl.EnumInfo, 2)
-var file_engine_routing_routing_proto_msgTypes = make([]protoimpl.MessageInfo, 2)
+var file_engine_routing_routing_proto_enumTypes = make([]protoimpl.EnumInfo, 3)
+var file_engine_routing_routing_proto_msgTypes = make([]protoimpl.MessageInfo, 3)
 var file_engine_routing_routing_proto_goTypes = []any{
-	(Reason)(0),      // 0: parley.routing.Reason
-	(Rule)(0),        // 1: parley.routing.Rule
-	(*Record)(nil),   // 2: parley.routing.Record
-	(*Excluded)(nil), // 3: parley.routing.Excluded
+	(Reason)(0),            // 0: parley.routing.Reason
+	(Rule)(0),              // 1: parley.routing.Rule
+	(Explanation_Cause)(0), // 2: parley.routing.Explanation.Cause
+	(*Record)(nil),         // 3: parley.routing.Record
+	(*Excluded)(nil),       // 4: parley.routing.Excluded
+	(*Explanation)(nil),    // 5: parley.routing.Explanation
 }
 var file_engine_routing_routing_proto_depIdxs = []int32{
 	1, // 0: parley.routing.Record.rule:type_name -> parley.routing.Rule
-	3, // 1: parley.routing.Record.excluded:type_name -> parley.routing.Excluded
+	4, // 1: parley.routing.Record.excluded:type_name -> parley.routing.Excluded
 	0, // 2: parley.routing.Excluded.reason:type_name -> parley.routing.Reason
-	3, // [3:3] is the sub-list for method output_type
-	3, // [3:3] is the sub-list for method input_type
-	3, // [3:3] is the sub-list for extension type_name
-	3, // [3:3] is the sub-list for extension extendee
-	0, // [0:3] is the sub-list for field type_name
+	2, // 3: parley.routing.Explanation.cause:type_name -> parley.routing.Explanation.Cause
+	4, // 4: parley.routing.Explanation.excluded:type_name -> parley.routing.Excluded
+	5, // [5:5] is the sub-list for method output_type
+	5, // [5:5] is the sub-list for method input_type
+	5, // [5:5] is the sub-list for extension type_name
+	5, // [5:5] is the sub-list for extension extendee
+	0, // [0:5] is the sub-list for field type_name
 }
 
 func init() { file_engine_routing_routing_proto_init() }
@@ -412,8 +552,8 @@ func file_engine_routing_routing_proto_init() {
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_engine_routing_routing_proto_rawDesc), len(file_engine_routing_routing_proto_rawDesc)),
-			NumEnums:      2,
-			NumMessages:   2,
+			NumEnums:      3,
+			NumMessages:   3,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -102,10 +102,9 @@ func (p *Pool) Lacks(queue id.ID) []*que.Lack {
 	if l == nil || l.pullOnly || !l.requiresSkills() {
 		return nil
 	}
-	accepting := l.acceptingBySkill()
 	counts, lines := map[string]int{}, []*line{} // live conversations and tickets are counted together
 	for n := range l.allLines() {
-		if len(n.needs) == 0 || slices.ContainsFunc(accepting[n.needs[0].skill], func(m *member) bool { return m.meets(n.needs) }) {
+		if len(n.needs) == 0 || slices.ContainsFunc(l.holders[n.needs[0].skill], func(m *member) bool { return m.Accepting && m.meets(n.needs) }) {
 			continue
 		}
 		if counts[n.skills] == 0 {
@@ -121,20 +120,6 @@ func (p *Pool) Lacks(queue id.ID) []*que.Lack {
 		lacks = append(lacks, &que.Lack{Skills: n.namedNeeds(), Waiting: int32(counts[n.skills])})
 	}
 	return lacks
-}
-
-// acceptingBySkill returns the accepting members who have each skill.
-func (l *queueState) acceptingBySkill() map[int32][]*member {
-	accepting := map[int32][]*member{}
-	for s := range l.chats.all() {
-		if !s.Accepting {
-			continue
-		}
-		for _, has := range s.skills {
-			accepting[has.skill] = append(accepting[has.skill], s.member)
-		}
-	}
-	return accepting
 }
 
 // namedNeeds returns the needs with the names that the line's first conversation uses for them.

@@ -20,6 +20,29 @@ func requiring(w routing.Waiting, skills ...*centre.Requirement) routing.Waiting
 	return w
 }
 
+func TestLacksFollowsTheMembers(t *testing.T) {
+	p := routing.NewPool()
+	p.PutWaiting(requiring(waits(101, sales, 1), &centre.Requirement{Name: "German"}))
+	for _, step := range []struct {
+		name   string
+		change func(*routing.Candidate)
+		want   int
+	}{
+		{"busy", func(c *routing.Candidate) { c.Room = 0 }, 0},
+		{"not accepting", func(c *routing.Candidate) { c.Accepting = false }, 1},
+		{"without the skill", func(c *routing.Candidate) { c.Skills = nil }, 1},
+		{"with the skill again", func(*routing.Candidate) {}, 0},
+		{"in no queue", func(c *routing.Candidate) { c.Queues = nil }, 1},
+	} {
+		c := free(1, sales)
+		c.Skills = centre.Levels{"german": 1}
+		step.change(&c)
+		if p.PutCandidate(c); len(p.Lacks(sales)) != step.want {
+			t.Errorf("%s: it lacks %v", step.name, p.Lacks(sales))
+		}
+	}
+}
+
 // A conversation that nobody can take lets those behind it pass, and its circle of agents grows on time.
 func TestRequirementsAreDroppedInSteps(t *testing.T) {
 	p := routing.NewPool()

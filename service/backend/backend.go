@@ -8,6 +8,7 @@ import (
 	"parley/engine/centre"
 	"parley/engine/event"
 	"parley/engine/id"
+	"parley/engine/routing"
 )
 
 // Backend runs the entities of a contact centre. All methods may be called from any goroutine at any time.
@@ -34,6 +35,8 @@ type Backend interface {
 	Find(ctx context.Context, number uint64) (id.Ref, error)
 	// Query asks the indexes of all nodes; it may block. It is called through the queries of the package index, such as index.List.
 	Query(ctx context.Context, q actors.Query) []event.Message
+	// Explain asks the distributor why a conversation waits; it may block. Errors: as View, and entity.ErrClusterVersion.
+	Explain(ctx context.Context, w routing.Waiting) (*routing.Explanation, error)
 	// Shards returns the number of shards of the cluster.
 	Shards() uint16
 	// Beat passes the list of all sessions of this gateway. It is called every 5 s.

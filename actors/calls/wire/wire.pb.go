@@ -844,7 +844,7 @@ type Candidate struct {
 	IdleSince      int64                  `protobuf:"varint,6,opt,name=idle_since,json=idleSince,proto3" json:"idle_since,omitempty"` // unix milliseconds
 	Version        uint64                 `protobuf:"varint,7,opt,name=version,proto3" json:"version,omitempty"`                      // seq of the agent's state
 	TicketRoom     int64                  `protobuf:"varint,170,opt,name=ticket_room,json=ticketRoom,proto3" json:"ticket_room,omitempty"`
-	Skills         map[string]int32       `protobuf:"bytes,8,rep,name=skills,proto3" json:"skills,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"varint,2,opt,name=value"` // levels by centre.SkillKey
+	Skills         map[string]int32       `protobuf:"bytes,8,rep,name=skills,proto3" json:"skills,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"varint,2,opt,name=value"` // unused: the distributor takes the skills from its own configuration
 	Config         uint64                 `protobuf:"varint,9,opt,name=config,proto3" json:"config,omitempty"`                                                                           // version of the configuration; 0 from a node of an earlier release
 	WrappingUp     bool                   `protobuf:"varint,820,opt,name=wrapping_up,json=wrappingUp,proto3" json:"wrapping_up,omitempty"`
 	RoomAfterOffer int64                  `protobuf:"varint,800,opt,name=room_after_offer,json=roomAfterOffer,proto3" json:"room_after_offer,omitempty"`
