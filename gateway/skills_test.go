@@ -103,6 +103,59 @@ func TestSkillsDecideWhoIsOffered(t *testing.T) {
 	})
 }
 
+// Skills that no member of the queue has are saved with a warning.
+func TestWarningsAboutSkills(t *testing.T) {
+	inCentre(t, func(h *testCentre) {
+		admin := h.agent(3)
+		h.giveSkills(0, protocol.Skill{Name: "German", Level: 2})
+		h.giveSkills(1, protocol.Skill{Name: "Tents", Level: 1})
+		empty := done[protocol.VersionOK](admin, "put_queue", map[string]any{"name": "Empty"}).ID
+		other := done[protocol.VersionOK](admin, "put_queue", map[string]any{"name": "Other"}).ID
+		done[protocol.VersionOK](admin, "put_member", map[string]any{"queue": other, "agent": id.Format(id.Agent, demo.People[1].ID), "rank": 1})
+		inboxes := done[protocol.ConfigOK](admin, "config", protocol.Empty{}).Inboxes
+		inbox := inboxes[slices.IndexFunc(inboxes, func(i protocol.InboxConfig) bool { return i.ID == id.Format(id.Inbox, demo.OpenInbox) })]
+		_, conv := h.talk()
+		codes := func(all []protocol.SkillWarning) (text string) {
+			for _, w := range all {
+				text += w.Code + " " + w.Name + ";"
+			}
+			return text
+		}
+		german, tents := protocol.Requirement{Name: "German"}, protocol.Requirement{Name: "Tents"}
+		for _, tt := range []struct {
+			queue  string
+			skills []protocol.Requirement
+			want   string
+		}{
+			{inbox.Queue, []protocol.Requirement{german}, ""},
+			{inbox.Queue, []protocol.Requirement{{Name: "German", Level: 3}, tents}, "skill_not_in_queue German;"},
+			{inbox.Queue, []protocol.Requirement{german, tents}, "skill_not_in_queue German;skill_not_in_queue Tents;"},
+			{other, []protocol.Requirement{german}, "skill_not_in_queue German;"},
+			{empty, []protocol.Requirement{german}, "no_members Empty;"},
+		} {
+			inbox.Topics = &[]protocol.Topic{{Name: "One", Queue: tt.queue, Skills: tt.skills}, {Name: "Two", Queue: tt.queue, Skills: tt.skills}}
+			if ok := done[protocol.PutInboxOK](admin, "put_inbox", protocol.PutInbox{InboxConfig: inbox}); codes(ok.Warnings) != tt.want || ok.ID != inbox.ID {
+				t.Errorf("put_inbox with %v: %+v, want %q", tt.skills, ok, tt.want)
+			}
+			if tt.queue != inbox.Queue {
+				continue
+			}
+			if ok := done[protocol.SetSkillsOK](admin, "set_skills", protocol.SetSkills{Conv: conv, Skills: tt.skills}); codes(ok.Warnings) != tt.want {
+				t.Errorf("set_skills with %v: %+v, want %q", tt.skills, ok, tt.want)
+			}
+			if w := admin.why(conv); (w.Waits == "lacks_skills") != (tt.want != "") {
+				t.Errorf("why with %v: %+v", tt.skills, w)
+			}
+		}
+		for queue, want := range map[string]string{other: "skill_not_in_queue", empty: "no_members"} {
+			rule := protocol.Rule{Name: want, On: "started", Actions: []protocol.Action{{Do: "transfer", Value: queue}, {Do: "require_skill", Value: "German"}}}
+			if got := done[protocol.PutRuleOK](admin, "put_rule", rule).Warnings; len(got) != 1 || got[0].Code != want {
+				t.Errorf("put_rule: %+v, want %s", got, want)
+			}
+		}
+	})
+}
+
 // The record of an offer is found far back in the agent's log, and the strategy has chosen the agent.
 func TestWhyFindsAnOldDecision(t *testing.T) {
 	inCentre(t, func(h *testCentre) {

@@ -25,7 +25,7 @@ var agents = []*Command{
 	ask[protocol.Unassign, protocol.Empty](Command{Name: "unassign", Needs: conversationAssign, Summary: "Return a conversation to its queue."}, unassign),
 	ask[protocol.SetStatus, protocol.Empty](Command{Name: "set_status", Needs: conversationResolve, Summary: "Set the status by hand: pending, on hold and snoozed conversations use no slot."}, setStatus),
 	ask[protocol.SetPriority, protocol.Empty](Command{Name: "set_priority", Needs: conversationLabel, Summary: "Set which conversations of a queue come first."}, setPriority),
-	ask[protocol.SetSkills, protocol.Empty](Command{Name: "set_skills", Needs: conversationLabel, Summary: "Set the skills that an agent needs to be offered a conversation."}, setSkills),
+	ask[protocol.SetSkills, protocol.SetSkillsOK](Command{Name: "set_skills", Needs: conversationLabel, Summary: "Set the skills that an agent needs to be offered a conversation."}, setSkills),
 	read[protocol.OfConv, protocol.WhyOK](Command{Name: "why", Needs: reportRead, Summary: "Explain to whom a conversation was offered, why not to others, and why it still waits."}, why),
 	ask[protocol.OfConv, protocol.Empty](Command{Name: "mute", Needs: conversationResolve, Summary: "Resolve a conversation that the customer's messages do not reopen. The customer is not told."},
 		plain(&conv.Command{Body: &conv.Command_Mute{Mute: &conv.Mute{}}})),
@@ -142,15 +142,6 @@ func setPriority(_ context.Context, _ *Exec, b *protocol.SetPriority) (plan, *pr
 		r.fail("priority")
 	}
 	return plan{target: target, body: &conv.Command{Body: &conv.Command_SetPriority{SetPriority: &conv.SetPriority{Priority: priority}}}}, r.err
-}
-
-func setSkills(_ context.Context, _ *Exec, b *protocol.SetSkills) (plan, *protocol.Error) {
-	var r reader
-	target := r.conv(b.Conv)
-	if b.Skills == nil {
-		r.fail("skills")
-	}
-	return plan{target: target, body: &conv.Command{Body: &conv.Command_SetSkills{SetSkills: &conv.Skills{Required: wire.ReadRequirements(b.Skills)}}}}, r.err
 }
 
 // pick assigns the conversation to the caller (docs/rules.md, T10).

@@ -25,7 +25,7 @@ var configuration = []*Command{
 	ask[protocol.PutQueue, protocol.VersionOK](Command{Name: "put_queue", Needs: queueManage, Summary: "Create or change a queue. Supervisors change those that they manage."}, putQueue),
 	ask[protocol.PutMember, protocol.VersionOK](Command{Name: "put_member", Needs: queueManage, Summary: "Add an agent to a queue, change the rank, or remove the agent. Supervisors do so in the queues that they manage."}, putMember),
 	ask[protocol.ShutQueue, protocol.VersionOK](Command{Name: "shut_queue", Needs: queueManage, Summary: "Close or open a queue at once, whatever its business hours are, and tell the customers who wait."}, shutQueue),
-	ask[protocol.PutInbox, protocol.VersionOK](Command{Name: "put_inbox", Needs: configEdit, Summary: "Create or change an inbox."}, putInbox),
+	ask[protocol.PutInbox, protocol.PutInboxOK](Command{Name: "put_inbox", Needs: configEdit, Summary: "Create or change an inbox."}, putInbox),
 	ask[protocol.PutAgent, protocol.VersionOK](Command{Name: "put_agent", Needs: agentManage, Summary: "Create or change an agent."}, putAgent),
 	ask[protocol.PutLabel, protocol.VersionOK](Command{Name: "put_label", Needs: configEdit, Summary: "Create or change a label."}, putLabel),
 	ask[protocol.PutAttribute, protocol.VersionOK](Command{Name: "put_attribute", Needs: configEdit, Summary: "Create or change a custom attribute."}, putAttribute),
@@ -190,7 +190,18 @@ func shutQueue(_ context.Context, _ *Exec, b *protocol.ShutQueue) (plan, *protoc
 
 func putInbox(_ context.Context, x *Exec, b *protocol.PutInbox) (plan, *protocol.Error) {
 	o := &centre.Inbox{}
-	return x.put(&centre.Inboxes, &b.ID, &b.InboxConfig, b.Expect, o, &cfg.Command{Body: &cfg.Command_PutInbox{PutInbox: o}})
+	p, err := x.put(&centre.Inboxes, &b.ID, &b.InboxConfig, b.Expect, o, &cfg.Command{Body: &cfg.Command_PutInbox{PutInbox: o}})
+	ok, version := &protocol.PutInboxOK{}, p.ok
+	for _, t := range o.Topics {
+		if centre.ValidRequirements(t.Skills) {
+			ok.Warnings = appendSkillWarnings(ok.Warnings, x.Backend.Config(), id.FromBytes(t.Queue), t.Skills)
+		}
+	}
+	p.ok = func(reply event.Message) any {
+		ok.VersionOK = *version(reply).(*protocol.VersionOK)
+		return ok
+	}
+	return p, err
 }
 
 func putAgent(_ context.Context, x *Exec, b *protocol.PutAgent) (plan, *protocol.Error) {

@@ -20,6 +20,24 @@ type SetSkills struct {
 	Skills []Requirement `json:"skills" doc:"at most 10; an empty list removes all"`
 }
 
+// SetSkillsOK answers set_skills.
+type SetSkillsOK struct {
+	Warnings []SkillWarning `json:"warnings,omitempty"`
+}
+
+// PutInboxOK answers the saving of an inbox.
+type PutInboxOK struct {
+	VersionOK
+	Warnings []SkillWarning `json:"warnings,omitempty" doc:"about the skills of the topics in the request"`
+}
+
+// SkillWarning is why conversations that require skills would be offered to nobody. The change is saved nevertheless.
+type SkillWarning struct {
+	Code    string `json:"code" enum:"no_members,skill_not_in_queue"`
+	Name    string `json:"name" doc:"of the queue that has no members, or of the skill"`
+	Message string `json:"message" doc:"in English"`
+}
+
 // SkillsSetBody has the skills that a conversation requires from now on.
 type SkillsSetBody struct {
 	Skills []Requirement `json:"skills,omitempty"`
@@ -36,7 +54,7 @@ type WhyOK struct {
 	Text      string        `json:"text" doc:"the explanation in English"`
 	Decisions []Decision    `json:"decisions" doc:"the last 10 offers of its queues, oldest first"`
 	Rules     []RuleRun     `json:"rules,omitempty" doc:"the last 50 rules that have acted, oldest first"`
-	Waits     string        `json:"waits,omitempty" enum:"pull_only,no_members,lacks_skills,nobody_accepts,no_room,last_agent,better_rank,its_turn" doc:"why it waits without an offer; left out if more than 200 members have its skills and the first 200 cannot take it"`
+	Waits     string        `json:"waits,omitempty" enum:"pull_only,no_members,lacks_skills,nobody_accepts,no_room,last_agent,better_rank,its_turn" doc:"why it waits without an offer; left out if the node that routes its queue does not answer, or may be of an older release"`
 	Passed    []Passed      `json:"passed,omitempty" doc:"while it waits: up to 20 members who have its skills and cannot take it now"`
 	Lacks     []Requirement `json:"lacks,omitempty" doc:"while it waits: the skills for which no member accepts conversations"`
 	Inactive  bool          `json:"inactive,omitempty" doc:"it is pending and uses no slot because its customer was silent"`

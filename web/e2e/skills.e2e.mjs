@@ -201,6 +201,11 @@ test('an agent changes the skills that a conversation requires, and one with a t
   await narrow(one, 'a long name');
   assert.equal((await offered(one)).offered_to.name, 'Marta Kowalczyk');
 
+  await page.getByRole('button', { name: 'Change required skills' }).click();
+  await sheet.getByLabel('Level of German').selectOption('5');
+  await sheet.getByRole('button', { name: 'Save' }).click();
+  await page.getByText('No member of Support has German 5+.').first().waitFor();
+
   await centre.agents.Ines.call('set_skills', { conv, skills: [{ name: 'German', level: 4, for_ms: 1_000 }] });
   await page.locator('.act', { hasText: 'German 4+ for 1 sec' }).waitFor();
   await until(async () => (await page.locator('.props .skill').count()) === 0, 'the end of the requirement');

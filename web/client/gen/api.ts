@@ -5991,7 +5991,7 @@ export interface components {
             /** @description Sent once, as soon as the conversation begins, unless the queue has a greeting. Up to 10000 characters. Default: none. */
             greeting?: string;
             /** @description inb_… */
-            id?: string;
+            id: string;
             /**
              * Format: int32
              * @description How many conversations can begin in this inbox on each server of the cluster. 1 to 10000. Default: no limit. A change without this field leaves it as it is.
@@ -6089,6 +6089,14 @@ export interface components {
              * @description How many conversations one browser can begin, half of them at once. 1 to 10000. Default: 20. A change without this field leaves it as it is.
              */
             visitor_starts?: number;
+        };
+        PutInboxOK: {
+            /** @description of the pool, queue, inbox, agent, label or attribute */
+            id?: string;
+            /** Format: int64 */
+            version: number;
+            /** @description about the skills of the topics in the request */
+            warnings?: components["schemas"]["SkillWarning"][];
         };
         PutLabel: {
             /** @description Nobody can add the label any more. It stays where it is. */
@@ -7416,6 +7424,9 @@ export interface components {
             /** @description at most 10; an empty list removes all */
             skills: components["schemas"]["Requirement"][];
         };
+        SetSkillsOK: {
+            warnings?: components["schemas"]["SkillWarning"][];
+        };
         SetStatus: {
             conv: string;
             /** @enum {string} */
@@ -7493,6 +7504,14 @@ export interface components {
              */
             level: number;
             /** @description at most 50 characters */
+            name: string;
+        };
+        SkillWarning: {
+            /** @enum {string} */
+            code: "no_members" | "skill_not_in_queue";
+            /** @description in English */
+            message: string;
+            /** @description of the queue that has no members, or of the skill */
             name: string;
         };
         SkillsSetBody: {
@@ -7973,7 +7992,7 @@ export interface components {
              */
             until?: number;
             /**
-             * @description why it waits without an offer; left out if more than 200 members have its skills and the first 200 cannot take it
+             * @description why it waits without an offer; left out if the node that routes its queue does not answer, or may be of an older release
              * @enum {string}
              */
             waits?: "pull_only" | "no_members" | "lacks_skills" | "nobody_accepts" | "no_room" | "last_agent" | "better_rank" | "its_turn";
@@ -10456,7 +10475,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["VersionOK"];
+                    "application/json": components["schemas"]["PutInboxOK"];
                 };
             };
             /** @description An error with a code of the one table. */
@@ -11555,7 +11574,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["Empty"];
+                    "application/json": components["schemas"]["SetSkillsOK"];
                 };
             };
             /** @description An error with a code of the one table. */

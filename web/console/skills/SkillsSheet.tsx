@@ -5,7 +5,7 @@ import { errorText } from '../session/errorText';
 import { Sheet, SheetTitle } from '../ui/Sheet';
 import { t } from './locales';
 import { RequirementList } from './SkillLists';
-import { activeRequirements } from './skills';
+import { activeRequirements, skillsText } from './skills';
 
 /** Changes the skills that a conversation requires. */
 export function SkillsSheet({ row, close }: { row: Row; close: () => void }) {
@@ -20,7 +20,9 @@ export function SkillsSheet({ row, close }: { row: Row; close: () => void }) {
     const skills = activeRequirements(required, live.now()).filter((r) => r.name !== '');
     setBusy(true);
     try {
-      await live.connection.call('set_skills', { conv: row.conv, skills });
+      const { warnings = [] } = await live.connection.call('set_skills', { conv: row.conv, skills });
+      const unmet = skills.filter((r) => warnings.some((w) => w.code === 'no_members' || w.name === r.name));
+      if (unmet.length > 0) live.toast(t('skillsNotInQueue', { queue: row.queue.name, skills: skillsText(unmet) }));
       close();
     } catch (error) {
       setProblem(errorText(error));

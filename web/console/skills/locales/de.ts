@@ -12,6 +12,8 @@ export const words = {
   skillsTitle: 'Erforderliche Fähigkeiten',
   skillsMean:
     'Für das Gespräch werden nur Agenten angefragt, die alle diese Fähigkeiten haben. Eine Fähigkeit mit einer Dauer entfällt nach deren Ablauf.',
+  skillsNotInQueue:
+    'Kein Mitglied von {queue} hat {skills}. Solange das erforderlich ist, wird für dieses Gespräch niemand angefragt.',
   saveSkills: 'Speichern',
   whyAutomatic: 'Automatisch angenommen',
   whyInactive: 'Es wartet auf Antwort und belegt keinen Platz, weil der Kunde nicht geantwortet hat.',

@@ -13,6 +13,7 @@ export const words = {
   skillsTitle: 'Required skills',
   skillsMean:
     'The conversation is only offered to agents who have all of these skills. A skill with a time is dropped when that time is over.',
+  skillsNotInQueue: 'No member of {queue} has {skills}. The conversation is offered to nobody while that is required.',
   saveSkills: 'Save',
   whyAutomatic: 'Accepted automatically',
   whyInactive: 'It is pending and uses no slot, because the customer did not answer.',

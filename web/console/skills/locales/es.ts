@@ -12,6 +12,8 @@ export const words = {
   skillsTitle: 'Habilidades requeridas',
   skillsMean:
     'La conversación solo se ofrece a los agentes que tienen todas estas habilidades. Una habilidad con duración deja de requerirse al terminar ese tiempo.',
+  skillsNotInQueue:
+    'Ningún miembro de {queue} tiene {skills}. Mientras se requiera, esta conversación no se ofrece a nadie.',
   saveSkills: 'Guardar',
   whyAutomatic: 'Aceptada automáticamente',
   whyInactive: 'Está pendiente y no ocupa ningún puesto porque el cliente no ha respondido.',

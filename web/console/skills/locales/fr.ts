@@ -12,6 +12,8 @@ export const words = {
   skillsTitle: 'Compétences requises',
   skillsMean:
     'La conversation n’est proposée qu’aux conseillers qui ont toutes ces compétences. Une compétence avec une durée n’est plus requise une fois celle-ci écoulée.',
+  skillsNotInQueue:
+    'Aucun membre de {queue} n’a {skills}. Tant que c’est requis, cette conversation n’est proposée à personne.',
   saveSkills: 'Enregistrer',
   whyAutomatic: 'Acceptée automatiquement',
   whyInactive: 'Elle est en attente et n’occupe aucune place, car le client n’a pas répondu.',

@@ -12,6 +12,8 @@ export const words = {
   skillsTitle: 'Wymagane umiejętności',
   skillsMean:
     'Rozmowa jest proponowana tylko konsultantom, którzy mają wszystkie te umiejętności. Umiejętność z podanym czasem przestaje być wymagana po jego upływie.',
+  skillsNotInQueue:
+    'Nikt w kolejce {queue} nie ma: {skills}. Dopóki jest to wymagane, ta rozmowa nie jest nikomu proponowana.',
   saveSkills: 'Zapisz',
   whyAutomatic: 'Przyjęte automatycznie',
   whyInactive: 'Rozmowa oczekuje i nie zajmuje miejsca, bo klient nie odpowiedział.',
