@@ -125,6 +125,9 @@ test('everyday: a keyword rule is tried, saved, and named in the timeline', asyn
   await then.getByText('Enter or choose a value').waitFor();
   await choose(then, 'Value', 'Deadline');
   await choose(any, 'Operator', 'matches the pattern');
+  await control(any, 'Value').fill('a'.repeat(10_000));
+  await tryIt();
+  await any.getByText('At most 500 characters, these are 10,000').waitFor();
   await control(any, 'Value').fill('(Friday');
   await tryIt();
   await any.getByText('The pattern has an error').waitFor();
@@ -296,6 +299,33 @@ test('what is typed while a new rule is being saved stays in the editor', async 
     rules.map((r) => r.name),
     ['Close at once'],
   );
+  await one.leave();
+});
+
+test('a switch moves before the answer, and a double click does not replace the version of a colleague', async () => {
+  let release;
+  const answered = new Promise((resolve) => (release = resolve));
+  const rule = { name: 'Hurry', on: 'started', actions: [{ do: 'set_priority', value: 'high' }] };
+  const one = await place.open('/settings/rules', {
+    self: 'Lindiwe',
+    calm: true,
+    hold: { put_rule: () => answered },
+    before: async ({ centre }) => (rule.id = (await centre.agents.Lindiwe.call('put_rule', rule)).id),
+  });
+  const { page, centre } = one;
+  await page.getByRole('switch').uncheck();
+  release();
+  await entry(page, 'Hurry').getByText('Off', { exact: true }).waitFor();
+
+  await page.getByRole('link', { name: 'Hurry' }).click();
+  await page.getByRole('textbox', { name: 'Name' }).fill('Mine');
+  await centre.agents.Lindiwe.call('put_rule', { ...rule, actions: [{ do: 'set_priority', value: 'low' }] });
+  const button = page.getByRole('button', { name: /^Save/ });
+  await button.click();
+  await page.locator('.rule-theirs', { hasText: 'set the priority to Low' }).waitFor();
+  await button.dispatchEvent('click', { detail: 2 });
+  await accessible(one, 'the conflict');
+  assert.equal((await centre.agents.Lindiwe.call('rules')).rules[0].name, 'Hurry');
   await one.leave();
 });
 

@@ -16,13 +16,14 @@ import { type Entry, faultOf, MAX } from './rule';
 import { SentenceText } from './SentenceText';
 import type { Draft } from './useDraft';
 import type { Loaded } from './useOrderedList';
+import type { Vocabulary } from './vocabulary';
 
 /** The fields whose faults are shown at their controls. */
 const AT_CONTROL = /^(name|on|all|any|actions|\w+_ms)$/;
 
 /** The page that edits a rule or a policy: its sentence, its name, the given parts of the form, and the buttons. */
 export function EntryEditor<T extends Entry>({
-  loaded: { list, rows, readOnly },
+  loaded: { list, rows, words, readOnly },
   draft,
   parent,
   untitled,
@@ -36,7 +37,7 @@ export function EntryEditor<T extends Entry>({
   /** The name and the address of the list. */
   parent: readonly [string, string];
   untitled: string;
-  sentence: readonly Part[];
+  sentence: (entry: T, words: Vocabulary) => Part[];
   deleteMeans: string;
   effect?: ReactNode;
   children: ReactNode;
@@ -66,7 +67,7 @@ export function EntryEditor<T extends Entry>({
     <Page crumbs={[[settings('settings'), '/settings'], parent]} title={saved?.entry.name ?? untitled} effect={effect}>
       <div className="rule-lead">
         <p>
-          <SentenceText parts={sentence} />
+          <SentenceText parts={sentence(draft.value, words)} />
         </p>
         <Problems of={saved?.problems ?? []} />
         {readOnly && <p className="hint">{t('onlyAdminsChange')}</p>}
@@ -104,7 +105,21 @@ export function EntryEditor<T extends Entry>({
           <p className="t-bad" role="alert" dir="auto">
             {general?.text}
           </p>
-          <button type="button" className="btn pri" aria-disabled={draft.busy} onClick={() => void submit()}>
+          {general?.theirs && (
+            <p className="rule-sentence rule-theirs">
+              <b dir="auto">{general.theirs.name}</b>{' '}
+              {general.theirs.off && <span className="chip">{t('entryOff')}</span>}
+              <br />
+              <SentenceText parts={sentence(general.theirs as T, words)} />
+            </p>
+          )}
+          <button
+            type="button"
+            className="btn pri"
+            aria-disabled={draft.busy}
+            // The second half of a double click must not confirm that a colleague's version is replaced.
+            onClick={(e) => e.detail < 2 && void submit()}
+          >
             {settings(draft.busy ? 'saving' : 'save')} <CommandKeys id="save" />
           </button>
           <Link className="btn" to={parent[1]} state={{ shown: id }} onClick={() => (finished.current = true)}>

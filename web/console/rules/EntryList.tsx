@@ -94,6 +94,13 @@ const Line = memo(function Line({
   useEffect(() => void (shown && link.current!.focus()), [shown]);
   const { name, off } = entry;
   const failed = (error: unknown) => live.toast(errorText(error), { bad: true });
+  /** The position of the switch until the server has answered its last click. */
+  const [wanted, setWanted] = useState<{ off: boolean }>();
+  const turn = async (next: { off: boolean }) => {
+    setWanted(next);
+    await list.setOff(entry.id!, next.off).catch(failed);
+    setWanted((latest) => (latest === next ? undefined : latest));
+  };
   const mover = (by: -1 | 1, label: string, impossible: boolean) => (
     // A disabled button would lose the focus when its row arrives at the end.
     <button
@@ -139,8 +146,8 @@ const Line = memo(function Line({
               role="switch"
               className="sw"
               aria-label={t('entryActiveNamed', { name })}
-              checked={!off}
-              onChange={() => void list.setOff(entry.id!, !off).catch(failed)}
+              checked={!(wanted ?? entry).off}
+              onChange={(e) => void turn({ off: !e.target.checked })}
             />
             {mover(-1, lists('moveNameUp', { name }), index === 0)}
             {mover(1, t('moveNameDown', { name }), last)}

@@ -46,7 +46,7 @@ function PolicyEditor({ loaded, saved }: { loaded: Loaded<Policy>; saved: Policy
       draft={draft}
       parent={[settings('serviceLevelsPage'), PATH]}
       untitled={t('newPolicy')}
-      sentence={policySentence(policy, words)}
+      sentence={policySentence}
       deleteMeans={t('deletePolicyMeans')}
     >
       <Conditions draft={draft} words={words} first="priority" readOnly={readOnly} />

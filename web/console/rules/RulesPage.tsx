@@ -87,7 +87,7 @@ function RuleEditor({ loaded, saved }: { loaded: Loaded<Rule>; saved: Rule | und
       draft={draft}
       parent={[settings('rulesPage'), PATH]}
       untitled={t('newRule')}
-      sentence={ruleSentence(rule, words)}
+      sentence={ruleSentence}
       deleteMeans={t('deleteRuleMeans')}
       effect={
         !readOnly && (

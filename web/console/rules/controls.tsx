@@ -114,7 +114,6 @@ export function ValueInput({ input, ...props }: Omit<ControlProps, 'label'> & { 
         step="any"
         dir="auto"
         autoComplete="off"
-        maxLength={MAX.value}
         list={input.suggestions && id}
         value={value}
         onChange={(e) => set(e.target.value)}

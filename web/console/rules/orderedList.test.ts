@@ -24,6 +24,8 @@ async function centre(...orders: number[]) {
       rows: server.entries.map((entry) => ({ entry, problems: [] })),
     }),
     put: async (entry, version) => {
+      if (entry.id && !server.entries.some((e) => e.id === entry.id))
+        throw new Refusal({ code: 'not_found', message: '' });
       if (version !== server.version) throw new Refusal({ code: 'config_changed', message: '' });
       server.puts++;
       return server.write(entry);
@@ -71,8 +73,8 @@ test('a save is refused only if the same entry was changed or deleted, and keeps
 
   server.write({ ...b, name: 'theirs' });
   await expect(list.save({ ...b, name: 'B' }, b)).rejects.toEqual(new EditConflict({ ...b, name: 'theirs' }));
-  await list.remove('b');
-  await expect(list.save({ ...b, name: 'B' }, b)).rejects.toEqual(new EditConflict(undefined));
+  const theirs = server.entries.shift();
+  await expect(list.save({ ...b, name: 'B' }, theirs)).rejects.toEqual(new EditConflict(undefined));
   await list.save({ ...b, name: 'B' }, undefined);
   expect(server.names()).toBe('AB');
 });

@@ -94,6 +94,9 @@ function moved<T extends Entry>(entries: readonly T[], from: number, to: number)
 /** How often a change is made again after somebody else has saved any part of the configuration. */
 const ATTEMPTS = 5;
 
+/** The refusals that an outdated list causes. The server looks for a deleted entry before it compares the version. */
+const OUTDATED = new Set(['config_changed', 'not_found']);
+
 /** The rules or the policies of the centre, in their order. Changes are made one after the other. */
 export class OrderedList<T extends Entry> {
   readonly #commands: Commands<T>;
@@ -170,7 +173,7 @@ export class OrderedList<T extends Entry> {
             saved = await this.#commands.put(entry, saved.version);
           return saved;
         } catch (error) {
-          if (attempt === ATTEMPTS || !(error instanceof Refusal) || error.code !== 'config_changed') throw error;
+          if (attempt === ATTEMPTS || !(error instanceof Refusal) || !OUTDATED.has(error.code)) throw error;
         } finally {
           await this.#load();
         }

@@ -1,8 +1,9 @@
 import { Refusal } from '@parley/client';
 import type { components } from '../../client/gen/api';
 import { blank } from '../../kit/blank';
-import { locale } from '../i18n';
+import { locale, number } from '../i18n';
 import { refusal } from '../session/errorText';
+import { t as settings } from '../settings/locales';
 import { spanWords } from '../settings/model/span';
 import { t } from './locales';
 import { splitVersions } from './versions';
@@ -29,6 +30,8 @@ export interface Fault {
   field: string;
   index?: number;
   text: string;
+  /** The version that somebody else has saved meanwhile. */
+  theirs?: Entry;
 }
 
 /** Returns the fault that the server has found. */
@@ -49,11 +52,18 @@ export function keyAndValue(pair: string): [key: string, value: string] {
 
 export const nameFaults = ({ name }: Entry): Fault[] => (blank(name) ? [{ field: 'name', text: t('nameNeeded') }] : []);
 
+/** The fields do not cut what is pasted, because the beginning of a value or a pattern means something else. */
+function lengthFault(value: string): string {
+  const { length } = [...value];
+  return length > MAX.value ? settings('mostChars', { most: number(MAX.value), n: number(length) }) : '';
+}
+
 function conditionFaults(entry: Entry): Fault[] {
   return (['all', 'any'] as const).flatMap((field) =>
-    (entry[field] ?? []).flatMap(({ op, value = '' }, index) =>
-      op !== 'present' && value === '' ? { field, index, text: t('valueNeeded') } : [],
-    ),
+    (entry[field] ?? []).flatMap(({ op, value = '' }, index) => {
+      const text = op !== 'present' && value === '' ? t('valueNeeded') : lengthFault(value);
+      return text ? { field, index, text } : [];
+    }),
   );
 }
 

@@ -55,7 +55,8 @@ export function useDraft<T extends Entry>(initial: T, { list }: Loaded<T>, check
       setBusy(false);
       if (error instanceof EditConflict) {
         replaces.current = error.saved as T | undefined;
-        report([{ field: '', text: t(error.saved ? 'entryChangedMeanwhile' : 'entryDeletedMeanwhile') }]);
+        const theirs = replaces.current;
+        report([{ field: '', text: t(theirs ? 'entryChangedMeanwhile' : 'entryDeletedMeanwhile'), theirs }]);
       } else report([faultOf(error)]);
       return false;
     }

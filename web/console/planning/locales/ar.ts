@@ -11,7 +11,7 @@ export const words = {
   startReplay: 'إعادة التشغيل',
   stopReplay: 'إيقاف',
   simulating: 'المحاكاة جارية…',
-  replayNeedsValid: 'صحّح الحقول المحددة أولًا.',
+  replayNeedsValid: 'أكمل النموذج أو صحّحه أولًا.',
   replayOutdated: 'اختلفت التغييرات أو الفترة. أعد التشغيل لترى أثرها.',
   replayedCustomers: 'عملاء',
   replayedAll: 'كل قوائم الانتظار',

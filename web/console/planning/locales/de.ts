@@ -12,7 +12,7 @@ export const words = {
   startReplay: 'Nachspielen',
   stopReplay: 'Anhalten',
   simulating: 'Die Simulation läuft …',
-  replayNeedsValid: 'Korrigieren Sie zuerst die markierten Felder.',
+  replayNeedsValid: 'Vervollständigen oder korrigieren Sie zuerst das Formular.',
   replayOutdated:
     'Die Änderungen oder der Zeitraum sind jetzt andere. Spielen Sie erneut nach, um die Wirkung zu sehen.',
   replayedCustomers: 'Kunden von',

@@ -11,7 +11,7 @@ export const words = {
   startReplay: 'Replay',
   stopReplay: 'Stop',
   simulating: 'The simulation is running…',
-  replayNeedsValid: 'Correct the marked fields first.',
+  replayNeedsValid: 'Complete or correct the form first.',
   replayOutdated: 'The changes or the time are different now. Replay again to see their effect.',
   replayedCustomers: 'Customers of',
   replayedAll: 'All queues',

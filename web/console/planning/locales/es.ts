@@ -12,7 +12,7 @@ export const words = {
   startReplay: 'Reproducir',
   stopReplay: 'Detener',
   simulating: 'La simulación está en curso…',
-  replayNeedsValid: 'Corrige primero los campos marcados.',
+  replayNeedsValid: 'Completa o corrige primero el formulario.',
   replayOutdated: 'Los cambios o el periodo son otros ahora. Reproduce de nuevo para ver su efecto.',
   replayedCustomers: 'Clientes de',
   replayedAll: 'Todas las colas',

@@ -12,7 +12,7 @@ export const words = {
   startReplay: 'Rejouer',
   stopReplay: 'Arrêter',
   simulating: 'La simulation est en cours…',
-  replayNeedsValid: 'Corrigez d’abord les champs signalés.',
+  replayNeedsValid: 'Complétez ou corrigez d’abord le formulaire.',
   replayOutdated: 'Les modifications ou la période ont changé. Rejouez pour voir leur effet.',
   replayedCustomers: 'Clients de',
   replayedAll: 'Toutes les files d’attente',

@@ -12,7 +12,7 @@ export const words = {
   startReplay: 'Odtwórz',
   stopReplay: 'Zatrzymaj',
   simulating: 'Trwa symulacja…',
-  replayNeedsValid: 'Najpierw popraw zaznaczone pola.',
+  replayNeedsValid: 'Najpierw uzupełnij lub popraw formularz.',
   replayOutdated: 'Zmiany lub okres są teraz inne. Odtwórz ponownie, aby zobaczyć skutek.',
   replayedCustomers: 'Klienci z',
   replayedAll: 'Wszystkie kolejki',
