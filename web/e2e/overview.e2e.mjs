@@ -58,6 +58,15 @@ test('the overview of the demo has figures, hours, queues and agents, and its li
     .click();
   await page.getByRole('columnheader', { name: 'With chats (h)' }).waitFor();
   await shot('occupancy');
+  // The second choice is made before the page has drawn the first.
+  await page.locator('.rep-choice select').evaluateAll(([figure, period]) => {
+    figure.value = 'rule_runs';
+    figure.dispatchEvent(new Event('change', { bubbles: true }));
+    period.value = 'week';
+    period.dispatchEvent(new Event('change', { bubbles: true }));
+  });
+  await page.getByRole('heading', { name: 'Runs of rules' }).waitFor();
+  await page.getByLabel('Show by').selectOption({ label: 'Rule' });
   await page.getByRole('link', { name: 'Overview' }).click();
   await agents.getByRole('table').waitFor();
   const size = page.viewportSize();

@@ -23,9 +23,11 @@ import {
   type Choice,
   choiceOf,
   CLOSED,
+  filtersByAgent,
   heightOf,
   INTERVALS,
   LIMITS,
+  metricOf,
   METRICS,
   newestFirst,
   openedOf,
@@ -72,6 +74,9 @@ export function Reports() {
     };
   }, [live, online, query, ofAgents, overview]);
   const set = useChange();
+  // The figure is that of the browser's address: the page may not have drawn the previous choice yet.
+  const choose: typeof set = (change) =>
+    set({ figure: metricOf(new URLSearchParams(location.search)), ...change, ...CLOSED });
   const report = answer?.query === query ? answer.report : undefined;
   return (
     <>
@@ -99,7 +104,7 @@ export function Reports() {
       </div>
       <Strips />
       <div className="rep" role="region" aria-label={t('reports')} tabIndex={0}>
-        <Choose choice={choice} set={(change) => set({ figure: choice.metric, ...change, ...CLOSED })} />
+        <Choose choice={choice} set={choose} />
         {overview ? (
           <Overview choice={choice} zone={zone} whyNot={whyNot} />
         ) : ofAgents ? (
@@ -132,10 +137,13 @@ function whyNot(error: unknown): string {
   return field === 'until' ? t('endsBefore') : refusal(error).said;
 }
 
+const groupNames = ({ metric }: Choice) =>
+  metric === 'rule_runs' ? { ...list('groupNames'), agent: t('byRule') } : list('groupNames');
+
 function Choose({ choice, set }: { choice: Choice; set: ReturnType<typeof useChange> }) {
   const centre = useLiveState((s) => s.centre);
   const former = useLiveState((s) => s.former);
-  const agents = shownOf(choice.metric).includes('agent');
+  const agents = filtersByAgent(choice.metric);
   const shorts = shortOf(choice.metric);
   const names = (of: readonly string[], texts: Readonly<Record<string, string>>) =>
     of.map((id) => (
@@ -185,7 +193,7 @@ function Choose({ choice, set }: { choice: Choice; set: ReturnType<typeof useCha
         ))}
       {choice.metric !== 'states' &&
         choice.metric !== 'overview' &&
-        select(t('groupedBy'), 'by', choice.by, names(shownOf(choice.metric), list('groupNames')))}
+        select(t('groupedBy'), 'by', choice.by, names(shownOf(choice.metric), groupNames(choice)))}
       {choice.metric === 'service_level' &&
         select(
           t('limitOfLevel'),
@@ -384,7 +392,7 @@ function Figure({
           <table className="tbl blocks">
             <thead>
               <tr>
-                <th>{list('groupNames')[choice.by]}</th>
+                <th>{groupNames(choice)[choice.by]}</th>
                 {columns.map((c) => (
                   <th key={c} className="r">
                     {heading(c)}
@@ -515,7 +523,7 @@ function saveReport(live: Live, { definition: { metric, unit, zone }, rows }: Re
   };
   const table = [
     [
-      list('groupNames')[choice.by]!,
+      groupNames(choice)[choice.by]!,
       ...COLUMNS[unit].map(
         (c) => list('columnNames')[(times && TIMES[c]) || c]! + (unit === 'duration' && c !== 'count' ? ' (s)' : ''),
       ),

@@ -21,6 +21,7 @@ test('shares change by points, other figures by a share, and nothing is compared
     -0.25,
     undefined,
   ]);
+  expect(changeOf(0.0354, 0.0376, 'share')).toBe(-0.3); // 3.5 % and 3.8 %
   expect(changeOf(0.5, undefined, 'share')).toBeUndefined();
 });
 

@@ -53,7 +53,7 @@ export function previousOf(days: Days, now: number, zone: string): { since: numb
 /** The change of a share in percentage points, and of other figures as a share of the earlier value. */
 export function changeOf(now: number | undefined, before: number | undefined, unit: Unit): number | undefined {
   if (now === undefined || before === undefined) return undefined;
-  if (unit === 'share') return Math.round((now - before) * 1000) / 10;
+  if (unit === 'share') return (Math.round(now * 1000) - Math.round(before * 1000)) / 10; // as shown
   const [to, from] = unit === 'duration' ? [Math.floor(now / 1000), Math.floor(before / 1000)] : [now, before]; // as shown
   return from === 0 ? undefined : Math.round((to / from - 1) * 100) / 100;
 }

@@ -117,3 +117,7 @@ test('behind a row are the conversations of its interval or group', () => {
     conversations: 50,
   });
 });
+
+test('the agent who was chosen for another figure does not hide the runs of rules', () => {
+  expect(['handling', 'rule_runs'].map((figure) => choice(`figure=${figure}&agent=a`).agent)).toEqual(['a', '']);
+});

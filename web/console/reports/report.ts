@@ -163,8 +163,15 @@ export function shownOf(metric: Metric): Shown[] {
   return [...INTERVALS, ...(FEWER_GROUPS[metric] ?? GROUPS)];
 }
 
+/** The runs of rules have the rule in the place of the agent, so no agent has any. */
+export const filtersByAgent = (metric: Metric): boolean => metric !== 'rule_runs' && shownOf(metric).includes('agent');
+
+/** Returns the figure of an address. One that has only a grouping shows the volume. */
+export const metricOf = (search: URLSearchParams): Metric =>
+  one(METRICS, search.get('figure'), search.has('by') ? 'volume' : 'overview');
+
 export function choiceOf(search: URLSearchParams, now: number, zone: string): Choice {
-  const metric = one(METRICS, search.get('figure'), search.has('by') ? 'volume' : 'overview');
+  const metric = metricOf(search);
   const days = periodOf(search, now, zone);
   const { period } = days;
   const usual = period === 'today' || period === 'yesterday' ? 'hour' : period === 'year' ? 'month' : 'day';
@@ -180,7 +187,7 @@ export function choiceOf(search: URLSearchParams, now: number, zone: string): Ch
     short,
     business,
     queue: search.get('queue') ?? '',
-    agent: shownOf(metric).includes('agent') ? (search.get('agent') ?? '') : '',
+    agent: filtersByAgent(metric) ? (search.get('agent') ?? '') : '',
   };
 }
 

@@ -108,7 +108,7 @@ export const words = {
       'Weitere Antworten innerhalb ihres Ziels, als Anteil an diesen und den verfehlten Zielen. Das wird gemessen, solange es eine Service-Level-Richtlinie gibt.',
     resolution_target:
       'Lösungen innerhalb ihres Ziels, als Anteil an diesen und den verfehlten Zielen. Das wird gemessen, solange es eine Service-Level-Richtlinie gibt.',
-    rule_runs: 'Wie oft Regeln ausgeführt wurden. Nach Agent: die Regel.',
+    rule_runs: 'Wie oft Regeln ausgeführt wurden.',
     program_replies:
       'Nachrichten, die Programme mit einem API-Schlüssel an Kunden gesendet haben. Sie zählen für keinen Agenten. Nach Agent: das Programm, das sie gesendet hat.',
     states:
@@ -122,6 +122,7 @@ export const words = {
     year: 'Letzte 12 Monate',
     days: 'Gewählte Tage',
   },
+  byRule: 'Regel',
   groupNames: {
     '15m': '15 Minuten',
     hour: 'Stunde',

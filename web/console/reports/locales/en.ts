@@ -106,7 +106,7 @@ export const words = {
       'Further replies within their target, as a share of these and the targets that were missed. It is measured while the centre has a service level policy.',
     resolution_target:
       'Resolutions within their target, as a share of these and the targets that were missed. It is measured while the centre has a service level policy.',
-    rule_runs: 'How often rules have acted. By agent: the rule.',
+    rule_runs: 'How often rules have acted.',
     program_replies:
       'Messages that programs sent to customers with an API key. They count for no agent. By agent: the program that sent them.',
     states:
@@ -120,6 +120,7 @@ export const words = {
     year: 'Last 12 months',
     days: 'Chosen days',
   } as Record<string, string>,
+  byRule: 'Rule',
   groupNames: {
     '15m': '15 minutes',
     hour: 'Hour',

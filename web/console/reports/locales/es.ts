@@ -107,7 +107,7 @@ export const words = {
       'Respuestas siguientes dentro de su objetivo, como proporción de estas y de los objetivos incumplidos. Se mide mientras el centro tenga una política de nivel de servicio.',
     resolution_target:
       'Resoluciones dentro de su objetivo, como proporción de estas y de los objetivos incumplidos. Se mide mientras el centro tenga una política de nivel de servicio.',
-    rule_runs: 'Cuántas veces han actuado las reglas. Por agente: la regla.',
+    rule_runs: 'Cuántas veces han actuado las reglas.',
     program_replies:
       'Mensajes que los programas enviaron a los clientes con una clave de API. No cuentan para ningún agente. Por agente: el programa que los envió.',
     states:
@@ -121,6 +121,7 @@ export const words = {
     year: 'Últimos 12 meses',
     days: 'Días elegidos',
   },
+  byRule: 'Regla',
   groupNames: {
     '15m': '15 minutos',
     hour: 'Hora',

@@ -107,7 +107,7 @@ export const words = {
       'Réponses suivantes dans leur délai, en proportion de celles-ci et des objectifs manqués. La mesure a lieu tant que le centre a une politique de niveau de service.',
     resolution_target:
       'Résolutions dans leur délai, en proportion de celles-ci et des objectifs manqués. La mesure a lieu tant que le centre a une politique de niveau de service.',
-    rule_runs: 'Combien de fois des règles ont agi. Par agent : la règle.',
+    rule_runs: 'Combien de fois des règles ont agi.',
     program_replies:
       'Messages que des programmes ont envoyés aux clients avec une clé API. Ils ne comptent pour aucun conseiller. Par conseiller : le programme qui les a envoyés.',
     states:
@@ -121,6 +121,7 @@ export const words = {
     year: '12 derniers mois',
     days: 'Jours choisis',
   },
+  byRule: 'Règle',
   groupNames: {
     '15m': '15 minutes',
     hour: 'Heure',

@@ -105,7 +105,7 @@ export const words = {
       'Kolejne odpowiedzi w terminie, jako udział w sumie ich oraz niedotrzymanych celów. Pomiar trwa, dopóki centrum ma zasadę poziomu obsługi.',
     resolution_target:
       'Rozwiązania w terminie, jako udział w sumie ich oraz niedotrzymanych celów. Pomiar trwa, dopóki centrum ma zasadę poziomu obsługi.',
-    rule_runs: 'Ile razy zadziałały reguły. Według konsultanta: reguła.',
+    rule_runs: 'Ile razy zadziałały reguły.',
     program_replies:
       'Wiadomości, które programy wysłały do klientów za pomocą klucza API. Nie liczą się żadnemu konsultantowi. Według konsultanta: program, który je wysłał.',
     states:
@@ -119,6 +119,7 @@ export const words = {
     year: 'Ostatnie 12 miesięcy',
     days: 'Wybrane dni',
   },
+  byRule: 'Reguła',
   groupNames: {
     '15m': '15 minut',
     hour: 'Godzina',
