@@ -228,6 +228,7 @@ function Figures({
       .filter((b) => b.figure === figure)
       .map((b) => b.about)
       .join(', ');
+  const inOrder = alert('waiting') ? '' : t('allWithin');
   const waitingList = ofTeam(`/queues/all?${then}`, `/queues/${only}?${then}`);
   return (
     <ul className={`card kpis ${tickets > 0 ? 'nine' : ''}`}>
@@ -237,7 +238,7 @@ function Figures({
         name={t('statusWaiting')}
         value={String(waiting)}
         tone={late > 0 ? 'bad' : ''}
-        words={attendable === 0 ? none : late > 0 ? count('queuesBeyond', late) : t('allWithin')}
+        words={attendable === 0 ? none : late > 0 ? count('queuesBeyond', late) : inOrder}
       />
       <Figure
         to={
