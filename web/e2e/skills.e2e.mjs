@@ -102,6 +102,9 @@ test('an administrator gives skills, lets a topic require one, and chooses the s
     .click();
   await save();
   assert.deepEqual((await saved('agents', ELODIE)).skills, [{ name: 'Swiss German', level: 4 }]);
+  await page.getByLabel('Find an agent').fill('tents');
+  await page.getByLabel('Select Marta Kowalczyk').waitFor({ state: 'detached' });
+  await page.getByLabel('Select Jonas Berger').waitFor();
 
   await page.goto(`${one.url}/settings/inboxes/${ids.shop}/form`);
   const topic = page.getByRole('group', { name: 'Skills that Beratung requires' });

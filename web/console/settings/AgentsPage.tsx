@@ -41,7 +41,9 @@ export function AgentsPage() {
   const [words, setWords] = useState('');
   const all = config ? agentsWith(config, edits) : [];
   const wanted = fold(words);
-  const list = all.filter((a) => fold(`${a.name} ${a.login}`).includes(wanted) || a.id === id);
+  const list = all.filter(
+    (a) => fold([a.name, a.login, ...(a.skills ?? []).map((s) => s.name)].join(' ')).includes(wanted) || a.id === id,
+  );
   const open = all.find((a) => a.id === id);
   const alone = open !== undefined && !beside;
   const shown = alone ? [open] : list;
