@@ -1,4 +1,4 @@
-// Overflow: an administrator edits the steps of a queue.
+// Overflow: an administrator edits the steps of a queue, and a supervisor reads where a chat went.
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { accessible } from './lib/axe.mjs';
@@ -42,5 +42,26 @@ test('an administrator adds and orders steps, and a cycle is refused at the fiel
   await page.keyboard.press('Control+s');
   await page.locator('#overflow .fault', { hasText: '→ Support →' }).waitFor();
   await page.getByRole('button', { name: 'Discard' }).click();
+  await one.leave();
+});
+
+test('the timeline and “Why here?” say from where a chat overflowed, and why', async () => {
+  let chat;
+  const one = await place.open(() => `/c/${chat.number}?id=${chat.conv}`, {
+    self: 'Ines',
+    calm: true,
+    before: async ({ centre, ids }) => {
+      await centre.put('queue', 'Support', { overflow: [{ queue: ids.sales, when: 'closed' }] });
+      await centre.agents.Lindiwe.call('shut_queue', { queue: ids.support, state: 'closed' });
+      const customer = await centre.customer(ids.shop);
+      chat = await customer.call('start', { text: 'Hello', name: 'Ada', email: 'ada@example.org' });
+    },
+  });
+  const { page } = one;
+  const hasText = 'Overflowed from Support to Sales (queue closed).';
+  await page.locator('.log .act', { hasText }).waitFor();
+  await page.getByRole('button', { name: 'Why here?', exact: true }).click();
+  await page.locator('.why-here', { hasText }).waitFor();
+  await accessible(one, 'the overflow of a chat');
   await one.leave();
 });
