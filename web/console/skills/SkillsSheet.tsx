@@ -22,7 +22,8 @@ export function SkillsSheet({ row, close }: { row: Row; close: () => void }) {
     try {
       const { warnings = [] } = await live.connection.call('set_skills', { conv: row.conv, skills });
       const unmet = skills.filter((r) => warnings.some((w) => w.code === 'no_members' || w.name === r.name));
-      if (unmet.length > 0) live.toast(t('skillsNotInQueue', { queue: row.queue.name, skills: skillsText(unmet) }));
+      if (unmet.length > 0)
+        live.toast(t('skillsNotInQueue', { queue: row.queue.name, skills: skillsText(unmet) }), { bad: true });
       close();
     } catch (error) {
       setProblem(errorText(error));
