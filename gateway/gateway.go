@@ -122,6 +122,8 @@ func New(o Options) *Gateway {
 	g.mux.Handle("/ws", g.sessions)
 	g.mux.Handle("/api/", api)
 	g.mux.HandleFunc("GET /proactive.js", g.proactive)
+	g.mux.HandleFunc("GET /proactive-visit.js", g.proactiveVisit)
+	g.mux.HandleFunc("GET /proactive-shown.js", g.proactiveShown)
 	g.mux.HandleFunc("GET /chat/{inbox}", g.hosted)
 	g.mux.HandleFunc("GET /articles/{inbox}", g.articles)
 	g.mux.HandleFunc("GET /articles/{inbox}/{article}", g.articles)
@@ -165,6 +167,7 @@ func (g *Gateway) Close(ctx context.Context) {
 	}
 	g.sessions.Close(ctx)
 	g.service.Uses.Flush()
+	g.service.FlushImpressions(context.WithoutCancel(ctx)) // the sessions may have used up the time
 	g.auth.Close()
 	g.hub.Close()
 }

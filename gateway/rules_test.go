@@ -84,6 +84,13 @@ func TestInvalidRulesAreExplained(t *testing.T) {
 			"invalid actions: Action 1: the style is fixed":            {On: "rated", Actions: actions{{Do: "set_style", Value: "live"}}},
 			`invalid actions: Action 1: there is no variable "custom"`: {Actions: actions{{Do: "reply", Value: "Hi {{custom}}"}}},
 			"invalid after_ms: A delay is between 1 second and 28":     {AfterMS: 29 * 86_400_000, Actions: note},
+			"invalid after_ms: The time on the page is between":        {On: "visit", AfterMS: 601_000, Actions: replyWith("Hi")},
+			"invalid all: Condition 1: a rule on visit can test inbox": {On: "visit", All: conditions{{Field: "email", Op: "present"}}, Actions: replyWith("Hi")},
+			"invalid actions: A rule on visit has one action":          {On: "visit", Actions: note},
+			"invalid actions: Action 1: a proactive message has the":   {On: "visit", Actions: replyWith("Hi {{customer.name}}")},
+			"invalid actions: Action 1: a proactive message has 1 to":  {On: "visit", Actions: replyWith("Hi\n[de]\n" + strings.Repeat("a", 301))},
+			"invalid author: There is no such agent":                   {On: "visit", Author: id.Format(id.Agent, id.ID{1: 9}), Actions: replyWith("Hi")},
+			"invalid author: Only a rule on visit":                     {Author: id.Format(id.Agent, id.ID{1: 9}), Actions: note},
 			"unknown_skill actions: No agent has the skill Klingon":    {Actions: actions{{Do: "require_skill", Value: "Klingon"}}},
 		} {
 			if r.Name = "Wrong"; r.On == "" {

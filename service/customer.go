@@ -8,6 +8,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"parley/actors"
+	"parley/engine/centre"
 	"parley/engine/conversation"
 	"parley/engine/event"
 	"parley/engine/id"
@@ -40,7 +41,7 @@ func start(ctx context.Context, x *Exec, b *protocol.Start) (plan, *protocol.Err
 	s := &ctc.Start{
 		Inbox: x.Caller.Inbox.Bytes(), Name: r.limitText("name", b.Name, 200), Email: r.limitText("email", b.Email, 254), Page: r.page(b.Page),
 		Language: r.limitText("language", b.Language, 35), Key: x.Key.Bytes(), Session: x.Caller.Session.Bytes(),
-		Message: &conv.Post{Text: r.text(b.Text, 0, x.TextLimit)}, Proactive: r.limitText("proactive", b.Proactive, 300),
+		Message: &conv.Post{Text: r.text(b.Text, 0, x.TextLimit)}, Proactive: r.limitText("proactive", b.Proactive, centre.MaxProactive),
 		Topic: b.Topic, Consent: b.Consent, Answers: r.values(b.Answers),
 		Device: x.Caller.Device.Bytes(), Network: x.Caller.Network.Bytes(), Arrived: x.arrived(b.Arrival),
 	}

@@ -49,10 +49,12 @@ type Env struct {
 	PausedMail func(context.Context) int
 	// InboxStarts limits how many conversations begin in an inbox that has such a limit.
 	InboxStarts limit.Buckets[id.ID]
+	// impressions counts how often proactive messages are shown.
+	impressions impressions
 	// Push is needed for notifications while no page is open; nil: there are none.
 	Push *Push
 
-	// Logger gets the failures of simulations; nil: they are not logged.
+	// Logger gets the failures that no client is told about; nil: they are not logged.
 	Logger *slog.Logger
 
 	keyUses   keyUses

@@ -121,7 +121,7 @@ func reportQuery(b *protocol.Report, at *time.Location) (*report.Query, *protoco
 		Short: b.ShortMS, BusinessHours: b.BusinessHours, Key: b.Key, Conversations: uint32(min(max(b.Conversations, 0), maxCounted)), Missed: b.Missed, After: readNextCounted(b.After)}
 	metric := report.Find(b.Metric)
 	switch {
-	case metric == nil:
+	case metric == nil || metric == report.ProactiveShown:
 		r.fail("metric")
 	case metric.NoAgent && (q.By == report.By_AGENT || len(q.Agent) > 0):
 		r.fail("agent")

@@ -57,8 +57,13 @@ func readRule(b *protocol.Rule) (*rules.Rule, *protocol.Error) {
 	if r.On = rules.Trigger(rules.Trigger_value[strings.ToUpper(b.On)]); r.On == 0 || r.IsPolicy() {
 		return nil, invalid("on").Say("There is no trigger %.60q.", b.On)
 	}
+	var read reader
+	if b.Author != "" {
+		if r.Author = read.idBytes(id.Agent, "author", b.Author); read.err != nil {
+			return nil, read.err
+		}
+	}
 	for i, a := range b.Actions {
-		var read reader
 		if r.Actions = append(r.Actions, read.ruleAction(a)); read.err != nil {
 			return nil, read.err.With("index", i).Say("Action %d: there is no action %.60q with the value %.60q.", i+1, a.Do, a.Value)
 		}
@@ -127,19 +132,29 @@ func ordered(c *centre.Config, policies bool) []*rules.Rule {
 }
 
 func listRules(ctx context.Context, x *Exec, _ *protocol.Empty) (*protocol.RulesOK, *protocol.Error) {
-	c, now := x.Backend.Config(), x.Now()
+	c := x.Backend.Config()
 	ok := &protocol.RulesOK{Version: c.Version, Rules: []protocol.ListedRule{}, Fields: wire.RuleFields(false)}
-	runs, partial := index.Report.Ask(ctx, x.Backend, &report.Query{
-		Metric: "rule_runs", By: report.By_AGENT, Viewer: x.Caller.ID.Bytes(), Bounds: []int64{now.Add(-actedWithin).UnixMilli(), now.Add(time.Hour).UnixMilli()},
-	})
-	acted := map[string]uint64{}
-	for _, row := range runs.Rows {
-		acted[row.Key] = row.Count
+	byRule := func(metric string) map[string]uint64 {
+		now, counts := x.Now(), map[string]uint64{}
+		counted, partial := index.Report.Ask(ctx, x.Backend, &report.Query{
+			Metric: metric, By: report.By_AGENT, Viewer: x.Caller.ID.Bytes(), Bounds: []int64{now.Add(-actedWithin).UnixMilli(), now.Add(time.Hour).UnixMilli()},
+		})
+		for _, row := range counted.Rows {
+			counts[row.Key] = row.Count
+		}
+		ok.Partial = ok.Partial || partial
+		return counts
 	}
-	for _, r := range ordered(c, false) {
-		ok.Rules = append(ok.Rules, protocol.ListedRule{Rule: wire.Rule(r), Acted: acted[wire.RuleID(r)], Problems: wire.RuleProblems(c.RuleProblems(r))})
+	all, acted := ordered(c, false), byRule("rule_runs")
+	var shown map[string]uint64
+	if slices.ContainsFunc(all, (*rules.Rule).IsProactive) {
+		x.FlushImpressions(ctx) // so that somebody who has just tried a message sees it counted
+		shown = byRule(report.ProactiveShown.Name)
 	}
-	ok.Partial = partial
+	for _, r := range all {
+		rule := wire.Rule(r)
+		ok.Rules = append(ok.Rules, protocol.ListedRule{Rule: rule, Acted: acted[rule.ID], Shown: shown[rule.ID], Problems: wire.RuleProblems(c.RuleProblems(r))})
+	}
 	return ok, nil
 }
 

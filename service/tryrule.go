@@ -43,6 +43,10 @@ func tryRule(ctx context.Context, x *Exec, b *protocol.Rule) (*protocol.TryRuleO
 	if ok.Warnings, bad = checkRule(r, config); bad != nil {
 		return nil, bad
 	}
+	if r.IsProactive() { // visits are not stored, so the pages on which chats began stand in for them
+		r.On, r.AfterMs = rules.Trigger_STARTED, 0
+		r.All = append(r.All, &rules.Condition{Field: "channel", Op: "is", Value: "web"})
+	}
 	ctx, cancel := context.WithTimeout(ctx, triedWithin)
 	defer cancel()
 	var views []*conv.View

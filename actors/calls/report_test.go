@@ -265,7 +265,7 @@ func (d *reportDay) recount() (all []report.Recounted, events int) {
 		measured, labels := report.Recount(log)
 		all = append(all, report.Recounted{Conversation: ref.ID, Measured: measured, Labels: labels})
 		for n := range log {
-			all = append(all, report.Solved(&log[n])...)
+			all = append(all, report.WithoutConversation(&log[n])...)
 		}
 	}
 	return all, events

@@ -32,7 +32,7 @@ func Type() entity.Type {
 		Creates:    func(event.Message) bool { return false },
 		Configured: func(_ *centre.Config, i id.ID) bool { return i.IsZero() },
 		Since: entity.SinceOf(&art.Event{}, map[protoreflect.Name]uint32{
-			"article_put": 3, "article_removed": 3, "articles_counted": 3}),
+			"article_put": 3, "article_removed": 3, "articles_counted": 3, "impressions_counted": 4}),
 	}
 }
 

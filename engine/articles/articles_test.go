@@ -200,5 +200,7 @@ func TestGolden(t *testing.T) {
 	j := do(t, s, event.Agent(sofia), put(&art.Article{Title: "Invoices", Text: "14 days."})).Id
 	do(t, s, event.System, counted(&art.Counts{Id: i, Suggested: 3, Solved: 1}))
 	do(t, s, event.Agent(sofia), remove(j))
+	shown := &art.Impressions{Counts: []*art.Impression{{Rule: i, Queue: j, Count: 7}}}
+	do(t, s, event.System, &art.Command{Body: &art.Command_CountImpressions{CountImpressions: shown}})
 	s.Golden(t, "articles")
 }

@@ -57,6 +57,14 @@ func (s *State) Decide(in entity.Input, env *entity.Env) (entity.Outcome, error)
 			return entity.Outcome{}, entity.ErrForbidden
 		}
 		return s.count(c.Count, env), nil
+	case *art.Command_CountImpressions:
+		if who != nil {
+			return entity.Outcome{}, entity.ErrForbidden
+		}
+		if env.ClusterVersion < 4 {
+			return entity.Outcome{}, entity.ErrClusterVersion
+		}
+		return emit(&art.Event{Body: &art.Event_ImpressionsCounted{ImpressionsCounted: c.CountImpressions}}), nil
 	}
 	if !who.Leads() {
 		return entity.Outcome{}, entity.ErrForbidden

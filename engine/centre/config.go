@@ -30,18 +30,20 @@ type Config struct {
 	staff  staff
 	active *rules.Set
 
+	proactive *rules.Set
+
 	lastAgentFirst bool // a queue has the setting last_agent_ms
 }
 
 // Index prepares the copy for lookups by login name, by queue and by skill, and for ActiveRules. It must be called before a version is shared.
-func (c *Config) Index() *Config { return c.IndexAfter(&Config{active: c.active}) }
+func (c *Config) Index() *Config { return c.IndexAfter(&Config{active: c.active, proactive: c.proactive}) }
 
 // IndexAfter is Index with what an earlier version, which may be nil, has prepared for the rules and agents that have not changed.
 func (c *Config) IndexAfter(earlier *Config) *Config {
 	if earlier == nil {
 		earlier = &Config{}
 	}
-	c.active = rules.NewSet(c.Rules, earlier.active)
+	c.active, c.proactive = rules.NewSet(c.Rules, earlier.active), rules.NewProactiveSet(c.Rules, earlier.proactive)
 	c.staff = earlier.indexedStaff().updated(earlier.Agents, c.Agents)
 	c.logins = make(map[string]*Agent, len(c.Agents))
 	for _, a := range c.Agents {

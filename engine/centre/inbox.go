@@ -45,7 +45,7 @@ var Inboxes = Object{Kind: "inbox", ID: id.Inbox, Type: "InboxConfig", Doc: "Inb
 	{Name: "rating", Type: Flag,
 		Section: "form", Label: "Ask for a rating at the end", Doc: "Customers are asked once how it was, with three faces and room for a word, if an agent has answered.", TakesEffect: nextResolved},
 	{Name: "greeting", Type: Text, Max: maxGreeting, None: "none",
-		Section: "look", Label: "Greeting", Doc: "Sent once, as soon as the conversation begins, unless the queue has a greeting.", TakesEffect: nextConversation},
+		Section: "look", Label: "Greeting", Doc: "Sent once, as soon as the conversation begins, unless the queue has a greeting. It can have variables and a version for each language.", TakesEffect: nextConversation},
 	{Name: "origins", Type: List, Max: 100, Valid: origin, None: "any site",
 		Section: "privacy", Label: "Sites that may show the chat", Doc: "Sites that may embed the chat: addresses such as https://shop.example, without a path.", TakesEffect: nextLoad},
 	{Name: "visitor_starts", Type: Number, Since: 3, Min: 1, Max: 10_000, Default: 20,

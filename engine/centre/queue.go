@@ -30,7 +30,7 @@ var Queues = Object{Kind: "queue", ID: id.Queue, Type: "Queue", Doc: "Queue is w
 	{Name: "priority", Type: Number, Min: 1, Max: 100, Default: defaultPriority,
 		Section: "limits", Label: "Priority", Unit: "1 is first", Doc: "Which queue comes first for agents who serve several: the one with the lowest number.", TakesEffect: nextWait},
 	{Name: "greeting", Type: Text, Max: maxGreeting, None: "the inbox’s",
-		Section: "basics", Label: "Greeting", Doc: "Sent once, as soon as the conversation begins, in place of the inbox’s greeting.", TakesEffect: nextConversation},
+		Section: "basics", Label: "Greeting", Doc: "Sent once, as soon as the conversation begins, in place of the inbox’s greeting. It can have variables and a version for each language.", TakesEffect: nextConversation},
 	{Name: "strategy", Type: Choice, Since: 4, Words: []Word{
 		{LongestIdle, "Longest idle", "The agent who has gone longest without beginning or ending a conversation"},
 		{LeastLoaded, "Fewest conversations", "The agent who holds the fewest conversations"},
@@ -75,7 +75,7 @@ var Queues = Object{Kind: "queue", ID: id.Queue, Type: "Queue", Doc: "Queue is w
 	{Name: "inactive_ms", Type: Length, Since: 4, Min: 10 * second, Max: day, None: "never",
 		Section: "silent", Label: "Free the slot after", Unit: "min", Doc: "If the customer does not answer the agent’s last message in this time, the chat becomes pending and uses no slot. It returns to the agent when the customer writes.", TakesEffect: nextReply},
 	{Name: "reminder", Type: Text, Since: 4, Max: maxGreeting, None: "none", Valid: func(s string) bool { return template.Unknown(s) == "" },
-		Section: "silent", Label: "Reminder", Doc: "Sent automatically after half of the time that frees the slot. Without that time, no reminder is sent.", TakesEffect: nextReply},
+		Section: "silent", Label: "Reminder", Doc: "Sent automatically after half of the time that frees the slot. Without that time, no reminder is sent. It can have variables and a version for each language.", TakesEffect: nextReply},
 	{Name: "agent_lost", Type: Choice, Words: []Word{
 		{"requeue", "Back to the queue", "At once if the customer waits for an answer, otherwise with their next message"},
 		{"on_next_message", "With their next message", "Stays with the agent until the customer writes"},

@@ -36,7 +36,7 @@ const (
 	NotifySupervisors = "supervisors"
 )
 
-// ActiveRules returns the rules and policies that are on. The result is nil if there are none.
+// ActiveRules returns the rules and policies that are on, without the proactive messages. The result is nil if there are none.
 func (c *Config) ActiveRules() *rules.Set {
 	if c.logins == nil {
 		return rules.NewSet(c.Rules, nil)
@@ -101,6 +101,9 @@ func (c *Config) CheckRule(r *rules.Rule) *RuleError {
 	if field, err := checkRuleFields(r); err != nil {
 		return &RuleError{field, -1, err}
 	}
+	if wrong := c.checkProactive(r); wrong != nil {
+		return wrong
+	}
 	for i, one := range r.All {
 		if err := c.checkCondition(r, one); err != nil {
 			return &RuleError{"all", i, err}
@@ -123,8 +126,10 @@ func checkRuleFields(r *rules.Rule) (field string, _ error) {
 	switch {
 	case spelling.Blank(r.Name) || utf8.RuneCountInString(r.Name) > maxRuleName || strings.ContainsFunc(r.Name, unicode.IsControl):
 		return "name", fmt.Errorf("a name has 1 to %d characters on one line", maxRuleName)
-	case r.On < rules.Trigger_STARTED || r.On > rules.Trigger_POLICY:
+	case r.On < rules.Trigger_STARTED || r.On > rules.Trigger_VISIT:
 		return "on", errors.New("there is no such trigger")
+	case r.AfterMs != 0 && r.IsProactive() && (r.AfterMs < second || r.AfterMs > maxTimeOnPage):
+		return "after_ms", errors.New("the time on the page is between 1 second and 10 minutes")
 	case r.AfterMs != 0 && (r.AfterMs < second || r.AfterMs > maxRuleDelay || r.IsPolicy()):
 		return "after_ms", errors.New("a delay is between 1 second and 28 days")
 	case r.Order < 0 || r.Order > MaxRuleOrder:
@@ -155,6 +160,8 @@ func (c *Config) checkCondition(r *rules.Rule, one *rules.Condition) error {
 	switch {
 	case r.IsPolicy() && rules.Fields[field].Transient:
 		return fmt.Errorf("a policy cannot test %s, which changes while the time runs", one.Field)
+	case r.IsProactive() && !slices.Contains(visitFields, field):
+		return fmt.Errorf("a rule on visit can test inbox, page, language and open_hours, but not %.60s", one.Field)
 	case field == rules.Target && r.On != rules.Trigger_TARGET_NEAR && r.On != rules.Trigger_TARGET_MISSED:
 		return errors.New("only rules on target_near and target_missed can test the target")
 	case field == rules.Attribute && a == nil:

@@ -38,6 +38,7 @@ func (c *Config) RuleProblems(r *rules.Rule) (all []RuleProblem) {
 	attribute := func(key string) {
 		add(Archived, c.Attribute(key).GetName(), key != "" && c.Attribute(key).GetArchived())
 	}
+	named(id.FromBytes(r.Author))
 	for _, one := range slices.Concat(r.All, r.Any) {
 		_, key, _ := rules.FieldOf(one.Field)
 		named(one.Refers().ID)

@@ -46,9 +46,7 @@ func (d *draft) start(c *conv.Start) error {
 		Verified: c.Verified, Topic: c.Topic, Priority: c.Priority, Consent: c.Consent,
 		Kind: c.Kind, Subject: c.Subject,
 	}
-	if c.Proactive != "" && c.Proactive == inbox.GetProactive() { // otherwise it was changed after it was shown, or was never shown
-		started.Proactive, started.ProactiveAgent = c.Proactive, inbox.GetProactiveAgent()
-	}
+	answered := d.keepProactive(started, c.Proactive, inbox)
 	if d.env.ClusterVersion >= 4 {
 		started.Channel = channel.Of(c.Message.Via).ID
 	}
@@ -62,6 +60,9 @@ func (d *draft) start(c *conv.Start) error {
 	d.noteForward(c.Message)
 	d.recordForm(c.Attributes, c.Form, by)
 	d.copyCustomerAttributes(c.CustomerAttributes)
+	if !answered.IsZero() {
+		d.emitAs(&conv.Event{Body: &conv.Event_RuleActed{RuleActed: &conv.RuleActed{Rule: answered.Bytes()}}}, event.Rule(answered), id.ID{})
+	}
 	d.starting = started
 	d.automate()
 	d.starting = nil
@@ -81,6 +82,23 @@ func (d *draft) start(c *conv.Start) error {
 	}
 	d.out.Reply = d.startReply()
 	return nil
+}
+
+// keepProactive puts the proactive message that the customer answers into the start, and returns its rule, if it has one (F13). A text that
+// is not in the configuration is left out: it was changed after it was shown, or was never shown.
+func (d *draft) keepProactive(started *conv.Started, text string, inbox *centre.Inbox) (rule id.ID) {
+	if text == "" {
+		return id.ID{}
+	}
+	visit := centre.Visit{Inbox: inbox, Page: started.Page, Language: started.Language, Open: d.env.Hours(idOf(inbox.Queue)).OpenAt(d.env.Now)}
+	if m, ok := d.env.Config.AnsweredMessage(visit, text); ok && d.env.ClusterVersion >= 4 {
+		started.Proactive, started.ProactiveAgent = text, m.Author.GetId()
+		return m.Rule.ID
+	}
+	if text == inbox.Proactive {
+		started.Proactive, started.ProactiveAgent = text, inbox.ProactiveAgent
+	}
+	return id.ID{}
 }
 
 // recordForm sets the attributes that a form has asked for, and keeps its answers with the labels under which they were given.

@@ -41,14 +41,14 @@ func (m *Machine) placedRule(r *rules.Rule, create bool) (*rules.Rule, error) {
 		if i == self || other.Deleted {
 			continue
 		}
-		if others++; other.AfterMs > 0 {
+		if others++; hasTimer(other) {
 			delayed++
 		}
 		if other.IsPolicy() == r.IsPolicy() {
 			last = max(last, other.Order)
 		}
 	}
-	if others >= maxRules || r.AfterMs > 0 && delayed >= maxDelayedRules {
+	if others >= maxRules || hasTimer(r) && delayed >= maxDelayedRules {
 		return nil, ErrTooManyRules
 	}
 	if r.Order == 0 {
@@ -57,3 +57,6 @@ func (m *Machine) placedRule(r *rules.Rule, create bool) (*rules.Rule, error) {
 	}
 	return r, nil
 }
+
+// hasTimer reports whether a rule can add a timer to a conversation. The delay of a proactive message runs in the browser.
+func hasTimer(r *rules.Rule) bool { return r.AfterMs > 0 && !r.IsProactive() }

@@ -34,6 +34,7 @@ func TestRulesKeepTheirPlaceAndDeletedOnesTheirName(t *testing.T) {
 		try(aRule(100+n), nil)
 	}
 	try(aRule(200), org.ErrTooManyRules)
+	try(&rules.Rule{Id: stage.ID(300).Bytes(), Name: "No timer", On: rules.Trigger_VISIT, AfterMs: 1000, Order: 1, Actions: []*act.Action{{Do: act.Do_REPLY, Text: "Hello"}}}, nil)
 	renamed := aRule(101)
 	renamed.Name = "Renamed"
 	try(renamed, nil)

@@ -40,14 +40,19 @@ func (p *Progress) hasWritten(agent id.ID) bool {
 	return slices.ContainsFunc(p.Wrote, func(a []byte) bool { return id.FromBytes(a) == agent })
 }
 
-// Solved measures an event of the knowledge base, by article. It needs no state, so the recount uses it too.
-func Solved(e *event.Event) (out []Recounted) {
+// WithoutConversation measures an event of the knowledge base, by article or by rule. It needs no state, so the recount uses it too.
+func WithoutConversation(e *event.Event) (out []Recounted) {
 	body, _ := e.Body.(*art.Event)
 	for _, c := range body.GetArticlesCounted().GetCounts() {
 		if c.Solved > 0 {
 			m := &Measurement{Kind: Kind_SOLVED, At: e.At.UnixMilli(), Seq: e.Seq, Value: int64(c.Solved), Queue: c.Queue}
 			out = append(out, Recounted{Conversation: id.FromBytes(c.Id), Measured: []*Measurement{m}})
 		}
+	}
+	for n, c := range body.GetImpressionsCounted().GetCounts() {
+		// One event can count a rule in several queues, and measurements with the same key would replace each other.
+		m := &Measurement{Kind: Kind_PROACTIVE_SHOWN, At: e.At.UnixMilli(), Seq: e.Seq<<24 | uint64(n), Value: int64(c.Count), Queue: c.Queue, Agent: c.Rule}
+		out = append(out, Recounted{Conversation: id.FromBytes(c.Rule), Measured: []*Measurement{m}})
 	}
 	return out
 }

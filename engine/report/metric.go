@@ -69,6 +69,9 @@ var Metrics = []*Metric{
 		Means: "how often rules have acted. By agent: the rule"},
 }
 
+// ProactiveShown is how often proactive messages were shown; by agent: the rule. It is in the list of rules, and is no report of its own.
+var ProactiveShown = &Metric{Name: "proactive_shown", Unit: Count, counts: Kind_PROACTIVE_SHOWN}
+
 // Find returns a figure by its name, or nil if there is none.
 func Find(name string) *Metric {
 	if i := slices.IndexFunc(Metrics, func(m *Metric) bool { return m.Name == name }); i >= 0 {
@@ -76,6 +79,9 @@ func Find(name string) *Metric {
 	}
 	if name == Occupancy.Name {
 		return Occupancy
+	}
+	if name == ProactiveShown.Name {
+		return ProactiveShown
 	}
 	return nil
 }

@@ -125,7 +125,7 @@ func agentKey(k Kind, agent []byte) string {
 	switch k {
 	case Kind_PROGRAM_REPLIED:
 		return id.Format(id.APIKey, id.FromBytes(agent))
-	case Kind_RULE_ACTED:
+	case Kind_RULE_ACTED, Kind_PROACTIVE_SHOWN:
 		return id.Format(id.Rule, id.FromBytes(agent))
 	}
 	return id.Format(id.Agent, id.FromBytes(agent))
@@ -151,7 +151,7 @@ func (t *Table) count(conversation id.ID, from int64, key string, m *Measurement
 		return
 	}
 	r := t.row(from, key)
-	if m.Kind == Kind_SOLVED { // has no conversation to name
+	if m.Kind == Kind_SOLVED || m.Kind == Kind_PROACTIVE_SHOWN { // has no conversation to name
 		r.Count, r.Of = r.Count+uint64(m.Value), r.Of+uint64(m.Value)
 		return
 	}

@@ -38,6 +38,7 @@ const (
 	Trigger_TARGET_NEAR      Trigger = 9
 	Trigger_TARGET_MISSED    Trigger = 10
 	Trigger_POLICY           Trigger = 11 // any change: the rule is a service level policy, and has targets instead of actions
+	Trigger_VISIT            Trigger = 12 // a visitor opens a page: the rule is a proactive message, and its one action is a reply
 )
 
 // Enum value maps for Trigger.
@@ -55,6 +56,7 @@ var (
 		9:  "TARGET_NEAR",
 		10: "TARGET_MISSED",
 		11: "POLICY",
+		12: "VISIT",
 	}
 	Trigger_value = map[string]int32{
 		"TRIGGER_UNSET":    0,
@@ -69,6 +71,7 @@ var (
 		"TARGET_NEAR":      9,
 		"TARGET_MISSED":    10,
 		"POLICY":           11,
+		"VISIT":            12,
 	}
 )
 
@@ -116,6 +119,7 @@ type Rule struct {
 	NextReplyMs   int64                  `protobuf:"varint,12,opt,name=next_reply_ms,json=nextReplyMs,proto3" json:"next_reply_ms,omitempty"`
 	ResolveMs     int64                  `protobuf:"varint,13,opt,name=resolve_ms,json=resolveMs,proto3" json:"resolve_ms,omitempty"`
 	CalendarHours bool                   `protobuf:"varint,14,opt,name=calendar_hours,json=calendarHours,proto3" json:"calendar_hours,omitempty"`
+	Author        []byte                 `protobuf:"bytes,900,opt,name=author,proto3" json:"author,omitempty"` // of a proactive message: the agent in whose name it is shown; empty = the centre
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -248,6 +252,13 @@ func (x *Rule) GetCalendarHours() bool {
 	return false
 }
 
+func (x *Rule) GetAuthor() []byte {
+	if x != nil {
+		return x.Author
+	}
+	return nil
+}
+
 // Condition is stored as clients write it.
 type Condition struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -313,7 +324,7 @@ var File_engine_rules_rules_proto protoreflect.FileDescriptor
 
 const file_engine_rules_rules_proto_rawDesc = "" +
 	"\n" +
-	"\x18engine/rules/rules.proto\x12\fparley.rules\x1a\x18engine/msg/act/act.proto\"\xc2\x03\n" +
+	"\x18engine/rules/rules.proto\x12\fparley.rules\x1a\x18engine/msg/act/act.proto\"\xdb\x03\n" +
 	"\x04Rule\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12%\n" +
@@ -330,11 +341,12 @@ const file_engine_rules_rules_proto_rawDesc = "" +
 	"\rnext_reply_ms\x18\f \x01(\x03R\vnextReplyMs\x12\x1d\n" +
 	"\n" +
 	"resolve_ms\x18\r \x01(\x03R\tresolveMs\x12%\n" +
-	"\x0ecalendar_hours\x18\x0e \x01(\bR\rcalendarHours\"G\n" +
+	"\x0ecalendar_hours\x18\x0e \x01(\bR\rcalendarHours\x12\x17\n" +
+	"\x06author\x18\x84\a \x01(\fR\x06author\"G\n" +
 	"\tCondition\x12\x14\n" +
 	"\x05field\x18\x01 \x01(\tR\x05field\x12\x0e\n" +
 	"\x02op\x18\x02 \x01(\tR\x02op\x12\x14\n" +
-	"\x05value\x18\x03 \x01(\tR\x05value*\xc1\x01\n" +
+	"\x05value\x18\x03 \x01(\tR\x05value*\xcc\x01\n" +
 	"\aTrigger\x12\x11\n" +
 	"\rTRIGGER_UNSET\x10\x00\x12\v\n" +
 	"\aSTARTED\x10\x01\x12\x14\n" +
@@ -350,7 +362,8 @@ const file_engine_rules_rules_proto_rawDesc = "" +
 	"\rTARGET_MISSED\x10\n" +
 	"\x12\n" +
 	"\n" +
-	"\x06POLICY\x10\vB\x15Z\x13parley/engine/rulesb\x06proto3"
+	"\x06POLICY\x10\v\x12\t\n" +
+	"\x05VISIT\x10\fB\x15Z\x13parley/engine/rulesb\x06proto3"
 
 var (
 	file_engine_rules_rules_proto_rawDescOnce sync.Once

@@ -77,6 +77,12 @@ func (r *Compiled) Concerns(changed []string) bool {
 	return !named
 }
 
+// MayMatchIn reports whether the conditions can hold in an inbox. Those about other fields are not tested.
+func (r *Compiled) MayMatchIn(inbox id.ID) bool {
+	possible := func(c condition) bool { return c.field != Inbox || (c.value == string(inbox[:])) == (c.op == "is") }
+	return !slices.ContainsFunc(r.all, func(c condition) bool { return !possible(c) }) && (len(r.any) == 0 || slices.ContainsFunc(r.any, possible))
+}
+
 // AnyByCause reports whether one of the conditions in Any holds because of the triggering event. A rule with a delay has to remember this.
 func (r *Compiled) AnyByCause(f *Facts) bool {
 	return slices.ContainsFunc(r.any, func(c condition) bool { return c.field.ofCause() && c.holds(f) })
@@ -94,7 +100,7 @@ func Compare(a, b *Rule) int { return cmp.Or(cmp.Compare(a.Order, b.Order), byte
 // Set has the rules and policies that are on. It is not changed. nil is the empty set.
 type Set struct {
 	byID      map[id.ID]*Compiled
-	byTrigger [Trigger_POLICY + 1]triggered
+	byTrigger [Trigger_VISIT + 1]triggered
 	keys      []string // of the attributes that conditions test, sorted
 }
 
@@ -110,11 +116,20 @@ type ruleGuard struct {
 	rule uint16
 }
 
-// NewSet compiles rules. It takes those that have not changed from an earlier set, which may be nil.
+// NewSet compiles the rules and policies that act on conversations. It takes those that have not changed from an earlier set, which may be nil.
 func NewSet(all map[id.ID]*Rule, earlier *Set) *Set {
+	return newSet(all, earlier, Trigger_STARTED, Trigger_POLICY)
+}
+
+// NewProactiveSet is NewSet for the proactive messages. They have a set of their own, so that conversations do not pay for them.
+func NewProactiveSet(all map[id.ID]*Rule, earlier *Set) *Set {
+	return newSet(all, earlier, Trigger_VISIT, Trigger_VISIT)
+}
+
+func newSet(all map[id.ID]*Rule, earlier *Set, first, last Trigger) *Set {
 	var on []*Compiled
 	for i, r := range all {
-		if r.Off || r.Deleted || r.On <= 0 || r.On > Trigger_POLICY {
+		if r.Off || r.Deleted || r.On < first || r.On > last {
 			continue
 		}
 		c := earlier.Rule(i)
@@ -172,6 +187,14 @@ func (s *Set) Rule(i id.ID) *Compiled {
 // Has reports whether a rule has the trigger.
 func (s *Set) Has(on Trigger) bool { return s != nil && len(s.byTrigger[on].rules) > 0 }
 
+// On returns the rules of a trigger in their order. The caller must not change the result.
+func (s *Set) On(on Trigger) []*Compiled {
+	if s == nil {
+		return nil
+	}
+	return s.byTrigger[on].rules
+}
+
 // Keys returns the keys of the attributes that conditions test, sorted.
 func (s *Set) Keys() []string {
 	if s == nil {
@@ -202,3 +225,6 @@ func (s *Set) Next(on Trigger, facts *Facts, from int) (*Compiled, int) {
 
 // IsPolicy reports whether the rule is a service level policy.
 func (r *Rule) IsPolicy() bool { return r.GetOn() == Trigger_POLICY }
+
+// IsProactive reports whether the rule is a proactive message.
+func (r *Rule) IsProactive() bool { return r.GetOn() == Trigger_VISIT }

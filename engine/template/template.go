@@ -89,6 +89,25 @@ func version(text, language string) string {
 	return strings.TrimSpace(text[headings[i][1]:end])
 }
 
+// Languages returns the languages for which Render gives all versions of a text: "" for the default, and the code of each other version.
+func Languages(text string) []string {
+	all := []string{""}
+	for _, m := range heading.FindAllStringSubmatch(text, -1) {
+		all = append(all, m[1])
+	}
+	return all
+}
+
+// Other returns the first variable of a text that is not one of the names, or "".
+func Other(text string, names ...string) string {
+	for _, m := range variable.FindAllStringSubmatch(text, -1) {
+		if !slices.Contains(names, strings.ToLower(m[1])) {
+			return m[1]
+		}
+	}
+	return ""
+}
+
 // Unknown returns the first variable of a text that does not exist, or "".
 func Unknown(text string) string {
 	for _, m := range variable.FindAllStringSubmatch(text, -1) {

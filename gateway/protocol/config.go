@@ -254,6 +254,8 @@ type ConfigOK struct {
 	Identities map[string]string `json:"identities,omitempty" doc:"by inbox with an identity key: secret or keys. The key itself cannot be read"`
 
 	Mail map[string]Mail `json:"mail,omitempty" doc:"by inbox with an e-mail account; only administrators are told more than the address"`
+
+	ProactiveInboxes []string `json:"proactive_inboxes,omitempty" doc:"inboxes in which a rule on visit can show a message"`
 }
 
 // Mail is the e-mail account of an inbox, without its secrets.

@@ -11,11 +11,12 @@ type Condition struct {
 type Rule struct {
 	ID      string      `json:"id,omitempty" doc:"rul_…; left out: a new rule"`
 	Name    string      `json:"name" doc:"at most 100 characters; agents see it in the timeline"`
-	On      string      `json:"on" enum:"started,customer_message,agent_message,assigned,status,label,attribute,rated,target_near,target_missed"`
-	AfterMS int64       `json:"after_ms,omitempty" doc:"it acts so much later if its conditions still hold, 1 s to 28 d; at most 100 rules have a delay"`
+	On      string      `json:"on" enum:"started,customer_message,agent_message,assigned,status,label,attribute,rated,target_near,target_missed,visit" doc:"a rule on visit is a proactive message: it tests inbox, page, language and open_hours, and its one action is reply"`
+	AfterMS int64       `json:"after_ms,omitempty" doc:"it acts so much later if its conditions still hold, 1 s to 28 d; at most 100 rules have a delay. On visit: the time on the page, at most 10 min"`
 	All     []Condition `json:"all,omitempty" doc:"each must hold; at most 20"`
 	Any     []Condition `json:"any,omitempty" doc:"one must hold; at most 50"`
 	Actions []Action    `json:"actions" doc:"1 to 10"`
+	Author  string      `json:"author,omitempty" doc:"only on visit: the agent in whose name the message is shown; left out: the centre"`
 	Order   int32       `json:"order,omitempty" doc:"lower ones run first; left out: a new rule is the last, and another keeps its place"`
 	Off     bool        `json:"off,omitempty"`
 }
@@ -49,13 +50,14 @@ type RulesOK struct {
 	Version uint64       `json:"version" doc:"of the configuration"`
 	Rules   []ListedRule `json:"rules"`
 	Fields  []RuleField  `json:"fields" doc:"what conditions can test, without the attributes"`
-	Partial bool         `json:"partial,omitempty" doc:"part of the cluster did not answer, so acted may be too low"`
+	Partial bool         `json:"partial,omitempty" doc:"part of the cluster did not answer, so acted and shown may be too low"`
 }
 
 // ListedRule is a rule with its use.
 type ListedRule struct {
 	Rule
-	Acted    uint64        `json:"acted" doc:"how often in the last 30 days, in the queues that the caller sees"`
+	Acted    uint64        `json:"acted" doc:"how often in the last 30 days, in the queues that the caller sees; on visit: how often the message was answered"`
+	Shown    uint64        `json:"shown,omitempty" doc:"on visit: how often the message was shown in that time"`
 	Problems []RuleProblem `json:"problems,omitempty"`
 }
 

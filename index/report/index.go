@@ -135,7 +135,7 @@ func (x *Index) Reset(shard uint16, at feed.Pinned) error {
 		if err != nil {
 			return err
 		}
-		w.solved(events)
+		w.withoutConversation(events)
 	}
 	if err := x.resetAgents(shard, at); err != nil {
 		return err
@@ -150,7 +150,7 @@ func (x *Index) Apply(shard uint16, upTo uint64, changes []feed.Change) error {
 		var err error
 		switch c.Entity.Kind {
 		case id.Articles:
-			w.solved(c.Events)
+			w.withoutConversation(c.Events)
 		case id.Agent:
 			err = w.worked(c.Entity.ID, c.Events)
 		default:

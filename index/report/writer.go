@@ -84,15 +84,15 @@ func (w *writer) apply(conversation id.ID, events []journal.Event) error {
 	return nil
 }
 
-// solved measures events of the knowledge base.
-func (w *writer) solved(events []journal.Event) {
+// withoutConversation measures events of the knowledge base.
+func (w *writer) withoutConversation(events []journal.Event) {
 	for _, raw := range events {
 		e, err := event.Decode(raw.Data, func() event.Message { return &art.Event{} })
 		if err != nil {
 			w.x.opts.Logger.Warn("an event of the knowledge base cannot be decoded, and the reports ignore it", "seq", raw.Seq, "err", err)
 			continue
 		}
-		for _, one := range report.Solved(&e) {
+		for _, one := range report.WithoutConversation(&e) {
 			w.measured = append(w.measured, measurement{one.Conversation, one.Measured[0]})
 		}
 	}

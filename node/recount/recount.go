@@ -130,7 +130,7 @@ func recountAll(store *journal.Store) (all []report.Recounted, partial bool, err
 	}
 	_, err = eachEntity(store, id.Articles, func() event.Message { return &art.Event{} }, func(_ id.ID, events []event.Event) {
 		for n := range events {
-			all = append(all, report.Solved(&events[n])...)
+			all = append(all, report.WithoutConversation(&events[n])...)
 		}
 	})
 	return all, partial, err

@@ -14,6 +14,8 @@ import (
 // Config returns the complete configuration for an administrator. Each list is sorted by name.
 func Config(c *centre.Config) protocol.ConfigOK {
 	return protocol.ConfigOK{
+		ProactiveInboxes: proactiveInboxes(c),
+
 		Version:  c.Version,
 		Settings: objectOut[protocol.Settings](&centre.Centre, id.ID{}, c.Settings),
 		Pools:    objectsOut(&centre.Pools, c.Pools, func(p protocol.Pool) (name, id string) { return p.Name, p.ID }),

@@ -2,6 +2,7 @@ package wire
 
 import (
 	"fmt"
+	"slices"
 
 	"parley/engine/centre"
 	"parley/engine/id"
@@ -34,7 +35,7 @@ func policyName(v *conv.View, c *centre.Config) string {
 func Rule(r *rules.Rule) protocol.Rule {
 	return protocol.Rule{
 		ID: RuleID(r), Name: r.Name, On: protocol.Word(r.On.String()), AfterMS: r.AfterMs, All: conditions(r.All), Any: conditions(r.Any),
-		Actions: Actions(r.Actions), Order: r.Order, Off: r.Off,
+		Actions: Actions(r.Actions), Author: id.Format(id.Agent, id.FromBytes(r.Author)), Order: r.Order, Off: r.Off,
 	}
 }
 
@@ -51,6 +52,17 @@ func conditions(all []*rules.Condition) (out []protocol.Condition) {
 		out = append(out, protocol.Condition{Field: c.Field, Op: c.Op, Value: c.Value})
 	}
 	return out
+}
+
+// proactiveInboxes returns the inboxes in which a rule can show a message, sorted.
+func proactiveInboxes(c *centre.Config) (all []string) {
+	for inbox := range c.Inboxes {
+		if c.HasProactiveRules(inbox) {
+			all = append(all, id.Format(id.Inbox, inbox))
+		}
+	}
+	slices.Sort(all)
+	return all
 }
 
 // RuleFields returns what the conditions of rules, or of policies, can test.
@@ -108,6 +120,8 @@ func changedRule(before, after *rules.Rule, c *centre.Config) (*protocol.AuditOb
 				return nil
 			case f.Name() == "on":
 				return protocol.Word(r.On.String())
+			case f.Name() == "author":
+				return id.Format(id.Agent, id.FromBytes(r.Author))
 			case f.IsList():
 				return map[string]any{"all": conditions(r.All), "any": conditions(r.Any), "actions": Actions(r.Actions)}[string(f.Name())]
 			}

@@ -28,7 +28,8 @@ before(async () => {
   const inbox = await admin.changeInbox('Nordlicht Outdoor', {});
   known = await site(place.demo.base, inbox);
   foreign = await site(place.demo.base, inbox);
-  await admin.changeInbox('Nordlicht Outdoor', { origins: [known.base], proactive: 'Can we help?' });
+  await admin.changeInbox('Nordlicht Outdoor', { origins: [known.base] });
+  await admin.call('put_rule', { name: 'Help', on: 'visit', actions: [{ do: 'reply', value: 'Can we help?' }] });
 });
 after(async () => {
   known.close();

@@ -1,5 +1,5 @@
 /**
- * The card above the closed launcher with the proactive message for visitors without an open conversation (F13). It is
+ * The card above the closed launcher with a proactive message for visitors without an open conversation (F13). It is
  * a separate script that contains the message, so that other sites load nothing of it and the loader stays small.
  */
 import { bright } from '../kit/contrast';
@@ -9,17 +9,25 @@ import type { ToFrame } from './messages';
 import type { Settings } from './view';
 import { ANSWERS } from './words';
 
-/** The data from the server (gateway/proactive.go). */
-interface Said {
-  key: string;
+/** A message from the server (gateway/proactive.go). */
+interface Message {
+  /** The id of its rule; none for the inbox's own message. */
+  rule?: string;
   text: string;
   /** The author. */
   from: string;
-  /** Addresses on which it is shown, `*` matches anything; none = all. */
+  after_ms?: number;
+}
+
+/** The inbox with its own message, whose text is empty if it has none. */
+interface Inbox extends Message {
+  key: string;
+  /** Addresses on which its own message is shown, `*` matches anything; none = all. */
   pages?: string[];
+  /** Whether rules have messages for it, too. */
+  rules?: boolean;
   /** Sites that may show the chat; none = any. */
   origins?: string[];
-  after_ms?: number;
   brand?: string;
   /** Where the launcher stands, if not at the right with the usual distances. */
   place?: { left?: boolean; x?: number; y?: number };
@@ -79,60 +87,114 @@ function writing(): boolean {
   return at?.matches('input,textarea,select,iframe,[contenteditable]') === true;
 }
 
+function pageSettings(key: string): Settings {
+  const script = document.querySelector<HTMLScriptElement>(`script[data-key="${key}"]`);
+  return { ...(window as { parleySettings?: Settings }).parleySettings, ...script?.dataset };
+}
+
+/** Returns the visitor's language as a conversation would get it, which may be one that the chat has no texts for. */
+function visitorLanguage(key: string, chat: Chat): string {
+  const [{ locale }, current] = [pageSettings(key), chat.get('state').locale];
+  const changed = pick(ANSWERS, [locale, ...navigator.languages]) !== current; // by setLocale
+  return changed ? current : locale || navigator.language;
+}
+
+let requests = Date.now();
+
+/** Asks the server by importing a module, which a strict page allows. Browsers import each address only once. */
+function request<T>(script: string, query: Record<string, string>): Promise<T | undefined> {
+  const search = new URLSearchParams({ ...query, n: `${++requests}` });
+  return import(/* @vite-ignore */ `${import.meta.url.replace(/[^/]*$/, '')}${script}?${search}`).then(
+    (module: { default?: T }) => module.default,
+    () => undefined,
+  );
+}
+
+/** Returns the messages for the present page, in their order. */
+async function messagesFor(inbox: Inbox, language: string): Promise<Message[]> {
+  const own = inbox.text && here(inbox.pages ?? [], location) ? [inbox] : [];
+  const query = { key: inbox.key, page: location.href.slice(0, 2000), language };
+  return [...((inbox.rules && (await request<Message[]>('proactive-visit.js', query))) || []), ...own];
+}
+
+/** Returns the entry of the storage for a message that was answered or dismissed. A rule has one for all languages. */
+const entryOf = (key: string, { rule, text }: Message): [name: string, value: string] =>
+  rule ? [`parley:${key}:said:${rule}`, '1'] : [`parley:${key}:said`, text];
+
 let begun = false;
 
 /**
- * Checks twice a second until the card was shown or is not needed, because pages can change their address without being
- * loaded.
+ * Checks twice a second until no card is needed any more, because pages can change their address without being loaded.
+ * Each address shows at most one message.
  */
-export default function greet(said: Said): void {
+export default function greet(inbox: Inbox): void {
   const ours = new URL(import.meta.url).origin;
-  if (begun || (said.origins?.length && ![...said.origins, ours].includes(location.origin))) return;
+  if (begun || (inbox.origins?.length && ![...inbox.origins, ours].includes(location.origin))) return;
   begun = true;
-  const place = `parley:${said.key}:said`;
-  const chat = () => (window as { $parley?: Partial<Chat> }).$parley;
-  let at = '';
-  let since = 0;
+  const { key } = inbox;
+  const closed = new Set<string>(); // if nothing can be stored
+  const isNew = (message: Message) => {
+    const [name, value] = entryOf(key, message);
+    return !closed.has(name) && kept(name) !== value;
+  };
+  let visit: { href: string; language: string; since: number; messages?: Message[]; done?: boolean } | undefined;
+  let card: { message: Message; remove(): void } | undefined;
   const timer = setInterval(() => {
     // The loader has stored that there is a conversation.
-    if (kept(place) === said.text || /"known":true/.test(kept(`parley:${said.key}`) ?? '')) return clearInterval(timer);
-    if (at !== location.href) [at, since] = [location.href, Date.now()];
-    if (
-      Date.now() - since < (said.after_ms ?? 0) ||
-      !chat()?.isOpen ||
-      chat()!.isOpen!() ||
-      writing() ||
-      !here(said.pages ?? [], location)
-    )
-      return;
-    clearInterval(timer);
-    show(said, chat() as Chat, () => keep(place, said.text), ours);
+    if (/"known":true/.test(kept(`parley:${key}`) ?? '') || (!inbox.rules && !isNew(inbox)))
+      return clearInterval(timer);
+    const chat = (window as { $parley?: Chat }).$parley;
+    if (!chat?.isOpen) return;
+    const now = { href: location.href, language: visitorLanguage(key, chat) };
+    if (visit?.href !== now.href || visit.language !== now.language) {
+      const next = (visit = { ...(visit?.href === now.href ? visit : { since: Date.now() }), ...now });
+      void messagesFor(inbox, now.language).then((messages) => Object.assign(next, { messages }));
+    }
+    if (!visit.messages) return;
+    const message = visit.messages.find(isNew);
+    // The card stays while its message is the one for the page. The inbox's own message stays until a rule has one.
+    const same = card?.message.rule === message?.rule && (!message || card?.message.text === message.text);
+    if (card && !same) {
+      card.remove();
+      card = undefined;
+    }
+    if (card || !message || visit.done || Date.now() - visit.since < (message.after_ms ?? 0)) return;
+    if (chat.isOpen() || writing()) return;
+    const remember = () => {
+      const [name, value] = entryOf(key, message);
+      keep(name, value);
+      closed.add(name);
+      visit!.done = true;
+      card = undefined;
+    };
+    card = { message, remove: show(inbox, message, chat, remember, ours) };
+    if (message.rule) void request('proactive-shown.js', { key, rule: message.rule });
   }, 500);
 }
 
-function show(said: Said, chat: Chat, remember: () => void, ours: string): void {
-  const script = document.querySelector<HTMLScriptElement>(`script[data-key="${said.key}"]`);
-  const set: Settings = { ...(window as { parleySettings?: Settings }).parleySettings, ...script?.dataset };
+/** Shows the card, and returns a function that removes it. */
+function show(inbox: Inbox, message: Message, chat: Chat, remember: () => void, ours: string): () => void {
+  const set = pageSettings(inbox.key);
   const { locale } = chat.get('state');
   const [answer, later] = ANSWERS[pick(ANSWERS, [locale])];
   const host = document.createElement('div');
   const root = host.attachShadow({ mode: 'open' });
   applyStyles(root, SHEET);
-  const brand = set.color ?? said.brand;
+  const brand = set.color ?? inbox.brand;
   if (brand) host.style.setProperty('--b', brand);
   if (brand && bright(brand)) host.style.setProperty('--on', '#121a1c');
   if (set.zIndex) host.style.setProperty('--z', set.zIndex);
   for (const side of ['x', 'y'] as const)
-    if (said.place?.[side]) host.style.setProperty(`--${side}`, `${said.place[side]}px`);
+    if (inbox.place?.[side]) host.style.setProperty(`--${side}`, `${inbox.place[side]}px`);
 
   const card = root.appendChild(document.createElement('section'));
   card.setAttribute('role', 'status'); // as attributes: Firefox before 119 has no such properties
-  card.setAttribute('aria-label', said.from);
+  card.setAttribute('aria-label', message.from);
   card.dir = locale === 'ar' ? 'rtl' : 'ltr';
   const dark = set.theme === 'dark' || (set.theme !== 'light' && matchMedia('(prefers-color-scheme:dark)').matches);
   for (const [name, on] of Object.entries({
     dark,
-    left: set.position ? set.position === 'left' : !!said.place?.left,
+    left: set.position ? set.position === 'left' : !!inbox.place?.left,
     low: !!set.launcher,
   }))
     card.classList.toggle(name, on);
@@ -165,20 +227,21 @@ function show(said: Said, chat: Chat, remember: () => void, ours: string): void 
   document.documentElement.append(host);
   // Screen readers read changes only in a status element that already exists.
   requestAnimationFrame(() => {
-    add(card, 'b', said.from).dir = 'auto';
-    add(card, 'p', said.text).dir = 'auto';
+    add(card, 'b', message.from).dir = 'auto';
+    add(card, 'p', message.text).dir = 'auto';
     const buttons = add(card, 'div');
     add(buttons, 'button', answer).onclick = () => {
       done('answered');
-      open(said, chat, ours);
+      open(message, chat, ours);
     };
     add(buttons, 'button', later).onclick = () => done('dismissed');
     tell('shown');
   });
+  return gone;
 }
 
 /** Opens the chat and shows the answered message above the form. */
-function open({ text, from }: Said, chat: Chat, ours: string): void {
+function open({ text, from }: Message, chat: Chat, ours: string): void {
   const ask = () => {
     const frame = document.getElementById('parley')?.shadowRoot?.querySelector('iframe');
     frame?.contentWindow?.postMessage({ parley: 'proactive', text, from } satisfies ToFrame, ours);

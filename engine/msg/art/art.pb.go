@@ -108,6 +108,7 @@ type Command struct {
 	//	*Command_Find
 	//	*Command_Suggest
 	//	*Command_Get
+	//	*Command_CountImpressions
 	Body          isCommand_Body `protobuf_oneof:"body"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -204,6 +205,15 @@ func (x *Command) GetGet() *Get {
 	return nil
 }
 
+func (x *Command) GetCountImpressions() *Impressions {
+	if x != nil {
+		if x, ok := x.Body.(*Command_CountImpressions); ok {
+			return x.CountImpressions
+		}
+	}
+	return nil
+}
+
 type isCommand_Body interface {
 	isCommand_Body()
 }
@@ -232,6 +242,10 @@ type Command_Get struct {
 	Get *Get `protobuf:"bytes,6,opt,name=get,proto3,oneof"` // changes nothing
 }
 
+type Command_CountImpressions struct {
+	CountImpressions *Impressions `protobuf:"bytes,900,opt,name=count_impressions,json=countImpressions,proto3,oneof"` // from gateways
+}
+
 func (*Command_Put) isCommand_Body() {}
 
 func (*Command_Remove) isCommand_Body() {}
@@ -243,6 +257,8 @@ func (*Command_Find) isCommand_Body() {}
 func (*Command_Suggest) isCommand_Body() {}
 
 func (*Command_Get) isCommand_Body() {}
+
+func (*Command_CountImpressions) isCommand_Body() {}
 
 // Put adds an article, or replaces it.
 type Put struct {
@@ -454,6 +470,111 @@ func (x *Counts) GetQueue() []byte {
 	return nil
 }
 
+// Impressions says how often proactive messages were shown since a gateway last reported it.
+type Impressions struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Counts        []*Impression          `protobuf:"bytes,1,rep,name=counts,proto3" json:"counts,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Impressions) Reset() {
+	*x = Impressions{}
+	mi := &file_engine_msg_art_art_proto_msgTypes[6]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Impressions) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Impressions) ProtoMessage() {}
+
+func (x *Impressions) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_art_art_proto_msgTypes[6]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Impressions.ProtoReflect.Descriptor instead.
+func (*Impressions) Descriptor() ([]byte, []int) {
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{6}
+}
+
+func (x *Impressions) GetCounts() []*Impression {
+	if x != nil {
+		return x.Counts
+	}
+	return nil
+}
+
+type Impression struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Rule          []byte                 `protobuf:"bytes,1,opt,name=rule,proto3" json:"rule,omitempty"`
+	Queue         []byte                 `protobuf:"bytes,2,opt,name=queue,proto3" json:"queue,omitempty"` // of the inbox
+	Count         uint64                 `protobuf:"varint,3,opt,name=count,proto3" json:"count,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Impression) Reset() {
+	*x = Impression{}
+	mi := &file_engine_msg_art_art_proto_msgTypes[7]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Impression) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Impression) ProtoMessage() {}
+
+func (x *Impression) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_art_art_proto_msgTypes[7]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Impression.ProtoReflect.Descriptor instead.
+func (*Impression) Descriptor() ([]byte, []int) {
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{7}
+}
+
+func (x *Impression) GetRule() []byte {
+	if x != nil {
+		return x.Rule
+	}
+	return nil
+}
+
+func (x *Impression) GetQueue() []byte {
+	if x != nil {
+		return x.Queue
+	}
+	return nil
+}
+
+func (x *Impression) GetCount() uint64 {
+	if x != nil {
+		return x.Count
+	}
+	return 0
+}
+
 // Find searches articles for agents, in the order of their titles.
 type Find struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -466,7 +587,7 @@ type Find struct {
 
 func (x *Find) Reset() {
 	*x = Find{}
-	mi := &file_engine_msg_art_art_proto_msgTypes[6]
+	mi := &file_engine_msg_art_art_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -478,7 +599,7 @@ func (x *Find) String() string {
 func (*Find) ProtoMessage() {}
 
 func (x *Find) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_art_art_proto_msgTypes[6]
+	mi := &file_engine_msg_art_art_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -491,7 +612,7 @@ func (x *Find) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Find.ProtoReflect.Descriptor instead.
 func (*Find) Descriptor() ([]byte, []int) {
-	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{6}
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *Find) GetQuery() string {
@@ -527,7 +648,7 @@ type Suggest struct {
 
 func (x *Suggest) Reset() {
 	*x = Suggest{}
-	mi := &file_engine_msg_art_art_proto_msgTypes[7]
+	mi := &file_engine_msg_art_art_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -539,7 +660,7 @@ func (x *Suggest) String() string {
 func (*Suggest) ProtoMessage() {}
 
 func (x *Suggest) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_art_art_proto_msgTypes[7]
+	mi := &file_engine_msg_art_art_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -552,7 +673,7 @@ func (x *Suggest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Suggest.ProtoReflect.Descriptor instead.
 func (*Suggest) Descriptor() ([]byte, []int) {
-	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{7}
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *Suggest) GetText() string {
@@ -585,7 +706,7 @@ type Get struct {
 
 func (x *Get) Reset() {
 	*x = Get{}
-	mi := &file_engine_msg_art_art_proto_msgTypes[8]
+	mi := &file_engine_msg_art_art_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -597,7 +718,7 @@ func (x *Get) String() string {
 func (*Get) ProtoMessage() {}
 
 func (x *Get) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_art_art_proto_msgTypes[8]
+	mi := &file_engine_msg_art_art_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -610,7 +731,7 @@ func (x *Get) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Get.ProtoReflect.Descriptor instead.
 func (*Get) Descriptor() ([]byte, []int) {
-	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{8}
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *Get) GetId() []byte {
@@ -631,7 +752,7 @@ type Reply struct {
 
 func (x *Reply) Reset() {
 	*x = Reply{}
-	mi := &file_engine_msg_art_art_proto_msgTypes[9]
+	mi := &file_engine_msg_art_art_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -643,7 +764,7 @@ func (x *Reply) String() string {
 func (*Reply) ProtoMessage() {}
 
 func (x *Reply) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_art_art_proto_msgTypes[9]
+	mi := &file_engine_msg_art_art_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -656,7 +777,7 @@ func (x *Reply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reply.ProtoReflect.Descriptor instead.
 func (*Reply) Descriptor() ([]byte, []int) {
-	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{9}
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *Reply) GetId() []byte {
@@ -693,7 +814,7 @@ type Found struct {
 
 func (x *Found) Reset() {
 	*x = Found{}
-	mi := &file_engine_msg_art_art_proto_msgTypes[10]
+	mi := &file_engine_msg_art_art_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -705,7 +826,7 @@ func (x *Found) String() string {
 func (*Found) ProtoMessage() {}
 
 func (x *Found) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_art_art_proto_msgTypes[10]
+	mi := &file_engine_msg_art_art_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -718,7 +839,7 @@ func (x *Found) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Found.ProtoReflect.Descriptor instead.
 func (*Found) Descriptor() ([]byte, []int) {
-	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{10}
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *Found) GetArticle() *Article {
@@ -763,6 +884,7 @@ type Event struct {
 	//	*Event_ArticlePut
 	//	*Event_ArticleRemoved
 	//	*Event_ArticlesCounted
+	//	*Event_ImpressionsCounted
 	Body          isEvent_Body `protobuf_oneof:"body"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -770,7 +892,7 @@ type Event struct {
 
 func (x *Event) Reset() {
 	*x = Event{}
-	mi := &file_engine_msg_art_art_proto_msgTypes[11]
+	mi := &file_engine_msg_art_art_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -782,7 +904,7 @@ func (x *Event) String() string {
 func (*Event) ProtoMessage() {}
 
 func (x *Event) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_art_art_proto_msgTypes[11]
+	mi := &file_engine_msg_art_art_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -795,7 +917,7 @@ func (x *Event) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Event.ProtoReflect.Descriptor instead.
 func (*Event) Descriptor() ([]byte, []int) {
-	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{11}
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *Event) GetBody() isEvent_Body {
@@ -832,6 +954,15 @@ func (x *Event) GetArticlesCounted() *ArticlesCounted {
 	return nil
 }
 
+func (x *Event) GetImpressionsCounted() *Impressions {
+	if x != nil {
+		if x, ok := x.Body.(*Event_ImpressionsCounted); ok {
+			return x.ImpressionsCounted
+		}
+	}
+	return nil
+}
+
 type isEvent_Body interface {
 	isEvent_Body()
 }
@@ -848,11 +979,17 @@ type Event_ArticlesCounted struct {
 	ArticlesCounted *ArticlesCounted `protobuf:"bytes,3,opt,name=articles_counted,json=articlesCounted,proto3,oneof"`
 }
 
+type Event_ImpressionsCounted struct {
+	ImpressionsCounted *Impressions `protobuf:"bytes,900,opt,name=impressions_counted,json=impressionsCounted,proto3,oneof"` // only for the reports
+}
+
 func (*Event_ArticlePut) isEvent_Body() {}
 
 func (*Event_ArticleRemoved) isEvent_Body() {}
 
 func (*Event_ArticlesCounted) isEvent_Body() {}
+
+func (*Event_ImpressionsCounted) isEvent_Body() {}
 
 type ArticlePut struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -863,7 +1000,7 @@ type ArticlePut struct {
 
 func (x *ArticlePut) Reset() {
 	*x = ArticlePut{}
-	mi := &file_engine_msg_art_art_proto_msgTypes[12]
+	mi := &file_engine_msg_art_art_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -875,7 +1012,7 @@ func (x *ArticlePut) String() string {
 func (*ArticlePut) ProtoMessage() {}
 
 func (x *ArticlePut) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_art_art_proto_msgTypes[12]
+	mi := &file_engine_msg_art_art_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -888,7 +1025,7 @@ func (x *ArticlePut) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ArticlePut.ProtoReflect.Descriptor instead.
 func (*ArticlePut) Descriptor() ([]byte, []int) {
-	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{12}
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *ArticlePut) GetArticle() *Article {
@@ -907,7 +1044,7 @@ type ArticleRemoved struct {
 
 func (x *ArticleRemoved) Reset() {
 	*x = ArticleRemoved{}
-	mi := &file_engine_msg_art_art_proto_msgTypes[13]
+	mi := &file_engine_msg_art_art_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -919,7 +1056,7 @@ func (x *ArticleRemoved) String() string {
 func (*ArticleRemoved) ProtoMessage() {}
 
 func (x *ArticleRemoved) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_art_art_proto_msgTypes[13]
+	mi := &file_engine_msg_art_art_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -932,7 +1069,7 @@ func (x *ArticleRemoved) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ArticleRemoved.ProtoReflect.Descriptor instead.
 func (*ArticleRemoved) Descriptor() ([]byte, []int) {
-	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{13}
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *ArticleRemoved) GetId() []byte {
@@ -951,7 +1088,7 @@ type ArticlesCounted struct {
 
 func (x *ArticlesCounted) Reset() {
 	*x = ArticlesCounted{}
-	mi := &file_engine_msg_art_art_proto_msgTypes[14]
+	mi := &file_engine_msg_art_art_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -963,7 +1100,7 @@ func (x *ArticlesCounted) String() string {
 func (*ArticlesCounted) ProtoMessage() {}
 
 func (x *ArticlesCounted) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_art_art_proto_msgTypes[14]
+	mi := &file_engine_msg_art_art_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -976,7 +1113,7 @@ func (x *ArticlesCounted) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ArticlesCounted.ProtoReflect.Descriptor instead.
 func (*ArticlesCounted) Descriptor() ([]byte, []int) {
-	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{14}
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *ArticlesCounted) GetCounts() []*Counts {
@@ -995,7 +1132,7 @@ type Head struct {
 
 func (x *Head) Reset() {
 	*x = Head{}
-	mi := &file_engine_msg_art_art_proto_msgTypes[15]
+	mi := &file_engine_msg_art_art_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1007,7 +1144,7 @@ func (x *Head) String() string {
 func (*Head) ProtoMessage() {}
 
 func (x *Head) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_art_art_proto_msgTypes[15]
+	mi := &file_engine_msg_art_art_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1020,7 +1157,7 @@ func (x *Head) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Head.ProtoReflect.Descriptor instead.
 func (*Head) Descriptor() ([]byte, []int) {
-	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{15}
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{17}
 }
 
 var File_engine_msg_art_art_proto protoreflect.FileDescriptor
@@ -1034,14 +1171,15 @@ const file_engine_msg_art_art_proto_rawDesc = "" +
 	"\x05title\x18\x02 \x01(\tR\x05title\x12\x12\n" +
 	"\x04text\x18\x03 \x01(\tR\x04text\x12\x1a\n" +
 	"\blanguage\x18\x04 \x01(\tR\blanguage\x12\x14\n" +
-	"\x05inbox\x18\x05 \x01(\fR\x05inbox\"\x8d\x02\n" +
+	"\x05inbox\x18\x05 \x01(\fR\x05inbox\"\xd6\x02\n" +
 	"\aCommand\x12#\n" +
 	"\x03put\x18\x01 \x01(\v2\x0f.parley.art.PutH\x00R\x03put\x12,\n" +
 	"\x06remove\x18\x02 \x01(\v2\x12.parley.art.RemoveH\x00R\x06remove\x12)\n" +
 	"\x05count\x18\x03 \x01(\v2\x11.parley.art.CountH\x00R\x05count\x12&\n" +
 	"\x04find\x18\x04 \x01(\v2\x10.parley.art.FindH\x00R\x04find\x12/\n" +
 	"\asuggest\x18\x05 \x01(\v2\x13.parley.art.SuggestH\x00R\asuggest\x12#\n" +
-	"\x03get\x18\x06 \x01(\v2\x0f.parley.art.GetH\x00R\x03getB\x06\n" +
+	"\x03get\x18\x06 \x01(\v2\x0f.parley.art.GetH\x00R\x03get\x12G\n" +
+	"\x11count_impressions\x18\x84\a \x01(\v2\x17.parley.art.ImpressionsH\x00R\x10countImpressionsB\x06\n" +
 	"\x04body\"L\n" +
 	"\x03Put\x12-\n" +
 	"\aarticle\x18\x01 \x01(\v2\x13.parley.art.ArticleR\aarticle\x12\x16\n" +
@@ -1054,7 +1192,14 @@ const file_engine_msg_art_art_proto_rawDesc = "" +
 	"\x02id\x18\x01 \x01(\fR\x02id\x12\x1c\n" +
 	"\tsuggested\x18\x02 \x01(\x04R\tsuggested\x12\x16\n" +
 	"\x06solved\x18\x03 \x01(\x04R\x06solved\x12\x14\n" +
-	"\x05queue\x18\x04 \x01(\fR\x05queue\"H\n" +
+	"\x05queue\x18\x04 \x01(\fR\x05queue\"=\n" +
+	"\vImpressions\x12.\n" +
+	"\x06counts\x18\x01 \x03(\v2\x16.parley.art.ImpressionR\x06counts\"L\n" +
+	"\n" +
+	"Impression\x12\x12\n" +
+	"\x04rule\x18\x01 \x01(\fR\x04rule\x12\x14\n" +
+	"\x05queue\x18\x02 \x01(\fR\x05queue\x12\x14\n" +
+	"\x05count\x18\x03 \x01(\x04R\x05count\"H\n" +
 	"\x04Find\x12\x14\n" +
 	"\x05query\x18\x01 \x01(\tR\x05query\x12\x14\n" +
 	"\x05after\x18\x02 \x01(\fR\x05after\x12\x14\n" +
@@ -1074,12 +1219,13 @@ const file_engine_msg_art_art_proto_rawDesc = "" +
 	"\tsuggested\x18\x02 \x01(\x04R\tsuggested\x12\x16\n" +
 	"\x06solved\x18\x03 \x01(\x04R\x06solved\x12\x14\n" +
 	"\x05after\x18\x04 \x01(\fR\x05after\x12\x18\n" +
-	"\aversion\x18\x05 \x01(\tR\aversion\"\xdb\x01\n" +
+	"\aversion\x18\x05 \x01(\tR\aversion\"\xa8\x02\n" +
 	"\x05Event\x129\n" +
 	"\varticle_put\x18\x01 \x01(\v2\x16.parley.art.ArticlePutH\x00R\n" +
 	"articlePut\x12E\n" +
 	"\x0farticle_removed\x18\x02 \x01(\v2\x1a.parley.art.ArticleRemovedH\x00R\x0earticleRemoved\x12H\n" +
-	"\x10articles_counted\x18\x03 \x01(\v2\x1b.parley.art.ArticlesCountedH\x00R\x0farticlesCountedB\x06\n" +
+	"\x10articles_counted\x18\x03 \x01(\v2\x1b.parley.art.ArticlesCountedH\x00R\x0farticlesCounted\x12K\n" +
+	"\x13impressions_counted\x18\x84\a \x01(\v2\x17.parley.art.ImpressionsH\x00R\x12impressionsCountedB\x06\n" +
 	"\x04body\";\n" +
 	"\n" +
 	"ArticlePut\x12-\n" +
@@ -1102,7 +1248,7 @@ func file_engine_msg_art_art_proto_rawDescGZIP() []byte {
 	return file_engine_msg_art_art_proto_rawDescData
 }
 
-var file_engine_msg_art_art_proto_msgTypes = make([]protoimpl.MessageInfo, 16)
+var file_engine_msg_art_art_proto_msgTypes = make([]protoimpl.MessageInfo, 18)
 var file_engine_msg_art_art_proto_goTypes = []any{
 	(*Article)(nil),         // 0: parley.art.Article
 	(*Command)(nil),         // 1: parley.art.Command
@@ -1110,38 +1256,43 @@ var file_engine_msg_art_art_proto_goTypes = []any{
 	(*Remove)(nil),          // 3: parley.art.Remove
 	(*Count)(nil),           // 4: parley.art.Count
 	(*Counts)(nil),          // 5: parley.art.Counts
-	(*Find)(nil),            // 6: parley.art.Find
-	(*Suggest)(nil),         // 7: parley.art.Suggest
-	(*Get)(nil),             // 8: parley.art.Get
-	(*Reply)(nil),           // 9: parley.art.Reply
-	(*Found)(nil),           // 10: parley.art.Found
-	(*Event)(nil),           // 11: parley.art.Event
-	(*ArticlePut)(nil),      // 12: parley.art.ArticlePut
-	(*ArticleRemoved)(nil),  // 13: parley.art.ArticleRemoved
-	(*ArticlesCounted)(nil), // 14: parley.art.ArticlesCounted
-	(*Head)(nil),            // 15: parley.art.Head
+	(*Impressions)(nil),     // 6: parley.art.Impressions
+	(*Impression)(nil),      // 7: parley.art.Impression
+	(*Find)(nil),            // 8: parley.art.Find
+	(*Suggest)(nil),         // 9: parley.art.Suggest
+	(*Get)(nil),             // 10: parley.art.Get
+	(*Reply)(nil),           // 11: parley.art.Reply
+	(*Found)(nil),           // 12: parley.art.Found
+	(*Event)(nil),           // 13: parley.art.Event
+	(*ArticlePut)(nil),      // 14: parley.art.ArticlePut
+	(*ArticleRemoved)(nil),  // 15: parley.art.ArticleRemoved
+	(*ArticlesCounted)(nil), // 16: parley.art.ArticlesCounted
+	(*Head)(nil),            // 17: parley.art.Head
 }
 var file_engine_msg_art_art_proto_depIdxs = []int32{
 	2,  // 0: parley.art.Command.put:type_name -> parley.art.Put
 	3,  // 1: parley.art.Command.remove:type_name -> parley.art.Remove
 	4,  // 2: parley.art.Command.count:type_name -> parley.art.Count
-	6,  // 3: parley.art.Command.find:type_name -> parley.art.Find
-	7,  // 4: parley.art.Command.suggest:type_name -> parley.art.Suggest
-	8,  // 5: parley.art.Command.get:type_name -> parley.art.Get
-	0,  // 6: parley.art.Put.article:type_name -> parley.art.Article
-	5,  // 7: parley.art.Count.counts:type_name -> parley.art.Counts
-	10, // 8: parley.art.Reply.found:type_name -> parley.art.Found
-	0,  // 9: parley.art.Found.article:type_name -> parley.art.Article
-	12, // 10: parley.art.Event.article_put:type_name -> parley.art.ArticlePut
-	13, // 11: parley.art.Event.article_removed:type_name -> parley.art.ArticleRemoved
-	14, // 12: parley.art.Event.articles_counted:type_name -> parley.art.ArticlesCounted
-	0,  // 13: parley.art.ArticlePut.article:type_name -> parley.art.Article
-	5,  // 14: parley.art.ArticlesCounted.counts:type_name -> parley.art.Counts
-	15, // [15:15] is the sub-list for method output_type
-	15, // [15:15] is the sub-list for method input_type
-	15, // [15:15] is the sub-list for extension type_name
-	15, // [15:15] is the sub-list for extension extendee
-	0,  // [0:15] is the sub-list for field type_name
+	8,  // 3: parley.art.Command.find:type_name -> parley.art.Find
+	9,  // 4: parley.art.Command.suggest:type_name -> parley.art.Suggest
+	10, // 5: parley.art.Command.get:type_name -> parley.art.Get
+	6,  // 6: parley.art.Command.count_impressions:type_name -> parley.art.Impressions
+	0,  // 7: parley.art.Put.article:type_name -> parley.art.Article
+	5,  // 8: parley.art.Count.counts:type_name -> parley.art.Counts
+	7,  // 9: parley.art.Impressions.counts:type_name -> parley.art.Impression
+	12, // 10: parley.art.Reply.found:type_name -> parley.art.Found
+	0,  // 11: parley.art.Found.article:type_name -> parley.art.Article
+	14, // 12: parley.art.Event.article_put:type_name -> parley.art.ArticlePut
+	15, // 13: parley.art.Event.article_removed:type_name -> parley.art.ArticleRemoved
+	16, // 14: parley.art.Event.articles_counted:type_name -> parley.art.ArticlesCounted
+	6,  // 15: parley.art.Event.impressions_counted:type_name -> parley.art.Impressions
+	0,  // 16: parley.art.ArticlePut.article:type_name -> parley.art.Article
+	5,  // 17: parley.art.ArticlesCounted.counts:type_name -> parley.art.Counts
+	18, // [18:18] is the sub-list for method output_type
+	18, // [18:18] is the sub-list for method input_type
+	18, // [18:18] is the sub-list for extension type_name
+	18, // [18:18] is the sub-list for extension extendee
+	0,  // [0:18] is the sub-list for field type_name
 }
 
 func init() { file_engine_msg_art_art_proto_init() }
@@ -1156,11 +1307,13 @@ func file_engine_msg_art_art_proto_init() {
 		(*Command_Find)(nil),
 		(*Command_Suggest)(nil),
 		(*Command_Get)(nil),
+		(*Command_CountImpressions)(nil),
 	}
-	file_engine_msg_art_art_proto_msgTypes[11].OneofWrappers = []any{
+	file_engine_msg_art_art_proto_msgTypes[13].OneofWrappers = []any{
 		(*Event_ArticlePut)(nil),
 		(*Event_ArticleRemoved)(nil),
 		(*Event_ArticlesCounted)(nil),
+		(*Event_ImpressionsCounted)(nil),
 	}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
@@ -1168,7 +1321,7 @@ func file_engine_msg_art_art_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_engine_msg_art_art_proto_rawDesc), len(file_engine_msg_art_art_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   16,
+			NumMessages:   18,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -3095,6 +3095,8 @@ export interface components {
                 [key: string]: components["schemas"]["Mail"];
             };
             pools: components["schemas"]["Pool"][];
+            /** @description inboxes in which a rule on visit can show a message */
+            proactive_inboxes?: string[];
             queues: components["schemas"]["Queue"][];
             settings: components["schemas"]["Settings"];
             /** Format: int64 */
@@ -4655,7 +4657,7 @@ export interface components {
              * @description Distance between the button of the chat and the side of the window. 1 to 300. Default: 24. A change without this field leaves it as it is.
              */
             gap_side?: number;
-            /** @description Sent once, as soon as the conversation begins, unless the queue has a greeting. Up to 10000 characters. Default: none. */
+            /** @description Sent once, as soon as the conversation begins, unless the queue has a greeting. It can have variables and a version for each language. Up to 10000 characters. Default: none. */
             greeting?: string;
             /** @description inb_… */
             id: string;
@@ -5129,33 +5131,43 @@ export interface components {
         ListedRule: {
             /**
              * Format: int64
-             * @description how often in the last 30 days, in the queues that the caller sees
+             * @description how often in the last 30 days, in the queues that the caller sees; on visit: how often the message was answered
              */
             acted: number;
             /** @description 1 to 10 */
             actions: components["schemas"]["Action"][];
             /**
              * Format: int64
-             * @description it acts so much later if its conditions still hold, 1 s to 28 d; at most 100 rules have a delay
+             * @description it acts so much later if its conditions still hold, 1 s to 28 d; at most 100 rules have a delay. On visit: the time on the page, at most 10 min
              */
             after_ms?: number;
             /** @description each must hold; at most 20 */
             all?: components["schemas"]["Condition"][];
             /** @description one must hold; at most 50 */
             any?: components["schemas"]["Condition"][];
+            /** @description only on visit: the agent in whose name the message is shown; left out: the centre */
+            author?: string;
             /** @description rul_…; left out: a new rule */
             id?: string;
             /** @description at most 100 characters; agents see it in the timeline */
             name: string;
             off?: boolean;
-            /** @enum {string} */
-            on: "started" | "customer_message" | "agent_message" | "assigned" | "status" | "label" | "attribute" | "rated" | "target_near" | "target_missed";
+            /**
+             * @description a rule on visit is a proactive message: it tests inbox, page, language and open_hours, and its one action is reply
+             * @enum {string}
+             */
+            on: "started" | "customer_message" | "agent_message" | "assigned" | "status" | "label" | "attribute" | "rated" | "target_near" | "target_missed" | "visit";
             /**
              * Format: int32
              * @description lower ones run first; left out: a new rule is the last, and another keeps its place
              */
             order?: number;
             problems?: components["schemas"]["RuleProblem"][];
+            /**
+             * Format: int64
+             * @description on visit: how often the message was shown in that time
+             */
+            shown?: number;
         };
         Login: {
             login: string;
@@ -5988,7 +6000,7 @@ export interface components {
              * @description Distance between the button of the chat and the side of the window. 1 to 300. Default: 24. A change without this field leaves it as it is.
              */
             gap_side?: number;
-            /** @description Sent once, as soon as the conversation begins, unless the queue has a greeting. Up to 10000 characters. Default: none. */
+            /** @description Sent once, as soon as the conversation begins, unless the queue has a greeting. It can have variables and a version for each language. Up to 10000 characters. Default: none. */
             greeting?: string;
             /** @description inb_… */
             id: string;
@@ -6248,7 +6260,7 @@ export interface components {
              * @description How long an agent has for the first reply after taking a conversation, in business hours. The agent is warned after half the time. After all of it the wall shows the conversation, and other agents with a free slot are offered it. If it is not set, “Reply within” applies if that is set. 10 s to 7 d, or -1 = off. Default: 3 min. A change without this field leaves it as it is.
              */
             first_reply_ms?: number;
-            /** @description Sent once, as soon as the conversation begins, in place of the inbox’s greeting. Up to 10000 characters. Default: the inbox’s. */
+            /** @description Sent once, as soon as the conversation begins, in place of the inbox’s greeting. It can have variables and a version for each language. Up to 10000 characters. Default: the inbox’s. */
             greeting?: string;
             /** @description When the queue is open, by day of the week, with holidays and other exceptions. Outside of these hours customers leave a message. Default: always open. A change without this field leaves it as it is. */
             hours?: components["schemas"]["Hours"];
@@ -6334,7 +6346,7 @@ export interface components {
              * @description How long a chat waits for an agent of a better rank who has a free slot but has not answered another offer yet. Without it, the next rank is asked at once. 1 s to 1 h. Default: off. A change without this field leaves it as it is.
              */
             rank_wait_ms?: number;
-            /** @description Sent automatically after half of the time that frees the slot. Without that time, no reminder is sent. Up to 10000 characters. Default: none. A change without this field leaves it as it is. */
+            /** @description Sent automatically after half of the time that frees the slot. Without that time, no reminder is sent. It can have variables and a version for each language. Up to 10000 characters. Default: none. A change without this field leaves it as it is. */
             reminder?: string;
             /**
              * Format: int64
@@ -6364,13 +6376,15 @@ export interface components {
             actions: components["schemas"]["Action"][];
             /**
              * Format: int64
-             * @description it acts so much later if its conditions still hold, 1 s to 28 d; at most 100 rules have a delay
+             * @description it acts so much later if its conditions still hold, 1 s to 28 d; at most 100 rules have a delay. On visit: the time on the page, at most 10 min
              */
             after_ms?: number;
             /** @description each must hold; at most 20 */
             all?: components["schemas"]["Condition"][];
             /** @description one must hold; at most 50 */
             any?: components["schemas"]["Condition"][];
+            /** @description only on visit: the agent in whose name the message is shown; left out: the centre */
+            author?: string;
             /**
              * Format: int64
              * @description refuse if the configuration has another version
@@ -6381,8 +6395,11 @@ export interface components {
             /** @description at most 100 characters; agents see it in the timeline */
             name: string;
             off?: boolean;
-            /** @enum {string} */
-            on: "started" | "customer_message" | "agent_message" | "assigned" | "status" | "label" | "attribute" | "rated" | "target_near" | "target_missed";
+            /**
+             * @description a rule on visit is a proactive message: it tests inbox, page, language and open_hours, and its one action is reply
+             * @enum {string}
+             */
+            on: "started" | "customer_message" | "agent_message" | "assigned" | "status" | "label" | "attribute" | "rated" | "target_near" | "target_missed" | "visit";
             /**
              * Format: int32
              * @description lower ones run first; left out: a new rule is the last, and another keeps its place
@@ -6496,7 +6513,7 @@ export interface components {
              * @description How long an agent has for the first reply after taking a conversation, in business hours. The agent is warned after half the time. After all of it the wall shows the conversation, and other agents with a free slot are offered it. If it is not set, “Reply within” applies if that is set. 10 s to 7 d, or -1 = off. Default: 3 min. A change without this field leaves it as it is.
              */
             first_reply_ms?: number;
-            /** @description Sent once, as soon as the conversation begins, in place of the inbox’s greeting. Up to 10000 characters. Default: the inbox’s. */
+            /** @description Sent once, as soon as the conversation begins, in place of the inbox’s greeting. It can have variables and a version for each language. Up to 10000 characters. Default: the inbox’s. */
             greeting?: string;
             /** @description When the queue is open, by day of the week, with holidays and other exceptions. Outside of these hours customers leave a message. Default: always open. A change without this field leaves it as it is. */
             hours?: components["schemas"]["Hours"];
@@ -6582,7 +6599,7 @@ export interface components {
              * @description How long a chat waits for an agent of a better rank who has a free slot but has not answered another offer yet. Without it, the next rank is asked at once. 1 s to 1 h. Default: off. A change without this field leaves it as it is.
              */
             rank_wait_ms?: number;
-            /** @description Sent automatically after half of the time that frees the slot. Without that time, no reminder is sent. Up to 10000 characters. Default: none. A change without this field leaves it as it is. */
+            /** @description Sent automatically after half of the time that frees the slot. Without that time, no reminder is sent. It can have variables and a version for each language. Up to 10000 characters. Default: none. A change without this field leaves it as it is. */
             reminder?: string;
             /**
              * Format: int64
@@ -7146,20 +7163,25 @@ export interface components {
             actions: components["schemas"]["Action"][];
             /**
              * Format: int64
-             * @description it acts so much later if its conditions still hold, 1 s to 28 d; at most 100 rules have a delay
+             * @description it acts so much later if its conditions still hold, 1 s to 28 d; at most 100 rules have a delay. On visit: the time on the page, at most 10 min
              */
             after_ms?: number;
             /** @description each must hold; at most 20 */
             all?: components["schemas"]["Condition"][];
             /** @description one must hold; at most 50 */
             any?: components["schemas"]["Condition"][];
+            /** @description only on visit: the agent in whose name the message is shown; left out: the centre */
+            author?: string;
             /** @description rul_…; left out: a new rule */
             id?: string;
             /** @description at most 100 characters; agents see it in the timeline */
             name: string;
             off?: boolean;
-            /** @enum {string} */
-            on: "started" | "customer_message" | "agent_message" | "assigned" | "status" | "label" | "attribute" | "rated" | "target_near" | "target_missed";
+            /**
+             * @description a rule on visit is a proactive message: it tests inbox, page, language and open_hours, and its one action is reply
+             * @enum {string}
+             */
+            on: "started" | "customer_message" | "agent_message" | "assigned" | "status" | "label" | "attribute" | "rated" | "target_near" | "target_missed" | "visit";
             /**
              * Format: int32
              * @description lower ones run first; left out: a new rule is the last, and another keeps its place
@@ -7208,7 +7230,7 @@ export interface components {
         RulesOK: {
             /** @description what conditions can test, without the attributes */
             fields: components["schemas"]["RuleField"][];
-            /** @description part of the cluster did not answer, so acted may be too low */
+            /** @description part of the cluster did not answer, so acted and shown may be too low */
             partial?: boolean;
             rules: components["schemas"]["ListedRule"][];
             /**

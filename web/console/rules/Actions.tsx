@@ -2,7 +2,7 @@ import { Clause, type Invalid, Rows, Select, ValueInput } from './controls';
 import { list, t } from './locales';
 import { type Action, keyAndValue, maySetStyle, type Rule } from './rule';
 import { actionName } from './sentence';
-import { TextVersions } from './TextVersions';
+import { TextVersions } from '../settings/TextVersions';
 import type { Draft } from './useDraft';
 import type { Vocabulary } from './vocabulary';
 

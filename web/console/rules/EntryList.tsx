@@ -1,6 +1,7 @@
 import { memo, useEffect, useMemo, useRef, useState } from 'react';
 import { Link, useLocation } from 'react-router';
 import type { Part } from '../conversation/timeline/activity';
+import { number } from '../i18n';
 import { t as lists } from '../lists/locales';
 import { useLive } from '../session/context';
 import { errorText } from '../session/errorText';
@@ -72,7 +73,7 @@ export function EntryList<T extends Entry>({
 
 const Line = memo(function Line({
   list,
-  row: { entry, problems, acted },
+  row: { entry, problems, acted, shown: impressions },
   index,
   parts,
   path,
@@ -136,9 +137,7 @@ const Line = memo(function Line({
         <Problems of={problems} />
       </div>
       <div className="row">
-        {acted !== undefined && (
-          <span className="meta num">{acted > 0 ? count('ruleActed', acted) : t('ruleNotActed')}</span>
-        )}
+        {acted !== undefined && <span className="meta num">{usageText(acted, impressions)}</span>}
         {!readOnly && (
           <>
             <input
@@ -157,6 +156,11 @@ const Line = memo(function Line({
     </li>
   );
 });
+
+function usageText(acted: number, shown: number | undefined): string {
+  if (shown !== undefined) return t('shownAndAnswered', { shown: number(shown), answered: number(acted) });
+  return acted > 0 ? count('ruleActed', acted) : t('ruleNotActed');
+}
 
 /** The number of an entry. Typing another one moves the entry there. */
 function Position({ label, index, move }: { label: string; index: number; move: (to: number) => Promise<unknown> }) {

@@ -12,7 +12,8 @@ import { EntriesPage } from './EntriesPage';
 import { EntryEditor } from './EntryEditor';
 import { list, t } from './locales';
 import { ruleCommands } from './orderedList';
-import { isTestable, type Rule, ruleFaults } from './rule';
+import { ProactiveMessage } from './ProactiveMessage';
+import { isTestable, type Rule, ruleFaults, withTrigger } from './rule';
 import { ruleSentence } from './sentence';
 import { SentenceText } from './SentenceText';
 import { templates } from './templates';
@@ -76,11 +77,18 @@ function NewRule({ words }: { words: Vocabulary }) {
   );
 }
 
+/** Returns the rule that an address begins with: a template, which may be limited to an inbox. */
+function newRule(search: URLSearchParams): Rule {
+  const [rule, inbox] = [templates().get(search.get('template') ?? '') ?? EMPTY, search.get('inbox')];
+  return inbox ? { ...rule, all: [...(rule.all ?? []), { field: 'inbox', op: 'is', value: inbox }] } : rule;
+}
+
 function RuleEditor({ loaded, saved }: { loaded: Loaded<Rule>; saved: Rule | undefined }) {
   const { words, readOnly } = loaded;
   const [search] = useSearchParams();
-  const draft = useDraft(saved ?? templates().get(search.get('template') ?? '') ?? EMPTY, loaded, ruleFaults);
+  const draft = useDraft(saved ?? newRule(search), loaded, ruleFaults);
   const { value: rule, change, faults } = draft;
+  const proactive = rule.on === 'visit';
   return (
     <EntryEditor
       loaded={loaded}
@@ -93,12 +101,14 @@ function RuleEditor({ loaded, saved }: { loaded: Loaded<Rule>; saved: Rule | und
         !readOnly && (
           <>
             <Trial draft={draft} />
-            <Suspense>
-              <WhatIf
-                changes={[{ cmd: 'put_rule', body: { ...rule, name: t('newRule') } }]}
-                invalid={ruleFaults(rule).length > 0}
-              />
-            </Suspense>
+            {!proactive && (
+              <Suspense>
+                <WhatIf
+                  changes={[{ cmd: 'put_rule', body: { ...rule, name: t('newRule') } }]}
+                  invalid={ruleFaults(rule).length > 0}
+                />
+              </Suspense>
+            )}
           </>
         )
       }
@@ -111,7 +121,7 @@ function RuleEditor({ loaded, saved }: { loaded: Loaded<Rule>; saved: Rule | und
               label={t('ruleEvent')}
               options={Object.entries(list('ruleEvents')).map(([id, name]) => ({ id, name }))}
               value={rule.on}
-              set={(on) => change({ on: on as Rule['on'] })}
+              set={(on) => change(withTrigger(rule, on as Rule['on']))}
             />
           )}
         </WithFault>
@@ -119,23 +129,27 @@ function RuleEditor({ loaded, saved }: { loaded: Loaded<Rule>; saved: Rule | und
           {(invalid) => (
             <DurationField
               {...invalid}
-              label={t('ruleDelay')}
+              label={t(proactive ? 'timeOnPage' : 'ruleDelay')}
               none={t('noDelay')}
               value={rule.after_ms}
               set={(after_ms) => change({ after_ms })}
             />
           )}
         </WithFault>
-        <p className="hint">{t('ruleDelayMeans')}</p>
+        <p className="hint">{t(proactive ? 'timeOnPageMeans' : 'ruleDelayMeans')}</p>
       </Clause>
       <Conditions
         draft={draft}
         words={words}
-        first={rule.on.endsWith('_message') ? 'text' : 'inbox'}
+        first={proactive ? 'page' : rule.on.endsWith('_message') ? 'text' : 'inbox'}
         offers={(field) => isTestable(field, rule.on)}
         readOnly={readOnly}
       />
-      <Actions draft={draft} words={words} readOnly={readOnly} />
+      {proactive ? (
+        <ProactiveMessage draft={draft} words={words} readOnly={readOnly} />
+      ) : (
+        <Actions draft={draft} words={words} readOnly={readOnly} />
+      )}
     </EntryEditor>
   );
 }

@@ -35,7 +35,7 @@ export function Trial({ draft }: { draft: Draft<Rule> }) {
   return (
     <div className="card rule-trial">
       <h2>{t('trialTitle')}</h2>
-      <p className="hint">{t('trialMeans')}</p>
+      <p className="hint">{t(rule.on === 'visit' ? 'trialOfVisitMeans' : 'trialMeans')}</p>
       <button type="button" className="btn" aria-disabled={busy} onClick={() => void run()}>
         {t('tryRule')}
       </button>

@@ -12,6 +12,7 @@ const FIELDS: Record<string, Key> = {
   all: 'ifAll',
   any: 'ifAny',
   actions: 'ruleThen',
+  author: 'messageAuthor',
   order: 'entryOrder',
   off: 'entryOff',
   calendar_hours: 'countCalendarHours',
@@ -27,6 +28,7 @@ export function ruleValueText(field: string, value: unknown, words: Vocabulary):
   if (field === 'off' || field === 'calendar_hours') return settings(value ? 'yes' : 'no');
   if (value === undefined) return settings('none');
   if (field === 'on') return list('ruleEvents')[value as string] ?? String(value);
+  if (field === 'author') return words.fieldInput('agent').options!.get(value as string)?.name ?? String(value);
   if (field.endsWith('_ms')) return spanWords(value as number);
   if (field === 'actions') return (value as Action[]).map((a) => plainText(actionText(a, words, whole))).join('; ');
   if (field !== 'all' && field !== 'any') return String(value);

@@ -8,6 +8,8 @@ export interface Listed<T> {
   problems: readonly Problem[];
   /** How often a rule has acted in the last 30 days. */
   acted?: number;
+  /** How often a proactive message was shown in that time; `acted` is how often it was answered. */
+  shown?: number;
 }
 
 export interface Snapshot<T> {
@@ -35,7 +37,15 @@ export interface Commands<T> {
 export const ruleCommands = (call: SendCommand): Commands<Rule> => ({
   load: async () => {
     const { rules, ...rest } = await call('rules', {});
-    return { ...rest, rows: rules.map(({ acted, problems = [], ...entry }) => ({ entry, acted, problems })) };
+    return {
+      ...rest,
+      rows: rules.map(({ acted, shown = 0, problems = [], ...entry }) => ({
+        entry,
+        acted,
+        problems,
+        ...(entry.on === 'visit' && { shown }),
+      })),
+    };
   },
   put: (rule, expect) => call('put_rule', { ...rule, expect }),
   remove: (id) => call('delete_rule', { id }),

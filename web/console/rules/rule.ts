@@ -6,7 +6,7 @@ import { refusal } from '../session/errorText';
 import { t as settings } from '../settings/locales';
 import { spanWords } from '../settings/model/span';
 import { t } from './locales';
-import { splitVersions } from './versions';
+import { splitVersions } from '../settings/model/versions';
 
 type Schemas = components['schemas'];
 
@@ -21,7 +21,19 @@ export type RuleField = Schemas['RuleField'];
 export type Entry = Pick<Rule, 'id' | 'name' | 'all' | 'any' | 'order' | 'off'>;
 
 /** The limits of gateway/protocol/rules.go. */
-export const MAX = { name: 100, value: 500, all: 20, any: 50, actions: 10, ms: 28 * 86_400_000 } as const;
+export const MAX = {
+  name: 100,
+  value: 500,
+  all: 20,
+  any: 50,
+  actions: 10,
+  ms: 28 * 86_400_000,
+  onPageMs: 600_000,
+} as const;
+
+/** What is known of a visitor, as in engine/centre/proactive.go. */
+const VISIT_FIELDS = ['inbox', 'page', 'language', 'open_hours'];
+export const VISIT_VARIABLES = ['agent.name', 'queue.name'];
 
 export const TARGETS = ['first_reply_ms', 'next_reply_ms', 'resolve_ms'] as const;
 
@@ -58,9 +70,10 @@ function lengthFault(value: string): string {
   return length > MAX.value ? settings('mostChars', { most: number(MAX.value), n: number(length) }) : '';
 }
 
-function conditionFaults(entry: Entry): Fault[] {
+function conditionFaults(entry: Entry & { on?: Rule['on'] }): Fault[] {
   return (['all', 'any'] as const).flatMap((field) =>
-    (entry[field] ?? []).flatMap(({ op, value = '' }, index) => {
+    (entry[field] ?? []).flatMap(({ field: tested, op, value = '' }, index) => {
+      if (entry.on === 'visit' && !isTestable(tested, entry.on)) return { field, index, text: t('unknownOfVisitor') };
       const text = op !== 'present' && value === '' ? t('valueNeeded') : lengthFault(value);
       return text ? { field, index, text } : [];
     }),
@@ -68,16 +81,28 @@ function conditionFaults(entry: Entry): Fault[] {
 }
 
 /** A duration is NaN if its text could not be read. */
-function durationFaults(field: string, ms: number | undefined, min: number): Fault[] {
-  if (ms === undefined || ms === 0 || (ms >= min && ms <= MAX.ms)) return [];
-  return [{ field, text: t('durationNeeded', { min: spanWords(min), max: spanWords(MAX.ms) }) }];
+function durationFaults(field: string, ms: number | undefined, min: number, max: number = MAX.ms): Fault[] {
+  if (ms === undefined || ms === 0 || (ms >= min && ms <= max)) return [];
+  return [
+    {
+      field,
+      text: t(max === MAX.ms ? 'durationNeeded' : 'timeOnPageNeeded', { min: spanWords(min), max: spanWords(max) }),
+    },
+  ];
 }
 
 /** Reports whether a rule may set the style, which is fixed once a conversation has started. */
 export const maySetStyle = (rule: Rule): boolean => rule.on === 'started' && !rule.after_ms;
 
 /** Reports whether a field has a value when the event happens. */
-export const isTestable = (field: string, on: Rule['on']): boolean => field !== 'target' || on.startsWith('target_');
+export const isTestable = (field: string, on: Rule['on']): boolean =>
+  on === 'visit' ? VISIT_FIELDS.includes(field) : field !== 'target' || on.startsWith('target_');
+
+/** Returns what changes with the trigger. A proactive message has one reply, and no other rule has an author. */
+export function withTrigger(rule: Rule, on: Rule['on']): Partial<Rule> {
+  if (on !== 'visit') return { on, author: undefined };
+  return { on, actions: [rule.actions.find((a) => a.do === 'reply') ?? { do: 'reply', value: '' }] };
+}
 
 function actionFault(rule: Rule, action: Action): string {
   if (action.do === 'set_style' && !maySetStyle(rule)) return t('styleOnlyAtStart');
@@ -90,7 +115,7 @@ function actionFault(rule: Rule, action: Action): string {
 /** Returns the faults of a rule, except for its name, that the page can describe in the reader's language. */
 export function ruleFaults(rule: Rule): Fault[] {
   return [
-    ...durationFaults('after_ms', rule.after_ms, 1_000),
+    ...durationFaults('after_ms', rule.after_ms, 1_000, rule.on === 'visit' ? MAX.onPageMs : MAX.ms),
     ...conditionFaults(rule),
     ...(rule.actions.length === 0 ? [{ field: 'actions', text: t('actionNeeded') }] : []),
     ...rule.actions

@@ -4,7 +4,7 @@ import type { Config } from '../settings/model/config';
 import { policyFaults, type Rule, ruleFaults } from './rule';
 import { plainText, policySentence, ruleSentence } from './sentence';
 import { templates } from './templates';
-import { joinVersions, splitVersions } from './versions';
+import { joinVersions, splitVersions } from '../settings/model/versions';
 import { Vocabulary } from './vocabulary';
 
 await loadNamespace('rules');

@@ -4,7 +4,7 @@ import { t as settings } from '../settings/locales';
 import { spanWords } from '../settings/model/span';
 import { list, t } from './locales';
 import { type Action, type Condition, type Entry, keyAndValue, type Policy, type Rule, TARGETS } from './rule';
-import { splitVersions } from './versions';
+import { splitVersions } from '../settings/model/versions';
 import { type Input, valueName, type Vocabulary } from './vocabulary';
 
 /** Stands for a value that has not been entered yet. */
@@ -94,7 +94,11 @@ const duration = (ms: number): Part[] => [{ b: spanWords(ms) }];
 /** Describes a rule in one sentence. */
 export function ruleSentence(rule: Rule, words: Vocabulary): Part[] {
   const conditions = conditionsText(rule, words);
-  const actions = rule.actions.map((a) => actionText(a, words));
+  const actions = rule.actions.map((a) =>
+    rule.on === 'visit'
+      ? compose(t('showText', { value: '{value}' }), { value: actionValue(a, words, excerpt) })
+      : actionText(a, words),
+  );
   const [always, sometimes] = rule.after_ms
     ? (['ruleLater', 'ruleLaterIf'] as const)
     : (['ruleAtOnce', 'ruleAtOnceIf'] as const);

@@ -28,6 +28,18 @@ export function templates(): Map<string, Rule> {
       all: [is('open_hours', 'false')],
       actions: [{ do: 'reply', value: t('templateClosedText') }],
     },
+    proactive_page: {
+      on: 'visit',
+      after_ms: 20_000,
+      all: [{ field: 'page', op: 'contains', value: '' }, is('open_hours', 'true')],
+      actions: [{ do: 'reply', value: t('templatePageText') }],
+    },
+    proactive_closed: {
+      on: 'visit',
+      after_ms: 60_000,
+      all: [is('open_hours', 'false')],
+      actions: [{ do: 'reply', value: t('templateLeaveMessageText') }],
+    },
     language: { on: 'started', all: [is('language', '')], actions: [{ do: 'transfer', value: '' }] },
     key_account: {
       on: 'started',

@@ -2,6 +2,7 @@ import { tag } from '../i18n';
 import { languageName } from '../offers/Offers';
 import type { Attribute, Config } from '../settings/model/config';
 import { field as setting } from '../settings/model/fields';
+import { LANGUAGES } from '../settings/model/versions';
 import { t as settings } from '../settings/locales';
 import { statusWord } from '../conversation/StatusMark';
 import { skillNames } from '../skills/skills';
@@ -22,9 +23,6 @@ export interface Input {
   type?: 'number' | 'date';
   suggestions?: readonly Option[];
 }
-
-/** The languages of the chat. */
-export const LANGUAGES = ['en', 'de', 'es', 'pl', 'fr', 'ar'];
 
 const ATTRIBUTE = 'attribute.';
 

@@ -5,6 +5,7 @@ import { HoursField } from './HoursField';
 import { t } from './locales';
 import { type Attribute, idOf, type Key, kindOf } from './model/config';
 import { type Field, fieldsOf } from './model/fields';
+import { TextVersions } from './TextVersions';
 import { type Bound, FaultLine, Label, useField } from './useField';
 
 /** The explanation of the field, or the reason why another setting overrides it. */
@@ -70,7 +71,7 @@ export function TextField({
   );
 }
 
-/** A field with several lines, for a greeting or a list with one entry per line. */
+/** A field with several lines, for a long text or a list with one entry per line. */
 export function AreaField({
   of: key,
   name,
@@ -95,6 +96,21 @@ export function AreaField({
         rows={rows}
         placeholder={placeholder}
       />
+      <FaultLine b={b} />
+      <Hint b={b} />
+    </div>
+  );
+}
+
+/** A text that is sent automatically, with its languages and variables. */
+export function AutomaticTextField({ of: key, name, placeholder }: { of: Key; name: string; placeholder?: string }) {
+  const b = useField(key, name);
+  const { value, onChange, ...focus } = useTyped(b);
+  const { id, ...invalid } = b.aria;
+  return (
+    <div className="wide" {...focus}>
+      <Label b={b} />
+      <TextVersions {...{ id, invalid, placeholder, value }} set={(text) => onChange({ target: { value: text } })} />
       <FaultLine b={b} />
       <Hint b={b} />
     </div>
@@ -196,6 +212,8 @@ function Control({ of: key, f }: { of: Key; f: Field }) {
     case 'text':
     case 'list':
       if (f.name === 'required_attributes') return <RequiredField of={key} name={f.name} />;
+      if (f.name === 'greeting' || f.name === 'reminder')
+        return <AutomaticTextField of={key} name={f.name} placeholder={f.none} />;
       return f.long ? (
         <AreaField of={key} name={f.name} placeholder={f.none} />
       ) : (

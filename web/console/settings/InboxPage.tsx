@@ -1,10 +1,11 @@
 import { useEffect } from 'react';
 import { Link, useNavigate, useParams } from 'react-router';
+import { locale } from '../i18n';
 import { rich } from '../ui/rich';
 import { BrandField } from './BrandField';
 import { Changes } from './Changes';
 import { useEditor, useEditorState } from './editorContext';
-import { AreaField, CardsField, Section, SelectField, SwitchField, TextField } from './Fields';
+import { AreaField, AutomaticTextField, CardsField, Section, SelectField, SwitchField, TextField } from './Fields';
 import { FormPart } from './FormPart';
 import { IdentityKey } from './IdentityKey';
 import { Install } from './Install';
@@ -12,8 +13,9 @@ import { t } from './locales';
 import { LogoField } from './LogoField';
 import { MailPart } from './MailPart';
 import { type Inbox, keyOf } from './model/config';
+import { previewText } from './model/versions';
 import { Gone, Page } from './Page';
-import { type Tab, TABS } from './paths';
+import { RULE_PAGES, type Tab, TABS } from './paths';
 import { Preview } from './Preview';
 
 /** The settings of one inbox in tabs, with a preview of the chat that is updated while somebody types. */
@@ -75,7 +77,11 @@ export function InboxPage() {
       effect={
         inbox && (
           <>
-            <Preview inbox={inbox} centre={config.settings.name} greeting={queue?.greeting || inbox.greeting || ''} />
+            <Preview
+              inbox={inbox}
+              centre={config.settings.name}
+              greeting={previewText(queue?.greeting || inbox.greeting || '', locale())}
+            />
             <Changes keys={[key]} none={t('previewFollows')} />
           </>
         )
@@ -88,6 +94,7 @@ export function InboxPage() {
 
 function Parts({ of: key, tab, inbox, fresh }: { of: string; tab: Tab; inbox: Inbox; fresh: boolean }) {
   const { config } = useEditorState();
+  const proactive = Boolean(inbox.proactive || config?.proactive_inboxes?.includes(inbox.id));
   switch (tab) {
     case 'proactive':
       return (
@@ -107,7 +114,20 @@ function Parts({ of: key, tab, inbox, fresh }: { of: string; tab: Tab; inbox: In
             <TextField of={key} name="proactive_after_ms" />
             <AreaField of={key} name="proactive_pages" rows={3} placeholder={'/tents*\nhttps://shop.example/sale'} />
           </Section>
-          {inbox.proactive && (
+          <Section id="rules" title={t('moreMessages')} means={t('moreMessagesMean')}>
+            <div className="row wide">
+              <Link
+                className="btn sm"
+                to={`${RULE_PAGES.rule}/new?template=proactive_page${fresh ? '' : `&inbox=${inbox.id}`}`}
+              >
+                {t('addMessageRule')}
+              </Link>
+              <Link className="btn sm ghost" to={RULE_PAGES.rule}>
+                {t('rulesPage')}
+              </Link>
+            </div>
+          </Section>
+          {proactive && (
             <p className="hint wide">
               {rich(t('sitesNeedLine'), {
                 install: <Link to={`/settings/inboxes/${inbox.id}/install`}>{t('install')}</Link>,
@@ -169,7 +189,7 @@ function Parts({ of: key, tab, inbox, fresh }: { of: string; tab: Tab; inbox: In
     case 'mail':
       return <MailPart of={key} inbox={inbox} fresh={fresh} />;
     case 'install':
-      return <Install id={inbox.id} fresh={fresh} origins={inbox.origins ?? []} proactive={Boolean(inbox.proactive)} />;
+      return <Install id={inbox.id} fresh={fresh} origins={inbox.origins ?? []} proactive={proactive} />;
     default:
       return (
         <>
@@ -181,7 +201,7 @@ function Parts({ of: key, tab, inbox, fresh }: { of: string; tab: Tab; inbox: In
             <BrandField of={key} />
           </Section>
           <Section id="greeting" title={t('greeting')} means={t('greetingMeans')}>
-            <AreaField of={key} name="greeting" placeholder={t('noneOption')} />
+            <AutomaticTextField of={key} name="greeting" placeholder={t('noneOption')} />
           </Section>
           <Section id="notice" title={t('noticeAndLinks')} means={t('noticeMeans')}>
             <AreaField of={key} name="notice" rows={2} placeholder={t('noneOption')} />

@@ -29,7 +29,8 @@ export const words = {
     'queue.priority': 'Prioridad',
     'queue.priority.doc': 'Qué cola va primero para los agentes que atienden varias: la del número más bajo.',
     'queue.greeting': 'Saludo',
-    'queue.greeting.doc': 'Se envía una vez, al empezar la conversación, en lugar del saludo del canal.',
+    'queue.greeting.doc':
+      'Se envía una vez, al empezar la conversación, en lugar del saludo del canal. Admite variables y una versión por idioma.',
     'queue.strategy': 'Ofrecer primero según',
     'queue.strategy.doc': 'A qué agente se pregunta cuando varios del mismo rango pueden atender una conversación.',
     'queue.strategy.longest_idle': 'Más tiempo libre',
@@ -86,7 +87,7 @@ export const words = {
       'Si el cliente no responde en este tiempo al último mensaje del agente, el chat queda pendiente y no ocupa ningún puesto. Vuelve al agente cuando el cliente escribe.',
     'queue.reminder': 'Recordatorio',
     'queue.reminder.doc':
-      'Se envía automáticamente a la mitad del tiempo que libera el puesto. Sin ese tiempo no se envía ningún recordatorio.',
+      'Se envía automáticamente a la mitad del tiempo que libera el puesto. Sin ese tiempo no se envía ningún recordatorio. Admite variables y una versión por idioma.',
     'queue.misses': 'Pausa tras solicitudes perdidas',
     'queue.misses.doc': 'Cuántas solicitudes seguidas puede perder un agente antes de pasar a pausa.',
     'queue.max_wait_ms': 'Espera máxima',
@@ -172,7 +173,8 @@ export const words = {
     'inbox.rating.doc':
       'Se pregunta una vez al cliente qué tal fue, con tres caras y espacio para un comentario, si un agente ha respondido.',
     'inbox.greeting': 'Saludo',
-    'inbox.greeting.doc': 'Se envía una vez, al empezar la conversación, salvo que la cola tenga un saludo.',
+    'inbox.greeting.doc':
+      'Se envía una vez, al empezar la conversación, salvo que la cola tenga un saludo. Admite variables y una versión por idioma.',
     'inbox.origins': 'Sitios que pueden mostrar el chat',
     'inbox.origins.doc': 'Sitios que pueden incrustar el chat: direcciones como https://shop.example, sin ruta.',
     'inbox.visitor_starts': 'Conversaciones nuevas de un navegador',
@@ -870,6 +872,16 @@ export const words = {
     'No se pregunta nada. Sin temas ni consentimiento, el chat se abre en el campo de mensaje y muestra el saludo como un mensaje.',
   needsSetting: 'Sin efecto sin «{label}».',
   needsMessage: 'Sin efecto mientras no haya mensaje.',
+  automaticText: 'Texto',
+  otherLanguages: 'Todos los demás idiomas',
+  addVersion: 'Añadir un idioma',
+  removeVersion: 'Quitar el idioma {name}',
+  insertVariable: 'Insertar una variable',
+  fallbackMeans: 'En una variable, el texto tras | se usa cuando falta el valor: {{customer.name|cliente}}',
+  moreMessages: 'Más mensajes',
+  moreMessagesMean:
+    'Las reglas muestran mensajes según la página, el idioma y el horario, y los cuentan. Tienen prioridad sobre el mensaje de arriba',
+  addMessageRule: 'Añadir un mensaje',
   sitesNeedLine: 'Tu sitio necesita una línea más: consulta {install}.',
   inboxesAndWidget: 'Canales y widget',
   needsQueueFirst: 'Primero hace falta una cola',

@@ -33,7 +33,8 @@ export const words = {
     'queue.priority.doc':
       'La file qui passe en premier chez les conseillers qui en ont plusieurs : celle au plus petit nombre.',
     'queue.greeting': 'Message d’accueil',
-    'queue.greeting.doc': 'Envoyé une fois, dès le début de la conversation, à la place de celui du canal.',
+    'queue.greeting.doc':
+      'Envoyé une fois, dès le début de la conversation, à la place de celui du canal. Le texte peut avoir des variables et une version par langue.',
     'queue.strategy': 'Proposer d’abord selon',
     'queue.strategy.doc':
       'Quel conseiller est sollicité quand plusieurs de même rang peuvent prendre une conversation.',
@@ -92,7 +93,7 @@ export const words = {
       'Si le client ne répond pas dans ce délai au dernier message du conseiller, le chat passe en attente et n’occupe aucune place. Il revient au conseiller quand le client écrit.',
     'queue.reminder': 'Relance',
     'queue.reminder.doc':
-      'Envoyée automatiquement à la moitié du délai qui libère la place. Sans ce délai, aucune relance n’est envoyée.',
+      'Envoyée automatiquement à la moitié du délai qui libère la place. Sans ce délai, aucune relance n’est envoyée. Le texte peut avoir des variables et une version par langue.',
     'queue.misses': 'Pause après des demandes manquées',
     'queue.misses.doc': 'Combien de demandes de suite un conseiller peut manquer avant d’être mis en pause.',
     'queue.max_wait_ms': 'Attente maximale',
@@ -178,7 +179,8 @@ export const words = {
     'inbox.rating.doc':
       'Les clients sont interrogés une fois, avec trois visages et un espace pour un commentaire, si un conseiller a répondu.',
     'inbox.greeting': 'Message d’accueil',
-    'inbox.greeting.doc': 'Envoyé une fois, dès le début de la conversation, sauf si la file en a un.',
+    'inbox.greeting.doc':
+      'Envoyé une fois, dès le début de la conversation, sauf si la file en a un. Le texte peut avoir des variables et une version par langue.',
     'inbox.origins': 'Sites qui peuvent afficher le chat',
     'inbox.origins.doc': 'Sites qui peuvent intégrer le chat : des adresses comme https://shop.example, sans chemin.',
     'inbox.visitor_starts': 'Nouvelles conversations d’un navigateur',
@@ -888,6 +890,16 @@ export const words = {
     'Rien n’est demandé. Sans sujets ni consentement, le chat s’ouvre sur le champ de saisie et affiche le message d’accueil comme un message.',
   needsSetting: 'Sans effet sans « {label} ».',
   needsMessage: 'Sans effet tant qu’il n’y a pas de message.',
+  automaticText: 'Texte',
+  otherLanguages: 'Toutes les autres langues',
+  addVersion: 'Ajouter une langue',
+  removeVersion: 'Retirer la langue {name}',
+  insertVariable: 'Insérer une variable',
+  fallbackMeans: 'Dans une variable, le texte après | est utilisé si la valeur manque : {{customer.name|client}}',
+  moreMessages: 'Autres messages',
+  moreMessagesMean:
+    'Les règles affichent des messages selon la page, la langue et les heures d’ouverture, et les comptent. Elles passent avant le message ci-dessus',
+  addMessageRule: 'Ajouter un message',
   sitesNeedLine: 'Votre site a besoin d’une ligne de plus : voir {install}.',
   inboxesAndWidget: 'Canaux et widget',
   needsQueueFirst: 'Il faut d’abord une file',

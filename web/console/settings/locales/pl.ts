@@ -30,7 +30,8 @@ export const words = {
     'queue.priority': 'Priorytet',
     'queue.priority.doc': 'Która kolejka ma pierwszeństwo u konsultantów obsługujących kilka: ta z najniższą liczbą.',
     'queue.greeting': 'Powitanie',
-    'queue.greeting.doc': 'Wysyłane raz, na początku rozmowy, zamiast powitania kanału.',
+    'queue.greeting.doc':
+      'Wysyłane raz, na początku rozmowy, zamiast powitania kanału. Tekst może mieć zmienne i wersję dla każdego języka.',
     'queue.strategy': 'Najpierw proponuj',
     'queue.strategy.doc': 'Który konsultant jest pytany, gdy rozmowę może przyjąć kilku o tej samej randze.',
     'queue.strategy.longest_idle': 'Najdłużej bezczynny',
@@ -86,7 +87,7 @@ export const words = {
       'Jeśli klient nie odpowie w tym czasie na ostatnią wiadomość konsultanta, czat oczekuje i nie zajmuje miejsca. Wraca do konsultanta, gdy klient napisze.',
     'queue.reminder': 'Przypomnienie',
     'queue.reminder.doc':
-      'Wysyłane automatycznie po połowie czasu, po którym zwalnia się miejsce. Bez tego czasu przypomnienie nie jest wysyłane.',
+      'Wysyłane automatycznie po połowie czasu, po którym zwalnia się miejsce. Bez tego czasu przypomnienie nie jest wysyłane. Tekst może mieć zmienne i wersję dla każdego języka.',
     'queue.misses': 'Przerwa po nieodebranych zapytaniach',
     'queue.misses.doc': 'Ile zapytań z rzędu konsultant może nie odebrać, zanim zacznie się jego przerwa.',
     'queue.max_wait_ms': 'Najdłuższe oczekiwanie',
@@ -172,7 +173,8 @@ export const words = {
     'inbox.rating.doc':
       'Klienci są raz pytani o wrażenia, z trzema buźkami i miejscem na uwagę, jeśli konsultant odpowiedział.',
     'inbox.greeting': 'Powitanie',
-    'inbox.greeting.doc': 'Wysyłane raz, na początku rozmowy, o ile kolejka nie ma własnego powitania.',
+    'inbox.greeting.doc':
+      'Wysyłane raz, na początku rozmowy, o ile kolejka nie ma własnego powitania. Tekst może mieć zmienne i wersję dla każdego języka.',
     'inbox.origins': 'Witryny, które mogą pokazywać czat',
     'inbox.origins.doc': 'Witryny, które mogą osadzić czat: adresy takie jak https://shop.example, bez ścieżki.',
     'inbox.visitor_starts': 'Nowe rozmowy z przeglądarki',
@@ -855,6 +857,16 @@ export const words = {
     'Formularz o nic nie pyta. Bez tematów i zgody czat otwiera się w polu wiadomości i pokazuje powitanie jako wiadomość.',
   needsSetting: 'Nie działa bez ustawienia „{label}”.',
   needsMessage: 'Bez skutku, dopóki nie ma wiadomości.',
+  automaticText: 'Tekst',
+  otherLanguages: 'Wszystkie pozostałe języki',
+  addVersion: 'Dodaj język',
+  removeVersion: 'Usuń język {name}',
+  insertVariable: 'Wstaw zmienną',
+  fallbackMeans: 'W zmiennej tekst po | jest używany, gdy brakuje wartości: {{customer.name|Kliencie}}',
+  moreMessages: 'Więcej wiadomości',
+  moreMessagesMean:
+    'Reguły pokazują wiadomości według strony, języka i godzin pracy oraz je liczą. Mają pierwszeństwo przed wiadomością powyżej',
+  addMessageRule: 'Dodaj wiadomość',
   sitesNeedLine: 'Twoja witryna potrzebuje do tego jeszcze jednego wiersza: zobacz {install}.',
   inboxesAndWidget: 'Kanały i widżet',
   needsQueueFirst: 'Najpierw potrzebna jest kolejka',

@@ -4,6 +4,9 @@ export interface Version {
   text: string;
 }
 
+/** The languages of the chat. */
+export const LANGUAGES = ['en', 'de', 'es', 'pl', 'fr', 'ar'];
+
 /** The same as in engine/template. */
 const HEADING = /^[ \t]*\[([a-z]{2,3}(?:-[A-Za-z\d]{2,8})*)\][ \t]*\r?$/;
 
@@ -20,4 +23,11 @@ export function splitVersions(text: string): Version[] {
 
 export function joinVersions(versions: readonly Version[]): string {
   return versions.map(({ language, text }) => (language ? `[${language}]\n${text}` : text)).join('\n');
+}
+
+/** Returns a text as a customer of a language reads it of whom nothing else is known. */
+export function previewText(text: string, language: string): string {
+  const versions = splitVersions(text);
+  const version = versions.find((v) => v.language === language) ?? versions.find((v) => v.text.trim() !== '');
+  return (version?.text ?? '').replace(/\{\{\s*[\w.]+\s*(?:\|([^{}]*))?\}\}/g, '$1').trim();
 }

@@ -1,11 +1,9 @@
-import { useRef } from 'react';
+import { type AriaAttributes, useRef } from 'react';
 import { flushSync } from 'react-dom';
 import { languageName } from '../offers/Offers';
 import { Icon } from '../ui/Icon';
-import type { Invalid } from './controls';
 import { t } from './locales';
-import { joinVersions, splitVersions, type Version } from './versions';
-import { LANGUAGES } from './vocabulary';
+import { joinVersions, LANGUAGES, splitVersions, type Version } from './model/versions';
 
 const VARIABLES = [
   'customer.name',
@@ -21,10 +19,17 @@ export function TextVersions({
   value,
   set,
   invalid,
+  id,
+  placeholder,
+  variables = VARIABLES,
 }: {
   value: string;
   set: (value: string) => void;
-  invalid: Invalid;
+  invalid: AriaAttributes;
+  /** The id of the first field, if it has a label. */
+  id?: string;
+  placeholder?: string;
+  variables?: readonly string[];
 }) {
   const box = useRef<HTMLDivElement>(null);
   const versions = splitVersions(value);
@@ -44,9 +49,9 @@ export function TextVersions({
     field.focus();
   };
   return (
-    <div className="rule-texts" ref={box}>
+    <div className="text-versions" ref={box}>
       {versions.map(({ language, text }, i) => {
-        const name = language ? languageName(language) : t(versions.length > 1 ? 'otherLanguages' : 'ruleText');
+        const name = language ? languageName(language) : t(versions.length > 1 ? 'otherLanguages' : 'automaticText');
         return (
           <div key={i}>
             {versions.length > 1 && (
@@ -67,8 +72,9 @@ export function TextVersions({
             )}
             <textarea
               {...invalid}
-              className="in area"
-              aria-label={name}
+              {...(i === 0 && { id, placeholder })}
+              className={`in area ${invalid['aria-invalid'] ? 'bad' : ''}`}
+              aria-label={id && versions.length === 1 ? undefined : name}
               dir="auto"
               rows={3}
               value={text}
@@ -81,7 +87,7 @@ export function TextVersions({
       <div className="row">
         <select className="in" aria-label={t('insertVariable')} value="" onChange={(e) => insert(e.target.value)}>
           <option value="">{t('insertVariable')}</option>
-          {VARIABLES.map((name) => (
+          {variables.map((name) => (
             <option key={name}>{`{{${name}}}`}</option>
           ))}
         </select>
@@ -101,7 +107,7 @@ export function TextVersions({
           </select>
         )}
       </div>
-      <p className="hint">{t('fallbackMeans')}</p>
+      {value.includes('{{customer.') && <p className="hint">{t('fallbackMeans')}</p>}
     </div>
   );
 }
