@@ -10,6 +10,10 @@ import (
 // minGaps is the number of gaps between assignments from which there is an estimate.
 const minGaps = 3
 
+// maxEmpty is how much of a gap counts in which nobody waited. A longer time shows that customers are rare, and not that agents are slow.
+// It is about the length of a chat.
+const maxEmpty = 10 * time.Minute
+
 // WaitRange returns a range that contains about 80 % of the waits of customers who enter a queue at a position (1 = next). It is not
 // rounded. Both bounds are zero if there is no estimate.
 //
@@ -32,13 +36,18 @@ func WaitRange(d *que.Digest, position int) (low, high time.Duration) {
 // perAssignment cannot replace it: that counts only time in which somebody waits, so it is almost zero as long as agents are free, and
 // stays so for the first ten customers who have to wait.
 func (m *Machine) assignmentGap() int64 {
-	at := m.head.AssignedAt
+	at, took := m.head.AssignedAt, m.head.Took
 	if len(at) <= minGaps {
 		return 0
 	}
-	var longest int64
-	for i := range at[1:] {
-		longest = max(longest, at[i+1]-at[i])
+	var sum, longest int64
+	for back := 1; back < len(at); back++ {
+		limit := maxEmpty.Milliseconds()
+		if back <= len(took) { // it is unknown for the assignments of earlier releases
+			limit += took[len(took)-back]
+		}
+		gap := min(at[len(at)-back]-at[len(at)-back-1], limit)
+		sum, longest = sum+gap, max(longest, gap)
 	}
-	return max(0, (at[len(at)-1]-at[0]-longest)/int64(len(at)-2))
+	return max(0, (sum-longest)/int64(len(at)-2))
 }

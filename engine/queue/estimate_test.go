@@ -47,3 +47,29 @@ func TestANightIsNoGapBetweenAssignments(t *testing.T) {
 		}
 	}
 }
+
+// A customer comes every two hours. Then two come at once, and the only agent takes the first.
+func TestHoursWithoutCustomersAreNoWait(t *testing.T) {
+	for _, test := range []struct {
+		name          string
+		empty, waited time.Duration
+		low, high     time.Duration
+	}{
+		{"answered at once", 2 * time.Hour, 5 * time.Second, time.Minute, 19 * time.Minute},
+		{"each has waited for hours", 0, 2 * time.Hour, 12 * time.Minute, 228 * time.Minute},
+	} {
+		t.Run(test.name, func(t *testing.T) {
+			s := begin()
+			for c := uint64(1); c <= 25; c++ {
+				s.Advance(test.empty)
+				must(t, s, enqueue(c, 1, &conv.Rank{SinceMs: s.Now.UnixMilli()}))
+				s.Advance(test.waited)
+				must(t, s, remove(c, 1, que.LeftWhy_ASSIGNED))
+			}
+			must(t, s, enqueue(26, 1, &conv.Rank{SinceMs: s.Now.UnixMilli()}))
+			if low, high := queue.WaitRange(machine(s).Digest(self), 1); low.Round(time.Minute) != test.low || high.Round(time.Minute) != test.high {
+				t.Errorf("%v to %v, want %v to %v", low, high, test.low, test.high)
+			}
+		})
+	}
+}
