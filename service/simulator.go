@@ -93,5 +93,6 @@ func (x *Exec) logSimulation(cause any, attributes ...any) {
 
 // errPartial is the refusal of a simulation whose history is incomplete. Unlike a report, its result would not just be too low.
 func errPartial() error {
-	return protocol.NewError(protocol.Busy).After(simulatorWait).Say("A part of the cluster did not answer, so the history is incomplete. Try again in a moment.")
+	return protocol.NewError(protocol.Busy).After(simulatorWait).
+		Say("The history could not be read completely, because a node is too slow, does not answer, or is still building its index. Try again in a moment.")
 }
