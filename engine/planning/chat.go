@@ -22,11 +22,14 @@ var (
 // never is the time of the answer to an offer that lapsed. No offer lasts so long.
 const never = time.Hour
 
+// afterRule is how much later the agent parks or resolves a chat than a rule did. The log only shows that the agent had not done it yet.
+const afterRule = 5 * time.Minute
+
 // Chat is what the customer and the agents did in a past conversation, apart from what the settings decided.
 type Chat struct {
 	at      time.Time
 	contact id.ID
-	queue   id.ID       // the first one in which it waited
+	queue   id.ID       // the first one in which it waited, or would have waited if a rule had not ended it
 	start   *conv.Start // without what the inbox and the topic determine
 	answers []simulation.Answer
 	steps   []simulation.Step
@@ -39,8 +42,8 @@ type Chat struct {
 	customer []*centre.Value // the attributes of the customer
 }
 
-// Record reads a chat from its events, for a period that ends at until. It returns nil for a ticket, and for a conversation that did not
-// wait in a queue that the viewer sees. The texts of a chat that the viewer may not read any more are left out.
+// Record reads a chat from its events, for a period that ends at until. It returns nil for a ticket, and for a conversation whose first
+// queue the viewer does not see or that an agent began. The texts of a chat that the viewer may not read any more are left out.
 func Record(events []event.Event, sees func(queue id.ID) bool, until, now time.Time) *Chat {
 	r := recorder{Chat: &Chat{}, paused: true}
 	readable := true
@@ -65,8 +68,14 @@ func Record(events []event.Event, sees func(queue id.ID) bool, until, now time.T
 		readable = readable && body.GetDeleted() == nil
 		r.record(e, body)
 	}
+	if r.queue.IsZero() && !r.assigned && r.actual.end == automatic {
+		r.queue = r.startedIn
+	}
 	if r.queue.IsZero() || !sees(r.queue) {
 		return nil
+	}
+	if r.standIn != nil {
+		r.steps = append(r.steps, *r.standIn)
 	}
 	if r.open = r.open && !r.paused; r.open {
 		r.rest = r.elapsed + now.Sub(r.last)
@@ -99,11 +108,15 @@ func (c *Chat) served() bool { return len(c.steps) > 0 || c.open }
 // recorder makes a Chat of events.
 type recorder struct {
 	*Chat
+	startedIn id.ID
+	ended     bool // it is resolved or closed
 	assigned  bool // an agent has had it
 	paused    bool // it waits for an agent
 	last      time.Time
 	elapsed   time.Duration // from the last step until last, without pauses
 	offeredAt time.Time     // zero = no offer is open
+
+	standIn *simulation.Step // what the agent does in place of a rule, unless the chat goes on before
 }
 
 func (r *recorder) record(e *event.Event, body *conv.Event) {
@@ -114,7 +127,7 @@ func (r *recorder) record(e *event.Event, body *conv.Event) {
 	switch b := body.Body.(type) {
 	case *conv.Event_Started:
 		s := b.Started
-		r.contact = id.FromBytes(s.Contact)
+		r.contact, r.startedIn = id.FromBytes(s.Contact), id.FromBytes(s.Queue)
 		r.at, r.start = e.At, &conv.Start{Inbox: s.Inbox, Topic: s.Topic, Name: s.Name, Email: s.Email, Page: s.Page, Language: s.Language, Verified: s.Verified, Message: post.GetPost()}
 	case *conv.Event_AttributesSet:
 		if r.queue.IsZero() && e.By.IsCustomer() { // the answers of the form
@@ -150,26 +163,34 @@ func (r *recorder) record(e *event.Event, body *conv.Event) {
 		}
 		r.assigned, r.open, r.paused, r.offeredAt = true, true, false, time.Time{}
 	case *conv.Event_Transferred:
-		if e.By.IsStaff() && !r.paused {
+		if e.By.IsStaff() && !e.By.IsRule() && !r.paused {
 			r.step(&conv.Command{Body: &conv.Command_Transfer{Transfer: &conv.Transfer{Queue: b.Transferred.Queue, Anyway: true}}}, false)
 		}
 	case *conv.Event_StatusSet:
-		if e.By.IsStaff() { // otherwise the settings have parked it
+		if e.By.IsRule() { // the same status changes nothing if the rule has acted in the replay
+			r.releasedByRule(&conv.Command{Body: &conv.Command_SetStatus{SetStatus: &conv.SetStatus{Status: b.StatusSet.Status}}})
+		} else if e.By.IsStaff() { // otherwise the settings have parked it
 			r.step(park, false)
 			r.open = false
 		}
 	case *conv.Event_Reopened:
-		if !b.Reopened.ByCustomer { // a message reopens it too
+		r.ended = false
+		r.settleStandIn()
+		if !b.Reopened.ByCustomer && !e.By.IsRule() { // a message reopens it too
 			r.step(post, true)
 		}
 	case *conv.Event_KindSet:
 		r.gaveUp = r.gaveUp || !r.assigned
 	case *conv.Event_Resolved, *conv.Event_Closed:
-		if r.open {
+		switch {
+		case e.By.IsRule():
+			r.releasedByRule(resolve)
+		case r.open:
 			r.step(resolve, false)
+		case !r.assigned && !r.ended && body.GetClosed().GetReason() != conv.CloseReason_MAX_WAIT:
+			r.gaveUp = true
 		}
-		r.open = false
-		r.gaveUp = r.gaveUp || !r.assigned && body.GetClosed().GetReason() != conv.CloseReason_MAX_WAIT
+		r.open, r.ended = false, true
 	}
 	r.paused = r.paused || simulation.Pauses(body)
 }
@@ -177,9 +198,27 @@ func (r *recorder) record(e *event.Event, body *conv.Event) {
 // step adds a step, unless the chat still waits for its first agent or has become a ticket before.
 func (r *recorder) step(command *conv.Command, byCustomer bool) {
 	if r.assigned && !r.gaveUp {
+		r.settleStandIn()
 		r.steps = append(r.steps, simulation.Step{After: r.elapsed, ByCustomer: byCustomer, Command: command})
 		r.elapsed = 0
 	}
+}
+
+// settleStandIn is called when the chat goes on. It adds the stand-in as a step if its time has come, and drops it otherwise.
+func (r *recorder) settleStandIn() {
+	if s := r.standIn; s != nil && s.After < r.elapsed {
+		r.steps, r.elapsed = append(r.steps, *s), r.elapsed-s.After
+	}
+	r.standIn = nil
+}
+
+// releasedByRule notes that a rule has parked or ended the chat. That is no step, because the rules of a replay act by themselves. If none
+// does, the agent sends the command later, and does not hold the chat for ever.
+func (r *recorder) releasedByRule(command *conv.Command) {
+	if r.open && !r.gaveUp {
+		r.standIn = &simulation.Step{After: r.elapsed + afterRule, Command: command}
+	}
+	r.open = false
 }
 
 func (r *recorder) offerEnded(why conv.OfferEnd, at time.Time) {

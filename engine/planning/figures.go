@@ -23,15 +23,16 @@ type Summary struct {
 type Figures struct {
 	Answered, Abandoned, Tickets, Waiting int
 
-	InTime  int // answered within the queue's limit
-	Overdue int // still waiting, and beyond that limit
+	Automatic int // ended without an agent and not abandoned; as in the reports, they are outside the service level
+	InTime    int // answered within the queue's limit
+	Overdue   int // still waiting, and beyond that limit
 
 	waits         []time.Duration // of the answered chats, sorted
 	busy, working int64           // milliseconds in which the members had a chat; those and the idle ones in which they accepted chats
 }
 
 // Chats returns how many chats began.
-func (f *Figures) Chats() int { return f.Answered + f.Abandoned + f.Tickets + f.Waiting }
+func (f *Figures) Chats() int { return f.Answered + f.Abandoned + f.Tickets + f.Waiting + f.Automatic }
 
 // ServiceLevel returns the chats that were answered in time as a share of those for which that is decided; 0 if there is none.
 func (f *Figures) ServiceLevel() float64 { return share(f.InTime, f.Answered+f.Abandoned+f.Overdue) }
@@ -105,8 +106,8 @@ func (p *Period) summarize(c *centre.Config, of func(chat int) *outcome) Summary
 			s.Queues[chat.queue] = &Figures{}
 		}
 		end, wait, limit := o.end, o.waited(chat.at, p.Until), c.Queue(chat.queue).ReplyLimit()
-		if end == abandoned && chat.actual.end == ticket && wait >= chat.actual.wait { // simulated customers leave without a ticket
-			end = ticket
+		if end == abandoned && chat.left() && wait >= chat.actual.wait { // simulated customers leave without a ticket or a program's answer
+			end = chat.actual.end
 		}
 		s.Total.count(end, wait, limit)
 		s.Queues[chat.queue].count(end, wait, limit)
@@ -141,6 +142,8 @@ func (f *Figures) count(end waitEnd, wait, limit time.Duration) {
 		}
 	case abandoned:
 		f.Abandoned++
+	case automatic:
+		f.Automatic++
 	case waiting:
 		if f.Waiting++; wait >= limit {
 			f.Overdue++

@@ -17,6 +17,7 @@ const (
 	answered
 	abandoned
 	ticket
+	automatic // a rule has ended it at its start, or a program has answered and ended it
 )
 
 // outcome is what became of a chat. Real and simulated events are measured in the same way, which is that of the reports.
@@ -61,8 +62,8 @@ func (o *outcome) observe(e *event.Event) {
 	}
 	if o.progress.Ticket {
 		o.endWait(ticket, e.At.UnixMilli()-o.progress.Began)
-	} else if o.progress.Ended { // a program or a rule has ended it, unless the wait has ended above
-		o.endWait(answered, e.At.UnixMilli()-o.progress.Began)
+	} else if o.progress.Ended { // unless the wait has ended above
+		o.endWait(automatic, e.At.UnixMilli()-o.progress.Began)
 	}
 }
 
