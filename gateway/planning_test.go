@@ -71,13 +71,34 @@ func TestWhatIfReplaysThePastWithAChangeThatIsNotSaved(t *testing.T) {
 
 		closing := protocol.Rule{Name: "Close", On: "started", Actions: []protocol.Action{{Do: "set_status", Value: "closed"}}}
 		withRule := protocol.WhatIf{Since: ask.Since, Until: ask.Until, Changes: []protocol.ConfigChange{change("put_rule", closing)}}
-		if c := done[protocol.WhatIfOK](h.agent(3), "what_if", withRule).Total; c.Unchanged.Occupancy == 0 || c.Changed.Occupancy != 0 || len(h.node.Config().Rules) > 0 {
+		if c := done[protocol.WhatIfOK](h.agent(3), "what_if", withRule).Total; c.Unchanged.Occupancy == 0 || c.Changed != (protocol.ReplayFigures{Automatic: 4}) || len(h.node.Config().Rules) > 0 {
 			t.Errorf("with a rule that closes everything: %+v", c)
 		}
 
 		ask.Changes = append(ask.Changes, change("put_member", protocol.PutMember{Queue: sales.ID, Agent: id.Format(id.Agent, demo.People[0].ID), Gone: true}))
 		if f := done[protocol.WhatIfOK](boss, "what_if", ask).Total.Changed; f.Answered != 0 || f.Waiting != 4 || f.ServiceLevel != 0 {
 			t.Errorf("without the only agent at work: %+v", f)
+		}
+	})
+}
+
+func TestWhatIfReplaysOnlyTheNamedQueuesAndTheirOverflow(t *testing.T) {
+	inCentreWith(t, true, func(h *testCentre) {
+		since := time.Now().UnixMilli()
+		h.rushInSales(2, 3)
+		admin, sales, support := h.agent(3), h.queueNamed("Sales"), h.queueNamed("Support")
+		ask := protocol.WhatIf{Since: since, Until: since + 3600_000, Queues: []string{sales.ID, sales.ID}}
+		if got := done[protocol.WhatIfOK](admin, "what_if", ask); got.Total.Chats != 5 || got.Total.Unchanged.Answered != 2 || !got.HiddenQueues {
+			t.Errorf("Sales, whose agents also serve Support: %+v", got)
+		}
+		ask.Queues = []string{support.ID}
+		if f := admin.call("what_if", ask); codeOf(f) != protocol.NoHistory {
+			t.Errorf("Support, which had no chats: %+v", f)
+		}
+		support.Overflow = &[]protocol.OverflowStep{{Queue: sales.ID, When: "closed"}}
+		ask.Changes = []protocol.ConfigChange{change("put_queue", support)}
+		if got := done[protocol.WhatIfOK](admin, "what_if", ask); got.Total.Chats != 5 {
+			t.Errorf("Support with an overflow to Sales: %+v", got)
 		}
 	})
 }
@@ -117,6 +138,8 @@ func TestSimulationsRefuseWhatMakesNoSense(t *testing.T) {
 			{protocol.WhatIf{Since: -1, Until: now}, protocol.Invalid, "since"},
 			{protocol.WhatIf{Until: now}, protocol.PeriodTooLarge, "31 days"},
 			{with(make([]protocol.ConfigChange, 501)...), protocol.Invalid, "at most 500"},
+			{protocol.WhatIf{Since: now - 1000, Until: now, Queues: make([]string, 21)}, protocol.Invalid, "at most 20"},
+			{protocol.WhatIf{Since: now - 1000, Until: now, Queues: []string{"Sales"}}, protocol.Invalid, "queues"},
 			{with(change("put_queue", sales), change("put_queue", wrong)), protocol.Invalid, "change:1 field:priority"},
 			{with(change("put_queue", map[string]int{"colour": 1})), protocol.UnknownField, "colour"},
 			{with(change("put_agent", protocol.AgentConfig{Name: "Bo"})), protocol.Forbidden, "agent.manage"},
@@ -151,6 +174,9 @@ func TestSimulationsUseOnlyTheQueuesThatOneSees(t *testing.T) {
 		done[protocol.VersionOK](admin, "put_agent", protocol.PutAgent{AgentConfig: limited})
 		if f := admin.call("what_if", protocol.WhatIf{Since: since, Until: since + 3600_000, Changes: []protocol.ConfigChange{change("put_agent", saved)}}); codeOf(f) != protocol.NoHistory {
 			t.Errorf("what_if: %+v", f)
+		}
+		if f := admin.call("what_if", protocol.WhatIf{Since: since, Until: since + 3600_000, Queues: []string{sales.ID}}); codeOf(f) != protocol.NotFound {
+			t.Errorf("what_if of the queue: %+v", f)
 		}
 		if f := admin.call("staffing", protocol.Staffing{Queue: sales.ID}); codeOf(f) != protocol.NotFound {
 			t.Errorf("staffing: %+v", f)

@@ -1,10 +1,13 @@
 package service
 
 import (
+	"bytes"
 	"cmp"
 	"context"
+	"maps"
 	"math/rand/v2"
 	"slices"
+	"sync"
 	"time"
 
 	"parley/actors"
@@ -24,6 +27,8 @@ import (
 // Bounds of the work and the memory of one replay.
 const (
 	maxChanges         = 500
+	maxReplayedQueues  = 20     // that a request names; each takes a query
+	readAtOnce         = 4      // logs
 	maxReplayed        = 50_000 // conversations; the list of their ids fits into one answer of a node
 	maxReplayedEvents  = 1000   // of one conversation; it ends there
 	maxReplayedBytes   = 128 << 20
@@ -47,8 +52,21 @@ func whatIf(ctx context.Context, x *Exec, b *protocol.WhatIf) (*protocol.WhatIfO
 		return nil, protocol.NewError(protocol.PeriodTooLarge).Say("A replay covers at most 31 days.")
 	case len(b.Changes) > maxChanges:
 		return nil, invalid("changes").With("most", maxChanges).Say("A replay takes at most %d changes.", maxChanges)
+	case len(b.Queues) > maxReplayedQueues:
+		return nil, invalid("queues").With("most", maxReplayedQueues).Say("A replay takes at most %d queues. Leave out queues to replay all.", maxReplayedQueues)
 	}
-	r := &replay{Exec: x, Period: planning.Period{Since: time.UnixMilli(b.Since), Until: time.UnixMilli(until), Zone: zone.OrUTC}}
+	r := &replay{Exec: x, only: map[id.ID]bool{}, Period: planning.Period{Since: time.UnixMilli(b.Since), Until: time.UnixMilli(until), Zone: zone.OrUTC}}
+	for _, name := range b.Queues {
+		var parse reader
+		config, queue := x.Backend.Config(), parse.id(id.Queue, "queues", name)
+		switch {
+		case parse.err != nil:
+			return nil, parse.err
+		case config.Queue(queue) == nil || !config.Sees(x.Caller.ID, queue):
+			return nil, protocol.NewError(protocol.NotFound)
+		}
+		r.named = append(r.named, queue)
+	}
 	var ok *protocol.WhatIfOK
 	bad := x.simulate(ctx, func(ctx context.Context, pace *pacer) (err error) {
 		r.pace = pace
@@ -64,12 +82,18 @@ type replay struct {
 	planning.Period
 	pace             *pacer
 	present, changed *centre.Config
-	states           int // that were read
+	named            []id.ID        // the queues of the request
+	only             map[id.ID]bool // those and the queues to which they pass chats; empty = all
+	size             int            // of the chats, in bytes
+	states           int            // that were read
 }
 
 func (r *replay) run(ctx context.Context, changes []protocol.ConfigChange) (*protocol.WhatIfOK, error) {
 	if err := r.applyChanges(ctx, changes); err != nil {
 		return nil, err
+	}
+	for _, queue := range r.named {
+		r.include(queue)
 	}
 	if err := r.readChats(ctx); err != nil {
 		return nil, err
@@ -126,39 +150,99 @@ func (r *replay) sees(queue id.ID) bool {
 	return r.present.Queue(queue) == nil || r.present.Sees(r.Caller.ID, queue)
 }
 
-// readChats finds the conversations of the period in the reports, and reads their logs.
-func (r *replay) readChats(ctx context.Context) error {
-	found, partial := index.Report.Ask(ctx, r.Backend, &report.Query{Metric: "volume", Viewer: r.Caller.ID.Bytes(), Conversations: maxReplayed + 1,
-		Bounds: []int64{r.Since.Add(-planning.Warmup).UnixMilli(), r.Until.UnixMilli()}})
-	switch {
-	case len(found.Conversations) > maxReplayed:
-		return protocol.NewError(protocol.PeriodTooLarge).With("most", maxReplayed).
-			Say("More than %d conversations began in this time. Choose a shorter time.", maxReplayed)
-	case partial:
-		return errPartial()
+// include adds a queue to the replay, and the queues to which its settings pass chats.
+func (r *replay) include(queue id.ID) {
+	if queue.IsZero() || r.only[queue] {
+		return
 	}
-	size, withCustomers := 0, r.present.TestsCustomers() || r.changed.TestsCustomers()
-	for _, c := range slices.Backward(found.Conversations) {
-		events, err := r.Backend.History(ctx, actors.History{Target: id.Ref{Kind: id.Conversation, ID: id.FromBytes(c.Conversation)}, Limit: maxReplayedEvents})
-		if err = cmp.Or(err, r.pace.pause(0)); err != nil {
-			return err
+	r.only[queue] = true
+	for _, to := range r.passesTo(queue) {
+		r.include(to)
+	}
+}
+
+// passesTo returns the queues that may get the waiting chats of a queue, with or without the changes.
+func (r *replay) passesTo(queue id.ID) (to []id.ID) {
+	for _, c := range []*centre.Config{r.present, r.changed} {
+		to = append(to, c.Serving(queue))
+		for _, step := range c.Queue(queue).GetOverflow() {
+			to = append(to, id.FromBytes(step.Queue))
 		}
-		end := r.Now()
-		if len(events) == maxReplayedEvents {
-			end = events[len(events)-1].At
+	}
+	return to
+}
+
+// replays reports whether the chats of a queue are replayed.
+func (r *replay) replays(queue id.ID) bool {
+	return r.sees(queue) && (len(r.only) == 0 || r.only[queue])
+}
+
+// findConversations returns the conversations of the period from the reports.
+func (r *replay) findConversations(ctx context.Context) (all []*report.Counted, _ error) {
+	queues := []id.ID{{}} // all
+	if len(r.only) > 0 {
+		queues = slices.SortedFunc(maps.Keys(r.only), func(a, b id.ID) int { return bytes.Compare(a[:], b[:]) })
+	}
+	for _, queue := range queues {
+		found, partial := index.Report.Ask(ctx, r.Backend, &report.Query{Metric: "volume", Queue: queue.Bytes(), Viewer: r.Caller.ID.Bytes(),
+			Conversations: maxReplayed + 1, Bounds: []int64{r.Since.Add(-planning.Warmup).UnixMilli(), r.Until.UnixMilli()}})
+		switch all = append(all, found.Conversations...); {
+		case len(all) > maxReplayed:
+			return nil, protocol.NewError(protocol.PeriodTooLarge).With("most", maxReplayed).
+				Say("More than %d conversations began in this time. Choose a shorter time, or replay only one queue: on its page, or with the field queues.", maxReplayed)
+		case partial:
+			return nil, errPartial()
 		}
-		chat := planning.Record(events, r.sees, r.Until, end)
-		if chat == nil {
-			continue
+	}
+	slices.Reverse(all) // oldest first
+	return all, nil
+}
+
+// readChats reads the logs of the period's conversations.
+func (r *replay) readChats(ctx context.Context) error {
+	found, err := r.findConversations(ctx)
+	if err != nil {
+		return err
+	}
+	for some := range slices.Chunk(found, readAtOnce) {
+		var logs [readAtOnce][]event.Event
+		var failed [readAtOnce]error
+		var reads sync.WaitGroup
+		for i, c := range some {
+			reads.Go(func() {
+				logs[i], failed[i] = r.Backend.History(ctx, actors.History{Target: id.Ref{Kind: id.Conversation, ID: id.FromBytes(c.Conversation)}, Limit: maxReplayedEvents})
+			})
 		}
-		if withCustomers {
-			if err := r.readCustomer(ctx, chat); err != nil {
+		reads.Wait()
+		for i := range some {
+			if err := cmp.Or(failed[i], r.pace.pause(0)); err != nil {
+				return err
+			}
+			if err := r.addChat(ctx, logs[i]); err != nil {
 				return err
 			}
 		}
-		if r.Chats, size = append(r.Chats, chat), size+chat.Size(); size > maxReplayedBytes {
-			return protocol.NewError(protocol.PeriodTooLarge)
+	}
+	return nil
+}
+
+// addChat adds a conversation to the period, if it is a chat that the caller sees.
+func (r *replay) addChat(ctx context.Context, events []event.Event) error {
+	end := r.Now()
+	if len(events) == maxReplayedEvents {
+		end = events[len(events)-1].At
+	}
+	chat := planning.Record(events, r.sees, r.Until, end)
+	if chat == nil {
+		return nil
+	}
+	if r.present.TestsCustomers() || r.changed.TestsCustomers() {
+		if err := r.readCustomer(ctx, chat); err != nil {
+			return err
 		}
+	}
+	if r.Chats, r.size = append(r.Chats, chat), r.size+chat.Size(); r.size > maxReplayedBytes {
+		return protocol.NewError(protocol.PeriodTooLarge)
 	}
 	return nil
 }
@@ -177,14 +261,17 @@ func (r *replay) readCustomer(ctx context.Context, chat *planning.Chat) error {
 	return cmp.Or(err, ctx.Err())
 }
 
-// agents returns who serves a queue that the caller sees, with or without the changes. hidden is set if one of them also serves another queue.
+// agents returns who serves a replayed queue, with or without the changes. hidden is set if one of them also gets the chats of another queue.
 func (r *replay) agents() (agents [][]byte, hidden bool) {
-	seen := func(m *centre.Member) bool { return r.sees(id.FromBytes(m.Queue)) }
+	seen := func(m *centre.Member) bool { return r.replays(id.FromBytes(m.Queue)) }
 	for i, a := range r.present.Agents {
 		if slices.ContainsFunc(a.Queues, seen) || slices.ContainsFunc(r.changed.Agent(i).GetQueues(), seen) {
 			agents = append(agents, a.Id)
 			hidden = hidden || slices.ContainsFunc(a.Queues, func(m *centre.Member) bool { return !seen(m) })
 		}
+	}
+	for queue := range r.present.Queues {
+		hidden = hidden || !r.replays(queue) && slices.ContainsFunc(r.passesTo(queue), r.replays)
 	}
 	return agents, hidden
 }
@@ -219,7 +306,7 @@ func comparison(actual, unchanged, changed *planning.Figures) protocol.Compariso
 }
 
 func replayFigures(f *planning.Figures) protocol.ReplayFigures {
-	return protocol.ReplayFigures{Answered: f.Answered, Abandoned: f.Abandoned, Tickets: f.Tickets, Waiting: f.Waiting,
+	return protocol.ReplayFigures{Answered: f.Answered, Abandoned: f.Abandoned, Tickets: f.Tickets, Waiting: f.Waiting, Automatic: f.Automatic,
 		MeanWaitMS: f.MeanWait().Milliseconds(), P90WaitMS: f.P90Wait().Milliseconds(),
 		ServiceLevel: f.ServiceLevel(), Abandonment: f.Abandonment(), Occupancy: f.Occupancy()}
 }

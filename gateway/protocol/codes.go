@@ -197,7 +197,7 @@ var Codes = []Code{
 
 	// Simulations.
 	{NoHistory, http.StatusUnprocessableEntity, Fix, "No agent had a chat in this time, so there is nothing to simulate."},
-	{PeriodTooLarge, http.StatusUnprocessableEntity, Fix, "Too much happened in this time to simulate it. Choose a shorter time."},
+	{PeriodTooLarge, http.StatusUnprocessableEntity, Fix, "Too much happened in this time to simulate it. Choose a shorter time, or replay only one queue on its page."},
 	{SimulationRunning, http.StatusServiceUnavailable, Retry, "This server is running another simulation. Try again in a moment."},
 
 	// Configuration.

@@ -7,6 +7,7 @@ type WhatIf struct {
 	Since   int64          `json:"since"`
 	Until   int64          `json:"until" doc:"before that time, at most 31 days later; a time in the future means now"`
 	Changes []ConfigChange `json:"changes,omitempty" doc:"up to 500, applied in order to a copy of the present configuration; nothing is saved"`
+	Queues  []string       `json:"queues,omitempty" doc:"up to 20; only chats that began in these queues and in those to which they overflow are replayed. Left out: all"`
 }
 
 // ConfigChange is a command that changes the configuration.
@@ -18,9 +19,9 @@ type ConfigChange struct {
 // WhatIfOK compares what happened with its replays.
 type WhatIfOK struct {
 	Until        int64        `json:"until" doc:"end of the replayed time"`
-	Total        Comparison   `json:"total" doc:"of all queues that one sees"`
+	Total        Comparison   `json:"total" doc:"of all replayed queues"`
 	Queues       []Comparison `json:"queues" doc:"by name; those with chats. A chat counts for the queue in which it really waited first"`
-	HiddenQueues bool         `json:"hidden_queues,omitempty" doc:"some agents also serve queues that one does not see, whose chats are not replayed"`
+	HiddenQueues bool         `json:"hidden_queues,omitempty" doc:"some agents also get chats of queues that are not replayed, because one does not see them or has not named them"`
 }
 
 // Comparison has the figures of the same chats in three cases.
@@ -40,6 +41,7 @@ type ReplayFigures struct {
 	Abandoned    int     `json:"abandoned"`
 	Tickets      int     `json:"tickets" doc:"customers who left a ticket instead of waiting"`
 	Waiting      int     `json:"waiting" doc:"chats that still waited for their first agent"`
+	Automatic    int     `json:"automatic" doc:"chats that a rule ended at their start, or that a program answered and ended; they are outside the service level"`
 	MeanWaitMS   int64   `json:"mean_wait_ms" doc:"of the answered chats"`
 	P90WaitMS    int64   `json:"p90_wait_ms"`
 	ServiceLevel float64 `json:"service_level" doc:"as in reports, with reply_ms of each queue; a chat that still waits beyond it has missed it"`

@@ -47,6 +47,12 @@ test('what if a queue had another limit, and how many agents it needs next week'
     .allTextContents();
   const [actual, unchanged, changed] = levels.map((text) => parseInt(text));
   assert.ok(Math.abs(actual - unchanged) <= 2 && changed < unchanged - 5, levels.join());
+  const replayed = card.getByLabel('Customers of').getByRole('option');
+  assert.ok((await replayed.count()) > 2);
+  await card.getByLabel('Only this queue and its overflow').check();
+  await card.getByRole('button', { name: 'Replay' }).click();
+  await card.getByText('queues that are not replayed').waitFor();
+  assert.deepEqual(await replayed.allTextContents(), ['All queues', 'Support']);
   await look(ines, 'what-if', card);
   await page.getByRole('button', { name: 'Discard' }).click();
   await card.getByText('Replay again to see their effect.').waitFor();

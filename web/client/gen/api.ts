@@ -6794,6 +6794,11 @@ export interface components {
             answered: number;
             /**
              * Format: int64
+             * @description chats that a rule ended at their start, or that a program answered and ended; they are outside the service level
+             */
+            automatic: number;
+            /**
+             * Format: int64
              * @description of the answered chats
              */
             mean_wait_ms: number;
@@ -7958,6 +7963,8 @@ export interface components {
         WhatIf: {
             /** @description up to 500, applied in order to a copy of the present configuration; nothing is saved */
             changes?: components["schemas"]["ConfigChange"][];
+            /** @description up to 20; only chats that began in these queues and in those to which they overflow are replayed. Left out: all */
+            queues?: string[];
             /** Format: int64 */
             since: number;
             /**
@@ -7967,11 +7974,11 @@ export interface components {
             until: number;
         };
         WhatIfOK: {
-            /** @description some agents also serve queues that one does not see, whose chats are not replayed */
+            /** @description some agents also get chats of queues that are not replayed, because one does not see them or has not named them */
             hidden_queues?: boolean;
             /** @description by name; those with chats. A chat counts for the queue in which it really waited first */
             queues: components["schemas"]["Comparison"][];
-            /** @description of all queues that one sees */
+            /** @description of all replayed queues */
             total: components["schemas"]["Comparison"];
             /**
              * Format: int64

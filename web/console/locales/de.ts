@@ -107,7 +107,8 @@ export const words = {
     config_changed: 'Jemand hat die Einstellungen inzwischen geändert. Laden Sie sie neu',
     last_administrator: 'Danach könnte niemand mehr Einstellungen ändern',
     no_history: 'In diesem Zeitraum hatte kein Agent einen Chat, deshalb gibt es nichts zu simulieren',
-    period_too_large: 'In diesem Zeitraum ist zu viel geschehen, um ihn zu simulieren. Wählen Sie einen kürzeren',
+    period_too_large:
+      'In diesem Zeitraum ist zu viel geschehen, um ihn zu simulieren. Wählen Sie einen kürzeren, oder spielen Sie nur eine Warteschlange auf deren Seite nach',
     simulation_running: 'Auf diesem Server läuft gerade eine andere Simulation',
     short_taken: 'Eine andere Antwort hat dieses Kürzel',
     too_many_articles: 'Es ist kein Platz für weitere Artikel. Löschen Sie welche, die niemandem helfen',

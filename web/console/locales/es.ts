@@ -105,7 +105,8 @@ export const words = {
     config_changed: 'Alguien ha cambiado los ajustes mientras tanto. Cárgalos de nuevo',
     last_administrator: 'Después nadie podría cambiar los ajustes',
     no_history: 'Ningún agente tuvo un chat en este periodo, así que no hay nada que simular',
-    period_too_large: 'En este periodo ocurrió demasiado para simularlo. Elige uno más corto',
+    period_too_large:
+      'En este periodo ocurrió demasiado para simularlo. Elige uno más corto o reproduce solo una cola desde su página',
     simulation_running: 'Este servidor está ejecutando otra simulación',
     short_taken: 'Otra respuesta ya tiene este atajo',
     too_many_articles: 'No hay sitio para más artículos. Elimine algunos que no ayuden a nadie',

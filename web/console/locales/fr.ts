@@ -106,7 +106,8 @@ export const words = {
     config_changed: 'Quelqu’un a modifié les paramètres entre-temps. Rechargez-les',
     last_administrator: 'Plus personne ne pourrait modifier les paramètres',
     no_history: 'Aucun conseiller n’a eu de chat pendant cette période, il n’y a donc rien à simuler',
-    period_too_large: 'Cette période est trop chargée pour être simulée. Choisissez-en une plus courte',
+    period_too_large:
+      'Cette période est trop chargée pour être simulée. Choisissez-en une plus courte, ou ne rejouez qu’une file depuis sa page',
     simulation_running: 'Ce serveur exécute une autre simulation',
     short_taken: 'Une autre réponse a déjà ce raccourci',
     too_many_articles: 'Il n’y a plus de place pour d’autres articles. Supprimez ceux qui n’aident personne',

@@ -105,7 +105,8 @@ export const words = {
     config_changed: 'Ktoś w międzyczasie zmienił ustawienia. Wczytaj je ponownie',
     last_administrator: 'Potem nikt nie mógłby już zmieniać ustawień',
     no_history: 'W tym okresie żaden konsultant nie prowadził czatu, więc nie ma czego symulować',
-    period_too_large: 'W tym okresie wydarzyło się zbyt wiele, aby go zasymulować. Wybierz krótszy',
+    period_too_large:
+      'W tym okresie wydarzyło się zbyt wiele, aby go zasymulować. Wybierz krótszy albo odtwórz tylko jedną kolejkę na jej stronie',
     simulation_running: 'Na tym serwerze trwa inna symulacja',
     short_taken: 'Ten skrót ma już inna odpowiedź',
     too_many_articles: 'Nie ma miejsca na więcej artykułów. Usuń te, które nikomu nie pomagają',

@@ -27,13 +27,14 @@ const FIGURES: Record<string, (f: Figures) => string | number> = {
   abandonment: (f) => percent(f.abandonment),
   occupancy: (f) => percent(f.occupancy),
   tickets: (f) => f.tickets,
+  automatic: (f) => f.automatic,
   waiting: (f) => f.waiting,
 };
 
 interface Props {
   /** The commands that saving would send. */
   changes: NonNullable<BodyOf<'what_if'>['changes']>;
-  /** The queue whose customers are shown first; without it, all. */
+  /** The queue whose customers are shown first, and to which the replay can be limited. */
   queue?: string;
   /** A field has a value that cannot be saved. */
   invalid?: boolean;
@@ -44,16 +45,18 @@ export function WhatIf({ changes, queue, invalid = false }: Props) {
   const live = useLive();
   const title = useId();
   const [period, setPeriod] = useState<Period>('week');
+  const [narrow, setNarrow] = useState(false);
   const [running, setRunning] = useState<AbortController>();
   const [answer, setAnswer] = useState<{ question: string; result?: Result; why?: string }>();
   useEffect(() => () => running?.abort(), [running]);
-  const question = JSON.stringify([period, changes]);
+  const queues = narrow && queue ? [queue] : [];
+  const question = JSON.stringify([period, changes, queues]);
   const run = async () => {
     const request = new AbortController();
     const until = Math.ceil(live.now());
     setRunning(request);
     setAnswer(undefined);
-    const body = { since: until - HOURS[period] * 3_600_000, until, changes };
+    const body = { since: until - HOURS[period] * 3_600_000, until, changes, queues };
     const got = await simulate(live, 'what_if', body, request.signal).then(
       (result) => ({ result }),
       (error: unknown) => ({ why: errorText(error) }),
@@ -89,6 +92,12 @@ export function WhatIf({ changes, queue, invalid = false }: Props) {
           {running ? t('stopReplay') : t('startReplay')}
         </button>
       </div>
+      {queue && (
+        <label className="tick">
+          <input type="checkbox" checked={narrow} onChange={(e) => setNarrow(e.target.checked)} />
+          {t('replayOnlyQueue')}
+        </label>
+      )}
       <p className="hint" role="status">
         {running ? t('simulating') : invalid ? t('replayNeedsValid') : outdated && answer.result && t('replayOutdated')}
       </p>

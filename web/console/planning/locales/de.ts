@@ -9,6 +9,7 @@ export const words = {
     week: 'Letzte 7 Tage',
     month: 'Letzte 30 Tage',
   },
+  replayOnlyQueue: 'Nur diese Warteschlange und ihr Überlauf',
   startReplay: 'Nachspielen',
   stopReplay: 'Anhalten',
   simulating: 'Die Simulation läuft …',
@@ -30,6 +31,7 @@ export const words = {
     abandonment: 'Abgebrochen',
     occupancy: 'Auslastung',
     tickets: 'Ticket hinterlassen',
+    automatic: 'Von einer Regel oder einem Programm beendet',
     waiting: 'Warten am Ende noch',
   },
   replayFits: {
@@ -38,7 +40,7 @@ export const words = {
     poor: 'Ohne Änderungen weicht die Simulation stark vom tatsächlichen Verlauf ab; verlassen Sie sich nicht darauf. Vielleicht galten damals andere Einstellungen, oder Chats wurden von Hand zugewiesen.',
   },
   replayHidden:
-    'Einige Agenten bedienen auch Warteschlangen, die Sie nicht sehen. Deren Chats werden nicht nachgespielt.',
+    'Einige Agenten erhalten auch Chats aus Warteschlangen, die nicht nachgespielt werden. Die Wartezeiten können daher zu kurz sein.',
   staffingTarget: 'Servicelevel',
   staffingWithin: 'Angenommen innerhalb von',
   staffingOwnLimit: 'Frist der Warteschlange',

@@ -9,6 +9,7 @@ export const words = {
     week: 'Últimos 7 días',
     month: 'Últimos 30 días',
   },
+  replayOnlyQueue: 'Solo esta cola y su desbordamiento',
   startReplay: 'Reproducir',
   stopReplay: 'Detener',
   simulating: 'La simulación está en curso…',
@@ -29,6 +30,7 @@ export const words = {
     abandonment: 'Abandonados',
     occupancy: 'Ocupación',
     tickets: 'Dejaron un ticket',
+    automatic: 'Finalizados por una regla o un programa',
     waiting: 'Aún esperaban al final',
   },
   replayFits: {
@@ -36,7 +38,8 @@ export const words = {
     fair: 'Sin cambios, la reproducción difiere algo de lo que ocurrió. Compara las dos reproducciones entre sí.',
     poor: 'Sin cambios, la reproducción se aleja mucho de lo que ocurrió, así que no te fíes de ella. Puede que los ajustes fueran otros o que los chats se asignaran a mano.',
   },
-  replayHidden: 'Algunos agentes atienden también colas que no ves. Esos chats no se reproducen.',
+  replayHidden:
+    'Algunos agentes reciben también chats de colas que no se reproducen, así que las esperas pueden ser demasiado cortas.',
   staffingTarget: 'Nivel de servicio',
   staffingWithin: 'Atendidos en',
   staffingOwnLimit: 'El límite de la cola',

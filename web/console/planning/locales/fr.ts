@@ -9,6 +9,7 @@ export const words = {
     week: '7 derniers jours',
     month: '30 derniers jours',
   },
+  replayOnlyQueue: 'Seulement cette file et son débordement',
   startReplay: 'Rejouer',
   stopReplay: 'Arrêter',
   simulating: 'La simulation est en cours…',
@@ -29,6 +30,7 @@ export const words = {
     abandonment: 'Abandonnés',
     occupancy: 'Taux d’occupation',
     tickets: 'Ont laissé un ticket',
+    automatic: 'Terminés par une règle ou un programme',
     waiting: 'Encore en attente à la fin',
   },
   replayFits: {
@@ -36,7 +38,8 @@ export const words = {
     fair: 'Sans modification, la simulation s’écarte un peu de la réalité. Comparez les deux simulations entre elles.',
     poor: 'Sans modification, la simulation est loin de la réalité : ne vous y fiez pas. Les réglages étaient peut-être différents, ou des chats ont été attribués à la main.',
   },
-  replayHidden: 'Certains conseillers servent aussi des files que vous ne voyez pas. Ces chats ne sont pas rejoués.',
+  replayHidden:
+    'Certains conseillers reçoivent aussi des chats de files qui ne sont pas rejouées. Les attentes peuvent donc être trop courtes.',
   staffingTarget: 'Niveau de service',
   staffingWithin: 'Pris en charge en',
   staffingOwnLimit: 'Le délai de la file',

@@ -9,6 +9,7 @@ export const words = {
     week: 'Ostatnie 7 dni',
     month: 'Ostatnie 30 dni',
   },
+  replayOnlyQueue: 'Tylko ta kolejka i jej przepełnienie',
   startReplay: 'Odtwórz',
   stopReplay: 'Zatrzymaj',
   simulating: 'Trwa symulacja…',
@@ -29,6 +30,7 @@ export const words = {
     abandonment: 'Porzucone',
     occupancy: 'Obłożenie',
     tickets: 'Zostawili zgłoszenie',
+    automatic: 'Zakończone przez regułę lub program',
     waiting: 'Nadal czekali na końcu',
   },
   replayFits: {
@@ -36,7 +38,8 @@ export const words = {
     fair: 'Bez zmian symulacja nieco odbiega od rzeczywistości. Porównaj obie symulacje ze sobą.',
     poor: 'Bez zmian symulacja mocno odbiega od rzeczywistości, więc nie polegaj na niej. Ustawienia mogły być wtedy inne albo czaty przypisywano ręcznie.',
   },
-  replayHidden: 'Niektórzy konsultanci obsługują też kolejki, których nie widzisz. Te czaty nie są odtwarzane.',
+  replayHidden:
+    'Niektórzy konsultanci dostają też czaty z kolejek, które nie są odtwarzane, więc czasy oczekiwania mogą być zaniżone.',
   staffingTarget: 'Poziom obsługi',
   staffingWithin: 'Przyjęte w ciągu',
   staffingOwnLimit: 'Limit kolejki',
