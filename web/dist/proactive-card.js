@@ -53,54 +53,108 @@ function s() {
 	for (; e?.shadowRoot?.activeElement;) e = e.shadowRoot.activeElement;
 	return e?.matches("input,textarea,select,iframe,[contenteditable]") === !0;
 }
-var c = !1;
-function l(e) {
+function c(e) {
+	let t = document.querySelector(`script[data-key="${e}"]`);
+	return {
+		...window.parleySettings,
+		...t?.dataset
+	};
+}
+function l(e, n) {
+	let [{ locale: i }, a] = [c(e), n.get("state").locale];
+	return t(r, [i, ...navigator.languages]) === a ? i || navigator.language : a;
+}
+var u = Date.now();
+function d(e, t) {
+	let n = new URLSearchParams({
+		...t,
+		n: `${++u}`
+	});
+	return import(
+		/* @vite-ignore */
+		`${import.meta.url.replace(/[^/]*$/, "")}${e}?${n}`
+).then((e) => e.default, () => void 0);
+}
+async function f(e, t) {
+	let n = e.text && a(e.pages ?? [], location) ? [e] : [], r = {
+		key: e.key,
+		page: location.href.slice(0, 2e3),
+		language: t
+	};
+	return [...e.rules && await d("proactive-visit.js", r) || [], ...n];
+}
+var p = (e, { rule: t, text: n }) => t ? [`parley:${e}:said:${t}`, "1"] : [`parley:${e}:said`, n], m = !1;
+function h(e) {
 	let t = new URL(import.meta.url).origin;
-	if (c || e.origins?.length && ![...e.origins, t].includes(location.origin)) return;
-	c = !0;
-	let n = `parley:${e.key}:said`, r = () => window.$parley, i = "", o = 0, l = setInterval(() => {
-		if (p(n) === e.text || /"known":true/.test(p(`parley:${e.key}`) ?? "")) return clearInterval(l);
-		i !== location.href && ([i, o] = [location.href, Date.now()]), Date.now() - o < (e.after_ms ?? 0) || !r()?.isOpen || r().isOpen() || s() || !a(e.pages ?? [], location) || (clearInterval(l), u(e, r(), () => m(n, e.text), t));
+	if (m || e.origins?.length && ![...e.origins, t].includes(location.origin)) return;
+	m = !0;
+	let { key: n } = e, r = /* @__PURE__ */ new Set(), i = (e) => {
+		let [t, i] = p(n, e);
+		return !r.has(t) && y(t) !== i;
+	}, a, o, c = setInterval(() => {
+		if (/"known":true/.test(y(`parley:${n}`) ?? "") || !e.rules && !i(e)) return clearInterval(c);
+		let u = window.$parley;
+		if (!u?.isOpen) return;
+		let m = {
+			href: location.href,
+			language: l(n, u)
+		};
+		if (a?.href !== m.href || a.language !== m.language) {
+			let t = a = {
+				...a?.href === m.href ? a : { since: Date.now() },
+				...m
+			};
+			f(e, m.language).then((e) => Object.assign(t, { messages: e }));
+		}
+		if (!a.messages) return;
+		let h = a.messages.find(i), _ = o?.message.rule === h?.rule && (!h || o?.message.text === h.text);
+		o && !_ && (o.remove(), o = void 0), o || !h || a.done || Date.now() - a.since < (h.after_ms ?? 0) || u.isOpen() || s() || (o = {
+			message: h,
+			remove: g(e, h, u, () => {
+				let [e, t] = p(n, h);
+				b(e, t), r.add(e), a.done = !0, o = void 0;
+			}, t)
+		}, h.rule && d("proactive-shown.js", {
+			key: n,
+			rule: h.rule
+		}));
 	}, 500);
 }
-function u(a, o, s, c) {
-	let l = document.querySelector(`script[data-key="${a.key}"]`), u = {
-		...window.parleySettings,
-		...l?.dataset
-	}, { locale: p } = o.get("state"), [m, h] = r[t(r, [p])], g = document.createElement("div"), _ = g.attachShadow({ mode: "open" });
-	n(_, i);
-	let v = u.color ?? a.brand;
-	v && g.style.setProperty("--b", v), v && e(v) && g.style.setProperty("--on", "#121a1c"), u.zIndex && g.style.setProperty("--z", u.zIndex);
-	for (let e of ["x", "y"]) a.place?.[e] && g.style.setProperty(`--${e}`, `${a.place[e]}px`);
-	let y = _.appendChild(document.createElement("section"));
-	y.setAttribute("role", "status"), y.setAttribute("aria-label", a.from), y.dir = p === "ar" ? "rtl" : "ltr";
-	let b = u.theme === "dark" || u.theme !== "light" && matchMedia("(prefers-color-scheme:dark)").matches;
+function g(a, o, s, l, u) {
+	let d = c(a.key), { locale: f } = s.get("state"), [p, m] = r[t(r, [f])], h = document.createElement("div"), g = h.attachShadow({ mode: "open" });
+	n(g, i);
+	let y = d.color ?? a.brand;
+	y && h.style.setProperty("--b", y), y && e(y) && h.style.setProperty("--on", "#121a1c"), d.zIndex && h.style.setProperty("--z", d.zIndex);
+	for (let e of ["x", "y"]) a.place?.[e] && h.style.setProperty(`--${e}`, `${a.place[e]}px`);
+	let b = g.appendChild(document.createElement("section"));
+	b.setAttribute("role", "status"), b.setAttribute("aria-label", o.from), b.dir = f === "ar" ? "rtl" : "ltr";
+	let x = d.theme === "dark" || d.theme !== "light" && matchMedia("(prefers-color-scheme:dark)").matches;
 	for (let [e, t] of Object.entries({
-		dark: b,
-		left: u.position ? u.position === "left" : !!a.place?.left,
-		low: !!u.launcher
-	})) y.classList.toggle(e, t);
-	let x = () => {
-		_.activeElement && document.getElementById("parley")?.shadowRoot?.querySelector("button")?.focus(), g.remove(), removeEventListener("parley:visibility_changed", S);
-	}, S = () => {
-		s(), x();
-	}, C = (e) => {
-		s(), x(), f(e);
-	}, w = (e, t, n = "") => {
+		dark: x,
+		left: d.position ? d.position === "left" : !!a.place?.left,
+		low: !!d.launcher
+	})) b.classList.toggle(e, t);
+	let S = () => {
+		g.activeElement && document.getElementById("parley")?.shadowRoot?.querySelector("button")?.focus(), h.remove(), removeEventListener("parley:visibility_changed", C);
+	}, C = () => {
+		l(), S();
+	}, w = (e) => {
+		l(), S(), v(e);
+	}, T = (e, t, n = "") => {
 		let r = e.appendChild(document.createElement(t));
 		return r.textContent = n, r;
 	};
-	y.onkeydown = ({ key: e }) => {
-		e === "Escape" && C("dismissed");
-	}, addEventListener("parley:visibility_changed", S), document.documentElement.append(g), requestAnimationFrame(() => {
-		w(y, "b", a.from).dir = "auto", w(y, "p", a.text).dir = "auto";
-		let e = w(y, "div");
-		w(e, "button", m).onclick = () => {
-			C("answered"), d(a, o, c);
-		}, w(e, "button", h).onclick = () => C("dismissed"), f("shown");
-	});
+	return b.onkeydown = ({ key: e }) => {
+		e === "Escape" && w("dismissed");
+	}, addEventListener("parley:visibility_changed", C), document.documentElement.append(h), requestAnimationFrame(() => {
+		T(b, "b", o.from).dir = "auto", T(b, "p", o.text).dir = "auto";
+		let e = T(b, "div");
+		T(e, "button", p).onclick = () => {
+			w("answered"), _(o, s, u);
+		}, T(e, "button", m).onclick = () => w("dismissed"), v("shown");
+	}), S;
 }
-function d({ text: e, from: t }, n, r) {
+function _({ text: e, from: t }, n, r) {
 	let i = () => {
 		(document.getElementById("parley")?.shadowRoot?.querySelector("iframe"))?.contentWindow?.postMessage({
 			parley: "proactive",
@@ -110,7 +164,7 @@ function d({ text: e, from: t }, n, r) {
 	};
 	n.get("state").ready ? i() : addEventListener("parley:ready", i, { once: !0 }), n.open();
 }
-function f(e) {
+function v(e) {
 	let t = {
 		id: `proactive ${e}`,
 		at: Date.now(),
@@ -119,16 +173,16 @@ function f(e) {
 	};
 	for (let e of ["proactive", "*"]) dispatchEvent(new CustomEvent(`parley:${e}`, { detail: t }));
 }
-function p(e) {
+function y(e) {
 	try {
 		return localStorage.getItem(e);
 	} catch {
 		return null;
 	}
 }
-function m(e, t) {
+function b(e, t) {
 	try {
 		localStorage.setItem(e, t);
 	} catch {}
 }
-export { l as default, a as here };
+export { h as default, a as here };

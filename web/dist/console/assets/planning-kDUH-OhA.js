@@ -1,1 +1,0 @@
-import{_ as e}from"./i18n-BmjfiolW.js";import{b as t}from"./first-BnG8-7Lc.js";var{t:n,count:r,list:i}=e();async function a(e,n,r,i){return await(await t(n,r,{Authorization:e.access.authorization()},i)).json()}export{i as n,n as r,a as t};
