@@ -77,6 +77,7 @@ test('an administrator gives skills, lets a topic require one, and chooses the s
     calm: true,
     before: async ({ centre, ids }) => {
       await centre.put('agent', 'Jonas Berger', { skills: [{ name: 'Tents', level: 1 }] });
+      for (const name of ['Eighth Agent', 'Ninth Agent']) await centre.hire(name, {}); // a shorter table has no search
       await centre.put('inbox', 'Nordlicht Outdoor', { topics: [{ name: 'Beratung', queue: ids.support }] });
     },
   });
