@@ -17,7 +17,7 @@ type entry struct {
 	id, contact  id.ID
 	times        listing.Times
 	queue, owner uint32              // numbers of the dictionary
-	inbox        uint32              // likewise
+	inbox, topic uint32              // likewise; see topicID
 	agents       uint32              // number of the set of all who took part
 	present      uint32              // likewise, of those who take part now or are invited
 	labels       uint32              // number of the set
@@ -32,6 +32,7 @@ type entry struct {
 	status       conv.Status
 	abandoned    bool
 	ticket       bool
+	queueByRule  bool
 	score        uint8 // of the rating
 	style        uint8
 }
@@ -118,6 +119,7 @@ func (t *tracked) refresh(x *Index, self id.ID) *entry {
 			inbox: x.ids.number(id.FromBytes(v.Inbox)), abandoned: listing.Abandoned(v), ticket: v.Kind == conv.Kind_KIND_TICKET,
 			rated: uint32(v.RatedAt / 1000), score: uint8(v.Score), style: uint8(v.Style), deleted: deletedAt(v), unsent: listing.UnsentUntil(v),
 			present: x.agents.number(present(v)), labels: x.labels.number(id.ListFromBytes(v.Labels)), lasted: uint32(max(0, v.EndedAt-v.StartedAt) / 1000),
+			topic: x.ids.number(topicID(v.Topic)), queueByRule: v.QueueByRule,
 		}
 		if x.opts.Config != nil {
 			t.entry.due = listing.Due(v, x.opts.Config(), zone.OrUTC)

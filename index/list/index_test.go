@@ -57,7 +57,7 @@ var config = func() *centreconfig.Config {
 	for n := byte(1); n <= 3; n++ {
 		queue := number(aQueue, n).Bytes()
 		c.Queues[number(aQueue, n)] = &centreconfig.Queue{Id: queue, Fallback: number(aQueue, 2).Bytes()}
-		c.Inboxes[number(anInbox, n)] = &centreconfig.Inbox{Queue: queue}
+		c.Inboxes[number(anInbox, n)] = &centreconfig.Inbox{Queue: queue, Topics: []*centreconfig.Topic{{Name: "Billing", Queue: number(aQueue, 3).Bytes()}}}
 		c.Agents[number(anAgent, n)] = &centreconfig.Agent{}
 		if n > 1 {
 			c.Agents[number(anAgent, n)].Queues = []*centreconfig.Member{{Queue: queue}}
@@ -135,6 +135,7 @@ func (c *centre) happen(t *rapid.T) {
 	if len(c.model.log[on]) == 0 {
 		c.write(on, event.Customer(contact), &conv.Event{Body: &conv.Event_Started{Started: &conv.Started{
 			Contact: contact.Bytes(), Queue: pick(t, "queue", aQueue, 3).Bytes(), Inbox: pick(t, "inbox", anInbox, 3).Bytes(), Number: uint64(on[15]), Name: fmt.Sprint("customer-", on[15]%7), Style: centreconfig.Style(rapid.IntRange(1, 3).Draw(t, "style")),
+			Topic: rapid.SampledFrom([]string{"", "Billing", "Removed"}).Draw(t, "topic"), QueueByRule: rapid.Bool().Draw(t, "by a rule"),
 		}}})
 		return
 	}

@@ -100,7 +100,7 @@ func (m *model) list(q *listing.Query) []*listing.Row {
 		viewer := id.FromBytes(q.Viewer)
 		sees := slices.ContainsFunc(q.Queues, func(x []byte) bool { return bytes.Equal(x, v.Queue) })
 		if q.Readable {
-			sees = conversation.SeenBy(&conv.View{Queue: v.Queue, Inbox: v.Inbox, Status: v.Status}, config, viewer)
+			sees = conversation.SeenBy(&conv.View{Queue: v.Queue, Inbox: v.Inbox, Status: v.Status, Topic: v.Topic, LastAgent: v.LastAgent, QueueByRule: v.QueueByRule}, config, viewer)
 		}
 		owner, ended := v.Agent, v.Status == conv.Status_RESOLVED || v.Status == conv.Status_CLOSED
 		if ended {

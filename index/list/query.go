@@ -87,20 +87,9 @@ type filter struct {
 	onlyMine, onlyUnassigned bool
 	mine, unassigned, all    uint64 // selected without these two
 
-	config *centre.Config     // the viewer sees what they may read by it, nil: the queues above
-	seen   map[readScope]bool // by config, for the conversations checked so far
-	recent [256]decision      // some of these by a hash, because the map would take a third of the time of a query
-}
-
-type decision struct {
-	readScope
-	known, sees bool
-}
-
-// readScope has the fields of a conversation that decide whether an agent who took no part may read it.
-type readScope struct {
-	queue, inbox uint32
-	ended        bool
+	config *centre.Config         // the viewer sees what they may read by it, nil: the queues above
+	seen   map[readScope]decision // by config, for the conversations checked so far
+	recent [256]decision          // some of these by a hash, because the map would take a third of the time of a query
 }
 
 // nobody is the number of a queue or an agent that no conversation names.
@@ -146,7 +135,7 @@ func (x *Index) filter(q *listing.Query) filter {
 		f.attributes = append(f.attributes, attributeText(a))
 	}
 	if q.Readable && x.opts.Config != nil {
-		f.config, f.seen = x.opts.Config(), map[readScope]bool{}
+		f.config, f.seen = x.opts.Config(), map[readScope]decision{}
 		return f
 	}
 	for _, queue := range q.Queues {
@@ -205,30 +194,6 @@ func (f *filter) matchesText(text []byte) bool {
 		}
 	}
 	return true
-}
-
-// sees reports whether the viewer sees a conversation without having taken part.
-func (f *filter) sees(e *entry) bool {
-	if f.config == nil {
-		return f.queues.has(e.queue)
-	}
-	p := readScope{e.queue, e.inbox, e.status == conv.Status_RESOLVED || e.status == conv.Status_CLOSED}
-	slot := p.queue + 31*p.inbox
-	if p.ended {
-		slot += 128
-	}
-	recent := &f.recent[uint8(slot)]
-	if recent.known && recent.readScope == p {
-		return recent.sees
-	}
-	sees, known := f.seen[p]
-	if !known {
-		queue, inbox := f.index.ids.id(e.queue), f.index.ids.id(e.inbox)
-		sees = conversation.SeenBy(&conv.View{Queue: queue.Bytes(), Inbox: inbox.Bytes(), Status: e.status}, f.config, f.viewer)
-		f.seen[p] = sees
-	}
-	*recent = decision{p, true, sees}
-	return sees
 }
 
 // tookPart reports whether the viewer is in a set of agents. The set may be newer than the filter.

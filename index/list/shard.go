@@ -275,7 +275,10 @@ func (x *Index) entryValue(e *entry, text []byte) []byte {
 	if e.ticket {
 		b[len(b)-3] |= 2
 	}
-	b = appendIDs(b, e.contact, x.ids.id(e.queue), x.ids.id(e.owner), x.ids.id(e.inbox))
+	if e.queueByRule {
+		b[len(b)-3] |= 4
+	}
+	b = appendIDs(b, e.contact, x.ids.id(e.queue), x.ids.id(e.owner), x.ids.id(e.inbox), x.ids.id(e.topic))
 	b = appendSets(b, x.agents.members(e.agents), x.agents.members(e.present), x.labels.members(e.labels))
 	for _, n := range e.counted {
 		b = appendSets(b, x.queues.members(n))
@@ -303,8 +306,9 @@ func (x *Index) readEntry(c id.ID, b []byte) (e entry, text []byte, err error) {
 	e.seq, e.rated, e.lasted, e.deleted, e.unsent = r.uint32(), r.uint32(), r.uint32(), r.uint32(), r.uint32()
 	flags := r.take(4)
 	e.status, e.abandoned, e.ticket, e.score, e.style = conv.Status(flags[0]), flags[1]&1 != 0, flags[1]&2 != 0, flags[2], flags[3]
-	own := r.ids(4)
+	own := r.ids(5)
 	e.contact, e.queue, e.owner, e.inbox = own[0], x.ids.number(own[1]), x.ids.number(own[2]), x.ids.number(own[3])
+	e.topic, e.queueByRule = x.ids.number(own[4]), flags[1]&4 != 0
 	e.agents, e.present, e.labels = x.agents.number(r.set()), x.agents.number(r.set()), x.labels.number(r.set())
 	for n := range e.counted {
 		e.counted[n] = x.queues.number(r.set())

@@ -45,7 +45,11 @@ func scope(v *conv.View) string {
 	if !conversation.Ended(v) {
 		return string(append(append(append(b, make([]byte, 16)...), 0), v.Topic...))
 	}
-	return string(append(append(append(b, padded(v.LastAgent)...), 1), v.Topic...))
+	returns := byte(1) // to the queue of its topic or inbox
+	if v.QueueByRule {
+		returns = 0
+	}
+	return string(append(append(append(b, padded(v.LastAgent)...), returns), v.Topic...))
 }
 
 func padded(i []byte) []byte {

@@ -1,0 +1,67 @@
+package list
+
+import (
+	"crypto/sha256"
+
+	"parley/engine/conversation"
+	"parley/engine/id"
+	"parley/engine/msg/conv"
+)
+
+// readScope has the fields of a conversation that decide which queues it belongs to.
+type readScope struct{ queue, inbox, topic uint32 }
+
+// decision says whether the viewer may read the conversations of a scope without having taken part.
+type decision struct {
+	readScope
+	known   bool
+	stays   bool // those that stay in their queue
+	returns bool // those that have ended, and would return to the queue of their topic or inbox
+}
+
+// sees reports whether the viewer sees a conversation without having taken part.
+func (f *filter) sees(e *entry) bool {
+	if f.config == nil {
+		return f.queues.has(e.queue)
+	}
+	p := readScope{e.queue, e.inbox, e.topic}
+	d := &f.recent[uint8(p.queue+31*p.inbox+97*p.topic)]
+	if !d.known || d.readScope != p {
+		*d = f.decide(p)
+	}
+	if d.stays == d.returns || !e.ended() || e.queueByRule {
+		return d.stays
+	}
+	if _, stays := f.config.Serves(f.index.ids.id(e.owner), f.index.ids.id(e.queue)); stays {
+		return d.stays
+	}
+	return d.returns
+}
+
+func (f *filter) decide(p readScope) decision {
+	d := f.seen[p]
+	if d.known {
+		return d
+	}
+	inbox := f.index.ids.id(p.inbox)
+	v := &conv.View{Queue: f.index.ids.id(p.queue).Bytes(), Inbox: inbox.Bytes(), Status: conv.Status_OPEN}
+	for _, t := range f.config.Inbox(inbox).GetTopics() {
+		if topicID(t.Name) == f.index.ids.id(p.topic) {
+			v.Topic = t.Name
+		}
+	}
+	d = decision{readScope: p, known: true, stays: conversation.SeenBy(v, f.config, f.viewer)}
+	v.Status = conv.Status_CLOSED
+	d.returns = conversation.SeenBy(v, f.config, f.viewer)
+	f.seen[p] = d
+	return d
+}
+
+// topicID returns an id for the name of a topic, by which it gets a number of the dictionary. It is zero without a topic.
+func topicID(name string) id.ID {
+	if name == "" {
+		return id.ID{}
+	}
+	sum := sha256.Sum256([]byte(name))
+	return id.ID(sum[:16])
+}
