@@ -100,6 +100,11 @@ func TestWhatIfReplaysOnlyTheNamedQueuesAndTheirOverflow(t *testing.T) {
 		if got := done[protocol.WhatIfOK](admin, "what_if", ask); got.Total.Chats != 5 {
 			t.Errorf("Support with an overflow to Sales: %+v", got)
 		}
+		rule := protocol.Rule{Name: "Move", On: "started", AfterMS: 60_000, Actions: actions{{Do: "transfer", Value: sales.ID}}}
+		ask.Changes = []protocol.ConfigChange{change("put_rule", rule)}
+		if got := done[protocol.WhatIfOK](admin, "what_if", ask); got.Total.Chats != 5 {
+			t.Errorf("Support with a rule that transfers to Sales: %+v", got)
+		}
 	})
 }
 

@@ -95,6 +95,9 @@ func (r *replay) run(ctx context.Context, changes []protocol.ConfigChange) (*pro
 	for _, queue := range r.named {
 		r.include(queue)
 	}
+	if len(r.named) > 0 {
+		r.includeDestinations()
+	}
 	if err := r.readChats(ctx); err != nil {
 		return nil, err
 	}
@@ -145,38 +148,6 @@ func (r *replay) applyChanges(ctx context.Context, changes []protocol.ConfigChan
 	return nil
 }
 
-// sees decides by the saved configuration, so that a change cannot give access to a queue.
-func (r *replay) sees(queue id.ID) bool {
-	return r.present.Queue(queue) == nil || r.present.Sees(r.Caller.ID, queue)
-}
-
-// include adds a queue to the replay, and the queues to which its settings pass chats.
-func (r *replay) include(queue id.ID) {
-	if queue.IsZero() || r.only[queue] {
-		return
-	}
-	r.only[queue] = true
-	for _, to := range r.passesTo(queue) {
-		r.include(to)
-	}
-}
-
-// passesTo returns the queues that may get the waiting chats of a queue, with or without the changes.
-func (r *replay) passesTo(queue id.ID) (to []id.ID) {
-	for _, c := range []*centre.Config{r.present, r.changed} {
-		to = append(to, c.Serving(queue))
-		for _, step := range c.Queue(queue).GetOverflow() {
-			to = append(to, id.FromBytes(step.Queue))
-		}
-	}
-	return to
-}
-
-// replays reports whether the chats of a queue are replayed.
-func (r *replay) replays(queue id.ID) bool {
-	return r.sees(queue) && (len(r.only) == 0 || r.only[queue])
-}
-
 // findConversations returns the conversations of the period from the reports.
 func (r *replay) findConversations(ctx context.Context) (all []*report.Counted, _ error) {
 	queues := []id.ID{{}} // all
@@ -194,7 +165,6 @@ func (r *replay) findConversations(ctx context.Context) (all []*report.Counted, 
 			return nil, errPartial()
 		}
 	}
-	slices.Reverse(all) // oldest first
 	return all, nil
 }
 

@@ -2,6 +2,7 @@ package simulation
 
 import (
 	"iter"
+	"math"
 	"time"
 
 	"parley/engine/id"
@@ -18,7 +19,8 @@ type Traffic struct {
 // Customer returns an arrival with a random handle time and patience. It always draws both, so that scenarios with the same seed have
 // the same customers.
 func (t Traffic) Customer(at time.Duration, queue id.ID) Arrival {
-	return Arrival{At: at, Queue: queue, Handle: time.Duration(t.Exp() * float64(t.Handle)), Patience: time.Duration(t.Exp() * float64(t.Patience))}
+	// A patience is rounded up, because zero would mean that the customer never leaves.
+	return Arrival{At: at, Queue: queue, Handle: time.Duration(t.Exp() * float64(t.Handle)), Patience: time.Duration(math.Ceil(t.Exp() * float64(t.Patience)))}
 }
 
 // Poisson returns the arrivals of a Poisson process in one queue, up to a time.

@@ -10,6 +10,7 @@ afterEach(() => {
 test.each([
   { codes: ['simulation_running', 'busy'], want: 'done' },
   { codes: ['simulation_running', 'no_history'], want: 'no_history' },
+  { codes: ['busy', 'busy', 'busy'], want: 'busy' },
   { codes: ['busy', 'busy'], aborted: true, want: 'no_connection' },
 ])('after the refusals $codes the result is $want', async ({ codes, aborted, want }) => {
   vi.useFakeTimers();
