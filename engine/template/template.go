@@ -38,11 +38,17 @@ func (v *Values) of(name string) (value string, known bool) {
 }
 
 // firstName skips titles, and a family name before a comma, as the console does: both "Dr. Anna Berg" and "Berg, Anna" are Anna.
+// Several words after a comma are taken for a company.
 func firstName(name string) string {
-	for word := range strings.FieldsSeq(name) {
-		if !strings.HasSuffix(word, ".") && !strings.HasSuffix(word, ",") {
-			return word
-		}
+	words := func(text string) []string {
+		return slices.DeleteFunc(strings.Fields(text), func(word string) bool { return strings.HasSuffix(word, ".") })
+	}
+	before, after, _ := strings.Cut(name, ",")
+	switch first, second := words(before), words(after); {
+	case len(first) == 1 && len(second) == 1:
+		return second[0]
+	case len(first) > 0:
+		return first[0]
 	}
 	return name
 }

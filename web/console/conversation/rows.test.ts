@@ -81,5 +81,7 @@ describe('unread', () => {
 });
 
 test('a first name is neither a title nor a family name before a comma', () => {
-  expect(['Dr. Anna Berg', 'Berg, Anna', 'Anna Berg, Acme'].map(firstName)).toEqual(['Anna', 'Anna', 'Anna']);
+  expect(new Set(['Dr. Anna Berg', 'Berg, Anna', 'Anna Berg, Acme', 'Anna, ACME GmbH'].map(firstName))).toEqual(
+    new Set(['Anna']),
+  );
 });

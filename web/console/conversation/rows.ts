@@ -29,7 +29,10 @@ export function rated(score: string): string {
   return t(score === 'bad' ? 'ratedBad' : score === 'fine' ? 'ratedFine' : 'ratedGood');
 }
 
-/** Dr. Jonas Berger is called Jonas, and so is "Berger, Jonas". */
+/** Dr. Jonas Berger is called Jonas, and so is "Berger, Jonas". Several words after a comma are a company. */
 export function firstName(name: string): string {
-  return name.split(' ').find((word) => !/[.,]$/.test(word)) ?? name;
+  const [first = [], second = []] = name
+    .split(',')
+    .map((part) => part.split(' ').filter((word) => word && !word.endsWith('.')));
+  return (first.length === 1 && second.length === 1 ? second[0] : first[0]) ?? name;
 }
