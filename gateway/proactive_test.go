@@ -145,5 +145,11 @@ func TestF13RulesShowMessagesAndCountThem(t *testing.T) {
 		if got := done[protocol.TryRuleOK](admin, "try_rule", tents); got.Tried != 2 || got.Matched != 1 || got.Examples[0].Conv != conv {
 			t.Errorf("the trial: %+v", got)
 		}
+		done[protocol.StartOK](h.customer(), "ticket", protocol.Ticket{Name: "Cy", Email: "cy@example.org", Subject: "Tents", Text: "Ja",
+			Page: "https://shop.example/tents", Proactive: "Ich bin Marta Kowalczyk"})
+		h.pass(time.Second)
+		if listed := done[protocol.RulesOK](admin, "rules", protocol.Empty{}).Rules; listed[1].Acted != 2 {
+			t.Errorf("after an answer by a ticket: %+v", listed[1])
+		}
 	})
 }

@@ -33,7 +33,7 @@ func ticket(ctx context.Context, x *Exec, b *protocol.Ticket) (plan, *protocol.E
 		Inbox: x.Caller.Inbox.Bytes(), Kind: conv.Kind_KIND_TICKET, Name: r.limitText("name", b.Name, 200), Email: r.limitText("email", b.Email, 254),
 		Subject: r.limitText("subject", b.Subject, 200), Page: r.page(b.Page), Language: r.limitText("language", b.Language, 35),
 		Key: x.Key.Bytes(), Message: x.newPost(b.Text), Topic: b.Topic, Consent: b.Consent, Answers: r.values(b.Fields),
-		Device: x.Caller.Device.Bytes(), Network: x.Caller.Network.Bytes(),
+		Device: x.Caller.Device.Bytes(), Network: x.Caller.Network.Bytes(), Proactive: r.limitText("proactive", b.Proactive, centre.MaxProactive),
 	}
 	r.text(b.Text, 1, x.TextLimit) // the contact names it among the missing fields
 	if b.Conv != "" {

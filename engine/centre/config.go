@@ -36,7 +36,9 @@ type Config struct {
 }
 
 // Index prepares the copy for lookups by login name, by queue and by skill, and for ActiveRules. It must be called before a version is shared.
-func (c *Config) Index() *Config { return c.IndexAfter(&Config{active: c.active, proactive: c.proactive}) }
+func (c *Config) Index() *Config {
+	return c.IndexAfter(&Config{active: c.active, proactive: c.proactive})
+}
 
 // IndexAfter is Index with what an earlier version, which may be nil, has prepared for the rules and agents that have not changed.
 func (c *Config) IndexAfter(earlier *Config) *Config {

@@ -47,6 +47,9 @@ func (d *draft) start(c *conv.Start) error {
 		Kind: c.Kind, Subject: c.Subject,
 	}
 	answered := d.keepProactive(started, c.Proactive, inbox)
+	if c.Kind == conv.Kind_KIND_TICKET { // it counts as an answer, but has no greeting of any kind
+		started.Proactive, started.ProactiveAgent = "", nil
+	}
 	if d.env.ClusterVersion >= 4 {
 		started.Channel = channel.Of(c.Message.Via).ID
 	}

@@ -73,6 +73,8 @@ type Ticket struct {
 	Consent  bool   `json:"consent,omitempty" doc:"as in start"`
 	Fields   Values `json:"fields,omitempty" doc:"values of the other fields of the inbox's form for tickets, by key"`
 
+	Proactive string `json:"proactive,omitempty" doc:"as in start; the ticket counts as an answer, but does not show the message"`
+
 	Contact string `json:"contact,omitempty" doc:"agents, without conv: the customer; left out: whoever has the e-mail address"`
 	Inbox   string `json:"inbox,omitempty" doc:"agents, without conv: from which it is answered; left out: one that sends e-mails, of the queue if there is one"`
 	Queue   string `json:"queue,omitempty" doc:"agents: where the ticket waits; left out: in the queue of the conversation or inbox"`

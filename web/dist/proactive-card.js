@@ -75,86 +75,94 @@ function d(e, t) {
 		`${import.meta.url.replace(/[^/]*$/, "")}${e}?${n}`
 ).then((e) => e.default, () => void 0);
 }
-async function f(e, t) {
+var f = /token|secret|passw|pwd|signature|session|jwt|credential|api_?key|^(o?auth|pass|pin|otp|key|code|sig|sid|hash|hmac|nonce|state|ticket)$/i;
+function p(e) {
+	return e.replace(/([?&;#])([^=&;#]*)=([^&;#]+)/g, (e, t, n, r) => {
+		let i = /[a-z\d]{20,}/i.exec(r)?.[0] ?? "";
+		return f.test(o(n)) || /\d/.test(i) && /\D/.test(i) ? `${t}${n}=` : e;
+	});
+}
+var m = 200, h = 0;
+async function g(e, t) {
 	let n = e.text && a(e.pages ?? [], location) ? [e] : [], r = {
 		key: e.key,
-		page: location.href.slice(0, 2e3),
+		page: p(location.href).slice(0, 2e3),
 		language: t
 	};
-	return [...e.rules && await d("proactive-visit.js", r) || [], ...n];
+	return [...e.rules && ++h <= m && await d("proactive-visit.js", r) || [], ...n];
 }
-var p = (e, { rule: t, text: n }) => t ? [`parley:${e}:said:${t}`, "1"] : [`parley:${e}:said`, n], m = !1;
-function h(e) {
+var _ = (e, { rule: t, text: n }) => t ? [`parley:${e}:said:${t}`, "1"] : [`parley:${e}:said`, n], v = !1;
+function y(e) {
 	let t = new URL(import.meta.url).origin;
-	if (m || e.origins?.length && ![...e.origins, t].includes(location.origin)) return;
-	m = !0;
+	if (v || e.origins?.length && ![...e.origins, t].includes(location.origin)) return;
+	v = !0;
 	let { key: n } = e, r = /* @__PURE__ */ new Set(), i = (e) => {
-		let [t, i] = p(n, e);
-		return !r.has(t) && y(t) !== i;
+		let [t, i] = _(n, e);
+		return !r.has(t) && C(t) !== i;
 	}, a, o, c = setInterval(() => {
-		if (/"known":true/.test(y(`parley:${n}`) ?? "") || !e.rules && !i(e)) return clearInterval(c);
+		if (/"known":true/.test(C(`parley:${n}`) ?? "") || !e.rules && !i(e)) return clearInterval(c);
 		let u = window.$parley;
 		if (!u?.isOpen) return;
-		let m = {
+		let f = {
 			href: location.href,
 			language: l(n, u)
 		};
-		if (a?.href !== m.href || a.language !== m.language) {
+		if (a?.href !== f.href || a.language !== f.language) {
 			let t = a = {
-				...a?.href === m.href ? a : { since: Date.now() },
-				...m
+				...a?.href === f.href ? a : { since: Date.now() },
+				...f
 			};
-			f(e, m.language).then((e) => Object.assign(t, { messages: e }));
+			g(e, f.language).then((e) => Object.assign(t, { messages: e }));
 		}
 		if (!a.messages) return;
-		let h = a.messages.find(i), _ = o?.message.rule === h?.rule && (!h || o?.message.text === h.text);
-		o && !_ && (o.remove(), o = void 0), o || !h || a.done || Date.now() - a.since < (h.after_ms ?? 0) || u.isOpen() || s() || (o = {
-			message: h,
-			remove: g(e, h, u, () => {
-				let [e, t] = p(n, h);
-				b(e, t), r.add(e), a.done = !0, o = void 0;
+		let p = a.messages.find(i), m = o?.message.rule === p?.rule && (!p || o?.message.text === p.text);
+		o && !m && (o.remove(), o = void 0), o || !p || a.done || Date.now() - a.since < (p.after_ms ?? 0) || u.isOpen() || s() || (o = {
+			message: p,
+			remove: b(e, p, u, () => {
+				let [e, t] = _(n, p);
+				w(e, t), r.add(e), a.done = !0, o = void 0;
 			}, t)
-		}, h.rule && d("proactive-shown.js", {
+		}, p.rule && d("proactive-shown.js", {
 			key: n,
-			rule: h.rule
+			rule: p.rule
 		}));
 	}, 500);
 }
-function g(a, o, s, l, u) {
+function b(a, o, s, l, u) {
 	let d = c(a.key), { locale: f } = s.get("state"), [p, m] = r[t(r, [f])], h = document.createElement("div"), g = h.attachShadow({ mode: "open" });
 	n(g, i);
-	let y = d.color ?? a.brand;
-	y && h.style.setProperty("--b", y), y && e(y) && h.style.setProperty("--on", "#121a1c"), d.zIndex && h.style.setProperty("--z", d.zIndex);
+	let _ = d.color ?? a.brand;
+	_ && h.style.setProperty("--b", _), _ && e(_) && h.style.setProperty("--on", "#121a1c"), d.zIndex && h.style.setProperty("--z", d.zIndex);
 	for (let e of ["x", "y"]) a.place?.[e] && h.style.setProperty(`--${e}`, `${a.place[e]}px`);
-	let b = g.appendChild(document.createElement("section"));
-	b.setAttribute("role", "status"), b.setAttribute("aria-label", o.from), b.dir = f === "ar" ? "rtl" : "ltr";
-	let x = d.theme === "dark" || d.theme !== "light" && matchMedia("(prefers-color-scheme:dark)").matches;
+	let v = g.appendChild(document.createElement("section"));
+	v.setAttribute("role", "status"), v.setAttribute("aria-label", o.from), v.dir = f === "ar" ? "rtl" : "ltr";
+	let y = d.theme === "dark" || d.theme !== "light" && matchMedia("(prefers-color-scheme:dark)").matches;
 	for (let [e, t] of Object.entries({
-		dark: x,
+		dark: y,
 		left: d.position ? d.position === "left" : !!a.place?.left,
 		low: !!d.launcher
-	})) b.classList.toggle(e, t);
-	let S = () => {
+	})) v.classList.toggle(e, t);
+	let b = () => {
 		g.activeElement && document.getElementById("parley")?.shadowRoot?.querySelector("button")?.focus(), h.remove(), removeEventListener("parley:visibility_changed", C);
 	}, C = () => {
-		l(), S();
+		l(), b();
 	}, w = (e) => {
-		l(), S(), v(e);
+		l(), b(), S(e);
 	}, T = (e, t, n = "") => {
 		let r = e.appendChild(document.createElement(t));
 		return r.textContent = n, r;
 	};
-	return b.onkeydown = ({ key: e }) => {
+	return v.onkeydown = ({ key: e }) => {
 		e === "Escape" && w("dismissed");
 	}, addEventListener("parley:visibility_changed", C), document.documentElement.append(h), requestAnimationFrame(() => {
-		T(b, "b", o.from).dir = "auto", T(b, "p", o.text).dir = "auto";
-		let e = T(b, "div");
+		T(v, "b", o.from).dir = "auto", T(v, "p", o.text).dir = "auto";
+		let e = T(v, "div");
 		T(e, "button", p).onclick = () => {
-			w("answered"), _(o, s, u);
-		}, T(e, "button", m).onclick = () => w("dismissed"), v("shown");
-	}), S;
+			w("answered"), x(o, s, u);
+		}, T(e, "button", m).onclick = () => w("dismissed"), S("shown");
+	}), b;
 }
-function _({ text: e, from: t }, n, r) {
+function x({ text: e, from: t }, n, r) {
 	let i = () => {
 		(document.getElementById("parley")?.shadowRoot?.querySelector("iframe"))?.contentWindow?.postMessage({
 			parley: "proactive",
@@ -164,7 +172,7 @@ function _({ text: e, from: t }, n, r) {
 	};
 	n.get("state").ready ? i() : addEventListener("parley:ready", i, { once: !0 }), n.open();
 }
-function v(e) {
+function S(e) {
 	let t = {
 		id: `proactive ${e}`,
 		at: Date.now(),
@@ -173,16 +181,16 @@ function v(e) {
 	};
 	for (let e of ["proactive", "*"]) dispatchEvent(new CustomEvent(`parley:${e}`, { detail: t }));
 }
-function y(e) {
+function C(e) {
 	try {
 		return localStorage.getItem(e);
 	} catch {
 		return null;
 	}
 }
-function b(e, t) {
+function w(e, t) {
 	try {
 		localStorage.setItem(e, t);
 	} catch {}
 }
-export { h as default, a as here };
+export { y as default, a as here, p as withoutSecrets };

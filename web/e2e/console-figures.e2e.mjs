@@ -37,7 +37,7 @@ test('the duration in the list counts seconds', async () => {
 });
 
 test('the wall does not say that there are no agents before it knows them', async () => {
-  const one = await place.open('/wall', {
+  const own = await place.open('/wall', {
     self: 'Ines',
     before: (_, line) =>
       line.refuse.set(
@@ -45,7 +45,7 @@ test('the wall does not say that there are no agents before it knows them', asyn
         ({ view }) => view === 'agents' && { code: 'internal', message: 'Something failed on our side.' },
       ),
   });
-  const { page, line } = one;
+  const { page, line } = own;
   await page
     .getByRole('link', { name: /^Sales\D*3/ })
     .first()
@@ -57,5 +57,5 @@ test('the wall does not say that there are no agents before it knows them', asyn
     .getByRole('link', { name: /^Marta Kowalczyk/ })
     .first()
     .waitFor();
-  await one.leave();
+  await own.leave();
 });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { here } from './proactive';
+import { here, withoutSecrets } from './proactive';
 
 const at = (href: string) => new URL(href);
 
@@ -18,3 +18,9 @@ test.each([
 });
 
 test('without a pattern it is every page', () => expect(here([], at('https://shop.example/'))).toBe(true));
+
+test('an address is sent without its secrets', () => {
+  expect(withoutSecrets('https://shop.example/in?size=l&r=a1b2c3d4e5f6g7h8i9j0#access_token=x')).toBe(
+    'https://shop.example/in?size=l&r=#access_token=',
+  );
+});

@@ -110,11 +110,27 @@ function request<T>(script: string, query: Record<string, string>): Promise<T | 
   );
 }
 
+const SECRET_NAME =
+  /token|secret|passw|pwd|signature|session|jwt|credential|api_?key|^(o?auth|pass|pin|otp|key|code|sig|sid|hash|hmac|nonce|state|ticket)$/i;
+
+/** Removes what service/visit.go removes, because a proxy may log the request before parley gets it. */
+export function withoutSecrets(address: string): string {
+  return address.replace(/([?&;#])([^=&;#]*)=([^&;#]+)/g, (all, mark: string, name: string, value: string) => {
+    const run = /[a-z\d]{20,}/i.exec(value)?.[0] ?? '';
+    return SECRET_NAME.test(plain(name)) || (/\d/.test(run) && /\D/.test(run)) ? `${mark}${name}=` : all;
+  });
+}
+
+/** How often one load of a page asks for messages. Browsers never free a module. */
+const MAX_VISITS = 200;
+let visits = 0;
+
 /** Returns the messages for the present page, in their order. */
 async function messagesFor(inbox: Inbox, language: string): Promise<Message[]> {
   const own = inbox.text && here(inbox.pages ?? [], location) ? [inbox] : [];
-  const query = { key: inbox.key, page: location.href.slice(0, 2000), language };
-  return [...((inbox.rules && (await request<Message[]>('proactive-visit.js', query))) || []), ...own];
+  const query = { key: inbox.key, page: withoutSecrets(location.href).slice(0, 2000), language };
+  const asks = inbox.rules && ++visits <= MAX_VISITS;
+  return [...((asks && (await request<Message[]>('proactive-visit.js', query))) || []), ...own];
 }
 
 /** Returns the entry of the storage for a message that was answered or dismissed. A rule has one for all languages. */

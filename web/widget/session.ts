@@ -350,7 +350,7 @@ export class Session extends Emitter<{ change: null; say: string }> {
         ...(this.host.mode.page && { page: this.host.mode.page }),
         // The locale set by the page, or else the browser's language, which may be one that the chat has no texts for.
         language: this.host.mode.locale || navigator.language,
-        ...(this.proactive && !('subject' in answers) && { proactive: this.proactive.text }),
+        ...(this.proactive && { proactive: this.proactive.text }),
         ...answers,
       },
     });

@@ -7791,6 +7791,8 @@ export interface components {
             name?: string;
             /** @description address of the page, at most 2,000 characters */
             page?: string;
+            /** @description as in start; the ticket counts as an answer, but does not show the message */
+            proactive?: string;
             /** @description agents: where the ticket waits; left out: in the queue of the conversation or inbox */
             queue?: string;
             /** @description at most 200 characters */

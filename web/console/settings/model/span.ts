@@ -48,9 +48,10 @@ export function parseSpan(text: string, unit: Unit): number | null {
  * `4 days`.
  */
 export function spanText(ms: number, unit: Unit): string {
-  if (ms > MS.d! && ms % MS.d! === 0) return `${ms / MS.d!} ${locale() === 'en' ? 'days' : 'd'}`;
-  if (unit === 's' || ms % MS[unit]! === 0) return String(ms / MS[unit]!);
-  return ms % MS.min! === 0 ? `${ms / MS.min!} min` : `${ms / MS.s!} s`;
+  const whole = (of: string): boolean => Number.isInteger(ms / MS[of]!);
+  if (ms > MS.d! && whole('d')) return `${ms / MS.d!} ${locale() === 'en' ? 'days' : 'd'}`;
+  if (unit === 's' || whole(unit)) return String(ms / MS[unit]!);
+  return whole('min') ? `${ms / MS.min!} min` : `${ms / MS.s!} s`;
 }
 
 /**
