@@ -107,7 +107,7 @@ export function withTrigger(rule: Rule, on: Rule['on']): Partial<Rule> {
 function actionFault(rule: Rule, action: Action): string {
   if (action.do === 'set_style' && !maySetStyle(rule)) return t('styleOnlyAtStart');
   const versions = action.do === 'reply' || action.do === 'note' ? splitVersions(action.value).slice(1) : [];
-  if (versions.some(({ text }) => blank(text))) return t('versionNeeded');
+  if (versions.some(({ text }) => blank(text))) return settings('versionNeeded');
   const value = action.do === 'set_attribute' ? keyAndValue(action.value)[0] : action.value;
   return blank(value) ? t('valueNeeded') : '';
 }

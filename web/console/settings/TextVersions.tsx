@@ -3,16 +3,7 @@ import { flushSync } from 'react-dom';
 import { languageName } from '../offers/Offers';
 import { Icon } from '../ui/Icon';
 import { t } from './locales';
-import { joinVersions, LANGUAGES, splitVersions, type Version } from './model/versions';
-
-const VARIABLES = [
-  'customer.name',
-  'customer.first_name',
-  'customer.email',
-  'agent.name',
-  'queue.name',
-  'conversation.number',
-];
+import { joinVersions, LANGUAGES, splitVersions, VARIABLES, type Version } from './model/versions';
 
 /** Edits an automatic text, with one field for each of its languages. */
 export function TextVersions({

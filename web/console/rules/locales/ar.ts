@@ -49,7 +49,6 @@ export const words = {
   inboxClosesToo: 'تغلق القناة أيضًا المحادثات المحلولة بعد مدتها الخاصة. يسري الموعد الأقرب.',
   nameNeeded: 'أدخل اسمًا',
   valueNeeded: 'أدخل قيمة أو اخترها',
-  versionNeeded: 'أدخل نصًا لكل لغة',
   actionNeeded: 'أضف إجراءً واحدًا على الأقل',
   durationNeeded: 'أدخل مدة بين {min} و{max}، مثل \u200e2 h\u200e',
   styleOnlyAtStart: 'لا يمكن ضبط النمط إلا عند بدء المحادثة وبلا تأخير',

@@ -51,7 +51,6 @@ export const words = {
   inboxClosesToo: 'Auch der Kanal schließt gelöste Gespräche nach seiner eigenen Frist. Die frühere der beiden gilt.',
   nameNeeded: 'Geben Sie einen Namen ein',
   valueNeeded: 'Geben Sie einen Wert ein oder wählen Sie einen aus',
-  versionNeeded: 'Geben Sie für jede Sprache einen Text ein',
   actionNeeded: 'Fügen Sie mindestens eine Aktion hinzu',
   durationNeeded: 'Geben Sie eine Dauer wie 2 h ein, mindestens {min} und höchstens {max}',
   styleOnlyAtStart: 'Der Stil lässt sich nur beim Beginn eines Gesprächs und ohne Wartezeit setzen',

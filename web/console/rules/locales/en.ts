@@ -50,7 +50,6 @@ export const words = {
   inboxClosesToo: 'The inbox also closes resolved conversations after its own time. The earlier of the two applies.',
   nameNeeded: 'Enter a name',
   valueNeeded: 'Enter or choose a value',
-  versionNeeded: 'Enter a text for each language',
   actionNeeded: 'Add at least one action',
   durationNeeded: 'Enter a time between {min} and {max}, such as 2 h',
   styleOnlyAtStart: 'The style can only be set when a conversation starts, without a delay',

@@ -52,7 +52,6 @@ export const words = {
     'El canal también cierra las conversaciones resueltas tras su propio plazo. Se aplica el que llegue antes.',
   nameNeeded: 'Escribe un nombre',
   valueNeeded: 'Escribe o elige un valor',
-  versionNeeded: 'Escribe un texto para cada idioma',
   actionNeeded: 'Añade al menos una acción',
   durationNeeded: 'Escribe un tiempo entre {min} y {max}, como 2 h',
   styleOnlyAtStart: 'El estilo solo se puede fijar cuando empieza una conversación, sin espera',

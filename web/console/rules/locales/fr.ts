@@ -52,7 +52,6 @@ export const words = {
     'Le canal ferme aussi les conversations résolues après son propre délai. Le plus court des deux s’applique.',
   nameNeeded: 'Saisissez un nom',
   valueNeeded: 'Saisissez ou choisissez une valeur',
-  versionNeeded: 'Saisissez un texte pour chaque langue',
   actionNeeded: 'Ajoutez au moins une action',
   durationNeeded: 'Saisissez une durée entre {min} et {max}, comme 2 h',
   styleOnlyAtStart: 'Le style ne peut être défini qu’au début d’une conversation, sans délai',

@@ -50,7 +50,6 @@ export const words = {
   inboxClosesToo: 'Kanał także zamyka rozwiązane rozmowy po własnym czasie. Obowiązuje wcześniejszy z tych terminów.',
   nameNeeded: 'Wpisz nazwę',
   valueNeeded: 'Wpisz lub wybierz wartość',
-  versionNeeded: 'Wpisz tekst dla każdego języka',
   actionNeeded: 'Dodaj co najmniej jedno działanie',
   durationNeeded: 'Wpisz czas, na przykład 2 h: minimum {min}, maksimum {max}',
   styleOnlyAtStart: 'Styl można ustawić tylko na początku rozmowy, bez opóźnienia',

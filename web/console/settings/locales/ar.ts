@@ -831,6 +831,8 @@ export const words = {
   addVersion: 'إضافة لغة',
   removeVersion: 'إزالة اللغة {name}',
   insertVariable: 'إدراج متغير',
+  versionNeeded: 'أدخل نصًا لكل لغة',
+  noSuchVariable: 'لا يوجد متغير باسم {name}',
   fallbackMeans: 'في المتغير، يُستخدم النص بعد | عند غياب القيمة: \u200e{{customer.name|there}}\u200e',
   moreMessages: 'رسائل أخرى',
   moreMessagesMean: 'تعرض القواعد رسائل حسب الصفحة واللغة وساعات العمل وتحصيها، ولها الأولوية على الرسالة أعلاه',

@@ -885,6 +885,8 @@ export const words = {
   addVersion: 'Sprache hinzufügen',
   removeVersion: 'Sprache {name} entfernen',
   insertVariable: 'Variable einfügen',
+  versionNeeded: 'Geben Sie für jede Sprache einen Text ein',
+  noSuchVariable: 'Die Variable {name} gibt es nicht',
   fallbackMeans: 'In einer Variablen gilt der Text nach |, wenn der Wert fehlt: {{customer.name|Gast}}',
   moreMessages: 'Weitere Nachrichten',
   moreMessagesMean:

@@ -408,6 +408,8 @@ export const words = {
   addVersion: 'Add a language',
   removeVersion: 'Remove the language {name}',
   insertVariable: 'Insert a variable',
+  versionNeeded: 'Enter a text for each language',
+  noSuchVariable: 'There is no variable {name}',
   fallbackMeans: 'In a variable, the text after | is used when the value is missing: {{customer.name|there}}',
   moreMessages: 'More messages',
   moreMessagesMean:

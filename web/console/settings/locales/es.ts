@@ -877,6 +877,8 @@ export const words = {
   addVersion: 'Añadir un idioma',
   removeVersion: 'Quitar el idioma {name}',
   insertVariable: 'Insertar una variable',
+  versionNeeded: 'Escribe un texto para cada idioma',
+  noSuchVariable: 'La variable {name} no existe',
   fallbackMeans: 'En una variable, el texto tras | se usa cuando falta el valor: {{customer.name|cliente}}',
   moreMessages: 'Más mensajes',
   moreMessagesMean:

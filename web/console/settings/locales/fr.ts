@@ -895,6 +895,8 @@ export const words = {
   addVersion: 'Ajouter une langue',
   removeVersion: 'Retirer la langue {name}',
   insertVariable: 'Insérer une variable',
+  versionNeeded: 'Saisissez un texte pour chaque langue',
+  noSuchVariable: 'La variable {name} n’existe pas',
   fallbackMeans: 'Dans une variable, le texte après | est utilisé si la valeur manque : {{customer.name|client}}',
   moreMessages: 'Autres messages',
   moreMessagesMean:

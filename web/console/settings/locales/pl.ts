@@ -862,6 +862,8 @@ export const words = {
   addVersion: 'Dodaj język',
   removeVersion: 'Usuń język {name}',
   insertVariable: 'Wstaw zmienną',
+  versionNeeded: 'Wpisz tekst dla każdego języka',
+  noSuchVariable: 'Nie ma zmiennej {name}',
   fallbackMeans: 'W zmiennej tekst po | jest używany, gdy brakuje wartości: {{customer.name|Kliencie}}',
   moreMessages: 'Więcej wiadomości',
   moreMessagesMean:

@@ -132,3 +132,14 @@ test('how many an agent takes is a sentence, also for none and for the centre’
     'Up to 4 conversations at once, the centre’s limit.',
   ]);
 });
+
+test.each([
+  ['inbox', 'greeting'],
+  ['queue', 'greeting'],
+  ['queue', 'reminder'],
+] as const)('the %s’s %s has known variables, and a text for each language', (kind, name) => {
+  const { fault } = field(kind, name);
+  expect(fault('Hello {{customer.nam}}!')).toBe('There is no variable customer.nam');
+  expect(fault('Hello!\n[de]\n ')).toBe('Enter a text for each language');
+  expect(fault('[de]\nHallo {{ Customer.Name |Gast}}!')).toBe('');
+});

@@ -10,6 +10,7 @@ import { DAYS, type Hours, knownZone, validSpan, type Week } from './hours';
 import { stepsText } from './overflow';
 import type { Setting } from './setting';
 import { parseSpan, spanText, spanWords, type Unit } from './span';
+import { splitVersions, unknownVariable } from './versions';
 
 /**
  * One field of an object: how its value is parsed and formatted, and which values the server accepts, so that an
@@ -304,10 +305,20 @@ function brandFault(typed: string): string {
   return ratio >= LEAST ? '' : t('lowContrast', { ratio: ratioText(ratio), least: LEAST });
 }
 
+/** The server accepts any greeting, but customers would read a mistyped variable, or nothing in a language without a text. */
+function automaticTextFault(typed: string): string {
+  const name = unknownVariable(typed);
+  if (name) return t('noSuchVariable', { name });
+  return splitVersions(typed).some(({ language, text }) => language && text.trim() === '') ? t('versionNeeded') : '';
+}
+
 /** Checks that the settings table cannot express, for a text that is not empty or for each entry of a list. */
 const CHECKS: Record<string, (text: string) => string> = {
   'inbox brand': brandFault,
   'inbox origins': originFault,
+  'inbox greeting': automaticTextFault,
+  'queue greeting': automaticTextFault,
+  'queue reminder': automaticTextFault,
   'attribute key': (typed) => (/^[a-z][a-z0-9_]*$/.test(typed) ? '' : t('keyLetters')),
   'agent email': (typed) => (/^[^\s@]+@[^\s@]+$/.test(typed.trim()) ? '' : t('anAddress')),
   'agent login': (typed) => (typed === typed.trim().toLowerCase() ? '' : t('smallLetters')),

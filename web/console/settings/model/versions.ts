@@ -7,7 +7,17 @@ export interface Version {
 /** The languages of the chat. */
 export const LANGUAGES = ['en', 'de', 'es', 'pl', 'fr', 'ar'];
 
+export const VARIABLES = [
+  'customer.name',
+  'customer.first_name',
+  'customer.email',
+  'agent.name',
+  'queue.name',
+  'conversation.number',
+];
+
 /** The same as in engine/template. */
+const VARIABLE = /\{\{\s*([\w.]+)\s*(?:\|([^{}]*))?\}\}/g;
 const HEADING = /^[ \t]*\[([a-z]{2,3}(?:-[A-Za-z\d]{2,8})*)\][ \t]*\r?$/;
 
 /** Splits a text at the lines such as `[de]`. The default comes first, also if it is empty. */
@@ -29,5 +39,10 @@ export function joinVersions(versions: readonly Version[]): string {
 export function previewText(text: string, language: string): string {
   const versions = splitVersions(text);
   const version = versions.find((v) => v.language === language) ?? versions.find((v) => v.text.trim() !== '');
-  return (version?.text ?? '').replace(/\{\{\s*[\w.]+\s*(?:\|([^{}]*))?\}\}/g, '$1').trim();
+  return (version?.text ?? '').replace(VARIABLE, '$2').trim();
+}
+
+/** Returns the first variable of a text that does not exist. */
+export function unknownVariable(text: string): string | undefined {
+  return [...text.matchAll(VARIABLE)].map((m) => m[1]!).find((name) => !VARIABLES.includes(name.toLowerCase()));
 }
