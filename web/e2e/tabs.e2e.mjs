@@ -73,6 +73,8 @@ test('read in one, read in the other, and on another device', async () => {
   const phone = await place.agent(0, { url: `${place.demo.base}/login#link=${link}` });
   const unread = (at) => at.row(ANNA.name).locator('.unread').count();
   await Promise.all([one, two].map(({ page }) => page.getByRole('link', { name: /^My work/ }).click()));
+  // A tab that still shows the conversation would read the message.
+  for (const { page } of [one, two]) await page.locator('.comp textarea').waitFor({ state: 'detached' });
   await anna.say('One more thing');
   for (const at of [one, phone]) await until(async () => (await unread(at)) === 1, 'it is new there');
   await two.row(ANNA.name).click();
