@@ -104,7 +104,7 @@ func SeenBy(v *conv.View, config *centre.Config, agent id.ID) bool {
 
 // SameReaders reports whether two views of a conversation are equal in all that SeenBy depends on.
 func SameReaders(a, b *conv.View) bool {
-	return a.DeletedAt == b.DeletedAt && a.ErasedAt == b.ErasedAt && Ended(a) == Ended(b) && a.Topic == b.Topic &&
+	return a.DeletedAt == b.DeletedAt && a.ErasedAt == b.ErasedAt && Ended(a) == Ended(b) && a.Topic == b.Topic && a.QueueByRule == b.QueueByRule &&
 		bytes.Equal(a.Queue, b.Queue) && bytes.Equal(a.Inbox, b.Inbox) &&
 		bytes.Equal(a.LastAgent, b.LastAgent) && bytes.Equal(a.Agent, b.Agent) && bytes.Equal(a.OfferedTo, b.OfferedTo) &&
 		slices.Equal(a.Invitations, b.Invitations) && slices.EqualFunc(a.Mentioned, b.Mentioned, bytes.Equal)
