@@ -100,7 +100,11 @@ func (m *model) list(q *listing.Query) []*listing.Row {
 		viewer := id.FromBytes(q.Viewer)
 		sees := slices.ContainsFunc(q.Queues, func(x []byte) bool { return bytes.Equal(x, v.Queue) })
 		if q.Readable {
-			sees = conversation.SeenBy(&conv.View{Queue: v.Queue, Inbox: v.Inbox, Status: v.Status, Topic: v.Topic, LastAgent: v.LastAgent, QueueByRule: v.QueueByRule}, config, viewer)
+			place := &conv.View{Queue: v.Queue, Inbox: v.Inbox, Status: v.Status, Topic: v.Topic, QueueByRule: v.QueueByRule}
+			if v.DeletedAt == 0 || !bytes.Equal(v.LastAgent, q.Viewer) { // of a deleted conversation only the queue counts
+				place.LastAgent = v.LastAgent
+			}
+			sees = conversation.SeenBy(place, config, viewer)
 		}
 		owner, ended := v.Agent, v.Status == conv.Status_RESOLVED || v.Status == conv.Status_CLOSED
 		if ended {
