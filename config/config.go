@@ -13,19 +13,20 @@ import "time"
 // empty variable of the environment sets. The environment variable is PARLEY_ and the key in
 // capitals, limits.ping being PARLEY_LIMITS_PING.
 type Config struct {
-	Data         string `yaml:"data" path:"" doc:"Data folder of this node. It is created if it does not exist."`
-	Name         string `yaml:"name" doc:"Name of this node in commands such as parley cluster drain; empty: the host name."`
-	Bind         string `yaml:"bind" doc:"Address that serves browsers: pages, API and WebSocket. An IP address or a host name of this machine."`
-	Port         int    `yaml:"port" range:"0..65535" doc:"Port for browsers; 0 takes any free one."`
-	PublicURL    string `yaml:"public_url" doc:"Address under which browsers reach this node, such as https://chat.example.org or https://shop.example/support; used in links, and by pages that connect to another node. Empty: derived from bind and port."`
-	OpsBind      string `yaml:"ops_bind" doc:"Address of metrics, health and profiles. It needs no sign-in: keep it on loopback or behind a firewall."`
-	OpsPort      int    `yaml:"ops_port" range:"0..65535" doc:"Port of metrics, health and profiles; 0 takes any free one."`
-	PushServices string `yaml:"push_services" empty:"" doc:"Push services that this node may use to notify agents while their pages are closed, as host names separated by spaces; empty: none."`
-	Proxies      string `yaml:"proxies" doc:"Reverse proxies in front of this node, as addresses or networks separated by spaces, such as 127.0.0.1 10.0.0.0/8. Limits per address then count the client in their X-Forwarded-For; empty: they count the proxy."`
-	Shards       int    `yaml:"shards" range:"0..128" doc:"Number of shards of a new cluster, at least 2; it cannot be changed later. 0: 10 for a new cluster, otherwise the number that the cluster has."`
-	Peers        Peers  `yaml:"peers"`
-	Log          Log    `yaml:"log"`
-	Limits       Limits `yaml:"limits"`
+	Data         string   `yaml:"data" path:"" doc:"Data folder of this node. It is created if it does not exist."`
+	Name         string   `yaml:"name" doc:"Name of this node in commands such as parley cluster drain; empty: the host name."`
+	Bind         string   `yaml:"bind" doc:"Address that serves browsers: pages, API and WebSocket. An IP address or a host name of this machine."`
+	Port         int      `yaml:"port" range:"0..65535" doc:"Port for browsers; 0 takes any free one."`
+	PublicURL    string   `yaml:"public_url" doc:"Address under which browsers reach this node, such as https://chat.example.org or https://shop.example/support; used in links, and by pages that connect to another node. Empty: derived from bind and port."`
+	OpsBind      string   `yaml:"ops_bind" doc:"Address of metrics, health and profiles. It needs no sign-in: keep it on loopback or behind a firewall."`
+	OpsPort      int      `yaml:"ops_port" range:"0..65535" doc:"Port of metrics, health and profiles; 0 takes any free one."`
+	PushServices string   `yaml:"push_services" empty:"" doc:"Push services that this node may use to notify agents while their pages are closed, as host names separated by spaces; empty: none."`
+	Proxies      string   `yaml:"proxies" doc:"Reverse proxies in front of this node, as addresses or networks separated by spaces, such as 127.0.0.1 10.0.0.0/8. Limits per address then count the client in their X-Forwarded-For; empty: they count the proxy."`
+	Shards       int      `yaml:"shards" range:"0..128" doc:"Number of shards of a new cluster, at least 2; it cannot be changed later. 0: 10 for a new cluster, otherwise the number that the cluster has."`
+	Peers        Peers    `yaml:"peers"`
+	Outgoing     Outgoing `yaml:"outgoing"`
+	Log          Log      `yaml:"log"`
+	Limits       Limits   `yaml:"limits"`
 }
 
 // Peers configures how the nodes of a cluster find and reach each other. A node that is alone listens there too, so that
@@ -36,6 +37,11 @@ type Peers struct {
 	LinkPort   int      `yaml:"link_port" range:"0..65535" doc:"Port, TCP, for all other traffic between nodes; 0 takes any free one."`
 	Keys       string   `yaml:"keys" path:"" doc:"Folder with this node's certificate and the cluster's keys; empty: the folder keys in the data folder, where the first node on loopback creates them."`
 	ReplaceIn  Duration `yaml:"replace_in" range:"5s..24h" doc:"How long a node may be unreachable before its replicas are created on other nodes."`
+}
+
+// Outgoing configures the requests to webhooks, bots, models, channels and panels.
+type Outgoing struct {
+	Allow string `yaml:"allow" doc:"Private and special addresses that webhooks, bots, models, channels and panels may have, as addresses or networks separated by spaces or commas, such as 127.0.0.1 10.0.0.0/8; empty: only public ones."`
 }
 
 // Log configures what is written to standard error.

@@ -67,6 +67,9 @@ func (c Config) Validate() error {
 	if _, err := c.TrustedProxies(); err != nil {
 		add("proxies", "%s", err)
 	}
+	if _, err := c.Outgoing.Allowed(); err != nil {
+		add("outgoing.allow", "%s", err)
+	}
 	if c.Port != 0 && c.Port == c.OpsPort && (c.Bind == c.OpsBind || anyAddress(c.Bind) || anyAddress(c.OpsBind)) {
 		add("ops_port", "%d is the same as port", c.OpsPort)
 	}
@@ -88,10 +91,16 @@ func (c Config) Validate() error {
 	return faults
 }
 
-// TrustedProxies returns the networks of Proxies. A single address is a network too.
-func (c Config) TrustedProxies() ([]netip.Prefix, error) {
+// TrustedProxies returns the networks of Proxies.
+func (c Config) TrustedProxies() ([]netip.Prefix, error) { return networks(c.Proxies) }
+
+// Allowed returns the networks of Allow.
+func (o Outgoing) Allowed() ([]netip.Prefix, error) { return networks(o.Allow) }
+
+// networks reads a list of networks. A single address is a network too.
+func networks(list string) ([]netip.Prefix, error) {
 	var all []netip.Prefix
-	for _, s := range strings.FieldsFunc(c.Proxies, func(r rune) bool { return r == ' ' || r == ',' }) {
+	for _, s := range strings.FieldsFunc(list, func(r rune) bool { return r == ' ' || r == ',' }) {
 		n, err := netip.ParsePrefix(s)
 		if err != nil {
 			a, err := netip.ParseAddr(s)

@@ -15,7 +15,6 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
-	"parley/actors"
 	"parley/actors/actornode"
 	"parley/channel/mail"
 	"parley/channel/mail/send"
@@ -25,6 +24,7 @@ import (
 	"parley/config"
 	"parley/gateway"
 	"parley/gateway/webpush"
+	"parley/internal/outgoing"
 	"parley/internal/zone"
 	"parley/node/admin"
 	"parley/node/core"
@@ -47,6 +47,7 @@ type Node struct {
 	gateway   *gateway.Gateway
 	admin     *admin.Server
 	sender    *send.Sender
+	outgoing  *outgoing.Client
 	checks    ops.Checks
 	server    *http.Server
 	stopOps   func() error
@@ -109,6 +110,11 @@ func (n *Node) start(ctx context.Context, m *discovery) error {
 	if err != nil {
 		return err
 	}
+	allowed, err := n.conf.Outgoing.Allowed()
+	if err != nil {
+		return err
+	}
+	n.outgoing = outgoing.New(outgoing.Options{Allow: allowed, UserAgent: "parley/" + o.Version})
 	restored, err := n.readRestoreNote()
 	if err != nil {
 		return err
@@ -123,7 +129,7 @@ func (n *Node) start(ctx context.Context, m *discovery) error {
 	n.gateway = gateway.New(changed(gateway.Options{
 		Backend: n.actors, UI: web.Handler(), Now: o.Now, Rand: o.Rand, Limits: limits(n.conf), Logger: n.log, Registerer: registry, Version: o.Version,
 		OtherGateways: n.otherGateways(), ClusterGateways: n.clusterGateways(), Push: gateway.Push{Subscribed: n.subscribed, Services: webpush.ParseServices(n.conf.PushServices)},
-		Proxies: proxies, Mail: mail.Accounts(n.sender, o.Rand), Format: text.HTML, PausedMail: n.pausedEffects, Upgrading: func() bool { return n.clusterVersion() < uint32(o.NewestVersion) },
+		Proxies: proxies, Outgoing: n.outgoing, Mail: mail.Accounts(n.sender, o.Rand), Format: text.HTML, PausedMail: n.pausedEffects, Upgrading: func() bool { return n.clusterVersion() < uint32(o.NewestVersion) },
 	}, o.Gateway))
 	n.serveOps(registry)
 	n.server = &http.Server{
@@ -209,10 +215,8 @@ const readyWithin = 30 * time.Second
 func (n *Node) openCore(store *journal.Store, registry prometheus.Registerer) (err error) {
 	o := &n.opts
 	n.sender = send.New(changed(send.Options{Now: o.Now, Zone: zone.OrUTC, ChatURL: n.conf.PublicURL, Clustered: o.Clustered, Logger: n.log}, o.Mail))
-	outgoing := n.sender.Handler()
-	outgoing.Paused = n.Paused
 	a := actornode.Options{
-		Handlers: []actors.Handler{outgoing},
+		Handlers: n.handlers(),
 		Types:    o.Types, Newest: uint32(o.NewestVersion), ClusterVersion: n.clusterVersion,
 		Now: o.Now, Rand: o.Rand, Logger: n.log, Registerer: registry,
 	}
@@ -355,6 +359,7 @@ func (n *Node) stopCore() error {
 		n.stopSweep()
 		n.retention.Wait()
 	}
+	defer n.outgoing.Close()
 	return errors.Join(n.core.Shutdown(ctx), n.closePeers())
 }
 

@@ -31,7 +31,7 @@ var apiKeys = []*Command{
 func createAPIKey(_ context.Context, x *Exec, b *protocol.CreateAPIKey) (plan, *protocol.Error) {
 	var r reader
 	i := x.derive("api key")
-	token := apiToken(i, x.derive("api token"), x.derive("api token, second half"))
+	token := x.newToken(i)
 	k := &centre.APIKey{Id: i.Bytes(), Name: strings.TrimSpace(b.Name), Until: b.Until, TokenHash: tokenHash(token),
 		Role: word(&r, "role", b.Role, roles), Permissions: slices.Compact(slices.Sorted(slices.Values(b.Permissions)))}
 	for _, q := range slices.Compact(slices.Sorted(slices.Values(b.Queues))) {
@@ -52,6 +52,11 @@ func createAPIKey(_ context.Context, x *Exec, b *protocol.CreateAPIKey) (plan, *
 		ok: func(event.Message) any { return &protocol.CreateAPIKeyOK{ID: id.Format(id.APIKey, i), Token: token} }}, nil
 }
 
+// newToken derives a token for an API key from the key of the command.
+func (x *Exec) newToken(key id.ID) string {
+	return apiToken(key, x.derive("api token"), x.derive("api token, second half"))
+}
+
 var roles = map[string]centre.Role{"agent": centre.Role_AGENT, "supervisor": centre.Role_SUPERVISOR, "administrator": centre.Role_ADMINISTRATOR}
 
 // checkPermissions refuses a key that names a permission which its role does not give to programs.
@@ -62,6 +67,8 @@ func checkPermissions(k *centre.APIKey) *protocol.Error {
 			return err.Say("There is no permission %.60q. The command api_keys lists them.", name)
 		case p.Personal:
 			return err.With("permission", name).Say("Only people have the permission %s.", name)
+		case p.AllQueues && len(k.Queues) > 0:
+			return err.With("permission", name).Say("Only a key for all queues can have the permission %s.", name)
 		case programOf(k).Role < p.Role:
 			return err.With("permission", name).Say("The permission %s needs the role %s.", name, p.Role)
 		}
@@ -93,7 +100,7 @@ func listAPIKeys(ctx context.Context, x *Exec, _ *protocol.Empty) (*protocol.API
 		return cmp.Or(cmp.Compare(b.CreatedAt, a.CreatedAt), bytes.Compare(a.Id, b.Id))
 	}
 	for _, k := range slices.SortedFunc(maps.Values(config.APIKeys), newest) {
-		if !k.Valid() {
+		if !k.Valid() || k.Use != centre.KeyUse_PROGRAM {
 			continue
 		}
 		key := wire.APIKey(k, config)

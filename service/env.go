@@ -11,6 +11,7 @@ import (
 	"parley/engine/id"
 	"parley/engine/msg/conv"
 	"parley/gateway/protocol"
+	"parley/internal/outgoing"
 	"parley/service/backend"
 	"parley/service/limit"
 )
@@ -43,6 +44,8 @@ type Env struct {
 	Starts limit.Buckets[id.ID]
 	// Mail connects and tests e-mail accounts; its functions may be nil.
 	Mail Mail
+	// Outgoing sends requests to integrations.
+	Outgoing *outgoing.Client
 	// Intake reads received e-mails. It is set before the first one is stored.
 	Intake Intake
 	// PausedMail returns how many e-mails of the cluster wait for the end of the pause. It may block; nil: none.

@@ -3,6 +3,7 @@ package service
 import (
 	"slices"
 
+	"parley/engine/centre"
 	"parley/gateway/protocol"
 )
 
@@ -14,6 +15,8 @@ type Permission struct {
 	Summary string
 	// Personal is set if the permission concerns the account of a person, so that no program has it.
 	Personal bool
+	// AllQueues is set if the permission gives access to all conversations, so that no key for some queues has it.
+	AllQueues bool
 }
 
 // Permissions are all permissions, in the order of the reference pages.
@@ -55,9 +58,17 @@ var (
 	configEdit          = permission(Permission{Name: "config.edit", Role: Administrator, Summary: "Change settings, pools, inboxes, e-mail accounts, labels, attributes, rules and policies."})
 	auditRead           = permission(Permission{Name: "audit.read", Role: Administrator, Summary: "Read the audit log."})
 	apiKeyManage        = permission(Permission{Name: "api_key.manage", Role: Administrator, Summary: "Create, list and revoke API keys."})
+	integrationManage   = permission(Permission{Name: "integration.manage", Role: Administrator, AllQueues: true, Summary: "Set up webhooks, bots, channels and panels. This gives access to all conversations."})
 	accountUse          = permission(Permission{Name: "account.use", Role: Agent, Personal: true, Summary: "Work in the console: one's own offers, presence, views and password."})
 	displayManage       = permission(Permission{Name: "display.manage", Role: Supervisor, Personal: true, Summary: "Create and end one's own links for wall displays."})
 )
+
+// integrationPermissions are the permissions of the tokens of bots and channels.
+var integrationPermissions = map[centre.KeyUse][]*Permission{
+	centre.KeyUse_OF_BOT: {},
+
+	centre.KeyUse_OF_CHANNEL: {},
+}
 
 // findPermission returns a permission by its name, or nil if there is none.
 func findPermission(name string) *Permission {
@@ -69,10 +80,17 @@ func findPermission(name string) *Permission {
 
 // can reports whether an agent or a program has a permission. Nobody has the permission nil.
 func (c *Caller) can(p *Permission) bool {
-	if p == nil || c.Role < p.Role {
+	switch {
+	case p == nil || c.Role < p.Role:
+		return false
+	case c.Key == nil:
+		return true
+	case c.Key.Use != centre.KeyUse_PROGRAM:
+		return slices.Contains(integrationPermissions[c.Key.Use], p)
+	case p.Personal || p.AllQueues && len(c.Key.Queues) > 0:
 		return false
 	}
-	return c.Key == nil || !p.Personal && (len(c.Key.Permissions) == 0 || slices.Contains(c.Key.Permissions, p.Name))
+	return len(c.Key.Permissions) == 0 || slices.Contains(c.Key.Permissions, p.Name)
 }
 
 // needs returns the refusal of an agent or a program that lacks a permission. Customers have no permissions and pass: the table and

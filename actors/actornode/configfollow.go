@@ -111,6 +111,8 @@ func evolved(c *centre.Config, e *event.Event) *centre.Config {
 		now.APIKeys = with(c.APIKeys, ev.ApiKeyPut.Id, ev.ApiKeyPut)
 	case *cfg.Event_RulePut:
 		now.Rules = with(c.Rules, ev.RulePut.Id, ev.RulePut)
+	case *cfg.Event_IntegrationPut:
+		now.Integrations = with(c.Integrations, ev.IntegrationPut.Id, ev.IntegrationPut)
 	default:
 		return nil
 	}

@@ -79,6 +79,7 @@ func (c *demoCmd) Run(ctx context.Context, s streams) (err error) {
 func (c *demoCmd) configure() (conf config.Config, remove func() error, err error) {
 	conf, remove = config.Default(), func() error { return nil }
 	conf.Log.Level, conf.Data = c.LogLevel, c.Data
+	conf.Outgoing.Allow = "127.0.0.0/8 ::1"
 	if c.Port != nil {
 		conf.Port = *c.Port
 	}

@@ -95,6 +95,9 @@ func secretsOf(e *cfg.Event) map[string]*string {
 	if k := e.GetApiKeyPut(); k != nil {
 		all["token"] = &k.TokenHash
 	}
+	if i := e.GetIntegrationPut(); i != nil {
+		all["url"] = &i.Url // it may contain a token
+	}
 	m := e.GetMailboxPut()
 	server := func(name string, s *centre.MailServer) {
 		if s == nil {

@@ -239,6 +239,56 @@ func (Subject) EnumDescriptor() ([]byte, []int) {
 	return file_engine_centre_centre_proto_rawDescGZIP(), []int{3}
 }
 
+// KeyUse is whom an API key belongs to. The key of a bot or a channel has the id and the name of that integration.
+type KeyUse int32
+
+const (
+	KeyUse_PROGRAM    KeyUse = 0
+	KeyUse_OF_BOT     KeyUse = 1
+	KeyUse_OF_CHANNEL KeyUse = 2
+)
+
+// Enum value maps for KeyUse.
+var (
+	KeyUse_name = map[int32]string{
+		0: "PROGRAM",
+		1: "OF_BOT",
+		2: "OF_CHANNEL",
+	}
+	KeyUse_value = map[string]int32{
+		"PROGRAM":    0,
+		"OF_BOT":     1,
+		"OF_CHANNEL": 2,
+	}
+)
+
+func (x KeyUse) Enum() *KeyUse {
+	p := new(KeyUse)
+	*p = x
+	return p
+}
+
+func (x KeyUse) String() string {
+	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
+}
+
+func (KeyUse) Descriptor() protoreflect.EnumDescriptor {
+	return file_engine_centre_centre_proto_enumTypes[4].Descriptor()
+}
+
+func (KeyUse) Type() protoreflect.EnumType {
+	return &file_engine_centre_centre_proto_enumTypes[4]
+}
+
+func (x KeyUse) Number() protoreflect.EnumNumber {
+	return protoreflect.EnumNumber(x)
+}
+
+// Deprecated: Use KeyUse.Descriptor instead.
+func (KeyUse) EnumDescriptor() ([]byte, []int) {
+	return file_engine_centre_centre_proto_rawDescGZIP(), []int{4}
+}
+
 type Inbox struct {
 	state             protoimpl.MessageState `protogen:"open.v1"`
 	Id                []byte                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
@@ -2718,6 +2768,7 @@ type APIKey struct {
 	CreatedBy     []byte                 `protobuf:"bytes,8,opt,name=created_by,json=createdBy,proto3" json:"created_by,omitempty"` // an agent or another key
 	CreatedAt     int64                  `protobuf:"varint,9,opt,name=created_at,json=createdAt,proto3" json:"created_at,omitempty"`
 	RevokedAt     int64                  `protobuf:"varint,10,opt,name=revoked_at,json=revokedAt,proto3" json:"revoked_at,omitempty"`
+	Use           KeyUse                 `protobuf:"varint,11,opt,name=use,proto3,enum=parley.centre.KeyUse" json:"use,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2820,6 +2871,13 @@ func (x *APIKey) GetRevokedAt() int64 {
 		return x.RevokedAt
 	}
 	return 0
+}
+
+func (x *APIKey) GetUse() KeyUse {
+	if x != nil {
+		return x.Use
+	}
+	return KeyUse_PROGRAM
 }
 
 // Member is an agent's place in a queue.
@@ -3299,7 +3357,7 @@ const file_engine_centre_centre_proto_rawDesc = "" +
 	"\x06access\x18\b \x01(\tR\x06access\x12\x14\n" +
 	"\x05email\x18x \x01(\tR\x05email\x12\"\n" +
 	"\fticket_limit\x18\xaa\x01 \x01(\x05R\vticketLimit\x12,\n" +
-	"\x06skills\x18\t \x03(\v2\x14.parley.centre.SkillR\x06skills\"\xa1\x02\n" +
+	"\x06skills\x18\t \x03(\v2\x14.parley.centre.SkillR\x06skills\"\xca\x02\n" +
 	"\x06APIKey\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12'\n" +
@@ -3315,7 +3373,8 @@ const file_engine_centre_centre_proto_rawDesc = "" +
 	"created_at\x18\t \x01(\x03R\tcreatedAt\x12\x1d\n" +
 	"\n" +
 	"revoked_at\x18\n" +
-	" \x01(\x03R\trevokedAt\"2\n" +
+	" \x01(\x03R\trevokedAt\x12'\n" +
+	"\x03use\x18\v \x01(\x0e2\x15.parley.centre.KeyUseR\x03use\"2\n" +
 	"\x06Member\x12\x14\n" +
 	"\x05queue\x18\x01 \x01(\fR\x05queue\x12\x12\n" +
 	"\x04rank\x18\x02 \x01(\x05R\x04rank\"\xe7\x02\n" +
@@ -3360,7 +3419,13 @@ const file_engine_centre_centre_proto_rawDesc = "" +
 	"\aSubject\x12\x11\n" +
 	"\rSUBJECT_UNSET\x10\x00\x12\x10\n" +
 	"\fCONVERSATION\x10\x01\x12\v\n" +
-	"\aCONTACT\x10\x02B\x16Z\x14parley/engine/centreb\x06proto3"
+	"\aCONTACT\x10\x02*1\n" +
+	"\x06KeyUse\x12\v\n" +
+	"\aPROGRAM\x10\x00\x12\n" +
+	"\n" +
+	"\x06OF_BOT\x10\x01\x12\x0e\n" +
+	"\n" +
+	"OF_CHANNEL\x10\x02B\x16Z\x14parley/engine/centreb\x06proto3"
 
 var (
 	file_engine_centre_centre_proto_rawDescOnce sync.Once
@@ -3374,75 +3439,77 @@ func file_engine_centre_centre_proto_rawDescGZIP() []byte {
 	return file_engine_centre_centre_proto_rawDescData
 }
 
-var file_engine_centre_centre_proto_enumTypes = make([]protoimpl.EnumInfo, 4)
+var file_engine_centre_centre_proto_enumTypes = make([]protoimpl.EnumInfo, 5)
 var file_engine_centre_centre_proto_msgTypes = make([]protoimpl.MessageInfo, 29)
 var file_engine_centre_centre_proto_goTypes = []any{
 	(Style)(0),            // 0: parley.centre.Style
 	(Role)(0),             // 1: parley.centre.Role
 	(AttributeType)(0),    // 2: parley.centre.AttributeType
 	(Subject)(0),          // 3: parley.centre.Subject
-	(*Inbox)(nil),         // 4: parley.centre.Inbox
-	(*IdentityKey)(nil),   // 5: parley.centre.IdentityKey
-	(*Mailbox)(nil),       // 6: parley.centre.Mailbox
-	(*MailServer)(nil),    // 7: parley.centre.MailServer
-	(*MailOAuth)(nil),     // 8: parley.centre.MailOAuth
-	(*Smtp)(nil),          // 9: parley.centre.Smtp
-	(*Imap)(nil),          // 10: parley.centre.Imap
-	(*MailPush)(nil),      // 11: parley.centre.MailPush
-	(*Topic)(nil),         // 12: parley.centre.Topic
-	(*Skill)(nil),         // 13: parley.centre.Skill
-	(*Requirement)(nil),   // 14: parley.centre.Requirement
-	(*Queue)(nil),         // 15: parley.centre.Queue
-	(*OverflowStep)(nil),  // 16: parley.centre.OverflowStep
-	(*Override)(nil),      // 17: parley.centre.Override
-	(*BusinessHours)(nil), // 18: parley.centre.BusinessHours
-	(*Week)(nil),          // 19: parley.centre.Week
-	(*Span)(nil),          // 20: parley.centre.Span
-	(*Holiday)(nil),       // 21: parley.centre.Holiday
-	(*Label)(nil),         // 22: parley.centre.Label
-	(*Attribute)(nil),     // 23: parley.centre.Attribute
-	(*Value)(nil),         // 24: parley.centre.Value
-	(*LabelChange)(nil),   // 25: parley.centre.LabelChange
-	(*ValueChange)(nil),   // 26: parley.centre.ValueChange
-	(*Pool)(nil),          // 27: parley.centre.Pool
-	(*Agent)(nil),         // 28: parley.centre.Agent
-	(*APIKey)(nil),        // 29: parley.centre.APIKey
-	(*Member)(nil),        // 30: parley.centre.Member
-	(*Settings)(nil),      // 31: parley.centre.Settings
-	(*Pause)(nil),         // 32: parley.centre.Pause
+	(KeyUse)(0),           // 4: parley.centre.KeyUse
+	(*Inbox)(nil),         // 5: parley.centre.Inbox
+	(*IdentityKey)(nil),   // 6: parley.centre.IdentityKey
+	(*Mailbox)(nil),       // 7: parley.centre.Mailbox
+	(*MailServer)(nil),    // 8: parley.centre.MailServer
+	(*MailOAuth)(nil),     // 9: parley.centre.MailOAuth
+	(*Smtp)(nil),          // 10: parley.centre.Smtp
+	(*Imap)(nil),          // 11: parley.centre.Imap
+	(*MailPush)(nil),      // 12: parley.centre.MailPush
+	(*Topic)(nil),         // 13: parley.centre.Topic
+	(*Skill)(nil),         // 14: parley.centre.Skill
+	(*Requirement)(nil),   // 15: parley.centre.Requirement
+	(*Queue)(nil),         // 16: parley.centre.Queue
+	(*OverflowStep)(nil),  // 17: parley.centre.OverflowStep
+	(*Override)(nil),      // 18: parley.centre.Override
+	(*BusinessHours)(nil), // 19: parley.centre.BusinessHours
+	(*Week)(nil),          // 20: parley.centre.Week
+	(*Span)(nil),          // 21: parley.centre.Span
+	(*Holiday)(nil),       // 22: parley.centre.Holiday
+	(*Label)(nil),         // 23: parley.centre.Label
+	(*Attribute)(nil),     // 24: parley.centre.Attribute
+	(*Value)(nil),         // 25: parley.centre.Value
+	(*LabelChange)(nil),   // 26: parley.centre.LabelChange
+	(*ValueChange)(nil),   // 27: parley.centre.ValueChange
+	(*Pool)(nil),          // 28: parley.centre.Pool
+	(*Agent)(nil),         // 29: parley.centre.Agent
+	(*APIKey)(nil),        // 30: parley.centre.APIKey
+	(*Member)(nil),        // 31: parley.centre.Member
+	(*Settings)(nil),      // 32: parley.centre.Settings
+	(*Pause)(nil),         // 33: parley.centre.Pause
 }
 var file_engine_centre_centre_proto_depIdxs = []int32{
 	0,  // 0: parley.centre.Inbox.style:type_name -> parley.centre.Style
-	12, // 1: parley.centre.Inbox.topics:type_name -> parley.centre.Topic
-	9,  // 2: parley.centre.Mailbox.smtp:type_name -> parley.centre.Smtp
-	10, // 3: parley.centre.Mailbox.imap:type_name -> parley.centre.Imap
-	11, // 4: parley.centre.Mailbox.push:type_name -> parley.centre.MailPush
-	8,  // 5: parley.centre.MailServer.oauth:type_name -> parley.centre.MailOAuth
-	7,  // 6: parley.centre.Smtp.server:type_name -> parley.centre.MailServer
-	7,  // 7: parley.centre.Imap.server:type_name -> parley.centre.MailServer
+	13, // 1: parley.centre.Inbox.topics:type_name -> parley.centre.Topic
+	10, // 2: parley.centre.Mailbox.smtp:type_name -> parley.centre.Smtp
+	11, // 3: parley.centre.Mailbox.imap:type_name -> parley.centre.Imap
+	12, // 4: parley.centre.Mailbox.push:type_name -> parley.centre.MailPush
+	9,  // 5: parley.centre.MailServer.oauth:type_name -> parley.centre.MailOAuth
+	8,  // 6: parley.centre.Smtp.server:type_name -> parley.centre.MailServer
+	8,  // 7: parley.centre.Imap.server:type_name -> parley.centre.MailServer
 	0,  // 8: parley.centre.Topic.style:type_name -> parley.centre.Style
-	14, // 9: parley.centre.Topic.skills:type_name -> parley.centre.Requirement
-	18, // 10: parley.centre.Queue.hours:type_name -> parley.centre.BusinessHours
-	17, // 11: parley.centre.Queue.override:type_name -> parley.centre.Override
-	16, // 12: parley.centre.Queue.overflow:type_name -> parley.centre.OverflowStep
-	19, // 13: parley.centre.BusinessHours.week:type_name -> parley.centre.Week
-	21, // 14: parley.centre.BusinessHours.holidays:type_name -> parley.centre.Holiday
-	20, // 15: parley.centre.Week.open:type_name -> parley.centre.Span
-	20, // 16: parley.centre.Holiday.open:type_name -> parley.centre.Span
+	15, // 9: parley.centre.Topic.skills:type_name -> parley.centre.Requirement
+	19, // 10: parley.centre.Queue.hours:type_name -> parley.centre.BusinessHours
+	18, // 11: parley.centre.Queue.override:type_name -> parley.centre.Override
+	17, // 12: parley.centre.Queue.overflow:type_name -> parley.centre.OverflowStep
+	20, // 13: parley.centre.BusinessHours.week:type_name -> parley.centre.Week
+	22, // 14: parley.centre.BusinessHours.holidays:type_name -> parley.centre.Holiday
+	21, // 15: parley.centre.Week.open:type_name -> parley.centre.Span
+	21, // 16: parley.centre.Holiday.open:type_name -> parley.centre.Span
 	2,  // 17: parley.centre.Attribute.type:type_name -> parley.centre.AttributeType
 	3,  // 18: parley.centre.Attribute.subject:type_name -> parley.centre.Subject
-	24, // 19: parley.centre.ValueChange.values:type_name -> parley.centre.Value
-	24, // 20: parley.centre.ValueChange.form:type_name -> parley.centre.Value
+	25, // 19: parley.centre.ValueChange.values:type_name -> parley.centre.Value
+	25, // 20: parley.centre.ValueChange.form:type_name -> parley.centre.Value
 	1,  // 21: parley.centre.Agent.role:type_name -> parley.centre.Role
-	30, // 22: parley.centre.Agent.queues:type_name -> parley.centre.Member
-	13, // 23: parley.centre.Agent.skills:type_name -> parley.centre.Skill
+	31, // 22: parley.centre.Agent.queues:type_name -> parley.centre.Member
+	14, // 23: parley.centre.Agent.skills:type_name -> parley.centre.Skill
 	1,  // 24: parley.centre.APIKey.role:type_name -> parley.centre.Role
-	32, // 25: parley.centre.Settings.pause:type_name -> parley.centre.Pause
-	26, // [26:26] is the sub-list for method output_type
-	26, // [26:26] is the sub-list for method input_type
-	26, // [26:26] is the sub-list for extension type_name
-	26, // [26:26] is the sub-list for extension extendee
-	0,  // [0:26] is the sub-list for field type_name
+	4,  // 25: parley.centre.APIKey.use:type_name -> parley.centre.KeyUse
+	33, // 26: parley.centre.Settings.pause:type_name -> parley.centre.Pause
+	27, // [27:27] is the sub-list for method output_type
+	27, // [27:27] is the sub-list for method input_type
+	27, // [27:27] is the sub-list for extension type_name
+	27, // [27:27] is the sub-list for extension extendee
+	0,  // [0:27] is the sub-list for field type_name
 }
 
 func init() { file_engine_centre_centre_proto_init() }
@@ -3460,7 +3527,7 @@ func file_engine_centre_centre_proto_init() {
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_engine_centre_centre_proto_rawDesc), len(file_engine_centre_centre_proto_rawDesc)),
-			NumEnums:      4,
+			NumEnums:      5,
 			NumMessages:   29,
 			NumExtensions: 0,
 			NumServices:   0,

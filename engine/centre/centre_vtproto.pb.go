@@ -2418,6 +2418,11 @@ func (m *APIKey) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
 	}
+	if m.Use != 0 {
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.Use))
+		i--
+		dAtA[i] = 0x58
+	}
 	if m.RevokedAt != 0 {
 		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.RevokedAt))
 		i--
@@ -3735,6 +3740,9 @@ func (m *APIKey) SizeVT() (n int) {
 	}
 	if m.RevokedAt != 0 {
 		n += 1 + protohelpers.SizeOfVarint(uint64(m.RevokedAt))
+	}
+	if m.Use != 0 {
+		n += 1 + protohelpers.SizeOfVarint(uint64(m.Use))
 	}
 	n += len(m.unknownFields)
 	return n
@@ -10530,6 +10538,25 @@ func (m *APIKey) UnmarshalVT(dAtA []byte) error {
 				b := dAtA[iNdEx]
 				iNdEx++
 				m.RevokedAt |= int64(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+		case 11:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field Use", wireType)
+			}
+			m.Use = 0
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				m.Use |= KeyUse(b&0x7F) << shift
 				if b < 0x80 {
 					break
 				}

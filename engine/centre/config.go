@@ -26,11 +26,14 @@ type Config struct {
 	APIKeys    map[id.ID]*APIKey      // also the revoked ones
 	Rules      map[id.ID]*rules.Rule  // and policies; also the deleted ones
 
+	Integrations map[id.ID]*Integration // also the deleted ones; with secrets
+
 	logins map[string]*Agent // by login and by its spelling.Login; nil = not indexed
 	staff  staff
 	active *rules.Set
 
-	proactive *rules.Set
+	proactive    *rules.Set
+	integrations map[id.Kind][]*Integration
 
 	lastAgentFirst bool // a queue has the setting last_agent_ms
 }
@@ -46,6 +49,7 @@ func (c *Config) IndexAfter(earlier *Config) *Config {
 		earlier = &Config{}
 	}
 	c.active, c.proactive = rules.NewSet(c.Rules, earlier.active), rules.NewProactiveSet(c.Rules, earlier.proactive)
+	c.integrations = indexIntegrations(c.Integrations)
 	c.staff = earlier.indexedStaff().updated(earlier.Agents, c.Agents)
 	c.logins = make(map[string]*Agent, len(c.Agents))
 	for _, a := range c.Agents {

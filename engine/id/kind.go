@@ -7,7 +7,8 @@ type Kind uint8
 // gathered marks, number blocks, erase receipts. Pool is no entity: its name places the queues of a pool. Mail is none either:
 // it is the target of effects that send an e-mail, with the id of the inbox. Erasure is that of effects that erase the text of their
 // own source, and Receipt that of the effect by which the register of erasures has them completed. Views are in answers.
-// An APIKey, a Rule and a Policy are parts of the configuration, and a Sender part of the set-aside e-mail.
+// An APIKey, a Rule and a Policy are parts of the configuration, and a Sender part of the set-aside e-mail. A Webhook, a Bot, a Channel
+// and a Panel are integrations, which are parts of the configuration and targets of effects.
 const (
 	Conversation Kind = 1
 	Agent        Kind = 2
@@ -35,6 +36,10 @@ const (
 	Policy       Kind = 34
 	SetAside     Kind = 40
 	Sender       Kind = 41
+	Webhook      Kind = 50
+	Bot          Kind = 51
+	Channel      Kind = 52
+	Panel        Kind = 53
 )
 
 var kinds = map[Kind]struct{ name, prefix string }{
@@ -64,6 +69,10 @@ var kinds = map[Kind]struct{ name, prefix string }{
 	Policy:       {"policy", "sla"},
 	SetAside:     {"set_aside", "asd"},
 	Sender:       {"sender", "snd"},
+	Webhook:      {"webhook", "whk"},
+	Bot:          {"bot", "bot"},
+	Channel:      {"channel", "chn"},
+	Panel:        {"panel", "pnl"},
 }
 
 // String returns the name that places an entity and labels a metric.

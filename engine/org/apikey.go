@@ -21,7 +21,7 @@ const (
 func (m *Machine) createdKey(k *centre.APIKey, by event.Author, env *entity.Env) (*centre.APIKey, error) {
 	valid := 0
 	for _, other := range m.apiKeys {
-		if other.Valid() {
+		if other.Valid() && other.Use == centre.KeyUse_PROGRAM {
 			valid++
 		}
 	}
@@ -50,7 +50,7 @@ func (m *Machine) createdKey(k *centre.APIKey, by event.Author, env *entity.Env)
 // revokedKey returns an API key after its revocation. Errors: entity.ErrUnknownEntity.
 func (m *Machine) revokedKey(i id.ID, env *entity.Env) (*centre.APIKey, error) {
 	k := m.apiKeys[i]
-	if k == nil {
+	if k == nil || k.Use != centre.KeyUse_PROGRAM { // that of an integration ends with it
 		return nil, entity.ErrUnknownEntity
 	}
 	if k.Valid() {

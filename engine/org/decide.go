@@ -52,6 +52,9 @@ func (m *Machine) Decide(in entity.Input, env *entity.Env) (entity.Outcome, erro
 		m.createFirstPool(&out)
 		m.join(&out, in.By, c.id)
 	}
+	if i, ok := c.object.(*centre.Integration); ok && err == nil {
+		m.putKeyOf(&out, i, cmd.TokenHash, in.By, env)
+	}
 	return out, err
 }
 
@@ -115,6 +118,12 @@ func (m *Machine) changeOf(by event.Author, cmd *cfg.Command, env *entity.Env) (
 	case *cfg.Command_PutRule:
 		r, err := m.placedRule(c.PutRule, cmd.Create)
 		return change{rowRule, r.GetId(), &centre.Rules, r}, err
+	case *cfg.Command_PutIntegration:
+		i, err := m.placedIntegration(c.PutIntegration, cmd.Create)
+		return change{rowIntegration, i.GetId(), &centre.Integrations, i}, err
+	case *cfg.Command_ChangeIntegration:
+		i, err := m.changedIntegration(c.ChangeIntegration, env)
+		return change{rowIntegration, i.GetId(), &centre.Integrations, i}, err
 	case *cfg.Command_RevokeApiKey:
 		k, err := m.revokedKey(id.FromBytes(c.RevokeApiKey), env)
 		return change{rowAPIKey, k.GetId(), &centre.APIKeys, k}, err
@@ -169,6 +178,8 @@ func (c *change) event() *cfg.Event {
 		return &cfg.Event{Body: &cfg.Event_ApiKeyPut{ApiKeyPut: o}}
 	case *rules.Rule:
 		return &cfg.Event{Body: &cfg.Event_RulePut{RulePut: o}}
+	case *centre.Integration:
+		return &cfg.Event{Body: &cfg.Event_IntegrationPut{IntegrationPut: o}}
 	default:
 		return &cfg.Event{Body: &cfg.Event_AgentPut{AgentPut: o.(*centre.Agent)}}
 	}

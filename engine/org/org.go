@@ -26,55 +26,58 @@ var Self = id.Ref{Kind: id.Org}
 // Machine is the complete configuration. Each object is a row. Objects are replaced and never changed, so all versions of the
 // configuration can share them.
 type Machine struct {
-	head       *cfg.Head
-	settings   *centre.Settings
-	pools      map[id.ID]*centre.Pool
-	queues     map[id.ID]*centre.Queue
-	inboxes    map[id.ID]*centre.Inbox
-	agents     map[id.ID]*centre.Agent
-	labels     map[id.ID]*centre.Label
-	attributes map[id.ID]*centre.Attribute
-	identities map[id.ID]*centre.IdentityKey // by inbox
-	mailboxes  map[id.ID]*centre.Mailbox     // by inbox
-	apiKeys    map[id.ID]*centre.APIKey
-	rules      map[id.ID]*rules.Rule
-	logins     map[string]id.ID // keys are results of spelling.Login
-	dirty      map[string]struct{}
-	config     *centre.Config // the current version; nil if it has to be built
-	built      *centre.Config // the last one that was built
+	head         *cfg.Head
+	settings     *centre.Settings
+	pools        map[id.ID]*centre.Pool
+	queues       map[id.ID]*centre.Queue
+	inboxes      map[id.ID]*centre.Inbox
+	agents       map[id.ID]*centre.Agent
+	labels       map[id.ID]*centre.Label
+	attributes   map[id.ID]*centre.Attribute
+	identities   map[id.ID]*centre.IdentityKey // by inbox
+	mailboxes    map[id.ID]*centre.Mailbox     // by inbox
+	apiKeys      map[id.ID]*centre.APIKey
+	rules        map[id.ID]*rules.Rule
+	integrations map[id.ID]*centre.Integration
+	logins       map[string]id.ID // keys are results of spelling.Login
+	dirty        map[string]struct{}
+	config       *centre.Config // the current version; nil if it has to be built
+	built        *centre.Config // the last one that was built
 }
 
 // Row keys consist of one byte for the kind, followed by the id of the object.
 const (
-	rowSettings  = 's'
-	rowPool      = 'p'
-	rowQueue     = 'q'
-	rowInbox     = 'i'
-	rowAgent     = 'a'
-	rowLabel     = 'l'
-	rowAttribute = 'f'
-	rowIdentity  = 'k'
-	rowMailbox   = 'm'
-	rowAPIKey    = 'y'
-	rowRule      = 'r'
+	rowSettings    = 's'
+	rowPool        = 'p'
+	rowQueue       = 'q'
+	rowInbox       = 'i'
+	rowAgent       = 'a'
+	rowLabel       = 'l'
+	rowAttribute   = 'f'
+	rowIdentity    = 'k'
+	rowMailbox     = 'm'
+	rowAPIKey      = 'y'
+	rowRule        = 'r'
+	rowIntegration = 'w'
 )
 
 // New returns an empty configuration.
 func New() *Machine {
 	return &Machine{
-		head:       &cfg.Head{},
-		pools:      map[id.ID]*centre.Pool{},
-		queues:     map[id.ID]*centre.Queue{},
-		inboxes:    map[id.ID]*centre.Inbox{},
-		agents:     map[id.ID]*centre.Agent{},
-		labels:     map[id.ID]*centre.Label{},
-		attributes: map[id.ID]*centre.Attribute{},
-		identities: map[id.ID]*centre.IdentityKey{},
-		mailboxes:  map[id.ID]*centre.Mailbox{},
-		apiKeys:    map[id.ID]*centre.APIKey{},
-		rules:      map[id.ID]*rules.Rule{},
-		logins:     map[string]id.ID{},
-		dirty:      map[string]struct{}{},
+		head:         &cfg.Head{},
+		pools:        map[id.ID]*centre.Pool{},
+		queues:       map[id.ID]*centre.Queue{},
+		inboxes:      map[id.ID]*centre.Inbox{},
+		agents:       map[id.ID]*centre.Agent{},
+		labels:       map[id.ID]*centre.Label{},
+		attributes:   map[id.ID]*centre.Attribute{},
+		identities:   map[id.ID]*centre.IdentityKey{},
+		mailboxes:    map[id.ID]*centre.Mailbox{},
+		apiKeys:      map[id.ID]*centre.APIKey{},
+		rules:        map[id.ID]*rules.Rule{},
+		integrations: map[id.ID]*centre.Integration{},
+		logins:       map[string]id.ID{},
+		dirty:        map[string]struct{}{},
 	}
 }
 
@@ -89,7 +92,7 @@ func Type() entity.Type {
 		HeadEvery:  1,
 		Configured: func(*centre.Config, id.ID) bool { return true },
 		Creates:    func(event.Message) bool { return true },
-		Since:      entity.SinceOf(&cfg.Event{}, map[protoreflect.Name]uint32{"label_put": 3, "attribute_put": 3, "identity_key_put": 3, "mailbox_put": 3, "api_key_put": 4, "rule_put": 4}),
+		Since:      entity.SinceOf(&cfg.Event{}, map[protoreflect.Name]uint32{"label_put": 3, "attribute_put": 3, "identity_key_put": 3, "mailbox_put": 3, "api_key_put": 4, "rule_put": 4, "integration_put": 4}),
 	}
 }
 
@@ -100,7 +103,7 @@ func (m *Machine) Config() *centre.Config {
 			Version: m.head.Version, Settings: m.settings,
 			Inboxes: maps.Clone(m.inboxes), Queues: maps.Clone(m.queues), Pools: maps.Clone(m.pools), Agents: maps.Clone(m.agents),
 			Labels: maps.Clone(m.labels), Attributes: maps.Clone(m.attributes), Identities: maps.Clone(m.identities), Mailboxes: maps.Clone(m.mailboxes),
-			APIKeys: maps.Clone(m.apiKeys), Rules: maps.Clone(m.rules),
+			APIKeys: maps.Clone(m.apiKeys), Rules: maps.Clone(m.rules), Integrations: maps.Clone(m.integrations),
 		}).IndexAfter(m.built)
 		m.built = m.config
 	}
@@ -141,6 +144,8 @@ func (m *Machine) Evolve(e *event.Event) {
 		m.apiKeys[m.touch(rowAPIKey, ev.ApiKeyPut.Id)] = ev.ApiKeyPut
 	case *cfg.Event_RulePut:
 		m.rules[m.touch(rowRule, ev.RulePut.Id)] = ev.RulePut
+	case *cfg.Event_IntegrationPut:
+		m.integrations[m.touch(rowIntegration, ev.IntegrationPut.Id)] = ev.IntegrationPut
 	}
 }
 
@@ -189,6 +194,8 @@ func (m *Machine) object(kind byte, i id.ID) object {
 		return m.apiKeys[i]
 	case rowRule:
 		return m.rules[i]
+	case rowIntegration:
+		return m.integrations[i]
 	default:
 		return m.agents[i]
 	}
@@ -239,6 +246,9 @@ func (m *Machine) LoadRow(rest, value []byte, _ bool) error {
 	case rowRule:
 		m.rules[i] = &rules.Rule{}
 		row = m.rules[i]
+	case rowIntegration:
+		m.integrations[i] = &centre.Integration{}
+		row = m.integrations[i]
 	case rowAgent:
 		a := &centre.Agent{}
 		if err := a.UnmarshalVT(value); err != nil {

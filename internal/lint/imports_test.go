@@ -11,25 +11,26 @@ import (
 // cluster -> engine, with bench beside. A room may always import itself. The service states the interface it needs (service/backend) in the
 // actors' message types, and node hands it the actors that fulfil it.
 var mayImport = map[string][]string{
-	"engine":  {},
-	"cluster": {"engine"},
-	"actors":  {"engine", "cluster"},
-	"index":   {"engine", "cluster", "actors"},
-	protocol:  {"engine"},
-	"service": {"engine", "actors", "index", protocol},
-	"privacy": {"engine", "cluster", "actors", "index", protocol, "service"},
-	"gateway": {"engine", "actors", "index", protocol, "service", "privacy"},
-	"client":  {"engine", protocol},
-	"channel": {"engine", "cluster", "actors", "index", "service", "gateway"}, // the types of the protocol, and the store of files
-	"node":    {"engine", "cluster", "index", "actors", "service", "privacy", "gateway", "channel", "web", "config", "ops"},
-	"bench":   {"engine", "cluster", "gateway", "client", "node", "config", "ops"},                     // only bench/runner uses cluster, node and config
-	"demo":    {"engine", "cluster", "actors", "service", "gateway", "client", "node", "bench", "web"}, // a seeded centre and its customers
-	"docs":    {},                                                                                      // the pages of /help, embedded
-	"web":     {"docs"},                                                                                // renders them
-	"config":  {},
-	"ops":     {},
-	"tools":   {}, // a module of its own: programs that build a release
-	"cmd":     {"engine", "cluster", "actors", "index", "service", "privacy", "gateway", "client", "channel", "node", "bench", "demo", "web", "config", "ops"},
+	"engine":      {},
+	"cluster":     {"engine"},
+	"actors":      {"engine", "cluster"},
+	"index":       {"engine", "cluster", "actors"},
+	protocol:      {"engine"},
+	"service":     {"engine", "actors", "index", protocol},
+	"privacy":     {"engine", "cluster", "actors", "index", protocol, "service"},
+	"gateway":     {"engine", "actors", "index", protocol, "service", "privacy"},
+	"client":      {"engine", protocol},
+	"channel":     {"engine", "cluster", "actors", "index", "service", "gateway"}, // the types of the protocol, and the store of files
+	"integration": {"engine", "cluster", "actors", "index", "service", "gateway"},
+	"node":        {"engine", "cluster", "index", "actors", "service", "privacy", "gateway", "channel", "integration", "web", "config", "ops"},
+	"bench":       {"engine", "cluster", "gateway", "client", "node", "config", "ops"},                     // only bench/runner uses cluster, node and config
+	"demo":        {"engine", "cluster", "actors", "service", "gateway", "client", "node", "bench", "web"}, // a seeded centre and its customers
+	"docs":        {},                                                                                      // the pages of /help, embedded
+	"web":         {"docs"},                                                                                // renders them
+	"config":      {},
+	"ops":         {},
+	"tools":       {}, // a module of its own: programs that build a release
+	"cmd":         {"engine", "cluster", "actors", "index", "service", "privacy", "gateway", "client", "channel", "node", "bench", "demo", "web", "config", "ops"},
 }
 
 // protocol counts as a room of its own. It has the public types of the protocol, and stays in gateway because other programs import
@@ -55,7 +56,7 @@ var owners = map[string][]string{
 	"github.com/alecthomas/kong":            {"cmd/parley"},
 	"github.com/gorilla/websocket":          {"gateway", "client", "bench/floor", "bench/peers"},
 	"github.com/goccy/go-yaml":              {"config"},
-	"github.com/prometheus/client_golang":   {"ops", "actors", "cluster", "gateway", "channel", "node"},
+	"github.com/prometheus/client_golang":   {"ops", "actors", "cluster", "gateway", "channel", "integration", "node"},
 	"github.com/danielgtaylor/huma":         {"gateway"},
 	"github.com/SherClockHolmes/webpush-go": {"gateway/webpush"},
 	"github.com/alexedwards/argon2id":       {"gateway"},

@@ -715,6 +715,7 @@ type Configuration struct {
 	Mailboxes     []*centre.Mailbox      `protobuf:"bytes,10,rep,name=mailboxes,proto3" json:"mailboxes,omitempty"`
 	ApiKeys       []*centre.APIKey       `protobuf:"bytes,11,rep,name=api_keys,json=apiKeys,proto3" json:"api_keys,omitempty"`
 	Rules         []*rules.Rule          `protobuf:"bytes,12,rep,name=rules,proto3" json:"rules,omitempty"`
+	Integrations  []*centre.Integration  `protobuf:"bytes,13,rep,name=integrations,proto3" json:"integrations,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -829,6 +830,13 @@ func (x *Configuration) GetApiKeys() []*centre.APIKey {
 func (x *Configuration) GetRules() []*rules.Rule {
 	if x != nil {
 		return x.Rules
+	}
+	return nil
+}
+
+func (x *Configuration) GetIntegrations() []*centre.Integration {
+	if x != nil {
+		return x.Integrations
 	}
 	return nil
 }
@@ -1047,7 +1055,7 @@ var File_actors_calls_wire_wire_proto protoreflect.FileDescriptor
 
 const file_actors_calls_wire_wire_proto_rawDesc = "" +
 	"\n" +
-	"\x1cactors/calls/wire/wire.proto\x12\fparley.calls\x1a\x1aengine/centre/centre.proto\x1a\x18engine/rules/rules.proto\"\xea\x02\n" +
+	"\x1cactors/calls/wire/wire.proto\x12\fparley.calls\x1a\x1aengine/centre/centre.proto\x1a\x1fengine/centre/integration.proto\x1a\x18engine/rules/rules.proto\"\xea\x02\n" +
 	"\x04Call\x12\x10\n" +
 	"\x03run\x18\x01 \x01(\x04R\x03run\x12\x0e\n" +
 	"\x02id\x18\x02 \x01(\x04R\x02id\x12\x12\n" +
@@ -1102,7 +1110,7 @@ const file_actors_calls_wire_wire_proto_rawDesc = "" +
 	"\x04data\x18\x03 \x01(\fR\x04data\"8\n" +
 	"\x04Part\x12\x18\n" +
 	"\aversion\x18\x01 \x01(\x04R\aversion\x12\x16\n" +
-	"\x06offset\x18\x02 \x01(\x04R\x06offset\"\xcb\x04\n" +
+	"\x06offset\x18\x02 \x01(\x04R\x06offset\"\x8b\x05\n" +
 	"\rConfiguration\x12\x18\n" +
 	"\aversion\x18\x01 \x01(\x04R\aversion\x123\n" +
 	"\bsettings\x18\x02 \x01(\v2\x17.parley.centre.SettingsR\bsettings\x12.\n" +
@@ -1120,7 +1128,8 @@ const file_actors_calls_wire_wire_proto_rawDesc = "" +
 	"\tmailboxes\x18\n" +
 	" \x03(\v2\x16.parley.centre.MailboxR\tmailboxes\x120\n" +
 	"\bapi_keys\x18\v \x03(\v2\x15.parley.centre.APIKeyR\aapiKeys\x12(\n" +
-	"\x05rules\x18\f \x03(\v2\x12.parley.rules.RuleR\x05rules\"\xd6\x03\n" +
+	"\x05rules\x18\f \x03(\v2\x12.parley.rules.RuleR\x05rules\x12>\n" +
+	"\fintegrations\x18\r \x03(\v2\x1a.parley.centre.IntegrationR\fintegrations\"\xd6\x03\n" +
 	"\tCandidate\x12\x14\n" +
 	"\x05agent\x18\x01 \x01(\fR\x05agent\x12\x1c\n" +
 	"\tconnected\x18\x02 \x01(\bR\tconnected\x12\x1c\n" +
@@ -1186,6 +1195,7 @@ var file_actors_calls_wire_wire_proto_goTypes = []any{
 	(*centre.Mailbox)(nil),     // 21: parley.centre.Mailbox
 	(*centre.APIKey)(nil),      // 22: parley.centre.APIKey
 	(*rules.Rule)(nil),         // 23: parley.rules.Rule
+	(*centre.Integration)(nil), // 24: parley.centre.Integration
 }
 var file_actors_calls_wire_wire_proto_depIdxs = []int32{
 	13, // 0: parley.calls.Configuration.settings:type_name -> parley.centre.Settings
@@ -1199,13 +1209,14 @@ var file_actors_calls_wire_wire_proto_depIdxs = []int32{
 	21, // 8: parley.calls.Configuration.mailboxes:type_name -> parley.centre.Mailbox
 	22, // 9: parley.calls.Configuration.api_keys:type_name -> parley.centre.APIKey
 	23, // 10: parley.calls.Configuration.rules:type_name -> parley.rules.Rule
-	11, // 11: parley.calls.Candidate.places:type_name -> parley.calls.Place
-	12, // 12: parley.calls.Candidate.skills:type_name -> parley.calls.Candidate.SkillsEntry
-	13, // [13:13] is the sub-list for method output_type
-	13, // [13:13] is the sub-list for method input_type
-	13, // [13:13] is the sub-list for extension type_name
-	13, // [13:13] is the sub-list for extension extendee
-	0,  // [0:13] is the sub-list for field type_name
+	24, // 11: parley.calls.Configuration.integrations:type_name -> parley.centre.Integration
+	11, // 12: parley.calls.Candidate.places:type_name -> parley.calls.Place
+	12, // 13: parley.calls.Candidate.skills:type_name -> parley.calls.Candidate.SkillsEntry
+	14, // [14:14] is the sub-list for method output_type
+	14, // [14:14] is the sub-list for method input_type
+	14, // [14:14] is the sub-list for extension type_name
+	14, // [14:14] is the sub-list for extension extendee
+	0,  // [0:14] is the sub-list for field type_name
 }
 
 func init() { file_actors_calls_wire_wire_proto_init() }

@@ -43,12 +43,15 @@ type Command struct {
 	//	*Command_Pause
 	//	*Command_Resume
 	//	*Command_PutRule
+	//	*Command_PutIntegration
+	//	*Command_ChangeIntegration
 	Body   isCommand_Body `protobuf_oneof:"body"`
 	Expect uint64         `protobuf:"varint,6,opt,name=expect,proto3" json:"expect,omitempty"` // version the sender has read; 0 = put over whatever stands
 	// Names of the optional fields (centre.Setting.Optional) that the sender has set. One that is neither named here nor holds a
 	// value stays as it is: the sender does not know it.
 	Given         []string `protobuf:"bytes,7,rep,name=given,proto3" json:"given,omitempty"`
-	Create        bool     `protobuf:"varint,402,opt,name=create,proto3" json:"create,omitempty"` // the id was derived from the key of the command, so no other object with that id may be replaced
+	Create        bool     `protobuf:"varint,402,opt,name=create,proto3" json:"create,omitempty"`                        // the id was derived from the key of the command, so no other object with that id may be replaced
+	TokenHash     string   `protobuf:"bytes,1002,opt,name=token_hash,json=tokenHash,proto3" json:"token_hash,omitempty"` // of the new token of the integration that the command stores or changes
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -234,6 +237,24 @@ func (x *Command) GetPutRule() *rules.Rule {
 	return nil
 }
 
+func (x *Command) GetPutIntegration() *centre.Integration {
+	if x != nil {
+		if x, ok := x.Body.(*Command_PutIntegration); ok {
+			return x.PutIntegration
+		}
+	}
+	return nil
+}
+
+func (x *Command) GetChangeIntegration() *ChangeIntegration {
+	if x != nil {
+		if x, ok := x.Body.(*Command_ChangeIntegration); ok {
+			return x.ChangeIntegration
+		}
+	}
+	return nil
+}
+
 func (x *Command) GetExpect() uint64 {
 	if x != nil {
 		return x.Expect
@@ -253,6 +274,13 @@ func (x *Command) GetCreate() bool {
 		return x.Create
 	}
 	return false
+}
+
+func (x *Command) GetTokenHash() string {
+	if x != nil {
+		return x.TokenHash
+	}
+	return ""
 }
 
 type isCommand_Body interface {
@@ -323,6 +351,14 @@ type Command_PutRule struct {
 	PutRule *rules.Rule `protobuf:"bytes,880,opt,name=put_rule,json=putRule,proto3,oneof"` // also a policy, and one that is to be deleted
 }
 
+type Command_PutIntegration struct {
+	PutIntegration *centre.Integration `protobuf:"bytes,1000,opt,name=put_integration,json=putIntegration,proto3,oneof"`
+}
+
+type Command_ChangeIntegration struct {
+	ChangeIntegration *ChangeIntegration `protobuf:"bytes,1001,opt,name=change_integration,json=changeIntegration,proto3,oneof"`
+}
+
 func (*Command_PutSettings) isCommand_Body() {}
 
 func (*Command_PutPool) isCommand_Body() {}
@@ -355,6 +391,169 @@ func (*Command_Resume) isCommand_Body() {}
 
 func (*Command_PutRule) isCommand_Body() {}
 
+func (*Command_PutIntegration) isCommand_Body() {}
+
+func (*Command_ChangeIntegration) isCommand_Body() {}
+
+// ChangeIntegration changes one part of an integration, or only its token.
+type ChangeIntegration struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	Id    []byte                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
+	// Types that are valid to be assigned to What:
+	//
+	//	*ChangeIntegration_Delete
+	//	*ChangeIntegration_Secret
+	//	*ChangeIntegration_GoneUrl
+	What          isChangeIntegration_What `protobuf_oneof:"what"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ChangeIntegration) Reset() {
+	*x = ChangeIntegration{}
+	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[1]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ChangeIntegration) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ChangeIntegration) ProtoMessage() {}
+
+func (x *ChangeIntegration) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[1]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ChangeIntegration.ProtoReflect.Descriptor instead.
+func (*ChangeIntegration) Descriptor() ([]byte, []int) {
+	return file_engine_msg_cfg_cfg_proto_rawDescGZIP(), []int{1}
+}
+
+func (x *ChangeIntegration) GetId() []byte {
+	if x != nil {
+		return x.Id
+	}
+	return nil
+}
+
+func (x *ChangeIntegration) GetWhat() isChangeIntegration_What {
+	if x != nil {
+		return x.What
+	}
+	return nil
+}
+
+func (x *ChangeIntegration) GetDelete() bool {
+	if x != nil {
+		if x, ok := x.What.(*ChangeIntegration_Delete); ok {
+			return x.Delete
+		}
+	}
+	return false
+}
+
+func (x *ChangeIntegration) GetSecret() *NewSecret {
+	if x != nil {
+		if x, ok := x.What.(*ChangeIntegration_Secret); ok {
+			return x.Secret
+		}
+	}
+	return nil
+}
+
+func (x *ChangeIntegration) GetGoneUrl() string {
+	if x != nil {
+		if x, ok := x.What.(*ChangeIntegration_GoneUrl); ok {
+			return x.GoneUrl
+		}
+	}
+	return ""
+}
+
+type isChangeIntegration_What interface {
+	isChangeIntegration_What()
+}
+
+type ChangeIntegration_Delete struct {
+	Delete bool `protobuf:"varint,2,opt,name=delete,proto3,oneof"`
+}
+
+type ChangeIntegration_Secret struct {
+	Secret *NewSecret `protobuf:"bytes,3,opt,name=secret,proto3,oneof"`
+}
+
+type ChangeIntegration_GoneUrl struct {
+	GoneUrl string `protobuf:"bytes,4,opt,name=gone_url,json=goneUrl,proto3,oneof"` // it has answered with the status 410 at this address
+}
+
+func (*ChangeIntegration_Delete) isChangeIntegration_What() {}
+
+func (*ChangeIntegration_Secret) isChangeIntegration_What() {}
+
+func (*ChangeIntegration_GoneUrl) isChangeIntegration_What() {}
+
+type NewSecret struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Salt          []byte                 `protobuf:"bytes,1,opt,name=salt,proto3" json:"salt,omitempty"`
+	OverlapMs     int64                  `protobuf:"varint,2,opt,name=overlap_ms,json=overlapMs,proto3" json:"overlap_ms,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *NewSecret) Reset() {
+	*x = NewSecret{}
+	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[2]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *NewSecret) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*NewSecret) ProtoMessage() {}
+
+func (x *NewSecret) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[2]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use NewSecret.ProtoReflect.Descriptor instead.
+func (*NewSecret) Descriptor() ([]byte, []int) {
+	return file_engine_msg_cfg_cfg_proto_rawDescGZIP(), []int{2}
+}
+
+func (x *NewSecret) GetSalt() []byte {
+	if x != nil {
+		return x.Salt
+	}
+	return nil
+}
+
+func (x *NewSecret) GetOverlapMs() int64 {
+	if x != nil {
+		return x.OverlapMs
+	}
+	return 0
+}
+
 // PutMember changes an agent's place in one queue, and nothing else of the agent.
 type PutMember struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -368,7 +567,7 @@ type PutMember struct {
 
 func (x *PutMember) Reset() {
 	*x = PutMember{}
-	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[1]
+	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[3]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -380,7 +579,7 @@ func (x *PutMember) String() string {
 func (*PutMember) ProtoMessage() {}
 
 func (x *PutMember) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[1]
+	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[3]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -393,7 +592,7 @@ func (x *PutMember) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PutMember.ProtoReflect.Descriptor instead.
 func (*PutMember) Descriptor() ([]byte, []int) {
-	return file_engine_msg_cfg_cfg_proto_rawDescGZIP(), []int{1}
+	return file_engine_msg_cfg_cfg_proto_rawDescGZIP(), []int{3}
 }
 
 func (x *PutMember) GetQueue() []byte {
@@ -435,7 +634,7 @@ type ShutQueue struct {
 
 func (x *ShutQueue) Reset() {
 	*x = ShutQueue{}
-	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[2]
+	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[4]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -447,7 +646,7 @@ func (x *ShutQueue) String() string {
 func (*ShutQueue) ProtoMessage() {}
 
 func (x *ShutQueue) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[2]
+	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[4]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -460,7 +659,7 @@ func (x *ShutQueue) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ShutQueue.ProtoReflect.Descriptor instead.
 func (*ShutQueue) Descriptor() ([]byte, []int) {
-	return file_engine_msg_cfg_cfg_proto_rawDescGZIP(), []int{2}
+	return file_engine_msg_cfg_cfg_proto_rawDescGZIP(), []int{4}
 }
 
 func (x *ShutQueue) GetQueue() []byte {
@@ -487,7 +686,7 @@ type Pause struct {
 
 func (x *Pause) Reset() {
 	*x = Pause{}
-	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[3]
+	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -499,7 +698,7 @@ func (x *Pause) String() string {
 func (*Pause) ProtoMessage() {}
 
 func (x *Pause) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[3]
+	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -512,7 +711,7 @@ func (x *Pause) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Pause.ProtoReflect.Descriptor instead.
 func (*Pause) Descriptor() ([]byte, []int) {
-	return file_engine_msg_cfg_cfg_proto_rawDescGZIP(), []int{3}
+	return file_engine_msg_cfg_cfg_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *Pause) GetBackupAt() int64 {
@@ -531,7 +730,7 @@ type Resume struct {
 
 func (x *Resume) Reset() {
 	*x = Resume{}
-	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[4]
+	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -543,7 +742,7 @@ func (x *Resume) String() string {
 func (*Resume) ProtoMessage() {}
 
 func (x *Resume) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[4]
+	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -556,7 +755,7 @@ func (x *Resume) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Resume.ProtoReflect.Descriptor instead.
 func (*Resume) Descriptor() ([]byte, []int) {
-	return file_engine_msg_cfg_cfg_proto_rawDescGZIP(), []int{4}
+	return file_engine_msg_cfg_cfg_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *Resume) GetWithhold() bool {
@@ -575,7 +774,7 @@ type Reply struct {
 
 func (x *Reply) Reset() {
 	*x = Reply{}
-	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[5]
+	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -587,7 +786,7 @@ func (x *Reply) String() string {
 func (*Reply) ProtoMessage() {}
 
 func (x *Reply) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[5]
+	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -600,7 +799,7 @@ func (x *Reply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reply.ProtoReflect.Descriptor instead.
 func (*Reply) Descriptor() ([]byte, []int) {
-	return file_engine_msg_cfg_cfg_proto_rawDescGZIP(), []int{5}
+	return file_engine_msg_cfg_cfg_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *Reply) GetVersion() uint64 {
@@ -625,6 +824,7 @@ type Event struct {
 	//	*Event_MailboxPut
 	//	*Event_ApiKeyPut
 	//	*Event_RulePut
+	//	*Event_IntegrationPut
 	Body          isEvent_Body `protobuf_oneof:"body"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -632,7 +832,7 @@ type Event struct {
 
 func (x *Event) Reset() {
 	*x = Event{}
-	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[6]
+	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -644,7 +844,7 @@ func (x *Event) String() string {
 func (*Event) ProtoMessage() {}
 
 func (x *Event) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[6]
+	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -657,7 +857,7 @@ func (x *Event) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Event.ProtoReflect.Descriptor instead.
 func (*Event) Descriptor() ([]byte, []int) {
-	return file_engine_msg_cfg_cfg_proto_rawDescGZIP(), []int{6}
+	return file_engine_msg_cfg_cfg_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *Event) GetBody() isEvent_Body {
@@ -766,6 +966,15 @@ func (x *Event) GetRulePut() *rules.Rule {
 	return nil
 }
 
+func (x *Event) GetIntegrationPut() *centre.Integration {
+	if x != nil {
+		if x, ok := x.Body.(*Event_IntegrationPut); ok {
+			return x.IntegrationPut
+		}
+	}
+	return nil
+}
+
 type isEvent_Body interface {
 	isEvent_Body()
 }
@@ -814,6 +1023,10 @@ type Event_RulePut struct {
 	RulePut *rules.Rule `protobuf:"bytes,880,opt,name=rule_put,json=rulePut,proto3,oneof"`
 }
 
+type Event_IntegrationPut struct {
+	IntegrationPut *centre.Integration `protobuf:"bytes,1000,opt,name=integration_put,json=integrationPut,proto3,oneof"`
+}
+
 func (*Event_SettingsPut) isEvent_Body() {}
 
 func (*Event_PoolPut) isEvent_Body() {}
@@ -836,6 +1049,8 @@ func (*Event_ApiKeyPut) isEvent_Body() {}
 
 func (*Event_RulePut) isEvent_Body() {}
 
+func (*Event_IntegrationPut) isEvent_Body() {}
+
 // Head is org without its objects, which are rows.
 type Head struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -846,7 +1061,7 @@ type Head struct {
 
 func (x *Head) Reset() {
 	*x = Head{}
-	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[7]
+	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -858,7 +1073,7 @@ func (x *Head) String() string {
 func (*Head) ProtoMessage() {}
 
 func (x *Head) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[7]
+	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -871,7 +1086,7 @@ func (x *Head) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Head.ProtoReflect.Descriptor instead.
 func (*Head) Descriptor() ([]byte, []int) {
-	return file_engine_msg_cfg_cfg_proto_rawDescGZIP(), []int{7}
+	return file_engine_msg_cfg_cfg_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *Head) GetVersion() uint64 {
@@ -886,7 +1101,7 @@ var File_engine_msg_cfg_cfg_proto protoreflect.FileDescriptor
 const file_engine_msg_cfg_cfg_proto_rawDesc = "" +
 	"\n" +
 	"\x18engine/msg/cfg/cfg.proto\x12\n" +
-	"parley.cfg\x1a\x1aengine/centre/centre.proto\x1a\x18engine/rules/rules.proto\"\xc8\a\n" +
+	"parley.cfg\x1a\x1aengine/centre/centre.proto\x1a\x1fengine/centre/integration.proto\x1a\x18engine/rules/rules.proto\"\x81\t\n" +
 	"\aCommand\x12<\n" +
 	"\fput_settings\x18\x01 \x01(\v2\x17.parley.centre.SettingsH\x00R\vputSettings\x120\n" +
 	"\bput_pool\x18\x02 \x01(\v2\x13.parley.centre.PoolH\x00R\aputPool\x123\n" +
@@ -906,11 +1121,25 @@ const file_engine_msg_cfg_cfg_proto_rawDesc = "" +
 	"\x0erevoke_api_key\x18\x91\x03 \x01(\fH\x00R\frevokeApiKey\x12*\n" +
 	"\x05pause\x18\xa6\x04 \x01(\v2\x11.parley.cfg.PauseH\x00R\x05pause\x12-\n" +
 	"\x06resume\x18\xa7\x04 \x01(\v2\x12.parley.cfg.ResumeH\x00R\x06resume\x120\n" +
-	"\bput_rule\x18\xf0\x06 \x01(\v2\x12.parley.rules.RuleH\x00R\aputRule\x12\x16\n" +
+	"\bput_rule\x18\xf0\x06 \x01(\v2\x12.parley.rules.RuleH\x00R\aputRule\x12F\n" +
+	"\x0fput_integration\x18\xe8\a \x01(\v2\x1a.parley.centre.IntegrationH\x00R\x0eputIntegration\x12O\n" +
+	"\x12change_integration\x18\xe9\a \x01(\v2\x1d.parley.cfg.ChangeIntegrationH\x00R\x11changeIntegration\x12\x16\n" +
 	"\x06expect\x18\x06 \x01(\x04R\x06expect\x12\x14\n" +
 	"\x05given\x18\a \x03(\tR\x05given\x12\x17\n" +
-	"\x06create\x18\x92\x03 \x01(\bR\x06createB\x06\n" +
-	"\x04body\"_\n" +
+	"\x06create\x18\x92\x03 \x01(\bR\x06create\x12\x1e\n" +
+	"\n" +
+	"token_hash\x18\xea\a \x01(\tR\ttokenHashB\x06\n" +
+	"\x04body\"\x93\x01\n" +
+	"\x11ChangeIntegration\x12\x0e\n" +
+	"\x02id\x18\x01 \x01(\fR\x02id\x12\x18\n" +
+	"\x06delete\x18\x02 \x01(\bH\x00R\x06delete\x12/\n" +
+	"\x06secret\x18\x03 \x01(\v2\x15.parley.cfg.NewSecretH\x00R\x06secret\x12\x1b\n" +
+	"\bgone_url\x18\x04 \x01(\tH\x00R\agoneUrlB\x06\n" +
+	"\x04what\">\n" +
+	"\tNewSecret\x12\x12\n" +
+	"\x04salt\x18\x01 \x01(\fR\x04salt\x12\x1d\n" +
+	"\n" +
+	"overlap_ms\x18\x02 \x01(\x03R\toverlapMs\"_\n" +
 	"\tPutMember\x12\x14\n" +
 	"\x05queue\x18\x01 \x01(\fR\x05queue\x12\x14\n" +
 	"\x05agent\x18\x02 \x01(\fR\x05agent\x12\x12\n" +
@@ -924,7 +1153,7 @@ const file_engine_msg_cfg_cfg_proto_rawDesc = "" +
 	"\x06Resume\x12\x1a\n" +
 	"\bwithhold\x18\x01 \x01(\bR\bwithhold\"!\n" +
 	"\x05Reply\x12\x18\n" +
-	"\aversion\x18\x01 \x01(\x04R\aversion\"\x83\x05\n" +
+	"\aversion\x18\x01 \x01(\x04R\aversion\"\xcb\x05\n" +
 	"\x05Event\x12<\n" +
 	"\fsettings_put\x18\x01 \x01(\v2\x17.parley.centre.SettingsH\x00R\vsettingsPut\x120\n" +
 	"\bpool_put\x18\x02 \x01(\v2\x13.parley.centre.PoolH\x00R\apoolPut\x123\n" +
@@ -937,7 +1166,8 @@ const file_engine_msg_cfg_cfg_proto_rawDesc = "" +
 	"\vmailbox_put\x18x \x01(\v2\x16.parley.centre.MailboxH\x00R\n" +
 	"mailboxPut\x128\n" +
 	"\vapi_key_put\x18\x90\x03 \x01(\v2\x15.parley.centre.APIKeyH\x00R\tapiKeyPut\x120\n" +
-	"\brule_put\x18\xf0\x06 \x01(\v2\x12.parley.rules.RuleH\x00R\arulePutB\x06\n" +
+	"\brule_put\x18\xf0\x06 \x01(\v2\x12.parley.rules.RuleH\x00R\arulePut\x12F\n" +
+	"\x0fintegration_put\x18\xe8\a \x01(\v2\x1a.parley.centre.IntegrationH\x00R\x0eintegrationPutB\x06\n" +
 	"\x04body\" \n" +
 	"\x04Head\x12\x18\n" +
 	"\aversion\x18\x01 \x01(\x04R\aversionB\x17Z\x15parley/engine/msg/cfgb\x06proto3"
@@ -954,62 +1184,69 @@ func file_engine_msg_cfg_cfg_proto_rawDescGZIP() []byte {
 	return file_engine_msg_cfg_cfg_proto_rawDescData
 }
 
-var file_engine_msg_cfg_cfg_proto_msgTypes = make([]protoimpl.MessageInfo, 8)
+var file_engine_msg_cfg_cfg_proto_msgTypes = make([]protoimpl.MessageInfo, 10)
 var file_engine_msg_cfg_cfg_proto_goTypes = []any{
 	(*Command)(nil),            // 0: parley.cfg.Command
-	(*PutMember)(nil),          // 1: parley.cfg.PutMember
-	(*ShutQueue)(nil),          // 2: parley.cfg.ShutQueue
-	(*Pause)(nil),              // 3: parley.cfg.Pause
-	(*Resume)(nil),             // 4: parley.cfg.Resume
-	(*Reply)(nil),              // 5: parley.cfg.Reply
-	(*Event)(nil),              // 6: parley.cfg.Event
-	(*Head)(nil),               // 7: parley.cfg.Head
-	(*centre.Settings)(nil),    // 8: parley.centre.Settings
-	(*centre.Pool)(nil),        // 9: parley.centre.Pool
-	(*centre.Queue)(nil),       // 10: parley.centre.Queue
-	(*centre.Inbox)(nil),       // 11: parley.centre.Inbox
-	(*centre.Agent)(nil),       // 12: parley.centre.Agent
-	(*centre.Label)(nil),       // 13: parley.centre.Label
-	(*centre.Attribute)(nil),   // 14: parley.centre.Attribute
-	(*centre.IdentityKey)(nil), // 15: parley.centre.IdentityKey
-	(*centre.Mailbox)(nil),     // 16: parley.centre.Mailbox
-	(*centre.APIKey)(nil),      // 17: parley.centre.APIKey
-	(*rules.Rule)(nil),         // 18: parley.rules.Rule
-	(*centre.Override)(nil),    // 19: parley.centre.Override
+	(*ChangeIntegration)(nil),  // 1: parley.cfg.ChangeIntegration
+	(*NewSecret)(nil),          // 2: parley.cfg.NewSecret
+	(*PutMember)(nil),          // 3: parley.cfg.PutMember
+	(*ShutQueue)(nil),          // 4: parley.cfg.ShutQueue
+	(*Pause)(nil),              // 5: parley.cfg.Pause
+	(*Resume)(nil),             // 6: parley.cfg.Resume
+	(*Reply)(nil),              // 7: parley.cfg.Reply
+	(*Event)(nil),              // 8: parley.cfg.Event
+	(*Head)(nil),               // 9: parley.cfg.Head
+	(*centre.Settings)(nil),    // 10: parley.centre.Settings
+	(*centre.Pool)(nil),        // 11: parley.centre.Pool
+	(*centre.Queue)(nil),       // 12: parley.centre.Queue
+	(*centre.Inbox)(nil),       // 13: parley.centre.Inbox
+	(*centre.Agent)(nil),       // 14: parley.centre.Agent
+	(*centre.Label)(nil),       // 15: parley.centre.Label
+	(*centre.Attribute)(nil),   // 16: parley.centre.Attribute
+	(*centre.IdentityKey)(nil), // 17: parley.centre.IdentityKey
+	(*centre.Mailbox)(nil),     // 18: parley.centre.Mailbox
+	(*centre.APIKey)(nil),      // 19: parley.centre.APIKey
+	(*rules.Rule)(nil),         // 20: parley.rules.Rule
+	(*centre.Integration)(nil), // 21: parley.centre.Integration
+	(*centre.Override)(nil),    // 22: parley.centre.Override
 }
 var file_engine_msg_cfg_cfg_proto_depIdxs = []int32{
-	8,  // 0: parley.cfg.Command.put_settings:type_name -> parley.centre.Settings
-	9,  // 1: parley.cfg.Command.put_pool:type_name -> parley.centre.Pool
-	10, // 2: parley.cfg.Command.put_queue:type_name -> parley.centre.Queue
-	11, // 3: parley.cfg.Command.put_inbox:type_name -> parley.centre.Inbox
-	12, // 4: parley.cfg.Command.put_agent:type_name -> parley.centre.Agent
-	13, // 5: parley.cfg.Command.put_label:type_name -> parley.centre.Label
-	14, // 6: parley.cfg.Command.put_attribute:type_name -> parley.centre.Attribute
-	15, // 7: parley.cfg.Command.put_identity_key:type_name -> parley.centre.IdentityKey
-	16, // 8: parley.cfg.Command.put_mailbox:type_name -> parley.centre.Mailbox
-	1,  // 9: parley.cfg.Command.put_member:type_name -> parley.cfg.PutMember
-	2,  // 10: parley.cfg.Command.shut_queue:type_name -> parley.cfg.ShutQueue
-	17, // 11: parley.cfg.Command.create_api_key:type_name -> parley.centre.APIKey
-	3,  // 12: parley.cfg.Command.pause:type_name -> parley.cfg.Pause
-	4,  // 13: parley.cfg.Command.resume:type_name -> parley.cfg.Resume
-	18, // 14: parley.cfg.Command.put_rule:type_name -> parley.rules.Rule
-	19, // 15: parley.cfg.ShutQueue.override:type_name -> parley.centre.Override
-	8,  // 16: parley.cfg.Event.settings_put:type_name -> parley.centre.Settings
-	9,  // 17: parley.cfg.Event.pool_put:type_name -> parley.centre.Pool
-	10, // 18: parley.cfg.Event.queue_put:type_name -> parley.centre.Queue
-	11, // 19: parley.cfg.Event.inbox_put:type_name -> parley.centre.Inbox
-	12, // 20: parley.cfg.Event.agent_put:type_name -> parley.centre.Agent
-	13, // 21: parley.cfg.Event.label_put:type_name -> parley.centre.Label
-	14, // 22: parley.cfg.Event.attribute_put:type_name -> parley.centre.Attribute
-	15, // 23: parley.cfg.Event.identity_key_put:type_name -> parley.centre.IdentityKey
-	16, // 24: parley.cfg.Event.mailbox_put:type_name -> parley.centre.Mailbox
-	17, // 25: parley.cfg.Event.api_key_put:type_name -> parley.centre.APIKey
-	18, // 26: parley.cfg.Event.rule_put:type_name -> parley.rules.Rule
-	27, // [27:27] is the sub-list for method output_type
-	27, // [27:27] is the sub-list for method input_type
-	27, // [27:27] is the sub-list for extension type_name
-	27, // [27:27] is the sub-list for extension extendee
-	0,  // [0:27] is the sub-list for field type_name
+	10, // 0: parley.cfg.Command.put_settings:type_name -> parley.centre.Settings
+	11, // 1: parley.cfg.Command.put_pool:type_name -> parley.centre.Pool
+	12, // 2: parley.cfg.Command.put_queue:type_name -> parley.centre.Queue
+	13, // 3: parley.cfg.Command.put_inbox:type_name -> parley.centre.Inbox
+	14, // 4: parley.cfg.Command.put_agent:type_name -> parley.centre.Agent
+	15, // 5: parley.cfg.Command.put_label:type_name -> parley.centre.Label
+	16, // 6: parley.cfg.Command.put_attribute:type_name -> parley.centre.Attribute
+	17, // 7: parley.cfg.Command.put_identity_key:type_name -> parley.centre.IdentityKey
+	18, // 8: parley.cfg.Command.put_mailbox:type_name -> parley.centre.Mailbox
+	3,  // 9: parley.cfg.Command.put_member:type_name -> parley.cfg.PutMember
+	4,  // 10: parley.cfg.Command.shut_queue:type_name -> parley.cfg.ShutQueue
+	19, // 11: parley.cfg.Command.create_api_key:type_name -> parley.centre.APIKey
+	5,  // 12: parley.cfg.Command.pause:type_name -> parley.cfg.Pause
+	6,  // 13: parley.cfg.Command.resume:type_name -> parley.cfg.Resume
+	20, // 14: parley.cfg.Command.put_rule:type_name -> parley.rules.Rule
+	21, // 15: parley.cfg.Command.put_integration:type_name -> parley.centre.Integration
+	1,  // 16: parley.cfg.Command.change_integration:type_name -> parley.cfg.ChangeIntegration
+	2,  // 17: parley.cfg.ChangeIntegration.secret:type_name -> parley.cfg.NewSecret
+	22, // 18: parley.cfg.ShutQueue.override:type_name -> parley.centre.Override
+	10, // 19: parley.cfg.Event.settings_put:type_name -> parley.centre.Settings
+	11, // 20: parley.cfg.Event.pool_put:type_name -> parley.centre.Pool
+	12, // 21: parley.cfg.Event.queue_put:type_name -> parley.centre.Queue
+	13, // 22: parley.cfg.Event.inbox_put:type_name -> parley.centre.Inbox
+	14, // 23: parley.cfg.Event.agent_put:type_name -> parley.centre.Agent
+	15, // 24: parley.cfg.Event.label_put:type_name -> parley.centre.Label
+	16, // 25: parley.cfg.Event.attribute_put:type_name -> parley.centre.Attribute
+	17, // 26: parley.cfg.Event.identity_key_put:type_name -> parley.centre.IdentityKey
+	18, // 27: parley.cfg.Event.mailbox_put:type_name -> parley.centre.Mailbox
+	19, // 28: parley.cfg.Event.api_key_put:type_name -> parley.centre.APIKey
+	20, // 29: parley.cfg.Event.rule_put:type_name -> parley.rules.Rule
+	21, // 30: parley.cfg.Event.integration_put:type_name -> parley.centre.Integration
+	31, // [31:31] is the sub-list for method output_type
+	31, // [31:31] is the sub-list for method input_type
+	31, // [31:31] is the sub-list for extension type_name
+	31, // [31:31] is the sub-list for extension extendee
+	0,  // [0:31] is the sub-list for field type_name
 }
 
 func init() { file_engine_msg_cfg_cfg_proto_init() }
@@ -1034,8 +1271,15 @@ func file_engine_msg_cfg_cfg_proto_init() {
 		(*Command_Pause)(nil),
 		(*Command_Resume)(nil),
 		(*Command_PutRule)(nil),
+		(*Command_PutIntegration)(nil),
+		(*Command_ChangeIntegration)(nil),
 	}
-	file_engine_msg_cfg_cfg_proto_msgTypes[6].OneofWrappers = []any{
+	file_engine_msg_cfg_cfg_proto_msgTypes[1].OneofWrappers = []any{
+		(*ChangeIntegration_Delete)(nil),
+		(*ChangeIntegration_Secret)(nil),
+		(*ChangeIntegration_GoneUrl)(nil),
+	}
+	file_engine_msg_cfg_cfg_proto_msgTypes[8].OneofWrappers = []any{
 		(*Event_SettingsPut)(nil),
 		(*Event_PoolPut)(nil),
 		(*Event_QueuePut)(nil),
@@ -1047,6 +1291,7 @@ func file_engine_msg_cfg_cfg_proto_init() {
 		(*Event_MailboxPut)(nil),
 		(*Event_ApiKeyPut)(nil),
 		(*Event_RulePut)(nil),
+		(*Event_IntegrationPut)(nil),
 	}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
@@ -1054,7 +1299,7 @@ func file_engine_msg_cfg_cfg_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_engine_msg_cfg_cfg_proto_rawDesc), len(file_engine_msg_cfg_cfg_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   8,
+			NumMessages:   10,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -404,6 +404,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/delete_integration": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Delete a webhook, a bot, a channel or a panel, and revoke its token.
+         * @description Who: administrator (integration.manage).
+         */
+        post: operations["delete_integration"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/delete_message": {
         parameters: {
             query?: never;
@@ -1780,6 +1800,46 @@ export interface paths {
          * @description Who: administrator (api_key.manage).
          */
         post: operations["revoke_api_key"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/rotate_secret": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Replace the secret with which the requests to a webhook, a bot, a channel or a panel are signed.
+         * @description Who: administrator (integration.manage).
+         */
+        post: operations["rotate_secret"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/rotate_token": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Replace the token of a bot or a channel. The previous one is refused at once.
+         * @description Who: administrator (integration.manage).
+         */
+        post: operations["rotate_token"];
         delete?: never;
         options?: never;
         head?: never;
@@ -5438,6 +5498,10 @@ export interface components {
             /** @description 1 to 200 */
             ids: string[];
         };
+        OfIntegration: {
+            /** @description whk_…, bot_…, chn_… or pnl_… */
+            id: string;
+        };
         OfMessage: {
             conv: string;
             /**
@@ -7009,6 +7073,23 @@ export interface components {
             /** Format: int64 */
             seq?: number;
             too_old?: boolean;
+        };
+        RotateSecret: {
+            /** @description whk_…, bot_…, chn_… or pnl_… */
+            id: string;
+            /**
+             * Format: int64
+             * @description for so long requests are also signed with the previous secret; default 24 hours, at most 30 days
+             */
+            overlap_ms?: number;
+        };
+        RotateSecretOK: {
+            /** @description whsec_… */
+            secret: string;
+        };
+        RotateTokenOK: {
+            /** @description pak_… */
+            token: string;
         };
         Row: {
             /** @enum {string} */
@@ -8717,6 +8798,42 @@ export interface operations {
         requestBody: {
             content: {
                 "application/json": components["schemas"]["OfArticle"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Empty"];
+                };
+            };
+            /** @description An error with a code of the one table. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    delete_integration: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["OfIntegration"];
             };
         };
         responses: {
@@ -11185,6 +11302,78 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
+                };
+            };
+            /** @description An error with a code of the one table. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    rotate_secret: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["RotateSecret"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RotateSecretOK"];
+                };
+            };
+            /** @description An error with a code of the one table. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    rotate_token: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["OfIntegration"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RotateTokenOK"];
                 };
             };
             /** @description An error with a code of the one table. */

@@ -463,6 +463,7 @@ export const words = {
     'config.read': 'Die Konfiguration lesen.',
     'config.edit': 'Einstellungen, Pools, Kanäle, E-Mail-Konten, Labels und Attribute ändern.',
     'audit.read': 'Das Änderungsprotokoll lesen.',
+    'integration.manage': 'Webhooks, Bots, Kanäle und Panels einrichten. Das gibt Zugriff auf alle Unterhaltungen.',
     'api_key.manage': 'API-Schlüssel erstellen, auflisten und widerrufen.',
     'set_aside.manage': 'Aussortierte E-Mails lesen, in Tickets umwandeln und Absender immer annehmen.',
   } as Record<string, string>,

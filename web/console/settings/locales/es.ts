@@ -466,6 +466,7 @@ export const words = {
     'config.read': 'Leer la configuración.',
     'config.edit': 'Modificar ajustes, grupos, canales, cuentas de correo, etiquetas y atributos.',
     'audit.read': 'Leer el registro de auditoría.',
+    'integration.manage': 'Configurar webhooks, bots, canales y paneles. Esto da acceso a todas las conversaciones.',
     'api_key.manage': 'Crear, listar y revocar claves de API.',
     'set_aside.manage': 'Leer los correos apartados, convertirlos en tickets y aceptar siempre a remitentes.',
   } as Record<string, string>,

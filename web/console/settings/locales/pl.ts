@@ -457,6 +457,7 @@ export const words = {
     'config.read': 'Odczyt konfiguracji.',
     'config.edit': 'Zmienianie ustawień, pul, kanałów, kont e-mail, etykiet i atrybutów.',
     'audit.read': 'Odczyt dziennika zmian.',
+    'integration.manage': 'Konfigurowanie webhooków, botów, kanałów i paneli. Daje to dostęp do wszystkich rozmów.',
     'api_key.manage': 'Tworzenie, wyświetlanie i unieważnianie kluczy API.',
     'set_aside.manage': 'Czytanie odfiltrowanych e-maili, zamienianie ich w zgłoszenia i stałe akceptowanie nadawców.',
   } as Record<string, string>,
