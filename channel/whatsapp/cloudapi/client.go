@@ -1,0 +1,95 @@
+// Package cloudapi speaks Meta's WhatsApp Cloud API: it reads webhooks and calls the Graph API. It knows nothing of conversations.
+package cloudapi
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"io"
+	"net/http"
+	"net/http/httptrace"
+	"strings"
+	"sync/atomic"
+
+	"parley/internal/outgoing"
+)
+
+// maxAnswer bounds an answer in JSON, in bytes. The largest is a page of templates.
+const maxAnswer = 4 << 20
+
+// Client calls the Graph API for one business phone number. All errors of its methods are of the type *Error.
+type Client struct {
+	HTTP          *outgoing.Client
+	URL           string // of the Graph API, with the version
+	AccountID     string // of the WhatsApp Business Account, which owns the templates
+	PhoneNumberID string
+	AccessToken   string
+}
+
+func (c *Client) url(path string) string { return strings.TrimRight(c.URL, "/") + "/" + path }
+
+// do sends a request with the access token, and returns the body of an answer with the status 200.
+func (c *Client) do(ctx context.Context, method, url, contentType string, body []byte, limit int64) ([]byte, *Error) {
+	// The transport asks for another connection only if the request has not been written to the previous one.
+	var connected atomic.Bool
+	ctx = httptrace.WithClientTrace(ctx, &httptrace.ClientTrace{
+		GetConn: func(string) { connected.Store(false) },
+		GotConn: func(httptrace.GotConnInfo) { connected.Store(true) },
+	})
+	req, err := http.NewRequestWithContext(ctx, method, url, bytes.NewReader(body))
+	if err != nil {
+		return nil, failed("The address of the Graph API is not valid.")
+	}
+	req.Header.Set("Authorization", "Bearer "+c.AccessToken)
+	if contentType != "" {
+		req.Header.Set("Content-Type", contentType)
+	}
+	resp, err := c.HTTP.Do(req, limit)
+	if err != nil {
+		return nil, networkError(err, connected.Load())
+	}
+	defer resp.Body.Close()
+	answer, err := io.ReadAll(resp.Body)
+	if resp.StatusCode != http.StatusOK {
+		return nil, c.answerError(resp.StatusCode, answer)
+	}
+	if err != nil {
+		return nil, networkError(err, true)
+	}
+	return answer, nil
+}
+
+// call sends a request to a path of the Graph API, and decodes the answer into out.
+func (c *Client) call(ctx context.Context, method, path, contentType string, body []byte, out any) *Error {
+	answer, err := c.do(ctx, method, c.url(path), contentType, body, maxAnswer)
+	if err == nil && json.Unmarshal(answer, out) != nil {
+		return errNotGraph
+	}
+	return err
+}
+
+func (c *Client) get(ctx context.Context, path string, out any) error {
+	return repeatable(c.call(ctx, http.MethodGet, path, "", nil, out))
+}
+
+// PhoneNumber describes a business phone number.
+type PhoneNumber struct {
+	ID     string `json:"id"`
+	Number string `json:"display_phone_number"`
+	Name   string `json:"verified_name"`
+}
+
+// PhoneNumber returns the client's phone number.
+func (c *Client) PhoneNumber(ctx context.Context) (n PhoneNumber, err error) {
+	if err = c.get(ctx, c.PhoneNumberID, &n); err == nil && n.Number == "" {
+		err = failed("The phone number ID belongs to something that is not a phone number.")
+	}
+	return n, err
+}
+
+// Subscribed reports whether any app gets the webhooks of the account.
+func (c *Client) Subscribed(ctx context.Context) (bool, error) {
+	var apps struct{ Data []json.RawMessage }
+	err := c.get(ctx, c.AccountID+"/subscribed_apps", &apps)
+	return len(apps.Data) > 0, err
+}

@@ -1,0 +1,140 @@
+package cloudapi
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"net/http"
+	"slices"
+	"strings"
+	"unicode/utf8"
+)
+
+// Limits of messages. Lengths are in characters.
+const (
+	MaxText    = 4096
+	MaxChoices = 10 // rows of a list
+
+	maxBody        = 1024 // of a caption, and of the text above buttons
+	maxButtons     = 3
+	maxButtonTitle = 20
+	maxRowTitle    = 24
+	maxRowDetail   = 72
+)
+
+type object = map[string]any
+
+// Content is what one WhatsApp message shows.
+type Content struct {
+	kind   string
+	fields object
+}
+
+// Text returns the messages for a text: none if it is empty, and several if it is too long for one.
+func Text(text string) []Content {
+	var all []Content
+	for text = strings.TrimSpace(text); text != ""; {
+		part := cut(text, MaxText)
+		if at := strings.LastIndexAny(part, " \n"); len(part) < len(text) && at > len(part)/2 {
+			part = part[:at]
+		}
+		all = append(all, Content{"text", object{"body": part, "preview_url": true}})
+		text = strings.TrimSpace(text[len(part):])
+	}
+	return all
+}
+
+// Caption puts a text below a file that Upload has returned.
+func (c Content) Caption(text string) { c.fields["caption"] = text }
+
+// TakesCaption reports whether the text can be sent in one message with the file.
+func (f File) TakesCaption(text string) bool {
+	kind, _ := f.kind()
+	return kind != "audio" && text != "" && length(text) <= maxBody
+}
+
+// Choice is an answer that the customer can tap.
+type Choice struct {
+	ID    string // returns in Message.Choice; unique, and at most 200 characters
+	Label string
+}
+
+// Choices returns the messages for a text with up to MaxChoices choices. Up to three short ones are buttons. Others are the rows of a list,
+// which opens by a button with the label menu.
+func Choices(text string, choices []Choice, menu string) []Content {
+	var before []Content
+	if text = strings.TrimSpace(text); text == "" || length(text) > maxBody {
+		before, text = Text(text), menu
+	}
+	kind, action := "button", buttons(choices)
+	if action == nil {
+		kind, action = "list", list(choices, menu)
+	}
+	return append(before, Content{"interactive", object{"type": kind, "body": object{"text": text}, "action": action}})
+}
+
+// buttons returns nil if the choices cannot be buttons.
+func buttons(choices []Choice) object {
+	var all []object
+	for i, c := range choices {
+		if i == maxButtons || length(c.Label) > maxButtonTitle || slices.ContainsFunc(choices[:i], func(d Choice) bool { return d.Label == c.Label }) {
+			return nil
+		}
+		all = append(all, object{"type": "reply", "reply": object{"id": c.ID, "title": c.Label}})
+	}
+	return object{"buttons": all}
+}
+
+func list(choices []Choice, menu string) object {
+	var rows []object
+	for _, c := range choices {
+		row := object{"id": c.ID, "title": shorten(c.Label, maxRowTitle)}
+		if length(c.Label) > maxRowTitle {
+			row["description"] = shorten(c.Label, maxRowDetail)
+		}
+		rows = append(rows, row)
+	}
+	return object{"button": shorten(menu, maxButtonTitle), "sections": []object{{"rows": rows}}}
+}
+
+func length(s string) int { return utf8.RuneCountInString(s) }
+
+// cut returns the first n characters.
+func cut(s string, n int) string { return fmt.Sprintf("%.*s", n, s) }
+
+func shorten(s string, n int) string {
+	if length(s) <= n {
+		return s
+	}
+	return cut(s, n-1) + "…"
+}
+
+// Send sends one message to a phone number or a user id, and returns Meta's id for it. Each status of the message has the reference, which
+// may have 512 characters. Only this method has errors with the outcome Unknown.
+func (c *Client) Send(ctx context.Context, to string, content Content, reference string) (string, error) {
+	m := object{"recipient_type": "individual", "type": content.kind, content.kind: content.fields, "biz_opaque_callback_data": reference}
+	if strings.Contains(to, ".") { // a user id, such as DE.1349120865
+		m["recipient"] = to
+	} else {
+		m["to"] = to
+	}
+	var accepted struct{ Messages []struct{ ID string } }
+	if err := c.postMessage(ctx, m, &accepted); err != nil {
+		return "", err
+	}
+	if len(accepted.Messages) == 0 {
+		return "", errNotGraph
+	}
+	return accepted.Messages[0].ID, nil
+}
+
+// MarkRead shows the customer that a message and all before it have been read.
+func (c *Client) MarkRead(ctx context.Context, messageID string) error {
+	return repeatable(c.postMessage(ctx, object{"status": "read", "message_id": messageID}, &struct{}{}))
+}
+
+func (c *Client) postMessage(ctx context.Context, m object, out any) *Error {
+	m["messaging_product"] = "whatsapp"
+	body, _ := json.Marshal(m) // it has only strings, flags, maps and slices
+	return c.call(ctx, http.MethodPost, c.PhoneNumberID+"/messages", "application/json", body, out)
+}
