@@ -50,7 +50,7 @@ var (
 // information of the same kind.
 type Volatile struct {
 	By   event.Author
-	Kind string // typing, peek, viewing, marks, visit
+	Kind string // typing, peek, viewing, marks, visit, stream
 	On   bool
 	Note bool // typing in a note; never sent to customers
 	Text string
@@ -59,6 +59,10 @@ type Volatile struct {
 	DeliveredPub,
 	SeenPub uint64 // the same marks as public numbers, for customers
 }
+
+// KindStream is the kind of Volatile that has a message which is still being written. Seen is the seq of the conversation at which its
+// author was allowed to write.
+const KindStream = "stream"
 
 // KindVisit is the kind of Volatile that reports a page of the customer. The last MaxVisits of a conversation are sent to later followers.
 const (

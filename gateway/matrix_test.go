@@ -31,6 +31,7 @@ var allowed = map[string]string{
 	"rotate_secret": "d", "rotate_token": "d", "delete_integration": "d",
 	"original_mail": "asd", "set_aside_mails": "sd", "set_aside_original": "sd", "accept_mail": "sd", "erase_set_aside_mails": "sd", "accepted_senders": "sd", "remove_accepted_senders": "sd",
 	"pause_status": "d", "resume_outbound": "d",
+	"stream":      "asd",
 	"end_wrap_up": "asd", "offers": "sd",
 	"ban": "asd", "unban": "sd", "bans": "sd",
 	"push_key": "asd", "subscribe_push": "asd", "unsubscribe_push": "asd",
@@ -48,6 +49,8 @@ func bodyOf(cmd, conv, contact string) any {
 		return protocol.Ticket{Conv: conv, Email: "cy@example.org", Subject: "Invoice", Text: "Again, please"}
 	case "send", "note":
 		return protocol.Send{Conv: conv, Text: "Hello"}
+	case "stream":
+		return protocol.Stream{Conv: conv, Text: "Hel"}
 	case "give_email":
 		return protocol.GiveEmail{Email: "cy@example.org"}
 	case "rate":

@@ -372,6 +372,14 @@ var walkSteps = map[string]func(w *walk, c, a *walker){
 		text := c.text()
 		c.sent(text, c, c.ask("send", protocol.Send{Conv: c.conv, Text: text}))
 	},
+	"customer presses a choice": func(w *walk, c, a *walker) {
+		text := c.text()
+		w.serving(c, a).ask("send", protocol.Send{Conv: c.conv, Text: text, Choices: []protocol.Choice{{Label: text}}})
+		var page struct{ Events []protocol.SeqOK }
+		if json.Unmarshal(c.ask("history", protocol.History{Conv: c.conv, Limit: 1}), &page) == nil && len(page.Events) > 0 {
+			c.ask("send", protocol.Send{Conv: c.conv, Choice: &protocol.Chosen{Seq: page.Events[0].Seq, Value: text}})
+		}
+	},
 	"customer types": func(_ *walk, c, _ *walker) {
 		c.tell("typing", protocol.Typing{Conv: c.conv, On: true})
 		c.tell("peek", protocol.Peek{Conv: c.conv, Text: private + "peek"})

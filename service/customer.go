@@ -130,8 +130,19 @@ func send(ctx context.Context, x *Exec, b *protocol.Send) (plan, *protocol.Error
 func post(ctx context.Context, x *Exec, b *protocol.Send, note bool) (plan, *protocol.Error) {
 	var r reader
 	target := r.conv(b.Conv)
-	p := x.newPost(r.text(b.Text, len(b.Files)+len(x.inbound.GetAttachments()), x.TextLimit))
+	var p *conv.Post
+	if b.Choice != nil && r.err == nil {
+		var pressed *conv.Choice
+		pressed, r.err = x.chosen(ctx, target, b.Choice)
+		p = x.newPost(pressed.GetLabel())
+		p.Value = pressed.GetValue()
+	} else {
+		p = x.newPost(r.text(b.Text, len(b.Files)+len(x.inbound.GetAttachments()), x.TextLimit))
+	}
 	p.Note = p.Note || note
+	if r.err == nil && len(b.Choices) > 0 {
+		p.Choices, r.err = x.choices(b.Choices, p.Note)
+	}
 	var answer id.ID
 	switch {
 	case b.Answer == "":
@@ -211,11 +222,11 @@ func (x *Exec) position(r *conv.Reply) uint64 {
 	return r.GetSeq()
 }
 
-// withFiles marks a command that blocks when its message has files or a transfer, because the files and the queue are read.
+// withFiles marks a command that blocks when its message has files, a choice or a transfer, because the files, the log and the queue are read.
 func withFiles(c *Command) *Command {
 	c.blocks = func(_ *Exec, body any) bool {
 		b := body.(*protocol.Send)
-		return len(b.Files) > 0 || slices.ContainsFunc(b.Actions, func(a protocol.Action) bool { return a.Do == "transfer" })
+		return len(b.Files) > 0 || b.Choice != nil || slices.ContainsFunc(b.Actions, func(a protocol.Action) bool { return a.Do == "transfer" })
 	}
 	return c
 }

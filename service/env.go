@@ -52,6 +52,8 @@ type Env struct {
 	PausedMail func(context.Context) int
 	// InboxStarts limits how many conversations begin in an inbox that has such a limit.
 	InboxStarts limit.Buckets[id.ID]
+	// chunks limits the streams of each conversation.
+	chunks limit.Buckets[id.ID]
 	// impressions counts how often proactive messages are shown.
 	impressions impressions
 	// Push is needed for notifications while no page is open; nil: there are none.

@@ -13,6 +13,8 @@ import (
 var volatiles = []*Command{
 	readsLog(tell(Command{Name: "marks", Customers: true, Needs: accountUse, Summary: "Report how far one has received and read."}, marks)),
 	tell(Command{Name: "typing", Customers: true, Needs: accountUse, Summary: "Report that one is typing."}, typing),
+	blocking(tell(Command{Name: "stream", Needs: conversationReply,
+		Summary: "Show both sides a message while it is being written, at most 10 times a second. Nothing is stored; `send` finishes it."}, stream)),
 	tell(Command{Name: "viewing", Needs: accountUse, Summary: "Report that one has a conversation on the screen. Repeat it every 25 s."}, viewing),
 	tell(Command{Name: "peek", Customers: true, Summary: "Show the agent the whole text that one is typing. An empty text clears it."}, peek),
 	tell(Command{Name: "visit", Customers: true, Summary: "Report the page that one looks at. Agents who answer see the last ten."}, visit),

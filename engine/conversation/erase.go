@@ -118,7 +118,7 @@ var (
 		"parley.conv.ActionRefused.code", "parley.act.Action.status", "parley.act.Action.priority", "parley.centre.Requirement.name",
 	}
 	droppedFields = []protoreflect.FullName{
-		"parley.centre.Value", "parley.conv.Attachment", "parley.conv.MessageRef.files", "parley.conv.Original.hash",
+		"parley.centre.Value", "parley.conv.Attachment", "parley.conv.Choice", "parley.conv.MessageRef.files", "parley.conv.Original.hash",
 	}
 )
 

@@ -56,7 +56,7 @@ func (d *draft) moveOn(p *conv.Post) {
 		kind = conv.Kind_KIND_TICKET
 	}
 	d.out.Await = d.send(id.Contact, d.contact, &ctc.Command{Body: &ctc.Command_Start{Start: &ctc.Start{
-		Inbox: d.inbox.Bytes(), Message: &conv.Post{Text: p.Text, Attachments: p.Attachments, Via: p.Via, Quoted: p.Quoted, Doubt: p.Doubt, MailId: p.MailId, People: p.People, Forward: p.Forward}, Key: d.in.Key.Bytes(),
+		Inbox: d.inbox.Bytes(), Message: &conv.Post{Text: p.Text, Value: p.Value, Attachments: p.Attachments, Via: p.Via, Quoted: p.Quoted, Doubt: p.Doubt, MailId: p.MailId, People: p.People, Forward: p.Forward}, Key: d.in.Key.Bytes(),
 		After: d.env.Self.ID.Bytes(), Beside: p.Beside, Language: d.language, Topic: d.topic, Kind: kind, Subject: d.subject,
 		LastAgent: d.lastAgentForNext(),
 	}}})
@@ -75,7 +75,7 @@ func (d *draft) moved(a *entity.Answered) error {
 // agentPost handles an agent's message or note. The assignee, invited agents and programs write to the customer. Members and supervisors write notes,
 // also after the end of the conversation (F43).
 //
-// Errors: what CheckPost returns, ErrNotOwner, ErrNotMember, ErrEnded, those of checkWhisper and copiesOf.
+// Errors: what CheckPost returns, ErrNotOwner, ErrNotMember, ErrEnded, those of checkWhisper, checkChoices and copiesOf.
 func (d *draft) agentPost(who *centre.Agent, p *conv.Post) error {
 	if err := CheckPost(p); err != nil {
 		return err
@@ -92,12 +92,15 @@ func (d *draft) agentPost(who *centre.Agent, p *conv.Post) error {
 	if err := d.checkWhisper(who, p); err != nil {
 		return err
 	}
+	if err := d.checkChoices(p); err != nil {
+		return err
+	}
 	copies, err := d.copiesOf(p)
 	if err != nil {
 		return err
 	}
 	e := posted(p)
-	e.GetPosted().People = copies
+	e.GetPosted().People, e.GetPosted().Choices = copies, p.Choices
 	if d.env.ClusterVersion >= 3 {
 		e.GetPosted().Answer = idOf(p.Answer).Bytes()
 		e.GetPosted().Mailed = !p.Note && d.expectsMail()

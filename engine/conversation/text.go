@@ -32,7 +32,7 @@ func CheckPost(p *conv.Post) error {
 	case len(text) > MaxText && utf8.RuneCountInString(text) > MaxText:
 		return ErrTextTooLong
 	case !short(p.GetQuoted(), MaxText) || !short(p.GetVia(), maxName) || !short(p.GetDoubt(), maxName) || !short(p.GetMailId(), MaxText),
-		!validPeople(p.GetPeople()) || !short(p.GetForward().GetText(), MaxText):
+		!validPeople(p.GetPeople()) || !short(p.GetForward().GetText(), MaxText) || !short(p.GetValue(), MaxChoiceValue):
 		return ErrTextInvalid
 	case len(files) > maxAttachments:
 		return ErrTooManyAttachments

@@ -18,7 +18,7 @@ import (
 func (d *draft) fromCustomer(p *conv.Post) *conv.Event {
 	e := posted(p)
 	if d.env.ClusterVersion >= 4 {
-		e.GetPosted().People = p.GetPeople()
+		e.GetPosted().People, e.GetPosted().Value = p.GetPeople(), p.GetValue()
 	}
 	if p.GetNote() && !p.People.GetInCopy() || d.muted || d.env.ClusterVersion < 3 {
 		return e

@@ -74,6 +74,12 @@ func (t *topic) relay(scope *wire.Scope, v actors.Volatile) {
 		if byCustomer {
 			t.push(protocol.Push{Ev: "peek", Conv: t.name(), Body: protocol.PeekPush{Text: v.Text}}, t.answersOrLeads)
 		}
+	case actors.KindStream:
+		// A later event may be the finished message or a handover. After any other one, the next chunk makes up for this one.
+		if v.Text == "" || t.mu.view.GetSeq() <= v.Seen {
+			t.push(protocol.Push{Ev: "stream", Conv: t.name(), Body: protocol.StreamPush{From: wire.Author(scope, v.By), Text: v.Text}},
+				func(f *Follow) bool { return !f.is(v.By) })
+		}
 	case actors.KindVisit:
 		t.visited(v)
 	case "marks":

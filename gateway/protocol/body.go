@@ -84,8 +84,11 @@ type Ticket struct {
 // Send sends a message or a note.
 type Send struct {
 	Conv  string `json:"conv"`
-	Text  string `json:"text" doc:"1 to 10,000 characters unless there are files"`
+	Text  string `json:"text" doc:"1 to 10,000 characters unless there are files or a choice"`
 	Files []File `json:"files,omitempty"`
+
+	Choices []Choice `json:"choices,omitempty" doc:"agents and programs: at most 10 buttons below the message"`
+	Choice  *Chosen  `json:"choice,omitempty" doc:"customers: the button that was pressed. Its label replaces text"`
 
 	Answer string `json:"answer,omitempty" doc:"agents: the canned response that the text came from, to count its uses. Its actions run only if they are in actions"`
 	To     string `json:"to,omitempty" doc:"note: the agent who has the conversation or takes part. Only that agent and supervisors read it. From supervisors only"`

@@ -166,6 +166,10 @@ func (w *writer) message(m *PublicMessage) {
 		w.value(`,"files":`, m.Files)
 	}
 	w.optional(`,"key":`, m.Key)
+	if len(m.Choices) > 0 {
+		w.value(`,"choices":`, m.Choices)
+	}
+	w.optional(`,"value":`, m.Value)
 	w.flag(`,"deleted":`, m.Deleted)
 }
 

@@ -105,6 +105,9 @@ type DataMessage struct {
 	Note    bool   `json:"note,omitempty"`
 	Deleted bool   `json:"deleted,omitempty"`
 	Files   []File `json:"files,omitempty"`
+
+	Choices []Choice `json:"choices,omitempty"`
+	Value   string   `json:"value,omitempty" doc:"of the choice that the customer has pressed"`
 }
 
 // DataRating is a rating by the customer.

@@ -53,6 +53,9 @@ type PublicMessage struct {
 	Files []File `json:"files,omitempty"`
 	Key   string `json:"key,omitempty" doc:"the sender's key"`
 
+	Choices []Choice `json:"choices,omitempty" doc:"buttons below the message"`
+	Value   string   `json:"value,omitempty" doc:"of the choice that the customer has pressed; text is its label"`
+
 	Deleted bool `json:"deleted,omitempty" doc:"only supervisors still get the text"`
 }
 

@@ -179,6 +179,7 @@ var Pushes = []Kind{
 	{"queue", QueuePush{}, "To customers, with `conv`: the place in the queue. Position 0 without other fields means that the wait is over."},
 	{"availability", Availability{}, "To customers, within 2 s of a change, also before a conversation begins. `chat`: an agent can answer at once; `wait`: the customer waits; `message`: the queue is closed, or nobody is available and it takes tickets. With topics, the first fields are those of the topic with the best state."},
 	{"typing", TypingPush{}, "To the other side. Customers get it only from agents who answer them, and not for notes."},
+	{"stream", StreamPush{}, "To both sides, with `conv`: a message that is still being written. It ends with the next message of its author, with a change of the status, or after 10 s without another one."},
 	{"viewing", ViewingPush{}, "To agents: a colleague has the conversation on the screen. It ends after 60 s without another one."},
 	{"peek", PeekPush{}, "To the owner, participants and supervisors who follow the conversation, if the inbox allows it: the customer's unsent text."},
 	{"visits", VisitsPush{}, "To the same agents as `peek`, in every inbox: after each visit, and when an agent begins to follow."},

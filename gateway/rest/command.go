@@ -144,7 +144,11 @@ func (a *API) checkRate(c *service.Command, caller *service.Caller, key id.ID, r
 		return nil
 	}
 	now := a.Env.Now()
-	wait, ok := a.commands.Take(caller.ID, now)
+	buckets := &a.commands
+	if c.Streams() {
+		buckets = &a.chunks
+	}
+	wait, ok := buckets.Take(caller.ID, now)
 	if ok && c.Starts() && caller.Role == service.Customer {
 		if err := a.Env.MayStart(a.Starts, addr, caller.Inbox, key); err != nil {
 			return err

@@ -88,14 +88,15 @@ func (c *collector) own(name, email string) (ownName, ownEmail string) {
 }
 
 func (c *collector) message(b *protocol.MessageBody, at int64) protocol.DataMessage {
-	m := protocol.DataMessage{At: at, From: b.From.Kind, Text: b.Text, Quoted: b.Quoted, Via: b.Via, Note: b.Note, Deleted: b.Deleted, Files: b.Files}
+	m := protocol.DataMessage{At: at, From: b.From.Kind, Text: b.Text, Quoted: b.Quoted, Via: b.Via, Note: b.Note, Deleted: b.Deleted, Files: b.Files,
+		Choices: b.Choices, Value: b.Value}
 	if m.From == "agent" {
 		m.Name = b.From.Name
 	} else if b.People != nil && b.People.InCopy {
 		m.Name = b.People.From
 	}
 	if m.Deleted && m.From != "customer" && !c.Notes {
-		m.Text, m.Quoted = "", ""
+		m.Text, m.Quoted, m.Choices = "", "", nil
 	}
 	for _, a := range b.Mentions {
 		m.Text = strings.ReplaceAll(m.Text, "@"+a.ID, "@"+a.Name)

@@ -22,9 +22,14 @@ type Buckets[K comparable] struct {
 
 // Take removes a token from the bucket of a name.
 func (b *Buckets[K]) Take(name K, now time.Time) (wait time.Duration, ok bool) {
+	return b.TakeWith(name, now, b.Rate, b.Burst)
+}
+
+// TakeWith is like Take with another limit than that of the buckets.
+func (b *Buckets[K]) TakeWith(name K, now time.Time, rate float64, burst int) (wait time.Duration, ok bool) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	return b.one(name, now).bucket.Take(now, b.Rate, b.Burst)
+	return b.one(name, now).bucket.Take(now, rate, burst)
 }
 
 // TakeFor is like Take for a command with a key. A repeated command counts only once, as in Pace.

@@ -103,7 +103,7 @@ func message(s *Scope, e *event.Event, b *conv.Posted) protocol.PublicMessage {
 		m.Files = files(b.Attachments)
 	}
 	if !m.Deleted || s.Original {
-		m.Text = b.Text
+		m.Text, m.Choices, m.Value = b.Text, choices(b.Choices), b.Value
 	}
 	return m
 }
@@ -132,6 +132,14 @@ func files(as []*conv.Attachment) []protocol.File {
 	var out []protocol.File
 	for _, a := range as {
 		out = append(out, protocol.File{Hash: hex.EncodeToString(a.Hash), Name: a.Name, Size: a.Size, Type: a.Type, Width: a.Width, Height: a.Height})
+	}
+	return out
+}
+
+func choices(all []*conv.Choice) []protocol.Choice {
+	var out []protocol.Choice
+	for _, c := range all {
+		out = append(out, protocol.Choice{Label: c.Label, Value: c.Value})
 	}
 	return out
 }

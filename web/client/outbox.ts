@@ -7,6 +7,8 @@ import type { Action, FileRef, Named, Start, Ticket } from './wire';
 export interface Draft {
   text: string;
   files?: FileRef[];
+  /** The button that the customer has pressed; text is its label. */
+  choice?: { seq: number; value: string };
   /** The canned response that the text came from. */
   answer?: string;
   /** The server runs these with the message. */
@@ -189,12 +191,12 @@ export class Outbox extends Emitter<Heard> {
     this.#busy.add(lane);
     this.#put(item, { state: 'sending', tried: true });
     // The message may have got its conversation while it waited.
-    const { key, text, files, answer, actions, undoMs, to, cc, start } = item;
+    const { key, text, files, choice, answer, actions, undoMs, to, cc, start } = item;
     const fresh = item.conv === NEW;
     const first = start && 'subject' in start ? 'ticket' : 'start';
     const body = fresh
       ? { ...start, text, files }
-      : { conv: item.conv, text, files, answer, actions, resolve_after_ms: undoMs, to: to?.id, cc };
+      : { conv: item.conv, text, files, choice, answer, actions, resolve_after_ms: undoMs, to: to?.id, cc };
     let pause = 0;
     try {
       const ok = await this.#connection.request(fresh ? first : 'send', body, key);
@@ -261,8 +263,8 @@ export class Outbox extends Emitter<Heard> {
 }
 
 /** What the author wrote, without the state of the attempts to send it. */
-function draftOf({ text, files, answer, actions, undoMs, to, cc, start }: Item): Draft {
-  return { text, files, answer, actions, undoMs, to, cc, start };
+function draftOf({ text, files, choice, answer, actions, undoMs, to, cc, start }: Item): Draft {
+  return { text, files, choice, answer, actions, undoMs, to, cc, start };
 }
 
 /** The messages that an earlier page has left, in the order of writing, because UUIDv7 keys sort by time. */

@@ -15,6 +15,8 @@ export type Named = Server['Named'];
 export type Who = Server['Who'];
 /** A stored file; hash identifies it within its conversation. */
 export type FileRef = Server['File'];
+/** A button below a message. */
+export type Choice = Server['Choice'];
 export type LastLine = Server['Line'];
 /** A conversation as its customer sees it. */
 export type Conv = Server['Conv'];

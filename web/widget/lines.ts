@@ -1,4 +1,5 @@
-import type { Conv, Event, FileRef, Item, Named, Sent, Who } from '@parley/client';
+import type { Choice, Conv, Event, FileRef, Item, Named, Sent, Who } from '@parley/client';
+import type { Streamed } from '../client/streamed';
 import { daysBetween, format } from './format';
 import { t, errorText } from './i18n';
 
@@ -17,6 +18,10 @@ export interface Line {
   from: Who | null;
   text: string;
   files: FileRef[];
+  /** The buttons of the message, and its seq, by which a press names it. */
+  offer?: { seq: number; choices: Choice[] };
+  /** It is still being written. */
+  streamed?: boolean;
   at: number;
   /** Whether the message is the first or the last of its group. */
   first: boolean;
@@ -51,6 +56,8 @@ interface Given {
   centre?: string;
   /** The greeting of a chat without a form, which is a message because it was shown as one before the chat began. */
   greeting?: string;
+  /** The message that is still being written. */
+  stream?: Streamed | null;
   /** Current time of the server. */
   now: number;
 }
@@ -67,6 +74,7 @@ export function lines({
   online,
   centre,
   greeting,
+  stream,
   now,
 }: Given): (Line | Note | Question)[] {
   const out: (Line | Note | Question)[] = [];
@@ -98,7 +106,7 @@ export function lines({
   for (const event of events) {
     if (event.ev === 'message') {
       date(event.at);
-      const { from, text, files, key, deleted } = event.body;
+      const { from, text, files, key, choices, deleted } = event.body;
       const mine = from.kind === 'customer';
       out.push(
         line({
@@ -107,6 +115,7 @@ export function lines({
           from,
           text: deleted ? t('messageDeleted') : text,
           files: files ?? [],
+          offer: choices && !deleted ? { seq: event.seq, choices } : undefined,
           at: event.at,
           progress: mine ? reached(event.seq, conv) : undefined,
         }),
@@ -180,6 +189,7 @@ export function lines({
       }),
     );
   }
+  if (stream) out.push(line({ key: 'stream', mine: false, ...stream, files: [], streamed: true, at: now }));
   return grouped(out);
 }
 

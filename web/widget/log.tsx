@@ -1,3 +1,4 @@
+import { ended } from '@parley/client';
 import { h } from 'preact';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { onlyEmoji } from '../kit/emoji';
@@ -5,6 +6,7 @@ import { check, checks, clock, down, oct } from '../kit/icons';
 import { markup } from '../kit/markup';
 import { Ask } from './ask';
 import { Attachment } from './attachment';
+import { Choices } from './choices';
 import { stamp, when } from './format';
 import { Avatar, Icon } from './icon';
 import { later } from './later';
@@ -12,6 +14,7 @@ import { useCalm, useClock } from './hooks';
 import { type Line, type Note, type Progress, lines, unanswered } from './lines';
 import type { Session } from './session';
 import { count as counted, t } from './i18n';
+import { useStream } from './useStream';
 import { Waiting } from './waiting';
 
 const Instead = later(() => import('./instead').then((m) => m.Instead));
@@ -38,6 +41,7 @@ export function Log({ session }: { session: Session }) {
   const [instead, setInstead] = useState(false);
   const { conv, thread, typing } = session;
   const { items, echoes } = session.pending;
+  const stream = useStream(session);
   const shown = lines({
     events: thread?.events ?? [],
     items,
@@ -46,6 +50,7 @@ export function Log({ session }: { session: Session }) {
     online: session.connection.online,
     centre: session.inbox?.centre,
     greeting: session.inbox?.greeting,
+    stream,
     now: session.connection.now(),
   });
   const waiting = !conv || conv.status === 'new' || conv.status === 'bot';
@@ -63,7 +68,9 @@ export function Log({ session }: { session: Session }) {
   const calm = useCalm(instead);
   // An agent has accepted, or another conversation is shown: whoever waits again is not asked in the middle of a word.
   useEffect(() => setInstead(false), [waiting, conv?.conv]);
-  const count = shown.filter((s) => s.kind === 'line').length;
+  const messages = shown.filter((s): s is Line => s.kind === 'line' && !s.streamed);
+  const count = messages.length;
+  const offering = conv && !ended(conv) && !stream ? messages.at(-1) : undefined;
 
   // oxlint-disable-next-line react/exhaustive-deps -- any render can change the height; state changes only with count
   useLayoutEffect(() => {
@@ -117,7 +124,7 @@ export function Log({ session }: { session: Session }) {
           return item.kind === 'note' ? (
             <Centre key={item.key} note={item} />
           ) : (
-            <Bubble key={item.key} line={item} session={session} />
+            <Bubble key={item.key} line={item} session={session} offers={item === offering} />
           );
         })}
         {waiting && (
@@ -146,7 +153,7 @@ export function Log({ session }: { session: Session }) {
             {t('patience', { name: conv!.agent!.name })}
           </p>
         )}
-        {typing && (
+        {typing && !stream && (
           <div class="wm">
             <Avatar id={typing.id} name={typing.name} size={28} />
             <div class="b">
@@ -183,7 +190,7 @@ function Centre({ note }: { note: Note }) {
   );
 }
 
-function Bubble({ line, session }: { line: Line; session: Session }) {
+function Bubble({ line, session, offers }: { line: Line; session: Session; offers: boolean }) {
   const { mine, from, text, files, at } = line;
   const big = text !== '' && onlyEmoji(text);
   const content = (
@@ -215,8 +222,11 @@ function Bubble({ line, session }: { line: Line; session: Session }) {
         </span>
       )}
       {line.last ? <Avatar id={from?.id ?? ''} name={from?.name ?? '?'} size={28} /> : <span />}
-      <div class="body">{content}</div>
-      {line.last && (
+      <div class="body" aria-busy={line.streamed}>
+        {content}
+      </div>
+      {offers && line.offer && <Choices session={session} question={text} {...line.offer} />}
+      {line.last && !line.streamed && (
         <div class="ft">
           <Time at={at} />
         </div>

@@ -881,8 +881,9 @@ export class Session extends Emitter<{ change: null; say: string }> {
   /** Announces new messages from others and changes of the conversation to screen readers. */
   #spoken(event: Event, conv: Conv): void {
     if (event.ev === 'message') {
-      const { from, text, files } = event.body;
-      if (from.kind !== 'customer') this.emit('say', `${from.name}: ${text || count('files', files?.length ?? 0)}`);
+      const { from, text, files, choices = [] } = event.body;
+      const said = [text || count('files', files?.length ?? 0), ...choices.map((c) => c.label)].join('\n');
+      if (from.kind !== 'customer') this.emit('say', `${from.name}: ${said}`);
     } else if (event.ev === 'kind_set') this.emit('say', this.wait.title);
     else if (event.ev === 'assigned' && !ended(conv)) this.emit('say', t('isHere', { name: event.body.agent.name }));
     else if (event.ev === 'resolved' || event.ev === 'closed') this.emit('say', t('hasEnded'));

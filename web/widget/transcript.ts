@@ -16,7 +16,9 @@ export function transcript(title: string, shown: readonly (Line | Note | Questio
     }
     const who = one.mine ? t('youSay') : `${one.from?.name ?? ''}:`;
     const files = one.files.map((f) => `[${f.name}]`);
-    out.push([`${stamp(one.at)}`, `${who} ${[unmarked(one.text), ...files].filter(Boolean).join(' ')}`].join('\n'));
+    const choices = one.offer?.choices.map((c) => `• ${c.label}`) ?? [];
+    const said = `${who} ${[unmarked(one.text), ...files].filter(Boolean).join(' ')}`;
+    out.push([stamp(one.at), said, ...choices].join('\n'));
   }
   return `${out.join('\n\n')}\n`;
 }

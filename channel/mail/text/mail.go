@@ -175,6 +175,9 @@ func (m *Mail) messages(o out, w words) string {
 		}
 		head := o.text(line(author) + ", " + x.At.In(cmp.Or(m.Zone, time.UTC)).Format("2006-01-02 15:04"))
 		body := o.blocks(x.Text)
+		for _, c := range x.Choices {
+			body += "\n" + o.element("div", o.text("• "+c.Label))
+		}
 		for _, f := range x.Files {
 			body += "\n" + o.element("div", o.text("["+line(f.Name)+"]"))
 		}

@@ -35,6 +35,15 @@ func TestOnlyWhatTheCustomerSees(t *testing.T) {
 	}
 }
 
+func TestChoicesAreListed(t *testing.T) {
+	e := posted(1, 1, event.Agent(id.ID{1}), "What for?", false)
+	e.Body.(*conv.Event).GetPosted().Choices = []*conv.Choice{{Label: "A <b>refund", Value: "r-4711"}}
+	_, plain, html := (&text.Mail{Kind: text.Transcript, Messages: text.Messages([]event.Event{e}, &conv.View{}, &centre.Config{})}).Content()
+	if !strings.Contains(plain, "What for?\n• A <b>refund") || !strings.Contains(html, "• A &lt;b&gt;refund") || strings.Contains(plain+html, "r-4711") {
+		t.Errorf("%s\n%s", plain, html)
+	}
+}
+
 func TestOnlyAReplyWithoutAPersonIsAutoSubmitted(t *testing.T) {
 	agent, rule := event.Agent(id.ID{1}), event.Rule(id.ID{2})
 	for _, tt := range []struct {

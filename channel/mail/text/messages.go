@@ -21,6 +21,7 @@ type Message struct {
 	Cc        []string // of an agent's message: who gets a copy
 	InCopy    string   // address of somebody in copy who has written it in place of the customer
 	Text      string
+	Choices   []*conv.Choice
 	Files     []*conv.Attachment
 }
 
@@ -46,7 +47,7 @@ func Messages(events []event.Event, v *conv.View, c *centre.Config) []Message {
 		if p == nil || p.Note || slices.Contains(v.Deleted, e.Seq) {
 			continue
 		}
-		m := Message{Pub: e.Pub, At: e.At, Author: v.Name, Customer: true, Automatic: e.By.IsAutomatic(), Text: p.Text, Files: p.Attachments}
+		m := Message{Pub: e.Pub, At: e.At, Author: v.Name, Customer: true, Automatic: e.By.IsAutomatic(), Text: p.Text, Choices: p.Choices, Files: p.Attachments}
 		if e.By.IsStaff() || m.Automatic {
 			m.Author, m.Customer = cmp.Or(c.Principal(e.By.ID).GetName(), inbox), false
 			m.Cc = p.People.GetCc()

@@ -2703,6 +2703,8 @@ type Post struct {
 	Note          bool                   `protobuf:"varint,3,opt,name=note,proto3" json:"note,omitempty"`                    // visible to agents only (F43)
 	Beside        [][]byte               `protobuf:"bytes,4,rep,name=beside,proto3" json:"beside,omitempty"`                 // to a closed conversation: resolved ones that do not keep a new one from beginning
 	Answer        []byte                 `protobuf:"bytes,5,opt,name=answer,proto3" json:"answer,omitempty"`                 // the canned response that an agent's text came from
+	Choices       []*Choice              `protobuf:"bytes,1040,rep,name=choices,proto3" json:"choices,omitempty"`            // of a message to the customer: at most 10 buttons (F87)
+	Value         string                 `protobuf:"bytes,1041,opt,name=value,proto3" json:"value,omitempty"`                // of a customer's message: the value of the choice that was pressed; text is its label
 	Via           string                 `protobuf:"bytes,130,opt,name=via,proto3" json:"via,omitempty"`                     // the channel of a customer's message (channel.Channel.Via); empty = the chat
 	Quoted        string                 `protobuf:"bytes,131,opt,name=quoted,proto3" json:"quoted,omitempty"`               // what the e-mail repeats: signature and earlier messages
 	Doubt         string                 `protobuf:"bytes,132,opt,name=doubt,proto3" json:"doubt,omitempty"`                 // why an e-mail begins a conversation of its own: other_sender or forged
@@ -2779,6 +2781,20 @@ func (x *Post) GetAnswer() []byte {
 	return nil
 }
 
+func (x *Post) GetChoices() []*Choice {
+	if x != nil {
+		return x.Choices
+	}
+	return nil
+}
+
+func (x *Post) GetValue() string {
+	if x != nil {
+		return x.Value
+	}
+	return ""
+}
+
 func (x *Post) GetVia() string {
 	if x != nil {
 		return x.Via
@@ -2828,6 +2844,59 @@ func (x *Post) GetForward() *Forward {
 	return nil
 }
 
+// Choice is a button below a message.
+type Choice struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Label         string                 `protobuf:"bytes,1,opt,name=label,proto3" json:"label,omitempty"`
+	Value         string                 `protobuf:"bytes,2,opt,name=value,proto3" json:"value,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Choice) Reset() {
+	*x = Choice{}
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[16]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Choice) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Choice) ProtoMessage() {}
+
+func (x *Choice) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[16]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Choice.ProtoReflect.Descriptor instead.
+func (*Choice) Descriptor() ([]byte, []int) {
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{16}
+}
+
+func (x *Choice) GetLabel() string {
+	if x != nil {
+		return x.Label
+	}
+	return ""
+}
+
+func (x *Choice) GetValue() string {
+	if x != nil {
+		return x.Value
+	}
+	return ""
+}
+
 // MailPeople has the addresses of an e-mail, in their normal form. Customers get none of them.
 type MailPeople struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -2844,7 +2913,7 @@ type MailPeople struct {
 
 func (x *MailPeople) Reset() {
 	*x = MailPeople{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[16]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2856,7 +2925,7 @@ func (x *MailPeople) String() string {
 func (*MailPeople) ProtoMessage() {}
 
 func (x *MailPeople) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[16]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2869,7 +2938,7 @@ func (x *MailPeople) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailPeople.ProtoReflect.Descriptor instead.
 func (*MailPeople) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{16}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *MailPeople) GetFrom() string {
@@ -2932,7 +3001,7 @@ type Forward struct {
 
 func (x *Forward) Reset() {
 	*x = Forward{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[17]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2944,7 +3013,7 @@ func (x *Forward) String() string {
 func (*Forward) ProtoMessage() {}
 
 func (x *Forward) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[17]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2957,7 +3026,7 @@ func (x *Forward) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Forward.ProtoReflect.Descriptor instead.
 func (*Forward) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{17}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *Forward) GetAgent() []byte {
@@ -2988,7 +3057,7 @@ type PostWithActions struct {
 
 func (x *PostWithActions) Reset() {
 	*x = PostWithActions{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[18]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3000,7 +3069,7 @@ func (x *PostWithActions) String() string {
 func (*PostWithActions) ProtoMessage() {}
 
 func (x *PostWithActions) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[18]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3013,7 +3082,7 @@ func (x *PostWithActions) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PostWithActions.ProtoReflect.Descriptor instead.
 func (*PostWithActions) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{18}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *PostWithActions) GetPost() *Post {
@@ -3056,7 +3125,7 @@ type Offer struct {
 
 func (x *Offer) Reset() {
 	*x = Offer{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[19]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3068,7 +3137,7 @@ func (x *Offer) String() string {
 func (*Offer) ProtoMessage() {}
 
 func (x *Offer) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[19]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3081,7 +3150,7 @@ func (x *Offer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Offer.ProtoReflect.Descriptor instead.
 func (*Offer) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{19}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *Offer) GetR() []byte {
@@ -3121,7 +3190,7 @@ type Accept struct {
 
 func (x *Accept) Reset() {
 	*x = Accept{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[20]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3133,7 +3202,7 @@ func (x *Accept) String() string {
 func (*Accept) ProtoMessage() {}
 
 func (x *Accept) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[20]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3146,7 +3215,7 @@ func (x *Accept) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Accept.ProtoReflect.Descriptor instead.
 func (*Accept) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{20}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *Accept) GetR() []byte {
@@ -3166,7 +3235,7 @@ type Decline struct {
 
 func (x *Decline) Reset() {
 	*x = Decline{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[21]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3178,7 +3247,7 @@ func (x *Decline) String() string {
 func (*Decline) ProtoMessage() {}
 
 func (x *Decline) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[21]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3191,7 +3260,7 @@ func (x *Decline) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Decline.ProtoReflect.Descriptor instead.
 func (*Decline) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{21}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *Decline) GetR() []byte {
@@ -3218,7 +3287,7 @@ type Holds struct {
 
 func (x *Holds) Reset() {
 	*x = Holds{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[22]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3230,7 +3299,7 @@ func (x *Holds) String() string {
 func (*Holds) ProtoMessage() {}
 
 func (x *Holds) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[22]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3243,7 +3312,7 @@ func (x *Holds) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Holds.ProtoReflect.Descriptor instead.
 func (*Holds) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{22}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *Holds) GetR() []byte {
@@ -3270,7 +3339,7 @@ type Withdraw struct {
 
 func (x *Withdraw) Reset() {
 	*x = Withdraw{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[23]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3282,7 +3351,7 @@ func (x *Withdraw) String() string {
 func (*Withdraw) ProtoMessage() {}
 
 func (x *Withdraw) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[23]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3295,7 +3364,7 @@ func (x *Withdraw) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Withdraw.ProtoReflect.Descriptor instead.
 func (*Withdraw) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{23}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *Withdraw) GetR() []byte {
@@ -3324,7 +3393,7 @@ type AgentGone struct {
 
 func (x *AgentGone) Reset() {
 	*x = AgentGone{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[24]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3336,7 +3405,7 @@ func (x *AgentGone) String() string {
 func (*AgentGone) ProtoMessage() {}
 
 func (x *AgentGone) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[24]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3349,7 +3418,7 @@ func (x *AgentGone) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentGone.ProtoReflect.Descriptor instead.
 func (*AgentGone) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{24}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *AgentGone) GetAgent() []byte {
@@ -3389,7 +3458,7 @@ type OwnerBack struct {
 
 func (x *OwnerBack) Reset() {
 	*x = OwnerBack{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[25]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3401,7 +3470,7 @@ func (x *OwnerBack) String() string {
 func (*OwnerBack) ProtoMessage() {}
 
 func (x *OwnerBack) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[25]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3414,7 +3483,7 @@ func (x *OwnerBack) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OwnerBack.ProtoReflect.Descriptor instead.
 func (*OwnerBack) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{25}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *OwnerBack) GetAgent() []byte {
@@ -3432,7 +3501,7 @@ type Reroute struct {
 
 func (x *Reroute) Reset() {
 	*x = Reroute{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[26]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3444,7 +3513,7 @@ func (x *Reroute) String() string {
 func (*Reroute) ProtoMessage() {}
 
 func (x *Reroute) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[26]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3457,7 +3526,7 @@ func (x *Reroute) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reroute.ProtoReflect.Descriptor instead.
 func (*Reroute) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{26}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{27}
 }
 
 type Resolve struct {
@@ -3469,7 +3538,7 @@ type Resolve struct {
 
 func (x *Resolve) Reset() {
 	*x = Resolve{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[27]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3481,7 +3550,7 @@ func (x *Resolve) String() string {
 func (*Resolve) ProtoMessage() {}
 
 func (x *Resolve) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[27]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3494,7 +3563,7 @@ func (x *Resolve) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Resolve.ProtoReflect.Descriptor instead.
 func (*Resolve) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{27}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *Resolve) GetAfterMs() int64 {
@@ -3512,7 +3581,7 @@ type Reopen struct {
 
 func (x *Reopen) Reset() {
 	*x = Reopen{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[28]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3524,7 +3593,7 @@ func (x *Reopen) String() string {
 func (*Reopen) ProtoMessage() {}
 
 func (x *Reopen) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[28]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3537,7 +3606,7 @@ func (x *Reopen) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reopen.ProtoReflect.Descriptor instead.
 func (*Reopen) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{28}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{29}
 }
 
 type End struct {
@@ -3548,7 +3617,7 @@ type End struct {
 
 func (x *End) Reset() {
 	*x = End{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[29]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3560,7 +3629,7 @@ func (x *End) String() string {
 func (*End) ProtoMessage() {}
 
 func (x *End) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[29]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3573,7 +3642,7 @@ func (x *End) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use End.ProtoReflect.Descriptor instead.
 func (*End) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{29}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{30}
 }
 
 // Delete and Restore are both the commands and their events.
@@ -3585,7 +3654,7 @@ type Delete struct {
 
 func (x *Delete) Reset() {
 	*x = Delete{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[30]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3597,7 +3666,7 @@ func (x *Delete) String() string {
 func (*Delete) ProtoMessage() {}
 
 func (x *Delete) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[30]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3610,7 +3679,7 @@ func (x *Delete) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Delete.ProtoReflect.Descriptor instead.
 func (*Delete) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{30}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{31}
 }
 
 type Restore struct {
@@ -3621,7 +3690,7 @@ type Restore struct {
 
 func (x *Restore) Reset() {
 	*x = Restore{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[31]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3633,7 +3702,7 @@ func (x *Restore) String() string {
 func (*Restore) ProtoMessage() {}
 
 func (x *Restore) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[31]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3646,7 +3715,7 @@ func (x *Restore) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Restore.ProtoReflect.Descriptor instead.
 func (*Restore) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{31}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{32}
 }
 
 // Erase is both the command and its event.
@@ -3659,7 +3728,7 @@ type Erase struct {
 
 func (x *Erase) Reset() {
 	*x = Erase{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[32]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3671,7 +3740,7 @@ func (x *Erase) String() string {
 func (*Erase) ProtoMessage() {}
 
 func (x *Erase) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[32]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3684,7 +3753,7 @@ func (x *Erase) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Erase.ProtoReflect.Descriptor instead.
 func (*Erase) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{32}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *Erase) GetWhy() EraseWhy {
@@ -3704,7 +3773,7 @@ type Assign struct {
 
 func (x *Assign) Reset() {
 	*x = Assign{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[33]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3716,7 +3785,7 @@ func (x *Assign) String() string {
 func (*Assign) ProtoMessage() {}
 
 func (x *Assign) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[33]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3729,7 +3798,7 @@ func (x *Assign) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Assign.ProtoReflect.Descriptor instead.
 func (*Assign) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{33}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *Assign) GetAgent() []byte {
@@ -3754,7 +3823,7 @@ type Unassign struct {
 
 func (x *Unassign) Reset() {
 	*x = Unassign{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[34]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3766,7 +3835,7 @@ func (x *Unassign) String() string {
 func (*Unassign) ProtoMessage() {}
 
 func (x *Unassign) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[34]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3779,7 +3848,7 @@ func (x *Unassign) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unassign.ProtoReflect.Descriptor instead.
 func (*Unassign) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{34}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{35}
 }
 
 type Transfer struct {
@@ -3794,7 +3863,7 @@ type Transfer struct {
 
 func (x *Transfer) Reset() {
 	*x = Transfer{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[35]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3806,7 +3875,7 @@ func (x *Transfer) String() string {
 func (*Transfer) ProtoMessage() {}
 
 func (x *Transfer) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[35]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3819,7 +3888,7 @@ func (x *Transfer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Transfer.ProtoReflect.Descriptor instead.
 func (*Transfer) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{35}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *Transfer) GetQueue() []byte {
@@ -3860,7 +3929,7 @@ type Invite struct {
 
 func (x *Invite) Reset() {
 	*x = Invite{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[36]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3872,7 +3941,7 @@ func (x *Invite) String() string {
 func (*Invite) ProtoMessage() {}
 
 func (x *Invite) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[36]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3885,7 +3954,7 @@ func (x *Invite) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Invite.ProtoReflect.Descriptor instead.
 func (*Invite) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{36}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *Invite) GetAgent() []byte {
@@ -3911,7 +3980,7 @@ type Leave struct {
 
 func (x *Leave) Reset() {
 	*x = Leave{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[37]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3923,7 +3992,7 @@ func (x *Leave) String() string {
 func (*Leave) ProtoMessage() {}
 
 func (x *Leave) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[37]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3936,7 +4005,7 @@ func (x *Leave) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Leave.ProtoReflect.Descriptor instead.
 func (*Leave) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{37}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *Leave) GetAgent() []byte {
@@ -3956,7 +4025,7 @@ type SetStatus struct {
 
 func (x *SetStatus) Reset() {
 	*x = SetStatus{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[38]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3968,7 +4037,7 @@ func (x *SetStatus) String() string {
 func (*SetStatus) ProtoMessage() {}
 
 func (x *SetStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[38]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3981,7 +4050,7 @@ func (x *SetStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetStatus.ProtoReflect.Descriptor instead.
 func (*SetStatus) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{38}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *SetStatus) GetStatus() Status {
@@ -4007,7 +4076,7 @@ type SetPriority struct {
 
 func (x *SetPriority) Reset() {
 	*x = SetPriority{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[39]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4019,7 +4088,7 @@ func (x *SetPriority) String() string {
 func (*SetPriority) ProtoMessage() {}
 
 func (x *SetPriority) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[39]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4032,7 +4101,7 @@ func (x *SetPriority) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetPriority.ProtoReflect.Descriptor instead.
 func (*SetPriority) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{39}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *SetPriority) GetPriority() int32 {
@@ -4052,7 +4121,7 @@ type Skills struct {
 
 func (x *Skills) Reset() {
 	*x = Skills{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[40]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4064,7 +4133,7 @@ func (x *Skills) String() string {
 func (*Skills) ProtoMessage() {}
 
 func (x *Skills) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[40]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4077,7 +4146,7 @@ func (x *Skills) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Skills.ProtoReflect.Descriptor instead.
 func (*Skills) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{40}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{41}
 }
 
 func (x *Skills) GetRequired() []*centre.Requirement {
@@ -4096,7 +4165,7 @@ type Mute struct {
 
 func (x *Mute) Reset() {
 	*x = Mute{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[41]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4108,7 +4177,7 @@ func (x *Mute) String() string {
 func (*Mute) ProtoMessage() {}
 
 func (x *Mute) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[41]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4121,7 +4190,7 @@ func (x *Mute) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mute.ProtoReflect.Descriptor instead.
 func (*Mute) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{41}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{42}
 }
 
 func (x *Mute) GetOff() bool {
@@ -4140,7 +4209,7 @@ type Transcript struct {
 
 func (x *Transcript) Reset() {
 	*x = Transcript{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[42]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4152,7 +4221,7 @@ func (x *Transcript) String() string {
 func (*Transcript) ProtoMessage() {}
 
 func (x *Transcript) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[42]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4165,7 +4234,7 @@ func (x *Transcript) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Transcript.ProtoReflect.Descriptor instead.
 func (*Transcript) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{42}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{43}
 }
 
 func (x *Transcript) GetTo() string {
@@ -4183,7 +4252,7 @@ type SendMail struct {
 
 func (x *SendMail) Reset() {
 	*x = SendMail{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[43]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4195,7 +4264,7 @@ func (x *SendMail) String() string {
 func (*SendMail) ProtoMessage() {}
 
 func (x *SendMail) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[43]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4208,7 +4277,7 @@ func (x *SendMail) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SendMail.ProtoReflect.Descriptor instead.
 func (*SendMail) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{43}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{44}
 }
 
 type MailFailed struct {
@@ -4222,7 +4291,7 @@ type MailFailed struct {
 
 func (x *MailFailed) Reset() {
 	*x = MailFailed{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[44]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4234,7 +4303,7 @@ func (x *MailFailed) String() string {
 func (*MailFailed) ProtoMessage() {}
 
 func (x *MailFailed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[44]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4247,7 +4316,7 @@ func (x *MailFailed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailFailed.ProtoReflect.Descriptor instead.
 func (*MailFailed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{44}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *MailFailed) GetTo() string {
@@ -4292,7 +4361,7 @@ type Mail struct {
 
 func (x *Mail) Reset() {
 	*x = Mail{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[45]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4304,7 +4373,7 @@ func (x *Mail) String() string {
 func (*Mail) ProtoMessage() {}
 
 func (x *Mail) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[45]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4317,7 +4386,7 @@ func (x *Mail) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mail.ProtoReflect.Descriptor instead.
 func (*Mail) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{45}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{46}
 }
 
 func (x *Mail) GetKind() MailKind {
@@ -4417,7 +4486,7 @@ type Banned struct {
 
 func (x *Banned) Reset() {
 	*x = Banned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[46]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4429,7 +4498,7 @@ func (x *Banned) String() string {
 func (*Banned) ProtoMessage() {}
 
 func (x *Banned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[46]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4442,7 +4511,7 @@ func (x *Banned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Banned.ProtoReflect.Descriptor instead.
 func (*Banned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{46}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{47}
 }
 
 func (x *Banned) GetAgent() []byte {
@@ -4483,7 +4552,7 @@ type Rate struct {
 
 func (x *Rate) Reset() {
 	*x = Rate{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[47]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4495,7 +4564,7 @@ func (x *Rate) String() string {
 func (*Rate) ProtoMessage() {}
 
 func (x *Rate) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[47]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4508,7 +4577,7 @@ func (x *Rate) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Rate.ProtoReflect.Descriptor instead.
 func (*Rate) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{47}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{48}
 }
 
 func (x *Rate) GetScore() int32 {
@@ -4534,7 +4603,7 @@ type Connected struct {
 
 func (x *Connected) Reset() {
 	*x = Connected{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[48]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[49]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4546,7 +4615,7 @@ func (x *Connected) String() string {
 func (*Connected) ProtoMessage() {}
 
 func (x *Connected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[48]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[49]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4559,7 +4628,7 @@ func (x *Connected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Connected.ProtoReflect.Descriptor instead.
 func (*Connected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{48}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{49}
 }
 
 func (x *Connected) GetSession() []byte {
@@ -4579,7 +4648,7 @@ type Disconnected struct {
 
 func (x *Disconnected) Reset() {
 	*x = Disconnected{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[49]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[50]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4591,7 +4660,7 @@ func (x *Disconnected) String() string {
 func (*Disconnected) ProtoMessage() {}
 
 func (x *Disconnected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[49]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[50]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4604,7 +4673,7 @@ func (x *Disconnected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Disconnected.ProtoReflect.Descriptor instead.
 func (*Disconnected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{49}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{50}
 }
 
 func (x *Disconnected) GetSession() []byte {
@@ -4642,7 +4711,7 @@ type Reply struct {
 
 func (x *Reply) Reset() {
 	*x = Reply{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[50]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[51]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4654,7 +4723,7 @@ func (x *Reply) String() string {
 func (*Reply) ProtoMessage() {}
 
 func (x *Reply) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[50]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[51]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4667,7 +4736,7 @@ func (x *Reply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reply.ProtoReflect.Descriptor instead.
 func (*Reply) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{50}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{51}
 }
 
 func (x *Reply) GetSeq() uint64 {
@@ -4815,7 +4884,7 @@ type Event struct {
 
 func (x *Event) Reset() {
 	*x = Event{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[51]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[52]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4827,7 +4896,7 @@ func (x *Event) String() string {
 func (*Event) ProtoMessage() {}
 
 func (x *Event) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[51]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[52]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4840,7 +4909,7 @@ func (x *Event) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Event.ProtoReflect.Descriptor instead.
 func (*Event) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{51}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{52}
 }
 
 func (x *Event) GetBody() isEvent_Body {
@@ -5616,7 +5685,7 @@ type RuleTimer struct {
 
 func (x *RuleTimer) Reset() {
 	*x = RuleTimer{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[52]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[53]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5628,7 +5697,7 @@ func (x *RuleTimer) String() string {
 func (*RuleTimer) ProtoMessage() {}
 
 func (x *RuleTimer) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[52]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[53]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5641,7 +5710,7 @@ func (x *RuleTimer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RuleTimer.ProtoReflect.Descriptor instead.
 func (*RuleTimer) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{52}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{53}
 }
 
 func (x *RuleTimer) GetRule() []byte {
@@ -5674,7 +5743,7 @@ type RuleActed struct {
 
 func (x *RuleActed) Reset() {
 	*x = RuleActed{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[53]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[54]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5686,7 +5755,7 @@ func (x *RuleActed) String() string {
 func (*RuleActed) ProtoMessage() {}
 
 func (x *RuleActed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[53]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[54]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5699,7 +5768,7 @@ func (x *RuleActed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RuleActed.ProtoReflect.Descriptor instead.
 func (*RuleActed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{53}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{54}
 }
 
 func (x *RuleActed) GetRule() []byte {
@@ -5722,7 +5791,7 @@ type RuleState struct {
 
 func (x *RuleState) Reset() {
 	*x = RuleState{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[54]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[55]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5734,7 +5803,7 @@ func (x *RuleState) String() string {
 func (*RuleState) ProtoMessage() {}
 
 func (x *RuleState) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[54]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[55]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5747,7 +5816,7 @@ func (x *RuleState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RuleState.ProtoReflect.Descriptor instead.
 func (*RuleState) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{54}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{55}
 }
 
 func (x *RuleState) GetTimers() []*RuleTimer {
@@ -5792,7 +5861,7 @@ type Clock struct {
 
 func (x *Clock) Reset() {
 	*x = Clock{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[55]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[56]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5804,7 +5873,7 @@ func (x *Clock) String() string {
 func (*Clock) ProtoMessage() {}
 
 func (x *Clock) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[55]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[56]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5817,7 +5886,7 @@ func (x *Clock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Clock.ProtoReflect.Descriptor instead.
 func (*Clock) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{55}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{56}
 }
 
 func (x *Clock) GetTarget() Target {
@@ -5868,7 +5937,7 @@ type Targets struct {
 
 func (x *Targets) Reset() {
 	*x = Targets{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[56]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[57]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5880,7 +5949,7 @@ func (x *Targets) String() string {
 func (*Targets) ProtoMessage() {}
 
 func (x *Targets) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[56]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[57]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5893,7 +5962,7 @@ func (x *Targets) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Targets.ProtoReflect.Descriptor instead.
 func (*Targets) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{56}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{57}
 }
 
 func (x *Targets) GetPolicy() []byte {
@@ -5934,7 +6003,7 @@ type TargetsSet struct {
 
 func (x *TargetsSet) Reset() {
 	*x = TargetsSet{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[57]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[58]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5946,7 +6015,7 @@ func (x *TargetsSet) String() string {
 func (*TargetsSet) ProtoMessage() {}
 
 func (x *TargetsSet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[57]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[58]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5959,7 +6028,7 @@ func (x *TargetsSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TargetsSet.ProtoReflect.Descriptor instead.
 func (*TargetsSet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{57}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{58}
 }
 
 func (x *TargetsSet) GetTargets() *Targets {
@@ -6009,7 +6078,7 @@ type Started struct {
 
 func (x *Started) Reset() {
 	*x = Started{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[58]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[59]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6021,7 +6090,7 @@ func (x *Started) String() string {
 func (*Started) ProtoMessage() {}
 
 func (x *Started) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[58]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[59]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6034,7 +6103,7 @@ func (x *Started) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Started.ProtoReflect.Descriptor instead.
 func (*Started) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{58}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{59}
 }
 
 func (x *Started) GetContact() []byte {
@@ -6227,7 +6296,7 @@ type KindSet struct {
 
 func (x *KindSet) Reset() {
 	*x = KindSet{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[59]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[60]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6239,7 +6308,7 @@ func (x *KindSet) String() string {
 func (*KindSet) ProtoMessage() {}
 
 func (x *KindSet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[59]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[60]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6252,7 +6321,7 @@ func (x *KindSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KindSet.ProtoReflect.Descriptor instead.
 func (*KindSet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{59}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{60}
 }
 
 func (x *KindSet) GetKind() Kind {
@@ -6301,7 +6370,7 @@ type Unattended struct {
 
 func (x *Unattended) Reset() {
 	*x = Unattended{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[60]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[61]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6313,7 +6382,7 @@ func (x *Unattended) String() string {
 func (*Unattended) ProtoMessage() {}
 
 func (x *Unattended) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[60]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[61]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6326,7 +6395,7 @@ func (x *Unattended) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unattended.ProtoReflect.Descriptor instead.
 func (*Unattended) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{60}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{61}
 }
 
 func (x *Unattended) GetN() uint64 {
@@ -6353,7 +6422,7 @@ type SilenceTimed struct {
 
 func (x *SilenceTimed) Reset() {
 	*x = SilenceTimed{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[61]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[62]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6365,7 +6434,7 @@ func (x *SilenceTimed) String() string {
 func (*SilenceTimed) ProtoMessage() {}
 
 func (x *SilenceTimed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[61]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[62]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6378,7 +6447,7 @@ func (x *SilenceTimed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SilenceTimed.ProtoReflect.Descriptor instead.
 func (*SilenceTimed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{61}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{62}
 }
 
 func (x *SilenceTimed) GetUntil() int64 {
@@ -6393,9 +6462,11 @@ type Posted struct {
 	Text          string                 `protobuf:"bytes,1,opt,name=text,proto3" json:"text,omitempty"`
 	Attachments   []*Attachment          `protobuf:"bytes,2,rep,name=attachments,proto3" json:"attachments,omitempty"`
 	Note          bool                   `protobuf:"varint,3,opt,name=note,proto3" json:"note,omitempty"`
-	By            []byte                 `protobuf:"bytes,4,opt,name=by,proto3" json:"by,omitempty"`         // last line of a state or view only: the agent who wrote it; events have their actor
-	Answer        []byte                 `protobuf:"bytes,5,opt,name=answer,proto3" json:"answer,omitempty"` // the canned response that the text came from; customers never get it
-	Via           string                 `protobuf:"bytes,130,opt,name=via,proto3" json:"via,omitempty"`     // as in Post; customers get none of the four
+	By            []byte                 `protobuf:"bytes,4,opt,name=by,proto3" json:"by,omitempty"`              // last line of a state or view only: the agent who wrote it; events have their actor
+	Answer        []byte                 `protobuf:"bytes,5,opt,name=answer,proto3" json:"answer,omitempty"`      // the canned response that the text came from; customers never get it
+	Choices       []*Choice              `protobuf:"bytes,1040,rep,name=choices,proto3" json:"choices,omitempty"` // as in Post, since cluster version 4
+	Value         string                 `protobuf:"bytes,1041,opt,name=value,proto3" json:"value,omitempty"`     // as in Post, since cluster version 4
+	Via           string                 `protobuf:"bytes,130,opt,name=via,proto3" json:"via,omitempty"`          // as in Post; customers get none of the four
 	Quoted        string                 `protobuf:"bytes,131,opt,name=quoted,proto3" json:"quoted,omitempty"`
 	Doubt         string                 `protobuf:"bytes,132,opt,name=doubt,proto3" json:"doubt,omitempty"`
 	MailId        string                 `protobuf:"bytes,520,opt,name=mail_id,json=mailId,proto3" json:"mail_id,omitempty"`
@@ -6412,7 +6483,7 @@ type Posted struct {
 
 func (x *Posted) Reset() {
 	*x = Posted{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[62]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[63]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6424,7 +6495,7 @@ func (x *Posted) String() string {
 func (*Posted) ProtoMessage() {}
 
 func (x *Posted) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[62]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[63]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6437,7 +6508,7 @@ func (x *Posted) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Posted.ProtoReflect.Descriptor instead.
 func (*Posted) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{62}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{63}
 }
 
 func (x *Posted) GetText() string {
@@ -6473,6 +6544,20 @@ func (x *Posted) GetAnswer() []byte {
 		return x.Answer
 	}
 	return nil
+}
+
+func (x *Posted) GetChoices() []*Choice {
+	if x != nil {
+		return x.Choices
+	}
+	return nil
+}
+
+func (x *Posted) GetValue() string {
+	if x != nil {
+		return x.Value
+	}
+	return ""
 }
 
 func (x *Posted) GetVia() string {
@@ -6568,7 +6653,7 @@ type Queued struct {
 
 func (x *Queued) Reset() {
 	*x = Queued{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[63]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[64]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6580,7 +6665,7 @@ func (x *Queued) String() string {
 func (*Queued) ProtoMessage() {}
 
 func (x *Queued) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[63]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[64]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6593,7 +6678,7 @@ func (x *Queued) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Queued.ProtoReflect.Descriptor instead.
 func (*Queued) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{63}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{64}
 }
 
 func (x *Queued) GetN() uint64 {
@@ -6662,7 +6747,7 @@ type Overflow struct {
 
 func (x *Overflow) Reset() {
 	*x = Overflow{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[64]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[65]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6674,7 +6759,7 @@ func (x *Overflow) String() string {
 func (*Overflow) ProtoMessage() {}
 
 func (x *Overflow) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[64]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[65]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6687,7 +6772,7 @@ func (x *Overflow) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Overflow.ProtoReflect.Descriptor instead.
 func (*Overflow) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{64}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{65}
 }
 
 func (x *Overflow) GetFrom() []byte {
@@ -6716,7 +6801,7 @@ type Offered struct {
 
 func (x *Offered) Reset() {
 	*x = Offered{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[65]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[66]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6728,7 +6813,7 @@ func (x *Offered) String() string {
 func (*Offered) ProtoMessage() {}
 
 func (x *Offered) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[65]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[66]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6741,7 +6826,7 @@ func (x *Offered) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Offered.ProtoReflect.Descriptor instead.
 func (*Offered) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{65}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{66}
 }
 
 func (x *Offered) GetR() []byte {
@@ -6783,7 +6868,7 @@ type OfferEnded struct {
 
 func (x *OfferEnded) Reset() {
 	*x = OfferEnded{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[66]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[67]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6795,7 +6880,7 @@ func (x *OfferEnded) String() string {
 func (*OfferEnded) ProtoMessage() {}
 
 func (x *OfferEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[66]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[67]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6808,7 +6893,7 @@ func (x *OfferEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OfferEnded.ProtoReflect.Descriptor instead.
 func (*OfferEnded) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{66}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{67}
 }
 
 func (x *OfferEnded) GetR() []byte {
@@ -6848,7 +6933,7 @@ type Assigned struct {
 
 func (x *Assigned) Reset() {
 	*x = Assigned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[67]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[68]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6860,7 +6945,7 @@ func (x *Assigned) String() string {
 func (*Assigned) ProtoMessage() {}
 
 func (x *Assigned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[67]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[68]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6873,7 +6958,7 @@ func (x *Assigned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Assigned.ProtoReflect.Descriptor instead.
 func (*Assigned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{67}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{68}
 }
 
 func (x *Assigned) GetR() []byte {
@@ -6948,7 +7033,7 @@ type Seeking struct {
 
 func (x *Seeking) Reset() {
 	*x = Seeking{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[68]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[69]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6960,7 +7045,7 @@ func (x *Seeking) String() string {
 func (*Seeking) ProtoMessage() {}
 
 func (x *Seeking) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[68]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[69]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6973,7 +7058,7 @@ func (x *Seeking) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Seeking.ProtoReflect.Descriptor instead.
 func (*Seeking) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{68}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{69}
 }
 
 func (x *Seeking) GetR() []byte {
@@ -7042,7 +7127,7 @@ type SeekEnded struct {
 
 func (x *SeekEnded) Reset() {
 	*x = SeekEnded{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[69]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[70]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7054,7 +7139,7 @@ func (x *SeekEnded) String() string {
 func (*SeekEnded) ProtoMessage() {}
 
 func (x *SeekEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[69]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[70]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7067,7 +7152,7 @@ func (x *SeekEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SeekEnded.ProtoReflect.Descriptor instead.
 func (*SeekEnded) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{69}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{70}
 }
 
 func (x *SeekEnded) GetR() []byte {
@@ -7097,7 +7182,7 @@ type Resolved struct {
 
 func (x *Resolved) Reset() {
 	*x = Resolved{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[70]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[71]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7109,7 +7194,7 @@ func (x *Resolved) String() string {
 func (*Resolved) ProtoMessage() {}
 
 func (x *Resolved) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[70]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[71]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7122,7 +7207,7 @@ func (x *Resolved) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Resolved.ProtoReflect.Descriptor instead.
 func (*Resolved) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{70}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{71}
 }
 
 func (x *Resolved) GetBy() CloseReason {
@@ -7172,7 +7257,7 @@ type Reopened struct {
 
 func (x *Reopened) Reset() {
 	*x = Reopened{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[71]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[72]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7184,7 +7269,7 @@ func (x *Reopened) String() string {
 func (*Reopened) ProtoMessage() {}
 
 func (x *Reopened) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[71]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[72]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7197,7 +7282,7 @@ func (x *Reopened) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reopened.ProtoReflect.Descriptor instead.
 func (*Reopened) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{71}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{72}
 }
 
 func (x *Reopened) GetByCustomer() bool {
@@ -7239,7 +7324,7 @@ type Closed struct {
 
 func (x *Closed) Reset() {
 	*x = Closed{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[72]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[73]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7251,7 +7336,7 @@ func (x *Closed) String() string {
 func (*Closed) ProtoMessage() {}
 
 func (x *Closed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[72]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[73]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7264,7 +7349,7 @@ func (x *Closed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Closed.ProtoReflect.Descriptor instead.
 func (*Closed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{72}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{73}
 }
 
 func (x *Closed) GetReason() CloseReason {
@@ -7299,7 +7384,7 @@ type Unassigned struct {
 
 func (x *Unassigned) Reset() {
 	*x = Unassigned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[73]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7311,7 +7396,7 @@ func (x *Unassigned) String() string {
 func (*Unassigned) ProtoMessage() {}
 
 func (x *Unassigned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[73]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7324,7 +7409,7 @@ func (x *Unassigned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unassigned.ProtoReflect.Descriptor instead.
 func (*Unassigned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{73}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{74}
 }
 
 func (x *Unassigned) GetAgent() []byte {
@@ -7357,7 +7442,7 @@ type CustomerConnected struct {
 
 func (x *CustomerConnected) Reset() {
 	*x = CustomerConnected{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[74]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7369,7 +7454,7 @@ func (x *CustomerConnected) String() string {
 func (*CustomerConnected) ProtoMessage() {}
 
 func (x *CustomerConnected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[74]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7382,7 +7467,7 @@ func (x *CustomerConnected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CustomerConnected.ProtoReflect.Descriptor instead.
 func (*CustomerConnected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{74}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{75}
 }
 
 func (x *CustomerConnected) GetSession() []byte {
@@ -7402,7 +7487,7 @@ type CustomerDisconnected struct {
 
 func (x *CustomerDisconnected) Reset() {
 	*x = CustomerDisconnected{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[75]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7414,7 +7499,7 @@ func (x *CustomerDisconnected) String() string {
 func (*CustomerDisconnected) ProtoMessage() {}
 
 func (x *CustomerDisconnected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[75]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7427,7 +7512,7 @@ func (x *CustomerDisconnected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CustomerDisconnected.ProtoReflect.Descriptor instead.
 func (*CustomerDisconnected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{75}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{76}
 }
 
 func (x *CustomerDisconnected) GetSession() []byte {
@@ -7452,7 +7537,7 @@ type CustomerLeft struct {
 
 func (x *CustomerLeft) Reset() {
 	*x = CustomerLeft{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[76]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[77]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7464,7 +7549,7 @@ func (x *CustomerLeft) String() string {
 func (*CustomerLeft) ProtoMessage() {}
 
 func (x *CustomerLeft) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[76]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[77]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7477,7 +7562,7 @@ func (x *CustomerLeft) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CustomerLeft.ProtoReflect.Descriptor instead.
 func (*CustomerLeft) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{76}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{77}
 }
 
 type Rated struct {
@@ -7490,7 +7575,7 @@ type Rated struct {
 
 func (x *Rated) Reset() {
 	*x = Rated{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[77]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7502,7 +7587,7 @@ func (x *Rated) String() string {
 func (*Rated) ProtoMessage() {}
 
 func (x *Rated) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[77]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7515,7 +7600,7 @@ func (x *Rated) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Rated.ProtoReflect.Descriptor instead.
 func (*Rated) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{77}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{78}
 }
 
 func (x *Rated) GetScore() int32 {
@@ -7541,7 +7626,7 @@ type NotHeld struct {
 
 func (x *NotHeld) Reset() {
 	*x = NotHeld{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[78]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[79]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7553,7 +7638,7 @@ func (x *NotHeld) String() string {
 func (*NotHeld) ProtoMessage() {}
 
 func (x *NotHeld) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[78]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[79]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7566,7 +7651,7 @@ func (x *NotHeld) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NotHeld.ProtoReflect.Descriptor instead.
 func (*NotHeld) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{78}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{79}
 }
 
 func (x *NotHeld) GetR() []byte {
@@ -7585,7 +7670,7 @@ type ReturnWaits struct {
 
 func (x *ReturnWaits) Reset() {
 	*x = ReturnWaits{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[79]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[80]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7597,7 +7682,7 @@ func (x *ReturnWaits) String() string {
 func (*ReturnWaits) ProtoMessage() {}
 
 func (x *ReturnWaits) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[79]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[80]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7610,7 +7695,7 @@ func (x *ReturnWaits) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReturnWaits.ProtoReflect.Descriptor instead.
 func (*ReturnWaits) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{79}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{80}
 }
 
 func (x *ReturnWaits) GetUntil() int64 {
@@ -7629,7 +7714,7 @@ type ResolveScheduled struct {
 
 func (x *ResolveScheduled) Reset() {
 	*x = ResolveScheduled{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[80]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7641,7 +7726,7 @@ func (x *ResolveScheduled) String() string {
 func (*ResolveScheduled) ProtoMessage() {}
 
 func (x *ResolveScheduled) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[80]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7654,7 +7739,7 @@ func (x *ResolveScheduled) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResolveScheduled.ProtoReflect.Descriptor instead.
 func (*ResolveScheduled) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{80}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{81}
 }
 
 func (x *ResolveScheduled) GetAt() int64 {
@@ -7672,7 +7757,7 @@ type ResolveCancelled struct {
 
 func (x *ResolveCancelled) Reset() {
 	*x = ResolveCancelled{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[81]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[82]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7684,7 +7769,7 @@ func (x *ResolveCancelled) String() string {
 func (*ResolveCancelled) ProtoMessage() {}
 
 func (x *ResolveCancelled) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[81]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[82]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7697,7 +7782,7 @@ func (x *ResolveCancelled) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResolveCancelled.ProtoReflect.Descriptor instead.
 func (*ResolveCancelled) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{81}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{82}
 }
 
 type StatusSet struct {
@@ -7712,7 +7797,7 @@ type StatusSet struct {
 
 func (x *StatusSet) Reset() {
 	*x = StatusSet{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[82]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[83]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7724,7 +7809,7 @@ func (x *StatusSet) String() string {
 func (*StatusSet) ProtoMessage() {}
 
 func (x *StatusSet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[82]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[83]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7737,7 +7822,7 @@ func (x *StatusSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StatusSet.ProtoReflect.Descriptor instead.
 func (*StatusSet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{82}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{83}
 }
 
 func (x *StatusSet) GetStatus() Status {
@@ -7777,7 +7862,7 @@ type PrioritySet struct {
 
 func (x *PrioritySet) Reset() {
 	*x = PrioritySet{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[83]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[84]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7789,7 +7874,7 @@ func (x *PrioritySet) String() string {
 func (*PrioritySet) ProtoMessage() {}
 
 func (x *PrioritySet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[83]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[84]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7802,7 +7887,7 @@ func (x *PrioritySet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PrioritySet.ProtoReflect.Descriptor instead.
 func (*PrioritySet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{83}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{84}
 }
 
 func (x *PrioritySet) GetPriority() int32 {
@@ -7823,7 +7908,7 @@ type ActionRefused struct {
 
 func (x *ActionRefused) Reset() {
 	*x = ActionRefused{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[84]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[85]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7835,7 +7920,7 @@ func (x *ActionRefused) String() string {
 func (*ActionRefused) ProtoMessage() {}
 
 func (x *ActionRefused) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[84]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[85]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7848,7 +7933,7 @@ func (x *ActionRefused) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ActionRefused.ProtoReflect.Descriptor instead.
 func (*ActionRefused) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{84}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{85}
 }
 
 func (x *ActionRefused) GetAction() *act.Action {
@@ -7876,7 +7961,7 @@ type Muted struct {
 
 func (x *Muted) Reset() {
 	*x = Muted{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[85]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[86]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7888,7 +7973,7 @@ func (x *Muted) String() string {
 func (*Muted) ProtoMessage() {}
 
 func (x *Muted) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[85]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[86]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7901,7 +7986,7 @@ func (x *Muted) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Muted.ProtoReflect.Descriptor instead.
 func (*Muted) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{85}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{86}
 }
 
 func (x *Muted) GetOff() bool {
@@ -7933,7 +8018,7 @@ type MessageRef struct {
 
 func (x *MessageRef) Reset() {
 	*x = MessageRef{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[86]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[87]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7945,7 +8030,7 @@ func (x *MessageRef) String() string {
 func (*MessageRef) ProtoMessage() {}
 
 func (x *MessageRef) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[86]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[87]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7958,7 +8043,7 @@ func (x *MessageRef) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MessageRef.ProtoReflect.Descriptor instead.
 func (*MessageRef) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{86}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{87}
 }
 
 func (x *MessageRef) GetSeq() uint64 {
@@ -8006,7 +8091,7 @@ type OwnerLost struct {
 
 func (x *OwnerLost) Reset() {
 	*x = OwnerLost{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[87]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[88]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8018,7 +8103,7 @@ func (x *OwnerLost) String() string {
 func (*OwnerLost) ProtoMessage() {}
 
 func (x *OwnerLost) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[87]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[88]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8031,7 +8116,7 @@ func (x *OwnerLost) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OwnerLost.ProtoReflect.Descriptor instead.
 func (*OwnerLost) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{87}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{88}
 }
 
 func (x *OwnerLost) GetAgent() []byte {
@@ -8066,7 +8151,7 @@ type Invitation struct {
 
 func (x *Invitation) Reset() {
 	*x = Invitation{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[88]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[89]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8078,7 +8163,7 @@ func (x *Invitation) String() string {
 func (*Invitation) ProtoMessage() {}
 
 func (x *Invitation) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[88]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[89]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8091,7 +8176,7 @@ func (x *Invitation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Invitation.ProtoReflect.Descriptor instead.
 func (*Invitation) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{88}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{89}
 }
 
 func (x *Invitation) GetR() []byte {
@@ -8170,7 +8255,7 @@ type InvitationEnded struct {
 
 func (x *InvitationEnded) Reset() {
 	*x = InvitationEnded{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[89]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[90]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8182,7 +8267,7 @@ func (x *InvitationEnded) String() string {
 func (*InvitationEnded) ProtoMessage() {}
 
 func (x *InvitationEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[89]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[90]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8195,7 +8280,7 @@ func (x *InvitationEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InvitationEnded.ProtoReflect.Descriptor instead.
 func (*InvitationEnded) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{89}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{90}
 }
 
 func (x *InvitationEnded) GetR() []byte {
@@ -8243,7 +8328,7 @@ type MailPlanned struct {
 
 func (x *MailPlanned) Reset() {
 	*x = MailPlanned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[90]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[91]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8255,7 +8340,7 @@ func (x *MailPlanned) String() string {
 func (*MailPlanned) ProtoMessage() {}
 
 func (x *MailPlanned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[90]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[91]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8268,7 +8353,7 @@ func (x *MailPlanned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailPlanned.ProtoReflect.Descriptor instead.
 func (*MailPlanned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{90}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{91}
 }
 
 func (x *MailPlanned) GetAt() int64 {
@@ -8288,7 +8373,7 @@ type Joined struct {
 
 func (x *Joined) Reset() {
 	*x = Joined{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[91]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[92]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8300,7 +8385,7 @@ func (x *Joined) String() string {
 func (*Joined) ProtoMessage() {}
 
 func (x *Joined) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[91]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[92]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8313,7 +8398,7 @@ func (x *Joined) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Joined.ProtoReflect.Descriptor instead.
 func (*Joined) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{91}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{92}
 }
 
 func (x *Joined) GetR() []byte {
@@ -8341,7 +8426,7 @@ type Left struct {
 
 func (x *Left) Reset() {
 	*x = Left{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[92]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[93]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8353,7 +8438,7 @@ func (x *Left) String() string {
 func (*Left) ProtoMessage() {}
 
 func (x *Left) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[92]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[93]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8366,7 +8451,7 @@ func (x *Left) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Left.ProtoReflect.Descriptor instead.
 func (*Left) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{92}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{93}
 }
 
 func (x *Left) GetR() []byte {
@@ -8399,7 +8484,7 @@ type Transferred struct {
 
 func (x *Transferred) Reset() {
 	*x = Transferred{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[93]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[94]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8411,7 +8496,7 @@ func (x *Transferred) String() string {
 func (*Transferred) ProtoMessage() {}
 
 func (x *Transferred) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[93]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[94]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8424,7 +8509,7 @@ func (x *Transferred) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Transferred.ProtoReflect.Descriptor instead.
 func (*Transferred) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{93}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{94}
 }
 
 func (x *Transferred) GetQueue() []byte {
@@ -8443,7 +8528,7 @@ type Marks struct {
 
 func (x *Marks) Reset() {
 	*x = Marks{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[94]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[95]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8455,7 +8540,7 @@ func (x *Marks) String() string {
 func (*Marks) ProtoMessage() {}
 
 func (x *Marks) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[94]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[95]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8468,7 +8553,7 @@ func (x *Marks) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Marks.ProtoReflect.Descriptor instead.
 func (*Marks) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{94}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{95}
 }
 
 func (x *Marks) GetOf() map[string]*Mark {
@@ -8488,7 +8573,7 @@ type Mark struct {
 
 func (x *Mark) Reset() {
 	*x = Mark{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[95]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[96]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8500,7 +8585,7 @@ func (x *Mark) String() string {
 func (*Mark) ProtoMessage() {}
 
 func (x *Mark) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[95]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[96]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8513,7 +8598,7 @@ func (x *Mark) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mark.ProtoReflect.Descriptor instead.
 func (*Mark) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{95}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{96}
 }
 
 func (x *Mark) GetDelivered() uint64 {
@@ -8608,7 +8693,7 @@ type View struct {
 
 func (x *View) Reset() {
 	*x = View{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[96]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[97]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8620,7 +8705,7 @@ func (x *View) String() string {
 func (*View) ProtoMessage() {}
 
 func (x *View) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[96]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[97]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8633,7 +8718,7 @@ func (x *View) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use View.ProtoReflect.Descriptor instead.
 func (*View) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{96}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{97}
 }
 
 func (x *View) GetId() []byte {
@@ -9208,7 +9293,7 @@ type State struct {
 
 func (x *State) Reset() {
 	*x = State{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[97]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[98]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9220,7 +9305,7 @@ func (x *State) String() string {
 func (*State) ProtoMessage() {}
 
 func (x *State) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[97]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[98]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9233,7 +9318,7 @@ func (x *State) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use State.ProtoReflect.Descriptor instead.
 func (*State) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{97}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{98}
 }
 
 func (x *State) GetSeq() uint64 {
@@ -9803,7 +9888,7 @@ type MailLedger struct {
 
 func (x *MailLedger) Reset() {
 	*x = MailLedger{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[98]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[99]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9815,7 +9900,7 @@ func (x *MailLedger) String() string {
 func (*MailLedger) ProtoMessage() {}
 
 func (x *MailLedger) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[98]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[99]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9828,7 +9913,7 @@ func (x *MailLedger) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailLedger.ProtoReflect.Descriptor instead.
 func (*MailLedger) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{98}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{99}
 }
 
 func (x *MailLedger) GetDue() int64 {
@@ -9926,7 +10011,7 @@ type MailRange struct {
 
 func (x *MailRange) Reset() {
 	*x = MailRange{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[99]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[100]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9938,7 +10023,7 @@ func (x *MailRange) String() string {
 func (*MailRange) ProtoMessage() {}
 
 func (x *MailRange) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[99]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[100]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9951,7 +10036,7 @@ func (x *MailRange) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailRange.ProtoReflect.Descriptor instead.
 func (*MailRange) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{99}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{100}
 }
 
 func (x *MailRange) GetAfter() uint64 {
@@ -10138,20 +10223,25 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x06Record\x12\x18\n" +
 	"\acontact\x18\x01 \x01(\fR\acontact\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x14\n" +
-	"\x05email\x18\x03 \x01(\tR\x05email\"\xea\x02\n" +
+	"\x05email\x18\x03 \x01(\tR\x05email\"\xb1\x03\n" +
 	"\x04Post\x12\x12\n" +
 	"\x04text\x18\x01 \x01(\tR\x04text\x129\n" +
 	"\vattachments\x18\x02 \x03(\v2\x17.parley.conv.AttachmentR\vattachments\x12\x12\n" +
 	"\x04note\x18\x03 \x01(\bR\x04note\x12\x16\n" +
 	"\x06beside\x18\x04 \x03(\fR\x06beside\x12\x16\n" +
-	"\x06answer\x18\x05 \x01(\fR\x06answer\x12\x11\n" +
+	"\x06answer\x18\x05 \x01(\fR\x06answer\x12.\n" +
+	"\achoices\x18\x90\b \x03(\v2\x13.parley.conv.ChoiceR\achoices\x12\x15\n" +
+	"\x05value\x18\x91\b \x01(\tR\x05value\x12\x11\n" +
 	"\x03via\x18\x82\x01 \x01(\tR\x03via\x12\x17\n" +
 	"\x06quoted\x18\x83\x01 \x01(\tR\x06quoted\x12\x15\n" +
 	"\x05doubt\x18\x84\x01 \x01(\tR\x05doubt\x12\x18\n" +
 	"\amail_id\x18\x88\x04 \x01(\tR\x06mailId\x12\x0f\n" +
 	"\x02to\x18\x86\x03 \x01(\fR\x02to\x120\n" +
 	"\x06people\x18\xd0\x05 \x01(\v2\x17.parley.conv.MailPeopleR\x06people\x12/\n" +
-	"\aforward\x18\xd1\x05 \x01(\v2\x14.parley.conv.ForwardR\aforward\"\xa9\x01\n" +
+	"\aforward\x18\xd1\x05 \x01(\v2\x14.parley.conv.ForwardR\aforward\"4\n" +
+	"\x06Choice\x12\x14\n" +
+	"\x05label\x18\x01 \x01(\tR\x05label\x12\x14\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value\"\xa9\x01\n" +
 	"\n" +
 	"MailPeople\x12\x12\n" +
 	"\x04from\x18\x01 \x01(\tR\x04from\x12\x1b\n" +
@@ -10413,13 +10503,15 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x01n\x18\x01 \x01(\x04R\x01n\x12\x14\n" +
 	"\x05until\x18\x02 \x01(\x03R\x05until\"$\n" +
 	"\fSilenceTimed\x12\x14\n" +
-	"\x05until\x18\x01 \x01(\x03R\x05until\"\xc4\x03\n" +
+	"\x05until\x18\x01 \x01(\x03R\x05until\"\x8b\x04\n" +
 	"\x06Posted\x12\x12\n" +
 	"\x04text\x18\x01 \x01(\tR\x04text\x129\n" +
 	"\vattachments\x18\x02 \x03(\v2\x17.parley.conv.AttachmentR\vattachments\x12\x12\n" +
 	"\x04note\x18\x03 \x01(\bR\x04note\x12\x0e\n" +
 	"\x02by\x18\x04 \x01(\fR\x02by\x12\x16\n" +
-	"\x06answer\x18\x05 \x01(\fR\x06answer\x12\x11\n" +
+	"\x06answer\x18\x05 \x01(\fR\x06answer\x12.\n" +
+	"\achoices\x18\x90\b \x03(\v2\x13.parley.conv.ChoiceR\achoices\x12\x15\n" +
+	"\x05value\x18\x91\b \x01(\tR\x05value\x12\x11\n" +
 	"\x03via\x18\x82\x01 \x01(\tR\x03via\x12\x17\n" +
 	"\x06quoted\x18\x83\x01 \x01(\tR\x06quoted\x12\x15\n" +
 	"\x05doubt\x18\x84\x01 \x01(\tR\x05doubt\x12\x18\n" +
@@ -10879,7 +10971,7 @@ func file_engine_msg_conv_conv_proto_rawDescGZIP() []byte {
 }
 
 var file_engine_msg_conv_conv_proto_enumTypes = make([]protoimpl.EnumInfo, 13)
-var file_engine_msg_conv_conv_proto_msgTypes = make([]protoimpl.MessageInfo, 101)
+var file_engine_msg_conv_conv_proto_msgTypes = make([]protoimpl.MessageInfo, 102)
 var file_engine_msg_conv_conv_proto_goTypes = []any{
 	(Status)(0),                  // 0: parley.conv.Status
 	(Route)(0),                   // 1: parley.conv.Route
@@ -10910,290 +11002,293 @@ var file_engine_msg_conv_conv_proto_goTypes = []any{
 	(*SetContact)(nil),           // 26: parley.conv.SetContact
 	(*Record)(nil),               // 27: parley.conv.Record
 	(*Post)(nil),                 // 28: parley.conv.Post
-	(*MailPeople)(nil),           // 29: parley.conv.MailPeople
-	(*Forward)(nil),              // 30: parley.conv.Forward
-	(*PostWithActions)(nil),      // 31: parley.conv.PostWithActions
-	(*Offer)(nil),                // 32: parley.conv.Offer
-	(*Accept)(nil),               // 33: parley.conv.Accept
-	(*Decline)(nil),              // 34: parley.conv.Decline
-	(*Holds)(nil),                // 35: parley.conv.Holds
-	(*Withdraw)(nil),             // 36: parley.conv.Withdraw
-	(*AgentGone)(nil),            // 37: parley.conv.AgentGone
-	(*OwnerBack)(nil),            // 38: parley.conv.OwnerBack
-	(*Reroute)(nil),              // 39: parley.conv.Reroute
-	(*Resolve)(nil),              // 40: parley.conv.Resolve
-	(*Reopen)(nil),               // 41: parley.conv.Reopen
-	(*End)(nil),                  // 42: parley.conv.End
-	(*Delete)(nil),               // 43: parley.conv.Delete
-	(*Restore)(nil),              // 44: parley.conv.Restore
-	(*Erase)(nil),                // 45: parley.conv.Erase
-	(*Assign)(nil),               // 46: parley.conv.Assign
-	(*Unassign)(nil),             // 47: parley.conv.Unassign
-	(*Transfer)(nil),             // 48: parley.conv.Transfer
-	(*Invite)(nil),               // 49: parley.conv.Invite
-	(*Leave)(nil),                // 50: parley.conv.Leave
-	(*SetStatus)(nil),            // 51: parley.conv.SetStatus
-	(*SetPriority)(nil),          // 52: parley.conv.SetPriority
-	(*Skills)(nil),               // 53: parley.conv.Skills
-	(*Mute)(nil),                 // 54: parley.conv.Mute
-	(*Transcript)(nil),           // 55: parley.conv.Transcript
-	(*SendMail)(nil),             // 56: parley.conv.SendMail
-	(*MailFailed)(nil),           // 57: parley.conv.MailFailed
-	(*Mail)(nil),                 // 58: parley.conv.Mail
-	(*Banned)(nil),               // 59: parley.conv.Banned
-	(*Rate)(nil),                 // 60: parley.conv.Rate
-	(*Connected)(nil),            // 61: parley.conv.Connected
-	(*Disconnected)(nil),         // 62: parley.conv.Disconnected
-	(*Reply)(nil),                // 63: parley.conv.Reply
-	(*Event)(nil),                // 64: parley.conv.Event
-	(*RuleTimer)(nil),            // 65: parley.conv.RuleTimer
-	(*RuleActed)(nil),            // 66: parley.conv.RuleActed
-	(*RuleState)(nil),            // 67: parley.conv.RuleState
-	(*Clock)(nil),                // 68: parley.conv.Clock
-	(*Targets)(nil),              // 69: parley.conv.Targets
-	(*TargetsSet)(nil),           // 70: parley.conv.TargetsSet
-	(*Started)(nil),              // 71: parley.conv.Started
-	(*KindSet)(nil),              // 72: parley.conv.KindSet
-	(*Unattended)(nil),           // 73: parley.conv.Unattended
-	(*SilenceTimed)(nil),         // 74: parley.conv.SilenceTimed
-	(*Posted)(nil),               // 75: parley.conv.Posted
-	(*Queued)(nil),               // 76: parley.conv.Queued
-	(*Overflow)(nil),             // 77: parley.conv.Overflow
-	(*Offered)(nil),              // 78: parley.conv.Offered
-	(*OfferEnded)(nil),           // 79: parley.conv.OfferEnded
-	(*Assigned)(nil),             // 80: parley.conv.Assigned
-	(*Seeking)(nil),              // 81: parley.conv.Seeking
-	(*SeekEnded)(nil),            // 82: parley.conv.SeekEnded
-	(*Resolved)(nil),             // 83: parley.conv.Resolved
-	(*Reopened)(nil),             // 84: parley.conv.Reopened
-	(*Closed)(nil),               // 85: parley.conv.Closed
-	(*Unassigned)(nil),           // 86: parley.conv.Unassigned
-	(*CustomerConnected)(nil),    // 87: parley.conv.CustomerConnected
-	(*CustomerDisconnected)(nil), // 88: parley.conv.CustomerDisconnected
-	(*CustomerLeft)(nil),         // 89: parley.conv.CustomerLeft
-	(*Rated)(nil),                // 90: parley.conv.Rated
-	(*NotHeld)(nil),              // 91: parley.conv.NotHeld
-	(*ReturnWaits)(nil),          // 92: parley.conv.ReturnWaits
-	(*ResolveScheduled)(nil),     // 93: parley.conv.ResolveScheduled
-	(*ResolveCancelled)(nil),     // 94: parley.conv.ResolveCancelled
-	(*StatusSet)(nil),            // 95: parley.conv.StatusSet
-	(*PrioritySet)(nil),          // 96: parley.conv.PrioritySet
-	(*ActionRefused)(nil),        // 97: parley.conv.ActionRefused
-	(*Muted)(nil),                // 98: parley.conv.Muted
-	(*MessageRef)(nil),           // 99: parley.conv.MessageRef
-	(*OwnerLost)(nil),            // 100: parley.conv.OwnerLost
-	(*Invitation)(nil),           // 101: parley.conv.Invitation
-	(*InvitationEnded)(nil),      // 102: parley.conv.InvitationEnded
-	(*MailPlanned)(nil),          // 103: parley.conv.MailPlanned
-	(*Joined)(nil),               // 104: parley.conv.Joined
-	(*Left)(nil),                 // 105: parley.conv.Left
-	(*Transferred)(nil),          // 106: parley.conv.Transferred
-	(*Marks)(nil),                // 107: parley.conv.Marks
-	(*Mark)(nil),                 // 108: parley.conv.Mark
-	(*View)(nil),                 // 109: parley.conv.View
-	(*State)(nil),                // 110: parley.conv.State
-	(*MailLedger)(nil),           // 111: parley.conv.MailLedger
-	(*MailRange)(nil),            // 112: parley.conv.MailRange
-	nil,                          // 113: parley.conv.Marks.OfEntry
-	(*centre.Requirement)(nil),   // 114: parley.centre.Requirement
-	(*centre.LabelChange)(nil),   // 115: parley.centre.LabelChange
-	(*centre.ValueChange)(nil),   // 116: parley.centre.ValueChange
-	(centre.Style)(0),            // 117: parley.centre.Style
-	(*centre.Value)(nil),         // 118: parley.centre.Value
-	(*act.Action)(nil),           // 119: parley.act.Action
+	(*Choice)(nil),               // 29: parley.conv.Choice
+	(*MailPeople)(nil),           // 30: parley.conv.MailPeople
+	(*Forward)(nil),              // 31: parley.conv.Forward
+	(*PostWithActions)(nil),      // 32: parley.conv.PostWithActions
+	(*Offer)(nil),                // 33: parley.conv.Offer
+	(*Accept)(nil),               // 34: parley.conv.Accept
+	(*Decline)(nil),              // 35: parley.conv.Decline
+	(*Holds)(nil),                // 36: parley.conv.Holds
+	(*Withdraw)(nil),             // 37: parley.conv.Withdraw
+	(*AgentGone)(nil),            // 38: parley.conv.AgentGone
+	(*OwnerBack)(nil),            // 39: parley.conv.OwnerBack
+	(*Reroute)(nil),              // 40: parley.conv.Reroute
+	(*Resolve)(nil),              // 41: parley.conv.Resolve
+	(*Reopen)(nil),               // 42: parley.conv.Reopen
+	(*End)(nil),                  // 43: parley.conv.End
+	(*Delete)(nil),               // 44: parley.conv.Delete
+	(*Restore)(nil),              // 45: parley.conv.Restore
+	(*Erase)(nil),                // 46: parley.conv.Erase
+	(*Assign)(nil),               // 47: parley.conv.Assign
+	(*Unassign)(nil),             // 48: parley.conv.Unassign
+	(*Transfer)(nil),             // 49: parley.conv.Transfer
+	(*Invite)(nil),               // 50: parley.conv.Invite
+	(*Leave)(nil),                // 51: parley.conv.Leave
+	(*SetStatus)(nil),            // 52: parley.conv.SetStatus
+	(*SetPriority)(nil),          // 53: parley.conv.SetPriority
+	(*Skills)(nil),               // 54: parley.conv.Skills
+	(*Mute)(nil),                 // 55: parley.conv.Mute
+	(*Transcript)(nil),           // 56: parley.conv.Transcript
+	(*SendMail)(nil),             // 57: parley.conv.SendMail
+	(*MailFailed)(nil),           // 58: parley.conv.MailFailed
+	(*Mail)(nil),                 // 59: parley.conv.Mail
+	(*Banned)(nil),               // 60: parley.conv.Banned
+	(*Rate)(nil),                 // 61: parley.conv.Rate
+	(*Connected)(nil),            // 62: parley.conv.Connected
+	(*Disconnected)(nil),         // 63: parley.conv.Disconnected
+	(*Reply)(nil),                // 64: parley.conv.Reply
+	(*Event)(nil),                // 65: parley.conv.Event
+	(*RuleTimer)(nil),            // 66: parley.conv.RuleTimer
+	(*RuleActed)(nil),            // 67: parley.conv.RuleActed
+	(*RuleState)(nil),            // 68: parley.conv.RuleState
+	(*Clock)(nil),                // 69: parley.conv.Clock
+	(*Targets)(nil),              // 70: parley.conv.Targets
+	(*TargetsSet)(nil),           // 71: parley.conv.TargetsSet
+	(*Started)(nil),              // 72: parley.conv.Started
+	(*KindSet)(nil),              // 73: parley.conv.KindSet
+	(*Unattended)(nil),           // 74: parley.conv.Unattended
+	(*SilenceTimed)(nil),         // 75: parley.conv.SilenceTimed
+	(*Posted)(nil),               // 76: parley.conv.Posted
+	(*Queued)(nil),               // 77: parley.conv.Queued
+	(*Overflow)(nil),             // 78: parley.conv.Overflow
+	(*Offered)(nil),              // 79: parley.conv.Offered
+	(*OfferEnded)(nil),           // 80: parley.conv.OfferEnded
+	(*Assigned)(nil),             // 81: parley.conv.Assigned
+	(*Seeking)(nil),              // 82: parley.conv.Seeking
+	(*SeekEnded)(nil),            // 83: parley.conv.SeekEnded
+	(*Resolved)(nil),             // 84: parley.conv.Resolved
+	(*Reopened)(nil),             // 85: parley.conv.Reopened
+	(*Closed)(nil),               // 86: parley.conv.Closed
+	(*Unassigned)(nil),           // 87: parley.conv.Unassigned
+	(*CustomerConnected)(nil),    // 88: parley.conv.CustomerConnected
+	(*CustomerDisconnected)(nil), // 89: parley.conv.CustomerDisconnected
+	(*CustomerLeft)(nil),         // 90: parley.conv.CustomerLeft
+	(*Rated)(nil),                // 91: parley.conv.Rated
+	(*NotHeld)(nil),              // 92: parley.conv.NotHeld
+	(*ReturnWaits)(nil),          // 93: parley.conv.ReturnWaits
+	(*ResolveScheduled)(nil),     // 94: parley.conv.ResolveScheduled
+	(*ResolveCancelled)(nil),     // 95: parley.conv.ResolveCancelled
+	(*StatusSet)(nil),            // 96: parley.conv.StatusSet
+	(*PrioritySet)(nil),          // 97: parley.conv.PrioritySet
+	(*ActionRefused)(nil),        // 98: parley.conv.ActionRefused
+	(*Muted)(nil),                // 99: parley.conv.Muted
+	(*MessageRef)(nil),           // 100: parley.conv.MessageRef
+	(*OwnerLost)(nil),            // 101: parley.conv.OwnerLost
+	(*Invitation)(nil),           // 102: parley.conv.Invitation
+	(*InvitationEnded)(nil),      // 103: parley.conv.InvitationEnded
+	(*MailPlanned)(nil),          // 104: parley.conv.MailPlanned
+	(*Joined)(nil),               // 105: parley.conv.Joined
+	(*Left)(nil),                 // 106: parley.conv.Left
+	(*Transferred)(nil),          // 107: parley.conv.Transferred
+	(*Marks)(nil),                // 108: parley.conv.Marks
+	(*Mark)(nil),                 // 109: parley.conv.Mark
+	(*View)(nil),                 // 110: parley.conv.View
+	(*State)(nil),                // 111: parley.conv.State
+	(*MailLedger)(nil),           // 112: parley.conv.MailLedger
+	(*MailRange)(nil),            // 113: parley.conv.MailRange
+	nil,                          // 114: parley.conv.Marks.OfEntry
+	(*centre.Requirement)(nil),   // 115: parley.centre.Requirement
+	(*centre.LabelChange)(nil),   // 116: parley.centre.LabelChange
+	(*centre.ValueChange)(nil),   // 117: parley.centre.ValueChange
+	(centre.Style)(0),            // 118: parley.centre.Style
+	(*centre.Value)(nil),         // 119: parley.centre.Value
+	(*act.Action)(nil),           // 120: parley.act.Action
 }
 var file_engine_msg_conv_conv_proto_depIdxs = []int32{
-	114, // 0: parley.conv.Rank.skills:type_name -> parley.centre.Requirement
+	115, // 0: parley.conv.Rank.skills:type_name -> parley.centre.Requirement
 	16,  // 1: parley.conv.Rank.wait:type_name -> parley.conv.Wait
 	19,  // 2: parley.conv.Command.start:type_name -> parley.conv.Start
 	28,  // 3: parley.conv.Command.post:type_name -> parley.conv.Post
-	32,  // 4: parley.conv.Command.offer:type_name -> parley.conv.Offer
-	33,  // 5: parley.conv.Command.accept:type_name -> parley.conv.Accept
-	34,  // 6: parley.conv.Command.decline:type_name -> parley.conv.Decline
-	35,  // 7: parley.conv.Command.holds:type_name -> parley.conv.Holds
-	36,  // 8: parley.conv.Command.withdraw:type_name -> parley.conv.Withdraw
-	37,  // 9: parley.conv.Command.agent_gone:type_name -> parley.conv.AgentGone
-	40,  // 10: parley.conv.Command.resolve:type_name -> parley.conv.Resolve
-	41,  // 11: parley.conv.Command.reopen:type_name -> parley.conv.Reopen
-	42,  // 12: parley.conv.Command.end:type_name -> parley.conv.End
-	46,  // 13: parley.conv.Command.assign:type_name -> parley.conv.Assign
-	47,  // 14: parley.conv.Command.unassign:type_name -> parley.conv.Unassign
-	60,  // 15: parley.conv.Command.rate:type_name -> parley.conv.Rate
-	61,  // 16: parley.conv.Command.connected:type_name -> parley.conv.Connected
-	62,  // 17: parley.conv.Command.disconnected:type_name -> parley.conv.Disconnected
-	38,  // 18: parley.conv.Command.owner_back:type_name -> parley.conv.OwnerBack
-	39,  // 19: parley.conv.Command.reroute:type_name -> parley.conv.Reroute
-	115, // 20: parley.conv.Command.label:type_name -> parley.centre.LabelChange
-	116, // 21: parley.conv.Command.set_attributes:type_name -> parley.centre.ValueChange
-	48,  // 22: parley.conv.Command.transfer:type_name -> parley.conv.Transfer
-	51,  // 23: parley.conv.Command.set_status:type_name -> parley.conv.SetStatus
-	52,  // 24: parley.conv.Command.set_priority:type_name -> parley.conv.SetPriority
-	31,  // 25: parley.conv.Command.post_with_actions:type_name -> parley.conv.PostWithActions
-	53,  // 26: parley.conv.Command.set_skills:type_name -> parley.conv.Skills
-	54,  // 27: parley.conv.Command.mute:type_name -> parley.conv.Mute
-	49,  // 28: parley.conv.Command.invite:type_name -> parley.conv.Invite
-	50,  // 29: parley.conv.Command.leave:type_name -> parley.conv.Leave
+	33,  // 4: parley.conv.Command.offer:type_name -> parley.conv.Offer
+	34,  // 5: parley.conv.Command.accept:type_name -> parley.conv.Accept
+	35,  // 6: parley.conv.Command.decline:type_name -> parley.conv.Decline
+	36,  // 7: parley.conv.Command.holds:type_name -> parley.conv.Holds
+	37,  // 8: parley.conv.Command.withdraw:type_name -> parley.conv.Withdraw
+	38,  // 9: parley.conv.Command.agent_gone:type_name -> parley.conv.AgentGone
+	41,  // 10: parley.conv.Command.resolve:type_name -> parley.conv.Resolve
+	42,  // 11: parley.conv.Command.reopen:type_name -> parley.conv.Reopen
+	43,  // 12: parley.conv.Command.end:type_name -> parley.conv.End
+	47,  // 13: parley.conv.Command.assign:type_name -> parley.conv.Assign
+	48,  // 14: parley.conv.Command.unassign:type_name -> parley.conv.Unassign
+	61,  // 15: parley.conv.Command.rate:type_name -> parley.conv.Rate
+	62,  // 16: parley.conv.Command.connected:type_name -> parley.conv.Connected
+	63,  // 17: parley.conv.Command.disconnected:type_name -> parley.conv.Disconnected
+	39,  // 18: parley.conv.Command.owner_back:type_name -> parley.conv.OwnerBack
+	40,  // 19: parley.conv.Command.reroute:type_name -> parley.conv.Reroute
+	116, // 20: parley.conv.Command.label:type_name -> parley.centre.LabelChange
+	117, // 21: parley.conv.Command.set_attributes:type_name -> parley.centre.ValueChange
+	49,  // 22: parley.conv.Command.transfer:type_name -> parley.conv.Transfer
+	52,  // 23: parley.conv.Command.set_status:type_name -> parley.conv.SetStatus
+	53,  // 24: parley.conv.Command.set_priority:type_name -> parley.conv.SetPriority
+	32,  // 25: parley.conv.Command.post_with_actions:type_name -> parley.conv.PostWithActions
+	54,  // 26: parley.conv.Command.set_skills:type_name -> parley.conv.Skills
+	55,  // 27: parley.conv.Command.mute:type_name -> parley.conv.Mute
+	50,  // 28: parley.conv.Command.invite:type_name -> parley.conv.Invite
+	51,  // 29: parley.conv.Command.leave:type_name -> parley.conv.Leave
 	26,  // 30: parley.conv.Command.set_contact:type_name -> parley.conv.SetContact
-	99,  // 31: parley.conv.Command.delete_message:type_name -> parley.conv.MessageRef
-	59,  // 32: parley.conv.Command.banned:type_name -> parley.conv.Banned
+	100, // 31: parley.conv.Command.delete_message:type_name -> parley.conv.MessageRef
+	60,  // 32: parley.conv.Command.banned:type_name -> parley.conv.Banned
 	24,  // 33: parley.conv.Command.ticket:type_name -> parley.conv.Ticket
-	55,  // 34: parley.conv.Command.transcript:type_name -> parley.conv.Transcript
-	57,  // 35: parley.conv.Command.mail_failed:type_name -> parley.conv.MailFailed
-	56,  // 36: parley.conv.Command.send_mail:type_name -> parley.conv.SendMail
+	56,  // 34: parley.conv.Command.transcript:type_name -> parley.conv.Transcript
+	58,  // 35: parley.conv.Command.mail_failed:type_name -> parley.conv.MailFailed
+	57,  // 36: parley.conv.Command.send_mail:type_name -> parley.conv.SendMail
 	14,  // 37: parley.conv.Command.keep_original:type_name -> parley.conv.Original
 	23,  // 38: parley.conv.Command.link:type_name -> parley.conv.Link
 	21,  // 39: parley.conv.Command.create_ticket:type_name -> parley.conv.CreateTicket
-	43,  // 40: parley.conv.Command.delete:type_name -> parley.conv.Delete
-	44,  // 41: parley.conv.Command.restore:type_name -> parley.conv.Restore
+	44,  // 40: parley.conv.Command.delete:type_name -> parley.conv.Delete
+	45,  // 41: parley.conv.Command.restore:type_name -> parley.conv.Restore
 	25,  // 42: parley.conv.Command.live:type_name -> parley.conv.Live
-	45,  // 43: parley.conv.Command.erase:type_name -> parley.conv.Erase
+	46,  // 43: parley.conv.Command.erase:type_name -> parley.conv.Erase
 	20,  // 44: parley.conv.Command.customer_attributes:type_name -> parley.conv.CustomerAttributes
 	18,  // 45: parley.conv.Command.expect_owner:type_name -> parley.conv.ExpectOwner
-	117, // 46: parley.conv.Start.style:type_name -> parley.centre.Style
+	118, // 46: parley.conv.Start.style:type_name -> parley.centre.Style
 	28,  // 47: parley.conv.Start.message:type_name -> parley.conv.Post
-	118, // 48: parley.conv.Start.attributes:type_name -> parley.centre.Value
+	119, // 48: parley.conv.Start.attributes:type_name -> parley.centre.Value
 	4,   // 49: parley.conv.Start.kind:type_name -> parley.conv.Kind
 	22,  // 50: parley.conv.Start.created:type_name -> parley.conv.Creation
-	118, // 51: parley.conv.Start.form:type_name -> parley.centre.Value
-	118, // 52: parley.conv.Start.customer_attributes:type_name -> parley.centre.Value
-	118, // 53: parley.conv.CustomerAttributes.values:type_name -> parley.centre.Value
+	119, // 51: parley.conv.Start.form:type_name -> parley.centre.Value
+	119, // 52: parley.conv.Start.customer_attributes:type_name -> parley.centre.Value
+	119, // 53: parley.conv.CustomerAttributes.values:type_name -> parley.centre.Value
 	23,  // 54: parley.conv.Creation.origin:type_name -> parley.conv.Link
 	4,   // 55: parley.conv.Link.kind:type_name -> parley.conv.Kind
 	0,   // 56: parley.conv.Link.status:type_name -> parley.conv.Status
 	28,  // 57: parley.conv.Ticket.message:type_name -> parley.conv.Post
-	118, // 58: parley.conv.Ticket.attributes:type_name -> parley.centre.Value
-	118, // 59: parley.conv.Ticket.form:type_name -> parley.centre.Value
+	119, // 58: parley.conv.Ticket.attributes:type_name -> parley.centre.Value
+	119, // 59: parley.conv.Ticket.form:type_name -> parley.centre.Value
 	27,  // 60: parley.conv.SetContact.record:type_name -> parley.conv.Record
 	13,  // 61: parley.conv.Post.attachments:type_name -> parley.conv.Attachment
-	29,  // 62: parley.conv.Post.people:type_name -> parley.conv.MailPeople
-	30,  // 63: parley.conv.Post.forward:type_name -> parley.conv.Forward
-	28,  // 64: parley.conv.PostWithActions.post:type_name -> parley.conv.Post
-	119, // 65: parley.conv.PostWithActions.actions:type_name -> parley.act.Action
-	97,  // 66: parley.conv.PostWithActions.refused:type_name -> parley.conv.ActionRefused
-	8,   // 67: parley.conv.Erase.why:type_name -> parley.conv.EraseWhy
-	0,   // 68: parley.conv.SetStatus.status:type_name -> parley.conv.Status
-	114, // 69: parley.conv.Skills.required:type_name -> parley.centre.Requirement
-	9,   // 70: parley.conv.Mail.kind:type_name -> parley.conv.MailKind
-	10,  // 71: parley.conv.Mail.state:type_name -> parley.conv.MailState
-	119, // 72: parley.conv.Reply.action:type_name -> parley.act.Action
-	71,  // 73: parley.conv.Event.started:type_name -> parley.conv.Started
-	75,  // 74: parley.conv.Event.posted:type_name -> parley.conv.Posted
-	76,  // 75: parley.conv.Event.queued:type_name -> parley.conv.Queued
-	78,  // 76: parley.conv.Event.offered:type_name -> parley.conv.Offered
-	79,  // 77: parley.conv.Event.offer_ended:type_name -> parley.conv.OfferEnded
-	80,  // 78: parley.conv.Event.assigned:type_name -> parley.conv.Assigned
-	81,  // 79: parley.conv.Event.seeking:type_name -> parley.conv.Seeking
-	82,  // 80: parley.conv.Event.seek_ended:type_name -> parley.conv.SeekEnded
-	83,  // 81: parley.conv.Event.resolved:type_name -> parley.conv.Resolved
-	84,  // 82: parley.conv.Event.reopened:type_name -> parley.conv.Reopened
-	85,  // 83: parley.conv.Event.closed:type_name -> parley.conv.Closed
-	86,  // 84: parley.conv.Event.unassigned:type_name -> parley.conv.Unassigned
-	87,  // 85: parley.conv.Event.customer_connected:type_name -> parley.conv.CustomerConnected
-	88,  // 86: parley.conv.Event.customer_disconnected:type_name -> parley.conv.CustomerDisconnected
-	89,  // 87: parley.conv.Event.customer_left:type_name -> parley.conv.CustomerLeft
-	90,  // 88: parley.conv.Event.rated:type_name -> parley.conv.Rated
-	91,  // 89: parley.conv.Event.not_held:type_name -> parley.conv.NotHeld
-	92,  // 90: parley.conv.Event.return_waits:type_name -> parley.conv.ReturnWaits
-	100, // 91: parley.conv.Event.owner_lost:type_name -> parley.conv.OwnerLost
-	93,  // 92: parley.conv.Event.resolve_scheduled:type_name -> parley.conv.ResolveScheduled
-	94,  // 93: parley.conv.Event.resolve_cancelled:type_name -> parley.conv.ResolveCancelled
-	115, // 94: parley.conv.Event.labelled:type_name -> parley.centre.LabelChange
-	116, // 95: parley.conv.Event.attributes_set:type_name -> parley.centre.ValueChange
-	95,  // 96: parley.conv.Event.status_set:type_name -> parley.conv.StatusSet
-	96,  // 97: parley.conv.Event.priority_set:type_name -> parley.conv.PrioritySet
-	97,  // 98: parley.conv.Event.action_refused:type_name -> parley.conv.ActionRefused
-	53,  // 99: parley.conv.Event.skills_set:type_name -> parley.conv.Skills
-	98,  // 100: parley.conv.Event.muted:type_name -> parley.conv.Muted
-	101, // 101: parley.conv.Event.invited:type_name -> parley.conv.Invitation
-	102, // 102: parley.conv.Event.invitation_ended:type_name -> parley.conv.InvitationEnded
-	104, // 103: parley.conv.Event.joined:type_name -> parley.conv.Joined
-	105, // 104: parley.conv.Event.left:type_name -> parley.conv.Left
-	106, // 105: parley.conv.Event.transferred:type_name -> parley.conv.Transferred
-	26,  // 106: parley.conv.Event.contact_set:type_name -> parley.conv.SetContact
-	99,  // 107: parley.conv.Event.message_deleted:type_name -> parley.conv.MessageRef
-	59,  // 108: parley.conv.Event.banned:type_name -> parley.conv.Banned
-	72,  // 109: parley.conv.Event.kind_set:type_name -> parley.conv.KindSet
-	103, // 110: parley.conv.Event.mail_planned:type_name -> parley.conv.MailPlanned
-	58,  // 111: parley.conv.Event.mail:type_name -> parley.conv.Mail
-	14,  // 112: parley.conv.Event.original_kept:type_name -> parley.conv.Original
-	23,  // 113: parley.conv.Event.linked:type_name -> parley.conv.Link
-	73,  // 114: parley.conv.Event.unattended:type_name -> parley.conv.Unattended
-	74,  // 115: parley.conv.Event.silence_timed:type_name -> parley.conv.SilenceTimed
-	43,  // 116: parley.conv.Event.deleted:type_name -> parley.conv.Delete
-	44,  // 117: parley.conv.Event.restored:type_name -> parley.conv.Restore
-	45,  // 118: parley.conv.Event.erased:type_name -> parley.conv.Erase
-	20,  // 119: parley.conv.Event.customer_attributes_set:type_name -> parley.conv.CustomerAttributes
-	65,  // 120: parley.conv.Event.rule_scheduled:type_name -> parley.conv.RuleTimer
-	66,  // 121: parley.conv.Event.rule_acted:type_name -> parley.conv.RuleActed
-	70,  // 122: parley.conv.Event.targets_set:type_name -> parley.conv.TargetsSet
-	65,  // 123: parley.conv.RuleState.timers:type_name -> parley.conv.RuleTimer
-	118, // 124: parley.conv.RuleState.customer_attributes:type_name -> parley.centre.Value
-	11,  // 125: parley.conv.Clock.target:type_name -> parley.conv.Target
-	12,  // 126: parley.conv.Clock.result:type_name -> parley.conv.Result
-	68,  // 127: parley.conv.Targets.reply:type_name -> parley.conv.Clock
-	68,  // 128: parley.conv.Targets.resolution:type_name -> parley.conv.Clock
-	69,  // 129: parley.conv.TargetsSet.targets:type_name -> parley.conv.Targets
-	68,  // 130: parley.conv.TargetsSet.results:type_name -> parley.conv.Clock
-	117, // 131: parley.conv.Started.style:type_name -> parley.centre.Style
-	4,   // 132: parley.conv.Started.kind:type_name -> parley.conv.Kind
-	23,  // 133: parley.conv.Started.origin:type_name -> parley.conv.Link
-	5,   // 134: parley.conv.Started.channel:type_name -> parley.conv.Channel
-	4,   // 135: parley.conv.KindSet.kind:type_name -> parley.conv.Kind
-	117, // 136: parley.conv.KindSet.style:type_name -> parley.centre.Style
-	13,  // 137: parley.conv.Posted.attachments:type_name -> parley.conv.Attachment
-	29,  // 138: parley.conv.Posted.people:type_name -> parley.conv.MailPeople
-	15,  // 139: parley.conv.Queued.rank:type_name -> parley.conv.Rank
-	77,  // 140: parley.conv.Queued.overflow:type_name -> parley.conv.Overflow
-	6,   // 141: parley.conv.OfferEnded.why:type_name -> parley.conv.OfferEnd
-	7,   // 142: parley.conv.Assigned.how:type_name -> parley.conv.How
-	7,   // 143: parley.conv.Seeking.how:type_name -> parley.conv.How
-	3,   // 144: parley.conv.Resolved.by:type_name -> parley.conv.CloseReason
-	3,   // 145: parley.conv.Closed.reason:type_name -> parley.conv.CloseReason
-	6,   // 146: parley.conv.Unassigned.why:type_name -> parley.conv.OfferEnd
-	0,   // 147: parley.conv.StatusSet.status:type_name -> parley.conv.Status
-	119, // 148: parley.conv.ActionRefused.action:type_name -> parley.act.Action
-	6,   // 149: parley.conv.InvitationEnded.why:type_name -> parley.conv.OfferEnd
-	6,   // 150: parley.conv.Left.why:type_name -> parley.conv.OfferEnd
-	113, // 151: parley.conv.Marks.of:type_name -> parley.conv.Marks.OfEntry
-	117, // 152: parley.conv.View.style:type_name -> parley.centre.Style
-	0,   // 153: parley.conv.View.status:type_name -> parley.conv.Status
-	1,   // 154: parley.conv.View.route:type_name -> parley.conv.Route
-	2,   // 155: parley.conv.View.activity:type_name -> parley.conv.Activity
-	3,   // 156: parley.conv.View.close_reason:type_name -> parley.conv.CloseReason
-	75,  // 157: parley.conv.View.last:type_name -> parley.conv.Posted
-	4,   // 158: parley.conv.View.kind:type_name -> parley.conv.Kind
-	23,  // 159: parley.conv.View.links:type_name -> parley.conv.Link
-	15,  // 160: parley.conv.View.rank:type_name -> parley.conv.Rank
-	107, // 161: parley.conv.View.marks:type_name -> parley.conv.Marks
-	118, // 162: parley.conv.View.attributes:type_name -> parley.centre.Value
-	5,   // 163: parley.conv.View.channel:type_name -> parley.conv.Channel
-	101, // 164: parley.conv.View.invitations:type_name -> parley.conv.Invitation
-	27,  // 165: parley.conv.View.record:type_name -> parley.conv.Record
-	69,  // 166: parley.conv.View.targets:type_name -> parley.conv.Targets
-	117, // 167: parley.conv.State.style:type_name -> parley.centre.Style
-	4,   // 168: parley.conv.State.kind:type_name -> parley.conv.Kind
-	23,  // 169: parley.conv.State.links:type_name -> parley.conv.Link
-	0,   // 170: parley.conv.State.status:type_name -> parley.conv.Status
-	1,   // 171: parley.conv.State.route:type_name -> parley.conv.Route
-	2,   // 172: parley.conv.State.activity:type_name -> parley.conv.Activity
-	3,   // 173: parley.conv.State.reason:type_name -> parley.conv.CloseReason
-	15,  // 174: parley.conv.State.rank:type_name -> parley.conv.Rank
-	81,  // 175: parley.conv.State.seek:type_name -> parley.conv.Seeking
-	75,  // 176: parley.conv.State.last:type_name -> parley.conv.Posted
-	118, // 177: parley.conv.State.attributes:type_name -> parley.centre.Value
-	5,   // 178: parley.conv.State.channel:type_name -> parley.conv.Channel
-	101, // 179: parley.conv.State.invitations:type_name -> parley.conv.Invitation
-	27,  // 180: parley.conv.State.record:type_name -> parley.conv.Record
-	111, // 181: parley.conv.State.mail:type_name -> parley.conv.MailLedger
-	69,  // 182: parley.conv.State.targets:type_name -> parley.conv.Targets
-	67,  // 183: parley.conv.State.rule_state:type_name -> parley.conv.RuleState
-	112, // 184: parley.conv.MailLedger.unsent:type_name -> parley.conv.MailRange
-	108, // 185: parley.conv.Marks.OfEntry.value:type_name -> parley.conv.Mark
-	186, // [186:186] is the sub-list for method output_type
-	186, // [186:186] is the sub-list for method input_type
-	186, // [186:186] is the sub-list for extension type_name
-	186, // [186:186] is the sub-list for extension extendee
-	0,   // [0:186] is the sub-list for field type_name
+	29,  // 62: parley.conv.Post.choices:type_name -> parley.conv.Choice
+	30,  // 63: parley.conv.Post.people:type_name -> parley.conv.MailPeople
+	31,  // 64: parley.conv.Post.forward:type_name -> parley.conv.Forward
+	28,  // 65: parley.conv.PostWithActions.post:type_name -> parley.conv.Post
+	120, // 66: parley.conv.PostWithActions.actions:type_name -> parley.act.Action
+	98,  // 67: parley.conv.PostWithActions.refused:type_name -> parley.conv.ActionRefused
+	8,   // 68: parley.conv.Erase.why:type_name -> parley.conv.EraseWhy
+	0,   // 69: parley.conv.SetStatus.status:type_name -> parley.conv.Status
+	115, // 70: parley.conv.Skills.required:type_name -> parley.centre.Requirement
+	9,   // 71: parley.conv.Mail.kind:type_name -> parley.conv.MailKind
+	10,  // 72: parley.conv.Mail.state:type_name -> parley.conv.MailState
+	120, // 73: parley.conv.Reply.action:type_name -> parley.act.Action
+	72,  // 74: parley.conv.Event.started:type_name -> parley.conv.Started
+	76,  // 75: parley.conv.Event.posted:type_name -> parley.conv.Posted
+	77,  // 76: parley.conv.Event.queued:type_name -> parley.conv.Queued
+	79,  // 77: parley.conv.Event.offered:type_name -> parley.conv.Offered
+	80,  // 78: parley.conv.Event.offer_ended:type_name -> parley.conv.OfferEnded
+	81,  // 79: parley.conv.Event.assigned:type_name -> parley.conv.Assigned
+	82,  // 80: parley.conv.Event.seeking:type_name -> parley.conv.Seeking
+	83,  // 81: parley.conv.Event.seek_ended:type_name -> parley.conv.SeekEnded
+	84,  // 82: parley.conv.Event.resolved:type_name -> parley.conv.Resolved
+	85,  // 83: parley.conv.Event.reopened:type_name -> parley.conv.Reopened
+	86,  // 84: parley.conv.Event.closed:type_name -> parley.conv.Closed
+	87,  // 85: parley.conv.Event.unassigned:type_name -> parley.conv.Unassigned
+	88,  // 86: parley.conv.Event.customer_connected:type_name -> parley.conv.CustomerConnected
+	89,  // 87: parley.conv.Event.customer_disconnected:type_name -> parley.conv.CustomerDisconnected
+	90,  // 88: parley.conv.Event.customer_left:type_name -> parley.conv.CustomerLeft
+	91,  // 89: parley.conv.Event.rated:type_name -> parley.conv.Rated
+	92,  // 90: parley.conv.Event.not_held:type_name -> parley.conv.NotHeld
+	93,  // 91: parley.conv.Event.return_waits:type_name -> parley.conv.ReturnWaits
+	101, // 92: parley.conv.Event.owner_lost:type_name -> parley.conv.OwnerLost
+	94,  // 93: parley.conv.Event.resolve_scheduled:type_name -> parley.conv.ResolveScheduled
+	95,  // 94: parley.conv.Event.resolve_cancelled:type_name -> parley.conv.ResolveCancelled
+	116, // 95: parley.conv.Event.labelled:type_name -> parley.centre.LabelChange
+	117, // 96: parley.conv.Event.attributes_set:type_name -> parley.centre.ValueChange
+	96,  // 97: parley.conv.Event.status_set:type_name -> parley.conv.StatusSet
+	97,  // 98: parley.conv.Event.priority_set:type_name -> parley.conv.PrioritySet
+	98,  // 99: parley.conv.Event.action_refused:type_name -> parley.conv.ActionRefused
+	54,  // 100: parley.conv.Event.skills_set:type_name -> parley.conv.Skills
+	99,  // 101: parley.conv.Event.muted:type_name -> parley.conv.Muted
+	102, // 102: parley.conv.Event.invited:type_name -> parley.conv.Invitation
+	103, // 103: parley.conv.Event.invitation_ended:type_name -> parley.conv.InvitationEnded
+	105, // 104: parley.conv.Event.joined:type_name -> parley.conv.Joined
+	106, // 105: parley.conv.Event.left:type_name -> parley.conv.Left
+	107, // 106: parley.conv.Event.transferred:type_name -> parley.conv.Transferred
+	26,  // 107: parley.conv.Event.contact_set:type_name -> parley.conv.SetContact
+	100, // 108: parley.conv.Event.message_deleted:type_name -> parley.conv.MessageRef
+	60,  // 109: parley.conv.Event.banned:type_name -> parley.conv.Banned
+	73,  // 110: parley.conv.Event.kind_set:type_name -> parley.conv.KindSet
+	104, // 111: parley.conv.Event.mail_planned:type_name -> parley.conv.MailPlanned
+	59,  // 112: parley.conv.Event.mail:type_name -> parley.conv.Mail
+	14,  // 113: parley.conv.Event.original_kept:type_name -> parley.conv.Original
+	23,  // 114: parley.conv.Event.linked:type_name -> parley.conv.Link
+	74,  // 115: parley.conv.Event.unattended:type_name -> parley.conv.Unattended
+	75,  // 116: parley.conv.Event.silence_timed:type_name -> parley.conv.SilenceTimed
+	44,  // 117: parley.conv.Event.deleted:type_name -> parley.conv.Delete
+	45,  // 118: parley.conv.Event.restored:type_name -> parley.conv.Restore
+	46,  // 119: parley.conv.Event.erased:type_name -> parley.conv.Erase
+	20,  // 120: parley.conv.Event.customer_attributes_set:type_name -> parley.conv.CustomerAttributes
+	66,  // 121: parley.conv.Event.rule_scheduled:type_name -> parley.conv.RuleTimer
+	67,  // 122: parley.conv.Event.rule_acted:type_name -> parley.conv.RuleActed
+	71,  // 123: parley.conv.Event.targets_set:type_name -> parley.conv.TargetsSet
+	66,  // 124: parley.conv.RuleState.timers:type_name -> parley.conv.RuleTimer
+	119, // 125: parley.conv.RuleState.customer_attributes:type_name -> parley.centre.Value
+	11,  // 126: parley.conv.Clock.target:type_name -> parley.conv.Target
+	12,  // 127: parley.conv.Clock.result:type_name -> parley.conv.Result
+	69,  // 128: parley.conv.Targets.reply:type_name -> parley.conv.Clock
+	69,  // 129: parley.conv.Targets.resolution:type_name -> parley.conv.Clock
+	70,  // 130: parley.conv.TargetsSet.targets:type_name -> parley.conv.Targets
+	69,  // 131: parley.conv.TargetsSet.results:type_name -> parley.conv.Clock
+	118, // 132: parley.conv.Started.style:type_name -> parley.centre.Style
+	4,   // 133: parley.conv.Started.kind:type_name -> parley.conv.Kind
+	23,  // 134: parley.conv.Started.origin:type_name -> parley.conv.Link
+	5,   // 135: parley.conv.Started.channel:type_name -> parley.conv.Channel
+	4,   // 136: parley.conv.KindSet.kind:type_name -> parley.conv.Kind
+	118, // 137: parley.conv.KindSet.style:type_name -> parley.centre.Style
+	13,  // 138: parley.conv.Posted.attachments:type_name -> parley.conv.Attachment
+	29,  // 139: parley.conv.Posted.choices:type_name -> parley.conv.Choice
+	30,  // 140: parley.conv.Posted.people:type_name -> parley.conv.MailPeople
+	15,  // 141: parley.conv.Queued.rank:type_name -> parley.conv.Rank
+	78,  // 142: parley.conv.Queued.overflow:type_name -> parley.conv.Overflow
+	6,   // 143: parley.conv.OfferEnded.why:type_name -> parley.conv.OfferEnd
+	7,   // 144: parley.conv.Assigned.how:type_name -> parley.conv.How
+	7,   // 145: parley.conv.Seeking.how:type_name -> parley.conv.How
+	3,   // 146: parley.conv.Resolved.by:type_name -> parley.conv.CloseReason
+	3,   // 147: parley.conv.Closed.reason:type_name -> parley.conv.CloseReason
+	6,   // 148: parley.conv.Unassigned.why:type_name -> parley.conv.OfferEnd
+	0,   // 149: parley.conv.StatusSet.status:type_name -> parley.conv.Status
+	120, // 150: parley.conv.ActionRefused.action:type_name -> parley.act.Action
+	6,   // 151: parley.conv.InvitationEnded.why:type_name -> parley.conv.OfferEnd
+	6,   // 152: parley.conv.Left.why:type_name -> parley.conv.OfferEnd
+	114, // 153: parley.conv.Marks.of:type_name -> parley.conv.Marks.OfEntry
+	118, // 154: parley.conv.View.style:type_name -> parley.centre.Style
+	0,   // 155: parley.conv.View.status:type_name -> parley.conv.Status
+	1,   // 156: parley.conv.View.route:type_name -> parley.conv.Route
+	2,   // 157: parley.conv.View.activity:type_name -> parley.conv.Activity
+	3,   // 158: parley.conv.View.close_reason:type_name -> parley.conv.CloseReason
+	76,  // 159: parley.conv.View.last:type_name -> parley.conv.Posted
+	4,   // 160: parley.conv.View.kind:type_name -> parley.conv.Kind
+	23,  // 161: parley.conv.View.links:type_name -> parley.conv.Link
+	15,  // 162: parley.conv.View.rank:type_name -> parley.conv.Rank
+	108, // 163: parley.conv.View.marks:type_name -> parley.conv.Marks
+	119, // 164: parley.conv.View.attributes:type_name -> parley.centre.Value
+	5,   // 165: parley.conv.View.channel:type_name -> parley.conv.Channel
+	102, // 166: parley.conv.View.invitations:type_name -> parley.conv.Invitation
+	27,  // 167: parley.conv.View.record:type_name -> parley.conv.Record
+	70,  // 168: parley.conv.View.targets:type_name -> parley.conv.Targets
+	118, // 169: parley.conv.State.style:type_name -> parley.centre.Style
+	4,   // 170: parley.conv.State.kind:type_name -> parley.conv.Kind
+	23,  // 171: parley.conv.State.links:type_name -> parley.conv.Link
+	0,   // 172: parley.conv.State.status:type_name -> parley.conv.Status
+	1,   // 173: parley.conv.State.route:type_name -> parley.conv.Route
+	2,   // 174: parley.conv.State.activity:type_name -> parley.conv.Activity
+	3,   // 175: parley.conv.State.reason:type_name -> parley.conv.CloseReason
+	15,  // 176: parley.conv.State.rank:type_name -> parley.conv.Rank
+	82,  // 177: parley.conv.State.seek:type_name -> parley.conv.Seeking
+	76,  // 178: parley.conv.State.last:type_name -> parley.conv.Posted
+	119, // 179: parley.conv.State.attributes:type_name -> parley.centre.Value
+	5,   // 180: parley.conv.State.channel:type_name -> parley.conv.Channel
+	102, // 181: parley.conv.State.invitations:type_name -> parley.conv.Invitation
+	27,  // 182: parley.conv.State.record:type_name -> parley.conv.Record
+	112, // 183: parley.conv.State.mail:type_name -> parley.conv.MailLedger
+	70,  // 184: parley.conv.State.targets:type_name -> parley.conv.Targets
+	68,  // 185: parley.conv.State.rule_state:type_name -> parley.conv.RuleState
+	113, // 186: parley.conv.MailLedger.unsent:type_name -> parley.conv.MailRange
+	109, // 187: parley.conv.Marks.OfEntry.value:type_name -> parley.conv.Mark
+	188, // [188:188] is the sub-list for method output_type
+	188, // [188:188] is the sub-list for method input_type
+	188, // [188:188] is the sub-list for extension type_name
+	188, // [188:188] is the sub-list for extension extendee
+	0,   // [0:188] is the sub-list for field type_name
 }
 
 func init() { file_engine_msg_conv_conv_proto_init() }
@@ -11246,7 +11341,7 @@ func file_engine_msg_conv_conv_proto_init() {
 		(*Command_Erase)(nil),
 		(*Command_CustomerAttributes)(nil),
 	}
-	file_engine_msg_conv_conv_proto_msgTypes[51].OneofWrappers = []any{
+	file_engine_msg_conv_conv_proto_msgTypes[52].OneofWrappers = []any{
 		(*Event_Started)(nil),
 		(*Event_Posted)(nil),
 		(*Event_Queued)(nil),
@@ -11304,7 +11399,7 @@ func file_engine_msg_conv_conv_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_engine_msg_conv_conv_proto_rawDesc), len(file_engine_msg_conv_conv_proto_rawDesc)),
 			NumEnums:      13,
-			NumMessages:   101,
+			NumMessages:   102,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -2226,6 +2226,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/stream": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Show both sides a message while it is being written, at most 10 times a second. Nothing is stored; `send` finishes it.
+         * @description Who: agent (conversation.reply).
+         */
+        post: operations["stream"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/subscribe_push": {
         parameters: {
             query?: never;
@@ -3107,6 +3127,20 @@ export interface components {
             /** @description IANA time zone of the centre */
             zone?: string;
         };
+        Choice: {
+            /** @description what the button says: one line of up to 80 characters */
+            label: string;
+            /** @description what programs get when it is pressed: up to 200 characters, and different for each choice of a message. The default is the label. Customers can read it */
+            value?: string;
+        };
+        Chosen: {
+            /**
+             * Format: int64
+             * @description of the message that has the choice
+             */
+            seq: number;
+            value: string;
+        };
         Comparison: {
             /** @description what happened */
             actual: components["schemas"]["ReplayFigures"];
@@ -3387,6 +3421,7 @@ export interface components {
         DataMessage: {
             /** Format: int64 */
             at: number;
+            choices?: components["schemas"]["Choice"][];
             deleted?: boolean;
             files?: components["schemas"]["File"][];
             /** @enum {string} */
@@ -3397,6 +3432,8 @@ export interface components {
             /** @description what an e-mail repeats: its signature and earlier messages */
             quoted?: string;
             text: string;
+            /** @description of the choice that the customer has pressed */
+            value?: string;
             /** @enum {string} */
             via?: "email";
         };
@@ -5437,6 +5474,8 @@ export interface components {
             undo_until?: number;
         };
         MessageBody: {
+            /** @description buttons below the message */
+            choices?: components["schemas"]["Choice"][];
             /** @description only supervisors still get the text */
             deleted?: boolean;
             /**
@@ -5459,6 +5498,8 @@ export interface components {
             text: string;
             /** @description of a note that only this agent and supervisors read; all others get the event as other, without its author */
             to?: components["schemas"]["Named"];
+            /** @description of the choice that the customer has pressed; text is its label */
+            value?: string;
             /**
              * @description how the customer has written, if not in the chat
              * @enum {string}
@@ -5814,6 +5855,11 @@ export interface components {
             conv?: string;
             /** @enum {string} */
             ev: "typing";
+        } | {
+            body: components["schemas"]["StreamPush"];
+            conv?: string;
+            /** @enum {string} */
+            ev: "stream";
         } | {
             body: components["schemas"]["ViewingPush"];
             conv?: string;
@@ -7421,6 +7467,10 @@ export interface components {
             answer?: string;
             /** @description agents: who gets a copy of the reply to a ticket. Only addresses that have been in copy of its e-mails, such as copies of the row */
             cc?: string[];
+            /** @description customers: the button that was pressed. Its label replaces text */
+            choice?: components["schemas"]["Chosen"];
+            /** @description agents and programs: at most 10 buttons below the message */
+            choices?: components["schemas"]["Choice"][];
             conv: string;
             files?: components["schemas"]["File"][];
             /**
@@ -7428,7 +7478,7 @@ export interface components {
              * @description after_ms for an action that resolves, as in resolve
              */
             resolve_after_ms?: number;
-            /** @description 1 to 10,000 characters unless there are files */
+            /** @description 1 to 10,000 characters unless there are files or a choice */
             text: string;
             /** @description note: the agent who has the conversation or takes part. Only that agent and supervisors read it. From supervisors only */
             to?: string;
@@ -7768,6 +7818,16 @@ export interface components {
              * @description of snoozed; left out: until the customer writes
              */
             until?: number;
+        };
+        Stream: {
+            conv: string;
+            /** @description the whole text so far, at most as long as a message. An empty text withdraws it */
+            text: string;
+        };
+        StreamPush: {
+            from: components["schemas"]["Who"];
+            /** @description the whole text so far; empty if it was withdrawn */
+            text: string;
         };
         SubscribePush: {
             /** @description base64url */
@@ -12038,6 +12098,39 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["StatesOK"];
+                };
+            };
+            /** @description An error with a code of the one table. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    stream: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Stream"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Empty"];
                 };
             };
             /** @description An error with a code of the one table. */

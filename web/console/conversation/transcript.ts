@@ -17,9 +17,10 @@ export function transcript(
 ): string {
   const said = messages(events)
     .filter((e) => !e.body.note)
-    .map(({ at, body: { from, text, files = [] } }) => {
+    .map(({ at, body: { from, text, files = [], choices = [] } }) => {
       const who = from.kind === 'customer' ? nameOf(customer) : from.rule ? centre : from.name;
-      return `${full(at)}\n${who}: ${[unmarked(text), ...files.map((f) => `[${f.name}]`)].filter(Boolean).join(' ')}`;
+      const words = [unmarked(text), ...files.map((f) => `[${f.name}]`)].filter(Boolean).join(' ');
+      return [full(at), `${who}: ${words}`, ...choices.map((c) => `• ${c.label}`)].join('\n');
     });
   return `${[title, ...said].join('\n\n')}\n`;
 }

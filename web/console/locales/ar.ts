@@ -426,6 +426,7 @@ export const words = {
   storedOnServer: 'محفوظة على الخادم',
   sent: 'أُرسلت',
   copy: 'نسخ',
+  buttonsOffered: 'أزرار للعميل',
   typingNotSent: 'يكتب، لم تُرسل بعد',
   startedAt: 'بدأت #{number} {time}',
   startedOn: 'بدأت #{number} {time} في {page}',

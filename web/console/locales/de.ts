@@ -429,6 +429,7 @@ export const words = {
   storedOnServer: 'Auf dem Server gespeichert',
   sent: 'Gesendet',
   copy: 'Kopieren',
+  buttonsOffered: 'Schaltflächen für den Kunden',
   typingNotSent: 'Tippt, noch nicht gesendet',
   startedAt: '#{number} begonnen {time}',
   startedOn: '#{number} begonnen {time} auf {page}',

@@ -348,6 +348,7 @@ export const words = {
   storedOnServer: 'Stored on the server',
   sent: 'Sent',
   copy: 'Copy',
+  buttonsOffered: 'Buttons for the customer',
   typingNotSent: 'Typing, not sent yet',
   startedAt: '#{number} started {time}',
   startedOn: '#{number} started {time} on {page}',

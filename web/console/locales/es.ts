@@ -422,6 +422,7 @@ export const words = {
   storedOnServer: 'Guardado en el servidor',
   sent: 'Enviado',
   copy: 'Copiar',
+  buttonsOffered: 'Botones para el cliente',
   typingNotSent: 'Escribiendo, aún sin enviar',
   startedAt: '#{number} iniciada {time}',
   startedOn: '#{number} iniciada {time} en {page}',

@@ -426,6 +426,7 @@ export const words = {
   storedOnServer: 'Enregistré sur le serveur',
   sent: 'Envoyé',
   copy: 'Copier',
+  buttonsOffered: 'Boutons proposés au client',
   typingNotSent: 'En cours de saisie, pas encore envoyé',
   startedAt: '#{number} commencée {time}',
   startedOn: '#{number} commencée {time} sur {page}',

@@ -429,6 +429,7 @@ export const words = {
   storedOnServer: 'Zapisano na serwerze',
   sent: 'Wysłano',
   copy: 'Kopiuj',
+  buttonsOffered: 'Przyciski dla klienta',
   typingNotSent: 'Pisze, jeszcze nie wysłano',
   startedAt: '#{number} rozpoczęta {time}',
   startedOn: '#{number} rozpoczęta {time} na {page}',

@@ -21,6 +21,7 @@ import {
   type Thread,
   upload,
 } from '@parley/client';
+import { watchStreams } from '../../client/streamed';
 import { originOf } from '../../kit/gateway';
 import { Drafts } from '../conversation/composer/drafts';
 import { asNotes } from '../conversation/composer/notes';
@@ -357,6 +358,7 @@ export class Live {
     connection.on('hello', (ok) => this.#hello(ok));
     connection.on('event', (event) => this.#event(event));
     connection.on('push', (push) => this.#push(push));
+    watchStreams(connection, (conv, stream) => store.put('streams', conv, stream ?? undefined));
     connection.on('reset', ({ conv }) => this.conversations.reset(conv));
     const put = (name: 'outbox' | 'notes') => (items: Item[]) => {
       const failed = items.find(

@@ -1,4 +1,5 @@
 import type { Centre, Item, Limits, Named, Role, Row, State as Net, VisitedPage } from '@parley/client';
+import type { Streamed } from '../../client/streamed';
 import { useSyncExternalStore } from 'react';
 import type { Line } from '../conversation/timeline/timelineItems';
 import type { OfferCard } from '../offers/offerCards';
@@ -69,6 +70,8 @@ export interface State {
   /** The conversations whose customer is typing; until = server's time at which it expires. */
   typing: ReadonlyMap<string, { until: number }>;
   peek: ReadonlyMap<string, { text: string; until: number }>;
+  /** The messages that bots and programs are still writing. */
+  streams: ReadonlyMap<string, Streamed>;
   /** Colleagues who have a conversation on the screen or write in it. */
   viewers: ReadonlyMap<string, readonly Viewer[]>;
   /** The pages that the customer visited last, newest first. */
@@ -128,6 +131,7 @@ export function empty(): State {
     unread: new Map(),
     typing: new Map(),
     peek: new Map(),
+    streams: new Map(),
     viewers: new Map(),
     visits: new Map(),
     lines: new Map(),
@@ -224,7 +228,7 @@ export class Store {
    * Replaces one entry of a map; undefined removes it. The map is copied once between two reads, so fifty thousand rows
    * do not cause fifty thousand copies.
    */
-  put<K extends 'rows' | 'unread' | 'typing' | 'peek' | 'lines' | 'viewers' | 'visits' | 'accepting'>(
+  put<K extends 'rows' | 'unread' | 'typing' | 'peek' | 'streams' | 'lines' | 'viewers' | 'visits' | 'accepting'>(
     name: K,
     key: string,
     value: ValueOf<State[K]> | undefined,

@@ -23,7 +23,7 @@ import { lazyComponent } from '../../ui/lazyComponent';
 import { Empty } from '../../ui/Placeholders';
 import { reuseUnchanged } from './reuseUnchanged';
 import { timeline, type TimelineItem } from './timelineItems';
-import { PeekBubble, TimelineRow } from './TimelineRow';
+import { PeekBubble, StreamBubble, TimelineRow } from './TimelineRow';
 
 const DeleteSheet = lazyComponent(
   'lists',
@@ -67,6 +67,8 @@ export function Timeline({
   const outbox = useOwn(conv, 'outbox');
   const notes = useOwn(conv, 'notes');
   const peek = useLiveState((s) => s.peek.get(conv));
+  const stream = useLiveState((s) => s.streams.get(conv));
+  const unsent = [...(stream ? [STREAM] : []), ...(peek ? [PEEK] : [])];
   const away = useLiveState((s) => s.net.kind === 'waiting');
   const divider = useDivider(conv, watch);
   const deleting = useLiveState((s) => s.deleting);
@@ -111,7 +113,7 @@ export function Timeline({
     if (!settled && !reached && found === undefined && first > 0) load();
   }, [settled, reached, found, first, load]);
   useGrowAbove(scroll, shift, first, load);
-  useStickToEnd(scroll, stick, toEnd, items.length + (peek ? 1 : 0));
+  useStickToEnd(scroll, stick, toEnd, items.length + unsent.length);
   useBelow(events, self.id, stick, setBelow);
   useSeen(conv, last, stick, watch || !settled);
   const goEnd = () => void ((stick.current = wantsEnd.current = true), setBelow(0), toEnd());
@@ -185,16 +187,18 @@ export function Timeline({
         <div className="grow" />
         <Virtualizer
           ref={list}
-          data={peek ? [...items, PEEK] : items}
+          data={unsent.length > 0 ? [...items, ...unsent] : items}
           shift={shift}
           scrollRef={scroll}
           startMargin={0}
           onScroll={moved}
           bufferSize={600}
         >
-          {(item: TimelineItem | typeof PEEK, i) =>
+          {(item: TimelineItem | (typeof unsent)[number], i) =>
             item === PEEK ? (
               <PeekBubble key="peek" text={peek?.text ?? ''} />
+            ) : item === STREAM && stream ? (
+              <StreamBubble key="stream" {...stream} />
             ) : (
               <TimelineRow
                 key={(item as TimelineItem).key}
@@ -203,7 +207,7 @@ export function Timeline({
                 customer={row?.name ?? ''}
                 newest={!watch && i >= newest}
                 found={found !== undefined && isFound(item as TimelineItem, found)}
-                last={i === items.length - 1 && !peek}
+                last={i === items.length - 1 && unsent.length === 0}
               />
             )
           }
@@ -225,7 +229,8 @@ export function Timeline({
   );
 }
 
-/** What the customer is typing is shown after the last message. */
+/** What a bot is writing and what the customer is typing are shown after the last message. */
+const STREAM = { kind: 'stream' } as const;
 const PEEK = { kind: 'peek' } as const;
 
 /** Index of the newest outgoing message. Delivery state is shown only from there on. */

@@ -10,6 +10,7 @@ import {
   useState,
 } from 'react';
 import { useSearchParams } from 'react-router';
+import type { Streamed } from '../../../client/streamed';
 import { copyText } from '../../../kit/copy';
 import { onlyEmoji } from '../../../kit/emoji';
 import { markup } from '../../../kit/markup';
@@ -323,6 +324,15 @@ function Bubble({ line, conv, customer, newest }: { line: Line; conv: string; cu
             {line.quoted && <Quoted text={line.quoted} />}
           </div>
         )}
+        {line.choices && (
+          <ul className="choices" aria-label={t('buttonsOffered')}>
+            {line.choices.map(({ label, value }) => (
+              <li key={value} dir="auto">
+                {label}
+              </li>
+            ))}
+          </ul>
+        )}
         {line.original && <ShowOriginal conv={conv} seq={line.seq} />}
         {line.doubt && (
           <div className="ft" role="note">
@@ -504,6 +514,25 @@ export function PeekBubble({ text }: { text: string }) {
         <div className="ft">
           <Icon name="eye" />
           {t('typingNotSent')}
+        </div>
+      </div>
+    </div>
+  );
+}
+
+/** A message that a bot or a program is still writing. The customer sees it too. */
+export function StreamBubble({ from, text }: Streamed) {
+  return (
+    <div className="it last">
+      <div className="m out with" aria-busy="true">
+        <div className="bs">
+          <div className="b" dir="auto">
+            <Words text={text} />
+          </div>
+        </div>
+        <Author who={from} />
+        <div className="ft">
+          <span>{rich(t('isTyping'), { name: <bdi>{from.name}</bdi> })}</span>
         </div>
       </div>
     </div>

@@ -1,4 +1,5 @@
 import {
+  type Choice,
   type Event,
   type FileRef,
   type Item as Waiting,
@@ -27,6 +28,8 @@ export interface Line {
   own: boolean;
   text: string;
   files: FileRef[];
+  /** The buttons that the customer gets. */
+  choices?: Choice[];
   deleted?: boolean;
   /** Of a note: the only agent who reads it. */
   to?: Named;
@@ -139,7 +142,7 @@ function isCustomers(event: Event): boolean {
 function itemOf(event: Event, look: Look, routing: Routing, keys: Set<string>): TimelineItem[] {
   const { ev, seq, at, body } = event;
   if (ev === 'message') {
-    const { from, files, note, to, deleted, via, quoted, doubt, people } = body;
+    const { from, files, choices, note, to, deleted, via, quoted, doubt, people } = body;
     const hidden = deleted && !look.leads;
     const text = hidden ? '' : withNames(body.text, body.mentions);
     if (body.key) keys.add(body.key);
@@ -158,6 +161,7 @@ function itemOf(event: Event, look: Look, routing: Routing, keys: Set<string>): 
         own,
         text,
         files: files ?? [],
+        choices: hidden ? undefined : choices,
         deleted,
         to,
         via,

@@ -1,0 +1,20 @@
+package conversation
+
+import (
+	"parley/engine/event"
+	"parley/engine/msg/conv"
+)
+
+// CheckStream checks whether an agent or a program that sees a conversation may show its customer a message that is still being written
+// (F87). A stream never reaches the entity, so the view decides.
+//
+// Errors: ErrEnded, ErrNotOwner.
+func CheckStream(v *conv.View, by event.Author) error {
+	switch {
+	case Ended(v):
+		return ErrEnded
+	case !by.IsProgram() && coreOf(v).owner != by.ID && !TakesPart(v, by.ID):
+		return ErrNotOwner
+	}
+	return nil
+}
