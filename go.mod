@@ -54,6 +54,8 @@ require (
 
 require code.dny.dev/ssrf v0.3.0
 
+require github.com/standard-webhooks/standard-webhooks/libraries v1.3.0
+
 require (
 	github.com/DataDog/zstd v1.5.7 // indirect
 	github.com/RaduBerinde/axisds v0.1.0 // indirect

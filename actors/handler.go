@@ -31,7 +31,27 @@ type Handler struct {
 	// Paused reports whether effects have to wait. They are executed within a second after that, and the time does not count as failing.
 	// It must not block. nil = they never wait.
 	Paused func() bool
+
+	// Parallel gives each target slots of its own, so that a slow one delays no other. It is how many effects on one target a node executes
+	// at once while they are slow. 0 = the effects on all targets of this kind share 64 slots.
+	Parallel int
+
+	// Detached is set if sources get no verdicts. A refusal then ends the effect as success does.
+	Detached bool
+
+	// Waiting is told by how much the number of a target's effects changes that this node has to finish. It must not block. nil = not called.
+	Waiting func(target id.Ref, by int)
 }
+
+// RetryError is an error of Handler.Do that replaces the handler's policy: the effect is repeated after this time, and is not parked.
+type RetryError struct {
+	Err   error
+	After time.Duration // positive
+}
+
+func (e *RetryError) Error() string { return e.Err.Error() }
+
+func (e *RetryError) Unwrap() error { return e.Err }
 
 // RetryPolicy determines how a failed effect is repeated.
 type RetryPolicy struct {

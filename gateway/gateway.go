@@ -60,6 +60,7 @@ type Options struct {
 	Proxies         []netip.Prefix            // reverse proxies whose X-Forwarded-For is used
 	Mail            service.Mail              // zero: e-mail accounts cannot be tested
 	Outgoing        *outgoing.Client          // nil: one that allows public addresses only
+	Hooks           service.Hooks             // nil: webhooks cannot be tested
 	PausedMail      func(context.Context) int // as in service.Env
 	Format          func(string) string       // returns the HTML of a message, for articles; nil: they are shown as they were typed
 	Upgrading       func() bool               // whether nodes of the previous release may be in the cluster; nil: no
@@ -111,7 +112,7 @@ func New(o Options) *Gateway {
 	g.auth = auth.New(auth.Options{Backend: o.Backend, Now: o.Now, Rand: o.Rand, TokenLife: l.TokenLife, Passwords: l.Passwords, Registerer: o.Registerer})
 	store := &files.Store{Backend: o.Backend, Now: o.Now, Bytes: l.FileBytes, Most: l.Files, Upgrading: o.Upgrading}
 	env := &service.Env{Backend: o.Backend, Now: o.Now, TextLimit: l.Text, Files: store.Named, Sent: store.Sent, Carry: store.Carry, Link: g.auth.Link, Password: g.auth.Password, Confirm: g.auth.Confirm,
-		Exporter: export.Exporter{Backend: o.Backend}, Uses: &service.Uses{Backend: o.Backend}, Logger: o.Logger, Mail: o.Mail, Outgoing: o.Outgoing, PausedMail: o.PausedMail, Bans: func() *bans.State { return g.hub.Bans() }}
+		Exporter: export.Exporter{Backend: o.Backend}, Uses: &service.Uses{Backend: o.Backend}, Logger: o.Logger, Mail: o.Mail, Outgoing: o.Outgoing, Hooks: o.Hooks, PausedMail: o.PausedMail, Bans: func() *bans.State { return g.hub.Bans() }}
 	env.Starts.Rate, env.Starts.Burst = float64(l.StartsHour)/3600, max(1, l.StartsHour/2)
 	env.InboxStarts.Rate, env.InboxStarts.Burst = 1, 1 // only inboxes with a limit of their own are counted
 	g.service = env

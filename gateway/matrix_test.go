@@ -28,6 +28,7 @@ var allowed = map[string]string{
 	"contacts": "asd", "edit_contact": "asd", "merge_contacts": "asd", "separate_contacts": "asd", "export_contact": "sd",
 	"put_rule": "d", "delete_rule": "d", "try_rule": "d", "rules": "sd", "put_policy": "d", "delete_policy": "d", "policies": "sd",
 	"create_api_key": "d", "api_keys": "d", "revoke_api_key": "d",
+	"put_webhook": "d", "webhooks": "d", "test_webhook": "d", "attempts": "d",
 	"rotate_secret": "d", "rotate_token": "d", "delete_integration": "d",
 	"original_mail": "asd", "set_aside_mails": "sd", "set_aside_original": "sd", "accept_mail": "sd", "erase_set_aside_mails": "sd", "accepted_senders": "sd", "remove_accepted_senders": "sd",
 	"pause_status": "d", "resume_outbound": "d",
@@ -217,7 +218,9 @@ func bodyOf(cmd, conv, contact string) any {
 		return protocol.CreateAPIKey{Name: "Script", Role: "agent"}
 	case "revoke_api_key":
 		return protocol.OfAPIKey{ID: id.Format(id.APIKey, id.ID{1: 1})}
-	case "rotate_secret", "rotate_token", "delete_integration":
+	case "put_webhook":
+		return protocol.PutWebhook{URL: "ftp://crm.test", Events: []string{"*"}}
+	case "rotate_secret", "rotate_token", "delete_integration", "test_webhook", "attempts":
 		return protocol.OfIntegration{ID: id.Format(id.Bot, id.ID{1: 1})}
 	case "audit":
 		return protocol.Audit{}

@@ -1,16 +1,31 @@
 package node
 
 import (
+	"context"
+
 	"parley/actors"
+	"parley/engine/id"
 )
 
 // handlers returns what executes the effects on other systems. All of them wait while a restored centre is paused.
 func (n *Node) handlers() []actors.Handler {
 	all := []actors.Handler{
 		n.sender.Handler(),
+		n.hooks.Handler(),
 	}
 	for i := range all {
 		all[i].Paused = n.Paused
 	}
 	return all
+}
+
+// questionAttempts asks a node for its latest requests to integrations.
+const questionAttempts = "attempts"
+
+func (n *Node) answerAttempts() {
+	n.peers.requests.Answer(questionAttempts, func(_ id.ID, asked []byte) ([]byte, error) { return n.hooks.Answer(asked) })
+}
+
+func (n *Node) askAttempts(ctx context.Context, asked []byte) [][]byte {
+	return n.askOthers(ctx, questionAttempts, asked)
 }

@@ -24,6 +24,7 @@ import (
 	"parley/config"
 	"parley/gateway"
 	"parley/gateway/webpush"
+	"parley/integration/webhook"
 	"parley/internal/outgoing"
 	"parley/internal/zone"
 	"parley/node/admin"
@@ -48,6 +49,7 @@ type Node struct {
 	admin     *admin.Server
 	sender    *send.Sender
 	outgoing  *outgoing.Client
+	hooks     *webhook.Sender
 	checks    ops.Checks
 	server    *http.Server
 	stopOps   func() error
@@ -129,7 +131,7 @@ func (n *Node) start(ctx context.Context, m *discovery) error {
 	n.gateway = gateway.New(changed(gateway.Options{
 		Backend: n.actors, UI: web.Handler(), Now: o.Now, Rand: o.Rand, Limits: limits(n.conf), Logger: n.log, Registerer: registry, Version: o.Version,
 		OtherGateways: n.otherGateways(), ClusterGateways: n.clusterGateways(), Push: gateway.Push{Subscribed: n.subscribed, Services: webpush.ParseServices(n.conf.PushServices)},
-		Proxies: proxies, Outgoing: n.outgoing, Mail: mail.Accounts(n.sender, o.Rand), Format: text.HTML, PausedMail: n.pausedEffects, Upgrading: func() bool { return n.clusterVersion() < uint32(o.NewestVersion) },
+		Proxies: proxies, Outgoing: n.outgoing, Hooks: n.hooks, Mail: mail.Accounts(n.sender, o.Rand), Format: text.HTML, PausedMail: n.pausedEffects, Upgrading: func() bool { return n.clusterVersion() < uint32(o.NewestVersion) },
 	}, o.Gateway))
 	n.serveOps(registry)
 	n.server = &http.Server{
@@ -178,6 +180,7 @@ func (n *Node) startCore(ctx context.Context, registry prometheus.Registerer, m 
 	if n.peers != nil {
 		n.answerPurged()
 		n.answerPaused()
+		n.answerAttempts()
 		if err := n.peers.bind(n.replicas, n.core); err != nil {
 			return errors.Join(err, n.stopCore())
 		}
@@ -215,6 +218,7 @@ const readyWithin = 30 * time.Second
 func (n *Node) openCore(store *journal.Store, registry prometheus.Registerer) (err error) {
 	o := &n.opts
 	n.sender = send.New(changed(send.Options{Now: o.Now, Zone: zone.OrUTC, ChatURL: n.conf.PublicURL, Clustered: o.Clustered, Logger: n.log}, o.Mail))
+	n.hooks = webhook.New(webhook.Options{Client: n.outgoing, Now: o.Now, Logger: n.log, Registerer: registry, AskOthers: n.askAttempts})
 	a := actornode.Options{
 		Handlers: n.handlers(),
 		Types:    o.Types, Newest: uint32(o.NewestVersion), ClusterVersion: n.clusterVersion,
@@ -245,6 +249,7 @@ func (n *Node) openCore(store *journal.Store, registry prometheus.Registerer) (e
 		return err
 	}
 	n.actors, n.sender.Backend = n.core.Actors, n.core.Actors
+	n.hooks.Backend = n.core.Actors
 	n.purges.Log = n.replicas
 	return nil
 }

@@ -5,8 +5,6 @@ import (
 	"context"
 	"math"
 	"strconv"
-	"sync"
-	"sync/atomic"
 	"time"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
@@ -97,28 +95,14 @@ func (n *Node) answerPaused() {
 	n.peers.requests.Answer(questionPaused, func(id.ID, []byte) ([]byte, error) { return []byte(strconv.Itoa(n.actors.PausedEffects())), nil })
 }
 
-// pausedEffects returns how many e-mails wait for the end of the pause, on all nodes that answer within two seconds.
+// pausedEffects returns how many e-mails and other effects wait for the end of the pause, on all nodes that answer.
 func (n *Node) pausedEffects(ctx context.Context) int {
-	if n.peers == nil {
-		return n.actors.PausedEffects()
+	all := n.actors.PausedEffects()
+	for _, answer := range n.askOthers(ctx, questionPaused, nil) {
+		count, _ := strconv.Atoi(string(answer)) // 0 if it is no number
+		all += count
 	}
-	ctx, cancel := context.WithTimeout(ctx, 2*time.Second)
-	defer cancel()
-	var others atomic.Int64
-	var asked sync.WaitGroup
-	view, _ := n.peers.members.Load().View()
-	for _, m := range view.Members {
-		if !m.Alive || m.ID == n.peers.node {
-			continue
-		}
-		asked.Go(func() {
-			answer, _ := n.peers.requests.Ask(ctx, m.ID, questionPaused, nil)
-			count, _ := strconv.ParseInt(string(answer), 10, 64) // 0 without an answer
-			others.Add(count)
-		})
-	}
-	asked.Wait()
-	return n.actors.PausedEffects() + int(others.Load())
+	return all
 }
 
 // subscribed returns the agents who get Web Push from this node.

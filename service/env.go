@@ -46,6 +46,8 @@ type Env struct {
 	Mail Mail
 	// Outgoing sends requests to integrations.
 	Outgoing *outgoing.Client
+	// Hooks sends signed requests; nil: there are none.
+	Hooks Hooks
 	// Intake reads received e-mails. It is set before the first one is stored.
 	Intake Intake
 	// PausedMail returns how many e-mails of the cluster wait for the end of the pause. It may block; nil: none.

@@ -189,10 +189,7 @@ func card(ctx context.Context, x *Exec, b *protocol.OfContact) (*protocol.CardOK
 	case len(rows) == 0:
 		return nil, protocol.NewError(protocol.NotFound)
 	}
-	ok := &protocol.CardOK{Contact: protocol.Contact{
-		ID: id.Format(id.Contact, id.FromBytes(v.Id)), Name: v.Name, Email: v.Email, EmailProven: v.EmailProven, Verified: v.Verified, SiteID: v.SiteId, Since: v.Since,
-		Labels: wire.Labels(v.Labels), Attributes: wire.Values(v.Attributes),
-	}, Conversations: []protocol.Row{}, MaybeSame: []protocol.Row{}, Merged: x.merged(ctx, v)}
+	ok := &protocol.CardOK{Contact: wire.Contact(v), Conversations: []protocol.Row{}, MaybeSame: []protocol.Row{}, Merged: x.merged(ctx, v)}
 	if !x.Caller.can(conversationRead) { // a row has the subject and the last message
 		return ok, nil
 	}

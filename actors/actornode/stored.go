@@ -40,13 +40,13 @@ func (s *Stored) Events(fromSeq uint64, limit int) ([]journal.Event, error) {
 }
 
 // Pending sorts the entity's unanswered effects. outside are those that a Handler executes, and onEntities reports whether there
-// are others. The effect of an erasure counts as neither.
+// are others. The effect of an erasure counts as neither. Nor do deliveries to webhooks, which have no text and tell of the erasure.
 func (s *Stored) Pending(effects []journal.Effect) (outside []journal.EffectRef, onEntities bool) {
 	for _, e := range effects {
 		var sent entity.Effect
 		_ = sent.UnmarshalVT(e.Data) // an effect that cannot be read is on an entity of a newer version
 		switch to := id.Kind(sent.Kind); {
-		case to == id.Erasure:
+		case to == id.Erasure, to == id.Webhook:
 		case s.node.host.Handlers.Has(to):
 			outside = append(outside, journal.EffectRef{Entity: s.ref, Seq: e.Seq})
 		default:

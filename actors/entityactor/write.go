@@ -4,6 +4,7 @@ import (
 	"encoding/binary"
 	"fmt"
 	"runtime/debug"
+	"slices"
 	"time"
 
 	"parley/actors"
@@ -11,6 +12,7 @@ import (
 	"parley/engine/entity"
 	"parley/engine/event"
 	"parley/engine/id"
+	"parley/engine/webhook"
 )
 
 // flight returns a new batch that is based on the current state.
@@ -38,6 +40,9 @@ func (e *entityActor) write(c *Call, out entity.Outcome, f *flight, now time.Tim
 	switch e.ref.Kind {
 	case id.Conversation, id.Agent, id.Queue, id.Contact: // other kinds may change messages that their state shares with an event
 		b.Decoded = events
+	}
+	if deliveries := webhook.Effects(e.lease.host.Node.Config(), events); deliveries != nil {
+		out.Effects = slices.Concat(out.Effects, deliveries)
 	}
 	for i := range out.Effects {
 		if err := e.effect(&out.Effects[i], b); err != nil {

@@ -15,6 +15,8 @@ type Change struct {
 	rooms  bool    // settings or a queue have changed, which may affect the capacity of all agents
 	routes bool    // waiting conversations may be served by other queues
 	limits bool    // the limit of conversations per agent has changed, for the centre or a queue
+
+	integrations []id.Ref // those that existed before and have changed
 }
 
 // Compare compares two configurations. It is called once for the whole node. If every shard compared all agents, creating a
@@ -34,6 +36,11 @@ func Compare(old, now *centre.Config) *Change {
 		x.agents = append(x.agents, i)
 		if before != nil {
 			x.known = append(x.known, i)
+		}
+	}
+	for i, before := range old.Integrations {
+		if now.Integrations[i] != before {
+			x.integrations = append(x.integrations, before.Ref())
 		}
 	}
 	return x
@@ -60,6 +67,9 @@ func (s *shardActor) configured(x *Change) {
 		s.pools[p].configure(c, x)
 	}
 	s.wakeAgents(c, x)
+	if x != nil && x.integrations != nil {
+		s.outbox.retryOn(x.integrations)
+	}
 	for _, t := range s.publisher.topics {
 		s.publisher.scheduleView(t)
 	}

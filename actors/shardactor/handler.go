@@ -1,31 +1,54 @@
 package shardactor
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"runtime/debug"
 	"sync"
+	"time"
 
 	"parley/actors"
 	"parley/engine/entity"
 	"parley/engine/id"
 )
 
-// maxHandled is the number of effects that a node executes outside the engine at the same time. Further effects wait.
-const maxHandled = 64
+const (
+	// maxHandled is the number of effects of one pool that a node executes at the same time. Further effects wait.
+	maxHandled = 64
+	// slowAfter is when an effect stops counting towards maxHandled, as far as its handler's Parallel allows. A fast receiver thus gets few
+	// connections, and calls that hang do not hold up the others.
+	slowAfter = 250 * time.Millisecond
+)
 
 // handlers executes effects outside the engine. Each effect in progress has its own goroutine.
 type handlers struct {
 	of     map[id.Kind]*actors.Handler
-	slots  chan struct{}
 	ctx    context.Context
 	cancel context.CancelFunc
 	done   sync.WaitGroup
+
+	mu    sync.Mutex
+	pools map[id.Ref]*pool // by target, or by its kind alone
+}
+
+// pool has the effects that share slots.
+type pool struct {
+	waiting       []job
+	running, slow int
+}
+
+// job is one attempt of an effect.
+type job struct {
+	lease  context.Context
+	to     *actors.Handler
+	effect *effect
+	answer func(actors.Answer)
 }
 
 func NewHandlers(list []actors.Handler) *handlers {
-	h := &handlers{of: map[id.Kind]*actors.Handler{}, slots: make(chan struct{}, maxHandled)}
+	h := &handlers{of: map[id.Kind]*actors.Handler{}, pools: map[id.Ref]*pool{}}
 	for i := range list {
 		h.of[list[i].Kind] = &list[i]
 	}
@@ -44,23 +67,54 @@ func (h *handlers) Close() {
 // do executes an effect. lease ends when this node stops or does not lead the shard any more: the next leader executes the effect
 // then. answer must not block. It is not called after the end of the lease.
 func (h *handlers) do(lease context.Context, to *actors.Handler, x *effect, answer func(actors.Answer)) {
-	h.done.Go(func() {
-		select {
-		case h.slots <- struct{}{}:
-			defer func() { <-h.slots }()
-		case <-lease.Done():
-			return
+	key := id.Ref{Kind: to.Kind}
+	if to.Parallel > 0 {
+		key = x.send.Target
+	}
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	p := h.pools[key]
+	if p == nil {
+		p = &pool{}
+		h.pools[key] = p
+	}
+	p.waiting = append(p.waiting, job{lease, to, x, answer})
+	h.start(p)
+}
+
+// start starts the waiting effects for which there are slots. It needs the lock.
+func (h *handlers) start(p *pool) {
+	for len(p.waiting) > 0 && p.running-p.slow < maxHandled && p.running < cmp.Or(p.waiting[0].to.Parallel, maxHandled) {
+		j := p.waiting[0]
+		p.waiting[0], p.waiting = job{}, p.waiting[1:]
+		if j.lease.Err() == nil {
+			p.running++
+			h.done.Go(func() { h.run(p, j) })
 		}
-		if lease.Err() != nil { // select may choose either if both are ready
-			return
-		}
-		ctx, cancel := context.WithTimeout(lease, to.Retry.Timeout)
-		a := execute(ctx, to, x)
-		cancel()
-		if lease.Err() == nil {
-			answer(a)
+	}
+}
+
+func (h *handlers) run(p *pool, j job) {
+	slow, ended := 0, false
+	timer := time.AfterFunc(slowAfter, func() {
+		h.mu.Lock()
+		defer h.mu.Unlock()
+		if !ended {
+			slow, p.slow = 1, p.slow+1
+			h.start(p)
 		}
 	})
+	ctx, cancel := context.WithTimeout(j.lease, j.to.Retry.Timeout)
+	a := execute(ctx, j.to, j.effect)
+	cancel()
+	timer.Stop()
+	if j.lease.Err() == nil {
+		j.answer(a)
+	}
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	ended, p.running, p.slow = true, p.running-1, p.slow-slow
+	h.start(p)
 }
 
 func execute(ctx context.Context, h *actors.Handler, x *effect) (a actors.Answer) {

@@ -1,6 +1,7 @@
 package shardactor
 
 import (
+	"errors"
 	"maps"
 	"slices"
 	"time"
@@ -80,6 +81,16 @@ func (o *outbox) follow(b *journal.Batch) {
 	}
 }
 
+// retryOn repeats at once the effects on integrations that have changed, because the change may be the remedy.
+func (o *outbox) retryOn(changed []id.Ref) {
+	for _, x := range o.effects {
+		if x.waits && slices.Contains(changed, x.lane.target) {
+			x.due = time.Time{}
+			o.send(x)
+		}
+	}
+}
+
 // hurry repeats at once the effects that have the source and the target of a new one, if their handler wants that.
 func (o *outbox) hurry(fresh *effect) {
 	h := o.handler(fresh)
@@ -102,10 +113,18 @@ func (o *outbox) add(ref journal.EffectRef, data []byte) {
 	x.send, x.err = o.s.lease.host.decodeEffect(data)
 	x.lane = lane{source: ref.Entity, target: x.send.Target, subject: x.send.Subject}
 	o.effects[ref] = x
-	o.s.lease.host.Metrics.effects.Inc()
+	o.count(x, 1)
 	o.lanes[x.lane] = append(o.lanes[x.lane], x)
 	if len(o.lanes[x.lane]) == 1 {
 		o.send(x)
+	}
+}
+
+// count notes that an effect enters or leaves the outbox.
+func (o *outbox) count(x *effect, by int) {
+	o.s.lease.host.Metrics.effects.Add(float64(by))
+	if h := o.handler(x); h != nil && h.Waiting != nil {
+		h.Waiting(x.send.Target, by)
 	}
 }
 
@@ -198,12 +217,19 @@ func (o *outbox) handler(x *effect) *actors.Handler {
 	return o.s.lease.host.Handlers.of[x.send.Target.Kind]
 }
 
+// detached reports whether the source of an effect gets no verdict.
+func (o *outbox) detached(x *effect) bool {
+	h := o.handler(x)
+	return h != nil && h.Detached
+}
+
 // answer handles the answer of the target: either a decision, or an error after which the effect is sent again.
 func (o *outbox) answer(x *effect, a actors.Answer) {
 	if !o.live(x) || x.answered {
 		return
 	}
 	now, retry, lasting := o.s.lease.host.Now(), entityRetry, false
+	asked, _ := errors.AsType[*actors.RetryError](a.Err)
 	if a.Err != nil {
 		x.why = a.Err.Error()
 	}
@@ -217,7 +243,7 @@ func (o *outbox) answer(x *effect, a actors.Answer) {
 	case a.Err == nil:
 		x.answered = true
 		o.next(x)
-		if a.Refusal == nil && o.s.lease.host.IgnoresDone(x.ref.Entity.Kind, x.send) {
+		if o.detached(x) || a.Refusal == nil && o.s.lease.host.IgnoresDone(x.ref.Entity.Kind, x.send) {
 			o.finish(x, now)
 			return
 		}
@@ -231,6 +257,8 @@ func (o *outbox) answer(x *effect, a actors.Answer) {
 		}
 		o.tell(x, v, 0)
 		return
+	case asked != nil:
+		x.failing, retry = time.Time{}, actors.RetryPolicy{First: asked.After, Most: asked.After}
 	case lasting, a.Err == actors.ErrInternal, a.Err == actors.ErrQuarantined, a.Err == actors.ErrKeyReused:
 		if x.failing.IsZero() {
 			x.failing = now
@@ -279,7 +307,9 @@ func (o *outbox) park(x *effect) {
 	o.s.lease.host.Metrics.parked.Inc()
 	o.s.log().Error("an effect is parked", "source", x.ref.Entity, "seq", x.ref.Seq, "target", x.send.Target)
 	o.next(x)
-	o.tell(x, &entity.Answered{Seq: x.ref.Seq, Effect: x.send, Code: entity.CodeParked}, 0)
+	if !o.detached(x) {
+		o.tell(x, &entity.Answered{Seq: x.ref.Seq, Effect: x.send, Code: entity.CodeParked}, 0)
+	}
 }
 
 // retry sends a parked effect again.
@@ -301,7 +331,11 @@ func (o *outbox) next(x *effect) {
 		if y != x {
 			continue
 		}
-		q = append(q[:i:i], q[i+1:]...)
+		if i == 0 { // without a copy, because a lane grows long while its target is down
+			q[0], q = nil, q[1:]
+		} else {
+			q = slices.Delete(q, i, i+1)
+		}
 		if len(q) == 0 {
 			delete(o.lanes, x.lane)
 		} else {
@@ -393,7 +427,7 @@ func (o *outbox) remove(ref journal.EffectRef) {
 	if x.parked {
 		o.s.lease.host.Metrics.parked.Dec()
 	}
-	o.s.lease.host.Metrics.effects.Dec()
+	o.count(x, -1)
 	o.next(x)
 }
 
@@ -401,7 +435,7 @@ func (o *outbox) remove(ref journal.EffectRef) {
 func (o *outbox) close() {
 	m := o.s.lease.host.Metrics
 	for _, x := range o.effects {
-		m.effects.Dec()
+		o.count(x, -1)
 		if x.parked {
 			m.parked.Dec()
 		}

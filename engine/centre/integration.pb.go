@@ -248,9 +248,10 @@ func (x *Salts) GetPreviousUntil() int64 {
 // Webhook gets the events of the centre.
 type Webhook struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	Events        []string               `protobuf:"bytes,1,rep,name=events,proto3" json:"events,omitempty"`                // their types, sorted; * = all
-	Notes         bool                   `protobuf:"varint,2,opt,name=notes,proto3" json:"notes,omitempty"`                 // it gets internal notes too
-	GoneAt        int64                  `protobuf:"varint,3,opt,name=gone_at,json=goneAt,proto3" json:"gone_at,omitempty"` // unix ms; it is disabled because it answered with the status 410 then
+	Events        []string               `protobuf:"bytes,1,rep,name=events,proto3" json:"events,omitempty"`                           // their types, sorted; * = all
+	Notes         bool                   `protobuf:"varint,2,opt,name=notes,proto3" json:"notes,omitempty"`                            // it gets internal notes too
+	StoppedAt     int64                  `protobuf:"varint,3,opt,name=stopped_at,json=stoppedAt,proto3" json:"stopped_at,omitempty"`   // unix ms; the cluster has disabled it then
+	StoppedWhy    string                 `protobuf:"bytes,4,opt,name=stopped_why,json=stoppedWhy,proto3" json:"stopped_why,omitempty"` // gone or backlog
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -299,11 +300,18 @@ func (x *Webhook) GetNotes() bool {
 	return false
 }
 
-func (x *Webhook) GetGoneAt() int64 {
+func (x *Webhook) GetStoppedAt() int64 {
 	if x != nil {
-		return x.GoneAt
+		return x.StoppedAt
 	}
 	return 0
+}
+
+func (x *Webhook) GetStoppedWhy() string {
+	if x != nil {
+		return x.StoppedWhy
+	}
+	return ""
 }
 
 // Bot answers customers before an agent does.
@@ -438,11 +446,14 @@ const file_engine_centre_integration_proto_rawDesc = "" +
 	"\x05Salts\x12\x18\n" +
 	"\acurrent\x18\x01 \x01(\fR\acurrent\x12\x1a\n" +
 	"\bprevious\x18\x02 \x01(\fR\bprevious\x12%\n" +
-	"\x0eprevious_until\x18\x03 \x01(\x03R\rpreviousUntil\"P\n" +
+	"\x0eprevious_until\x18\x03 \x01(\x03R\rpreviousUntil\"w\n" +
 	"\aWebhook\x12\x16\n" +
 	"\x06events\x18\x01 \x03(\tR\x06events\x12\x14\n" +
-	"\x05notes\x18\x02 \x01(\bR\x05notes\x12\x17\n" +
-	"\agone_at\x18\x03 \x01(\x03R\x06goneAt\"\x05\n" +
+	"\x05notes\x18\x02 \x01(\bR\x05notes\x12\x1d\n" +
+	"\n" +
+	"stopped_at\x18\x03 \x01(\x03R\tstoppedAt\x12\x1f\n" +
+	"\vstopped_why\x18\x04 \x01(\tR\n" +
+	"stoppedWhy\"\x05\n" +
 	"\x03Bot\"\v\n" +
 	"\tConnector\"\a\n" +
 	"\x05PanelB\x16Z\x14parley/engine/centreb\x06proto3"

@@ -285,8 +285,15 @@ func (m *Webhook) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
 	}
-	if m.GoneAt != 0 {
-		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.GoneAt))
+	if len(m.StoppedWhy) > 0 {
+		i -= len(m.StoppedWhy)
+		copy(dAtA[i:], m.StoppedWhy)
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(len(m.StoppedWhy)))
+		i--
+		dAtA[i] = 0x22
+	}
+	if m.StoppedAt != 0 {
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.StoppedAt))
 		i--
 		dAtA[i] = 0x18
 	}
@@ -538,8 +545,12 @@ func (m *Webhook) SizeVT() (n int) {
 	if m.Notes {
 		n += 2
 	}
-	if m.GoneAt != 0 {
-		n += 1 + protohelpers.SizeOfVarint(uint64(m.GoneAt))
+	if m.StoppedAt != 0 {
+		n += 1 + protohelpers.SizeOfVarint(uint64(m.StoppedAt))
+	}
+	l = len(m.StoppedWhy)
+	if l > 0 {
+		n += 1 + l + protohelpers.SizeOfVarint(uint64(l))
 	}
 	n += len(m.unknownFields)
 	return n
@@ -1185,9 +1196,9 @@ func (m *Webhook) UnmarshalVT(dAtA []byte) error {
 			m.Notes = bool(v != 0)
 		case 3:
 			if wireType != 0 {
-				return fmt.Errorf("proto: wrong wireType = %d for field GoneAt", wireType)
+				return fmt.Errorf("proto: wrong wireType = %d for field StoppedAt", wireType)
 			}
-			m.GoneAt = 0
+			m.StoppedAt = 0
 			for shift := uint(0); ; shift += 7 {
 				if shift >= 64 {
 					return protohelpers.ErrIntOverflow
@@ -1197,11 +1208,43 @@ func (m *Webhook) UnmarshalVT(dAtA []byte) error {
 				}
 				b := dAtA[iNdEx]
 				iNdEx++
-				m.GoneAt |= int64(b&0x7F) << shift
+				m.StoppedAt |= int64(b&0x7F) << shift
 				if b < 0x80 {
 					break
 				}
 			}
+		case 4:
+			if wireType != 2 {
+				return fmt.Errorf("proto: wrong wireType = %d for field StoppedWhy", wireType)
+			}
+			var stringLen uint64
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				stringLen |= uint64(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			intStringLen := int(stringLen)
+			if intStringLen < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			postIndex := iNdEx + intStringLen
+			if postIndex < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			if postIndex > l {
+				return io.ErrUnexpectedEOF
+			}
+			m.StoppedWhy = string(dAtA[iNdEx:postIndex])
+			iNdEx = postIndex
 		default:
 			iNdEx = preIndex
 			skippy, err := protohelpers.Skip(dAtA[iNdEx:])

@@ -71,9 +71,9 @@ func (m *Machine) changedIntegration(c *cfg.ChangeIntegration, env *entity.Env) 
 		if !bytes.Equal(what.Secret.GetSalt(), i.GetSalts().GetCurrent()) {
 			i.Salts = &centre.Salts{Current: what.Secret.GetSalt(), Previous: i.GetSalts().GetCurrent(), PreviousUntil: env.Now.UnixMilli() + what.Secret.GetOverlapMs()}
 		}
-	case *cfg.ChangeIntegration_GoneUrl:
-		if w := i.GetWebhook(); w != nil && i.Url == what.GoneUrl && !i.Disabled {
-			i.Disabled, w.GoneAt = true, env.Now.UnixMilli()
+	case *cfg.ChangeIntegration_Stop:
+		if w := i.GetWebhook(); w != nil && i.Url == what.Stop.GetUrl() && !i.Disabled {
+			i.Disabled, w.StoppedAt, w.StoppedWhy = true, env.Now.UnixMilli(), what.Stop.GetWhy()
 		}
 	}
 	return i, nil

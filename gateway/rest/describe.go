@@ -3,6 +3,7 @@ package rest
 import (
 	"encoding/json"
 	"fmt"
+	"maps"
 	"net/http"
 	"reflect"
 	"slices"
@@ -41,6 +42,35 @@ func (a *API) describe() {
 	}
 	a.union(reflect.TypeFor[protocol.Event](), protocol.Events)
 	a.union(reflect.TypeFor[protocol.Push](), protocol.Pushes)
+	a.webhooks()
+}
+
+// webhooks describes the requests that webhooks get.
+func (a *API) webhooks() {
+	doc := a.doc.OpenAPI()
+	doc.Webhooks = map[string]*huma.PathItem{}
+	header := func(name, does string) *huma.Param {
+		return &huma.Param{Name: name, In: "header", Required: true, Description: does, Schema: &huma.Schema{Type: "string"}}
+	}
+	headers := []*huma.Param{
+		header("webhook-id", "The same in every attempt"), header("webhook-timestamp", "Of the attempt, in Unix seconds"),
+		header("webhook-signature", "As Standard Webhooks prescribes"),
+	}
+	for _, h := range protocol.Hooks {
+		body, data := huma.SchemaFromType(doc.Components.Schemas, reflect.TypeFor[protocol.Hook]()), a.schema(reflect.TypeOf(h.Data))
+		if of, ok := h.Data.(protocol.ConvData); ok {
+			data = huma.SchemaFromType(doc.Components.Schemas, reflect.TypeOf(of))
+			own := huma.SchemaFromType(doc.Components.Schemas, reflect.TypeOf(of.Body))
+			maps.Copy(data.Properties, own.Properties)
+			data.Required = append(data.Required, own.Required...)
+		}
+		body.Properties["type"], body.Properties["data"] = &huma.Schema{Type: "string", Enum: []any{h.Type}}, data
+		doc.Webhooks[h.Type] = &huma.PathItem{Post: &huma.Operation{
+			Summary: h.Doc, Parameters: headers,
+			RequestBody: &huma.RequestBody{Required: true, Content: map[string]*huma.MediaType{"application/json": {Schema: body}}},
+			Responses:   map[string]*huma.Response{"2XX": {Description: "The event is taken. After any other answer it is sent again."}, "410": {Description: "The webhook is disabled."}},
+		}}
+	}
 }
 
 // frames are types that are only sent over the WebSocket. They are included in the document because the TypeScript types are

@@ -403,7 +403,7 @@ type ChangeIntegration struct {
 	//
 	//	*ChangeIntegration_Delete
 	//	*ChangeIntegration_Secret
-	//	*ChangeIntegration_GoneUrl
+	//	*ChangeIntegration_Stop
 	What          isChangeIntegration_What `protobuf_oneof:"what"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -471,13 +471,13 @@ func (x *ChangeIntegration) GetSecret() *NewSecret {
 	return nil
 }
 
-func (x *ChangeIntegration) GetGoneUrl() string {
+func (x *ChangeIntegration) GetStop() *StopWebhook {
 	if x != nil {
-		if x, ok := x.What.(*ChangeIntegration_GoneUrl); ok {
-			return x.GoneUrl
+		if x, ok := x.What.(*ChangeIntegration_Stop); ok {
+			return x.Stop
 		}
 	}
-	return ""
+	return nil
 }
 
 type isChangeIntegration_What interface {
@@ -492,15 +492,67 @@ type ChangeIntegration_Secret struct {
 	Secret *NewSecret `protobuf:"bytes,3,opt,name=secret,proto3,oneof"`
 }
 
-type ChangeIntegration_GoneUrl struct {
-	GoneUrl string `protobuf:"bytes,4,opt,name=gone_url,json=goneUrl,proto3,oneof"` // it has answered with the status 410 at this address
+type ChangeIntegration_Stop struct {
+	Stop *StopWebhook `protobuf:"bytes,4,opt,name=stop,proto3,oneof"` // from the cluster
 }
 
 func (*ChangeIntegration_Delete) isChangeIntegration_What() {}
 
 func (*ChangeIntegration_Secret) isChangeIntegration_What() {}
 
-func (*ChangeIntegration_GoneUrl) isChangeIntegration_What() {}
+func (*ChangeIntegration_Stop) isChangeIntegration_What() {}
+
+type StopWebhook struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Url           string                 `protobuf:"bytes,1,opt,name=url,proto3" json:"url,omitempty"` // it stays enabled if it has another address now
+	Why           string                 `protobuf:"bytes,2,opt,name=why,proto3" json:"why,omitempty"` // as in centre.Webhook
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *StopWebhook) Reset() {
+	*x = StopWebhook{}
+	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[2]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *StopWebhook) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*StopWebhook) ProtoMessage() {}
+
+func (x *StopWebhook) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[2]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use StopWebhook.ProtoReflect.Descriptor instead.
+func (*StopWebhook) Descriptor() ([]byte, []int) {
+	return file_engine_msg_cfg_cfg_proto_rawDescGZIP(), []int{2}
+}
+
+func (x *StopWebhook) GetUrl() string {
+	if x != nil {
+		return x.Url
+	}
+	return ""
+}
+
+func (x *StopWebhook) GetWhy() string {
+	if x != nil {
+		return x.Why
+	}
+	return ""
+}
 
 type NewSecret struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -512,7 +564,7 @@ type NewSecret struct {
 
 func (x *NewSecret) Reset() {
 	*x = NewSecret{}
-	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[2]
+	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[3]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -524,7 +576,7 @@ func (x *NewSecret) String() string {
 func (*NewSecret) ProtoMessage() {}
 
 func (x *NewSecret) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[2]
+	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[3]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -537,7 +589,7 @@ func (x *NewSecret) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NewSecret.ProtoReflect.Descriptor instead.
 func (*NewSecret) Descriptor() ([]byte, []int) {
-	return file_engine_msg_cfg_cfg_proto_rawDescGZIP(), []int{2}
+	return file_engine_msg_cfg_cfg_proto_rawDescGZIP(), []int{3}
 }
 
 func (x *NewSecret) GetSalt() []byte {
@@ -567,7 +619,7 @@ type PutMember struct {
 
 func (x *PutMember) Reset() {
 	*x = PutMember{}
-	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[3]
+	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[4]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -579,7 +631,7 @@ func (x *PutMember) String() string {
 func (*PutMember) ProtoMessage() {}
 
 func (x *PutMember) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[3]
+	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[4]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -592,7 +644,7 @@ func (x *PutMember) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PutMember.ProtoReflect.Descriptor instead.
 func (*PutMember) Descriptor() ([]byte, []int) {
-	return file_engine_msg_cfg_cfg_proto_rawDescGZIP(), []int{3}
+	return file_engine_msg_cfg_cfg_proto_rawDescGZIP(), []int{4}
 }
 
 func (x *PutMember) GetQueue() []byte {
@@ -634,7 +686,7 @@ type ShutQueue struct {
 
 func (x *ShutQueue) Reset() {
 	*x = ShutQueue{}
-	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[4]
+	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -646,7 +698,7 @@ func (x *ShutQueue) String() string {
 func (*ShutQueue) ProtoMessage() {}
 
 func (x *ShutQueue) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[4]
+	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -659,7 +711,7 @@ func (x *ShutQueue) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ShutQueue.ProtoReflect.Descriptor instead.
 func (*ShutQueue) Descriptor() ([]byte, []int) {
-	return file_engine_msg_cfg_cfg_proto_rawDescGZIP(), []int{4}
+	return file_engine_msg_cfg_cfg_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *ShutQueue) GetQueue() []byte {
@@ -686,7 +738,7 @@ type Pause struct {
 
 func (x *Pause) Reset() {
 	*x = Pause{}
-	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[5]
+	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -698,7 +750,7 @@ func (x *Pause) String() string {
 func (*Pause) ProtoMessage() {}
 
 func (x *Pause) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[5]
+	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -711,7 +763,7 @@ func (x *Pause) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Pause.ProtoReflect.Descriptor instead.
 func (*Pause) Descriptor() ([]byte, []int) {
-	return file_engine_msg_cfg_cfg_proto_rawDescGZIP(), []int{5}
+	return file_engine_msg_cfg_cfg_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *Pause) GetBackupAt() int64 {
@@ -730,7 +782,7 @@ type Resume struct {
 
 func (x *Resume) Reset() {
 	*x = Resume{}
-	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[6]
+	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -742,7 +794,7 @@ func (x *Resume) String() string {
 func (*Resume) ProtoMessage() {}
 
 func (x *Resume) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[6]
+	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -755,7 +807,7 @@ func (x *Resume) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Resume.ProtoReflect.Descriptor instead.
 func (*Resume) Descriptor() ([]byte, []int) {
-	return file_engine_msg_cfg_cfg_proto_rawDescGZIP(), []int{6}
+	return file_engine_msg_cfg_cfg_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *Resume) GetWithhold() bool {
@@ -774,7 +826,7 @@ type Reply struct {
 
 func (x *Reply) Reset() {
 	*x = Reply{}
-	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[7]
+	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -786,7 +838,7 @@ func (x *Reply) String() string {
 func (*Reply) ProtoMessage() {}
 
 func (x *Reply) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[7]
+	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -799,7 +851,7 @@ func (x *Reply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reply.ProtoReflect.Descriptor instead.
 func (*Reply) Descriptor() ([]byte, []int) {
-	return file_engine_msg_cfg_cfg_proto_rawDescGZIP(), []int{7}
+	return file_engine_msg_cfg_cfg_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *Reply) GetVersion() uint64 {
@@ -832,7 +884,7 @@ type Event struct {
 
 func (x *Event) Reset() {
 	*x = Event{}
-	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[8]
+	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -844,7 +896,7 @@ func (x *Event) String() string {
 func (*Event) ProtoMessage() {}
 
 func (x *Event) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[8]
+	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -857,7 +909,7 @@ func (x *Event) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Event.ProtoReflect.Descriptor instead.
 func (*Event) Descriptor() ([]byte, []int) {
-	return file_engine_msg_cfg_cfg_proto_rawDescGZIP(), []int{8}
+	return file_engine_msg_cfg_cfg_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *Event) GetBody() isEvent_Body {
@@ -1061,7 +1113,7 @@ type Head struct {
 
 func (x *Head) Reset() {
 	*x = Head{}
-	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[9]
+	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1073,7 +1125,7 @@ func (x *Head) String() string {
 func (*Head) ProtoMessage() {}
 
 func (x *Head) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[9]
+	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1086,7 +1138,7 @@ func (x *Head) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Head.ProtoReflect.Descriptor instead.
 func (*Head) Descriptor() ([]byte, []int) {
-	return file_engine_msg_cfg_cfg_proto_rawDescGZIP(), []int{9}
+	return file_engine_msg_cfg_cfg_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *Head) GetVersion() uint64 {
@@ -1129,13 +1181,16 @@ const file_engine_msg_cfg_cfg_proto_rawDesc = "" +
 	"\x06create\x18\x92\x03 \x01(\bR\x06create\x12\x1e\n" +
 	"\n" +
 	"token_hash\x18\xea\a \x01(\tR\ttokenHashB\x06\n" +
-	"\x04body\"\x93\x01\n" +
+	"\x04body\"\xa5\x01\n" +
 	"\x11ChangeIntegration\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\x12\x18\n" +
 	"\x06delete\x18\x02 \x01(\bH\x00R\x06delete\x12/\n" +
-	"\x06secret\x18\x03 \x01(\v2\x15.parley.cfg.NewSecretH\x00R\x06secret\x12\x1b\n" +
-	"\bgone_url\x18\x04 \x01(\tH\x00R\agoneUrlB\x06\n" +
-	"\x04what\">\n" +
+	"\x06secret\x18\x03 \x01(\v2\x15.parley.cfg.NewSecretH\x00R\x06secret\x12-\n" +
+	"\x04stop\x18\x04 \x01(\v2\x17.parley.cfg.StopWebhookH\x00R\x04stopB\x06\n" +
+	"\x04what\"1\n" +
+	"\vStopWebhook\x12\x10\n" +
+	"\x03url\x18\x01 \x01(\tR\x03url\x12\x10\n" +
+	"\x03why\x18\x02 \x01(\tR\x03why\">\n" +
 	"\tNewSecret\x12\x12\n" +
 	"\x04salt\x18\x01 \x01(\fR\x04salt\x12\x1d\n" +
 	"\n" +
@@ -1184,69 +1239,71 @@ func file_engine_msg_cfg_cfg_proto_rawDescGZIP() []byte {
 	return file_engine_msg_cfg_cfg_proto_rawDescData
 }
 
-var file_engine_msg_cfg_cfg_proto_msgTypes = make([]protoimpl.MessageInfo, 10)
+var file_engine_msg_cfg_cfg_proto_msgTypes = make([]protoimpl.MessageInfo, 11)
 var file_engine_msg_cfg_cfg_proto_goTypes = []any{
 	(*Command)(nil),            // 0: parley.cfg.Command
 	(*ChangeIntegration)(nil),  // 1: parley.cfg.ChangeIntegration
-	(*NewSecret)(nil),          // 2: parley.cfg.NewSecret
-	(*PutMember)(nil),          // 3: parley.cfg.PutMember
-	(*ShutQueue)(nil),          // 4: parley.cfg.ShutQueue
-	(*Pause)(nil),              // 5: parley.cfg.Pause
-	(*Resume)(nil),             // 6: parley.cfg.Resume
-	(*Reply)(nil),              // 7: parley.cfg.Reply
-	(*Event)(nil),              // 8: parley.cfg.Event
-	(*Head)(nil),               // 9: parley.cfg.Head
-	(*centre.Settings)(nil),    // 10: parley.centre.Settings
-	(*centre.Pool)(nil),        // 11: parley.centre.Pool
-	(*centre.Queue)(nil),       // 12: parley.centre.Queue
-	(*centre.Inbox)(nil),       // 13: parley.centre.Inbox
-	(*centre.Agent)(nil),       // 14: parley.centre.Agent
-	(*centre.Label)(nil),       // 15: parley.centre.Label
-	(*centre.Attribute)(nil),   // 16: parley.centre.Attribute
-	(*centre.IdentityKey)(nil), // 17: parley.centre.IdentityKey
-	(*centre.Mailbox)(nil),     // 18: parley.centre.Mailbox
-	(*centre.APIKey)(nil),      // 19: parley.centre.APIKey
-	(*rules.Rule)(nil),         // 20: parley.rules.Rule
-	(*centre.Integration)(nil), // 21: parley.centre.Integration
-	(*centre.Override)(nil),    // 22: parley.centre.Override
+	(*StopWebhook)(nil),        // 2: parley.cfg.StopWebhook
+	(*NewSecret)(nil),          // 3: parley.cfg.NewSecret
+	(*PutMember)(nil),          // 4: parley.cfg.PutMember
+	(*ShutQueue)(nil),          // 5: parley.cfg.ShutQueue
+	(*Pause)(nil),              // 6: parley.cfg.Pause
+	(*Resume)(nil),             // 7: parley.cfg.Resume
+	(*Reply)(nil),              // 8: parley.cfg.Reply
+	(*Event)(nil),              // 9: parley.cfg.Event
+	(*Head)(nil),               // 10: parley.cfg.Head
+	(*centre.Settings)(nil),    // 11: parley.centre.Settings
+	(*centre.Pool)(nil),        // 12: parley.centre.Pool
+	(*centre.Queue)(nil),       // 13: parley.centre.Queue
+	(*centre.Inbox)(nil),       // 14: parley.centre.Inbox
+	(*centre.Agent)(nil),       // 15: parley.centre.Agent
+	(*centre.Label)(nil),       // 16: parley.centre.Label
+	(*centre.Attribute)(nil),   // 17: parley.centre.Attribute
+	(*centre.IdentityKey)(nil), // 18: parley.centre.IdentityKey
+	(*centre.Mailbox)(nil),     // 19: parley.centre.Mailbox
+	(*centre.APIKey)(nil),      // 20: parley.centre.APIKey
+	(*rules.Rule)(nil),         // 21: parley.rules.Rule
+	(*centre.Integration)(nil), // 22: parley.centre.Integration
+	(*centre.Override)(nil),    // 23: parley.centre.Override
 }
 var file_engine_msg_cfg_cfg_proto_depIdxs = []int32{
-	10, // 0: parley.cfg.Command.put_settings:type_name -> parley.centre.Settings
-	11, // 1: parley.cfg.Command.put_pool:type_name -> parley.centre.Pool
-	12, // 2: parley.cfg.Command.put_queue:type_name -> parley.centre.Queue
-	13, // 3: parley.cfg.Command.put_inbox:type_name -> parley.centre.Inbox
-	14, // 4: parley.cfg.Command.put_agent:type_name -> parley.centre.Agent
-	15, // 5: parley.cfg.Command.put_label:type_name -> parley.centre.Label
-	16, // 6: parley.cfg.Command.put_attribute:type_name -> parley.centre.Attribute
-	17, // 7: parley.cfg.Command.put_identity_key:type_name -> parley.centre.IdentityKey
-	18, // 8: parley.cfg.Command.put_mailbox:type_name -> parley.centre.Mailbox
-	3,  // 9: parley.cfg.Command.put_member:type_name -> parley.cfg.PutMember
-	4,  // 10: parley.cfg.Command.shut_queue:type_name -> parley.cfg.ShutQueue
-	19, // 11: parley.cfg.Command.create_api_key:type_name -> parley.centre.APIKey
-	5,  // 12: parley.cfg.Command.pause:type_name -> parley.cfg.Pause
-	6,  // 13: parley.cfg.Command.resume:type_name -> parley.cfg.Resume
-	20, // 14: parley.cfg.Command.put_rule:type_name -> parley.rules.Rule
-	21, // 15: parley.cfg.Command.put_integration:type_name -> parley.centre.Integration
+	11, // 0: parley.cfg.Command.put_settings:type_name -> parley.centre.Settings
+	12, // 1: parley.cfg.Command.put_pool:type_name -> parley.centre.Pool
+	13, // 2: parley.cfg.Command.put_queue:type_name -> parley.centre.Queue
+	14, // 3: parley.cfg.Command.put_inbox:type_name -> parley.centre.Inbox
+	15, // 4: parley.cfg.Command.put_agent:type_name -> parley.centre.Agent
+	16, // 5: parley.cfg.Command.put_label:type_name -> parley.centre.Label
+	17, // 6: parley.cfg.Command.put_attribute:type_name -> parley.centre.Attribute
+	18, // 7: parley.cfg.Command.put_identity_key:type_name -> parley.centre.IdentityKey
+	19, // 8: parley.cfg.Command.put_mailbox:type_name -> parley.centre.Mailbox
+	4,  // 9: parley.cfg.Command.put_member:type_name -> parley.cfg.PutMember
+	5,  // 10: parley.cfg.Command.shut_queue:type_name -> parley.cfg.ShutQueue
+	20, // 11: parley.cfg.Command.create_api_key:type_name -> parley.centre.APIKey
+	6,  // 12: parley.cfg.Command.pause:type_name -> parley.cfg.Pause
+	7,  // 13: parley.cfg.Command.resume:type_name -> parley.cfg.Resume
+	21, // 14: parley.cfg.Command.put_rule:type_name -> parley.rules.Rule
+	22, // 15: parley.cfg.Command.put_integration:type_name -> parley.centre.Integration
 	1,  // 16: parley.cfg.Command.change_integration:type_name -> parley.cfg.ChangeIntegration
-	2,  // 17: parley.cfg.ChangeIntegration.secret:type_name -> parley.cfg.NewSecret
-	22, // 18: parley.cfg.ShutQueue.override:type_name -> parley.centre.Override
-	10, // 19: parley.cfg.Event.settings_put:type_name -> parley.centre.Settings
-	11, // 20: parley.cfg.Event.pool_put:type_name -> parley.centre.Pool
-	12, // 21: parley.cfg.Event.queue_put:type_name -> parley.centre.Queue
-	13, // 22: parley.cfg.Event.inbox_put:type_name -> parley.centre.Inbox
-	14, // 23: parley.cfg.Event.agent_put:type_name -> parley.centre.Agent
-	15, // 24: parley.cfg.Event.label_put:type_name -> parley.centre.Label
-	16, // 25: parley.cfg.Event.attribute_put:type_name -> parley.centre.Attribute
-	17, // 26: parley.cfg.Event.identity_key_put:type_name -> parley.centre.IdentityKey
-	18, // 27: parley.cfg.Event.mailbox_put:type_name -> parley.centre.Mailbox
-	19, // 28: parley.cfg.Event.api_key_put:type_name -> parley.centre.APIKey
-	20, // 29: parley.cfg.Event.rule_put:type_name -> parley.rules.Rule
-	21, // 30: parley.cfg.Event.integration_put:type_name -> parley.centre.Integration
-	31, // [31:31] is the sub-list for method output_type
-	31, // [31:31] is the sub-list for method input_type
-	31, // [31:31] is the sub-list for extension type_name
-	31, // [31:31] is the sub-list for extension extendee
-	0,  // [0:31] is the sub-list for field type_name
+	3,  // 17: parley.cfg.ChangeIntegration.secret:type_name -> parley.cfg.NewSecret
+	2,  // 18: parley.cfg.ChangeIntegration.stop:type_name -> parley.cfg.StopWebhook
+	23, // 19: parley.cfg.ShutQueue.override:type_name -> parley.centre.Override
+	11, // 20: parley.cfg.Event.settings_put:type_name -> parley.centre.Settings
+	12, // 21: parley.cfg.Event.pool_put:type_name -> parley.centre.Pool
+	13, // 22: parley.cfg.Event.queue_put:type_name -> parley.centre.Queue
+	14, // 23: parley.cfg.Event.inbox_put:type_name -> parley.centre.Inbox
+	15, // 24: parley.cfg.Event.agent_put:type_name -> parley.centre.Agent
+	16, // 25: parley.cfg.Event.label_put:type_name -> parley.centre.Label
+	17, // 26: parley.cfg.Event.attribute_put:type_name -> parley.centre.Attribute
+	18, // 27: parley.cfg.Event.identity_key_put:type_name -> parley.centre.IdentityKey
+	19, // 28: parley.cfg.Event.mailbox_put:type_name -> parley.centre.Mailbox
+	20, // 29: parley.cfg.Event.api_key_put:type_name -> parley.centre.APIKey
+	21, // 30: parley.cfg.Event.rule_put:type_name -> parley.rules.Rule
+	22, // 31: parley.cfg.Event.integration_put:type_name -> parley.centre.Integration
+	32, // [32:32] is the sub-list for method output_type
+	32, // [32:32] is the sub-list for method input_type
+	32, // [32:32] is the sub-list for extension type_name
+	32, // [32:32] is the sub-list for extension extendee
+	0,  // [0:32] is the sub-list for field type_name
 }
 
 func init() { file_engine_msg_cfg_cfg_proto_init() }
@@ -1277,9 +1334,9 @@ func file_engine_msg_cfg_cfg_proto_init() {
 	file_engine_msg_cfg_cfg_proto_msgTypes[1].OneofWrappers = []any{
 		(*ChangeIntegration_Delete)(nil),
 		(*ChangeIntegration_Secret)(nil),
-		(*ChangeIntegration_GoneUrl)(nil),
+		(*ChangeIntegration_Stop)(nil),
 	}
-	file_engine_msg_cfg_cfg_proto_msgTypes[8].OneofWrappers = []any{
+	file_engine_msg_cfg_cfg_proto_msgTypes[9].OneofWrappers = []any{
 		(*Event_SettingsPut)(nil),
 		(*Event_PoolPut)(nil),
 		(*Event_QueuePut)(nil),
@@ -1299,7 +1356,7 @@ func file_engine_msg_cfg_cfg_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_engine_msg_cfg_cfg_proto_rawDesc), len(file_engine_msg_cfg_cfg_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   10,
+			NumMessages:   11,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

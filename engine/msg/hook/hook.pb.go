@@ -24,7 +24,8 @@ const (
 // Delivery is the effect that sends events of its source to an integration. It names them and has none of their text.
 type Delivery struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	Seqs          []uint64               `protobuf:"varint,1,rep,packed,name=seqs,proto3" json:"seqs,omitempty"` // ascending
+	Seqs          []uint64               `protobuf:"varint,1,rep,packed,name=seqs,proto3" json:"seqs,omitempty"`  // ascending
+	Failures      uint32                 `protobuf:"varint,2,opt,name=failures,proto3" json:"failures,omitempty"` // of the first of them; counted in memory only
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -66,13 +67,21 @@ func (x *Delivery) GetSeqs() []uint64 {
 	return nil
 }
 
+func (x *Delivery) GetFailures() uint32 {
+	if x != nil {
+		return x.Failures
+	}
+	return 0
+}
+
 var File_engine_msg_hook_hook_proto protoreflect.FileDescriptor
 
 const file_engine_msg_hook_hook_proto_rawDesc = "" +
 	"\n" +
-	"\x1aengine/msg/hook/hook.proto\x12\vparley.hook\"\x1e\n" +
+	"\x1aengine/msg/hook/hook.proto\x12\vparley.hook\":\n" +
 	"\bDelivery\x12\x12\n" +
-	"\x04seqs\x18\x01 \x03(\x04R\x04seqsB\x18Z\x16parley/engine/msg/hookb\x06proto3"
+	"\x04seqs\x18\x01 \x03(\x04R\x04seqs\x12\x1a\n" +
+	"\bfailures\x18\x02 \x01(\rR\bfailuresB\x18Z\x16parley/engine/msg/hookb\x06proto3"
 
 var (
 	file_engine_msg_hook_hook_proto_rawDescOnce sync.Once

@@ -144,6 +144,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/attempts": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Return the latest requests to a webhook, a bot or a channel, with their answers.
+         * @description Who: administrator (integration.manage).
+         */
+        post: operations["attempts"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/audit": {
         parameters: {
             query?: never;
@@ -1609,6 +1629,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/put_webhook": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Create or replace a webhook, which gets events as signed requests.
+         * @description Who: administrator (integration.manage).
+         */
+        post: operations["put_webhook"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/rate": {
         parameters: {
             query?: never;
@@ -2326,6 +2366,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/test_webhook": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Send a request of the type webhook.test to a webhook or a bot, and return its result.
+         * @description Who: administrator (integration.manage).
+         */
+        post: operations["test_webhook"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/ticket": {
         parameters: {
             query?: never;
@@ -2586,6 +2646,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/webhooks": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * List the webhooks, and the types of events.
+         * @description Who: administrator (integration.manage).
+         */
+        post: operations["webhooks"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/what_if": {
         parameters: {
             query?: never;
@@ -2627,7 +2707,2025 @@ export interface paths {
         trace?: never;
     };
 }
-export type webhooks = Record<string, never>;
+export interface webhooks {
+    "agent.presence": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** An agent's state has changed. */
+        post: {
+            parameters: {
+                query?: never;
+                header: {
+                    /** @description The same in every attempt */
+                    "webhook-id": string;
+                    /** @description Of the attempt, in Unix seconds */
+                    "webhook-timestamp": string;
+                    /** @description As Standard Webhooks prescribes */
+                    "webhook-signature": string;
+                };
+                path?: never;
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": {
+                        data: components["schemas"]["PresenceData"];
+                        /** @description evt_…, the same as the header webhook-id, and in every attempt */
+                        id: string;
+                        /**
+                         * Format: date-time
+                         * @description of the event
+                         */
+                        timestamp: string;
+                        /** @enum {string} */
+                        type: "agent.presence";
+                    };
+                };
+            };
+            responses: {
+                /** @description The webhook is disabled. */
+                410: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content?: never;
+                };
+                /** @description The event is taken. After any other answer it is sent again. */
+                "2XX": {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content?: never;
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "contact.erased": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** A customer was erased for good. Erase your copies. */
+        post: {
+            parameters: {
+                query?: never;
+                header: {
+                    /** @description The same in every attempt */
+                    "webhook-id": string;
+                    /** @description Of the attempt, in Unix seconds */
+                    "webhook-timestamp": string;
+                    /** @description As Standard Webhooks prescribes */
+                    "webhook-signature": string;
+                };
+                path?: never;
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": {
+                        data: components["schemas"]["ContactData"];
+                        /** @description evt_…, the same as the header webhook-id, and in every attempt */
+                        id: string;
+                        /**
+                         * Format: date-time
+                         * @description of the event
+                         */
+                        timestamp: string;
+                        /** @enum {string} */
+                        type: "contact.erased";
+                    };
+                };
+            };
+            responses: {
+                /** @description The webhook is disabled. */
+                410: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content?: never;
+                };
+                /** @description The event is taken. After any other answer it is sent again. */
+                "2XX": {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content?: never;
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "contact.updated": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** The name, address, labels or attributes of a customer were set. */
+        post: {
+            parameters: {
+                query?: never;
+                header: {
+                    /** @description The same in every attempt */
+                    "webhook-id": string;
+                    /** @description Of the attempt, in Unix seconds */
+                    "webhook-timestamp": string;
+                    /** @description As Standard Webhooks prescribes */
+                    "webhook-signature": string;
+                };
+                path?: never;
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": {
+                        data: components["schemas"]["ContactData"];
+                        /** @description evt_…, the same as the header webhook-id, and in every attempt */
+                        id: string;
+                        /**
+                         * Format: date-time
+                         * @description of the event
+                         */
+                        timestamp: string;
+                        /** @enum {string} */
+                        type: "contact.updated";
+                    };
+                };
+            };
+            responses: {
+                /** @description The webhook is disabled. */
+                410: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content?: never;
+                };
+                /** @description The event is taken. After any other answer it is sent again. */
+                "2XX": {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content?: never;
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "conversation.assigned": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** An agent has the conversation. */
+        post: {
+            parameters: {
+                query?: never;
+                header: {
+                    /** @description The same in every attempt */
+                    "webhook-id": string;
+                    /** @description Of the attempt, in Unix seconds */
+                    "webhook-timestamp": string;
+                    /** @description As Standard Webhooks prescribes */
+                    "webhook-signature": string;
+                };
+                path?: never;
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": {
+                        data: {
+                            /** @description who did it; absent when the system did, and on messages, which have from */
+                            actor?: components["schemas"]["Who"];
+                            agent: components["schemas"]["Named"];
+                            /** @description the queue has accepted the offer for the agent (auto_accept) */
+                            automatic?: boolean;
+                            /** @description who did it by hand */
+                            by?: components["schemas"]["Named"];
+                            conv: string;
+                            /** @enum {string} */
+                            how: "accepted" | "picked" | "by_hand" | "returned" | "reopened" | "relieved";
+                            /** @description the conversation at the time of delivery; absent once it is erased */
+                            row?: components["schemas"]["Row"];
+                            /**
+                             * Format: int64
+                             * @description ascends in a conversation, with gaps
+                             */
+                            seq: number;
+                        };
+                        /** @description evt_…, the same as the header webhook-id, and in every attempt */
+                        id: string;
+                        /**
+                         * Format: date-time
+                         * @description of the event
+                         */
+                        timestamp: string;
+                        /** @enum {string} */
+                        type: "conversation.assigned";
+                    };
+                };
+            };
+            responses: {
+                /** @description The webhook is disabled. */
+                410: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content?: never;
+                };
+                /** @description The event is taken. After any other answer it is sent again. */
+                "2XX": {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content?: never;
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "conversation.attributes_set": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Custom attributes were set or removed. */
+        post: {
+            parameters: {
+                query?: never;
+                header: {
+                    /** @description The same in every attempt */
+                    "webhook-id": string;
+                    /** @description Of the attempt, in Unix seconds */
+                    "webhook-timestamp": string;
+                    /** @description As Standard Webhooks prescribes */
+                    "webhook-signature": string;
+                };
+                path?: never;
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": {
+                        data: {
+                            /** @description who did it; absent when the system did, and on messages, which have from */
+                            actor?: components["schemas"]["Who"];
+                            conv: string;
+                            /** @description the customer's answers in a form, in its order: attributes, and built-in fields that the inbox has relabelled */
+                            form?: components["schemas"]["FormAnswer"][];
+                            /** @description the conversation at the time of delivery; absent once it is erased */
+                            row?: components["schemas"]["Row"];
+                            /**
+                             * Format: int64
+                             * @description ascends in a conversation, with gaps
+                             */
+                            seq: number;
+                            /** @description null = removed */
+                            values: {
+                                [key: string]: unknown;
+                            };
+                        };
+                        /** @description evt_…, the same as the header webhook-id, and in every attempt */
+                        id: string;
+                        /**
+                         * Format: date-time
+                         * @description of the event
+                         */
+                        timestamp: string;
+                        /** @enum {string} */
+                        type: "conversation.attributes_set";
+                    };
+                };
+            };
+            responses: {
+                /** @description The webhook is disabled. */
+                410: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content?: never;
+                };
+                /** @description The event is taken. After any other answer it is sent again. */
+                "2XX": {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content?: never;
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "conversation.banned": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Its customer was banned, or the ban has ended. */
+        post: {
+            parameters: {
+                query?: never;
+                header: {
+                    /** @description The same in every attempt */
+                    "webhook-id": string;
+                    /** @description Of the attempt, in Unix seconds */
+                    "webhook-timestamp": string;
+                    /** @description As Standard Webhooks prescribes */
+                    "webhook-signature": string;
+                };
+                path?: never;
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": {
+                        data: {
+                            /** @description who did it; absent when the system did, and on messages, which have from */
+                            actor?: components["schemas"]["Who"];
+                            conv: string;
+                            lifted?: boolean;
+                            reason: string;
+                            /** @description the conversation at the time of delivery; absent once it is erased */
+                            row?: components["schemas"]["Row"];
+                            /**
+                             * Format: int64
+                             * @description ascends in a conversation, with gaps
+                             */
+                            seq: number;
+                            /**
+                             * Format: int64
+                             * @description left out: until it is lifted
+                             */
+                            until?: number;
+                        };
+                        /** @description evt_…, the same as the header webhook-id, and in every attempt */
+                        id: string;
+                        /**
+                         * Format: date-time
+                         * @description of the event
+                         */
+                        timestamp: string;
+                        /** @enum {string} */
+                        type: "conversation.banned";
+                    };
+                };
+            };
+            responses: {
+                /** @description The webhook is disabled. */
+                410: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content?: never;
+                };
+                /** @description The event is taken. After any other answer it is sent again. */
+                "2XX": {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content?: never;
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "conversation.closed": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** It is closed. A further message starts a new one. */
+        post: {
+            parameters: {
+                query?: never;
+                header: {
+                    /** @description The same in every attempt */
+                    "webhook-id": string;
+                    /** @description Of the attempt, in Unix seconds */
+                    "webhook-timestamp": string;
+                    /** @description As Standard Webhooks prescribes */
+                    "webhook-signature": string;
+                };
+                path?: never;
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": {
+                        data: {
+                            /** @description who did it; absent when the system did, and on messages, which have from */
+                            actor?: components["schemas"]["Who"];
+                            conv: string;
+                            /** @enum {string} */
+                            reason: "agent" | "customer" | "timer" | "abandoned" | "max_wait" | "banned";
+                            /** @description the conversation at the time of delivery; absent once it is erased */
+                            row?: components["schemas"]["Row"];
+                            /**
+                             * Format: int64
+                             * @description ascends in a conversation, with gaps
+                             */
+                            seq: number;
+                            survey: boolean;
+                        };
+                        /** @description evt_…, the same as the header webhook-id, and in every attempt */
+                        id: string;
+                        /**
+                         * Format: date-time
+                         * @description of the event
+                         */
+                        timestamp: string;
+                        /** @enum {string} */
+                        type: "conversation.closed";
+                    };
+                };
+            };
+            responses: {
+                /** @description The webhook is disabled. */
+                410: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content?: never;
+                };
+                /** @description The event is taken. After any other answer it is sent again. */
+                "2XX": {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content?: never;
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "conversation.contact_set": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Its customer has signed in, has another name or address, or was merged. */
+        post: {
+            parameters: {
+                query?: never;
+                header: {
+                    /** @description The same in every attempt */
+                    "webhook-id": string;
+                    /** @description Of the attempt, in Unix seconds */
+                    "webhook-timestamp": string;
+                    /** @description As Standard Webhooks prescribes */
+                    "webhook-signature": string;
+                };
+                path?: never;
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": {
+                        data: {
+                            /** @description who did it; absent when the system did, and on messages, which have from */
+                            actor?: components["schemas"]["Who"];
+                            contact: string;
+                            conv: string;
+                            /** @description left out: as before */
+                            email?: string;
+                            name?: string;
+                            /** @description the conversation at the time of delivery; absent once it is erased */
+                            row?: components["schemas"]["Row"];
+                            /**
+                             * Format: int64
+                             * @description ascends in a conversation, with gaps
+                             */
+                            seq: number;
+                            /** @description the site has signed who the customer is */
+                            verified?: boolean;
+                        };
+                        /** @description evt_…, the same as the header webhook-id, and in every attempt */
+                        id: string;
+                        /**
+                         * Format: date-time
+                         * @description of the event
+                         */
+                        timestamp: string;
+                        /** @enum {string} */
+                        type: "conversation.contact_set";
+                    };
+                };
+            };
+            responses: {
+                /** @description The webhook is disabled. */
+                410: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content?: never;
+                };
+                /** @description The event is taken. After any other answer it is sent again. */
+                "2XX": {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content?: never;
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "conversation.deleted": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** A supervisor has deleted it, and can restore it. */
+        post: {
+            parameters: {
+                query?: never;
+                header: {
+                    /** @description The same in every attempt */
+                    "webhook-id": string;
+                    /** @description Of the attempt, in Unix seconds */
+                    "webhook-timestamp": string;
+                    /** @description As Standard Webhooks prescribes */
+                    "webhook-signature": string;
+                };
+                path?: never;
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": {
+                        data: {
+                            /** @description who did it; absent when the system did, and on messages, which have from */
+                            actor?: components["schemas"]["Who"];
+                            conv: string;
+                            /** @description the conversation at the time of delivery; absent once it is erased */
+                            row?: components["schemas"]["Row"];
+                            /**
+                             * Format: int64
+                             * @description ascends in a conversation, with gaps
+                             */
+                            seq: number;
+                        };
+                        /** @description evt_…, the same as the header webhook-id, and in every attempt */
+                        id: string;
+                        /**
+                         * Format: date-time
+                         * @description of the event
+                         */
+                        timestamp: string;
+                        /** @enum {string} */
+                        type: "conversation.deleted";
+                    };
+                };
+            };
+            responses: {
+                /** @description The webhook is disabled. */
+                410: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content?: never;
+                };
+                /** @description The event is taken. After any other answer it is sent again. */
+                "2XX": {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content?: never;
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "conversation.erased": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** It was erased for good. Erase your copies. */
+        post: {
+            parameters: {
+                query?: never;
+                header: {
+                    /** @description The same in every attempt */
+                    "webhook-id": string;
+                    /** @description Of the attempt, in Unix seconds */
+                    "webhook-timestamp": string;
+                    /** @description As Standard Webhooks prescribes */
+                    "webhook-signature": string;
+                };
+                path?: never;
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": {
+                        data: {
+                            /** @description who did it; absent when the system did, and on messages, which have from */
+                            actor?: components["schemas"]["Who"];
+                            conv: string;
+                            /** @description the conversation at the time of delivery; absent once it is erased */
+                            row?: components["schemas"]["Row"];
+                            /**
+                             * Format: int64
+                             * @description ascends in a conversation, with gaps
+                             */
+                            seq: number;
+                        };
+                        /** @description evt_…, the same as the header webhook-id, and in every attempt */
+                        id: string;
+                        /**
+                         * Format: date-time
+                         * @description of the event
+                         */
+                        timestamp: string;
+                        /** @enum {string} */
+                        type: "conversation.erased";
+                    };
+                };
+            };
+            responses: {
+                /** @description The webhook is disabled. */
+                410: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content?: never;
+                };
+                /** @description The event is taken. After any other answer it is sent again. */
+                "2XX": {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content?: never;
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "conversation.joined": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** An agent takes part beside the owner. */
+        post: {
+            parameters: {
+                query?: never;
+                header: {
+                    /** @description The same in every attempt */
+                    "webhook-id": string;
+                    /** @description Of the attempt, in Unix seconds */
+                    "webhook-timestamp": string;
+                    /** @description As Standard Webhooks prescribes */
+                    "webhook-signature": string;
+                };
+                path?: never;
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": {
+                        data: {
+                            /** @description who did it; absent when the system did, and on messages, which have from */
+                            actor?: components["schemas"]["Who"];
+                            agent: components["schemas"]["Named"];
+                            conv: string;
+                            /** @description the conversation at the time of delivery; absent once it is erased */
+                            row?: components["schemas"]["Row"];
+                            /**
+                             * Format: int64
+                             * @description ascends in a conversation, with gaps
+                             */
+                            seq: number;
+                        };
+                        /** @description evt_…, the same as the header webhook-id, and in every attempt */
+                        id: string;
+                        /**
+                         * Format: date-time
+                         * @description of the event
+                         */
+                        timestamp: string;
+                        /** @enum {string} */
+                        type: "conversation.joined";
+                    };
+                };
+            };
+            responses: {
+                /** @description The webhook is disabled. */
+                410: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content?: never;
+                };
+                /** @description The event is taken. After any other answer it is sent again. */
+                "2XX": {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content?: never;
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "conversation.kind_set": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** It has become a ticket, or a live conversation again. */
+        post: {
+            parameters: {
+                query?: never;
+                header: {
+                    /** @description The same in every attempt */
+                    "webhook-id": string;
+                    /** @description Of the attempt, in Unix seconds */
+                    "webhook-timestamp": string;
+                    /** @description As Standard Webhooks prescribes */
+                    "webhook-signature": string;
+                };
+                path?: never;
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": {
+                        data: {
+                            /** @description who did it; absent when the system did, and on messages, which have from */
+                            actor?: components["schemas"]["Who"];
+                            conv: string;
+                            /** @enum {string} */
+                            kind: "live" | "ticket";
+                            /** @description the conversation at the time of delivery; absent once it is erased */
+                            row?: components["schemas"]["Row"];
+                            /**
+                             * Format: int64
+                             * @description ascends in a conversation, with gaps
+                             */
+                            seq: number;
+                            subject?: string;
+                        };
+                        /** @description evt_…, the same as the header webhook-id, and in every attempt */
+                        id: string;
+                        /**
+                         * Format: date-time
+                         * @description of the event
+                         */
+                        timestamp: string;
+                        /** @enum {string} */
+                        type: "conversation.kind_set";
+                    };
+                };
+            };
+            responses: {
+                /** @description The webhook is disabled. */
+                410: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content?: never;
+                };
+                /** @description The event is taken. After any other answer it is sent again. */
+                "2XX": {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content?: never;
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "conversation.labelled": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Labels were added or removed. */
+        post: {
+            parameters: {
+                query?: never;
+                header: {
+                    /** @description The same in every attempt */
+                    "webhook-id": string;
+                    /** @description Of the attempt, in Unix seconds */
+                    "webhook-timestamp": string;
+                    /** @description As Standard Webhooks prescribes */
+                    "webhook-signature": string;
+                };
+                path?: never;
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": {
+                        data: {
+                            /** @description who did it; absent when the system did, and on messages, which have from */
+                            actor?: components["schemas"]["Who"];
+                            added?: string[];
+                            conv: string;
+                            removed?: string[];
+                            /** @description the conversation at the time of delivery; absent once it is erased */
+                            row?: components["schemas"]["Row"];
+                            /**
+                             * Format: int64
+                             * @description ascends in a conversation, with gaps
+                             */
+                            seq: number;
+                        };
+                        /** @description evt_…, the same as the header webhook-id, and in every attempt */
+                        id: string;
+                        /**
+                         * Format: date-time
+                         * @description of the event
+                         */
+                        timestamp: string;
+                        /** @enum {string} */
+                        type: "conversation.labelled";
+                    };
+                };
+            };
+            responses: {
+                /** @description The webhook is disabled. */
+                410: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content?: never;
+                };
+                /** @description The event is taken. After any other answer it is sent again. */
+                "2XX": {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content?: never;
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "conversation.left": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** That agent has left. */
+        post: {
+            parameters: {
+                query?: never;
+                header: {
+                    /** @description The same in every attempt */
+                    "webhook-id": string;
+                    /** @description Of the attempt, in Unix seconds */
+                    "webhook-timestamp": string;
+                    /** @description As Standard Webhooks prescribes */
+                    "webhook-signature": string;
+                };
+                path?: never;
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": {
+                        data: {
+                            /** @description who did it; absent when the system did, and on messages, which have from */
+                            actor?: components["schemas"]["Who"];
+                            agent: components["schemas"]["Named"];
+                            conv: string;
+                            /** @description the conversation at the time of delivery; absent once it is erased */
+                            row?: components["schemas"]["Row"];
+                            /**
+                             * Format: int64
+                             * @description ascends in a conversation, with gaps
+                             */
+                            seq: number;
+                            /**
+                             * @description left out: by hand
+                             * @enum {string}
+                             */
+                            why?: "agent_gone";
+                        };
+                        /** @description evt_…, the same as the header webhook-id, and in every attempt */
+                        id: string;
+                        /**
+                         * Format: date-time
+                         * @description of the event
+                         */
+                        timestamp: string;
+                        /** @enum {string} */
+                        type: "conversation.left";
+                    };
+                };
+            };
+            responses: {
+                /** @description The webhook is disabled. */
+                410: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content?: never;
+                };
+                /** @description The event is taken. After any other answer it is sent again. */
+                "2XX": {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content?: never;
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "conversation.priority_set": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Its priority has changed. */
+        post: {
+            parameters: {
+                query?: never;
+                header: {
+                    /** @description The same in every attempt */
+                    "webhook-id": string;
+                    /** @description Of the attempt, in Unix seconds */
+                    "webhook-timestamp": string;
+                    /** @description As Standard Webhooks prescribes */
+                    "webhook-signature": string;
+                };
+                path?: never;
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": {
+                        data: {
+                            /** @description who did it; absent when the system did, and on messages, which have from */
+                            actor?: components["schemas"]["Who"];
+                            conv: string;
+                            /**
+                             * @description normal when left out
+                             * @enum {string}
+                             */
+                            priority?: "urgent" | "high" | "low";
+                            /** @description the conversation at the time of delivery; absent once it is erased */
+                            row?: components["schemas"]["Row"];
+                            /**
+                             * Format: int64
+                             * @description ascends in a conversation, with gaps
+                             */
+                            seq: number;
+                        };
+                        /** @description evt_…, the same as the header webhook-id, and in every attempt */
+                        id: string;
+                        /**
+                         * Format: date-time
+                         * @description of the event
+                         */
+                        timestamp: string;
+                        /** @enum {string} */
+                        type: "conversation.priority_set";
+                    };
+                };
+            };
+            responses: {
+                /** @description The webhook is disabled. */
+                410: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content?: never;
+                };
+                /** @description The event is taken. After any other answer it is sent again. */
+                "2XX": {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content?: never;
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "conversation.rated": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** The customer has rated it. */
+        post: {
+            parameters: {
+                query?: never;
+                header: {
+                    /** @description The same in every attempt */
+                    "webhook-id": string;
+                    /** @description Of the attempt, in Unix seconds */
+                    "webhook-timestamp": string;
+                    /** @description As Standard Webhooks prescribes */
+                    "webhook-signature": string;
+                };
+                path?: never;
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": {
+                        data: {
+                            /** @description who did it; absent when the system did, and on messages, which have from */
+                            actor?: components["schemas"]["Who"];
+                            comment?: string;
+                            conv: string;
+                            /** @description the conversation at the time of delivery; absent once it is erased */
+                            row?: components["schemas"]["Row"];
+                            /** @enum {string} */
+                            score: "bad" | "fine" | "good";
+                            /**
+                             * Format: int64
+                             * @description ascends in a conversation, with gaps
+                             */
+                            seq: number;
+                        };
+                        /** @description evt_…, the same as the header webhook-id, and in every attempt */
+                        id: string;
+                        /**
+                         * Format: date-time
+                         * @description of the event
+                         */
+                        timestamp: string;
+                        /** @enum {string} */
+                        type: "conversation.rated";
+                    };
+                };
+            };
+            responses: {
+                /** @description The webhook is disabled. */
+                410: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content?: never;
+                };
+                /** @description The event is taken. After any other answer it is sent again. */
+                "2XX": {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content?: never;
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "conversation.reopened": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** A resolved or parked conversation continues. */
+        post: {
+            parameters: {
+                query?: never;
+                header: {
+                    /** @description The same in every attempt */
+                    "webhook-id": string;
+                    /** @description Of the attempt, in Unix seconds */
+                    "webhook-timestamp": string;
+                    /** @description As Standard Webhooks prescribes */
+                    "webhook-signature": string;
+                };
+                path?: never;
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": {
+                        data: {
+                            /** @description who did it; absent when the system did, and on messages, which have from */
+                            actor?: components["schemas"]["Who"];
+                            by_customer: boolean;
+                            conv: string;
+                            /** @description the conversation at the time of delivery; absent once it is erased */
+                            row?: components["schemas"]["Row"];
+                            /**
+                             * Format: int64
+                             * @description ascends in a conversation, with gaps
+                             */
+                            seq: number;
+                            snooze_over?: boolean;
+                        };
+                        /** @description evt_…, the same as the header webhook-id, and in every attempt */
+                        id: string;
+                        /**
+                         * Format: date-time
+                         * @description of the event
+                         */
+                        timestamp: string;
+                        /** @enum {string} */
+                        type: "conversation.reopened";
+                    };
+                };
+            };
+            responses: {
+                /** @description The webhook is disabled. */
+                410: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content?: never;
+                };
+                /** @description The event is taken. After any other answer it is sent again. */
+                "2XX": {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content?: never;
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "conversation.resolved": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** It was resolved. */
+        post: {
+            parameters: {
+                query?: never;
+                header: {
+                    /** @description The same in every attempt */
+                    "webhook-id": string;
+                    /** @description Of the attempt, in Unix seconds */
+                    "webhook-timestamp": string;
+                    /** @description As Standard Webhooks prescribes */
+                    "webhook-signature": string;
+                };
+                path?: never;
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": {
+                        data: {
+                            /** @description who did it; absent when the system did, and on messages, which have from */
+                            actor?: components["schemas"]["Who"];
+                            /** @enum {string} */
+                            by: "agent" | "customer";
+                            /** Format: int64 */
+                            close_at: number;
+                            conv: string;
+                            /** @description the API key, if a program resolved it; the name of the centre without an id, if a rule did */
+                            program?: components["schemas"]["Named"];
+                            /** @description the conversation at the time of delivery; absent once it is erased */
+                            row?: components["schemas"]["Row"];
+                            /**
+                             * Format: int64
+                             * @description ascends in a conversation, with gaps
+                             */
+                            seq: number;
+                            survey: boolean;
+                        };
+                        /** @description evt_…, the same as the header webhook-id, and in every attempt */
+                        id: string;
+                        /**
+                         * Format: date-time
+                         * @description of the event
+                         */
+                        timestamp: string;
+                        /** @enum {string} */
+                        type: "conversation.resolved";
+                    };
+                };
+            };
+            responses: {
+                /** @description The webhook is disabled. */
+                410: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content?: never;
+                };
+                /** @description The event is taken. After any other answer it is sent again. */
+                "2XX": {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content?: never;
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "conversation.restored": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** The deleted conversation was restored. */
+        post: {
+            parameters: {
+                query?: never;
+                header: {
+                    /** @description The same in every attempt */
+                    "webhook-id": string;
+                    /** @description Of the attempt, in Unix seconds */
+                    "webhook-timestamp": string;
+                    /** @description As Standard Webhooks prescribes */
+                    "webhook-signature": string;
+                };
+                path?: never;
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": {
+                        data: {
+                            /** @description who did it; absent when the system did, and on messages, which have from */
+                            actor?: components["schemas"]["Who"];
+                            conv: string;
+                            /** @description the conversation at the time of delivery; absent once it is erased */
+                            row?: components["schemas"]["Row"];
+                            /**
+                             * Format: int64
+                             * @description ascends in a conversation, with gaps
+                             */
+                            seq: number;
+                        };
+                        /** @description evt_…, the same as the header webhook-id, and in every attempt */
+                        id: string;
+                        /**
+                         * Format: date-time
+                         * @description of the event
+                         */
+                        timestamp: string;
+                        /** @enum {string} */
+                        type: "conversation.restored";
+                    };
+                };
+            };
+            responses: {
+                /** @description The webhook is disabled. */
+                410: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content?: never;
+                };
+                /** @description The event is taken. After any other answer it is sent again. */
+                "2XX": {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content?: never;
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "conversation.started": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** A conversation has begun. Its first message follows. */
+        post: {
+            parameters: {
+                query?: never;
+                header: {
+                    /** @description The same in every attempt */
+                    "webhook-id": string;
+                    /** @description Of the attempt, in Unix seconds */
+                    "webhook-timestamp": string;
+                    /** @description As Standard Webhooks prescribes */
+                    "webhook-signature": string;
+                };
+                path?: never;
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": {
+                        data: {
+                            /** @description who did it; absent when the system did, and on messages, which have from */
+                            actor?: components["schemas"]["Who"];
+                            /** @description the customer has given no e-mail address and is asked for it in the chat */
+                            ask_email?: boolean;
+                            /** @description text to which the customer has agreed */
+                            consent?: string;
+                            /** @description to agents */
+                            contact?: string;
+                            conv: string;
+                            email?: string;
+                            greeting?: string;
+                            /** @description to agents */
+                            inbox?: string;
+                            language?: string;
+                            name: string;
+                            /** Format: int64 */
+                            number: number;
+                            page?: string;
+                            previous?: string;
+                            /** @description the message that the customer answers */
+                            proactive?: string;
+                            proactive_agent?: components["schemas"]["Named"];
+                            queue: components["schemas"]["Named"];
+                            /** @description the conversation at the time of delivery; absent once it is erased */
+                            row?: components["schemas"]["Row"];
+                            /**
+                             * Format: int64
+                             * @description ascends in a conversation, with gaps
+                             */
+                            seq: number;
+                            topic?: string;
+                        };
+                        /** @description evt_…, the same as the header webhook-id, and in every attempt */
+                        id: string;
+                        /**
+                         * Format: date-time
+                         * @description of the event
+                         */
+                        timestamp: string;
+                        /** @enum {string} */
+                        type: "conversation.started";
+                    };
+                };
+            };
+            responses: {
+                /** @description The webhook is disabled. */
+                410: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content?: never;
+                };
+                /** @description The event is taken. After any other answer it is sent again. */
+                "2XX": {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content?: never;
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "conversation.status_set": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** It is pending, on hold or snoozed. */
+        post: {
+            parameters: {
+                query?: never;
+                header: {
+                    /** @description The same in every attempt */
+                    "webhook-id": string;
+                    /** @description Of the attempt, in Unix seconds */
+                    "webhook-timestamp": string;
+                    /** @description As Standard Webhooks prescribes */
+                    "webhook-signature": string;
+                };
+                path?: never;
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": {
+                        data: {
+                            /** @description who did it; absent when the system did, and on messages, which have from */
+                            actor?: components["schemas"]["Who"];
+                            conv: string;
+                            /** @description the customer was silent for inactive_ms of the queue */
+                            inactive?: boolean;
+                            /** @description the conversation at the time of delivery; absent once it is erased */
+                            row?: components["schemas"]["Row"];
+                            /**
+                             * Format: int64
+                             * @description ascends in a conversation, with gaps
+                             */
+                            seq: number;
+                            /** @enum {string} */
+                            status: "pending" | "on_hold" | "snoozed";
+                            /**
+                             * Format: int64
+                             * @description of snoozed; left out: until the customer writes
+                             */
+                            until?: number;
+                        };
+                        /** @description evt_…, the same as the header webhook-id, and in every attempt */
+                        id: string;
+                        /**
+                         * Format: date-time
+                         * @description of the event
+                         */
+                        timestamp: string;
+                        /** @enum {string} */
+                        type: "conversation.status_set";
+                    };
+                };
+            };
+            responses: {
+                /** @description The webhook is disabled. */
+                410: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content?: never;
+                };
+                /** @description The event is taken. After any other answer it is sent again. */
+                "2XX": {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content?: never;
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "conversation.target_missed": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** A target of a service level policy was missed. */
+        post: {
+            parameters: {
+                query?: never;
+                header: {
+                    /** @description The same in every attempt */
+                    "webhook-id": string;
+                    /** @description Of the attempt, in Unix seconds */
+                    "webhook-timestamp": string;
+                    /** @description As Standard Webhooks prescribes */
+                    "webhook-signature": string;
+                };
+                path?: never;
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": {
+                        data: {
+                            /** @description who did it; absent when the system did, and on messages, which have from */
+                            actor?: components["schemas"]["Who"];
+                            conv: string;
+                            /** @description left out: those of the queue apply */
+                            policy?: components["schemas"]["Named"];
+                            results?: components["schemas"]["TargetResult"][];
+                            /** @description the conversation at the time of delivery; absent once it is erased */
+                            row?: components["schemas"]["Row"];
+                            /**
+                             * Format: int64
+                             * @description ascends in a conversation, with gaps
+                             */
+                            seq: number;
+                        };
+                        /** @description evt_…, the same as the header webhook-id, and in every attempt */
+                        id: string;
+                        /**
+                         * Format: date-time
+                         * @description of the event
+                         */
+                        timestamp: string;
+                        /** @enum {string} */
+                        type: "conversation.target_missed";
+                    };
+                };
+            };
+            responses: {
+                /** @description The webhook is disabled. */
+                410: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content?: never;
+                };
+                /** @description The event is taken. After any other answer it is sent again. */
+                "2XX": {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content?: never;
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "conversation.transferred": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** It was moved to another queue. */
+        post: {
+            parameters: {
+                query?: never;
+                header: {
+                    /** @description The same in every attempt */
+                    "webhook-id": string;
+                    /** @description Of the attempt, in Unix seconds */
+                    "webhook-timestamp": string;
+                    /** @description As Standard Webhooks prescribes */
+                    "webhook-signature": string;
+                };
+                path?: never;
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": {
+                        data: {
+                            /** @description who did it; absent when the system did, and on messages, which have from */
+                            actor?: components["schemas"]["Who"];
+                            conv: string;
+                            queue: components["schemas"]["Named"];
+                            /** @description the conversation at the time of delivery; absent once it is erased */
+                            row?: components["schemas"]["Row"];
+                            /**
+                             * Format: int64
+                             * @description ascends in a conversation, with gaps
+                             */
+                            seq: number;
+                        };
+                        /** @description evt_…, the same as the header webhook-id, and in every attempt */
+                        id: string;
+                        /**
+                         * Format: date-time
+                         * @description of the event
+                         */
+                        timestamp: string;
+                        /** @enum {string} */
+                        type: "conversation.transferred";
+                    };
+                };
+            };
+            responses: {
+                /** @description The webhook is disabled. */
+                410: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content?: never;
+                };
+                /** @description The event is taken. After any other answer it is sent again. */
+                "2XX": {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content?: never;
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "conversation.unassigned": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Its agent has given it up or was lost. */
+        post: {
+            parameters: {
+                query?: never;
+                header: {
+                    /** @description The same in every attempt */
+                    "webhook-id": string;
+                    /** @description Of the attempt, in Unix seconds */
+                    "webhook-timestamp": string;
+                    /** @description As Standard Webhooks prescribes */
+                    "webhook-signature": string;
+                };
+                path?: never;
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": {
+                        data: {
+                            /** @description who did it; absent when the system did, and on messages, which have from */
+                            actor?: components["schemas"]["Who"];
+                            conv: string;
+                            /** @description the conversation at the time of delivery; absent once it is erased */
+                            row?: components["schemas"]["Row"];
+                            /**
+                             * Format: int64
+                             * @description ascends in a conversation, with gaps
+                             */
+                            seq: number;
+                            /** @description to agents: by_hand, or as offer_ended */
+                            why?: string;
+                        };
+                        /** @description evt_…, the same as the header webhook-id, and in every attempt */
+                        id: string;
+                        /**
+                         * Format: date-time
+                         * @description of the event
+                         */
+                        timestamp: string;
+                        /** @enum {string} */
+                        type: "conversation.unassigned";
+                    };
+                };
+            };
+            responses: {
+                /** @description The webhook is disabled. */
+                410: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content?: never;
+                };
+                /** @description The event is taken. After any other answer it is sent again. */
+                "2XX": {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content?: never;
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "message.created": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** A customer, an agent, a bot, a rule or a program has written. Notes are sent only on request. */
+        post: {
+            parameters: {
+                query?: never;
+                header: {
+                    /** @description The same in every attempt */
+                    "webhook-id": string;
+                    /** @description Of the attempt, in Unix seconds */
+                    "webhook-timestamp": string;
+                    /** @description As Standard Webhooks prescribes */
+                    "webhook-signature": string;
+                };
+                path?: never;
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": {
+                        data: {
+                            /** @description who did it; absent when the system did, and on messages, which have from */
+                            actor?: components["schemas"]["Who"];
+                            conv: string;
+                            /** @description only supervisors still get the text */
+                            deleted?: boolean;
+                            /**
+                             * @description why the e-mail is not part of the conversation to whose address it went
+                             * @enum {string}
+                             */
+                            doubt?: "other_sender" | "forged";
+                            files?: components["schemas"]["File"][];
+                            /** @description of an automatic message: the kind system, with the name of the centre */
+                            from: components["schemas"]["Who"];
+                            /** @description the sender's key */
+                            key?: string;
+                            /** @description agents whom the note mentions: its text has @ and their id */
+                            mentions?: components["schemas"]["Named"][];
+                            note?: boolean;
+                            /** @description of an e-mail, and of a reply with copies */
+                            people?: components["schemas"]["MailPeople"];
+                            /** @description what the e-mail repeats: its signature and earlier messages */
+                            quoted?: string;
+                            /** @description the conversation at the time of delivery; absent once it is erased */
+                            row?: components["schemas"]["Row"];
+                            /**
+                             * Format: int64
+                             * @description ascends in a conversation, with gaps
+                             */
+                            seq: number;
+                            text: string;
+                            /** @description of a note that only this agent and supervisors read; all others get the event as other, without its author */
+                            to?: components["schemas"]["Named"];
+                            /**
+                             * @description how the customer has written, if not in the chat
+                             * @enum {string}
+                             */
+                            via?: "email";
+                        };
+                        /** @description evt_…, the same as the header webhook-id, and in every attempt */
+                        id: string;
+                        /**
+                         * Format: date-time
+                         * @description of the event
+                         */
+                        timestamp: string;
+                        /** @enum {string} */
+                        type: "message.created";
+                    };
+                };
+            };
+            responses: {
+                /** @description The webhook is disabled. */
+                410: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content?: never;
+                };
+                /** @description The event is taken. After any other answer it is sent again. */
+                "2XX": {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content?: never;
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "message.deleted": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** A message was deleted. Remove your copy of its text. */
+        post: {
+            parameters: {
+                query?: never;
+                header: {
+                    /** @description The same in every attempt */
+                    "webhook-id": string;
+                    /** @description Of the attempt, in Unix seconds */
+                    "webhook-timestamp": string;
+                    /** @description As Standard Webhooks prescribes */
+                    "webhook-signature": string;
+                };
+                path?: never;
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": {
+                        data: {
+                            /** @description who did it; absent when the system did, and on messages, which have from */
+                            actor?: components["schemas"]["Who"];
+                            conv: string;
+                            /**
+                             * Format: int64
+                             * @description the seq of its event message.created
+                             */
+                            message_seq: number;
+                            /** @description the conversation at the time of delivery; absent once it is erased */
+                            row?: components["schemas"]["Row"];
+                            /**
+                             * Format: int64
+                             * @description ascends in a conversation, with gaps
+                             */
+                            seq: number;
+                        };
+                        /** @description evt_…, the same as the header webhook-id, and in every attempt */
+                        id: string;
+                        /**
+                         * Format: date-time
+                         * @description of the event
+                         */
+                        timestamp: string;
+                        /** @enum {string} */
+                        type: "message.deleted";
+                    };
+                };
+            };
+            responses: {
+                /** @description The webhook is disabled. */
+                410: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content?: never;
+                };
+                /** @description The event is taken. After any other answer it is sent again. */
+                "2XX": {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content?: never;
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+}
 export interface components {
     schemas: {
         APIKey: {
@@ -2838,6 +4936,40 @@ export interface components {
             by?: components["schemas"]["Named"];
             /** @enum {string} */
             how: "accepted" | "picked" | "by_hand" | "returned" | "reopened" | "relieved";
+        };
+        Attempt: {
+            /** @description the beginning of its body, without the words that it repeats from the request */
+            answer?: string;
+            /** Format: int64 */
+            at: number;
+            /** @description why there was no answer */
+            error?: string;
+            /** @description its webhook-id */
+            id: string;
+            /**
+             * Format: int64
+             * @description of a failed webhook: the next attempt; left out: there is none
+             */
+            next_at?: number;
+            /** @description the conversation, customer or agent */
+            of?: string;
+            ok: boolean;
+            /**
+             * Format: int64
+             * @description left out: there was no answer
+             */
+            status?: number;
+            /** Format: int64 */
+            took_ms: number;
+            type: string;
+        };
+        AttemptsOK: {
+            attempts: components["schemas"]["Attempt"][];
+            /**
+             * Format: int64
+             * @description as in the list of webhooks
+             */
+            waiting: number;
         };
         Attribute: {
             /** @description Nobody can set the attribute any more. Its values stay. */
@@ -3220,6 +5352,16 @@ export interface components {
             /** @description the site has signed who it is */
             verified?: boolean;
         };
+        ContactData: {
+            /** @description the customer at the time of delivery; absent in an erasure */
+            card?: components["schemas"]["Contact"];
+            contact: string;
+            /**
+             * Format: int64
+             * @description ascends for a customer, with gaps
+             */
+            seq: number;
+        };
         ContactRow: {
             /**
              * Format: int64
@@ -3292,6 +5434,18 @@ export interface components {
              */
             unread: number;
         };
+        ConvData: {
+            /** @description who did it; absent when the system did, and on messages, which have from */
+            actor?: components["schemas"]["Who"];
+            conv: string;
+            /** @description the conversation at the time of delivery; absent once it is erased */
+            row?: components["schemas"]["Row"];
+            /**
+             * Format: int64
+             * @description ascends in a conversation, with gaps
+             */
+            seq: number;
+        };
         ConvPush: {
             conv: components["schemas"]["Conv"];
         };
@@ -3323,6 +5477,13 @@ export interface components {
             id: string;
             /** @description pak_…, for the header Authorization: Bearer */
             token: string;
+        };
+        Credentials: {
+            id: string;
+            /** @description whsec_…, with which the requests to it are signed */
+            secret: string;
+            /** @description only of a new bot or channel: pak_…, for the header Authorization: Bearer */
+            token?: string;
         };
         Cursor: {
             conv: string;
@@ -5775,6 +7936,17 @@ export interface components {
             /** @description Name of the pool. Up to 200 characters. */
             name: string;
         };
+        PresenceData: {
+            agent: components["schemas"]["Named"];
+            /** @description as in the rows of agents, such as accepting or offline */
+            presence: string;
+            reason?: string;
+            /**
+             * Format: int64
+             * @description ascends for an agent, with gaps
+             */
+            seq: number;
+        };
         PreviewMail: {
             inbox: string;
             language?: string;
@@ -6572,6 +8744,19 @@ export interface components {
             shared?: boolean;
             /** @description the view that is changed; none: a new one */
             view?: string;
+        };
+        PutWebhook: {
+            /** @description it gets nothing, and what waits for it is dropped */
+            disabled?: boolean;
+            /** @description types such as message.created; * means all, also those of later releases */
+            events: string[];
+            /** @description whk_…; left out: a new one */
+            id?: string;
+            /** @description left out: the host of the URL */
+            name?: string;
+            /** @description it gets internal notes too */
+            notes?: boolean;
+            url: string;
         };
         Queue: {
             /**
@@ -8094,6 +10279,40 @@ export interface components {
             /** Format: int64 */
             since: number;
         };
+        Webhook: {
+            /** @description it gets nothing, and what waits for it is dropped */
+            disabled?: boolean;
+            /** @description types such as message.created; * means all, also those of later releases */
+            events: string[];
+            /** @description whk_…; left out: a new one */
+            id?: string;
+            last?: components["schemas"]["Attempt"];
+            /** @description left out: the host of the URL */
+            name?: string;
+            /** @description it gets internal notes too */
+            notes?: boolean;
+            /**
+             * Format: int64
+             * @description when parley has disabled it
+             */
+            stopped_at?: number;
+            /**
+             * @description it answered 410, or too many events waited for it
+             * @enum {string}
+             */
+            stopped_why?: "gone" | "backlog";
+            url: string;
+            /**
+             * Format: int64
+             * @description deliveries that are not done; one has the events of one decision
+             */
+            waiting: number;
+        };
+        WebhooksOK: {
+            /** @description all that a webhook can ask for */
+            types: string[];
+            webhooks: components["schemas"]["Webhook"][];
+        };
         Week: {
             fri?: string[];
             mon?: string[];
@@ -8418,6 +10637,39 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
+                };
+            };
+            /** @description An error with a code of the one table. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    attempts: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["OfIntegration"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AttemptsOK"];
                 };
             };
             /** @description An error with a code of the one table. */
@@ -11021,6 +13273,42 @@ export interface operations {
             };
         };
     };
+    put_webhook: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PutWebhook"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Credentials"];
+                };
+            };
+            /** @description An error with a code of the one table. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     rate: {
         parameters: {
             query?: never;
@@ -12279,6 +14567,39 @@ export interface operations {
             };
         };
     };
+    test_webhook: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["OfIntegration"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Attempt"];
+                };
+            };
+            /** @description An error with a code of the one table. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     ticket: {
         parameters: {
             query?: never;
@@ -12716,6 +15037,39 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
+                };
+            };
+            /** @description An error with a code of the one table. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    webhooks: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Empty"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["WebhooksOK"];
                 };
             };
             /** @description An error with a code of the one table. */

@@ -1,0 +1,144 @@
+// Package webhook decides which events programs learn of, and under which names.
+package webhook
+
+import (
+	"slices"
+
+	"parley/engine/centre"
+	"parley/engine/entity"
+	"parley/engine/event"
+	"parley/engine/id"
+	"parley/engine/msg/agt"
+	"parley/engine/msg/conv"
+	"parley/engine/msg/ctc"
+	"parley/engine/msg/hook"
+)
+
+// Types that the code tests for. protocol.Hooks describes all of them.
+const (
+	All                = "*" // in the list of a webhook
+	ConversationErased = "conversation.erased"
+	ContactErased      = "contact.erased"
+)
+
+// Sources are the kinds of entities whose events can have a type.
+var Sources = []id.Kind{id.Conversation, id.Contact, id.Agent}
+
+// TypeOf returns the type of an event, or an empty string for one that is internal. A released type keeps its name and meaning.
+func TypeOf(e *event.Event) string {
+	switch body := e.Body.(type) {
+	case *conv.Event:
+		return conversationType(body)
+	case *ctc.Event:
+		return contactType(body)
+	case *agt.Event:
+		if body.GetPresenceSet() != nil || body.GetWentOffline() != nil {
+			return "agent.presence"
+		}
+	}
+	return ""
+}
+
+func conversationType(e *conv.Event) string {
+	switch b := e.GetBody().(type) {
+	case *conv.Event_Posted:
+		if len(b.Posted.To) == 0 { // a note to one agent is for nobody else
+			return "message.created"
+		}
+	case *conv.Event_MessageDeleted:
+		return "message.deleted"
+	case *conv.Event_Started:
+		return "conversation.started"
+	case *conv.Event_Assigned:
+		return "conversation.assigned"
+	case *conv.Event_Unassigned:
+		return "conversation.unassigned"
+	case *conv.Event_Transferred:
+		return "conversation.transferred"
+	case *conv.Event_Joined:
+		return "conversation.joined"
+	case *conv.Event_Left:
+		return "conversation.left"
+	case *conv.Event_StatusSet:
+		return "conversation.status_set"
+	case *conv.Event_PrioritySet:
+		return "conversation.priority_set"
+	case *conv.Event_Labelled:
+		return "conversation.labelled"
+	case *conv.Event_AttributesSet:
+		return "conversation.attributes_set"
+	case *conv.Event_ContactSet:
+		return "conversation.contact_set"
+	case *conv.Event_KindSet:
+		return "conversation.kind_set"
+	case *conv.Event_TargetsSet:
+		if slices.ContainsFunc(b.TargetsSet.Results, func(c *conv.Clock) bool { return c.Result == conv.Result_MISSED }) {
+			return "conversation.target_missed"
+		}
+	case *conv.Event_Banned:
+		return "conversation.banned"
+	case *conv.Event_Resolved:
+		return "conversation.resolved"
+	case *conv.Event_Reopened:
+		return "conversation.reopened"
+	case *conv.Event_Closed:
+		return "conversation.closed"
+	case *conv.Event_Rated:
+		return "conversation.rated"
+	case *conv.Event_Deleted:
+		return "conversation.deleted"
+	case *conv.Event_Restored:
+		return "conversation.restored"
+	case *conv.Event_Erased:
+		return ConversationErased
+	}
+	return ""
+}
+
+func contactType(e *ctc.Event) string {
+	switch b := e.GetBody().(type) {
+	case *ctc.Event_Starting:
+		if b.Starting.Name != "" || b.Starting.Email != "" {
+			return "contact.updated"
+		}
+	case *ctc.Event_Updated, *ctc.Event_Labelled, *ctc.Event_AttributesSet, *ctc.Event_SignedIn, *ctc.Event_Merged, *ctc.Event_Separated:
+		return "contact.updated"
+	case *ctc.Event_Erased:
+		return ContactErased
+	}
+	return ""
+}
+
+// IsNote reports whether an event is an internal note, or the deletion of one.
+func IsNote(e *event.Event) bool {
+	body, _ := e.Body.(*conv.Event)
+	return body.GetPosted().GetNote() || body.GetMessageDeleted() != nil && body.GetMessageDeleted().Pub == 0
+}
+
+// Wants reports whether a webhook gets an event.
+func Wants(w *centre.Webhook, e *event.Event) bool {
+	t := TypeOf(e)
+	return t != "" && Lists(w, t) && (w.Notes || !IsNote(e))
+}
+
+// Lists reports whether a webhook gets the events of a type.
+func Lists(w *centre.Webhook, eventType string) bool {
+	return slices.Contains(w.GetEvents(), All) || slices.Contains(w.GetEvents(), eventType)
+}
+
+// Effects returns the deliveries of the events of one decision, one for each webhook that wants some of them. The host adds them to the batch
+// of the events, so that no state machine has to know of webhooks.
+func Effects(c *centre.Config, events []event.Event) (effects []entity.Send) {
+	for _, w := range c.IntegrationsOf(id.Webhook) {
+		var seqs []uint64
+		for i := range events {
+			if w.Active() && Wants(w.GetWebhook(), &events[i]) {
+				seqs = append(seqs, events[i].Seq)
+			}
+		}
+		if seqs != nil {
+			effects = append(effects, entity.Send{Target: w.Ref(), Body: &hook.Delivery{Seqs: seqs}})
+		}
+	}
+	return effects
+}

@@ -1,0 +1,95 @@
+package protocol
+
+import "encoding/json"
+
+// Hook is an event as webhooks get it.
+type Hook struct {
+	ID        string `json:"id" doc:"evt_…, the same as the header webhook-id, and in every attempt"`
+	Type      string `json:"type"`
+	Timestamp string `json:"timestamp" format:"date-time" doc:"of the event"`
+	Data      any    `json:"data"`
+}
+
+// HookType describes a type of event.
+type HookType struct {
+	Type string
+	Data any // a zero value of its type; the Body of a ConvData is one of that type
+	Doc  string
+}
+
+// HookTest is the type of the request that test_webhook sends.
+const HookTest = "webhook.test"
+
+// Hooks are all types of events that a webhook can ask for.
+var Hooks = []HookType{
+	{"conversation.started", ConvData{Body: StartedBody{}}, "A conversation has begun. Its first message follows."},
+	{"message.created", ConvData{Body: MessageBody{}}, "A customer, an agent, a bot, a rule or a program has written. Notes are sent only on request."},
+	{"message.deleted", ConvData{Body: DeletedMessage{}}, "A message was deleted. Remove your copy of its text."},
+	{"conversation.assigned", ConvData{Body: AssignedBody{}}, "An agent has the conversation."},
+	{"conversation.unassigned", ConvData{Body: UnassignedBody{}}, "Its agent has given it up or was lost."},
+	{"conversation.transferred", ConvData{Body: TransferredBody{}}, "It was moved to another queue."},
+	{"conversation.joined", ConvData{Body: PublicJoined{}}, "An agent takes part beside the owner."},
+	{"conversation.left", ConvData{Body: LeftBody{}}, "That agent has left."},
+	{"conversation.status_set", ConvData{Body: StatusSetBody{}}, "It is pending, on hold or snoozed."},
+	{"conversation.priority_set", ConvData{Body: PrioritySetBody{}}, "Its priority has changed."},
+	{"conversation.labelled", ConvData{Body: LabelledBody{}}, "Labels were added or removed."},
+	{"conversation.attributes_set", ConvData{Body: AttributesSetBody{}}, "Custom attributes were set or removed."},
+	{"conversation.contact_set", ConvData{Body: ContactSetBody{}}, "Its customer has signed in, has another name or address, or was merged."},
+	{"conversation.kind_set", ConvData{Body: PublicKindSet{}}, "It has become a ticket, or a live conversation again."},
+	{"conversation.target_missed", ConvData{Body: TargetsBody{}}, "A target of a service level policy was missed."},
+	{"conversation.banned", ConvData{Body: BannedBody{}}, "Its customer was banned, or the ban has ended."},
+	{"conversation.resolved", ConvData{Body: PublicResolved{}}, "It was resolved."},
+	{"conversation.reopened", ConvData{Body: ReopenedBody{}}, "A resolved or parked conversation continues."},
+	{"conversation.closed", ConvData{Body: PublicClosed{}}, "It is closed. A further message starts a new one."},
+	{"conversation.rated", ConvData{Body: PublicRated{}}, "The customer has rated it."},
+	{"conversation.deleted", ConvData{Body: Empty{}}, "A supervisor has deleted it, and can restore it."},
+	{"conversation.restored", ConvData{Body: Empty{}}, "The deleted conversation was restored."},
+	{"conversation.erased", ConvData{Body: Empty{}}, "It was erased for good. Erase your copies."},
+	{"contact.updated", ContactData{}, "The name, address, labels or attributes of a customer were set."},
+	{"contact.erased", ContactData{}, "A customer was erased for good. Erase your copies."},
+	{"agent.presence", PresenceData{}, "An agent's state has changed."},
+}
+
+// ConvData is the data of a conversation's event. In JSON the fields of Body stand beside the others.
+type ConvData struct {
+	Conv  string `json:"conv"`
+	Seq   uint64 `json:"seq" doc:"ascends in a conversation, with gaps"`
+	Actor *Who   `json:"actor,omitempty" doc:"who did it; absent when the system did, and on messages, which have from"`
+	Row   *Row   `json:"row,omitempty" doc:"the conversation at the time of delivery; absent once it is erased"`
+	Body  any    `json:"-"`
+}
+
+// MarshalJSON implements json.Marshaler.
+func (d ConvData) MarshalJSON() ([]byte, error) {
+	type fields ConvData
+	data, err := json.Marshal(fields(d))
+	if err != nil {
+		return nil, err
+	}
+	body, err := json.Marshal(d.Body)
+	if err != nil || len(body) <= len("{}") || d.Body == nil {
+		return data, err
+	}
+	data[len(data)-1] = ','
+	return append(data, body[1:]...), nil
+}
+
+// DeletedMessage names a message that was deleted.
+type DeletedMessage struct {
+	MessageSeq uint64 `json:"message_seq" doc:"the seq of its event message.created"`
+}
+
+// ContactData is the data of a customer's event.
+type ContactData struct {
+	Contact string   `json:"contact"`
+	Seq     uint64   `json:"seq" doc:"ascends for a customer, with gaps"`
+	Card    *Contact `json:"card,omitempty" doc:"the customer at the time of delivery; absent in an erasure"`
+}
+
+// PresenceData is the data of the event agent.presence.
+type PresenceData struct {
+	Agent    Named  `json:"agent"`
+	Seq      uint64 `json:"seq" doc:"ascends for an agent, with gaps"`
+	Presence string `json:"presence" doc:"as in the rows of agents, such as accepting or offline"`
+	Reason   string `json:"reason,omitempty"`
+}

@@ -1,0 +1,33 @@
+package node
+
+import (
+	"context"
+	"sync"
+	"time"
+)
+
+// askOthers puts a question to the other running nodes, and returns the answers that come within two seconds.
+func (n *Node) askOthers(ctx context.Context, question string, body []byte) (answers [][]byte) {
+	if n.peers == nil {
+		return nil
+	}
+	ctx, cancel := context.WithTimeout(ctx, 2*time.Second)
+	defer cancel()
+	var mu sync.Mutex
+	var asked sync.WaitGroup
+	view, _ := n.peers.members.Load().View()
+	for _, m := range view.Members {
+		if !m.Alive || m.ID == n.peers.node {
+			continue
+		}
+		asked.Go(func() {
+			if answer, err := n.peers.requests.Ask(ctx, m.ID, question, body); err == nil {
+				mu.Lock()
+				defer mu.Unlock()
+				answers = append(answers, answer)
+			}
+		})
+	}
+	asked.Wait()
+	return answers
+}

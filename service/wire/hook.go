@@ -1,0 +1,73 @@
+package wire
+
+import (
+	"strconv"
+	"time"
+
+	"parley/engine/centre"
+	"parley/engine/event"
+	"parley/engine/id"
+	"parley/engine/msg/agt"
+	"parley/engine/msg/conv"
+	"parley/engine/msg/ctc"
+	"parley/engine/webhook"
+	"parley/gateway/protocol"
+)
+
+// HookID identifies an event for programs. The time is part of it, because a restored backup uses numbers again.
+func HookID(source id.Ref, e *event.Event) string {
+	return "evt_" + source.ID.String() + "_" + strconv.FormatUint(e.Seq, 10) + "_" + strconv.FormatInt(e.At.UnixMilli(), 36)
+}
+
+// HookTime is the form of a hook's timestamp.
+func HookTime(at time.Time) string { return at.UTC().Format("2006-01-02T15:04:05.000Z") }
+
+// Hook returns an event as programs get it. view is the present view of a conversation or a contact; an agent needs none. The result is nil
+// for an internal event, and for one of an erased entity, of which only the erasure is told.
+func Hook(source id.Ref, e *event.Event, view event.Message, c *centre.Config) *protocol.Hook {
+	h := &protocol.Hook{ID: HookID(source, e), Type: webhook.TypeOf(e), Timestamp: HookTime(e.At)}
+	switch v := view.(type) {
+	case *conv.View:
+		if v.ErasedAt != 0 && h.Type != webhook.ConversationErased {
+			return nil
+		}
+		h.Data = convData(e, v, c)
+	case *ctc.View:
+		data := protocol.ContactData{Contact: source.String(), Seq: e.Seq}
+		if h.Type != webhook.ContactErased {
+			if e.Erased != "" {
+				return nil
+			}
+			data.Card = new(Contact(v))
+		}
+		h.Data = data
+	default:
+		body, _ := e.Body.(*agt.Event)
+		set := body.GetPresenceSet()
+		h.Data = protocol.PresenceData{Agent: Named(source.ID, c), Seq: e.Seq, Presence: presences[set.GetPresence()], Reason: set.GetReason()}
+	}
+	if h.Type == "" {
+		return nil
+	}
+	return h
+}
+
+func convData(e *event.Event, v *conv.View, c *centre.Config) protocol.ConvData {
+	ev := Event(ScopeOf(v, c), e)
+	data := protocol.ConvData{Conv: ev.Conv, Seq: e.Seq, Actor: ev.By, Body: ev.Body}
+	if deleted, ok := ev.Body.(protocol.PublicDeleted); ok {
+		data.Body = protocol.DeletedMessage{MessageSeq: deleted.Seq}
+	}
+	if v.ErasedAt == 0 {
+		data.Row = new(RowOf(v, c))
+	}
+	return data
+}
+
+// Contact returns a customer's record.
+func Contact(v *ctc.View) protocol.Contact {
+	return protocol.Contact{
+		ID: id.Format(id.Contact, id.FromBytes(v.Id)), Name: v.Name, Email: v.Email, EmailProven: v.EmailProven, Verified: v.Verified, SiteID: v.SiteId, Since: v.Since,
+		Labels: Labels(v.Labels), Attributes: Values(v.Attributes),
+	}
+}
