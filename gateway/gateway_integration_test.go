@@ -26,6 +26,7 @@ import (
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
 	"parley/gateway/webpush"
+	"parley/internal/outgoing/outgoingtest"
 	"parley/internal/randtest"
 )
 
@@ -38,8 +39,9 @@ type testCentre struct {
 	server       *http.Server
 	listener     *gatewaytest.Listener
 	pushServices *pushServices
-	lists        bool        // whether the node has the index of conversations
-	full         atomic.Bool // whether the disk is full
+	outside      http.ServeMux // gets the requests to integrations
+	lists        bool          // whether the node has the index of conversations
+	full         atomic.Bool   // whether the disk is full
 	keys         uint64
 	clients      []*wsClient
 	ends         []func()                // end the conversations that talk started
@@ -81,7 +83,8 @@ func (h *testCentre) start() {
 			}
 		}})
 	h.gateway = gateway.New(gateway.Options{Backend: h.node, UI: http.NotFoundHandler(), Now: time.Now, Rand: randtest.New(5), Registerer: h.registry, Version: "test", Mail: slowMail,
-		Push: gateway.Push{Subscribed: h.node.Subscribed, Services: webpush.ParseServices("*.push.test"), Client: &http.Client{Transport: h.pushServices}}})
+		Outgoing: outgoingtest.Client(h.t, &h.outside),
+		Push:     gateway.Push{Subscribed: h.node.Subscribed, Services: webpush.ParseServices("*.push.test"), Client: &http.Client{Transport: h.pushServices}}})
 	h.server = &http.Server{Handler: h.gateway}
 	go h.server.Serve(h.listener)
 }

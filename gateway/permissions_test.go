@@ -201,6 +201,8 @@ func TestWhoMayReadAConversation(t *testing.T) {
 	for _, relation := range relations {
 		t.Run(relation.name, func(t *testing.T) {
 			inCentreWith(t, true, func(h *testCentre) {
+				panel := &centre.Integration{Id: id.ID{1: 1}.Bytes(), Name: "Shop", Url: "http://shop.test", Kind: &centre.Integration_Panel{Panel: &centre.Panel{}}} // as in bodyOf
+				h.node.Do(event.Author{Kind: event.Actor_OPERATOR}, id.Ref{Kind: id.Org}, &cfg.Command{Body: &cfg.Command_PutIntegration{PutIntegration: panel}, Create: true})
 				for i, transport := range []struct {
 					name string
 					ask  asks

@@ -30,6 +30,9 @@ type Command struct {
 	blocks    func(x *Exec, body any) bool
 
 	Within time.Duration // how long it may take; 0 = as long as the transport allows for any command
+	// Waits is set if the command waits for another system or for news. A session limits such commands separately, so that they keep
+	// no other one from running.
+	Waits bool
 }
 
 // Kind is how a command is executed.

@@ -3,6 +3,7 @@ package service
 import (
 	"context"
 	"log/slog"
+	"sync/atomic"
 	"time"
 
 	"parley/engine/bans"
@@ -65,6 +66,7 @@ type Env struct {
 	Logger *slog.Logger
 
 	keyUses   keyUses
+	uniques   atomic.Uint64 // counts the calls of unique
 	simulator simulator
 }
 

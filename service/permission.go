@@ -44,6 +44,7 @@ var (
 	contactBan          = permission(Permission{Name: "contact.ban", Role: Agent, Summary: "Ban customers."})
 	contactExport       = permission(Permission{Name: "contact.export", Role: Supervisor, Summary: "Export what is stored about a customer."})
 	contactErase        = permission(Permission{Name: "contact.erase", Role: Supervisor, Summary: "Erase customers for good."})
+	panelUse            = permission(Permission{Name: "panel.use", Role: Agent, Summary: "Read the panels beside conversations, and press their buttons."})
 	banManage           = permission(Permission{Name: "ban.manage", Role: Supervisor, Summary: "List and lift bans."})
 	setAsideManage      = permission(Permission{Name: "set_aside.manage", Role: Supervisor, Summary: "Read set-aside e-mail, turn it into tickets, and always accept senders."})
 	responseRead        = permission(Permission{Name: "canned_response.read", Role: Agent, Summary: "Search canned responses."})

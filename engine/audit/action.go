@@ -23,6 +23,8 @@ func DeedNoted(e *event.Event, agent id.ID) *Entry {
 		kind = EntryKind_TAKE_OVER
 	case *agt.AuditAction_Resolved, *agt.AuditAction_Transferred, *agt.AuditAction_Assigned:
 		kind = EntryKind_INTERVENTION
+	case *agt.AuditAction_PanelButton_:
+		kind = EntryKind_PANEL
 	default:
 		return nil
 	}

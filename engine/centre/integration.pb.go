@@ -391,6 +391,7 @@ func (*Connector) Descriptor() ([]byte, []int) {
 // Panel shows the company's data beside a conversation.
 type Panel struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
+	Inboxes       [][]byte               `protobuf:"bytes,1,rep,name=inboxes,proto3" json:"inboxes,omitempty"` // in which it is shown; none = all
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -425,6 +426,13 @@ func (*Panel) Descriptor() ([]byte, []int) {
 	return file_engine_centre_integration_proto_rawDescGZIP(), []int{5}
 }
 
+func (x *Panel) GetInboxes() [][]byte {
+	if x != nil {
+		return x.Inboxes
+	}
+	return nil
+}
+
 var File_engine_centre_integration_proto protoreflect.FileDescriptor
 
 const file_engine_centre_integration_proto_rawDesc = "" +
@@ -455,8 +463,9 @@ const file_engine_centre_integration_proto_rawDesc = "" +
 	"\vstopped_why\x18\x04 \x01(\tR\n" +
 	"stoppedWhy\"\x05\n" +
 	"\x03Bot\"\v\n" +
-	"\tConnector\"\a\n" +
-	"\x05PanelB\x16Z\x14parley/engine/centreb\x06proto3"
+	"\tConnector\"!\n" +
+	"\x05Panel\x12\x18\n" +
+	"\ainboxes\x18\x01 \x03(\fR\ainboxesB\x16Z\x14parley/engine/centreb\x06proto3"
 
 var (
 	file_engine_centre_integration_proto_rawDescOnce sync.Once

@@ -415,6 +415,15 @@ func (m *Panel) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
 	}
+	if len(m.Inboxes) > 0 {
+		for iNdEx := len(m.Inboxes) - 1; iNdEx >= 0; iNdEx-- {
+			i -= len(m.Inboxes[iNdEx])
+			copy(dAtA[i:], m.Inboxes[iNdEx])
+			i = protohelpers.EncodeVarint(dAtA, i, uint64(len(m.Inboxes[iNdEx])))
+			i--
+			dAtA[i] = 0xa
+		}
+	}
 	return len(dAtA) - i, nil
 }
 
@@ -582,6 +591,12 @@ func (m *Panel) SizeVT() (n int) {
 	}
 	var l int
 	_ = l
+	if len(m.Inboxes) > 0 {
+		for _, b := range m.Inboxes {
+			l = len(b)
+			n += 1 + l + protohelpers.SizeOfVarint(uint64(l))
+		}
+	}
 	n += len(m.unknownFields)
 	return n
 }
@@ -1398,6 +1413,38 @@ func (m *Panel) UnmarshalVT(dAtA []byte) error {
 			return fmt.Errorf("proto: Panel: illegal tag %d (wire type %d)", fieldNum, wire)
 		}
 		switch fieldNum {
+		case 1:
+			if wireType != 2 {
+				return fmt.Errorf("proto: wrong wireType = %d for field Inboxes", wireType)
+			}
+			var byteLen int
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				byteLen |= int(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			if byteLen < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			postIndex := iNdEx + byteLen
+			if postIndex < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			if postIndex > l {
+				return io.ErrUnexpectedEOF
+			}
+			m.Inboxes = append(m.Inboxes, make([]byte, postIndex-iNdEx))
+			copy(m.Inboxes[len(m.Inboxes)-1], dAtA[iNdEx:postIndex])
+			iNdEx = postIndex
 		default:
 			iNdEx = preIndex
 			skippy, err := protohelpers.Skip(dAtA[iNdEx:])

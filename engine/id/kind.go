@@ -9,6 +9,7 @@ type Kind uint8
 // own source, and Receipt that of the effect by which the register of erasures has them completed. Views are in answers.
 // An APIKey, a Rule and a Policy are parts of the configuration, and a Sender part of the set-aside e-mail. A Webhook, a Bot, a Channel
 // and a Panel are integrations, which are parts of the configuration and targets of effects.
+// A Resend has the id of the webhook whose events it sends again, and ResendStep is the target of its effects.
 const (
 	Conversation Kind = 1
 	Agent        Kind = 2
@@ -40,6 +41,8 @@ const (
 	Bot          Kind = 51
 	Channel      Kind = 52
 	Panel        Kind = 53
+	Resend       Kind = 59
+	ResendStep   Kind = 60
 )
 
 var kinds = map[Kind]struct{ name, prefix string }{
@@ -73,6 +76,8 @@ var kinds = map[Kind]struct{ name, prefix string }{
 	Bot:          {"bot", "bot"},
 	Channel:      {"channel", "chn"},
 	Panel:        {"panel", "pnl"},
+	Resend:       {"resend", "rsd"},
+	ResendStep:   {"resend_step", "rst"},
 }
 
 // String returns the name that places an entity and labels a metric.

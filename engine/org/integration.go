@@ -48,7 +48,10 @@ func (m *Machine) placedIntegration(i *centre.Integration, create bool) (*centre
 }
 
 // validIntegration checks what only one kind of integration has. Errors: entity.ErrInvalid with the field.
-func (*Machine) validIntegration(i *centre.Integration) error {
+func (m *Machine) validIntegration(i *centre.Integration) error {
+	if i.GetPanel() != nil {
+		return m.validPanel(i)
+	}
 	if w := i.GetWebhook(); w != nil && len(w.Events) == 0 {
 		return entity.Invalid("events")
 	}

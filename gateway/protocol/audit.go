@@ -5,7 +5,7 @@ type Audit struct {
 	Since int64  `json:"since,omitempty" doc:"what happened at that time or later"`
 	Until int64  `json:"until,omitempty" doc:"what happened before that time"`
 	Who   string `json:"who,omitempty" doc:"agent who did it; left out: anybody"`
-	Kind  string `json:"kind,omitempty" enum:"settings,rights,state,export,observed,take_over,intervention,removal,display,content,sign_in,ban" doc:"left out: everything"`
+	Kind  string `json:"kind,omitempty" enum:"settings,rights,state,export,observed,take_over,intervention,removal,display,content,sign_in,ban,panel" doc:"left out: everything"`
 	After string `json:"after,omitempty" doc:"cursor of the last entry of the page before"`
 	Limit int    `json:"limit,omitempty" doc:"1 to 200; left out: 50"`
 }
@@ -22,7 +22,7 @@ type AuditEntry struct {
 	Cursor string   `json:"cursor"`
 	At     int64    `json:"at"`
 	By     AuditWho `json:"by"`
-	Kind   string   `json:"kind" enum:"settings,rights,state,export,observed,take_over,intervention,removal,display,content,sign_in,ban" doc:"rights: agents that were added, or whose login, role, queues, access or account has changed, and API keys; settings: all else of the configuration; state: an agent accepts conversations, has a break and so on; export: something was saved as a file; observed, take_over: the conversation of another agent was opened or taken; intervention: somebody resolved, transferred or assigned a conversation that was not theirs, accepted a set-aside e-mail, or changed the accepted senders; removal: something was deleted, restored or erased, also a message by a supervisor; display: a link for wall displays was made or ended; content: an article, a shared view or a shared canned response was created, changed or deleted; sign_in: sign-ins, failed ones, passwords and sign-in links; ban: a customer was banned, or the ban was lifted"`
+	Kind   string   `json:"kind" enum:"settings,rights,state,export,observed,take_over,intervention,removal,display,content,sign_in,ban,panel" doc:"rights: agents that were added, or whose login, role, queues, access or account has changed, and API keys; settings: all else of the configuration; state: an agent accepts conversations, has a break and so on; export: something was saved as a file; observed, take_over: the conversation of another agent was opened or taken; intervention: somebody resolved, transferred or assigned a conversation that was not theirs, accepted a set-aside e-mail, or changed the accepted senders; removal: something was deleted, restored or erased, also a message by a supervisor; display: a link for wall displays was made or ended; content: an article, a shared view or a shared canned response was created, changed or deleted; sign_in: sign-ins, failed ones, passwords and sign-in links; ban: a customer was banned, or the ban was lifted; panel: a button of a panel was pressed"`
 
 	Object   *AuditObject  `json:"object,omitempty" doc:"of the configuration, or the content with its name at that time; of a state or a sign-in: the agent, left out if nobody has the name that was tried"`
 	State    *AgentState   `json:"state,omitempty"`
@@ -30,6 +30,7 @@ type AuditEntry struct {
 	Did      string        `json:"did,omitempty" enum:"deleted,restored,erased,made,ended,changed,resolved,transferred,assigned,deleted_message,signed_in,signed_in_by_link,sign_in_failed,set_password,issued_link,banned,lifted_ban,accepted_mail,erased_mail,accepted_sender,removed_sender" doc:"of an intervention, a removal, a display, content, a sign-in or a ban"`
 	Contact  string        `json:"contact,omitempty" doc:"the customer who was erased or banned"`
 	Team     string        `json:"team,omitempty" doc:"name of a link for wall displays"`
+	Button   string        `json:"button,omitempty" doc:"id of the button of a panel, which is the object"`
 	Conv     string        `json:"conv,omitempty"`
 	Number   uint64        `json:"number,omitempty" doc:"of the conversation, as people see it; left out for accepted_mail"`
 	Owner    *Named        `json:"owner,omitempty" doc:"who had the conversation; of a deleted message its author, left out for the customer"`

@@ -83,6 +83,8 @@ const (
 	IdentityRequired = "identity_required"
 	IdentityInvalid  = "identity_invalid"
 
+	PanelFailed = "panel_failed"
+
 	Banned     = "banned"
 	OwnAddress = "own_address"
 
@@ -205,6 +207,7 @@ var Codes = []Code{
 	{"too_many_replies", http.StatusConflict, Stop, "Rules have replied too often since an agent last wrote."},
 	{"no_reply_address", http.StatusConflict, Stop, "Rules do not reply to an address such as no-reply@."},
 	{"too_many_api_keys", http.StatusConflict, Stop, "The centre has 200 API keys. Revoke one of them first."},
+	{PanelFailed, http.StatusFailedDependency, Stop, "The system behind this panel has not given a usable answer."},
 	{"too_many_integrations", http.StatusConflict, Stop, "The centre has as many integrations of this kind as it may have. Delete one of them first."},
 	{"login_taken", http.StatusConflict, Fix, "Another agent has this login name."},
 	{"queue_name_taken", http.StatusConflict, Fix, "Another queue has this name."},

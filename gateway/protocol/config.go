@@ -251,6 +251,8 @@ type ConfigOK struct {
 	Labels     []Label     `json:"labels"`
 	Attributes []Attribute `json:"attributes"`
 
+	Panels []ShownPanel `json:"panels,omitempty" doc:"the panels that are shown beside conversations, by name"`
+
 	Identities map[string]string `json:"identities,omitempty" doc:"by inbox with an identity key: secret or keys. The key itself cannot be read"`
 
 	Mail map[string]Mail `json:"mail,omitempty" doc:"by inbox with an e-mail account; only administrators are told more than the address"`

@@ -128,13 +128,17 @@ func (s *Session) request(r *protocol.Request, c *service.Command, now time.Time
 // runBlocking runs a function that may block on its own goroutine. The number of such goroutines per session is limited.
 // A read stops when the session ends. Other commands go on, because a client may leave right after it has sent one.
 func (s *Session) runBlocking(c *service.Command, run func(context.Context), done service.Done) {
-	if int(s.reading.Add(1)) > s.server.Limits.Reading {
-		s.reading.Add(-1)
+	running := &s.reading
+	if c.Waits {
+		running = &s.waiting
+	}
+	if int(running.Add(1)) > s.server.Limits.Reading {
+		running.Add(-1)
 		done(nil, protocol.NewError(protocol.Busy).After(meEvery))
 		return
 	}
 	go func() {
-		defer s.reading.Add(-1)
+		defer running.Add(-1)
 		parent := s.server.ctx
 		if c.Kind == service.Read {
 			parent = s.lifetime()

@@ -40,6 +40,7 @@ type Session struct {
 	frames        limit.Bucket                   // used only by the lane
 	messages      limit.Pace
 	reading       atomic.Int32
+	waiting       atomic.Int32             // as reading, for commands that wait for another system or for news
 	life          atomic.Pointer[lifetime] // nil before the first read
 	state         followState
 }

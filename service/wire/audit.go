@@ -21,7 +21,8 @@ import (
 // entryKinds contains the names of the kinds of entries in the protocol.
 var entryKinds = map[audit.EntryKind]string{audit.EntryKind_SETTINGS: "settings", audit.EntryKind_RIGHTS: "rights", audit.EntryKind_STATE: "state",
 	audit.EntryKind_EXPORT: "export", audit.EntryKind_OBSERVED: "observed", audit.EntryKind_TAKE_OVER: "take_over", audit.EntryKind_INTERVENTION: "intervention",
-	audit.EntryKind_REMOVAL: "removal", audit.EntryKind_DISPLAY: "display", audit.EntryKind_CONTENT: "content", audit.EntryKind_SIGN_IN: "sign_in", audit.EntryKind_BAN: "ban"}
+	audit.EntryKind_REMOVAL: "removal", audit.EntryKind_DISPLAY: "display", audit.EntryKind_CONTENT: "content", audit.EntryKind_SIGN_IN: "sign_in", audit.EntryKind_BAN: "ban",
+	audit.EntryKind_PANEL: "panel"}
 
 var signInTypes = map[audit.SignIn_Type]string{audit.SignIn_WITH_PASSWORD: "signed_in", audit.SignIn_WITH_LINK: "signed_in_by_link", audit.SignIn_FAILED: "sign_in_failed",
 	audit.SignIn_PASSWORD_SET: "set_password", audit.SignIn_LINK_ISSUED: "issued_link"}
@@ -123,6 +124,10 @@ func addAction(out *protocol.AuditEntry, d *agt.AuditAction, c *centre.Config) {
 		out.Did, of = "erased", b.Erased
 	case *agt.AuditAction_ErasedContact:
 		out.Did, out.Contact = "erased", id.Format(id.Contact, id.FromBytes(b.ErasedContact))
+	case *agt.AuditAction_PanelButton_:
+		panel := id.FromBytes(b.PanelButton.Panel)
+		out.Object = &protocol.AuditObject{Kind: id.Panel.String(), ID: id.Format(id.Panel, panel), Name: c.Integrations[panel].GetName()}
+		out.Button, of = b.PanelButton.Button, b.PanelButton.Conversation
 	case *agt.AuditAction_DisplayMade:
 		out.Did, out.Team = "made", b.DisplayMade
 	case *agt.AuditAction_DisplayEnded:

@@ -25,6 +25,7 @@ func Config(c *centre.Config) protocol.ConfigOK {
 
 		Labels:     objectsOut(&centre.Labels, c.Labels, func(l protocol.Label) (name, id string) { return l.Name, l.ID }),
 		Attributes: objectsOut(&centre.Attributes, c.Attributes, func(a protocol.Attribute) (name, id string) { return a.Name, a.ID }),
+		Panels:     shownPanels(c),
 		Identities: identities(c),
 		Mail:       mailboxes(c),
 	}

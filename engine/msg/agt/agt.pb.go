@@ -3190,6 +3190,7 @@ type AuditAction struct {
 	//	*AuditAction_KeyUsed
 	//	*AuditAction_SignInFailed
 	//	*AuditAction_MessageDeleted
+	//	*AuditAction_PanelButton_
 	Body          isAuditAction_Body `protobuf_oneof:"body"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -3367,6 +3368,15 @@ func (x *AuditAction) GetMessageDeleted() *AuditAction_Conversation {
 	return nil
 }
 
+func (x *AuditAction) GetPanelButton() *AuditAction_PanelButton {
+	if x != nil {
+		if x, ok := x.Body.(*AuditAction_PanelButton_); ok {
+			return x.PanelButton
+		}
+	}
+	return nil
+}
+
 type isAuditAction_Body interface {
 	isAuditAction_Body()
 }
@@ -3431,6 +3441,10 @@ type AuditAction_MessageDeleted struct {
 	MessageDeleted *AuditAction_Conversation `protobuf:"bytes,551,opt,name=message_deleted,json=messageDeleted,proto3,oneof"` // only in entries of the audit log; owner is the author of the message
 }
 
+type AuditAction_PanelButton_ struct {
+	PanelButton *AuditAction_PanelButton `protobuf:"bytes,1130,opt,name=panel_button,json=panelButton,proto3,oneof"` // the agent has pressed it; since cluster version 4
+}
+
 func (*AuditAction_Exported) isAuditAction_Body() {}
 
 func (*AuditAction_Observed) isAuditAction_Body() {}
@@ -3460,6 +3474,8 @@ func (*AuditAction_KeyUsed) isAuditAction_Body() {}
 func (*AuditAction_SignInFailed) isAuditAction_Body() {}
 
 func (*AuditAction_MessageDeleted) isAuditAction_Body() {}
+
+func (*AuditAction_PanelButton_) isAuditAction_Body() {}
 
 // PushSubscription is a browser that shows notifications while no page of it is open (RFC 8030): a row named by the sign-in.
 type PushSubscription struct {
@@ -4539,6 +4555,74 @@ func (x *Link) GetUntil() int64 {
 	return 0
 }
 
+type AuditAction_PanelButton struct {
+	state         protoimpl.MessageState    `protogen:"open.v1"`
+	Panel         []byte                    `protobuf:"bytes,1,opt,name=panel,proto3" json:"panel,omitempty"`
+	Button        string                    `protobuf:"bytes,2,opt,name=button,proto3" json:"button,omitempty"` // its id
+	Conversation  *AuditAction_Conversation `protobuf:"bytes,3,opt,name=conversation,proto3" json:"conversation,omitempty"`
+	Attempt       []byte                    `protobuf:"bytes,4,opt,name=attempt,proto3" json:"attempt,omitempty"` // differs in each repetition of the command, so that the entity accepts only the first one
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *AuditAction_PanelButton) Reset() {
+	*x = AuditAction_PanelButton{}
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[51]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *AuditAction_PanelButton) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*AuditAction_PanelButton) ProtoMessage() {}
+
+func (x *AuditAction_PanelButton) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[51]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use AuditAction_PanelButton.ProtoReflect.Descriptor instead.
+func (*AuditAction_PanelButton) Descriptor() ([]byte, []int) {
+	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{39, 0}
+}
+
+func (x *AuditAction_PanelButton) GetPanel() []byte {
+	if x != nil {
+		return x.Panel
+	}
+	return nil
+}
+
+func (x *AuditAction_PanelButton) GetButton() string {
+	if x != nil {
+		return x.Button
+	}
+	return ""
+}
+
+func (x *AuditAction_PanelButton) GetConversation() *AuditAction_Conversation {
+	if x != nil {
+		return x.Conversation
+	}
+	return nil
+}
+
+func (x *AuditAction_PanelButton) GetAttempt() []byte {
+	if x != nil {
+		return x.Attempt
+	}
+	return nil
+}
+
 type AuditAction_FailedSignIns struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Attempts      uint32                 `protobuf:"varint,1,opt,name=attempts,proto3" json:"attempts,omitempty"`
@@ -4549,7 +4633,7 @@ type AuditAction_FailedSignIns struct {
 
 func (x *AuditAction_FailedSignIns) Reset() {
 	*x = AuditAction_FailedSignIns{}
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[51]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[52]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4561,7 +4645,7 @@ func (x *AuditAction_FailedSignIns) String() string {
 func (*AuditAction_FailedSignIns) ProtoMessage() {}
 
 func (x *AuditAction_FailedSignIns) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[51]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[52]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4574,7 +4658,7 @@ func (x *AuditAction_FailedSignIns) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AuditAction_FailedSignIns.ProtoReflect.Descriptor instead.
 func (*AuditAction_FailedSignIns) Descriptor() ([]byte, []int) {
-	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{39, 0}
+	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{39, 1}
 }
 
 func (x *AuditAction_FailedSignIns) GetAttempts() uint32 {
@@ -4603,7 +4687,7 @@ type AuditAction_Conversation struct {
 
 func (x *AuditAction_Conversation) Reset() {
 	*x = AuditAction_Conversation{}
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[52]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[53]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4615,7 +4699,7 @@ func (x *AuditAction_Conversation) String() string {
 func (*AuditAction_Conversation) ProtoMessage() {}
 
 func (x *AuditAction_Conversation) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[52]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[53]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4628,7 +4712,7 @@ func (x *AuditAction_Conversation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AuditAction_Conversation.ProtoReflect.Descriptor instead.
 func (*AuditAction_Conversation) Descriptor() ([]byte, []int) {
-	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{39, 1}
+	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{39, 2}
 }
 
 func (x *AuditAction_Conversation) GetId() []byte {
@@ -4887,7 +4971,8 @@ const file_engine_msg_agt_agt_proto_rawDesc = "" +
 	"\fsubscription\x18\x01 \x01(\v2\x1c.parley.agt.PushSubscriptionR\fsubscription\"1\n" +
 	"\x10PushUnsubscribed\x12\x1d\n" +
 	"\n" +
-	"token_hash\x18\x01 \x01(\fR\ttokenHash\"\xbc\b\n" +
+	"token_hash\x18\x01 \x01(\fR\ttokenHash\"\xa9\n" +
+	"\n" +
 	"\vAuditAction\x12\x1d\n" +
 	"\bexported\x18\xf2\x02 \x01(\tH\x00R\bexported\x12C\n" +
 	"\bobserved\x18\xf3\x02 \x01(\v2$.parley.agt.AuditAction.ConversationH\x00R\bobserved\x12F\n" +
@@ -4904,7 +4989,13 @@ const file_engine_msg_agt_agt_proto_rawDesc = "" +
 	"\bassigned\x18\xfd\x02 \x01(\v2$.parley.agt.AuditAction.ConversationH\x00R\bassigned\x12\x1c\n" +
 	"\bkey_used\x18\x90\x03 \x01(\bH\x00R\akeyUsed\x12N\n" +
 	"\x0esign_in_failed\x18\xa6\x04 \x01(\v2%.parley.agt.AuditAction.FailedSignInsH\x00R\fsignInFailed\x12P\n" +
-	"\x0fmessage_deleted\x18\xa7\x04 \x01(\v2$.parley.agt.AuditAction.ConversationH\x00R\x0emessageDeleted\x1aE\n" +
+	"\x0fmessage_deleted\x18\xa7\x04 \x01(\v2$.parley.agt.AuditAction.ConversationH\x00R\x0emessageDeleted\x12I\n" +
+	"\fpanel_button\x18\xea\b \x01(\v2#.parley.agt.AuditAction.PanelButtonH\x00R\vpanelButton\x1a\x9f\x01\n" +
+	"\vPanelButton\x12\x14\n" +
+	"\x05panel\x18\x01 \x01(\fR\x05panel\x12\x16\n" +
+	"\x06button\x18\x02 \x01(\tR\x06button\x12H\n" +
+	"\fconversation\x18\x03 \x01(\v2$.parley.agt.AuditAction.ConversationR\fconversation\x12\x18\n" +
+	"\aattempt\x18\x04 \x01(\fR\aattempt\x1aE\n" +
 	"\rFailedSignIns\x12\x1a\n" +
 	"\battempts\x18\x01 \x01(\rR\battempts\x12\x18\n" +
 	"\aaddress\x18\x02 \x01(\tR\aaddress\x1a\\\n" +
@@ -5062,7 +5153,7 @@ func file_engine_msg_agt_agt_proto_rawDescGZIP() []byte {
 }
 
 var file_engine_msg_agt_agt_proto_enumTypes = make([]protoimpl.EnumInfo, 3)
-var file_engine_msg_agt_agt_proto_msgTypes = make([]protoimpl.MessageInfo, 53)
+var file_engine_msg_agt_agt_proto_msgTypes = make([]protoimpl.MessageInfo, 54)
 var file_engine_msg_agt_agt_proto_goTypes = []any{
 	(Presence)(0),                     // 0: parley.agt.Presence
 	(Ask)(0),                          // 1: parley.agt.Ask
@@ -5118,8 +5209,9 @@ var file_engine_msg_agt_agt_proto_goTypes = []any{
 	(*Head)(nil),                      // 51: parley.agt.Head
 	(*Session)(nil),                   // 52: parley.agt.Session
 	(*Link)(nil),                      // 53: parley.agt.Link
-	(*AuditAction_FailedSignIns)(nil), // 54: parley.agt.AuditAction.FailedSignIns
-	(*AuditAction_Conversation)(nil),  // 55: parley.agt.AuditAction.Conversation
+	(*AuditAction_PanelButton)(nil),   // 54: parley.agt.AuditAction.PanelButton
+	(*AuditAction_FailedSignIns)(nil), // 55: parley.agt.AuditAction.FailedSignIns
+	(*AuditAction_Conversation)(nil),  // 56: parley.agt.AuditAction.Conversation
 }
 var file_engine_msg_agt_agt_proto_depIdxs = []int32{
 	4,  // 0: parley.agt.Command.reserve:type_name -> parley.agt.Reserve
@@ -5175,33 +5267,35 @@ var file_engine_msg_agt_agt_proto_depIdxs = []int32{
 	0,  // 50: parley.agt.PresenceSet.presence:type_name -> parley.agt.Presence
 	47, // 51: parley.agt.PresenceSet.call:type_name -> parley.agt.Call
 	43, // 52: parley.agt.PushSubscribed.subscription:type_name -> parley.agt.PushSubscription
-	55, // 53: parley.agt.AuditAction.observed:type_name -> parley.agt.AuditAction.Conversation
-	55, // 54: parley.agt.AuditAction.taken_over:type_name -> parley.agt.AuditAction.Conversation
-	55, // 55: parley.agt.AuditAction.deleted:type_name -> parley.agt.AuditAction.Conversation
-	55, // 56: parley.agt.AuditAction.restored:type_name -> parley.agt.AuditAction.Conversation
-	55, // 57: parley.agt.AuditAction.erased:type_name -> parley.agt.AuditAction.Conversation
-	55, // 58: parley.agt.AuditAction.resolved:type_name -> parley.agt.AuditAction.Conversation
-	55, // 59: parley.agt.AuditAction.transferred:type_name -> parley.agt.AuditAction.Conversation
-	55, // 60: parley.agt.AuditAction.assigned:type_name -> parley.agt.AuditAction.Conversation
-	54, // 61: parley.agt.AuditAction.sign_in_failed:type_name -> parley.agt.AuditAction.FailedSignIns
-	55, // 62: parley.agt.AuditAction.message_deleted:type_name -> parley.agt.AuditAction.Conversation
-	1,  // 63: parley.agt.Reservation.ask:type_name -> parley.agt.Ask
-	0,  // 64: parley.agt.Call.before:type_name -> parley.agt.Presence
-	0,  // 65: parley.agt.View.presence:type_name -> parley.agt.Presence
-	44, // 66: parley.agt.View.reservations:type_name -> parley.agt.Reservation
-	48, // 67: parley.agt.View.done:type_name -> parley.agt.Done
-	50, // 68: parley.agt.View.tokens:type_name -> parley.agt.Token
-	43, // 69: parley.agt.View.push_subscriptions:type_name -> parley.agt.PushSubscription
-	46, // 70: parley.agt.View.mentions:type_name -> parley.agt.Mention
-	45, // 71: parley.agt.View.wrap_ups:type_name -> parley.agt.WrapUp
-	0,  // 72: parley.agt.Head.presence:type_name -> parley.agt.Presence
-	47, // 73: parley.agt.Head.call:type_name -> parley.agt.Call
-	45, // 74: parley.agt.Head.wrap_ups:type_name -> parley.agt.WrapUp
-	75, // [75:75] is the sub-list for method output_type
-	75, // [75:75] is the sub-list for method input_type
-	75, // [75:75] is the sub-list for extension type_name
-	75, // [75:75] is the sub-list for extension extendee
-	0,  // [0:75] is the sub-list for field type_name
+	56, // 53: parley.agt.AuditAction.observed:type_name -> parley.agt.AuditAction.Conversation
+	56, // 54: parley.agt.AuditAction.taken_over:type_name -> parley.agt.AuditAction.Conversation
+	56, // 55: parley.agt.AuditAction.deleted:type_name -> parley.agt.AuditAction.Conversation
+	56, // 56: parley.agt.AuditAction.restored:type_name -> parley.agt.AuditAction.Conversation
+	56, // 57: parley.agt.AuditAction.erased:type_name -> parley.agt.AuditAction.Conversation
+	56, // 58: parley.agt.AuditAction.resolved:type_name -> parley.agt.AuditAction.Conversation
+	56, // 59: parley.agt.AuditAction.transferred:type_name -> parley.agt.AuditAction.Conversation
+	56, // 60: parley.agt.AuditAction.assigned:type_name -> parley.agt.AuditAction.Conversation
+	55, // 61: parley.agt.AuditAction.sign_in_failed:type_name -> parley.agt.AuditAction.FailedSignIns
+	56, // 62: parley.agt.AuditAction.message_deleted:type_name -> parley.agt.AuditAction.Conversation
+	54, // 63: parley.agt.AuditAction.panel_button:type_name -> parley.agt.AuditAction.PanelButton
+	1,  // 64: parley.agt.Reservation.ask:type_name -> parley.agt.Ask
+	0,  // 65: parley.agt.Call.before:type_name -> parley.agt.Presence
+	0,  // 66: parley.agt.View.presence:type_name -> parley.agt.Presence
+	44, // 67: parley.agt.View.reservations:type_name -> parley.agt.Reservation
+	48, // 68: parley.agt.View.done:type_name -> parley.agt.Done
+	50, // 69: parley.agt.View.tokens:type_name -> parley.agt.Token
+	43, // 70: parley.agt.View.push_subscriptions:type_name -> parley.agt.PushSubscription
+	46, // 71: parley.agt.View.mentions:type_name -> parley.agt.Mention
+	45, // 72: parley.agt.View.wrap_ups:type_name -> parley.agt.WrapUp
+	0,  // 73: parley.agt.Head.presence:type_name -> parley.agt.Presence
+	47, // 74: parley.agt.Head.call:type_name -> parley.agt.Call
+	45, // 75: parley.agt.Head.wrap_ups:type_name -> parley.agt.WrapUp
+	56, // 76: parley.agt.AuditAction.PanelButton.conversation:type_name -> parley.agt.AuditAction.Conversation
+	77, // [77:77] is the sub-list for method output_type
+	77, // [77:77] is the sub-list for method input_type
+	77, // [77:77] is the sub-list for extension type_name
+	77, // [77:77] is the sub-list for extension extendee
+	0,  // [0:77] is the sub-list for field type_name
 }
 
 func init() { file_engine_msg_agt_agt_proto_init() }
@@ -5271,6 +5365,7 @@ func file_engine_msg_agt_agt_proto_init() {
 		(*AuditAction_KeyUsed)(nil),
 		(*AuditAction_SignInFailed)(nil),
 		(*AuditAction_MessageDeleted)(nil),
+		(*AuditAction_PanelButton_)(nil),
 	}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
@@ -5278,7 +5373,7 @@ func file_engine_msg_agt_agt_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_engine_msg_agt_agt_proto_rawDesc), len(file_engine_msg_agt_agt_proto_rawDesc)),
 			NumEnums:      3,
-			NumMessages:   53,
+			NumMessages:   54,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

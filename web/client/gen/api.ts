@@ -1169,6 +1169,46 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/panel": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Request a panel for a conversation.
+         * @description Who: agent (panel.use).
+         */
+        post: operations["panel"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/panels": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * List the panels.
+         * @description Who: administrator (integration.manage).
+         */
+        post: operations["panels"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/pause_status": {
         parameters: {
             query?: never;
@@ -1283,6 +1323,26 @@ export interface paths {
          * @description Who: agent (account.use or agent.supervise).
          */
         post: operations["presence"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/press_panel_button": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Press a button of a panel. The request is sent at most once for each key, and its answer replaces the panel.
+         * @description Who: agent (panel.use).
+         */
+        post: operations["press_panel_button"];
         delete?: never;
         options?: never;
         head?: never;
@@ -1503,6 +1563,26 @@ export interface paths {
          * @description Who: supervisor (queue.manage).
          */
         post: operations["put_member"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/put_panel": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Create or change a panel, which shows data of the company's own system beside conversations.
+         * @description Who: administrator (integration.manage).
+         */
+        post: operations["put_panel"];
         delete?: never;
         options?: never;
         head?: never;
@@ -2360,6 +2440,26 @@ export interface paths {
          * @description Who: administrator (config.edit).
          */
         post: operations["test_mail"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/test_panel": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Request a panel for a sample customer.
+         * @description Who: administrator (integration.manage).
+         */
+        post: operations["test_panel"];
         delete?: never;
         options?: never;
         head?: never;
@@ -4575,6 +4675,8 @@ export interface webhooks {
                         data: {
                             /** @description who did it; absent when the system did, and on messages, which have from */
                             actor?: components["schemas"]["Who"];
+                            /** @description buttons below the message */
+                            choices?: components["schemas"]["Choice"][];
                             conv: string;
                             /** @description only supervisors still get the text */
                             deleted?: boolean;
@@ -4605,6 +4707,8 @@ export interface webhooks {
                             text: string;
                             /** @description of a note that only this agent and supervisors read; all others get the event as other, without its author */
                             to?: components["schemas"]["Named"];
+                            /** @description of the choice that the customer has pressed; text is its label */
+                            value?: string;
                             /**
                              * @description how the customer has written, if not in the chat
                              * @enum {string}
@@ -5010,7 +5114,7 @@ export interface components {
              * @description left out: everything
              * @enum {string}
              */
-            kind?: "settings" | "rights" | "state" | "export" | "observed" | "take_over" | "intervention" | "removal" | "display" | "content" | "sign_in" | "ban";
+            kind?: "settings" | "rights" | "state" | "export" | "observed" | "take_over" | "intervention" | "removal" | "display" | "content" | "sign_in" | "ban" | "panel";
             /**
              * Format: int64
              * @description 1 to 200; left out: 50
@@ -5048,6 +5152,8 @@ export interface components {
              * @description failed sign-ins that this entry stands for
              */
             attempts?: number;
+            /** @description id of the button of a panel, which is the object */
+            button?: string;
             by: components["schemas"]["AuditWho"];
             /** @description fields of the object */
             changes?: components["schemas"]["AuditChange"][];
@@ -5068,10 +5174,10 @@ export interface components {
             /** @description name of an export */
             file?: string;
             /**
-             * @description rights: agents that were added, or whose login, role, queues, access or account has changed, and API keys; settings: all else of the configuration; state: an agent accepts conversations, has a break and so on; export: something was saved as a file; observed, take_over: the conversation of another agent was opened or taken; intervention: somebody resolved, transferred or assigned a conversation that was not theirs, accepted a set-aside e-mail, or changed the accepted senders; removal: something was deleted, restored or erased, also a message by a supervisor; display: a link for wall displays was made or ended; content: an article, a shared view or a shared canned response was created, changed or deleted; sign_in: sign-ins, failed ones, passwords and sign-in links; ban: a customer was banned, or the ban was lifted
+             * @description rights: agents that were added, or whose login, role, queues, access or account has changed, and API keys; settings: all else of the configuration; state: an agent accepts conversations, has a break and so on; export: something was saved as a file; observed, take_over: the conversation of another agent was opened or taken; intervention: somebody resolved, transferred or assigned a conversation that was not theirs, accepted a set-aside e-mail, or changed the accepted senders; removal: something was deleted, restored or erased, also a message by a supervisor; display: a link for wall displays was made or ended; content: an article, a shared view or a shared canned response was created, changed or deleted; sign_in: sign-ins, failed ones, passwords and sign-in links; ban: a customer was banned, or the ban was lifted; panel: a button of a panel was pressed
              * @enum {string}
              */
-            kind: "settings" | "rights" | "state" | "export" | "observed" | "take_over" | "intervention" | "removal" | "display" | "content" | "sign_in" | "ban";
+            kind: "settings" | "rights" | "state" | "export" | "observed" | "take_over" | "intervention" | "removal" | "display" | "content" | "sign_in" | "ban" | "panel";
             /** @description the object was created */
             new?: boolean;
             /**
@@ -5320,6 +5426,8 @@ export interface components {
             mail?: {
                 [key: string]: components["schemas"]["Mail"];
             };
+            /** @description the panels that are shown beside conversations, by name */
+            panels?: components["schemas"]["ShownPanel"][];
             pools: components["schemas"]["Pool"][];
             /** @description inboxes in which a rule on visit can show a message */
             proactive_inboxes?: string[];
@@ -7716,6 +7824,11 @@ export interface components {
             conv: string;
             offer: string;
         };
+        OfPanel: {
+            conv: string;
+            /** @description pnl_… */
+            id: string;
+        };
         OfRule: {
             id?: string;
         };
@@ -7863,6 +7976,54 @@ export interface components {
              */
             limit?: number;
         };
+        Panel: {
+            /** @description agents do not see it, but it can be tested */
+            disabled?: boolean;
+            /** @description pnl_…; left out: a new panel */
+            id?: string;
+            /** @description in which it is shown; left out: all */
+            inboxes?: string[];
+            /** @description its heading beside the conversation, up to 100 characters */
+            name: string;
+            /** @description gets a signed POST, and answers with fields, links and buttons */
+            url: string;
+        };
+        PanelButton: {
+            /** @description a question that the agent has to answer before the press */
+            confirm?: string;
+            id: string;
+            label: string;
+            /** @description proves that the panel has offered the button to this caller in this conversation; left out in a test */
+            token?: string;
+            value?: string;
+        };
+        PanelField: {
+            label: string;
+            /** @description makes the value a link: http, https, mailto or tel */
+            url?: string;
+            value: string;
+        };
+        PanelLink: {
+            label: string;
+            /** @description http, https, mailto or tel */
+            url: string;
+        };
+        PanelOK: {
+            /** @description a sentence above the sections, such as the result of a button */
+            message?: string;
+            /** @description the key was used before, so the press was not sent again, and the panel was only loaded */
+            repeated?: boolean;
+            sections: components["schemas"]["PanelSection"][];
+        };
+        PanelSection: {
+            buttons?: components["schemas"]["PanelButton"][];
+            fields?: components["schemas"]["PanelField"][];
+            links?: components["schemas"]["PanelLink"][];
+            title?: string;
+        };
+        PanelsOK: {
+            panels: components["schemas"]["Panel"][];
+        };
         Passed: {
             agent: components["schemas"]["Named"];
             /**
@@ -7946,6 +8107,17 @@ export interface components {
              * @description ascends for an agent, with gaps
              */
             seq: number;
+        };
+        PressPanelButton: {
+            /** @description the id of the button */
+            button: string;
+            conv: string;
+            /** @description pnl_… */
+            id: string;
+            /** @description the token of the button */
+            token: string;
+            /** @description the value of the button */
+            value?: string;
         };
         PreviewMail: {
             inbox: string;
@@ -9818,6 +9990,12 @@ export interface components {
             /** Format: int64 */
             of: number;
         };
+        ShownPanel: {
+            id: string;
+            /** @description in which it is shown; left out: all */
+            inboxes?: string[];
+            name: string;
+        };
         ShutQueue: {
             queue: string;
             /** @description shown to the customers who wait; at most 500 characters */
@@ -10082,6 +10260,14 @@ export interface components {
         };
         TestMailOK: {
             findings: components["schemas"]["MailFinding"][];
+        };
+        TestPanel: {
+            /** @description of the sample customer; default customer@example.org */
+            email?: string;
+            /** @description pnl_… */
+            id: string;
+            /** @description with it the sample customer and the address are verified */
+            site_id?: string;
         };
         Thresholds: {
             /** Format: int32 */
@@ -12463,6 +12649,72 @@ export interface operations {
             };
         };
     };
+    panel: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["OfPanel"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PanelOK"];
+                };
+            };
+            /** @description An error with a code of the one table. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    panels: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Empty"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PanelsOK"];
+                };
+            };
+            /** @description An error with a code of the one table. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     pause_status: {
         parameters: {
             query?: never;
@@ -12654,6 +12906,42 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
+                };
+            };
+            /** @description An error with a code of the one table. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    press_panel_button: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PressPanelButton"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PanelOK"];
                 };
             };
             /** @description An error with a code of the one table. */
@@ -13044,6 +13332,42 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["VersionOK"];
+                };
+            };
+            /** @description An error with a code of the one table. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    put_panel: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Panel"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Credentials"];
                 };
             };
             /** @description An error with a code of the one table. */
@@ -14554,6 +14878,39 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["TestMailOK"];
+                };
+            };
+            /** @description An error with a code of the one table. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    test_panel: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["TestPanel"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PanelOK"];
                 };
             };
             /** @description An error with a code of the one table. */

@@ -116,6 +116,7 @@ export const words = {
     too_many_rules: 'Un centre peut avoir 1 000 règles et politiques, dont 100 avec un délai. Supprimez-en d’abord une',
     too_many_replies: 'Les règles ont répondu trop souvent depuis le dernier message d’un agent',
     no_reply_address: 'Les règles ne répondent pas aux adresses comme no-reply@',
+    panel_failed: 'Le système de ce panneau n’a pas donné de réponse utilisable',
     too_many_integrations: 'Le nombre maximal d’intégrations de ce type est atteint. Supprimez-en d’abord une',
     too_many_api_keys: 'Le centre a déjà 200 clés API. Révoquez-en d’abord une',
     not_signed_in: 'Votre session est terminée. Reconnectez-vous',

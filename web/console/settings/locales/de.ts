@@ -451,6 +451,7 @@ export const words = {
     'contact.ban': 'Kunden sperren.',
     'contact.export': 'Die über einen Kunden gespeicherten Daten exportieren.',
     'contact.erase': 'Kunden endgültig löschen.',
+    'panel.use': 'Die Panels neben Unterhaltungen lesen und ihre Schaltflächen drücken.',
     'ban.manage': 'Sperren auflisten und aufheben.',
     'canned_response.read': 'Textbausteine durchsuchen.',
     'canned_response.edit': 'Eigene Textbausteine ändern; mit einer höheren Rolle auch geteilte.',

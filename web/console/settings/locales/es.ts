@@ -452,6 +452,7 @@ export const words = {
     'contact.ban': 'Bloquear clientes.',
     'contact.export': 'Exportar los datos guardados sobre un cliente.',
     'contact.erase': 'Borrar clientes para siempre.',
+    'panel.use': 'Leer los paneles junto a las conversaciones y pulsar sus botones.',
     'ban.manage': 'Listar y levantar bloqueos.',
     'canned_response.read': 'Buscar respuestas predefinidas.',
     'canned_response.edit':

@@ -463,6 +463,7 @@ export const words = {
     'contact.ban': 'Bloquer des clients.',
     'contact.export': 'Exporter les données enregistrées sur un client.',
     'contact.erase': 'Effacer définitivement des clients.',
+    'panel.use': 'Lire les panneaux à côté des conversations et appuyer sur leurs boutons.',
     'ban.manage': 'Lister et lever les blocages.',
     'canned_response.read': 'Rechercher des réponses types.',
     'canned_response.edit':

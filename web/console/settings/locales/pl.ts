@@ -443,6 +443,7 @@ export const words = {
     'contact.ban': 'Blokowanie klientów.',
     'contact.export': 'Eksportowanie zapisanych danych klienta.',
     'contact.erase': 'Trwałe usuwanie klientów.',
+    'panel.use': 'Odczyt paneli obok rozmów i naciskanie ich przycisków.',
     'ban.manage': 'Wyświetlanie i zdejmowanie blokad.',
     'canned_response.read': 'Wyszukiwanie gotowych odpowiedzi.',
     'canned_response.edit': 'Zmienianie własnych gotowych odpowiedzi, a z wyższą rolą także wspólnych.',

@@ -30,6 +30,10 @@ test.each<[Partial<Entry>, string]>([
   ],
   [{ kind: 'sign_in', did: 'set_password', object: { kind: 'agent', id: 'a' } }, 'Changed their own password'],
   [{ kind: 'ban', did: 'banned', contact: 'ct_1' }, 'Banned customer ct_1 permanently'],
+  [
+    { kind: 'panel', button: 'refund', number: 7, object: { kind: 'panel', name: 'Shop' } },
+    'Pressed refund in the panel Shop, in conversation #7',
+  ],
   [{ kind: 'removal', did: 'deleted_message', number: 7 }, 'Deleted a message of the customer in conversation #7'],
 ])('%j is a sentence', (entry, text) => {
   expect(auditActionText({ by: { kind: 'agent', id: 'a' }, ...entry } as Entry)).toBe(text);

@@ -26,6 +26,7 @@ export const ENTRY_KINDS = [
   'removal',
   'display',
   'content',
+  'panel',
   'sign_in',
   'ban',
 ] as const;
@@ -138,6 +139,8 @@ export function auditActionText(entry: Entry): string {
   if (kind === 'sign_in')
     return address ? t('auditWithAddress', { text: signInText(entry), address }) : signInText(entry);
   if (kind === 'ban') return banText(entry);
+  if (kind === 'panel')
+    return t('auditPanelButton', { button: entry.button ?? '', name: entry.object?.name ?? '', number: `#${number}` });
   if (did && did in SET_ASIDE) return t(SET_ASIDE[did as keyof typeof SET_ASIDE], { n: entry.count ?? 1 });
   if (did === 'deleted_message')
     return t(owner ? 'auditMessageDeleted' : 'auditCustomerMessageDeleted', {

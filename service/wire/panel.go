@@ -1,0 +1,51 @@
+package wire
+
+import (
+	"bytes"
+	"cmp"
+
+	"parley/engine/centre"
+	"parley/engine/id"
+	"parley/engine/msg/conv"
+	"parley/engine/msg/ctc"
+	"parley/gateway/protocol"
+)
+
+// Panel returns a panel for administrators.
+func Panel(i *centre.Integration) protocol.Panel {
+	p := protocol.Panel{ID: i.Ref().String(), Name: i.Name, URL: i.Url, Disabled: i.Disabled}
+	for _, inbox := range i.GetPanel().GetInboxes() {
+		p.Inboxes = append(p.Inboxes, id.Format(id.Inbox, id.FromBytes(inbox)))
+	}
+	return p
+}
+
+// shownPanels leaves out the URLs, which may contain a token.
+func shownPanels(c *centre.Config) (shown []protocol.ShownPanel) {
+	for _, i := range c.IntegrationsOf(id.Panel) {
+		if p := Panel(i); !p.Disabled {
+			shown = append(shown, protocol.ShownPanel{ID: p.ID, Name: p.Name, Inboxes: p.Inboxes})
+		}
+	}
+	return shown
+}
+
+// PanelCustomer returns the customer of a conversation for a panel. card is the record that agents see. If an agent has merged the
+// conversation's own record into it, what the site has signed about the card proves nothing about who writes here.
+func PanelCustomer(v *conv.View, card *ctc.View) protocol.PanelCustomer {
+	c := protocol.PanelCustomer{
+		ID: id.Format(id.Contact, id.FromBytes(card.Id)), Name: cmp.Or(card.Name, v.Name), Email: cmp.Or(card.Email, v.Email), Attributes: Values(card.Attributes),
+	}
+	if card.Verified && bytes.Equal(card.Id, v.Contact) {
+		c.Verified, c.SiteID, c.EmailVerified = true, card.SiteId, card.EmailProven && card.Email != ""
+	}
+	return c
+}
+
+// PanelConversation returns a conversation for a panel.
+func PanelConversation(v *conv.View, c *centre.Config) *protocol.PanelConversation {
+	r := Row(v, c, id.ID{}, func(uint64) uint64 { return 0 })
+	return &protocol.PanelConversation{
+		ID: r.Conv, Number: r.Number, Status: r.Status, Channel: r.Channel, Inbox: r.Inbox, Queue: r.Queue, Language: r.Language, Attributes: r.Attributes,
+	}
+}
