@@ -65,7 +65,7 @@ repair: ## nodes of real processes lost, replaced, recovered and upgraded, three
 privacy: ## a million frames of customers, searched for private data
 	go test ./gateway -run '^TestNothingPrivateReachesCustomers$$' -count=1 -v -timeout 2h -privacy.frames=1000000
 
-release: ## programs, Debian packages, an image for containers and checksums into release/
+release: ## programs, Debian packages, an image for containers, the npm package and checksums into release/
 	tools/release.sh
 
 ci: ## what a bare machine runs

@@ -327,6 +327,9 @@ func TestFilesForPagesOfOtherGateways(t *testing.T) {
 		if a := ask("GET", file, other); a.code() != protocol.NotSignedIn || a.header.Get("Access-Control-Allow-Origin") != other {
 			t.Errorf("the page may not read why: %d %v", a.status, a.header)
 		}
+		if a := ask("OPTIONS", file, gatewaytest.Origin); a.status != 204 || a.header.Get("Access-Control-Allow-Origin") != gatewaytest.Origin {
+			t.Errorf("a site of an inbox: %d %v", a.status, a.header)
+		}
 		if a := ask("OPTIONS", file, "https://evil.example"); a.code() != protocol.OriginRefused || a.header.Get("Access-Control-Allow-Origin") != "" {
 			t.Errorf("a foreign site: %d %v", a.status, a.header)
 		}

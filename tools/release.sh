@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Builds what a release consists of into release/: a program for each system, Debian packages, images for containers, and
-# checksums. tools/release.sh linux/amd64 builds for that system only.
+# Builds what a release consists of into release/: a program for each system, Debian packages, images for containers, the
+# npm package, and checksums. tools/release.sh linux/amd64 builds for that system only.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 . tools/lib.sh
@@ -57,5 +57,8 @@ if [ ${#programs[@]} -gt 0 ]; then
   go build -C tools -o ../bin/ociimage ./ociimage
   bin/ociimage -version "$version" -created "$created" -to release "${programs[@]}"
 fi
+echo "release: the npm package"
+npm_packages web
+node web/pack.mjs release "${version/%.changed/-changed}" >/dev/null
 rm -rf release/build
 (cd release && sha256sum -- * >SHA256SUMS && cat SHA256SUMS)

@@ -87,6 +87,12 @@ const textsFirst = {
   },
 };
 
+/** The widget only asks whether a refused command is repeated, so its first load does without the other codes. */
+const withoutFixCodes = {
+  name: 'without-fix-codes',
+  load: (id) => (id.endsWith('/client/codes.ts') ? readFileSync(id, 'utf8').replace(/^ +\w+: 'fix',\n/gm, '') : null),
+};
+
 /** Scripts without a hash, by their step: their addresses stand in other people's pages. */
 const SCRIPTS = {
   loader: 'widget.js',
@@ -120,7 +126,8 @@ const steps = {
   /** The card of a proactive message: a module that `/proactive.js` of a site's inbox imports. */
   card: () => script('card', 'proactive.ts', { formats: ['es'] }),
   // What the chat needs at once is one script, which is packed better than several.
-  widget: () => page('widget', { browsers: 'widget', groups: [{ name: 'first', tags: ['$initial'] }] }),
+  widget: () =>
+    page('widget', { browsers: 'widget', groups: [{ name: 'first', tags: ['$initial'] }], plugins: [withoutFixCodes] }),
   shop: () => page('shop'),
   demo: () => page('demo', { pages: ['index.html', 'side-by-side/index.html', 'nodes/index.html'] }),
   console: async () => {

@@ -98,20 +98,20 @@ func (a *API) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		a.problem(w, "origin", protocol.NewError(protocol.OriginRefused))
 		return
 	}
-	if a.allowOtherGateways(w, r) {
+	if allowFiles(w, r) {
 		return
 	}
 	a.mux.ServeHTTP(w, r)
 }
 
-// filesPath is the only path that pages of other gateways use here. They send their commands over the WebSocket.
+// filesPath is the only path that pages of other origins use here. They send their commands over the WebSocket.
 const filesPath = "/api/v1/files"
 
-// allowOtherGateways allows pages of the cluster's other gateways to read and store files here while their own gateway is not
-// running. It returns true if the request was a preflight request and has been answered.
-func (a *API) allowOtherGateways(w http.ResponseWriter, r *http.Request) bool {
+// allowFiles lets a page that isOwnPage has accepted read and store files: that of another gateway which is not running, or a site that
+// uses the SDK. It returns true if the request was a preflight request and has been answered.
+func allowFiles(w http.ResponseWriter, r *http.Request) bool {
 	origin := r.Header.Get("Origin")
-	if origin == "" || !strings.HasPrefix(r.URL.Path, filesPath) || !slices.Contains(a.PageOrigins(), origin) {
+	if origin == "" || !strings.HasPrefix(r.URL.Path, filesPath) {
 		return false
 	}
 	h := w.Header()

@@ -29,11 +29,11 @@ import {
   type Who,
   type WireError,
 } from '@parley/client';
+import { Credentials, subjectOf } from '../client/credentials';
 import type { Estimate } from '../kit/waitrange';
 import { trimmed } from '../kit/blank';
 import { originOf } from '../kit/gateway';
 import type { CustomerStatus, User } from '../loader/messages';
-import { Credentials, subjectOf } from './credentials';
 import type { Describer } from './describer';
 import type { Host, Proactive } from './host';
 import { count, t } from './i18n';

@@ -1,4 +1,5 @@
-import { type Env, makeSecret, type Store } from '@parley/client';
+import type { Env, Store } from './env';
+import { makeSecret } from './key';
 
 /**
  * How many tokens are tried before the frame is loaded again, because a page may answer each refusal with another bad
