@@ -42,7 +42,7 @@ func Configured(e *event.Event, before *cfg.Event) (entry *Entry, now *cfg.Event
 		*secret = ""
 	}
 	slices.Sort(entry.Secrets)
-	if changed := onlyChanges(Object(entry.Before), Object(entry.After)); entry.After.GetAgentPut() != nil && slices.ContainsFunc(changed, isRight) || now.GetApiKeyPut() != nil {
+	if changed := onlyChanges(Object(entry.Before), Object(entry.After)); entry.After.GetAgentPut() != nil && slices.ContainsFunc(changed, isRight) || now.GetApiKeyPut() != nil || now.GetIntegrationPut() != nil {
 		entry.Kind = EntryKind_RIGHTS
 	}
 	return entry, now

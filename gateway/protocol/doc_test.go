@@ -31,14 +31,23 @@ func read(t *testing.T) string {
 	return string(b)
 }
 
-// The tables in PROTOCOL.md are those of the code.
+// The tables in PROTOCOL.md and in the manual are those of the code.
 func TestTablesOfThePage(t *testing.T) {
-	text := read(t)
-	want := text
-	for name, table := range map[string]string{
+	checkTables(t, page, map[string]string{
 		"hello": helloTable(), "commands": commandTable(), "events": eventTable(), "pushes": pushTable(), "objects": objectTable(),
 		"codes": codeTable(), "closes": closeTable(),
-	} {
+	})
+	checkTables(t, "../../docs/webhooks.md", map[string]string{"types": hookTable()})
+}
+
+func checkTables(t *testing.T, page string, tables map[string]string) {
+	t.Helper()
+	text, err := os.ReadFile(page)
+	if err != nil {
+		t.Fatal(err)
+	}
+	want := string(text)
+	for name, table := range tables {
 		begin, end := "<!-- "+name+" -->", "<!-- /"+name+" -->"
 		a, b := strings.Index(want, begin), strings.Index(want, end)
 		if a < 0 || b < a {
@@ -46,7 +55,7 @@ func TestTablesOfThePage(t *testing.T) {
 		}
 		want = want[:a+len(begin)] + "\n" + table + want[b:]
 	}
-	if want == text {
+	if want == string(text) {
 		return
 	}
 	if !*update {
@@ -55,6 +64,15 @@ func TestTablesOfThePage(t *testing.T) {
 	if err := os.WriteFile(page, []byte(want), 0o644); err != nil {
 		t.Fatal(err)
 	}
+}
+
+func hookTable() string {
+	var b strings.Builder
+	b.WriteString("| type | meaning |\n|---|---|\n")
+	for _, h := range protocol.Hooks {
+		fmt.Fprintf(&b, "| `%s` | %s |\n", h.Type, h.Doc)
+	}
+	return b.String()
 }
 
 func commandTable() string {

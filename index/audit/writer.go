@@ -9,6 +9,7 @@ import (
 	"parley/cluster/journal"
 	"parley/engine/answers"
 	"parley/engine/audit"
+	"parley/engine/centre"
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/agt"
@@ -156,7 +157,10 @@ func (w *writer) configured(e *event.Event) error {
 	}
 	entry, now := audit.Configured(e, before)
 	w.objects[name] = now
-	w.entries = append(w.entries, entry)
+	// The key of an integration follows it, which has an entry of its own. Only a new token is news.
+	if body.GetApiKeyPut().GetUse() == centre.KeyUse_PROGRAM || before != nil && len(entry.Secrets) > 0 {
+		w.entries = append(w.entries, entry)
+	}
 	return nil
 }
 

@@ -271,3 +271,24 @@ func TestInvalidWebhooksAreRefused(t *testing.T) {
 		}
 	})
 }
+
+func TestTheAuditLogHasChangesAndNoSecrets(t *testing.T) {
+	inRig(t, webhook.Options{}, func(r *rig) {
+		hook := r.subscribe("*")
+		done[protocol.Credentials](r, "put_webhook", protocol.PutWebhook{ID: hook.ID, URL: "http://crm.test/token123", Events: []string{"contact.erased"}})
+		done[protocol.RotateSecretOK](r, "rotate_secret", protocol.RotateSecret{ID: hook.ID})
+		done[protocol.Empty](r, "delete_integration", protocol.OfIntegration{ID: hook.ID})
+		var got []string
+		for _, e := range done[protocol.AuditOK](r, "audit", protocol.Audit{}).Entries {
+			if e.Object != nil && *e.Object == (protocol.AuditObject{Kind: "webhook", ID: hook.ID, Name: "crm.test"}) {
+				for _, c := range e.Changes {
+					got = append(got, fmt.Sprint(c.Field, " ", c.To))
+				}
+			}
+		}
+		slices.Sort(got)
+		if want := "deleted true; events *; events contact.erased; name crm.test; secret <nil>; url <nil>; url <nil>; url <nil>"; strings.Join(got, "; ") != want {
+			t.Errorf("the audit log has %q", got)
+		}
+	})
+}

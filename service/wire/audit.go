@@ -175,7 +175,12 @@ func configChange(before, after *cfg.Event, c *centre.Config) (*protocol.AuditOb
 		return object(&centre.Attributes, b.AttributePut.Id, c.Attributes[id.FromBytes(b.AttributePut.Id)].GetName()), changedFields[protocol.Attribute](&centre.Attributes, before.GetAttributePut(), b.AttributePut)
 	case *cfg.Event_IdentityKeyPut:
 		return object(&centre.IdentityKeys, b.IdentityKeyPut.Id, c.Inbox(id.FromBytes(b.IdentityKeyPut.Id)).GetName()), nil
+	case *cfg.Event_IntegrationPut:
+		return integrationObject(b.IntegrationPut.Id, c), changedIntegration(before.GetIntegrationPut(), b.IntegrationPut)
 	case *cfg.Event_ApiKeyPut:
+		if of := integrationObject(b.ApiKeyPut.Id, c); of != nil {
+			return of, nil
+		}
 		return object(&centre.APIKeys, b.ApiKeyPut.Id, c.APIKeys[id.FromBytes(b.ApiKeyPut.Id)].GetName()), changedAPIKey(b.ApiKeyPut, c)
 	case *cfg.Event_RulePut:
 		return changedRule(before.GetRulePut(), b.RulePut, c)

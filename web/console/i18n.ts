@@ -28,6 +28,8 @@ export type Namespace =
   | 'privacy'
   | 'mail'
   | 'files'
+  | 'integrations'
+  | 'webhooks'
   | 'planning'
   | 'rules'
   | 'skills';

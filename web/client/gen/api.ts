@@ -5210,7 +5210,7 @@ export interface components {
             /** @description of the inbox for identity_key and mail; left out for settings */
             id?: string;
             /** @enum {string} */
-            kind: "settings" | "pool" | "queue" | "inbox" | "agent" | "label" | "attribute" | "identity_key" | "mail" | "api_key" | "rule" | "policy" | "article" | "view" | "answer";
+            kind: "settings" | "pool" | "queue" | "inbox" | "agent" | "label" | "attribute" | "identity_key" | "mail" | "api_key" | "webhook" | "bot" | "channel" | "panel" | "rule" | "policy" | "article" | "view" | "answer";
             name?: string;
         };
         AuditWho: {

@@ -37,6 +37,11 @@ const GridPage = lazyPage(
   () => import('./GridPage'),
   (m) => m.GridPage,
 );
+const WebhooksPage = lazyPage(
+  'webhooks',
+  () => loadNamespace('integrations', import('../webhooks/WebhooksPage')),
+  (m) => m.WebhooksPage,
+);
 // Rules use texts of the lists, too.
 const rules = () => loadNamespace('lists', import('../rules'));
 const RulesPage = lazyPage('rules', rules, (m) => m.RulesPage);
@@ -96,6 +101,8 @@ export function Settings() {
         <Route path="agents" element={<AgentsPage />} />
         <Route path="agents/:id" element={<AgentsPage />} />
         <Route path="api-keys" element={<ApiKeysPage />} />
+        <Route path="webhooks" element={<WebhooksPage />} />
+        <Route path="webhooks/:id" element={<WebhooksPage />} />
         <Route path="audit" element={<AuditPage />} />
         <Route path="labels" element={<LabelsPage />} />
         <Route path="labels/:id" element={<PropertyPage />} />

@@ -11,7 +11,6 @@ export const PLACES = [
     group: 'centre',
     pages: [
       { path: '/settings/centre', name: 'centreAndBreaks', kinds: ['settings'] as Kind[] },
-      { path: '/settings/api-keys', name: 'apiKeys', kinds: [] as Kind[] },
       { path: '/settings/audit', name: 'auditLog', kinds: [] as Kind[] },
     ],
   },
@@ -31,6 +30,13 @@ export const PLACES = [
       { path: '/settings/labels', name: 'labelsAndAttributes', kinds: ['label', 'attribute'] as Kind[] },
       { path: RULE_PAGES.rule, name: 'rulesPage', kinds: [] as Kind[] },
       { path: RULE_PAGES.policy, name: 'serviceLevelsPage', kinds: [] as Kind[] },
+    ],
+  },
+  {
+    group: 'integrationsGroup',
+    pages: [
+      { path: '/settings/api-keys', name: 'apiKeys', kinds: [] as Kind[] },
+      { path: '/settings/webhooks', name: 'webhooksPage', kinds: [] as Kind[] },
     ],
   },
 ] as const;

@@ -60,6 +60,7 @@ func start(ctx context.Context, behind time.Duration) (*centre, error) {
 	}
 	conf := config.Default()
 	conf.Limits.DiskReserve = 0
+	conf.Outgoing.Allow = "127.0.0.1"
 	c.node, err = node.Start(ctx, node.Options{
 		Config: conf, Clients: newLagging(l, c), Version: "test", Now: c.now, Rand: rand.Reader, FS: vfs.NewMem(), Logger: slog.New(slog.DiscardHandler),
 		Journal: func(o *journal.Options) { o.MemTableBytes, o.CacheBytes = 1<<20, 1<<20 },

@@ -1038,6 +1038,8 @@ export const words = {
   limitOfSome: 'الحد: {agents}',
   limitEmptyMeans: 'فارغ: حد المركز ({limit}). 0: بلا محادثات.',
   limitsDiffer: 'للموظفين حدود مختلفة.',
+  integrationsGroup: 'عمليات التكامل',
+  webhooksPage: 'خطافات الويب',
   entryGroup: 'المدخل',
   workGroup: 'العمل',
   tabLook: 'المظهر',

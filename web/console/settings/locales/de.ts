@@ -1102,6 +1102,8 @@ export const words = {
   limitOfSome: 'Limit: {agents}',
   limitEmptyMeans: 'Leer: wie im Contact Center ({limit}). 0: keine Gespräche.',
   limitsDiffer: 'Die Agenten haben verschiedene Limits.',
+  integrationsGroup: 'Integrationen',
+  webhooksPage: 'Webhooks',
   entryGroup: 'Zugang',
   workGroup: 'Arbeit',
   tabLook: 'Aussehen',

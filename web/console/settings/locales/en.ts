@@ -622,6 +622,8 @@ export const words = {
   limitOfSome: 'Limit of {agents}',
   limitEmptyMeans: 'Empty: the centre’s limit ({limit}). 0: no conversations.',
   limitsDiffer: 'The agents have different limits.',
+  integrationsGroup: 'Integrations',
+  webhooksPage: 'Webhooks',
   entryGroup: 'Entry',
   workGroup: 'Work',
   tabLook: 'Appearance',

@@ -1093,6 +1093,8 @@ export const words = {
   limitOfSome: 'Límite: {agents}',
   limitEmptyMeans: 'Vacío: el límite del centro ({limit}). 0: ninguna conversación.',
   limitsDiffer: 'Los agentes tienen límites distintos.',
+  integrationsGroup: 'Integraciones',
+  webhooksPage: 'Webhooks',
   entryGroup: 'Entrada',
   workGroup: 'Trabajo',
   tabLook: 'Aspecto',

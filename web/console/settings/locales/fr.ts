@@ -480,7 +480,8 @@ export const words = {
     'config.edit':
       'Modifier les paramètres, les groupes, les canaux, les comptes e-mail, les étiquettes et les attributs.',
     'audit.read': 'Lire le journal d’audit.',
-    'integration.manage': 'Configurer des webhooks, des bots, des canaux et des panneaux. Cela donne accès à toutes les conversations.',
+    'integration.manage':
+      'Configurer des webhooks, des bots, des canaux et des panneaux. Cela donne accès à toutes les conversations.',
     'api_key.manage': 'Créer, lister et révoquer des clés API.',
     'set_aside.manage': 'Lire les e-mails mis de côté, les convertir en tickets et accepter d’office des expéditeurs.',
   } as Record<string, string>,
@@ -1112,6 +1113,8 @@ export const words = {
   limitOfSome: 'Limite : {agents}',
   limitEmptyMeans: 'Vide : la limite du centre ({limit}). 0 : aucune conversation.',
   limitsDiffer: 'Les conseillers ont des limites différentes.',
+  integrationsGroup: 'Intégrations',
+  webhooksPage: 'Webhooks',
   entryGroup: 'Entrée',
   workGroup: 'Travail',
   tabLook: 'Apparence',

@@ -1074,6 +1074,8 @@ export const words = {
   limitOfSome: 'Limit: {agents}',
   limitEmptyMeans: 'Puste: limit centrum ({limit}). 0: żadnych rozmów.',
   limitsDiffer: 'Konsultanci mają różne limity.',
+  integrationsGroup: 'Integracje',
+  webhooksPage: 'Webhooki',
   entryGroup: 'Wejście',
   workGroup: 'Praca',
   tabLook: 'Wygląd',

@@ -1,0 +1,117 @@
+import { type ReactNode, useState } from 'react';
+import type { components } from '../../client/gen/api';
+import { number, tag } from '../i18n';
+import { useLive } from '../session/context';
+import { errorText } from '../session/errorText';
+import { Icon } from '../ui/Icon';
+import { Skeleton } from '../ui/Placeholders';
+import { fullDateTooltip, When } from '../ui/When';
+import { count, t } from './locales';
+import { useLoaded } from './useLoaded';
+import './integrations.css';
+
+type Attempt = components['schemas']['Attempt'];
+
+const REFRESH_MS = 5000;
+
+/** The latest requests to an integration. `testable` adds the button that sends a test, and `actions` stand beside it. */
+export function Attempts({ id, testable = false, actions }: { id: string; testable?: boolean; actions?: ReactNode }) {
+  const { connection } = useLive();
+  const { value, error, reload } = useLoaded(() => connection.call('attempts', { id }), id, REFRESH_MS);
+  const [failedOnly, setFailedOnly] = useState(false);
+  const [test, setTest] = useState<Attempt | 'sending' | { refused: string } | null>(null);
+  const send = () => {
+    if (test === 'sending') return;
+    setTest('sending');
+    connection.call('test_webhook', { id }).then(
+      (result) => (setTest(result), reload()),
+      (refusal: unknown) => setTest({ refused: errorText(refusal) }),
+    );
+  };
+  const shown = value?.attempts.filter((a) => !failedOnly || !a.ok);
+  return (
+    <section className="integration-part" aria-labelledby="attempts-title">
+      <div className="row">
+        <h2 id="attempts-title">{t('recentAttempts')}</h2>
+        {!!value?.waiting && <span className="chip">{count('deliveriesWaiting', value.waiting)}</span>}
+        <span className="grow" />
+        <label className="tick">
+          <input type="checkbox" checked={failedOnly} onChange={(e) => setFailedOnly(e.target.checked)} />
+          {t('failedOnly')}
+        </label>
+        {testable && (
+          <button type="button" className="btn sm" aria-disabled={test === 'sending'} onClick={send}>
+            {t('sendTestRequest')}
+          </button>
+        )}
+        {actions}
+      </div>
+      <p role="status" className="integration-test">
+        {test === 'sending'
+          ? t('testSending')
+          : test && ('refused' in test ? <span className="t-bad">{test.refused}</span> : <Result attempt={test} />)}
+      </p>
+      {error && (
+        <p className="fault" role="alert">
+          {error}
+        </p>
+      )}
+      {!shown ? (
+        !error && <Skeleton rows={3} height={32} />
+      ) : shown.length === 0 ? (
+        <p className="hint">{t(failedOnly ? 'noFailedAttempts' : 'noAttempts')}</p>
+      ) : (
+        <ol className="attempts">
+          {shown.map((a, i) => (
+            <AttemptRow key={`${a.id} ${a.at} ${i}`} attempt={a} />
+          ))}
+        </ol>
+      )}
+      <p className="hint">{t('attemptsHint')}</p>
+    </section>
+  );
+}
+
+function AttemptRow({ attempt: a }: { attempt: Attempt }) {
+  return (
+    <li>
+      <time className="num meta" dateTime={new Date(a.at).toISOString()} onPointerEnter={fullDateTooltip(a.at)}>
+        {new Date(a.at).toLocaleString(tag(), { dateStyle: 'short', timeStyle: 'medium' })}
+      </time>
+      <code dir="ltr" title={[a.id, a.of].filter(Boolean).join('\n')}>
+        {a.type}
+      </code>
+      <span>
+        <Result attempt={a} />
+        {a.next_at && (
+          <span className="meta">
+            {' · '}
+            {t('nextAttempt')} <When at={a.next_at} />
+          </span>
+        )}
+        {a.answer && (
+          <samp dir="ltr" className="meta">
+            {a.answer}
+          </samp>
+        )}
+      </span>
+    </li>
+  );
+}
+
+/** What has become of one request. */
+export function Result({ attempt: a }: { attempt: Attempt }) {
+  const values = { status: a.status ?? 0, ms: number(a.took_ms) };
+  return (
+    <span className={a.ok ? 'attempt-result' : 'attempt-result t-bad'}>
+      <Icon name={a.ok ? 'check' : 'warn'} className="sm" />{' '}
+      {a.status ? (
+        t(a.ok ? 'attemptAccepted' : 'attemptRefused', values)
+      ) : (
+        <>
+          {t('attemptUnanswered')} <bdi>{a.error}</bdi>
+        </>
+      )}
+    </span>
+  );
+}

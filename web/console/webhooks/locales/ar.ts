@@ -1,0 +1,16 @@
+export const words = {
+  webhooksHint: 'يُبلغ خطاف الويب نظامًا آخر بما يحدث هنا عبر طلبات موقّعة. تُعاد الطلبات الفاشلة لمدة ثلاثة أيام.',
+  newWebhook: 'خطاف ويب جديد',
+  noWebhooks: 'لا توجد خطافات ويب بعد',
+  webhookUrl: 'عنوان المستقبِل',
+  webhookName: 'الاسم',
+  webhookNameHint: 'اختياري. من دونه يُعرض مضيف العنوان.',
+  webhookEvents: 'الأحداث',
+  allEvents: 'كل الأحداث',
+  webhookNotes: 'إرسال الملاحظات الداخلية أيضًا',
+  webhookEnabled: 'مفعَّل',
+  webhookEnabledHint: 'لا يتلقى خطاف الويب المعطَّل شيئًا، وتُلغى عمليات التسليم المنتظرة.',
+  webhookDisabled: 'معطَّل',
+  stoppedGone: 'عُطِّل في {time} لأن المستقبِل ردّ بـ 410 Gone.',
+  stoppedBacklog: 'عُطِّل في {time} لكثرة عمليات التسليم المنتظرة. فعِّله ثم أعد إرسال الأحداث.',
+};
